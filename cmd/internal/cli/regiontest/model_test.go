@@ -53,8 +53,9 @@ type truth struct {
 	stages          [3]stage
 	inForce, atDesk [3]bool
 	hasAlias, isCut bool
-	// history is used only by the stories with a loss.
+	// history is used only by the stories with a loss, and caseFacts by those about one case.
 	history
+	caseFacts
 }
 
 func newTruth() truth {
@@ -105,7 +106,7 @@ func (w *truth) listBlockedOrders(person, refused int) []string {
 type stepKind struct {
 	name     string
 	subjects []string
-	// weight is how often a story with a loss draws the step.
+	// weight is how often a story with a loss or about one case draws the step.
 	weight int
 	// apply changes the truth, or reports false if the step makes no sense now.
 	apply func(w *truth, subject int) bool
@@ -255,6 +256,7 @@ func (w *truth) takeStep(s step) bool {
 		w.atDesk = w.inForce
 	}
 	w.spreadDecisions()
+	w.spreadNews()
 	return true
 }
 

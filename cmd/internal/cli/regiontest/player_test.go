@@ -21,6 +21,7 @@ type desk struct {
 	region                                 *Region
 	isAbroad                               bool
 	operations                             *operationCounter
+	cases                                  *caseDesks
 	lossDesk
 }
 
@@ -46,6 +47,7 @@ type player struct {
 	// before is the truth before the present step, and ahead holds the steps that are still to come.
 	before truth
 	ahead  []step
+	casePlayer
 }
 
 type fault string

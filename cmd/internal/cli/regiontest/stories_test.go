@@ -18,6 +18,7 @@ var (
 	firstSeed     = flag.Uint64("seed", 0, "the seed of the first story")
 	playTime      = flag.Duration("play", 0, "how long to go on with further stories")
 	onlyLosses    = flag.Bool("losses", false, "play only the stories with a restore or a recovery, which have the odd seeds")
+	onlyCases     = flag.Bool("cases", false, "play only the stories about one case, of which each seed has one")
 	shrinks       = flag.Bool("shrink", true, "look for the shortest part of a failed story that fails too")
 	settleTimeout = flag.Duration("settle", time.Minute, "how long a desk may differ from the truth")
 )
@@ -49,18 +50,19 @@ var writtenStories = []string{
 
 // TestStoriesKeepTheRules lets users act, err and correct themselves at a voter, a post and a partner. After each step, every
 // traveller must have the order and the papers that model_test.go gives him. In some stories a home goes back in time, and the rule of
-// lossmodel_test.go holds.
+// lossmodel_test.go holds. Others are about what the owner of a warrant reads, by casemodel_test.go.
 func TestStoriesKeepTheRules(t *testing.T) {
 	testsize.Mark(t, testsize.Medium)
 	for number, route := range []string{"voter", "post", "partner", "partner with photos"} {
 		t.Run(route, func(t *testing.T) {
 			t.Parallel()
 			d := openDesk(t, route)
+			d.cases = d.openCaseDesks(route)
 			names := rand.New(rand.NewPCG(0, 0))
 			counts := map[string]int{}
 			played := 0
 			for i, text := range writtenStories {
-				if *onlyLosses {
+				if *onlyLosses || *onlyCases {
 					break
 				}
 				t.Run(fmt.Sprint("written ", i), func(t *testing.T) {
@@ -70,6 +72,9 @@ func TestStoriesKeepTheRules(t *testing.T) {
 			}
 			start := newLossTruth(d.setting)
 			for i, text := range writtenLosses[d.setting] {
+				if *onlyCases {
+					break
+				}
 				t.Run(fmt.Sprint("loss ", i), func(t *testing.T) {
 					d.checkStory(t, names, start, d.readStory(t, start, lossKinds, text), counts)
 					played++
@@ -79,6 +84,14 @@ func TestStoriesKeepTheRules(t *testing.T) {
 				d.operations.checkAllCalled(t)
 			}
 			for seed, begin := *firstSeed, time.Now(); seed < *firstSeed+*storyCount || time.Since(begin) < *playTime; seed++ {
+				if !*onlyLosses {
+					start := newCaseTruth(d.cases.bureau != nil)
+					story := drawCaseStory(rand.New(rand.NewPCG(seed, uint64(number))), start, d.canPlay)
+					t.Run(fmt.Sprint("case ", seed), func(t *testing.T) { d.checkStory(t, names, start, story, counts) })
+				}
+				if *onlyCases {
+					continue
+				}
 				random := rand.New(rand.NewPCG(seed, uint64(number)))
 				if seed%2 == 1 {
 					story := drawLossStory(random, start)
@@ -149,8 +162,8 @@ func (d *desk) checkStory(t *testing.T, names *rand.Rand, start truth, story []s
 	firstLine, _, _ := strings.Cut(string(found), "\n")
 	story = shrinkStory(start, story[:min(passed+1, len(story))], func(shorter []step) bool {
 		_, again := d.playStory(t, names, start, shorter)
-		// A loss can break several rules at once. The shorter story must still break the first.
-		if start.setting != noLoss && !strings.Contains(string(again), firstLine) {
+		// A loss or a case can break several rules at once. The shorter story must still break the first.
+		if (start.setting != noLoss || start.isCase) && !strings.Contains(string(again), firstLine) {
 			return false
 		}
 		found = cmp.Or(again, found)
@@ -179,6 +192,10 @@ func (d *desk) playStory(t *testing.T, names *rand.Rand, start truth, story []st
 	}()
 	for warrant := range p.identities {
 		p.identities[warrant] = drawIdentity(names)
+	}
+	if start.isCase {
+		p.playCaseStory(story, &passed)
+		return passed, ""
 	}
 	if start.setting != noLoss {
 		p.playLossStory(story, &passed)

@@ -1,0 +1,142 @@
+package regiontest
+
+import (
+	"cmp"
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+
+	"vigie/api/client"
+)
+
+// This file compares what the posts and the owner read with casemodel_test.go.
+
+// ownerList holds the lines of one of the owner's lists by the id of their record.
+type ownerList map[string][]line
+
+// listCaseFaults returns one line for each fault, in words that are the same whenever a story is played.
+func (p *player) listCaseFaults() string {
+	faults := slices.Concat(p.listPostFaults(smuggler), p.listPostFaults(namesake), p.listStopFaults(), p.listVerdictFaults())
+	return strings.Join(faults, "\n")
+}
+
+// listPostFaults checks a traveller's order and attention. What a post has while it is cut off is not checked.
+func (p *player) listPostFaults(person int) (faults []string) {
+	w, name := &p.truth, personNames[person]
+	if !w.stops[person].isStopped || w.isCutOff(person) {
+		return nil
+	}
+	p.visit(person)
+	record := p.readLeading(person)
+	if got, want := record.Stop.Instruction.Order, w.listCaseOrders(person); !slices.Contains(want, string(got)) {
+		faults = append(faults, fmt.Sprintf("the order for the %s is %s, not %s", name, got, want[0]))
+	}
+	if must, isKnown := w.mustCallOwner(person); isKnown && must != (record.Attention == "call_owner") {
+		faults = append(faults, fmt.Sprintf("that the record of the %s has the attention call_owner is %t", name, !must))
+	}
+	return faults
+}
+
+// listStopFaults checks the owner's stops, on the warrant and on the whole list, and his tasks of the day.
+func (p *player) listStopFaults() (faults []string) {
+	w := &p.truth
+	onWarrant := send[client.StopList](p, p.keeper, "GET", "stops?entry_id="+p.entries[firstWarrant], nil)
+	onList := send[client.StopList](p, p.keeper, "GET", "stops", nil)
+	today := send[client.Today](p, p.keeper, "GET", "today", nil)
+	// Somebody whose post must call is among the day's tasks too, without being one.
+	tasks := slices.DeleteFunc(today.Tasks.Items, func(s client.Stop) bool { return !s.Task && s.CallsOwner })
+	for _, person := range travellers {
+		compare := func(list string, stops []client.Stop, want []line) {
+			faults = append(faults, p.compareLines(person, list, p.describeStops(stops), want)...)
+		}
+		open, isHandedOver := w.listOpenLines(person), w.arrived[person].end == outcomeHandedOver
+		compare("the warrant's stops", onWarrant.Items, open)
+		// Whoever was handed over may be among the ended stops too, and leaves the whole list when the warrant ends.
+		if !isHandedOver {
+			compare("the warrant's ended stops", onWarrant.Ended, w.listEndedLines(person))
+			compare("all ended stops", onList.Ended, w.listEndedLines(person))
+		}
+		if !isHandedOver || !w.isExecuted {
+			compare("all stops", onList.Items, open)
+			compare("the day's tasks", tasks, slices.DeleteFunc(open, func(l line) bool { return !l.isTask }))
+		}
+	}
+	return faults
+}
+
+func (p *player) describeStops(stops []client.Stop) ownerList {
+	list := ownerList{}
+	for _, s := range stops {
+		if s.EntryId == p.entries[firstWarrant] {
+			list[s.Id] = append(list[s.Id], line{measure: string(s.Measure), isHeld: s.Held, hasEscaped: s.Escaped, isTask: s.Task})
+		}
+	}
+	return list
+}
+
+// listVerdictFaults checks the hits among the owner's changes, and the reports that he has received.
+func (p *player) listVerdictFaults() (faults []string) {
+	changes, _ := p.readChanges(p.cursor)
+	reports := ownerList{}
+	for _, r := range send[client.HitReportList](p, p.keeper, "GET", "hit-reports?entry_id="+p.entries[firstWarrant], nil).Items {
+		reports[r.Id] = append(reports[r.Id], line{verdict: string(r.Verdict), measure: string(r.Measure), hasEscaped: r.Escaped})
+	}
+	for _, person := range travellers {
+		want := p.truth.listVerdictLines(person)
+		faults = append(faults, p.compareLines(person, "the changes", changes, want)...)
+		if !p.truth.isStopAbroad(person) {
+			want = nil
+		}
+		faults = append(faults, p.compareLines(person, "the hit reports", reports, want)...)
+	}
+	return faults
+}
+
+// readChanges returns the hits that have changed since a cursor, and the next cursor. Of a hit that comes twice, the later counts.
+func (p *player) readChanges(cursor string) (ownerList, string) {
+	list := ownerList{}
+	for hasMore := true; hasMore; {
+		page := send[client.EntryList](p, p.keeper, "GET", "entries?since="+url.QueryEscape(cursor), nil).Changes
+		for _, h := range page.Hits {
+			list[h.Id] = []line{{verdict: string(h.Verdict), measure: string(h.Measure), hasEscaped: h.Escaped}}
+		}
+		cursor, hasMore = page.Cursor, page.More
+	}
+	return list, cursor
+}
+
+// compareLines returns a fault unless a list has exactly the wanted lines for the records of a traveller.
+func (p *player) compareLines(person int, name string, list ownerList, want []line) []string {
+	var got []line
+	for _, id := range p.searches[person] {
+		got = append(got, list[id]...)
+	}
+	read, due := describeLines(got), describeLines(want)
+	if read == due {
+		return nil
+	}
+	known := cmp.Or(p.truth.findOutcome(p.truth.arrived[person]), "unreported")
+	return []string{fmt.Sprintf("the %s (%s) is in %s as %s, not %s", personNames[person], known, name, read, due)}
+}
+
+func describeLines(lines []line) string {
+	if len(lines) == 0 {
+		return "nothing"
+	}
+	var texts []string
+	for _, l := range lines {
+		words := []string{l.verdict, pickWord(l.isHeld, "held"), l.measure, pickWord(l.hasEscaped, "escaped"), pickWord(l.isTask, "task")}
+		text := strings.Join(slices.DeleteFunc(words, func(word string) bool { return word == "" }), " ")
+		texts = append(texts, "["+cmp.Or(text, "a bare line")+"]")
+	}
+	slices.Sort(texts)
+	return strings.Join(texts, " and ")
+}
+
+func pickWord(applies bool, word string) string {
+	if applies {
+		return word
+	}
+	return ""
+}
