@@ -8815,7 +8815,8 @@ components:
           type: string
           description: |
             `specimen`, `armed`, `violent`, `escape_risk`, `minor`, `stolen_document`, `reported_document`, `caveat`, `already_arrested`,
-            `awaits_review`, `own_national` or `overdue`; papers also have `history_gap`. Kinds may be added.
+            `cleared_document`, `action_changed`, `awaits_review`, `own_national` or `overdue`; papers also have `history_gap`.
+            Kinds may be added.
         text: {$ref: '#/components/schemas/Advice'}
     StopWarrant:
       type: object

@@ -159,7 +159,8 @@ func (f *Finding) NeedsReversals() bool {
 
 // NeedsCases reports whether the finding has a field that nodes before feature level 14 refuse.
 func (f *Finding) NeedsCases() bool {
-	return f.Encounter.Cleared != nil || (f.Step != nil && (f.Step.DidNotCome || f.Step.SetsAside != ""))
+	hasNewStep := f.Step != nil && (f.Step.DidNotCome || f.Step.SetsAside != "")
+	return hasNewStep || f.Encounter.Cleared != nil || (f.Measure != nil && f.Measure.OthersHeld != 0)
 }
 
 // Adjudication is what people made of one candidate of one lead.
@@ -249,10 +250,10 @@ type Adjudication struct {
 	FollowsCase bool `json:"-" cbor:"53,keyasint,omitempty"`
 	// ActionAt is when the entry came to ask for ActionNow, as far as that is known here.
 	ActionAt int64 `json:"-" cbor:"54,keyasint,omitempty"`
-	// OthersHeld are the other travellers who are held as the listed person, or were while this one was. OthersHeldAt is when the record
-	// learned of the last of them.
-	OthersHeld   []Hold `json:"others_held,omitempty" cbor:"55,keyasint,omitempty"`
-	OthersHeldAt int64  `json:"-" cbor:"56,keyasint,omitempty"`
+	// OthersHeld are the other travellers who are held as the listed person, or were while this one was.
+	OthersHeld []Hold `json:"others_held,omitempty" cbor:"55,keyasint,omitempty"`
+	// ActionThen is what the entry asked for when the traveller left, if that has changed since.
+	ActionThen Action `json:"-" cbor:"56,keyasint,omitempty"`
 	// HeldAbroadSince is when another traveller was stopped whom the owner of a foreign alert knows to be held as its person, or 0.
 	HeldAbroadSince int64 `json:"-" cbor:"57,keyasint,omitempty"`
 	// IsPhotoGone tells that the entry has lost a photo since the search, so that the result for the face says nothing any more.

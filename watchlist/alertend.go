@@ -31,8 +31,8 @@ type AlertEnd struct {
 	CorrectedFrom uint64  `json:"-" cbor:"4,keyasint,omitempty"`
 	Spared        uint64  `json:"-" cbor:"6,keyasint,omitempty"`
 	Person        EntryID `json:"-" cbor:"5,keyasint,omitempty"`
-	// Arrest is the record of the arrest that the owner meant by EndExecuted, or ArrestUnclear. It is "" if the owner has not said.
-	// An entry does not carry it.
+	// Arrest is the record of the arrest that the owner meant by EndExecuted, or ArrestUnclear. It is "" if the alert asked for no
+	// arrest, or if the owner has not said. An entry does not carry it.
 	Arrest AdjudicationID `json:"-" cbor:"7,keyasint,omitempty"`
 	// Block is set if this country, and not the owner, has taken the alert off its list. No entry or feed carries it.
 	Block Block `json:"-" cbor:"-"`

@@ -33,6 +33,8 @@ type FollowUp struct {
 	Sequence Sequence `json:"-" cbor:"12,keyasint,omitzero"`
 	// Overrules marks the release of somebody who stood confirmed on an alert in force for his arrest.
 	Overrules bool `json:"-" cbor:"13,keyasint,omitempty"`
+	// OthersHeld counts the other travellers whom the post knew to be held as the same person.
+	OthersHeld int `json:"-" cbor:"14,keyasint,omitempty"`
 }
 
 // Valid reports whether m is one of the measures.

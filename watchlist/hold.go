@@ -14,6 +14,8 @@ type Hold struct {
 	Since int64 `json:"since" cbor:"6,keyasint"`
 	// Face says how his face compared with the entry's.
 	Face ComparisonResult `json:"-" cbor:"7,keyasint,omitempty"`
+	// IsDormant marks a partner's hit that two people have confirmed, while the entry asks for no arrest. It counts once the entry does.
+	IsDormant bool `json:"-" cbor:"8,keyasint,omitempty"`
 }
 
 // IsSameStop reports whether two holds are on one traveller. A partner of an early release reports no ticket.

@@ -9615,7 +9615,8 @@ type StopView struct {
 // StopWarning defines model for StopWarning.
 type StopWarning struct {
 	// Kind `specimen`, `armed`, `violent`, `escape_risk`, `minor`, `stolen_document`, `reported_document`, `caveat`, `already_arrested`,
-	// `awaits_review`, `own_national` or `overdue`; papers also have `history_gap`. Kinds may be added.
+	// `cleared_document`, `action_changed`, `awaits_review`, `own_national` or `overdue`; papers also have `history_gap`.
+	// Kinds may be added.
 	Kind string `json:"kind"`
 
 	// Text One short instruction for whoever takes the photo or reads the document.

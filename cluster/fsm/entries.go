@@ -1,7 +1,6 @@
 package fsm
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"unicode/utf8"
@@ -84,7 +83,7 @@ func (s *step) entryPut(p *command.EntryPut, batch *watchlist.Batch) (command.Re
 	if err := s.writeEntry(e); err != nil {
 		return command.Result{}, err
 	}
-	if err := s.moveReportedHolds(e, cmp.Or(old, e).PersonID()); err != nil {
+	if err := s.moveReportedHolds(e, old); err != nil {
 		return command.Result{}, err
 	}
 	if err := s.journalEnding(e, batch); err != nil {

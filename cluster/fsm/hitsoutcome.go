@@ -37,7 +37,7 @@ func (s *step) addOutcome(h *watchlist.HitReport, a *watchlist.Adjudication) err
 		}
 	}
 	if s.hasCases() {
-		h.Stop.Action, h.Stop.DidNotCome, h.Stop.OnDocument = lifecycle.FindActionThen(a), lifecycle.DidNotCome(a), a.Document
+		h.Stop.Action, h.Stop.DidNotCome, h.Stop.OnDocument = lifecycle.FindActionToReport(a), lifecycle.DidNotCome(a), a.Document
 		if !lifecycle.IsNoHit(a.Status) || a.HasEscaped() {
 			h.Stop.Results = lifecycle.FindResults(a)
 		}

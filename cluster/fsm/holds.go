@@ -77,13 +77,13 @@ func (s *step) renewReportedHolds(ids []watchlist.AdjudicationID) error {
 	return nil
 }
 
-// moveReportedHolds follows a link or a merge of an entry that has just been stored. was is its person before. Own records follow by
-// themselves.
-func (s *step) moveReportedHolds(e *watchlist.Entry, was watchlist.EntryID) error {
-	if !s.hasCases() || (e.PersonID() == was && e.End.Kind != watchlist.EndMerged) {
+// moveReportedHolds follows a link, a merge or a new action of an entry that has just been stored. old is nil for a new entry. Own
+// records follow by themselves.
+func (s *step) moveReportedHolds(e, old *watchlist.Entry) error {
+	if !s.hasCases() || old == nil || (e.PersonID() == old.PersonID() && e.Action == old.Action && e.End.Kind != watchlist.EndMerged) {
 		return nil
 	}
-	holds, err := s.tx.Holds(was)
+	holds, err := s.tx.Holds(old.PersonID())
 	if err != nil {
 		return err
 	}
@@ -177,6 +177,9 @@ func (s *step) takeNotice(notice *watchlist.HitReport) error {
 func (s *step) noteMeantArrest(e, old *watchlist.Entry) error {
 	if !s.hasCases() || e.End.Kind != watchlist.EndExecuted || old == nil || old.End.Kind == watchlist.EndExecuted {
 		return nil
+	}
+	if e.Action != watchlist.ActionArrest {
+		return s.tx.PutAlertEnd(e.ID, watchlist.AlertEnd{})
 	}
 	arrests, err := s.tx.Arrests(e.ID)
 	if err != nil {

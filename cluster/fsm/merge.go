@@ -89,7 +89,7 @@ func (s *step) writeMerged(e, old *watchlist.Entry, reason string) error {
 	if err := s.writeEntry(e); err != nil {
 		return err
 	}
-	return s.moveReportedHolds(e, old.PersonID())
+	return s.moveReportedHolds(e, old)
 }
 
 // moveParts makes an entry a part of the entry into. An entry that was merged before passes on its own parts instead.

@@ -51,8 +51,9 @@ var matrix = []struct {
 		judgePhoto readMrz convertPhoto scanMrz readChip match matchManifest`},
 	{[]watchlist.Role{supervisor, admin, keeper}, `
 		listEntries getEntry searchEntries getFacePhoto listProvisional listReports getReport countAlerts listThumbnails`},
+	{[]watchlist.Role{supervisor, admin, keeper, auditor}, `getCase listClearances`},
 	{[]watchlist.Role{supervisor, admin}, `
-		createProvisional discardProvisional correctTraveller listClearances decideAdjudication clearTraveller withdrawClearance
+		createProvisional discardProvisional correctTraveller decideAdjudication clearTraveller withdrawClearance
 		acknowledgeHitReport getToday`},
 	{[]watchlist.Role{admin, auditor}, `
 		listErasures listAudit verifyAudit replaySearch listCanaries markCanary searchAudit exportAudit listPartnerDecisions

@@ -14,20 +14,25 @@ import (
 const callBackFor int64 = 24 * 3600 * 1000
 
 // followAction notes what a record's entry asks for now.
-func followAction(a *watchlist.Adjudication, alert Alert, now int64) {
-	action := alert.Entry.Action
+func followAction(a *watchlist.Adjudication, action watchlist.Action, history []watchlist.EntryChange, now int64) {
 	if action == findAction(a) {
 		return
 	}
+	was := findAction(a)
 	a.ActionNow = action
 	if !a.FollowsCase {
 		return
+	}
+	if IsFinished(a) {
+		a.ActionThen = cmp.Or(a.ActionThen, was)
+	} else {
+		a.ActionThen = ""
 	}
 	a.ActionAt = 0
 	if IsWatched(a, now) { // Such a record hears of a change at once.
 		a.ActionAt = now
 	}
-	for _, c := range alert.History {
+	for _, c := range history {
 		if c.Before != nil && c.Before.Action != action {
 			a.ActionAt = c.At
 		}
@@ -64,14 +69,35 @@ func FindActionThen(a *watchlist.Adjudication) watchlist.Action {
 		return watchlist.ActionArrest
 	case hasOrdered(watchlist.MeasureRefused):
 		return watchlist.ActionRefuse
+	case IsFinished(a) && a.FollowsCase:
+		return cmp.Or(a.ActionThen, findAction(a))
 	case IsFinished(a):
 		return cmp.Or(a.Action, a.ActionNow)
 	}
 	return findAction(a)
 }
 
-// FindReportedAction is FindActionThen for a partner's report. An older partner does not say, so the alert of that time stands in.
+// FindActionToReport is FindActionThen, except that it gives the action of the comparison while the post has still to act. The owner
+// knows the present one, so his own change needs no new report.
+func FindActionToReport(a *watchlist.Adjudication) watchlist.Action {
+	if FindMeasure(a) == "" && !IsFinished(a) {
+		return cmp.Or(a.Action, a.ActionNow)
+	}
+	return FindActionThen(a)
+}
+
+// FindReportedAction is FindActionThen for a partner's report.
 func FindReportedAction(r *watchlist.HitReport, alert Alert) watchlist.Action {
+	action := findConfirmedAction(r, alert)
+	isSighting := r.Verdict == watchlist.VerdictConfirmed && !action.NeedsTwo()
+	if r.Measure == "" && !IsNoHit(r.Verdict) && !isSighting && alert.Entry != nil {
+		return alert.Entry.Action
+	}
+	return action
+}
+
+// findConfirmedAction returns the action that a report names. An older partner names none, so the alert of that time stands in.
+func findConfirmedAction(r *watchlist.HitReport, alert Alert) watchlist.Action {
 	if then := alert.FindVersionAt(r.At); r.Stop.Action == "" && then != nil {
 		return then.Action
 	}

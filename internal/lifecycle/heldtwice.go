@@ -32,10 +32,10 @@ func FindReportedHold(r *watchlist.HitReport, alert Alert) (hold watchlist.Hold,
 		Person: alert.FindPerson(), Record: r.ID, Entry: alert.ID, Post: r.Post, Ticket: r.Stop.Ticket, Since: cmp.Or(r.Stop.Since, r.At),
 		Face: r.Stop.Results[0],
 	}
-	action := FindReportedAction(r, alert)
-	isKept := r.Measure == "" && action == watchlist.ActionArrest
-	isPrisoner := IsCustody(r.Measure) && action.NeedsTwo()
-	return hold, r.Verdict == watchlist.VerdictConfirmed && (isKept || isPrisoner || r.Measure == watchlist.MeasureArrested)
+	isByTwo := findConfirmedAction(r, alert).NeedsTwo()
+	isPrisoner := r.Measure == watchlist.MeasureArrested || (r.Measure == watchlist.MeasureHandedOver && isByTwo)
+	hold.IsDormant = !isPrisoner && FindReportedAction(r, alert) != watchlist.ActionArrest
+	return hold, r.Verdict == watchlist.VerdictConfirmed && !r.Stop.OnDocument && (isPrisoner || (isByTwo && r.Measure == ""))
 }
 
 // FindPersonOf returns the id that the warrants of a record's listed person share, by the record alone.
@@ -73,7 +73,8 @@ func (alert *Alert) findPersonFor(a *watchlist.Adjudication) watchlist.EntryID {
 // ListOthersHeld returns one hold of each other stop that overlaps with own, the earliest first.
 func ListOthersHeld(own watchlist.Hold, holds []watchlist.Hold) (others []watchlist.Hold) {
 	for _, h := range holds {
-		if !h.IsSameStop(own) && h.IsConcurrent(own) && !slices.ContainsFunc(others, h.IsSameStop) {
+		isOther := !h.IsDormant && !own.IsDormant && !h.IsSameStop(own)
+		if isOther && h.IsConcurrent(own) && !slices.ContainsFunc(others, h.IsSameStop) {
 			others = append(others, h)
 		}
 	}
@@ -85,7 +86,7 @@ func ListOthersHeld(own watchlist.Hold, holds []watchlist.Hold) (others []watchl
 
 // noteOthersHeld tells each record of a held traveller who else is held as its person. A record whose traveller is no longer held
 // keeps what it knew, for the court.
-func (s Stop) noteOthersHeld(now int64) {
+func (s Stop) noteOthersHeld() {
 	for _, l := range s {
 		a := l.Record
 		own, isHeld := FindHold(a)
@@ -97,11 +98,7 @@ func (s Stop) noteOthersHeld(now int64) {
 		if since := s.findHeldAbroad(own.Person); since != 0 {
 			others = append(others, watchlist.Hold{Person: own.Person, Since: since})
 		}
-		others = others[:min(len(others), maxOthersHeld)]
-		if slices.ContainsFunc(others, func(h watchlist.Hold) bool { return !slices.ContainsFunc(a.OthersHeld, h.IsSameStop) }) {
-			a.OthersHeldAt = now
-		}
-		a.OthersHeld = others
+		a.OthersHeld = others[:min(len(others), maxOthersHeld)]
 	}
 }
 
@@ -126,7 +123,7 @@ func IsHeldTwice(a *watchlist.Adjudication) bool {
 
 // mustTellOfOther reports whether the authority has taken the person over before anybody here knew of the other traveller.
 func mustTellOfOther(a *watchlist.Adjudication) bool {
-	return IsHeldTwice(a) && isHandedOver(a) && a.OthersHeldAt > findLastFollowUp(a).At
+	return IsHeldTwice(a) && isHandedOver(a) && len(a.OthersHeld) > findLastFollowUp(a).OthersHeld
 }
 
 // DescribeOthersHeld says of each other traveller that he was held as the record's person, which speaks for this one.

@@ -64,6 +64,8 @@ func addMeasure(a *watchlist.Adjudication, f watchlist.FollowUp) bool {
 	}
 	if f.ID != "" {
 		f.AfterSteps = len(a.Steps)
+	} else {
+		f.OthersHeld = len(a.OthersHeld)
 	}
 	f.Overrules = overrulesConfirmation(a, f)
 	a.FollowUps = append(slices.Clone(a.FollowUps), f)

@@ -77,9 +77,13 @@ func followEntry(a *watchlist.Adjudication, alert Alert, now int64) {
 		followReport(a, alert.Report, now)
 	}
 	if alert.Entry == nil {
+		// Only an alert for an arrest ends with one. A courier may have brought its raising and its end together.
+		if a.FollowsCase && alert.End.Arrest != "" && a.Single() {
+			followAction(a, watchlist.ActionArrest, nil, now)
+		}
 		return
 	}
-	followAction(a, alert, now)
+	followAction(a, alert.Entry.Action, alert.History, now)
 	if a.FollowsCase {
 		followPhotos(a, alert)
 	}

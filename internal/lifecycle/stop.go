@@ -184,7 +184,7 @@ func (s Stop) Refresh(now int64) {
 		sorted.voidShared(now)
 		sorted.shareConfirmations(now)
 	}
-	s.noteOthersHeld(now)
+	s.noteOthersHeld()
 	isKept := s.Has(KeepsTraveller)
 	needsSearch := s.Has(IsHeld) && s.isRecent(now)
 	for _, l := range s {

@@ -28,8 +28,8 @@ func takeVerdict(a *watchlist.Adjudication, alert Alert, v watchlist.VerdictStep
 	if reopens && alert.Ended == "" {
 		forgetEnding(a)
 	}
-	// A traveller who is dismissed needs no release, unless he was held.
-	if !dismisses || alert.Ended == "" || IsHeld(a) {
+	// A traveller who is dismissed needs no release, unless he was held or seen.
+	if !dismisses || alert.Ended == "" || IsHeld(a) || (a.FollowsCase && a.Single()) {
 		followAlert(a, alert, now)
 	}
 	if a.Ended != "" && len(a.Steps) == 0 && isEndOpen(a) {

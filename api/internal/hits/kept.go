@@ -103,6 +103,7 @@ func (h *Handler) keepMeasure(
 	m := watchlist.FollowUp{
 		Measure: add.Measure, OwnerAgreed: add.OwnerAgreed, By: c.Caller.ID, At: stop.DateNext(h.Now().UnixMilli()),
 		AfterSteps: len(a.Steps), ByFirstLine: h.Records.IsFirstLine(c), MeasureDetails: add.Details, Sequence: h.numberNext(stop),
+		OthersHeld: len(a.OthersHeld),
 	}
 	m.ID, err = h.DeriveID(c, i, "measure")
 	if err != nil {

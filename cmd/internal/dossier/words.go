@@ -129,6 +129,7 @@ var words = map[string]string{
 	"ending_corrected": "fin rectifiée",
 	"relistEntry":      "personne inscrite de nouveau",
 	"mergeEntry":       "fiches fusionnées", "correctTraveller": "données du voyageur corrigées",
+	"getCase": "lecture de l'affaire d'une personne", "listReturned": "liste des écarts après une restauration",
 	"listStops": "liste des personnes retenues", "listClearances": "liste des voyageurs écartés",
 	"suspended": "suspension", "expired": "expiration", "removed": "sortie de la liste", "active": "en vigueur",
 	"draft": "brouillon", "status": "état", "father": "père", "mother": "mère", "same": "concorde", "similar": "proche",

@@ -17,7 +17,8 @@ type ownerList map[string][]line
 
 // listCaseFaults returns one line for each fault, in words that are the same whenever a story is played.
 func (p *player) listCaseFaults() string {
-	faults := slices.Concat(p.listPostFaults(smuggler), p.listPostFaults(namesake), p.listStopFaults(), p.listVerdictFaults())
+	faults := slices.Concat(p.listPostFaults(smuggler), p.listPostFaults(namesake))
+	faults = slices.Concat(faults, p.listStopFaults(), p.listVerdictFaults(), p.listOutcomeFaults())
 	return strings.Join(faults, "\n")
 }
 
@@ -32,8 +33,38 @@ func (p *player) listPostFaults(person int) (faults []string) {
 	if got, want := record.Stop.Instruction.Order, w.listCaseOrders(person); !slices.Contains(want, string(got)) {
 		faults = append(faults, fmt.Sprintf("the order for the %s is %s, not %s", name, got, want[0]))
 	}
-	if must, isKnown := w.mustCallOwner(person); isKnown && must != (record.Attention == "call_owner") {
-		faults = append(faults, fmt.Sprintf("that the record of the %s has the attention call_owner is %t", name, !must))
+	got := pickWord(slices.Contains(caseAttentions, string(record.Attention)), string(record.Attention))
+	if want, isKnown := w.findAttention(person); isKnown && got != want {
+		faults = append(faults, fmt.Sprintf("the attention for the %s is %q, not %q", name, got, want))
+	}
+	queue := send[client.AdjudicationList](p, p.supervisor, "GET", "adjudications?attention=true&ticket="+record.Stop.Ticket, nil)
+	if got != "" && len(queue.Items) == 0 {
+		faults = append(faults, fmt.Sprintf("the record of the %s calls for attention, and is in no queue", name))
+	}
+	return faults
+}
+
+// listOutcomeFaults checks the person's case: it has each stop once, and says what has become of it.
+func (p *player) listOutcomeFaults() (faults []string) {
+	w := &p.truth
+	found := send[client.PersonCase](p, p.keeper, "GET", "entries/"+p.entries[firstWarrant]+"/case", nil)
+	for _, person := range travellers {
+		var got, want []string
+		for _, s := range found.Stops {
+			if slices.Contains(p.searches[person], s.Id) {
+				got = append(got, string(s.Outcome)+pickWord(s.HeldTwice, " twice"))
+			}
+		}
+		if s := w.arrived[person]; s.isStopped {
+			want = append(want, string(w.findOutcome(s))+pickWord(w.ownerKnowsOfTwo(), " twice"))
+		}
+		if w.arrived[person].hasStrayTicket {
+			want = append(want, string(outcomeWaiting))
+		}
+		slices.Sort(got)
+		if slices.Sort(want); !slices.Equal(got, want) {
+			faults = append(faults, fmt.Sprintf("the %s is in the case as %q, not %q", personNames[person], got, want))
+		}
 	}
 	return faults
 }
@@ -99,6 +130,9 @@ func (p *player) readChanges(cursor string) (ownerList, string) {
 	for hasMore := true; hasMore; {
 		page := send[client.EntryList](p, p.keeper, "GET", "entries?since="+url.QueryEscape(cursor), nil).Changes
 		for _, h := range page.Hits {
+			for _, id := range h.Replaces {
+				delete(list, id)
+			}
 			list[h.Id] = []line{{verdict: string(h.Verdict), measure: string(h.Measure), hasEscaped: h.Escaped}}
 		}
 		cursor, hasMore = page.Cursor, page.More

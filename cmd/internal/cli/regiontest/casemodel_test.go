@@ -41,6 +41,8 @@ type stopFacts struct {
 	end outcome
 	// hasStrayTicket tells that a second search of him waits as a stop of its own, and isJoined that one belongs to his stop.
 	hasStrayTicket, isJoined bool
+	// knowsOfEnd tells, in what has reached the owner, that the post of a sighting has heard of the warrant's end.
+	knowsOfEnd bool
 }
 
 // caseFacts is the part of the truth that only these stories use. Its arrays are by person.
@@ -101,6 +103,7 @@ func (w *truth) knowsOfEnd(person int) bool {
 func (w *truth) findNews(person int) stopFacts {
 	news := w.stops[person]
 	news.isJoined = false
+	news.knowsOfEnd = w.findOutcome(news) == outcomeSeen && news.end == "" && w.knowsOfEnd(person)
 	if !w.isStopAbroad(person) || w.isExecutedAtDesk {
 		return news
 	}
@@ -161,15 +164,29 @@ func (w *truth) listCaseOrders(person int) []string {
 	return []string{"act"}
 }
 
-// mustCallOwner reports whether the second line is called to a traveller's record, to speak with the owner. isKnown is false for
-// somebody who was handed over on a warrant that has ended since, unless there is a second prisoner to tell of.
-func (w *truth) mustCallOwner(person int) (must, isKnown bool) {
-	if w.hasOutcome(person, outcomeHandedOver) {
-		must = w.postKnowsOfTwo(person) && !w.isAuthorityTold[person]
-		return must, must || !w.isExecuted
+// caseAttentions are the reasons for attention that these stories check.
+var caseAttentions = []string{"held_twice", "raised", "call_owner"}
+
+// findAttention returns which of caseAttentions calls the second line to a traveller's record, or "". isKnown is false for somebody who
+// was handed over on a warrant that has ended since, unless there is a second prisoner to tell of.
+func (w *truth) findAttention(person int) (attention string, isKnown bool) {
+	isHandedOver := w.hasOutcome(person, outcomeHandedOver)
+	switch order := w.listCaseOrders(person)[0]; {
+	case w.postKnowsOfTwo(person) && !(isHandedOver && w.isAuthorityTold[person]):
+		return "held_twice", true
+	case isHandedOver:
+		return "", !w.isExecuted
+	case order == "confirm":
+		return "raised", true
+	case order == "call_owner":
+		return order, true
 	}
-	order := w.listCaseOrders(person)[0]
-	return order == "call_owner" || order == "confirm", true
+	return "", true
+}
+
+// isSightingInDoubt reports whether the owner has ended as executed a warrant on which he knows only of a sighting. Its post then calls.
+func (w *truth) isSightingInDoubt(s stopFacts) bool {
+	return w.findOutcome(s) == outcomeSeen && s.end == "" && s.knowsOfEnd
 }
 
 // line is what the owner reads of a stop. His stops have no verdict, and his changes and reports neither isHeld nor isTask.
@@ -185,7 +202,7 @@ func (w *truth) listOpenLines(person int) (lines []line) {
 		isTask := w.ownerKnowsOfTwo() || (s.isInCustody() && !w.isExecuted)
 		lines = append(lines, line{isHeld: true, measure: s.measure, isTask: isTask})
 	}
-	if w.findOutcome(s) == outcomeWaiting || s.hasStrayTicket {
+	if w.findOutcome(s) == outcomeWaiting || s.hasStrayTicket || w.isSightingInDoubt(s) {
 		lines = append(lines, line{})
 	}
 	return lines
@@ -198,7 +215,9 @@ func (w *truth) listEndedLines(person int) []line {
 	case outcomeEscaped:
 		return []line{{measure: s.measure, hasEscaped: true, isTask: !w.isExecuted && !w.isEscapeAnswered[person]}}
 	case outcomeSeen, outcomeReleased:
-		return []line{{measure: s.measure}}
+		if !w.isSightingInDoubt(s) {
+			return []line{{measure: s.measure}}
+		}
 	}
 	return nil
 }
@@ -235,7 +254,7 @@ func (w *truth) stopTraveller(person int, isElsewhere bool) bool {
 // confirmStop gives as many confirmations as are missing. One is enough only where no arrest was or is asked for.
 func confirmStop(w *truth, person int) bool {
 	s := &w.stops[person]
-	isCalledBack := w.hasOutcome(person, outcomeSeen) && !w.isToLocate && !w.isExecuted && !w.isCutOff(person)
+	isCalledBack := w.hasOutcome(person, outcomeSeen) && s.end == "" && !w.isToLocate && !w.isExecuted && !w.isCutOff(person)
 	if !w.hasOutcome(person, outcomeWaiting) && !isCalledBack {
 		return false
 	}
