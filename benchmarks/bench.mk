@@ -85,7 +85,7 @@ bench-post: build models $(VIGIE_LAST_RELEASE) ## bytes on an edge post's link: 
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) VIGIE_MODELS=$(abspath var/models) \
 	  VIGIE_TESTDATA=$(abspath $(VIGIE_TESTDATA)) $(GO) test -v -run '^$$' -bench . -benchtime 1x -timeout 30m ./benchmarks/postbench
 
-# COUNTRY=Posts or COUNTRY=History runs one part.
+# COUNTRY=Posts, COUNTRY=History or COUNTRY=BusyDay runs one part.
 COUNTRY = .
 bench-country: build ## three voters with 45 edge posts against one; daily work after ten times the history
 	VIGIE_BINARY=$(abspath bin/vigie) $(GO) test -v -run '^$$' -bench '$(COUNTRY)' -benchtime 1x -timeout 120m \

@@ -39,6 +39,8 @@ type history struct {
 	spare, listed []harness.ListedEntry
 	// ended is a withdrawn entry, of which each old arrest gets a copy.
 	ended string
+	// isOfToday puts the referrals that are filled in into the last hours.
+	isOfToday bool
 	// events and records count what has been filled in.
 	events, records int
 	// exports are the signed files that are still to be verified.

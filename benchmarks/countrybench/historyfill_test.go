@@ -132,8 +132,12 @@ func (h *history) measurePages(path string) (size int) {
 }
 
 // makeReferral returns a dismissed referral. The higher n, the older it is: the whole history covers 300 days, and ends two days ago.
+// 10,000 of today cover eight hours.
 func (h *history) makeReferral(n int, node watchlist.NodeID) watchlist.Adjudication {
 	days := 2 + float64(n)/(100**historyScale)
+	if h.isOfToday {
+		days = float64(n) / 30_000
+	}
 	at := h.began.Add(-time.Duration(days * float64(24*time.Hour))).UnixMilli()
 	id, post := uuid.NewSHA1(uuid.Nil, fmt.Append(nil, n)).String(), namePost(n%*postCount)
 	e := watchlist.Encounter{

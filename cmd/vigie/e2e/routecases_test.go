@@ -27,6 +27,8 @@ var routeCases = []struct {
 	{"wrong photo removed", playWrongPhoto},
 	{"unlinked and lifted", playUnlinkAndLift},
 	{"executed on another man", playWrongMan},
+	{"two held as one", playTwoHeld},
+	{"raised alert", playRaised},
 	{"whom to call", playWithdrawal},
 	{"extension", playExtension},
 	{"correction", playCorrection},
@@ -157,6 +159,32 @@ func playWrongMan(c *routeCase) {
 	c.deliverWords(c.keeper, []string{"WAITING", "TO DO: call " + c.route.country, "(ticket "}, "entry", "stops", p.id)
 	c.decide(waiting, "not_same_person")
 	c.deliverWords(c.keeper, []string{"entry relist " + p.id}, "entry", "stops", p.id)
+}
+
+// playTwoHeld has the owner's own desk arrest a second man. The owner then ends the alert, and means neither for sure.
+func playTwoHeld(c *routeCase) {
+	p := c.list(nil)
+	atOwners := c.world.beginCase(c.t, c.world.voter)
+	first, second := c.arrest(p), atOwners.makeHit(atOwners.search(p))
+	c.expectOrder(first, "call_owner", "Two travellers held as one", "Another traveller")
+	atOwners.expectOrder(second, "call_owner", "Another traveller")
+	c.keeper.has(c.keeper.ok("entry", "case", p.id), "URGENT", first, second)
+	c.end(p, "executed")
+	atOwners.decide(second, "not_same_person")
+	c.expectOrder(first, "call_owner", "another arrest")
+}
+
+func playRaised(c *routeCase) {
+	p := c.list(object{"action": "locate"})
+	record := c.report(c.officer, c.search(p), "confirmed").Id
+	c.deliverWords(c.keeper, []string{"Nobody is known", "Seen on"}, "entry", "stops", p.id)
+	c.change(p, object{"action": "arrest"})
+	c.expectOrder(record, "confirm", "now asks for an arrest")
+	c.second.until([]string{record, "RAISED"}, "hit", "list", "--attention")
+	c.keeper.lacks(c.keeper.ok("entry", "stops", p.id), "HELD")
+	c.decide(record, "confirmed")
+	c.expectOrder(record, "act")
+	c.deliverWords(c.keeper, []string{"HELD"}, "entry", "stops", p.id)
 }
 
 func playWithdrawal(c *routeCase) {

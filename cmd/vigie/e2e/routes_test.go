@@ -43,9 +43,11 @@ type route struct {
 
 // routeWorld is a country with a post or a partner on each route.
 type routeWorld struct {
-	t       *testing.T
-	owner   *clustertest.Cluster
-	keeper  *cli
+	t      *testing.T
+	owner  *clustertest.Cluster
+	keeper *cli
+	// voter is the owner's own desk.
+	voter   *route
 	persons atomic.Uint64
 	// postBinary is the program of the posts, or "" for this tree's.
 	postBinary string
@@ -134,7 +136,7 @@ const routePhone = "+221 33 000 00 00"
 func openOwner(t *testing.T) (*routeWorld, *route) {
 	w := &routeWorld{t: t, owner: startNodes(t, describeCountry("SEN"))}
 	voter := w.staff(&route{name: "voter", at: w.owner, centre: w.owner, setLink: func(*testing.T, bool) {}})
-	w.keeper = voter.admin
+	w.keeper, w.voter = voter.admin, voter
 	return w, voter
 }
 

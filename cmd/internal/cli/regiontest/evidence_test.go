@@ -143,10 +143,8 @@ func TestEvidenceAgainstALeadIsOnEverySurface(t *testing.T) {
 			p.region.PostLink.Mend()
 			for i, kind := range kinds {
 				shown[i]["court file"] = p.printFirstPage(administrator, records[i])
+				shown[i]["auditor's record"] = send[client.Adjudication](p, auditor, "GET", "adjudications/"+records[i], nil).View.Evidence
 				checkSurfaces(t, kind, shown[i])
-				if a := send[client.Adjudication](p, auditor, "GET", "adjudications/"+records[i], nil); len(a.View.Evidence) > 0 {
-					t.Error("an auditor, who opens no entry, is shown the evidence")
-				}
 			}
 		})
 	}
