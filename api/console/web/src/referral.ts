@@ -124,6 +124,7 @@ export function createVerdicts(lead: Schemas['Lead'], searched: Searched): Recor
       form.linked = own.filter((other) => other !== form)
       form.others = persons.filter((other) => other !== person).map(([first]) => forms[first.entry_id]!)
       form.hasPhoto = person.some((c) => c.faces.length)
+      form.refersOnly = !session.may('verdicts.decide') && person.some((c) => c.cleared?.in_doubt)
     }
   }
   for (const form of Object.values(forms)) form.siblings = Object.values(forms)

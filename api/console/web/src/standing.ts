@@ -4,14 +4,18 @@ import type { Schemas } from './api'
 export type Standing = Omit<Schemas['Referral'], 'searched_at' | 'changed_at' | 'advice'>
 
 /** The orders that take the place of a record's verdict on every screen, the most urgent first. */
-const overridingOrders = ['release', 'call_owner', 'compare_again', 'check_validity', 'other_lead', 'hand_over'] as const
+const overridingOrders = ['release', 'call_owner', 'confirm', 'compare_again', 'check_validity', 'other_lead', 'hand_over'] as const
 
 /** What a record means for the officer, the most urgent first. `awaits` asks for this officer's confirmation. */
 export const stages = [...overridingOrders, 'confirmed', 'awaits', 'not_same_person', 'inconclusive', 'closed', 'possible'] as const
 export type Stage = (typeof stages)[number]
 
-/** Returns the node's order if it takes the place of the verdict. */
-export const findOverride = (record?: Standing | null) => overridingOrders.find((order) => order === record?.instruction?.order)
+/** Reports whether a sighting needs a second confirmation, because its entry has come to ask for more. */
+export const isRaised = (record?: Standing | null) => record?.instruction?.order === 'confirm' && record.instruction.state === 'hit'
+
+/** Returns the node's order if it takes the place of the verdict. The order to confirm does so only on a raised alert. */
+export const findOverride = (record?: Standing | null) =>
+  overridingOrders.find((order) => order === record?.instruction?.order && (order !== 'confirm' || isRaised(record)))
 
 /** Gives a record's stage. */
 export function readStage(record: Standing): Stage {

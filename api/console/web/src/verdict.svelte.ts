@@ -27,6 +27,8 @@ export class VerdictForm {
   hasPhoto = $state(false)
   /** What whoever confirms is asked, if the face or the birth differs. The answer is the note. */
   question = $state.raw<Schemas['Advice']>()
+  /** Whether the second line alone decides, as on a cleared document that comes with the listed face. */
+  refersOnly = false
   /** No ground was given where one is needed. */
   lacking = $state(false)
   sending = $state(false)
@@ -124,7 +126,7 @@ export class VerdictForm {
 
   /** Those of the others on whom nothing was said. */
   get open() {
-    return this.others.filter((o) => !o.taken && !o.sending && !o.joined)
+    return this.others.filter((o) => !o.taken && !o.sending && !o.joined && !o.refersOnly)
   }
 
   /** Follows the record after a verdict. What the officer has just said needs no notice. */
@@ -152,11 +154,12 @@ export class VerdictForm {
     }
   }
 
-  async give() {
+  /** Sends the chosen verdict. That a passenger did not come needs no ground. */
+  async give(didNotCome?: true) {
     const { verdict } = this
-    this.lacking = verdict !== 'possible' && !this.grounds.length
+    this.lacking = verdict !== 'possible' && !this.grounds.length && !didNotCome
     if (!verdict || this.lacking || this.sending) return
-    const said = { verdict, grounds: $state.snapshot(this.grounds), ...(this.note.trim() && { note: this.note.trim() }) }
+    const said = { verdict, grounds: $state.snapshot(this.grounds), note: this.note.trim() || undefined, did_not_come: didNotCome }
     this.sending = true // before the others, which may be told to rule this one out
     this.problem = null
     if (verdict === 'not_same_person' && this.them) {

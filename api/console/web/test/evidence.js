@@ -114,7 +114,7 @@ test('the queue tells the two apart, and opens the warrant with the photo', asyn
   await look(office, 'queue')
   await findCard(namesake).click()
   await office.locator('.record .comparison', { hasText: 'Concorde' }).waitFor()
-  await checkInView(office.locator('.record').getByText(otherFace))
+  await checkInView(office.locator('.record .evidence-line', { hasText: otherFace }))
   await look(office, 'record-namesake')
 })
 

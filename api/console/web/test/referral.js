@@ -87,7 +87,7 @@ test('a scan is referred with its traveller, confirmed by two, and followed up',
 
   await office.getByRole('link', { name: 'Fiches' }).click()
   await office.getByRole('link', { name: wanted }).click()
-  await office.locator('.hits li', { hasText: /Rosso[^]*Même personne · Interpellation[^]*premiere\.ligne/ }).waitFor()
+  await office.locator('.met li', { hasText: /Retenu[^]*Rosso[^]*Identité présentée/ }).waitFor()
   await inspect(office, '8-entry', { fullPage: true })
   await office.getByRole('link', { name: 'Deuxième ligne' }).click()
 })

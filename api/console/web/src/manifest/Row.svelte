@@ -5,6 +5,7 @@
   import Instruction from '../parts/Instruction.svelte'
   import Warnings from '../parts/Warnings.svelte'
   import { to } from '../route.svelte'
+  import Absent from '../second/Absent.svelte'
   import { findOverride } from '../standing'
   import { advice, colon, word } from '../words.svelte'
   import Remarks from './Remarks.svelte'
@@ -19,6 +20,14 @@
   const needsVerdict = $derived(traveller.outcome === 'refer' && Object.keys(screening.getForms(traveller)).length > 0)
   const decided = $derived(!screening.listOpenForms(traveller).length)
   const forms = $derived(screening.getForms(traveller))
+  /** A referral of the passenger, while nobody has confirmed any of his leads. */
+  const waiting = $derived.by(() => {
+    const referred = Object.values(forms).filter((form) => form.said)
+    const isSeen = referred.some((form) => form.status === 'confirmed' || form.record?.awaits)
+    return isSeen ? undefined : referred.find((form) => form.status === 'possible' && !form.refersOnly)
+  })
+  /** What the node says of a lead that was closed here without a conclusion. */
+  const closed = $derived(Object.values(forms).find((form) => form.said === 'inconclusive' && !form.answer)?.record?.instruction)
 </script>
 
 {#snippet decision(id: string)}
@@ -62,6 +71,7 @@
     <p class="action">{found.number}{colon()}{forms[found.report_id]?.answer ? '' : advice(found.notice)}</p>
     {@render decision(found.report_id)}
   {/each}
+  {#if waiting}<Absent form={waiting} />{:else if closed}<p role="status">{advice(closed.advice)}</p>{/if}
   <Requests {traveller} />
   {#if traveller.outcome === 'none' && traveller.cleared}<p>{advice(traveller.cleared.advice)}</p>{/if}
   <Remarks {traveller} />

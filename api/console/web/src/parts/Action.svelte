@@ -2,7 +2,7 @@
   import type { Schemas } from '../api'
   import { readFacts } from '../facts'
   import { referrals } from '../referrals.svelte'
-  import type { Standing } from '../standing'
+  import { isRaised, type Standing } from '../standing'
   import { colon, t, word } from '../words.svelte'
   import EntryNow from './EntryNow.svelte'
 
@@ -11,7 +11,7 @@
   const action = $derived.by(() => {
     if (!record) return candidate.action
     const order = record.instruction?.order
-    if (order === 'decide' || order === 'confirm') return readFacts(record)?.action
+    if (order === 'decide' || order === 'confirm') return !isRaised(record) && readFacts(record)?.action
     return !record.measure && record.instruction?.action
   })
 </script>

@@ -10,6 +10,7 @@
   import { t } from '../words.svelte'
   import Acknowledge from './Acknowledge.svelte'
   import EntryNow from './EntryNow.svelte'
+  import Evidence from './Evidence.svelte'
   import Instruction from './Instruction.svelte'
 
   // What came of a referral. It takes the place of the outcome, and says what to do now.
@@ -38,6 +39,7 @@
   <span class="sign" aria-hidden="true">{signs[kind] ?? '!'}</span>
   <div>
     <Instruction record={answer} stage={kind} tag="h1" {name} ticket={!!lead} />
+    {#if lead && kind === 'call_owner'}<Evidence persons={answer.view?.evidence} part="doubts" />{/if}
     <EntryNow record={answer} before={candidate} />
     {#if kind === 'compare_again'}
       {#if lead}<a class="button" href={toComparison(answer.id)}>{t('notice.compare')}</a>{/if}

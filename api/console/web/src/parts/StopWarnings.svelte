@@ -7,9 +7,10 @@
   // The warnings of all of a traveller's leads, and whom to call.
   let { record, brief = false, ofPapers = [] }: { record: Standing; brief?: boolean; ofPapers?: Schemas['StopWarning'][] } = $props()
   const now = $derived(readFacts(record))
-  // A specimen is no danger, and is marked beside the traveller's name. An earlier arrest has a line of its own, as at the desk.
-  const given = $derived(record.view?.warnings?.filter(({ kind }) => kind !== 'specimen' && kind !== 'already_arrested') ?? [])
-  const arrests = $derived(record.view?.warnings?.filter(({ kind }) => kind === 'already_arrested') ?? [])
+  // A specimen is no danger, and is marked beside the traveller's name. An earlier arrest or clearance has a line of its own.
+  const isNote = ({ kind }: Schemas['StopWarning']) => kind === 'already_arrested' || kind === 'cleared_document'
+  const given = $derived(record.view?.warnings?.filter((one) => one.kind !== 'specimen' && !isNote(one)) ?? [])
+  const notes = $derived(record.view?.warnings?.filter(isNote) ?? [])
   // An edge post whose home runs release 1.0.0 has no record, and so no view.
   const warnings = $derived(record.view ? [...new Set([...given, ...ofPapers].map(({ text }) => advice(text)))]
     : [...(now?.warnings ?? []).map((danger) => t(`card.warning.${danger}`)), ...(now?.caveats ?? [])])
@@ -23,4 +24,4 @@
     {#if contact}<p>{t('card.contact', { contact: '' })}<bdi>{contact}</bdi></p>{/if}
   </div>
 {/if}
-{#each arrests as { text }, i (i)}<p class="problem entry-note"><span aria-hidden="true">▲</span> {advice(text)}</p>{/each}
+{#each notes as { text }, i (i)}<p class="problem entry-note"><span aria-hidden="true">▲</span> {advice(text)}</p>{/each}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte'
+  import type { Schemas } from '../api'
   import { wordInstruction, wordOutlook } from '../instruction'
   import { isDue } from '../referral'
   import { toComparison } from '../route.svelte'
@@ -10,14 +11,26 @@
   import Problem from './Problem.svelte'
 
   // second: for the second line, which decides, notes more, and may open a decided record again.
+  // allowed: the verdicts that the node takes from the second line.
   // onDocument: the verdict is on a reported document.
   // compare: shows the entry as it is now, on the screen that is itself the comparison.
   // concealed: the screen shows nothing of the entry, so no verdict is offered on it.
-  type Props = { form: VerdictForm; second?: boolean; decided?: boolean; onDocument?: boolean; concealed?: boolean; compare?: () => void }
-  let { form, second = false, decided = false, onDocument = false, concealed = false, compare }: Props = $props()
+  type Props = {
+    form: VerdictForm
+    second?: boolean
+    allowed?: Schemas['Verdict'][]
+    onDocument?: boolean
+    concealed?: boolean
+    compare?: () => void
+  }
+  let { form, second = false, allowed, onDocument = false, concealed = false, compare }: Props = $props()
   const id = $props.id()
   const signs = { possible: '→', confirmed: '=', not_same_person: '≠', inconclusive: '?' }
-  const offered = $derived(decided ? verdicts.slice(0, 1) : second || form.answer ? verdicts.slice(1) : verdicts)
+  const decided = $derived(allowed && !allowed.includes('confirmed'))
+  const offered = $derived.by(() => {
+    if (decided || (form.refersOnly && !form.answer)) return verdicts.slice(0, 1)
+    return allowed ?? (form.answer ? verdicts.slice(1) : verdicts)
+  })
   const answer = $derived(form.answer)
   const settled = $derived(answer && !['confirm', 'compare_again'].includes(answer.instruction?.order ?? ''))
   // The buttons come back by themselves when the second line has confirmed and needs a second person.
@@ -99,7 +112,7 @@
         {/if}
       {/if}
     </div>
-    {#if second || (taken.status === 'possible' && !form.joined && !concealed)}
+    {#if second || (taken.status === 'possible' && !form.joined && !concealed && !form.refersOnly)}
       <button type="button" class="quiet" onclick={again}>{t(decided ? 'verdict.reopen' : 'verdict.again')}</button>
     {/if}
   {:else if form.joined && !offering}
@@ -119,7 +132,7 @@
         <button type="button" aria-pressed={form.verdict === v} aria-disabled={form.sending} aria-keyshortcuts="Alt+{verdicts.indexOf(v) + 1}" onclick={() => choose(v)}>
           <span class="sign {v}" aria-hidden="true">{signs[v]}</span>
           <span>
-            {v !== 'possible' ? nameVerdict(v, onDocument) : t(decided ? 'verdict.reopen' : 'verdict.pass')}
+            {v !== 'possible' ? nameVerdict(v, onDocument) : t(second ? 'verdict.reopen' : 'verdict.pass')}
             <kbd aria-hidden="true">Alt+{verdicts.indexOf(v) + 1}</kbd>
           </span>
         </button>

@@ -1,8 +1,10 @@
 <script lang="ts">
+  import type { Schemas } from '../api'
+  import { advice } from '../words.svelte'
   import { formatValue, labels, type Row } from './comparison'
   import { t } from './words'
 
-  let { rows }: { rows: Row[] } = $props()
+  let { rows, face }: { rows: Row[]; face?: Schemas['EvidenceLine'] } = $props()
   const signs = { same: '=', similar: '≈', different: '≠', unknown: '?' }
   const ranks = { different: 0, similar: 1, same: 2, unknown: 3 }
   const sorted = $derived([...rows].sort((a, b) => ranks[a.agreement] - ranks[b.agreement]))
@@ -17,6 +19,12 @@
     </tr>
   </thead>
   <tbody>
+    {#if face}
+      <tr data-agreement={face.side === 'against' ? 'different' : undefined}>
+        <th scope="row">{t('sides.face')}</th>
+        <td colspan={sides.length}>{advice(face.text)}</td>
+      </tr>
+    {/if}
     {#each sorted as row (row.field)}
       <tr data-agreement={row.agreement}>
         <th scope="row">

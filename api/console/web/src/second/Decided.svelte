@@ -12,6 +12,7 @@
   import Input from '../office/parts/Input.svelte'
   import DataTable from '../office/table/DataTable.svelte'
   import { t } from '../office/words'
+  import Evidence from '../parts/Evidence.svelte'
   import { begin, to } from '../route.svelte'
   import { moment } from '../words.svelte'
   import { nameStatus } from './names'
@@ -25,11 +26,17 @@
     { head: t('entries.case') },
     { head: t('decided.outcome') },
   ])
+  const outcomes = $derived([
+    ['', t('all')] as const,
+    ...verdicts.map((verdict) => [verdict, t(`verdict.${verdict}`)] as const),
+    ['against_face', t('decided.against_face')] as const,
+  ])
   onMount(begin)
 
   function load({ words, sort, offset, limit }: Query): Promise<Schemas['AdjudicationList']> {
-    const status = (place.filters.status || undefined) as Schemas['Verdict'] | undefined
-    const query = { sort, offset, limit, status, changed_within: words ? 0 : Number(place.filters.days) }
+    const chosen = place.filters.status as Schemas['Verdict'] | 'against_face' | ''
+    const outcome = chosen === 'against_face' ? { against_face: true } : { status: chosen || undefined }
+    const query = { sort, offset, limit, ...outcome, changed_within: words ? 0 : Number(place.filters.days) }
     return answer(api.GET('/v1/adjudications', { params: { query, header: makeSearchHeader(words) } }))
   }
 </script>
@@ -39,8 +46,7 @@
   <DataTable {place} {columns} {load} label={t('decided.title')} searchLabel={t('decided.words')} none={t('decided.none')}
     usualSort="-searched_at">
     {#snippet filters()}
-      <Input label={t('decided.outcome')} at="/status" bind:value={place.filters.status}
-        options={[['', t('all')], ...verdicts.map((verdict) => [verdict, t(`verdict.${verdict}`)] as const)]} />
+      <Input label={t('decided.outcome')} at="/status" bind:value={place.filters.status} options={outcomes} />
       {#if !place.typed.trim()}
         <Input label={t('figures.period')} at="/changed_within" bind:value={place.filters.days}
           options={[['30', t('decided.days', { n: 30 })], ['365', t('decided.days', { n: 365 })], ['0', t('all')]]} />
@@ -53,7 +59,10 @@
       <td><bdi>{a.post}</bdi></td>
       <td><bdi>{a.entry_name ?? a.document?.number ?? '–'}</bdi></td>
       <td><bdi>{a.case_reference}</bdi></td>
-      <td>{nameStatus(a)}</td>
+      <td>
+        {nameStatus(a)}
+        {#if a.steps.some((step) => step.verdict === 'confirmed')}<Evidence persons={a.view?.evidence} part="doubts" />{/if}
+      </td>
     {/snippet}
   </DataTable>
 </main>

@@ -17,6 +17,8 @@
 
   let { id }: { id: string } = $props()
   const refreshEvery = 60_000
+  /** How many of the first groups a screen reader announces at once. */
+  const announced = groups.indexOf('held')
 
   const isCutOff = $derived(session.me?.stamp.connected === false)
   const isLive = $derived(queue.live && session.reachable)
@@ -37,8 +39,9 @@
   const present = $derived(queue.cards.filter((a) => isPresent(a) && postFilter.admits(a)).length)
   const opened = $derived(queue.records?.find((a) => a.id === id))
   const isOpen = (a: Standing) => !!opened && findStopId(a) === findStopId(opened)
-  const otherReleases = $derived(queue.list('release').filter((a) => !isOpen(a)).length)
-  const otherCalls = $derived(queue.list('call_owner').filter((a) => !isOpen(a)).length)
+  const countOthers = (group: Group) => queue.list(group).filter((a) => !isOpen(a)).length
+  const otherReleases = $derived(countOthers('release'))
+  const otherCalls = $derived(countOthers('held_twice') + countOthers('call_owner'))
 </script>
 
 {#snippet rows(group: Group)}
@@ -67,8 +70,8 @@
     {#each losses as notice (notice)}<p class="problem" role="alert">{notice}</p>{/each}
     <PostChoice />
     {#if chime.on && chime.blocked}<p class="problem" role="status">{t('queue.sound.blocked')}</p>{/if}
-    <div aria-live="assertive">{@render rows('call_owner')}{@render rows('release')}</div>
-    {#each groups.slice(2) as group (group)}
+    <div aria-live="assertive">{#each groups.slice(0, announced) as group (group)}{@render rows(group)}{/each}</div>
+    {#each groups.slice(announced) as group (group)}
       {#if group === 'decided'}<p><a class="button" href={to('second', 'decided')}>{t('queue.older')}</a></p>{/if}
       {@render rows(group)}
     {/each}

@@ -9,13 +9,14 @@
   import { to } from '../route.svelte'
   import { session } from '../session.svelte'
   import { findOverride } from '../standing'
-  import { nameVerdict } from '../verdict.svelte'
   import { advice, colon, moment } from '../words.svelte'
+  import Absent from './Absent.svelte'
   import CaseFacts from './CaseFacts.svelte'
   import Clearance from './Clearance.svelte'
+  import { findFaceLine } from './comparison'
   import Entry from './Entry.svelte'
   import FollowUps from './FollowUps.svelte'
-  import { describeStay, nameAccount } from './names'
+  import { describeStay, nameAccount, nameStep } from './names'
   import Notices from './Notices.svelte'
   import { opened } from './record.svelte'
   import ReportedDocument from './ReportedDocument.svelte'
@@ -39,6 +40,12 @@
   const who = (s: Schemas['VerdictStep']) => (mine(s) ? t('record.you') : `${t(`record.role.${s.role}`)} ${nameAccount(s.by, s.by_login)}`)
 
   const order = $derived(`${a?.instruction?.order} ${a?.stop?.instruction.order}`)
+
+  /** Reports whether a traveller was referred, and nothing shows that anybody has seen him. */
+  function mayBeAbsent(record: Schemas['Adjudication']): boolean {
+    const isOnlyReferred = record.steps.length > 0 && record.steps.every((step) => step.verdict !== 'confirmed')
+    return isOnlyReferred && !record.view?.custody?.length && !findFaceLine(record, one.evidence)
+  }
 
   /** Brings the traveller to the top of the screen, with his warnings and each new order. */
   function begin(title: HTMLElement) {
@@ -86,8 +93,9 @@
     <Traveller {one} record={a}>
       {#if one.mustLookAgain}<p class="problem">{t('changed.above')}</p>{/if}
       {#if decides && verdicts.length && !isReviewed}
-        <Verdict form={one.verdict} second decided={!isOpen} onDocument={!!a.document} />
+        <Verdict form={one.verdict} second allowed={verdicts} onDocument={!!a.document} />
       {/if}
+      {#if decides && isOpen && mayBeAbsent(a)}<Absent form={one.verdict} />{/if}
     </Traveller>
     <Warrants view={a.view} />
     {#if one.entry}<CaseFacts entry={one.entry} />{/if}
@@ -99,7 +107,7 @@
       <ol class="steps">
         {#each a.steps as s, i (i)}
           <li>
-            <strong class:void={s.void}>{s.splits ? t('split.step') : nameVerdict(s.verdict, !!a.document)}</strong>
+            <strong class:void={s.void}>{nameStep(s, !!a.document)}</strong>
             {#if s.grounds?.length}<span>{s.grounds.map((g) => t(`ground.${g}`)).join(' · ')}</span>{/if}
             <span class="hint">{who(s)}, {t('queue.at', { post: s.post || t('status.nopost'), time: moment(s.at) })}</span>
             {#if s.note}<span class="note">« <bdi>{s.note}</bdi> »</span>{/if}

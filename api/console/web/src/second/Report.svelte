@@ -1,11 +1,13 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../api'
-  import { nameMeasure } from '../instruction'
   import Problem from '../parts/Problem.svelte'
+  import { to } from '../route.svelte'
   import { session } from '../session.svelte'
   import { surely } from '../surely'
   import { colon, country, moment } from '../words.svelte'
   import Entry from './Entry.svelte'
+  import InFavour from './InFavour.svelte'
+  import { describeReport, nameReport } from './reports'
   import { t } from './words'
 
   let { of: r, read }: { of: Schemas['HitReport']; read: () => Promise<void> } = $props()
@@ -35,7 +37,9 @@
 </script>
 
 <article class="entry report">
-  <strong>{country(r.partner)}{colon()}{t(`verdict.${r.verdict}`)}{r.measure ? ` · ${nameMeasure(r.measure, r.escaped)}` : ''}</strong>
+  <strong>{country(r.partner)}{colon()}{nameReport(r)}</strong>
+  <span>{describeReport(r)}</span>
+  <InFavour lines={r.in_favour} />
   {#if r.cleared_until}<span class="mark">{t('reports.cleared', { time: moment(r.cleared_until) })}</span>{/if}
   <span>{t('queue.at', { post: r.post || t('status.nopost'), time: moment(r.at) })}</span>
   <span class="hint id">{t('reports.officer', { officer: r.officer, entry: r.entry_id })}</span>
@@ -49,7 +53,11 @@
   {#if entry}<Entry {entry} />{/if}
   <Problem of={problem} />
   <div class="row">
-    {#if !entry && session.may('entries.read')}<button type="button" aria-disabled={busy} onclick={show}>{t('reports.entry')}</button>{/if}
+    {#if r.on_document}
+      {#if session.may('documents.read')}<a class="button" href={to('documents', r.entry_id)}>{t('reports.document')}</a>{/if}
+    {:else if !entry && session.may('entries.read')}
+      <button type="button" aria-disabled={busy} onclick={show}>{t('reports.entry')}</button>
+    {/if}
     {#if received && !r.answered_at && session.may('verdicts.decide')}<button type="button" aria-disabled={busy} onclick={acknowledge}>{t('reports.acknowledge')}</button>{/if}
   </div>
 </article>

@@ -5,6 +5,7 @@
   import { session } from '../session.svelte'
   import { nameVerdict } from '../verdict.svelte'
   import { listed } from '../words.svelte'
+  import { isAbsent } from './names'
   import type { Opened } from './record.svelte'
   import { t } from './words'
 
@@ -20,7 +21,7 @@
     shown.choose(verdict)
     shown.grounds = on
     shown.note = ''
-    await shown.give()
+    await shown.give((verdict === record.status && isAbsent(record)) || undefined)
     if (verdict === 'possible') shown.taken = null
   }
 </script>
@@ -31,7 +32,8 @@
 
 <div class="review">
   {#if record.attention === 'dismissed'}
-    {@const grounds = listed(given.map((g) => t(`ground.${g}`).toLowerCase()))}
+    {@const said = isAbsent(record) ? [t('absent.said')] : given.map((g) => t(`ground.${g}`))}
+    {@const grounds = listed(said).toLowerCase()}
     <p>{t(record.overruled ? 'attention.overruled.help' : 'attention.dismissed.help', { grounds })}</p>
     {#if verdicts.includes(record.status)}
       <button type="button" aria-disabled={form.sending} onclick={() => give(record.status, given)}>{t('attention.agree')}</button>

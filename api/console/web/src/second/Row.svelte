@@ -52,7 +52,8 @@
 
 <a class="entry" data-group={group} data-order={order} href={to('second', a.id)} aria-current={open ? 'true' : undefined}>
   <Who record={a} note={describeStay(a)} />
-  {#if group !== 'decided'}<StopWarnings record={a} brief /><Evidence persons={a.view?.evidence} />{/if}
+  {#if group !== 'decided'}<StopWarnings record={a} brief /><Evidence persons={a.view?.evidence} />
+  {:else if a.status === 'confirmed'}<Evidence persons={a.view?.evidence} part="doubts" />{/if}
   <strong class="task">{task}</strong>
   <span class="gist">
     <span class="subject">{nameSubject(a)}</span>

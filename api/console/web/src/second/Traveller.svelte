@@ -11,7 +11,7 @@
   import { findQuestion, findStopId } from '../standing'
   import { colon, listed } from '../words.svelte'
   import { AttachmentView } from './attachment.svelte'
-  import { listChecks, listRows } from './comparison'
+  import { findFaceLine, listChecks, listRows } from './comparison'
   import Comparison from './Comparison.svelte'
   import Correction from './Correction.svelte'
   import Original from './Original.svelte'
@@ -71,7 +71,7 @@
       </div>
     {/if}
     <div>
-      {#if rows.length}<Comparison {rows} />{/if}
+      {#if rows.length}<Comparison {rows} face={findFaceLine(record, one.evidence)} />{/if}
       <Problem of={view.problem} />
       {#if view.found && view.found.state !== 'present'}
         <p role="status">{t(view.found.lost ? 'traveller.lost' : `traveller.${view.found.state}`)}</p>

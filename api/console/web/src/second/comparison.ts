@@ -1,4 +1,5 @@
 import type { Schemas } from '../api'
+import type { Standing } from '../standing'
 import { country, date, listed, word } from '../words.svelte'
 import { t } from './words'
 
@@ -28,6 +29,12 @@ export function listRows(attachment: Schemas['Attachment'] | null, entry: Schema
     makeRow('mother', [person?.parents?.mother], [entry?.parents?.mother]),
     makeRow('document', person?.documents?.map(formatDocument), entry?.documents?.map(formatDocument)),
   ].filter((row) => row.traveller.length + row.entry.length)
+}
+
+/** Returns what the node says of the traveller's face beside a record's listed person, if the two were compared. */
+export function findFaceLine(record: Standing, evidence?: Schemas['PersonEvidence'][]): Schemas['EvidenceLine'] | undefined {
+  const person = evidence?.find(({ entry_ids }) => entry_ids.includes(record.entry_id))
+  return person?.lines.find(({ side, kinds }) => side !== 'not_compared' && kinds?.includes('face'))
 }
 
 export function formatValue(field: Row['field'], value: string): string {

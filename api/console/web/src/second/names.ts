@@ -10,9 +10,20 @@ import { t } from './words'
 /** Names an account by its login. Where the node knows none, as for an edge post's, the end of the id tells accounts apart. */
 export const nameAccount = (id: string, login: string | undefined) => login ?? `…${id.slice(-6)}`
 
+/** Reports whether a record was closed because its passenger never came. */
+export const isAbsent = ({ status, steps }: Schemas['Adjudication']) =>
+  status === 'inconclusive' && Boolean(steps.filter((step) => !step.late && !step.void).at(-1)?.did_not_come)
+
+/** Words one verdict of a record. */
+export function nameStep(step: Schemas['VerdictStep'], onDocument: boolean): string {
+  if (step.splits) return t('split.step')
+  return step.did_not_come ? t('absent.said') : nameVerdict(step.verdict, onDocument)
+}
+
 /** Says how a record stands, with the last thing that followed a hit. */
 export function nameStatus(record: Schemas['Adjudication']): string {
   if (record.attention === 'skipped') return t(record.unsettled ? 'attention.question' : 'attention.skipped')
+  if (isAbsent(record)) return t('absent.said')
   const last = record.follow_ups?.at(-1)
   return nameVerdict(record.status, !!record.document) + (last ? ` · ${nameMeasure(last.measure, last.escaped)}` : '')
 }

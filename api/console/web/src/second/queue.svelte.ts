@@ -10,6 +10,9 @@ const pause = 2000
 
 type Adjudication = Schemas['Adjudication']
 
+/** The groups in which an order is to be carried out. */
+const orderGroups: Group[] = ['held_twice', 'call_owner', 'release', 'raised', 'held']
+
 /**
  * What waits for the second line, and what was decided last, as it changes. After a lost
  * link it goes on from the place where it was, and misses nothing.
@@ -145,7 +148,7 @@ class Queue {
     if (this.records) announce([...all.values()].filter((a) => !before.has(a.id) || findGroup(before.get(a.id)!) !== findGroup(a)))
     this.records = [...all.values()].sort((a, b) => (after(a.place, b.place) ? -1 : 1))
     const waiting = this.list('waiting')
-    session.orders = this.list('release').length + this.list('call_owner').length + this.list('held').length
+    session.orders = this.cards.filter((a) => orderGroups.includes(findGroup(a))).length
     session.waiting = waiting.length + session.orders
     keepPreviews(waiting)
   }
@@ -154,7 +157,7 @@ class Queue {
 /** Sounds for records that have entered a group. One's own search is silent: the traveller of a discreet check would hear it. */
 function announce(moved: Adjudication[]) {
   if (moved.some((a) => findGroup(a) === 'release')) chime.play('release')
-  else if (moved.some((a) => ['call_owner', 'held', 'conflict'].includes(findGroup(a)))) chime.play('waiting')
+  else if (moved.some((a) => [...orderGroups, 'conflict'].includes(findGroup(a)))) chime.play('waiting')
   else if (moved.some((a) => findGroup(a) === 'waiting' && a.searched_by !== session.me?.id)) chime.play('waiting')
 }
 

@@ -68,10 +68,10 @@ class CheckedVerdict extends VerdictForm {
     }), () => void one.read())
   }
 
-  override async give() {
+  override async give(didNotCome?: true) {
     if (this.sending) return
     this.revision = this.one.seenRevision
-    if (this.verdict === 'possible' || this.grounds.length) {
+    if (this.verdict === 'possible' || this.grounds.length || didNotCome) {
       this.sending = true
       const holds = await this.one.recheck()
       this.sending = false
@@ -79,7 +79,7 @@ class CheckedVerdict extends VerdictForm {
       if (!holds) return
     }
     const { resets } = this.one
-    await super.give()
+    await super.give(didNotCome)
     // The news that this verdict is void may have overtaken its answer.
     if (this.one.resets !== resets) this.taken = null
   }

@@ -1,14 +1,16 @@
 // Where a record stands in the second line's queue.
 import type { Schemas } from '../api'
 import { readFacts } from '../facts'
-import { listLeading, listSameStop } from '../standing'
+import { isRaised, listLeading, listSameStop } from '../standing'
 
 type Adjudication = Schemas['Adjudication']
 /** The groups of the queue, from its top. */
-export const groups = ['call_owner', 'release', 'held', 'waiting', 'conflict', 'review', 'decided'] as const
+export const groups = ['held_twice', 'call_owner', 'release', 'raised', 'held', 'waiting', 'conflict', 'review', 'decided'] as const
 export type Group = (typeof groups)[number]
 
-export function findGroup({ attention, conflict, instruction, stop }: Adjudication): Group {
+export function findGroup(record: Adjudication): Group {
+  const { attention, conflict, instruction, stop } = record
+  if (attention === 'held_twice' || attention === 'raised') return attention
   if (stop?.at_post) {
     const { order } = stop.instruction
     if (order === 'release' || order === 'call_owner') return order
@@ -16,6 +18,7 @@ export function findGroup({ attention, conflict, instruction, stop }: Adjudicati
   }
   if (attention === 'release' || attention === 'call_owner' || (attention === 'conflict' && conflict)) return attention
   if (attention) return 'review'
+  if (isRaised(record)) return 'decided' // Its traveller was seen too long ago to be near the post.
   const order = instruction?.order
   return order === 'decide' || order === 'confirm' || order === 'compare_again' ? 'waiting' : 'decided'
 }
@@ -32,8 +35,12 @@ export const isDangerous = (a: Adjudication) => [readFacts(a), ...(a.stop?.leads
 /** Returns when the traveller was stopped, in Unix milliseconds. */
 export const findStart = (a: Adjudication) => Date.parse(a.stop?.since ?? a.searched_at)
 
-/** The action that is ordered or, before a decision, that the entry asks for. Readers who are not told get the record's first one. */
+/**
+ * The action that is ordered or, before a decision, that the entry asks for. Readers who are not told get the record's first one.
+ * A raised alert has none until its second confirmation.
+ */
 export function findAction(a: Adjudication) {
+  if (isRaised(a)) return undefined
   if (!a.instruction?.verdicts?.includes('confirmed')) return a.instruction?.action
   const now = readFacts(a)
   return now?.unknown || now?.may_have_expired ? undefined : (now?.action ?? a.action)

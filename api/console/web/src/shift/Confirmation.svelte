@@ -17,13 +17,14 @@
   import { to } from '../route.svelte'
   import { AttachmentView } from '../second/attachment.svelte'
   import Comparison from '../second/Comparison.svelte'
+  import { findFaceLine } from '../second/comparison'
   import { FollowUpForm } from '../second/followup.svelte'
   import FollowUps from '../second/FollowUps.svelte'
   import { findPresented } from '../second/presented.svelte'
   import { scrollToTraveller } from '../second/scroll'
   import '../second/second.css'
   import { session } from '../session.svelte'
-  import { findLeading, findQuestion, findStopId, readStage } from '../standing'
+  import { findLeading, findQuestion, findStopId, isRaised, readStage } from '../standing'
   import { wordBirths } from '../words.svelte'
   import { describeStay } from './stay'
   import { t } from './words'
@@ -40,7 +41,7 @@
   form.hasPhoto = faces.length > 0
   const followUp = new FollowUpForm(referrals)
   const view = new AttachmentView()
-  const isOpen = $derived(form.status === 'possible')
+  const isOpen = $derived(form.status === 'possible' || (isRaised(form.record) && Boolean(referral.receipt)))
   const isAsked = $derived(isOpen && Boolean(referral.receipt))
   // Once this lead is decided, the page is about the one that gives the traveller's order.
   const record = $derived(isOpen ? (form.record ?? referral) : findLeading(form.record ?? referral, referrals.items))
@@ -82,7 +83,7 @@
       {#if receipt && faces.length && !readEnding(referral) && !form.isOutdated}
         <Photos {faces} {receipt} {probe} others={probe ? [] : view.photos} />
       {/if}
-      {#if view.found?.comparison?.length}<Comparison rows={view.found.comparison} />
+      {#if view.found?.comparison?.length}<Comparison rows={view.found.comparison} face={findFaceLine(referral, evidence)} />
       {:else if shown?.births?.length}<p>{t('card.born', { dates: wordBirths(shown.births).join(' ; ') })}</p>{/if}
       <Problem of={view.problem} />
       {#if isAsked && !probe}<p>{t('shift.compare')}</p>{/if}

@@ -2,6 +2,7 @@
   import type { Schemas } from '../api'
   import Acknowledge from '../parts/Acknowledge.svelte'
   import EntryNow from '../parts/EntryNow.svelte'
+  import Evidence from '../parts/Evidence.svelte'
   import Instruction from '../parts/Instruction.svelte'
   import OtherLeads from '../parts/OtherLeads.svelte'
   import StopWarnings from '../parts/StopWarnings.svelte'
@@ -21,6 +22,7 @@
 <li class={findOverride(r) ? '' : r.status}>
   <Who record={r} note={describeStay(r)} />
   <StopWarnings record={r} brief={!r.stop?.held} />
+  <Evidence persons={r.view?.evidence} part="doubts" />
   <div class="order-box" data-order={findOverride(r)}><Instruction record={r} ticket={false} /></div>
   <OtherLeads record={r} />
   {#if referrals.current || r.stop?.held || r.instruction?.has_dissent || (isNew && !request)}<EntryNow record={r} />{/if}

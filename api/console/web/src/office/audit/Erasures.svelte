@@ -44,7 +44,9 @@
             <p>{t('erasures.unconfirmed', { names: [...(e.posts ?? []), ...(e.partners ?? [])].join(', ') })}</p>
           {/if}
           {#if e.hits}<p>{t('erasures.hits')} <span class="id">{e.hits.join(', ')}</span></p>{/if}
-          {#if !e.traces_on.length && !e.posts && !e.partners && !e.hits}{t('erasures.gone')}{/if}
+          {#if e.hits_abroad}<p>{t('erasures.abroad')} <span class="id">{e.hits_abroad.join(', ')}</span></p>{/if}
+          {#if e.shared}<p>{t('erasures.shared')}</p>{/if}
+          {#if !e.traces_on.length && !e.posts && !e.partners && !e.hits && !e.shared}{t('erasures.gone')}{/if}
         </td>
       {/snippet}
     </Table>

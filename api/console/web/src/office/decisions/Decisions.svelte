@@ -1,7 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../../api'
-  import { nameMeasure } from '../../instruction'
+  import InFavour from '../../second/InFavour.svelte'
+  import { describeReport, nameReport } from '../../second/reports'
+  import { t as second } from '../../second/words'
   import { session } from '../../session.svelte'
   import { country, moment, wordBirths } from '../../words.svelte'
   import Shown from '../parts/Shown.svelte'
@@ -54,8 +56,10 @@
         <td>
           {t(`decisions.${item.state}`)}
           {#if report}
-            {@const measure = report.measure && nameMeasure(report.measure, report.escaped)}
-            <span class="note">{join(t(`verdict.${report.verdict}`), measure, report.post, moment(report.at))}</span>
+            <span class="note">{join(nameReport(report), report.post, moment(report.at))}</span>
+            <span class="note">{describeReport(report)}</span>
+            {#if report.cleared_until}<span class="note">{second('reports.cleared', { time: moment(report.cleared_until) })}</span>{/if}
+            <InFavour lines={report.in_favour} />
           {/if}
           {#each item.steps ?? [] as step, i (i)}
             <span class="note">{join(moment(step.at), step.by, t(`decide.${step.decision}`), step.reference)}</span>

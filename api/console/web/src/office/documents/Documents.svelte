@@ -87,7 +87,7 @@
   {#snippet links()}<span class="note">{t('documents.help')}</span>{/snippet}
   {#snippet row(r)}
     {@const standing = r.withdrawn ? t('status.withdrawn') : r.counts ? t(`report.${r.status}`) : t('status.expired')}
-    <th scope="row"><span class="short">{nameNumbers(r)}</span><span class="note">{country(r.issuer)}</span></th>
+    <th scope="row"><a class="short" href={to('documents', r.id)}>{nameNumbers(r)}</a><span class="note">{country(r.issuer)}</span></th>
     <td>{t(`document.${r.type}`)}</td>
     <td><span class="tag" class:withdrawn={!r.counts}>{standing}</span></td>
     <td>{date(r.reported)}</td>

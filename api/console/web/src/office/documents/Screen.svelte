@@ -2,6 +2,7 @@
   import { to } from '../../route.svelte'
   import { session } from '../../session.svelte'
   import Import, { wipeUploads } from '../imports/Import.svelte'
+  import PersonCase from '../lifecycle/PersonCase.svelte'
   import '../office.css'
   import PostsToCall from '../parts/PostsToCall.svelte'
   import { t } from '../words'
@@ -18,5 +19,9 @@
     <p><a class="back" href={to('documents')}>← {t('documents.title')}</a></p>
     <h1>{t('import.documents')}</h1>
     <Import kind={documents} />
+  {:else if id}
+    <p><a class="back" href={to('documents')}>← {t('documents.title')}</a></p>
+    <h1>{t('referred.unknown')}</h1>
+    {#key id}<PersonCase {id} />{/key}
   {:else}<Documents />{/if}
 </main>

@@ -9,6 +9,7 @@
   import Clearances from '../lifecycle/Clearances.svelte'
   import End from '../lifecycle/End.svelte'
   import Merge from '../lifecycle/Merge.svelte'
+  import PersonCase from '../lifecycle/PersonCase.svelte'
   import Relist from '../lifecycle/Relist.svelte'
   import Stops from '../lifecycle/Stops.svelte'
   import { t as lifecycle } from '../lifecycle/words'
@@ -18,7 +19,6 @@
   import PostsToCall from '../parts/PostsToCall.svelte'
   import Shown from '../parts/Shown.svelte'
   import { to } from '../../route.svelte'
-  import EntryHits from '../../second/EntryHits.svelte'
   import Preview from '../partners/Preview.svelte'
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
@@ -143,7 +143,10 @@
       {/key}
       <div class="top">{@render actions(e)}</div>
     {/if}
-    {#if session.may('verdicts.decide')}<Clearances {id} />{/if}
+    {#if session.may('cases.read')}
+      {#if e.status !== 'draft'}{#key e.revision}<PersonCase {id} />{/key}{/if}
+      <Clearances {id} />
+    {/if}
     <div class="halves">
       <section class="panel" aria-labelledby="said">
         <h2 id="said">{t('entry.said')}</h2>
@@ -163,7 +166,6 @@
       </div>
     </div>
 
-    {#if session.may('verdicts.read')}<EntryHits {id} />{/if}
     {#if mine(e)}
       {#if !over(e) && session.may('entries.decide')}<AlertOverride entry={e} changed={() => entry.look()} />{/if}
       <History {id} revision={e.revision} />

@@ -2,6 +2,7 @@
   import { untrack } from 'svelte'
   import { answer, api, Refused, type Schemas } from '../../api'
   import { to } from '../../route.svelte'
+  import InFavour from '../../second/InFavour.svelte'
   import { instant, through } from '../entries/draft.svelte'
   import { told } from '../entries/told'
   import Form from '../parts/Form.svelte'
@@ -70,9 +71,15 @@
 <div class="halves">
   <section class="panel">
     <h2><a href={to('entries', entry.id)}><bdi>{entry.names[0]?.full ?? office('entries.unnamed')}</bdi></a></h2>
-    <p class="problem">
-      <strong>{t(`due.why.${due.why}`, { days: horizonDays })}</strong> {#if due.arrest}· {describePlace(due.arrest)}{/if}
-    </p>
+    {#if due.arrests?.some((stop) => stop.held_twice)}<p class="problem" role="alert"><strong>▲ {t('due.twice')}</strong></p>{/if}
+    {#each due.arrests ?? [] as stop (stop.id)}
+      <p class="problem">
+        <strong>{t(stop.measure ? 'due.why.arrest' : 'stops.held')}</strong> · {describePlace(stop)}
+        <InFavour lines={stop.in_favour} />
+      </p>
+    {:else}
+      <p class="problem"><strong>{t(`due.why.${due.why}`, { days: horizonDays })}</strong></p>
+    {/each}
     <dl class="told">
       {#each told(entry).filter((field) => field.lines.length) as field (field.key)}
         <dt>{field.label}</dt><dd><Lines lines={field.lines} /></dd>

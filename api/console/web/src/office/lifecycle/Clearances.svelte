@@ -1,6 +1,7 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../../api'
   import { t as second } from '../../second/words'
+  import { session } from '../../session.svelte'
   import Ask from '../parts/Ask.svelte'
   import Shown from '../parts/Shown.svelte'
   import { Reading } from '../read.svelte'
@@ -43,7 +44,9 @@
             </div>
             {#if revoked.includes(one.id)}
               <p class="fine" role="status">✓ {t(one.partner ? 'cleared.asked' : 'cleared.revoked')}</p>
-            {:else}<button type="button" onclick={() => (chosen = one)}>{t('cleared.revoke')}</button>{/if}
+            {:else if session.may('verdicts.decide')}
+              <button type="button" onclick={() => (chosen = one)}>{t('cleared.revoke')}</button>
+            {/if}
           </div>
         {/each}
       {/snippet}

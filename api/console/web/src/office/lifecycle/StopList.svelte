@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Schemas } from '../../api'
+  import InFavour from '../../second/InFavour.svelte'
   import { describeCall, describePlace } from './stops'
   import { t } from './words'
 
@@ -16,6 +17,8 @@
       {#if named}· <bdi>{stop.entry_name ?? stop.entry_id}</bdi>{/if}
       {#if stop.measure}· {t(`measure.${stop.measure}`)}{/if}
       {#if stop.calls_owner}· {describeCall(stop)}{/if}
+      {#if stop.held_twice}<br /><strong>▲ {t('stops.twice')}</strong>{/if}
+      <InFavour lines={stop.in_favour} />
     </p>
   {/each}
   {#if hidden}<p class="problem">{t('stops.hidden', { n: hidden })}</p>

@@ -4,7 +4,7 @@ import { horizonDays } from './horizon'
 import { readStops } from './stops'
 
 /** An entry that its owner must assess, and why. */
-export type Due = { id: string; why: 'arrest' | 'ending' | 'review'; arrest?: Schemas['Stop'] }
+export type Due = { id: string; why: 'arrest' | 'ending' | 'review'; arrests?: Schemas['Stop'][] }
 
 const dayMillis = 86_400_000
 
@@ -22,7 +22,8 @@ export function explainDue({ id, expires_at }: Schemas['EntrySummary']): Due {
 export async function listDue(seen: string[]): Promise<{ items: Due[]; left: number }> {
   const due = new Map<string, Due>()
   for (const arrest of (await readStops()).items.filter((stop) => stop.task && !seen.includes(stop.entry_id))) {
-    due.set(arrest.entry_id, { id: arrest.entry_id, why: 'arrest', arrest })
+    const earlier = due.get(arrest.entry_id)?.arrests ?? []
+    due.set(arrest.entry_id, { id: arrest.entry_id, why: 'arrest', arrests: [...earlier, arrest] })
   }
   for (let offset = 0; ; offset += batchSize) {
     const query = { review_within: horizonDays, sort: 'expires_at', offset, limit: batchSize }

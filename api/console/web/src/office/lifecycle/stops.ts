@@ -31,4 +31,5 @@ export function describePlace(stop: Pick<Schemas['Stop'], 'partner' | 'post' | '
 }
 
 /** Says that a post waits for the owner's word, and how long its traveller has waited. */
-export const describeCall = ({ since, at }: Schemas['Stop']) => t('stops.calls', { age: age(session.nodeNow - Date.parse(since ?? at)) })
+export const describeCall = ({ since, at }: Pick<Schemas['Stop'], 'since' | 'at'>) =>
+  t('stops.calls', { age: age(session.nodeNow - Date.parse(since ?? at)) })

@@ -16,7 +16,7 @@
   import Present from './Present.svelte'
   import { listAttention, listDecisions } from './records'
   import { makeClearanceSource, makeSource, type Source } from './source'
-  import { listArrests, listClearances, listEnded } from './tasks'
+  import { listArrests, listClearances, listEnded, listHeldTwice } from './tasks'
   import './today.css'
   import { t } from './words'
 
@@ -30,13 +30,13 @@
   const stops = makeSource<Schemas['StopList']>((signal) => api.GET('/v1/stops', { signal }), closed.signal)
   let clearancesShown = 10
   const clearances = makeClearanceSource(() => clearancesShown, closed.signal)
-  const sources: Source<unknown>[] = [cluster, mayCount && day, isOwner && stops, isOwner && decides && clearances].filter((s) => !!s)
+  const sources: Source<unknown>[] = [cluster, mayCount && day, isOwner && stops, isOwner && clearances].filter((s) => !!s)
   const oldest = $derived(Math.min(...sources.map((source) => source.value?.at ?? Infinity)))
   const live = $derived(queue.live && session.me?.stamp.connected && cluster.value?.data.stamp.connected !== false)
   const calendar = $derived(cluster.value ? checkCalendar(cluster.value.data) : [])
   const unsupervised = $derived(checkSupervisors(cluster.value?.data.home))
   const troubled = $derived(listPostTrouble(cluster.value?.data.edge_posts?.troubled))
-  const decisions = $derived(listDecisions(day.value?.data))
+  const decisions = $derived(listDecisions(day.value?.data, queue.cards))
   let post = $state<string | null>(null)
 
   function readSources() {
@@ -86,6 +86,7 @@
     <button type="button" aria-disabled={sources.some((source) => source.busy)} onclick={refresh}>{t('today.refresh')}</button>
   </header>
   {#key day.value?.data.posts_to_call?.filter((post) => post.lacks).length ?? 0}<PostsToCall />{/key}
+  {@render notices('twice', t('today.twice'), listHeldTwice(stops.value?.data))}
   {@render notices('decisions', t('today.decisions'), decisions)}
   {@render notices('calendar', t('today.calendar'), calendar)}
   {@render notices('supervisors', t('today.supervisors'), unsupervised)}
@@ -109,13 +110,11 @@
         <h2 id="today-arrests">{t('today.arrests')}</h2>
         <Loaded source={stops}>{#snippet children(list)}<Items items={listArrests(list)} />{/snippet}</Loaded>
       </section>
-      {#if decides}
-        <section class="panel" aria-labelledby="today-cleared">
-          <h2 id="today-cleared">{t('today.cleared')}</h2>
-          <Loaded source={clearances}>{#snippet children(list)}<Items items={listClearances(list)} />{/snippet}</Loaded>
-          {#if clearances.value?.data.more}<button type="button" onclick={showOlderClearances}>{t('today.cleared.older')}</button>{/if}
-        </section>
-      {/if}
+      <section class="panel" aria-labelledby="today-cleared">
+        <h2 id="today-cleared">{t('today.cleared')}</h2>
+        <Loaded source={clearances}>{#snippet children(list)}<Items items={listClearances(list)} />{/snippet}</Loaded>
+        {#if clearances.value?.data.more}<button type="button" onclick={showOlderClearances}>{t('today.cleared.older')}</button>{/if}
+      </section>
     </div>
   {/if}
   {@render notices('ended', t('today.ended'), listEnded(stops.value?.data))}

@@ -30,6 +30,7 @@ function checkNodes(status: Status, day?: Schemas['Today']): Item[] {
 }
 
 function checkEdgePosts(day?: Schemas['Today']): Item[] {
+  if (session.me?.role === 'keeper') return [] // The posts' counts are not for keepers.
   if (!day) return [{ level: 'unknown', text: t('today.edges.unknown'), note: t('today.fix.admin') }]
   const posts = day.missing.filter((gap) => gap.reason === 'edge_post')
   const silent = posts.filter((post) => post.verdicts).map(({ name, heard_at }): Item => ({

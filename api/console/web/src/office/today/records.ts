@@ -40,8 +40,10 @@ export function listAttention(records: Adjudication[]): Item[] {
 }
 
 /** Lists who is at a post for too long, and what waits for a decision on a partner. */
-export function listDecisions(day?: Schemas['Today']): Item[] {
-  const overdue = (day?.overdue ?? []).map((ticket): Item => ({ level: 'bad', text: t('today.overdue', { ticket }), href: to('second') }))
+export function listDecisions(day: Schemas['Today'] | undefined, records: Adjudication[]): Item[] {
+  const overdue = (day?.overdue ?? []).map((ticket): Item => ({
+    level: 'bad', text: t('today.overdue', { ticket }), href: to('second', records.find((r) => r.stop?.ticket === ticket)?.id),
+  }))
   const tasks = (day?.partner_tasks ?? []).map(({ kind, text }): Item =>
     ({ level: kind === 'unsent' ? 'bad' : 'warn', text: advice(text), href: to('partners') }))
   return [...overdue, ...tasks]

@@ -735,6 +735,7 @@ const en: Words = {
   'rule.review_not_later': 'To keep the entry, give later dates, or leave them empty.',
   'rule.review_stopped': 'Somebody waits, is held or was handed over on this entry. End it from its page.',
   'warning.still_reported': 'This document has other reports, which still stop its holder:',
+  'decided.against_face': 'Confirmed despite a different face',
 }
 
 export default en

@@ -748,6 +748,7 @@ const fr = {
   'rule.review_not_later': 'Pour garder la fiche, donnez des dates plus lointaines, ou laissez-les vides.',
   'rule.review_stopped': 'Quelqu’un attend, est retenu ou a été remis sur cette fiche. Retirez-la depuis sa page.',
   'warning.still_reported': 'Ce document a d’autres signalements, qui arrêtent encore son porteur :',
+  'decided.against_face': 'Confirmés malgré un visage différent',
 }
 
 export default fr

@@ -739,6 +739,7 @@ const pt: Words = {
   'rule.review_not_later': 'Para manter a ficha, indique datas posteriores, ou deixe-as vazias.',
   'rule.review_stopped': 'Alguém aguarda, está retido ou foi entregue por esta ficha. Retire-a na sua página.',
   'warning.still_reported': 'Este documento tem outras sinalizações, que ainda retêm o portador:',
+  'decided.against_face': 'Confirmados apesar de um rosto diferente',
 }
 
 export default pt

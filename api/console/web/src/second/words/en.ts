@@ -113,11 +113,6 @@ const en: Words = {
   'follow.checked': 'I called the owner, who asks for this measure',
   'follow.save': 'Record this',
   'follow.missing': 'Record what followed',
-  'hits.title': 'Hits at all posts',
-  'hits.none': 'No hit.',
-  'hits.none.all': 'No lead is recorded.',
-  'hits.all': 'Also show leads that were not confirmed',
-  'hits.more': 'Older ones',
   'clear.title': 'Don’t stop this traveller by mistake again',
   'clear.why':
     'With their agreement, their document numbers are kept, unreadable and for a year at most. This entry will not stop them again.',
@@ -196,7 +191,6 @@ const en: Words = {
   'refusal.entry_ended': 'The alert has ended: follow the order at the top of the record.',
   'refusal.attachment_away': 'The post that keeps these data does not answer. Try again when the link is back.',
   'queue.minor': 'Minor: fetch the child',
-  'record.minor.short': 'Minor',
   'custody.word': 'On the word of {name}',
   'custody.in_error': 'Recorded in error ({name}):',
   'custody.reviewed': 'Reviewed by {name}',
@@ -216,6 +210,15 @@ const en: Words = {
   'handover.record': 'Record this handover',
   'ending.blocked': 'Foreign alert, not in force in our country',
   'traveller.lost': 'The attached photo and data are lost. Tell the administrator.',
+  'queue.group.held_twice': 'Held as one person ({n})',
+  'queue.group.raised': 'Raised alerts: to confirm ({n})',
+  'sides.face': 'Face',
+  'absent.ask': 'The passenger did not come?',
+  'absent.help': 'For an announced passenger whom nobody has seen. This closes all his leads.',
+  'absent.save': 'Record that he did not come',
+  'absent.said': 'Did not come',
+  'reports.document': 'See the reported document',
+  'reports.action': 'Action requested: {action}',
 }
 
 export default en

@@ -113,11 +113,6 @@ const pt: Words = {
   'follow.checked': 'Liguei ao serviço emissor, que pede esta medida',
   'follow.save': 'Registar este seguimento',
   'follow.missing': 'Seguimento por registar',
-  'hits.title': 'Encontros confirmados, em todos os postos',
-  'hits.none': 'Nenhum encontro confirmado.',
-  'hits.none.all': 'Nenhuma pista registada.',
-  'hits.all': 'Mostrar também as pistas não confirmadas',
-  'hits.more': 'Mais antigos',
   'clear.title': 'Não voltar a parar este viajante por engano',
   'clear.why':
     'Com o seu acordo, os números dos seus documentos são guardados, ilegíveis e por um ano no máximo. Esta ficha deixa de o parar.',
@@ -196,7 +191,6 @@ const pt: Words = {
   'refusal.entry_ended': 'A ficha terminou: siga a instrução no topo do caso.',
   'refusal.attachment_away': 'O posto que guarda estes dados não responde. Tente quando a ligação voltar.',
   'queue.minor': 'Menor: vá buscar a criança',
-  'record.minor.short': 'Menor',
   'custody.word': 'Por ordem de {name}',
   'custody.in_error': 'Registado por engano ({name}):',
   'custody.reviewed': 'Revisto por {name}',
@@ -216,6 +210,15 @@ const pt: Words = {
   'handover.record': 'Registar esta entrega',
   'ending.blocked': 'Ficha estrangeira sem efeito no nosso país',
   'traveller.lost': 'A foto e os dados anexados perderam-se. Avise o administrador.',
+  'queue.group.held_twice': 'Retidos como a mesma pessoa ({n})',
+  'queue.group.raised': 'Fichas agravadas: a confirmar ({n})',
+  'sides.face': 'Rosto',
+  'absent.ask': 'O passageiro não compareceu?',
+  'absent.help': 'Para um passageiro anunciado que ninguém viu. Todas as suas pistas são encerradas.',
+  'absent.save': 'Registar que não compareceu',
+  'absent.said': 'Não compareceu',
+  'reports.document': 'Ver o documento assinalado',
+  'reports.action': 'Medida pedida: {action}',
 }
 
 export default pt

@@ -201,6 +201,7 @@ const en: Words = {
   'inventory.title': 'Stored entries, by legal basis and by age',
   'inventory.rare': 'Legal bases of fewer than five entries',
   'inventory.age': 'Age in years, from {from} to {to}',
+  'operation.getCase': 'Case of an entry read',
 }
 
 export default en

@@ -202,6 +202,7 @@ const fr = {
   'inventory.title': 'Fiches conservées, par base légale et par ancienneté',
   'inventory.rare': 'Bases légales de moins de cinq fiches',
   'inventory.age': 'Ancienneté en années, de {from} à {to}',
+  'operation.getCase': 'Lecture des contrôles sur une fiche',
 }
 
 export default fr

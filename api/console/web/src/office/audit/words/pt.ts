@@ -202,6 +202,7 @@ const pt: Words = {
   'inventory.title': 'Fichas guardadas, por base legal e por antiguidade',
   'inventory.rare': 'Bases legais de menos de cinco fichas',
   'inventory.age': 'Antiguidade em anos, de {from} a {to}',
+  'operation.getCase': 'Leitura dos controlos de uma ficha',
 }
 
 export default pt

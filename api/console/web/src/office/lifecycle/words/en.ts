@@ -91,4 +91,13 @@ export default {
   'cost.invitations': 'Invitations of posts that will end: {n}.',
   'cost.halted': '{recipient} will get nothing new, not even withdrawals, until the offline key has signed.',
   'cost.keys': 'Earlier backups will lack the new keys.',
+  'stops.twice': 'Another traveller is held as this person',
+  'due.twice': 'Two travellers are held as this person: one of them is innocent. Call the posts before you decide.',
+  'met.title': 'Stops at the posts',
+  'met.none': 'No stop is known.',
+  'met.partial': 'This node does not know all the stops of other posts.',
+  'met.older': 'Show older ones',
+  'met.cut': 'The oldest stops are not shown.',
+  'met.shown': 'Identity shown, not verified:',
+  'met.unreachable': 'The identity shown is on a node that does not answer.',
 }

@@ -93,4 +93,13 @@ export default {
   'cost.invitations': 'Invitations de postes qui prendront fin : {n}.',
   'cost.halted': '{recipient} ne recevra plus rien, pas même les retraits, avant la signature de la clé hors ligne.',
   'cost.keys': 'Les nouvelles clés manqueront aux sauvegardes antérieures.',
+  'stops.twice': 'Un autre voyageur est retenu comme cette personne',
+  'due.twice': 'Deux voyageurs sont retenus comme cette personne : l’un est innocent. Appelez les postes avant de décider.',
+  'met.title': 'Contrôles aux postes',
+  'met.none': 'Aucun contrôle connu.',
+  'met.partial': 'Ce serveur ne connaît pas tous les contrôles des autres postes.',
+  'met.older': 'Voir les plus anciens',
+  'met.cut': 'Les contrôles les plus anciens ne sont pas montrés.',
+  'met.shown': 'Identité présentée, non vérifiée :',
+  'met.unreachable': 'L’identité présentée est sur un serveur qui ne répond pas.',
 }

@@ -91,4 +91,13 @@ export default {
   'cost.invitations': 'Convites de postos que terminarão: {n}.',
   'cost.halted': '{recipient} nada receberá, nem sequer as retiradas, até que a chave offline assine.',
   'cost.keys': 'As cópias de segurança anteriores não terão as novas chaves.',
+  'stops.twice': 'Outro viajante está retido como esta pessoa',
+  'due.twice': 'Dois viajantes estão retidos como esta pessoa: um é inocente. Ligue aos postos antes de decidir.',
+  'met.title': 'Controlos nos postos',
+  'met.none': 'Nenhum controlo conhecido.',
+  'met.partial': 'Este nó não conhece todos os controlos dos outros postos.',
+  'met.older': 'Ver os mais antigos',
+  'met.cut': 'Os controlos mais antigos não são mostrados.',
+  'met.shown': 'Identidade apresentada, não verificada:',
+  'met.unreachable': 'A identidade apresentada está num nó que não responde.',
 }

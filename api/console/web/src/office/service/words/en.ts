@@ -464,7 +464,7 @@ const en: Words = {
   'status.unknown': 'Erased',
   'audit.back': 'Log',
   'erasures.title': 'Erased entries',
-  'erasures.help': 'What remains of each erased entry. Backups and the hits of partners are not listed.',
+  'erasures.help': 'What remains of each erased entry. Backups are not listed.',
   'erasures.none': 'Nothing has been erased yet.',
   'erasures.record': 'Number',
   'erasures.due': 'Retention period ended',
@@ -664,6 +664,8 @@ const en: Words = {
   'verify.alone': 'No other node has countersigned this log.',
   'erasures.unconfirmed': 'Erasure not confirmed by {names}',
   'erasures.hits': 'Hits that keep the person:',
+  'erasures.abroad': 'Hits of partners that keep the person:',
+  'erasures.shared': 'A partner had it. Its posts drop it at their next contact, and do not confirm that.',
 }
 
 export default en

@@ -458,7 +458,7 @@ const fr = {
   'status.unknown': 'Effacée',
   'audit.back': 'Journal',
   'erasures.title': 'Ce qui a été effacé',
-  'erasures.help': 'Ce qui reste de chaque fiche effacée. Les sauvegardes et les affaires des partenaires n’y figurent pas.',
+  'erasures.help': 'Ce qui reste de chaque fiche effacée. Les sauvegardes n’y figurent pas.',
   'erasures.none': 'Rien n’a encore été effacé.',
   'erasures.record': 'Numéro',
   'erasures.due': 'Fin du délai',
@@ -656,6 +656,8 @@ const fr = {
   'verify.alone': 'Aucun autre serveur n’a contresigné ce journal.',
   'erasures.unconfirmed': 'Effacement non confirmé par {names}',
   'erasures.hits': 'Affaires qui gardent la personne :',
+  'erasures.abroad': 'Affaires de partenaires qui gardent la personne :',
+  'erasures.shared': 'Un partenaire l’avait. Ses postes l’effacent à leur prochain contact, sans le confirmer.',
 }
 
 export default fr

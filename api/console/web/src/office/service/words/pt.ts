@@ -463,7 +463,7 @@ const pt: Words = {
   'status.unknown': 'Apagada',
   'audit.back': 'Registo',
   'erasures.title': 'O que foi apagado',
-  'erasures.help': 'O que resta de cada ficha apagada. As cópias de segurança e os casos dos parceiros não constam.',
+  'erasures.help': 'O que resta de cada ficha apagada. As cópias de segurança não constam.',
   'erasures.none': 'Ainda nada foi apagado.',
   'erasures.record': 'Número',
   'erasures.due': 'Fim do prazo',
@@ -656,6 +656,8 @@ const pt: Words = {
   'verify.alone': 'Nenhum outro nó contra-assinou este registo.',
   'erasures.unconfirmed': 'Apagamento não confirmado por {names}',
   'erasures.hits': 'Casos que guardam a pessoa:',
+  'erasures.abroad': 'Casos de parceiros que guardam a pessoa:',
+  'erasures.shared': 'Um parceiro tinha-a. Os seus postos apagam-na no próximo contacto, sem o confirmar.',
 }
 
 export default pt

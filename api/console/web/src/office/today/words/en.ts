@@ -100,4 +100,8 @@ export default {
   'today.overdue': '№ {ticket}: at a post for longer than the set time',
   'today.ended': 'Stops that have ended on your entries',
   'today.arrests.escape': '{name}: escaped. Bring the entry up to date',
+  'today.twice': 'Two travellers held as one person',
+  'today.twice.task': '{name}: one of them is innocent. Call the posts at once',
+  'today.arrests.others': 'No other arrest to act on.',
+  'today.seen': 'Seen on {at} at {place}',
 }

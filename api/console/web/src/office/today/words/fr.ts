@@ -102,4 +102,8 @@ export default {
   'today.overdue': '№ {ticket} : au poste au-delà du délai fixé',
   'today.ended': 'Contrôles terminés sur vos fiches',
   'today.arrests.escape': '{name} : évasion. Mettez sa fiche à jour',
+  'today.twice': 'Deux voyageurs retenus comme une même personne',
+  'today.twice.task': '{name} : l’un est innocent. Appelez tout de suite les postes',
+  'today.arrests.others': 'Aucune autre interpellation à traiter.',
+  'today.seen': 'Vu le {at} à {place}',
 }

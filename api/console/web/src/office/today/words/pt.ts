@@ -100,4 +100,8 @@ export default {
   'today.overdue': '№ {ticket}: no posto para além do prazo fixado',
   'today.ended': 'Controlos terminados nas suas fichas',
   'today.arrests.escape': '{name}: evasão. Atualize a ficha',
+  'today.twice': 'Dois viajantes retidos como a mesma pessoa',
+  'today.twice.task': '{name}: um é inocente. Ligue de imediato aos postos',
+  'today.arrests.others': 'Nenhuma outra detenção a tratar.',
+  'today.seen': 'Visto em {at}, em {place}',
 }
