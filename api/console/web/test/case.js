@@ -15,8 +15,9 @@ const seats = [
   await seated('chef.poste', { role: 'supervisor', viewport: laptop }),
   await seated('greffe', { role: 'administrator', viewport: laptop }),
   await seated('fichier', { role: 'keeper', viewport: laptop }),
+  await seated('controle', { role: 'auditor', viewport: laptop }),
 ]
-const [desk, colleague, office, admin, keeper] = seats.map((seat) => seat.page)
+const [desk, colleague, office, admin, keeper, auditor] = seats.map((seat) => seat.page)
 afterEach(() => assert.deepEqual(seats.flatMap((seat) => seat.wrong.splice(0)), []))
 
 // The stories need good portraits, which the usual entries have.
@@ -118,7 +119,7 @@ test('the keeper has one urgent task with both tickets, and sees the other face 
   await keeper.keyboard.press('Escape')
 })
 
-test('the namesake is freed, and his confirmation against the face can still be found', async () => {
+test('the namesake is freed, and an auditor still finds his confirmation against the face', async () => {
   await ask(office, `adjudications/${namesake.id}/verdicts`, { verdict: 'possible' })
   await decide(office, namesake, 'not_same_person')
   await ask(office, `adjudications/${namesake.id}/follow-ups`, { measure: 'released' })
@@ -127,12 +128,15 @@ test('the namesake is freed, and his confirmation against the face can still be 
   await keeper.getByRole('link', { name: /WEXOLAR.*retirez ou gardez/ }).filter({ hasText: wanted.ticket }).waitFor()
   assert.equal(await keeper.getByRole('link', { name: /WEXOLAR/ }).count(), 1)
 
-  await visit(office, 'second/decided')
-  await office.getByRole('link', { name: wanted.ticket }).waitFor()
-  await office.getByLabel('Issue').selectOption('against_face')
-  await office.getByRole('link', { name: wanted.ticket }).waitFor({ state: 'detached' })
-  await office.locator('tbody tr', { hasText: namesake.ticket }).getByText(otherFace).waitFor()
-  await look(office, 'against-face')
+  await visit(auditor, 'second/decided')
+  await auditor.getByRole('link', { name: wanted.ticket }).waitFor()
+  await auditor.getByLabel('Issue').selectOption('against_face')
+  await auditor.getByRole('link', { name: wanted.ticket }).waitFor({ state: 'detached' })
+  await auditor.locator('tbody tr', { hasText: namesake.ticket }).getByText(otherFace).waitFor()
+  await look(auditor, 'against-face')
+  await auditor.getByRole('link', { name: namesake.ticket }).click()
+  await auditor.locator('.record').getByText(otherFace).waitFor()
+  await look(auditor, 'auditor-record')
 })
 
 test('an officer can only refer a cleared document that comes with the listed face', async () => {
@@ -141,7 +145,7 @@ test('an officer can only refer a cleared document that comes with the listed fa
   const holder = await refer()
   await decide(office, holder, 'not_same_person')
   const until = new Date(Date.now() + 30 * 86_400_000).toISOString()
-  await ask(office, `adjudications/${holder.id}/clearance`, { documents: ['C77120011'], until, reason: 'Homonyme' })
+  await ask(office, `adjudications/${holder.id}/clearance`, { documents: ['C77120011'], until, reason: 'Homonyme, entendu au poste' })
   await search('ZORVANE<<AWA', 'C77120011', portraits[1])
   await desk.locator('.card').getByText('Le titulaire de ce document a été écarté').waitFor()
   assert.equal(await desk.locator('.card .offer button').count(), 0)
@@ -153,11 +157,11 @@ test('an officer can only refer a cleared document that comes with the listed fa
   await look(office, 'doubt-record')
 })
 
-/** Has a person seen by one officer, and then raises his alert to an arrest. */
-async function raiseAlert(surname, number) {
+/** Has a person confirmed once, by the steps of sight, and then raises his alert to an arrest. */
+async function raiseAlert(surname, number, sight) {
   const entry = await listPerson(`Lamine ${surname}`, { action: 'locate' })
   await search(`${surname}<<LAMINE`, number)
-  const stop = await send(() => confirm(desk))
+  const stop = await sight()
   await visit(admin, 'entries')
   await visit(admin, 'today')
   const sighting = admin.getByRole('link', { name: new RegExp(`${surname}.*Vu le .* à Rosso`) })
@@ -171,7 +175,7 @@ async function raiseAlert(surname, number) {
 
 test('the second line confirms a raised alert without opening the record again', async () => {
   await visit(office, 'second')
-  const stop = await raiseAlert('VORLAXE', 'D10000001')
+  const stop = await raiseAlert('VORLAXE', 'D10000001', () => send(() => confirm(desk)))
   await office.getByRole('heading', { name: /Fiches durcies/ }).waitFor()
   await findCard(stop).click()
   await office.locator('.record .order-box', { hasText: /Fiche durcie[^]*une seconde personne doit confirmer/ }).waitFor()
@@ -179,21 +183,26 @@ test('the second line confirms a raised alert without opening the record again',
   assert.doesNotMatch(await findCard(stop).innerText(), /Interpeller/)
   assert.equal(await office.locator('.record :is(.order-box, .entry-read)', { hasText: 'Interpeller' }).count(), 0)
   await look(office, 'raised-record')
+  await visit(desk, 'shift')
+  const own = desk.locator('main li', { hasText: stop.ticket })
+  await own.getByText('Fiche durcie').waitFor()
+  assert.equal(await own.getByRole('link', { name: /Comparer/ }).count(), 0)
   await confirm(office)
   await office.locator('.record .order-box', { hasText: 'Interpeller' }).waitFor()
   assert.deepEqual((await read(stop.id)).steps.map((step) => step.verdict), ['confirmed', 'confirmed'])
 })
 
-test('a colleague confirms a raised alert at the desk', async () => {
-  const stop = await raiseAlert('DRAZKOVEL', 'D10000002')
-  await visit(desk, 'shift')
-  const own = desk.locator('main li', { hasText: stop.ticket })
-  await own.getByText('Fiche durcie').waitFor()
-  assert.equal(await own.getByRole('link', { name: /Comparer/ }).count(), 0)
+test('an officer confirms a raised alert that the second line had seen', async () => {
+  const stop = await raiseAlert('DRAZKOVEL', 'D10000002', async () => {
+    const referred = await refer()
+    await decide(office, referred, 'confirmed')
+    return referred
+  })
   await visit(colleague, 'shift')
   await colleague.locator('main li', { hasText: stop.ticket }).getByRole('link', { name: /Comparer/ }).click()
   await colleague.getByRole('heading', { name: /Fiche durcie/ }).waitFor()
   assert.doesNotMatch(await colleague.locator('main').innerText(), /Interpeller/)
+  assert.equal(await colleague.locator('.offer button').count(), 1)
   await look(colleague, 'raised-desk')
   await confirm(colleague)
   await colleague.locator('.decision', { hasText: 'Interpeller' }).waitFor()
@@ -230,11 +239,29 @@ test('passengers who did not come are closed from the manifest and at the second
   await second.getByText('Personne ne l\'a vu').waitFor()
   await look(desk, 'absent-closed')
   await look(office, 'absent-steps')
-  for (const { id } of entries) {
+
+  // An officer alone has closed a strong lead, so the second line reviews that.
+  await visit(office, `second/${records[0].id}`)
+  await office.locator('.review', { hasText: 'ne s’est pas présenté' }).getByRole('button').first().click()
+  await office.locator('.steps li', { hasText: /Ne s’est pas présenté[^]*Vous/ }).waitFor()
+  for (const [i, { id }] of entries.entries()) {
     await visit(admin, `entries/${id}`)
-    await admin.locator('.met li', { hasText: records[entries.findIndex((one) => one.id === id)].stop.ticket })
-      .getByText('Un passager ne s\'est pas présenté').waitFor()
+    await admin.locator('.met li', { hasText: records[i].stop.ticket }).getByText('Un passager ne s\'est pas présenté').waitFor()
   }
   await admin.locator('.met li a').click()
   await admin.locator('.record .ticket', { hasText: records[1].stop.ticket }).waitFor()
+})
+
+test('a hit on a reported document leads the keeper to that document', async () => {
+  await cluster.vigie('document', 'add', 'E55000031', '--issuer', 'UTO', '--status', 'stolen', '--reported', '2026-03-01',
+    '--reference', 'PV 3', '--specimen')
+  await visit(desk, 'search')
+  await scan(desk, makeZone('XOBUS<<AWA', 'E55000031', { born: '840517' }).join('\n'))
+  const stop = await refer()
+  for (const page of [office, admin]) if ((await read(stop.id)).status === 'possible') await decide(page, stop, 'confirmed')
+  await visit(keeper, 'entries')
+  await visit(keeper, 'today')
+  await keeper.getByRole('link', { name: /Document signalé.*Vu le/ }).click()
+  await keeper.locator('.met', { hasText: 'E55000031' }).locator('li', { hasText: stop.ticket }).waitFor()
+  await look(keeper, 'document')
 })

@@ -58,9 +58,9 @@ export const pt = { title: 'Iniciar sessão', login: 'Identificador', password: 
 async function reachForm(page, words) {
   const form = page.getByRole('heading', { name: words.form })
   const today = page.locator('nav a[href="#/today"][aria-current]')
-  const entries = page.locator('nav a[href="#/entries"][aria-current]')
-  await form.or(today).or(entries).first().waitFor()
-  if (await entries.count()) return // A keeper has no desk.
+  const office = page.locator('nav a:is([href="#/entries"], [href="#/log"])[aria-current]')
+  await form.or(today).or(office).first().waitFor()
+  if (await office.count()) return // Keepers and auditors have no desk.
   if (await today.count()) await page.evaluate(() => location.replace('#/search'))
   await form.waitFor()
 }

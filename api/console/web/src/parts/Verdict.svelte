@@ -11,7 +11,7 @@
   import Problem from './Problem.svelte'
 
   // second: for the second line, which decides, notes more, and may open a decided record again.
-  // allowed: the verdicts that the node takes from the second line.
+  // allowed: the verdicts that the node takes, where they are not the usual ones.
   // onDocument: the verdict is on a reported document.
   // compare: shows the entry as it is now, on the screen that is itself the comparison.
   // concealed: the screen shows nothing of the entry, so no verdict is offered on it.

@@ -54,7 +54,8 @@
     receipt ??= referral.receipt
   })
   $effect(() => {
-    if (isAsked && opened.stop && session.reachable) untrack(() => void view.read(referral))
+    // The node shows an officer only the travellers who are kept at his post.
+    if (isAsked && opened.stop?.at_post && session.reachable) untrack(() => void view.read(referral))
   })
   $effect(() => {
     const traveller = view.found?.traveller
@@ -86,10 +87,12 @@
       {#if view.found?.comparison?.length}<Comparison rows={view.found.comparison} face={findFaceLine(referral, evidence)} />
       {:else if shown?.births?.length}<p>{t('card.born', { dates: wordBirths(shown.births).join(' ; ') })}</p>{/if}
       <Problem of={view.problem} />
-      {#if isAsked && !probe}<p>{t('shift.compare')}</p>{/if}
+      {#if isAsked && !probe && !isRaised(record)}<p>{t('shift.compare')}</p>{/if}
       <!-- A verdict may decide nothing, as against a confirmation. The node's notice then says what to do. -->
       {#if !answer}<EntryNow {record} />{/if}
-      {#if form.answer || form.taken}<Verdict {form} onDocument={!!referral.document} compare={reopen} />{/if}
+      {#if form.answer || form.taken}
+        <Verdict {form} allowed={isRaised(record) ? ['confirmed'] : undefined} onDocument={!!referral.document} compare={reopen} />
+      {/if}
     </div>
   {/if}
   {#if request && request.id !== referral.id}<a class="button" href={to('shift', request.id)}>{t('notice.compare')}</a>{/if}

@@ -202,6 +202,7 @@ const en: Words = {
   'inventory.rare': 'Legal bases of fewer than five entries',
   'inventory.age': 'Age in years, from {from} to {to}',
   'operation.getCase': 'Case of an entry read',
+  'operation.listReturned': 'Items sent back after a restore read',
 }
 
 export default en

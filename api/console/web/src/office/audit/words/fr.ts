@@ -203,6 +203,7 @@ const fr = {
   'inventory.rare': 'Bases légales de moins de cinq fiches',
   'inventory.age': 'Ancienneté en années, de {from} à {to}',
   'operation.getCase': 'Lecture des contrôles sur une fiche',
+  'operation.listReturned': 'Lecture des éléments revenus après une restauration',
 }
 
 export default fr

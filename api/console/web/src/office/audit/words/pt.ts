@@ -203,6 +203,7 @@ const pt: Words = {
   'inventory.rare': 'Bases legais de menos de cinco fichas',
   'inventory.age': 'Antiguidade em anos, de {from} a {to}',
   'operation.getCase': 'Leitura dos controlos de uma ficha',
+  'operation.listReturned': 'Leitura dos itens devolvidos após um restauro',
 }
 
 export default pt
