@@ -134,6 +134,9 @@ test('both papers say against what and why he was confirmed', async () => {
 })
 
 test('a printed handover is offered for the record, and calls no unexamined document stolen', async () => {
+  // While the namesake is held as the same man, the order would be to call the owner.
+  await ask(office, `adjudications/${namesake}/verdicts`, { verdict: 'possible' })
+  await ask(office, `adjudications/${namesake}/verdicts`, { verdict: 'not_same_person', grounds: ['fingerprints'] })
   await visit(office, `second/${wanted}`)
   await office.locator('.record .comparison', { hasText: 'B20481937' }).waitFor()
   await look(office, 'record-wanted')

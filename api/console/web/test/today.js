@@ -38,7 +38,7 @@ test('a supervisor opens on the day’s exact figures, who waits and what needs 
   assert.deepEqual(await readTiles(), ['5', '4', '3', '2'])
   await findPanel('today.attention').getByRole('link', { name: fr['today.attention.skipped'] }).waitFor()
   const cards = findPanel('today.waiting').getByRole('link')
-  assert.deepEqual(await cards.evaluateAll((all) => all.map((card) => card.dataset.group)), ['held', 'held', 'waiting'])
+  assert.deepEqual(await cards.evaluateAll((all) => all.map((card) => card.dataset.group)), ['held_twice', 'held_twice', 'waiting'])
   const link = cards.last()
   assert.equal(await link.getAttribute('href'), `#/second/${waiting.id}`)
   assert.match(await link.innerText(), /Rosso, depuis/)
