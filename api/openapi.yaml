@@ -9514,6 +9514,13 @@ components:
         ticket: {type: string}
         action: {$ref: '#/components/schemas/Action'}
         in_favour: {$ref: '#/components/schemas/InFavour'}
+        other_findings:
+          type: array
+          description: What else the report says of the comparison, such as that the name agrees.
+          items: {$ref: '#/components/schemas/Advice'}
+        stopped_at: {type: string, format: date-time}
+        calls_owner: {type: boolean, description: 'The post waits for the owner''s word.'}
+        had_custody: {type: boolean, description: 'An arrest was made at some time.'}
         did_not_come: {type: boolean, description: 'Nobody has seen the passenger.'}
         on_document: {type: boolean, description: '`entry_id` is that of a reported document.'}
     HitReportList:

@@ -5851,6 +5851,9 @@ type HitReport struct {
 	// At The time of its last verdict, measure or clearance.
 	At time.Time `json:"at"`
 
+	// CallsOwner The post waits for the owner's word.
+	CallsOwner bool `json:"calls_owner,omitempty,omitzero"`
+
 	// ClearedUntil The traveller has a clearance in the reporting country until then.
 	ClearedUntil time.Time `json:"cleared_until,omitempty,omitzero"`
 
@@ -5866,8 +5869,11 @@ type HitReport struct {
 	EntryId EntryId   `json:"entry_id"`
 
 	// Escaped The measure reads `released`, but the person has escaped.
-	Escaped bool    `json:"escaped,omitempty,omitzero"`
-	Id      EntryId `json:"id"`
+	Escaped bool `json:"escaped,omitempty,omitzero"`
+
+	// HadCustody An arrest was made at some time.
+	HadCustody bool    `json:"had_custody,omitempty,omitzero"`
+	Id         EntryId `json:"id"`
 
 	// InFavour What the search found against the lead, such as another face. Show it wherever the stop appears.
 	InFavour InFavour `json:"in_favour,omitempty,omitzero"`
@@ -5882,10 +5888,14 @@ type HitReport struct {
 	// OnDocument `entry_id` is that of a reported document.
 	OnDocument bool `json:"on_document,omitempty,omitzero"`
 
+	// OtherFindings What else the report says of the comparison, such as that the name agrees.
+	OtherFindings []Advice `json:"other_findings,omitempty,omitzero"`
+
 	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
-	Partner Country `json:"partner"`
-	Post    string  `json:"post,omitempty,omitzero"`
-	Ticket  string  `json:"ticket,omitempty,omitzero"`
+	Partner   Country   `json:"partner"`
+	Post      string    `json:"post,omitempty,omitzero"`
+	StoppedAt time.Time `json:"stopped_at,omitempty,omitzero"`
+	Ticket    string    `json:"ticket,omitempty,omitzero"`
 
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict"`

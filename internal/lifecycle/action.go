@@ -130,9 +130,9 @@ var (
 		Portuguese: "A ficha pede agora uma medida que exige duas confirmações.",
 	}
 	confirmIfHereAdvice = watchlist.Advice{
-		French:     "Si le voyageur est encore là, une seconde personne doit confirmer avant d'agir. Sinon, notez « relâché ».",
-		English:    "If the traveller is still here, a second person must confirm before any measure. If not, record a release.",
-		Portuguese: "Se o viajante ainda aí estiver, uma segunda pessoa tem de confirmar antes de agir. Se não, registe a libertação.",
+		French:     "S'il est encore là, faites-le confirmer en deuxième ligne avant d'agir. Sinon, la deuxième ligne note « relâché ».",
+		English:    "If he is still here, have him confirmed at the second line before any measure. If not, it records a release.",
+		Portuguese: "Se ainda aí estiver, faça-o confirmar na segunda linha antes de agir. Se não, a segunda linha regista a libertação.",
 	}
 )
 

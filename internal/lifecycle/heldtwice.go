@@ -183,11 +183,14 @@ var (
 		Portuguese: "Dois viajantes para uma pessoa: ligue",
 	}
 	heldTwiceAdvice = watchlist.Advice{
-		French: "L'un des deux n'est pas la personne recherchée. Gardez le voyageur, appelez tout de suite le contact de la fiche et " +
+		French: "Deux voyageurs sont retenus comme cette personne : l'un des deux n'est pas elle. " +
+			"Gardez le voyageur, appelez tout de suite le contact de la fiche et " +
 			"comparez de nouveau avant toute remise, par les empreintes si possible. Si c'est le même voyageur, joignez les deux tickets.",
-		English: "One of the two is not the wanted person. Keep the traveller, call the entry's contact at once, and compare again " +
+		English: "Two travellers are held as this person, and one of them is not. " +
+			"Keep the traveller, call the entry's contact at once, and compare again " +
 			"before any handover, by fingerprints if you can. If it is the same traveller, join the two tickets.",
-		Portuguese: "Um dos dois não é a pessoa procurada. Mantenha o viajante, ligue de imediato ao contacto da ficha e compare de " +
+		Portuguese: "Dois viajantes estão retidos como esta pessoa: um deles não o é. " +
+			"Mantenha o viajante, ligue de imediato ao contacto da ficha e compare de " +
 			"novo antes de qualquer entrega, pelas impressões digitais se possível. Se for o mesmo viajante, junte as duas senhas.",
 	}
 )

@@ -97,6 +97,8 @@ func hitReportOut(hit watchlist.HitReport, own watchlist.Country, now int64) gen
 	out.Measure, out.ClearedUntil = gen.Measure(hit.Measure), wire.OptionalTime(hit.ClearedUntil)
 	out.Escaped, out.Ticket, out.Action = hit.Stop.Escaped, hit.Stop.Ticket, gen.Action(hit.Stop.Action)
 	out.DidNotCome, out.OnDocument, out.InFavour = hit.Stop.DidNotCome, hit.Stop.OnDocument, wire.InFavourOut(hit.Stop.Results)
+	out.OtherFindings, out.StoppedAt = wire.OtherFindingsOut(hit.Stop.Results), wire.OptionalTime(hit.Stop.Since)
+	out.CallsOwner, out.HadCustody = hit.Stop.CallsOwner, hit.Stop.HadCustody
 	out.AnsweredAt = wire.OptionalTime(hit.AnsweredAt)
 	return out
 }

@@ -2,6 +2,7 @@ package wire
 
 import (
 	"cmp"
+	"slices"
 
 	"vigie/api/gen"
 	"vigie/internal/stopview"
@@ -60,9 +61,18 @@ func StopWarningOut(w stopview.Warning) gen.StopWarning {
 }
 
 // InFavourOut says what the results of a search have in a traveller's favour, such as another face.
-func InFavourOut(results watchlist.ComparisonResults) (lines []gen.Advice) {
+func InFavourOut(results watchlist.ComparisonResults) []gen.Advice {
+	return listFindings(results, stopview.Against)
+}
+
+// OtherFindingsOut says what InFavourOut leaves out of the comparisons that were made.
+func OtherFindingsOut(results watchlist.ComparisonResults) []gen.Advice {
+	return listFindings(results, stopview.For, stopview.Undecided)
+}
+
+func listFindings(results watchlist.ComparisonResults, sides ...stopview.Side) (lines []gen.Advice) {
 	for _, l := range stopview.WeighResults(results).Lines {
-		if l.Side == stopview.Against {
+		if slices.Contains(sides, l.Side) {
 			lines = append(lines, AdviceOut(l.Text))
 		}
 	}

@@ -178,7 +178,7 @@ test('the second line confirms a raised alert without opening the record again',
   const stop = await raiseAlert('VORLAXE', 'D10000001', () => send(() => confirm(desk)))
   await office.getByRole('heading', { name: /Fiches durcies/ }).waitFor()
   await findCard(stop).click()
-  await office.locator('.record .order-box', { hasText: /Fiche durcie[^]*une seconde personne doit confirmer/ }).waitFor()
+  await office.locator('.record .order-box', { hasText: /Fiche durcie[^]*confirmer en deuxième ligne/ }).waitFor()
   await office.locator('.record .comparison').waitFor()
   assert.doesNotMatch(await findCard(stop).innerText(), /Interpeller/)
   assert.equal(await office.locator('.record :is(.order-box, .entry-read)', { hasText: 'Interpeller' }).count(), 0)

@@ -122,7 +122,7 @@ func (p *player) confirmByWrongPhoto(person int) {
 	p.awaitList()
 	p.giveVerdict(p.supervisor, record.Id, "confirmed")
 	p.giveVerdict(p.colleague, record.Id, "confirmed")
-	p.awaitOrder(record.Id, "act")
+	p.awaitOrder(record.Id, "act", "call_owner") // The second is for a namesake who is held beside the smuggler.
 	send[object](p, p.keeper, "POST", faces, p.drawFace())
 	send[object](p, p.keeper, "DELETE", faces+"/"+wrong.Face.Id, nil)
 	p.awaitList()

@@ -168,9 +168,10 @@ func (p *player) readLeading(person int) *client.Adjudication {
 }
 
 // awaitOrder waits until the stop of a record has an order.
-func (p *player) awaitOrder(record string, want client.Order) {
+func (p *player) awaitOrder(record string, want ...client.Order) {
 	await(func() string {
-		if got := send[client.Adjudication](p, p.supervisor, "GET", "adjudications/"+record, nil).Stop.Instruction.Order; got != want {
+		got := send[client.Adjudication](p, p.supervisor, "GET", "adjudications/"+record, nil).Stop.Instruction.Order
+		if !slices.Contains(want, got) {
 			return fmt.Sprintf("the order is %s, not %s", got, want)
 		}
 		return ""

@@ -2,6 +2,7 @@
 import type { Schemas } from '../api'
 import { nameMeasure } from '../instruction'
 import { nameVerdict } from '../verdict.svelte'
+import { advice, moment } from '../words.svelte'
 import { t } from './words'
 
 const join = (...parts: (string | false | undefined)[]) => parts.filter(Boolean).join(' · ')
@@ -11,8 +12,16 @@ export function nameReport({ verdict, did_not_come, on_document, measure, escape
   return join(did_not_come ? t('absent.said') : nameVerdict(verdict, on_document), measure && nameMeasure(measure, escaped))
 }
 
-/** Gives a report's ticket, whether it is about a document, and the action that held then. */
-export function describeReport({ ticket, on_document, action }: Schemas['HitReport']): string {
-  const asked = action && t('reports.action', { action: t(`action.${action}`) })
-  return join(ticket && `№ ${ticket}`, on_document && t('referred.unknown'), asked)
+/** Gives the rest of a report, so that a bureau sees everything that would leave. */
+export function describeReport(report: Schemas['HitReport']): string {
+  const { ticket, on_document, action, stopped_at, had_custody, calls_owner, other_findings = [] } = report
+  return join(
+    ticket && `№ ${ticket}`,
+    on_document && t('referred.unknown'),
+    stopped_at && t('reports.stopped', { time: moment(stopped_at) }),
+    action && t('reports.action', { action: t(`action.${action}`) }),
+    had_custody && !report.measure?.match(/arrested|handed_over/) && t('reports.custody'),
+    calls_owner && t('reports.calls'),
+    ...other_findings.map(advice),
+  )
 }

@@ -218,6 +218,9 @@ const en: Words = {
   'absent.save': 'Record that he did not come',
   'absent.said': 'Did not come',
   'reports.document': 'See the reported document',
+  'reports.stopped': 'Stopped on {time}',
+  'reports.custody': 'Was arrested earlier',
+  'reports.calls': 'The post waits for the owner’s word',
   'reports.action': 'Action requested: {action}',
 }
 

@@ -215,6 +215,9 @@ const fr = {
   'absent.save': 'Noter qu’il n’est pas venu',
   'absent.said': 'Ne s’est pas présenté',
   'reports.document': 'Voir le document signalé',
+  'reports.stopped': 'Contrôlé le {time}',
+  'reports.custody': 'A été interpellé auparavant',
+  'reports.calls': 'Le poste attend la réponse du service signalant',
   'reports.action': 'Mesure demandée : {action}',
 }
 

@@ -218,6 +218,9 @@ const pt: Words = {
   'absent.save': 'Registar que não compareceu',
   'absent.said': 'Não compareceu',
   'reports.document': 'Ver o documento assinalado',
+  'reports.stopped': 'Controlado em {time}',
+  'reports.custody': 'Esteve detido antes',
+  'reports.calls': 'O posto aguarda a resposta do emissor',
   'reports.action': 'Medida pedida: {action}',
 }
 
