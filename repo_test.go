@@ -49,6 +49,7 @@ var apiArrows = map[string][]string{
 	"accounts":  append([]string{"staff"}, apiShared...),
 	"search":    apiShared, "list": append([]string{"edition", "resend"}, apiShared...), "hits": apiShared,
 	"policy": apiShared, "partners": apiShared, "oversight": apiShared, "nodes": apiShared, "preview": apiShared,
+	"cases": apiShared,
 }
 
 var apiShared = []string{"wire", "request", "access", "offices"}

@@ -91,14 +91,7 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 	}
 	h.Reader = newListReader(d, filter, receipts)
 	h.Reader.FindLogin, h.Reader.FindAlert = records.FindLogin, records.FindAlert
-	h.ClearanceLister = &cases.ClearanceLister{
-		Env: env, Access: filter, Records: records, Audit: audit, Adjudications: adjudications, Notes: d.Notes,
-	}
-	caseSource := &cases.Source{Records: records, Notes: d.Notes, History: d.Entries, Warrants: d.Warrants, Parts: d.Editions}
-	h.StopLister = &cases.StopLister{Env: env, Access: filter, Source: caseSource}
-	h.casesHandler = &cases.Handler{
-		Env: env, Access: filter, Source: caseSource, Clearances: h.ClearanceLister, Referrals: d.Referrals, Audit: audit,
-	}
+	h.connectCases(d, records, audit)
 	h.Editor = &list.Editor{
 		Env: env, Access: filter, Photos: photos, Validator: validator, Entries: d.Entries, Reports: d.Reports,
 		Provisional: d.Provisional, Eraser: d.Eraser, Names: d.Names, Matcher: d.Matcher, Distinctness: d.Distinctness,
@@ -147,6 +140,18 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 		MetricsNeedKey: opt.MetricsNeedKey || len(opt.TrustedProxies) > 0,
 	}
 	return &request.Pipeline{Env: env, Audit: audit, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil
+}
+
+func (h *handlers) connectCases(d *completeDeps, records *access.Records, audit *request.Recorder) {
+	env, filter := records.Access.Env, records.Access
+	h.ClearanceLister = &cases.ClearanceLister{
+		Env: env, Access: filter, Records: records, Audit: audit, Adjudications: records.Adjudications, Notes: d.Notes,
+	}
+	source := &cases.Source{Records: records, Notes: d.Notes, History: d.Entries, Warrants: d.Warrants, Parts: d.Editions}
+	h.StopLister = &cases.StopLister{Env: env, Access: filter, Source: source}
+	h.casesHandler = &cases.Handler{
+		Env: env, Access: filter, Source: source, Clearances: h.ClearanceLister, Referrals: d.Referrals, Audit: audit,
+	}
 }
 
 func (h *handlers) connectImports(d *completeDeps, filter *access.Filter) {

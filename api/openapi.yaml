@@ -8958,7 +8958,11 @@ components:
         person_id: {$ref: '#/components/schemas/EntryId'}
         outcome: {$ref: '#/components/schemas/StopOutcome'}
         held_twice: {type: boolean, description: 'Another traveller is held as this person too. `task` is set: call both posts.'}
-        in_favour: {$ref: '#/components/schemas/InFavour'}
+        in_favour: &inFavour
+          type: array
+          x-go-type-skip-optional-pointer: false
+          description: What the search found against the lead, such as another face. Show it wherever the stop appears.
+          items: {$ref: '#/components/schemas/Advice'}
         on_document: {type: boolean, description: '`entry_id` is that of a reported document.'}
     StopOutcome:
       type: string
@@ -8966,10 +8970,6 @@ components:
       description: |
         What has become of a traveller who came up as a listed person. `seen`: he was confirmed, and nothing asked to keep him.
         `released`: he was confirmed and held, and is free again. `not_identified`: nobody could tell, or he left before a decision.
-    InFavour:
-      type: array
-      description: What the search found against the lead, such as another face. Show it wherever the stop appears.
-      items: {$ref: '#/components/schemas/Advice'}
     PersonCase:
       type: object
       additionalProperties: false
@@ -9018,7 +9018,7 @@ components:
         action: {$ref: '#/components/schemas/Action'}
         calls_owner: {type: boolean, description: 'The post waits for the owner''s word.'}
         held_twice: {type: boolean, description: 'Another traveller is held as this person too.'}
-        in_favour: {$ref: '#/components/schemas/InFavour'}
+        in_favour: *inFavour
         evidence:
           type: array
           description: How he compared. Of a stop abroad, this is all that tells of a false identity.
@@ -9081,7 +9081,11 @@ components:
         misused_identity: {type: boolean}
         unconfirmed: {$ref: '#/components/schemas/UnconfirmedClearance'}
         barred: {type: boolean, description: 'It has no effect, because the entry lists one of its documents.'}
-        grounds: {type: array, description: 'Those on which the traveller was ruled out.', items: {$ref: '#/components/schemas/Ground'}}
+        grounds:
+          type: array
+          x-go-type-skip-optional-pointer: false
+          description: Those on which the traveller was ruled out.
+          items: {$ref: '#/components/schemas/Ground'}
     ClearanceList:
       type: object
       additionalProperties: false
@@ -9513,9 +9517,10 @@ components:
         escaped: {type: boolean, description: 'The measure reads `released`, but the person has escaped.'}
         ticket: {type: string}
         action: {$ref: '#/components/schemas/Action'}
-        in_favour: {$ref: '#/components/schemas/InFavour'}
+        in_favour: *inFavour
         other_findings:
           type: array
+          x-go-type-skip-optional-pointer: false
           description: What else the report says of the comparison, such as that the name agrees.
           items: {$ref: '#/components/schemas/Advice'}
         stopped_at: {type: string, format: date-time}
@@ -10824,7 +10829,7 @@ components:
       additionalProperties: false
       required: [version]
       properties:
-        version: {type: integer, minimum: 1, maximum: 7}
+        version: {type: integer, minimum: 1, maximum: 8}
     FeedLoss:
       description: |
         Absent unless the end of the log was lost: a backup was restored, or a cluster recovered. The

@@ -112,8 +112,8 @@ type ReferralQuery struct {
 	IsPerson bool `cbor:"-"`
 	// Open asks instead for the undecided referrals of the account and its colleagues.
 	Open bool `cbor:"-"`
-	// Entries narrows an Open query to those entries, unless it is empty. An older home may list more.
-	Entries []EntryID `cbor:"-"`
+	// Entries narrows an Open query to those entries, unless it is nil. An older home may list more.
+	Entries *[]EntryID `cbor:"-"`
 	// Stateless tells that an edge post asks which keeps no copies of records, and so gets no ReferralState.
 	Stateless bool `cbor:"-"`
 	// Filter leaves out what the account's service may not read. It may be nil.

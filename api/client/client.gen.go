@@ -3702,7 +3702,7 @@ type CaseStop struct {
 	Id        EntryId `json:"id"`
 
 	// InFavour What the search found against the lead, such as another face. Show it wherever the stop appears.
-	InFavour InFavour `json:"in_favour,omitempty,omitzero"`
+	InFavour *[]Advice `json:"in_favour,omitempty"`
 
 	// Outcome What has become of a traveller who came up as a listed person. `seen`: he was confirmed, and nothing asked to keep him.
 	// `released`: he was confirmed and held, and is free again. `not_identified`: nobody could tell, or he left before a decision.
@@ -5876,8 +5876,8 @@ type HitReport struct {
 	Id         EntryId `json:"id"`
 
 	// InFavour What the search found against the lead, such as another face. Show it wherever the stop appears.
-	InFavour InFavour `json:"in_favour,omitempty,omitzero"`
-	Late     bool     `json:"late"`
+	InFavour *[]Advice `json:"in_favour,omitempty"`
+	Late     bool      `json:"late"`
 
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure,omitempty,omitzero"`
@@ -5889,7 +5889,7 @@ type HitReport struct {
 	OnDocument bool `json:"on_document,omitempty,omitzero"`
 
 	// OtherFindings What else the report says of the comparison, such as that the name agrees.
-	OtherFindings []Advice `json:"other_findings,omitempty,omitzero"`
+	OtherFindings *[]Advice `json:"other_findings,omitempty"`
 
 	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	Partner   Country   `json:"partner"`
@@ -6086,9 +6086,6 @@ type ImportResult struct {
 
 // ImportResultOutcome defines model for ImportResult.Outcome.
 type ImportResultOutcome string
-
-// InFavour What the search found against the lead, such as another face. Show it wherever the stop appears.
-type InFavour = []Advice
 
 // IncidentInput defines model for IncidentInput.
 type IncidentInput struct {
@@ -6710,9 +6707,9 @@ type ListedClearance struct {
 	EntryName string  `json:"entry_name,omitempty,omitzero"`
 
 	// Grounds Those on which the traveller was ruled out.
-	Grounds         []Ground `json:"grounds,omitempty,omitzero"`
-	Id              EntryId  `json:"id"`
-	MisusedIdentity bool     `json:"misused_identity,omitempty,omitzero"`
+	Grounds         *[]Ground `json:"grounds,omitempty"`
+	Id              EntryId   `json:"id"`
+	MisusedIdentity bool      `json:"misused_identity,omitempty,omitzero"`
 
 	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	Partner Country `json:"partner,omitempty,omitzero"`
@@ -9528,7 +9525,7 @@ type Stop struct {
 	Id        EntryId `json:"id"`
 
 	// InFavour What the search found against the lead, such as another face. Show it wherever the stop appears.
-	InFavour InFavour `json:"in_favour,omitempty,omitzero"`
+	InFavour *[]Advice `json:"in_favour,omitempty"`
 
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure,omitempty,omitzero"`

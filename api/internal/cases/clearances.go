@@ -170,7 +170,7 @@ func (h *ClearanceLister) describeClearance(v access.Visibility, x *placedCleara
 	item := gen.ListedClearance{
 		Id: string(x.Adjudication), EntryId: string(e.ID), EntryName: access.VisibleName(v, e), Post: x.post,
 		At: wire.TimeAt(x.At), Until: wire.TimeAt(x.Until), By: cmp.Or(h.Records.FindLogin(x.By), x.By), Reason: x.Reason,
-		Grounds:         wire.CastAll[gen.Ground](x.Grounds),
+		Grounds:         wire.OptionalList(wire.CastAll[gen.Ground](x.Grounds)),
 		MisusedIdentity: x.Misused, Unconfirmed: x.Unconfirmed, Barred: lifecycle.IsBarred(&x.Clearance, e, h.Now().UnixMilli()),
 	}
 	if len(x.Marks) == 0 {

@@ -41,7 +41,7 @@ func (h *Handler) findOpenReferrals(ctx context.Context, lead *gen.Lead) (out []
 	slices.Sort(entries)
 	list, _, err := h.Referrals.Referrals(ctx, watchlist.ReferralQuery{
 		By: c.Caller.ID, Post: h.PostOf(c), IsPerson: true, Within: openWithin, Open: true, Filter: h.Access.FilterRecords(v),
-		Entries: slices.Compact(entries),
+		Entries: wire.OptionalList(slices.Compact(entries)),
 	})
 	if err != nil {
 		h.Logger.Warn("the open referrals could not be read for a lead", "error", err)

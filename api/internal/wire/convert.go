@@ -348,3 +348,11 @@ func OptionalTime(ms int64) time.Time {
 	}
 	return TimeAt(ms)
 }
+
+// OptionalList returns nil for an empty list. A released type takes a new list by pointer, so that it stays comparable.
+func OptionalList[T any](list []T) *[]T {
+	if len(list) == 0 {
+		return nil
+	}
+	return &list
+}

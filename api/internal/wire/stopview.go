@@ -61,20 +61,21 @@ func StopWarningOut(w stopview.Warning) gen.StopWarning {
 }
 
 // InFavourOut says what the results of a search have in a traveller's favour, such as another face.
-func InFavourOut(results watchlist.ComparisonResults) []gen.Advice {
+func InFavourOut(results watchlist.ComparisonResults) *[]gen.Advice {
 	return listFindings(results, stopview.Against)
 }
 
 // OtherFindingsOut says what InFavourOut leaves out of the comparisons that were made.
-func OtherFindingsOut(results watchlist.ComparisonResults) []gen.Advice {
+func OtherFindingsOut(results watchlist.ComparisonResults) *[]gen.Advice {
 	return listFindings(results, stopview.For, stopview.Undecided)
 }
 
-func listFindings(results watchlist.ComparisonResults, sides ...stopview.Side) (lines []gen.Advice) {
+func listFindings(results watchlist.ComparisonResults, sides ...stopview.Side) *[]gen.Advice {
+	var lines []gen.Advice
 	for _, l := range stopview.WeighResults(results).Lines {
 		if slices.Contains(sides, l.Side) {
 			lines = append(lines, AdviceOut(l.Text))
 		}
 	}
-	return lines
+	return OptionalList(lines)
 }

@@ -94,17 +94,17 @@ func (s *Service) readDeskRecords(q *watchlist.ReferralQuery, oldest int64) (rec
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: oldest, Limit: math.MaxInt,
 		Desk: s.findDesk(q), Unfinished: q.Open,
 	}
-	if len(q.Entries) == 0 {
+	if q.Entries == nil {
 		return s.Records.Adjudications(query)
 	}
-	for _, query.Entry = range q.Entries {
+	for _, query.Entry = range *q.Entries {
 		found, err := s.Records.Adjudications(query)
 		if err != nil {
 			return nil, err
 		}
 		// A record that has followed a merge is found under both entries.
 		found = slices.DeleteFunc(found, func(a watchlist.Adjudication) bool {
-			return a.EntryID() != query.Entry && slices.Contains(q.Entries, a.EntryID())
+			return a.EntryID() != query.Entry && slices.Contains(*q.Entries, a.EntryID())
 		})
 		records = append(records, found...)
 	}

@@ -23,13 +23,13 @@ func (l Language) DescribeStop(s client.Stop) string {
 }
 
 // DescribeInFavour says what speaks for a traveller, or returns "".
-func (l Language) DescribeInFavour(lines []client.Advice) string {
-	var texts []string
-	for _, line := range lines {
-		texts = append(texts, l.Advice(line))
-	}
-	if len(texts) == 0 {
+func (l Language) DescribeInFavour(lines *[]client.Advice) string {
+	if lines == nil {
 		return ""
+	}
+	var texts []string
+	for _, line := range *lines {
+		texts = append(texts, l.Advice(line))
 	}
 	return l.Text("In the traveller's favour: %s.", strings.Join(texts, ". "))
 }

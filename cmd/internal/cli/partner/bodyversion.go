@@ -28,6 +28,7 @@ changelog.
   5  from Vigie 1.2.0: links between warrants; tickets and waiting times in hit reports
   6  from Vigie 1.3.0: photos and disclosures in files; the last word on an executed alert
   7  from Vigie 1.4.0: which revisions were corrected; the last link of an ended entry
+  8  from Vigie 1.5.0: what agreed in a hit, hits on documents, and the arrest that was meant
 
 Never set a higher body version than the partner can read: an older Vigie sets aside every
 entry that has a field it does not know, and does not find that person. After a change, the
@@ -35,10 +36,10 @@ next file brings the affected entries again.`,
 		Example: "  vigie partner body-version MLI 2",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			version, err := strconv.Atoi(args[1])
-			if err != nil || version < 1 || version > 7 {
+			if err != nil || version < 1 || version > 8 {
 				return cli.Usagef("the version is 1 (without parents, warnings and contact), 2 (with them), 3 (with objects too), " +
 					"4 (with endings, measures and clearances too), 5 (with linked warrants and tickets too), " +
-					"6 (with photos and disclosures in files too) or 7 (with corrections too)")
+					"6 (with photos and disclosures in files too), 7 (with corrections too) or 8 (with a person's case too)")
 			}
 			params, in := &client.SetPartnerBodyVersionParams{IdempotencyKey: cli.IdempotencyKey()}, client.BodyVersionInput{Version: version}
 			err = cli.Check(env.Client().SetPartnerBodyVersion(cmd.Context(), args[0], params, in))

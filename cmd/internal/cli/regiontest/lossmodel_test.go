@@ -78,6 +78,8 @@ type history struct {
 	known   [3]knowledge
 	saved   [2]savedState
 	losses  int
+	// wasNamesakeHeld tells that some node may hold the namesake beside the smuggler.
+	wasNamesakeHeld bool
 
 	isPostUnconfirmed, areClearancesUnconfirmed, isRestUnconfirmed, isUnsigned bool
 	// isClearanceRestored tells that the last loss has brought the clearance back.
@@ -140,9 +142,12 @@ func (w *truth) judgeStop(at place, person int) demand {
 	return due
 }
 
-// isRightOrder also lets a man go who is ruled out, if his warrant has ended.
+// isRightOrder also lets a man go who is ruled out, if his warrant has ended. Two men who may be held as one wait for the owner, and
+// casemodel_test.go says exactly when.
 func (w *truth) isRightOrder(person int, order string) bool {
-	return order == w.findRightOrder(person) || (w.stages[person] == ruledOut && order == "release")
+	right := w.findRightOrder(person)
+	mayBeHeldTwice := right == "act" && w.wasNamesakeHeld && person != cousin && w.stages[smuggler] > waiting
+	return order == right || (w.stages[person] == ruledOut && order == "release") || (mayBeHeldTwice && order == "call_owner")
 }
 
 // canMarkExcuse reports whether a marked record may have a wrong order. The order to act needs a post that knows no better.
@@ -283,7 +288,9 @@ func arrest(w *truth, person int) bool {
 
 // confirmAndArrest also befalls the namesake, by mistake.
 func confirmAndArrest(w *truth, person int) bool {
-	return w.moveIf(w.isSought(person), person, waiting, arrested)
+	isArrested := w.moveIf(w.isSought(person), person, waiting, arrested)
+	w.wasNamesakeHeld = w.wasNamesakeHeld || (isArrested && person == namesake)
+	return isArrested
 }
 
 func ruleOutPrisoner(w *truth, person int) bool {

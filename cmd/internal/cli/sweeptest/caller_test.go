@@ -98,6 +98,9 @@ func (c *caller) send(r request) answer {
 		t.Errorf("%s is a fault: %s", what, a)
 	}
 	mayShow := c.sees
+	if c.role == keeper && mayShow != 0 && strings.HasSuffix(r.path, "/case") {
+		mayShow |= travellerPapers // The owner learns which identity his wanted person has shown.
+	}
 	if a.outcome != succeeded {
 		mayShow = 0
 	}

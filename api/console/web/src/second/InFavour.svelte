@@ -3,7 +3,7 @@
   import type { Schemas } from '../api'
   import Evidence from '../parts/Evidence.svelte'
 
-  let { lines = [] }: { lines?: Schemas['InFavour'] } = $props()
+  let { lines = [] }: { lines?: Schemas['Advice'][] } = $props()
 </script>
 
 <Evidence persons={[{ entry_ids: [], lines: lines.map((text) => ({ side: 'against', text })) }]} />

@@ -21,7 +21,7 @@
   /** The partner whose files are to gain or to lose fields. */
   let switched = $state.raw<Schemas['Partner'] | null>(null)
   let version = $state('1')
-  const versions = ['1', '2', '3', '4', '5', '6', '7'] as const
+  const versions = ['1', '2', '3', '4', '5', '6', '7', '8'] as const
 
   function askVersion(p: Schemas['Partner']) {
     version = String(p.sending?.body_version ?? 1)

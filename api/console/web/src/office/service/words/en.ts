@@ -661,6 +661,7 @@ const en: Words = {
   'partner.kinds': 'Does not learn how an entry ends: phone it if it holds somebody.',
   'courier.fields.6': '6: also photos and disclosures',
   'courier.fields.7': '7: also which revisions were corrected',
+  'courier.fields.8': '8: also what agreed in a hit, and hits on documents',
   'verify.alone': 'No other node has countersigned this log.',
   'erasures.unconfirmed': 'Erasure not confirmed by {names}',
   'erasures.hits': 'Hits that keep the person:',

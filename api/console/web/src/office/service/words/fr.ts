@@ -653,6 +653,7 @@ const fr = {
   'partner.kinds': 'N’apprend pas comment une fiche finit : téléphonez-lui s’il retient quelqu’un.',
   'courier.fields.6': '6 : aussi photos et compléments communiqués',
   'courier.fields.7': '7 : aussi les révisions corrigées',
+  'courier.fields.8': '8 : aussi ce qui concorde dans un contrôle, et les documents',
   'verify.alone': 'Aucun autre serveur n’a contresigné ce journal.',
   'erasures.unconfirmed': 'Effacement non confirmé par {names}',
   'erasures.hits': 'Affaires qui gardent la personne :',

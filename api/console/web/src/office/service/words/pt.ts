@@ -653,6 +653,7 @@ const pt: Words = {
   'partner.kinds': 'Não sabe como uma ficha termina: telefone-lhe se retiver alguém.',
   'courier.fields.6': '6: também fotografias e dados comunicados',
   'courier.fields.7': '7: também as revisões corrigidas',
+  'courier.fields.8': '8: também o que coincide num controlo, e os documentos',
   'verify.alone': 'Nenhum outro nó contra-assinou este registo.',
   'erasures.unconfirmed': 'Apagamento não confirmado por {names}',
   'erasures.hits': 'Casos que guardam a pessoa:',
