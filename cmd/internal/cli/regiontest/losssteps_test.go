@@ -256,7 +256,6 @@ func (d *desk) resumePartner(t *testing.T) {
 	d.awaitNoTask(t, "partner_silent")
 	if partner, isHeld := d.listTasks(t)["partner_held"]; isHeld {
 		home.Operator.OK("country", "resume", partner, "--reason", "the policy is as before", "--yes")
-		d.operations.isCalled["resumeFeed"] = true
 	}
 	d.awaitNoTask(t, "unsigned")
 }

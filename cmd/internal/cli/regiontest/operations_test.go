@@ -21,7 +21,8 @@ var unplayed = map[string]string{
 		rotatePartner`,
 	"It writes only notes, cases or subscriptions, which no order depends on.": `rememberListSource acknowledgeHitReport openIncident
 		addIncidentStep openSubjectRequest addSubjectRequestStep setWebhook removeWebhook rotateWebhookSecret clearWebhook testWebhook`,
-	"It only reads, and is audited as an export.": `exportList exportDossier exportAudit`,
+	"It only reads, and is audited as an export.":                                         `exportList exportDossier exportAudit`,
+	"Only some restores hold a partner's list back. The step that signs then resumes it.": `resumeFeed`,
 	// These two groups can touch a stop. The end-to-end tests have them.
 	"It is about a machine that is stolen, removed or has the wrong date.": `reportTheft removeMember removeEdgePost openEpoch
 		confirmClock`,
