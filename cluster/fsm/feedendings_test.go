@@ -62,3 +62,19 @@ func TestArrestsAbroad(t *testing.T) {
 	p.mali.Withdraw(feed.KindHit, string(report.ID), report.Revision)
 	expect(0)
 }
+
+func TestAnEntryThatIsErasedBeforeTheKeysOfAnEpochIsWithdrawn(t *testing.T) {
+	s := newStaff(t)
+	s.as("u1", command.OK, command.ReaderPut{Version: command.RestoresReader})
+	s.shareWithMali()
+	s.as("u1", command.OK, command.BorderEpoch{IfEpoch: 1})
+	e := s.listed()
+	e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, "lifted"
+	s.as("u1", command.OK, command.EntryPut{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision})
+	s.as("u1", command.OK, command.Erase{Entries: []watchlist.EntryID{e.ID}, Reason: "by order of the court"})
+	s.as("node", command.OK, command.FeedRekey{Keys: *feedKeys("MLI", 2, 2)})
+	s.as("node", command.OK, command.FeedTick{})
+	if shown := checkFeeds(t, s.node, s.now); shown != 0 {
+		t.Errorf("%d records are shown", shown)
+	}
+}

@@ -354,6 +354,9 @@ func (s *step) feedRekey(k *command.FeedKeys) (command.Result, error) {
 		// Nothing was published since the epoch began.
 		f.Policy = s.inForce().Version
 		s.open(f)
+		if err := s.withdrawDeleted(f); err != nil {
+			return command.Result{}, err
+		}
 	}
 	return command.Result{Code: command.OK, Revision: uint64(k.Generation)}, nil
 }

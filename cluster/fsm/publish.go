@@ -166,7 +166,7 @@ func (s *step) publish(r record) error {
 			return err
 		}
 	}
-	return nil
+	return s.noteUnpublished(r)
 }
 
 // publishTo appends the leaf that a record needs in one feed, if any, and tells whether

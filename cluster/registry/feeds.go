@@ -72,6 +72,14 @@ type Feed struct {
 	Confirmed FeedPosition `cbor:"38,keyasint,omitzero"`
 	// Former is the partner if it was removed. The feed then withdraws all records, and ends once the partner has confirmed that.
 	Former *watchlist.Partner `cbor:"39,keyasint,omitempty"`
+	// Unpublished are the records that have ended while the feed waited for the keys of a new epoch.
+	Unpublished []UnpublishedEnd `cbor:"41,keyasint,omitempty"`
+}
+
+// UnpublishedEnd names a record as the expiry queue does, and says how it has ended.
+type UnpublishedEnd struct {
+	Key string             `cbor:"1,keyasint"`
+	End watchlist.AlertEnd `cbor:"2,keyasint,omitzero"`
 }
 
 // FeedPosition is a number of leaves in an epoch.
