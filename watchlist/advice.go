@@ -87,6 +87,21 @@ var photoAdvice = map[string]Advice{
 		"Contraluz: vire a pessoa para a luz e tire outra foto.",
 	},
 	FlagPhotocopied: {"Photocopie : cherchez l'original.", "A photocopy: look for the original.", "Fotocópia: procure o original."},
+	FlagStretched: {
+		"Image déformée : prenez une photo aux bonnes proportions.",
+		"The picture is stretched: take one with true proportions.",
+		"Imagem deformada: tire uma foto com as proporções certas.",
+	},
+	FlagBystander: {
+		"Une autre personne est sur la photo : prenez-en une où la personne est seule.",
+		"Somebody else is in the photo: take one of the person alone.",
+		"Há outra pessoa na foto: tire uma com a pessoa sozinha.",
+	},
+	FlagHardToRecognise: {
+		"Visage difficile à reconnaître : prenez une autre photo, sans rien devant le visage.",
+		"The face is hard to recognise: take another photo, with nothing over the face.",
+		"Rosto difícil de reconhecer: tire outra foto, sem nada sobre o rosto.",
+	},
 	FlagLowQualityProbe: {
 		"Photo insuffisante : photographiez la personne de face et de près.",
 		"Poor photo: photograph the traveller from the front, close up.",

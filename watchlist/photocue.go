@@ -9,6 +9,8 @@ const (
 	CuePhotoTooDark      = "photo_too_dark"
 	CuePhotoBacklit      = "photo_backlit"
 	CuePhotoBlurred      = "photo_blurred"
+	CuePhotoStretched    = "photo_stretched"
+	CuePhotoBystander    = "photo_bystander"
 	// CuePhotoPoor stands for every other cause, such as a tiny or turned face.
 	CuePhotoPoor = "photo_poor"
 )
@@ -20,6 +22,8 @@ var cueOfFlag = map[string]string{
 	FlagTooDark:         CuePhotoTooDark,
 	FlagBacklit:         CuePhotoBacklit,
 	FlagBlurred:         CuePhotoBlurred,
+	FlagStretched:       CuePhotoStretched,
+	FlagBystander:       CuePhotoBystander,
 	FlagLowQualityProbe: CuePhotoPoor,
 }
 

@@ -22,6 +22,11 @@ func NewPicture(id string, picture []byte) Face {
 // IsPictureOnly reports whether the face is never searched.
 func (f *Face) IsPictureOnly() bool { return f.Model == PictureOnly }
 
+// CanRuleOut reports whether the photo is known to be good, so that another face speaks against its entry.
+func (f *Face) CanRuleOut() bool {
+	return f.Quality.FindUnifiedScore() >= LeastUnifiedScore && !slices.Contains(f.Quality.Flags, FlagLowQualityReference)
+}
+
 // Limitation returns the PhotoAdvice code that tells the owner what a face can still catch, or "" for a sound one.
 func (f *Face) Limitation() string {
 	switch {

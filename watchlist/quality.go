@@ -1,7 +1,7 @@
 package watchlist
 
 // FaceQuality says how good a face sample is. It is measured when the photo is
-// taken in, and never again.
+// taken in. A stored photo without a unified score gets one later.
 type FaceQuality struct {
 	// InterEye is the distance between the eye centres, in pixels of the photo as
 	// sent.
@@ -20,8 +20,6 @@ type FaceQuality struct {
 	// recorded.
 	Measures string `json:"measures,omitempty" cbor:"6,keyasint,omitempty"`
 	// Components are the quality components of ISO/IEC 29794-5 that were measured.
-	// There is no unified score: none was found that leaving out the worst probes
-	// by it would have earned its place (DESIGN.md of matcher/face).
 	Components []QualityComponent `json:"components,omitempty" cbor:"7,keyasint,omitempty"`
 }
 
@@ -81,7 +79,39 @@ const (
 	ComponentBlur = "blur"
 	// ComponentPhotocopy: how sure it is that the photo went through a copier, 0 to 1.
 	ComponentPhotocopy = "photocopy"
+	// ComponentProportions: the face's width over its height.
+	ComponentProportions = "face_proportions"
+	// ComponentBystander: the side of the largest other face that was passed over, as a share of this one's.
+	ComponentBystander = "bystander_size"
 )
+
+// ComponentUnified is the unified quality score of ISO/IEC 29794-5: how well the face can be recognised, from 1 to 100.
+const ComponentUnified = "unified_quality_score"
+
+// LeastUnifiedScore is the score from which a face may speak against an entry.
+const LeastUnifiedScore = 50
+
+// MakeRatedQuality returns the quality of a face of which only the unified score is known. A score of 0 stands for none.
+func MakeRatedQuality(score int) FaceQuality {
+	if score == 0 {
+		return FaceQuality{}
+	}
+	return FaceQuality{Components: []QualityComponent{{Name: ComponentUnified, Score: score}}}
+}
+
+// FindUnifiedScore returns the unified score, or 0 if it was never measured.
+func (q *FaceQuality) FindUnifiedScore() int {
+	c, _ := q.Component(ComponentUnified)
+	return c.Score
+}
+
+// IsRated reports whether the face has a unified score.
+func (q *FaceQuality) IsRated() bool { return q.FindUnifiedScore() > 0 }
+
+// IsHardToRecognise reports whether the face has a unified score, and it is too low.
+func (q *FaceQuality) IsHardToRecognise() bool {
+	return q.IsRated() && q.FindUnifiedScore() < LeastUnifiedScore
+}
 
 // Component gives a component by name; ok tells whether it was measured.
 func (q *FaceQuality) Component(name string) (c QualityComponent, ok bool) {
@@ -120,6 +150,12 @@ const (
 	FlagBacklit = "backlit"
 	// FlagPhotocopied: the face has no colour, and the hard tones of a copier.
 	FlagPhotocopied = "photocopied"
+	// FlagStretched: no face has such proportions, so the picture was squeezed or stretched.
+	FlagStretched = "stretched"
+	// FlagBystander: another face, about as large, was passed over.
+	FlagBystander = "bystander"
+	// FlagHardToRecognise: the unified score is too low, for whatever reason.
+	FlagHardToRecognise = "hard_to_recognise"
 	// FlagLowQualityProbe: the photo may find somebody, but rules nobody out. See FaceQuality.Cue.
 	FlagLowQualityProbe = "low_quality_probe"
 )

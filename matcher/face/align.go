@@ -47,7 +47,7 @@ func (j *job) align(worker encoder, p view, box image.Rectangle) (*aligned, erro
 	if byYuNet == nil {
 		return nil, errNoFace()
 	}
-	face.five = &byYuNet.Points
+	face.byYuNet = byYuNet
 	expected, misfit := convertLandmarks(byYuNet.Points), 0.0
 	for i, at := range expected {
 		misfit = max(misfit, cmplx.Abs(at-toComplex(face.Points[i])))
@@ -89,7 +89,7 @@ func (e *Engine) findLandmarks(p rgb, box image.Rectangle) (*onnx.Face, error) {
 	return face, nil
 }
 
-// lookClosely returns the score and the landmarks, in the picture, of the face in the middle of a cut, or nil.
+// lookClosely returns the face in the middle of a cut, or nil. Its landmarks are those in the picture, and its size that in the cut.
 func (e *Engine) lookClosely(p rgb, centre, step complex128) (*onnx.Face, error) {
 	const middle = closeSide / 2 * (1 + 1i)
 	place := placement{origin: centre - step*middle, step: step}
@@ -99,7 +99,7 @@ func (e *Engine) lookClosely(p rgb, centre, step complex128) (*onnx.Face, error)
 			for i, at := range f.Points {
 				f.Points[i] = place.locate(at)
 			}
-			return &onnx.Face{Points: f.Points, Score: f.Score}, nil
+			return &onnx.Face{Points: f.Points, Score: f.Score, Size: f.Size}, nil
 		}
 	}
 	return nil, err

@@ -11,9 +11,12 @@ import (
 const (
 	farBehind     = 0.6  // anywhere
 	behindCloseUp = 0.8  // beside a subject that has the middle and a third of the picture
-	headCut       = 0.95 // beside such a subject, if the edge cuts the head
-	faceCut       = 1.25 // beside a subject in the middle, if the edge cuts the face
+	headCut       = 0.95 // beside such a subject if the edge cuts the head, and beside any in the middle if it cuts the face
+	faceCut       = 1.25 // beside a subject in the middle, if the edge cuts the face as far as an eye
 )
+
+// rival is the share of the subject's side from which a dropped face may be the one that was meant. The photo then rules nobody out.
+const rival = 0.9
 
 // usableFace is the side, in a view of searchSize, from which a face in the background may be the one to enrol.
 const usableFace = 80
@@ -33,9 +36,9 @@ func (j *job) dropBystanders(found []dlib.Detection, seen view) []dlib.Detection
 		switch {
 		case f == subject:
 			continue
-		case middle >= 0 && !f.Box.In(whole):
+		case middle >= 0 && !showsBothEyes(f, seen):
 			limit = faceCut
-		case isCloseUp && !f.Box.Inset(-side/10).In(whole):
+		case middle >= 0 && !f.Box.In(whole), isCloseUp && !f.Box.Inset(-side/10).In(whole):
 			limit = headCut
 		case j.bar.reference && side*min(seen.long(), searchSize) >= usableFace*seen.long():
 			return found
@@ -49,6 +52,21 @@ func (j *job) dropBystanders(found []dlib.Detection, seen view) []dlib.Detection
 	return []dlib.Detection{subject}
 }
 
+// showsBothEyes reports whether the middle of a face's box, which has its eyes, lies in the view.
+func showsBothEyes(f dlib.Detection, seen view) bool {
+	return f.Box.Inset(f.Box.Dx() / 4).In(image.Rect(0, 0, seen.W, seen.H))
+}
+
+// measureBystanders returns the side of the largest face that was dropped, as a share of the subject's.
+func measureBystanders(all, kept []dlib.Detection) (share float64) {
+	for _, f := range all {
+		if !slices.Contains(kept, f) {
+			share = max(share, float64(f.Box.Dx())/float64(kept[0].Box.Dx()))
+		}
+	}
+	return share
+}
+
 // findMiddleFace returns the index of the face in the middle of a view or -1, and whether it takes a third of the view.
 func findMiddleFace(found []dlib.Detection, seen view) (middle int, isCloseUp bool) {
 	centre := image.Pt(seen.W/2, seen.H/2)
@@ -57,10 +75,10 @@ func findMiddleFace(found []dlib.Detection, seen view) (middle int, isCloseUp bo
 }
 
 // dropHiddenFaces returns a close-up in the middle alone if HOG sees no other face, so that a node without YuNet would take it too.
-// The others are then half hidden or turned away.
+// The others are then half hidden or turned away. The close-up must be the largest.
 func (j *job) dropHiddenFaces(worker encoder, found []dlib.Detection, seen view) ([]dlib.Detection, error) {
 	middle, isCloseUp := findMiddleFace(found, seen)
-	if len(found) < 2 || !isCloseUp {
+	if len(found) < 2 || !isCloseUp || middle != 0 {
 		return found, nil
 	}
 	defer j.lap(StageDetect)

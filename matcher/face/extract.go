@@ -90,6 +90,10 @@ type job struct {
 	foregroundOnly bool
 	// hogOnly has dlib detect even if the engine has YuNet.
 	hogOnly bool
+	// isUnseen tells that YuNet saw no face, and HOG took over.
+	isUnseen bool
+	// bystander is the result of measureBystanders.
+	bystander float64
 
 	template purpose
 
@@ -165,7 +169,8 @@ func (j *job) encodeWithEitherDetector(ctx context.Context, worker encoder, want
 	if !refused || refusal.Code != watchlist.FaceNone || !j.usesYuNet() {
 		return err
 	}
-	j.head, j.sample, j.hogOnly = asSent, watchlist.FaceSample{}, true
+	j.head, j.sample, j.bystander = asSent, watchlist.FaceSample{}, 0
+	j.hogOnly, j.isUnseen = true, true
 	return j.findAndEncode(ctx, worker, want)
 }
 
@@ -186,10 +191,11 @@ func (j *job) findAndEncode(ctx context.Context, worker encoder, want *watchlist
 	}
 	if want == nil {
 		if j.usesYuNet() {
-			found = j.dropBystanders(found, seen)
-			if found, err = j.dropHiddenFaces(worker, found, seen); err != nil {
+			all := found
+			if found, err = j.dropHiddenFaces(worker, j.dropBystanders(all, seen), seen); err != nil {
 				return err
 			}
+			j.bystander = measureBystanders(all, found)
 		}
 		if found, err = j.dropGhosts(worker, found, seen, fine); err != nil {
 			return err
@@ -252,10 +258,8 @@ func (j *job) encode(ctx context.Context, worker encoder, fine view, box image.R
 	if j.usesYuNet() && math.Abs(poseOf(face.Points, near, near.W, near.H).yaw) > j.bar.refuse.yaw {
 		j.bar.refuse.interEye = 0 // The eyes of a profile are close together, and coming closer would not help.
 	}
-	j.sample.Quality.Flags, err = j.bar.judge(&j.sample.Quality)
-	if j.template == asBoth && enrolBar.weak(&j.sample.Quality) {
-		j.sample.Quality.Flags = append(j.sample.Quality.Flags, watchlist.FlagLowQualityReference)
-	}
+	j.addDetection(face)
+	err = j.judgeSample()
 	j.lap(StageQuality)
 	if err != nil || j.template == asVerdict {
 		return err
@@ -266,7 +270,17 @@ func (j *job) encode(ctx context.Context, worker encoder, fine view, box image.R
 	if err := watchlist.CheckTemplate(j.sample.Template); err != nil {
 		return errCorrupt(err)
 	}
-	return nil
+	return j.judgeSample() // Without YuNet, the unified score comes from the encodings.
+}
+
+// judgeSample sets the sample's flags, and returns its refusal.
+func (j *job) judgeSample() (err error) {
+	q := &j.sample.Quality
+	q.Flags, err = j.bar.judge(q)
+	if j.template == asBoth && isWeakReference(q) {
+		q.Flags = append(q.Flags, watchlist.FlagLowQualityReference)
+	}
+	return err
 }
 
 // embed makes the templates that the job is for.
@@ -293,6 +307,7 @@ func (j *job) embed(worker encoder, face *aligned) error {
 		return err
 	}
 	j.sample.Template, j.sample.Model = found.join(which), j.engine.Model()
+	j.addAgreement(&found, cropSteady)
 	return nil
 }
 

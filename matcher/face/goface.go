@@ -57,6 +57,7 @@ func (j *job) embedWithGoFace(face *aligned) error {
 		return errNoFace()
 	}
 	j.sample.Template, j.sample.Model, j.reference = found.join(which), j.engine.Model(), found.join(which)
+	j.addAgreement(&found, cropChip)
 	return nil
 }
 

@@ -2,39 +2,17 @@ package face
 
 import (
 	"bytes"
-	"encoding/binary"
 	"image"
 )
 
 // orientation reads the EXIF orientation, 1 to 8; damaged or absent metadata
-// mean 1, upright. No other tag is looked at, so that none can hide it: cameras write
-// types that readers don't know, such as EXIF 3.0's for text.
+// mean 1, upright.
 func orientation(f format, b []byte) int {
-	const tagOrientation, typeShort, tagSize = 0x0112, 3, 12
-	meta := exif(f, b)
-	if len(meta) < 8 {
-		return 1
-	}
-	var order binary.ByteOrder = binary.LittleEndian
-	switch string(meta[:2]) {
-	case "II":
-	case "MM":
-		order = binary.BigEndian
-	default:
-		return 1
-	}
-	tags := meta[min(uint64(order.Uint32(meta[4:])), uint64(len(meta))):] // the picture's, not its preview's
-	if len(tags) < 2 {
-		return 1
-	}
-	count := int(order.Uint16(tags))
-	for tags = tags[2:]; count > 0 && len(tags) >= tagSize; count-- {
-		if order.Uint16(tags) == tagOrientation && order.Uint16(tags[2:]) == typeShort {
-			if o := int(order.Uint16(tags[8:])); o >= 1 && o <= 8 {
-				return o
-			}
+	const tagOrientation, typeShort = 0x0112, 3
+	for value, order := range findTags(exif(f, b), tagOrientation, typeShort) {
+		if o := int(order.Uint16(value)); o >= 1 && o <= 8 {
+			return o
 		}
-		tags = tags[tagSize:]
 	}
 	return 1
 }

@@ -46,7 +46,7 @@ func planDecoding(f format, b []byte, inGo bool) (p plan, err error) {
 		return planPDF(b)
 	case f == formatTIFF && !inGo:
 		size, memory, err := rows.MeasureTIFF(b)
-		p = planCanvas(size, memory)
+		p = planCanvas(findTrueSize(b, size), memory)
 		p.orientation = orientation(f, b)
 		return p, err
 	}
@@ -116,7 +116,7 @@ func decodeReducing(ctx context.Context, h header, b []byte) (image.Image, error
 		}
 		return pdf.DecodePage(ctx, b, h.page)
 	case formatTIFF:
-		return rows.DecodeTIFF(ctx, b)
+		return rows.DecodeStretchedTIFF(ctx, b, size)
 	case formatJP2:
 		return jp2.DecodeHalved(b, countHalvings(h.width, h.height))
 	case formatJPEG:

@@ -52,12 +52,9 @@ var soundProbe = limits{interEye: 22, sharpness: 0.05, bright: 0.45, yaw: 38}
 // soundReference are the limits of a reference without FlagLowQualityReference.
 var soundReference = limits{interEye: 36, sharpness: 0.08, bright: 0.5, yaw: 38}
 
-// weak tells of a reference that is held to a stricter threshold: it is in a poor condition, misses a limit of soundReference, or
-// is two of small, dark, bright and tilted. Softness is not among those, since the chip of a small face is enlarged and so always soft.
-func (b bar) weak(q *watchlist.FaceQuality) bool {
-	m := b.flag
-	m.sharpness, m.overlap, m.yaw, m.margin = 0, 0, 0, 0
-	return len(findConditions(q)) > 0 || mayBePhotocopy(q) || len(soundReference.faults(q)) > 0 || len(m.faults(q)) >= 2
+// isWeakReference tells of a reference that is held to a stricter threshold, and rules nobody out.
+func isWeakReference(q *watchlist.FaceQuality) bool {
+	return q.IsHardToRecognise() || len(findConditions(q)) > 0 || mayBePhotocopy(q) || len(soundReference.faults(q)) > 0
 }
 
 // fault is a limit that a photo misses.
@@ -107,16 +104,19 @@ func (m limits) faults(q *watchlist.FaceQuality) []fault {
 // refuses.
 func (b bar) judge(q *watchlist.FaceQuality) (flags []string, err error) {
 	flags = findConditions(q)
-	isPoor := len(flags) > 0 || len(soundProbe.faults(q)) > 0
+	isPoor := q.IsHardToRecognise() || len(flags) > 0 || len(soundProbe.faults(q)) > 0
 	for _, f := range b.flag.faults(q) {
 		if !slices.Contains(flags, f.flag) {
 			flags = append(flags, f.flag)
 		}
 	}
+	if q.IsHardToRecognise() {
+		flags = append(flags, watchlist.FlagHardToRecognise)
+	}
 	if !b.reference && isPoor {
 		flags = append(flags, watchlist.FlagLowQualityProbe)
 	}
-	if b.reference && b.weak(q) {
+	if b.reference && isWeakReference(q) {
 		flags = append(flags, watchlist.FlagLowQualityReference)
 	}
 	if missed := b.refuse.faults(q); len(missed) > 0 {

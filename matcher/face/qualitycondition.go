@@ -13,7 +13,7 @@ import (
 // addConditions adds the components that tell covers, poor light, blur and photocopies. box is the face's in photo.
 func addConditions(q *watchlist.FaceQuality, chip, photo dlib.Pixels, box image.Rectangle) {
 	add := func(name string, value, goodness float64) {
-		q.Components = append(q.Components, watchlist.QualityComponent{Name: name, Value: rounded(value), Score: whole(100 * goodness)})
+		q.Components = append(q.Components, makeComponent(name, value, goodness))
 	}
 	lighting := condition.MeasureLighting(chip, photo, box)
 	add(watchlist.ComponentSceneLight, lighting.Scene, lighting.Scene)
@@ -22,6 +22,11 @@ func addConditions(q *watchlist.FaceQuality, chip, photo dlib.Pixels, box image.
 	for _, name := range slices.Sorted(maps.Keys(scores)) {
 		add(name, scores[name], 1-scores[name])
 	}
+}
+
+// makeComponent returns a component whose goodness goes from 0 to 1.
+func makeComponent(name string, value, goodness float64) watchlist.QualityComponent {
+	return watchlist.QualityComponent{Name: name, Value: rounded(value), Score: whole(100 * goodness)}
 }
 
 // conditionRules raise a flag when a component is outside its bounds. What helps most comes first: without light, nothing else
@@ -36,6 +41,8 @@ var conditionRules = []struct {
 	{watchlist.FlagBlurred, watchlist.ComponentBlur, 0, 0.12},
 	{watchlist.FlagBacklit, watchlist.ComponentFaceContrast, 0.35, 1},
 	{watchlist.FlagPhotocopied, watchlist.ComponentPhotocopy, 0, 0.9},
+	{watchlist.FlagStretched, watchlist.ComponentProportions, 0.65, 0.93},
+	{watchlist.FlagBystander, watchlist.ComponentBystander, 0, rival},
 }
 
 // findConditions returns the flags of the conditions that a face is in. A component that was not measured raises none.

@@ -53,8 +53,8 @@ func (s *second) mirrored(p purpose) bool {
 // cutChip aligns by five points if the recipe asks for that and YuNet has found them, and otherwise by dlib's landmarks.
 func (s *second) cutChip(face *aligned) (*onnx.Chip, error) {
 	to, picture := s.recipe.Alignment, onnx.Picture(face.seen)
-	if to.HasFivePoints() && face.five != nil {
-		return onnx.AlignByFive(to, picture, *face.five)
+	if to.HasFivePoints() && face.byYuNet != nil {
+		return onnx.AlignByFive(to, picture, face.byYuNet.Points)
 	}
 	return onnx.Align(to, picture, face.Points)
 }

@@ -38,8 +38,8 @@ type aligned struct {
 	// seen is the picture that it is cut from, box its place there.
 	seen dlib.Pixels
 	box  image.Rectangle
-	// five are YuNet's landmarks in seen, or nil.
-	five *onnx.Landmarks
+	// byYuNet is YuNet's close look, with its landmarks in seen, or nil.
+	byYuNet *onnx.Face
 	// even is the steady chip once it was cut; only the goroutine that encodes
 	// steady crops uses it.
 	even dlib.Pixels

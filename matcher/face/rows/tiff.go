@@ -23,12 +23,30 @@ func MeasureTIFF(file []byte) (size image.Point, memory int64, err error) {
 // DecodeTIFF returns a TIFF in stored position as a Canvas gives it, with transparent pixels over white. The caller bounds
 // the memory by MeasureTIFF.
 func DecodeTIFF(ctx context.Context, file []byte) (*image.YCbCr, error) {
-	size, _, err := MeasureTIFF(file)
+	return DecodeStretchedTIFF(ctx, file, image.Point{})
+}
+
+// DecodeStretchedTIFF is DecodeTIFF, and repeats rows or columns until the picture has at least a size.
+func DecodeStretchedTIFF(ctx context.Context, file []byte, least image.Point) (*image.YCbCr, error) {
+	stored, _, err := MeasureTIFF(file)
 	if err != nil {
 		return nil, err
 	}
-	canvas, request := NewCanvas(size.X, size.Y), decoder.Request{Task: decoder.DecodeTIFF, RowBytes: 3 * int64(size.X), Rows: int64(size.Y)}
-	if err := decoder.Run(ctx, request, file, func(y int, rgb []byte) { canvas.Put(0, y, 1, rgb) }); err != nil {
+	size := image.Pt(max(stored.X, least.X), max(stored.Y, least.Y))
+	canvas, widened := NewCanvas(size.X, size.Y), make([]byte, 3*size.X)
+	putRow := func(y int, rgb []byte) {
+		if size.X > stored.X {
+			for x := range size.X {
+				copy(widened[3*x:3*x+3], rgb[3*(x*stored.X/size.X):])
+			}
+			rgb = widened
+		}
+		for row := y * size.Y / stored.Y; row < (y+1)*size.Y/stored.Y; row++ {
+			canvas.Put(0, row, 1, rgb)
+		}
+	}
+	request := decoder.Request{Task: decoder.DecodeTIFF, RowBytes: 3 * int64(stored.X), Rows: int64(stored.Y)}
+	if err := decoder.Run(ctx, request, file, putRow); err != nil {
 		return nil, explainTIFF(err)
 	}
 	return canvas.Finish(), nil
