@@ -8183,6 +8183,13 @@ components:
           maxItems: 640
           items: {type: number, format: float, minimum: -1000, maximum: 1000}
         model: {type: string, minLength: 1, maxLength: 200}
+        quality:
+          type: integer
+          minimum: 1
+          maximum: 100
+          description: |
+            The `unified_quality_score` that Vigie gave the photo. Under 50, the template rules nobody out. Nor does an entry's
+            template without it.
     ProbeName:
       type: object
       additionalProperties: false
@@ -8681,6 +8688,7 @@ components:
         query_id: {type: string, description: 'Of the search; its audit event is on `node`.'}
         band: {$ref: '#/components/schemas/CandidateBand'}
         carried_by: {type: array, items: {$ref: '#/components/schemas/EvidenceKind'}}
+        rule: {$ref: '#/components/schemas/ReferralRule'}
         searched_at: {type: string, format: date-time}
         searched_by: {type: string}
         node: {type: string}
@@ -9897,8 +9905,8 @@ components:
             minor, whom only the second line is shown while there is a link.
             `name_listed_but_common`: the exact name is listed, and is too common to raise a lead; never for officers.
             `document_expired`: a document of the probe is past its date of expiry.
-            `photo_eyes_covered`, `photo_mouth_covered`, `photo_too_dark`, `photo_backlit`, `photo_blurred` and,
-            for any other cause, `photo_poor`: the photo was searched, but rules nobody out and answers no
+            `photo_eyes_covered`, `photo_mouth_covered`, `photo_too_dark`, `photo_backlit`, `photo_blurred`,
+            `photo_stretched`, `photo_bystander` and, for any other cause, `photo_poor`: the photo was searched, but rules nobody out and answers no
             question. These have `advice` on taking a better one.
         reason: {type: string, description: 'The same in French, for the officer.'}
         advice: {$ref: '#/components/schemas/Advice'}
@@ -9974,6 +9982,18 @@ components:
         encoder: {type: string, description: 'The encoder whose score it is; absent where the node has only one.'}
         status: {type: string, description: 'The entry''s status now; `unknown` when the list does not hold it any more.', enum: [draft, active, suspended, withdrawn, expired, unknown]}
     StringMap: {type: object, additionalProperties: {type: string}}
+    ReferralRule:
+      description: Why a traveller is referred on an entry. Absent if he is not, and in records from before feature level 14.
+      type: object
+      additionalProperties: false
+      required: [code, text]
+      properties:
+        code:
+          type: string
+          description: |
+            `same_document`, `name_and_birth`, `face`, `alert_override`, `all_evidence` or `other_warrant`. For an unsettled namesake,
+            `other_surname`, `exact_name` or `unanswered`. Only `all_evidence` goes by the lead's threshold.
+        text: {$ref: '#/components/schemas/Advice'}
     Candidate:
       type: object
       additionalProperties: false
@@ -10005,6 +10025,7 @@ components:
         adjustments: {type: array, description: 'What corrects the sum because lines depend on one another.', items: {$ref: '#/components/schemas/Adjustment'}}
         log_odds: {type: number, format: double, description: 'The posterior log10 odds: `prior`, the `llr` of each line of `evidence` and of each of `adjustments`, added up. Not for the first line.'}
         band: {$ref: '#/components/schemas/CandidateBand'}
+        rule: {$ref: '#/components/schemas/ReferralRule'}
         carried_by: {type: array, description: 'The kinds of evidence that support the candidate, the strongest first.', items: {$ref: '#/components/schemas/EvidenceKind'}}
         contradicted_by: {type: array, description: 'The kinds of evidence that speak against the candidate, the strongest first.', items: {$ref: '#/components/schemas/EvidenceKind'}}
         would_settle: {type: array, description: 'What is not known and would tell whether the candidate is the traveller, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
@@ -10296,8 +10317,9 @@ components:
         dark: {type: number, format: double, description: 'Share of the face without detail, too dark.'}
         bright: {type: number, format: double, description: 'Share of the face without detail, too bright.'}
         flags: {type: array, items: {type: string}, description: 'low_resolution, blurred, clipped_dark, clipped_bright, side_lit, turned,
-          tilted, cropped, eyes_covered, mouth_covered, too_dark, backlit, photocopied; low_quality_probe for a photo that rules nobody
-          out; low_quality_reference for an enrolled photo that should be replaced; where it is compared as a mean with others, the
+          tilted, cropped, eyes_covered, mouth_covered, too_dark, backlit, photocopied, stretched, bystander, hard_to_recognise;
+          low_quality_probe for a photo that rules nobody out;
+          low_quality_reference for an enrolled photo that should be replaced; where it is compared as a mean with others, the
           stricter threshold goes for the mean only if all of them have the flag.'}
         measures: {type: string, description: 'The formulas that `components` were made by; scores of two are not comparable. Absent for faces enrolled before it was recorded, and for templates.'}
         components: {type: array, items: {$ref: '#/components/schemas/QualityComponent'}}

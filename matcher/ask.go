@@ -51,6 +51,9 @@ func (q *query) questions(c *scored) (out []string) {
 	if worthAsking && !hasOtherParents(c.Evidence) {
 		out = append(out, q.descentQuestions(c)...)
 	}
+	if len(out) == 0 && q.mayHaveMarried(c) && findLine(c.Evidence, watchlist.EvidenceBirthPlace).Code == "" {
+		out = append(out, watchlist.SettleBirthPlaceOfTraveller)
+	}
 	return out
 }
 

@@ -139,7 +139,7 @@ func (q *query) another(ctx context.Context, e *watchlist.Entry) (bool, error) {
 	compared, near := false, false
 	for _, i := range q.bySource(watchlist.SourceLive) {
 		err := q.compareAlone(ctx, i, e, func(h faceHit) {
-			if q.isPoor(i) || h.LowQuality {
+			if q.isPoor(i) || !canRuleOut(e, h.FaceMatch) {
 				near = near || q.llr(h) >= leastFaceLLR
 				return
 			}

@@ -146,7 +146,7 @@ func TestCuesAreOfTheLeadsList(t *testing.T) {
 			config.Gallery = asOfGallery{fakeGallery{w}, func(asOf uint64) error {
 				asked = append(asked, asOf)
 				if len(asked) == 2 && c.lost {
-					e.Faces = []watchlist.Face{{ID: "another", Model: testModel}}
+					e.Faces = []watchlist.Face{{ID: "another", Model: testModel, Quality: ratedGood}}
 				}
 				if len(asked) == 2 && c.forgotten {
 					return &watchlist.HistoryError{AsOf: asOf, Oldest: asOf + 1, Newest: asOf + 1}

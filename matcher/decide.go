@@ -21,28 +21,50 @@ type scored struct {
 	hasRoom bool
 }
 
-// passes reports whether a candidate reaches the first line. Four things need no threshold on the
+// findRule returns the rule by which a candidate reaches the first line, or "". Four things need no threshold on the
 // fused evidence: an identical document number, the listed name with the listed date, a face beyond
 // its share of the budget, and the name of an entry that two administrators have made to alert anyway.
-func (q *query) passes(c *scored, face *faceHit) bool {
+func (q *query) findRule(c *scored, face *faceHit) watchlist.ReferralRule {
 	switch {
-	case slices.ContainsFunc(c.Evidence, isSameDocument), q.meetsFloor(c):
-		return true
+	case slices.ContainsFunc(c.Evidence, isSameDocument):
+		return watchlist.RuleSameDocument
+	case q.meetsFloor(c):
+		return watchlist.RuleNameAndBirth
 	case face != nil && q.llr(*face) >= leastFaceLLR && bounds(q.thresholds.faces[face.space]).Meets(face.Score, face.LowQuality):
-		return true
+		return watchlist.RuleFace
 	case c.by.Name && c.Entry.AlertsAnyway() && !isContradicted(c.deciding):
-		return true
+		return watchlist.RuleAlertOverride
 	case lacksProofOfMarriedName(c.deciding):
-		return false
+		return ""
 	case !c.by.Name && !c.by.Birth && !c.by.Document && supportOf(c.Evidence) < 2:
 		// A face that no paper supports has had its share of the budget above.
-		return false
+		return ""
 	}
 	odds := c.LogOdds
 	if len(c.deciding) < len(c.Evidence) {
 		odds = q.m.c.Fuser.Fuse(c.deciding, c.by, c.Prior).LogOdds
 	}
-	return odds >= leastLogOdds(c.Prior, q.limitsFor(c.Entry).refer)
+	if odds >= leastLogOdds(c.Prior, q.limitsFor(c.Entry).refer) {
+		return watchlist.RuleAllEvidence
+	}
+	return ""
+}
+
+// makeCandidate returns the candidate as a lead lists it, with the rule that refers it in the end.
+func (c *scored) makeCandidate() watchlist.Candidate {
+	out := c.Candidate
+	switch {
+	case c.AboveThreshold:
+	case !c.Unsettled:
+		out.Rule = ""
+	case !c.hasRoom || c.isCleared():
+		out.Rule = watchlist.RuleUnanswered
+	case findLine(c.Evidence, watchlist.EvidenceName).Code == score.CodeNameOtherSurname:
+		out.Rule = watchlist.RuleOtherSurname
+	default:
+		out.Rule = watchlist.RuleExactName
+	}
+	return out
 }
 
 // reaches reports whether some lines on a candidate are together worth an LLR.
@@ -64,11 +86,11 @@ func (q *query) selectCandidates(list []*scored, namesakes bool) []watchlist.Can
 	for _, c := range list {
 		switch {
 		case c.AboveThreshold:
-			above = append(above, c.Candidate)
+			above = append(above, c.makeCandidate())
 		case c.Unsettled:
-			unsettled = append(unsettled, c.Candidate)
+			unsettled = append(unsettled, c.makeCandidate())
 		case namesakes && q.isUnresolved(c), q.wide && c.by.any():
-			below = append(below, c.Candidate)
+			below = append(below, c.makeCandidate())
 		}
 	}
 	// Those that pass come first, so that the limit never cuts one off for an entry that does not.
@@ -143,19 +165,19 @@ func (q *query) setOutcome(list []*scored) {
 	}
 }
 
-// listQuestioned returns the namesakes that stay open if the officer skips the question; see Lead.Questioned.
-func (q *query) listQuestioned(list []*scored) (out []watchlist.Candidate) {
+// listQuestioned returns the namesakes that stay open if the officer skips the question; see Lead.Questioned. Those whose referral
+// only waits for the answer come first.
+func (q *query) listQuestioned(list []*scored) []watchlist.Candidate {
+	var waiting, asked []watchlist.Candidate
 	for _, c := range list {
-		switch {
-		case len(c.questions) > 0:
-			out = append(out, c.Candidate)
-		case q.isUnsettled(c):
-			waiting := c.Candidate
-			waiting.Unsettled = true
-			out = append(out, waiting)
+		candidate := c.makeCandidate()
+		if candidate.Unsettled = q.isUnsettled(c); candidate.Unsettled {
+			waiting = append(waiting, candidate)
+		} else if len(c.questions) > 0 {
+			asked = append(asked, candidate)
 		}
 	}
-	return out
+	return append(ranked(waiting, q.probe.Limit), asked...)
 }
 
 // isRuledOutByFace reports whether a candidate who is not referred would pass, or raise a question, without the traveller's photo.
@@ -165,7 +187,7 @@ func (q *query) isRuledOutByFace(c scored) bool {
 	}
 	c.deciding = withoutLines(c.deciding, func(ev watchlist.Evidence) bool { return ev.Kind == watchlist.EvidenceFace })
 	worthPhoto, _ := q.isWorthAsking(&c)
-	return worthPhoto || q.isUnresolved(&c) || q.passes(&c, nil)
+	return worthPhoto || q.isUnresolved(&c) || q.findRule(&c, nil) != ""
 }
 
 // isReported reports whether a finding is about the document shown. A number that is one character

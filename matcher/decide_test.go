@@ -75,7 +75,7 @@ func (d *desk) list(full, date string, change ...func(*watchlist.Entry)) *watchl
 // photo gives an entry a photo that every probe's face scores so against.
 func (d *desk) photo(score float64) func(*watchlist.Entry) {
 	return func(e *watchlist.Entry) {
-		e.Faces, d.faces[e.ID] = []watchlist.Face{{ID: "photo", Model: testModel, Template: []byte{1}}}, score
+		e.Faces, d.faces[e.ID] = []watchlist.Face{{ID: "photo", Model: testModel, Template: []byte{1}, Quality: ratedGood}}, score
 	}
 }
 

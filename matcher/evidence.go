@@ -78,7 +78,7 @@ func (q *query) compare(s *suspect) ([]watchlist.Evidence, Admission) {
 	}
 	if s.face != nil {
 		var ev watchlist.Evidence
-		ev, by.Face = q.faceEvidence(*s.face)
+		ev, by.Face = q.faceEvidence(s.entry, *s.face)
 		add(ev, true)
 	}
 	p, e, compare := q.probe, s.entry, q.m.compare

@@ -17,14 +17,14 @@ func isExactNamesake(c *scored) bool {
 	return c.by.Name && score.IsWholeName(name) && !slices.ContainsFunc(c.Evidence, speaksAgainst)
 }
 
-// speaksAgainst is disagrees, and takes any other date of birth for a disagreement however near it is. A photo that says nothing
-// for the entry has answered its question.
+// speaksAgainst is disagrees, and takes any other date of birth for a disagreement however near it is. A good photo that says
+// nothing for the entry has answered its question.
 func speaksAgainst(ev watchlist.Evidence) bool {
 	switch ev.Code {
 	case score.CodeBirthYearOnly, score.CodeBirthDayMonth, score.CodeBirthNear:
 		return true
 	}
-	return disagrees(ev) || ev.Kind == watchlist.EvidenceFace && ev.LLR <= 0
+	return disagrees(ev) || ev.Kind == watchlist.EvidenceFace && ev.LLR <= 0 && !isPoorLine(ev)
 }
 
 // hasRoomFor reports whether a candidate is an exact namesake whom no question would settle, and the false-alert budget has room
@@ -32,6 +32,9 @@ func speaksAgainst(ev watchlist.Evidence) bool {
 func (q *query) hasRoomFor(c *scored) bool {
 	if len(c.questions) > 0 {
 		return false
+	}
+	if q.mayHaveMarried(c) {
+		return findLine(c.deciding, watchlist.EvidenceBirthPlace).LLR > 0
 	}
 	least := q.limitsFor(c.Entry).namesake
 	if findLine(c.Evidence, watchlist.EvidenceBirth).Code == "" {

@@ -15,17 +15,18 @@ import (
 // and how many photos of the traveller (frames), where they are several, and the
 // threshold that a reference of low quality is held to (low_quality_threshold). With
 // a second encoder it also names the encoder and the calibration that scored it. quality is "poor" if either photo is.
-func (q *query) faceEvidence(match faceHit) (ev watchlist.Evidence, reached bool) {
+func (q *query) faceEvidence(e *watchlist.Entry, match faceHit) (ev watchlist.Evidence, reached bool) {
 	op := q.points[match.space]
 	llr := q.llr(match)
-	if q.isPoorComparison(match) {
+	isPoor := q.isPoorComparison(e, match)
+	if isPoor || q.isFaintDifference(e, match) {
 		llr = max(llr, 0)
 	}
 	ev = watchlist.Evidence{
 		Kind: watchlist.EvidenceFace, Score: match.Score, LLR: llr,
 		Params: map[string]string{"face": match.Face},
 	}
-	if q.isPoorComparison(match) {
+	if isPoor {
 		ev.Params["quality"] = "poor"
 	}
 	if q.m.c.Second != nil {

@@ -23,8 +23,31 @@ func lineOf(match watchlist.FaceMatch, llr float64, samples int, differ bool) (w
 		points:  []watchlist.OperatingPoint{{Threshold: testThreshold, LowQualityThreshold: 0.6}},
 		samples: make([]watchlist.FaceSample, samples), differ: differ,
 	}
-	return q.faceEvidence(faceHit{FaceMatch: match})
+	e := &watchlist.Entry{Faces: []watchlist.Face{{ID: match.Face, Quality: ratedGood}}}
+	return q.faceEvidence(e, faceHit{FaceMatch: match})
 }
+
+func TestAFaintDifferenceNeedsVeryGoodPhotos(t *testing.T) {
+	for _, c := range []struct {
+		quality int
+		llr     float64
+		want    string
+	}{{90, -1, CodeFaceUnlike}, {70, -1, CodeFaceUndecided}, {70, -2, CodeFaceUnlike}, {40, -2, CodeFaceUndecided}} {
+		q := &query{
+			m: &Matcher{}, spaces: []space{{calibration: faintLLR{fixedLLR{llr: c.llr}}}},
+			points: []watchlist.OperatingPoint{{Threshold: testThreshold}},
+		}
+		e := &watchlist.Entry{Faces: []watchlist.Face{{ID: "photo", Quality: watchlist.MakeRatedQuality(c.quality)}}}
+		if line, _ := q.faceEvidence(e, faceHit{FaceMatch: watchlist.FaceMatch{Face: "photo"}}); line.Code != c.want {
+			t.Errorf("%+v gives %s", c, line.Code)
+		}
+	}
+}
+
+// faintLLR is a calibration by which only an LLR of AnotherPerson is clearly another face.
+type faintLLR struct{ fixedLLR }
+
+func (faintLLR) FMR(float64) float64 { return 0 }
 
 // TestFaceReasons holds the wording to the law: no share, no identity.
 func TestFaceReasons(t *testing.T) {

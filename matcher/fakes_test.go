@@ -71,7 +71,7 @@ func (w *world) add(n int, face float64) *watchlist.Entry {
 		Names: []watchlist.Name{{Kind: watchlist.NamePrimary, Full: fmt.Sprintf("Name %d", n)}},
 	}
 	if face > -1 {
-		e.Faces = []watchlist.Face{{ID: "photo", Model: testModel}}
+		e.Faces = []watchlist.Face{{ID: "photo", Model: testModel, Quality: ratedGood}}
 		w.faces[e.ID] = face
 	}
 	w.entries[e.ID] = e
@@ -313,3 +313,5 @@ func mustMatch(t testing.TB, w *world, p watchlist.Probe) *watchlist.Lead {
 	}
 	return lead
 }
+
+var ratedGood = watchlist.MakeRatedQuality(90)

@@ -7,11 +7,12 @@ import (
 	"vigie/watchlist"
 )
 
-// meetsFloor reports whether the traveller has a listed name and a listed full date of birth, and nothing shows another
-// person. A clerk with a paper list would refer him, so no threshold applies.
+// meetsFloor reports whether the traveller has a listed name and a listed full date of birth, and no document shows another
+// person. A clerk with a paper list would refer him, so no threshold applies. Another face does not let him go either: either photo
+// may be spoilt, or of somebody else, in a way that only a person sees.
 func (q *query) meetsFloor(c *scored) bool {
 	return c.by.Name && score.IsWholeName(findLine(c.deciding, watchlist.EvidenceName)) &&
-		q.sharesFullDate(c.Entry) && !showsAnotherPerson(c.deciding)
+		q.sharesFullDate(c.Entry) && !hasOtherParentsOnPaper(c.deciding)
 }
 
 // sharesFullDate reports whether the traveller has one of an entry's full dates of birth, which may be a register's default.
@@ -28,8 +29,7 @@ func (q *query) sharesDay(e *watchlist.Entry) bool {
 	})
 }
 
-// showsAnotherPerson reports whether an answer among the deciding lines speaks against the entry. Only two kinds are left
-// there: a good photo of clearly another face, and other parents on a document.
-func showsAnotherPerson(deciding []watchlist.Evidence) bool {
-	return slices.ContainsFunc(deciding, func(ev watchlist.Evidence) bool { return isAnswer(ev) && ev.LLR < 0 })
+// hasOtherParentsOnPaper reports whether a document names other parents. The deciding lines have none that were merely stated.
+func hasOtherParentsOnPaper(deciding []watchlist.Evidence) bool {
+	return findLine(deciding, watchlist.EvidenceParents).LLR < 0
 }

@@ -30,6 +30,7 @@ func TestOnlyAnotherPersonTakesTheFloorBack(t *testing.T) {
 
 	for what, lead := range map[string]*watchlist.Lead{
 		"another nationality":    d.check("Mamadou Ndiaye", "1985-01-01", foreign),
+		"another face":           d.check("Mamadou Ndiaye", "1985-01-01", photographed),
 		"another spelling":       d.check("NJIE Momodou", "1985-01-01"),
 		"other parents, by word": d.check("Mamadou Ndiaye", "1985-01-01", otherParents),
 	} {
@@ -40,7 +41,6 @@ func TestOnlyAnotherPersonTakesTheFloorBack(t *testing.T) {
 	for what, lead := range map[string]*watchlist.Lead{
 		"the other default day":        d.check("Mamadou Ndiaye", "1985-12-31"),
 		"another given name besides":   d.check("Mamadou Lamine Ndiaye", "1985-01-01"),
-		"another face":                 d.check("Mamadou Ndiaye", "1985-01-01", photographed),
 		"other parents, on a document": d.check("Mamadou Ndiaye", "1985-01-01", otherParents, onDocument),
 	} {
 		if refers(lead, listed) {

@@ -94,13 +94,25 @@ func TestPoorComparisonCountsAgainstNobody(t *testing.T) {
 		return d.check("Moussa Ndiaye", "1983-05-17", photo).Outcome
 	}
 	for name, c := range map[string]struct{ got, want watchlist.LeadOutcome }{
-		"two good photos":               {check("1983", goodPhoto), watchlist.OutcomeNone},
-		"a poor probe":                  {check("1983", inSunglasses), watchlist.OutcomeRefer},
-		"a poor reference":              {check("1983", goodPhoto, withPoorReferences), watchlist.OutcomeRefer},
-		"a namesake is not asked twice": {check("", goodPhoto, withPoorReferences), watchlist.OutcomeNone},
+		"two good photos":                {check("1983", goodPhoto), watchlist.OutcomeNone},
+		"a poor probe":                   {check("1983", inSunglasses), watchlist.OutcomeRefer},
+		"a poor reference":               {check("1983", goodPhoto, withPoorReferences), watchlist.OutcomeRefer},
+		"a namesake, as without a photo": {check("", goodPhoto, withPoorReferences), watchlist.OutcomeRefer},
 	} {
 		if c.got != c.want {
 			t.Errorf("%s: %s, want %s", name, c.got, c.want)
+		}
+	}
+}
+
+func TestAPhotoOfUnknownQualityRulesNobodyOut(t *testing.T) {
+	outcomes := map[int]watchlist.LeadOutcome{0: watchlist.OutcomeRefer, 49: watchlist.OutcomeRefer, 50: watchlist.OutcomeNone}
+	for score, want := range outcomes {
+		d := newPhotoDesk(t)
+		d.list("Moussa NDIAYE", "1983", d.photo(0)).Faces[0].Quality = watchlist.MakeRatedQuality(score)
+		lead := d.check("Moussa Ndiaye", "1983-05-17", goodPhoto)
+		if lead.Outcome != want || (want == watchlist.OutcomeRefer && len(lead.Candidates[0].ContradictedBy) > 0) {
+			t.Errorf("with the score %d: %s %s", score, lead.Outcome, summary(lead))
 		}
 	}
 }

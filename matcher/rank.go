@@ -107,7 +107,8 @@ func (q *query) weigh(s *suspect) (c *scored, ok bool) {
 	c.LogOdds, c.Adjustments, c.Band = fused.LogOdds, fused.Adjustments, fused.Band
 	undenied := withoutDenials(evidence)
 	c.deciding = q.withoutDoubts(undenied, s.face)
-	c.AboveThreshold = q.passes(c, s.face) && q.holdsWithNationality(s)
+	c.Rule = q.findRule(c, s.face)
+	c.AboveThreshold = c.Rule != "" && q.holdsWithNationality(s)
 	switch {
 	case !c.AboveThreshold:
 		c.Band = watchlist.BandWeak

@@ -157,3 +157,16 @@ func lacksProofOfMarriedName(evidence []watchlist.Evidence) bool {
 	}
 	return !slices.ContainsFunc(evidence, func(ev watchlist.Evidence) bool { return isAnswer(ev) && ev.LLR >= corroborates })
 }
+
+// mayHaveMarried reports whether a woman has the given name and the birthday of an entry with a place of birth, and only her surname
+// speaks against it. She is asked for that place. If it agrees too, the second line asks her further.
+func (q *query) mayHaveMarried(c *scored) bool {
+	if findLine(c.deciding, watchlist.EvidenceName).Code != score.CodeNameOtherSurname || birthPlaceOf(c.Entry) == "" {
+		return false
+	}
+	isWoman := q.probe.Sex == watchlist.SexFemale || c.Entry.Sex == watchlist.SexFemale
+	differsOtherwise := hasOtherParents(c.Evidence) || slices.ContainsFunc(c.deciding, func(ev watchlist.Evidence) bool {
+		return ev.Kind != watchlist.EvidenceName && rulesOutQuestions(ev)
+	})
+	return isWoman && q.probe.Birth.Precision() == watchlist.BirthByDay && q.m.c.TargetAskRate > 0 && !differsOtherwise
+}

@@ -79,7 +79,7 @@ func TestLeadNamesTheNearestPhoto(t *testing.T) {
 		e := w.add(1, 0.8)
 		e.Faces = nil
 		for _, f := range tc.photos {
-			e.Faces = append(e.Faces, watchlist.Face{ID: f, Model: testModel})
+			e.Faces = append(e.Faces, watchlist.Face{ID: f, Model: testModel, Quality: ratedGood})
 		}
 		c := w.config()
 		c.Gallery = meanGallery{fakeGallery{w}, tc.found, tc.compared}

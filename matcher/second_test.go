@@ -124,7 +124,7 @@ func newTwoWorld(t *testing.T) *twoWorld {
 		for _, m := range models {
 			v := make([]float32, len(strings.Split(m, watchlist.ModelJoin))*128)
 			v[0], v[len(v)-1] = 0.5, 1
-			e.Faces = append(e.Faces, watchlist.Face{ID: m, Model: m, Template: watchlist.EncodeTemplate(v)})
+			e.Faces = append(e.Faces, watchlist.Face{ID: m, Model: m, Template: watchlist.EncodeTemplate(v), Quality: ratedGood})
 		}
 	}
 	return w

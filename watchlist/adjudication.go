@@ -80,6 +80,8 @@ type Encounter struct {
 	Results ComparisonResults `json:"-" cbor:"13,keyasint,omitzero"`
 	// Cleared is set if the traveller showed a cleared document, and had the listed face all the same. Only the second line decides then.
 	Cleared *EarlierClearance `json:"-" cbor:"14,keyasint,omitempty"`
+	// Rule says why the candidate was referred. It is "" before feature level 14, and for the namesakes of a skipped question.
+	Rule ReferralRule `json:"-" cbor:"15,keyasint,omitempty"`
 }
 
 // VerdictStep is one verdict of one person.
@@ -160,7 +162,8 @@ func (f *Finding) NeedsReversals() bool {
 // NeedsCases reports whether the finding has a field that nodes before feature level 14 refuse.
 func (f *Finding) NeedsCases() bool {
 	hasNewStep := f.Step != nil && (f.Step.DidNotCome || f.Step.SetsAside != "")
-	return hasNewStep || f.Encounter.Cleared != nil || (f.Measure != nil && f.Measure.OthersHeld != 0)
+	hasNewSearch := f.Encounter.Cleared != nil || f.Encounter.Rule != ""
+	return hasNewStep || hasNewSearch || (f.Measure != nil && f.Measure.OthersHeld != 0)
 }
 
 // Adjudication is what people made of one candidate of one lead.

@@ -83,6 +83,8 @@ type Candidate struct {
 	// Unsettled tells that the candidate is below the threshold, and is referred because the traveller could not answer
 	// what would have settled it, or has the exact name and nothing can be asked. The first line is shown no warning and no measure for it.
 	Unsettled bool
+	// Rule says why the candidate is referred. It is "" unless it is AboveThreshold or Unsettled.
+	Rule ReferralRule
 	// ByLink tells that the candidate is referred only because another warrant of its person is.
 	ByLink bool
 	// CarriedBy are the kinds of evidence that support the candidate, the strongest

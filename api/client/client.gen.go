@@ -2882,9 +2882,12 @@ type Adjudication struct {
 	QueryId string `json:"query_id"`
 
 	// Revision The entry's, as the lead showed it.
-	Revision   int64     `json:"revision"`
-	SearchedAt time.Time `json:"searched_at"`
-	SearchedBy string    `json:"searched_by"`
+	Revision int64 `json:"revision"`
+
+	// Rule Why a traveller is referred on an entry. Absent if he is not, and in records from before feature level 14.
+	Rule       ReferralRule `json:"rule,omitempty,omitzero"`
+	SearchedAt time.Time    `json:"searched_at"`
+	SearchedBy string       `json:"searched_by"`
 
 	// SearchedByLogin Absent for an API key, or an account that is not known here.
 	SearchedByLogin string `json:"searched_by_login,omitempty,omitzero"`
@@ -3584,6 +3587,9 @@ type Candidate struct {
 	Restored Advice `json:"restored,omitempty,omitzero"`
 	Revision int64  `json:"revision"`
 
+	// Rule Why a traveller is referred on an entry. Absent if he is not, and in records from before feature level 14.
+	Rule ReferralRule `json:"rule,omitempty,omitzero"`
+
 	// Specimen Demonstration data.
 	Specimen bool        `json:"specimen"`
 	Status   EntryStatus `json:"status"`
@@ -4225,8 +4231,8 @@ type Cue struct {
 	// minor, whom only the second line is shown while there is a link.
 	// `name_listed_but_common`: the exact name is listed, and is too common to raise a lead; never for officers.
 	// `document_expired`: a document of the probe is past its date of expiry.
-	// `photo_eyes_covered`, `photo_mouth_covered`, `photo_too_dark`, `photo_backlit`, `photo_blurred` and,
-	// for any other cause, `photo_poor`: the photo was searched, but rules nobody out and answers no
+	// `photo_eyes_covered`, `photo_mouth_covered`, `photo_too_dark`, `photo_backlit`, `photo_blurred`,
+	// `photo_stretched`, `photo_bystander` and, for any other cause, `photo_poor`: the photo was searched, but rules nobody out and answers no
 	// question. These have `advice` on taking a better one.
 	Code string `json:"code"`
 
@@ -5330,7 +5336,7 @@ type FaceQuality struct {
 	// Dark Share of the face without detail, too dark.
 	Dark float64 `json:"dark"`
 
-	// Flags low_resolution, blurred, clipped_dark, clipped_bright, side_lit, turned, tilted, cropped, eyes_covered, mouth_covered, too_dark, backlit, photocopied; low_quality_probe for a photo that rules nobody out; low_quality_reference for an enrolled photo that should be replaced; where it is compared as a mean with others, the stricter threshold goes for the mean only if all of them have the flag.
+	// Flags low_resolution, blurred, clipped_dark, clipped_bright, side_lit, turned, tilted, cropped, eyes_covered, mouth_covered, too_dark, backlit, photocopied, stretched, bystander, hard_to_recognise; low_quality_probe for a photo that rules nobody out; low_quality_reference for an enrolled photo that should be replaced; where it is compared as a mean with others, the stricter threshold goes for the mean only if all of them have the flag.
 	Flags []string `json:"flags,omitempty,omitzero"`
 
 	// InterEyePx Distance between the eye centres, pixels of the photo as sent.
@@ -8584,6 +8590,16 @@ type ReferralList struct {
 	Version string     `json:"version"`
 }
 
+// ReferralRule Why a traveller is referred on an entry. Absent if he is not, and in records from before feature level 14.
+type ReferralRule struct {
+	// Code `same_document`, `name_and_birth`, `face`, `alert_override`, `all_evidence` or `other_warrant`. For an unsettled namesake,
+	// `other_surname`, `exact_name` or `unanswered`. Only `all_evidence` goes by the lead's threshold.
+	Code string `json:"code"`
+
+	// Text One short instruction for whoever takes the photo or reads the document.
+	Text Advice `json:"text"`
+}
+
 // ReferredDocument The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
 type ReferredDocument struct {
 	// ComparedNumber The number that was examined, if the report now has another.
@@ -9665,8 +9681,12 @@ type SubjectSearch struct {
 
 // TemplateInput A face template computed by a machine, 128, 256, 512 or 640 values of the model that the cluster runs.
 type TemplateInput struct {
-	Model  string    `json:"model"`
-	Values []float32 `json:"values"`
+	Model string `json:"model"`
+
+	// Quality The `unified_quality_score` that Vigie gave the photo. Under 50, the template rules nobody out. Nor does an entry's
+	// template without it.
+	Quality int       `json:"quality,omitempty,omitzero"`
+	Values  []float32 `json:"values"`
 }
 
 // TextIndex The text index of this node.

@@ -127,7 +127,8 @@ func (s *stream) entry(n int, p self) *watchlist.Entry {
 		e.Documents = []watchlist.Document{p.document}
 	}
 	if p.face >= 0 {
-		e.Faces = []watchlist.Face{{ID: "photo", Model: s.model, Template: watchlist.EncodeTemplate(s.people[p.face].references[0])}}
+		template := watchlist.EncodeTemplate(s.people[p.face].references[0])
+		e.Faces = []watchlist.Face{{ID: "photo", Model: s.model, Template: template, Quality: watchlist.MakeRatedQuality(100)}}
 	}
 	return e
 }

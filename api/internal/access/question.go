@@ -6,7 +6,8 @@ import (
 	"vigie/watchlist"
 )
 
-// maxQuestioned is the most records that one skipped question opens, so that a common name does not fill the queue.
+// maxQuestioned is the most records that one skipped question opens, so that a common name does not fill the queue. The namesakes
+// whose referral was waiting for the answer do not count.
 const maxQuestioned = 3
 
 // IssueQuestion returns the receipt of a lead's question, or "" if it asks about no namesake. This receipt is encrypted, because
@@ -16,7 +17,14 @@ func (rc *Receipts) IssueQuestion(c *request.Call, l *watchlist.Lead) (string, e
 		return "", nil
 	}
 	r := rc.newReceipt(c, l)
-	for _, x := range l.Questioned[:min(len(l.Questioned), maxQuestioned)] {
+	asked := 0
+	for _, x := range l.Questioned {
+		if !x.Unsettled {
+			asked++
+		}
+		if asked > maxQuestioned {
+			break
+		}
 		x.Unsettled, x.Band = true, watchlist.BandWeak
 		x.CarriedBy = x.CarriedBy[:min(len(x.CarriedBy), 1)] // The receipt's length must not tell how many fields agree.
 		r.Shown = append(r.Shown, makeCandidateItem(x))

@@ -46,9 +46,10 @@ type receiptItem struct {
 	Revision  uint64
 	Band      watchlist.Band
 	CarriedBy []watchlist.EvidenceKind
-	// results and cleared travel beside the array; see receiptWithResults.
+	// results, cleared and rule travel beside the array; see receiptWithResults.
 	results watchlist.ComparisonResults
 	cleared *watchlist.EarlierClearance
+	rule    watchlist.ReferralRule
 }
 
 // One of these marks follows the kinds of an item that the second line has found. A receipt is an array, and takes no further field.
@@ -65,8 +66,8 @@ func (r *receipt) makeEncounter(c receiptItem) watchlist.Encounter {
 	}
 	return watchlist.Encounter{
 		Query: r.Query, Entry: c.Entry, Revision: c.Revision, Band: c.Band, CarriedBy: c.CarriedBy, Results: c.results,
-		Cleared: c.cleared,
-		At:      r.At, Node: r.Node, Post: r.Post, By: r.By, Restricted: isRestricted, ForDesk: isForDesk,
+		Cleared: c.cleared, Rule: c.rule,
+		At: r.At, Node: r.Node, Post: r.Post, By: r.By, Restricted: isRestricted, ForDesk: isForDesk,
 	}
 }
 
@@ -101,7 +102,11 @@ func (rc *Receipts) Issue(c *request.Call, l *watchlist.Lead) (string, error) {
 	r := rc.newReceipt(c, l)
 	r.Shown = wire.Map(l.Candidates, makeCandidateItem)
 	for i, x := range l.Candidates {
-		if x.IsClearanceInDoubt && rc.HasCases() {
+		if !rc.HasCases() {
+			break
+		}
+		r.Shown[i].rule = x.Rule
+		if x.IsClearanceInDoubt {
 			r.Shown[i].cleared = &watchlist.EarlierClearance{At: x.Cleared.At, Grounds: x.Cleared.Grounds}
 		}
 	}
@@ -223,6 +228,9 @@ func (rc *Receipts) Withhold(c *request.Call, l *watchlist.Lead) {
 		}
 		e := r.makeEncounter(makeCandidateItem(x))
 		e.Discreet = true
+		if rc.HasCases() {
+			e.Rule = x.Rule
+		}
 		c.Event.Findings = append(c.Event.Findings, watchlist.Finding{Encounter: e})
 	}
 	l.Withheld, l.Stages, c.PadLatency = nil, nil, true

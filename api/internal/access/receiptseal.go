@@ -26,15 +26,20 @@ type receiptWithResults struct {
 	Results []watchlist.ComparisonResults `cbor:"2,keyasint"`
 	// Cleared has the items that have one, by their place. It needs feature level 14.
 	Cleared map[int]*watchlist.EarlierClearance `cbor:"3,keyasint,omitempty"`
+	// Rules is like Cleared.
+	Rules map[int]watchlist.ReferralRule `cbor:"4,keyasint,omitempty"`
 }
 
 func (rc *Receipts) sealReceipt(r *receipt) (string, error) {
 	if rc.KeepsResults() {
-		whole := receiptWithResults{Receipt: *r, Cleared: map[int]*watchlist.EarlierClearance{}}
+		whole := receiptWithResults{Receipt: *r, Cleared: map[int]*watchlist.EarlierClearance{}, Rules: map[int]watchlist.ReferralRule{}}
 		for i, item := range r.Shown {
 			whole.Results = append(whole.Results, item.results)
 			if item.cleared != nil {
 				whole.Cleared[i] = item.cleared
+			}
+			if item.rule != "" {
+				whole.Rules[i] = item.rule
 			}
 		}
 		return rc.encrypt(receiptKeyLabel, whole)
@@ -60,7 +65,8 @@ func (rc *Receipts) readReceipt(text string) (receipt, error) {
 		return rc.readSignedReceipt(text)
 	}
 	for i, results := range whole.Results {
-		whole.Receipt.Shown[i].results, whole.Receipt.Shown[i].cleared = results, whole.Cleared[i]
+		item := &whole.Receipt.Shown[i]
+		item.results, item.cleared, item.rule = results, whole.Cleared[i], whole.Rules[i]
 	}
 	return whole.Receipt, nil
 }

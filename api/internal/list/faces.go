@@ -38,11 +38,11 @@ func (h *Editor) encodeFace(
 ) (watchlist.Face, error) {
 	f := watchlist.Face{ID: id}
 	if len(in.Photo.Image) == 0 {
-		t, err := h.Photos.ConvertTemplate(in.Template, pointer+"/template")
+		t, err := h.Photos.ConvertTemplate(in.Template, pointer+"/template", watchlist.FlagLowQualityReference)
 		if err != nil {
 			return f, err
 		}
-		f.Template, f.Model = watchlist.EncodeTemplate(t.Template), t.Model
+		f.Template, f.Model, f.Quality = watchlist.EncodeTemplate(t.Template), t.Model, t.Quality
 		return f, refuseDuplicateFace(others, &f, pointer+"/template")
 	}
 	pointer += "/photo"

@@ -192,7 +192,7 @@ func (ps *Photos) ConvertFaces(photos []gen.PhotoInput, templates []gen.Template
 		samples  []watchlist.FaceSample
 	)
 	for i, t := range templates {
-		sample, err := ps.ConvertTemplate(t, "/templates/"+strconv.Itoa(i))
+		sample, err := ps.ConvertTemplate(t, "/templates/"+strconv.Itoa(i), watchlist.FlagLowQualityProbe)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -226,8 +226,8 @@ func (ps *Photos) ReadPictureForm(r *multipart.Reader) ([]byte, error) {
 	}
 }
 
-// ConvertTemplate checks and converts a template that a client computed.
-func (ps *Photos) ConvertTemplate(in gen.TemplateInput, pointer string) (watchlist.FaceSample, error) {
+// ConvertTemplate checks and converts a template that a client computed. It gets poorFlag if its stated quality is too low.
+func (ps *Photos) ConvertTemplate(in gen.TemplateInput, pointer, poorFlag string) (watchlist.FaceSample, error) {
 	if err := watchlist.CheckTemplate(in.Values); err != nil {
 		return watchlist.FaceSample{}, FailField(watchlist.FaceBadTemplate, pointer+"/values",
 			watchlist.FaceBadTemplate, watchlist.TemplateDims+" finite values, not all zero")
@@ -236,5 +236,9 @@ func (ps *Photos) ConvertTemplate(in gen.TemplateInput, pointer string) (watchli
 		return watchlist.FaceSample{}, FailField(watchlist.FaceModelMismatch,
 			pointer+"/model", watchlist.FaceModelMismatch, "this node compares templates of "+m)
 	}
-	return watchlist.FaceSample{Template: in.Values, Model: in.Model}, nil
+	sample := watchlist.FaceSample{Template: in.Values, Model: in.Model, Quality: watchlist.MakeRatedQuality(in.Quality)}
+	if sample.Quality.IsHardToRecognise() {
+		sample.Quality.Flags = []string{watchlist.FlagHardToRecognise, poorFlag}
+	}
+	return sample, nil
 }

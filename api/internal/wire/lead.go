@@ -103,10 +103,14 @@ func CandidateOut(c watchlist.Candidate, explain bool, now time.Time) gen.Candid
 		Faces:    Map(OrderFaces(e), func(f watchlist.Face) string { return f.ID }),
 		Evidence: Map(c.Evidence, func(v watchlist.Evidence) gen.Evidence { return evidenceOut(v, explain) }),
 		Prior:    Finite(c.Prior), LogOdds: Finite(c.LogOdds), Band: gen.CandidateBand(c.Band), Threshold: thresholdOut(c),
-		Adjustments: Map(c.Adjustments, adjustmentOut), Unsettled: c.Unsettled,
+		Adjustments: Map(c.Adjustments, adjustmentOut), Unsettled: c.Unsettled, Rule: ruleOut(c.Rule),
 		CarriedBy: Map(c.CarriedBy, kindOut), ContradictedBy: Map(c.ContradictedBy, kindOut),
 		WouldSettle: Map(c.Settles, SettleOut), Cleared: candidateClearedOut(&c), Links: linksOut(c.Links),
 	}
+}
+
+func ruleOut(rule watchlist.ReferralRule) gen.ReferralRule {
+	return gen.ReferralRule{Code: string(rule), Text: AdviceOut(rule.Describe())}
 }
 
 func thresholdOut(c watchlist.Candidate) gen.CandidateThreshold {
@@ -202,7 +206,7 @@ func AdjudicationOut(a watchlist.Adjudication) gen.Adjudication {
 		Post: e.Post, OpenedAt: TimeAt(a.OpenedAt), ChangedAt: TimeAt(a.ChangedAt),
 		KeepUntil: TimeAt(a.KeepUntil()), Steps: Map(stopview.ListVerdicts(&a), stepOut), Place: PlaceOut(a.Index, a.Place),
 		DecidedAt: OptionalTime(a.DecidedAt), Conflict: gen.RecordConflict(a.Conflict), Unsent: a.Local.Unsent,
-		Overruled: a.OverruledBy != "",
+		Overruled: a.OverruledBy != "", Rule: ruleOut(e.Rule),
 	}
 	if a.MergedInto != "" {
 		out.MergedFrom = string(e.Entry)

@@ -194,6 +194,9 @@ func (p *Printer) writeFullCandidate(c client.Candidate) {
 	if figures {
 		Row(p, "", p.Text("  before any evidence"), "", p.Text("log odds %+.1f", c.Prior), "")
 	}
+	if c.Rule.Code != "" {
+		p.writeDetail("%s", p.Advice(c.Rule.Text))
+	}
 	if len(c.CarriedBy) > 0 {
 		p.writeDetail("carried by: %s", Words(p.Language, c.CarriedBy))
 	}

@@ -78,7 +78,7 @@ func digestRecord(record *watchlist.Adjudication) (string, error) {
 	// A post or a verifier of release 1.1.0 must get the same digest, so the fields that it does not know are left out.
 	encounter := record.Encounter
 	encounter.Restricted, encounter.ForDesk = false, false
-	encounter.Results, encounter.Cleared = watchlist.ComparisonResults{}, nil
+	encounter.Results, encounter.Cleared, encounter.Rule = watchlist.ComparisonResults{}, nil, ""
 	counted := slices.DeleteFunc(slices.Clone(record.Steps), func(v watchlist.VerdictStep) bool { return v.Late })
 	for i := range counted {
 		step := &counted[i]

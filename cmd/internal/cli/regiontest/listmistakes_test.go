@@ -140,7 +140,7 @@ func (p *player) drawFace() object {
 		p.t.Fatal(err)
 	}
 	values := templates.Draw()
-	return object{"template": object{"model": "dlib-resnet-v1/hog5-150-0.25/jt1-ref4-probe2", "values": values}}
+	return object{"template": object{"model": "dlib-resnet-v1/hog5-150-0.25/jt1-ref4-probe2", "values": values, "quality": 90}}
 }
 
 func (p *player) drawReport() object {

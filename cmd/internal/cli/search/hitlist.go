@@ -222,6 +222,9 @@ func writeHit(w *cli.Printer, a *client.Adjudication) {
 		describeAccount(a.SearchedBy, a.SearchedByLogin))
 	w.Fieldf("lead", "%s, carried by %s, query %s on node %.8s",
 		w.Word(a.Band), cli.Dash(cli.Words(w.Language, a.CarriedBy)), a.QueryId, a.Node)
+	if a.Rule.Code != "" {
+		w.Fieldf("", "%s", w.Advice(a.Rule.Text))
+	}
 	for _, s := range a.Steps {
 		how := ""
 		if s.Kept {

@@ -70,6 +70,7 @@
     {#if (verdict || session.may('photos.read')) && faces.length}
       <Photos {faces} {probe} receipt={session.may('photos.read') ? undefined : (receipt ?? traveller.lead?.receipt)} />
     {/if}
+    {#if c.rule}<p class="hint">{advice(c.rule.text)}</p>{/if}
     {#each warrants as { candidate, record }, i (i)}
       {#if i}<h3>{t('stop.warrant')} · <bdi>{candidate.names[0]?.full}</bdi> {wordBirths(candidate.births).join(' ; ')}</h3>{/if}
       <Action {candidate} {record} />

@@ -9,7 +9,7 @@
   import type { Photo } from '../photo'
   import { session } from '../session.svelte'
   import { findQuestion, findStopId } from '../standing'
-  import { colon, listed } from '../words.svelte'
+  import { advice, colon, listed } from '../words.svelte'
   import { AttachmentView } from './attachment.svelte'
   import { findFaceLine, listChecks, listRows } from './comparison'
   import Comparison from './Comparison.svelte'
@@ -107,6 +107,7 @@
   >{#if record.carried_by.length}{colon()}{listed(record.carried_by.map((k) => t(`kind.${k}`)))}{/if}
   <Evidence persons={one.evidence} part="rest" />
 </p>
+{#if record.rule}<p>{advice(record.rule.text)}</p>{/if}
 {#if waits && one.entry && (!record.discreet || record.minor) && one.entry.action !== 'discreet_check'}
   <h3>{t('card.settle')}</h3>
   <ul class="doubts">{#each listChecks(rows, faces.length > 0, !!probe) as check (check)}<li>{check}</li>{/each}</ul>
