@@ -76,6 +76,7 @@ type PhotoFinding struct {
 	// Problem is "" if the photo gives its template again.
 	Problem PhotoProblem
 	// Sample is the enrolled face, upright. It is set without a problem, and for PhotoUpsideDown.
+	// For PhotoOtherFace it may be the face that was found instead.
 	Sample FaceSample
 	// Upright is the JPEG to keep in place of a photo that is PhotoUpsideDown.
 	Upright []byte

@@ -54,6 +54,8 @@ type (
 		// Values is how many float32 the template has.
 		Values int      `cbor:"2,keyasint"`
 		Flags  []string `cbor:"3,keyasint,omitempty"`
+		// Quality is the unified score, or 0 if it is not known.
+		Quality uint8 `cbor:"4,keyasint,omitempty"`
 	}
 	documentsBody struct {
 		Documents []watchlist.Document `cbor:"1,keyasint,omitempty"`
@@ -87,6 +89,7 @@ func EntryBodies(e *watchlist.Entry) (Bodies, error) {
 			return Bodies{}, errMalformed
 		}
 		faces[i] = faceBody{Model: f.Model, Values: len(f.Template) / 4, Flags: f.Quality.Flags}
+		faces[i].Quality = uint8(f.Quality.FindUnifiedScore())
 		values = append(values, f.Template...)
 		photos[i] = string(f.Photo)
 	}
@@ -245,6 +248,7 @@ func fill(e *watchlist.Entry, b Bodies) error {
 	e.Facts, e.Assessments, e.LegalBasis, e.Offence, e.CaseReference = file.Facts, file.Assessments, file.LegalBasis, file.Offence, file.CaseReference
 	for i, f := range faces {
 		face := watchlist.Face{ID: strconv.Itoa(i + 1), Model: f.Model, Template: values[: 4*f.Values : 4*f.Values], AddedAt: e.UpdatedAt}
+		face.Quality = watchlist.MakeRatedQuality(int(f.Quality))
 		face.Quality.Flags, values = f.Flags, values[4*f.Values:]
 		if i < len(photos) {
 			face.Photo = watchlist.BlobID(photos[i])

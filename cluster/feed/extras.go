@@ -1,6 +1,8 @@
 package feed
 
 import (
+	"slices"
+
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -21,7 +23,7 @@ const (
 	BodiesV6 uint8 = 6
 	// BodiesV7 adds ExtraCorrected, and the correction and the link of any ended entry in revocation sets.
 	BodiesV7 uint8 = 7
-	// BodiesV8 adds ExtraCase, and the arrest that an executed alert means in revocation sets.
+	// BodiesV8 adds ExtraCase, ExtraQuality, and the arrest that an executed alert means in revocation sets.
 	BodiesV8 uint8 = 8
 )
 
@@ -50,6 +52,8 @@ const (
 	// ExtraCase is what the owner needs for a person's case: action, results and absence in a hit report, reports on documents, and
 	// the owner's notice that another traveller is held.
 	ExtraCase
+	// ExtraQuality is the unified quality score of a face.
+	ExtraQuality
 )
 
 // ExtrasFor gives the extras that a feed may carry in a version of the bodies.
@@ -58,7 +62,7 @@ func ExtrasFor(id ID, version uint8) Extras {
 	case version < BodiesV2:
 		return 0
 	case version >= BodiesV8:
-		return ExtrasFor(id, BodiesV7) | ExtraCase
+		return ExtrasFor(id, BodiesV7) | ExtraCase | ExtraQuality
 	case version == BodiesV7:
 		return ExtrasFor(id, BodiesV6) | ExtraCorrected
 	case version == BodiesV6:
@@ -91,6 +95,9 @@ func ExtrasOf(e *watchlist.Entry) (x Extras) {
 	}
 	if e.AlertsAnyway() {
 		x |= ExtraOverride
+	}
+	if slices.ContainsFunc(e.Faces, func(f watchlist.Face) bool { return f.Quality.IsRated() }) {
+		x |= ExtraQuality
 	}
 	return x
 }
@@ -127,6 +134,12 @@ func (x Extras) limit(e *watchlist.Entry) *watchlist.Entry {
 	}
 	if !x.Has(ExtraObjects) {
 		out.Objects = nil
+	}
+	if !x.Has(ExtraQuality) {
+		out.Faces = slices.Clone(e.Faces)
+		for i := range out.Faces {
+			out.Faces[i].Quality.Components = nil
+		}
 	}
 	return &out
 }

@@ -12,7 +12,7 @@ import (
 // partners and edge posts would refuse the feed that carries it, with all withdrawals after it.
 const maxReencoded = command.MaxEncoded - 1<<10
 
-// reencode gives stored faces the values of a second encoder.
+// reencode gives stored faces the values of a second encoder, or their unified quality score.
 func (s *step) reencode(c *command.Reencode) (command.Result, error) {
 	out := command.Result{Code: command.OK}
 	for _, item := range c.Items {
@@ -25,7 +25,7 @@ func (s *step) reencode(c *command.Reencode) (command.Result, error) {
 	return out, nil
 }
 
-// reencodeEntry changes the templates of the entry as it is now, and nothing else of it. The revision stays, so that an
+// reencodeEntry changes the faces of the entry as it is now, and nothing else of it. The revision stays, so that an
 // edit that was begun before, and the undoing of an import, still apply.
 func (s *step) reencodeEntry(model string, item command.ReencodeEntry) (command.Code, error) {
 	old, found, err := optional(s.tx.Entry(item.Entry))
@@ -44,6 +44,15 @@ func (s *step) reencodeEntry(model string, item command.ReencodeEntry) (command.
 			return command.Conflict, nil
 		}
 		f := &e.Faces[i]
+		if in.Quality != nil {
+			if f.Quality.IsRated() {
+				return command.Conflict, nil // Another node was first.
+			}
+			f.Quality = *in.Quality
+		}
+		if in.Quality != nil && len(in.Values) == 0 {
+			continue
+		}
 		if f.FirstPart() == nil || len(in.Values) == 0 || !watchlist.ModelHasPart(model, watchlist.FirstModel(f.Model)) {
 			return command.Invalid, nil
 		}

@@ -135,3 +135,16 @@ func TestReencodedFaceComesBackWithItsPhoto(t *testing.T) {
 		t.Errorf("(-want +got)\n%s", d)
 	}
 }
+
+func TestAStoredPhotoIsRatedOnce(t *testing.T) {
+	s := newStaff(t)
+	want := s.listed()
+	c := reencoding(want, "a", nil)
+	want.Faces[0].Quality = watchlist.MakeRatedQuality(80)
+	c.Items[0].Faces[0].Quality = &want.Faces[0].Quality
+	s.reencode(command.OK, c)
+	if d := cmp.Diff(want, s.listed()); d != "" {
+		t.Errorf("(-want +got)\n%s", d)
+	}
+	s.reencode(command.Conflict, c)
+}

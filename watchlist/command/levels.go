@@ -148,6 +148,8 @@ const (
 	// CasesReader is the feature level from which orders go by the whole case of a listed person: by the others who are held as him, by
 	// the arrest that his owner meant, and by a raised action.
 	CasesReader uint16 = 14
+	// RatingsReader is the feature level from which stored photos get their unified quality score.
+	RatingsReader uint16 = 14
 	// RestoresReader is the feature level from which a restore marks the decisions that it may have lost, and edge posts return them.
 	RestoresReader uint16 = 14
 )

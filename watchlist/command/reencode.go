@@ -24,4 +24,6 @@ type ReencodeFace struct {
 	IfModel string           `cbor:"3,keyasint"`
 	// Values are encoded like a template.
 	Values []byte `cbor:"4,keyasint"`
+	// Quality replaces that of a face without a unified score. With it, Values may be empty, and the template then stays.
+	Quality *watchlist.FaceQuality `cbor:"5,keyasint,omitempty"`
 }

@@ -164,6 +164,10 @@ func needsCases(b Body) bool {
 		return slices.ContainsFunc(v.Findings, func(f watchlist.Finding) bool { return f.NeedsCases() })
 	case Clear:
 		return len(v.Clearance.Grounds) > 0
+	case Reencode:
+		return slices.ContainsFunc(v.Items, func(item ReencodeEntry) bool {
+			return slices.ContainsFunc(item.Faces, func(f ReencodeFace) bool { return f.Quality != nil })
+		})
 	case HomeNotes:
 		return slices.ContainsFunc(slices.Concat(v.Drop, v.Put), func(n watchlist.PostNote) bool {
 			return n.Hold != nil || (n.Clearance != nil && len(n.Clearance.Grounds) > 0)

@@ -94,7 +94,7 @@ func (x *Examiner) examinePhoto(ctx context.Context, f watchlist.Face, photo []b
 		turned := watchlist.PhotoFinding{Problem: watchlist.PhotoUpsideDown, Sample: sample, Upright: upright}
 		return x.examineBystanders(ctx, f, photo, turned)
 	}
-	return x.examineBystanders(ctx, f, photo, watchlist.PhotoFinding{Problem: watchlist.PhotoOtherFace})
+	return x.examineBystanders(ctx, f, photo, watchlist.PhotoFinding{Problem: watchlist.PhotoOtherFace, Sample: sample})
 }
 
 // examineBystanders examines a photo as a group if the engine passed over other faces, since one of them may have been

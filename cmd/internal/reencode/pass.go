@@ -1,6 +1,7 @@
 package reencode
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -62,11 +63,16 @@ func (w *Worker) encodeEntry(ctx context.Context, id watchlist.EntryID) (command
 		if err != nil {
 			return item, err
 		}
-		if found.Problem != "" {
-			w.problems[faceKey{id, f.ID}] = found.Problem
-		} else {
-			values := watchlist.EncodeTemplate(found.Sample.Template[watchlist.FirstValues:])
-			item.Faces = append(item.Faces, command.ReencodeFace{ID: f.ID, Photo: f.Photo, IfModel: f.Model, Values: values})
+		change := command.ReencodeFace{ID: f.ID, Photo: f.Photo, IfModel: f.Model}
+		switch measured, isKnown := findRating(found); {
+		case w.Rates && isKnown:
+			change.Quality = addRating(f.Quality, measured)
+			item.Faces = append(item.Faces, change)
+		case found.Problem != "" || w.Rates:
+			w.problems[faceKey{id, f.ID}] = cmp.Or(found.Problem, watchlist.PhotoRefused)
+		default:
+			change.Values = watchlist.EncodeTemplate(found.Sample.Template[watchlist.FirstValues:])
+			item.Faces = append(item.Faces, change)
 		}
 		pause(ctx, min(time.Since(began), maxYield))
 	}
@@ -126,6 +132,9 @@ func (w *Worker) record(ctx context.Context, items []command.ReencodeEntry, outc
 		event.Entries, faces = append(event.Entries, item.Entry), faces+len(item.Faces)
 	}
 	event.Changes = []string{"templates=" + strconv.Itoa(faces)}
+	if w.Rates {
+		event.Models, event.Changes = nil, []string{"quality_scores=" + strconv.Itoa(faces)}
+	}
 	if _, err := w.Audit(context.WithoutCancel(ctx), event); err != nil {
 		return fmt.Errorf("record the re-encoding in the audit log: %w", err)
 	}

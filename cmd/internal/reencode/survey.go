@@ -68,6 +68,11 @@ func (w *Worker) countFaces(e *watchlist.Entry, counts *watchlist.Reencoding) (p
 	if e.ID.Origin() != w.Country || e.Ended(w.Now().UnixMilli()) {
 		return nil
 	}
+	if w.Rates {
+		pending = w.listUnrated(e)
+		counts.Pending += len(pending)
+		return pending
+	}
 	for _, f := range e.Faces {
 		key := faceKey{e.ID, f.ID}
 		switch problem := w.problems[key]; {

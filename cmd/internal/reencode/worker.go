@@ -5,6 +5,7 @@ import (
 	"iter"
 	"log/slog"
 	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -38,7 +39,7 @@ type Cluster interface {
 	Propose(ctx context.Context, env command.Envelope) (command.Result, error)
 }
 
-// Config connects a Worker. Only OnRequest may be zero.
+// Config connects a Worker. Only OnRequest and Rates may be zero.
 type Config struct {
 	List     List
 	Cluster  Cluster
@@ -50,6 +51,8 @@ type Config struct {
 	Log     *slog.Logger
 	// OnRequest keeps the worker from starting by itself.
 	OnRequest bool
+	// Rates has the worker add unified quality scores, and leave the templates alone.
+	Rates bool
 }
 
 // request is an administrator's wish to try everything again, and to replace the values of other second encoders too.
@@ -106,7 +109,7 @@ func (w *Worker) Run(ctx context.Context) {
 		if w.takeRequest() {
 			last = nil
 		}
-		if time.Since(retried) > retryMissing && w.Status().Missing > 0 {
+		if time.Since(retried) > retryMissing && slices.Contains(slices.Collect(maps.Values(w.problems)), watchlist.PhotoMissing) {
 			maps.DeleteFunc(w.problems, func(_ faceKey, p watchlist.PhotoProblem) bool { return p == watchlist.PhotoMissing })
 			last, retried = nil, time.Now()
 		}
@@ -164,7 +167,7 @@ func (w *Worker) decideState(ctx context.Context, s *survey) watchlist.Reencodin
 	if w.Cluster.Linearizable(ctx) != nil {
 		return watchlist.ReencodingBlocked
 	}
-	if reader, err := w.List.Reader(); err != nil || reader < command.ReencodeReader {
+	if reader, err := w.List.Reader(); err != nil || reader < command.ReencodeReader || (w.Rates && reader < command.RatingsReader) {
 		return watchlist.ReencodingUpgrading
 	}
 	if search, err := w.List.FaceSearch(); err == nil && search.Off {
@@ -179,7 +182,7 @@ func (w *Worker) publish(state watchlist.ReencodingState, counts watchlist.Reenc
 	defer w.mu.Unlock()
 	if state == watchlist.ReencodingDone && w.status.Pending > 0 {
 		w.Log.Info("the stored photos are re-encoded", "event", "reencoded",
-			"done", counts.Done, "missing", counts.Missing, "failed", counts.Failed)
+			"ratings", w.Rates, "done", counts.Done, "missing", counts.Missing, "failed", counts.Failed)
 	}
 	counts.State = state
 	w.status = counts

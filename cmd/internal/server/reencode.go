@@ -4,6 +4,7 @@ import (
 	"context"
 	"sync"
 
+	"vigie/cluster/registry"
 	"vigie/cmd/internal/engine"
 	"vigie/cmd/internal/reencode"
 	"vigie/models"
@@ -11,24 +12,40 @@ import (
 	"vigie/watchlist/mrz"
 )
 
-// openReencoder starts to re-encode the stored photos, on a node with a second encoder. An edge post gets its
-// templates from its home.
+// openReencoder starts to rate the stored photos and, on a node with a second encoder, to re-encode them. An edge post gets its
+// faces from its home.
 func (s *server) openReencoder(ctx context.Context) error {
 	s.examiner.Photo = s.node.HeldPhoto
-	if s.second == nil || !watchlist.IsComposite(s.faces.Model()) || s.node.Home() != nil {
+	if s.faces.Detector() == "" || s.node.Home() != nil {
 		return nil
 	}
-	s.reencoder = reencode.NewWorker(reencode.Config{
+	config := reencode.Config{
 		List: s.node.Registry(), Cluster: s.node, Audit: s.node.Audit().Append, Examiner: &s.examiner,
 		Country: s.conf.Origin.Owner().Country, Now: s.node.Now, Log: s.log,
-		OnRequest: s.second.Recipe.Use == models.UseEvaluation,
-	})
-	s.metrics.MustRegister(collector(func(m sampler) { sampleReencoding(m, s.reencoder.Status()) }))
+	}
 	ctx, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup
-	running.Go(func() { s.reencoder.Run(ctx) })
 	s.onStop(func() error { cancel(); running.Wait(); return nil })
+
+	rating := config
+	rating.List, rating.Rates = wholeEntries{s.node.Registry()}, true
+	running.Go(func() { reencode.NewWorker(rating).Run(ctx) })
+	if s.second == nil || !watchlist.IsComposite(s.faces.Model()) {
+		return nil
+	}
+	config.OnRequest = s.second.Recipe.Use == models.UseEvaluation
+	s.reencoder = reencode.NewWorker(config)
+	s.metrics.MustRegister(collector(func(m sampler) { sampleReencoding(m, s.reencoder.Status()) }))
+	running.Go(func() { s.reencoder.Run(ctx) })
 	return nil
+}
+
+// wholeEntries is a list that gives whole entries for outlines, which lack the quality of faces.
+type wholeEntries struct{ *registry.Store }
+
+// Outlines implements reencode.List.
+func (l wholeEntries) Outlines(after watchlist.EntryID, limit int) ([]*watchlist.Entry, watchlist.EntryID, error) {
+	return l.Entries(after, limit, nil)
 }
 
 func sampleReencoding(m sampler, r watchlist.Reencoding) {
