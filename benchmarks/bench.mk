@@ -30,6 +30,9 @@ bench-faces: bench-encoder var/faces ## error rates on VIGIE_TESTDATA's photos: 
 	$(GO) run ./benchmarks/cmd/bench -area faces -faces var/faces $(BENCH)
 	$(GO) run ./benchmarks/cmd/bench -area border $(BORDER) $(BENCH)
 
+bench-spoilt: build bench-encoder var/faces var/bench/vigie-2c46894a ## listed persons whose photos are spoilt, beside release 1.4.0
+	$(GO) run ./benchmarks/cmd/spoiltphotos $(BENCH) bin/vigie var/bench/vigie-2c46894a
+
 calibrate-faces: bench-encoder var/faces ## the shipped calibrations, fitted to VIGIE_TESTDATA's photos
 	$(GO) run ./benchmarks/cmd/bench -area calibrations $(BORDER) $(BENCH)
 

@@ -36,10 +36,13 @@ var (
 var drawings = map[Condition]func(*canvas){
 	Dusk: drawDusk, Backlight: drawBacklight, Shake: drawShake, Sunglasses: drawSunglasses, Cloth: drawCloth,
 	Photocopy: drawPhotocopy, Thumbnail: drawThumbnail,
+	Stamp: drawStamp, Glare: drawGlare, Squeeze: drawSqueeze, Lines: drawLines, Flatten: drawFlatten, Patch: drawPatch,
+	Scratches: drawScratches, Shadow: drawShadow, Blocks: drawBlocks, Noise: drawNoise, Ripple: drawRipple, Stains: drawStains,
+	Writing: drawWriting, Slant: drawSlant,
 }
 
 // Draw returns an upright JPEG or PNG photo in the condition, as a JPEG, and the face's box in it. The box given is the one that the
-// engine reports. Only Thumbnail changes it. The same arguments give the same bytes.
+// engine reports. Only a change of size moves it. The same arguments give the same bytes.
 func (c Condition) Draw(photo []byte, face watchlist.Box, seed uint64) ([]byte, watchlist.Box, error) {
 	drawing, known := drawings[c]
 	if !known {
