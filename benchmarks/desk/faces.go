@@ -24,6 +24,8 @@ type subject struct {
 	name             string
 	reference, probe []float32
 	mated            bool
+	// quality is the unified score of the reference.
+	quality int
 }
 
 // fold is a half of the persons, with a calibration that was fitted without them.
@@ -86,7 +88,7 @@ func subjectsOf(set *evalfaces.Set) (out []subject) {
 			if last := len(out) - 1; last >= 0 && out[last].name == p.Person {
 				out[last].probe, out[last].mated = probe, true
 			} else {
-				out = append(out, subject{name: p.Person, reference: p.Template, probe: probe})
+				out = append(out, subject{name: p.Person, reference: p.Template, probe: probe, quality: p.Quality.FindUnifiedScore()})
 			}
 		}
 	}

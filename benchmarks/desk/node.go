@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -26,6 +27,8 @@ type node struct {
 	index uint64
 	// takesCannotAnswer is false for a release that refuses the field cannot_answer.
 	takesCannotAnswer bool
+	// takesQuality is the same for the quality of a template.
+	takesQuality bool
 }
 
 // lead is what the benchmark reads of an answer.
@@ -135,6 +138,14 @@ func (n *node) detectCannotAnswer(ctx context.Context) error {
 	return err
 }
 
+// detectQuality finds out whether the node takes the quality of a template.
+func (n *node) detectQuality(ctx context.Context) error {
+	var contract json.RawMessage
+	err := n.call(ctx, n.cluster.Admin.Key, "GET", "/openapi.json", nil, &contract)
+	n.takesQuality = bytes.Contains(contract, []byte(watchlist.ComponentUnified))
+	return err
+}
+
 // makeKey makes an API key of a role.
 func (n *node) makeKey(ctx context.Context, role string) (string, error) {
 	var made struct {
@@ -203,7 +214,11 @@ func (n *node) entryOf(p listedPerson) object {
 		e["documents"] = p.documents()
 	}
 	if p.face != nil {
-		e["faces"] = []object{{"template": n.faces.template(p.face.reference)}}
+		template := n.faces.template(p.face.reference)
+		if n.takesQuality && p.face.quality > 0 {
+			template["quality"] = p.face.quality
+		}
+		e["faces"] = []object{{"template": template}}
 	}
 	return e
 }

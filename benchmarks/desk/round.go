@@ -35,7 +35,7 @@ func (r *round) measure(ctx context.Context, rows []Row) (err error) {
 			return err
 		}
 	}
-	if err := r.node.detectCannotAnswer(ctx); err != nil {
+	if err := errors.Join(r.node.detectCannotAnswer(ctx), r.node.detectQuality(ctx)); err != nil {
 		return err
 	}
 	for i := range rows {

@@ -65,7 +65,6 @@ func TestArrestsAbroad(t *testing.T) {
 
 func TestAnEntryThatIsErasedBeforeTheKeysOfAnEpochIsWithdrawn(t *testing.T) {
 	s := newStaff(t)
-	s.as("u1", command.OK, command.ReaderPut{Version: command.RestoresReader})
 	s.shareWithMali()
 	s.as("u1", command.OK, command.BorderEpoch{IfEpoch: 1})
 	e := s.listed()
