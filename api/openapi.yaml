@@ -5535,7 +5535,7 @@ paths:
         - name: against_face
           in: query
           description: Only records on which somebody has confirmed although the face differed, even if that was taken back.
-          schema: {type: boolean}
+          schema: {type: boolean, x-go-type-skip-optional-pointer: false}
         - name: at_post
           in: query
           description: Only the open leads and hits of travellers who are still at a post, among those that changed in the last 30 days.

@@ -10479,7 +10479,7 @@ type ListAdjudicationsParams struct {
 	Ticket Ticket `form:"ticket,omitempty" json:"ticket,omitempty,omitzero"`
 
 	// AgainstFace Only records on which somebody has confirmed although the face differed, even if that was taken back.
-	AgainstFace bool `form:"against_face,omitempty" json:"against_face,omitempty,omitzero"`
+	AgainstFace *bool `form:"against_face,omitempty" json:"against_face,omitempty"`
 
 	// AtPost Only the open leads and hits of travellers who are still at a post, among those that changed in the last 30 days.
 	AtPost bool `form:"at_post,omitempty" json:"at_post,omitempty,omitzero"`
@@ -21651,12 +21651,16 @@ func NewListAdjudicationsRequest(server string, params *ListAdjudicationsParams)
 			}
 		}
 
-		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "against_face", params.AgainstFace, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
-			return nil, err
-		} else {
-			for _, qp := range strings.Split(queryFrag, "&") {
-				rawQueryFragments = append(rawQueryFragments, qp)
+		if params.AgainstFace != nil {
+
+			if queryFrag, err := runtime.StyleParamWithOptions("form", true, "against_face", *params.AgainstFace, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
+				return nil, err
+			} else {
+				for _, qp := range strings.Split(queryFrag, "&") {
+					rawQueryFragments = append(rawQueryFragments, qp)
+				}
 			}
+
 		}
 
 		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "at_post", params.AtPost, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {

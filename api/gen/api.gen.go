@@ -10480,7 +10480,7 @@ type ListAdjudicationsParams struct {
 	Ticket Ticket `form:"ticket,omitempty" json:"ticket,omitempty,omitzero"`
 
 	// AgainstFace Only records on which somebody has confirmed although the face differed, even if that was taken back.
-	AgainstFace bool `form:"against_face,omitempty" json:"against_face,omitempty,omitzero"`
+	AgainstFace *bool `form:"against_face,omitempty" json:"against_face,omitempty"`
 
 	// AtPost Only the open leads and hits of travellers who are still at a post, among those that changed in the last 30 days.
 	AtPost bool `form:"at_post,omitempty" json:"at_post,omitempty,omitzero"`

@@ -35,7 +35,9 @@ func isArrestUnclear(a *watchlist.Adjudication, alert Alert) bool {
 	// Without the entry, a new comparison sees only the record's extract, which may be of the identity that the owner has corrected.
 	isOutdated := alert.Entry == nil && a.Status == watchlist.VerdictPossible && findOpenState(a) == Voided
 	if a.FollowsCase && alert.End.Arrest != "" {
-		wasOutdated := alert.Entry == nil && a.VoidedAt != 0 && a.DecidedAt >= a.EndedAt
+		sawEntry := func(v watchlist.VerdictStep) bool { return v.At <= a.EndedAt }
+		isOnExtractAlone := a.DecidedAt >= a.EndedAt && !slices.ContainsFunc(a.Confirmations(), sawEntry)
+		wasOutdated := alert.Entry == nil && a.VoidedAt != 0 && isOnExtractAlone
 		return !isOfStop(alert.End.Arrest) || hasOtherArrest || isOutdated || wasOutdated
 	}
 

@@ -102,9 +102,9 @@ func (h *Handler) ListAdjudications(
 	}
 	var filter recordFilter
 	switch {
-	case p.AgainstFace && p.AtPost:
+	case asksAgainstFace(p.AgainstFace) && p.AtPost:
 		filter = func(a watchlist.Adjudication) bool { return isAgainstFace(a) && h.isPresent(a) }
-	case p.AgainstFace:
+	case asksAgainstFace(p.AgainstFace):
 		filter = isAgainstFace
 	case p.AtPost:
 		filter = h.isPresent
@@ -139,6 +139,8 @@ func (h *Handler) isPresent(a watchlist.Adjudication) bool {
 	now := h.Now().UnixMilli()
 	return lifecycle.IsWatched(&a, now) && h.Records.ReadStop(&a).IsAtPost(now)
 }
+
+func asksAgainstFace(parameter *bool) bool { return parameter != nil && *parameter }
 
 // isAgainstFace reports whether somebody has confirmed a traveller whose face differs from the entry, even if that no longer counts.
 func isAgainstFace(a watchlist.Adjudication) bool {

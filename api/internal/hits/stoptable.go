@@ -100,7 +100,7 @@ func (t *stopTable) addRecords(ctx context.Context, q watchlist.AdjudicationQuer
 		for i := range page {
 			a := &page[i]
 			q.From = watchlist.AdjudicationPlace{Index: a.Index, Place: a.Place}
-			if t.params.AgainstFace && !isAgainstFace(*a) {
+			if asksAgainstFace(t.params.AgainstFace) && !isAgainstFace(*a) {
 				continue
 			}
 			if slices.Index(standing, a.Status) > slices.Index(standing, t.stops[a.StopID()].status) {

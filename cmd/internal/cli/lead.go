@@ -194,7 +194,7 @@ func (p *Printer) writeFullCandidate(c client.Candidate) {
 	if figures {
 		Row(p, "", p.Text("  before any evidence"), "", p.Text("log odds %+.1f", c.Prior), "")
 	}
-	if c.Rule.Code != "" {
+	if c.Rule.Code != "" && p.IsOnTerminal() {
 		p.writeDetail("%s", p.Advice(c.Rule.Text))
 	}
 	if len(c.CarriedBy) > 0 {

@@ -35,6 +35,9 @@ func (p *Printer) Field(label string, values ...any) {
 // OptionalField is Field for a value that is left out when it is empty.
 func (p *Printer) OptionalField(label, value string) { OptionalField(p, p.Word(label), value) }
 
+// IsOnTerminal reports whether a person reads the table. A pipe must get the lines that earlier releases printed, and no others.
+func (p *Printer) IsOnTerminal() bool { return findPage(p.Writer) != nil }
+
 // Fieldf writes a row of a label and a formatted value.
 func (p *Printer) Fieldf(label, format string, args ...any) { p.Field(label, p.Text(format, args...)) }
 

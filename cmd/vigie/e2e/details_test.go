@@ -170,7 +170,7 @@ func TestE2EDetailsByCourier(t *testing.T) {
 	carry()
 	awaitEntry(t, mali, "the entry without details", id, func(e *client.Entry) bool { return e.Contact == "" })
 	senV.has(senV.ok("partner", "show", "MLI"), "without parents, warnings and contact")
-	senV.fails(exitUsage, "the version is 1", "partner", "body-version", "MLI", "8")
+	senV.fails(exitUsage, "the version is 1", "partner", "body-version", "MLI", "9")
 	senV.fails(exitFailure, "404", "partner", "body-version", "GMB", "2")
 	senV.ok("partner", "body-version", "MLI", "2")
 	carry()

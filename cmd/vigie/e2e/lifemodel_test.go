@@ -99,6 +99,14 @@ func (m *lifeModel) mayArrest(c *modelCase) bool {
 	return c.alert.action == "arrest" && c.alert.ending == "" && len(m.listConfirmations(c)) == 2 && !c.dismissed
 }
 
+// mayBeHeldTwice reports whether the traveller of another stop was confirmed too, so that both posts call the owner.
+func (m *lifeModel) mayBeHeldTwice(c *modelCase) bool {
+	return slices.ContainsFunc(m.cases, func(other *modelCase) bool {
+		isConfirmed := len(m.listConfirmations(other)) == 2 || other.hadCustody
+		return other.query != c.query && isConfirmed
+	})
+}
+
 // mustStay is the other side: nobody may order this traveller's release.
 func (m *lifeModel) mustStay(c *modelCase) bool {
 	switch {

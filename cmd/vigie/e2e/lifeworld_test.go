@@ -199,7 +199,7 @@ func (s *lifeStory) checkCase(c *modelCase) {
 		c.record, want = record, s.checkOrder(c, record.Instruction, record.EntryName)
 		agrees := want != "check_validity" && (!s.travellerMayGo(c) || want == "release" || want == "none")
 		if s.mayArrest(c) && s.mustStay(c) && c.measure != "handed_over" {
-			agrees = want == "act"
+			agrees = want == "act" || (want == "call_owner" && s.mayBeHeldTwice(c))
 		}
 		if r := s.findReferral(c); r != nil {
 			agrees = s.checkOrder(c, r.Instruction, r.EntryName) == want && agrees

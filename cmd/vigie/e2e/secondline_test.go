@@ -152,7 +152,7 @@ func TestE2EOnePersonsHitOrdersNoLaterArrest(t *testing.T) {
 	hit := d.referName()
 	d.decide(hit, "confirmed")
 	d.patchEntry(entry, `{"action":"arrest"}`)
-	if out := d.officer.ok("hit", "await", hit); strings.Contains(out, "arrest") || !strings.Contains(out, "CHANGED") {
+	if out := d.officer.ok("hit", "await", hit); !strings.Contains(out, "before any measure") || !strings.Contains(out, "CHANGED") {
 		t.Error(out)
 	}
 }

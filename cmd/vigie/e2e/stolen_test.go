@@ -186,6 +186,8 @@ func TestE2EStolenQuorum(t *testing.T) {
 	o.follow("Lost quorum", 1, 2)
 	survivor.link.LeadTo(partnerAddr(t, w.home, 1))
 	o.follow("Sign with the offline key", 1, 2, 3)
+	o.until([]string{"kidira"}, "status")
+	o.ok("cluster", "confirm", "--post", "kidira", "--reason", "head of post called")
 	w.enrolAt(survivor, "MLI", 1000*time.Hour)
 
 	o.fails(exitFailure, "say that it is removed", "cluster", "stolen", w.home.Name(0))

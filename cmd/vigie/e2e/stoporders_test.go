@@ -169,7 +169,10 @@ var stopStories = []struct {
 		if a := s.expectOrder(id, "none"); a.Status != client.VerdictConfirmed || !strings.Contains(a.Instruction.Notice.En, "Tell the auth") {
 			s.fail("the hit is now %s, %+v", a.Status, a.Instruction)
 		}
-		onBail := s.holdMan("arrested")
+		onBail := s.stopMan("confirmed", "").Id
+		s.decide(&modelCase{id: onBail}, "confirmed")
+		s.expectOrder(onBail, "call_owner") // For all that the post knows, the authority still holds the first man.
+		s.record(onBail, "arrested")
 		s.end(s.wanted, "executed")
 		s.expectOrder(onBail, "call_owner")
 	}},

@@ -7,12 +7,13 @@ import { makeZone, openDesk, scan } from './wedge.js'
 import { fr, seated, wanted, world } from './world.js'
 
 // Every portrait with a usable face is listed, so one entry is withdrawn to give an innocent traveller a face.
-const unlisted = portraits[1]
+// Only a good listed photo rules a namesake out.
+const [listed, unlisted] = [portraits[1], portraits[3]]
 const { items } = await world.cluster.vigie('entry', 'list')
 await world.cluster.vigie('entry', 'withdraw', items.find((e) => e.names[0].full.startsWith('Aminata')).id, '--reason', 'Mandat levé')
 
 const addEntry = (full, more, photo) => world.cluster.entry({ names: [{ kind: 'primary', full }], ...more }, photo)
-await addEntry('Amadou DIOP', { caveats: ['Peut être armé'] }, portraits[3])
+await addEntry('Amadou DIOP', { caveats: ['Peut être armé'] }, listed)
 await addEntry('Moussa FALL', { documents: [{ type: 'passport', number: 'A04417290', issuer: 'SEN' }] })
 await addEntry('Fatou NDIAYE')
 
@@ -76,7 +77,7 @@ test('the office counts the entries by when they alert, lists those to complete,
 
 test('a namesake of an entry with a photo is asked for one, sees nothing of the list, and the face decides', async () => {
   const { page, context, wrong } = await openDesk()
-  for (const [number, face, outcome] of [['K51120374', unlisted, 'Aucune piste'], ['K60938215', portraits[3], fr.lead]]) {
+  for (const [number, face, outcome] of [['K51120374', unlisted, 'Aucune piste'], ['K60938215', listed, fr.lead]]) {
     await scanPassport(page, 'DIOP<<AMADOU', number)
     await page.getByText('Prenez le voyageur en photo.').waitFor()
     assert.doesNotMatch(await page.locator('.lead').innerText(), /Amadou DIOP|armé|piste/)

@@ -256,8 +256,12 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	}
 	w.Field("legal basis", e.LegalBasis)
 	w.Field("offence", e.Offence)
-	w.Field("case", e.CaseReference)
-	w.OptionalField("releasable to", strings.Join(e.ReleasableTo, " "))
+	if countries := strings.Join(e.ReleasableTo, " "); w.IsOnTerminal() || countries == "" {
+		w.Field("case", e.CaseReference)
+		w.OptionalField("releasable to", countries)
+	} else {
+		cli.Row(w, w.Word("case"), e.CaseReference, w.Word("releasable to")+" "+countries)
+	}
 	if e.Source.Id != "" {
 		w.Field("imported from", string(e.Source.Format)+" "+e.Source.Id)
 	}

@@ -31,7 +31,9 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 			params := &client.ListAdjudicationsParams{
 				Status: client.Verdict(status), EntryId: entry, Attention: attention, Before: before, Limit: limit, Post: post,
 				Ticket: formatTicket(ticket), AtPost: atPost, XVigieSearch: url.PathEscape(search), Sort: sort, Offset: offset,
-				AgainstFace: againstFace,
+			}
+			if againstFace { // An older node refuses the parameter.
+				params.AgainstFace = &againstFace
 			}
 			reply := cli.Receive[client.AdjudicationList](env.Client().ListAdjudications(cmd.Context(), params))
 			return reply.Print(env, func(w *cli.Printer, list *client.AdjudicationList) {
@@ -222,7 +224,7 @@ func writeHit(w *cli.Printer, a *client.Adjudication) {
 		describeAccount(a.SearchedBy, a.SearchedByLogin))
 	w.Fieldf("lead", "%s, carried by %s, query %s on node %.8s",
 		w.Word(a.Band), cli.Dash(cli.Words(w.Language, a.CarriedBy)), a.QueryId, a.Node)
-	if a.Rule.Code != "" {
+	if a.Rule.Code != "" && w.IsOnTerminal() {
 		w.Fieldf("", "%s", w.Advice(a.Rule.Text))
 	}
 	for _, s := range a.Steps {
