@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"slices"
 	"testing"
 
 	"vigie/api/client"
@@ -58,6 +59,11 @@ func TestE2EComparisonEndsOnTheExtract(t *testing.T) {
 		confirm(people[1], true)
 		expectOrder(client.OrderCallOwner)
 		confirm(people[1], false)
-		expectOrder(client.OrderHandOver)
+		// The owner has meant this arrest only if he had heard of it, and not yet of the void confirmations.
+		var record client.Adjudication
+		s.expect(s.send("supervisor", "GET", path, nil), &record)
+		if record.Status != client.VerdictConfirmed || !slices.Contains(record.Instruction.Measures, client.MeasureHandedOver) {
+			t.Fatalf("the %s confirms last: the record is %s, and takes %v", people[1], record.Status, record.Instruction.Measures)
+		}
 	}
 }

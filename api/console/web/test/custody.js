@@ -100,8 +100,9 @@ let records
 test('this test knows every kind of warning', async () => {
   const contract = await readFile(join(root, 'api/openapi.yaml'), 'utf8')
   const kinds = contract.match(/ StopWarning:\n([^]*?)Kinds may be added/)[1].match(/(?<=`)\w+(?=`)/g)
-  // The last two need a partner and a later clock: see decisions.test.js and TestE2EOverdue.
-  assert.deepEqual([...Object.keys(warnings), 'own_national', 'overdue'], kinds)
+  // These need a clearance, a changed alert, a partner, a later clock or a restore: see case.test.js, decisions.test.js and the Go tests.
+  const elsewhere = ['cleared_document', 'action_changed', 'own_national', 'overdue', 'history_gap']
+  assert.deepEqual(Object.keys(warnings), kinds.filter((kind) => !elsewhere.includes(kind)))
 })
 
 test('the desk is shown who waits', async () => {
@@ -117,14 +118,18 @@ test('the desk is shown who waits', async () => {
 
 test('both who confirm see every warning and the photo of the other warrant', async () => {
   await visit(office, 'second')
+  await office.reload() // Another stop's arrest changes no card that is already in the queue.
   await findOnScreen(office.locator('a.entry[data-group=waiting]'), ofDesk)
+  await office.evaluate(() => (window.print = () => {}))
   await visit(office, `second/${records[0]}`)
   await office.getByRole('heading', { name: '2 fiches' }).waitFor()
   await confirmByFace(office)
   await visit(desk, `shift/${records[0]}`)
   await findOnScreen(desk.locator('.record'), ofDesk)
   await confirmByFace(desk)
-  for (const id of records) await findEverywhere(id, ofDesk)
+  // Now two men are held as one, and the other's arrest must not read as this one's.
+  for (const id of records) await findEverywhere(id, ofDesk.filter((kind) => kind !== 'already_arrested'))
+  assert.equal(await office.locator('.record').getByText(warnings.already_arrested).count(), 0)
 })
 
 test('the papers of both warrants tell one custody, with its error', async () => {
@@ -135,7 +140,7 @@ test('the papers of both warrants tell one custody, with its error', async () =>
   await office.getByLabel('Motif de l’erreur').fill('Mauvais dossier')
   await accessible(office, 'custody')
   await press(office, 'Marquer comme erreur')
-  await office.locator('.record .order-box', { hasText: 'Interpeller' }).waitFor()
+  await office.locator('.record .order-box', { hasText: 'Deux voyageurs' }).waitFor()
   await handOver('Hôpital régional')
   await handOver('Gendarmerie de Rosso')
   await shot(office, 'custody-measures', { fullPage: true })
@@ -164,7 +169,9 @@ test('an escape calls for a review, and for a new entry', async () => {
   await press(office, 'J’ai contrôlé cette suite')
   await office.getByText('Contrôlé par binta').waitFor()
   await visit(admin, 'today')
-  await admin.getByText(/la personne s’est évadée.*SPÉCIMEN/).waitFor()
+  await admin.getByRole('link', { name: /WEXOLAR.*SPÉCIMEN/ }).first().waitFor()
+  const { list_again } = await (await ask(admin, 'stops')).json()
+  assert.ok(list_again.some((stop) => stop.escaped))
   await admin.getByText(/Spécimens, comptés à part.: 2/).waitFor()
   const { rows } = await cluster.vigie('statistics', '--exact')
   assert.deepEqual([rows.at(-1).confirmed, rows.at(-1).specimens], [0, 2])

@@ -70,7 +70,6 @@
     {#if (verdict || session.may('photos.read')) && faces.length}
       <Photos {faces} {probe} receipt={session.may('photos.read') ? undefined : (receipt ?? traveller.lead?.receipt)} />
     {/if}
-    {#if c.rule}<p class="hint">{advice(c.rule.text)}</p>{/if}
     {#each warrants as { candidate, record }, i (i)}
       {#if i}<h3>{t('stop.warrant')} · <bdi>{candidate.names[0]?.full}</bdi> {wordBirths(candidate.births).join(' ; ')}</h3>{/if}
       <Action {candidate} {record} />
@@ -79,6 +78,7 @@
     {#if !verdict?.problem}<Problem of={ownForms.find((form) => form.problem)?.problem} />{/if}
   </div>
 
+  {#if c.rule}<p class="hint">{advice(c.rule.text)}</p>{/if}
   <details open={!folded}>
     <summary>{t('card.evidence')}</summary>
     {#await come(() => import('../details/Details.svelte')) then part}
