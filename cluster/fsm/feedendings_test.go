@@ -71,7 +71,9 @@ func TestAnEntryThatIsErasedBeforeTheKeysOfAnEpochIsWithdrawn(t *testing.T) {
 	e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, "lifted"
 	s.as("u1", command.OK, command.EntryPut{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision})
 	s.as("u1", command.OK, command.Erase{Entries: []watchlist.EntryID{e.ID}, Reason: "by order of the court"})
-	s.as("node", command.OK, command.FeedRekey{Keys: *feedKeys("MLI", 2, 2)})
+	keys := *feedKeys("MLI", 1, 1)
+	keys.Epoch, keys.Generation = 2, 2
+	s.as("node", command.OK, command.FeedRekey{Keys: keys})
 	s.as("node", command.OK, command.FeedTick{})
 	if shown := checkFeeds(t, s.node, s.now); shown != 0 {
 		t.Errorf("%d records are shown", shown)
