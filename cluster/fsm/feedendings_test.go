@@ -75,7 +75,8 @@ func TestAnEntryThatIsErasedBeforeTheKeysOfAnEpochIsWithdrawn(t *testing.T) {
 	keys.Epoch, keys.Generation = 2, 2
 	s.as("node", command.OK, command.FeedRekey{Keys: keys})
 	s.as("node", command.OK, command.FeedTick{})
-	if shown := checkFeeds(t, s.node, s.now); shown != 0 {
-		t.Errorf("%d records are shown", shown)
+	feeds, err := s.reg.Feeds()
+	if err != nil || feeds[0].Live != 0 || len(feeds[0].Unpublished) > 0 {
+		t.Errorf("the feed still shows %d records, %v", feeds[0].Live, err)
 	}
 }
