@@ -33,6 +33,9 @@ func run(ctx context.Context) (err error) {
 		return errors.New("name at least one binary of Vigie")
 	}
 
+	if *modelDir, err = filepath.Abs(*modelDir); err != nil {
+		return err
+	}
 	var nodes []*node
 	for _, binary := range flag.Args() {
 		cluster, startErr := harness.StartCluster(ctx, clustertest.Options{
