@@ -24,7 +24,7 @@ const (
 	Slant     Condition = "slant"
 )
 
-// FaultsToFit may be used to fit a measure of quality. FaultsToJudge are kept for judging it.
+// FaultsToFit may be used to fit the weights of a measure of quality. FaultsToJudge are those of the benchmark.
 var (
 	FaultsToFit   = []Condition{Flatten, Patch, Scratches, Shadow, Blocks, Noise, Ripple}
 	FaultsToJudge = []Condition{Stamp, Glare, Squeeze, Lines, Stains, Writing, Slant}
