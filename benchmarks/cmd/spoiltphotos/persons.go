@@ -68,7 +68,7 @@ func readPhoto(ctx context.Context, n *node, path string, seed uint64) (photo, e
 		return photo{}, err
 	}
 	p := photo{image: image, spoilt: map[conditions.Condition][]byte{}}
-	for _, fault := range conditions.FaultsToJudge {
+	for _, fault := range conditions.Faults {
 		if p.spoilt[fault], _, err = fault.Draw(image, box, seed); err != nil {
 			return photo{}, fmt.Errorf("%s: %w", path, err)
 		}

@@ -40,7 +40,7 @@ func (t *trial) run(ctx context.Context) error {
 	if err := t.whileListed(ctx, "", t.travelOnCleanList); err != nil {
 		return err
 	}
-	for _, fault := range conditions.FaultsToJudge {
+	for _, fault := range conditions.Faults {
 		err := t.whileListed(ctx, fault, func(ctx context.Context, i int) error {
 			return t.noteLoss(ctx, fmt.Sprintf("lost, %s on the listed photo", fault), i, t.persons[i].live.image)
 		})
@@ -102,7 +102,7 @@ func (t *trial) travelOnCleanList(ctx context.Context, i int) error {
 	if err := t.noteLoss(ctx, "lost, both photos clean", i, p.live.image); err != nil {
 		return err
 	}
-	for _, fault := range conditions.FaultsToJudge {
+	for _, fault := range conditions.Faults {
 		if err := t.noteLoss(ctx, fmt.Sprintf("lost, %s on the traveller's photo", fault), i, p.live.spoilt[fault]); err != nil {
 			return err
 		}

@@ -36,8 +36,7 @@ var (
 var drawings = map[Condition]func(*canvas){
 	Dusk: drawDusk, Backlight: drawBacklight, Shake: drawShake, Sunglasses: drawSunglasses, Cloth: drawCloth,
 	Photocopy: drawPhotocopy, Thumbnail: drawThumbnail,
-	Stamp: drawStamp, Glare: drawGlare, Squeeze: drawSqueeze, Lines: drawLines, Flatten: drawFlatten, Patch: drawPatch,
-	Scratches: drawScratches, Shadow: drawShadow, Blocks: drawBlocks, Noise: drawNoise, Ripple: drawRipple, Stains: drawStains,
+	Stamp: drawStamp, Glare: drawGlare, Squeeze: drawSqueeze, Lines: drawLines, Stains: drawStains,
 	Writing: drawWriting, Slant: drawSlant,
 }
 

@@ -8,27 +8,17 @@ import (
 
 // The faults are ways in which a photo is spoilt, and for which the face engine has no rule of its own.
 const (
-	Stamp     Condition = "stamp"
-	Glare     Condition = "glare"
-	Squeeze   Condition = "squeeze"
-	Lines     Condition = "lines"
-	Flatten   Condition = "flatten"
-	Patch     Condition = "patch"
-	Scratches Condition = "scratches"
-	Shadow    Condition = "shadow"
-	Blocks    Condition = "blocks"
-	Noise     Condition = "noise"
-	Ripple    Condition = "ripple"
-	Stains    Condition = "stains"
-	Writing   Condition = "writing"
-	Slant     Condition = "slant"
+	Stamp   Condition = "stamp"
+	Glare   Condition = "glare"
+	Squeeze Condition = "squeeze"
+	Lines   Condition = "lines"
+	Stains  Condition = "stains"
+	Writing Condition = "writing"
+	Slant   Condition = "slant"
 )
 
-// FaultsToFit may be used to fit the weights of a measure of quality. FaultsToJudge are those of the benchmark.
-var (
-	FaultsToFit   = []Condition{Flatten, Patch, Scratches, Shadow, Blocks, Noise, Ripple}
-	FaultsToJudge = []Condition{Stamp, Glare, Squeeze, Lines, Stains, Writing, Slant}
-)
+// Faults are all of them.
+var Faults = []Condition{Stamp, Glare, Squeeze, Lines, Stains, Writing, Slant}
 
 // pickSide returns -1 for the left of the photo, or 1 for its right.
 func (c *canvas) pickSide() float64 { return float64(2*c.random.IntN(2) - 1) }
@@ -54,16 +44,12 @@ func drawGlare(c *canvas) {
 	})
 }
 
-func drawSqueeze(c *canvas) { c.stretch(c.pickBetween(0.5, 0.7), 1) }
-
-func drawFlatten(c *canvas) { c.stretch(1, c.pickBetween(0.5, 0.75)) }
-
-// stretch scales the width and the height, and the face's box with them.
-func (c *canvas) stretch(across, down float64) {
-	scale := func(v int, by float64) int { return int(math.Round(by * float64(v))) }
-	c.resize(image.Rect(0, 0, scale(c.Rect.Dx(), across), scale(c.Rect.Dy(), down)))
-	c.face.Left, c.face.Right = scale(c.face.Left, across), scale(c.face.Right, across)
-	c.face.Top, c.face.Bottom = scale(c.face.Top, down), scale(c.face.Bottom, down)
+// drawSqueeze narrows the photo, as a recorder does that stores a wide scene in a narrow frame.
+func drawSqueeze(c *canvas) {
+	share := c.pickBetween(0.5, 0.7)
+	narrow := func(x int) int { return int(math.Round(share * float64(x))) }
+	c.resize(image.Rect(0, 0, narrow(c.Rect.Dx()), c.Rect.Dy()))
+	c.face.Left, c.face.Right = narrow(c.face.Left), narrow(c.face.Right)
 }
 
 // drawLines crosses the portrait with thin light waves, as a laminate's pattern does.
@@ -73,53 +59,6 @@ func drawLines(c *canvas) {
 	c.paint(func(x, y float64, old colour) colour {
 		across := x*right + y*down + 0.08*math.Sin(5*(x*down-y*right))
 		return old.mix(colour{215, 225, 235}, opacity*(1.5-math.Abs(math.Remainder(across, spacing))/0.012))
-	})
-}
-
-// drawPatch hides some part of the face behind a plain shape, such as a sticker or a thumb.
-func drawPatch(c *canvas) {
-	atX, atY := c.pickBetween(-0.7, 0.7), c.pickBetween(-0.3, 1.2)
-	width, height := c.pickBetween(0.3, 0.7), c.pickBetween(0.3, 0.7)
-	paint := c.pickColour(clothColours)
-	c.paint(func(x, y float64, old colour) colour {
-		return old.mix(paint, 8*(1-math.Pow((x-atX)/width, 4)-math.Pow((y-atY)/height, 4)))
-	})
-}
-
-// drawScratches draws some straight lines of one colour through the face.
-func drawScratches(c *canvas) {
-	paint := c.pickColour(clothColours)
-	width := c.pickBetween(0.02, 0.07)
-	for range 2 + c.random.IntN(5) {
-		down, right := math.Sincos(c.pickBetween(0, math.Pi))
-		offset := c.pickBetween(-0.8, 0.8)
-		c.paint(func(x, y float64, old colour) colour {
-			return old.mix(paint, 2*(1-math.Abs(x*right+(y-0.5)*down-offset)/width))
-		})
-	}
-}
-
-// drawShadow lays the hard shadows of a grille over the face.
-func drawShadow(c *canvas) {
-	down, right := math.Sincos(c.pickBetween(0, math.Pi))
-	bars, shade := c.pickBetween(3, 9), c.pickBetween(0.15, 0.4)
-	c.paint(func(x, y float64, old colour) colour {
-		return old.scale(1.2).mix(old.scale(shade), 0.5+4*math.Sin(bars*(x*right+y*down)))
-	})
-}
-
-// drawBlocks makes the photo of coarse squares.
-func drawBlocks(c *canvas) {
-	side := max(int(c.pickBetween(0.08, 0.16)*c.eyeDistance()), 2)
-	c.move(func(column, row int) (int, int) { return column/side*side + side/2, row/side*side + side/2 })
-}
-
-// drawRipple bends the photo, as a crumpled print does.
-func drawRipple(c *canvas) {
-	depth := c.pickBetween(0.06, 0.14) * c.eyeDistance()
-	waves := c.pickBetween(3, 7) / c.eyeDistance()
-	c.move(func(column, row int) (int, int) {
-		return column + int(depth*math.Sin(waves*float64(row))), row + int(depth*math.Sin(waves*float64(column)))
 	})
 }
 
@@ -140,17 +79,6 @@ func (c *canvas) move(from func(column, row int) (int, int)) {
 			copy(c.Pix[c.PixOffset(column, row):], was[at:at+4])
 		}
 	}
-}
-
-// drawNoise adds the coloured grain of a failing sensor.
-func drawNoise(c *canvas) {
-	strength := c.pickBetween(15, 35) * math.Sqrt(c.eyeDistance()/40)
-	c.paint(func(_, _ float64, old colour) colour {
-		for i := range old {
-			old[i] += strength * c.random.NormFloat64()
-		}
-		return old
-	})
 }
 
 // drawStains fades the print in blots, as water does.
