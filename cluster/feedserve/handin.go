@@ -26,7 +26,7 @@ const maxBack = 40 << 10
 // lacks reports whether a recipient that has accepted from leaves of an epoch may hold some
 // that this cluster has lost, and that it was not asked for yet.
 func lacks(f *registry.Feed, epoch, from uint64) bool {
-	if f.Lost != nil && f.Lost.At == 0 && mayHaveMoved(f, epoch) {
+	if f.Lost != nil && f.Lost.At == 0 && mayHaveOtherLog(f, epoch) {
 		return true // The sizes of two logs can't be compared.
 	}
 	return f.Lost != nil && f.Fork != nil && epoch >= f.Fork.Epoch && epoch < f.Epoch && from > max(f.Fork.Size, f.Lost.Size)
@@ -36,7 +36,7 @@ func lacks(f *registry.Feed, epoch, from uint64) bool {
 // and the table of bucket hashes.
 func (s *Server) remains(r *request, n *moment) (answer, error) {
 	contact, _ := s.Seen(r.to)
-	if s.held(r.to).owesProof.Load() || mayHaveMoved(&n.f, contact.Epoch) {
+	if s.held(r.to).owesProof.Load() || mayHaveOtherLog(&n.f, contact.Epoch) {
 		return answer{body: append(binary.BigEndian.AppendUint64(nil, 0), n.m.live.Table()...)}, nil
 	}
 	if n.f.Lost == nil || n.f.Fork == nil {
@@ -223,7 +223,8 @@ func (n *moment) bucketBack(out *taking, c *feed.Checkpoint, bucket int, list []
 			}
 			continue
 		}
-		if mayHaveMoved(&n.f, c.Epoch) && registry.HasMoved(c.Feed, c.Fork) {
+		hasMoved := mayHaveMoved(&n.f, c.Epoch) && registry.HasMoved(c.Feed, c.Fork)
+		if hasMoved || mayHaveRestarted(&n.f, c.Epoch) {
 			isKnown, err := n.isSameRevision(x.Leaf)
 			if err != nil {
 				return err

@@ -64,6 +64,17 @@ func mayHaveMoved(f *registry.Feed, epoch uint64) bool {
 	return f.ID.Post() != "" && f.Fork != nil && epoch > f.Fork.Epoch && epoch < f.Epoch && epoch-f.Fork.Epoch <= maxMoves
 }
 
+// mayHaveRestarted reports whether an edge post in an epoch may have made its first request after the state that a loss has left.
+// That request can give its feed another log within the first epoch.
+func mayHaveRestarted(f *registry.Feed, epoch uint64) bool {
+	return f.ID.Post() != "" && f.Fork != nil && f.Fork.Epoch == 1 && epoch == 1 && f.BodiesAt == 0
+}
+
+// mayHaveOtherLog reports whether the places of an edge post's leaves may say nothing about the leaves that a loss has left.
+func mayHaveOtherLog(f *registry.Feed, epoch uint64) bool {
+	return mayHaveMoved(f, epoch) || mayHaveRestarted(f, epoch)
+}
+
 // maxMoves tells the epochs of moves, which count up, from those of restores, which are times.
 const maxMoves = 8
 

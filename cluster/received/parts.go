@@ -32,8 +32,8 @@ func (t *Taking) checkpoint(b []byte, proof [][]byte) error {
 	limits := feed.DefaultLimits()
 	limits.SetBack = t.pins.setBack
 	// A home gives a post's feed another log at the post's first request, within the epoch. A backup from before that names a fork in the
-	// former log. A post that has never had a whole list loses nothing by beginning again.
-	limits.AnyFork = t.pins.beginsAgain && t.State.VerifiedAt == 0
+	// former log. The home asks a post in its first epoch for all that differs, and a post without a whole list has nothing to lose.
+	limits.AnyFork = t.pins.beginsAgain && (t.r.Epoch == 1 || t.State.VerifiedAt == 0)
 	next, _, err := t.r.AcceptCheckpoint(b, proof, t.clock, limits)
 	if err != nil {
 		return err

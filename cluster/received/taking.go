@@ -57,7 +57,7 @@ type Pins struct {
 	Bodies uint8
 	// setBack is feed.Limits.SetBack, once every member knows that rule.
 	setBack bool
-	// beginsAgain lets an edge post give up its unfinished first list for any new epoch of its home.
+	// beginsAgain lets an edge post give up its first list for any new epoch of its home.
 	beginsAgain bool
 	// digest is that of the keys that the partner announced last, and formerRecipient the key that Recipient replaced.
 	digest          string

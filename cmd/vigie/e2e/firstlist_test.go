@@ -133,6 +133,36 @@ func TestE2EFirstListOutlastsARestore(t *testing.T) {
 	}
 }
 
+// TestE2EWholeFirstListOutlastsARestore restores a backup that is older than the first request of a post, which has had its whole list
+// since. The post's leaves lie in another log, in which new entries may stand before those of the backup.
+func TestE2EWholeFirstListOutlastsARestore(t *testing.T) {
+	t.Parallel()
+	const backedUp = 5
+	for _, total := range []int{backedUp, 4 * backedUp} {
+		t.Run(fmt.Sprint(total, " entries at the post"), func(t *testing.T) {
+			t.Parallel()
+			o := newOutpost(t)
+			p := newPostWithoutList(o, "kidira", "")
+			o.enrolFirstList(0, backedUp)
+			restore := o.backUpHome()
+			o.enrolFirstList(backedUp, total)
+			p.link.LeadTo(o.served)
+			must(t, p.post.Restart(t.Context(), 0))
+			awaitWholeList(p, "kidira", total)
+
+			restored := restore(p)
+			p.until("the post's answer", func() bool { return !strings.Contains(restored.ok("country", "returned"), "has not answered") })
+			restored.lacks(restored.ok("country", "returned"), "could not be recovered")
+			if got := strings.Count(restored.ok("entry", "list", "--status", "active"), "SEN-"); got != total {
+				t.Errorf("the restored home has %d entries in force, want %d", got, total)
+			}
+			restored.ok("cluster", "confirm", "--post", "kidira", "--reason", "called the post")
+			restored.ok("entry", "add", writeFile(t, filepath.Join(t.TempDir(), "entry.json"), []byte(exampleEntry(t))))
+			awaitWholeList(p, "kidira", total+1)
+		})
+	}
+}
+
 // TestE2EUpgradeEndsTheQuarantineOfAFirstList: these releases refuse a restored home for good after a cut at these steps.
 func TestE2EUpgradeEndsTheQuarantineOfAFirstList(t *testing.T) {
 	t.Parallel()
