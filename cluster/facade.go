@@ -259,6 +259,12 @@ func (n *Node) TrustedTime() (now int64, trusted bool) { return n.clock.TrustedT
 // ClockDoubt says whether this node's time is in doubt.
 func (n *Node) ClockDoubt() watchlist.ClockDoubt { return n.clock.ClockDoubt() }
 
+// CheckDay returns ErrOtherDate if ConfirmClock would.
+func (n *Node) CheckDay(day watchlist.PartialDate) error {
+	_, err := n.clock.MatchDay(day)
+	return err
+}
+
 // ConfirmClock ends a doubt on an administrator's word that it is the given day; see [nodetime.Service.ConfirmClock].
 func (n *Node) ConfirmClock(day watchlist.PartialDate) error { return n.clock.ConfirmClock(day) }
 

@@ -7,8 +7,10 @@ import (
 	"net/http"
 	"time"
 
+	"vigie/cluster/internal/draft"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
+	"vigie/internal/changeset"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -46,6 +48,9 @@ func (n *Node) Propose(ctx context.Context, env command.Envelope) (command.Resul
 	}
 	if n.diverged() {
 		return command.Result{}, watchlist.ErrDiverged
+	}
+	if propose := draft.FindProposer(ctx); propose != nil {
+		return n.proposeInDraft(propose, encoded)
 	}
 	if c, ok := env.Body.(command.Clear); ok && n.Home() != nil {
 		return n.upstream.ClearAtHome(ctx, &env, c.Clearance)
@@ -171,4 +176,23 @@ const actorNode = replica.NodeActor
 // applyAsLeader appends a command to this node's log without forwarding it. It is for services that are wired before raft starts.
 func (n *Node) applyAsLeader(ctx context.Context, env command.Envelope) (command.Result, error) {
 	return n.proposals.Apply(ctx, env, nil)
+}
+
+// TryChange works out what a change would do, and commits nothing; see [changeset.Drafter]. Only Propose and Remove, and what does no
+// more than call them, may be used within it.
+func (n *Node) TryChange(ctx context.Context, change func(context.Context) error, read func(*changeset.Set) error) error {
+	return draft.Try(ctx, n.rep.FSM, change, read)
+}
+
+// proposeInDraft decodes and stamps a command, as on its way through the log.
+func (n *Node) proposeInDraft(propose draft.Proposer, encoded []byte) (command.Result, error) {
+	env, err := command.Decode(encoded)
+	if err != nil {
+		return command.Result{}, err
+	}
+	if err := n.readable(&env); err != nil {
+		return command.Result{}, err
+	}
+	env.Time = n.Now().UnixMilli()
+	return propose(&env)
 }

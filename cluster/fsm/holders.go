@@ -18,9 +18,9 @@ import (
 // (BenchmarkHolders), on disk nothing, where a key by chance for each would cost an import
 // a page.
 //
-// It is an Index of the state machine's own. That goroutine reads it without a lock.
+// It is an Index of the state machine's own.
 type holders struct {
-	// mu is held while the maps change, and by readers on other goroutines.
+	// mu guards the maps, which drafts and the API read too.
 	mu   sync.RWMutex
 	seed maphash.Seed
 	// country owns the entries; others are left out.
@@ -35,16 +35,18 @@ func newHolders(seed maphash.Seed, country watchlist.Country) *holders {
 	return &holders{seed: seed, country: country, first: map[uint64]uuid.UUID{}, more: map[uint64][]uuid.UUID{}}
 }
 
-// find gives the entries that may hold a normalised number, in no order.
-func (h *holders) find(number string) []watchlist.EntryID {
+// find gives the entries of its country that may hold a normalised number, in no order.
+func (h *holders) find(country watchlist.Country, number string) []watchlist.EntryID {
+	h.mu.RLock()
+	defer h.mu.RUnlock()
 	k := maphash.String(h.seed, number)
 	id, ok := h.first[k]
 	if !ok {
 		return nil
 	}
-	out := []watchlist.EntryID{h.name(id)}
+	out := []watchlist.EntryID{watchlist.NewEntryID(country, id.String())}
 	for _, id := range h.more[k] {
-		out = append(out, h.name(id))
+		out = append(out, watchlist.NewEntryID(country, id.String()))
 	}
 	return out
 }
@@ -52,14 +54,7 @@ func (h *holders) find(number string) []watchlist.EntryID {
 // DocumentHolders returns the ids of a country's own entries that may hold a normalised document number. It is safe for
 // concurrent use.
 func (f *FSM) DocumentHolders(country watchlist.Country, number string) []watchlist.EntryID {
-	h := f.holders
-	h.mu.RLock()
-	defer h.mu.RUnlock()
-	return (&holders{seed: h.seed, country: country, first: h.first, more: h.more}).find(number)
-}
-
-func (h *holders) name(id uuid.UUID) watchlist.EntryID {
-	return watchlist.NewEntryID(h.country, id.String())
+	return f.holders.find(country, number)
 }
 
 // put takes the documents of an entry in, or out once it is withdrawn. It files a linked entry under its Person too, which is no

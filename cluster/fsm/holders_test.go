@@ -27,7 +27,7 @@ func TestHolders(t *testing.T) {
 	}
 	h.put(&watchlist.Entry{ID: "MLI-0192f0c1-0000-7000-8000-000000000009", Documents: holder(0, "A123789").Documents})
 	for left := 5; left > 0; left-- {
-		got := h.find("A123789")
+		got := h.find(h.country, "A123789")
 		if slices.Sort(got); len(slices.Compact(got)) != left {
 			t.Fatalf("%v, want %d", got, left)
 		}
@@ -35,7 +35,7 @@ func TestHolders(t *testing.T) {
 		gone.Status = watchlist.StatusWithdrawn
 		h.put(gone)
 	}
-	if got := h.find("A123789"); len(got) != 0 || len(h.first)+len(h.more) != 0 {
+	if got := h.find(h.country, "A123789"); len(got) != 0 || len(h.first)+len(h.more) != 0 {
 		t.Errorf("%v, %+v", got, h)
 	}
 }
@@ -55,7 +55,7 @@ func BenchmarkHolders(b *testing.B) {
 	}
 	used := heap() - before
 	for n := 0; b.Loop(); n++ {
-		if len(h.find(fmt.Sprintf("B%08d", n%size*7))) == 0 {
+		if len(h.find(h.country, fmt.Sprintf("B%08d", n%size*7))) == 0 {
 			b.Fatal("not found")
 		}
 	}

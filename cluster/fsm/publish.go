@@ -46,8 +46,14 @@ func newOutFeed(f registry.Feed) (*outFeed, error) {
 	return o, nil
 }
 
+// publishingReader is the registry or a view of it.
+type publishingReader interface {
+	Feeds() ([]registry.Feed, error)
+	SharingDecisions() ([]registry.SharingDecision, error)
+}
+
 // loadPublishing reads the registry's feeds and policy.
-func loadPublishing(reg *registry.Store) (publishing, error) {
+func loadPublishing(reg publishingReader) (publishing, error) {
 	var p publishing
 	list, err := reg.Feeds()
 	if err != nil {

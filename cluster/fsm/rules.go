@@ -80,7 +80,8 @@ func (s *step) twice(e, old *watchlist.Entry, isImported bool) (watchlist.EntryI
 // listHolders returns, in order of id, the entries under a key of holders that have not ended and pass keep. The index may name
 // more entries on one node than on another, so keep must check that an entry still has the key.
 func (s *step) listHolders(key string, keep func(*watchlist.Entry) bool) (entries []*watchlist.Entry, _ error) {
-	ids := append(s.holders.find(key), s.written.find(key)...)
+	own := s.setup.origin.Country
+	ids := append(s.holders.find(own, key), s.written.find(own, key)...)
 	slices.Sort(ids)
 	for _, id := range slices.Compact(ids) {
 		e, found, err := optional(s.tx.Entry(id))

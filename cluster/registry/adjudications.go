@@ -68,9 +68,12 @@ func chooseShortest(conditions [][]term, all postings) (shortest [][]posting) {
 
 // walkAll iterates over the keys and sealed values of all records, from beyond a query's place and in its direction.
 func (v *View) walkAll(q watchlist.AdjudicationQuery) iter.Seq2[[]byte, []byte] {
-	bb, at := v.tx.Bucket([]byte(bucketAdjudications.name)), adjudicationKey(q.From.Index, q.From.Place)
+	bb, at := v.table(bucketAdjudications), adjudicationKey(q.From.Index, q.From.Place)
+	if bb == nil {
+		return func(func(key, sealed []byte) bool) {}
+	}
 	if q.Newest {
-		return walkBackward(bb, at)
+		return bb.WalkBackward(at)
 	}
 	return func(yield func(key, sealed []byte) bool) {
 		c := bb.Cursor()
@@ -88,7 +91,7 @@ func (v *View) walkAll(q watchlist.AdjudicationQuery) iter.Seq2[[]byte, []byte] 
 // walkListed is walkAll for the records in some lists of the index.
 func (v *View) walkListed(q watchlist.AdjudicationQuery, lists [][]posting) iter.Seq2[[]byte, []byte] {
 	return func(yield func(key, sealed []byte) bool) {
-		records := v.tx.Bucket([]byte(bucketAdjudications.name))
+		records := v.table(bucketAdjudications)
 		for p := range walkPostings(lists, makePosting(0, adjudicationKey(q.From.Index, q.From.Place)), q.Newest) {
 			key := p.key()
 			if sealed := records.Get(key); sealed != nil && !yield(key, sealed) {
@@ -100,7 +103,7 @@ func (v *View) walkListed(q watchlist.AdjudicationQuery, lists [][]posting) iter
 
 // selectRecords returns those of the candidates that a query asks for.
 func (v *View) selectRecords(q watchlist.AdjudicationQuery, candidates iter.Seq2[[]byte, []byte]) (out []watchlist.Adjudication, _ error) {
-	if v.tx.Bucket([]byte(bucketAdjudications.name)) == nil || q.Limit <= 0 {
+	if v.table(bucketAdjudications) == nil || q.Limit <= 0 {
 		return nil, nil
 	}
 	for key, sealed := range candidates {

@@ -51,7 +51,7 @@ type opened[T any] struct {
 // all cores. It stops after an error.
 func each[T any](v *View, b bucket, open func(v *View, key, sealed []byte) (T, error)) iter.Seq2[T, error] {
 	return func(yield func(T, error) bool) {
-		bb := v.tx.Bucket([]byte(b.name))
+		bb := v.table(b)
 		if bb == nil {
 			return // of a format that the file has not reached
 		}

@@ -106,7 +106,7 @@ func (t *Tx) preserve(id watchlist.EntryID) error {
 
 // has tells whether a bucket holds a key that begins with a prefix.
 func (v *View) has(b bucket, prefix []byte) bool {
-	bb := v.tx.Bucket([]byte(b.name))
+	bb := v.table(b)
 	if bb == nil {
 		return false
 	}

@@ -23,12 +23,12 @@ func (s *Store) LastCheckpoint(node watchlist.NodeID) (watchlist.AuditCheckpoint
 // watchlist.ErrNotFound.
 func (v *View) LastCheckpoint(node watchlist.NodeID) (watchlist.AuditCheckpoint, error) {
 	none := notFound(bucketCheckpoints)
-	bb := v.tx.Bucket([]byte(bucketCheckpoints.name))
+	bb := v.table(bucketCheckpoints)
 	if bb == nil {
 		return watchlist.AuditCheckpoint{}, none
 	}
 	var k, sealed []byte
-	for k, sealed = range walkBackward(bb, checkpointKey(node, ^uint64(0))) {
+	for k, sealed = range bb.WalkBackward(checkpointKey(node, ^uint64(0))) {
 		break
 	}
 	if k == nil {
@@ -59,7 +59,7 @@ func (s *Store) Checkpoints(node watchlist.NodeID) ([]watchlist.AuditCheckpoint,
 // from the cluster among them.
 func (s *Store) CheckpointedNodes() ([]watchlist.NodeID, error) {
 	return read(s, func(v *View) (out []watchlist.NodeID, err error) {
-		bb := v.tx.Bucket([]byte(bucketCheckpoints.name))
+		bb := v.table(bucketCheckpoints)
 		if bb == nil {
 			return nil, nil
 		}

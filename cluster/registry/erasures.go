@@ -45,7 +45,7 @@ func (t *Tx) PutErasure(e watchlist.Erasure) error {
 // ids alone, as erasures do, and stay.
 func (t *Tx) DropVersions(erased map[string]bool) error {
 	for _, b := range []bucket{bucketUndo, bucketReportUndo} {
-		bb := t.tx.Bucket([]byte(b.name))
+		bb := t.table(b)
 		if bb == nil {
 			continue
 		}

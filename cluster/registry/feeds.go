@@ -220,7 +220,7 @@ func (v *View) FeedLeaves(f *Feed, from uint64) iter.Seq2[feed.Kept, error] {
 func (t *Tx) TrimFeed(f *Feed, limit int) (int, error) {
 	n, top := 0, makeLayerKey(f.ListLayers()[0])
 	for _, b := range []bucket{bucketFeedLeaves, bucketFeedRecords} {
-		bb := t.tx.Bucket([]byte(b.name))
+		bb := t.table(b)
 		if bb == nil {
 			continue
 		}

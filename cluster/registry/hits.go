@@ -17,9 +17,14 @@ func (v *View) HitReport(id watchlist.AdjudicationID) (watchlist.HitReport, erro
 	return getAs[watchlist.HitReport](v, bucketHitReports, []byte(id))
 }
 
+// EachHitReport iterates over all reports, by id.
+func (v *View) EachHitReport() iter.Seq2[watchlist.HitReport, error] {
+	return scanAs[watchlist.HitReport](v, bucketHitReports, nil, nil)
+}
+
 // HasHitReports tells whether there are any.
 func (v *View) HasHitReports() bool {
-	b := v.tx.Bucket([]byte(bucketHitReports.name))
+	b := v.table(bucketHitReports)
 	if b == nil {
 		return false
 	}

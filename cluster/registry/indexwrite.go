@@ -24,6 +24,9 @@ type recordName struct {
 
 // noteWrite must be called before a record is stored or dropped.
 func (t *Tx) noteWrite(b bucket, key []byte) {
+	if t.overlay != nil {
+		return // No index follows a draft.
+	}
 	switch b.name {
 	case bucketAdjudications.name, bucketClearances.name, bucketHitReports.name, bucketArrests.name:
 		t.noteLines(recordName{b, string(key)})

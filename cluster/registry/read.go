@@ -231,7 +231,7 @@ func (v *View) Members() ([]watchlist.Member, error) {
 
 // HasMembers reports whether any node is recorded.
 func (v *View) HasMembers() bool {
-	k, _ := v.tx.Bucket([]byte(bucketMembers.name)).Cursor().First()
+	k, _ := v.table(bucketMembers).Cursor().First()
 	return k != nil
 }
 

@@ -252,7 +252,7 @@ func (t *Tx) DropReport(id watchlist.ReportID) error {
 
 // dropAny is drop for a bucket that the file may not have yet.
 func (t *Tx) dropAny(b bucket, key []byte) error {
-	if t.tx.Bucket([]byte(b.name)) == nil {
+	if t.table(b) == nil {
 		return nil
 	}
 	return t.drop(b, key)

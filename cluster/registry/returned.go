@@ -130,7 +130,7 @@ func (v *View) unchanged(r *Returned) (bool, error) {
 func (t *Tx) PutReturned(r Returned) error {
 	if len(r.Lacks) > 0 {
 		// Releases that read an earlier format know of no missing photos.
-		if _, err := extend(t.tx, bucketFeedTrims); err != nil {
+		if _, err := t.openTable(bucketFeedTrims); err != nil {
 			return fmt.Errorf("registry bucket %s: %w", bucketReturned.name, err)
 		}
 	}

@@ -95,6 +95,9 @@ func (t *Tx) beginTouched() error {
 
 // touch notes that an entry was written at the transaction's present index.
 func (t *Tx) touch(id watchlist.EntryID) error {
+	if t.overlay != nil {
+		return nil // No index follows a draft.
+	}
 	key := touchedKey(t.index, id)
 	b := t.tx.Bucket(touchedBucket)
 	if b.Get(key) != nil {

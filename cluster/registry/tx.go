@@ -120,7 +120,7 @@ func (t *Tx) put(b bucket, key, value []byte) error {
 	if len(fk) == 0 || len(fk) > bolt.MaxKeySize {
 		return fmt.Errorf("registry bucket %s: %w", b.name, ErrBadKey)
 	}
-	bb, err := openForWriting(t.tx, b)
+	bb, err := t.openTable(b)
 	if err != nil {
 		return fmt.Errorf("registry bucket %s: %w", b.name, err)
 	}
@@ -133,7 +133,6 @@ func (t *Tx) put(b bucket, key, value []byte) error {
 	if err != nil {
 		return err
 	}
-	bb.FillPercent = b.fill()
 	if err := bb.Put(fk, sealed); err != nil {
 		return fmt.Errorf("registry bucket %s: %w", b.name, err)
 	}
@@ -171,7 +170,7 @@ func (t *Tx) drop(b bucket, key []byte) error {
 	if err != nil {
 		return err
 	}
-	bb := t.tx.Bucket([]byte(b.name))
+	bb := t.table(b)
 	if err := t.forget(b, bb, fk); err != nil {
 		return err
 	}
@@ -182,7 +181,7 @@ func (t *Tx) drop(b bucket, key []byte) error {
 }
 
 // forget takes the stored record out of the state hash, the checksum and the counts.
-func (t *Tx) forget(b bucket, bb *bolt.Bucket, fileKey []byte) error {
+func (t *Tx) forget(b bucket, bb table, fileKey []byte) error {
 	old := bb.Get(fileKey)
 	if old == nil {
 		return nil
@@ -351,7 +350,7 @@ func (t *Tx) Dequeue(d Due) error { return t.drop(bucketExpiry, d.key()) }
 // NextDue gives the first line of the expiry queue whose time is not after now,
 // and whether there is one.
 func (t *Tx) NextDue(now int64) (Due, bool, error) {
-	k, sealed := t.tx.Bucket([]byte(bucketExpiry.name)).Cursor().First()
+	k, sealed := t.table(bucketExpiry).Cursor().First()
 	if k == nil {
 		return Due{}, false, nil
 	}

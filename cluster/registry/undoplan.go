@@ -8,6 +8,8 @@ import (
 
 // VisitUndos tells visit what undoing a batch would put back, if the entry still has that revision. prior is nil for an entry that
 // the batch has made.
+//
+// Deprecated: previews apply the undoing to a Draft.
 func (s *Store) VisitUndos(batch watchlist.BatchID, visit func(id watchlist.EntryID, revision uint64, prior *watchlist.Entry) error) error {
 	undos, err := read(s, func(v *View) ([]Undo, error) { return v.Undos(batch, math.MaxInt) })
 	for _, u := range undos {
@@ -27,6 +29,8 @@ func (s *Store) VisitUndos(batch watchlist.BatchID, visit func(id watchlist.Entr
 }
 
 // VisitReportUndos is VisitUndos for a batch of reported documents.
+//
+// Deprecated: previews apply the undoing to a Draft.
 func (s *Store) VisitReportUndos(batch watchlist.BatchID, visit func(watchlist.ReportID, uint64, *watchlist.ReportedDocument) error) error {
 	undos, err := read(s, func(v *View) ([]ReportUndo, error) { return v.ReportUndos(batch, math.MaxInt) })
 	for _, u := range undos {

@@ -25,6 +25,8 @@ type View struct {
 	// by bucket, where a transaction writes it next; nil in a view that only reads.
 	absent map[string][]byte
 	doubts chan<- struct{} // see Store.Doubts; may be nil
+	// overlay holds the writes of a draft, and is nil in any other view.
+	overlay *overlay
 }
 
 // View takes a view of the present state. The caller must close it.
@@ -91,7 +93,7 @@ func (v *View) scanPrefix(b bucket, prefix []byte) iter.Seq2[Record, error] {
 // scanWithin is scan for as long as the keys begin with a prefix.
 func (v *View) scanWithin(b bucket, prefix, from []byte) iter.Seq2[Record, error] {
 	return func(yield func(Record, error) bool) {
-		bb := v.tx.Bucket([]byte(b.name))
+		bb := v.table(b)
 		if bb == nil {
 			return // of a format that the file has not reached
 		}
@@ -132,7 +134,7 @@ func (v *View) get(b bucket, key []byte) (Record, bool, error) {
 	if err != nil {
 		return Record{}, false, err
 	}
-	bb := v.tx.Bucket([]byte(b.name))
+	bb := v.table(b)
 	if bb == nil {
 		return Record{}, false, nil
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster/internal/draft"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
@@ -104,7 +105,8 @@ func (s *Service) Remove(ctx context.Context, id watchlist.NodeID) error {
 	if err := s.quorumWithout(ctx, id); err != nil {
 		return err
 	}
-	if s.Replica.Leader() == id {
+	isDraft := draft.FindProposer(ctx) != nil
+	if s.Replica.Leader() == id && !isDraft {
 		if err := s.TransferLeadership(ctx, ""); err != nil {
 			return fmt.Errorf("removing the leader: %w", err)
 		}
@@ -116,7 +118,7 @@ func (s *Service) Remove(ctx context.Context, id watchlist.NodeID) error {
 	if res.Code != command.OK && res.Code != command.NotFound {
 		return fmt.Errorf("removing a node: %s", res.Code)
 	}
-	if id == s.ID.Node {
+	if id == s.ID.Node || isDraft {
 		return nil // it won't hear of the rest
 	}
 	return rpc.Poll(ctx, s.Stopping, func() bool {

@@ -83,14 +83,23 @@ func (s *Service) askHome(ctx context.Context) {
 // ConfirmClock ends a doubt on an administrator's word that it is the given day, in UTC or in the machine's time zone. The error is
 // ErrOtherDate, ErrClockJump, or one of the disk.
 func (s *Service) ConfirmClock(day watchlist.PartialDate) error {
-	wall := s.trusted.Read().Wall
-	switch date := day.String(); {
-	case date != wall.UTC().Format(time.DateOnly) && date != wall.Local().Format(time.DateOnly):
-		return ErrOtherDate
-	case !s.trusted.Support(wall):
+	wall, err := s.MatchDay(day)
+	if err != nil {
+		return err
+	}
+	if !s.trusted.Support(wall) {
 		return ErrClockJump
 	}
 	return s.Save()
+}
+
+// MatchDay returns the machine's time if that lies on the given day, in UTC or in the machine's time zone, and otherwise ErrOtherDate.
+func (s *Service) MatchDay(day watchlist.PartialDate) (time.Time, error) {
+	wall, date := s.trusted.Read().Wall, day.String()
+	if date != wall.UTC().Format(time.DateOnly) && date != wall.Local().Format(time.DateOnly) {
+		return time.Time{}, ErrOtherDate
+	}
+	return wall, nil
 }
 
 // ClockDoubt says whether this node's time is in doubt. It is safe for concurrent use.

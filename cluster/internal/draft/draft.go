@@ -1,0 +1,51 @@
+package draft
+
+import (
+	"context"
+	"errors"
+
+	"vigie/cluster/fsm"
+	"vigie/internal/changeset"
+	"vigie/watchlist/command"
+)
+
+type contextKey struct{}
+
+// Proposer applies a command to a draft.
+type Proposer func(*command.Envelope) (command.Result, error)
+
+// FindProposer returns what takes the commands of a context within Try, or nil for any other context. Whoever does more than propose
+// commands must leave that out if there is one.
+func FindProposer(ctx context.Context) Proposer {
+	propose, _ := ctx.Value(contextKey{}).(Proposer)
+	return propose
+}
+
+// Try does what changeset.Drafter describes.
+func Try(ctx context.Context, machine *fsm.FSM, change func(context.Context) error, read func(*changeset.Set) error) (err error) {
+	d, err := machine.BeginDraft()
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, d.Close()) }()
+	// A write outlasts its caller's context. A draft has no need to, so it goes by this one.
+	propose := Proposer(func(env *command.Envelope) (command.Result, error) { return d.Apply(ctx, env) })
+	errChange := change(context.WithValue(ctx, contextKey{}, propose))
+	if errChange == nil {
+		errChange = d.Finish(ctx)
+	}
+	if errChange != nil && !errors.Is(errChange, changeset.ErrUnfinished) {
+		return errChange
+	}
+	set := &changeset.Set{
+		Entries: d.WrittenEntries(), Reports: d.WrittenReports(), HitReports: d.WrittenHitReports(), Clearances: d.WrittenClearances(),
+		ClearedAbroad: d.Before.EachHitReport(),
+	}
+	if set.Before, err = readOutline(d.Before); err != nil {
+		return err
+	}
+	if set.After, err = readOutline(&d.Tx.View); err != nil {
+		return err
+	}
+	return errors.Join(errChange, read(set))
+}
