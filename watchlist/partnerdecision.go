@@ -47,6 +47,14 @@ type PartnerDecision struct {
 	Digests []uint64 `cbor:"3,keyasint,omitempty"`
 	// Action is what the item asked for when it was accepted.
 	Action Action `cbor:"4,keyasint,omitempty"`
+
+	// The other fields are zero before feature level 14.
+
+	// With is the item that was refused, if this one is refused as another warrant of its person.
+	With EntryID `cbor:"5,keyasint,omitempty"`
+	// Identity is a keyed digest of whom an accepted item described last. IsVoid tells that it has come to describe somebody else.
+	Identity uint64 `cbor:"6,keyasint,omitempty"`
+	IsVoid   bool   `cbor:"7,keyasint,omitempty"`
 }
 
 // Last returns the last step, or the zero value.

@@ -103,8 +103,8 @@ type step struct {
 	// queued counts the lines that the log entry added to the expiry queue, placed the
 	// adjudications that the command changed: it is in no group.
 	queued, placed uint32
-	// refused caches the digests of the refusals of one partner, refusedOf.
-	refused   map[uint64]bool
+	// refused caches the refusals of one partner, refusedOf, by their digests.
+	refused   map[uint64][]*watchlist.PartnerDecision
 	refusedOf watchlist.Country
 }
 

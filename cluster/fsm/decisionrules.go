@@ -149,10 +149,10 @@ func (s *step) repeatPartnerDecision(r *watchlist.ReturnedDecision) (bool, error
 	step := watchlist.DecisionStep{Kind: d.Kind, Reference: d.Reference, By: s.env.Actor, At: d.At}
 	_, _, changed := record{entry: sent.Entry, report: sent.Report}.version()
 	var result command.Result
-	switch isGone := sent.Entry == nil && sent.Report == nil; {
-	case d.Kind == watchlist.DecisionRefuse && isGone:
+	switch {
+	case d.Kind == watchlist.DecisionRefuse && isGone(&sent):
 		// The item may not have arrived again yet. The refusal learns its person when it does.
-		own.Steps, own.Digests, own.Action = append(own.Steps, step), nil, ""
+		own = watchlist.PartnerDecision{Item: item, Steps: append(own.Steps, step)}
 		if err := s.putRefusal(own); err != nil {
 			return false, err
 		}

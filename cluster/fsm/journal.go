@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"slices"
 
 	"vigie/cluster/registry"
@@ -18,13 +19,14 @@ const nodeActor = "node"
 // hasRestores reports whether the rules of feature level 14 hold.
 func (s *step) hasRestores() bool { return s.reader >= command.RestoresReader }
 
-// journal notes a decision of this command's actor, so that the edge posts can return it after a restore. Without posts nobody could.
+// journal notes a decision, so that the edge posts can return it after a restore. Without posts nobody could. Unless the decision
+// names its author and time, they are this command's.
 func (s *step) journal(d watchlist.Decision) error {
 	hasPosts := slices.ContainsFunc(s.feeds, func(f *outFeed) bool { return f.ID.Post() != "" && !f.Ended })
 	if !s.hasRestores() || !hasPosts {
 		return nil
 	}
-	d.By, d.At = s.env.Actor, s.now
+	d.By, d.At = cmp.Or(d.By, s.env.Actor), cmp.Or(d.At, s.now)
 	return s.putJournaled(d)
 }
 

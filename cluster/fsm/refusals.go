@@ -56,19 +56,19 @@ func (s *step) refuseItem(
 	if err != nil || d.IsRefusal() {
 		return done, err
 	}
-	person, isGone := describeItem(&sent), sent.Entry == nil && sent.Report == nil
-	if isGone {
+	person := describeItem(&sent)
+	if isGone(&sent) {
 		a, err := s.tx.Adjudication(record)
 		if err != nil || a.EntryID() != d.Item {
 			return refuseMissing(err)
 		}
 		person = cmp.Or(a.Compared, person)
 	}
-	d.Steps, d.Digests, d.Action = append(d.Steps, step), nil, ""
+	d = watchlist.PartnerDecision{Item: d.Item, Steps: append(d.Steps, step)}
 	if err := s.extendRefusal(d, person); err != nil {
 		return done, err
 	}
-	if isGone {
+	if isGone(&sent) {
 		err = s.blockCopy(watchlist.ScreenedCopy{ID: d.Item, Block: watchlist.BlockRefused})
 	} else {
 		err = s.screenCopy(sent, false)
@@ -99,39 +99,6 @@ func (s *step) putRefusal(d watchlist.PartnerDecision) error {
 	return s.scheduleScreening(d.Item.Origin())
 }
 
-// acceptItem lifts a refusal, or admits an item that waits. The item waits again if its owner changes its action to another one
-// outside the terms, or if it comes to resemble a refusal in a further way.
-func (s *step) acceptItem(d watchlist.PartnerDecision, step watchlist.DecisionStep) (command.Result, error) {
-	done, lifts := command.Result{Code: command.OK, Entry: d.Item}, d.IsRefusal()
-	sent, err := s.tx.SentCopy(d.Item)
-	isGone := sent.Entry == nil && sent.Report == nil
-	switch {
-	case err != nil, isGone && !lifts:
-		return refuseMissing(err)
-	case sent.Block == watchlist.BlockPaused:
-		return invalid("/decision", "not_allowed", "the partner's whole list is paused: end the pause in the policy")
-	case !lifts && sent.Block == "":
-		return done, nil
-	}
-	item := describeItem(&sent)
-	d.Steps, d.Action = append(d.Steps, step), item.Action
-	if lifts {
-		if err := s.putRefusal(d); err != nil {
-			return done, err
-		}
-	}
-	if d.Digests, err = s.matchRefusals(item); err != nil {
-		return done, err
-	}
-	if err := s.tx.PutPartnerDecision(d); err != nil {
-		return done, err
-	}
-	if isGone {
-		return done, s.tx.PutCopyEnd(d.Item, watchlist.AlertEnd{})
-	}
-	return done, s.screenCopy(sent, false)
-}
-
 // reviewRefusal takes a person other than whoever refused, by his account or by a key that he answers for.
 func (s *step) reviewRefusal(d watchlist.PartnerDecision, step watchlist.DecisionStep) (command.Result, error) {
 	done, last := command.Result{Code: command.OK, Entry: d.Item}, d.Last()
@@ -150,8 +117,11 @@ func (s *step) reviewRefusal(d watchlist.PartnerDecision, step watchlist.Decisio
 	case author == step.By:
 		return refused(command.SamePerson)
 	}
-	d.Steps = append(d.Steps, step)
-	return done, s.tx.PutPartnerDecision(d)
+	reviewed, err := s.addToWarrants(d, step)
+	for i := 0; err == nil && i < len(reviewed); i++ {
+		err = s.tx.PutPartnerDecision(reviewed[i])
+	}
+	return done, err
 }
 
 // findKeyMaker follows an API key, and the keys that made it, back to an account. It returns any other principal as it is.

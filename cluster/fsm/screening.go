@@ -30,45 +30,71 @@ func describeItem(c *watchlist.ScreenedCopy) *watchlist.Entry {
 	if c.Report == nil {
 		return cmp.Or(c.Entry, &watchlist.Entry{ID: c.ID})
 	}
-	return &watchlist.Entry{ID: c.ID, Action: watchlist.ActionSeizeDocument, Documents: []watchlist.Document{{Number: c.Report.Number}}}
+	return &watchlist.Entry{
+		ID: c.ID, Revision: c.Report.Revision, Action: watchlist.ActionSeizeDocument,
+		Documents: []watchlist.Document{{Number: c.Report.Number}},
+	}
+}
+
+// isGone reports whether a partner no longer shows an item.
+func isGone(c *watchlist.ScreenedCopy) bool { return c.Entry == nil && c.Report == nil }
+
+// loadRefusals has the cache hold the refusals of a partner's items.
+func (s *step) loadRefusals(partner watchlist.Country) error {
+	if s.refusedOf == partner {
+		return nil
+	}
+	decisions, err := s.tx.PartnerDecisions(partner)
+	if err != nil {
+		return err
+	}
+	s.refusedOf, s.refused = partner, map[uint64][]*watchlist.PartnerDecision{}
+	for _, d := range slices.DeleteFunc(decisions, func(d watchlist.PartnerDecision) bool { return !d.IsRefusal() }) {
+		for _, digest := range d.Digests {
+			s.refused[digest] = append(s.refused[digest], &d)
+		}
+	}
+	return nil
 }
 
 // matchRefusals returns the digests that an item shares with the refusals of its partner's items.
 func (s *step) matchRefusals(e *watchlist.Entry) ([]uint64, error) {
-	partner := e.ID.Origin()
-	if s.refusedOf != partner {
-		decisions, err := s.tx.PartnerDecisions(partner)
-		if err != nil {
-			return nil, err
-		}
-		s.refusedOf, s.refused = partner, map[uint64]bool{}
-		for _, d := range slices.DeleteFunc(decisions, func(d watchlist.PartnerDecision) bool { return !d.IsRefusal() }) {
-			for _, digest := range d.Digests {
-				s.refused[digest] = true
-			}
-		}
-	}
-	if len(s.refused) == 0 {
-		return nil, nil
+	if err := s.loadRefusals(e.ID.Origin()); err != nil || len(s.refused) == 0 {
+		return nil, err
 	}
 	key, err := s.loadDigestKey()
-	return slices.DeleteFunc(takenoff.DigestSought(key, e), func(digest uint64) bool { return !s.refused[digest] }), err
+	return slices.DeleteFunc(takenoff.DigestSought(key, e), func(digest uint64) bool { return s.refused[digest] == nil }), err
+}
+
+// resemblesRefusal reports whether an item may be about a refused person, in a way that the decision on it has not overruled.
+func (s *step) resemblesRefusal(e *watchlist.Entry, d *watchlist.PartnerDecision) (bool, error) {
+	shared, err := s.matchRefusals(e)
+	return slices.ContainsFunc(shared, func(digest uint64) bool { return !slices.Contains(d.Digests, digest) }), err
+}
+
+// isAboutRefusal reports whether an item is blocked because its person is refused, or may be.
+func isAboutRefusal(b watchlist.Block) bool {
+	return b == watchlist.BlockRefused || b == watchlist.BlockSamePerson
 }
 
 // findBlock decides whether an item is in force here. A refusal learns whatever its item has come to say of the person.
-func (s *step) findBlock(e *watchlist.Entry, terms sharing.Terms) (watchlist.Block, error) {
+// mayJoin lets the refusal of a linked warrant take the item in.
+func (s *step) findBlock(e *watchlist.Entry, terms sharing.Terms, mayJoin bool) (watchlist.Block, error) {
 	d, err := s.tx.PartnerDecision(e.ID)
+	if err == nil && mayJoin {
+		d, err = s.joinRefusal(d, e)
+	}
 	if err != nil {
 		return "", err
 	}
 	if d.IsRefusal() {
 		return watchlist.BlockRefused, s.extendRefusal(d, e)
 	}
-	shared, err := s.matchRefusals(e)
+	isSamePerson, err := s.resemblesRefusal(e, &d)
 	switch {
 	case err != nil:
 		return "", err
-	case slices.ContainsFunc(shared, func(digest uint64) bool { return !slices.Contains(d.Digests, digest) }):
+	case isSamePerson:
 		return watchlist.BlockSamePerson, nil
 	case slices.Contains(terms.AsksFirst, e.Action) && d.Action != e.Action:
 		return watchlist.BlockAction, nil
@@ -84,9 +110,16 @@ func (s *step) screenCopy(sent watchlist.ScreenedCopy, isNew bool) error {
 	if err != nil {
 		return err
 	}
+	if isNew {
+		if err := s.checkAcceptance(&sent); err != nil {
+			return err
+		}
+	}
 	terms := s.inForce().FindTerms(sent.ID.Origin())
 	next := watchlist.ScreenedCopy{ID: sent.ID}
-	if next.Block, err = s.findBlock(describeItem(&sent), terms); err != nil {
+	// An item that is new, or that waits since it came, was not among those that a refusal's author was told of.
+	mayJoin := s.hasCases() && !isNew && was.Block != watchlist.BlockSamePerson
+	if next.Block, err = s.findBlock(describeItem(&sent), terms, mayJoin); err != nil {
 		return err
 	}
 	if next.Block != "" {
@@ -107,10 +140,16 @@ func (s *step) screenCopy(sent watchlist.ScreenedCopy, isNew bool) error {
 	if err != nil {
 		return err
 	}
-	if err := s.tx.PutScreenedCopy(next); err != nil || was.Block == "" || next.Block != "" {
+	if err := s.tx.PutScreenedCopy(next); err != nil {
 		return err
 	}
-	return s.resubmitReports(sent.ID)
+	switch {
+	case was.Block != "" && next.Block == "":
+		return s.resubmitReports(sent.ID)
+	case s.hasCases() && isAboutRefusal(next.Block) && !isAboutRefusal(was.Block):
+		return s.recallReports(sent.ID)
+	}
+	return nil
 }
 
 func (s *step) admitCopy(c watchlist.ScreenedCopy) error {
@@ -203,7 +242,7 @@ func (s *step) takeUnscreened(p *watchlist.PartnerState) (ids []string, _ error)
 
 func (s *step) screenAgain(id watchlist.EntryID) error {
 	sent, err := s.tx.SentCopy(id)
-	if err != nil || (sent.Entry == nil && sent.Report == nil) {
+	if err != nil || isGone(&sent) {
 		return err
 	}
 	return s.screenCopy(sent, false)

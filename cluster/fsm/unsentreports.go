@@ -22,8 +22,12 @@ func (s *step) submitHit(h watchlist.HitReport) error {
 	if err != nil {
 		return err
 	}
+	isOnRefused, err := s.isOnRefusedPerson(&h)
+	if err != nil {
+		return err
+	}
 	terms := s.inForce().FindTerms(h.To)
-	unsent.NeedsApproval = unsent.NeedsApproval || terms.Bureau != ""
+	unsent.NeedsApproval = unsent.NeedsApproval || terms.Bureau != "" || isOnRefused
 	if !unsent.NeedsApproval && !terms.Paused && end.Block == "" && !mayBeRefused {
 		return s.sendHit(h)
 	}
@@ -58,7 +62,7 @@ func (s *step) decideOnReport(c command.PartnerDecide) (command.Result, error) {
 	case c.Decision == watchlist.DecisionWithhold:
 		unsent.NeedsApproval, unsent.IsWithheld = true, true
 		return done, s.tx.PutUnsentReport(unsent)
-	case end.Block == watchlist.BlockRefused, end.Block == watchlist.BlockSamePerson:
+	case isAboutRefusal(end.Block):
 		return invalid("/decision", "not_allowed", "the report may be about a person who is refused: accept its entry first")
 	case c.Version != 0 && c.Version != unsent.Version:
 		return command.Result{Code: command.Conflict, Revision: unsent.Version}, nil
@@ -67,7 +71,8 @@ func (s *step) decideOnReport(c command.PartnerDecide) (command.Result, error) {
 	return done, s.sendHit(h)
 }
 
-// recallReports takes the reports on an entry out of the feed, unless the partner has confirmed them. They may be waiting for a courier.
+// recallReports takes the reports on an entry out of the feed, and those on ended warrants of a refused person, unless the partner has
+// confirmed them. They may be waiting for a courier.
 func (s *step) recallReports(entry watchlist.EntryID) error {
 	f := s.findPartnerFeed(entry.Origin())
 	if f == nil {
@@ -78,7 +83,14 @@ func (s *step) recallReports(entry watchlist.EntryID) error {
 		if err != nil {
 			return err
 		}
-		if r.Hit.Entry != entry || r.Hit.AnsweredAt != 0 || r.Hit.Verdict == "" {
+		if r.Hit.Entry.Origin() != entry.Origin() || r.Hit.AnsweredAt != 0 || r.Hit.Verdict == "" {
+			continue
+		}
+		isOnRefused, err := s.isOnRefusedPerson(r.Hit)
+		if err != nil {
+			return err
+		}
+		if r.Hit.Entry != entry && !isOnRefused {
 			continue
 		}
 		_, at, isPublished, err := s.lastLeaf(f, r.ID)

@@ -76,3 +76,8 @@ func markBirths(words []string, births []watchlist.Birth, own, other string) []s
 	}
 	return marks
 }
+
+// DigestLink returns the digest that a refusal has if it is about an entry which its owner has linked with this one.
+func DigestLink(key []byte, e *watchlist.Entry) uint64 {
+	return digestMark(key, watchlist.Origin{Country: e.ID.Origin()}, "refused", idMark+string(e.PersonID()))
+}

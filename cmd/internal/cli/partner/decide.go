@@ -32,8 +32,9 @@ func partnerDecideCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "decide DECISION ID", Short: "Refuse or accept a partner's item, or approve a hit report",
 		Args: cli.ExactArgs(2, "refuse, review, accept, send or withhold, and then an id"),
-		Long: `refuse    The entry or reported document raises no lead in this country, whoever is held
-          on it alone is released, and the partner is told nothing more of that person.
+		Long: `refuse    The entry or reported document raises no lead in this country, nor do the
+          warrants that are linked with it. Whoever is held on these alone is released, and
+          the partner is told nothing more of that person.
 review    A second administrator upholds a refusal.
 accept    Lifts a refusal, or puts an item in force that waits for a decision. Its hit reports
           then leave, unless they need approval or you have withheld them.

@@ -170,10 +170,11 @@ func partnerListCmd(env *cli.Env, name, short string) *cobra.Command {
 			}
 			out := struct {
 				*client.PartnerPage
-				Alerts client.AlertCounts `json:"alerts,omitzero"`
+				Alerts client.AlertCounts    `json:"alerts,omitzero"`
+				Terms  []client.PartnerTerms `json:"terms,omitempty"`
 			}{PartnerPage: list}
 			if name == "status" && len(list.Items) > 0 {
-				out.Alerts = fetchAlertCounts(cmd.Context(), env)
+				out.Alerts, out.Terms = fetchAlertCounts(cmd.Context(), env), fetchTerms(cmd.Context(), env)
 			}
 			return env.Emit(out, func(w io.Writer) {
 				if name == "list" {
@@ -198,6 +199,7 @@ func partnerListCmd(env *cli.Env, name, short string) *cobra.Command {
 				for _, country := range list.Former {
 					cli.Row(w, describeFormer(country))
 				}
+				writeTerms(w, list.Items, out.Terms)
 				writeObstacles(w, list.Items...)
 			})
 		},

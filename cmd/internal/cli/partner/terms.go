@@ -2,7 +2,9 @@ package partner
 
 import (
 	"context"
+	"io"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -20,7 +22,7 @@ type termsFlags struct {
 
 func (f *termsFlags) add(cmd *cobra.Command) {
 	f.cmd = cmd
-	cmd.Flags().StringSliceVar(&f.askFirst, "ask-first", nil, "the actions that wait for your decision on each item, or nothing")
+	cmd.Flags().StringSliceVar(&f.askFirst, "ask-first", nil, "all actions that wait for your decision on each item, or nothing")
 	cli.ChoiceFlag(cmd, "ask-first",
 		cli.Choose("arrest", "refuse", "locate", "discreet_check", "inquiry_check", "specific_check", "seize_document", "nothing"))
 	cmd.Flags().StringVar(&f.bureau, "bureau", "", "your duty number: posts call it, and hit reports wait for approval; '' ends that")
@@ -100,4 +102,36 @@ yet is released. For somebody who is held, the post is told to call you.`,
 	}
 	flags.add(cmd)
 	return preview.AddFlags(cmd)
+}
+
+// fetchTerms returns the terms in force, or none if the caller can't read the policy.
+func fetchTerms(ctx context.Context, env *cli.Env) []client.PartnerTerms {
+	policy, err := cli.Answer[client.SharingPolicy](env.Client().GetSharingPolicy(ctx, &client.GetSharingPolicyParams{}))
+	if err != nil || policy.Terms == nil {
+		return nil
+	}
+	return *policy.Terms
+}
+
+// writeTerms prints a line for each country that has terms.
+func writeTerms(w io.Writer, partners []client.Partner, all []client.PartnerTerms) {
+	for _, terms := range all {
+		var parts []string
+		for _, action := range terms.AskFirst {
+			parts = append(parts, string(action)+" waits for your decision")
+		}
+		if terms.Bureau != "" {
+			parts = append(parts, "hit reports wait for the bureau at "+terms.Bureau)
+		}
+		if terms.Paused {
+			parts = append(parts, "its list is PAUSED")
+		}
+		if len(parts) == 0 {
+			continue
+		}
+		if !slices.ContainsFunc(partners, func(p client.Partner) bool { return p.Country == terms.Partner }) {
+			parts = append(parts, "but it is NO PARTNER, so check the code in 'vigie partner policy show'")
+		}
+		cli.Rowf(w, "Terms for %s: %s.", terms.Partner, strings.Join(parts, "; "))
+	}
 }

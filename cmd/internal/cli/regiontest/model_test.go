@@ -87,7 +87,8 @@ func (w *truth) findRightOrder(person int) string {
 }
 
 // listBlockedOrders returns the orders that somebody at the post may have while his country acts on none of his warrants. It has
-// refused one, or none for -1. Only a refusal releases a prisoner. His other warrant waits for a decision, so he may be held on that.
+// refused one, or none for -1. Only a refusal releases a prisoner. A warrant that is not linked with the refused one waits for a
+// decision, so he may be held on that.
 func (w *truth) listBlockedOrders(person, refused int) []string {
 	rest := *w
 	if refused >= 0 {
