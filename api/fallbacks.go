@@ -12,6 +12,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/internal/backend"
+	"vigie/internal/changeset"
 	"vigie/internal/entryrow"
 	"vigie/internal/lifecycle"
 	"vigie/internal/loss"
@@ -31,7 +32,6 @@ type completeDeps struct {
 	Reports      backend.CompleteReports
 	Enroller     backend.CompleteEnroller
 	Blobs        backend.CompleteBlobs
-	Eraser       backend.CompleteEraser
 	AuditReader  backend.CompleteAuditReader
 	Evidence     backend.CompleteEvidence
 	Cluster      backend.CompleteCluster
@@ -46,6 +46,7 @@ type completeDeps struct {
 	Editions     backend.CompleteEditions
 	Local        backend.CompleteLocal
 
+	drafter  changeset.Drafter
 	factors  backend.FactorRules
 	orders   auth.HomeOrders
 	position backend.PositionReader
@@ -84,9 +85,8 @@ func (c *completeDeps) completeList(d *Deps) {
 	c.Entries = struct {
 		EntryReader
 		WriteCounter
-		UndoReader
 		ListHistory
-	}{d.Entries, pick[WriteCounter](d.Entries, nothing{}), pick[UndoReader](d.Entries, unknown{}), pick[ListHistory](d.Entries, nothing{})}
+	}{d.Entries, pick[WriteCounter](d.Entries, nothing{}), pick[ListHistory](d.Entries, nothing{})}
 	c.position = pick[PositionReader](d.Entries, nothing{})
 	c.Listing = entryTable{entries: d.Entries, finder: d.Listing, rows: pick[EntryRows](d.Listing, nil)}
 	c.Reports = struct {
@@ -102,10 +102,7 @@ func (c *completeDeps) completeList(d *Deps) {
 		Blobs
 		SmallCopies
 	}{d.Blobs, pick[SmallCopies](d.Blobs, nothing{})}
-	c.Eraser = struct {
-		Eraser
-		DueLister
-	}{d.Eraser, pick[DueLister](d.Eraser, unknown{})}
+	c.drafter = pick[changeset.Drafter](d.Writer, nothing{})
 	c.Editions = struct {
 		EditionNotes
 		BatchLister
@@ -210,7 +207,12 @@ func (c *completeDeps) completeRegion(d *Deps) {
 	c.Calendar = struct {
 		Calendar
 		CertificateChecker
-	}{pick[Calendar](d.Calendar, nothing{}), pick[CertificateChecker](d.Calendar, nothing{})}
+		backend.DateChecker
+	}{
+		pick[Calendar](d.Calendar, nothing{}),
+		pick[CertificateChecker](d.Calendar, nothing{}),
+		pick[backend.DateChecker](d.Calendar, nothing{}),
+	}
 	c.Thefts = struct {
 		Thefts
 		ServedPosts
@@ -453,20 +455,11 @@ func (neverRestored) AdviseOnRestore(watchlist.EntryID) (watchlist.Advice, error
 // unknown stands in for the parts of which an empty answer would be a wrong one. Its questions fail with errors.ErrUnsupported.
 type unknown struct{}
 
-func (unknown) ListDue() (command.Erase, error)          { return command.Erase{}, errors.ErrUnsupported }
 func (unknown) Unsettled() ([]UnsettledRecipient, error) { return nil, errors.ErrUnsupported }
 func (unknown) NameActor(string) string                  { return "" }
 
 func (unknown) ReadTrail(context.Context, JournalDisclosure) (Trail, error) {
 	return Trail{}, errors.ErrUnsupported
-}
-
-func (unknown) VisitUndos(watchlist.BatchID, func(watchlist.EntryID, uint64, *watchlist.Entry) error) error {
-	return errors.ErrUnsupported
-}
-
-func (unknown) VisitReportUndos(watchlist.BatchID, func(watchlist.ReportID, uint64, *watchlist.ReportedDocument) error) error {
-	return errors.ErrUnsupported
 }
 
 // replicatedRecords stands in for Deps.Local: a node that is no edge post, and knows the records only as the cluster has them.
@@ -596,4 +589,11 @@ func (s scannedLog) ListEntryEvents(ctx context.Context, id watchlist.EntryID, l
 
 func (nothing) PrepareRemoval(context.Context, watchlist.NodeID) (func(context.Context) watchlist.TravellerErasure, error) {
 	return func(context.Context) watchlist.TravellerErasure { return watchlist.TravellersUnconfirmed }, nil
+}
+
+func (nothing) CheckDate(watchlist.PartialDate) error { return nil }
+
+// TryChange never calls the change, which such a backend would commit.
+func (nothing) TryChange(context.Context, func(context.Context) error, func(*changeset.Set) error) error {
+	return errors.ErrUnsupported
 }

@@ -168,14 +168,11 @@ func (h *handlers) connectImports(d *completeDeps, filter *access.Filter) {
 func (h *handlers) connectSummaries(d *completeDeps, filter *access.Filter) {
 	h.Editor.AddRemains = h.partnersHandler.AddRemains
 	h.Inventory = &oversight.Inventory{Access: filter, Accounts: d.AccountList, Partners: h.partnersHandler}
-	h.Estimator = &preview.Estimator{Env: filter.Env, FindStops: h.ListAffectedStops, Partners: d.Partners, Plans: &preview.Planner{
-		Access: filter, Reports: d.Reports, Eraser: d.Eraser, ForecastUnder: d.forecastUnder,
-		RuleChanges: d.SearchRules.RuleChanges, ReadPolicy: h.ReadPolicy,
-		VisitSetChange: h.VisitSetChange, FindBatchToUndo: h.Importer.Senders.FindBatchToUndo,
-	}}
-	h.Estimator.Upkeep = &preview.UpkeepPlanner{
-		Consistency: d.Consistency, Calendar: d.Calendar, Decisions: d.Decisions, EdgePosts: d.EdgePosts, Losses: d.Losses, Webhooks: d.Webhooks,
-		Recipients: d.previewedLosses,
+	h.Estimator = &preview.Estimator{
+		Env: filter.Env, Operations: h, Drafter: d.drafter, FindStops: h.ListAffectedStops, Drafts: make(chan struct{}, preview.MaxDrafts),
+		Sources: preview.Sources{
+			Access: filter, Reports: d.Reports, ForecastUnder: d.forecastUnder, Losses: d.Losses, Recipients: d.previewedLosses,
+		},
 	}
 }
 

@@ -6336,8 +6336,8 @@ paths:
       summary: Find out what a sweeping change would cost, without making it
       description: |
         The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
-        operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
-        check whether the change would be accepted.
+        operation too. The node makes the change in a draft that is never committed. The answer counts what would differ, and names who
+        waits or is held on that. A change that would be refused gets the same problem here.
 
         The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
         `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
@@ -11312,7 +11312,8 @@ components:
         replace_keys: {type: boolean}
         open_epoch: {type: boolean}
         resume_feed: {type: string, maxLength: 100, description: 'A country, or `post/NAME`.'}
-        confirm_clock: {type: boolean}
+        confirm_clock: {type: boolean, description: 'Confirm the date that the node''s clock shows.'}
+        confirm_date: {type: string, pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$', description: 'Confirm this date.'}
         clear_webhook: {type: string, maxLength: 128}
 
     PlannedRules:
@@ -11324,7 +11325,7 @@ components:
         minors_fpir: {type: number, format: double, minimum: 0, maximum: 0.05}
 
     Cost:
-      description: What a change takes out of use. It is empty if the change costs nothing.
+      description: What a change takes out of use, or lets through. It is empty if the change costs nothing.
       type: object
       additionalProperties: false
       properties:
@@ -11342,13 +11343,16 @@ components:
         kind:
           type: string
           description: |
-            What happens to `count` entries and reported documents. `unlisted`: they are no longer found. `unshared`: they leave a
-            partner's list. `narrowed`: a partner or service sees less of them. `silenced`: their name and birth no longer raise a lead.
-            `faceless`: minors are no longer found by face. `erased`.
+            What happens to `count` entries and reported documents. `unlisted`: they are no longer found. `listed`: they come into
+            force. `other_action`: they ask for another measure. `corrected`: their identity changes, which voids confirmations.
+            `unshared`: they leave a partner's list. `narrowed`: a partner or service sees less of them. `silenced`: their name and birth
+            no longer raise a lead. `alerting`: these begin to. `faceless`: minors are no longer found by face. `erased`.
 
             The other kinds count other things. `machine`: nodes or posts that are locked out. `reported`: hit reports that go to a
             partner. `discarded`: a webhook's messages. `invitations`: posts' invitations that end. `halted`: a partner that gets
-            nothing new until the offline key has signed. `keys`: the country's keys, which earlier backups then lack.
+            nothing new until the offline key has signed. `keys`: the country's keys, which earlier backups then lack. `uncleared`:
+            clearances that end, here or at a partner. `no_bureau`: a partner's hit reports need no more approval. `unasked`: actions of a
+            partner that no longer wait for a decision. `no_partner`: new terms for a country that is no partner.
         count: {type: integer}
         recipient: {type: string, description: 'That partner or service.'}
 

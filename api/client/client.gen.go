@@ -4080,7 +4080,7 @@ type CorrectionInput struct {
 // Confirmations that may rest on the error become void.
 type CorrectionInputInError string
 
-// Cost What a change takes out of use. It is empty if the change costs nothing.
+// Cost What a change takes out of use, or lets through. It is empty if the change costs nothing.
 type Cost struct {
 	Effects []CostEffect `json:"effects,omitempty,omitzero"`
 
@@ -4101,13 +4101,16 @@ type Cost struct {
 type CostEffect struct {
 	Count int `json:"count"`
 
-	// Kind What happens to `count` entries and reported documents. `unlisted`: they are no longer found. `unshared`: they leave a
-	// partner's list. `narrowed`: a partner or service sees less of them. `silenced`: their name and birth no longer raise a lead.
-	// `faceless`: minors are no longer found by face. `erased`.
+	// Kind What happens to `count` entries and reported documents. `unlisted`: they are no longer found. `listed`: they come into
+	// force. `other_action`: they ask for another measure. `corrected`: their identity changes, which voids confirmations.
+	// `unshared`: they leave a partner's list. `narrowed`: a partner or service sees less of them. `silenced`: their name and birth
+	// no longer raise a lead. `alerting`: these begin to. `faceless`: minors are no longer found by face. `erased`.
 	//
 	// The other kinds count other things. `machine`: nodes or posts that are locked out. `reported`: hit reports that go to a
 	// partner. `discarded`: a webhook's messages. `invitations`: posts' invitations that end. `halted`: a partner that gets
-	// nothing new until the offline key has signed. `keys`: the country's keys, which earlier backups then lack.
+	// nothing new until the offline key has signed. `keys`: the country's keys, which earlier backups then lack. `uncleared`:
+	// clearances that end, here or at a partner. `no_bureau`: a partner's hit reports need no more approval. `unasked`: actions of a
+	// partner that no longer wait for a decision. `no_partner`: new terms for a country that is no partner.
 	Kind string `json:"kind"`
 
 	// Recipient That partner or service.
@@ -8101,15 +8104,20 @@ type PlanStep struct {
 // PlannedChange defines model for PlannedChange.
 type PlannedChange struct {
 	// AcceptRules The number of proposed search rules.
-	AcceptRules   int64                `json:"accept_rules,omitempty,omitzero"`
-	ChangeEntries *SetChange           `json:"change_entries,omitempty"`
-	ClearWebhook  string               `json:"clear_webhook,omitempty,omitzero"`
-	ConfirmClock  bool                 `json:"confirm_clock,omitempty,omitzero"`
-	Decide        PartnerDecisionInput `json:"decide,omitempty,omitzero"`
-	Erase         []EntryId            `json:"erase,omitempty,omitzero"`
-	EraseEnded    bool                 `json:"erase_ended,omitempty,omitzero"`
-	OpenEpoch     bool                 `json:"open_epoch,omitempty,omitzero"`
-	Policy        *SharingPolicy       `json:"policy,omitempty"`
+	AcceptRules   int64      `json:"accept_rules,omitempty,omitzero"`
+	ChangeEntries *SetChange `json:"change_entries,omitempty"`
+	ClearWebhook  string     `json:"clear_webhook,omitempty,omitzero"`
+
+	// ConfirmClock Confirm the date that the node's clock shows.
+	ConfirmClock bool `json:"confirm_clock,omitempty,omitzero"`
+
+	// ConfirmDate Confirm this date.
+	ConfirmDate string               `json:"confirm_date,omitempty,omitzero"`
+	Decide      PartnerDecisionInput `json:"decide,omitempty,omitzero"`
+	Erase       []EntryId            `json:"erase,omitempty,omitzero"`
+	EraseEnded  bool                 `json:"erase_ended,omitempty,omitzero"`
+	OpenEpoch   bool                 `json:"open_epoch,omitempty,omitzero"`
+	Policy      *SharingPolicy       `json:"policy,omitempty"`
 
 	// RemoveMember The name or id of a node.
 	RemoveMember string `json:"remove_member,omitempty,omitzero"`
@@ -14627,8 +14635,8 @@ type ClientInterface interface {
 	// PreviewChangeWithBody Find out what a sweeping change would cost, without making it
 	//
 	// The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
-	// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
-	// check whether the change would be accepted.
+	// operation too. The node makes the change in a draft that is never committed. The answer counts what would differ, and names who
+	// waits or is held on that. A change that would be refused gets the same problem here.
 	//
 	// The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
 	// `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
@@ -14641,8 +14649,8 @@ type ClientInterface interface {
 	// PreviewChange Find out what a sweeping change would cost, without making it
 	//
 	// The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
-	// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
-	// check whether the change would be accepted.
+	// operation too. The node makes the change in a draft that is never committed. The answer counts what would differ, and names who
+	// waits or is held on that. A change that would be refused gets the same problem here.
 	//
 	// The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
 	// `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
@@ -20180,8 +20188,8 @@ func (c *Raw) ListPostsToCall(ctx context.Context, params *ListPostsToCallParams
 // PreviewChangeWithBody Find out what a sweeping change would cost, without making it
 //
 // The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
-// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
-// check whether the change would be accepted.
+// operation too. The node makes the change in a draft that is never committed. The answer counts what would differ, and names who
+// waits or is held on that. A change that would be refused gets the same problem here.
 //
 // The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
 // `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
@@ -20204,8 +20212,8 @@ func (c *Raw) PreviewChangeWithBody(ctx context.Context, contentType string, bod
 // PreviewChange Find out what a sweeping change would cost, without making it
 //
 // The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
-// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
-// check whether the change would be accepted.
+// operation too. The node makes the change in a draft that is never committed. The answer counts what would differ, and names who
+// waits or is held on that. A change that would be refused gets the same problem here.
 //
 // The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
 // `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
@@ -33774,8 +33782,8 @@ type ClientWithResponsesInterface interface {
 	// PreviewChangeWithBodyWithResponse Find out what a sweeping change would cost, without making it
 	//
 	// The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
-	// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
-	// check whether the change would be accepted.
+	// operation too. The node makes the change in a draft that is never committed. The answer counts what would differ, and names who
+	// waits or is held on that. A change that would be refused gets the same problem here.
 	//
 	// The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
 	// `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
@@ -33788,8 +33796,8 @@ type ClientWithResponsesInterface interface {
 	// PreviewChangeWithResponse Find out what a sweeping change would cost, without making it
 	//
 	// The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
-	// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
-	// check whether the change would be accepted.
+	// operation too. The node makes the change in a draft that is never committed. The answer counts what would differ, and names who
+	// waits or is held on that. A change that would be refused gets the same problem here.
 	//
 	// The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
 	// `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
@@ -45796,8 +45804,8 @@ func (c *ClientWithResponses) ListPostsToCallWithResponse(ctx context.Context, p
 // PreviewChangeWithBodyWithResponse Find out what a sweeping change would cost, without making it
 //
 // The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
-// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
-// check whether the change would be accepted.
+// operation too. The node makes the change in a draft that is never committed. The answer counts what would differ, and names who
+// waits or is held on that. A change that would be refused gets the same problem here.
 //
 // The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
 // `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
@@ -45816,8 +45824,8 @@ func (c *ClientWithResponses) PreviewChangeWithBodyWithResponse(ctx context.Cont
 // PreviewChangeWithResponse Find out what a sweeping change would cost, without making it
 //
 // The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
-// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
-// check whether the change would be accepted.
+// operation too. The node makes the change in a draft that is never committed. The answer counts what would differ, and names who
+// waits or is held on that. A change that would be refused gets the same problem here.
 //
 // The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
 // `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.

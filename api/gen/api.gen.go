@@ -4081,7 +4081,7 @@ type CorrectionInput struct {
 // Confirmations that may rest on the error become void.
 type CorrectionInputInError string
 
-// Cost What a change takes out of use. It is empty if the change costs nothing.
+// Cost What a change takes out of use, or lets through. It is empty if the change costs nothing.
 type Cost struct {
 	Effects []CostEffect `json:"effects,omitempty,omitzero"`
 
@@ -4102,13 +4102,16 @@ type Cost struct {
 type CostEffect struct {
 	Count int `json:"count"`
 
-	// Kind What happens to `count` entries and reported documents. `unlisted`: they are no longer found. `unshared`: they leave a
-	// partner's list. `narrowed`: a partner or service sees less of them. `silenced`: their name and birth no longer raise a lead.
-	// `faceless`: minors are no longer found by face. `erased`.
+	// Kind What happens to `count` entries and reported documents. `unlisted`: they are no longer found. `listed`: they come into
+	// force. `other_action`: they ask for another measure. `corrected`: their identity changes, which voids confirmations.
+	// `unshared`: they leave a partner's list. `narrowed`: a partner or service sees less of them. `silenced`: their name and birth
+	// no longer raise a lead. `alerting`: these begin to. `faceless`: minors are no longer found by face. `erased`.
 	//
 	// The other kinds count other things. `machine`: nodes or posts that are locked out. `reported`: hit reports that go to a
 	// partner. `discarded`: a webhook's messages. `invitations`: posts' invitations that end. `halted`: a partner that gets
-	// nothing new until the offline key has signed. `keys`: the country's keys, which earlier backups then lack.
+	// nothing new until the offline key has signed. `keys`: the country's keys, which earlier backups then lack. `uncleared`:
+	// clearances that end, here or at a partner. `no_bureau`: a partner's hit reports need no more approval. `unasked`: actions of a
+	// partner that no longer wait for a decision. `no_partner`: new terms for a country that is no partner.
 	Kind string `json:"kind"`
 
 	// Recipient That partner or service.
@@ -8102,15 +8105,20 @@ type PlanStep struct {
 // PlannedChange defines model for PlannedChange.
 type PlannedChange struct {
 	// AcceptRules The number of proposed search rules.
-	AcceptRules   int64                `json:"accept_rules,omitempty,omitzero"`
-	ChangeEntries *SetChange           `json:"change_entries,omitempty"`
-	ClearWebhook  string               `json:"clear_webhook,omitempty,omitzero"`
-	ConfirmClock  bool                 `json:"confirm_clock,omitempty,omitzero"`
-	Decide        PartnerDecisionInput `json:"decide,omitempty,omitzero"`
-	Erase         []EntryId            `json:"erase,omitempty,omitzero"`
-	EraseEnded    bool                 `json:"erase_ended,omitempty,omitzero"`
-	OpenEpoch     bool                 `json:"open_epoch,omitempty,omitzero"`
-	Policy        *SharingPolicy       `json:"policy,omitempty"`
+	AcceptRules   int64      `json:"accept_rules,omitempty,omitzero"`
+	ChangeEntries *SetChange `json:"change_entries,omitempty"`
+	ClearWebhook  string     `json:"clear_webhook,omitempty,omitzero"`
+
+	// ConfirmClock Confirm the date that the node's clock shows.
+	ConfirmClock bool `json:"confirm_clock,omitempty,omitzero"`
+
+	// ConfirmDate Confirm this date.
+	ConfirmDate string               `json:"confirm_date,omitempty,omitzero"`
+	Decide      PartnerDecisionInput `json:"decide,omitempty,omitzero"`
+	Erase       []EntryId            `json:"erase,omitempty,omitzero"`
+	EraseEnded  bool                 `json:"erase_ended,omitempty,omitzero"`
+	OpenEpoch   bool                 `json:"open_epoch,omitempty,omitzero"`
+	Policy      *SharingPolicy       `json:"policy,omitempty"`
 
 	// RemoveMember The name or id of a node.
 	RemoveMember string `json:"remove_member,omitempty,omitzero"`

@@ -30,3 +30,9 @@ type Expiry struct {
 	Kind, Name string
 	At         time.Time
 }
+
+// DateChecker extends Calendar.
+type DateChecker interface {
+	// CheckDate refuses a day as ConfirmDate would, and changes nothing.
+	CheckDate(day watchlist.PartialDate) error
+}

@@ -14,7 +14,6 @@ import (
 type CompleteEntries interface {
 	EntryReader
 	WriteCounter
-	UndoReader
 	ListHistory
 }
 
@@ -34,12 +33,6 @@ type CompleteEnroller interface {
 type CompleteBlobs interface {
 	Blobs
 	SmallCopies
-}
-
-// CompleteEraser is Deps.Eraser with its extensions.
-type CompleteEraser interface {
-	Eraser
-	DueLister
 }
 
 // CompleteAuditReader is Deps.AuditReader with its extensions.
@@ -101,6 +94,7 @@ type CompleteEdgePosts interface {
 type CompleteCalendar interface {
 	Calendar
 	CertificateChecker
+	DateChecker
 }
 
 // CompleteThefts is Deps.Thefts with its extensions.

@@ -114,13 +114,13 @@ type DetectorNamer interface {
 	Detector() string
 }
 
-// UndoReader knows what undoing a batch would put back. Deps.Entries may implement it.
+// UndoReader knows what undoing a batch would put back. The API no longer asks for it, since previews use drafts.
 type UndoReader interface {
 	VisitUndos(watchlist.BatchID, func(watchlist.EntryID, uint64, *watchlist.Entry) error) error
 	VisitReportUndos(watchlist.BatchID, func(watchlist.ReportID, uint64, *watchlist.ReportedDocument) error) error
 }
 
-// DueLister knows what is due to be erased. Deps.Eraser may implement it.
+// DueLister knows what is due to be erased. The API no longer asks for it, since previews use drafts.
 type DueLister interface {
 	ListDue() (command.Erase, error)
 }

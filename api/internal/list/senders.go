@@ -54,16 +54,6 @@ func (s *Senders) resolveBatch(c *request.Call, prefix, name string, isUndo bool
 	return scoped, err
 }
 
-// FindBatchToUndo returns the id under which the registry keeps the caller's batch of entries or of reported documents.
-func (s *Senders) FindBatchToUndo(c *request.Call, name string, ofReports bool) (watchlist.BatchID, error) {
-	prefix := ""
-	if ofReports {
-		prefix = reportBatchPrefix
-	}
-	id, err := s.resolveBatch(c, prefix, name, true)
-	return watchlist.BatchID(prefix) + id, err
-}
-
 // storeSent stores versions in commands that fit the log. While an upgrade is unfinished, the history has to do.
 func (s *Senders) storeSent(ctx context.Context, versions []watchlist.SentVersion) error {
 	var items []*batchItem[watchlist.SentVersion]

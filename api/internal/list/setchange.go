@@ -66,18 +66,6 @@ func (h *Importer) ChangeEntries(ctx context.Context, req gen.ChangeEntriesReque
 	return gen.ChangeEntries200JSONResponse(out), nil
 }
 
-// VisitSetChange tells visit what ChangeEntries would write, and returns where the next page begins, or "".
-func (h *Importer) VisitSetChange(c *request.Call, in *gen.SetChange, visit func(before, after *watchlist.Entry)) (string, error) {
-	page, next, err := h.findSet(c, in)
-	for _, old := range page {
-		put := command.EntryPut{Op: command.OpReplace, Entry: *applySetChange(old, in)}
-		if _, err := completePut(&put, old, in.ExtensionAssessment); err == nil {
-			visit(old, &put.Entry)
-		}
-	}
-	return string(next), err
-}
-
 // addNames names the persons of some results of a preview, the rejected ones first. That is audited as a reading of their entries.
 func addNames(c *request.Call, results []gen.SetChangeResult, entries []*watchlist.Entry, most int) {
 	for _, outcome := range []gen.SetChangeResultOutcome{"rejected", "changed"} {

@@ -39,8 +39,13 @@ func (h *Handler) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestO
 	request.CallOf(ctx).Event.Changes = []string{
 		"date=" + day.String(), "trusted_before=" + out.Now.Format(time.RFC3339), "entries_ending=" + strconv.Itoa(out.EntriesEnding),
 	}
+	confirm := h.Calendar.ConfirmDate
+	isPreview := request.CallOf(ctx).IsPreview
+	if isPreview {
+		confirm = h.Calendar.CheckDate
+	}
 	if err == nil {
-		err = h.Calendar.ConfirmDate(day)
+		err = confirm(day)
 	}
 	switch doubt := h.Consistency.Stamp().Clock; {
 	case errors.Is(err, backend.ErrOtherDate):
@@ -52,7 +57,7 @@ func (h *Handler) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestO
 			"Set the clock that is wrong. If the home is in doubt too, confirm the date there.")
 	case err != nil:
 		return nil, err
-	case !doubt.IsZero():
+	case !doubt.IsZero() && !isPreview:
 		return nil, &request.Error{
 			Code: "clock_in_doubt", Detail: "The doubt stays. " + doubt.Notice().English, Advice: wire.AdviceOut(doubt.Remedy()),
 		}

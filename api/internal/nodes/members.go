@@ -125,6 +125,9 @@ func (h *Handler) RemoveMember(ctx context.Context, req gen.RemoveMemberRequestO
 	if !h.hasOtherVoter(watchlist.NodeID(req.Member)) {
 		return nil, request.Fail("no_other_voter")
 	}
+	if request.CallOf(ctx).IsPreview {
+		return gen.RemoveMember204Response{}, h.ClusterAdmin.Remove(ctx, watchlist.NodeID(req.Member))
+	}
 	awaitErasure, err := h.ClusterAdmin.PrepareRemoval(ctx, watchlist.NodeID(req.Member))
 	if err != nil {
 		return nil, err

@@ -42,8 +42,8 @@ func (h *Handler) ReportTheft(ctx context.Context, req gen.ReportTheftRequestObj
 		report.Posts = posts
 	}
 	result, err := h.Propose(ctx, request.Idempotency{}, report)
-	if err != nil {
-		return nil, err
+	if err != nil || c.IsPreview {
+		return gen.ReportTheft200JSONResponse{}, err
 	}
 	incident, err := h.awaitSteps(ctx, result)
 	if err != nil {

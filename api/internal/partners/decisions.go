@@ -53,9 +53,9 @@ func (h *Decider) DecideOnPartnerItem(
 }
 
 // finishScreening has the rest of a long list screened, and returns r with the index at which that is done. If that fails, the leader
-// goes on by itself.
+// goes on by itself, and so does a draft.
 func finishScreening(ctx context.Context, env *request.Env, r command.Result) command.Result {
-	for r.More {
+	for r.More && !request.CallOf(ctx).IsPreview {
 		next, err := env.Propose(ctx, request.Idempotency{}, command.FeedTick{})
 		if err != nil {
 			env.Logger.Warn("a partner's list is not screened to its end yet; the leader goes on", "error", err)
@@ -99,6 +99,7 @@ func (h *Decider) listItems(maxPending int) (items []gen.PartnerItem, _ error) {
 	if err != nil {
 		return nil, err
 	}
+	decisions = slices.DeleteFunc(decisions, func(d watchlist.PartnerDecision) bool { return d.IsVoid }) // They were about somebody else.
 	slices.SortStableFunc(decisions, func(a, b watchlist.PartnerDecision) int { return cmp.Compare(b.Last().At, a.Last().At) })
 	reports, err := h.Decisions.UnsentReports()
 	if err != nil {

@@ -48,8 +48,8 @@ func (h *Handler) GetSharingPolicy(ctx context.Context, req gen.GetSharingPolicy
 	return out, nil
 }
 
-// ReadPolicy returns the policy that a request would put in force.
-func (h *Handler) ReadPolicy(ctx context.Context, in *gen.SharingPolicy) (sharing.Policy, error) {
+// readPolicy returns the policy that a request would put in force.
+func (h *Handler) readPolicy(ctx context.Context, in *gen.SharingPolicy) (sharing.Policy, error) {
 	var p sharing.Policy
 	if err := h.takeTerms(ctx, &p, in); err != nil {
 		return p, err
@@ -80,7 +80,7 @@ func (h *Handler) ReadPolicy(ctx context.Context, in *gen.SharingPolicy) (sharin
 func (h *Handler) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicyRequestObject) (gen.SetSharingPolicyResponseObject, error) {
 	in := req.Body
 	request.CallOf(ctx).Event.Subject = "sharing-policy"
-	p, err := h.ReadPolicy(ctx, in)
+	p, err := h.readPolicy(ctx, in)
 	if err != nil {
 		return nil, err
 	}

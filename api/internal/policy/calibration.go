@@ -275,6 +275,9 @@ func (h *Handler) ReviewSearchRules(
 // readRuleChange returns a decision as it is after a command.
 func (h *Handler) readRuleChange(ctx context.Context, r command.Result) (gen.RuleChange, error) {
 	request.CallOf(ctx).Event.Subject = "search-rules:" + strconv.FormatUint(r.Change, 10)
+	if request.CallOf(ctx).IsPreview {
+		return gen.RuleChange{}, nil
+	}
 	if err := h.Consistency.WaitIndex(ctx, r.Index); err != nil {
 		return gen.RuleChange{}, err
 	}

@@ -6,7 +6,6 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/request"
-	"vigie/watchlist"
 )
 
 // Answers adds the cost to the answers of the operations that have a preview, and passes all others on.
@@ -15,13 +14,20 @@ type Answers struct {
 	Estimator *Estimator
 }
 
-// addCost estimates a plan, makes the change, and has set put the cost into an answer of the type Body.
+// addCost makes a change in a draft and then for good, and has set put the draft's cost into an answer of the type Body.
 func addCost[Request, Response, Body any](
-	ctx context.Context, e *Estimator, count plan, change func(context.Context, Request) (Response, error), req Request,
+	ctx context.Context, e *Estimator, handle func(context.Context, Request) (Response, error), req Request, set func(*Body, *gen.Cost),
+) (Response, error) {
+	return addPlannedCost(ctx, e, e.draft(bind(handle, req)), handle, req, set)
+}
+
+// addPlannedCost is addCost with a plan of its own. The plan never stands in the way: the change is refused only by itself.
+func addPlannedCost[Request, Response, Body any](
+	ctx context.Context, e *Estimator, count plan, handle func(context.Context, Request) (Response, error), req Request,
 	set func(*Body, *gen.Cost),
 ) (Response, error) {
-	cost := e.estimate(ctx, changeTimeout, count)
-	response, err := change(ctx, req)
+	cost, _ := e.estimate(ctx, changeTimeout, count)
+	response, err := handle(ctx, req)
 	if body, ok := any(response).(Body); ok && err == nil && cost != nil {
 		set(&body, cost)
 		response, _ = any(body).(Response)
@@ -40,8 +46,7 @@ func setHeader(ctx context.Context, cost *gen.Cost) {
 
 // SetSharingPolicy adds the cost to the answer.
 func (a Answers) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicyRequestObject) (gen.SetSharingPolicyResponseObject, error) {
-	count := a.Estimator.Plans.planPolicy(req.Body)
-	return addCost(ctx, a.Estimator, count, a.StrictServerInterface.SetSharingPolicy, req,
+	return addCost(ctx, a.Estimator, a.StrictServerInterface.SetSharingPolicy, req,
 		func(out *gen.SetSharingPolicy200JSONResponse, cost *gen.Cost) { out.Cost = cost })
 }
 
@@ -49,8 +54,7 @@ func (a Answers) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicyR
 func (a Answers) ProposeSearchRules(
 	ctx context.Context, req gen.ProposeSearchRulesRequestObject,
 ) (gen.ProposeSearchRulesResponseObject, error) {
-	count := a.Estimator.Plans.planRules(0, watchlist.SearchRules{TargetFPIR: req.Body.TargetFpir, MinorsFPIR: req.Body.MinorsFpir})
-	return addCost(ctx, a.Estimator, count, a.StrictServerInterface.ProposeSearchRules, req,
+	return addCost(ctx, a.Estimator, a.StrictServerInterface.ProposeSearchRules, req,
 		func(out *gen.ProposeSearchRules200JSONResponse, cost *gen.Cost) { out.Cost = cost })
 }
 
@@ -58,70 +62,58 @@ func (a Answers) ProposeSearchRules(
 func (a Answers) ReviewSearchRules(
 	ctx context.Context, req gen.ReviewSearchRulesRequestObject,
 ) (gen.ReviewSearchRulesResponseObject, error) {
-	if !req.Body.Accept {
-		return a.StrictServerInterface.ReviewSearchRules(ctx, req)
-	}
-	count := a.Estimator.Plans.planRules(req.Change, watchlist.SearchRules{})
-	return addCost(ctx, a.Estimator, count, a.StrictServerInterface.ReviewSearchRules, req,
+	return addCost(ctx, a.Estimator, a.StrictServerInterface.ReviewSearchRules, req,
 		func(out *gen.ReviewSearchRules200JSONResponse, cost *gen.Cost) { out.Cost = cost })
 }
 
 // ChangeEntries adds the cost to the answer.
 func (a Answers) ChangeEntries(ctx context.Context, req gen.ChangeEntriesRequestObject) (gen.ChangeEntriesResponseObject, error) {
-	count := a.Estimator.Plans.planSetChange(*req.Body, false)
-	return addCost(ctx, a.Estimator, count, a.StrictServerInterface.ChangeEntries, req,
+	write := req
+	write.Params.DryRun = false // A dry run has the cost of the write.
+	count := a.Estimator.draft(bind(a.StrictServerInterface.ChangeEntries, write))
+	return addPlannedCost(ctx, a.Estimator, count, a.StrictServerInterface.ChangeEntries, req,
 		func(out *gen.ChangeEntries200JSONResponse, cost *gen.Cost) { out.Cost = cost })
 }
 
 // UndoImport adds the cost to the answer.
 func (a Answers) UndoImport(ctx context.Context, req gen.UndoImportRequestObject) (gen.UndoImportResponseObject, error) {
-	count := a.Estimator.Plans.planUndo(req.Batch, false)
-	return addCost(ctx, a.Estimator, count, a.StrictServerInterface.UndoImport, req,
+	return addCost(ctx, a.Estimator, a.StrictServerInterface.UndoImport, req,
 		func(out *gen.UndoImport200JSONResponse, cost *gen.Cost) { out.Cost = cost })
 }
 
 // UndoReports adds the cost to the answer.
 func (a Answers) UndoReports(ctx context.Context, req gen.UndoReportsRequestObject) (gen.UndoReportsResponseObject, error) {
-	count := a.Estimator.Plans.planUndo(req.Batch, true)
-	return addCost(ctx, a.Estimator, count, a.StrictServerInterface.UndoReports, req,
+	return addCost(ctx, a.Estimator, a.StrictServerInterface.UndoReports, req,
 		func(out *gen.UndoReports200JSONResponse, cost *gen.Cost) { out.Cost = cost })
 }
 
 // EraseRecords adds the cost to the answer.
 func (a Answers) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestObject) (gen.EraseRecordsResponseObject, error) {
-	count := a.Estimator.Plans.planErasure(req.Body.Records)
-	return addCost(ctx, a.Estimator, count, a.StrictServerInterface.EraseRecords, req,
+	return addCost(ctx, a.Estimator, a.StrictServerInterface.EraseRecords, req,
 		func(out *gen.EraseRecords200JSONResponse, cost *gen.Cost) { out.Cost = cost })
 }
 
 // ReportTheft adds the cost to the answer.
 func (a Answers) ReportTheft(ctx context.Context, req gen.ReportTheftRequestObject) (gen.ReportTheftResponseObject, error) {
-	if req.Body.Removed {
-		return a.StrictServerInterface.ReportTheft(ctx, req)
-	}
-	count := a.Estimator.Plans.planLockout(req.Body.Machine, req.Body.Machine)
-	return addCost(ctx, a.Estimator, count, a.StrictServerInterface.ReportTheft, req,
+	return addCost(ctx, a.Estimator, a.StrictServerInterface.ReportTheft, req,
 		func(out *gen.ReportTheft200JSONResponse, cost *gen.Cost) { out.Cost = cost })
 }
 
 // RemovePartner adds the cost to the answer.
 func (a Answers) RemovePartner(ctx context.Context, req gen.RemovePartnerRequestObject) (gen.RemovePartnerResponseObject, error) {
-	count := a.Estimator.Plans.planPartnerRemoval(req.Country, !req.Params.Forget)
-	return addCost(ctx, a.Estimator, count, a.StrictServerInterface.RemovePartner, req,
+	return addCost(ctx, a.Estimator, a.StrictServerInterface.RemovePartner, req,
 		func(out *gen.RemovePartner200JSONResponse, cost *gen.Cost) { out.Cost = cost })
 }
 
 // RemoveEdgePost adds the cost to the answer.
 func (a Answers) RemoveEdgePost(ctx context.Context, req gen.RemoveEdgePostRequestObject) (gen.RemoveEdgePostResponseObject, error) {
-	count := a.Estimator.Plans.planLockout(req.Post, "")
-	return addCost(ctx, a.Estimator, count, a.StrictServerInterface.RemoveEdgePost, req,
+	return addCost(ctx, a.Estimator, a.StrictServerInterface.RemoveEdgePost, req,
 		func(_ *gen.RemoveEdgePost204Response, cost *gen.Cost) { setHeader(ctx, cost) })
 }
 
 // RemoveMember adds the cost to the answer.
 func (a Answers) RemoveMember(ctx context.Context, req gen.RemoveMemberRequestObject) (gen.RemoveMemberResponseObject, error) {
-	count := a.Estimator.Plans.planLockout("", req.Member)
-	return addCost(ctx, a.Estimator, count, a.StrictServerInterface.RemoveMember, req,
+	return addCost(ctx, a.Estimator, a.StrictServerInterface.RemoveMember, req,
 		func(_ *gen.RemoveMember204Response, cost *gen.Cost) { setHeader(ctx, cost) })
 }
 
@@ -129,7 +121,7 @@ func (a Answers) RemoveMember(ctx context.Context, req gen.RemoveMemberRequestOb
 func (a Answers) DecideOnPartnerItem(
 	ctx context.Context, req gen.DecideOnPartnerItemRequestObject,
 ) (gen.DecideOnPartnerItemResponseObject, error) {
-	return addCost(ctx, a.Estimator, a.Estimator.planDecision(*req.Body), a.StrictServerInterface.DecideOnPartnerItem, req,
+	return addCost(ctx, a.Estimator, a.StrictServerInterface.DecideOnPartnerItem, req,
 		func(out *gen.DecideOnPartnerItem200JSONResponse, cost *gen.Cost) { out.Cost = cost })
 }
 
@@ -137,30 +129,30 @@ func (a Answers) DecideOnPartnerItem(
 func (a Answers) ReplaceCountryKeys(
 	ctx context.Context, req gen.ReplaceCountryKeysRequestObject,
 ) (gen.ReplaceCountryKeysResponseObject, error) {
-	return addCost(ctx, a.Estimator, a.Estimator.Upkeep.countKeyReplacement, a.StrictServerInterface.ReplaceCountryKeys, req,
+	return addCost(ctx, a.Estimator, a.StrictServerInterface.ReplaceCountryKeys, req,
 		func(out *gen.ReplaceCountryKeys200JSONResponse, cost *gen.Cost) { out.Cost = cost })
 }
 
 // OpenEpoch adds the cost to the answer.
 func (a Answers) OpenEpoch(ctx context.Context, req gen.OpenEpochRequestObject) (gen.OpenEpochResponseObject, error) {
-	return addCost(ctx, a.Estimator, countEpoch, a.StrictServerInterface.OpenEpoch, req,
+	return addCost(ctx, a.Estimator, a.StrictServerInterface.OpenEpoch, req,
 		func(out *gen.OpenEpoch200JSONResponse, cost *gen.Cost) { out.Cost = cost })
 }
 
 // ResumeFeed adds the cost to the answer.
 func (a Answers) ResumeFeed(ctx context.Context, req gen.ResumeFeedRequestObject) (gen.ResumeFeedResponseObject, error) {
-	return addCost(ctx, a.Estimator, a.Estimator.Upkeep.planResumption(req.Body.Recipient), a.StrictServerInterface.ResumeFeed, req,
+	return addCost(ctx, a.Estimator, a.StrictServerInterface.ResumeFeed, req,
 		func(out *gen.ResumeFeed200JSONResponse, cost *gen.Cost) { out.Cost = cost })
 }
 
 // ConfirmClock adds the cost to the answer.
 func (a Answers) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestObject) (gen.ConfirmClockResponseObject, error) {
-	return addCost(ctx, a.Estimator, a.Estimator.Upkeep.countClockConfirmation, a.StrictServerInterface.ConfirmClock, req,
+	return addPlannedCost(ctx, a.Estimator, a.Estimator.planClockConfirmation(req), a.StrictServerInterface.ConfirmClock, req,
 		func(out *gen.ConfirmClock200JSONResponse, cost *gen.Cost) { out.Cost = cost })
 }
 
 // ClearWebhook adds the cost to the answer.
 func (a Answers) ClearWebhook(ctx context.Context, req gen.ClearWebhookRequestObject) (gen.ClearWebhookResponseObject, error) {
-	return addCost(ctx, a.Estimator, a.Estimator.Upkeep.planWebhookClearing(req.Webhook), a.StrictServerInterface.ClearWebhook, req,
+	return addCost(ctx, a.Estimator, a.StrictServerInterface.ClearWebhook, req,
 		func(_ *gen.ClearWebhook204Response, cost *gen.Cost) { setHeader(ctx, cost) })
 }

@@ -1,3 +1,3 @@
-// Package preview finds what a sweeping change costs: what stops being found or shared, who waits or is held on that, and whether
-// it can be taken back. One calculation serves the dry run and the answer of the change itself.
+// Package preview says what a sweeping change costs. It has the operation's own handler make the change in a draft, which is never
+// committed, and counts how that draft differs from the list.
 package preview

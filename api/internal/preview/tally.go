@@ -3,24 +3,33 @@ package preview
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
+	"vigie/internal/changeset"
 	"vigie/watchlist"
-	"vigie/watchlist/sharing"
 )
 
 // The kinds of effect, as the contract explains them.
 const (
-	unlisted = "unlisted"
-	unshared = "unshared"
-	narrowed = "narrowed"
-	silenced = "silenced"
-	faceless = "faceless"
-	erased   = "erased"
+	unlisted    = "unlisted"
+	listed      = "listed"
+	otherAction = "other_action"
+	corrected   = "corrected"
+	unshared    = "unshared"
+	narrowed    = "narrowed"
+	silenced    = "silenced"
+	alerting    = "alerting"
+	faceless    = "faceless"
+	erased      = "erased"
 
-	machine     = "machine"
+	uncleared   = "uncleared"
 	reported    = "reported"
+	noBureau    = "no_bureau"
+	unasked     = "unasked"
+	noPartner   = "no_partner"
+	machine     = "machine"
 	discarded   = "discarded"
 	invitations = "invitations"
 	halted      = "halted"
@@ -29,89 +38,53 @@ const (
 
 type effect struct{ kind, recipient string }
 
-// tally compares items before and after a change, and adds up the differences.
+// tally adds up the effects of a change, and notes on which stops they bear.
 type tally struct {
-	now           int64
-	country       watchlist.Country
-	recipients    []sharing.Recipient
-	before, after *sharing.Policy
+	now int64
+	// draftsUntil is when no more commands are applied to a draft, by the machine's own clock.
+	draftsUntil time.Time
 
-	counts map[effect]int
-	// isGone holds the entries that leave a partner's list or, without a Partner, all lists.
-	isGone map[access.StopPlace]bool
-	// cutsOff, if set, tells which other stops are affected.
-	cutsOff        func(access.StopPlace) bool
+	counts         map[effect]int
 	isIrreversible bool
+	// items are those whose stops are affected, at one partner or, without a Partner, everywhere.
+	items map[access.StopPlace]bool
+	// partners and machines are those that are cut off, with all their stops.
+	partners []watchlist.Country
+	machines []changeset.Machine
 }
 
-func newTally(now int64, country watchlist.Country, policy *sharing.Policy) *tally {
-	return &tally{now: now, country: country, before: policy, after: policy, counts: map[effect]int{}, isGone: map[access.StopPlace]bool{}}
+func newTally(now int64) *tally {
+	return &tally{now: now, counts: map[effect]int{}, items: map[access.StopPlace]bool{}}
 }
 
-func (t *tally) count(kind string) { t.counts[effect{kind: kind}]++ }
+// count counts n things. recipient is a partner, a service or "".
+func (t *tally) count(kind, recipient string, n int) {
+	if n > 0 {
+		t.counts[effect{kind, recipient}] += n
+	}
+}
 
 // countFinal counts n things that nothing takes back.
 func (t *tally) countFinal(kind string, partner watchlist.Country, n int) {
-	if n > 0 {
-		t.counts[effect{kind, string(partner)}] += n
-		t.isIrreversible = true
-	}
+	t.count(kind, string(partner), n)
+	t.isIrreversible = t.isIrreversible || n > 0
 }
 
-func (t *tally) countGone(kind string, id watchlist.EntryID, partner watchlist.Country) {
-	t.counts[effect{kind, string(partner)}]++
-	t.isGone[access.StopPlace{Entry: id, Partner: string(partner)}] = true
+// countItem counts an entry or a reported document on which orders may change.
+func (t *tally) countItem(kind string, id watchlist.EntryID, partner watchlist.Country) {
+	t.count(kind, string(partner), 1)
+	t.items[access.StopPlace{Entry: id, Partner: string(partner)}] = true
 }
+
+func (t *tally) mayAffectStops() bool { return len(t.items)+len(t.partners)+len(t.machines) > 0 }
 
 func (t *tally) affects(stop access.StopPlace) bool {
-	isGone := t.isGone[access.StopPlace{Entry: stop.Entry}] || t.isGone[access.StopPlace{Entry: stop.Entry, Partner: stop.Partner}]
-	return isGone || (t.cutsOff != nil && t.cutsOff(stop))
-}
-
-func (t *tally) isActive(e *watchlist.Entry) bool {
-	return e != nil && e.EffectiveStatus(t.now) == watchlist.StatusActive
-}
-
-// isHeldBack reports whether new terms take a partner's items with an action out of use.
-func (t *tally) isHeldBack(owner watchlist.Country, action watchlist.Action) bool {
-	before, after := t.before.FindTerms(owner), t.after.FindTerms(owner)
-	return after.Paused || (slices.Contains(after.AsksFirst, action) && !slices.Contains(before.AsksFirst, action))
-}
-
-// compareEntries counts what is lost of an entry. after is nil if the entry ends.
-func (t *tally) compareEntries(before, after *watchlist.Entry) {
-	switch {
-	case !t.isActive(before):
-	case !t.isActive(after), t.isHeldBack(before.Origin.Country, before.Action):
-		t.countGone(unlisted, before.ID, "")
-	default:
-		for _, to := range t.recipients {
-			t.compareViews(before.ID, to, sharing.Decide(t.before, to, before), sharing.Decide(t.after, to, after))
-		}
+	isAtPartner := func(partner watchlist.Country) bool { return stop.Involves(string(partner)) }
+	isAtMachine := func(m changeset.Machine) bool {
+		return (m.Post != "" && stop.EdgePost == m.Post) || (m.Node != "" && stop.Node == m.Node)
 	}
-}
-
-// compareReports is compareEntries for a reported document.
-func (t *tally) compareReports(before, after *watchlist.ReportedDocument) {
-	switch id := watchlist.EntryID(before.ID); {
-	case before.Ended(t.now):
-	case after == nil || after.Ended(t.now), t.isHeldBack(id.Origin(), watchlist.ActionSeizeDocument):
-		t.countGone(unlisted, id, "")
-	default:
-		for _, to := range t.recipients {
-			t.compareViews(id, to, sharing.DecideReport(t.before, to, before), sharing.DecideReport(t.after, to, after))
-		}
-	}
-}
-
-func (t *tally) compareViews(id watchlist.EntryID, to sharing.Recipient, before, after sharing.View) {
-	switch {
-	case before.Groups&^after.Groups == 0:
-	case to.Kind == sharing.Partner && !after.Shared():
-		t.countGone(unshared, id, to.Country)
-	default: // Another service's officers still get the lead.
-		t.counts[effect{narrowed, cmp.Or(to.Authority, string(to.Country))}]++
-	}
+	isOnItem := t.items[access.StopPlace{Entry: stop.Entry}] || t.items[access.StopPlace{Entry: stop.Entry, Partner: stop.Partner}]
+	return isOnItem || slices.ContainsFunc(t.partners, isAtPartner) || slices.ContainsFunc(t.machines, isAtMachine)
 }
 
 func (t *tally) listEffects() (effects []gen.CostEffect) {

@@ -32,6 +32,9 @@ type Call struct {
 	admitted time.Time
 	// IsBulk tells that the call is part of an import or a manifest, whose work gives way to other searches.
 	IsBulk bool
+	// IsPreview tells that the call's commands go to a draft. A handler must then do nothing else that lasts, and it can't read back
+	// what it has written.
+	IsPreview bool
 	// PadLatency delays the answer, so that its time reveals nothing.
 	PadLatency bool
 	// Operation is nil for an address outside the contract.

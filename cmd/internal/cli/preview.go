@@ -3,8 +3,10 @@ package cli
 import (
 	"bufio"
 	"context"
+	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"slices"
 	"strings"
 
@@ -42,7 +44,7 @@ func (p *Preview) Confirm(ctx context.Context, env *Env, change client.PlannedCh
 			}
 			w.Rowf("Dry run: nothing was written.")
 		})
-	case slices.Contains([]string{"invalid", "forbidden", "unauthenticated"}, ProblemCode(err)):
+	case isRefusal(err):
 		return true, nil // The change is refused likewise, and says why in its own terms.
 	case err != nil:
 		cost = &client.Cost{Incomplete: true}
@@ -60,6 +62,12 @@ func (p *Preview) Confirm(ctx context.Context, env *Env, change client.PlannedCh
 		return false, Usagef("nothing was changed: answer yes, or add --yes")
 	}
 	return true, nil
+}
+
+// isRefusal reports whether a node has refused a request for what it asks, and not because it is busy or in trouble.
+func isRefusal(err error) bool {
+	p, isProblem := errors.AsType[*ProblemError](err)
+	return isProblem && p.Status < http.StatusInternalServerError && p.Status != http.StatusTooManyRequests
 }
 
 // IsAttended reports whether a person sits at a terminal, and can be asked.
@@ -106,6 +114,22 @@ func describeEffect(l Language, e client.CostEffect) string {
 		return l.Text("Minors who will no longer be found by face: %d.", e.Count)
 	case "erased":
 		return l.Text("Items that will be erased, with their photos and history: %d.", e.Count)
+	case "listed":
+		return l.Text("Items that will come into force: %d.", e.Count)
+	case "other_action":
+		return l.Text("Entries that will ask for another measure: %d.", e.Count)
+	case "corrected":
+		return l.Text("Entries whose identity will change, which voids confirmations: %d.", e.Count)
+	case "alerting":
+		return l.Text("Entries whose name and birth will begin to raise a lead: %d.", e.Count)
+	case "uncleared":
+		return l.Text("Cleared travellers who may be stopped again: %d.", e.Count)
+	case "no_bureau":
+		return l.Text("Hits will be reported to %s at once, without your bureau.", e.Recipient)
+	case "unasked":
+		return l.Text("Measures that %s may ask for without your decision from now on: %d.", e.Recipient, e.Count)
+	case "no_partner":
+		return l.Text("These terms are for %s, which is no partner. Check the code.", e.Recipient)
 	case "machine":
 		return l.Text("Nobody will be able to work at this machine any more.")
 	case "reported":

@@ -34,9 +34,6 @@ func (e eraseAdapter) EraseEnded(ctx context.Context, actor, reason string) (int
 	return e.node.EraseEnded(ctx, actor, reason, true)
 }
 
-// ListDue serves the preview of an erasure.
-func (e eraseAdapter) ListDue() (command.Erase, error) { return e.node.ListDue() }
-
 // Erasures implements api.Eraser.
 func (e eraseAdapter) Erasures(after string, limit int) ([]watchlist.Erasure, string, error) {
 	return e.node.Registry().Erasures(after, limit)

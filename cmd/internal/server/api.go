@@ -23,6 +23,7 @@ import (
 	"vigie/cmd/internal/passwordcost"
 	"vigie/internal/address"
 	"vigie/internal/backend"
+	"vigie/internal/changeset"
 	"vigie/watchlist"
 )
 
@@ -106,6 +107,7 @@ func (s *server) apiDeps() api.Deps {
 	evidence := evidenceAdapter{node, calibrations, s.names.index.Table}
 	ordered := postAdapter{reg, node.Home}
 	var (
+		_ changeset.Drafter       = node
 		_ auth.HomeOrders         = ordered
 		_ backend.FactorRules     = ordered
 		_ backend.PositionReader  = reg
@@ -157,7 +159,7 @@ func (s *server) apiDeps() api.Deps {
 		Activity:    statisticsAdapter{node},
 		Blobs:       backend.CompleteBlobs(photoAdapter{node.Blobs(), node}),
 		Provisional: provisionalAdapter{node.Provisional(), node.Blobs()},
-		Eraser:      backend.CompleteEraser(eraseAdapter{node}),
+		Eraser:      eraseAdapter{node},
 		Thefts:      backend.CompleteThefts(s.thefts),
 		Calendar:    backend.CompleteCalendar(calendar),
 		Rotation:    rotationAdapter{node},

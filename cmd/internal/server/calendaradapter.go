@@ -21,15 +21,26 @@ type calendarAdapter struct {
 	ownCert     *ownCertificate
 }
 
-// ConfirmDate implements api.Calendar. A doubt that lasts although a witness is heard is not ended even for a moment, since one
-// write in that moment would make the cluster's time leap.
+// ConfirmDate implements api.Calendar.
 func (a calendarAdapter) ConfirmDate(day watchlist.PartialDate) error {
+	if err := a.CheckDate(day); err != nil {
+		return err
+	}
+	return convertClockError(a.node.ConfirmClock(day))
+}
+
+// CheckDate implements backend.DateChecker. A doubt that lasts although a witness is heard is not ended even for a moment, since one
+// write in that moment would make the cluster's time leap.
+func (a calendarAdapter) CheckDate(day watchlist.PartialDate) error {
 	st := a.node.Status()
 	hearsWitness := st.ClockOffsetMillis != 0 || a.node.Home() != nil && a.node.Linked()
 	if doubt := st.Stamp.Clock; doubt.Machine > doubt.Trusted && hearsWitness {
 		return api.ErrDateContradicted
 	}
-	err := a.node.ConfirmClock(day)
+	return convertClockError(a.node.CheckDay(day))
+}
+
+func convertClockError(err error) error {
 	switch {
 	case errors.Is(err, cluster.ErrOtherDate):
 		return api.ErrOtherDate

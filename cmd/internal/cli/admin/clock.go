@@ -26,7 +26,7 @@ time.`,
 			if err != nil {
 				return err
 			}
-			if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{ConfirmClock: true}); !goOn {
+			if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{ConfirmDate: args[0]}); !goOn {
 				return err
 			}
 			reply := cli.Receive[client.Clock](env.Client().ConfirmClock(cmd.Context(), client.ClockConfirmation{Date: args[0]}))

@@ -111,9 +111,7 @@ func TestAPreviewSaysWhatARemovalCosts(t *testing.T) {
 
 	theft := object{"machine": PostName}
 	p.checkCost(object{"stolen": PostName}, "POST", "cluster/thefts", theft, "machine=1 arrested irreversible")
-	if cost := summariseCost(send[client.Cost](p, p.keeper, "POST", "previews", object{"remove_post": PostName})); cost != "" {
-		t.Errorf("the post is not locked out: %s", cost)
-	}
+	p.keeper.Fails(1, "Not found", "cluster", "post", "remove", PostName, "--dry-run")
 }
 
 func TestAPreviewCountsWhatStricterRulesSilence(t *testing.T) {

@@ -6,6 +6,7 @@ import { t } from './words'
 const timeout = 30_000
 const kinds = [
   'unlisted', 'unshared', 'narrowed', 'silenced', 'faceless', 'erased', 'machine', 'reported', 'discarded', 'invitations', 'halted', 'keys',
+  'listed', 'other_action', 'corrected', 'alerting', 'uncleared', 'no_bureau', 'unasked', 'no_partner',
 ] as const
 
 /** Reads what a change would cost. A change that the node refuses costs nothing. */
@@ -13,7 +14,8 @@ export async function readCost(body: Schemas['PlannedChange']): Promise<Schemas[
   try {
     return await answer(api.POST('/v1/previews', { body, signal: AbortSignal.timeout(timeout) }))
   } catch (e) {
-    return { incomplete: !(e instanceof Refused && ['invalid', 'forbidden', 'unauthenticated'].includes(e.problem.code)) }
+    const isRefused = e instanceof Refused && e.problem.status >= 400 && e.problem.status < 500 && e.problem.status !== 429
+    return { incomplete: !isRefused }
   }
 }
 

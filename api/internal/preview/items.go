@@ -1,0 +1,190 @@
+package preview
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"reflect"
+	"slices"
+
+	"vigie/api/internal/request"
+	"vigie/internal/changeset"
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+	"vigie/watchlist/sharing"
+)
+
+// itemComparison counts what a draft does to entries and reported documents: to those that it has written and, if it has changed how
+// they are shared or searched, to all others.
+type itemComparison struct {
+	*comparison
+	own watchlist.Country
+	// recipients are the partners and the services that may come to see less.
+	recipients []sharing.Recipient
+	// forecasts say when an entry alerts, before and after. They are nil if the search rules stay.
+	forecastBefore, forecastAfter func(*watchlist.Entry) watchlist.AlertForecast
+}
+
+func (c *comparison) newItemComparison() (*itemComparison, error) {
+	before, after := &c.set.Before, &c.set.After
+	origin, err := c.Access.Cluster.Origin()
+	if err != nil {
+		return nil, err
+	}
+	items := &itemComparison{comparison: c, own: origin.Country}
+	for _, partner := range before.Partners {
+		if slices.Contains(after.Recipients, partner) { // Otherwise nothing more reaches it, and it keeps what it has.
+			items.recipients = append(items.recipients, sharing.Recipient{Kind: sharing.Partner, Country: partner})
+		}
+	}
+	for _, grant := range slices.Concat(before.Policy.Grants, after.Policy.Grants) {
+		if grant.To.Kind != sharing.Authority {
+			continue
+		}
+		service, err := c.Access.RecipientOf(grant.To.Authority)
+		if err != nil {
+			return nil, err
+		}
+		if !slices.Contains(items.recipients, service) {
+			items.recipients = append(items.recipients, service)
+		}
+	}
+	if before.Rules == after.Rules {
+		return items, nil
+	}
+	var errBefore, errAfter error
+	items.forecastBefore, errBefore = c.ForecastUnder(before.Rules)
+	items.forecastAfter, errAfter = c.ForecastUnder(after.Rules)
+	return items, errors.Join(errBefore, errAfter)
+}
+
+func (c *itemComparison) countAll(ctx context.Context) error {
+	isWritten := map[watchlist.EntryID]bool{}
+	for e, err := range c.set.Entries {
+		if err := cmp.Or(err, ctx.Err()); err != nil {
+			return err
+		}
+		isWritten[cmp.Or(e.Before, e.After).ID] = true
+		c.compareEntries(e)
+	}
+	for r, err := range c.set.Reports {
+		if err := cmp.Or(err, ctx.Err()); err != nil {
+			return err
+		}
+		isWritten[watchlist.EntryID(cmp.Or(r.Before, r.After).ID)] = true
+		c.compareReports(r)
+	}
+	before, after := &c.set.Before, &c.set.After
+	sharesAlike := reflect.DeepEqual(before.Policy.Grants, after.Policy.Grants) &&
+		reflect.DeepEqual(before.Policy.Caveats, after.Policy.Caveats) && slices.Equal(before.Partners, after.Partners)
+	if sharesAlike && before.Rules == after.Rules {
+		return nil
+	}
+	return c.compareUnwritten(ctx, isWritten)
+}
+
+func (c *itemComparison) compareUnwritten(ctx context.Context, isWritten map[watchlist.EntryID]bool) error {
+	for e, err := range request.WalkEntries(ctx, c.Access.Entries, c.isActive) {
+		if err != nil {
+			return err
+		}
+		if !isWritten[e.ID] {
+			c.compareEntries(changeset.Pair[watchlist.Entry]{Before: e, After: e})
+		}
+	}
+	for after := watchlist.ReportID(""); ctx.Err() == nil; {
+		page, next, err := c.Reports.Reports(after, itemsPerPage, c.isInForce)
+		for _, r := range page {
+			if !isWritten[watchlist.EntryID(r.ID)] {
+				c.compareReports(changeset.Pair[watchlist.ReportedDocument]{Before: r, After: r})
+			}
+		}
+		if err != nil || next == "" {
+			return err
+		}
+		after = next
+	}
+	return ctx.Err()
+}
+
+func (c *itemComparison) isActive(e *watchlist.Entry) bool {
+	return e != nil && e.EffectiveStatus(c.now) == watchlist.StatusActive
+}
+
+func (c *itemComparison) isInForce(r *watchlist.ReportedDocument) bool {
+	return r != nil && !r.Ended(c.now)
+}
+
+// compareStanding counts an item that is erased, or that leaves or enters the list. It reports whether the item stays in force.
+func (c *itemComparison) compareStanding(id watchlist.EntryID, wasInForce, isInForce, isDeleted bool) bool {
+	switch {
+	case isDeleted && id.Origin() == c.own:
+		c.countItem(erased, id, "")
+		c.isIrreversible = true
+	case wasInForce && !isInForce:
+		c.countItem(unlisted, id, "")
+	case isInForce && !wasInForce:
+		c.countItem(listed, id, "")
+	}
+	return wasInForce && isInForce
+}
+
+func (c *itemComparison) compareEntries(e changeset.Pair[watchlist.Entry]) {
+	id := cmp.Or(e.Before, e.After).ID
+	if !c.compareStanding(id, c.isActive(e.Before), c.isActive(e.After), e.After == nil) {
+		return
+	}
+	if e.Before.Action != e.After.Action {
+		c.countItem(otherAction, id, "")
+	}
+	if lifecycle.Contradicts(e.After, e.Before) {
+		c.countItem(corrected, id, "")
+	}
+	for _, to := range c.recipients {
+		c.compareViews(id, to, sharing.Decide(&c.set.Before.Policy, to, e.Before), sharing.Decide(&c.set.After.Policy, to, e.After))
+	}
+	if c.forecastBefore != nil {
+		c.compareForecasts(e.After)
+	}
+}
+
+func (c *itemComparison) compareReports(r changeset.Pair[watchlist.ReportedDocument]) {
+	id := watchlist.EntryID(cmp.Or(r.Before, r.After).ID)
+	if !c.compareStanding(id, c.isInForce(r.Before), c.isInForce(r.After), r.After == nil) {
+		return
+	}
+	for _, to := range c.recipients {
+		before, after := sharing.DecideReport(&c.set.Before.Policy, to, r.Before), sharing.DecideReport(&c.set.After.Policy, to, r.After)
+		c.compareViews(id, to, before, after)
+	}
+}
+
+func (c *itemComparison) compareViews(id watchlist.EntryID, to sharing.Recipient, before, after sharing.View) {
+	if to.Kind == sharing.Partner && !slices.Contains(c.set.After.Partners, to.Country) {
+		after = sharing.View{} // The list is taken back from a former partner.
+	}
+	switch {
+	case before.Groups&^after.Groups == 0:
+	case to.Kind == sharing.Partner && !after.Shared():
+		c.countItem(unshared, id, to.Country)
+	default: // Another service's officers still get the lead.
+		c.count(narrowed, cmp.Or(to.Authority, string(to.Country)), 1)
+	}
+}
+
+func (c *itemComparison) compareForecasts(e *watchlist.Entry) {
+	switch wasSilent, isSilent := isSilent(c.forecastBefore(e)), isSilent(c.forecastAfter(e)); {
+	case isSilent && !wasSilent:
+		c.count(silenced, "", 1)
+	case wasSilent && !isSilent:
+		c.count(alerting, "", 1)
+	}
+	endsMinors := c.set.Before.Rules.MinorsFPIR > 0 && c.set.After.Rules.MinorsFPIR == 0
+	if endsMinors && e.Minor(c.now) && len(e.Faces) > 0 {
+		c.count(faceless, "", 1)
+	}
+}
+
+func isSilent(f watchlist.AlertForecast) bool {
+	return (f.When == watchlist.AlertsNever || f.When == watchlist.AlertsWithDocument) && !f.AsNamesake
+}

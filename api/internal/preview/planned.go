@@ -1,0 +1,165 @@
+package preview
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"vigie/api/auth"
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+)
+
+// reason stands in for the one that the real request will give.
+const reason = "a preview, which is never stored"
+
+// change calls the handler of an operation.
+type change func(context.Context) error
+
+// bind returns the change that sends one request to a handler.
+func bind[Request, Response any](handle func(context.Context, Request) (Response, error), req Request) change {
+	return func(ctx context.Context) error {
+		_, err := handle(ctx, req)
+		return err
+	}
+}
+
+// plan counts the cost of one change in a tally.
+type plan func(context.Context, *tally) error
+
+// choice is one of the changes that a preview may name.
+type choice struct {
+	isGiven    bool
+	permission auth.Permission
+	plan       plan
+}
+
+// findPlan returns the plan of the one change that a preview names, if the caller may make it.
+func (e *Estimator) findPlan(c *request.Call, in *gen.PlannedChange) (plan, error) {
+	choices := slices.DeleteFunc(slices.Concat(e.listEdits(in), e.listUpkeep(in)), func(x choice) bool { return !x.isGiven })
+	if len(choices) != 1 {
+		return nil, request.FailField("invalid", "", "conflict", "give exactly one change")
+	}
+	if !auth.Allowed(c.Caller.Principal, choices[0].permission) {
+		c.RecordDenial()
+		return nil, request.Fail("forbidden")
+	}
+	return choices[0].plan, nil
+}
+
+// listEdits has the changes to the list, and to the rules by which it is searched and shared.
+func (e *Estimator) listEdits(in *gen.PlannedChange) []choice {
+	ops, why := e.Operations, &gen.ReasonInput{Reason: reason}
+	rules := gen.ProposeSearchRulesRequestObject{
+		Body: &gen.SearchRulesInput{TargetFpir: in.SearchRules.TargetFpir, MinorsFpir: in.SearchRules.MinorsFpir, Reason: reason},
+	}
+	review := gen.ReviewSearchRulesRequestObject{Change: in.AcceptRules, Body: &gen.RuleReviewInput{Accept: true, Reason: reason}}
+	erasure := gen.EraseRecordsRequestObject{Body: &gen.ErasureInput{Records: in.Erase, Ended: in.EraseEnded, Reason: reason}}
+	undoImport := gen.UndoImportRequestObject{Batch: in.UndoImport, Body: why}
+	undoReports := gen.UndoReportsRequestObject{Batch: in.UndoReports, Body: why}
+	decision := gen.DecideOnPartnerItemRequestObject{Body: &in.Decide}
+	return []choice{
+		{in.Policy != nil, auth.ClusterManage, e.draft(bind(ops.SetSharingPolicy, gen.SetSharingPolicyRequestObject{Body: in.Policy}))},
+		{in.SearchRules.TargetFpir > 0, auth.CalibrationDecide, e.draft(bind(ops.ProposeSearchRules, rules))},
+		{in.AcceptRules > 0, auth.CalibrationDecide, e.draft(bind(ops.ReviewSearchRules, review))},
+		{in.ChangeEntries != nil, auth.ImportsWrite, e.planSetChange(in.ChangeEntries)},
+		{in.UndoImport != "", auth.ImportsWrite, e.draft(bind(ops.UndoImport, undoImport))},
+		{in.UndoReports != "", auth.DocumentsWrite, e.draft(bind(ops.UndoReports, undoReports))},
+		{len(in.Erase) > 0 || in.EraseEnded, auth.EntriesDecide, e.draft(bind(ops.EraseRecords, erasure))},
+		{in.Decide.Id != "", auth.ClusterManage, e.draft(bind(ops.DecideOnPartnerItem, decision))},
+	}
+}
+
+// listUpkeep has the changes to a cluster's partners, machines, keys, feeds, clock and outboxes.
+func (e *Estimator) listUpkeep(in *gen.PlannedChange) []choice {
+	ops := e.Operations
+	partner := gen.RemovePartnerRequestObject{Country: in.RemovePartner}
+	post := gen.RemoveEdgePostRequestObject{Post: in.RemovePost}
+	member := gen.RemoveMemberRequestObject{Member: e.findMemberID(in.RemoveMember)}
+	theft := gen.ReportTheftRequestObject{Body: &gen.TheftReport{Machine: in.Stolen}}
+	keys := gen.ReplaceCountryKeysRequestObject{Body: &gen.CountryKeysInput{Reason: reason}}
+	resumption := gen.ResumeFeedRequestObject{Body: &gen.FeedResumption{Recipient: in.ResumeFeed, Reason: reason}}
+	date := gen.ConfirmClockRequestObject{Body: &gen.ClockConfirmation{Date: cmp.Or(in.ConfirmDate, e.readMachineDate())}}
+	webhook := gen.ClearWebhookRequestObject{Webhook: in.ClearWebhook}
+	return []choice{
+		{in.RemovePartner != "", auth.ClusterManage, e.draft(bind(ops.RemovePartner, partner))},
+		{in.RemovePost != "", auth.ClusterManage, e.draft(bind(ops.RemoveEdgePost, post))},
+		{in.RemoveMember != "", auth.ClusterManage, e.draft(bind(ops.RemoveMember, member))},
+		{in.Stolen != "", auth.ClusterManage, e.draft(bind(ops.ReportTheft, theft))},
+		{in.ReplaceKeys, auth.ClusterManage, e.draft(bind(ops.ReplaceCountryKeys, keys))},
+		{in.OpenEpoch, auth.ClusterManage, e.draft(e.openNextEpoch)},
+		{in.ResumeFeed != "", auth.ClusterManage, e.draft(bind(ops.ResumeFeed, resumption))},
+		{in.ConfirmClock || in.ConfirmDate != "", auth.ClusterManage, e.planClockConfirmation(date)},
+		{in.ClearWebhook != "", auth.WebhooksManage, e.draft(bind(ops.ClearWebhook, webhook))},
+	}
+}
+
+// planSetChange goes through all pages of a change of many entries. No page depends on another, so each has a draft of its own.
+func (e *Estimator) planSetChange(in *gen.SetChange) plan {
+	return func(ctx context.Context, t *tally) error {
+		batch, err := e.NewID()
+		if err != nil {
+			return err
+		}
+		page := *in
+		changePage := func(ctx context.Context) error {
+			answer, err := e.Operations.ChangeEntries(ctx, gen.ChangeEntriesRequestObject{Batch: batch, Body: &page})
+			report, _ := answer.(gen.ChangeEntries200JSONResponse)
+			page.After = report.Next
+			return err
+		}
+		for {
+			if err := e.draft(changePage)(ctx, t); err != nil || page.After == "" {
+				return err
+			}
+		}
+	}
+}
+
+// planClockConfirmation needs no draft: the clock is this node's own, and the handler counts what ends before it confirms.
+func (e *Estimator) planClockConfirmation(req gen.ConfirmClockRequestObject) plan {
+	return func(ctx context.Context, t *tally) error {
+		answer, err := e.Operations.ConfirmClock(enterPreview(ctx), req)
+		if err != nil {
+			return refusal{err}
+		}
+		clock, _ := answer.(gen.ConfirmClock200JSONResponse)
+		t.countFinal(unlisted, "", clock.EntriesEnding)
+		return nil
+	}
+}
+
+// openNextEpoch learns the present epoch, which a preview does not give, from the refusal of a wrong one.
+func (e *Estimator) openNextEpoch(ctx context.Context) error {
+	open := func(epoch uint64) error {
+		return bind(e.Operations.OpenEpoch, gen.OpenEpochRequestObject{Body: &gen.EpochInput{Epoch: int64(epoch), Reason: reason}})(ctx)
+	}
+	err := open(0)
+	if err != nil && request.AsError(err).Revision > 0 {
+		return open(request.AsError(err).Revision)
+	}
+	return err
+}
+
+// findMemberID returns the id of the member with a name, and any other text as it is.
+func (e *Estimator) findMemberID(name string) string {
+	if name == "" {
+		return ""
+	}
+	for _, m := range e.Sources.Access.Cluster.Status().Members {
+		if m.Name == name {
+			return string(m.ID)
+		}
+	}
+	return name
+}
+
+// readMachineDate returns the date that this node's clock shows, also while that is in doubt.
+func (e *Estimator) readMachineDate() string {
+	now := e.Now()
+	if doubt := e.Consistency.Stamp().Clock; doubt.Machine != 0 {
+		now = time.UnixMilli(doubt.Machine)
+	}
+	return now.UTC().Format(time.DateOnly)
+}
