@@ -25,7 +25,7 @@ const renderGuides: Plugin = {
 }
 
 /** The modules that start a page. */
-const ungrouped = /\.(html|css)$|\/src\/(docs\/|(main|opened|polyfill)\.ts|App\.svelte|parts\/Current\.svelte)/
+const ungrouped = /\.(html|css)$|\/src\/(docs\/|main\.ts|lib\/polyfill\.ts|shell\/(opened\.ts|App\.svelte|Current\.svelte))/
 
 // The output is embedded by package console. Everything is a file of its own, since
 // the page's policy allows nothing inline.
@@ -48,7 +48,7 @@ export default defineConfig({
         assetFileNames: 'assets/[name]-[hash:6][extname]',
         codeSplitting: {
           groups: [
-            { name: 'libraries', tags: ['$initial'], test: /node_modules|\/src\/theme\.ts/, priority: 1 },
+            { name: 'libraries', tags: ['$initial'], test: /node_modules|\/src\/ui\/theme\.ts/, priority: 1 },
             { name: 'desk', tags: ['$initial'], test: (id) => !ungrouped.test(id) },
           ],
         },

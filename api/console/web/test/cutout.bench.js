@@ -1,6 +1,6 @@
 // Compares the answers to what the console sends of a photo with those to the whole photo. See `make bench-cutouts`.
 import { readFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { test } from 'node:test'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { build } from 'vite'
@@ -19,9 +19,10 @@ async function listWestAfricans() {
 }
 
 /** Makes a module of the console a global of the page, so that a search costs no screen. */
-async function loadModule(page, name) {
+async function loadModule(page, path) {
+  const name = basename(path)
   const root = join(import.meta.dirname, '..')
-  const lib = { entry: join(root, `src/${name}.ts`), name, formats: ['iife'] }
+  const lib = { entry: join(root, `src/${path}.ts`), name, formats: ['iife'] }
   const [{ output }] = await build({ root, configFile: false, logLevel: 'error', plugins: [svelte()], build: { lib, write: false } })
   await page.evaluate(`${output[0].code}; globalThis.${name} = ${name}; 0`)
 }
@@ -65,7 +66,7 @@ function summarise(rows) {
 
 test('what a cut-out finds', async (t) => {
   const { cluster, page } = await openPost(t, binary)
-  for (const name of ['photo', 'cutout', 'match']) await loadModule(page, name)
+  for (const path of ['camera/photo', 'camera/cutout', 'desk/match']) await loadModule(page, path)
   const persons = []
   for (const [group, pairs] of [['London', await listLondoners(faces)], ['West African', await listWestAfricans()]]) {
     for (const [reference, probe] of pairs.slice(0, perGroup)) {

@@ -25,7 +25,7 @@ test('every text is there in three languages, with the same values to fill in', 
 })
 
 test('every text is filled in as intl-messageformat would do it', async () => {
-  const { formatMessage } = await importSource(join(web, 'src/message.ts'))
+  const { formatMessage } = await importSource(join(web, 'src/lib/message.ts'))
   for (const [lang, words] of Object.entries({ fr, en, pt })) {
     for (const [key, text] of Object.entries(words).filter(([, text]) => text.includes('{'))) {
       const reference = new IntlMessageFormat(text, lang)

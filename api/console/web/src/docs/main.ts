@@ -1,6 +1,6 @@
 import { mount } from 'svelte'
-import '../app.css'
-import { theme } from '../theme'
+import '../ui/app.css'
+import { theme } from '../ui/theme'
 import Docs from './Docs.svelte'
 import './docs.css'
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { traveller } from '../traveller.svelte'
+  import { traveller } from '../desk/traveller.svelte'
   import { type Example, examples, fetchPortrait } from './examples'
   import { t } from './words'
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { advice, word } from '../words.svelte'
+  import { advice, word } from '../lib/words.svelte'
   import type { Traveller } from './travellers'
 
   // What could not be read of a traveller, and what the node noticed about their document.

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { advice, colon } from '../words.svelte'
+  import { advice, colon } from '../lib/words.svelte'
   import type { Traveller } from './travellers'
   import { t } from './words'
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Schemas } from '../api'
-  import { begin } from '../route.svelte'
-  import { session } from '../session.svelte'
-  import { advice, age, colon, country, moment, word } from '../words.svelte'
+  import type { Schemas } from '../lib/api'
+  import { begin } from '../shell/route.svelte'
+  import { session } from '../account/session.svelte'
+  import { advice, age, colon, country, moment, word } from '../lib/words.svelte'
   import Row from './Row.svelte'
   import { screening } from './screening.svelte'
   import { findGroup, type Group, groups } from './travellers'

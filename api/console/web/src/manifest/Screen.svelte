@@ -1,6 +1,6 @@
 <script lang="ts">
   import './manifest.css'
-  import { addRootClass } from '../rootclass'
+  import { addRootClass } from '../ui/rootclass'
   import Alert from './Alert.svelte'
   import Result from './Result.svelte'
   import { screening } from './screening.svelte'

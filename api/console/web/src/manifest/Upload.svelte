@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Problem from '../parts/Problem.svelte'
+  import Problem from '../ui/Problem.svelte'
   import { screening, usualReason } from './screening.svelte'
   import { t } from './words'
 

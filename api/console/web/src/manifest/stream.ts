@@ -1,4 +1,4 @@
-import { answer, api, parseAnswer, type Schemas, Unreachable } from '../api'
+import { answer, api, parseAnswer, type Schemas, Unreachable } from '../lib/api'
 
 /** Encodes a file for a JSON request. It rejects when the file can't be read. */
 export function encodeFile(file: File): Promise<string> {

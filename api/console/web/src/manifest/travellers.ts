@@ -1,7 +1,7 @@
-import type { Schemas } from '../api'
-import { createVerdicts } from '../referral'
-import type { VerdictForm } from '../verdict.svelte'
-import { date } from '../words.svelte'
+import type { Schemas } from '../lib/api'
+import { createVerdicts } from '../referral/referral'
+import type { VerdictForm } from '../lead/verdict.svelte'
+import { date } from '../lib/words.svelte'
 
 export type Traveller = Schemas['ManifestTraveller']
 

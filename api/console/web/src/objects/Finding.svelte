@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Schemas } from '../api'
-  import Warnings from '../parts/Warnings.svelte'
-  import { to } from '../route.svelte'
-  import { session } from '../session.svelte'
-  import { traveller } from '../traveller.svelte'
-  import { advice, country, date } from '../words.svelte'
+  import type { Schemas } from '../lib/api'
+  import Warnings from '../lead/Warnings.svelte'
+  import { to } from '../shell/route.svelte'
+  import { session } from '../account/session.svelte'
+  import { traveller } from '../desk/traveller.svelte'
+  import { advice, country, date } from '../lib/words.svelte'
   import { t } from './words'
 
   let { found }: { found: Schemas['ObjectFinding'] } = $props()

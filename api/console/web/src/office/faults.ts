@@ -1,6 +1,6 @@
 import { getContext, setContext } from 'svelte'
-import { Refused, type Schemas } from '../api'
-import { advice, country, word } from '../words.svelte'
+import { Refused, type Schemas } from '../lib/api'
+import { advice, country, word } from '../lib/words.svelte'
 import { t } from './words'
 
 type Field = Schemas['FieldProblem']

@@ -1,5 +1,5 @@
-import type { Schemas } from '../api'
-import { session } from '../session.svelte'
+import type { Schemas } from '../lib/api'
+import { session } from '../account/session.svelte'
 
 const nothing = () => ({
   token: null as Schemas['Token'] | null,

@@ -1,6 +1,6 @@
 import { untrack } from 'svelte'
-import { answer, api } from '../api'
-import { session } from '../session.svelte'
+import { answer, api } from '../lib/api'
+import { session } from '../account/session.svelte'
 
 let logins = $state.raw<Record<string, string>>({})
 let asked = false

@@ -1,4 +1,4 @@
-import { answer, api } from '../api'
+import { answer, api } from '../lib/api'
 
 /** The known posts and services, and the node's doubts about them. */
 export const readOffices = () => answer(api.GET('/v1/offices'))

@@ -1,6 +1,6 @@
 import { SvelteMap } from 'svelte/reactivity'
-import { answer, api, type Schemas } from '../api'
-import { country } from '../words.svelte'
+import { answer, api, type Schemas } from '../lib/api'
+import { country } from '../lib/words.svelte'
 import { refuseFields } from './faults'
 import type { Sending } from './send.svelte'
 

@@ -1,4 +1,4 @@
-import { date, extend, lang } from '../words.svelte'
+import { date, extend, lang } from '../lib/words.svelte'
 
 const both = <A, B>(entries: { default: A }, service: { default: B }) => ({ default: { ...entries.default, ...service.default } })
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../api'
-  import { traveller } from '../traveller.svelte'
+  import type { Schemas } from '../lib/api'
+  import { traveller } from '../desk/traveller.svelte'
   import { type DocumentReading, settleDoubt } from './read'
   import { t } from './words'
 

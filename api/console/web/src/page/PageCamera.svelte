@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { watchFrames } from '../frames'
+  import { watchFrames } from '../camera/frames'
   import { t } from './words'
 
   // Shows the rear camera at a resolution that is enough for the document's lines.

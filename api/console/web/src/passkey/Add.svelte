@@ -1,6 +1,6 @@
 <script lang="ts">
-  import Password from '../parts/Password.svelte'
-  import Problem from '../parts/Problem.svelte'
+  import Password from '../ui/Password.svelte'
+  import Problem from '../ui/Problem.svelte'
   import { make } from './passkey'
   import { t } from './words'
 

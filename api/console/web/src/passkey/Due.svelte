@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { session } from '../session.svelte'
+  import { session } from '../account/session.svelte'
   import Add from './Add.svelte'
   import { t } from './words'
 </script>

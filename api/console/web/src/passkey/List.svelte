@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../api'
-  import { moment } from '../words.svelte'
+  import type { Schemas } from '../lib/api'
+  import { moment } from '../lib/words.svelte'
   import { t } from './words'
 
   let { items, remove }: { items: Schemas['Passkey'][]; remove: (key: Schemas['Passkey']) => void } = $props()

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../api'
-  import Problem from '../parts/Problem.svelte'
+  import { answer, api, type Schemas } from '../lib/api'
+  import Problem from '../ui/Problem.svelte'
   import List from './List.svelte'
   import './passkey.css'
   import { t } from './words'

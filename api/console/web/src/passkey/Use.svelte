@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Schemas } from '../api'
-  import Problem from '../parts/Problem.svelte'
-  import { traveller } from '../traveller.svelte'
+  import type { Schemas } from '../lib/api'
+  import Problem from '../ui/Problem.svelte'
+  import { traveller } from '../desk/traveller.svelte'
   import { prove, ways } from './passkey'
   import { t } from './words'
 

@@ -1,4 +1,4 @@
-import { answer, api, Refused, type Schemas } from '../api'
+import { answer, api, Refused, type Schemas } from '../lib/api'
 
 const bytes = (text: string) => Uint8Array.from(atob(text.replace(/-/g, '+').replace(/_/g, '/')), (c) => c.charCodeAt(0))
 const text = (b: ArrayBuffer) => btoa(String.fromCharCode(...new Uint8Array(b))).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, '')

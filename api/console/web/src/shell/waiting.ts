@@ -1,5 +1,5 @@
-import { session } from '../session.svelte'
-import { t } from '../words.svelte'
+import { session } from '../account/session.svelte'
+import { t } from '../lib/words.svelte'
 
 /** Says how many leads wait for a decision, and how many orders are to be carried out. */
 export function describeWaiting() {

@@ -1,4 +1,4 @@
-import { extend } from '../words.svelte'
+import { extend } from '../lib/words.svelte'
 import en from './words/en'
 import fr from './words/fr'
 import pt from './words/pt'

@@ -1,6 +1,6 @@
-import type { Schemas } from '../api'
-import { session } from '../session.svelte'
-import { age, moment } from '../words.svelte'
+import type { Schemas } from '../lib/api'
+import { session } from '../account/session.svelte'
+import { age, moment } from '../lib/words.svelte'
 import { t } from './words'
 
 /** Says how long a traveller has waited or when he was checked, and whether by a colleague. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { once } from '../once.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'

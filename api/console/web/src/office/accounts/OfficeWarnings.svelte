@@ -1,7 +1,7 @@
 <!-- The node's doubts about names of posts and services. -->
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { advice } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { advice } from '../../lib/words.svelte'
 
   let { warnings = [] }: { warnings?: Schemas['OfficeWarning'][] } = $props()
 </script>

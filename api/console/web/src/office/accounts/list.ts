@@ -1,4 +1,4 @@
-import type { Schemas } from '../../api'
+import type { Schemas } from '../../lib/api'
 import { type Page, Place, type Query } from '../table/place.svelte'
 
 type User = Schemas['User']

@@ -1,6 +1,6 @@
 <!-- When an entry alerts, in a row of the list. -->
 <script lang="ts">
-  import type { Schemas } from '../../api'
+  import type { Schemas } from '../../lib/api'
   import { awaitsActivation, missesNewPassport } from './counts'
   import { t } from './words'
 

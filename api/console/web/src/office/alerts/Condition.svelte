@@ -1,7 +1,7 @@
 <!-- When one entry alerts, and what would improve that. -->
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { advice } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { advice } from '../../lib/words.svelte'
   import { missesNewPassport } from './counts'
   import { t } from './words'
 

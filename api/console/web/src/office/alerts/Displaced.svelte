@@ -1,6 +1,6 @@
 <!-- What partners' entries cost the country's own. -->
 <script lang="ts">
-  import { moment } from '../../words.svelte'
+  import { moment } from '../../lib/words.svelte'
   import type { Counts } from './counts'
   import ToComplete from './ToComplete.svelte'
   import { t } from './words'

@@ -1,6 +1,6 @@
 <!-- What the list can catch. The table is folded, and what its owner should act on is not. -->
 <script lang="ts">
-  import { moment } from '../../words.svelte'
+  import { moment } from '../../lib/words.svelte'
   import type { Counts } from './counts'
   import Tallies from './Tallies.svelte'
   import ToComplete from './ToComplete.svelte'

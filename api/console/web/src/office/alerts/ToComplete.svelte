@@ -1,6 +1,6 @@
 <!-- How many own entries need more data, with the link to them. -->
 <script lang="ts">
-  import { to } from '../../route.svelte'
+  import { to } from '../../shell/route.svelte'
   import { t } from './words'
 
   let { filter, n }: { filter: 'indistinct' | 'displaced'; n: number } = $props()

@@ -1,4 +1,4 @@
-import { answer, api } from '../../api'
+import { answer, api } from '../../lib/api'
 import type { Counts } from './counts'
 
 /** Counts the entries by when they alert, before and after a change. A count that fails does not stop the change. */

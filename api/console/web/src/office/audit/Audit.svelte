@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import type { Schemas } from '../../api'
-  import { to } from '../../route.svelte'
-  import { country } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { to } from '../../shell/route.svelte'
+  import { country } from '../../lib/words.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
   import { day, t } from '../words'

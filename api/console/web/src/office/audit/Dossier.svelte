@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { api, type Schemas } from '../../api'
-  import { to } from '../../route.svelte'
+  import { api, type Schemas } from '../../lib/api'
+  import { to } from '../../shell/route.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import type { Schemas } from '../../api'
-  import { to } from '../../route.svelte'
-  import { session } from '../../session.svelte'
-  import { moment, word } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { to } from '../../shell/route.svelte'
+  import { session } from '../../account/session.svelte'
+  import { moment, word } from '../../lib/words.svelte'
   import { number, t } from '../words'
   import { showModal } from '../parts/modal'
   import Replay from './Replay.svelte'

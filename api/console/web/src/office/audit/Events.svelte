@@ -1,7 +1,7 @@
 <!-- Audit events, which can be narrowed down and opened. -->
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { moment, word } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { moment, word } from '../../lib/words.svelte'
   import Input from '../parts/Input.svelte'
   import Table from '../parts/Table.svelte'
   import { t } from '../words'

@@ -1,7 +1,7 @@
 <!-- What the logs of all nodes say, beginning with what they lack. -->
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { moment } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { moment } from '../../lib/words.svelte'
   import { t } from '../words'
   import Events from './Events.svelte'
   import Gaps from './Gaps.svelte'

@@ -1,7 +1,7 @@
 <!-- What an answer or a file lacks of the audit logs. -->
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { moment, word } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { moment, word } from '../../lib/words.svelte'
   import { t } from './words'
 
   let { gaps, isFile = false }: { gaps: Schemas['AuditGap'][]; isFile?: boolean } = $props()

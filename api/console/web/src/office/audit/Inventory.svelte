@@ -1,6 +1,6 @@
 <!-- Counts this country's stored entries by legal basis and by age, as a data protection authority asks. -->
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../api'
+  import { answer, api, type Schemas } from '../../lib/api'
   import Shown from '../parts/Shown.svelte'
   import { Reading } from '../read.svelte'
   import { t } from './words'

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { api, type Schemas } from '../../api'
-  import { to } from '../../route.svelte'
-  import { session } from '../../session.svelte'
+  import { api, type Schemas } from '../../lib/api'
+  import { to } from '../../shell/route.svelte'
+  import { session } from '../../account/session.svelte'
   import Post from '../accounts/Post.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'

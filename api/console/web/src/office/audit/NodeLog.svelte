@@ -1,9 +1,9 @@
 <!-- This node's own log as it stands. It can be read while the node is cut off. -->
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import { session } from '../../session.svelte'
-  import { moment } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { session } from '../../account/session.svelte'
+  import { moment } from '../../lib/words.svelte'
   import Fault from '../parts/Fault.svelte'
   import Shown from '../parts/Shown.svelte'
   import { Reading } from '../read.svelte'

@@ -1,7 +1,7 @@
 <!-- Who did what, how often and when. -->
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { moment, word } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { moment, word } from '../../lib/words.svelte'
   import { number } from '../words'
   import { t } from './words'
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../api'
-  import { moment } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { moment } from '../../lib/words.svelte'
   import Fault from '../parts/Fault.svelte'
   import { Sending } from '../send.svelte'
   import { number, t } from '../words'

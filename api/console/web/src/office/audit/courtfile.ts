@@ -1,4 +1,4 @@
-import { answer, type Schemas } from '../../api'
+import { answer, type Schemas } from '../../lib/api'
 
 /** Waits for a file for a court, and reads what the node says that it lacks. */
 export async function receiveCourtFile(call: Parameters<typeof answer>[0]): Promise<{ file: Blob; gaps: Schemas['AuditGap'][] }> {

@@ -1,4 +1,4 @@
-import { session } from '../../session.svelte'
+import { session } from '../../account/session.svelte'
 import { findDay } from './days'
 import { Trail } from './trail.svelte'
 

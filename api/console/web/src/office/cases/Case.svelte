@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import Candidate from '../../parts/Candidate.svelte'
-  import { date, moment, t as common } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import Candidate from '../../lead/Candidate.svelte'
+  import { date, moment, t as common } from '../../lib/words.svelte'
   import { once } from '../once.svelte'
   import Fault from '../parts/Fault.svelte'
   import Form from '../parts/Form.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { session } from '../../session.svelte'
-  import { age, moment, word } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { session } from '../../account/session.svelte'
+  import { age, moment, word } from '../../lib/words.svelte'
   import Shown from '../parts/Shown.svelte'
   import Table from '../parts/Table.svelte'
   import type { Reading } from '../read.svelte'

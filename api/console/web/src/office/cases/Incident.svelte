@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { answer, api } from '../../api'
+  import { answer, api } from '../../lib/api'
   import { once, over } from '../once.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import { session } from '../../session.svelte'
-  import { age, country, moment, t as common } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { session } from '../../account/session.svelte'
+  import { age, country, moment, t as common } from '../../lib/words.svelte'
   import Notices from '../export/Notices.svelte'
   import '../office.css'
   import Lines from '../parts/Lines.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
+  import type { Schemas } from '../../lib/api'
   import { t } from './words'
 
   // What an edge post has of its home, and so what it can do alone.

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { age } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { age } from '../../lib/words.svelte'
   import { t } from '../words'
 
   /** Who leads, and how the others hang on: a line that is broken is a link that is. */

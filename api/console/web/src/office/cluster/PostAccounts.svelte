@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../api'
-  import { session } from '../../session.svelte'
-  import { word } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { session } from '../../account/session.svelte'
+  import { word } from '../../lib/words.svelte'
   import Fault from '../parts/Fault.svelte'
   import Table from '../parts/Table.svelte'
   import { Sending } from '../send.svelte'

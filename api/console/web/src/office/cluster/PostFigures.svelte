@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { session } from '../../session.svelte'
-  import { age, lang } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { session } from '../../account/session.svelte'
+  import { age, lang } from '../../lib/words.svelte'
   import { t } from './words'
 
   // The cells of an edge post's row that come from its last contact.

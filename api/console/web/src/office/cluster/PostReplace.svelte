@@ -1,7 +1,7 @@
 <!-- Invites a new machine for an edge post, after saying what that loses. -->
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../api'
-  import { moment } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { moment } from '../../lib/words.svelte'
   import { once } from '../once.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import { moment } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { moment } from '../../lib/words.svelte'
   import { once } from '../once.svelte'
   import Cost from '../lifecycle/Cost.svelte'
   import Ask from '../parts/Ask.svelte'

@@ -1,7 +1,7 @@
 <!-- What people must still do after a restore, a snapshot or a recovery. -->
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../api'
-  import { to } from '../../route.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { to } from '../../shell/route.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'

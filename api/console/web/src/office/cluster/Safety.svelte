@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { advice, moment } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { advice, moment } from '../../lib/words.svelte'
   import { maxBackupAge } from './limits'
   import { t } from './words'
 

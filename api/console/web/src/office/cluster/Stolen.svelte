@@ -1,6 +1,6 @@
 <!-- Reports a node or an edge post as stolen. -->
 <script lang="ts">
-  import { answer, api } from '../../api'
+  import { answer, api } from '../../lib/api'
   import Cost from '../lifecycle/Cost.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'

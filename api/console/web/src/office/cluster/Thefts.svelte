@@ -1,6 +1,6 @@
 <!-- What people must still do about stolen machines. -->
 <script lang="ts">
-  import type { Schemas } from '../../api'
+  import type { Schemas } from '../../lib/api'
   import Stolen from './Stolen.svelte'
   import { t } from './words'
 

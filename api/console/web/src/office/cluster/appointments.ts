@@ -1,4 +1,4 @@
-import type { Schemas } from '../../api'
+import type { Schemas } from '../../lib/api'
 
 /** Reports whether an account of an edge post could decide there, once its home has appointed it. */
 export const canBeAppointed = ({ key, closed, role }: Schemas['PostAccount']) =>

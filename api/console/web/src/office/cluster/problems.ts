@@ -1,4 +1,4 @@
-import type { Schemas } from '../../api'
+import type { Schemas } from '../../lib/api'
 import { t } from './words'
 
 const codes = [

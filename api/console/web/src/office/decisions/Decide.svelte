@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../api'
+  import { answer, api, type Schemas } from '../../lib/api'
   import Cost from '../lifecycle/Cost.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'

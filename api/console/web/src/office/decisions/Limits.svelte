@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
+  import type { Schemas } from '../../lib/api'
   import { decide } from '../partners/policy'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'

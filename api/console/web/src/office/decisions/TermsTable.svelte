@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { country, listed } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { country, listed } from '../../lib/words.svelte'
   import Ask from '../parts/Ask.svelte'
   import Table from '../parts/Table.svelte'
   import { Sending } from '../send.svelte'

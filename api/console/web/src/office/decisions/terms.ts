@@ -1,4 +1,4 @@
-import type { Schemas } from '../../api'
+import type { Schemas } from '../../lib/api'
 import { decide } from '../partners/policy'
 import type { Sending } from '../send.svelte'
 

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import { answer, api, type Schemas } from '../../api'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { makeSearchHeader, Place, type Query } from '../table/place.svelte'
 
   type Row = Schemas['Report']
@@ -7,9 +7,9 @@
 </script>
 
 <script lang="ts">
-  import { to } from '../../route.svelte'
-  import { session } from '../../session.svelte'
-  import { country, date, word } from '../../words.svelte'
+  import { to } from '../../shell/route.svelte'
+  import { session } from '../../account/session.svelte'
+  import { country, date, word } from '../../lib/words.svelte'
   import Decide from '../decisions/Decide.svelte'
   import '../office.css'
   import { isOwn } from '../lifecycle/owner'

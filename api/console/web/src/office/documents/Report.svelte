@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
-  import { answer, api, Refused, type Schemas } from '../../api'
-  import { country, date } from '../../words.svelte'
+  import { answer, api, Refused, type Schemas } from '../../lib/api'
+  import { country, date } from '../../lib/words.svelte'
   import { listDocumentTypes } from '../choices'
   import Ask from '../parts/Ask.svelte'
   import Clashes, { type Clash } from '../parts/Clashes.svelte'

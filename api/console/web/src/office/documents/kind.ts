@@ -1,4 +1,4 @@
-import { answer, api } from '../../api'
+import { answer, api } from '../../lib/api'
 import { type Choices, listDocumentTypes } from '../choices'
 import { ahead } from '../entries/draft.svelte'
 import type { Kind } from '../imports/kinds'

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../api'
-  import { session } from '../../session.svelte'
-  import { moment } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { session } from '../../account/session.svelte'
+  import { moment } from '../../lib/words.svelte'
   import Ask from '../parts/Ask.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'

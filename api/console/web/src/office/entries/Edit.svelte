@@ -2,7 +2,7 @@
   import { warnBeforeUnload } from '../parts/unsaved'
   import { Draft } from './draft.svelte'
 
-  type Kept = { draft: Draft; base: import('../../api').Schemas['Entry'] | null }
+  type Kept = { draft: Draft; base: import('../../lib/api').Schemas['Entry'] | null }
   /** The draft on the screen. */
   let kept = $state.raw<Kept | null>(null)
   /** The drafts by entry, and the new one under ''. They outlast other screens and the lock, and go with the person. */
@@ -22,8 +22,8 @@
     warned = {}
   }
   /** What the node found worth a look in an entry that was just written. */
-  let warned = $state.raw<Record<string, import('../../api').Schemas['Warning'][]>>({})
-  export function keepWarnings(written: import('../../api').Schemas['EntryWritten']) {
+  let warned = $state.raw<Record<string, import('../../lib/api').Schemas['Warning'][]>>({})
+  export function keepWarnings(written: import('../../lib/api').Schemas['EntryWritten']) {
     warned = { [written.id]: written.warnings ?? [] }
   }
   export const warnings = (id: string) => warned[id] ?? []
@@ -31,15 +31,15 @@
 
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, Refused, type Schemas } from '../../api'
-  import { session } from '../../session.svelte'
+  import { answer, api, Refused, type Schemas } from '../../lib/api'
+  import { session } from '../../account/session.svelte'
   import Clashes, { type Clash } from '../parts/Clashes.svelte'
   import Differences from '../parts/Differences.svelte'
   import Fault from '../parts/Fault.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
   import { type Choices, mergeEdits } from '../parts/merge'
-  import { to } from '../../route.svelte'
+  import { to } from '../../shell/route.svelte'
   import { t } from '../words'
   import Case from './Case.svelte'
   import { askAboutConflicts, refuseConflicts } from './link'

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import { to } from '../../route.svelte'
-  import { session } from '../../session.svelte'
-  import { country, date } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { to } from '../../shell/route.svelte'
+  import { session } from '../../account/session.svelte'
+  import { country, date } from '../../lib/words.svelte'
   import Cell from '../alerts/Cell.svelte'
   import Summary from '../alerts/Summary.svelte'
   import { t as alertWords } from '../alerts/words'

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import { session } from '../../session.svelte'
-  import { advice, word } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { session } from '../../account/session.svelte'
+  import { advice, word } from '../../lib/words.svelte'
   import Ask from '../parts/Ask.svelte'
   import Fault from '../parts/Fault.svelte'
   import { Sending } from '../send.svelte'

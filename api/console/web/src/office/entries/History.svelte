@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../api'
-  import { listed, moment, word } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { listed, moment, word } from '../../lib/words.svelte'
   import { t as lifecycle } from '../lifecycle/words'
   import Differences from '../parts/Differences.svelte'
   import Fault from '../parts/Fault.svelte'

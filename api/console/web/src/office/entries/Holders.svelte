@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../api'
-  import { colon, country, moment } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { colon, country, moment } from '../../lib/words.svelte'
   import Shown from '../parts/Shown.svelte'
   import { Reading } from '../read.svelte'
   import { t } from '../words'

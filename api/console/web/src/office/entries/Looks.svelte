@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { session } from '../../session.svelte'
+  import { session } from '../../account/session.svelte'
   import Found from '../audit/Found.svelte'
   import { findDay, spanDays } from '../audit/days'
   import { Trail } from '../audit/trail.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { advice } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { advice } from '../../lib/words.svelte'
   import { number, t } from '../words'
   import { often } from './often'
 

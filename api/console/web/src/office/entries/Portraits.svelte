@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { explainUnreadable, photoTypes } from '../../photo'
-  import { advice, word } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { explainUnreadable, photoTypes } from '../../camera/photo'
+  import { advice, word } from '../../lib/words.svelte'
   import Fault from '../parts/Fault.svelte'
   import { t } from '../words'
   import type { Portrait } from './draft.svelte'

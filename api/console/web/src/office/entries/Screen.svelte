@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import { begin, to } from '../../route.svelte'
-  import { session } from '../../session.svelte'
+  import { begin, to } from '../../shell/route.svelte'
+  import { session } from '../../account/session.svelte'
   import ReviewQueue from '../lifecycle/ReviewQueue.svelte'
   import Names from '../names/Names.svelte'
   import Import, { wipeUploads } from '../imports/Import.svelte'

@@ -1,7 +1,7 @@
 <!-- The other warrants for an entry's person. -->
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { to } from '../../route.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { to } from '../../shell/route.svelte'
   import { t } from '../words'
 
   let { of = [] }: { of?: Schemas['OtherWarrant'][] } = $props()

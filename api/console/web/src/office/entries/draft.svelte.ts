@@ -1,6 +1,6 @@
-import type { Schemas } from '../../api'
-import type { Photo } from '../../photo'
-import { date } from '../../words.svelte'
+import type { Schemas } from '../../lib/api'
+import type { Photo } from '../../camera/photo'
+import { date } from '../../lib/words.svelte'
 import { Sending } from '../send.svelte'
 import { type TypedField, type TypedKind, TypedValues } from '../typed'
 

@@ -1,5 +1,5 @@
-import { answer, api, type Schemas } from '../../api'
-import { listed, word } from '../../words.svelte'
+import { answer, api, type Schemas } from '../../lib/api'
+import { listed, word } from '../../lib/words.svelte'
 import { fields } from '../faults'
 import type { Sending } from '../send.svelte'
 import { t } from '../words'

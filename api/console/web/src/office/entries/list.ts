@@ -1,4 +1,4 @@
-import { answer, api, type Schemas } from '../../api'
+import { answer, api, type Schemas } from '../../lib/api'
 import { refuseFields } from '../faults'
 import { horizonDays } from '../lifecycle/horizon'
 import { Place, type Query } from '../table/place.svelte'

@@ -1,4 +1,4 @@
-import { age } from '../../words.svelte'
+import { age } from '../../lib/words.svelte'
 import { number, t } from '../words'
 
 const day = 86_400_000

@@ -1,5 +1,5 @@
-import type { Schemas } from '../../api'
-import { country, date } from '../../words.svelte'
+import type { Schemas } from '../../lib/api'
+import { country, date } from '../../lib/words.svelte'
 import { day, t } from '../words'
 import type { Key } from '../words/fr'
 

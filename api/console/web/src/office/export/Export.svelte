@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import { answer, api, Unreachable, type Schemas } from '../../api'
+  import { answer, api, Unreachable, type Schemas } from '../../lib/api'
   import { save } from '../audit/save'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { moment } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { moment } from '../../lib/words.svelte'
   import { t } from './words'
 
   /** Tells who took a copy of the list lately, and why. */

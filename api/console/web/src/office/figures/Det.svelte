@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
+  import type { Schemas } from '../../lib/api'
   import Table from '../parts/Table.svelte'
   import { number, t } from '../words'
   import { type Curve, curves, group, missed } from './det'

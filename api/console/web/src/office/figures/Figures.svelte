@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import { session } from '../../session.svelte'
-  import { date, listed, moment } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { session } from '../../account/session.svelte'
+  import { date, listed, moment } from '../../lib/words.svelte'
   import '../office.css'
   import Input from '../parts/Input.svelte'
   import Shown from '../parts/Shown.svelte'

@@ -1,10 +1,10 @@
 <!-- One month by post, on one page to print or to download. -->
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import type { Schemas } from '../../api'
-  import { printPage } from '../../second/print'
-  import { session } from '../../session.svelte'
-  import { country, date, lang, moment } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { printPage } from '../../stop/print'
+  import { session } from '../../account/session.svelte'
+  import { country, date, lang, moment } from '../../lib/words.svelte'
   import { save } from '../audit/save'
   import Input from '../parts/Input.svelte'
   import Table from '../parts/Table.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { date } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { date } from '../../lib/words.svelte'
   import { number, t } from '../words'
   import { edge, steps } from './plot'
 

@@ -1,5 +1,5 @@
-import type { Schemas } from '../../api'
-import { listed, word } from '../../words.svelte'
+import type { Schemas } from '../../lib/api'
+import { listed, word } from '../../lib/words.svelte'
 import { number, t } from '../words'
 
 type Report = Schemas['CalibrationReport']

@@ -1,7 +1,7 @@
 <!-- How the node read each column. Choosing another field has the file read again. -->
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { word } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { word } from '../../lib/words.svelte'
   import Input from '../parts/Input.svelte'
   import { t } from '../words'
   import { nameUnused, nameColumn } from './findings'

@@ -1,7 +1,7 @@
 <!-- Which list the file is an edition of, and what that list remembers. -->
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { date, word } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { date, word } from '../../lib/words.svelte'
   import Input from '../parts/Input.svelte'
   import { t } from '../words'
   import type { Upload } from './upload.svelte'

@@ -1,9 +1,9 @@
 <!-- Those whom the new edition has dropped or closed, and their withdrawal in one step. -->
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import { to } from '../../route.svelte'
-  import { date, word } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { to } from '../../shell/route.svelte'
+  import { date, word } from '../../lib/words.svelte'
   import Warrants from '../entries/Warrants.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'

@@ -1,7 +1,7 @@
 <!-- The doubts that keep rows back. One tap answers a question for all its rows, and the plan is made again. -->
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { word } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { word } from '../../lib/words.svelte'
   import { t } from '../words'
   import type { Upload } from './upload.svelte'
   import { t as leaving } from './words'

@@ -1,6 +1,6 @@
 <!-- The photo files of a list. The node decides which line each belongs to. -->
 <script lang="ts">
-  import { photoTypes } from '../../photo'
+  import { photoTypes } from '../../camera/photo'
   import { t } from '../words'
   import { countLines } from './findings'
   import type { Upload } from './upload.svelte'

@@ -1,7 +1,7 @@
 <!-- Each person as the node read them, beside the source row, with what the import does. -->
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { word } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { word } from '../../lib/words.svelte'
   import { differences, type Said, told } from '../entries/told'
   import Differences from '../parts/Differences.svelte'
   import Lines from '../parts/Lines.svelte'

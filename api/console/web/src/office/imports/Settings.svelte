@@ -1,6 +1,6 @@
 <!-- The values for the lines that lack a field: first those that the node asks for, then the optional ones. -->
 <script lang="ts">
-  import { word } from '../../words.svelte'
+  import { word } from '../../lib/words.svelte'
   import Input from '../parts/Input.svelte'
   import { t } from '../words'
   import type { Setting } from './kinds'

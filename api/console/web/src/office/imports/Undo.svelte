@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import { moment } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { moment } from '../../lib/words.svelte'
   import { confirmCost } from '../lifecycle/cost'
   import Fault from '../parts/Fault.svelte'
   import Form from '../parts/Form.svelte'

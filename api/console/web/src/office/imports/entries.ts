@@ -1,4 +1,4 @@
-import { answer, api } from '../../api'
+import { answer, api } from '../../lib/api'
 import { listActions, listCategories, listDocumentTypes, listSexes } from '../choices'
 import { ahead } from '../entries/draft.svelte'
 import { t } from '../words'

@@ -1,5 +1,5 @@
-import type { Schemas } from '../../api'
-import { convertAtNode, jpeg, longest } from '../../photo'
+import type { Schemas } from '../../lib/api'
+import { convertAtNode, jpeg, longest } from '../../camera/photo'
 import { encoded } from '../bytes'
 import type { PhotoFiles } from './photos'
 

@@ -1,5 +1,5 @@
-import type { Schemas } from '../../api'
-import { word } from '../../words.svelte'
+import type { Schemas } from '../../lib/api'
+import { word } from '../../lib/words.svelte'
 import { ruled } from '../faults'
 import { t } from '../words'
 

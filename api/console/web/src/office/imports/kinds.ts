@@ -1,4 +1,4 @@
-import type { Schemas } from '../../api'
+import type { Schemas } from '../../lib/api'
 import type { Choices } from '../choices'
 
 /** A field that the administrator can supply for the lines that lack it. */

@@ -1,4 +1,4 @@
-import type { Schemas } from '../../api'
+import type { Schemas } from '../../lib/api'
 import { listCandidates } from '../faults'
 import type { Choices } from '../choices'
 import type { Kind } from './kinds'

@@ -1,4 +1,4 @@
-import { answer, api, type Schemas } from '../../api'
+import { answer, api, type Schemas } from '../../lib/api'
 import { AlertWatch } from '../alerts/watch.svelte'
 import { Sending } from '../send.svelte'
 import { listFaces } from './faces'

@@ -1,4 +1,4 @@
-import { answer, api, Refused, type Schemas } from '../../api'
+import { answer, api, Refused, type Schemas } from '../../lib/api'
 import { save } from '../audit/save'
 import { encoded } from '../bytes'
 import { refuseFields } from '../faults'

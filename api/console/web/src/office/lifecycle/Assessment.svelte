@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { answer, api, Refused, type Schemas } from '../../api'
-  import { to } from '../../route.svelte'
-  import InFavour from '../../second/InFavour.svelte'
+  import { answer, api, Refused, type Schemas } from '../../lib/api'
+  import { to } from '../../shell/route.svelte'
+  import InFavour from '../../stop/InFavour.svelte'
   import { instant, through } from '../entries/draft.svelte'
   import { told } from '../entries/told'
   import Form from '../parts/Form.svelte'

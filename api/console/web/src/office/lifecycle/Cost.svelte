@@ -1,7 +1,7 @@
 <!-- Shows the cost of a change inside the question that precedes it. -->
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { Schemas } from '../../api'
+  import type { Schemas } from '../../lib/api'
   import { describeCost, readCost } from './cost'
   import { t } from './words'
 

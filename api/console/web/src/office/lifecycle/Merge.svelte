@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import { answer, api, Refused, type Schemas } from '../../api'
-  import { date, listed, word } from '../../words.svelte'
+  import { answer, api, Refused, type Schemas } from '../../lib/api'
+  import { date, listed, word } from '../../lib/words.svelte'
   import { askAboutConflicts, refuseConflicts, writeLink } from '../entries/link'
   import { differences } from '../entries/told'
   import { fields } from '../faults'

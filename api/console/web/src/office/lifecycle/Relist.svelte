@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { instant, through } from '../entries/draft.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'

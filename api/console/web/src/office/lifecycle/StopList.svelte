@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import InFavour from '../../second/InFavour.svelte'
+  import type { Schemas } from '../../lib/api'
+  import InFavour from '../../stop/InFavour.svelte'
   import { describeCall, describePlace } from './stops'
   import { t } from './words'
 

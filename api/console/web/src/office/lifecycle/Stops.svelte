@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { session } from '../../session.svelte'
-  import { country, listed } from '../../words.svelte'
+  import { session } from '../../account/session.svelte'
+  import { country, listed } from '../../lib/words.svelte'
   import PostsToCall from '../parts/PostsToCall.svelte'
   import StopList from './StopList.svelte'
   import { listPartnersToCall, readStops } from './stops'

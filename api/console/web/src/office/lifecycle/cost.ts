@@ -1,4 +1,4 @@
-import { answer, api, Refused, type Schemas } from '../../api'
+import { answer, api, Refused, type Schemas } from '../../lib/api'
 import { describePlace } from './stops'
 import { t } from './words'
 

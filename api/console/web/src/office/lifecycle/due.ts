@@ -1,5 +1,5 @@
-import { answer, api, type Schemas } from '../../api'
-import { session } from '../../session.svelte'
+import { answer, api, type Schemas } from '../../lib/api'
+import { session } from '../../account/session.svelte'
 import { horizonDays } from './horizon'
 import { readStops } from './stops'
 

@@ -1,5 +1,5 @@
-import type { Schemas } from '../../api'
-import { session } from '../../session.svelte'
+import type { Schemas } from '../../lib/api'
+import { session } from '../../account/session.svelte'
 import { isSameOffice } from '../services'
 
 export const isSameOwner = (a: Schemas['Origin'] | undefined, b: Schemas['Origin']) =>

@@ -1,6 +1,6 @@
-import { answer, api, type Schemas } from '../../api'
-import { session } from '../../session.svelte'
-import { age, country, moment } from '../../words.svelte'
+import { answer, api, type Schemas } from '../../lib/api'
+import { session } from '../../account/session.svelte'
+import { age, country, moment } from '../../lib/words.svelte'
 import { t } from './words'
 
 /** How long an ending waits to learn who is held, in milliseconds. */

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { to } from '../../route.svelte'
-  import { country, word } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { to } from '../../shell/route.svelte'
+  import { country, word } from '../../lib/words.svelte'
   import { groupRepeats, ruled } from '../faults'
   import { t as lifecycle } from '../lifecycle/words'
   import Cost from '../lifecycle/Cost.svelte'

@@ -1,4 +1,4 @@
-import { answer, api, type Schemas } from '../../api'
+import { answer, api, type Schemas } from '../../lib/api'
 import { ahead } from '../entries/draft.svelte'
 import { confirmCost } from '../lifecycle/cost'
 import { Sending } from '../send.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { advice } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { advice } from '../../lib/words.svelte'
   import { t } from '../words'
 
   /** What a change does to the entries on the list. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import { colon } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { colon } from '../../lib/words.svelte'
   import Ask from '../parts/Ask.svelte'
   import Shown from '../parts/Shown.svelte'
   import { Reading } from '../read.svelte'

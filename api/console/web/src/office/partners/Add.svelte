@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { answer, api } from '../../api'
+  import { answer, api } from '../../lib/api'
   import { findTerms, isRestricting } from '../decisions/terms'
   import TermsFields from '../decisions/TermsFields.svelte'
   import { t as decisions } from '../decisions/words'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { Schemas } from '../../api'
-  import { t as common } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { t as common } from '../../lib/words.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'

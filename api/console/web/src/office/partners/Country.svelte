@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
+  import { answer, api, type Schemas } from '../../lib/api'
   import Shown from '../parts/Shown.svelte'
   import { Reading } from '../read.svelte'
   import { day, t } from '../words'

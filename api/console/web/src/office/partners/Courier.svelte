@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../api'
-  import { country } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { country } from '../../lib/words.svelte'
   import { encoded } from '../bytes'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import { country, listed, moment } from '../../words.svelte'
-  import { to } from '../../route.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { country, listed, moment } from '../../lib/words.svelte'
+  import { to } from '../../shell/route.svelte'
   import Ask from '../parts/Ask.svelte'
   import Shown from '../parts/Shown.svelte'
   import Table from '../parts/Table.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../api'
-  import Problem from '../../parts/Problem.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import Problem from '../../ui/Problem.svelte'
   import { save } from '../audit/save'
   import { Sending } from '../send.svelte'
   import { t } from '../words'

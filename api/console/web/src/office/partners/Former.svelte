@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { answer, api } from '../../api'
-  import { country as nameCountry } from '../../words.svelte'
+  import { answer, api } from '../../lib/api'
+  import { country as nameCountry } from '../../lib/words.svelte'
   import Ask from '../parts/Ask.svelte'
   import { Sending } from '../send.svelte'
   import Export from './Export.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { country, t as common } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { country, t as common } from '../../lib/words.svelte'
   import Ask from '../parts/Ask.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../api'
-  import { country } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { country } from '../../lib/words.svelte'
   import Cost from '../lifecycle/Cost.svelte'
   import Ask from '../parts/Ask.svelte'
   import { Sending } from '../send.svelte'

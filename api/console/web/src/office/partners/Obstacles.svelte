@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { country } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { country } from '../../lib/words.svelte'
   import { t } from './words'
   import type fr from './words/fr'
 

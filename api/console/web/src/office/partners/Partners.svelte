@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import { age, country, moment, t as common } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { age, country, moment, t as common } from '../../lib/words.svelte'
   import Displaced from '../alerts/Displaced.svelte'
   import Decisions from '../decisions/Decisions.svelte'
   import { kindsVersion } from '../lifecycle/stops'

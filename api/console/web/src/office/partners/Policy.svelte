@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import { country, listed, moment, t as common } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { country, listed, moment, t as common } from '../../lib/words.svelte'
   import OfficeWarnings from '../accounts/OfficeWarnings.svelte'
   import Limits from '../decisions/Limits.svelte'
   import TermsTable from '../decisions/TermsTable.svelte'

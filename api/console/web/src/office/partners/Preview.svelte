@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../api'
-  import { colon, country, word } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { colon, country, word } from '../../lib/words.svelte'
   import { told } from '../entries/told'
   import Fault from '../parts/Fault.svelte'
   import Lines from '../parts/Lines.svelte'

@@ -1,4 +1,4 @@
-import { answer, api, type Schemas } from '../../api'
+import { answer, api, type Schemas } from '../../lib/api'
 import { confirmCost } from '../lifecycle/cost'
 import type { Sending } from '../send.svelte'
 

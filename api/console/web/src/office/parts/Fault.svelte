@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { Refused, Unreachable } from '../../api'
-  import { advice, word } from '../../words.svelte'
+  import { Refused, Unreachable } from '../../lib/api'
+  import { advice, word } from '../../lib/words.svelte'
   import { fields, ruled, shared } from '../faults'
   import { t } from '../words'
 

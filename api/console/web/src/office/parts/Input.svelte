@@ -2,7 +2,7 @@
   import { untrack } from 'svelte'
   import type { HTMLInputAttributes } from 'svelte/elements'
   import { shared } from '../faults'
-  import DateField from '../../parts/DateField.svelte'
+  import DateField from '../../ui/DateField.svelte'
 
   type Props = {
     label: string

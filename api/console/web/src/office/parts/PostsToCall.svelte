@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Middleware } from 'openapi-fetch'
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import { session } from '../../session.svelte'
-  import { country, moment } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { session } from '../../account/session.svelte'
+  import { country, moment } from '../../lib/words.svelte'
   import { isOutOfSight, Reading } from '../read.svelte'
   import { t } from './words'
 

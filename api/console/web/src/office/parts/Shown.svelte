@@ -1,8 +1,8 @@
 <script lang="ts" generics="T">
   import { type Snippet, untrack } from 'svelte'
-  import { Unreachable } from '../../api'
-  import { session } from '../../session.svelte'
-  import { age } from '../../words.svelte'
+  import { Unreachable } from '../../lib/api'
+  import { session } from '../../account/session.svelte'
+  import { age } from '../../lib/words.svelte'
   import type { Reading } from '../read.svelte'
   import { t } from '../words'
   import Fault from './Fault.svelte'

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import { to } from '../../route.svelte'
-  import { session } from '../../session.svelte'
-  import { date, moment, t as common } from '../../words.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { to } from '../../shell/route.svelte'
+  import { session } from '../../account/session.svelte'
+  import { date, moment, t as common } from '../../lib/words.svelte'
   import Ask from '../parts/Ask.svelte'
   import Shown from '../parts/Shown.svelte'
   import Table from '../parts/Table.svelte'

@@ -1,8 +1,8 @@
 <!-- The one-time passwords of an import, to be printed and cut into strips. -->
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import type { Schemas } from '../../api'
-  import { printPage } from '../../second/print'
+  import type { Schemas } from '../../lib/api'
+  import { printPage } from '../../stop/print'
   import Table from '../parts/Table.svelte'
   import { t as common } from '../words'
   import { slipStyle } from './slipstyle'

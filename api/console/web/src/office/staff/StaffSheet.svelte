@@ -1,6 +1,6 @@
 <!-- Imports a staff sheet: its problems or its plan, and then the one-time passwords. -->
 <script lang="ts">
-  import { word } from '../../words.svelte'
+  import { word } from '../../lib/words.svelte'
   import { groupRepeats, nameLines } from '../faults'
   import Fault from '../parts/Fault.svelte'
   import Table from '../parts/Table.svelte'

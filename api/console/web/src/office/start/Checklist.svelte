@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { to } from '../../route.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { to } from '../../shell/route.svelte'
   import './start.css'
   import { t } from './words'
 

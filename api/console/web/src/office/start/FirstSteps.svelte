@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
+  import { answer, api, type Schemas } from '../../lib/api'
 
   // This part only asks the node. The checklist and its words are loaded if a step is missing.
   const pause = 3000

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import { to } from '../../route.svelte'
+  import { to } from '../../shell/route.svelte'
   import Ask from '../parts/Ask.svelte'
   import Fault from '../parts/Fault.svelte'
   import Table from '../parts/Table.svelte'

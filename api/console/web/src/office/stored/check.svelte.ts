@@ -1,4 +1,4 @@
-import { answer, api, Refused, type Schemas } from '../../api'
+import { answer, api, Refused, type Schemas } from '../../lib/api'
 import { Sending } from '../send.svelte'
 
 type Finding = Schemas['FaceFinding'] & { repaired?: boolean }

@@ -1,4 +1,4 @@
-import { session } from '../../session.svelte'
+import { session } from '../../account/session.svelte'
 
 export const pageSize = 50
 /** The most rows that the node gives in one answer, and so the most in a selection. */

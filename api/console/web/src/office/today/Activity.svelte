@@ -1,6 +1,6 @@
 <!-- The day's four figures, each with its chart by hour. Posts.svelte has the same numbers as tables. -->
 <script lang="ts">
-  import type { Schemas } from '../../api'
+  import type { Schemas } from '../../lib/api'
   import { findPost, formatCount, formatHour, measures, namePost } from './counts'
   import { t } from './words'
 

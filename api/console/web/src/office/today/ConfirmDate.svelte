@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { answer, api, Refused, type Schemas } from '../../api'
-  import Problem from '../../parts/Problem.svelte'
-  import { session } from '../../session.svelte'
-  import { lang, word } from '../../words.svelte'
+  import { answer, api, Refused, type Schemas } from '../../lib/api'
+  import Problem from '../../ui/Problem.svelte'
+  import { session } from '../../account/session.svelte'
+  import { lang, word } from '../../lib/words.svelte'
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { t } from './words'

@@ -1,7 +1,7 @@
 <!-- Shows one answer of the node. If it could not be read again, it says so and how old the rest is. -->
 <script lang="ts" generics="T">
   import type { Snippet } from 'svelte'
-  import { moment } from '../../words.svelte'
+  import { moment } from '../../lib/words.svelte'
   import type { Source } from './source'
   import { t } from './words'
 

@@ -1,7 +1,7 @@
 <!-- The day's figures by post, and those of the chosen post by hour. -->
 <script lang="ts">
-  import type { Schemas } from '../../api'
-  import { moment } from '../../words.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { moment } from '../../lib/words.svelte'
   import Table from '../parts/Table.svelte'
   import { findPost, formatCount, formatHour, measures, namePost } from './counts'
   import { t } from './words'

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { to } from '../../route.svelte'
-  import { queue } from '../../second/queue.svelte'
-  import Row from '../../second/Row.svelte'
-  import { findGroup, groups, isDangerous } from '../../second/triage'
+  import { to } from '../../shell/route.svelte'
+  import { queue } from '../../stop/queue.svelte'
+  import Row from '../../stop/Row.svelte'
+  import { findGroup, groups, isDangerous } from '../../stop/triage'
   import Items from './Items.svelte'
   import { t } from './words'
 

@@ -1,8 +1,8 @@
 // Turns the cluster's status into what somebody has to do.
-import type { Schemas } from '../../api'
-import { to } from '../../route.svelte'
-import { session } from '../../session.svelte'
-import { advice, age, country, moment } from '../../words.svelte'
+import type { Schemas } from '../../lib/api'
+import { to } from '../../shell/route.svelte'
+import { session } from '../../account/session.svelte'
+import { advice, age, country, moment } from '../../lib/words.svelte'
 import { listServiceFlags } from '../accounts/flags'
 import { describeProblems } from '../cluster/problems'
 import { maxBackupAge, maxListAge } from '../cluster/limits'

@@ -1,5 +1,5 @@
-import type { Schemas } from '../../api'
-import { lang, moment } from '../../words.svelte'
+import type { Schemas } from '../../lib/api'
+import { lang, moment } from '../../lib/words.svelte'
 import { t } from './words'
 
 type Post = Schemas['PostActivity']

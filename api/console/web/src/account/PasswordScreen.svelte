@@ -1,0 +1,5 @@
+<script lang="ts">
+  import NewPassword from './NewPassword.svelte'
+</script>
+
+<NewPassword isChosen />

@@ -1,0 +1,18 @@
+<script lang="ts">
+  import { traveller } from './traveller.svelte'
+  import { t } from '../lib/words.svelte'
+  import FromDocument from './FromDocument.svelte'
+  import TextField from './TextField.svelte'
+
+  let open = $state(Boolean(traveller.father || traveller.mother || traveller.place))
+</script>
+
+<details bind:open>
+  <summary>{t('person.more')}</summary>
+  <TextField field="father" />
+  <TextField field="mother" />
+  <FromDocument field="parents" bind:marked={traveller.fromDocument} />
+  <TextField field="place" />
+  <p class="hint">{t('person.place.hint')}</p>
+  <FromDocument field="birth_place" bind:marked={traveller.fromDocument} />
+</details>

@@ -1,0 +1,36 @@
+<script lang="ts">
+  import { tick } from 'svelte'
+  import { desk, type Loss } from './desk.svelte'
+  import { listQuestions } from './question'
+  import { traveller } from './traveller.svelte'
+  import { t } from '../lib/words.svelte'
+  import HeldScan from './HeldScan.svelte'
+
+  // Asks before something is lost. The safe answer has the focus, and Escape gives it too.
+  let { loss, step }: { loss: Loss; step: 'next' | 'edit' } = $props()
+  let dialog: HTMLDialogElement
+  // Only the officer knows whether a scan is the document that was asked for, or the next traveller's.
+  const mayBeAnswer = $derived(loss === 'unanswered' && desk.held && traveller.lead && listQuestions(traveller.lead).includes('document'))
+  const skips = $derived(desk.unfinished && traveller.lead?.outcome === 'refer' && traveller.undecided.length)
+
+  async function goBack() {
+    const chosen = loss === 'verdict'
+    dialog.close()
+    desk.question = null
+    await tick()
+    if (chosen) document.querySelector<HTMLElement>('.verdict button.main')?.focus()
+  }
+</script>
+
+<dialog class="question" aria-labelledby="question-title" aria-describedby="question-more" bind:this={dialog} oncancel={goBack}
+  {@attach (element) => element.showModal()}>
+  <h2 id="question-title">{t(`loss.${loss}`)}</h2>
+  <p id="question-more">
+    {t(loss === 'unanswered' && traveller.needsRetake ? 'loss.photo.more' : `loss.${loss}.more`)} {skips ? t('loss.skipped') : ''}
+    {loss === 'unanswered' && traveller.lead?.question_receipt ? t('loss.unanswered.noted') : ''}
+  </p>
+  <HeldScan />
+  <button type="button" class="main" onclick={goBack}>{t('loss.back')}</button>
+  {#if mayBeAnswer}<button type="button" onclick={() => desk.answerWithHeldScan()}>{t('loss.unanswered.same')}</button>{/if}
+  <button type="button" onclick={() => desk.takeStep(step)}>{t(`loss.${step}`)}</button>
+</dialog>

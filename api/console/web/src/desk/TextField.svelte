@@ -1,0 +1,14 @@
+<script lang="ts">
+  import { traveller } from './traveller.svelte'
+  import { t } from '../lib/words.svelte'
+
+  // One line of text about the traveller.
+  let { field }: { field: 'name' | 'number' | 'father' | 'mother' | 'place' } = $props()
+  const isNumber = $derived(field === 'number')
+</script>
+
+<div class="field">
+  <label for={field}>{t(`person.${field}`)}</label>
+  <input id={field} bind:value={traveller[field]} maxlength={isNumber ? 120 : 200} autocomplete="off"
+    autocapitalize={isNumber ? 'characters' : 'words'} spellcheck="false" dir="auto" />
+</div>

@@ -1,4 +1,0 @@
-import { extend } from '../words.svelte'
-
-/** The words of a candidate's folded details. */
-export const t = await extend({ fr: () => import('./words/fr'), en: () => import('./words/en'), pt: () => import('./words/pt') })

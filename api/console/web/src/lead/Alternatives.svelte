@@ -1,0 +1,29 @@
+<script lang="ts">
+  import type { Schemas } from '../lib/api'
+  import { desk } from '../desk/desk.svelte'
+  import { chooseRequest, listQuestions } from '../desk/question'
+  import { traveller } from '../desk/traveller.svelte'
+  import { t } from '../lib/words.svelte'
+  import CannotAnswer from '../desk/CannotAnswer.svelte'
+
+  // What the officer can do when the first question gets no answer. A question that got none before can still be answered.
+  let { lead }: { lead: Schemas['Lead'] } = $props()
+  const questions = $derived(listQuestions(lead, traveller.failedPhotos))
+  const first = $derived(questions[0])
+  const photoFailed = $derived(chooseRequest(lead, traveller.failedPhotos) === 'photo.failed')
+  const others = $derived(new Set([...questions.slice(photoFailed ? 0 : 1), ...traveller.unanswerable]))
+  const cameBack = $derived((first === 'parents' || first === 'birthplace') && traveller.readAnswer(first))
+</script>
+
+{#if !desk.unfinished}
+  {#if cameBack}<p class="problem" role="status">{t('ask.no_answer', { button: t('ask.unable') })}</p>{/if}
+  {#if first}<CannotAnswer {lead} question={first} />{/if}
+  {#if others.size}
+    <div class="otherwise">
+      <p class="hint">{t(first ? 'ask.instead' : 'ask.later')}</p>
+      {#each others as question (question)}
+        <button type="button" class="quiet" onclick={() => desk.answer(question)}>{t(`ask.${question}.go`)}</button>
+      {/each}
+    </div>
+  {/if}
+{/if}

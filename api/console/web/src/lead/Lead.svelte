@@ -1,0 +1,82 @@
+<script lang="ts">
+  import type { Schemas } from '../lib/api'
+  import { findPhotoCue, isConcealed, readOutcome } from './outcome'
+  import { chooseRequest } from '../desk/question'
+  import { chooseAnswer } from '../referral/referral'
+  import { addRootClass } from '../ui/rootclass'
+  import { session } from '../account/session.svelte'
+  import { traveller } from '../desk/traveller.svelte'
+  import { advice, listed, t, word } from '../lib/words.svelte'
+  import Alternatives from './Alternatives.svelte'
+  import Basis from './Basis.svelte'
+  import Cards from './Cards.svelte'
+  import CannotAnswer from '../desk/CannotAnswer.svelte'
+  import Dangers from './Dangers.svelte'
+  import Decision from '../referral/Decision.svelte'
+  import Findings from './Findings.svelte'
+  import Namesakes from './Namesakes.svelte'
+  import NextStep from './NextStep.svelte'
+  import Outcome from './Outcome.svelte'
+  import Searched from './Searched.svelte'
+
+  let { lead }: { lead: Schemas['Lead'] } = $props()
+  const kinds = ['face', 'name', 'birth', 'document'] as const
+  const missing = $derived(kinds.filter((k) => !traveller.asked.includes(k)))
+  const names = (of: readonly Schemas['EvidenceKind'][]) => listed(of.map((k) => t(`kind.${k}`)))
+  const faulty = $derived(!findPhotoCue(lead) && lead.faces.find((f) => f.quality.advice?.fr)?.quality.advice)
+  // A scan does not stop at the form, so what is odd about its lines is said here. The expiry has a cue of its own.
+  const oddities = $derived(lead.mrz?.advice?.filter((a) => a.code !== 'document_expired') ?? [])
+  const cues = $derived([...lead.cues.flatMap(wordCue), ...oddities.map((a) => advice(a.advice))])
+  const visible = $derived(lead.candidates.filter((c) => !isConcealed(c)))
+  const namesakes = $derived(lead.candidates.filter(isConcealed).flatMap((c) => traveller.verdicts[c.entry_id] ?? []))
+  const forms = $derived(session.may('verdicts.give') ? traveller.verdicts : {})
+  let barHeight = $state(0)
+
+  function wordCue({ code, reason, document_only }: Schemas['Cue']): string[] {
+    // These requests say it already.
+    const request = chooseRequest(lead, traveller.failedPhotos)
+    const isSaid = traveller.needsRetake || request === 'photo.again' || request === 'photo.failed'
+    if (isSaid && code === findPhotoCue(lead)?.code) return []
+    if (code !== 'face_not_compared') return [word('cue', code, reason)]
+    if (document_only) return [t('cue.face_not_compared.document')]
+    return [t(lead.faces.length ? 'cue.face_not_compared.one' : 'cue.face_not_compared')]
+  }
+
+  const answer = $derived(chooseAnswer(lead, traveller.verdicts))
+  $effect(() => addRootClass('shows-result'))
+  $effect(() => (traveller.undecided.length ? addRootClass('asks-verdict') : undefined))
+</script>
+
+<section class="lead" aria-labelledby="lead-title" style:--bar-height="{barHeight}px">
+  <Searched {lead} />
+  {#if !answer}
+    <Outcome {lead} failedPhotos={traveller.failedPhotos} isFaceUnchecked={traveller.isFaceUnchecked} needsRetake={traveller.needsRetake}
+      ticket={traveller.ticket} />
+  {/if}
+  <Dangers candidates={visible} forms={traveller.verdicts} />
+  {#if answer}<Decision {answer} {lead} />{/if}
+  {#if (lead.outcome === 'need_more' || lead.outcome === 'not_checked') && !answer}<Alternatives {lead} />{/if}
+  {#if traveller.needsRetake}<CannotAnswer {lead} question="photo" />{/if}
+
+  {#if !visible.length}<Findings documents={lead.documents} {forms} titled={readOutcome(lead) !== 'document'} />{/if}
+  {#if cues.length}
+    <div class="problem">
+      <strong><span aria-hidden="true">▲</span> {t('cue.title')}</strong>
+      <ul>{#each cues as cue, i (i)}<li>{cue}</li>{/each}</ul>
+    </div>
+  {/if}
+
+  <Cards candidates={visible} {forms} truncated={lead.truncated} probe={traveller.photo?.url} />
+  {#if visible.length}<Findings documents={lead.documents} {forms} />{/if}
+  <Namesakes forms={namesakes} />
+  {#if lead.outcome !== 'need_more'}
+    <p class="compared">
+      {t('lead.used', { what: names(traveller.asked) })}
+      {#if missing.length}{t('lead.unused', { what: names(missing) })}{/if}
+      {#if lead.outcome === 'none'}{t('lead.none.not')}{/if}
+    </p>
+  {/if}
+  {#if faulty}<p class={lead.outcome === 'need_more' ? 'hint' : 'problem'}>{t('lead.better', { advice: advice(faulty) })}</p>{/if}
+  <Basis {lead} />
+  <NextStep {lead} bind:height={barHeight} />
+</section>

@@ -1,0 +1,50 @@
+<!-- Each line of a candidate's evidence, and what else its entry says. -->
+<script lang="ts">
+  import type { Schemas } from '../../lib/api'
+  import { findLanguage } from '../outcome'
+  import { advice, country, word } from '../../lib/words.svelte'
+  import { t } from './words'
+
+  let { candidate: c }: { candidate: Schemas['Candidate'] } = $props()
+  const others = $derived(c.names.slice(1))
+  const lines = $derived(c.evidence.map((e) => ({ e, side: e.side === 'undecided' ? 'neutral' : e.side }) as const))
+  const signs = { for: '+', against: '−', neutral: '=' }
+
+  function wordLine(e: Schemas['Evidence']): string {
+    const p = e.params ?? {}
+    return [
+      word('evidence', e.code, e.reason),
+      p.common && t('more.common'),
+      p.kind === 'weak' && t('more.weak'),
+      p.photos === 'differ' && t('more.differ'),
+      (p.status === 'lost' || p.status === 'stolen') && e.side === 'for' && t('more.lost'),
+      p.stated && t('more.stated'),
+    ].filter(Boolean).join(' ')
+  }
+</script>
+
+<ul class="evidence">
+  {#each lines as { e, side }, i (i)}
+    <li class={side}>
+      <span class="sign" aria-hidden="true">{signs[side]}</span><span><span class="side">{t(`card.${side}`)}</span> {wordLine(e)}</span>
+    </li>
+  {/each}
+</ul>
+{#each c.adjustments as a (a.code)}
+  {#if word('adjust', a.code, '')}<p class="hint">{word('adjust', a.code, a.reason)}</p>{/if}
+{/each}
+{#if others.length}
+  <p>
+    {t('card.alias', { names: '' })}{#each others as n, i (i)}{i ? ' · ' : ''}<bdi lang={findLanguage(n)}>{n.full}</bdi>{/each}
+  </p>
+{/if}
+{#if c.parents?.father}<p>{t('card.father', { name: '' })}<bdi>{c.parents.father}</bdi></p>{/if}
+{#if c.parents?.mother}<p>{t('card.mother', { name: '' })}<bdi>{c.parents.mother}</bdi></p>{/if}
+{#if c.would_settle.length}
+  <h3>{t('card.settle')}</h3>
+  <ul>{#each c.would_settle as s (s.code)}<li>{advice(s.advice)}</li>{/each}</ul>
+{/if}
+<p class="hint">
+  {#if c.origin}{t('card.origin', { owner: `${country(c.origin.country)}, ${c.origin.authority}` })}<br />{/if}
+  <span class="id">{t('card.entry', { id: c.entry_id, revision: c.revision })}</span>
+</p>

@@ -1,0 +1,4 @@
+import { extend } from '../../lib/words.svelte'
+
+/** The words of a candidate's folded details. */
+export const t = await extend({ fr: () => import('./words/fr'), en: () => import('./words/en'), pt: () => import('./words/pt') })

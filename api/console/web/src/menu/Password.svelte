@@ -1,5 +1,0 @@
-<script lang="ts">
-  import NewPassword from '../screens/NewPassword.svelte'
-</script>
-
-<NewPassword isChosen />

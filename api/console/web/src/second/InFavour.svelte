@@ -1,9 +1,0 @@
-<!-- What speaks for a stopped traveller, such as another face. -->
-<script lang="ts">
-  import type { Schemas } from '../api'
-  import Evidence from '../parts/Evidence.svelte'
-
-  let { lines = [] }: { lines?: Schemas['Advice'][] } = $props()
-</script>
-
-<Evidence persons={[{ entry_ids: [], lines: lines.map((text) => ({ side: 'against', text })) }]} />

@@ -1,0 +1,68 @@
+<script lang="ts">
+  import { onMount } from 'svelte'
+  import { allowed, route, to } from './route.svelte'
+  import type { Screen } from './screens'
+  import { session } from '../account/session.svelte'
+  import { sections } from './sections'
+  import { describeWaiting } from './waiting'
+  import { t } from './words'
+
+  const all = $derived(allowed())
+  const current = $derived(route.screen)
+
+  // An officer has a few plain tabs. Others have sections, in a sidebar on a wide screen and in rows on a tablet.
+  // On a phone one row slides sideways, and a button unfolds it.
+  const long = $derived(all.length > 3 && session.me?.role !== 'officer')
+  $effect(() => {
+    document.body.classList.toggle('with-sidebar', long)
+    return () => document.body.classList.remove('with-sidebar')
+  })
+  let unfolded = $state(false)
+  let nav = $state<HTMLElement>()
+  let width = $state(0)
+  $effect(() => {
+    void [session.waiting, width] // its number widens the row, turning the tablet shortens it
+    const link = current && nav?.querySelector<HTMLElement>('[aria-current]')
+    // The row begins with a whole tab. It alone is moved: whoever reads further down stays there.
+    if (!nav) return
+    const tabs = [...nav.querySelectorAll('a')]
+    const room = nav.clientWidth
+    const end = link ? link.offsetLeft + link.offsetWidth : 0
+    nav.scrollLeft = tabs.find((tab) => end - tab.offsetLeft <= room)?.offsetLeft ?? 0
+  })
+
+  // What could not be loaded is loaded when its screen is opened.
+  onMount(() => all.forEach((s) => s.watch?.().catch(() => {})))
+</script>
+
+{#snippet icon(path: string)}<svg viewBox="0 0 24 24" aria-hidden="true"><path d={path} /></svg>{/snippet}
+
+{#snippet tab(s: Screen, path = '')}
+  <a href={to(s.at)} aria-current={s === current ? 'page' : undefined} onclick={() => (unfolded = false)}>
+    {#if path}{@render icon(path)}{/if}{t(s.title)}{#if s.waiting?.()}<span class="count" aria-hidden="true">{s.waiting()}</span>{/if}
+  </a>
+{/snippet}
+
+{#if all.length > 1}
+  <nav class="screens" class:long class:unfolded aria-label={t('nav.label')}>
+    {#if long}<p class="brand"><img src="/icon.svg" alt="" width="34" height="34" />{t('app.title')}</p>{/if}
+    <div bind:this={nav} bind:clientWidth={width}>
+      {#each sections as section (section.name)}
+        {@const inside = all.filter((s) => s.in === section.name)}
+        {@const name = t(`nav.${section.name}`)}
+        {#if long && inside.length}
+          <div class="section" role="group" aria-label={name}>
+            {#if inside.length > 1}<div class="section-name" aria-hidden="true">{@render icon(section.icon)}<span>{name}</span></div>{/if}
+            {#each inside as s (s.at)}{@render tab(s, inside.length > 1 ? '' : section.icon)}{/each}
+          </div>
+        {:else}
+          {#each inside as s (s.at)}{@render tab(s)}{/each}
+        {/if}
+      {/each}
+    </div>
+    {#if long}
+      <button type="button" class="quiet" aria-expanded={unfolded} onclick={() => (unfolded = !unfolded)}>{t('nav.more')}</button>
+    {/if}
+  </nav>
+  <p class="unseen" role="status">{describeWaiting()}</p>
+{/if}

@@ -1,0 +1,9 @@
+<!-- What speaks for a stopped traveller, such as another face. -->
+<script lang="ts">
+  import type { Schemas } from '../lib/api'
+  import Evidence from '../lead/Evidence.svelte'
+
+  let { lines = [] }: { lines?: Schemas['Advice'][] } = $props()
+</script>
+
+<Evidence persons={[{ entry_ids: [], lines: lines.map((text) => ({ side: 'against', text })) }]} />

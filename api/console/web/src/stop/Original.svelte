@@ -1,0 +1,32 @@
+<script lang="ts">
+  import type { Schemas } from '../lib/api'
+  import { moment } from '../lib/words.svelte'
+  import { decodePhoto } from './attachment.svelte'
+  import { listRows } from './comparison'
+  import Comparison from './Comparison.svelte'
+  import { t } from './words'
+
+  // What the officer sent, once the second line has corrected it.
+  let { attachment: a }: { attachment: Schemas['Attachment'] } = $props()
+  const rows = $derived(listRows({ state: a.state, traveller: a.original }, null))
+  const showPhoto = (image: string) => (element: HTMLImageElement) => {
+    const url = URL.createObjectURL(decodePhoto(image))
+    element.src = url
+    return () => URL.revokeObjectURL(url)
+  }
+</script>
+
+{#if a.corrected_at}
+  <details class="original">
+    <summary>{t('correct.original', { by: a.corrected_by ?? '', time: moment(a.corrected_at) })}</summary>
+    {#if rows.length}<Comparison {rows} />{:else}<p>{t('correct.nothing')}</p>{/if}
+    {#each a.original?.photos ?? [] as photo, i (i)}
+      <img alt={t(photo.of_document ? 'papers.photo' : 'photo.title')} {@attach showPhoto(photo.image)} />
+    {/each}
+  </details>
+{/if}
+
+<style>
+  details { margin: 0 0 .5rem; }
+  img { max-width: 45%; max-height: 10rem; margin: .5rem .5rem 0 0; border-radius: .5rem; }
+</style>

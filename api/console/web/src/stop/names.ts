@@ -1,0 +1,49 @@
+import type { Schemas } from '../lib/api'
+import { readFacts } from '../referral/facts'
+import { nameMeasure } from '../referral/instruction'
+import { session } from '../account/session.svelte'
+import { nameVerdict } from '../lead/verdict.svelte'
+import { advice, age, country, moment } from '../lib/words.svelte'
+import { findStart } from './triage'
+import { t } from './words'
+
+/** Names an account by its login. Where the node knows none, as for an edge post's, the end of the id tells accounts apart. */
+export const nameAccount = (id: string, login: string | undefined) => login ?? `…${id.slice(-6)}`
+
+/** Reports whether a record was closed because its passenger never came. */
+export const isAbsent = ({ status, steps }: Schemas['Adjudication']) =>
+  status === 'inconclusive' && Boolean(steps.filter((step) => !step.late && !step.void).at(-1)?.did_not_come)
+
+/** Words one verdict of a record. */
+export function nameStep(step: Schemas['VerdictStep'], onDocument: boolean): string {
+  if (step.splits) return t('split.step')
+  return step.did_not_come ? t('absent.said') : nameVerdict(step.verdict, onDocument)
+}
+
+/** Says how a record stands, with the last thing that followed a hit. */
+export function nameStatus(record: Schemas['Adjudication']): string {
+  if (record.attention === 'skipped') return t(record.unsettled ? 'attention.question' : 'attention.skipped')
+  if (isAbsent(record)) return t('absent.said')
+  const last = record.follow_ups?.at(-1)
+  return nameVerdict(record.status, !!record.document) + (last ? ` · ${nameMeasure(last.measure, last.escaped)}` : '')
+}
+
+/** Words the one order for a stop's traveller in a few words. */
+export function nameOrder({ instruction: { order, action, title }, measure }: Schemas['TravellerStop']): string {
+  if (measure && (order === 'act' || order === 'none')) return t(`measure.${measure}`)
+  return action ? t(`action.${action}`) : advice(title)
+}
+
+/** Says how old the list of a record's entry is, if its owner is late. */
+export function describeListAge(record: Schemas['Adjudication']): string[] {
+  const partners = readFacts(record)?.stamp.partners ?? []
+  const late = partners.filter((p) => (p.late || p.quarantine) && record.entry_id.startsWith(`${p.origin}-`))
+  return late.map((p) => t('stale.partner', { country: country(p.origin), age: age(p.age_ms) }))
+}
+
+/** Says where a traveller is and how long he has waited, or where and when he was. */
+export function describeStay(record: Schemas['Adjudication']): string {
+  const post = record.post || t('status.nopost')
+  if (record.stop?.at_post) return t('queue.since', { post, age: age(session.nodeNow - findStart(record)) })
+  return t('queue.at', { post, time: moment(record.searched_at) })
+}

@@ -1,0 +1,27 @@
+// The words of a hit report, for its owner and for the bureau that lets it leave.
+import type { Schemas } from '../lib/api'
+import { nameMeasure } from '../referral/instruction'
+import { nameVerdict } from '../lead/verdict.svelte'
+import { advice, moment } from '../lib/words.svelte'
+import { t } from './words'
+
+const join = (...parts: (string | false | undefined)[]) => parts.filter(Boolean).join(' · ')
+
+/** Says what has become of a report's traveller. */
+export function nameReport({ verdict, did_not_come, on_document, measure, escaped }: Schemas['HitReport']): string {
+  return join(did_not_come ? t('absent.said') : nameVerdict(verdict, on_document), measure && nameMeasure(measure, escaped))
+}
+
+/** Gives the rest of a report, so that a bureau sees everything that would leave. */
+export function describeReport(report: Schemas['HitReport']): string {
+  const { ticket, on_document, action, stopped_at, had_custody, calls_owner, other_findings = [] } = report
+  return join(
+    ticket && `№ ${ticket}`,
+    on_document && t('referred.unknown'),
+    stopped_at && t('reports.stopped', { time: moment(stopped_at) }),
+    action && t('reports.action', { action: t(`action.${action}`) }),
+    had_custody && !report.measure?.match(/arrested|handed_over/) && t('reports.custody'),
+    calls_owner && t('reports.calls'),
+    ...other_findings.map(advice),
+  )
+}
