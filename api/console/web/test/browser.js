@@ -97,7 +97,7 @@ export async function accessible(page, where) {
   await page.evaluate(() => Promise.allSettled(document.getAnimations().filter((a) => a.effect.getComputedTiming().endTime < Infinity).map((a) => a.finished)))
   // What a bar covers can be scrolled out from beneath it.
   const stick = (position) =>
-    page.evaluate((p) => document.querySelectorAll('.bar, .go, .pinned, .docked').forEach((e) => (e.style.position = p)), position)
+    page.evaluate((p) => document.querySelectorAll('.bar, .go, .docked').forEach((e) => (e.style.position = p)), position)
   await stick('static')
   const found = await page.evaluate(async () => {
     // Every rule runs; resultTypes only spares axe describing the elements that pass.
@@ -107,10 +107,17 @@ export async function accessible(page, where) {
   })
   await stick('')
   assert.deepEqual(found, [], where)
-  const small = await page.evaluate(() => [...document.querySelectorAll('button, a[href], input:not(.unseen), select, textarea, summary, .button')]
-    .filter((e) => e.checkVisibility() && !e.matches('.skip, [type=checkbox], dd a, section a')).map((e) => [e, e.getBoundingClientRect()])
-    .filter(([, r]) => r.width < 44 || r.height < 44).map(([e, r]) => `${e.outerHTML.slice(0, 80)} ${r.width}x${r.height}`))
-  assert.deepEqual(small, [], `${where}: touch targets below 44 px`)
+  const small = await page.evaluate(() => {
+    // With a mouse on a wide screen, the frame and the office are denser. The border's screens are not.
+    const hasMouse = matchMedia('(pointer: fine) and (min-width: 75rem)').matches
+    const findLeast = (e) => (hasMouse && e.closest(':root.dense, nav.long, [role=search]') ? 32 : 44)
+    return [...document.querySelectorAll('button, a[href], input:not(.unseen), select, textarea, summary, .button')]
+      .filter((e) => e.checkVisibility() && !e.matches('.skip, [type=checkbox], dd a, section a'))
+      .map((e) => [e, e.getBoundingClientRect()])
+      .filter(([e, r]) => Math.min(r.width, r.height) < findLeast(e))
+      .map(([e, r]) => `${e.outerHTML.slice(0, 80)} ${r.width}x${r.height}`)
+  })
+  assert.deepEqual(small, [], `${where}: targets that are too small`)
 }
 
 /** Fails where the smallest tablets would have to move a page sideways. */

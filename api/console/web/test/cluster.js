@@ -71,9 +71,10 @@ export class Cluster {
     })
   }
 
-  /** A neighbour with one node. */
-  static neighbour(country, post) {
-    return Cluster.make(country, (c) => c.add(`${country.toLowerCase()}-1`, ['init'], ['faces.engine=off', `node.post=${post}`]))
+  /** A neighbour with one node, which compares faces only if asked to. */
+  static neighbour(country, post, { comparesFaces = false } = {}) {
+    const settings = [...(comparesFaces ? faceSettings : ['faces.engine=off']), `node.post=${post}`]
+    return Cluster.make(country, (c) => c.add(`${country.toLowerCase()}-1`, ['init'], settings))
   }
 
   /** An edge post that compares faces, and reaches its home at an address. */

@@ -45,7 +45,7 @@ test('an officer screens a bus, sees its alert first, prints it and refers it', 
   await page.setViewportSize(sizes.tablet)
   await page.emulateMedia({ media: 'print', colorScheme: 'dark' })
   const printed = await page.locator('body').innerText()
-  assert.match(printed, /Zerbinetta WXOHALT[^]*Si l’identité est confirmée[^]*Peut être armée[^]*manifest\.awa/)
+  assert.match(printed, /Zerbinetta WXOHALT[^]*Si c’est confirmé[^]*Peut être armée[^]*manifest\.awa/)
   assert.doesNotMatch(printed, /Imprimer|XOBUS/)
   await shot(page, 'manifest-print')
   await page.emulateMedia({ media: 'screen', colorScheme: 'light' })

@@ -1,9 +1,9 @@
 <script lang="ts">
+  import { t } from '../lib/words.svelte'
+  import { describeWaiting } from '../shell/waiting'
   import Password from '../ui/Password.svelte'
   import Problem from '../ui/Problem.svelte'
   import { idleMinutes, session } from './session.svelte'
-  import { describeWaiting } from '../shell/waiting'
-  import { t } from '../lib/words.svelte'
 
   let password = $state('')
   let busy = $state(false)

@@ -1,8 +1,9 @@
 <script lang="ts">
   import { Refused } from '../lib/api'
+  import { t } from '../passkey/words'
+  import Icon from '../ui/Icon.svelte'
   import Password from '../ui/Password.svelte'
   import Problem from '../ui/Problem.svelte'
-  import { t } from '../passkey/words'
   import { session } from './session.svelte'
 
   // isChosen: the person has asked for the change, and no one-time password demands it.
@@ -60,7 +61,7 @@
     <Password id="new" label={t('change.new')} bind:value={next} complete="new-password" hint={t('change.hint')} wrong={wrong.next} focus={!!known} />
     <Password id="again" label={t('change.again')} bind:value={again} complete="new-password" wrong={wrong.again} />
     <Problem of={failure} />
-    {#if cut}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('change.cut')}</p>{/if}
+    {#if cut}<p class="problem" role="alert"><Icon /> {t('change.cut')}</p>{/if}
     <button class="main" disabled={busy}>{t('change.go')}</button>
   </form>
   {#if !isChosen}<button class="quiet" onclick={() => session.leave()}>{t('lock.other')}</button>{/if}

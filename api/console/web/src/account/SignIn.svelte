@@ -1,11 +1,13 @@
 <script lang="ts">
+  import { Check } from 'lucide'
+  import { traveller } from '../desk/traveller.svelte'
   import { Unreachable } from '../lib/api'
+  import { t } from '../lib/words.svelte'
+  import Icon from '../ui/Icon.svelte'
   import Languages from '../ui/Languages.svelte'
   import Password from '../ui/Password.svelte'
   import Problem from '../ui/Problem.svelte'
   import { session } from './session.svelte'
-  import { traveller } from '../desk/traveller.svelte'
-  import { t } from '../lib/words.svelte'
 
   // Whoever was signed in when the session ended most likely goes on.
   let login = $state(session.next ? '' : (session.me?.name ?? ''))
@@ -34,10 +36,10 @@
   {#if session.me && !traveller.empty}<p>{t('signin.kept')}</p>{/if}
   {#if session.me && session.unsent}
     <p class="problem">
-      <span aria-hidden="true">▲</span> {t('signin.unsent', { n: session.unsent, name: session.me.name })} {t('leave.unsent')}
+      <Icon /> {t('signin.unsent', { n: session.unsent, name: session.me.name })} {t('leave.unsent')}
     </p>
   {/if}
-  {#if session.renewed}<p class="fine" role="status"><span aria-hidden="true">✓</span> {t('signin.changed')}</p>{/if}
+  {#if session.renewed}<p class="fine" role="status"><Icon of={Check} /> {t('signin.changed')}</p>{/if}
   <form onsubmit={go}>
     <div class="field">
       <label for="login">{t('signin.login')}</label>

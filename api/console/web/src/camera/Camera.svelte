@@ -5,11 +5,13 @@
 </script>
 
 <script lang="ts">
+  import { Camera, Check, type IconNode, RefreshCw, X } from 'lucide'
   import { onMount } from 'svelte'
+  import { advice, t } from '../lib/words.svelte'
+  import Icon from '../ui/Icon.svelte'
   import { takeBestFrame, wait, watchFrames } from './frames'
   import { type Guidance, guide } from './guidance'
   import { explainUnreadable, type Photo, photoTypes, shrink } from './photo'
-  import { advice, t } from '../lib/words.svelte'
   import Shutter from './Shutter.svelte'
 
   // taken gets a photo that is still being made, which takes a cheap tablet a moment.
@@ -141,9 +143,9 @@
   })
 </script>
 
-{#snippet tool(label: string, icon: string, onclick: () => void)}
+{#snippet tool(label: string, icon: IconNode, onclick: () => void)}
   <button type="button" class="quiet" aria-label={label} title={label} {onclick}>
-    {#if isDocked}<svg viewBox="0 0 24 24" aria-hidden="true"><path d={icon} /></svg>{:else}{label}{/if}
+    {#if isDocked}<Icon of={icon} />{:else}{label}{/if}
   </button>
 {/snippet}
 
@@ -156,22 +158,22 @@
         <ellipse cx="50" cy="48" rx="24" ry="33" />
       </svg>
       <p role="status">
-        {#if isFrozen}<span aria-hidden="true">▲</span> {t('photo.frozen')}
-        {:else if guidance}<span aria-hidden="true">▲</span> {advice(guidance)}
-        {:else if guidance === null}<span aria-hidden="true">✓</span> {t('photo.aimed')}
+        {#if isFrozen}<Icon /> {t('photo.frozen')}
+        {:else if guidance}<Icon /> {advice(guidance)}
+        {:else if guidance === null}<Icon of={Check} /> {t('photo.aimed')}
         {:else}{t('photo.guide')}{/if}
       </p>
     </div>
     <div class="row shoot">
-      {@render tool(t('photo.close'), 'M6 6l12 12M18 6 6 18', close)}
+      {@render tool(t('photo.close'), X, close)}
       {#if hasShutter}<Shutter enabled={canShoot()} onclick={shoot} />{/if}
-      {@render tool(t('photo.turn'), 'M4 11a8 8 0 0 1 15-3M19 3v5h-5M20 13a8 8 0 0 1-15 3M5 21v-5h5', turn)}
+      {@render tool(t('photo.turn'), RefreshCw, turn)}
     </div>
   </div>
 {:else}
   <div class="start">
-    <button type="button" class="camera" onclick={open}>
-      <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M3 8h4l2-3h6l2 3h4v11H3z" /><circle cx="12" cy="13" r="3.500" /></svg>{t('photo.open')}
+    <button type="button" onclick={open}>
+      <Icon of={Camera} />{t('photo.open')}
     </button>
     <label class="button">
       <input type="file" class="unseen" accept={photoTypes} onchange={pick} />{t('photo.upload')}
@@ -179,7 +181,7 @@
   </div>
   {#if trouble}
     <p class="problem" role="alert">
-      <span aria-hidden="true">▲</span> {trouble === 'unreadable' ? explainUnreadable(failure) : t(`photo.${trouble}`)}
+      <Icon /> {trouble === 'unreadable' ? explainUnreadable(failure) : t(`photo.${trouble}`)}
     </p>
   {/if}
 {/if}

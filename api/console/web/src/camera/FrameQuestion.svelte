@@ -1,7 +1,7 @@
 <script lang="ts">
   import { traveller } from '../desk/traveller.svelte'
-  import { guardUnread } from '../ui/unread.svelte'
   import { t } from '../lib/words.svelte'
+  import { guardUnread } from '../ui/unread.svelte'
 
   // Shows the frame that would rule somebody out. Escape counts as no.
   let { answer }: { answer: (isTraveller: boolean) => void } = $props()

@@ -1,7 +1,8 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
   import { traveller } from '../desk/traveller.svelte'
+  import type { Schemas } from '../lib/api'
   import { t } from '../lib/words.svelte'
+  import Icon from '../ui/Icon.svelte'
 
   let { onface }: { onface: () => void } = $props()
   const photo = $derived(traveller.photo!)
@@ -26,5 +27,5 @@
       onclick={() => choose(box)}><span aria-hidden="true">{i + 1}</span></button>
   {/each}
 </div>
-{#if traveller.boxes.length > 1}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('photo.several')}</p>{/if}
+{#if traveller.boxes.length > 1}<p class="problem" role="alert"><Icon /> {t('photo.several')}</p>{/if}
 <button type="button" class="quiet" onclick={() => traveller.show(null)}>{t('photo.again')}</button>

@@ -1,6 +1,6 @@
 import { api, patiently, Refused } from '../lib/api'
-import type { Cutout } from './cutout'
 import { advice, t } from '../lib/words.svelte'
+import type { Cutout } from './cutout'
 
 /** What a file chooser offers. Some systems don't know the later ones as images. */
 export const photoTypes = 'image/*,application/pdf,.heic,.heif,.hif,.avif,.jp2,.j2k,.tif,.tiff,.jfif,.pdf'

@@ -1,6 +1,6 @@
 // A frame that a search took by itself may show a bystander. It can find somebody, but rules nobody out until the officer has seen it.
-import type { Schemas } from '../lib/api'
 import { findPhotoCue } from '../lead/outcome'
+import type { Schemas } from '../lib/api'
 import { listReferable } from '../referral/referral'
 
 /** Reports whether the face in a search may have ruled out somebody whom the papers brought up. */

@@ -1,15 +1,15 @@
 <script lang="ts">
-  import { desk } from './desk.svelte'
+  import Camera from '../camera/Camera.svelte'
   import type { Photo } from '../camera/photo'
-  import type { Question } from './question'
-  import { traveller } from './traveller.svelte'
+  import Picture from '../camera/Picture.svelte'
   import { t } from '../lib/words.svelte'
   import BirthFields from './BirthFields.svelte'
-  import Camera from '../camera/Camera.svelte'
+  import { desk } from './desk.svelte'
   import DocumentFields from './DocumentFields.svelte'
   import FromDocument from './FromDocument.svelte'
-  import Picture from '../camera/Picture.svelte'
+  import type { Question } from './question'
   import TextField from './TextField.svelte'
+  import { traveller } from './traveller.svelte'
 
   // The camera or the fields that answer one question.
   let { question }: { question: Question } = $props()

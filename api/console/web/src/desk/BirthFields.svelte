@@ -1,7 +1,7 @@
 <script lang="ts">
   import { completeYear, splitTypedDate } from '../lib/dates'
-  import { traveller } from './traveller.svelte'
   import { t } from '../lib/words.svelte'
+  import { traveller } from './traveller.svelte'
 
   // The traveller's date of birth. With required, the year must be given. next is the id of the field that follows a whole date.
   let { hint, required = false, next = '' }: { hint: string; required?: boolean; next?: string } = $props()

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Schemas } from '../lib/api'
+  import { t } from '../lib/words.svelte'
   import { desk } from './desk.svelte'
   import { listQuestions, type Question } from './question'
   import { traveller } from './traveller.svelte'
-  import { t } from '../lib/words.svelte'
 
   let { lead, question }: { lead: Schemas['Lead']; question: Question } = $props()
   // Papers would give the date of birth, so one tap answers both requests.

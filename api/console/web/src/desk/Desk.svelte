@@ -1,34 +1,33 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { desk, usualReason } from './desk.svelte'
+  import { session } from '../account/session.svelte'
+  import Camera from '../camera/Camera.svelte'
+  import FrameQuestion from '../camera/FrameQuestion.svelte'
+  import Picture from '../camera/Picture.svelte'
+  import Shutter from '../camera/Shutter.svelte'
+  import Lead from '../lead/Lead.svelte'
+  import Searched from '../lead/Searched.svelte'
+  import { t } from '../lib/words.svelte'
+  import OtherNodes from '../shell/OtherNodes.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import Problem from '../ui/Problem.svelte'
   import Answer from './Answer.svelte'
   import BirthFields from './BirthFields.svelte'
-  import Camera from '../camera/Camera.svelte'
   import CannotAnswer from './CannotAnswer.svelte'
+  import { desk, usualReason } from './desk.svelte'
   import DocumentFields from './DocumentFields.svelte'
   import Example from './Example.svelte'
   import Family from './Family.svelte'
-  import FrameQuestion from '../camera/FrameQuestion.svelte'
   import HeldScan from './HeldScan.svelte'
-  import Lead from '../lead/Lead.svelte'
   import LossQuestion from './LossQuestion.svelte'
-  import OtherNodes from '../shell/OtherNodes.svelte'
   import Papers from './Papers.svelte'
-  import Picture from '../camera/Picture.svelte'
-  import Problem from '../ui/Problem.svelte'
-  import Searched from '../lead/Searched.svelte'
-  import Shutter from '../camera/Shutter.svelte'
   import TextField from './TextField.svelte'
-  import Why from './Why.svelte'
-  import { session } from '../account/session.svelte'
   import { traveller } from './traveller.svelte'
-  import { t } from '../lib/words.svelte'
+  import Why from './Why.svelte'
 
   const busy = $derived(traveller.busy)
   /** The camera shows a document. A tablet cannot run it for the face at the same time. */
   let filming = $state(false)
-  /** Chrome has inert only from version 102. Before that, a form that must take no key is hidden. */
-  const hasInert = 'inert' in HTMLElement.prototype
 
   function search(e?: SubmitEvent) {
     e?.preventDefault()
@@ -62,9 +61,7 @@
 
 <main id="content" class="desk" class:answered={traveller.state === 'answered'} class:reading={desk.reading}>
   {#if desk.reading}<p class="scanning" role="status">{t('scan.reading')}</p>{/if}
-  <!-- A wide screen shows the form beside the result, where one key would put an unfinished result away. -->
-  <form class="probe" onsubmit={search} oninput={noteInput} autocomplete="off" aria-labelledby="form-title" inert={!!desk.unfinished}
-    style:visibility={desk.unfinished && !hasInert ? 'hidden' : undefined}>
+  <form class="probe" onsubmit={search} oninput={noteInput} autocomplete="off" aria-labelledby="form-title">
     {#if traveller.answering && traveller.lead}
       <Searched lead={traveller.lead} editable={false} />
       <Answer question={traveller.answering} />
@@ -87,7 +84,7 @@
     <div class="go">
       {#if traveller.state !== 'answered'}<HeldScan />{/if}
       {#if traveller.state === 'waiting'}
-        <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('form.waiting')}</p>
+        <p class="problem" role="alert"><Icon /> {t('form.waiting')}</p>
         <OtherNodes withRadio />
       {:else if !session.reachable}
         <OtherNodes withRadio />
@@ -96,7 +93,7 @@
         <label class="upload">{t('form.upload', { size: Math.ceil(traveller.upload.bytes / 1000), seconds })}<progress></progress></label>
       {/if}
       {#if desk.obstacle && (desk.obstacle !== 'empty' || traveller.empty)}
-        <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t(`form.${desk.obstacle}`)}</p>
+        <p class="problem" role="alert"><Icon /> {t(`form.${desk.obstacle}`)}</p>
       {/if}
       {#if traveller.portraitRefused}<Problem of={traveller.problem} about={t('papers.photo')} />
       {:else if !traveller.boxes.length}<Problem of={traveller.problem} />{/if}

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { traveller } from './traveller.svelte'
   import { t } from '../lib/words.svelte'
   import FromDocument from './FromDocument.svelte'
   import TextField from './TextField.svelte'
+  import { traveller } from './traveller.svelte'
 
   let open = $state(Boolean(traveller.father || traveller.mother || traveller.place))
 </script>

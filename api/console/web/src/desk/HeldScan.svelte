@@ -1,9 +1,10 @@
 <script lang="ts">
-  import { desk } from './desk.svelte'
-  import { readName } from '../reader/lines'
   import { t } from '../lib/words.svelte'
+  import { readName } from '../reader/lines'
+  import Icon from '../ui/Icon.svelte'
+  import { desk } from './desk.svelte'
 </script>
 
 {#if desk.held}
-  <p class="problem held" role="status"><span aria-hidden="true">▲</span> {t('scan.held', { name: readName(desk.held) })}</p>
+  <p class="problem held" role="status"><Icon /> {t('scan.held', { name: readName(desk.held) })}</p>
 {/if}

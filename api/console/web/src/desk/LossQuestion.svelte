@@ -1,10 +1,10 @@
 <script lang="ts">
   import { tick } from 'svelte'
+  import { t } from '../lib/words.svelte'
   import { desk, type Loss } from './desk.svelte'
+  import HeldScan from './HeldScan.svelte'
   import { listQuestions } from './question'
   import { traveller } from './traveller.svelte'
-  import { t } from '../lib/words.svelte'
-  import HeldScan from './HeldScan.svelte'
 
   // Asks before something is lost. The safe answer has the focus, and Escape gives it too.
   let { loss, step }: { loss: Loss; step: 'next' | 'edit' } = $props()

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { explainUnreadable, photoTypes, shrink } from '../camera/photo'
-  import { traveller } from './traveller.svelte'
   import { country, regions, t } from '../lib/words.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import { traveller } from './traveller.svelte'
 
   // What else a document says: its photo, who issued it, and its holder's nationality and sex.
   let open = $state(Boolean(traveller.portrait || traveller.issuer || traveller.nationality || traveller.sex))
@@ -24,7 +25,7 @@
     </div>
   {:else}
     <label class="button"><input type="file" class="unseen" accept={photoTypes} onchange={pickPhoto} />{t('papers.photo.add')}</label>
-    {#if unreadable}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {explainUnreadable(unreadable)}</p>{/if}
+    {#if unreadable}<p class="problem" role="alert"><Icon /> {explainUnreadable(unreadable)}</p>{/if}
   {/if}
   {#each ['issuer', 'nationality'] as const as field (field)}
     <div class="field">

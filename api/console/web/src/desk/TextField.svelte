@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { traveller } from './traveller.svelte'
   import { t } from '../lib/words.svelte'
+  import { traveller } from './traveller.svelte'
 
   // One line of text about the traveller.
   let { field }: { field: 'name' | 'number' | 'father' | 'mother' | 'place' } = $props()

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { session } from '../account/session.svelte'
-  import { traveller, usualPurpose } from './traveller.svelte'
   import { t } from '../lib/words.svelte'
+  import { traveller, usualPurpose } from './traveller.svelte'
 
   let { usual }: { usual: string } = $props()
   const purpose = $derived(traveller.purpose || usualPurpose())

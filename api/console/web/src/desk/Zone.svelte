@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { Check } from 'lucide'
   import { untrack } from 'svelte'
   import { answer, api, Refused, type Schemas } from '../lib/api'
-  import { traveller, zoneLines } from './traveller.svelte'
   import { advice, country, date, t } from '../lib/words.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import { traveller, zoneLines } from './traveller.svelte'
 
   let reading = $state.raw<Schemas['MrzReading'] | null>(null)
   let refused = $state.raw<Schemas['Advice'] | null>(null)
@@ -75,7 +77,7 @@
 </div>
 
 <div aria-live="polite">
-  {#if refused}<p class="problem"><span aria-hidden="true">▲</span> {advice(refused)}</p>{/if}
+  {#if refused}<p class="problem"><Icon /> {advice(refused)}</p>{/if}
   {#if reading}
     {@const r = reading.result}
     <dl class="read">
@@ -85,12 +87,12 @@
       {#if r.nationality}<div><dt>{t('zone.nationality')}</dt><dd>{country(r.nationality)}</dd></div>{/if}
       {#if r.expiry}<div><dt>{t('zone.expiry')}</dt><dd>{date(r.expiry)}</dd></div>{/if}
     </dl>
-    {#if expired}<p class="problem"><strong><span aria-hidden="true">▲</span> {advice(expired.advice)}</strong></p>{/if}
+    {#if expired}<p class="problem"><strong><Icon /> {advice(expired.advice)}</strong></p>{/if}
     {#if reading.consistent}
-      {#if !expired && !doubtful}<p class="fine"><span aria-hidden="true">✓</span> {t('zone.good')}</p>{/if}
+      {#if !expired && !doubtful}<p class="fine"><Icon of={Check} /> {t('zone.good')}</p>{/if}
     {:else}
       <div class="problem" {@attach (fault) => void (traveller.problem && fault.scrollIntoView({ block: 'center' }))}>
-        <strong><span aria-hidden="true">▲</span> {t('zone.bad')}</strong>
+        <strong><Icon /> {t('zone.bad')}</strong>
         <ul>{#each r.advice?.filter((a) => a !== expired) ?? [] as a (a.code)}<li>{advice(a.advice)}</li>{/each}</ul>
       </div>
     {/if}

@@ -1,13 +1,13 @@
 import { tick } from 'svelte'
-import { readOutcome } from '../lead/outcome'
-import type { Photo } from '../camera/photo'
-import { answerFields, type Question } from './question'
-import { countForeign } from '../reader/layout'
-import { continueLines, isOneLine, shareLine, splitLines } from '../reader/lines'
 import { session } from '../account/session.svelte'
-import { traveller, zoneLines } from './traveller.svelte'
+import type { Photo } from '../camera/photo'
+import { readOutcome } from '../lead/outcome'
 import type { VerdictForm } from '../lead/verdict.svelte'
 import { t } from '../lib/words.svelte'
+import { countForeign } from '../reader/layout'
+import { continueLines, isOneLine, shareLine, splitLines } from '../reader/lines'
+import { answerFields, type Question } from './question'
+import { traveller, zoneLines } from './traveller.svelte'
 
 /** Gives the reason that counts when none was typed. */
 export const usualReason = () => session.me?.usual_reason || [t('why.reason.default'), session.me?.post].filter(Boolean).join(', ')

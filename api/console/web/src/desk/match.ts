@@ -1,7 +1,7 @@
-import { answer, api, Refused, type Schemas } from '../lib/api'
 import { cutOutFace } from '../camera/cutout'
-import { isFaceMissed } from '../lead/outcome'
 import { base64, type Photo } from '../camera/photo'
+import { isFaceMissed } from '../lead/outcome'
+import { answer, api, Refused, type Schemas } from '../lib/api'
 
 /** A photo of a search, with the face that was chosen among several. */
 export type ProbePhoto = { photo: Photo; face: Schemas['Box'] | null; source: 'live' | 'document' }

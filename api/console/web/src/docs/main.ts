@@ -1,5 +1,4 @@
 import { mount } from 'svelte'
-import '../ui/app.css'
 import { theme } from '../ui/theme'
 import Docs from './Docs.svelte'
 import './docs.css'

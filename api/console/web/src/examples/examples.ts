@@ -1,8 +1,8 @@
 // One traveller for each outcome of a search in the list of `vigie demo` (cmd/internal/cli/demo/cast.go).
-import { answer, api } from '../lib/api'
 import { shrink } from '../camera/photo'
 import type { Question } from '../desk/question'
 import type { traveller } from '../desk/traveller.svelte'
+import { answer, api } from '../lib/api'
 
 export type Example = {
   id: 'none' | 'face' | 'name' | 'passport' | 'partner' | 'stolen' | 'question' | 'unsettled' | 'paperless'

@@ -1,13 +1,16 @@
 <script lang="ts">
+  import { CornerDownRight } from 'lucide'
   import type { Schemas } from '../lib/api'
+  import { colon, t } from '../lib/words.svelte'
+  import EntryNow from '../referral/EntryNow.svelte'
   import { readFacts } from '../referral/facts'
   import { referrals } from '../referral/referrals.svelte'
   import { isRaised, type Standing } from '../referral/standing'
-  import { colon, t, word } from '../lib/words.svelte'
-  import EntryNow from '../referral/EntryNow.svelte'
+  import Line from '../ui/Line.svelte'
 
   // What an entry asks for. The lead's action counts only until the candidate has a record.
-  let { candidate, record }: { candidate: Schemas['Candidate']; record?: Standing } = $props()
+  // label names a further warrant of the person.
+  let { candidate, record, label = '' }: { candidate: Schemas['Candidate']; record?: Standing; label?: string } = $props()
   const action = $derived.by(() => {
     if (!record) return candidate.action
     const order = record.instruction?.order
@@ -17,11 +20,10 @@
 </script>
 
 {#if !record && candidate.may_have_expired}
-  <p class="action"><span aria-hidden="true">▲</span> {t('card.doubt')}</p>
+  <Line tone="warn">{t('card.doubt')}</Line>
 {:else if action && action !== 'withheld'}
-  <p>
-    {t('card.action')}{colon()}<span class="action">{t(`action.${action}`)}</span>
-    <span class="category">({word('category', candidate.category)})</span>
-  </p>
+  <Line icon={CornerDownRight}><bdi>{label || t('card.action')}</bdi>{colon()}<b>{t(`action.${action}`)}</b></Line>
+{:else if label}
+  <Line icon={CornerDownRight}><bdi>{label}</bdi></Line>
 {/if}
 {#if record && record.id !== referrals.displayed}<EntryNow {record} before={candidate} />{/if}

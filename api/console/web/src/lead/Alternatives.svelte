@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
+  import CannotAnswer from '../desk/CannotAnswer.svelte'
   import { desk } from '../desk/desk.svelte'
   import { chooseRequest, listQuestions } from '../desk/question'
   import { traveller } from '../desk/traveller.svelte'
+  import type { Schemas } from '../lib/api'
   import { t } from '../lib/words.svelte'
-  import CannotAnswer from '../desk/CannotAnswer.svelte'
 
   // What the officer can do when the first question gets no answer. A question that got none before can still be answered.
   let { lead }: { lead: Schemas['Lead'] } = $props()

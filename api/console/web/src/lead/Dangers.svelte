@@ -1,9 +1,10 @@
 <script lang="ts">
   import type { Schemas } from '../lib/api'
+  import { colon, t } from '../lib/words.svelte'
   import { readEnding } from '../referral/facts'
+  import DangerTags from './DangerTags.svelte'
   import { groupByPerson } from './outcome'
   import type { VerdictForm } from './verdict.svelte'
-  import { colon, t } from '../lib/words.svelte'
   import Warnings from './Warnings.svelte'
 
   // The dangers of all who pass the threshold, and a reported document. Those may begin below the first screen, and this must not.
@@ -19,4 +20,4 @@
   {@const warrants = open.map((candidate) => ({ candidate, record: forms[candidate.entry_id]?.record }))}
   <Warnings {warrants} label={persons.length > 1 ? t('card.rank', { n: i + 1 }) + colon() : ''} part="dangers" />
 {/each}
-{#if persons.length && hasUnverified}<p class="document-note">{t('finding.unverified')}</p>{/if}
+{#if persons.length && hasUnverified}<DangerTags dangers={[t('finding.unverified')]} />{/if}

@@ -1,9 +1,9 @@
 <!-- The reports on the traveller's documents, each with its verdict. -->
 <script lang="ts">
   import type { Schemas } from '../lib/api'
+  import { advice, colon, t } from '../lib/words.svelte'
   import { readEnding } from '../referral/facts'
   import type { VerdictForm } from './verdict.svelte'
-  import { advice, colon, t } from '../lib/words.svelte'
   import Verdict from './Verdict.svelte'
 
   type Props = { documents?: Schemas['DocumentFinding'][]; forms: Record<string, VerdictForm>; titled?: boolean }

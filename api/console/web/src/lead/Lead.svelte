@@ -1,21 +1,21 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { findPhotoCue, isConcealed, readOutcome } from './outcome'
-  import { chooseRequest } from '../desk/question'
-  import { chooseAnswer } from '../referral/referral'
-  import { addRootClass } from '../ui/rootclass'
   import { session } from '../account/session.svelte'
-  import { traveller } from '../desk/traveller.svelte'
-  import { advice, listed, t, word } from '../lib/words.svelte'
-  import Alternatives from './Alternatives.svelte'
-  import Basis from './Basis.svelte'
-  import Cards from './Cards.svelte'
   import CannotAnswer from '../desk/CannotAnswer.svelte'
-  import Dangers from './Dangers.svelte'
+  import { chooseRequest } from '../desk/question'
+  import { traveller } from '../desk/traveller.svelte'
+  import { come, type Schemas } from '../lib/api'
+  import { advice, listed, t, word } from '../lib/words.svelte'
   import Decision from '../referral/Decision.svelte'
+  import { chooseAnswer } from '../referral/referral'
+  import Icon from '../ui/Icon.svelte'
+  import { addRootClass } from '../ui/rootclass'
+  import Alternatives from './Alternatives.svelte'
+  import Cards from './Cards.svelte'
+  import Dangers from './Dangers.svelte'
   import Findings from './Findings.svelte'
   import Namesakes from './Namesakes.svelte'
   import NextStep from './NextStep.svelte'
+  import { findPhotoCue, isConcealed, readOutcome } from './outcome'
   import Outcome from './Outcome.svelte'
   import Searched from './Searched.svelte'
 
@@ -30,7 +30,6 @@
   const visible = $derived(lead.candidates.filter((c) => !isConcealed(c)))
   const namesakes = $derived(lead.candidates.filter(isConcealed).flatMap((c) => traveller.verdicts[c.entry_id] ?? []))
   const forms = $derived(session.may('verdicts.give') ? traveller.verdicts : {})
-  let barHeight = $state(0)
 
   function wordCue({ code, reason, document_only }: Schemas['Cue']): string[] {
     // These requests say it already.
@@ -47,26 +46,22 @@
   $effect(() => (traveller.undecided.length ? addRootClass('asks-verdict') : undefined))
 </script>
 
-<section class="lead" aria-labelledby="lead-title" style:--bar-height="{barHeight}px">
+{#snippet dangers()}<Dangers candidates={visible} forms={traveller.verdicts} />{/snippet}
+
+<section class="lead" aria-labelledby="lead-title">
   <Searched {lead} />
-  {#if !answer}
+  {#if answer}
+    <Decision {answer} {lead} children={dangers} />
+  {:else}
     <Outcome {lead} failedPhotos={traveller.failedPhotos} isFaceUnchecked={traveller.isFaceUnchecked} needsRetake={traveller.needsRetake}
-      ticket={traveller.ticket} />
+      ticket={traveller.ticket} children={dangers} />
   {/if}
-  <Dangers candidates={visible} forms={traveller.verdicts} />
-  {#if answer}<Decision {answer} {lead} />{/if}
   {#if (lead.outcome === 'need_more' || lead.outcome === 'not_checked') && !answer}<Alternatives {lead} />{/if}
   {#if traveller.needsRetake}<CannotAnswer {lead} question="photo" />{/if}
 
   {#if !visible.length}<Findings documents={lead.documents} {forms} titled={readOutcome(lead) !== 'document'} />{/if}
-  {#if cues.length}
-    <div class="problem">
-      <strong><span aria-hidden="true">▲</span> {t('cue.title')}</strong>
-      <ul>{#each cues as cue, i (i)}<li>{cue}</li>{/each}</ul>
-    </div>
-  {/if}
-
   <Cards candidates={visible} {forms} truncated={lead.truncated} probe={traveller.photo?.url} />
+  {#each cues as cue, i (i)}<p class="problem"><Icon /> {cue}</p>{/each}
   {#if visible.length}<Findings documents={lead.documents} {forms} />{/if}
   <Namesakes forms={namesakes} />
   {#if lead.outcome !== 'need_more'}
@@ -77,6 +72,9 @@
     </p>
   {/if}
   {#if faulty}<p class={lead.outcome === 'need_more' ? 'hint' : 'problem'}>{t('lead.better', { advice: advice(faulty) })}</p>{/if}
-  <Basis {lead} />
-  <NextStep {lead} bind:height={barHeight} />
+  <details class="basis">
+    <summary>{t('lead.versions')}</summary>
+    {#await come(() => import('./details/Basis.svelte')) then part}<part.default {lead} />{/await}
+  </details>
+  <NextStep {lead} />
 </section>

@@ -1,19 +1,18 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import type { Schemas } from '../lib/api'
-  import { desk } from '../desk/desk.svelte'
-  import { readOutcome } from './outcome'
-  import { chooseRequest, listQuestions } from '../desk/question'
-  import { referrals } from '../referral/referrals.svelte'
   import { session } from '../account/session.svelte'
-  import { traveller } from '../desk/traveller.svelte'
-  import { guardUnread } from '../ui/unread.svelte'
-  import { moment, t } from '../lib/words.svelte'
+  import { desk } from '../desk/desk.svelte'
   import HeldScan from '../desk/HeldScan.svelte'
+  import { chooseRequest, listQuestions } from '../desk/question'
+  import { traveller } from '../desk/traveller.svelte'
+  import type { Schemas } from '../lib/api'
+  import { moment, t } from '../lib/words.svelte'
+  import { referrals } from '../referral/referrals.svelte'
+  import { guardUnread } from '../ui/unread.svelte'
+  import { readOutcome } from './outcome'
 
   // The bar below a result. Its main button is the one thing to do now, and it has none while a verdict waits to be saved.
-  // height is the bar's, in pixels.
-  let { lead, height = $bindable() }: { lead: Schemas['Lead']; height: number } = $props()
+  let { lead }: { lead: Schemas['Lead'] } = $props()
   const asksMore = $derived(traveller.hasOpenQuestion && !desk.unfinished)
   const question = $derived(traveller.needsRetake ? 'photo' : listQuestions(lead, traveller.failedPhotos)[0])
   const photoFailed = $derived(chooseRequest(lead, traveller.failedPhotos) === 'photo.failed')
@@ -64,7 +63,7 @@
   }
 </script>
 
-<div class="go" bind:offsetHeight={height} onclickcapture={unread.stopTap}>
+<div class="go" onclickcapture={unread.stopTap}>
   <HeldScan />
   {#if stops.length}
     <fieldset class="same-traveller">
@@ -80,7 +79,7 @@
     </fieldset>
   {/if}
   <div class="row steps-on">
-    <button type="button" class:main={done} class:quiet={asksMore} aria-disabled={unread.isActive}
+    <button type="button" class:main={done} class:quiet={asksMore || traveller.undecided.length > 0} aria-disabled={unread.isActive}
       onclick={() => desk.requestStep('next')}>{t('lead.next')}</button>
     {#if sending || traveller.undecided.length}
       <button type="button" class:main={desk.unfinished !== 'verdict'} aria-disabled={sending || unread.isActive} onclick={refer}>

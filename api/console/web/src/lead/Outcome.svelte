@@ -1,23 +1,35 @@
 <script lang="ts">
-  import { onMount } from 'svelte'
-  import type { Schemas } from '../lib/api'
-  import { findPhotoCue, groupByPerson, listPassing, readOutcome } from './outcome'
-  import { chooseRequest } from '../desk/question'
+  import { ArrowRight, Camera, Check, CircleEllipsis, CircleQuestionMark, FileX, type IconNode, TriangleAlert, Users } from 'lucide'
+  import { onMount, type Snippet } from 'svelte'
   import { session } from '../account/session.svelte'
+  import { chooseRequest } from '../desk/question'
+  import type { Schemas } from '../lib/api'
   import { advice, t, word } from '../lib/words.svelte'
+  import Banner from '../ui/Banner.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import type { Tone } from '../ui/tone'
+  import { findPhotoCue, groupByPerson, listPassing, readOutcome } from './outcome'
 
   // The outcome and what to do about it. Each has its own words, icon and colour.
-  type Props = { lead: Schemas['Lead']; failedPhotos?: number; isFaceUnchecked?: boolean; needsRetake?: boolean; ticket?: string }
-  let { lead, failedPhotos = 0, isFaceUnchecked = false, needsRetake = false, ticket }: Props = $props()
+  type Props = {
+    lead: Schemas['Lead']
+    failedPhotos?: number
+    isFaceUnchecked?: boolean
+    needsRetake?: boolean
+    ticket?: string
+    /** The dangers. */
+    children?: Snippet
+  }
+  let { lead, failedPhotos = 0, isFaceUnchecked = false, needsRetake = false, ticket, children }: Props = $props()
   const outcome = $derived(readOutcome(lead, isFaceUnchecked))
-  const icons = {
-    none: 'M3 12h18M14 5l7 7-7 7',
-    need_more: 'M3 3h18v15H9l-6 4zM9.500 8.500a2.500 2.500 0 1 1 2.500 2.500v1M12 15v.010',
-    unsettled: 'M4 8a3 3 0 1 0 6 0 3 3 0 1 0-6 0M14 8a3 3 0 1 0 6 0 3 3 0 1 0-6 0M2 20a5 5 0 0 1 10 0 5 5 0 0 1 10 0',
-    not_checked: 'M2 12a10 10 0 1 0 20 0 10 10 0 1 0-20 0M8 12h.010M12 12h.010M16 12h.010',
-    poor_photo: 'M3 8h4l2-3h6l2 3h4v11H3zM9 13a3 3 0 1 0 6 0 3 3 0 1 0-6 0',
-    refer: 'M12 2 1 21h22zM12 9v5M12 17.500v.010',
-    document: 'M5 2h14v20H5zM9 7l6 6M15 7l-6 6M9 18h6',
+  const looks: Record<typeof outcome, [IconNode, Tone]> = {
+    none: [ArrowRight, 'plain'],
+    need_more: [CircleQuestionMark, 'calm'],
+    unsettled: [Users, 'calm'],
+    not_checked: [CircleEllipsis, 'warn'],
+    poor_photo: [Camera, 'warn'],
+    refer: [TriangleAlert, 'danger'],
+    document: [FileX, 'danger'],
   }
   const heading = $derived.by(() => {
     if (outcome === 'need_more') return t('lead.title.more')
@@ -42,15 +54,13 @@
   })
 </script>
 
-<div class="outcome {outcome}">
-  <svg viewBox="0 0 24 24" aria-hidden="true"><path d={icons[outcome]} /></svg>
-  <div>
-    <h1 id="lead-title" tabindex="-1" aria-describedby="searched instruction" bind:this={title}>{heading}</h1>
-    {#if ticket}<p class="sent" role="status"><span aria-hidden="true">✓</span> {t('lead.sent')} <b>№ {ticket}</b></p>{/if}
-    <p id="instruction">{instruction}</p>
-    {#if outcome === 'need_more'}<p class="aside">{t('ask.routine')}</p>{/if}
-    {#if outcome === 'unsettled' || outcome === 'not_checked'}<p class="aside">{t(`lead.why.${outcome}`)}</p>{/if}
-    {#if needsRetake}<p class="aside">{t('ask.routine')}</p>{/if}
-    {#if lead.outcome === 'none' && lead.cleared}<p class="aside">{advice(lead.cleared.advice)}</p>{/if}
-  </div>
-</div>
+<Banner kind={outcome} icon={looks[outcome][0]} tone={looks[outcome][1]}>
+  <h1 id="lead-title" tabindex="-1" aria-describedby="searched instruction" bind:this={title}>{heading}</h1>
+  {#if ticket}<p class="sent" role="status"><Icon of={Check} /> {t('lead.sent')} <b>№ {ticket}</b></p>{/if}
+  <p id="instruction">{instruction}</p>
+  {#if outcome === 'need_more'}<p class="aside">{t('ask.routine')}</p>{/if}
+  {#if outcome === 'unsettled' || outcome === 'not_checked'}<p class="aside">{t(`lead.why.${outcome}`)}</p>{/if}
+  {#if needsRetake}<p class="aside">{t('ask.routine')}</p>{/if}
+  {#if lead.outcome === 'none' && lead.cleared}<p class="aside">{advice(lead.cleared.advice)}</p>{/if}
+  {@render children?.()}
+</Banner>

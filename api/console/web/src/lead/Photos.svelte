@@ -1,7 +1,9 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
+  import { ChevronRight, Minus, Plus } from 'lucide'
   import { session } from '../account/session.svelte'
-  import { t } from '../lib/words.svelte'
+  import type { Schemas } from '../lib/api'
+  import { colon, t } from '../lib/words.svelte'
+  import Icon from '../ui/Icon.svelte'
 
   // The traveller beside the list's photos. Both are enlarged and moved together, so
   // that the same detail can be compared.
@@ -20,6 +22,7 @@
   /** For each photo, the transform that gives its head the common size. A photo without one is shown whole. */
   const fits = $state<Record<string, string>>({})
   let showsWhole = $state(false)
+  let hasTools = $state(false)
 
   async function fit(src: string, loaded: Event) {
     if (src in fits || !session.may('match.run')) return
@@ -58,6 +61,7 @@
     const before = spread()
     fingers.set(e.pointerId, e)
     const { width, height } = e.currentTarget.getBoundingClientRect()
+    hasTools = true
     if (before) zoom(spread() / before)
     else move((last.clientX - e.clientX) / width, (last.clientY - e.clientY) / height)
     if (Math.hypot(last.clientX - e.clientX, last.clientY - e.clientY) > 2) dragged = true
@@ -66,10 +70,16 @@
 
   /** A detail that is touched comes to the middle, on both photos. */
   function touch(e: MouseEvent & { currentTarget: HTMLElement }) {
-    if (dragged) return
+    hasTools = true
+    if (dragged && e.detail) return
     const { left, top, width, height } = e.currentTarget.getBoundingClientRect()
-    move((e.clientX - left) / width - 0.5, (e.clientY - top) / height - 0.5)
+    // A key has touched no detail.
+    if (e.detail) move((e.clientX - left) / width - 0.5, (e.clientY - top) / height - 0.5)
     if (scale === 1) scale = step * step
+  }
+  function showOtherCut() {
+    showsWhole = !showsWhole
+    zoom(0)
   }
   function keys(e: KeyboardEvent) {
     const way = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] }[e.key]
@@ -80,34 +90,48 @@
 </script>
 
 {#snippet frame(src: string, words: string, failed?: () => void)}
-  <figure>
-    <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
-    <div class="frame" class:enlarged={scale > 1} onpointerdown={down} onpointermove={drag} onpointerup={up} onpointercancel={up} onpointerleave={up} onclick={touch}>
-      <div class="zoom" style:transform="scale({scale}) translate({-100 * x}%, {-100 * y}%)">
-        {#key src}
-          <img {src} alt="" draggable="false" onerror={failed} onload={(e) => fit(src, e)} style:transform={showsWhole ? '' : fits[src]} />
-        {/key}
-      </div>
-    </div>
-    <figcaption>{words}</figcaption>
-  </figure>
+  <button type="button" class="frame" class:enlarged={scale > 1} aria-label="{words}{colon()}{t('photo.touch')}" onclick={touch}
+    onpointerdown={down} onpointermove={drag} onpointerup={up} onpointercancel={up} onpointerleave={up}>
+    <span class="zoom" style:transform="scale({scale}) translate({-100 * x}%, {-100 * y}%)">
+      {#key src}
+        <img {src} alt="" draggable="false" onerror={failed} onload={(e) => fit(src, e)} style:transform={showsWhole ? '' : fits[src]} />
+      {/key}
+    </span>
+  </button>
+{/snippet}
+
+{#snippet shownPhoto(src: string, words: string)}
+  <figure>{@render frame(src, words)}<figcaption>{words}</figcaption></figure>
 {/snippet}
 
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div class="compare" onkeydown={keys}>
-  <div class="pair" class:many={others.length}>
-    {#if probe}{@render frame(probe, t('photo.title'))}{/if}
-    {#if absent.includes(face)}<div class="absent"><p>{t('lead.reference.absent')}</p><button type="button" class="quiet" onclick={() => (absent = absent.filter((f) => f !== face))}>{t('problem.again')}</button></div>
-    {:else}{@render frame(`/v1/entries/${entry}/faces/${face}/photo?consistency=local${receipt ? `&receipt=${receipt}` : ''}`, t('lead.reference'), () => absent.push(face))}{/if}
-    {#each others as { url, ofDocument } (url)}{@render frame(url, t(ofDocument ? 'papers.photo' : 'photo.title'))}{/each}
+  <div class="pair">
+    {#if probe}{@render shownPhoto(probe, t('photo.title'))}{/if}
+    {#each others as { url, ofDocument } (url)}{@render shownPhoto(url, t(ofDocument ? 'papers.photo' : 'photo.title'))}{/each}
+    <figure>
+      {#if absent.includes(face)}
+        <div class="absent">
+          <p>{t('lead.reference.absent')}</p>
+          <button type="button" class="quiet" onclick={() => (absent = absent.filter((f) => f !== face))}>{t('problem.again')}</button>
+        </div>
+      {:else}
+        {@const src = `/v1/entries/${entry}/faces/${face}/photo?consistency=local${receipt ? `&receipt=${receipt}` : ''}`}
+        {@render frame(src, t('lead.reference'), () => absent.push(face))}
+      {/if}
+      {#if faces.length > 1}
+        <button type="button" class="quiet next" aria-label={t('photo.other', { n: shown + 1, of: faces.length })}
+          onclick={() => (shown = (shown + 1) % faces.length)}><Icon of={ChevronRight} /></button>
+      {/if}
+      <figcaption>{t('lead.reference')}{faces.length > 1 ? ` · ${shown + 1}/${faces.length}` : ''}</figcaption>
+    </figure>
   </div>
-  <div class="tools" class:idle={scale === 1 && faces.length === 1 && !showsWhole}>
-    <button type="button" aria-label={t('photo.smaller')} disabled={scale === 1} onclick={() => zoom(1 / step)}>−</button>
-    <button type="button" aria-label={t('photo.larger')} disabled={scale === most} onclick={() => zoom(step)}>+</button>
-    <button type="button" onclick={() => (showsWhole = !showsWhole)}>{t(showsWhole ? 'photo.heads' : 'photo.whole')}</button>
-    {#if faces.length > 1}
-      <button type="button" onclick={() => (shown = (shown + 1) % faces.length)}>{t('photo.other', { n: shown + 1, of: faces.length })}</button>
-    {/if}
-    {#if probe && scale === 1}<span class="hint">{t('photo.touch')}</span>{/if}
-  </div>
+  <!-- A touch on a photo enlarges it and brings the tools. Until then, what differs has their room. -->
+  {#if hasTools}
+    <div class="tools">
+      <button type="button" aria-label={t('photo.smaller')} onclick={() => zoom(1 / step)}><Icon of={Minus} /></button>
+      <button type="button" aria-label={t('photo.larger')} onclick={() => zoom(step)}><Icon of={Plus} /></button>
+      <button type="button" onclick={showOtherCut}>{t(showsWhole ? 'photo.heads' : 'photo.whole')}</button>
+    </div>
+  {/if}
 </div>

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
   import { desk } from '../desk/desk.svelte'
   import { traveller } from '../desk/traveller.svelte'
+  import type { Schemas } from '../lib/api'
   import { date, t } from '../lib/words.svelte'
 
   // Says whom the result is about, so that it cannot be taken for somebody else's.

@@ -1,14 +1,16 @@
 <script lang="ts">
+  import { ArrowRight, Check, CircleQuestionMark, Equal, EqualNot } from 'lucide'
   import { tick } from 'svelte'
+  import { session } from '../account/session.svelte'
   import type { Schemas } from '../lib/api'
+  import { advice, t } from '../lib/words.svelte'
   import { wordInstruction, wordOutlook } from '../referral/instruction'
   import { isDue } from '../referral/referral'
-  import { toComparison } from '../shell/route.svelte'
-  import { session } from '../account/session.svelte'
   import { findOverride } from '../referral/standing'
-  import { nameVerdict, type VerdictForm, verdicts } from './verdict.svelte'
-  import { advice, t } from '../lib/words.svelte'
+  import { toComparison } from '../shell/route.svelte'
+  import Icon from '../ui/Icon.svelte'
   import Problem from '../ui/Problem.svelte'
+  import { nameVerdict, type VerdictForm, verdicts } from './verdict.svelte'
 
   // second: for the second line, which decides, notes more, and may open a decided record again.
   // allowed: the verdicts that the node takes, where they are not the usual ones.
@@ -25,7 +27,7 @@
   }
   let { form, second = false, allowed, onDocument = false, concealed = false, compare }: Props = $props()
   const id = $props.id()
-  const signs = { possible: '→', confirmed: '=', not_same_person: '≠', inconclusive: '?' }
+  const icons = { possible: ArrowRight, confirmed: Equal, not_same_person: EqualNot, inconclusive: CircleQuestionMark }
   const decided = $derived(allowed && !allowed.includes('confirmed'))
   const offered = $derived.by(() => {
     if (decided || (form.refersOnly && !form.answer)) return verdicts.slice(0, 1)
@@ -78,8 +80,7 @@
 
 <svelte:window onkeydown={keys} />
 
-<div class="verdict" class:compact={!second} class:pinned={!second && offering && !form.verdict} role="group" aria-labelledby="{id}-title"
-  bind:this={section}>
+<div class="verdict" role="group" aria-labelledby="{id}-title" bind:this={section}>
   <svelte:element this={second ? 'h3' : 'p'} id="{id}-title" class:unseen={!second}>{t('verdict.title')}</svelte:element>
   {#if answer && settled}
     <div class="taken" tabindex="-1" bind:this={result}>
@@ -96,7 +97,7 @@
     {@const taken = form.taken}
     <div class="taken" tabindex="-1" bind:this={result}>
       <p class="fine">
-        <span aria-hidden="true">✓</span> {t('verdict.taken', { verdict: nameVerdict(form.said || 'possible', onDocument) })}
+        <Icon of={Check} /> {t('verdict.taken', { verdict: nameVerdict(form.said || 'possible', onDocument) })}
       </p>
       {#if !second && taken.stop?.at_post}<p class="action">№ {taken.stop.ticket}</p>{/if}
       {#if !second && taken.kept && !session.me?.stamp.connected}<p class="mark">{t('verdict.kept')}</p>{/if}
@@ -117,7 +118,7 @@
     {/if}
   {:else if form.joined && !offering}
     <div class="taken" tabindex="-1">
-      <p class="fine"><span aria-hidden="true">✓</span> {t('again.joined')}</p>
+      <p class="fine"><Icon of={Check} /> {t('again.joined')}</p>
       <p class="hint">{wordOutlook()}</p>
     </div>
     <!-- Once a lead has gone to that stop, only the second line can part the two travellers. -->
@@ -130,7 +131,7 @@
     <div class="offer">
       {#each concealed ? [] : offered.filter((v) => v !== 'possible' || !isDue(form)) as v (v)}
         <button type="button" aria-pressed={form.verdict === v} aria-disabled={form.sending} aria-keyshortcuts="Alt+{verdicts.indexOf(v) + 1}" onclick={() => choose(v)}>
-          <span class="sign {v}" aria-hidden="true">{signs[v]}</span>
+          <Icon of={icons[v]} />
           <span>
             {v !== 'possible' ? nameVerdict(v, onDocument) : t(second ? 'verdict.reopen' : 'verdict.pass')}
             <kbd aria-hidden="true">Alt+{verdicts.indexOf(v) + 1}</kbd>
@@ -167,7 +168,7 @@
         {/if}
       </form>
     {/if}
-    {#if form.sending && !session.reachable}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('verdict.waiting')}</p>{/if}
+    {#if form.sending && !session.reachable}<p class="problem" role="alert"><Icon /> {t('verdict.waiting')}</p>{/if}
     <Problem of={form.problem} />
   {/if}
 </div>

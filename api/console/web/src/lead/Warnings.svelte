@@ -1,8 +1,11 @@
 <script lang="ts">
+  import { Phone } from 'lucide'
   import type { Schemas } from '../lib/api'
+  import { advice, t } from '../lib/words.svelte'
   import { readEnding, readFacts } from '../referral/facts'
   import type { Standing } from '../referral/standing'
-  import { advice, t } from '../lib/words.svelte'
+  import Line from '../ui/Line.svelte'
+  import DangerTags from './DangerTags.svelte'
 
   type Warned = Pick<Schemas['Candidate'], 'warnings' | 'caveats' | 'contact' | 'arrest'> & { evidence?: Schemas['Evidence'][] }
   type Warrant = { candidate?: Warned; record?: Standing }
@@ -21,20 +24,16 @@
   }
 
   /** Gathers each text once, unless the screen shows another part. */
-  function gather(of: typeof part, read: (warrant: Warrant) => string | string[] | false | undefined): string {
-    return part && part !== of ? '' : [...new Set(warrants.flatMap(read))].filter(Boolean).join(' · ')
+  function gather(of: typeof part, read: (warrant: Warrant) => string | string[] | false | undefined): string[] {
+    return part && part !== of ? [] : [...new Set(warrants.flatMap(read))].filter((text): text is string => !!text)
   }
 
   const dangers = $derived(gather('dangers', listDangers))
   // The order to call the owner names the contact itself.
-  const contact = $derived(gather('rest', (one) => one.record?.instruction?.order !== 'call_owner' && readEntry(one)?.contact))
-  const arrest = $derived(gather('rest', (one) => one.candidate?.arrest && !readEnding(one.record) && advice(one.candidate.arrest.notice)))
+  const contacts = $derived(gather('rest', (one) => one.record?.instruction?.order !== 'call_owner' && readEntry(one)?.contact))
+  const arrests = $derived(gather('rest', (one) => one.candidate?.arrest && !readEnding(one.record) && advice(one.candidate.arrest.notice)))
 </script>
 
-{#if dangers || contact}
-  <div class="warnings">
-    {#if dangers}<p class="danger">{label}<span aria-hidden="true">▲</span> {dangers}</p>{/if}
-    {#if contact}<p>{dangers ? '' : label}{t('card.contact', { contact: '' })}<bdi>{contact}</bdi></p>{/if}
-  </div>
-{/if}
-{#if arrest}<p class="problem entry-note">{label}<span aria-hidden="true">▲</span> {arrest}</p>{/if}
+<DangerTags {dangers} {label} />
+{#each arrests as arrest (arrest)}<Line tone="warn">{arrest}</Line>{/each}
+{#if contacts.length}<Line icon={Phone}>{t('card.contact', { contact: '' })}<b><bdi>{contacts.join(' · ')}</bdi></b></Line>{/if}

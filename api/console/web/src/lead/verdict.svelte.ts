@@ -1,10 +1,10 @@
-import { acknowledge } from '../referral/acknowledged.svelte'
 import type { Answer, Schemas } from '../lib/api'
+import { surely } from '../lib/surely'
+import { t } from '../lib/words.svelte'
+import { acknowledge } from '../referral/acknowledged.svelte'
 import { readEnding, readFacts } from '../referral/facts'
 import { referrals } from '../referral/referrals.svelte'
 import { findOverride, isDismissal, readStage, type Standing } from '../referral/standing'
-import { surely } from '../lib/surely'
-import { t } from '../lib/words.svelte'
 
 type Verdict = Schemas['Verdict']
 

@@ -1,5 +1,5 @@
-import { type Answer, answer, Refused, Unreachable } from './api'
 import { session } from '../account/session.svelte'
+import { type Answer, answer, Refused, Unreachable } from './api'
 
 const patience = 20_000
 const pause = 1000

@@ -1,6 +1,6 @@
+import fr, { type Key } from '../words/fr'
 import type { Schemas } from './api'
 import { formatMessage } from './message'
-import fr, { type Key } from '../words/fr'
 
 export type { Key } from '../words/fr'
 export type Lang = 'fr' | 'en' | 'pt'

@@ -1,12 +1,13 @@
 <script lang="ts">
   import Cards from '../lead/Cards.svelte'
   import Dangers from '../lead/Dangers.svelte'
-  import Decision from '../referral/Decision.svelte'
   import Findings from '../lead/Findings.svelte'
   import Outcome from '../lead/Outcome.svelte'
+  import Decision from '../referral/Decision.svelte'
   import { chooseAnswer } from '../referral/referral'
-  import { addRootClass } from '../ui/rootclass'
   import { to } from '../shell/route.svelte'
+  import Banner from '../ui/Banner.svelte'
+  import { addRootClass } from '../ui/rootclass'
   import Remarks from './Remarks.svelte'
   import Requests from './Requests.svelte'
   import { screening } from './screening.svelte'
@@ -20,7 +21,6 @@
   const sending = $derived(unsaid.some((form) => form.sending))
   const following = $derived(screening.undecided.find((other) => other !== traveller))
   const answer = $derived(chooseAnswer(asLead(traveller), forms))
-  let barHeight = $state(0)
   $effect(() => (unsaid.length ? addRootClass('asks-verdict') : undefined))
 
   /** Passes every candidate and reported document that has no verdict to the second line. */
@@ -32,7 +32,9 @@
   }
 </script>
 
-<section class="lead" aria-labelledby="lead-title" style:--bar-height="{barHeight}px">
+{#snippet dangers()}<Dangers candidates={traveller.candidates} {forms} />{/snippet}
+
+<section class="lead" aria-labelledby="lead-title">
   <div class="searched">
     <p id="searched">
       <strong><bdi>{traveller.person.name || t('lead.nameless')}</bdi></strong>
@@ -40,23 +42,21 @@
     </p>
   </div>
   {#if traveller.outcome === 'not_screened'}
-    <div class="outcome not_screened">
-      <div>
-        <h1 id="lead-title" tabindex="-1" {@attach (title) => title.focus()}>{t('manifest.tag.not_screened')}</h1>
-        <p>{t('manifest.do.not_screened')}</p>
-      </div>
-    </div>
+    <Banner tone="warn" kind="not_screened">
+      <h1 id="lead-title" tabindex="-1" {@attach (title) => title.focus()}>{t('manifest.tag.not_screened')}</h1>
+      <p>{t('manifest.do.not_screened')}</p>
+      {@render dangers()}
+    </Banner>
     <Requests {traveller} />
   {:else if answer}
-    <Decision {answer} lead={asLead(traveller)} />
+    <Decision {answer} lead={asLead(traveller)} children={dangers} />
   {:else}
-    <Outcome lead={asLead(traveller)} />
+    <Outcome lead={asLead(traveller)} children={dangers} />
   {/if}
-  <Dangers candidates={traveller.candidates} {forms} />
   <Remarks {traveller} />
   <Cards candidates={traveller.candidates} {forms} truncated={traveller.truncated} receipt={traveller.receipt} />
   <Findings documents={traveller.documents} {forms} />
-  <div class="go" bind:offsetHeight={barHeight}>
+  <div class="go">
     <div class="row steps-on">
       <a class="button" href={to('manifest')}>{t('manifest.back')}</a>
       {#if unsaid.length}

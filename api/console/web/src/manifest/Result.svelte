@@ -1,8 +1,9 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { begin } from '../shell/route.svelte'
   import { session } from '../account/session.svelte'
+  import type { Schemas } from '../lib/api'
   import { advice, age, colon, country, moment, word } from '../lib/words.svelte'
+  import { begin } from '../shell/route.svelte'
+  import Icon from '../ui/Icon.svelte'
   import Row from './Row.svelte'
   import { screening } from './screening.svelte'
   import { findGroup, type Group, groups } from './travellers'
@@ -48,15 +49,15 @@
 {/if}
 <div role="status">{#each summary as { colour, text } (text)}<p class="outcome {colour}">{text}</p>{/each}</div>
 {#if screening.missing && !screening.running}
-  <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('manifest.missing', { n: screening.missing })}</p>
+  <p class="problem" role="alert"><Icon /> {t('manifest.missing', { n: screening.missing })}</p>
 {/if}
 {#if result.stamp.paused?.length}
-  <p class="problem">▲ {t('status.paused', { countries: result.stamp.paused.map(country).join(', ') })}</p>
+  <p class="problem"><Icon /> {t('status.paused', { countries: result.stamp.paused.map(country).join(', ') })}</p>
 {/if}
 {#if !result.stamp.connected}
-  <p class="problem"><span aria-hidden="true">▲</span> {t('manifest.cut', { age: age(result.stamp.age_ms) })}</p>
+  <p class="problem"><Icon /> {t('manifest.cut', { age: age(result.stamp.age_ms) })}</p>
 {/if}
-{#each result.warnings as warning, i (i)}<p class="problem"><span aria-hidden="true">▲</span> {advice(warning.advice)}</p>{/each}
+{#each result.warnings as warning, i (i)}<p class="problem"><Icon /> {advice(warning.advice)}</p>{/each}
 
 {#each groups.filter((group) => group !== 'none') as group (group)}
   {@const travellers = listGroup(group)}

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import './manifest.css'
   import { addRootClass } from '../ui/rootclass'
   import Alert from './Alert.svelte'
+  import './manifest.css'
   import Result from './Result.svelte'
   import { screening } from './screening.svelte'
   import { hasPage } from './travellers'
-  import { t } from './words'
   import Upload from './Upload.svelte'
+  import { t } from './words'
 
   // id is the position of the traveller who is open, or empty for the whole manifest.
   let { id }: { id: string } = $props()

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Icon from '../ui/Icon.svelte'
   import Problem from '../ui/Problem.svelte'
   import { screening, usualReason } from './screening.svelte'
   import { t } from './words'
@@ -39,7 +40,7 @@
       {#each ['', 'dmy', 'mdy'] as const as order (order)}<option value={order}>{t(`manifest.order.${order || 'auto'}`)}</option>{/each}
     </select>
   </div>
-  {#if screening.obstacle}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t(`manifest.${screening.obstacle}`)}</p>{/if}
+  {#if screening.obstacle}<p class="problem" role="alert"><Icon /> {t(`manifest.${screening.obstacle}`)}</p>{/if}
   <Problem of={screening.problem} />
   <button class="main" aria-disabled={screening.running}>{t(screening.running ? 'manifest.sending' : 'manifest.start')}</button>
   {#if screening.running}<button type="button" class="quiet" onclick={() => screening.stop()}>{t('manifest.stop')}</button>{/if}

@@ -1,7 +1,7 @@
-import type { Schemas } from '../lib/api'
-import { createVerdicts } from '../referral/referral'
 import type { VerdictForm } from '../lead/verdict.svelte'
+import type { Schemas } from '../lib/api'
 import { date } from '../lib/words.svelte'
+import { createVerdicts } from '../referral/referral'
 
 export type Traveller = Schemas['ManifestTraveller']
 

@@ -1,10 +1,11 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import Warnings from '../lead/Warnings.svelte'
-  import { to } from '../shell/route.svelte'
   import { session } from '../account/session.svelte'
   import { traveller } from '../desk/traveller.svelte'
+  import Warnings from '../lead/Warnings.svelte'
+  import type { Schemas } from '../lib/api'
   import { advice, country, date } from '../lib/words.svelte'
+  import { to } from '../shell/route.svelte'
+  import Icon from '../ui/Icon.svelte'
   import { t } from './words'
 
   let { found }: { found: Schemas['ObjectFinding'] } = $props()
@@ -18,7 +19,7 @@
 </script>
 
 <section class="finding">
-  <strong><span aria-hidden="true">▲</span> {t('objects.found')}</strong>
+  <strong><Icon /> {t('objects.found')}</strong>
   <h2>{t(`object.${found.object.kind}`)} <bdi>{found.object.value}</bdi></h2>
   {#if found.specimen}<p><span class="mark">{t('card.specimen')}</span></p>{/if}
   <Warnings warrants={[{ candidate: found }]} />

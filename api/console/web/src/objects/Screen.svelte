@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { answer, api, Refused, type Schemas } from '../lib/api'
   import { usualReason } from '../desk/desk.svelte'
-  import Problem from '../ui/Problem.svelte'
-  import Why from '../desk/Why.svelte'
   import { traveller, usualPurpose } from '../desk/traveller.svelte'
+  import Why from '../desk/Why.svelte'
+  import { answer, api, Refused, type Schemas } from '../lib/api'
+  import Problem from '../ui/Problem.svelte'
   import Finding from './Finding.svelte'
   import { t } from './words'
 

@@ -1,6 +1,6 @@
 import { untrack } from 'svelte'
-import { answer, api } from '../lib/api'
 import { session } from '../account/session.svelte'
+import { answer, api } from '../lib/api'
 
 let logins = $state.raw<Record<string, string>>({})
 let asked = false

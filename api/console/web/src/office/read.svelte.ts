@@ -1,5 +1,5 @@
-import { Refused } from '../lib/api'
 import { session } from '../account/session.svelte'
+import { Refused } from '../lib/api'
 
 /** Something read from the node: as the leader knows it, or at a post that is cut off as the post does. */
 export class Reading<T> {

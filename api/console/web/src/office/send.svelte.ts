@@ -1,5 +1,5 @@
-import { Refused, Unreachable, withTimeout } from '../lib/api'
 import { session } from '../account/session.svelte'
+import { Refused, Unreachable, withTimeout } from '../lib/api'
 
 const patience = 90_000
 const pause = 1_000

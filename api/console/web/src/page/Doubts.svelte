@@ -1,6 +1,7 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
   import { traveller } from '../desk/traveller.svelte'
+  import type { Schemas } from '../lib/api'
+  import Icon from '../ui/Icon.svelte'
   import { type DocumentReading, settleDoubt } from './read'
   import { t } from './words'
 
@@ -18,7 +19,7 @@
 </script>
 
 <div class="problem doubts" role="alert">
-  <strong><span aria-hidden="true">▲</span> {t('page.doubts')}</strong>
+  <strong><Icon /> {t('page.doubts')}</strong>
   {#each reading.doubts as doubt (doubt)}
     {@const line = lines[doubt.line] ?? ''}
     {@const before = line.slice(Math.max(doubt.position - context, 0), doubt.position)}

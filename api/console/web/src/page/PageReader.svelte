@@ -1,11 +1,12 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import { Refused, Unreachable } from '../lib/api'
-  import { desk } from '../desk/desk.svelte'
-  import Problem from '../ui/Problem.svelte'
   import { session } from '../account/session.svelte'
+  import { desk } from '../desk/desk.svelte'
   import { traveller } from '../desk/traveller.svelte'
+  import { Refused, Unreachable } from '../lib/api'
   import { advice } from '../lib/words.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import Problem from '../ui/Problem.svelte'
   import Doubts from './Doubts.svelte'
   import './page.css'
   import PageCamera from './PageCamera.svelte'
@@ -72,11 +73,11 @@
     </div>
   {/if}
   {#if traveller.readingComing}<p role="status">{t('page.reading')}</p>{/if}
-  {#if trouble}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t(trouble)}</p>{/if}
+  {#if trouble}<p class="problem" role="alert"><Icon /> {t(trouble)}</p>{/if}
   <Problem of={refused} />
   {#if reading}
     {#if reading.doubts.length}<Doubts {reading} />{/if}
-    {#if reading.chip}<p class="problem"><span aria-hidden="true">▲</span> {advice(reading.chip.notice)}</p>{/if}
+    {#if reading.chip}<p class="problem"><Icon /> {advice(reading.chip.notice)}</p>{/if}
     {#if !traveller.portrait}
       <p class="hint">{t('page.portrait.none')}</p>
     {:else if traveller.portrait === reading.portrait}

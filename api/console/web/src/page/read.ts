@@ -1,5 +1,5 @@
-import { answer, api, type Schemas } from '../lib/api'
 import { base64, decodeJpeg, jpeg, type Photo, unlabelled } from '../camera/photo'
+import { answer, api, type Schemas } from '../lib/api'
 
 /** What the node read in a picture of a data page, or in a chip's files. */
 export type DocumentReading = {

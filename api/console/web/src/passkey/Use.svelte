@@ -1,7 +1,8 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import Problem from '../ui/Problem.svelte'
   import { traveller } from '../desk/traveller.svelte'
+  import type { Schemas } from '../lib/api'
+  import Icon from '../ui/Icon.svelte'
+  import Problem from '../ui/Problem.svelte'
   import { prove, ways } from './passkey'
   import { t } from './words'
 
@@ -39,6 +40,6 @@
       </a>
     </p>
     {#if !traveller.empty}<p class="hint">{t('provider.clears', { name: offered.provider })}</p>{/if}
-    {#if told && told !== 'in'}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t(why[told as keyof typeof why] ?? 'provider.refused')}</p>{/if}
+    {#if told && told !== 'in'}<p class="problem" role="alert"><Icon /> {t(why[told as keyof typeof why] ?? 'provider.refused')}</p>{/if}
   {/if}
 {/await}

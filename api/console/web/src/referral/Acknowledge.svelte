@@ -1,9 +1,9 @@
 <script lang="ts">
+  import { session } from '../account/session.svelte'
+  import { t } from '../lib/words.svelte'
   import { acknowledge, isUnacknowledged } from './acknowledged.svelte'
   import { referrals } from './referrals.svelte'
-  import { session } from '../account/session.svelte'
   import { listSameStop, type Standing } from './standing'
-  import { t } from '../lib/words.svelte'
 
   // Puts away the news of a traveller. A request to confirm is not news: it stays until it is answered.
   let { record }: { record: Standing } = $props()

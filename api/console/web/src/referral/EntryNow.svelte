@@ -1,10 +1,11 @@
 <script lang="ts">
+  import { session } from '../account/session.svelte'
   import type { Schemas } from '../lib/api'
+  import { advice, age, colon, country, t, word } from '../lib/words.svelte'
+  import Icon from '../ui/Icon.svelte'
   import { type Facts, readEnding, readFacts } from './facts'
   import { referrals } from './referrals.svelte'
-  import { session } from '../account/session.svelte'
   import type { Standing } from './standing'
-  import { advice, age, colon, country, t, word } from '../lib/words.svelte'
 
   // Says what has changed in a record's entry since the search, and why the node's knowledge of it may be out of date.
   // The node's notice of a cut link or a conflict comes first.
@@ -42,4 +43,4 @@
   })
 </script>
 
-{#each lines as line, i (i)}<p class="problem entry-note"><span aria-hidden="true">▲</span> {line}</p>{/each}
+{#each lines as line, i (i)}<p class="problem entry-note"><Icon /> {line}</p>{/each}

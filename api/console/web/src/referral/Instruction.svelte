@@ -1,8 +1,8 @@
 <script lang="ts">
+  import { t } from '../lib/words.svelte'
   import { readFacts } from './facts'
   import { nameSubject, wordInstruction } from './instruction'
   import { readStage, type Stage, type Standing } from './standing'
-  import { t } from '../lib/words.svelte'
 
   // What to do about a record, and on which entry. With the tag h1 it heads the screen.
   // ticket is off where the traveller stands above with his.

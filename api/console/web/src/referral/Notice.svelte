@@ -1,15 +1,19 @@
 <script lang="ts">
-  import { referrals } from './referrals.svelte'
-  import { route, to } from '../shell/route.svelte'
-  import { playOutcome } from '../lib/sound'
-  import { findOverride, readStage } from './standing'
+  import { ChevronDown, ChevronUp } from 'lucide'
   import { traveller } from '../desk/traveller.svelte'
-  import { moment, t } from '../lib/words.svelte'
+  import Evidence from '../lead/Evidence.svelte'
+  import { playOutcome } from '../lib/sound'
+  import { colon, moment, t } from '../lib/words.svelte'
+  import { route, to } from '../shell/route.svelte'
+  import Icon from '../ui/Icon.svelte'
   import Acknowledge from './Acknowledge.svelte'
   import EntryNow from './EntryNow.svelte'
-  import Evidence from '../lead/Evidence.svelte'
+  import { wordInstruction } from './instruction'
   import Instruction from './Instruction.svelte'
+  import { looks } from './looks'
   import OtherLeads from './OtherLeads.svelte'
+  import { referrals } from './referrals.svelte'
+  import { findOverride, readStage } from './standing'
   import StopWarnings from './StopWarnings.svelte'
   import Who from './Who.svelte'
 
@@ -23,6 +27,10 @@
   const isOnShift = $derived(!locked && route.screen?.at === 'shift')
   // The shift's list has every notice, and no other traveller's face belongs above the page of one.
   const isShown = $derived(record && !(isOnShift && !route.id))
+  // Above another traveller's check, an order is one line that says whom it is about. It is acknowledged only once it is unfolded.
+  const isBusy = $derived(route.screen?.at === 'search' ? traveller.state === 'answered' || !!traveller.answering : !!route.id)
+  let unfolded = $state('')
+  const isUnfolded = $derived(unfolded === news)
   let height = $state(0)
   let innerHeight = $state(0)
   // A tall notice scrolls with the page, or it would cover the warnings below it.
@@ -43,28 +51,43 @@
 <svelte:window bind:innerHeight />
 
 {#if record && isShown}
-  <aside class="referral-notice" data-stage={locked ? '' : readStage(record)} aria-label={t('decision.from')} bind:offsetHeight={height}
-    style:position={sticks ? undefined : 'static'}>
+  {@const stage = readStage(record)}
+  <aside class="referral-notice" data-tone={locked ? 'warn' : (looks[stage]?.[1] ?? 'warn')} aria-label={t('decision.from')}
+    bind:offsetHeight={height} style:position={sticks ? undefined : 'static'}>
     {#if locked}
-      <p role="alert">{t('notice.locked')}</p>
+      <p class="gist" role="alert">{t('notice.locked')}</p>
     {:else if isOnShift}
-      <div class="row"><a class="button" href={to('shift')}>{t('notice.others', { n: waiting.length })}</a></div>
+      <a class="gist" href={to('shift')}>{t('notice.others', { n: waiting.length })}</a>
     {:else}
       {@const from = t(record.colleague ? 'notice.colleague' : isAtDesk ? 'notice.present' : 'notice.earlier')}
       {#key news}
-        <div role="alert">
-          <Who {record} note="{from} · {moment(record.searched_at).slice(-5)}" />
-          <div class="order-box" data-order={findOverride(record)}><Instruction {record} ticket={false} /></div>
-          <StopWarnings {record} brief={record.status !== 'confirmed'} />
-          {#if record.stop?.at_post}<Evidence persons={record.view?.evidence} part="doubts" />{/if}
-          <OtherLeads {record} />
-          <EntryNow {record} />
-        </div>
-        <div class="row">
-          {#if request}<a class="button" href={to('shift', request.id)}>{t('notice.compare')}</a>{/if}
-          <Acknowledge {record} />
-          {#if waiting.length > 1}<a class="button" href={to('shift')}>{t('notice.more', { n: waiting.length - 1 })}</a>{/if}
-        </div>
+        {#if isBusy}
+          <div role="alert">
+            <button type="button" class="gist" aria-expanded={isUnfolded} onclick={() => (unfolded = isUnfolded ? '' : news!)}>
+              <Icon of={looks[stage]?.[0]} />
+              <span><Who {record} isBrief />{colon()}{wordInstruction(record).heading}</span>
+              {#if waiting.length > 1}<b class="count">{waiting.length}</b>{/if}
+              <Icon of={isUnfolded ? ChevronUp : ChevronDown} />
+            </button>
+          </div>
+        {/if}
+        {#if isUnfolded || !isBusy}
+          <div class="card">
+            <div role="alert">
+              <Who {record} note="{from} · {moment(record.searched_at).slice(-5)}" />
+              <div class="order-box" data-order={findOverride(record)}><Instruction {record} ticket={false} /></div>
+              <StopWarnings {record} brief={record.status !== 'confirmed'} />
+              {#if record.stop?.at_post}<Evidence persons={record.view?.evidence} part="doubts" />{/if}
+              <OtherLeads {record} />
+              <EntryNow {record} />
+            </div>
+            <div class="row">
+              {#if request}<a class="button" href={to('shift', request.id)}>{t('notice.compare')}</a>{/if}
+              <Acknowledge {record} />
+              {#if waiting.length > 1}<a class="button" href={to('shift')}>{t('notice.more', { n: waiting.length - 1 })}</a>{/if}
+            </div>
+          </div>
+        {/if}
       {/key}
     {/if}
   </aside>

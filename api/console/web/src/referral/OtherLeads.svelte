@@ -1,11 +1,11 @@
 <script lang="ts">
+  import { nameVerdict } from '../lead/verdict.svelte'
   import type { Schemas } from '../lib/api'
+  import { advice, t } from '../lib/words.svelte'
+  import { toComparison } from '../shell/route.svelte'
   import { nameSubject } from './instruction'
   import { referrals } from './referrals.svelte'
-  import { toComparison } from '../shell/route.svelte'
   import { isDismissal, type Standing } from './standing'
-  import { nameVerdict } from '../lead/verdict.svelte'
-  import { advice, t } from '../lib/words.svelte'
 
   // The traveller's leads beside that of a record. records are those that the screen knows in full.
   let { record, records = referrals.items, linked = false }: { record: Standing; records?: Standing[]; linked?: boolean } = $props()

@@ -1,8 +1,11 @@
 <script lang="ts">
+  import { Phone } from 'lucide'
+  import DangerTags from '../lead/DangerTags.svelte'
   import type { Schemas } from '../lib/api'
+  import { advice, t } from '../lib/words.svelte'
+  import Line from '../ui/Line.svelte'
   import { readFacts } from './facts'
   import type { Standing } from './standing'
-  import { advice, t } from '../lib/words.svelte'
 
   // The warnings of all of a traveller's leads, and whom to call.
   let { record, brief = false, ofPapers = [] }: { record: Standing; brief?: boolean; ofPapers?: Schemas['StopWarning'][] } = $props()
@@ -18,10 +21,6 @@
   const contact = $derived(!brief && record.instruction?.order !== 'call_owner' && now?.contact)
 </script>
 
-{#if warnings.length || contact}
-  <div class="warnings">
-    {#if warnings.length}<p class="danger"><span aria-hidden="true">▲</span> {warnings.join(' · ')}</p>{/if}
-    {#if contact}<p>{t('card.contact', { contact: '' })}<bdi>{contact}</bdi></p>{/if}
-  </div>
-{/if}
-{#each notes as { text }, i (i)}<p class="problem entry-note"><span aria-hidden="true">▲</span> {advice(text)}</p>{/each}
+<DangerTags dangers={warnings} />
+{#each notes as { text }, i (i)}<Line tone="warn">{advice(text)}</Line>{/each}
+{#if contact}<Line icon={Phone}>{t('card.contact', { contact: '' })}<b><bdi>{contact}</bdi></b></Line>{/if}

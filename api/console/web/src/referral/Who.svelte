@@ -1,13 +1,15 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { findPresented, type Presented } from '../stop/presented.svelte'
   import { session } from '../account/session.svelte'
-  import { findStopId, type Standing } from './standing'
   import { advice } from '../lib/words.svelte'
+  import { findPresented, type Presented } from '../stop/presented.svelte'
+  import { findStopId, type Standing } from './standing'
 
   // The traveller whom an order is about: his photo, his ticket and the name that he presented.
   // They are fetched once in view, unless fetches is off because the screen reads the whole attachment itself.
-  let { record, note = '', fetches = true }: { record: Standing; note?: string; fetches?: boolean } = $props()
+  // With isBrief he is named in the run of a sentence.
+  type Props = { record: Standing; note?: string; fetches?: boolean; isBrief?: boolean }
+  let { record, note = '', fetches = true, isBrief = false }: Props = $props()
   let known = $state.raw<Presented>()
   let inView = $state(false)
   const stop = $derived(findStopId(record))
@@ -30,19 +32,25 @@
   })
 </script>
 
-<span class="presented" {@attach observe}>
-  {#if known?.photo}<img src={known.photo} alt="" />{/if}
-  <span>
-    {#if record.stop}<b class="ticket">№ {record.stop.ticket}</b>{/if}
-    <strong><bdi>{known?.name}</bdi></strong>
-    <small>{[specimen && advice(specimen.text), note].filter(Boolean).join(' · ')}</small>
+{#if isBrief}
+  <b {@attach observe}><bdi>{[known?.name, record.stop && `№\u00a0${record.stop.ticket}`].filter(Boolean).join(', ')}</bdi></b>
+{:else}
+  <span class="presented" {@attach observe}>
+    {#if known?.photo}<img src={known.photo} alt="" />{/if}
+    <span>
+      <strong><bdi>{known?.name}</bdi></strong>
+      <small>
+        {#if record.stop}<b class="ticket">№ {record.stop.ticket}</b>{/if}
+        {[specimen && advice(specimen.text), note].filter(Boolean).join(' · ')}
+      </small>
+    </span>
   </span>
-</span>
+{/if}
 
 <style>
-  .presented { display: flex; align-items: center; gap: .6rem; margin-bottom: .2rem; line-height: 1.2; overflow-wrap: anywhere; }
-  img { flex: none; width: 3rem; height: 3.4rem; border-radius: .4rem; object-fit: cover; }
-  b { margin-inline-end: .2rem; padding: 0 .3rem; border: 1.5px solid; border-radius: .3rem; font-size: .88rem; white-space: nowrap; }
-  strong { display: inline-block; font-size: 1.1rem; }
-  small { display: block; font-size: .8rem; font-weight: 400; }
+  .presented { display: flex; align-items: center; gap: .6rem; margin-bottom: .2rem; line-height: 1.25; overflow-wrap: anywhere; }
+  img { flex: none; width: 2.75rem; height: 3rem; border-radius: var(--radius); object-fit: cover; }
+  strong { font-size: 1.05rem; }
+  small { display: block; color: var(--soft); font-size: var(--text-small); font-weight: 400; }
+  .ticket { margin-inline-end: .2rem; color: var(--ink); white-space: nowrap; }
 </style>

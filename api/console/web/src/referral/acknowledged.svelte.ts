@@ -1,5 +1,5 @@
-import { readFacts } from './facts'
 import { session } from '../account/session.svelte'
+import { readFacts } from './facts'
 import { findOverride, isDismissal, readStage, type Standing } from './standing'
 
 // The device remembers what each officer has acknowledged, so that a reload neither loses a notice nor repeats one.

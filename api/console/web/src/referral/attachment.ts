@@ -1,8 +1,8 @@
-import { answer, api, Refused, type Schemas } from '../lib/api'
-import { base64, jpeg, type Photo } from '../camera/photo'
-import type { Searched } from './referral'
-import { findPresented } from '../stop/presented.svelte'
 import { session } from '../account/session.svelte'
+import { base64, jpeg, type Photo } from '../camera/photo'
+import { answer, api, Refused, type Schemas } from '../lib/api'
+import { findPresented } from '../stop/presented.svelte'
+import type { Searched } from './referral'
 
 /** An attached photo is for a person's eye, and may have to cross a satellite link. */
 const longestSide = 800

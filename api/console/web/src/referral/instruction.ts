@@ -1,9 +1,9 @@
-import type { Schemas } from '../lib/api'
-import { referrals } from './referrals.svelte'
 import { session } from '../account/session.svelte'
-import { findOverride, readStage, type Standing } from './standing'
 import { nameVerdict } from '../lead/verdict.svelte'
+import type { Schemas } from '../lib/api'
 import { advice, t } from '../lib/words.svelte'
+import { referrals } from './referrals.svelte'
+import { findOverride, readStage, type Standing } from './standing'
 
 /** Names a measure. The API has an escape as a release with a mark. */
 export const nameMeasure = (measure: Schemas['Measure'], escaped?: boolean) => t(`measure.${escaped ? 'escaped' : measure}`)

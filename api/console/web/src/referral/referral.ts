@@ -1,12 +1,12 @@
-import { api, come, type Schemas } from '../lib/api'
-import { groupByPerson, isConcealed, listPassing, listReports, listUnsettled } from '../lead/outcome'
-import type { Photo } from '../camera/photo'
-import { referrals } from './referrals.svelte'
 import { session } from '../account/session.svelte'
+import type { Photo } from '../camera/photo'
+import { groupByPerson, isConcealed, listPassing, listReports, listUnsettled } from '../lead/outcome'
+import { VerdictForm } from '../lead/verdict.svelte'
+import { api, come, type Schemas } from '../lib/api'
+import { referrals } from './referrals.svelte'
 import { holdLead } from './skipped'
 import { isDismissal, readStage, type Standing } from './standing'
 import { dropUnsent, keepUnsent } from './unsent'
-import { VerdictForm } from '../lead/verdict.svelte'
 
 /** What a lead was searched with. It is held apart from the form, which may show the next traveller when a referral leaves. */
 export type Searched = {

@@ -1,7 +1,7 @@
-import { acknowledge, isUnacknowledged } from './acknowledged.svelte'
-import { answer, api, Refused, type Schemas, withTimeout } from '../lib/api'
-import { readFacts } from './facts'
 import { session } from '../account/session.svelte'
+import { answer, api, Refused, type Schemas, withTimeout } from '../lib/api'
+import { acknowledge, isUnacknowledged } from './acknowledged.svelte'
+import { readFacts } from './facts'
 import { listLeading, listSameStop, readStage, stages, type Standing } from './standing'
 
 /** How long the node holds an answer back, in seconds, and how long the console waits for it, in milliseconds. */

@@ -1,5 +1,5 @@
-import { answer, api, Refused, type Schemas } from '../lib/api'
 import { session } from '../account/session.svelte'
+import { answer, api, Refused, type Schemas } from '../lib/api'
 import { keepUnsent, type UnsentReferral } from './unsent'
 
 // The outbox of leads and questions that were left open. A report stays on the device until the node has taken it, so that it

@@ -1,25 +1,29 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { come } from '../lib/api'
+  import Lock from '../account/Lock.svelte'
+  import { session } from '../account/session.svelte'
+  import SignIn from '../account/SignIn.svelte'
   import { desk } from '../desk/desk.svelte'
+  import { traveller } from '../desk/traveller.svelte'
+  import { come } from '../lib/api'
+  import { age, t } from '../lib/words.svelte'
+  import { referrals } from '../referral/referrals.svelte'
+  import { recovered } from '../referral/skipped'
+  import { listUnsent } from '../referral/unsent'
+  import Icon from '../ui/Icon.svelte'
+  import { hasTwoColumns } from '../ui/width.svelte'
   import Current from './Current.svelte'
+  import Header from './Header.svelte'
   import Kept from './Kept.svelte'
   import LeaveQuestion from './LeaveQuestion.svelte'
   import Navigation from './Navigation.svelte'
   import OtherNodes from './OtherNodes.svelte'
-  import StatusBar from './StatusBar.svelte'
-  import { referrals } from '../referral/referrals.svelte'
   import { begin, route } from './route.svelte'
-  import Lock from '../account/Lock.svelte'
-  import SignIn from '../account/SignIn.svelte'
-  import { session } from '../account/session.svelte'
-  import { recovered } from '../referral/skipped'
-  import { traveller } from '../desk/traveller.svelte'
-  import { listUnsent } from '../referral/unsent'
   import { isOutdated, reloadConsole } from './upgrade.svelte'
-  import { age, t } from '../lib/words.svelte'
 
   const where = $derived(session.phase === 'in' && route.screen ? `${t(route.screen.title)} · ` : '')
+  // An officer's few tabs fit into the header of a wide screen.
+  const hasTabs = $derived(session.me?.role === 'officer' && hasTwoColumns())
   const doubt = $derived(session.me?.stamp.clock_doubt)
   function skip(e: MouseEvent) {
     e.preventDefault()
@@ -41,7 +45,9 @@
 
   // What finishes a check is loaded ahead, because an upgraded node no longer has this version's files.
   $effect(() => {
-    if (session.may('verdicts.give')) void Promise.allSettled([import('../referral/attachment'), import('../lead/details/Details.svelte')])
+    if (!session.may('verdicts.give')) return
+    void Promise.allSettled([import('../referral/attachment'), import('../lead/details/Details.svelte')])
+    if (hasTwoColumns()) import('../lead/details/DeskComparison.svelte').catch(() => {})
   })
 </script>
 
@@ -57,7 +63,7 @@
   <main class="narrow"><p role="status">{t('app.starting')}</p></main>
 {:else if session.phase === 'out' || (session.phase === 'locked' && session.next)}
   {#if !session.reachable}
-    <p class="problem" role="status">✕ {t('status.lost', { age: age(session.now - session.heard) })}.</p>
+    <p class="problem" role="status"><Icon /> {t('status.lost', { age: age(session.now - session.heard) })}.</p>
     <OtherNodes withRadio />
   {/if}
   <SignIn />
@@ -73,13 +79,13 @@
 {:else}
   <a class="skip" href="#content" onclick={skip}>{t('app.skip')}</a>
   {@render notice(false)}
-  <StatusBar />
+  <Header {hasTabs} />
   {#if isOutdated()}
     <aside class="problem" aria-label={t('upgrade.go')}>
       <p role="status">{t('upgrade.notice')} <button class="quiet" onclick={reloadConsole}>{t('upgrade.go')}</button></p>
     </aside>
   {/if}
-  <Navigation />
+  {#if !hasTabs}<Navigation />{/if}
   {#if doubt && doubt.machine > doubt.trusted && session.may('cluster.manage')}
     {#await import('../office/today/ConfirmDate.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
   {/if}

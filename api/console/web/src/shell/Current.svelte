@@ -1,9 +1,10 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import { begin, route } from './route.svelte'
   import { session } from '../account/session.svelte'
-  import { isOutdated } from './upgrade.svelte'
   import { t } from '../lib/words.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import { begin, route } from './route.svelte'
+  import { isOutdated } from './upgrade.svelte'
 
   let tries = $state(0)
   // The same screen as long as whoever is signed in does: what is open is not made anew each time that the node is asked.
@@ -28,13 +29,17 @@
 {#if route.screen}
   {#key screen}<!-- the one before must not get the id of the next -->
   {#await loading}
-    <main id="content" class="narrow"><p role="status">{t('app.starting')}</p></main>
+    <main id="content" class="wide">
+      <p class="hint" role="status">{t('app.starting')}</p>
+      <div class="placeholder"></div>
+      <div class="placeholder"></div>
+    </main>
   {:then part}
     {#if part}<part.default id={route.id} />{/if}
   {:catch}
     <main id="content" class="narrow">
       <h1>{t(route.screen.title)}</h1>
-      <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t(isOutdated() ? 'upgrade.needed' : 'nav.failed')}</p>
+      <p class="problem" role="alert"><Icon /> {t(isOutdated() ? 'upgrade.needed' : 'nav.failed')}</p>
       {#if !isOutdated()}<button onclick={() => tries++}>{t('problem.again')}</button>{/if}
     </main>
   {/await}

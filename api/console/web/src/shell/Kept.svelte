@@ -1,8 +1,8 @@
 <!-- Keeps an office screen alive behind the lock, so that no form loses its text. It is taken out of the page meanwhile. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { route } from './route.svelte'
   import { session } from '../account/session.svelte'
+  import { route } from './route.svelte'
 
   let { children }: { children: Snippet } = $props()
   const isIn = $derived(session.phase === 'in')

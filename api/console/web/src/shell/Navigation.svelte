@@ -1,8 +1,11 @@
 <script lang="ts">
+  import type { IconNode } from 'lucide'
   import { onMount } from 'svelte'
+  import { session } from '../account/session.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import { addRootClass } from '../ui/rootclass'
   import { allowed, route, to } from './route.svelte'
   import type { Screen } from './screens'
-  import { session } from '../account/session.svelte'
   import { sections } from './sections'
   import { describeWaiting } from './waiting'
   import { t } from './words'
@@ -16,6 +19,11 @@
   $effect(() => {
     document.body.classList.toggle('with-sidebar', long)
     return () => document.body.classList.remove('with-sidebar')
+  })
+  $effect(() => (long && current?.in !== 'border' ? addRootClass('dense') : undefined))
+  let icons = $state.raw<Record<string, IconNode>>({})
+  $effect(() => {
+    if (long) import('./icons').then((part) => (icons = part.icons), () => {})
   })
   let unfolded = $state(false)
   let nav = $state<HTMLElement>()
@@ -35,25 +43,24 @@
   onMount(() => all.forEach((s) => s.watch?.().catch(() => {})))
 </script>
 
-{#snippet icon(path: string)}<svg viewBox="0 0 24 24" aria-hidden="true"><path d={path} /></svg>{/snippet}
-
-{#snippet tab(s: Screen, path = '')}
+{#snippet tab(s: Screen)}
   <a href={to(s.at)} aria-current={s === current ? 'page' : undefined} onclick={() => (unfolded = false)}>
-    {#if path}{@render icon(path)}{/if}{t(s.title)}{#if s.waiting?.()}<span class="count" aria-hidden="true">{s.waiting()}</span>{/if}
+    {#if long}<Icon of={icons[s.at] ?? []} />{/if}{t(s.title)}
+    {#if s.waiting?.()}<span class="count" aria-hidden="true">{s.waiting()}</span>{/if}
   </a>
 {/snippet}
 
 {#if all.length > 1}
   <nav class="screens" class:long class:unfolded aria-label={t('nav.label')}>
-    {#if long}<p class="brand"><img src="/icon.svg" alt="" width="34" height="34" />{t('app.title')}</p>{/if}
+    {#if long}<p class="brand"><img src="/icon.svg" alt="" width="28" height="28" />{t('app.title')}</p>{/if}
     <div bind:this={nav} bind:clientWidth={width}>
-      {#each sections as section (section.name)}
-        {@const inside = all.filter((s) => s.in === section.name)}
-        {@const name = t(`nav.${section.name}`)}
+      {#each sections as section (section)}
+        {@const inside = all.filter((s) => s.in === section)}
+        {@const name = t(`nav.${section}`)}
         {#if long && inside.length}
           <div class="section" role="group" aria-label={name}>
-            {#if inside.length > 1}<div class="section-name" aria-hidden="true">{@render icon(section.icon)}<span>{name}</span></div>{/if}
-            {#each inside as s (s.at)}{@render tab(s, inside.length > 1 ? '' : section.icon)}{/each}
+            {#if section !== 'today'}<div class="section-name" aria-hidden="true">{name}</div>{/if}
+            {#each inside as s (s.at)}{@render tab(s)}{/each}
           </div>
         {:else}
           {#each inside as s (s.at)}{@render tab(s)}{/each}

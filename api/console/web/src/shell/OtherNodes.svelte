@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { listOtherNodes } from './othernodes'
   import { t } from '../lib/words.svelte'
+  import { listOtherNodes } from './othernodes'
 
   // Offers the other nodes while this one is away. They open in a new tab, so that what waits in this one is still sent.
   // withRadio adds what to do if no node answers.

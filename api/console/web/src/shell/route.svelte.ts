@@ -1,5 +1,5 @@
-import { menuScreens, type Screen, screens } from './screens'
 import { session } from '../account/session.svelte'
+import { menuScreens, type Screen, screens } from './screens'
 
 /** The part of the address that the console reads: #/screen/id. */
 const read = () => /^#\/([^/]*)\/?(.*)$/.exec(location.hash)?.slice(1).map(decodeURIComponent) ?? ['', '']

@@ -1,10 +1,10 @@
 import type { Component } from 'svelte'
-import type { Schemas } from '../lib/api'
-import { referrals } from '../referral/referrals.svelte'
-import Officer from '../desk/Desk.svelte'
 import { session } from '../account/session.svelte'
-import type { Section } from './sections'
+import Officer from '../desk/Desk.svelte'
+import type { Schemas } from '../lib/api'
 import type { Key } from '../lib/words.svelte'
+import { referrals } from '../referral/referrals.svelte'
+import type { Section } from './sections'
 
 /**
  * One screen of the console. It renders a `<main id="content">` with one h1, which

@@ -1,8 +1,8 @@
 // A tab that stays open across an upgrade lacks the new version's screens and warnings, so it reloads as soon as that loses nothing.
-import { desk } from '../desk/desk.svelte'
-import { route } from './route.svelte'
 import { session } from '../account/session.svelte'
+import { desk } from '../desk/desk.svelte'
 import { traveller } from '../desk/traveller.svelte'
+import { route } from './route.svelte'
 
 const ownScript = document.querySelector('script[type=module]')?.getAttribute('src')
 

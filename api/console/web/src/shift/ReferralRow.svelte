@@ -1,15 +1,15 @@
 <script lang="ts">
+  import Evidence from '../lead/Evidence.svelte'
   import type { Schemas } from '../lib/api'
   import Acknowledge from '../referral/Acknowledge.svelte'
   import EntryNow from '../referral/EntryNow.svelte'
-  import Evidence from '../lead/Evidence.svelte'
   import Instruction from '../referral/Instruction.svelte'
   import OtherLeads from '../referral/OtherLeads.svelte'
+  import { referrals } from '../referral/referrals.svelte'
+  import { findOverride } from '../referral/standing'
   import StopWarnings from '../referral/StopWarnings.svelte'
   import Who from '../referral/Who.svelte'
-  import { referrals } from '../referral/referrals.svelte'
   import { to } from '../shell/route.svelte'
-  import { findOverride } from '../referral/standing'
   import { describeStay } from './stay'
   import { t } from './words'
 

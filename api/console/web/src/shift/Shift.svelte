@@ -1,9 +1,10 @@
 <script lang="ts">
+  import { session } from '../account/session.svelte'
   import { answer, api, type Schemas } from '../lib/api'
   import { wordOutlook } from '../referral/instruction'
-  import Problem from '../ui/Problem.svelte'
   import { referrals } from '../referral/referrals.svelte'
-  import { session } from '../account/session.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import Problem from '../ui/Problem.svelte'
   import Confirmation from './Confirmation.svelte'
   import ReferralRow from './ReferralRow.svelte'
   import { t } from './words'
@@ -55,7 +56,7 @@
       {/each}
       {#if referrals.current && referrals.items?.length === 0}<p>{t('shift.none')}</p>{/if}
     </div>
-    {#if !referrals.current}<p class="problem" role="status"><span aria-hidden="true">▲</span> {wordOutlook()}</p>{/if}
+    {#if !referrals.current}<p class="problem" role="status"><Icon /> {wordOutlook()}</p>{/if}
     {#if finished.length}
       <details>
         <summary>{t('shift.list.colleagues', { n: finished.length })}</summary>

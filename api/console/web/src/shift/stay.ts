@@ -1,5 +1,5 @@
-import type { Schemas } from '../lib/api'
 import { session } from '../account/session.svelte'
+import type { Schemas } from '../lib/api'
 import { age, moment } from '../lib/words.svelte'
 import { t } from './words'
 

@@ -1,7 +1,7 @@
 <!-- Closes the leads of a passenger who was referred in advance and never came. It is folded, so that no single touch closes them. -->
 <script lang="ts">
-  import Problem from '../ui/Problem.svelte'
   import type { VerdictForm } from '../lead/verdict.svelte'
+  import Problem from '../ui/Problem.svelte'
   import { t } from './words'
 
   let { form }: { form: VerdictForm } = $props()

@@ -1,8 +1,10 @@
 <script lang="ts">
-  import DateField from '../ui/DateField.svelte'
-  import Problem from '../ui/Problem.svelte'
+  import { Check } from 'lucide'
   import { session } from '../account/session.svelte'
   import { moment } from '../lib/words.svelte'
+  import DateField from '../ui/DateField.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import Problem from '../ui/Problem.svelte'
   import { ahead, type Opened } from './record.svelte'
   import { t } from './words'
 
@@ -28,7 +30,7 @@
 <section class="clearance" aria-labelledby="clear-title">
   <h3 id="clear-title">{t('clear.title')}</h3>
   {#if known}
-    <p class="fine"><span aria-hidden="true">✓</span> {t(known.misused_identity ? 'clear.known.misused' : 'clear.known', { n: known.documents, time: moment(known.until) })}</p>
+    <p class="fine"><Icon of={Check} /> {t(known.misused_identity ? 'clear.known.misused' : 'clear.known', { n: known.documents, time: moment(known.until) })}</p>
     <p class="hint">« {known.reason} »</p>
     {#if known.barred}<p class="problem">{t('clear.barred')}</p>{/if}
     {#if known.unconfirmed}<p class="problem">{t('clear.unconfirmed')}</p>{/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
   import FromDocument from '../desk/FromDocument.svelte'
+  import type { Schemas } from '../lib/api'
   import Problem from '../ui/Problem.svelte'
   import { readBirth, readFields } from './correction.svelte'
   import type { Opened } from './record.svelte'

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { nameMeasure } from '../referral/instruction'
   import { session } from '../account/session.svelte'
+  import type { Schemas } from '../lib/api'
   import { moment } from '../lib/words.svelte'
+  import { nameMeasure } from '../referral/instruction'
   import type { FollowUpForm } from './followup.svelte'
   import { nameAccount } from './names'
   import { t } from './words'

@@ -8,13 +8,13 @@
 
 <script lang="ts">
   import { onMount } from 'svelte'
+  import Evidence from '../lead/Evidence.svelte'
+  import { moment } from '../lib/words.svelte'
   import '../office/office.css'
   import Input from '../office/parts/Input.svelte'
   import DataTable from '../office/table/DataTable.svelte'
   import { t } from '../office/words'
-  import Evidence from '../lead/Evidence.svelte'
   import { begin, to } from '../shell/route.svelte'
-  import { moment } from '../lib/words.svelte'
   import { nameStatus } from './names'
 
   const verdicts = ['confirmed', 'not_same_person', 'inconclusive'] as const

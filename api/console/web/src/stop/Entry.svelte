@@ -1,7 +1,8 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
   import { session } from '../account/session.svelte'
+  import type { Schemas } from '../lib/api'
   import { advice, colon, country, t, wordBirths } from '../lib/words.svelte'
+  import Icon from '../ui/Icon.svelte'
   import CaseFacts from './CaseFacts.svelte'
   import { t as more } from './words'
 
@@ -14,7 +15,7 @@
 
 <section class="entry-read" aria-label={more('record.entry')}>
   <h3 class="name">{brief ? t('stop.listed', { name: '' }) : ''}<bdi>{e.names[0]?.full ?? t(`category.${e.category}`)}</bdi></h3>
-  {#if e.limited}<p class="caveats"><span aria-hidden="true">▲</span> {advice(e.limited.notice)}</p>{/if}
+  {#if e.limited}<p class="caveats"><Icon /> {advice(e.limited.notice)}</p>{/if}
   {#if !brief && e.names.length > 1}<p>{t('card.alias', { names: '' })}{#each e.names.slice(1) as n, i (i)}{i ? ' · ' : ''}<bdi>{n.full}</bdi>{/each}</p>{/if}
   {#if e.status !== 'active'}<p>{more('record.inactive')}</p>
   {:else if !ended && doubt && Date.parse(e.expires_at) <= Date.parse(doubt.machine)}<p><strong>{t('card.doubt')}</strong></p>
@@ -22,7 +23,7 @@
     <p>{t('card.action')}{colon()}<strong>{t(`action.${e.action}`)}</strong></p>
   {/if}
   {#if !brief && e.caveats?.length}
-    <p class="caveats"><strong><span aria-hidden="true">▲</span> {more('card.caveats')}</strong> {e.caveats.join(' · ')}</p>
+    <p class="caveats"><strong><Icon /> {more('card.caveats')}</strong> {e.caveats.join(' · ')}</p>
   {/if}
   {#if !brief}
     <dl class="read">

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import { readEnding, readFacts } from '../referral/facts'
-  import Problem from '../ui/Problem.svelte'
   import { session } from '../account/session.svelte'
-  import type { Standing } from '../referral/standing'
   import { languages } from '../lib/words.svelte'
+  import { readEnding, readFacts } from '../referral/facts'
+  import type { Standing } from '../referral/standing'
+  import Problem from '../ui/Problem.svelte'
   import Custody from './Custody.svelte'
   import type { Choice, FollowUpForm } from './followup.svelte'
   import { t } from './words'

@@ -1,7 +1,7 @@
 <!-- What speaks for a stopped traveller, such as another face. -->
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
   import Evidence from '../lead/Evidence.svelte'
+  import type { Schemas } from '../lib/api'
 
   let { lines = [] }: { lines?: Schemas['Advice'][] } = $props()
 </script>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { Schemas } from '../lib/api'
   import { session } from '../account/session.svelte'
+  import type { Schemas } from '../lib/api'
   import { findPreview } from './previews.svelte'
 
   // The entry's photo, fetched once the row is in view.

@@ -1,13 +1,14 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { readEnding, readFacts } from '../referral/facts'
   import Evidence from '../lead/Evidence.svelte'
+  import type { Schemas } from '../lib/api'
+  import { advice } from '../lib/words.svelte'
+  import { readEnding, readFacts } from '../referral/facts'
   import Instruction from '../referral/Instruction.svelte'
   import OtherLeads from '../referral/OtherLeads.svelte'
+  import { findOverride } from '../referral/standing'
   import StopWarnings from '../referral/StopWarnings.svelte'
   import { to } from '../shell/route.svelte'
-  import { findOverride } from '../referral/standing'
-  import { advice } from '../lib/words.svelte'
+  import Icon from '../ui/Icon.svelte'
   import { describeListAge, nameOrder } from './names'
   import { queue } from './queue.svelte'
   import type { Opened } from './record.svelte'
@@ -45,27 +46,27 @@
 {:else if order || isDecided}
   <div class="order-box" data-order={record.instruction?.order} role="alert"><Instruction {record} tag="h3" name="" ticket={false} /></div>
 {:else if record.instruction && needsAdvice}
-  <p class="problem" role="alert"><span aria-hidden="true">▲</span> {advice(record.instruction.advice)}</p>
+  <p class="problem" role="alert"><Icon /> {advice(record.instruction.advice)}</p>
 {:else if record.instruction?.order === 'confirm'}
   <p class="problem" role="status"><strong>{advice(record.instruction.title)}</strong></p>
 {/if}
 <OtherLeads {record} records={queue.records} linked />
-{#if ending && (!order || isLedByOther)}<p class="problem"><span aria-hidden="true">▲</span> {t(`ending.${ending}`)}</p>{/if}
-{#if notice}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {advice(notice)}</p>{/if}
+{#if ending && (!order || isLedByOther)}<p class="problem"><Icon /> {t(`ending.${ending}`)}</p>{/if}
+{#if notice}<p class="problem" role="alert"><Icon /> {advice(notice)}</p>{/if}
 {#if record.merged_from}<p class="hint">{t('record.merged')}</p>{/if}
-{#if record.predates_restore && !record.history_gap}<p class="problem"><span aria-hidden="true">▲</span> {t('record.restored')}</p>{/if}
+{#if record.predates_restore && !record.history_gap}<p class="problem"><Icon /> {t('record.restored')}</p>{/if}
 {#if record.stolen_machine}
-  <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('record.stolen', { name: record.stolen_machine })}</p>
+  <p class="problem" role="alert"><Icon /> {t('record.stolen', { name: record.stolen_machine })}</p>
 {/if}
 {#if record.discreet && record.instruction?.order === 'decide' && !needsAdvice}
-  <p class="problem"><span aria-hidden="true">▲</span> {advice(record.instruction.advice)}</p>
+  <p class="problem"><Icon /> {advice(record.instruction.advice)}</p>
 {/if}
 {#each describeListAge(record) as text (text)}
-  <p class="problem"><span aria-hidden="true">▲</span> {text}. {asksOwner ? t('stale.check') : ''}</p>
+  <p class="problem"><Icon /> {text}. {asksOwner ? t('stale.check') : ''}</p>
 {/each}
 {#if now?.changed || one.mustLookAgain}
   <div class="problem entry-changes">
-    <p><strong><span aria-hidden="true">▲</span> {t('record.changed')}</strong></p>
+    <p><strong><Icon /> {t('record.changed')}</strong></p>
     {#if now?.changes?.length}
       <!-- The words for all fields of an entry are many, and seldom needed here. -->
       {#await import('./Changes.svelte')}

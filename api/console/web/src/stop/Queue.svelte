@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import type { Schemas } from '../lib/api'
-  import { to } from '../shell/route.svelte'
   import { session } from '../account/session.svelte'
-  import { findStopId, type Standing } from '../referral/standing'
+  import type { Schemas } from '../lib/api'
   import { advice } from '../lib/words.svelte'
+  import { findStopId, type Standing } from '../referral/standing'
+  import { to } from '../shell/route.svelte'
   import { chime } from './chime.svelte'
   import PostChoice from './PostChoice.svelte'
   import { postFilter } from './postfilter.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
+  import { session } from '../account/session.svelte'
   import type { Schemas } from '../lib/api'
   import Problem from '../ui/Problem.svelte'
-  import { session } from '../account/session.svelte'
   import { recordMeasure } from './measure'
   import { t } from './words'
 

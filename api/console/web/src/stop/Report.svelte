@@ -1,10 +1,12 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../lib/api'
-  import Problem from '../ui/Problem.svelte'
-  import { to } from '../shell/route.svelte'
+  import { Check } from 'lucide'
   import { session } from '../account/session.svelte'
+  import { answer, api, type Schemas } from '../lib/api'
   import { surely } from '../lib/surely'
   import { colon, country, moment } from '../lib/words.svelte'
+  import { to } from '../shell/route.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import Problem from '../ui/Problem.svelte'
   import Entry from './Entry.svelte'
   import InFavour from './InFavour.svelte'
   import { describeReport, nameReport } from './reports'
@@ -44,11 +46,11 @@
   <span>{t('queue.at', { post: r.post || t('status.nopost'), time: moment(r.at) })}</span>
   <span class="hint id">{t('reports.officer', { officer: r.officer, entry: r.entry_id })}</span>
   {#if r.answered_at}
-    <span class="fine"><span aria-hidden="true">✓</span> {t(received ? 'reports.answered' : 'reports.read', { time: moment(r.answered_at) })}</span>
+    <span class="fine"><Icon of={Check} /> {t(received ? 'reports.answered' : 'reports.read', { time: moment(r.answered_at) })}</span>
   {:else if r.late}
     <span class="bad"><span aria-hidden="true">✕</span> {t('reports.late', { time: moment(r.due) })}</span>
   {:else}
-    <span class="warn"><span aria-hidden="true">▲</span> {t('reports.due', { time: moment(r.due) })}</span>
+    <span class="warn"><Icon /> {t('reports.due', { time: moment(r.due) })}</span>
   {/if}
   {#if entry}<Entry {entry} />{/if}
   <Problem of={problem} />

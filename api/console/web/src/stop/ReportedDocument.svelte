@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Schemas } from '../lib/api'
   import { country } from '../lib/words.svelte'
+  import Icon from '../ui/Icon.svelte'
   import { t } from './words'
 
   // The report that a record is about, in place of an entry.
@@ -13,7 +14,7 @@
     <p><strong>{report.number}{report.number_to ? `–${report.number_to}` : ''}</strong>, {country(report.issuer ?? '')}</p>
   {/if}
   {#if report.compared_number}<p class="problem">{t('referred.compared', { number: report.compared_number })}</p>{/if}
-  {#if report.withdrawn}<p class="problem"><span aria-hidden="true">▲</span> {t('referred.withdrawn')}</p>{/if}
+  {#if report.withdrawn}<p class="problem"><Icon /> {t('referred.withdrawn')}</p>{/if}
   <p>{t('referred.examine')}</p>
 </section>
 

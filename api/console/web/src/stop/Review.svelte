@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { readEnding } from '../referral/facts'
-  import Problem from '../ui/Problem.svelte'
   import { session } from '../account/session.svelte'
   import { nameVerdict } from '../lead/verdict.svelte'
+  import type { Schemas } from '../lib/api'
   import { listed } from '../lib/words.svelte'
+  import { readEnding } from '../referral/facts'
+  import Problem from '../ui/Problem.svelte'
   import { isAbsent } from './names'
   import type { Opened } from './record.svelte'
   import { t } from './words'

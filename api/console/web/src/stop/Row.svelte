@@ -1,15 +1,16 @@
 <script lang="ts">
+  import { session } from '../account/session.svelte'
+  import Evidence from '../lead/Evidence.svelte'
   import type { Schemas } from '../lib/api'
+  import { advice, colon } from '../lib/words.svelte'
   import { readEnding, readFacts } from '../referral/facts'
   import { nameSubject } from '../referral/instruction'
-  import Evidence from '../lead/Evidence.svelte'
   import OtherLeads from '../referral/OtherLeads.svelte'
+  import { findOverride, listSameStop } from '../referral/standing'
   import StopWarnings from '../referral/StopWarnings.svelte'
   import Who from '../referral/Who.svelte'
   import { to } from '../shell/route.svelte'
-  import { session } from '../account/session.svelte'
-  import { findOverride, listSameStop } from '../referral/standing'
-  import { advice, colon } from '../lib/words.svelte'
+  import Icon from '../ui/Icon.svelte'
   import ListedPhoto from './ListedPhoto.svelte'
   import { describeListAge, describeStay, nameOrder, nameStatus } from './names'
   import { queue } from './queue.svelte'
@@ -61,6 +62,6 @@
   </span>
   {#if order === 'call_owner'}<bdi>{now?.contact || now?.owner}</bdi>{/if}
   <OtherLeads record={a} records={queue.records} />
-  {#each marks as mark (mark)}<span class="mark"><span aria-hidden="true">▲</span> {mark}</span>{/each}
+  {#each marks as mark (mark)}<span class="mark"><Icon /> {mark}</span>{/each}
 </a>
 {#if group === 'release'}<Released record={a} />{/if}

@@ -1,10 +1,10 @@
 <!-- Takes a wrong "same traveller" back, and a wrong split too. -->
 <script lang="ts">
   import { answer, api, type Schemas } from '../lib/api'
-  import { Sending } from '../office/send.svelte'
-  import Problem from '../ui/Problem.svelte'
-  import { to } from '../shell/route.svelte'
   import { moment } from '../lib/words.svelte'
+  import { Sending } from '../office/send.svelte'
+  import { to } from '../shell/route.svelte'
+  import Problem from '../ui/Problem.svelte'
   import { queue } from './queue.svelte'
   import type { Opened } from './record.svelte'
   import { t } from './words'

@@ -1,6 +1,6 @@
 import { untrack } from 'svelte'
-import { answer, api, type Schemas } from '../lib/api'
 import { session } from '../account/session.svelte'
+import { answer, api, type Schemas } from '../lib/api'
 import type { Standing } from '../referral/standing'
 
 /** The pauses after which an attachment that may still be on its way is asked for again, in milliseconds. */

@@ -1,6 +1,6 @@
 import type { Schemas } from '../lib/api'
-import type { Standing } from '../referral/standing'
 import { country, date, listed, word } from '../lib/words.svelte'
+import type { Standing } from '../referral/standing'
 import { t } from './words'
 
 export type Row = Schemas['FieldComparison']

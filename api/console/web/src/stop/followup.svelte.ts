@@ -1,7 +1,7 @@
 import { tick } from 'svelte'
 import { answer, api, Refused, type Schemas, Unreachable } from '../lib/api'
-import type { Standing } from '../referral/standing'
 import { lang } from '../lib/words.svelte'
+import type { Standing } from '../referral/standing'
 import { recordMeasure } from './measure'
 import { printPage } from './print'
 import { t } from './words'

@@ -1,9 +1,9 @@
-import type { Schemas } from '../lib/api'
-import { readFacts } from '../referral/facts'
-import { nameMeasure } from '../referral/instruction'
 import { session } from '../account/session.svelte'
 import { nameVerdict } from '../lead/verdict.svelte'
+import type { Schemas } from '../lib/api'
 import { advice, age, country, moment } from '../lib/words.svelte'
+import { readFacts } from '../referral/facts'
+import { nameMeasure } from '../referral/instruction'
 import { findStart } from './triage'
 import { t } from './words'
 

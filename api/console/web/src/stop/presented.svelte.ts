@@ -1,5 +1,5 @@
-import type { Schemas } from '../lib/api'
 import { session } from '../account/session.svelte'
+import type { Schemas } from '../lib/api'
 import type { Standing } from '../referral/standing'
 import { decodePhoto, readAttachment } from './attachment.svelte'
 

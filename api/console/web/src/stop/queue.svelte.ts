@@ -1,5 +1,5 @@
-import { answer, api, parseAnswer, Refused, type Schemas, Unreachable } from '../lib/api'
 import { session } from '../account/session.svelte'
+import { answer, api, parseAnswer, Refused, type Schemas, Unreachable } from '../lib/api'
 import { chime } from './chime.svelte'
 import { keepPreviews } from './previews.svelte'
 import { compareUrgency, findGroup, type Group, listCards } from './triage'

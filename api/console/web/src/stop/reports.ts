@@ -1,8 +1,8 @@
 // The words of a hit report, for its owner and for the bureau that lets it leave.
-import type { Schemas } from '../lib/api'
-import { nameMeasure } from '../referral/instruction'
 import { nameVerdict } from '../lead/verdict.svelte'
+import type { Schemas } from '../lib/api'
 import { advice, moment } from '../lib/words.svelte'
+import { nameMeasure } from '../referral/instruction'
 import { t } from './words'
 
 const join = (...parts: (string | false | undefined)[]) => parts.filter(Boolean).join(' · ')

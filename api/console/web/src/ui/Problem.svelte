@@ -1,7 +1,8 @@
 <script lang="ts">
-  import { Refused, Unreachable } from '../lib/api'
   import { session } from '../account/session.svelte'
+  import { Refused, Unreachable } from '../lib/api'
   import { advice, colon, type Key, t, word } from '../lib/words.svelte'
+  import Icon from './Icon.svelte'
 
   // about: the thing that the problem is with, where the node's words leave that open.
   let { of, about }: { of: unknown; about?: string } = $props()
@@ -43,5 +44,5 @@
 </script>
 
 {#if of}
-  <p class="problem" role="alert"><span aria-hidden="true">▲</span> {about ? about + colon() : ''}{words(of)}</p>
+  <p class="problem" role="alert"><Icon /> {about ? about + colon() : ''}{words(of)}</p>
 {/if}

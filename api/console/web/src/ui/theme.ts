@@ -1,6 +1,10 @@
-// Imported together, the two become one file, which the first paint waits for.
-import './app.css'
+// Imported together, these become one file, which the first paint waits for.
+import './tokens.css'
+import './base.css'
+import './components.css'
 import '../shell/shell.css'
+import '../desk/desk.css'
+import '../lead/lead.css'
 
 export type Theme = 'auto' | 'light' | 'dark'
 

@@ -1,14 +1,16 @@
 <!-- Each line of a candidate's evidence, and what else its entry says. -->
 <script lang="ts">
+  import { CircleQuestionMark, Equal, EqualNot } from 'lucide'
   import type { Schemas } from '../../lib/api'
+  import { advice, word } from '../../lib/words.svelte'
+  import Line from '../../ui/Line.svelte'
   import { findLanguage } from '../outcome'
-  import { advice, country, word } from '../../lib/words.svelte'
   import { t } from './words'
 
   let { candidate: c }: { candidate: Schemas['Candidate'] } = $props()
   const others = $derived(c.names.slice(1))
   const lines = $derived(c.evidence.map((e) => ({ e, side: e.side === 'undecided' ? 'neutral' : e.side }) as const))
-  const signs = { for: '+', against: '−', neutral: '=' }
+  const icons = { for: Equal, against: EqualNot, neutral: CircleQuestionMark }
 
   function wordLine(e: Schemas['Evidence']): string {
     const p = e.params ?? {}
@@ -25,9 +27,7 @@
 
 <ul class="evidence">
   {#each lines as { e, side }, i (i)}
-    <li class={side}>
-      <span class="sign" aria-hidden="true">{signs[side]}</span><span><span class="side">{t(`card.${side}`)}</span> {wordLine(e)}</span>
-    </li>
+    <li class={side}><Line icon={icons[side]}><b>{t(`card.${side}`)}</b> · {wordLine(e)}</Line></li>
   {/each}
 </ul>
 {#each c.adjustments as a (a.code)}
@@ -45,6 +45,6 @@
   <ul>{#each c.would_settle as s (s.code)}<li>{advice(s.advice)}</li>{/each}</ul>
 {/if}
 <p class="hint">
-  {#if c.origin}{t('card.origin', { owner: `${country(c.origin.country)}, ${c.origin.authority}` })}<br />{/if}
+  {t(`card.band.${c.band}`)} · {word('category', c.category)}<br />
   <span class="id">{t('card.entry', { id: c.entry_id, revision: c.revision })}</span>
 </p>

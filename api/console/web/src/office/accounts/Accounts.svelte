@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { advice } from '../../lib/words.svelte'
   import '../office.css'
   import { once } from '../once.svelte'
@@ -19,8 +19,8 @@
   import Keys from './Keys.svelte'
   import { findStanding, place, selectPage } from './list'
   import OfficeWarnings from './OfficeWarnings.svelte'
-  import Webhooks from './Webhooks.svelte'
   import User from './User.svelte'
+  import Webhooks from './Webhooks.svelte'
   import { t as officeWords } from './words'
 
   const users = new Reading<Schemas['UserList']>((consistency) => answer(api.GET('/v1/users', { params: { query: { consistency } } })))

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import Lost from '../../passkey/Lost.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'

@@ -1,6 +1,6 @@
 import type { Schemas } from '../../lib/api'
-import { to } from '../../shell/route.svelte'
 import { advice } from '../../lib/words.svelte'
+import { to } from '../../shell/route.svelte'
 import type { Item } from '../today/item'
 
 /** The lines for Today on the services, keys and second factors that somebody must decide on. */

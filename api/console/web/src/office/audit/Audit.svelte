@@ -1,15 +1,15 @@
 <script lang="ts">
   import { tick } from 'svelte'
   import type { Schemas } from '../../lib/api'
-  import { to } from '../../shell/route.svelte'
   import { country } from '../../lib/words.svelte'
+  import { to } from '../../shell/route.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
   import { day, t } from '../words'
+  import { spanDays } from './days'
   import Found from './Found.svelte'
   import { clearInquiry, form, trail } from './inquiry.svelte'
   import NodeLog from './NodeLog.svelte'
-  import { spanDays } from './days'
   import { t as own } from './words'
 
   let heading = $state<HTMLElement>()

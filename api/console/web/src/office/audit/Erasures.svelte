@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../../lib/api'
-  import { to } from '../../shell/route.svelte'
   import { moment } from '../../lib/words.svelte'
+  import { to } from '../../shell/route.svelte'
   import Fault from '../parts/Fault.svelte'
   import Shown from '../parts/Shown.svelte'
   import Table from '../parts/Table.svelte'

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import type { Schemas } from '../../lib/api'
-  import { to } from '../../shell/route.svelte'
   import { session } from '../../account/session.svelte'
+  import type { Schemas } from '../../lib/api'
   import { moment, word } from '../../lib/words.svelte'
-  import { number, t } from '../words'
+  import { to } from '../../shell/route.svelte'
   import { showModal } from '../parts/modal'
+  import { number, t } from '../words'
   import Replay from './Replay.svelte'
 
   /** One event with all that it says. */

@@ -1,17 +1,17 @@
 <script lang="ts">
+  import { session } from '../../account/session.svelte'
   import { api, type Schemas } from '../../lib/api'
   import { to } from '../../shell/route.svelte'
-  import { session } from '../../account/session.svelte'
   import Post from '../accounts/Post.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
   import { receiveCourtFile } from './courtfile'
+  import { findDay, spanDays } from './days'
   import Gaps from './Gaps.svelte'
   import { trail } from './inquiry.svelte'
   import { save } from './save'
-  import { findDay, spanDays } from './days'
 
   /** Writes what the logs of all nodes say of some days, signed for a court. */
   const sending = new Sending()

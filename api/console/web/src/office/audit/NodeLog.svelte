@@ -1,8 +1,8 @@
 <!-- This node's own log as it stands. It can be read while the node is cut off. -->
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { moment } from '../../lib/words.svelte'
   import Fault from '../parts/Fault.svelte'
   import Shown from '../parts/Shown.svelte'

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../lib/api'
-  import { jpeg, longest, photoTypes, quality, unlabelled } from '../../camera/photo'
-  import { to } from '../../shell/route.svelte'
   import { session } from '../../account/session.svelte'
+  import { jpeg, longest, photoTypes, quality, unlabelled } from '../../camera/photo'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { t as common } from '../../lib/words.svelte'
+  import { to } from '../../shell/route.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
   import Table from '../parts/Table.svelte'

@@ -1,15 +1,15 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
   import Candidate from '../../lead/Candidate.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { date, moment, t as common } from '../../lib/words.svelte'
   import { once } from '../once.svelte'
   import Fault from '../parts/Fault.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
+  import { showModal } from '../parts/modal'
   import { who } from '../people.svelte'
   import { Sending } from '../send.svelte'
-  import { showModal } from '../parts/modal'
   import { t } from '../words'
 
   /** One incident or request: what was done, and what comes next. */

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import type { Schemas } from '../../lib/api'
   import { age, moment, word } from '../../lib/words.svelte'
   import Shown from '../parts/Shown.svelte'
   import Table from '../parts/Table.svelte'

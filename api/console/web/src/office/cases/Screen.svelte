@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import Decisions from '../decisions/Decisions.svelte'
   import '../office.css'
   import { knowPeople } from '../people.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { word } from '../../lib/words.svelte'
   import Fault from '../parts/Fault.svelte'
   import Table from '../parts/Table.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import type { Schemas } from '../../lib/api'
   import { age, lang } from '../../lib/words.svelte'
   import { t } from './words'
 

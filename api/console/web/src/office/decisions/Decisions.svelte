@@ -1,11 +1,11 @@
 <script lang="ts">
   import { onMount } from 'svelte'
+  import { session } from '../../account/session.svelte'
   import { answer, api, type Schemas } from '../../lib/api'
+  import { country, moment, wordBirths } from '../../lib/words.svelte'
   import InFavour from '../../stop/InFavour.svelte'
   import { describeReport, nameReport } from '../../stop/reports'
   import { t as second } from '../../stop/words'
-  import { session } from '../../account/session.svelte'
-  import { country, moment, wordBirths } from '../../lib/words.svelte'
   import Shown from '../parts/Shown.svelte'
   import Table from '../parts/Table.svelte'
   import { Reading } from '../read.svelte'

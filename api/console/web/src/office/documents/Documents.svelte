@@ -7,12 +7,12 @@
 </script>
 
 <script lang="ts">
-  import { to } from '../../shell/route.svelte'
   import { session } from '../../account/session.svelte'
   import { country, date, word } from '../../lib/words.svelte'
+  import { to } from '../../shell/route.svelte'
   import Decide from '../decisions/Decide.svelte'
-  import '../office.css'
   import { isOwn } from '../lifecycle/owner'
+  import '../office.css'
   import Input from '../parts/Input.svelte'
   import { Reading } from '../read.svelte'
   import ActOnEach from '../table/ActOnEach.svelte'

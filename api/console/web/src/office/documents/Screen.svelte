@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { to } from '../../shell/route.svelte'
   import { session } from '../../account/session.svelte'
+  import { to } from '../../shell/route.svelte'
   import Import, { wipeUploads } from '../imports/Import.svelte'
   import PersonCase from '../lifecycle/PersonCase.svelte'
   import '../office.css'

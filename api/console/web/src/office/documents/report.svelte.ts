@@ -1,5 +1,5 @@
-import type { Schemas } from '../../lib/api'
 import { session } from '../../account/session.svelte'
+import type { Schemas } from '../../lib/api'
 import { date } from '../../lib/words.svelte'
 import { ahead, through } from '../entries/draft.svelte'
 import { warnBeforeUnload } from '../parts/unsaved'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { moment } from '../../lib/words.svelte'
   import Ask from '../parts/Ask.svelte'
   import Form from '../parts/Form.svelte'

@@ -31,15 +31,15 @@
 
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, Refused, type Schemas } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import { answer, api, Refused, type Schemas } from '../../lib/api'
+  import { to } from '../../shell/route.svelte'
   import Clashes, { type Clash } from '../parts/Clashes.svelte'
   import Differences from '../parts/Differences.svelte'
   import Fault from '../parts/Fault.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
   import { type Choices, mergeEdits } from '../parts/merge'
-  import { to } from '../../shell/route.svelte'
   import { t } from '../words'
   import Case from './Case.svelte'
   import { askAboutConflicts, refuseConflicts } from './link'

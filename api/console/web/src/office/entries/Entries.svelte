@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
-  import { to } from '../../shell/route.svelte'
   import { session } from '../../account/session.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { country, date } from '../../lib/words.svelte'
+  import { to } from '../../shell/route.svelte'
   import Cell from '../alerts/Cell.svelte'
   import Summary from '../alerts/Summary.svelte'
   import { t as alertWords } from '../alerts/words'

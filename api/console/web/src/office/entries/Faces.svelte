@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { advice, word } from '../../lib/words.svelte'
   import Ask from '../parts/Ask.svelte'
   import Fault from '../parts/Fault.svelte'

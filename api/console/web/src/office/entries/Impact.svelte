@@ -1,8 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
   import Candidate from '../../lead/Candidate.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { word } from '../../lib/words.svelte'
+  import { to } from '../../shell/route.svelte'
   import Condition from '../alerts/Condition.svelte'
   import { fields } from '../faults'
   import { isSameOwner } from '../lifecycle/owner'
@@ -10,7 +11,6 @@
   import Fault from '../parts/Fault.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
-  import { to } from '../../shell/route.svelte'
   import { Sending } from '../send.svelte'
   import { number, t } from '../words'
   import NameAlerts from './NameAlerts.svelte'
@@ -81,7 +81,7 @@
       <ol class="cards wide">
         {#each alike as c (c.entry_id)}
           <li>
-            <Candidate candidate={c} folded />
+            <Candidate candidate={c} />
             <div class="does">
               <a class="button" href={to('entries', c.entry_id)}>{t('entry.open')}</a>
               {#if c.origin?.country === entry.origin.country}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { session } from '../../account/session.svelte'
-  import Found from '../audit/Found.svelte'
   import { findDay, spanDays } from '../audit/days'
+  import Found from '../audit/Found.svelte'
   import { Trail } from '../audit/trail.svelte'
   import Fault from '../parts/Fault.svelte'
   import { t } from '../words'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
   import { explainUnreadable, photoTypes } from '../../camera/photo'
+  import type { Schemas } from '../../lib/api'
   import { advice, word } from '../../lib/words.svelte'
   import Fault from '../parts/Fault.svelte'
   import { t } from '../words'

@@ -1,5 +1,5 @@
-import type { Schemas } from '../../lib/api'
 import type { Photo } from '../../camera/photo'
+import type { Schemas } from '../../lib/api'
 import { date } from '../../lib/words.svelte'
 import { Sending } from '../send.svelte'
 import { type TypedField, type TypedKind, TypedValues } from '../typed'

@@ -1,5 +1,5 @@
-import { answer, api, type Schemas } from '../../lib/api'
 import { base64, type Photo, shrink } from '../../camera/photo'
+import { answer, api, type Schemas } from '../../lib/api'
 import type { Portrait } from './draft.svelte'
 
 /** A photo as a form: a quarter less than as JSON. */

@@ -1,5 +1,5 @@
-import { answer, api, type Schemas } from '../../lib/api'
 import { session } from '../../account/session.svelte'
+import { answer, api, type Schemas } from '../../lib/api'
 
 /** The most entries that the node takes in one request. */
 const pageSize = 50

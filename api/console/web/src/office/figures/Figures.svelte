@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { date, listed, moment } from '../../lib/words.svelte'
   import '../office.css'
   import Input from '../parts/Input.svelte'

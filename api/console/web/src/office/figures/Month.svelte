@@ -1,10 +1,10 @@
 <!-- One month by post, on one page to print or to download. -->
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import type { Schemas } from '../../lib/api'
-  import { printPage } from '../../stop/print'
   import { session } from '../../account/session.svelte'
+  import type { Schemas } from '../../lib/api'
   import { country, date, lang, moment } from '../../lib/words.svelte'
+  import { printPage } from '../../stop/print'
   import { save } from '../audit/save'
   import Input from '../parts/Input.svelte'
   import Table from '../parts/Table.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { moment } from '../../lib/words.svelte'
   import { confirmCost } from '../lifecycle/cost'
   import Ask from '../parts/Ask.svelte'

@@ -2,8 +2,8 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../../lib/api'
-  import { to } from '../../shell/route.svelte'
   import { date, word } from '../../lib/words.svelte'
+  import { to } from '../../shell/route.svelte'
   import Warrants from '../entries/Warrants.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'

@@ -1,5 +1,5 @@
-import type { Schemas } from '../../lib/api'
 import { convertAtNode, jpeg, longest } from '../../camera/photo'
+import type { Schemas } from '../../lib/api'
 import { encoded } from '../bytes'
 import type { PhotoFiles } from './photos'
 

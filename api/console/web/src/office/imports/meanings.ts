@@ -1,6 +1,6 @@
 import type { Schemas } from '../../lib/api'
-import { listCandidates } from '../faults'
 import type { Choices } from '../choices'
+import { listCandidates } from '../faults'
 import type { Kind } from './kinds'
 
 /** A question about a word that the node could not read, and its answer: the cell `text` stands for `meaning`. */

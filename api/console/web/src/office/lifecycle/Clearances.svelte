@@ -1,7 +1,7 @@
 <script lang="ts">
+  import { session } from '../../account/session.svelte'
   import { answer, api, type Schemas } from '../../lib/api'
   import { t as second } from '../../stop/words'
-  import { session } from '../../account/session.svelte'
   import Ask from '../parts/Ask.svelte'
   import Shown from '../parts/Shown.svelte'
   import { Reading } from '../read.svelte'

@@ -1,10 +1,10 @@
 <!-- What has become of a listed person or a reported document: the owner's tasks, and each stop once. -->
 <script lang="ts">
+  import { session } from '../../account/session.svelte'
   import { answer, api, type Schemas } from '../../lib/api'
+  import { advice, country, date } from '../../lib/words.svelte'
   import { to } from '../../shell/route.svelte'
   import InFavour from '../../stop/InFavour.svelte'
-  import { session } from '../../account/session.svelte'
-  import { advice, country, date } from '../../lib/words.svelte'
   import Shown from '../parts/Shown.svelte'
   import { Reading } from '../read.svelte'
   import { describeCall, describePlace } from './stops'

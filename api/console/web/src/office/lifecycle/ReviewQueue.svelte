@@ -1,7 +1,7 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../../lib/api'
-  import { begin, to } from '../../shell/route.svelte'
   import { lang } from '../../lib/words.svelte'
+  import { begin, to } from '../../shell/route.svelte'
   import Export from '../export/Export.svelte'
   import Shown from '../parts/Shown.svelte'
   import { Reading } from '../read.svelte'

@@ -1,8 +1,8 @@
 <!-- A warning about a written entry, with the way to the entry under which its person is still listed. -->
 <script lang="ts">
   import type { Schemas } from '../../lib/api'
-  import { to } from '../../shell/route.svelte'
   import { word } from '../../lib/words.svelte'
+  import { to } from '../../shell/route.svelte'
   import { t } from '../words'
 
   let { of }: { of: Schemas['Warning'] } = $props()

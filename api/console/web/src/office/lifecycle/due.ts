@@ -1,5 +1,5 @@
-import { answer, api, type Schemas } from '../../lib/api'
 import { session } from '../../account/session.svelte'
+import { answer, api, type Schemas } from '../../lib/api'
 import { horizonDays } from './horizon'
 import { readStops } from './stops'
 

@@ -1,5 +1,5 @@
-import type { Schemas } from '../../lib/api'
 import { session } from '../../account/session.svelte'
+import type { Schemas } from '../../lib/api'
 import { isSameOffice } from '../services'
 
 export const isSameOwner = (a: Schemas['Origin'] | undefined, b: Schemas['Origin']) =>

@@ -1,5 +1,5 @@
-import { answer, api, type Schemas } from '../../lib/api'
 import { session } from '../../account/session.svelte'
+import { answer, api, type Schemas } from '../../lib/api'
 import { age, country, moment } from '../../lib/words.svelte'
 import { t } from './words'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../../lib/api'
-  import DateField from '../../ui/DateField.svelte'
   import { to } from '../../shell/route.svelte'
+  import DateField from '../../ui/DateField.svelte'
   import { horizonDays } from '../lifecycle/horizon'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Schemas } from '../../lib/api'
-  import { to } from '../../shell/route.svelte'
   import { country, word } from '../../lib/words.svelte'
+  import { to } from '../../shell/route.svelte'
   import { groupRepeats, ruled } from '../faults'
-  import { t as lifecycle } from '../lifecycle/words'
   import Cost from '../lifecycle/Cost.svelte'
+  import { t as lifecycle } from '../lifecycle/words'
   import Fault from '../parts/Fault.svelte'
   import Table from '../parts/Table.svelte'
   import { day } from '../words'

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
-  import { to } from '../../shell/route.svelte'
   import { session } from '../../account/session.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { colon, moment } from '../../lib/words.svelte'
+  import { to } from '../../shell/route.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
   import Shown from '../parts/Shown.svelte'

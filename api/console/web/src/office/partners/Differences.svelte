@@ -1,8 +1,8 @@
 <!-- The persons on whom somebody may have decided otherwise than the restored centre has it, the most urgent first. -->
 <script lang="ts">
   import type { Schemas } from '../../lib/api'
-  import { to, toComparison } from '../../shell/route.svelte'
   import { advice, moment } from '../../lib/words.svelte'
+  import { to, toComparison } from '../../shell/route.svelte'
   import { t } from './words'
 
   let { persons = [], more = 0 }: { persons?: Schemas['DifferingPerson'][]; more?: number } = $props()

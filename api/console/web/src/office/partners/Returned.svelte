@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { answer, api, type Schemas } from '../../lib/api'
-  import { to } from '../../shell/route.svelte'
   import { country, word } from '../../lib/words.svelte'
+  import { to } from '../../shell/route.svelte'
   import Cost from '../lifecycle/Cost.svelte'
   import Ask from '../parts/Ask.svelte'
   import Fault from '../parts/Fault.svelte'

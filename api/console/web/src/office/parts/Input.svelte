@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import type { HTMLInputAttributes } from 'svelte/elements'
-  import { shared } from '../faults'
   import DateField from '../../ui/DateField.svelte'
+  import { shared } from '../faults'
 
   type Props = {
     label: string

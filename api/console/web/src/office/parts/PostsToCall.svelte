@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Middleware } from 'openapi-fetch'
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { country, moment } from '../../lib/words.svelte'
   import { isOutOfSight, Reading } from '../read.svelte'
   import { t } from './words'

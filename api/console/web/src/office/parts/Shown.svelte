@@ -1,7 +1,7 @@
 <script lang="ts" generics="T">
   import { type Snippet, untrack } from 'svelte'
-  import { Unreachable } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import { Unreachable } from '../../lib/api'
   import { age } from '../../lib/words.svelte'
   import type { Reading } from '../read.svelte'
   import { t } from '../words'

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
-  import { to } from '../../shell/route.svelte'
   import { session } from '../../account/session.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import { date, moment, t as common } from '../../lib/words.svelte'
+  import { to } from '../../shell/route.svelte'
   import Ask from '../parts/Ask.svelte'
   import Shown from '../parts/Shown.svelte'
   import Table from '../parts/Table.svelte'

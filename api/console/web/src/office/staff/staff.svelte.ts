@@ -1,5 +1,5 @@
-import { answer, api, type Schemas } from '../../lib/api'
 import { session } from '../../account/session.svelte'
+import { answer, api, type Schemas } from '../../lib/api'
 import { encoded } from '../bytes'
 import { warnBeforeUnload } from '../parts/unsaved'
 import { Sending } from '../send.svelte'

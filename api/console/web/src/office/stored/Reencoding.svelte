@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
   import Ask from '../parts/Ask.svelte'
   import { Sending } from '../send.svelte'
   import { number, t as office } from '../words'

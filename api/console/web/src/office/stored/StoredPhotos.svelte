@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
   import { session } from '../../account/session.svelte'
+  import type { Schemas } from '../../lib/api'
   import Check from './Check.svelte'
   import Reencoding from './Reencoding.svelte'
   import { t } from './words'

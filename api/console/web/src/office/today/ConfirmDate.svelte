@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { answer, api, Refused, type Schemas } from '../../lib/api'
-  import Problem from '../../ui/Problem.svelte'
   import { session } from '../../account/session.svelte'
+  import { answer, api, Refused, type Schemas } from '../../lib/api'
   import { lang, word } from '../../lib/words.svelte'
+  import Problem from '../../ui/Problem.svelte'
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { t } from './words'

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import { api, type Schemas } from '../../lib/api'
-  import { queue } from '../../stop/queue.svelte'
   import { session } from '../../account/session.svelte'
-  import { t as shell } from '../../shell/words'
+  import { api, type Schemas } from '../../lib/api'
   import { age, moment } from '../../lib/words.svelte'
+  import { t as shell } from '../../shell/words'
+  import { queue } from '../../stop/queue.svelte'
   import '../office.css'
   import PostsToCall from '../parts/PostsToCall.svelte'
   import Activity from './Activity.svelte'

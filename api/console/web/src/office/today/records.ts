@@ -1,11 +1,11 @@
 import type { Schemas } from '../../lib/api'
+import { advice } from '../../lib/words.svelte'
 import { nameSubject } from '../../referral/instruction'
+import { findOverride } from '../../referral/standing'
 import { to } from '../../shell/route.svelte'
 import { describeStay } from '../../stop/names'
 import { findGroup, groups } from '../../stop/triage'
 import { t as second } from '../../stop/words'
-import { findOverride } from '../../referral/standing'
-import { advice } from '../../lib/words.svelte'
 import type { Item } from './item'
 import { t } from './words'
 

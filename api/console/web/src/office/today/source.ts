@@ -1,5 +1,5 @@
-import { answer, type Answer, api, type Schemas, withTimeout } from '../../lib/api'
 import { session } from '../../account/session.svelte'
+import { answer, type Answer, api, type Schemas, withTimeout } from '../../lib/api'
 import { Reading } from '../read.svelte'
 
 /** Milliseconds after which a request that hangs counts as failed. */

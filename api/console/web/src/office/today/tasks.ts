@@ -1,9 +1,9 @@
 // What the owner of entries must know of what posts did with them. A listed person has one row, about what is most urgent.
+import { session } from '../../account/session.svelte'
 import type { Schemas } from '../../lib/api'
+import { advice, country, moment } from '../../lib/words.svelte'
 import { nameMeasure } from '../../referral/instruction'
 import { to } from '../../shell/route.svelte'
-import { session } from '../../account/session.svelte'
-import { advice, country, moment } from '../../lib/words.svelte'
 import { describeCall, describePlace } from '../lifecycle/stops'
 import type { Item } from './item'
 import { t } from './words'

@@ -1,0 +1,42 @@
+<!-- What was entered at the desk beside a listed person. It shows of the entry only what the lead does. -->
+<script lang="ts">
+  import { traveller } from '../../desk/traveller.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { advice, country, date, word, wordBirths } from '../../lib/words.svelte'
+  import ComparisonTable, { type ComparedRow } from './ComparisonTable.svelte'
+  import { t } from './words'
+
+  type Kind = Schemas['EvidenceKind']
+  let { warrants }: { warrants: Schemas['Candidate'][] } = $props()
+  const agreements: Record<string, ComparedRow['agreement']> = { for: 'same', against: 'different', undecided: 'undecided' }
+  const kinds: Kind[] = ['face', 'name', 'birth', 'birth_place', 'document', 'nationality', 'sex', 'parents']
+  const keep = (values: (string | undefined)[]) => [...new Set(values)].filter((value): value is string => !!value?.trim())
+  const zone = $derived(traveller.lead?.mrz)
+  const shown: Partial<Record<Kind, (string | undefined)[]>> = $derived({
+    name: [[zone?.surname, zone?.given].join(' '), traveller.name],
+    birth: [date(traveller.birth || (zone?.birth?.date ?? ''))],
+    birth_place: [traveller.place],
+    document: [zone?.number, traveller.number],
+    nationality: [country(traveller.nationality.toUpperCase() || (zone?.nationality ?? ''))],
+    sex: [word('papers.sex', traveller.sex || (zone?.sex ?? ''))],
+    parents: [traveller.father, traveller.mother],
+  })
+  const listed: Partial<Record<Kind, (string | undefined)[]>> = $derived({
+    name: warrants.map((one) => one.names[0]?.full),
+    birth: warrants.flatMap((one) => wordBirths(one.births)),
+    birth_place: warrants.flatMap((one) => one.births.map((birth) => birth.place)),
+    parents: warrants.flatMap((one) => [one.parents?.father, one.parents?.mother]),
+  })
+
+  function makeRow(kind: Kind): ComparedRow[] {
+    // Where a kind stands on several sides, the one that speaks for the traveller is shown.
+    const lines = warrants[0]?.person?.lines.filter((line) => line.kinds?.includes(kind)) ?? []
+    const line = lines.find(({ side }) => side === 'against') ?? lines[0]
+    const agreement = agreements[line?.side ?? ''] ?? 'unknown'
+    const row = { label: t(`kind.${kind}`), agreement, traveller: keep(shown[kind] ?? []), entry: keep(listed[kind] ?? []) }
+    if (agreement === 'unknown') return kind === 'name' || kind === 'birth' ? [row] : []
+    return [kind === 'face' ? { ...row, remark: advice(line!.text) } : row]
+  }
+</script>
+
+<ComparisonTable rows={kinds.flatMap(makeRow)} />

@@ -1,0 +1,90 @@
+<!-- One box for a name, a ticket, a case or a post. A single answer opens at once, and several are listed. -->
+<script lang="ts">
+  import { Search } from 'lucide'
+  import { session } from '../../account/session.svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import Problem from '../../ui/Problem.svelte'
+  import { find, type Found, readTicket } from './find'
+  import { t } from './words'
+
+  let words = $state('')
+  let found = $state.raw<Found[]>()
+  let problem = $state.raw<unknown>()
+  /** On a narrow screen the box is behind its icon. */
+  let isUnfolded = $state(false)
+  let form: HTMLFormElement
+  let input: HTMLInputElement
+
+  function close() {
+    found = problem = undefined
+  }
+  async function open(one: Found) {
+    await one.prepare?.()
+    close()
+    words = ''
+    isUnfolded = false
+    location.hash = one.address
+  }
+  async function submit(e: SubmitEvent) {
+    e.preventDefault()
+    const asked = words.trim()
+    if (!asked) return
+    try {
+      const all = await find(asked)
+      if (words.trim() !== asked) return
+      // A ticket that nobody has is said so, before the list is searched for its digits.
+      const isMissedTicket = readTicket(asked) && all[0]?.prepare && session.may('verdicts.read')
+      if (all.length === 1 && !isMissedTicket) await open(all[0]!)
+      else found = all
+    } catch (e) {
+      problem = e
+    }
+  }
+  function closeOutside(e: Event) {
+    if (form.contains(e.target as Node)) return
+    close()
+    isUnfolded = false
+  }
+  function closeByKey(e: KeyboardEvent) {
+    if (e.key === 'Escape') close()
+  }
+  $effect(() => {
+    if (isUnfolded) input.focus()
+  })
+</script>
+
+<svelte:window onpointerdown={closeOutside} onfocusin={closeOutside} onkeydown={closeByKey} />
+
+<form role="search" class:unfolded={isUnfolded} aria-label={t('find.label')} onsubmit={submit} bind:this={form}>
+  <button type="button" class="quiet opener" aria-label={t('find.label')} onclick={() => (isUnfolded = true)}><Icon of={Search} /></button>
+  <label>
+    <Icon of={Search} />
+    <input type="search" aria-label={t('find.label')} placeholder={t('find.label')} autocomplete="off" maxlength="200" bind:value={words}
+      bind:this={input} oninput={close} />
+  </label>
+  <div class:popup={found || problem} aria-live="polite">
+    <Problem of={problem} />
+    {#if found && readTicket(words.trim()) && found.every((one) => one.prepare)}<p>{t('find.no_ticket')}</p>
+    {:else if found?.length === 0}<p>{t('find.none')}</p>{/if}
+    {#each found ?? [] as one, i (i)}<button type="button" class="quiet" onclick={() => open(one)}><bdi>{one.label}</bdi></button>{/each}
+  </div>
+</form>
+
+<style>
+  form { position: relative; flex: 0 1 24rem; white-space: normal; }
+  label { position: relative; display: block; color: var(--soft); font-weight: 400; }
+  label :global(svg) { position: absolute; inset: 0 auto 0 .7rem; margin: auto; }
+  input { min-height: 44px; padding-block: 0; padding-inline-start: 2.3rem; border-color: transparent; background: var(--back); }
+  .opener { display: none; width: 44px; min-height: 44px; }
+  .popup { inset: 100% 0 auto; display: grid; padding: var(--gap); }
+  .popup button { justify-content: start; text-align: start; }
+  @media (pointer: fine) and (min-width: 75rem) {
+    input { min-height: 34px; border-color: var(--line); background: var(--card); }
+  }
+  @media (max-width: 36.99rem) {
+    form { flex: none; order: 1; margin-inline: -.5rem; }
+    form:not(.unfolded) label { display: none; }
+    form:not(.unfolded) .opener { display: flex; }
+    form.unfolded { position: absolute; inset: 0 var(--gap) auto; z-index: 1; margin: 0; }
+  }
+</style>
