@@ -13,7 +13,6 @@ const listSent = async (searches) => (await searches()).map((s) => [s.mrz?.lines
 const alone = (lines) => [lines, undefined, undefined, undefined]
 
 test('inserted lines are searched as a document, however they are cut and whichever field has the focus', async () => {
-  // A wide screen keeps the form beside the result, with the last traveller in it.
   const { page, context, wrong, searches } = await openDesk({ viewport: sizes.desktop })
   const [passport, card] = [makeClean(44), makeClean(30)]
   const short = passport.map((line) => line.replace(/<+$/, ''))
@@ -34,6 +33,7 @@ test('inserted lines are searched as a document, however they are cut and whiche
     await insert(page, pieces)
     await answered
     await waitForHeading(page, 'Aucune piste')
+    await page.getByRole('button', { name: 'Corriger' }).click() // The form comes back with the last traveller in it.
   }
   assert.deepEqual(await listSent(searches), cases.map(([, lines]) => alone(lines)))
   assert.deepEqual(wrong, [])

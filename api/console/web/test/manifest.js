@@ -37,7 +37,7 @@ test('an officer screens a bus, sees its alert first, prints it and refers it', 
     `Sans piste (${innocents + 1})`, 'Comment les colonnes ont été lues',
   ])
   await page.getByText('Nº 234, ligne 235').waitFor()
-  assert.equal(await page.locator('main b').count(), 0)
+  assert.equal(await page.locator('main bdi b, main .hint b').count(), 0)
   await accessible(page, 'the result')
   await fits(page, 'the result')
   await shot(page, 'manifest-result', { fullPage: true })
@@ -97,7 +97,7 @@ test('travellers to check at the desk and those not screened are counted, marked
   const rows = ['WXOHALT;Zerbinetta;12/08/1974;1', 'XOBUS;Awa;17/05/1984;2', 'XOTAG;Binta;03/02/1990;3', ';;14/03/1990;rang du fond']
   await screen(page, ['Nom;Prénom;Date de naissance;Siège', ...rows].join('\n'))
   await page.getByRole('button', { name: 'Imprimer' }).waitFor()
-  assert.deepEqual(await page.locator('p.outcome').allInnerTexts(), [
+  assert.deepEqual(await page.getByRole('status').locator('.outcome p').allInnerTexts(), [
     '1 voyageur à orienter en deuxième ligne', '1 voyageur non vérifié', '1 voyageur à contrôler au guichet',
   ])
   await page.getByText('Sans piste (1)').click()
@@ -108,7 +108,7 @@ test('travellers to check at the desk and those not screened are counted, marked
   await shot(page, 'manifest-desk', { fullPage: true })
   await page.emulateMedia({ media: 'print' })
   assert.match(await page.locator('ul.need_more').innerText(), /XOBUS\s+À contrôler au guichet[^]*À demander.: Photo\.\s+À défaut.: Parents/)
-  assert.match(await page.locator('ul.not_screened').innerText(), /Non vérifié[^]*▲ \S+/)
+  assert.match(await page.locator('ul.not_screened').innerText(), /Non vérifié[^]*Ni nom ni numéro/)
   await shot(page, 'manifest-desk-print', { fullPage: true })
   assert.deepEqual(wrong, [])
   await context.close()
@@ -120,7 +120,7 @@ test('a traveller whose birth stood in an unread column is not screened, and the
   await open(page, 'Manifeste')
   await screen(page, 'Nom;Prénom;Xyz\nNDIAYE;Ibrahima;23/04/1979\nXOBUS;Awa;17/05/1984')
   await page.getByRole('button', { name: 'Imprimer' }).waitFor()
-  assert.deepEqual(await page.locator('p.outcome').allInnerTexts(), ['2 voyageurs non vérifiés'])
+  assert.deepEqual(await page.getByRole('status').locator('.outcome p').allInnerTexts(), ['2 voyageurs non vérifiés'])
   const request = /À demander.: Date de naissance[^]*la colonne «.Xyz.»/
   assert.match(await page.locator('ul.not_screened li').first().innerText(), request)
   await page.getByRole('link', { name: 'Ibrahima NDIAYE' }).click()

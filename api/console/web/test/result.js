@@ -50,7 +50,6 @@ test('the first screen of a lead has the traveller, the instruction, all warning
   const [photos, offer] = await Promise.all(['.frame', '.verdict'].map((part) => page.locator(part).first().boundingBox()))
   assert.ok(photos.y + photos.height <= offer.y, `the verdict buttons at ${offer.y} cover the photos, down to ${photos.y + photos.height}`)
   assert.equal(await page.locator('.evidence').first().isVisible(), false)
-  assert.equal(await page.getByRole('button', { name: 'Même personne' }).first().locator('.sign').innerText(), '=')
   await shot(page, 'result-refer-whole', { fullPage: true })
 
   assert.equal(await readMainButton(page), 'Envoyer en deuxième ligne')
@@ -65,7 +64,7 @@ test('the first screen of a lead has the traveller, the instruction, all warning
   for (const { id } of entries) await world.cluster.vigie('entry', 'withdraw', id, '--reason', 'end of the test')
 })
 
-test('the outcomes differ in words, icon, colour and sound, and a stolen passport has its own', async () => {
+test('the outcomes differ in words, icon and sound, and red is for those who go to the second line', async () => {
   await world.cluster.vigie(
     'document', 'add', 'S61937204', '--issuer', 'UTO', '--status', 'stolen', '--reported', '2026-03-01', '--reference', 'SPECIMEN')
   const { page, context, wrong } = await seated('awa.diop')
@@ -115,7 +114,9 @@ test('the outcomes differ in words, icon, colour and sound, and a stolen passpor
   await noteOutcome(fr.more)
   assert.equal(await readMainButton(page), 'Saisir la date de naissance')
   await inspect(page, 'more')
-  for (const i of seen[0].keys()) assert.equal(new Set(seen.map((outcome) => outcome[i])).size, 4, seen.map((outcome) => outcome[i]).join())
+  const [colours, ...others] = [...seen[0].keys()].map((i) => seen.map((outcome) => outcome[i]))
+  for (const signs of others) assert.equal(new Set(signs).size, 4, signs.join())
+  assert.deepEqual(colours.map((colour) => colours.indexOf(colour)), [0, 1, 1, 3])
   assert.deepEqual(wrong, [])
   await context.close()
 })

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { advice, word } from '../lib/words.svelte'
-  import Icon from '../ui/Icon.svelte'
+  import Line from '../ui/Line.svelte'
   import type { Traveller } from './travellers'
 
   // What could not be read of a traveller, and what the node noticed about their document.
@@ -11,4 +11,4 @@
   ])
 </script>
 
-{#each remarks as remark, i (i)}<p class="warn"><Icon /> {remark}</p>{/each}
+{#each remarks as remark, i (i)}<Line tone="warn">{remark}</Line>{/each}

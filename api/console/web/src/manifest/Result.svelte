@@ -1,9 +1,12 @@
 <script lang="ts">
+  import { ArrowRight, CircleQuestionMark, type IconNode, TriangleAlert } from 'lucide'
   import { session } from '../account/session.svelte'
   import type { Schemas } from '../lib/api'
   import { advice, age, colon, country, moment, word } from '../lib/words.svelte'
   import { begin } from '../shell/route.svelte'
+  import Banner from '../ui/Banner.svelte'
   import Icon from '../ui/Icon.svelte'
+  import type { Tone } from '../ui/tone'
   import Row from './Row.svelte'
   import { screening } from './screening.svelte'
   import { findGroup, type Group, groups } from './travellers'
@@ -15,15 +18,22 @@
   /** Thousands of travellers without a lead are only drawn, and printed, for somebody who asks. */
   let showsRest = $state(false)
 
+  type Summed = Exclude<Group, 'warned'>
+  const looks: Record<Summed, [IconNode, Tone]> = {
+    refer: [TriangleAlert, 'danger'],
+    not_screened: [TriangleAlert, 'warn'],
+    need_more: [CircleQuestionMark, 'calm'],
+    none: [ArrowRight, 'plain'],
+  }
   /** The lines that say what to do, the most urgent first. "No lead" stands alone, and only when everybody was screened. */
-  const summary = $derived.by(() => {
+  const summary = $derived.by((): { group: Summed; text: string }[] => {
     const lines = (['refer', 'not_screened', 'need_more'] as const).flatMap((group) => {
       const n = listGroup(group).length
-      return n ? [{ colour: group, text: t(`manifest.summary.${group}`, { n }) }] : []
+      return n ? [{ group, text: t(`manifest.summary.${group}`, { n }) }] : []
     })
     if (screening.running) return lines
-    if (screening.missing) return [...lines, { colour: 'not_screened', text: t('manifest.summary.partial') }]
-    return lines.length ? lines : [{ colour: 'none', text: t('manifest.summary.none') }]
+    if (screening.missing) return [...lines, { group: 'not_screened', text: t('manifest.summary.partial') }]
+    return lines.length ? lines : [{ group: 'none', text: t('manifest.summary.none') }]
   })
   const subject = $derived([screening.file?.name, ...(result.transport ?? []), t('manifest.travellers', { n: result.persons })])
 
@@ -47,7 +57,14 @@
     <button type="button" onclick={() => screening.stop()}>{t('manifest.stop')}</button>
   </div>
 {/if}
-<div role="status">{#each summary as { colour, text } (text)}<p class="outcome {colour}">{text}</p>{/each}</div>
+<div role="status">
+  {#if summary[0]}
+    <Banner icon={looks[summary[0].group][0]} tone={looks[summary[0].group][1]}>
+      <p class="lead-count">{summary[0].text}</p>
+      {#each summary.slice(1) as { text } (text)}<p>{text}</p>{/each}
+    </Banner>
+  {/if}
+</div>
 {#if screening.missing && !screening.running}
   <p class="problem" role="alert"><Icon /> {t('manifest.missing', { n: screening.missing })}</p>
 {/if}
@@ -63,13 +80,13 @@
   {@const travellers = listGroup(group)}
   {#if travellers.length}
     <h2>{t(`manifest.group.${group}`)} ({travellers.length})</h2>
-    <ul class="travellers {group}">{#each travellers as traveller (traveller.position)}<Row {traveller} />{/each}</ul>
+    <ul class="cards travellers {group}">{#each travellers as traveller (traveller.position)}<Row {traveller} />{/each}</ul>
   {/if}
 {/each}
 {#if rest.length}
   <details bind:open={showsRest}>
     <summary>{t('manifest.group.none')} ({rest.length})</summary>
-    {#if showsRest}<ul class="travellers">{#each rest as traveller (traveller.position)}<Row {traveller} />{/each}</ul>{/if}
+    {#if showsRest}<ul class="cards travellers">{#each rest as traveller (traveller.position)}<Row {traveller} />{/each}</ul>{/if}
   </details>
 {/if}
 {#if result.columns}

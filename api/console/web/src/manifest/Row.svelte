@@ -8,6 +8,7 @@
   import { findOverride } from '../referral/standing'
   import { to } from '../shell/route.svelte'
   import Absent from '../stop/Absent.svelte'
+  import Tag from '../ui/Tag.svelte'
   import Remarks from './Remarks.svelte'
   import Requests from './Requests.svelte'
   import { screening } from './screening.svelte'
@@ -37,13 +38,13 @@
   {/if}
 {/snippet}
 
-<li>
+<li class="card">
   <p class="who">
     {#if hasPage(traveller)}<a href={to('manifest', String(traveller.position))}><bdi>{name}</bdi></a>
     {:else}<strong><bdi>{name}</bdi></strong>{/if}
-    {#if needsVerdict}<span class={decided ? 'fine' : 'mark'}>{t(decided ? 'manifest.handled' : 'manifest.todo')}</span>{/if}
+    {#if needsVerdict}<Tag tone={decided ? 'good' : 'danger'}>{t(decided ? 'manifest.handled' : 'manifest.todo')}</Tag>{/if}
     {#if traveller.outcome === 'need_more' || traveller.outcome === 'not_screened'}
-      <span class="tag">{t(`manifest.tag.${traveller.outcome}`)}</span>
+      <Tag tone={traveller.outcome === 'need_more' ? 'calm' : 'warn'}>{t(`manifest.tag.${traveller.outcome}`)}</Tag>
     {/if}
   </p>
   <p class="hint">

@@ -5,7 +5,8 @@
   import type { Schemas } from '../lib/api'
   import { advice, country, date } from '../lib/words.svelte'
   import { to } from '../shell/route.svelte'
-  import Icon from '../ui/Icon.svelte'
+  import Banner from '../ui/Banner.svelte'
+  import Tag from '../ui/Tag.svelte'
   import { t } from './words'
 
   let { found }: { found: Schemas['ObjectFinding'] } = $props()
@@ -18,21 +19,22 @@
   }
 </script>
 
-<section class="finding">
-  <strong><Icon /> {t('objects.found')}</strong>
-  <h2>{t(`object.${found.object.kind}`)} <bdi>{found.object.value}</bdi></h2>
-  {#if found.specimen}<p><span class="mark">{t('card.specimen')}</span></p>{/if}
-  <Warnings warrants={[{ candidate: found }]} />
-  <p class="problem">{advice(found.notice)}</p>
-  <dl class="read">
-    <div><dt>{t('objects.person')}</dt><dd><bdi>{person.filter(Boolean).join(' · ')}</bdi></dd></div>
-    <div><dt>{t('objects.owner')}</dt><dd>{country(found.origin.country)}, {found.origin.authority}</dd></div>
-  </dl>
-  {#if found.object.kind === 'boat'}<p class="hint">{t('objects.spelling')}</p>{/if}
-  {#if found.limited}<p>{advice(found.limited.notice)}</p>{/if}
-  <button type="button" class="main" onclick={checkUser}>{t('objects.user')}</button>
+<section>
+  <Banner tone="warn">
+    <strong>{t('objects.found')}</strong>
+    <h2>{t(`object.${found.object.kind}`)} <bdi>{found.object.value}</bdi></h2>
+    <Warnings warrants={[{ candidate: found }]} part="dangers" />
+  </Banner>
+  <div class="finding">
+    <p>{advice(found.notice)}</p>
+    {#if found.specimen}<Tag tone="warn">{t('card.specimen')}</Tag>{/if}
+    <dl class="read">
+      <div><dt>{t('objects.person')}</dt><dd><bdi>{person.filter(Boolean).join(' · ')}</bdi></dd></div>
+      <div><dt>{t('objects.owner')}</dt><dd>{country(found.origin.country)}, {found.origin.authority}</dd></div>
+    </dl>
+    <Warnings warrants={[{ candidate: found }]} part="rest" />
+    {#if found.object.kind === 'boat'}<p class="hint">{t('objects.spelling')}</p>{/if}
+    {#if found.limited}<p>{advice(found.limited.notice)}</p>{/if}
+  </div>
+  <p><button type="button" class="main" onclick={checkUser}>{t('objects.user')}</button></p>
 </section>
-
-<style>
-  h2 { margin: .2rem 0; }
-</style>

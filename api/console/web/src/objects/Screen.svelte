@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { ArrowRight } from 'lucide'
   import { usualReason } from '../desk/desk.svelte'
   import { traveller, usualPurpose } from '../desk/traveller.svelte'
   import Why from '../desk/Why.svelte'
   import { answer, api, Refused, type Schemas } from '../lib/api'
+  import Banner from '../ui/Banner.svelte'
   import Problem from '../ui/Problem.svelte'
   import Finding from './Finding.svelte'
   import { t } from './words'
@@ -21,7 +23,7 @@
   const refusesValue = (e: unknown) => e instanceof Refused && e.problem.errors?.some((f) => f.pointer?.startsWith('/objects/'))
 </script>
 
-<main id="content">
+<main id="content" class="column">
   <h1 tabindex="-1">{t('objects.title')}</h1>
   <form onsubmit={submit} oninput={() => (search = undefined)} autocomplete="off">
     <div class="field">
@@ -35,7 +37,7 @@
       {#if kind === 'boat'}<p class="hint">{t('objects.boat.hint')}</p>{/if}
     </div>
     <Why usual={usualReason()} />
-    <button class="main">{t('form.search')}</button>
+    <button class:main={!search}>{t('form.search')}</button>
   </form>
   <div aria-live="polite">
     {#if search}
@@ -43,7 +45,8 @@
         <p>{t('form.searching')}</p>
       {:then lead}
         <div {@attach (result) => result.scrollIntoView({ block: 'nearest' })}>
-          {#each lead.objects ?? [] as found (found.entry_id)}<Finding {found} />{:else}<p>{t('objects.none')}</p>{/each}
+          {#each lead.objects ?? [] as found (found.entry_id)}<Finding {found} />
+          {:else}<Banner icon={ArrowRight} tone="plain"><p>{t('objects.none')}</p></Banner>{/each}
           {#if lead.truncated}<p>{t('objects.more')}</p>{/if}
         </div>
       {:catch problem}
@@ -54,6 +57,5 @@
 </main>
 
 <style>
-  main { width: 100%; max-width: 40rem; margin: 0 auto; padding: 1rem; }
-  button { width: 100%; margin: .75rem 0; }
+  form { margin-bottom: var(--pad); }
 </style>

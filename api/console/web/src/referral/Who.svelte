@@ -33,7 +33,8 @@
 </script>
 
 {#if isBrief}
-  <b {@attach observe}><bdi>{[known?.name, record.stop && `№\u00a0${record.stop.ticket}`].filter(Boolean).join(', ')}</bdi></b>
+  <span {@attach observe}>
+    <bdi>{known?.name}</bdi>{#if record.stop}{known?.name ? ', ' : ''}<span class="number">№ {record.stop.ticket}</span>{/if}</span>
 {:else}
   <span class="presented" {@attach observe}>
     {#if known?.photo}<img src={known.photo} alt="" />{/if}
@@ -52,5 +53,6 @@
   img { flex: none; width: 2.75rem; height: 3rem; border-radius: var(--radius); object-fit: cover; }
   strong { font-size: 1.05rem; }
   small { display: block; color: var(--soft); font-size: var(--text-small); font-weight: 400; }
+  .number { white-space: nowrap; }
   .ticket { margin-inline-end: .2rem; color: var(--ink); white-space: nowrap; }
 </style>

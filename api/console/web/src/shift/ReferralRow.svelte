@@ -19,17 +19,19 @@
   const isNew = $derived(referrals.unseen.includes(r))
 </script>
 
-<li class={findOverride(r) ? '' : r.status}>
+<li class="card">
   <Who record={r} note={describeStay(r)} />
   <StopWarnings record={r} brief={!r.stop?.held} />
   <Evidence persons={r.view?.evidence} part="doubts" />
-  <div class="order-box" data-order={findOverride(r)}><Instruction record={r} ticket={false} /></div>
+  <div class="order-box" data-order={findOverride(r) ?? (r.stop?.held ? 'act' : undefined)}>
+    <Instruction record={r} ticket={false} />
+  </div>
   <OtherLeads record={r} />
   {#if referrals.current || r.stop?.held || r.instruction?.has_dissent || (isNew && !request)}<EntryNow record={r} />{/if}
   <div class="actions">
-    {#if request}<a class="button task" href={to('shift', request.id)}>{t('notice.compare')}</a>
+    {#if request}<a class="button main" href={to('shift', request.id)}>{t('notice.compare')}</a>
     {:else if r.instruction?.measures?.length || r.instruction?.can_print}
-      <a class="button" class:task={r.stop?.at_post} href={to('shift', r.id)}>{t('shift.measure')}</a>
+      <a class="button" class:main={r.stop?.at_post} href={to('shift', r.id)}>{t('shift.measure')}</a>
     {:else if r.instruction?.takes_escape || r.view?.custody}<a class="button quiet" href={to('shift', r.id)}>{t('shift.measure')}</a>
     {/if}
     <Acknowledge record={r} />
@@ -37,11 +39,6 @@
 </li>
 
 <style>
-  li { padding: .5rem .8rem; background: var(--card); border: 1px solid var(--line); border-radius: .6rem; overflow-wrap: anywhere; }
-  li { border-inline-start: 6px solid var(--main); }
-  .possible { border-inline-start-color: var(--warn); }
-  .confirmed { border-inline-start-color: var(--bad); }
-  .confirmed :global(.order) { font-weight: 700; }
-  .actions { display: flex; flex-wrap: wrap; gap: .4rem; margin-top: .3rem; }
-  .task { flex: auto; background: var(--main); color: var(--on-main); }
+  .actions { display: flex; flex-wrap: wrap; gap: var(--gap); margin-top: .3rem; }
+  .main { flex: auto; }
 </style>

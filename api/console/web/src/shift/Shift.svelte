@@ -1,8 +1,11 @@
 <script lang="ts">
+  import { Users } from 'lucide'
   import { session } from '../account/session.svelte'
   import { answer, api, type Schemas } from '../lib/api'
   import { wordOutlook } from '../referral/instruction'
   import { referrals } from '../referral/referrals.svelte'
+  import { to } from '../shell/route.svelte'
+  import Empty from '../ui/Empty.svelte'
   import Icon from '../ui/Icon.svelte'
   import Problem from '../ui/Problem.svelte'
   import Confirmation from './Confirmation.svelte'
@@ -42,7 +45,7 @@
   })
 </script>
 
-<main id="content" class="shift">
+<main id="content" class="column shift">
   {#if open}
     {#key `${open.id} ${openings}`}<Confirmation referral={open} reopen={() => openings++} />{/key}
   {:else}
@@ -51,32 +54,36 @@
       {#each [['new', news], ['waiting', waiting], ['decided', decided]] as const as [name, list] (name)}
         {#if list?.length}
           <h2>{t(`shift.list.${name}`)}</h2>
-          <ul>{#each list as referral (referral.id)}<ReferralRow {referral} />{/each}</ul>
+          <ul class="cards">{#each list as referral (referral.id)}<ReferralRow {referral} />{/each}</ul>
         {/if}
       {/each}
-      {#if referrals.current && referrals.items?.length === 0}<p>{t('shift.none')}</p>{/if}
+      {#if referrals.current && referrals.items?.length === 0}
+        <Empty icon={Users}>
+          <p>{t('shift.none')} {t('shift.none.more')}</p>
+          <a class="button" href={to('search')}>{t('shift.back')}</a>
+        </Empty>
+      {:else if !referrals.items && session.reachable}
+        <div class="placeholder"></div>
+      {/if}
     </div>
     {#if !referrals.current}<p class="problem" role="status"><Icon /> {wordOutlook()}</p>{/if}
     {#if finished.length}
       <details>
         <summary>{t('shift.list.colleagues', { n: finished.length })}</summary>
-        <ul>{#each finished as referral (referral.id)}<ReferralRow {referral} />{/each}</ul>
+        <ul class="cards">{#each finished as referral (referral.id)}<ReferralRow {referral} />{/each}</ul>
       </details>
     {/if}
     <h2>{t('shift.period')}</h2>
     <Problem of={problem} />
     <dl>
-      {#each counts as [name, count] (name)}<div><dt>{t(`shift.${name}`)}</dt><dd>{count ?? '–'}</dd></div>{/each}
+      {#each counts as [name, count] (name)}<div class="card"><dt>{t(`shift.${name}`)}</dt><dd>{count ?? '–'}</dd></div>{/each}
     </dl>
   {/if}
 </main>
 
 <style>
-  .shift { width: 100%; max-width: 44rem; margin: 0 auto; padding: .9rem .9rem 2rem; }
-  dl { display: grid; grid-template-columns: repeat(auto-fit, minmax(9rem, 1fr)); gap: .5rem; margin: 0; }
-  dl div { display: flex; flex-direction: column-reverse; justify-content: start; padding: .4rem .8rem; }
-  dl div { background: var(--card); border: 1px solid var(--line); border-radius: .6rem; }
-  dt { color: var(--soft); font-size: .9rem; }
-  dd { margin: 0; font-size: 1.6rem; font-weight: 700; line-height: 1.2; }
-  ul { list-style: none; padding: 0; display: grid; gap: .6rem; }
+  dl { display: grid; grid-template-columns: repeat(auto-fit, minmax(9rem, 1fr)); gap: var(--gap); margin: 0; }
+  dl div { display: flex; flex-direction: column-reverse; justify-content: start; }
+  dt { color: var(--soft); font-size: var(--text-small); }
+  dd { margin: 0; font-size: var(--text-title); font-weight: 700; }
 </style>

@@ -8,4 +8,4 @@
   let { tone, icon, children }: { tone?: Tone; icon?: IconNode; children: Snippet } = $props()
 </script>
 
-<span class={tone ? 'note' : 'line'} data-tone={tone}><Icon of={icon} /><span>{@render children()}</span></span>
+<span class={tone ? 'note' : 'fact'} data-tone={tone}><Icon of={icon} /><span>{@render children()}</span></span>

@@ -1,5 +1,7 @@
 <script lang="ts">
+  import { Eye, EyeOff } from 'lucide'
   import { t } from '../lib/words.svelte'
+  import Icon from './Icon.svelte'
 
   type Props = { id: string; label: string; value: string; complete: 'current-password' | 'new-password'; hint?: string; wrong?: string; focus?: boolean }
   let { id, label, value = $bindable(), complete, hint = '', wrong = '', focus = false }: Props = $props()
@@ -13,7 +15,7 @@
     <input {id} type={shown ? 'text' : 'password'} bind:value autocomplete={complete} required maxlength="1024" autocapitalize="off" spellcheck="false" autofocus={focus}
       aria-invalid={wrong ? 'true' : undefined} aria-describedby={hint || wrong ? `${id}-more` : undefined} />
     <button type="button" class="quiet eye" aria-pressed={shown} aria-label={t('signin.show')} onclick={() => (shown = !shown)}>
-      <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M2 12s3.700-6 10-6 10 6 10 6-3.700 6-10 6S2 12 2 12z" /><circle cx="12" cy="12" r="3" />{#if !shown}<path d="M4 20 20 4" />{/if}</svg>
+      <Icon of={shown ? Eye : EyeOff} />
     </button>
   </div>
   {#if wrong}<p class="wrong" id="{id}-more">{wrong}</p>{:else if hint}<p class="hint" id="{id}-more">{hint}</p>{/if}

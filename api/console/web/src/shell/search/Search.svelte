@@ -23,6 +23,7 @@
     close()
     words = ''
     isUnfolded = false
+    if (form.contains(document.activeElement)) (document.activeElement as HTMLElement).blur()
     location.hash = one.address
   }
   async function submit(e: SubmitEvent) {
@@ -45,6 +46,9 @@
     close()
     isUnfolded = false
   }
+  function closeAfterTab(e: KeyboardEvent) {
+    if (e.key === 'Tab') closeOutside(e)
+  }
   function closeByKey(e: KeyboardEvent) {
     if (e.key === 'Escape') close()
   }
@@ -53,7 +57,7 @@
   })
 </script>
 
-<svelte:window onpointerdown={closeOutside} onfocusin={closeOutside} onkeydown={closeByKey} />
+<svelte:window onpointerdown={closeOutside} onkeyup={closeAfterTab} onkeydown={closeByKey} />
 
 <form role="search" class:unfolded={isUnfolded} aria-label={t('find.label')} onsubmit={submit} bind:this={form}>
   <button type="button" class="quiet opener" aria-label={t('find.label')} onclick={() => (isUnfolded = true)}><Icon of={Search} /></button>
@@ -74,12 +78,13 @@
   form { position: relative; flex: 0 1 24rem; white-space: normal; }
   label { position: relative; display: block; color: var(--soft); font-weight: 400; }
   label :global(svg) { position: absolute; inset: 0 auto 0 .7rem; margin: auto; }
-  input { min-height: 44px; padding-block: 0; padding-inline-start: 2.3rem; border-color: transparent; background: var(--back); }
+  input { min-height: 44px; padding-block: 0; padding-inline-start: 2.3rem; border: solid transparent; border-width: 4px 0; }
+  input { background: var(--back) padding-box; border-radius: 12px; }
   .opener { display: none; width: 44px; min-height: 44px; }
   .popup { inset: 100% 0 auto; display: grid; padding: var(--gap); }
   .popup button { justify-content: start; text-align: start; }
   @media (pointer: fine) and (min-width: 75rem) {
-    input { min-height: 34px; border-color: var(--line); background: var(--card); }
+    input { min-height: 34px; border: 1px solid var(--line); border-radius: var(--radius); background: var(--card); }
   }
   @media (max-width: 36.99rem) {
     form { flex: none; order: 1; margin-inline: -.5rem; }

@@ -21,6 +21,7 @@ const en: Words = {
   'stranded.sent': 'Sent, without the traveller’s photo and data: tell the supervisor who it is.',
   'stranded.known': 'The second line had already received it.',
   'stranded.refused': 'It can no longer be sent. Tell the supervisor, and search the traveller again.',
+  'shift.none.more': 'The travellers whom you refer will appear here, with the decision on each.',
 }
 
 export default en

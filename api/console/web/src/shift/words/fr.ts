@@ -19,6 +19,7 @@ const fr = {
   'stranded.sent': 'Envoyée, sans la photo ni les données du voyageur : dites au superviseur de qui il s’agit.',
   'stranded.known': 'La deuxième ligne l’avait déjà reçue.',
   'stranded.refused': 'Elle ne peut plus être envoyée. Prévenez le superviseur, et cherchez de nouveau le voyageur.',
+  'shift.none.more': 'Les voyageurs que vous envoyez en deuxième ligne apparaîtront ici, avec la décision.',
 }
 
 export default fr

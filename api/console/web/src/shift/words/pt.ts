@@ -21,6 +21,7 @@ const pt: Words = {
   'stranded.sent': 'Enviada, sem a foto nem os dados do viajante: diga ao supervisor de quem se trata.',
   'stranded.known': 'A segunda linha já a tinha recebido.',
   'stranded.refused': 'Já não pode ser enviada. Avise o supervisor e pesquise de novo o viajante.',
+  'shift.none.more': 'Os viajantes que enviar à segunda linha aparecem aqui, com a decisão.',
 }
 
 export default pt
