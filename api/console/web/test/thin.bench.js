@@ -63,7 +63,7 @@ async function checkTraveller({ page, wire }, link, followsAnswer) {
   const press = (name) => page.getByRole('button', { name, exact: true }).click()
   await press(fr.open)
   if (followsAnswer) await page.evaluate(timeScan, passports.other)
-  else await page.locator('.finder [role=status] span').waitFor()
+  else await page.locator('.finder [role=status] :is(span, svg)').waitFor()
   await wire.send('Network.emulateNetworkConditions', link)
   await wire.send('Emulation.setCPUThrottlingRate', { rate: slowdown })
   const result = await page.evaluate(timeScan, passports.clean)
