@@ -12,25 +12,22 @@
   import Problem from '../ui/Problem.svelte'
   import { nameVerdict, type VerdictForm, verdicts } from './verdict.svelte'
 
-  // second: for the second line, which decides, notes more, and may open a decided record again.
   // allowed: the verdicts that the node takes, where they are not the usual ones.
   // onDocument: the verdict is on a reported document.
   // compare: shows the entry as it is now, on the screen that is itself the comparison.
   // concealed: the screen shows nothing of the entry, so no verdict is offered on it.
   type Props = {
     form: VerdictForm
-    second?: boolean
     allowed?: Schemas['Verdict'][]
     onDocument?: boolean
     concealed?: boolean
     compare?: () => void
   }
-  let { form, second = false, allowed, onDocument = false, concealed = false, compare }: Props = $props()
+  let { form, allowed, onDocument = false, concealed = false, compare }: Props = $props()
   const id = $props.id()
   const icons = { possible: ArrowRight, confirmed: Equal, not_same_person: EqualNot, inconclusive: CircleQuestionMark }
-  const decided = $derived(allowed && !allowed.includes('confirmed'))
   const offered = $derived.by(() => {
-    if (decided || (form.refersOnly && !form.answer)) return verdicts.slice(0, 1)
+    if (form.refersOnly && !form.answer) return verdicts.slice(0, 1)
     return allowed ?? (form.answer ? verdicts.slice(1) : verdicts)
   })
   const answer = $derived(form.answer)
@@ -46,21 +43,17 @@
   async function choose(verdict: (typeof verdicts)[number]) {
     if (form.sending) return
     form.choose(verdict)
-    if (verdict === 'possible' && !second) return give()
+    if (verdict === 'possible') return give()
     await tick()
     why?.form?.scrollIntoView({ block: 'nearest' })
     why?.querySelector('input')?.focus({ preventScroll: true })
-  }
-  function again() {
-    form.taken = null
-    if (decided) void choose('possible')
   }
   async function give(e?: SubmitEvent) {
     e?.preventDefault()
     await form.give()
     await tick()
     // An order heads the screen with its notice, and must stay in view.
-    if (form.taken) result?.focus({ preventScroll: second || Boolean(answer) })
+    if (form.taken) result?.focus({ preventScroll: Boolean(answer) })
   }
 
   let read = 0
@@ -68,7 +61,8 @@
   function keys(e: KeyboardEvent) {
     // A reader that reads the next document ends with Enter, which is no verdict.
     if (/^[A-Z0-9<]$/.test(e.key) && !e.altKey) read = e.timeStamp
-    if (e.key === 'Enter' && e.timeStamp - read < 300 && section.contains(e.target as Node) && !(e.target instanceof HTMLTextAreaElement)) e.preventDefault()
+    const isInForm = section.contains(e.target as Node) && !(e.target instanceof HTMLTextAreaElement)
+    if (e.key === 'Enter' && e.timeStamp - read < 300 && isInForm) e.preventDefault()
     const verdict = verdicts[Number(/^Digit([1-4])$/.exec(e.code)?.[1]) - 1]
     if (!e.altKey || e.ctrlKey || e.metaKey || !verdict || !offered.includes(verdict) || !offering) return
     const here = document.activeElement?.closest('.card, .finding')?.querySelector('.offer')
@@ -80,8 +74,7 @@
 
 <svelte:window onkeydown={keys} />
 
-<div class="verdict" role="group" aria-labelledby="{id}-title" bind:this={section}>
-  <svelte:element this={second ? 'h3' : 'p'} id="{id}-title" class:unseen={!second}>{t('verdict.title')}</svelte:element>
+<div class="verdict" role="group" aria-label={t('verdict.title')} bind:this={section}>
   {#if answer && settled}
     <div class="taken" tabindex="-1" bind:this={result}>
       {#if findOverride(answer) || answer.measure}
@@ -99,11 +92,10 @@
       <p class="fine">
         <Icon of={Check} /> {t('verdict.taken', { verdict: nameVerdict(form.said || 'possible', onDocument) })}
       </p>
-      {#if !second && taken.stop?.at_post}<p class="action">№ {taken.stop.ticket}</p>{/if}
-      {#if !second && taken.kept && !session.me?.stamp.connected}<p class="mark">{t('verdict.kept')}</p>{/if}
-      <!-- The second line's record has the order at its top. -->
-      {#if !second}<p class="action">{advice(taken.instruction?.advice ?? taken.advice)}</p>{/if}
-      {#if !second && taken.attach_token}
+      {#if taken.stop?.at_post}<p class="action">№ {taken.stop.ticket}</p>{/if}
+      {#if taken.kept && !session.me?.stamp.connected}<p class="mark">{t('verdict.kept')}</p>{/if}
+      <p class="action">{advice(taken.instruction?.advice ?? taken.advice)}</p>
+      {#if taken.attach_token}
         <p class="hint" role="status">
           {#if form.attachment}{t(`attachment.${form.attachment}`)}{/if}
           {wordOutlook()}
@@ -113,8 +105,8 @@
         {/if}
       {/if}
     </div>
-    {#if second || (taken.status === 'possible' && !form.joined && !concealed && !form.refersOnly)}
-      <button type="button" class="quiet" onclick={again}>{t(decided ? 'verdict.reopen' : 'verdict.again')}</button>
+    {#if taken.status === 'possible' && !form.joined && !concealed && !form.refersOnly}
+      <button type="button" class="quiet" onclick={() => (form.taken = null)}>{t('verdict.again')}</button>
     {/if}
   {:else if form.joined && !offering}
     <div class="taken" tabindex="-1">
@@ -130,42 +122,34 @@
   {:else}
     <div class="offer">
       {#each concealed ? [] : offered.filter((v) => v !== 'possible' || !isDue(form)) as v (v)}
-        <button type="button" aria-pressed={form.verdict === v} aria-disabled={form.sending} aria-keyshortcuts="Alt+{verdicts.indexOf(v) + 1}" onclick={() => choose(v)}>
+        <button type="button" aria-pressed={form.verdict === v} aria-disabled={form.sending} aria-keyshortcuts="Alt+{verdicts.indexOf(v) + 1}"
+          onclick={() => choose(v)}>
           <Icon of={icons[v]} />
           <span>
-            {v !== 'possible' ? nameVerdict(v, onDocument) : t(second ? 'verdict.reopen' : 'verdict.pass')}
+            {v !== 'possible' ? nameVerdict(v, onDocument) : t('verdict.pass')}
             <kbd aria-hidden="true">Alt+{verdicts.indexOf(v) + 1}</kbd>
           </span>
         </button>
       {/each}
     </div>
-    {#if form.verdict && (second || form.verdict !== 'possible')}
+    {#if form.verdict && form.verdict !== 'possible'}
       <form onsubmit={give}>
-        {#if form.verdict !== 'possible'}
-          <fieldset class="grounds" bind:this={why} aria-describedby={form.lacking ? `${id}-lacking` : undefined}>
-            <legend>{t('verdict.grounds')}</legend>
-            {#each form.offeredGrounds as g (g)}
-              <label class="check"><input type="checkbox" value={g} bind:group={form.grounds} /> {t(`ground.${g}`)}</label>
-            {/each}
-          </fieldset>
-          {#if form.verdict === 'not_same_person' && form.open.length}
-            <label class="check"><input type="checkbox" bind:checked={form.them} /> {t('verdict.others', { n: form.open.length })}</label>
-          {/if}
-          {#if form.lacking && !form.grounds.length}<p class="wrong" id="{id}-lacking" role="alert">{t('verdict.lacking')}</p>{/if}
+        <fieldset class="grounds" bind:this={why} aria-describedby={form.lacking ? `${id}-lacking` : undefined}>
+          <legend>{t('verdict.grounds')}</legend>
+          {#each form.offeredGrounds as g (g)}
+            <label class="check"><input type="checkbox" value={g} bind:group={form.grounds} /> {t(`ground.${g}`)}</label>
+          {/each}
+        </fieldset>
+        {#if form.verdict === 'not_same_person' && form.open.length}
+          <label class="check"><input type="checkbox" bind:checked={form.them} /> {t('verdict.others', { n: form.open.length })}</label>
         {/if}
+        {#if form.lacking && !form.grounds.length}<p class="wrong" id="{id}-lacking" role="alert">{t('verdict.lacking')}</p>{/if}
         {#if question}
           <label for="{id}-why">{advice(question)}</label>
           <textarea id="{id}-why" rows="2" maxlength="300" bind:value={form.note} aria-describedby="{id}-more"></textarea>
           <p class="hint" id="{id}-more">{t('verdict.note.hint')}</p>
         {/if}
         <button class="main" aria-disabled={form.sending}>{t(form.sending ? 'verdict.sending' : saveLabel)}</button>
-        {#if second && !question}
-          <details>
-            <summary id="{id}-note">{t('verdict.note')}</summary>
-            <textarea rows="2" maxlength="300" bind:value={form.note} aria-labelledby="{id}-note" aria-describedby="{id}-more"></textarea>
-            <p class="hint" id="{id}-more">{t('verdict.note.hint')}</p>
-          </details>
-        {/if}
       </form>
     {/if}
     {#if form.sending && !session.reachable}<p class="problem" role="alert"><Icon /> {t('verdict.waiting')}</p>{/if}

@@ -1,8 +1,7 @@
 <script lang="ts">
+  import { Info } from 'lucide'
   import { onDestroy, untrack } from 'svelte'
   import { session } from '../account/session.svelte'
-  import Evidence from '../lead/Evidence.svelte'
-  import Photos from '../lead/Photos.svelte'
   import Verdict from '../lead/Verdict.svelte'
   import type { Schemas } from '../lib/api'
   import { wordBirths } from '../lib/words.svelte'
@@ -14,18 +13,21 @@
   import { createVerdict } from '../referral/referral'
   import { referrals } from '../referral/referrals.svelte'
   import { findLeading, findQuestion, findStopId, isRaised, readStage } from '../referral/standing'
-  import StopWarnings from '../referral/StopWarnings.svelte'
-  import Who from '../referral/Who.svelte'
   import { to } from '../shell/route.svelte'
   import { AttachmentView } from '../stop/attachment.svelte'
   import Comparison from '../stop/Comparison.svelte'
-  import { findFaceLine } from '../stop/comparison'
+  import Custody from '../stop/Custody.svelte'
   import { FollowUpForm } from '../stop/followup.svelte'
-  import FollowUps from '../stop/FollowUps.svelte'
+  import Frame from '../stop/Frame.svelte'
+  import Measures from '../stop/Measures.svelte'
+  import { listRareChoices } from '../stop/offers'
   import { findPresented } from '../stop/presented.svelte'
   import { scrollToTraveller } from '../stop/scroll'
-  import '../stop/second.css'
+  import Actions from '../ui/Actions.svelte'
+  import Banner from '../ui/Banner.svelte'
+  import Line from '../ui/Line.svelte'
   import Problem from '../ui/Problem.svelte'
+  import { addRootClass } from '../ui/rootclass'
   import { describeStay } from './stay'
   import { t } from './words'
 
@@ -47,9 +49,14 @@
   const record = $derived(isOpen ? (form.record ?? referral) : findLeading(form.record ?? referral, referrals.items))
   const answer = $derived(isOpen ? form.answer : readStage(record) !== 'possible' && record)
   const request = $derived(isAsked ? undefined : referrals.findRequest(record))
-  const probe = $derived(view.photos.find((photo) => !photo.ofDocument)?.url)
   // Each list brings a new receipt. The photo keeps the first one, or it would be fetched again each time.
   let receipt = $state(opened.receipt)
+  const hasFaces = $derived(isOpen && receipt && !readEnding(referral) && !form.isOutdated)
+  const photos = $derived(isOpen ? view.photos : [])
+  const rows = $derived((isOpen && view.found?.comparison) || [])
+  const evidence = $derived((isAsked && view.found?.evidence) || record.view?.evidence)
+  const items = $derived(listRareChoices(record, (choice) => followUp.choose(choice, record)))
+
   $effect(() => {
     receipt ??= referral.receipt
   })
@@ -61,10 +68,11 @@
     const traveller = view.found?.traveller
     untrack(() => findPresented(findStopId(referral)).remember(traveller))
   })
-  const evidence = $derived((isAsked && view.found?.evidence) || record.view?.evidence)
   $effect(() => {
     form.question = findQuestion(referral, evidence)
   })
+  $effect(() => addRootClass('shows-stop'))
+  $effect(() => (isAsked ? addRootClass('fills-phone') : undefined))
   onDestroy(() => view.close())
 
   function begin(page: HTMLElement) {
@@ -72,42 +80,37 @@
   }
 </script>
 
-<article class="record" {@attach begin}>
-  <Who {record} note={describeStay(referral)} fetches={!isAsked} />
-  <StopWarnings {record} />
-  <Evidence persons={evidence} />
-  {#if answer}<Decision {answer} />{:else}<h1>{wordInstruction(record).heading}</h1>{/if}
-  <h2 class="name">{nameSubject(isOpen ? opened : record)}</h2>
-  <OtherLeads {record} />
-  {#if isOpen}
-    <div class="beside" class:comparing={isAsked && !form.verdict && !form.taken}>
-      {#if receipt && faces.length && !readEnding(referral) && !form.isOutdated}
-        <Photos {faces} {receipt} {probe} others={probe ? [] : view.photos} />
+<div class="page" {@attach begin}>
+  <Frame {record} screen="shift" stay={describeStay(referral)} {items} hasPhoto={photos.length > 0} fetches={!isAsked && !photos.length}>
+    {#if answer}<Decision {answer} />{:else}<Banner icon={Info}><h1>{wordInstruction(record).heading}</h1></Banner>{/if}
+    {#if request && request.id !== referral.id}
+      <Actions><a class="button" href={to('shift', request.id)}>{t('notice.compare')}</a></Actions>
+    {/if}
+    {#if !isOpen}<Measures {record} form={followUp} />{/if}
+    <Comparison {record} screen="shift" subject={nameSubject(isOpen ? opened : record)} known={referrals.items} {evidence} {rows}
+      faces={hasFaces ? faces : []} {photos} {receipt} isDecided={!isOpen}>
+      {#if isOpen && !rows.length && shown?.births?.length}
+        <Line icon={Info}>{t('card.born', { dates: wordBirths(shown.births).join(' ; ') })}</Line>
       {/if}
-      {#if view.found?.comparison?.length}<Comparison rows={view.found.comparison} face={findFaceLine(referral, evidence)} />
-      {:else if shown?.births?.length}<p>{t('card.born', { dates: wordBirths(shown.births).join(' ; ') })}</p>{/if}
       <Problem of={view.problem} />
-      {#if isAsked && !probe && !isRaised(record)}<p>{t('shift.compare')}</p>{/if}
+      {#if isAsked && photos.every((photo) => photo.ofDocument) && !isRaised(record)}<Line icon={Info}>{t('shift.compare')}</Line>{/if}
+      <OtherLeads {record} />
+    </Comparison>
+    {#if isOpen}
       <!-- A verdict may decide nothing, as against a confirmation. The node's notice then says what to do. -->
       {#if !answer}<EntryNow {record} />{/if}
       {#if form.answer || form.taken}
         <Verdict {form} allowed={isRaised(record) ? ['confirmed'] : undefined} onDocument={!!referral.document} compare={reopen} />
       {/if}
-    </div>
-  {/if}
-  {#if request && request.id !== referral.id}<a class="button" href={to('shift', request.id)}>{t('notice.compare')}</a>{/if}
-  <FollowUps {record} form={followUp} />
-</article>
-<a class="button" href={to('search')}>{t('shift.back')}</a>
+      <Measures {record} form={followUp} />
+    {/if}
+    <Custody steps={record.view?.custody} form={followUp} />
+    <Actions><a class="button quiet" href={to('search')}>{t('shift.back')}</a></Actions>
+  </Frame>
+</div>
 
 <style>
-  article { margin-bottom: .6rem; }
-  article h2.name { margin: .3rem 0; }
-  @media (min-width: 44rem) {
-    .beside { display: grid; grid-template-columns: 2fr 3fr; gap: 0 .8rem; align-items: start; }
-    .beside > :global(.verdict), .beside > :global(.entry-note) { grid-column: 1 / -1; }
-  }
-  @media (max-width: 30rem) {
-    article { margin-inline: -.6rem; padding-top: .4rem; }
-  }
+  .page { margin-top: calc(-1 * var(--gap)); }
+  /* Both faces and the comparison stand side by side, which takes more room than the shift's list. */
+  :global(.shows-stop #app main.shift) { max-width: 60rem; }
 </style>

@@ -2,21 +2,14 @@
 <script lang="ts">
   import type { VerdictForm } from '../lead/verdict.svelte'
   import Problem from '../ui/Problem.svelte'
+  import { recordAbsence } from './absence'
   import { t } from './words'
 
   let { form }: { form: VerdictForm } = $props()
   let problem = $state.raw<unknown>(null)
 
   async function save() {
-    if (form.sending) return
-    const shown = form // This component is gone once the verdict is taken.
-    shown.choose('inconclusive')
-    shown.grounds = []
-    await shown.give(true)
-    // A refusal is shown here alone, and leaves no verdict chosen in the form.
-    problem = shown.problem
-    shown.problem = null
-    shown.verdict = ''
+    problem = await recordAbsence(form)
   }
 </script>
 

@@ -1,22 +1,101 @@
+<!-- The traveller beside the listed person: both faces, one row for each thing compared, and all else that speaks for him. -->
 <script lang="ts">
-  import ComparisonTable, { type ComparedRow } from '../lead/details/ComparisonTable.svelte'
+  import { Phone } from 'lucide'
+  import type { Snippet } from 'svelte'
+  import ComparisonTable from '../lead/details/ComparisonTable.svelte'
+  import Evidence from '../lead/Evidence.svelte'
+  import Photos from '../lead/Photos.svelte'
   import type { Schemas } from '../lib/api'
   import { advice } from '../lib/words.svelte'
-  import { formatValue, labels, type Row } from './comparison'
+  import { readFacts } from '../referral/facts'
+  import type { Standing } from '../referral/standing'
+  import Line from '../ui/Line.svelte'
+  import type { AttachedPhoto } from './attachment.svelte'
+  import { convertRows, listUnshownEvidence, makeFaceRow, type Row } from './comparison'
+  import { type Known, listOtherTravellers } from './others'
+  import OtherTraveller from './OtherTraveller.svelte'
+  import { listNotes } from './warnings'
   import { t } from './words'
 
-  let { rows, face }: { rows: Row[]; face?: Schemas['EvidenceLine'] } = $props()
-  const ranks = { different: 0, similar: 1, same: 2, unknown: 3 }
-  const faceAgreements: Record<string, ComparedRow['agreement']> = { for: 'same', against: 'different' }
-
-  function convertRow({ field, agreement, stated, traveller, entry }: Row): ComparedRow {
-    const format = (values: string[] = []) => values.map((value) => formatValue(field, value))
-    return { label: t(labels[field]), agreement, stated, traveller: format(traveller), entry: format(entry) }
+  type Props = {
+    record: Standing
+    screen: 'second' | 'shift'
+    /** Names the listed person or the reported document. */
+    subject: string
+    /** The stops that the reader knows of. */
+    known?: Known[]
+    evidence?: Schemas['PersonEvidence'][]
+    rows: Row[]
+    faces: Schemas['ListedPhoto'][]
+    photos: AttachedPhoto[]
+    receipt?: string
+    /** Once the traveller is decided on, the faces give room to the next step on a phone. */
+    isDecided: boolean
+    children: Snippet
   }
-  const shown: ComparedRow[] = $derived([
-    ...(face ? [{ label: t('sides.face'), agreement: faceAgreements[face.side] ?? 'undecided', remark: advice(face.text) }] : []),
-    ...[...rows].sort((a, b) => ranks[a.agreement] - ranks[b.agreement]).map(convertRow),
-  ])
+  let { record, screen, subject, known = [], evidence = [], rows, faces, photos, receipt, isDecided, children }: Props = $props()
+  const now = $derived(readFacts(record))
+  const probe = $derived(photos.find((photo) => !photo.ofDocument))
+  const table = $derived([...makeFaceRow(record, evidence, faces.length > 0 && rows.length > 0), ...convertRows(rows)])
+  const warrants = $derived(record.view?.warrants?.filter((warrant) => warrant.same_person).length ?? 0)
+  const origin = $derived([now?.owner, warrants > 1 && t('card.warrants', { n: warrants })].filter(Boolean).join(' · '))
+  // The order to call the owner names the contact itself.
+  const contact = $derived(record.instruction?.order !== 'call_owner' && now?.contact)
 </script>
 
-<ComparisonTable rows={shown} />
+<section class="card traveller" class:faceless={!faces.length && !photos.length} class:decided={isDecided} aria-label={t('record.sides')}>
+  <header>
+    <svelte:element this={screen === 'second' ? 'h3' : 'h2'} class="subject"><bdi>{subject}</bdi></svelte:element>
+    {#if origin}<span class="hint">{origin}</span>{/if}
+  </header>
+  <div class="favour">
+    {#each listOtherTravellers(record, evidence, known) as other, i (i)}<OtherTraveller {other} {screen} />{/each}
+    {#each listNotes(record) as { text }, i (i)}<Line tone="warn">{advice(text)}</Line>{/each}
+  </div>
+  <div class="photos">
+    {#if faces.length}
+      <Photos {faces} {receipt} probe={probe?.url} others={photos.filter((photo) => photo !== probe)} />
+    {:else}
+      {#each photos as photo (photo.url)}
+        <figure class="alone">
+          <img src={photo.url} alt="" />
+          <figcaption>{t(photo.ofDocument ? 'papers.photo' : 'photo.title')}</figcaption>
+        </figure>
+      {/each}
+    {/if}
+  </div>
+  <div class="table">
+    {#if table.length}<ComparisonTable rows={table} />{/if}
+    <Evidence persons={listUnshownEvidence(record, evidence, rows)} />
+  </div>
+  <div class="facts">
+    {@render children()}
+    {#if contact}<Line icon={Phone}>{t('card.contact', { contact: '' })}<b><bdi>{contact}</bdi></b></Line>{/if}
+  </div>
+</section>
+
+<style>
+  header { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 .6rem; margin-bottom: .3rem; line-height: 1.25; }
+  header .subject { margin: 0; color: var(--ink); font-size: 1rem; letter-spacing: 0; overflow-wrap: anywhere; }
+  section :global(.note) { margin: .3rem 0; }
+  .favour, .facts, .table { font-size: var(--text-small); }
+  .facts :global(.line) { padding-inline: 0; }
+  .alone { display: inline-block; max-width: 47%; margin: 0 var(--gap) 0 0; color: var(--soft); font-size: .8rem; }
+  .alone img { display: block; max-width: 100%; max-height: 10rem; border-radius: var(--radius); }
+  @media (max-width: 43.99rem) {
+    section { padding: var(--gap); }
+    header .subject { font-size: var(--text-small); }
+    header .hint { font-size: .8rem; }
+    .photos :global(.pair) { grid-template-columns: repeat(2, minmax(0, max(20vh, 7rem))); justify-content: center; }
+    .decided .photos :global(.frame) { width: auto; height: 6.5rem; }
+  }
+  @media (min-width: 44rem) {
+    section:not(.faceless) { display: grid; grid-template: auto auto 1fr auto / minmax(0, 5fr) minmax(0, 7fr); column-gap: 1rem; }
+    header { grid-area: 1 / 1 / 2 / 3; }
+    .photos { grid-area: 2 / 1; }
+    .facts { grid-area: 3 / 1; }
+    .table { grid-area: 2 / 2 / 4; }
+    .table :global(table) { font-size: var(--text-small); }
+    .favour { grid-area: 4 / 1 / 5 / 3; }
+  }
+</style>

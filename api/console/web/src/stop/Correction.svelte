@@ -1,29 +1,27 @@
+<!-- The second line's correction of what is known of a traveller. -->
 <script lang="ts">
   import FromDocument from '../desk/FromDocument.svelte'
-  import type { Schemas } from '../lib/api'
-  import Problem from '../ui/Problem.svelte'
-  import { readBirth, readFields } from './correction.svelte'
+  import Act from './Act.svelte'
+  import { type Fields, readBirth, readFields } from './correction.svelte'
   import type { Opened } from './record.svelte'
   import { t } from './words'
 
-  let { one, traveller }: { one: Opened; traveller?: Schemas['Traveller'] } = $props()
+  let { one }: { one: Opened } = $props()
   const form = $derived(one.correction)
 
-  async function save(e: SubmitEvent) {
-    e.preventDefault()
-    const { typed } = form
-    if (!typed) return
-    if (typed.birth.trim() && !readBirth(typed.birth)) form.problem = t('correct.birth')
-    else if (await form.save(one.id, readFields(typed))) form.typed = null
+  async function save(typed: Fields) {
+    const shown = form // This component may be gone when the answer comes.
+    if (typed.birth.trim() && !readBirth(typed.birth)) shown.problem = t('correct.birth')
+    else if (await shown.save(one.id, readFields(typed))) shown.typed = null
   }
 </script>
 
 {#if form.typed}
   {@const typed = form.typed}
-  <form aria-label={t('correct.open')} autocomplete="off" spellcheck="false" onsubmit={save}>
-    <h3>{t('correct.open')}</h3>
+  <Act title={t('correct.open')} label={t('correct.save')} isBusy={form.busy} problem={form.problem} save={() => save(typed)}
+    cancel={() => (form.typed = form.problem = null)}>
     <p class="hint">{t('correct.help')}</p>
-    <div class="fields">
+    <div class="fields" spellcheck="false">
       {#each typed.names.keys() as i (i)}
         <label class="full">{t('person.name')}<input bind:value={typed.names[i]} maxlength="200" dir="auto" /></label>
       {/each}
@@ -44,19 +42,10 @@
       {/each}
     </div>
     {#each ['parents', 'birth_place'] as const as field (field)}<FromDocument {field} bind:marked={typed.fromDocument} />{/each}
-    <Problem of={form.problem} />
-    <div class="row">
-      <button type="button" onclick={() => (form.typed = null)}>{t('clear.cancel')}</button>
-      <button class="main" aria-disabled={form.busy}>{t('correct.save')}</button>
-    </div>
-  </form>
-{:else}
-  <Problem of={form.problem} />
-  <button type="button" onclick={() => form.open(traveller)}>{t('correct.open')}</button>
+  </Act>
 {/if}
 
 <style>
-  .fields { display: grid; grid-template-columns: repeat(auto-fill, minmax(12rem, 1fr)); gap: .6rem; margin: .6rem 0; }
+  .fields { display: grid; grid-template-columns: repeat(auto-fill, minmax(12rem, 1fr)); gap: .6rem; }
   .full { grid-column: 1 / -1; }
-  input, select { font-weight: 400; }
 </style>

@@ -1,56 +1,53 @@
+<!-- What was done with a traveller, each measure with its way back. One that is marked as an error stays in the list. -->
 <script lang="ts">
   import { session } from '../account/session.svelte'
   import type { Schemas } from '../lib/api'
   import { moment } from '../lib/words.svelte'
   import { nameMeasure } from '../referral/instruction'
+  import Tag from '../ui/Tag.svelte'
+  import Act from './Act.svelte'
+  import Event from './Event.svelte'
+  import Events from './Events.svelte'
   import type { FollowUpForm } from './followup.svelte'
   import { nameAccount } from './names'
+  import { choiceIcons } from './offers'
   import { t } from './words'
 
-  // What was done with a traveller. A measure that is marked as an error stays in the list.
-  let { steps, form }: { steps: Schemas['CustodyStep'][]; form: FollowUpForm } = $props()
-  const id = $props.id()
+  let { steps = [], form }: { steps?: Schemas['CustodyStep'][]; form: FollowUpForm } = $props()
   const decides = $derived(session.may('verdicts.decide'))
+  const identify = ({ follow_up }: Schemas['CustodyStep']) => follow_up.measure + follow_up.at
+  const doubted = $derived(steps.find((step) => identify(step) === form.doubted))
 </script>
 
-<div role="status">
-  {#each steps as step, i (i)}
-    {@const { measure, escaped, recipient, ordered_by, owner_agreed, by, by_login, at } = step.follow_up}
-    {@const isOwn = by === session.me?.id}
-    {@const isDoubted = form.doubted === measure + at}
-    <div class="step">
-      <p>
-        <strong class:in-error={step.in_error}>{nameMeasure(measure, escaped)}{#if recipient}&nbsp;· <bdi>{recipient}</bdi>{/if}</strong>
-        <span class="hint">{nameAccount(by, by_login)}, {moment(at)}</span>
-        {#if owner_agreed}<span class="mark">{t('follow.agreed')}</span>{/if}
-        {#if ordered_by}<span class="mark">{t('custody.word', { name: ordered_by })}</span>{/if}
+{#if steps.length}
+  <Events title={t('follow.title')}>
+    {#each steps as step, i (i)}
+      {@const { measure, escaped, recipient, ordered_by, owner_agreed, by, by_login, at } = step.follow_up}
+      {@const isOwn = by === session.me?.id}
+      <Event icon={choiceIcons[escaped ? 'escaped' : measure]} what={[nameMeasure(measure, escaped), recipient].filter(Boolean).join(' · ')}
+        by="{nameAccount(by, by_login)}, {moment(at)}" isVoid={!!step.in_error}>
+        {#if owner_agreed}<Tag>{t('follow.agreed')}</Tag>{/if}
+        {#if ordered_by}<Tag tone="warn">{t('custody.word', { name: ordered_by })}</Tag>{/if}
         {#if step.reviewed_by}
-          <span class="mark">
-            {t(step.in_error ? 'custody.in_error' : 'custody.reviewed', { name: step.reviewed_by })} <bdi>{step.in_error}</bdi>
-          </span>
+          <p>{t(step.in_error ? 'custody.in_error' : 'custody.reviewed', { name: step.reviewed_by })} <bdi>{step.in_error}</bdi></p>
         {/if}
-      </p>
-      {#if !step.in_error && (decides || isOwn)}
-        <button type="button" class="quiet" aria-expanded={isDoubted} onclick={() => (form.doubted = isDoubted ? '' : measure + at)}>
-          {t('custody.error')}
-        </button>
-      {/if}
-    </div>
-    {#if step.awaits_review && decides && !isOwn}
-      <button type="button" aria-disabled={form.busy} onclick={() => form.review(step, false)}>{t('custody.review')}</button>
-    {/if}
-    {#if isDoubted}
-      <label for="{id}-{i}">{t('custody.reason')}</label>
-      <input id="{id}-{i}" bind:value={form.reason} maxlength="200" autocomplete="off" />
-      <button type="button" aria-disabled={form.busy} onclick={() => form.review(step, true)}>{t('custody.error.save')}</button>
-    {/if}
-  {/each}
-</div>
-
-<style>
-  .step { display: flex; align-items: center; justify-content: space-between; gap: .4rem; }
-  .step button { flex: none; }
-  p { margin: .2rem 0; overflow-wrap: anywhere; }
-  .in-error { text-decoration: line-through; }
-  input { margin-bottom: .4rem; }
-</style>
+        {#if step.awaits_review && decides && !isOwn}
+          <p><button type="button" aria-disabled={form.busy} onclick={() => form.review(step, false)}>{t('custody.review')}</button></p>
+        {/if}
+        {#snippet action()}
+          {#if !step.in_error && (decides || isOwn)}
+            <button type="button" class="quiet" onclick={() => (form.doubted = identify(step))}>{t('custody.error')}</button>
+          {/if}
+        {/snippet}
+      </Event>
+    {/each}
+  </Events>
+{/if}
+{#if doubted}
+  {@const step = doubted}
+  <Act title={t('custody.error.title', { measure: nameMeasure(step.follow_up.measure, step.follow_up.escaped) })} ignoresEnter
+    label={t('custody.error.save')} isBusy={form.busy} problem={form.problem} save={() => form.review(step, true)}
+    cancel={() => (form.doubted = '')}>
+    <label>{t('custody.reason')}<input bind:value={form.reason} maxlength="200" /></label>
+  </Act>
+{/if}

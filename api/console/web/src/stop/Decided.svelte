@@ -7,6 +7,7 @@
 </script>
 
 <script lang="ts">
+  import { ChevronLeft } from 'lucide'
   import { onMount } from 'svelte'
   import Evidence from '../lead/Evidence.svelte'
   import { moment } from '../lib/words.svelte'
@@ -15,6 +16,7 @@
   import DataTable from '../office/table/DataTable.svelte'
   import { t } from '../office/words'
   import { begin, to } from '../shell/route.svelte'
+  import Icon from '../ui/Icon.svelte'
   import { nameStatus } from './names'
 
   const verdicts = ['confirmed', 'not_same_person', 'inconclusive'] as const
@@ -52,7 +54,7 @@
           options={[['30', t('decided.days', { n: 30 })], ['365', t('decided.days', { n: 365 })], ['0', t('all')]]} />
       {/if}
     {/snippet}
-    {#snippet links()}<a class="back" href={to('second')}>← {t('nav.second')}</a>{/snippet}
+    {#snippet links()}<a class="back" href={to('second')}><Icon of={ChevronLeft} />{t('nav.second')}</a>{/snippet}
     {#snippet row(a)}
       <th scope="row" class="short"><a href={to('second', a.id)}>{a.stop ? `№ ${a.stop.ticket}` : t('decided.unticketed')}</a></th>
       <td class="short">{moment(a.searched_at)}</td>

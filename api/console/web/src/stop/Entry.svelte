@@ -1,36 +1,42 @@
+<!-- The entry that a hit report is about. -->
 <script lang="ts">
+  import { CornerDownRight, Info } from 'lucide'
   import { session } from '../account/session.svelte'
+  import DangerTags from '../lead/DangerTags.svelte'
   import type { Schemas } from '../lib/api'
-  import { advice, colon, country, t, wordBirths } from '../lib/words.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import CaseFacts from './CaseFacts.svelte'
-  import { t as more } from './words'
+  import { advice, colon, country, wordBirths } from '../lib/words.svelte'
+  import Line from '../ui/Line.svelte'
+  import Tag from '../ui/Tag.svelte'
+  import { type Fact, listCaseFacts } from './case'
+  import Facts from './Facts.svelte'
+  import { t } from './words'
 
-  // brief leaves out the caveats, the identity and the case, which a record shows elsewhere. An ended record orders nothing.
-  let { entry: e, ended = false, brief = false }: { entry: Schemas['Entry']; ended?: boolean; brief?: boolean } = $props()
+  let { entry }: { entry: Schemas['Entry'] } = $props()
   const doubt = $derived(session.me?.stamp.clock_doubt)
-  const births = $derived(wordBirths(e.births))
-  const documents = $derived((e.documents ?? []).map((d) => [d.number, d.issuer && country(d.issuer)].filter(Boolean).join(', ')))
+  const documents = $derived(entry.documents?.map((d) => [d.number, d.issuer && country(d.issuer)].filter(Boolean).join(', ')))
+  const identity: Fact[] = $derived([
+    [t('record.aliases'), entry.names.slice(1).map((name) => name.full).join(' · ')],
+    [t('zone.birth'), wordBirths(entry.births).join(' ; ')],
+    [t('zone.nationality'), entry.nationalities?.map(country).join(', ')],
+    [t('zone.number'), documents?.join(' ; ')],
+    [t('record.case'), entry.case_reference || t('record.unshared')],
+  ])
 </script>
 
-<section class="entry-read" aria-label={more('record.entry')}>
-  <h3 class="name">{brief ? t('stop.listed', { name: '' }) : ''}<bdi>{e.names[0]?.full ?? t(`category.${e.category}`)}</bdi></h3>
-  {#if e.limited}<p class="caveats"><Icon /> {advice(e.limited.notice)}</p>{/if}
-  {#if !brief && e.names.length > 1}<p>{t('card.alias', { names: '' })}{#each e.names.slice(1) as n, i (i)}{i ? ' · ' : ''}<bdi>{n.full}</bdi>{/each}</p>{/if}
-  {#if e.status !== 'active'}<p>{more('record.inactive')}</p>
-  {:else if !ended && doubt && Date.parse(e.expires_at) <= Date.parse(doubt.machine)}<p><strong>{t('card.doubt')}</strong></p>
-  {:else if !ended}
-    <p>{t('card.action')}{colon()}<strong>{t(`action.${e.action}`)}</strong></p>
-  {/if}
-  {#if !brief && e.caveats?.length}
-    <p class="caveats"><strong><Icon /> {more('card.caveats')}</strong> {e.caveats.join(' · ')}</p>
-  {/if}
-  {#if !brief}
-    <dl class="read">
-      {#if births.length}<div><dt>{t('zone.birth')}</dt><dd>{births.join(' ; ')}</dd></div>{/if}
-      {#if e.nationalities?.length}<div><dt>{t('zone.nationality')}</dt><dd>{e.nationalities.map(country).join(', ')}</dd></div>{/if}
-      {#if documents.length}<div><dt>{t('zone.number')}</dt><dd>{documents.join(' ; ')}</dd></div>{/if}
-    </dl>
-    <CaseFacts entry={e} />
-  {/if}
-</section>
+<div class="entry">
+  <div class="tags">
+    <h3><bdi>{entry.names[0]?.full ?? t(`category.${entry.category}`)}</bdi></h3>
+    <DangerTags dangers={[...(entry.warnings ?? []).map((danger) => t(`card.warning.${danger}`)), ...(entry.caveats ?? [])]} />
+    {#if entry.specimen}<Tag tone="plain">{t('card.specimen')}</Tag>{/if}
+  </div>
+  {#if entry.limited}<Line tone="warn">{advice(entry.limited.notice)}</Line>{/if}
+  {#if entry.status !== 'active'}<Line icon={Info}>{t('record.inactive')}</Line>
+  {:else if doubt && Date.parse(entry.expires_at) <= Date.parse(doubt.machine)}<Line tone="warn">{t('card.doubt')}</Line>
+  {:else}<Line icon={CornerDownRight}>{t('card.action')}{colon()}<b>{t(`action.${entry.action}`)}</b></Line>{/if}
+  <Facts of={[...identity, ...listCaseFacts(entry)]} />
+</div>
+
+<style>
+  .entry { padding-top: var(--gap); border-top: 1px solid var(--rule); }
+  h3 { margin: 0; color: var(--ink); font-size: var(--text-heading); overflow-wrap: anywhere; }
+</style>

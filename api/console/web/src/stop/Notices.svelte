@@ -1,31 +1,30 @@
+<!-- What must be known before acting on a record: that its entry has ended or changed, or that the node may know too little. -->
 <script lang="ts">
-  import Evidence from '../lead/Evidence.svelte'
+  import { Info, WifiOff } from 'lucide'
   import type { Schemas } from '../lib/api'
   import { advice } from '../lib/words.svelte'
   import { readEnding, readFacts } from '../referral/facts'
-  import Instruction from '../referral/Instruction.svelte'
-  import OtherLeads from '../referral/OtherLeads.svelte'
   import { findOverride } from '../referral/standing'
-  import StopWarnings from '../referral/StopWarnings.svelte'
-  import { to } from '../shell/route.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import { describeListAge, nameOrder } from './names'
-  import { queue } from './queue.svelte'
+  import Actions from '../ui/Actions.svelte'
+  import Line from '../ui/Line.svelte'
+  import { describeListAge, isLedByOther } from './names'
   import type { Opened } from './record.svelte'
   import { t } from './words'
 
-  // What must be known before anything else: the warnings, whom to call, the order, and that the entry has ended or changed.
   let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
   const now = $derived(readFacts(record))
-  const order = $derived(findOverride(record))
   const ending = $derived(record.block ? 'blocked' : readEnding(record))
-  const { stop } = $derived(record)
-  const isLedByOther = $derived(stop?.at_post && stop.record_id !== record.id)
-  const isDecided = $derived(record.status !== 'possible')
-  const needsAdvice = $derived(now?.unknown || now?.may_have_expired)
-  const notice = $derived(record.instruction?.notice)
+  const hasOwnOrder = $derived(!findOverride(record) && !isLedByOther(record))
+  // The banner has the notice of a dissent.
+  const notice = $derived(!(record.instruction?.has_dissent && hasOwnOrder) && record.instruction?.notice)
+  const alerts = $derived([notice && advice(notice), record.stolen_machine && t('record.stolen', { name: record.stolen_machine })])
   // On a node that is cut off, the notice already says to ask the owner.
-  const asksOwner = $derived(!ending && now?.stamp.connected)
+  const remedy = $derived(!ending && now?.stamp.connected ? t('stale.check') : '')
+  const doubts = $derived([
+    ending && (!findOverride(record) || isLedByOther(record)) && t(`ending.${ending}`),
+    record.predates_restore && !record.history_gap && t('record.restored'),
+    ...describeListAge(record).map((text) => `${text}. ${remedy}`),
+  ])
   const reveal = (element: HTMLElement) => element.scrollIntoView({ block: 'center' })
 </script>
 
@@ -36,37 +35,13 @@
   <p>{t('changed.untold')}</p>
 {/snippet}
 
-<StopWarnings {record} ofPapers={one.attachedWarnings} />
-<Evidence persons={one.evidence} />
-{#if stop && isLedByOther}
-  <div class="order-box" data-order="other_lead" role="alert">
-    <p><strong>{nameOrder(stop)}</strong></p>
-    <a class="button" href={to('second', stop.record_id)}>{t('record.leading')}</a>
-  </div>
-{:else if order || isDecided}
-  <div class="order-box" data-order={record.instruction?.order} role="alert"><Instruction {record} tag="h3" name="" ticket={false} /></div>
-{:else if record.instruction && needsAdvice}
-  <p class="problem" role="alert"><Icon /> {advice(record.instruction.advice)}</p>
-{:else if record.instruction?.order === 'confirm'}
-  <p class="problem" role="status"><strong>{advice(record.instruction.title)}</strong></p>
-{/if}
-<OtherLeads {record} records={queue.records} linked />
-{#if ending && (!order || isLedByOther)}<p class="problem"><Icon /> {t(`ending.${ending}`)}</p>{/if}
-{#if notice}<p class="problem" role="alert"><Icon /> {advice(notice)}</p>{/if}
-{#if record.merged_from}<p class="hint">{t('record.merged')}</p>{/if}
-{#if record.predates_restore && !record.history_gap}<p class="problem"><Icon /> {t('record.restored')}</p>{/if}
-{#if record.stolen_machine}
-  <p class="problem" role="alert"><Icon /> {t('record.stolen', { name: record.stolen_machine })}</p>
-{/if}
-{#if record.discreet && record.instruction?.order === 'decide' && !needsAdvice}
-  <p class="problem"><Icon /> {advice(record.instruction.advice)}</p>
-{/if}
-{#each describeListAge(record) as text (text)}
-  <p class="problem"><Icon /> {text}. {asksOwner ? t('stale.check') : ''}</p>
-{/each}
+{#each alerts.filter(Boolean) as text, i (i)}<div class="notice" role="alert"><Line tone="warn">{text}</Line></div>{/each}
+{#each doubts.filter(Boolean) as text, i (i)}<div class="notice"><Line tone="warn">{text}</Line></div>{/each}
+{#if record.merged_from}<div class="notice"><Line icon={Info}>{t('record.merged')}</Line></div>{/if}
+{#if record.unsent}<div class="notice"><Line icon={WifiOff}>{t('queue.unsent')}</Line></div>{/if}
 {#if now?.changed || one.mustLookAgain}
-  <div class="problem entry-changes">
-    <p><strong><Icon /> {t('record.changed')}</strong></p>
+  <section class="notice problem" aria-label={t('record.changed')}>
+    <strong>{t('record.changed')}</strong>
     {#if now?.changes?.length}
       <!-- The words for all fields of an entry are many, and seldom needed here. -->
       {#await import('./Changes.svelte')}
@@ -79,7 +54,12 @@
     {:else}{@render changedAction()}{/if}
     {#if one.mustLookAgain}
       <p role="alert" {@attach reveal}>{t('changed.look')}</p>
-      <button type="button" onclick={() => one.acknowledge()}>{t('changed.seen')}</button>
+      <Actions><button type="button" class="main" onclick={() => one.acknowledge()}>{t('changed.seen')}</button></Actions>
     {/if}
-  </div>
+  </section>
 {/if}
+
+<style>
+  .notice { font-size: var(--text-small); }
+  .notice > :global(.note) { margin: 0; }
+</style>

@@ -1,9 +1,9 @@
 <script lang="ts">
+  import ComparisonTable from '../lead/details/ComparisonTable.svelte'
   import type { Schemas } from '../lib/api'
   import { moment } from '../lib/words.svelte'
   import { decodePhoto } from './attachment.svelte'
-  import { listRows } from './comparison'
-  import Comparison from './Comparison.svelte'
+  import { convertRows, listRows } from './comparison'
   import { t } from './words'
 
   // What the officer sent, once the second line has corrected it.
@@ -19,7 +19,7 @@
 {#if a.corrected_at}
   <details class="original">
     <summary>{t('correct.original', { by: a.corrected_by ?? '', time: moment(a.corrected_at) })}</summary>
-    {#if rows.length}<Comparison {rows} />{:else}<p>{t('correct.nothing')}</p>{/if}
+    {#if rows.length}<ComparisonTable rows={convertRows(rows)} />{:else}<p>{t('correct.nothing')}</p>{/if}
     {#each a.original?.photos ?? [] as photo, i (i)}
       <img alt={t(photo.of_document ? 'papers.photo' : 'photo.title')} {@attach showPhoto(photo.image)} />
     {/each}

@@ -31,7 +31,7 @@
 {/if}
 
 <style>
-  .post-choice { display: flex; flex-wrap: wrap; align-items: center; gap: .3rem .6rem; }
-  select { flex: 1; width: auto; min-width: 0; max-width: 18rem; }
+  .post-choice { display: flex; flex-wrap: wrap; align-items: center; gap: .3rem .6rem; margin-top: var(--gap); }
+  select { flex: 1; width: auto; min-width: 0; max-width: 18rem; min-height: 44px; }
   p { flex: 1 1 18rem; margin: 0; }
 </style>

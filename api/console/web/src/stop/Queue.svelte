@@ -1,31 +1,31 @@
+<!-- The second line: the queue beside the page of one stop. A narrow screen has one or the other. -->
 <script lang="ts">
+  import { Inbox, UserRound } from 'lucide'
   import { onMount, untrack } from 'svelte'
   import { session } from '../account/session.svelte'
-  import type { Schemas } from '../lib/api'
-  import { advice } from '../lib/words.svelte'
-  import { findStopId, type Standing } from '../referral/standing'
+  import { findStopId } from '../referral/standing'
   import { to } from '../shell/route.svelte'
-  import { chime } from './chime.svelte'
-  import PostChoice from './PostChoice.svelte'
+  import Empty from '../ui/Empty.svelte'
+  import Tag from '../ui/Tag.svelte'
+  import { hasTwoColumns } from '../ui/width.svelte'
+  import List from './List.svelte'
   import { postFilter } from './postfilter.svelte'
   import { queue } from './queue.svelte'
   import Record from './Record.svelte'
-  import Row from './Row.svelte'
-  import './second.css'
-  import { findGroup, type Group, groups } from './triage'
+  import { type Group, groups } from './triage'
   import { t } from './words'
 
   let { id }: { id: string } = $props()
   const refreshEvery = 60_000
-  /** How many of the first groups a screen reader announces at once. */
-  const announced = groups.indexOf('held')
-
   const isCutOff = $derived(session.me?.stamp.connected === false)
-  const isLive = $derived(queue.live && session.reachable)
-  const losses = $derived(new Set(session.me?.losses?.map((loss) => advice(loss.notice))))
-  const listShown = (group: Group) => queue.list(group, (a) => postFilter.admits(a))
+  const opened = $derived(queue.records?.find((a) => a.id === id))
+  const stop = $derived(opened && findStopId(opened))
+  const first = $derived(groups.slice(0, -1).flatMap((group) => queue.list(group, (a) => postFilter.admits(a)))[0])
+  const countOthers = (group: Group) => queue.list(group).filter((a) => findStopId(a) !== stop).length
+  const otherReleases = $derived(countOthers('release'))
+  const otherCalls = $derived(countOthers('held_twice') + countOthers('call_owner'))
 
-  // What the cards say of the link changes with it.
+  // What the rows say of the link changes with it.
   $effect(() => {
     void isCutOff
     untrack(() => void queue.refresh())
@@ -35,55 +35,56 @@
     const timer = setInterval(() => document.hidden || queue.refresh(), refreshEvery)
     return () => clearInterval(timer)
   })
-  const isPresent = (a: Schemas['Adjudication']) => a.stop?.at_post || (a.minor && findGroup(a) === 'waiting')
-  const present = $derived(queue.cards.filter((a) => isPresent(a) && postFilter.admits(a)).length)
-  const opened = $derived(queue.records?.find((a) => a.id === id))
-  const isOpen = (a: Standing) => !!opened && findStopId(a) === findStopId(opened)
-  const countOthers = (group: Group) => queue.list(group).filter((a) => !isOpen(a)).length
-  const otherReleases = $derived(countOthers('release'))
-  const otherCalls = $derived(countOthers('held_twice') + countOthers('call_owner'))
 </script>
 
-{#snippet rows(group: Group)}
-  {@const records = listShown(group)}
-  {#if records.length}
-    <h2>{t(`queue.group.${group}`, { n: records.length })}</h2>
-    <ul class="rows" class:release={group === 'release'}>
-      {#each records as a (a.id)}<li><Row of={a} open={isOpen(a)} /></li>{/each}
-    </ul>
-  {/if}
+{#snippet empty()}
+  {#if queue.records && !first}<Empty icon={Inbox}><p>{t('queue.empty')}</p></Empty>{/if}
 {/snippet}
 
-<main id="content" class="wide queue" class:opened={id}>
-  <section class="list">
-    <h1>{queue.records ? t('queue.waiting', { n: present }) : t('nav.second')}</h1>
-    <div class="liveness">
-      <p class="hint" role="status">
-        {t(isLive ? (isCutOff ? 'queue.cut' : 'queue.live') : queue.records ? 'queue.lost' : 'app.starting')}
-      </p>
-      {#if session.may('verdicts.decide')}
-        <label class="check">
-          <input type="checkbox" checked={chime.on} onchange={(e) => chime.choose(e.currentTarget.checked)} /> {t('queue.sound')}
-        </label>
-      {/if}
-    </div>
-    {#each losses as notice (notice)}<p class="problem" role="alert">{notice}</p>{/each}
-    <PostChoice />
-    {#if chime.on && chime.blocked}<p class="problem" role="status">{t('queue.sound.blocked')}</p>{/if}
-    <div aria-live="assertive">{#each groups.slice(0, announced) as group (group)}{@render rows(group)}{/each}</div>
-    {#each groups.slice(announced) as group (group)}
-      {#if group === 'decided'}<p><a class="button" href={to('second', 'decided')}>{t('queue.older')}</a></p>{/if}
-      {@render rows(group)}
-    {/each}
+<main id="content" class="queue" class:opened={id}>
+  <section class="list" aria-labelledby="queue-title">
+    <List opened={stop}>{#if !hasTwoColumns()}{@render empty()}{/if}</List>
   </section>
   {#if id}
-    <section class="one">
-      <a class="button back" href={to('second')}>
-        <span aria-hidden="true">←</span> {t('record.back')}
-        {#if otherReleases}<span class="mark">{t('queue.releases', { n: otherReleases })}</span>{/if}
-        {#if otherCalls}<span class="mark">{t('queue.group.call_owner', { n: otherCalls })}</span>{/if}
-      </a>
+    <div class="one">
+      {#if !hasTwoColumns() && otherReleases + otherCalls}
+        <a class="tags" href={to('second')}>
+          {t('queue.others')}
+          {#if otherReleases}<Tag tone="good">{t('queue.releases', { n: otherReleases })}</Tag>{/if}
+          {#if otherCalls}<Tag tone="warn">{t('queue.group.call_owner', { n: otherCalls })}</Tag>{/if}
+        </a>
+      {/if}
       {#key id}<Record {id} place={JSON.stringify([opened?.place, opened?.stop?.leads])} />{/key}
-    </section>
+    </div>
+  {:else if hasTwoColumns()}
+    <div class="one none">
+      {@render empty()}
+      {#if first}
+        <Empty icon={UserRound}>
+          <p>{t('queue.choose')}</p>
+          <a class="button main" href={to('second', first.id)}>{t('queue.first')}</a>
+        </Empty>
+      {/if}
+    </div>
   {/if}
 </main>
+
+<style>
+  main { flex: 1; display: grid; grid-template-columns: minmax(0, 1fr); }
+  .list { padding: .3rem var(--gap) 1rem; background: var(--card); }
+  .one { padding: .3rem var(--pad) 2rem; }
+  .none { justify-self: center; max-width: 30rem; padding-top: 18vh; }
+  .none a { margin-top: var(--gap); }
+  .tags { min-height: 44px; margin: 0; color: var(--main); font-size: var(--text-small); font-weight: 600; text-decoration: none; }
+  @media (max-width: 59.99rem) {
+    /* Readers still get the screen's heading. */
+    .opened .list { position: absolute; width: 1px; height: 1px; padding: 0; overflow: hidden; clip-path: inset(50%); }
+    .opened .list > :global(:not(header)), .opened .list :global(button) { display: none; }
+  }
+  @media (min-width: 60rem) {
+    main { grid-template-columns: clamp(17rem, 21vw, 22rem) minmax(0, 1fr); align-items: start; }
+    .list { position: sticky; top: var(--header-height); height: calc(100vh - var(--header-height)); overflow-y: auto; }
+    .list { border-inline-end: 1px solid var(--rule); scroll-padding: var(--gap); }
+    .one:not(.none) { max-width: 72rem; padding: var(--gap) 1.25rem 2rem; }
+  }
+</style>

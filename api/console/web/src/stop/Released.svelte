@@ -1,6 +1,8 @@
 <script lang="ts">
+  import { DoorOpen } from 'lucide'
   import { session } from '../account/session.svelte'
   import type { Schemas } from '../lib/api'
+  import Icon from '../ui/Icon.svelte'
   import Problem from '../ui/Problem.svelte'
   import { recordMeasure } from './measure'
   import { t } from './words'
@@ -12,7 +14,7 @@
   let problem = $state.raw<unknown>(null)
 
   async function save(e: MouseEvent) {
-    // The second tap of a double tap would land on the next traveller's card.
+    // The second tap of a double tap would land on the next traveller's row.
     if (sending || e.detail > 1) return
     sending = true
     problem = null
@@ -26,6 +28,12 @@
 </script>
 
 {#if isOffered && session.may('verdicts.decide')}
-  <button type="button" aria-disabled={sending} onclick={save}>{t(sending ? 'verdict.sending' : 'release.done')}</button>
+  <button type="button" aria-disabled={sending} onclick={save}>
+    <Icon of={DoorOpen} />{t(sending ? 'verdict.sending' : 'release.done')}
+  </button>
   <Problem of={problem} />
 {/if}
+
+<style>
+  button { min-height: 44px; margin: 0 0 .3rem 3.6rem; font-size: var(--text-small); }
+</style>

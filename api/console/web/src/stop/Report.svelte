@@ -1,12 +1,14 @@
 <script lang="ts">
-  import { Check } from 'lucide'
+  import { Check, Clock, ShieldCheck, TriangleAlert } from 'lucide'
   import { session } from '../account/session.svelte'
   import { answer, api, type Schemas } from '../lib/api'
   import { surely } from '../lib/surely'
   import { colon, country, moment } from '../lib/words.svelte'
   import { to } from '../shell/route.svelte'
+  import Actions from '../ui/Actions.svelte'
   import Icon from '../ui/Icon.svelte'
   import Problem from '../ui/Problem.svelte'
+  import Tag from '../ui/Tag.svelte'
   import Entry from './Entry.svelte'
   import InFavour from './InFavour.svelte'
   import { describeReport, nameReport } from './reports'
@@ -33,33 +35,46 @@
     entry = await answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: r.entry_id }, query: { consistency: 'local' } } }))
   })
   const acknowledge = () => act(async () => {
-    await surely((key, signal) => api.POST('/v1/hit-reports/{adjudication}/acknowledge', { params: { path: { adjudication: r.id }, header: { 'Idempotency-Key': key } }, signal }))
+    await surely((key, signal) => api.POST('/v1/hit-reports/{adjudication}/acknowledge', {
+      params: { path: { adjudication: r.id }, header: { 'Idempotency-Key': key } }, signal,
+    }))
     await read()
   })
 </script>
 
-<article class="entry report">
-  <strong>{country(r.partner)}{colon()}{nameReport(r)}</strong>
-  <span>{describeReport(r)}</span>
-  <InFavour lines={r.in_favour} />
-  {#if r.cleared_until}<span class="mark">{t('reports.cleared', { time: moment(r.cleared_until) })}</span>{/if}
-  <span>{t('queue.at', { post: r.post || t('status.nopost'), time: moment(r.at) })}</span>
-  <span class="hint id">{t('reports.officer', { officer: r.officer, entry: r.entry_id })}</span>
-  {#if r.answered_at}
-    <span class="fine"><Icon of={Check} /> {t(received ? 'reports.answered' : 'reports.read', { time: moment(r.answered_at) })}</span>
-  {:else if r.late}
-    <span class="bad"><span aria-hidden="true">✕</span> {t('reports.late', { time: moment(r.due) })}</span>
-  {:else}
-    <span class="warn"><Icon /> {t('reports.due', { time: moment(r.due) })}</span>
-  {/if}
+<article class="card">
+  <div>
+    <strong>{country(r.partner)}{colon()}{nameReport(r)}</strong>
+    <p class="hint">{[r.post || t('status.nopost'), moment(r.at), describeReport(r)].filter(Boolean).join(' · ')}</p>
+    <div class="tags">
+      {#if r.answered_at}
+        <Tag tone="good" icon={Check}>{t(received ? 'reports.answered' : 'reports.read', { time: moment(r.answered_at) })}</Tag>
+      {:else if r.late}
+        <Tag tone="danger" icon={TriangleAlert}>{t('reports.late', { time: moment(r.due) })}</Tag>
+      {:else}
+        <Tag tone="warn" icon={Clock}>{t('reports.due', { time: moment(r.due) })}</Tag>
+      {/if}
+      {#if r.cleared_until}<Tag tone="good" icon={ShieldCheck}>{t('reports.cleared', { time: moment(r.cleared_until) })}</Tag>{/if}
+    </div>
+    <InFavour lines={r.in_favour} />
+  </div>
   {#if entry}<Entry {entry} />{/if}
   <Problem of={problem} />
-  <div class="row">
-    {#if r.on_document}
-      {#if session.may('documents.read')}<a class="button" href={to('documents', r.entry_id)}>{t('reports.document')}</a>{/if}
-    {:else if !entry && session.may('entries.read')}
-      <button type="button" aria-disabled={busy} onclick={show}>{t('reports.entry')}</button>
+  <Actions>
+    {#if received && !r.answered_at && session.may('verdicts.decide')}
+      <button type="button" aria-disabled={busy} onclick={acknowledge}><Icon of={Check} />{t('reports.acknowledge')}</button>
     {/if}
-    {#if received && !r.answered_at && session.may('verdicts.decide')}<button type="button" aria-disabled={busy} onclick={acknowledge}>{t('reports.acknowledge')}</button>{/if}
-  </div>
+    {#if r.on_document}
+      {#if session.may('documents.read')}<a class="button quiet" href={to('documents', r.entry_id)}>{t('reports.document')}</a>{/if}
+    {:else if !entry && session.may('entries.read')}
+      <button type="button" class="quiet" aria-disabled={busy} onclick={show}>{t('reports.entry')}</button>
+    {/if}
+  </Actions>
+  <p class="hint id">{t('reports.officer', { officer: r.officer, entry: r.entry_id })}</p>
 </article>
+
+<style>
+  article { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap); }
+  p { margin: 0; }
+  .id { font-size: .75rem; }
+</style>

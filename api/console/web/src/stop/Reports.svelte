@@ -1,9 +1,10 @@
 <script lang="ts">
+  import { Inbox } from 'lucide'
   import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../lib/api'
+  import Empty from '../ui/Empty.svelte'
   import Problem from '../ui/Problem.svelte'
   import Report from './Report.svelte'
-  import './second.css'
   import { t } from './words'
 
   const often = 30_000
@@ -18,7 +19,6 @@
       problem = e
     }
   }
-  const sides = $derived((['received', 'sent'] as const).map((side) => ({ side, all: (reports ?? []).filter((r) => r.direction === side) })))
 
   onMount(() => {
     void read()
@@ -29,18 +29,25 @@
 
 <main id="content" class="wide reports">
   <h1>{t('nav.reports')}</h1>
-  <p>{t('reports.why')}</p>
+  <p class="hint">{t('reports.why')}</p>
   <Problem of={problem} />
-  {#if reports}
-    <div class="sides">
-      {#each sides as { side, all } (side)}
-        <section aria-labelledby="reports-{side}">
-          <h2 id="reports-{side}">{t(`reports.${side}`)}</h2>
-          {#if all.length}
-            <ul class="rows">{#each all as r (r.id)}<li><Report of={r} {read} /></li>{/each}</ul>
-          {:else}<p class="hint">{t('reports.none')}</p>{/if}
-        </section>
-      {/each}
-    </div>
-  {:else if !problem}<p role="status">{t('app.starting')}</p>{/if}
+  <div class="sides">
+    {#each ['received', 'sent'] as const as side (side)}
+      {@const shown = reports?.filter((report) => report.direction === side)}
+      <section aria-labelledby="reports-{side}">
+        <h2 id="reports-{side}">{t(`reports.${side}`)}{shown?.length ? ` · ${shown.length}` : ''}</h2>
+        {#if shown?.length}
+          <ul class="cards">{#each shown as report (report.id)}<li><Report of={report} {read} /></li>{/each}</ul>
+        {:else if shown}
+          <div class="card"><Empty icon={Inbox}><p>{t(`reports.none.${side}`)}</p></Empty></div>
+        {:else if !problem}
+          <div class="placeholder" role="status"><span class="unseen">{t('app.starting')}</span></div>
+        {/if}
+      </section>
+    {/each}
+  </div>
 </main>
+
+<style>
+  .sides { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(26rem, 100%), 1fr)); gap: 0 1rem; }
+</style>

@@ -1,29 +1,27 @@
 <!-- Marks a photo or data as those of another traveller. -->
 <script lang="ts">
   import type { Schemas } from '../lib/api'
+  import Actions from '../ui/Actions.svelte'
+  import Act from './Act.svelte'
   import type { Opened } from './record.svelte'
   import { t } from './words'
 
   let { one, attachment }: { one: Opened; attachment: Schemas['Attachment'] } = $props()
-  let isOpen = $state(false)
 
   async function markError(part: Schemas['CorrectionInput']['in_error']) {
-    const isSaved = await one.correction.save(one.id, {}, { in_error: part, corrected_at: attachment.corrected_at })
+    const shown = one // This component is gone once the error is marked.
+    const isSaved = await shown.correction.save(shown.id, {}, { in_error: part, corrected_at: attachment.corrected_at })
     // After a timeout the node may have taken the request, so the traveller is read again either way.
-    if (!isSaved) one.correction.saves++
-    isOpen = !isSaved
-    await one.read()
+    if (isSaved) shown.closeActs()
+    else shown.correction.saves++
+    await shown.read()
   }
 </script>
 
-{#if attachment.original_in_error}<p class="mark">{t('wrong.marked')}</p>{/if}
-<details bind:open={isOpen}>
-  <summary>{t('wrong.title')}</summary>
+<Act title={t('wrong.title')} problem={one.correction.problem} cancel={() => one.closeActs()}>
   <p>{t('wrong.help')}</p>
-  {#if attachment.corrected_at}<button type="button" onclick={() => markError('correction')}>{t('wrong.correction')}</button>{/if}
-  {#if !attachment.original_in_error}<button type="button" onclick={() => markError('original')}>{t('wrong.original')}</button>{/if}
-</details>
-
-<style>
-  button { margin-bottom: .5rem; }
-</style>
+  <Actions>
+    {#if attachment.corrected_at}<button type="button" onclick={() => markError('correction')}>{t('wrong.correction')}</button>{/if}
+    {#if !attachment.original_in_error}<button type="button" onclick={() => markError('original')}>{t('wrong.original')}</button>{/if}
+  </Actions>
+</Act>

@@ -1,11 +1,13 @@
+import type { ComparedRow } from '../lead/details/ComparisonTable.svelte'
 import type { Schemas } from '../lib/api'
-import { country, date, listed, word } from '../lib/words.svelte'
+import { advice, country, date, listed, word } from '../lib/words.svelte'
 import type { Standing } from '../referral/standing'
+import { isRemark } from './others'
 import { t } from './words'
 
 export type Row = Schemas['FieldComparison']
 
-export const labels = {
+const labels = {
   name: 'zone.name', birth: 'zone.birth', birth_place: 'person.place', sex: 'papers.sex', nationality: 'zone.nationality',
   father: 'person.father', mother: 'person.mother', document: 'zone.number',
 } as const
@@ -37,10 +39,40 @@ export function findFaceLine(record: Standing, evidence?: Schemas['PersonEvidenc
   return person?.lines.find(({ side, kinds }) => side !== 'not_compared' && kinds?.includes('face'))
 }
 
-export function formatValue(field: Row['field'], value: string): string {
+function formatValue(field: Row['field'], value: string): string {
   if (field === 'birth') return value.split(' – ').map(date).join(' – ')
   if (field === 'sex') return word('papers.sex', value)
   return field === 'nationality' ? country(value) : value
+}
+
+/** Words the rows for the table, with what differs first. */
+export function convertRows(rows: Row[]): ComparedRow[] {
+  const ranks = { different: 0, similar: 1, same: 2, unknown: 3 }
+  return [...rows].sort((a, b) => ranks[a.agreement] - ranks[b.agreement]).map(({ field, agreement, stated, traveller, entry }) => {
+    const format = (values: string[] = []) => values.map((value) => formatValue(field, value))
+    return { label: t(labels[field]), agreement, stated, traveller: format(traveller), entry: format(entry) }
+  })
+}
+
+/** Makes the row of the face. Where the node compared none, there is such a row only if the reader can compare for himself. */
+export function makeFaceRow(record: Standing, evidence: Schemas['PersonEvidence'][], canCompare: boolean): ComparedRow[] {
+  const agreements: Record<string, ComparedRow['agreement']> = { for: 'same', against: 'different' }
+  const line = findFaceLine(record, evidence)
+  if (line) return [{ label: t('sides.face'), agreement: agreements[line.side] ?? 'undecided', remark: advice(line.text) }]
+  return canCompare ? [{ label: t('sides.face'), agreement: 'unknown', remark: t('sides.face.yourself') }] : []
+}
+
+/** Returns the evidence without the lines that the table or the line of another traveller says already. */
+export function listUnshownEvidence(record: Standing, evidence: Schemas['PersonEvidence'][], rows: Row[]): Schemas['PersonEvidence'][] {
+  const face = findFaceLine(record, evidence)
+  const differing = rows.filter((row) => row.agreement === 'different')
+  const kinds: string[] = differing.map(({ field }) => (field === 'father' || field === 'mother' ? 'parents' : field))
+  const isInTable = (line: Schemas['EvidenceLine']) =>
+    line === face || (line.side === 'against' && line.kinds?.every((kind) => kinds.includes(kind)))
+  return evidence.map((person) => {
+    const isOwn = person.entry_ids.includes(record.entry_id)
+    return { ...person, lines: person.lines.filter((line) => !isRemark(line) && !(isOwn && isInTable(line))) }
+  })
 }
 
 /** Says what would settle the doubt: the faces, what only the entry tells, and what disagrees. */

@@ -22,7 +22,7 @@ function writeFields(person: Traveller) {
     documents: documents.length ? documents : [{ number: '', issuer: '' }],
   }
 }
-type Fields = ReturnType<typeof writeFields>
+export type Fields = ReturnType<typeof writeFields>
 
 /** Reads a day, a month or a year. It returns '' for anything else. */
 export function readBirth(text: string): string {

@@ -9,7 +9,8 @@ import { t } from './words'
 /** Where a screen has its record from. recheck reports whether the entry is still as it was shown. */
 type Source = { read(): Promise<void>; recheck?(): Promise<boolean>; problem?: unknown }
 
-export type Choice = Schemas['Measure'] | 'escaped'
+/** A measure, an escape, or the handover page without any measure. */
+export type Choice = Schemas['Measure'] | 'escaped' | 'print'
 
 const minRecipient = 3
 
@@ -43,9 +44,23 @@ export class FollowUpForm {
     return this.measure === 'handed_over' && this.printedFor !== this.recipient.trim()
   }
 
-  async save({ id, instruction }: Standing) {
+  /** Opens the form of a choice, or closes it. */
+  choose(choice: Choice | '', record: Standing) {
+    this.measure = choice
+    this.problem = null
+    this.recipient ||= record.view?.held_by ?? ''
+  }
+
+  /** Reports whether a page was printed for a handover that could be recorded, and is not. */
+  isUnrecorded({ view, instruction }: Standing): boolean {
+    return Boolean(this.printedFor && this.printedFor !== view?.held_by && instruction?.measures?.includes('handed_over'))
+  }
+
+  async save(record: Standing) {
+    const { id, instruction } = record
     const { measure, savesAndPrints } = this
     if (!measure || this.busy) return
+    if (measure === 'print') return this.printAlone(record)
     const escaped = measure === 'escaped' || undefined
     const isRelease = measure === 'released' || escaped
     const ordered_by = this.isOnWord && instruction?.takes_word && !escaped ? this.orderedBy.trim() : undefined
@@ -95,7 +110,15 @@ export class FollowUpForm {
     this.busy = false
   }
 
-  async print(id: string) {
+  /** Prints without recording. The form then gives way to the offer to record that handover. */
+  private async printAlone(record: Standing) {
+    await this.print(record.id)
+    if (this.problem) return
+    this.printedFor = this.recipient.trim()
+    if (this.isUnrecorded(record)) this.measure = ''
+  }
+
+  private async print(id: string) {
     if (this.busy) return
     const query = { recipient: this.recipient.trim(), language: this.language }
     this.problem = query.recipient.length < minRecipient ? t('handover.recipient.short') : null

@@ -1,9 +1,10 @@
 import { session } from '../account/session.svelte'
 import { nameVerdict } from '../lead/verdict.svelte'
 import type { Schemas } from '../lib/api'
-import { advice, age, country, moment } from '../lib/words.svelte'
+import { advice, age, country, lang, moment } from '../lib/words.svelte'
 import { readFacts } from '../referral/facts'
 import { nameMeasure } from '../referral/instruction'
+import { isDismissal, type Standing } from '../referral/standing'
 import { findStart } from './triage'
 import { t } from './words'
 
@@ -42,8 +43,43 @@ export function describeListAge(record: Schemas['Adjudication']): string[] {
 }
 
 /** Says where a traveller is and how long he has waited, or where and when he was. */
-export function describeStay(record: Schemas['Adjudication']): string {
+export function describeStay(record: Schemas['Adjudication'], separator = ', '): string {
   const post = record.post || t('status.nopost')
-  if (record.stop?.at_post) return t('queue.since', { post, age: age(session.nodeNow - findStart(record)) })
-  return t('queue.at', { post, time: moment(record.searched_at) })
+  if (record.stop?.at_post) return post + separator + t('queue.since', { age: age(session.nodeNow - findStart(record)) })
+  return post + separator + moment(record.searched_at)
+}
+
+/** Says the same in the few characters that a row has. */
+export function abridgeStay(record: Schemas['Adjudication']): string {
+  if (!record.stop?.at_post) return describeStay(record, ' · ')
+  const minutes = Math.max(1, Math.floor((session.nodeNow - findStart(record)) / 60_000))
+  const [unit, count] = minutes < 120 ? ['minute', minutes] : ['hour', Math.floor(minutes / 60)]
+  return `${record.post || t('status.nopost')} · ${new Intl.NumberFormat(lang(), { style: 'unit', unit }).format(count)}`
+}
+
+/** Reports whether two names have the same words, in any order and case. */
+export function isSameName(first: string, second = ''): boolean {
+  const sortWords = (name: string) => name.toLowerCase().split(/\s+/).sort().join(' ')
+  return sortWords(first) === sortWords(second)
+}
+
+/** Words a verdict as the answer to "is it he?". sex is the listed person's, if it is known. */
+export function nameAnswer(verdict: Schemas['Verdict'], record: Standing, sex?: Schemas['Sex']): string {
+  if (verdict === 'possible') return t('verdict.reopen')
+  if (record.document || verdict === 'inconclusive') return nameVerdict(verdict, true)
+  return t(`answer.${verdict}.${sex === 'M' || sex === 'F' ? sex : 'X'}`)
+}
+
+/** Reports whether another lead gives the traveller an order that this record does not. */
+export function isLedByOther({ id, stop, instruction }: Standing): boolean {
+  if (!stop?.at_post || stop.record_id === id) return false
+  return stop.instruction.order !== instruction?.order || stop.instruction.action !== instruction.action
+}
+
+/** Says how one lead of a record's stop stands. full is that lead's record, if the screen has it. */
+export function nameLeadState(lead: Schemas['StopLead'], { stop }: Standing, full?: Standing): string {
+  if (lead.order === 'none' && isDismissal(lead.status)) return nameVerdict(lead.status, !!full?.document)
+  if (lead.order !== 'act') return advice(lead.title)
+  if (stop?.measure) return nameVerdict(lead.status, !!full?.document)
+  return full?.instruction?.action ? t(`action.${full.instruction.action}`) : advice(lead.title)
 }

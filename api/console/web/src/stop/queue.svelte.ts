@@ -1,7 +1,6 @@
 import { session } from '../account/session.svelte'
 import { answer, api, parseAnswer, Refused, type Schemas, Unreachable } from '../lib/api'
 import { chime } from './chime.svelte'
-import { keepPreviews } from './previews.svelte'
 import { compareUrgency, findGroup, type Group, listCards } from './triage'
 
 /** How long a request may take, and the stream be silent, in ms: the node speaks every 15 s. */
@@ -78,7 +77,6 @@ class Queue {
     this.records = undefined
     this.since = ''
     session.waiting = session.orders = 0
-    keepPreviews([])
   }
 
   private async step(run: number) {
@@ -147,10 +145,8 @@ class Queue {
     }
     if (this.records) announce([...all.values()].filter((a) => !before.has(a.id) || findGroup(before.get(a.id)!) !== findGroup(a)))
     this.records = [...all.values()].sort((a, b) => (after(a.place, b.place) ? -1 : 1))
-    const waiting = this.list('waiting')
     session.orders = this.cards.filter((a) => orderGroups.includes(findGroup(a))).length
-    session.waiting = waiting.length + session.orders
-    keepPreviews(waiting)
+    session.waiting = this.list('waiting').length + session.orders
   }
 }
 

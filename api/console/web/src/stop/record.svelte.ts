@@ -7,8 +7,10 @@ import { surely } from '../lib/surely'
 import { readEnding, readFacts } from '../referral/facts'
 import { unsavedWork } from '../shell/upgrade.svelte'
 import { CorrectionForm } from './correction.svelte'
-import { FollowUpForm } from './followup.svelte'
+import { type Choice, FollowUpForm } from './followup.svelte'
+import { needsReopening } from './offers'
 import { queue } from './queue.svelte'
+import { t } from './words'
 
 /** How long a record and its entry may take to come, in milliseconds. */
 const readTimeout = 20_000
@@ -55,17 +57,18 @@ class ClearanceForm {
   }
 }
 
+const address = (id: string, key: string) => ({ path: { adjudication: id }, header: { 'Idempotency-Key': key } })
 const remember = (id: string, body: Schemas['ClearanceInput'], key: string, signal: AbortSignal) =>
-  api.POST('/v1/adjudications/{adjudication}/clearance', { params: { path: { adjudication: id }, header: { 'Idempotency-Key': key } }, body, signal })
+  api.POST('/v1/adjudications/{adjudication}/clearance', { params: address(id, key), body, signal })
 const forget = (id: string, body: Schemas['ClearanceWithdrawal'], key: string, signal: AbortSignal) =>
-  api.POST('/v1/adjudications/{adjudication}/clearance/withdraw', { params: { path: { adjudication: id }, header: { 'Idempotency-Key': key } }, body, signal })
+  api.POST('/v1/adjudications/{adjudication}/clearance/withdraw', { params: address(id, key), body, signal })
+const decide = (id: string, body: Schemas['DecisionInput'], key: string, signal: AbortSignal) =>
+  api.POST('/v1/adjudications/{adjudication}/verdicts', { params: address(id, key), body, signal })
 
-/** A verdict that is sent only if the entry is still what its author saw. */
+/** A verdict that is sent only if the entry is still what its author saw. A hit is opened again before it is denied. */
 class CheckedVerdict extends VerdictForm {
   constructor(private readonly one: Opened) {
-    super((body, key, signal) => api.POST('/v1/adjudications/{adjudication}/verdicts', {
-      params: { path: { adjudication: one.id }, header: { 'Idempotency-Key': key } }, body: { ...body, revision: this.revision }, signal,
-    }), () => void one.read())
+    super((body, key, signal) => decide(one.id, { ...body, revision: this.revision }, key, signal), () => void one.read())
   }
 
   override async give(didNotCome?: true) {
@@ -73,17 +76,45 @@ class CheckedVerdict extends VerdictForm {
     this.revision = this.one.seenRevision
     if (this.verdict === 'possible' || this.grounds.length || didNotCome) {
       this.sending = true
-      const holds = await this.one.recheck()
+      const isReady = await this.prepare()
       this.sending = false
-      this.problem = this.one.problem
-      if (!holds) return
+      if (!isReady) return
     }
     const { resets } = this.one
     await super.give(didNotCome)
     // The news that this verdict is void may have overtaken its answer.
     if (this.one.resets !== resets) this.taken = null
+    if (!this.problem) this.one.isHalfDenied = false
+    else if (this.one.isHalfDenied) await this.one.read()
+  }
+
+  /** Reports whether the record now takes the chosen verdict. */
+  private async prepare(): Promise<boolean> {
+    const holds = await this.one.recheck()
+    this.problem = this.one.problem
+    if (!holds) return false
+    const mustReopen = this.verdict === 'not_same_person' && this.one.record && needsReopening(this.one.record)
+    return !mustReopen || this.reopen()
+  }
+
+  private async reopen(): Promise<boolean> {
+    const { verdict, grounds } = this
+    try {
+      const { status } = await surely((key, signal) => decide(this.one.id, { verdict: 'possible', revision: this.revision }, key, signal))
+      this.one.isHalfDenied = status === 'possible'
+      this.problem = this.one.isHalfDenied ? null : t('deny.closed')
+    } catch (e) {
+      this.problem = e
+    }
+    // A reading in between may have emptied the form.
+    this.verdict = verdict
+    this.grounds = grounds
+    return !this.problem
   }
 }
+
+export type Tab = 'warrants' | 'papers' | 'history'
+export type RareAct = 'split' | 'join' | 'wrong' | 'absent'
 
 /** One record of the queue, with what is typed about it. It outlives the lock. */
 export class Opened {
@@ -100,6 +131,14 @@ export class Opened {
   clearance = new ClearanceForm()
   correction = new CorrectionForm()
   verdict: VerdictForm = new CheckedVerdict(this)
+  /** The tab that the reader has chosen. */
+  tab = $state<Tab>()
+  /** The act of the menu whose form is open. */
+  act = $state<RareAct>()
+  /** The hit was opened again in order to deny it, and the node has not taken that verdict. */
+  isHalfDenied = $state(false)
+  /** The verdict that is on its way comes from a review, and has no form. */
+  isReviewing = $state(false)
   /** The version of the entry that the person has looked at. */
   private seen = $state<string>()
   seenRevision: number | undefined
@@ -121,6 +160,45 @@ export class Opened {
   /** Whether the entry has changed while this record was open. */
   get mustLookAgain() {
     return !readEnding(this.record) && this.seen !== undefined && this.seen !== this.version
+  }
+
+  /** Closes the form of any act, since the page has one at a time. */
+  closeActs() {
+    this.act = undefined
+    this.clearance.open = this.isHalfDenied = false
+    this.followUp.measure = this.followUp.doubted = ''
+    this.followUp.problem = this.verdict.problem = this.correction.problem = null
+    if (!this.verdict.sending) this.verdict.verdict = ''
+  }
+
+  openAct(act: RareAct) {
+    this.closeActs()
+    this.act = act
+  }
+
+  chooseMeasure(choice: Choice) {
+    this.closeActs()
+    if (this.record) this.followUp.choose(choice, this.record)
+  }
+
+  chooseVerdict(verdict: Schemas['Verdict']) {
+    if (this.verdict.sending) return
+    this.verdict.choose(verdict) // This drops the reason that was given for a confirmation.
+    this.closeActs()
+    this.verdict.verdict = verdict
+    if (verdict === 'possible') this.verdict.grounds = []
+  }
+
+  /** Agrees with a dismissal, or opens it again, without a form. */
+  async review(verdict: Schemas['Verdict'], grounds: Schemas['Ground'][], didNotCome?: true) {
+    if (this.verdict.sending) return
+    this.chooseVerdict(verdict)
+    this.verdict.grounds = grounds
+    this.verdict.note = ''
+    this.isReviewing = true
+    await this.verdict.give(didNotCome)
+    this.isReviewing = false
+    this.verdict.verdict = ''
   }
 
   acknowledge() {

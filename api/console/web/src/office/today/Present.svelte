@@ -15,7 +15,7 @@
 </script>
 
 {#if shown.length}
-  <ul class="rows">{#each shown as a (a.id)}<li><Row of={a} /></li>{/each}</ul>
+  <ul class="cards">{#each shown as a (a.id)}<li><Row of={a} /></li>{/each}</ul>
 {:else}
   <Items items={[{ level: 'good', text: t('today.waiting.none') }]} />
 {/if}

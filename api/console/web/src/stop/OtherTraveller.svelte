@@ -1,0 +1,28 @@
+<!-- Another traveller who is held as the same person. If the reader has his stop, the line has his face and leads there. -->
+<script lang="ts">
+  import { ChevronRight, EqualNot } from 'lucide'
+  import { to } from '../shell/route.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import Line from '../ui/Line.svelte'
+  import type { OtherTraveller } from './others'
+  import Portrait from './Portrait.svelte'
+  import { t } from './words'
+
+  let { other, screen }: { other: OtherTraveller; screen: string } = $props()
+</script>
+
+{#if other.record}
+  <a class="note" data-tone="favour" href={to(screen, other.record.id)}>
+    <Portrait record={other.record} />
+    <span>{other.text}</span>
+    <b>{t('other.open')}<Icon of={ChevronRight} /></b>
+  </a>
+{:else}
+  <Line tone="favour" icon={EqualNot}>{other.text}</Line>
+{/if}
+
+<style>
+  a.note { align-items: center; font-weight: 600; text-decoration: none; }
+  span { flex: 1; }
+  b { white-space: nowrap; }
+</style>
