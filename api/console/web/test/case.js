@@ -5,6 +5,7 @@ import { accessible, shot } from './browser.js'
 import { portraits } from './cluster.js'
 import { ask } from './printed.js'
 import { laptop } from './sizes.js'
+import { chooseInMenu, findBanner, findRow, findStop, findVerdict, same } from './stop.js'
 import { makeZone, scan } from './wedge.js'
 import { liftEntry, seated, world } from './world.js'
 
@@ -27,7 +28,7 @@ const otherFace = 'Visage différent de la fiche'
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const visit = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
 const read = async (id) => (await ask(office, `adjudications/${id}`)).json()
-const findCard = ({ ticket }) => office.locator('a.entry', { hasText: ticket })
+const findCard = ({ ticket }) => findRow(office, ticket)
 const listPerson = (full, fields, photo) =>
   cluster.entry({ action: 'arrest', names: [{ kind: 'primary', full }], births: [{ date: '1972-06-09' }], ...fields }, photo)
 const decide = (page, { id }, verdict) => ask(page, `adjudications/${id}/verdicts`, { verdict, grounds: ['interview'] })
@@ -60,7 +61,7 @@ const refer = () => send(async () => {
 })
 
 async function confirm(page) {
-  await page.getByRole('button', { name: 'Même personne' }).click()
+  await page.getByRole('button', { name: same }).click()
   await page.getByLabel('Entretien').check()
   await press(page, 'Enregistrer le verdict')
 }
@@ -77,13 +78,13 @@ test('the posts are told that two men are held as one, and may still record an a
   for (const stop of [namesake, wanted]) for (const page of [office, admin]) await decide(page, stop, 'confirmed')
 
   await visit(office, 'second')
-  await office.locator('.list h2').first().filter({ hasText: 'Retenus comme une même personne (2)' }).waitFor()
+  await office.locator('.list h2').first().filter({ hasText: 'Retenus comme une même personne · 2' }).waitFor()
   await findCard(namesake).first().filter({ hasText: 'Deux voyageurs pour une personne' }).waitFor()
   await office.locator(`a.entry[href$="${namesake.id}"]`).click()
-  await office.locator('.record .evidence-line').first().filter({ hasText: wanted.ticket }).waitFor()
+  await findStop(office).getByRole('link', { name: wanted.ticket }).locator('img').waitFor()
   await office.locator('.comparison tr', { hasText: otherFace }).waitFor()
   await look(office, 'twice-record')
-  await press(office, 'Interpellation')
+  await press(office, 'Noter l’interpellation')
   await press(office, 'Noter cette suite')
   await office.getByRole('heading', { name: 'Suite donnée' }).waitFor()
   await ask(office, `adjudications/${wanted.id}/follow-ups`, { measure: 'arrested' })
@@ -123,7 +124,7 @@ test('the namesake is freed, and an auditor still finds his confirmation against
   await ask(office, `adjudications/${namesake.id}/verdicts`, { verdict: 'possible' })
   await decide(office, namesake, 'not_same_person')
   await ask(office, `adjudications/${namesake.id}/follow-ups`, { measure: 'released' })
-  await office.getByRole('heading', { name: 'Retenus (1)' }).waitFor()
+  await office.getByRole('heading', { name: 'Retenus · 1' }).waitFor()
   await visit(keeper, 'today')
   await keeper.getByRole('link', { name: /WEXOLAR.*retirez ou gardez/ }).filter({ hasText: wanted.ticket }).waitFor()
   assert.equal(await keeper.getByRole('link', { name: /WEXOLAR/ }).count(), 1)
@@ -135,7 +136,7 @@ test('the namesake is freed, and an auditor still finds his confirmation against
   await auditor.locator('tbody tr', { hasText: namesake.ticket }).getByText(otherFace).waitFor()
   await look(auditor, 'against-face')
   await auditor.getByRole('link', { name: namesake.ticket }).click()
-  await auditor.locator('.record').getByText(otherFace).waitFor()
+  await findStop(auditor).getByText(otherFace).waitFor()
   await look(auditor, 'auditor-record')
 })
 
@@ -151,9 +152,12 @@ test('an officer can only refer a cleared document that comes with the listed fa
   assert.equal(await desk.locator('.card .offer button').count(), 0)
   await look(desk, 'doubt-desk')
   await visit(office, `second/${(await refer()).id}`)
-  await office.locator('.record > .entry-note', { hasText: 'Le titulaire de ce document a été écarté' }).waitFor()
+  await findStop(office).getByText('Le titulaire de ce document a été écarté').waitFor()
   await office.locator('.comparison tr', { hasText: 'Visage très proche' }).waitFor()
+  await press(office, 'Autres actions')
+  await office.getByRole('menu').waitFor()
   assert.equal(await office.getByText('Le passager n’est pas venu').count(), 0)
+  await office.keyboard.press('Escape')
   await look(office, 'doubt-record')
 })
 
@@ -178,17 +182,17 @@ test('the second line confirms a raised alert without opening the record again',
   const stop = await raiseAlert('VORLAXE', 'D10000001', () => send(() => confirm(desk)))
   await office.getByRole('heading', { name: /Fiches durcies/ }).waitFor()
   await findCard(stop).click()
-  await office.locator('.record .order-box', { hasText: /Fiche durcie[^]*confirmer en deuxième ligne/ }).waitFor()
+  await findBanner(office, /Fiche durcie[^]*confirmer en deuxième ligne/).waitFor()
   await office.locator('.record .comparison').waitFor()
   assert.doesNotMatch(await findCard(stop).innerText(), /Interpeller/)
-  assert.equal(await office.locator('.record :is(.order-box, .entry-read)', { hasText: 'Interpeller' }).count(), 0)
+  assert.equal(await findStop(office).locator(':is(.outcome, .traveller)', { hasText: 'Interpeller' }).count(), 0)
   await look(office, 'raised-record')
   await visit(desk, 'shift')
   const own = desk.locator('main li', { hasText: stop.ticket })
   await own.getByText('Fiche durcie').waitFor()
   assert.equal(await own.getByRole('link', { name: /Comparer/ }).count(), 0)
   await confirm(office)
-  await office.locator('.record .order-box', { hasText: 'Interpeller' }).waitFor()
+  await findBanner(office, 'Interpeller').waitFor()
   assert.deepEqual((await read(stop.id)).steps.map((step) => step.verdict), ['confirmed', 'confirmed'])
 })
 
@@ -232,18 +236,19 @@ test('passengers who did not come are closed from the manifest and at the second
   await first.getByText('Personne ne l\'a vu').waitFor()
 
   await visit(office, `second/${records[1].id}`)
-  await office.getByText('Le passager n’est pas venu').click()
+  await chooseInMenu(office, 'Le passager n’est pas venu')
   await look(office, 'absent-record')
   await press(office, 'Noter qu’il n’est pas venu')
-  await office.locator('.steps li', { hasText: 'Ne s’est pas présenté' }).waitFor()
+  await findVerdict(office, 'Ne s’est pas présenté').waitFor()
   await second.getByText('Personne ne l\'a vu').waitFor()
   await look(desk, 'absent-closed')
   await look(office, 'absent-steps')
 
   // An officer alone has closed a strong lead, so the second line reviews that.
   await visit(office, `second/${records[0].id}`)
-  await office.locator('.review', { hasText: 'ne s’est pas présenté' }).getByRole('button').first().click()
-  await office.locator('.steps li', { hasText: /Ne s’est pas présenté[^]*Vous/ }).waitFor()
+  await findStop(office).getByText(/raisons.: ne s’est pas présenté/).waitFor()
+  await press(office, 'Approuver pour ces raisons')
+  await findVerdict(office, /Ne s’est pas présenté[^]*Vous/).waitFor()
   for (const [i, { id }] of entries.entries()) {
     await visit(admin, `entries/${id}`)
     await admin.locator('.met li', { hasText: records[i].stop.ticket }).getByText('Un passager ne s\'est pas présenté').waitFor()

@@ -22,7 +22,7 @@ test('the header is one line for every role, and the page forbids translation', 
     assert.equal(await page.locator('main').evaluate((main) => main.translate), false)
     await context.setOffline(true)
     await page.getByText('Poste injoignable').waitFor()
-    assert.match(await page.getByRole('banner').getByRole('status').innerText(), /^✕ Poste injoignable depuis [^.]+$/)
+    assert.match(await page.getByRole('banner').getByRole('status').innerText(), /^Poste injoignable depuis [^.]+$/)
     await shot(page, `counter-outage-${role}`)
     await context.close()
   }

@@ -9,6 +9,7 @@ import { accessible, shot } from './browser.js'
 import { binary, portraits, root } from './cluster.js'
 import { ask, paper, printCourtFile, printHandover } from './printed.js'
 import { phone } from './sizes.js'
+import { chooseInMenu, findBanner, findRow, findStop, same } from './stop.js'
 import { makeZone, scan } from './wedge.js'
 import { seated, world } from './world.js'
 
@@ -69,7 +70,7 @@ async function findOnScreen(element, kinds) {
 /** Looks for warnings on the record, on the command line and on both papers. */
 async function findEverywhere(id, kinds) {
   await visit(office, `second/${id}`)
-  await findOnScreen(office.locator('.record'), kinds)
+  await findOnScreen(findStop(office), kinds)
   const texts = {
     'command line': (await promisify(execFile)(binary, ['hit', 'show', id, '--lang', 'fr'], { env: cluster.env })).stdout,
     'handover': (await printHandover(office, id)).text,
@@ -83,14 +84,14 @@ async function findEverywhere(id, kinds) {
 async function confirmByFace(page) {
   await page.waitForFunction(() => [...document.querySelectorAll('.record .pair img')].filter((i) => i.naturalWidth > 0).length === 2)
   await shot(page, `custody-compare-${page === desk ? 'officer' : 'supervisor'}`)
-  await page.getByRole('button', { name: 'Même personne' }).click()
+  await page.getByRole('button', { name: same }).click()
   await page.getByLabel('Visage comparé').check()
   await Promise.all([page.waitForResponse((r) => /(adjudications|verdicts)$/.test(r.url())), press(page, 'Enregistrer le verdict')])
 }
 
-async function handOver(recipient) {
-  await press(office, 'Remise à une autorité')
-  await office.locator('.follow-ups .fields input').fill(recipient)
+async function handOver(recipient, isAgain = false) {
+  await (isAgain ? chooseInMenu(office, 'Remettre à une autre autorité') : press(office, 'Remettre à une autorité'))
+  await office.getByLabel('Autorité destinataire').fill(recipient)
   await press(office, 'Noter et imprimer')
   await office.locator('#printed main', { hasText: recipient }).waitFor({ state: 'attached' })
 }
@@ -122,14 +123,14 @@ test('both who confirm see every warning and the photo of the other warrant', as
   await findOnScreen(office.locator('a.entry[data-group=waiting]'), ofDesk)
   await office.evaluate(() => (window.print = () => {}))
   await visit(office, `second/${records[0]}`)
-  await office.getByRole('heading', { name: '2 fiches' }).waitFor()
+  await office.getByRole('tab', { name: 'Mandats · 2' }).waitFor()
   await confirmByFace(office)
   await visit(desk, `shift/${records[0]}`)
-  await findOnScreen(desk.locator('.record'), ofDesk)
+  await findOnScreen(findStop(desk), ofDesk)
   await confirmByFace(desk)
   // Now two men are held as one, and the other's arrest must not read as this one's.
   for (const id of records) await findEverywhere(id, ofDesk.filter((kind) => kind !== 'already_arrested'))
-  assert.equal(await office.locator('.record').getByText(warnings.already_arrested).count(), 0)
+  assert.equal(await findStop(office).getByText(warnings.already_arrested).count(), 0)
 })
 
 test('the papers of both warrants tell one custody, with its error', async () => {
@@ -140,9 +141,9 @@ test('the papers of both warrants tell one custody, with its error', async () =>
   await office.getByLabel('Motif de l’erreur').fill('Mauvais dossier')
   await accessible(office, 'custody')
   await press(office, 'Marquer comme erreur')
-  await office.locator('.record .order-box', { hasText: 'Deux voyageurs' }).waitFor()
+  await findBanner(office, 'Deux voyageurs').waitFor()
   await handOver('Hôpital régional')
-  await handOver('Gendarmerie de Rosso')
+  await handOver('Gendarmerie de Rosso', true)
   await shot(office, 'custody-measures', { fullPage: true })
 
   const sheet = await printHandover(office, records[0])
@@ -162,9 +163,9 @@ test('the papers of both warrants tell one custody, with its error', async () =>
 
 test('an escape calls for a review, and for a new entry', async () => {
   await cluster.vigie('entry', 'withdraw', bare.id, '--kind', 'executed', '--reason', 'Remis à la gendarmerie')
-  await press(desk, 'Évasion')
-  await desk.locator('.follow-ups .main').click()
-  await findOnScreen(desk.locator('.record'), ['awaits_review'])
+  await chooseInMenu(desk, 'Noter une évasion')
+  await press(desk, 'Noter cette suite')
+  await findOnScreen(findStop(desk), ['awaits_review'])
   await findEverywhere(records[1], ['awaits_review'])
   await press(office, 'J’ai contrôlé cette suite')
   await office.getByText('Contrôlé par binta').waitFor()
@@ -183,7 +184,7 @@ test('a minor is called a minor', async () => {
   assert.ok(child.warnings.some(({ code }) => code === 'minor'))
   await ask(desk, 'match', { names: [{ full: 'Ilo QUAZTREB' }], purpose: 'border_check', reason: 'passage', min_index: child.index })
   await visit(office, 'second')
-  const card = office.locator('a.entry', { hasText: 'allez chercher l’enfant' })
+  const card = findRow(office, 'allez chercher l’enfant')
   await findOnScreen(card, ['minor'])
   assert.doesNotMatch(await card.innerText(), /discret|remarquer/)
   const id = (await card.getAttribute('href')).split('/').at(-1)

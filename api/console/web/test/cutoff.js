@@ -6,6 +6,7 @@ import { after, afterEach, test } from 'node:test'
 import { accessible, fits, shot, sizes } from './browser.js'
 import { Cluster, portraits } from './cluster.js'
 import { openLink } from './link.js'
+import { another, chooseInMenu, findRow, findStop, same } from './stop.js'
 import { enter, fr, held, seated, until, wanted, wantedEntry, world } from './world.js'
 
 const home = world.cluster
@@ -41,7 +42,7 @@ async function openSeat(login, options) {
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const openScreen = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
-const findRow = (page, person) => page.locator('a.entry', { hasText: person.name })
+const findPerson = (page, person) => findRow(page, person.name)
 const findNotice = (page, hasText) => page.locator('.referral-notice', { hasText })
 const readJSON = (page, path) => page.evaluate(async (path) => (await fetch(path)).json(), path)
 const listRecords = async (page, person) => (await readJSON(page, `/v1/adjudications?entry_id=${person.id}`)).items
@@ -111,25 +112,26 @@ async function finishCaseAlone({ at, name, desk, office }, person) {
   await office.getByText('décidez ici').waitFor()
   await office.locator('.record', { hasText: /téléphone ou par radio[^]*Pas encore transmis/ }).waitFor()
   await waitForPhotos(office, 2)
-  await giveVerdict(office, 'Même personne')
+  await giveVerdict(office, same)
 
   const request = findNotice(desk, /collègue[^]*À vous de comparer/)
   await request.waitFor()
   await shot(desk, `cutoff-${name}-4-request`)
   await request.getByRole('link', { name: 'Comparer' }).click()
   await waitForPhotos(desk, 2)
-  await giveVerdict(desk, 'Même personne')
+  await giveVerdict(desk, same)
   await desk.locator('.decision', { hasText: /Interpeller[^]*téléphone ou par radio/ }).waitFor()
   assert.equal(await desk.evaluate(() => scrollY), 0, 'the order and its notice are in view')
   await inspect(desk, `${name}-5-hit`)
 
-  await press(office, 'Interpellation')
+  await press(office, 'Noter l’interpellation')
   await press(office, 'Noter cette suite')
   await office.getByRole('heading', { name: 'Suite donnée' }).waitFor()
   await inspect(office, `${name}-6-record`, { fullPage: true })
   await office.evaluate(() => {
     window.print = () => (globalThis.hasPrinted = true)
   })
+  await chooseInMenu(office, 'Imprimer la remise')
   await office.getByLabel('Autorité destinataire').fill('Parquet de Tambacounda')
   await press(office, 'Imprimer la remise')
   await office.waitForFunction(() => globalThis.hasPrinted)
@@ -168,7 +170,7 @@ test('the home appoints an edge post’s supervisor, disables an account there, 
   await office.getByText('Personne ne peut décider à ce poste').waitFor()
   await office.getByRole('link', { name: disputed.name }).click()
   await office.getByText('ne vous a pas désigné').waitFor()
-  assert.equal(await office.getByRole('button', { name: 'Même personne' }).count(), 0)
+  assert.equal(await office.getByRole('button', { name: same }).count(), 0)
 
   const admin = await openSeat('fatou.admin', { role: 'administrator', ...desktop })
   await until(async () => JSON.stringify(await readJSON(admin, '/v1/edge-posts')).includes('kidira.chef'), 'no account is reported')
@@ -183,7 +185,7 @@ test('the home appoints an edge post’s supervisor, disables an account there, 
   }
   assert.equal(await warning.count(), 0)
   await desk.getByRole('heading', { name: fr.title }).waitFor()
-  await office.getByRole('button', { name: 'Même personne' }).waitFor()
+  await office.getByRole('button', { name: same }).waitFor()
   assert.doesNotMatch(await office.locator('body').innerText(), /coupé/i)
   await until(async () => (await readJSON(admin, '/v1/incidents')).items.length, 'the incident does not arrive')
   await openScreen(admin, 'cases')
@@ -228,16 +230,16 @@ test('a decision that met a changed alert reaches the queue, Today and the offic
   await openScreen(desk, 'search')
   const office = await openSeat('kidira.chef', { at: post, role: 'supervisor', ...desktop })
   await openScreen(office, 'second')
-  await findRow(office, disputed).click()
+  await findPerson(office, disputed).click()
   link.cut()
   await home.vigie('entry', 'edit', disputed.id, '--set', 'action=inquiry_check')
-  await giveVerdict(office, 'Même personne')
+  await giveVerdict(office, same)
   await press(findNotice(desk, disputed.name), 'J’ai lu')
   link.mend()
   await findNotice(desk, 'a changé avant que la décision').waitFor()
   await inspect(desk, 'conflict-band')
   await office.locator('a.entry[data-group=conflict]', { hasText: 'la fiche avait changé' }).waitFor()
-  await office.locator('.record').getByText('a changé avant que la décision').waitFor()
+  await findStop(office).getByText('a changé avant que la décision').waitFor()
   await shot(office, 'cutoff-conflict-queue')
   await openScreen(office, 'today')
   await office.getByRole('link', { name: 'la fiche avait changé' }).waitFor()
@@ -280,8 +282,8 @@ test('a referral that could not leave is offered to the next shift, and a collea
   await press(otherDesk, 'Voyageur suivant')
   const office = await openSeat('rosso.chef', { role: 'supervisor', ...desktop })
   await openScreen(office, 'second')
-  await findRow(office, person).click()
-  await giveVerdict(office, 'Autre personne')
+  await findPerson(office, person).click()
+  await giveVerdict(office, another)
   for (const page of [desk, otherDesk]) await findNotice(page, /Autre personne[^]*Qwarzimbe/).waitFor()
   assert.deepEqual((await listRecords(office, person)).map((a) => a.steps.map((step) => step.by_login)), [['demba', 'rosso.chef']])
 })
@@ -301,10 +303,10 @@ test('a referral that waits at the sign-out leaves with its traveller when the n
   await desk.getByRole('heading', { name: fr.title }).waitFor()
   const office = await openSeat('rosso.chef', { role: 'supervisor', ...desktop })
   await openScreen(office, 'second')
-  await findRow(office, person).click()
+  await findPerson(office, person).click()
   const [{ id }] = await listRecords(office, person)
   assert.equal((await readJSON(office, `/v1/adjudications/${id}/attachment`)).state, 'present')
-  await giveVerdict(office, 'Autre personne')
+  await giveVerdict(office, another)
   await office.getByText('ne sont pas conservées').waitFor()
 })
 
@@ -322,14 +324,14 @@ test('the queue shows one post in all its spellings, remembers it, and says what
   const choice = office.getByLabel('Poste', { exact: true })
   await choice.selectOption(await choice.getByText(/saint.louis/i).textContent())
   await office.getByText('Autres postes masqués').waitFor()
-  assert.deepEqual(await office.locator('a.entry .subject').allInnerTexts(), people.map(({ name }) => `Personne fichée\u202f: ${name}`))
+  assert.deepEqual((await findRow(office).allInnerTexts()).map((text) => people.find(({ name }) => text.includes(name))), people)
   await choice.selectOption('Rosso')
   await office.reload()
   await office.getByText(/Autres postes masqués\s: 4 pistes ouvertes/).waitFor() // The edge post has a conflict and a prisoner.
-  assert.equal(await findRow(office, people[0]).count(), 0)
+  assert.equal(await findPerson(office, people[0]).count(), 0)
   await inspect(office, 'filter')
   await choice.selectOption('Tous les postes')
-  await findRow(office, people[0]).waitFor()
+  await findPerson(office, people[0]).waitFor()
 })
 
 test('a cut-off voter goes from a face to the printed page, and a later shift is not told of it again', async () => {

@@ -4,6 +4,7 @@ import { afterEach, test } from 'node:test'
 import { accessible, shot } from './browser.js'
 import { portraits } from './cluster.js'
 import { ask, printCourtFile, printHandover } from './printed.js'
+import { chooseInMenu, findBanner, findStop, same } from './stop.js'
 import { makeZone, scan } from './wedge.js'
 import { liftEntry, seated, world } from './world.js'
 
@@ -98,7 +99,7 @@ test('the face and the order come before a reported document', async () => {
 
 test('an officer who confirms another face is asked why, and need not answer', async () => {
   await search('K51120374', portraits[0])
-  await chooseVerdict(desk, 'Même personne')
+  await chooseVerdict(desk, same)
   await desk.getByLabel('Pourquoi confirmer malgré un visage différent').waitFor()
   await look(desk, 'desk-question')
   namesake = await give('Enregistrer le verdict sans explication')
@@ -114,16 +115,16 @@ test('the queue tells the two apart, and opens the warrant with the photo', asyn
   await look(office, 'queue')
   await findCard(namesake).click()
   await office.locator('.record .comparison', { hasText: 'Concorde' }).waitFor()
-  await checkInView(office.locator('.record .evidence-line', { hasText: otherFace }))
+  await checkInView(office.getByRole('row', { name: otherFace }))
   await look(office, 'record-namesake')
 })
 
 test('both papers say against what and why he was confirmed', async () => {
-  await chooseVerdict(office, 'Même personne')
+  await chooseVerdict(office, same)
   await office.getByLabel('Pourquoi confirmer').fill('Photo vieille de vingt ans')
   await look(office, 'record-question')
   await press(office, 'Enregistrer le verdict')
-  await office.locator('.record .order-box', { hasText: 'Interpeller' }).waitFor()
+  await findBanner(office, 'Interpeller').waitFor()
   await desk.locator('.referral-notice').getByText(otherFace).waitFor()
   await look(desk, 'notice')
   const sheet = await printHandover(office, namesake)
@@ -142,15 +143,16 @@ test('a printed handover is offered for the record, and calls no unexamined docu
   await look(office, 'record-wanted')
   for (const page of [office, admin]) await ask(page, `adjudications/${wanted}/verdicts`, { verdict: 'confirmed', grounds: ['interview'] })
   await ask(office, `adjudications/${wanted}/follow-ups`, { measure: 'arrested' })
-  await office.locator('.order-box', { hasText: 'Interpellation' }).waitFor()
-  await press(office, 'Remise à une autorité')
+  await findBanner(office, 'Interpellation').waitFor()
+  await press(office, 'Remettre à une autorité')
   await press(office, 'Noter et imprimer')
   await office.getByText('Nommez l’autorité').waitFor()
-  await press(office, 'Remise à une autorité')
+  await press(office, 'Annuler')
+  await chooseInMenu(office, 'Imprimer la remise')
   await office.getByLabel('Autorité destinataire').fill('Gendarmerie de Rosso')
   await press(office, 'Imprimer la remise')
   await press(office, 'Noter cette remise')
-  await office.locator('.record .other-lead', { hasText: 'Non vérifié' }).waitFor()
+  await findStop(office).getByRole('link', { name: 'Non vérifié' }).waitFor()
   await look(office, 'handed-over')
   assert.equal((await read(wanted)).view.held_by, 'Gendarmerie de Rosso')
   for (const text of [(await printHandover(office, wanted)).text, (await printCourtFile(admin, wanted)).firstPage]) {

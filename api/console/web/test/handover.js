@@ -3,8 +3,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { accessible, fits, shot, sizes } from './browser.js'
 import { portraits } from './cluster.js'
+import { findRow, findStop, openTab, same, unfoldNotice } from './stop.js'
 import { makeZone, passports, scan } from './wedge.js'
-import { seated, wanted, world } from './world.js'
+import { seated, world } from './world.js'
 
 await world.cluster.entry({
   action: 'arrest', names: [{ kind: 'primary', full: 'Philomena Drazkovel' }], births: [{ date: '1981-06-14', place: 'Kayes' }],
@@ -33,7 +34,7 @@ async function scanUnlisted(page, lines) {
 }
 
 async function confirm(page) {
-  await page.getByRole('button', { name: 'Même personne' }).click()
+  await page.getByRole('button', { name: same }).click()
   await page.getByLabel('Visage comparé').check()
   await press(page, 'Enregistrer le verdict')
 }
@@ -53,9 +54,12 @@ async function printIn(language) {
     globalThis.hasPrinted = false
     window.print = () => (globalThis.hasPrinted = true)
   })
+  const opener = office.getByRole('button', { name: 'Imprimer la remise' })
+  if (!(await office.getByRole('form').count())) await opener.click()
   await office.getByLabel('Langue de la page').selectOption(language)
   await press(office, 'Imprimer la remise')
   await office.waitForFunction(() => globalThis.hasPrinted)
+  await office.getByRole('button', { name: 'Noter cette remise' }).waitFor()
   const pdf = (await office.pdf({ preferCSSPageSize: true })).toString('latin1')
   const pages = [...pdf.matchAll(/\/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]/g)]
   assert.deepEqual(pages.map((box) => box.slice(1).map((points) => Math.round((points * 25.4) / 72))), [[210, 297]])
@@ -70,29 +74,33 @@ test('a hit goes from the scan to one printed page while two officers work', asy
   await scanUnlisted(otherDesk, passports.other)
   await press(otherDesk, 'Voyageur suivant')
 
-  const row = office.locator('a.entry', { hasText: 'Drazkovel' })
-  await row.locator('img').nth(1).waitFor()
+  const row = findRow(office, 'Drazkovel')
+  await row.locator('img').waitFor()
   await inspect('queue')
   await office.setViewportSize(phone)
   await row.click()
-  await office.getByRole('row', { name: 'Naissance Concorde 14/06/1981 14/06/1981' }).waitFor()
-  await office.getByRole('row', { name: 'Nationalité Diffère UTO Mali' }).waitFor()
-  assert.match(
-    await office.locator('.record').innerText(),
-    /Peut être armé[^]*800 00 17[^]*Awa SY[^]*Indices[^]*Ce qui trancherait[^]*nom de la mère[^]*Mandat d’arrêt 12\/2026/)
+  await office.getByRole('row', { name: 'Naissance 14/06/1981 14/06/1981 Concorde' }).waitFor()
+  await office.getByRole('row', { name: 'Nationalité UTO Mali Diffère' }).waitFor()
+  assert.match(await findStop(office).innerText(), /Peut être armé[^]*Awa SY[^]*800 00 17[^]*Mandat d’arrêt 12\/2026/)
+  await openTab(office, 'Papiers du voyageur')
+  assert.match(await office.getByRole('tabpanel').innerText(), /Ce qui trancherait[^]*nom de la mère/)
+  await openTab(office, 'Déroulement')
+  await office.getByRole('tabpanel').getByText('Indices').waitFor()
   await shot(office, 'handover-opened')
   await refer(otherDesk, portraits[2], passports.wanted)
   await inspect('record')
   await confirm(office)
 
+  await unfoldNotice(desk)
   await desk.getByRole('link', { name: 'Comparer' }).click()
   await confirm(desk)
-  await press(office, 'Remise à une autorité')
+  await press(office, 'Remettre à une autorité')
   await office.getByLabel('Autorité destinataire').fill('Parquet de Saint-Louis')
   await press(office, 'Noter et imprimer')
   await office.getByRole('heading', { name: 'Suite donnée' }).waitFor()
   await scanUnlisted(otherDesk, passports.clean)
 
+  await press(office, 'Imprimer la remise')
   await office.getByLabel('Autorité destinataire').fill('')
   await press(office, 'Imprimer la remise')
   await office.getByText('Nommez l’autorité').waitFor()
@@ -109,7 +117,7 @@ test('a hit goes from the scan to one printed page while two officers work', asy
     assert.doesNotMatch(text, /aissata|QUINTRELL|WXOHALT/)
   }
 
-  await office.locator('a.entry[data-group=waiting]', { hasText: wanted }).click()
+  await office.locator('a.entry[data-group=waiting]', { hasText: 'Wxohalt' }).click()
   await office.locator('#printed').waitFor({ state: 'detached' })
   assert.deepEqual(seats.flatMap((seat) => seat.wrong), [])
 })

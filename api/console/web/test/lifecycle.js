@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
 import { accessible, fits, shot, sizes } from './browser.js'
 import { portraits } from './cluster.js'
+import { findRow, findStop, findVerdict, openTab, same } from './stop.js'
 import { makeZone, scan } from './wedge.js'
 import { seated, world } from './world.js'
 
@@ -62,12 +63,12 @@ async function refer(person) {
   await press(desk, 'Envoyer en deuxième ligne')
   await desk.getByText('Données du voyageur jointes').waitFor()
   await visit(office, 'second')
-  await office.locator('a.entry', { hasText: person.full }).click()
+  await findRow(office, person.full).click()
   await office.getByRole('heading', { name: person.full, level: 3 }).waitFor()
 }
 
 async function confirm(page) {
-  await page.getByRole('button', { name: 'Même personne' }).click()
+  await page.getByRole('button', { name: same }).click()
   await page.getByLabel('Entretien').check()
   await press(page, /^Enregistrer le verdict/)
 }
@@ -84,6 +85,7 @@ async function assertNoRelease() {
 test('a scan leads to an arrest, the entry ends as executed, and the corrected traveller is printed on one sheet', async () => {
   const person = await listPerson('Drazkovel Philomena', { warnings: ['armed'], contact: 'Permanence, 800 00 17' }, portraits[3])
   await refer(person)
+  await openTab(office, 'Papiers du voyageur')
   await press(office, 'Corriger les données du voyageur')
   await office.getByLabel('Nom et prénoms').fill('DRAZKOVEL Philomena Awa')
   await office.getByLabel('Nom de la mère').fill('Coumba SY')
@@ -103,7 +105,7 @@ test('a scan leads to an arrest, the entry ends as executed, and the corrected t
 
   await confirm(office)
   await confirm(desk)
-  await press(office, 'Interpellation')
+  await press(office, 'Noter l’interpellation')
   await press(office, 'Noter cette suite')
   await desk.getByRole('heading', { name: 'Interpellation' }).waitFor()
   await press(desk, 'J’ai lu')
@@ -137,7 +139,7 @@ test('a scan leads to an arrest, the entry ends as executed, and the corrected t
   await owner.getByText('Personne interpellée.', { exact: true }).waitFor()
 
   await office.evaluate(() => void (window.print = () => (globalThis.hasPrinted = true)))
-  await press(office, 'Remise à une autorité')
+  await press(office, 'Remettre à une autorité')
   await office.getByLabel('Autorité destinataire').fill('Parquet de Saint-Louis')
   await press(office, 'Noter et imprimer')
   await findOrder(office, 'hand_over').waitFor({ state: 'detached' })
@@ -162,19 +164,19 @@ test('a corrected identity voids the confirmation, and both lines must look at t
   await desk.getByRole('heading', { name: 'À vous de comparer' }).waitFor()
   await press(desk, 'Voyageur suivant')
   await desk.getByRole('link', { name: 'Comparer' }).click()
-  await desk.getByRole('button', { name: 'Même personne' }).click()
+  await desk.getByRole('button', { name: same }).click()
   const names = JSON.stringify([{ kind: 'primary', full: 'Xambou Fodé' }])
   const { revision } = await cluster.vigie('entry', 'edit', person.id, '--set', `names=${names}`, '--set', 'births=[{"date":"1998"}]')
   for (const page of [desk, office]) {
     await page.getByRole('heading', { name: 'Comparez de nouveau' }).waitFor()
-    assert.equal(await page.getByRole('button', { name: /Même personne|Enregistrer le verdict/ }).count(), 0)
+    assert.equal(await page.getByRole('button', { name: /Même personne|C’est|Enregistrer le verdict/ }).count(), 0)
   }
-  await office.locator('.steps').getByText('Annulé').waitFor()
+  await findVerdict(office, 'Annulé').waitFor()
   await inspect(desk, 'compare-again-officer')
   await inspect(office, 'compare-again')
   await desk.getByRole('link', { name: 'Comparer avec la fiche actuelle' }).click()
   await desk.getByRole('heading', { name: 'Xambou Fodé' }).waitFor()
-  await desk.locator('.record').getByText('1998').waitFor()
+  await findStop(desk).getByText('1998').waitFor()
   await desk.getByRole('link', { name: 'Retour au guichet' }).click()
   await findOrder(desk, 'compare_again', 'Xambou Fodé').waitFor()
   await desk.getByRole('link', { name: 'Comparer' }).click()
@@ -196,7 +198,7 @@ test('a confirmation that a correction overtakes on its way is void', async () =
     await route.continue()
   }, { times: 1 })
   await confirm(office)
-  await office.locator('.steps').getByText('Annulé').waitFor()
+  await findVerdict(office, 'Annulé').waitFor()
   await findOrder(desk, 'compare_again').waitFor()
   await press(office, 'J’ai relu la fiche')
   await confirm(office)
@@ -227,7 +229,7 @@ test('a suspension shows who is held, and the post must call the owner before an
   await visit(owner, 'today')
   await findOrder(owner, 'call_owner', 'Qwelimbo').waitFor()
   await inspect(owner, 'today')
-  await press(office, 'Remise à une autorité')
+  await press(office, 'Remettre à une autorité')
   await office.getByLabel('Autorité destinataire').fill('Parquet de Saint-Louis')
   await press(office, 'Noter et imprimer')
   await office.getByText('puis cochez la case').waitFor()
@@ -258,7 +260,7 @@ test('a duplicate is merged with its referral, and so is a draft from its check'
   await visit(office, `second/${id}`)
   await office.getByRole('heading', { name: stays.full }).waitFor()
   await assertNoRelease()
-  assert.equal(await office.locator('a.entry', { hasText: 'Zuvakor' }).count(), 1)
+  assert.equal(await findRow(office, 'Zuvakor').count(), 1)
   await confirm(office)
   await desk.getByRole('link', { name: 'Comparer' }).click()
   await confirm(desk)
@@ -322,15 +324,15 @@ test('releases leave the other travellers in view, and one tap notes each', asyn
   await call(owner, `entries/${lifted.id}/withdraw`, { kind: 'lifted', reason: 'Mandat levé' })
   await office.setViewportSize(phone)
   await visit(office, 'second')
-  await office.getByRole('heading', { name: 'À relâcher (5)' }).waitFor()
-  const waiting = await office.locator(':is([data-group=held], [data-group=waiting]) .presented').first().boundingBox()
+  await office.getByRole('heading', { name: 'À relâcher · 5' }).waitFor()
+  const waiting = await office.locator(':is([data-group=held], [data-group=waiting]) strong').first().boundingBox()
   assert.ok(waiting.y + waiting.height < phone.height, `the first of the others is at ${waiting.y} px`)
   await inspect(office, 'releases')
   await visit(desk, 'shift')
   await findOrder(desk, 'release', 'Hyxpeld').waitFor()
   await inspect(desk, 'release-officer')
   await office.getByRole('button', { name: 'Je l’ai relâché' }).first().click()
-  await office.getByRole('heading', { name: 'À relâcher (4)' }).waitFor()
+  await office.getByRole('heading', { name: 'À relâcher · 4' }).waitFor()
 })
 
 test('the review queue takes at most three taps an entry, and an assessment of each', async () => {

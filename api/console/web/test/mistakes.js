@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
 import { accessible, shot } from './browser.js'
 import { phone } from './sizes.js'
+import { chooseInMenu, findStop } from './stop.js'
 import { seated, world } from './world.js'
 
 const { cluster } = world
@@ -62,18 +63,19 @@ test('the keeper finds the arrest in Today', async () => {
 test('a stop is split, and joined again', async () => {
   const namesake = await refer('Matam', prisoner.id)
   const readStop = async () => (await ask(office, `adjudications/${namesake.id}`)).stop
-  await office.getByText('Deux voyageurs pris pour un seul').click()
+  await chooseInMenu(office, 'Deux voyageurs pris pour un seul')
   await office.getByRole('link', { name: 'Voir la recherche' }).click()
   await see(office, 'Matam')
-  await office.getByText('Deux voyageurs pris pour un seul').click()
+  await chooseInMenu(office, 'Deux voyageurs pris pour un seul')
   await accessible(office)
   await shot(office, 'mistakes-split')
   await press(office, 'Séparer les deux voyageurs')
-  await office.getByText('Un seul voyageur, finalement').click()
+  await chooseInMenu(office, 'Un seul voyageur, finalement')
   assert.equal((await readStop()).instruction.order, 'decide')
   await office.getByLabel('Son autre ticket').fill(prisoner.ticket)
   await press(office, 'Réunir les deux contrôles')
-  await see(office, 'Deux voyageurs pris pour un seul')
+  await office.getByLabel('Son autre ticket').waitFor({ state: 'detached' })
+  await chooseInMenu(office, 'Deux voyageurs pris pour un seul')
   assert.equal((await readStop()).ticket, prisoner.ticket)
 })
 
@@ -81,7 +83,7 @@ test('a wrong attachment is set aside, and a dismissal against a confirmation is
   const { id, lead } = await refer('Podor')
   await visit(office, `second/${id}`)
   await see(office, 'Podor')
-  await office.getByText('Photo ou données d’un autre voyageur').click()
+  await chooseInMenu(office, 'Photo ou données d’un autre voyageur')
   await shot(office, 'mistakes-attachment')
   // The node refuses a request that names another correction than its last one.
   const sendOutdated = (route) => route.continue({ postData: { ...route.request().postDataJSON(), corrected_at: '2026-01-01T00:00:00Z' } })
@@ -90,7 +92,7 @@ test('a wrong attachment is set aside, and a dismissal against a confirmation is
   await see(office, 'ont changé entre-temps')
   await press(office, 'Écarter l’envoi de l’agent')
   await see(office, 'écarté comme erroné')
-  assert.equal(await office.locator('.record').getByText('Podor').count(), 0)
+  assert.equal(await findStop(office).getByText('Podor').count(), 0)
   await ask(desk, 'adjudications', { ...lead, verdict: 'confirmed', grounds: ['interview'] })
   await decide(office, id, 'not_same_person')
   await see(office, 'un autre superviseur doit la contrôler')

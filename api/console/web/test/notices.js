@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
 import { accessible, fits, shot } from './browser.js'
 import { portraits } from './cluster.js'
+import { chooseInMenu, unfoldNotice } from './stop.js'
 import { makeZone, passports, scan } from './wedge.js'
 import { fr, liftEntry, password, seated, until, world } from './world.js'
 
@@ -86,6 +87,7 @@ test('a request to confirm reaches an officer who has gone on, and the order is 
   await page.getByRole('heading', { name: 'Aucune piste' }).waitFor()
   await cluster.vigie('entry', 'edit', person.id, '--set', 'action=refuse', '--set', 'warnings=["armed","violent"]')
   await decide(person, 'confirmed')
+  await unfoldNotice(page)
   const request = findNotice(page, /Contrôle précédent[^]*À vous de comparer[^]*XORBANE[^]*Peut être violent/)
   await request.waitFor()
   await inspect(page, '1-request')
@@ -222,6 +224,7 @@ test('a lifted entry orders a release, at the desk, in a manifest and to a colle
   await findNotice(colleague, /collègue[^]*Relâchez le voyageur[^]*YXTAMBEL/).waitFor()
   await inspect(colleague, '6-colleague')
   await scan(page, passports.clean)
+  await unfoldNotice(page)
   await expectRelease('.referral-notice')
   await press(page, 'J’ai lu')
 
@@ -246,18 +249,22 @@ test('an officer who is alone records the arrest and prints the handover, and is
   const row = page.locator('.shift li', { hasText: 'XUMBERTO' })
   await row.getByRole('link', { name: 'Comparer' }).click()
   await giveVerdict(page, 'Même personne')
-  await page.getByLabel('Autorité destinataire').waitFor()
+  await page.getByRole('button', { name: 'Remettre à une autorité' }).waitFor()
   await page.goBack()
   await row.getByRole('link', { name: 'Noter la suite donnée' }).click()
-  const measures = page.locator('.measures button')
-  await measures.first().click()
+  const measures = page.getByRole('button', { name: /^(Noter|Remettre)/ })
+  await press(page, 'Autres actions')
   assert.equal(await measures.count(), 2)
+  assert.equal(await page.getByRole('menuitem', { name: 'liberté' }).count(), 0)
+  await page.keyboard.press('Escape')
+  await measures.first().click()
   await inspect(page, 'alone')
   const reread = page.waitForResponse((answer) => answer.url().endsWith('/v1/me/referrals'))
   await press(page, 'Noter cette suite')
   await (await reread).finished()
   assert.deepEqual((await listRecords(person))[0].follow_ups.map((done) => [done.measure, done.by_login]), [['arrested', 'seul']])
   await page.evaluate(() => void (window.print = () => {}))
+  await chooseInMenu(page, 'Imprimer la remise')
   await page.getByLabel('Autorité destinataire').fill('Parquet')
   await press(page, 'Imprimer la remise')
   assert.match(await page.locator('#printed main').textContent(), /XUMBERTO/)

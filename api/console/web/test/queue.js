@@ -1,8 +1,10 @@
 // The second line acts on the entry as it is now, and sees what the first line left.
 import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
 import { after, test } from 'node:test'
 import { accessible, fits, shot, sizes } from './browser.js'
 import { portraits } from './cluster.js'
+import { another, findRow, same } from './stop.js'
 import { liftEntry, seated, until, world } from './world.js'
 
 /** Counts the notes that are played, and blocks sound until a click as a browser does that nobody drives. */
@@ -58,7 +60,7 @@ async function open(id, name) {
 }
 
 async function prepareConfirmation() {
-  await button('Même personne').click()
+  await button(same).click()
   await page.getByLabel('Entretien').check()
 }
 
@@ -69,12 +71,15 @@ async function inspect(name) {
 }
 
 test('the queue puts danger first, sounds, and fetches a photo once and only in view', async () => {
-  await give(await meet('Ysolde Brakvint', { action: 'locate' }, portraits[3]))
+  const last = await post('adjudications', { ...(await meet('Ysolde Brakvint', { action: 'locate' })), verdict: 'possible' })
+  const traveller = { names: ['Ysolde Brakvint'], photos: [{ image: await readFile(portraits[3], 'base64') }] }
+  const attachment = { data: { token: last.attach_token, traveller }, headers: { Origin: world.url }, failOnStatusCode: true }
+  await officer.page.request.put(`${world.url}/v1/adjudications/${last.id}/attachment`, attachment)
   await give(await meet('Orlan Quezmatt'))
   await give(await meet('Pelagie Dwornix'))
   let looks = 0
-  page.on('request', (request) => (looks += request.url().endsWith('/thumbnails')))
-  await page.setViewportSize({ width: 360, height: 400 })
+  page.on('request', (request) => (looks += request.url().endsWith(`${last.id}/attachment`)))
+  await page.setViewportSize({ width: 360, height: 300 })
   await visit()
   await page.reload()
   await page.getByText('Le navigateur bloque le son').click()
@@ -82,7 +87,7 @@ test('the queue puts danger first, sounds, and fetches a photo once and only in 
   await row('waiting', 'Brakvint').waitFor()
   assert.equal(await page.evaluate(() => globalThis.notes), 0)
   await give(await meet('Tancrede Vulpizar', { warnings: ['armed'], parents: { mother: 'Awa SY' } }))
-  assert.match(await row('waiting', 'Vulpizar').innerText(), /depuis[^]*Peut être armé/)
+  assert.match(await row('waiting', 'Vulpizar').innerText(), /Rosso · \d+.min[^]*Peut être armé/)
   assert.match((await row('waiting').allInnerTexts()).join(), /Vulpizar[^]*Quezmatt[^]*Dwornix[^]*Brakvint/)
   assert.equal(await page.evaluate(() => globalThis.notes), 2)
   assert.equal(looks, 0)
@@ -107,17 +112,17 @@ test('a suspended entry says release at once, and waits again when it is back in
   await record.getByRole('heading', { name: 'Relâchez le voyageur' }).waitFor()
   await row('release', 'Jaxtrupp').waitFor()
   assert.doesNotMatch(await record.innerText(), /Interpeller/)
-  assert.equal(await button(/Même personne|Enregistrer le verdict|Rouvrir/).count(), 0)
+  assert.equal(await button(/C’est|Enregistrer le verdict|Rouvrir/).count(), 0)
   await edit(lead, 'status=active')
   await page.clock.fastForward(20_000)
   await row('waiting', 'Jaxtrupp').waitFor()
-  await button('Même personne').waitFor()
+  await button(same).waitFor()
 
   await world.cluster.vigie('entry', 'withdraw', lead.entry_id, '--reason', 'Mandat levé')
-  await record.locator('summary', { hasText: 'Autre personne' }).click()
+  await button(another).click()
   await page.getByLabel('Empreintes').check()
   await button('Enregistrer le verdict').click()
-  await row('decided', /Autre personne[^]*Jaxtrupp/).waitFor()
+  await row('decided', /Jaxtrupp[^]*Autre personne/).waitFor()
 })
 
 test('a change stops a verdict until it is read, and a withdrawal after the hit leaves only the release', async () => {
@@ -135,18 +140,19 @@ test('a change stops a verdict until it is read, and a withdrawal after the hit 
   await button('Enregistrer le verdict').click()
   await button('J’ai relu la fiche').waitFor()
   await page.clock.resume()
-  await record.locator('.entry-changes', { hasText: /Avant[^]*Interpeller[^]*Après[^]*Refuser l’entrée/ }).waitFor()
+  await record.getByRole('region', { name: 'La fiche a changé' }).filter({ hasText: /Avant[^]*Interpeller[^]*Après[^]*Refuser/ }).waitFor()
   assert.equal((await readRecord(id)).steps.length, 1)
   await inspect('changed')
   await button('J’ai relu la fiche').click()
   await button('Enregistrer le verdict').click()
-  await button('Entrée refusée').click()
-  assert.equal(await button('Interpellation').count(), 0)
+  await button('Noter le refus d’entrée').waitFor()
+  assert.equal(await button('interpellation').count(), 0)
+  await button('Noter le refus d’entrée').click()
 
   await liftEntry(lead.entry_id)
   await row('release', 'Plovdenk').waitFor()
   await record.getByRole('heading', { name: 'Relâchez le voyageur' }).waitFor()
-  assert.deepEqual(await record.locator('.measures button').allInnerTexts(), ['Remise en liberté'])
+  assert.deepEqual(await record.getByRole('button', { name: /^(Noter|Remettre)/ }).allInnerTexts(), ['Noter la remise en liberté'])
   assert.doesNotMatch(await record.innerText(), /Faites ce que la fiche demande|Refuser/)
   await inspect('release')
   await button('Remise en liberté').click()
@@ -161,7 +167,7 @@ test('skipped and dismissed leads stand apart, and one tap agrees or reopens', a
   await post('skipped-leads', { receipt, entry_ids: [entry_id] })
   const agreed = await give(await meet('Barnabe Zwikolt'), 'not_same_person')
   const reopened = await give(await meet('Fulgence Mirtzaq'), 'not_same_person')
-  await row('review', /Laissée sans verdict[^]*Skarvux/).waitFor()
+  await row('review', /Skarvux[^]*Laissée sans verdict/).waitFor()
   await until(async () => (await row('review').count()) === 3, 'the dismissals have not come')
   assert.equal(await page.locator('h1').innerText(), title)
   await page.emulateMedia({ colorScheme: 'dark' })
@@ -172,7 +178,7 @@ test('skipped and dismissed leads stand apart, and one tap agrees or reopens', a
   await open(reopened, 'Mirtzaq')
   await button('Rouvrir').click()
   await row('waiting', 'Mirtzaq').waitFor()
-  await button('Même personne').waitFor()
+  await button(same).waitFor()
 })
 
 test('an ending points to another lead of the same search', async () => {
@@ -184,8 +190,9 @@ test('an ending points to another lead of the same search', async () => {
   await officer.page.goto(world.url)
   await officer.page.getByRole('link', { name: 'Mon service' }).click()
   await officer.page.locator('main li', { hasText: /Hyxpeld.*Suivez l.autre piste/ }).waitFor()
-  await row('waiting', /Hyxpeld.*Suivez l.autre piste/).waitFor()
-  assert.equal(await page.locator('a.entry', { hasText: 'Hyxpeld' }).count(), 1)
+  await row('waiting', /Hyxpeld.*2 pistes/).click()
+  await record.getByRole('link', { name: /Hyxpeld.*Suivez l.autre piste/ }).waitFor()
+  assert.equal(await findRow(page, 'Hyxpeld').count(), 1)
   await visit(ended)
   assert.equal(await record.getByRole('link', { name: 'Voir la piste principale' }).getAttribute('href'), `#/second/${sibling}`)
 })

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { accessible, fits, shot, sizes, tablet } from './browser.js'
 import { portraits } from './cluster.js'
+import { another, same } from './stop.js'
 import { makeZone, passports, scan } from './wedge.js'
 import { enter, fr, password, seated, wanted, world } from './world.js'
 
@@ -64,21 +65,21 @@ test('a scan is referred with its traveller, confirmed by two, and followed up',
 
   await office.locator('.list a.entry').first().waitFor()
   await inspect(office, '3-queue')
-  await openRow(wanted, 'Rosso, depuis')
+  await openRow('Wxohalt', 'Rosso · ')
   await office.locator('.traveller').getByText('WXOHALT ZERBINETTA').waitFor()
   assert.match(await office.locator('.traveller').innerText(), /12\/08\/1974[^]*R55120983/)
   await waitForPhotos(office, 2)
   await inspect(office, '4-record', { fullPage: true })
-  await decide(office, 'Même personne', 'Visage comparé')
+  await decide(office, same, 'Visage comparé')
 
   await desk.getByRole('heading', { name: 'À vous de comparer' }).waitFor()
   await inspect(desk, '5-awaits')
-  await decide(desk, 'Même personne', 'Visage comparé')
+  await decide(desk, same, 'Visage comparé')
   await desk.locator('.decision', { hasText: 'Interpeller' }).waitFor()
   await inspect(desk, '6-confirmed')
   await press(desk, 'J’ai lu')
 
-  await press(office, 'Interpellation')
+  await press(office, 'Noter l’interpellation')
   assert.equal(await office.getByText('Une autre personne doit confirmer').count(), 0)
   await inspect(office, '7-follow-up', { fullPage: true })
   await press(office, 'Noter cette suite')
@@ -100,12 +101,12 @@ test('a referral stands without its attachment, and an innocent traveller is era
   await desk.route('**/attachment', (route) => route.fulfill(full), { times: 1 })
   await press(desk, 'Non : envoyer en deuxième ligne')
   await desk.getByText('sans les données du voyageur').waitFor()
-  await openRow(wanted, 'Interpeller')
+  await openRow('Wxohalt', /^(?![^]*Interpellation)/)
   await office.getByText('Rien n’est joint').waitFor()
   await press(desk, 'Renvoyer ses données')
   await office.locator('.traveller').getByText('WXOHALT ZERBINETTA').waitFor()
 
-  await decide(office, 'Autre personne', 'Entretien')
+  await decide(office, another, 'Entretien')
   await office.getByText('ne sont pas conservées').waitFor()
   await desk.locator('.decision', { hasText: /Autre personne[^]*poursuivez le contrôle normal/ }).waitFor()
   await inspect(desk, '9-ruled-out')
@@ -121,7 +122,7 @@ test('a referral stands without its attachment, and an innocent traveller is era
   await office.getByLabel(fr.password, { exact: true }).fill(password)
   await press(office, 'Déverrouiller')
   assert.equal(await numbers.inputValue(), 'R55120983')
-  await openRow(wanted, 'Autre personne')
+  await openRow('Wxohalt', 'Autre personne')
   assert.equal(await numbers.inputValue(), '')
 })
 
@@ -140,7 +141,7 @@ test('a stolen passport is referred, and its decision waits in the officer’s s
   await desk.getByRole('heading', { name: 'Aucune piste' }).waitFor()
 
   await openRow('Quirinella Wxowatch', 'Contrôle discret')
-  await decide(office, 'Même personne', 'Entretien')
+  await decide(office, same, 'Entretien')
   await office.locator('.record [data-order=act]', { hasText: 'Contrôle discret' }).waitFor()
   await openRow('Document signalé S61937204')
   await office.locator('.traveller').getByText('VAMZOLI PERPETUA').waitFor()

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { accessible, fits, shot, sizes } from './browser.js'
 import { Cluster, portraits } from './cluster.js'
+import { chooseInMenu, findRow, findVerdict, openTab } from './stop.js'
 import { enterZone } from './wedge.js'
 import { enter, fr, seated, until, wanted, world } from './world.js'
 
@@ -71,7 +72,7 @@ test('an officer and the second line make a hit together; one person alone does 
 
   // It comes by itself.
   const { page } = supervisor
-  const row = page.locator('.list a.entry', { hasText: 'Seconde confirmation attendue' })
+  const row = findRow(page, 'Seconde confirmation attendue')
   await row.waitFor()
   await page.setViewportSize(sizes.phone)
   await shot(page, 'queue-phone')
@@ -93,8 +94,9 @@ test('an officer and the second line make a hit together; one person alone does 
   await shot(page, 'record-desktop', { fullPage: true })
   await page.keyboard.press('Enter')
   await page.locator('.record [data-order=act]', { hasText: 'Interpeller' }).waitFor()
-  await page.locator('.steps li').nth(1).waitFor()
-  assert.match(await page.locator('.steps').innerText(), /Agent[^]*Rosso[^]*Vous/)
+  await openTab(page, 'Déroulement')
+  await findVerdict(page).nth(1).waitFor()
+  assert.match((await findVerdict(page).allInnerTexts()).join(), /Agent[^]*Rosso[^]*Vous/)
   assert.deepEqual([...supervisor.wrong, ...officer.wrong], [])
   await officer.context.close()
 
@@ -127,7 +129,7 @@ test('a discreet alert reaches the second line, and the officer learns nothing',
   // What is opened while the link is down is read when it is back.
   await supervisor.context.setOffline(true)
   await supervisor.page.getByText('Poste injoignable depuis').waitFor()
-  await supervisor.page.locator('a.entry', { hasText: 'Contrôle discret' }).first().click()
+  await findRow(supervisor.page, 'Contrôle discret').first().click()
   await supervisor.context.setOffline(false)
   await supervisor.page.locator('.record').getByText('le voyageur ne doit rien remarquer').first().waitFor()
   await accessible(supervisor.page, 'discreet record, dark')
@@ -147,7 +149,7 @@ test('a record that is opened again shows its entry as it is by then', async () 
   await page.getByText('Transmis à la deuxième ligne').waitFor()
   const open = async () => {
     await page.getByRole('link', { name: 'Deuxième ligne' }).click()
-    await page.locator('.list a.entry', { hasText: 'Wilhelmina Qxandor' }).click()
+    await findRow(page, 'Wilhelmina Qxandor').click()
     await page.getByRole('heading', { name: 'Wilhelmina Qxandor', level: 3 }).waitFor()
   }
   await open()
@@ -176,7 +178,7 @@ test('an innocent traveller is known at the next post', async () => {
   await next(officer.page)
 
   const { page, context, wrong } = await second('binta', { viewport: sizes.phone })
-  await page.locator('a.entry', { hasText: 'Autre personne' }).first().click()
+  await findRow(page, 'Autre personne').first().click()
   await page.getByRole('button', { name: 'Mettre hors de cause' }).click()
   await page.getByLabel('Numéros de ses documents').fill('L898902C3')
   await page.getByLabel('Raison').fill('retenue pour son seul nom')
@@ -244,6 +246,7 @@ test('a verdict outlives a lost node and a post that is cut off, and the queue m
   // Others may have come meanwhile: the newest of a priority is last.
   await until(async () => {
     await supervisor.page.locator('[data-group=waiting]', { hasText: wanted }).last().click()
+    await openTab(supervisor.page, 'Déroulement')
     return supervisor.page.getByText('Enregistré d’abord au poste').waitFor({ timeout: 5000 }).then(() => true, () => false)
   }, 'the verdict that was kept is not in the queue')
   await officer.context.close()
@@ -290,7 +293,7 @@ test('an administrator gives a court the file on a hit, which can be checked any
   const { page, context, wrong } = await seated('fatou.admin', { role: 'administrator', ...desktop })
   await page.getByRole('link', { name: 'Deuxième ligne' }).click()
   await page.locator('a.entry[data-group=held]').first().click()
-  await page.getByRole('link', { name: 'Dossier pour la justice' }).click()
+  await chooseInMenu(page, 'Dossier pour la justice')
   await page.getByLabel('Destinataire').fill('Tribunal de Dakar')
   await page.getByLabel('Motif').fill('réquisition 112/2026')
   await accessible(page, 'file for a court')

@@ -4,6 +4,7 @@ import { afterEach, test } from 'node:test'
 import { accessible, shot } from './browser.js'
 import { portraits } from './cluster.js'
 import { laptop, phone } from './sizes.js'
+import { another, findRow, findStop, same } from './stop.js'
 import { makeZone, scan } from './wedge.js'
 import { seated, world } from './world.js'
 
@@ -41,7 +42,7 @@ for (const page of [colleague, office]) {
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const visit = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
 const read = (page, path) => page.request.get(`${world.url}/v1/${path}`)
-const findCard = ({ ticket }) => office.locator('a.entry', { hasText: ticket })
+const findCard = ({ ticket }) => findRow(office, ticket)
 const findBand = (page, { ticket }) => page.locator('.referral-notice', { hasText: ticket })
 
 async function refer(name, number, born, photo) {
@@ -75,10 +76,10 @@ async function assertInSight(elements, where) {
 }
 
 async function assertCompares(page, traveller, where) {
-  await page.locator('.record .presented', { hasText: traveller.ticket }).getByText(traveller.name).waitFor()
+  await page.locator('.record > header', { hasText: traveller.ticket }).getByText(traveller.name).waitFor()
   await page.waitForFunction(() => [...document.querySelectorAll('.pair img')].filter((i) => i.naturalWidth > 0).length === 2)
   await shot(page, `stops-${where}-opened`)
-  await assertInSight(page.locator('.record').locator('.presented, .danger, .frame, tbody tr:first-child, .offer button'), where)
+  await assertInSight(page.locator('.record').locator('.who, .frame, tbody tr:first-child'), where)
 }
 
 async function inspect(page, name) {
@@ -87,7 +88,7 @@ async function inspect(page, name) {
     await page.setViewportSize(size)
     await shot(page, `stops-${name}-${size.width}`)
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} overflows ${size.width} px`)
-    const warning = page.locator('.danger:visible').first()
+    const warning = page.locator('.warnings .mark:visible').first()
     if (size === zoomed && name.endsWith('today')) await warning.scrollIntoViewIfNeeded()
     await assertInSight(warning, `${name} at ${size.width} px`)
   }
@@ -97,7 +98,7 @@ async function inspect(page, name) {
 /** Records the handover and prints its page, whose text it returns. */
 async function handOver(page, isCutOff) {
   await page.evaluate(() => (globalThis.hasPrinted = false))
-  await press(page, 'Remise à une autorité')
+  await press(page, 'Remettre à une autorité')
   await page.keyboard.type('Parquet de Saint-Louis')
   if (isCutOff) await page.getByLabel('J’ai appelé le service signalant').check()
   await shot(page, `stops-handover-${page === office ? 'supervisor' : 'officer'}`)
@@ -116,7 +117,7 @@ async function finishThreeStops(isCutOff) {
   await office.getByRole('heading', { name: '3 voyageurs' }).waitFor()
   for (const traveller of [twice, armed, innocent]) {
     await findCard(traveller).scrollIntoViewIfNeeded()
-    await findCard(traveller).locator('.presented').getByText(traveller.name).waitFor()
+    await findCard(traveller).getByText(traveller.name, { exact: true }).waitFor()
   }
   assert.match(await findCard(twice).innerText(), /Peut être violent/)
   await inspect(office, `${link}-1-queue`)
@@ -129,16 +130,16 @@ async function finishThreeStops(isCutOff) {
   await office.setViewportSize({ width: 1366, height: 860 })
   if (!isCutOff) await shot(office, 'docs-second-line', { type: 'jpeg', quality: 62 })
   await office.setViewportSize(phone)
-  await giveVerdict(office, 'Même personne', 'Visage comparé')
+  await giveVerdict(office, same, 'Visage comparé')
   await findBand(colleague, armed).locator('img').waitFor()
   assert.equal(await findBand(colleague, armed).getByRole('button').count(), 0, 'a request to confirm can be put away')
   await inspect(colleague, `${link}-3-band`)
   await findBand(colleague, armed).getByRole('link', { name: 'Comparer' }).click()
   await assertCompares(colleague, armed, `${link}-4-confirmation`)
   await inspect(colleague, `${link}-4-confirmation`)
-  await giveVerdict(colleague, 'Même personne', 'Visage comparé')
+  await giveVerdict(colleague, same, 'Visage comparé')
   await office.locator('.record [data-order=act]', { hasText: 'Interpeller' }).waitFor()
-  assert.doesNotMatch(await office.locator('.record').innerText(), /Si l’identité/)
+  assert.doesNotMatch(await findStop(office).innerText(), /Si c’est confirmé/)
   await inspect(office, `${link}-5-hit`)
   assert.match(await handOver(office, isCutOff), /P73019462/)
   assert.equal(taps, isCutOff ? 11 : 10, 'without a link, one more tap notes the owner’s word')
@@ -146,17 +147,17 @@ async function finishThreeStops(isCutOff) {
   // One comparison each counts for both warrants, and whoever is held goes before those who have waited longer.
   await visit(office, 'second')
   await findCard(twice).click()
-  await giveVerdict(office, 'Même personne', 'Empreintes')
+  await giveVerdict(office, same, 'Empreintes')
   await visit(colleague, 'shift')
   await colleague.locator('main li', { hasText: twice.ticket }).getByRole('link', { name: 'Comparer' }).waitFor()
   await inspect(colleague, `${link}-6-shift`)
   await colleague.getByRole('link', { name: 'Comparer' }).click()
-  await giveVerdict(colleague, 'Même personne', 'Empreintes')
+  await giveVerdict(colleague, same, 'Empreintes')
   for (const screen of ['today', 'second']) {
     await visit(office, screen)
     const first = office.locator(`main.${screen === 'today' ? 'today' : 'queue'} a.entry`).first()
-    await first.and(office.locator('[data-group=held]')).getByText(twice.name).waitFor()
-    assert.equal(await first.locator('.task').innerText(), 'Interpeller')
+    await first.and(office.locator('[data-group=held]')).getByText(twice.name, { exact: true }).waitFor()
+    assert.equal(await first.locator('.mark').first().innerText(), 'Interpeller')
     await inspect(office, `${link}-7-${screen}`)
   }
   const listPresent = async () => (await (await read(office, 'adjudications?at_post=true')).json()).items.map((a) => a.status).sort()
@@ -169,7 +170,7 @@ async function finishThreeStops(isCutOff) {
   const { traveller, comparison } = await (await readInnocent()).json()
   assert.deepEqual([traveller.names, comparison], [[innocent.name], undefined])
   await findCard(innocent).click()
-  await giveVerdict(office, 'Autre personne', 'Entretien')
+  await giveVerdict(office, another, 'Entretien')
   const dismissal = /^№ \S+\s+DRAZKOVEL MAMADOU[^]*poursuivez le contrôle normal[^]*Personne fichée.: Modou DRAZKOVEL/
   assert.match(await findBand(desk, innocent).innerText(), dismissal)
   await shot(desk, `stops-${link}-8-dismissed`)
@@ -198,18 +199,18 @@ test('three travellers each come to the right end at a post that is cut off', as
 test('an officer who disputes a confirmation without a link is told to keep the traveller', async () => {
   const traveller = await refer('VORLAXE LAMINE', 'C40917253', '791123')
   await visit(office, `second/${traveller.id}`)
-  await office.locator('.record .presented', { hasText: traveller.ticket }).waitFor()
-  await giveVerdict(office, 'Même personne', 'Empreintes')
+  await findStop(office).getByText(traveller.ticket).waitFor()
+  await giveVerdict(office, same, 'Empreintes')
   await visit(colleague, 'shift')
   const row = colleague.locator('main li', { hasText: traveller.ticket })
   await row.getByRole('link', { name: 'Comparer' }).click()
   await giveVerdict(colleague, 'Autre personne', 'Empreintes')
   await colleague.locator('.taken').waitFor()
-  await colleague.locator('.record').getByText('Gardez le voyageur au poste').waitFor()
+  await findStop(colleague).getByText('Gardez le voyageur au poste').waitFor()
   await visit(colleague, 'shift')
   await row.getByText('Gardez le voyageur au poste').waitFor()
   await shot(colleague, 'stops-dissent')
-  await giveVerdict(office, 'Autre personne', 'Empreintes')
+  await giveVerdict(office, another, 'Empreintes')
 })
 
 test('a lone officer records what he did, and on whose word', async () => {
@@ -217,10 +218,10 @@ test('a lone officer records what he did, and on whose word', async () => {
   await visit(desk, 'shift')
   await desk.locator('main li', { hasText: ticket }).getByRole('link').first().click()
   await desk.getByLabel('J’ai agi sur un ordre').check()
+  await press(desk, 'Noter l’interpellation')
   await desk.getByLabel('Qui a donné l’ordre').fill('la permanence')
-  await desk.locator('.measures .arrested').click()
   await shot(desk, 'stops-alone', { fullPage: true })
-  await desk.locator('.follow-ups .main').click()
+  await press(desk, 'Noter cette suite')
   await desk.getByText('Sur l’ordre de la permanence').waitFor()
   await visit(office, 'second')
   await findCard({ ticket }).getByText('reste à contrôler').waitFor()

@@ -41,7 +41,7 @@ test('a supervisor opens on the day’s exact figures, who waits and what needs 
   assert.deepEqual(await cards.evaluateAll((all) => all.map((card) => card.dataset.group)), ['held_twice', 'held_twice', 'waiting'])
   const link = cards.last()
   assert.equal(await link.getAttribute('href'), `#/second/${waiting.id}`)
-  assert.match(await link.innerText(), /Rosso, depuis/)
+  assert.match(await link.innerText(), /Rosso · \d+.min/)
   await findPanel('today.backup').getByText('vigie backup').waitFor()
   await accessible(page, 'today')
   await shot(page, 'today-supervisor', { fullPage: true })

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { accessible, fits, shot } from './browser.js'
 import { portraits } from './cluster.js'
+import { findRow, findStop, openTab, same } from './stop.js'
 import { enterZone, makeZone, openDesk, scan } from './wedge.js'
 import { fr, seated, world } from './world.js'
 
@@ -25,7 +26,7 @@ const waitForHeading = (page, name) => page.getByRole('heading', { name }).waitF
 const waitForRequest = (text) => desk.locator('#instruction').getByText(text).waitFor()
 const scanPassport = (page, name, number) => scan(page, `${makeZone(name, number).join('\n')}\n`)
 const openScreen = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
-const findRows = (hasText) => office.locator('.list a.entry').filter({ hasText })
+const findRows = (hasText) => findRow(office, hasText)
 
 async function expectLastSearch(cannotAnswer, fromDocument) {
   const last = (await officer.searches()).at(-1)
@@ -43,7 +44,7 @@ async function fillFields(fields) {
 }
 
 async function confirmIdentity(page) {
-  await page.getByRole('button', { name: 'Même personne' }).click()
+  await page.getByRole('button', { name: same }).click()
   await page.getByLabel('Empreintes').check()
   await press(page, 'Enregistrer le verdict')
 }
@@ -79,7 +80,7 @@ test('a namesake who can answer nothing is referred calmly, and the officer sees
   await findRows('Homonyme non écarté').waitFor()
   await inspect(office, '06-queue')
   await findRows('Homonyme non écarté').click()
-  await office.locator('.record').getByText('Homonyme non écarté').waitFor()
+  await findStop(office).getByText('Homonyme non écarté').waitFor()
   for (const name of ['Nom du père', 'Nom de la mère']) await office.getByRole('row', { name }).getByText('Non comparé').waitFor()
   await inspect(office, '07-record')
   await confirmIdentity(office)
@@ -147,12 +148,14 @@ test('false parents undo no referral, and the second line sees that they were on
   await press(desk, fr.search)
   await press(desk, 'Envoyer en deuxième ligne')
   await desk.getByText(/jointes/).waitFor()
+  await desk.getByText('Indices et détails').click()
   assert.match(await desk.locator('.evidence').textContent(), /La filiation diffère\. Déclaré par le voyageur.*Même lieu de naissance\.$/)
   await press(desk, 'Voyageur suivant')
   await openScreen(office, 'second')
   await findRows('XORBANE').click()
-  await office.getByRole('row', { name: /Nom du père.*Diffère.*déclaré/ }).waitFor()
+  await office.getByRole('row', { name: /Nom du père.*déclaré.*Diffère/ }).waitFor()
   assert.doesNotMatch(await office.getByRole('row', { name: 'Lieu de naissance' }).innerText(), /déclaré/)
+  await openTab(office, 'Papiers du voyageur')
   await office.getByText('selon la seule parole du voyageur').waitFor()
   await office.locator('.comparison').scrollIntoViewIfNeeded()
   await inspect(office, '10-stated')
