@@ -87,7 +87,7 @@
     header .subject { font-size: var(--text-small); }
     header .hint { font-size: .8rem; }
     .photos :global(.pair) { grid-template-columns: repeat(2, minmax(0, max(20vh, 7rem))); justify-content: center; }
-    .decided .photos :global(.frame) { width: auto; height: 6.5rem; }
+    .decided .photos :global(.pair) { grid-template-columns: repeat(2, minmax(0, 7.6rem)); }
   }
   @media (min-width: 44rem) {
     section:not(.faceless) { display: grid; grid-template: auto auto 1fr auto / minmax(0, 5fr) minmax(0, 7fr); column-gap: 1rem; }

@@ -54,7 +54,6 @@
     <details><summary id="{id}-note">{t('verdict.note')}</summary>{@render note()}</details>
   {/if}
   {#if form.sending && !session.reachable}<div role="alert"><Line tone="warn" icon={WifiOff}>{t('verdict.waiting')}</Line></div>{/if}
-  {#if one.isHalfDenied && !form.sending}<div role="alert"><Line tone="warn">{t('deny.half')}</Line></div>{/if}
 </Act>
 
 <style>

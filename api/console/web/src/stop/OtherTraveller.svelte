@@ -15,14 +15,18 @@
   <a class="note" data-tone="favour" href={to(screen, other.record.id)}>
     <Portrait record={other.record} />
     <span>{other.text}</span>
-    <b>{t('other.open')}<Icon of={ChevronRight} /></b>
+    <b><span>{t('other.open')}</span><Icon of={ChevronRight} /></b>
   </a>
 {:else}
   <Line tone="favour" icon={EqualNot}>{other.text}</Line>
 {/if}
 
 <style>
-  a.note { align-items: center; font-weight: 600; text-decoration: none; }
-  span { flex: 1; }
+  a.note { align-items: center; font-weight: 400; text-decoration: none; }
+  a > span { flex: 1; }
   b { white-space: nowrap; }
+  @media (max-width: 40rem) {
+    a.note { font-size: .8rem; }
+    b span { display: none; }
+  }
 </style>

@@ -82,7 +82,7 @@
     .opened .list > :global(:not(header)), .opened .list :global(button) { display: none; }
   }
   @media (min-width: 60rem) {
-    main { grid-template-columns: clamp(17rem, 21vw, 22rem) minmax(0, 1fr); align-items: start; }
+    main { grid-template-columns: clamp(17rem, 23vw, 22rem) minmax(0, 1fr); align-items: start; }
     .list { position: sticky; top: var(--header-height); height: calc(100vh - var(--header-height)); overflow-y: auto; }
     .list { border-inline-end: 1px solid var(--rule); scroll-padding: var(--gap); }
     .one:not(.none) { max-width: 72rem; padding: var(--gap) 1.25rem 2rem; }

@@ -49,7 +49,7 @@
   a:hover { background: var(--back); }
   a[aria-current] { background: var(--calm-back); box-shadow: inset 3px 0 var(--main); }
   .about { flex: 1; min-width: 0; color: var(--ink); line-height: 1.25; overflow-wrap: anywhere; }
-  strong { font-size: .92rem; }
+  strong { font-size: var(--text-small); }
   small { display: block; color: var(--soft); font-size: .8rem; }
   .tags :global(.tags) { display: contents; }
   .tags :global(.mark) { padding-inline: .45rem; font-size: .75rem; }

@@ -15,7 +15,7 @@
   import Frame from './Frame.svelte'
   import Leads from './Leads.svelte'
   import { listMenuItems } from './menu'
-  import { describeStay } from './names'
+  import { abridgeStay } from './names'
   import Next from './Next.svelte'
   import { isUndecided } from './offers'
   import Order from './Order.svelte'
@@ -67,9 +67,10 @@
   onDestroy(() => view.close())
 </script>
 
-<Frame {record} screen="second" stay={describeStay(record, ' · ')} {items} hasPhoto={photos.length > 0} ofPapers={one.attachedWarnings}>
+<Frame {record} screen="second" stay={abridgeStay(record)} {items} hasPhoto={photos.length > 0} ofPapers={one.attachedWarnings}>
   <Order {record} />
   <Problem of={one.problem} />
+  {#if one.isHalfDenied && !one.verdict.sending}<div role="alert"><Line tone="warn">{t('deny.half')}</Line></div>{/if}
   {#if !compares}<Next {one} {record} attachment={view.found} />{/if}
   <Comparison {record} screen="second" {subject} known={queue.records} evidence={one.evidence} rows={listRows(view.found, one.entry)}
     {faces} {photos} isDecided={!compares}>

@@ -37,8 +37,9 @@ export function listFindings(a: Adjudication): RowTag[] {
   if (isOver && a.status !== 'confirmed') return []
   return (a.view?.evidence ?? []).flatMap(({ lines }) => lines).flatMap((line): RowTag[] => {
     if (isRemark(line)) return a.attention === 'held_twice' ? [] : [{ text: t('queue.favour'), tone: 'favour' }]
-    if (line.side === 'against') return [{ text: advice(line.text), tone: 'favour' }]
-    return !isOver && line.side === 'for' && line.kinds?.[0] === 'face' ? [{ text: advice(line.text), tone: 'plain' }] : []
+    const isFace = line.kinds?.join() === 'face'
+    if (line.side === 'against') return [{ text: isFace ? t('queue.face.other') : advice(line.text), tone: 'favour' }]
+    return !isOver && line.side === 'for' && line.kinds?.[0] === 'face' ? [{ text: t('queue.face.close'), tone: 'plain' }] : []
   })
 }
 

@@ -8,7 +8,7 @@
 <div class="actions">{@render children()}</div>
 
 <style>
-  .actions { display: flex; flex-wrap: wrap; gap: var(--gap); }
+  .actions { display: flex; flex-wrap: wrap; gap: var(--gap); font-size: .92rem; }
   .actions > :global(button.main) { flex: 0 1 auto; width: auto; min-height: var(--control); font-size: 1rem; }
   @media (max-width: 40rem) {
     .actions { gap: .3rem; font-size: var(--text-small); }
