@@ -17,6 +17,9 @@ import (
 // maxHandoverLines is how many confirmations, and how many measures, fit on the handover page.
 const maxHandoverLines = 3
 
+// maxTitleName is how many characters of a name head a paper. The comparison has more of it.
+const maxTitleName = 40
+
 // Handover is the content of the one page that goes with a person who is handed over.
 type Handover struct {
 	// Language is "fr", "en" or "pt".
@@ -168,6 +171,16 @@ func (h *Handover) Title() string {
 		return h.Word("title_care")
 	}
 	return h.Word("title")
+}
+
+// TravellerName returns the name that the traveller gave, or "" if the paper does not have it.
+func (h *Handover) TravellerName() string {
+	for _, row := range h.Stop.Comparison {
+		if row.Field == "name" && len(row.Traveller) > 0 {
+			return shorten(maxTitleName, row.Traveller[0])
+		}
+	}
+	return ""
 }
 
 // Measures returns the arrest, from which the time in custody runs, and the last measures.

@@ -66,7 +66,7 @@ func (v hitView) People() (summary watchlist.AuditSummary) {
 
 // Sheet words the stop as the French handover page does.
 func (v hitView) Sheet() *Handover {
-	return &Handover{Language: "fr", Record: v.Record, Entry: cmp.Or(v.Alert, v.Compared, v.Entry), Overview: v.Overview}
+	return &Handover{Language: "fr", Record: v.Record, Stop: v.Stop, Entry: cmp.Or(v.Alert, v.Compared, v.Entry), Overview: v.Overview}
 }
 
 // AllWarrants returns the file's own alert, and then the others.
