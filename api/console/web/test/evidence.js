@@ -110,8 +110,8 @@ test('an officer who confirms another face is asked why, and need not answer', a
 test('the queue tells the two apart, and opens the warrant with the photo', async () => {
   await visit(office, 'second')
   const findCard = (id) => office.locator(`a.entry[href$="${id}"]`)
-  await findCard(namesake).getByText(otherFace).waitFor()
-  await findCard(wanted).getByText('Visage très proche').waitFor()
+  await findCard(namesake).getByText('Visage différent').waitFor()
+  await findCard(wanted).getByText('Visage proche').waitFor()
   await look(office, 'queue')
   await findCard(namesake).click()
   await office.locator('.record .comparison', { hasText: 'Concorde' }).waitFor()

@@ -91,7 +91,7 @@ test('a hit goes from the scan to one printed page while two officers work', asy
   await inspect('record')
   await confirm(office)
 
-  await unfoldNotice(desk)
+  await unfoldNotice(desk, 'À vous de comparer')
   await desk.getByRole('link', { name: 'Comparer' }).click()
   await confirm(desk)
   await press(office, 'Remettre à une autorité')

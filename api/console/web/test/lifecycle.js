@@ -300,7 +300,7 @@ test('a listed document is not cleared, and the owner sees and revokes a clearan
   await visit(office, `second/${await giveVerdict(person, { verdict: 'not_same_person', grounds: ['interview'] })}`)
   await press(office, 'Mettre hors de cause')
   await office.getByLabel('Numéros de ses documents').fill('K58203917')
-  await office.getByLabel('Raison').fill('Retenu pour son seul nom')
+  await office.getByRole('textbox', { name: 'Raison' }).fill('Retenu pour son seul nom')
   await press(office, 'Enregistrer')
   await office.getByText('La fiche cite ce document').waitFor()
   await office.getByLabel('Numéros de ses documents').fill('T90417726')

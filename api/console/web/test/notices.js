@@ -87,7 +87,7 @@ test('a request to confirm reaches an officer who has gone on, and the order is 
   await page.getByRole('heading', { name: 'Aucune piste' }).waitFor()
   await cluster.vigie('entry', 'edit', person.id, '--set', 'action=refuse', '--set', 'warnings=["armed","violent"]')
   await decide(person, 'confirmed')
-  await unfoldNotice(page)
+  await unfoldNotice(page, 'À vous de comparer')
   const request = findNotice(page, /Contrôle précédent[^]*À vous de comparer[^]*XORBANE[^]*Peut être violent/)
   await request.waitFor()
   await inspect(page, '1-request')
@@ -148,6 +148,7 @@ test('an officer who disputes a confirmation at the desk is told to keep the tra
   await page.getByRole('heading', { name: 'À vous de comparer' }).waitFor()
   await giveVerdict(page, 'Autre personne')
   await page.locator('main').getByText('Gardez le voyageur au poste').waitFor()
+  await page.evaluate(() => scrollTo(0, 0))
   await inspect(page, '4-dissent-desk')
 })
 
@@ -224,7 +225,7 @@ test('a lifted entry orders a release, at the desk, in a manifest and to a colle
   await findNotice(colleague, /collègue[^]*Relâchez le voyageur[^]*YXTAMBEL/).waitFor()
   await inspect(colleague, '6-colleague')
   await scan(page, passports.clean)
-  await unfoldNotice(page)
+  await unfoldNotice(page, 'Relâchez')
   await expectRelease('.referral-notice')
   await press(page, 'J’ai lu')
 

@@ -119,6 +119,7 @@ test('a suspended entry says release at once, and waits again when it is back in
   await button(same).waitFor()
 
   await world.cluster.vigie('entry', 'withdraw', lead.entry_id, '--reason', 'Mandat levé')
+  await record.getByRole('heading', { name: 'Relâchez le voyageur' }).waitFor()
   await button(another).click()
   await page.getByLabel('Empreintes').check()
   await button('Enregistrer le verdict').click()

@@ -181,7 +181,7 @@ test('an innocent traveller is known at the next post', async () => {
   await findRow(page, 'Autre personne').first().click()
   await page.getByRole('button', { name: 'Mettre hors de cause' }).click()
   await page.getByLabel('Numéros de ses documents').fill('L898902C3')
-  await page.getByLabel('Raison').fill('retenue pour son seul nom')
+  await page.getByRole('textbox', { name: 'Raison' }).fill('retenue pour son seul nom')
   await accessible(page, 'clearance')
   await shot(page, 'clearance', { fullPage: true })
   // The first time nobody can tell whether it was written: it goes out again as the same request.
@@ -203,7 +203,7 @@ test('an innocent traveller is known at the next post', async () => {
   await officer.page.getByText('déjà vérifié et écarté le').waitFor()
   await next(officer.page)
   await page.getByRole('button', { name: 'Révoquer la mise hors de cause' }).click()
-  await page.getByLabel('Raison').fill('à la demande du voyageur')
+  await page.getByRole('textbox', { name: 'Raison' }).fill('à la demande du voyageur')
   const cut = (route) => route.fulfill({ status: 503, contentType: 'application/problem+json', headers: { 'Cache-Control': 'no-store' }, body: '{"status":503,"code":"no_leader"}' })
   await page.route('**/clearance/withdraw', cut)
   await page.getByRole('button', { name: 'Révoquer la mise hors de cause' }).click()

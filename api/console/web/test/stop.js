@@ -17,4 +17,4 @@ export async function chooseInMenu(page, name) {
 }
 
 /** Unfolds the line that tells of another traveller above a result. */
-export const unfoldNotice = (page) => page.locator('.referral-notice').getByRole('button', { expanded: false }).click()
+export const unfoldNotice = (page, name) => page.getByRole('complementary').getByRole('button', { name, expanded: false }).click()

@@ -4,7 +4,7 @@ import { afterEach, test } from 'node:test'
 import { accessible, shot } from './browser.js'
 import { portraits } from './cluster.js'
 import { laptop, phone } from './sizes.js'
-import { another, findRow, findStop, same } from './stop.js'
+import { another, findBanner, findRow, findStop, same } from './stop.js'
 import { makeZone, scan } from './wedge.js'
 import { seated, world } from './world.js'
 
@@ -87,7 +87,9 @@ async function inspect(page, name) {
   for (const size of [laptop, zoomed, phone]) {
     await page.setViewportSize(size)
     await shot(page, `stops-${name}-${size.width}`)
-    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} overflows ${size.width} px`)
+    const wider = await page.evaluate(() => (document.documentElement.scrollWidth <= innerWidth ? [] : [...document.querySelectorAll('*')])
+      .filter((e) => e.getBoundingClientRect().right > innerWidth).map((e) => `${e.tagName} ${e.className}`))
+    assert.deepEqual(wider, [], `${name} overflows ${size.width} px`)
     const warning = page.locator('.warnings .mark:visible').first()
     if (size === zoomed && name.endsWith('today')) await warning.scrollIntoViewIfNeeded()
     await assertInSight(warning, `${name} at ${size.width} px`)
@@ -210,6 +212,7 @@ test('an officer who disputes a confirmation without a link is told to keep the 
   await visit(colleague, 'shift')
   await row.getByText('Gardez le voyageur au poste').waitFor()
   await shot(colleague, 'stops-dissent')
+  await findBanner(office, 'Un agent conteste').waitFor()
   await giveVerdict(office, another, 'Empreintes')
 })
 

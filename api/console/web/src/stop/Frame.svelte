@@ -70,7 +70,7 @@
     article { gap: .4rem; font-size: .92rem; line-height: 1.3; }
     header > :global(.anchor) { margin-inline: calc(-1 * var(--gap)); }
     #record-title { font-size: 1.1rem; }
-    .hint { font-size: .8rem; }
+    .hint, .tags :global(.mark) { font-size: .78rem; }
     article :global(.outcome) { --pad: .6rem; font-size: var(--text-small); }
     article :global(.outcome :is(h1, h3)) { font-size: 1.05rem; }
   }

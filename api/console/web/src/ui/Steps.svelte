@@ -29,6 +29,8 @@
   [aria-current] { color: var(--main); }
   [aria-current] b { border-color: var(--main); background: var(--main); color: var(--on-main); }
   @media (max-width: 36rem) {
+    ol, li { gap: .25rem; }
+    .named { line-height: 1; white-space: normal; }
     li:not(.named) > span { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
   }
 </style>

@@ -32,7 +32,7 @@
   [aria-selected='true'] { box-shadow: inset 0 -3px var(--main); color: var(--main); }
   [role='tabpanel'] { padding-top: var(--gap); }
   @media (max-width: 30rem) {
-    [role='tablist'] { justify-content: space-between; gap: var(--gap); }
-    button { font-size: .8rem; }
+    [role='tablist'] { justify-content: space-between; gap: var(--gap); overflow-x: auto; }
+    button { min-width: min-content; font-size: .8rem; outline-offset: -3px; }
   }
 </style>
