@@ -105,7 +105,7 @@ test('danger and a stolen document stay in sight, and the same traveller’s new
     for (const size of smallest) {
       await page.setViewportSize(size)
       await shot(page, `counter-${name}-${size.height}`)
-      for (const text of ['Peut être armé', ...texts]) await expectUncovered(page, page.locator('.lead').getByText(text))
+      for (const text of ['Peut être armé', ...texts]) await expectUncovered(page, page.locator('.lead .mark', { hasText: text }))
       for (const button of await page.locator('.lead .go button').all()) await expectUncovered(page, button)
     }
   }

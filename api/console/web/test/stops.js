@@ -173,7 +173,7 @@ async function finishThreeStops(isCutOff) {
   assert.deepEqual([traveller.names, comparison], [[innocent.name], undefined])
   await findCard(innocent).click()
   await giveVerdict(office, another, 'Entretien')
-  const dismissal = /^№ \S+\s+DRAZKOVEL MAMADOU[^]*poursuivez le contrôle normal[^]*Personne fichée.: Modou DRAZKOVEL/
+  const dismissal = /^DRAZKOVEL MAMADOU\s+№ \S+[^]*poursuivez le contrôle normal[^]*Personne fichée.: Modou DRAZKOVEL/
   assert.match(await findBand(desk, innocent).innerText(), dismissal)
   await shot(desk, `stops-${link}-8-dismissed`)
   await press(desk, 'J’ai lu')

@@ -58,7 +58,9 @@
       <Icon of={Check} /> {t('verdict.taken', { verdict: nameVerdict(record.awaits ? 'confirmed' : record.status, !!record.document) })}
     </p>
   {/if}
-  {#if form.last?.kept && !session.me?.stamp.connected}<div role="status"><Line tone="warn">{t('verdict.kept')}</Line></div>{/if}
+  {#if form.last?.kept && !record.unsent && !session.me?.stamp.connected}
+    <div role="status"><Line tone="warn">{t('verdict.kept')}</Line></div>
+  {/if}
   {#if compares}<div class="offer" role="group" aria-label={t('verdict.title')}><Verdicts {one} {record} /></div>{/if}
   {#if chosen && !one.isReviewing}
     {#key chosen}<Grounds {one} {record} verdict={chosen} />{/key}
