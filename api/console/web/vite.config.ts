@@ -44,8 +44,8 @@ export default defineConfig({
       // What the first screen needs compresses better in a few files than in twenty.
       output: {
         // The first screen lists the names of all other files, and a hash does not compress.
-        chunkFileNames: 'assets/[hash:6].js',
-        assetFileNames: 'assets/[hash:6][extname]',
+        chunkFileNames: 'assets/[hash:7].js',
+        assetFileNames: 'assets/[hash:7][extname]',
         codeSplitting: {
           groups: [
             { name: 'libraries', tags: ['$initial'], test: /node_modules|\/src\/ui\/theme\.ts/, priority: 1 },

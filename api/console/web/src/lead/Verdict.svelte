@@ -122,8 +122,8 @@
   {:else}
     <div class="offer">
       {#each concealed ? [] : offered.filter((v) => v !== 'possible' || !isDue(form)) as v (v)}
-        <button type="button" aria-pressed={form.verdict === v} aria-disabled={form.sending} aria-keyshortcuts="Alt+{verdicts.indexOf(v) + 1}"
-          onclick={() => choose(v)}>
+        <button type="button" aria-pressed={form.verdict === v} aria-disabled={form.sending}
+          aria-keyshortcuts="Alt+{verdicts.indexOf(v) + 1}" onclick={() => choose(v)}>
           <Icon of={icons[v]} />
           <span>
             {v !== 'possible' ? nameVerdict(v, onDocument) : t('verdict.pass')}

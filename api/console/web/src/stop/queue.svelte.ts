@@ -135,6 +135,7 @@ class Queue {
 
   /** Puts records into the order of their changes, the newest first. */
   take(changed: Adjudication[]) {
+    // eslint-disable-next-line svelte/prefer-svelte-reactivity -- The map lives only during this call.
     const all = new Map((this.records ?? []).map((a) => [a.id, a]))
     const before = new Map(all)
     for (const a of changed) {

@@ -17,7 +17,10 @@ const readTimeout = 20_000
 const day = 24 * 3600 * 1000
 
 /** Days ahead as a date field wants it. */
-export const ahead = (days: number) => new Date(untrack(() => session.nodeNow) + days * day).toISOString().slice(0, 10)
+export function ahead(days: number): string {
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- The date is only written out.
+  return new Date(untrack(() => session.nodeNow) + days * day).toISOString().slice(0, 10)
+}
 
 /** What is typed to have a traveller remembered as another person, or forgotten again. */
 class ClearanceForm {

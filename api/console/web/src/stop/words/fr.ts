@@ -114,7 +114,8 @@ const fr = {
   'clear.forget': 'Révoquer la mise hors de cause',
 
   'reports.why':
-    'Quand quelqu’un se prononce dans un pays sur la fiche d’un autre, le propriétaire de la fiche en est averti. Il en accuse réception dans les 12 heures.',
+    'Quand quelqu’un se prononce dans un pays sur la fiche d’un autre, le propriétaire de la fiche en est averti. ' +
+    'Il en accuse réception dans les 12 heures.',
   'reports.received': 'Reçus : nos fiches à l’étranger',
   'reports.sent': 'Envoyés : les fiches des partenaires ici',
   'reports.officer': 'Agent {officer}, fiche {entry}',
