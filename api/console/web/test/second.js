@@ -6,7 +6,7 @@ import { accessible, fits, shot, sizes } from './browser.js'
 import { Cluster, portraits } from './cluster.js'
 import { chooseInMenu, findRow, findVerdict, openTab } from './stop.js'
 import { enterZone } from './wedge.js'
-import { enter, fr, seated, until, wanted, world } from './world.js'
+import { fr, password, seated, until, wanted, world } from './world.js'
 
 await world.cluster.ensureSecondNode()
 
@@ -266,7 +266,9 @@ test('a verdict outlives the session that it was given in', async () => {
   await page.unroute('**/v1/adjudications')
   // The node has not heard of the new session yet.
   await page.route('**/v1/adjudications', (route) => route.fulfill({ status: 503, contentType: 'application/problem+json', headers: { 'Cache-Control': 'no-store' }, body: '{"status":503,"code":"index_not_reached"}' }), { times: 1 })
-  await enter(page, 'moussa')
+  await page.getByLabel(fr.login, { exact: true }).fill('moussa')
+  await page.getByLabel(fr.password, { exact: true }).fill(password)
+  await page.getByRole('button', { name: fr.signin, exact: true }).click()
   await page.getByText('Transmis à la deuxième ligne').waitFor()
   await context.close()
 })
