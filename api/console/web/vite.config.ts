@@ -45,7 +45,7 @@ export default defineConfig({
       output: {
         // The first screen lists the names of all other files, and a hash does not compress.
         chunkFileNames: 'assets/[hash:7].js',
-        assetFileNames: 'assets/[name]-[hash:6][extname]',
+        assetFileNames: 'assets/[hash:7][extname]',
         codeSplitting: {
           groups: [
             { name: 'libraries', tags: ['$initial'], test: /node_modules|\/src\/ui\/theme\.ts/, priority: 1 },

@@ -22,7 +22,7 @@ test('the header is one line for every role, and the page forbids translation', 
     assert.equal(await page.locator('main').evaluate((main) => main.translate), false)
     await context.setOffline(true)
     await page.getByText('Poste injoignable').waitFor()
-    assert.match(await page.getByRole('banner').getByRole('status').innerText(), /^✕ Poste injoignable depuis [^.]+$/)
+    assert.match(await page.getByRole('banner').getByRole('status').innerText(), /^Poste injoignable depuis [^.]+$/)
     await shot(page, `counter-outage-${role}`)
     await context.close()
   }
@@ -105,7 +105,7 @@ test('danger and a stolen document stay in sight, and the same traveller’s new
     for (const size of smallest) {
       await page.setViewportSize(size)
       await shot(page, `counter-${name}-${size.height}`)
-      for (const text of ['Peut être armé', ...texts]) await expectUncovered(page, page.locator('.lead').getByText(text))
+      for (const text of ['Peut être armé', ...texts]) await expectUncovered(page, page.locator('.lead .mark', { hasText: text }))
       for (const button of await page.locator('.lead .go button').all()) await expectUncovered(page, button)
     }
   }
