@@ -22,6 +22,26 @@ func (s *Store) ExhibitPhotos(own watchlist.Country) ([]watchlist.BlobID, error)
 	})
 }
 
+// BlockedPhotos returns the photos of a partner's entries that are kept beside the list, each with its entry.
+func (v *View) BlockedPhotos(partner watchlist.Country) (map[watchlist.BlobID]watchlist.EntryID, error) {
+	photos := map[watchlist.BlobID]watchlist.EntryID{}
+	for r, err := range v.scanPrefix(bucketScreenedCopies, []byte(partner)) {
+		if err != nil {
+			return nil, err
+		}
+		c, err := decodeAs[watchlist.ScreenedCopy](bucketScreenedCopies, r)
+		if err != nil {
+			return nil, err
+		}
+		if c.Entry != nil {
+			for _, photo := range photosOf(c.Entry) {
+				photos[photo] = c.ID
+			}
+		}
+	}
+	return photos, nil
+}
+
 // photosOf lists the photos of an entry.
 func photosOf(e *watchlist.Entry) (ids []watchlist.BlobID) {
 	for _, f := range e.Faces {
@@ -47,6 +67,13 @@ func Blobs(r Record, own watchlist.Country) (ids []watchlist.BlobID, absent bool
 		if command.Unmarshal(r.Value, &e) == nil {
 			photos(&e)
 		}
+	case bucketScreenedCopies.name:
+		// A bureau would fetch a deleted photo again, and so show its owner which entry is blocked.
+		var c watchlist.ScreenedCopy
+		if command.Unmarshal(r.Value, &c) == nil {
+			photos(c.Entry)
+		}
+		return ids, true
 	case bucketUndo.name:
 		var u Undo
 		if command.Unmarshal(r.Value, &u) == nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"time"
 
 	"vigie/cluster/internal/wait"
@@ -13,7 +14,8 @@ import (
 )
 
 // An owner logs each photo that is fetched, which would tell it when somebody is stopped. So the photos of a partner that goes
-// through this country's bureau are fetched as they are listed, and never because somebody looks.
+// through this country's bureau are fetched as they are listed, and never because somebody looks. That goes for entries that are not in
+// force here too: a photo that is never fetched would show a refusal.
 
 // prefetchSource stands for the partner among the sources of a photo that nobody has asked for.
 const prefetchSource = "prefetch/"
@@ -72,7 +74,11 @@ func (s *Service) listMissingPhotos(partner watchlist.Country) (map[watchlist.Bl
 		return nil, err
 	}
 	defer v.Close()
-	missing := map[watchlist.BlobID]watchlist.EntryID{}
+	missing, err := v.BlockedPhotos(partner)
+	if err != nil {
+		return nil, err
+	}
+	maps.DeleteFunc(missing, func(photo watchlist.BlobID, _ watchlist.EntryID) bool { return s.Blobs.Has(photo) })
 	for r, err := range v.WalkFrom(registry.WalkEntries, string(partner)) {
 		if err != nil || r.Entry.ID.Origin() != partner {
 			return missing, err

@@ -5,6 +5,7 @@ package e2e
 import (
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -69,8 +70,24 @@ func TestE2EPartnerLearnsNothingOfAStop(t *testing.T) {
 			if c.observeOwner(func() { c.decideOn("send", hit) }) == unapproved {
 				t.Error("the comparison does not notice an approved report")
 			}
+			if way == "link" {
+				c.checkRefusedPhotoIsFetched(p, filepath.Join(portraits, "profile-picture-2.jpg"))
+			}
 		})
 	}
+}
+
+// checkRefusedPhotoIsFetched refuses an entry and gives it a new photo. A photo that is never fetched would tell the owner of the refusal.
+func (c *routeCase) checkRefusedPhotoIsFetched(p wanted, file string) {
+	countFetches := func() int { return strings.Count(strings.Join(c.readOwnersAudit(), " "), "photo") }
+	c.decideOn("refuse", p.id)
+	c.awaitNoLead(p)
+	before := countFetches()
+	face := mustJSON(c.t, client.FaceInput{Photo: client.PhotoInput{Image: readFile(c.t, file)}})
+	if r := call(c.t, c.world.owner, 0, "POST", "/v1/entries/"+p.id+"/faces", face); r.status != http.StatusCreated {
+		c.t.Fatalf("add a photo: %d %s", r.status, r.body)
+	}
+	c.deliver("the new photo of the refused entry", func() bool { return countFetches() > before })
 }
 
 func (c *routeCase) checkNoTrace(stop func()) string {
