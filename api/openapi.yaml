@@ -2855,7 +2855,8 @@ paths:
         Each line is handled separately: a line that breaks a rule is rejected and the others are
         written. A line updates the report with its `id`, or else the service's report of that document, and
         the result has that report's id. It changes only what differs from the last line, so it can be sent again.
-        A document whose report a person has withdrawn is rejected with `report_withdrawn`. `dry_run=true` checks
+        It takes nothing from a report that was made by hand. A document whose report a person has withdrawn
+        is rejected with `report_withdrawn`, also for five years after its erasure. `dry_run=true` checks
         everything and writes nothing. The batch can be undone as a whole; its name may also be that
         of a batch of entries.
       x-permission: documents.write
@@ -9773,7 +9774,7 @@ components:
         expiry: {$ref: '#/components/schemas/PartialDate'}
         reference: {type: string, minLength: 1, maxLength: 200, description: 'Of the report, such as a police file. Not a name.'}
         keep_until: {type: string, format: date-time, description: 'The report counts no more from then on, on every node.'}
-        releasable_to: {type: array, maxItems: 60, description: 'The countries that the sharing policy may pass the report on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
+        releasable_to: {type: array, maxItems: 60, x-omitempty: false, x-omitzero: true, description: 'The countries that the sharing policy may pass the report on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
         specimen: {type: boolean, default: false}
     Report:
       type: object
@@ -9832,6 +9833,14 @@ components:
         line: {type: integer, minimum: 1, description: 'The line of the source file.'}
         id: {$ref: '#/components/schemas/EntryId'}
         report: {$ref: '#/components/schemas/ReportInput'}
+        fields: {$ref: '#/components/schemas/ReportFields'}
+    ReportFields:
+      description: |
+        The fields of `report` that the register itself states. The others only complete a new report. By default these are all,
+        except an `expiry` or `releasable_to` that is left out. The document's type, issuer and numbers always count.
+      type: array
+      maxItems: 16
+      items: {type: string, pattern: '^(type|number|number_to|issuer|status|reported|expiry|reference|keep_until|releasable_to|specimen)$'}
     ObjectKind: {type: string, enum: [boat, vehicle, phone]}
     LinkedObject:
       description: A boat, vehicle or phone. It is never evidence of who somebody is.
@@ -11615,7 +11624,7 @@ components:
       required: [pointer, code, detail]
       properties:
         pointer: {type: string, description: 'The part of the request that it is about.'}
-        code: {type: string, description: '`minor`: the person is a minor. `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `still_listed`: another entry has this person and case. `decision_kept`: a person has changed this value, and the line only repeats the old one. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer raises leads on its name alone.'}
+        code: {type: string, description: '`minor`: the person is a minor. `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `still_listed`: another entry has this person and case. `decision_kept`: a person has entered another value, which stays. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer raises leads on its name alone.'}
         detail: {type: string}
     FaceWritten:
       type: object
@@ -11715,7 +11724,7 @@ components:
     ListLine:
       description: |
         A line that can be written, with `entry`, `review` or `report`. Pictures in the file are the entry's `faces`. Send
-        `source` on with it, and `id`, `revision` and `update`, which it may have when it updates an entry.
+        `source` on with it, and `id`, `revision` and `update`, which it may have when it updates an entry. Send `fields` on with a `report`.
       type: object
       additionalProperties: false
       required: [line]
@@ -11726,6 +11735,7 @@ components:
         source: {$ref: '#/components/schemas/EntrySource'}
         entry: {$ref: '#/components/schemas/EntryInput'}
         report: {$ref: '#/components/schemas/ReportInput'}
+        fields: {$ref: '#/components/schemas/ReportFields'}
         update: {$ref: '#/components/schemas/LineUpdate'}
         review: {$ref: '#/components/schemas/LineReview'}
         photo_files: {type: array, description: 'For the caller to add to `faces`.', items: {type: string}}
@@ -11937,6 +11947,7 @@ components:
         releasable_to: {type: array, items: {$ref: '#/components/schemas/Country'}}
         review_by: {type: string, format: date-time}
     PlanStep:
+      description: A row with the code of one of the caller's entries has the `names` and `births` that are stored.
       type: object
       additionalProperties: false
       required: [line, row, outcome]
@@ -11966,6 +11977,9 @@ components:
         id: {type: string}
         code: {type: string}
         column: {type: string}
+        entry_id: {type: string, description: 'With `maybe_listed`, the entry whose person the line may be. The answer true to `id` updates it.'}
+        entry_name: {type: string, description: 'The name in that entry.'}
+        other_id: {type: string, description: 'With `maybe_listed`, the answer true to this id lists the line as somebody else.'}
         text: {type: string, description: 'The words of the file that raise it.'}
         detail: {type: string}
         lines: {type: array, items: {type: integer}}
@@ -11980,6 +11994,19 @@ components:
         end: {$ref: '#/components/schemas/EndKind'}
         review_by: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
+        person: {$ref: '#/components/schemas/NamedPerson'}
+
+    NamedPerson:
+      description: |
+        Whom a row or an entry is about. A line with a `revision` that names somebody else than its entry is rejected with
+        `other_person`. In a review, these are the sheet's cells, and one that is empty or damaged is not compared.
+      type: object
+      additionalProperties: false
+      x-go-type-skip-optional-pointer: false
+      properties:
+        name: {type: string, maxLength: 200}
+        birth: {type: string, maxLength: 200}
+        case_reference: {type: string, maxLength: 200}
 
     LineUpdate:
       description: Makes a line change only some fields of the entry with its `id`. Photos are added only to an entry without any.
@@ -12019,6 +12046,10 @@ components:
         own_case: {type: boolean, description: 'The file gives the reference; it is no default for all lines.'}
         state: {type: string, pattern: '^(closed|held|rejected)$', description: 'For a line that is not to be written.'}
         ending: {type: string, pattern: '^(executed|lifted|mistaken|expired)$', description: 'The kind that a closed line states.'}
+        answer:
+          description: Answers `maybe_listed`. It is `other`, or the last 12 characters of the id of the person's entry.
+          type: string
+          maxLength: 12
         source_keys: {type: array, maxItems: 100, description: 'The ids in another service''s list.', items: {type: string, maxLength: 200}}
     RecognitionRequest:
       type: object
@@ -12039,11 +12070,13 @@ components:
         line: {type: integer}
         entry: {$ref: '#/components/schemas/EntryId'}
         revision: {type: integer, format: int64}
+        name: {type: string, description: 'With `maybe_listed`, the name in the entry.'}
         merged_rows: {type: integer, description: 'On one line of a merged entry whose rows are all in the file, their number.'}
         relation:
           description: |
             `edition` where the line may update the entry, else `listed`, `withdrawn` or `merged`. A line of another case makes a new
             entry. It is `other_warrant` if it has a document of the entry, `other_case` if not, and `new_case` if that was withdrawn.
+            A line is `maybe_listed`, and must wait for an `answer`, if it may be the person of an entry that the file no longer has.
           type: string
     Recognition:
       type: object
@@ -12158,6 +12191,7 @@ components:
         rejected: {type: integer}
         results: {type: array, items: {$ref: '#/components/schemas/ImportResult'}}
     ImportResult:
+      description: For a line with a `revision`, `person` is the stored one, if the entry is the caller's.
       type: object
       additionalProperties: false
       required: [line, outcome]
@@ -12171,6 +12205,7 @@ components:
         changes: {type: array, description: 'How the line differs from its entry.', items: {$ref: '#/components/schemas/FieldChange'}}
         warnings: {type: array, items: {$ref: '#/components/schemas/Warning'}}
         successor: {type: string, description: 'The id of the entry under which the person is still listed in this case.'}
+        person: {$ref: '#/components/schemas/NamedPerson'}
     UndoReport:
       type: object
       additionalProperties: false

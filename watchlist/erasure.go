@@ -32,6 +32,7 @@ func (r *ReportedDocument) Ended(now int64) bool { return r.Withdrawn || r.KeepU
 const KeepTakenOff int64 = 1826 * 24 * 3600 * 1000
 
 // TakenOff holds keyed digests of a withdrawn and erased entry, by which later editions of its list recognise the person's row.
+// For a reported document that was found, Entry is the report's id.
 type TakenOff struct {
 	Entry   EntryID  `cbor:"1,keyasint"`
 	Digests []uint64 `cbor:"2,keyasint"`

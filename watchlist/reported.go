@@ -2,6 +2,7 @@ package watchlist
 
 import (
 	"fmt"
+	"strings"
 
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/frozen"
@@ -211,4 +212,11 @@ func (f *DocumentFinding) Notice() Advice {
 // String names the report without anything of the document.
 func (r *ReportedDocument) String() string {
 	return fmt.Sprintf("report %s, revision %d", r.ID, r.Revision)
+}
+
+// IdentifyDocument returns what tells one owner's reported documents apart. A spreadsheet may have dropped leading zeros. Digests of it
+// are stored, so it must never change.
+func (r *ReportedDocument) IdentifyDocument() string {
+	strip := func(number string) string { return strings.TrimLeft(docnum.Normalise(number), "0") }
+	return strings.Join([]string{string(r.Issuer), r.Type, strip(r.Number), strip(r.NumberTo)}, "\n")
 }

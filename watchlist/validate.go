@@ -71,12 +71,21 @@ func (c *checker) text(ptr, s string, max int, required bool) {
 // and joiners of words. The zero-width joiner and non-joiner, which Arabic script
 // and N'Ko need, pass, and so do the direction marks.
 func (c *checker) visible(ptr, s string) {
-	hidden := func(r rune) bool {
-		return r >= 0x202A && r <= 0x202E || r >= 0x2066 && r <= 0x2069 || r == 0x200B || r == 0x2060 || r == 0xFEFF
-	}
-	if strings.IndexFunc(s, hidden) >= 0 {
+	if strings.ContainsFunc(s, isHidden) {
 		c.add(ptr, "control_character", "invisible characters that reorder or split a name are not allowed")
 	}
+}
+
+func isHidden(r rune) bool {
+	return r >= 0x202A && r <= 0x202E || r >= 0x2066 && r <= 0x2069 || r == 0x200B || r == 0x2060 || r == 0xFEFF
+}
+
+// DropHidden returns a name as a search reads it, without the invisible characters that no entry may have.
+func DropHidden(name string) string {
+	if !strings.ContainsFunc(name, isHidden) {
+		return name
+	}
+	return string(slices.DeleteFunc([]rune(name), isHidden))
 }
 
 func oneOf[T comparable](c *checker, ptr string, v T, allowed ...T) {

@@ -6073,18 +6073,22 @@ type ImportRequest struct {
 	Lines []ImportLine `json:"lines"`
 }
 
-// ImportResult defines model for ImportResult.
+// ImportResult For a line with a `revision`, `person` is the stored one, if the entry is the caller's.
 type ImportResult struct {
 	// Changes How the line differs from its entry.
 	Changes []FieldChange `json:"changes,omitempty,omitzero"`
 
 	// Code Why it was rejected.
-	Code     string              `json:"code,omitempty,omitzero"`
-	Errors   []FieldProblem      `json:"errors,omitempty,omitzero"`
-	Id       EntryId             `json:"id,omitempty,omitzero"`
-	Line     int                 `json:"line"`
-	Outcome  ImportResultOutcome `json:"outcome"`
-	Revision int64               `json:"revision,omitempty,omitzero"`
+	Code    string              `json:"code,omitempty,omitzero"`
+	Errors  []FieldProblem      `json:"errors,omitempty,omitzero"`
+	Id      EntryId             `json:"id,omitempty,omitzero"`
+	Line    int                 `json:"line"`
+	Outcome ImportResultOutcome `json:"outcome"`
+
+	// Person Whom a row or an entry is about. A line with a `revision` that names somebody else than its entry is rejected with
+	// `other_person`. In a review, these are the sheet's cells, and one that is empty or damaged is not compared.
+	Person   *NamedPerson `json:"person,omitempty"`
+	Revision int64        `json:"revision,omitempty,omitzero"`
 
 	// Successor The id of the entry under which the person is still listed in this case.
 	Successor string    `json:"successor,omitempty,omitzero"`
@@ -6367,7 +6371,11 @@ type LineReview struct {
 	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
 	End       EndKind   `json:"end,omitempty,omitzero"`
 	ExpiresAt time.Time `json:"expires_at,omitempty,omitzero"`
-	ReviewBy  time.Time `json:"review_by,omitempty,omitzero"`
+
+	// Person Whom a row or an entry is about. A line with a `revision` that names somebody else than its entry is rejected with
+	// `other_person`. In a review, these are the sheet's cells, and one that is empty or damaged is not compared.
+	Person   *NamedPerson `json:"person,omitempty"`
+	ReviewBy time.Time    `json:"review_by,omitempty,omitzero"`
 }
 
 // LineUpdate Makes a line change only some fields of the entry with its `id`. Photos are added only to an entry without any.
@@ -6512,19 +6520,32 @@ type ListHold struct {
 	Code   string `json:"code"`
 	Column string `json:"column,omitempty,omitzero"`
 	Detail string `json:"detail"`
-	Id     string `json:"id"`
-	Lines  []int  `json:"lines"`
+
+	// EntryId With `maybe_listed`, the entry whose person the line may be. The answer true to `id` updates it.
+	EntryId string `json:"entry_id,omitempty,omitzero"`
+
+	// EntryName The name in that entry.
+	EntryName string `json:"entry_name,omitempty,omitzero"`
+	Id        string `json:"id"`
+	Lines     []int  `json:"lines"`
+
+	// OtherId With `maybe_listed`, the answer true to this id lists the line as somebody else.
+	OtherId string `json:"other_id,omitempty,omitzero"`
 
 	// Text The words of the file that raise it.
 	Text string `json:"text,omitempty,omitzero"`
 }
 
 // ListLine A line that can be written, with `entry`, `review` or `report`. Pictures in the file are the entry's `faces`. Send
-// `source` on with it, and `id`, `revision` and `update`, which it may have when it updates an entry.
+// `source` on with it, and `id`, `revision` and `update`, which it may have when it updates an entry. Send `fields` on with a `report`.
 type ListLine struct {
 	Entry EntryInput `json:"entry,omitempty,omitzero"`
-	Id    EntryId    `json:"id,omitempty,omitzero"`
-	Line  int        `json:"line"`
+
+	// Fields The fields of `report` that the register itself states. The others only complete a new report. By default these are all,
+	// except an `expiry` or `releasable_to` that is left out. The document's type, issuer and numbers always count.
+	Fields ReportFields `json:"fields,omitempty,omitzero"`
+	Id     EntryId      `json:"id,omitempty,omitzero"`
+	Line   int          `json:"line"`
 
 	// PhotoFiles For the caller to add to `faces`.
 	PhotoFiles []string `json:"photo_files,omitempty,omitzero"`
@@ -6554,8 +6575,12 @@ type ListMatch struct {
 	// MergedRows On one line of a merged entry whose rows are all in the file, their number.
 	MergedRows int `json:"merged_rows,omitempty,omitzero"`
 
+	// Name With `maybe_listed`, the name in the entry.
+	Name string `json:"name,omitempty,omitzero"`
+
 	// Relation `edition` where the line may update the entry, else `listed`, `withdrawn` or `merged`. A line of another case makes a new
 	// entry. It is `other_warrant` if it has a document of the entry, `other_case` if not, and `new_case` if that was withdrawn.
+	// A line is `maybe_listed`, and must wait for an `answer`, if it may be the person of an entry that the file no longer has.
 	Relation string `json:"relation"`
 	Revision int64  `json:"revision"`
 }
@@ -6730,6 +6755,8 @@ type ListedClearance struct {
 
 // ListedPerson defines model for ListedPerson.
 type ListedPerson struct {
+	// Answer Answers `maybe_listed`. It is `other`, or the last 12 characters of the id of the person's entry.
+	Answer        string   `json:"answer,omitempty,omitzero"`
 	Birth         string   `json:"birth,omitempty,omitzero"`
 	CaseReference string   `json:"case_reference,omitempty,omitzero"`
 	Documents     []string `json:"documents,omitempty,omitzero"`
@@ -7321,6 +7348,14 @@ type NameFamily struct {
 	// Provenance Who says that the spellings are one name: own, documented or doubtful for built-in families, the source that was given for the others.
 	Provenance string           `json:"provenance"`
 	Spellings  []FamilySpelling `json:"spellings"`
+}
+
+// NamedPerson Whom a row or an entry is about. A line with a `revision` that names somebody else than its entry is rejected with
+// `other_person`. In a review, these are the sheet's cells, and one that is empty or damaged is not compared.
+type NamedPerson struct {
+	Birth         string `json:"birth,omitempty,omitzero"`
+	CaseReference string `json:"case_reference,omitempty,omitzero"`
+	Name          string `json:"name,omitempty,omitzero"`
 }
 
 // NewPassword At least 12 characters.
@@ -8069,7 +8104,7 @@ type PhotoVerdict struct {
 	Use PhotoUse `json:"use"`
 }
 
-// PlanStep defines model for PlanStep.
+// PlanStep A row with the code of one of the caller's entries has the `names` and `births` that are stored.
 type PlanStep struct {
 	Action    Action     `json:"action,omitempty,omitzero"`
 	Births    []Birth    `json:"births,omitempty,omitzero"`
@@ -8824,9 +8859,16 @@ type Report struct {
 	WithdrawnReason string       `json:"withdrawn_reason,omitempty,omitzero"`
 }
 
+// ReportFields The fields of `report` that the register itself states. The others only complete a new report. By default these are all,
+// except an `expiry` or `releasable_to` that is left out. The document's type, issuer and numbers always count.
+type ReportFields = []string
+
 // ReportImportLine defines model for ReportImportLine.
 type ReportImportLine struct {
-	Id EntryId `json:"id,omitempty,omitzero"`
+	// Fields The fields of `report` that the register itself states. The others only complete a new report. By default these are all,
+	// except an `expiry` or `releasable_to` that is left out. The document's type, issuer and numbers always count.
+	Fields ReportFields `json:"fields,omitempty,omitzero"`
+	Id     EntryId      `json:"id,omitempty,omitzero"`
 
 	// Line The line of the source file.
 	Line int `json:"line"`
@@ -8860,7 +8902,7 @@ type ReportInput struct {
 	Reference string `json:"reference"`
 
 	// ReleasableTo The countries that the sharing policy may pass the report on to. The field hides nothing from this cluster's own users.
-	ReleasableTo []Country `json:"releasable_to,omitempty,omitzero"`
+	ReleasableTo []Country `json:"releasable_to,omitzero"`
 
 	// Reported YYYY, YYYY-MM or YYYY-MM-DD.
 	Reported PartialDate `json:"reported"`
@@ -10215,7 +10257,7 @@ type VerdictTaken struct {
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `minor`: the person is a minor. `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `still_listed`: another entry has this person and case. `decision_kept`: a person has changed this value, and the line only repeats the old one. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer raises leads on its name alone.
+	// Code `minor`: the person is a minor. `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `still_listed`: another entry has this person and case. `decision_kept`: a person has entered another value, which stays. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer raises leads on its name alone.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 

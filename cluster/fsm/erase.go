@@ -111,6 +111,9 @@ func (s *step) eraseReport(id watchlist.ReportID, reason string) (command.Result
 	if err := s.publish(record{report: d}); err != nil {
 		return r, err
 	}
+	if err := s.keepReportDigests(d); err != nil {
+		return r, err
+	}
 	if err := s.tx.DropReport(id); err != nil {
 		return r, err
 	}

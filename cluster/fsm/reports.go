@@ -86,9 +86,12 @@ func (s *step) putReport(p *command.ReportItem, batch watchlist.BatchID) (comman
 	}
 	s.stampCorrectedReport(r, old)
 	if batch != "" {
-		if err := s.noteReportUndo(batch, r, old); err != nil {
-			return command.Result{}, err
-		}
+		err = s.noteReportUndo(batch, r, old)
+	} else if old == nil {
+		err = s.noteUnsentReport(r)
+	}
+	if err != nil {
+		return command.Result{}, err
 	}
 	return command.Result{Code: command.OK, Report: r.ID, Revision: r.Revision}, s.writeReport(r)
 }

@@ -44,6 +44,16 @@ func (s *step) mayNoteSent(sent watchlist.SentVersion) (bool, error) {
 	return !isForeign && owner.Country == s.setup.origin.Country && sent.Revision <= revision, err
 }
 
+// noteUnsentReport notes that a person has made a report, so that no register takes its values for its own.
+func (s *step) noteUnsentReport(r *watchlist.ReportedDocument) error {
+	if s.reader < command.RegistersReader {
+		return nil
+	}
+	first := r.Clone()
+	first.ID = ""
+	return s.tx.PutSentVersion(watchlist.SentVersion{Item: watchlist.EntryID(r.ID), Revision: 1, Report: first})
+}
+
 // undoSentReport forgets what an undone batch has sent of a report. If the batch made the report, it notes that nobody has found the
 // document, so that a later import may report it again.
 func (s *step) undoSentReport(u registry.ReportUndo) error {

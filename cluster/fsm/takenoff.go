@@ -33,10 +33,31 @@ func (s *step) keepDigests(e *watchlist.Entry) error {
 	if s.reader >= command.StopsReader {
 		digests = takenoff.Digest(key, e, history, parts)
 	}
-	if err := s.tx.PutTakenOff(watchlist.TakenOff{Entry: e.ID, Digests: digests}); err != nil {
+	return s.putDigests(e.ID, digests)
+}
+
+// keepReportDigests is keepDigests for a reported document.
+func (s *step) keepReportDigests(r *watchlist.ReportedDocument) error {
+	if s.reader < command.RegistersReader {
+		return nil
+	}
+	id := watchlist.EntryID(r.ID)
+	sent, err := s.tx.SentVersions(id)
+	if err != nil {
 		return err
 	}
-	return s.queue(s.now+watchlist.KeepTakenOff, registry.DueTakenOff, []byte(e.ID))
+	key, err := s.loadDigestKey()
+	if digests := takenoff.DigestFound(key, r, sent); err == nil && len(digests) > 0 {
+		return s.putDigests(id, digests)
+	}
+	return err
+}
+
+func (s *step) putDigests(id watchlist.EntryID, digests []uint64) error {
+	if err := s.tx.PutTakenOff(watchlist.TakenOff{Entry: id, Digests: digests}); err != nil {
+		return err
+	}
+	return s.queue(s.now+watchlist.KeepTakenOff, registry.DueTakenOff, []byte(id))
 }
 
 // loadDigestKey returns the key of the digests, and makes it on first use. The state machine can't draw random bytes, so the key

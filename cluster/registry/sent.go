@@ -8,10 +8,11 @@ func sentKey(x watchlist.SentVersion) []byte {
 
 // SentVersions lists what senders have sent of an entry or a reported document, the oldest first.
 func (s *Store) SentVersions(item watchlist.EntryID) ([]watchlist.SentVersion, error) {
-	return read(s, func(v *View) ([]watchlist.SentVersion, error) { return v.sentVersions(item) })
+	return read(s, func(v *View) ([]watchlist.SentVersion, error) { return v.SentVersions(item) })
 }
 
-func (v *View) sentVersions(item watchlist.EntryID) ([]watchlist.SentVersion, error) {
+// SentVersions returns what was sent of an item, by sender and revision.
+func (v *View) SentVersions(item watchlist.EntryID) ([]watchlist.SentVersion, error) {
 	return allWithPrefix[watchlist.SentVersion](v, bucketSentVersions, []byte(item+"/"))
 }
 
@@ -22,7 +23,7 @@ func (t *Tx) PutSentVersion(x watchlist.SentVersion) error {
 
 // DropSentVersions deletes the versions of an item from a revision on.
 func (t *Tx) DropSentVersions(item watchlist.EntryID, from uint64) error {
-	all, err := t.sentVersions(item)
+	all, err := t.SentVersions(item)
 	for _, x := range all {
 		if err == nil && x.Revision >= from {
 			err = t.dropAny(bucketSentVersions, sentKey(x))

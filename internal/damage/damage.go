@@ -40,6 +40,7 @@ var (
 	number     = regexp.MustCompile(`^\+?\d[\d ]*([.,]\d+)?$`)
 	scientific = regexp.MustCompile(`^\d([.,]\d+)?[Ee]\+\d+$`)
 	likeADate  = regexp.MustCompile(`^\d+[/.-]\d+([/.-]\d+)?$`)
+	dayNumber  = regexp.MustCompile(`^\d{5}$`)
 	wholeDate  = regexp.MustCompile(`^(\d\d?[/.]\d\d?[/.](\d\d){1,2}|\d{4}-\d\d-\d\d)$`)
 	namedMonth = regexp.MustCompile(`(?i)^(\d+[ /-])?(jan|f[eé][bv]|mar|a[pbv]r|ma[iy]|ju[inl]|a[uog]|se[pt]|o[cu]t|nov|d[eé][cz])` +
 		`\pL*\.?([ /-]\d+)?$`)
@@ -48,6 +49,11 @@ var (
 // IsRetyped reports whether text is what becomes of sound when a spreadsheet takes it for a number or a date.
 func IsRetyped(text, sound string) bool {
 	return text != sound && text != "" && (number.MatchString(sound) && isRounded(text, sound) || isTakenForDate(text, sound))
+}
+
+// IsDayNumber reports whether text may be the number of the day for which a spreadsheet has taken sound.
+func IsDayNumber(text, sound string) bool {
+	return dayNumber.MatchString(text) && likeADate.MatchString(sound)
 }
 
 func isRounded(text, sound string) bool {

@@ -3,6 +3,7 @@ package entryrow
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 	"sync"
 	"unique"
@@ -120,4 +121,34 @@ func (o Order) Update(sorted, gone, added []*Row) []*Row {
 		sorted = sorted[at:]
 	}
 	return slices.DeleteFunc(append(out, sorted...), func(r *Row) bool { return isGone[r] })
+}
+
+// FindByName returns the rows of a full name, among rows in the order ByName.
+func FindByName(sorted []*Row, full string) (found []*Row) {
+	// The key begins with the surname, which may be any run of the name's words.
+	words := strings.Fields(full)
+	keys := []string{foldSurnameFirst(watchlist.Name{Full: full})}
+	for from := range words {
+		for to := from + 1; to <= len(words); to++ {
+			keys = append(keys, foldSurnameFirst(watchlist.Name{Full: full, Surname: strings.Join(words[from:to], " ")}))
+		}
+	}
+	for _, key := range slices.Compact(slices.Sorted(slices.Values(keys))) {
+		found = append(found, findByKey(sorted, key, (*Row).Name)...)
+	}
+	return found
+}
+
+// FindByCase returns the rows of a case, among rows in the order ByCase. The caller must not change the slice.
+func FindByCase(sorted []*Row, reference string) []*Row {
+	return findByKey(sorted, foldNumbered(reference), (*Row).Case)
+}
+
+func findByKey(sorted []*Row, key string, getKey func(*Row) string) []*Row {
+	if key == "" {
+		return nil
+	}
+	from := sort.Search(len(sorted), func(i int) bool { return getKey(sorted[i]) >= key })
+	to := sort.Search(len(sorted), func(i int) bool { return getKey(sorted[i]) > key })
+	return sorted[from:to]
 }

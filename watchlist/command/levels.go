@@ -150,6 +150,9 @@ const (
 	CasesReader uint16 = 14
 	// RatingsReader is the feature level from which stored photos get their unified quality score.
 	RatingsReader uint16 = 14
+	// RegistersReader is the feature level from which a report tells that a person has made it, and a found document is remembered
+	// after its erasure.
+	RegistersReader uint16 = 14
 	// RestoresReader is the feature level from which a restore marks the decisions that it may have lost, and edge posts return them.
 	RestoresReader uint16 = 14
 )

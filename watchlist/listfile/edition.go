@@ -14,6 +14,8 @@ func NameList(name string) string { return cell.Fold(strings.TrimSpace(name)) }
 
 // Identity is what a node needs to find the entry of a line's person. It is the contract's ListedPerson.
 type Identity struct {
+	// Answer is AnswerOther, or the end of the id of the entry that somebody has said to be this person's, or "".
+	Answer        string
 	Birth         string
 	CaseReference string
 	Documents     []string
@@ -31,18 +33,22 @@ type Identity struct {
 	State string
 }
 
+// cutShort returns as much of a text as a node takes for a name, a number or a case.
+func cutShort(text string) string {
+	return strings.ToValidUTF8(text[:min(len(text), watchlist.MaxShort)], "")
+}
+
 // IdentityOf returns the identity of an entry.
 func IdentityOf(e *watchlist.Entry) Identity {
-	cut := func(text string) string { return strings.ToValidUTF8(text[:min(len(text), watchlist.MaxShort)], "") }
-	id := Identity{CaseReference: cut(e.CaseReference), Father: cut(e.Parents.Father), Mother: cut(e.Parents.Mother)}
+	id := Identity{CaseReference: cutShort(e.CaseReference), Father: cutShort(e.Parents.Father), Mother: cutShort(e.Parents.Mother)}
 	if len(e.Names) > 0 {
-		id.Name = cut(e.Names[0].Full)
+		id.Name = cutShort(e.Names[0].Full)
 	}
 	if len(e.Births) > 0 {
 		id.Birth = e.Births[0].From.String()
 	}
 	for _, d := range e.Documents[:min(len(e.Documents), watchlist.MaxDocuments)] {
-		id.Documents = append(id.Documents, cut(d.Number))
+		id.Documents = append(id.Documents, cutShort(d.Number))
 	}
 	return id
 }
@@ -55,7 +61,7 @@ func (l *List) Identities() []Identity {
 			continue
 		}
 		id := IdentityOf(s.Person)
-		id.Line, id.OwnCase = s.Line, s.hasOwnCase
+		id.Line, id.OwnCase, id.Answer = s.Line, s.hasOwnCase, s.entryAnswer
 		id.State, id.Ending = stateViews[s.state].line, string(s.ending)
 		all = append(all, id)
 	}
@@ -88,9 +94,11 @@ type Match struct {
 	Line  int
 	// MergedRows is set on one line of a merged entry whose rows are all in the file, and counts them.
 	MergedRows int
+	// Name is the entry's, with MaybeListed.
+	Name string
 	// Relation is "edition" where the line may update the entry, "listed" where it may not, "withdrawn", or "merged" where the match
 	// only brings MergedRows. A line of another case is "other_warrant" if it has a document of the entry, "other_case" if it has
-	// not, and "new_case" if the entry was withdrawn.
+	// not, and "new_case" if the entry was withdrawn. See also MaybeListed.
 	Relation string
 	Revision int64
 }
@@ -118,6 +126,8 @@ func (l *List) ApplyMatches(matches []Match) {
 				Line: r.Line, Code: m.Relation,
 				Detail: "entry " + m.Entry + " of this name was withdrawn under another case: check that this row is a new warrant",
 			})
+		case MaybeListed:
+			l.askOfVanished(s, m)
 		case "withdrawn":
 			if s.state == stateNew {
 				l.askOfWithdrawn(s, r, watchlist.EntryID(m.Entry))

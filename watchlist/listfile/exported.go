@@ -58,8 +58,8 @@ func (l *List) openExportedTable(book *sheet.Book, opt *Options) (iter.Seq2[*Rec
 		return nil, nil
 	}
 	l.describeExportedTable(book)
-	if limit := cmp.Or(opt.MaxRows, roster.DefaultMaxRows); len(l.exported.Body) > limit {
-		return nil, sheet.TooLargeError{Detail: fmt.Sprintf("the file has more than %d rows: split it", limit)}
+	if err := checkRowCount(len(l.exported.Body), opt); err != nil {
+		return nil, err
 	}
 	var dated []int
 	for _, key := range []string{"births", "issued", "review_by", "expires_at"} {
@@ -68,6 +68,14 @@ func (l *List) openExportedTable(book *sheet.Book, opt *Options) (iter.Seq2[*Rec
 	opt.Order = cmp.Or(opt.Order, field.SettleOrder(l.exported.Body, opt.Today, dated...))
 	l.exported.Dates = cell.Dates{Order: opt.Order, Today: opt.Today}
 	return l.readExportedRows(l.exported.Rows(), opt)
+}
+
+// checkRowCount refuses a table of Vigie's own with too many rows. The reader of the file leaves room for titles, so it lets some pass.
+func checkRowCount(rows int, opt *Options) error {
+	if limit := cmp.Or(opt.MaxRows, roster.DefaultMaxRows); rows > limit {
+		return sheet.TooLargeError{Detail: fmt.Sprintf("the file has more than %d rows: split it", limit)}
+	}
+	return nil
 }
 
 // describeExportedTable says how the table is read, and names what is not.

@@ -168,6 +168,7 @@ func readEntryList(file []byte, opt Options) (*List, error) {
 		list.Warnings = append(list.Warnings, Doubts(list.Records)...)
 	}
 	list.countMentions()
+	list.readVanishedAnswers()
 	list.settlePlan()
 	return list, nil
 }
@@ -234,6 +235,7 @@ func ReadReports(file []byte, opt Options, keepUntil time.Time) (*List, error) {
 	}
 	lineOf := map[[4]string]int{}
 	list.Reports, err = CheckLines(reports, &list.Lines, &list.Problems, func(r *Report) []Problem {
+		r.Fields = r.listFields()
 		defaults.apply(r)
 		if problems := r.Check(opt.Today, keepUntil); len(problems) > 0 {
 			return problems

@@ -57,6 +57,8 @@ type Step struct {
 	keptTexts []string
 	columns   []roster.Column
 	stated    field.Patch
+	// entryAnswer is Identity.Answer.
+	entryAnswer string
 	// answers are those about the row that its source may remember.
 	answers []keptAnswer
 }
@@ -71,6 +73,11 @@ type Hold struct {
 	Text   string `json:"text,omitempty"`
 	Detail string `json:"detail"`
 	Lines  []int  `json:"lines"`
+	// With the code MaybeListed, Entry and EntryName are of the entry that an answer to ID updates. An answer to OtherID lists the row as
+	// somebody else.
+	Entry     string `json:"entry_id,omitempty"`
+	EntryName string `json:"entry_name,omitempty"`
+	OtherID   string `json:"other_id,omitempty"`
 }
 
 // linesPerPart is more than the rows of any sheet.

@@ -109,16 +109,20 @@ func (r *Record) deriveFields() {
 	e := &r.Entry
 	e.Status = cmp.Or(e.Status, watchlist.StatusActive)
 	deriveNames(e)
+	for _, text := range []*string{&e.Parents.Father, &e.Parents.Mother, &e.Contact} {
+		*text = watchlist.DropHidden(*text)
+	}
 	for i := range e.Documents {
 		e.Documents[i].Number = docnum.Digits(e.Documents[i].Number)
 	}
 	e.ReviewBy = cmp.Or(e.ReviewBy, e.ExpiresAt)
 }
 
-// deriveNames gives each name its kind and its full form.
+// deriveNames gives each name its kind and its full form, without the invisible characters that come with pasted text.
 func deriveNames(e *watchlist.Entry) {
 	for i := range e.Names {
 		n := &e.Names[i]
+		n.Full, n.Given, n.Surname = watchlist.DropHidden(n.Full), watchlist.DropHidden(n.Given), watchlist.DropHidden(n.Surname)
 		if n.Kind == "" {
 			n.Kind = watchlist.NameAlias
 			if i == 0 {

@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"errors"
 	"iter"
+	"slices"
 	"strings"
 	"time"
 
 	"vigie/watchlist"
 	"vigie/watchlist/country"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/roster"
 )
 
 // Report is one reported document to be written, as read from one line.
@@ -18,6 +20,33 @@ type Report struct {
 	Line int
 	// Document has everything but ID, Origin, Revision and stamps.
 	Document watchlist.ReportedDocument
+	// Fields are those of the API's ReportInput that the file itself states. The others only complete a new report.
+	Fields []string
+
+	// columns are those of the row's own table. The sheets of a workbook may have different ones.
+	columns []roster.Column
+}
+
+// listFields returns Fields, before the report gets its defaults. An empty cell states that an optional field has no value.
+func (r *Report) listFields() []string {
+	d, fields := &r.Document, []string{"number"}
+	add := func(field string, isStated bool) {
+		if isStated {
+			fields = append(fields, field)
+		}
+	}
+	add("status", d.Status != "")
+	add("reported", !d.Reported.IsZero())
+	add("reference", d.Reference != "")
+	add("keep_until", d.KeepUntil != 0)
+	add("expiry", !d.Expiry.IsZero() || r.hasColumn(roster.DocumentExpiry))
+	add("releasable_to", d.ReleasableTo != nil || r.hasColumn(roster.ReleasableTo))
+	add("specimen", d.Specimen || r.hasColumn(roster.Specimen))
+	return fields
+}
+
+func (r *Report) hasColumn(field roster.Field) bool {
+	return slices.ContainsFunc(r.columns, func(c roster.Column) bool { return c.Field == field })
 }
 
 // jsonReport is a report with dates as text, as JSON lines have it.

@@ -13,7 +13,15 @@ import (
 type Review struct {
 	End         watchlist.EndKind
 	Next, Until time.Time
+	// Person is whom the row names, for the node to compare with the entry of the row's code.
+	Person NamedPerson
 }
+
+// CodeOtherPerson is the code of a node's refusal of a row that is about somebody else than the entry of its code.
+const CodeOtherPerson = "other_person"
+
+// NamedPerson says whom a row is about. It is the contract's NamedPerson.
+type NamedPerson struct{ Birth, CaseReference, Name string }
 
 // readReviewSheets fills the list from the review sheets of a book, if it has any.
 func (l *List) readReviewSheets(book *sheet.Book, opt *Options) error {
@@ -21,6 +29,9 @@ func (l *List) readReviewSheets(book *sheet.Book, opt *Options) error {
 		s := &book.Sheets[i]
 		if opt.Sheet != "" && cell.Fold(opt.Sheet) != cell.Fold(s.Name) {
 			continue
+		}
+		if err := checkRowCount(reviewsheet.CountRows(s), opt); err != nil {
+			return err
 		}
 		rows, isSheet, problem := reviewsheet.Read(s, cell.Dates{Order: opt.Order, Today: opt.Today})
 		switch {
@@ -40,7 +51,8 @@ func (l *List) readReviewSheets(book *sheet.Book, opt *Options) error {
 func (l *List) addReviews(rows []reviewsheet.Row) {
 	l.Lines = len(rows)
 	for _, row := range rows {
-		r := &Record{Line: row.Line, Assessment: row.Assessment, Review: &Review{row.End, row.Next, row.Until}}
+		r := &Record{Line: row.Line, Assessment: row.Assessment, Review: &Review{End: row.End, Next: row.Next, Until: row.Until}}
+		r.Review.Person = NamedPerson{Name: cutShort(row.Name), Birth: cutShort(row.Birth), CaseReference: cutShort(row.Case)}
 		r.Entry = watchlist.Entry{ID: row.Entry, Revision: row.Revision, Names: []watchlist.Name{{Kind: watchlist.NamePrimary, Full: row.Name}}}
 		s := l.StepAt(row.Line)
 		s.Person, s.Cells = &r.Entry, row.Cells

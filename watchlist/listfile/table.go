@@ -172,7 +172,7 @@ func readReportRow(row *roster.Row) (*Report, error) {
 	if len(row.Problems) > 0 && row.Problems[0].Column == "" {
 		return nil, v.found
 	}
-	r := &Report{Line: row.Line}
+	r := &Report{Line: row.Line, columns: row.Columns()}
 	v.readReport(&r.Document)
 	if len(row.Documents) > 1 {
 		v.addProblem("", &cell.Error{Code: "number_several", Detail: "the row has several document numbers: give each a row of its own"})

@@ -184,9 +184,6 @@ func (r *Row) readNames() {
 // surnameFirst matches "AL KUNI, Amid", which is one name.
 var surnameFirst = lazyregexp.New(`^([\p{Lu}' -]+), ('?\p{Lu}'?\p{Ll}[^,(/]*)$`)
 
-// directionMark matches the invisible characters that publishers leave around Arabic names, and that no entry may have.
-var directionMark = lazyregexp.New(`[\x{202a}-\x{202e}\x{2066}-\x{2069}]`)
-
 var nestedBracket = lazyregexp.New(`(\([^()]*)\(([^()]*)\)`)
 
 // splitAliases cuts a cell at semicolons and numbers first, because a comma may stand within a name.
@@ -208,11 +205,8 @@ func (r *Row) splitAliases(text string) []string {
 
 // collectName adds a text to the cells of its column's field, without the words that are no name.
 func (r *Row) collectName(cells map[Field][]string, c *Column, source Text) {
+	source.Value = watchlist.DropHidden(source.Value)
 	text := source.Value
-	if r.table.isPublished {
-		text = directionMark.ReplaceAllString(text, "")
-		source.Value = text
-	}
 	plain := r.table.isPlainName(text)
 	if !plain && !cell.Empty(text) {
 		text = r.takeName(source, c.Field)

@@ -5,9 +5,11 @@ import (
 	"strings"
 
 	"vigie/internal/damage"
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/listfile"
+	"vigie/watchlist/names"
 )
 
 // person is a line or an entry in the form in which the two are compared.
@@ -18,6 +20,9 @@ type person struct {
 	documents            []string
 	// ownCase tells that the reference is the person's, and not a default for the whole file.
 	ownCase bool
+
+	// written is the identity from which all this was made.
+	written *listfile.Identity
 
 	// One of line and entry is set. partner is the person's other half, once it is found.
 	line    *listfile.Identity
@@ -33,6 +38,7 @@ func sortWords(text string) string {
 
 func newPerson(id *listfile.Identity) *person {
 	p := &person{name: sortWords(id.Name), father: sortWords(id.Father), mother: sortWords(id.Mother), birth: id.Birth}
+	p.written = id
 	p.reference, p.ownCase = strings.Join(cell.Words(id.CaseReference), ""), id.OwnCase
 	for _, number := range id.Documents {
 		if number = docnum.Normalise(number); docnum.Identifies(number) && !slices.Contains(p.documents, number) {
@@ -104,6 +110,23 @@ func haveNearNames(a, b string) bool {
 		long = slices.Delete(long, at, at+1)
 	}
 	return len(short) > 0
+}
+
+// minAlikeScore is the least names.Comparison.Score of two spellings of one name. Names that differ in a whole word stay below it.
+const minAlikeScore = 0.85
+
+// haveAlikeNames reports whether two names, as they were written, may be spellings of one. That is never enough to pair them.
+func haveAlikeNames(a, b string) bool {
+	return haveNearNames(sortWords(a), sortWords(b)) || scoreNames(a, b) >= minAlikeScore
+}
+
+// scoreNames compares two names as a search does.
+func scoreNames(a, b string) float64 {
+	x, y := names.Parse(watchlist.Name{Full: a}), names.Parse(watchlist.Name{Full: b})
+	if len(x.Tokens) == 0 || len(y.Tokens) == 0 {
+		return 0
+	}
+	return names.Compare(x.Tokens, y.Tokens).InAnyOrder().Score
 }
 
 // haveNearBirths reports whether one birth is the other made more exact, with one part corrected, or with day and month swapped.

@@ -11,6 +11,8 @@ import (
 // Stored is what Recognise needs of an entry.
 type Stored struct {
 	listfile.Identity
+	// Former are the identities that the entry had before it was corrected. Its row may still go by one of them.
+	Former   []listfile.Identity
 	ID       watchlist.EntryID
 	Revision uint64
 	Source   watchlist.Source
@@ -81,6 +83,11 @@ func Recognise(
 	for _, e := range filter(live, func(e *person) bool { return e.entry.IsPart && !isMember(e) }) {
 		shared[e.entry.ID] = true
 	}
+	var doubts map[*person][]*person
+	if name != "" { // A file without a list's name withdraws nobody.
+		pairAnswered(lines, members, listed)
+		doubts = findDoubts(lines, members, listed)
+	}
 	mergedRows := countMergedRows(lines)
 	isRenumbered := slices.ContainsFunc(members, func(e *person) bool {
 		return !isSingle(e) && e.partner.ownCase && !shareCase(e.partner, e)
@@ -96,6 +103,11 @@ func Recognise(
 			continue
 		}
 		m := listfile.Match{Line: l.line.Line}
+		if entries := doubts[l]; len(entries) > 0 {
+			m.Relation, m.Entry, m.Name = listfile.MaybeListed, string(entries[0].entry.ID), entries[0].entry.Name
+			matches = append(matches, m)
+			continue
+		}
 		if e := l.partner; e != nil {
 			m.Entry, m.Revision = string(e.entry.ID), int64(e.entry.Revision)
 			m.Relation = relate(l, e, name, listed[e.entry.ID], isExcerpt)
@@ -120,7 +132,7 @@ func Recognise(
 	if name != "" {
 		members = append(members, filter(live, func(e *person) bool { return e.entry.HasLostSource })...)
 	}
-	return matches, listGone(lines, members, shared, isExcerpt)
+	return matches, keepDoubted(listGone(lines, members, shared, isExcerpt), doubts)
 }
 
 // pairSurely pairs lines and entries by sureRules. Each warrant gets the line of its own case first. It returns the lines that may
@@ -234,7 +246,7 @@ func MatchMerged(persons []listfile.Identity, stored []*Stored, format string) (
 func relate(l, e *person, name string, isMember, isExcerpt bool) string {
 	isOfOtherList := name != "" && !isMember && e.entry.Source != watchlist.Source{}
 	isOtherCase := (l.ownCase || isOfOtherList) && l.reference != e.reference
-	mayUpdate := name != "" && (!isExcerpt || !isOtherCase)
+	mayUpdate := name != "" && (!isExcerpt || !isOtherCase || l.line.Answer == listfile.AbridgeEntryID(string(e.entry.ID)))
 	switch {
 	case isMember && (mayUpdate || shareCase(l, e)):
 		return "edition"

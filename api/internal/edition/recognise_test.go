@@ -33,7 +33,19 @@ func TestRecognise(t *testing.T) {
 		{"a twin is another", "l", "Assane Xa,1980-03-04" + stays, "l", "Ousseynou Xa,1980-03-04" + stays, "2=b edition, a absent"},
 		{
 			"a twin in the same case", "l", "Assane Xa,1980-03-04,,R1" + stays, "l", "Ousseynou Xa,1980-03-04,,R1" + stays,
-			"2=b edition, a absent",
+			"1=a maybe_listed, 2=b edition, a unsure",
+		},
+		{
+			"twins respelt", "l", "Assane Cissokho,1980,,R1;Ousseynou Cissokho,1980,,R1" + stays,
+			"l", "Usseynu Sisoko,1980,,R1;Asan Sisoko,1980,,R1" + stays,
+			"1=b maybe_listed, 2=a maybe_listed, 3=c edition, a unsure, b unsure",
+		},
+		{"a brother", "l", "Amadou Xa,1980-03-04,,R1" + stays, "l", "Mamadou Xa,1983-07-02,,R1" + stays, "2=b edition, a absent"},
+		{"a brother's near birth", "l", "Ali Xa,1980-03-04,,R1" + stays, "l", "Omar Xa,1982-03-04,,R1" + stays, "2=b edition, a absent"},
+		{"a stranger's birthday", "l", "Ali Xa,1980-03-04,,R1" + stays, "l", "Awa Xo,1980-03-04,,R2" + stays, "2=b edition, a absent"},
+		{
+			"respelt, with a fuller birth", "l", "Ali Cissokho,1980,,R1" + stays, "l", "Ali Sissoko,1980-03-04,,R1" + stays,
+			"1=a maybe_listed, 2=b edition, a unsure",
 		},
 		{"held", "l", "Ali Xa,1980-03-04", "l", "Ali Xa,1980-03-04,,,held", "a unsure"},
 		{"a namesake is another", "l", "Ali Xa,1980-03-04" + stays, "l", "Ali Xa,1992-11-20" + stays, "2=b edition, a absent"},

@@ -21,6 +21,8 @@ type lineWriter struct {
 	isDry  bool
 	// references has those of the lines so far.
 	references map[string]bool
+	// persons has, by line, the stored person of each line with an entry's code.
+	persons map[int]*gen.NamedPerson
 }
 
 // prepareEntry makes the write of one line, or only its result if there is nothing to write.

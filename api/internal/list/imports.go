@@ -53,7 +53,7 @@ func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesReque
 	}
 	w := &lineWriter{
 		Importer: h, origin: origin, isDry: req.Params.DryRun, references: map[string]bool{},
-		batch: batch,
+		batch: batch, persons: map[int]*gen.NamedPerson{},
 	}
 	items, err := prepareItems(len(req.Body.Lines), func(i int) (entryItem, error) {
 		line := req.Body.Lines[i] // A copy is completed, so that the idempotency key stands for what was sent.
@@ -75,6 +75,9 @@ func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesReque
 		}
 	}
 	report.Results = wire.Map(c.RejectedLines, func(r request.RejectedLine) gen.ImportResult { return rejectLine(r.Line, r.Err) })
+	for _, it := range items {
+		it.result.Person = w.persons[it.result.Line]
+	}
 	addResults(&report, items)
 	slices.SortStableFunc(report.Results, func(a, b gen.ImportResult) int { return a.Line - b.Line })
 	return gen.ImportEntries200JSONResponse(report), nil

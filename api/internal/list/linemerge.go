@@ -92,7 +92,13 @@ func (t *lineTarget) mergeSent(line *gen.ImportLine) (*watchlist.Entry, []gen.Wa
 	if err != nil {
 		return nil, nil, err
 	}
+	isFirst := line.Update != nil && !line.Update.CompareOnly && t.history.IsUnsent()
 	last := t.history.GuessLast(stated, t.old)
+	if isFirst {
+		// The list has sent nothing yet. It needs only the terms against which its dates and its status are read.
+		last = &watchlist.Entry{}
+		resend.Copy(last, t.old, resend.EntryFields, "status", "issued", "review_by", "expires_at")
+	}
 	if t.sent, _, err = t.readLine(line, last); err != nil {
 		return nil, nil, err
 	}
@@ -101,6 +107,10 @@ func (t *lineTarget) mergeSent(line *gen.ImportLine) (*watchlist.Entry, []gen.Wa
 		t.sent.ReviewBy = last.ReviewBy
 	}
 	merged, conflicts := resend.Merge(last, t.sent, t.old, resend.EntryFields)
+	if isFirst {
+		merged, conflicts = resend.Complete(t.history.Last, t.sent, t.old, resend.EntryFields), nil
+		merged.Status = t.sent.Status
+	}
 	merged = merged.Clone()
 	resend.Repair(merged, t.old, resend.EntryFields, line.Update != nil)
 	if merged.Status != t.old.Status {
@@ -111,8 +121,7 @@ func (t *lineTarget) mergeSent(line *gen.ImportLine) (*watchlist.Entry, []gen.Wa
 	}
 	changed, kept := resend.Diff(merged, t.old, resend.EntryFields), resend.Diff(merged, stated, resend.EntryFields)
 	conflicts = slices.DeleteFunc(conflicts, func(name string) bool { return !slices.Contains(changed, name) })
-	warnings := slices.Concat(warnOfMerge(codeDamaged, damaged...), warnOfMerge(codeReplaced, conflicts...), warnOfMerge(codeKept, kept...))
-	return merged, warnings, nil
+	return merged, warnOfResent(damaged, conflicts, kept), nil
 }
 
 var errStaleSheet = request.FailField("revision_conflict", "/revision", "changed_since_export",
@@ -145,7 +154,7 @@ func (t *lineTarget) mergeSheet(line *gen.ImportLine) (*watchlist.Entry, []gen.W
 		t.stale = errStaleSheet
 	}
 	kept := resend.Diff(merged, sent, resend.EntryFields)
-	return merged, slices.Concat(warnOfMerge(codeDamaged, damaged...), warnOfMerge(codeKept, kept...)), nil
+	return merged, warnOfResent(damaged, nil, kept), nil
 }
 
 // restoreMonths takes back the first day that a spreadsheet adds to a birth that is known by its month, and reports whether it did.

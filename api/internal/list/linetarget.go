@@ -85,6 +85,11 @@ func (w *lineWriter) findTarget(ctx context.Context, line *gen.ImportLine, resul
 			return t, err
 		}
 	}
+	if t.old != nil && line.Revision > 0 {
+		if err := w.checkCodedPerson(ctx, line, t.old, t.changes); err != nil {
+			return t, err
+		}
+	}
 	if !l.isErased && t.old.Status != watchlist.StatusWithdrawn {
 		return t, nil
 	}

@@ -74,6 +74,9 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 		Problems: wire.Map(read.Problems, listProblemOut), Warnings: wire.Map(read.Warnings, listProblemOut),
 		Skipped: wire.Map(read.Skipped, listProblemOut), Lines: []gen.ListLine{},
 	}
+	if err := h.nameStoredPersons(ctx, read.Plan, out.Plan); err != nil {
+		return nil, err
+	}
 	out.Sources = slices.Compact(slices.Sorted(slices.Values(append(sources, known.Sources...))))
 	out.Withdrawal = decideGone(read, out.Gone, in.Refused)
 	if in.Source != "" {
@@ -154,12 +157,16 @@ func stepOut(s *listfile.Step) gen.PlanStep {
 }
 
 func holdOut(h *listfile.Hold) gen.ListHold {
-	return gen.ListHold{Id: h.ID, Code: h.Code, Column: h.Column, Text: h.Text, Detail: h.Detail, Lines: h.Lines}
+	return gen.ListHold{
+		Id: h.ID, Code: h.Code, Column: h.Column, Text: h.Text, Detail: h.Detail, Lines: h.Lines,
+		EntryId: h.Entry, EntryName: h.EntryName, OtherId: h.OtherID,
+	}
 }
 
 func entryLineOut(r *listfile.Record) gen.ListLine {
 	if r.Review != nil {
 		review := gen.LineReview{Assessment: r.Assessment, End: gen.EndKind(r.Review.End), ReviewBy: r.Review.Next, ExpiresAt: r.Review.Until}
+		review.Person = (*gen.NamedPerson)(&r.Review.Person)
 		return gen.ListLine{Line: r.Line, Id: string(r.Entry.ID), Revision: int64(r.Entry.Revision), Review: &review}
 	}
 	line := gen.ListLine{
@@ -175,12 +182,16 @@ func entryLineOut(r *listfile.Record) gen.ListLine {
 
 func reportLineOut(report *listfile.Report) gen.ListLine {
 	r := &report.Document
-	return gen.ListLine{Line: report.Line, Report: gen.ReportInput{
+	line := gen.ListLine{Line: report.Line, Fields: report.Fields, Report: gen.ReportInput{
 		Type: gen.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer),
 		Status:   gen.ReportStatus(r.Status),
 		Reported: r.Reported.String(), Expiry: r.Expiry.String(), Reference: r.Reference, KeepUntil: wire.TimeAt(r.KeepUntil),
 		ReleasableTo: wire.CastAll[gen.Country](r.ReleasableTo), Specimen: r.Specimen,
 	}}
+	if line.Report.ReleasableTo == nil && slices.Contains(report.Fields, "releasable_to") {
+		line.Report.ReleasableTo = []gen.Country{} // An empty cell also counts for a caller that does not send the fields on.
+	}
+	return line
 }
 
 // ReadValues reads the texts of a form as an import would.

@@ -3,6 +3,7 @@ package list
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"vigie/api/gen"
 	"vigie/api/internal/edition"
@@ -43,7 +44,11 @@ func (h *Importer) loadOwnList(ctx context.Context, list watchlist.Source) (own 
 		case e.Status == watchlist.StatusWithdrawn:
 			withdrawn = append(withdrawn, e)
 		case !e.Ended(now):
-			own.live = append(own.live, edition.Summarise(e, parts[e.ID])...)
+			stored := edition.Summarise(e, parts[e.ID])
+			if stored[0].Former, err = h.listFormer(e, list); err != nil {
+				return own, err
+			}
+			own.live = append(own.live, stored...)
 		}
 	}
 	// The digests are read after the entries, so that an erasure in between hides nobody.
@@ -63,6 +68,23 @@ func (h *Importer) loadOwnList(ctx context.Context, list watchlist.Source) (own 
 		own.takenOff.Add(e.ID, takenoff.Digest(key, e, history, parts[e.ID]))
 	}
 	return own, nil
+}
+
+// listFormer returns the earlier identities of an office's entry that was corrected, if its list is the given one or has no name.
+func (h *Importer) listFormer(e *watchlist.Entry, list watchlist.Source) (former []listfile.Identity, _ error) {
+	if e.Corrected.Revision <= 1 || list.ID == "" || cmp.Or(e.Source, list) != list {
+		return nil, nil
+	}
+	changes, err := h.Entries.EntryChanges(e.ID)
+	for _, c := range changes {
+		if c.Before != nil {
+			former = append(former, listfile.IdentityOf(c.Before))
+		}
+	}
+	isSame := func(a, b listfile.Identity) bool {
+		return a.Name == b.Name && a.Birth == b.Birth && a.CaseReference == b.CaseReference
+	}
+	return slices.CompactFunc(former, isSame), err
 }
 
 // recogniseForeign tells what the ids of another service's list do not: who was taken off, and which entries were merged.

@@ -10,6 +10,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/resend"
+	"vigie/internal/takenoff"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -50,12 +51,14 @@ func (h *Documents) ImportReports(ctx context.Context, req gen.ImportReportsRequ
 	return gen.ImportReports200JSONResponse(report), err
 }
 
-// registerWriter prepares the lines of one request of an import of reported documents. Its keys are those of resend.IdentifyDocument.
+// registerWriter prepares the lines of one request of an import of reported documents. Its keys are those of IdentifyDocument.
 type registerWriter struct {
 	*Documents
 	isSeen map[string]bool
 	// corrected has the reports whose document a person has corrected, by the one that was sent.
 	corrected map[string][]watchlist.ReportID
+	// found has the documents whose withdrawn reports were erased. It is nil until a line needs it.
+	found *takenoff.Index
 }
 
 // prepareReport makes the write of one line, or only its result if there is nothing to write.
@@ -86,7 +89,7 @@ func (w *registerWriter) prepareReport(ctx context.Context, line *gen.ReportImpo
 	it.put = command.ReportItem{Op: command.OpCreate, Report: *sent}
 	it.result = previewResult(string(sent.ID), 0)
 	if old != nil {
-		if it, err = w.mergeReport(sent, old); err != nil {
+		if it, err = w.mergeReport(sent, old, w.listUnstated(line)); err != nil {
 			return it, err
 		}
 	}
@@ -102,7 +105,7 @@ func (w *registerWriter) prepareReport(ctx context.Context, line *gen.ReportImpo
 
 // recognise returns the owner's report of a line's document, or nil. It refuses a document whose report a person has withdrawn.
 func (w *registerWriter) recognise(ctx context.Context, sent *watchlist.ReportedDocument) (*watchlist.ReportedDocument, error) {
-	key := resend.IdentifyDocument(sent)
+	key := sent.IdentifyDocument()
 	if w.isSeen[key] {
 		return nil, request.FailField("invalid", "/number", "duplicate", "an earlier line has this document: keep one of the two")
 	}
@@ -111,9 +114,9 @@ func (w *registerWriter) recognise(ctx context.Context, sent *watchlist.Reported
 	if err != nil {
 		return nil, err
 	}
-	var refusal error
+	var withdrawn watchlist.ReportID
 	for _, r := range reports {
-		isSame := resend.IdentifyDocument(r) == key || slices.Contains(w.corrected[key], r.ID) && r.Reference == sent.Reference
+		isSame := r.IdentifyDocument() == key || slices.Contains(w.corrected[key], r.ID) && r.Reference == sent.Reference
 		if !isSame || !w.Access.SameOwner(r.Origin, sent.Origin) {
 			continue
 		}
@@ -124,27 +127,66 @@ func (w *registerWriter) recognise(ctx context.Context, sent *watchlist.Reported
 		if err != nil {
 			return nil, err
 		}
-		if isUndone := last.Item != "" && last.Report == nil; !isUndone {
-			refusal = request.FailField("invalid", "/number", "report_withdrawn", "report "+string(r.ID)+" of this document was withdrawn: "+
-				"if it is missing again, report it by hand ('vigie document add'), and otherwise delete the row")
+		if !last.IsUndoneReport() {
+			withdrawn = r.ID
 		}
 	}
-	return nil, refusal
+	if withdrawn == "" {
+		if withdrawn, err = w.findErased(sent); withdrawn == "" {
+			return nil, err
+		}
+	}
+	return nil, request.FailField("invalid", "/number", "report_withdrawn", "report "+string(withdrawn)+" of this document was withdrawn: "+
+		"if it is missing again, report it by hand ('vigie document add'), and otherwise delete the row")
 }
 
-// mergeReport makes the write of what a register has changed in a report since it last sent it.
-func (w *registerWriter) mergeReport(sent, old *watchlist.ReportedDocument) (it reportItem, _ error) {
+// findErased returns the erased report of a document that was found, or "".
+func (w *registerWriter) findErased(sent *watchlist.ReportedDocument) (watchlist.ReportID, error) {
+	if w.found == nil {
+		erased, key, err := w.Senders.Notes.TakenOff()
+		if err != nil {
+			return "", err
+		}
+		w.found = takenoff.NewIndex(key, sent.Origin, watchlist.Source{})
+		for _, x := range erased {
+			w.found.Add(x.Entry, x.Digests)
+		}
+	}
+	return w.found.FindDocument(sent), nil
+}
+
+// listUnstated names the fields whose values in a line are only defaults for a new report.
+func (w *registerWriter) listUnstated(line *gen.ReportImportLine) []string {
+	in := &line.Report
+	// A row without an end gets the usual one, counted from the day of each import.
+	hasUsualEnd := in.KeepUntil.Sub(w.Now().AddDate(reportYears, 0, 0)).Abs() < 48*time.Hour
+	isLeftOut := map[string]bool{"expiry": in.Expiry == "", "releasable_to": in.ReleasableTo == nil, "keep_until": hasUsualEnd}
+	fields := []string{"status", "reported", "expiry", "reference", "keep_until", "releasable_to", "specimen"}
+	return slices.DeleteFunc(fields, func(field string) bool {
+		if len(line.Fields) > 0 {
+			return slices.Contains(line.Fields, field)
+		}
+		return !isLeftOut[field]
+	})
+}
+
+// mergeReport makes the write of what a register has changed in a report since it last sent it. row is the line with its defaults.
+func (w *registerWriter) mergeReport(row, old *watchlist.ReportedDocument, unstated []string) (it reportItem, _ error) {
 	version, err := w.findLastSent(old.ID)
 	if err != nil {
 		return it, err
 	}
 	last := cmp.Or(version.Report, old)
-	// A row without an end gets the usual one, counted from the day of each import. That extends no report.
-	usualEnd := w.Now().AddDate(reportYears, 0, 0)
-	if time.UnixMilli(sent.KeepUntil).Sub(usualEnd).Abs() < 48*time.Hour && sent.Reported == last.Reported {
-		sent.KeepUntil = last.KeepUntil
+	// A line that names a report by its id means to change it, whoever has made it.
+	if version.IsUnsentReport() && old.ID == row.ID {
+		version, last = watchlist.SentVersion{}, old
 	}
+	sent := row.Clone()
 	damaged := resend.Repair(sent, last, resend.ReportFields, true)
+	if version.IsUnsentReport() {
+		last = &watchlist.ReportedDocument{}
+	}
+	resend.Copy(sent, last, resend.ReportFields, unstated...)
 	if len(resend.Diff(last, sent, resend.ReportFields)) > 0 {
 		it.sent = &watchlist.SentVersion{Report: sent}
 	}
@@ -152,12 +194,35 @@ func (w *registerWriter) mergeReport(sent, old *watchlist.ReportedDocument) (it 
 		last = sent // An earlier release has not noted who changed the report, so it may have been a person.
 	}
 	merged, conflicts := resend.Merge(last, sent, old, resend.ReportFields)
+	switch {
+	case version.IsUnsentReport():
+		merged, conflicts = resend.Complete(version.Report, sent, old, resend.ReportFields), nil
+		merged.Specimen = old.Specimen
+	case merged.Number != old.Number || merged.NumberTo != old.NumberTo:
+		merged.Number, merged.NumberTo = sent.Number, sent.NumberTo // Both ends of a run come from one side.
+	}
+	// A document that is reported anew counts again, although the register gives no end.
+	isAnew := sent.Reported != last.Reported && sent.Reported != old.Reported
+	if isAnew && merged.Ended(w.Now().UnixMilli()) {
+		merged.KeepUntil = row.KeepUntil
+	}
 	it.put = command.ReportItem{Op: command.OpReplace, Report: *merged, IfRevision: old.Revision}
 	it.result = previewResult(string(old.ID), old.Revision)
 	if len(resend.Diff(merged, old, resend.ReportFields)) == 0 {
 		it.result = unchangedResult(string(old.ID), old.Revision)
 	}
-	it.result.Warnings = slices.Concat(warnOfMerge(codeDamaged, damaged...), warnOfMerge(codeReplaced, conflicts...),
-		warnOfMerge(codeKept, resend.Diff(merged, sent, resend.ReportFields)...))
+	isUnstated := func(field string) bool { return slices.Contains(unstated, field) }
+	kept := slices.DeleteFunc(resend.Diff(merged, sent, resend.ReportFields), isUnstated)
+	it.result.Warnings = append(warnOfResent(damaged, conflicts, kept), warnOfUnshared(row, merged, unstated)...)
 	return it, merged.Validate()
+}
+
+// warnOfUnshared says that the default recipients of an import do not reach a report that exists already.
+func warnOfUnshared(row, merged *watchlist.ReportedDocument, unstated []string) []gen.Warning {
+	isLacking := func(c watchlist.Country) bool { return !slices.Contains(merged.ReleasableTo, c) }
+	if !slices.Contains(unstated, "releasable_to") || !slices.ContainsFunc(row.ReleasableTo, isLacking) {
+		return nil
+	}
+	const detail = "a default holds for new reports only, so this one keeps its recipients: give the file a column for them"
+	return []gen.Warning{{Pointer: "/releasable_to", Code: "stored_value_kept", Detail: detail}}
 }

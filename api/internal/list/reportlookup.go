@@ -9,7 +9,6 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/request"
-	"vigie/api/internal/resend"
 	"vigie/watchlist"
 )
 
@@ -53,7 +52,7 @@ func (h *Documents) indexCorrected() (map[string][]watchlist.ReportID, error) {
 			return nil, err
 		}
 		if last.Report != nil {
-			key := resend.IdentifyDocument(last.Report)
+			key := last.Report.IdentifyDocument()
 			corrected[key] = append(corrected[key], id)
 		}
 	}
@@ -64,6 +63,9 @@ func (h *Documents) indexCorrected() (map[string][]watchlist.ReportID, error) {
 func (h *Documents) keepFirstVersion(ctx context.Context, id watchlist.ReportID) error {
 	r, err := h.Reports.Report(id)
 	if err != nil || r.Revision > 1 {
+		return err
+	}
+	if last, err := h.findLastSent(id); err != nil || last.Item != "" {
 		return err
 	}
 	return h.Senders.storeSent(ctx, []watchlist.SentVersion{{Item: watchlist.EntryID(id), Revision: 1, Report: r}})

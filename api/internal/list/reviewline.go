@@ -26,11 +26,15 @@ func (w *lineWriter) prepareReview(ctx context.Context, line *gen.ImportLine) (i
 		return it, err
 	}
 	review := line.Review
-	if err := cmp.Or(w.Access.CheckOwner(request.CallOf(ctx), old.Origin), request.CheckTexts("/review", review, nil)); err != nil {
+	written := gen.LineReview{Assessment: review.Assessment} // The cells about the person are only compared, and may be damaged.
+	if err := cmp.Or(w.Access.CheckOwner(request.CallOf(ctx), old.Origin), request.CheckTexts("/review", written, nil)); err != nil {
 		return it, err
 	}
 	history, err := w.Entries.EntryChanges(old.ID)
 	if err != nil {
+		return it, err
+	}
+	if err := w.checkCodedPerson(ctx, line, old, history); err != nil {
 		return it, err
 	}
 	exported, changed := resend.FindExported(old, history, uint64(line.Revision))

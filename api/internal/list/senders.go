@@ -106,9 +106,16 @@ const (
 )
 
 var mergeDetails = map[string]string{
-	codeKept:     "a person has changed this value, and the line only repeats the old one: to go back to that, edit the entry itself",
+	codeKept:     "a person has entered another value, which stays: to take the line's, edit the item itself",
 	codeReplaced: "a person had changed this value too, and the line's new one replaces it: check which is right",
 	codeDamaged:  "a spreadsheet has damaged this value, so the stored one stays: save the file as xlsx, with the column as text",
+}
+
+// warnOfResent warns of the fields in which a line was damaged, has replaced a person's value, or has left one. No field gets both of
+// the last two.
+func warnOfResent(damaged, replaced, kept []string) []gen.Warning {
+	kept = slices.DeleteFunc(kept, func(field string) bool { return slices.Contains(replaced, field) })
+	return slices.Concat(warnOfMerge(codeDamaged, damaged...), warnOfMerge(codeReplaced, replaced...), warnOfMerge(codeKept, kept...))
 }
 
 func warnOfMerge(code string, fields ...string) []gen.Warning {

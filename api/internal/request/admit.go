@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/labstack/echo/v4"
@@ -120,7 +121,7 @@ func (pl *Pipeline) normaliseMedia(r *http.Request, op *Operation) (string, erro
 
 func readBody(w http.ResponseWriter, r *http.Request, limit int64) ([]byte, error) {
 	if r.ContentLength > limit {
-		return nil, Fail("body_too_large")
+		return nil, failBodyTooLarge(limit)
 	}
 	// Memory is taken as bytes arrive, whatever length the sender declares.
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
@@ -133,13 +134,18 @@ func readBody(w http.ResponseWriter, r *http.Request, limit int64) ([]byte, erro
 	return body, nil
 }
 
+// failBodyTooLarge refuses a body, or the JSON part of a form, that has more than limit bytes.
+func failBodyTooLarge(limit int64) *Error {
+	return FailDetail("body_too_large", "At most "+strconv.FormatInt(limit, 10)+" bytes are accepted here: send less at a time.")
+}
+
 // convertBodyError distinguishes the ways in which reading a body fails.
 func convertBodyError(err error) error {
 	var tooLarge *http.MaxBytesError
 	var ne net.Error
 	switch {
 	case errors.As(err, &tooLarge):
-		return Fail("body_too_large")
+		return failBodyTooLarge(tooLarge.Limit)
 	case errors.Is(err, os.ErrDeadlineExceeded), errors.As(err, &ne) && ne.Timeout():
 		return Fail("request_timeout")
 	}

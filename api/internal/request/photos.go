@@ -70,7 +70,7 @@ func (ps *Photos) readJSONPart(p *multipart.Part, schema, base string, dst any) 
 	if media != MediaJSON && media != "text/plain" && media != "application/octet-stream" {
 		return FailDetail("unsupported_media_type", "The part '"+p.FormName()+"' has another type than JSON: send it as application/json.")
 	}
-	b, err := readPart(p, maxFormJSON, Fail("body_too_large"))
+	b, err := readPart(p, maxFormJSON, failBodyTooLarge(maxFormJSON))
 	if err != nil {
 		return err
 	}

@@ -369,7 +369,7 @@ func AsError(err error) *Error {
 			Fields: []gen.FieldProblem{{Pointer: "/file", Code: feed.Reason, Detail: feed.Text()}},
 		}
 	case errors.As(err, &tooBg):
-		return Fail("body_too_large")
+		return failBodyTooLarge(tooBg.Limit)
 	case errors.As(err, &he):
 		return convertEchoError(he)
 	}

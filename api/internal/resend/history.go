@@ -25,6 +25,8 @@ type History struct {
 	hasStoredVersion bool
 	// wasUndone is IsUndone of the last entry. A batch that makes its successor begins anew.
 	wasUndone bool
+	// isByHand tells that a person has made the entry from which Last began.
+	isByHand bool
 }
 
 // Add follows an entry's changes, the first one first. Call it with each predecessor, and then with the present entry.
@@ -32,6 +34,7 @@ func (h *History) Add(e *watchlist.Entry, changes []watchlist.EntryChange, sent 
 	steps, first := h.listSteps(e, changes)
 	if h.Last == nil || e.Creation != nil && e.Creation.Batch != "" && h.wasUndone {
 		h.Last, h.steps = first, nil
+		h.isByHand = e.Creation != nil && e.Creation.Batch == ""
 	}
 	if h.Last.Status == watchlist.StatusWithdrawn { // A successor is in force, whatever ended the entry before it.
 		h.Last = h.Last.Clone()
@@ -50,6 +53,11 @@ func (h *History) Add(e *watchlist.Entry, changes []watchlist.EntryChange, sent 
 	}
 	h.steps = append(h.steps, steps...)
 	h.wasUndone = IsUndone(e, changes)
+}
+
+// IsUnsent reports whether a person has made the entry, and the sender has never sent it.
+func (h *History) IsUnsent() bool {
+	return h.isByHand && !h.hasStoredVersion && !slices.ContainsFunc(h.steps, func(s step) bool { return s.isSenders })
 }
 
 // IsUndone reports whether an entry was withdrawn by the undo of the batch that made it.

@@ -8,7 +8,6 @@ import (
 	"github.com/google/uuid"
 
 	"vigie/watchlist"
-	"vigie/watchlist/docnum"
 )
 
 // The derived ids are stored, so their recipes must never change.
@@ -18,12 +17,6 @@ import (
 func DeriveEntryID(owner watchlist.Origin, reference string) watchlist.EntryID {
 	sum := sha256.Sum256([]byte("vigie/reference/1\n" + watchlist.OfficeKey(owner.Authority) + "\n" + reference))
 	return watchlist.NewEntryID(owner.Country, formatUUID(sum[:16]))
-}
-
-// IdentifyDocument returns what tells one owner's reported documents apart. A spreadsheet may have dropped leading zeros.
-func IdentifyDocument(r *watchlist.ReportedDocument) string {
-	strip := func(number string) string { return strings.TrimLeft(docnum.Normalise(number), "0") }
-	return strings.Join([]string{string(r.Issuer), r.Type, strip(r.Number), strip(r.NumberTo)}, "\n")
 }
 
 // DeriveFaceID returns the id of the face that a line's photo or template gets. Its first half stands for the id of the line, and its

@@ -28,6 +28,11 @@ var (
 	}
 )
 
+// requiredFields are never empty in an entry or a report.
+var requiredFields = []string{
+	"status", "category", "action", "legal_basis", "offence", "case_reference", "reported", "reference", "keep_until",
+}
+
 func getField(of any, field string) reflect.Value {
 	return reflect.ValueOf(of).Elem().FieldByName(field)
 }
@@ -50,10 +55,32 @@ func Diff[T any](a, b *T, fields Fields) (names []string) {
 // Merge is a three-way merge: it returns stored with what the sender has changed from last to sent. Lists merge item by item, and
 // long texts line by line. Where a person has changed the same value, the sender's is taken and its field is named among the conflicts.
 func Merge[T any](last, sent, stored *T, fields Fields) (merged *T, conflicts []string) {
+	return mergeFields(merger{}, last, sent, stored, fields)
+}
+
+// Complete returns what a person has entered, with what a sender adds who meets it for the first time. It replaces and removes nothing,
+// and adds nothing that a person has taken out of the first version.
+func Complete[T any](first, sent, stored *T, fields Fields) *T {
+	corrected, _ := Merge(first, stored, sent, fields)
+	merged, _ := mergeFields(merger{keepsStored: true}, new(T), corrected, stored, fields)
+	return merged
+}
+
+// Copy sets the named fields of a version to those of another.
+func Copy[T any](into, from *T, fields Fields, names ...string) {
+	for _, name := range names {
+		getField(into, fields[name]).Set(getField(from, fields[name]))
+	}
+}
+
+func mergeFields[T any](blank merger, last, sent, stored *T, fields Fields) (merged *T, conflicts []string) {
 	merged = new(*stored)
 	for _, name := range Diff(last, sent, fields) {
-		field := fields[name]
-		var m merger
+		field, m := fields[name], blank
+		m.isChoice = name == "releasable_to"
+		if slices.Contains(requiredFields, name) && getField(last, field).IsZero() {
+			m.keepsStored = true // The sender has never stated the value, so the stored one is a person's.
+		}
 		merge := m.mergeValue
 		if name == "facts" || name == "assessments" {
 			merge = m.mergeLines
@@ -67,7 +94,13 @@ func Merge[T any](last, sent, stored *T, fields Fields) (merged *T, conflicts []
 }
 
 // merger merges one field.
-type merger struct{ hasConflict bool }
+type merger struct {
+	// keepsStored settles a conflict for the person, and not for the sender.
+	keepsStored bool
+	// isChoice tells that each item of the list is a decision of its own, and corrects no other.
+	isChoice    bool
+	hasConflict bool
+}
 
 func (m *merger) mergeValue(last, sent, stored reflect.Value) reflect.Value {
 	switch {
@@ -79,7 +112,10 @@ func (m *merger) mergeValue(last, sent, stored reflect.Value) reflect.Value {
 		return m.mergeItems(last, sent, stored)
 	}
 	switch sent.Interface().(type) {
-	case watchlist.Parents, watchlist.Birth, watchlist.Document:
+	case watchlist.Birth:
+		return reflect.ValueOf(m.mergeBirths(last.Interface().(watchlist.Birth), sent.Interface().(watchlist.Birth),
+			stored.Interface().(watchlist.Birth)))
+	case watchlist.Parents, watchlist.Document:
 		merged := reflect.New(sent.Type()).Elem()
 		for i := range merged.NumField() {
 			merged.Field(i).Set(m.mergeValue(last.Field(i), sent.Field(i), stored.Field(i)))
@@ -87,7 +123,21 @@ func (m *merger) mergeValue(last, sent, stored reflect.Value) reflect.Value {
 		return merged
 	}
 	m.hasConflict = true
+	if m.keepsStored {
+		return stored
+	}
 	return sent
+}
+
+// mergeBirths takes both ends of a range from the same side.
+func (m *merger) mergeBirths(last, sent, stored watchlist.Birth) watchlist.Birth {
+	getDates := func(b watchlist.Birth) reflect.Value { return reflect.ValueOf([2]watchlist.PartialDate{b.From, b.To}) }
+	dates := m.mergeValue(getDates(last), getDates(sent), getDates(stored)).Interface().([2]watchlist.PartialDate)
+	if m.keepsStored && sent.To.IsZero() && stored.To.IsZero() && strings.HasPrefix(sent.From.String(), stored.From.String()) {
+		dates[0] = sent.From // A more exact date takes nothing away.
+	}
+	place := m.mergeValue(reflect.ValueOf(last.Place), reflect.ValueOf(sent.Place), reflect.ValueOf(stored.Place))
+	return watchlist.Birth{From: dates[0], To: dates[1], Place: place.String()}
 }
 
 func (m *merger) mergeLines(last, sent, stored reflect.Value) reflect.Value {
@@ -104,12 +154,20 @@ func (m *merger) mergeLines(last, sent, stored reflect.Value) reflect.Value {
 // mergeItems keeps the order of the stored items, and puts the sender's new ones behind them.
 func (m *merger) mergeItems(last, sent, stored reflect.Value) reflect.Value {
 	isSingle := max(last.Len(), sent.Len(), stored.Len()) == 1
-	_, was := indexItems(last, isSingle)
+	lastKeys, was := indexItems(last, isSingle)
 	sentKeys, now := indexItems(sent, isSingle)
 	storedKeys, has := indexItems(stored, isSingle)
+	var overruled map[string]string
+	if !m.isChoice {
+		overruled = findOverruled(keyedList{lastKeys, was}, keyedList{sentKeys, now}, keyedList{storedKeys, has})
+	}
 	merged := reflect.Zero(stored.Type())
 	for _, key := range storedKeys {
 		switch {
+		case overruled[key] != "":
+			m.hasConflict = true
+			merged = reflect.Append(merged, now[overruled[key]])
+			has[overruled[key]] = now[overruled[key]]
 		case now[key].IsValid() && was[key].IsValid():
 			merged = reflect.Append(merged, m.mergeValue(was[key], now[key], has[key]))
 		case now[key].IsValid():
@@ -160,6 +218,8 @@ func identifyItem(item any, isSingle bool) string {
 		return x.From.String()
 	case watchlist.Document:
 		return docnum.Normalise(x.Number)
+	case watchlist.Distinction:
+		return string(x.Entry)
 	}
 	return fmt.Sprintf("=%v", item)
 }

@@ -19,10 +19,11 @@ import (
 // Row is the decision on one entry. Its Assessment is "" if nothing was decided.
 type Row struct {
 	sheet.Row
-	Name       string
-	Entry      watchlist.EntryID
-	Revision   uint64
-	Assessment string
+	// Name, Birth and Case are the cells that say whom the row is about.
+	Name, Birth, Case string
+	Entry             watchlist.EntryID
+	Revision          uint64
+	Assessment        string
 	// End is "" for an entry that is kept. Next and Until may be zero.
 	End         watchlist.EndKind
 	Next, Until time.Time
@@ -58,13 +59,27 @@ func findColumn(header string) int {
 	return -1
 }
 
+func isHeader(row sheet.Row) bool {
+	return slices.ContainsFunc(row.Cells, func(text string) bool {
+		return strings.Contains(strings.ToLower(text), "vigie") && findColumn(text) == colCode
+	})
+}
+
+func findHeader(s *sheet.Sheet) int {
+	return slices.IndexFunc(s.Rows[:min(len(s.Rows), maxTitles+1)], isHeader)
+}
+
+// CountRows counts the rows below the headers of a review sheet, without reading them. It returns 0 for any other table.
+func CountRows(s *sheet.Sheet) int {
+	if at := findHeader(s); at >= 0 {
+		return len(s.Rows) - at - 1
+	}
+	return 0
+}
+
 // Read returns the rows of a review sheet. isSheet is false for any other table.
 func Read(s *sheet.Sheet, dates cell.Dates) (rows []Row, isSheet bool, _ *Problem) {
-	isCode := func(text string) bool {
-		return strings.Contains(strings.ToLower(text), "vigie") && findColumn(text) == colCode
-	}
-	isHeader := func(row sheet.Row) bool { return slices.ContainsFunc(row.Cells, isCode) }
-	at := slices.IndexFunc(s.Rows[:min(len(s.Rows), maxTitles+1)], isHeader)
+	at := findHeader(s)
 	if at < 0 {
 		return nil, false, nil
 	}
@@ -79,7 +94,7 @@ func Read(s *sheet.Sheet, dates cell.Dates) (rows []Row, isSheet bool, _ *Proble
 		if len(cell.Words(strings.Join(line.Cells, " "))) == 0 && line.Err == nil || isHeader(line) {
 			continue
 		}
-		row := Row{Row: line, Name: r.getCell(line, colName)}
+		row := Row{Row: line, Name: r.getCell(line, colName), Birth: r.getCell(line, colBirth), Case: r.getCell(line, colCase)}
 		row.Problem = r.readRow(&row)
 		rows = append(rows, row)
 	}

@@ -7,7 +7,7 @@ import (
 	"vigie/watchlist"
 )
 
-// The columns, in their order. Those from colDecision on are read back.
+// The columns, in their order. A sheet that comes back needs those from colDecision on.
 const (
 	colName = iota
 	colBirth

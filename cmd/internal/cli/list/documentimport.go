@@ -57,8 +57,8 @@ releasable_to, specimen. --set supplies a column that it lacks. JSON lines have 
 fields, one object a line. Run with --dry-run first.
 
 Valid lines are imported, and invalid lines are listed. A document that your service has
-reported already takes only what its row has changed. 'vigie document undo BATCH' undoes the
-import.`,
+reported already takes only what its row has changed, and nothing from --set. 'vigie document
+undo BATCH' undoes the import.`,
 		Example: "  vigie document import stolen.csv --dry-run\n  vigie document import stolen.csv --label 'list of March'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var err error
@@ -122,16 +122,26 @@ func (d *documentImport) write(ctx context.Context, good []*listfile.Report) err
 		return err
 	}
 	d.report.Batch = d.batch
-	return batchLoop[client.ReportImportLine]{
+	loop := batchLoop[client.ReportImportLine]{
 		maxLines: reportsPerRequest, parallel: 1, record: d.countResults,
 		load: func(_ context.Context, i int) (*client.ReportImportLine, int, error) {
 			id := formatID(st.Origin.Country, sha256.Sum256(fmt.Appendf(nil, "vigie report/%s/%d", d.batch, good[i].Line)))
-			return &client.ReportImportLine{Line: good[i].Line, Id: id, Report: toReportInput(&good[i].Document)}, 0, nil
+			r := good[i]
+			return &client.ReportImportLine{Line: r.Line, Id: id, Report: toReportInput(&r.Document), Fields: r.Fields}, 0, nil
 		},
 		post: func(ctx context.Context, lines []client.ReportImportLine) (*http.Response, error) {
 			return c.ImportReports(ctx, d.batch, &client.ImportReportsParams{}, client.ReportImportRequest{Label: d.label, Lines: lines})
 		},
-	}.run(ctx, d.env, len(good))
+	}
+	if err := loop.run(ctx, d.env, len(good)); !isUnknownField(err) {
+		return err
+	}
+	for _, r := range good {
+		r.Fields = nil
+	}
+	const detail = "the node's version takes a missing column for an empty one, also in reports that were made by hand"
+	d.report.Warnings = append(d.report.Warnings, listfile.Problem{Detail: detail})
+	return loop.run(ctx, d.env, len(good))
 }
 
 func (d *documentImport) countResults(_ []client.ReportImportLine, out *client.ImportReport) (again []client.ReportImportLine, _ error) {

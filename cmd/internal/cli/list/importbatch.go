@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"net/http"
+	"slices"
 
 	"github.com/google/uuid"
 	"golang.org/x/sync/errgroup"
@@ -76,6 +77,12 @@ func (b batchLoop[L]) send(ctx context.Context, lines []L) error {
 		}
 	}
 	return nil
+}
+
+// isUnknownField reports whether a node has refused a request for a field that its release does not know.
+func isUnknownField(err error) bool {
+	problem, ok := errors.AsType[*cli.ProblemError](err)
+	return ok && slices.ContainsFunc(problem.Errors, func(f client.FieldProblem) bool { return f.Code == "unknown_field" })
 }
 
 // formatID returns the id of a line's record: the first bytes of sum, marked as a UUID of version 7.

@@ -177,7 +177,12 @@ func TestRandomEditions(t *testing.T) {
 			rows = append(rows, strings.Join(drawRow(), ";"))
 		}
 		random.Shuffle(len(rows), func(i, j int) { rows[i], rows[j] = rows[j], rows[i] })
-		o.OK(o.makeImport("list.csv", rows, "--source", "random", "--withdraw-gone", "--confirm-gone", "20", "--wanted", "withdrawn")...)
+		command := o.makeImport("list.csv", rows, "--source", "random", "--withdraw-gone", "--confirm-gone", "20", "--wanted", "withdrawn")
+		_, plan, _ := o.Run(append(command, "--dry-run")...)
+		for _, id := range regexp.MustCompile(pick(`same-\w+-\w+`, `other-\w+`)).FindAllString(plan, -1) {
+			command = append(command, "--wanted", id)
+		}
+		o.OK(command...)
 		o.checkActiveRows(rows)
 	}
 }
@@ -190,7 +195,9 @@ func TestEditionKeepsHandEditsAndTellsTwinsApart(t *testing.T) {
 	id, brother := o.findActive("Ali XARR"), o.findActive("Assane XOL")
 	o.OK("entry", "edit", id, "--set", `names=[{"kind":"primary","full":"Ali XARR"},{"kind":"alias","full":"Baye Zal"}]`,
 		"--set", `documents=[{"type":"passport","number":"A01937461"},{"type":"identity_card","number":"1751198401238"}]`)
-	o.Has(o.OK(o.makeEdition("mbour", row, "Ousseynou XOL;1988-06-15;;PV3;")...), "1 added", "1 gone", brother)
+	next := o.makeEdition("mbour", row, "Ousseynou XOL;1988-06-15;;PV3;")
+	_, other := o.askOfVanished(next)
+	o.Has(o.OK(append(next, "--wanted", other[0])...), "1 added", "1 gone", brother)
 	o.Has(o.OK("entry", "show", id), "Baye Zal", "1751198401238")
 
 	path := o.WriteFile("list", "Prénoms et nom;Né le;Pirogue;Plaque;Téléphone\nAwa XUM;1985-06-17;Teranga;DK 4471 AB;+221765550192")

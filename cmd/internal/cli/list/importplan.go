@@ -43,6 +43,8 @@ type planStep struct {
 	Person  string               `json:"person"`
 	Cells   []string             `json:"cells,omitempty"`
 	Changes []client.FieldChange `json:"changes,omitempty"`
+	// IsOtherPerson tells that the row has the code of Person, and is about somebody else.
+	IsOtherPerson bool `json:"other_person,omitempty"`
 	// Action and End are what a new entry gets.
 	Action watchlist.Action `json:"action,omitempty"`
 	End    string           `json:"end,omitempty"`
@@ -77,6 +79,10 @@ func (p *plan) fill(list *listfile.List, results map[int]client.ImportResult) {
 		case r.Outcome != "":
 			step.Outcome = listfile.Unchanged
 		}
+		step.IsOtherPerson = len(r.Errors) > 0 && r.Errors[0].Code == listfile.CodeOtherPerson
+		if stored := r.Person; stored != nil && (step.IsOtherPerson || !statesIdentity(s.Person, stored)) {
+			step.Person = describeStored(stored)
+		}
 		if step.Outcome == listfile.Add {
 			step.Action, step.End = s.Person.Action, time.UnixMilli(s.Person.ExpiresAt).UTC().Format(time.DateOnly)
 		}
@@ -91,6 +97,18 @@ func (p *plan) fill(list *listfile.List, results map[int]client.ImportResult) {
 		}
 		p.Holds = append(p.Holds, shown)
 	}
+}
+
+// statesIdentity reports whether a row has the stored name and birth.
+func statesIdentity(row *watchlist.Entry, stored *client.NamedPerson) bool {
+	id := listfile.IdentityOf(row)
+	return id.Name == stored.Name && id.Birth == stored.Birth
+}
+
+// describeStored is describePerson for the entry of a row's code.
+func describeStored(p *client.NamedPerson) string {
+	parts := []string{p.Name, "born " + p.Birth, "case " + p.CaseReference}
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" || strings.HasSuffix(part, " ") }), ", ")
 }
 
 // describePerson says on one line who an entry's person is.
@@ -123,7 +141,7 @@ func describePerson(e *watchlist.Entry) string {
 // writeSteps prints the persons. A real run leaves out those that need no second look.
 func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 	for _, s := range p.Steps {
-		if !isDryRun && s.Outcome != listfile.Update && s.Outcome != listfile.Held {
+		if !isDryRun && s.Outcome != listfile.Update && s.Outcome != listfile.Held && !s.IsOtherPerson {
 			continue
 		}
 		outcome := strings.ToUpper(strings.ReplaceAll(string(s.Outcome), "_", " "))
@@ -133,6 +151,9 @@ func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 		cli.Rowf(w, "%-9s %s: %s", outcome, strings.TrimSpace(fmt.Sprint(s.Sheet, " row ", s.Line)), s.Person)
 		if cells := slices.DeleteFunc(slices.Clone(s.Cells), func(text string) bool { return text == "" }); len(cells) > 0 {
 			cli.Rowf(w, "%9s from %s", "", strings.Join(cells, " | "))
+		}
+		if s.IsOtherPerson {
+			cli.Rowf(w, "%9s the code is that of %s, but the row is about somebody else", "", s.Person)
 		}
 		if s.End != "" {
 			cli.Rowf(w, "%9s %s, until %s", "", s.Action, s.End)
@@ -181,7 +202,13 @@ func (p *plan) writeSummary(w io.Writer, problems []listfile.Problem) {
 			lines += ": " + strconv.Quote(h.Text)
 		}
 		cli.Rowf(w, "QUESTION: line %s: %s.", lines, h.Detail)
-		cli.Rowf(w, "  Not written. Answer with --wanted %s or --not-wanted %[1]s", h.ID)
+		if h.OtherID == "" {
+			cli.Rowf(w, "  Not written. Answer with --wanted %s or --not-wanted %[1]s", h.ID)
+			continue
+		}
+		cli.Rowf(w, "  Not written, and the entry of %s stays.", cmp.Or(h.EntryName, h.Entry))
+		cli.Rowf(w, "  If it is that person, answer with --wanted %s: the entry is updated, and keeps what was added to it.", h.ID)
+		cli.Rowf(w, "  If it is somebody else, answer with --wanted %s, or --not-wanted %[1]s: that entry is then gone.", h.OtherID)
 	}
 	if slices.ContainsFunc(problems, func(p listfile.Problem) bool { return p.Code == codeListed }) {
 		cli.Rowf(w, "To update the persons who are listed with other details, add --source NAME. Lists so far: %s.",

@@ -17,6 +17,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/importer"
 	"vigie/watchlist"
 	"vigie/watchlist/listfile"
@@ -73,10 +74,14 @@ func (im *importRun) write(ctx context.Context, good []*listfile.Record) (err er
 		defer func() { im.report.Alerts = compare() }()
 	}
 	s := &sender{im: im, c: c, journal: j, origin: st.Origin.Country}
-	return batchLoop[pendingLine]{
+	err = batchLoop[pendingLine]{
 		maxLines: cli.ImportChunkLines, parallel: parallelRequests, post: s.post, record: s.recordResults,
 		load: func(ctx context.Context, i int) (*pendingLine, int, error) { return s.loadUnsent(ctx, good[i]) },
 	}.run(ctx, im.env, len(good))
+	if good[0].Review != nil && isUnknownField(err) {
+		return hint.Wrap(errors.New("the node's version can't check a row against its code"), "Upgrade the node first.")
+	}
+	return err
 }
 
 // pendingLine is a line to be sent: the record and its photos.
@@ -135,6 +140,7 @@ func (s *sender) post(ctx context.Context, open []pendingLine) (*http.Response, 
 		if r := pc.rec.Review; r != nil {
 			line.Entry = client.EntryInput{}
 			line.Review = &client.LineReview{Assessment: pc.rec.Assessment, End: client.EndKind(r.End), ReviewBy: r.Next, ExpiresAt: r.Until}
+			line.Review.Person = (*client.NamedPerson)(&r.Person)
 		}
 		req.Lines = append(req.Lines, line)
 	}

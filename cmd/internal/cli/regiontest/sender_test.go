@@ -76,7 +76,7 @@ func (s sender) sendFile(in client.ListRequest) client.ImportResult {
 	}
 	l := read.Lines[0]
 	if in.Kind == "documents" {
-		lines := client.ReportImportRequest{Lines: []client.ReportImportLine{{Line: 1, Report: l.Report}}}
+		lines := client.ReportImportRequest{Lines: []client.ReportImportLine{{Line: 1, Report: l.Report, Fields: l.Fields}}}
 		return decodeAnswer[client.ImportReport](s.t)(s.API.ImportReports(s.t.Context(), s.nameRun(), nil, lines)).Results[0]
 	}
 	line := client.ImportLine{Line: 1, Id: l.Id, Revision: l.Revision, Entry: l.Entry, Review: l.Review, Source: l.Source, Update: l.Update}

@@ -22,7 +22,7 @@ export const documents: Kind = {
   listMeanings: () => ({ status_unknown: listStatuses(), document_type_unknown: listDocumentTypes() }),
   send: ({ batch, label, lines, dryRun, key, signal }) => answer(api.POST('/v1/documents/imports/{batch}', {
     params: { path: { batch }, query: { dry_run: dryRun }, header: { 'Idempotency-Key': key } },
-    body: { label, lines: lines.map(({ line, id, report }) => ({ line, id, report: report! })) },
+    body: { label, lines: lines.map(({ line, id, report, fields }) => ({ line, id, report: report!, fields })) },
     signal,
   })),
   undo: (batch, reason, key, signal) => answer(api.POST('/v1/documents/imports/{batch}/undo', {

@@ -13,6 +13,11 @@
   const steps = $derived(new Map(reading.plan?.map((step) => [step.line, step])))
   const answered = $derived(Object.keys(upload.wanted).length)
 
+  function explain({ code, detail, entry_name = '–' }: Schemas['ListHold']) {
+    if (code === 'maybe_listed') return leaving('vanished.question', { name: entry_name })
+    return code === 'withdrawn' ? leaving('leaving.takenOff') : word('hold', code, detail)
+  }
+
   function listPersons(lines: number[]) {
     const persons = lines.slice(0, maxPersons).map((line) => steps.get(line))
     return persons.map((step) => `${step?.names?.[0]?.full ?? '–'} (${step?.row})`).join(', ') + (lines.length > maxPersons ? '…' : '')
@@ -24,17 +29,23 @@
   {#each holds.slice(0, maxQuestions) as hold (hold.id)}
     <fieldset class="item hold">
       <legend><bdi>{hold.text ?? listPersons(hold.lines)}</bdi> {t('import.lines', { n: hold.lines.length })}</legend>
-      <p>{hold.code === 'withdrawn' ? leaving('leaving.takenOff') : word('hold', hold.code, hold.detail)}</p>
+      <p>{explain(hold)}</p>
       {#if hold.code === 'rows_differ'}
         <p class="note">{hold.column?.split(', ').map((key) => word('column', key.split('.').at(-1)!, key)).join(', ')}</p>
       {/if}
       {#if hold.text}<p class="note"><bdi>{listPersons(hold.lines)}</bdi></p>{/if}
       <div class="does">
         <button type="button" disabled={upload.sending.busy} onclick={() => upload.answerHolds({ ...upload.wanted, [hold.id]: true })}>
-          {t('hold.yes')}
+          {hold.other_id ? leaving('vanished.same') : t('hold.yes')}
         </button>
+        {#if hold.other_id}
+          {@const answers = { ...upload.wanted, [hold.other_id]: true }}
+          <button type="button" disabled={upload.sending.busy} onclick={() => upload.answerHolds(answers)}>
+            {leaving('vanished.other')}
+          </button>
+        {/if}
         <button type="button" disabled={upload.sending.busy} onclick={() => upload.answerHolds({ ...upload.wanted, [hold.id]: false })}>
-          {t('hold.no')}
+          {hold.other_id ? leaving('vanished.unwanted') : t('hold.no')}
         </button>
       </div>
     </fieldset>

@@ -4,7 +4,7 @@ import { ruled } from '../faults'
 import { t } from '../words'
 
 /** A problem or a warning about a line, or about the whole file when `line` is 0. */
-export type Finding = Schemas['ListProblem'] & { advice?: Schemas['Advice'] }
+export type Finding = Schemas['ListProblem'] & { advice?: Schemas['Advice']; person?: Schemas['NamedPerson'] }
 
 /** The codes whose detail holds a count or a line number, which their translation repeats. */
 const withNumber = [
@@ -14,8 +14,11 @@ const withNumber = [
 /** The codes with many causes, which only the node's English detail tells apart. */
 const withDetail = ['file_unreadable', 'value_set_aside']
 
+const describePerson = (p: Finding['person']) => [p?.name, p?.birth, p?.case_reference].filter(Boolean).join(', ')
+
 /** Says in the user's language what a finding means and what to do, or else in the node's English. */
-export function explain({ code = '', field = '', detail, advice }: Finding): string {
+export function explain({ code = '', field = '', detail, advice, person }: Finding): string {
+  if (code === 'other_person') return t('rule.other_person', { person: describePerson(person) })
   const numbered = withNumber.find((known) => known === code)
   const n = Number(/\d+/.exec(detail)?.[0] ?? 0)
   if (numbered) return t(`rule.${numbered}`, { n })
@@ -34,10 +37,10 @@ export function nameField(field = ''): string {
 }
 
 /** Lists why the node rejected a line. */
-export function listRejections({ line, code, errors }: Schemas['ImportResult']): Finding[] {
+export function listRejections({ line, code, errors, person }: Schemas['ImportResult']): Finding[] {
   if (!errors?.length) return [{ line, code, detail: '' }]
   return errors.map((error) => ({
-    line, field: error.pointer, detail: error.detail ?? '', advice: error.advice,
+    line, field: error.pointer, detail: error.detail ?? '', advice: error.advice, person,
     code: code === 'duplicate_person' && !isHeld(error) ? code : error.code,
   }))
 }

@@ -705,7 +705,7 @@ const en: Words = {
   'role.keeper': 'List keeper',
   'role.keeper.can': 'Keeps the entries and documents of one service. Manages no accounts or nodes.',
   'rule.after_end': 'The entry ends before this date. Extend it in the review, with an assessment of that person.',
-  'rule.decision_kept': 'This value was changed here, and the file only repeats the old one: the change stays.',
+  'rule.decision_kept': 'Another value was entered here, and it stays.',
   'warning.still_listed': 'The person is still listed in this case, under another entry.',
   'rule.entry_erased': 'This entry was erased. Enter the person anew.',
   'rule.entry_withdrawn': 'This entry was withdrawn. Delete the row, or list the person again from the entry.',
@@ -727,6 +727,8 @@ const en: Words = {
   'rule.report_withdrawn': 'This document’s report was withdrawn. If it is missing again, report it by hand. Otherwise delete the row.',
   'rule.review_columns': 'A column of the review sheet is missing or doubled. Put its header back.',
   'rule.review_code': 'The code is lost, or the cells have shifted. Take the row from a new sheet.',
+  'rule.other_person':
+    'The code in this row is that of {person}. Take the row from a new sheet. To change who the person is, edit the entry.',
   'rule.review_decision': 'Write one of the header’s decisions, and dates only to keep the entry.',
   'rule.review_assessment': 'Say why this entry is kept or ended.',
   'rule.review_contradicted': 'By this assessment, the person is no longer wanted. End the entry, or say why it is still needed.',

@@ -715,7 +715,7 @@ const fr = {
   'role.keeper': 'Gestionnaire de liste',
   'role.keeper.can': 'Tient les fiches et les documents de son service. Ne gère ni comptes ni serveurs.',
   'rule.after_end': 'La fiche prend fin avant cette date. Prolongez-la dans la revue, avec une appréciation sur cette personne.',
-  'rule.decision_kept': 'Cette valeur a été changée ici, et le fichier ne fait que répéter l’ancienne : le changement reste.',
+  'rule.decision_kept': 'Une autre valeur a été saisie ici, et elle reste.',
   'warning.still_listed': 'La personne reste fichée dans cette affaire, sous une autre fiche.',
   'rule.entry_erased': 'Cette fiche a été effacée. Inscrivez la personne à nouveau.',
   'rule.entry_withdrawn': 'Cette fiche a été retirée. Supprimez la ligne, ou réinscrivez la personne depuis la fiche.',
@@ -739,6 +739,8 @@ const fr = {
     'Le signalement de ce document a été retiré. S’il manque de nouveau, signalez-le à la main. Sinon, ôtez la ligne.',
   'rule.review_columns': 'Une colonne du tableau de revue manque ou est en double. Rétablissez son titre.',
   'rule.review_code': 'Le code manque, ou les cellules sont décalées. Reprenez la ligne dans un nouveau tableau.',
+  'rule.other_person':
+    'Le code de cette ligne est celui de {person}. Reprenez la ligne dans un nouveau tableau. Pour changer l’identité, modifiez la fiche.',
   'rule.review_decision': 'Écrivez une des décisions du titre, et des dates seulement pour garder la fiche.',
   'rule.review_assessment': 'Dites pourquoi cette fiche est gardée ou retirée.',
   'rule.review_contradicted':

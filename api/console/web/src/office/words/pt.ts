@@ -708,7 +708,7 @@ const pt: Words = {
   'role.keeper': 'Gestor de lista',
   'role.keeper.can': 'Gere as fichas e os documentos do seu serviço. Não gere contas nem nós.',
   'rule.after_end': 'A ficha termina antes desta data. Prolongue-a na revisão, com uma avaliação dessa pessoa.',
-  'rule.decision_kept': 'Este valor foi alterado aqui, e o ficheiro só repete o antigo: a alteração mantém-se.',
+  'rule.decision_kept': 'Foi introduzido aqui outro valor, que se mantém.',
   'warning.still_listed': 'A pessoa continua registada neste processo, noutra ficha.',
   'rule.entry_erased': 'Esta ficha foi apagada. Registe a pessoa de novo.',
   'rule.entry_withdrawn': 'Esta ficha foi retirada. Apague a linha, ou volte a registar a pessoa a partir da ficha.',
@@ -731,6 +731,8 @@ const pt: Words = {
   'rule.report_withdrawn': 'A sinalização deste documento foi retirada. Se voltou a faltar, assinale-o à mão. Senão, apague a linha.',
   'rule.review_columns': 'Falta uma coluna da folha de revisão, ou está repetida. Reponha o título.',
   'rule.review_code': 'Falta o código, ou as células estão deslocadas. Use a linha de uma folha nova.',
+  'rule.other_person':
+    'O código desta linha é o de {person}. Use a linha de uma folha nova. Para mudar a identidade, edite a ficha.',
   'rule.review_decision': 'Escreva uma das decisões do título, e datas só para manter a ficha.',
   'rule.review_assessment': 'Diga porque esta ficha é mantida ou retirada.',
   'rule.review_contradicted': 'Segundo esta avaliação, a pessoa já não é procurada. Retire a ficha, ou diga porque a mantém.',

@@ -15,6 +15,11 @@ export default {
   'leaving.undo': 'Undoing the import lists them again, but an order to release stands.',
   'leaving.refused': 'Not withdrawn: {n}. Check the file again. An ending by arrest waits until all nodes are upgraded.',
   'leaving.final': 'A node runs an older version, so this is final and has no kind: call the posts that hold somebody.',
+  'vanished.question':
+    'This may be {name}, whom the file no longer has, or somebody else such as a twin. That entry stays until you answer.',
+  'vanished.same': 'Same person: update the entry',
+  'vanished.other': 'Somebody else: list',
+  'vanished.unwanted': 'Not wanted: leave out',
   'relisted.yes': 'Listed again: {n}.',
   'relisted.no': 'Not listed again, because erased or entered anew: {n}.',
   'source.settings': 'Settings and answers of last time',

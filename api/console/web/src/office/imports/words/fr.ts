@@ -16,6 +16,11 @@ export default {
   'leaving.refused':
     'Non retirées : {n}. Revérifiez le fichier. La clôture après interpellation attend la mise à jour de tous les serveurs.',
   'leaving.final': 'Un serveur n’est pas à jour : le retrait est définitif et sans nature. Appelez les postes qui retiennent quelqu’un.',
+  'vanished.question':
+    'Il s’agit peut-être de {name}, que le fichier ne contient plus, ou d’une autre personne, tel un jumeau. Sa fiche reste en attendant.',
+  'vanished.same': 'Même personne : mettre à jour',
+  'vanished.other': 'Autre personne : inscrire',
+  'vanished.unwanted': 'Non recherchée : écarter',
   'relisted.yes': 'Fiches réinscrites : {n}.',
   'relisted.no': 'Non réinscrites, car effacées ou saisies à nouveau : {n}.',
   'source.settings': 'Réglages et réponses de la dernière fois',

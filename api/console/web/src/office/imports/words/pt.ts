@@ -15,6 +15,11 @@ export default {
   'leaving.undo': 'Anular a importação volta a inscrevê-las, mas uma ordem de libertação mantém-se.',
   'leaving.refused': 'Não retiradas: {n}. Verifique de novo o ficheiro. Um fim por detenção aguarda a atualização de todos os nós.',
   'leaving.final': 'Um nó não está atualizado: a retirada é definitiva e sem tipo. Ligue aos postos que retêm alguém.',
+  'vanished.question':
+    'Pode ser {name}, que o ficheiro já não contém, ou outra pessoa, por exemplo um gémeo. A sua ficha mantém-se até responder.',
+  'vanished.same': 'Mesma pessoa: atualizar',
+  'vanished.other': 'Outra pessoa: inscrever',
+  'vanished.unwanted': 'Não procurada: excluir',
   'relisted.yes': 'Fichas reinscritas: {n}.',
   'relisted.no': 'Não reinscritas, por terem sido apagadas ou criadas de novo: {n}.',
   'source.settings': 'Definições e respostas da última vez',
