@@ -40,6 +40,10 @@ func TestRecognise(t *testing.T) {
 			"l", "Usseynu Sisoko,1980,,R1;Asan Sisoko,1980,,R1" + stays,
 			"1=b maybe_listed, 2=a maybe_listed, 3=c edition, a unsure, b unsure",
 		},
+		{
+			"one year in a large case", "l", "Ali Xa,1980,,R1", "l", "Awa Xo,1980,,R1" + strings.Repeat(";Omar Zy,1970,,R1", maxSmallCase),
+			"a unsure",
+		},
 		{"a brother", "l", "Amadou Xa,1980-03-04,,R1" + stays, "l", "Mamadou Xa,1983-07-02,,R1" + stays, "2=b edition, a absent"},
 		{"a brother's near birth", "l", "Ali Xa,1980-03-04,,R1" + stays, "l", "Omar Xa,1982-03-04,,R1" + stays, "2=b edition, a absent"},
 		{"a stranger's birthday", "l", "Ali Xa,1980-03-04,,R1" + stays, "l", "Awa Xo,1980-03-04,,R2" + stays, "2=b edition, a absent"},

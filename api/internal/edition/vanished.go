@@ -12,7 +12,12 @@ import (
 // vanishedIndex has the members of a list that no line has, by their birth and by their case.
 type vanishedIndex struct {
 	byBirth, byCase, byBoth map[string][]*person
+	// caseSizes counts the lines of each case.
+	caseSizes map[string]int
 }
+
+// maxSmallCase is the most persons of a case in which a mere year of birth still singles somebody out.
+const maxSmallCase = 8
 
 // listStrays returns the wanted lines that have found no entry of their own list, and the members that no line has found.
 func listStrays(lines, members []*person, listed map[watchlist.EntryID]bool) (fresh, vanished []*person) {
@@ -50,7 +55,10 @@ func pairAnswered(lines, members []*person, listed map[watchlist.EntryID]bool) {
 // for a new person would cost the entry what people have added, and taking it for the old one may give a twin his brother's warrant.
 func findDoubts(lines, members []*person, listed map[watchlist.EntryID]bool) map[*person][]*person {
 	fresh, vanished := listStrays(lines, members, listed)
-	x := vanishedIndex{map[string][]*person{}, map[string][]*person{}, map[string][]*person{}}
+	x := vanishedIndex{map[string][]*person{}, map[string][]*person{}, map[string][]*person{}, map[string]int{}}
+	for _, l := range lines {
+		x.caseSizes[l.reference]++
+	}
 	for _, e := range vanished {
 		x.add(e)
 		for i := range e.entry.Former {
@@ -81,7 +89,7 @@ func (x vanishedIndex) find(l *person) (found []*person) {
 	scores := map[*person]float64{}
 	for _, entries := range [][]*person{x.byBoth[l.birth+"|"+l.reference], x.byBirth[l.birth], x.byCase[l.reference]} {
 		for _, e := range entries[:min(len(entries), maxPerKey)] {
-			if !slices.Contains(found, e) && mayBeRespelt(l, e) {
+			if !slices.Contains(found, e) && x.mayBeRespelt(l, e) {
 				found, scores[e] = append(found, e), scoreNames(l.line.Name, e.written.Name)
 			}
 		}
@@ -92,10 +100,10 @@ func (x vanishedIndex) find(l *person) (found []*person) {
 
 // mayBeRespelt reports whether a new line and a vanished entry have two of case, birth and name in common, with nothing against the birth.
 // A case that the whole file gets by default tells nobody apart.
-func mayBeRespelt(l, e *person) bool {
+func (x vanishedIndex) mayBeRespelt(l, e *person) bool {
 	hasSameCase := shareCase(l, e) || l.ownCase && damage.IsRetyped(l.line.CaseReference, e.written.CaseReference)
 	switch {
-	case hasSameCase && shareBirth(l, e):
+	case hasSameCase && shareBirth(l, e) && (l.hasBirthday() || x.caseSizes[l.reference] <= maxSmallCase):
 		return true
 	case hasSameCase:
 		return haveNearBirths(l.birth, e.birth) && haveAlikeNames(l.line.Name, e.written.Name)

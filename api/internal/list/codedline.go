@@ -13,6 +13,7 @@ import (
 	"vigie/api/internal/wire"
 	"vigie/internal/entryrow"
 	"vigie/watchlist"
+	"vigie/watchlist/cell"
 	"vigie/watchlist/listfile"
 )
 
@@ -29,7 +30,6 @@ const (
 func (w *lineWriter) checkCodedPerson(
 	ctx context.Context, line *gen.ImportLine, stored *watchlist.Entry, changes []watchlist.EntryChange,
 ) error {
-	request.CallOf(ctx).RecordDisclosed(stored.ID)
 	id := listfile.IdentityOf(stored)
 	w.persons[line.Line] = &gen.NamedPerson{Name: id.Name, Birth: id.Birth, CaseReference: id.CaseReference}
 	row := edition.CodedRow{Identity: identifyLine(line), MayCorrect: line.Review == nil, Today: w.Now()}
@@ -37,10 +37,14 @@ func (w *lineWriter) checkCodedPerson(
 	isOther, err := row.NamesAnother([]*watchlist.Entry{exported, stored}, func() ([]*watchlist.Entry, error) {
 		return w.listRivals(ctx, &row.Identity, stored)
 	})
+	// Returning a sheet is no browsing, so the audit log names only the persons whom the caller did not know.
+	if isOther || cell.Empty(row.Name) {
+		request.CallOf(ctx).RecordDisclosed(stored.ID)
+	}
 	if err != nil || !isOther {
 		return err
 	}
-	return request.FailField("invalid", "/id", listfile.CodeOtherPerson, "the row has the code of entry "+string(stored.ID)+
+	return request.FailField("invalid", "", listfile.CodeOtherPerson, "the row has the code of entry "+string(stored.ID)+
 		", but not its name, birth and case: take the row from a new sheet, or to change who the person is, edit the entry itself")
 }
 
@@ -110,11 +114,14 @@ func (h *Importer) nameStoredPersons(ctx context.Context, steps []*listfile.Step
 		if err != nil {
 			return err
 		}
-		if e != nil && h.Access.CheckOwner(c, e.Origin) == nil {
-			c.RecordDisclosed(e.ID)
-			stored := wire.EditableOut(e)
-			out[i].Names, out[i].Births = stored.Names, stored.Births
+		if e == nil || h.Access.CheckOwner(c, e.Origin) != nil {
+			continue
 		}
+		if listfile.IdentityOf(e).Name != listfile.IdentityOf(s.Person).Name {
+			c.RecordDisclosed(e.ID)
+		}
+		stored := wire.EditableOut(e)
+		out[i].Names, out[i].Births = stored.Names, stored.Births
 	}
 	return nil
 }

@@ -121,6 +121,9 @@ func (t *lineTarget) mergeSent(line *gen.ImportLine) (*watchlist.Entry, []gen.Wa
 	}
 	changed, kept := resend.Diff(merged, t.old, resend.EntryFields), resend.Diff(merged, stated, resend.EntryFields)
 	conflicts = slices.DeleteFunc(conflicts, func(name string) bool { return !slices.Contains(changed, name) })
+	if isFirst {
+		return merged, warnOfEntered(damaged, kept), nil
+	}
 	return merged, warnOfResent(damaged, conflicts, kept), nil
 }
 

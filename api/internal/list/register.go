@@ -213,7 +213,11 @@ func (w *registerWriter) mergeReport(row, old *watchlist.ReportedDocument, unsta
 	}
 	isUnstated := func(field string) bool { return slices.Contains(unstated, field) }
 	kept := slices.DeleteFunc(resend.Diff(merged, sent, resend.ReportFields), isUnstated)
-	it.result.Warnings = append(warnOfResent(damaged, conflicts, kept), warnOfUnshared(row, merged, unstated)...)
+	warnings := warnOfResent(damaged, conflicts, kept)
+	if version.IsUnsentReport() {
+		warnings = warnOfEntered(damaged, kept)
+	}
+	it.result.Warnings = append(warnings, warnOfUnshared(row, merged, unstated)...)
 	return it, merged.Validate()
 }
 

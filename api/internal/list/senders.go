@@ -106,7 +106,7 @@ const (
 )
 
 var mergeDetails = map[string]string{
-	codeKept:     "a person has entered another value, which stays: to take the line's, edit the item itself",
+	codeKept:     "a person has changed this value, and the line only repeats the old one: to go back to that, edit the entry itself",
 	codeReplaced: "a person had changed this value too, and the line's new one replaces it: check which is right",
 	codeDamaged:  "a spreadsheet has damaged this value, so the stored one stays: save the file as xlsx, with the column as text",
 }
@@ -116,6 +116,14 @@ var mergeDetails = map[string]string{
 func warnOfResent(damaged, replaced, kept []string) []gen.Warning {
 	kept = slices.DeleteFunc(kept, func(field string) bool { return slices.Contains(replaced, field) })
 	return slices.Concat(warnOfMerge(codeDamaged, damaged...), warnOfMerge(codeReplaced, replaced...), warnOfMerge(codeKept, kept...))
+}
+
+// warnOfEntered is warnOfResent for the first line about an item that a person has made.
+func warnOfEntered(damaged, kept []string) []gen.Warning {
+	const detail = "a person has entered this item with another value, which stays: to take the line's, edit the item itself"
+	return append(warnOfMerge(codeDamaged, damaged...), wire.MapOrNil(kept, func(field string) gen.Warning {
+		return gen.Warning{Pointer: "/" + field, Code: codeKept, Detail: detail}
+	})...)
 }
 
 func warnOfMerge(code string, fields ...string) []gen.Warning {

@@ -73,6 +73,31 @@ test('an edition shows who is held, passes the kind on, and asks before it lists
   assert.deepEqual(wrong, [])
 })
 
+test('a respelt name is a question, and a row with another person’s code names that person', async () => {
+  const { page } = admin
+  const choose = (text) => page.getByLabel(/^Choisir (le|un autre) fichier/)
+    .setInputFiles({ name: 'liste.csv', mimeType: 'text/csv', buffer: Buffer.from(text) })
+  await choose('Nom;Prénom;Né le;Dossier\nXEDDAH;Aliou;14/03/1980;E-1\nQWYXLOR;Barnabus;15/04/1981;E-2')
+  await page.getByLabel('nouvelle édition de').selectOption('kayar')
+  await page.getByText('→ Mandat 7/2026').waitFor()
+  await press(page, 'Vérifier, sans rien écrire')
+  await page.getByText('Il s’agit peut-être de Ali XEDA').waitFor()
+  await shot(page, 'office-edition-respelt')
+  await page.getByRole('button', { name: /^Même personne/ }).click()
+  await press(page, 'Écrire 1 fiche')
+  await press(page, 'Un autre fichier')
+
+  const { items } = await world.cluster.vigie('entry', 'list', '--status', 'active')
+  const { id, revision } = items.find((entry) => entry.names[0]?.full === 'Aliou XEDDAH')
+  assert.equal(revision, 2)
+  await choose(`Nom;Décision;Appréciation;Prochaine révision;Nouvelle fin;Code Vigie\nBarnabus QWYXLOR;levée;Mandat levé;;;${id}/2`)
+  await press(page, 'Vérifier, sans rien écrire')
+  await page.getByText('est celui de Aliou XEDDAH, 1980-03-14').waitFor()
+  await page.locator('.plan dd').getByText('Aliou XEDDAH').waitFor()
+  await shot(page, 'office-review-other-person')
+  await page.reload()
+})
+
 test('a list remembers its settings, a cut file needs its own confirmation, and the undo lists the withdrawn again', async () => {
   const { page } = admin
   const rows = ['Nom;Prénom;Né le;Dossier;Pirogue', 'ZUMBA;Omar;14/03/1971;C-1;Teranga', 'WEFFA;Modou;15/04/1972;C-2;',

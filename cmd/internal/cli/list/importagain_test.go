@@ -184,16 +184,17 @@ func TestAnEditionTakesNothingFromAnEntryByHand(t *testing.T) {
 	in.Category, in.Action, in.LegalBasis, in.Offence, in.CaseReference = model.Category, "arrest", "warrant", "smuggling", "PV 1"
 	in.Issued, in.ReviewBy, in.ExpiresAt, in.Facts = model.Issued, model.ReviewBy, model.ExpiresAt, "vu à Joal"
 	in.Names, in.Births = []client.Name{{Kind: "primary", Full: "Ali XARR"}}, []client.Birth{{Date: "1980-03-14"}}
-	in.Documents = []client.Document{{Type: "passport", Number: "A0193455"}}
+	in.Documents = []client.Document{{Type: "passport", Number: "A0193455"}, {Type: "passport", Number: "C5519077"}}
 	made, err := client.Answer[client.EntryWritten](o.node.API.CreateEntry(t.Context(), nil, in))
 	if err != nil {
 		t.Fatal(err)
 	}
-	o.OK("entry", "edit", made.Id, "--set", `documents=[{"type":"passport","number":"A0193456"}]`)
+	o.OK("entry", "edit", made.Id, "--set",
+		`documents=[{"type":"passport","number":"A0193456"},{"type":"passport","number":"C5519077"}]`)
 	for _, row := range []string{"A0193455;PV 1;barbu", ";PV 1;barbu", "B7719021;PV 1;", ";PV 1;"} {
 		o.OK(o.makeEdition("mbour", stayingRow, "Ali XARR;1980-03-14;"+row)...)
 		shown := o.OK("entry", "show", made.Id)
-		o.Has(shown, "A0193456", "vu à Joal", "arrest")
+		o.Has(shown, "A0193456", "C5519077", "vu à Joal", "arrest")
 		for _, word := range []string{"B7719021", "barbu"} {
 			if strings.Contains(shown, word) != strings.Contains(row, word) || strings.Contains(shown, "A0193455") {
 				t.Errorf("after %s:\n%s", row, shown)
@@ -214,7 +215,7 @@ func TestTwoCorrectionsLeaveOneValue(t *testing.T) {
 	id := o.findActive("Ali XARR")
 	o.OK("entry", "edit", id, "--set", `births=[{"date":"1981-07-14"}]`, "--set", `nationalities=["GMB"]`,
 		"--set", `documents=[{"type":"passport","number":"C5519077"},{"type":"passport","number":"A0193456","expiry":"2031"}]`)
-	if out := send("1978/1985;A0193465;MLI"); strings.Count(out, "replaces it") != 3 || strings.Contains(out, "stays") {
+	if out := send("1978/1985;A0193465;MLI"); strings.Count(out, "replaces it") != 3 || strings.Contains(out, "only repeats") {
 		t.Errorf("want one warning for each field:\n%s", out)
 	}
 	e := o.readEntry(id)
