@@ -101,6 +101,21 @@ var mergeDetails = map[string]string{
 	codeDamaged:  "a spreadsheet has damaged this value, so the stored one stays: save the file as xlsx, with the column as text",
 }
 
+// warnOfResent warns of the fields in which a line was damaged, has replaced a person's value, or has left one. No field gets both of
+// the last two.
+func warnOfResent(damaged, replaced, kept []string) []gen.Warning {
+	kept = slices.DeleteFunc(kept, func(field string) bool { return slices.Contains(replaced, field) })
+	return slices.Concat(warnOfMerge(codeDamaged, damaged...), warnOfMerge(codeReplaced, replaced...), warnOfMerge(codeKept, kept...))
+}
+
+// warnOfEntered is warnOfResent for the first line about an item that a person has made.
+func warnOfEntered(damaged, kept []string) []gen.Warning {
+	const detail = "a person has entered this item with another value, which stays: to take the line's, edit the item itself"
+	return append(warnOfMerge(codeDamaged, damaged...), wire.MapOrNil(kept, func(field string) gen.Warning {
+		return gen.Warning{Pointer: "/" + field, Code: codeKept, Detail: detail}
+	})...)
+}
+
 func warnOfMerge(code string, fields ...string) []gen.Warning {
 	return wire.MapOrNil(fields, func(field string) gen.Warning {
 		return gen.Warning{Pointer: "/" + field, Code: code, Detail: mergeDetails[code]}
