@@ -79,7 +79,7 @@
   header .subject { margin: 0; color: var(--ink); font-size: 1rem; letter-spacing: 0; overflow-wrap: anywhere; }
   section :global(.note) { margin: .3rem 0; }
   .favour, .facts, .table { font-size: var(--text-small); }
-  .facts :global(.line) { padding-inline: 0; }
+  .facts :global(.fact) { padding-inline: 0; }
   .alone { display: inline-block; max-width: 47%; margin: 0 var(--gap) 0 0; color: var(--soft); font-size: .8rem; }
   .alone img { display: block; max-width: 100%; max-height: 10rem; border-radius: var(--radius); }
   @media (max-width: 43.99rem) {

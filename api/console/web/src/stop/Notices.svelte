@@ -62,5 +62,5 @@
 <style>
   .notice { font-size: var(--text-small); }
   .notice > :global(.note) { margin: 0; }
-  .notice > :global(.line) { padding: 0; color: var(--soft); }
+  .notice > :global(.fact) { padding: 0; color: var(--soft); }
 </style>
