@@ -56,7 +56,7 @@ async function printIn(language) {
   })
   const opener = office.getByRole('button', { name: 'Imprimer la remise' })
   if (!(await office.getByRole('form').count())) await opener.click()
-  await office.getByLabel('Langue de la page').selectOption(language)
+  await office.getByLabel('Langue de la feuille').selectOption(language)
   await press(office, 'Imprimer la remise')
   await office.waitForFunction(() => globalThis.hasPrinted)
   await office.getByRole('button', { name: 'Noter cette remise' }).waitFor()

@@ -298,7 +298,7 @@ test('two cases are linked instead of merged, and a wrong link is removed', asyn
 test('a listed document is not cleared, and the owner sees and revokes a clearance', async () => {
   const person = await listPerson('Yxtambel Oumar', { documents: [{ type: 'passport', number: 'K58203917', issuer: 'UTO' }] })
   await visit(office, `second/${await giveVerdict(person, { verdict: 'not_same_person', grounds: ['interview'] })}`)
-  await press(office, 'Mettre hors de cause')
+  await press(office, 'Éviter un futur arrêt à tort')
   await office.getByLabel('Numéros de ses documents').fill('K58203917')
   await office.getByRole('textbox', { name: 'Raison' }).fill('Retenu pour son seul nom')
   await press(office, 'Enregistrer')

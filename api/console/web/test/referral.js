@@ -108,13 +108,14 @@ test('a referral stands without its attachment, and an innocent traveller is era
 
   await decide(office, another, 'Entretien')
   await office.getByText('ne sont pas conservées').waitFor()
+  await office.getByRole('alert').getByText(/Aucune piste ne retient ici le voyageur №\s\d{3}-\d{3}/).waitFor()
   await desk.locator('.decision', { hasText: /Autre personne[^]*poursuivez le contrôle normal/ }).waitFor()
   await inspect(desk, '9-ruled-out')
   await press(desk, 'J’ai lu')
 
   // The number to clear outlives the erased attachment and the lock, but not the visit to the record.
   const numbers = office.getByLabel('Numéros de ses documents')
-  await press(office, 'Mettre hors de cause')
+  await press(office, 'Éviter un futur arrêt à tort')
   assert.equal(await numbers.inputValue(), 'R55120983')
   await inspect(office, '9-clearance', { fullPage: true })
   await press(office, 'Menu')

@@ -179,7 +179,7 @@ test('an innocent traveller is known at the next post', async () => {
 
   const { page, context, wrong } = await second('binta', { viewport: sizes.phone })
   await findRow(page, 'Autre personne').first().click()
-  await page.getByRole('button', { name: 'Mettre hors de cause' }).click()
+  await page.getByRole('button', { name: 'Éviter un futur arrêt à tort' }).click()
   await page.getByLabel('Numéros de ses documents').fill('L898902C3')
   await page.getByRole('textbox', { name: 'Raison' }).fill('retenue pour son seul nom')
   await accessible(page, 'clearance')
@@ -210,7 +210,7 @@ test('an innocent traveller is known at the next post', async () => {
   await page.getByText('rien n’a été enregistré').waitFor()
   await page.unroute('**/clearance/withdraw', cut)
   await page.getByRole('button', { name: 'Révoquer la mise hors de cause' }).click()
-  await page.getByRole('button', { name: 'Mettre hors de cause' }).waitFor()
+  await page.getByRole('button', { name: 'Éviter un futur arrêt à tort' }).waitFor()
   assert.deepEqual(wrong, [])
   await context.close()
   await officer.context.close()

@@ -51,7 +51,7 @@
 {/snippet}
 
 {#if all.length > 1}
-  <nav class="screens" class:long class:unfolded aria-label={t('nav.label')}>
+  <nav class="screens" class:long class:crowded={all.length > 12} class:unfolded aria-label={t('nav.label')}>
     {#if long}<p class="brand"><img src="/icon.svg" alt="" width="28" height="28" />{t('app.title')}</p>{/if}
     <div bind:this={nav} bind:clientWidth={width}>
       {#each sections as section (section)}

@@ -6,7 +6,7 @@
   import Evidence from '../lead/Evidence.svelte'
   import Photos from '../lead/Photos.svelte'
   import type { Schemas } from '../lib/api'
-  import { advice } from '../lib/words.svelte'
+  import { advice, country } from '../lib/words.svelte'
   import { readFacts } from '../referral/facts'
   import type { Standing } from '../referral/standing'
   import Line from '../ui/Line.svelte'
@@ -38,9 +38,10 @@
   const probe = $derived(photos.find((photo) => !photo.ofDocument))
   const table = $derived([...makeFaceRow(record, evidence, faces.length > 0 && rows.length > 0), ...convertRows(rows)])
   const warrants = $derived(record.view?.warrants?.filter((warrant) => warrant.same_person).length ?? 0)
-  const origin = $derived([now?.owner, warrants > 1 && t('card.warrants', { n: warrants })].filter(Boolean).join(' · '))
-  // The order to call the owner names the contact itself.
-  const contact = $derived(record.instruction?.order !== 'call_owner' && now?.contact)
+  const owner = $derived(now?.owner?.replace(/\(([A-Z]{3})\)$/, (_, code: string) => `(${country(code)})`))
+  const origin = $derived([owner, warrants > 1 && t('card.warrants', { n: warrants })].filter(Boolean).join(' · '))
+  // The order to call the owner names the contact itself, and nobody is called about another person.
+  const contact = $derived(record.instruction?.order !== 'call_owner' && record.status !== 'not_same_person' && now?.contact)
 </script>
 
 <section class="card traveller" class:faceless={!faces.length && !photos.length} class:decided={isDecided} aria-label={t('record.sides')}>

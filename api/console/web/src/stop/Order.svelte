@@ -12,6 +12,7 @@
   import Banner from '../ui/Banner.svelte'
   import Icon from '../ui/Icon.svelte'
   import { isAbsent, isLedByOther, nameOrder, nameStatus } from './names'
+  import { listVerdicts } from './offers'
   import { findMeasure } from './steps'
   import { t } from './words'
 
@@ -23,10 +24,14 @@
   const stage = $derived(record.awaits && !findOverride(record) ? 'awaits' : readStage(record))
   const look = $derived(stage === 'possible' ? ([record.discreet ? EyeOff : ScanFace, 'calm'] as const) : looks[stage])
   const contact = $derived(stage === 'call_owner' && (now?.contact || now?.owner))
+  const isFree = $derived(stage === 'not_same_person' && stop && !stop.at_post && !stop.measure)
+  const mayConfirm = $derived(session.may('verdicts.decide') && listVerdicts(record).includes('confirmed'))
 
   function wordComparison(): Words {
     const title = instruction ? advice(instruction.title) : nameStatus(record)
     if (record.attention === 'skipped') return { heading: nameStatus(record), text: told }
+    const isReadersTurn = record.awaits && mayConfirm && !instruction?.has_dissent
+    if (isReadersTurn) return { heading: t('decision.awaits'), text: t('order.confirm.text') }
     if (record.awaits) return { heading: title, text: instruction?.has_dissent && instruction.notice ? advice(instruction.notice) : told }
     if (record.discreet) return { heading: record.minor ? t('queue.minor') : title, text: told }
     if (now?.unknown || now?.may_have_expired || instruction?.order !== 'decide') return { heading: title, text: told }
@@ -57,6 +62,7 @@
 {:else}
   <Banner order={instruction?.order === 'act' ? 'act' : findOverride(record)} icon={look?.[0]} tone={look?.[1]} isAlert>
     <h3>{heading}</h3>
+    {#if stop && isFree}<p><b>{t('order.free', { ticket: stop.ticket })}</b></p>{/if}
     {#if text}<p>{text}</p>{/if}
     {#if contact}<p><b>{t('card.contact', { contact: '' })}<bdi>{contact}</bdi></b></p>{/if}
   </Banner>

@@ -57,7 +57,7 @@ const en: Words = {
   'handover.ended': 'The page says that the alert has ended. Use it to tell an authority that holds the person.',
   'handover.recipient': 'Receiving authority',
   'handover.recipient.short': 'Name the receiving authority, in at least three characters.',
-  'handover.language': 'Language of the page',
+  'handover.language': 'Language of the sheet',
   'handover.print': 'Print the handover',
   'handover.not_confirmed': 'This lead is no longer confirmed: decide first.',
   'handover.outdated': 'The lead has just changed: read it, then print again.',
@@ -91,7 +91,7 @@ const en: Words = {
   'record.until': 'Kept until {time}',
   'traveller.absent': 'Nothing is attached to this lead, or not yet.',
   'traveller.unreachable': 'The post that holds the data does not answer. You can decide without it.',
-  'traveller.erased': 'The photo and data are not kept.',
+  'traveller.erased': 'The traveller’s photo and data are not kept.',
   'traveller.retry': 'Ask again',
   'referred.withdrawn': 'This report no longer applies.',
   'referred.examine': 'Is it the traveller’s document? Its bearer is not wanted for that.',
@@ -102,7 +102,7 @@ const en: Words = {
   'clear.title': 'Don’t stop this traveller by mistake again',
   'clear.why':
     'With their agreement, their document numbers are kept, unreadable and for a year at most. This entry will not stop them again.',
-  'clear.remember': 'Clear this traveller',
+  'clear.remember': 'Prevent a future mistaken stop',
   'clear.documents': 'Numbers of their documents',
   'clear.documents.hint': 'One a line, as printed, four at most.',
   'clear.until': 'Until',
@@ -274,6 +274,8 @@ const en: Words = {
   'join.cost': 'The two tickets become one.',
   'reports.none.received': 'No report. When a partner stops somebody on one of our entries, its report appears here.',
   'reports.none.sent': 'No report. Our decisions on partners’ entries appear here.',
+  'order.confirm.text': 'One person has confirmed. Without your verdict it is only a lead.',
+  'order.free': 'No lead keeps traveller № {ticket} here.',
 }
 
 export default en

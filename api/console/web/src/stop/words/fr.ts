@@ -55,7 +55,7 @@ const fr = {
   'handover.ended': 'La page dit que la fiche a pris fin. Elle sert à prévenir une autorité qui détient la personne.',
   'handover.recipient': 'Autorité destinataire',
   'handover.recipient.short': 'Nommez l’autorité qui reçoit la page, en trois caractères au moins.',
-  'handover.language': 'Langue de la page',
+  'handover.language': 'Langue de la feuille',
   'handover.print': 'Imprimer la remise',
   'handover.not_confirmed': 'Cette piste n’est plus confirmée : décidez d’abord.',
   'handover.outdated': 'La piste vient de changer : relisez-la, puis imprimez à nouveau.',
@@ -89,7 +89,7 @@ const fr = {
   'record.until': 'Conservé jusqu’au {time}',
   'traveller.absent': 'Rien n’est joint à cette piste, ou pas encore.',
   'traveller.unreachable': 'Le poste qui garde ses données ne répond pas. Vous pouvez décider sans elles.',
-  'traveller.erased': 'Sa photo et ses données ne sont pas conservées.',
+  'traveller.erased': 'La photo et les données du voyageur ne sont pas conservées.',
   'traveller.retry': 'Redemander',
   'referred.withdrawn': 'Ce signalement ne vaut plus.',
   'referred.examine': 'Est-ce le document du voyageur ? Son porteur n’est pas recherché de ce fait.',
@@ -99,7 +99,7 @@ const fr = {
   'follow.missing': 'Suite à noter',
   'clear.title': 'Ne plus arrêter ce voyageur à tort',
   'clear.why': 'Avec son accord, les numéros de ses documents sont gardés, illisibles et un an au plus. Cette fiche ne l’arrêtera plus.',
-  'clear.remember': 'Mettre hors de cause',
+  'clear.remember': 'Éviter un futur arrêt à tort',
   'clear.documents': 'Numéros de ses documents',
   'clear.documents.hint': 'Un par ligne, comme imprimés, quatre au plus.',
   'clear.until': 'Jusqu’au',
@@ -273,6 +273,8 @@ const fr = {
   'join.cost': 'Les deux tickets n’en font plus qu’un.',
   'reports.none.received': 'Aucun avis. Quand un partenaire contrôle une personne de nos fiches, son avis apparaît ici.',
   'reports.none.sent': 'Aucun avis. Nos décisions sur les fiches des partenaires apparaissent ici.',
+  'order.confirm.text': 'Une personne a confirmé. Sans votre verdict, ce n’est qu’une piste.',
+  'order.free': 'Aucune piste ne retient ici le voyageur № {ticket}.',
 }
 
 export default fr

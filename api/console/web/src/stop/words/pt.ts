@@ -57,7 +57,7 @@ const pt: Words = {
   'handover.ended': 'A página diz que a ficha terminou. Serve para avisar uma autoridade que detenha a pessoa.',
   'handover.recipient': 'Autoridade destinatária',
   'handover.recipient.short': 'Indique a autoridade que recebe a página, com pelo menos três caracteres.',
-  'handover.language': 'Língua da página',
+  'handover.language': 'Língua da folha',
   'handover.print': 'Imprimir a entrega',
   'handover.not_confirmed': 'Esta pista já não está confirmada: decida primeiro.',
   'handover.outdated': 'A pista acaba de mudar: releia-a e imprima de novo.',
@@ -91,7 +91,7 @@ const pt: Words = {
   'record.until': 'Conservado até {time}',
   'traveller.absent': 'Nada está anexado a esta pista, ou ainda não.',
   'traveller.unreachable': 'O posto que guarda os dados não responde. Pode decidir sem eles.',
-  'traveller.erased': 'A foto e os dados não são conservados.',
+  'traveller.erased': 'A foto e os dados do viajante não são conservados.',
   'traveller.retry': 'Pedir de novo',
   'referred.withdrawn': 'Este assinalamento já não vale.',
   'referred.examine': 'É o documento do viajante? O portador não é procurado por isso.',
@@ -102,7 +102,7 @@ const pt: Words = {
   'clear.title': 'Não voltar a parar este viajante por engano',
   'clear.why':
     'Com o seu acordo, os números dos seus documentos são guardados, ilegíveis e por um ano no máximo. Esta ficha deixa de o parar.',
-  'clear.remember': 'Ilibar este viajante',
+  'clear.remember': 'Evitar uma futura paragem por engano',
   'clear.documents': 'Números dos seus documentos',
   'clear.documents.hint': 'Um por linha, como impressos, quatro no máximo.',
   'clear.until': 'Até',
@@ -275,6 +275,8 @@ const pt: Words = {
   'join.cost': 'As duas senhas passam a ser uma.',
   'reports.none.received': 'Nenhum aviso. Quando um parceiro controla alguém das nossas fichas, o seu aviso aparece aqui.',
   'reports.none.sent': 'Nenhum aviso. As nossas decisões sobre as fichas dos parceiros aparecem aqui.',
+  'order.confirm.text': 'Uma pessoa confirmou. Sem o seu veredicto, é apenas uma pista.',
+  'order.free': 'Nenhuma pista retém aqui o viajante № {ticket}.',
 }
 
 export default pt
