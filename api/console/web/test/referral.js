@@ -109,6 +109,7 @@ test('a referral stands without its attachment, and an innocent traveller is era
   await decide(office, another, 'Entretien')
   await office.getByText('ne sont pas conservées').waitFor()
   await office.getByRole('alert').getByText(/Aucune piste ne retient ici le voyageur №\s\d{3}-\d{3}/).waitFor()
+  await office.getByText('Photo de la liste').waitFor({ state: 'detached' })
   await desk.locator('.decision', { hasText: /Autre personne[^]*poursuivez le contrôle normal/ }).waitFor()
   await inspect(desk, '9-ruled-out')
   await press(desk, 'J’ai lu')

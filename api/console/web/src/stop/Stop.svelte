@@ -30,8 +30,10 @@
   const view = new AttachmentView()
   // No officer referred a discreet alert or a skipped lead, so neither has an attachment.
   const hasAttachment = $derived(!record.discreet && record.attention !== 'skipped' && session.may('verdicts.decide'))
-  const faces = $derived((session.may('photos.read') && record.view?.photos) || [])
   const photos = $derived([...(one.photo ? [{ url: one.photo.url, ofDocument: false }] : []), ...view.photos])
+  // Alone under a green order, the listed face would seem to be that of the traveller who may go.
+  const isRuledOut = $derived(record.status === 'not_same_person' && !record.attention && !photos.length)
+  const faces = $derived((session.may('photos.read') && !isRuledOut && record.view?.photos) || [])
   const compares = $derived(isUndecided(record) || record.status === 'possible')
   const subject = $derived(nameSubject({ ...record, entry_name: one.entry?.names[0]?.full ?? record.entry_name }))
   const items = $derived(listMenuItems(one, record, view.found?.state === 'present'))
