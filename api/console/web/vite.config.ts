@@ -25,7 +25,7 @@ const renderGuides: Plugin = {
 }
 
 /** The modules that start a page. */
-const ungrouped = /\.(html|css)$|\/src\/(docs\/|(main|opened|polyfill)\.ts|App\.svelte|parts\/Current\.svelte)/
+const ungrouped = /\.(html|css)$|\/src\/(docs\/|main\.ts|lib\/polyfill\.ts|shell\/(opened\.ts|App\.svelte|Current\.svelte))/
 
 // The output is embedded by package console. Everything is a file of its own, since
 // the page's policy allows nothing inline.
@@ -45,10 +45,10 @@ export default defineConfig({
       output: {
         // The first screen lists the names of all other files, and a hash does not compress.
         chunkFileNames: 'assets/[hash:7].js',
-        assetFileNames: 'assets/[name]-[hash:6][extname]',
+        assetFileNames: 'assets/[hash:7][extname]',
         codeSplitting: {
           groups: [
-            { name: 'libraries', tags: ['$initial'], test: /node_modules|\/src\/theme\.ts/, priority: 1 },
+            { name: 'libraries', tags: ['$initial'], test: /node_modules|\/src\/ui\/theme\.ts/, priority: 1 },
             { name: 'desk', tags: ['$initial'], test: (id) => !ungrouped.test(id) },
           ],
         },

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import './manifest.css'
-  import { addRootClass } from '../rootclass'
+  import { addRootClass } from '../ui/rootclass'
   import Alert from './Alert.svelte'
+  import './manifest.css'
   import Result from './Result.svelte'
   import { screening } from './screening.svelte'
   import { hasPage } from './travellers'
-  import { t } from './words'
   import Upload from './Upload.svelte'
+  import { t } from './words'
 
   // id is the position of the traveller who is open, or empty for the whole manifest.
   let { id }: { id: string } = $props()
@@ -15,7 +15,7 @@
   $effect(() => addRootClass('shows-manifest'))
 </script>
 
-<main id="content" class="manifest" class:desk={open} class:wide={!open}>
+<main id="content" class="manifest" class:desk={open} class:column={!open}>
   {#if open}
     {#key open.position}<Alert traveller={open} />{/key}
   {:else}

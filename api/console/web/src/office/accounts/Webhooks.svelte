@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
-  import { moment } from '../../words.svelte'
-  import { once } from '../once.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { moment } from '../../lib/words.svelte'
   import Cost from '../lifecycle/Cost.svelte'
+  import { once } from '../once.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
   import Secret from '../parts/Secret.svelte'

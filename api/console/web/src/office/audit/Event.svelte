@@ -1,11 +1,11 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import type { Schemas } from '../../api'
-  import { to } from '../../route.svelte'
-  import { session } from '../../session.svelte'
-  import { moment, word } from '../../words.svelte'
-  import { number, t } from '../words'
+  import { session } from '../../account/session.svelte'
+  import type { Schemas } from '../../lib/api'
+  import { moment, word } from '../../lib/words.svelte'
+  import { to } from '../../shell/route.svelte'
   import { showModal } from '../parts/modal'
+  import { number, t } from '../words'
   import Replay from './Replay.svelte'
 
   /** One event with all that it says. */

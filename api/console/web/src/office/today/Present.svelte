@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { to } from '../../route.svelte'
-  import { queue } from '../../second/queue.svelte'
-  import Row from '../../second/Row.svelte'
-  import { findGroup, groups, isDangerous } from '../../second/triage'
+  import { to } from '../../shell/route.svelte'
+  import { queue } from '../../stop/queue.svelte'
+  import Row from '../../stop/Row.svelte'
+  import { findGroup, groups, isDangerous } from '../../stop/triage'
   import Items from './Items.svelte'
   import { t } from './words'
 
@@ -15,7 +15,7 @@
 </script>
 
 {#if shown.length}
-  <ul class="rows">{#each shown as a (a.id)}<li><Row of={a} /></li>{/each}</ul>
+  <ul class="cards">{#each shown as a (a.id)}<li><Row of={a} /></li>{/each}</ul>
 {:else}
   <Items items={[{ level: 'good', text: t('today.waiting.none') }]} />
 {/if}

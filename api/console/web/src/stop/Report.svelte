@@ -1,0 +1,80 @@
+<script lang="ts">
+  import { Check, Clock, ShieldCheck, TriangleAlert } from 'lucide'
+  import { session } from '../account/session.svelte'
+  import { answer, api, type Schemas } from '../lib/api'
+  import { surely } from '../lib/surely'
+  import { colon, country, moment } from '../lib/words.svelte'
+  import { to } from '../shell/route.svelte'
+  import Actions from '../ui/Actions.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import Problem from '../ui/Problem.svelte'
+  import Tag from '../ui/Tag.svelte'
+  import Entry from './Entry.svelte'
+  import InFavour from './InFavour.svelte'
+  import { describeReport, nameReport } from './reports'
+  import { t } from './words'
+
+  let { of: r, read }: { of: Schemas['HitReport']; read: () => Promise<void> } = $props()
+  let entry = $state.raw<Schemas['Entry'] | null>(null)
+  let busy = $state(false)
+  let problem = $state.raw<unknown>(null)
+  const received = $derived(r.direction === 'received')
+
+  async function act(what: () => Promise<void>) {
+    if (busy) return
+    busy = true
+    problem = null
+    try {
+      await what()
+    } catch (e) {
+      problem = e
+    }
+    busy = false
+  }
+  const show = () => act(async () => {
+    entry = await answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: r.entry_id }, query: { consistency: 'local' } } }))
+  })
+  const acknowledge = () => act(async () => {
+    await surely((key, signal) => api.POST('/v1/hit-reports/{adjudication}/acknowledge', {
+      params: { path: { adjudication: r.id }, header: { 'Idempotency-Key': key } }, signal,
+    }))
+    await read()
+  })
+</script>
+
+<article class="card">
+  <div>
+    <strong>{country(r.partner)}{colon()}{nameReport(r)}</strong>
+    <p class="hint">{[r.post || t('status.nopost'), moment(r.at), describeReport(r)].filter(Boolean).join(' · ')}</p>
+    <div class="tags">
+      {#if r.answered_at}
+        <Tag tone="good" icon={Check}>{t(received ? 'reports.answered' : 'reports.read', { time: moment(r.answered_at) })}</Tag>
+      {:else if r.late}
+        <Tag tone="danger" icon={TriangleAlert}>{t('reports.late', { time: moment(r.due) })}</Tag>
+      {:else}
+        <Tag tone="warn" icon={Clock}>{t('reports.due', { time: moment(r.due) })}</Tag>
+      {/if}
+      {#if r.cleared_until}<Tag tone="good" icon={ShieldCheck}>{t('reports.cleared', { time: moment(r.cleared_until) })}</Tag>{/if}
+    </div>
+    <InFavour lines={r.in_favour} />
+  </div>
+  {#if entry}<Entry {entry} />{/if}
+  <Problem of={problem} />
+  <Actions>
+    {#if received && !r.answered_at && session.may('verdicts.decide')}
+      <button type="button" aria-disabled={busy} onclick={acknowledge}><Icon of={Check} />{t('reports.acknowledge')}</button>
+    {/if}
+    {#if r.on_document}
+      {#if session.may('documents.read')}<a class="button quiet" href={to('documents', r.entry_id)}>{t('reports.document')}</a>{/if}
+    {:else if !entry && session.may('entries.read')}
+      <button type="button" class="quiet" aria-disabled={busy} onclick={show}>{t('reports.entry')}</button>
+    {/if}
+  </Actions>
+  <p class="hint id">{t('reports.officer', { officer: r.officer, entry: r.entry_id })}</p>
+</article>
+
+<style>
+  article { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap); }
+  p { margin: 0; }
+  .id { font-size: .75rem; }
+</style>

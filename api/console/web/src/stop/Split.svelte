@@ -1,0 +1,47 @@
+<!-- Takes a wrong "same traveller" back or, with joins, a wrong split. -->
+<script lang="ts">
+  import { answer, api, type Schemas } from '../lib/api'
+  import { moment } from '../lib/words.svelte'
+  import { Sending } from '../office/send.svelte'
+  import { to } from '../shell/route.svelte'
+  import Actions from '../ui/Actions.svelte'
+  import Act from './Act.svelte'
+  import { listLaterSearches } from './menu'
+  import type { Opened } from './record.svelte'
+  import { t } from './words'
+
+  let { one, record, joins }: { one: Opened; record: Schemas['Adjudication']; joins: boolean } = $props()
+  const sending = new Sending()
+  let ticket = $state('')
+  const cancel = () => one.closeActs()
+
+  async function send(change: Partial<Schemas['DecisionInput']>) {
+    const shown = one // This component may be gone when the answer comes.
+    const body = { ...change, verdict: 'possible' } as const
+    const taken = await sending.run(body, (key, signal) => answer(api.POST('/v1/adjudications/{adjudication}/verdicts', {
+      params: { path: { adjudication: shown.id }, header: { 'Idempotency-Key': key } }, body, signal,
+    })))
+    if (!taken) return
+    shown.correction.saves++ // The record may show another traveller now.
+    await shown.read()
+    shown.closeActs()
+  }
+</script>
+
+{#if joins}
+  <Act title={t('join.title')} label={t('join.go')} isBusy={sending.busy} problem={sending.problem} {cancel}
+    save={() => send({ same_as: ticket.trim() })}>
+    <label>{t('join.ticket')}<input bind:value={ticket} inputmode="numeric" minlength="6" maxlength="7" required /></label>
+  </Act>
+{:else if record.instruction?.can_split}
+  <Act title={t('split.title')} label={t('split.go')} isBusy={sending.busy} problem={sending.problem} {cancel}
+    save={() => send({ split: true })}><p>{t('split.help')}</p></Act>
+{:else}
+  <Act title={t('split.title')} {cancel}>
+    <Actions>
+      {#each listLaterSearches(record) as later (later.id)}
+        <a class="button" href={to('second', later.id)}>{t('split.open', { time: moment(later.searched_at) })}</a>
+      {/each}
+    </Actions>
+  </Act>
+{/if}
