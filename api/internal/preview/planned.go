@@ -58,7 +58,9 @@ func (e *Estimator) listEdits(in *gen.PlannedChange) []choice {
 	erasure := gen.EraseRecordsRequestObject{Body: &gen.ErasureInput{Records: in.Erase, Ended: in.EraseEnded, Reason: reason}}
 	undoImport := gen.UndoImportRequestObject{Batch: in.UndoImport, Body: why}
 	undoReports := gen.UndoReportsRequestObject{Batch: in.UndoReports, Body: why}
-	decision := gen.DecideOnPartnerItemRequestObject{Body: &in.Decide}
+	decide := in.Decide
+	decide.Reference = cmp.Or(decide.Reference, reason) // The cost is asked before the decision is written.
+	decision := gen.DecideOnPartnerItemRequestObject{Body: &decide}
 	return []choice{
 		{in.Policy != nil, auth.ClusterManage, e.draft(bind(ops.SetSharingPolicy, gen.SetSharingPolicyRequestObject{Body: in.Policy}))},
 		{in.SearchRules.TargetFpir > 0, auth.CalibrationDecide, e.draft(bind(ops.ProposeSearchRules, rules))},
