@@ -62,12 +62,17 @@ export class Cluster {
 
   /** Adds a second voter without a face engine, unless there is one. The first node is cut off while this one is stopped. */
   async ensureSecondNode() {
-    if (this.nodes.length > 1) return
+    if (this.nodes.length === 1) await this.addVoter('dakar-1')
+  }
+
+  /** Adds a voter without a face engine, and waits until it votes. */
+  async addVoter(name) {
+    const i = this.nodes.length
     const { token } = await this.vigie('token', 'create', '--role', 'voter')
-    await this.add('dakar-1', ['join', '--token', token], ['faces.engine=off'])
-    await this.waitFor(1, async () => {
-      const { members } = await this.vigie('status', '--server', this.url(1))
-      if (members.filter((m) => m.voting).length < 2) throw new Error('it does not vote')
+    await this.add(name, ['join', '--token', token], ['faces.engine=off'])
+    await this.waitFor(i, async () => {
+      const { members } = await this.vigie('status', '--server', this.url(i))
+      if (members.filter((m) => m.voting).length <= i) throw new Error('it does not vote')
     })
   }
 
@@ -77,12 +82,12 @@ export class Cluster {
     return Cluster.make(country, (c) => c.add(`${country.toLowerCase()}-1`, ['init'], settings))
   }
 
-  /** An edge post that compares faces, and reaches its home at an address. */
-  static async joinAsPost(home, name, address) {
+  /** An edge post that reaches its home at an address. */
+  static async joinAsPost(home, name, address, { comparesFaces = true } = {}) {
     const { invitation } = await home.vigie('cluster', 'post', 'add', name, '--address', address)
     return Cluster.make(home.country, (c) => {
       c.post = name
-      return c.add(name, ['join', '--feed', invitation], [...faceSettings, `node.post=${name}`])
+      return c.add(name, ['join', '--feed', invitation], [...(comparesFaces ? faceSettings : ['faces.engine=off']), `node.post=${name}`])
     })
   }
 

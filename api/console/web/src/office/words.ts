@@ -1,13 +1,23 @@
-import { date, extend, lang } from '../lib/words.svelte'
+import { date, extend, type Lang, lang } from '../lib/words.svelte'
 
-const both = <A, B>(entries: { default: A }, service: { default: B }) => ({ default: { ...entries.default, ...service.default } })
+type Parts = typeof import('./words/fr').default & typeof import('../person/words/fr').default &
+  typeof import('../lists/words/fr').default & typeof import('../imports/words/fr').default &
+  typeof import('../country/words/fr').default & typeof import('../partners/words/fr').default &
+  typeof import('../oversight/words/fr').default & typeof import('../settings/words/fr').default
+export type Key = keyof Parts
 
-/** The words of the administrator's screens, those of entries and those of the service, beside those of the whole console. */
-export const t = await extend({
-  fr: async () => both(await import('./words/fr'), await import('./service/words/fr')),
-  en: async () => both(await import('./words/en'), await import('./service/words/en')),
-  pt: async () => both(await import('./words/pt'), await import('./service/words/pt')),
+const files = import.meta.glob<object>('../{office,person,lists,imports,country,partners,oversight,settings}/words/*.ts', {
+  import: 'default',
 })
+
+const load = (language: Lang) => async () => {
+  const wanted = Object.entries(files).filter(([path]) => path.endsWith(`/${language}.ts`))
+  const parts = await Promise.all(wanted.map(([, read]) => read()))
+  return { default: Object.assign({}, ...parts) as Parts }
+}
+
+/** The words of all the office's screens, beside those of the whole console. Each subject keeps its own in its `words` folder. */
+export const t = await extend<Key>({ fr: load('fr'), en: load('en'), pt: load('pt') })
 
 /** Writes the day of an instant in UTC, such as 05/01/2027. */
 export const day = (iso: string) => date(new Date(iso).toISOString().slice(0, 10))

@@ -1,10 +1,11 @@
 import {
-  ArrowLeftRight, Bus, ChartColumn, FileText, Globe, House, type IconNode, List, ScanFace, ScrollText, Server, Ship, Siren, UserSearch,
-  Users,
+  ArrowLeftRight, Bus, ChartColumn, FileText, FileUp, Globe, House, type IconNode, List, ScanFace, ScrollText, Server, Ship, Siren,
+  SlidersHorizontal, UserSearch,
 } from 'lucide'
 
 /** The icons of the screens, by their addresses. Officers have none, so this is loaded after the navigation. */
 export const icons: Record<string, IconNode> = {
   today: House, second: UserSearch, search: ScanFace, reports: ArrowLeftRight, manifest: Bus, objects: Ship, entries: List,
-  documents: FileText, partners: Globe, accounts: Users, nodes: Server, figures: ChartColumn, cases: Siren, log: ScrollText,
+  documents: FileText, partners: Globe, imports: FileUp, accounts: SlidersHorizontal, nodes: Server, figures: ChartColumn, cases: Siren,
+  log: ScrollText,
 }

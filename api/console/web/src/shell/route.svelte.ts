@@ -36,8 +36,8 @@ export const toComparison = (id: string) => to(session.may('verdicts.decide') ? 
 /** Puts the focus on the heading of the screen, where its reading begins. */
 export function begin() {
   const title = document.querySelector<HTMLElement>('main h1')
-  // A screen that comes late does not take the focus from somebody who is typing his next search.
-  if (!title || document.querySelector('header [role=search]:focus-within')) return
+  // The focus stays with somebody who is typing his next search, or going from tab to tab.
+  if (!title || document.querySelector('header [role=search]:focus-within, [role=tab]:focus')) return
   title.tabIndex = -1
   title.focus({ preventScroll: true })
   scrollTo({ top: 0 })

@@ -29,13 +29,9 @@ export type Screen = {
   watch?: () => Promise<void>
 }
 
-const today: Screen = {
-  at: 'today', in: 'today', title: 'nav.today' as Key, may: 'verdicts.decide', load: () => import('../office/today/Today.svelte'),
-}
-
 /** Every screen, in the order that it has in its section. One starts at the first that one may use, an auditor at the log. */
 export const screens: Screen[] = [
-  today,
+  { at: 'today', in: 'today', title: 'nav.today' as Key, may: 'entries.read', load: () => import('../country/today/Today.svelte') },
   {
     at: 'second', in: 'border', title: 'nav.second', may: 'verdicts.read', load: () => import('../stop/Screen.svelte'),
     waiting: () => session.waiting,
@@ -50,19 +46,19 @@ export const screens: Screen[] = [
   { at: 'reports', in: 'border', title: 'nav.reports', may: 'verdicts.read', load: () => import('../stop/Reports.svelte') },
   { at: 'manifest', in: 'border', title: 'nav.manifest', may: 'verdicts.give', load: () => import('../manifest/Screen.svelte') },
   { at: 'objects', in: 'border', title: 'nav.objects', may: 'verdicts.give', load: () => import('../objects/Screen.svelte') },
-  { at: 'entries', in: 'lists', title: 'nav.entries', may: 'entries.read', load: () => import('../office/entries/Screen.svelte') },
-  { ...today, may: 'entries.write', role: 'keeper' },
-  { at: 'documents', in: 'lists', title: 'nav.documents', may: 'documents.read', load: () => import('../office/documents/Screen.svelte') },
-  { at: 'partners', in: 'lists', title: 'nav.partners', may: 'cluster.manage', load: () => import('../office/partners/Partners.svelte') },
-  { at: 'accounts', in: 'system', title: 'nav.accounts', may: 'accounts.manage', load: () => import('../office/accounts/Accounts.svelte') },
-  { at: 'nodes', in: 'system', title: 'nav.nodes', may: 'cluster.read', load: () => import('../office/cluster/Cluster.svelte') },
-  { at: 'figures', in: 'oversight', title: 'nav.figures', may: 'calibration.read', load: () => import('../office/figures/Figures.svelte') },
-  { at: 'cases', in: 'oversight', title: 'nav.cases', may: 'incidents.read', load: () => import('../office/cases/Screen.svelte') },
-  { at: 'log', in: 'oversight', title: 'nav.log', may: 'audit.read', load: () => import('../office/audit/Screen.svelte') },
+  { at: 'entries', in: 'lists', title: 'nav.entries', may: 'entries.read', load: () => import('../lists/Screen.svelte') },
+  { at: 'documents', in: 'lists', title: 'nav.documents', may: 'documents.read', load: () => import('../lists/documents/Screen.svelte') },
+  { at: 'imports', in: 'lists', title: 'nav.imports' as Key, may: 'entries.write', load: () => import('../imports/Screen.svelte') },
+  { at: 'nodes', in: 'country', title: 'nav.nodes', may: 'cluster.read', load: () => import('../country/machines/Cluster.svelte') },
+  { at: 'partners', in: 'country', title: 'nav.partners', may: 'cluster.manage', load: () => import('../partners/Partners.svelte') },
+  { at: 'figures', in: 'country', title: 'nav.figures', may: 'calibration.read', load: () => import('../oversight/reports/Figures.svelte') },
+  { at: 'cases', in: 'country', title: 'nav.cases', may: 'incidents.read', load: () => import('../oversight/incidents/Screen.svelte') },
+  { at: 'log', in: 'country', title: 'nav.log', may: 'audit.read', load: () => import('../oversight/log/Screen.svelte') },
+  { at: 'accounts', in: 'country', title: 'nav.accounts', may: 'accounts.manage', load: () => import('../settings/accounts/Accounts.svelte') },
 ]
 
 /** The screens that every account opens from the menu. */
 export const menuScreens: Screen[] = [
-  { at: 'guide', in: 'system', title: 'menu.guide', may: '', load: () => import('./Guide.svelte') },
-  { at: 'password', in: 'system', title: 'menu.password', may: '', load: () => import('../account/PasswordScreen.svelte') },
+  { at: 'guide', in: 'country', title: 'menu.guide', may: '', load: () => import('./Guide.svelte') },
+  { at: 'password', in: 'country', title: 'menu.password', may: '', load: () => import('../account/PasswordScreen.svelte') },
 ]

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Schemas } from '../lib/api'
   import { word } from '../lib/words.svelte'
-  import { differences, type Said } from '../office/entries/told'
   import Differences from '../office/parts/Differences.svelte'
+  import { differences, type Said } from '../person/told'
   import { t } from './words'
 
   let { changes }: { changes: Schemas['FieldChange'][] } = $props()

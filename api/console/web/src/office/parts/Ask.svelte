@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte'
   import type { Sending } from '../send.svelte'
+  import { t } from '../words'
   import Form from './Form.svelte'
   import Input from './Input.svelte'
   import { showModal } from './modal'
-  import { t } from './words'
 
   type Props = {
     title: string

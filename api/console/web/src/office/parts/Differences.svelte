@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Difference } from '../entries/told'
+  import type { Difference } from '../../person/told'
   import { t } from '../words'
   import Lines from './Lines.svelte'
 

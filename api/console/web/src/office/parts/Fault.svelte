@@ -1,6 +1,7 @@
 <script lang="ts">
   import { Refused, Unreachable } from '../../lib/api'
   import { advice, word } from '../../lib/words.svelte'
+  import Note from '../../ui/Note.svelte'
   import { fields, ruled, shared } from '../faults'
   import { t } from '../words'
 
@@ -41,8 +42,8 @@
 </script>
 
 {#if of}
-  <div class="problem" role="alert" bind:this={box}>
-    <p><span aria-hidden="true">▲</span> {words(of)}</p>
+  <div bind:this={box}><Note role="alert">
+    <p>{words(of)}</p>
     {#if fields(of).length}
       <ul>
         {#each fields(of) as f, i (i)}
@@ -51,5 +52,5 @@
         {/each}
       </ul>
     {/if}
-  </div>
+  </Note></div>
 {/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
+  import Note from '../../ui/Note.svelte'
   import { share } from '../faults'
   import type { Sending } from '../send.svelte'
   import { t } from '../words'
@@ -34,7 +35,7 @@
 <form novalidate onsubmit={sent} aria-label={label}>
   {@render children()}
   <Fault of={sending.problem} />
-  {#if sending.state === 'waiting'}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('send.waiting')}</p>{/if}
+  {#if sending.state === 'waiting'}<Note role="alert">{t('send.waiting')}</Note>{/if}
   <div class="does" class:stick>
     <button class="main" aria-disabled={sending.busy}>{sending.busy ? t('send.busy') : go}</button>
     {@render buttons?.()}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Line } from '../entries/told'
+  import type { Line } from '../../person/told'
 
   let { lines }: { lines: Line[] } = $props()
 </script>

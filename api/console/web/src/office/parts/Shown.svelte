@@ -3,6 +3,7 @@
   import { session } from '../../account/session.svelte'
   import { Unreachable } from '../../lib/api'
   import { age } from '../../lib/words.svelte'
+  import Note from '../../ui/Note.svelte'
   import type { Reading } from '../read.svelte'
   import { t } from '../words'
   import Fault from './Fault.svelte'
@@ -19,5 +20,10 @@
   <Fault of={of.problem} />
   <button type="button" onclick={() => of.look()}>{t('problem.again')}</button>
 {/if}
-{#if of.own}<p class="problem">{t('read.own', { age: age(session.me?.stamp.age_ms ?? 0) })}</p>{/if}
-{#if of.value !== null}{@render children(of.value)}{:else if of.busy}<p role="status">{t('read.busy')}</p>{/if}
+{#if of.own}<Note>{t('read.own', { age: age(session.me?.stamp.age_ms ?? 0) })}</Note>{/if}
+{#if of.value !== null}
+  {@render children(of.value)}
+{:else if of.busy}
+  <p class="unseen" role="status">{t('read.busy')}</p>
+  <div class="placeholder"></div>
+{/if}

@@ -23,5 +23,5 @@
     </table>
   </div>
 {:else}
-  <p>{none}</p>
+  <p class="hint">{none}</p>
 {/if}

@@ -1,6 +1,10 @@
 <!-- The office's table: one search box, filters, the total, sorting, pages, and a selection with its actions. -->
 <script lang="ts" generics="Row extends { id: string }, Filters extends Record<string, string>">
+  import { ArrowDown, ArrowUp, ChevronsUpDown, SearchX } from 'lucide'
   import { onMount, type Snippet, tick } from 'svelte'
+  import Empty from '../../ui/Empty.svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import Note from '../../ui/Note.svelte'
   import { share } from '../faults'
   import Fault from '../parts/Fault.svelte'
   import Input from '../parts/Input.svelte'
@@ -52,6 +56,7 @@
 
   function turn(offset: number): Promise<void> {
     place.offset = offset
+    section?.querySelector('.scroll')?.scrollTo({ top: 0 })
     return refresh()
   }
 
@@ -71,12 +76,15 @@
     if (!everything.problem) place.select(listSelectable(everything.value?.items), true)
   }
 
-  async function turnFromBelow(offset: number): Promise<void> {
-    await turn(offset)
-    section?.querySelector<HTMLElement>('.scroll')?.focus({ preventScroll: true })
-    scrollTo({ top: 0 })
+  /** Gives the table what is left of the window, so that the filters and the pages stay in view. */
+  function fitWindow(frame: HTMLElement): () => void {
+    const fit = () => frame.style.setProperty('--room', `max(60vh, 100vh - ${Math.ceil(frame.getBoundingClientRect().top + scrollY)}px - 3rem)`)
+    const observer = new ResizeObserver(() => requestAnimationFrame(fit))
+    observer.observe(document.body)
+    return () => observer.disconnect()
   }
 
+  const arrows = { ascending: ArrowUp, descending: ArrowDown, none: ChevronsUpDown }
   const findDirection = (column?: string) => (sort === column ? 'ascending' : sort === `-${column}` ? 'descending' : undefined)
 
   onMount(async () => {
@@ -115,10 +123,10 @@
   <Fault of={everything.problem} />
   <Shown of={page}>
     {#snippet children({ items, incomplete })}
-      {#if incomplete}<p class="problem">▲ {t('table.incomplete')}</p>{/if}
+      {#if incomplete}<Note>{t('table.incomplete')}</Note>{/if}
       {#if items.length}
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-        <div class="scroll" role="region" aria-label={label} tabindex="0">
+        <div class="scroll" role="region" aria-label={label} tabindex="0" {@attach fitWindow}>
           <table>
             <thead>
               <tr>
@@ -130,7 +138,10 @@
                 {/if}
                 {#each columns as { head, sort: column } (head)}
                   <th scope="col" aria-sort={column ? findDirection(column) : undefined}>
-                    {#if column}<button type="button" onclick={() => sortBy(column)}>{head}</button>{:else}{head}{/if}
+                    {#if column}
+                      {@const direction = findDirection(column)}
+                      <button type="button" onclick={() => sortBy(column)}>{head}<Icon of={arrows[direction ?? 'none']} /></button>
+                    {:else}{head}{/if}
                   </th>
                 {/each}
               </tr>
@@ -153,10 +164,25 @@
             </tbody>
           </table>
         </div>
-        <div class="below"><Pager offset={place.offset} {total} turn={turnFromBelow} /></div>
       {:else}
-        <p role="status">{none}</p>
+        <div class="panel" role="status"><Empty icon={SearchX}><p>{none}</p></Empty></div>
       {/if}
     {/snippet}
   </Shown>
 </section>
+
+<style>
+  .filters, .tools { display: flex; flex-wrap: wrap; gap: .3rem var(--gap); align-items: end; }
+  .filters :global(.field) { flex: 1 1 8rem; min-width: 0; margin: 0; }
+  .filters :global(.field:first-child) { flex: 2 1 13rem; }
+  .filters :global(.field > label) { margin: 0; color: var(--soft); font-size: var(--text-small); }
+  .tools { align-items: center; min-height: calc(var(--control) + var(--gap)); }
+  .tools :global(button:disabled) { opacity: .35; cursor: default; }
+  .range { margin-inline-start: auto; color: var(--soft); }
+  thead th { padding-block: 0; white-space: nowrap; }
+  thead button { gap: .2rem; min-width: 44px; padding: 0; border: 0; background: none; color: inherit; justify-content: start; }
+  thead th[aria-sort] { color: var(--ink); }
+  .pick { width: 2.4rem; }
+  .pick input { display: block; width: 24px; height: 24px; min-height: 0; margin: 0; accent-color: var(--main); }
+  .selected { background: var(--calm-back); }
+</style>

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { ChevronLeft, ChevronRight } from 'lucide'
+  import Icon from '../../ui/Icon.svelte'
   import { t } from '../words'
   import { pageSize } from './place.svelte'
 
@@ -6,7 +8,8 @@
 </script>
 
 {#if total > pageSize}
-  <button type="button" class="quiet" aria-label={t('table.previous')} disabled={!offset} onclick={() => turn(offset - pageSize)}>←</button>
+  <button type="button" class="quiet" aria-label={t('table.previous')} disabled={!offset}
+    onclick={() => turn(offset - pageSize)}><Icon of={ChevronLeft} /></button>
   <button type="button" class="quiet" aria-label={t('table.next')} disabled={offset + pageSize >= total}
-    onclick={() => turn(offset + pageSize)}>→</button>
+    onclick={() => turn(offset + pageSize)}><Icon of={ChevronRight} /></button>
 {/if}

@@ -43,7 +43,7 @@ async function findPosts(words: string): Promise<Found[]> {
 /** A search of the list is audited with a reason, so it is made on the list's own screen. */
 function offerEntries(words: string): Found {
   async function prepare() {
-    const { place } = await import('../../office/entries/list')
+    const { place } = await import('../../lists/list')
     place.reset()
     place.typed = place.words = words
   }

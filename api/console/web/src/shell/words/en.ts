@@ -1,7 +1,7 @@
 export default {
   'nav.today': 'Today',
   'nav.border': 'Border',
-  'nav.lists': 'Lists',
-  'nav.oversight': 'Oversight',
-  'nav.system': 'System',
+  'nav.lists': 'List',
+  'nav.country': 'Country',
+  'nav.imports': 'Imports',
 }

@@ -1,7 +1,7 @@
 export default {
   'nav.today': 'Aujourd’hui',
   'nav.border': 'Frontière',
-  'nav.lists': 'Listes',
-  'nav.oversight': 'Suivi',
-  'nav.system': 'Système',
+  'nav.lists': 'Liste',
+  'nav.country': 'Pays',
+  'nav.imports': 'Imports',
 }

@@ -1,7 +1,7 @@
 export default {
   'nav.today': 'Hoje',
   'nav.border': 'Fronteira',
-  'nav.lists': 'Listas',
-  'nav.oversight': 'Supervisão',
-  'nav.system': 'Sistema',
+  'nav.lists': 'Lista',
+  'nav.country': 'País',
+  'nav.imports': 'Importações',
 }

@@ -1,0 +1,58 @@
+<!-- Which list the file is an edition of, and what that list remembers. -->
+<script lang="ts">
+  import type { Schemas } from '../lib/api'
+  import { date, word } from '../lib/words.svelte'
+  import Input from '../office/parts/Input.svelte'
+  import { t } from '../office/words'
+  import type { Upload } from './upload.svelte'
+
+  let { upload, reading }: { upload: Upload; reading: Schemas['ListReading'] } = $props()
+  const sources = $derived(reading.sources ?? [])
+  const options = $derived([['', t('edition.none')] as const, ...sources.map((name) => [name, name] as const)])
+  const recalled = $derived(describeSettings(reading.recalled ?? {}))
+
+  function describeValue(key: string, value: string): string {
+    const setting = upload.kind.listSettings().find((one) => one.key === key)
+    return setting?.isDate ? date(value.slice(0, 10)) : (setting?.options?.find(([code]) => code === value)?.[1] ?? value)
+  }
+
+  function describeSettings(s: Schemas['SourceSettings']): string[] {
+    const answers = Object.keys(s.answers ?? {}).length
+    return [
+      ...Object.entries(s.set ?? {}).map(([key, value]) => `${word('column', key)} → ${describeValue(key, value)}`),
+      ...Object.entries(s.columns ?? {}).map(([header, field]) => `${header} → ${word('column', field)}`),
+      ...Object.entries(s.values ?? {}).map(([text, meaning]) => `${text} → ${meaning}`),
+      ...(s.only ?? []).map((filter) => `${t('import.persons')} → ${filter}`),
+      ...(s.sheets ?? []).map((name) => `${t('import.sheet')} → ${name}`),
+      s.all ? t('import.persons.all') : '',
+      s.all_sheets ? t('import.sheet.all') : '',
+      s.date_order ? word('import.read', s.date_order) : '',
+      answers ? t('source.answers', { n: answers }) : '',
+    ].filter(Boolean)
+  }
+
+  function chooseSource(name: string) {
+    upload.knownSource = name
+    void upload.readSource()
+  }
+
+  function chooseMemory(choice: string) {
+    upload.forget = choice === 'forget'
+    void upload.readSource()
+  }
+</script>
+
+<section class="panel">
+  <div class="answers">
+    {#if sources.length}<Input label={t('edition.of')} at="/sources" {options} bind:value={() => upload.knownSource, chooseSource} />{/if}
+    {#if upload.knownSource}
+      <Input label={t('source.settings')} at="/forget" options={[['', t('source.use')], ['forget', t('source.forget')]]}
+        bind:value={() => (upload.forget ? 'forget' : ''), chooseMemory} />
+    {:else}
+      <Input label={t('edition.name')} at="/source" bind:value={upload.newSource} hint={t('edition.hint')} maxlength={200} />
+    {/if}
+  </div>
+  {#if recalled.length}
+    <ul>{#each recalled as text, i (i)}<li><bdi>{text}</bdi></li>{/each}</ul>
+  {/if}
+</section>

@@ -1,0 +1,116 @@
+<!-- Those whom the new edition has dropped or closed, and their withdrawal in one step. -->
+<script lang="ts">
+  import { onMount } from 'svelte'
+  import { answer, api, type Schemas } from '../lib/api'
+  import { date, word } from '../lib/words.svelte'
+  import Ask from '../office/parts/Ask.svelte'
+  import Input from '../office/parts/Input.svelte'
+  import { Reading } from '../office/read.svelte'
+  import { Sending } from '../office/send.svelte'
+  import { day, t } from '../office/words'
+  import PostsToCall from '../person/ending/PostsToCall.svelte'
+  import Warrants from '../person/Warrants.svelte'
+  import { to } from '../shell/route.svelte'
+  import Note from '../ui/Note.svelte'
+  import type { Run } from './run.svelte'
+
+  let { run }: { run: Run } = $props()
+  const sending = new Sending()
+  let isAsking = $state(false)
+  let confirmed = $state('')
+  let notes = $state.raw<string[]>([])
+  const gone = $derived(run.departures?.gone ?? [])
+  const plan = $derived(run.departures?.withdrawal)
+  const offered = $derived(gone.filter((entry) => ['absent', 'closed'].includes(findState(entry))))
+  const stops = new Reading(() => answer(api.GET('/v1/stops')))
+  const findStops = ({ entry_id }: Schemas['GoneEntry']) => stops.value?.items.filter((stop) => stop.entry_id === entry_id) ?? []
+
+  onMount(() => {
+    if (gone.length) void stops.look()
+  })
+
+  /** Somebody may have been stopped while the plan was being read. */
+  async function openQuestion() {
+    await stops.look()
+    isAsking = true
+  }
+
+  function findState({ entry_id, reason }: Schemas['GoneEntry']): string {
+    return run.goneWithdrawn[entry_id] ? 'withdrawn' : (reason ?? 'absent')
+  }
+
+  async function withdrawAll(reason: string): Promise<boolean> {
+    const entries = offered.map(({ entry_id, kind }) => ({ entry_id, kind }))
+    const body = { reason, entries, list_size: plan?.list_size, confirm_gone: Number(confirmed) === plan?.count ? plan.count : 0 }
+    const report = await sending.run(body, (_, signal) =>
+      answer(api.POST('/v1/imports/{batch}/withdrawals', { params: { path: { batch: run.job.batch } }, body, signal })))
+    if (!report) return false
+    for (const [i, { outcome }] of report.results.entries()) run.goneWithdrawn[entries[i]!.entry_id] = outcome !== 'rejected'
+    notes = [
+      ...(report.rejected ? [t('leaving.refused', { n: report.rejected })] : []),
+      ...(report.results.some(({ warnings }) => warnings?.length) ? [t('leaving.final')] : []),
+    ]
+    await run.rememberSettings()
+    return true
+  }
+</script>
+
+{#snippet consequences(entry: Schemas['GoneEntry'])}
+  {#if findState(entry) !== 'unsure'}<p class="note">{t(`leaving.${entry.kind ?? 'unstated'}`)}</p>{/if}
+  <Warrants of={entry.other_warrants} />
+  {#each findStops(entry) as stop (stop.id)}
+    {@const place = [stop.partner, stop.post].filter(Boolean).join(' ') || '–'}
+    <Note>
+      {t(stop.held ? 'leaving.held' : 'leaving.waiting', { place, day: day(stop.at) })}
+    </Note>
+  {/each}
+{/snippet}
+
+{#snippet caution()}
+  {#if plan?.needs_confirmation && offered.length}
+    <Note>{t('leaving.many', { n: plan.count, size: plan.list_size })}</Note>
+  {/if}
+{/snippet}
+
+{#if gone.length}
+  <h3>{t('run.gone', { n: gone.length })}</h3>
+  {@render caution()}
+  <ul>
+    {#each gone as entry (entry.entry_id)}
+      <li>
+        <a href={to('entries', entry.entry_id)}><bdi>{entry.name ?? entry.source.id}</bdi></a>
+        {entry.birth && date(entry.birth)} ·
+        {#if entry.returned}
+          {t('leaving.returned')}
+        {:else}
+          {entry.merged && entry.reason === 'unsure' ? t('leaving.merged') : word('gone', findState(entry))}
+        {/if}
+        {@render consequences(entry)}
+      </li>
+    {/each}
+  </ul>
+  {#each notes as note (note)}<Note role="alert">{note}</Note>{/each}
+  {#if run.phase !== 'written' && Object.keys(run.goneWithdrawn).length}<p>{t('run.batch')} <code>{run.job.batch}</code></p>{/if}
+  <!-- The new edition is written first, so that a corrected person is never off the list. -->
+  {#if offered.length && (run.phase === 'written' || !run.good)}
+    <button type="button" onclick={openQuestion}>{t('gone.withdraw', { n: offered.length })}</button>
+  {:else if offered.length}<p>{t('run.gone.help')}</p>{/if}
+  {#if isAsking}
+    <Ask title={t('gone.withdraw', { n: offered.length })} go={t('entry.withdraw')} {sending} submit={withdrawAll}
+      close={() => (isAsking = false)} reason={t('entry.withdraw.reason')} hint={t('reason.hint')}>
+      <p>{t('leaving.undo')}</p>
+      <PostsToCall ahead />
+      {@render caution()}
+      {#if plan?.needs_confirmation}
+        <Input label={t('leaving.confirm')} at="/confirm_gone" bind:value={confirmed} inputmode="numeric" maxlength={6} />
+      {/if}
+      {#if stops.problem}<Note role="alert">{t('leaving.unknown')}</Note>{/if}
+      {#each offered.filter((entry) => findStops(entry).length) as entry (entry.entry_id)}
+        <div>
+          <strong><bdi>{entry.name ?? entry.source.id}</bdi></strong>
+          {@render consequences(entry)}
+        </div>
+      {/each}
+    </Ask>
+  {/if}
+{/if}

@@ -1,0 +1,32 @@
+<!-- The values for the lines that lack a field: first those that the node asks for, then the optional ones. -->
+<script lang="ts">
+  import { word } from '../lib/words.svelte'
+  import Input from '../office/parts/Input.svelte'
+  import { t } from '../office/words'
+  import type { Setting } from './kinds'
+  import type { Upload } from './upload.svelte'
+
+  let { upload }: { upload: Upload } = $props()
+  const settings = $derived(upload.kind.listSettings())
+  const asked = $derived(settings.filter(({ key }) => upload.asked.includes(key)))
+  const optional = $derived(settings.filter(({ key }) => !upload.asked.includes(key)))
+</script>
+
+{#snippet inputs(shown: Setting[], blank: string)}
+  <div class="answers">
+    {#each shown as { key, options, hint, isDate } (key)}
+      <Input label={word('column', key)} at="/set/{key}" bind:value={upload.settings[key]!} {hint} type={isDate ? 'date' : 'text'}
+        options={options && [['', blank], ...options]} maxlength={4000} />
+    {/each}
+  </div>
+{/snippet}
+
+<section class="panel" aria-labelledby="import-settings">
+  <h2 id="import-settings">{t('import.settings')}</h2>
+  {#if asked.length || !upload.reading?.recalled?.set}<p>{t(asked.length ? 'import.settings.help' : 'import.settings.none')}</p>{/if}
+  {@render inputs(asked, t('choose'))}
+  <details>
+    <summary>{t('import.settings.more')}</summary>
+    {@render inputs(optional, '–')}
+  </details>
+</section>

@@ -1,0 +1,71 @@
+import type { Schemas } from '../lib/api'
+import { word } from '../lib/words.svelte'
+import { ruled } from '../office/faults'
+import { t } from '../office/words'
+
+/** A problem or a warning about a line, or about the whole file when `line` is 0. */
+export type Finding = Schemas['ListProblem'] & { advice?: Schemas['Advice']; person?: Schemas['NamedPerson'] }
+
+/** The codes whose detail holds a count or a line number, which their translation repeats. */
+const withNumber = [
+  'linked_line', 'other_case_line',
+  'line_repeated', 'duplicate_line', 'likely_duplicate_line', 'rows_hidden', 'pictures_loose', 'photos_unused', 'photos_linked',
+] as const
+/** The codes with many causes, which only the node's English detail tells apart. */
+const withDetail = ['file_unreadable', 'value_set_aside']
+
+const describePerson = (p: Finding['person']) => [p?.name, p?.birth, p?.case_reference].filter(Boolean).join(', ')
+
+/** Says in the user's language what a finding means and what to do, or else in the node's English. */
+export function explain({ code = '', field = '', detail, advice, person }: Finding): string {
+  if (code === 'other_person') return t('rule.other_person', { person: describePerson(person) })
+  const numbered = withNumber.find((known) => known === code)
+  const n = Number(/\d+/.exec(detail)?.[0] ?? 0)
+  if (numbered) return t(`rule.${numbered}`, { n })
+  if (code === 'mentions_unread') return t('rule.mentions_unread', { n, examples: detail.slice(detail.indexOf(': ') + 2) })
+  if (withDetail.includes(code)) return `${word('rule', code)} (${detail})`
+  if (advice || word('rule', code, '')) return ruled({ code, pointer: field, detail, advice })
+  return word('warning', code, '') || word('fault', code, '') || detail || code
+}
+
+/** Names the field of a finding: a JSON pointer in the user's language, a column by its own header. */
+export function nameField(field = ''): string {
+  if (field.startsWith('/')) return field.split('/').map((part) => word('column', part, '')).findLast(Boolean) ?? field
+  if (field === 'photos') return t('column.photo')
+  if (field.startsWith('sheet ')) return t('import.sheet.named', { name: field.slice('sheet '.length) })
+  return /^column \d+$/.test(field) ? t('import.column.numbered', { n: field.slice('column '.length) }) : field
+}
+
+/** Lists why the node rejected a line. */
+export function listRejections({ line, code, errors, person }: Schemas['ImportResult']): Finding[] {
+  if (!errors?.length) return [{ line, code, detail: '' }]
+  return errors.map((error) => ({
+    line, field: error.pointer, detail: error.detail ?? '', advice: error.advice, person,
+    code: code === 'duplicate_person' && !isHeld(error) ? code : error.code,
+  }))
+}
+
+/** Leaves out the lines that have problems. */
+export function dropRejected(lines: Schemas['ListLine'][], problems: Finding[]): Schemas['ListLine'][] {
+  const rejected = new Set(problems.map((problem) => problem.line))
+  return lines.filter(({ line }) => !rejected.has(line))
+}
+
+/** Counts the lines that have findings. */
+export const countLines = (findings: Finding[]) => new Set(findings.map((finding) => finding.line).filter(Boolean)).size
+
+/** Names a column by its header. The node calls one without a header "column 3". */
+export const nameColumn = ({ column, header }: Schemas['ListColumn']) => (header === `column ${column}` ? `${column}` : header)
+
+/** Names the columns of which nothing is imported. */
+export const nameUnused = (reading: Schemas['ListReading']) =>
+  reading.columns.filter(({ field, kept }) => field === 'unused' && !kept).map(nameColumn)
+
+/** Tells a line that waits for a decision from one that must be corrected. */
+export const isHeld = ({ code }: { code?: string }) => code === 'held' || code === 'already_listed'
+
+/** Returns the row of a line. Further sheets and blocks side by side add multiples of ten million. */
+export const findRow = (line: number) => line % 10_000_000
+
+/** Tells the line of a victim, a witness or a migrant, which nobody must correct to get it listed. */
+export const isProtected = ({ code }: Finding) => code === 'never_listed'

@@ -1,0 +1,21 @@
+<!-- When one entry alerts, and what would improve that. -->
+<script lang="ts">
+  import type { Schemas } from '../../lib/api'
+  import { advice } from '../../lib/words.svelte'
+  import { t } from '../../office/words'
+  import Note from '../../ui/Note.svelte'
+  import { missesNewPassport } from './counts'
+
+  let { entry }: { entry: Pick<Schemas['Entry'], 'alerts' | 'as_namesake' | 'displaced' | 'relies_on_word' | 'to_add'> } = $props()
+  const misses = $derived(missesNewPassport(entry.alerts))
+</script>
+
+{#if entry.alerts}
+  <p class:problem={misses}>
+    {misses ? '▲ ' : ''}{t(`alerts.${entry.as_namesake ? 'namesake' : entry.alerts}.help`)}
+    {entry.displaced ? t('alerts.displaced') : ''}
+    {entry.to_add?.length ? t('alerts.add') : ''}
+  </p>
+  {#if entry.to_add?.length}<ul>{#each entry.to_add as s (s.code)}<li>{advice(s.advice)}</li>{/each}</ul>{/if}
+  {#if entry.relies_on_word}<Note>{t('alerts.word.help')}</Note>{/if}
+{/if}

@@ -1,0 +1,70 @@
+<script lang="ts">
+  import { onDestroy } from 'svelte'
+  import { answer, api, Unreachable, type Schemas } from '../../lib/api'
+  import Form from '../../office/parts/Form.svelte'
+  import Input from '../../office/parts/Input.svelte'
+  import { Sending } from '../../office/send.svelte'
+  import { t } from '../../office/words'
+  import { save } from '../../oversight/log/save'
+  import Note from '../../ui/Note.svelte'
+
+  type Request = Schemas['ListExport']
+  type Props = { filters: Omit<Request, 'format' | 'reason'>; close: () => void; done: () => void }
+  let { filters, close, done }: Props = $props()
+
+  const formats: Request['format'][] = $derived(filters.review_sheet ? ['xlsx', 'csv'] : ['xlsx', 'csv', 'jsonl', 'ftm'])
+  const sending = new Sending()
+  const leaving = new AbortController()
+  onDestroy(() => leaving.abort())
+  let format = $state<Request['format']>('xlsx')
+  let photos = $state(false)
+  let key = $state('')
+  let reason = $state('')
+  let written = $state('')
+  let broken = $state(false)
+
+  /**
+   * Returns the whole file, or null if it broke off. A long list outlasts the usual time limit, and each try is announced,
+   * so this request has no limit and is not repeated.
+   */
+  async function download(body: Request): Promise<Blob | null> {
+    try {
+      return await answer(api.POST('/v1/exports', { body, parseAs: 'blob', signal: leaving.signal }))
+    } catch (e) {
+      if (e instanceof Unreachable) return null
+      throw e
+    }
+  }
+
+  async function writeFile() {
+    written = ''
+    const body: Request = { ...filters, format, photos, reason: reason.trim(), ...(key.trim() && { encrypt_to: [key.trim()] }) }
+    const name = `vigie-${new Date().toISOString().slice(0, 10)}.${photos ? 'zip' : format}${body.encrypt_to ? '.age' : ''}`
+    const file = await sending.run(body, () => download(body))
+    broken = file === null
+    if (!file) return
+    save(file, (written = name))
+    done()
+  }
+</script>
+
+<section class="panel" {@attach (panel) => panel.scrollIntoView({ block: 'nearest' })}>
+  <h2>{t('export.title')}</h2>
+  {#if filters.entries}<p><strong>{t('table.selected', { n: filters.entries.length })}</strong></p>{/if}
+  {#if !filters.review_sheet}<p>{t('export.help')} {t('export.ended')}</p>{/if}
+  <Form {sending} go={t('export.go')} submit={writeFile} cancel={close} label={t('export.title')}>
+    <Input
+      label={t('export.format')}
+      at="/format"
+      bind:value={format as string}
+      options={formats.map((f) => [f, t(`export.format.${f}`)])}
+    />
+    {#if !filters.review_sheet}
+      <label class="check"><input type="checkbox" bind:checked={photos} /> {t('export.photos')}</label>
+      <Input label={t('export.key')} at="/encrypt_to/0" bind:value={key} maxlength={200} hint={t('export.key.hint')} />
+    {/if}
+    <Input label={t('export.reason')} at="/reason" bind:value={reason} maxlength={300} />
+  </Form>
+  {#if written}<Note tone="good" role="status">{t('export.written', { name: written })}</Note>{/if}
+  {#if broken}<Note role="alert">{t('export.broken')}</Note>{/if}
+</section>

@@ -1,0 +1,68 @@
+<script lang="ts">
+  import { onMount } from 'svelte'
+  import { session } from '../../account/session.svelte'
+  import { answer, api, type Schemas } from '../../lib/api'
+  import { colon, moment } from '../../lib/words.svelte'
+  import Form from '../../office/parts/Form.svelte'
+  import Input from '../../office/parts/Input.svelte'
+  import Shown from '../../office/parts/Shown.svelte'
+  import Table from '../../office/parts/Table.svelte'
+  import { knowPeople, who } from '../../office/people.svelte'
+  import { Reading } from '../../office/read.svelte'
+  import { Sending } from '../../office/send.svelte'
+  import { t } from '../../office/words'
+  import { to } from '../../shell/route.svelte'
+  import Propose from './Propose.svelte'
+  import Review from './Review.svelte'
+
+  /** Which spellings are one name, and what people want to change about that. */
+  let spelling = $state('')
+  let asked = $state('')
+  let proposing = $state(false)
+  let reviewing = $state(0)
+  const form = new Sending()
+  const families = new Reading<Schemas['NameFamilies']>((consistency) => answer(api.GET('/v1/name-families', { params: { query: { spelling: asked, consistency } } })))
+  const changes = new Reading<Schemas['FamilyChangeList']>((consistency) => answer(api.GET('/v1/name-families/changes', { params: { query: { consistency, limit: 100 } } })))
+  onMount(() => {
+    void knowPeople()
+    void changes.look()
+  })
+  function search() {
+    asked = spelling.trim()
+    if (asked) void families.look()
+  }
+  const about = (c: Schemas['FamilyChange']) => (c.kind === 'withdraw' ? t('family.back', { n: c.change ?? 0 }) : (c.spellings ?? []).join(', '))
+</script>
+
+<p><a class="back" href={to('entries')}>← {t('entries.title')}</a></p>
+<header class="top">
+  <h1>{t('families.title')}</h1>
+  {#if session.may('families.decide')}<button type="button" class="main" onclick={() => (proposing = true)}>{t('family.propose')}</button>{/if}
+</header>
+<p>{t('families.help')}</p>
+<section class="panel">
+  <Form sending={form} go={t('family.search')} submit={search} label={t('family.search')}><Input label={t('family.spelling')} at="/spelling" bind:value={spelling} maxlength={40} spellcheck="false" /></Form>
+  {#if asked}
+    <Shown of={families}>
+      {#snippet children(l)}
+        {#if l.items.length}<ul>{#each l.items as f (f.id)}<li><strong>{t(`family.${f.part}`)}</strong>{colon()}<bdi>{f.spellings.map((s) => s.spelling).join(', ')}</bdi></li>{/each}</ul>{:else}<p>{t('family.none')}</p>{/if}
+      {/snippet}
+    </Shown>
+  {/if}
+</section>
+<h2>{t('family.changes')}</h2>
+<Shown of={changes}>
+  {#snippet children(l)}
+    <Table label={t('family.changes')} heads={[t('family.spellings'), t('entry.status'), t('family.by'), t('family.why'), t('actions')]} rows={l.items} key={(c) => c.number} none={t('family.nochanges')}>
+      {#snippet row(c)}
+        <th scope="row"><bdi>{about(c)}</bdi></th>
+        <td><span class="tag" class:active={c.in_force} class:draft={c.status === 'proposed'}>{t(`family.${c.status}`)}</span></td>
+        <td>{who(c.proposed_by)}<span class="note">{moment(c.proposed_at)}</span></td>
+        <td><bdi>{c.justification}</bdi></td>
+        <td class="act">{#if session.may('families.decide') && c.status === 'proposed'}<button type="button" class="quiet" aria-label={t('family.review.of', { what: about(c) })} onclick={() => (reviewing = c.number)}>{t('family.review')}</button>{/if}</td>
+      {/snippet}
+    </Table>
+  {/snippet}
+</Shown>
+{#if proposing}<Propose done={() => changes.look()} close={() => (proposing = false)} />
+{:else if reviewing}<Review number={reviewing} done={() => changes.look()} close={() => (reviewing = 0)} />{/if}

@@ -1,0 +1,44 @@
+<!-- The persons on whom somebody may have decided otherwise than the restored centre has it, the most urgent first. -->
+<script lang="ts">
+  import type { Schemas } from '../lib/api'
+  import { advice, moment } from '../lib/words.svelte'
+  import { t } from '../office/words'
+  import { to, toComparison } from '../shell/route.svelte'
+
+  let { persons = [], more = 0 }: { persons?: Schemas['DifferingPerson'][]; more?: number } = $props()
+
+  function describeSource({ at, by, post }: Schemas['Difference']): string {
+    return [at && moment(at), by, post && t('differences.post', { post })].filter(Boolean).join(' · ')
+  }
+</script>
+
+{#each persons as person, i (i)}
+  {@const entry = person.differences[0]?.entry_id}
+  <article class="differing">
+    <h3>
+      {#if entry && person.name}<a href={to('entries', entry)}><bdi>{person.name}</bdi></a>{:else}<bdi>{person.name ?? entry}</bdi>{/if}
+      {#if person.urgent}<span class="mark">{t('differences.urgent')}</span>{/if}
+    </h3>
+    {#each person.differences as difference, j (j)}
+      <p>{advice(difference.text)}</p>
+      <p class="hint">
+        <bdi>{describeSource(difference)}</bdi>
+        {#if difference.topic === 'stop' && difference.record}
+          · <a href={toComparison(difference.record)}>{t('differences.open')}</a>
+        {/if}
+      </p>
+    {/each}
+  </article>
+{/each}
+{#if more}<p class="hint">{t('differences.more', { n: more })}</p>{/if}
+
+<style>
+  .differing {
+    margin-block-end: 1rem;
+    overflow-wrap: anywhere;
+  }
+  h3,
+  p {
+    margin: 0;
+  }
+</style>

@@ -1,0 +1,36 @@
+<script lang="ts">
+  import { answer, api, type Schemas } from '../lib/api'
+  import { Sending } from '../office/send.svelte'
+  import { t } from '../office/words'
+  import { save } from '../oversight/log/save'
+  import Note from '../ui/Note.svelte'
+  import Problem from '../ui/Problem.svelte'
+
+  // Downloads the courier's file for a partner, and says what it holds.
+  let { country }: { country: string } = $props()
+  const sending = new Sending()
+  const wholeCaseVersion = 5
+  let contents = $state.raw<Schemas['CourierContents'] | null>(null)
+
+  async function download() {
+    contents = null
+    const got = await sending.run(country, async () => {
+      // A file with many photos may take longer than the timeout of a write.
+      const call = api.GET('/v1/partners/{country}/feed', { params: { path: { country } }, parseAs: 'blob' })
+      return { file: await answer(call), told: (await call).response.headers.get('X-Vigie-Contents') }
+    })
+    if (!got) return
+    save(got.file, `${country}-${new Date().toISOString().slice(0, 10)}.feed`)
+    if (got.told) contents = JSON.parse(got.told) as Schemas['CourierContents']
+  }
+</script>
+
+<button type="button" disabled={sending.busy} onclick={download}>{t('courier.write')}</button>
+{#if sending.problem}<Problem of={sending.problem} />{/if}
+<div role="status">
+  {#if contents}
+    <Note tone="good">{t('export.holds', contents)}</Note>
+    {#if contents.left_out}<Note>{t('export.left_out', contents)}</Note>{/if}
+    {#if contents.body_version < wholeCaseVersion}<Note>{t('export.old')}</Note>{/if}
+  {/if}
+</div>

@@ -1,0 +1,77 @@
+<script lang="ts">
+  import { session } from '../account/session.svelte'
+  import { answer, api, type Schemas } from '../lib/api'
+  import { moment } from '../lib/words.svelte'
+  import Ask from '../office/parts/Ask.svelte'
+  import Form from '../office/parts/Form.svelte'
+  import Input from '../office/parts/Input.svelte'
+  import { knowPeople, who } from '../office/people.svelte'
+  import { Sending } from '../office/send.svelte'
+  import { t } from '../office/words'
+  import NameAlerts from './NameAlerts.svelte'
+
+  /** Two administrators make an entry alert on its name; each sees the expected false alerts before deciding. */
+  let { entry, changed }: { entry: Schemas['Entry']; changed: () => unknown } = $props()
+  const sending = new Sending()
+  const override = $derived(entry.alert_override)
+  let open = $state(false)
+  let withdrawing = $state(false)
+  let reason = $state('')
+  let impact = $state.raw<Schemas['Impact'] | null>(null)
+  const seen = $derived(impact?.revision === entry.revision ? impact : null)
+  /** The step that is open to whoever is signed in. */
+  const step = $derived(!override ? 'propose' : override.state === 'proposed' && override.proposed_by !== session.me?.id ? 'approve' : null)
+  $effect(() => {
+    if (!override) return
+    open = true
+    void knowPeople()
+  })
+
+  async function look() {
+    const body = { purpose: 'investigation' as const, reason: reason.trim() }
+    const params = { path: { entry: entry.id } }
+    impact = (await sending.run([body, entry.revision], (_, signal) =>
+      answer(api.POST('/v1/entries/{entry}/impact', { params, body, signal })))) ?? null
+    // Somebody else changed the entry meanwhile.
+    if (impact && !seen) await changed()
+  }
+  async function decide(body: Schemas['AlertOverrideInput']) {
+    const got = await sending.run([entry.id, entry.revision, body], (key, signal) => answer(api.POST('/v1/entries/{entry}/alert-override', {
+      params: { path: { entry: entry.id }, header: { 'If-Match': `"${entry.revision}"`, 'Idempotency-Key': key } }, body, signal,
+    })))
+    if (got) reason = ''
+    await changed()
+    return !!got
+  }
+</script>
+
+<details bind:open>
+  <summary>{t('override.title')}</summary>
+  {#if open}
+    <p>{t('override.help')}</p>
+    {#if override?.proposed_by && override.proposed_at}
+      <p>{t('override.proposed', { who: who(override.proposed_by), at: moment(override.proposed_at) })} <bdi>{override.reason}</bdi></p>
+    {/if}
+    {#if override?.approved_at}
+      <p role="status">
+        <strong>{t('override.approved', { at: moment(override.approved_at) })}</strong>
+        {#if override.approved_by}{t('override.approver', { who: who(override.approved_by) })}{/if}
+      </p>
+    {:else if override}<p role="status"><strong>{t('override.waits')}</strong></p>{/if}
+    {#if step && !withdrawing}
+      <Form {sending} go={t(seen ? `override.${step}` : 'override.look')} label={t('override.title')}
+        submit={() => (seen ? decide({ step, reason: reason.trim() }) : look())}>
+        <Input label={t('override.why')} at="/reason" bind:value={reason} maxlength={500} hint={t('reason.hint')} />
+        {#if seen}
+          <NameAlerts impact={seen} />
+          {#if !seen.indistinct}<p class="hint">{t('override.needless')}</p>{/if}
+        {/if}
+      </Form>
+    {/if}
+    {#if override}<button type="button" onclick={() => (withdrawing = true)}>{t('override.withdraw')}</button>{/if}
+  {/if}
+</details>
+{#if withdrawing}
+  <Ask title={t('override.withdraw')} go={t('override.withdraw')} {sending} reason={t('override.why')} hint={t('reason.hint')}
+    submit={(why) => decide({ step: 'withdraw', reason: why })} close={() => (withdrawing = false)} />
+{/if}

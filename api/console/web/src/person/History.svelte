@@ -1,0 +1,58 @@
+<script lang="ts">
+  import { answer, api, type Schemas } from '../lib/api'
+  import { listed, moment, word } from '../lib/words.svelte'
+  import Differences from '../office/parts/Differences.svelte'
+  import Fault from '../office/parts/Fault.svelte'
+  import Shown from '../office/parts/Shown.svelte'
+  import { knowPeople, who } from '../office/people.svelte'
+  import { Reading } from '../office/read.svelte'
+  import { Sending } from '../office/send.svelte'
+  import { t } from '../office/words'
+  import { differences, type Said } from './told'
+
+  /** Who changed an entry, why, and from what to what; it is read when it is opened, and anew after a change. */
+  let { id, revision }: { id: string; revision: number } = $props()
+  type Page = Schemas['EntryChangeList']
+  const path = $derived({ entry: id })
+  const changes = new Reading<Page>((consistency) => answer(api.GET('/v1/entries/{entry}/changes', { params: { path, query: { consistency, limit: 50 } } })))
+  const more = new Sending()
+  let open = $state(false)
+  $effect(() => {
+    void revision
+    if (!open) return
+    void knowPeople()
+    void changes.look()
+  })
+  async function further(from: Page) {
+    const query = { limit: 50, cursor: from.next! }
+    const got = await more.run(query, (_, signal) => answer(api.GET('/v1/entries/{entry}/changes', { params: { path, query }, signal })))
+    if (got) changes.value = { ...got, items: [...from.items, ...got.items] }
+  }
+  type Change = Schemas['EntryChange']
+  const side = (c: Change, which: 'before' | 'after') => Object.fromEntries(c.fields.map((f) => [f.field, f[which]])) as unknown as Said
+  const nameKind = (kind: unknown) => (kind ? [{ text: t(`end.${kind as Schemas['EndKind']}`) }] : [])
+  const describeEnding = (c: Change) => c.fields.filter((f) => f.field === 'end_kind')
+    .map((f) => ({ key: f.field, label: t('end.kind'), before: nameKind(f.before), lines: nameKind(f.after) }))
+  const told = (c: Change) => [...differences(side(c, 'before'), side(c, 'after')), ...describeEnding(c)]
+</script>
+
+<details bind:open>
+  <summary>{t('history.title')}</summary>
+  <Shown of={changes}>
+    {#snippet children(page)}
+      <ol class="changes">
+        {#each page.items as c (c.revision)}
+          {@const different = told(c)}
+          <li>
+            <p><strong>{t(`change.${c.operation}`)}</strong> · {moment(c.at)} · <bdi>{c.by_login ?? who(c.by)}</bdi></p>
+            {#if c.reason}<p>{t('history.reason')} <bdi>{c.reason}</bdi></p>{/if}
+            {#if different.length}<Differences of={different} />
+            {:else if c.fields.length}<p class="note">{listed(c.fields.map((f) => word('column', f.field)))}</p>{/if}
+          </li>
+        {:else}<li>{t('history.none')}</li>{/each}
+      </ol>
+      {#if page.next}<button type="button" aria-disabled={more.busy} onclick={() => further(page)}>{t('history.older')}</button>{/if}
+      <Fault of={more.problem} />
+    {/snippet}
+  </Shown>
+</details>

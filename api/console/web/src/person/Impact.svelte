@@ -1,0 +1,108 @@
+<script lang="ts">
+  import { onMount } from 'svelte'
+  import Candidate from '../lead/Candidate.svelte'
+  import { answer, api, type Schemas } from '../lib/api'
+  import { word } from '../lib/words.svelte'
+  import Condition from '../lists/alerts/Condition.svelte'
+  import { fields } from '../office/faults'
+  import { isSameOwner } from '../office/owner'
+  import Fault from '../office/parts/Fault.svelte'
+  import Form from '../office/parts/Form.svelte'
+  import Input from '../office/parts/Input.svelte'
+  import { Sending } from '../office/send.svelte'
+  import { number, t } from '../office/words'
+  import { to } from '../shell/route.svelte'
+  import Note from '../ui/Note.svelte'
+  import NameAlerts from './NameAlerts.svelte'
+  import { often } from './often'
+
+  // The check of one revision. A draft is checked at once; whoever brings a suspended entry back says why.
+  type Props = {
+    entry: Schemas['Entry']
+    activate: (reason: string) => Promise<boolean>
+    merge: (into: string) => void
+    link: (other: string) => void
+    reread: () => unknown
+    sending: Sending
+  }
+  let { entry, activate, merge, link, reread, sending }: Props = $props()
+  /** For so many milliseconds after the findings, a tap was meant for the button before. */
+  const secondTap = 800
+  let isUnread = $state(false)
+  const looking = new Sending()
+  let reason = $state(t('impact.reason'))
+  let impact = $state.raw<Schemas['Impact'] | null>(null)
+
+  async function look() {
+    const body = { purpose: 'investigation' as const, reason: reason.trim() }
+    const got = await looking.run([body, entry.revision], (_, signal) => answer(api.POST('/v1/entries/{entry}/impact', { params: { path: { entry: entry.id } }, body, signal })))
+    isUnread = true
+    setTimeout(() => (isUnread = false), secondTap)
+    if (!got) return
+    impact = got
+    if (got.revision !== entry.revision) reread()
+  }
+  onMount(() => {
+    if (entry.status === 'draft') void look()
+    return () => looking.cancel()
+  })
+  const isLinked = (id: string) => entry.other_warrants?.some((other) => other.entry_id === id)
+  /** A face that many strangers resemble. */
+  const common = (i: Schemas['Impact']) => i.alerts_per_day > 3 * i.typical_alerts_per_day
+  // What was looked at is the revision of that time.
+  const current = $derived(impact?.revision === entry.revision ? impact : null)
+  export const showsDuplicates = () => !!current?.duplicates.length
+  // A refused reason is to be corrected, and is no ground to go without the check.
+  const fails = $derived(!current && !!looking.problem && !fields(looking.problem).some(({ pointer }) => pointer === '/reason'))
+</script>
+
+<section class="panel first" aria-labelledby="impact">
+  <h2 id="impact">{t(current ? 'impact.found' : 'impact.title')}</h2>
+  {#if !current}
+    <Form sending={looking} go={t('impact.go')} submit={look} label={t('impact.title')}>
+      {#if entry.status !== 'draft'}
+        <Input label={t('reason')} at="/reason" bind:value={reason} maxlength={500} hint={t('reason.hint')} />
+      {/if}
+    </Form>
+  {:else}
+    {@const duplicates = current.duplicates.filter((id) => !isLinked(id))}
+    {@const alike = current.alike.filter((c) => !isLinked(c.entry_id))}
+    {#if current.indistinct}<NameAlerts impact={current} />{:else}<Condition entry={current} />{/if}
+    {#if current.faces.length}
+      <p class:problem={common(current)}>{t('impact.alerts', { often: often(current.alerts_per_day), n: number(current.travellers_per_day) })}{#if common(current)}{' '}{t('impact.common')}{/if}</p>
+      {#if !common(current) && current.alerts_per_day >= 1}<p class="hint">{t('impact.shared')}</p>{/if}
+    {/if}
+    {#if current.population.state === 'replayed' && current.population.all}
+      <p>{t('impact.population', { shown: current.population.all.shown, persons: number(current.population.all.persons) })}</p>
+    {:else if current.population.state !== 'none' && current.population.state !== 'no_face'}<p class="hint">{word('population', current.population.state, current.population.detail)}</p>{/if}
+    {#if duplicates.length}<Note><strong>{t('impact.duplicates', { n: duplicates.length })}</strong></Note>{/if}
+    {#if alike.length}
+      <h3 class:unseen={duplicates.length === alike.length}>{t('impact.alike', { n: alike.length })}</h3>
+      <ol class="cards wide">
+        {#each alike as c (c.entry_id)}
+          <li>
+            <Candidate candidate={c} />
+            <div class="does">
+              <a class="button" href={to('entries', c.entry_id)}>{t('entry.open')}</a>
+              {#if c.origin?.country === entry.origin.country}
+                <button type="button" onclick={() => link(c.entry_id)}>{t('twice.same')}</button>
+              {/if}
+              {#if isSameOwner(c.origin, entry.origin)}
+                <button type="button" onclick={() => merge(c.entry_id)}>{t('merge.into')}</button>
+              {/if}
+            </div>
+          </li>
+        {/each}
+      </ol>
+    {:else if !current.alike.length}<Note tone="good">{t('impact.alone')}</Note>{/if}
+  {/if}
+  {#if current || fails}
+    {#if fails}<p>{t('impact.without')}</p>{/if}
+    <div class="does">
+      <button type="button" class:main={!fails} disabled={isUnread} aria-disabled={sending.busy} onclick={() => activate(reason.trim())}>
+        {sending.busy ? t('send.busy') : t('entry.activate')}
+      </button>
+    </div>
+    <Fault of={sending.problem} />
+  {/if}
+</section>

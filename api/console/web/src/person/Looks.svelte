@@ -1,0 +1,24 @@
+<script lang="ts">
+  import { session } from '../account/session.svelte'
+  import Fault from '../office/parts/Fault.svelte'
+  import { t } from '../office/words'
+  import { findDay, spanDays } from '../oversight/log/days'
+  import Found from '../oversight/log/Found.svelte'
+  import { Trail } from '../oversight/log/trail.svelte'
+
+  /** Who read, found or changed an entry, by the logs of all nodes. They are read when this is opened. */
+  let { id }: { id: string } = $props()
+  const days = 90
+  const trail = new Trail()
+
+  function readLogs(e: Event & { currentTarget: HTMLDetailsElement }) {
+    if (e.currentTarget.open) void trail.search({ entry: id, ...spanDays(findDay(session.nodeNow, days), '') })
+  }
+</script>
+
+<details ontoggle={readLogs}>
+  <summary>{t('looks.title')}</summary>
+  <p class="hint">{t('looks.help', { days })}</p>
+  <Fault of={trail.sending.problem} />
+  {#if trail.found}<Found {trail} found={trail.found} />{:else if trail.sending.busy}<p role="status">{t('read.busy')}</p>{/if}
+</details>

@@ -1,0 +1,29 @@
+<script lang="ts">
+  import type { Schemas } from '../../lib/api'
+  import { t } from '../../office/words'
+  import InFavour from '../../stop/InFavour.svelte'
+  import Note from '../../ui/Note.svelte'
+  import { describeCall, describePlace } from '../stops'
+
+  // Who waits or is held. With `named`, the stops are on several entries.
+  let { stops, named = false }: { stops: Promise<Schemas['StopList']>; named?: boolean } = $props()
+</script>
+
+{#await stops}
+  <p>{t('stops.reading')}</p>
+{:then { items, hidden }}
+  {#each items as stop (stop.id)}
+    <Note>
+      <strong>{t(stop.held ? 'stops.held' : 'stops.waiting')}</strong> · {describePlace(stop)}
+      {#if named}· <bdi>{stop.entry_name ?? stop.entry_id}</bdi>{/if}
+      {#if stop.measure}· {t(`measure.${stop.measure}`)}{/if}
+      {#if stop.calls_owner}· {describeCall(stop)}{/if}
+      {#if stop.held_twice}<br /><strong>{t('stops.twice')}</strong>{/if}
+      <InFavour lines={stop.in_favour} />
+    </Note>
+  {/each}
+  {#if hidden}<Note>{t('stops.hidden', { n: hidden })}</Note>
+  {:else if !items.length}<p>{t(named ? 'stops.nobody' : 'stops.none')}</p>{/if}
+{:catch}
+  <Note>{t('stops.failed')}</Note>
+{/await}

@@ -1,0 +1,34 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { session } from '../../account/session.svelte'
+  import { country, listed } from '../../lib/words.svelte'
+  import { t } from '../../office/words'
+  import Note from '../../ui/Note.svelte'
+  import { listPartnersToCall, readStops } from '../stops'
+  import PostsToCall from './PostsToCall.svelte'
+  import StopList from './StopList.svelte'
+
+  // Who waits or is held on an entry that is about to end, and which partners must be phoned.
+  let { id }: { id: string } = $props()
+  const stops = untrack(() => readStops(id))
+  const answers = untrack(() => Promise.allSettled([stops, listPartnersToCall(id, session.may('cluster.manage'))]))
+  let isSettled = false
+  void answers.then(() => (isSettled = true))
+
+  /** Reports whether the answers, or their failures, are shown. */
+  export const isShown = () => isSettled
+</script>
+
+<div role="status">
+  {#await answers}
+    <p>{t('stops.reading')}</p>
+  {:then [, partners]}
+    <StopList {stops} />
+    {#if partners.status === 'rejected'}
+      <Note>{t('stops.partners')}</Note>
+    {:else if partners.value.length}
+      <Note>{t('stops.call', { countries: listed(partners.value.map(country)) })}</Note>
+    {/if}
+  {/await}
+</div>
+<PostsToCall ahead />

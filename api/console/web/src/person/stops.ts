@@ -1,0 +1,35 @@
+import { session } from '../account/session.svelte'
+import { answer, api, type Schemas } from '../lib/api'
+import { age, country, moment } from '../lib/words.svelte'
+import { t } from '../office/words'
+
+/** How long an ending waits to learn who is held, in milliseconds. */
+const timeout = 10_000
+/** The first version of a feed's bodies that has the kind of an ending. */
+export const kindsVersion = 4
+
+/** Reads who waits or is held on one entry, or on all entries of the caller's service. */
+export const readStops = (entry_id?: string) =>
+  answer(api.GET('/v1/stops', { params: { query: { entry_id } }, signal: AbortSignal.timeout(timeout) }))
+
+/** Lists the partners that may have an entry and are not known to read the kind of its ending. */
+export async function listPartnersToCall(entry: string, mayListPartners: boolean): Promise<string[]> {
+  const query = { consistency: 'local' as const }
+  const signal = AbortSignal.timeout(timeout)
+  const { items } = await answer(api.GET('/v1/entries/{entry}/holders', { params: { path: { entry }, query }, signal }))
+  const holders = items.filter((holder) => holder.state !== 'deleted').map((holder) => holder.partner)
+  if (!holders.length || !mayListPartners) return holders
+  const partners = await answer(api.GET('/v1/partners', { params: { query }, signal })).catch(() => null)
+  return holders.filter((code) => (partners?.items.find((p) => p.country === code)?.sending?.body_version ?? 0) < kindsVersion)
+}
+
+/** Says where and when a traveller was stopped or cleared. */
+export function describePlace(stop: Pick<Schemas['Stop'], 'partner' | 'post' | 'ticket' | 'at' | 'specimen'>): string {
+  const { partner, post, ticket, at, specimen } = stop
+  const parts = [partner && country(partner), post, moment(at), ticket && t('stops.ticket', { ticket }), specimen && t('card.specimen')]
+  return parts.filter(Boolean).join(', ')
+}
+
+/** Says that a post waits for the owner's word, and how long its traveller has waited. */
+export const describeCall = ({ since, at }: Pick<Schemas['Stop'], 'since' | 'at'>) =>
+  t('stops.calls', { age: age(session.nodeNow - Date.parse(since ?? at)) })

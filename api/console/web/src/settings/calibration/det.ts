@@ -1,0 +1,28 @@
+import type { Schemas } from '../../lib/api'
+import { listed, word } from '../../lib/words.svelte'
+import { number, t } from '../../office/words'
+
+type Report = Schemas['CalibrationReport']
+export type Curve = Schemas['DetCurve']
+
+/** A group of people as one says it, or all of them. */
+export const group = (name?: string) => (name ? word('cohort', name) : t('cohort.all'))
+
+/** On whom a calibration was measured, in words. */
+export const cohort = (r: Report) => (r.groups.length ? listed(r.groups.map((g) => t('cohort.of', { name: group(g.name), n: number(g.persons) }))) : r.cohort)
+
+/** Of each group the test with the most persons. */
+export const folds = (r: Report) => [...new Set(r.folds.map((f) => f.group))].map((g) => r.folds.filter((f) => f.group === g).reduce((a, b) => (b.persons > a.persons ? b : a)))
+
+/** The curve of each group; a file of an earlier release knows two points of each. */
+export const curves = (r: Report): readonly Curve[] => (r.det?.length ? r.det : folds(r).map((f) => ({
+  ...f, points: [{ fmr: 1e-3, fnmr: f.fnmr_at_fmr_1e3 }, { fmr: 1e-4, fnmr: f.fnmr_at_fmr_1e4 }],
+})))
+
+/** The share of mates that a group misses at a false match rate, between its points on log axes; beyond them that of the last one. */
+export function missed({ points }: Curve, fmr: number): number {
+  const after = points.findIndex((p) => p.fmr <= fmr)
+  if (after < 1) return points.at(after)!.fnmr
+  const [a, b] = [points[after - 1]!, points[after]!]
+  return a.fnmr + (b.fnmr - a.fnmr) * (Math.log(fmr / a.fmr) / Math.log(b.fmr / a.fmr))
+}
