@@ -3,6 +3,5 @@
 import { runInBrowser } from './suite.js'
 
 await runInBrowser(
-  './office.js', './entries.js', './choices.js', './languages.js', './passkeys.js', './outcome.js', './many.js', './webhooks.js',
-  './theft.js',
+  './office.js', './provisional.js', './entries.js', './choices.js', './languages.js', './passkeys.js', './outcome.js', './many.js',
 )

@@ -41,7 +41,7 @@ async function openPhotoChoice(page) {
 
 test('the office counts the entries by when they alert, lists those to complete, and each entry says its condition', async () => {
   const { page, context, wrong } = await seated('fatou.sarr', { role: 'administrator', viewport: sizes.desktop })
-  await page.getByRole('navigation').getByRole('link', { name: 'Fiches', exact: true }).click()
+  await page.getByRole('navigation').getByRole('link', { name: 'Personnes', exact: true }).click()
   const conditions = {
     [wanted]: 'Sur ses papiers', 'Amadou DIOP': 'Après une question', 'Moussa FALL': '▲\u00a0Comme homonyme',
     'Fatou NDIAYE': '▲\u00a0Comme homonyme',

@@ -1,7 +1,7 @@
 // What stands below a choice is the answer to what was chosen last.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { admin } from './office.js'
+import { admin } from './officeseat.js'
 import { held, world } from './world.js'
 
 const asks = (page, of) => page.waitForRequest((r) => of(new URL(r.url())))
@@ -9,7 +9,7 @@ const asks = (page, of) => page.waitForRequest((r) => of(new URL(r.url())))
 test('what a service would see is not shown below the name of another one', async () => {
   for (const [login, service] of [['xport', 'Port'], ['xmarine', 'Marine']]) await world.cluster.vigie('user', 'add', login, '--role', 'officer', '--service', service)
   const { id } = await world.cluster.entry({ names: [{ kind: 'primary', full: 'Lamine Xoba' }] })
-  const { page, context, wrong } = await admin('Fiches')
+  const { page, context, wrong } = await admin('Personnes')
   const seenBy = (service) => (u) => u.pathname === `/v1/services/${service}/entries/${id}`
   const go = await held(page, seenBy('Port'))
   await page.evaluate((at) => (location.hash = at), `#/entries/${id}`)
@@ -26,7 +26,7 @@ test('what a service would see is not shown below the name of another one', asyn
 })
 
 test('figures are shown by year, too', async () => {
-  const { page, context, wrong } = await admin('Chiffres')
+  const { page, context, wrong } = await admin('Rapports')
   const asked = asks(page, (u) => u.pathname === '/v1/statistics' && u.searchParams.get('period') === 'year')
   await page.getByLabel('Période').selectOption('year')
   await asked

@@ -13,7 +13,7 @@ test('disabling an administrator names the keys that he leaves behind', async ()
   await leaver.context.close()
 
   const { page, context, wrong } = await seated('fatou.sarr', { role: 'administrator', viewport: sizes.desktop, hasTouch: false })
-  await page.getByRole('navigation').getByRole('link', { name: 'Comptes', exact: true }).click()
+  await page.getByRole('navigation').getByRole('link', { name: 'Réglages', exact: true }).click()
   await page.getByRole('row', { name: /m\.kane/ }).getByText('Dernière connexion').waitFor()
   await press(page, 'Modifier le compte m.kane')
   await page.getByRole('dialog').getByRole('checkbox').last().check()

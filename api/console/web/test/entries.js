@@ -3,12 +3,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import './imports.js'
 import { acceptCosts } from './costs.js'
-import { admin, describe, pictures, press } from './office.js'
+import { admin, describe, pictures, press } from './officeseat.js'
 import { fr, held, password, world } from './world.js'
 
 test('an entry that comes late does not take the place of the one that is changed', async () => {
   const [late, other] = [await world.cluster.entry({ names: [{ kind: 'primary', full: 'Ousmane Xardo' }] }), await world.cluster.entry({ names: [{ kind: 'primary', full: 'Penda Xoulé' }] })]
-  const { page, context, wrong } = await admin('Fiches')
+  const { page, context, wrong } = await admin('Personnes')
   const change = (id) => page.evaluate((at) => (location.hash = at), `#/entries/${id}%2Fedit`)
   const at = (u) => u.pathname === `/v1/entries/${late.id}`
   const go = await held(page, at)
@@ -28,7 +28,7 @@ test('an entry that comes late does not take the place of the one that is change
 })
 
 test('a session that ends while an entry is sent costs no second entry', async () => {
-  const { page, context, wrong } = await admin('Fiches')
+  const { page, context, wrong } = await admin('Personnes')
   await page.getByRole('link', { name: 'Nouvelle fiche' }).click()
   await describe(page, 'Fodé SYLLA')
   await page.getByLabel('Naissance', { exact: true }).fill('12 mars 1984')
@@ -53,7 +53,7 @@ test('a session that ends while an entry is sent costs no second entry', async (
 
 test('a new entry that is half typed is still there when another one was changed meanwhile', async () => {
   const other = await world.cluster.entry({ names: [{ kind: 'primary', full: 'Sékou Xilwa' }] })
-  const { page, context, wrong } = await admin('Fiches')
+  const { page, context, wrong } = await admin('Personnes')
   await page.getByRole('link', { name: 'Nouvelle fiche' }).click()
   await describe(page, 'Moussa Xamitié')
   await page.evaluate((at) => (location.hash = at), `#/entries/${other.id}%2Fedit`)
@@ -74,7 +74,7 @@ test('a new entry that is half typed is still there when another one was changed
 })
 
 test('a list whose import was undone is not said to be there, and can be imported again', async () => {
-  const { page, context, wrong } = await admin('Fiches')
+  const { page, context, wrong } = await admin('Personnes')
   await page.getByRole('link', { name: 'Importer une liste' }).click()
   const csv = 'NOM;PRENOMS;NAISSANCE;MESURE;MOTIF;MANDAT;DOSSIER\nXUNDU;Astou;1980;arrestation;Trafic;M 1;U-1\n'
   const check = async () => {
@@ -105,7 +105,7 @@ test('a list whose import was undone is not said to be there, and can be importe
 })
 
 test('parents, warnings and contact are typed, shown, kept by another change, and listed in the history', async () => {
-  const { page, context, wrong } = await admin('Fiches')
+  const { page, context, wrong } = await admin('Personnes')
   await page.getByRole('link', { name: 'Nouvelle fiche' }).click()
   await describe(page, 'Lansana XOUMAH')
   await page.getByLabel('Père').fill('Sékou')
@@ -129,7 +129,7 @@ test('parents, warnings and contact are typed, shown, kept by another change, an
 })
 
 test('parents, warnings and contact are imported from their columns', async () => {
-  const { page, context, wrong } = await admin('Fiches')
+  const { page, context, wrong } = await admin('Personnes')
   await page.getByRole('link', { name: 'Importer une liste' }).click()
   const csv = 'NOM;PRENOMS;NAISSANCE;Père;Mère;Dangers;Qui appeler;MESURE;MOTIF;MANDAT;DOSSIER\n' +
     'XIRASSY;Bintou;1981;Kaba;Saran KEITA;armé, violent;Brigade, 800 00 18;arrest;Trafic;M 2;U-2\n'
@@ -145,7 +145,7 @@ test('parents, warnings and contact are imported from their columns', async () =
 })
 
 test('births, dates, countries and numbers are read as people type them, and a refusal stands at its field', async () => {
-  const { page, context, wrong } = await admin('Fiches')
+  const { page, context, wrong } = await admin('Personnes')
   const field = (label) => page.getByLabel(label, { exact: true })
   const refusal = (label, text) => page.locator('.field', { has: field(label) }).getByText(text)
   const year = new Date().getUTCFullYear() + 2

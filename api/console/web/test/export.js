@@ -6,7 +6,7 @@ import { seated, world } from './world.js'
 
 async function openEntries(login) {
   const seat = await seated(login, { role: 'administrator', viewport: sizes.desktop, hasTouch: false })
-  await seat.page.getByRole('navigation').getByRole('link', { name: 'Fiches', exact: true }).click()
+  await seat.page.getByRole('navigation').getByRole('link', { name: 'Personnes', exact: true }).click()
   return seat
 }
 

@@ -38,7 +38,7 @@ test('the silent post among 45 is found, and a withdrawal names it', { skip: mis
   t.after(() => browser.close())
   const { page, wrong } = await tablet(browser, home.url(), { viewport: sizes.desktop })
   await signIn(page, home)
-  await openScreen(page, 'Serveurs')
+  await openScreen(page, 'Machines')
   await press(page, 'Téléphone de salemata')
   await page.getByRole('dialog').getByRole('textbox').fill(phone)
   await press(page, 'Enregistrer')

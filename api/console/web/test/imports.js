@@ -5,7 +5,7 @@ import { test } from 'node:test'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { fits, shot, sizes } from './browser.js'
 import { portraits } from './cluster.js'
-import { admin, pictures, press } from './office.js'
+import { admin, pictures, press } from './officeseat.js'
 import { world } from './world.js'
 
 const check = (page) => press(page, 'Vérifier, sans rien écrire')

@@ -140,7 +140,7 @@ test('an administrator on a tablet sees every screen, photos and actions, day-fi
     const [box, row] = [link.getBoundingClientRect(), link.closest('nav > div').getBoundingClientRect()]
     return box.left < row.left - 1 || box.right > Math.min(row.right, innerWidth) + 1
   }).map((link) => link.innerText))
-  await open(page, 'Fiches')
+  await open(page, 'Personnes')
   const row = page.getByRole('row', { name: wanted })
   await row.locator('img').evaluate((photo) => photo.decode())
   assert.match(await row.innerText(), /12\/08\/1974\s+SPECIMEN\s+Interpeller[^]*01\/02\/\d{4}/)
@@ -158,7 +158,7 @@ test('an administrator on a tablet sees every screen, photos and actions, day-fi
   await shot(page, 'office-list-phone-unfolded')
   await page.setViewportSize(sizes.tablet)
 
-  await open(page, 'Chiffres')
+  await open(page, 'Rapports')
   const readSearches = async () => Number((await page.getByRole('row').nth(1).getByRole('cell').first().innerText()).replace(/\D/g, ''))
   await page.getByText('Nombres exacts').first().waitFor()
   const exact = await readSearches()
@@ -169,7 +169,7 @@ test('an administrator on a tablet sees every screen, photos and actions, day-fi
   assert.equal(await readSearches(), Math.round(exact / 5) * 5)
 
   // A date that is none must not pass for a key without an end.
-  await open(page, 'Comptes')
+  await open(page, 'Réglages')
   await page.getByRole('button', { name: 'Ajouter une clé', exact: true }).click()
   const dialog = page.getByRole('dialog')
   const year = new Date().getUTCFullYear() + 1

@@ -22,7 +22,7 @@ test('a mistyped service is flagged until its account is corrected, and a new po
   const tag = page.getByRole('row', { name: /m\.sow/ }).getByText('Service à vérifier')
   await open('Partenaires')
   await flag.waitFor()
-  await open('Comptes')
+  await open('Réglages')
   await tag.waitFor()
   await flag.waitFor()
   await accessible(page, 'flagged service')

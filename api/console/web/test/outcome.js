@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { accessible, shot } from './browser.js'
-import { admin } from './office.js'
+import { admin } from './officeseat.js'
 import { fr, seated, wanted, world } from './world.js'
 
 test('a common name asks for more, and parents then tell the namesakes apart', async () => {
@@ -38,7 +38,7 @@ test('a common name asks for more, and parents then tell the namesakes apart', a
 
 test('the list of entries filters those that single nobody out, and says when they alert', async () => {
   await world.cluster.entry({ names: [{ kind: 'primary', full: 'Amadou DIOP' }] })
-  const { page, context, wrong } = await admin('Fiches')
+  const { page, context, wrong } = await admin('Personnes')
   await page.getByRole('link', { name: wanted }).waitFor()
   await page.getByLabel('À traiter').selectOption('indistinct')
   await page.getByRole('link', { name: wanted }).waitFor({ state: 'detached' })

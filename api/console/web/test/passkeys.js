@@ -112,7 +112,7 @@ test('where both are asked for, a passkey comes first, then the password and it'
   // The device is lost: an administrator takes the key away, and the session ends.
   const boss = await device({ viewport: sizes.desktop })
   await begin(boss, 'chef.passe', 'administrator')
-  await boss.page.getByRole('link', { name: 'Comptes' }).click()
+  await boss.page.getByRole('link', { name: 'Réglages' }).click()
   await boss.press('Modifier le compte binta.passe')
   await boss.press('Retirer clé bleue')
   await boss.page.getByRole('button', { name: 'Retirer clé bleue' }).waitFor({ state: 'detached' })

@@ -46,7 +46,7 @@ test('a post and the accounts are confirmed after a snapshot', { skip: missing &
   await page.getByLabel('Nouveau mot de passe', { exact: true }).fill(password)
   await page.getByLabel('Le nouveau, encore une fois', { exact: true }).fill(password)
   await page.getByRole('button', { name: 'Enregistrer' }).click()
-  await page.getByRole('navigation').getByRole('link', { name: 'Serveurs', exact: true }).click()
+  await page.getByRole('navigation').getByRole('link', { name: 'Machines', exact: true }).click()
 
   const tasks = page.getByRole('region', { name: /Reprise/ })
   await tasks.getByText('revenu en arrière').waitFor()

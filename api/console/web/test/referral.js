@@ -86,7 +86,7 @@ test('a scan is referred with its traveller, confirmed by two, and followed up',
   await office.getByRole('heading', { name: 'Suite donnée' }).waitFor()
   await waitForPhotos(office, 2) // A hit keeps its traveller.
 
-  await office.getByRole('link', { name: 'Fiches' }).click()
+  await office.getByRole('link', { name: 'Personnes' }).click()
   await office.getByRole('link', { name: wanted }).click()
   await office.locator('.met li', { hasText: /Retenu[^]*Rosso[^]*Identité présentée/ }).waitFor()
   await inspect(office, '8-entry', { fullPage: true })

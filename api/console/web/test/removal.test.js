@@ -37,7 +37,7 @@ test('a removal says whether the travellers are erased', { skip: missing && `mis
   t.after(() => browser.close())
   const { page, wrong } = await tablet(browser, home.url(), { viewport: sizes.desktop })
   await signIn(page, home)
-  await page.getByRole('navigation').getByRole('link', { name: 'Serveurs' }).click()
+  await page.getByRole('navigation').getByRole('link', { name: 'Machines' }).click()
   await removeNode(page, 'diama')
   await page.getByRole('status').getByText('diama est exclu et a effacé ses copies').waitFor()
   await removeNode(page, 'karang')

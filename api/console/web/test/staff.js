@@ -10,7 +10,7 @@ test('a staff sheet names its bad rows, shows a plan, and prints its passwords o
     name: 'personnel.csv', mimeType: 'text/csv', buffer: Buffer.from(`Identifiant;Nom;Rôle;Poste\n${rows}`),
   })
   const rows = 'k.diop;Khady Diop;Superviseur;Karang\no.ba;Omar Ba;Agent;Karang\n'
-  await page.getByRole('navigation').getByRole('link', { name: 'Comptes', exact: true }).click()
+  await page.getByRole('navigation').getByRole('link', { name: 'Réglages', exact: true }).click()
   await choose(`${rows}i.sy;Issa Sy;Brigadier;\n`)
   await page.getByText(/Ligne 4, Rôle\.\s+Écrivez agent/).waitFor()
   await choose(rows)

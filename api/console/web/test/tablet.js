@@ -44,7 +44,7 @@ test('scripts, a style and a sign-in that a change of network broke off come by 
   let signs = 0
   await page.route('**/v1/sessions', (route) => (signs++ ? route.continue() : route.abort('connectionreset')))
   await enter(page, 'fatou.sarr', fr, 'administrator')
-  await page.getByRole('navigation').getByRole('link', { name: 'Fiches', exact: true }).click()
+  await page.getByRole('navigation').getByRole('link', { name: 'Personnes', exact: true }).click()
   await page.getByText('Cette partie n’a pas pu être chargée').waitFor()
   await page.getByRole('button', { name: 'Réessayer' }).click()
   await page.getByRole('link', { name: 'Nouvelle fiche' }).waitFor()
@@ -78,7 +78,7 @@ test('a page that was open while its node got another release comes to its scree
     },
   })
   await enter(page, 'fatou.sarr', fr, 'administrator')
-  await page.getByRole('navigation').getByRole('link', { name: 'Fiches', exact: true }).click()
+  await page.getByRole('navigation').getByRole('link', { name: 'Personnes', exact: true }).click()
   await page.getByRole('button', { name: 'Recharger' }).click()
   await page.getByRole('link', { name: 'Nouvelle fiche' }).waitFor()
   await context.close()

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { fits } from './browser.js'
-import { admin, pictures, press } from './office.js'
+import { admin, pictures, press } from './officeseat.js'
 
 test('a stolen post is reported, and the screen says what is left to do', async () => {
-  const { page, context, wrong } = await admin('Serveurs')
+  const { page, context, wrong } = await admin('Machines')
   await press(page, 'Déclarer le vol de kidira')
   await page.getByRole('dialog').getByRole('button', { name: 'Déclarer le vol' }).click()
   const tasks = page.getByRole('region', { name: /Vol de kidira/ })

@@ -75,7 +75,7 @@ test('an administrator sees a key that ends, and confirms the date of a clock in
 })
 
 test('two hits read 2 in a supervisor’s figures, and never 0 when rounded', async () => {
-  await open('Chiffres')
+  await open('Rapports')
   const confirmed = page.getByRole('region', { name: fr['figures.title'] }).getByRole('cell').nth(2)
   assert.equal(await confirmed.innerText(), '2')
   await page.getByLabel(fr['figures.publish']).check()

@@ -1,10 +1,10 @@
 // The systems outside that are notified.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { admin, pictures, press } from './office.js'
+import { admin, pictures, press } from './officeseat.js'
 
 test('a webhook gets a new secret, and its refused messages are shown until they are given up', async () => {
-  const { page, context } = await admin('Comptes')
+  const { page, context } = await admin('Réglages')
   await press(page, 'Prévenir un système')
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('textbox').first().fill('salle')

@@ -87,10 +87,10 @@
   {/if}
   {#if !hasTabs}<Navigation />{/if}
   {#if doubt && doubt.machine > doubt.trusted && session.may('cluster.manage')}
-    {#await import('../country/today/ConfirmDate.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
+    {#await import('../today/ConfirmDate.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
   {/if}
   {#if session.may('accounts.manage')}
-    {#await import('../country/start/FirstSteps.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
+    {#await import('../today/start/FirstSteps.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
   {/if}
   {#await recovered.then(listUnsent) then unsent}
     {#if unsent.length}

@@ -31,7 +31,7 @@ export type Screen = {
 
 /** Every screen, in the order that it has in its section. One starts at the first that one may use, an auditor at the log. */
 export const screens: Screen[] = [
-  { at: 'today', in: 'today', title: 'nav.today' as Key, may: 'entries.read', load: () => import('../country/today/Today.svelte') },
+  { at: 'today', in: 'today', title: 'nav.today' as Key, may: 'entries.read', load: () => import('../today/Today.svelte') },
   {
     at: 'second', in: 'border', title: 'nav.second', may: 'verdicts.read', load: () => import('../stop/Screen.svelte'),
     waiting: () => session.waiting,
@@ -49,7 +49,7 @@ export const screens: Screen[] = [
   { at: 'entries', in: 'lists', title: 'nav.entries', may: 'entries.read', load: () => import('../lists/Screen.svelte') },
   { at: 'documents', in: 'lists', title: 'nav.documents', may: 'documents.read', load: () => import('../lists/documents/Screen.svelte') },
   { at: 'imports', in: 'lists', title: 'nav.imports' as Key, may: 'entries.write', load: () => import('../imports/Screen.svelte') },
-  { at: 'nodes', in: 'country', title: 'nav.nodes', may: 'cluster.read', load: () => import('../country/machines/Cluster.svelte') },
+  { at: 'nodes', in: 'country', title: 'nav.nodes', may: 'cluster.read', load: () => import('../machines/Cluster.svelte') },
   { at: 'partners', in: 'country', title: 'nav.partners', may: 'cluster.manage', load: () => import('../partners/Partners.svelte') },
   { at: 'figures', in: 'country', title: 'nav.figures', may: 'calibration.read', load: () => import('../oversight/reports/Figures.svelte') },
   { at: 'cases', in: 'country', title: 'nav.cases', may: 'incidents.read', load: () => import('../oversight/incidents/Screen.svelte') },

@@ -2,7 +2,7 @@
   import type { Schemas } from '../../lib/api'
   import { date } from '../../lib/words.svelte'
   import { number, t } from '../../office/words'
-  import { edge, steps } from '../../settings/calibration/plot'
+  import { edge, steps } from '../calibration/plot'
 
   /** What became of the leads, period by period. */
   type Row = Schemas['StatisticsRow']

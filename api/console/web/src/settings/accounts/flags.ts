@@ -1,4 +1,4 @@
-import type { Item } from '../../country/today/item'
+import type { Item } from '../../today/item'
 import type { Schemas } from '../../lib/api'
 import { advice } from '../../lib/words.svelte'
 import { to } from '../../shell/route.svelte'

@@ -1,0 +1,5 @@
+// Machines and partners.
+// size: large
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./machines.js', './theft.js')
