@@ -198,11 +198,13 @@ func (c *completeDeps) completeRegion(d *Deps) {
 		AddressLister
 		PostSurveyor
 		PartnerSurveyor
+		backend.HolderSurveyor
 	}{
 		d.EdgePosts,
 		pick[AddressLister](d.EdgePosts, nothing{}),
 		pick[PostSurveyor](d.EdgePosts, plainSurvey{d.EdgePosts}),
 		pick[PartnerSurveyor](d.EdgePosts, nothing{}),
+		pick[backend.HolderSurveyor](d.EdgePosts, nothing{}),
 	}
 	c.Calendar = struct {
 		Calendar
@@ -381,6 +383,7 @@ func (nothing) PostTerms() (watchlist.PostTerms, error)                { return 
 func (nothing) ReplaceKeys(context.Context, string) (uint64, error)    { return 0, nil }
 func (nothing) Unsettled() ([]UnsettledRecipient, error)               { return nil, nil }
 func (nothing) ListPostAddresses() ([]string, error)                   { return nil, nil }
+func (nothing) ListHolding(string) ([]backend.PostHolder, error)       { return nil, nil }
 func (nothing) ListLackingPartners(string) ([]PartnerToCall, error)    { return nil, nil }
 
 func (nothing) PendingCopies(watchlist.Country, int) ([]watchlist.ScreenedCopy, error) {

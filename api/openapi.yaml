@@ -1460,6 +1460,13 @@ paths:
           in: query
           description: The same by the date of review; with 1, also those that should have been reviewed before.
           schema: {type: integer, minimum: 0, maximum: 3660}
+        - {name: origin, in: query, description: 'Only the entries of this country. Pages go by `offset`.', schema: {$ref: '#/components/schemas/Country'}}
+        - name: per_person
+          in: query
+          description: >-
+            `limit`, `offset` and `total` count persons. A person stands where his first entry would, and his other entries that pass
+            the filters follow it, with the same `person_id`.
+          schema: {type: boolean}
         - {name: sort, in: query, description: 'The order of the entries.', schema: {$ref: '#/components/schemas/EntrySort'}}
         - {$ref: '#/components/parameters/Offset'}
         - name: since
@@ -10984,6 +10991,16 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/EntryHolder'}}
         posts: {type: array, description: 'The posts and partners that have not confirmed that the entry is off the list.', items: {$ref: '#/components/schemas/PostToCall'}}
+        edge_posts: {type: array, description: 'Of an entry in force: the edge posts in service, by name.', items: {$ref: '#/components/schemas/PostHolder'}}
+    PostHolder:
+      type: object
+      additionalProperties: false
+      required: [name, state]
+      properties:
+        name: {type: string}
+        state:
+          type: string
+          description: '`holds`: it has confirmed the entry as it is now. `may_hold`: it has not. `not_shown`: the entry is not sent to it.'
     EntryHolder:
       type: object
       additionalProperties: false
@@ -11083,6 +11100,11 @@ components:
           second line, as an `unsettled` namesake.'}
         relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest
           namesake.'}
+        by_face:
+          type: string
+          description: >-
+            What a search by face makes of the entry at this node. `good` or `weak`: its best photo. `no_photo`: it has none that the
+            node compares. `minor`: the country does not search minors by face. `suspended`: face search is suspended.
         to_add: {type: array, description: 'Of an indistinct entry: what would make it raise leads, the most useful first.', items: {$ref: '#/components/schemas/Settle'}}
         source: {$ref: '#/components/schemas/EntrySource'}
         parents: {$ref: '#/components/schemas/Parents'}
@@ -11229,6 +11251,7 @@ components:
         relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest
           namesake.'}
         case_reference: {type: string}
+        person_id: {$ref: '#/components/schemas/EntryId'}
     AlertCounts:
       description: |
         The active entries by when they raise a lead. Only for accounts that may read entries, and only of
@@ -11281,7 +11304,7 @@ components:
         names: {type: string, description: 'Of a search by name: the rules and the table of spelling families that it went by.'}
         text_index: {type: integer, format: int64, description: 'The raft index that a search by text saw.'}
         truncated: {type: boolean, description: 'A search by text found more entries than these.'}
-        incomplete: {type: boolean, description: 'The search has reached a limit or had only the names, so `total` may be too low.'}
+        incomplete: {type: boolean, description: 'The search has reached a limit or had only names and case references, so `total` may be too low.'}
         total: {$ref: '#/components/schemas/Total'}
         changes: {$ref: '#/components/schemas/ListChanges'}
     ProvisionalList:
@@ -11504,13 +11527,17 @@ components:
         status: {$ref: '#/components/schemas/EntryStatus'}
         category: {$ref: '#/components/schemas/Category'}
         limit: {type: integer, minimum: 1, maximum: 500, default: 100}
-        words: {type: string, minLength: 2, maxLength: 200, description: 'Finds what `text` finds, and other spellings of a name.'}
+        words: {type: string, minLength: 2, maxLength: 200, description: 'Finds what `text` finds, and other spellings of a name. While
+          the text index is built, what is found among names and case references comes at once, as `incomplete`. If that is nothing, the
+          search waits for the index.'}
         sort: {$ref: '#/components/schemas/EntrySort'}
         offset: {type: integer, minimum: 0, maximum: 100000000}
         ending_within: {type: integer, minimum: 0, maximum: 3660}
         review_within: {type: integer, minimum: 0, maximum: 3660}
         indistinct: {type: boolean}
         displaced: {type: boolean}
+        origin: {$ref: '#/components/schemas/Country'}
+        per_person: {type: boolean, description: 'As in `listEntries`.'}
     ImpactRequest:
       type: object
       additionalProperties: false

@@ -136,3 +136,25 @@ func TestTextSearch(t *testing.T) {
 	local.path += "&min_index=1"
 	r.problem("text_index_building", local)
 }
+
+// TestNamesAndCasesAreFoundBeforeTheTextIndex: an answer without the index is marked, and is never empty.
+func TestNamesAndCasesAreFoundBeforeTheTextIndex(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	names := []any{map[string]any{"kind": "primary", "full": "Zzmodou ZZBADIANE"}}
+	id := r.enrolled(map[string]any{"status": "suspended", "names": names, "case_reference": "ZZ 340/2026", "facts": "zzfaux"})
+	r.w.textErr = watchlist.ErrTextBuilding
+	search := func(words, status string) ask {
+		body := map[string]any{"words": words, "status": status, "purpose": "investigation", "reason": "a request of the court"}
+		return ask{method: "POST", path: "/v1/entries/search", role: watchlist.RoleKeeper, body: body}
+	}
+	for _, words := range []string{"zzbadiane", "340/2026", "zz340"} {
+		found := decode[gen.EntryList](t, r.want(200, search(words, "suspended")))
+		if len(found.Items) != 1 || found.Items[0].Id != id || !found.Incomplete {
+			t.Errorf("%q: %+v", words, found)
+		}
+		r.problem("text_index_building", search(words, "draft"))
+	}
+	r.problem("text_index_building", search("zzfaux", "suspended"))
+	r.problem("text_index_building", search("zzbadiane -zzfaux", "suspended"))
+}

@@ -70,6 +70,7 @@ func (f *forecaster) forecast(e *watchlist.Entry) (out watchlist.AlertForecast) 
 	if local.floor > f.m.target() {
 		out.FloorOverBudget = min(1, local.floor)
 	}
+	out.ByFace = f.m.forecastFaces(e)
 	t := f.newTrial(e)
 	plain := *e
 	plain.AlertOverride = nil
@@ -88,6 +89,30 @@ func (f *forecaster) forecast(e *watchlist.Entry) (out watchlist.AlertForecast) 
 		out.ReliesOnWord = t.condition(withoutDescent(plain), f.budgets).Indistinct()
 	}
 	return out
+}
+
+// forecastFaces says whether a search by face compares an entry, and with how good a photo.
+func (m *Matcher) forecastFaces(e *watchlist.Entry) watchlist.FaceCondition {
+	best := watchlist.FaceNoPhoto
+	for i := range e.Faces {
+		face, model := &e.Faces[i], m.c.Gallery.Model()
+		switch {
+		case face.Model != model && !watchlist.ModelHasPart(face.Model, model):
+		case face.Limitation() == "":
+			best = watchlist.FaceGood
+		case best == watchlist.FaceNoPhoto:
+			best = watchlist.FaceWeak
+		}
+	}
+	switch {
+	case best == watchlist.FaceNoPhoto:
+		return best
+	case m.targetFor(e) == 0:
+		return watchlist.FaceOfMinor
+	case m.c.FacesOff != nil && m.c.FacesOff():
+		return watchlist.FaceSuspended
+	}
+	return best
 }
 
 // withoutDescent gives an entry without what a traveller can lie about: parents and places of birth.

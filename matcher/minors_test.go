@@ -99,3 +99,29 @@ func TestL18Minors(t *testing.T) {
 		t.Errorf("%+v %v", lead, err)
 	}
 }
+
+func TestForecastSaysWhatASearchByFaceWouldDo(t *testing.T) {
+	weaken := func(e *watchlist.Entry, _ *Config) { e.Faces[0].Quality.Flags = []string{watchlist.FlagLowQualityReference} }
+	for want, change := range map[watchlist.FaceCondition]func(*watchlist.Entry, *Config){
+		watchlist.FaceGood:      func(*watchlist.Entry, *Config) {},
+		watchlist.FaceWeak:      weaken,
+		watchlist.FaceNoPhoto:   func(e *watchlist.Entry, _ *Config) { e.Faces[0].Model = watchlist.PictureOnly },
+		watchlist.FaceSuspended: func(_ *watchlist.Entry, c *Config) { c.FacesOff = func() bool { return true } },
+		watchlist.FaceOfMinor: func(e *watchlist.Entry, _ *Config) {
+			e.Births = []watchlist.Birth{{From: watchlist.PartialDate{Year: 2012}}}
+		},
+	} {
+		w := newWorld()
+		e := w.add(1, 0.9)
+		c := w.config()
+		e.Faces = []watchlist.Face{{Model: c.Gallery.Model()}}
+		change(e, &c)
+		m, err := New(c)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := m.forecastFaces(e); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}

@@ -18,9 +18,26 @@ const (
 // Indistinct reports whether the person could pass with a new passport and no question.
 func (c AlertCondition) Indistinct() bool { return c == AlertsWithDocument || c == AlertsNever }
 
+// FaceCondition says what a search by face makes of an entry.
+type FaceCondition string
+
+// The conditions of a search by face.
+const (
+	// FaceGood and FaceWeak tell of the entry's best photo.
+	FaceGood FaceCondition = "good"
+	FaceWeak FaceCondition = "weak"
+	// FaceNoPhoto: the entry has no face that the node compares.
+	FaceNoPhoto FaceCondition = "no_photo"
+	// FaceOfMinor: the country does not search minors by face.
+	FaceOfMinor FaceCondition = "minor"
+	// FaceSuspended: face search is suspended.
+	FaceSuspended FaceCondition = "suspended"
+)
+
 // AlertForecast says what a border check makes of an entry on the present list.
 type AlertForecast struct {
-	When AlertCondition
+	When   AlertCondition
+	ByFace FaceCondition
 	// Displaced tells that an entry of the country's own would alert under a better condition if
 	// partners' entries and public lists took none of the budgets.
 	Displaced bool

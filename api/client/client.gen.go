@@ -4682,9 +4682,12 @@ type Entry struct {
 	Alerts AlertCondition `json:"alerts,omitempty,omitzero"`
 
 	// AsNamesake Of an indistinct entry: while the list is short, its exact name still goes to the second line, as an `unsettled` namesake.
-	AsNamesake    bool     `json:"as_namesake,omitempty,omitzero"`
-	Assessments   string   `json:"assessments,omitempty,omitzero"`
-	Births        []Birth  `json:"births,omitempty,omitzero"`
+	AsNamesake  bool    `json:"as_namesake,omitempty,omitzero"`
+	Assessments string  `json:"assessments,omitempty,omitzero"`
+	Births      []Birth `json:"births,omitempty,omitzero"`
+
+	// ByFace What a search by face makes of the entry at this node. `good` or `weak`: its best photo. `no_photo`: it has none that the node compares. `minor`: the country does not search minors by face. `suspended`: face search is suspended.
+	ByFace        string   `json:"by_face,omitempty,omitzero"`
 	CaseReference string   `json:"case_reference"`
 	Category      Category `json:"category"`
 	Caveats       []string `json:"caveats,omitempty,omitzero"`
@@ -4817,7 +4820,9 @@ type EntryHolderState string
 
 // EntryHolderList defines model for EntryHolderList.
 type EntryHolderList struct {
-	Items []EntryHolder `json:"items"`
+	// EdgePosts Of an entry in force: the edge posts in service, by name.
+	EdgePosts []PostHolder  `json:"edge_posts,omitempty,omitzero"`
+	Items     []EntryHolder `json:"items"`
 
 	// Posts The posts and partners that have not confirmed that the entry is off the list.
 	Posts []PostToCall `json:"posts,omitempty,omitzero"`
@@ -4897,7 +4902,7 @@ type EntryList struct {
 	// Changes Each item is as it stands now, and may come twice.
 	Changes *ListChanges `json:"changes,omitempty"`
 
-	// Incomplete The search has reached a limit or had only the names, so `total` may be too low.
+	// Incomplete The search has reached a limit or had only names and case references, so `total` may be too low.
 	Incomplete bool           `json:"incomplete,omitempty,omitzero"`
 	Items      []EntrySummary `json:"items"`
 
@@ -4978,7 +4983,13 @@ type EntrySearch struct {
 	Indistinct   bool     `json:"indistinct,omitempty,omitzero"`
 	Limit        int      `json:"limit,omitempty,omitzero"`
 	Offset       int      `json:"offset,omitempty,omitzero"`
-	Purpose      Purpose  `json:"purpose"`
+
+	// Origin ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Origin Country `json:"origin,omitempty,omitzero"`
+
+	// PerPerson As in `listEntries`.
+	PerPerson bool    `json:"per_person,omitempty,omitzero"`
+	Purpose   Purpose `json:"purpose"`
 
 	// Q A name, in any spelling.
 	Q string `json:"q,omitempty,omitzero"`
@@ -4994,7 +5005,7 @@ type EntrySearch struct {
 	// Text Words that are written in an entry; see the operation.
 	Text string `json:"text,omitempty,omitzero"`
 
-	// Words Finds what `text` finds, and other spellings of a name.
+	// Words Finds what `text` finds, and other spellings of a name. While the text index is built, what is found among names and case references comes at once, as `incomplete`. If that is nothing, the search waits for the index.
 	Words string `json:"words,omitempty,omitzero"`
 }
 
@@ -5057,9 +5068,10 @@ type EntrySummary struct {
 	Limited Limited `json:"limited,omitempty,omitzero"`
 
 	// Matched The fields in which the words of a search by text were found, the most telling first.
-	Matched []string `json:"matched,omitempty,omitzero"`
-	Names   []Name   `json:"names"`
-	Origin  Origin   `json:"origin,omitempty,omitzero"`
+	Matched  []string `json:"matched,omitempty,omitzero"`
+	Names    []Name   `json:"names"`
+	Origin   Origin   `json:"origin,omitempty,omitzero"`
+	PersonId EntryId  `json:"person_id,omitempty,omitzero"`
 
 	// ReliesOnWord The person goes free by naming other parents or another birthplace, like an honest namesake.
 	ReliesOnWord bool      `json:"relies_on_word,omitempty,omitzero"`
@@ -8266,6 +8278,14 @@ type PostActivity struct {
 	VerdictsComplete bool `json:"verdicts_complete"`
 }
 
+// PostHolder defines model for PostHolder.
+type PostHolder struct {
+	Name string `json:"name"`
+
+	// State `holds`: it has confirmed the entry as it is now. `may_hold`: it has not. `not_shown`: the entry is not sent to it.
+	State string `json:"state"`
+}
+
 // PostName The border post: Latin letters, digits, spaces and `. _ ' - ( ) , /`. It is stored with accents composed and a plain apostrophe.
 type PostName = string
 
@@ -10870,6 +10890,12 @@ type ListEntriesParams struct {
 
 	// ReviewWithin The same by the date of review; with 1, also those that should have been reviewed before.
 	ReviewWithin int `form:"review_within,omitempty" json:"review_within,omitempty,omitzero"`
+
+	// Origin Only the entries of this country. Pages go by `offset`.
+	Origin Country `form:"origin,omitempty" json:"origin,omitempty,omitzero"`
+
+	// PerPerson `limit`, `offset` and `total` count persons. A person stands where his first entry would, and his other entries that pass the filters follow it, with the same `person_id`.
+	PerPerson bool `form:"per_person,omitempty" json:"per_person,omitempty,omitzero"`
 
 	// Sort The order of the entries.
 	Sort EntrySort `form:"sort,omitempty" json:"sort,omitempty,omitzero"`
@@ -24701,6 +24727,22 @@ func NewListEntriesRequest(server string, params *ListEntriesParams) (*http.Requ
 		}
 
 		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "review_within", params.ReviewWithin, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "integer", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "origin", params.Origin, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "per_person", params.PerPerson, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
 			return nil, err
 		} else {
 			for _, qp := range strings.Split(queryFrag, "&") {

@@ -94,6 +94,7 @@ func (n *killedNode) comparePrograms() (now, released restartCosts) {
 			costs[program]["CPU s to the first answer"] += seconds / starts
 			if round < starts {
 				costs[program][afterStart] += n.timeSearches(searches, n.searchPapers).P95 / (starts - 1)
+				n.timeFirstWords(costs[program], round == 1)
 			} else {
 				n.measureUntilWarm(costs[program])
 			}
@@ -178,6 +179,23 @@ func (n *killedNode) searchText(i int) {
 	}
 }
 
+// timeFirstWords times a keeper's first search in the console after a start, by a name or by a case number.
+func (n *killedNode) timeFirstWords(costs restartCosts, isByName bool) {
+	wanted := len(n.names) / 2
+	reference := fmt.Sprint("DKR-", wanted)
+	unit, words := "s of a keeper's first search by case", reference
+	if isByName {
+		unit, words = "s of a keeper's first search by name", n.names[wanted]
+	}
+	var found []byte
+	costs[unit] = n.timeSearches(1, func(int) {
+		n.call("/v1/entries/search", map[string]any{"words": words, "purpose": "test", "reason": "benchmark"}, &found)
+	}).P50 / 1000
+	if !bytes.Contains(found, []byte(`"`+reference+`"`)) {
+		n.Fatalf("entry %d is not found:\n%s", wanted, found)
+	}
+}
+
 // timeSearches times searches one after another, with a pause between them as at a row of desks.
 func (n *killedNode) timeSearches(count int, search func(i int)) benchmarks.Latency {
 	var times []time.Duration
@@ -206,7 +224,7 @@ func (n *killedNode) measureUntilWarm(costs restartCosts) {
 	}
 	_, costs["peak MB at work"] = readUsage(n.B, n.cluster.PID(0))
 
-	costs["s of a keeper's first search"] = n.timeSearches(1, n.searchText).P50 / 1000
+	costs["s of a keeper's first search by text"] = n.timeSearches(1, n.searchText).P50 / 1000
 	n.awaitIdle()
 	costs["ms of a keeper's search"] = n.timeSearches(searches, n.searchText).P50
 	_, costs["peak MB with the text index"] = readUsage(n.B, n.cluster.PID(0))

@@ -88,6 +88,7 @@ type CompleteEdgePosts interface {
 	AddressLister
 	PostSurveyor
 	PartnerSurveyor
+	HolderSurveyor
 }
 
 // CompleteCalendar is Deps.Calendar with its extensions.

@@ -40,3 +40,12 @@ type PartnerSurveyor interface {
 	// ListLackingPartners lists the partners that have not confirmed that a record is off the list, or any record for "".
 	ListLackingPartners(record string) ([]PartnerToCall, error)
 }
+
+// PostHolder says whether an edge post has a record. State is as in the contract.
+type PostHolder struct{ Name, State string }
+
+// HolderSurveyor knows which edge posts have a record. Deps.EdgePosts may implement it.
+type HolderSurveyor interface {
+	// ListHolding lists the posts in service by name.
+	ListHolding(record string) ([]PostHolder, error)
+}

@@ -152,3 +152,30 @@ func findByKey(sorted []*Row, key string, getKey func(*Row) string) []*Row {
 	to := sort.Search(len(sorted), func(i int) bool { return getKey(sorted[i]) > key })
 	return sorted[from:to]
 }
+
+// GroupByPerson puts each person's rows together, at the place of his first one. A row whose link does not count stands alone.
+func GroupByPerson(rows []*Row, countsLink func(*Row) bool) [][]*Row {
+	// Few entries are linked, so only their persons are looked up.
+	const unplaced = -1
+	places := map[watchlist.EntryID]int{}
+	for _, r := range rows {
+		if r.Person != "" && countsLink(r) {
+			places[r.Person] = unplaced
+		}
+	}
+	persons := make([][]*Row, 0, len(rows))
+	for i, r := range rows {
+		person := cmp.Or(r.Person, r.ID)
+		at, isLinked := places[person]
+		isLinked = isLinked && countsLink(r)
+		if isLinked && at != unplaced {
+			persons[at] = append(persons[at], r)
+			continue
+		}
+		if isLinked {
+			places[person] = len(persons)
+		}
+		persons = append(persons, rows[i:i+1:i+1])
+	}
+	return persons
+}

@@ -26,3 +26,19 @@ func TestNamesAreSortedWithoutCaseAndAccents(t *testing.T) {
 		t.Error("the names are out of order")
 	}
 }
+
+func TestLinkedRowsFollowTheFirstOfTheirPerson(t *testing.T) {
+	rows := []*Row{{ID: "b", Person: "a"}, {ID: "c"}, {ID: "hidden", Person: "a"}, {ID: "a"}, {ID: "d", Person: "gone"}}
+	var got [][]watchlist.EntryID
+	for _, person := range GroupByPerson(rows, func(r *Row) bool { return r.ID != "hidden" }) {
+		var ids []watchlist.EntryID
+		for _, r := range person {
+			ids = append(ids, r.ID)
+		}
+		got = append(got, ids)
+	}
+	want := [][]watchlist.EntryID{{"b", "a"}, {"c"}, {"hidden"}, {"d"}}
+	if !slices.EqualFunc(got, want, slices.Equal) || rows[1].ID != "c" {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}

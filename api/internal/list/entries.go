@@ -45,7 +45,7 @@ func (h *Reader) ListEntries(ctx context.Context, req gen.ListEntriesRequestObje
 		changes, err := h.Changes.read(ctx, &p)
 		return gen.ListEntries200JSONResponse{Items: []gen.EntrySummary{}, Changes: changes}, err
 	}
-	if p.Sort != "" || p.Offset > 0 {
+	if p.Sort != "" || p.Offset > 0 || p.Origin != "" || p.PerPerson {
 		page, err := h.listSorted(ctx, &p)
 		return gen.ListEntries200JSONResponse(page), err
 	}
@@ -125,6 +125,9 @@ func (h *Reader) summarise(ctx context.Context, v access.Visibility, found []*wa
 		f := forecasts.ForEntry(e)
 		out[i].Alerts, out[i].Indistinct, out[i].Displaced = gen.AlertCondition(f.When), len(f.ToAdd) > 0, f.Displaced
 		out[i].ReliesOnWord, out[i].AsNamesake = f.ReliesOnWord, f.AsNamesake
+		if v.GroupsOf(e).Has(sharing.Identity) {
+			out[i].PersonId = string(e.PersonID())
+		}
 		c.Event.Entries = append(c.Event.Entries, e.ID)
 	}
 	return out
@@ -150,7 +153,7 @@ func (h *Reader) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (g
 	out := wire.EntryOut(part, h.Now())
 	f := access.NewForecasts(h.Forecasts, v, h.Now()).ForEntry(e)
 	out.Limited, out.Alerts, out.Displaced = limited, gen.AlertCondition(f.When), f.Displaced
-	out.ReliesOnWord, out.AsNamesake = f.ReliesOnWord, f.AsNamesake
+	out.ReliesOnWord, out.AsNamesake, out.ByFace = f.ReliesOnWord, f.AsNamesake, string(f.ByFace)
 	out.ToAdd = wire.MapOrNil(f.ToAdd, wire.SettleOut)
 	if v.GroupsOf(e).Has(sharing.Identity) {
 		if out.OtherWarrants, err = h.Warrants.listOthers(c, e); err != nil {

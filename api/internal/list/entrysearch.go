@@ -22,6 +22,8 @@ const (
 	maxTextHits = 50_000
 	// otherSpelling is the least score of a name that a search by words takes for another spelling of them.
 	otherSpelling = 0.85
+	// A search by plain words waits for the text index for this share of the timeout of a read, and then goes on without it.
+	shortWaitShare = 10
 )
 
 // entrySearch collects the entries that one search finds, the best first.
@@ -52,6 +54,7 @@ func (h *Reader) SearchEntries(ctx context.Context, req gen.SearchEntriesRequest
 		Consistency: gen.ListEntriesParamsConsistency(req.Params.Consistency), MinIndex: req.Params.MinIndex,
 		Status: in.Status, Category: in.Category, EndingWithin: in.EndingWithin, ReviewWithin: in.ReviewWithin,
 		Indistinct: in.Indistinct, Displaced: in.Displaced, Sort: in.Sort, Offset: in.Offset, Limit: in.Limit,
+		Origin: in.Origin, PerPerson: in.PerPerson,
 	})
 	if err != nil {
 		return nil, err
@@ -72,22 +75,19 @@ func (h *Reader) SearchEntries(ctx context.Context, req gen.SearchEntriesRequest
 		out.Items[i].Matched = s.matched[watchlist.EntryID(item.Id)]
 	}
 	out.Names, out.TextIndex, out.Incomplete = s.namesVersion, int64(s.textIndex), s.isIncomplete
-	out.Truncated = in.Q == "" && (s.isIncomplete || in.Offset+len(out.Items) < *out.Total)
+	out.Truncated = in.Q == "" && (s.isIncomplete || in.Offset+cmp.Or(in.Limit, request.DefaultPage) < *out.Total)
 	return gen.SearchEntries200JSONResponse(out), nil
 }
 
 // find searches by the one of its arguments that is not empty. It holds no seat while it waits for the text index.
 func (s *entrySearch) find(ctx context.Context, name, text, words string) error {
-	findNames := func(q string, least float64) error {
-		return s.Scheduler.Run(ctx, request.PaperSearches, func() error { return s.findNames(ctx, q, least) })
-	}
 	if name != "" {
-		return findNames(name, 0)
+		return s.Scheduler.Run(ctx, request.PaperSearches, func() error { return s.findNames(ctx, name, 0) })
 	}
-	if mayBeName(words) && errors.Is(s.AwaitTexts(ctx, s.Texts, s.ReadTimeout), watchlist.ErrTextBuilding) {
-		// The names need not wait. But an empty answer would be taken for "no entry".
-		s.isIncomplete = true
-		if err := findNames(words, otherSpelling); err != nil || len(s.rows) > 0 {
+	if isPlain(words) && errors.Is(s.AwaitTexts(ctx, s.Texts, s.ReadTimeout/shortWaitShare), watchlist.ErrTextBuilding) {
+		// Names and cases need not wait. But an answer that the filters leave empty would be taken for "no entry".
+		hasAnswer, err := s.findWithoutIndex(ctx, words)
+		if err != nil || hasAnswer {
 			return err
 		}
 	}
@@ -102,8 +102,47 @@ func (s *entrySearch) find(ctx context.Context, name, text, words string) error 
 	})
 }
 
-func mayBeName(words string) bool {
-	return words != "" && !strings.ContainsAny(words, `0123456789:*"`) && !strings.Contains(words, " -")
+// isPlain reports whether words use nothing of the text index's query language.
+func isPlain(words string) bool {
+	return words != "" && !strings.ContainsAny(words, `:*"`) && !strings.Contains(" "+words, " -")
+}
+
+func mayBeName(words string) bool { return isPlain(words) && !strings.ContainsAny(words, "0123456789") }
+
+// findWithoutIndex finds words in the names and case references that every node keeps in memory. It reports whether anything that
+// was found passes the filters, and otherwise keeps nothing.
+func (s *entrySearch) findWithoutIndex(ctx context.Context, words string) (hasAnswer bool, err error) {
+	err = s.Scheduler.Run(ctx, request.PaperSearches, func() error {
+		if err := s.findInRows(ctx, words); err != nil || !mayBeName(words) {
+			return err
+		}
+		return s.findNames(ctx, words, otherSpelling)
+	})
+	if err != nil {
+		return false, err
+	}
+	shown, err := s.filterByContent(ctx, s.arrange(s.rows))
+	s.isIncomplete = len(shown) > 0
+	if !s.isIncomplete {
+		s.rows = nil
+		clear(s.matched)
+	}
+	return s.isIncomplete, err
+}
+
+// findInRows finds the entries of any status whose first name, or whose case reference, has all the words.
+func (s *entrySearch) findInRows(ctx context.Context, words string) error {
+	rows, err := s.Listing.ListRows(ctx, entryrow.ByID)
+	query := entryrow.NewQuery(words)
+	for _, r := range rows {
+		if query.IsInName(r) {
+			err = cmp.Or(err, s.add(r.ID, sharing.Identity, []string{"name"}))
+		}
+		if query.IsInCase(r) {
+			err = cmp.Or(err, s.add(r.ID, sharing.Case, []string{"case"}))
+		}
+	}
+	return err
 }
 
 // add takes an entry that was found, if the reader sees the groups in which it was looked for.

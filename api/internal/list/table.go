@@ -54,7 +54,8 @@ func (t *table) viewKind(r *entryrow.Row) *kindView {
 	p, sample := t.params, r.Kind.Value().MakeSample()
 	hasCategory := p.Category == "" || sample.Category == watchlist.Category(p.Category)
 	hasOwner := p.EndingWithin+p.ReviewWithin == 0 || t.Access.SameOwner(sample.Origin, t.owner)
-	view = &kindView{sample: sample, groups: t.visibility.GroupsOf(sample), isAsked: hasCategory && hasOwner}
+	hasOrigin := p.Origin == "" || sample.Origin.Country == watchlist.Country(p.Origin)
+	view = &kindView{sample: sample, groups: t.visibility.GroupsOf(sample), isAsked: hasCategory && hasOwner && hasOrigin}
 	t.kinds[r.Kind] = view
 	return view
 }
@@ -119,14 +120,26 @@ func (t *table) filterByContent(ctx context.Context, rows []*entryrow.Row) (kept
 	return kept, nil
 }
 
+// cutPage returns the rows of the page asked for, and the total. Both count persons if that is asked for.
+func (t *table) cutPage(rows []*entryrow.Row) (page []*entryrow.Row, total int) {
+	p := t.params
+	if !p.PerPerson {
+		return request.CutPage(rows, p.Offset, p.Limit), len(rows)
+	}
+	// A link says who an entry's person is, so it counts only where the reader may see that.
+	persons := entryrow.GroupByPerson(rows, func(r *entryrow.Row) bool { return t.viewKind(r).groups.Has(sharing.Identity) })
+	return slices.Concat(request.CutPage(persons, p.Offset, p.Limit)...), len(persons)
+}
+
 // makePage returns the page asked for, and the total.
 func (t *table) makePage(ctx context.Context, rows []*entryrow.Row) (gen.EntryList, error) {
 	rows, err := t.filterByContent(ctx, t.arrange(rows))
 	if err != nil {
 		return gen.EntryList{}, err
 	}
+	rows, total := t.cutPage(rows)
 	var page []*watchlist.Entry
-	for _, r := range request.CutPage(rows, t.params.Offset, t.params.Limit) {
+	for _, r := range rows {
 		e, err := findEntry(t.Entries, r.ID)
 		if err != nil {
 			return gen.EntryList{}, err
@@ -135,7 +148,7 @@ func (t *table) makePage(ctx context.Context, rows []*entryrow.Row) (gen.EntryLi
 			page = append(page, e)
 		}
 	}
-	return gen.EntryList{Items: t.summarise(ctx, t.visibility, page), Total: new(len(rows))}, nil
+	return gen.EntryList{Items: t.summarise(ctx, t.visibility, page), Total: &total}, nil
 }
 
 // listSorted returns a page of the list in an order.

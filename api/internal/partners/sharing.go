@@ -260,7 +260,13 @@ func (h *Handler) ListEntryHolders(ctx context.Context, req gen.ListEntryHolders
 	case !errors.Is(err, watchlist.ErrNotFound) || (len(all)+len(posts) == 0 && !h.isErased(id)):
 		return nil, err // an erased entry that partners may still hold is still asked for
 	}
-	return gen.ListEntryHolders200JSONResponse{Items: wire.Map(all, holderOut), Posts: posts}, nil
+	out := gen.ListEntryHolders200JSONResponse{Items: wire.Map(all, holderOut), Posts: posts}
+	if e == nil || e.EffectiveStatus(h.Now().UnixMilli()) != watchlist.StatusActive {
+		return out, nil
+	}
+	holding, err := h.EdgePosts.ListHolding(string(id))
+	out.EdgePosts = wire.MapOrNil(holding, func(p backend.PostHolder) gen.PostHolder { return gen.PostHolder(p) })
+	return out, err
 }
 
 func holderOut(h backend.EntryHolder) gen.EntryHolder {

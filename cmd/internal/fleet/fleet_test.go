@@ -143,3 +143,12 @@ func TestAPostLacksTheWithdrawalsThatItHasNotConfirmed(t *testing.T) {
 		}
 	}
 }
+
+func TestPostHoldsOnlyWhatItHasConfirmed(t *testing.T) {
+	log := leaves{{Type: feed.Put, Record: "old"}, {Type: feed.Tombstone, Record: "gone"}, {Type: feed.Put, Record: "new"}}
+	for record, want := range map[string]string{"old": "holds", "new": "may_hold", "gone": "not_shown", "never": "not_shown"} {
+		if got, err := findHolding(record, log, &registry.Feed{}, 2); got != want || err != nil {
+			t.Errorf("%s: got %q, %v", record, got, err)
+		}
+	}
+}

@@ -228,6 +228,7 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 		w.Fieldf(cli.ChooseLabel(w, "leads on name alone", "alerts anyway"), "%s: %s", w.Word(o.State), o.Reason)
 	}
 	writeAlerts(w, e.Status, e.Alerts, e.Displaced, e.ReliesOnWord, e.AsNamesake, e.ToAdd)
+	w.OptionalField("by face", w.Word(faceConditionTexts[e.ByFace]))
 	for _, n := range e.Names {
 		w.Field(string(n.Kind)+" name", n.Full)
 	}
@@ -325,6 +326,15 @@ func writeAlerts(
 	for _, s := range toAdd {
 		w.Field("add", w.Advice(s.Advice))
 	}
+}
+
+// faceConditionTexts word what a search by face makes of an entry.
+var faceConditionTexts = map[string]string{
+	"good":      "found, by a good photo",
+	"weak":      "found less often, by a weak photo",
+	"no_photo":  "not found: no photo can be compared",
+	"minor":     "not found: minors are not searched by face",
+	"suspended": "not found: face search is suspended",
 }
 
 // writeDisclosed shows what a partner has disclosed of its entry.

@@ -13,7 +13,7 @@ func entryHoldersCmd(env *cli.Env) *cobra.Command {
 		Long: `Lists each current partner that received the entry, and what the partner has confirmed.
 After a withdrawal, it shows which partners have deleted their copy, and which may not know
 of the withdrawal yet. This also works after the entry was erased here. An edge post is
-listed until it has received the withdrawal.
+listed while the entry is in force, and then until it has received the withdrawal.
 
 A partner that has confirmed the deletion leaves this list some months later. A removed
 partner is listed until it has confirmed, or until it is removed with --forget.`,
@@ -23,6 +23,9 @@ partner is listed until it has confirmed, or until it is removed with --forget.`
 			reply := cli.Receive[client.EntryHolderList](env.Client().ListEntryHolders(cmd.Context(), args[0], params))
 			return reply.Print(env, func(w *cli.Printer, list *client.EntryHolderList) {
 				cli.Lines(w, w.DescribePostsToCall(list.Posts)...)
+				for _, post := range list.EdgePosts {
+					w.Rowf("edge post %s: %s", post.Name, w.Word(postHolderTexts[post.State]))
+				}
 				if len(list.Items) == 0 {
 					w.Rowf("No present partner holds it.")
 					return
@@ -41,3 +44,5 @@ partner is listed until it has confirmed, or until it is removed with --forget.`
 		},
 	}
 }
+
+var postHolderTexts = map[string]string{"holds": "holds it", "may_hold": "has not confirmed it", "not_shown": "is not sent it"}

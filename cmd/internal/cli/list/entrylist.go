@@ -1,6 +1,7 @@
 package list
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -13,9 +14,9 @@ import (
 // listFlags holds the flags of "entry list".
 type listFlags struct {
 	name, text, purpose, reason, status, category, cursor string
-	words, sort, since                                    string
+	words, sort, since, origin                            string
 	limit, offset, ending, review                         int
-	indistinct, displaced                                 bool
+	indistinct, displaced, perPerson                      bool
 }
 
 func entryListCmd(env *cli.Env) *cobra.Command {
@@ -75,6 +76,8 @@ and punctuation, and with a wrong letter or two unless they have digits:
 		"only entries whose person could pass with a new passport, without being asked a question")
 	fl.BoolVar(&f.displaced, "displaced", false,
 		"only your own entries that would raise leads more readily without partners' entries and public lists")
+	fl.StringVar(&f.origin, "origin", "", "only the entries of this country, such as MLI")
+	fl.BoolVar(&f.perPerson, "per-person", false, "keep each person's warrants together; --limit and --offset count persons")
 	cli.ChoiceFlag(cmd, "purpose", cli.Purposes)
 	return cmd
 }
@@ -111,11 +114,12 @@ func (f *listFlags) fetch(ctx context.Context, c *client.Client) (*client.EntryL
 		return cli.Answer[client.EntryList](c.ListEntries(ctx, &client.ListEntriesParams{
 			Status: status, Category: category, Limit: f.limit, Cursor: f.cursor, Sort: f.sort, Offset: f.offset, Since: f.since,
 			EndingWithin: f.ending, ReviewWithin: f.review, Indistinct: f.indistinct, Displaced: f.displaced,
+			Origin: strings.ToUpper(f.origin), PerPerson: f.perPerson,
 		}))
 	}
 	return cli.Answer[client.EntryList](c.SearchEntries(ctx, &client.SearchEntriesParams{}, client.EntrySearch{
 		Q: f.name, Text: f.text, Purpose: client.Purpose(f.purpose), Reason: f.reason, Status: status, Category: category, Limit: f.limit,
-		Words: f.words, Sort: f.sort, Offset: f.offset,
+		Words: f.words, Sort: f.sort, Offset: f.offset, Origin: strings.ToUpper(f.origin), PerPerson: f.perPerson,
 		EndingWithin: f.ending, ReviewWithin: f.review, Indistinct: f.indistinct, Displaced: f.displaced,
 	}))
 }
@@ -174,11 +178,23 @@ func writeEntries(w *cli.Printer, list *client.EntryList, cmd *cobra.Command) {
 		}
 		cli.Row(w, cells...)
 	}
-	cli.TotalRow(w, len(list.Items), list.Total)
+	cli.TotalRow(w, countShown(list, cmd), list.Total)
 	if list.Truncated || list.Incomplete {
 		w.Rowf("More entries were found: add a word, or raise --limit.")
 	}
 	cli.MoreRow(w, cmd, "cursor", list.Next)
+}
+
+// countShown counts a page as its total does: in entries or, with --per-person, in persons.
+func countShown(list *client.EntryList, cmd *cobra.Command) int {
+	if perPerson, _ := cmd.Flags().GetBool("per-person"); !perPerson {
+		return len(list.Items)
+	}
+	persons := map[string]bool{}
+	for i := range list.Items {
+		persons[cmp.Or(list.Items[i].PersonId, list.Items[i].Id)] = true
+	}
+	return len(persons)
 }
 
 func writeListChanges(w *cli.Printer, changes *client.ListChanges) {
