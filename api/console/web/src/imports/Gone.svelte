@@ -9,7 +9,7 @@
   import { Sending } from '../office/send.svelte'
   import { day, t } from '../office/words'
   import PostsToCall from '../person/ending/PostsToCall.svelte'
-  import Warrants from '../person/Warrants.svelte'
+  import OtherWarrants from '../person/OtherWarrants.svelte'
   import { to } from '../shell/route.svelte'
   import Note from '../ui/Note.svelte'
   import type { Run } from './run.svelte'
@@ -57,7 +57,7 @@
 
 {#snippet consequences(entry: Schemas['GoneEntry'])}
   {#if findState(entry) !== 'unsure'}<p class="note">{t(`leaving.${entry.kind ?? 'unstated'}`)}</p>{/if}
-  <Warrants of={entry.other_warrants} />
+  <OtherWarrants of={entry.other_warrants} />
   {#each findStops(entry) as stop (stop.id)}
     {@const place = [stop.partner, stop.post].filter(Boolean).join(' ') || '–'}
     <Note>

@@ -1,24 +1,29 @@
+<!-- The list, with one row for a person. -->
 <script lang="ts">
+  import { FilePen, ListChecks, SpellCheck, TriangleAlert, UserRound } from 'lucide'
   import { onDestroy, untrack } from 'svelte'
   import { session } from '../account/session.svelte'
   import { answer, api, type Schemas } from '../lib/api'
-  import { country, date } from '../lib/words.svelte'
+  import { country, wordBirths } from '../lib/words.svelte'
+  import { listCategories } from '../office/choices'
   import { isOwn } from '../office/owner'
   import Input from '../office/parts/Input.svelte'
   import { Reading } from '../office/read.svelte'
   import DataTable from '../office/table/DataTable.svelte'
   import { pageSize, type Query } from '../office/table/place.svelte'
   import { day, t } from '../office/words'
+  import Status from '../person/Status.svelte'
   import { to } from '../shell/route.svelte'
-  import Cell from './alerts/Cell.svelte'
-  import Summary from './alerts/Summary.svelte'
+  import ActionMenu from '../ui/ActionMenu.svelte'
+  import Head from '../ui/Head.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import { awaitsActivation, conditions, missesNewPassport } from './alerts/counts'
   import Export from './export/Export.svelte'
-  import Notices from './export/Notices.svelte'
-  import { listSelectedIds, loadEntries, place, readFilters } from './list'
+  import { listSelected, loadPersons, type Person, place, readFilters } from './list'
   import { horizonDays } from './review/horizon'
   import { Thumbnails } from './thumbnails.svelte'
 
-  type Row = Schemas['EntrySummary']
+  type Entry = Schemas['EntrySummary']
 
   /** A link from the counts names the filter with which the list opens. Coming back to it keeps the place. */
   let { only }: { only?: 'indistinct' | 'displaced' | 'review' | 'ending' | 'drafts' } = $props()
@@ -35,22 +40,24 @@
   const thumbnails = new Thumbnails()
   onDestroy(() => thumbnails.release())
   let isExporting = $state(false)
-  let notices = $state<HTMLElement>()
   const noticeCount = $derived.by(() => {
     const { exports = [], alerts } = cluster.value ?? {}
     const doubts = [alerts?.own.with_document || alerts?.own.never, alerts?.displaced, alerts?.floor_over_budget]
     return exports.length + doubts.filter(Boolean).length
   })
 
-  async function load(query: Query): Promise<Schemas['EntryList']> {
-    const page = await loadEntries(query)
-    if (query.limit === pageSize) void thumbnails.load(page.items)
+  const hasEnded = (e: Entry): boolean => e.status === 'withdrawn' || e.status === 'expired'
+  const isKept = (e: Entry): boolean => isOwn(e.origin, cluster.value) && !hasEnded(e)
+
+  async function load(query: Query) {
+    const page = await loadPersons(query)
+    if (query.limit === pageSize) void thumbnails.load(page.items.flatMap((person) => person.warrants.find((e) => e.faces) ?? []))
     return page
   }
 
   const any = $derived(['', t('all')] as const)
   const statuses = ['draft', 'active', 'suspended', 'withdrawn', 'expired'] as const
-  const categories = ['smuggler', 'trafficker', 'document_fraud', 'facilitator'] as const
+  const origins = $derived([...new Set([session.me?.country ?? [], session.me?.stamp.partners?.map((p) => p.origin) ?? []].flat())])
   const dueChoices = $derived([
     any,
     ['review', t('entries.due.review', { n: horizonDays })],
@@ -60,97 +67,122 @@
     ['displaced', t('alerts.filter.displaced')],
   ] as const)
   const columns = $derived([
-    { head: t('entry.names'), sort: 'name' },
-    { head: t('entries.birth') },
+    { head: t('entries.person'), sort: 'name' },
     { head: t('entries.case'), sort: 'case_reference' },
-    { head: t('entry.action') },
     { head: t('entry.status') },
     { head: t('entries.review'), sort: 'review_by' },
     { head: t('entries.end'), sort: 'expires_at' },
     { head: t('alerts.column') },
   ])
-  const nameEntry = (e: Row): string => e.names[0]?.full ?? t('entries.unnamed')
-  const hasEnded = (e: Row): boolean => e.status === 'withdrawn' || e.status === 'expired'
-  const nameSelectable = (e: Row): string | undefined => (isOwn(e.origin, cluster.value) && !hasEnded(e) ? nameEntry(e) : undefined)
+  const menu = $derived(([
+    [mayWrite, ListChecks, t('many.title'), 'many'],
+    [true, FilePen, t('provisional.title'), 'provisional'],
+    [session.may('families.read'), SpellCheck, t('families.title'), 'names'],
+  ] as const).flatMap(([isOffered, icon, label, page]) =>
+    isOffered ? [{ icon, label, run: () => (location.hash = to('entries', page)) }] : []))
+
+  const namePerson = ({ lead }: Person): string => lead.names[0]?.full ?? t('entries.unnamed')
+  const nameSelectable = (person: Person): string | undefined => (person.warrants.some(isKept) ? namePerson(person) : undefined)
+  const nameOwner = ({ origin }: Entry) =>
+    origin && cluster.value && !isOwn(origin, cluster.value) && `${country(origin.country)}, ${origin.authority}`
+  /** Keeps, of the selected persons, the warrants that the reader can change. */
+  const narrowSelection = () => (place.selected = place.selected.map((one) => ({ ...one, warrants: one.warrants.filter(isKept) })))
 </script>
 
-{#snippet deadline(e: Row, at: string)}
-  {@const isDue = !hasEnded(e) && e.status !== 'draft' && Date.parse(at) - session.nodeNow <= horizonDays * 86_400_000}
-  <td class="short" class:warn={isDue}>{isDue ? '▲\u00a0' : ''}{day(at)}</td>
+{#snippet lines(first: string, second: string, isWarning = false)}
+  <div class="lines" title="{first} {second}">
+    <span class:warn={isWarning}>{#if isWarning}<Icon /> {/if}<bdi>{first}</bdi></span> <span class="note"><bdi>{second}</bdi></span>
+  </div>
 {/snippet}
 
-<header class="top">
-  <h1>{t('entries.title')}</h1>
-  <div class="does">
-    {#if noticeCount}
-      <button type="button" class="quiet" onclick={() => notices?.focus()}>▲ {t('entries.notices', { n: noticeCount })}</button>
-    {/if}
-    {#if mayWrite}
-      <a class="button" href={to('entries', 'due')}>{t('due.title')}</a>
-      <a class="button" href={to('entries', 'import')}>{t('import.title')}</a>
-    {/if}
-    {#if session.may('entries.export')}
-      <button type="button" aria-expanded={isExporting} onclick={() => (isExporting = !isExporting)}>{t('export.open')}</button>
-    {/if}
-    {#if mayWrite || (session.may('provisional.write') && !session.me?.stamp.connected)}
-      <a class="button main" href={to('entries', 'new')}>{t('entries.new')}</a>
-    {/if}
-  </div>
-</header>
+{#snippet deadline(current: Entry[], field: 'review_by' | 'expires_at')}
+  {@const [e] = [...current].sort((a, b) => Date.parse(a[field]) - Date.parse(b[field])) as [Entry]}
+  {@const isDue = !hasEnded(e) && e.status !== 'draft' && Date.parse(e[field]) - session.nodeNow <= horizonDays * 86_400_000}
+  <td class="short" class:warn={isDue}>{#if isDue}<Icon /> {/if}{day(e[field])}</td>
+{/snippet}
+
+<Head title={t('entries.title')}>
+  <a class="button quiet" href={to('entries', 'state')}>
+    {#if noticeCount}<Icon of={TriangleAlert} />{t('entries.notices', { n: noticeCount })}{:else}{t('entries.state')}{/if}
+  </a>
+  {#if mayWrite}
+    <a class="button" href={to('entries', 'due')}>{t('due.title')}</a>
+    <a class="button" href={to('imports')}>{t('import.title')}</a>
+  {/if}
+  <!-- An export holds the country's own entries only. -->
+  {#if session.may('entries.export') && ['', session.me?.country].includes(place.filters.origin)}
+    <button type="button" aria-expanded={isExporting} onclick={() => (isExporting = !isExporting)}>{t('export.open')}</button>
+  {/if}
+  {#if mayWrite || (session.may('provisional.write') && !session.me?.stamp.connected)}
+    <a class="button main" href={to('entries', 'new')}>{t('entries.new')}</a>
+  {/if}
+  <ActionMenu items={menu} label={t('person.acts')} />
+</Head>
 {#if isExporting}
-  {@const filters = place.selected.length ? { entries: listSelectedIds() } : readFilters()}
+  {@const filters = place.selected.length ? { entries: listSelected().filter(isKept).map(({ id }) => id) } : readFilters()}
   <Export {filters} close={() => (isExporting = false)} done={() => cluster.look()} />
 {/if}
 <DataTable {place} {columns} {load} label={t('entries.title')} searchLabel={t('entries.words')} none={t('entries.none')}
   usualSort={place.words ? '' : '-updated_at'} nameSelectable={mayWrite ? nameSelectable : undefined}>
   {#snippet filters()}
     {#if place.typed.trim()}
-      <Input label={t('reason')} at="/reason" bind:value={place.filters.reason} maxlength={500} hint={t('reason.hint')} />
+      <Input label={t('reason')} at="/reason" bind:value={place.filters.reason} maxlength={500} title={t('reason.hint')} />
     {/if}
     <Input label={t('entry.status')} at="/status" bind:value={place.filters.status}
       options={[any, ...statuses.map((s) => [s, t(`status.${s}`)] as const)]} />
-    <Input label={t('entry.category')} at="/category" bind:value={place.filters.category}
-      options={[any, ...categories.map((c) => [c, t(`category.${c}`)] as const)]} />
+    <Input label={t('entry.category')} at="/category" bind:value={place.filters.category} options={[any, ...listCategories()]} />
+    {#if origins.length > 1}
+      <Input label={t('entries.origin')} at="/origin" bind:value={place.filters.origin}
+        options={[any, ...origins.map((code) => [code, country(code)] as const)]} />
+    {/if}
     <Input label={t('entries.due')} at="/due" bind:value={place.filters.due} options={dueChoices} />
   {/snippet}
   {#snippet actions()}
-    <a class="button" href={to('entries', 'many/selected')}>{t('entries.share')}</a>
-    <a class="button" href={to('entries', 'due/selected')}>{t('entries.assess')}</a>
+    <a class="button" href={to('entries', 'many/selected')} onclick={narrowSelection}>{t('entries.share')}</a>
+    <a class="button" href={to('entries', 'due/selected')} onclick={narrowSelection}>{t('entries.assess')}</a>
     <button type="button" onclick={() => (isExporting = true)}>{t('entries.sheet')}</button>
   {/snippet}
-  {#snippet links()}
-    {#if mayWrite}<a class="back" href={to('entries', 'many')}>{t('many.title')}</a>{/if}
-    <a class="back" href={to('entries', 'provisional')}>{t('provisional.title')}</a>
-    <a class="back" href={to('entries', 'names')}>{t('families.title')}</a>
-  {/snippet}
-  {#snippet row(e)}
-    {@const owner = e.origin && cluster.value && !isOwn(e.origin, cluster.value) && `${country(e.origin.country)}, ${e.origin.authority}`}
-    {@const filing = [owner, e.case_reference].filter(Boolean).join(' · ')}
+  {#snippet links()}{#if place.typed.trim()}<span class="note">{t('entries.reason.hint')}</span>{/if}{/snippet}
+  {#snippet row(person)}
+    {@const { lead, warrants } = person}
+    {@const current = hasEnded(lead) ? warrants : warrants.filter((e) => !hasEnded(e))}
+    {@const best = conditions.flatMap((when) => current.filter((e) => e.alerts === when && !awaitsActivation(e)))[0]}
+    {@const photo = warrants.map((e) => thumbnails.urls[e.id]).find(Boolean)}
+    {@const asked = [...new Set(current.flatMap((e) => [nameOwner(e), t(`action.${e.action}`)]))].filter(Boolean)}
+    {@const remarks = [best?.indistinct && best.alerts === 'always' && 'anyway', best?.displaced && 'displaced', best?.relies_on_word && 'word']}
     <th scope="row">
       <div class="person">
-        {#if session.may('photos.read')}
-          {@const url = thumbnails.urls[e.id]}
-          {#if url}<img class="thumbnail" src={url} alt="" />{:else}<span class="thumbnail"></span>{/if}
-        {/if}
-        <div>
-          <a href={to('entries', e.id)}><bdi>{nameEntry(e)}</bdi></a>
-          {#if e.names[1]}<span class="note"><bdi>{e.names[1].full}</bdi>{e.names.length > 2 ? ` +${e.names.length - 2}` : ''}</span>{/if}
+        {#if photo}<img class="thumbnail" src={photo} alt="" />{:else}<span class="thumbnail"><Icon of={UserRound} /></span>{/if}
+        <div class="lines">
+          <a href={to('entries', lead.id)}><bdi>{namePerson(person)}</bdi></a>
+          <span class="note">
+            {#each [wordBirths(lead.births)[0], ...lead.names.slice(1).map((name) => name.full)].filter(Boolean) as fact, i (i)}
+              {i ? ' · ' : ''}<bdi>{fact}</bdi>
+            {/each}
+          </span>
         </div>
       </div>
     </th>
-    <td class="short">{e.births?.[0] ? date(e.births[0].date) : '–'}</td>
-    <td class="cut" title={filing}><bdi>{filing}</bdi></td>
-    <td class="cut" title="{t(`action.${e.action}`)} · {t(`category.${e.category}`)}">{t(`action.${e.action}`)}</td>
-    <td class="short">
-      <span class="tag {e.status}">{t(`status.${e.status}`)}</span>
-      {#if e.specimen}<span class="note">{t('card.specimen')}</span>{/if}
+    <td>{@render lines(current.map((e) => e.case_reference).filter(Boolean).join(', '), asked.join(' · '))}</td>
+    <td class="short"><Status of={lead.status} />{#if lead.specimen}<span class="note">{t('card.specimen')}</span>{/if}</td>
+    {@render deadline(current, 'review_by')}
+    {@render deadline(current, 'expires_at')}
+    <td>
+      {#if best}
+        {@const note = remarks.flatMap((remark) => (remark ? t(`alerts.${remark as 'word'}`) : [])).join(' ')}
+        {@render lines(t(`alerts.${best.as_namesake ? 'namesake' : best.alerts!}`), note, missesNewPassport(best.alerts))}
+      {:else}{awaitsActivation(lead) ? t('alerts.inactive') : '–'}{/if}
     </td>
-    {@render deadline(e, e.review_by)}
-    {@render deadline(e, e.expires_at)}
-    <Cell entry={e} />
   {/snippet}
 </DataTable>
-<div tabindex="-1" bind:this={notices}>
-  <Notices notices={cluster.value?.exports} />
-  <Summary counts={cluster.value?.alerts} />
-</div>
+
+<style>
+  th, td { padding-block: .25rem; line-height: 1.3; }
+  .person { display: flex; align-items: center; gap: var(--pad); }
+  span.thumbnail { display: grid; place-items: center; color: var(--line); }
+  .lines { max-width: 18vw; min-width: 9rem; }
+  .person .lines { max-width: 22vw; }
+  .lines > * { display: block; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+  th .lines > a { display: block; min-height: 0; margin: 0; }
+  @media (max-width: 74.99rem) { .lines, .person .lines { max-width: 15rem; } }
+</style>

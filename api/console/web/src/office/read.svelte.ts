@@ -31,6 +31,13 @@ export class Reading<T> {
     }
   }
 
+  /** Drops what was read, and any answer that is still to come. */
+  forget(): void {
+    this.turn++
+    this.value = this.problem = null
+    this.busy = false
+  }
+
   private async either(): Promise<[T, boolean]> {
     try {
       return [await this.ask('leader'), false]

@@ -45,7 +45,7 @@
   }
 </script>
 
-<details bind:open>
+<details class="panel" bind:open>
   <summary>{t('override.title')}</summary>
   {#if open}
     <p>{t('override.help')}</p>

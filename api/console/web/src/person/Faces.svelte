@@ -7,6 +7,8 @@
   import Fault from '../office/parts/Fault.svelte'
   import { Sending } from '../office/send.svelte'
   import { day, t } from '../office/words'
+  import Card from '../ui/Card.svelte'
+  import Icon from '../ui/Icon.svelte'
   import Note from '../ui/Note.svelte'
   import type { Portrait } from './form/draft.svelte'
   import Portraits from './form/Portraits.svelte'
@@ -46,8 +48,7 @@
   }
 </script>
 
-<section class="panel" aria-labelledby="faces">
-  <h2 id="faces">{t('entry.faces')}</h2>
+<Card title={t('entry.faces')}>
   {#if !entry.faces.length}<p>{t('photo.none')}</p>{/if}
   <ul class="faces">
     {#each entry.faces as f, i (f.id)}
@@ -57,11 +58,11 @@
         {#if f.added_at}<span class="note">{t('photo.added', { at: day(f.added_at) })}</span>{/if}
         {#if poor(f)}
           <span class="warn">
-            ▲ {f.quality.advice?.fr ? advice(f.quality.advice) : ''}
+            <Icon /> {f.quality.advice?.fr ? advice(f.quality.advice) : ''}
             {f.replace_by ? t('photo.replace', { at: day(f.replace_by) }) : ''}
           </span>
         {/if}
-        {#if f.model === 'picture_only'}<span class="warn">▲ {t('warning.picture_only')}</span>{/if}
+        {#if f.model === 'picture_only'}<span class="warn"><Icon /> {t('warning.picture_only')}</span>{/if}
         {#if write}<button type="button" class="quiet" aria-label={t('photo.remove.nth', { n: i + 1 })} onclick={() => (removing = f)}>{t('photo.remove')}</button>{/if}
       </li>
     {/each}
@@ -74,7 +75,13 @@
     {/if}
     {#if !removing}<Fault of={sending.problem} />{/if}
   {/if}
-</section>
+</Card>
 {#if removing}
   <Ask title={t('photo.remove.title')} go={t('photo.remove')} {sending} submit={remove} close={() => (removing = null)}><p>{t('photo.remove.help')}</p></Ask>
 {/if}
+
+<style>
+  ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr)); gap: var(--pad); padding: 0; list-style: none; }
+  li { display: grid; gap: .3rem; align-content: start; justify-items: start; }
+  img { width: 100%; height: 13rem; object-fit: contain; background: var(--back); border-radius: var(--radius); }
+</style>

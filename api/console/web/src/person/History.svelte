@@ -8,18 +8,17 @@
   import { Reading } from '../office/read.svelte'
   import { Sending } from '../office/send.svelte'
   import { t } from '../office/words'
+  import Card from '../ui/Card.svelte'
   import { differences, type Said } from './told'
 
-  /** Who changed an entry, why, and from what to what; it is read when it is opened, and anew after a change. */
+  /** Who changed an entry, why, and from what to what. It is read anew after a change. */
   let { id, revision }: { id: string; revision: number } = $props()
   type Page = Schemas['EntryChangeList']
   const path = $derived({ entry: id })
   const changes = new Reading<Page>((consistency) => answer(api.GET('/v1/entries/{entry}/changes', { params: { path, query: { consistency, limit: 50 } } })))
   const more = new Sending()
-  let open = $state(false)
   $effect(() => {
     void revision
-    if (!open) return
     void knowPeople()
     void changes.look()
   })
@@ -36,11 +35,11 @@
   const told = (c: Change) => [...differences(side(c, 'before'), side(c, 'after')), ...describeEnding(c)]
 </script>
 
-<details bind:open>
-  <summary>{t('history.title')}</summary>
+<Card title={t('history.title')}>
   <Shown of={changes}>
     {#snippet children(page)}
-      <ol class="changes">
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <ol tabindex="0">
         {#each page.items as c (c.revision)}
           {@const different = told(c)}
           <li>
@@ -55,4 +54,10 @@
       <Fault of={more.problem} />
     {/snippet}
   </Shown>
-</details>
+</Card>
+
+<style>
+  ol { padding: 0; list-style: none; }
+  @media screen { ol { max-height: 150vh; overflow-y: auto; } }
+  li { padding: var(--gap) 0; border-top: 1px solid var(--rule); }
+</style>

@@ -12,20 +12,15 @@
   import { Sending } from '../office/send.svelte'
   import { number, t } from '../office/words'
   import { to } from '../shell/route.svelte'
+  import Card from '../ui/Card.svelte'
   import Note from '../ui/Note.svelte'
+  import type Acts from './Acts.svelte'
   import NameAlerts from './NameAlerts.svelte'
   import { often } from './often'
 
   // The check of one revision. A draft is checked at once; whoever brings a suspended entry back says why.
-  type Props = {
-    entry: Schemas['Entry']
-    activate: (reason: string) => Promise<boolean>
-    merge: (into: string) => void
-    link: (other: string) => void
-    reread: () => unknown
-    sending: Sending
-  }
-  let { entry, activate, merge, link, reread, sending }: Props = $props()
+  let { entry, acts, reread }: { entry: Schemas['Entry']; acts: Acts; reread: () => unknown } = $props()
+  const sending = $derived(acts.sending)
   /** For so many milliseconds after the findings, a tap was meant for the button before. */
   const secondTap = 800
   let isUnread = $state(false)
@@ -56,8 +51,7 @@
   const fails = $derived(!current && !!looking.problem && !fields(looking.problem).some(({ pointer }) => pointer === '/reason'))
 </script>
 
-<section class="panel first" aria-labelledby="impact">
-  <h2 id="impact">{t(current ? 'impact.found' : 'impact.title')}</h2>
+<Card title={t(current ? 'impact.found' : 'impact.title')}>
   {#if !current}
     <Form sending={looking} go={t('impact.go')} submit={look} label={t('impact.title')}>
       {#if entry.status !== 'draft'}
@@ -69,7 +63,8 @@
     {@const alike = current.alike.filter((c) => !isLinked(c.entry_id))}
     {#if current.indistinct}<NameAlerts impact={current} />{:else}<Condition entry={current} />{/if}
     {#if current.faces.length}
-      <p class:problem={common(current)}>{t('impact.alerts', { often: often(current.alerts_per_day), n: number(current.travellers_per_day) })}{#if common(current)}{' '}{t('impact.common')}{/if}</p>
+      {@const expected = t('impact.alerts', { often: often(current.alerts_per_day), n: number(current.travellers_per_day) })}
+      {#if common(current)}<Note>{expected} {t('impact.common')}</Note>{:else}<p>{expected}</p>{/if}
       {#if !common(current) && current.alerts_per_day >= 1}<p class="hint">{t('impact.shared')}</p>{/if}
     {/if}
     {#if current.population.state === 'replayed' && current.population.all}
@@ -78,17 +73,17 @@
     {#if duplicates.length}<Note><strong>{t('impact.duplicates', { n: duplicates.length })}</strong></Note>{/if}
     {#if alike.length}
       <h3 class:unseen={duplicates.length === alike.length}>{t('impact.alike', { n: alike.length })}</h3>
-      <ol class="cards wide">
+      <ol class="cards">
         {#each alike as c (c.entry_id)}
           <li>
             <Candidate candidate={c} />
             <div class="does">
               <a class="button" href={to('entries', c.entry_id)}>{t('entry.open')}</a>
               {#if c.origin?.country === entry.origin.country}
-                <button type="button" onclick={() => link(c.entry_id)}>{t('twice.same')}</button>
+                <button type="button" onclick={() => acts.ask('link', c.entry_id)}>{t('twice.same')}</button>
               {/if}
               {#if isSameOwner(c.origin, entry.origin)}
-                <button type="button" onclick={() => merge(c.entry_id)}>{t('merge.into')}</button>
+                <button type="button" onclick={() => acts.ask('merge', c.entry_id)}>{t('merge.into')}</button>
               {/if}
             </div>
           </li>
@@ -99,10 +94,15 @@
   {#if current || fails}
     {#if fails}<p>{t('impact.without')}</p>{/if}
     <div class="does">
-      <button type="button" class:main={!fails} disabled={isUnread} aria-disabled={sending.busy} onclick={() => activate(reason.trim())}>
+      <button type="button" class:main={!fails} disabled={isUnread} aria-disabled={sending.busy}
+        onclick={() => acts.become('active', reason.trim())}>
         {sending.busy ? t('send.busy') : t('entry.activate')}
       </button>
     </div>
     <Fault of={sending.problem} />
   {/if}
-</section>
+</Card>
+
+<style>
+  .cards { grid-template-columns: repeat(auto-fill, minmax(min(22rem, 100%), 1fr)); }
+</style>

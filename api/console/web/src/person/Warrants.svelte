@@ -1,20 +1,30 @@
-<!-- The other warrants for an entry's person. -->
+<!-- A person's warrants, each with what it asks. The case knows those that have ended too. -->
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { t } from '../office/words'
+  import { day, t } from '../office/words'
   import { to } from '../shell/route.svelte'
+  import Row from '../ui/Row.svelte'
+  import Tag from '../ui/Tag.svelte'
+  import Status from './Status.svelte'
+  import { isForeign, type Wanted } from './wanted.svelte'
 
-  let { of = [] }: { of?: Schemas['OtherWarrant'][] } = $props()
+  let { wanted }: { wanted: Wanted } = $props()
+  const unread = $derived(wanted.story.value?.warrants.filter(({ entry_id }) => wanted.warrants.every((e) => e.id !== entry_id)) ?? [])
+  const join = (...parts: (string | false | undefined)[]): string => parts.filter(Boolean).join(' · ')
 </script>
 
-{#if of.length}
-  <p><strong>{t('link.others')}</strong></p>
-  <ul>
-    {#each of as other (other.entry_id)}
-      <li>
-        <a class="button" href={to('entries', other.entry_id)}><bdi>{other.case_reference ?? other.entry_id}</bdi></a>
-        · <bdi>{other.origin.authority}</bdi> · {t(`action.${other.action}`)} · {t(`status.${other.status}`)}
-      </li>
-    {/each}
-  </ul>
-{/if}
+<ul class="rows">
+  {#each wanted.warrants as e (e.id)}
+    {@const isActive = e.status === 'active'}
+    {@const dates = t('person.dates', { review: day(e.review_by), end: day(e.expires_at) })}
+    <Row title={join(e.case_reference, e.offence) || t(`category.${e.category}`)} note={join(e.origin.authority, isActive && dates)}
+      href={e.id === wanted.id ? undefined : to('entries', e.id)}>
+      {#if isActive}<Tag tone={e.action === 'arrest' ? 'danger' : 'calm'}>{t(`action.${e.action}`)}</Tag>{:else}<Status of={e.status} />{/if}
+    </Row>
+  {/each}
+  {#each unread as { entry_id: id, case_reference: reference, offence, owner, end_kind: kind } (id)}
+    <Row title={join(reference, offence) || t('entry.title')} note={owner} href={to('entries', id)}>
+      {#if kind}<Tag tone="plain">{t(`end.${kind}`)}</Tag>{/if}
+    </Row>
+  {/each}
+</ul>
+{#if wanted.entry.value && isForeign(wanted.entry.value)}<p class="hint">{t('entry.foreign')}</p>{/if}

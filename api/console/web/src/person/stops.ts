@@ -1,7 +1,9 @@
+import { Ban, Check, CircleQuestionMark, Eye, type IconNode, Lock, LockOpen, Scale, TriangleAlert, UserRound } from 'lucide'
 import { session } from '../account/session.svelte'
 import { answer, api, type Schemas } from '../lib/api'
 import { age, country, moment } from '../lib/words.svelte'
 import { t } from '../office/words'
+import type { Tone } from '../ui/tone'
 
 /** How long an ending waits to learn who is held, in milliseconds. */
 const timeout = 10_000
@@ -33,3 +35,20 @@ export function describePlace(stop: Pick<Schemas['Stop'], 'partner' | 'post' | '
 /** Says that a post waits for the owner's word, and how long its traveller has waited. */
 export const describeCall = ({ since, at }: Pick<Schemas['Stop'], 'since' | 'at'>) =>
   t('stops.calls', { age: age(session.nodeNow - Date.parse(since ?? at)) })
+
+/** The icon and the colour of what became of a traveller. */
+export const looks: Record<Schemas['StopOutcome'], readonly [IconNode, Tone]> = {
+  waiting: [UserRound, 'calm'], seen: [Eye, 'warn'], turned_back: [Ban, 'warn'], held: [Lock, 'danger'], handed_over: [Scale, 'calm'],
+  released: [LockOpen, 'warn'], escaped: [TriangleAlert, 'danger'], ruled_out: [Check, 'good'],
+  not_identified: [CircleQuestionMark, 'plain'], did_not_come: [CircleQuestionMark, 'plain'],
+}
+
+/** Gives a stop of a case as describePlace takes it. */
+export const locateStop = (stop: Schemas['CaseStop']) =>
+  ({ ...stop, at: stop.since, partner: stop.country === session.me?.country ? undefined : stop.country })
+
+/** Names the post of a stop, and its country if that is another. */
+export function namePlace(stop: Schemas['CaseStop']): string {
+  const { partner, post } = locateStop(stop)
+  return [partner && country(partner), post].filter(Boolean).join(', ') || t('status.nopost')
+}

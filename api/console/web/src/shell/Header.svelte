@@ -10,6 +10,7 @@
   import LinkState from './LinkState.svelte'
   import Menu from './Menu.svelte'
   import Navigation from './Navigation.svelte'
+  import { troubles } from './troubles.svelte'
 
   let { hasTabs }: { hasTabs: boolean } = $props()
   let isOpen = $state(false)
@@ -40,7 +41,10 @@
     {/if}
     <span class="name">{me.name}</span>
     {#if isSpecimen}<Tag tone="warn">{t('card.specimen')}</Tag>{/if}
-    {#if isLinkWell()}<Tag tone="good" icon={Check}>{t('status.fresh')}</Tag>{/if}
+    {#if session.may('cluster.read')}
+      {#await import('../today/Trouble.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
+    {/if}
+    {#if isLinkWell() && !troubles.nodes && !troubles.partners}<Tag tone="good" icon={Check}>{t('status.fresh')}</Tag>{/if}
     <button class="quiet" bind:this={opener} aria-label={t('menu.open')} aria-expanded={isOpen} aria-controls="menu"
       onclick={() => (isOpen = !isOpen)}><Icon of={Bars} /></button>
   </div>

@@ -7,6 +7,7 @@
   import { allowed, route, to } from './route.svelte'
   import type { Screen } from './screens'
   import { sections } from './sections'
+  import { troubles } from './troubles.svelte'
   import { describeWaiting } from './waiting'
   import { t } from './words'
 
@@ -44,9 +45,10 @@
 </script>
 
 {#snippet tab(s: Screen)}
+  {@const count = s.waiting?.() ?? troubles[s.at]}
   <a href={to(s.at)} aria-current={s === current ? 'page' : undefined} onclick={() => (unfolded = false)}>
     {#if long}<Icon of={icons[s.at] ?? []} />{/if}{t(s.title)}
-    {#if s.waiting?.()}<span class="count" aria-hidden="true">{s.waiting()}</span>{/if}
+    {#if count}<span class="count" aria-hidden="true">{count}</span>{/if}
   </a>
 {/snippet}
 

@@ -19,8 +19,7 @@ export const allowed = () => screens.filter((s) => session.may(s.may) && (!s.rol
 export const route = {
   get screen(): Screen | undefined {
     const all = allowed()
-    const first = session.me?.role === 'auditor' ? all.find((s) => s.at === 'log') : undefined
-    return [...all, ...menuScreens].find((s) => s.at === place[0]) ?? first ?? all[0]
+    return [...all, ...menuScreens].find((s) => s.at === place[0]) ?? all[0]
   },
   get id(): string {
     return this.screen?.at === place[0] ? (place[1] ?? '') : ''

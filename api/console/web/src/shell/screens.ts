@@ -29,9 +29,9 @@ export type Screen = {
   watch?: () => Promise<void>
 }
 
-/** Every screen, in the order that it has in its section. One starts at the first that one may use, an auditor at the log. */
+/** Every screen, in the order that it has in its section. One starts at the first that one may use. */
 export const screens: Screen[] = [
-  { at: 'today', in: 'today', title: 'nav.today' as Key, may: 'entries.read', load: () => import('../today/Today.svelte') },
+  { at: 'today', in: 'today', title: 'nav.today' as Key, may: 'cluster.read', load: () => import('../today/Today.svelte') },
   {
     at: 'second', in: 'border', title: 'nav.second', may: 'verdicts.read', load: () => import('../stop/Screen.svelte'),
     waiting: () => session.waiting,

@@ -1,49 +1,60 @@
-<!-- The day's four figures, each with its chart by hour. Posts.svelte has the same numbers as tables. -->
+<!-- The day's four figures by hour, and by post. -->
 <script lang="ts">
   import type { Schemas } from '../lib/api'
+  import { moment } from '../lib/words.svelte'
+  import Table from '../office/parts/Table.svelte'
   import { t } from '../office/words'
+  import { to } from '../shell/route.svelte'
+  import { t as shell } from '../shell/words'
+  import Card from '../ui/Card.svelte'
+  import Chart from '../ui/Chart.svelte'
+  import Head from '../ui/Head.svelte'
   import Note from '../ui/Note.svelte'
-  import { findPost, formatCount, formatHour, measures, namePost } from './counts'
+  import { findPost, formatCount, formatHour, listBars, measures, namePost } from './counts'
 
-  let { day, post = $bindable() }: { day: Schemas['Today']; post: string | null } = $props()
-  const shown = $derived(findPost(day, post))
-  const gaps = $derived(day.missing.filter((gap) => gap.searches || gap.verdicts))
-  const reasons = $derived([...new Set(gaps.map((gap) => gap.reason))])
+  let { day }: { day?: Schemas['Today'] | undefined } = $props()
+  let post = $state<string | null>(null)
+  const gaps = $derived(day?.missing.filter((gap) => gap.searches || gap.verdicts) ?? [])
+  const heads = $derived(measures.map((measure) => t(`today.${measure}`)))
 </script>
 
-<header>
-  <h2>{t('today.figures')}</h2>
+<Head title={t('today.figures')} back={[to('today'), shell('nav.today')]}>
   <select aria-label={t('today.post')} bind:value={post}>
     <option value={null}>{t('today.posts.all')}</option>
-    {#each day.posts as one (one.post ?? '')}<option value={one.post ?? ''}>{namePost(day, one)}</option>{/each}
+    {#each day?.posts ?? [] as one (one.post ?? '')}<option value={one.post ?? ''}>{one.post || t('status.nopost')}</option>{/each}
   </select>
-</header>
-<div class="tiles">
-  {#each measures as measure (measure)}
-    {@const peak = Math.max(0, ...shown.hours.map((counts) => counts[measure] ?? 0))}
-    <figure class="panel">
-      <figcaption>{t(`today.${measure}`)}</figcaption>
-      <strong class:unknown={shown.total[measure] === undefined}>{formatCount(shown, measure)}</strong>
-      <p class="peak">{#if peak}{t('today.peak', { n: peak })}{/if}</p>
-      <svg viewBox="0 0 240 40" preserveAspectRatio="none" aria-hidden="true">
-        {#each shown.hours as counts, hour (hour)}
-          {@const n = counts[measure]}
-          {@const height = n === undefined ? 40 : n ? Math.max(3, (40 * n) / peak) : 1}
-          <rect class:none={n === 0} class:unknown={n === undefined} x={hour * 10 + 1} y={40 - height} width="8" {height}>
-            <title>{formatHour(day, hour)} · {formatCount(shown, measure, counts)}</title>
-          </rect>
-        {/each}
-      </svg>
-      <p class="axis" aria-hidden="true">{#each [0, 12, 23] as hour (hour)}<span>{formatHour(day, hour)}</span>{/each}</p>
-    </figure>
-  {/each}
-</div>
-{#if reasons.length}
-  <Note>
-    {t('today.incomplete')}
-    {#each reasons as reason (reason)}
-      {@const names = gaps.filter((gap) => gap.reason === reason).map((gap) => gap.name).join(', ')}
-      <span class="line">{t(`today.missing.${reason}`, { names })}</span>
+</Head>
+{#if day}
+  {@const shown = findPost(day, post)}
+  {@const byHour = t('today.hours', { post: namePost(day, shown) })}
+  {#if gaps.length}
+    <Note>
+      {t('today.incomplete')}
+      {#each new Set(gaps.map((gap) => gap.reason)) as reason (reason)}
+        {@const names = gaps.filter((gap) => gap.reason === reason).map((gap) => gap.name).join(', ')}
+        <span class="line">{t(`today.missing.${reason}`, { names })}</span>
+      {/each}
+    </Note>
+  {/if}
+  <div class="halves">
+    {#each measures as measure (measure)}
+      <Card title="{t(`today.${measure}`)} · {formatCount(shown, measure)}">
+        <Chart title={t(`today.${measure}`)} bars={listBars(day, shown, measure)} unknown={t('today.unknown')} />
+      </Card>
     {/each}
-  </Note>
-{/if}
+    <Table label={t('today.posts')} heads={[t('today.post'), ...heads]} rows={day.posts} key={(p) => p.post ?? ''} none={t('today.posts.none')}>
+      {#snippet row(one)}
+        <th scope="row"><bdi>{namePost(day, one)}</bdi></th>
+        {#each measures as measure (measure)}<td>{formatCount(one, measure)}</td>{/each}
+      {/snippet}
+    </Table>
+    <Table label={byHour} heads={[t('today.hour'), ...heads]} rows={[...shown.hours.keys()].reverse()} key={(hour) => hour} none="">
+      {#snippet row(hour)}
+        <th scope="row">{formatHour(day, hour)}</th>
+        {#each measures as measure (measure)}<td>{formatCount(shown, measure, shown.hours[hour])}</td>{/each}
+      {/snippet}
+    </Table>
+  </div>
+  {#if day.specimens}<p class="hint">{t('today.specimens', { n: day.specimens })}</p>{/if}
+  <p class="hint">{t('today.figures.help', { at: moment(day.since) })}</p>
+{:else}<div class="placeholder"></div>{/if}

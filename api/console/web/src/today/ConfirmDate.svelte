@@ -6,6 +6,7 @@
   import { Reading } from '../office/read.svelte'
   import { Sending } from '../office/send.svelte'
   import { t } from '../office/words'
+  import Icon from '../ui/Icon.svelte'
   import Problem from '../ui/Problem.svelte'
 
   // Asks an administrator whether the date of a clock in doubt is right.
@@ -31,8 +32,8 @@
   <section class="problem" aria-labelledby="confirm-date">
     <p id="confirm-date"><strong>{t('clock.ask', { date: spell(machine) })}</strong></p>
     <p>{t('clock.ends', { n: clock.value.entries_ending })}</p>
-    {#if spell(machine) !== spell(session.now)}<p role="alert">▲ {t('clock.differs', { date: spell(session.now) })}</p>{/if}
+    {#if spell(machine) !== spell(session.now)}<p role="alert"><Icon /> {t('clock.differs', { date: spell(session.now) })}</p>{/if}
     <button type="button" aria-disabled={sending.busy} onclick={() => confirm(machine.slice(0, 10))}>{t('clock.confirm')}</button>
-    {#if refusal}<p role="alert">▲ {refusal}</p>{:else}<Problem of={sending.problem} />{/if}
+    {#if refusal}<p role="alert"><Icon /> {refusal}</p>{:else}<Problem of={sending.problem} />{/if}
   </section>
 {/if}

@@ -1,53 +1,81 @@
+<!-- Whether anything needs the reader, and how the whole country stands. -->
 <script lang="ts">
+  import { Check, RefreshCw } from 'lucide'
   import { onMount, untrack } from 'svelte'
   import { session } from '../account/session.svelte'
   import { api, type Schemas } from '../lib/api'
-  import { age, moment } from '../lib/words.svelte'
+  import { moment } from '../lib/words.svelte'
   import '../office/office.css'
   import { t } from '../office/words'
-  import PostsToCall from '../person/ending/PostsToCall.svelte'
+  import { to } from '../shell/route.svelte'
   import { t as shell } from '../shell/words'
   import { queue } from '../stop/queue.svelte'
+  import Card from '../ui/Card.svelte'
+  import Chart from '../ui/Chart.svelte'
+  import Empty from '../ui/Empty.svelte'
+  import Head from '../ui/Head.svelte'
+  import Icon from '../ui/Icon.svelte'
   import Note from '../ui/Note.svelte'
+  import Tabs from '../ui/Tabs.svelte'
   import Activity from './Activity.svelte'
-  import { checkBackup, checkCalendar, checkEntries, checkLinks, checkSupervisors, listPostTrouble } from './checks'
-  import type { Item } from './item'
-  import Items from './Items.svelte'
-  import Loaded from './Loaded.svelte'
-  import Posts from './Posts.svelte'
-  import Present from './Present.svelte'
-  import { listAttention, listDecisions } from './records'
-  import { makeClearanceSource, makeSource, type Source } from './source'
-  import { listArrests, listClearances, listEnded, listHeldTwice } from './tasks'
-  import './today.css'
+  import Country from './Country.svelte'
+  import { listBars } from './counts'
+  import { listPersonTasks, listRecent } from './persons'
+  import { makeClearanceSource, makeSource, readSources, type Source } from './source'
+  import Stats from './Stats.svelte'
+  import { sortTasks } from './task'
+  import Tasks from './Tasks.svelte'
+  import { listPresent, listTravellerTasks } from './travellers'
+  import { arrangePosts, listEdgePosts, listPartners, listServers } from './units'
+  import { listUpkeep } from './upkeep'
+  import { cluster, edgePosts, listSources, partners, readCountry, toCall } from './watch.svelte'
 
-  const refreshEvery = 60_000
-  const closed = new AbortController()
-  const mayCount = session.may('statistics.exact')
-  const day = makeSource<Schemas['Today']>((signal) => api.GET('/v1/today', { signal }), closed.signal)
-  const cluster = makeSource<Schemas['ClusterStatus']>((signal) => api.GET('/v1/cluster', { signal }), closed.signal)
-  const decides = session.may('verdicts.decide')
-  const isOwner = session.may('entries.write')
-  const stops = makeSource<Schemas['StopList']>((signal) => api.GET('/v1/stops', { signal }), closed.signal)
+  let { id }: { id: string } = $props()
+  const refreshEvery = 10_000
+  const [decides, isOwner, mayCount] = ['verdicts.decide', 'entries.write', 'statistics.exact'].map((may) => session.may(may))
+  const counts = makeSource<Schemas['Today']>((signal) => api.GET('/v1/today', { signal }))
+  const stops = makeSource<Schemas['StopList']>((signal) => api.GET('/v1/stops', { signal }))
   let clearancesShown = 10
-  const clearances = makeClearanceSource(() => clearancesShown, closed.signal)
-  const sources: Source<unknown>[] = [cluster, mayCount && day, isOwner && stops, isOwner && clearances].filter((s) => !!s)
-  const oldest = $derived(Math.min(...sources.map((source) => source.value?.at ?? Infinity)))
-  const live = $derived(queue.live && session.me?.stamp.connected && cluster.value?.data.stamp.connected !== false)
-  const calendar = $derived(cluster.value ? checkCalendar(cluster.value.data) : [])
-  const unsupervised = $derived(checkSupervisors(cluster.value?.data.home))
-  const troubled = $derived(listPostTrouble(cluster.value?.data.edge_posts?.troubled))
-  const decisions = $derived(listDecisions(day.value?.data, queue.cards))
-  let post = $state<string | null>(null)
+  const clearances = makeClearanceSource(() => clearancesShown)
+  /** Each read of these stands in the log, so they are read when something has changed, and else once a minute. */
+  const audited: Source<unknown>[] = [mayCount && counts, isOwner && stops, isOwner && clearances].filter((s) => !!s)
+  const sources = $derived([...listSources(true), ...audited])
+  const failed = $derived(sources.filter((source) => source.problem))
+  const oldest = $derived(Math.min(...failed.map((source) => source.value?.at ?? 0)))
+  let tab = $state<'tasks' | 'recent'>('tasks')
 
-  function readSources() {
-    if (!document.hidden) for (const source of sources) if (!source.busy) void source.look()
+  const [status, day] = $derived([cluster.value?.data, counts.value?.data])
+  const calls = $derived(toCall.value?.data.items)
+  const servers = $derived(status && !status.home ? listServers(status, day) : [])
+  const edges = $derived(listEdgePosts({ edges: edgePosts.value?.data.items, toCall: calls, day }))
+  const abroad = $derived(status ? listPartners(status, partners.value?.data.items, calls) : [])
+  const knowsPosts = $derived(!status?.home && !!(day ?? edgePosts.value))
+  const present = $derived(listPresent(decides && queue.records ? queue.cards : undefined, stops.value?.data))
+  const isLive = $derived(queue.live && session.me?.stamp.connected && status?.stamp.connected !== false)
+  const tasks = $derived.by(() => {
+    const persons = listPersonTasks(stops.value?.data)
+    const travellers = decides ? listTravellerTasks(queue.cards, day, persons.flatMap((task) => task.tickets)) : []
+    const machines = [...servers, ...edges, ...abroad].flatMap((unit) => unit.task ?? [])
+    return sortTasks([...persons, ...travellers, ...machines, ...(status ? listUpkeep(status, day) : [])])
+  })
+  const isKnown = $derived(sources.every((source) => source.value && !source.problem) && (!decides || isLive))
+
+  let lastRead = { at: 0, index: 0 }
+  function readAudited(): void {
+    lastRead = { at: Date.now(), index: status?.applied_index ?? 0 }
+    readSources(audited)
   }
-  function refresh() {
-    readSources()
-    if (!document.hidden) void queue.refresh()
+  function refresh(): void {
+    void readCountry(true)
+    readAudited()
+    if (decides && !document.hidden) void queue.refresh()
   }
-  function showOlderClearances() {
+  function follow(): void {
+    const pause = status?.applied_index === lastRead.index ? 6 * refreshEvery : 2 * refreshEvery
+    if (Date.now() - lastRead.at >= pause) refresh()
+    else void readCountry(true)
+  }
+  function showOlderClearances(): void {
     clearancesShown += 50
     void clearances.look()
   }
@@ -55,86 +83,75 @@
   const lastChange = $derived(queue.records?.[0]?.place)
   $effect(() => {
     void [lastChange, session.reachable]
-    untrack(readSources)
+    untrack(readAudited)
   })
   onMount(() => {
-    void queue.refresh()
-    const timer = setInterval(refresh, refreshEvery)
-    return () => {
-      clearInterval(timer)
-      closed.abort()
-    }
+    refresh()
+    const timer = setInterval(follow, refreshEvery)
+    return () => clearInterval(timer)
   })
 </script>
 
 <svelte:document onvisibilitychange={refresh} />
 
-{#snippet notices(name: string, title: string, items: Item[])}
-  {#if items.length}
-    <section class="panel" aria-labelledby="today-{name}">
-      <h2 id="today-{name}">{title}</h2>
-      <Items {items} />
-    </section>
+{#snippet panel()}
+  {#if tab === 'recent'}
+    {@const recent = listRecent(stops.value?.data, clearances.value?.data)}
+    <Tasks tasks={recent} />
+    {#if clearances.value?.data.more}<button type="button" onclick={showOlderClearances}>{t('met.older')}</button>{/if}
+    {#if !recent.length}<p class="hint">{t('today.recent.none')}</p>{/if}
+  {:else}
+    {#if decides && !isLive}<Note>{t(queue.live && session.reachable ? 'today.waiting.local' : 'today.waiting.stale')}</Note>{/if}
+    <Tasks {tasks} />
+    {#if !tasks.length && isKnown}<Empty icon={Check}><p>{t('today.tasks.none')}</p></Empty>{/if}
   {/if}
 {/snippet}
 
-<main id="content" class="wide office today">
-  <header>
-    <div>
-      <h1>{shell('nav.today')}</h1>
-      <p class="hint">{#if oldest < Infinity}{t('today.age', { at: moment(oldest), age: age(session.now - oldest) })}{/if}</p>
+{#if id === 'activity' && mayCount}
+  <main id="content" class="wide office"><Activity {day} /></main>
+{:else}
+  <main id="content" class="wide office today">
+    <Head title={shell('nav.today')} note={failed.length || !cluster.value ? '' : t('today.live', { at: moment(cluster.value.at) })}>
+      {#if session.me?.role === 'auditor'}<a class="button main" href={to('log')}>{t('today.log')}</a>{/if}
+      <button type="button" class="quiet" onclick={refresh}><Icon of={RefreshCw} />{t('today.refresh')}</button>
+    </Head>
+    {#if failed.length}<Note>{oldest ? t('today.stale', { at: moment(oldest) }) : t('today.failed')}</Note>{/if}
+    <div class="columns">
+      <div class="side">
+        <section class="panel" aria-label={t('today.tasks')}>
+          {#if isOwner && !status?.home}
+            {@const tabs = [{ key: 'tasks', label: `${t('today.tasks')} · ${tasks.length}` }, { key: 'recent', label: t('today.recent') }] as const}
+            <Tabs label={t('today.tasks')} shown={tab} tabs={[...tabs]} choose={(key) => (tab = key)}>{@render panel()}</Tabs>
+          {:else}<h2>{t('today.tasks')} · {tasks.length}</h2>{@render panel()}{/if}
+        </section>
+        {#if day}
+          <Card title={t('today.by_hour')}>
+            {#snippet aside()}<a class="hint" href={to('today', 'activity')}>{t('today.details')}</a>{/snippet}
+            <Chart title={t('today.by_hour')} bars={listBars(day, day.all, 'searches')} height={90} unknown={t('today.unknown')} />
+          </Card>
+        {:else if decides && !mayCount}<p class="hint">{t('today.figures.hosted')}</p>{/if}
+      </div>
+      <div class="whole">
+        <Stats {status} {day} {present} {edges} {knowsPosts} />
+        {#if status}<Country {status} {servers} posts={arrangePosts(edges, present ?? [], day)} partners={abroad} {knowsPosts} />
+        {:else}<div class="placeholder"></div>{/if}
+      </div>
     </div>
-    <button type="button" aria-disabled={sources.some((source) => source.busy)} onclick={refresh}>{t('today.refresh')}</button>
-  </header>
-  {#key day.value?.data.posts_to_call?.filter((post) => post.lacks).length ?? 0}<PostsToCall />{/key}
-  {@render notices('twice', t('today.twice'), listHeldTwice(stops.value?.data))}
-  {@render notices('decisions', t('today.decisions'), decisions)}
-  {@render notices('calendar', t('today.calendar'), calendar)}
-  {@render notices('supervisors', t('today.supervisors'), unsupervised)}
-  {#if decides}
-    <div class="panels">
-      <section class="panel" aria-labelledby="today-waiting">
-        <h2 id="today-waiting">{t('today.waiting')}</h2>
-        {#if !live}<Note>{t(queue.live && session.reachable ? 'today.waiting.local' : 'today.waiting.stale')}</Note>{/if}
-        {#if queue.records}<Present />{/if}
-      </section>
-      <section class="panel" aria-labelledby="today-attention">
-        <h2 id="today-attention">{t('today.attention')}</h2>
-        {#if queue.records}<Items items={listAttention(queue.cards)} />{/if}
-      </section>
-    </div>
-  {/if}
-  {@render notices('trouble', t('today.edges.trouble'), troubled)}
-  {#if isOwner && !cluster.value?.data.home}
-    <div class="panels tasks">
-      <section class="panel" aria-labelledby="today-arrests">
-        <h2 id="today-arrests">{t('today.arrests')}</h2>
-        <Loaded source={stops}>{#snippet children(list)}<Items items={listArrests(list)} />{/snippet}</Loaded>
-      </section>
-      <section class="panel" aria-labelledby="today-cleared">
-        <h2 id="today-cleared">{t('today.cleared')}</h2>
-        <Loaded source={clearances}>{#snippet children(list)}<Items items={listClearances(list)} />{/snippet}</Loaded>
-        {#if clearances.value?.data.more}<button type="button" onclick={showOlderClearances}>{t('today.cleared.older')}</button>{/if}
-      </section>
-    </div>
-  {/if}
-  {@render notices('ended', t('today.ended'), listEnded(stops.value?.data))}
-  <section aria-label={t('today.figures')}>
-    {#if mayCount}
-      <Loaded source={day}>{#snippet children(counts)}<Activity day={counts} bind:post />{/snippet}</Loaded>
-    {:else if decides}
-      <p class="panel">{t('today.figures.hosted')}</p>
-    {/if}
-  </section>
-  <div class="panels">
-    {#each [['links', checkLinks], ['entries', checkEntries], ['backup', checkBackup]] as const as [name, check] (name)}
-      <section class="panel" aria-labelledby="today-{name}">
-        <h2 id="today-{name}">{t(`today.${name}`)}</h2>
-        <Loaded source={cluster}>
-          {#snippet children(status)}<Items items={check(status, day.problem ? undefined : day.value?.data)} />{/snippet}
-        </Loaded>
-      </section>
-    {/each}
-  </div>
-  {#if day.value}<Loaded source={day}>{#snippet children(counts)}<Posts day={counts} {post} />{/snippet}</Loaded>{/if}
-</main>
+  </main>
+{/if}
+
+<style>
+  .today :global([role='tabpanel']) { padding-top: 0; }
+  /* On a wide screen the page is as high as the window, and its two long cards move inside. */
+  @media screen and (min-width: 75rem) {
+    .today, .side, .whole { display: flex; flex-direction: column; }
+    .today { flex: 1 1 0; min-height: 34rem; padding-bottom: 0; }
+    .columns { flex: 1 1 0; display: grid; grid-template-columns: 1.85fr 1fr; gap: var(--pad); min-height: 0; }
+    .side, .whole { min-width: 0; min-height: 0; }
+    .whole { order: -1; }
+    .side > :global(:first-child), .whole > :global(.panel) { flex: 1 1 0; overflow-y: auto; }
+  }
+  @media (max-width: 74.99rem) {
+    .side > section { max-height: 90vh; overflow-y: auto; }
+  }
+</style>

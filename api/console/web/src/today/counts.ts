@@ -22,3 +22,6 @@ export const formatHour = (day: Schemas['Today'], hour: number) => moment(Date.p
 export const findPost = (day: Schemas['Today'], name: string | null) => day.posts.find((p) => (p.post ?? '') === name) ?? day.all
 
 export const namePost = (day: Schemas['Today'], post: Post) => (post === day.all ? t('today.posts.all') : post.post || t('status.nopost'))
+
+export const listBars = (day: Schemas['Today'], post: Post, measure: Measure) =>
+  post.hours.map((counts, hour) => ({ label: formatHour(day, hour), value: counts[measure] }))

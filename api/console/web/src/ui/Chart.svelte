@@ -26,7 +26,8 @@
     {#each bars as { label, value }, i (i)}
       {@const y = findY(value ?? most)}
       {@const fromEnd = bars.length - 1 - i}
-      <rect class:unknown={value === undefined} class:last={!fromEnd} x={left + step * (i + 0.1)} {y} width={step * 0.8} height={findY(0) - y}>
+      <rect class:unknown={value === undefined} class:last={!fromEnd}
+        x={left + step * (i + 0.1)} {y} width={step * 0.8} height={findY(0) - y}>
         <title>{label} · {value?.toLocaleString(lang()) ?? unknown}</title>
       </rect>
       {#if fromEnd % labelEvery === 0}

@@ -11,11 +11,11 @@
 </script>
 
 {#if entry.alerts}
-  <p class:problem={misses}>
-    {misses ? '▲ ' : ''}{t(`alerts.${entry.as_namesake ? 'namesake' : entry.alerts}.help`)}
+  <Note tone={misses ? 'warn' : 'good'}>
+    {t(`alerts.${entry.as_namesake ? 'namesake' : entry.alerts}.help`)}
     {entry.displaced ? t('alerts.displaced') : ''}
     {entry.to_add?.length ? t('alerts.add') : ''}
-  </p>
+  </Note>
   {#if entry.to_add?.length}<ul>{#each entry.to_add as s (s.code)}<li>{advice(s.advice)}</li>{/each}</ul>{/if}
   {#if entry.relies_on_word}<Note>{t('alerts.word.help')}</Note>{/if}
 {/if}

@@ -18,7 +18,9 @@
   import { day, t } from '../../office/words'
   import Decide from '../../partners/decisions/Decide.svelte'
   import { to } from '../../shell/route.svelte'
+  import Head from '../../ui/Head.svelte'
   import Note from '../../ui/Note.svelte'
+  import Tag from '../../ui/Tag.svelte'
   import { statuses } from './kind'
   import Report from './Report.svelte'
   import { editing, ReportDraft } from './report.svelte'
@@ -70,12 +72,12 @@
   }
 </script>
 
-<header class="top">
-  <h1>{t('documents.title')}</h1>
-  {#if session.may('documents.write')}
-    <div class="does"><a class="button" href={to('documents', 'import')}>{t('import.title')}</a><button type="button" class="main" onclick={() => edit(null)}>{t('report.add')}</button></div>
+<Head title={t('documents.title')}>
+  {#if mayWrite}
+    <a class="button" href={to('imports', 'documents')}>{t('import.title')}</a>
+    <button type="button" class="main" onclick={() => edit(null)}>{t('report.add')}</button>
   {/if}
-</header>
+</Head>
 {#each warnings as one (one)}<Note role="alert">{word('warning', one.code, one.detail)} {listIds(one)}</Note>{/each}
 <DataTable bind:this={table} {place} {columns} {load} label={t('documents.title')} searchLabel={t('documents.words')}
   none={t('documents.none')} usualSort="-reported" nameSelectable={mayWrite ? nameSelectable : undefined}>
@@ -90,7 +92,7 @@
     {@const standing = r.withdrawn ? t('status.withdrawn') : r.counts ? t(`report.${r.status}`) : t('status.expired')}
     <th scope="row"><a class="short" href={to('documents', r.id)}>{nameNumbers(r)}</a><span class="note">{country(r.issuer)}</span></th>
     <td>{t(`document.${r.type}`)}</td>
-    <td><span class="tag" class:withdrawn={!r.counts}>{standing}</span></td>
+    <td><Tag tone={r.counts ? 'calm' : 'plain'}>{standing}</Tag></td>
     <td>{date(r.reported)}</td>
     <td><bdi>{r.reference}</bdi></td>
     <td>{day(r.keep_until)}</td>

@@ -1,27 +1,29 @@
 <script lang="ts">
-  import { session } from '../../account/session.svelte'
-  import Import, { wipeUploads } from '../../imports/Import.svelte'
+  import { country } from '../../lib/words.svelte'
   import '../../office/office.css'
   import { t } from '../../office/words'
   import PostsToCall from '../../person/ending/PostsToCall.svelte'
-  import PersonCase from '../../person/PersonCase.svelte'
+  import Timeline from '../../person/Timeline.svelte'
+  import { readCase } from '../../person/wanted.svelte'
   import { to } from '../../shell/route.svelte'
+  import Head from '../../ui/Head.svelte'
   import Documents from './Documents.svelte'
-  import { documents } from './kind'
 
   let { id }: { id: string } = $props()
-  session.onwipe.add(wipeUploads)
+  const story = $derived(readCase(id))
+  const report = $derived(story.value?.warrants[0]?.document)
+  $effect(() => {
+    if (id === 'import') location.replace(to('imports', 'documents'))
+    else if (id) void story.look()
+  })
 </script>
 
 <main id="content" class="wide office">
   <PostsToCall />
-  {#if id === 'import'}
-    <p><a class="back" href={to('documents')}>← {t('documents.title')}</a></p>
-    <h1>{t('import.documents')}</h1>
-    <Import kind={documents} />
-  {:else if id}
-    <p><a class="back" href={to('documents')}>← {t('documents.title')}</a></p>
-    <h1>{t('referred.unknown')}</h1>
-    {#key id}<PersonCase {id} />{/key}
+  {#if id}
+    {@const numbers = [report?.number, report?.number_to].filter(Boolean).join('–')}
+    <Head title={t('referred.unknown')} note={numbers && `${numbers}, ${country(report?.issuer ?? '')}`}
+      back={[to('documents'), t('documents.title')]} />
+    <Timeline {story} />
   {:else}<Documents />{/if}
 </main>

@@ -6,6 +6,7 @@
   import { t } from '../../office/words'
   import { to } from '../../shell/route.svelte'
   import DateField from '../../ui/DateField.svelte'
+  import Head from '../../ui/Head.svelte'
   import Note from '../../ui/Note.svelte'
   import { horizonDays } from '../review/horizon'
   import { SetChange } from './change.svelte'
@@ -51,8 +52,7 @@
   }
 </script>
 
-<p><a class="back" href={to('entries')}>← {t('entries.title')}</a></p>
-<h1>{t('many.title')}</h1>
+<Head title={t('many.title')} back={[to('entries'), t('entries.title')]} />
 <section class="panel">
   <p>{t('many.help')}</p>
   <Form {sending} go={t('many.preview')} submit={preview} label={t('many.title')}>

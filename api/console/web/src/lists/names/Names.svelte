@@ -12,6 +12,8 @@
   import { Sending } from '../../office/send.svelte'
   import { t } from '../../office/words'
   import { to } from '../../shell/route.svelte'
+  import Head from '../../ui/Head.svelte'
+  import Tag from '../../ui/Tag.svelte'
   import Propose from './Propose.svelte'
   import Review from './Review.svelte'
 
@@ -34,11 +36,9 @@
   const about = (c: Schemas['FamilyChange']) => (c.kind === 'withdraw' ? t('family.back', { n: c.change ?? 0 }) : (c.spellings ?? []).join(', '))
 </script>
 
-<p><a class="back" href={to('entries')}>← {t('entries.title')}</a></p>
-<header class="top">
-  <h1>{t('families.title')}</h1>
+<Head title={t('families.title')} back={[to('entries'), t('entries.title')]}>
   {#if session.may('families.decide')}<button type="button" class="main" onclick={() => (proposing = true)}>{t('family.propose')}</button>{/if}
-</header>
+</Head>
 <p>{t('families.help')}</p>
 <section class="panel">
   <Form sending={form} go={t('family.search')} submit={search} label={t('family.search')}><Input label={t('family.spelling')} at="/spelling" bind:value={spelling} maxlength={40} spellcheck="false" /></Form>
@@ -56,7 +56,7 @@
     <Table label={t('family.changes')} heads={[t('family.spellings'), t('entry.status'), t('family.by'), t('family.why'), t('actions')]} rows={l.items} key={(c) => c.number} none={t('family.nochanges')}>
       {#snippet row(c)}
         <th scope="row"><bdi>{about(c)}</bdi></th>
-        <td><span class="tag" class:active={c.in_force} class:draft={c.status === 'proposed'}>{t(`family.${c.status}`)}</span></td>
+        <td><Tag tone={c.in_force ? 'good' : c.status === 'proposed' ? 'warn' : 'plain'}>{t(`family.${c.status}`)}</Tag></td>
         <td>{who(c.proposed_by)}<span class="note">{moment(c.proposed_at)}</span></td>
         <td><bdi>{c.justification}</bdi></td>
         <td class="act">{#if session.may('families.decide') && c.status === 'proposed'}<button type="button" class="quiet" aria-label={t('family.review.of', { what: about(c) })} onclick={() => (reviewing = c.number)}>{t('family.review')}</button>{/if}</td>

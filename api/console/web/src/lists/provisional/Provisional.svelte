@@ -11,6 +11,7 @@
   import { Sending } from '../../office/send.svelte'
   import { t } from '../../office/words'
   import { to } from '../../shell/route.svelte'
+  import Head from '../../ui/Head.svelte'
 
   type One = Schemas['ProvisionalEntry']
   const list = new Reading<Schemas['ProvisionalList']>(() => answer(api.GET('/v1/provisional')))
@@ -37,8 +38,7 @@
   }
 </script>
 
-<p><a class="back" href={to('entries')}>← {t('entries.title')}</a></p>
-<h1>{t('provisional.title')}</h1>
+<Head title={t('provisional.title')} back={[to('entries'), t('entries.title')]} />
 <p>{t('provisional.help', { name: session.me?.node_name ?? '' })}</p>
 <Shown of={list}>
   {#snippet children(l)}

@@ -3,13 +3,12 @@
   import { answer, api, Refused, type Schemas } from '../../lib/api'
   import Form from '../../office/parts/Form.svelte'
   import Input from '../../office/parts/Input.svelte'
-  import Lines from '../../office/parts/Lines.svelte'
   import { Sending } from '../../office/send.svelte'
   import { t } from '../../office/words'
   import End from '../../person/ending/End.svelte'
+  import Facts from '../../person/Facts.svelte'
   import { instant, through } from '../../person/form/draft.svelte'
   import { describePlace } from '../../person/stops'
-  import { told } from '../../person/told'
   import { to } from '../../shell/route.svelte'
   import InFavour from '../../stop/InFavour.svelte'
   import Note from '../../ui/Note.svelte'
@@ -80,11 +79,7 @@
     {:else}
       <Note><strong>{t(`due.why.${due.why}`, { days: horizonDays })}</strong></Note>
     {/each}
-    <dl class="told">
-      {#each told(entry).filter((field) => field.lines.length) as field (field.key)}
-        <dt>{field.label}</dt><dd><Lines lines={field.lines} /></dd>
-      {/each}
-    </dl>
+    <Facts of={entry} />
   </section>
   <section class="panel" {@attach takeKeys}>
     <Form {sending} go={t('due.keep')} submit={keep}>

@@ -6,6 +6,7 @@
   import { t } from '../../office/words'
   import Warning from '../../person/Warning.svelte'
   import { begin, to } from '../../shell/route.svelte'
+  import Head from '../../ui/Head.svelte'
   import Export from '../export/Export.svelte'
   import Assessment from './Assessment.svelte'
   import { explainDue, listDue } from './due'
@@ -45,14 +46,12 @@
   }
 </script>
 
-<p><a class="back" href={to('entries')}>← {t('entries.title')}</a></p>
-<header class="top">
-  <h1>{t('due.title')} {#if due}<span class="hint">{seen.length + 1} / {list.value?.total}</span>{/if}</h1>
+<Head title={t('due.title')} note={due && `${seen.length + 1} / ${list.value?.total}`} back={[to('entries'), t('entries.title')]}>
   {#if due}<button type="button" aria-expanded={isExporting} onclick={() => (isExporting = !isExporting)}>{t('due.sheet')}</button>{/if}
-</header>
+</Head>
 {#if isExporting}
   {@const filters = selected ? { entries: selected.map(({ id }) => id) } : { review_within: horizonDays }}
-  <p>{t('due.sheet.help')} <a class="back" href={to('entries', 'import')}>{t('import.title')}</a></p>
+  <p>{t('due.sheet.help')} <a class="back" href={to('imports')}>{t('import.title')}</a></p>
   <Export filters={{ ...filters, review_sheet: lang() }} close={() => (isExporting = false)} done={() => {}} />
 {/if}
 <div role="status">

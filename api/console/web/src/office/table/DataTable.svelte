@@ -78,7 +78,8 @@
 
   /** Gives the table what is left of the window, so that the filters and the pages stay in view. */
   function fitWindow(frame: HTMLElement): () => void {
-    const fit = () => frame.style.setProperty('--room', `max(60vh, 100vh - ${Math.ceil(frame.getBoundingClientRect().top + scrollY)}px - 3rem)`)
+    const findTop = () => Math.ceil(frame.getBoundingClientRect().top + scrollY)
+    const fit = () => frame.style.setProperty('--room', `max(60vh, 100vh - ${findTop()}px - 3rem)`)
     const observer = new ResizeObserver(() => requestAnimationFrame(fit))
     observer.observe(document.body)
     return () => observer.disconnect()
@@ -86,6 +87,14 @@
 
   const arrows = { ascending: ArrowUp, descending: ArrowDown, none: ChevronsUpDown }
   const findDirection = (column?: string) => (sort === column ? 'ascending' : sort === `-${column}` ? 'descending' : undefined)
+
+  // A search that the node can't answer from names and cases waits for its index of all words.
+  let isSlow = $state(false)
+  $effect(() => {
+    isSlow = false
+    const timer = page.busy && place.words ? setTimeout(() => (isSlow = true), 3000) : undefined
+    return () => clearTimeout(timer)
+  })
 
   onMount(async () => {
     await refresh()
@@ -121,6 +130,7 @@
     <Pager offset={place.offset} {total} {turn} />
   </div>
   <Fault of={everything.problem} />
+  {#if isSlow}<Note tone="calm" role="status">{t('table.slow')}</Note>{/if}
   <Shown of={page}>
     {#snippet children({ items, incomplete })}
       {#if incomplete}<Note>{t('table.incomplete')}</Note>{/if}

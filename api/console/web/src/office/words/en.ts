@@ -58,6 +58,7 @@ export default {
   'table.most': 'A selection holds {n} at most.',
   'table.left': 'Still to do: {n}',
   'table.lines': '{n} lines: {lines}',
+  'table.slow': 'The search goes on. After a restart it can take a minute.',
   'decided.title': 'Decided stops',
   'decided.words': 'Ticket, case or post',
   'decided.ticket': 'Ticket',

@@ -58,6 +58,7 @@ export default {
   'table.most': 'Une sélection en compte {n} au plus.',
   'table.left': 'Reste à faire : {n}',
   'table.lines': '{n} lignes : {lines}',
+  'table.slow': 'La recherche continue. Après un redémarrage, elle peut prendre une minute.',
   'decided.title': 'Contrôles tranchés',
   'decided.words': 'Ticket, affaire ou poste',
   'decided.ticket': 'Ticket',

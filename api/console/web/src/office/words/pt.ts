@@ -58,6 +58,7 @@ export default {
   'table.most': 'Uma seleção tem {n} no máximo.',
   'table.left': 'Falta fazer: {n}',
   'table.lines': '{n} linhas: {lines}',
+  'table.slow': 'A pesquisa continua. Após um reinício pode levar um minuto.',
   'decided.title': 'Controlos decididos',
   'decided.words': 'Senha, processo ou posto',
   'decided.ticket': 'Senha',

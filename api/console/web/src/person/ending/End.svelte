@@ -1,4 +1,5 @@
 <script lang="ts">
+  import OtherWarrants from '../OtherWarrants.svelte'
   import { untrack } from 'svelte'
   import { answer, api, type Schemas } from '../../lib/api'
   import Option from '../../office/Option.svelte'
@@ -6,7 +7,6 @@
   import Input from '../../office/parts/Input.svelte'
   import { Sending } from '../../office/send.svelte'
   import { t } from '../../office/words'
-  import Warrants from '../Warrants.svelte'
   import Merge from './Merge.svelte'
   import Stops from './Stops.svelte'
 
@@ -47,9 +47,9 @@
 {:else}
   <Ask title={isCorrection ? t('correct.go') : t('entry.withdraw.title')}
     go={isCorrection ? t('correct.go') : t('entry.withdraw')} {sending} submit={withdraw} {close}>
-    <p><strong><bdi>{entry.names[0]?.full}</bdi></strong></p>
+    <p><strong><bdi>{entry.names[0]?.full}</bdi> · <bdi>{entry.case_reference}</bdi></strong></p>
     <Stops id={entry.id} bind:this={stops} />
-    <Warrants of={entry.other_warrants} />
+    <OtherWarrants of={entry.other_warrants} />
     <fieldset>
       <legend>{t('end.kind')}</legend>
       {#each offered as one (one)}

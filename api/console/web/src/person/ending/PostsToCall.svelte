@@ -6,6 +6,7 @@
   import { country, moment } from '../../lib/words.svelte'
   import { isOutOfSight, Reading } from '../../office/read.svelte'
   import { t } from '../../office/words'
+  import Note from '../../ui/Note.svelte'
 
   // Names the posts and partners that lack a withdrawal, or that of one entry. Ahead of one, it names the posts that are cut off.
   let { entry, ahead = false }: { entry?: string; ahead?: boolean } = $props()
@@ -57,8 +58,8 @@
 </script>
 
 {#if posts.value?.length}
-  <div class="problem" role="status">
-    <strong><span aria-hidden="true">▲</span> {t(ahead ? 'tocall.ahead' : entry ? 'tocall.entry' : 'tocall.any')}</strong>
+  <Note role="status">
+    <strong>{t(ahead ? 'tocall.ahead' : entry ? 'tocall.entry' : 'tocall.any')}</strong>
     <ul>
       {#each posts.value as post (post.name)}
         <li>
@@ -67,7 +68,7 @@
         </li>
       {/each}
     </ul>
-  </div>
+  </Note>
 {:else if posts.problem && (hasWritten || ahead)}
   <p class="hint">{t('tocall.unknown')}</p>
 {/if}

@@ -39,6 +39,7 @@
   import Input from '../../office/parts/Input.svelte'
   import { t } from '../../office/words'
   import { to } from '../../shell/route.svelte'
+  import Card from '../../ui/Card.svelte'
   import Note from '../../ui/Note.svelte'
   import { askAboutConflicts, refuseConflicts } from '../link'
   import { describeClash, type Difference, differences } from '../told'
@@ -160,15 +161,14 @@
   const ready = $derived(draft?.portraits.every(canKeep) ?? true)
 </script>
 
-<h1>{t(id ? 'edit.change' : 'edit.new')}</h1>
 <Fault of={problem} />
 {#if draft}
   {#if apart}<Note>{t('provisional.apart')}</Note>{/if}
   <p class="hint">{t('edit.required')}</p>
   <Form sending={draft.sending} go={t(id ? 'edit.save' : apart ? 'provisional.save' : 'edit.create')} submit={save} cancel={leave} label={t(id ? 'edit.change' : 'edit.new')} stick>
-    <div class="halves warrant">
+    <div class="halves">
       <div>
-        <section class="panel" aria-labelledby="who"><h2 id="who">{t('edit.person')}</h2><Person {draft} /></section>
+        <Card title={t('edit.person')}><Person {draft} /></Card>
         {#if !id}
           <section class="panel" aria-labelledby="photos">
             <h2 id="photos">{t('edit.photos')} <span class="note">{t('edit.photos.hint')}</span></h2>
@@ -177,7 +177,7 @@
           </section>
         {/if}
       </div>
-      <section class="panel" aria-labelledby="case"><h2 id="case">{t('edit.case')}</h2><Case {draft} /></section>
+      <Card title={t('edit.case')}><Case {draft} /></Card>
     </div>
     {#if other && other !== draft.samePersonAs && draft.distinct.every((d) => d.entry !== other)}
       <section class="panel">

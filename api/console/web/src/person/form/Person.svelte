@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { Plus } from 'lucide'
   import { listDocumentTypes, listSexes } from '../../office/choices'
   import Fold from '../../office/parts/Fold.svelte'
   import Input from '../../office/parts/Input.svelte'
   import { t } from '../../office/words'
+  import Icon from '../../ui/Icon.svelte'
   import { type Draft, joinName } from './draft.svelte'
 
   let { draft }: { draft: Draft } = $props()
@@ -14,7 +16,7 @@
 </script>
 
 {#snippet nameFields(name: Draft['names'][number], i: number)}
-  <div class="grid names">
+  <div class="grid">
     <Input label={t('name.surname')} at="/names/{i}/surname" bind:value={name.surname} maxlength={200} spellcheck="false" />
     <Input label={t('name.given')} at="/names/{i}/given" bind:value={name.given} maxlength={200} spellcheck="false" />
   </div>
@@ -52,7 +54,7 @@
       </div>
     </fieldset>
   {/each}
-  <button type="button" class="quiet" onclick={draft.addDocument}>+ {t('edit.document.add')}</button>
+  <button type="button" class="quiet" onclick={draft.addDocument}><Icon of={Plus} />{t('edit.document.add')}</button>
 </Fold>
 
 <Fold title={t('edit.rare')} filled={hasRareNames || hasRareBirths || draft.objects.length > 0}>
@@ -65,7 +67,7 @@
       <Input label={t('name.kind')} at="/names/{i}/kind" bind:value={name.kind as string} options={kinds} />
     </fieldset>
   {/each}
-  <button type="button" class="quiet" onclick={draft.addName}>+ {t('edit.name.add')}</button>
+  <button type="button" class="quiet" onclick={draft.addName}><Icon of={Plus} />{t('edit.name.add')}</button>
 
   {#each draft.births as birth, i (i)}
     <fieldset class="item">
@@ -74,7 +76,7 @@
       <Input label={t('birth.to')} at="/births/{i}/to" bind:value={birth.to} maxlength={100} hint={t('birth.to.hint')} />
     </fieldset>
   {/each}
-  <button type="button" class="quiet" onclick={draft.addBirth}>+ {t('edit.birth.add')}</button>
+  <button type="button" class="quiet" onclick={draft.addBirth}><Icon of={Plus} />{t('edit.birth.add')}</button>
 
   {#each draft.objects as object, i (i)}
     <fieldset class="item">
@@ -86,5 +88,5 @@
       </div>
     </fieldset>
   {/each}
-  <button type="button" class="quiet" onclick={draft.addObject}>+ {t('edit.object.add')}</button>
+  <button type="button" class="quiet" onclick={draft.addObject}><Icon of={Plus} />{t('edit.object.add')}</button>
 </Fold>

@@ -56,7 +56,10 @@
       </div>
       <div>
         {#if p.verdict}
-          <p class={good(p) && !poor(p) ? 'fine' : 'problem'}><span aria-hidden="true">{good(p) && !poor(p) ? '✓' : '▲'}</span> {t(good(p) ? (poor(p) ? 'photo.poor' : 'photo.good') : 'photo.unfit')}{#if !good(p) || poor(p)}{' '}{why(p.verdict)}{/if}</p>
+          {@const isFine = good(p) && !poor(p)}
+          <Note tone={isFine ? 'good' : 'warn'}>
+            {t(isFine ? 'photo.good' : good(p) ? 'photo.poor' : 'photo.unfit')} {isFine ? '' : why(p.verdict)}
+          </Note>
         {/if}
         {#if isPictureOnly(p)}<p>{t('warning.picture_only')}</p>{:else if poor(p)}<p>{t('warning.low_quality_reference')}</p>{/if}
         <Fault of={p.problem} />
@@ -69,3 +72,9 @@
   <label class="button"><input type="file" class="unseen" accept={photoTypes} multiple={most > 1} onchange={pick} disabled={busy} />{busy ? t('photo.judging') : t('photo.add')}</label>
 {/if}
 {#if unreadable}<Note role="alert">{explainUnreadable(unreadable)}</Note>{/if}
+
+<style>
+  ul { display: grid; gap: var(--pad); padding: 0; list-style: none; }
+  li { display: grid; grid-template-columns: min(11rem, 40%) 1fr; gap: var(--pad); align-items: start; }
+  .picture img { max-height: 13rem; }
+</style>

@@ -37,7 +37,7 @@ async function findInQueue(words: string): Promise<Found[]> {
 async function findPosts(words: string): Promise<Found[]> {
   const { items } = await answer(api.GET('/v1/edge-posts'))
   const posts = items.filter((post) => !post.removed_at && hasWords(post.name, words))
-  return posts.map(({ name }) => ({ label: t('find.post', { name }), address: to('nodes') }))
+  return posts.map(({ name }) => ({ label: t('find.post', { name }), address: to('nodes', `post/${name}`) }))
 }
 
 /** A search of the list is audited with a reason, so it is made on the list's own screen. */

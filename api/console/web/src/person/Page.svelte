@@ -1,0 +1,94 @@
+<!-- A wanted person's page. The address names one of his warrants, which the tabs and the acts are about. -->
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { session } from '../account/session.svelte'
+  import type { Schemas } from '../lib/api'
+  import { awaitsActivation } from '../lists/alerts/counts'
+  import PageTabs from '../office/parts/PageTabs.svelte'
+  import Shown from '../office/parts/Shown.svelte'
+  import { t } from '../office/words'
+  import { to } from '../shell/route.svelte'
+  import Card from '../ui/Card.svelte'
+  import Head from '../ui/Head.svelte'
+  import Acts from './Acts.svelte'
+  import PostsToCall from './ending/PostsToCall.svelte'
+  import Findable from './Findable.svelte'
+  import Edit, { warnings } from './form/Edit.svelte'
+  import Header from './Header.svelte'
+  import History from './History.svelte'
+  import Identity from './Identity.svelte'
+  import Impact from './Impact.svelte'
+  import Looks from './Looks.svelte'
+  import Sharing from './Sharing.svelte'
+  import Task from './Task.svelte'
+  import Timeline from './Timeline.svelte'
+  import { mayChange, Wanted } from './wanted.svelte'
+  import Warning from './Warning.svelte'
+  import Warrants from './Warrants.svelte'
+
+  let { id, tab }: { id: string; tab: string } = $props()
+  const wanted = untrack(() => new Wanted(id))
+  const isEditing = $derived(tab === 'edit')
+  let acts = $state<Acts>()
+  let check = $state<Impact>()
+  // The form may have changed the entry.
+  $effect(() => {
+    void isEditing
+    untrack(() => void wanted.look())
+  })
+
+  const listTabs = (e: Schemas['Entry']) => [
+    '', 'identity', ...(mayChange(e) ? ['sharing', 'history'] : []), ...(session.may('audit.read') ? ['looks'] : []),
+  ].map((key): [string, string] => [key, t(`tab.${(key || 'overview') as 'overview'}`)])
+  const findAddress = (entry: string, key: string) => to('entries', key ? `${entry}/${key}` : entry)
+  /** Whether no other part of the page gives this warning. */
+  const isUnsaid = ({ code }: Schemas['Warning']) => code !== 'indistinct' && !(code === 'likely_duplicate' && check?.showsDuplicates())
+</script>
+
+{#snippet overview(e: Schemas['Entry'])}
+  <div class="beside-main">
+    <div>
+      {#if mayChange(e) && awaitsActivation(e) && acts}
+        {#key e.revision}<Impact bind:this={check} entry={e} {acts} reread={() => wanted.look()} />{/key}
+      {/if}
+      {#if session.may('cases.read') && e.status !== 'draft'}<Timeline story={wanted.story} warrants={wanted.warrants} />{/if}
+    </div>
+    <div>
+      <Card title={t('person.warrants')}><Warrants {wanted} /></Card>
+      {#if !awaitsActivation(e)}<Findable {wanted} />{/if}
+    </div>
+  </div>
+{/snippet}
+
+{#if !wanted.entry.value}<Head title={t('entry.title')} back={[to('entries'), t('entries.title')]} />{/if}
+<Shown of={wanted.entry}>
+  {#snippet children(e)}
+    <Header {wanted} entry={e}><Acts bind:this={acts} {wanted} entry={e} /></Header>
+    {#if acts}<Task {wanted} entry={e} {acts} />{/if}
+    {#each warnings(e.id).filter(isUnsaid) as one, i (i)}<Warning of={one} />{/each}
+    <PostsToCall entry={id} />
+    <PageTabs label={t('entry.title')} tabs={listTabs(e)} asked={isEditing ? 'identity' : tab} address={(key) => findAddress(id, key)}>
+      {#snippet children(shown)}
+        {#if shown && wanted.warrants.length > 1}
+          <p class="does warrants">
+            {t('person.which')}
+            {#each [...wanted.warrants].sort((a, b) => a.id.localeCompare(b.id)) as one (one.id)}
+              <a class="button" href={findAddress(one.id, tab)} aria-current={one.id === id}><bdi>{one.case_reference}</bdi></a>
+            {/each}
+          </p>
+        {/if}
+        {#if isEditing && mayChange(e)}<Edit {id} />
+        {:else if shown === 'identity'}<Identity entry={e} changed={() => wanted.look()} />
+        {:else if shown === 'sharing'}<Sharing entry={e} />
+        {:else if shown === 'history'}<History {id} revision={e.revision} />
+        {:else if shown === 'looks'}<Looks {id} />
+        {:else}{@render overview(e)}{/if}
+      {/snippet}
+    </PageTabs>
+  {/snippet}
+</Shown>
+
+<style>
+  .warrants { margin: 0 0 var(--pad); color: var(--soft); }
+  [aria-current='true'] { border-color: var(--main); background: var(--calm-back); box-shadow: 0 0 0 1px var(--main); }
+</style>

@@ -1,0 +1,110 @@
+<!-- What has happened to a listed person or a reported document, the newest first: each stop once, clearances and warrants. -->
+<script lang="ts">
+  import { Check, type IconNode, Plus } from 'lucide'
+  import { session } from '../account/session.svelte'
+  import type { Schemas } from '../lib/api'
+  import { advice, country, date, moment } from '../lib/words.svelte'
+  import Shown from '../office/parts/Shown.svelte'
+  import type { Reading } from '../office/read.svelte'
+  import { day, t } from '../office/words'
+  import { to } from '../shell/route.svelte'
+  import InFavour from '../stop/InFavour.svelte'
+  import { t as second } from '../stop/words'
+  import Card from '../ui/Card.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import Note from '../ui/Note.svelte'
+  import Tag from '../ui/Tag.svelte'
+  import type { Tone } from '../ui/tone'
+  import Revoke from './Revoke.svelte'
+  import { describeCall, locateStop, looks, namePlace } from './stops'
+
+  type Stop = Schemas['CaseStop']
+  type Clearance = Schemas['ListedClearance']
+  type Happening = { at: string; look: readonly [IconNode, Tone]; stop?: Stop; clearance?: Clearance; warrant?: Schemas['Entry'] }
+  // A person's page has the first task in its banner. A document has no warrants, and all of its tasks here.
+  let { story, warrants = [] }: { story: Reading<Schemas['PersonCase']>; warrants?: Schemas['Entry'][] } = $props()
+  const newest = 7
+  let showsAll = $state(false)
+
+  function listHappenings({ stops, clearances }: Schemas['PersonCase']): Happening[] {
+    const all: Happening[] = [
+      ...stops.map((stop) => ({ at: stop.since, look: looks[stop.outcome], stop })),
+      ...clearances.map((clearance) => ({ at: clearance.at, look: [Check, 'good'] as const, clearance })),
+      ...warrants.map((warrant) => ({ at: warrant.created_at, look: [Plus, 'calm'] as const, warrant })),
+    ]
+    return all.sort((a, b) => Date.parse(b.at) - Date.parse(a.at))
+  }
+  /** What still has an effect is never folded away. */
+  const isCurrent = ({ stop, clearance }: Happening): boolean =>
+    !!clearance || stop?.outcome === 'held' || !!story.value?.tasks.some((task) => task.stop_ids.includes(stop?.id ?? ''))
+
+  function describeIdentity({ names = [], birth, nationality, documents = [] }: Schemas['ShownIdentity']): string {
+    const parts = [...names, birth && date(birth), nationality && country(nationality), ...documents.map((d) => d.number)]
+    return parts.filter(Boolean).join(' · ')
+  }
+</script>
+
+{#snippet stopped(stop: Stop)}
+  {@const isAbroad = !!locateStop(stop).partner}
+  {@const ticket = stop.ticket ? t('stops.ticket', { ticket: stop.ticket }) : t('decided.unticketed')}
+  <strong>{advice(stop.title)} · {namePlace(stop)}</strong>
+  {#if stop.calls_owner}<Tag tone="danger">{describeCall(stop)}</Tag>{/if}
+  {#if stop.held_twice}<Tag tone="danger">{t('stops.twice')}</Tag>{/if}
+  <p class="hint">
+    {#if session.may('verdicts.read')}<a href={isAbroad ? to('reports') : to('second', stop.id)}>{ticket}</a>{:else}{ticket}{/if}
+    {#if session.may('evidence.export') && stop.verdict === 'confirmed' && !isAbroad}
+      · <a href={to('log', `dossier/${stop.id}`)}>{t('dossier.title')}</a>
+    {/if}
+    {#if stop.shown}· {t('met.shown')} <bdi>{describeIdentity(stop.shown)}</bdi>{:else if stop.shown_unreachable}· {t('met.unreachable')}{/if}
+  </p>
+  <InFavour lines={stop.in_favour} />
+{/snippet}
+
+{#snippet cleared(one: Clearance)}
+  <strong>{[t('cleared.title'), one.partner && country(one.partner), one.post].filter(Boolean).join(' · ')}</strong>
+  {#if one.misused_identity}<Tag tone="warn">{second('clear.misused')}</Tag>{/if}
+  {#if one.barred}<Tag tone="warn">{second('clear.barred')}</Tag>{/if}
+  {#if one.unconfirmed}<Tag tone="warn">{second('clear.unconfirmed')}</Tag>{/if}
+  <p class="hint"><bdi>{[t('cleared.until', { day: day(one.until) }), one.by, one.reason].filter(Boolean).join(' · ')}</bdi></p>
+  {#if session.may('verdicts.decide')}<Revoke clearance={one} />{/if}
+{/snippet}
+
+<Card title={t('met.title')}>
+  <Shown of={story}>
+    {#snippet children(found)}
+      {@const all = listHappenings(found)}
+      {@const shown = all.filter((one, i) => showsAll || i < newest || isCurrent(one))}
+      {#each found.tasks.slice(warrants.length ? 1 : 0) as { kind, urgent, text } (kind)}
+        <Note tone={urgent ? 'danger' : 'warn'} role={urgent ? 'alert' : undefined}>{advice(text)}</Note>
+      {/each}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <ol tabindex="0" aria-label={t('met.title')}>
+        {#each shown as { at, look: [icon, tone], stop, clearance, warrant } (`${stop?.id}/${clearance?.id}/${warrant?.id}`)}
+          <li>
+            <time datetime={at}>{moment(at)}</time>
+            <span class="sign" data-tone={tone}><Icon of={icon} /></span>
+            <div>
+              {#if stop}{@render stopped(stop)}{:else if clearance}{@render cleared(clearance)}
+              {:else}<strong>{t('met.listed')}</strong> <p class="hint"><bdi>{warrant?.case_reference}</bdi></p>{/if}
+            </div>
+          </li>
+        {/each}
+      </ol>
+      {#if !found.stops.length}<p class="hint">{t('met.none')}</p>{/if}
+      {#if shown.length < all.length}<button type="button" onclick={() => (showsAll = true)}>{t('met.older')}</button>
+      {:else if found.more}<p class="hint">{t('met.cut')}</p>{/if}
+      {#if found.partial}<p class="hint">{t('met.partial')}</p>{/if}
+    {/snippet}
+  </Shown>
+</Card>
+
+<style>
+  ol { margin: var(--gap) 0 0; padding: 0; list-style: none; }
+  @media screen { ol { max-height: 150vh; overflow-y: auto; } }
+  li { display: grid; grid-template-columns: 6rem 2rem minmax(0, 1fr); column-gap: var(--gap); overflow-wrap: anywhere; }
+  li:not(:last-child) { background: linear-gradient(var(--rule), var(--rule)) calc(7.5rem - 1px) 0 / 2px 100% no-repeat; }
+  time { padding-top: .2rem; color: var(--soft); font-size: var(--text-small); line-height: 1.2; }
+  .sign { display: grid; place-items: center; height: 2rem; border-radius: 50%; background: var(--tint); color: var(--tone); }
+  div { padding: .1rem 0 var(--pad); }
+  li p { margin: 0; }
+</style>

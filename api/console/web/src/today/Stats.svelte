@@ -1,0 +1,48 @@
+<!-- The first four figures that the reader's role has. -->
+<script lang="ts">
+  import { session } from '../account/session.svelte'
+  import type { Schemas } from '../lib/api'
+  import { age } from '../lib/words.svelte'
+  import { horizonDays } from '../lists/review/horizon'
+  import { number, t } from '../office/words'
+  import { to } from '../shell/route.svelte'
+  import Stat from '../ui/Stat.svelte'
+  import { formatCount } from './counts'
+  import { isTroubled, type Present, type Unit } from './units'
+
+  // present is undefined while it is not known, and for those who may not know it.
+  type Props = { status?: Schemas['ClusterStatus']; day?: Schemas['Today']; present?: Present[]; edges: Unit[]; knowsPosts: boolean }
+  let { status, day, present, edges, knowsPosts }: Props = $props()
+  const format = (n?: number): string => (n === undefined ? '–' : number(n))
+  const held = $derived(present?.filter((one) => one.isHeld))
+  const waiting = $derived(present?.filter((one) => !one.isHeld))
+  const troubled = $derived(edges.filter(isTroubled).length)
+  const decides = session.may('verdicts.decide')
+  const queueAddress = decides ? to('second') : undefined
+
+  function describeFirst(all: Present[] = []): string {
+    const [first] = [...all].sort((a, b) => a.since - b.since)
+    return first ? [first.post, age(session.nodeNow - first.since)].filter(Boolean).join(' · ') : ''
+  }
+
+  const stats = $derived([
+    session.may('statistics.exact') && {
+      label: t('stat.searches'), figure: day ? formatCount(day.all, 'searches') : '–', href: to('today', 'activity'),
+      note: day && t('stat.referrals', { n: formatCount(day.all, 'referrals') }),
+    },
+    decides && { label: t('stat.waiting'), figure: format(waiting?.length), note: describeFirst(waiting), href: queueAddress },
+    (decides || session.may('entries.write')) &&
+      { label: t('stat.held'), figure: format(held?.length), note: describeFirst(held), href: queueAddress },
+    knowsPosts && edges.length > 0 && {
+      label: t(session.may('cluster.manage') ? 'stat.posts' : 'stat.heard'), href: to('nodes', 'posts'),
+      figure: `${edges.filter((unit) => unit.tone === 'good').length} / ${edges.length}`,
+      note: troubled ? t('stat.troubled', { n: troubled }) : '', tone: 'danger' as const,
+    },
+    { label: t('stat.entries'), figure: format(status?.stamp.entries), href: session.may('entries.read') ? to('entries') : undefined },
+    session.may('entries.write') && !status?.home &&
+      { label: t('entries.due.review', { n: horizonDays }), figure: format(status?.deadlines?.review_due_soon), href: to('entries', 'due') },
+    session.may('incidents.read') && { label: t('stat.incidents'), figure: format(status && (status.incidents?.length ?? 0)), href: to('cases') },
+  ].filter((stat) => !!stat).slice(0, 4))
+</script>
+
+<div class="stats">{#each stats as stat (stat.label)}<Stat {...stat} />{/each}</div>

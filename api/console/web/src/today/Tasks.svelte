@@ -1,0 +1,20 @@
+<script lang="ts">
+  import StopRow from '../stop/Row.svelte'
+  import Row from '../ui/Row.svelte'
+  import Tag from '../ui/Tag.svelte'
+  import type { Task } from './task'
+
+  let { tasks }: { tasks: Task[] } = $props()
+</script>
+
+<ul class="rows">
+  {#each tasks as { record, ...task }, i (record?.id ?? i)}
+    {#if record}<li class="traveller"><div><StopRow of={record} />{#if task.title}<Tag tone="danger">{task.title}</Tag>{/if}</div></li>
+    {:else}<Row {...task} />{/if}
+  {/each}
+</ul>
+
+<style>
+  .rows > li.traveller > div { display: block; margin-inline: calc(-1 * var(--gap)); padding: 0; }
+  .rows > :global(li:first-child) { border-top: 0; }
+</style>
