@@ -14,13 +14,18 @@ const paintEarly: Plugin = {
   },
 }
 
-/** Makes a module of a guide's HTML, without its title. Links become text, since the console has no other page of the manual. */
+/**
+ * Makes a module of a guide's HTML, without its title. Links become text, since the console has no other page of the manual.
+ * A comment such as `<!-- screens: entries documents -->` below a heading names the screens that its part explains.
+ */
 const renderGuides: Plugin = {
   name: 'render-guides',
   transform(text, id) {
     if (!id.endsWith('.md')) return
     const markdown = new Marked({ renderer: { link({ tokens }) { return this.parser.parseInline(tokens) }, image: () => '' } })
-    return `export default ${JSON.stringify(markdown.parse(text.replace(/^# .*/, '')))}`
+    const html = markdown.parse(text.replace(/^# .*/, ''), { async: false })
+    const marked = html.replace(/<h2>(.*<\/h2>)\s*<!-- screens: (.*?) -->/g, '<h2 tabindex="-1" data-screens="$2">$1')
+    return `export default ${JSON.stringify(marked)}`
   },
 }
 

@@ -43,14 +43,14 @@ test('the office counts the entries by when they alert, lists those to complete,
   const { page, context, wrong } = await seated('fatou.sarr', { role: 'administrator', viewport: sizes.desktop })
   await page.getByRole('navigation').getByRole('link', { name: 'Personnes', exact: true }).click()
   const conditions = {
-    [wanted]: 'Sur ses papiers', 'Amadou DIOP': 'Après une question', 'Moussa FALL': '▲\u00a0Comme homonyme',
-    'Fatou NDIAYE': '▲\u00a0Comme homonyme',
+    [wanted]: 'Sur ses papiers', 'Amadou DIOP': 'Après une question', 'Moussa FALL': 'Comme homonyme',
+    'Fatou NDIAYE': 'Comme homonyme',
   }
   for (const [name, condition] of Object.entries(conditions)) {
     assert.equal((await page.getByRole('row', { name }).getByRole('cell').last().innerText()).trim(), condition, name)
   }
+  await page.getByRole('link', { name: '1 avis' }).click()
   await page.getByText('2 fiches du pays laissent passer la personne').waitFor()
-  await page.getByText('Quand les fiches donnent une piste').click()
   const counts = page.getByRole('row', { name: 'Fiches du pays' })
   await counts.waitFor()
   assert.deepEqual(await counts.getByRole('cell').allInnerTexts(), ['3', '1', '1', '1'])
@@ -62,7 +62,6 @@ test('the office counts the entries by when they alert, lists those to complete,
   await page.setViewportSize(sizes.desktop)
 
   await page.getByRole('link', { name: 'Voir les fiches à compléter' }).click()
-  await page.getByRole('link', { name: wanted }).waitFor({ state: 'detached' })
   await page.getByRole('link', { name: 'Fatou NDIAYE' }).waitFor()
   assert.deepEqual((await page.locator('.person a').allInnerTexts()).sort(), ['Fatou NDIAYE', 'Moussa FALL'])
   assert.equal(await page.getByLabel('À traiter').inputValue(), 'indistinct')

@@ -216,12 +216,13 @@ test('a frame rules nobody out until the officer has said that it shows the trav
 
 test('an owner keeps a picture without a face, and reads that it finds nobody', async () => {
   const { page, context, wrong } = await seated('picture.owner', { role: 'administrator' })
-  await page.evaluate((id) => (location.hash = `#/entries/${id}`), wantedEntry.id)
-  await page.locator('#faces').waitFor()
+  await page.evaluate((id) => (location.hash = `#/entries/${id}/identity`), wantedEntry.id)
+  const photos = page.getByRole('region', { name: 'Photos' })
+  await photos.waitFor()
   await page.getByLabel('Choisir une photo').setInputFiles({ name: 'page.png', mimeType: 'image/png', buffer: await page.screenshot() })
   await press(page, 'Ajouter cette photo à la fiche')
-  await page.locator('.faces').getByText('ne retrouve personne').waitFor()
-  await shot(page, 'face-picture', { element: page.locator('[aria-labelledby=faces]') })
+  await photos.locator('.faces').getByText('ne retrouve personne').waitFor()
+  await shot(page, 'face-picture', { element: photos })
   assert.deepEqual(wrong, [])
   await context.close()
 })

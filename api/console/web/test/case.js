@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
 import { accessible, shot } from './browser.js'
 import { portraits } from './cluster.js'
+import { findHappenings } from './person.js'
 import { ask } from './printed.js'
 import { laptop } from './sizes.js'
 import { chooseInMenu, findBanner, findRow, findStop, findVerdict, same } from './stop.js'
@@ -103,10 +104,10 @@ test('the keeper has one urgent task with both tickets, and sees the other face 
   assert.equal(await row.count(), 1)
   await look(keeper, 'twice-today')
   await row.click()
-  await keeper.locator('.met').getByRole('alert').getByText('Deux voyageurs sont retenus').waitFor()
-  assert.equal(await keeper.locator('.met li').count(), 2)
-  assert.match(await keeper.locator('.met li', { hasText: namesake.ticket }).innerText(), /Visage différent[^]*K51120374/)
-  assert.equal(await keeper.locator('.met a').count(), 0)
+  await keeper.getByRole('alert').getByText('Deux voyageurs sont retenus').waitFor()
+  assert.equal(await findHappenings(keeper).filter({ hasText: 'ticket' }).count(), 2)
+  assert.match(await findHappenings(keeper).filter({ hasText: namesake.ticket }).innerText(), /Visage différent[^]*K51120374/)
+  assert.equal(await findHappenings(keeper).getByRole('link').count(), 0)
   await look(keeper, 'twice-entry')
 
   await visit(keeper, `entries/due/${pictured.id}`)
@@ -126,7 +127,7 @@ test('the namesake is freed, and an auditor still finds his confirmation against
   await ask(office, `adjudications/${namesake.id}/follow-ups`, { measure: 'released' })
   await office.getByRole('heading', { name: 'Retenus · 1' }).waitFor()
   await visit(keeper, 'today')
-  await keeper.getByRole('link', { name: /WEXOLAR.*retirez ou gardez/ }).filter({ hasText: wanted.ticket }).waitFor()
+  await keeper.getByRole('link', { name: /WEXOLAR.*à clore ou à garder/ }).filter({ hasText: wanted.ticket }).waitFor()
   assert.equal(await keeper.getByRole('link', { name: /WEXOLAR/ }).count(), 1)
 
   await visit(auditor, 'second/decided')
@@ -251,9 +252,9 @@ test('passengers who did not come are closed from the manifest and at the second
   await findVerdict(office, /Ne s’est pas présenté[^]*Vous/).waitFor()
   for (const [i, { id }] of entries.entries()) {
     await visit(admin, `entries/${id}`)
-    await admin.locator('.met li', { hasText: records[i].stop.ticket }).getByText('Un passager ne s\'est pas présenté').waitFor()
+    await findHappenings(admin).filter({ hasText: records[i].stop.ticket }).getByText('Un passager ne s\'est pas présenté').waitFor()
   }
-  await admin.locator('.met li a').click()
+  await findHappenings(admin).getByRole('link').click()
   await admin.locator('.record .ticket', { hasText: records[1].stop.ticket }).waitFor()
 })
 
@@ -267,6 +268,7 @@ test('a hit on a reported document leads the keeper to that document', async () 
   await visit(keeper, 'entries')
   await visit(keeper, 'today')
   await keeper.getByRole('link', { name: /Document signalé.*Vu le/ }).click()
-  await keeper.locator('.met', { hasText: 'E55000031' }).locator('li', { hasText: stop.ticket }).waitFor()
+  await keeper.getByText('E55000031').first().waitFor()
+  await findHappenings(keeper).filter({ hasText: stop.ticket }).waitFor()
   await look(keeper, 'document')
 })

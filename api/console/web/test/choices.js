@@ -12,7 +12,7 @@ test('what a service would see is not shown below the name of another one', asyn
   const { page, context, wrong } = await admin('Personnes')
   const seenBy = (service) => (u) => u.pathname === `/v1/services/${service}/entries/${id}`
   const go = await held(page, seenBy('Port'))
-  await page.evaluate((at) => (location.hash = at), `#/entries/${id}`)
+  await page.evaluate((at) => (location.hash = at), `#/entries/${id}/sharing`)
   const viewer = page.getByRole('region', { name: 'Ce que d’autres en verraient' }).getByLabel('Qui')
   const first = asks(page, seenBy('Port'))
   await viewer.selectOption('/Port')

@@ -173,6 +173,7 @@ test('an escape calls for a review, and for a new entry', async () => {
   await admin.getByRole('link', { name: /WEXOLAR.*SPÉCIMEN/ }).first().waitFor()
   const { list_again } = await (await ask(admin, 'stops')).json()
   assert.ok(list_again.some((stop) => stop.escaped))
+  await admin.getByRole('link', { name: 'Par poste' }).click()
   await admin.getByText(/Spécimens, comptés à part.: 2/).waitFor()
   const { rows } = await cluster.vigie('statistics', '--exact')
   assert.deepEqual([rows.at(-1).confirmed, rows.at(-1).specimens], [0, 2])

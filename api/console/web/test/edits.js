@@ -54,7 +54,7 @@ test('a half-edited entry outlasts another form, and a reload asks first', async
   await first.evaluate(() => location.reload())
   await asked
   await visit(first, at)
-  await first.getByRole('heading', { name: 'Modifier la fiche' }).waitFor()
+  await first.getByRole('form', { name: 'Modifier la fiche' }).waitFor()
   assert.equal(await first.getByLabel('Père').inputValue(), 'Alpha')
   await press(first, 'Annuler')
   assert.ok(!(await wouldWarn(first)))

@@ -4,6 +4,8 @@ import { test } from 'node:test'
 import './imports.js'
 import { acceptCosts } from './costs.js'
 import { admin, describe, pictures, press } from './officeseat.js'
+import { findChanges } from './person.js'
+import { openTab } from './stop.js'
 import { fr, held, password, world } from './world.js'
 
 test('an entry that comes late does not take the place of the one that is changed', async () => {
@@ -57,7 +59,7 @@ test('a new entry that is half typed is still there when another one was changed
   await page.getByRole('link', { name: 'Nouvelle fiche' }).click()
   await describe(page, 'Moussa Xamitié')
   await page.evaluate((at) => (location.hash = at), `#/entries/${other.id}%2Fedit`)
-  await page.getByRole('heading', { name: 'Modifier la fiche' }).waitFor()
+  await page.getByRole('form', { name: 'Modifier la fiche' }).waitFor()
   const name = page.getByLabel('Nom complet')
   await name.waitFor()
   assert.equal(await name.inputValue(), 'Sékou Xilwa')
@@ -118,8 +120,9 @@ test('parents, warnings and contact are typed, shown, kept by another change, an
   await page.getByRole('link', { name: 'Modifier', exact: true }).click()
   await page.getByLabel('Risque de fuite').check()
   await press(page, 'Enregistrer')
-  await page.getByText('Historique : qui a changé quoi', { exact: true }).click()
-  await page.locator('ol.changes').getByText('Risque de fuite').waitFor()
+  await page.getByRole('heading', { name: 'Ce que dit la fiche' }).waitFor()
+  await openTab(page, 'Modifications')
+  await findChanges(page).getByText('Risque de fuite').waitFor()
   const { id } = (await world.cluster.vigie('entry', 'list')).items.find((e) => e.names[0]?.full === 'Lansana XOUMAH')
   const { parents, warnings, contact } = await world.cluster.vigie('entry', 'get', id)
   assert.deepEqual(parents, { father: 'Sékou', mother: 'Mabinty BANGOURA' })

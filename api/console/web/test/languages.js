@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { accessible, shot, sizes, tablet } from './browser.js'
 import * as catalogue from './catalogue.js'
+import { findStatus } from './person.js'
 import { en, enter, fr, pt, wanted, world } from './world.js'
 
 const languages = { fr: ['fr-SN', fr, catalogue.fr], en: ['en-GM', en, catalogue.en], pt: ['pt-GW', pt, catalogue.pt] }
@@ -57,7 +58,7 @@ for (const lang of ['en', 'pt']) {
     await press('edit.create')
     await page.getByRole('heading', { name }).waitFor()
     await press('entry.activate')
-    await page.locator('.tag.active').waitFor()
+    await findStatus(page, w['status.active']).waitFor()
     await done('administrator')
   })
 }

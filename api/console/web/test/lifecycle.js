@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
 import { accessible, fits, shot, sizes } from './browser.js'
 import { portraits } from './cluster.js'
+import { act, findStatus } from './person.js'
 import { findRow, findStop, findVerdict, openTab, same } from './stop.js'
 import { makeZone, scan } from './wedge.js'
 import { seated, world } from './world.js'
@@ -120,8 +121,8 @@ test('a scan leads to an arrest, the entry ends as executed, and the corrected t
   await desk.goto(world.url)
 
   await visit(owner, 'today')
-  await owner.getByRole('link', { name: /Drazkovel.*retirez ou gardez/ }).click()
-  await press(owner, 'Retirer')
+  await owner.getByRole('link', { name: /Drazkovel.*à clore ou à garder/ }).click()
+  await press(owner, /^Clore le mandat/)
   await dialog.getByText(/Une personne est retenue.*Rosso.*Interpellation/).waitFor()
   await press(dialog, 'Retirer')
   await dialog.getByText('Choisissez comment').waitFor()
@@ -136,7 +137,7 @@ test('a scan leads to an arrest, the entry ends as executed, and the corrected t
   await inspect(desk, 'hand-over-officer')
   await inspect(office, 'hand-over')
   await openEntry(person)
-  await owner.getByText('Personne interpellée.', { exact: true }).waitFor()
+  await owner.getByRole('heading', { name: 'SPECIMEN · Personne interpellée' }).waitFor()
 
   await office.evaluate(() => void (window.print = () => (globalThis.hasPrinted = true)))
   await press(office, 'Remettre à une autorité')
@@ -215,10 +216,10 @@ test('a suspension shows who is held, and the post must call the owner before an
   await visit(office, `second/${await arrest(person)}`)
   await openEntry(person)
   await owner.route('**/v1/stops?*', (route) => route.abort(), { times: 1 })
-  await press(owner, 'Retirer')
+  await act(owner, 'Retirer')
   await dialog.getByText('Impossible de savoir si quelqu’un est retenu').waitFor()
   await press(dialog, 'Annuler')
-  await press(owner, 'Suspendre')
+  await act(owner, 'Suspendre')
   await dialog.getByText('Une personne est retenue').waitFor()
   await owner.getByLabel('Pourquoi la suspendre').fill('Vérification du mandat')
   await press(dialog, 'Suspendre')
@@ -245,7 +246,7 @@ test('a duplicate is merged with its referral, and so is a draft from its check'
   const twice = await listPerson('Zuvakor Malik', { action: 'refuse' })
   const id = await giveVerdict(twice)
   await openEntry(twice)
-  await press(owner, 'Retirer')
+  await act(owner, 'Retirer')
   await dialog.getByText('Un voyageur attend').waitFor()
   await press(dialog, /^Doublon/)
   await press(dialog, /^Zuvakor Malick/)
@@ -274,13 +275,14 @@ test('a duplicate is merged with its referral, and so is a draft from its check'
   await dialog.getByLabel('Motif').fill('Déjà inscrit')
   await press(dialog, 'Fusionner')
   await owner.getByRole('heading', { name: stays.full, level: 1 }).waitFor()
+  await openTab(owner, 'Identité et photos')
   await owner.getByText('Brigade de Podor').waitFor()
 })
 
 test('two cases are linked instead of merged, and a wrong link is removed', async () => {
   await listPerson('Wexolar Samba', { case_reference: 'Dakar 12' })
   await openEntry(await listPerson('Wexolar Sambe', { case_reference: 'Kolda 7' }))
-  await press(owner, 'Fusionner')
+  await act(owner, 'Fusionner')
   await press(dialog, /^Wexolar Samba/)
   await dialog.getByRole('table').waitFor()
   await dialog.getByLabel('Motif').fill('Mêmes empreintes')
@@ -289,7 +291,7 @@ test('two cases are linked instead of merged, and a wrong link is removed', asyn
   await press(dialog, 'Lier à une fiche')
   await owner.getByRole('link', { name: 'Dakar 12' }).waitFor()
   await inspect(owner, 'warrants')
-  await press(owner, 'Défaire le lien')
+  await act(owner, 'Défaire le lien')
   await dialog.getByLabel('Motif').fill('Son frère')
   await press(dialog, 'Défaire le lien')
   await owner.getByRole('link', { name: 'Dakar 12' }).waitFor({ state: 'detached' })
@@ -307,7 +309,8 @@ test('a listed document is not cleared, and the owner sees and revokes a clearan
   await press(office, 'Enregistrer')
   await office.getByText('1 document connu').waitFor()
   await visit(owner, 'today')
-  await owner.getByRole('link', { name: 'Sur la fiche de Yxtambel' }).click()
+  await openTab(owner, 'Contrôles récents')
+  await owner.getByRole('link', { name: /Yxtambel.*mis hors de cause/ }).click()
   await owner.getByText('Retenu pour son seul nom').waitFor()
   await inspect(owner, 'clearances')
   await press(owner, 'Révoquer')
@@ -346,12 +349,12 @@ test('the review queue takes at most three taps an entry, and an assessment of e
   await owner.getByRole('link', { name: 'Revue des fiches' }).click()
   await owner.evaluate(() => addEventListener('pointerdown', () => globalThis.taps++))
   const assessment = owner.getByLabel('Votre appréciation')
-  async function countTaps(name, act) {
+  async function countTaps(name, decide) {
     const heading = owner.getByRole('heading', { name })
     await heading.waitFor()
     assert.equal(await assessment.inputValue(), '')
     await owner.evaluate(() => (globalThis.taps = 0))
-    await act(name)
+    await decide(name)
     await heading.waitFor({ state: 'detached' })
     return owner.evaluate(() => globalThis.taps)
   }
@@ -380,7 +383,7 @@ test('the review queue takes at most three taps an entry, and an assessment of e
   assert.ok(kept.review_by > inDays(360) && kept.expires_at > kept.review_by)
   assert.equal((await call(owner, `entries/${ended.id}`)).end_kind, 'lifted')
   await owner.reload()
-  await owner.getByRole('heading', { name: 'Revue des fiches 1 / 1' }).waitFor()
+  await owner.getByText('1 / 1').waitFor()
 })
 
 test('the owner corrects an ending, and lists the wanted person again after the wrong one was arrested', async () => {
@@ -389,7 +392,7 @@ test('the owner corrects an ending, and lists the wanted person again after the 
   await call(owner, `entries/${person.id}/withdraw`, { reason: 'Dossier clos' })
   await visit(owner, 'today')
   await owner.getByRole('link', { name: /Kvorrambe.*attend votre réponse.*ticket \d/ }).click()
-  await press(owner, 'Rectifier la fin')
+  await act(owner, 'Rectifier la fin')
   await dialog.getByText('Une personne est retenue').waitFor()
   await press(dialog, /^Personne interpellée/)
   await owner.keyboard.type('Mandat exécuté')
@@ -402,7 +405,7 @@ test('the owner corrects an ending, and lists the wanted person again after the 
   await dialog.getByLabel('Motif').fill('Le détenu était un autre')
   await inspect(owner, 'relist')
   await press(dialog, 'Réinscrire')
-  await owner.getByRole('button', { name: 'Suspendre' }).waitFor()
+  await findStatus(owner, 'Active').waitFor()
   const [ended, listed] = await Promise.all([person.id, owner.url().split('/').at(-1)].map((one) => call(owner, `entries/${one}`)))
   assert.equal(listed.status, 'active')
   assert.deepEqual(listed.faces?.map((face) => face.id), ended.faces?.map((face) => face.id))
@@ -413,6 +416,6 @@ test('an ending names the partners that would not learn its kind', async () => {
   const serve = (url, items) => owner.route(url, (route) => route.fulfill({ json: { items }, headers: { 'Cache-Control': 'no-store' } }))
   await serve('**/holders?*', ['MLI', 'GMB'].map((partner) => ({ partner, state: 'holds' })))
   await serve('**/v1/partners?*', [{ country: 'MLI', sending: { body_version: 4 } }, { country: 'GMB', sending: { body_version: 3 } }])
-  await press(owner, 'Retirer')
-  assert.match(await dialog.getByText('téléphonez d’abord').innerText(), /^▲ Gambie.:/)
+  await act(owner, 'Retirer')
+  assert.match(await dialog.getByText('téléphonez d’abord').innerText(), /^Gambie.:/)
 })

@@ -4,13 +4,14 @@ import { test } from 'node:test'
 import { acceptCosts } from './costs.js'
 import { accessible, shot } from './browser.js'
 import { admin, press } from './officeseat.js'
+import { act } from './person.js'
 import { world } from './world.js'
 
 test('a set of entries is changed after a preview, and the change is undone', async () => {
   const { id } = await world.cluster.entry({ names: [{ kind: 'primary', full: 'Specimen WXLOT' }], case_reference: 'LOT-1' })
   const countries = async () => (await world.cluster.vigie('entry', 'get', id)).releasable_to ?? []
   const { page, context, wrong } = await admin('Personnes')
-  await page.getByRole('link', { name: 'Modifier plusieurs fiches' }).click()
+  await act(page, 'Modifier plusieurs fiches')
   await page.getByLabel('Référence de l’affaire commençant par').fill('LOT-')
   await page.getByLabel('Pays à ajouter').fill('Gambie')
   await page.getByLabel('Motif').fill('Accord du 12 novembre')

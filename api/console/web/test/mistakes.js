@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
 import { accessible, shot } from './browser.js'
+import { act, findTasks } from './person.js'
 import { phone } from './sizes.js'
 import { chooseInMenu, findStop } from './stop.js'
 import { seated, world } from './world.js'
@@ -55,7 +56,7 @@ test('an officer’s dissent stays with the second line', async () => {
 
 test('the keeper finds the arrest in Today', async () => {
   await visit(keeper, 'today')
-  await keeper.locator('.tasks').getByText('Samba WEXOLAR').waitFor()
+  await findTasks(keeper).getByText('Samba WEXOLAR').waitFor()
   await accessible(keeper)
   await shot(keeper, 'mistakes-keeper')
 })
@@ -98,14 +99,14 @@ test('a wrong attachment is set aside, and a dismissal against a confirmation is
   await see(office, 'un autre superviseur doit la contrôler')
   assert.equal(await office.getByRole('button', { name: 'Approuver pour ces raisons' }).count(), 0)
   await visit(admin, 'today')
-  await admin.getByText('Décision contre un collègue').click()
+  await findTasks(admin).getByText('Décision à contrôler').click()
   await press(admin, 'Approuver pour ces raisons')
   await admin.getByText('un autre superviseur doit la contrôler').waitFor({ state: 'detached' })
 })
 
 test('a link between two births asks first, and a merge is undone', async () => {
   await visit(admin, `entries/${cousin.id}`)
-  await press(admin, /^Lier/)
+  await act(admin, 'Lier')
   const dialog = admin.getByRole('dialog')
   await dialog.locator('.search input').fill('Samba WEXOLAR')
   await dialog.locator('.search button').click()
@@ -121,7 +122,7 @@ test('a link between two births asks first, and a merge is undone', async () => 
 
   await ask(admin, `entries/${smuggler.id}/merge`, { into: cousin.id, reason: 'pris pour un seul homme' })
   await visit(admin, `entries/${smuggler.id}`)
-  await press(admin, 'Annuler la fusion')
+  await act(admin, 'Annuler la fusion')
   await dialog.getByLabel('Motif').fill('ce sont deux cousins')
   await press(dialog, 'Annuler la fusion')
   await see(admin, 'La fusion est annulée')

@@ -16,7 +16,7 @@ test('a phone that is added to an entry is found, identifies nobody, and can be 
     await office.page.getByRole('heading', { name: 'Ce que dit la fiche' }).waitFor()
   }
   await edit()
-  await press(office.page, '+ Embarcation, véhicule ou téléphone')
+  await press(office.page, 'Embarcation, véhicule ou téléphone')
   await office.page.getByLabel('Type d’objet').selectOption('phone')
   await save('70 000 12 34')
   await office.page.getByText('70 000 12 34').first().waitFor()

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { admin, describe, pictures, press } from './officeseat.js'
+import { act, openList } from './person.js'
 import { world } from './world.js'
 
 await world.cluster.ensureSecondNode()
@@ -17,14 +18,14 @@ test('a post that is cut off shows its own copy, keeps a new entry to itself, an
     await page.getByLabel('Naissance', { exact: true }).fill('vers 1980')
     await press(page, 'Chercher à ce poste seul')
     await page.getByRole('row', { name: /Boubacar TRAORÉ/ }).waitFor()
-    await page.getByRole('link', { name: '← Fiches' }).click()
+    await openList(page)
     await page.getByText('voici sa propre copie').waitFor()
     await pictures(page, 'cut')
   } finally {
     await world.cluster.run(1)
   }
   await page.getByText('Connecté').waitFor()
-  await page.getByRole('link', { name: 'Fiches provisoires' }).click()
+  await act(page, 'Fiches provisoires')
   await pictures(page, 'provisional')
   await press(page, 'Accepter Boubacar TRAORÉ')
   await press(page, 'Accepter')

@@ -43,7 +43,7 @@ test('one box finds a ticket, a name, a case and a post', { skip: missing && `mi
 
   await ask('Kidira')
   await choose('Poste kidira')
-  await page.getByRole('heading', { name: 'Serveurs', level: 1 }).waitFor()
+  await page.getByRole('heading', { name: 'kidira', level: 1 }).waitFor()
 
   await ask('wexolar modou')
   await results.getByRole('button', { name: /dans les fiches/ }).waitFor()

@@ -2,14 +2,15 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { accessible, fits, shot, sizes } from './browser.js'
 import { en, fr, pt } from './catalogue.js'
+import { findTasks } from './person.js'
 import { seated, until, wanted, wantedEntry, world } from './world.js'
 
 const officer = await seated('jour.agent')
 const { page, wrong } = await seated('jour.chef', { role: 'supervisor', viewport: sizes.desktop })
-const findPanel = (key, on = page) => on.getByRole('region', { name: fr[key], exact: true })
+const findCountry = (on = page) => on.getByRole('region', { name: 'Le pays' })
 const open = (name) => page.getByRole('navigation').getByRole('link', { name }).click()
 const refresh = () => page.getByRole('button', { name: 'Actualiser' }).click()
-const readTiles = async () => (await page.locator('.tiles strong').allInnerTexts()).map((text) => text.replace(/\s/g, ''))
+const readTotals = async () => (await page.getByRole('heading', { level: 2 }).allInnerTexts()).map((text) => text.replace(/.*·|\s/g, ''))
 
 async function post(as, path, data) {
   const answer = await as.request.post(world.url + path, { data, headers: { Origin: world.url } })
@@ -34,17 +35,20 @@ test('a supervisor opens on the day’s exact figures, who waits and what needs 
   await search('Quirinella Wxowatch')
 
   await page.goto(world.url)
-  await page.getByRole('row', { name: 'Rosso 5 4 3 2' }).waitFor()
-  assert.deepEqual(await readTiles(), ['5', '4', '3', '2'])
-  await findPanel('today.attention').getByRole('link', { name: fr['today.attention.skipped'] }).waitFor()
-  const cards = findPanel('today.waiting').getByRole('link')
-  assert.deepEqual(await cards.evaluateAll((all) => all.map((card) => card.dataset.group)), ['held_twice', 'held_twice', 'waiting'])
-  const link = cards.last()
+  await page.getByRole('link', { name: /Contrôles, 24 h 5 3 en 2e ligne/ }).waitFor()
+  await findCountry().getByText(/2 retenus.*1 en attente/).waitFor()
+  const cards = findTasks(page).getByRole('link')
+  await cards.filter({ hasText: fr['attention.skipped'] }).waitFor()
+  assert.deepEqual(await cards.evaluateAll((all) => all.map((card) => card.dataset.group)), ['held_twice', 'held_twice', 'waiting', 'review'])
+  const link = cards.nth(2)
   assert.equal(await link.getAttribute('href'), `#/second/${waiting.id}`)
   assert.match(await link.innerText(), /Rosso · \d+.min/)
-  await findPanel('today.backup').getByText('vigie backup').waitFor()
   await accessible(page, 'today')
   await shot(page, 'today-supervisor', { fullPage: true })
+  await page.getByRole('link', { name: 'Par poste' }).click()
+  await page.getByRole('row', { name: 'Rosso 5 4 3 2' }).waitFor()
+  assert.deepEqual(await readTotals(), ['5', '4', '3', '2'])
+  await accessible(page, 'the day by post')
 })
 
 test('an administrator sees a key that ends, and confirms the date of a clock in doubt with one tap', async () => {
@@ -57,7 +61,8 @@ test('an administrator sees a key that ends, and confirms the date of a clock in
   await admin.route('**/v1/me', (route) => route.fulfill({ json: { ...me, stamp: { ...me.stamp, clock_doubt: doubt } } }))
   await admin.route('**/v1/clock', (route) => route.fulfill({ json: { entries_ending: 3, clock_doubt: doubt } }))
   await admin.goto(world.url)
-  await findPanel('today.calendar', admin).getByText(/"borne" expire le/).waitFor()
+  await findTasks(admin).getByText(/"borne" expire le/).waitFor()
+  await findTasks(admin).getByText('vigie backup').waitFor()
   const question = admin.getByRole('region', { name: /samedi 14 mars 2099/ })
   assert.match(await question.innerText(), /3 fiches prendront fin[^]*Cet appareil indique/)
   await admin.getByText(/est douteuse/).waitFor()
@@ -87,15 +92,15 @@ test('two hits read 2 in a supervisor’s figures, and never 0 when rounded', as
 test('a part that cannot be loaded says so, and the others stay', async () => {
   await page.route('**/v1/cluster', (route) => route.abort())
   await open('Aujourd’hui')
-  await findPanel('today.backup').getByText('Chargement impossible').waitFor()
-  await page.getByRole('row', { name: 'Rosso 5 4 3 2' }).waitFor()
-  await page.route('**/v1/today', (route) => route.abort())
-  await refresh()
-  await findPanel('today.figures').getByText(/Actualisation impossible.*date du \d/).waitFor()
+  await page.getByText(/Actualisation impossible.*date du \d/).waitFor()
+  await page.getByRole('link', { name: /Contrôles, 24 h 5/ }).waitFor()
+  await page.reload()
+  await page.getByText('Chargement impossible').waitFor()
+  await page.getByRole('link', { name: /Contrôles, 24 h 5/ }).waitFor()
   await page.unrouteAll()
 })
 
-test('an administrator has five sections and links to the remedies, where a supervisor is told whom to ask', async () => {
+test('an administrator has four sections and links to the remedies, where a supervisor is told whom to ask', async () => {
   const { page: admin, context } = await seated('jour.admin', { role: 'administrator', viewport: sizes.desktop })
   // These states take days to arise, so they are put into the node's answer.
   const status = await world.cluster.vigie('status')
@@ -106,19 +111,19 @@ test('an administrator has five sections and links to the remedies, where a supe
   const headers = { 'Cache-Control': 'no-store' }
   for (const one of [admin, page]) await one.route('**/v1/cluster', (route) => route.fulfill({ json, headers }))
   await refresh()
-  await findPanel('today.links').getByText(/Gambie.*3 jours.*administrateur/).waitFor()
-  assert.equal(await findPanel('today.links').getByRole('link').count(), 0)
+  await findTasks(page).getByText(/Gambie.*3 jours.*administrateur/).waitFor()
+  assert.equal(await page.getByRole('link', { name: /Gambie/ }).count(), 0)
   await page.unrouteAll()
 
   await admin.goto(world.url)
-  const findTarget = (name) => admin.getByRole('link', { name }).getAttribute('href')
-  assert.equal(await findTarget('Gambie'), '#/partners')
+  const findTarget = (name) => findTasks(admin).getByRole('link', { name }).getAttribute('href')
+  assert.equal(await findTarget('Gambie'), '#/partners/GMB')
   assert.equal(await findTarget('1 fiche ne peut pas donner de piste'), '#/entries/indistinct')
   await admin.getByRole('link', { name: '2 fiches à revoir' }).click()
   await admin.getByRole('heading', { name: fr['due.title'] }).waitFor()
   await admin.goBack()
-  await findPanel('today.links', admin).waitFor()
-  assert.equal(await admin.getByRole('navigation').getByRole('group').count(), 5)
+  await findCountry(admin).waitFor()
+  assert.equal(await admin.getByRole('navigation').getByRole('group').count(), 4)
   assert.equal(await officer.page.getByRole('navigation').getByRole('group').count(), 0)
   const [sidebar, main] = [await admin.getByRole('navigation').boundingBox(), await admin.getByRole('main').boundingBox()]
   assert.deepEqual([main.x, main.x + main.width], [sidebar.width, sizes.desktop.width])
@@ -141,14 +146,16 @@ test('a node that is cut off is named, and what it may hold is not shown as 0', 
   await world.cluster.stop(1)
   await until(async () => {
     await refresh()
-    return findPanel('today.links').getByRole('link', { name: 'dakar-1 ne répond pas' }).count()
+    return findTasks(page).getByRole('link', { name: 'dakar-1 ne répond pas' }).count()
   }, 'the silent node is not named')
-  await findPanel('today.figures').getByText(/dakar-1.*sans réponse/).waitFor()
-  assert.deepEqual(await readTiles(), ['≥5', '≥4', '≥3', '≥2'])
+  await page.getByRole('banner').getByRole('link', { name: /serveurs? en difficulté/ }).waitFor()
+  await accessible(page, 'today, cut off')
+  await page.getByRole('link', { name: 'Par poste' }).click()
+  await page.getByText(/dakar-1.*sans réponse/).waitFor()
+  assert.deepEqual(await readTotals(), ['≥5', '≥4', '≥3', '≥2'])
   await page.emulateMedia({ colorScheme: 'dark' })
   await shot(page, 'today-cut-off', { fullPage: true })
-  await page.getByText('Heure par heure').click()
   assert.deepEqual(await page.getByRole('row').last().getByRole('cell').allInnerTexts(), Array(4).fill('inconnu'))
-  await accessible(page, 'today, cut off')
+  await accessible(page, 'the day by post, cut off')
   assert.deepEqual(wrong, [])
 })

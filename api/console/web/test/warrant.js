@@ -4,6 +4,7 @@ import { resolve } from 'node:path'
 import { after, test } from 'node:test'
 import { accessible, shot } from './browser.js'
 import { importSource } from './catalogue.js'
+import { findStatus } from './person.js'
 import { laptop, phone } from './sizes.js'
 import { seated, world } from './world.js'
 
@@ -57,7 +58,7 @@ test('a fault opens its fold, and saving runs the check on a draft that alerts n
   await findButton('Activer la fiche').click({ trial: true })
   await inspectSizes('warrant-check')
   await findButton('Activer la fiche').click()
-  await page.locator('.tag.active').waitFor()
+  await findStatus(page, 'Active').waitFor()
   assert.equal(await inactive.count(), 0)
 })
 
@@ -75,7 +76,7 @@ test('the check offers to link a second warrant', async () => {
   await findButton('Activer la fiche').waitFor()
   assert.equal(await findButton('Même personne, autre affaire').count(), 0)
   await findButton('Activer la fiche').click()
-  await page.locator('.tag.active').waitFor()
+  await findStatus(page, 'Active').waitFor()
 })
 
 test('a suspended entry alerts nobody, and an empty reason does not skip its check', async () => {

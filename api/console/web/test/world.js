@@ -54,15 +54,15 @@ export const en = {
 export const pt = { title: 'Iniciar sessão', login: 'Identificador', password: 'Palavra-passe', signin: 'Entrar', next: 'Nova palavra-passe', again: 'A nova, outra vez', save: 'Guardar', form: 'Viajante',
   open: 'Fotografar', take: 'Tirar a foto', search: 'Procurar', lead: /pistas? a verificar/, notice: /não é uma identificação/ }
 
-/** Waits for the first screen. Whoever starts on Today is taken on to the search form, where most tests begin. */
+/** Waits for the first screen. Whoever starts on Today is taken on to the search form, the list or the log, where most tests begin. */
 async function reachForm(page, words) {
-  const form = page.getByRole('heading', { name: words.form })
+  const form = page.getByRole('heading', { name: words.form, level: 1 })
   const today = page.locator('nav a[href="#/today"][aria-current]')
-  const office = page.locator('nav a:is([href="#/entries"], [href="#/log"])[aria-current]')
-  await form.or(today).or(office).first().waitFor()
-  if (await office.count()) return // Keepers and auditors have no desk.
-  if (await today.count()) await page.evaluate(() => location.replace('#/search'))
-  await form.waitFor()
+  await form.or(today).first().waitFor()
+  if (!(await today.count())) return
+  const address = await page.locator('nav a:is([href="#/search"], [href="#/entries"], [href="#/log"])').first().getAttribute('href')
+  await page.evaluate((address) => location.replace(address), address)
+  await (address === '#/search' ? form : page.locator(`nav a[href="${address}"][aria-current]`)).waitFor()
 }
 
 /** Signs in. Who is new gets an account, and chooses the password that all have. */

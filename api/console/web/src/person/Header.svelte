@@ -33,7 +33,7 @@
   const partners = $derived((wanted.holders.value ?? []).flatMap(({ items }) => items.filter((holder) => holder.state === 'holds')))
 </script>
 
-<header>
+<header class="person">
   <span class="likeness">
     {#if photo && photo !== missingPhoto}<img src="{photo}?consistency=local" alt="" onerror={() => (missingPhoto = photo)} />
     {:else}<Icon of={UserRound} />{/if}
@@ -50,6 +50,7 @@
       {#each new Set(current.flatMap((e) => e.warnings ?? [])) as danger (danger)}
         <Tag tone="danger" icon={TriangleAlert}>{t(`entry.warning.${danger}`)}</Tag>
       {/each}
+      {#each new Set(current.flatMap((e) => e.caveats ?? [])) as caveat (caveat)}<Tag tone="warn"><bdi>{caveat}</bdi></Tag>{/each}
       {#if entry.minor}<Tag tone="warn">{t('entry.minor')}</Tag>{/if}
       {#if entry.specimen}<Tag tone="plain">{t('card.specimen')}</Tag>{/if}
       {#if isForeign(entry)}<Tag>{t('entry.origin', { owner: `${country(entry.origin.country)}, ${entry.origin.authority}` })}</Tag>{/if}

@@ -1,5 +1,6 @@
 <!-- A wanted person's page. The address names one of his warrants, which the tabs and the acts are about. -->
 <script lang="ts">
+  import Facts from './Facts.svelte'
   import { untrack } from 'svelte'
   import { session } from '../account/session.svelte'
   import type { Schemas } from '../lib/api'
@@ -48,10 +49,8 @@
 {#snippet overview(e: Schemas['Entry'])}
   <div class="beside-main">
     <div>
-      {#if mayChange(e) && awaitsActivation(e) && acts}
-        {#key e.revision}<Impact bind:this={check} entry={e} {acts} reread={() => wanted.look()} />{/key}
-      {/if}
-      {#if session.may('cases.read') && e.status !== 'draft'}<Timeline story={wanted.story} warrants={wanted.warrants} />{/if}
+      {#if session.may('cases.read') && e.status !== 'draft'}<Timeline story={wanted.story} warrants={wanted.warrants} />
+      {:else}<Card title={t('entry.said')}><Facts of={e} /></Card>{/if}
     </div>
     <div>
       <Card title={t('person.warrants')}><Warrants {wanted} /></Card>
@@ -67,6 +66,9 @@
     {#if acts}<Task {wanted} entry={e} {acts} />{/if}
     {#each warnings(e.id).filter(isUnsaid) as one, i (i)}<Warning of={one} />{/each}
     <PostsToCall entry={id} />
+    {#if mayChange(e) && awaitsActivation(e) && !isEditing && acts}
+      {#key e.revision}<Impact bind:this={check} entry={e} {acts} reread={() => wanted.look()} />{/key}
+    {/if}
     <PageTabs label={t('entry.title')} tabs={listTabs(e)} asked={isEditing ? 'identity' : tab} address={(key) => findAddress(id, key)}>
       {#snippet children(shown)}
         {#if shown && wanted.warrants.length > 1}

@@ -49,6 +49,7 @@
 <style>
   .task :global(.outcome > div) { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap); }
   .task :global(.outcome > div > div) { flex: 1 1 18rem; overflow-wrap: anywhere; }
+  .task :global(.outcome) { margin-bottom: var(--gap); }
   .task h2 { font-size: var(--text-heading); }
   .task :is(button, .button) { margin: 0; }
   .task .quiet { color: inherit; text-decoration: underline; }

@@ -1,17 +1,32 @@
-<!-- The manual's guide for the reader's role. The node serves it, so it needs no link. -->
+<!-- The manual's guide to a screen. The node serves it, so it needs no link. -->
 <script lang="ts">
   import { session } from '../account/session.svelte'
   import { type Lang, lang, t } from '../lib/words.svelte'
 
-  const pages = import.meta.glob<string>('../../../../../docs/guide/{officer,lists,oversight,fr/a*,pt/*}.md', { import: 'default' })
-  type Guide = Partial<Record<Lang, string>>
-  const border: Guide = { fr: 'fr/agent', en: 'officer', pt: 'pt/agente' }
-  const office: Guide = { fr: 'fr/administrateur', en: 'lists' }
-  const byRole: Record<string, Guide> = { administrator: office, keeper: office, auditor: { fr: 'fr/auditeur', en: 'oversight' } }
+  // id is the address of the screen from which the reader came.
+  let { id }: { id: string } = $props()
+  const pages = import.meta.glob<string>('../../../../../docs/guide/{officer,fr/agent,pt/agente,console/*}.md', { import: 'default' })
+  const border: Record<Lang, string> = { fr: 'fr/agent', en: 'officer', pt: 'pt/agente' }
+  const screensByGuide = {
+    border: ['search', 'shift', 'second', 'reports', 'manifest', 'objects'],
+    keeper: ['entries', 'documents', 'imports'],
+    administrator: ['nodes', 'partners', 'accounts'],
+    auditor: ['log', 'cases', 'figures'],
+  }
+  /** The guide that explains the screen. Each role's own guide explains its Today. */
+  const guide = $derived(Object.entries(screensByGuide).find(([, screens]) => screens.includes(id))?.[0] ?? session.me?.role ?? '')
+  const file = $derived(guide in screensByGuide && guide !== 'border' ? `console/${guide}.${lang()}` : border[lang()])
+  const html = $derived(pages[`../../../../../docs/guide/${file}.md`]!())
 
-  const guide = $derived(byRole[session.me?.role ?? ''] ?? border)
-  const language = $derived(guide[lang()] ? lang() : 'fr')
-  const html = $derived(pages[`../../../../../docs/guide/${guide[language]}.md`]!())
+  function showPart(article: HTMLElement): () => void {
+    // The frame first puts the focus on the page's heading.
+    const frame = requestAnimationFrame(() => {
+      const part = article.querySelector<HTMLElement>(`[data-screens~="${CSS.escape(id)}"]`)
+      part?.focus({ preventScroll: true })
+      part?.scrollIntoView()
+    })
+    return () => cancelAnimationFrame(frame)
+  }
 </script>
 
 <main id="content" class="wide">
@@ -19,19 +34,21 @@
   {#await html}
     <p role="status">{t('app.starting')}</p>
   {:then html}
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <!-- eslint-disable-next-line svelte/no-at-html-tags -- The build makes it from the project's own manual. -->
-    <article lang={language}>{@html html}</article>
+    <article class="card" tabindex="0" {@attach showPart}>{@html html}</article>
   {:catch}
     <p class="problem" role="alert">{t('nav.failed')}</p>
   {/await}
 </main>
 
 <style>
-  article { max-width: 48rem; overflow-wrap: anywhere; }
+  article { max-width: 52rem; padding: 0 1.2rem 1rem; overflow-wrap: anywhere; }
+  @media screen and (min-width: 60rem) { article { max-height: calc(100vh - var(--header-height) - 6rem); overflow-y: auto; } }
   article :global {
-    pre { white-space: pre-wrap; }
+    h2:is(h2) { margin: 1.2rem 0 .4rem; }
     ol, ul { padding-inline-start: 1.4rem; }
     table { width: 100%; border-collapse: collapse; table-layout: fixed; font-size: .9rem; }
-    th, td { padding: .3rem; border-bottom: 1px solid var(--line); text-align: start; vertical-align: top; }
+    th, td { padding: .3rem; border-bottom: 1px solid var(--rule); text-align: start; vertical-align: top; }
   }
 </style>

@@ -45,6 +45,7 @@
       {#await import('../today/Trouble.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
     {/if}
     {#if isLinkWell() && !troubles.nodes && !troubles.partners}<Tag tone="good" icon={Check}>{t('status.fresh')}</Tag>{/if}
+    {#if me.role !== 'officer'}{#await import('./Help.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}{/if}
     <button class="quiet" bind:this={opener} aria-label={t('menu.open')} aria-expanded={isOpen} aria-controls="menu"
       onclick={() => (isOpen = !isOpen)}><Icon of={Bars} /></button>
   </div>

@@ -6,7 +6,7 @@
   import Languages from '../ui/Languages.svelte'
   import { theme } from '../ui/theme'
   import { wordAges } from './link'
-  import { to } from './route.svelte'
+  import { to, toGuide } from './route.svelte'
 
   let { close }: { close: () => void } = $props()
   let display = $state(theme())
@@ -30,7 +30,7 @@
   <label class="check">
     <input type="checkbox" checked={wantsSound()} onchange={(e) => chooseSound(e.currentTarget.checked)} /> {t('menu.sound')}
   </label>
-  <a class="button" href={to('guide')} onclick={close}>{t('menu.guide')}</a>
+  <a class="button" href={toGuide()} onclick={close}>{t('menu.guide')}</a>
   {#if !me.provider}<a class="button" href={to('password')} onclick={close}>{t('menu.password')}</a>{/if}
   {#await import('../passkey/Item.svelte') then mine}<mine.default />{:catch}<!-- the link is down -->{/await}
   <button onclick={() => session.lock('chosen')}>{t('menu.lock')}</button>

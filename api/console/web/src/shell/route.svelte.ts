@@ -29,6 +29,9 @@ export const route = {
 /** The address of a screen, or of one thing in it. */
 export const to = (at: string, id = '') => `#/${at}${id && `/${encodeURIComponent(id)}`}`
 
+/** The address of the guide's part on the screen that is open. */
+export const toGuide = () => to('guide', route.screen?.at)
+
 /** The address at which whoever is signed in compares a record's traveller with its entry. */
 export const toComparison = (id: string) => to(session.may('verdicts.decide') ? 'second' : 'shift', id)
 

@@ -20,7 +20,7 @@
   import Activity from './Activity.svelte'
   import Country from './Country.svelte'
   import { listBars } from './counts'
-  import { listPersonTasks, listRecent } from './persons'
+  import { listClearances, listEnded, listPersonTasks } from './persons'
   import { makeClearanceSource, makeSource, readSources, type Source } from './source'
   import Stats from './Stats.svelte'
   import { sortTasks } from './task'
@@ -32,6 +32,8 @@
 
   let { id }: { id: string } = $props()
   const refreshEvery = 10_000
+  /** For so many milliseconds, a stop that has ended stands among the tasks. */
+  const newsFor = 2 * 86_400_000
   const [decides, isOwner, mayCount] = ['verdicts.decide', 'entries.write', 'statistics.exact'].map((may) => session.may(may))
   const counts = makeSource<Schemas['Today']>((signal) => api.GET('/v1/today', { signal }))
   const stops = makeSource<Schemas['StopList']>((signal) => api.GET('/v1/stops', { signal }))
@@ -42,7 +44,7 @@
   const sources = $derived([...listSources(true), ...audited])
   const failed = $derived(sources.filter((source) => source.problem))
   const oldest = $derived(Math.min(...failed.map((source) => source.value?.at ?? 0)))
-  let tab = $state<'tasks' | 'recent'>('tasks')
+  let tab = $state('tasks')
 
   const [status, day] = $derived([cluster.value?.data, counts.value?.data])
   const calls = $derived(toCall.value?.data.items)
@@ -56,8 +58,11 @@
     const persons = listPersonTasks(stops.value?.data)
     const travellers = decides ? listTravellerTasks(queue.cards, day, persons.flatMap((task) => task.tickets)) : []
     const machines = [...servers, ...edges, ...abroad].flatMap((unit) => unit.task ?? [])
-    return sortTasks([...persons, ...travellers, ...machines, ...(status ? listUpkeep(status, day) : [])])
+    const news = listEnded(stops.value?.data, session.nodeNow - newsFor)
+    return sortTasks([...persons, ...travellers, ...machines, ...news, ...(status ? listUpkeep(status, day) : [])])
   })
+  const heading = $derived(`${t('today.tasks')} · ${tasks.length}`)
+  const tabs = $derived([{ key: 'tasks', label: heading }, { key: 'recent', label: t('today.recent') }])
   const isKnown = $derived(sources.every((source) => source.value && !source.problem) && (!decides || isLive))
 
   let lastRead = { at: 0, index: 0 }
@@ -96,7 +101,7 @@
 
 {#snippet panel()}
   {#if tab === 'recent'}
-    {@const recent = listRecent(stops.value?.data, clearances.value?.data)}
+    {@const recent = [...listEnded(stops.value?.data), ...listClearances(clearances.value?.data)]}
     <Tasks tasks={recent} />
     {#if clearances.value?.data.more}<button type="button" onclick={showOlderClearances}>{t('met.older')}</button>{/if}
     {#if !recent.length}<p class="hint">{t('today.recent.none')}</p>{/if}
@@ -120,9 +125,8 @@
       <div class="side">
         <section class="panel" aria-label={t('today.tasks')}>
           {#if isOwner && !status?.home}
-            {@const tabs = [{ key: 'tasks', label: `${t('today.tasks')} · ${tasks.length}` }, { key: 'recent', label: t('today.recent') }] as const}
-            <Tabs label={t('today.tasks')} shown={tab} tabs={[...tabs]} choose={(key) => (tab = key)}>{@render panel()}</Tabs>
-          {:else}<h2>{t('today.tasks')} · {tasks.length}</h2>{@render panel()}{/if}
+            <Tabs label={t('today.tasks')} shown={tab} {tabs} choose={(key) => (tab = key)}>{@render panel()}</Tabs>
+          {:else}<h2>{heading}</h2>{@render panel()}{/if}
         </section>
         {#if day}
           <Card title={t('today.by_hour')}>

@@ -1,5 +1,5 @@
 // What the owner of entries must know of what posts did with them. A listed person has one row, about what is most urgent.
-import { Check, Eye, Lock } from 'lucide'
+import { Eye, Lock } from 'lucide'
 import { session } from '../account/session.svelte'
 import type { Schemas } from '../lib/api'
 import { advice, country, moment } from '../lib/words.svelte'
@@ -72,16 +72,16 @@ function describeEnding({ outcome, measure, escaped, partner, post, at }: Stop):
   return t('today.seen', { at: moment(at), place: place || t('status.nopost') })
 }
 
-/** Lists how the last stop of each person without a task has ended, and then the clearances on this country's entries. */
-export function listRecent(list?: StopList, clearances?: Schemas['ClearanceList']): Task[] {
+/** Lists how the last stop of each person without a task has ended. since leaves the older ones out, in Unix milliseconds. */
+export function listEnded(list?: StopList, since = 0): Task[] {
   const withTask = new Set(listPersonTasks(list).map(({ stop }) => findPerson(stop)))
-  const ended = (list?.ended ?? []).filter((stop) => !withTask.has(findPerson(stop))).map((stop): PersonTask => ({
+  const ended = (list?.ended ?? []).filter((stop) => !withTask.has(findPerson(stop)) && Date.parse(stop.at) >= since)
+  return keepFirst(ended.map((stop) => ({
     tone: stop.escaped ? 'warn' : 'calm', icon: Eye, title: `${nameEntry(stop)} · ${describeEnding(stop)}`, note: describeStops([stop]),
     href: linkStop(stop), stop, tickets: [],
-  }))
-  const cleared = (clearances?.items ?? []).map((one): Task => ({
-    tone: 'good', icon: Check, title: t('today.cleared.of', { name: one.entry_name ?? '–' }), note: describePlace(one),
-    href: to('entries', one.entry_id),
-  }))
-  return [...keepFirst(ended), ...cleared]
+  })))
 }
+
+export const listClearances = (list?: Schemas['ClearanceList']): Task[] => (list?.items ?? []).map((one) => ({
+  tone: 'good', title: t('today.cleared.of', { name: one.entry_name ?? '–' }), note: describePlace(one), href: to('entries', one.entry_id),
+}))

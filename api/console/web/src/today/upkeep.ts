@@ -34,7 +34,7 @@ function checkEntries({ deadlines, alerts, home }: Status): Task[] {
 }
 
 export function listUpkeep(status: Status, day?: Schemas['Today']): Task[] {
-  const { home, last_backup: backup, node: { name }, recovery_tasks: afterRestore } = status
+  const { home, last_backup: backup, node: { name }, recovery_tasks: afterRestore, exports = [] } = status
   const advised = (words: Schemas['Advice'], href?: string, isUrgent = false): Task =>
     ({ tone: isUrgent ? 'danger' : 'warn', title: advice(words), href })
   return [
@@ -53,5 +53,6 @@ export function listUpkeep(status: Status, day?: Schemas['Today']): Task[] {
     ...only(session.may('cluster.manage') && (backup?.age_s ?? Infinity) > maxBackupAge,
       { tone: 'warn', title: t('today.backup.none', { name }), note: t('today.fix.backup'), href: to('nodes', 'backup') }),
     ...checkEntries(status),
+    ...only(exports.length, { tone: 'calm', title: t('today.exports', { n: exports.length }), href: link('entries.read', 'entries', 'state') }),
   ]
 }

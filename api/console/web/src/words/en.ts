@@ -421,6 +421,7 @@ const en: Words = {
   'cue.name_listed_but_common': 'This name is listed, but is too common to raise a lead.',
   'ask.unable.name': 'Has only one name',
   'menu.guide': 'Guide',
+  'menu.help': 'Help with this page',
   'menu.password': 'My password',
   'upgrade.notice': 'New version: finish what you are doing, then reload.',
   'upgrade.go': 'Reload',

@@ -422,6 +422,7 @@ const fr = {
   'cue.name_listed_but_common': 'Ce nom est sur la liste, mais trop courant pour donner une piste.',
   'ask.unable.name': 'N’a qu’un seul nom',
   'menu.guide': 'Guide',
+  'menu.help': 'Aide sur cette page',
   'menu.password': 'Mon mot de passe',
   'upgrade.notice': 'Nouvelle version : terminez votre saisie, puis rechargez.',
   'upgrade.go': 'Recharger',

@@ -421,6 +421,7 @@ const pt: Words = {
   'cue.name_listed_but_common': 'Este nome está na lista, mas é demasiado comum para dar uma pista.',
   'ask.unable.name': 'Só tem um nome',
   'menu.guide': 'Guia',
+  'menu.help': 'Ajuda sobre esta página',
   'menu.password': 'A minha palavra-passe',
   'upgrade.notice': 'Nova versão: termine o que está a fazer e recarregue.',
   'upgrade.go': 'Recarregar',

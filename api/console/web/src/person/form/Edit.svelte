@@ -104,7 +104,7 @@
       const shown = kept?.draft === draft
       drop(draft)
       if (!shown) return // another one is typed by now
-      location.hash = to('entries', here ? 'provisional' : got.id)
+      location.hash = to('entries', here ? 'provisional' : id ? `${id}/identity` : got.id)
       return
     }
     askAboutConflicts(draft.sending, draft.samePersonAs)
@@ -145,7 +145,7 @@
 
   function leave() {
     drop()
-    location.hash = to('entries', id)
+    location.hash = to('entries', id && `${id}/identity`)
   }
   const ended = (day: string, iso = '') => day > iso.slice(0, 10)
   /** Who keeps an entry longer than was decided says why this one. */

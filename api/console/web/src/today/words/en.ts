@@ -102,6 +102,7 @@ export default {
   'today.partner.stuck': '{name}: the exchange is blocked',
   'today.faces.off': 'Face search is suspended',
   'today.incident': 'Incident to deal with by {at}',
+  'today.exports': '{n, plural, one {# export} other {# exports}} of the list in 30 days',
   'clock.ask': 'Is today {date}?',
   'clock.ends': 'Confirming ends {n, plural, one {# entry} other {# entries}}. You may have to sign in again.',
   'clock.differs': 'This device says {date}. Check a calendar: a wrong date ends entries for good.',

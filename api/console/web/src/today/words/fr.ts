@@ -105,6 +105,7 @@ export default {
   'today.partner.stuck': '{name} : l’échange est bloqué',
   'today.faces.off': 'La recherche par visage est suspendue',
   'today.incident': 'Incident à traiter avant le {at}',
+  'today.exports': '{n, plural, one {# export} other {# exports}} de la liste en 30 jours',
   'clock.ask': 'Sommes-nous le {date} ?',
   'clock.ends':
     '{n, plural, =0 {Aucune fiche ne prendra} one {# fiche prendra} other {# fiches prendront}} fin. Il faudra peut-être vous reconnecter.',

@@ -103,6 +103,7 @@ export default {
   'today.partner.stuck': '{name}: a troca está bloqueada',
   'today.faces.off': 'A pesquisa por rosto está suspensa',
   'today.incident': 'Incidente a tratar até {at}',
+  'today.exports': '{n, plural, one {# exportação} other {# exportações}} da lista em 30 dias',
   'clock.ask': 'Hoje é {date}?',
   'clock.ends': '{n, plural, =0 {Nenhuma ficha termina} one {# ficha termina} other {# fichas terminam}}. Poderá ter de entrar de novo.',
   'clock.differs': 'Este aparelho indica {date}. Consulte um calendário: uma data errada termina fichas de vez.',
