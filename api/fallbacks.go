@@ -236,7 +236,15 @@ func (c *completeDeps) completeOversight(d *Deps) {
 		Evidence
 		GapReader
 		TrailReader
-	}{d.Evidence, pick[GapReader](d.Evidence, nothing{}), pick[TrailReader](d.Evidence, unknown{})}
+		backend.ReportWriter
+		backend.FileChecker
+	}{
+		d.Evidence,
+		pick[GapReader](d.Evidence, nothing{}),
+		pick[TrailReader](d.Evidence, unknown{}),
+		pick[backend.ReportWriter](d.Evidence, unknown{}),
+		pick[backend.FileChecker](d.Evidence, unknown{}),
+	}
 	c.Activity = pick[ActivityCounter](d.Activity, uncountedActivity{d.Cluster})
 	c.factors = pick[FactorRules](d.Accounts, nothing{})
 	c.orders = pick[auth.HomeOrders](d.Accounts, nothing{})
@@ -457,6 +465,14 @@ type unknown struct{}
 
 func (unknown) Unsettled() ([]UnsettledRecipient, error) { return nil, errors.ErrUnsupported }
 func (unknown) NameActor(string) string                  { return "" }
+
+func (unknown) WritePrivacyReport(backend.Report) ([]byte, error) { return nil, errors.ErrUnsupported }
+
+func (unknown) WritePublicReport(backend.Report) ([]byte, error) { return nil, errors.ErrUnsupported }
+
+func (unknown) CheckFile(context.Context, []byte) (backend.FileCheck, error) {
+	return backend.FileCheck{}, errors.ErrUnsupported
+}
 
 func (unknown) ReadTrail(context.Context, JournalDisclosure) (Trail, error) {
 	return Trail{}, errors.ErrUnsupported

@@ -50,6 +50,7 @@ type handlers struct {
 	*nodesHandler
 	*preview.Estimator
 	*oversight.Inventory
+	*oversight.Reporter
 }
 
 // connect gives the middleware and each handler the dependencies that they need.
@@ -96,7 +97,7 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 		Env: env, Access: filter, Photos: photos, Validator: validator, Entries: d.Entries, Reports: d.Reports,
 		Provisional: d.Provisional, Eraser: d.Eraser, Names: d.Names, Matcher: d.Matcher, Distinctness: d.Distinctness,
 		Enroller: d.Enroller, Faces: d.Faces, Blobs: d.Blobs, StoredPhotos: d.StoredPhotos, Cluster: d.Cluster,
-		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Warrants: h.Reader.Warrants, Stopped: h.IsSomebodyStopped,
+		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Warrants: h.Reader.Warrants, Stopped: h.IsSomebodyStopped, FindLogin: records.FindLogin,
 	}
 	h.connectImports(d, filter)
 	h.hitsHandler = &hits.Handler{
@@ -168,6 +169,7 @@ func (h *handlers) connectImports(d *completeDeps, filter *access.Filter) {
 func (h *handlers) connectSummaries(d *completeDeps, filter *access.Filter) {
 	h.Editor.AddRemains = h.partnersHandler.AddRemains
 	h.Inventory = &oversight.Inventory{Access: filter, Accounts: d.AccountList, Partners: h.partnersHandler}
+	h.Reporter = &oversight.Reporter{Operations: h, Writer: d.Evidence}
 	h.Estimator = &preview.Estimator{
 		Env: filter.Env, Operations: h, Drafter: d.drafter, FindStops: h.ListAffectedStops, Drafts: make(chan struct{}, preview.MaxDrafts),
 		Sources: preview.Sources{

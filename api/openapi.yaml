@@ -6399,6 +6399,39 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/inventory/report:
+    get:
+      operationId: getPrivacyReport
+      tags: [audit]
+      summary: Write the report for the data protection authority
+      description: |
+        Returns the page of `vigie dossier privacy`, in French, from the settings in force. The parameters are the facts that no
+        node knows. The page marks those that are missing, and the node keeps none.
+      x-permission: audit.read
+      x-audit: read
+      parameters:
+        - {name: controller, in: query, description: 'Who is responsible: office and address.', schema: {type: string, maxLength: 300}}
+        - {name: contact, in: query, description: 'Where people can write about their data.', schema: {type: string, maxLength: 300}}
+        - {name: authorisation, in: query, description: 'The number of the authorisation or declaration.', schema: {type: string, maxLength: 300}}
+        - {name: processors, in: query, description: 'The companies that have access to the machines.', schema: {type: string, maxLength: 300}}
+      responses:
+        '200':
+          description: The page.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            text/html:
+              schema: {type: string}
+              example: (a page)
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/erasures:
     get:
       operationId: listErasures
@@ -7009,6 +7042,39 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/statistics/report:
+    get:
+      operationId: getPublicReport
+      tags: [statistics]
+      summary: Write the public page on what the system does and how often it is wrong
+      description: |
+        Returns the page of `vigie dossier public`, in French, with the rounded counts of the periods that have ended. It names no
+        account, post, machine, partner or person. If a node could not be asked, the page says that it must not be published yet.
+      x-permission: statistics.read
+      x-audit: read
+      parameters:
+        - {name: contact, in: query, description: 'Where people can write about their data.', schema: {type: string, maxLength: 300}}
+        - name: period
+          in: query
+          schema: {type: string, enum: [month, year], default: month}
+      responses:
+        '200':
+          description: The page.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            text/html:
+              schema: {type: string}
+              example: (a page)
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/audit:
     get:
       operationId: listAudit
@@ -7030,6 +7096,10 @@ paths:
           in: query
           description: Only events about this entry, the newest first. A page may be empty though there is a next one.
           schema: {$ref: '#/components/schemas/EntryId'}
+        - name: names
+          in: query
+          description: Add `entry_name` and `case_reference`, if the caller may read entries. The named entries count as seen.
+          schema: {type: boolean}
       responses:
         '200':
           description: One page.
@@ -7089,7 +7159,7 @@ paths:
         the events say nothing of entries that ask for a discreet check.
 
         `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
-        but an id needs a reason and is audited as a search. The answer names no listed person.
+        but an id needs a reason and is audited as a search. Without `names`, the answer names no listed person.
         Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
 
         Every read is in the log. This answer groups repeated reads of a queue or of its records. If
@@ -7115,6 +7185,44 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/AuditTrail'}
               example: {items: [], entries: [], nodes: [dakar-1], gaps: [{node: rosso-1, reason: unreachable}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/audit/checks:
+    post:
+      operationId: checkCourtFile
+      tags: [audit]
+      summary: Check a court file or a signed extract of the log
+      description: |
+        Checks a file of `exportDossier` or `exportAudit` as `vigie audit verify FILE` does, and compares its signer with this
+        cluster. The file has at most 30 MiB, and 100 MiB once it is unpacked. Nothing of it is kept or logged.
+      x-permission: audit.read
+      x-audit: read
+      x-change: harmless
+      x-max-body: 44040192
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CourtFileUpload'}
+            example: {file: UEsFBgAAAAAAAAAAAAAAAAAAAAAAAA==}
+      responses:
+        '200':
+          description: What the check has found.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CourtFileCheck'}
+              example: {result: other_kind}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -9256,6 +9364,7 @@ components:
       additionalProperties: false
       required: [entry_id, reason, by, at]
       properties:
+        by_name: {type: string, description: 'The login or label of `by`, if it is known.'}
         entry_id: {$ref: '#/components/schemas/EntryId'}
         reason: {type: string}
         by: {type: string}
@@ -9306,6 +9415,7 @@ components:
       additionalProperties: false
       required: [act, text, by, at]
       properties:
+        by_name: {type: string, description: 'In a list, the login or label of `by`, if it is known.'}
         act: {$ref: '#/components/schemas/CaseAct'}
         text: {type: string}
         by: {type: string}
@@ -11464,6 +11574,7 @@ components:
         kind: {type: string, enum: [entry, report]}
         erased_at: {type: string, format: date-time}
         erased_by: {type: string, description: 'The id of the account, or `node` when its time was over.'}
+        erased_by_name: {type: string, description: 'In a list, the login or label of `erased_by`, if it is known.'}
         reason: {type: string}
         index: {type: integer, format: int64, description: 'The raft index of the erasure.'}
         revision: {type: integer, format: int64, description: 'The last one that the item had.'}
@@ -12988,6 +13099,10 @@ components:
         refreshed_at: {type: string, format: date-time, description: 'The time of the last of them.'}
         principal_name: {type: string, description: 'The login, the label of the key or the name of the node, if it is known.'}
         subject_name: {type: string, description: 'The same for `subject`.'}
+        entry_name:
+          type: string
+          description: With `names`, the present name of the first entry of a search, or of an event's only entry. The log holds no name.
+        case_reference: {type: string, description: 'The same for the case.'}
         former_node: {type: string, description: 'For an event from before a restore, the node in whose log `seq` counts.'}
         prev: {type: string, description: 'The hash of the event before, hexadecimal.'}
         time: {type: string, format: date-time}
@@ -13067,6 +13182,7 @@ components:
         since: {type: string, format: date-time}
         until: {type: string, format: date-time, description: 'Not included; absent, up to now. 92 days at most lie between.'}
         entry: {type: string, maxLength: 200, description: 'An id, a case reference or words of a name. It is not recorded.'}
+        names: {type: boolean, description: 'Add names and case references, if the caller may read entries. Those entries count as seen.'}
         account: {type: string, maxLength: 200, description: 'Login or id of whoever acted, or the id of an API key.'}
         post: {type: string, maxLength: 200}
         reason: {type: string, maxLength: 300}
@@ -13109,6 +13225,42 @@ components:
         origin: {$ref: '#/components/schemas/Origin'}
         status: {$ref: '#/components/schemas/EntryStatus'}
         issued: {type: string, format: date-time}
+        name: {type: string, description: 'Only with `names`.'}
+        case_reference: {type: string, description: 'Only with `names`.'}
+    CourtFileUpload:
+      type: object
+      additionalProperties: false
+      required: [file]
+      properties:
+        file: {type: string, format: byte}
+    CourtFileCheck:
+      type: object
+      additionalProperties: false
+      required: [result]
+      properties:
+        result:
+          type: string
+          description: '`changed` includes damage. An `encrypted` file is for `vigie audit verify --identity`.'
+          enum: [intact, changed, other_kind, encrypted, too_large]
+        signed: {$ref: '#/components/schemas/CourtFileSigner'}
+        gaps: {type: array, description: 'What an intact file says that it lacks.', items: {$ref: '#/components/schemas/AuditGap'}}
+    CourtFileSigner:
+      type: object
+      description: What an intact file says of itself. Unless `own` is true, only a comparison of `fingerprint` proves any of it.
+      additionalProperties: false
+      required: [own, fingerprint, extract, country, authority, node, made_by, made_at, recipient]
+      properties:
+        own:
+          type: boolean
+          description: This cluster's present certificate authority vouches for it. A former one and that of an edge post are not known.
+        fingerprint: {type: string, description: 'The SHA-256 of the key of the certificate authority, hexadecimal.'}
+        extract: {type: boolean, description: 'It is an extract of the log, and not the file on a hit.'}
+        country: {type: string}
+        authority: {type: string}
+        node: {type: string}
+        made_by: {type: string}
+        made_at: {type: string, format: date-time}
+        recipient: {type: string}
     AuditGap:
       type: object
       additionalProperties: false

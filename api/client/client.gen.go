@@ -405,6 +405,33 @@ func (e CorrectionInputInError) Valid() bool {
 	}
 }
 
+// Defines values for CourtFileCheckResult.
+const (
+	CourtFileCheckResultChanged   CourtFileCheckResult = "changed"
+	CourtFileCheckResultEncrypted CourtFileCheckResult = "encrypted"
+	CourtFileCheckResultIntact    CourtFileCheckResult = "intact"
+	CourtFileCheckResultOtherKind CourtFileCheckResult = "other_kind"
+	CourtFileCheckResultTooLarge  CourtFileCheckResult = "too_large"
+)
+
+// Valid indicates whether the value is a known member of the CourtFileCheckResult enum.
+func (e CourtFileCheckResult) Valid() bool {
+	switch e {
+	case CourtFileCheckResultChanged:
+		return true
+	case CourtFileCheckResultEncrypted:
+		return true
+	case CourtFileCheckResultIntact:
+		return true
+	case CourtFileCheckResultOtherKind:
+		return true
+	case CourtFileCheckResultTooLarge:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for DataKeysAuthorityStep.
 const (
 	DataKeysAuthorityStepAccepting  DataKeysAuthorityStep = "accepting"
@@ -2721,6 +2748,24 @@ func (e GetStatisticsParamsPeriod) Valid() bool {
 	}
 }
 
+// Defines values for GetPublicReportParamsPeriod.
+const (
+	GetPublicReportParamsPeriodMonth GetPublicReportParamsPeriod = "month"
+	GetPublicReportParamsPeriodYear  GetPublicReportParamsPeriod = "year"
+)
+
+// Valid indicates whether the value is a known member of the GetPublicReportParamsPeriod enum.
+func (e GetPublicReportParamsPeriod) Valid() bool {
+	switch e {
+	case GetPublicReportParamsPeriodMonth:
+		return true
+	case GetPublicReportParamsPeriodYear:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for ListUsersParamsConsistency.
 const (
 	ListUsersParamsConsistencyLeader ListUsersParamsConsistency = "leader"
@@ -3128,13 +3173,19 @@ type AuditEvent struct {
 	// Authority The service that the principal works for; absent for the one that runs the cluster.
 	Authority string `json:"authority,omitempty,omitzero"`
 
+	// CaseReference The same for the case.
+	CaseReference string `json:"case_reference,omitempty,omitzero"`
+
 	// Changes What was changed of it, such as `role=officer`; never a secret or a personal detail.
 	Changes []string `json:"changes,omitempty,omitzero"`
 
 	// Decision The threshold that the candidates had to pass. It follows the list's size and make-up, and what the probe contains.
 	Decision LeadDecision `json:"decision,omitempty,omitzero"`
 	Entries  []string     `json:"entries,omitempty,omitzero"`
-	Evidence []string     `json:"evidence,omitempty,omitzero"`
+
+	// EntryName With `names`, the present name of the first entry of a search, or of an event's only entry. The log holds no name.
+	EntryName string   `json:"entry_name,omitempty,omitzero"`
+	Evidence  []string `json:"evidence,omitempty,omitzero"`
 
 	// FormerNode For an event from before a restore, the node in whose log `seq` counts.
 	FormerNode string `json:"former_node,omitempty,omitzero"`
@@ -3259,7 +3310,10 @@ type AuditSearch struct {
 	Account string `json:"account,omitempty,omitzero"`
 
 	// Entry An id, a case reference or words of a name. It is not recorded.
-	Entry  string    `json:"entry,omitempty,omitzero"`
+	Entry string `json:"entry,omitempty,omitzero"`
+
+	// Names Add names and case references, if the caller may read entries. Those entries count as seen.
+	Names  bool      `json:"names,omitempty,omitzero"`
 	Post   string    `json:"post,omitempty,omitzero"`
 	Reason string    `json:"reason,omitempty,omitzero"`
 	Since  time.Time `json:"since"`
@@ -3315,8 +3369,13 @@ type AuditVerification struct {
 
 // AuditedEntry defines model for AuditedEntry.
 type AuditedEntry struct {
-	Id     EntryId     `json:"id"`
-	Issued time.Time   `json:"issued"`
+	// CaseReference Only with `names`.
+	CaseReference string    `json:"case_reference,omitempty,omitzero"`
+	Id            EntryId   `json:"id"`
+	Issued        time.Time `json:"issued"`
+
+	// Name Only with `names`.
+	Name   string      `json:"name,omitempty,omitzero"`
 	Origin Origin      `json:"origin"`
 	Status EntryStatus `json:"status"`
 }
@@ -3499,10 +3558,13 @@ type CalibrationVersion = string
 
 // Canary defines model for Canary.
 type Canary struct {
-	At      time.Time `json:"at"`
-	By      string    `json:"by"`
-	EntryId EntryId   `json:"entry_id"`
-	Reason  string    `json:"reason"`
+	At time.Time `json:"at"`
+	By string    `json:"by"`
+
+	// ByName The login or label of `by`, if it is known.
+	ByName  string  `json:"by_name,omitempty,omitzero"`
+	EntryId EntryId `json:"entry_id"`
+	Reason  string  `json:"reason"`
 }
 
 // CanaryInput defines model for CanaryInput.
@@ -3659,7 +3721,10 @@ type CaseStep struct {
 	Act CaseAct   `json:"act"`
 	At  time.Time `json:"at"`
 	By  string    `json:"by"`
-	Due time.Time `json:"due,omitempty,omitzero"`
+
+	// ByName In a list, the login or label of `by`, if it is known.
+	ByName string    `json:"by_name,omitempty,omitzero"`
+	Due    time.Time `json:"due,omitempty,omitzero"`
 
 	// Entries What a search found.
 	Entries []string `json:"entries,omitempty,omitzero"`
@@ -4218,6 +4283,45 @@ type CourierContents struct {
 
 	// Withdrawals Those that the partner has not confirmed.
 	Withdrawals int `json:"withdrawals"`
+}
+
+// CourtFileCheck defines model for CourtFileCheck.
+type CourtFileCheck struct {
+	// Gaps What an intact file says that it lacks.
+	Gaps []AuditGap `json:"gaps,omitempty,omitzero"`
+
+	// Result `changed` includes damage. An `encrypted` file is for `vigie audit verify --identity`.
+	Result CourtFileCheckResult `json:"result"`
+
+	// Signed What an intact file says of itself. Unless `own` is true, only a comparison of `fingerprint` proves any of it.
+	Signed CourtFileSigner `json:"signed,omitempty,omitzero"`
+}
+
+// CourtFileCheckResult `changed` includes damage. An `encrypted` file is for `vigie audit verify --identity`.
+type CourtFileCheckResult string
+
+// CourtFileSigner What an intact file says of itself. Unless `own` is true, only a comparison of `fingerprint` proves any of it.
+type CourtFileSigner struct {
+	Authority string `json:"authority"`
+	Country   string `json:"country"`
+
+	// Extract It is an extract of the log, and not the file on a hit.
+	Extract bool `json:"extract"`
+
+	// Fingerprint The SHA-256 of the key of the certificate authority, hexadecimal.
+	Fingerprint string    `json:"fingerprint"`
+	MadeAt      time.Time `json:"made_at"`
+	MadeBy      string    `json:"made_by"`
+	Node        string    `json:"node"`
+
+	// Own This cluster's present certificate authority vouches for it. A former one and that of an edge post are not known.
+	Own       bool   `json:"own"`
+	Recipient string `json:"recipient"`
+}
+
+// CourtFileUpload defines model for CourtFileUpload.
+type CourtFileUpload struct {
+	File []byte `json:"file"`
 }
 
 // Cue defines model for Cue.
@@ -5104,6 +5208,9 @@ type Erasure struct {
 
 	// ErasedBy The id of the account, or `node` when its time was over.
 	ErasedBy string `json:"erased_by"`
+
+	// ErasedByName In a list, the login or label of `erased_by`, if it is known.
+	ErasedByName string `json:"erased_by_name,omitempty,omitzero"`
 
 	// Hits Up to 100 records here that still hold its extract or their traveller.
 	Hits []string `json:"hits,omitempty,omitzero"`
@@ -10633,6 +10740,9 @@ type ListAuditParams struct {
 
 	// Entry Only events about this entry, the newest first. A page may be empty though there is a next one.
 	Entry EntryId `form:"entry,omitempty" json:"entry,omitempty,omitzero"`
+
+	// Names Add `entry_name` and `case_reference`, if the caller may read entries. The named entries count as seen.
+	Names bool `form:"names,omitempty" json:"names,omitempty,omitzero"`
 }
 
 // ReplaySearchMultipartBody defines parameters for ReplaySearch.
@@ -11173,6 +11283,21 @@ type AddIncidentStepParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// GetPrivacyReportParams defines parameters for GetPrivacyReport.
+type GetPrivacyReportParams struct {
+	// Controller Who is responsible: office and address.
+	Controller string `form:"controller,omitempty" json:"controller,omitempty,omitzero"`
+
+	// Contact Where people can write about their data.
+	Contact string `form:"contact,omitempty" json:"contact,omitempty,omitzero"`
+
+	// Authorisation The number of the authorisation or declaration.
+	Authorisation string `form:"authorisation,omitempty" json:"authorisation,omitempty,omitzero"`
+
+	// Processors The companies that have access to the machines.
+	Processors string `form:"processors,omitempty" json:"processors,omitempty,omitzero"`
+}
+
 // ListKeysParams defines parameters for ListKeys.
 type ListKeysParams struct {
 	// Consistency `leader` (default) for a linearizable answer, `local` for this node's own copy.
@@ -11504,6 +11629,16 @@ type GetStatisticsParams struct {
 // GetStatisticsParamsPeriod defines parameters for GetStatistics.
 type GetStatisticsParamsPeriod string
 
+// GetPublicReportParams defines parameters for GetPublicReport.
+type GetPublicReportParams struct {
+	// Contact Where people can write about their data.
+	Contact string                      `form:"contact,omitempty" json:"contact,omitempty,omitzero"`
+	Period  GetPublicReportParamsPeriod `form:"period,omitempty" json:"period,omitempty,omitzero"`
+}
+
+// GetPublicReportParamsPeriod defines parameters for GetPublicReport.
+type GetPublicReportParamsPeriod string
+
 // ListStopsParams defines parameters for ListStops.
 type ListStopsParams struct {
 	// MinIndex Wait until the node has applied this index.
@@ -11596,6 +11731,9 @@ type AddFollowUpJSONRequestBody = FollowUpInput
 
 // DecideAdjudicationJSONRequestBody defines body for DecideAdjudication for application/json ContentType.
 type DecideAdjudicationJSONRequestBody = DecisionInput
+
+// CheckCourtFileJSONRequestBody defines body for CheckCourtFile for application/json ContentType.
+type CheckCourtFileJSONRequestBody = CourtFileUpload
 
 // ExportAuditJSONRequestBody defines body for ExportAudit for application/json ContentType.
 type ExportAuditJSONRequestBody = AuditExport
@@ -12318,6 +12456,26 @@ type ClientInterface interface {
 	// Corresponds with GET /v1/audit (the `ListAudit` operationId).
 	ListAudit(ctx context.Context, params *ListAuditParams, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// CheckCourtFileWithBody Check a court file or a signed extract of the log
+	//
+	// Checks a file of `exportDossier` or `exportAudit` as `vigie audit verify FILE` does, and compares its signer with this
+	// cluster. The file has at most 30 MiB, and 100 MiB once it is unpacked. Nothing of it is kept or logged.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/audit/checks (the `CheckCourtFile` operationId).
+	CheckCourtFileWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// CheckCourtFile Check a court file or a signed extract of the log
+	//
+	// Checks a file of `exportDossier` or `exportAudit` as `vigie audit verify FILE` does, and compares its signer with this
+	// cluster. The file has at most 30 MiB, and 100 MiB once it is unpacked. Nothing of it is kept or logged.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/audit/checks (the `CheckCourtFile` operationId).
+	CheckCourtFile(ctx context.Context, body CheckCourtFileJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// ExportAuditWithBody Export audit events of all nodes as a signed file for a court
 	//
 	// Returns a ZIP archive, signed by the node that answers. It contains the audit events of all
@@ -12437,7 +12595,7 @@ type ClientInterface interface {
 	// the events say nothing of entries that ask for a discreet check.
 	//
 	// `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
-	// but an id needs a reason and is audited as a search. The answer names no listed person.
+	// but an id needs a reason and is audited as a search. Without `names`, the answer names no listed person.
 	// Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
 	//
 	// Every read is in the log. This answer groups repeated reads of a queue or of its records. If
@@ -12457,7 +12615,7 @@ type ClientInterface interface {
 	// the events say nothing of entries that ask for a discreet check.
 	//
 	// `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
-	// but an id needs a reason and is audited as a search. The answer names no listed person.
+	// but an id needs a reason and is audited as a search. Without `names`, the answer names no listed person.
 	// Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
 	//
 	// Every read is in the log. This answer groups repeated reads of a queue or of its records. If
@@ -13994,6 +14152,14 @@ type ClientInterface interface {
 	// Corresponds with GET /v1/inventory (the `GetInventory` operationId).
 	GetInventory(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// GetPrivacyReport Write the report for the data protection authority
+	//
+	// Returns the page of `vigie dossier privacy`, in French, from the settings in force. The parameters are the facts that no
+	// node knows. The page marks those that are missing, and the node keeps none.
+	//
+	// Corresponds with GET /v1/inventory/report (the `GetPrivacyReport` operationId).
+	GetPrivacyReport(ctx context.Context, params *GetPrivacyReportParams, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// ListKeys List the API keys
 	//
 	// Returns all API keys, without their secrets.
@@ -15025,6 +15191,14 @@ type ClientInterface interface {
 	// Corresponds with GET /v1/statistics (the `GetStatistics` operationId).
 	GetStatistics(ctx context.Context, params *GetStatisticsParams, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// GetPublicReport Write the public page on what the system does and how often it is wrong
+	//
+	// Returns the page of `vigie dossier public`, in French, with the rounded counts of the periods that have ended. It names no
+	// account, post, machine, partner or person. If a node could not be asked, the page says that it must not be published yet.
+	//
+	// Corresponds with GET /v1/statistics/report (the `GetPublicReport` operationId).
+	GetPublicReport(ctx context.Context, params *GetPublicReportParams, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// ListStops List the travellers who wait or are held because of your entries
 	//
 	// Returns the travellers who wait for a decision or are held on an entry of the caller's service, here or as partners have
@@ -15983,6 +16157,46 @@ func (c *Raw) ListAudit(ctx context.Context, params *ListAuditParams, reqEditors
 	return c.Client.Do(req)
 }
 
+// CheckCourtFileWithBody Check a court file or a signed extract of the log
+//
+// Checks a file of `exportDossier` or `exportAudit` as `vigie audit verify FILE` does, and compares its signer with this
+// cluster. The file has at most 30 MiB, and 100 MiB once it is unpacked. Nothing of it is kept or logged.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/audit/checks (the `CheckCourtFile` operationId).
+func (c *Raw) CheckCourtFileWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewCheckCourtFileRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// CheckCourtFile Check a court file or a signed extract of the log
+//
+// Checks a file of `exportDossier` or `exportAudit` as `vigie audit verify FILE` does, and compares its signer with this
+// cluster. The file has at most 30 MiB, and 100 MiB once it is unpacked. Nothing of it is kept or logged.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/audit/checks (the `CheckCourtFile` operationId).
+func (c *Raw) CheckCourtFile(ctx context.Context, body CheckCourtFileJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewCheckCourtFileRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // ExportAuditWithBody Export audit events of all nodes as a signed file for a court
 //
 // Returns a ZIP archive, signed by the node that answers. It contains the audit events of all
@@ -16142,7 +16356,7 @@ func (c *Raw) ReplaySearch(ctx context.Context, body ReplaySearchJSONRequestBody
 // the events say nothing of entries that ask for a discreet check.
 //
 // `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
-// but an id needs a reason and is audited as a search. The answer names no listed person.
+// but an id needs a reason and is audited as a search. Without `names`, the answer names no listed person.
 // Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
 //
 // Every read is in the log. This answer groups repeated reads of a queue or of its records. If
@@ -16172,7 +16386,7 @@ func (c *Raw) SearchAuditWithBody(ctx context.Context, contentType string, body 
 // the events say nothing of entries that ask for a discreet check.
 //
 // `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
-// but an id needs a reason and is audited as a search. The answer names no listed person.
+// but an id needs a reason and is audited as a search. Without `names`, the answer names no listed person.
 // Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
 //
 // Every read is in the log. This answer groups repeated reads of a queue or of its records. If
@@ -18999,6 +19213,24 @@ func (c *Raw) GetInventory(ctx context.Context, reqEditors ...RequestEditorFn) (
 	return c.Client.Do(req)
 }
 
+// GetPrivacyReport Write the report for the data protection authority
+//
+// Returns the page of `vigie dossier privacy`, in French, from the settings in force. The parameters are the facts that no
+// node knows. The page marks those that are missing, and the node keeps none.
+//
+// Corresponds with GET /v1/inventory/report (the `GetPrivacyReport` operationId).
+func (c *Raw) GetPrivacyReport(ctx context.Context, params *GetPrivacyReportParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewGetPrivacyReportRequest(c.Server, params)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // ListKeys List the API keys
 //
 // Returns all API keys, without their secrets.
@@ -20900,6 +21132,24 @@ func (c *Raw) GetStatistics(ctx context.Context, params *GetStatisticsParams, re
 	return c.Client.Do(req)
 }
 
+// GetPublicReport Write the public page on what the system does and how often it is wrong
+//
+// Returns the page of `vigie dossier public`, in French, with the rounded counts of the periods that have ended. It names no
+// account, post, machine, partner or person. If a node could not be asked, the page says that it must not be published yet.
+//
+// Corresponds with GET /v1/statistics/report (the `GetPublicReport` operationId).
+func (c *Raw) GetPublicReport(ctx context.Context, params *GetPublicReportParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewGetPublicReportRequest(c.Server, params)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // ListStops List the travellers who wait or are held because of your entries
 //
 // Returns the travellers who wait for a decision or are held on an entry of the caller's service, here or as partners have
@@ -22555,6 +22805,14 @@ func NewListAuditRequest(server string, params *ListAuditParams) (*http.Request,
 			}
 		}
 
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "names", params.Names, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
 		if encoded := queryValues.Encode(); encoded != "" {
 			rawQueryFragments = append(rawQueryFragments, encoded)
 		}
@@ -22565,6 +22823,46 @@ func NewListAuditRequest(server string, params *ListAuditParams) (*http.Request,
 	if err != nil {
 		return nil, err
 	}
+
+	return req, nil
+}
+
+// NewCheckCourtFileRequest calls the generic CheckCourtFile builder with application/json body
+func NewCheckCourtFileRequest(server string, body CheckCourtFileJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewCheckCourtFileRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewCheckCourtFileRequestWithBody constructs an http.Request for the CheckCourtFile method, with any body, and a specified content type
+func NewCheckCourtFileRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/audit/checks")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
 
 	return req, nil
 }
@@ -27104,6 +27402,80 @@ func NewGetInventoryRequest(server string) (*http.Request, error) {
 	return req, nil
 }
 
+// NewGetPrivacyReportRequest constructs an http.Request for the GetPrivacyReport method
+func NewGetPrivacyReportRequest(server string, params *GetPrivacyReportParams) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/inventory/report")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	if params != nil {
+		// queryValues collects non-styled parameters (passthrough, JSON)
+		// that are safe to round-trip through url.Values.Encode().
+		queryValues := queryURL.Query()
+		// rawQueryFragments collects pre-encoded query fragments from
+		// styled parameters, preserving literal commas as delimiters
+		// per the OpenAPI spec (e.g. "color=blue,black,brown").
+		var rawQueryFragments []string
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "controller", params.Controller, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "contact", params.Contact, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "authorisation", params.Authorisation, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "processors", params.Processors, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if encoded := queryValues.Encode(); encoded != "" {
+			rawQueryFragments = append(rawQueryFragments, encoded)
+		}
+		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
 // NewListKeysRequest constructs an http.Request for the ListKeys method
 func NewListKeysRequest(server string, params *ListKeysParams) (*http.Request, error) {
 	var err error
@@ -30039,6 +30411,64 @@ func NewGetStatisticsRequest(server string, params *GetStatisticsParams) (*http.
 	return req, nil
 }
 
+// NewGetPublicReportRequest constructs an http.Request for the GetPublicReport method
+func NewGetPublicReportRequest(server string, params *GetPublicReportParams) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/statistics/report")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	if params != nil {
+		// queryValues collects non-styled parameters (passthrough, JSON)
+		// that are safe to round-trip through url.Values.Encode().
+		queryValues := queryURL.Query()
+		// rawQueryFragments collects pre-encoded query fragments from
+		// styled parameters, preserving literal commas as delimiters
+		// per the OpenAPI spec (e.g. "color=blue,black,brown").
+		var rawQueryFragments []string
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "contact", params.Contact, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "period", params.Period, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if encoded := queryValues.Encode(); encoded != "" {
+			rawQueryFragments = append(rawQueryFragments, encoded)
+		}
+		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
 // NewListStopsRequest constructs an http.Request for the ListStops method
 func NewListStopsRequest(server string, params *ListStopsParams) (*http.Request, error) {
 	var err error
@@ -31363,6 +31793,26 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with GET /v1/audit (the `ListAudit` operationId).
 	ListAuditWithResponse(ctx context.Context, params *ListAuditParams, reqEditors ...RequestEditorFn) (*ListAuditResponse, error)
 
+	// CheckCourtFileWithBodyWithResponse Check a court file or a signed extract of the log
+	//
+	// Checks a file of `exportDossier` or `exportAudit` as `vigie audit verify FILE` does, and compares its signer with this
+	// cluster. The file has at most 30 MiB, and 100 MiB once it is unpacked. Nothing of it is kept or logged.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/audit/checks (the `CheckCourtFile` operationId).
+	CheckCourtFileWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*CheckCourtFileResponse, error)
+
+	// CheckCourtFileWithResponse Check a court file or a signed extract of the log
+	//
+	// Checks a file of `exportDossier` or `exportAudit` as `vigie audit verify FILE` does, and compares its signer with this
+	// cluster. The file has at most 30 MiB, and 100 MiB once it is unpacked. Nothing of it is kept or logged.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/audit/checks (the `CheckCourtFile` operationId).
+	CheckCourtFileWithResponse(ctx context.Context, body CheckCourtFileJSONRequestBody, reqEditors ...RequestEditorFn) (*CheckCourtFileResponse, error)
+
 	// ExportAuditWithBodyWithResponse Export audit events of all nodes as a signed file for a court
 	//
 	// Returns a ZIP archive, signed by the node that answers. It contains the audit events of all
@@ -31482,7 +31932,7 @@ type ClientWithResponsesInterface interface {
 	// the events say nothing of entries that ask for a discreet check.
 	//
 	// `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
-	// but an id needs a reason and is audited as a search. The answer names no listed person.
+	// but an id needs a reason and is audited as a search. Without `names`, the answer names no listed person.
 	// Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
 	//
 	// Every read is in the log. This answer groups repeated reads of a queue or of its records. If
@@ -31502,7 +31952,7 @@ type ClientWithResponsesInterface interface {
 	// the events say nothing of entries that ask for a discreet check.
 	//
 	// `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
-	// but an id needs a reason and is audited as a search. The answer names no listed person.
+	// but an id needs a reason and is audited as a search. Without `names`, the answer names no listed person.
 	// Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
 	//
 	// Every read is in the log. This answer groups repeated reads of a queue or of its records. If
@@ -33103,6 +33553,16 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with GET /v1/inventory (the `GetInventory` operationId).
 	GetInventoryWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*GetInventoryResponse, error)
 
+	// GetPrivacyReportWithResponse Write the report for the data protection authority
+	//
+	// Returns the page of `vigie dossier privacy`, in French, from the settings in force. The parameters are the facts that no
+	// node knows. The page marks those that are missing, and the node keeps none.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/inventory/report (the `GetPrivacyReport` operationId).
+	GetPrivacyReportWithResponse(ctx context.Context, params *GetPrivacyReportParams, reqEditors ...RequestEditorFn) (*GetPrivacyReportResponse, error)
+
 	// ListKeysWithResponse List the API keys
 	//
 	// Returns all API keys, without their secrets.
@@ -34196,6 +34656,16 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with GET /v1/statistics (the `GetStatistics` operationId).
 	GetStatisticsWithResponse(ctx context.Context, params *GetStatisticsParams, reqEditors ...RequestEditorFn) (*GetStatisticsResponse, error)
 
+	// GetPublicReportWithResponse Write the public page on what the system does and how often it is wrong
+	//
+	// Returns the page of `vigie dossier public`, in French, with the rounded counts of the periods that have ended. It names no
+	// account, post, machine, partner or person. If a node could not be asked, the page says that it must not be published yet.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/statistics/report (the `GetPublicReport` operationId).
+	GetPublicReportWithResponse(ctx context.Context, params *GetPublicReportParams, reqEditors ...RequestEditorFn) (*GetPublicReportResponse, error)
+
 	// ListStopsWithResponse List the travellers who wait or are held because of your entries
 	//
 	// Returns the travellers who wait for a decision or are held on an entry of the caller's service, here or as partners have
@@ -35269,6 +35739,47 @@ func (r ListAuditResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r ListAuditResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type CheckCourtFileResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *CourtFileCheck
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r CheckCourtFileResponse) GetJSON200() *CourtFileCheck {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r CheckCourtFileResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r CheckCourtFileResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r CheckCourtFileResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r CheckCourtFileResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -38601,6 +39112,40 @@ func (r GetInventoryResponse) ContentType() string {
 	return ""
 }
 
+type GetPrivacyReportResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+}
+
+// GetBody returns the raw response body bytes
+func (r GetPrivacyReportResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r GetPrivacyReportResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r GetPrivacyReportResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r GetPrivacyReportResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ListKeysResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -40943,6 +41488,40 @@ func (r GetStatisticsResponse) ContentType() string {
 	return ""
 }
 
+type GetPublicReportResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+}
+
+// GetBody returns the raw response body bytes
+func (r GetPublicReportResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r GetPublicReportResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r GetPublicReportResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r GetPublicReportResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ListStopsResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -42253,6 +42832,38 @@ func (c *ClientWithResponses) ListAuditWithResponse(ctx context.Context, params 
 	return ParseListAuditResponse(rsp)
 }
 
+// CheckCourtFileWithBodyWithResponse Check a court file or a signed extract of the log
+//
+// Checks a file of `exportDossier` or `exportAudit` as `vigie audit verify FILE` does, and compares its signer with this
+// cluster. The file has at most 30 MiB, and 100 MiB once it is unpacked. Nothing of it is kept or logged.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/audit/checks (the `CheckCourtFile` operationId).
+func (c *ClientWithResponses) CheckCourtFileWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*CheckCourtFileResponse, error) {
+	rsp, err := c.CheckCourtFileWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseCheckCourtFileResponse(rsp)
+}
+
+// CheckCourtFileWithResponse Check a court file or a signed extract of the log
+//
+// Checks a file of `exportDossier` or `exportAudit` as `vigie audit verify FILE` does, and compares its signer with this
+// cluster. The file has at most 30 MiB, and 100 MiB once it is unpacked. Nothing of it is kept or logged.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/audit/checks (the `CheckCourtFile` operationId).
+func (c *ClientWithResponses) CheckCourtFileWithResponse(ctx context.Context, body CheckCourtFileJSONRequestBody, reqEditors ...RequestEditorFn) (*CheckCourtFileResponse, error) {
+	rsp, err := c.CheckCourtFile(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseCheckCourtFileResponse(rsp)
+}
+
 // ExportAuditWithBodyWithResponse Export audit events of all nodes as a signed file for a court
 //
 // Returns a ZIP archive, signed by the node that answers. It contains the audit events of all
@@ -42396,7 +43007,7 @@ func (c *ClientWithResponses) ReplaySearchWithResponse(ctx context.Context, body
 // the events say nothing of entries that ask for a discreet check.
 //
 // `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
-// but an id needs a reason and is audited as a search. The answer names no listed person.
+// but an id needs a reason and is audited as a search. Without `names`, the answer names no listed person.
 // Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
 //
 // Every read is in the log. This answer groups repeated reads of a queue or of its records. If
@@ -42422,7 +43033,7 @@ func (c *ClientWithResponses) SearchAuditWithBodyWithResponse(ctx context.Contex
 // the events say nothing of entries that ask for a discreet check.
 //
 // `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
-// but an id needs a reason and is audited as a search. The answer names no listed person.
+// but an id needs a reason and is audited as a search. Without `names`, the answer names no listed person.
 // Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
 //
 // Every read is in the log. This answer groups repeated reads of a queue or of its records. If
@@ -44797,6 +45408,22 @@ func (c *ClientWithResponses) GetInventoryWithResponse(ctx context.Context, reqE
 	return ParseGetInventoryResponse(rsp)
 }
 
+// GetPrivacyReportWithResponse Write the report for the data protection authority
+//
+// Returns the page of `vigie dossier privacy`, in French, from the settings in force. The parameters are the facts that no
+// node knows. The page marks those that are missing, and the node keeps none.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/inventory/report (the `GetPrivacyReport` operationId).
+func (c *ClientWithResponses) GetPrivacyReportWithResponse(ctx context.Context, params *GetPrivacyReportParams, reqEditors ...RequestEditorFn) (*GetPrivacyReportResponse, error) {
+	rsp, err := c.GetPrivacyReport(ctx, params, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseGetPrivacyReportResponse(rsp)
+}
+
 // ListKeysWithResponse List the API keys
 //
 // Returns all API keys, without their secrets.
@@ -46412,6 +47039,22 @@ func (c *ClientWithResponses) GetStatisticsWithResponse(ctx context.Context, par
 	return ParseGetStatisticsResponse(rsp)
 }
 
+// GetPublicReportWithResponse Write the public page on what the system does and how often it is wrong
+//
+// Returns the page of `vigie dossier public`, in French, with the rounded counts of the periods that have ended. It names no
+// account, post, machine, partner or person. If a node could not be asked, the page says that it must not be published yet.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/statistics/report (the `GetPublicReport` operationId).
+func (c *ClientWithResponses) GetPublicReportWithResponse(ctx context.Context, params *GetPublicReportParams, reqEditors ...RequestEditorFn) (*GetPublicReportResponse, error) {
+	rsp, err := c.GetPublicReport(ctx, params, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseGetPublicReportResponse(rsp)
+}
+
 // ListStopsWithResponse List the travellers who wait or are held because of your entries
 //
 // Returns the travellers who wait for a decision or are held on an entry of the caller's service, here or as partners have
@@ -47339,6 +47982,32 @@ func ParseListAuditResponse(rsp *http.Response) (*ListAuditResponse, error) {
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest AuditPage
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseCheckCourtFileResponse parses an HTTP response from a CheckCourtFileWithResponse call
+func ParseCheckCourtFileResponse(rsp *http.Response) (*CheckCourtFileResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &CheckCourtFileResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest CourtFileCheck
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}
@@ -49397,6 +50066,22 @@ func ParseGetInventoryResponse(rsp *http.Response) (*GetInventoryResponse, error
 	return response, nil
 }
 
+// ParseGetPrivacyReportResponse parses an HTTP response from a GetPrivacyReportWithResponse call
+func ParseGetPrivacyReportResponse(rsp *http.Response) (*GetPrivacyReportResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &GetPrivacyReportResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	return response, nil
+}
+
 // ParseListKeysResponse parses an HTTP response from a ListKeysWithResponse call
 func ParseListKeysResponse(rsp *http.Response) (*ListKeysResponse, error) {
 	bodyBytes, err := io.ReadAll(rsp.Body)
@@ -50819,6 +51504,22 @@ func ParseGetStatisticsResponse(rsp *http.Response) (*GetStatisticsResponse, err
 		}
 		response.JSON200 = &dest
 
+	}
+
+	return response, nil
+}
+
+// ParseGetPublicReportResponse parses an HTTP response from a GetPublicReportWithResponse call
+func ParseGetPublicReportResponse(rsp *http.Response) (*GetPublicReportResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &GetPublicReportResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
 	}
 
 	return response, nil

@@ -406,6 +406,33 @@ func (e CorrectionInputInError) Valid() bool {
 	}
 }
 
+// Defines values for CourtFileCheckResult.
+const (
+	CourtFileCheckResultChanged   CourtFileCheckResult = "changed"
+	CourtFileCheckResultEncrypted CourtFileCheckResult = "encrypted"
+	CourtFileCheckResultIntact    CourtFileCheckResult = "intact"
+	CourtFileCheckResultOtherKind CourtFileCheckResult = "other_kind"
+	CourtFileCheckResultTooLarge  CourtFileCheckResult = "too_large"
+)
+
+// Valid indicates whether the value is a known member of the CourtFileCheckResult enum.
+func (e CourtFileCheckResult) Valid() bool {
+	switch e {
+	case CourtFileCheckResultChanged:
+		return true
+	case CourtFileCheckResultEncrypted:
+		return true
+	case CourtFileCheckResultIntact:
+		return true
+	case CourtFileCheckResultOtherKind:
+		return true
+	case CourtFileCheckResultTooLarge:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for DataKeysAuthorityStep.
 const (
 	DataKeysAuthorityStepAccepting  DataKeysAuthorityStep = "accepting"
@@ -2722,6 +2749,24 @@ func (e GetStatisticsParamsPeriod) Valid() bool {
 	}
 }
 
+// Defines values for GetPublicReportParamsPeriod.
+const (
+	GetPublicReportParamsPeriodMonth GetPublicReportParamsPeriod = "month"
+	GetPublicReportParamsPeriodYear  GetPublicReportParamsPeriod = "year"
+)
+
+// Valid indicates whether the value is a known member of the GetPublicReportParamsPeriod enum.
+func (e GetPublicReportParamsPeriod) Valid() bool {
+	switch e {
+	case GetPublicReportParamsPeriodMonth:
+		return true
+	case GetPublicReportParamsPeriodYear:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for ListUsersParamsConsistency.
 const (
 	ListUsersParamsConsistencyLeader ListUsersParamsConsistency = "leader"
@@ -3129,13 +3174,19 @@ type AuditEvent struct {
 	// Authority The service that the principal works for; absent for the one that runs the cluster.
 	Authority string `json:"authority,omitempty,omitzero"`
 
+	// CaseReference The same for the case.
+	CaseReference string `json:"case_reference,omitempty,omitzero"`
+
 	// Changes What was changed of it, such as `role=officer`; never a secret or a personal detail.
 	Changes []string `json:"changes,omitempty,omitzero"`
 
 	// Decision The threshold that the candidates had to pass. It follows the list's size and make-up, and what the probe contains.
 	Decision LeadDecision `json:"decision,omitempty,omitzero"`
 	Entries  []string     `json:"entries,omitempty,omitzero"`
-	Evidence []string     `json:"evidence,omitempty,omitzero"`
+
+	// EntryName With `names`, the present name of the first entry of a search, or of an event's only entry. The log holds no name.
+	EntryName string   `json:"entry_name,omitempty,omitzero"`
+	Evidence  []string `json:"evidence,omitempty,omitzero"`
 
 	// FormerNode For an event from before a restore, the node in whose log `seq` counts.
 	FormerNode string `json:"former_node,omitempty,omitzero"`
@@ -3260,7 +3311,10 @@ type AuditSearch struct {
 	Account string `json:"account,omitempty,omitzero"`
 
 	// Entry An id, a case reference or words of a name. It is not recorded.
-	Entry  string    `json:"entry,omitempty,omitzero"`
+	Entry string `json:"entry,omitempty,omitzero"`
+
+	// Names Add names and case references, if the caller may read entries. Those entries count as seen.
+	Names  bool      `json:"names,omitempty,omitzero"`
 	Post   string    `json:"post,omitempty,omitzero"`
 	Reason string    `json:"reason,omitempty,omitzero"`
 	Since  time.Time `json:"since"`
@@ -3316,8 +3370,13 @@ type AuditVerification struct {
 
 // AuditedEntry defines model for AuditedEntry.
 type AuditedEntry struct {
-	Id     EntryId     `json:"id"`
-	Issued time.Time   `json:"issued"`
+	// CaseReference Only with `names`.
+	CaseReference string    `json:"case_reference,omitempty,omitzero"`
+	Id            EntryId   `json:"id"`
+	Issued        time.Time `json:"issued"`
+
+	// Name Only with `names`.
+	Name   string      `json:"name,omitempty,omitzero"`
 	Origin Origin      `json:"origin"`
 	Status EntryStatus `json:"status"`
 }
@@ -3500,10 +3559,13 @@ type CalibrationVersion = string
 
 // Canary defines model for Canary.
 type Canary struct {
-	At      time.Time `json:"at"`
-	By      string    `json:"by"`
-	EntryId EntryId   `json:"entry_id"`
-	Reason  string    `json:"reason"`
+	At time.Time `json:"at"`
+	By string    `json:"by"`
+
+	// ByName The login or label of `by`, if it is known.
+	ByName  string  `json:"by_name,omitempty,omitzero"`
+	EntryId EntryId `json:"entry_id"`
+	Reason  string  `json:"reason"`
 }
 
 // CanaryInput defines model for CanaryInput.
@@ -3660,7 +3722,10 @@ type CaseStep struct {
 	Act CaseAct   `json:"act"`
 	At  time.Time `json:"at"`
 	By  string    `json:"by"`
-	Due time.Time `json:"due,omitempty,omitzero"`
+
+	// ByName In a list, the login or label of `by`, if it is known.
+	ByName string    `json:"by_name,omitempty,omitzero"`
+	Due    time.Time `json:"due,omitempty,omitzero"`
 
 	// Entries What a search found.
 	Entries []string `json:"entries,omitempty,omitzero"`
@@ -4219,6 +4284,45 @@ type CourierContents struct {
 
 	// Withdrawals Those that the partner has not confirmed.
 	Withdrawals int `json:"withdrawals"`
+}
+
+// CourtFileCheck defines model for CourtFileCheck.
+type CourtFileCheck struct {
+	// Gaps What an intact file says that it lacks.
+	Gaps []AuditGap `json:"gaps,omitempty,omitzero"`
+
+	// Result `changed` includes damage. An `encrypted` file is for `vigie audit verify --identity`.
+	Result CourtFileCheckResult `json:"result"`
+
+	// Signed What an intact file says of itself. Unless `own` is true, only a comparison of `fingerprint` proves any of it.
+	Signed CourtFileSigner `json:"signed,omitempty,omitzero"`
+}
+
+// CourtFileCheckResult `changed` includes damage. An `encrypted` file is for `vigie audit verify --identity`.
+type CourtFileCheckResult string
+
+// CourtFileSigner What an intact file says of itself. Unless `own` is true, only a comparison of `fingerprint` proves any of it.
+type CourtFileSigner struct {
+	Authority string `json:"authority"`
+	Country   string `json:"country"`
+
+	// Extract It is an extract of the log, and not the file on a hit.
+	Extract bool `json:"extract"`
+
+	// Fingerprint The SHA-256 of the key of the certificate authority, hexadecimal.
+	Fingerprint string    `json:"fingerprint"`
+	MadeAt      time.Time `json:"made_at"`
+	MadeBy      string    `json:"made_by"`
+	Node        string    `json:"node"`
+
+	// Own This cluster's present certificate authority vouches for it. A former one and that of an edge post are not known.
+	Own       bool   `json:"own"`
+	Recipient string `json:"recipient"`
+}
+
+// CourtFileUpload defines model for CourtFileUpload.
+type CourtFileUpload struct {
+	File []byte `json:"file"`
 }
 
 // Cue defines model for Cue.
@@ -5105,6 +5209,9 @@ type Erasure struct {
 
 	// ErasedBy The id of the account, or `node` when its time was over.
 	ErasedBy string `json:"erased_by"`
+
+	// ErasedByName In a list, the login or label of `erased_by`, if it is known.
+	ErasedByName string `json:"erased_by_name,omitempty,omitzero"`
 
 	// Hits Up to 100 records here that still hold its extract or their traveller.
 	Hits []string `json:"hits,omitempty,omitzero"`
@@ -10634,6 +10741,9 @@ type ListAuditParams struct {
 
 	// Entry Only events about this entry, the newest first. A page may be empty though there is a next one.
 	Entry EntryId `form:"entry,omitempty" json:"entry,omitempty,omitzero"`
+
+	// Names Add `entry_name` and `case_reference`, if the caller may read entries. The named entries count as seen.
+	Names bool `form:"names,omitempty" json:"names,omitempty,omitzero"`
 }
 
 // ReplaySearchMultipartBody defines parameters for ReplaySearch.
@@ -11174,6 +11284,21 @@ type AddIncidentStepParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// GetPrivacyReportParams defines parameters for GetPrivacyReport.
+type GetPrivacyReportParams struct {
+	// Controller Who is responsible: office and address.
+	Controller string `form:"controller,omitempty" json:"controller,omitempty,omitzero"`
+
+	// Contact Where people can write about their data.
+	Contact string `form:"contact,omitempty" json:"contact,omitempty,omitzero"`
+
+	// Authorisation The number of the authorisation or declaration.
+	Authorisation string `form:"authorisation,omitempty" json:"authorisation,omitempty,omitzero"`
+
+	// Processors The companies that have access to the machines.
+	Processors string `form:"processors,omitempty" json:"processors,omitempty,omitzero"`
+}
+
 // ListKeysParams defines parameters for ListKeys.
 type ListKeysParams struct {
 	// Consistency `leader` (default) for a linearizable answer, `local` for this node's own copy.
@@ -11505,6 +11630,16 @@ type GetStatisticsParams struct {
 // GetStatisticsParamsPeriod defines parameters for GetStatistics.
 type GetStatisticsParamsPeriod string
 
+// GetPublicReportParams defines parameters for GetPublicReport.
+type GetPublicReportParams struct {
+	// Contact Where people can write about their data.
+	Contact string                      `form:"contact,omitempty" json:"contact,omitempty,omitzero"`
+	Period  GetPublicReportParamsPeriod `form:"period,omitempty" json:"period,omitempty,omitzero"`
+}
+
+// GetPublicReportParamsPeriod defines parameters for GetPublicReport.
+type GetPublicReportParamsPeriod string
+
 // ListStopsParams defines parameters for ListStops.
 type ListStopsParams struct {
 	// MinIndex Wait until the node has applied this index.
@@ -11597,6 +11732,9 @@ type AddFollowUpJSONRequestBody = FollowUpInput
 
 // DecideAdjudicationJSONRequestBody defines body for DecideAdjudication for application/json ContentType.
 type DecideAdjudicationJSONRequestBody = DecisionInput
+
+// CheckCourtFileJSONRequestBody defines body for CheckCourtFile for application/json ContentType.
+type CheckCourtFileJSONRequestBody = CourtFileUpload
 
 // ExportAuditJSONRequestBody defines body for ExportAudit for application/json ContentType.
 type ExportAuditJSONRequestBody = AuditExport
@@ -11930,6 +12068,9 @@ type ServerInterface interface {
 	// ListAudit Read this node's audit log
 	// (GET /v1/audit)
 	ListAudit(ctx echo.Context, params ListAuditParams) error
+	// CheckCourtFile Check a court file or a signed extract of the log
+	// (POST /v1/audit/checks)
+	CheckCourtFile(ctx echo.Context) error
 	// ExportAudit Export audit events of all nodes as a signed file for a court
 	// (POST /v1/audit/exports)
 	ExportAudit(ctx echo.Context) error
@@ -12179,6 +12320,9 @@ type ServerInterface interface {
 	// GetInventory Count the data that is held, and list who gets it
 	// (GET /v1/inventory)
 	GetInventory(ctx echo.Context) error
+	// GetPrivacyReport Write the report for the data protection authority
+	// (GET /v1/inventory/report)
+	GetPrivacyReport(ctx echo.Context, params GetPrivacyReportParams) error
 	// ListKeys List the API keys
 	// (GET /v1/keys)
 	ListKeys(ctx echo.Context, params ListKeysParams) error
@@ -12356,6 +12500,9 @@ type ServerInterface interface {
 	// GetStatistics Count the searches, leads and verdicts per post and month
 	// (GET /v1/statistics)
 	GetStatistics(ctx echo.Context, params GetStatisticsParams) error
+	// GetPublicReport Write the public page on what the system does and how often it is wrong
+	// (GET /v1/statistics/report)
+	GetPublicReport(ctx echo.Context, params GetPublicReportParams) error
 	// ListStops List the travellers who wait or are held because of your entries
 	// (GET /v1/stops)
 	ListStops(ctx echo.Context, params ListStopsParams) error
@@ -12966,8 +13113,24 @@ func (w *ServerInterfaceWrapper) ListAudit(ctx echo.Context) error {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter entry: %s", err))
 	}
 
+	// ------------- Optional query parameter "names" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "names", ctx.QueryParams(), &params.Names, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter names: %s", err))
+	}
+
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.ListAudit(ctx, params)
+	return err
+}
+
+// CheckCourtFile converts echo context to params.
+func (w *ServerInterfaceWrapper) CheckCourtFile(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.CheckCourtFile(ctx)
 	return err
 }
 
@@ -15253,6 +15416,45 @@ func (w *ServerInterfaceWrapper) GetInventory(ctx echo.Context) error {
 	return err
 }
 
+// GetPrivacyReport converts echo context to params.
+func (w *ServerInterfaceWrapper) GetPrivacyReport(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params GetPrivacyReportParams
+	// ------------- Optional query parameter "controller" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "controller", ctx.QueryParams(), &params.Controller, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter controller: %s", err))
+	}
+
+	// ------------- Optional query parameter "contact" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "contact", ctx.QueryParams(), &params.Contact, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter contact: %s", err))
+	}
+
+	// ------------- Optional query parameter "authorisation" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "authorisation", ctx.QueryParams(), &params.Authorisation, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter authorisation: %s", err))
+	}
+
+	// ------------- Optional query parameter "processors" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "processors", ctx.QueryParams(), &params.Processors, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter processors: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.GetPrivacyReport(ctx, params)
+	return err
+}
+
 // ListKeys converts echo context to params.
 func (w *ServerInterfaceWrapper) ListKeys(ctx echo.Context) error {
 	var err error
@@ -16556,6 +16758,31 @@ func (w *ServerInterfaceWrapper) GetStatistics(ctx echo.Context) error {
 	return err
 }
 
+// GetPublicReport converts echo context to params.
+func (w *ServerInterfaceWrapper) GetPublicReport(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params GetPublicReportParams
+	// ------------- Optional query parameter "contact" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "contact", ctx.QueryParams(), &params.Contact, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter contact: %s", err))
+	}
+
+	// ------------- Optional query parameter "period" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "period", ctx.QueryParams(), &params.Period, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter period: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.GetPublicReport(ctx, params)
+	return err
+}
+
 // ListStops converts echo context to params.
 func (w *ServerInterfaceWrapper) ListStops(ctx echo.Context) error {
 	var err error
@@ -17040,6 +17267,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/adjudications/stream", wrapper.FollowAdjudications, options.OperationMiddlewares["followAdjudications"]...)
 	router.GET(options.BaseURL+"/v1/alert-counts", wrapper.CountAlerts, options.OperationMiddlewares["countAlerts"]...)
 	router.GET(options.BaseURL+"/v1/audit", wrapper.ListAudit, options.OperationMiddlewares["listAudit"]...)
+	router.POST(options.BaseURL+"/v1/audit/checks", wrapper.CheckCourtFile, options.OperationMiddlewares["checkCourtFile"]...)
 	router.POST(options.BaseURL+"/v1/audit/exports", wrapper.ExportAudit, options.OperationMiddlewares["exportAudit"]...)
 	router.POST(options.BaseURL+"/v1/audit/replays", wrapper.ReplaySearch, options.OperationMiddlewares["replaySearch"]...)
 	router.POST(options.BaseURL+"/v1/audit/searches", wrapper.SearchAudit, options.OperationMiddlewares["searchAudit"]...)
@@ -17123,6 +17351,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/incidents", wrapper.OpenIncident, options.OperationMiddlewares["openIncident"]...)
 	router.POST(options.BaseURL+"/v1/incidents/:case/steps", wrapper.AddIncidentStep, options.OperationMiddlewares["addIncidentStep"]...)
 	router.GET(options.BaseURL+"/v1/inventory", wrapper.GetInventory, options.OperationMiddlewares["getInventory"]...)
+	router.GET(options.BaseURL+"/v1/inventory/report", wrapper.GetPrivacyReport, options.OperationMiddlewares["getPrivacyReport"]...)
 	router.GET(options.BaseURL+"/v1/keys", wrapper.ListKeys, options.OperationMiddlewares["listKeys"]...)
 	router.POST(options.BaseURL+"/v1/keys", wrapper.CreateKey, options.OperationMiddlewares["createKey"]...)
 	router.DELETE(options.BaseURL+"/v1/keys/:key", wrapper.RevokeKey, options.OperationMiddlewares["revokeKey"]...)
@@ -17182,6 +17411,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/skipped-leads", wrapper.SkipLead, options.OperationMiddlewares["skipLead"]...)
 	router.POST(options.BaseURL+"/v1/staff-imports", wrapper.ImportStaff, options.OperationMiddlewares["importStaff"]...)
 	router.GET(options.BaseURL+"/v1/statistics", wrapper.GetStatistics, options.OperationMiddlewares["getStatistics"]...)
+	router.GET(options.BaseURL+"/v1/statistics/report", wrapper.GetPublicReport, options.OperationMiddlewares["getPublicReport"]...)
 	router.GET(options.BaseURL+"/v1/stops", wrapper.ListStops, options.OperationMiddlewares["listStops"]...)
 	router.GET(options.BaseURL+"/v1/subject-requests", wrapper.ListSubjectRequests, options.OperationMiddlewares["listSubjectRequests"]...)
 	router.POST(options.BaseURL+"/v1/subject-requests", wrapper.OpenSubjectRequest, options.OperationMiddlewares["openSubjectRequest"]...)
@@ -17644,6 +17874,28 @@ type ListAuditResponseObject interface {
 type ListAudit200JSONResponse AuditPage
 
 func (response ListAudit200JSONResponse) VisitListAuditResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type CheckCourtFileRequestObject struct {
+	Body *CheckCourtFileJSONRequestBody
+}
+
+type CheckCourtFileResponseObject interface {
+	VisitCheckCourtFileResponse(w http.ResponseWriter) error
+}
+
+type CheckCourtFile200JSONResponse CourtFileCheck
+
+func (response CheckCourtFile200JSONResponse) VisitCheckCourtFileResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -19507,6 +19759,34 @@ func (response GetInventory200JSONResponse) VisitGetInventoryResponse(w http.Res
 	return err
 }
 
+type GetPrivacyReportRequestObject struct {
+	Params GetPrivacyReportParams
+}
+
+type GetPrivacyReportResponseObject interface {
+	VisitGetPrivacyReportResponse(w http.ResponseWriter) error
+}
+
+type GetPrivacyReport200TexthtmlResponse struct {
+	Body          io.Reader
+	ContentLength int64
+}
+
+func (response GetPrivacyReport200TexthtmlResponse) VisitGetPrivacyReportResponse(w http.ResponseWriter) error {
+
+	w.Header().Set("Content-Type", "text/html")
+	if response.ContentLength != 0 {
+		w.Header().Set("Content-Length", fmt.Sprint(response.ContentLength))
+	}
+	w.WriteHeader(200)
+
+	if closer, ok := response.Body.(io.ReadCloser); ok {
+		defer closer.Close()
+	}
+	_, err := io.Copy(w, response.Body)
+	return err
+}
+
 type ListKeysRequestObject struct {
 	Params ListKeysParams
 }
@@ -20814,6 +21094,34 @@ func (response GetStatistics200JSONResponse) VisitGetStatisticsResponse(w http.R
 	return err
 }
 
+type GetPublicReportRequestObject struct {
+	Params GetPublicReportParams
+}
+
+type GetPublicReportResponseObject interface {
+	VisitGetPublicReportResponse(w http.ResponseWriter) error
+}
+
+type GetPublicReport200TexthtmlResponse struct {
+	Body          io.Reader
+	ContentLength int64
+}
+
+func (response GetPublicReport200TexthtmlResponse) VisitGetPublicReportResponse(w http.ResponseWriter) error {
+
+	w.Header().Set("Content-Type", "text/html")
+	if response.ContentLength != 0 {
+		w.Header().Set("Content-Length", fmt.Sprint(response.ContentLength))
+	}
+	w.WriteHeader(200)
+
+	if closer, ok := response.Body.(io.ReadCloser); ok {
+		defer closer.Close()
+	}
+	_, err := io.Copy(w, response.Body)
+	return err
+}
+
 type ListStopsRequestObject struct {
 	Params ListStopsParams
 }
@@ -21277,6 +21585,9 @@ type StrictServerInterface interface {
 	// ListAudit Read this node's audit log
 	// (GET /v1/audit)
 	ListAudit(ctx context.Context, request ListAuditRequestObject) (ListAuditResponseObject, error)
+	// CheckCourtFile Check a court file or a signed extract of the log
+	// (POST /v1/audit/checks)
+	CheckCourtFile(ctx context.Context, request CheckCourtFileRequestObject) (CheckCourtFileResponseObject, error)
 	// ExportAudit Export audit events of all nodes as a signed file for a court
 	// (POST /v1/audit/exports)
 	ExportAudit(ctx context.Context, request ExportAuditRequestObject) (ExportAuditResponseObject, error)
@@ -21526,6 +21837,9 @@ type StrictServerInterface interface {
 	// GetInventory Count the data that is held, and list who gets it
 	// (GET /v1/inventory)
 	GetInventory(ctx context.Context, request GetInventoryRequestObject) (GetInventoryResponseObject, error)
+	// GetPrivacyReport Write the report for the data protection authority
+	// (GET /v1/inventory/report)
+	GetPrivacyReport(ctx context.Context, request GetPrivacyReportRequestObject) (GetPrivacyReportResponseObject, error)
 	// ListKeys List the API keys
 	// (GET /v1/keys)
 	ListKeys(ctx context.Context, request ListKeysRequestObject) (ListKeysResponseObject, error)
@@ -21703,6 +22017,9 @@ type StrictServerInterface interface {
 	// GetStatistics Count the searches, leads and verdicts per post and month
 	// (GET /v1/statistics)
 	GetStatistics(ctx context.Context, request GetStatisticsRequestObject) (GetStatisticsResponseObject, error)
+	// GetPublicReport Write the public page on what the system does and how often it is wrong
+	// (GET /v1/statistics/report)
+	GetPublicReport(ctx context.Context, request GetPublicReportRequestObject) (GetPublicReportResponseObject, error)
 	// ListStops List the travellers who wait or are held because of your entries
 	// (GET /v1/stops)
 	ListStops(ctx context.Context, request ListStopsRequestObject) (ListStopsResponseObject, error)
@@ -22379,6 +22696,52 @@ func (sh *strictHandler) ListAudit(ctx echo.Context, params ListAuditParams) err
 		return err
 	} else if validResponse, ok := response.(ListAuditResponseObject); ok {
 		return validResponse.VisitListAuditResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// CheckCourtFile operation middleware
+func (sh *strictHandler) CheckCourtFile(ctx echo.Context) error {
+	var request CheckCourtFileRequestObject
+
+	var body CheckCourtFileJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.CheckCourtFile(ctx.Request().Context(), request.(CheckCourtFileRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "CheckCourtFile")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(CheckCourtFileResponseObject); ok {
+		return validResponse.VisitCheckCourtFileResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}
@@ -25637,6 +26000,31 @@ func (sh *strictHandler) GetInventory(ctx echo.Context) error {
 	return nil
 }
 
+// GetPrivacyReport operation middleware
+func (sh *strictHandler) GetPrivacyReport(ctx echo.Context, params GetPrivacyReportParams) error {
+	var request GetPrivacyReportRequestObject
+
+	request.Params = params
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetPrivacyReport(ctx.Request().Context(), request.(GetPrivacyReportRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetPrivacyReport")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(GetPrivacyReportResponseObject); ok {
+		return validResponse.VisitGetPrivacyReportResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
 // ListKeys operation middleware
 func (sh *strictHandler) ListKeys(ctx echo.Context, params ListKeysParams) error {
 	var request ListKeysRequestObject
@@ -27731,6 +28119,31 @@ func (sh *strictHandler) GetStatistics(ctx echo.Context, params GetStatisticsPar
 		return err
 	} else if validResponse, ok := response.(GetStatisticsResponseObject); ok {
 		return validResponse.VisitGetStatisticsResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// GetPublicReport operation middleware
+func (sh *strictHandler) GetPublicReport(ctx echo.Context, params GetPublicReportParams) error {
+	var request GetPublicReportRequestObject
+
+	request.Params = params
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetPublicReport(ctx.Request().Context(), request.(GetPublicReportRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetPublicReport")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(GetPublicReportResponseObject); ok {
+		return validResponse.VisitGetPublicReportResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -57,7 +57,7 @@ var matrix = []struct {
 		acknowledgeHitReport getToday`},
 	{[]watchlist.Role{admin, auditor}, `
 		listErasures listAudit verifyAudit replaySearch listCanaries markCanary searchAudit exportAudit listPartnerDecisions
-		getInventory listIncidents`},
+		getInventory listIncidents getPrivacyReport checkCourtFile`},
 	{[]watchlist.Role{supervisor, admin, keeper, auditor, node}, `
 		getCluster`},
 	{[]watchlist.Role{supervisor, admin, auditor, node}, `
@@ -67,7 +67,7 @@ var matrix = []struct {
 	{[]watchlist.Role{officer, supervisor, admin}, `
 		giveVerdict attachTraveller listMyReferrals getMyShift getAttachment skipLead getHandover addFollowUp`},
 	{[]watchlist.Role{supervisor, admin, auditor}, `
-		listHitReports followAdjudications listAdjudications getAdjudication listOffices getStatistics`},
+		listHitReports followAdjudications listAdjudications getAdjudication listOffices getStatistics getPublicReport`},
 	{[]watchlist.Role{admin, auditor, node}, `
 		getMetrics`},
 }

@@ -47,6 +47,8 @@ type CompleteEvidence interface {
 	Evidence
 	GapReader
 	TrailReader
+	ReportWriter
+	FileChecker
 }
 
 // CompleteCluster is Deps.Cluster with its extensions.

@@ -44,6 +44,8 @@ type Editor struct {
 	ConvertToJPEG func(ctx context.Context, photo []byte) ([]byte, error)
 	// AddRemains says in the note of an erasure what is left elsewhere.
 	AddRemains func(*gen.Erasure) error
+	// FindLogin returns the login of an account, or "".
+	FindLogin func(account string) string
 }
 
 // CreateEntry enrols a person.

@@ -225,7 +225,7 @@ func (h *Editor) ListErasures(ctx context.Context, req gen.ListErasuresRequestOb
 	out := gen.ListErasures200JSONResponse{Items: []gen.Erasure{}}
 	for _, e := range list {
 		x := gen.Erasure{
-			Record: e.Record, Kind: gen.ErasureKindEntry, ErasedAt: wire.TimeAt(e.At), ErasedBy: e.By,
+			Record: e.Record, Kind: gen.ErasureKindEntry, ErasedAt: wire.TimeAt(e.At), ErasedBy: e.By, ErasedByName: h.FindLogin(e.By),
 			Reason: e.Reason, Index: int64(e.Index), Revision: int64(e.Revision), TracesOn: []string{},
 		}
 		if e.Report {

@@ -71,7 +71,10 @@ func (h *Handler) ListAudit(ctx context.Context, req gen.ListAuditRequestObject)
 		}
 	}
 	h.nameActors(out.Items)
-	return out, nil
+	if req.Params.Names {
+		err = h.nameEntries(request.CallOf(ctx), out.Items)
+	}
+	return out, err
 }
 
 func missingLogOut(l backend.FormerLog) gen.MissingLog {

@@ -9,7 +9,9 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
@@ -41,7 +43,7 @@ func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObj
 	}
 	out := gen.SearchAudit200JSONResponse{Items: []gen.AuditEvent{}, Entries: []gen.AuditedEntry{}, Nodes: []string{}, Gaps: []gen.AuditGap{}}
 	if sought != "" && d.Entry == "" {
-		if out.Entries, out.MoreEntries, err = h.offerEntries(ctx, sought); err != nil {
+		if out.Entries, out.MoreEntries, err = h.offerEntries(ctx, sought, in.Names); err != nil {
 			return nil, err
 		}
 		if len(out.Entries) != 1 {
@@ -65,7 +67,10 @@ func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObj
 	}
 	out.Nodes = append(out.Nodes, trail.Nodes...)
 	out.NextUntil = wire.OptionalTime(trail.NextUntil)
-	return out, nil
+	if in.Names {
+		err = h.nameEntries(c, out.Items)
+	}
+	return out, err
 }
 
 // summariseTrail says who did what, the earliest first.
@@ -104,7 +109,7 @@ func (h *Handler) nameActors(events []gen.AuditEvent) {
 
 // offerEntries lists the entries of a case or with a name, and reports whether there are more. The answer tells whether a person is
 // listed, so the call needs a reason and is audited as a search.
-func (h *Handler) offerEntries(ctx context.Context, sought string) (offered []gen.AuditedEntry, more bool, _ error) {
+func (h *Handler) offerEntries(ctx context.Context, sought string, wantsNames bool) (offered []gen.AuditedEntry, more bool, _ error) {
 	c := request.CallOf(ctx)
 	if utf8.RuneCountInString(c.Event.Reason) < minReason {
 		return nil, false, request.FailField("invalid", "/reason", "too_short", "say in a few words why this name or case is looked up")
@@ -132,10 +137,14 @@ func (h *Handler) offerEntries(ctx context.Context, sought string) (offered []ge
 			return offered, true, nil
 		}
 		c.Event.Entries = append(c.Event.Entries, id)
-		offered = append(offered, gen.AuditedEntry{
+		one := gen.AuditedEntry{
 			Id: string(id), Origin: wire.OriginOut(e.Origin), Issued: wire.TimeAt(e.Issued),
 			Status: gen.EntryStatus(e.EffectiveStatus(h.Now().UnixMilli())),
-		})
+		}
+		if wantsNames && auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+			one.Name, one.CaseReference = access.VisibleName(v, e), e.CaseReference
+		}
+		offered = append(offered, one)
 	}
 	return offered, false, nil
 }

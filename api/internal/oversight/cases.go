@@ -35,7 +35,13 @@ func (h *Handler) listCases(ctx context.Context, requests bool, minIndex int64) 
 		return cmp.Compare(b.KnownAt, a.KnownAt)
 	})
 	now := h.Now().UnixMilli()
-	out.Items = wire.Map(all, func(c watchlist.Case) gen.Case { return caseOut(&c, now) })
+	out.Items = wire.Map(all, func(c watchlist.Case) gen.Case {
+		one := caseOut(&c, now)
+		for i := range one.Steps {
+			one.Steps[i].ByName = h.Evidence.NameActor(one.Steps[i].By)
+		}
+		return one
+	})
 	return out, nil
 }
 
@@ -192,7 +198,7 @@ func (h *Handler) ListCanaries(ctx context.Context, req gen.ListCanariesRequestO
 	}
 	all, err := h.Cases.Canaries()
 	return gen.ListCanaries200JSONResponse{Items: wire.Map(all, func(c watchlist.Canary) gen.Canary {
-		return gen.Canary{EntryId: string(c.Entry), Reason: c.Reason, By: c.By, At: wire.TimeAt(c.At)}
+		return gen.Canary{EntryId: string(c.Entry), Reason: c.Reason, By: c.By, ByName: h.Evidence.NameActor(c.By), At: wire.TimeAt(c.At)}
 	})}, err
 }
 

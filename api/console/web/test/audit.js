@@ -9,17 +9,18 @@ import { enter, fr, seated, until, world } from './world.js'
 
 const { cluster } = world
 const { page, wrong } = await tablet(world.browser, world.url, { viewport: laptop })
-const heading = page.getByRole('heading', { name: 'Qui a vu et fait quoi' })
-const findRows = (name) => page.getByRole('row', { name })
+const heading = page.getByRole('heading', { name: /Qui a vu et fait quoi|^Fiche du/ })
+const summary = page.getByRole('region', { name: 'Qui a vu et fait quoi' })
+const findRows = (name) => page.getByRole('region', { name: 'Journal', exact: true }).getByRole('row', { name })
 const openRows = () => page.getByText('Événements comptés').click()
 let entry
 
 async function search(words, login = '', reason = 'Plainte 17/2026') {
-  await page.getByLabel('Fiche consultée').fill(words)
-  await page.getByLabel('Identifiant').fill(login)
+  await page.getByLabel('Personne ou affaire').fill(words)
+  await page.getByLabel('Compte', { exact: true }).fill(login)
   await page.getByLabel('Motif').fill(reason)
   const answered = page.waitForResponse('**/v1/audit/searches')
-  await page.getByRole('button', { name: 'Chercher partout' }).click()
+  await page.getByRole('button', { name: 'Chercher dans les journaux' }).click()
   return (await answered).text()
 }
 
@@ -46,6 +47,7 @@ test('looks on every node are found by name, case and login, and refreshes make 
   for (let n = 0; n < 4; n++) await call(0, '/v1/adjudications')
 
   await enter(page, 'aida.audit', { ...fr, form: /^Journal$/ }, 'auditor')
+  await page.getByLabel('Type d’action').selectOption('read')
   await findRows(/moussa\.fall.*Lecture de la file/).first().getByRole('button').click()
   assert.equal(await page.getByRole('dialog').getByText(entry.id).count(), 1)
   await page.getByRole('button', { name: 'Fermer' }).click()
@@ -53,11 +55,12 @@ test('looks on every node are found by name, case and login, and refreshes make 
 
   for (const [words, login] of [['', 'Moussa.Fall'], ['dkr-77/2026'], ["n'xambou fode"]]) {
     assert.doesNotMatch(await search(words, login), /xambou|dkr-77/i)
-    assert.match(await page.locator('.people li', { hasText: 'moussa.fall' }).innerText(), /3\s×\s+Consultation d’une fiche/)
+    assert.match(await summary.getByRole('row', { name: 'moussa.fall' }).innerText(), /3\s×\s+Consultation d’une fiche/)
+    assert.match(await summary.getByRole('row').nth(1).innerText(), /moussa\.fall[^]*2\s×\s+Recherche d’un voyageur/)
     assert.equal(await findRows(/moussa/).count(), 0, 'the summary comes before the rows')
     await openRows()
-    await findRows(/diama-1 moussa\.fall.*Consultation d’une fiche/).waitFor()
-    assert.equal(await findRows(/dakar-1 moussa\.fall.*Consultation d’une fiche/).count(), 2)
+    await findRows(/moussa\.fall.*diama-1 Consultation d’une fiche/).waitFor()
+    assert.equal(await findRows(/moussa\.fall.*dakar-1 Consultation d’une fiche/).count(), 2)
     assert.equal(await page.getByText('Réponse incomplète').count(), 0)
   }
   assert.match(await findRows(/Lecture de la file/).innerText(), /Actualisé 3 fois/)
@@ -68,7 +71,7 @@ test('looks on every node are found by name, case and login, and refreshes make 
 })
 
 test('the extract takes the search over, and keeps every refresh among its events', async () => {
-  await page.getByRole('link', { name: 'Extrait pour la justice' }).click()
+  await page.getByRole('tab', { name: 'Extrait pour la justice' }).click()
   await page.getByLabel('Destinataire').fill('Tribunal de Dakar')
   assert.equal(await page.getByLabel('Fiche', { exact: true }).inputValue(), entry.id)
   await page.getByLabel('Motif').fill('réquisition 113/2026')
@@ -77,7 +80,7 @@ test('the extract takes the search over, and keeps every refresh among its event
   const files = unzipSync(await readFile(await (await coming).path()))
   assert.match(strFromU8(files['journal.html']), /actualisé 3 fois/)
   assert.equal(strFromU8(files['events.jsonl']).match(/moussa\.fall.*listAdjudications/g).length, 4)
-  await page.goBack()
+  await page.getByRole('tab', { name: 'Qui a vu et fait quoi' }).click()
 })
 
 test('a mistake is never answered as if nobody had looked', async () => {
@@ -87,7 +90,7 @@ test('a mistake is never answered as if nobody had looked', async () => {
   ]) {
     await search(...asked)
     await page.getByText(said).first().waitFor()
-    assert.equal(await page.getByText(/Événements\s:/).count(), 0)
+    assert.equal(await page.getByText(/Événements comptés|Aucun événement/).count(), 0)
   }
   await page.getByRole('button', { name: entry.id.slice(-6) }).click()
   await openRows()
@@ -101,7 +104,7 @@ test('a stopped node is named, and its log is read from a copy', async () => {
   await page.getByRole('alert').getByText('diama-1 n’a pas transmis ses derniers événements').waitFor()
   await openRows()
   assert.equal(await findRows(/dakar-1/).count(), 2)
-  await findRows(/diama-1 moussa\.fall.*Consultation d’une fiche/).waitFor()
+  await findRows(/moussa\.fall.*diama-1 Consultation d’une fiche/).waitFor()
   await inspect(page, 'audit-stopped', heading)
 })
 

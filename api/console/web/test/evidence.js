@@ -134,6 +134,21 @@ test('both papers say against what and why he was confirmed', async () => {
   }
 })
 
+test('an auditor lists the confirmation against the face, and opens its record', async () => {
+  const { page, context, wrong } = await seated('aida.audit', { role: 'auditor', viewport: phone })
+  await page.getByRole('tab', { name: 'Confirmés malgré un visage différent' }).click()
+  const rows = page.getByRole('row', { name: /chef\.poste/ })
+  await rows.first().waitFor()
+  const links = await page.getByRole('table').getByRole('link').evaluateAll((all) => all.map((link) => link.hash))
+  assert.ok(links.includes(`#/second/${namesake}`) && !links.includes(`#/second/${wanted}`), String(links))
+  assert.doesNotMatch(await page.getByRole('table').innerText(), /WEXOLAR/)
+  await look(page, 'against-face')
+  await rows.first().getByRole('link').click()
+  await page.getByText('Photo vieille de vingt ans').first().waitFor()
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
 test('a printed handover is offered for the record, and calls no unexamined document stolen', async () => {
   // While the namesake is held as the same man, the order would be to call the owner.
   await ask(office, `adjudications/${namesake}/verdicts`, { verdict: 'possible' })

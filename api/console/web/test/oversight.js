@@ -1,15 +1,24 @@
-// The log, the limit on false leads, canaries and incidents.
+// The log, signed files, reports, the limit on false leads, canaries and incidents.
 import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { test } from 'node:test'
+import { strToU8, unzipSync, zipSync } from 'fflate'
 import { accessible, shot, sizes } from './browser.js'
-import { portraits } from './cluster.js'
+import { Cluster, portraits } from './cluster.js'
 import { acceptCosts } from './costs.js'
 import { admin, pictures, press } from './officeseat.js'
 import { fr, password, seated, until, world } from './world.js'
 
+const openTab = (page, name) => page.getByRole('tab', { name }).click()
+
+async function download(page, button) {
+  const [file] = await Promise.all([page.waitForEvent('download'), press(page, button)])
+  return readFile(await file.path())
+}
+
 test('the log says who did what, and is verified', async () => {
   const { page, context, wrong } = await admin('Journal')
-  await page.getByText('aucun changé, retiré, répété ni déplacé').waitFor()
   await page.getByLabel('Type d’action').selectOption('login')
   const row = page.getByRole('row', { name: /fatou\.sarr/ }).first()
   await row.waitFor()
@@ -18,6 +27,8 @@ test('the log says who did what, and is verified', async () => {
   await accessible(page, 'event')
   await shot(page, 'office-event')
   await press(page, 'Fermer')
+  await openTab(page, 'Vérification')
+  await page.getByText('aucun changé, retiré, répété ni déplacé').waitFor()
   assert.deepEqual(wrong, [])
   await context.close()
 })
@@ -31,7 +42,7 @@ test('a search is looked at again among the faces of its time, and names nobody'
 
   const { page, context, wrong } = await admin('Journal')
   await page.getByLabel('Type d’action').selectOption('search')
-  await page.getByRole('row', { name: /awa\.diop/ }).first().getByRole('button').click()
+  await page.getByRole('row', { name: /awa\.diop.*Mamadou DIALLO/ }).first().getByRole('button').click()
   const event = page.getByRole('dialog')
   await event.getByText('Refaire cette recherche par visage').click()
   await event.locator('input[type=file]').setInputFiles(portraits[0])
@@ -40,7 +51,7 @@ test('a search is looked at again among the faces of its time, and names nobody'
   const first = event.getByRole('row', { name: /^1 / })
   await first.getByText('Active').waitFor()
   assert.match(await first.innerText(), /SEN-[0-9a-f-]{36}/)
-  assert.doesNotMatch(await event.innerText(), /DIALLO/)
+  assert.doesNotMatch(await event.getByRole('table').innerText(), /DIALLO/)
   await accessible(page, 'replay')
   await shot(page, 'office-replay')
   await first.getByRole('link').click()
@@ -49,8 +60,110 @@ test('a search is looked at again among the faces of its time, and names nobody'
   await context.close()
 })
 
+test('the log has pages, and opens without its reads', async () => {
+  const { page, context, wrong } = await admin()
+  await page.evaluate(async () => {
+    for (let n = 0; n < 60; n++) await fetch('/v1/erasures')
+  })
+  await page.getByRole('navigation').getByRole('link', { name: 'Journal' }).click()
+  await page.getByRole('row', { name: /fatou\.sarr/ }).first().waitFor()
+  const reads = page.getByRole('row', { name: /Lecture de ce qui a été effacé/ })
+  assert.equal(await reads.count(), 0)
+  await page.getByLabel('Type d’action').selectOption('read')
+  await page.getByLabel('Contient').fill('ce qui a été effacé')
+  await page.getByText('1–50 sur 60').waitFor()
+  assert.ok(await page.evaluate(() => document.documentElement.scrollHeight < 2 * innerHeight))
+  await press(page, 'Page suivante')
+  await page.getByText('51–60 sur 60').waitFor()
+  assert.equal(await reads.count(), 10)
+  await page.getByLabel('Contient').fill('qui a été effacé')
+  await page.getByText('1–50 sur 60').waitFor()
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('an administrator sees whom the logs are about, an auditor does not, and no name is logged', async () => {
+  await world.cluster.entry({ names: [{ kind: 'primary', full: 'Sidy Wxolog' }], case_reference: 'THS-41/2026' })
+  for (const role of ['administrator', 'auditor']) {
+    const { page, context, wrong } = await seated(`${role}.log`, { role, viewport: sizes.desktop, hasTouch: false })
+    await page.getByRole('navigation').getByRole('link', { name: 'Journal' }).click()
+    await page.getByRole('row', { name: /Création d’une fiche/ }).first().waitFor()
+    assert.equal(await page.getByRole('row', { name: /Sidy Wxolog THS-41/ }).count(), role === 'auditor' ? 0 : 1)
+    await page.getByLabel('Personne ou affaire').fill('wxolog')
+    await page.getByLabel('Motif').fill('Plainte 41')
+    await press(page, 'Chercher dans les journaux')
+    await page.getByRole('heading', { name: role === 'auditor' ? /^Fiche du/ : /^Sidy Wxolog · THS-41/ }).waitFor()
+    // Having been shown the name is itself in the log.
+    await page.getByRole('row', { name: /administrator\.log.*Lecture du journal/ }).waitFor()
+    assert.deepEqual(wrong, [])
+    await context.close()
+  }
+  assert.doesNotMatch(JSON.stringify(await world.cluster.vigie('audit', 'list', '--newest')), /wxolog|THS-41/i)
+})
+
+test('a signed file is told from a changed one, a stranger’s, another kind and one that is too large', async (t) => {
+  const mali = await Cluster.neighbour('MLI', 'Diboli')
+  t.after(() => mali.close())
+  const foreign = await exportExtract(mali)
+  const { page, context, wrong } = await seated('aida.audit', { role: 'auditor', viewport: sizes.desktop, hasTouch: false })
+  await openTab(page, 'Extrait pour la justice')
+  await page.getByLabel('Destinataire').fill('Tribunal de Wxoville')
+  await page.getByLabel('Motif').fill('réquisition 7/2026')
+  const own = await download(page, 'Écrire l’extrait')
+  await openTab(page, 'Vérification')
+  const card = page.getByRole('region', { name: 'Vérifier un dossier ou un extrait' })
+  let count = 0
+  const check = async (bytes, said) => {
+    const name = `fichier-${++count}.zip`
+    await card.getByLabel('Choisir le fichier').setInputFiles({ name, mimeType: 'application/zip', buffer: Buffer.from(bytes) })
+    await card.getByRole('status').filter({ hasText: name }).getByText(said).waitFor()
+    return card.innerText()
+  }
+  assert.match(await check(own, 'Intact, et signé par les serveurs de ce pays'), /Signé par\s+Sénégal[^]*aida\.audit[^]*Wxoville/)
+  await pictures(page, 'check')
+  assert.match(await check(foreign, 'clé inconnue ici'), /Se dit signé par\s+Mali/)
+  assert.doesNotMatch(await check(zipSync({ ...unzipSync(own), 'journal.html': strToU8('Rien') }), 'Modifié ou abîmé'), /Sénégal/)
+  await check(own.subarray(0, own.length - 40), 'Modifié ou abîmé')
+  for (const other of [zipSync({ 'lettre.txt': strToU8('Bonjour') }), await readFile(portraits[0]), []]) await check(other, 'ni un dossier')
+  await check(strToU8('age-encryption.org/v1\n'), 'Ce fichier est chiffré')
+  await check(new Uint8Array(30 * 2 ** 20 + 1), 'plus de 30 Mo')
+  const { items } = await (await page.request.get(`${world.url}/v1/audit?newest=true`)).json()
+  const checks = items.filter((e) => e.operation === 'checkCourtFile')
+  assert.equal(checks.length, count - 1)
+  assert.doesNotMatch(JSON.stringify(checks), /Wxoville|réquisition|fichier-|MLI/)
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('the privacy report and the public one are read and saved, as their commands write them', async () => {
+  const { page, context, wrong } = await admin('Rapports')
+  await page.getByRole('img', { name: 'Recherches' }).waitFor()
+  await pictures(page, 'activity')
+  for (const [kind, name] of [['privacy', 'Protection des données'], ['public', 'Rapport public']]) {
+    await openTab(page, name)
+    const paper = page.getByRole('region', { name })
+    await paper.getByText(/à compléter/).first().waitFor()
+    await page.getByLabel('Où écrire').fill('BP 12 <Dakar>')
+    await press(page, 'Mettre le rapport à jour')
+    await paper.getByText('BP 12 <Dakar>').waitFor()
+    await pictures(page, kind)
+    const file = join(world.cluster.dir, `${kind}.html`)
+    await world.cluster.vigie('dossier', kind, '--to', file, '--contact', 'BP 12 <Dakar>')
+    const dropAuthor = (html) => String(html).replace(/Établi le .*?, à partir|État au [^<]*/, '')
+    assert.equal(dropAuthor(await download(page, 'Télécharger')), dropAuthor(await readFile(file)))
+  }
+  const chief = await seated('binta.chef', { role: 'supervisor', viewport: sizes.desktop, hasTouch: false })
+  await chief.page.getByRole('navigation').getByRole('link', { name: 'Rapports' }).click()
+  await openTab(chief.page, 'Rapport public')
+  await chief.page.getByRole('heading', { name: '4. Vos droits' }).waitFor()
+  assert.equal(await chief.page.getByRole('tab', { name: 'Protection des données' }).count(), 0)
+  assert.deepEqual([...wrong, ...chief.wrong], [])
+  await Promise.all([context.close(), chief.context.close()])
+})
+
 test('one administrator makes face search stricter, two make it freer', async () => {
   const { page, context, wrong } = await admin('Rapports')
+  await openTab(page, 'Exactitude des visages')
   const propose = async (every, reason) => {
     await press(page, 'Changer la règle')
     await page.getByLabel('Une piste à tort pour combien de voyageurs').fill(every)
@@ -76,6 +189,7 @@ test('one administrator makes face search stricter, two make it freer', async ()
 
   const second = await seated('second.admin', { role: 'administrator', viewport: sizes.desktop, hasTouch: false })
   await second.page.getByRole('navigation').getByRole('link', { name: 'Rapports' }).click()
+  await openTab(second.page, 'Exactitude des visages')
   await row(second.page).getByRole('button', { name: 'Décider' }).click()
   await second.page.getByLabel('D’accord avec cette règle').check()
   await second.page.getByLabel('Motif').fill('Vu avec le procureur')
@@ -89,6 +203,7 @@ test('one administrator makes face search stricter, two make it freer', async ()
 test('whoever comes upon a decoy is noticed', async () => {
   const { id } = await world.cluster.entry({ names: [{ kind: 'primary', full: 'Xylophon Zzwarnak' }] })
   const { page, context, wrong } = await admin('Incidents')
+  await openTab(page, 'Fiches leurres')
   await press(page, 'Marquer un leurre')
   await page.getByLabel('Numéro de la fiche').fill(id)
   await page.getByLabel('Motif').fill('Contrôle des accès')
@@ -102,12 +217,19 @@ test('whoever comes upon a decoy is noticed', async () => {
   const noticed = page.getByRole('row', { name: /remarqué par un serveur/ }).first()
   await until(async () => {
     assert.equal(await open(), 200)
-    await page.getByRole('navigation').getByRole('link', { name: 'Journal' }).click()
-    await page.getByRole('navigation').getByRole('link', { name: 'Incidents' }).click()
+    await openTab(page, 'Fiches leurres')
     await decoy.waitFor()
+    await openTab(page, 'Incidents')
+    await noticed.or(page.getByText('Aucun incident')).waitFor()
     return noticed.isVisible()
   }, 'nobody noticed')
   await curious.context.close()
+  // The log does not name a decoy, so whoever looks into the incident is not noticed in turn.
+  await page.getByRole('navigation').getByRole('link', { name: 'Journal' }).click()
+  await page.getByLabel('Type d’action').selectOption('read')
+  await page.getByRole('row', { name: /binta.*Consultation d’une fiche 1 fiche/ }).first().waitFor()
+  await page.goBack()
+  await openTab(page, 'Fiches leurres')
   await decoy.getByRole('button').click()
   await page.getByLabel('Motif').fill('Contrôle terminé')
   await page.getByRole('dialog').getByRole('button', { name: 'Ne plus marquer' }).click()
@@ -130,6 +252,7 @@ test('an incident is recorded, and its clock stopped', async () => {
   await press(page, 'Enregistrer')
   const row = page.getByRole('row', { name: /Une tablette a été volée/ })
   await row.getByText('À traiter').waitFor()
+  await openTab(page, 'Demandes de personnes')
   await press(page, 'Noter une demande')
   await page.getByLabel('Comment elle est arrivée').fill('Par lettre')
   await page.getByLabel('Nom complet').fill('Sékou CONDÉ')
@@ -137,6 +260,8 @@ test('an incident is recorded, and its clock stopped', async () => {
   await page.getByLabel('Identité vérifiée par').fill('Passeport montré au guichet')
   await press(page, 'Enregistrer')
   await page.getByRole('row', { name: /Par lettre/ }).waitFor()
+  await openTab(page, 'Incidents')
+  await row.waitFor()
   await pictures(page, 'cases')
   await row.getByRole('button').click()
   await page.getByLabel('Ce que vous avez fait').selectOption('notified')
@@ -146,6 +271,7 @@ test('an incident is recorded, and its clock stopped', async () => {
   await accessible(page, 'one case')
   await press(page, 'Annuler')
   await row.getByText('Délai tenu').waitFor()
+  await openTab(page, 'Demandes de personnes')
   await page.getByRole('row', { name: /Par lettre/ }).getByRole('button').click()
   await press(page, 'Chercher ce qui est détenu')
   await page.getByRole('dialog').getByRole('heading', { name: 'Sékou CONDÉ' }).waitFor()

@@ -22,7 +22,7 @@ import (
 // readDossier reads an evidence file. identity names the private key if the file is encrypted.
 func readDossier(file, identity string) ([]byte, error) {
 	b, err := os.ReadFile(file)
-	if err != nil || !bytes.HasPrefix(b, []byte("age-encryption.org/")) {
+	if err != nil || !dossier.IsEncrypted(b) {
 		return b, err
 	}
 	if identity == "" {

@@ -1,7 +1,6 @@
 package oversight
 
 import (
-	"context"
 	"io"
 	"os"
 	"time"
@@ -11,7 +10,6 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/dossier"
-	"vigie/watchlist"
 )
 
 func dossierPublicCmd(env *cli.Env) *cobra.Command {
@@ -31,10 +29,11 @@ instead.`,
 			if year {
 				params.Period = client.GetStatisticsParamsPeriodYear
 			}
-			out, err := fetchPublicFacts(cmd.Context(), env, params)
+			answers, err := fetchFigures(cmd.Context(), env.Client(), params)
 			if err != nil {
 				return err
 			}
+			out := answers.MakePublic(time.Now())
 			out.Contact = contact
 			page, err := dossier.PublicPage(out)
 			if err != nil {
@@ -64,48 +63,4 @@ instead.`,
 	f.BoolVar(&year, "by-year", false, "count by year instead of by month")
 	_ = cmd.MarkFlagFilename("to", "html")
 	return cmd
-}
-
-// fetchPublicFacts asks a node for everything that the public page states.
-func fetchPublicFacts(ctx context.Context, env *cli.Env, params *client.GetStatisticsParams) (*dossier.Public, error) {
-	st, calib, numbers, err := fetchFigures(ctx, env.Client(), params)
-	if err != nil {
-		return nil, err
-	}
-	out := &dossier.Public{
-		Origin: watchlist.Origin{Country: watchlist.Country(st.Origin.Country), Authority: st.Origin.Authority}, MadeAt: time.Now().UTC(),
-		Ended: describeRetentionFrench(st.Settings.EndedS), AuditKept: "effacée au bout de " + formatDaysFrench(st.Settings.AuditS),
-		TargetFPIR: st.Settings.TargetFpir, Calibration: toCalibrationFacts(calib), Rounded: numbers.RoundedTo,
-		Periods: sumClosedPeriods(numbers),
-	}
-	out.Calibration.Decision = nil // names an account
-	for _, n := range numbers.Nodes {
-		if n.EdgePost {
-			out.Apart++
-		} else if !n.Complete {
-			out.Partial = true
-		}
-	}
-	return out, nil
-}
-
-// describeRetentionFrench says in French what becomes of a record that has ended.
-func describeRetentionFrench(s int64) string {
-	if s == 0 {
-		return "gardée sans limite"
-	}
-	return "effacée au bout de " + formatDaysFrench(s)
-}
-
-// sumClosedPeriods sums the counts of all posts for each period that has ended.
-func sumClosedPeriods(st *client.Statistics) (out []dossier.Period) {
-	for _, r := range st.Rows {
-		if r.AllPosts && !r.Running {
-			out = append(out, dossier.Period{
-				Period: r.Period, Searches: r.Searches, Leads: r.Leads, Confirmed: r.Confirmed, NotSamePerson: r.NotSamePerson,
-				Inconclusive: r.Inconclusive,
-			})
-		}
-	}
-	return out
 }

@@ -155,7 +155,9 @@ var samples = map[string]sample{
 	"decideOnPartnerItem":   {body: `{"id":"$newForeign","decision":"refuse","reference":"decision 12"}`},
 
 	// Oversight.
-	"searchAudit":     {body: `{"since":"$yesterday","entry":"$entry","reason":"an inspection"}`},
+	"searchAudit":     {body: `{"since":"$yesterday","entry":"$entry","reason":"an inspection","names":true}`},
+	"listAudit":       {query: "newest=true&names=true"},
+	"checkCourtFile":  {body: `{"file":"AAAA"}`},
 	"exportAudit":     {body: `{"since":"$yesterday","entry_id":"$entry","recipient":"the inspector","reason":"an inspection"}`},
 	"openIncident":    {body: `{"title":"A lost printout","known_at":"$yesterday","text":"left on a desk"}`},
 	"addIncidentStep": {target: "incident", body: caseStep},

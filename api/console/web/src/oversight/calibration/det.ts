@@ -26,3 +26,16 @@ export function missed({ points }: Curve, fmr: number): number {
   const [a, b] = [points[after - 1]!, points[after]!]
   return a.fnmr + (b.fnmr - a.fnmr) * (Math.log(fmr / a.fmr) / Math.log(b.fmr / a.fmr))
 }
+
+/** A small share as one in so many. */
+export const oneIn = (share: number, none = '–') => (share > 0 ? t('figures.onein', { n: number(Math.round(1 / share)) }) : none)
+export const ofHundred = (share: number) => number(Math.round(share * 1000) / 10)
+
+/** 1, 2 and 5 times the powers of ten, from the last one below all values to the first one above. There are two at least. */
+export function decades(values: number[]): number[] {
+  const all = [-2, -1, 0, 1, 2].flatMap((ten) => [1, 2, 5].map((n) => Number((n * 10 ** ten).toPrecision(1))))
+  const low = all.findLastIndex((n) => n <= Math.min(...values))
+  const high = all.findIndex((n) => n >= Math.max(...values))
+  const from = Math.max(0, values.length ? low : 3)
+  return all.slice(from, Math.max(from + 2, high + 1))
+}

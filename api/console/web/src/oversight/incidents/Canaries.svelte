@@ -1,12 +1,10 @@
 <script lang="ts">
-  import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../../lib/api'
   import { moment } from '../../lib/words.svelte'
   import Ask from '../../office/parts/Ask.svelte'
   import Input from '../../office/parts/Input.svelte'
   import Shown from '../../office/parts/Shown.svelte'
   import Table from '../../office/parts/Table.svelte'
-  import { who } from '../../office/people.svelte'
   import { Reading } from '../../office/read.svelte'
   import { Sending } from '../../office/send.svelte'
   import { t } from '../../office/words'
@@ -17,7 +15,7 @@
   let asking = $state(false)
   let dropping = $state('')
   let entry = $state('')
-  onMount(() => list.look())
+  void list.look()
 
   async function mark(reason: string) {
     const body = { entry_id: dropping || entry.trim(), reason, drop: !!dropping }
@@ -27,17 +25,17 @@
   }
 </script>
 
-<header class="top">
-  <div><h2>{t('canaries.title')}</h2><p>{t('canaries.help')}</p></div>
-  <button type="button" onclick={() => (asking = true)}>{t('canary.add')}</button>
-</header>
+<div class="top">
+  <p>{t('canaries.help')}</p>
+  <button type="button" class="main" onclick={() => (asking = true)}>{t('canary.add')}</button>
+</div>
 <Shown of={list}>
   {#snippet children(l)}
     <Table label={t('canaries.title')} heads={[t('entry.title'), t('reason'), t('audit.who'), t('audit.time'), t('actions')]} rows={l.items} key={(c) => c.entry_id} none={t('canaries.none')}>
       {#snippet row(c)}
         <th scope="row"><span class="id">{c.entry_id}</span></th>
         <td><bdi>{c.reason}</bdi></td>
-        <td>{who(c.by)}</td>
+        <td>{c.by_name ?? c.by}</td>
         <td>{moment(c.at)}</td>
         <td class="act"><button type="button" class="quiet" onclick={() => (dropping = c.entry_id)}>{t('canary.drop')}</button></td>
       {/snippet}

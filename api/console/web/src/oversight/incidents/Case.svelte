@@ -8,9 +8,9 @@
   import Form from '../../office/parts/Form.svelte'
   import Input from '../../office/parts/Input.svelte'
   import { showModal } from '../../office/parts/modal'
-  import { who } from '../../office/people.svelte'
   import { Sending } from '../../office/send.svelte'
   import { t } from '../../office/words'
+  import Tag from '../../ui/Tag.svelte'
 
   /** One incident or request: what was done, and what comes next. */
   type Props = { one: Schemas['Case']; write: boolean; changed: () => Promise<void>; close: () => void }
@@ -66,8 +66,8 @@
   <h3>{t('cases.steps')}</h3>
   <ol>
     {#each c.steps as s, i (i)}
-      <li><strong>{t(`act.${s.act}`)}</strong>{#if s.reply}{' '}({t(`reply.${s.reply}`)}){/if} <bdi>{s.text}</bdi> <span class="note">{who(s.by)}, {moment(s.at)}{s.entries?.length ? `, ${t('audit.entries', { n: s.entries.length })}` : ''}</span>
-        {#if s.in_error}<span class="mark">{t('cases.in_error')}</span>{/if}</li>
+      <li><strong>{t(`act.${s.act}`)}</strong>{#if s.reply}{' '}({t(`reply.${s.reply}`)}){/if} <bdi>{s.text}</bdi> <span class="note">{s.by_name ?? s.by}, {moment(s.at)}{s.entries?.length ? `, ${t('audit.entries', { n: s.entries.length })}` : ''}</span>
+        {#if s.in_error}<Tag tone="warn">{t('cases.in_error')}</Tag>{/if}</li>
     {/each}
   </ol>
   {#if write && c.open}
@@ -76,7 +76,7 @@
       <Fault of={looking.problem} />
       {#if lead}
         <p role="status">{common('lead.title', { n: lead.candidates.length })}. {common('lead.notice')}</p>
-        <ol class="cards wide">{#each lead.candidates as candidate (candidate.entry_id)}<li>{#if candidate.status !== 'active'}<p><span class="tag {candidate.status}">{t(`status.${candidate.status}`)}</span></p>{/if}<Candidate {candidate} /></li>{/each}</ol>
+        <ol class="cards wide">{#each lead.candidates as candidate (candidate.entry_id)}<li>{#if candidate.status !== 'active'}<p><Tag>{t(`status.${candidate.status}`)}</Tag></p>{/if}<Candidate {candidate} /></li>{/each}</ol>
       {/if}
     {/if}
     <Form {sending} go={t('cases.add')} submit={add} cancel={() => dialog.close()} label={t('cases.add')}>

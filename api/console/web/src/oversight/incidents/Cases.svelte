@@ -1,38 +1,57 @@
+<!-- The incidents or the requests, each with its deadline. -->
 <script lang="ts">
+  import { CircleCheck } from 'lucide'
   import { session } from '../../account/session.svelte'
-  import type { Schemas } from '../../lib/api'
+  import { answer, api } from '../../lib/api'
   import { age, moment, word } from '../../lib/words.svelte'
   import Shown from '../../office/parts/Shown.svelte'
   import Table from '../../office/parts/Table.svelte'
-  import type { Reading } from '../../office/read.svelte'
+  import { Reading } from '../../office/read.svelte'
   import { t } from '../../office/words'
+  import Empty from '../../ui/Empty.svelte'
+  import Tag from '../../ui/Tag.svelte'
   import Case from './Case.svelte'
+  import Incident from './Incident.svelte'
+  import Request from './Request.svelte'
 
-  type Props = { of: Reading<Schemas['CaseList']>; label: string; none: string; write: boolean }
-  let { of, label, none, write }: Props = $props()
-  let open = $state('')
+  let { kind }: { kind: 'incidents' | 'requests' } = $props()
+  const list = new Reading(() => answer(api.GET(kind === 'incidents' ? '/v1/incidents' : '/v1/subject-requests')))
+  const write = $derived(session.may(`${kind}.manage`))
+  const Adding = $derived(kind === 'incidents' ? Incident : Request)
+  const heads = $derived([t('audit.number'), t('audit.what'), t('audit.time'), t('cases.due'), t('entry.status')])
   const soon = 86_400_000
-  const left = (c: Schemas['Case']) => Date.parse(c.due) - session.now
+  let open = $state('')
+  let isAdding = $state(false)
+  void list.look()
 </script>
 
-<Shown {of}>
-  {#snippet children(l)}
-    <Table {label} heads={[t('cases.number'), t('cases.what'), t('cases.since'), t('cases.due'), t('entry.status')]} rows={l.items} key={(c) => c.id} {none}>
+<div class="top">
+  <p>{t(`${kind}.help`)}</p>
+  {#if write}<button type="button" class="main" onclick={() => (isAdding = true)}>{t(`${kind}.add`)}</button>{/if}
+</div>
+<Shown of={list}>
+  {#snippet children({ items })}
+    {@const one = items.find((c) => c.id === open)}
+    {#if !items.length}<div class="panel"><Empty icon={CircleCheck}><p>{t(`${kind}.none`)}</p></Empty></div>{/if}
+    <Table label={t(`${kind}.title`)} {heads} rows={items} key={(c) => c.id} none="">
       {#snippet row(c)}
-        <th scope="row"><button type="button" class="link" onclick={() => (open = c.id)}>{c.id}</button></th>
+        {@const left = Date.parse(c.due) - session.now}
+        <th scope="row" class="short"><button type="button" class="quiet" onclick={() => (open = c.id)}>{c.id}</button></th>
         <td>
           <bdi>{c.watch ? word('watch', c.watch.split(':')[0]!, c.title) : c.title}</bdi>
           {#if c.watch}<span class="note">{t('cases.noticed')}</span>{/if}
           {#if c.edge_post}<span class="note">{t('cases.edge_post', { name: c.edge_post })}</span>{/if}
         </td>
         <td>{moment(c.known_at)}</td>
-        <td class:bad={c.late} class:warn={!c.met_at && !c.late && left(c) < soon}>
-          {#if c.met_at}{t('cases.met', { at: moment(c.met_at) })}{:else if c.late}✕ {t('cases.late', { age: age(-left(c)) })}{:else}{left(c) < soon ? '▲ ' : ''}{t('cases.left', { age: age(left(c)) })}{/if}
+        <td>
+          {#if c.met_at}{t('cases.met', { at: moment(c.met_at) })}
+          {:else if c.late}<Tag tone="danger">{t('cases.late', { age: age(-left) })}</Tag>
+          {:else}<Tag tone={left < soon ? 'warn' : 'calm'}>{t('cases.left', { age: age(left) })}</Tag>{/if}
         </td>
-        <td><span class="tag" class:draft={!c.met_at}>{t(c.closed_at ? 'cases.closed' : c.met_at ? 'cases.answered' : 'cases.open')}</span></td>
+        <td><Tag tone={c.met_at ? 'good' : 'warn'}>{t(c.closed_at ? 'act.closed' : c.met_at ? 'cases.answered' : 'cases.open')}</Tag></td>
       {/snippet}
     </Table>
-    {@const one = l.items.find((c) => c.id === open)}
-    {#if one}<Case {one} {write} changed={() => of.look()} close={() => (open = '')} />{/if}
+    {#if one}<Case {one} {write} changed={() => list.look()} close={() => (open = '')} />{/if}
   {/snippet}
 </Shown>
+{#if isAdding}<Adding done={() => list.look()} close={() => (isAdding = false)} />{/if}

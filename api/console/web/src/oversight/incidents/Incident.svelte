@@ -21,7 +21,7 @@
   }
 </script>
 
-<Ask title={t('incident.add')} go={t('edit.save')} {sending} submit={add} close={() => (over('incident'), close())}>
+<Ask title={t('incidents.add')} go={t('edit.save')} {sending} submit={add} close={() => (over('incident'), close())}>
   <Input label={t('incident.what')} at="/title" bind:value={typed.title} maxlength={200} hint={t('incident.what.hint')} />
   <Input label={t('incident.known')} at="/known_at" type="datetime-local" bind:value={typed.known} hint={t('incident.known.hint')} />
   <Input label={t('incident.text')} at="/text" rows={4} bind:value={typed.text} maxlength={4000} hint={t('incident.text.hint')} />

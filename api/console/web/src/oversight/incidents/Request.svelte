@@ -34,7 +34,7 @@
   }
 </script>
 
-<Ask title={t('request.add')} go={t('edit.save')} {sending} submit={add} close={() => (over('request'), close())}>
+<Ask title={t('requests.add')} go={t('edit.save')} {sending} submit={add} close={() => (over('request'), close())}>
   <Input label={t('request.kind')} at="/kind" bind:value={typed.kind} options={[['access', t('request.access')], ['rectification', t('request.rectification')]]} />
   <div class="grid">
     <Input label={t('request.title')} at="/title" bind:value={typed.title} maxlength={200} hint={t('request.title.hint')} />

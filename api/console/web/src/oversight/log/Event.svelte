@@ -13,25 +13,34 @@
   let dialog: HTMLDialogElement
   onMount(() => showModal(dialog))
 
-  const facts = $derived<[string, string | undefined][]>([
-    [t('audit.number'), number(e.seq)], [t('audit.time'), moment(e.time)], [t('audit.who'), e.principal_name ?? e.principal], [t('account.post'), e.post],
-    [t('audit.what'), `${t(`audit.kind.${e.kind}`)} · ${word('operation', e.operation)} (${e.operation})`], [t('audit.purpose'), e.purpose && word('why.purpose', e.purpose)], [t('reason'), e.reason], [t('audit.outcome'), e.outcome === 'ok' ? t('audit.ok') : e.outcome],
-    [t('audit.about'), e.subject_name ?? e.subject], [t('audit.changes'), e.changes?.join(', ')], [t('audit.query'), e.query], [t('audit.index'), e.index === undefined ? undefined : number(e.index)],
-    [t('audit.threshold'), e.threshold === undefined ? undefined : String(e.threshold)], [t('audit.models'), e.models && Object.entries(e.models).map(([k, v]) => `${k} ${v}`).join(', ')],
+  const facts = $derived<[string, string | number | undefined][]>([
+    [t('audit.number'), number(e.seq)], [t('audit.time'), moment(e.time)], [t('audit.who'), e.principal_name ?? e.principal],
+    [t('account.post'), e.post], [t('audit.kind'), t(`audit.kind.${e.kind}`)],
+    [t('why.purpose'), e.purpose && word('why.purpose', e.purpose)], [t('reason'), e.reason], [t('dossier.recipient'), e.recipient],
+    [t('trail.refused'), e.outcome === 'ok' ? '' : e.outcome], [t('audit.about'), e.subject_name ?? e.subject],
+    [t('audit.changes'), e.changes?.join(', ')], [t('audit.query'), e.query], [t('audit.index'), e.index], [t('audit.threshold'), e.threshold],
+    [t('audit.models'), Object.entries(e.models ?? {}).map((pair) => pair.join(' ')).join(', ')],
     [t('lead.decision'), e.decision && `${e.lead_outcome} · LLR ≥ ${e.decision.threshold} · ${t('lead.out', { n: e.decision.ruled_out })}`],
-    [t('audit.reports'), e.reports?.join(', ')], [t('audit.withheld'), e.withheld?.join(', ')], [t('audit.suppressed'), e.suppressed?.join(', ')], [t('audit.prev'), e.prev],
+    [t('audit.reports'), e.reports?.join(', ')], [t('audit.withheld'), e.withheld?.join(', ')],
+    [t('audit.suppressed'), e.suppressed?.join(', ')], [t('audit.prev'), e.prev],
   ])
+  const canReplay = $derived(e.operation === 'match' && e.index && e.outcome === 'ok' && session.may('audit.replay'))
 </script>
 
 <dialog bind:this={dialog} onclose={close} aria-labelledby="event-title" class="office large">
-  <h2 id="event-title">{t('audit.event')}</h2>
+  <h2 id="event-title">{word('operation', e.operation)}</h2>
   <dl class="told">
     {#each facts as [label, text] (label)}{#if text}<dt>{label}</dt><dd><bdi>{text}</bdi></dd>{/if}{/each}
     {#if e.entries?.length}
       <dt>{t('entries.title')}</dt>
-      <dd>{#each new Set(e.entries) as id (id)}{#if session.may('entries.read')}<a class="line" href={to('entries', id)} onclick={() => dialog.close()}>{id}</a>{:else}<span class="line">{id}</span>{/if}{/each}</dd>
+      <dd>
+        {#each new Set(e.entries) as id, i (id)}
+          {#if session.may('entries.read')}<a class="line" href={to('entries', id)}>{(!i && e.entry_name) || id}</a>
+          {:else}<span class="line">{id}</span>{/if}
+        {/each}
+      </dd>
     {/if}
   </dl>
-  {#if e.operation === 'match' && e.index && e.outcome === 'ok' && session.may('audit.replay')}<Replay event={e} leave={() => dialog.close()} />{/if}
-  <div class="does"><button type="button" class="main" onclick={() => dialog.close()}>{t('close')}</button></div>
+  {#if canReplay}<Replay event={e} leave={() => dialog.close()} />{/if}
+  <div class="does"><button type="button" onclick={() => dialog.close()}>{t('close')}</button></div>
 </dialog>

@@ -13,7 +13,7 @@
 
   function describeScope({ since, until, account, post }: Schemas['AuditSearch']) {
     const from = moment(found.next_until ?? since)
-    const period = until ? `${from} → ${moment(until)}` : t('trail.since', { from })
+    const period = until ? `${from} – ${moment(until)}` : t('trail.since', { from })
     return [period, account, post].filter(Boolean).join(' · ')
   }
 </script>
@@ -27,15 +27,15 @@
 {#if found.next_until}
   <Note>
     {t('trail.older', { at: moment(found.next_until) })}
-    <button type="button" aria-disabled={trail.sending.busy} onclick={() => trail.readOlder()}>{t('audit.older')}</button>
+    <button type="button" aria-disabled={trail.sending.busy} onclick={() => trail.readOlder()}>{t('more')}</button>
   </Note>
 {/if}
 {#if found.people}
   <People people={found.people} />
   <details>
     <summary>{t('trail.rows', { n: found.items.length })}</summary>
-    <Events events={found.items} label={t('trail.title')} />
+    <Events events={found.items} />
   </details>
 {:else}
-  <Events events={found.items} label={t('trail.title')} />
+  <Events events={found.items} />
 {/if}

@@ -1,33 +1,24 @@
-<!-- Who did what, how often and when. -->
+<!-- Who did what, how often and when. Those who searched come first. -->
 <script lang="ts">
   import type { Schemas } from '../../lib/api'
   import { moment, word } from '../../lib/words.svelte'
+  import Table from '../../office/parts/Table.svelte'
   import { number, t } from '../../office/words'
+  import Tag from '../../ui/Tag.svelte'
 
   let { people }: { people: Schemas['AuditActor'][] } = $props()
+  const hasSearched = (person: Schemas['AuditActor']) => person.acts.some((act) => act.operation === 'match')
+  const rows = $derived([...people.filter(hasSearched), ...people.filter((person) => !hasSearched(person))])
 </script>
 
-<ul class="people">
-  {#each people as person (person.principal)}
-    {@const [first, last] = [moment(person.first), moment(person.last)]}
-    <li class="panel">
-      <strong><bdi>{person.name || '–'}</bdi></strong>
-      <p class="note">{first === last ? first : `${first} → ${last}`}</p>
-      {#each person.acts as act (act)}
-        <div class="deed" class:bad={act.refused}>
-          <b>{number(act.count)}&nbsp;×</b>
-          <span>{word('operation', act.operation)} {act.refused ? `✕ ${t('trail.refused')}` : ''}</span>
-        </div>
+<Table label={t('trail.title')} heads={[t('audit.who'), t('audit.what'), t('audit.time')]} {rows} key={(p) => p.principal} none="">
+  {#snippet row({ name, acts, first, last })}
+    <th scope="row"><bdi>{name || '–'}</bdi></th>
+    <td>
+      {#each acts as { count, operation, refused }, i (i)}
+        <div>{number(count)} × {word('operation', operation)} {#if refused}<Tag tone="warn">{t('trail.refused')}</Tag>{/if}</div>
       {/each}
-    </li>
-  {/each}
-</ul>
-
-<style>
-  ul { list-style: none; padding: 0; display: grid; gap: .6rem; grid-template-columns: repeat(auto-fill, minmax(min(20rem, 100%), 1fr)); }
-  ul { max-width: none; overflow-wrap: anywhere; }
-  li.panel { margin: 0; }
-  p { margin: 0 0 .3rem; }
-  .deed { display: flex; gap: .5rem; font-size: .95rem; }
-  b { flex: none; }
-</style>
+    </td>
+    <td>{[...new Set([moment(first), moment(last)])].join(' – ')}</td>
+  {/snippet}
+</Table>

@@ -44,7 +44,7 @@
   </Form>
   {#if found}
     <p role="status">{common('lead.notice')}</p>
-    <Table label={t('replay.title')} heads={[t('replay.rank'), t('entry.title'), t('replay.now')]} rows={found.candidates} key={(c) => c.rank} none={t('replay.none', { n: number(found.as_of_index) })}>
+    <Table label={t('replay.title')} heads={[t('audit.number'), t('entry.title'), t('entry.status')]} rows={found.candidates} key={(c) => c.rank} none={t('replay.none', { n: number(found.as_of_index) })}>
       {#snippet row(c)}
         <th scope="row">{c.rank}</th>
         <td>{#if session.may('entries.read')}<a class="back" href={to('entries', c.entry_id)} onclick={leave}>{c.entry_id}</a>{:else}{c.entry_id}{/if}</td>

@@ -1,15 +1,13 @@
 <!-- One month by post, on one page to print or to download. -->
 <script lang="ts">
-  import { onDestroy } from 'svelte'
   import { session } from '../../account/session.svelte'
   import type { Schemas } from '../../lib/api'
   import { country, date, lang, moment } from '../../lib/words.svelte'
   import Input from '../../office/parts/Input.svelte'
   import Table from '../../office/parts/Table.svelte'
   import { t } from '../../office/words'
-  import { printPage } from '../../stop/print'
   import { save } from '../log/save'
-  import { monthStyle, writeCSV } from './monthpage'
+  import { makePrinter, monthStyle, writeCSV } from './pages'
 
   type Row = Schemas['StatisticsRow']
   /** caveats say whether the counts are rounded, and whose searches are missing. */
@@ -29,14 +27,7 @@
   const listCounts = (r: Row): number[] => [r.searches, ...kinds.map((kind) => r.travellers?.[kind] ?? 0)]
 
   let sheet = $state<HTMLElement>()
-  let printing: AbortController | undefined
-  onDestroy(() => printing?.abort())
-
-  function printMonth(): void {
-    printing?.abort()
-    printing = new AbortController()
-    void printPage(monthStyle + sheet?.innerHTML, printing.signal)
-  }
+  const print = makePrinter()
 
   function saveMonth(): void {
     const lines = [heads, ...rows.map((r) => [namePost(r), ...listCounts(r)]), [], ...[title, letterhead, ...notes].map((note) => [note])]
@@ -47,9 +38,9 @@
 {#if month}
   <section class="panel">
     <div class="does beside">
-      <Input label={t('monthly.month')} at="/month" bind:value={() => month, (next) => (chosen = next)}
+      <Input label={t('figures.period')} at="/month" bind:value={() => month, (next) => (chosen = next)}
         options={months.map((one) => [one, date(one)] as const)} />
-      <button type="button" onclick={printMonth}>{t('monthly.print')}</button>
+      <button type="button" class="main" onclick={() => print(monthStyle + sheet?.innerHTML)}>{t('monthly.print')}</button>
       <button type="button" onclick={saveMonth}>{t('monthly.save')}</button>
     </div>
     <div bind:this={sheet}>
@@ -65,4 +56,4 @@
       <p hidden>{t('monthly.sign')}</p>
     </div>
   </section>
-{/if}
+{:else}<p class="hint">{t('figures.none')}</p>{/if}

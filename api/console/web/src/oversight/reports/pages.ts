@@ -1,3 +1,6 @@
+import { onDestroy } from 'svelte'
+import { printPage } from '../../stop/print'
+
 /** Fits some sixty posts and a signature on one sheet. */
 export const monthStyle = `<style>
   @page { size: A4; margin: 12mm 16mm }
@@ -17,4 +20,25 @@ export function writeCSV(rows: (string | number)[][], separator: string): Blob {
   const quote = (cell: string | number): string =>
     typeof cell === 'number' ? String(cell) : `"${cell.replace(/^\s*[=+\-@]/, "'$&").replaceAll('"', '""')}"`
   return new Blob(['\ufeff', ...rows.map((row) => `${row.map(quote).join(separator)}\r\n`)], { type: 'text/csv' })
+}
+
+/** Returns a function that prints a page. The last one stays until its component goes. */
+export function makePrinter(): (html: string) => void {
+  let printing: AbortController | undefined
+  onDestroy(() => printing?.abort())
+  return (html) => {
+    printing?.abort()
+    printing = new AbortController()
+    void printPage(html, printing.signal)
+  }
+}
+
+/** Shows a page of the node as white paper. The console allows no inline style, so the page's becomes a constructed sheet. */
+export function showPage(host: HTMLElement, html: string): void {
+  const style = /<style>([^]*?)<\/style>/
+  const sheet = new CSSStyleSheet()
+  sheet.replaceSync(`${style.exec(html)?.[1] ?? ''} html { display: grid; background: #fff } body { margin: 1em auto }`)
+  const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
+  root.adoptedStyleSheets = [sheet]
+  root.replaceChildren(new DOMParser().parseFromString(html.replace(style, ''), 'text/html').documentElement)
 }

@@ -1,0 +1,45 @@
+<!-- Asks for whom and why a signed file is written, saves it, and says what it lacks. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import { answer, type Schemas } from '../../lib/api'
+  import Form from '../../office/parts/Form.svelte'
+  import Input from '../../office/parts/Input.svelte'
+  import { Sending } from '../../office/send.svelte'
+  import { t } from '../../office/words'
+  import Note from '../../ui/Note.svelte'
+  import Gaps from './Gaps.svelte'
+  import { save } from './save'
+
+  type Ask = (why: { recipient: string; reason: string }, signal: AbortSignal) => Parameters<typeof answer>[0]
+  let { name, help, go, ask, children }: { name: string; help: string; go: string; ask: Ask; children: Snippet } = $props()
+  const sending = new Sending()
+  let recipient = $state('')
+  let reason = $state('')
+  let written = $state('')
+  let gaps = $state<Schemas['AuditGap'][]>([])
+
+  async function fetchFile(_: string, signal: AbortSignal) {
+    const call = ask({ recipient: recipient.trim(), reason: reason.trim() }, signal)
+    return { file: (await answer(call)) as Blob, lacking: (await call).response.headers.get('X-Vigie-Incomplete') ?? '' }
+  }
+
+  async function write() {
+    const got = await sending.run(name, fetchFile)
+    if (!got) return
+    gaps = [...new URLSearchParams(got.lacking)].map(([reason, node]) => ({ reason, node }))
+    save(got.file, (written = name))
+  }
+</script>
+
+<section class="panel">
+  <p>{help}</p>
+  <Form {sending} {go} submit={write} label={go}>
+    {@render children()}
+    <div class="halves">
+      <Input label={t('dossier.recipient')} at="/recipient" bind:value={recipient} maxlength={200} hint={t('dossier.recipient.hint')} />
+      <Input label={t('reason')} at="/reason" bind:value={reason} maxlength={300} hint={t('dossier.reason.hint')} />
+    </div>
+  </Form>
+  <Gaps {gaps} isFile />
+  {#if written}<Note tone="good" role="status">{t('dossier.written', { name: written })}</Note>{/if}
+</section>
