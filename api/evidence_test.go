@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -23,6 +24,13 @@ func (f *evidenceFake) ReadTrail(context.Context, JournalDisclosure) (Trail, err
 }
 
 func (f *evidenceFake) NameActor(string) string { return "" }
+
+func (f *evidenceFake) WritePrivacyReport(backend.Report) ([]byte, error) { return []byte("page"), nil }
+func (f *evidenceFake) WritePublicReport(backend.Report) ([]byte, error)  { return []byte("page"), nil }
+
+func (f *evidenceFake) CheckFile(context.Context, []byte) (backend.FileCheck, error) {
+	return backend.FileCheck{Result: "other_kind"}, nil
+}
 
 func (f *evidenceFake) Dossier(_ context.Context, d Disclosure) ([]byte, error) {
 	f.asked = append(f.asked, d)

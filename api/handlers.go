@@ -97,7 +97,8 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 		Env: env, Access: filter, Photos: photos, Validator: validator, Entries: d.Entries, Reports: d.Reports,
 		Provisional: d.Provisional, Eraser: d.Eraser, Names: d.Names, Matcher: d.Matcher, Distinctness: d.Distinctness,
 		Enroller: d.Enroller, Faces: d.Faces, Blobs: d.Blobs, StoredPhotos: d.StoredPhotos, Cluster: d.Cluster,
-		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Warrants: h.Reader.Warrants, Stopped: h.IsSomebodyStopped, FindLogin: records.FindLogin,
+		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Warrants: h.Reader.Warrants, Stopped: h.IsSomebodyStopped,
+		FindLogin: records.FindLogin,
 	}
 	h.connectImports(d, filter)
 	h.hitsHandler = &hits.Handler{

@@ -13101,7 +13101,7 @@ components:
         subject_name: {type: string, description: 'The same for `subject`.'}
         entry_name:
           type: string
-          description: With `names`, the present name of the first entry of a search, or of an event's only entry. The log holds no name.
+          description: With `names`, the present name of the first of `entries`, unless several were only read. The log holds no name.
         case_reference: {type: string, description: 'The same for the case.'}
         former_node: {type: string, description: 'For an event from before a restore, the node in whose log `seq` counts.'}
         prev: {type: string, description: 'The hash of the event before, hexadecimal.'}

@@ -3183,7 +3183,7 @@ type AuditEvent struct {
 	Decision LeadDecision `json:"decision,omitempty,omitzero"`
 	Entries  []string     `json:"entries,omitempty,omitzero"`
 
-	// EntryName With `names`, the present name of the first entry of a search, or of an event's only entry. The log holds no name.
+	// EntryName With `names`, the present name of the first of `entries`, unless several were only read. The log holds no name.
 	EntryName string   `json:"entry_name,omitempty,omitzero"`
 	Evidence  []string `json:"evidence,omitempty,omitzero"`
 

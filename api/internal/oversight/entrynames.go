@@ -55,13 +55,13 @@ func (h *Handler) nameEntries(c *request.Call, events []gen.AuditEvent) error {
 	return nil
 }
 
-// findMainEntry returns the first entry that a search found, or the only entry of another event. A page of a list has none.
+// findMainEntry returns the first entry of an event. A read of several, such as a page of a list, is about none of them.
 func findMainEntry(e *gen.AuditEvent) watchlist.EntryID {
 	if len(e.Entries) == 0 {
 		return ""
 	}
 	hasOthers := slices.ContainsFunc(e.Entries, func(id string) bool { return id != e.Entries[0] })
-	if hasOthers && e.Kind != gen.AuditEventKindSearch {
+	if hasOthers && e.Kind == gen.AuditEventKindRead {
 		return ""
 	}
 	return watchlist.EntryID(e.Entries[0])

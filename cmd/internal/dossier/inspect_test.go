@@ -11,8 +11,8 @@ func TestInspectKeepsToItsLimits(t *testing.T) {
 	stateSizes := func(first, second uint64) []byte {
 		var archive bytes.Buffer
 		w := zip.NewWriter(&archive)
-		for _, h := range []*zip.FileHeader{{Name: signatureFile, UncompressedSize64: first}, {Name: caseFile, UncompressedSize64: second}} {
-			if _, err := w.CreateRaw(h); err != nil {
+		for name, size := range map[string]uint64{signatureFile: first, caseFile: second} {
+			if _, err := w.CreateRaw(&zip.FileHeader{Name: name, UncompressedSize64: size}); err != nil {
 				t.Fatal(err)
 			}
 		}

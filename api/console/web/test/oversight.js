@@ -1,6 +1,6 @@
 // The log, signed files, reports, the limit on false leads, canaries and incidents.
 import assert from 'node:assert/strict'
-import { readFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { strToU8, unzipSync, zipSync } from 'fflate'
@@ -104,7 +104,11 @@ test('an administrator sees whom the logs are about, an auditor does not, and no
 test('a signed file is told from a changed one, a stranger’s, another kind and one that is too large', async (t) => {
   const mali = await Cluster.neighbour('MLI', 'Diboli')
   t.after(() => mali.close())
-  const foreign = await exportExtract(mali)
+  const abroad = await seated('audit.mali', { role: 'auditor', at: mali })
+  const data = { since: new Date(Date.now() - 3_600_000), recipient: 'Parquet de Kayes', reason: 'réquisition 3' }
+  const made = await abroad.page.request.post(`${mali.url()}/v1/audit/exports`, { data, headers: { Origin: mali.url() } })
+  const foreign = await made.body()
+  await abroad.context.close()
   const { page, context, wrong } = await seated('aida.audit', { role: 'auditor', viewport: sizes.desktop, hasTouch: false })
   await openTab(page, 'Extrait pour la justice')
   await page.getByLabel('Destinataire').fill('Tribunal de Wxoville')
@@ -115,7 +119,8 @@ test('a signed file is told from a changed one, a stranger’s, another kind and
   let count = 0
   const check = async (bytes, said) => {
     const name = `fichier-${++count}.zip`
-    await card.getByLabel('Choisir le fichier').setInputFiles({ name, mimeType: 'application/zip', buffer: Buffer.from(bytes) })
+    await writeFile(join(world.cluster.dir, name), Buffer.from(bytes))
+    await card.getByLabel('Choisir le fichier').setInputFiles(join(world.cluster.dir, name))
     await card.getByRole('status').filter({ hasText: name }).getByText(said).waitFor()
     return card.innerText()
   }
@@ -239,6 +244,7 @@ test('whoever comes upon a decoy is noticed', async () => {
 })
 
 test('an incident is recorded, and its clock stopped', async () => {
+  await world.cluster.entry({ names: [{ kind: 'primary', full: 'Sékou CONDÉ' }] })
   const { page, context, wrong } = await admin('Incidents')
   await press(page, 'Signaler un incident')
   await page.getByLabel('Ce qui s’est passé').fill('Une tablette a été volée à Rosso')

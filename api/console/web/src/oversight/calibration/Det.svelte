@@ -8,7 +8,7 @@
   /** What a threshold costs: how often it takes strangers for one another, and how often it misses a person, per group. */
   let { report }: { report: Schemas['CalibrationReport'] } = $props()
   let width = $state(600)
-  const [height, edge] = [300, { left: 52, right: 8, top: 12, bottom: 44 }]
+  const [height, edge] = [300, { left: 58, right: 8, top: 12, bottom: 44 }]
   const now = $derived(report.operating_point)
   const all = $derived(curves(report))
   const points = $derived(all.flatMap((c) => c.points))
@@ -41,7 +41,8 @@
 
 {#snippet curve(i: number, line: number[][], marks: number[][])}
   <path stroke={colours[i % 3]} stroke-dasharray={dashes[i % 4]} d="M{line.join('L')}" />
-  {#each marks as mark, m (m)}<path stroke={colours[i % 3]} fill="var(--card)" transform="translate({mark})" d={markers[i % 4]} />{/each}
+  {@const marker = markers[(i + Math.floor(i / 4)) % 4]}
+  {#each marks as mark, m (m)}<path stroke={colours[i % 3]} fill="var(--card)" transform="translate({mark})" d={marker} />{/each}
 {/snippet}
 
 <Card title={t('det.title')}>
@@ -51,7 +52,7 @@
       <text x={width - edge.right} y={height - 4} text-anchor="end">{t('det.across')}</text>
       {#each shares as n (n)}
         <path class="rule" d="M{edge.left} {y(n / 100)}H{width - edge.right}" />
-        <text x={edge.left - 8} y={y(n / 100) + 4} text-anchor="end">{number(n)}</text>
+        <text x={edge.left - 8} y={y(n / 100) + 4} text-anchor="end">{n === shares[0] ? '≤' : ''}{number(n)}</text>
       {/each}
       {#each Array.from({ length: last - first + 1 }, (_, i) => 10 ** (first + i)) as n (n)}
         <path class="rule" d="M{x(1 / n)} {edge.top}V{height - edge.bottom}" />

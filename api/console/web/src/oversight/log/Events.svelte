@@ -19,7 +19,7 @@
   // Another filter goes back to the first page.
   let offset = $derived((void [kind, text], 0))
   const rows = $derived(shown.slice(offset, offset + pageSize))
-  const heads = $derived([t('audit.time'), t('audit.who'), t('audit.what'), t('audit.about'), t('reason')])
+  const heads = $derived([t('audit.time'), t('audit.who'), t('audit.what'), t('audit.about')])
 
   function holdsText(e: AuditEvent) {
     const fields = [
@@ -57,10 +57,10 @@
       <td>
         {word('operation', e.operation, t(`audit.kind.${e.kind}`))}
         {#if e.outcome !== 'ok'}<Tag tone="warn">{t('trail.refused')}</Tag>{/if}
+        <span class="note"><bdi>{e.reason}</bdi></span>
         {#if e.refreshed_at}<span class="note">{t('trail.refreshes', { n: e.refreshes ?? 0, at: moment(e.refreshed_at) })}</span>{/if}
       </td>
       <td><bdi>{describeSubject(e)}</bdi> <span class="note"><bdi>{e.case_reference}</bdi></span></td>
-      <td><bdi>{e.reason}</bdi></td>
     {/snippet}
   </Table>
 {/key}

@@ -35,7 +35,8 @@
     const now = new Date(session.nodeNow)
     const starts = Array.from({ length: 12 }, (_, i) => new Date(Date.UTC(now.getUTCFullYear(), now.getUTCMonth() - 11 + i)))
     const periods = new Set(starts.map((start) => start.toISOString().slice(0, by === 'year' ? 4 : 7)))
-    return [...periods].map((one) => ({ label: date(one), value: rows.find((r) => r.period === one)?.[count] ?? 0 }))
+    const shorten = (one: string) => date(by === 'year' ? one : one.slice(2))
+    return [...periods].map((one) => ({ label: shorten(one), value: rows.find((r) => r.period === one)?.[count] ?? 0 }))
   }
 
   /** Of the leads that people decided on, how many they found to be somebody else. */
