@@ -56,7 +56,7 @@
       {/each}
       {#each Array.from({ length: last - first + 1 }, (_, i) => 10 ** (first + i)) as n (n)}
         <path class="rule" d="M{x(1 / n)} {edge.top}V{height - edge.bottom}" />
-        <text x={x(1 / n)} y={height - 24} text-anchor={n === 10 ** last ? 'end' : 'middle'}>{number(n)}</text>
+        {#if n < 10 ** last}<text x={x(1 / n)} y={height - 24} text-anchor="middle">{number(n)}</text>{/if}
       {/each}
       <path class="now" d="M{x(now.fmr)} {edge.top}V{height - edge.bottom}" />
       {#each all as c, i (c.group)}

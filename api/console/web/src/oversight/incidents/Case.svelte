@@ -66,7 +66,7 @@
   <h3>{t('cases.steps')}</h3>
   <ol>
     {#each c.steps as s, i (i)}
-      <li><strong>{t(`act.${s.act}`)}</strong>{#if s.reply}{' '}({t(`reply.${s.reply}`)}){/if} <bdi>{s.text}</bdi> <span class="note">{s.by_name ?? s.by}, {moment(s.at)}{s.entries?.length ? `, ${t('audit.entries', { n: s.entries.length })}` : ''}</span>
+      <li><strong>{t(`act.${s.act}`)}</strong> {#if s.reply}({t(`reply.${s.reply}`)}){/if} <bdi>{s.text}</bdi> <span class="note">{s.by_name ?? s.by}, {moment(s.at)}{s.entries?.length ? `, ${t('audit.entries', { n: s.entries.length })}` : ''}</span>
         {#if s.in_error}<Tag tone="warn">{t('cases.in_error')}</Tag>{/if}</li>
     {/each}
   </ol>

@@ -45,7 +45,7 @@
   <p role="status">{#if rows.length}{t('table.range', { from: offset + 1, to: offset + rows.length, total: shown.length })}{/if}</p>
   <Pager {offset} total={shown.length} turn={(next) => (offset = next)} />
 </div>
-{#key offset}
+{#key offset}<div class="events">
   <Table label={t('nav.log')} {heads} {rows} key={(e) => `${e.node ?? e.former_node}/${e.seq}/${e.time}`} none={t('audit.none')}>
     {#snippet row(e)}
       {@const node = e.former_node ? t('former.event') : e.node}
@@ -63,5 +63,17 @@
       <td><bdi>{describeSubject(e)}</bdi> <span class="note"><bdi>{e.case_reference}</bdi></span></td>
     {/snippet}
   </Table>
-{/key}
+</div>{/key}
 {#if open}<Event event={open} close={() => (open = null)} />{/if}
+
+<style>
+  .does :global(button) { min-width: 44px; }
+  /* On a phone the cells of an event wrap, so that what was done is in view. */
+  @media (max-width: 40rem) {
+    div.events :global {
+      .scroll table { width: 100%; }
+      tr { display: flex; flex-wrap: wrap; align-items: center; border-bottom: 1px solid var(--rule); }
+      .scroll :is(th, td) { padding-block: .1rem; border: 0; box-shadow: none; }
+    }
+  }
+</style>

@@ -37,7 +37,8 @@ export function makePrinter(): (html: string) => void {
 export function showPage(host: HTMLElement, html: string): void {
   const style = /<style>([^]*?)<\/style>/
   const sheet = new CSSStyleSheet()
-  sheet.replaceSync(`${style.exec(html)?.[1] ?? ''} html { display: grid; background: #fff } body { margin: 1em auto }`)
+  const paper = 'html { display: flow-root; background: #fff } body { margin: 1em auto } td, th, code { overflow-wrap: anywhere }'
+  sheet.replaceSync((style.exec(html)?.[1] ?? '') + paper)
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
   root.adoptedStyleSheets = [sheet]
   root.replaceChildren(new DOMParser().parseFromString(html.replace(style, ''), 'text/html').documentElement)
