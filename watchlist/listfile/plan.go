@@ -133,6 +133,28 @@ func (l *List) StepAt(line int) *Step {
 	return l.Plan[at]
 }
 
+// CompletePlan gives every row of a table a step whose cells stand under the numbers of Columns, for a caller that shows the file.
+// That includes reported documents, and rows that wait for the answer to Question.
+func (l *List) CompletePlan() {
+	hasPlan := len(l.Plan) > 0
+	for i := range l.rows {
+		row := &l.rows[i]
+		s := l.StepAt(row.Line)
+		s.Sheet, s.Cells = row.Sheet, row.PlaceCells()
+		if l.Question != nil {
+			s.setState(stateHeld)
+		}
+	}
+	if hasPlan || len(l.rows) == 0 {
+		return
+	}
+	for _, p := range l.Problems {
+		if p.Line > 0 {
+			l.StepAt(p.Line).setState(stateFaulty)
+		}
+	}
+}
+
 // maxIDWords is how many words of a text make the id of its question. A digest stands for the rest.
 const maxIDWords = 6
 

@@ -136,3 +136,18 @@ func TestCommentsStrikesAndHidingHoldRows(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestCompletePlanShowsCellsUnderTheirColumns(t *testing.T) {
+	const file = "Nom;Prénom;Né le;Nom;Prénom;Né le\nXEDA;Ali;14/03/1980;XEDI;Omar;15/04/1981\n"
+	opt := withCase()
+	opt.Set = nil
+	l := readEntries(t, file, opt)
+	l.CompletePlan()
+	var got []string
+	for _, s := range l.Plan {
+		got = append(got, string(s.Outcome)+" "+strings.Join(s.Cells, "|"))
+	}
+	if want := "held XEDA|Ali|14/03/1980, held |||XEDI|Omar|15/04/1981"; strings.Join(got, ", ") != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

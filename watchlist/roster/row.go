@@ -70,6 +70,20 @@ type Heading struct {
 // Columns returns the columns of Cells. All rows of a table share the slice, so the caller must not change it.
 func (r *Row) Columns() []Column { return r.table.columns }
 
+// PlaceCells returns Cells, each under its column's number in the sheet. The two differ where persons stand side by side.
+func (r *Row) PlaceCells() []string {
+	var placed []string
+	for i, text := range r.Cells {
+		number := i + 1
+		if i < len(r.table.columns) {
+			number = cmp.Or(r.table.columns[i].source, number)
+		}
+		placed = append(placed, make([]string, max(0, number-len(placed)))...)
+		placed[number-1] = text
+	}
+	return placed
+}
+
 // Headers returns the headers above Cells.
 func (r *Row) Headers() []string {
 	headers := make([]string, len(r.table.columns))

@@ -65,6 +65,7 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 		}
 		read.ApplyMatches(wire.Map(known.Matches, func(m gen.ListMatch) listfile.Match { return listfile.Match(m) }))
 	}
+	read.CompletePlan()
 	out := gen.ListReading{
 		Gone: append(gone, known.Gone...), Unchosen: read.Unchosen, Stale: known.Stale,
 		Plan: wire.Map(read.Plan, stepOut), Holds: wire.Map(read.Holds, holdOut),

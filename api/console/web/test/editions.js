@@ -27,7 +27,7 @@ async function holdTraveller(full) {
 async function checkEdition(page, status) {
   const rows = ['Nom;Prénom;Né le;Dossier;Statut', 'XEDA;Ali;14/03/1980;E-1;recherché', `QWYXLOR;Barnabus;15/04/1981;E-2;${status}`]
   const file = { name: 'liste.csv', mimeType: 'text/csv', buffer: Buffer.from(rows.join('\n')) }
-  await page.getByLabel(/^Choisir (le|un autre) fichier/).setInputFiles(file)
+  await page.getByLabel('Choisir le fichier').setInputFiles(file)
   await checkAs(page, 'Kayar')
 }
 
@@ -41,11 +41,10 @@ async function checkAs(page, source) {
 
 test('an edition shows who is held, passes the kind on, and asks before it lists the person again', async () => {
   const { page, wrong } = admin
-  await page.goto(page.url().replace(/(#.*)?$/, '#/entries'))
-  await page.getByRole('link', { name: 'Importer une liste' }).click()
+  await page.goto(page.url().replace(/(#.*)?$/, '#/imports'))
   await checkEdition(page, 'recherché')
   await press(page, 'Écrire 2 fiches')
-  await press(page, 'Un autre fichier')
+  await press(page, 'Choisir un autre fichier')
   const id = await holdTraveller('Barnabus QWYXLOR')
 
   await checkEdition(page, 'arrêté')
@@ -65,9 +64,9 @@ test('an edition shows who is held, passes the kind on, and asks before it lists
   await page.reload()
   await checkEdition(page, 'recherché')
   await page.getByText('ou d’une personne semblable, a été retirée').waitFor()
-  await press(page, 'Oui, inscrire')
+  await press(page, 'Inscrire cette personne')
   await press(page, 'Écrire 1 fiche')
-  await press(page, 'Un autre fichier')
+  await press(page, 'Choisir un autre fichier')
   const { items } = await world.cluster.vigie('entry', 'list', '--status', 'active')
   assert.equal(items.filter((entry) => entry.names[0]?.full === 'Barnabus QWYXLOR').length, 1)
   assert.deepEqual(wrong, [])
@@ -75,17 +74,17 @@ test('an edition shows who is held, passes the kind on, and asks before it lists
 
 test('a respelt name is a question, and a row with another person’s code names that person', async () => {
   const { page } = admin
-  const choose = (text) => page.getByLabel(/^Choisir (le|un autre) fichier/)
+  const choose = (text) => page.getByLabel('Choisir le fichier')
     .setInputFiles({ name: 'liste.csv', mimeType: 'text/csv', buffer: Buffer.from(text) })
   await choose('Nom;Prénom;Né le;Dossier\nXEDDAH;Aliou;14/03/1980;E-1\nQWYXLOR;Barnabus;15/04/1981;E-2')
   await page.getByLabel('nouvelle édition de').selectOption('kayar')
-  await page.getByText('→ Mandat 7/2026').waitFor()
+  await page.getByText(/^Base légale\s: Mandat 7/).waitFor()
   await press(page, 'Vérifier, sans rien écrire')
-  await page.getByText('Il s’agit peut-être de Ali XEDA').waitFor()
+  await page.getByText('Est-ce Ali XEDA').waitFor()
   await shot(page, 'office-edition-respelt')
   await page.getByRole('button', { name: /^Même personne/ }).click()
   await press(page, 'Écrire 1 fiche')
-  await press(page, 'Un autre fichier')
+  await press(page, 'Choisir un autre fichier')
 
   const { items } = await world.cluster.vigie('entry', 'list', '--status', 'active')
   const { id, revision } = items.find((entry) => entry.names[0]?.full === 'Aliou XEDDAH')
@@ -93,7 +92,7 @@ test('a respelt name is a question, and a row with another person’s code names
   await choose(`Nom;Décision;Appréciation;Prochaine révision;Nouvelle fin;Code Vigie\nBarnabus QWYXLOR;levée;Mandat levé;;;${id}/2`)
   await press(page, 'Vérifier, sans rien écrire')
   await page.getByText('est celui de Aliou XEDDAH, 1980-03-14').waitFor()
-  await page.locator('.plan dd').getByText('Aliou XEDDAH').waitFor()
+  await page.getByRole('row', { name: /Rejet Aliou XEDDAH/ }).waitFor()
   await shot(page, 'office-review-other-person')
   await page.reload()
 })
@@ -102,19 +101,20 @@ test('a list remembers its settings, a cut file needs its own confirmation, and 
   const { page } = admin
   const rows = ['Nom;Prénom;Né le;Dossier;Pirogue', 'ZUMBA;Omar;14/03/1971;C-1;Teranga', 'WEFFA;Modou;15/04/1972;C-2;',
     'XITTO;Ibou;16/05/1973;C-3;', 'QANDE;Fatou;17/06/1974;C-4;']
-  const choose = (lines) => page.getByLabel(/^Choisir (le|un autre) fichier/)
+  const choose = (lines) => page.getByLabel('Choisir le fichier')
     .setInputFiles({ name: 'fass.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) })
   await choose([...rows, 'ZOKKI;Lamine;18/07/1975;K-5;'].map((row, i) => `${row};${i ? `LY.${i}` : 'Xyz'}`))
   await page.getByLabel('Xyz').selectOption('person_id')
   await page.getByLabel('Identifiants', { exact: true }).fill('LY.[1-4]')
   await checkAs(page, 'Fass')
-  await page.locator('.plan dd').getByText('Teranga').waitFor()
+  await page.getByRole('cell').getByText('Omar ZUMBA').first().click()
+  await page.getByRole('definition').getByText('Teranga').waitFor()
   await press(page, 'Écrire 4 fiches')
-  await press(page, 'Un autre fichier')
+  await press(page, 'Choisir un autre fichier')
 
   await choose([`${rows[0]};Xyz`, `${rows[1]};LY.1`])
   await page.getByLabel('nouvelle édition de').selectOption('fass')
-  await page.getByText('→ Mandat 7/2026').waitFor()
+  await page.getByText(/^Base légale\s: Mandat 7/).waitFor()
   await accessible(page, 'edition-remembered')
   await shot(page, 'office-edition-remembered')
   await press(page, 'Vérifier, sans rien écrire')
@@ -128,10 +128,11 @@ test('a list remembers its settings, a cut file needs its own confirmation, and 
   await dialog.getByRole('button', { name: /^Retirer/ }).click()
   await dialog.waitFor({ state: 'hidden' })
 
-  await page.getByText('Annuler un import').click()
-  const undo = page.getByRole('form', { name: 'Annuler un import' })
-  await undo.getByLabel('Nom du lot').fill(await page.locator('code').innerText())
-  await undo.getByRole('textbox').last().fill('fichier tronqué')
+  const batch = await page.locator('code').innerText()
+  await press(page, 'Choisir un autre fichier')
+  await press(page, 'Annuler l’import d’un collègue')
+  await dialog.getByLabel('Nom du lot').fill(batch)
+  await dialog.getByLabel('Motif').fill('fichier tronqué')
   acceptCosts(page)
   await press(page, 'Annuler l’import')
   await page.getByText(/Fiches réinscrites\s: 3/).waitFor()

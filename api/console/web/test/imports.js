@@ -10,13 +10,9 @@ import { world } from './world.js'
 
 const check = (page) => press(page, 'Vérifier, sans rien écrire')
 const makeFile = (name, content) => ({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(content) })
-const chooseFile = (page, name, content) => page.getByLabel(/^Choisir (le|un autre) fichier/).setInputFiles(makeFile(name, content))
+const chooseFile = (page, name, content) => page.getByLabel('Choisir le fichier').setInputFiles(makeFile(name, content))
 
-async function openImport(screen = 'Fiches') {
-  const tablet = await admin(screen)
-  await tablet.page.getByRole('link', { name: 'Importer une liste' }).click()
-  return tablet
-}
+const openImport = () => admin('Imports')
 
 async function fillCase(page) {
   await page.getByLabel('Consigne', { exact: true }).selectOption('locate')
@@ -81,7 +77,7 @@ test('a list is imported by answering the node’s questions, and its rejected r
   const tiny = await page.screenshot({ type: 'jpeg', clip: { x: 0, y: 0, width: 8, height: 8 } })
   const zip = zipSync({ 'photos/ebrima.jpg': await readFile(portraits[3]), 'photos/blank.jpg': blank, 'photos/tiny.jpg': tiny })
   await page.getByLabel('Choisir des photos ou un zip').setInputFiles(makeFile('photos.zip', zip))
-  await page.getByText('Il manque la photo').waitFor({ state: 'detached' })
+  await page.getByText('faute de photo').waitFor({ state: 'detached' })
   await page.getByLabel(/NIG.*signifie/).selectOption('NER')
   await takePictures(page, 'import-questions')
   await check(page)
@@ -109,21 +105,25 @@ test('a list is imported by answering the node’s questions, and its rejected r
 })
 
 test('the second sheet of a workbook does not overwrite the documents of the first', async () => {
-  const { page, context, wrong } = await openImport('Documents')
+  const { page, context, wrong } = await openImport()
+  await page.getByRole('tab', { name: 'Documents' }).click()
+  await page.getByRole('heading', { name: 'Importer des documents signalés' }).waitFor()
   const workbook = makeWorkbook({ Mars: ['N° Passeport;État', 'A07711001;volé'], Avril: ['N° Passeport;État', 'A07711002;perdu'] })
   for (const sheet of ['Mars', 'Avril']) {
     await chooseFile(page, 'vols.ods', workbook)
     await page.getByLabel('Feuille à lire').selectOption(sheet)
+    await page.getByRole('listitem').filter({ hasText: /N° Passeport\s+A0771100/ }).waitFor()
     await page.getByLabel('Référence du signalement', { exact: true }).fill('PV 9/2026')
     await page.getByLabel('Pays émetteur', { exact: true }).fill('Atlantide')
     await check(page)
     await page.locator('.field', { has: page.getByLabel('Pays émetteur', { exact: true }) }).getByText('Pays inconnu').waitFor()
     await page.getByLabel('Pays émetteur', { exact: true }).fill('Sénégal')
     await check(page)
+    await page.getByRole('row', { name: /^2 Ajout A0771100.*Sénégal/ }).waitFor()
     await press(page, 'Écrire 1 document')
-    await press(page, 'Un autre fichier')
+    await press(page, 'Choisir un autre fichier')
   }
-  await page.getByRole('link', { name: '← Documents signalés' }).click()
+  await page.getByRole('navigation').getByRole('link', { name: 'Documents' }).click()
   await page.getByRole('row', { name: /A07711001.*Sénégal.*Volé/ }).waitFor()
   await page.getByRole('row', { name: /A07711002.*Sénégal.*Perdu/ }).waitFor()
   assert.deepEqual(wrong, [])
@@ -144,7 +144,7 @@ test('a newer list of another service updates its persons, and names those who a
   await checkList([['boat-1', 'Salem Xarabi', '1971'], ['boat-2', 'Nuri Xawad', '1972'], ['bank-1', 'Omar Xeddin', '1973']])
   await page.getByText('1 personne non choisie').waitFor()
   await press(page, 'Écrire 2 fiches')
-  await press(page, 'Un autre fichier')
+  await press(page, 'Choisir un autre fichier')
   const first = await findEntry('Salem Xarabi')
   await checkList([['boat-1', 'Salem Xarabi', '1975']])
   await press(page, 'Écrire 1 fiche')
@@ -169,17 +169,20 @@ test('a doubt is answered with one tap, and the next edition updates and withdra
   await page.getByLabel(/Cuisinier.*signifie/).waitFor()
   await check(page)
   await page.getByText('1 ligne en attente').waitFor()
+  await page.getByRole('row', { name: /^5 Écartée/ }).waitFor()
   await takePictures(page, 'import-plan')
-  await page.getByRole('group', { name: /^Cuisinier\s:\s1\sligne$/ }).getByRole('button', { name: 'Oui, inscrire' }).click()
+  await press(page, 'Lire les lignes')
+  await page.getByText('XEDO | Ibou | 1982').waitFor()
+  await page.getByRole('group', { name: /^Cuisinier\s:\s1\sligne$/ }).getByRole('button', { name: 'Inscrire cette personne' }).click()
   await press(page, 'Écrire 3 fiches')
-  await press(page, 'Un autre fichier')
+  await press(page, 'Choisir un autre fichier')
   const [corrected, gone] = [await findEntry('Omar XEDI'), await findEntry('Ibou XEDO')]
 
   await chooseFile(page, 'juin.csv', makeList('XEDI;Omar;15/04/1983;E-2;Passeur'))
   await page.getByLabel('nouvelle édition de').selectOption('joal')
-  await page.getByText('Base légale →').waitFor()
+  await page.getByText(/^Base légale\s: Mandat/).waitFor()
   await check(page)
-  await page.locator('.plan > li', { hasText: 'Mise à jour' }).locator('ins', { hasText: '1983' }).waitFor()
+  await page.getByRole('row', { name: /Mise à jour/ }).locator('ins', { hasText: '1983' }).waitFor()
   await press(page, 'Écrire 1 fiche')
   await press(page, 'Retirer 1 fiche')
   await page.getByRole('dialog').getByRole('textbox').fill('édition de juin')
@@ -187,6 +190,49 @@ test('a doubt is answered with one tap, and the next edition updates and withdra
   await page.getByText('fiche retirée').waitFor()
   assert.deepEqual((await world.cluster.vigie('entry', 'get', corrected.id)).births, [{ date: '1983-04-15' }])
   assert.equal((await world.cluster.vigie('entry', 'get', gone.id)).status, 'withdrawn')
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('the answers about a column do what they say', async () => {
+  const { page, context, wrong } = await openImport()
+  const year = new Date().getUTCFullYear()
+  async function checkList(header, rows) {
+    await chooseFile(page, 'colonnes.csv', [`Nom;Prénom;Né le;Dossier;${header}`, ...rows].join('\n'))
+    await page.getByRole('listitem').filter({ hasText: header }).getByText(rows[0].split(';')[4]).waitFor()
+    await fillCase(page)
+    await page.getByLabel('Fin', { exact: true }).fill(`20/06/${year + 3}`)
+    await check(page)
+    await page.getByRole('heading', { name: '1 question' }).waitFor()
+    assert.equal(await page.getByRole('button', { name: /^Écarter/ }).count(), 0)
+  }
+  async function write(label, name) {
+    await press(page, label)
+    await press(page, 'Choisir un autre fichier')
+    return findEntry(name)
+  }
+
+  const rows = Array.from({ length: 40 }, (_, i) => `XFIN;Modou;14/03/${1950 + i};F-${i};27/12/${year + 1}`)
+  await checkList('Date d\'expiration', rows)
+  await takePictures(page, 'import-end')
+  await press(page, 'Utiliser cette colonne')
+  await page.getByRole('row', { name: new RegExp(`^41 Ajout Modou XFIN.*27/12/${year + 1}$`) }).waitFor()
+  assert.ok((await page.evaluate(() => document.documentElement.scrollHeight)) < 2 * 768)
+  await press(page, 'Revenir aux colonnes')
+  assert.equal(await page.getByLabel(/Date d'expiration/).inputValue(), 'expires_at')
+  await check(page)
+  assert.match((await write('Écrire 40 fiches', 'Modou XFIN')).expires_at, new RegExp(`^${year + 1}-12-27`))
+
+  await checkList('Date d\'expiration', [`XGARDE;Ibou;15/04/1981;G-1;27/12/${year + 1}`])
+  await press(page, `Garder le 20/06/${year + 3}`)
+  await page.getByText(/gardées parmi les faits.*Date d'expiration/).waitFor()
+  const kept = await write('Écrire 1 fiche', 'Ibou XGARDE')
+  assert.match(kept.expires_at, new RegExp(`^${year + 3}-06-20`))
+  assert.ok(kept.facts.includes(`27/12/${year + 1}`))
+
+  await checkList('Xyz', ['XLIVRET;Omar;16/05/1982;H-1;A07722001', 'XCARNET;Awa;17/06/1983;H-2;A07722002', 'XVISA;Ali;1984;H-3;A07722003'])
+  await page.getByRole('button', { name: /^Lire comme.*Passeport/ }).click()
+  assert.equal((await write('Écrire 3 fiches', 'Omar XLIVRET')).documents[0].number, 'A07722001')
   assert.deepEqual(wrong, [])
   await context.close()
 })

@@ -39,6 +39,7 @@ test('a mistyped service is flagged until its account is corrected, and a new po
   await flag.waitFor({ state: 'detached' })
   await tag.waitFor({ state: 'detached' })
 
+  await page.getByRole('tab', { name: 'Clés d’API' }).click()
   await press('Ajouter une clé')
   await dialog.getByLabel('Nom', { exact: true }).fill('borne')
   await dialog.getByLabel('Poste', { exact: true }).fill('Karangg')

@@ -11,6 +11,8 @@ test('a staff sheet names its bad rows, shows a plan, and prints its passwords o
   })
   const rows = 'k.diop;Khady Diop;Superviseur;Karang\no.ba;Omar Ba;Agent;Karang\n'
   await page.getByRole('navigation').getByRole('link', { name: 'Réglages', exact: true }).click()
+  const openSheet = () => page.getByRole('link', { name: 'Importer un tableau du personnel' }).click()
+  await openSheet()
   await choose(`${rows}i.sy;Issa Sy;Brigadier;\n`)
   await page.getByText(/Ligne 4, Rôle\.\s+Écrivez agent/).waitFor()
   await choose(rows)
@@ -28,6 +30,8 @@ test('a staff sheet names its bad rows, shows a plan, and prints its passwords o
   page.once('dialog', (dialog) => dialog.accept())
   await press(/^Fermer$/)
   await page.locator('#printed').waitFor({ state: 'detached' })
+  await page.getByRole('row', { name: /k\.diop/ }).waitFor()
+  await openSheet()
   await choose(rows)
   await page.getByText(/À modifier\s: 0\. Sans changement\s: 2/).waitFor()
   assert.deepEqual(wrong, [])

@@ -169,23 +169,23 @@ test('a selection is shared after a preview with names, and a repeated refusal s
 })
 
 test('1,500 accounts are imported, searched and disabled by selection', async () => {
-  await visit('accounts')
+  await visit('accounts/staff')
   const sheet = count(1500).map((i) => `agent${String(i).padStart(4, '0')};${given[i % 13]} ${surnames[i % 8]};Agent;Secteur ${i % 8}`)
   const buffer = Buffer.from(['Identifiant;Nom;Rôle;Poste', ...sheet].join('\n'))
   await page.locator('.office input[type=file]').setInputFiles({ name: 'personnel.csv', mimeType: 'text/csv', buffer })
   await page.getByRole('alert').getByRole('listitem').filter({ hasText: /lignes/ }).waitFor()
   await page.getByRole('button', { name: /nouveaux postes/ }).click()
   await press('Appliquer ces changements')
-  await see(/1–50 sur 1\s503/)
   page.once('dialog', (dialog) => dialog.accept())
   await press('Fermer')
+  await see(/1–50 sur 1\s503/)
   await look('accounts')
   await search('cisse khady')
   await see('1–15 sur 15')
   await page.getByLabel('Sélectionner cette page').check()
   await press('Désactiver ces comptes')
   await page.getByRole('dialog').getByRole('button', { name: 'Désactiver ces comptes' }).click()
-  await rows.locator('.tag.withdrawn').nth(14).waitFor()
+  await rows.getByText('Bloqué').nth(14).waitFor()
 })
 
 test('a document is found within its run of numbers, and withdrawn by selection', async () => {
@@ -254,10 +254,10 @@ test('a list keeper starts at the entries, and meets no refusal', async () => {
   await keeper.page.locator('.data tbody a').first().click()
   await keeper.page.getByRole('link', { name: 'Modifier', exact: true }).click()
   const screens = await keeper.page.getByRole('navigation').getByRole('link').all()
-  assert.equal(screens.length, 4)
+  assert.equal(screens.length, 5)
   for (const screen of screens) {
     await screen.click()
-    await keeper.page.locator('main table, main .tasks').first().waitFor()
+    await keeper.page.locator('main table, main .tasks, main .empty').first().waitFor()
   }
   assert.deepEqual(keeper.wrong, [])
 })

@@ -5,6 +5,11 @@ import { admin, pictures, press } from './officeseat.js'
 
 test('a webhook gets a new secret, and its refused messages are shown until they are given up', async () => {
   const { page, context } = await admin('Réglages')
+  async function choose(name) {
+    await press(page.getByRole('region', { name: 'salle', exact: true }), 'Actions')
+    await page.getByRole('menuitem', { name }).click()
+  }
+  await page.getByRole('tab', { name: 'Systèmes à prévenir' }).click()
   await press(page, 'Prévenir un système')
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('textbox').first().fill('salle')
@@ -20,7 +25,7 @@ test('a webhook gets a new secret, and its refused messages are shown until they
     const hook = { name: 'salle', url: 'https://127.0.0.1:1/vigie', by: 'b', at: message.changed_at, disabled: true, set_aside: [message] }
     return cleared ? route.continue() : route.fulfill({ json: { items: [hook] } })
   })
-  await press(page, 'Nouveau secret pour salle')
+  await choose('Nouveau secret')
   await press(dialog, 'Nouveau secret')
   assert.notEqual(await page.locator('.secret').innerText(), first)
   await press(page, 'C’est noté')
@@ -36,7 +41,7 @@ test('a webhook gets a new secret, and its refused messages are shown until they
   await page.getByText('L’ancien secret signe jusqu’au').waitFor()
   assert.equal(await page.getByText('SEN-refused').count(), 0)
 
-  await press(page, 'Ne plus prévenir salle')
+  await choose('Ne plus prévenir')
   await press(dialog, 'Ne plus prévenir')
   await page.getByText('Aucun système.').waitFor()
   await context.close()

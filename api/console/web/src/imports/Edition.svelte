@@ -16,14 +16,16 @@
     return setting?.isDate ? date(value.slice(0, 10)) : (setting?.options?.find(([code]) => code === value)?.[1] ?? value)
   }
 
+  const pair = (name: string, value: string) => t('source.pair', { name, value })
+
   function describeSettings(s: Schemas['SourceSettings']): string[] {
     const answers = Object.keys(s.answers ?? {}).length
     return [
-      ...Object.entries(s.set ?? {}).map(([key, value]) => `${word('column', key)} → ${describeValue(key, value)}`),
-      ...Object.entries(s.columns ?? {}).map(([header, field]) => `${header} → ${word('column', field)}`),
-      ...Object.entries(s.values ?? {}).map(([text, meaning]) => `${text} → ${meaning}`),
-      ...(s.only ?? []).map((filter) => `${t('import.persons')} → ${filter}`),
-      ...(s.sheets ?? []).map((name) => `${t('import.sheet')} → ${name}`),
+      ...Object.entries(s.set ?? {}).map(([key, value]) => pair(word('column', key), describeValue(key, value))),
+      ...Object.entries(s.columns ?? {}).map(([header, field]) => pair(header, word('column', field))),
+      ...Object.entries(s.values ?? {}).map(([text, meaning]) => pair(text, meaning)),
+      ...(s.only ?? []).map((filter) => pair(t('import.persons'), filter)),
+      ...(s.sheets ?? []).map((name) => pair(t('import.sheet'), name)),
       s.all ? t('import.persons.all') : '',
       s.all_sheets ? t('import.sheet.all') : '',
       s.date_order ? word('import.read', s.date_order) : '',
@@ -31,19 +33,12 @@
     ].filter(Boolean)
   }
 
-  function chooseSource(name: string) {
-    upload.knownSource = name
-    void upload.readSource()
-  }
-
-  function chooseMemory(choice: string) {
-    upload.forget = choice === 'forget'
-    void upload.readSource()
-  }
+  const chooseSource = (name: string) => upload.readSource(name, upload.forget)
+  const chooseMemory = (choice: string) => upload.readSource(upload.knownSource, choice === 'forget')
 </script>
 
-<section class="panel">
-  <div class="answers">
+<div class="panel">
+  <div class="grid">
     {#if sources.length}<Input label={t('edition.of')} at="/sources" {options} bind:value={() => upload.knownSource, chooseSource} />{/if}
     {#if upload.knownSource}
       <Input label={t('source.settings')} at="/forget" options={[['', t('source.use')], ['forget', t('source.forget')]]}
@@ -52,7 +47,5 @@
       <Input label={t('edition.name')} at="/source" bind:value={upload.newSource} hint={t('edition.hint')} maxlength={200} />
     {/if}
   </div>
-  {#if recalled.length}
-    <ul>{#each recalled as text, i (i)}<li><bdi>{text}</bdi></li>{/each}</ul>
-  {/if}
-</section>
+  {#if recalled.length}<ul class="note">{#each recalled as text, i (i)}<li><bdi>{text}</bdi></li>{/each}</ul>{/if}
+</div>

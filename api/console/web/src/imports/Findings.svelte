@@ -1,25 +1,32 @@
-<!-- Problems, warnings or skipped lines, in the order of the file. -->
+<!-- What an import has to say about lines, the gravest kind first. A repeated text stands once. -->
 <script lang="ts">
   import { groupRepeats, nameLines } from '../office/faults'
   import Table from '../office/parts/Table.svelte'
   import { t } from '../office/words'
+  import Card from '../ui/Card.svelte'
+  import Tag from '../ui/Tag.svelte'
+  import type { Tone } from '../ui/tone'
   import { explain, type Finding, findRow, nameField } from './findings'
 
-  let { label, findings }: { label: string; findings: Finding[] } = $props()
+  let { kinds }: { kinds: [label: string, tone: Tone, findings: Finding[]][] } = $props()
   const pageSize = 200
   let limit = $state(pageSize)
-  const groups = $derived(groupRepeats([...findings].sort((a, b) => a.line - b.line), (f) => `${nameField(f.field)} ${explain(f)}`))
+  const heads = $derived([t('run.line'), t('import.field'), t('run.why'), t('entry.status')])
+  const groups = $derived(kinds.flatMap(([label, tone, findings]) =>
+    groupRepeats([...findings].sort((a, b) => a.line - b.line), (f) => `${label} ${nameField(f.field)} ${explain(f)}`)
+      .map(([key, same]) => ({ key, label, tone, first: same[0]!, lines: same.map(({ line }) => findRow(line)).filter(Boolean) }))))
 </script>
 
-<div class="findings">
-  <Table {label} heads={[t('run.line'), t('import.field'), t('run.why')]} rows={groups.slice(0, limit)} key={([text]) => text} none="">
-    {#snippet row([, same])}
-      {@const finding = same[0]!}
-      {@const lines = same.map(({ line }) => findRow(line)).filter(Boolean)}
-      <th scope="row">{lines.length > 1 ? nameLines(lines) : (lines[0] ?? '–')}</th>
-      <td><bdi>{nameField(finding.field)}</bdi></td>
-      <td>{explain(finding)}</td>
-    {/snippet}
-  </Table>
-  {#if groups.length > limit}<button type="button" onclick={() => (limit += pageSize)}>{t('more')}</button>{/if}
-</div>
+{#if groups.length}
+  <Card title={t('run.findings')}>
+    <Table label={t('run.why')} {heads} rows={groups.slice(0, limit)} key={({ key }) => key} none="">
+      {#snippet row({ label, tone, first, lines })}
+        <th scope="row">{lines.length > 1 ? nameLines(lines) : (lines[0] ?? '–')}</th>
+        <td class="id"><bdi>{nameField(first.field)}</bdi></td>
+        <td>{explain(first)}</td>
+        <td class="short"><Tag {tone}>{label}</Tag></td>
+      {/snippet}
+    </Table>
+    {#if groups.length > limit}<button type="button" onclick={() => (limit += pageSize)}>{t('more')}</button>{/if}
+  </Card>
+{/if}

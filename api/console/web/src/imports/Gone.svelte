@@ -11,7 +11,9 @@
   import PostsToCall from '../person/ending/PostsToCall.svelte'
   import Warrants from '../person/Warrants.svelte'
   import { to } from '../shell/route.svelte'
+  import Card from '../ui/Card.svelte'
   import Note from '../ui/Note.svelte'
+  import Row from '../ui/Row.svelte'
   import type { Run } from './run.svelte'
 
   let { run }: { run: Run } = $props()
@@ -39,6 +41,12 @@
     return run.goneWithdrawn[entry_id] ? 'withdrawn' : (reason ?? 'absent')
   }
 
+  function describe(entry: Schemas['GoneEntry']): string {
+    const isMerged = entry.merged && entry.reason === 'unsure'
+    const state = entry.returned ? t('leaving.returned') : isMerged ? t('leaving.merged') : word('gone', findState(entry))
+    return entry.birth ? `${date(entry.birth)} · ${state}` : state
+  }
+
   async function withdrawAll(reason: string): Promise<boolean> {
     const entries = offered.map(({ entry_id, kind }) => ({ entry_id, kind }))
     const body = { reason, entries, list_size: plan?.list_size, confirm_gone: Number(confirmed) === plan?.count ? plan.count : 0 }
@@ -60,41 +68,32 @@
   <Warrants of={entry.other_warrants} />
   {#each findStops(entry) as stop (stop.id)}
     {@const place = [stop.partner, stop.post].filter(Boolean).join(' ') || '–'}
-    <Note>
-      {t(stop.held ? 'leaving.held' : 'leaving.waiting', { place, day: day(stop.at) })}
-    </Note>
+    <Note>{t(stop.held ? 'leaving.held' : 'leaving.waiting', { place, day: day(stop.at) })}</Note>
   {/each}
 {/snippet}
 
 {#snippet caution()}
-  {#if plan?.needs_confirmation && offered.length}
-    <Note>{t('leaving.many', { n: plan.count, size: plan.list_size })}</Note>
-  {/if}
+  {#if plan?.needs_confirmation && offered.length}<Note>{t('leaving.many', { n: plan.count, size: plan.list_size })}</Note>{/if}
 {/snippet}
 
 {#if gone.length}
-  <h3>{t('run.gone', { n: gone.length })}</h3>
-  {@render caution()}
-  <ul>
-    {#each gone as entry (entry.entry_id)}
-      <li>
-        <a href={to('entries', entry.entry_id)}><bdi>{entry.name ?? entry.source.id}</bdi></a>
-        {entry.birth && date(entry.birth)} ·
-        {#if entry.returned}
-          {t('leaving.returned')}
-        {:else}
-          {entry.merged && entry.reason === 'unsure' ? t('leaving.merged') : word('gone', findState(entry))}
-        {/if}
-        {@render consequences(entry)}
-      </li>
-    {/each}
-  </ul>
-  {#each notes as note (note)}<Note role="alert">{note}</Note>{/each}
-  {#if run.phase !== 'written' && Object.keys(run.goneWithdrawn).length}<p>{t('run.batch')} <code>{run.job.batch}</code></p>{/if}
-  <!-- The new edition is written first, so that a corrected person is never off the list. -->
-  {#if offered.length && (run.phase === 'written' || !run.good)}
-    <button type="button" onclick={openQuestion}>{t('gone.withdraw', { n: offered.length })}</button>
-  {:else if offered.length}<p>{t('run.gone.help')}</p>{/if}
+  <Card title={t('run.gone', { n: gone.length })}>
+    {#snippet aside()}
+      <!-- The new edition is written first, so that a corrected person is never off the list. -->
+      {#if offered.length && (run.phase === 'written' || !run.good)}
+        <button type="button" class="main" onclick={openQuestion}>{t('gone.withdraw', { n: offered.length })}</button>
+      {:else if offered.length}<p class="hint">{t('run.gone.help')}</p>{/if}
+    {/snippet}
+    {@render caution()}
+    {#each notes as note (note)}<Note role="alert">{note}</Note>{/each}
+    <ul class="rows scroll">
+      {#each gone as entry (entry.entry_id)}
+        <Row title={entry.name ?? entry.source.id} note={describe(entry)} href={to('entries', entry.entry_id)}>
+          <div>{@render consequences(entry)}</div>
+        </Row>
+      {/each}
+    </ul>
+  </Card>
   {#if isAsking}
     <Ask title={t('gone.withdraw', { n: offered.length })} go={t('entry.withdraw')} {sending} submit={withdrawAll}
       close={() => (isAsking = false)} reason={t('entry.withdraw.reason')} hint={t('reason.hint')}>
@@ -106,10 +105,8 @@
       {/if}
       {#if stops.problem}<Note role="alert">{t('leaving.unknown')}</Note>{/if}
       {#each offered.filter((entry) => findStops(entry).length) as entry (entry.entry_id)}
-        <div>
-          <strong><bdi>{entry.name ?? entry.source.id}</bdi></strong>
-          {@render consequences(entry)}
-        </div>
+        <h3><bdi>{entry.name ?? entry.source.id}</bdi></h3>
+        {@render consequences(entry)}
       {/each}
     </Ask>
   {/if}

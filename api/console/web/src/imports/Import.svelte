@@ -1,3 +1,4 @@
+<!-- The steps of an import, one at a time. -->
 <script lang="ts" module>
   import { Upload } from './upload.svelte'
 
@@ -10,19 +11,32 @@
 </script>
 
 <script lang="ts">
+  import { FileSpreadsheet } from 'lucide'
+  import Fault from '../office/parts/Fault.svelte'
   import { t } from '../office/words'
-  import './imports.css'
+  import { begin } from '../shell/route.svelte'
+  import Empty from '../ui/Empty.svelte'
+  import Note from '../ui/Note.svelte'
+  import ColumnsStep from './ColumnsStep.svelte'
+  import Earlier from './Earlier.svelte'
+  import { explain } from './findings'
   import type { Kind } from './kinds'
-  import Progress from './Progress.svelte'
-  import Questions from './Questions.svelte'
-  import Undo from './Undo.svelte'
+  import RunStep from './RunStep.svelte'
+  import Stages from './Stages.svelte'
 
   let { kind }: { kind: Kind } = $props()
   const upload = $derived(uploads[kind.name])
+  const stage = $derived(upload?.run ? (upload.run.hasBegun ? 'result' : 'plan') : upload?.reading ? 'columns' : 'file')
+  // Whoever leaves a step reads on at the top of the next.
+  let before = ''
+  $effect(() => {
+    if (before && before !== stage) begin()
+    before = stage
+  })
 
-  function chooseFile(event: Event & { currentTarget: HTMLInputElement }) {
-    const file = event.currentTarget.files?.[0]
-    event.currentTarget.value = ''
+  function chooseFile({ currentTarget: input }: { currentTarget: HTMLInputElement }) {
+    const file = input.files?.[0]
+    input.value = ''
     if (!file) return
     upload?.cancel()
     const chosen = new Upload(kind, file)
@@ -36,18 +50,18 @@
   }
 </script>
 
-{#if upload?.run}
-  <Progress {upload} run={upload.run} {forgetFile} />
+<Stages stages={['file', 'columns', 'plan', 'result']} {stage} file={upload?.file.name} />
+{#if upload?.run}<RunStep {upload} run={upload.run} {forgetFile} />
+{:else if upload?.reading}<ColumnsStep {upload} reading={upload.reading} {forgetFile} />
 {:else}
-  <section class="panel">
-    <p>{t(`import.help.${kind.name}`)}</p>
-    <div class="does">
-      <label class="button" class:main={!upload}>
-        <input type="file" class="unseen" onchange={chooseFile} />{t(upload ? 'import.other' : 'import.choose')}
-      </label>
-      {#if upload}<strong class="file-name"><bdi>{upload.file.name}</bdi></strong>{/if}
-    </div>
-  </section>
-  {#if upload}{#key upload}<Questions {upload} />{/key}{/if}
+  <div class="panel">
+    <Empty icon={FileSpreadsheet}>
+      <p>{t('import.help')} {kind.name === 'entries' ? t('import.help.entries') : ''}</p>
+      <label class="button main"><input type="file" class="unseen" onchange={chooseFile} />{t('import.choose')}</label>
+      <p role="status">{upload?.sending.busy ? t(upload.sending.state === 'waiting' ? 'send.waiting' : 'read.busy') : ''}</p>
+    </Empty>
+    {#if upload?.refusal}<Note role="alert">{explain(upload.refusal)}</Note>{/if}
+    <Fault of={upload?.sending.problem} />
+  </div>
+  <Earlier {kind} />
 {/if}
-<Undo {kind} phase={upload?.run?.phase} />

@@ -1,30 +1,30 @@
-<!-- The words of the file that the node could not read, such as the country NIG, and what the administrator says they mean. -->
+<!-- The words of the file that the node could not read, such as the country NIG, and what the user says they mean. -->
 <script lang="ts">
+  import { Plus } from 'lucide'
   import Input from '../office/parts/Input.svelte'
   import { t } from '../office/words'
-  import { explain, findRow, nameField } from './findings'
+  import Card from '../ui/Card.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import Note from '../ui/Note.svelte'
+  import { explain, listLines, nameField } from './findings'
   import { listOptions } from './meanings'
   import type { Upload } from './upload.svelte'
 
   let { upload }: { upload: Upload } = $props()
-  const maxLines = 8
-  const listLines = (lines: number[]) => lines.slice(0, maxLines).map(findRow).join(', ') + (lines.length > maxLines ? '…' : '')
+  let limit = $state(6)
 </script>
 
 {#if upload.meanings.length}
-  <section class="panel first" aria-labelledby="import-meanings">
-    <h2 id="import-meanings">{t('import.meanings')}</h2>
-    <p role="alert">{t('import.meanings.help')}</p>
-    {#each upload.meanings as one, i (one)}
+  <Card title={t('import.meanings')}>
+    <div {@attach (note) => note.scrollIntoView({ block: 'center' })}><Note role="alert">{t('import.meanings.help')}</Note></div>
+    {#each upload.meanings.slice(0, limit) as one, i (one)}
       {@const options = listOptions(upload.kind, one)}
       <fieldset class="item">
         {#if one.problem}
-          <legend>
-            {t('import.meanings.where', { column: nameField(one.problem.field), n: one.lines.length, lines: listLines(one.lines) })}
-          </legend>
+          <legend>{nameField(one.problem.field)} · {t('run.line')} {listLines(one.lines)}</legend>
           <p>{explain(one.problem)}</p>
         {/if}
-        <div class="answers">
+        <div class="grid">
           {#if !one.problem?.cell}
             <Input label={t('import.meanings.text')} at="/values/{i}/text" bind:value={one.text} maxlength={200} spellcheck="false" />
           {/if}
@@ -33,8 +33,9 @@
         </div>
       </fieldset>
     {/each}
-  </section>
+    {#if upload.meanings.length > limit}<button type="button" onclick={() => (limit = Infinity)}>{t('more')}</button>{/if}
+  </Card>
 {/if}
-<button type="button" class="quiet" onclick={() => upload.meanings.push({ lines: [], text: '', meaning: '' })}>
-  + {t('import.meanings.add')}
+<button type="button" class="quiet" onclick={() => upload.meanings.unshift({ lines: [], text: '', meaning: '' })}>
+  <Icon of={Plus} />{t('import.meanings.add')}
 </button>

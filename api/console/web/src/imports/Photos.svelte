@@ -2,12 +2,13 @@
 <script lang="ts">
   import { photoTypes } from '../camera/photo'
   import { t } from '../office/words'
+  import Card from '../ui/Card.svelte'
   import Note from '../ui/Note.svelte'
-  import { countLines } from './findings'
+  import { listLines } from './findings'
   import type { Upload } from './upload.svelte'
 
   let { upload }: { upload: Upload } = $props()
-  const missing = $derived(upload.missingPhotos)
+  const missing = $derived(upload.missingPhotos.map(({ line }) => line))
 
   function addFiles(event: Event & { currentTarget: HTMLInputElement }) {
     const files = [...(event.currentTarget.files ?? [])]
@@ -16,14 +17,9 @@
   }
 </script>
 
-<section class="panel" aria-labelledby="import-photos">
-  <h2 id="import-photos">{t('edit.photos')}</h2>
-  <p>{t('import.photos.help')}</p>
-  {#if missing.length}
-    <Note role="alert">
-      {t('import.photos.absent', { n: countLines(missing), line: String(missing[0]!.line) })}
-    </Note>
-  {/if}
+<Card title={t('edit.photos')}>
+  <p class="hint">{t('import.photos.help')}</p>
+  {#if missing.length}<Note role="alert">{t('import.photos.absent', { lines: listLines(missing) })}</Note>{/if}
   <div class="does">
     <label class="button">
       <input type="file" class="unseen" accept="{photoTypes},.zip" multiple onchange={addFiles} />{t('import.photos')}
@@ -31,4 +27,4 @@
     <label class="button"><input type="file" class="unseen" webkitdirectory onchange={addFiles} />{t('import.photos.folder')}</label>
     <span role="status">{upload.photos.size ? t('import.photos.chosen', { n: upload.photos.size }) : ''}</span>
   </div>
-</section>
+</Card>

@@ -1,29 +1,47 @@
-<!-- Each person as the node read them, beside the source row, with what the import does. -->
+<!-- What the import does with each row. A name opens all that was read, and the row's cells. -->
 <script lang="ts">
   import type { Schemas } from '../lib/api'
   import { word } from '../lib/words.svelte'
   import Differences from '../office/parts/Differences.svelte'
   import Lines from '../office/parts/Lines.svelte'
+  import Table from '../office/parts/Table.svelte'
+  import Pager from '../office/table/Pager.svelte'
+  import { pageSize } from '../office/table/place.svelte'
   import { number, t } from '../office/words'
   import { differences, type Said, told } from '../person/told'
-  import { isHeld } from './findings'
+  import Card from '../ui/Card.svelte'
+  import Tag from '../ui/Tag.svelte'
+  import type { Tone } from '../ui/tone'
+  import { isHeld, isUnwanted } from './findings'
   import type { Run } from './run.svelte'
 
   let { run }: { run: Run } = $props()
-  const pageSize = 50
-  let limit = $state(pageSize)
-  let chosen = $state('')
-  const steps = $derived((run.job.reading.plan ?? []).map((step) => ({ ...step, outcome: settleOutcome(step) })))
-  const counts = $derived(['add', 'update', 'unchanged', 'held', 'rejected', 'left_out']
-    .map((outcome) => [outcome, steps.filter((step) => step.outcome === outcome).length] as const).filter(([, n]) => n))
-  const shown = $derived(steps.filter((step) => !chosen || step.outcome === chosen))
+  const outcomes = ['add', 'update', 'unchanged', 'held', 'rejected', 'left_out']
+  const tones: Record<string, Tone> = { unchanged: 'plain', held: 'warn', rejected: 'danger', left_out: 'plain' }
+  const { kind, reading } = $derived(run.job)
+  /** An outcome, or the lines of one question. */
+  let chosen = $state.raw<string | Set<number>>('')
+  let offset = $state(0)
+  let filters = $state<HTMLElement>()
+  const records = $derived(new Map(reading.lines.map((line) => [line.line, line])))
+  const unwanted = $derived(new Set(run.problems.filter(isUnwanted).map(({ line }) => line)))
+  const steps = $derived((reading.plan ?? []).map((step) => ({ ...step, outcome: settleOutcome(step) })))
+  const counts = $derived(outcomes.map((outcome) => [outcome, steps.filter((step) => step.outcome === outcome).length] as const))
+  const shown = $derived(steps.filter(({ line, outcome }) => (chosen instanceof Set ? chosen.has(line) : !chosen || outcome === chosen)))
+  const heads = $derived([t('run.line'), t('stage.result'), ...kind.planFields.map((field) => word('column', field))])
+
+  export function show(choice: string | number[]) {
+    chosen = Array.isArray(choice) ? new Set(choice) : choice
+    offset = 0
+    if (Array.isArray(choice)) filters?.scrollIntoView()
+  }
 
   function settleOutcome({ line, outcome }: Schemas['PlanStep']): string {
     const result = run.results[line]
-    if (!result) return outcome
+    if (!result) return unwanted.has(line) ? 'left_out' : outcome
     if (result.outcome === 'rejected') return result.errors?.some(isHeld) ? 'held' : 'rejected'
     if (result.outcome === 'created') return 'add'
-    return result.changes?.length ? 'update' : 'unchanged'
+    return result.changes?.length || (kind.name === 'documents' && result.outcome === 'replaced') ? 'update' : 'unchanged'
   }
 
   function listChanges(line: number) {
@@ -34,33 +52,41 @@
 </script>
 
 {#if steps.length}
-  <h3 id="plan">{t('plan.title')}</h3>
-  <div class="does" role="group" aria-labelledby="plan">
-    {#each counts as [outcome, n] (outcome)}
-      <button type="button" aria-pressed={chosen === outcome} onclick={() => (chosen = chosen === outcome ? '' : outcome)}>
-        {word('plan', outcome)} · {number(n)}
-      </button>
-    {/each}
-  </div>
-  <ol class="plan" aria-labelledby="plan">
-    {#each shown.slice(0, limit) as step (step.line)}
-      {@const changes = listChanges(step.line)}
-      <li>
-        <div>
-          <strong>{word('plan', step.outcome)}</strong> · <bdi>{step.sheet}</bdi> {t('run.line')} {step.row}
-          <p class="note">{#each step.cells?.filter(Boolean) ?? [] as cell, i (i)}{i ? ' | ' : ''}<bdi>{cell}</bdi>{/each}</p>
-        </div>
-        <div>
-          <dl class="told">
-            {#each told(step as unknown as Said).filter(({ lines }) => lines.length) as { key, label, lines } (key)}
-              <dt>{label}</dt>
-              <dd><Lines {lines} /></dd>
-            {/each}
-          </dl>
+  <Card title={t('stage.plan')}>
+    {#snippet aside()}
+      <div class="does" bind:this={filters}>
+        {#each [['', steps.length] as const, ...counts.filter(([, n]) => n)] as [outcome, n] (outcome)}
+          <button aria-pressed={chosen === outcome} onclick={() => show(outcome)}>{word('plan', outcome, t('all'))} · {number(n)}</button>
+        {/each}
+        <Pager {offset} total={shown.length} turn={(next) => (offset = next)} />
+      </div>
+    {/snippet}
+    <Table label={t('run.line')} {heads} rows={shown.slice(offset, offset + pageSize)} key={({ line }) => line} none="">
+      {#snippet row(step)}
+        {@const changes = listChanges(step.line)}
+        {@const cells = step.cells?.filter(Boolean).join(' | ')}
+        {@const [name, ...values] = kind.describeRow(step, records.get(step.line))}
+        <th scope="row"><bdi>{step.sheet}</bdi> {step.row}</th>
+        <td class="short"><Tag tone={tones[step.outcome]}>{word('plan', step.outcome)}</Tag></td>
+        <td>
+          <details open={chosen instanceof Set}>
+            <summary><bdi>{name || cells?.slice(0, 40) || '–'}</bdi></summary>
+            <p class="note"><bdi>{cells}</bdi></p>
+            <dl class="told">
+              {#each told(step as unknown as Said).filter(({ lines }) => lines.length) as { key, label, lines } (key)}
+                <dt>{label}</dt>
+                <dd><Lines {lines} /></dd>
+              {/each}
+            </dl>
+          </details>
           {#if changes.length}<Differences of={changes} />{/if}
-        </div>
-      </li>
-    {/each}
-  </ol>
-  {#if shown.length > limit}<button type="button" onclick={() => (limit += pageSize)}>{t('more')}</button>{/if}
+        </td>
+        {#each values as value, i (i)}<td><bdi>{value || '–'}</bdi></td>{/each}
+      {/snippet}
+    </Table>
+  </Card>
 {/if}
+
+<style>
+  details { margin: -.4rem 0; border: 0; }
+</style>

@@ -1,6 +1,7 @@
 import { answer, api } from '../lib/api'
+import { wordBirths } from '../lib/words.svelte'
 import { listActions, listCategories, listDocumentTypes, listSexes } from '../office/choices'
-import { t } from '../office/words'
+import { day, t } from '../office/words'
 import { ahead } from '../person/form/draft.svelte'
 import type { Kind } from './kinds'
 
@@ -22,6 +23,11 @@ export const entries: Kind = {
   listMeanings: () => ({
     action_unknown: listActions(), category_unknown: listCategories(), sex_unknown: listSexes(), document_type_unknown: listDocumentTypes(),
   }),
+  planFields: ['name', 'birth', 'documents', 'action', 'expires_at'],
+  describeRow: ({ names, births, documents, action, expires_at: end }) => [
+    names?.[0]?.full, wordBirths(births).join(', '), documents?.map(({ number }) => number).join(', '), action && t(`action.${action}`),
+    end && day(end),
+  ],
   send: ({ batch, label, lines, dryRun, key, signal }) => answer(api.POST('/v1/imports/{batch}/entries', {
     params: { path: { batch }, query: { dry_run: dryRun }, header: { 'Idempotency-Key': key, 'X-Keep-Pictures': true } },
     body: {

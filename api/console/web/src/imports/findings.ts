@@ -57,9 +57,19 @@ export const countLines = (findings: Finding[]) => new Set(findings.map((finding
 /** Names a column by its header. The node calls one without a header "column 3". */
 export const nameColumn = ({ column, header }: Schemas['ListColumn']) => (header === `column ${column}` ? `${column}` : header)
 
-/** Names the columns of which nothing is imported. */
-export const nameUnused = (reading: Schemas['ListReading']) =>
-  reading.columns.filter(({ field, kept }) => field === 'unused' && !kept).map(nameColumn)
+export const findField = ({ field, kept }: Schemas['ListColumn']) => (kept ? 'kept' : field)
+
+/** Names the columns of which nothing is imported, or those that only go into the facts. */
+export const nameColumns = (reading: Schemas['ListReading'], field: 'unused' | 'kept') =>
+  reading.columns.filter((column) => findField(column) === field).map(nameColumn)
+
+/** Quotes a column's first three values. It quotes none where another table of the file has another column at that place. */
+export function listSamples({ columns, plan = [] }: Schemas['ListReading'], { column, header }: Schemas['ListColumn']): string {
+  if (columns.some((other) => other.column === column && other.header !== header)) return ''
+  const samples = new Set<string>()
+  for (const { cells } of plan) if (cells?.[column - 1] && samples.add(cells[column - 1]!).size === 3) break
+  return [...samples].map((text) => (text.length > 30 ? `${text.slice(0, 30)}…` : text)).join(' · ')
+}
 
 /** Tells a line that waits for a decision from one that must be corrected. */
 export const isHeld = ({ code }: { code?: string }) => code === 'held' || code === 'already_listed'
@@ -67,5 +77,8 @@ export const isHeld = ({ code }: { code?: string }) => code === 'held' || code =
 /** Returns the row of a line. Further sheets and blocks side by side add multiples of ten million. */
 export const findRow = (line: number) => line % 10_000_000
 
-/** Tells the line of a victim, a witness or a migrant, which nobody must correct to get it listed. */
-export const isProtected = ({ code }: Finding) => code === 'never_listed'
+/** Gives the rows of the first lines. */
+export const listLines = (lines: number[]) => [...new Set(lines)].slice(0, 8).map(findRow).join(', ') + (lines.length > 8 ? '…' : '')
+
+/** Tells the line of a protected person or of one who is no longer wanted, which nobody must correct to get it listed. */
+export const isUnwanted = ({ code }: Finding) => code === 'never_listed' || code === 'no_longer_wanted'

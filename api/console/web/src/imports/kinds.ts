@@ -1,7 +1,7 @@
 import type { Schemas } from '../lib/api'
 import type { Choices } from '../office/choices'
 
-/** A field that the administrator can supply for the lines that lack it. */
+/** A field that the user can supply for the lines that lack it. */
 export type Setting = {
   /** Its key in the request's `set`. */
   key: string
@@ -24,6 +24,9 @@ export type Kind = {
   listSettings: () => Setting[]
   /** What a word of the file can mean, by the code of the problem that says that the node does not know it. */
   listMeanings: () => Record<string, Choices>
+  /** The columns of the plan, and what a row has in them. line is undefined for a row that is not sent. */
+  planFields: string[]
+  describeRow: (step: Schemas['PlanStep'], line?: Schemas['ListLine']) => (string | undefined)[]
   send: (part: Part) => Promise<Schemas['ImportReport']>
   undo: (batch: string, reason: string, key: string, signal: AbortSignal) => Promise<Schemas['UndoReport']>
 }

@@ -58,6 +58,10 @@ export class Run {
     return this.phase === 'checking' || this.phase === 'writing'
   }
 
+  get hasBegun() {
+    return ['writing', 'stopped', 'written'].includes(this.phase)
+  }
+
   /** The lines that this import has written before, and whose records were withdrawn since, as by an undo. */
   get withdrawn() {
     const codes = ['bad_transition', 'entry_withdrawn', 'entry_erased']

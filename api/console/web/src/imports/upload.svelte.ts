@@ -61,7 +61,9 @@ export class Upload {
   }
 
   /** Reads the file as an edition of the chosen list. What the form has only proposed gives way to what the list remembers. */
-  readSource() {
+  readSource(name: string, forget: boolean) {
+    this.knownSource = name
+    this.forget = forget
     for (const { key, proposed } of this.kind.listSettings()) if (this.settings[key] === proposed) this.settings[key] = ''
     this.asked = this.asked.filter((key) => this.settings[key])
     return this.read()
@@ -84,10 +86,23 @@ export class Upload {
   }
 
   /** Reads another sheet, whose columns and words have nothing to do with the last one's. */
-  readSheet() {
+  readSheet(name: string) {
+    this.sheet = name
     this.columns = {}
     this.meanings = []
     return this.read()
+  }
+
+  /** Names a column in a request. A file may hold several tables, whose columns have the same numbers but other headers. */
+  findKey({ column, header }: Schemas['ListColumn']) {
+    const numbers = this.reading!.columns.map((one) => one.column)
+    return new Set(numbers).size < numbers.length && header !== `column ${column}` ? header : `${column}`
+  }
+
+  /** Says what a column holds. Without a field, the node decides again. */
+  assign(column: Schemas['ListColumn'], field: string) {
+    if (field) this.columns[this.findKey(column)] = field
+    else delete this.columns[this.findKey(column)]
   }
 
   async addPhotos(files: File[]) {
@@ -100,15 +115,15 @@ export class Upload {
     await this.read()
   }
 
-  /** Reads the file and starts the dry run, unless a question is open or the administrator has not yet seen one. */
+  /** Reads the file and starts the dry run, unless a question is open or the user has not yet seen one. */
   async check() {
-    const [seen, wasRead] = [this.listQuestions(), this.reading !== null]
+    const seen = this.listQuestions()
     const reading = await this.read()
     if (!reading) return
     const unanswered = this.listUnanswered()
     const overlooked = unanswered.filter((pointer) => seen.includes(pointer))
     if (overlooked.length) this.sending.problem = refuseFields(overlooked.map((pointer) => ({ pointer, code: 'required' })))
-    if (!wasRead || reading.question || unanswered.length || this.listQuestions().some((question) => !seen.includes(question))) return
+    if (reading.question || unanswered.length || this.listQuestions().some((question) => !seen.includes(question))) return
 
     const { kind, photos, sheet } = this
     const job = await this.sending.run('cluster', async (_, signal) => ({
@@ -122,7 +137,7 @@ export class Upload {
   }
 
   /** Makes the plan again with other answers. If that fails, the form says why, and the outdated plan can't be written. */
-  async answerHolds(wanted: Record<string, boolean>) {
+  async answerHolds(wanted = this.wanted) {
     const outdated = this.run
     this.wanted = wanted
     await this.check()

@@ -1,5 +1,6 @@
 import type { Kind } from '../../imports/kinds'
 import { answer, api } from '../../lib/api'
+import { country, date } from '../../lib/words.svelte'
 import { type Choices, listDocumentTypes } from '../../office/choices'
 import { t } from '../../office/words'
 import { ahead } from '../../person/form/draft.svelte'
@@ -20,6 +21,12 @@ export const documents: Kind = {
     { key: 'releasable_to' },
   ],
   listMeanings: () => ({ status_unknown: listStatuses(), document_type_unknown: listDocumentTypes() }),
+  planFields: ['number', 'type', 'issuer', 'status', 'reported', 'reference'],
+  describeRow(_, line) {
+    if (!line?.report) return ['', '', '', '', '', '']
+    const { number, number_to: last, type, issuer, status, reported, reference } = line.report
+    return [last ? `${number}–${last}` : number, t(`document.${type}`), country(issuer), t(`report.${status}`), date(reported), reference]
+  },
   send: ({ batch, label, lines, dryRun, key, signal }) => answer(api.POST('/v1/documents/imports/{batch}', {
     params: { path: { batch }, query: { dry_run: dryRun }, header: { 'Idempotency-Key': key } },
     body: { label, lines: lines.map(({ line, id, report, fields }) => ({ line, id, report: report!, fields })) },

@@ -2,10 +2,9 @@
 <script lang="ts">
   import type { Schemas } from '../../lib/api'
   import { advice } from '../../lib/words.svelte'
+  import Note from '../../ui/Note.svelte'
 
   let { warnings = [] }: { warnings?: Schemas['OfficeWarning'][] } = $props()
 </script>
 
-{#each warnings as warning, i (i)}
-  <p class="panel first" role="status"><span aria-hidden="true">▲</span> {advice(warning.advice)}</p>
-{/each}
+{#each warnings as warning, i (i)}<Note role="status">{advice(warning.advice)}</Note>{/each}

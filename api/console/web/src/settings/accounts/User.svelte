@@ -6,6 +6,7 @@
   import { Sending } from '../../office/send.svelte'
   import { t } from '../../office/words'
   import Lost from '../../passkey/Lost.svelte'
+  import { listRoles, patchUser } from './list'
   import { drawPassword } from './password'
   import Post from './Post.svelte'
   import Service from './Service.svelte'
@@ -32,7 +33,6 @@
   const leavesEdgePost = $derived(!!was?.edge_post && (post.trim() !== was.post || !['officer', 'supervisor'].includes(role)))
   const getsPassword = $derived(renew || leavesEdgePost)
   const password = drawPassword()
-  const roles = (['officer', 'supervisor', 'administrator', 'keeper', 'auditor'] as const).map((r) => [r, t(`role.${r}`)] as const)
 
   const add = (key: string, signal: AbortSignal) => answer(api.POST('/v1/users', {
     params: { header: { 'Idempotency-Key': key } }, signal,
@@ -51,24 +51,25 @@
     ...(disabled !== u.disabled && { disabled }),
     ...(getsPassword && { password, must_change: true }),
   })
-  const change = (u: Schemas['User'], key: string, signal: AbortSignal) => answer(api.PATCH('/v1/users/{user}', {
-    params: { path: { user: u.id }, header: { 'Idempotency-Key': key } }, headers: { 'Content-Type': 'application/merge-patch+json' }, signal, body: changes(u),
-  }))
 
   async function save() {
     if (was && !Object.keys(changes(was)).length) return true
     const typed = [was?.id, login, fullName, role, post, authority, disabled, renew]
-    const got = await sending.run(typed, (key, signal) => (was ? change(was, key, signal) : add(key, signal)))
+    const got = await sending.run(typed, (key, signal) => (was ? patchUser(was.id, changes(was), key, signal) : add(key, signal)))
     if (got) done(got, !was || getsPassword ? password : undefined)
     return !!got
   }
 </script>
 
-<Ask title={was ? t('account.change.of', { login: was.login }) : t('account.add')} go={t(was ? 'edit.save' : 'account.add.go')} {sending} submit={save} {close}>
-  {#if !was}<Input label={t('account.login')} at="/login" bind:value={login} maxlength={64} autocapitalize="off" spellcheck="false" hint={t('account.login.hint')} />{/if}
+<Ask title={was ? t('account.change.of', { login: was.login }) : t('account.add')} go={t(was ? 'edit.save' : 'account.add.go')}
+  {sending} submit={save} {close}>
+  {#if !was}
+    <Input label={t('account.login')} at="/login" bind:value={login} maxlength={64} autocapitalize="off" spellcheck="false"
+      hint={t('account.login.hint')} />
+  {/if}
   <Input label={t('name.full')} at="/full_name" bind:value={fullName} maxlength={80} spellcheck="false" hint={t('account.name.hint')} />
   {#if own}<p class="hint">{t('account.own')}</p>
-  {:else}<Input label={t('account.role')} at="/role" bind:value={role} options={roles} hint={t(`role.${role as 'officer'}.can`)} />{/if}
+  {:else}<Input label={t('account.role')} at="/role" bind:value={role} options={listRoles()} hint={t(`role.${role as 'officer'}.can`)} />{/if}
   <Post label={t('account.post')} bind:value={post} hint={t('account.post.hint')} />
   {#if !own}<Service bind:value={authority} />{/if}
   {#if was && !own}

@@ -1,4 +1,6 @@
+<!-- The systems outside that are told what waits for the second line. -->
 <script lang="ts">
+  import { BellOff, KeyRound, Webhook } from 'lucide'
   import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../../lib/api'
   import { moment } from '../../lib/words.svelte'
@@ -12,124 +14,85 @@
   import { Reading } from '../../office/read.svelte'
   import { Sending } from '../../office/send.svelte'
   import { day, t } from '../../office/words'
+  import ActionMenu from '../../ui/ActionMenu.svelte'
+  import Card from '../../ui/Card.svelte'
+  import Empty from '../../ui/Empty.svelte'
+  import Note from '../../ui/Note.svelte'
 
-  /** Systems outside that are told what waits for the second line. */
-  const hooks = new Reading<Schemas['WebhookList']>(() => answer(api.GET('/v1/webhooks')))
+  const hooks = new Reading(() => answer(api.GET('/v1/webhooks')))
   const sending = new Sending()
-  let adding = $state(false)
-  let removing = $state('')
-  let rotating = $state('')
-  let clearing = $state('')
-  let trying = $state('')
-  let tried = $state.raw<(Schemas['WebhookTested'] & { name: string }) | null>(null)
-  let name = $state('')
-  let url = $state('')
-  let certificates = $state('')
+  const heads = $derived([t('webhook.record'), t('decided.date'), t('webhook.fault')])
+  let asked = $state<{ act: 'add' | 'rotate' | 'remove' | 'clear'; name: string }>()
+  let typed = $state({ url: '', certificates: '' })
+  let isTrying = $state(false)
+  let tried = $state.raw<Schemas['WebhookTested'] & { name: string }>()
   onMount(() => hooks.look())
 
-  async function add() {
-    const body = { url: url.trim(), ...(certificates.trim() && { certificates }) }
-    const path = { webhook: name.trim() }
-    const got = await sending.run({ path, body }, (_, signal) => answer(api.PUT('/v1/webhooks/{webhook}', { params: { path }, body, signal })))
-    if (!got) return false
-    once.webhook = got.secret
-    name = url = certificates = ''
+  async function send(signal: AbortSignal) {
+    const request = { params: { path: { webhook: asked!.name.trim() } }, signal }
+    if (asked!.act === 'add') {
+      const body = { url: typed.url.trim(), certificates: typed.certificates.trim() || undefined }
+      once.webhook = (await answer(api.PUT('/v1/webhooks/{webhook}', { ...request, body }))).secret
+      typed = { url: '', certificates: '' }
+    } else if (asked!.act === 'rotate') once.webhook = (await answer(api.POST('/v1/webhooks/{webhook}/secret', request))).secret
+    else await answer(api.DELETE(asked!.act === 'clear' ? '/v1/webhooks/{webhook}/set-aside' : '/v1/webhooks/{webhook}', request))
     void hooks.look()
     return true
   }
-  async function remove() {
-    const path = { webhook: removing }
-    const got = await sending.run(path, async (_, signal) => (await answer(api.DELETE('/v1/webhooks/{webhook}', { params: { path }, signal }))) ?? true)
-    if (got) void hooks.look()
-    return !!got
+  const submit = async () => !!(await sending.run([asked, typed], (_, signal) => send(signal)))
+
+  async function test(name: string) {
+    isTrying = true
+    tried = undefined
+    const got = await answer(api.POST('/v1/webhooks/{webhook}/test', { params: { path: { webhook: name } } })).catch(() => null)
+    tried = { ...(got ?? { taken: false, fault: t('webhook.unanswered') }), name }
+    isTrying = false
   }
-  async function rotate() {
-    const params = { path: { webhook: rotating } }
-    const got = await sending.run(params, (_, signal) => answer(api.POST('/v1/webhooks/{webhook}/secret', { params, signal })))
-    if (!got) return false
-    once.webhook = got.secret
-    void hooks.look()
-    return true
-  }
-  async function clear() {
-    const params = { path: { webhook: clearing } }
-    const got = await sending.run(
-      params,
-      async (_, signal) => (await answer(api.DELETE('/v1/webhooks/{webhook}/set-aside', { params, signal }))) ?? true,
-    )
-    if (got) void hooks.look()
-    return !!got
-  }
-  async function test(webhook: string) {
-    trying = webhook
-    tried = null
-    const got = await answer(api.POST('/v1/webhooks/{webhook}/test', { params: { path: { webhook } } })).catch(() => ({ taken: false, fault: t('webhook.unanswered') }))
-    tried = { ...got, name: webhook }
-    trying = ''
-  }
+  const listActs = (name: string) => ([['rotate', KeyRound], ['remove', BellOff]] as const)
+    .map(([act, icon]) => ({ label: t(`webhook.${act}`), icon, cost: t(`webhook.${act}.help`), run: () => (asked = { act, name }) }))
 </script>
 
-<header class="top">
-  <h2>{t('webhooks.title')}</h2>
-  <button type="button" onclick={() => (adding = true)}>{t('webhook.add')}</button>
-</header>
-<p>{t('webhooks.help')}</p>
+<div class="top">
+  <p class="hint">{t('webhooks.help')}</p>
+  <button type="button" class="main" onclick={() => (asked = { act: 'add', name: '' })}>{t('webhook.add')}</button>
+</div>
 <Shown of={hooks}>
-  {#snippet children(l)}
-    <Table label={t('webhooks.title')} heads={[t('key.label'), t('webhook.url'), t('account.since'), t('webhook.fault'), t('actions')]} rows={l.items} key={(w) => w.name} none={t('webhooks.none')}>
-      {#snippet row(w)}
-        <th scope="row">{w.name}</th>
-        <td><bdi class="id">{w.url}</bdi></td>
-        <td>
-          {day(w.at)}
-          {#if w.former_secret_until}<br />{t('webhook.former', { until: moment(w.former_secret_until) })}{/if}
-        </td>
-        <td>{w.disabled ? t('webhook.disabled') : w.fault || '–'}</td>
-        <td class="act">
-          <button type="button" class="quiet" aria-label={t('webhook.test.of', { name: w.name })} aria-disabled={!!trying} onclick={() => trying || test(w.name)}>{t('webhook.test')}</button>
-          <button type="button" class="quiet" aria-label={t('webhook.rotate.of', { name: w.name })} onclick={() => (rotating = w.name)}>
-            {t('webhook.rotate')}
-          </button>
-          <button type="button" class="quiet" aria-label={t('webhook.remove.of', { name: w.name })} onclick={() => (removing = w.name)}>{t('webhook.remove')}</button>
-        </td>
+  {#each hooks.value?.items ?? [] as { name, url, at, fault, disabled, former_secret_until: until, set_aside = [], given_up } (name)}
+    <Card title={name}>
+      {#snippet aside()}
+        <div class="does">
+          <button type="button" aria-disabled={isTrying} onclick={() => isTrying || test(name)}>{t('webhook.test')}</button>
+          <ActionMenu label={t('actions')} items={listActs(name)} />
+        </div>
       {/snippet}
-    </Table>
-    {#each l.items.filter((w) => w.set_aside?.length || w.given_up) as w (w.name)}
-      {@const label = t('webhook.aside.of', { name: w.name })}
-      {@const heads = [t('webhook.record'), t('webhook.changed'), t('webhook.fault')]}
-      <header class="top">
-        <h3>{label}</h3>
-        <button type="button" onclick={() => (clearing = w.name)}>{t('webhook.clear')}</button>
-      </header>
-      <p>{t('webhook.aside.help')}</p>
-      <Table {label} {heads} rows={w.set_aside ?? []} key={(m) => m.id} none="">
-        {#snippet row(m)}
-          <th scope="row"><bdi class="id">{m.adjudication_id}</bdi></th>
-          <td>{moment(m.changed_at)}</td>
-          <td>{m.fault}</td>
-        {/snippet}
-      </Table>
-      {#if w.given_up}<p>{t('webhook.givenup', { n: w.given_up })}</p>{/if}
-    {/each}
-  {/snippet}
+      <p class="note"><bdi class="id">{url}</bdi> · {day(at)}{until ? ` · ${t('webhook.former', { until: moment(until) })}` : ''}</p>
+      {#if disabled || fault}<Note>{disabled ? t('webhook.disabled') : `${t('webhook.fault')} · ${fault}`}</Note>{/if}
+      {#if tried?.name === name}
+        {@const words = tried.taken ? t('webhook.taken', { name }) : t('webhook.refused', { name, fault: tried.fault ?? '' })}
+        <Note tone={tried.taken ? 'good' : 'warn'} role="alert">{words}</Note>
+      {/if}
+      {#if set_aside.length || given_up}
+        <h3>{t('webhook.clear.of', { name })}</h3>
+        <p>{t('webhook.aside.help')} {given_up ? t('webhook.givenup', { n: given_up }) : ''}</p>
+        <Table label={t('webhook.clear.of', { name })} {heads} rows={set_aside} key={(m) => m.id} none="">
+          {#snippet row(m)}<th scope="row" class="id">{m.adjudication_id}</th><td>{moment(m.changed_at)}</td><td>{m.fault}</td>{/snippet}
+        </Table>
+        <button type="button" onclick={() => (asked = { act: 'clear', name })}>{t('webhook.clear')}</button>
+      {/if}
+    </Card>
+  {:else}<div class="panel"><Empty icon={Webhook}><p>{t('webhooks.none')}</p></Empty></div>{/each}
 </Shown>
-<p role="status">{#if tried}{tried.taken ? t('webhook.taken', { name: tried.name }) : t('webhook.refused', { name: tried.name, fault: tried.fault ?? '' })}{/if}</p>
-{#if adding}
-  <Ask title={t('webhook.add')} go={t('webhook.add')} {sending} submit={add} close={() => (adding = false)}>
-    <Input label={t('key.label')} at="/name" bind:value={name} maxlength={40} pattern="[a-z0-9][a-z0-9\-]*" required spellcheck="false" hint={t('webhook.name.hint')} />
-    <Input label={t('webhook.url')} at="/url" bind:value={url} maxlength={500} type="url" required hint={t('webhook.url.hint')} />
-    <Input label={t('webhook.certificates')} at="/certificates" bind:value={certificates} rows={3} maxlength={32768} hint={t('webhook.certificates.hint')} />
-  </Ask>
-{:else if removing}
-  <Ask title={t('webhook.remove.of', { name: removing })} go={t('webhook.remove')} {sending} submit={remove} close={() => (removing = '')}><p>{t('webhook.remove.help')}</p></Ask>
-{:else if rotating}
-  <Ask title={t('webhook.rotate.of', { name: rotating })} go={t('webhook.rotate')} {sending} submit={rotate} close={() => (rotating = '')}>
-    <p>{t('webhook.rotate.help')}</p>
-  </Ask>
-{:else if clearing}
-  <Ask title={t('webhook.aside.of', { name: clearing })} go={t('webhook.clear')} {sending} submit={clear} close={() => (clearing = '')}>
-    <p>{t('webhook.clear.help')}</p>
-    <Cost change={{ clear_webhook: clearing }} />
+{#if asked}
+  {@const { act, name } = asked}
+  <Ask title={act === 'add' ? t('webhook.add') : t(`webhook.${act}.of`, { name })} go={t(`webhook.${act}`)} {sending} {submit}
+    close={() => (asked = undefined)}>
+    {#if act === 'add'}
+      <Input label={t('key.label')} at="/name" bind:value={asked.name} maxlength={40} required hint={t('webhook.name.hint')} />
+      <Input label={t('webhook.url')} at="/url" bind:value={typed.url} maxlength={500} type="url" required hint={t('webhook.url.hint')} />
+      <Input label={t('webhook.certificates')} at="/certificates" bind:value={typed.certificates} rows={3} maxlength={32768}
+        hint={t('webhook.certificates.hint')} />
+    {:else}<p>{t(`webhook.${act}.help`)}</p>{/if}
+    {#if act === 'clear'}<Cost change={{ clear_webhook: name }} />{/if}
   </Ask>
 {:else if once.webhook}
   <Secret title={t('webhook.secret')} help={t('webhook.secret.help')} secret={once.webhook} close={() => (once.webhook = '')} />

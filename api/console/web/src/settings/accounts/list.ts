@@ -1,5 +1,6 @@
-import type { Schemas } from '../../lib/api'
+import { answer, api, type Schemas } from '../../lib/api'
 import { type Page, Place, type Query } from '../../office/table/place.svelte'
+import { t } from '../../office/words'
 
 type User = Schemas['User']
 type SortedField = 'login' | 'role' | 'post' | 'created_at'
@@ -7,6 +8,15 @@ type SortedField = 'login' | 'role' | 'post' | 'created_at'
 export const place = new Place<User, { role: string; standing: string }>({ role: '', standing: '' })
 
 export const findStanding = (u: User): 'disabled' | 'new' | 'active' => (u.disabled ? 'disabled' : u.must_change ? 'new' : 'active')
+
+export const listRoles = () =>
+  (['officer', 'supervisor', 'administrator', 'keeper', 'auditor'] as const).map((role) => [role, t(`role.${role}`)] as const)
+
+export const patchUser = (user: string, body: Schemas['UserPatch'], key: string, signal: AbortSignal) =>
+  answer(api.PATCH('/v1/users/{user}', {
+    params: { path: { user }, header: { 'Idempotency-Key': key } }, headers: { 'Content-Type': 'application/merge-patch+json' },
+    body, signal,
+  }))
 
 const fold = (text: string): string => text.normalize('NFD').replace(/[\p{M}'’]/gu, '').toLowerCase()
 const collator = new Intl.Collator(undefined, { numeric: true })

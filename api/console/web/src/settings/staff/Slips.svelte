@@ -8,7 +8,7 @@
   import { slipStyle } from './slipstyle'
 
   let { slips }: { slips: Schemas['StaffChange'][] } = $props()
-  const heads = $derived([t('account.login'), t('staff.name'), t('account.post'), t('staff.password')])
+  const heads = $derived([t('account.login'), t('key.label'), t('account.post'), t('staff.password')])
   let table: HTMLElement
   let printing: AbortController | undefined
   onDestroy(() => printing?.abort())

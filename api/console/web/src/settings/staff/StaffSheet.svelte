@@ -1,10 +1,14 @@
 <!-- Imports a staff sheet: its problems or its plan, and then the one-time passwords. -->
 <script lang="ts">
+  import { FileSpreadsheet } from 'lucide'
+  import Stages from '../../imports/Stages.svelte'
   import { word } from '../../lib/words.svelte'
   import { groupRepeats, nameLines } from '../../office/faults'
   import Fault from '../../office/parts/Fault.svelte'
   import Table from '../../office/parts/Table.svelte'
   import { t } from '../../office/words'
+  import { to } from '../../shell/route.svelte'
+  import Empty from '../../ui/Empty.svelte'
   import Note from '../../ui/Note.svelte'
   import Slips from './Slips.svelte'
   import { staff } from './staff.svelte'
@@ -24,19 +28,26 @@
     changed()
   }
   function close() {
-    if (!staff.slips.length || confirm(t('staff.forget'))) staff.clear()
+    if (staff.slips.length && !confirm(t('staff.forget'))) return
+    if (staff.hasBegun) location.hash = to('accounts')
+    staff.clear()
   }
 </script>
 
-<section aria-label={t('staff.import')}>
-  {#if !staff.hasBegun}
-    <label class="button"><input type="file" class="unseen" onchange={pick} />{t('staff.import')}</label>
-    <p class="hint">{t('staff.help')}</p>
+{#snippet former(value: string)}<span class="note">{t('staff.former', { value })}</span>{/snippet}
+
+<Stages stages={['file', 'plan', 'result']} stage={staff.hasBegun ? 'result' : plan && !staff.problems.length ? 'plan' : 'file'} />
+<div class="panel">
+  {#if !staff.hasBegun && (!plan || staff.problems.length)}
+    <Empty icon={FileSpreadsheet}>
+      <p>{t('staff.help')}</p>
+      <label class="button main"><input type="file" class="unseen" onchange={pick} />{t('import.choose')}</label>
+    </Empty>
   {/if}
   <Fault of={staff.sending.problem} />
   {#if staff.sending.state === 'waiting'}<Note role="alert">{t('send.waiting')}</Note>{/if}
   {#if staff.problems.length}
-    <div class="problem" role="alert">
+    <Note role="alert">
       {#if !staff.hasBegun}<p>{t('staff.refused')}</p>{/if}
       <ul>
         {#each groupRepeats(staff.problems, (p) => `${p.column} ${word('staff.problem', p.code, p.detail)}`) as [key, same] (key)}
@@ -48,7 +59,7 @@
           </li>
         {/each}
       </ul>
-    </div>
+    </Note>
   {/if}
   {#if plan && staff.hasBegun}
     <p role="status">{t('staff.done', { done: staff.done.length, all: plan.changes.length })}</p>
@@ -64,8 +75,11 @@
         {#snippet row({ login, full_name, actions, role, former_role, post, former_post, authority })}
           <th scope="row">{login}<span class="note"><bdi>{full_name}</bdi></span></th>
           <td>{actions.map((action) => word('staff.action', action, action)).join(', ')}</td>
-          <td>{former_role && former_role !== role ? `${t(`role.${former_role}`)} → ` : ''}{t(`role.${role}`)}</td>
-          <td>{former_post && former_post !== post ? `${former_post} → ` : ''}{post ?? '–'}<span class="note">{authority}</span></td>
+          <td>{t(`role.${role}`)} {#if former_role && former_role !== role}{@render former(t(`role.${former_role}`))}{/if}</td>
+          <td>
+            {post ?? '–'} <span class="note">{authority}</span>
+            {#if former_post && former_post !== post}{@render former(former_post)}{/if}
+          </td>
         {/snippet}
       </Table>
     {/if}
@@ -80,11 +94,7 @@
       {#each sheets as sheet (sheet)}
         <button type="button" onclick={() => staff.makePlan({ sheet })}>{t('staff.sheet', { sheet })}</button>
       {/each}
-      <button type="button" onclick={close}>{t('staff.close')}</button>
+      {#if staff.hasBegun || !staff.problems.length}<button onclick={close}>{t(staff.hasBegun ? 'close' : 'import.other')}</button>{/if}
     </div>
   {/if}
-</section>
-
-<style>
-  section { margin-block-end: 1.5rem; }
-</style>
+</div>

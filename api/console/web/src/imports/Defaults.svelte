@@ -3,6 +3,7 @@
   import { word } from '../lib/words.svelte'
   import Input from '../office/parts/Input.svelte'
   import { t } from '../office/words'
+  import Card from '../ui/Card.svelte'
   import type { Setting } from './kinds'
   import type { Upload } from './upload.svelte'
 
@@ -13,7 +14,7 @@
 </script>
 
 {#snippet inputs(shown: Setting[], blank: string)}
-  <div class="answers">
+  <div class="grid">
     {#each shown as { key, options, hint, isDate } (key)}
       <Input label={word('column', key)} at="/set/{key}" bind:value={upload.settings[key]!} {hint} type={isDate ? 'date' : 'text'}
         options={options && [['', blank], ...options]} maxlength={4000} />
@@ -21,12 +22,11 @@
   </div>
 {/snippet}
 
-<section class="panel" aria-labelledby="import-settings">
-  <h2 id="import-settings">{t('import.settings')}</h2>
-  {#if asked.length || !upload.reading?.recalled?.set}<p>{t(asked.length ? 'import.settings.help' : 'import.settings.none')}</p>{/if}
+<Card title={t('import.settings')}>
+  <p class="hint">{t('import.settings.help')}</p>
   {@render inputs(asked, t('choose'))}
   <details>
     <summary>{t('import.settings.more')}</summary>
     {@render inputs(optional, '–')}
   </details>
-</section>
+</Card>

@@ -1,0 +1,35 @@
+<!-- One's own earlier imports, and the undoing of those or of a colleague's. -->
+<script lang="ts">
+  import { onMount } from 'svelte'
+  import { answer, api } from '../lib/api'
+  import { moment } from '../lib/words.svelte'
+  import Shown from '../office/parts/Shown.svelte'
+  import Table from '../office/parts/Table.svelte'
+  import { Reading } from '../office/read.svelte'
+  import { number, t } from '../office/words'
+  import Card from '../ui/Card.svelte'
+  import type { Kind } from './kinds'
+  import Undo from './Undo.svelte'
+
+  let { kind }: { kind: Kind } = $props()
+  const past = new Reading(() => answer(api.GET('/v1/imports')))
+  const rows = $derived((past.value?.items ?? []).filter((one) => !!one.documents === (kind.name === 'documents')))
+  const heads = $derived([t('stage.file'), t('decided.date'), t('undo.written'), t('actions')])
+  let undo = $state<Undo>()
+  onMount(() => past.look())
+</script>
+
+<Card title={t('undo.past')}>
+  {#snippet aside()}<button type="button" class="quiet" onclick={() => undo?.ask()}>{t('undo.other')}</button>{/snippet}
+  <Undo bind:this={undo} {kind} changed={() => past.look()} />
+  <Shown of={past}>
+    <Table label={t('undo.written')} {heads} {rows} key={({ batch }) => batch} none={t('undo.none')}>
+      {#snippet row({ batch, label, at, written, undone })}
+        <th scope="row"><bdi>{label || batch}</bdi>{#if label}<span class="note">{batch}</span>{/if}</th>
+        <td>{moment(at)}</td>
+        <td>{number(written)} {undone ? t('undo.already', { n: undone }) : ''}</td>
+        <td class="act"><button type="button" class="quiet" onclick={() => undo?.ask(batch, label)}>{t('undo.this')}</button></td>
+      {/snippet}
+    </Table>
+  </Shown>
+</Card>
