@@ -92,7 +92,7 @@ test('a respelt name is a question, and a row with another person’s code names
   await choose(`Nom;Décision;Appréciation;Prochaine révision;Nouvelle fin;Code Vigie\nBarnabus QWYXLOR;levée;Mandat levé;;;${id}/2`)
   await press(page, 'Vérifier, sans rien écrire')
   await page.getByText('est celui de Aliou XEDDAH, 1980-03-14').waitFor()
-  await page.getByRole('row', { name: /Rejet Aliou XEDDAH/ }).waitFor()
+  await page.getByRole('row', { name: /Rejet/ }).getByText('Aliou XEDDAH').first().waitFor()
   await shot(page, 'office-review-other-person')
   await page.reload()
 })
@@ -127,6 +127,7 @@ test('a list remembers its settings, a cut file needs its own confirmation, and 
   await shot(page, 'office-edition-many')
   await dialog.getByRole('button', { name: /^Retirer/ }).click()
   await dialog.waitFor({ state: 'hidden' })
+  await page.getByRole('heading', { name: 'Import terminé' }).waitFor()
 
   const batch = await page.locator('code').innerText()
   await press(page, 'Choisir un autre fichier')

@@ -242,7 +242,7 @@ test('ten entries are reviewed without the mouse, through a lock', async () => {
   assert.equal((await readFile(await (await download).path(), 'utf8')).match(/DKR-/g).length, 290)
 })
 
-test('a list keeper starts at the entries, and meets no refusal', async () => {
+test('a list keeper opens each of his screens, and meets no refusal', async () => {
   await post('/v1/users', { login: 'greffe', password, role: 'keeper', must_change: false })
   const keeper = await tablet(world.browser, world.url, laptop)
   keeper.page.on('response', (r) => r.status() === 403 && keeper.wrong.push(r.url()))
@@ -251,6 +251,7 @@ test('a list keeper starts at the entries, and meets no refusal', async () => {
   await keeper.page.getByLabel(fr.login, { exact: true }).fill('greffe')
   await keeper.page.getByLabel(fr.password, { exact: true }).fill(password)
   await signIn.click()
+  await keeper.page.getByRole('navigation').getByRole('link', { name: 'Personnes' }).click()
   await keeper.page.locator('.data tbody a').first().click()
   await keeper.page.getByRole('link', { name: 'Modifier', exact: true }).click()
   const screens = await keeper.page.getByRole('navigation').getByRole('link').all()

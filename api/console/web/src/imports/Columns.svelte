@@ -36,6 +36,6 @@
 
 <style>
   ul { max-height: 150vh; padding: 0 .3rem; overflow: auto; }
-  select { flex: 0 0 14rem; min-width: 0; margin-block: .2rem; }
+  select { flex: 0 0 15rem; min-width: 0; margin-block: .2rem; }
   p { width: 100%; margin-top: 0; }
 </style>

@@ -25,10 +25,10 @@
 </script>
 
 <Form sending={upload.sending} go={t(isBlocked ? 'import.continue' : 'import.check')} submit={() => upload.check()} stick>
-  {#snippet buttons()}<button type="button" onclick={forgetFile}>{t('import.other')}</button>{/snippet}
+  {#snippet buttons()}<button type="button" class="quiet" onclick={forgetFile}>{t('import.other')}</button>{/snippet}
   {#if upload.refusal}<Note role="alert">{explain(upload.refusal)}</Note>{/if}
   <div class:halves={isTable}>
-    {#if isTable}<Columns {upload} {reading} />{/if}
+    {#if isTable}<div><Columns {upload} {reading} /><Meanings {upload} /></div>{/if}
     <div>
       {#if sheets.length > 1 || hasIds || asksOrder}
         <div class="panel">
@@ -53,7 +53,6 @@
       {#if isEntries && (isTable || upload.isPublicList || isBlocked)}<Edition {upload} {reading} />{/if}
       {#if !isBlocked}<Defaults {upload} />{/if}
       {#if isEntries && isTable || upload.missingPhotos.length || upload.photos.size}<Photos {upload} />{/if}
-      {#if isTable}<Meanings {upload} />{/if}
     </div>
   </div>
 </Form>

@@ -14,7 +14,7 @@
 </script>
 
 {#snippet inputs(shown: Setting[], blank: string)}
-  <div class="grid">
+  <div class="halves">
     {#each shown as { key, options, hint, isDate } (key)}
       <Input label={word('column', key)} at="/set/{key}" bind:value={upload.settings[key]!} {hint} type={isDate ? 'date' : 'text'}
         options={options && [['', blank], ...options]} maxlength={4000} />

@@ -29,7 +29,7 @@
   let plan = $state<Plan>()
 </script>
 
-<Card title={t(undone === run ? 'run.undone' : `run.${run.phase}`)}>
+<Card title={t(undone === run ? 'run.undone' : isComplete && run.hasBegun ? 'run.written' : `run.${run.phase}`)}>
   <Undo bind:this={undo} {kind} changed={() => (undone = run)} />
   {#if run.busy}
     <progress max={run.total} value={run.done} aria-label={t(`run.${run.phase}`)}></progress>
@@ -71,11 +71,11 @@
         <button onclick={() => run.rememberSettings()}>{t('source.keep')}</button>
       {/if}
       {#if run.phase !== 'written'}<button onclick={() => (upload.run = null)}>{t('run.back')}</button>{/if}
-      <button class={run.phase === 'written' ? '' : 'quiet'} onclick={forgetFile}>{t('import.other')}</button>
       {#if isComplete && faults.length && reading.columns.length}
         <button aria-disabled={upload.sending.busy} onclick={() => upload.saveRejected(faults)}>{t('run.download')}</button>
       {/if}
-      {#if run.hasBegun || Object.keys(run.goneWithdrawn).length}
+      <button class={run.phase === 'written' ? '' : 'quiet'} onclick={forgetFile}>{t('import.other')}</button>
+      {#if run.hasBegun}
         <button class="quiet" onclick={() => undo?.ask(batch, label)}>{t('undo.this')}</button>
         <span class="note">{t('undo.batch')} <code>{batch}</code></span>
       {/if}

@@ -59,7 +59,7 @@ export class Run {
   }
 
   get hasBegun() {
-    return ['writing', 'stopped', 'written'].includes(this.phase)
+    return ['writing', 'stopped', 'written'].includes(this.phase) || Object.values(this.goneWithdrawn).includes(true)
   }
 
   /** The lines that this import has written before, and whose records were withdrawn since, as by an undo. */

@@ -96,7 +96,7 @@ export class Upload {
   /** Names a column in a request. A file may hold several tables, whose columns have the same numbers but other headers. */
   findKey({ column, header }: Schemas['ListColumn']) {
     const numbers = this.reading!.columns.map((one) => one.column)
-    return new Set(numbers).size < numbers.length && header !== `column ${column}` ? header : `${column}`
+    return numbers.some((number, i) => numbers.indexOf(number) < i) && header !== `column ${column}` ? header : `${column}`
   }
 
   /** Says what a column holds. Without a field, the node decides again. */

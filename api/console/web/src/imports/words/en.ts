@@ -32,7 +32,6 @@ export default {
   'import.other': 'Choose another file',
   'import.lines': '{n, plural, one {: # line} other {: # lines}}',
   'import.columns': 'How the columns are read',
-  'import.field': 'Field',
   'import.column.of': 'Column ‘{name}’',
   'import.photos': 'Choose photos or a zip',
   'import.photos.absent': 'Lines left out for lack of their photo: {lines}. Add the photos, or mark their column ‘Not imported’.',

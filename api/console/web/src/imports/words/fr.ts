@@ -32,7 +32,6 @@ export default {
   'import.other': 'Choisir un autre fichier',
   'import.lines': '{n, plural, one {: # ligne} other {: # lignes}}',
   'import.columns': 'Comment les colonnes sont lues',
-  'import.field': 'Champ',
   'import.column.of': 'Colonne « {name} »',
   'import.photos': 'Choisir des photos ou un zip',
   'import.photos.absent': 'Lignes écartées faute de photo : {lines}. Ajoutez les photos, ou marquez leur colonne « Non importée ».',

@@ -32,7 +32,6 @@ export default {
   'import.other': 'Escolher outro ficheiro',
   'import.lines': '{n, plural, one {: # linha} other {: # linhas}}',
   'import.columns': 'Como as colunas são lidas',
-  'import.field': 'Campo',
   'import.column.of': 'Coluna «{name}»',
   'import.photos': 'Escolher fotos ou um zip',
   'import.photos.absent': 'Linhas de fora por falta de foto: {lines}. Junte as fotos, ou marque a coluna como «Não importada».',

@@ -34,9 +34,7 @@
 <main id="content" class="wide office">
   {#if id === 'staff'}<Head title={t('staff.import')} back={[to('accounts'), t('accounts.title')]} />
   {:else}<Head title={t('nav.accounts')} />{/if}
-  {#if keysLeft.length}
-    <Note role="alert">{t('keys.left', { labels: keysLeft.join(', ') })} <a href={to('accounts', 'keys')}>{t('keys.title')}</a></Note>
-  {/if}
+  {#if keysLeft.length}<Note role="alert">{t('keys.left', { labels: keysLeft.join(', ') })}</Note>{/if}
   <OfficeWarnings warnings={[...newNames, ...(offices.value?.warnings ?? [])]} />
   {#if id === 'staff'}<StaffSheet changed={refresh} />
   {:else}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { session } from '../../account/session.svelte'
   import { answer, api, type Schemas } from '../../lib/api'
+  import { word } from '../../lib/words.svelte'
   import Ask from '../../office/parts/Ask.svelte'
   import Input from '../../office/parts/Input.svelte'
   import { Sending } from '../../office/send.svelte'
@@ -69,7 +70,7 @@
   {/if}
   <Input label={t('name.full')} at="/full_name" bind:value={fullName} maxlength={80} spellcheck="false" hint={t('account.name.hint')} />
   {#if own}<p class="hint">{t('account.own')}</p>
-  {:else}<Input label={t('account.role')} at="/role" bind:value={role} options={listRoles()} hint={t(`role.${role as 'officer'}.can`)} />{/if}
+  {:else}<Input label={t('account.role')} at="/role" bind:value={role} options={listRoles()} hint={word('role', `${role}.can`)} />{/if}
   <Post label={t('account.post')} bind:value={post} hint={t('account.post.hint')} />
   {#if !own}<Service bind:value={authority} />{/if}
   {#if was && !own}
