@@ -40,7 +40,7 @@ async function look(name) {
 }
 
 async function search(words) {
-  await page.getByRole('searchbox').fill(words)
+  await page.getByRole('main').getByRole('searchbox').fill(words)
   await page.keyboard.press('Enter')
 }
 
