@@ -1,44 +1,57 @@
+<!-- The row of one node, and what can be done with it. -->
 <script lang="ts">
+  import { Crown, ShieldAlert, Trash2, Vote } from 'lucide'
+  import { session } from '../account/session.svelte'
   import { answer, api, type Schemas } from '../lib/api'
-  import Cost from '../office/Cost.svelte'
-  import Ask from '../office/parts/Ask.svelte'
-  import { Sending } from '../office/send.svelte'
+  import { age, colon } from '../lib/words.svelte'
   import { t } from '../office/words'
-  import { readErasure, type Removal } from './removal'
+  import ActionMenu from '../ui/ActionMenu.svelte'
+  import Row from '../ui/Row.svelte'
+  import Act from './Act.svelte'
+  import { maxListAge } from './limits'
+  import { join } from './state'
+  import Stolen from './Stolen.svelte'
 
-  /** What can be done with one node. */
-  type Props = { m: Schemas['Member']; leads: boolean; changed: () => Promise<void>; removed: (removal: Removal) => void }
-  let { m, leads, changed, removed }: Props = $props()
-  type Step = 'lead' | 'promote' | 'remove'
-  let step = $state<Step | null>(null)
-  const sending = new Sending()
-  const path = $derived({ member: m.id })
+  type Removed = (name: string, travellers: string | null) => void
+  type Props = { member: Schemas['Member']; status: Schemas['ClusterStatus']; changed: () => unknown; removed: Removed }
+  let { member, status, changed, removed }: Props = $props()
+  const { id, name, disk, lag, provisional, list_age_ms: listAge, fetched_percent: fetched } = $derived(member)
+  const icons = { lead: Crown, promote: Vote, remove: Trash2, stolen: ShieldAlert }
+  type Step = keyof typeof icons
+  let step = $state<Step>()
+  const close = () => (step = undefined)
+  const isHere = $derived(id === status.node.id)
+  const answers = $derived(member.reachable ?? (isHere || undefined))
+  const isOld = $derived((listAge ?? 0) > maxListAge)
+  const role = $derived(id === status.leader ? 'leader' : member.voting ? 'voter' : member.role === 'voter' ? 'joining' : 'nonvoter')
+  const tone = $derived(answers === false ? 'danger' : isOld || (disk && disk !== 'healthy') ? 'warn' : answers ? 'good' : 'plain')
+  const note = $derived(join(
+    t(`node.${role}`), listAge !== undefined && (isOld ? t('node.age') + colon() + age(listAge) : t('node.fresh')),
+    lag && t('node.lag', { n: lag }), fetched && t('node.fetching', { n: fetched }),
+    disk && t('cluster.disk') + colon() + t(`disk.${disk}`), provisional && t('node.provisional', { n: provisional }),
+    isHere ? t('node.this') : member.api_addr,
+  ))
+  const offered = $derived({ lead: role === 'voter', promote: member.role === 'nonvoter', remove: true, stolen: !isHere })
+  const items = $derived((Object.keys(icons) as Step[]).filter((one) => offered[one]).map((one) =>
+    ({ label: t(`node.${one}.of`, { name }), icon: icons[one], cost: t(`node.${one}.help`), run: () => (step = one) })))
 
-  const calls: Record<Step, (signal: AbortSignal) => Promise<unknown>> = {
-    lead: (signal) => answer(api.POST('/v1/cluster/transfer', { params: { query: { to: m.id } }, signal })),
-    promote: (signal) => answer(api.POST('/v1/cluster/members/{member}/promote', { params: { path }, signal })),
-    remove,
-  }
-  async function remove(signal: AbortSignal) {
-    const name = m.name // The row may be gone by the time of the answer.
-    const call = api.DELETE('/v1/cluster/members/{member}', { params: { path }, signal })
+  async function send({ signal }: { signal: AbortSignal }) {
+    const params = { path: { member: id } }
+    if (step === 'lead') return answer(api.POST('/v1/cluster/transfer', { params: { query: { to: id } }, signal }))
+    if (step === 'promote') return answer(api.POST('/v1/cluster/members/{member}/promote', { params, signal }))
+    const gone = name // The row may be gone by the time of the answer.
+    const call = api.DELETE('/v1/cluster/members/{member}', { params, signal })
     await answer(call)
-    removed({ name, erasure: readErasure((await call).response) })
+    removed(gone, (await call).response.headers.get('X-Vigie-Travellers'))
   }
-  async function act() {
-    const got = await sending.run([step, m.id], async (_, signal) => (await calls[step!](signal)) ?? true)
-    if (got) void changed()
-    return !!got
-  }
-  const steps = $derived<Step[]>([...(m.voting && !leads ? ['lead' as const] : []), ...(m.role === 'nonvoter' ? ['promote' as const] : []), 'remove'])
 </script>
 
-{#each steps as one (one)}
-  <button type="button" class="quiet" aria-label={t(`node.${one}.of`, { name: m.name })} onclick={() => (step = one)}>{t(`node.${one}`)}</button>
-{/each}
-{#if step}
-  <Ask title={t(`node.${step}.of`, { name: m.name })} go={t(`node.${step}`)} {sending} submit={act} close={() => (step = null)}>
-    {#if step === 'remove'}<Cost change={{ remove_member: m.id }} />{/if}
-    <p>{t(`node.${step}.help`)}</p>
-  </Ask>
-{/if}
+<Row title={join(name, answers !== undefined && t(answers ? 'node.answers' : 'node.silent'))} {note} {tone}>
+  {#if session.may('cluster.manage')}<ActionMenu {items} label={join(t('actions'), name)} />{/if}
+  {#if step === 'stolen'}
+    <Stolen {name} machine={id} kind="node" {changed} {close} />
+  {:else if step}
+    <Act label={t(`node.${step}.of`, { name })} help={t(`node.${step}.help`)} cost={step === 'remove' ? { remove_member: id } : undefined}
+      {send} done={changed} {close} />
+  {/if}
+</Row>

@@ -6,14 +6,15 @@
   import Table from '../office/parts/Table.svelte'
   import { Sending } from '../office/send.svelte'
   import { t } from '../office/words'
-  import Note from '../ui/Note.svelte'
-  import { canBeAppointed, lacksSupervisor } from './appointments'
+  import Card from '../ui/Card.svelte'
 
   // An edge post's accounts, and what its home allows them. Its staff are changed on the page of accounts.
   let { post, changed }: { post: Schemas['EdgePost']; changed: () => Promise<void> } = $props()
+  type Account = Schemas['PostAccount']
   type Setting = keyof Schemas['PostAccountInput']
   const sending = new Sending()
-  const title = $derived(t('edge.accounts', { name: post.name }))
+  const canBeAppointed = ({ key, closed, role }: Account) => !key && !closed && ['supervisor', 'administrator'].includes(role)
+  const accounts = $derived((post.state === 'joined' && post.accounts) || [])
   const heads = $derived([t('edge.account'), t('edge.decides'), t('edge.disabled')])
 
   /** A box changes only once the cluster has taken the change. */
@@ -36,18 +37,18 @@
   </label>
 {/snippet}
 
-<h3>{title}</h3>
-{#if lacksSupervisor(post)}<Note>{t('edge.nobody', { name: post.name })}</Note>{/if}
-<Table label={title} {heads} rows={post.accounts ?? []} key={(account) => account.id} none={t('edge.accounts.none')}>
-  {#snippet row(account)}
-    {@const notes = [
-      word('role', account.role), account.key && t('edge.key'), account.staff ? t('edge.staff') : account.closed && t('edge.closed'),
-      account.renewed && t('edge.renewed'), account.not_heard && t('edge.not_heard'),
-    ]}
-    <th scope="row"><bdi>{account.login}</bdi><span class="note">{notes.filter(Boolean).join(' · ')}</span></th>
-    <td>{#if canBeAppointed(account) || account.decides}{@render box(account, 'decides')}{:else}–{/if}</td>
-    <td>{@render box(account, 'disabled')}</td>
-  {/snippet}
-</Table>
-<Fault of={sending.problem} />
-{#if post.accounts?.length}<p class="hint">{t('edge.accounts.help')}</p>{/if}
+<Card title={t('post.accounts')}>
+  <Table label={t('edge.account')} {heads} rows={accounts} key={(account) => account.id} none={t('edge.accounts.none')}>
+    {#snippet row(account)}
+      {@const notes = [
+        word('role', account.role), account.key && t('edge.key'), account.staff ? t('edge.staff') : account.closed && t('edge.closed'),
+        account.renewed && t('edge.renewed'), account.not_heard && t('edge.not_heard'),
+      ]}
+      <th scope="row"><bdi>{account.login}</bdi><span class="note">{notes.filter(Boolean).join(' · ')}</span></th>
+      <td>{#if canBeAppointed(account) || account.decides}{@render box(account, 'decides')}{:else}–{/if}</td>
+      <td>{@render box(account, 'disabled')}</td>
+    {/snippet}
+  </Table>
+  <Fault of={sending.problem} />
+  {#if accounts.length}<p class="hint">{t('edge.accounts.help')}</p>{/if}
+</Card>

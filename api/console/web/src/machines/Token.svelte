@@ -1,30 +1,22 @@
+<!-- Gives the command with which a new node joins. -->
 <script lang="ts">
   import { answer, api, type Schemas } from '../lib/api'
   import { moment } from '../lib/words.svelte'
   import { once } from '../office/once.svelte'
-  import Ask from '../office/parts/Ask.svelte'
   import Input from '../office/parts/Input.svelte'
   import Secret from '../office/parts/Secret.svelte'
-  import { Sending } from '../office/send.svelte'
   import { t } from '../office/words'
+  import Act from './Act.svelte'
 
-  const hour = 3600
-  const sending = new Sending()
-  let asking = $state(false)
-  let role = $state('nonvoter')
-
-  async function draw() {
-    const body = { role: role as Schemas['NodeRole'], ttl_seconds: hour }
-    once.token = (await sending.run(body, (_, signal) => answer(api.POST('/v1/cluster/tokens', { body, signal })))) ?? null
-    return !!once.token
-  }
+  const body = $state({ role: 'nonvoter' as Schemas['NodeRole'], ttl_seconds: 3600 })
 </script>
 
-<p><button type="button" onclick={() => (asking = true)}>{t('node.add')}</button></p>
-{#if asking}
-  <Ask title={t('node.add')} go={t('node.add.go')} {sending} submit={draw} close={() => (asking = false)}>
-    <Input label={t('node.role')} at="/role" bind:value={role} options={[['nonvoter', t('node.nonvoter')], ['voter', t('node.voter')]]} hint={t('node.add.hint')} />
-  </Ask>
-{:else if once.token}
-  <Secret title={t('node.token')} help={t('node.token.help', { at: moment(once.token.expires_at) })} secret="vigie join --token {once.token.token}" close={() => (once.token = null)} />
+<Act label={t('node.add')} go={t('node.add.go')} {body} send={({ signal }) => answer(api.POST('/v1/cluster/tokens', { body, signal }))}
+  done={(token: Schemas['Token']) => (once.token = token)}>
+  <Input label={t('node.role')} at="/role" bind:value={body.role} options={[['nonvoter', t('node.nonvoter')], ['voter', t('node.voter')]]}
+    hint={t('node.add.hint')} />
+</Act>
+{#if once.token}
+  <Secret title={t('node.token')} help={t('node.token.help', { at: moment(once.token.expires_at) })}
+    secret="vigie join --token {once.token.token}" close={() => (once.token = null)} />
 {/if}

@@ -1,15 +1,13 @@
 import type { Schemas } from '../lib/api'
-import { t } from '../office/words'
+import { type Key, t } from '../office/words'
 
-const codes = [
-  'lacks_withdrawal', 'silent', 'quarantine', 'unconfirmed', 'list_old', 'disk', 'clock', 'nobody_decides', 'unsent', 'provisional',
-  'address', 'models', 'one_factor', 'lacks_keys', 'invitation_ended', 'contact_unknown', 'not_reported', 'late_findings',
-] as const
+/** Gives the words for a code of the node, or nothing for one that this console does not know. */
+export function translate(key: string, values?: Record<string, string>): string | undefined {
+  const text = t(key as Key, values)
+  return text === key ? undefined : text
+}
 
 /** Translates the problems of an edge post, each with what to do. One that this console does not know stays in English. */
-export function describeProblems({ name, problems = [] }: Schemas['EdgePost']): { text: string; note: string }[] {
-  return problems.map((problem) => {
-    const code = codes.find((known) => known === problem.code)
-    return code ? { text: t(`fleet.${code}`, { name }), note: t(`fleet.${code}.fix`) } : { text: problem.detail, note: problem.remedy }
-  })
-}
+export const describeProblems = ({ name, problems = [] }: Schemas['EdgePost']): { text: string; note: string }[] =>
+  problems.map(({ code, detail, remedy }) =>
+    ({ text: translate(`fleet.${code}`, { name }) ?? detail, note: translate(`fleet.${code}.fix`) ?? remedy }))

@@ -1,44 +1,40 @@
+<!-- Adds a partner by its card, or replaces the card of one, and opens its page. -->
 <script lang="ts">
   import { answer, api } from '../lib/api'
+  import Act from '../machines/Act.svelte'
   import { once } from '../office/once.svelte'
-  import Ask from '../office/parts/Ask.svelte'
   import Input from '../office/parts/Input.svelte'
-  import { Sending } from '../office/send.svelte'
   import { t } from '../office/words'
-  import { findTerms, isRestricting } from './decisions/terms'
+  import { to } from '../shell/route.svelte'
   import TermsFields from './decisions/TermsFields.svelte'
+  import { findTerms, isRestricting } from './policy'
 
-  let { done, close }: { done: () => Promise<void>; close: () => void } = $props()
-  const sending = new Sending()
-  let fingerprint = $state('')
-  let follow = $state(true)
-  let replace = $state(false)
-  let anew = $state(false)
-  let phone = $state('')
-  let terms = $state(findTerms(''))
-
-  async function add() {
+  let { done }: { done: () => Promise<unknown> } = $props()
+  const fillForm = () => ({ fingerprint: '', phone: '', follow: true, replace: false, anew: false, terms: findTerms('') })
+  let form = $state(fillForm())
+  const body = $derived.by(() => {
+    const { fingerprint, phone, follow, replace, anew } = form
     // The node refuses a card that names no country.
     const partner = /^country (\w{3})/m.exec(once.card)?.[1]
-    const body = {
-      card: once.card, fingerprint: fingerprint.trim(), follow, replace, anew: replace && anew, phone: phone.trim(),
-      ...(partner && !replace && isRestricting(terms) ? { terms: { ...terms, partner } } : {}),
-    }
-    const got = await sending.run(body, (key, signal) => answer(api.POST('/v1/partners', { params: { header: { 'Idempotency-Key': key } }, body, signal })))
-    if (got) {
-      once.card = ''
-      void done()
-    }
-    return !!got
+    const terms = partner && !replace && isRestricting(form.terms) ? { ...form.terms, partner } : undefined
+    return { card: once.card, fingerprint: fingerprint.trim(), phone: phone.trim(), follow, replace, anew: replace && anew, terms }
+  })
+
+  async function openPage(added: { country: string }) {
+    once.card = ''
+    await done()
+    location.hash = to('partners', added.country)
   }
 </script>
 
-<Ask title={t('partner.add')} go={t('partner.add')} {sending} submit={add} {close}>
+<Act look="main" label={t('partner.add')} go={t(form.replace ? 'partner.replace' : 'partner.add')} {body} done={openPage}
+  prepare={() => (form = fillForm())} send={({ header, signal }) => answer(api.POST('/v1/partners', { params: { header }, body, signal }))}>
   <Input label={t('partner.card')} at="/card" rows={5} bind:value={once.card} hint={t('partner.card.hint')} />
-  <Input label={t('partner.fingerprint')} at="/fingerprint" bind:value={fingerprint} maxlength={40} spellcheck="false" hint={t('partner.fingerprint.hint')} />
-  <Input label={t('add.phone')} at="/phone" bind:value={phone} maxlength={64} inputmode="tel" />
-  <label class="check"><input type="checkbox" bind:checked={follow} /> {t('partner.follow')}</label>
-  <label class="check"><input type="checkbox" bind:checked={replace} /> {t('partner.replace')}</label>
-  {#if replace}<label class="check"><input type="checkbox" bind:checked={anew} /> {t('add.anew')}</label>{/if}
-  {#if !replace}<details><summary>{t('terms.title')}</summary><TermsFields bind:terms /></details>{/if}
-</Ask>
+  <Input label={t('partner.fingerprint')} at="/fingerprint" bind:value={form.fingerprint} maxlength={40} spellcheck="false"
+    hint={t('partner.fingerprint.hint')} />
+  <Input label={t('add.phone')} at="/phone" bind:value={form.phone} maxlength={64} inputmode="tel" />
+  <label class="check"><input type="checkbox" bind:checked={form.follow} /> {t('partner.follow')}</label>
+  <label class="check"><input type="checkbox" bind:checked={form.replace} /> {t('partner.replace')}</label>
+  {#if form.replace}<label class="check"><input type="checkbox" bind:checked={form.anew} /> {t('add.anew')}</label>
+  {:else}<details><summary>{t('terms.title')}</summary><TermsFields bind:terms={form.terms} /></details>{/if}
+</Act>

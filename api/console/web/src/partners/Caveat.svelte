@@ -1,36 +1,28 @@
+<!-- Changes what a caveat withholds from every partner, or adds one. -->
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import Ask from '../office/parts/Ask.svelte'
+  import Act from '../machines/Act.svelte'
   import Input from '../office/parts/Input.svelte'
-  import { Sending } from '../office/send.svelte'
   import { t } from '../office/words'
-  import { decide, groups } from './policy'
+  import Checks from './Checks.svelte'
+  import { changePolicy, groups, nameGroup, type Policy } from './policy'
 
-  /** What a caveat withholds from every partner; an empty one is new. */
-  type Props = { policy: Schemas['SharingPolicy']; caveat: string; done: () => Promise<void>; close: () => void }
-  let { policy, caveat, done, close }: Props = $props()
-  const sending = new Sending()
-  // The dialog is made anew for each caveat.
-  const was = (() => policy.caveats.find((c) => c.caveat === caveat))()
-  let words = $state(was?.caveat ?? '')
-  let withhold = $state<string[]>(was?.withhold ?? [])
-  let services = $state(was?.services ?? false)
-  let remove = $state(false)
-
-  async function save() {
-    const others = policy.caveats.filter((c) => c !== was)
-    const got = await decide(sending, policy, { caveats: remove ? others : [...others, { ...was, caveat: words.trim(), withhold: withhold as Schemas['FieldGroup'][], services }] })
-    if (got) void done()
-    return !!got
-  }
+  let { policy, was, done }: { policy: Policy; was?: Policy['caveats'][number]; done: () => unknown } = $props()
+  const fillForm = () => ({ caveat: '', withhold: [], services: false, ...was, isGone: false })
+  let form = $state(fillForm())
+  const caveats = $derived.by(() => {
+    const { isGone, ...edited } = form
+    const others = policy.caveats.filter((one) => one !== was)
+    return isGone ? others : [...others, { ...edited, caveat: edited.caveat.trim() }]
+  })
 </script>
 
-<Ask title={was ? t('policy.change.of', { name: was.caveat }) : t('policy.caveat.add')} go={t('edit.save')} {sending} submit={save} {close}>
-  {#if !was}<Input label={t('policy.caveat')} at="/caveats/{policy.caveats.length}/caveat" bind:value={words} maxlength={200} hint={t('policy.caveat.hint')} />{/if}
-  <fieldset>
-    <legend>{t('policy.withheld')}</legend>
-    {#each groups as g (g)}<label class="check"><input type="checkbox" value={g} bind:group={withhold} /> {t(`group.${g}`)}</label>{/each}
-  </fieldset>
-  <label class="check"><input type="checkbox" bind:checked={services} /> {t('policy.caveat.services')}</label>
-  {#if was}<label class="check"><input type="checkbox" bind:checked={remove} /> {t('policy.caveat.remove')}</label>{/if}
-</Ask>
+<Act label={t(was ? 'entry.edit' : 'policy.caveat.add')} title={was && `${t('entry.edit')} · ${was.caveat}`}
+  prepare={() => (form = fillForm())} {...changePolicy(policy, { caveats })} {done}>
+  {#if !was}
+    <Input label={t('policy.caveat')} at="/caveats/{policy.caveats.length}/caveat" bind:value={form.caveat} maxlength={200}
+      hint={t('policy.caveat.hint')} />
+  {/if}
+  <Checks legend={t('policy.withheld')} all={groups} name={nameGroup} bind:ticked={form.withhold} />
+  <label class="check"><input type="checkbox" bind:checked={form.services} /> {t('policy.caveat.services')}</label>
+  {#if was}<label class="check"><input type="checkbox" bind:checked={form.isGone} /> {t('policy.caveat.remove')}</label>{/if}
+</Act>

@@ -1,29 +1,74 @@
+<!-- What partners know this country by, and the acts that put in force what its offline keys have signed. -->
 <script lang="ts">
   import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../lib/api'
+  import Act from '../machines/Act.svelte'
+  import Input from '../office/parts/Input.svelte'
   import Shown from '../office/parts/Shown.svelte'
   import { Reading } from '../office/read.svelte'
   import { day, t } from '../office/words'
+  import Card from '../ui/Card.svelte'
   import Note from '../ui/Note.svelte'
-  import Setup from './Setup.svelte'
 
-  /** What partners know this country by. */
-  let { changed }: { changed: () => Promise<void> } = $props()
-  const country = new Reading<Schemas['CountryStatus']>((consistency) => answer(api.GET('/v1/country', { params: { query: { consistency } } })))
+  let { changed }: { changed: () => unknown } = $props()
+  const country = new Reading((consistency) => answer(api.GET('/v1/country', { params: { query: { consistency } } })))
   onMount(() => country.look())
+  const done = () => country.look().then(changed)
+  const fillForm = (was?: Schemas['CountryStatus']) =>
+    ({ name: was?.name ?? '', addresses: was?.addresses?.join('\n') ?? '', keys: was?.country_keys?.join('\n') ?? '', isLost: false })
+  let form = $state(fillForm())
+  let certificate = $state('')
+  const splitLines = (text: string) => text.split('\n').map((line) => line.trim()).filter(Boolean)
+  const asksKeys = $derived(!country.value?.set_up || form.isLost)
+  const body = $derived({
+    name: form.name.trim(), addresses: splitLines(form.addresses), threshold: country.value?.threshold ?? 1,
+    ...(asksKeys && { country_keys: splitLines(form.keys), keys_lost: form.isLost }),
+  })
 </script>
 
-<section class="panel" aria-labelledby="country">
-  <h2 id="country">{t('country.title')}</h2>
-  <Shown of={country}>
-    {#snippet children(c)}
-      {#if !c.set_up}<Note>{t('country.absent')}</Note>
-      {:else}
-        <p class={c.certified ? 'fine' : 'problem'}>{#if c.certified}✓ {t('country.certified', { until: c.certified_until ? day(c.certified_until) : '–' })}{:else}▲ {t('country.uncertified')}{/if}</p>
-        {#if c.fingerprint}<p>{t('country.fingerprint')} <strong class="id">{c.fingerprint}</strong></p>{/if}
-        {#if c.card}<details><summary>{t('country.card')}</summary><pre class="id">{c.card}</pre></details>{/if}
+<Shown of={country}>
+  {#snippet children(own)}
+    <div class="halves">
+      <Card title={t('country.card')}>
+        {#if !own.set_up}<Note>{t('country.absent')}</Note>
+        {:else if own.certified && own.certified_until}<Note tone="good">{t('country.certified', { until: day(own.certified_until) })}</Note>
+        {:else if !own.certified}<Note>{t('country.uncertified')}</Note>{/if}
+        {#if own.keys_unsigned}<Note>{t('obstacle.keys_unsigned')}</Note>{/if}
+        {#if own.fingerprint}<p>{t('country.fingerprint')}</p><p class="secret">{own.fingerprint}</p>{/if}
+        {#if own.card}<pre class="hint">{own.card}</pre>{/if}
+        <div class="does">
+          <Act label={t(own.set_up ? 'country.change' : 'country.setup')} go={t('edit.save')} prepare={() => (form = fillForm(own))} {body}
+            {done} send={({ header, signal }) => answer(api.PUT('/v1/country', { params: { header }, body, signal }))}>
+            <Input label={t('country.name')} at="/name" bind:value={form.name} maxlength={200} />
+            <Input label={t('country.addresses')} at="/addresses" rows={2} bind:value={form.addresses} hint={t('country.addresses.hint')} />
+            {#if own.set_up}<label class="check"><input type="checkbox" bind:checked={form.isLost} /> {t('country_key.lost')}</label>{/if}
+            {#if asksKeys}
+              <Input label={t('country.keys')} at="/country_keys" rows={2} bind:value={form.keys} hint={t('country.keys.hint')} />
+            {/if}
+            {#if form.isLost}<p>{t('country_key.lost.help')}</p>{/if}
+          </Act>
+          {#if own.set_up}
+            <Act label={t('country.certify')} help={t('country.request')} body={certificate} {done} send={({ header, signal }) =>
+              answer(api.PUT('/v1/country/certificate', { params: { header }, body: { certificate }, signal }))}>
+              <pre>{own.request}</pre>
+              <Input label={t('country.signed')} at="/certificate" rows={5} bind:value={certificate} />
+            </Act>
+          {/if}
+        </div>
+      </Card>
+      {#if own.set_up}
+        <Card title={t('page.acts')}>
+          <ul class="rows">
+            <Act look="row" label={t('replace.title')} help={t('replace.help')} cost={{ replace_keys: true }} asksReason {done}
+              send={({ reason, signal }) => answer(api.POST('/v1/country/keys', { body: { reason }, signal }))}>
+              <p>{t('replace.older')}</p>
+            </Act>
+            <Act look="row" label={t('country.epoch')} help={t('country.epoch.help')} cost={{ open_epoch: true }} asksReason {done}
+              body={own.epoch} send={({ header, reason, signal }) =>
+                answer(api.POST('/v1/country/epoch', { params: { header }, body: { epoch: own.epoch ?? 1, reason }, signal }))} />
+          </ul>
+        </Card>
       {/if}
-      <Setup country={c} done={() => country.look().then(changed)} />
-    {/snippet}
-  </Shown>
-</section>
+    </div>
+  {/snippet}
+</Shown>

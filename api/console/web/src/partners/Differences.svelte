@@ -4,20 +4,21 @@
   import { advice, moment } from '../lib/words.svelte'
   import { t } from '../office/words'
   import { to, toComparison } from '../shell/route.svelte'
+  import Tag from '../ui/Tag.svelte'
 
   let { persons = [], more = 0 }: { persons?: Schemas['DifferingPerson'][]; more?: number } = $props()
 
   function describeSource({ at, by, post }: Schemas['Difference']): string {
-    return [at && moment(at), by, post && t('differences.post', { post })].filter(Boolean).join(' · ')
+    return [at && moment(at), by, post].filter(Boolean).join(' · ')
   }
 </script>
 
 {#each persons as person, i (i)}
   {@const entry = person.differences[0]?.entry_id}
-  <article class="differing">
+  <article>
     <h3>
       {#if entry && person.name}<a href={to('entries', entry)}><bdi>{person.name}</bdi></a>{:else}<bdi>{person.name ?? entry}</bdi>{/if}
-      {#if person.urgent}<span class="mark">{t('differences.urgent')}</span>{/if}
+      {#if person.urgent}<Tag tone="danger">{t('differences.urgent')}</Tag>{/if}
     </h3>
     {#each person.differences as difference, j (j)}
       <p>{advice(difference.text)}</p>
@@ -33,12 +34,6 @@
 {#if more}<p class="hint">{t('differences.more', { n: more })}</p>{/if}
 
 <style>
-  .differing {
-    margin-block-end: 1rem;
-    overflow-wrap: anywhere;
-  }
-  h3,
-  p {
-    margin: 0;
-  }
+  article { padding: var(--gap) 0; border-top: 1px solid var(--rule); overflow-wrap: anywhere; }
+  h3, p { margin: 0; }
 </style>

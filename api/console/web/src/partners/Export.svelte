@@ -5,6 +5,7 @@
   import { save } from '../oversight/log/save'
   import Note from '../ui/Note.svelte'
   import Problem from '../ui/Problem.svelte'
+  import Row from '../ui/Row.svelte'
 
   // Downloads the courier's file for a partner, and says what it holds.
   let { country }: { country: string } = $props()
@@ -25,12 +26,14 @@
   }
 </script>
 
-<button type="button" disabled={sending.busy} onclick={download}>{t('courier.write')}</button>
-{#if sending.problem}<Problem of={sending.problem} />{/if}
-<div role="status">
-  {#if contents}
-    <Note tone="good">{t('export.holds', contents)}</Note>
-    {#if contents.left_out}<Note>{t('export.left_out', contents)}</Note>{/if}
-    {#if contents.body_version < wholeCaseVersion}<Note>{t('export.old')}</Note>{/if}
-  {/if}
-</div>
+<Row title={t('courier.write')} note={t('courier.help')}>
+  <button type="button" disabled={sending.busy} onclick={download}>{t('courier.write')}</button>
+  <div role="status" style:flex-basis="100%">
+    <Problem of={sending.problem} />
+    {#if contents}
+      <Note tone="good">{t('export.holds', contents)}</Note>
+      {#if contents.left_out}<Note>{t('export.left_out', contents)}</Note>{/if}
+      {#if contents.body_version < wholeCaseVersion}<Note>{t('export.old')}</Note>{/if}
+    {/if}
+  </div>
+</Row>

@@ -1,38 +1,46 @@
+<!-- Changes what a partner sees or, without one, what a service of this country sees of another's entries. -->
 <script lang="ts">
   import type { Schemas } from '../lib/api'
-  import { country, t as common } from '../lib/words.svelte'
-  import Ask from '../office/parts/Ask.svelte'
-  import { Sending } from '../office/send.svelte'
+  import { country } from '../lib/words.svelte'
+  import Act from '../machines/Act.svelte'
+  import Input from '../office/parts/Input.svelte'
   import { t } from '../office/words'
-  import { categories as all, decide, groups, shown } from './policy'
+  import Checks from './Checks.svelte'
+  import { changePolicy, type Group, groups, nameCategory, nameGroup, type Policy, type Rule } from './policy'
 
-  /** What one partner may see by the grant at a place, -1 for a new one. */
-  type Props = { policy: Schemas['SharingPolicy']; partner: string; at: number; done: () => Promise<void>; close: () => void }
-  let { policy, partner, at, done, close }: Props = $props()
-  const sending = new Sending()
-  // The dialog is made anew for each partner.
-  const was = (() => policy.grants[at])()
-  let seen = $state<string[]>(was?.groups ?? [])
-  let categories = $state<string[]>(was?.categories?.length ? was.categories : [...all])
-  let reports = $state(was?.reports ?? false)
-
-  async function save() {
-    const others = policy.grants.filter((_, i) => i !== at)
-    const grant = { partner, reports, ...shown(seen.filter((g) => g !== 'core'), categories) }
-    const got = await decide(sending, policy, { grants: (seen.length && categories.length) || reports ? [...others, grant] : others })
-    if (got) void done()
-    return !!got
-  }
+  let { policy, partner, was, known = [], done }: { policy: Policy; partner?: string; was?: Rule; known?: string[]; done: () => unknown } =
+    $props()
+  const all: Schemas['Category'][] = ['smuggler', 'trafficker', 'document_fraud', 'facilitator']
+  const offered: Group[] = $derived(partner ? groups : ['core', ...groups])
+  const fillForm = () => ({
+    service: was?.service ?? '', of: was?.of ?? '', seen: offered.filter((group) => was?.groups?.includes(group)),
+    about: was?.categories?.length ? was.categories : all, reports: was?.reports ?? false, isGone: false,
+  })
+  let form = $state(fillForm())
+  const names = $derived(new Set([...known, ...(policy.services ?? []).flatMap((rule) => [rule.service ?? '', rule.of ?? ''])]))
+  const options = $derived([['', t('policy.others')], ...[...names].filter(Boolean).map((name) => [name, name] as const)] as const)
+  const change = $derived.by(() => {
+    const { service, of, seen, about, reports, isGone } = form
+    // A rule that names no category is of all, so with none ticked nothing is shown.
+    const shown = { reports, groups: about.length ? seen : [], categories: about.length && about.length < all.length ? about : undefined }
+    if (partner) {
+      const others = policy.grants.filter((grant) => grant !== was)
+      return { grants: shown.groups.length || reports ? [...others, { partner, ...shown }] : others }
+    }
+    const others = policy.services?.filter((rule) => rule !== was) ?? []
+    return { services: isGone ? others : [...others, { service: service || undefined, of: of || undefined, ...shown }] }
+  })
+  const name = $derived(partner ? country(partner) : was && (was.service || t('policy.others')))
 </script>
 
-<Ask title={t('policy.change.of', { name: country(partner) })} go={t('edit.save')} {sending} submit={save} {close}>
-  <fieldset>
-    <legend>{t('policy.groups')}</legend>
-    {#each groups as g (g)}<label class="check"><input type="checkbox" value={g} bind:group={seen} /> {t(`group.${g}`)}</label>{/each}
-  </fieldset>
-  <fieldset>
-    <legend>{t('policy.categories')}</legend>
-    {#each all as c (c)}<label class="check"><input type="checkbox" value={c} bind:group={categories} /> {common(`category.${c}`)}</label>{/each}
-  </fieldset>
-  <label class="check"><input type="checkbox" bind:checked={reports} /> {t('policy.reports')}</label>
-</Ask>
+<Act label={t(name ? 'entry.edit' : 'policy.service.add')} title={name && t('policy.change.of', { name })}
+  prepare={() => (form = fillForm())} {...changePolicy(policy, change)} {done}>
+  {#if !partner}
+    <Input label={t('policy.service')} at="/service" bind:value={form.service} {options} />
+    <Input label={t('policy.of')} at="/of" bind:value={form.of} {options} hint={t('policy.of.hint')} />
+  {/if}
+  <Checks legend={t('policy.groups')} all={offered} name={nameGroup} bind:ticked={form.seen} />
+  <Checks legend={t('policy.categories')} {all} name={nameCategory} bind:ticked={form.about} />
+  <label class="check"><input type="checkbox" bind:checked={form.reports} /> {t('policy.reports')}</label>
+  {#if was && !partner}<label class="check"><input type="checkbox" bind:checked={form.isGone} /> {t('policy.service.remove')}</label>{/if}
+</Act>

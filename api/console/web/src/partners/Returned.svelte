@@ -1,32 +1,22 @@
+<!-- What differs after a restore or a recovery, what partners and posts gave back, and who has not answered yet. -->
 <script lang="ts">
-  import { untrack } from 'svelte'
   import { answer, api, type Schemas } from '../lib/api'
   import { country, word } from '../lib/words.svelte'
-  import Cost from '../office/Cost.svelte'
-  import Ask from '../office/parts/Ask.svelte'
+  import Act from '../machines/Act.svelte'
   import Fault from '../office/parts/Fault.svelte'
-  import Input from '../office/parts/Input.svelte'
+  import Shown from '../office/parts/Shown.svelte'
   import Table from '../office/parts/Table.svelte'
-  import { Reading } from '../office/read.svelte'
+  import type { Reading } from '../office/read.svelte'
   import { Sending } from '../office/send.svelte'
   import { t } from '../office/words'
   import { to } from '../shell/route.svelte'
+  import Card from '../ui/Card.svelte'
   import Note from '../ui/Note.svelte'
   import Differences from './Differences.svelte'
 
-  /** What differs after a restore or a recovery, what partners and posts gave back, and who has not answered yet. */
-  let { partners, changed }: { partners: Schemas['Partner'][]; changed: () => Promise<void> } = $props()
-  const returned = new Reading<Schemas['ReturnedList']>(() => answer(api.GET('/v1/country/returned')))
+  let { returned, done }: { returned: Reading<Schemas['ReturnedList']>; done: () => unknown } = $props()
   const more = new Sending()
-  const sending = new Sending()
-  let recipient = $state('')
-  let reason = $state('')
-  // The list follows the partners, which are read again after each change.
-  $effect(() => {
-    void partners
-    void untrack(() => returned.look())
-  })
-
+  const heads = $derived([t('returned.record'), t('returned.from'), t('returned.todo')])
   const nameOf = (who: string) => (who.startsWith('post/') ? who.slice('post/'.length) : country(who))
   const joinNames = (all: string[]) => all.map(nameOf).join(', ')
 
@@ -47,50 +37,35 @@
     const got = await more.run(query, (_, signal) => answer(api.GET('/v1/country/returned', { params: { query }, signal })))
     if (got) returned.value = { ...from, next: got.next, items: [...from.items, ...got.items] }
   }
-
-  async function resumeFeed() {
-    const body = { recipient, reason }
-    const got = await sending.run(body, (key, signal) =>
-      answer(api.POST('/v1/country/resumptions', { params: { header: { 'Idempotency-Key': key } }, body, signal })),
-    )
-    if (got) void changed()
-    return !!got
-  }
 </script>
 
-{#if returned.value && (returned.value.items.length || returned.value.unsettled || returned.value.differences)}
-  {@const list = returned.value}
-  {@const heads = [t('returned.record'), t('returned.from'), t('returned.todo')]}
-  <section class="panel" aria-labelledby="returned">
-    <h2 id="returned">{t('returned.title')}</h2>
-    <Differences persons={list.differences} more={list.more_differences} />
-    {#each list.unsettled ?? [] as u (u.recipient)}
-      {@const name = nameOf(u.recipient)}
-      {#if u.cause === 'no_answer'}<Note>{t('returned.no_answer', { name })}</Note>{/if}
-      {#if u.cause === 'policy_lost'}<Note>{t('returned.policy_lost', { name })}</Note>{/if}
-      {#if u.cause === 'would_lose'}<Note>{t('returned.would_lose', { name })}</Note>{/if}
-      {#if u.unread}<Note>{t('returned.unread', { name })} <span class="id">{u.unread.join(' ')}</span></Note>{/if}
-      {#if u.held_back}
-        <p>{t('returned.held')}</p>
-        {#if u.cause === 'no_answer' || u.unread}<p>{t('returned.courier')} <code>--lost-after {u.lost_after}</code></p>{/if}
-      {/if}
-      <p><button type="button" onclick={() => (recipient = u.recipient)}>{t('returned.resume')} ({name})</button></p>
-    {/each}
-    <Table label={t('returned.record')} {heads} rows={list.items} key={(r) => r.record} none={t('returned.none')}>
-      {#snippet row(r)}
-        <th scope="row" class="id">{#if r.kind === 'entry'}<a href={to('entries', r.record)}>{r.record}</a>{:else}{r.record}{/if}</th>
-        <td>{joinNames(r.from) || '–'}</td>
-        <td>{listTasks(r)}</td>
-      {/snippet}
-    </Table>
-    {#if list.next}<button type="button" aria-disabled={more.busy} onclick={() => readMore(list)}>{t('returned.more')}</button>{/if}
-    <Fault of={more.problem} />
-  </section>
-{/if}
-{#if recipient}
-  <Ask title={nameOf(recipient)} go={t('returned.resume')} {sending} submit={resumeFeed} close={() => (recipient = '')}>
-    <p>{t('returned.resume.help')}</p>
-    <Cost change={{ resume_feed: recipient }} />
-    <Input label={t('reason')} at="/reason" bind:value={reason} />
-  </Ask>
-{/if}
+<Card title={t('returned.title')}>
+  <Shown of={returned}>
+    {#snippet children(list)}
+      <Differences persons={list.differences} more={list.more_differences} />
+      {#each list.unsettled ?? [] as { recipient, cause, unread, held_back: isHeldBack, lost_after: lostAfter } (recipient)}
+        {@const name = nameOf(recipient)}
+        <Note>
+          {#if cause === 'no_answer' || cause === 'policy_lost' || cause === 'would_lose'}<p>{t(`returned.${cause}`, { name })}</p>{/if}
+          {#if unread}<p>{t('returned.unread', { name })} {unread.join(' ')}</p>{/if}
+          {#if isHeldBack}<p>{t('returned.held')}</p>{/if}
+          {#if isHeldBack && (cause === 'no_answer' || unread)}<p>{t('returned.courier')} <code>--lost-after {lostAfter}</code></p>{/if}
+          <Act label="{t('returned.resume')} ({name})" help={t('returned.resume.help')} cost={{ resume_feed: recipient }} asksReason {done}
+            send={({ header, reason, signal }) =>
+              answer(api.POST('/v1/country/resumptions', { params: { header }, body: { recipient, reason }, signal }))} />
+        </Note>
+      {/each}
+      <Table label={t('returned.record')} {heads} rows={list.items} key={(r) => r.record}
+        none={list.differences || list.unsettled ? '' : t('returned.none')}>
+        {#snippet row(r)}
+          {@const address = to(r.kind === 'entry' ? 'entries' : 'documents', r.record)}
+          <th scope="row"><a href={address}>{t('returned.open')}</a><span class="note">{r.record}</span></th>
+          <td>{joinNames(r.from) || '–'}</td>
+          <td>{listTasks(r)}</td>
+        {/snippet}
+      </Table>
+      {#if list.next}<button type="button" aria-disabled={more.busy} onclick={() => readMore(list)}>{t('more')}</button>{/if}
+      <Fault of={more.problem} />
+    {/snippet}
+  </Shown>
+</Card>

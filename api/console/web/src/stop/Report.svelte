@@ -16,8 +16,11 @@
 
   let { of: r, read }: { of: Schemas['HitReport']; read: () => Promise<void> } = $props()
   let entry = $state.raw<Schemas['Entry'] | null>(null)
+  let isOpen = $state(false)
+  let hasPhoto = $state(true)
   let busy = $state(false)
   let problem = $state.raw<unknown>(null)
+  const face = $derived(entry?.faces?.find((one) => one.has_photo))
   const received = $derived(r.direction === 'received')
 
   async function act(what: () => Promise<void>) {
@@ -31,8 +34,21 @@
     }
     busy = false
   }
+  const readEntry = () =>
+    answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: r.entry_id }, query: { consistency: 'local' } } }))
+  /** Each read is audited, so the entry is fetched once its report is in view. One that is erased leaves the report without a name. */
+  function readInView(card: HTMLElement) {
+    const observer = new IntersectionObserver(async (seen) => {
+      if (!seen.some((one) => one.isIntersecting)) return
+      observer.disconnect()
+      if (!r.on_document && session.may('entries.read')) entry = await readEntry().catch(() => null)
+    })
+    observer.observe(card)
+    return () => observer.disconnect()
+  }
   const show = () => act(async () => {
-    entry = await answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: r.entry_id }, query: { consistency: 'local' } } }))
+    entry ??= await readEntry()
+    isOpen = true
   })
   const acknowledge = () => act(async () => {
     await surely((key, signal) => api.POST('/v1/hit-reports/{adjudication}/acknowledge', {
@@ -42,7 +58,18 @@
   })
 </script>
 
-<article class="card">
+<article class="card" {@attach readInView}>
+  {#if entry}
+    <div class="person">
+      {#if face && hasPhoto}
+        <img src="/v1/entries/{entry.id}/faces/{face.id}/photo?consistency=local" alt="" onerror={() => (hasPhoto = false)} />
+      {/if}
+      <div>
+        <a href={to('entries', entry.id)}><bdi>{entry.names[0]?.full ?? t(`category.${entry.category}`)}</bdi></a>
+        <p class="hint"><bdi>{entry.case_reference}</bdi></p>
+      </div>
+    </div>
+  {/if}
   <div>
     <strong>{country(r.partner)}{colon()}{nameReport(r)}</strong>
     <p class="hint">{[r.post || t('status.nopost'), moment(r.at), describeReport(r)].filter(Boolean).join(' · ')}</p>
@@ -58,7 +85,7 @@
     </div>
     <InFavour lines={r.in_favour} />
   </div>
-  {#if entry}<Entry {entry} />{/if}
+  {#if entry && isOpen}<Entry {entry} />{/if}
   <Problem of={problem} />
   <Actions>
     {#if received && !r.answered_at && session.may('verdicts.decide')}
@@ -66,15 +93,20 @@
     {/if}
     {#if r.on_document}
       {#if session.may('documents.read')}<a class="button quiet" href={to('documents', r.entry_id)}>{t('reports.document')}</a>{/if}
-    {:else if !entry && session.may('entries.read')}
+    {:else if !isOpen && session.may('entries.read')}
       <button type="button" class="quiet" aria-disabled={busy} onclick={show}>{t('reports.entry')}</button>
     {/if}
   </Actions>
-  <p class="hint id">{t('reports.officer', { officer: r.officer, entry: r.entry_id })}</p>
+  <details class="hint id">
+    <summary>{t('reports.ids')}</summary>
+    {t('reports.officer', { officer: r.officer, entry: r.entry_id })}
+  </details>
 </article>
 
 <style>
   article { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap); }
   p { margin: 0; }
-  .id { font-size: .75rem; }
+  .person { display: flex; align-items: center; gap: var(--pad); overflow-wrap: anywhere; }
+  .person a { color: var(--main); font-size: var(--text-heading); font-weight: 700; }
+  img { width: 3.5rem; height: 4.2rem; border-radius: var(--radius); object-fit: cover; }
 </style>

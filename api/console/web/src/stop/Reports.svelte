@@ -8,6 +8,8 @@
   import { t } from './words'
 
   const often = 30_000
+  const step = 5
+  const limits = $state({ received: step, sent: step })
   let reports = $state.raw<Schemas['HitReport'][]>()
   let problem = $state.raw<unknown>(null)
 
@@ -37,7 +39,8 @@
       <section aria-labelledby="reports-{side}">
         <h2 id="reports-{side}">{t(`reports.${side}`)}{shown?.length ? ` · ${shown.length}` : ''}</h2>
         {#if shown?.length}
-          <ul class="cards">{#each shown as report (report.id)}<li><Report of={report} {read} /></li>{/each}</ul>
+          <ul class="cards">{#each shown.slice(0, limits[side]) as report (report.id)}<li><Report of={report} {read} /></li>{/each}</ul>
+          {#if shown.length > limits[side]}<button type="button" onclick={() => (limits[side] += step)}>{t('reports.more')}</button>{/if}
         {:else if shown}
           <div class="card"><Empty icon={Inbox}><p>{t(`reports.none.${side}`)}</p></Empty></div>
         {:else if !problem}

@@ -10,7 +10,7 @@
   const check = new FaceCheck()
   let asking = $state(false)
   const repair = $derived(t('stored.repair', { n: check.repairable.length }))
-  const heads = $derived([t('stored.entry'), t('stored.finding')])
+  const heads = $derived([t('returned.record'), t('stored.finding')])
   onDestroy(() => check.reading.cancel())
 </script>
 
@@ -26,21 +26,15 @@
 {#if check.findings.length}
   <Table label={t('stored.finding')} {heads} rows={check.findings} key={(f) => f.entry_id + f.face_id} none="">
     {#snippet row(f)}
-      <th scope="row"><a href={to('entries', f.entry_id)}>{f.entry_id}</a></th>
+      <th scope="row"><a href={to('entries', f.entry_id)}>{t('returned.open')}</a><span class="note">{f.entry_id}</span></th>
       <td class:warn={!f.repaired}>{f.repaired ? t('stored.repaired') : t(`stored.problem.${f.problem}`)}</td>
     {/snippet}
   </Table>
 {/if}
 {#if check.repairable.length}<button type="button" class="main" onclick={() => (asking = true)}>{repair}</button>{/if}
 {#if asking}
-  <Ask
-    title={repair}
-    go={repair}
-    sending={check.repairing}
-    submit={(reason) => check.repair(reason)}
-    close={() => (asking = false)}
-    reason={t('reason')}
-  >
+  <Ask title={repair} go={repair} sending={check.repairing} submit={(reason) => check.repair(reason)} close={() => (asking = false)}
+    reason={t('reason')}>
     <p>{t('stored.repair.help')}</p>
   </Ask>
 {/if}

@@ -1,40 +1,29 @@
+<!-- After how long a traveller at a post calls for attention. -->
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
-  import Ask from '../../office/parts/Ask.svelte'
+  import Act from '../../machines/Act.svelte'
+  import Facts from '../../machines/Facts.svelte'
   import Input from '../../office/parts/Input.svelte'
-  import { Sending } from '../../office/send.svelte'
   import { t } from '../../office/words'
-  import { decide } from '../policy'
+  import Card from '../../ui/Card.svelte'
+  import { changePolicy, type Policy } from '../policy'
 
-  // Sets after how long a traveller at a post calls for attention.
-  let { policy, done }: { policy: Schemas['SharingPolicy']; done: () => Promise<void> } = $props()
-  const sending = new Sending()
-  let isAsking = $state(false)
-  let wait = $state('')
-  let hold = $state('')
-
-  function openForm(): void {
-    wait = String(policy.custody?.wait_minutes ?? '')
-    hold = String(policy.custody?.hold_minutes ?? '')
-    isAsking = true
-  }
-
-  async function save(): Promise<boolean> {
-    if (/\D/.test(wait.trim() + hold.trim())) {
-      sending.problem = t('terms.minutes')
-      return false
-    }
-    const written = await decide(sending, policy, { custody: { wait_minutes: Number(wait), hold_minutes: Number(hold) } })
-    void done()
-    return !!written
-  }
+  let { policy, done }: { policy: Policy; done: () => unknown } = $props()
+  const kinds = ['wait', 'hold'] as const
+  const fillForm = () => ({ wait: String(policy.custody?.wait_minutes || ''), hold: String(policy.custody?.hold_minutes || '') })
+  let form = $state(fillForm())
+  const change = $derived(changePolicy(policy, { custody: { wait_minutes: Number(form.wait), hold_minutes: Number(form.hold) } }))
+  const check = async () => (/\D/.test(form.wait.trim() + form.hold.trim()) ? t('terms.minutes') : change.check())
 </script>
 
-<p><button type="button" onclick={openForm}>{t('terms.limits')}</button></p>
-{#if isAsking}
-  <Ask title={t('terms.limits')} go={t('edit.save')} {sending} submit={save} close={() => (isAsking = false)}>
-    <p>{t('terms.limits.help')}</p>
-    <Input label={t('terms.wait')} at="/custody/wait_minutes" bind:value={wait} maxlength={5} inputmode="numeric" />
-    <Input label={t('terms.hold')} at="/custody/hold_minutes" bind:value={hold} maxlength={5} inputmode="numeric" />
-  </Ask>
-{/if}
+<Card title={t('terms.limits')}>
+  <p class="hint">{t('terms.limits.help')}</p>
+  <Facts of={kinds.map((kind) => [t(`terms.${kind}`), fillForm()[kind] || t('limit.none')])} />
+  <div class="does">
+    <Act label={t('terms.limits.change')} prepare={() => (form = fillForm())} {...change} {check} {done} failed={done}>
+      {#each kinds as kind (kind)}
+        <Input label={t(`terms.${kind}`)} at="/custody/{kind}_minutes" bind:value={form[kind]} maxlength={5} inputmode="numeric"
+          placeholder={t('limit.none')} />
+      {/each}
+    </Act>
+  </div>
+</Card>

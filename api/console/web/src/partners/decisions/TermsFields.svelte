@@ -2,17 +2,14 @@
   import { listActions } from '../../office/choices'
   import Input from '../../office/parts/Input.svelte'
   import { t } from '../../office/words'
-  import type { Terms } from './terms'
+  import Checks from '../Checks.svelte'
+  import type { Terms } from '../policy'
 
   let { terms = $bindable() }: { terms: Terms } = $props()
+  const actions = listActions().map(([action]) => action as Terms['ask_first'][number])
 </script>
 
-<fieldset>
-  <legend>{t('terms.ask')}</legend>
-  {#each listActions() as [action, words] (action)}
-    <label class="check"><input type="checkbox" value={action} bind:group={terms.ask_first} /> {words}</label>
-  {/each}
-</fieldset>
+<Checks legend={t('terms.ask')} all={actions} name={(action) => t(`action.${action}`)} bind:ticked={terms.ask_first} />
 <label class="check"><input type="checkbox" bind:checked={terms.paused} /> {t('terms.paused')}</label>
 <p class="hint">{t('terms.effect')}</p>
 <Input label={t('terms.bureau')} at="/terms/0/bureau" bind:value={terms.bureau} maxlength={64} inputmode="tel"

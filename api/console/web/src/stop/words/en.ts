@@ -274,6 +274,8 @@ const en: Words = {
   'join.cost': 'The two tickets become one.',
   'reports.none.received': 'No report. When a partner stops somebody on one of our entries, its report appears here.',
   'reports.none.sent': 'No report. Our decisions on partners’ entries appear here.',
+  'reports.ids': 'Identifiers',
+  'reports.more': 'Show the next reports',
   'order.confirm.text': 'One person has confirmed. Without your verdict it is only a lead.',
   'order.free': 'No lead keeps traveller № {ticket} here.',
 }

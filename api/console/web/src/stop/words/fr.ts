@@ -273,6 +273,8 @@ const fr = {
   'join.cost': 'Les deux tickets n’en font plus qu’un.',
   'reports.none.received': 'Aucun avis. Quand un partenaire contrôle une personne de nos fiches, son avis apparaît ici.',
   'reports.none.sent': 'Aucun avis. Nos décisions sur les fiches des partenaires apparaissent ici.',
+  'reports.ids': 'Identifiants',
+  'reports.more': 'Afficher les avis suivants',
   'order.confirm.text': 'Une personne a confirmé. Sans votre verdict, ce n’est qu’une piste.',
   'order.free': 'Aucune piste ne retient ici le voyageur № {ticket}.',
 }

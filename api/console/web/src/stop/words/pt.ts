@@ -275,6 +275,8 @@ const pt: Words = {
   'join.cost': 'As duas senhas passam a ser uma.',
   'reports.none.received': 'Nenhum aviso. Quando um parceiro controla alguém das nossas fichas, o seu aviso aparece aqui.',
   'reports.none.sent': 'Nenhum aviso. As nossas decisões sobre as fichas dos parceiros aparecem aqui.',
+  'reports.ids': 'Identificadores',
+  'reports.more': 'Mostrar os avisos seguintes',
   'order.confirm.text': 'Uma pessoa confirmou. Sem o seu veredicto, é apenas uma pista.',
   'order.free': 'Nenhuma pista retém aqui o viajante № {ticket}.',
 }

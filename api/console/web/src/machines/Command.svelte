@@ -1,0 +1,25 @@
+<!-- Something that only the machine itself can do, with the text to type there. -->
+<script lang="ts">
+  import { t } from '../office/words'
+  import Row from '../ui/Row.svelte'
+
+  let { of, text }: { of: 'key' | 'make' | 'verify' | 'restore' | 'rotate' | 'keep'; text: string } = $props()
+  let isCopied = $state(false)
+  const label = $derived(t(isCopied ? 'secret.copied' : 'secret.copy'))
+
+  async function copy() {
+    await navigator.clipboard.writeText(text)
+    isCopied = true
+  }
+</script>
+
+<Row title={t(`command.${of}`)} note={t(`command.${of}.help`)}>
+  <button type="button" class="quiet" aria-label="{label} · {t(`command.${of}`)}" onclick={copy} onblur={() => (isCopied = false)}>
+    {label}
+  </button>
+  <pre>{text}</pre>
+</Row>
+
+<style>
+  pre { flex: 1 0 100%; box-sizing: border-box; margin: 0 0 var(--gap); font-size: var(--text-small); }
+</style>

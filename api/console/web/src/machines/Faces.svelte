@@ -1,0 +1,45 @@
+<!-- Whether faces are searched, and the state of the stored photos. -->
+<script lang="ts">
+  import { session } from '../account/session.svelte'
+  import { answer, api, type Schemas } from '../lib/api'
+  import { moment } from '../lib/words.svelte'
+  import { t } from '../office/words'
+  import Card from '../ui/Card.svelte'
+  import Note from '../ui/Note.svelte'
+  import Act from './Act.svelte'
+  import { readAdministrators } from './administrators'
+  import Check from './stored/Check.svelte'
+  import Reencoding from './stored/Reencoding.svelte'
+
+  let { status, changed }: { status: Schemas['ClusterStatus']; changed: () => Promise<void> } = $props()
+  const search = $derived(status.face_search)
+  // Without any decision it is on.
+  const isOn = $derived(!search || search.on === true)
+  const step = $derived(isOn ? 'stop' : 'start')
+  const progress = $derived(status.second_encoder?.reencoding)
+  const alone = $derived(status.second_encoder ? status.gallery.templates : 0)
+  const mayCheck = $derived(session.may('entries.write') && !status.home)
+  const administrators = readAdministrators()
+</script>
+
+<Card title={t('faces.title')}>
+  {#snippet aside()}
+    {#if session.may('cluster.manage')}
+      <Act label={t(`faces.${step}`)} help={t(`faces.${step}.help`)} asksReason done={changed}
+        send={({ reason, signal }) => answer(api.PUT('/v1/face-search', { body: { on: !isOn, reason }, signal }))} />
+    {/if}
+  {/snippet}
+  <Note tone={isOn ? 'good' : 'warn'}>{t(isOn ? 'faces.on' : 'faces.off')}</Note>
+  {#await administrators then name}
+    {#if search?.since}
+      <p class="hint">{t('faces.since', { at: moment(search.since), by: name(search.by), reason: search.reason ?? '' })}</p>
+    {/if}
+  {/await}
+</Card>
+{#if progress || alone || mayCheck}
+  <Card title={t('stored.title')}>
+    {#if alone}<Note>{t('stored.alone', { n: alone })}</Note>{/if}
+    {#if progress}<Reencoding {progress} {changed} />{/if}
+    {#if mayCheck}<Check />{/if}
+  </Card>
+{/if}

@@ -1,0 +1,95 @@
+<!-- One edge post: whether it is in step, its accounts, and the rare acts. Machines that it has replaced keep its name. -->
+<script lang="ts">
+  import { RadioTower } from 'lucide'
+  import { answer, api, type Schemas } from '../lib/api'
+  import { lang, moment } from '../lib/words.svelte'
+  import Input from '../office/parts/Input.svelte'
+  import PageTabs from '../office/parts/PageTabs.svelte'
+  import { number, t } from '../office/words'
+  import Card from '../ui/Card.svelte'
+  import Empty from '../ui/Empty.svelte'
+  import Note from '../ui/Note.svelte'
+  import Stat from '../ui/Stat.svelte'
+  import Act from './Act.svelte'
+  import Facts from './Facts.svelte'
+  import Invite from './Invite.svelte'
+  import PostAccounts from './PostAccounts.svelte'
+  import { describeAge, judgePost, toPost } from './posts'
+  import { describeProblems } from './problems'
+  import Stolen from './Stolen.svelte'
+
+  let { machines, tab = '', changed }: { machines: Schemas['EdgePost'][]; tab?: string; changed: () => Promise<void> } = $props()
+  const post = $derived(machines.find(({ state }) => state !== 'removed') ?? machines[0])
+  const tabs: [string, string][] = $derived([['', t('page.state')], ['accounts', t('post.accounts')], ['acts', t('page.acts')]])
+  let phone = $state('')
+</script>
+
+{#if post}
+  {@const { name, report, asked_at: askedAt, home_addresses: homes } = post}
+  {@const params = { path: { post: name } }}
+  {@const { tone, state: figure } = judgePost(post)}
+  <PageTabs label={name} {tabs} asked={tab} address={(key) => toPost(name, key)}>
+    {#snippet children(shown)}
+      {#if shown === 'accounts'}
+        <PostAccounts {post} {changed} />
+      {:else if shown === 'acts'}
+        <Card title={t('page.acts')}>
+          <ul class="rows">
+            {#if post.state !== 'removed'}
+              <Invite {post} {changed} />
+              <Act look="row" label={t('post.remove')} title={t('node.remove.of', { name })} help={t('post.remove.help')} done={changed}
+                cost={{ remove_post: name }} send={({ signal }) => answer(api.DELETE('/v1/edge-posts/{post}', { params, signal }))} />
+            {/if}
+            <Stolen {name} machine={name} kind="post" {changed} />
+          </ul>
+        </Card>
+      {:else}
+        <div class="stats">
+          <Stat label={t('entry.status')} {figure} {tone} />
+          <Stat label={t('fleet.contact')} figure={describeAge(askedAt) ?? '–'} note={askedAt && moment(askedAt)} />
+          <Stat label={t('node.age')} figure={describeAge(post.list_current_at) ?? '–'} />
+          <Stat label={t('fleet.deciders')} figure={String(post.deciders ?? '–')} href={toPost(name, 'accounts')} />
+        </div>
+        {#each machines.flatMap(describeProblems) as { text, note }, i (i)}<Note><strong>{text}.</strong> {note}</Note>{/each}
+        {#if homes === 'missing'}<Note>{t('fleet.homes.missing', { addresses: post.missing_addresses?.join(', ') ?? '' })}</Note>{/if}
+        <div class="halves">
+          <div>
+            <Card title={t('page.gets')}>
+              <Facts of={[
+                [t('cluster.list'), t('partner.records', { n: post.records })],
+                [t('page.behind'), post.state === 'joined' && !post.in_quarantine && number(Math.max(0, post.size - post.verified_size))],
+                [t('fleet.homes'), homes && homes !== 'missing' && t(homes === 'known' ? 'node.fresh' : 'fleet.unreported')],
+              ]} />
+            </Card>
+            <Card title={t('page.gives')}>
+              <Facts of={[
+                [t('fleet.waiting'), report ? number(report.unsent) : t('fleet.unreported')],
+                [t('fleet.provisional.count'), report && number(report.provisional)],
+              ]} />
+            </Card>
+          </div>
+          <Card title={t('post.machine')}>
+            {#snippet aside()}
+              {#if post.state !== 'removed'}
+                <Act label={t('fleet.phone.change')} go={t('edit.save')} prepare={() => (phone = post.phone ?? '')} done={changed}
+                  send={({ signal }) => answer(api.PATCH('/v1/edge-posts/{post}', { params, body: { phone: phone.trim() }, signal }))}>
+                  <Input label={t('fleet.phone')} at="/phone" bind:value={phone} maxlength={64} inputmode="tel" />
+                </Act>
+              {/if}
+            {/snippet}
+            <Facts of={[
+              [t('fleet.phone'), post.phone ?? t('tocall.no_phone')],
+              [t('cluster.version'), report?.release ?? t('fleet.unreported')],
+              [t('fleet.free'), report && (report.disk_free_percent / 100).toLocaleString(lang(), { style: 'percent' })],
+              [t('fleet.offset'), report && `${report.clock_ahead_s > 0 ? '+' : ''}${report.clock_ahead_s}\u00a0s`],
+              [t('faces.tab'), report && [report.model, report.second_model].filter(Boolean).join(' + ')],
+              [t('fleet.calibration'), report?.calibration],
+            ]} />
+          </Card>
+        </div>
+      {/if}
+    {/snippet}
+  </PageTabs>
+{:else}
+  <Empty icon={RadioTower}><p>{t('post.absent')}</p></Empty>
+{/if}

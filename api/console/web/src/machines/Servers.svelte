@@ -1,0 +1,75 @@
+<!-- The nodes of the centre, and what the one that answers holds. -->
+<script lang="ts">
+  import { session } from '../account/session.svelte'
+  import type { Schemas } from '../lib/api'
+  import { advice, age, colon, country, moment, t as common } from '../lib/words.svelte'
+  import Notices from '../lists/export/Notices.svelte'
+  import { number, size, t } from '../office/words'
+  import { to } from '../shell/route.svelte'
+  import Card from '../ui/Card.svelte'
+  import Note from '../ui/Note.svelte'
+  import Row from '../ui/Row.svelte'
+  import Facts from './Facts.svelte'
+  import Home from './Home.svelte'
+  import Member from './Member.svelte'
+  import { join } from './state'
+  import Token from './Token.svelte'
+
+  let { status, changed }: { status: Schemas['ClusterStatus']; changed: () => Promise<void> } = $props()
+  const mayManage = $derived(session.may('cluster.manage'))
+  const { quorum, disk } = $derived(status)
+  let removals = $state<{ name: string; erasure: 'erased' | 'kept' | 'unconfirmed' }[]>([])
+
+  /** A node of an older version says nothing of its copies of travellers, and has had nothing erased. */
+  const removed = (name: string, said: string | null) =>
+    removals.push({ name, erasure: said === 'erased' || said === 'kept' ? said : 'unconfirmed' })
+</script>
+
+{#if status.home}<Home home={status.home} />{/if}
+<div class="beside-main">
+  <div>
+    <Card title={t('cluster.title')}>
+      {#snippet aside()}{#if mayManage}<Token />{/if}{/snippet}
+      {#if quorum && !status.home}
+        {@const { answering, needed, voters } = quorum}
+        {@const state = answering < needed ? 'lost' : answering === needed ? 'edge' : 'good'}
+        <Note tone={({ lost: 'danger', edge: 'warn', good: 'good' } as const)[state]}>{t(`quorum.${state}`, { answering, voters })}</Note>
+      {/if}
+      {#if status.divergence}<Note tone="danger">{t('cluster.diverged')}</Note>{/if}
+      {#each removals as { name, erasure }, i (i)}
+        <Note role="status" tone={erasure === 'erased' ? 'good' : 'warn'}>{t(`removed.${erasure}`, { name })} {t('removed.disk')}</Note>
+      {/each}
+      <ul class="rows">
+        {#each status.members as member (member.id)}<Member {member} {status} {changed} {removed} />{/each}
+      </ul>
+    </Card>
+    <Notices notices={status.exports} />
+  </div>
+  <div>
+    <Card title={t('cluster.here', { name: status.node.name })}>
+      <Facts of={[
+        [t('cluster.list'), t('cluster.entries', { n: status.stamp.entries })],
+        [t('cluster.templates'), number(status.gallery.templates + (status.second_encoder?.gallery.templates ?? 0))],
+        [t('cluster.disk'), disk && t('cluster.free', { free: size(disk.free_bytes), all: size(disk.size_bytes) })],
+        [t('cluster.text'), t(`text.${status.text.state}`)],
+        [t('cluster.version'), status.version],
+      ]} />
+      {#if status.clock}<Note>{t('cluster.clock')}</Note>{/if}
+      {#if status.address_problem}<Note>{advice(status.address_problem)}</Note>{/if}
+      {#if status.webhooks_set_aside || status.webhooks_disabled || status.webhooks_failing}<Note>{t('safety.webhooks')}</Note>{/if}
+    </Card>
+    {#if status.partners?.length}
+      <Card title={t('cluster.partners')}>
+        <ul class="rows">
+          {#each status.partners as { origin, entries, age_ms, verified_at, quarantine, late } (origin)}
+            {@const trouble = quarantine ? common('lead.quarantine') : late && common('lead.late')}
+            {@const signed = verified_at && t('partner.signed', { at: moment(verified_at) })}
+            <Row title={join(country(origin), trouble)} tone={trouble ? 'warn' : 'good'}
+              href={mayManage && !status.home ? to('partners', origin) : undefined}
+              note={join(t('cluster.entries', { n: entries }), t('node.age') + colon() + age(age_ms), signed)} />
+          {/each}
+        </ul>
+      </Card>
+    {/if}
+  </div>
+</div>

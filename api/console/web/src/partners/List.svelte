@@ -1,0 +1,48 @@
+<!-- One row for each partner, and for each country that was one or that the policy names. -->
+<script lang="ts">
+  import { Globe } from 'lucide'
+  import { onMount } from 'svelte'
+  import { answer, api, type Schemas } from '../lib/api'
+  import { age, colon, country } from '../lib/words.svelte'
+  import Displaced from '../lists/alerts/Displaced.svelte'
+  import { join } from '../machines/state'
+  import { Reading } from '../office/read.svelte'
+  import { t } from '../office/words'
+  import { to } from '../shell/route.svelte'
+  import Card from '../ui/Card.svelte'
+  import Empty from '../ui/Empty.svelte'
+  import Row from '../ui/Row.svelte'
+  import Decisions from './decisions/Decisions.svelte'
+  import { judgePartner, listTrouble } from './exchange'
+  import { findTerms, type Policy } from './policy'
+
+  let { page, policy }: { page: Schemas['PartnerPage']; policy: Policy } = $props()
+  const cluster = new Reading(() => answer(api.GET('/v1/cluster')))
+  onMount(() => cluster.look())
+  const named = $derived(new Set([...(page.former ?? []), ...[...policy.grants, ...(policy.terms ?? [])].map((one) => one.partner)]))
+
+  function describeFlow({ sending, receiving }: Schemas['Partner']): string {
+    const flow = t('partner.flow', { gets: sending?.records ?? 0, gives: receiving?.entries ?? 0 })
+    return join(flow, receiving?.verified_at && t('node.age') + colon() + age(receiving.age_ms))
+  }
+</script>
+
+<Card title={t('partners.title')}>
+  {#if !page.items.length}
+    <Empty icon={Globe}><p>{t('partners.none')}</p><a class="button" href={to('partners', 'country')}>{t('country.title')}</a></Empty>
+  {/if}
+  <ul class="rows">
+    {#each page.items as partner (partner.country)}
+      {@const { tone, state } = judgePartner(partner, findTerms(partner.country, policy).paused)}
+      <Row title={join(country(partner.country), state)} {tone} note={listTrouble(partner)[0] ?? describeFlow(partner)}
+        href={to('partners', partner.country)} />
+    {/each}
+    {#each [...named].filter((code) => !page.items.some((partner) => partner.country === code)) as code (code)}
+      {@const isFormer = page.former?.includes(code)}
+      <Row title={country(code)} tone={isFormer ? 'warn' : 'plain'} note={t(isFormer ? 'former.lacks' : 'partner.absent')}
+        href={to('partners', code)} />
+    {/each}
+  </ul>
+</Card>
+<Decisions />
+{#if page.items.length}<Displaced counts={cluster.value?.alerts} />{/if}
