@@ -31,8 +31,13 @@ test('a courier takes one download and one upload', { skip: missing && `missing 
   const { page, wrong } = await tablet(browser, home.url(), { viewport: sizes.desktop })
   const dialog = page.getByRole('dialog')
   const openScreen = (name) => page.getByRole('navigation').getByRole('link', { name }).click()
+  const openPartner = async (tab) => {
+    await openScreen('Partenaires')
+    await page.getByRole('link', { name: /^Mali/ }).click()
+    await page.getByRole('tab', { name: tab }).click()
+  }
   const send = async () => {
-    const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Fichier pour lui')])
+    const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Télécharger le fichier')])
     return (await mali.vigie('partner', 'import', await download.path())).entries
   }
   const upload = async (buffer) => {
@@ -40,8 +45,7 @@ test('a courier takes one download and one upload', { skip: missing && `missing 
     await press(dialog, 'Lire son fichier')
   }
   await signIn(page, home)
-  await openScreen('Partenaires')
-  await page.getByText('Sans liaison : envoyer et lire des fichiers').click()
+  await openPartner('Sans liaison')
   assert.equal(await send(), 1)
   await page.getByText(/Fiches\s: 1,/).waitFor()
 
@@ -53,7 +57,7 @@ test('a courier takes one download and one upload', { skip: missing && `missing 
   await upload((await readFile(file)).subarray(0, -100))
   await dialog.getByText('Ce fichier est abîmé').waitFor()
   await upload(await readFile(file))
-  await page.getByText(/✓ Mali.*40/).waitFor()
+  await page.getByRole('status').getByText(/Mali.*40/).waitFor()
   assert.ok(pieces > 1)
   await accessible(page, 'courier')
   await shot(page, 'courier', { fullPage: true })
@@ -61,14 +65,14 @@ test('a courier takes one download and one upload', { skip: missing && `missing 
   await home.vigie('entry', 'withdraw', id, '--kind', 'mistaken', '--reason', 'inscrit par erreur')
   await openScreen(/Aujourd/)
   await page.getByText(/Mali, Police nationale.*223 20/).waitFor()
-  await openScreen('Partenaires')
+  await openPartner('Actions rares')
   await page.getByRole('button', { name: /^Exclure.*Mali/ }).click()
   await dialog.getByText('Aucune personne en attente ou retenue').waitFor()
-  await press(dialog, 'Exclure')
+  await press(dialog, 'Exclure ce partenaire')
   await page.getByText('a peut-être encore votre liste').waitFor()
   assert.equal(await send(), 0)
-  await press(page, 'Ne plus attendre')
-  await press(dialog, 'Ne plus attendre')
+  await press(page, 'Ne plus attendre sa confirmation')
+  await press(dialog, 'Ne plus attendre sa confirmation')
   await page.getByText('a peut-être encore votre liste').waitFor({ state: 'detached' })
   assert.deepEqual(wrong, [])
 })

@@ -62,10 +62,10 @@ test('a post and the accounts are confirmed after a snapshot', { skip: missing &
   await fits(page, 'differences')
   await shot(page, 'differences')
   await page.goBack()
-  for (const name of ['Confirmer kidira', 'Confirmer']) {
+  for (const name of ['Confirmer le poste kidira', 'Confirmer la reprise']) {
     await press(tasks, name)
     await page.getByRole('dialog').getByRole('textbox').fill('vérifié par téléphone')
-    await press(page.getByRole('dialog'), 'Confirmer')
+    await press(page.getByRole('dialog'), name)
     await page.getByRole('dialog').waitFor({ state: 'detached' })
   }
   await tasks.waitFor({ state: 'detached' })

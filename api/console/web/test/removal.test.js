@@ -10,11 +10,12 @@ import { signIn } from './firstsignin.js'
 const missing = [program, binary, portraits[0]].find((file) => !existsSync(file))
 
 async function removeNode(page, name) {
-  await page.getByRole('button', { name: `Exclure ${name}`, exact: true }).click()
+  await page.getByRole('button', { name: `Actions · ${name}` }).click()
+  await page.getByRole('menuitem', { name: `Exclure ${name}` }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByText('puis efface ses copies').waitFor()
   await shot(page, 'removal-question')
-  await dialog.getByRole('button', { name: 'Exclure', exact: true }).click()
+  await dialog.getByRole('button', { name: `Exclure ${name}`, exact: true }).click()
 }
 
 test('a removal says whether the travellers are erased', { skip: missing && `missing ${missing}` }, async (t) => {
@@ -42,9 +43,11 @@ test('a removal says whether the travellers are erased', { skip: missing && `mis
   await page.getByRole('status').getByText('diama est exclu et a effacé ses copies').waitFor()
   await removeNode(page, 'karang')
   await page.getByRole('status').getByText('karang est exclu, mais n’a pas confirmé').waitFor()
-  await page.getByRole('row', { name: /salemata/ }).getByText('N’a pas appris 127.0.0.1:1').waitFor()
   await shot(page, 'removal', { fullPage: true })
   await accessible(page, 'removal')
   await fits(page, 'removal')
+  await page.getByRole('tab', { name: 'Postes' }).click()
+  await page.getByRole('link', { name: /^salemata/ }).click()
+  await page.getByText('N’a pas appris 127.0.0.1:1').waitFor()
   assert.deepEqual(wrong, [])
 })

@@ -14,6 +14,7 @@ test('an administrator follows the re-encoding, checks the stored photos and rep
     await route.fulfill({ response, json: { ...(await response.json()), second_encoder: { gallery: { templates: 4 }, reencoding } } })
   })
   await page.getByRole('navigation').getByRole('link', { name: 'Machines', exact: true }).click()
+  await page.getByRole('tab', { name: 'Visages' }).click()
   const panel = page.getByRole('region', { name: 'Photos conservées' })
   await panel.getByText(/en cours.*4 sur 10/).waitFor()
   const check = () => panel.getByRole('button', { name: 'Chercher les photos à l’envers' }).click()

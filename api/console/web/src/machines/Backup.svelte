@@ -70,5 +70,5 @@
 </div>
 
 <style>
-  ul { margin-top: var(--pad); }
+  ul.rows { margin-top: var(--pad); }
 </style>

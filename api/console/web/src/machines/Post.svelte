@@ -1,6 +1,7 @@
 <!-- One edge post: whether it is in step, its accounts, and the rare acts. Machines that it has replaced keep its name. -->
 <script lang="ts">
   import { RadioTower } from 'lucide'
+  import { session } from '../account/session.svelte'
   import { answer, api, type Schemas } from '../lib/api'
   import { lang, moment } from '../lib/words.svelte'
   import Input from '../office/parts/Input.svelte'
@@ -14,13 +15,14 @@
   import Facts from './Facts.svelte'
   import Invite from './Invite.svelte'
   import PostAccounts from './PostAccounts.svelte'
-  import { describeAge, judgePost, toPost } from './posts'
+  import { judgePost, shortenAge, toPost } from './posts'
   import { describeProblems } from './problems'
   import Stolen from './Stolen.svelte'
 
   let { machines, tab = '', changed }: { machines: Schemas['EdgePost'][]; tab?: string; changed: () => Promise<void> } = $props()
   const post = $derived(machines.find(({ state }) => state !== 'removed') ?? machines[0])
   const tabs: [string, string][] = $derived([['', t('page.state')], ['accounts', t('post.accounts')], ['acts', t('page.acts')]])
+  const describeAge = (at?: string) => (at ? shortenAge(session.now - Date.parse(at)) : '–')
   let phone = $state('')
 </script>
 
@@ -37,7 +39,7 @@
           <ul class="rows">
             {#if post.state !== 'removed'}
               <Invite {post} {changed} />
-              <Act look="row" label={t('post.remove')} title={t('node.remove.of', { name })} help={t('post.remove.help')} done={changed}
+              <Act look="row" label={t('node.remove.of', { name })} help={t('post.remove.help')} done={changed}
                 cost={{ remove_post: name }} send={({ signal }) => answer(api.DELETE('/v1/edge-posts/{post}', { params, signal }))} />
             {/if}
             <Stolen {name} machine={name} kind="post" {changed} />
@@ -46,8 +48,8 @@
       {:else}
         <div class="stats">
           <Stat label={t('entry.status')} {figure} {tone} />
-          <Stat label={t('fleet.contact')} figure={describeAge(askedAt) ?? '–'} note={askedAt && moment(askedAt)} />
-          <Stat label={t('node.age')} figure={describeAge(post.list_current_at) ?? '–'} />
+          <Stat label={t('fleet.contact')} figure={describeAge(askedAt)} note={askedAt && moment(askedAt)} />
+          <Stat label={t('node.age')} figure={describeAge(post.list_current_at)} />
           <Stat label={t('fleet.deciders')} figure={String(post.deciders ?? '–')} href={toPost(name, 'accounts')} />
         </div>
         {#each machines.flatMap(describeProblems) as { text, note }, i (i)}<Note><strong>{text}.</strong> {note}</Note>{/each}
@@ -62,13 +64,11 @@
               ]} />
             </Card>
             <Card title={t('page.gives')}>
-              <Facts of={[
-                [t('fleet.waiting'), report ? number(report.unsent) : t('fleet.unreported')],
-                [t('fleet.provisional.count'), report && number(report.provisional)],
-              ]} />
+              <Facts of={[[t('fleet.waiting'), report ? number(report.unsent) : t('fleet.unreported')]]} />
+              {#if report?.provisional}<p>{t('node.provisional', { n: report.provisional })}</p>{/if}
             </Card>
           </div>
-          <Card title={t('post.machine')}>
+          <Card title={t('account.post')}>
             {#snippet aside()}
               {#if post.state !== 'removed'}
                 <Act label={t('fleet.phone.change')} go={t('edit.save')} prepare={() => (phone = post.phone ?? '')} done={changed}

@@ -31,7 +31,7 @@
       <Card title={t('posts.slow')}>
         {#snippet aside()}<Invite changed={refresh} />{/snippet}
         {#if !items.length}<Empty icon={RadioTower}><p>{t('posts.none')}</p></Empty>{/if}
-        <ul class="rows">
+        <ul class="rows halves">
           <!-- A removed machine may have the name of its successor. -->
           {#each items as post (post.name + post.added_at)}
             {@const { tone, state } = judgePost(post)}
@@ -48,7 +48,3 @@
     help="{t('post.word.help', { at: moment(once.invitation.ends_at) })} {t('successor.host')}"
     secret="vigie-run --start join --no-key --host HOST --feed {once.invitation.invitation}" close={() => (once.invitation = null)} />
 {/if}
-
-<style>
-  ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(22rem, 100%), 1fr)); column-gap: 1.5rem; margin-top: var(--gap); }
-</style>

@@ -31,7 +31,7 @@
   <p>{t('posts.restricted')}</p>
   <Shown of={posts}>
     {#snippet children(all)}
-      <ul class="rows">
+      <ul class="rows halves">
         {#each all.filter((post) => !name || post.name === name) as post (post.name)}
           <Row title={post.problem ? t(`fleet.${post.problem}`, { name: post.name }) : post.name} tone={post.problem ? 'warn' : 'plain'}
             note={join(describeContact(post.at) ?? t('fleet.unknown'), post.phone)} href={name ? undefined : toPost(post.name)} />
@@ -40,7 +40,3 @@
     {/snippet}
   </Shown>
 </Card>
-
-<style>
-  ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(22rem, 100%), 1fr)); column-gap: 1.5rem; }
-</style>

@@ -13,7 +13,7 @@
   const body = $derived({ machine, since: isNaN(Date.parse(since)) ? since || undefined : new Date(since).toISOString() })
   const words = $derived(kind === 'since'
     ? { label: t('stolen.date') }
-    : { label: t('stolen.go'), title: t('node.stolen.of', { name }), help: t(`${kind}.stolen.help`), cost: { stolen: machine } })
+    : { label: t('node.stolen.of', { name }), help: t(`${kind}.stolen.help`), cost: { stolen: machine } })
 </script>
 
 <Act {...words} look={kind === 'post' ? 'row' : undefined} {body} done={changed} {close}

@@ -6,9 +6,10 @@ import type { Tone } from '../ui/tone'
 
 export const toPost = (name: string, tab = '') => `#/nodes/post/${encodeURIComponent(name)}${tab && `/${tab}`}`
 
-export const describeAge = (at?: string) => at && age(session.now - Date.parse(at))
+/** Writes an age briefly enough for a figure. */
+export const shortenAge = (ms: number) => (ms < 60_000 ? '< 1 min' : age(ms))
 
-export const describeContact = (at?: string) => at && t('post.heard', { age: describeAge(at)! })
+export const describeContact = (at?: string) => at && t('post.heard', { age: age(session.now - Date.parse(at)) })
 
 /** Puts the state of an edge post into a word and a colour. */
 export function judgePost({ state, condition }: Schemas['EdgePost']): { tone: Tone; state: string } {

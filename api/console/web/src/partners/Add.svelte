@@ -12,18 +12,19 @@
   let { done }: { done: () => Promise<unknown> } = $props()
   const fillForm = () => ({ fingerprint: '', phone: '', follow: true, replace: false, anew: false, terms: findTerms('') })
   let form = $state(fillForm())
+  // The node refuses a card that names no country.
+  const partner = $derived(/^country (\w{3})/m.exec(once.card)?.[1])
   const body = $derived.by(() => {
     const { fingerprint, phone, follow, replace, anew } = form
-    // The node refuses a card that names no country.
-    const partner = /^country (\w{3})/m.exec(once.card)?.[1]
     const terms = partner && !replace && isRestricting(form.terms) ? { ...form.terms, partner } : undefined
     return { card: once.card, fingerprint: fingerprint.trim(), phone: phone.trim(), follow, replace, anew: replace && anew, terms }
   })
 
-  async function openPage(added: { country: string }) {
+  async function openPage() {
+    const address = to('partners', partner)
     once.card = ''
     await done()
-    location.hash = to('partners', added.country)
+    location.hash = address
   }
 </script>
 

@@ -29,13 +29,13 @@
 <Shown of={country}>
   {#snippet children(own)}
     <div class="halves">
-      <Card title={t('country.card')}>
+      <Card title={t('country.title')}>
         {#if !own.set_up}<Note>{t('country.absent')}</Note>
         {:else if own.certified && own.certified_until}<Note tone="good">{t('country.certified', { until: day(own.certified_until) })}</Note>
         {:else if !own.certified}<Note>{t('country.uncertified')}</Note>{/if}
         {#if own.keys_unsigned}<Note>{t('obstacle.keys_unsigned')}</Note>{/if}
         {#if own.fingerprint}<p>{t('country.fingerprint')}</p><p class="secret">{own.fingerprint}</p>{/if}
-        {#if own.card}<pre class="hint">{own.card}</pre>{/if}
+        {#if own.card}<details><summary>{t('country.card')}</summary><pre>{own.card}</pre></details>{/if}
         <div class="does">
           <Act label={t(own.set_up ? 'country.change' : 'country.setup')} go={t('edit.save')} prepare={() => (form = fillForm(own))} {body}
             {done} send={({ header, signal }) => answer(api.PUT('/v1/country', { params: { header }, body, signal }))}>

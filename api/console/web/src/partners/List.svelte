@@ -3,7 +3,7 @@
   import { Globe } from 'lucide'
   import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../lib/api'
-  import { age, colon, country } from '../lib/words.svelte'
+  import { age, colon, country, t as common } from '../lib/words.svelte'
   import Displaced from '../lists/alerts/Displaced.svelte'
   import { join } from '../machines/state'
   import { Reading } from '../office/read.svelte'
@@ -27,7 +27,7 @@
   }
 </script>
 
-<Card title={t('partners.title')}>
+<Card title={common('nav.partners')}>
   {#if !page.items.length}
     <Empty icon={Globe}><p>{t('partners.none')}</p><a class="button" href={to('partners', 'country')}>{t('country.title')}</a></Empty>
   {/if}

@@ -1,9 +1,10 @@
 <!-- One partner: whether we are in step, its files, and the rare acts. A country that is none keeps its rules for a new pairing. -->
 <script lang="ts">
   import { answer, api, type Schemas } from '../lib/api'
-  import { age, country, moment } from '../lib/words.svelte'
+  import { country, moment } from '../lib/words.svelte'
   import Act from '../machines/Act.svelte'
   import Facts from '../machines/Facts.svelte'
+  import { shortenAge } from '../machines/posts'
   import PageTabs from '../office/parts/PageTabs.svelte'
   import { number, t } from '../office/words'
   import { kindsVersion } from '../person/stops'
@@ -79,12 +80,12 @@
             note={unconfirmed === undefined ? undefined : t('partner.unconfirmed', { n: unconfirmed })} />
           <Stat label={t('partner.gives')} figure={receiving ? number(receiving.entries) : '–'}
             note={receiving?.behind ? t('node.lag', { n: receiving.behind }) : undefined} />
-          <Stat label={t('node.age')} figure={receiving?.verified_at ? age(receiving.age_ms) : '–'}
+          <Stat label={t('node.age')} figure={receiving?.verified_at ? shortenAge(receiving.age_ms) : '–'}
             note={receiving?.verified_at && t('partner.signed', { at: moment(receiving.verified_at) })} />
         </div>
         {#each listTrouble(partner) as text, i (i)}<Note>{text}</Note>{/each}
-        {@render agreement()}
         {#key policy}<Decisions partner={code} />{/key}
+        {@render agreement()}
       {/if}
     {/snippet}
   </PageTabs>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { answer, api } from '../lib/api'
-  import { country } from '../lib/words.svelte'
+  import { country, t as common } from '../lib/words.svelte'
   import { join, keepFresh } from '../machines/state'
   import '../office/office.css'
   import PageTabs from '../office/parts/PageTabs.svelte'
@@ -33,7 +33,7 @@
   const partner = $derived(partners.value?.items.find((one) => one.country === code))
   const hasReturned = $derived(!!(returned.value?.items.length || returned.value?.unsettled || returned.value?.differences))
   const tabs: [string, string][] = $derived([
-    ['', t('partners.title')], ['rules', t('policy.title')], ['limits', t('terms.limits')], ['country', t('country.title')],
+    ['', common('nav.partners')], ['rules', t('policy.title')], ['limits', t('terms.limits')], ['country', t('country.title')],
     ['restore', join(t('returned.title'), hasReturned && t('fleet.trouble'))],
   ])
   $effect(() => void (code && begin()))
@@ -41,9 +41,9 @@
 
 <main id="content" class="wide office">
   {#if code}
-    <Head title={country(code)} note={join(partner?.name, partner?.phone)} back={[to('partners'), t('partners.title')]} />
+    <Head title={country(code)} note={join(partner?.name, partner?.phone)} back={[to('partners'), common('nav.partners')]} />
   {:else}
-    <Head title={t('partners.title')}><Add {done} /></Head>
+    <Head title={common('nav.partners')}><Add {done} /></Head>
   {/if}
   <PostsToCall />
   <Shown of={partners}>
@@ -53,7 +53,7 @@
           {#if code}
             {#key code}<Partner {code} {partner} isFormer={!!page.former?.includes(code)} {policy} tab={partnerTab} {done} />{/key}
           {:else}
-            <PageTabs label={t('partners.title')} {tabs} {asked} address={(tab) => to('partners', tab)}>
+            <PageTabs label={common('nav.partners')} {tabs} {asked} address={(tab) => to('partners', tab)}>
               {#snippet children(tab)}
                 {#if tab === 'rules'}<Rules {policy} {done} />
                 {:else if tab === 'limits'}<Limits {policy} {done} />

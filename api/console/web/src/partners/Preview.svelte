@@ -87,7 +87,3 @@
     {/if}
   </Card>
 {/if}
-
-<style>
-  ul { margin: var(--pad) 0; }
-</style>

@@ -59,7 +59,8 @@
         none={list.differences || list.unsettled ? '' : t('returned.none')}>
         {#snippet row(r)}
           {@const address = to(r.kind === 'entry' ? 'entries' : 'documents', r.record)}
-          <th scope="row"><a href={address}>{t('returned.open')}</a><span class="note">{r.record}</span></th>
+          {@const known = list.differences?.find((person) => person.differences.some((one) => one.entry_id === r.record))}
+          <th scope="row"><a href={address}><bdi>{known?.name ?? t('returned.open')}</bdi></a><span class="note">{r.record}</span></th>
           <td>{joinNames(r.from) || '–'}</td>
           <td>{listTasks(r)}</td>
         {/snippet}

@@ -31,5 +31,5 @@ export function judgePartner(partner: Partner, isPaused: boolean): { tone: Tone;
   if (listTrouble(partner).length) return { tone: 'warn', state: t('fleet.trouble') }
   if (isPaused) return { tone: 'warn', state: t('terms.paused') }
   const isBehind = countUnconfirmed(partner) || partner.receiving?.behind || partner.sending?.unfinished
-  return isBehind ? { tone: 'calm', state: t('partner.moving') } : { tone: 'good', state: t('post.joined') }
+  return isBehind ? { tone: 'calm', state: t('partner.moving') } : { tone: 'good', state: t('node.fresh') }
 }

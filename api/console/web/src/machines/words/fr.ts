@@ -45,7 +45,6 @@ export default {
   'fleet.address.fix': 'Faites vérifier le câble et rétablir l’adresse, ou suivez vigie-run doctor sur place.',
   'fleet.one_factor': 'À {name}, le mot de passe seul ouvre des comptes qui exigent deux facteurs',
   'fleet.one_factor.fix': 'Réglez-y sign_in.domain, puis redémarrez le poste.',
-  'fleet.provisional.count': 'Fiches provisoires',
   'fleet.phone.change': 'Changer le téléphone',
   'fleet.homes': 'Adresses du centre',
   'fleet.calibration': 'Étalonnage',
@@ -117,7 +116,6 @@ export default {
   'home.nobody': 'Personne ne peut décider ici. Demandez au centre de désigner un superviseur.',
   'home.photos': 'Photos de la liste gardées ici : {n, number}',
   'home.photos.missing': 'Photos encore à recevoir : {n, number}',
-  'stolen.go': 'Déclarer le vol',
   'node.stolen.of': 'Déclarer le vol de {name}',
   'node.stolen.help':
     'Le serveur est retiré pour de bon et ses secrets remplacés. Seules restent les clés d’API des agents. Les contrôles continuent.',
@@ -230,8 +228,6 @@ export default {
   'post.heard': 'contact il y a {age}',
   'post.absent': 'Aucun poste ne porte ce nom.',
   'post.accounts': 'Comptes',
-  'post.machine': 'Sur place',
-  'post.remove': 'Exclure le poste',
   'stored.title': 'Photos conservées',
   'stored.progress': 'Visages vus par le second encodeur : {done, number} sur {total, number}.',
   'stored.state.working': 'Le réencodage est en cours. Les recherches passent avant.',
@@ -297,5 +293,5 @@ export default {
   'command.rotate.help': 'Tous les serveurs doivent répondre. Sauvegardez ensuite. Autres clés : rotate node, tls ou authority.',
   'command.keep': 'Changer ces durées',
   'command.keep.help':
-    'Dans /etc/vigie/vigie.yaml de chaque serveur, à redémarrer ensuite. Ce qui dépasse une durée est effacé pour de bon.',
+    'Remplacez ce bloc dans le vigie.yaml de chaque serveur, puis redémarrez. Ce qui dépasse une durée est effacé pour de bon.',
 }

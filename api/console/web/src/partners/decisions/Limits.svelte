@@ -18,12 +18,13 @@
 <Card title={t('terms.limits')}>
   <p class="hint">{t('terms.limits.help')}</p>
   <Facts of={kinds.map((kind) => [t(`terms.${kind}`), fillForm()[kind] || t('limit.none')])} />
-  <div class="does">
-    <Act label={t('terms.limits.change')} prepare={() => (form = fillForm())} {...change} {check} {done} failed={done}>
+  {#snippet aside()}
+    <Act label={t('entry.edit')} title="{t('entry.edit')} · {t('terms.limits')}" prepare={() => (form = fillForm())}
+      {...change} {check} {done} failed={done}>
       {#each kinds as kind (kind)}
         <Input label={t(`terms.${kind}`)} at="/custody/{kind}_minutes" bind:value={form[kind]} maxlength={5} inputmode="numeric"
           placeholder={t('limit.none')} />
       {/each}
     </Act>
-  </div>
+  {/snippet}
 </Card>

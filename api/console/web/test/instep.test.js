@@ -1,0 +1,116 @@
+// The pages of machines and partners in each role, the commands that they give, and a partner's notice of an arrest.
+// size: large
+import assert from 'node:assert/strict'
+import { existsSync } from 'node:fs'
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import { post } from './border.js'
+import { accessible, fits, program, shot, tablet } from './browser.js'
+import { binary, portraits } from './cluster.js'
+import { openCountry } from './country.js'
+import { signIn } from './firstsignin.js'
+
+const missing = [program, binary, ...portraits].find((file) => !existsSync(file))
+
+async function visit(page, address, text) {
+  await page.evaluate((at) => (location.hash = `#/${at}`), address)
+  await page.getByRole('main').getByText(text).first().waitFor()
+}
+
+async function checkAdministrator({ pages: { administrator: page } }) {
+  const addresses = {
+    'nodes/posts': 'moussala', 'nodes/post/kidira': 'Personne ne peut décider à kidira', 'nodes/post/nowhere': 'Aucun poste ne',
+    'nodes/backup': 'Données communes', 'partners/MLI': 'Rien n’attend de décision', 'partners/rules': /par la clé d’API.*vigie init/,
+    'partners/country': 'Certifié jusqu’au', 'partners/GMB': 'n’est pas partenaire',
+  }
+  for (const [address, text] of Object.entries(addresses)) {
+    await visit(page, address, text)
+    await accessible(page, address)
+    await fits(page, address)
+    await shot(page, address.replaceAll('/', '-'), { fullPage: true })
+  }
+}
+
+async function checkReaders({ pages }) {
+  const addresses = {
+    nodes: 'dakar-2', 'nodes/posts': 'Seuls les administrateurs', 'nodes/backup': 'aucune sauvegarde', 'nodes/faces': 'Elle est en service',
+    'nodes/post/kidira': 'Seuls les administrateurs',
+  }
+  for (const role of ['supervisor', 'keeper', 'auditor']) {
+    const page = pages[role]
+    const refused = []
+    page.on('response', (response) => response.status() === 403 && refused.push(response.url()))
+    for (const [address, text] of Object.entries(addresses)) {
+      await visit(page, address, text)
+      await page.locator('main .placeholder').waitFor({ state: 'detached' })
+      await shot(page, `${role}-${address.replaceAll('/', '-')}`)
+      const acts = role === 'keeper' && address === 'nodes/faces' ? ['Chercher les photos à l’envers'] : []
+      assert.deepEqual(await page.getByRole('main').getByRole('button').allInnerTexts(), acts, `${role} at ${address}`)
+    }
+    assert.deepEqual(refused, [], role)
+  }
+  await pages.supervisor.getByRole('listitem').filter({ hasText: 'kidira' }).waitFor()
+}
+
+/** Runs the page's commands as they are written, with this test's files in place of a real machine's. */
+async function checkCommands({ home, pages: { administrator: page } }) {
+  await visit(page, 'nodes/backup', 'Données communes')
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  const [key, backups, recipients, fresh] = ['backup.key', 'backups', 'recipients', 'fresh.yaml'].map((name) => join(home.dir, name))
+  const files = {
+    'backup.key': key, '/var/backups/vigie': backups, '/etc/vigie/backup.recipients': recipients, '/etc/vigie/vigie.yaml': fresh,
+  }
+  async function copy(title) {
+    await page.getByRole('button', { name: `Copier · ${title}` }).click()
+    await page.getByRole('button', { name: `Copié · ${title}` }).waitFor()
+    return page.evaluate(() => navigator.clipboard.readText())
+  }
+  async function run(title, ...more) {
+    const [, ...words] = (await copy(title)).match(/'[^']*'|\S+/g)
+    return home.vigie(...words.map((word) => files[word] ?? word.replaceAll("'", '')), ...more)
+  }
+  await writeFile(recipients, /age1\w+/.exec(JSON.stringify(await run('Créer la clé')))[0])
+  await mkdir(backups)
+  await run('Faire une sauvegarde', '--config', home.nodes[0].config)
+  await page.getByText('Dernière sauvegarde vérifiée de ce serveur').waitFor()
+  files['vigie.backup'] = join(backups, (await readdir(backups)).find((name) => !name.endsWith('.missing')))
+  await run('Vérifier une sauvegarde')
+  await run('Remplacer la clé des données communes')
+  const config = await readFile(home.nodes[1].config, 'utf8')
+  const moved = config.replaceAll(join(home.dir, home.nodes[1].name), join(home.dir, 'fresh'))
+  const edited = moved.replace(/^retention:\n( .*\n|\n)+/m, `${await copy('Changer ces durées')}\n`)
+  assert.notEqual(edited, moved)
+  await writeFile(fresh, edited)
+  await home.vigie('config', 'check', '--config', fresh)
+  await run('Restaurer une sauvegarde', '--context', join(home.dir, 'fresh.json'))
+}
+
+async function checkNotice({ home, neighbours: { MLI: mali }, pages, wanted }) {
+  const { page: there } = await tablet(pages.officer.context().browser(), mali.url())
+  await signIn(there, mali)
+  await there.getByRole('button', { name: 'Menu', exact: true }).waitFor()
+  await mali.waitFor(0, () => mali.vigie('entry', 'get', wanted.first.id))
+  const probe = { names: [{ full: wanted.name }], birth: { date: wanted.birth }, purpose: 'border_check', reason: 'passage' }
+  const { receipt } = await post(there, 'match', probe)
+  const { id } = await post(there, 'adjudications', { receipt, entry_id: wanted.first.id, verdict: 'confirmed', grounds: ['interview'] })
+  await home.waitFor(0, async () => assert.match(JSON.stringify(await home.vigie('hit', 'reports')), new RegExp(id)))
+  for (const page of [pages.supervisor, pages.auditor]) await visit(page, 'reports', /Mali\s: Même personne/)
+  const notice = pages.supervisor.getByRole('article')
+  await notice.getByRole('link', { name: wanted.name }).waitFor()
+  await notice.getByText('RP 112/2025').waitFor()
+  await notice.locator('img').evaluate((photo) => photo.decode())
+  assert.doesNotMatch(await notice.innerText(), new RegExp(wanted.first.id))
+  assert.doesNotMatch(await pages.auditor.getByRole('article').innerText(), /WEXOLAR/)
+  await accessible(pages.supervisor, 'notice')
+  await shot(pages.supervisor, 'notice')
+}
+
+test('machines and partners say whether they are in step', { skip: missing && `missing ${missing}` }, async (t) => {
+  const country = await openCountry(t)
+  await t.test('an administrator has a page for each post and partner', () => checkAdministrator(country))
+  await t.test('other roles see states, and no act', () => checkReaders(country))
+  await t.test('a partner’s notice names its person', () => checkNotice(country))
+  await t.test('the commands on the page of backups work', () => checkCommands(country))
+  assert.deepEqual(Object.values(country.seats).flatMap(({ wrong }) => wrong), [])
+})
