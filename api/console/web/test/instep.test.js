@@ -87,13 +87,19 @@ async function checkCommands({ home, pages: { administrator: page } }) {
 }
 
 async function checkNotice({ home, neighbours: { MLI: mali }, pages, wanted }) {
-  const { page: there } = await tablet(pages.officer.context().browser(), mali.url())
-  await signIn(there, mali)
-  await there.getByRole('button', { name: 'Menu', exact: true }).waitFor()
+  async function seat(login) {
+    const { page } = await tablet(pages.officer.context().browser(), mali.url())
+    await signIn(page, mali, login, await mali.user(login, 'supervisor'))
+    await page.getByRole('button', { name: 'Menu', exact: true }).waitFor()
+    return page
+  }
+  const [there, second] = [await seat('m.traore'), await seat('a.keita')]
   await mali.waitFor(0, () => mali.vigie('entry', 'get', wanted.first.id))
   const probe = { names: [{ full: wanted.name }], birth: { date: wanted.birth }, purpose: 'border_check', reason: 'passage' }
   const { receipt } = await post(there, 'match', probe)
-  const { id } = await post(there, 'adjudications', { receipt, entry_id: wanted.first.id, verdict: 'confirmed', grounds: ['interview'] })
+  const { id } = await post(there, 'adjudications', { receipt, entry_id: wanted.first.id, verdict: 'possible' })
+  for (const page of [there, second]) await post(page, `adjudications/${id}/verdicts`, { verdict: 'confirmed', grounds: ['fingerprints'] })
+  await post(there, `adjudications/${id}/follow-ups`, { measure: 'arrested' })
   await home.waitFor(0, async () => assert.match(JSON.stringify(await home.vigie('hit', 'reports')), new RegExp(id)))
   for (const page of [pages.supervisor, pages.auditor]) await visit(page, 'reports', /Mali\s: Même personne/)
   const notice = pages.supervisor.getByRole('article')
