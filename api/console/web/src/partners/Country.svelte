@@ -31,7 +31,8 @@
     <div class="halves">
       <Card title={t('country.title')}>
         {#if !own.set_up}<Note>{t('country.absent')}</Note>
-        {:else if own.certified && own.certified_until}<Note tone="good">{t('country.certified', { until: day(own.certified_until) })}</Note>
+        {:else if own.certified && own.certified_until}
+          <Note tone="good">{t('country.certified', { until: day(own.certified_until) })}</Note>
         {:else if !own.certified}<Note>{t('country.uncertified')}</Note>{/if}
         {#if own.keys_unsigned}<Note>{t('obstacle.keys_unsigned')}</Note>{/if}
         {#if own.fingerprint}<p>{t('country.fingerprint')}</p><p class="secret">{own.fingerprint}</p>{/if}
