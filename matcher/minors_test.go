@@ -101,7 +101,9 @@ func TestL18Minors(t *testing.T) {
 }
 
 func TestForecastSaysWhatASearchByFaceWouldDo(t *testing.T) {
-	weaken := func(e *watchlist.Entry, _ *Config) { e.Faces[0].Quality.Flags = []string{watchlist.FlagLowQualityReference} }
+	weaken := func(e *watchlist.Entry, _ *Config) {
+		e.Faces[0].Quality.Flags = []string{watchlist.FlagLowQualityReference}
+	}
 	for want, change := range map[watchlist.FaceCondition]func(*watchlist.Entry, *Config){
 		watchlist.FaceGood:      func(*watchlist.Entry, *Config) {},
 		watchlist.FaceWeak:      weaken,

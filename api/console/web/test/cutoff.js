@@ -176,14 +176,16 @@ test('the home appoints an edge post’s supervisor, disables an account there, 
   await until(async () => JSON.stringify(await readJSON(admin, '/v1/edge-posts')).includes('kidira.chef'), 'no account is reported')
   await openScreen(admin, 'today')
   await admin.getByRole('link', { name: 'Personne ne peut décider à kidira' }).click()
-  const warning = admin.getByText('ses voyageurs attendront')
+  const warning = admin.getByText('Personne ne peut décider à kidira')
   await warning.waitFor()
+  await admin.getByRole('tab', { name: 'Comptes' }).click()
   await inspect(admin, 'accounts', { fullPage: true })
   for (const name of ['Décide comme superviseur, kidira.chef', 'Désactiver, kidira.parti']) {
     await admin.getByRole('checkbox', { name }).click()
     await admin.getByRole('checkbox', { name, checked: true }).waitFor()
   }
-  assert.equal(await warning.count(), 0)
+  await admin.getByRole('tab', { name: 'Aperçu' }).click()
+  await warning.waitFor({ state: 'detached' })
   await desk.getByRole('heading', { name: fr.title }).waitFor()
   await office.getByRole('button', { name: same }).waitFor()
   assert.doesNotMatch(await office.locator('body').innerText(), /coupé/i)

@@ -1,7 +1,6 @@
 // Entries that are written over a poor link, or while a session ends: each says what was typed for it, once.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import './imports.js'
 import { acceptCosts } from './costs.js'
 import { admin, describe, pictures, press } from './officeseat.js'
 import { findChanges } from './person.js'
@@ -87,17 +86,15 @@ test('a list whose import was undone is not said to be there, and can be importe
   await check()
   await press(page, 'Écrire 1 fiche')
   await page.getByText('1 ligne écrite').waitFor()
-  const batch = await page.locator('code').innerText()
-  await page.getByText('Annuler un import').click()
-  await page.getByLabel('Nom du lot').fill(batch)
+  await press(page, 'Annuler cet import')
   await page.getByLabel('Motif').fill('Mauvaise mesure')
   acceptCosts(page)
   await press(page, 'Annuler l’import')
   await page.getByText('1 ligne annulée').waitFor()
   assert.ok(!(await listed()))
-  await press(page, 'Un autre fichier')
+  await press(page, 'Choisir un autre fichier')
   await check()
-  await page.getByText('Cet import a déjà écrit 1 ligne, retirée depuis').waitFor()
+  await page.getByText(/retirées depuis\s: 1/).waitFor()
   await press(page, 'Les reprendre dans l’import')
   await press(page, 'Écrire 1 fiche')
   await page.getByText('1 ligne écrite').waitFor()

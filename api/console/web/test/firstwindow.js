@@ -7,7 +7,7 @@ export const windows = [{ width: 360, height: 740 }, { width: 1366, height: 768 
 const languages = { fr: ['Français', fr], en: ['English', en], pt: ['Português', pt] }
 
 /** Fails unless all of an element lies in the window, with nothing over its corners or its middle. */
-async function expectWhole(element, where) {
+export async function expectWhole(element, where) {
   await element.waitFor()
   const isWhole = await element.evaluate((part) => {
     const e = part.getClientRects().length > 1 ? part.parentElement : part // Text that wraps has no box of its own.

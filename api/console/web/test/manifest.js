@@ -170,6 +170,7 @@ test('an administrator on a tablet sees every screen, photos and actions, day-fi
 
   // A date that is none must not pass for a key without an end.
   await open(page, 'Réglages')
+  await page.getByRole('tab', { name: 'Clés d’API' }).click()
   await page.getByRole('button', { name: 'Ajouter une clé', exact: true }).click()
   const dialog = page.getByRole('dialog')
   const year = new Date().getUTCFullYear() + 1

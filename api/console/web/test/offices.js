@@ -21,6 +21,7 @@ test('a mistyped service is flagged until its account is corrected, and a new po
   const flag = page.getByText(/Douane\s» n’a pas de règle.*Douanes/)
   const tag = page.getByRole('row', { name: /m\.sow/ }).getByText('Service à vérifier')
   await open('Partenaires')
+  await page.getByRole('tab', { name: 'Règles de partage' }).click()
   await flag.waitFor()
   await open('Réglages')
   await tag.waitFor()

@@ -11,7 +11,7 @@ const web = resolve(import.meta.dirname, '..')
 const elsewhere = {
   getLive: 'for machines', getReady: 'for machines', getMetrics: 'for machines',
   startProviderSession: 'a link of the sign-in page', finishProviderSession: 'where the identity provider leads', endProviderSessions: 'for the identity provider',
-  getDataKeys: 'by command, beside a backup', rotateDataKey: 'by command, beside a backup',
+  rotateDataKey: 'by command, beside a backup',
   moveHome: 'by command, at the machine of a post that has lost its home',
   getListSource: 'for the command line; the node applies the settings itself when it reads a file for the console',
   recognisePersons: 'for the command line; the node does it itself when it reads a file for the console',

@@ -311,7 +311,7 @@ test('an administrator gives a court the file on a hit, which can be checked any
 test('an administrator gives a court what the logs of all nodes say of a day', async () => {
   const { page, context, wrong } = await seated('fatou.admin', { role: 'administrator', ...desktop })
   await page.getByRole('link', { name: 'Journal', exact: true }).click()
-  await page.getByRole('link', { name: 'Extrait pour la justice' }).click()
+  await page.getByRole('tab', { name: 'Extrait pour la justice' }).click()
   await page.getByLabel('Destinataire').fill('Tribunal de Dakar')
   await page.getByLabel('Motif').fill('réquisition 113/2026')
   await accessible(page, 'extract for a court')

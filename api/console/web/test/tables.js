@@ -98,7 +98,7 @@ test('an old ticket is found, and the month counts a traveller with two warrants
   await follow(`№ ${ticket}`)
   await page.locator('.one').getByText('Pantalone Wxoticket').first().waitFor()
 
-  await visit('figures')
+  await visit('figures/month')
   const download = page.waitForEvent('download')
   await press('Télécharger en CSV')
   assert.match(await readFile(await (await download).path(), 'utf8'), /"Rosso";56;56;55;1;1\r\n"Tous les postes";100;56;55;1;1/)

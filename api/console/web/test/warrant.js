@@ -99,10 +99,10 @@ test('an account gets a full name, under which the log sums up what it did', asy
   await findButton('Enregistrer').click()
   await page.getByRole('row', { name: /Greffier SPÉCIMEN/ }).waitFor()
   await visit('log')
-  await findField('Fiche consultée').fill('DKR-2')
+  await findField('Personne ou affaire').fill('DKR-2')
   await findField('Motif').fill('Plainte 17')
-  await findButton('Chercher partout').click()
-  assert.match(await page.locator('.people li', { hasText: 'Greffier SPÉCIMEN (keeper)' }).innerText(), /1\s×\s+Création d’une fiche/)
+  await findButton('Chercher dans les journaux').click()
+  assert.match(await page.getByRole('row', { name: 'Greffier SPÉCIMEN (keeper)' }).first().innerText(), /1\s×\s+Création d’une fiche/)
   await inspectSizes('audit-people')
 })
 

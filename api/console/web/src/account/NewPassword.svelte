@@ -1,10 +1,7 @@
 <script lang="ts">
-  import { Refused } from '../lib/api'
   import { t } from '../passkey/words'
-  import Icon from '../ui/Icon.svelte'
+  import { Icon, Problem, Refused, session } from '../shell/kit'
   import Password from '../ui/Password.svelte'
-  import Problem from '../ui/Problem.svelte'
-  import { session } from './session.svelte'
 
   // isChosen: the person has asked for the change, and no one-time password demands it.
   let { isChosen = false }: { isChosen?: boolean } = $props()

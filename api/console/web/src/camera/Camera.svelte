@@ -173,7 +173,7 @@
 {:else}
   <div class="start">
     <button type="button" onclick={open}>
-      <Icon of={Camera} />{t('photo.open')}
+      <Icon of={Camera} />{t('ask.photo.go')}
     </button>
     <label class="button">
       <input type="file" class="unseen" accept={photoTypes} onchange={pick} />{t('photo.upload')}

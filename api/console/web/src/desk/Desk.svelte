@@ -66,7 +66,7 @@
       <Searched lead={traveller.lead} editable={false} />
       <Answer question={traveller.answering} />
     {:else}
-      <h1 id="form-title" tabindex="-1">{t('form.title')}</h1>
+      <h1 id="form-title" tabindex="-1">{t('nav.search')}</h1>
       {#if traveller.photo}
         <section class:thumbnail={!traveller.boxes.length} aria-label={t('photo.title')}><Picture onface={() => search()} /></section>
       {:else if !filming}

@@ -84,7 +84,7 @@
       {#if person(r)}<div><dt>{t('zone.name')}</dt><dd>{person(r)}</dd></div>{/if}
       {#if r.birth?.date}<div><dt>{t('zone.birth')}</dt><dd>{date(r.birth.date)}</dd></div>{/if}
       {#if r.number}<div><dt>{t('zone.number')}</dt><dd>{[r.number, ...(r.other_numbers ?? [])].join(' · ')}</dd></div>{/if}
-      {#if r.nationality}<div><dt>{t('zone.nationality')}</dt><dd>{country(r.nationality)}</dd></div>{/if}
+      {#if r.nationality}<div><dt>{t('papers.nationality')}</dt><dd>{country(r.nationality)}</dd></div>{/if}
       {#if r.expiry}<div><dt>{t('zone.expiry')}</dt><dd>{date(r.expiry)}</dd></div>{/if}
     </dl>
     {#if expired}<p class="problem"><strong><Icon /> {advice(expired.advice)}</strong></p>{/if}

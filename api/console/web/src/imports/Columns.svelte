@@ -1,11 +1,6 @@
 <!-- How the node read each column, beside some of its cells. Choosing another field has the file read again. -->
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { word } from '../lib/words.svelte'
-  import { t } from '../office/words'
-  import Card from '../ui/Card.svelte'
-  import Note from '../ui/Note.svelte'
-  import Row from '../ui/Row.svelte'
+  import { Card, translateField, Note, Row, type Schemas, t, word } from '../office/kit'
   import { findField, listSamples, nameColumn, nameColumns } from './findings'
   import type { Upload } from './upload.svelte'
 
@@ -23,8 +18,8 @@
         <select aria-label={t('import.column.of', { name: nameColumn(column) })}
           bind:value={() => chosen ?? found, (field) => (upload.assign(column, field), upload.read())}>
           {#if chosen}<option value="">{t('import.order.auto')}</option>
-          {:else if !reading.fields.includes(found)}<option value={found}>{word('column', found)}</option>{/if}
-          {#each reading.fields as field (field)}<option value={field}>{word('column', field)}</option>{/each}
+          {:else if !reading.fields.includes(found)}<option value={found}>{translateField(found)}</option>{/if}
+          {#each reading.fields as field (field)}<option value={field}>{translateField(field)}</option>{/each}
         </select>
         {#if column.field === 'unused' && chosen && chosen !== 'unused' && !upload.sending.busy}
           <p class="wrong">{t('import.column.unread')}</p>

@@ -1,10 +1,6 @@
 <!-- The second step: how the file is read, and what it does not say. -->
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import Form from '../office/parts/Form.svelte'
-  import Input from '../office/parts/Input.svelte'
-  import { t } from '../office/words'
-  import Note from '../ui/Note.svelte'
+  import { Form, Input, Note, type Schemas, t } from '../office/kit'
   import Columns from './Columns.svelte'
   import Defaults from './Defaults.svelte'
   import Edition from './Edition.svelte'
@@ -24,7 +20,7 @@
   const isEntries = $derived(upload.kind.name === 'entries')
 </script>
 
-<Form sending={upload.sending} go={t(isBlocked ? 'import.continue' : 'import.check')} submit={() => upload.check()} stick>
+<Form sending={upload.sending} go={t(isBlocked ? 'continue' : 'import.check')} submit={() => upload.check()} stick>
   {#snippet buttons()}<button type="button" class="quiet" onclick={forgetFile}>{t('import.other')}</button>{/snippet}
   {#if upload.refusal}<Note role="alert">{explain(upload.refusal)}</Note>{/if}
   <div class:halves={isTable}>

@@ -1,9 +1,6 @@
 <!-- The values for the lines that lack a field: first those that the node asks for, then the optional ones. -->
 <script lang="ts">
-  import { word } from '../lib/words.svelte'
-  import Input from '../office/parts/Input.svelte'
-  import { t } from '../office/words'
-  import Card from '../ui/Card.svelte'
+  import { Card, Input, translateField, t } from '../office/kit'
   import type { Setting } from './kinds'
   import type { Upload } from './upload.svelte'
 
@@ -16,7 +13,7 @@
 {#snippet inputs(shown: Setting[], blank: string)}
   <div class="halves">
     {#each shown as { key, options, hint, isDate } (key)}
-      <Input label={word('column', key)} at="/set/{key}" bind:value={upload.settings[key]!} {hint} type={isDate ? 'date' : 'text'}
+      <Input label={translateField(key)} at="/set/{key}" bind:value={upload.settings[key]!} {hint} type={isDate ? 'date' : 'text'}
         options={options && [['', blank], ...options]} maxlength={4000} />
     {/each}
   </div>

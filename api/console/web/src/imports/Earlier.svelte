@@ -1,22 +1,14 @@
 <!-- One's own earlier imports, and the undoing of those or of a colleague's. -->
 <script lang="ts">
-  import { onMount } from 'svelte'
-  import { answer, api } from '../lib/api'
-  import { moment } from '../lib/words.svelte'
-  import Shown from '../office/parts/Shown.svelte'
-  import Table from '../office/parts/Table.svelte'
-  import { Reading } from '../office/read.svelte'
-  import { number, t } from '../office/words'
-  import Card from '../ui/Card.svelte'
+  import { answer, api, Card, moment, number, Shown, startReading, t, Table } from '../office/kit'
   import type { Kind } from './kinds'
   import Undo from './Undo.svelte'
 
   let { kind }: { kind: Kind } = $props()
-  const past = new Reading(() => answer(api.GET('/v1/imports')))
+  const past = startReading(() => answer(api.GET('/v1/imports')))
   const rows = $derived((past.value?.items ?? []).filter((one) => !!one.documents === (kind.name === 'documents')))
   const heads = $derived([t('stage.file'), t('decided.date'), t('undo.written'), t('actions')])
   let undo = $state<Undo>()
-  onMount(() => past.look())
 </script>
 
 <Card title={t('undo.past')}>

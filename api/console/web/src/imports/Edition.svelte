@@ -1,9 +1,6 @@
 <!-- Which list the file is an edition of, and what that list remembers. -->
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { date, word } from '../lib/words.svelte'
-  import Input from '../office/parts/Input.svelte'
-  import { t } from '../office/words'
+  import { date, Input, translateField, type Schemas, t, word } from '../office/kit'
   import type { Upload } from './upload.svelte'
 
   let { upload, reading }: { upload: Upload; reading: Schemas['ListReading'] } = $props()
@@ -21,8 +18,8 @@
   function describeSettings(s: Schemas['SourceSettings']): string[] {
     const answers = Object.keys(s.answers ?? {}).length
     return [
-      ...Object.entries(s.set ?? {}).map(([key, value]) => pair(word('column', key), describeValue(key, value))),
-      ...Object.entries(s.columns ?? {}).map(([header, field]) => pair(header, word('column', field))),
+      ...Object.entries(s.set ?? {}).map(([key, value]) => pair(translateField(key), describeValue(key, value))),
+      ...Object.entries(s.columns ?? {}).map(([header, field]) => pair(header, translateField(field))),
       ...Object.entries(s.values ?? {}).map(([text, meaning]) => pair(text, meaning)),
       ...(s.only ?? []).map((filter) => pair(t('import.persons'), filter)),
       ...(s.sheets ?? []).map((name) => pair(t('import.sheet'), name)),

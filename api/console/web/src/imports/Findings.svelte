@@ -1,10 +1,6 @@
 <!-- What an import has to say about lines, the gravest kind first. A repeated text stands once. -->
 <script lang="ts">
-  import { groupRepeats, nameLines } from '../office/faults'
-  import Table from '../office/parts/Table.svelte'
-  import { t } from '../office/words'
-  import Card from '../ui/Card.svelte'
-  import Tag from '../ui/Tag.svelte'
+  import { Card, groupRepeats, nameLines, t, Table, Tag } from '../office/kit'
   import type { Tone } from '../ui/tone'
   import { explain, type Finding, findRow, nameField } from './findings'
 

@@ -1,19 +1,9 @@
 <!-- Those whom the new edition has dropped or closed, and their withdrawal in one step. -->
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import { date, word } from '../lib/words.svelte'
-  import Ask from '../office/parts/Ask.svelte'
-  import Input from '../office/parts/Input.svelte'
-  import { Reading } from '../office/read.svelte'
-  import { Sending } from '../office/send.svelte'
-  import { day, t } from '../office/words'
+  import { answer, api, Ask, Card, date, day, Input, Note, Reading, Row, type Schemas, Sending, t, to, word } from '../office/kit'
   import PostsToCall from '../person/ending/PostsToCall.svelte'
   import OtherWarrants from '../person/OtherWarrants.svelte'
-  import { to } from '../shell/route.svelte'
-  import Card from '../ui/Card.svelte'
-  import Note from '../ui/Note.svelte'
-  import Row from '../ui/Row.svelte'
   import type { Run } from './run.svelte'
 
   let { run }: { run: Run } = $props()

@@ -1,9 +1,6 @@
 <!-- The doubts that keep rows back. Each answer says what it does, counts for all the question's rows, and has the plan made again. -->
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { date, word } from '../lib/words.svelte'
-  import { t } from '../office/words'
-  import Card from '../ui/Card.svelte'
+  import { Card, date, translateField, type Schemas, t, word } from '../office/kit'
   import { listSamples } from './findings'
   import type { Upload } from './upload.svelte'
 
@@ -32,7 +29,7 @@
     if (!(code in columnFields)) return [...yes, [t('answer.drop', { n }), decide(id, false)]]
     const column = findColumn(hold)
     const uses = (column ? columnFields[code]! : []).map((field): Answer => [
-      field === 'expires_at' ? t('answer.use') : t('answer.read', { field: word('column', field) }),
+      field === 'expires_at' ? t('answer.use') : t('answer.read', { field: translateField(field) }),
       () => (upload.assign(column!, field), upload.answerHolds()),
     ])
     return [...uses, ...yes, [t('answer.columns'), () => (upload.run = null)]]
@@ -40,7 +37,7 @@
 
   function explain({ code, detail, column = '', entry_name: name = '–' }: Hold) {
     if (code === 'maybe_listed') return t('vanished.question', { name })
-    const fields = code === 'rows_differ' ? column.split(', ').map((key) => word('column', key.split('.').at(-1)!, key)) : []
+    const fields = code === 'rows_differ' ? column.split(', ').map((key) => translateField(key.split('.').at(-1)!, key)) : []
     return `${word('hold', code, detail)} ${fields.join(', ')}`
   }
 

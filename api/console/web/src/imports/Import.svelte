@@ -12,11 +12,7 @@
 
 <script lang="ts">
   import { FileSpreadsheet } from 'lucide'
-  import Fault from '../office/parts/Fault.svelte'
-  import { t } from '../office/words'
-  import { begin } from '../shell/route.svelte'
-  import Empty from '../ui/Empty.svelte'
-  import Note from '../ui/Note.svelte'
+  import { begin, Empty, Fault, Note, t } from '../office/kit'
   import ColumnsStep from './ColumnsStep.svelte'
   import Earlier from './Earlier.svelte'
   import { explain } from './findings'

@@ -1,11 +1,7 @@
 <!-- The words of the file that the node could not read, such as the country NIG, and what the user says they mean. -->
 <script lang="ts">
   import { Plus } from 'lucide'
-  import Input from '../office/parts/Input.svelte'
-  import { t } from '../office/words'
-  import Card from '../ui/Card.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import Note from '../ui/Note.svelte'
+  import { Card, Icon, Input, Note, t } from '../office/kit'
   import { explain, listLines, nameField } from './findings'
   import { listOptions } from './meanings'
   import type { Upload } from './upload.svelte'

@@ -1,9 +1,7 @@
 <!-- The photo files of a list. The node decides which line each belongs to. -->
 <script lang="ts">
   import { photoTypes } from '../camera/photo'
-  import { t } from '../office/words'
-  import Card from '../ui/Card.svelte'
-  import Note from '../ui/Note.svelte'
+  import { Card, Note, t } from '../office/kit'
   import { listLines } from './findings'
   import type { Upload } from './upload.svelte'
 
@@ -17,7 +15,7 @@
   }
 </script>
 
-<Card title={t('edit.photos')}>
+<Card title={t('group.photo')}>
   <p class="hint">{t('import.photos.help')}</p>
   {#if missing.length}<Note role="alert">{t('import.photos.absent', { lines: listLines(missing) })}</Note>{/if}
   <div class="does">

@@ -1,16 +1,9 @@
 <!-- What the import does with each row. A name opens all that was read, and the row's cells. -->
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { word } from '../lib/words.svelte'
-  import Differences from '../office/parts/Differences.svelte'
-  import Lines from '../office/parts/Lines.svelte'
-  import Table from '../office/parts/Table.svelte'
+  import { Card, Differences, Lines, translateField, number, type Schemas, t, Table, Tag, word } from '../office/kit'
   import Pager from '../office/table/Pager.svelte'
   import { pageSize } from '../office/table/place.svelte'
-  import { number, t } from '../office/words'
   import { differences, type Said, told } from '../person/told'
-  import Card from '../ui/Card.svelte'
-  import Tag from '../ui/Tag.svelte'
   import type { Tone } from '../ui/tone'
   import { isHeld, isUnwanted } from './findings'
   import type { Run } from './run.svelte'
@@ -28,7 +21,7 @@
   const steps = $derived((reading.plan ?? []).map((step) => ({ ...step, outcome: settleOutcome(step) })))
   const counts = $derived(outcomes.map((outcome) => [outcome, steps.filter((step) => step.outcome === outcome).length] as const))
   const shown = $derived(steps.filter(({ line, outcome }) => (chosen instanceof Set ? chosen.has(line) : !chosen || outcome === chosen)))
-  const heads = $derived([t('run.line'), t('stage.result'), ...kind.planFields.map((field) => word('column', field))])
+  const heads = $derived([t('run.line'), t('stage.result'), ...kind.planFields.map((field) => translateField(field))])
 
   export function show(choice: string | number[]) {
     chosen = Array.isArray(choice) ? new Set(choice) : choice

@@ -1,10 +1,7 @@
 <!-- The last two steps: the plan, and what came of writing it. -->
 <script lang="ts">
   import Change from '../lists/alerts/Change.svelte'
-  import Fault from '../office/parts/Fault.svelte'
-  import { number, t } from '../office/words'
-  import Card from '../ui/Card.svelte'
-  import Note from '../ui/Note.svelte'
+  import { Card, Fault, Note, number, t } from '../office/kit'
   import { countLines, isHeld, isUnwanted, nameColumns } from './findings'
   import Findings from './Findings.svelte'
   import Gone from './Gone.svelte'
@@ -29,7 +26,7 @@
   let plan = $state<Plan>()
 </script>
 
-<Card title={t(undone === run ? 'run.undone' : isComplete && run.hasBegun ? 'run.written' : `run.${run.phase}`)}>
+<Card title={t(undone === run ? 'change.undo' : isComplete && run.hasBegun ? 'run.written' : `run.${run.phase}`)}>
   <Undo bind:this={undo} {kind} changed={() => (undone = run)} />
   {#if run.busy}
     <progress max={run.total} value={run.done} aria-label={t(`run.${run.phase}`)}></progress>

@@ -1,12 +1,7 @@
 <script lang="ts">
-  import { session } from '../account/session.svelte'
   import { documents } from '../lists/documents/kind'
-  import '../office/office.css'
-  import PageTabs from '../office/parts/PageTabs.svelte'
-  import { t } from '../office/words'
+  import { Head, PageTabs, session, t, to } from '../office/kit'
   import PostsToCall from '../person/ending/PostsToCall.svelte'
-  import { to } from '../shell/route.svelte'
-  import Head from '../ui/Head.svelte'
   import { entries } from './entries'
   import Import, { wipeUploads } from './Import.svelte'
 

@@ -1,7 +1,6 @@
 <!-- Where the import of a file stands. -->
 <script lang="ts">
-  import { t } from '../office/words'
-  import Steps from '../ui/Steps.svelte'
+  import { Steps, t } from '../office/kit'
 
   type Stage = 'file' | 'columns' | 'plan' | 'result'
   let { stages, stage, file }: { stages: Stage[]; stage: Stage; file?: string } = $props()

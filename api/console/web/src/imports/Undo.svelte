@@ -1,11 +1,7 @@
 <!-- The question before an import is undone, and what came of it. -->
 <script lang="ts">
   import { confirmCost } from '../office/cost'
-  import Ask from '../office/parts/Ask.svelte'
-  import Input from '../office/parts/Input.svelte'
-  import { Sending } from '../office/send.svelte'
-  import { t } from '../office/words'
-  import Note from '../ui/Note.svelte'
+  import { Ask, Input, Note, Sending, t } from '../office/kit'
   import type { Kind } from './kinds'
 
   let { kind, changed }: { kind: Kind; changed: () => unknown } = $props()

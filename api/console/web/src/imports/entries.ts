@@ -1,7 +1,4 @@
-import { answer, api } from '../lib/api'
-import { wordBirths } from '../lib/words.svelte'
-import { listActions, listCategories, listDocumentTypes, listSexes } from '../office/choices'
-import { day, t } from '../office/words'
+import { answer, api, day, listActions, listCategories, listDocumentTypes, listSexes, t, wordBirths } from '../office/kit'
 import { ahead } from '../person/form/draft.svelte'
 import type { Kind } from './kinds'
 

@@ -1,6 +1,6 @@
 import { convertAtNode, jpeg, longest } from '../camera/photo'
+import { base64 } from '../camera/photo'
 import type { Schemas } from '../lib/api'
-import { encoded } from '../office/bytes'
 import type { PhotoFiles } from './photos'
 
 type Face = Schemas['FaceInput']
@@ -25,5 +25,5 @@ async function makeFace(photo: Blob): Promise<Face> {
   const small = await jpeg(photo, longest, jpegQuality)
     .catch((e: unknown) => (photo.size > smallFile ? convertAtNode(photo) : Promise.reject(e as Error)))
     .then(({ bytes }) => bytes, () => photo)
-  return { photo: { image: await encoded(small) } }
+  return { photo: { image: await base64({ bytes: small }) } }
 }

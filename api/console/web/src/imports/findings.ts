@@ -1,7 +1,4 @@
-import type { Schemas } from '../lib/api'
-import { word } from '../lib/words.svelte'
-import { ruled } from '../office/faults'
-import { t } from '../office/words'
+import { translateField, ruled, type Schemas, t, word } from '../office/kit'
 
 /** A problem or a warning about a line, or about the whole file when `line` is 0. */
 export type Finding = Schemas['ListProblem'] & { advice?: Schemas['Advice']; person?: Schemas['NamedPerson'] }
@@ -30,7 +27,7 @@ export function explain({ code = '', field = '', detail, advice, person }: Findi
 
 /** Names the field of a finding: a JSON pointer in the user's language, a column by its own header. */
 export function nameField(field = ''): string {
-  if (field.startsWith('/')) return field.split('/').map((part) => word('column', part, '')).findLast(Boolean) ?? field
+  if (field.startsWith('/')) return field.split('/').map((part) => translateField(part, '')).findLast(Boolean) ?? field
   if (field === 'photos') return t('column.photo')
   if (field.startsWith('sheet ')) return t('import.sheet.named', { name: field.slice('sheet '.length) })
   return /^column \d+$/.test(field) ? t('import.column.numbered', { n: field.slice('column '.length) }) : field

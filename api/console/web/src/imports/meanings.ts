@@ -1,6 +1,5 @@
-import type { Schemas } from '../lib/api'
 import type { Choices } from '../office/choices'
-import { listCandidates } from '../office/faults'
+import { listCandidates, type Schemas } from '../office/kit'
 import type { Kind } from './kinds'
 
 /** A question about a word that the node could not read, and its answer: the cell `text` stands for `meaning`. */

@@ -1,6 +1,5 @@
-import { answer, api, type Schemas } from '../lib/api'
 import { AlertWatch } from '../lists/alerts/watch.svelte'
-import { Sending } from '../office/send.svelte'
+import { answer, api, type Schemas, Sending } from '../office/kit'
 import { listFaces } from './faces'
 import { dropRejected, type Finding, listRejections } from './findings'
 import { deriveId } from './ids'

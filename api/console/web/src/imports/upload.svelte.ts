@@ -1,7 +1,5 @@
-import { answer, api, Refused, type Schemas } from '../lib/api'
-import { encoded } from '../office/bytes'
-import { refuseFields } from '../office/faults'
-import { Sending } from '../office/send.svelte'
+import { base64 } from '../camera/photo'
+import { answer, api, Refused, refuseFields, type Schemas, Sending } from '../office/kit'
 import { save } from '../oversight/log/save'
 import { explain, type Finding, nameField } from './findings'
 import { nameBatch } from './ids'
@@ -175,7 +173,7 @@ export class Upload {
       values: Object.fromEntries(this.meanings.filter(isAnswered).map(({ text, meaning }) => [text.trim(), meaning.trim()])),
       photo_files: [...this.photos.keys()],
       ...findings,
-      file: await encoded(await this.content),
+      file: await base64({ bytes: await this.content }),
     }
     return answer(api.POST('/v1/imports/read', { body, signal }))
   }

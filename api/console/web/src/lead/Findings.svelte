@@ -15,7 +15,7 @@
   {@const form = forms[found.report_id]}
   <div class="finding">
     <strong>
-      {titled ? t('finding.title') + colon() : ''}{found.number}{found.number_to ? `–${found.number_to}` : ''}
+      {titled ? t('lead.title.document') + colon() : ''}{found.number}{found.number_to ? `–${found.number_to}` : ''}
       {#if found.specimen}({t('card.specimen')}){/if}
     </strong>
     {#if !readEnding(form?.record)}<p>{advice(found.notice)}</p>{/if}

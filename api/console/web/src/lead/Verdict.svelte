@@ -126,7 +126,7 @@
           aria-keyshortcuts="Alt+{verdicts.indexOf(v) + 1}" onclick={() => choose(v)}>
           <Icon of={icons[v]} />
           <span>
-            {v !== 'possible' ? nameVerdict(v, onDocument) : t('verdict.pass')}
+            {v !== 'possible' ? nameVerdict(v, onDocument) : t('nav.second')}
             <kbd aria-hidden="true">Alt+{verdicts.indexOf(v) + 1}</kbd>
           </span>
         </button>

@@ -24,9 +24,14 @@ export function playOutcome(outcome: Outcome) {
   if (!wantsSound()) return
   audio ??= new AudioContext()
   void audio.resume()
+  playNotes(audio, tunes[outcome], beat)
+}
+
+/** Plays notes of some frequencies, one every so many seconds. */
+export function playNotes(audio: AudioContext, frequencies: readonly number[], beat: number) {
   const volume = new GainNode(audio, { gain: 0.2 })
   volume.connect(audio.destination)
-  for (const [i, frequency] of tunes[outcome].entries()) {
+  for (const [i, frequency] of frequencies.entries()) {
     const note = new OscillatorNode(audio, { frequency })
     note.connect(volume)
     note.start(audio.currentTime + i * beat)

@@ -2,21 +2,12 @@
 <script lang="ts">
   import { FilePen, ListChecks, SpellCheck, TriangleAlert, UserRound } from 'lucide'
   import { onDestroy, untrack } from 'svelte'
-  import { session } from '../account/session.svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import { country, wordBirths } from '../lib/words.svelte'
-  import { listCategories } from '../office/choices'
+  import {
+    ActionMenu, answer, api, country, DataTable, day, Head, Icon, Input, listCategories, Reading, type Schemas, session, t, to, wordBirths,
+  } from '../office/kit'
   import { isOwn } from '../office/owner'
-  import Input from '../office/parts/Input.svelte'
-  import { Reading } from '../office/read.svelte'
-  import DataTable from '../office/table/DataTable.svelte'
   import { pageSize, type Query } from '../office/table/place.svelte'
-  import { day, t } from '../office/words'
   import Status from '../person/Status.svelte'
-  import { to } from '../shell/route.svelte'
-  import ActionMenu from '../ui/ActionMenu.svelte'
-  import Head from '../ui/Head.svelte'
-  import Icon from '../ui/Icon.svelte'
   import { awaitsActivation, conditions, missesNewPassport } from './alerts/counts'
   import Export from './export/Export.svelte'
   import { listSelected, loadPersons, type Person, place, readFilters } from './list'
@@ -69,9 +60,9 @@
   const columns = $derived([
     { head: t('entries.person'), sort: 'name' },
     { head: t('entries.case'), sort: 'case_reference' },
-    { head: t('entry.status') },
+    { head: t('column.status') },
     { head: t('entries.review'), sort: 'review_by' },
-    { head: t('entries.end'), sort: 'expires_at' },
+    { head: t('column.expires_at'), sort: 'expires_at' },
     { head: t('alerts.column') },
   ])
   const menu = $derived(([
@@ -85,6 +76,9 @@
   const nameSelectable = (person: Person): string | undefined => (person.warrants.some(isKept) ? namePerson(person) : undefined)
   const nameOwner = ({ origin }: Entry) =>
     origin && cluster.value && !isOwn(origin, cluster.value) && `${country(origin.country)}, ${origin.authority}`
+  const listRemarks = (e: Entry): string => [
+    e.indistinct && e.alerts === 'always' && t('alerts.anyway'), e.displaced && t('alerts.displaced'), e.relies_on_word && t('alerts.word'),
+  ].filter(Boolean).join(' ')
   /** Keeps, of the selected persons, the warrants that the reader can change. */
   const narrowSelection = () => (place.selected = place.selected.map((one) => ({ ...one, warrants: one.warrants.filter(isKept) })))
 </script>
@@ -101,7 +95,7 @@
   <td class="short" class:warn={isDue}>{#if isDue}<Icon /> {/if}{day(e[field])}</td>
 {/snippet}
 
-<Head title={t('entries.title')}>
+<Head title={t('nav.entries')}>
   <a class="button quiet" href={to('entries', 'state')}>
     {#if noticeCount}<Icon of={TriangleAlert} />{t('entries.notices', { n: noticeCount })}{:else}{t('entries.state')}{/if}
   </a>
@@ -114,7 +108,7 @@
     <button type="button" aria-expanded={isExporting} onclick={() => (isExporting = !isExporting)}>{t('export.open')}</button>
   {/if}
   {#if mayWrite || (session.may('provisional.write') && !session.me?.stamp.connected)}
-    <a class="button main" href={to('entries', 'new')}>{t('entries.new')}</a>
+    <a class="button main" href={to('entries', 'new')}>{t('edit.new')}</a>
   {/if}
   <ActionMenu items={menu} label={t('person.acts')} />
 </Head>
@@ -122,15 +116,15 @@
   {@const filters = place.selected.length ? { entries: listSelected().filter(isKept).map(({ id }) => id) } : readFilters()}
   <Export {filters} close={() => (isExporting = false)} done={() => cluster.look()} />
 {/if}
-<DataTable {place} {columns} {load} label={t('entries.title')} searchLabel={t('entries.words')} none={t('entries.none')}
+<DataTable {place} {columns} {load} label={t('nav.entries')} searchLabel={t('entries.words')} none={t('entries.none')}
   usualSort={place.words ? '' : '-updated_at'} nameSelectable={mayWrite ? nameSelectable : undefined}>
   {#snippet filters()}
     {#if place.typed.trim()}
       <Input label={t('reason')} at="/reason" bind:value={place.filters.reason} maxlength={500} title={t('reason.hint')} />
     {/if}
-    <Input label={t('entry.status')} at="/status" bind:value={place.filters.status}
+    <Input label={t('column.status')} at="/status" bind:value={place.filters.status}
       options={[any, ...statuses.map((s) => [s, t(`status.${s}`)] as const)]} />
-    <Input label={t('entry.category')} at="/category" bind:value={place.filters.category} options={[any, ...listCategories()]} />
+    <Input label={t('column.category')} at="/category" bind:value={place.filters.category} options={[any, ...listCategories()]} />
     {#if origins.length > 1}
       <Input label={t('entries.origin')} at="/origin" bind:value={place.filters.origin}
         options={[any, ...origins.map((code) => [code, country(code)] as const)]} />
@@ -149,7 +143,6 @@
     {@const best = conditions.flatMap((when) => current.filter((e) => e.alerts === when && !awaitsActivation(e)))[0]}
     {@const photo = warrants.map((e) => thumbnails.urls[e.id]).find(Boolean)}
     {@const asked = [...new Set(current.flatMap((e) => [nameOwner(e), t(`action.${e.action}`)]))].filter(Boolean)}
-    {@const remarks = [best?.indistinct && best.alerts === 'always' && 'anyway', best?.displaced && 'displaced', best?.relies_on_word && 'word']}
     <th scope="row">
       <div class="person">
         {#if photo}<img class="thumbnail" src={photo} alt="" />{:else}<span class="thumbnail"><Icon of={UserRound} /></span>{/if}
@@ -169,8 +162,7 @@
     {@render deadline(current, 'expires_at')}
     <td>
       {#if best}
-        {@const note = remarks.flatMap((remark) => (remark ? t(`alerts.${remark as 'word'}`) : [])).join(' ')}
-        {@render lines(t(`alerts.${best.as_namesake ? 'namesake' : best.alerts!}`), note, missesNewPassport(best.alerts))}
+        {@render lines(t(`alerts.${best.as_namesake ? 'namesake' : best.alerts!}`), listRemarks(best), missesNewPassport(best.alerts))}
       {:else}{awaitsActivation(lead) ? t('alerts.inactive') : '–'}{/if}
     </td>
   {/snippet}

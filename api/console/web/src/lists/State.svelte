@@ -1,23 +1,14 @@
 <!-- What the list can catch, what its owner should complete, and who has exported it. -->
 <script lang="ts">
-  import { answer, api } from '../lib/api'
-  import { moment } from '../lib/words.svelte'
-  import Shown from '../office/parts/Shown.svelte'
-  import { Reading } from '../office/read.svelte'
-  import { t } from '../office/words'
-  import { to } from '../shell/route.svelte'
-  import Card from '../ui/Card.svelte'
-  import Head from '../ui/Head.svelte'
-  import Note from '../ui/Note.svelte'
+  import { answer, api, Card, Head, moment, Note, Shown, startReading, t, to } from '../office/kit'
   import Tallies from './alerts/Tallies.svelte'
   import ToComplete from './alerts/ToComplete.svelte'
   import Notices from './export/Notices.svelte'
 
-  const cluster = new Reading(() => answer(api.GET('/v1/cluster')))
-  void cluster.look()
+  const cluster = startReading(() => answer(api.GET('/v1/cluster')))
 </script>
 
-<Head title={t('entries.state')} back={[to('entries'), t('entries.title')]} />
+<Head title={t('entries.state')} back={[to('entries'), t('nav.entries')]} />
 <Shown of={cluster}>
   {#snippet children({ alerts: counts, exports })}
     <Card title={t('alerts.title')}>

@@ -1,7 +1,5 @@
-import { answer, api, type Schemas } from '../lib/api'
-import { groupRepeats, refuseFields } from '../office/faults'
+import { answer, api, groupRepeats, refuseFields, type Schemas, t } from '../office/kit'
 import { type Page, Place, type Query } from '../office/table/place.svelte'
-import { t } from '../office/words'
 import { horizonDays } from './review/horizon'
 
 type Filters = Pick<Schemas['EntrySearch'], 'status' | 'category' | 'review_within' | 'ending_within' | 'indistinct' | 'displaced'>

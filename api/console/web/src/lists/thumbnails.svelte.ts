@@ -1,5 +1,4 @@
-import { session } from '../account/session.svelte'
-import { answer, api, type Schemas } from '../lib/api'
+import { answer, api, type Schemas, session } from '../office/kit'
 
 /** The most entries that the node takes in one request. */
 const pageSize = 50

@@ -1,13 +1,6 @@
 <!-- The state of this node's backups, keys and retention. No request can change them, so administrators get the commands. -->
 <script lang="ts">
-  import { session } from '../account/session.svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import { advice, age, moment } from '../lib/words.svelte'
-  import Shown from '../office/parts/Shown.svelte'
-  import { Reading } from '../office/read.svelte'
-  import { t } from '../office/words'
-  import Card from '../ui/Card.svelte'
-  import Note from '../ui/Note.svelte'
+  import { advice, age, answer, api, Card, moment, Note, Reading, type Schemas, session, Shown, t } from '../office/kit'
   import Command from './Command.svelte'
   import Facts from './Facts.svelte'
   import { maxBackupAge } from './limits'

@@ -1,15 +1,7 @@
 <!-- The country's machines, or one edge post. The tasks after a theft or a restore stand first. -->
 <script lang="ts">
-  import { session } from '../account/session.svelte'
-  import { answer, api, type Schemas } from '../lib/api'
   import { t as common } from '../lib/words.svelte'
-  import '../office/office.css'
-  import PageTabs from '../office/parts/PageTabs.svelte'
-  import Shown from '../office/parts/Shown.svelte'
-  import { Reading } from '../office/read.svelte'
-  import { t } from '../office/words'
-  import { begin, to } from '../shell/route.svelte'
-  import Head from '../ui/Head.svelte'
+  import { answer, api, begin, Head, PageTabs, Reading, type Schemas, session, Shown, t, to } from '../office/kit'
   import Backup from './Backup.svelte'
   import Faces from './Faces.svelte'
   import Home from './Home.svelte'
@@ -27,7 +19,7 @@
   const name = $derived(asked === 'post' ? postName : undefined)
   const troubled = $derived(cluster.value?.edge_posts?.troubled.length)
   const tabs: [string, string][] = $derived([
-    ['', t('cluster.title')], ['posts', join(t('posts.title'), troubled && t('posts.troubled', { n: troubled }))],
+    ['', t('audit.kind.cluster')], ['posts', join(t('posts.title'), troubled && t('posts.troubled', { n: troubled }))],
     ['backup', t('backup.title')], ['faces', t('faces.tab')],
   ])
   $effect(() => void (name && begin()))

@@ -1,7 +1,6 @@
 <!-- Something that only the machine itself can do, with the text to type there. -->
 <script lang="ts">
-  import { t } from '../office/words'
-  import Row from '../ui/Row.svelte'
+  import { Row, t } from '../office/kit'
 
   let { of, text }: { of: 'key' | 'make' | 'verify' | 'restore' | 'rotate' | 'keep'; text: string } = $props()
   let isCopied = $state(false)

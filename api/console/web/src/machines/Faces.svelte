@@ -1,12 +1,6 @@
 <!-- Whether faces are searched, and the state of the stored photos. -->
 <script lang="ts">
-  import { session } from '../account/session.svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import { moment } from '../lib/words.svelte'
-  import { t } from '../office/words'
-  import Card from '../ui/Card.svelte'
-  import Note from '../ui/Note.svelte'
-  import Act from './Act.svelte'
+  import { Act, answer, api, Card, moment, Note, type Schemas, session, t } from '../office/kit'
   import { readAdministrators } from './administrators'
   import Check from './stored/Check.svelte'
   import Reencoding from './stored/Reencoding.svelte'

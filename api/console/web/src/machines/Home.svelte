@@ -1,8 +1,5 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { t } from '../office/words'
-  import Card from '../ui/Card.svelte'
-  import Note from '../ui/Note.svelte'
+  import { Card, Note, type Schemas, t } from '../office/kit'
 
   // What an edge post has of its home, and so what it can do alone.
   let { home }: { home: Schemas['Home'] } = $props()

@@ -1,11 +1,7 @@
 <!-- Invites a new edge post, or a new machine for one, after saying what that loses. -->
 <script lang="ts">
-  import { answer, api, type Schemas } from '../lib/api'
-  import { moment } from '../lib/words.svelte'
+  import { Act, answer, api, Input, moment, type Schemas, t } from '../office/kit'
   import { once } from '../office/once.svelte'
-  import Input from '../office/parts/Input.svelte'
-  import { t } from '../office/words'
-  import Act from './Act.svelte'
 
   let { post, changed }: { post?: Schemas['EdgePost']; changed: () => unknown } = $props()
   let name = $state('')
@@ -35,7 +31,7 @@
     <p>{t('successor.stolen')}</p>
   {:else}
     <Input label={t('post.name')} at="/name" bind:value={name} maxlength={64} spellcheck="false" hint={t('post.name.hint')} />
-    <Input label={t('fleet.phone')} at="/phone" bind:value={phone} maxlength={64} inputmode="tel" />
+    <Input label={t('object.phone')} at="/phone" bind:value={phone} maxlength={64} inputmode="tel" />
   {/if}
   <Input label={t('country.addresses')} at="/addresses" rows={2} bind:value={typed} hint={t('successor.addresses')} />
 </Act>

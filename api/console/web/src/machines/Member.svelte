@@ -1,13 +1,7 @@
 <!-- The row of one node, and what can be done with it. -->
 <script lang="ts">
   import { Crown, ShieldAlert, Trash2, Vote } from 'lucide'
-  import { session } from '../account/session.svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import { age, colon } from '../lib/words.svelte'
-  import { t } from '../office/words'
-  import ActionMenu from '../ui/ActionMenu.svelte'
-  import Row from '../ui/Row.svelte'
-  import Act from './Act.svelte'
+  import { Act, ActionMenu, age, answer, api, colon, Row, type Schemas, session, t } from '../office/kit'
   import { maxListAge } from './limits'
   import { join } from './state'
   import Stolen from './Stolen.svelte'

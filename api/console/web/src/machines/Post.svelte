@@ -1,17 +1,7 @@
 <!-- One edge post: whether it is in step, its accounts, and the rare acts. Machines that it has replaced keep its name. -->
 <script lang="ts">
   import { RadioTower } from 'lucide'
-  import { session } from '../account/session.svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import { lang, moment } from '../lib/words.svelte'
-  import Input from '../office/parts/Input.svelte'
-  import PageTabs from '../office/parts/PageTabs.svelte'
-  import { number, t } from '../office/words'
-  import Card from '../ui/Card.svelte'
-  import Empty from '../ui/Empty.svelte'
-  import Note from '../ui/Note.svelte'
-  import Stat from '../ui/Stat.svelte'
-  import Act from './Act.svelte'
+  import { Act, answer, api, Card, Empty, Input, lang, moment, Note, number, PageTabs, type Schemas, session, Stat, t } from '../office/kit'
   import Facts from './Facts.svelte'
   import Invite from './Invite.svelte'
   import PostAccounts from './PostAccounts.svelte'
@@ -21,7 +11,7 @@
 
   let { machines, tab = '', changed }: { machines: Schemas['EdgePost'][]; tab?: string; changed: () => Promise<void> } = $props()
   const post = $derived(machines.find(({ state }) => state !== 'removed') ?? machines[0])
-  const tabs: [string, string][] = $derived([['', t('page.state')], ['accounts', t('post.accounts')], ['acts', t('page.acts')]])
+  const tabs: [string, string][] = $derived([['', t('page.state')], ['accounts', t('accounts.title')], ['acts', t('page.acts')]])
   const describeAge = (at?: string) => (at ? shortenAge(session.now - Date.parse(at)) : '–')
   let phone = $state('')
 </script>
@@ -47,7 +37,7 @@
         </Card>
       {:else}
         <div class="stats">
-          <Stat label={t('entry.status')} {figure} {tone} />
+          <Stat label={t('column.status')} {figure} {tone} />
           <Stat label={t('fleet.contact')} figure={describeAge(askedAt)} note={askedAt && moment(askedAt)} />
           <Stat label={t('node.age')} figure={describeAge(post.list_current_at)} />
           <Stat label={t('fleet.deciders')} figure={String(post.deciders ?? '–')} href={toPost(name, 'accounts')} />
@@ -73,12 +63,12 @@
               {#if post.state !== 'removed'}
                 <Act label={t('fleet.phone.change')} go={t('edit.save')} prepare={() => (phone = post.phone ?? '')} done={changed}
                   send={({ signal }) => answer(api.PATCH('/v1/edge-posts/{post}', { params, body: { phone: phone.trim() }, signal }))}>
-                  <Input label={t('fleet.phone')} at="/phone" bind:value={phone} maxlength={64} inputmode="tel" />
+                  <Input label={t('object.phone')} at="/phone" bind:value={phone} maxlength={64} inputmode="tel" />
                 </Act>
               {/if}
             {/snippet}
             <Facts of={[
-              [t('fleet.phone'), post.phone ?? t('tocall.no_phone')],
+              [t('object.phone'), post.phone ?? t('tocall.no_phone')],
               [t('cluster.version'), report?.release ?? t('fleet.unreported')],
               [t('fleet.free'), report && (report.disk_free_percent / 100).toLocaleString(lang(), { style: 'percent' })],
               [t('fleet.offset'), report && `${report.clock_ahead_s > 0 ? '+' : ''}${report.clock_ahead_s}\u00a0s`],

@@ -1,12 +1,5 @@
 <script lang="ts">
-  import { session } from '../account/session.svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import { word } from '../lib/words.svelte'
-  import Fault from '../office/parts/Fault.svelte'
-  import Table from '../office/parts/Table.svelte'
-  import { Sending } from '../office/send.svelte'
-  import { t } from '../office/words'
-  import Card from '../ui/Card.svelte'
+  import { answer, api, Card, Fault, type Schemas, Sending, session, t, Table, word } from '../office/kit'
 
   // An edge post's accounts, and what its home allows them. Its staff are changed on the page of accounts.
   let { post, changed }: { post: Schemas['EdgePost']; changed: () => Promise<void> } = $props()
@@ -37,7 +30,7 @@
   </label>
 {/snippet}
 
-<Card title={t('post.accounts')}>
+<Card title={t('accounts.title')}>
   <Table label={t('edge.account')} {heads} rows={accounts} key={(account) => account.id} none={t('edge.accounts.none')}>
     {#snippet row(account)}
       {@const notes = [

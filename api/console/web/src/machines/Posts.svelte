@@ -1,16 +1,8 @@
 <!-- The edge posts, those in trouble first, or the one that has the name. -->
 <script lang="ts">
   import { RadioTower } from 'lucide'
-  import { answer, api } from '../lib/api'
-  import { moment } from '../lib/words.svelte'
+  import { answer, api, Card, Empty, moment, Reading, Row, Secret, Shown, t } from '../office/kit'
   import { once } from '../office/once.svelte'
-  import Secret from '../office/parts/Secret.svelte'
-  import Shown from '../office/parts/Shown.svelte'
-  import { Reading } from '../office/read.svelte'
-  import { t } from '../office/words'
-  import Card from '../ui/Card.svelte'
-  import Empty from '../ui/Empty.svelte'
-  import Row from '../ui/Row.svelte'
   import Invite from './Invite.svelte'
   import Post from './Post.svelte'
   import { describeContact, judgePost, toPost } from './posts'

@@ -1,13 +1,6 @@
 <!-- What a role that does not manage the posts is told of them, or of the one that has the name. -->
 <script lang="ts">
-  import { onMount } from 'svelte'
-  import { session } from '../account/session.svelte'
-  import { answer, api } from '../lib/api'
-  import Shown from '../office/parts/Shown.svelte'
-  import { Reading } from '../office/read.svelte'
-  import { t } from '../office/words'
-  import Card from '../ui/Card.svelte'
-  import Row from '../ui/Row.svelte'
+  import { answer, api, Card, Row, session, Shown, startReading, t } from '../office/kit'
   import { describeContact, toPost } from './posts'
   import { join } from './state'
 
@@ -23,11 +16,10 @@
     const behind = (await answer(api.GET('/v1/posts-to-call'))).items.filter((post) => !post.partner)
     return behind.map((post) => ({ ...post, at: post.asked_at, problem: post.lacks ? 'lacks_withdrawal' : 'silent' }))
   }
-  const posts = new Reading(async () => (await readPosts()).sort((a, b) => Number(!a.problem) - Number(!b.problem)))
-  onMount(() => posts.look())
+  const posts = startReading(async () => (await readPosts()).sort((a, b) => Number(!a.problem) - Number(!b.problem)))
 </script>
 
-<Card title={t(name ? 'entry.status' : 'posts.slow')}>
+<Card title={t(name ? 'column.status' : 'posts.slow')}>
   <p>{t('posts.restricted')}</p>
   <Shown of={posts}>
     {#snippet children(all)}

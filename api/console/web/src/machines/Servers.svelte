@@ -1,14 +1,8 @@
 <!-- The nodes of the centre, and what the one that answers holds. -->
 <script lang="ts">
-  import { session } from '../account/session.svelte'
-  import type { Schemas } from '../lib/api'
   import { advice, age, colon, country, moment, t as common } from '../lib/words.svelte'
   import Notices from '../lists/export/Notices.svelte'
-  import { number, size, t } from '../office/words'
-  import { to } from '../shell/route.svelte'
-  import Card from '../ui/Card.svelte'
-  import Note from '../ui/Note.svelte'
-  import Row from '../ui/Row.svelte'
+  import { Card, Note, number, Row, type Schemas, session, size, t, to } from '../office/kit'
   import Facts from './Facts.svelte'
   import Home from './Home.svelte'
   import Member from './Member.svelte'
@@ -28,7 +22,7 @@
 {#if status.home}<Home home={status.home} />{/if}
 <div class="beside-main">
   <div>
-    <Card title={t('cluster.title')}>
+    <Card title={t('audit.kind.cluster')}>
       {#snippet aside()}{#if mayManage}<Token />{/if}{/snippet}
       {#if quorum && !status.home}
         {@const { answering, needed, voters } = quorum}
@@ -48,7 +42,7 @@
   <div>
     <Card title={t('cluster.here', { name: status.node.name })}>
       <Facts of={[
-        [t('cluster.list'), t('cluster.entries', { n: status.stamp.entries })],
+        [t('cluster.list'), t('audit.entries', { n: status.stamp.entries })],
         [t('cluster.templates'), number(status.gallery.templates + (status.second_encoder?.gallery.templates ?? 0))],
         [t('cluster.disk'), disk && t('cluster.free', { free: size(disk.free_bytes), all: size(disk.size_bytes) })],
         [t('cluster.text'), t(`text.${status.text.state}`)],
@@ -66,7 +60,7 @@
             {@const signed = verified_at && t('partner.signed', { at: moment(verified_at) })}
             <Row title={join(country(origin), trouble)} tone={trouble ? 'warn' : 'good'}
               href={mayManage && !status.home ? to('partners', origin) : undefined}
-              note={join(t('cluster.entries', { n: entries }), t('node.age') + colon() + age(age_ms), signed)} />
+              note={join(t('audit.entries', { n: entries }), t('node.age') + colon() + age(age_ms), signed)} />
           {/each}
         </ul>
       </Card>

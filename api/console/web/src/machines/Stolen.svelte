@@ -1,9 +1,6 @@
 <!-- Reports a node or an edge post as stolen, or adds the time to an earlier report. -->
 <script lang="ts">
-  import { answer, api } from '../lib/api'
-  import Input from '../office/parts/Input.svelte'
-  import { t } from '../office/words'
-  import Act from './Act.svelte'
+  import { Act, answer, api, Input, t } from '../office/kit'
 
   /** machine is what the node knows it by: a post's name, a node's id, or the incident of an earlier report. */
   type Props = { name: string; machine: string; kind: 'node' | 'post' | 'since'; changed: () => unknown; close?: () => void }

@@ -1,12 +1,6 @@
 <!-- What people must still do after a theft, a restore, a snapshot or a recovery. With a name, only what concerns that post. -->
 <script lang="ts">
-  import { session } from '../account/session.svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import { t } from '../office/words'
-  import { to } from '../shell/route.svelte'
-  import Card from '../ui/Card.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import Act from './Act.svelte'
+  import { Act, answer, api, Card, Icon, type Schemas, session, t, to } from '../office/kit'
   import { translate } from './problems'
   import Stolen from './Stolen.svelte'
 

@@ -1,19 +1,14 @@
 <!-- Gives the command with which a new node joins. -->
 <script lang="ts">
-  import { answer, api, type Schemas } from '../lib/api'
-  import { moment } from '../lib/words.svelte'
+  import { Act, answer, api, Input, moment, type Schemas, Secret, t } from '../office/kit'
   import { once } from '../office/once.svelte'
-  import Input from '../office/parts/Input.svelte'
-  import Secret from '../office/parts/Secret.svelte'
-  import { t } from '../office/words'
-  import Act from './Act.svelte'
 
   const body = $state({ role: 'nonvoter' as Schemas['NodeRole'], ttl_seconds: 3600 })
 </script>
 
 <Act label={t('node.add')} go={t('node.add.go')} {body} send={({ signal }) => answer(api.POST('/v1/cluster/tokens', { body, signal }))}
   done={(token: Schemas['Token']) => (once.token = token)}>
-  <Input label={t('node.role')} at="/role" bind:value={body.role} options={[['nonvoter', t('node.nonvoter')], ['voter', t('node.voter')]]}
+  <Input label={t('role')} at="/role" bind:value={body.role} options={[['nonvoter', t('node.nonvoter')], ['voter', t('node.voter')]]}
     hint={t('node.add.hint')} />
 </Act>
 {#if once.token}

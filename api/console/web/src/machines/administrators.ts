@@ -1,7 +1,4 @@
-import { session } from '../account/session.svelte'
-import { answer, api } from '../lib/api'
-import { knowPeople, who } from '../office/people.svelte'
-import { t } from '../office/words'
+import { answer, api, knowPeople, session, t, who } from '../office/kit'
 
 /** Finds the names of the accounts and API keys that have decided something. Other roles only learn that it was an administrator. */
 export async function readAdministrators(): Promise<(id?: string) => string> {

@@ -1,7 +1,4 @@
-import { session } from '../account/session.svelte'
-import type { Schemas } from '../lib/api'
-import { age } from '../lib/words.svelte'
-import { t } from '../office/words'
+import { age, type Schemas, session, t } from '../office/kit'
 import type { Tone } from '../ui/tone'
 
 export const toPost = (name: string, tab = '') => `#/nodes/post/${encodeURIComponent(name)}${tab && `/${tab}`}`

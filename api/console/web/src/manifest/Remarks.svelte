@@ -1,6 +1,5 @@
 <script lang="ts">
-  import { advice, word } from '../lib/words.svelte'
-  import Line from '../ui/Line.svelte'
+  import { advice, Line, word } from '../shell/kit'
   import type { Traveller } from './travellers'
 
   // What could not be read of a traveller, and what the node noticed about their document.

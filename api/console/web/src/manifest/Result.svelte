@@ -1,11 +1,6 @@
 <script lang="ts">
   import { ArrowRight, CircleQuestionMark, type IconNode, TriangleAlert } from 'lucide'
-  import { session } from '../account/session.svelte'
-  import type { Schemas } from '../lib/api'
-  import { advice, age, colon, country, moment, word } from '../lib/words.svelte'
-  import { begin } from '../shell/route.svelte'
-  import Banner from '../ui/Banner.svelte'
-  import Icon from '../ui/Icon.svelte'
+  import { advice, age, Banner, begin, colon, country, Icon, moment, type Schemas, session, word } from '../shell/kit'
   import type { Tone } from '../ui/tone'
   import Row from './Row.svelte'
   import { screening } from './screening.svelte'

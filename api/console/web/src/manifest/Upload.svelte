@@ -1,6 +1,5 @@
 <script lang="ts">
-  import Icon from '../ui/Icon.svelte'
-  import Problem from '../ui/Problem.svelte'
+  import { Icon, Problem } from '../shell/kit'
   import { screening, usualReason } from './screening.svelte'
   import { t } from './words'
 

@@ -1,7 +1,6 @@
-import { session } from '../account/session.svelte'
 import type { VerdictForm } from '../lead/verdict.svelte'
-import { Refused, type Schemas, Unreachable } from '../lib/api'
 import { leaveForms } from '../referral/referral'
+import { Refused, type Schemas, session, Unreachable } from '../shell/kit'
 import { encodeFile, streamParts } from './stream'
 import { createForms, type Traveller } from './travellers'
 import { t } from './words'

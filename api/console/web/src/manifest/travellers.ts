@@ -1,7 +1,6 @@
 import type { VerdictForm } from '../lead/verdict.svelte'
-import type { Schemas } from '../lib/api'
-import { date } from '../lib/words.svelte'
 import { createVerdicts } from '../referral/referral'
+import { date, type Schemas } from '../shell/kit'
 
 export type Traveller = Schemas['ManifestTraveller']
 

@@ -1,12 +1,7 @@
 <script lang="ts">
-  import { session } from '../account/session.svelte'
   import { traveller } from '../desk/traveller.svelte'
   import Warnings from '../lead/Warnings.svelte'
-  import type { Schemas } from '../lib/api'
-  import { advice, country, date } from '../lib/words.svelte'
-  import { to } from '../shell/route.svelte'
-  import Banner from '../ui/Banner.svelte'
-  import Tag from '../ui/Tag.svelte'
+  import { advice, Banner, country, date, type Schemas, session, Tag, to } from '../shell/kit'
   import { t } from './words'
 
   let { found }: { found: Schemas['ObjectFinding'] } = $props()

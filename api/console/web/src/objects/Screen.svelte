@@ -3,9 +3,7 @@
   import { usualReason } from '../desk/desk.svelte'
   import { traveller, usualPurpose } from '../desk/traveller.svelte'
   import Why from '../desk/Why.svelte'
-  import { answer, api, Refused, type Schemas } from '../lib/api'
-  import Banner from '../ui/Banner.svelte'
-  import Problem from '../ui/Problem.svelte'
+  import { answer, api, Banner, Problem, Refused, type Schemas } from '../shell/kit'
   import Finding from './Finding.svelte'
   import { t } from './words'
 

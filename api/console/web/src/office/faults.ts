@@ -1,6 +1,5 @@
 import { getContext, setContext } from 'svelte'
-import { Refused, type Schemas } from '../lib/api'
-import { advice, country, word } from '../lib/words.svelte'
+import { advice, country, Refused, type Schemas, word } from '../shell/kit'
 import { t } from './words'
 
 type Field = Schemas['FieldProblem']

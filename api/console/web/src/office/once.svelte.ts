@@ -1,5 +1,4 @@
-import { session } from '../account/session.svelte'
-import type { Schemas } from '../lib/api'
+import { type Schemas, session } from '../shell/kit'
 
 const nothing = () => ({
   token: null as Schemas['Token'] | null,

@@ -1,5 +1,4 @@
-import { session } from '../account/session.svelte'
-import type { Schemas } from '../lib/api'
+import { type Schemas, session } from '../shell/kit'
 import { isSameOffice } from './services'
 
 export const isSameOwner = (a: Schemas['Origin'] | undefined, b: Schemas['Origin']) =>

@@ -1,6 +1,5 @@
 import { untrack } from 'svelte'
-import { session } from '../account/session.svelte'
-import { answer, api } from '../lib/api'
+import { answer, api, session } from '../shell/kit'
 
 let logins = $state.raw<Record<string, string>>({})
 let asked = false

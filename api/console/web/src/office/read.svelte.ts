@@ -1,5 +1,4 @@
-import { session } from '../account/session.svelte'
-import { Refused } from '../lib/api'
+import { Refused, session } from '../shell/kit'
 
 /** Something read from the node: as the leader knows it, or at a post that is cut off as the post does. */
 export class Reading<T> {
@@ -50,3 +49,10 @@ export class Reading<T> {
 
 /** Reports whether nobody sees the screen, so that it need not be kept up to date. */
 export const isOutOfSight = (): boolean => document.hidden || session.phase !== 'in'
+
+/** Returns a reading whose first answer is on its way. */
+export function startReading<T>(ask: (consistency: 'leader' | 'local') => Promise<T>): Reading<T> {
+  const reading = new Reading(ask)
+  void reading.look()
+  return reading
+}

@@ -1,5 +1,4 @@
-import { session } from '../account/session.svelte'
-import { Refused, Unreachable, withTimeout } from '../lib/api'
+import { Refused, session, Unreachable, withTimeout } from '../shell/kit'
 
 const patience = 90_000
 const pause = 1_000

@@ -1,6 +1,5 @@
 import { SvelteMap } from 'svelte/reactivity'
-import { answer, api, type Schemas } from '../lib/api'
-import { country } from '../lib/words.svelte'
+import { answer, api, country, type Schemas } from '../shell/kit'
 import { refuseFields } from './faults'
 import type { Sending } from './send.svelte'
 

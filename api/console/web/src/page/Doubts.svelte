@@ -1,7 +1,6 @@
 <script lang="ts">
   import { traveller } from '../desk/traveller.svelte'
-  import type { Schemas } from '../lib/api'
-  import Icon from '../ui/Icon.svelte'
+  import { Icon, type Schemas } from '../shell/kit'
   import { type DocumentReading, settleDoubt } from './read'
   import { t } from './words'
 

@@ -1,12 +1,8 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import { session } from '../account/session.svelte'
   import { desk } from '../desk/desk.svelte'
   import { traveller } from '../desk/traveller.svelte'
-  import { Refused, Unreachable } from '../lib/api'
-  import { advice } from '../lib/words.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import Problem from '../ui/Problem.svelte'
+  import { advice, Icon, Problem, Refused, session, Unreachable } from '../shell/kit'
   import Doubts from './Doubts.svelte'
   import './page.css'
   import PageCamera from './PageCamera.svelte'

@@ -1,11 +1,7 @@
 <!-- Adds a partner by its card, or replaces the card of one, and opens its page. -->
 <script lang="ts">
-  import { answer, api } from '../lib/api'
-  import Act from '../machines/Act.svelte'
+  import { Act, answer, api, Input, t, to } from '../office/kit'
   import { once } from '../office/once.svelte'
-  import Input from '../office/parts/Input.svelte'
-  import { t } from '../office/words'
-  import { to } from '../shell/route.svelte'
   import TermsFields from './decisions/TermsFields.svelte'
   import { findTerms, isRestricting } from './policy'
 

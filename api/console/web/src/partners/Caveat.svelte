@@ -1,8 +1,6 @@
 <!-- Changes what a caveat withholds from every partner, or adds one. -->
 <script lang="ts">
-  import Act from '../machines/Act.svelte'
-  import Input from '../office/parts/Input.svelte'
-  import { t } from '../office/words'
+  import { Act, Input, t } from '../office/kit'
   import Checks from './Checks.svelte'
   import { changePolicy, groups, nameGroup, type Policy } from './policy'
 

@@ -1,18 +1,9 @@
 <!-- What partners know this country by, and the acts that put in force what its offline keys have signed. -->
 <script lang="ts">
-  import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import Act from '../machines/Act.svelte'
-  import Input from '../office/parts/Input.svelte'
-  import Shown from '../office/parts/Shown.svelte'
-  import { Reading } from '../office/read.svelte'
-  import { day, t } from '../office/words'
-  import Card from '../ui/Card.svelte'
-  import Note from '../ui/Note.svelte'
+  import { Act, answer, api, Card, day, Input, Note, type Schemas, Shown, startReading, t } from '../office/kit'
 
   let { changed }: { changed: () => unknown } = $props()
-  const country = new Reading((consistency) => answer(api.GET('/v1/country', { params: { query: { consistency } } })))
-  onMount(() => country.look())
+  const country = startReading((consistency) => answer(api.GET('/v1/country', { params: { query: { consistency } } })))
   const done = () => country.look().then(changed)
   const fillForm = (was?: Schemas['CountryStatus']) =>
     ({ name: was?.name ?? '', addresses: was?.addresses?.join('\n') ?? '', keys: was?.country_keys?.join('\n') ?? '', isLost: false })

@@ -1,16 +1,7 @@
 <!-- Lists that travel as files, where there is no link between two countries. -->
 <script lang="ts">
-  import { answer, api, type Schemas } from '../lib/api'
-  import { country } from '../lib/words.svelte'
-  import Act from '../machines/Act.svelte'
-  import { encoded } from '../office/bytes'
-  import Ask from '../office/parts/Ask.svelte'
-  import Input from '../office/parts/Input.svelte'
-  import { Sending } from '../office/send.svelte'
-  import { number, t } from '../office/words'
-  import Card from '../ui/Card.svelte'
-  import Note from '../ui/Note.svelte'
-  import Row from '../ui/Row.svelte'
+  import { base64 } from '../camera/photo'
+  import { Act, answer, api, Ask, Card, country, Input, Note, number, Row, type Schemas, Sending, t } from '../office/kit'
   import { splitFile } from './container'
   import Export from './Export.svelte'
 
@@ -34,7 +25,7 @@
     let entries = 0
     for (const [i, piece] of pieces.entries()) {
       const got = await sending.run([path, i], async (_, signal) =>
-        answer(api.POST('/v1/partners/{country}/files', { params: { path }, body: { file: await encoded(piece) }, signal })))
+        answer(api.POST('/v1/partners/{country}/files', { params: { path }, body: { file: await base64({ bytes: piece }) }, signal })))
       if (!got) return false
       entries = got.entries
     }

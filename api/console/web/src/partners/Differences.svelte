@@ -1,10 +1,6 @@
 <!-- The persons on whom somebody may have decided otherwise than the restored centre has it, the most urgent first. -->
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { advice, moment } from '../lib/words.svelte'
-  import { t } from '../office/words'
-  import { to, toComparison } from '../shell/route.svelte'
-  import Tag from '../ui/Tag.svelte'
+  import { advice, moment, type Schemas, t, Tag, to, toComparison } from '../office/kit'
 
   let { persons = [], more = 0 }: { persons?: Schemas['DifferingPerson'][]; more?: number } = $props()
 

@@ -1,11 +1,7 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../lib/api'
-  import { Sending } from '../office/send.svelte'
-  import { t } from '../office/words'
+  import { answer, api, Note, Row, type Schemas, Sending, t } from '../office/kit'
   import { save } from '../oversight/log/save'
-  import Note from '../ui/Note.svelte'
   import Problem from '../ui/Problem.svelte'
-  import Row from '../ui/Row.svelte'
 
   // Downloads the courier's file for a partner, and says what it holds.
   let { country }: { country: string } = $props()

@@ -1,10 +1,6 @@
 <!-- Changes what a partner sees or, without one, what a service of this country sees of another's entries. -->
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { country } from '../lib/words.svelte'
-  import Act from '../machines/Act.svelte'
-  import Input from '../office/parts/Input.svelte'
-  import { t } from '../office/words'
+  import { Act, country, Input, type Schemas, t } from '../office/kit'
   import Checks from './Checks.svelte'
   import { changePolicy, type Group, groups, nameCategory, nameGroup, type Policy, type Rule } from './policy'
 

@@ -1,24 +1,16 @@
 <!-- One row for each partner, and for each country that was one or that the policy names. -->
 <script lang="ts">
   import { Globe } from 'lucide'
-  import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../lib/api'
   import { age, colon, country, t as common } from '../lib/words.svelte'
   import Displaced from '../lists/alerts/Displaced.svelte'
   import { join } from '../machines/state'
-  import { Reading } from '../office/read.svelte'
-  import { t } from '../office/words'
-  import { to } from '../shell/route.svelte'
-  import Card from '../ui/Card.svelte'
-  import Empty from '../ui/Empty.svelte'
-  import Row from '../ui/Row.svelte'
+  import { answer, api, Card, Empty, Row, type Schemas, startReading, t, to } from '../office/kit'
   import Decisions from './decisions/Decisions.svelte'
   import { judgePartner, listTrouble } from './exchange'
   import { findTerms, type Policy } from './policy'
 
   let { page, policy }: { page: Schemas['PartnerPage']; policy: Policy } = $props()
-  const cluster = new Reading(() => answer(api.GET('/v1/cluster')))
-  onMount(() => cluster.look())
+  const cluster = startReading(() => answer(api.GET('/v1/cluster')))
   const named = $derived(new Set([...(page.former ?? []), ...[...policy.grants, ...(policy.terms ?? [])].map((one) => one.partner)]))
 
   function describeFlow({ sending, receiving }: Schemas['Partner']): string {

@@ -1,16 +1,9 @@
 <!-- One partner: whether we are in step, its files, and the rare acts. A country that is none keeps its rules for a new pairing. -->
 <script lang="ts">
-  import { answer, api, type Schemas } from '../lib/api'
-  import { country, moment } from '../lib/words.svelte'
-  import Act from '../machines/Act.svelte'
   import Facts from '../machines/Facts.svelte'
   import { shortenAge } from '../machines/posts'
-  import PageTabs from '../office/parts/PageTabs.svelte'
-  import { number, t } from '../office/words'
+  import { Act, answer, api, Card, country, moment, Note, number, PageTabs, type Schemas, Stat, t } from '../office/kit'
   import { kindsVersion } from '../person/stops'
-  import Card from '../ui/Card.svelte'
-  import Note from '../ui/Note.svelte'
-  import Stat from '../ui/Stat.svelte'
   import Courier from './Courier.svelte'
   import Decisions from './decisions/Decisions.svelte'
   import TermsCard from './decisions/TermsCard.svelte'
@@ -75,7 +68,7 @@
         {@const { tone, state: figure } = judgePartner(partner, findTerms(code, policy).paused)}
         {@const unconfirmed = countUnconfirmed(partner)}
         <div class="stats">
-          <Stat label={t('entry.status')} {figure} {tone} note={askedAt && t('partner.asked', { at: moment(askedAt) })} />
+          <Stat label={t('column.status')} {figure} {tone} note={askedAt && t('partner.asked', { at: moment(askedAt) })} />
           <Stat label={t('partner.sees')} figure={number(sending?.records ?? 0)}
             note={unconfirmed === undefined ? undefined : t('partner.unconfirmed', { n: unconfirmed })} />
           <Stat label={t('partner.gives')} figure={receiving ? number(receiving.entries) : '–'}

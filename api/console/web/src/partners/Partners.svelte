@@ -1,17 +1,10 @@
 <!-- The list of partners with what concerns the whole country, or one partner. -->
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api } from '../lib/api'
   import { country, t as common } from '../lib/words.svelte'
   import { join, keepFresh } from '../machines/state'
-  import '../office/office.css'
-  import PageTabs from '../office/parts/PageTabs.svelte'
-  import Shown from '../office/parts/Shown.svelte'
-  import { Reading } from '../office/read.svelte'
-  import { t } from '../office/words'
+  import { answer, api, begin, Head, PageTabs, Reading, Shown, t, to } from '../office/kit'
   import PostsToCall from '../person/ending/PostsToCall.svelte'
-  import { begin, to } from '../shell/route.svelte'
-  import Head from '../ui/Head.svelte'
   import Add from './Add.svelte'
   import Country from './Country.svelte'
   import Limits from './decisions/Limits.svelte'

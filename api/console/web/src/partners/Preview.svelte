@@ -1,18 +1,9 @@
 <!-- What a partner, or another service of this country, would see of an entry, and why not the rest. -->
 <script lang="ts">
   import { Check, X } from 'lucide'
-  import { session } from '../account/session.svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import { country, word } from '../lib/words.svelte'
-  import Act from '../machines/Act.svelte'
-  import Fault from '../office/parts/Fault.svelte'
-  import Lines from '../office/parts/Lines.svelte'
-  import { Sending } from '../office/send.svelte'
+  import { Act, answer, api, Card, country, Fault, Lines, Row, type Schemas, Sending, session, t, word } from '../office/kit'
   import { isSameOffice, services } from '../office/services'
-  import { t } from '../office/words'
   import { told } from '../person/told'
-  import Card from '../ui/Card.svelte'
-  import Row from '../ui/Row.svelte'
   import Checks from './Checks.svelte'
   import Disclosed from './Disclosed.svelte'
   import { type Group, nameGroup } from './policy'
@@ -51,7 +42,7 @@
 {#if partners.length || others.length}
   <Card title={t('preview.title')}>
     <div class="field">
-      <label for="preview-viewer">{t('preview.who')}</label>
+      <label for="preview-viewer">{t('audit.who')}</label>
       <select id="preview-viewer" bind:value={viewer} onchange={look}>
         <option value="">{t('choose')}</option>
         {#each partners as code (code)}<option value={code}>{country(code)}</option>{/each}

@@ -1,17 +1,8 @@
 <!-- What differs after a restore or a recovery, what partners and posts gave back, and who has not answered yet. -->
 <script lang="ts">
-  import { answer, api, type Schemas } from '../lib/api'
-  import { country, word } from '../lib/words.svelte'
-  import Act from '../machines/Act.svelte'
-  import Fault from '../office/parts/Fault.svelte'
-  import Shown from '../office/parts/Shown.svelte'
-  import Table from '../office/parts/Table.svelte'
-  import type { Reading } from '../office/read.svelte'
-  import { Sending } from '../office/send.svelte'
-  import { t } from '../office/words'
-  import { to } from '../shell/route.svelte'
-  import Card from '../ui/Card.svelte'
-  import Note from '../ui/Note.svelte'
+  import {
+    Act, answer, api, Card, country, Fault, Note, type Reading, type Schemas, Sending, Shown, t, Table, to, word,
+  } from '../office/kit'
   import Differences from './Differences.svelte'
 
   let { returned, done }: { returned: Reading<Schemas['ReturnedList']>; done: () => unknown } = $props()
@@ -60,7 +51,7 @@
         {#snippet row(r)}
           {@const address = to(r.kind === 'entry' ? 'entries' : 'documents', r.record)}
           {@const known = list.differences?.find((person) => person.differences.some((one) => one.entry_id === r.record))}
-          <th scope="row"><a href={address}><bdi>{known?.name ?? t('returned.open')}</bdi></a><span class="note">{r.record}</span></th>
+          <th scope="row"><a href={address}><bdi>{known?.name ?? t('entry.open')}</bdi></a><span class="note">{r.record}</span></th>
           <td>{joinNames(r.from) || '–'}</td>
           <td>{listTasks(r)}</td>
         {/snippet}

@@ -1,14 +1,10 @@
 <!-- The sharing rules that hold for all partners, and those between this country's services. -->
 <script lang="ts">
-  import { colon, moment } from '../lib/words.svelte'
   import { readAdministrators } from '../machines/administrators'
   import { join } from '../machines/state'
-  import { Reading } from '../office/read.svelte'
+  import { Card, colon, moment, Reading, Row, t } from '../office/kit'
   import { readOffices } from '../office/services'
-  import { t } from '../office/words'
   import OfficeWarnings from '../settings/accounts/OfficeWarnings.svelte'
-  import Card from '../ui/Card.svelte'
-  import Row from '../ui/Row.svelte'
   import Caveat from './Caveat.svelte'
   import Grant from './Grant.svelte'
   import { describeRule, nameGroups, type Policy } from './policy'

@@ -1,7 +1,6 @@
 // Tells how the exchange with a partner stands.
-import type { Schemas } from '../lib/api'
 import { t as common, word } from '../lib/words.svelte'
-import { t } from '../office/words'
+import { type Schemas, t } from '../office/kit'
 import type { Tone } from '../ui/tone'
 
 type Partner = Schemas['Partner']

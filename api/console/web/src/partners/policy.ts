@@ -1,7 +1,6 @@
-import { answer, api, type Schemas } from '../lib/api'
 import { listed, t as common } from '../lib/words.svelte'
 import { confirmCost } from '../office/cost'
-import { t } from '../office/words'
+import { answer, api, type Schemas, t } from '../office/kit'
 
 export type Policy = Schemas['SharingPolicy']
 export type Group = Schemas['FieldGroup']

@@ -8,5 +8,5 @@
   <h1>{t('passkey.due')}</h1>
   <p>{t('passkey.due.why')}</p>
   <Add done={() => session.again()} />
-  <p class="row"><button type="button" class="quiet" onclick={() => session.leave()}>{t('passkey.leave')}</button></p>
+  <p class="row"><button type="button" class="quiet" onclick={() => session.leave()}>{t('menu.leave')}</button></p>
 </main>

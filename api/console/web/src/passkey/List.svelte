@@ -1,6 +1,5 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { moment } from '../lib/words.svelte'
+  import { moment, type Schemas } from '../shell/kit'
   import { t } from './words'
 
   let { items, remove }: { items: Schemas['Passkey'][]; remove: (key: Schemas['Passkey']) => void } = $props()
@@ -14,7 +13,8 @@
           <strong>{k.name}</strong>
           <p class="hint">{t('passkey.added', { day: moment(k.created_at) })}{#if k.used_at}. {t('passkey.used', { day: moment(k.used_at) })}{/if}{#if k.synced}; {t('passkey.synced')}{/if}</p>
         </div>
-        <button type="button" class="quiet" aria-label={t('passkey.remove.of', { name: k.name })} onclick={() => remove(k)}>{t('passkey.remove')}</button>
+        <button type="button" class="quiet" aria-label={t('passkey.remove.of', { name: k.name })}
+          onclick={() => remove(k)}>{t('photo.remove')}</button>
       </li>
     {/each}
   </ul>

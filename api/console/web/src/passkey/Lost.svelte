@@ -1,7 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import Problem from '../ui/Problem.svelte'
+  import { answer, api, Problem, type Schemas } from '../shell/kit'
   import List from './List.svelte'
   import './passkey.css'
   import { t } from './words'

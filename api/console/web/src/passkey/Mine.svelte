@@ -1,7 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import Problem from '../ui/Problem.svelte'
+  import { answer, api, Problem, type Schemas } from '../shell/kit'
   import Add from './Add.svelte'
   import List from './List.svelte'
   import './passkey.css'
@@ -44,5 +43,5 @@
   <p class="fine" role="status">{told}</p>
   <Problem of={failure} />
   <Add done={() => look(t('passkey.done'))} />
-  <p class="row"><button type="button" onclick={() => dialog.close()}>{t('passkey.close')}</button></p>
+  <p class="row"><button type="button" onclick={() => dialog.close()}>{t('photo.close')}</button></p>
 </dialog>

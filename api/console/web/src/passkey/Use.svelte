@@ -1,8 +1,6 @@
 <script lang="ts">
   import { traveller } from '../desk/traveller.svelte'
-  import type { Schemas } from '../lib/api'
-  import Icon from '../ui/Icon.svelte'
-  import Problem from '../ui/Problem.svelte'
+  import { Icon, Problem, type Schemas } from '../shell/kit'
   import { prove, ways } from './passkey'
   import { t } from './words'
 

@@ -1,15 +1,8 @@
 <!-- What can be done with the warrant that is open, and the questions that come before. -->
 <script lang="ts">
   import { CircleOff, Eraser, Link, Merge as MergeIcon, Pause, PenLine, RotateCcw, Unlink } from 'lucide'
-  import { session } from '../account/session.svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import Cost from '../office/Cost.svelte'
-  import Ask from '../office/parts/Ask.svelte'
-  import { Sending } from '../office/send.svelte'
-  import { t } from '../office/words'
+  import { ActionMenu, answer, api, Ask, Cost, type Schemas, Sending, session, t, to } from '../office/kit'
   import Decide from '../partners/decisions/Decide.svelte'
-  import { to } from '../shell/route.svelte'
-  import ActionMenu from '../ui/ActionMenu.svelte'
   import End from './ending/End.svelte'
   import Merge from './ending/Merge.svelte'
   import Relist from './ending/Relist.svelte'

@@ -1,13 +1,5 @@
 <script lang="ts">
-  import { session } from '../account/session.svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import { moment } from '../lib/words.svelte'
-  import Ask from '../office/parts/Ask.svelte'
-  import Form from '../office/parts/Form.svelte'
-  import Input from '../office/parts/Input.svelte'
-  import { knowPeople, who } from '../office/people.svelte'
-  import { Sending } from '../office/send.svelte'
-  import { t } from '../office/words'
+  import { answer, api, Ask, Form, Input, knowPeople, moment, type Schemas, Sending, session, t, who } from '../office/kit'
   import NameAlerts from './NameAlerts.svelte'
 
   /** Two administrators make an entry alert on its name; each sees the expected false alerts before deciding. */

@@ -1,15 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import { session } from '../account/session.svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import { advice, word } from '../lib/words.svelte'
-  import Ask from '../office/parts/Ask.svelte'
-  import Fault from '../office/parts/Fault.svelte'
-  import { Sending } from '../office/send.svelte'
-  import { day, t } from '../office/words'
-  import Card from '../ui/Card.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import Note from '../ui/Note.svelte'
+  import { Act, advice, answer, api, Card, day, Fault, Icon, Note, type Schemas, Sending, session, t, word } from '../office/kit'
   import type { Portrait } from './form/draft.svelte'
   import Portraits from './form/Portraits.svelte'
   import { canKeep, photoForm } from './form/portraits'
@@ -18,7 +9,6 @@
   const sending = new Sending()
   let chosen = $state.raw<Portrait[]>([])
   onDestroy(() => chosen.forEach((p) => URL.revokeObjectURL(p.photo.url)))
-  let removing = $state.raw<Schemas['Face'] | null>(null)
   let absent = $state<Record<string, boolean>>({})
   let warning = $state('')
   const poor = (f: Schemas['Face']) => f.quality.flags?.includes('low_quality_reference')
@@ -38,17 +28,9 @@
     warning = others?.map((one) => word('warning', one.code, one.detail)).join(' ') ?? ''
     await changed()
   }
-  async function remove() {
-    const face = removing!.id
-    const got = await sending.run([face, entry.revision], (key, signal) => answer(api.DELETE('/v1/entries/{entry}/faces/{face}', {
-      params: { path: { entry: entry.id, face }, header: header(key) }, signal,
-    })))
-    if (got) await changed()
-    return !!got
-  }
 </script>
 
-<Card title={t('entry.faces')}>
+<Card title={t('group.photo')}>
   {#if !entry.faces.length}<p>{t('photo.none')}</p>{/if}
   <ul class="faces">
     {#each entry.faces as f, i (f.id)}
@@ -63,7 +45,12 @@
           </span>
         {/if}
         {#if f.model === 'picture_only'}<span class="warn"><Icon /> {t('warning.picture_only')}</span>{/if}
-        {#if write}<button type="button" class="quiet" aria-label={t('photo.remove.nth', { n: i + 1 })} onclick={() => (removing = f)}>{t('photo.remove')}</button>{/if}
+        {#if write}
+          <Act look="quiet" label={t('photo.remove')} title={t('photo.remove.nth', { n: i + 1 })} help={t('photo.remove.help')}
+            done={changed} send={(call) => answer(api.DELETE('/v1/entries/{entry}/faces/{face}', {
+              params: { path: { entry: entry.id, face: f.id }, header: header(call.header['Idempotency-Key']) }, signal: call.signal,
+            }))} />
+        {/if}
       </li>
     {/each}
   </ul>
@@ -71,14 +58,11 @@
   {#if write}
     <Portraits all={chosen} change={(all) => (chosen = all)} most={1} />
     {#if chosen.some(canKeep)}
-      <button type="button" class="main" aria-disabled={sending.busy} onclick={add}>{t(sending.busy ? 'send.busy' : 'photo.enrol')}</button>
+      <button type="button" class="main" aria-disabled={sending.busy} onclick={add}>{t('photo.enrol')}</button>
     {/if}
-    {#if !removing}<Fault of={sending.problem} />{/if}
+    <Fault of={sending.problem} />
   {/if}
 </Card>
-{#if removing}
-  <Ask title={t('photo.remove.title')} go={t('photo.remove')} {sending} submit={remove} close={() => (removing = null)}><p>{t('photo.remove.help')}</p></Ask>
-{/if}
 
 <style>
   ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr)); gap: var(--pad); padding: 0; list-style: none; }

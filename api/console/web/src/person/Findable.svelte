@@ -1,11 +1,7 @@
 <!-- Whether the person will be found, by what the matcher and the feeds say of his warrants in force, and what would help. -->
 <script lang="ts">
-  import { advice, country, listed } from '../lib/words.svelte'
   import { conditions, missesNewPassport } from '../lists/alerts/counts'
-  import { t } from '../office/words'
-  import { to } from '../shell/route.svelte'
-  import Card from '../ui/Card.svelte'
-  import Row from '../ui/Row.svelte'
+  import { advice, Card, country, listed, Row, t, to } from '../office/kit'
   import { mayChange, type Wanted } from './wanted.svelte'
 
   let { wanted }: { wanted: Wanted } = $props()

@@ -2,12 +2,7 @@
 <script lang="ts">
   import { EqualNot, Lock, TriangleAlert, UserRound } from 'lucide'
   import type { Snippet } from 'svelte'
-  import { session } from '../account/session.svelte'
-  import type { Schemas } from '../lib/api'
-  import { advice, country, listed, wordBirths } from '../lib/words.svelte'
-  import { t } from '../office/words'
-  import Icon from '../ui/Icon.svelte'
-  import Tag from '../ui/Tag.svelte'
+  import { advice, country, Icon, listed, type Schemas, session, t, Tag, wordBirths } from '../office/kit'
   import Status from './Status.svelte'
   import { looks, namePlace } from './stops'
   import { isForeign, type Wanted } from './wanted.svelte'

@@ -1,14 +1,7 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../lib/api'
-  import { listed, moment, word } from '../lib/words.svelte'
-  import Differences from '../office/parts/Differences.svelte'
-  import Fault from '../office/parts/Fault.svelte'
-  import Shown from '../office/parts/Shown.svelte'
-  import { knowPeople, who } from '../office/people.svelte'
-  import { Reading } from '../office/read.svelte'
-  import { Sending } from '../office/send.svelte'
-  import { t } from '../office/words'
-  import Card from '../ui/Card.svelte'
+  import {
+    answer, api, Card, Differences, Fault, knowPeople, listed, moment, Reading, type Schemas, Sending, Shown, t, who, word,
+  } from '../office/kit'
   import { differences, type Said } from './told'
 
   /** Who changed an entry, why, and from what to what. It is read anew after a change. */

@@ -1,10 +1,6 @@
 <!-- All that one warrant says, and its photos. -->
 <script lang="ts">
-  import { session } from '../account/session.svelte'
-  import type { Schemas } from '../lib/api'
-  import { country, moment } from '../lib/words.svelte'
-  import { t } from '../office/words'
-  import Card from '../ui/Card.svelte'
+  import { Card, country, moment, type Schemas, session, t } from '../office/kit'
   import AlertOverride from './AlertOverride.svelte'
   import Faces from './Faces.svelte'
   import Facts from './Facts.svelte'
@@ -20,8 +16,8 @@
     <p class="hint">
       {#if entry.references}<span class="line">{t('entry.references')} <bdi>{entry.references.join(', ')}</bdi></span>{/if}
       {#if entry.source}
-        {@const { format, list, id } = entry.source}
-        <span class="line">{t('entry.source', { format: t(`entry.source.${format}`) })} <bdi>{[list, id].filter(Boolean).join(', ')}</bdi></span>
+        {@const row = [entry.source.list, entry.source.id].filter(Boolean).join(', ')}
+        <span class="line">{t('entry.source', { format: t(`entry.source.${entry.source.format}`) })} <bdi>{row}</bdi></span>
       {/if}
       <span class="line">{t('entry.origin', { owner: `${country(entry.origin.country)}, ${entry.origin.authority}` })}</span>
       {t('entry.changed', { revision: entry.revision, at: moment(entry.updated_at) })} · <span class="id">{entry.id}</span>

@@ -1,19 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import Candidate from '../lead/Candidate.svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import { word } from '../lib/words.svelte'
   import Condition from '../lists/alerts/Condition.svelte'
-  import { fields } from '../office/faults'
+  import { answer, api, Card, Fault, fields, Form, Input, Note, number, type Schemas, Sending, t, to, word } from '../office/kit'
   import { isSameOwner } from '../office/owner'
-  import Fault from '../office/parts/Fault.svelte'
-  import Form from '../office/parts/Form.svelte'
-  import Input from '../office/parts/Input.svelte'
-  import { Sending } from '../office/send.svelte'
-  import { number, t } from '../office/words'
-  import { to } from '../shell/route.svelte'
-  import Card from '../ui/Card.svelte'
-  import Note from '../ui/Note.svelte'
   import type Acts from './Acts.svelte'
   import NameAlerts from './NameAlerts.svelte'
   import { often } from './often'
@@ -51,9 +41,9 @@
   const fails = $derived(!current && !!looking.problem && !fields(looking.problem).some(({ pointer }) => pointer === '/reason'))
 </script>
 
-<Card title={t(current ? 'impact.found' : 'impact.title')}>
+<Card title={t(current ? 'impact.found' : 'operation.entryImpact')}>
   {#if !current}
-    <Form sending={looking} go={t('impact.go')} submit={look} label={t('impact.title')}>
+    <Form sending={looking} go={t('impact.go')} submit={look} label={t('operation.entryImpact')}>
       {#if entry.status !== 'draft'}
         <Input label={t('reason')} at="/reason" bind:value={reason} maxlength={500} hint={t('reason.hint')} />
       {/if}
@@ -96,7 +86,7 @@
     <div class="does">
       <button type="button" class:main={!fails} disabled={isUnread} aria-disabled={sending.busy}
         onclick={() => acts.become('active', reason.trim())}>
-        {sending.busy ? t('send.busy') : t('entry.activate')}
+        {sending.busy ? t('verdict.sending') : t('entry.activate')}
       </button>
     </div>
     <Fault of={sending.problem} />

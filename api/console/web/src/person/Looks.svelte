@@ -1,12 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { session } from '../account/session.svelte'
-  import Fault from '../office/parts/Fault.svelte'
-  import { t } from '../office/words'
+  import { Card, Fault, session, t } from '../office/kit'
   import { findDay, spanDays } from '../oversight/log/days'
   import Found from '../oversight/log/Found.svelte'
   import { Trail } from '../oversight/log/trail.svelte'
-  import Card from '../ui/Card.svelte'
 
   /** Who read, found or changed an entry, by the logs of all nodes. */
   let { id }: { id: string } = $props()

@@ -1,8 +1,5 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { advice } from '../lib/words.svelte'
-  import { number, t } from '../office/words'
-  import Note from '../ui/Note.svelte'
+  import { advice, Note, number, type Schemas, t } from '../office/kit'
   import { often } from './often'
 
   /** What an entry that singles nobody out lacks, and the false alerts that its name alone would raise. */

@@ -1,18 +1,11 @@
 <!-- A wanted person's page. The address names one of his warrants, which the tabs and the acts are about. -->
 <script lang="ts">
-  import Facts from './Facts.svelte'
   import { untrack } from 'svelte'
-  import { session } from '../account/session.svelte'
-  import type { Schemas } from '../lib/api'
   import { awaitsActivation } from '../lists/alerts/counts'
-  import PageTabs from '../office/parts/PageTabs.svelte'
-  import Shown from '../office/parts/Shown.svelte'
-  import { t } from '../office/words'
-  import { to } from '../shell/route.svelte'
-  import Card from '../ui/Card.svelte'
-  import Head from '../ui/Head.svelte'
+  import { Card, Head, PageTabs, type Schemas, session, Shown, t, to } from '../office/kit'
   import Acts from './Acts.svelte'
   import PostsToCall from './ending/PostsToCall.svelte'
+  import Facts from './Facts.svelte'
   import Findable from './Findable.svelte'
   import Edit, { warnings } from './form/Edit.svelte'
   import Header from './Header.svelte'
@@ -59,7 +52,7 @@
   </div>
 {/snippet}
 
-{#if !wanted.entry.value}<Head title={t('entry.title')} back={[to('entries'), t('entries.title')]} />{/if}
+{#if !wanted.entry.value}<Head title={t('entry.title')} back={[to('entries'), t('nav.entries')]} />{/if}
 <Shown of={wanted.entry}>
   {#snippet children(e)}
     <Header {wanted} entry={e}><Acts bind:this={acts} {wanted} entry={e} /></Header>

@@ -1,14 +1,7 @@
 <!-- Which partners and posts have a warrant, and what others would see of it. -->
 <script lang="ts">
-  import { session } from '../account/session.svelte'
-  import { answer, api, type Schemas } from '../lib/api'
-  import { country, listed, moment } from '../lib/words.svelte'
-  import Shown from '../office/parts/Shown.svelte'
-  import { Reading } from '../office/read.svelte'
-  import { t } from '../office/words'
+  import { answer, api, Card, country, listed, moment, Reading, Row, type Schemas, session, Shown, t } from '../office/kit'
   import Preview from '../partners/Preview.svelte'
-  import Card from '../ui/Card.svelte'
-  import Row from '../ui/Row.svelte'
 
   let { entry }: { entry: Schemas['Entry'] } = $props()
   const holders = new Reading((consistency) =>
@@ -21,7 +14,7 @@
 
 <div class="halves">
   <Card title={t('holders.title')}>
-    <p>{entry.releasable_to?.length ? `${t('entry.releasable')} ${listed(entry.releasable_to.map(country))}.` : t('holders.home')}</p>
+    <p>{entry.releasable_to?.length ? `${t('column.releasable_to')} ${listed(entry.releasable_to.map(country))}.` : t('holders.home')}</p>
     <Shown of={holders}>
       {#snippet children({ items, edge_posts: posts = [] })}
         <ul class="rows">
@@ -30,8 +23,8 @@
               note={t(`holders.${state}`, { revision, at: moment(at) })} />
           {:else}<Row tone="plain" title={t('holders.none')} />{/each}
           {#each ['may_hold', 'not_shown', 'holds'] as const as state (state)}
-            {@const names = posts.filter((post) => post.state === state).map((post) => post.name)}
-            {#if names.length}<Row tone={state === 'holds' ? 'good' : 'warn'} title={t(`holders.posts.${state}`)} note={names.join(', ')} />{/if}
+            {@const note = posts.filter((post) => post.state === state).map((post) => post.name).join(', ')}
+            {#if note}<Row tone={state === 'holds' ? 'good' : 'warn'} title={t(`holders.posts.${state}`)} {note} />{/if}
           {/each}
         </ul>
       {/snippet}

@@ -1,7 +1,5 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { t } from '../office/words'
-  import Tag from '../ui/Tag.svelte'
+  import { type Schemas, t, Tag } from '../office/kit'
 
   let { of }: { of: Schemas['EntryStatus'] } = $props()
   const tones = { active: 'calm', draft: 'warn', suspended: 'warn', withdrawn: 'plain', expired: 'plain' } as const

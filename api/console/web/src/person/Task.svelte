@@ -1,12 +1,8 @@
 <!-- The page's one banner: the owner's most urgent task or, without any, why the open warrant stops nobody. -->
 <script lang="ts">
   import { CircleOff, Lock } from 'lucide'
-  import type { Schemas } from '../lib/api'
-  import { advice } from '../lib/words.svelte'
   import { awaitsActivation } from '../lists/alerts/counts'
-  import { t } from '../office/words'
-  import { to } from '../shell/route.svelte'
-  import Banner from '../ui/Banner.svelte'
+  import { advice, Banner, type Schemas, t, to } from '../office/kit'
   import type Acts from './Acts.svelte'
   import { describePlace, locateStop } from './stops'
   import { mayChange, type Wanted } from './wanted.svelte'

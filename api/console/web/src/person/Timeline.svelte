@@ -1,21 +1,12 @@
 <!-- What has happened to a listed person or a reported document, the newest first: each stop once, clearances and warrants. -->
 <script lang="ts">
   import { Check, type IconNode, Plus } from 'lucide'
-  import { session } from '../account/session.svelte'
-  import type { Schemas } from '../lib/api'
-  import { advice, country, date, moment } from '../lib/words.svelte'
-  import Shown from '../office/parts/Shown.svelte'
-  import type { Reading } from '../office/read.svelte'
-  import { day, t } from '../office/words'
-  import { to } from '../shell/route.svelte'
+  import {
+    Act, advice, answer, api, Card, country, date, day, Icon, moment, Note, type Reading, type Schemas, session, Shown, t, Tag, to,
+  } from '../office/kit'
   import InFavour from '../stop/InFavour.svelte'
   import { t as second } from '../stop/words'
-  import Card from '../ui/Card.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import Note from '../ui/Note.svelte'
-  import Tag from '../ui/Tag.svelte'
   import type { Tone } from '../ui/tone'
-  import Revoke from './Revoke.svelte'
   import { describeCall, locateStop, looks, namePlace } from './stops'
 
   type Stop = Schemas['CaseStop']
@@ -25,6 +16,7 @@
   let { story, warrants = [] }: { story: Reading<Schemas['PersonCase']>; warrants?: Schemas['Entry'][] } = $props()
   const newest = 7
   let showsAll = $state(false)
+  let revoked = $state<string[]>([])
 
   function listHappenings({ stops, clearances }: Schemas['PersonCase']): Happening[] {
     const all: Happening[] = [
@@ -52,10 +44,11 @@
   {#if stop.held_twice}<Tag tone="danger">{t('stops.twice')}</Tag>{/if}
   <p class="hint">
     {#if session.may('verdicts.read')}<a href={isAbroad ? to('reports') : to('second', stop.id)}>{ticket}</a>{:else}{ticket}{/if}
-    {#if session.may('evidence.export') && stop.verdict === 'confirmed' && !isAbroad}
+    {#if session.may('evidence.export') && session.may('audit.read') && stop.verdict === 'confirmed' && !isAbroad}
       · <a href={to('log', `dossier/${stop.id}`)}>{t('dossier.title')}</a>
     {/if}
-    {#if stop.shown}· {t('met.shown')} <bdi>{describeIdentity(stop.shown)}</bdi>{:else if stop.shown_unreachable}· {t('met.unreachable')}{/if}
+    {#if stop.shown}· {t('met.shown')} <bdi>{describeIdentity(stop.shown)}</bdi>
+    {:else if stop.shown_unreachable}· {t('met.unreachable')}{/if}
   </p>
   <InFavour lines={stop.in_favour} />
 {/snippet}
@@ -66,7 +59,13 @@
   {#if one.barred}<Tag tone="warn">{second('clear.barred')}</Tag>{/if}
   {#if one.unconfirmed}<Tag tone="warn">{second('clear.unconfirmed')}</Tag>{/if}
   <p class="hint"><bdi>{[t('cleared.until', { day: day(one.until) }), one.by, one.reason].filter(Boolean).join(' · ')}</bdi></p>
-  {#if session.may('verdicts.decide')}<Revoke clearance={one} />{/if}
+  {#if revoked.includes(one.id)}<Note tone="good" role="status">{t(one.partner ? 'cleared.asked' : 'revoked')}</Note>
+  {:else if session.may('verdicts.decide')}
+    <Act label={t('revoke')} help={t('cleared.help')} asksReason done={() => revoked.push(one.id)}
+      send={({ header, reason, signal }) => answer(api.POST('/v1/adjudications/{adjudication}/clearance/withdraw', {
+        params: { path: { adjudication: one.id }, header }, body: { reason }, signal,
+      }))} />
+  {/if}
 {/snippet}
 
 <Card title={t('met.title')}>

@@ -1,10 +1,6 @@
 <!-- A warning about a written entry, with the way to the entry under which its person is still listed. -->
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { word } from '../lib/words.svelte'
-  import { t } from '../office/words'
-  import { to } from '../shell/route.svelte'
-  import Note from '../ui/Note.svelte'
+  import { Note, type Schemas, t, to, word } from '../office/kit'
 
   let { of }: { of: Schemas['Warning'] } = $props()
   const { code, detail } = $derived(of)

@@ -1,9 +1,6 @@
 <!-- A person's warrants, each with what it asks. The case knows those that have ended too. -->
 <script lang="ts">
-  import { day, t } from '../office/words'
-  import { to } from '../shell/route.svelte'
-  import Row from '../ui/Row.svelte'
-  import Tag from '../ui/Tag.svelte'
+  import { day, Row, t, Tag, to } from '../office/kit'
   import Status from './Status.svelte'
   import { isForeign, type Wanted } from './wanted.svelte'
 
@@ -18,7 +15,8 @@
     {@const dates = t('person.dates', { review: day(e.review_by), end: day(e.expires_at) })}
     <Row title={join(e.case_reference, e.offence) || t(`category.${e.category}`)} note={join(e.origin.authority, isActive && dates)}
       href={e.id === wanted.id ? undefined : to('entries', e.id)}>
-      {#if isActive}<Tag tone={e.action === 'arrest' ? 'danger' : 'calm'}>{t(`action.${e.action}`)}</Tag>{:else}<Status of={e.status} />{/if}
+      {#if isActive}<Tag tone={e.action === 'arrest' ? 'danger' : 'calm'}>{t(`action.${e.action}`)}</Tag>
+      {:else}<Status of={e.status} />{/if}
     </Row>
   {/each}
   {#each unread as { entry_id: id, case_reference: reference, offence, owner, end_kind: kind } (id)}

@@ -1,8 +1,4 @@
-import { answer, api, type Schemas } from '../lib/api'
-import { listed, word } from '../lib/words.svelte'
-import { fields } from '../office/faults'
-import type { Sending } from '../office/send.svelte'
-import { t } from '../office/words'
+import { answer, api, fields, listed, type Schemas, type Sending, t, word } from '../office/kit'
 
 /** For each form, the entry of whose conflicts its user was told. */
 const toldOf = new WeakMap<Sending, string | null>()

@@ -1,5 +1,4 @@
-import { age } from '../lib/words.svelte'
-import { number, t } from '../office/words'
+import { age, number, t } from '../office/kit'
 
 const day = 86_400_000
 

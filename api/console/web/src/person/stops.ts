@@ -1,8 +1,5 @@
 import { Ban, Check, CircleQuestionMark, Eye, type IconNode, Lock, LockOpen, Scale, TriangleAlert, UserRound } from 'lucide'
-import { session } from '../account/session.svelte'
-import { answer, api, type Schemas } from '../lib/api'
-import { age, country, moment } from '../lib/words.svelte'
-import { t } from '../office/words'
+import { age, answer, api, country, moment, type Schemas, session, t } from '../office/kit'
 import type { Tone } from '../ui/tone'
 
 /** How long an ending waits to learn who is held, in milliseconds. */

@@ -1,6 +1,7 @@
-import type { Schemas } from '../lib/api'
-import { country, date } from '../lib/words.svelte'
-import { day, type Key, t } from '../office/words'
+import { day, t } from '../office/words'
+import { country, date, type Schemas } from '../shell/kit'
+
+type Key = Parameters<typeof t>[0]
 
 /** An entry, or what one would become. */
 export type Said = Omit<Schemas['EntryInput'], 'faces' | 'status'> & { status?: string; faces?: readonly unknown[]; extensions?: Schemas['Extension'][] }
@@ -20,33 +21,33 @@ const paper = (d: Schemas['Document']) => ({
 /** What an entry says, field by field, in words. */
 export function told(e: Said): Told[] {
   const all: [Key, Line[]][] = [
-    ['entry.status', e.status ? [{ text: t(`status.${e.status}` as Key) }] : []],
-    ['entry.names', (e.names ?? []).map((n) => ({ text: n.full, note: n.kind === 'primary' ? undefined : t(`name.${n.kind}`) }))],
+    ['column.status', e.status ? [{ text: t(`status.${e.status}` as Key) }] : []],
+    ['column.names', (e.names ?? []).map((n) => ({ text: n.full, note: n.kind === 'primary' ? undefined : t(`name.${n.kind}`) }))],
     ['entry.births', (e.births ?? []).map((b) => ({ text: range(b) }))],
-    ['entry.father', some(e.parents?.father)],
-    ['entry.mother', some(e.parents?.mother)],
-    ['entry.sex', e.sex ? [{ text: t(`sex.${e.sex}`) }] : []],
-    ['entry.nationalities', many(e.nationalities?.map(country))],
-    ['entry.documents', (e.documents ?? []).map(paper)],
+    ['column.father', some(e.parents?.father)],
+    ['column.mother', some(e.parents?.mother)],
+    ['papers.sex', e.sex ? [{ text: t(`sex.${e.sex}`) }] : []],
+    ['column.nationalities', many(e.nationalities?.map(country))],
+    ['nav.documents', (e.documents ?? []).map(paper)],
     ['entry.objects', (e.objects ?? []).map((o) => ({ text: o.value, note: t(`object.${o.kind}`) }))],
-    ['entry.faces', e.faces?.length ? [{ text: String(e.faces.length) }] : []],
-    ['entry.category', e.category ? [{ text: t(`category.${e.category}`) }] : []],
+    ['group.photo', e.faces?.length ? [{ text: String(e.faces.length) }] : []],
+    ['column.category', e.category ? [{ text: t(`category.${e.category}`) }] : []],
     ['entry.action', e.action ? [{ text: t(`action.${e.action}`) }] : []],
-    ['entry.warnings', many(e.warnings?.map((w) => t(`entry.warning.${w}`)))],
-    ['entry.contact', some(e.contact)],
-    ['entry.caveats', many(e.caveats)],
-    ['entry.offence', some(e.offence)],
-    ['entry.basis', some(e.legal_basis)],
-    ['entry.reference', some(e.case_reference)],
+    ['column.warnings', many(e.warnings?.map((w) => t(`entry.warning.${w}`)))],
+    ['column.contact', some(e.contact)],
+    ['column.caveats', many(e.caveats)],
+    ['column.offence', some(e.offence)],
+    ['column.legal_basis', some(e.legal_basis)],
+    ['column.case_reference', some(e.case_reference)],
     ['entry.issued', e.issued ? [{ text: day(e.issued) }] : []],
-    ['entry.review', e.review_by ? [{ text: day(e.review_by) }] : []],
+    ['column.review_by', e.review_by ? [{ text: day(e.review_by) }] : []],
     ['entry.expires', e.expires_at ? [{ text: day(e.expires_at) }] : []],
     ['entry.extensions', (e.extensions ?? []).map((x) => ({ text: x.assessment, note: t('entry.extended', { at: day(x.at), until: day(x.expires_at) }) }))],
-    ['entry.distinct', (e.distinct_from ?? []).map((d) => ({ text: d.reason, note: d.entry }))],
+    ['column.distinct_from', (e.distinct_from ?? []).map((d) => ({ text: d.reason, note: d.entry }))],
     ['column.same_person_as', some(e.same_person_as)],
     ['entry.facts', some(e.facts)],
-    ['entry.assessments', some(e.assessments)],
-    ['entry.releasable', many(e.releasable_to?.map(country))],
+    ['column.assessments', some(e.assessments)],
+    ['column.releasable_to', many(e.releasable_to?.map(country))],
   ]
   return all.map(([key, lines]) => ({ key, label: t(key), lines }))
 }

@@ -1,6 +1,4 @@
-import { session } from '../account/session.svelte'
-import { answer, api, type Schemas } from '../lib/api'
-import { Reading } from '../office/read.svelte'
+import { answer, api, Reading, type Schemas, session } from '../office/kit'
 
 type Entry = Schemas['Entry']
 

@@ -1,8 +1,7 @@
 <script lang="ts">
   import { nameVerdict } from '../lead/verdict.svelte'
-  import type { Schemas } from '../lib/api'
   import { advice, t } from '../lib/words.svelte'
-  import { toComparison } from '../shell/route.svelte'
+  import { type Schemas, toComparison } from '../shell/kit'
   import { nameSubject } from './instruction'
   import { referrals } from './referrals.svelte'
   import { isDismissal, type Standing } from './standing'

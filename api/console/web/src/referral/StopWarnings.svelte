@@ -1,9 +1,8 @@
 <script lang="ts">
   import { Phone } from 'lucide'
   import DangerTags from '../lead/DangerTags.svelte'
-  import type { Schemas } from '../lib/api'
   import { advice, t } from '../lib/words.svelte'
-  import Line from '../ui/Line.svelte'
+  import { Line, type Schemas } from '../shell/kit'
   import { readFacts } from './facts'
   import type { Standing } from './standing'
 

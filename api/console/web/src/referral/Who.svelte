@@ -1,7 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { session } from '../account/session.svelte'
-  import { advice } from '../lib/words.svelte'
+  import { advice, session } from '../shell/kit'
   import { findPresented, type Presented } from '../stop/presented.svelte'
   import { findStopId, type Standing } from './standing'
 

@@ -1,6 +1,5 @@
-import { session } from '../account/session.svelte'
 import { base64, jpeg, type Photo } from '../camera/photo'
-import { answer, api, Refused, type Schemas } from '../lib/api'
+import { answer, api, Refused, type Schemas, session } from '../shell/kit'
 import { findPresented } from '../stop/presented.svelte'
 import type { Searched } from './referral'
 

@@ -37,15 +37,11 @@
     <strong>{me.post || t('status.nopost')}</strong>
     {#if hasTabs}<Navigation />{/if}
     {#if me.role !== 'officer'}
-      {#await import('./search/Search.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
+      {#await import('./Office.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
     {/if}
     <span class="name">{me.name}</span>
     {#if isSpecimen}<Tag tone="warn">{t('card.specimen')}</Tag>{/if}
-    {#if session.may('cluster.read')}
-      {#await import('../today/Trouble.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
-    {/if}
     {#if isLinkWell() && !troubles.nodes && !troubles.partners}<Tag tone="good" icon={Check}>{t('status.fresh')}</Tag>{/if}
-    {#if me.role !== 'officer'}{#await import('./Help.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}{/if}
     <button class="quiet" bind:this={opener} aria-label={t('menu.open')} aria-expanded={isOpen} aria-controls="menu"
       onclick={() => (isOpen = !isOpen)}><Icon of={Bars} /></button>
   </div>

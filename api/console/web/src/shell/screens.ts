@@ -51,10 +51,15 @@ export const screens: Screen[] = [
   { at: 'imports', in: 'lists', title: 'nav.imports' as Key, may: 'entries.write', load: () => import('../imports/Screen.svelte') },
   { at: 'nodes', in: 'country', title: 'nav.nodes', may: 'cluster.read', load: () => import('../machines/Cluster.svelte') },
   { at: 'partners', in: 'country', title: 'nav.partners', may: 'cluster.manage', load: () => import('../partners/Partners.svelte') },
-  { at: 'figures', in: 'country', title: 'nav.figures', may: 'calibration.read', load: () => import('../oversight/reports/Figures.svelte') },
+  {
+    at: 'figures', in: 'country', title: 'nav.figures', may: 'calibration.read', load: () => import('../oversight/reports/Figures.svelte'),
+  },
   { at: 'cases', in: 'country', title: 'nav.cases', may: 'incidents.read', load: () => import('../oversight/incidents/Screen.svelte') },
   { at: 'log', in: 'country', title: 'nav.log', may: 'audit.read', load: () => import('../oversight/log/Screen.svelte') },
-  { at: 'accounts', in: 'country', title: 'nav.accounts', may: 'accounts.manage', load: () => import('../settings/accounts/Accounts.svelte') },
+  {
+    at: 'accounts', in: 'country', title: 'nav.accounts', may: 'accounts.manage',
+    load: () => import('../settings/accounts/Accounts.svelte'),
+  },
 ]
 
 /** The screens that every account opens from the menu. */

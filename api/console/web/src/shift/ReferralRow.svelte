@@ -1,6 +1,5 @@
 <script lang="ts">
   import Evidence from '../lead/Evidence.svelte'
-  import type { Schemas } from '../lib/api'
   import Acknowledge from '../referral/Acknowledge.svelte'
   import EntryNow from '../referral/EntryNow.svelte'
   import Instruction from '../referral/Instruction.svelte'
@@ -9,7 +8,7 @@
   import { findOverride } from '../referral/standing'
   import StopWarnings from '../referral/StopWarnings.svelte'
   import Who from '../referral/Who.svelte'
-  import { to } from '../shell/route.svelte'
+  import { type Schemas, to } from '../shell/kit'
   import { describeStay } from './stay'
   import { t } from './words'
 

@@ -1,11 +1,8 @@
 <script lang="ts">
-  import { session } from '../account/session.svelte'
-  import { answer, api, Refused } from '../lib/api'
   import { surely } from '../lib/surely'
-  import { moment } from '../lib/words.svelte'
   import { acknowledge } from '../referral/acknowledged.svelte'
   import { dropUnsent, listUnsent, type UnsentReferral } from '../referral/unsent'
-  import Problem from '../ui/Problem.svelte'
+  import { answer, api, moment, Problem, Refused, session } from '../shell/kit'
   import { t } from './words'
 
   // Offers to send, one by one, the referrals that an earlier session or page has left on this device.

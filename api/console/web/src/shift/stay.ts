@@ -1,6 +1,4 @@
-import { session } from '../account/session.svelte'
-import type { Schemas } from '../lib/api'
-import { age, moment } from '../lib/words.svelte'
+import { age, moment, type Schemas, session } from '../shell/kit'
 import { t } from './words'
 
 /** Says how long a traveller has waited or when he was checked, and whether by a colleague. */

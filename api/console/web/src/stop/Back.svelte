@@ -1,8 +1,7 @@
 <!-- Leads from a stop's page to the list of travellers, where that list is not beside it. -->
 <script lang="ts">
   import { ChevronLeft } from 'lucide'
-  import { to } from '../shell/route.svelte'
-  import Icon from '../ui/Icon.svelte'
+  import { Icon, to } from '../shell/kit'
   import { hasTwoColumns } from '../ui/width.svelte'
   import { t } from './words'
 

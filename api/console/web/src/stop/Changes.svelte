@@ -1,8 +1,7 @@
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { word } from '../lib/words.svelte'
   import Differences from '../office/parts/Differences.svelte'
   import { differences, type Said } from '../person/told'
+  import { type Schemas, word } from '../shell/kit'
   import { t } from './words'
 
   let { changes }: { changes: Schemas['FieldChange'][] } = $props()

@@ -1,12 +1,9 @@
 <!-- Keeps an entry from stopping an innocent traveller again, or takes that back. -->
 <script lang="ts">
   import { ShieldCheck } from 'lucide'
-  import { session } from '../account/session.svelte'
-  import { moment } from '../lib/words.svelte'
+  import { Icon, Line, moment, session } from '../shell/kit'
   import Actions from '../ui/Actions.svelte'
   import DateField from '../ui/DateField.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import Line from '../ui/Line.svelte'
   import Act from './Act.svelte'
   import { ahead, type Opened } from './record.svelte'
   import { t } from './words'

@@ -1,10 +1,7 @@
 <!-- What was done with a traveller, each measure with its way back. One that is marked as an error stays in the list. -->
 <script lang="ts">
-  import { session } from '../account/session.svelte'
-  import type { Schemas } from '../lib/api'
-  import { moment } from '../lib/words.svelte'
   import { nameMeasure } from '../referral/instruction'
-  import Tag from '../ui/Tag.svelte'
+  import { moment, type Schemas, session, Tag } from '../shell/kit'
   import Act from './Act.svelte'
   import Event from './Event.svelte'
   import Events from './Events.svelte'

@@ -10,13 +10,11 @@
   import { ChevronLeft } from 'lucide'
   import { onMount } from 'svelte'
   import Evidence from '../lead/Evidence.svelte'
-  import { moment } from '../lib/words.svelte'
   import '../office/office.css'
   import Input from '../office/parts/Input.svelte'
   import DataTable from '../office/table/DataTable.svelte'
   import { t } from '../office/words'
-  import { begin, to } from '../shell/route.svelte'
-  import Icon from '../ui/Icon.svelte'
+  import { begin, Icon, moment, to } from '../shell/kit'
   import { nameStatus } from './names'
 
   const verdicts = ['confirmed', 'not_same_person', 'inconclusive'] as const

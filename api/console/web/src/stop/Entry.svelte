@@ -1,12 +1,8 @@
 <!-- The entry that a hit report is about. -->
 <script lang="ts">
   import { CornerDownRight, Info } from 'lucide'
-  import { session } from '../account/session.svelte'
   import DangerTags from '../lead/DangerTags.svelte'
-  import type { Schemas } from '../lib/api'
-  import { advice, colon, country, wordBirths } from '../lib/words.svelte'
-  import Line from '../ui/Line.svelte'
-  import Tag from '../ui/Tag.svelte'
+  import { advice, colon, country, Line, type Schemas, session, Tag, wordBirths } from '../shell/kit'
   import { type Fact, listCaseFacts } from './case'
   import Facts from './Facts.svelte'
   import { t } from './words'
@@ -17,7 +13,7 @@
   const identity: Fact[] = $derived([
     [t('record.aliases'), entry.names.slice(1).map((name) => name.full).join(' · ')],
     [t('zone.birth'), wordBirths(entry.births).join(' ; ')],
-    [t('zone.nationality'), entry.nationalities?.map(country).join(', ')],
+    [t('papers.nationality'), entry.nationalities?.map(country).join(', ')],
     [t('zone.number'), documents?.join(' ; ')],
     [t('record.case'), entry.case_reference || t('record.unshared')],
   ])

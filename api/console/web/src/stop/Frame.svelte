@@ -2,12 +2,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import DangerTags from '../lead/DangerTags.svelte'
-  import type { Schemas } from '../lib/api'
   import { findStopId, type Standing } from '../referral/standing'
+  import { type Schemas, Tag } from '../shell/kit'
   import ActionMenu from '../ui/ActionMenu.svelte'
   import type { MenuItem } from '../ui/menu'
   import Steps from '../ui/Steps.svelte'
-  import Tag from '../ui/Tag.svelte'
   import Back from './Back.svelte'
   import Portrait from './Portrait.svelte'
   import { findPresented } from './presented.svelte'
@@ -42,7 +41,7 @@
     {#if fetches || (known.photo && !hasPhoto)}<Portrait {record} {fetches} />{/if}
     <div class="who">
       <svelte:element this={screen === 'second' ? 'h2' : 'p'} id="record-title" tabindex="-1">
-        <bdi>{known.name || t('record.nameless')}</bdi>
+        <bdi>{known.name || t('nav.search')}</bdi>
       </svelte:element>
       <p class="hint">{#if record.stop}<b class="ticket">№ {record.stop.ticket}</b> ·{/if} {stay}</p>
       <div class="tags">

@@ -1,10 +1,7 @@
 <!-- What the chosen verdict rests on. -->
 <script lang="ts">
   import { WifiOff } from 'lucide'
-  import { session } from '../account/session.svelte'
-  import type { Schemas } from '../lib/api'
-  import { advice } from '../lib/words.svelte'
-  import Line from '../ui/Line.svelte'
+  import { advice, Line, type Schemas, session } from '../shell/kit'
   import Act from './Act.svelte'
   import { nameAnswer } from './names'
   import { needsReopening } from './offers'

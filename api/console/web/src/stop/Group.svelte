@@ -1,9 +1,8 @@
 <!-- One group of the queue under its count. -->
 <script lang="ts">
   import { ChevronDown } from 'lucide'
-  import type { Schemas } from '../lib/api'
   import { findStopId } from '../referral/standing'
-  import Icon from '../ui/Icon.svelte'
+  import { Icon, type Schemas } from '../shell/kit'
   import Row from './Row.svelte'
   import type { Group } from './triage'
   import { t } from './words'

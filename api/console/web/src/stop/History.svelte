@@ -1,11 +1,8 @@
 <!-- What happened in a stop: the search that raised the lead, the verdicts and the measures. -->
 <script lang="ts">
   import { ArrowRight, CircleQuestionMark, Equal, EqualNot, Search } from 'lucide'
-  import { session } from '../account/session.svelte'
   import Evidence from '../lead/Evidence.svelte'
-  import type { Schemas } from '../lib/api'
-  import { advice, colon, listed, moment } from '../lib/words.svelte'
-  import Tag from '../ui/Tag.svelte'
+  import { advice, colon, listed, moment, type Schemas, session, Tag } from '../shell/kit'
   import Custody from './Custody.svelte'
   import Event from './Event.svelte'
   import Events from './Events.svelte'

@@ -1,12 +1,9 @@
 <!-- The traveller's leads on other persons and on documents, and a warrant that stands otherwise than this one. -->
 <script lang="ts">
   import { CornerDownRight } from 'lucide'
-  import type { Schemas } from '../lib/api'
   import { nameSubject } from '../referral/instruction'
   import type { Standing } from '../referral/standing'
-  import { to } from '../shell/route.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import Tag from '../ui/Tag.svelte'
+  import { Icon, type Schemas, Tag, to } from '../shell/kit'
   import { nameLeadState } from './names'
   import { t } from './words'
 

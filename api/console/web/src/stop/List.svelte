@@ -2,12 +2,7 @@
 <script lang="ts">
   import { Search, Volume2, VolumeX, WifiOff } from 'lucide'
   import type { Snippet } from 'svelte'
-  import { session } from '../account/session.svelte'
-  import type { Schemas } from '../lib/api'
-  import { advice } from '../lib/words.svelte'
-  import { to } from '../shell/route.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import Line from '../ui/Line.svelte'
+  import { advice, Icon, Line, type Schemas, session, to } from '../shell/kit'
   import { chime } from './chime.svelte'
   import Group from './Group.svelte'
   import PostChoice from './PostChoice.svelte'

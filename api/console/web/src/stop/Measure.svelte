@@ -1,8 +1,7 @@
 <!-- The form of the chosen measure, or of the handover page alone. -->
 <script lang="ts">
-  import { session } from '../account/session.svelte'
-  import { languages } from '../lib/words.svelte'
   import type { Standing } from '../referral/standing'
+  import { languages, session } from '../shell/kit'
   import Act from './Act.svelte'
   import type { Choice, FollowUpForm } from './followup.svelte'
   import { isHarmless } from './offers'

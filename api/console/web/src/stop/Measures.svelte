@@ -1,13 +1,10 @@
 <!-- The next measure of a stop, for the second line and for an officer who is alone. The children stand beside its buttons. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { session } from '../account/session.svelte'
   import { readEnding, readFacts } from '../referral/facts'
   import type { Standing } from '../referral/standing'
+  import { Icon, Line, Problem, session } from '../shell/kit'
   import Actions from '../ui/Actions.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import Line from '../ui/Line.svelte'
-  import Problem from '../ui/Problem.svelte'
   import type { Choice, FollowUpForm } from './followup.svelte'
   import Measure from './Measure.svelte'
   import { choiceIcons, isHarmless, listChoices, listNextChoices, mustAsk, nameChoice } from './offers'

@@ -1,13 +1,10 @@
 <!-- What the second line does next on a stop: the verdicts, the measure, or the form of the act that is under way. -->
 <script lang="ts">
   import { Check, Split as Fork } from 'lucide'
-  import { session } from '../account/session.svelte'
   import { nameVerdict } from '../lead/verdict.svelte'
-  import type { Schemas } from '../lib/api'
   import { isDismissal } from '../referral/standing'
+  import { Icon, Line, type Schemas, session } from '../shell/kit'
   import Actions from '../ui/Actions.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import Line from '../ui/Line.svelte'
   import { recordAbsence } from './absence'
   import Act from './Act.svelte'
   import Clearance from './Clearance.svelte'

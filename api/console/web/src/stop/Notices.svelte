@@ -1,12 +1,10 @@
 <!-- What must be known before acting on a record: that its entry has ended or changed, or that the node may know too little. -->
 <script lang="ts">
   import { Info, WifiOff } from 'lucide'
-  import type { Schemas } from '../lib/api'
-  import { advice } from '../lib/words.svelte'
   import { readEnding, readFacts } from '../referral/facts'
   import { findOverride } from '../referral/standing'
+  import { advice, Line, type Schemas } from '../shell/kit'
   import Actions from '../ui/Actions.svelte'
-  import Line from '../ui/Line.svelte'
   import { describeListAge, isLedByOther } from './names'
   import type { Opened } from './record.svelte'
   import { t } from './words'

@@ -1,16 +1,11 @@
 <!-- The one banner of a stop: what to do now. -->
 <script lang="ts">
   import { ArrowRight, EyeOff, ScanFace } from 'lucide'
-  import { session } from '../account/session.svelte'
-  import type { Schemas } from '../lib/api'
-  import { advice, moment } from '../lib/words.svelte'
   import { readFacts } from '../referral/facts'
   import { wordInstruction } from '../referral/instruction'
   import { looks } from '../referral/looks'
   import { findOverride, readStage } from '../referral/standing'
-  import { to } from '../shell/route.svelte'
-  import Banner from '../ui/Banner.svelte'
-  import Icon from '../ui/Icon.svelte'
+  import { advice, Banner, Icon, moment, type Schemas, session, to } from '../shell/kit'
   import { isAbsent, isLedByOther, nameOrder, nameStatus } from './names'
   import { listVerdicts } from './offers'
   import { findMeasure } from './steps'

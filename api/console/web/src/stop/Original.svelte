@@ -1,7 +1,6 @@
 <script lang="ts">
   import ComparisonTable from '../lead/details/ComparisonTable.svelte'
-  import type { Schemas } from '../lib/api'
-  import { moment } from '../lib/words.svelte'
+  import { moment, type Schemas } from '../shell/kit'
   import { decodePhoto } from './attachment.svelte'
   import { convertRows, listRows } from './comparison'
   import { t } from './words'

@@ -1,9 +1,7 @@
 <!-- Another traveller who is held as the same person. If the reader has his stop, the line has his face and leads there. -->
 <script lang="ts">
   import { ChevronRight, EqualNot } from 'lucide'
-  import { to } from '../shell/route.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import Line from '../ui/Line.svelte'
+  import { Icon, Line, to } from '../shell/kit'
   import type { OtherTraveller } from './others'
   import Portrait from './Portrait.svelte'
   import { t } from './words'

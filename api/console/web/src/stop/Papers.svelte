@@ -1,14 +1,11 @@
 <!-- What would settle the doubt, and the ways to complete or correct what is known of the traveller. -->
 <script lang="ts">
   import { Camera as Lens, Pencil } from 'lucide'
-  import { session } from '../account/session.svelte'
   import Camera from '../camera/Camera.svelte'
   import type { Photo } from '../camera/photo'
-  import type { Schemas } from '../lib/api'
   import { encodePhoto } from '../referral/attachment'
+  import { Icon, Problem, type Schemas, session } from '../shell/kit'
   import Actions from '../ui/Actions.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import Problem from '../ui/Problem.svelte'
   import type { AttachmentView } from './attachment.svelte'
   import { listChecks, listRows } from './comparison'
   import Correction from './Correction.svelte'

@@ -2,9 +2,8 @@
 <script lang="ts">
   import { FileText, UserRound } from 'lucide'
   import { untrack } from 'svelte'
-  import { session } from '../account/session.svelte'
   import { findStopId, type Standing } from '../referral/standing'
-  import Icon from '../ui/Icon.svelte'
+  import { Icon, session } from '../shell/kit'
   import { findPresented } from './presented.svelte'
 
   // fetches is off on a screen that reads the whole attachment itself.

@@ -2,11 +2,9 @@
 <script lang="ts">
   import { Inbox, UserRound } from 'lucide'
   import { onMount, untrack } from 'svelte'
-  import { session } from '../account/session.svelte'
   import { findStopId } from '../referral/standing'
-  import { to } from '../shell/route.svelte'
+  import { session, Tag, to } from '../shell/kit'
   import Empty from '../ui/Empty.svelte'
-  import Tag from '../ui/Tag.svelte'
   import { hasTwoColumns } from '../ui/width.svelte'
   import List from './List.svelte'
   import { postFilter } from './postfilter.svelte'

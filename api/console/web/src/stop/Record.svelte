@@ -1,8 +1,7 @@
 <!-- Reads one record, and keeps it up to date. Until it has come, its page keeps its shape. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import { session } from '../account/session.svelte'
-  import Problem from '../ui/Problem.svelte'
+  import { Problem, session } from '../shell/kit'
   import { addRootClass } from '../ui/rootclass'
   import Back from './Back.svelte'
   import { opened } from './record.svelte'

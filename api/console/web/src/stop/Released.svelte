@@ -1,9 +1,6 @@
 <script lang="ts">
   import { DoorOpen } from 'lucide'
-  import { session } from '../account/session.svelte'
-  import type { Schemas } from '../lib/api'
-  import Icon from '../ui/Icon.svelte'
-  import Problem from '../ui/Problem.svelte'
+  import { Icon, Problem, type Schemas, session } from '../shell/kit'
   import { recordMeasure } from './measure'
   import { t } from './words'
 

@@ -1,9 +1,8 @@
 <script lang="ts">
   import { Inbox } from 'lucide'
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../lib/api'
+  import { answer, api, Problem, type Schemas } from '../shell/kit'
   import Empty from '../ui/Empty.svelte'
-  import Problem from '../ui/Problem.svelte'
   import Report from './Report.svelte'
   import { t } from './words'
 

@@ -1,13 +1,9 @@
 <!-- The review of a dismissal, and the way back to a record whose entry is in force again. Each takes one tap. -->
 <script lang="ts">
   import { Check, RotateCcw } from 'lucide'
-  import type { Schemas } from '../lib/api'
-  import { listed } from '../lib/words.svelte'
   import { readEnding } from '../referral/facts'
+  import { Icon, Line, listed, Problem, type Schemas } from '../shell/kit'
   import Actions from '../ui/Actions.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import Line from '../ui/Line.svelte'
-  import Problem from '../ui/Problem.svelte'
   import { isAbsent } from './names'
   import type { Opened } from './record.svelte'
   import { t } from './words'

@@ -2,11 +2,9 @@
 <script lang="ts">
   import { EqualNot } from 'lucide'
   import DangerTags from '../lead/DangerTags.svelte'
-  import type { Schemas } from '../lib/api'
   import { nameSubject } from '../referral/instruction'
   import { findStopId } from '../referral/standing'
-  import { to } from '../shell/route.svelte'
-  import Tag from '../ui/Tag.svelte'
+  import { type Schemas, Tag, to } from '../shell/kit'
   import { abridgeStay, isSameName } from './names'
   import Portrait from './Portrait.svelte'
   import { findPresented } from './presented.svelte'

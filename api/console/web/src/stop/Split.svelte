@@ -1,9 +1,7 @@
 <!-- Takes a wrong "same traveller" back or, with joins, a wrong split. -->
 <script lang="ts">
-  import { answer, api, type Schemas } from '../lib/api'
-  import { moment } from '../lib/words.svelte'
   import { Sending } from '../office/send.svelte'
-  import { to } from '../shell/route.svelte'
+  import { answer, api, moment, type Schemas, to } from '../shell/kit'
   import Actions from '../ui/Actions.svelte'
   import Act from './Act.svelte'
   import { listLaterSearches } from './menu'

@@ -2,12 +2,9 @@
 <script lang="ts">
   import { Info } from 'lucide'
   import { onDestroy, untrack } from 'svelte'
-  import { session } from '../account/session.svelte'
-  import type { Schemas } from '../lib/api'
   import { nameSubject } from '../referral/instruction'
   import { findQuestion, findStopId } from '../referral/standing'
-  import Line from '../ui/Line.svelte'
-  import Problem from '../ui/Problem.svelte'
+  import { Line, Problem, type Schemas, session } from '../shell/kit'
   import { AttachmentView } from './attachment.svelte'
   import { listRows } from './comparison'
   import Comparison from './Comparison.svelte'

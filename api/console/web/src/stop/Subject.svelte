@@ -1,10 +1,7 @@
 <!-- What a record's entry asks for, or what is reported of its document. -->
 <script lang="ts">
   import { CornerDownRight, FileText, Info } from 'lucide'
-  import { session } from '../account/session.svelte'
-  import type { Schemas } from '../lib/api'
-  import { advice, colon, country } from '../lib/words.svelte'
-  import Line from '../ui/Line.svelte'
+  import { advice, colon, country, Line, type Schemas, session } from '../shell/kit'
   import { isUndecided } from './offers'
   import { findAction } from './triage'
   import { t } from './words'

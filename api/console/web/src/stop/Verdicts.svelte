@@ -2,8 +2,7 @@
 <script lang="ts">
   import { CircleQuestionMark, Equal, EqualNot, RotateCcw } from 'lucide'
   import { verdicts } from '../lead/verdict.svelte'
-  import type { Schemas } from '../lib/api'
-  import Icon from '../ui/Icon.svelte'
+  import { Icon, type Schemas } from '../shell/kit'
   import { nameAnswer } from './names'
   import { listVerdicts } from './offers'
   import type { Opened } from './record.svelte'

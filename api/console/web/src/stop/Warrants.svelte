@@ -1,9 +1,6 @@
 <!-- The cases of the listed person. One verdict counts for all of them. -->
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { colon } from '../lib/words.svelte'
-  import { to } from '../shell/route.svelte'
-  import Tag from '../ui/Tag.svelte'
+  import { colon, type Schemas, Tag, to } from '../shell/kit'
   import { listCaseFacts, listGrounds } from './case'
   import Facts from './Facts.svelte'
   import { nameLeadState } from './names'

@@ -1,7 +1,6 @@
 import { untrack } from 'svelte'
-import { session } from '../account/session.svelte'
-import { answer, api, type Schemas } from '../lib/api'
 import type { Standing } from '../referral/standing'
+import { answer, api, type Schemas, session } from '../shell/kit'
 
 /** The pauses after which an attachment that may still be on its way is asked for again, in milliseconds. */
 const pauses = [1000, 2000, 4000, 8000, 15_000, 30_000]

@@ -1,6 +1,5 @@
 // The facts of a wanted person's case, each with its name.
-import type { Schemas } from '../lib/api'
-import { country } from '../lib/words.svelte'
+import { country, type Schemas } from '../shell/kit'
 import { t } from './words'
 
 export type Fact = [name: string, value: string | undefined]

@@ -1,3 +1,5 @@
+import { playNotes } from '../lib/sound'
+
 /** The notes for a traveller who arrives and for one to release, in hertz. */
 const tunes = { waiting: [660, 880], release: [880, 660, 880, 660] }
 /** The time from one note to the next, in seconds. */
@@ -28,16 +30,7 @@ class Chime {
   }
 
   play(tune: keyof typeof tunes) {
-    const { audio } = this
-    if (!this.on || audio?.state !== 'running') return
-    const volume = new GainNode(audio, { gain: 0.2 })
-    volume.connect(audio.destination)
-    for (const [i, frequency] of tunes[tune].entries()) {
-      const note = new OscillatorNode(audio, { frequency })
-      note.connect(volume)
-      note.start(audio.currentTime + i * beat)
-      note.stop(audio.currentTime + (i + 0.8) * beat)
-    }
+    if (this.on && this.audio?.state === 'running') playNotes(this.audio, tunes[tune], beat)
   }
 }
 

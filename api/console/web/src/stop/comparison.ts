@@ -1,14 +1,13 @@
 import type { ComparedRow } from '../lead/details/ComparisonTable.svelte'
-import type { Schemas } from '../lib/api'
-import { advice, country, date, listed, word } from '../lib/words.svelte'
 import type { Standing } from '../referral/standing'
+import { advice, country, date, listed, type Schemas, word } from '../shell/kit'
 import { isRemark } from './others'
 import { t } from './words'
 
 export type Row = Schemas['FieldComparison']
 
 const labels = {
-  name: 'zone.name', birth: 'zone.birth', birth_place: 'person.place', sex: 'papers.sex', nationality: 'zone.nationality',
+  name: 'zone.name', birth: 'zone.birth', birth_place: 'person.place', sex: 'papers.sex', nationality: 'papers.nationality',
   father: 'person.father', mother: 'person.mother', document: 'zone.number',
 } as const
 
@@ -77,11 +76,11 @@ export function listUnshownEvidence(record: Standing, evidence: Schemas['PersonE
 
 /** Says what would settle the doubt: the faces, what only the entry tells, and what disagrees. */
 export function listChecks(rows: Row[], hasEntryPhoto: boolean, hasTravellerPhoto: boolean): string[] {
-  const nameFields = (test: (row: Row) => boolean) => listed(rows.filter(test).map((row) => t(labels[row.field]).toLowerCase()))
-  const missing = nameFields((row) => !row.traveller?.length && row.field !== 'sex')
+  const nameColumns = (test: (row: Row) => boolean) => listed(rows.filter(test).map((row) => t(labels[row.field]).toLowerCase()))
+  const missing = nameColumns((row) => !row.traveller?.length && row.field !== 'sex')
   const differs = (row: Row) => row.agreement === 'different' || row.agreement === 'similar'
-  const differing = nameFields((row) => differs(row) && !row.stated)
-  const stated = nameFields((row) => differs(row) && !!row.stated)
+  const differing = nameColumns((row) => differs(row) && !row.stated)
+  const stated = nameColumns((row) => differs(row) && !!row.stated)
   return [
     t(!hasEntryPhoto ? 'doubt.no_photo' : hasTravellerPhoto ? 'doubt.faces' : 'doubt.photo'),
     missing && t('doubt.ask', { fields: missing }),

@@ -1,6 +1,5 @@
-import { answer, api, Refused, type Schemas } from '../lib/api'
 import { readDate } from '../lib/dates'
-import { date } from '../lib/words.svelte'
+import { answer, api, date, Refused, type Schemas } from '../shell/kit'
 import { t } from './words'
 
 type Traveller = Schemas['Traveller']

@@ -1,7 +1,6 @@
 import { tick } from 'svelte'
-import { answer, api, Refused, type Schemas, Unreachable } from '../lib/api'
-import { lang } from '../lib/words.svelte'
 import type { Standing } from '../referral/standing'
+import { answer, api, lang, Refused, type Schemas, Unreachable } from '../shell/kit'
 import { recordMeasure } from './measure'
 import { printPage } from './print'
 import { t } from './words'

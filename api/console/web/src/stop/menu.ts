@@ -1,8 +1,6 @@
 // The rare acts of the second line on one stop.
 import { ImageOff, Merge, RotateCcw, Scale, Split, Undo2, UserRoundX } from 'lucide'
-import { session } from '../account/session.svelte'
-import type { Schemas } from '../lib/api'
-import { to } from '../shell/route.svelte'
+import { type Schemas, session, to } from '../shell/kit'
 import type { MenuItem } from '../ui/menu'
 import { findFaceLine } from './comparison'
 import { nameAnswer } from './names'

@@ -1,10 +1,8 @@
-import { session } from '../account/session.svelte'
 import { nameVerdict } from '../lead/verdict.svelte'
-import type { Schemas } from '../lib/api'
-import { advice, age, country, lang, moment } from '../lib/words.svelte'
 import { readFacts } from '../referral/facts'
 import { nameMeasure } from '../referral/instruction'
 import { isDismissal, type Standing } from '../referral/standing'
+import { advice, age, country, lang, moment, type Schemas, session } from '../shell/kit'
 import { findStart } from './triage'
 import { t } from './words'
 

@@ -1,8 +1,7 @@
 // Which of the verdicts and measures that the node takes a page offers, and where.
 import { DoorOpen, Footprints, Handshake, type IconNode, Lock, Printer, UserRoundX } from 'lucide'
-import { session } from '../account/session.svelte'
-import type { Schemas } from '../lib/api'
 import type { Standing } from '../referral/standing'
+import { type Schemas, session } from '../shell/kit'
 import type { MenuItem } from '../ui/menu'
 import type { Choice } from './followup.svelte'
 import { findMeasure } from './steps'

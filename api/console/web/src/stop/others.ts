@@ -1,7 +1,6 @@
 // Other travellers who are held as the person whom a record is about.
-import type { Schemas } from '../lib/api'
-import { advice } from '../lib/words.svelte'
 import { findStopId, isDismissal, listLeading, type Standing } from '../referral/standing'
+import { advice, type Schemas } from '../shell/kit'
 import { t } from './words'
 
 /** A record in a list. Only the second line's lists name its post. */

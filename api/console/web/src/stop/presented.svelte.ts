@@ -1,6 +1,5 @@
-import { session } from '../account/session.svelte'
-import type { Schemas } from '../lib/api'
 import type { Standing } from '../referral/standing'
+import { type Schemas, session } from '../shell/kit'
 import { decodePhoto, readAttachment } from './attachment.svelte'
 
 /** For how long a page remembers a traveller whom it no longer shows as at the post, in milliseconds. */

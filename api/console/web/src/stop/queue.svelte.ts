@@ -1,5 +1,4 @@
-import { session } from '../account/session.svelte'
-import { answer, api, parseAnswer, Refused, type Schemas, Unreachable } from '../lib/api'
+import { answer, api, parseAnswer, Refused, type Schemas, session, Unreachable } from '../shell/kit'
 import { chime } from './chime.svelte'
 import { compareUrgency, findGroup, type Group, listCards } from './triage'
 

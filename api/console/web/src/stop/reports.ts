@@ -1,8 +1,7 @@
 // The words of a hit report, for its owner and for the bureau that lets it leave.
 import { nameVerdict } from '../lead/verdict.svelte'
-import type { Schemas } from '../lib/api'
-import { advice, moment } from '../lib/words.svelte'
 import { nameMeasure } from '../referral/instruction'
+import { advice, moment, type Schemas } from '../shell/kit'
 import { t } from './words'
 
 const join = (...parts: (string | false | undefined)[]) => parts.filter(Boolean).join(' · ')
@@ -17,7 +16,7 @@ export function describeReport(report: Schemas['HitReport']): string {
   const { ticket, on_document, action, stopped_at, had_custody, calls_owner, other_findings = [] } = report
   return join(
     ticket && `№ ${ticket}`,
-    on_document && t('referred.unknown'),
+    on_document && t('lead.title.document'),
     stopped_at && t('reports.stopped', { time: moment(stopped_at) }),
     action && t('reports.action', { action: t(`action.${action}`) }),
     had_custody && !report.measure?.match(/arrested|handed_over/) && t('reports.custody'),

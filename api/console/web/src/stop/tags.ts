@@ -1,9 +1,8 @@
 // What a row of the queue says of a stop, in a few words each.
-import type { Schemas } from '../lib/api'
-import { advice, word } from '../lib/words.svelte'
 import { readEnding, readFacts } from '../referral/facts'
 import { looks } from '../referral/looks'
 import { findOverride, listSameStop, readStage } from '../referral/standing'
+import { advice, type Schemas, word } from '../shell/kit'
 import type { Tone } from '../ui/tone'
 import { describeListAge, nameOrder, nameStatus } from './names'
 import { isRemark } from './others'

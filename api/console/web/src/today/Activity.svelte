@@ -1,15 +1,7 @@
 <!-- The day's four figures by hour, and by post. -->
 <script lang="ts">
-  import type { Schemas } from '../lib/api'
-  import { moment } from '../lib/words.svelte'
-  import Table from '../office/parts/Table.svelte'
-  import { t } from '../office/words'
-  import { to } from '../shell/route.svelte'
+  import { Card, Chart, Head, moment, Note, type Schemas, t, Table, to } from '../office/kit'
   import { t as shell } from '../shell/words'
-  import Card from '../ui/Card.svelte'
-  import Chart from '../ui/Chart.svelte'
-  import Head from '../ui/Head.svelte'
-  import Note from '../ui/Note.svelte'
   import { findPost, formatCount, formatHour, listBars, measures, namePost } from './counts'
 
   let { day }: { day?: Schemas['Today'] | undefined } = $props()
@@ -20,7 +12,7 @@
 
 <Head title={t('today.figures')} back={[to('today'), shell('nav.today')]}>
   <select aria-label={t('today.post')} bind:value={post}>
-    <option value={null}>{t('today.posts.all')}</option>
+    <option value={null}>{t('posts.all')}</option>
     {#each day?.posts ?? [] as one (one.post ?? '')}<option value={one.post ?? ''}>{one.post || t('status.nopost')}</option>{/each}
   </select>
 </Head>
@@ -42,7 +34,8 @@
         <Chart title={t(`today.${measure}`)} bars={listBars(day, shown, measure)} unknown={t('today.unknown')} />
       </Card>
     {/each}
-    <Table label={t('today.posts')} heads={[t('today.post'), ...heads]} rows={day.posts} key={(p) => p.post ?? ''} none={t('today.posts.none')}>
+    <Table label={t('posts.title')} heads={[t('today.post'), ...heads]} rows={day.posts} key={(p) => p.post ?? ''}
+      none={t('today.posts.none')}>
       {#snippet row(one)}
         <th scope="row"><bdi>{namePost(day, one)}</bdi></th>
         {#each measures as measure (measure)}<td>{formatCount(one, measure)}</td>{/each}

@@ -1,13 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { session } from '../account/session.svelte'
-  import { answer, api, Refused, type Schemas } from '../lib/api'
-  import { lang, word } from '../lib/words.svelte'
   import { Reading } from '../office/read.svelte'
   import { Sending } from '../office/send.svelte'
   import { t } from '../office/words'
-  import Icon from '../ui/Icon.svelte'
-  import Problem from '../ui/Problem.svelte'
+  import { answer, api, Icon, lang, Problem, Refused, type Schemas, session, word } from '../shell/kit'
 
   // Asks an administrator whether the date of a clock in doubt is right.
   const clock = new Reading<Schemas['Clock']>(() => answer(api.GET('/v1/clock')))

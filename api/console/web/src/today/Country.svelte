@@ -1,19 +1,14 @@
 <!-- The centre's servers, the partners and the posts, each with its state. -->
 <script lang="ts">
   import { Check, House, TriangleAlert } from 'lucide'
-  import type { Schemas } from '../lib/api'
-  import { age } from '../lib/words.svelte'
-  import { t } from '../office/words'
-  import { to } from '../shell/route.svelte'
-  import Card from '../ui/Card.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import Note from '../ui/Note.svelte'
+  import { age, Card, Icon, Note, type Schemas, t, to } from '../office/kit'
   import type { Unit } from './units'
 
   type Props = { status: Schemas['ClusterStatus']; servers: Unit[]; posts: Unit[]; partners: Unit[]; knowsPosts: boolean }
   let { status, servers, posts, partners, knowsPosts }: Props = $props()
   const { home, last_backup: backup, stamp } = $derived(status)
   const isCutOff = $derived(home ? !home.linked : !stamp.connected)
+  const backupState = $derived(backup ? t('today.backup.last', { age: age(backup.age_s * 1000) }) : t('today.backup'))
   const homeState = $derived(home?.linked ? t('unit.current') : t('unit.silent.since', { age: age(stamp.age_ms) }))
 </script>
 
@@ -35,7 +30,7 @@
 
 <Card title={t('today.country')}>
   {#snippet aside()}
-    <a class="hint" href={to('nodes', 'backup')}>{backup ? t('today.backup.last', { age: age(backup.age_s * 1000) }) : t('today.backup')}</a>
+    <a class="hint" href={to('nodes', 'backup')}>{backupState}</a>
   {/snippet}
   {#if isCutOff}<Note>{t('today.cut')}</Note>{:else if home}<p class="hint">{t('today.at_home')}</p>{/if}
   <div class="above">
@@ -49,8 +44,8 @@
       {#if !partners.length}<p class="hint">{t('today.partners.none')}</p>{/if}
     </section>
   </div>
-  <section class="group" aria-label={t('today.posts')}>
-    <h3>{t('today.posts')} {#if knowsPosts}· {posts.length}{/if}</h3>
+  <section class="group" aria-label={t('posts.title')}>
+    <h3>{t('posts.title')} {#if knowsPosts}· {posts.length}{/if}</h3>
     {@render tiles(posts.filter((unit) => unit.state), 'large')}
     {@render tiles(posts.filter((unit) => !unit.state), 'small')}
     {#if !knowsPosts && !home}<p class="hint">{t('today.posts.some')}</p>

@@ -1,12 +1,7 @@
 <!-- The first four figures that the reader's role has. -->
 <script lang="ts">
-  import { session } from '../account/session.svelte'
-  import type { Schemas } from '../lib/api'
-  import { age } from '../lib/words.svelte'
   import { horizonDays } from '../lists/review/horizon'
-  import { number, t } from '../office/words'
-  import { to } from '../shell/route.svelte'
-  import Stat from '../ui/Stat.svelte'
+  import { age, number, type Schemas, session, Stat, t, to } from '../office/kit'
   import { formatCount } from './counts'
   import { isTroubled, type Present, type Unit } from './units'
 
@@ -17,6 +12,7 @@
   const held = $derived(present?.filter((one) => one.isHeld))
   const waiting = $derived(present?.filter((one) => !one.isHeld))
   const troubled = $derived(edges.filter(isTroubled).length)
+  const [due, incidents] = $derived([status?.deadlines?.review_due_soon, status && (status.incidents?.length ?? 0)])
   const decides = session.may('verdicts.decide')
   const queueAddress = decides ? to('second') : undefined
 
@@ -40,8 +36,8 @@
     },
     { label: t('stat.entries'), figure: format(status?.stamp.entries), href: session.may('entries.read') ? to('entries') : undefined },
     session.may('entries.write') && !status?.home &&
-      { label: t('entries.due.review', { n: horizonDays }), figure: format(status?.deadlines?.review_due_soon), href: to('entries', 'due') },
-    session.may('incidents.read') && { label: t('stat.incidents'), figure: format(status && (status.incidents?.length ?? 0)), href: to('cases') },
+      { label: t('entries.due.review', { n: horizonDays }), figure: format(due), href: to('entries', 'due') },
+    session.may('incidents.read') && { label: t('stat.incidents'), figure: format(incidents), href: to('cases') },
   ].filter((stat) => !!stat).slice(0, 4))
 </script>
 

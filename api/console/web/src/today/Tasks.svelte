@@ -1,7 +1,6 @@
 <script lang="ts">
+  import { Row, Tag } from '../office/kit'
   import StopRow from '../stop/Row.svelte'
-  import Row from '../ui/Row.svelte'
-  import Tag from '../ui/Tag.svelte'
   import type { Task } from './task'
 
   let { tasks }: { tasks: Task[] } = $props()

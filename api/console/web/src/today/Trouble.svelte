@@ -2,12 +2,10 @@
 <script lang="ts">
   import { TriangleAlert } from 'lucide'
   import { onMount } from 'svelte'
-  import { listed } from '../lib/words.svelte'
   import { isOutOfSight } from '../office/read.svelte'
   import { t } from '../office/words'
-  import { route, to } from '../shell/route.svelte'
+  import { listed, route, Tag, to } from '../shell/kit'
   import { troubles } from '../shell/troubles.svelte'
-  import Tag from '../ui/Tag.svelte'
   import { isTroubled, listEdgePosts, listPartners, listServers } from './units'
   import { cluster, readCountry, toCall } from './watch.svelte'
 
@@ -43,6 +41,6 @@
 {/if}
 
 <style>
-  a { display: grid; place-items: center; flex: none; min-width: 44px; min-height: 44px; text-decoration: none; }
+  a { order: 1; display: grid; place-items: center; flex: none; min-width: 44px; min-height: 44px; text-decoration: none; }
   @media (max-width: 59.99rem) { a :global(.mark span) { display: none; } }
 </style>

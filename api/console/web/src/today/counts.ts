@@ -1,6 +1,4 @@
-import type { Schemas } from '../lib/api'
-import { lang, moment } from '../lib/words.svelte'
-import { t } from '../office/words'
+import { lang, moment, type Schemas, t } from '../office/kit'
 
 type Post = Schemas['PostActivity']
 
@@ -21,7 +19,7 @@ export const formatHour = (day: Schemas['Today'], hour: number) => moment(Date.p
 /** Finds a post by its name. null stands for all posts together. */
 export const findPost = (day: Schemas['Today'], name: string | null) => day.posts.find((p) => (p.post ?? '') === name) ?? day.all
 
-export const namePost = (day: Schemas['Today'], post: Post) => (post === day.all ? t('today.posts.all') : post.post || t('status.nopost'))
+export const namePost = (day: Schemas['Today'], post: Post) => (post === day.all ? t('posts.all') : post.post || t('status.nopost'))
 
 export const listBars = (day: Schemas['Today'], post: Post, measure: Measure) =>
   post.hours.map((counts, hour) => ({ label: formatHour(day, hour), value: counts[measure] }))

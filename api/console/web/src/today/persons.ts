@@ -1,12 +1,8 @@
 // What the owner of entries must know of what posts did with them. A listed person has one row, about what is most urgent.
 import { Eye, Lock } from 'lucide'
-import { session } from '../account/session.svelte'
-import type { Schemas } from '../lib/api'
-import { advice, country, moment } from '../lib/words.svelte'
-import { t } from '../office/words'
+import { advice, country, moment, type Schemas, session, t, to } from '../office/kit'
 import { describeCall, describePlace } from '../person/stops'
 import { nameMeasure } from '../referral/instruction'
-import { to } from '../shell/route.svelte'
 import type { Task } from './task'
 
 type Stop = Schemas['Stop']
@@ -19,7 +15,7 @@ const explainRelisting = ({ escaped, free }: Stop) => t(`today.arrests.${escaped
 
 function nameEntry(stop: Stop): string {
   if (stop.erased) return t('today.arrests.erased', { id: stop.entry_id })
-  return stop.on_document ? t('referred.unknown') : (stop.entry_name ?? '–')
+  return stop.on_document ? t('lead.title.document') : (stop.entry_name ?? '–')
 }
 
 const linkEntry = (stop: Stop) => (stop.erased ? undefined : to(stop.on_document ? 'documents' : 'entries', stop.entry_id))

@@ -1,6 +1,5 @@
-import { session } from '../account/session.svelte'
-import { answer, type Answer, api, type Schemas } from '../lib/api'
 import { Reading } from '../office/read.svelte'
+import { answer, type Answer, api, type Schemas, session } from '../shell/kit'
 
 /** Milliseconds after which a request that hangs counts as failed. */
 const timeout = 30_000

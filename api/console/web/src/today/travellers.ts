@@ -1,7 +1,5 @@
 // The travellers at the posts, and what the second line has still to look at.
-import type { Schemas } from '../lib/api'
-import { t } from '../office/words'
-import { to } from '../shell/route.svelte'
+import { type Schemas, t, to } from '../office/kit'
 import { compareUrgency, findGroup, findStart, groups, isDangerous } from '../stop/triage'
 import type { Task } from './task'
 import type { Present } from './units'

@@ -1,13 +1,10 @@
 // The servers, posts and partners of the country. Each has one state and at most one task.
 import { Building2, CircleQuestionMark, type IconNode, Lock, Server, UserRound, X } from 'lucide'
-import { session } from '../account/session.svelte'
-import type { Schemas } from '../lib/api'
-import { advice, age, country } from '../lib/words.svelte'
 import { maxListAge } from '../machines/limits'
 import { describeProblems } from '../machines/problems'
 import { isSameOffice } from '../office/services'
 import { t } from '../office/words'
-import { to } from '../shell/route.svelte'
+import { advice, age, country, type Schemas, session, to } from '../shell/kit'
 import type { Tone } from '../ui/tone'
 import type { Task } from './task'
 
@@ -52,7 +49,8 @@ function describeEdgePost(name: string, { edges, toCall, day }: PostNews): Unit 
   const gap = day?.missing.find((one) => one.name === name && one.reason === 'edge_post')
   const problems = post ? describeProblems(post) : []
   const has = (code: string) => post?.problems?.some((problem) => problem.code === code)
-  const [href, phone, heardAt] = [to('nodes', `post/${name}`), post?.phone ?? call?.phone, post?.asked_at ?? call?.asked_at ?? gap?.heard_at]
+  const href = to('nodes', `post/${name}`)
+  const [phone, heardAt] = [post?.phone ?? call?.phone, post?.asked_at ?? call?.asked_at ?? gap?.heard_at]
   const report = (tone: 'danger' | 'warn', state: string, title: string, fix: string): Unit => {
     const others = problems.length > 1 && t('today.others', { n: problems.length - 1 })
     return { name, tone, state, href, icon: tone === 'danger' ? X : undefined, task: { tone, title, note: join(fix, phone, others), href } }
@@ -88,7 +86,8 @@ export function arrangePosts(edges: Unit[], present: Present[], day?: Schemas['T
     const held = here.filter((one) => one.isHeld)
     const longest = age(session.nodeNow - Math.min(...held.map((one) => one.since)))
     const waiting = here.length - held.length
-    const state = join(unit.state, held.length > 0 && t('unit.held', { n: held.length, age: longest }), waiting > 0 && t('unit.waiting', { n: waiting }))
+    const prisoners = held.length > 0 && t('unit.held', { n: held.length, age: longest })
+    const state = join(unit.state, prisoners, waiting > 0 && t('unit.waiting', { n: waiting }))
     const look = isTroubled(unit) || !here.length ? {} : { tone: 'calm' as const, icon: held.length ? Lock : UserRound }
     return [[unit.tone === 'danger', held.length, unit.tone === 'warn', waiting, true].findIndex(Boolean), { ...unit, ...look, state }]
   })
@@ -108,7 +107,9 @@ export function listPartners(status: Status, known: Schemas['Partner'][] = [], t
     if (call) return report('danger', t('unit.lacks'), t('today.call', { name }), join(t('today.call.why'), call.phone))
     if (list?.quarantine || list?.split_view) return report('danger', t('unit.refused'), t('today.partner.suspect', { name }))
     if (list?.late) return report('warn', t('unit.late'), t('today.list.old', { name, age: age(list.age_ms) }))
-    if (known.find((p) => p.country === code)?.obstacles?.length) return report('warn', t('unit.trouble'), t('today.partner.stuck', { name }))
-    return { name, href, tone: 'good', state: list && list.age_ms > 3_600_000 ? t('unit.ago', { age: age(list.age_ms) }) : t('unit.current') }
+    const isStuck = known.some((p) => p.country === code && p.obstacles?.length)
+    if (isStuck) return report('warn', t('unit.trouble'), t('today.partner.stuck', { name }))
+    const isByCourier = list && list.age_ms > 3_600_000
+    return { name, href, tone: 'good', state: isByCourier ? t('unit.ago', { age: age(list.age_ms) }) : t('unit.current') }
   })
 }

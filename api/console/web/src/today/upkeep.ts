@@ -1,12 +1,8 @@
 // What the country as a whole needs: after a theft or a restore, for partners, keys and backups, and for the list.
 import { List } from 'lucide'
-import { session } from '../account/session.svelte'
-import type { Schemas } from '../lib/api'
-import { advice, moment } from '../lib/words.svelte'
 import { horizonDays } from '../lists/review/horizon'
 import { maxBackupAge } from '../machines/limits'
-import { t } from '../office/words'
-import { to } from '../shell/route.svelte'
+import { advice, moment, type Schemas, session, t, to } from '../office/kit'
 import type { Task } from './task'
 
 type Status = Schemas['ClusterStatus']
@@ -34,11 +30,11 @@ function checkEntries({ deadlines, alerts, home }: Status): Task[] {
 }
 
 export function listUpkeep(status: Status, day?: Schemas['Today']): Task[] {
-  const { home, last_backup: backup, node: { name }, recovery_tasks: afterRestore, exports = [] } = status
+  const { home, last_backup: backup, node: { name }, recovery_tasks: afterRestore, exports = [], thefts = [] } = status
   const advised = (words: Schemas['Advice'], href?: string, isUrgent = false): Task =>
     ({ tone: isUrgent ? 'danger' : 'warn', title: advice(words), href })
   return [
-    ...(status.thefts ?? []).map(({ machine }): Task => ({ tone: 'danger', title: t('theft.title', { name: machine }), href: to('nodes') })),
+    ...thefts.map(({ machine }): Task => ({ tone: 'danger', title: t('theft.title', { name: machine }), href: to('nodes') })),
     ...only(afterRestore?.length, { tone: 'danger', title: t('recovery.title'), href: to('nodes') }),
     ...(day?.partner_tasks ?? []).map(({ kind, text }) => advised(text, link('cluster.manage', 'partners'), kind === 'unsent')),
     ...only(home && !home.supervisors, { tone: 'warn', title: t('today.supervisors.here'), note: t('today.supervisors.ask') }),
@@ -53,6 +49,7 @@ export function listUpkeep(status: Status, day?: Schemas['Today']): Task[] {
     ...only(session.may('cluster.manage') && (backup?.age_s ?? Infinity) > maxBackupAge,
       { tone: 'warn', title: t('today.backup.none', { name }), note: t('today.fix.backup'), href: to('nodes', 'backup') }),
     ...checkEntries(status),
-    ...only(exports.length, { tone: 'calm', title: t('today.exports', { n: exports.length }), href: link('entries.read', 'entries', 'state') }),
+    ...only(exports.length,
+      { tone: 'calm', title: t('today.exports', { n: exports.length }), href: link('entries.read', 'entries', 'state') }),
   ]
 }

@@ -1,6 +1,5 @@
 // The state of the country, for the frame and for Today. None of these reads stands in the log, so they can be repeated often.
-import { session } from '../account/session.svelte'
-import { api, type Schemas } from '../lib/api'
+import { api, type Schemas, session } from '../shell/kit'
 import { makeSource, readSources, type Source } from './source'
 
 const local = { query: { consistency: 'local' as const } }

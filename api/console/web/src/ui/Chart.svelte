@@ -13,7 +13,7 @@
     return Math.ceil(peak / unit) * unit
   })
   const step = $derived(Math.max(1, width - left) / bars.length)
-  const labelEvery = $derived(Math.ceil(64 / step))
+  const labelEvery = $derived(Math.ceil(76 / step))
   const findY = (value: number): number => top + (height - top - bottom) * (1 - value / most)
 </script>
 
@@ -31,7 +31,7 @@
         <title>{label} · {value?.toLocaleString(lang()) ?? unknown}</title>
       </rect>
       {#if fromEnd % labelEvery === 0}
-        <text x={Math.min(left + step * (i + 0.5), width - 20)} y={height - 4} text-anchor="middle">{label}</text>
+        <text x={Math.min(left + step * (i + 0.5), width - 3.5 * label.length)} y={height - 4} text-anchor="middle">{label}</text>
       {/if}
     {/each}
   </svg>

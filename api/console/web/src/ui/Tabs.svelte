@@ -6,6 +6,11 @@
   type Props = { tabs: { key: Key; label: string }[]; shown: Key; label: string; choose: (key: Key) => void; children: Snippet }
   let { tabs, shown, label, choose, children }: Props = $props()
   const id = $props.id()
+  // On a phone the row slides sideways. It alone is moved, so that the page stays where it is.
+  $effect(() => {
+    const tab = document.getElementById(`${id}-${shown}`)
+    tab?.parentElement?.scrollTo({ left: tab.offsetLeft - tab.parentElement.offsetLeft - 40 })
+  })
 
   function move(e: KeyboardEvent, from: number) {
     const tab = tabs[findPlace(e.key, from, tabs.length, 'row') ?? -1]

@@ -5,7 +5,6 @@ const en: Words = {
   'app.starting': 'Opening…',
   'app.skip': 'Go to the content',
   'app.footer': 'A lead is not an identification. A person decides.',
-
   'signin.title': 'Sign in',
   'signin.login': 'Login',
   'signin.password': 'Password',
@@ -14,7 +13,6 @@ const en: Words = {
   'signin.kept': 'What you entered is kept. Sign in again to go on.',
   'signin.unsent': '{n, plural, one {# verdict of {name} has not gone out yet} other {# verdicts of {name} have not gone out yet}}.',
   'signin.changed': 'Your password is changed. Sign in with the new one.',
-
   'lock.title': 'Screen locked',
   'lock.why': 'Nobody touched the screen for {minutes} minutes. What you entered is kept.',
   'lock.chosen': 'What you entered is kept.',
@@ -23,7 +21,6 @@ const en: Words = {
   'lock.other': 'End this session',
   'lock.next': 'Sign in as somebody else',
   'lock.opened': 'Confirm that it is you.',
-
   'nav.label': 'Screens',
   'nav.search': 'Traveller',
   'nav.manifest': 'Manifest',
@@ -43,7 +40,6 @@ const en: Words = {
   'nav.log': 'Log',
   'nav.failed': 'This part could not be loaded. Check the tablet’s network.',
   'nav.orders': 'Orders to carry out: {n}.',
-
   'menu.open': 'Menu',
   'menu.language': 'Language',
   'menu.theme': 'Display',
@@ -53,7 +49,6 @@ const en: Words = {
   'menu.sound': 'A sound with each answer',
   'menu.lock': 'Lock the screen',
   'menu.leave': 'Sign out',
-
   'status.label': 'State of the post',
   'status.nopost': 'No post',
   'status.connected': 'Connected',
@@ -67,7 +62,6 @@ const en: Words = {
   'status.diverged': 'This list differs from the other posts’: ask at another post.',
   'status.provisional': '{n, plural, one {PROVISIONAL: # entry known to this post alone} other {PROVISIONAL: # entries known to this post alone}}',
   'status.node': 'Node {name}',
-
   'date.pattern': 'dd/mm/yyyy',
   'date.unreadable': 'Enter the date like this: {example}.',
   'date.range': 'Enter a date from {min} to {max}.',
@@ -76,9 +70,7 @@ const en: Words = {
   'age.hours': '{n, plural, one {# hour} other {# hours}}',
   'age.days': '{n, plural, one {# day} other {# days}}',
   'age.never': 'an unknown time',
-
   'example.go': 'Try an example',
-  'form.title': 'Traveller',
   'form.search': 'Search',
   'form.searching': 'Searching…',
   'form.clear': 'Clear',
@@ -115,9 +107,7 @@ const en: Words = {
   'leave.title': 'Before you leave',
   'leave.open': '{n, plural, one {# lead waits} other {# leads wait}} for the second line. Your colleagues at this post take over.',
   'leave.unsent': 'If a colleague signs in here first, they can send the leads to the second line; the rest is lost.',
-
   'photo.title': 'Photo of the traveller',
-  'photo.open': 'Use the camera',
   'photo.take': 'Take the photo',
   'photo.close': 'Close',
   'photo.turn': 'Other camera',
@@ -144,7 +134,6 @@ const en: Words = {
   'photo.heads': 'Faces',
   'photo.other': 'Photo {n} of {of}',
   'photo.touch': 'Touch a detail to enlarge it on both.',
-
   'zone.title': 'Lines of the document (MRZ)',
   'zone.hint': 'Hold the document to the reader, or type the lines at its bottom.',
   'zone.count': 'Characters per line: {counts}',
@@ -157,9 +146,7 @@ const en: Words = {
   'zone.name': 'Name',
   'zone.birth': 'Born',
   'zone.number': 'Document',
-  'zone.nationality': 'Nationality',
   'zone.expiry': 'Expires',
-
   'person.name': 'Full name',
   'person.birth': 'Date of birth',
   'person.birth.hint': 'The year is enough.',
@@ -187,7 +174,6 @@ const en: Words = {
   'papers.sex.F': 'Female',
   'papers.sex.M': 'Male',
   'papers.sex.X': 'X on the document',
-
   'why.title': 'Reason',
   'why.purpose': 'Purpose of the search',
   'why.purpose.border_check': 'Border check',
@@ -197,7 +183,6 @@ const en: Words = {
   'why.reason': 'Reason',
   'why.reason.hint': 'It is kept with the search. No names here.',
   'why.reason.default': 'First-line check',
-
   'lead.title': '{n, plural, =0 {No lead} one {# lead to check} other {# leads to check}}',
   'lead.title.more': 'One more detail',
   'lead.title.document': 'Reported document',
@@ -234,7 +219,6 @@ const en: Words = {
   'lead.quarantine': 'blocked: the partner has to be called',
   'lead.versions': 'Lists, versions and setting',
   'lead.query': 'Number of the search',
-
   'ask.routine': 'This is a routine request, not a suspicion.',
   'ask.photo': 'Take a photo of the traveller.',
   'ask.photo.go': 'Use the camera',
@@ -259,7 +243,6 @@ const en: Words = {
   'ask.unable.document': 'Has no document',
   'ask.unable.papers': 'No papers, cannot answer',
   'ask.no_answer': '“Unknown” or a dash is no answer. Add what is missing, or tap “{button}”.',
-
   'kind.face': 'face',
   'kind.name': 'name',
   'kind.birth': 'birth',
@@ -269,7 +252,6 @@ const en: Words = {
   'kind.parents': 'parents',
   'kind.object': 'linked object, which identifies nobody',
   'kind.birth_place': 'place of birth',
-
   'card.rank': 'Lead {n}',
   'card.born': 'Born: {dates}',
   'card.alias': 'Also: {names}',
@@ -296,13 +278,11 @@ const en: Words = {
   'card.indistinct': 'Singles nobody out: add the date of birth, a photo or a document',
   'card.indistinct.filter': 'To complete: single nobody out',
   'card.settle': 'What would settle it',
-
   'verdict.possible': 'For the second line',
   'verdict.confirmed': 'Same person',
   'verdict.not_same_person': 'Another person',
   'verdict.inconclusive': 'No conclusion',
   'verdict.title': 'Your verdict',
-  'verdict.pass': 'Second line',
   'verdict.grounds': 'What does it rest on?',
   'verdict.lacking': 'Choose at least one ground.',
   'verdict.others': '{n, plural, one {Goes for the other lead too} other {Goes for the # other leads too}}',
@@ -347,11 +327,11 @@ const en: Words = {
   'notice.more': '{n} more',
   'notice.unnamed': 'The entry’s name is not available',
   'referred.lost': 'Lost document',
+  'referred.unknown': 'Reported document',
   'referred.stolen': 'Stolen document',
   'referred.stolen_blank': 'Stolen blank document',
   'referred.revoked': 'Revoked document',
   'referred.forged_series': 'Document of a forged series',
-  'referred.unknown': 'Reported document',
   'stop.listed': 'Listed person: {name}',
   'again.question': 'A traveller already waits. Is this the same one?',
   'again.same': 'Yes, the one of {time}',
@@ -367,12 +347,10 @@ const en: Words = {
   'ground.interview': 'Interview',
   'ground.fingerprints': 'Fingerprints',
   'ground.owner_consulted': 'Owner consulted',
-
   'category.smuggler': 'Suspected smuggler',
   'category.trafficker': 'Suspected trafficker',
   'category.document_fraud': 'Suspected document fraud',
   'category.facilitator': 'Suspected accomplice',
-
   'action.arrest': 'Arrest',
   'action.refuse': 'Refuse entry',
   'action.locate': 'Report where the person is, without holding them',
@@ -380,7 +358,6 @@ const en: Words = {
   'action.inquiry_check': 'Check with an interview, in the second line',
   'action.specific_check': 'Check and search, in the second line',
   'action.seize_document': 'Keep the document',
-
   'cue.document_photo_unlike': 'The photo in the document does not look like the person present: compare them yourself.',
   'cue.document_photo_resembles_listed': 'The photo in the document looks like a person on the list, the person present does not: often by chance, sometimes another’s document. Compare them yourself.',
   'cue.photos_identical': 'Two photos are the very same picture: take the person again before the camera.',
@@ -396,8 +373,6 @@ const en: Words = {
   'cue.photo_poor': 'Poor photo: photograph the traveller from the front, close up.',
   'cue.document_expired': 'The document shown has expired. That alone is no reason to refer the traveller.',
   'cue.minor_cut_off': 'This lead is about a minor, and the link is down: take the child to the second line, and do not treat them as a suspect.',
-  'finding.title': 'Reported document',
-
   'problem.unreachable': 'The post does not answer. Check the tablet’s network.',
   'problem.machine_expelled': 'This machine is out of service. Use another one.',
   'problem.invalid_credentials': 'Wrong login or password.',
@@ -421,7 +396,6 @@ const en: Words = {
   'cue.name_listed_but_common': 'This name is listed, but is too common to raise a lead.',
   'ask.unable.name': 'Has only one name',
   'menu.guide': 'Guide',
-  'menu.help': 'Help with this page',
   'menu.password': 'My password',
   'upgrade.notice': 'New version: finish what you are doing, then reload.',
   'upgrade.go': 'Reload',

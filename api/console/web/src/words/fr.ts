@@ -5,7 +5,6 @@ const fr = {
   'app.starting': 'Ouverture…',
   'app.skip': 'Aller au contenu',
   'app.footer': 'Une piste n’est pas une identification. Une personne décide.',
-
   'signin.title': 'Connexion',
   'signin.login': 'Identifiant',
   'signin.password': 'Mot de passe',
@@ -14,7 +13,6 @@ const fr = {
   'signin.kept': 'Votre saisie est gardée. Reconnectez-vous pour continuer.',
   'signin.unsent': '{n, plural, one {# verdict de {name} n’est pas encore parti} other {# verdicts de {name} ne sont pas encore partis}}.',
   'signin.changed': 'Votre mot de passe est changé. Connectez-vous avec le nouveau.',
-
   'lock.title': 'Écran verrouillé',
   'lock.why': 'Personne n’a touché l’écran pendant {minutes} minutes. Votre saisie est gardée.',
   'lock.chosen': 'Votre saisie est gardée.',
@@ -23,7 +21,6 @@ const fr = {
   'lock.other': 'Fermer cette session',
   'lock.next': 'Se connecter avec un autre compte',
   'lock.opened': 'Confirmez que c’est bien vous.',
-
   'nav.label': 'Écrans',
   'nav.search': 'Voyageur',
   'nav.manifest': 'Manifeste',
@@ -43,7 +40,6 @@ const fr = {
   'nav.log': 'Journal',
   'nav.failed': 'Cette partie n’a pas pu être chargée. Vérifiez le réseau de la tablette.',
   'nav.orders': 'Consignes à exécuter : {n}.',
-
   'menu.open': 'Menu',
   'menu.language': 'Langue',
   'menu.theme': 'Affichage',
@@ -53,7 +49,6 @@ const fr = {
   'menu.sound': 'Un son à chaque réponse',
   'menu.lock': 'Verrouiller l’écran',
   'menu.leave': 'Se déconnecter',
-
   'status.label': 'État du poste',
   'status.nopost': 'Poste non précisé',
   'status.connected': 'Connecté',
@@ -67,7 +62,6 @@ const fr = {
   'status.diverged': 'Liste en désaccord avec les autres postes : demandez à un autre poste.',
   'status.provisional': '{n, plural, one {PROVISOIRE : # fiche connue de ce poste seul} other {PROVISOIRE : # fiches connues de ce poste seul}}',
   'status.node': 'Serveur {name}',
-
   'date.pattern': 'jj/mm/aaaa',
   'date.unreadable': 'Écrivez la date ainsi : {example}.',
   'date.range': 'Choisissez une date du {min} au {max}.',
@@ -76,9 +70,7 @@ const fr = {
   'age.hours': '{n, plural, one {# heure} other {# heures}}',
   'age.days': '{n, plural, one {# jour} other {# jours}}',
   'age.never': 'une durée inconnue',
-
   'example.go': 'Essayer un exemple',
-  'form.title': 'Voyageur',
   'form.search': 'Chercher',
   'form.searching': 'Recherche…',
   'form.clear': 'Effacer',
@@ -116,9 +108,7 @@ const fr = {
   'leave.open':
     '{n, plural, one {# piste attend} other {# pistes attendent}} la deuxième ligne. Vos collègues du poste prendront la suite.',
   'leave.unsent': 'Si un collègue se connecte ici avant, il pourra envoyer les pistes en deuxième ligne ; le reste sera perdu.',
-
   'photo.title': 'Photo du voyageur',
-  'photo.open': 'Photographier',
   'photo.take': 'Prendre la photo',
   'photo.close': 'Fermer',
   'photo.turn': 'Changer d’objectif',
@@ -145,7 +135,6 @@ const fr = {
   'photo.heads': 'Visages',
   'photo.other': 'Photo {n} sur {of}',
   'photo.touch': 'Touchez un détail pour l’agrandir sur les deux.',
-
   'zone.title': 'Lignes du document (MRZ)',
   'zone.hint': 'Passez le document au lecteur, ou tapez les lignes du bas.',
   'zone.count': 'Caractères par ligne : {counts}',
@@ -158,9 +147,7 @@ const fr = {
   'zone.name': 'Nom',
   'zone.birth': 'Naissance',
   'zone.number': 'Document',
-  'zone.nationality': 'Nationalité',
   'zone.expiry': 'Expire',
-
   'person.name': 'Nom et prénoms',
   'person.birth': 'Date de naissance',
   'person.birth.hint': 'L’année suffit.',
@@ -188,7 +175,6 @@ const fr = {
   'papers.sex.F': 'Femme',
   'papers.sex.M': 'Homme',
   'papers.sex.X': 'X sur le document',
-
   'why.title': 'Motif',
   'why.purpose': 'But de la recherche',
   'why.purpose.border_check': 'Contrôle à la frontière',
@@ -198,7 +184,6 @@ const fr = {
   'why.reason': 'Raison',
   'why.reason.hint': 'Elle est gardée avec la recherche. Pas de nom ici.',
   'why.reason.default': 'Contrôle de première ligne',
-
   'lead.title': '{n, plural, =0 {Aucune piste} one {# piste à vérifier} other {# pistes à vérifier}}',
   'lead.title.more': 'Encore une précision',
   'lead.title.document': 'Document signalé',
@@ -235,7 +220,6 @@ const fr = {
   'lead.quarantine': 'bloquée : le partenaire doit être appelé',
   'lead.versions': 'Listes, versions et réglage',
   'lead.query': 'Numéro de la recherche',
-
   'ask.routine': 'C’est une demande courante, pas un soupçon.',
   'ask.photo': 'Prenez le voyageur en photo.',
   'ask.photo.go': 'Photographier',
@@ -260,7 +244,6 @@ const fr = {
   'ask.unable.document': 'N’a pas de document',
   'ask.unable.papers': 'Sans papiers, ne peut pas répondre',
   'ask.no_answer': '« Inconnu » ou un tiret n’est pas une réponse. Complétez, ou touchez « {button} ».',
-
   'kind.face': 'visage',
   'kind.name': 'nom',
   'kind.birth': 'naissance',
@@ -270,7 +253,6 @@ const fr = {
   'kind.parents': 'parents',
   'kind.object': 'objet lié, qui n’identifie personne',
   'kind.birth_place': 'lieu de naissance',
-
   'card.rank': 'Piste {n}',
   'card.born': 'Naissance : {dates}',
   'card.alias': 'Aussi : {names}',
@@ -297,13 +279,11 @@ const fr = {
   'card.indistinct': 'Ne désigne personne : ajoutez la date de naissance, une photo ou un document',
   'card.indistinct.filter': 'À compléter : ne désignent personne',
   'card.settle': 'Ce qui trancherait',
-
   'verdict.possible': 'À voir en deuxième ligne',
   'verdict.confirmed': 'Même personne',
   'verdict.not_same_person': 'Autre personne',
   'verdict.inconclusive': 'Sans conclusion',
   'verdict.title': 'Votre verdict',
-  'verdict.pass': 'Deuxième ligne',
   'verdict.grounds': 'Sur quoi repose-t-il ?',
   'verdict.lacking': 'Choisissez au moins une raison.',
   'verdict.others': '{n, plural, one {Vaut aussi pour l’autre piste} other {Vaut aussi pour les # autres pistes}}',
@@ -348,11 +328,11 @@ const fr = {
   'notice.more': 'Encore {n}',
   'notice.unnamed': 'Nom de la fiche non disponible',
   'referred.lost': 'Document perdu',
+  'referred.unknown': 'Document signalé',
   'referred.stolen': 'Document volé',
   'referred.stolen_blank': 'Document volé vierge',
   'referred.revoked': 'Document invalidé',
   'referred.forged_series': 'Document d’une série de faux',
-  'referred.unknown': 'Document signalé',
   'stop.listed': 'Personne fichée : {name}',
   'again.question': 'Un voyageur attend déjà. Est-ce le même ?',
   'again.same': 'Oui, celui de {time}',
@@ -368,12 +348,10 @@ const fr = {
   'ground.interview': 'Entretien',
   'ground.fingerprints': 'Empreintes digitales',
   'ground.owner_consulted': 'Service signalant consulté',
-
   'category.smuggler': 'Passeur présumé',
   'category.trafficker': 'Trafiquant présumé',
   'category.document_fraud': 'Fraude documentaire présumée',
   'category.facilitator': 'Complice présumé',
-
   'action.arrest': 'Interpeller',
   'action.refuse': 'Refuser l’entrée',
   'action.locate': 'Signaler où se trouve la personne, sans la retenir',
@@ -381,7 +359,6 @@ const fr = {
   'action.inquiry_check': 'Contrôle avec entretien, en deuxième ligne',
   'action.specific_check': 'Contrôle et fouille, en deuxième ligne',
   'action.seize_document': 'Retenir le document',
-
   'cue.document_photo_unlike': 'La photo du document ne ressemble pas à la personne présente : comparez-les vous-même.',
   'cue.document_photo_resembles_listed': 'La photo du document ressemble à une personne de la liste, la personne présente non : souvent un hasard, parfois le document d’autrui. Comparez-les vous-même.',
   'cue.photos_identical': 'Deux photos sont exactement la même image : reprenez la personne devant l’appareil.',
@@ -397,8 +374,6 @@ const fr = {
   'cue.photo_poor': 'Photo insuffisante : photographiez le voyageur de face et de près.',
   'cue.document_expired': 'Le document présenté est expiré. Cela seul ne justifie pas un passage en deuxième ligne.',
   'cue.minor_cut_off': 'Cette piste concerne un mineur, et la liaison est coupée : accompagnez l’enfant à la deuxième ligne, sans le traiter en suspect.',
-  'finding.title': 'Document signalé',
-
   'problem.unreachable': 'Le poste ne répond pas. Vérifiez le réseau de la tablette.',
   'problem.machine_expelled': 'Cette machine est hors service. Utilisez-en une autre.',
   'problem.invalid_credentials': 'Identifiant ou mot de passe incorrect.',
@@ -422,7 +397,6 @@ const fr = {
   'cue.name_listed_but_common': 'Ce nom est sur la liste, mais trop courant pour donner une piste.',
   'ask.unable.name': 'N’a qu’un seul nom',
   'menu.guide': 'Guide',
-  'menu.help': 'Aide sur cette page',
   'menu.password': 'Mon mot de passe',
   'upgrade.notice': 'Nouvelle version : terminez votre saisie, puis rechargez.',
   'upgrade.go': 'Recharger',

@@ -5,7 +5,6 @@ const pt: Words = {
   'app.starting': 'A abrir…',
   'app.skip': 'Ir para o conteúdo',
   'app.footer': 'Uma pista não é uma identificação. Uma pessoa decide.',
-
   'signin.title': 'Iniciar sessão',
   'signin.login': 'Identificador',
   'signin.password': 'Palavra-passe',
@@ -14,7 +13,6 @@ const pt: Words = {
   'signin.kept': 'O que introduziu está guardado. Entre de novo para continuar.',
   'signin.unsent': '{n, plural, one {# veredicto de {name} ainda não seguiu} other {# veredictos de {name} ainda não seguiram}}.',
   'signin.changed': 'A sua palavra-passe foi alterada. Inicie sessão com a nova.',
-
   'lock.title': 'Ecrã bloqueado',
   'lock.why': 'Ninguém tocou no ecrã durante {minutes} minutos. O que introduziu está guardado.',
   'lock.chosen': 'O que introduziu está guardado.',
@@ -23,7 +21,6 @@ const pt: Words = {
   'lock.other': 'Terminar esta sessão',
   'lock.next': 'Entrar com outra conta',
   'lock.opened': 'Confirme a sua identidade.',
-
   'nav.label': 'Ecrãs',
   'nav.search': 'Viajante',
   'nav.manifest': 'Manifesto',
@@ -43,7 +40,6 @@ const pt: Words = {
   'nav.log': 'Registo',
   'nav.failed': 'Esta parte não pôde ser carregada. Verifique a rede do tablet.',
   'nav.orders': 'Ordens a cumprir: {n}.',
-
   'menu.open': 'Menu',
   'menu.language': 'Língua',
   'menu.theme': 'Aspeto',
@@ -53,7 +49,6 @@ const pt: Words = {
   'menu.sound': 'Um som a cada resposta',
   'menu.lock': 'Bloquear o ecrã',
   'menu.leave': 'Terminar sessão',
-
   'status.label': 'Estado do posto',
   'status.nopost': 'Sem posto',
   'status.connected': 'Ligado',
@@ -67,7 +62,6 @@ const pt: Words = {
   'status.diverged': 'Esta lista difere da dos outros postos: pergunte noutro posto.',
   'status.provisional': '{n, plural, one {PROVISÓRIO: # ficha conhecida só deste posto} other {PROVISÓRIO: # fichas conhecidas só deste posto}}',
   'status.node': 'Nó {name}',
-
   'date.pattern': 'dd/mm/aaaa',
   'date.unreadable': 'Escreva a data assim: {example}.',
   'date.range': 'Indique uma data de {min} a {max}.',
@@ -76,9 +70,7 @@ const pt: Words = {
   'age.hours': '{n, plural, one {# hora} other {# horas}}',
   'age.days': '{n, plural, one {# dia} other {# dias}}',
   'age.never': 'um tempo desconhecido',
-
   'example.go': 'Experimentar um exemplo',
-  'form.title': 'Viajante',
   'form.search': 'Procurar',
   'form.searching': 'A procurar…',
   'form.clear': 'Apagar',
@@ -115,9 +107,7 @@ const pt: Words = {
   'leave.title': 'Antes de sair',
   'leave.open': '{n, plural, one {# pista espera} other {# pistas esperam}} pela segunda linha. Os colegas do posto dão seguimento.',
   'leave.unsent': 'Se um colega entrar aqui antes, poderá enviar as pistas à segunda linha; o resto perde-se.',
-
   'photo.title': 'Foto do viajante',
-  'photo.open': 'Fotografar',
   'photo.take': 'Tirar a foto',
   'photo.close': 'Fechar',
   'photo.turn': 'Outra câmara',
@@ -144,7 +134,6 @@ const pt: Words = {
   'photo.heads': 'Rostos',
   'photo.other': 'Foto {n} de {of}',
   'photo.touch': 'Toque num pormenor para o ampliar nas duas.',
-
   'zone.title': 'Linhas do documento (MRZ)',
   'zone.hint': 'Passe o documento no leitor, ou escreva as linhas do fundo.',
   'zone.count': 'Caracteres por linha: {counts}',
@@ -157,9 +146,7 @@ const pt: Words = {
   'zone.name': 'Nome',
   'zone.birth': 'Nascimento',
   'zone.number': 'Documento',
-  'zone.nationality': 'Nacionalidade',
   'zone.expiry': 'Validade',
-
   'person.name': 'Nome completo',
   'person.birth': 'Data de nascimento',
   'person.birth.hint': 'O ano basta.',
@@ -187,7 +174,6 @@ const pt: Words = {
   'papers.sex.F': 'Feminino',
   'papers.sex.M': 'Masculino',
   'papers.sex.X': 'X no documento',
-
   'why.title': 'Motivo',
   'why.purpose': 'Finalidade da procura',
   'why.purpose.border_check': 'Controlo de fronteira',
@@ -197,7 +183,6 @@ const pt: Words = {
   'why.reason': 'Razão',
   'why.reason.hint': 'Fica guardada com a procura. Sem nomes aqui.',
   'why.reason.default': 'Controlo de primeira linha',
-
   'lead.title': '{n, plural, =0 {Nenhuma pista} one {# pista a verificar} other {# pistas a verificar}}',
   'lead.title.more': 'Só mais um dado',
   'lead.title.document': 'Documento assinalado',
@@ -234,7 +219,6 @@ const pt: Words = {
   'lead.quarantine': 'bloqueada: é preciso ligar ao parceiro',
   'lead.versions': 'Listas, versões e regulação',
   'lead.query': 'Número da procura',
-
   'ask.routine': 'É um pedido de rotina, não uma suspeita.',
   'ask.photo': 'Tire uma foto ao viajante.',
   'ask.photo.go': 'Fotografar',
@@ -259,7 +243,6 @@ const pt: Words = {
   'ask.unable.document': 'Não tem documento',
   'ask.unable.papers': 'Sem documentos, não pode responder',
   'ask.no_answer': '«Desconhecido» ou um traço não é resposta. Complete, ou toque em «{button}».',
-
   'kind.face': 'rosto',
   'kind.name': 'nome',
   'kind.birth': 'nascimento',
@@ -269,7 +252,6 @@ const pt: Words = {
   'kind.parents': 'pais',
   'kind.object': 'objeto ligado, que não identifica ninguém',
   'kind.birth_place': 'local de nascimento',
-
   'card.rank': 'Pista {n}',
   'card.born': 'Nascimento: {dates}',
   'card.alias': 'Também: {names}',
@@ -296,13 +278,11 @@ const pt: Words = {
   'card.indistinct': 'Não distingue ninguém: acrescente a data de nascimento, uma foto ou um documento',
   'card.indistinct.filter': 'A completar: não distinguem ninguém',
   'card.settle': 'O que decidiria',
-
   'verdict.possible': 'Para a segunda linha',
   'verdict.confirmed': 'Mesma pessoa',
   'verdict.not_same_person': 'Outra pessoa',
   'verdict.inconclusive': 'Sem conclusão',
   'verdict.title': 'O seu veredicto',
-  'verdict.pass': 'Segunda linha',
   'verdict.grounds': 'Em que assenta?',
   'verdict.lacking': 'Escolha pelo menos um motivo.',
   'verdict.others': '{n, plural, one {Vale também para a outra pista} other {Vale também para as # outras pistas}}',
@@ -347,11 +327,11 @@ const pt: Words = {
   'notice.more': 'Mais {n}',
   'notice.unnamed': 'Nome da ficha indisponível',
   'referred.lost': 'Documento perdido',
+  'referred.unknown': 'Documento assinalado',
   'referred.stolen': 'Documento roubado',
   'referred.stolen_blank': 'Documento roubado em branco',
   'referred.revoked': 'Documento anulado',
   'referred.forged_series': 'Documento de uma série falsa',
-  'referred.unknown': 'Documento assinalado',
   'stop.listed': 'Pessoa registada: {name}',
   'again.question': 'Já há um viajante à espera. É o mesmo?',
   'again.same': 'Sim, o das {time}',
@@ -367,12 +347,10 @@ const pt: Words = {
   'ground.interview': 'Entrevista',
   'ground.fingerprints': 'Impressões digitais',
   'ground.owner_consulted': 'Serviço emissor consultado',
-
   'category.smuggler': 'Suspeito de auxílio à imigração ilegal',
   'category.trafficker': 'Suspeito de tráfico de pessoas',
   'category.document_fraud': 'Suspeito de fraude documental',
   'category.facilitator': 'Suspeito de cumplicidade',
-
   'action.arrest': 'Deter',
   'action.refuse': 'Recusar a entrada',
   'action.locate': 'Comunicar onde está a pessoa, sem a reter',
@@ -380,7 +358,6 @@ const pt: Words = {
   'action.inquiry_check': 'Controlo com entrevista, na segunda linha',
   'action.specific_check': 'Controlo e revista, na segunda linha',
   'action.seize_document': 'Reter o documento',
-
   'cue.document_photo_unlike': 'A foto do documento não se parece com a pessoa presente: compare-as você mesmo.',
   'cue.document_photo_resembles_listed': 'A foto do documento parece-se com uma pessoa da lista, a pessoa presente não: muitas vezes por acaso, às vezes documento de outrem. Compare-os você mesmo.',
   'cue.photos_identical': 'Duas fotos são exatamente a mesma imagem: tire outra da pessoa diante da câmara.',
@@ -396,8 +373,6 @@ const pt: Words = {
   'cue.photo_poor': 'Foto insuficiente: fotografe o viajante de frente e de perto.',
   'cue.document_expired': 'O documento apresentado está caducado. Só por si, não é motivo para enviar o viajante à segunda linha.',
   'cue.minor_cut_off': 'Esta pista diz respeito a um menor e a ligação está cortada: acompanhe a criança à segunda linha, sem a tratar como suspeita.',
-  'finding.title': 'Documento assinalado',
-
   'problem.unreachable': 'O posto não responde. Verifique a rede do tablet.',
   'problem.machine_expelled': 'Esta máquina está fora de serviço. Use outra.',
   'problem.invalid_credentials': 'Identificador ou palavra-passe errados.',
@@ -421,7 +396,6 @@ const pt: Words = {
   'cue.name_listed_but_common': 'Este nome está na lista, mas é demasiado comum para dar uma pista.',
   'ask.unable.name': 'Só tem um nome',
   'menu.guide': 'Guia',
-  'menu.help': 'Ajuda sobre esta página',
   'menu.password': 'A minha palavra-passe',
   'upgrade.notice': 'Nova versão: termine o que está a fazer e recarregue.',
   'upgrade.go': 'Recarregar',

@@ -1,9 +1,7 @@
 <!-- The lists, versions and setting on which a lead rests. -->
 <script lang="ts">
   import { traveller } from '../../desk/traveller.svelte'
-  import type { Schemas } from '../../lib/api'
-  import { age, country, lang } from '../../lib/words.svelte'
-  import Icon from '../../ui/Icon.svelte'
+  import { age, country, Icon, lang, type Schemas } from '../../shell/kit'
   import { t } from './words'
 
   let { lead }: { lead: Schemas['Lead'] } = $props()

@@ -1,8 +1,7 @@
 <!-- What was entered at the desk beside a listed person. It shows of the entry only what the lead does. -->
 <script lang="ts">
   import { traveller } from '../../desk/traveller.svelte'
-  import type { Schemas } from '../../lib/api'
-  import { advice, country, date, word, wordBirths } from '../../lib/words.svelte'
+  import { advice, country, date, type Schemas, word, wordBirths } from '../../shell/kit'
   import ComparisonTable, { type ComparedRow } from './ComparisonTable.svelte'
   import { t } from './words'
 

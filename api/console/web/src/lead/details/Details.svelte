@@ -1,9 +1,7 @@
 <!-- Each line of a candidate's evidence, and what else its entry says. -->
 <script lang="ts">
   import { CircleQuestionMark, Equal, EqualNot } from 'lucide'
-  import type { Schemas } from '../../lib/api'
-  import { advice, word } from '../../lib/words.svelte'
-  import Line from '../../ui/Line.svelte'
+  import { advice, Line, type Schemas, word } from '../../shell/kit'
   import { findLanguage } from '../outcome'
   import { t } from './words'
 

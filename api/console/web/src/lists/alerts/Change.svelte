@@ -1,7 +1,6 @@
 <!-- What an import did to the counts. -->
 <script lang="ts">
-  import { t } from '../../office/words'
-  import Note from '../../ui/Note.svelte'
+  import { Note, t } from '../../office/kit'
   import { countWorse, differ } from './counts'
   import Tallies from './Tallies.svelte'
   import ToComplete from './ToComplete.svelte'

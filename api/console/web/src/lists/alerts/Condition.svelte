@@ -1,9 +1,6 @@
 <!-- When one entry alerts, and what would improve that. -->
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
-  import { advice } from '../../lib/words.svelte'
-  import { t } from '../../office/words'
-  import Note from '../../ui/Note.svelte'
+  import { advice, Note, type Schemas, t } from '../../office/kit'
   import { missesNewPassport } from './counts'
 
   let { entry }: { entry: Pick<Schemas['Entry'], 'alerts' | 'as_namesake' | 'displaced' | 'relies_on_word' | 'to_add'> } = $props()

@@ -1,7 +1,6 @@
 <!-- What partners' entries cost the country's own. -->
 <script lang="ts">
-  import { moment } from '../../lib/words.svelte'
-  import { t } from '../../office/words'
+  import { moment, t } from '../../office/kit'
   import type { Counts } from './counts'
   import ToComplete from './ToComplete.svelte'
 

@@ -1,7 +1,6 @@
 <!-- The active entries by when they alert. With before, a number that has changed stands beside its earlier value. -->
 <script lang="ts">
-  import Table from '../../office/parts/Table.svelte'
-  import { number, t } from '../../office/words'
+  import { number, t, Table } from '../../office/kit'
   import { conditions, type Counts, lists } from './counts'
 
   let { label, counts, before = counts }: { label: string; counts: Counts; before?: Counts } = $props()

@@ -1,8 +1,6 @@
 <!-- How many own entries need more data, with the link to them. -->
 <script lang="ts">
-  import { t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
-  import Note from '../../ui/Note.svelte'
+  import { Note, t, to } from '../../office/kit'
 
   let { filter, n }: { filter: 'indistinct' | 'displaced'; n: number } = $props()
 </script>

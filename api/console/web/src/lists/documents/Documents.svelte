@@ -7,20 +7,10 @@
 </script>
 
 <script lang="ts">
-  import { session } from '../../account/session.svelte'
-  import { country, date, word } from '../../lib/words.svelte'
-  import '../../office/office.css'
+  import { country, DataTable, date, day, Head, Input, Note, Reading, session, t, Tag, to, word } from '../../office/kit'
   import { isOwn } from '../../office/owner'
-  import Input from '../../office/parts/Input.svelte'
-  import { Reading } from '../../office/read.svelte'
   import ActOnEach from '../../office/table/ActOnEach.svelte'
-  import DataTable from '../../office/table/DataTable.svelte'
-  import { day, t } from '../../office/words'
   import Decide from '../../partners/decisions/Decide.svelte'
-  import { to } from '../../shell/route.svelte'
-  import Head from '../../ui/Head.svelte'
-  import Note from '../../ui/Note.svelte'
-  import Tag from '../../ui/Tag.svelte'
   import { statuses } from './kind'
   import Report from './Report.svelte'
   import { editing, ReportDraft } from './report.svelte'
@@ -31,11 +21,11 @@
   let table: { refresh: () => Promise<void> }
   let isWithdrawing = $state(false)
   const columns = $derived([
-    { head: t('document.number'), sort: 'number' },
+    { head: t('column.number'), sort: 'number' },
     { head: t('document.type') },
-    { head: t('document.state') },
-    { head: t('report.reported'), sort: 'reported' },
-    { head: t('entry.reference'), sort: 'reference' },
+    { head: t('column.status') },
+    { head: t('column.reported'), sort: 'reported' },
+    { head: t('column.case_reference'), sort: 'reference' },
     { head: t('entry.expires'), sort: 'keep_until' },
     { head: t('actions') },
   ])
@@ -82,9 +72,9 @@
 <DataTable bind:this={table} {place} {columns} {load} label={t('documents.title')} searchLabel={t('documents.words')}
   none={t('documents.none')} usualSort="-reported" nameSelectable={mayWrite ? nameSelectable : undefined}>
   {#snippet filters()}
-    <Input label={t('document.state')} at="/status" bind:value={place.filters.status}
+    <Input label={t('column.status')} at="/status" bind:value={place.filters.status}
       options={[['', t('all')], ...statuses.map((s) => [s, t(`report.${s}`)] as const)]} />
-    <Input label={t('document.issuer')} at="/issuer" bind:value={place.filters.issuer} maxlength={3} placeholder="SEN" />
+    <Input label={t('papers.issuer')} at="/issuer" bind:value={place.filters.issuer} maxlength={3} placeholder="SEN" />
   {/snippet}
   {#snippet actions()}<button type="button" onclick={() => (isWithdrawing = true)}>{t('documents.withdraw')}</button>{/snippet}
   {#snippet links()}<span class="note">{t('documents.help')}</span>{/snippet}

@@ -1,15 +1,9 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
-  import { answer, api, Refused, type Schemas } from '../../lib/api'
-  import { country, date } from '../../lib/words.svelte'
-  import { listDocumentTypes } from '../../office/choices'
-  import Ask from '../../office/parts/Ask.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { day, t } from '../../office/words'
+  import { answer, api, Ask, country, date, day, Input, listDocumentTypes, Note, Refused, type Schemas, t } from '../../office/kit'
   import PostsToCall from '../../person/ending/PostsToCall.svelte'
   import Clashes, { type Clash } from '../../person/form/Clashes.svelte'
   import { type Choices, mergeEdits } from '../../person/form/merge'
-  import Note from '../../ui/Note.svelte'
   import { listStatuses } from './kind'
   import { editing, ReportDraft } from './report.svelte'
 
@@ -66,13 +60,13 @@
   /** The label and value of each field that this form can change. */
   const describe = (r: Schemas['ReportInput']): Record<string, [string, string]> => ({
     type: [t('document.type'), t(`document.${r.type}`)],
-    status: [t('document.state'), t(`report.${r.status}`)],
-    number: [t('document.number'), r.number],
+    status: [t('column.status'), t(`report.${r.status}`)],
+    number: [t('column.number'), r.number],
     number_to: [t('column.number_to'), r.number_to ?? '–'],
-    issuer: [t('document.issuer'), country(r.issuer)],
-    reported: [t('report.reported'), date(r.reported)],
+    issuer: [t('papers.issuer'), country(r.issuer)],
+    reported: [t('column.reported'), date(r.reported)],
     keep_until: [t('entry.expires'), r.keep_until ? day(r.keep_until) : '–'],
-    reference: [t('entry.reference'), r.reference],
+    reference: [t('column.case_reference'), r.reference],
   })
 
   async function withdraw(reason: string) {
@@ -93,15 +87,16 @@
     close={() => withdrawing || close()} unsaved={draft.isUnsaved}>
     <div class="grid">
       <Input label={t('document.type')} at="/type" bind:value={draft.type} options={listDocumentTypes()} />
-      <Input label={t('document.state')} at="/status" bind:value={draft.status} options={listStatuses()} />
-      <Input label={t('document.number')} at="/number" bind:value={draft.number} maxlength={100} spellcheck="false" />
+      <Input label={t('column.status')} at="/status" bind:value={draft.status} options={listStatuses()} />
+      <Input label={t('column.number')} at="/number" bind:value={draft.number} maxlength={100} spellcheck="false" />
       <Input label={t('column.number_to')} at="/number_to" bind:value={draft.numberTo} maxlength={100} spellcheck="false"
         hint={t('report.run.hint')} />
-      <Input label={t('document.issuer')} at="/issuer" bind:value={draft.issuer} maxlength={100}
+      <Input label={t('papers.issuer')} at="/issuer" bind:value={draft.issuer} maxlength={100}
         hint={draft.typed.nameCountries('country', draft.issuer) || t('document.issuer.hint')} />
-      <Input label={t('report.reported')} at="/reported" bind:value={draft.reported} maxlength={100} />
+      <Input label={t('column.reported')} at="/reported" bind:value={draft.reported} maxlength={100} />
       <Input label={t('entry.expires')} at="/keep_until" bind:value={draft.keepUntil} maxlength={100} />
-      <Input label={t('entry.reference')} at="/reference" bind:value={draft.reference} maxlength={200} hint={t('report.reference.hint')} />
+      <Input label={t('column.case_reference')} at="/reference" bind:value={draft.reference} maxlength={200}
+        hint={t('report.reference.hint')} />
     </div>
     {#if asking}<Clashes {...asking} />
     {:else if draft.merged}<Note role="alert">{t('fault.revision_conflict')} {t('edit.theirs.help')}</Note>{/if}

@@ -1,12 +1,8 @@
 <script lang="ts">
-  import { country } from '../../lib/words.svelte'
-  import '../../office/office.css'
-  import { t } from '../../office/words'
+  import { country, Head, t, to } from '../../office/kit'
   import PostsToCall from '../../person/ending/PostsToCall.svelte'
   import Timeline from '../../person/Timeline.svelte'
   import { readCase } from '../../person/wanted.svelte'
-  import { to } from '../../shell/route.svelte'
-  import Head from '../../ui/Head.svelte'
   import Documents from './Documents.svelte'
 
   let { id }: { id: string } = $props()
@@ -22,7 +18,7 @@
   <PostsToCall />
   {#if id}
     {@const numbers = [report?.number, report?.number_to].filter(Boolean).join('–')}
-    <Head title={t('referred.unknown')} note={numbers && `${numbers}, ${country(report?.issuer ?? '')}`}
+    <Head title={t('lead.title.document')} note={numbers && `${numbers}, ${country(report?.issuer ?? '')}`}
       back={[to('documents'), t('documents.title')]} />
     <Timeline {story} />
   {:else}<Documents />{/if}

@@ -1,8 +1,6 @@
 import type { Kind } from '../../imports/kinds'
-import { answer, api } from '../../lib/api'
-import { country, date } from '../../lib/words.svelte'
 import { type Choices, listDocumentTypes } from '../../office/choices'
-import { t } from '../../office/words'
+import { answer, api, country, date, t } from '../../office/kit'
 import { ahead } from '../../person/form/draft.svelte'
 
 export const statuses = ['lost', 'stolen', 'stolen_blank', 'revoked', 'forged_series'] as const

@@ -1,8 +1,5 @@
-import { session } from '../../account/session.svelte'
-import type { Schemas } from '../../lib/api'
-import { date } from '../../lib/words.svelte'
+import { date, type Schemas, Sending, session } from '../../office/kit'
 import { warnBeforeUnload } from '../../office/parts/unsaved'
-import { Sending } from '../../office/send.svelte'
 import { type TypedField, TypedValues } from '../../office/typed'
 import { ahead, through } from '../../person/form/draft.svelte'
 

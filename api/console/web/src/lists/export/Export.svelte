@@ -1,12 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import { answer, api, Unreachable, type Schemas } from '../../lib/api'
-  import Form from '../../office/parts/Form.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { t } from '../../office/words'
+  import { answer, api, Form, Input, Note, type Schemas, Sending, t, Unreachable } from '../../office/kit'
   import { save } from '../../oversight/log/save'
-  import Note from '../../ui/Note.svelte'
 
   type Request = Schemas['ListExport']
   type Props = { filters: Omit<Request, 'format' | 'reason'>; close: () => void; done: () => void }

@@ -1,7 +1,5 @@
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
-  import { moment } from '../../lib/words.svelte'
-  import { t } from '../../office/words'
+  import { moment, type Schemas, t } from '../../office/kit'
 
   /** Tells who took a copy of the list lately, and why. */
   let { notices = [] }: { notices?: Schemas['ExportNotice'][] | undefined } = $props()

@@ -1,13 +1,6 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../lib/api'
-  import Form from '../../office/parts/Form.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
+  import { answer, api, Form, Head, Input, Note, type Schemas, Sending, t, to } from '../../office/kit'
   import DateField from '../../ui/DateField.svelte'
-  import Head from '../../ui/Head.svelte'
-  import Note from '../../ui/Note.svelte'
   import { horizonDays } from '../review/horizon'
   import { SetChange } from './change.svelte'
   import Preview from './Preview.svelte'
@@ -52,7 +45,7 @@
   }
 </script>
 
-<Head title={t('many.title')} back={[to('entries'), t('entries.title')]} />
+<Head title={t('many.title')} back={[to('entries'), t('nav.entries')]} />
 <section class="panel">
   <p>{t('many.help')}</p>
   <Form {sending} go={t('many.preview')} submit={preview} label={t('many.title')}>
@@ -61,8 +54,8 @@
     {:else}
       <h2>{t('many.which')}</h2>
       <div class="grid">
-        <Input label={t('entry.status')} at="/filter/status" bind:value={form.status} options={statuses} />
-        <Input label={t('entry.category')} at="/filter/category" bind:value={form.category} options={categories} />
+        <Input label={t('column.status')} at="/filter/status" bind:value={form.status} options={statuses} />
+        <Input label={t('column.category')} at="/filter/category" bind:value={form.category} options={categories} />
         <Input label={t('many.case')} at="/filter/case_reference" bind:value={form.reference} maxlength={200} />
         <Input label={t('entries.due')} at="/filter/review_within" bind:value={form.due}
           options={[any, [String(horizonDays), t('many.due')]]} />

@@ -1,20 +1,12 @@
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
-  import { country, word } from '../../lib/words.svelte'
-  import Cost from '../../office/Cost.svelte'
-  import { groupRepeats, ruled } from '../../office/faults'
-  import Fault from '../../office/parts/Fault.svelte'
-  import Table from '../../office/parts/Table.svelte'
-  import { day, t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
-  import Note from '../../ui/Note.svelte'
+  import { Cost, country, day, Fault, groupRepeats, Note, ruled, type Schemas, t, Table, to, word } from '../../office/kit'
   import type { SetChange } from './change.svelte'
 
   let { change }: { change: SetChange } = $props()
   const listResults = (outcome: string): Schemas['SetChangeResult'][] => change.results.filter((r) => r.outcome === outcome)
   // Rejected entries come first, since they need attention.
   const rows = $derived([...listResults('rejected'), ...listResults('changed')].filter(({ name }) => name))
-  const heads = $derived([t('many.entry'), t('many.before'), t('many.after')])
+  const heads = $derived([t('entry.title'), t('many.before'), t('many.after')])
   const describe = (f: Schemas['SetFields']): string =>
     `${f.releasable_to.map(country).join(', ') || t('many.nobody')}; ${day(f.review_by)}`
   const explain = (r: Schemas['SetChangeResult']): string => (r.errors?.[0] ? ruled(r.errors[0]) : word('fault', r.code ?? '', r.code))

@@ -1,6 +1,5 @@
-import { answer, api, type Schemas } from '../../lib/api'
 import { confirmCost } from '../../office/cost'
-import { Sending } from '../../office/send.svelte'
+import { answer, api, type Schemas, Sending } from '../../office/kit'
 import { ahead } from '../../person/form/draft.svelte'
 
 type Result = Schemas['SetChangeResult']

@@ -1,7 +1,5 @@
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
-  import { advice } from '../../lib/words.svelte'
-  import { t } from '../../office/words'
+  import { advice, type Schemas, t } from '../../office/kit'
 
   /** What a change does to the entries on the list. */
   let { of: p }: { of: Schemas['FamilyPreview'] } = $props()

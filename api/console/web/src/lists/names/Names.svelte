@@ -1,19 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { session } from '../../account/session.svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
-  import { colon, moment } from '../../lib/words.svelte'
-  import Form from '../../office/parts/Form.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import Shown from '../../office/parts/Shown.svelte'
-  import Table from '../../office/parts/Table.svelte'
-  import { knowPeople, who } from '../../office/people.svelte'
-  import { Reading } from '../../office/read.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
-  import Head from '../../ui/Head.svelte'
-  import Tag from '../../ui/Tag.svelte'
+  import {
+    answer, api, colon, Form, Head, Input, knowPeople, moment, Reading, type Schemas, Sending, session, Shown, t, Table, Tag, to, who,
+  } from '../../office/kit'
   import Propose from './Propose.svelte'
   import Review from './Review.svelte'
 
@@ -36,7 +25,7 @@
   const about = (c: Schemas['FamilyChange']) => (c.kind === 'withdraw' ? t('family.back', { n: c.change ?? 0 }) : (c.spellings ?? []).join(', '))
 </script>
 
-<Head title={t('families.title')} back={[to('entries'), t('entries.title')]}>
+<Head title={t('families.title')} back={[to('entries'), t('nav.entries')]}>
   {#if session.may('families.decide')}<button type="button" class="main" onclick={() => (proposing = true)}>{t('family.propose')}</button>{/if}
 </Head>
 <p>{t('families.help')}</p>
@@ -53,7 +42,7 @@
 <h2>{t('family.changes')}</h2>
 <Shown of={changes}>
   {#snippet children(l)}
-    <Table label={t('family.changes')} heads={[t('family.spellings'), t('entry.status'), t('family.by'), t('family.why'), t('actions')]} rows={l.items} key={(c) => c.number} none={t('family.nochanges')}>
+    <Table label={t('family.changes')} heads={[t('family.spellings'), t('column.status'), t('family.by'), t('family.why'), t('actions')]} rows={l.items} key={(c) => c.number} none={t('family.nochanges')}>
       {#snippet row(c)}
         <th scope="row"><bdi>{about(c)}</bdi></th>
         <td><Tag tone={c.in_force ? 'good' : c.status === 'proposed' ? 'warn' : 'plain'}>{t(`family.${c.status}`)}</Tag></td>

@@ -1,9 +1,5 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../lib/api'
-  import Ask from '../../office/parts/Ask.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { t } from '../../office/words'
+  import { answer, api, Ask, Input, type Schemas, Sending, t } from '../../office/kit'
   import Effect from './Effect.svelte'
 
   let { done, close }: { done: () => Promise<void>; close: () => void } = $props()

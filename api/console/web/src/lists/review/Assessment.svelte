@@ -1,17 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { answer, api, Refused, type Schemas } from '../../lib/api'
-  import Form from '../../office/parts/Form.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { t } from '../../office/words'
+  import { answer, api, Form, Input, Note, Refused, type Schemas, Sending, t, to } from '../../office/kit'
   import End from '../../person/ending/End.svelte'
   import Facts from '../../person/Facts.svelte'
   import { instant, through } from '../../person/form/draft.svelte'
   import { describePlace } from '../../person/stops'
-  import { to } from '../../shell/route.svelte'
   import InFavour from '../../stop/InFavour.svelte'
-  import Note from '../../ui/Note.svelte'
   import { type Due, proposeDates } from './due'
   import { horizonDays } from './horizon'
 
@@ -35,7 +29,7 @@
       return
     }
     if (given.includes(assessment.trim())) {
-      sending.problem = t('due.repeated')
+      sending.problem = t('rule.review_repeated')
       return
     }
     const body = {

@@ -1,12 +1,6 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../lib/api'
-  import { lang } from '../../lib/words.svelte'
-  import Shown from '../../office/parts/Shown.svelte'
-  import { Reading } from '../../office/read.svelte'
-  import { t } from '../../office/words'
+  import { answer, api, begin, Head, lang, Reading, type Schemas, Shown, startReading, t, to } from '../../office/kit'
   import Warning from '../../person/Warning.svelte'
-  import { begin, to } from '../../shell/route.svelte'
-  import Head from '../../ui/Head.svelte'
   import Export from '../export/Export.svelte'
   import Assessment from './Assessment.svelte'
   import { explainDue, listDue } from './due'
@@ -15,7 +9,7 @@
   // The due or the selected entries, one at a time. first is the id of the one to begin with.
   let { first, selected }: { first: string; selected?: Schemas['EntrySummary'][] | undefined } = $props()
   let seen = $state.raw<string[]>([])
-  const list = new Reading(async () => {
+  const list = startReading(async () => {
     const { items, left } = selected ? { items: selected.map(explainDue), left: selected.length } : await listDue(seen)
     return { items: items.sort((a, b) => Number(b.id === first) - Number(a.id === first)), total: seen.length + left }
   })
@@ -26,7 +20,6 @@
   let last = $state.raw<{ text: string; warnings: Schemas['Warning'][] }>()
   const due = $derived(list.value?.items.find(({ id }) => !seen.includes(id)))
   const entry = new Reading<Schemas['Entry']>(() => answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: due!.id } } })))
-  void list.look()
   $effect(() => {
     if (due) void entry.look()
   })
@@ -46,7 +39,7 @@
   }
 </script>
 
-<Head title={t('due.title')} note={due && `${seen.length + 1} / ${list.value?.total}`} back={[to('entries'), t('entries.title')]}>
+<Head title={t('due.title')} note={due && `${seen.length + 1} / ${list.value?.total}`} back={[to('entries'), t('nav.entries')]}>
   {#if due}<button type="button" aria-expanded={isExporting} onclick={() => (isExporting = !isExporting)}>{t('due.sheet')}</button>{/if}
 </Head>
 {#if isExporting}

@@ -1,5 +1,4 @@
-import { session } from '../../account/session.svelte'
-import { answer, api, type Schemas } from '../../lib/api'
+import { answer, api, type Schemas, session } from '../../office/kit'
 import { readStops } from '../../person/stops'
 import { horizonDays } from './horizon'
 

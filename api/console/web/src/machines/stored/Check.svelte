@@ -1,10 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import Ask from '../../office/parts/Ask.svelte'
-  import Fault from '../../office/parts/Fault.svelte'
-  import Table from '../../office/parts/Table.svelte'
-  import { t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
+  import { Ask, Fault, t, Table, to } from '../../office/kit'
   import { FaceCheck } from './check.svelte'
 
   const check = new FaceCheck()
@@ -26,7 +22,7 @@
 {#if check.findings.length}
   <Table label={t('stored.finding')} {heads} rows={check.findings} key={(f) => f.entry_id + f.face_id} none="">
     {#snippet row(f)}
-      <th scope="row"><a href={to('entries', f.entry_id)}>{t('returned.open')}</a><span class="note">{f.entry_id}</span></th>
+      <th scope="row"><a href={to('entries', f.entry_id)}>{t('entry.open')}</a><span class="note">{f.entry_id}</span></th>
       <td class:warn={!f.repaired}>{f.repaired ? t('stored.repaired') : t(`stored.problem.${f.problem}`)}</td>
     {/snippet}
   </Table>

@@ -1,9 +1,6 @@
 <!-- How far this node's second encoder has got with the stored photos. -->
 <script lang="ts">
-  import { session } from '../../account/session.svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
-  import { number, t } from '../../office/words'
-  import Act from '../Act.svelte'
+  import { Act, answer, api, number, type Schemas, session, t } from '../../office/kit'
   import Facts from '../Facts.svelte'
 
   let { progress, changed }: { progress: Schemas['Reencoding']; changed: () => Promise<void> } = $props()

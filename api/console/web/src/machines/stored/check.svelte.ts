@@ -1,5 +1,4 @@
-import { answer, api, Refused, type Schemas } from '../../lib/api'
-import { Sending } from '../../office/send.svelte'
+import { answer, api, Refused, type Schemas, Sending } from '../../office/kit'
 
 type Finding = Schemas['FaceFinding'] & { repaired?: boolean }
 

@@ -4,7 +4,6 @@
   import { t } from '../words'
   import Form from './Form.svelte'
   import Input from './Input.svelte'
-  import { showModal } from './modal'
 
   type Props = {
     title: string
@@ -26,7 +25,7 @@
 
   onMount(() => {
     sending.problem = null
-    showModal(dialog)
+    if (dialog.isConnected) dialog.showModal() // Behind the lock, it is shown when the screen is unlocked.
   })
   async function done() {
     if (await submit(why.trim())) dialog?.close()

@@ -1,6 +1,5 @@
 <script lang="ts">
-  import { Refused, Unreachable } from '../../lib/api'
-  import { advice, word } from '../../lib/words.svelte'
+  import { advice, Refused, Unreachable, word } from '../../shell/kit'
   import Note from '../../ui/Note.svelte'
   import { fields, ruled, shared } from '../faults'
   import { t } from '../words'

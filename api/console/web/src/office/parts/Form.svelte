@@ -37,7 +37,7 @@
   <Fault of={sending.problem} />
   {#if sending.state === 'waiting'}<Note role="alert">{t('send.waiting')}</Note>{/if}
   <div class="does" class:stick>
-    <button class="main" aria-disabled={sending.busy}>{sending.busy ? t('send.busy') : go}</button>
+    <button class="main" aria-disabled={sending.busy}>{sending.busy ? t('verdict.sending') : go}</button>
     {@render buttons?.()}
     {#if sending.state === 'waiting'}<button type="button" onclick={() => sending.cancel()}>{t('send.cancel')}</button>
     {:else if cancel}<button type="button" onclick={cancel}>{t('cancel')}</button>{/if}

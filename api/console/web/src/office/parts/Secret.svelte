@@ -1,13 +1,12 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { showModal } from './modal'
   import { t } from '../words'
 
   type Props = { title: string; help: string; secret: string; close: () => void }
   let { title, help, secret, close }: Props = $props()
   let dialog: HTMLDialogElement
   let copied = $state(false)
-  onMount(() => showModal(dialog))
+  onMount(() => void (dialog.isConnected && dialog.showModal()))
 
   async function copy() {
     await navigator.clipboard.writeText(secret)

@@ -1,8 +1,6 @@
 <script lang="ts" generics="T">
   import { type Snippet, untrack } from 'svelte'
-  import { session } from '../../account/session.svelte'
-  import { Unreachable } from '../../lib/api'
-  import { age } from '../../lib/words.svelte'
+  import { age, session, Unreachable } from '../../shell/kit'
   import Note from '../../ui/Note.svelte'
   import type { Reading } from '../read.svelte'
   import { t } from '../words'

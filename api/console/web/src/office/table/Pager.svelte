@@ -13,3 +13,7 @@
   <button type="button" class="quiet" aria-label={t('table.next')} disabled={offset + pageSize >= total}
     onclick={() => turn(offset + pageSize)}><Icon of={ChevronRight} /></button>
 {/if}
+
+<style>
+  button { min-width: 44px; }
+</style>

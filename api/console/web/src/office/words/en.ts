@@ -38,7 +38,6 @@ export default {
   'reason': 'Reason',
   'size.mega': '{n} MB',
   'size.giga': '{n} GB',
-  'send.busy': 'Sending…',
   'send.waiting': 'No answer. This will be sent again automatically when the link is back, and saved only once.',
   'send.cancel': 'Stop sending',
   'read.busy': 'Loading…',
@@ -69,4 +68,9 @@ export default {
   'decided.none': 'No stop found.',
   'decided.unticketed': 'No ticket',
   'decided.against_face': 'Confirmed despite a different face',
+  'continue': 'Continue',
+  'revoke': 'Revoke',
+  'revoked': 'Revoked',
+  'accept': 'Accept',
+  'role': 'Role',
 }

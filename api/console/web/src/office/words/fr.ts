@@ -38,7 +38,6 @@ export default {
   'reason': 'Motif',
   'size.mega': '{n} Mo',
   'size.giga': '{n} Go',
-  'send.busy': 'Envoi…',
   'send.waiting': 'Pas de réponse. L’envoi repartira de lui-même au retour de la liaison, et ne comptera qu’une fois.',
   'send.cancel': 'Ne plus envoyer',
   'read.busy': 'Lecture…',
@@ -69,4 +68,9 @@ export default {
   'decided.none': 'Aucun contrôle trouvé.',
   'decided.unticketed': 'Sans ticket',
   'decided.against_face': 'Confirmés malgré un visage différent',
+  'continue': 'Continuer',
+  'revoke': 'Révoquer',
+  'revoked': 'Révoquée',
+  'accept': 'Accepter',
+  'role': 'Rôle',
 }

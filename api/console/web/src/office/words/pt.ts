@@ -38,7 +38,6 @@ export default {
   'reason': 'Motivo',
   'size.mega': '{n} MB',
   'size.giga': '{n} GB',
-  'send.busy': 'A enviar…',
   'send.waiting': 'Sem resposta. O envio será repetido automaticamente quando a ligação voltar e só será guardado uma vez.',
   'send.cancel': 'Cancelar o envio',
   'read.busy': 'A carregar…',
@@ -69,4 +68,9 @@ export default {
   'decided.none': 'Nenhum controlo encontrado.',
   'decided.unticketed': 'Sem senha',
   'decided.against_face': 'Confirmados apesar de um rosto diferente',
+  'continue': 'Continuar',
+  'revoke': 'Revogar',
+  'revoked': 'Revogada',
+  'accept': 'Aceitar',
+  'role': 'Função',
 }

@@ -1,10 +1,6 @@
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../lib/api'
-  import { encoded } from '../../office/bytes'
-  import Ask from '../../office/parts/Ask.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { number, t } from '../../office/words'
-  import Note from '../../ui/Note.svelte'
+  import { base64 } from '../../camera/photo'
+  import { answer, api, Ask, Note, number, type Schemas, Sending, t } from '../../office/kit'
   import { cohort } from './det'
 
   /** Puts another calibration in force: first what would change is shown. */
@@ -21,7 +17,7 @@
   async function adopt(reason: string) {
     if (!file) return false
     const chosen = file
-    const body = { file: await encoded(file), previous, reason, dry_run: !change }
+    const body = { file: await base64({ bytes: file }), previous, reason, dry_run: !change }
     const got = await sending.run([file.name, file.size, file.lastModified, previous, reason, !change], (key, signal) => answer(api.PUT('/v1/calibration', { params: { header: { 'Idempotency-Key': key } }, body, signal })))
     if (!got) return false
     if (got.dry_run) {

@@ -1,25 +1,15 @@
 <!-- How freely faces are searched, and how well they tell people apart. -->
 <script lang="ts">
-  import { session } from '../../account/session.svelte'
-  import { answer, api } from '../../lib/api'
-  import { moment } from '../../lib/words.svelte'
-  import Shown from '../../office/parts/Shown.svelte'
-  import Table from '../../office/parts/Table.svelte'
-  import { knowPeople, who } from '../../office/people.svelte'
-  import { Reading } from '../../office/read.svelte'
-  import { number, t } from '../../office/words'
-  import Card from '../../ui/Card.svelte'
-  import Note from '../../ui/Note.svelte'
+  import { answer, api, Card, knowPeople, moment, Note, number, session, Shown, startReading, t, Table, who } from '../../office/kit'
   import Adopt from './Adopt.svelte'
   import { cohort, folds, group, ofHundred, oneIn } from './det'
   import Det from './Det.svelte'
   import Rules from './Rules.svelte'
 
-  const calibration = new Reading(() => answer(api.GET('/v1/calibration')))
+  const calibration = startReading(() => answer(api.GET('/v1/calibration')))
   const mayDecide = session.may('calibration.decide')
   let adopting = $state(false)
   void knowPeople()
-  void calibration.look()
 </script>
 
 <Rules changed={() => calibration.look()} />

@@ -1,8 +1,5 @@
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
-  import Table from '../../office/parts/Table.svelte'
-  import { number, t } from '../../office/words'
-  import Card from '../../ui/Card.svelte'
+  import { Card, number, type Schemas, t, Table } from '../../office/kit'
   import { type Curve, curves, decades, group, missed, ofHundred, oneIn } from './det'
 
   /** What a threshold costs: how often it takes strangers for one another, and how often it misses a person, per group. */

@@ -1,23 +1,13 @@
 <script lang="ts">
-  import { session } from '../../account/session.svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
-  import { moment } from '../../lib/words.svelte'
+  import {
+    answer, api, Ask, Card, Input, moment, type Schemas, Sending, session, Shown, startReading, t, Table, Tag, who,
+  } from '../../office/kit'
   import { confirmCost } from '../../office/cost'
-  import Ask from '../../office/parts/Ask.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import Shown from '../../office/parts/Shown.svelte'
-  import Table from '../../office/parts/Table.svelte'
-  import { who } from '../../office/people.svelte'
-  import { Reading } from '../../office/read.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { t } from '../../office/words'
-  import Card from '../../ui/Card.svelte'
-  import Tag from '../../ui/Tag.svelte'
   import { oneIn } from './det'
 
   /** How freely faces are searched; beyond the floor, two administrators decide. */
   let { changed }: { changed: () => void } = $props()
-  const rules = new Reading<Schemas['SearchRules']>(() => answer(api.GET('/v1/search-rules')))
+  const rules = startReading<Schemas['SearchRules']>(() => answer(api.GET('/v1/search-rules')))
   const sending = new Sending()
   let asking = $state<Schemas['SearchRules'] | null>(null)
   let reviewing = $state<Schemas['RuleChange'] | null>(null)
@@ -25,7 +15,6 @@
   let minors = $state('')
   let accept = $state(false)
   const mayDecide = session.may('calibration.decide')
-  void rules.look()
 
   const one = (share: number) => oneIn(share, t('rules.never'))
   const share = (n: string) => (Number(n) > 0 ? 1 / Number(n) : 0)
@@ -63,7 +52,7 @@
       <p>{t('rules.point', { one: one(r.target_fpir), minors: one(r.minors_fpir), node: one(r.node_fpir) })}</p>
       <p class="hint">{t('rules.help', { floor: one(r.floor_fpir) })}</p>
       <Table label={t('rules.history')} rows={r.history} key={(c) => c.number} none={t('rules.none')}
-        heads={[t('audit.time'), t('rules.travellers'), t('rules.minors'), t('reason'), t('entry.status')]}>
+        heads={[t('audit.time'), t('rules.travellers'), t('rules.minors'), t('reason'), t('column.status')]}>
         {#snippet row(c)}
           <th scope="row">{moment(c.proposed_at)}</th>
           <td>{one(c.target_fpir)}</td>
@@ -87,7 +76,7 @@
     <Input label={t('rules.every.minors')} at="/minors_fpir" bind:value={minors} inputmode="numeric" hint={t('rules.minors.hint')} />
   </Ask>
 {:else if reviewing}
-  <Ask title={t('family.review')} go={t(accept ? 'family.accept' : 'family.refuse')} {sending} submit={review}
+  <Ask title={t('family.review')} go={t(accept ? 'accept' : 'family.refuse')} {sending} submit={review}
     close={() => (reviewing = null)} reason={t('reason')} hint={t('reason.hint')}>
     <p>{t('rules.proposed', { one: one(reviewing.target_fpir), minors: one(reviewing.minors_fpir) })} <bdi>{reviewing.reason}</bdi></p>
     <label class="check"><input type="checkbox" bind:checked={accept} /> {t('rules.agree')}</label>

@@ -1,6 +1,4 @@
-import type { Schemas } from '../../lib/api'
-import { listed, word } from '../../lib/words.svelte'
-import { number, t } from '../../office/words'
+import { listed, number, type Schemas, t, word } from '../../office/kit'
 
 type Report = Schemas['CalibrationReport']
 export type Curve = Schemas['DetCurve']

@@ -1,16 +1,9 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
   import Candidate from '../../lead/Candidate.svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
   import { date, moment, t as common } from '../../lib/words.svelte'
+  import { answer, api, Fault, Form, Input, type Schemas, Sending, t, Tag } from '../../office/kit'
   import { once } from '../../office/once.svelte'
-  import Fault from '../../office/parts/Fault.svelte'
-  import Form from '../../office/parts/Form.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { showModal } from '../../office/parts/modal'
-  import { Sending } from '../../office/send.svelte'
-  import { t } from '../../office/words'
-  import Tag from '../../ui/Tag.svelte'
 
   /** One incident or request: what was done, and what comes next. */
   type Props = { one: Schemas['Case']; write: boolean; changed: () => Promise<void>; close: () => void }
@@ -18,7 +11,7 @@
   const sending = new Sending()
   const looking = new Sending()
   let dialog: HTMLDialogElement
-  onMount(() => showModal(dialog))
+  onMount(() => void (dialog.isConnected && dialog.showModal()))
   const incident = $derived(c.kind === 'incident')
   const acts = $derived<Schemas['CaseAct'][]>(incident ? ['note', 'measure', 'notified', 'harmless', 'subjects_told', 'closed'] : ['note', 'answered', 'extended', 'closed'])
   let act = $state('note')
@@ -56,9 +49,9 @@
   {#if c.edge_post}<p>{t('cases.edge_post', { name: c.edge_post })}</p>{/if}
   {#if c.claimant}
     <dl class="told">
-      <dt>{t('entry.names')}</dt><dd>{#each c.claimant.names as n, i (i)}<bdi class="line">{n.full}</bdi>{/each}</dd>
+      <dt>{t('column.names')}</dt><dd>{#each c.claimant.names as n, i (i)}<bdi class="line">{n.full}</bdi>{/each}</dd>
       {#if c.claimant.birth}<dt>{t('entry.births')}</dt><dd>{date(c.claimant.birth.date)}</dd>{/if}
-      {#if c.claimant.documents?.length}<dt>{t('entry.documents')}</dt><dd>{c.claimant.documents.map((d) => d.number).join(', ')}</dd>{/if}
+      {#if c.claimant.documents?.length}<dt>{t('nav.documents')}</dt><dd>{c.claimant.documents.map((d) => d.number).join(', ')}</dd>{/if}
       <dt>{t('request.contact')}</dt><dd><bdi>{c.claimant.contact}</bdi></dd>
       <dt>{t('request.proof')}</dt><dd><bdi>{c.claimant.proof}</bdi></dd>
     </dl>

@@ -1,28 +1,19 @@
 <!-- The incidents or the requests, each with its deadline. -->
 <script lang="ts">
   import { CircleCheck } from 'lucide'
-  import { session } from '../../account/session.svelte'
-  import { answer, api } from '../../lib/api'
-  import { age, moment, word } from '../../lib/words.svelte'
-  import Shown from '../../office/parts/Shown.svelte'
-  import Table from '../../office/parts/Table.svelte'
-  import { Reading } from '../../office/read.svelte'
-  import { t } from '../../office/words'
-  import Empty from '../../ui/Empty.svelte'
-  import Tag from '../../ui/Tag.svelte'
+  import { age, answer, api, Empty, moment, session, Shown, startReading, t, Table, Tag, word } from '../../office/kit'
   import Case from './Case.svelte'
   import Incident from './Incident.svelte'
   import Request from './Request.svelte'
 
   let { kind }: { kind: 'incidents' | 'requests' } = $props()
-  const list = new Reading(() => answer(api.GET(kind === 'incidents' ? '/v1/incidents' : '/v1/subject-requests')))
+  const list = startReading(() => answer(api.GET(kind === 'incidents' ? '/v1/incidents' : '/v1/subject-requests')))
   const write = $derived(session.may(`${kind}.manage`))
   const Adding = $derived(kind === 'incidents' ? Incident : Request)
-  const heads = $derived([t('audit.number'), t('audit.what'), t('audit.time'), t('cases.due'), t('entry.status')])
+  const heads = $derived([t('column.number'), t('audit.what'), t('audit.time'), t('cases.due'), t('column.status')])
   const soon = 86_400_000
   let open = $state('')
   let isAdding = $state(false)
-  void list.look()
 </script>
 
 <div class="top">

@@ -1,11 +1,7 @@
 <script lang="ts">
-  import { answer, api } from '../../lib/api'
+  import { answer, api, Ask, Input, Sending, t } from '../../office/kit'
   import { once, over } from '../../office/once.svelte'
-  import Ask from '../../office/parts/Ask.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { Sending } from '../../office/send.svelte'
   import { TypedValues } from '../../office/typed'
-  import { t } from '../../office/words'
 
   let { done, close }: { done: () => Promise<void>; close: () => void } = $props()
   const sending = new Sending()
@@ -40,10 +36,10 @@
     <Input label={t('request.title')} at="/title" bind:value={typed.title} maxlength={200} hint={t('request.title.hint')} />
     <Input label={t('request.received')} at="/received_at" type="date" bind:value={typed.received} />
   </div>
-  <Input label={t('name.full')} at="/claimant/names/0/full" bind:value={typed.name} maxlength={200} />
+  <Input label={t('column.name')} at="/claimant/names/0/full" bind:value={typed.name} maxlength={200} />
   <div class="grid">
     <Input label={t('column.birth')} at="/claimant/birth/date" bind:value={typed.birth} maxlength={100} hint={t('birth.hint')} />
-    <Input label={t('document.number')} at="/claimant/documents/0/number" bind:value={typed.number} maxlength={100} />
+    <Input label={t('column.number')} at="/claimant/documents/0/number" bind:value={typed.number} maxlength={100} />
   </div>
   <Input label={t('request.contact')} at="/claimant/contact" bind:value={typed.contact} maxlength={200} />
   <Input label={t('request.proof')} at="/claimant/proof" bind:value={typed.proof} maxlength={200} hint={t('request.proof.hint')} />

@@ -1,12 +1,7 @@
 <!-- What has a deadline by law: incidents, and what people ask about their own data. -->
 <script lang="ts">
-  import { session } from '../../account/session.svelte'
-  import '../../office/office.css'
-  import PageTabs from '../../office/parts/PageTabs.svelte'
-  import { t } from '../../office/words'
+  import { Head, PageTabs, session, t, to } from '../../office/kit'
   import Decisions from '../../partners/decisions/Decisions.svelte'
-  import { to } from '../../shell/route.svelte'
-  import Head from '../../ui/Head.svelte'
   import Canaries from './Canaries.svelte'
   import Cases from './Cases.svelte'
 

@@ -1,10 +1,6 @@
 <!-- The leads that somebody confirmed although the face differed, even if that was taken back. -->
 <script lang="ts">
-  import { answer, api } from '../../lib/api'
-  import { moment } from '../../lib/words.svelte'
-  import Table from '../../office/parts/Table.svelte'
-  import { t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
+  import { answer, api, moment, t, Table, to } from '../../office/kit'
   import { nameStatus } from '../../stop/names'
   import Paged from './Paged.svelte'
 

@@ -1,13 +1,7 @@
 <!-- Asks the logs of all nodes who has searched for a person, or what an account has done. -->
 <script lang="ts">
   import { tick } from 'svelte'
-  import type { Schemas } from '../../lib/api'
-  import { country } from '../../lib/words.svelte'
-  import Form from '../../office/parts/Form.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { day, t } from '../../office/words'
-  import Card from '../../ui/Card.svelte'
-  import Note from '../../ui/Note.svelte'
+  import { Card, country, day, Form, Input, Note, type Schemas, t } from '../../office/kit'
   import { spanDays } from './days'
   import Found from './Found.svelte'
   import { clearInquiry, form, trail } from './inquiry.svelte'
@@ -42,7 +36,7 @@
       <div class="grid">
         <Input label={t('journal.since')} at="/since" type="date" bind:value={form.since} />
         <Input label={t('journal.until')} at="/until" type="date" bind:value={form.until} />
-        <Input label={t('journal.account')} at="/account" bind:value={form.account} maxlength={200} autocapitalize="off" />
+        <Input label={t('edge.account')} at="/account" bind:value={form.account} maxlength={200} autocapitalize="off" />
         <Input label={t('account.post')} at="/post" bind:value={form.post} maxlength={200} />
       </div>
       {#snippet buttons()}

@@ -1,12 +1,7 @@
 <!-- Asks for whom and why a signed file is written, saves it, and says what it lacks. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { answer, type Schemas } from '../../lib/api'
-  import Form from '../../office/parts/Form.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { t } from '../../office/words'
-  import Note from '../../ui/Note.svelte'
+  import { answer, Form, Input, Note, type Schemas, Sending, t } from '../../office/kit'
   import Gaps from './Gaps.svelte'
   import { save } from './save'
 

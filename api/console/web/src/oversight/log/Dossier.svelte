@@ -1,9 +1,6 @@
 <!-- Writes the signed file on a hit for a court. -->
 <script lang="ts">
-  import { api } from '../../lib/api'
-  import { t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
-  import Head from '../../ui/Head.svelte'
+  import { api, Head, t, to } from '../../office/kit'
   import Disclose from './Disclose.svelte'
 
   let { id }: { id: string } = $props()

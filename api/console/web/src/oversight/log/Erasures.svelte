@@ -1,9 +1,6 @@
 <!-- What was erased for good: notes without content. -->
 <script lang="ts">
-  import { answer, api } from '../../lib/api'
-  import { moment } from '../../lib/words.svelte'
-  import Table from '../../office/parts/Table.svelte'
-  import { t } from '../../office/words'
+  import { answer, api, moment, t, Table } from '../../office/kit'
   import Paged from './Paged.svelte'
 
   const heads = $derived([t('audit.time'), t('audit.who'), t('reason'), t('erasures.traces')])

@@ -1,27 +1,22 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { session } from '../../account/session.svelte'
-  import type { Schemas } from '../../lib/api'
-  import { moment, word } from '../../lib/words.svelte'
-  import { showModal } from '../../office/parts/modal'
-  import { number, t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
+  import { moment, number, type Schemas, session, t, to, word } from '../../office/kit'
   import Replay from './Replay.svelte'
 
   /** One event with all that it says. */
   let { event: e, close }: { event: Schemas['AuditEvent']; close: () => void } = $props()
   let dialog: HTMLDialogElement
-  onMount(() => showModal(dialog))
+  onMount(() => void (dialog.isConnected && dialog.showModal()))
 
   const facts = $derived<[string, string | number | undefined][]>([
-    [t('audit.number'), number(e.seq)], [t('audit.time'), moment(e.time)], [t('audit.who'), e.principal_name ?? e.principal],
+    [t('column.number'), number(e.seq)], [t('audit.time'), moment(e.time)], [t('audit.who'), e.principal_name ?? e.principal],
     [t('account.post'), e.post], [t('audit.kind'), t(`audit.kind.${e.kind}`)],
     [t('why.purpose'), e.purpose && word('why.purpose', e.purpose)], [t('reason'), e.reason], [t('dossier.recipient'), e.recipient],
     [t('trail.refused'), e.outcome === 'ok' ? '' : e.outcome], [t('audit.about'), e.subject_name ?? e.subject],
     [t('audit.changes'), e.changes?.join(', ')], [t('audit.query'), e.query], [t('audit.index'), e.index],
     [t('audit.threshold'), e.threshold], [t('audit.models'), Object.entries(e.models ?? {}).map((pair) => pair.join(' ')).join(', ')],
     [t('lead.decision'), e.decision && `${e.lead_outcome} · LLR ≥ ${e.decision.threshold} · ${t('lead.out', { n: e.decision.ruled_out })}`],
-    [t('audit.reports'), e.reports?.join(', ')], [t('audit.withheld'), e.withheld?.join(', ')],
+    [t('documents.title'), e.reports?.join(', ')], [t('audit.withheld'), e.withheld?.join(', ')],
     [t('audit.suppressed'), e.suppressed?.join(', ')], [t('audit.prev'), e.prev],
   ])
   const canReplay = $derived(e.operation === 'match' && e.index && e.outcome === 'ok' && session.may('audit.replay'))
@@ -32,7 +27,7 @@
   <dl class="told">
     {#each facts as [label, text] (label)}{#if text}<dt>{label}</dt><dd><bdi>{text}</bdi></dd>{/if}{/each}
     {#if e.entries?.length}
-      <dt>{t('entries.title')}</dt>
+      <dt>{t('nav.entries')}</dt>
       <dd>
         {#each new Set(e.entries) as id, i (id)}
           {#if session.may('entries.read')}<a class="line" href={to('entries', id)}>{(!i && e.entry_name) || id}</a>

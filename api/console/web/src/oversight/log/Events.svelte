@@ -1,13 +1,8 @@
 <!-- Audit events in pages, which can be narrowed down and opened. The kind `acts` is everything but reads. -->
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
-  import { moment, word } from '../../lib/words.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import Table from '../../office/parts/Table.svelte'
+  import { Input, moment, type Schemas, t, Table, Tag, word } from '../../office/kit'
   import Pager from '../../office/table/Pager.svelte'
   import { pageSize } from '../../office/table/place.svelte'
-  import { t } from '../../office/words'
-  import Tag from '../../ui/Tag.svelte'
   import Event from './Event.svelte'
 
   type AuditEvent = Schemas['AuditEvent']
@@ -67,7 +62,6 @@
 {#if open}<Event event={open} close={() => (open = null)} />{/if}
 
 <style>
-  .does :global(button) { min-width: 44px; }
   /* On a phone the cells of an event wrap, so that what was done is in view. */
   @media (max-width: 40rem) {
     div.events :global {

@@ -1,13 +1,7 @@
 <!-- Says whether a court file or a signed extract is intact, and whose it is. -->
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../lib/api'
-  import { country, moment } from '../../lib/words.svelte'
-  import { encoded } from '../../office/bytes'
-  import Fault from '../../office/parts/Fault.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { t } from '../../office/words'
-  import Card from '../../ui/Card.svelte'
-  import Note from '../../ui/Note.svelte'
+  import { base64 } from '../../camera/photo'
+  import { answer, api, Card, country, Fault, moment, Note, type Schemas, Sending, t } from '../../office/kit'
   import Gaps from './Gaps.svelte'
 
   const maxBytes = 30 * 2 ** 20
@@ -22,7 +16,7 @@
     sending.cancel()
     ;[file, found, sending.problem] = [chosen, undefined, null]
     const send = async (_: string, signal: AbortSignal) =>
-      answer(api.POST('/v1/audit/checks', { body: { file: await encoded(chosen) }, signal }))
+      answer(api.POST('/v1/audit/checks', { body: { file: await base64({ bytes: chosen }) }, signal }))
     const got = chosen.size > maxBytes ? { result: 'too_large' as const } : await sending.run(chosen.name, send)
     if (file === chosen) found = got
   }
@@ -33,7 +27,7 @@
   <label class="button main"><input type="file" class="unseen" onchange={check} />{t('import.choose')}</label>
   <Fault of={sending.problem} />
   <div role="status">
-    {#if file}<p class="id"><strong><bdi>{file.name}</bdi></strong> {sending.busy ? t('send.busy') : ''}</p>{/if}
+    {#if file}<p class="id"><strong><bdi>{file.name}</bdi></strong> {sending.busy ? t('verdict.sending') : ''}</p>{/if}
     {#if found?.signed}
       {@const { own, extract, authority, node, made_by, made_at, recipient, fingerprint, ...signed } = found.signed}
       <Note tone={own ? 'good' : 'warn'}>{t(own ? 'check.own' : 'check.foreign')}</Note>

@@ -1,9 +1,6 @@
 <!-- What the logs of all nodes say, beginning with what they lack. -->
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
-  import { moment } from '../../lib/words.svelte'
-  import { t } from '../../office/words'
-  import Note from '../../ui/Note.svelte'
+  import { moment, Note, type Schemas, t } from '../../office/kit'
   import Events from './Events.svelte'
   import Gaps from './Gaps.svelte'
   import People from './People.svelte'

@@ -1,9 +1,6 @@
 <!-- What an answer or a file lacks of the audit logs. -->
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
-  import { moment, word } from '../../lib/words.svelte'
-  import { t } from '../../office/words'
-  import Note from '../../ui/Note.svelte'
+  import { moment, Note, type Schemas, t, word } from '../../office/kit'
 
   let { gaps, isFile = false }: { gaps: Schemas['AuditGap'][]; isFile?: boolean } = $props()
 </script>

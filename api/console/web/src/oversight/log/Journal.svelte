@@ -1,9 +1,6 @@
 <!-- Writes what the logs of all nodes say of some days, signed for a court. It begins as the search that is on the screen. -->
 <script lang="ts">
-  import { session } from '../../account/session.svelte'
-  import { api } from '../../lib/api'
-  import Input from '../../office/parts/Input.svelte'
-  import { t } from '../../office/words'
+  import { api, Input, session, t } from '../../office/kit'
   import Post from '../../settings/accounts/Post.svelte'
   import { findDay, spanDays } from './days'
   import Disclose from './Disclose.svelte'
@@ -25,7 +22,7 @@
   <div class="grid">
     <Input label={t('journal.since')} at="/since" type="date" bind:value={since} max={today} />
     <Input label={t('journal.until')} at="/until" type="date" bind:value={until} max={today} />
-    <Input label={t('journal.account')} at="/account" bind:value={account} maxlength={200} />
+    <Input label={t('edge.account')} at="/account" bind:value={account} maxlength={200} />
     <Post label={t('account.post')} bind:value={post} maxlength={200} />
   </div>
   <Input label={t('entry.title')} at="/entry_id" bind:value={entry} maxlength={60} hint={t('journal.entry.hint')} />

@@ -1,11 +1,6 @@
 <!-- This node's own log as it stands. It can be read while the node is cut off. -->
 <script lang="ts">
-  import { session } from '../../account/session.svelte'
-  import { answer, api } from '../../lib/api'
-  import { moment } from '../../lib/words.svelte'
-  import { t } from '../../office/words'
-  import Card from '../../ui/Card.svelte'
-  import Note from '../../ui/Note.svelte'
+  import { answer, api, Card, moment, Note, session, t } from '../../office/kit'
   import Events from './Events.svelte'
   import Paged from './Paged.svelte'
 

@@ -1,9 +1,7 @@
 <!-- A list that the node gives in parts. Each further part is added to what was read. -->
 <script lang="ts" generics="Page extends { items: unknown[]; next?: string }">
   import type { Snippet } from 'svelte'
-  import Shown from '../../office/parts/Shown.svelte'
-  import { Reading } from '../../office/read.svelte'
-  import { t } from '../../office/words'
+  import { Reading, Shown, t } from '../../office/kit'
 
   let { read, children: list }: { read: (cursor?: string) => Promise<Page>; children: Snippet<[Page]> } = $props()
   const pages: Reading<Page> = new Reading(async () => {

@@ -1,10 +1,6 @@
 <!-- Who did what, how often and when. Those who searched come first. -->
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
-  import { moment, word } from '../../lib/words.svelte'
-  import Table from '../../office/parts/Table.svelte'
-  import { number, t } from '../../office/words'
-  import Tag from '../../ui/Tag.svelte'
+  import { moment, number, type Schemas, t, Table, Tag, word } from '../../office/kit'
 
   let { people }: { people: Schemas['AuditActor'][] } = $props()
   const hasSearched = (person: Schemas['AuditActor']) => person.acts.some((act) => act.operation === 'match')

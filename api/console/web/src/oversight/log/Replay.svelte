@@ -1,14 +1,7 @@
 <script lang="ts">
-  import { session } from '../../account/session.svelte'
   import { jpeg, longest, photoTypes, quality, unlabelled } from '../../camera/photo'
-  import { answer, api, type Schemas } from '../../lib/api'
   import { t as common } from '../../lib/words.svelte'
-  import Form from '../../office/parts/Form.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import Table from '../../office/parts/Table.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { number, t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
+  import { answer, api, Form, Input, number, type Schemas, Sending, session, t, Table, to } from '../../office/kit'
 
   /** Searches a face again among those that the list held at the time of an event. */
   let { event: e, leave }: { event: Schemas['AuditEvent']; leave: () => void } = $props()
@@ -44,7 +37,7 @@
   </Form>
   {#if found}
     <p role="status">{common('lead.notice')}</p>
-    <Table label={t('replay.title')} heads={[t('audit.number'), t('entry.title'), t('entry.status')]} rows={found.candidates} key={(c) => c.rank} none={t('replay.none', { n: number(found.as_of_index) })}>
+    <Table label={t('replay.title')} heads={[t('column.number'), t('entry.title'), t('column.status')]} rows={found.candidates} key={(c) => c.rank} none={t('replay.none', { n: number(found.as_of_index) })}>
       {#snippet row(c)}
         <th scope="row">{c.rank}</th>
         <td>{#if session.may('entries.read')}<a class="back" href={to('entries', c.entry_id)} onclick={leave}>{c.entry_id}</a>{:else}{c.entry_id}{/if}</td>

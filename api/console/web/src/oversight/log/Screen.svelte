@@ -1,9 +1,5 @@
 <script lang="ts">
-  import '../../office/office.css'
-  import PageTabs from '../../office/parts/PageTabs.svelte'
-  import { t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
-  import Head from '../../ui/Head.svelte'
+  import { Head, PageTabs, t, to } from '../../office/kit'
   import AgainstFace from './AgainstFace.svelte'
   import Audit from './Audit.svelte'
   import Dossier from './Dossier.svelte'

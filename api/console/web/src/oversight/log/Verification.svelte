@@ -1,14 +1,7 @@
 <script lang="ts">
-  import { answer, api } from '../../lib/api'
-  import { moment } from '../../lib/words.svelte'
-  import Shown from '../../office/parts/Shown.svelte'
-  import { Reading } from '../../office/read.svelte'
-  import { number, t } from '../../office/words'
-  import Card from '../../ui/Card.svelte'
-  import Note from '../../ui/Note.svelte'
+  import { answer, api, Card, moment, Note, number, Shown, startReading, t } from '../../office/kit'
 
-  const check = new Reading(() => answer(api.GET('/v1/audit/verification')))
-  void check.look()
+  const check = startReading(() => answer(api.GET('/v1/audit/verification')))
 </script>
 
 <Card title={t('verify.title')}>

@@ -1,5 +1,4 @@
-import { answer, api, type Schemas } from '../../lib/api'
-import { Sending } from '../../office/send.svelte'
+import { answer, api, type Schemas, Sending } from '../../office/kit'
 import { joinPeople } from './people'
 
 /** A search of the logs of all nodes, and what it has found. */

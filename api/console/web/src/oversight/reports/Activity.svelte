@@ -1,16 +1,8 @@
 <!-- What came of the searches: over time, or in one month by post. -->
 <script lang="ts">
-  import { session } from '../../account/session.svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
-  import { date, listed, moment } from '../../lib/words.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import Shown from '../../office/parts/Shown.svelte'
-  import Table from '../../office/parts/Table.svelte'
-  import { Reading } from '../../office/read.svelte'
-  import { number, t } from '../../office/words'
-  import Card from '../../ui/Card.svelte'
-  import Chart from '../../ui/Chart.svelte'
-  import Note from '../../ui/Note.svelte'
+  import {
+    answer, api, Card, Chart, date, Input, listed, moment, Note, number, Reading, type Schemas, session, Shown, t, Table,
+  } from '../../office/kit'
   import Month from './Month.svelte'
 
   let { isMonthly }: { isMonthly: boolean } = $props()
@@ -57,7 +49,7 @@
   {#if !isMonthly}
     <Input label={t('figures.period')} at="/period" bind:value={period}
       options={[['month', t('figures.month')], ['year', t('figures.year')]]} />
-    <Input label={t('account.post')} at="/post" bind:value={post} options={[['', t('figures.posts')], ...posts]} />
+    <Input label={t('account.post')} at="/post" bind:value={post} options={[['', t('posts.all')], ...posts]} />
   {/if}
   {#if mayBeExact}<label class="check"><input type="checkbox" bind:checked={rounded} /> {t('figures.publish')}</label>{/if}
 </div>
@@ -80,7 +72,7 @@
         {#snippet row(r)}
           <th scope="row">
             {date(r.period)} {#if r.running}<span class="note">{t('figures.running')}</span>{/if}
-            {#if r.specimens}<span class="note">{t('figures.specimens', { n: r.specimens })}</span>{/if}
+            {#if r.specimens}<span class="note">{t('today.specimens', { n: r.specimens })}</span>{/if}
           </th>
           {#each counts as count (count)}<td>{format(r[count])}</td>{/each}
           <td>{describeOverruled(r)}</td>

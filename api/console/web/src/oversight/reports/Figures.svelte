@@ -1,10 +1,5 @@
 <script lang="ts">
-  import { session } from '../../account/session.svelte'
-  import '../../office/office.css'
-  import PageTabs from '../../office/parts/PageTabs.svelte'
-  import { t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
-  import Head from '../../ui/Head.svelte'
+  import { Head, PageTabs, session, t, to } from '../../office/kit'
   import Calibration from '../calibration/Calibration.svelte'
   import Activity from './Activity.svelte'
   import Paper from './Paper.svelte'

@@ -1,11 +1,6 @@
 <!-- One month by post, on one page to print or to download. -->
 <script lang="ts">
-  import { session } from '../../account/session.svelte'
-  import type { Schemas } from '../../lib/api'
-  import { country, date, lang, moment } from '../../lib/words.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import Table from '../../office/parts/Table.svelte'
-  import { t } from '../../office/words'
+  import { country, date, Input, lang, moment, type Schemas, session, t, Table } from '../../office/kit'
   import { save } from '../log/save'
   import { makePrinter, monthStyle, writeCSV } from './pages'
 
@@ -23,7 +18,7 @@
   const letterhead = $derived([session.me?.country && country(session.me.country), session.me?.authority].filter(Boolean).join(' · '))
   const readAt = session.nodeNow
   const notes = $derived([t('monthly.help'), ...caveats, t('monthly.made', { at: moment(readAt) })])
-  const namePost = (r: Row): string => (r.all_posts ? t('figures.posts') : (r.post ?? '–'))
+  const namePost = (r: Row): string => (r.all_posts ? t('posts.all') : (r.post ?? '–'))
   const listCounts = (r: Row): number[] => [r.searches, ...kinds.map((kind) => r.travellers?.[kind] ?? 0)]
 
   let sheet = $state<HTMLElement>()

@@ -1,10 +1,6 @@
 <!-- The report for the data protection authority, or the one for the public, as the node writes it. -->
 <script lang="ts">
-  import { answer, api } from '../../lib/api'
-  import Form from '../../office/parts/Form.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { t } from '../../office/words'
+  import { answer, api, Form, Input, Sending, t } from '../../office/kit'
   import { save } from '../log/save'
   import { makePrinter, showPage } from './pages'
 

@@ -1,9 +1,6 @@
 <!-- The button of one decision on a partner's item or a hit report, and the question that says what it costs. -->
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../lib/api'
-  import Act from '../../machines/Act.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { t } from '../../office/words'
+  import { Act, answer, api, Input, type Schemas, t } from '../../office/kit'
   import PostsToCall from '../../person/ending/PostsToCall.svelte'
 
   /** To the node, lifting a refusal is accepting the item. */

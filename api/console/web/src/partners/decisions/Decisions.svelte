@@ -1,18 +1,10 @@
 <!-- The refusals, and the items and hit reports that wait for a decision. Of one partner, it lists only what waits. -->
 <script lang="ts">
-  import { onMount } from 'svelte'
-  import { session } from '../../account/session.svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
-  import { country, moment, wordBirths } from '../../lib/words.svelte'
   import { join } from '../../machines/state'
-  import Shown from '../../office/parts/Shown.svelte'
-  import { Reading } from '../../office/read.svelte'
-  import { t } from '../../office/words'
+  import { answer, api, Card, country, moment, type Schemas, session, Shown, startReading, t, Tag, wordBirths } from '../../office/kit'
   import InFavour from '../../stop/InFavour.svelte'
   import { describeReport, nameReport } from '../../stop/reports'
   import { t as second } from '../../stop/words'
-  import Card from '../../ui/Card.svelte'
-  import Tag from '../../ui/Tag.svelte'
   import Decide from './Decide.svelte'
 
   let { partner }: { partner?: string } = $props()
@@ -26,8 +18,7 @@
   let offset = $state(0)
   const waits = ({ state }: Item) => ['unsent', 'unreviewed', 'same_person', 'action'].includes(state)
   const read = (limit: number, offset: number) => answer(api.GET('/v1/partner-decisions', { params: { query: { limit, offset } } }))
-  const page = new Reading(() => (partner ? readWaiting() : read(limit, offset)))
-  onMount(() => page.look())
+  const page = startReading(() => (partner ? readWaiting() : read(limit, offset)))
 
   /** The node has no filter by partner, but it gives what waits first. */
   async function readWaiting() {

@@ -1,10 +1,7 @@
 <!-- After how long a traveller at a post calls for attention. -->
 <script lang="ts">
-  import Act from '../../machines/Act.svelte'
   import Facts from '../../machines/Facts.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { t } from '../../office/words'
-  import Card from '../../ui/Card.svelte'
+  import { Act, Card, Input, t } from '../../office/kit'
   import { changePolicy, type Policy } from '../policy'
 
   let { policy, done }: { policy: Policy; done: () => unknown } = $props()

@@ -1,10 +1,7 @@
 <!-- How this country acts on the list that a partner gives it. -->
 <script lang="ts">
-  import { country, listed } from '../../lib/words.svelte'
-  import Act from '../../machines/Act.svelte'
   import Facts from '../../machines/Facts.svelte'
-  import { t } from '../../office/words'
-  import Card from '../../ui/Card.svelte'
+  import { Act, Card, country, listed, t } from '../../office/kit'
   import { changePolicy, findTerms, isRestricting, type Policy } from '../policy'
   import TermsFields from './TermsFields.svelte'
 

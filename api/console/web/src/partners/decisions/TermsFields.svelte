@@ -1,7 +1,5 @@
 <script lang="ts">
-  import { listActions } from '../../office/choices'
-  import Input from '../../office/parts/Input.svelte'
-  import { t } from '../../office/words'
+  import { Input, listActions, t } from '../../office/kit'
   import Checks from '../Checks.svelte'
   import type { Terms } from '../policy'
 

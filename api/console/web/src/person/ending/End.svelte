@@ -1,12 +1,7 @@
 <script lang="ts">
-  import OtherWarrants from '../OtherWarrants.svelte'
   import { untrack } from 'svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
-  import Option from '../../office/Option.svelte'
-  import Ask from '../../office/parts/Ask.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { t } from '../../office/words'
+  import { answer, api, Ask, Input, Option, type Schemas, Sending, t } from '../../office/kit'
+  import OtherWarrants from '../OtherWarrants.svelte'
   import Merge from './Merge.svelte'
   import Stops from './Stops.svelte'
 

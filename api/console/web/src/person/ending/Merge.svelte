@@ -1,17 +1,9 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import { answer, api, Refused, type Schemas } from '../../lib/api'
-  import { date, listed, word } from '../../lib/words.svelte'
-  import { fields } from '../../office/faults'
-  import Option from '../../office/Option.svelte'
+  import {
+    answer, api, Ask, date, fields, Input, Lines, listed, Option, Reading, Refused, type Schemas, Sending, Shown, t, word,
+  } from '../../office/kit'
   import { isSameOwner } from '../../office/owner'
-  import Ask from '../../office/parts/Ask.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import Lines from '../../office/parts/Lines.svelte'
-  import Shown from '../../office/parts/Shown.svelte'
-  import { Reading } from '../../office/read.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { t } from '../../office/words'
   import { askAboutConflicts, refuseConflicts, writeLink } from '../link'
   import { differences } from '../told'
 

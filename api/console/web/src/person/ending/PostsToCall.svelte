@@ -1,12 +1,7 @@
 <script lang="ts">
   import type { Middleware } from 'openapi-fetch'
   import { onMount } from 'svelte'
-  import { session } from '../../account/session.svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
-  import { country, moment } from '../../lib/words.svelte'
-  import { isOutOfSight, Reading } from '../../office/read.svelte'
-  import { t } from '../../office/words'
-  import Note from '../../ui/Note.svelte'
+  import { answer, api, country, isOutOfSight, moment, Note, Reading, type Schemas, session, t } from '../../office/kit'
 
   // Names the posts and partners that lack a withdrawal, or that of one entry. Ahead of one, it names the posts that are cut off.
   let { entry, ahead = false }: { entry?: string; ahead?: boolean } = $props()

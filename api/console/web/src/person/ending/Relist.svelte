@@ -1,11 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
   import { proposeDates } from '../../lists/review/due'
-  import Ask from '../../office/parts/Ask.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { t } from '../../office/words'
+  import { answer, api, Ask, Input, type Schemas, Sending, t } from '../../office/kit'
   import { instant, through } from '../form/draft.svelte'
 
   // Lists the person of an ended entry again, or takes a merge back. done gets the entry that is listed.

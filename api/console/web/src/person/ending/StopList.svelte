@@ -1,8 +1,6 @@
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
-  import { t } from '../../office/words'
+  import { Note, type Schemas, t } from '../../office/kit'
   import InFavour from '../../stop/InFavour.svelte'
-  import Note from '../../ui/Note.svelte'
   import { describeCall, describePlace } from '../stops'
 
   // Who waits or is held. With `named`, the stops are on several entries.

@@ -1,9 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { session } from '../../account/session.svelte'
-  import { country, listed } from '../../lib/words.svelte'
-  import { t } from '../../office/words'
-  import Note from '../../ui/Note.svelte'
+  import { country, listed, Note, session, t } from '../../office/kit'
   import { listPartnersToCall, readStops } from '../stops'
   import PostsToCall from './PostsToCall.svelte'
   import StopList from './StopList.svelte'

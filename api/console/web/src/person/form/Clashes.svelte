@@ -6,8 +6,7 @@
 </script>
 
 <script lang="ts">
-  import Lines from '../../office/parts/Lines.svelte'
-  import { t } from '../../office/words'
+  import { Lines, t } from '../../office/kit'
   import type { Choices } from './merge'
 
   let { of, choose }: { of: Clash[]; choose: (choice: Choices) => void } = $props()

@@ -31,16 +31,7 @@
 
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { session } from '../../account/session.svelte'
-  import { answer, api, Refused, type Schemas } from '../../lib/api'
-  import Differences from '../../office/parts/Differences.svelte'
-  import Fault from '../../office/parts/Fault.svelte'
-  import Form from '../../office/parts/Form.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
-  import Card from '../../ui/Card.svelte'
-  import Note from '../../ui/Note.svelte'
+  import { answer, api, Card, Differences, Fault, Form, Input, Note, Refused, type Schemas, session, t, to } from '../../office/kit'
   import { askAboutConflicts, refuseConflicts } from '../link'
   import { describeClash, type Difference, differences } from '../told'
   import Case from './Case.svelte'
@@ -165,13 +156,13 @@
 {#if draft}
   {#if apart}<Note>{t('provisional.apart')}</Note>{/if}
   <p class="hint">{t('edit.required')}</p>
-  <Form sending={draft.sending} go={t(id ? 'edit.save' : apart ? 'provisional.save' : 'edit.create')} submit={save} cancel={leave} label={t(id ? 'edit.change' : 'edit.new')} stick>
+  <Form sending={draft.sending} go={t(id ? 'edit.save' : apart ? 'provisional.save' : 'continue')} submit={save} cancel={leave} label={t(id ? 'edit.change' : 'edit.new')} stick>
     <div class="halves">
       <div>
         <Card title={t('edit.person')}><Person {draft} /></Card>
         {#if !id}
           <section class="panel" aria-labelledby="photos">
-            <h2 id="photos">{t('edit.photos')} <span class="note">{t('edit.photos.hint')}</span></h2>
+            <h2 id="photos">{t('group.photo')} <span class="note">{t('edit.photos.hint')}</span></h2>
             <Portraits all={draft.portraits} change={(all) => (draft.portraits = all)} />
             {#if !ready}<p class="wrong">{t('edit.photos.refused')}</p>{/if}
           </section>

@@ -1,10 +1,6 @@
 <script lang="ts">
   import { Plus } from 'lucide'
-  import { listDocumentTypes, listSexes } from '../../office/choices'
-  import Fold from '../../office/parts/Fold.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { t } from '../../office/words'
-  import Icon from '../../ui/Icon.svelte'
+  import { Fold, Icon, Input, listDocumentTypes, listSexes, t } from '../../office/kit'
   import { type Draft, joinName } from './draft.svelte'
 
   let { draft }: { draft: Draft } = $props()
@@ -15,10 +11,10 @@
   const hasRareBirths = $derived(draft.births.some((b, i) => i > 0 || b.to !== ''))
 </script>
 
-{#snippet nameFields(name: Draft['names'][number], i: number)}
+{#snippet nameColumns(name: Draft['names'][number], i: number)}
   <div class="grid">
-    <Input label={t('name.surname')} at="/names/{i}/surname" bind:value={name.surname} maxlength={200} spellcheck="false" />
-    <Input label={t('name.given')} at="/names/{i}/given" bind:value={name.given} maxlength={200} spellcheck="false" />
+    <Input label={t('column.surname')} at="/names/{i}/surname" bind:value={name.surname} maxlength={200} spellcheck="false" />
+    <Input label={t('column.given')} at="/names/{i}/given" bind:value={name.given} maxlength={200} spellcheck="false" />
   </div>
 {/snippet}
 {#snippet birthFields(birth: Draft['births'][number], i: number)}
@@ -28,29 +24,29 @@
   </div>
 {/snippet}
 
-{@render nameFields(draft.names[0]!, 0)}
+{@render nameColumns(draft.names[0]!, 0)}
 {@render birthFields(draft.births[0]!, 0)}
 <div class="grid">
-  <Input label={t('entry.father')} at="/parents/father" bind:value={draft.father} maxlength={200} spellcheck="false" />
-  <Input label={t('entry.mother')} at="/parents/mother" bind:value={draft.mother} maxlength={200} spellcheck="false" />
+  <Input label={t('column.father')} at="/parents/father" bind:value={draft.father} maxlength={200} spellcheck="false" />
+  <Input label={t('column.mother')} at="/parents/mother" bind:value={draft.mother} maxlength={200} spellcheck="false" />
 </div>
 <div class="grid">
-  <Input label={t('entry.sex')} at="/sex" bind:value={draft.sex} options={[['', t('unknown')], ...listSexes()]} />
-  <Input label={t('entry.nationalities')} at="/nationalities" bind:value={draft.nationalities} maxlength={400}
+  <Input label={t('papers.sex')} at="/sex" bind:value={draft.sex} options={[['', t('unknown')], ...listSexes()]} />
+  <Input label={t('column.nationalities')} at="/nationalities" bind:value={draft.nationalities} maxlength={400}
     hint={draft.typed.nameCountries('countries', draft.nationalities)} />
 </div>
 
-<Fold title={t('entry.documents')} filled={draft.documents.some((paper) => paper.number)}>
+<Fold title={t('nav.documents')} filled={draft.documents.some((paper) => paper.number)}>
   {#each draft.documents as paper, i (i)}
     <fieldset class="item">
       <legend>{t('edit.document', { n: i + 1 })}</legend>
       <div class="grid">
         <Input label={t('document.type')} at="/documents/{i}/type" bind:value={paper.type as string} options={listDocumentTypes()} />
-        <Input label={t('document.number')} at="/documents/{i}/number" bind:value={paper.number} maxlength={100} spellcheck="false" />
-        <Input label={t('document.issuer')} at="/documents/{i}/issuer" bind:value={paper.issuer} maxlength={100}
+        <Input label={t('column.number')} at="/documents/{i}/number" bind:value={paper.number} maxlength={100} spellcheck="false" />
+        <Input label={t('papers.issuer')} at="/documents/{i}/issuer" bind:value={paper.issuer} maxlength={100}
           hint={draft.typed.nameCountries('country', paper.issuer) || t('document.issuer.hint')} />
         <Input label={t('document.expiry')} at="/documents/{i}/expiry" bind:value={paper.expiry} maxlength={100} />
-        <Input label={t('document.state')} at="/documents/{i}/status" bind:value={paper.status as string} options={states} />
+        <Input label={t('column.status')} at="/documents/{i}/status" bind:value={paper.status as string} options={states} />
       </div>
     </fieldset>
   {/each}
@@ -61,8 +57,8 @@
   {#each draft.names as name, i (i)}
     <fieldset class="item">
       <legend>{t('edit.name', { n: i + 1 })}</legend>
-      {#if i}{@render nameFields(name, i)}{/if}
-      <Input label={t('name.full')} at="/names/{i}/full" bind:value={name.full} maxlength={200} spellcheck="false"
+      {#if i}{@render nameColumns(name, i)}{/if}
+      <Input label={t('column.name')} at="/names/{i}/full" bind:value={name.full} maxlength={200} spellcheck="false"
         placeholder={joinName(name)} />
       <Input label={t('name.kind')} at="/names/{i}/kind" bind:value={name.kind as string} options={kinds} />
     </fieldset>

@@ -1,10 +1,6 @@
 <script lang="ts">
   import { explainUnreadable, photoTypes } from '../../camera/photo'
-  import type { Schemas } from '../../lib/api'
-  import { advice, word } from '../../lib/words.svelte'
-  import Fault from '../../office/parts/Fault.svelte'
-  import { t } from '../../office/words'
-  import Note from '../../ui/Note.svelte'
+  import { advice, Fault, Note, type Schemas, t, word } from '../../office/kit'
   import type { Portrait } from './draft.svelte'
   import { isPictureOnly, judged, taken } from './portraits'
 
@@ -69,7 +65,7 @@
   {/each}
 </ul>
 {#if all.length < most}
-  <label class="button"><input type="file" class="unseen" accept={photoTypes} multiple={most > 1} onchange={pick} disabled={busy} />{busy ? t('photo.judging') : t('photo.add')}</label>
+  <label class="button"><input type="file" class="unseen" accept={photoTypes} multiple={most > 1} onchange={pick} disabled={busy} />{busy ? t('photo.judging') : t('photo.upload')}</label>
 {/if}
 {#if unreadable}<Note role="alert">{explainUnreadable(unreadable)}</Note>{/if}
 

@@ -1,7 +1,5 @@
 import type { Photo } from '../../camera/photo'
-import type { Schemas } from '../../lib/api'
-import { date } from '../../lib/words.svelte'
-import { Sending } from '../../office/send.svelte'
+import { date, type Schemas, Sending } from '../../office/kit'
 import { type TypedField, type TypedKind, TypedValues } from '../../office/typed'
 
 type Input = Schemas['EntryInput']

@@ -1,15 +1,8 @@
 <!-- The settings: accounts, keys and systems to notify. What is left open or in doubt stands above every tab. -->
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
-  import '../../office/office.css'
-  import PageTabs from '../../office/parts/PageTabs.svelte'
-  import { Reading } from '../../office/read.svelte'
+  import { answer, api, Head, Note, PageTabs, Reading, type Schemas, t, to } from '../../office/kit'
   import { readOffices } from '../../office/services'
-  import { t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
-  import Head from '../../ui/Head.svelte'
-  import Note from '../../ui/Note.svelte'
   import StaffSheet from '../staff/StaffSheet.svelte'
   import Keys from './Keys.svelte'
   import OfficeWarnings from './OfficeWarnings.svelte'

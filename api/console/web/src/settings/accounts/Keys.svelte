@@ -1,23 +1,14 @@
 <!-- The keys with which programs use the API. -->
 <script lang="ts">
-  import { answer, api, type Schemas } from '../../lib/api'
+  import { answer, api, Ask, day, Input, type Reading, type Schemas, Secret, Sending, Shown, t, Table, Tag } from '../../office/kit'
   import { once } from '../../office/once.svelte'
-  import Ask from '../../office/parts/Ask.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import Secret from '../../office/parts/Secret.svelte'
-  import Shown from '../../office/parts/Shown.svelte'
-  import Table from '../../office/parts/Table.svelte'
-  import type { Reading } from '../../office/read.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { day, t } from '../../office/words'
-  import Tag from '../../ui/Tag.svelte'
   import { listRoles } from './list'
   import Post from './Post.svelte'
   import Service from './Service.svelte'
 
   let { keys, changed }: { keys: Reading<Schemas['KeyList']>; changed: (warnings?: Schemas['OfficeWarning'][]) => void } = $props()
   const sending = new Sending()
-  const heads = $derived([t('key.label'), t('account.role'), t('entry.status'), t('account.since'), t('key.until'), t('actions')])
+  const heads = $derived([t('key.label'), t('role'), t('column.status'), t('account.since'), t('key.until'), t('actions')])
   const typed = $state({ label: '', role: 'officer', post: '', authority: '', expires: '' })
   let adding = $state(false)
   let revoking = $state.raw<Schemas['APIKey'] | null>(null)
@@ -54,7 +45,7 @@
       <th scope="row">{k.label}{#if k.authority}<span class="note"><bdi>{k.authority}</bdi></span>{/if}</th>
       <td>{t(`role.${k.role}`)}{#if k.post}<span class="note"><bdi>{k.post}</bdi></span>{/if}</td>
       <td>
-        <Tag tone={k.revoked ? 'plain' : 'good'}>{t(k.revoked ? 'key.revoked' : 'account.active')}</Tag>
+        <Tag tone={k.revoked ? 'plain' : 'good'}>{t(k.revoked ? 'revoked' : 'account.active')}</Tag>
         {#if k.maker_gone}<Tag tone="warn">{t('key.maker_gone')}</Tag>
         {:else if k.outlives_maker}<span class="note">{t('key.outlives')}</span>{/if}
         {#if k.service_flagged}<Tag tone="warn">{t('offices.flagged')}</Tag>{/if}
@@ -64,7 +55,7 @@
       <td class="act">
         {#if !k.revoked}
           <button class="quiet" aria-label={t('key.revoke.of', { label: k.label })}
-            onclick={() => (revoking = k)}>{t('key.revoke')}</button>
+            onclick={() => (revoking = k)}>{t('revoke')}</button>
         {/if}
       </td>
     {/snippet}
@@ -73,13 +64,13 @@
 {#if adding}
   <Ask title={t('key.add')} go={t('key.add.go')} {sending} submit={add} close={() => (adding = false)}>
     <Input label={t('key.label')} at="/label" bind:value={typed.label} maxlength={100} hint={t('key.label.hint')} />
-    <Input label={t('account.role')} at="/role" bind:value={typed.role} options={[...listRoles(), ['node', t('role.node')]]} />
+    <Input label={t('role')} at="/role" bind:value={typed.role} options={[...listRoles(), ['node', t('role.node')]]} />
     <Post label={t('account.post')} bind:value={typed.post} />
     <Service bind:value={typed.authority} />
     <Input label={t('key.until')} at="/expires_at" type="date" bind:value={typed.expires} hint={t('key.until.hint')} />
   </Ask>
 {:else if revoking}
-  <Ask title={t('key.revoke.of', { label: revoking.label })} go={t('key.revoke')} {sending} submit={revoke} close={() => (revoking = null)}>
+  <Ask title={t('key.revoke.of', { label: revoking.label })} go={t('revoke')} {sending} submit={revoke} close={() => (revoking = null)}>
     <p>{t('key.revoke.help')}</p>
   </Ask>
 {:else if once.key}<Secret title={t('key.secret')} help={t('key.secret.help')} secret={once.key} close={() => (once.key = '')} />{/if}

@@ -1,7 +1,6 @@
 <!-- The node's doubts about names of posts and services. -->
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
-  import { advice } from '../../lib/words.svelte'
+  import { advice, type Schemas } from '../../office/kit'
   import Note from '../../ui/Note.svelte'
 
   let { warnings = [] }: { warnings?: Schemas['OfficeWarning'][] } = $props()

@@ -1,8 +1,7 @@
 <!-- A field for a post, which offers the known ones and says when a name is new. -->
 <script lang="ts">
-  import Input from '../../office/parts/Input.svelte'
+  import { Input, t } from '../../office/kit'
   import { isSameOffice, readOffices } from '../../office/services'
-  import { t } from '../../office/words'
 
   type Props = { label: string; value: string; hint?: string; maxlength?: number }
   let { label, value = $bindable(), hint, maxlength = 64 }: Props = $props()

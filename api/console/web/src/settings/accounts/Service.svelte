@@ -1,7 +1,6 @@
 <script lang="ts">
-  import Input from '../../office/parts/Input.svelte'
+  import { Input, t } from '../../office/kit'
   import { isSameOffice, services } from '../../office/services'
-  import { t } from '../../office/words'
 
   /** The service that an account or a machine works for; empty is the one that runs the cluster. */
   let { value = $bindable() }: { value: string } = $props()

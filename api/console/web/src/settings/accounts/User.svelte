@@ -1,11 +1,5 @@
 <script lang="ts">
-  import { session } from '../../account/session.svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
-  import { word } from '../../lib/words.svelte'
-  import Ask from '../../office/parts/Ask.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { t } from '../../office/words'
+  import { answer, api, Ask, Input, type Schemas, Sending, session, t, word } from '../../office/kit'
   import Lost from '../../passkey/Lost.svelte'
   import { listRoles, patchUser } from './list'
   import { drawPassword } from './password'
@@ -65,12 +59,12 @@
 <Ask title={was ? t('account.change.of', { login: was.login }) : t('account.add')} go={t(was ? 'edit.save' : 'account.add.go')}
   {sending} submit={save} {close}>
   {#if !was}
-    <Input label={t('account.login')} at="/login" bind:value={login} maxlength={64} autocapitalize="off" spellcheck="false"
+    <Input label={t('signin.login')} at="/login" bind:value={login} maxlength={64} autocapitalize="off" spellcheck="false"
       hint={t('account.login.hint')} />
   {/if}
-  <Input label={t('name.full')} at="/full_name" bind:value={fullName} maxlength={80} spellcheck="false" hint={t('account.name.hint')} />
+  <Input label={t('column.name')} at="/full_name" bind:value={fullName} maxlength={80} spellcheck="false" hint={t('account.name.hint')} />
   {#if own}<p class="hint">{t('account.own')}</p>
-  {:else}<Input label={t('account.role')} at="/role" bind:value={role} options={listRoles()} hint={word('role', `${role}.can`)} />{/if}
+  {:else}<Input label={t('role')} at="/role" bind:value={role} options={listRoles()} hint={word('role', `${role}.can`)} />{/if}
   <Post label={t('account.post')} bind:value={post} hint={t('account.post.hint')} />
   {#if !own}<Service bind:value={authority} />{/if}
   {#if was && !own}

@@ -1,20 +1,10 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import { session } from '../../account/session.svelte'
-  import { answer, api, type Schemas } from '../../lib/api'
-  import { advice } from '../../lib/words.svelte'
+  import {
+    Act, advice, answer, api, DataTable, day, Input, Reading, type Schemas, Secret, session, Shown, t, Tag, to,
+  } from '../../office/kit'
   import { once } from '../../office/once.svelte'
-  import Ask from '../../office/parts/Ask.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import Secret from '../../office/parts/Secret.svelte'
-  import Shown from '../../office/parts/Shown.svelte'
-  import { Reading } from '../../office/read.svelte'
-  import { Sending } from '../../office/send.svelte'
   import ActOnEach from '../../office/table/ActOnEach.svelte'
-  import DataTable from '../../office/table/DataTable.svelte'
-  import { day, t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
-  import Tag from '../../ui/Tag.svelte'
   import { staff } from '../staff/staff.svelte'
   import { findStanding, listRoles, patchUser, place, selectPage } from './list'
   import OfficeWarnings from './OfficeWarnings.svelte'
@@ -24,7 +14,6 @@
   const users = new Reading<Schemas['UserList']>((consistency) => answer(api.GET('/v1/users', { params: { query: { consistency } } })))
   let editing = $state.raw<Schemas['User'] | 'new' | null>(null)
   let lifting = $state.raw<Schemas['User'] | null>(null)
-  const sending = new Sending()
   /** Where somebody who is disabled can still sign in. */
   const openDoors = $derived((users.value?.items ?? []).filter((u) => u.disabled).flatMap((u) => u.post_warnings ?? [])
     .filter(({ code }) => code === 'still_open' || code === 'namesake'))
@@ -41,14 +30,6 @@
     changed(warnings)
     readUsers(!!user.post_warnings)
   }
-  async function lift(reason: string) {
-    const user = lifting!.id
-    const got = await sending.run([user, reason], (key, signal) => answer(api.POST('/v1/users/{user}/lift-stop', {
-      params: { path: { user }, header: { 'Idempotency-Key': key } }, body: { reason }, signal,
-    })))
-    if (got) void users.look()
-    return !!got
-  }
   function offerLift(user: Schemas['User']) {
     lifting = user
     editing = null
@@ -59,10 +40,10 @@
   })
   const standings = ['active', 'new', 'disabled'] as const
   const columns = $derived([
-    { head: t('account.login'), sort: 'login' },
-    { head: t('account.role'), sort: 'role' },
+    { head: t('signin.login'), sort: 'login' },
+    { head: t('role'), sort: 'role' },
     { head: t('account.post'), sort: 'post' },
-    { head: t('entry.status') },
+    { head: t('column.status') },
     { head: t('account.since'), sort: 'created_at' },
     { head: t('actions') },
   ])
@@ -91,8 +72,8 @@
     <DataTable bind:this={table} {place} {columns} {nameSelectable} load={async (query) => selectPage(l.items, query)}
       label={t('accounts.title')} searchLabel={t('accounts.words')} none={t('accounts.none')} usualSort="login">
       {#snippet filters()}
-        <Input label={t('account.role')} at="/role" bind:value={place.filters.role} options={[['', t('all')], ...listRoles()]} />
-        <Input label={t('entry.status')} at="/standing" bind:value={place.filters.standing}
+        <Input label={t('role')} at="/role" bind:value={place.filters.role} options={[['', t('all')], ...listRoles()]} />
+        <Input label={t('column.status')} at="/standing" bind:value={place.filters.standing}
           options={[['', t('all')], ...standings.map((standing) => [standing, t(`account.${standing}`)] as const)]} />
       {/snippet}
       {#snippet actions()}<button type="button" onclick={() => (isDisabling = true)}>{t('accounts.disable')}</button>{/snippet}
@@ -106,7 +87,7 @@
         <td>
           {u.post || '–'}{#if u.authority}<span class="note"><bdi>{u.authority}</bdi></span>{/if}
           {#if u.edge_post && !u.disabled}<span class="note">{t('staff.at', { post: u.edge_post })}</span>{/if}
-          {#if u.from_home}<span class="note">{t('staff.from_home')}</span>{/if}
+          {#if u.from_home}<span class="note">{t('edge.staff')}</span>{/if}
         </td>
         <td>
           <Tag tone={u.disabled ? 'plain' : u.must_change ? 'calm' : 'good'}>{t(`account.${findStanding(u)}`)}</Tag>
@@ -134,8 +115,10 @@
 {#if editing}<User user={editing === 'new' ? null : editing} {done} {offerLift} close={() => (editing = null)} />
 {:else if isDisabling}<ActOnEach {place} title={t('accounts.disable')} name={nameSelectable} act={disable} close={endDisabling} />
 {:else if lifting}
-  <Ask title={t('account.lift.of', { login: lifting.login })} go={t('account.lift')} {sending} submit={lift} close={() => (lifting = null)}
-    reason={t('reason')} hint={t('reason.hint')}><p>{t('account.lift.help')}</p></Ask>
+  {@const { id: user, login } = lifting}
+  <Act label={t('account.lift')} title={t('account.lift.of', { login })} help={t('account.lift.help')} asksReason
+    close={() => (lifting = null)} done={() => users.look()} send={({ header, reason, signal }) =>
+      answer(api.POST('/v1/users/{user}/lift-stop', { params: { path: { user }, header }, body: { reason }, signal }))} />
 {:else if once.password}
   <Secret title={t('account.once', { login: once.password.login })} help={t('account.once.help')} secret={once.password.password}
     close={() => (once.password = null)} />

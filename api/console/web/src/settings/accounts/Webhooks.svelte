@@ -1,32 +1,18 @@
 <!-- The systems outside that are told what waits for the second line. -->
 <script lang="ts">
   import { BellOff, KeyRound, Webhook } from 'lucide'
-  import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../../lib/api'
   import { moment } from '../../lib/words.svelte'
-  import Cost from '../../office/Cost.svelte'
+  import { ActionMenu, Ask, Card, Cost, day, Empty, Input, Note, Secret, Sending, Shown, startReading, t, Table } from '../../office/kit'
   import { once } from '../../office/once.svelte'
-  import Ask from '../../office/parts/Ask.svelte'
-  import Input from '../../office/parts/Input.svelte'
-  import Secret from '../../office/parts/Secret.svelte'
-  import Shown from '../../office/parts/Shown.svelte'
-  import Table from '../../office/parts/Table.svelte'
-  import { Reading } from '../../office/read.svelte'
-  import { Sending } from '../../office/send.svelte'
-  import { day, t } from '../../office/words'
-  import ActionMenu from '../../ui/ActionMenu.svelte'
-  import Card from '../../ui/Card.svelte'
-  import Empty from '../../ui/Empty.svelte'
-  import Note from '../../ui/Note.svelte'
 
-  const hooks = new Reading(() => answer(api.GET('/v1/webhooks')))
+  const hooks = startReading(() => answer(api.GET('/v1/webhooks')))
   const sending = new Sending()
   const heads = $derived([t('webhook.record'), t('decided.date'), t('webhook.fault')])
   let asked = $state<{ act: 'add' | 'rotate' | 'remove' | 'clear'; name: string }>()
   let typed = $state({ url: '', certificates: '' })
   let isTrying = $state(false)
   let tried = $state.raw<Schemas['WebhookTested'] & { name: string }>()
-  onMount(() => hooks.look())
 
   async function send(signal: AbortSignal) {
     const request = { params: { path: { webhook: asked!.name.trim() } }, signal }

@@ -1,6 +1,5 @@
-import { answer, api, type Schemas } from '../../lib/api'
+import { answer, api, type Schemas, t } from '../../office/kit'
 import { type Page, Place, type Query } from '../../office/table/place.svelte'
-import { t } from '../../office/words'
 
 type User = Schemas['User']
 type SortedField = 'login' | 'role' | 'post' | 'created_at'

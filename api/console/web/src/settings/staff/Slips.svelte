@@ -1,14 +1,12 @@
 <!-- The one-time passwords of an import, to be printed and cut into strips. -->
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import type { Schemas } from '../../lib/api'
-  import Table from '../../office/parts/Table.svelte'
-  import { t } from '../../office/words'
+  import { type Schemas, t, Table } from '../../office/kit'
   import { printPage } from '../../stop/print'
   import { slipStyle } from './slipstyle'
 
   let { slips }: { slips: Schemas['StaffChange'][] } = $props()
-  const heads = $derived([t('account.login'), t('key.label'), t('account.post'), t('staff.password')])
+  const heads = $derived([t('signin.login'), t('key.label'), t('account.post'), t('staff.password')])
   let table: HTMLElement
   let printing: AbortController | undefined
   onDestroy(() => printing?.abort())

@@ -2,21 +2,14 @@
 <script lang="ts">
   import { FileSpreadsheet } from 'lucide'
   import Stages from '../../imports/Stages.svelte'
-  import { word } from '../../lib/words.svelte'
-  import { groupRepeats, nameLines } from '../../office/faults'
-  import Fault from '../../office/parts/Fault.svelte'
-  import Table from '../../office/parts/Table.svelte'
-  import { t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
-  import Empty from '../../ui/Empty.svelte'
-  import Note from '../../ui/Note.svelte'
+  import { Empty, Fault, groupRepeats, nameLines, Note, t, Table, to, word } from '../../office/kit'
   import Slips from './Slips.svelte'
   import { staff } from './staff.svelte'
 
   let { changed }: { changed: () => void } = $props()
   const plan = $derived(staff.plan)
   const sheets = $derived(staff.hasBegun ? [] : (plan?.sheets ?? []))
-  const heads = $derived([t('account.login'), t('staff.change'), t('account.role'), t('account.post')])
+  const heads = $derived([t('signin.login'), t('staff.change'), t('role'), t('account.post')])
 
   async function pick({ currentTarget: input }: { currentTarget: HTMLInputElement }) {
     const file = input.files?.[0]

@@ -1,8 +1,6 @@
-import { session } from '../../account/session.svelte'
-import { answer, api, type Schemas } from '../../lib/api'
-import { encoded } from '../../office/bytes'
+import { base64 } from '../../camera/photo'
+import { answer, api, type Schemas, Sending, session } from '../../office/kit'
 import { warnBeforeUnload } from '../../office/parts/unsaved'
-import { Sending } from '../../office/send.svelte'
 
 /** The import of a staff sheet. It outlives its page, so a screen that locks itself loses no password. */
 class StaffImport {
@@ -27,7 +25,7 @@ class StaffImport {
 
   async read(file: File) {
     this.clear()
-    await this.makePlan({ file: await encoded(file) })
+    await this.makePlan({ file: await base64({ bytes: file }) })
   }
 
   async makePlan(choices: Partial<Schemas['StaffSheet']>) {

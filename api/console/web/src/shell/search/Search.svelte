@@ -1,9 +1,7 @@
 <!-- One box for a name, a ticket, a case or a post. A single answer opens at once, and several are listed. -->
 <script lang="ts">
   import { Search } from 'lucide'
-  import { session } from '../../account/session.svelte'
-  import Icon from '../../ui/Icon.svelte'
-  import Problem from '../../ui/Problem.svelte'
+  import { Icon, Problem, session } from '../kit'
   import { find, type Found, readTicket } from './find'
   import { t } from './words'
 

@@ -1,8 +1,6 @@
-import { session } from '../../account/session.svelte'
-import { answer, api, type Schemas } from '../../lib/api'
 import { findStopId, listLeading } from '../../referral/standing'
 import { findPresented } from '../../stop/presented.svelte'
-import { to } from '../route.svelte'
+import { answer, api, type Schemas, session, to } from '../kit'
 import { t } from './words'
 
 /** One thing that the search box has found. prepare is run before its address is opened. */

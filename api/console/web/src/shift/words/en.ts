@@ -1,6 +1,4 @@
-import type { Words } from './fr'
-
-const en: Words = {
+export default {
   'shift.period': 'last 12 hours',
   'shift.searches': 'Searches at this post',
   'shift.alerts': 'With a lead',
@@ -23,5 +21,3 @@ const en: Words = {
   'stranded.refused': 'It can no longer be sent. Tell the supervisor, and search the traveller again.',
   'shift.none.more': 'The travellers whom you refer will appear here, with the decision on each.',
 }
-
-export default en

@@ -1,4 +1,4 @@
-const fr = {
+export default {
   'shift.period': '12 dernières heures',
   'shift.searches': 'Recherches à ce poste',
   'shift.alerts': 'Avec une piste',
@@ -21,6 +21,3 @@ const fr = {
   'stranded.refused': 'Elle ne peut plus être envoyée. Prévenez le superviseur, et cherchez de nouveau le voyageur.',
   'shift.none.more': 'Les voyageurs que vous envoyez en deuxième ligne apparaîtront ici, avec la décision.',
 }
-
-export default fr
-export type Words = Record<keyof typeof fr, string>

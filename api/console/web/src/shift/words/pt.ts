@@ -1,6 +1,4 @@
-import type { Words } from './fr'
-
-const pt: Words = {
+export default {
   'shift.period': 'últimas 12 horas',
   'shift.searches': 'Pesquisas neste posto',
   'shift.alerts': 'Com uma pista',
@@ -23,5 +21,3 @@ const pt: Words = {
   'stranded.refused': 'Já não pode ser enviada. Avise o supervisor e pesquise de novo o viajante.',
   'shift.none.more': 'Os viajantes que enviar à segunda linha aparecem aqui, com a decisão.',
 }
-
-export default pt

@@ -1,6 +1,4 @@
-import type { Words } from './fr'
-
-const en: Words = {
+export default {
   'queue.waiting': '{n, plural, =0 {Nobody} one {# traveller} other {# travellers}} at the second line',
   'queue.live': 'This list updates itself.',
   'queue.lost': 'The list will resume where it was.',
@@ -115,7 +113,6 @@ const en: Words = {
   'clear.known': '{n, plural, one {# document known} other {# documents known}} until {time}.',
   'clear.known.misused': 'Misused identity: {n, plural, one {# document known} other {# documents known}} until {time}.',
   'clear.forget': 'Revoke the clearance',
-
   'reports.why': 'When somebody decides on another country’s entry, the owner of the entry is told, and acknowledges it within 12 hours.',
   'reports.received': 'Received: our entries abroad',
   'reports.sent': 'Sent: partners’ entries here',
@@ -244,7 +241,6 @@ const en: Words = {
   'reopen.cost': 'The verdicts no longer count: the comparison begins again.',
   'other.held': 'Another traveller, {stop}, is already held as this person.',
   'other.open': 'Open',
-  'record.nameless': 'Traveller',
   'record.menu': 'More actions',
   'record.sides': 'Comparison',
   'record.grounds': 'What does your verdict rest on?',
@@ -279,5 +275,3 @@ const en: Words = {
   'order.confirm.text': 'One person has confirmed. Without your verdict it is only a lead.',
   'order.free': 'No lead keeps traveller № {ticket} here.',
 }
-
-export default en

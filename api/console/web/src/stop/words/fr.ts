@@ -1,4 +1,4 @@
-const fr = {
+export default {
   'queue.waiting': '{n, plural, =0 {Aucun voyageur} one {# voyageur} other {# voyageurs}} en deuxième ligne',
   'queue.live': 'Cette liste se tient à jour.',
   'queue.lost': 'La liste reprendra où elle en était.',
@@ -112,7 +112,6 @@ const fr = {
   'clear.known': '{n, plural, one {# document connu} other {# documents connus}} jusqu’au {time}.',
   'clear.known.misused': 'Identité usurpée : {n, plural, one {# document connu} other {# documents connus}} jusqu’au {time}.',
   'clear.forget': 'Révoquer la mise hors de cause',
-
   'reports.why':
     'Quand quelqu’un se prononce dans un pays sur la fiche d’un autre, le propriétaire de la fiche en est averti. ' +
     'Il en accuse réception dans les 12 heures.',
@@ -243,7 +242,6 @@ const fr = {
   'reopen.cost': 'Les verdicts donnés ne comptent plus : il faut comparer de nouveau.',
   'other.held': 'Un autre voyageur, {stop}, est déjà retenu comme cette personne.',
   'other.open': 'Voir',
-  'record.nameless': 'Voyageur',
   'record.menu': 'Autres actions',
   'record.sides': 'Comparaison',
   'record.grounds': 'Sur quoi repose votre verdict ?',
@@ -278,6 +276,3 @@ const fr = {
   'order.confirm.text': 'Une personne a confirmé. Sans votre verdict, ce n’est qu’une piste.',
   'order.free': 'Aucune piste ne retient ici le voyageur № {ticket}.',
 }
-
-export default fr
-export type Words = Record<keyof typeof fr, string>

@@ -1,6 +1,4 @@
-import type { Words } from './fr'
-
-const pt: Words = {
+export default {
   'queue.waiting': '{n, plural, =0 {Ninguém} one {# viajante} other {# viajantes}} na segunda linha',
   'queue.live': 'Esta lista atualiza-se.',
   'queue.lost': 'A lista retomará onde estava.',
@@ -115,7 +113,6 @@ const pt: Words = {
   'clear.known': '{n, plural, one {# documento conhecido} other {# documentos conhecidos}} até {time}.',
   'clear.known.misused': 'Identidade usurpada: {n, plural, one {# documento conhecido} other {# documentos conhecidos}} até {time}.',
   'clear.forget': 'Revogar a ilibação',
-
   'reports.why':
     'Quando alguém se pronuncia num país sobre a ficha de outro, o dono da ficha é avisado e acusa a receção dentro de 12 horas.',
   'reports.received': 'Recebidos: as nossas fichas no estrangeiro',
@@ -245,7 +242,6 @@ const pt: Words = {
   'reopen.cost': 'Os veredictos dados deixam de contar: é preciso comparar de novo.',
   'other.held': 'Outro viajante, {stop}, já está retido como esta pessoa.',
   'other.open': 'Ver',
-  'record.nameless': 'Viajante',
   'record.menu': 'Outras ações',
   'record.sides': 'Comparação',
   'record.grounds': 'Em que assenta o seu veredicto?',
@@ -280,5 +276,3 @@ const pt: Words = {
   'order.confirm.text': 'Uma pessoa confirmou. Sem o seu veredicto, é apenas uma pista.',
   'order.free': 'Nenhuma pista retém aqui o viajante № {ticket}.',
 }
-
-export default pt

@@ -1,8 +1,5 @@
 <script lang="ts">
-  import type { Schemas } from '../../lib/api'
-  import { t } from '../../office/words'
-  import { to } from '../../shell/route.svelte'
-  import Steps from '../../ui/Steps.svelte'
+  import { type Schemas, Steps, t, to } from '../../office/kit'
 
   /** The first day's steps. The first one that is not done says how to do it. */
   let { done, hide }: { done: Schemas['FirstSteps']; hide: () => void } = $props()

@@ -32,8 +32,6 @@ export default {
   'today.hits': 'Hits',
   'today.unknown': 'unknown',
   'today.post': 'Post',
-  'today.posts': 'Posts',
-  'today.posts.all': 'All posts',
   'today.posts.none': 'No post has been used yet.',
   'today.hour': 'Hour',
   'today.hours': 'Hour by hour: {post}',

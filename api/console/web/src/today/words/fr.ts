@@ -35,8 +35,6 @@ export default {
   'today.hits': 'Confirmés',
   'today.unknown': 'inconnu',
   'today.post': 'Poste',
-  'today.posts': 'Postes',
-  'today.posts.all': 'Tous les postes',
   'today.posts.none': 'Aucun poste n’a encore servi.',
   'today.hour': 'Heure',
   'today.hours': 'Heure par heure : {post}',

@@ -33,8 +33,6 @@ export default {
   'today.hits': 'Confirmados',
   'today.unknown': 'desconhecido',
   'today.post': 'Posto',
-  'today.posts': 'Postos',
-  'today.posts.all': 'Todos os postos',
   'today.posts.none': 'Nenhum posto foi ainda usado.',
   'today.hour': 'Hora',
   'today.hours': 'Hora a hora: {post}',

@@ -5,4 +5,5 @@ export default {
   'find.entries': 'Search the entries for “{words}”',
   'find.no_ticket': 'No traveller has had this ticket in the last 30 days.',
   'find.none': 'Nothing here has this name.',
+  'menu.help': 'Help with this page',
 }

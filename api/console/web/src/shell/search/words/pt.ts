@@ -5,4 +5,5 @@ export default {
   'find.entries': 'Procurar «{words}» nas fichas',
   'find.no_ticket': 'Nenhum viajante teve esta senha nos últimos 30 dias.',
   'find.none': 'Nada aqui tem este nome.',
+  'menu.help': 'Ajuda sobre esta página',
 }

@@ -1,12 +1,12 @@
 <!-- A button, and the question that says what its act does and costs. -->
 <script lang="ts" generics="T">
   import type { Snippet } from 'svelte'
-  import type { Schemas } from '../lib/api'
-  import Cost from '../office/Cost.svelte'
-  import Ask from '../office/parts/Ask.svelte'
-  import { Sending } from '../office/send.svelte'
-  import { t } from '../office/words'
-  import Row from '../ui/Row.svelte'
+  import type { Schemas } from '../../lib/api'
+  import Row from '../../ui/Row.svelte'
+  import Cost from '../Cost.svelte'
+  import { Sending } from '../send.svelte'
+  import { t } from '../words'
+  import Ask from './Ask.svelte'
 
   type Props = {
     label: string

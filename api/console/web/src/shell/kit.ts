@@ -1,0 +1,10 @@
+// What the first screen has loaded anyway, for the screens that come later. Its own modules must not import this, or they form a cycle.
+export { session } from '../account/session.svelte'
+export { answer, type Answer, api, parseAnswer, Refused, type Schemas, Unreachable, withTimeout } from '../lib/api'
+export { advice, age, colon, country, date, lang, languages, listed, moment, word, wordBirths } from '../lib/words.svelte'
+export { begin, route, to, toComparison, toGuide } from './route.svelte'
+export { default as Banner } from '../ui/Banner.svelte'
+export { default as Icon } from '../ui/Icon.svelte'
+export { default as Line } from '../ui/Line.svelte'
+export { default as Problem } from '../ui/Problem.svelte'
+export { default as Tag } from '../ui/Tag.svelte'
