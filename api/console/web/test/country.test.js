@@ -25,7 +25,7 @@ async function walk(page, role, further) {
   page.on('response', (answer) => answer.status() === 403 && refused.push(answer.url()))
 
   async function inspect(name) {
-    await page.locator('main h1').waitFor()
+    await page.locator('main h1').first().waitFor()
     do await page.evaluate(() => new Promise((ok) => requestAnimationFrame(() => requestAnimationFrame(ok))))
     while (pending > 0)
     assert.ok(await measureHeight(page) <= 3 * laptop.height, `${name} is too high for the ${role}`)
@@ -39,8 +39,8 @@ async function walk(page, role, further) {
   await links.first().waitFor()
   const screens = await links.evaluateAll((all) => all.map((link) => link.hash.slice(2)))
   for (const address of [...screens, ...further.filter((one) => screens.includes(one.split('/')[0]))]) {
-    await visit(page, 'password')
-    await page.getByRole('heading', { name: 'Mon mot de passe' }).waitFor()
+    await visit(page, 'password') // So the page that is waited for is not the one before.
+    await page.locator('main.office').waitFor({ state: 'detached' })
     await visit(page, address)
     await page.locator('main.office').waitFor()
     await inspect(address.replace(/SEN-.*/, 'person'))
@@ -80,7 +80,7 @@ test('the office of a whole country', { skip: missing && `missing ${missing}` },
     assert.match(await row.innerText(), /RP 340.2026/)
     await keeper.getByText('1–3 sur 3').waitFor()
     assert.equal(await measureHeight(keeper), laptop.height)
-    await keeper.getByLabel('Pays', { exact: true }).selectOption('MLI')
+    await keeper.getByLabel('Pays signalant').selectOption('MLI')
     await keeper.getByText('1–1 sur 1').waitFor()
     await keeper.getByRole('link', { name: /VZOTHER/ }).waitFor()
   })

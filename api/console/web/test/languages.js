@@ -66,10 +66,12 @@ for (const lang of ['en', 'pt']) {
 for (const lang of ['fr', 'en', 'pt']) {
   test(`an auditor finds the log whole, and what somebody searched for, ${lang}`, async () => {
     const { page, label, w, done } = await seated(lang, 'auditor', new RegExp(`^${languages[lang][2]['nav.log']}$`))
+    await page.getByRole('tab', { name: w['verify.tab'] }).click()
     await page.getByText(w['verify.intact'].split('}')[1].trim()).waitFor()
+    await page.getByRole('tab', { name: w['trail.title'] }).click()
     await label('audit.kind').selectOption('login')
     await page.getByRole('row').nth(1).getByRole('button').click()
-    await page.getByRole('dialog').getByText(w['audit.event'], { exact: true }).waitFor()
+    await page.getByRole('dialog').getByText(w['column.number'], { exact: true }).waitFor()
     await done('auditor')
   })
 }

@@ -8,7 +8,7 @@
   import { isForeign, type Wanted } from './wanted.svelte'
 
   let { wanted, entry, children }: { wanted: Wanted; entry: Schemas['Entry']; children: Snippet } = $props()
-  const current = $derived(wanted.inForce.length ? wanted.inForce : [entry])
+  const current = $derived(wanted.warrants.filter((e) => e === entry || e.end_kind !== 'mistaken'))
   const photo = $derived.by(() => {
     const photos = wanted.warrants.flatMap((e) => e.faces.filter((f) => f.has_photo).map((f) => `/v1/entries/${e.id}/faces/${f.id}/photo`))
     return session.may('photos.read') ? photos[0] : undefined
@@ -37,7 +37,7 @@
     <h1><bdi>{entry.names[0]?.full ?? t('entries.unnamed')}</bdi></h1>
     <p class="hint">{#each facts as fact, i (i)}{i ? ' · ' : ''}<bdi>{fact}</bdi>{/each}</p>
     <p class="tags">
-      <Status of={current[0]!.status} />
+      <Status of={(wanted.inForce[0] ?? entry).status} />
       {#each whereabouts as stop (stop.id)}
         <Tag tone={looks[stop.outcome][1]} icon={stop.outcome === 'held' ? Lock : undefined}>{advice(stop.title)} · {namePlace(stop)}</Tag>
         {#each stop.in_favour ?? [] as line, i (i)}<Tag tone="favour" icon={EqualNot}>{advice(line)}</Tag>{/each}

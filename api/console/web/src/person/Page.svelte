@@ -25,11 +25,7 @@
   const isEditing = $derived(tab === 'edit')
   let acts = $state<Acts>()
   let check = $state<Impact>()
-  // The form may have changed the entry.
-  $effect(() => {
-    void isEditing
-    untrack(() => void wanted.look())
-  })
+  void wanted.look()
 
   const listTabs = (e: Schemas['Entry']) => [
     '', 'identity', ...(mayChange(e) ? ['sharing', 'history'] : []), ...(session.may('audit.read') ? ['looks'] : []),
@@ -72,7 +68,7 @@
             {/each}
           </p>
         {/if}
-        {#if isEditing && mayChange(e)}<Edit {id} />
+        {#if isEditing && mayChange(e)}<Edit {id} saved={() => wanted.look()} />
         {:else if shown === 'identity'}<Identity entry={e} changed={() => wanted.look()} />
         {:else if shown === 'sharing'}<Sharing entry={e} />
         {:else if shown === 'history'}<History {id} revision={e.revision} />

@@ -42,6 +42,7 @@
   <strong>{advice(stop.title)} · {namePlace(stop)}</strong>
   {#if stop.calls_owner}<Tag tone="danger">{describeCall(stop)}</Tag>{/if}
   {#if stop.held_twice}<Tag tone="danger">{t('stops.twice')}</Tag>{/if}
+  <InFavour lines={stop.in_favour} />
   <p class="hint">
     {#if session.may('verdicts.read')}<a href={isAbroad ? to('reports') : to('second', stop.id)}>{ticket}</a>{:else}{ticket}{/if}
     {#if session.may('evidence.export') && session.may('audit.read') && stop.verdict === 'confirmed' && !isAbroad}
@@ -50,7 +51,6 @@
     {#if stop.shown}· {t('met.shown')} <bdi>{describeIdentity(stop.shown)}</bdi>
     {:else if stop.shown_unreachable}· {t('met.unreachable')}{/if}
   </p>
-  <InFavour lines={stop.in_favour} />
 {/snippet}
 
 {#snippet cleared(one: Clearance)}

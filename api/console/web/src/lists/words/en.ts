@@ -173,7 +173,7 @@ export default {
   'entries.sheet': 'As a file',
   'entries.reason': 'List upkeep',
   'entries.person': 'Person',
-  'entries.origin': 'Country',
+  'entries.origin': 'Listing country',
   'entries.state': 'State of the list',
   'entries.reason.hint': 'The reason is kept in the log: no names.',
   'documents.title': 'Reported documents',

@@ -183,7 +183,7 @@ export default {
   'entries.sheet': 'En fichier',
   'entries.reason': 'Tenue de la liste',
   'entries.person': 'Personne',
-  'entries.origin': 'Pays',
+  'entries.origin': 'Pays signalant',
   'entries.state': 'État de la liste',
   'entries.reason.hint': 'Le motif est gardé dans le journal : pas de nom.',
   'documents.title': 'Documents signalés',

@@ -179,7 +179,7 @@ export default {
   'entries.sheet': 'Em ficheiro',
   'entries.reason': 'Manutenção da lista',
   'entries.person': 'Pessoa',
-  'entries.origin': 'País',
+  'entries.origin': 'País emissor',
   'entries.state': 'Estado da lista',
   'entries.reason.hint': 'O motivo fica no registo: sem nomes.',
   'documents.title': 'Documentos assinalados',

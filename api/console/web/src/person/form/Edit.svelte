@@ -41,8 +41,8 @@
   import Portraits from './Portraits.svelte'
   import { canKeep, enrolled } from './portraits'
 
-  /** The entry to change; none for a new one. */
-  let { id = '' }: { id?: string } = $props()
+  /** The entry to change, or none for a new one. saved reads it again before it is shown. */
+  let { id = '', saved }: { id?: string; saved?: () => Promise<void> } = $props()
   let problem = $state.raw<unknown>(null)
   /** What somebody else changed meanwhile. */
   let theirs = $state.raw<Difference[]>([])
@@ -92,6 +92,7 @@
     if (got) {
       // A provisional entry comes back whole, and its warnings are those for the officer.
       if (!('origin' in got) && got.warnings?.length) warned = { [got.id]: got.warnings }
+      await saved?.()
       const shown = kept?.draft === draft
       drop(draft)
       if (!shown) return // another one is typed by now
