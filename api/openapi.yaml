@@ -11121,6 +11121,7 @@ components:
         revision: {type: integer, format: int64, description: 'The one that it was told of last; of a withdrawal that of the withdrawn entry.'}
         told_at: {type: string, format: date-time, description: 'When that was published to it.'}
         signed_at: {type: string, format: date-time, description: 'When its signature under a list that has this arrived; absent before.'}
+        body_version: {type: integer, description: 'The version of its feed''s bodies. From 4 on, it reads how an entry has ended.'}
     PartnerDisclosureInput:
       type: object
       additionalProperties: false

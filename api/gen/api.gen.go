@@ -4904,6 +4904,9 @@ type EntryChangeList struct {
 
 // EntryHolder defines model for EntryHolder.
 type EntryHolder struct {
+	// BodyVersion The version of its feed's bodies. From 4 on, it reads how an entry has ended.
+	BodyVersion int `json:"body_version,omitempty,omitzero"`
+
 	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	Partner Country `json:"partner"`
 

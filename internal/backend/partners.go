@@ -168,6 +168,8 @@ type EntryHolder struct {
 	// Confirmed is true if the partner says that it has complied. SignedAt is when its signature on that arrived, or 0.
 	Confirmed bool
 	SignedAt  int64
+	// BodyVersion is the version of the bodies that the partner's feed is published in.
+	BodyVersion uint8
 }
 
 // EdgePosts lists and invites the posts that follow this cluster's signed feed. Its methods read this node's copy.

@@ -272,6 +272,7 @@ func (h *Handler) ListEntryHolders(ctx context.Context, req gen.ListEntryHolders
 func holderOut(h backend.EntryHolder) gen.EntryHolder {
 	out := gen.EntryHolder{
 		Partner: string(h.Partner), State: gen.EntryHolderStateMayHold, Revision: int64(h.Revision), ToldAt: wire.TimeAt(h.ToldAt),
+		BodyVersion: int(h.BodyVersion),
 	}
 	if h.Confirmed {
 		out.State = gen.EntryHolderStateHolds

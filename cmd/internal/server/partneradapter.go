@@ -362,6 +362,7 @@ func (a partnerAdapter) Holders(id watchlist.EntryID) (out []api.EntryHolder, er
 			continue // A record's last leaf is never missing.
 		}
 		h := api.EntryHolder{Partner: f.Country, Revision: k.Leaf.Revision, Gone: k.Leaf.Type == feed.Tombstone, ToldAt: k.Leaf.Time}
+		h.BodyVersion = f.BodyVersion()
 		if x := f.Cosigned; x != nil && x.Size > at {
 			h.SignedAt = x.At
 		}

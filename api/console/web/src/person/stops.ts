@@ -12,14 +12,10 @@ export const readStops = (entry_id?: string) =>
   answer(api.GET('/v1/stops', { params: { query: { entry_id } }, signal: AbortSignal.timeout(timeout) }))
 
 /** Lists the partners that may have an entry and are not known to read the kind of its ending. */
-export async function listPartnersToCall(entry: string, mayListPartners: boolean): Promise<string[]> {
-  const query = { consistency: 'local' as const }
-  const signal = AbortSignal.timeout(timeout)
-  const { items } = await answer(api.GET('/v1/entries/{entry}/holders', { params: { path: { entry }, query }, signal }))
-  const holders = items.filter((holder) => holder.state !== 'deleted').map((holder) => holder.partner)
-  if (!holders.length || !mayListPartners) return holders
-  const partners = await answer(api.GET('/v1/partners', { params: { query }, signal })).catch(() => null)
-  return holders.filter((code) => (partners?.items.find((p) => p.country === code)?.sending?.body_version ?? 0) < kindsVersion)
+export async function listPartnersToCall(entry: string): Promise<string[]> {
+  const params = { path: { entry }, query: { consistency: 'local' as const } }
+  const { items } = await answer(api.GET('/v1/entries/{entry}/holders', { params, signal: AbortSignal.timeout(timeout) }))
+  return items.filter((holder) => holder.state !== 'deleted' && (holder.body_version ?? 0) < kindsVersion).map((holder) => holder.partner)
 }
 
 /** Says where and when a traveller was stopped or cleared. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { country, listed, Note, session, t } from '../../office/kit'
+  import { country, listed, Note, t } from '../../office/kit'
   import { listPartnersToCall, readStops } from '../stops'
   import PostsToCall from './PostsToCall.svelte'
   import StopList from './StopList.svelte'
@@ -8,7 +8,7 @@
   // Who waits or is held on an entry that is about to end, and which partners must be phoned.
   let { id }: { id: string } = $props()
   const stops = untrack(() => readStops(id))
-  const answers = untrack(() => Promise.allSettled([stops, listPartnersToCall(id, session.may('cluster.manage'))]))
+  const answers = untrack(() => Promise.allSettled([stops, listPartnersToCall(id)]))
   let isSettled = false
   void answers.then(() => (isSettled = true))
 
