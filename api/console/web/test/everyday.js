@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { acceptCosts } from './costs.js'
 import { shot, sizes } from './browser.js'
+import { findTasks } from './person.js'
 import { inspect, laptop, phone } from './sizes.js'
 import { liftEntry, seated, until, wanted, world } from './world.js'
 
@@ -52,7 +53,7 @@ test('an armed man heads those who wait, and the navigation and the verdicts fit
   for (let n = 0; n < 3; n++) await refer(wanted)
   const armed = await refer('Bakary Wxarmand')
   await open('#/today')
-  await page.getByRole('region', { name: 'Voyageurs au poste' }).getByRole('link').first().getByText(/armé/i).waitFor()
+  await findTasks(page).getByRole('link').first().getByText(/armé/i).waitFor()
   await inspect(page, 'today', page.locator('body'))
   const last = await page.getByRole('navigation').getByRole('link').last().boundingBox()
   assert.ok(last.y + last.height <= laptop.height)

@@ -15,6 +15,7 @@ const elsewhere = {
   moveHome: 'by command, at the machine of a post that has lost its home',
   getListSource: 'for the command line; the node applies the settings itself when it reads a file for the console',
   recognisePersons: 'for the command line; the node does it itself when it reads a file for the console',
+  getInventory: 'the privacy report shows all of it',
   getPartner: 'the list of partners shows all of each',
 }
 

@@ -120,7 +120,7 @@ test('a person is found among 20,000, and going back keeps the place', async () 
   const findText = () => cluster.vigie('entry', 'list', '--text', 'DKR-29999', '--purpose', 'test', '--reason', 'Essai')
   await until(() => findText().catch(() => false), 'the text index lags')
   await visit('entries')
-  await see(/1–50 sur 20\s007/)
+  await see(/1–50 sur 20\s006/)
   await press('Ne plus afficher')
   await look('entries')
   const inSight = await rows.evaluateAll((all) => all.filter((row) => row.getBoundingClientRect().bottom <= innerHeight).length)
@@ -205,7 +205,7 @@ test('a document is found within its run of numbers, and withdrawn by selection'
   await lockAndUnlock(/A01042/)
   assert.equal(await page.locator('dialog:modal').getByLabel('Motif').inputValue(), 'Livrets retrouvés')
   await page.getByLabel('Motif').press('Enter')
-  await rows.locator('.tag.withdrawn').waitFor()
+  await rows.getByText('Retirée').waitFor()
   assert.equal((await cluster.vigie('document', 'list', '--search', 'PV-42')).items[0].withdrawn, true)
 })
 
@@ -258,7 +258,7 @@ test('a list keeper opens each of his screens, and meets no refusal', async () =
   assert.equal(screens.length, 5)
   for (const screen of screens) {
     await screen.click()
-    await keeper.page.locator('main table, main .tasks, main .empty').first().waitFor()
+    await keeper.page.locator('main table, main .empty, main .panel').first().waitFor()
   }
   assert.deepEqual(keeper.wrong, [])
 })

@@ -42,8 +42,8 @@
   }
 
   function listPersons(lines: number[]) {
-    const persons = lines.slice(0, maxPersons).map((line) => steps.get(line))
-    return persons.map((step) => `${step?.names?.[0]?.full ?? '–'} (${step?.row})`).join(', ') + (lines.length > maxPersons ? '…' : '')
+    const describe = (line: number) => `${steps.get(line)?.names?.[0]?.full ?? '–'} (${t('run.line')} ${steps.get(line)?.row})`
+    return lines.slice(0, maxPersons).map(describe).join(', ') + (lines.length > maxPersons ? '…' : '')
   }
 </script>
 

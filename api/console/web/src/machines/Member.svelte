@@ -20,7 +20,7 @@
   const role = $derived(id === status.leader ? 'leader' : member.voting ? 'voter' : member.role === 'voter' ? 'joining' : 'nonvoter')
   const tone = $derived(answers === false ? 'danger' : isOld || (disk && disk !== 'healthy') ? 'warn' : answers ? 'good' : 'plain')
   const note = $derived(join(
-    t(`node.${role}`), listAge !== undefined && (isOld ? t('node.age') + colon() + age(listAge) : t('node.fresh')),
+    t(`node.${role}`), listAge !== undefined && (isOld ? t('node.age') + colon() + age(listAge) : answers && t('node.fresh')),
     lag && t('node.lag', { n: lag }), fetched && t('node.fetching', { n: fetched }),
     disk && t('cluster.disk') + colon() + t(`disk.${disk}`), provisional && t('node.provisional', { n: provisional }),
     isHere ? t('node.this') : member.api_addr,

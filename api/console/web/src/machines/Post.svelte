@@ -1,7 +1,9 @@
 <!-- One edge post: whether it is in step, its accounts, and the rare acts. Machines that it has replaced keep its name. -->
 <script lang="ts">
   import { RadioTower } from 'lucide'
-  import { Act, answer, api, Card, Empty, Input, lang, moment, Note, number, PageTabs, type Schemas, session, Stat, t } from '../office/kit'
+  import {
+    Act, answer, api, Card, Empty, Input, lang, moment, Note, number, PageTabs, type Schemas, session, startReading, Stat, t,
+  } from '../office/kit'
   import Facts from './Facts.svelte'
   import Invite from './Invite.svelte'
   import PostAccounts from './PostAccounts.svelte'
@@ -13,6 +15,7 @@
   const post = $derived(machines.find(({ state }) => state !== 'removed') ?? machines[0])
   const tabs: [string, string][] = $derived([['', t('page.state')], ['accounts', t('accounts.title')], ['acts', t('page.acts')]])
   const describeAge = (at?: string) => (at ? shortenAge(session.now - Date.parse(at)) : '–')
+  const toCall = startReading(() => answer(api.GET('/v1/posts-to-call')))
   let phone = $state('')
 </script>
 
@@ -42,6 +45,9 @@
           <Stat label={t('node.age')} figure={describeAge(post.list_current_at)} />
           <Stat label={t('fleet.deciders')} figure={String(post.deciders ?? '–')} href={toPost(name, 'accounts')} />
         </div>
+        {#if toCall.value?.items.some((one) => one.name === name && one.lacks)}
+          <Note tone="danger"><strong>{t('today.call', { name })} {post.phone}</strong> · {t('today.call.why')}</Note>
+        {/if}
         {#each machines.flatMap(describeProblems) as { text, note }, i (i)}<Note><strong>{text}.</strong> {note}</Note>{/each}
         {#if homes === 'missing'}<Note>{t('fleet.homes.missing', { addresses: post.missing_addresses?.join(', ') ?? '' })}</Note>{/if}
         <div class="halves">

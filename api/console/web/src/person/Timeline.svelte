@@ -1,6 +1,6 @@
 <!-- What has happened to a listed person or a reported document, the newest first: each stop once, clearances and warrants. -->
 <script lang="ts">
-  import { Check, type IconNode, Plus } from 'lucide'
+  import { Check, CircleOff, type IconNode, Plus } from 'lucide'
   import {
     Act, advice, answer, api, Card, country, date, day, Icon, moment, Note, type Reading, type Schemas, session, Shown, t, Tag, to,
   } from '../office/kit'
@@ -11,9 +11,10 @@
 
   type Stop = Schemas['CaseStop']
   type Clearance = Schemas['ListedClearance']
-  type Happening = { at: string; look: readonly [IconNode, Tone]; stop?: Stop; clearance?: Clearance; warrant?: Schemas['Entry'] }
+  type Entry = Schemas['Entry']
+  type Happening = { at: string; look: readonly [IconNode, Tone]; stop?: Stop; clearance?: Clearance; warrant?: Entry; ended?: Entry }
   // A person's page has the first task in its banner. A document has no warrants, and all of its tasks here.
-  let { story, warrants = [] }: { story: Reading<Schemas['PersonCase']>; warrants?: Schemas['Entry'][] } = $props()
+  let { story, warrants = [] }: { story: Reading<Schemas['PersonCase']>; warrants?: Entry[] } = $props()
   const newest = 7
   let showsAll = $state(false)
   let revoked = $state<string[]>([])
@@ -23,6 +24,7 @@
       ...stops.map((stop) => ({ at: stop.since, look: looks[stop.outcome], stop })),
       ...clearances.map((clearance) => ({ at: clearance.at, look: [Check, 'good'] as const, clearance })),
       ...warrants.map((warrant) => ({ at: warrant.created_at, look: [Plus, 'calm'] as const, warrant })),
+      ...warrants.filter((e) => e.status === 'withdrawn').map((e) => ({ at: e.updated_at, look: [CircleOff, 'plain'] as const, ended: e })),
     ]
     return all.sort((a, b) => Date.parse(b.at) - Date.parse(a.at))
   }
@@ -78,13 +80,16 @@
       {/each}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <ol tabindex="0" aria-label={t('met.title')}>
-        {#each shown as { at, look: [icon, tone], stop, clearance, warrant } (`${stop?.id}/${clearance?.id}/${warrant?.id}`)}
+        {#each shown as { at, look: [icon, tone], stop, clearance, warrant, ended } ([stop?.id, clearance?.id, warrant?.id, ended?.id].join())}
           <li>
             <time datetime={at}>{moment(at)}</time>
             <span class="sign" data-tone={tone}><Icon of={icon} /></span>
             <div>
               {#if stop}{@render stopped(stop)}{:else if clearance}{@render cleared(clearance)}
-              {:else}<strong>{t('met.listed')}</strong> <p class="hint"><bdi>{warrant?.case_reference}</bdi></p>{/if}
+              {:else}
+                <strong>{t(!ended ? 'met.listed' : ended.end_kind ? `end.${ended.end_kind}` : 'status.withdrawn')}</strong>
+                <p class="hint"><bdi>{(ended ?? warrant)?.case_reference}</bdi></p>
+              {/if}
             </div>
           </li>
         {/each}

@@ -45,7 +45,7 @@
     </section>
   </div>
   <section class="group" aria-label={t('posts.title')}>
-    <h3>{t('posts.title')} {#if knowsPosts}· {posts.length}{/if}</h3>
+    <h3>{t('posts.title')}</h3>
     {@render tiles(posts.filter((unit) => unit.state), 'large')}
     {@render tiles(posts.filter((unit) => !unit.state), 'small')}
     {#if !knowsPosts && !home}<p class="hint">{t('today.posts.some')}</p>

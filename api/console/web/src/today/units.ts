@@ -22,7 +22,7 @@ export function listServers(status: Status, day?: Schemas['Today']): Unit[] {
   const risk = quorum && quorum.answering <= quorum.needed && t(quorum.answering < quorum.needed ? 'today.blocked' : 'today.fragile')
   return status.members.map(({ id, name, reachable, diverged, disk, clock_doubt: doubt, list_age_ms: listAge = 0 }): Unit => {
     const href = to('nodes')
-    const report = (tone: 'danger' | 'warn', state: string, title: string, note = risk || t('today.fix.link')): Unit =>
+    const report = (tone: 'danger' | 'warn', state: string, title: string, note = join(risk, t('today.fix.link'))): Unit =>
       ({ name, tone, state, href, icon: tone === 'danger' ? X : undefined, task: { tone, title, note, href, icon: Server } })
     const isThis = id === status.node.id
     // The status says nothing of a member that this node has never heard, but the count has just tried it.
@@ -52,7 +52,8 @@ function describeEdgePost(name: string, { edges, toCall, day }: PostNews): Unit 
   const href = to('nodes', `post/${name}`)
   const [phone, heardAt] = [post?.phone ?? call?.phone, post?.asked_at ?? call?.asked_at ?? gap?.heard_at]
   const report = (tone: 'danger' | 'warn', state: string, title: string, fix: string): Unit => {
-    const others = problems.length > 1 && t('today.others', { n: problems.length - 1 })
+    const untold = problems.filter(({ text }) => text !== title).length
+    const others = untold > 0 && t('today.others', { n: untold })
     return { name, tone, state, href, icon: tone === 'danger' ? X : undefined, task: { tone, title, note: join(fix, phone, others), href } }
   }
   const isSilent = post ? has('silent') : call?.cut_off || (gap?.verdicts && heardAt)

@@ -7,7 +7,7 @@
   import Request from './Request.svelte'
 
   let { kind }: { kind: 'incidents' | 'requests' } = $props()
-  const list = startReading(() => answer(api.GET(kind === 'incidents' ? '/v1/incidents' : '/v1/subject-requests')))
+  const list = startReading(() => answer(kind === 'incidents' ? api.GET('/v1/incidents') : api.GET('/v1/subject-requests')))
   const write = $derived(session.may(`${kind}.manage`))
   const Adding = $derived(kind === 'incidents' ? Incident : Request)
   const heads = $derived([t('column.number'), t('audit.what'), t('audit.time'), t('cases.due'), t('column.status')])

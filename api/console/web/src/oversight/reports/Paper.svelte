@@ -13,8 +13,10 @@
 
   async function write() {
     const query = Object.fromEntries(fields.map((field) => [field, typed[field] || undefined]))
-    const path = kind === 'privacy' ? '/v1/inventory/report' : '/v1/statistics/report'
-    page = (await sending.run(query, (_, signal) => answer(api.GET(path, { params: { query }, parseAs: 'text', signal })))) ?? ''
+    page = (await sending.run(query, (_, signal) => {
+      const request = { params: { query }, parseAs: 'text', signal } as const
+      return answer(kind === 'privacy' ? api.GET('/v1/inventory/report', request) : api.GET('/v1/statistics/report', request))
+    })) ?? ''
   }
   void write()
 </script>

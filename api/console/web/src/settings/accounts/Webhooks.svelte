@@ -21,7 +21,8 @@
       once.webhook = (await answer(api.PUT('/v1/webhooks/{webhook}', { ...request, body }))).secret
       typed = { url: '', certificates: '' }
     } else if (asked!.act === 'rotate') once.webhook = (await answer(api.POST('/v1/webhooks/{webhook}/secret', request))).secret
-    else await answer(api.DELETE(asked!.act === 'clear' ? '/v1/webhooks/{webhook}/set-aside' : '/v1/webhooks/{webhook}', request))
+    else if (asked!.act === 'clear') await answer(api.DELETE('/v1/webhooks/{webhook}/set-aside', request))
+    else await answer(api.DELETE('/v1/webhooks/{webhook}', request))
     void hooks.look()
     return true
   }
