@@ -161,7 +161,7 @@ type Config struct {
 	MaxClockJump time.Duration
 	// MaxDowntime is how long the machine may have been off, by its clock alone, before that clock is in doubt (0: 24 hours).
 	MaxDowntime time.Duration
-	// Seams replaces what lies outside the process; for cluster/sim.
+	// Seams replaces what lies outside the process; for cluster/sim and the demonstration.
 	Seams seam.Seams
 	// noTransfer makes the node one of a release that knows no state transfer; for tests.
 	noTransfer bool

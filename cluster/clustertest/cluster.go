@@ -127,12 +127,7 @@ func (c *Cluster) command(n *node, binary string, args []string) (string, []stri
 }
 
 func (c *Cluster) start(ctx context.Context) error {
-	first := []string{"init"}
-	if c.opt.Feed != "" {
-		first = []string{"join", "--feed", c.opt.Feed}
-	}
-	c.opt.Progress("node1: vigie " + first[0])
-	if err := c.vigie(ctx, c.nodes[0], &c.Admin, append(first, c.newNodeArgs(c.nodes[0])...)...); err != nil {
+	if err := c.makeFirstNode(ctx); err != nil {
 		return err
 	}
 	pem, err := os.ReadFile(c.Admin.CAFile)
@@ -154,6 +149,20 @@ func (c *Cluster) start(ctx context.Context) error {
 		}
 	}
 	return c.waitVoting(ctx)
+}
+
+// makeFirstNode writes the first node's configuration and data, and keeps the operator's credentials.
+func (c *Cluster) makeFirstNode(ctx context.Context) (err error) {
+	first, flags := []string{"init"}, c.newNodeArgs(c.nodes[0])
+	if c.opt.Feed != "" {
+		first = []string{"join", "--feed", c.opt.Feed}
+	}
+	c.opt.Progress("node1: vigie " + first[0])
+	if c.opt.Init != nil {
+		c.Admin, err = c.opt.Init(ctx, append(flags, "--context", filepath.Join(c.opt.Dir, contextName)))
+		return err
+	}
+	return c.vigie(ctx, c.nodes[0], &c.Admin, append(first, flags...)...)
 }
 
 // Trust has Client know the nodes by the certificates of these authorities (PEM) alone, as

@@ -2,6 +2,7 @@ package clustertest
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -53,6 +54,8 @@ type Options struct {
 	// stays in a network namespace: there the processes are started, and the Client opens
 	// its connections. The thread must last as long as the Cluster.
 	On func(func())
+	// Init, when set, stands in for 'vigie init'. It gets that command's flags, and returns what the command prints.
+	Init func(ctx context.Context, flags []string) (Admin, error)
 	// Progress, when set, is told each step in one line.
 	Progress func(string)
 }

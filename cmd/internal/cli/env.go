@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"runtime"
 	"runtime/debug"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -24,6 +25,8 @@ type Env struct {
 	Getenv   func(string) string
 	// Version is the version that the linker set, or "".
 	Version string
+	// Now is the time at which 'vigie init' makes a cluster, or nil for the present. Only the demonstration sets it.
+	Now func() time.Time
 
 	JSON bool
 	// Explain asks for the figures of a lead on a terminal too.

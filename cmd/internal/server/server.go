@@ -51,6 +51,7 @@ type server struct {
 	conf    *config.Config
 	version string
 	log     *slog.Logger
+	clock   Clock
 	ownCert *ownCertificate
 	metrics *prometheus.Registry
 	// closers stop the components that have started, and run in reverse order.
@@ -88,6 +89,18 @@ var errRebuild = errors.New("the registry is made anew")
 // Run runs a node until ctx ends. When the node repairs its registry, Run starts all components again, because the
 // indexes must keep nothing of the damaged state.
 func Run(ctx context.Context, conf *config.Config, version string, log *slog.Logger) error {
+	return RunWithClock(ctx, conf, version, log, Clock{})
+}
+
+// Clock stands in for the machine's clocks, so that the demonstration can live through a month. The zero Clock is the machine's.
+type Clock struct {
+	Now func() time.Time
+	// Uptime must advance with Now, or the node distrusts the time.
+	Uptime func() time.Duration
+}
+
+// RunWithClock is Run with another clock.
+func RunWithClock(ctx context.Context, conf *config.Config, version string, log *slog.Logger, clock Clock) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	hangups := make(chan os.Signal, 1)
@@ -99,7 +112,7 @@ func Run(ctx context.Context, conf *config.Config, version string, log *slog.Log
 	}
 	go own.reloadOn(ctx, hangups, log)
 	for {
-		s := &server{conf: conf, version: version, log: log, ownCert: own, metrics: prometheus.NewRegistry()}
+		s := &server{conf: conf, version: version, log: log, clock: clock, ownCert: own, metrics: prometheus.NewRegistry()}
 		err := s.run(ctx)
 		if !errors.Is(err, cluster.ErrSetAside) && err != errRebuild { // A failed stop ends the node.
 			return err
@@ -184,7 +197,7 @@ func (s *server) openNode(ctx context.Context) (err error) {
 	if s.galleries.Second != nil {
 		indexes = append(indexes, s.galleries.Second)
 	}
-	s.node, err = cluster.Open(ctx, cluster.Config{
+	settings := cluster.Config{
 		Name:             c.Node.Name,
 		Version:          s.version,
 		DataDir:          c.Node.DataDir,
@@ -209,8 +222,10 @@ func (s *server) openNode(ctx context.Context) (err error) {
 		Resealed:         s.resealIndexes,
 		Logger:           s.log,
 		Registerer:       s.metrics,
-	}, indexes)
-	if err != nil {
+		Now:              s.clock.Now,
+	}
+	settings.Seams.Uptime = s.clock.Uptime
+	if s.node, err = cluster.Open(ctx, settings, indexes); err != nil {
 		return explainOpenError(err)
 	}
 	s.onStop(s.stopNode)

@@ -152,6 +152,9 @@ func writeAccessFiles(w io.Writer, ca, use, fingerprint, context string) {
 // be written the cluster exists all the same, so initCluster returns the one-time secrets together with the error.
 func initCluster(ctx context.Context, env *cli.Env, c *config.Config, setup *setupFlags, more ...command.Envelope) (*initOutput, error) {
 	now := time.Now()
+	if env.Now != nil {
+		now = env.Now()
+	}
 	user, password, err := newFirstAdmin(ctx, setup.login, now)
 	if err != nil {
 		return nil, err
@@ -172,7 +175,7 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, setup *set
 	}
 	commands = append(commands, command.New("local", shipped))
 	ic := initConfig(c, append(commands, more...)...)
-	ic.Calibration = models.ShippedCalibration()
+	ic.Calibration, ic.Now = models.ShippedCalibration(), env.Now
 	res, err := cluster.Init(ctx, ic)
 	if errors.Is(err, cluster.ErrNotEmpty) {
 		return nil, hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err),
