@@ -154,7 +154,7 @@ $(WEB)/node_modules/.installed: $(WEB)/package.json $(WEB)/package-lock.json
 	@touch $@
 
 $(CONSOLE): $(WEB)/node_modules/.installed $(WEB)/index.html $(WEB)/docs.html $(WEB)/vite.config.ts api/openapi.yaml \
-	$(shell find docs/guide $(WEB)/src $(WEB)/public -type f ! -name schema.d.ts)
+	$(shell find docs/guide $(WEB)/demo $(WEB)/src $(WEB)/public -type f ! -name schema.d.ts)
 	cd $(WEB) && npm run --silent build
 
 OS_RELEASE = /etc/os-release
@@ -223,7 +223,7 @@ var/npm-oracle/mrz/package.json:
 	tar -xzmf var/npm-oracle/mrz-5.0.2.tgz -C var/npm-oracle/mrz --strip-components=1
 	@rm var/npm-oracle/mrz-5.0.2.tgz
 
-demo: build models demo-faces ## a border post and its neighbour on this machine, with their consoles, until Ctrl-C
+demo: build models demo-faces ## a made-up country on this machine, with a tour in the browser, until Ctrl-C
 	bin/vigie demo $(DEMO)
 
 generate: ## code made from api/openapi.yaml, the assembly of the face search, and the index of packages
@@ -234,6 +234,6 @@ fmt: ## gofumpt
 	$(GOFUMPT) -w $$(git ls-files '*.go' | grep -v '\.gen\.go$$')
 
 clean: ## all that was built or installed under this folder
-	rm -rf bin var benchmarks/out api/console/pages/app $(WEB)/node_modules
+	rm -rf bin var benchmarks/out api/console/pages/app cmd/internal/startpage/pages/app $(WEB)/node_modules
 
 include tools/test.mk benchmarks/bench.mk

@@ -480,7 +480,7 @@ func TestNothingBuiltIsTracked(t *testing.T) {
 		if !strings.HasPrefix(about, "100") {
 			t.Errorf("%s is tracked and no plain file (%s)", name, about)
 		}
-		for _, folder := range []string{"var", "bin", "benchmarks/out", "api/console/pages/app"} {
+		for _, folder := range []string{"var", "bin", "benchmarks/out", "api/console/pages/app", "cmd/internal/startpage/pages/app"} {
 			if under(name, folder) {
 				t.Errorf("%s is tracked; .gitignore keeps %s out", name, folder)
 			}
