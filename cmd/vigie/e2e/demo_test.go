@@ -90,7 +90,7 @@ func TestDemoTakesOwnPortraits(t *testing.T) {
 	if err != nil {
 		t.Fatalf("%v\n%s", err, story)
 	}
-	checkStory(t, string(story), "Nobody is left out", "lists 202 persons", "another photo of Zoran Twice", "1. SPECIMEN Zoran Twice")
+	checkStory(t, string(story), "Nobody is left out", "lists 302 persons", "another photo of Zoran Twice", "1. SPECIMEN Zoran Twice")
 
 	again, _, _ := demoCommand(t, "--once", "--data", data)
 	if out, err := again.CombinedOutput(); err == nil || !strings.Contains(string(out), "holds a cluster already") {

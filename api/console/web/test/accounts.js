@@ -6,7 +6,7 @@ import { accessible, shot } from './browser.js'
 import { portraits } from './cluster.js'
 import { acceptCosts } from './costs.js'
 import { admin, pictures, press } from './officeseat.js'
-import { held, password, world } from './world.js'
+import { held, world } from './world.js'
 
 test('accounts: a new officer gets a password that works once; a disabled one is refused', async () => {
   const { page, context, wrong } = await admin('Réglages')

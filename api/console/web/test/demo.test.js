@@ -1,21 +1,31 @@
-// The console of `vigie demo`, opened with the address and the password that the command prints.
-// size: large
+// `vigie demo` as a visitor meets it: the start page, the tour, and the console at its printed address.
+// size: medium
 import assert from 'node:assert/strict'
-import { spawn } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { resolve } from 'node:path'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
 import { after, before, test } from 'node:test'
-import { chromium } from 'playwright-core'
-import { accessible, fits, program, shot, tablet } from './browser.js'
+import { promisify } from 'node:util'
+import { accessible, browse, fits, shot, tablet } from './browser.js'
 import { fr } from './catalogue.js'
-import { binary } from './cluster.js'
+import { binary, patience, portraits } from './cluster.js'
+import { findHappenings, findTasks } from './person.js'
+import { another, findStop, same } from './stop.js'
 
-let demo, ended, browser
+const run = promisify(execFile)
+const dir = await mkdtemp(join(tmpdir(), 'vigie-visit-'))
+/** The demo lists nobody with this portrait. */
+const stranger = portraits[3]
+let demo, ended, browser, page, screen
 let story = ''
+const wrong = []
 const readPrinted = (label) => story.match(new RegExp(`^ +${label}  +(\\S+)`, 'm'))[1]
 
 before(async () => {
-  demo = spawn(binary, ['demo'], { cwd: resolve(binary, '../..'), stdio: ['ignore', 'pipe', 'inherit'] })
+  const env = { ...process.env, TMPDIR: dir }
+  demo = spawn(binary, ['demo'], { cwd: resolve(binary, '../..'), env, stdio: ['ignore', 'pipe', 'inherit'] })
   ended = once(demo, 'exit')
   const waits = new Promise((ok) => demo.stdout.setEncoding('utf8').on('data', (text) => {
     story += text
@@ -23,77 +33,178 @@ before(async () => {
   }))
   await Promise.race([waits, ended])
   assert.match(story, /All went as it should/)
-  browser = await chromium.launch({ executablePath: program, args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking'] })
+  browser = await browse(stranger, dir)
+  page = await browser.newPage({ locale: 'fr-SN', viewport: { width: 1366, height: 768 } })
+  page.setDefaultTimeout(patience)
+  page.on('pageerror', (e) => wrong.push(String(e)))
+  page.on('console', (m) => /Content Security Policy|Refused to/i.test(m.text()) && wrong.push(m.text()))
+  screen = page.frameLocator('iframe')
 })
 
 after(async () => {
   demo.kill('SIGINT')
   await Promise.all([ended, browser?.close()])
+  await rm(dir, { recursive: true })
+  assert.deepEqual(wrong, [])
 })
 
-/** Signs in, and gives the page. When the test ends, the page must have done nothing wrong. */
-async function signIn(t, login, label = 'console') {
-  const { page, context, wrong } = await tablet(browser, readPrinted(label))
-  t.after(async () => {
-    await context.close()
-    assert.deepEqual(wrong, [])
-  })
-  const button = page.getByRole('button', { name: fr['signin.go'], exact: true })
-  await button.waitFor()
-  await page.getByLabel(fr['signin.login'], { exact: true }).fill(login)
-  await page.getByLabel(fr['signin.password'], { exact: true }).fill(readPrinted('password'))
-  await button.click()
-  await page.locator('#content h1').waitFor()
-  return page
+const see = (text) => screen.getByText(text).first().waitFor()
+const choose = (name) => screen.getByRole('button', { name }).click()
+const read = (path) => page.evaluate(async (address) => (await fetch(address)).json(), path)
+
+/** Presses a button of the demo's own page, and waits until the demo has done its part. */
+async function press(name) {
+  await page.getByRole('button', { name }).click()
+  await page.locator('.busy').waitFor({ state: 'detached' })
+  assert.deepEqual(await page.locator('.failed').allInnerTexts(), [])
 }
 
-const openScreen = (page, at) => page.evaluate((hash) => location.assign(hash), `#/${at}`)
-const awaitPhotos = (page, count) =>
-  page.waitForFunction((n) => [...document.querySelectorAll('main img')].filter((img) => img.naturalWidth).length >= n, count)
+async function seeLead(name) {
+  await screen.getByRole('heading', { name: '1 piste à vérifier' }).waitFor()
+  await screen.getByRole('heading', { name }).waitFor()
+}
 
-test('the supervisor finds three travellers with their photos, and a handover', async (t) => {
-  const page = await signIn(t, 'supervisor')
-  await page.setViewportSize({ width: 1366, height: 1600 })
-  await page.locator('main .ticket').nth(2).waitFor()
-  await openScreen(page, 'second')
-  for (const name of ['Almeran', 'Diallo', 'Kourouma']) await page.locator('.queue').getByText(name).first().waitFor()
-  await awaitPhotos(page, 6)
-  await page.getByRole('link', { name: 'Karim Belvarez' }).click()
-  await page.evaluate(() => void (window.print = () => {}))
-  await page.getByLabel(fr['handover.recipient']).fill('Parquet')
-  await page.getByRole('button', { name: 'Imprimer' }).click()
-  assert.match(await page.locator('#printed main').textContent(), /Belvarez/i)
-  assert.match(await page.locator('#printed main').textContent(), /Superviseur SPÉCIMEN \(supervisor\)/)
-  assert.equal(await page.locator('#printed img').count(), 2)
+async function giveVerdict(verdict) {
+  await findStop(screen).getByRole('button', { name: verdict }).click()
+  await screen.getByRole('checkbox', { name: /Entretien/ }).check()
+  const [saved] = await Promise.all([page.waitForResponse(/\/verdicts$/), choose(/^Enregistrer le verdict$/)])
+  assert.ok(saved.ok())
+}
+
+/** Each step takes isActive, which says whether the visitor works the screens or leaves that to the tour. */
+const steps = [
+  () => seeLead(/Mamadou Sékou Diallo/),
+  async (isActive) => {
+    await seeLead(/Mamadou Sékou Diallo/)
+    await see(/visage diff/i)
+    if (isActive) {
+      await choose(/^Envoyer en deuxième ligne/)
+      await see(/№/)
+    }
+    await press('Suite')
+    await see('1 voyageur en deuxième ligne')
+    if (isActive) await giveVerdict(another)
+    await press('Suite')
+    await findStop(screen).getByRole('heading', { name: 'Autre personne' }).waitFor()
+  },
+  async (isActive) => {
+    await see('lagune')
+    await press('Couper la liaison du poste')
+    await seeLead(/Victor Almeran/)
+    await see(/Coupé/)
+    await press('Suite')
+    await see('Pas encore transmis')
+    if (isActive) await giveVerdict(same)
+    await press('Rétablir la liaison')
+    await findHappenings(screen).filter({ hasText: /Retenu.*lagune/ }).waitFor()
+  },
+  async (isActive) => {
+    await seeLead(/Karim Belvarez/)
+    await see('DEMO Mali')
+    await press('Suite')
+    if (isActive) await giveVerdict(same)
+    await press('Suite')
+    await findHappenings(screen).filter({ hasText: /Retenu.*Pont/ }).waitFor()
+    assert.equal((await read('/v1/me')).country, 'MLI')
+  },
+  async () => {
+    const { leader } = await read('/v1/cluster')
+    await press(/^Tuer le serveur/)
+    await findTasks(screen).getByText(/node\d ne répond pas/).waitFor()
+    assert.notEqual((await read('/v1/cluster')).leader, leader)
+    await press('Suite')
+    await seeLead(/Mamadou Sékou Diallo/)
+    await press('Relancer le serveur')
+    await screen.getByRole('link', { name: /node\d.*(À jour|Dirige)/ }).nth(2).waitFor()
+  },
+]
+
+async function listTasks() {
+  await screen.getByRole('link', { name: /node1/ }).first().waitFor()
+  await screen.getByRole('tab', { name: /^À faire/ }).waitFor()
+  return findTasks(screen).getByRole('listitem').allInnerTexts()
+}
+
+test('the start page shows a country with a month behind it, and nothing to do', async () => {
+  await page.goto(readPrinted('start'))
+  await page.getByText('Authorization').waitFor()
+  await accessible(page, 'the start page')
+  await fits(page, 'the start page')
+  await shot(page, 'demo-start')
+  const { stdout } = await run('sh', ['-c', await page.locator('pre').innerText()])
+  assert.match(stdout, /Mamadou Sékou Diallo/)
+  const [reference] = await Promise.all([page.waitForEvent('popup'), page.getByRole('link', { name: 'Référence de l’API' }).click()])
+  await reference.getByText('/v1/match').first().waitFor()
+  await reference.close()
+
+  for (const role of ['Superviseur', 'Gestionnaire', 'Auditeur', 'Administrateur']) {
+    await press(new RegExp(`^${role}(?! (au|du) )`))
+    await findTasks(screen).getByText('Rien ne demande votre attention').waitFor()
+  }
+  const oldest = Math.min(...(await read('/v1/adjudications')).items.map((record) => Date.parse(record.opened_at)))
+  assert.ok(Date.now() - oldest > 21 * 86_400_000, 'no case is three weeks old')
+  assert.equal(await screen.locator('html').evaluate((root) => root.scrollHeight > root.clientHeight), false, 'Today scrolls')
 })
 
-test('the administrator is warned of no key, and the list begins with portraits', async (t) => {
-  const page = await signIn(t, 'administrator')
-  const status = await page.evaluate(async () => (await fetch('/v1/cluster')).json())
-  assert.deepEqual([status.expiries ?? [], status.partners.map((list) => list.origin)], [[], ['MLI']])
-  const { items } = await page.evaluate(async () => (await fetch('/v1/users')).json())
-  assert.deepEqual([...new Set(items.map((user) => user.post).filter(Boolean))], ['Pont'])
-  await page.setViewportSize({ width: 1366, height: 1600 })
-  await openScreen(page, 'entries')
-  await page.getByText('Mamadou Ndiaye').waitFor()
-  await awaitPhotos(page, 3)
+test('the tour is walked forwards by hand, and backwards without a touch on the screens', async () => {
+  await press('Accueil')
+  await press('Commencer la visite')
+  for (const [i, step] of steps.entries()) {
+    if (i) await press('Étape suivante')
+    await step(true)
+  }
+  await press('Terminer la visite')
+  for (const [i, step] of [...steps.entries()].reverse()) {
+    await press(new RegExp(`^${i + 1}`))
+    await step(false)
+  }
+  await press(/^Administrateur$/)
+  await findTasks(screen).getByText(/Victor Almeran/).first().waitFor()
+  assert.deepEqual((await listTasks()).filter((task) => !/^Victor Almeran · Remis/.test(task)), [])
 })
 
-test('the auditor can sign in, and the neighbour reads of the arrest', async (t) => {
-  await signIn(t, 'auditor')
-  const page = await signIn(t, 'administrator', 'Mali')
-  await page.getByText('Karim Belvarez').first().waitFor()
+test('a step that is left halfway disturbs no other', async () => {
+  await page.goto(readPrinted('start'))
+  await press(/^3/)
+  await press('Couper la liaison du poste')
+  await press('Suite')
+  await see('Pas encore transmis')
+  await press(/^3/)
+  await steps[2](false)
 })
 
-test('one touch gives the officer each outcome', async (t) => {
-  const page = await signIn(t, 'officer')
-  const findExample = (id) => page.getByRole('button', { name: fr[`examples.${id}`], exact: true })
+test('the visitor lists himself with the camera, and is found by a file', async () => {
+  await page.goto(readPrinted('start'))
+  await press('Ouvrir la caméra')
+  await page.waitForFunction(() => document.querySelector('video')?.readyState >= 2)
+  await press('M’inscrire avec cette image')
+  await screen.locator('.probe input[type=file]').first().setInputFiles(stranger)
+  await screen.locator('.probe .thumbnail').waitFor()
+  await choose(/^Chercher$/)
+  await seeLead(/Visiteur Spécimen/)
+})
+
+test('the logs of all nodes verify', async () => {
+  const context = story.replaceAll('\\\n', '').match(/--context +(\S+)/)[1]
+  for (const node of ['node1', 'node2', 'node3', 'lagune/node1', 'neighbour/node1']) {
+    await assert.doesNotReject(run(binary, ['audit', 'verify', '--config', join(context, '..', node, 'vigie.yaml')]))
+  }
+})
+
+test('with the printed password, one touch gives the officer each outcome', async () => {
+  await page.goto(readPrinted('start'))
+  await press('Commencer la visite')
+  const { page: desk, context, wrong: faults } = await tablet(browser, readPrinted('console'))
+  const button = desk.getByRole('button', { name: fr['signin.go'], exact: true })
+  await button.waitFor()
+  await desk.getByLabel(fr['signin.login'], { exact: true }).fill('officer')
+  await desk.getByLabel(fr['signin.password'], { exact: true }).fill(readPrinted('password'))
+  await button.click()
+  const findExample = (id) => desk.getByRole('button', { name: fr[`examples.${id}`], exact: true })
   await findExample('none').waitFor()
-  await page.getByText('SPÉCIMEN').first().waitFor()
-  await accessible(page, 'demonstration')
-  await fits(page, 'demonstration')
-  await shot(page, 'demo')
-  page.on('dialog', (dialog) => dialog.accept())
+  await accessible(desk, 'demonstration')
+  await fits(desk, 'demonstration')
+  desk.on('dialog', (dialog) => dialog.accept())
   const lead = '1 piste à vérifier'
   for (const [id, title, listed] of [
     ['none', 'Aucune piste'], ['face', lead, 'Almeran'], ['name', lead, 'Diallo'], ['passport', lead, 'Aïssatou'],
@@ -101,9 +212,11 @@ test('one touch gives the officer each outcome', async (t) => {
     ['unsettled', fr['lead.title.unsettled']], ['paperless', fr['lead.title.not_checked']],
   ]) {
     await findExample(id).tap()
-    await page.locator('main.answered').waitFor()
-    assert.ok(await page.getByRole('heading', { name: title }).count(), `${id}: ${await page.locator('main').innerText()}`)
-    if (listed) await page.getByText(listed).first().waitFor({ state: 'attached' })
-    await page.reload()
+    await desk.locator('main.answered').waitFor()
+    assert.ok(await desk.getByRole('heading', { name: title }).count(), `${id}: ${await desk.locator('main').innerText()}`)
+    if (listed) await desk.getByText(listed).first().waitFor({ state: 'attached' })
+    await desk.reload()
   }
+  await context.close()
+  assert.deepEqual(faults, [])
 })

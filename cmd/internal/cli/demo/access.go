@@ -24,9 +24,10 @@ func (d *demo) showAccess(context.Context) error {
 	if err := os.WriteFile(script, []byte(curl+"\n"), 0o600); err != nil {
 		return err
 	}
-	d.beginScene("Your turn: travellers wait for the supervisor, and the officer has examples")
+	d.beginScene("Your turn: the start page has a tour, and needs no password")
 	page := &terminal.Page{Screen: d.screen}
 	addRow := func(label, text string) { page.AddRow(terminal.Plain, indent+label, text) }
+	addRow("start", d.startURL)
 	if console.Built() {
 		addRow("console", d.home.URL(0)+" (accept the demo's own certificate)")
 	} else {
@@ -54,6 +55,8 @@ type demoSummary struct {
 	Nodes    []string `json:"nodes"`
 	CA       string   `json:"ca"`
 	Context  string   `json:"context"`
+	// StartPage is the address of the start page.
+	StartPage string `json:"start_page"`
 	// Curl is a command line that repeats the search for the misspelt name.
 	Curl string `json:"curl"`
 }
@@ -65,7 +68,7 @@ func (d *demo) printSummary(took time.Duration) error {
 	}
 	s := demoSummary{
 		OK: len(d.failures) == 0, Failures: append([]string{}, d.failures...), TookMS: took.Milliseconds(),
-		CA: d.home.Admin.CAFile, Context: d.home.Admin.ContextFile,
+		CA: d.home.Admin.CAFile, Context: d.home.Admin.ContextFile, StartPage: d.startURL,
 	}
 	for i := range d.home.Len() {
 		s.Nodes = append(s.Nodes, d.home.URL(i))

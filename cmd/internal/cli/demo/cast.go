@@ -13,7 +13,7 @@ import (
 )
 
 // listSize is the number of entries at home, without those of --faces.
-const listSize = 200
+const listSize = 300
 
 // person is somebody who is listed.
 type person struct {
@@ -35,13 +35,19 @@ type cast struct {
 	guests []*person
 	// crowd fills the list.
 	crowd []watchlist.Entry
+	// caught were wanted and handed over in the past month.
+	caught []*person
+	// stranger is the photo of a man who is not listed, or nil.
+	stranger []byte
+	// cases counts the case references that are taken.
+	cases int
 }
 
 func newCast(now time.Time) *cast {
-	entries := specimen.Entries(listSize-2, now)
+	entries := specimen.Entries(listSize-2, now.AddDate(0, 0, -historyDays-1))
 	number := len(entries)
 	newMan := func(name string, action watchlist.Action, born watchlist.PartialDate) person {
-		e := specimen.Person(number, name, now)
+		e := specimen.Person(number, name, now.AddDate(0, 0, -historyDays-1))
 		number++
 		e.Category, e.Action, e.Sex = watchlist.CategorySmuggler, action, watchlist.SexMale
 		if born.Year != 0 {
@@ -53,14 +59,31 @@ func newCast(now time.Time) *cast {
 		byName:     person{entry: entries[specimen.KnownName]},
 		byPassport: person{entry: entries[specimen.KnownDocument]},
 		crowd:      entries[specimen.KnownDocument+1:],
-		byFace:     newMan("Victor Almeran", watchlist.ActionLocate, watchlist.PartialDate{Year: 1993, Month: 2, Day: 11}),
+		byFace:     newMan("Victor Almeran", watchlist.ActionArrest, watchlist.PartialDate{Year: 1993, Month: 2, Day: 11}),
 		namesake:   newMan("Mamadou Ndiaye", watchlist.ActionLocate, watchlist.PartialDate{}),
 		latecomer:  newMan("Ousmane Camara-Démo", watchlist.ActionLocate, watchlist.PartialDate{Year: 1976, Month: 7, Day: 4}),
 		foreigner:  newMan("Karim Belvarez", watchlist.ActionArrest, watchlist.PartialDate{Year: 1988, Month: 10, Day: 23}),
 	}
 	c.namesake.entry.Parents = watchlist.Parents{Father: "Birame Ndiaye", Mother: "Coumba Senghor"}
 	c.foreigner.entry.ReleasableTo = []watchlist.Country{homeCode}
+	for i, name := range []string{"Idrissa Kalmero", "Boubacar Zentaré", "Lassana Orvadé", "Yaya Mirandou"} {
+		p := newMan(name, watchlist.ActionArrest, watchlist.PartialDate{Year: 1971 + 5*i, Month: 3 + i, Day: 9 + i})
+		p.entry.Specimen = false // The reports count no stop of a specimen.
+		c.caught = append(c.caught, &p)
+	}
+	c.cases = number
 	return c
+}
+
+// newCaseReference returns a reference that no entry has yet.
+func (c *cast) newCaseReference() string {
+	c.cases++
+	return fmt.Sprintf("%s-%04d", specimen.Mark, c.cases)
+}
+
+// comeToDesk returns a traveller who gives the person's name and birth.
+func (p *person) comeToDesk(photo []byte) traveller {
+	return traveller{name: p.name(), birth: p.entry.Births[0].From.String(), photo: photo, listed: p}
 }
 
 func (p *person) name() string { return p.entry.Names[0].Full }
@@ -86,4 +109,14 @@ func (p *person) enrol(ctx context.Context, admin *client.Client) (int64, error)
 	}
 	p.id = written.Id
 	return written.Index, nil
+}
+
+// withdraw ends the person's warrant.
+func (p *person) withdraw(ctx context.Context, admin *client.Client, kind client.EndKind) error {
+	params := &client.WithdrawEntryParams{IdempotencyKey: cli.IdempotencyKey()}
+	in := client.ReasonInput{Kind: kind, Reason: "Dossier clos (SPÉCIMEN)"}
+	if err := cli.Check(admin.WithdrawEntry(ctx, p.id, params, in)); err != nil {
+		return fmt.Errorf("withdraw entry %s: %w", p.entry.CaseReference, err)
+	}
+	return nil
 }

@@ -4,32 +4,38 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"time"
 
 	"github.com/spf13/cobra"
+	"golang.org/x/sync/errgroup"
 
 	"vigie/api/client"
+	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/cli/terminal"
 )
 
 // demoFlags are the flags of vigie demo.
 type demoFlags struct {
-	once        bool
-	faces, data string
+	once                bool
+	faces, data, listen string
 }
 
 // DemoCmd returns the command 'vigie demo'.
 func DemoCmd(env *cli.Env) *cobra.Command {
 	f := demoFlags{}
 	cmd := &cobra.Command{
-		Use: "demo", Short: "Run a demonstration with three nodes and a sample list on this machine", Args: cli.NoArgs,
-		Long: `Starts three real nodes and a neighbouring country on 127.0.0.1, with a made-up list. An
-innocent traveller passes. Wanted persons are found by a face, a misspelt name and a
-passport. The leader node is killed. A man on the neighbour's list is found, and the
-neighbour is told. Then the demo prints the console's address and accounts, and waits for
-Ctrl-C.
+		Use: "demo", Short: "Run a made-up country on this machine, with a tour in the browser", Args: cli.NoArgs,
+		Long: `Starts three real nodes, an edge post and a neighbouring country on 127.0.0.1, with a
+made-up list and a month of work. A short story checks them: wanted persons are found by
+a face, a misspelt name and a passport, the leader is killed, and the neighbour is told of
+an arrest. Then the demo prints the address of its start page, and waits for Ctrl-C.
+
+The start page enters each role without a password, and has a tour in which you cut the
+post's link and kill a server. It answers on this machine only, unless --listen names
+another address. A visitor from elsewhere then needs the printed secret.
 
 NOT FOR REAL DATA: the credentials are on the screen and everything is thrown away at
 the end, unless --data keeps it. With --json the story goes to standard error, and the
@@ -45,6 +51,7 @@ second, if there is one, is the probe.`,
 	cmd.Flags().BoolVar(&f.once, "once", false, "exit after the demonstration, with code 0 if every step worked and 1 otherwise")
 	cmd.Flags().StringVar(&f.faces, "faces", "", "portraits to enrol: one folder per person")
 	cmd.Flags().StringVar(&f.data, "data", "", "keep the nodes' data in this folder, which must not contain a cluster yet")
+	cmd.Flags().StringVar(&f.listen, "listen", "127.0.0.1:0", "address of the start page, which speaks plain HTTP; port 0 takes a free one")
 	_ = cmd.MarkFlagDirname("faces")
 	_ = cmd.MarkFlagDirname("data")
 	return cmd
@@ -56,21 +63,35 @@ type demo struct {
 	env   *cli.Env
 	flags demoFlags
 
-	// modelsDir is empty in a program without the face engine.
-	modelsDir       string
-	cast            *cast
-	dir             string
-	home, neighbour *country
+	listener net.Listener
+	// modelsDir is empty without the face engine or its models.
+	modelsDir string
+	cast      *cast
+	dir       string
+	// machine describes a node of Utopia.
+	machine               clustertest.Options
+	home, neighbour, edge *country
+	// link leads to the centre, and relays are its addresses.
+	link   link
+	relays []string
 	// password opens all the accounts that the demonstration makes.
 	password string
-	// officer and supervisor are signed in, with a client for each node at home.
-	officer, supervisor []*client.Client
-	// officerKey is the API key of the curl example.
+	// officerKey is the API key of the story and of the curl example, and officer has its client of each node at home.
 	officerKey string
+	officer    []*client.Client
+	startURL   string
+	closePage  func()
 }
 
 func (d *demo) run(ctx context.Context) (err error) {
 	d.highlight(terminal.Caution, "DEMO: made-up people, throw-away keys, this machine only. All of it really runs.")
+	if d.listener, err = net.Listen("tcp", d.flags.listen); err != nil {
+		return cli.Usagef("--listen: %v; give a free address, such as 127.0.0.1:8080", err)
+	}
+	defer d.listener.Close()
+	if d.password, err = cli.OneTimePassword(); err != nil {
+		return err
+	}
 	d.cast = newCast(time.Now())
 	if err := d.findPortraits(); err != nil {
 		return err
@@ -83,17 +104,50 @@ func (d *demo) run(ctx context.Context) (err error) {
 		defer os.RemoveAll(d.dir)
 	}
 	start := time.Now()
-	defer func() { err = errors.Join(err, d.home.stop(), d.neighbour.stop()) }()
-	steps := []func(context.Context) error{
-		d.startCountries, d.loadList, d.backUpList, d.openAccounts,
-		d.passInnocent, d.findFace, d.findName, d.findPassport, d.killLeader, d.findNeighboursMan, d.showAccess,
-	}
-	for _, step := range steps {
-		if err := step(ctx); err != nil {
-			return err
-		}
+	defer func() { err = errors.Join(err, d.stop()) }()
+	err = runInTurn(
+		d.startCountries,
+		runTogether(runInTurn(d.loadList, d.openDesks, d.passInnocent, d.findFace, d.findName, d.findPassport, d.backUpList),
+			runInTurn(d.pairCountries, d.startEdgePost)),
+		d.killLeader, d.findNeighboursMan, d.openStartPage, d.showAccess,
+	)(ctx)
+	if err != nil {
+		return err
 	}
 	return d.finish(ctx, time.Since(start))
+}
+
+// step is a part of the demonstration.
+type step func(context.Context) error
+
+func runInTurn(steps ...step) step {
+	return func(ctx context.Context) error {
+		for _, next := range steps {
+			if err := next(ctx); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}
+
+func runTogether(steps ...step) step {
+	return func(ctx context.Context) error {
+		running, ctx := errgroup.WithContext(ctx)
+		for _, one := range steps {
+			running.Go(func() error { return one(ctx) })
+		}
+		return running.Wait()
+	}
+}
+
+// stop ends whatever has started.
+func (d *demo) stop() error {
+	if d.closePage != nil {
+		d.closePage()
+	}
+	defer d.link.close()
+	return errors.Join(d.edge.stop(), d.home.stop(), d.neighbour.stop())
 }
 
 // finish waits for Ctrl-C, or ends at once with --once.

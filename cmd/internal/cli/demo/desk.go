@@ -1,7 +1,6 @@
 package demo
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -9,7 +8,6 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/specimen"
-	"vigie/watchlist"
 )
 
 // newSearch returns an officer's search that says nothing of the traveller yet.
@@ -53,14 +51,12 @@ func (d *demo) findFace(ctx context.Context) error {
 	} else {
 		d.beginScene("A face is found (an altered copy of the listed photo, so no test of accuracy)")
 	}
-	_, err = d.findAndRefer(ctx, 0, p, newSearch(), client.Picture{Bytes: photo})
-	return err
+	return d.find(ctx, 0, p, newSearch(), client.Picture{Bytes: photo})
 }
 
 func (d *demo) findName(ctx context.Context) error {
 	d.beginScene("A misspelt name is found: %q, born in %s", specimen.MisspeltName, specimen.MisspeltBirth)
-	_, err := d.findAndRefer(ctx, 1, &d.cast.byName, misspeltName())
-	return err
+	return d.find(ctx, 1, &d.cast.byName, misspeltName())
 }
 
 func (d *demo) findPassport(ctx context.Context) error {
@@ -70,8 +66,7 @@ func (d *demo) findPassport(ctx context.Context) error {
 	for _, line := range req.Mrz.Lines {
 		d.tell("%s", line)
 	}
-	_, err := d.findAndRefer(ctx, 2, &d.cast.byPassport, req)
-	return err
+	return d.find(ctx, 2, &d.cast.byPassport, req)
 }
 
 // search asks a node as the officer, and prints the lead.
@@ -87,62 +82,19 @@ func isFound(lead *client.Lead, p *person) bool {
 	return lead.Outcome == client.LeadOutcomeRefer && len(lead.Candidates) > 0 && lead.Candidates[0].EntryId == p.id
 }
 
-// referral is a traveller who waits for the second line.
-type referral struct {
-	record string
-	// verdict is what the officer sent.
-	verdict client.VerdictInput
-}
-
-// findAndRefer searches for p and sends the traveller to the second line. If p is not found, it records that and returns no record.
-func (d *demo) findAndRefer(ctx context.Context, node int, p *person, req client.MatchRequest, photos ...client.Picture) (referral, error) {
+// find searches for p, and records a failure if p is not the first lead.
+func (d *demo) find(ctx context.Context, node int, p *person, req client.MatchRequest, photos ...client.Picture) error {
 	lead, err := d.search(ctx, node, req, photos...)
-	if err != nil {
-		return referral{}, err
+	if err == nil {
+		d.expect(isFound(lead, p), "the entry that was looked for is not at rank 1")
 	}
-	if !d.expect(isFound(lead, p), "the entry that was looked for is not at rank 1") {
-		return referral{}, nil
-	}
-	verdict := client.VerdictInput{Receipt: lead.Receipt, EntryId: p.id, Verdict: client.VerdictPossible}
-	taken, err := giveVerdict(ctx, d.officer[node], verdict)
-	if err != nil {
-		return referral{}, fmt.Errorf("refer the traveller: %w", err)
-	}
-	if err := attachTraveller(ctx, d.officer[node], taken, describeTraveller(req, lead.Mrz), p); err != nil {
-		return referral{}, fmt.Errorf("send the traveller's data: %w", err)
-	}
-	return referral{taken.Id, verdict}, nil
+	return err
 }
 
-// attachTraveller sends the traveller's data after a referral, with a photo of p if there is one.
-func attachTraveller(ctx context.Context, officer *client.Client, taken *client.VerdictTaken, t client.Traveller, p *person) error {
-	photo, err := p.takePhoto()
-	if err != nil {
+// openDesks connects the story's officer to each node, and waits until all have the list.
+func (d *demo) openDesks(ctx context.Context) (err error) {
+	if d.officer, err = d.home.connect(d.officerKey); err != nil {
 		return err
 	}
-	if photo != nil {
-		fitted := [][]byte{photo}
-		if err := cli.FitPhotos(ctx, officer, fitted, watchlist.MaxAttachedPhoto); err != nil {
-			return err
-		}
-		t.Photos = []client.TravellerPhoto{{Image: fitted[0]}}
-	}
-	return cli.Check(officer.AttachTraveller(ctx, taken.Id, client.AttachmentInput{Token: taken.AttachToken, Traveller: t}))
-}
-
-func giveVerdict(ctx context.Context, officer *client.Client, in client.VerdictInput) (*client.VerdictTaken, error) {
-	return cli.Answer[client.VerdictTaken](officer.GiveVerdict(ctx, &client.GiveVerdictParams{IdempotencyKey: cli.IdempotencyKey()}, in))
-}
-
-// describeTraveller joins what the officer typed and scanned.
-func describeTraveller(req client.MatchRequest, zone client.MrzResult) client.Traveller {
-	t := client.Traveller{Birth: cmp.Or(req.Birth.Date, zone.Birth.Date), Sex: zone.Sex, Nationality: zone.Nationality}
-	for _, name := range req.Names {
-		t.Names = append(t.Names, name.Full)
-	}
-	if zone.Number != "" {
-		t.Names = append(t.Names, zone.Surname+" "+zone.Given)
-		t.Documents = []client.TravellerDocument{{Number: zone.Number, Issuer: zone.Issuer}}
-	}
-	return t
+	return d.home.awaitAgreement(ctx, 0)
 }

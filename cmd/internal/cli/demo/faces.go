@@ -24,6 +24,9 @@ func (d *demo) findPortraits() (err error) {
 	case errors.Is(err, engine.ErrNotBuilt):
 		d.say("WITHOUT FACES: this vigie was built without the face engine (tag nodlib). `make demo` builds one with it.")
 		return nil
+	case err != nil && d.flags.faces == "":
+		d.say("WITHOUT FACES: the face models are missing or damaged. `make models` fetches them, and `make install` installs them.")
+		return nil
 	case err != nil:
 		return err
 	case d.flags.faces != "":
@@ -44,8 +47,8 @@ func (c *cast) readStockPortraits() (err error) {
 	if _, err := os.Stat(dir); err != nil { // This is not a checkout.
 		dir = filepath.Join(models.ShareDir(), "demo-faces")
 	}
-	for i, p := range []*person{&c.byName, &c.byFace, &c.byPassport, &c.foreigner} {
-		if p.portrait, err = cli.ReadPhoto(filepath.Join(dir, fmt.Sprintf("profile-picture-%d.jpg", i+1))); err != nil {
+	for i, photo := range []*[]byte{&c.byName.portrait, &c.byFace.portrait, &c.byPassport.portrait, &c.stranger} {
+		if *photo, err = cli.ReadPhoto(filepath.Join(dir, fmt.Sprintf("profile-picture-%d.jpg", i+1))); err != nil {
 			return err
 		}
 	}
@@ -53,7 +56,7 @@ func (c *cast) readStockPortraits() (err error) {
 }
 
 // firstGuestCase keeps the guests' case references apart from the cast's.
-const firstGuestCase = 1000
+const firstGuestCase = 100_000
 
 // readGuests reads a folder that holds a subfolder or a single photo for each person, named after the person.
 func readGuests(dir string) ([]*person, error) {

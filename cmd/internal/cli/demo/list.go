@@ -12,13 +12,11 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/importer"
 	"vigie/cmd/internal/specimen"
+	"vigie/watchlist"
 )
 
-// loadList writes the list through the API. Those with a portrait come last, and so head the console's list.
+// loadList adds the story's persons to the list. They come last, and so head the console's list.
 func (d *demo) loadList(ctx context.Context) error {
-	if err := d.importCrowd(ctx); err != nil {
-		return err
-	}
 	if err := d.enrolGuests(ctx); err != nil {
 		return err
 	}
@@ -53,16 +51,16 @@ func (d *demo) enrolGuests(ctx context.Context) error {
 	return nil
 }
 
-func (d *demo) importCrowd(ctx context.Context) error {
+func importCrowd(ctx context.Context, admin *client.Client, crowd []watchlist.Entry) error {
 	line := 0
-	for chunk := range slices.Chunk(d.cast.crowd, cli.ImportChunkLines) {
+	for chunk := range slices.Chunk(crowd, cli.ImportChunkLines) {
 		req := client.ImportRequest{Label: "demonstration"}
 		for i := range chunk {
 			line++
 			req.Lines = append(req.Lines, client.ImportLine{Line: line, Entry: importer.EntryInput(&chunk[i])})
 		}
 		params := &client.ImportEntriesParams{IdempotencyKey: cli.IdempotencyKey()}
-		report, err := cli.Answer[client.ImportReport](d.home.admin[0].ImportEntries(ctx, "demo", params, req))
+		report, err := cli.Answer[client.ImportReport](admin.ImportEntries(ctx, "demo", params, req))
 		if err != nil {
 			return fmt.Errorf("load the list: %w", err)
 		}

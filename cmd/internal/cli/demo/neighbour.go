@@ -2,7 +2,6 @@ package demo
 
 import (
 	"context"
-	"fmt"
 	"path/filepath"
 	"time"
 
@@ -13,9 +12,6 @@ import (
 // findNeighboursMan follows an entry from the neighbour's list to an arrest here, and the hit report back to the neighbour.
 func (d *demo) findNeighboursMan(ctx context.Context) error {
 	d.beginScene("Mali lists a smuggler, and he is found in Utopia")
-	if err := pairCountries(ctx, d.home, d.neighbour); err != nil {
-		return fmt.Errorf("pair the countries: %w", err)
-	}
 	p := &d.cast.foreigner
 	if _, err := p.enrol(ctx, d.neighbour.admin[0]); err != nil {
 		return err
@@ -25,14 +21,18 @@ func (d *demo) findNeighboursMan(ctx context.Context) error {
 		return err
 	}
 	d.tell("Mali's signed entry arrives in %.1f s. He gives his name at the desk.", time.Since(listed).Seconds())
-	referred, err := d.findAndRefer(ctx, 0, p, newNameSearch(p.name(), p.entry.Births[0].From.String()))
-	if err != nil || referred.record == "" {
+	man, post := p.comeToDesk(nil), secondLine{staff: d.home.staff}
+	if err := d.find(ctx, 0, p, newNameSearch(man.name, man.birth)); err != nil {
 		return err
 	}
-	if err := d.confirmAndArrest(ctx, referred); err != nil {
-		return fmt.Errorf("confirm the hit: %w", err)
+	record, err := post.refer(ctx, man)
+	if err != nil {
+		return err
 	}
-	d.tell("The supervisor and the officer both confirm, and record his arrest.")
+	if err := post.arrest(ctx, record); err != nil {
+		return err
+	}
+	d.tell("Two supervisors confirm, and record his arrest.")
 	return d.awaitHitReport(ctx, p)
 }
 
@@ -40,12 +40,21 @@ func (d *demo) findNeighboursMan(ctx context.Context) error {
 type card struct{ File, Fingerprint string }
 
 // pairCountries runs the commands by which two administrators make their countries partners.
-func pairCountries(ctx context.Context, home, neighbour *country) error {
-	homeCard, err := home.writeCard(ctx)
+// Utopia's card names the link's ports, since an edge post also calls the addresses on that card.
+func (d *demo) pairCountries(ctx context.Context) error {
+	home, neighbour := d.home, d.neighbour
+	for i := range home.Len() {
+		address, err := d.link.relay(home.PartnerAddr(i))
+		if err != nil {
+			return err
+		}
+		d.relays = append(d.relays, address)
+	}
+	homeCard, err := home.writeCard(ctx, d.relays...)
 	if err != nil {
 		return err
 	}
-	neighbourCard, err := neighbour.writeCard(ctx)
+	neighbourCard, err := neighbour.writeCard(ctx, neighbour.PartnerAddr(0))
 	if err != nil {
 		return err
 	}
@@ -55,13 +64,17 @@ func pairCountries(ctx context.Context, home, neighbour *country) error {
 	return home.addPartner(ctx, neighbourCard)
 }
 
-func (c *country) writeCard(ctx context.Context) (written card, err error) {
+func (c *country) writeCard(ctx context.Context, addresses ...string) (written card, err error) {
 	args := []string{"partner", "init", filepath.Join(c.dir, "demo.card"), "--name", c.authority, "--key", filepath.Join(c.dir, "demo.key")}
-	for i := range c.Len() {
-		args = append(args, "--address", c.PartnerAddr(i))
-	}
-	err = c.Run(ctx, &written, args...)
+	err = c.Run(ctx, &written, appendAddresses(args, addresses)...)
 	return written, err
+}
+
+func appendAddresses(args, addresses []string) []string {
+	for _, address := range addresses {
+		args = append(args, "--address", address)
+	}
+	return args
 }
 
 func (c *country) addPartner(ctx context.Context, partner card) error {
@@ -75,22 +88,6 @@ func (d *demo) awaitCopy(ctx context.Context) error {
 		partner, err := cli.Answer[client.Partner](d.home.admin[0].GetPartner(ctx, neighbourCode, &client.GetPartnerParams{}))
 		return err == nil && partner.Receiving.Entries > 0, err
 	})
-}
-
-// confirmAndArrest gives the two confirmations that an arrest needs, and records the arrest.
-func (d *demo) confirmAndArrest(ctx context.Context, r referral) error {
-	supervisor := d.supervisor[0]
-	decision := client.DecisionInput{Verdict: client.VerdictConfirmed, Grounds: []client.Ground{client.GroundInterview}}
-	params := &client.DecideAdjudicationParams{IdempotencyKey: cli.IdempotencyKey()}
-	if err := cli.Check(supervisor.DecideAdjudication(ctx, r.record, params, decision)); err != nil {
-		return err
-	}
-	r.verdict.Verdict, r.verdict.Grounds = decision.Verdict, decision.Grounds
-	if _, err := giveVerdict(ctx, d.officer[0], r.verdict); err != nil {
-		return err
-	}
-	arrest := client.FollowUpInput{Measure: client.MeasureArrested}
-	return cli.Check(supervisor.AddFollowUp(ctx, r.record, &client.AddFollowUpParams{IdempotencyKey: cli.IdempotencyKey()}, arrest))
 }
 
 // awaitHitReport waits until the neighbour knows of the arrest, and prints what the neighbour was told.

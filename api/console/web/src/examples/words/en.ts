@@ -8,6 +8,6 @@ export default {
   'examples.question': 'A question',
   'examples.unsettled': 'No answer',
   'examples.paperless': 'No papers',
-  'examples.help': 'The identities are made up.',
+  'examples.help': 'The identities are made up. “Face alone” searches the listed photo itself.',
   'examples.failed': 'This example’s photo is not available. Choose a photo below.',
 }

@@ -8,6 +8,6 @@ export default {
   'examples.question': 'Question à poser',
   'examples.unsettled': 'Sans réponse',
   'examples.paperless': 'Sans papiers',
-  'examples.help': 'Les identités sont fictives.',
+  'examples.help': 'Les identités sont fictives. « Visage seul » cherche la photo inscrite elle-même.',
   'examples.failed': 'La photo de cet exemple est indisponible. Choisissez une photo ci-dessous.',
 }

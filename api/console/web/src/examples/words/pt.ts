@@ -8,6 +8,6 @@ export default {
   'examples.question': 'Pergunta a fazer',
   'examples.unsettled': 'Sem resposta',
   'examples.paperless': 'Sem papéis',
-  'examples.help': 'As identidades são fictícias.',
+  'examples.help': 'As identidades são fictícias. «Só o rosto» pesquisa a própria foto da lista.',
   'examples.failed': 'A foto deste exemplo não está disponível. Escolha uma foto abaixo.',
 }
