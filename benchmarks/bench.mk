@@ -1,5 +1,6 @@
 # Benchmarks, chaos and simulation. The Makefile includes this file; `make help-bench` lists its targets.
 .PHONY: help-bench bench bench-core var/faces bench-encoder bench-faces bench-search bench-morphs bench-recaptures bench-mrz
+.PHONY: bench-demo
 .PHONY: bench-lists bench-fusion bench-desk bench-manifest bench-backup bench-names bench-cluster bench-regional bench-security bench-load
 .PHONY: chaos sim sim-short sim-bugs fuzz-search calibrate-faces calibrate-names soak bench-thin-link bench-cutouts bench-post bench-country
 
@@ -58,6 +59,9 @@ bench-mrz: build models demo-faces ## zones read in specimens and in generated c
 
 LONDON = $(VIGIE_TESTDATA)/faces/london_frll/img_675
 VIGIE_LAST_RELEASE ?= var/bench/vigie-$(lastword $(RELEASES))
+bench-demo: build models demo-faces $(VIGIE_LAST_RELEASE) ## the time until the demo is ready, beside the last release
+	tools/bench-demo.sh bin/vigie $(VIGIE_LAST_RELEASE)
+
 bench-thin-link: build bench-encoder demo-faces $(VIGIE_LAST_RELEASE) ## scan to answer on a slow tablet, beside the last release
 	$(call need-data,$(LONDON))
 	node $(WEB)/test/thin.bench.js "$(VIGIE_TESTDATA)/faces" $(VIGIE_LAST_RELEASE)
