@@ -66,6 +66,7 @@ test('a false name is searched with the face in view, and both heads have one si
   assert.ok(Math.abs((live * 0.6) / reference - 1) < 0.12, `photos of ${live} and ${reference} px`)
   await fits(page, 'heads')
   await shot(page, 'face-heads', { fullPage: false })
+  await page.locator('.frame').first().click() // A touch brings the tools.
   await press(page, 'Tout voir')
   assert.equal(await page.locator('.frame img[style*=scale]').count(), 0)
   assert.deepEqual(wrong, [])

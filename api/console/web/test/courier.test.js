@@ -64,7 +64,7 @@ test('a courier takes one download and one upload', { skip: missing && `missing 
 
   await home.vigie('entry', 'withdraw', id, '--kind', 'mistaken', '--reason', 'inscrit par erreur')
   await openScreen(/Aujourd/)
-  await page.getByText(/Mali, Police nationale.*223 20/).waitFor()
+  await page.getByRole('link', { name: /Appelez Mali.*223 20/ }).waitFor()
   await openPartner('Actions rares')
   await page.getByRole('button', { name: /^Exclure.*Mali/ }).click()
   await dialog.getByText('Aucune personne en attente ou retenue').waitFor()

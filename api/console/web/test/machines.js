@@ -106,6 +106,7 @@ test('a partner is added by its card, and sees what the policy says and no more'
 
     await page.getByRole('navigation').getByRole('link', { name: 'Personnes' }).click()
     await page.getByRole('link', { name: 'Lamin SANNEH' }).click()
+    await page.getByRole('tab', { name: 'Partage' }).click()
     const preview = page.getByRole('region', { name: 'Ce que d’autres en verraient' })
     for (const viewer of ['/Douanes', 'GMB']) {
       await preview.getByLabel('Qui').selectOption(viewer)

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { accessible, fits, shot, sizes, tablet } from './browser.js'
 import { portraits } from './cluster.js'
+import { findHappenings } from './person.js'
 import { another, same } from './stop.js'
 import { makeZone, passports, scan } from './wedge.js'
 import { enter, fr, password, seated, wanted, world } from './world.js'
@@ -88,7 +89,7 @@ test('a scan is referred with its traveller, confirmed by two, and followed up',
 
   await office.getByRole('link', { name: 'Personnes' }).click()
   await office.getByRole('link', { name: wanted }).click()
-  await office.locator('.met li', { hasText: /Retenu[^]*Rosso[^]*Identité présentée/ }).waitFor()
+  await findHappenings(office).filter({ hasText: /Rosso[^]*Identité présentée/ }).waitFor()
   await inspect(office, '8-entry', { fullPage: true })
   await office.getByRole('link', { name: 'Deuxième ligne' }).click()
 })

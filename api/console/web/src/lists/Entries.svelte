@@ -169,7 +169,7 @@
 </DataTable>
 
 <style>
-  th, td { padding-block: .25rem; line-height: 1.3; }
+  th, td { padding-block: .15rem; line-height: 1.2; }
   .person { display: flex; align-items: center; gap: var(--pad); }
   span.thumbnail { display: grid; place-items: center; color: var(--line); }
   .lines { max-width: 18vw; min-width: 9rem; }

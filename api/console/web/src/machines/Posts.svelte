@@ -11,7 +11,7 @@
 
   let { name, tab, changed }: { name?: string; tab?: string; changed: () => Promise<void> } = $props()
   const posts = new Reading((consistency) => answer(api.GET('/v1/edge-posts', { params: { query: { consistency } } })))
-  keepFresh(posts, 30_000)
+  keepFresh(posts, 10_000)
   const refresh = async () => void (await Promise.all([posts.look(), changed()]))
 </script>
 

@@ -80,7 +80,7 @@
       {/each}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <ol tabindex="0" aria-label={t('met.title')}>
-        {#each shown as { at, look: [icon, tone], stop, clearance, warrant, ended } ([stop?.id, clearance?.id, warrant?.id, ended?.id].join())}
+        {#each shown as { at, look: [icon, tone], stop, clearance, warrant, ended }, i (clearance?.id ?? i)}
           <li>
             <time datetime={at}>{moment(at)}</time>
             <span class="sign" data-tone={tone}><Icon of={icon} /></span>

@@ -37,7 +37,7 @@ export function listServers(status: Status, day?: Schemas['Today']): Unit[] {
     if (disk && disk !== 'healthy') return report('warn', t('unit.trouble'), t('today.node.disk', { name }))
     if (!isThis && !reachable) return { name, href, tone: 'plain', icon: CircleQuestionMark, state: t('today.unknown') }
     return { name, href, tone: 'good', state: t(id === status.leader ? 'unit.leads' : 'unit.current') }
-  })
+  }).sort((one, other) => one.name.localeCompare(other.name))
 }
 
 /** What the node tells of edge posts. Which of it a reader gets depends on the role. */

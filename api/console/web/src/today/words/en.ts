@@ -128,7 +128,7 @@ export default {
   'stat.held': 'Held',
   'stat.posts': 'Posts in order',
   'stat.troubled': '{n} to look into',
-  'stat.entries': 'Entries searched',
+  'stat.entries': 'Entries, ended ones too',
   'stat.incidents': 'Running incidents',
   'stat.heard': 'Posts in contact',
   'trouble.servers': '{n, plural, one {# server} other {# servers}}',

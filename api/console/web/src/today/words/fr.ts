@@ -132,7 +132,7 @@ export default {
   'stat.held': 'Retenus',
   'stat.posts': 'Postes en ordre',
   'stat.troubled': '{n} à traiter',
-  'stat.entries': 'Fiches cherchées',
+  'stat.entries': 'Fiches, même closes',
   'stat.incidents': 'Incidents en cours',
   'stat.heard': 'Postes en contact',
   'trouble.servers': '{n, plural, one {# serveur} other {# serveurs}}',

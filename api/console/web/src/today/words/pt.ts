@@ -129,7 +129,7 @@ export default {
   'stat.held': 'Retidos',
   'stat.posts': 'Postos em ordem',
   'stat.troubled': '{n} a tratar',
-  'stat.entries': 'Fichas pesquisadas',
+  'stat.entries': 'Fichas, mesmo encerradas',
   'stat.incidents': 'Incidentes em curso',
   'stat.heard': 'Postos em contacto',
   'trouble.servers': '{n, plural, one {# servidor} other {# servidores}}',
