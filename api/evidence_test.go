@@ -26,7 +26,8 @@ func (f *evidenceFake) ReadTrail(context.Context, JournalDisclosure) (Trail, err
 func (f *evidenceFake) NameActor(string) string { return "" }
 
 func (f *evidenceFake) WritePrivacyReport(backend.Report) ([]byte, error) { return []byte("page"), nil }
-func (f *evidenceFake) WritePublicReport(backend.Report) ([]byte, error)  { return []byte("page"), nil }
+
+func (f *evidenceFake) WritePublicReport(backend.Report) ([]byte, error) { return []byte("page"), nil }
 
 func (f *evidenceFake) CheckFile(context.Context, []byte) (backend.FileCheck, error) {
 	return backend.FileCheck{Result: "other_kind"}, nil
