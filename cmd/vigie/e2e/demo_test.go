@@ -150,3 +150,16 @@ func TestDemoWaitsForCtrlC(t *testing.T) {
 	checkStory(t, story, "All went as it should", "until you press Ctrl-C")
 	checkGone(t, tmp)
 }
+
+// TestDemoRunsWithoutModels checks that the demonstration goes on by names, and says what is missing.
+func TestDemoRunsWithoutModels(t *testing.T) {
+	testsize.Mark(t, testsize.Large)
+	t.Parallel()
+	cmd, tmp, _ := demoCommand(t, "--once")
+	cmd.Dir, cmd.Env = tmp, append(cmd.Env, "VIGIE_MODELS="+t.TempDir())
+	story, err := cmd.CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v\n%s", err, story)
+	}
+	checkStory(t, string(story), "WITHOUT FACES", "Mamadou Sékou Diallo", "http://127.0.0.1:", "All went as it should")
+}

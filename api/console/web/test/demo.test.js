@@ -12,8 +12,10 @@ import { accessible, browse, fits, shot, tablet } from './browser.js'
 import { fr } from './catalogue.js'
 import { binary, patience, portraits } from './cluster.js'
 import { findHappenings, findTasks } from './person.js'
-import { another, findStop, same } from './stop.js'
+import { findStop } from './stop.js'
 
+const same = /^(Même personne|C’est lui)/
+const another = /^(Autre personne|Ce n’est pas lui)/
 const run = promisify(execFile)
 const dir = await mkdtemp(join(tmpdir(), 'vigie-visit-'))
 /** The demo lists nobody with this portrait. */
@@ -65,9 +67,9 @@ async function seeLead(name) {
 }
 
 async function giveVerdict(verdict) {
-  await findStop(screen).getByRole('button', { name: verdict }).click()
+  await choose(verdict)
   await screen.getByRole('checkbox', { name: /Entretien/ }).check()
-  const [saved] = await Promise.all([page.waitForResponse(/\/verdicts$/), choose(/^Enregistrer le verdict$/)])
+  const [saved] = await Promise.all([page.waitForResponse(/\/(verdicts|adjudications)$/), choose(/^Enregistrer le verdict$/)])
   assert.ok(saved.ok())
 }
 
@@ -171,6 +173,17 @@ test('a step that is left halfway disturbs no other', async () => {
   await see('Pas encore transmis')
   await press(/^3/)
   await steps[2](false)
+})
+
+test('whatever the officer says at the desk, the tour goes on', async () => {
+  for (const verdict of [another, same, /^Sans conclusion/]) {
+    await press(/^4/)
+    await seeLead(/Karim Belvarez/)
+    await giveVerdict(verdict)
+    await press('Suite')
+    await press('Suite')
+    await findHappenings(screen).filter({ hasText: /Retenu.*Pont/ }).waitFor()
+  }
 })
 
 test('the visitor lists himself with the camera, and is found by a file', async () => {

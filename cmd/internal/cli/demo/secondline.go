@@ -56,7 +56,7 @@ func (s secondLine) refer(ctx context.Context, t traveller) (string, error) {
 	return taken.Id, cli.Check(officer.AttachTraveller(ctx, taken.Id, client.AttachmentInput{Token: taken.AttachToken, Traveller: shown}))
 }
 
-// listRecords returns this post's records of a listed person, the last changed first.
+// listRecords returns the stops on a listed person, the last changed first.
 func (s secondLine) listRecords(ctx context.Context, p *person) ([]client.Adjudication, error) {
 	chief, err := s.staff.signIn(ctx, s.prefix+"chief")
 	if err != nil {
@@ -66,10 +66,11 @@ func (s secondLine) listRecords(ctx context.Context, p *person) ([]client.Adjudi
 	if err != nil {
 		return nil, fmt.Errorf("list the stops: %w", err)
 	}
-	return list.Items, nil
+	// A lead that the officer has settled at the desk is no stop.
+	return slices.DeleteFunc(list.Items, func(r client.Adjudication) bool { return r.Stop == nil }), nil
 }
 
-// act reads a record as one member of the staff, and lets that member do something with it.
+// act reads a record as one member of the staff, and lets that member do something with it if it has an order.
 func (s secondLine) act(ctx context.Context, login, id string, do func(*client.Client, *client.Adjudication) error) error {
 	api, err := s.staff.signIn(ctx, s.prefix+login)
 	if err != nil {
@@ -78,6 +79,9 @@ func (s secondLine) act(ctx context.Context, login, id string, do func(*client.C
 	record, err := cli.Answer[client.Adjudication](api.GetAdjudication(ctx, id, &client.GetAdjudicationParams{}))
 	if err != nil {
 		return fmt.Errorf("read the stop: %w", err)
+	}
+	if record.Stop == nil || record.Instruction == nil {
+		return nil
 	}
 	return do(api, record)
 }

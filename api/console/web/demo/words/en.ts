@@ -39,10 +39,12 @@ export default {
   'tour.no_photo': 'This demonstration has no photos, so only the name and the birth are compared.',
   'name.title': 'Find a smuggler under a misspelt name',
   'name.note': 'Mamadu Seku Jallow is listed as Mamadou Sékou Diallo.',
-  'name.lead': 'The officer has typed the name as he heard it. Vigie finds the listed man and says why. That is a lead, and no proof.',
+  'name.lead':
+    'The officer has typed the name as he heard it. Vigie finds the listed man: that is a lead, and no proof. There is nothing to do here.',
   'namesake.title': 'Let his namesake go',
   'namesake.note': 'The same name and birth date, but another face.',
-  'namesake.desk': 'This traveller has the same name and birth. Vigie points out that his face differs, and a supervisor will decide.',
+  'namesake.desk':
+    'The same name and birth, but Vigie points out another face. With “Go on”, the officer sends him to a supervisor (the second line).',
   'namesake.compare': 'Compare the two faces, and say below that it is not him. If you skip that, “Go on” does it for you.',
   'namesake.free': 'He is free. The decision is kept, but not his name or his photo: Vigie keeps no register of travellers.',
   'cut.title': 'Cut the post off, and arrest a man there',

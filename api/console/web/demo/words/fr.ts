@@ -38,10 +38,11 @@ export default {
   'name.title': 'Trouver un passeur sous un nom mal écrit',
   'name.note': 'Mamadu Seku Jallow est inscrit sous le nom de Mamadou Sékou Diallo.',
   'name.lead':
-    'L’agent a tapé le nom comme il l’a entendu. Vigie trouve l’homme inscrit et dit pourquoi : c’est une piste, pas une preuve.',
+    'L’agent a tapé le nom comme il l’a entendu. Vigie trouve l’homme inscrit : c’est une piste, pas une preuve. Rien à faire ici.',
   'namesake.title': 'Laisser partir son homonyme',
   'namesake.note': 'Même nom, même date de naissance, mais un autre visage.',
-  'namesake.desk': 'Ce voyageur a le même nom et la même naissance. Vigie signale que son visage diffère, et un superviseur va trancher.',
+  'namesake.desk':
+    'Même nom et même naissance, mais Vigie signale un autre visage. Avec « Suite », l’agent l’envoie à un superviseur (la deuxième ligne).',
   'namesake.compare': 'Comparez les deux visages, puis dites ci-dessous que ce n’est pas lui. Sinon, « Suite » le fait pour vous.',
   'namesake.free': 'Il est libre. La décision est gardée, mais ni son nom ni sa photo : Vigie ne tient pas de registre des voyageurs.',
   'cut.title': 'Isoler le poste, et y arrêter un homme',

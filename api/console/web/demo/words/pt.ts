@@ -39,10 +39,12 @@ export default {
   'tour.no_photo': 'Esta demonstração não tem fotos: só se comparam o nome e o nascimento.',
   'name.title': 'Encontrar um passador com o nome mal escrito',
   'name.note': 'Mamadu Seku Jallow consta da lista como Mamadou Sékou Diallo.',
-  'name.lead': 'O agente escreveu o nome como o ouviu. O Vigie encontra o homem da lista e diz porquê: é uma pista, não uma prova.',
+  'name.lead':
+    'O agente escreveu o nome como o ouviu. O Vigie encontra o homem da lista: é uma pista, não uma prova. Não há nada a fazer aqui.',
   'namesake.title': 'Deixar seguir o seu homónimo',
   'namesake.note': 'O mesmo nome e data de nascimento, mas outro rosto.',
-  'namesake.desk': 'Este viajante tem o mesmo nome e nascimento. O Vigie assinala que o rosto é diferente, e um supervisor vai decidir.',
+  'namesake.desk':
+    'O mesmo nome e nascimento, mas o Vigie assinala outro rosto. Com «Continuar», o agente envia-o a um supervisor (a segunda linha).',
   'namesake.compare': 'Compare os dois rostos e diga abaixo que não é ele. Se não o fizer, «Continuar» fá-lo por si.',
   'namesake.free': 'Ele está livre. A decisão fica guardada, mas não o seu nome nem a sua foto: o Vigie não regista viajantes.',
   'cut.title': 'Isolar o posto e deter lá um homem',

@@ -22,7 +22,7 @@ export function listServers(status: Status, day?: Schemas['Today']): Unit[] {
   const risk = quorum && quorum.answering <= quorum.needed && t(quorum.answering < quorum.needed ? 'today.blocked' : 'today.fragile')
   return status.members.map(({ id, name, reachable, diverged, disk, clock_doubt: doubt, list_age_ms: listAge = 0 }): Unit => {
     const href = to('nodes')
-    const report = (tone: 'danger' | 'warn', state: string, title: string, note = join(risk, t('today.fix.link'))): Unit =>
+    const report = (tone: 'danger' | 'warn', state: string, title: string, note = `${risk || ''} ${t('today.fix.link')}`): Unit =>
       ({ name, tone, state, href, icon: tone === 'danger' ? X : undefined, task: { tone, title, note, href, icon: Server } })
     const isThis = id === status.node.id
     // The status says nothing of a member that this node has never heard, but the count has just tried it.

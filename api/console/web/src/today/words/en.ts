@@ -109,7 +109,7 @@ export default {
   'clock.refused.clock_jump': 'The date is too far ahead. If it is right, have node.max_clock_jump raised.',
   'clock.refused.clock_in_doubt': 'The doubt stays: other nodes go by another date. Have the wrong clock set.',
   'unit.current': 'Up to date',
-  'unit.leads': 'Leads',
+  'unit.leads': 'Leader',
   'unit.cut': 'Cut off',
   'unit.silent': 'No answer',
   'unit.silent.since': 'Unreachable for {age}',
