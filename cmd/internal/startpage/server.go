@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
-	"log"
+	"log/slog"
 	"net/http"
 	"net/http/httputil"
 	"net/url"
@@ -56,14 +56,14 @@ type Server struct {
 	Port string
 }
 
-// Handler returns the handler of all requests.
-func (s *Server) Handler() http.Handler {
+// Handler returns the handler of all requests. An action that has begun runs until ctx ends, even if the visitor closes the tab.
+func (s *Server) Handler(ctx context.Context) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET "+Path, servePage)
 	mux.HandleFunc("GET "+Path+"api/state", func(w http.ResponseWriter, _ *http.Request) { reply(w, s.Demo.Describe(), nil) })
 	mux.HandleFunc("GET "+Path+"api/photos/{traveller}", s.servePhoto)
 	mux.HandleFunc("POST "+Path+"api/roles/{role}", s.chooseRole)
-	mux.HandleFunc("POST "+Path+"api/actions/{action}", s.runAction)
+	mux.HandleFunc("POST "+Path+"api/actions/{action}", func(w http.ResponseWriter, r *http.Request) { s.runAction(ctx, w, r) })
 	// The console's offline copy would answer in place of the start page.
 	mux.Handle("GET /worker.js", http.NotFoundHandler())
 	mux.HandleFunc("/", s.serveConsole)
@@ -87,14 +87,13 @@ func (s *Server) chooseRole(w http.ResponseWriter, r *http.Request) {
 	reply(w, id, err)
 }
 
-func (s *Server) runAction(w http.ResponseWriter, r *http.Request) {
+func (s *Server) runAction(ctx context.Context, w http.ResponseWriter, r *http.Request) {
 	photo, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxPhotoBytes))
 	if err != nil {
 		http.Error(w, "The photo is incomplete or larger than 8 MiB. Choose a smaller one.", http.StatusRequestEntityTooLarge)
 		return
 	}
-	// An action that has begun is finished, even if the visitor closes the tab.
-	id, err := s.Demo.Run(context.WithoutCancel(r.Context()), r.PathValue("action"), photo)
+	id, err := s.Demo.Run(ctx, r.PathValue("action"), photo)
 	reply(w, id, err)
 }
 
@@ -134,7 +133,7 @@ func forward(w http.ResponseWriter, r *http.Request, route Route) {
 	proxy := httputil.ReverseProxy{
 		Transport: route.Transport,
 		// A killed node is part of the tour, and no error for the terminal.
-		ErrorLog: log.New(io.Discard, "", 0),
+		ErrorLog: slog.NewLogLogger(slog.DiscardHandler, slog.LevelError),
 		Rewrite: func(p *httputil.ProxyRequest) {
 			p.SetURL(&url.URL{Scheme: "https", Host: route.Address})
 			p.Out.Header.Del("Cookie")

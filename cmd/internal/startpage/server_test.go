@@ -45,7 +45,7 @@ func newServer(t *testing.T) (*fakeDemo, http.Handler) {
 	}))
 	t.Cleanup(node.Close)
 	demo := &fakeDemo{node: node}
-	return demo, (&Server{Demo: demo, Secret: "printed", Port: "80"}).Handler()
+	return demo, (&Server{Demo: demo, Secret: "printed", Port: "80"}).Handler(t.Context())
 }
 
 const (

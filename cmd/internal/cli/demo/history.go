@@ -3,7 +3,6 @@ package demo
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -57,13 +56,12 @@ func (h *history) open(ctx context.Context) error {
 
 // work goes through the days, up to the present. Every week has one case.
 func (h *history) work(ctx context.Context) error {
-	random := rand.New(rand.NewPCG(2027, 1))
 	noon := time.Now().UTC().Truncate(24 * time.Hour).Add(12 * time.Hour)
 	for daysAgo := historyDays; daysAgo >= 0; daysAgo-- {
 		h.clock.jumpTo(noon.AddDate(0, 0, -daysAgo))
 		var day errgroup.Group
 		for i, key := range h.keys {
-			travellers := (len(h.keys) - i) + random.IntN(5)
+			travellers := len(h.keys) - i + (daysAgo*(i+2))%5 // The days and the posts differ.
 			day.Go(func() error { return h.checkTravellers(ctx, key, travellers) })
 		}
 		if week := daysAgo / 7; daysAgo%7 == 2 && week < len(h.cast.caught) {

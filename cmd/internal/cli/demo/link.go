@@ -1,7 +1,6 @@
 package demo
 
 import (
-	"context"
 	"io"
 	"net"
 	"sync"
@@ -12,9 +11,8 @@ type link struct {
 	mu        sync.Mutex
 	listeners []net.Listener
 	isCut     bool
-	// whole ends when the link is cut, and closes the connections.
-	whole context.Context
-	drop  context.CancelFunc
+	// callers are the connections that a cut closes.
+	callers map[net.Conn]bool
 }
 
 // relay opens a port on loopback that leads to target, and returns its address.
@@ -38,49 +36,59 @@ func (l *link) relay(target string) (string, error) {
 	return listener.Addr().String(), nil
 }
 
+// carry copies between the caller and a node until either hangs up. No end of a connection is an error here.
 func (l *link) carry(caller net.Conn, target string) {
-	defer caller.Close()
-	ctx, hangUp := context.WithCancel(l.watch())
-	defer hangUp()
-	node, err := (&net.Dialer{}).DialContext(ctx, "tcp", target)
+	defer l.hangUp(caller)
+	if !l.admit(caller) {
+		return
+	}
+	node, err := net.Dial("tcp", target)
 	if err != nil {
 		return
 	}
-	defer node.Close()
-	pass := func(to, from net.Conn) {
-		defer hangUp()
-		_, _ = io.Copy(to, from) // Any end of the connection is an ordinary one.
-	}
-	go pass(node, caller)
-	go pass(caller, node)
-	<-ctx.Done()
+	go func() {
+		defer node.Close()
+		_, _ = io.Copy(node, caller)
+	}()
+	_, _ = io.Copy(caller, node)
 }
 
-// watch returns a context that has ended if the link is cut, or ends when it is.
-func (l *link) watch() context.Context {
+// admit notes a caller, and reports whether the link is whole.
+func (l *link) admit(caller net.Conn) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.whole == nil {
-		l.whole, l.drop = context.WithCancel(context.Background())
+	if l.callers == nil {
+		l.callers = map[net.Conn]bool{}
 	}
-	if l.isCut {
-		l.drop()
-	}
-	return l.whole
+	l.callers[caller] = true
+	return !l.isCut
+}
+
+func (l *link) hangUp(caller net.Conn) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	caller.Close()
+	delete(l.callers, caller)
 }
 
 // setCut cuts or mends the link.
 func (l *link) setCut(isCut bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if isCut != l.isCut && l.whole != nil {
-		l.drop()
-		l.whole = nil
-	}
 	l.isCut = isCut
+	if !isCut {
+		return
+	}
+	for caller := range l.callers {
+		caller.Close()
+	}
 }
 
-func (l *link) isDown() bool { return l.watch().Err() != nil }
+func (l *link) isDown() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.isCut
+}
 
 func (l *link) close() {
 	l.setCut(true)

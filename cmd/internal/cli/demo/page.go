@@ -24,7 +24,7 @@ func (d *demo) openStartPage(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	backend := &pageBackend{tour: t, ended: ctx, key: d.officerKey, hasFaces: d.machine.Faces}
+	backend := &pageBackend{tour: t, key: d.officerKey, hasFaces: d.machine.Faces}
 	page := &startpage.Server{Demo: backend, Secret: rand.Text(), Port: port}
 	d.startURL = "http://" + net.JoinHostPort(host, port) + "/"
 	if address := net.ParseIP(host); address.IsUnspecified() {
@@ -32,7 +32,7 @@ func (d *demo) openStartPage(ctx context.Context) error {
 	} else if !address.IsLoopback() {
 		d.startURL += "?secret=" + page.Secret
 	}
-	web := &http.Server{Handler: page.Handler(), ReadHeaderTimeout: time.Minute}
+	web := &http.Server{Handler: page.Handler(ctx), ReadHeaderTimeout: time.Minute}
 	go func() { _ = web.Serve(d.listener) }() // It ends when it is closed.
 	d.closePage = func() {
 		web.Close()
@@ -43,9 +43,7 @@ func (d *demo) openStartPage(ctx context.Context) error {
 
 // pageBackend implements startpage.Demo.
 type pageBackend struct {
-	tour *tour
-	// ended cancels a running action when the demonstration ends.
-	ended    context.Context
+	tour     *tour
 	key      string
 	hasFaces bool
 }
@@ -107,9 +105,6 @@ func (b *pageBackend) Route(role string) startpage.Route {
 }
 
 func (b *pageBackend) Run(ctx context.Context, action string, photo []byte) (string, error) {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	defer context.AfterFunc(b.ended, cancel)()
 	return b.tour.run(ctx, action, photo)
 }
 

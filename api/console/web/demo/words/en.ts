@@ -40,7 +40,7 @@ export default {
   'name.title': 'Find a smuggler under a misspelt name',
   'name.note': 'Mamadu Seku Jallow is listed as Mamadou Sékou Diallo.',
   'name.lead':
-    'The officer has typed the name as he heard it. Vigie finds the listed man: that is a lead, and no proof. There is nothing to do here.',
+    'The officer has typed the name as he heard it. Vigie finds the listed man: that is a lead, and no proof. Have a look, and go on.',
   'namesake.title': 'Let his namesake go',
   'namesake.note': 'The same name and birth date, but another face.',
   'namesake.desk':
@@ -49,22 +49,26 @@ export default {
   'namesake.free': 'He is free. The decision is kept, but not his name or his photo: Vigie keeps no register of travellers.',
   'cut.title': 'Cut the post off, and arrest a man there',
   'cut.note': 'The post decides alone, and the centre learns of it when the link returns.',
-  'cut.before': 'This is the whole country. The post lagune has its own machine, with the whole list. Cut its link to the centre.',
-  'cut.desk': 'Without a link, the post still finds this smuggler. (His photo is an altered copy of the listed one.)',
-  'cut.arrest':
-    'A colleague has confirmed. Confirm too, say that you have phoned the owner, and record the arrest. Or the yellow button does it.',
-  'cut.after': 'The link is back, and the post has sent what it did. At the centre, this man’s page shows where he is held.',
+  'cut.before': 'This is the whole country. The post “lagune” has its own machine, with the whole list. Cut its link to the centre.',
+  'cut.desk':
+    'Without a link, the post finds this smuggler (his photo is an altered copy of the listed one). “Go on” sends him to the supervisor.',
+  'cut.arrest': 'A colleague has confirmed. Confirm too and record the arrest, or leave that to the tour. Then mend the link.',
+  'cut.after':
+    'The link is back, and the centre sees where he is held. Before the next step, the tour hands him over and closes his warrant.',
   'neighbour.title': 'Stop a man whom the neighbour wants',
   'neighbour.note': 'Then read the report that the neighbour gets.',
-  'neighbour.desk': 'Mali has listed this man, and shared its signed entry. Our officer finds him like one of our own.',
-  'neighbour.arrest': 'A colleague has confirmed. Confirm too, and record the arrest. If you skip that, “Go on” does it for you.',
-  'neighbour.report': 'This is Mali’s own Vigie. The report has come by itself, so Mali knows where its man is held.',
+  'neighbour.desk':
+    'Mali has listed this man and shared the entry. Our officer finds him like one of our own. “Go on” sends him to the supervisor.',
+  'neighbour.arrest': 'A colleague has confirmed. Confirm too and record the arrest, or leave that to the tour. Then go on.',
+  'neighbour.report':
+    'On its own Vigie, Mali already knows where its man is held. The ticket’s link opens the report. The tour will close the case.',
   'leader.title': 'Kill the leading server',
   'leader.note': 'Searches go on, and the overview shows who takes over.',
   'leader.before': 'The centre has three servers, and one of them leads. Kill it, as a power cut would.',
-  'leader.dead': 'Another server leads already. Within seconds, the page reports the one that no longer answers.',
+  'leader.dead':
+    'Another server leads already, and the page reports the silent one. Its counts are missing, which the “≥” and the yellow bars show.',
   'leader.desk': 'Nothing has changed at the desk: the search answers as before.',
-  'leader.after': 'The server is back, and has caught up with the others. Nothing was lost.',
+  'leader.after': 'The server has caught up with the others, and nothing was lost. That was the tour: now try a role, or your own face.',
   'self.title': 'Try it with your own face',
   'self.help': 'List yourself with one photo, and be found by another. All of it is erased when the demonstration ends.',
   'self.camera': 'Open the camera',

@@ -38,7 +38,7 @@ export default {
   'name.title': 'Trouver un passeur sous un nom mal écrit',
   'name.note': 'Mamadu Seku Jallow est inscrit sous le nom de Mamadou Sékou Diallo.',
   'name.lead':
-    'L’agent a tapé le nom comme il l’a entendu. Vigie trouve l’homme inscrit : c’est une piste, pas une preuve. Rien à faire ici.',
+    'L’agent a tapé le nom comme il l’a entendu. Vigie trouve l’homme inscrit : c’est une piste, pas une preuve. Regardez, puis continuez.',
   'namesake.title': 'Laisser partir son homonyme',
   'namesake.note': 'Même nom, même date de naissance, mais un autre visage.',
   'namesake.desk':
@@ -47,22 +47,27 @@ export default {
   'namesake.free': 'Il est libre. La décision est gardée, mais ni son nom ni sa photo : Vigie ne tient pas de registre des voyageurs.',
   'cut.title': 'Isoler le poste, et y arrêter un homme',
   'cut.note': 'Le poste décide seul, et le centre l’apprend au retour de la liaison.',
-  'cut.before': 'Voici tout le pays. Le poste lagune a sa propre machine, avec toute la liste. Coupez sa liaison avec le centre.',
-  'cut.desk': 'Sans liaison, le poste trouve quand même ce passeur. (Sa photo est une copie retouchée de la photo inscrite.)',
+  'cut.before': 'Voici tout le pays. Le poste « lagune » a sa propre machine, avec toute la liste. Coupez sa liaison avec le centre.',
+  'cut.desk':
+    'Sans liaison, le poste trouve ce passeur (sa photo est une copie retouchée de celle de la liste). « Suite » l’envoie au superviseur.',
   'cut.arrest':
-    'Un collègue a confirmé. Confirmez, dites avoir téléphoné au service, et notez l’interpellation. Sinon, le bouton jaune le fait.',
-  'cut.after': 'La liaison est revenue, et le poste a envoyé ce qu’il a fait. Au centre, la page de cet homme montre où il est retenu.',
+    'Un collègue a confirmé. Confirmez aussi et notez l’interpellation, ou laissez faire la visite. Rétablissez ensuite la liaison.',
+  'cut.after':
+    'La liaison est revenue : le centre voit où il est retenu. Avant l’étape suivante, la visite le remet à la justice et clôt son mandat.',
   'neighbour.title': 'Arrêter un homme que le pays voisin recherche',
   'neighbour.note': 'Puis lire le compte rendu que reçoit ce pays.',
-  'neighbour.desk': 'Le Mali a inscrit cet homme, et a partagé sa fiche signée. Notre agent le trouve comme les nôtres.',
-  'neighbour.arrest': 'Un collègue a confirmé. Confirmez à votre tour et notez l’interpellation. Sinon, « Suite » le fait pour vous.',
-  'neighbour.report': 'Vous êtes sur le Vigie du Mali. Le compte rendu y est arrivé tout seul : le Mali sait où son homme est retenu.',
+  'neighbour.desk':
+    'Le Mali a inscrit cet homme et partagé sa fiche. Notre agent le trouve comme les nôtres. « Suite » l’envoie au superviseur.',
+  'neighbour.arrest': 'Un collègue a confirmé. Confirmez aussi et notez l’interpellation, ou laissez faire la visite. Continuez ensuite.',
+  'neighbour.report':
+    'Sur son propre Vigie, le Mali sait déjà où son homme est retenu. Le lien du ticket ouvre le compte rendu. La visite clora l’affaire.',
   'leader.title': 'Tuer le serveur qui dirige',
   'leader.note': 'Les recherches continuent, et la vue du pays montre qui prend le relais.',
   'leader.before': 'Le centre a trois serveurs, dont un dirige. Tuez-le, comme le ferait une coupure de courant.',
-  'leader.dead': 'Un autre serveur dirige déjà. En quelques secondes, la page signale celui qui ne répond plus.',
+  'leader.dead':
+    'Un autre serveur dirige déjà, et la page signale celui qui se tait. Ses comptages manquent : d’où le « ≥ » et les barres jaunes.',
   'leader.desk': 'Au guichet, rien n’a changé : la recherche répond comme avant.',
-  'leader.after': 'Le serveur est revenu, et a rattrapé les autres. Rien n’a été perdu.',
+  'leader.after': 'Le serveur a rattrapé les autres, et rien n’est perdu. La visite est finie : essayez un rôle, ou votre propre visage.',
   'self.title': 'Essayer avec votre visage',
   'self.help': 'Inscrivez-vous avec une photo, puis faites-vous trouver avec une autre. Tout est effacé à la fin de la démonstration.',
   'self.camera': 'Ouvrir la caméra',

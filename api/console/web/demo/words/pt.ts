@@ -39,8 +39,7 @@ export default {
   'tour.no_photo': 'Esta demonstração não tem fotos: só se comparam o nome e o nascimento.',
   'name.title': 'Encontrar um passador com o nome mal escrito',
   'name.note': 'Mamadu Seku Jallow consta da lista como Mamadou Sékou Diallo.',
-  'name.lead':
-    'O agente escreveu o nome como o ouviu. O Vigie encontra o homem da lista: é uma pista, não uma prova. Não há nada a fazer aqui.',
+  'name.lead': 'O agente escreveu o nome como o ouviu. O Vigie encontra o homem da lista: é uma pista, não uma prova. Veja e continue.',
   'namesake.title': 'Deixar seguir o seu homónimo',
   'namesake.note': 'O mesmo nome e data de nascimento, mas outro rosto.',
   'namesake.desk':
@@ -49,22 +48,25 @@ export default {
   'namesake.free': 'Ele está livre. A decisão fica guardada, mas não o seu nome nem a sua foto: o Vigie não regista viajantes.',
   'cut.title': 'Isolar o posto e deter lá um homem',
   'cut.note': 'O posto decide sozinho, e o centro fica a saber quando a ligação volta.',
-  'cut.before': 'Este é o país inteiro. O posto lagune tem a sua própria máquina, com toda a lista. Corte a sua ligação ao centro.',
-  'cut.desk': 'Sem ligação, o posto encontra na mesma este passador. (A sua foto é uma cópia alterada da que está na lista.)',
-  'cut.arrest':
-    'Um colega já confirmou. Confirme, diga que telefonou ao serviço e registe a detenção. Se não, o botão amarelo fá-lo por si.',
-  'cut.after': 'A ligação voltou, e o posto enviou o que fez. No centro, a página deste homem mostra onde está detido.',
+  'cut.before': 'Este é o país inteiro. O posto «lagune» tem a sua própria máquina, com toda a lista. Corte a sua ligação ao centro.',
+  'cut.desk':
+    'Sem ligação, o posto encontra este passador (a foto é uma cópia alterada da que está na lista). «Continuar» envia-o ao supervisor.',
+  'cut.arrest': 'Um colega já confirmou. Confirme também e registe a detenção, ou deixe isso à visita. Depois reponha a ligação.',
+  'cut.after':
+    'A ligação voltou: o centro vê onde ele está detido. Antes da etapa seguinte, a visita entrega-o à justiça e encerra o mandado.',
   'neighbour.title': 'Deter um homem que o país vizinho procura',
   'neighbour.note': 'Depois, ler o relatório que esse país recebe.',
-  'neighbour.desk': 'O Mali inscreveu este homem e partilhou a sua ficha assinada. O nosso agente encontra-o como aos nossos.',
-  'neighbour.arrest': 'Um colega já confirmou. Confirme também e registe a detenção. Se não o fizer, «Continuar» fá-lo por si.',
-  'neighbour.report': 'Este é o Vigie do Mali. O relatório chegou sozinho: o Mali sabe onde o seu homem está detido.',
+  'neighbour.desk':
+    'O Mali inscreveu este homem e partilhou a ficha. O nosso agente encontra-o como aos nossos. «Continuar» envia-o ao supervisor.',
+  'neighbour.arrest': 'Um colega já confirmou. Confirme também e registe a detenção, ou deixe isso à visita. Depois continue.',
+  'neighbour.report':
+    'No seu próprio Vigie, o Mali já sabe onde o seu homem está detido. A senha abre o relatório. A visita encerrará o caso.',
   'leader.title': 'Matar o servidor que lidera',
   'leader.note': 'As pesquisas continuam, e a vista do país mostra quem assume.',
   'leader.before': 'O centro tem três servidores, e um deles lidera. Mate-o, como faria um corte de energia.',
-  'leader.dead': 'Outro servidor já lidera. Em poucos segundos, a página assinala o que deixou de responder.',
+  'leader.dead': 'Outro servidor já lidera, e a página assinala o que se calou. Faltam as suas contagens: daí o «≥» e as barras amarelas.',
   'leader.desk': 'No balcão nada mudou: a pesquisa responde como antes.',
-  'leader.after': 'O servidor voltou e alcançou os outros. Nada se perdeu.',
+  'leader.after': 'O servidor alcançou os outros, e nada se perdeu. A visita terminou: experimente uma função, ou o seu próprio rosto.',
   'self.title': 'Experimentar com o seu rosto',
   'self.help': 'Inscreva-se com uma foto e seja encontrado com outra. Tudo é apagado no fim da demonstração.',
   'self.camera': 'Abrir a câmara',
