@@ -1,5 +1,13 @@
 package demo
 
+import (
+	"context"
+
+	"golang.org/x/sync/errgroup"
+
+	"vigie/api/client"
+)
+
 // The posts of Utopia. The visitor works at centralPost, whose desk asks the centre, and at edgePost, which has its own machine.
 const (
 	centralPost = "Pont"
@@ -12,11 +20,15 @@ var roles = []string{"officer", "supervisor", "keeper", "administrator", "audito
 // edgePrefix starts the logins of the edge post's staff.
 const edgePrefix = edgePost + "."
 
-// homeAccounts are Utopia's accounts. A chief gives the other of the two confirmations that an arrest needs.
-var homeAccounts = []account{
-	{"officer", "officer", centralPost, "Agent SPÉCIMEN"},
+// firstAccounts do the past month's cases. A chief gives the other of the two confirmations that an arrest needs.
+var firstAccounts = []account{
 	{"supervisor", "supervisor", centralPost, "Superviseur SPÉCIMEN"},
 	{"chief", "supervisor", centralPost, "Chef SPÉCIMEN"},
+}
+
+// laterAccounts are made while the other nodes start, because hashing a password is slow.
+var laterAccounts = []account{
+	{"officer", "officer", centralPost, "Agent SPÉCIMEN"},
 	{"keeper", "keeper", centralPost, "Gestionnaire SPÉCIMEN"},
 	{"administrator", "administrator", centralPost, "Administrateur SPÉCIMEN"},
 	{"auditor", "auditor", centralPost, "Auditeur SPÉCIMEN"},
@@ -26,3 +38,13 @@ var homeAccounts = []account{
 }
 
 var neighbourAccount = account{"administrator", "administrator", "DEMO Mali", "Administrateur SPÉCIMEN"}
+
+// addAccounts makes several accounts, two at a time.
+func (s *staff) addAccounts(ctx context.Context, admin *client.Client, accounts []account) error {
+	var work errgroup.Group
+	work.SetLimit(2)
+	for _, a := range accounts {
+		work.Go(func() error { return s.addAccount(ctx, admin, a) })
+	}
+	return work.Wait()
+}

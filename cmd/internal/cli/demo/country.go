@@ -8,8 +8,11 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
+
+	"golang.org/x/sync/errgroup"
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
@@ -49,16 +52,32 @@ func (d *demo) startCountries(ctx context.Context) error {
 	neighbour.Dir, neighbour.Partners, neighbour.Faces = filepath.Join(d.dir, "neighbour"), true, false
 	neighbour.Country, neighbour.Authority = neighbourCode, "DEMO Mali"
 
-	var starting sync.WaitGroup
-	var neighbourErr error
-	startNeighbour := sync.OnceFunc(func() {
-		starting.Go(func() { d.neighbour, neighbourErr = startNeighbourCountry(ctx, neighbour, d.password) })
-	})
+	var beside errgroup.Group
 	// The neighbour waits for the home's first step, so that nothing is written into a folder that the home refuses.
-	home.Progress = func(string) { startNeighbour() }
+	startNeighbour := sync.OnceFunc(func() {
+		beside.Go(func() (err error) {
+			d.neighbour, err = startNeighbourCountry(ctx, neighbour, d.password)
+			return err
+		})
+	})
+	addAccounts := sync.OnceFunc(func() { beside.Go(func() error { return d.addLaterAccounts(ctx) }) })
+	home.Progress = func(line string) {
+		startNeighbour()
+		if strings.HasPrefix(line, "node2:") {
+			addAccounts()
+		}
+	}
 	d.home, err = startCountry(ctx, home, d.password)
-	starting.Wait()
-	return cmp.Or(err, neighbourErr)
+	return cmp.Or(err, beside.Wait())
+}
+
+// signSecondLineIn and signEdgeChiefIn use moments in which the story waits for something else.
+func (d *demo) signSecondLineIn(ctx context.Context) error {
+	return d.home.staff.signInAll(ctx, "chief", "supervisor")
+}
+
+func (d *demo) signEdgeChiefIn(ctx context.Context) error {
+	return d.edge.staff.signInAll(ctx, edgePrefix+"chief")
 }
 
 func startNeighbourCountry(ctx context.Context, opt clustertest.Options, password string) (*country, error) {

@@ -80,7 +80,9 @@ type demo struct {
 	officerKey string
 	officer    []*client.Client
 	startURL   string
-	closePage  func()
+	// addLaterAccounts needs the first node, and no other.
+	addLaterAccounts step
+	closePage        func()
 }
 
 func (d *demo) run(ctx context.Context) (err error) {
@@ -107,9 +109,9 @@ func (d *demo) run(ctx context.Context) (err error) {
 	defer func() { err = errors.Join(err, d.stop()) }()
 	err = runInTurn(
 		d.startCountries,
-		runTogether(runInTurn(d.loadList, d.openDesks, d.passInnocent, d.findFace, d.findName, d.findPassport, d.backUpList),
+		runTogether(runInTurn(d.loadList, d.openDesks, d.passInnocent, d.findFace, d.findName, d.findPassport, d.backUpList, d.signSecondLineIn),
 			runInTurn(d.pairCountries, d.startEdgePost)),
-		d.killLeader, d.findNeighboursMan, d.openStartPage, d.showAccess,
+		runTogether(d.killLeader, d.signEdgeChiefIn), d.findNeighboursMan, d.openStartPage, d.showAccess,
 	)(ctx)
 	if err != nil {
 		return err

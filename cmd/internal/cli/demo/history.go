@@ -3,6 +3,7 @@ package demo
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -13,6 +14,9 @@ import (
 
 // historyDays is how long Utopia has been at work when the visitor comes.
 const historyDays = 30
+
+// caseDays says how many days ago there were cases, two on each day. Each such day costs two sign-ins, which are slow.
+var caseDays = []int{23, 2}
 
 // deskPosts are the posts whose desks ask the centre.
 var deskPosts = []string{centralPost, "Aéroport", "Port"}
@@ -40,11 +44,8 @@ func (h *history) open(ctx context.Context) error {
 		h.keys = append(h.keys, key)
 	}
 	var work errgroup.Group
-	work.SetLimit(3) // The node checks few passwords at a time.
 	work.Go(func() error { return importCrowd(ctx, h.admin, h.cast.crowd) })
-	for _, a := range homeAccounts {
-		work.Go(func() error { return h.staff.addAccount(ctx, h.admin, a) })
-	}
+	work.Go(func() error { return h.staff.addAccounts(ctx, h.admin, firstAccounts) })
 	for _, p := range h.cast.caught {
 		work.Go(func() error {
 			_, err := p.enrol(ctx, h.admin)
@@ -54,7 +55,7 @@ func (h *history) open(ctx context.Context) error {
 	return work.Wait()
 }
 
-// work goes through the days, up to the present. Every week has one case.
+// work goes through the days, up to the present.
 func (h *history) work(ctx context.Context) error {
 	noon := time.Now().UTC().Truncate(24 * time.Hour).Add(12 * time.Hour)
 	for daysAgo := historyDays; daysAgo >= 0; daysAgo-- {
@@ -62,10 +63,12 @@ func (h *history) work(ctx context.Context) error {
 		var day errgroup.Group
 		for i, key := range h.keys {
 			travellers := len(h.keys) - i + (daysAgo*(i+2))%5 // The days and the posts differ.
-			day.Go(func() error { return h.checkTravellers(ctx, key, travellers) })
+			for n := range travellers {
+				day.Go(func() error { return h.checkTraveller(ctx, key, passers[n%len(passers)]) })
+			}
 		}
-		if week := daysAgo / 7; daysAgo%7 == 2 && week < len(h.cast.caught) {
-			day.Go(func() error { return h.handleCase(ctx, h.cast.caught[week]) })
+		if at := slices.Index(caseDays, daysAgo); at >= 0 {
+			day.Go(func() error { return h.handleCases(ctx, h.cast.caught[2*at:2*at+2]) })
 		}
 		if err := day.Wait(); err != nil {
 			return fmt.Errorf("the work of %d days ago: %w", daysAgo, err)
@@ -75,13 +78,21 @@ func (h *history) work(ctx context.Context) error {
 	return nil
 }
 
-func (h *history) checkTravellers(ctx context.Context, key string, count int) error {
+func (h *history) checkTraveller(ctx context.Context, key, name string) error {
 	desk, err := h.staff.connect(key)
 	if err != nil {
 		return err
 	}
-	for i := range count {
-		if _, err := cli.SendMatch(ctx, desk, newNameSearch(passers[i%len(passers)], "1996-09-02"), nil); err != nil {
+	_, err = cli.SendMatch(ctx, desk, newNameSearch(name, "1996-09-02"), nil)
+	return err
+}
+
+func (h *history) handleCases(ctx context.Context, wanted []*person) error {
+	if err := h.staff.signInAll(ctx, "chief", "supervisor"); err != nil {
+		return err
+	}
+	for _, p := range wanted {
+		if err := h.handleCase(ctx, p); err != nil {
 			return err
 		}
 	}
@@ -90,7 +101,7 @@ func (h *history) checkTravellers(ctx context.Context, key string, count int) er
 
 // handleCase lets a namesake go, and then hands the wanted person over and closes the warrant.
 func (h *history) handleCase(ctx context.Context, p *person) error {
-	post := secondLine{staff: h.staff}
+	post := secondLine{staff: h.staff, deskKey: h.keys[0]}
 	for _, isWanted := range []bool{false, true} {
 		record, err := post.refer(ctx, p.comeToDesk(nil))
 		if err != nil {

@@ -21,7 +21,7 @@ func (d *demo) findNeighboursMan(ctx context.Context) error {
 		return err
 	}
 	d.tell("Mali's signed entry arrives in %.1f s. He gives his name at the desk.", time.Since(listed).Seconds())
-	man, post := p.comeToDesk(nil), secondLine{staff: d.home.staff}
+	man, post := p.comeToDesk(nil), secondLine{staff: d.home.staff, deskKey: d.officerKey}
 	if err := d.find(ctx, 0, p, newNameSearch(man.name, man.birth)); err != nil {
 		return err
 	}

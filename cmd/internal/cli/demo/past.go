@@ -95,5 +95,6 @@ func (d *demo) fillCountry(ctx context.Context, operator clustertest.Admin, url 
 		return err
 	}
 	d.officerKey = h.keys[0]
+	d.addLaterAccounts = func(ctx context.Context) error { return people.addAccounts(ctx, admin, laterAccounts) }
 	return h.work(ctx)
 }

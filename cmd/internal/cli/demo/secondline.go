@@ -15,6 +15,8 @@ type secondLine struct {
 	staff *staff
 	// prefix starts the logins of the post's staff.
 	prefix string
+	// deskKey, if set, is an API key that searches and refers in place of the officer.
+	deskKey string
 }
 
 // traveller is somebody at the desk, and the listed person whom he may be.
@@ -25,9 +27,16 @@ type traveller struct {
 	listed *person
 }
 
+func (s secondLine) connectDesk(ctx context.Context) (*client.Client, error) {
+	if s.deskKey != "" {
+		return s.staff.connect(s.deskKey)
+	}
+	return s.staff.signIn(ctx, s.prefix+"officer")
+}
+
 // refer searches a traveller as the post's officer, sends him to the second line, and returns his record.
 func (s secondLine) refer(ctx context.Context, t traveller) (string, error) {
-	officer, err := s.staff.signIn(ctx, s.prefix+"officer")
+	officer, err := s.connectDesk(ctx)
 	if err != nil {
 		return "", err
 	}

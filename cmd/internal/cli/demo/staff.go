@@ -8,6 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 )
@@ -67,6 +69,18 @@ func (s *staff) signIn(ctx context.Context, login string) (*client.Client, error
 	s.tokens[login] = session.Token
 	s.mu.Unlock()
 	return s.connect(session.Token)
+}
+
+// signInAll signs several accounts in at the same time.
+func (s *staff) signInAll(ctx context.Context, logins ...string) error {
+	var work errgroup.Group
+	for _, login := range logins {
+		work.Go(func() error {
+			_, err := s.signIn(ctx, login)
+			return err
+		})
+	}
+	return work.Wait()
 }
 
 // account is a member of the staff.
