@@ -71,13 +71,9 @@ func (d *demo) startCountries(ctx context.Context) error {
 	return cmp.Or(err, beside.Wait())
 }
 
-// signSecondLineIn and signEdgeChiefIn use moments in which the story waits for something else.
+// signSecondLineIn uses a moment in which the story waits for the edge post.
 func (d *demo) signSecondLineIn(ctx context.Context) error {
 	return d.home.staff.signInAll(ctx, "chief", "supervisor")
-}
-
-func (d *demo) signEdgeChiefIn(ctx context.Context) error {
-	return d.edge.staff.signInAll(ctx, edgePrefix+"chief")
 }
 
 func startNeighbourCountry(ctx context.Context, opt clustertest.Options, password string) (*country, error) {

@@ -111,7 +111,8 @@ func (d *demo) run(ctx context.Context) (err error) {
 		d.startCountries,
 		runTogether(runInTurn(d.loadList, d.openDesks, d.passInnocent, d.findFace, d.findName, d.findPassport, d.backUpList, d.signSecondLineIn),
 			runInTurn(d.pairCountries, d.startEdgePost)),
-		runTogether(d.killLeader, d.signEdgeChiefIn), d.findNeighboursMan, d.openStartPage, d.showAccess,
+		runTogether(runInTurn(d.killLeader, d.findNeighboursMan), d.signEdgeChiefIn),
+		d.openStartPage, d.showAccess,
 	)(ctx)
 	if err != nil {
 		return err

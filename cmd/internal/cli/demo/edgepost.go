@@ -22,10 +22,18 @@ func (d *demo) startEdgePost(ctx context.Context) error {
 	if d.edge, err = startCountry(ctx, opt, d.password); err != nil {
 		return fmt.Errorf("the edge post: %w", err)
 	}
-	// The post gets its staff's accounts some time after it has joined.
-	return await(ctx, "the edge post's accounts", func() (bool, error) {
+	return nil
+}
+
+// signEdgeChiefIn waits for the staff's accounts, which the post gets some time after it has joined, and tries one.
+func (d *demo) signEdgeChiefIn(ctx context.Context) error {
+	err := await(ctx, "the edge post's accounts", func() (bool, error) {
 		users, err := cli.Answer[client.UserList](d.edge.admin[0].ListUsers(ctx, &client.ListUsersParams{}))
 		isChief := func(user client.User) bool { return user.Login == edgePrefix+"chief" }
 		return err == nil && slices.ContainsFunc(users.Items, isChief), err
 	})
+	if err != nil {
+		return err
+	}
+	return d.edge.staff.signInAll(ctx, edgePrefix+"chief")
 }
