@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"vigie/api/gen"
 	"vigie/api/internal/request"
@@ -24,6 +25,9 @@ const (
 	otherSpelling = 0.85
 	// A search by plain words waits for the text index for this share of the timeout of a read, and then goes on without it.
 	shortWaitShare = 10
+	// With longList entries or more, that wait cannot see the index built, and is only for its last changes.
+	longList          = 10_000
+	longListWaitShare = 100
 )
 
 // entrySearch collects the entries that one search finds, the best first.
@@ -84,7 +88,7 @@ func (s *entrySearch) find(ctx context.Context, name, text, words string) error 
 	if name != "" {
 		return s.Scheduler.Run(ctx, request.PaperSearches, func() error { return s.findNames(ctx, name, 0) })
 	}
-	if isPlain(words) && errors.Is(s.AwaitTexts(ctx, s.Texts, s.ReadTimeout/shortWaitShare), watchlist.ErrTextBuilding) {
+	if isPlain(words) && errors.Is(s.AwaitTexts(ctx, s.Texts, s.chooseShortWait()), watchlist.ErrTextBuilding) {
 		// Names and cases need not wait. But an answer that the filters leave empty would be taken for "no entry".
 		hasAnswer, err := s.findWithoutIndex(ctx, words)
 		if err != nil || hasAnswer {
@@ -100,6 +104,13 @@ func (s *entrySearch) find(ctx context.Context, name, text, words string) error 
 		}
 		return s.findWords(ctx, words)
 	})
+}
+
+func (s *entrySearch) chooseShortWait() time.Duration {
+	if s.Consistency.Stamp().Entries >= longList {
+		return s.ReadTimeout / longListWaitShare
+	}
+	return s.ReadTimeout / shortWaitShare
 }
 
 // isPlain reports whether words use nothing of the text index's query language.
