@@ -42,7 +42,7 @@ export default {
   'namesake.title': 'Laisser partir son homonyme',
   'namesake.note': 'Même nom, même date de naissance, mais un autre visage.',
   'namesake.desk':
-    'Même nom et même naissance, mais Vigie signale un autre visage. Avec « Suite », l’agent l’envoie à un superviseur (la deuxième ligne).',
+    'Mêmes nom et naissance, mais Vigie signale un autre visage. Avec « Suite », l’agent l’envoie à un superviseur (la deuxième ligne).',
   'namesake.compare': 'Comparez les deux visages, puis dites ci-dessous que ce n’est pas lui. Sinon, « Suite » le fait pour vous.',
   'namesake.free': 'Il est libre. La décision est gardée, mais ni son nom ni sa photo : Vigie ne tient pas de registre des voyageurs.',
   'cut.title': 'Isoler le poste, et y arrêter un homme',
