@@ -5,6 +5,7 @@ package e2e
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
@@ -237,10 +238,26 @@ func comparePipedOutput(t *testing.T, released string) {
 		want, _ := old.Output()
 		code, got, _ := o.run(t.Context(), "", strings.Fields(command)...)
 		isKept := keepsCells(varying.ReplaceAllString(got, ""), varying.ReplaceAllString(string(want), ""))
+		if strings.Contains(command, "--json") {
+			isKept = keepsFields(t, []byte(got), want)
+		}
 		if code != old.ProcessState.ExitCode() || !isKept {
 			t.Errorf("vigie %s: exit %d\n%s\nreleased: exit %d\n%s", command, code, got, old.ProcessState.ExitCode(), want)
 		}
 	}
+}
+
+// keepsFields reports whether a JSON object has each field of a release's, with the same text.
+func keepsFields(t *testing.T, object, released []byte) bool {
+	var fields, old map[string]json.RawMessage
+	must(t, json.Unmarshal(object, &fields))
+	must(t, json.Unmarshal(released, &old))
+	for name, value := range old {
+		if string(fields[name]) != string(value) {
+			return false
+		}
+	}
+	return len(old) > 0
 }
 
 // keepsCells reports whether a text has a release's lines, to which it adds at most further cells at their ends.

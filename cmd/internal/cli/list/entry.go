@@ -228,7 +228,9 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 		w.Fieldf(cli.ChooseLabel(w, "leads on name alone", "alerts anyway"), "%s: %s", w.Word(o.State), o.Reason)
 	}
 	writeAlerts(w, e.Status, e.Alerts, e.Displaced, e.ReliesOnWord, e.AsNamesake, e.ToAdd)
-	w.OptionalField("by face", w.Word(faceConditionTexts[e.ByFace]))
+	if w.IsOnTerminal() { // A pipe gets the lines that releases have printed.
+		w.OptionalField("by face", w.Word(faceConditionTexts[e.ByFace]))
+	}
 	for _, n := range e.Names {
 		w.Field(string(n.Kind)+" name", n.Full)
 	}
