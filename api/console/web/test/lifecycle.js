@@ -414,8 +414,7 @@ test('the owner corrects an ending, and lists the wanted person again after the 
 test('an ending names the partners that would not learn its kind', async () => {
   await openEntry(await listPerson('Jaxtrupp Hermione'))
   const serve = (url, items) => owner.route(url, (route) => route.fulfill({ json: { items }, headers: { 'Cache-Control': 'no-store' } }))
-  await serve('**/holders?*', ['MLI', 'GMB'].map((partner) => ({ partner, state: 'holds' })))
-  await serve('**/v1/partners?*', [{ country: 'MLI', sending: { body_version: 4 } }, { country: 'GMB', sending: { body_version: 3 } }])
+  await serve('**/holders?*', [{ partner: 'MLI', state: 'holds', body_version: 4 }, { partner: 'GMB', state: 'holds', body_version: 3 }])
   await act(owner, 'Retirer')
   assert.match(await dialog.getByText('téléphonez d’abord').innerText(), /^Gambie.:/)
 })
