@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"sync"
@@ -175,7 +176,11 @@ func (t *tour) renewWarrant(ctx context.Context, p *person, ending client.EndKin
 	if err != nil {
 		return err
 	}
-	if isListed(ctx, owner, p) {
+	isWanted, err := isListed(ctx, owner, p)
+	if err != nil {
+		return err
+	}
+	if isWanted {
 		if ending == "" {
 			return nil
 		}
@@ -195,13 +200,18 @@ func (t *tour) renewWarrant(ctx context.Context, p *person, ending client.EndKin
 	if err != nil {
 		return err
 	}
-	return await(ctx, "the new warrant", func() (bool, error) { return isListed(ctx, chief, p), nil })
+	return await(ctx, "the new warrant", func() (bool, error) { return isListed(ctx, chief, p) })
 }
 
 // isListed reports whether a node has the person's warrant in force.
-func isListed(ctx context.Context, api *client.Client, p *person) bool {
+func isListed(ctx context.Context, api *client.Client, p *person) (bool, error) {
 	entry, err := cli.Answer[client.Entry](api.GetEntry(ctx, p.id, &client.GetEntryParams{Consistency: "local"}))
-	return err == nil && entry.Status == "active"
+	if problem, ok := errors.AsType[*cli.ProblemError](err); ok && problem.Status == http.StatusNotFound {
+		return false, nil
+	} else if err != nil {
+		return false, fmt.Errorf("read entry %s: %w", p.entry.CaseReference, err)
+	}
+	return entry.Status == "active", nil
 }
 
 // listVisitor lists the visitor by a photo, in place of the one who was listed before.
@@ -213,13 +223,22 @@ func (t *tour) listVisitor(ctx context.Context, photo []byte) error {
 	if err != nil {
 		return err
 	}
-	if t.visitor != nil && isListed(ctx, admin, t.visitor) {
-		if err := t.visitor.withdraw(ctx, admin, client.EndKindLifted); err != nil {
-			return err
-		}
+	if err := t.unlistVisitor(ctx, admin); err != nil {
+		return err
 	}
 	t.visitor = &person{entry: specimen.Person(0, "Visiteur Spécimen", time.Now()), portrait: photo}
 	t.visitor.entry.CaseReference, t.visitor.entry.Action = t.cast.newCaseReference(), watchlist.ActionInquiryCheck
 	_, err = t.visitor.enrol(ctx, admin)
 	return err
+}
+
+// unlistVisitor ends the entry of the last visitor, if it was written and is still in force.
+func (t *tour) unlistVisitor(ctx context.Context, admin *client.Client) error {
+	if t.visitor == nil || t.visitor.id == "" {
+		return nil
+	}
+	if isWanted, err := isListed(ctx, admin, t.visitor); err != nil || !isWanted {
+		return err
+	}
+	return t.visitor.withdraw(ctx, admin, client.EndKindLifted)
 }
