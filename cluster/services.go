@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/localrecords"
 	"vigie/cluster/internal/membership"
@@ -236,6 +237,7 @@ func (n *Node) wireReferrals(control *http.ServeMux) error {
 	local := localrecords.Config{
 		Log: n.log, Country: n.id.Setup.Origin.Country, Registry: n.rep.Registry,
 		Copies:      localrecords.OpenCopies(filepath.Join(n.dir.Referrals(), "records"), n.id.NodeKey, n.log),
+		PlacesFile:  n.dir.IdentityFile(datadir.LastPlaceFile),
 		Provisional: n.provisional.All, Home: n.Home, Stamp: n.Stamp, Now: n.Now, Losses: n.losses.List,
 	}
 	store.OnDamage = func(id watchlist.AdjudicationID) {

@@ -13,6 +13,7 @@ const (
 	CurrentFile     = "last-current"
 	TrustedTimeFile = "trusted-time"
 	RecoverFile     = "recovering.json" // only during a recovery
+	LastPlaceFile   = "last-place"      // only on a node that has had records of its own
 	ToldHomeFile    = "told-home"       // only at an edge post whose home has lost data
 )
 

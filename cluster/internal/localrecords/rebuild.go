@@ -5,15 +5,12 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"time"
 
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
-
-// placesEpoch is the Unix time from which local places are counted, two a second. They then lie above every replicated place at the
-// same index, and keep rising after a restart.
-const placesEpoch = 1_700_000_000
 
 // sources names the state of everything that the local records follow from. Entries end by their date, so the time is part of it.
 type sources struct {
@@ -68,8 +65,7 @@ func (v *View) rebuild() error {
 	if err := v.refreshAll(records, now.UnixMilli()); err != nil {
 		return err
 	}
-	v.lastPlace = max(v.lastPlace, uint32(2*max(now.Unix()-placesEpoch, 1<<20)))
-	v.placeAll(records, index, now.UnixMilli())
+	v.placeAll(records, index, now)
 	v.local, v.builtFrom = records, from
 	return nil
 }
@@ -183,7 +179,7 @@ func (v *View) readStop(records recordSet, a *watchlist.Adjudication, now int64,
 }
 
 // placeAll gives each record that has changed a new place, so that whoever follows the queue hears of it. The others stay as they were.
-func (v *View) placeAll(records recordSet, index uint64, now int64) {
+func (v *View) placeAll(records recordSet, index uint64, now time.Time) {
 	byAge := func(a, b *watchlist.Adjudication) int {
 		return cmp.Or(cmp.Compare(a.ChangedAt, b.ChangedAt), cmp.Compare(a.ID, b.ID))
 	}
@@ -196,12 +192,11 @@ func (v *View) placeAll(records recordSet, index uint64, now int64) {
 			continue
 		}
 		if old != nil {
-			a.ChangedAt = max(now, old.ChangedAt+1)
+			a.ChangedAt = max(now.UnixMilli(), old.ChangedAt+1)
 		}
-		v.lastPlace++
 		if !a.Local.IsCopy {
 			index = max(index, a.Index) // The record may have been replicated while this rebuild ran.
 		}
-		a.Index, a.Place = index, v.lastPlace
+		a.Index, a.Place = index, v.places.takePlace(now)
 	}
 }

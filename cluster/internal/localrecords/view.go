@@ -24,6 +24,8 @@ type Config struct {
 	Country  watchlist.Country
 	Registry *registry.Store
 	Copies   *Copies
+	// PlacesFile keeps the places of local records rising from one run to the next.
+	PlacesFile string
 	// Provisional lists the entries that match on this node alone.
 	Provisional func() []watchlist.ProvisionalEntry
 	// Home, Stamp and Now are those of cluster.Node.
@@ -42,12 +44,14 @@ type View struct {
 	// local holds the records that differ from the registry's, as of builtFrom. It and the fields below are guarded by mu.
 	local     map[watchlist.AdjudicationID]*watchlist.Adjudication
 	builtFrom sources
-	lastPlace uint32
+	places    *placeCounter
 	expiries  expiryFinder
 }
 
 // NewView returns the view of a node whose outbox has not been read yet.
-func NewView(c Config) *View { return &View{Config: c, Backlog: newBacklog(&c)} }
+func NewView(c Config) *View {
+	return &View{Config: c, Backlog: newBacklog(&c), places: openPlaceCounter(c.PlacesFile, c.Log)}
+}
 
 // Adjudication returns one record, or watchlist.ErrNotFound.
 func (v *View) Adjudication(id watchlist.AdjudicationID) (watchlist.Adjudication, error) {

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"log/slog"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -49,6 +50,7 @@ func newTestNode(t *testing.T) *testNode {
 	n := &testNode{t: t}
 	n.View = NewView(Config{
 		Log: log, Country: "SEN", Registry: store, Copies: OpenCopies(filepath.Join(dir, "records", "copies"), key, log),
+		PlacesFile:  filepath.Join(dir, "last-place"),
 		Provisional: func() []watchlist.ProvisionalEntry { return n.provisional },
 		Home:        func() *watchlist.Home { return n.home },
 		Stamp:       func() watchlist.ListStamp { return watchlist.ListStamp{Connected: n.isConnected} },
@@ -99,6 +101,22 @@ func TestOnlyAChangedRecordGetsANewPlace(t *testing.T) {
 			t.Fatalf("after step %s: %+v", f.Step.ID, news)
 		}
 		seen = placeOf(&news[0])
+	}
+}
+
+func TestClientResumesAfterARestartWithinTheSecond(t *testing.T) {
+	n := newTestNode(t)
+	heard := []watchlist.Finding{makeReferral("q1", "s1"), makeReferral("q1", "s2")}
+	var seen watchlist.AdjudicationPlace
+	for _, f := range heard {
+		n.Backlog.Add([]watchlist.Finding{f})
+		seen = placeOf(&n.listAfter(seen)[0])
+	}
+	n.View = NewView(n.Config)
+	n.Backlog.Add(append(heard, makeReferral("missed", "s3")))
+	isMissed := func(a watchlist.Adjudication) bool { return a.Encounter.Query == "missed" }
+	if news := n.listAfter(seen); !slices.ContainsFunc(news, isMissed) {
+		t.Errorf("the client never hears of the referral that was made while it was away: %+v", news)
 	}
 }
 
