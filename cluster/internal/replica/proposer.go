@@ -303,8 +303,7 @@ func ClassifyError(err error) error {
 	case errors.As(err, &unsynced):
 		// The bytes were written: a restart before they are cleared would find them.
 		return fmt.Errorf("%w: %w", watchlist.ErrOutcomeUnknown, err)
-	case errors.Is(err, raft.ErrNotLeader), errors.Is(err, raft.ErrLeadershipTransferInProgress),
-		errors.Is(err, raft.ErrRaftShutdown):
+	case errors.Is(err, raft.ErrNotLeader), errors.Is(err, raft.ErrLeadershipTransferInProgress):
 		return fmt.Errorf("%w: %w", watchlist.ErrNoLeader, err)
 	case errors.Is(err, raft.ErrEnqueueTimeout):
 		return fmt.Errorf("%w: %w", watchlist.ErrOverloaded, err)
@@ -312,6 +311,7 @@ func ClassifyError(err error) error {
 		// The leader stores an entry before sending it, and the log has undone the failed write.
 		return fmt.Errorf("%w: %w", watchlist.ErrDiskFull, err)
 	default:
+		// This includes raft.ErrRaftShutdown, which raft also gives to entries that it has committed.
 		return fmt.Errorf("%w: %w", watchlist.ErrOutcomeUnknown, err)
 	}
 }
