@@ -1,6 +1,6 @@
 //go:build cgo && !nodlib
 
-// The C++ of this package and of go-face is compiled for x86-64-v3. Its static
+// The C++ of this package and of go-face is compiled for x86-64-v2. Its static
 // initialisers run before Go's main, so the CPU is looked at before all of them:
 // .preinit_array runs ahead of every initialiser, those of shared libraries
 // included. This file is compiled for plain x86-64.
@@ -10,7 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#ifdef __AVX__
+#ifdef __SSE4_2__
 #error "cpu.c must be compiled for plain x86-64: keep -march out of CFLAGS"
 #endif
 
@@ -24,17 +24,13 @@ static void require_cpu(int argc, char **argv, char **envp) {
 	__builtin_cpu_init();
 #define NEED(feature, name) \
 	if (!__builtin_cpu_supports(feature)) append(missing, sizeof missing, " " name)
-	NEED("avx", "AVX");
-	NEED("avx2", "AVX2");
-	NEED("bmi", "BMI1");
-	NEED("bmi2", "BMI2");
-	NEED("f16c", "F16C");
-	NEED("fma", "FMA");
-	NEED("lzcnt", "LZCNT");
-	NEED("movbe", "MOVBE");
+	NEED("ssse3", "SSSE3");
+	NEED("sse4.1", "SSE4.1");
+	NEED("sse4.2", "SSE4.2");
+	NEED("popcnt", "POPCNT");
 	if (!missing[0])
 		return;
-	char text[512] = "the face engine of this build needs a CPU of level x86-64-v3 (Intel Haswell, AMD Zen or later); this one lacks";
+	char text[512] = "the face engine of this build needs a CPU of level x86-64-v2 (Intel since 2009, AMD since 2011); this one lacks";
 	append(text, sizeof text, missing);
 	append(text, sizeof text, ". Use a newer machine, let the virtual machine pass the host's CPU features through, or use a build without face engine (CGO_ENABLED=0, tag nodlib).\n");
 	ssize_t written = write(STDERR_FILENO, text, strlen(text));

@@ -10,7 +10,7 @@
 // Memory, scans and time are bounded, a warning that means lost pixels is an error, and no C++ object lies between setjmp and
 // longjmp. Pixels do not depend on the CPU; the last bits of a template may.
 //
-// BLAS is held at one thread, since the workers already fill the cores. On amd64 the C++ is compiled for x86-64-v3, and on a
-// lesser CPU cpu.c ends the program with a sentence that names what is missing. go-face asks for -march=native, so the
-// Makefile builds with CXX=cxx-v3, whose programs run on other machines too.
+// BLAS is held at one thread, since the workers already fill the cores. go-face asks for -march=native, so the Makefile builds
+// with CXX=cxx-portable, whose programs run on other machines too. On amd64 it compiles for x86-64-v2, and on a lesser CPU cpu.c
+// ends the program with a sentence that names what is missing. The engine chooses wider kernels at run time.
 package dlib

@@ -76,12 +76,14 @@ type Report struct {
 	Warning string
 }
 
-// SameEncoding reports whether two encodings differ by rounding alone: by a Euclidean distance of at most 1e-5, where
-// two photos of one person lie about 0.4 apart.
+// Tolerance is the Euclidean distance by which rounding may move an encoding. Two photos of one person lie about 0.4 apart.
+const Tolerance = 1e-5
+
+// SameEncoding reports whether two encodings differ by rounding alone.
 func SameEncoding(a, b [128]float32) bool {
 	var squares float64
 	for i := range a {
 		squares += math.Pow(float64(a[i]-b[i]), 2)
 	}
-	return math.Sqrt(squares) <= 1e-5
+	return math.Sqrt(squares) <= Tolerance
 }

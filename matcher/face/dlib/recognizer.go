@@ -8,8 +8,6 @@ import (
 	"image"
 	"sync"
 
-	"golang.org/x/sys/cpu"
-
 	"vigie/matcher/face/dlib/internal/engine"
 )
 
@@ -29,7 +27,7 @@ func Open(dir string) (*Recognizer, error) {
 	singleBLASThread()
 	fewArenas()
 	defer releaseFreed()
-	w, err := engine.Open(dir, cpu.X86.HasAVX512F)
+	w, err := engine.Open(dir, engine.ListKernels()[0])
 	if err != nil {
 		return nil, fmt.Errorf("load face models from %s: %w", dir, err)
 	}

@@ -12,6 +12,7 @@
 #include <new>
 #include <vector>
 
+#include "kernels.h"
 #include "weights.h"
 
 namespace vigie {
@@ -35,11 +36,12 @@ struct feature_map {
 class convolution {
 public:
 	// The constructor folds the affine layer into the filters.
-	// With avx512 it computes more outputs at once. Each is summed in the same order, so the bits are the same.
-	convolution(const convolution_weights &layer, bool avx512)
-		: avx512(avx512), outputs(layer.outputs), size(layer.size), stride(layer.stride), padding(layer.padding) {
+	// Wider kernels compute more outputs at once, and sum each in the same order.
+	convolution(const convolution_weights &layer, vigie_kernels kernels)
+		: kernels(kernels), outputs(layer.outputs), size(layer.size), stride(layer.stride), padding(layer.padding) {
 		const long depth = long(layer.filters.size()) / outputs - 1;
-		const long block = 2 * (avx512 ? wide::lanes : narrow::lanes);
+		long block = 0;
+		run_kernel(kernels, [&](auto set) { block = tile_for<decltype(set)>::block; });
 		if (depth < 1 || outputs % block != 0 || depth % (size * size) != 0 || long(layer.affine.size()) != 2 * outputs)
 			throw dlib::error("the encoder model has a convolution of an unknown form");
 		inputs = depth / (size * size);
@@ -62,21 +64,15 @@ public:
 	void add_to(const feature_map &in, feature_map &out) const {
 		if (in.channels != inputs || out.channels != outputs || out.side < output_side(in.side))
 			throw dlib::error("the layers of the encoder model do not fit each other");
-		if (avx512)
-			add_with_avx512(in, out);
-		else
-			add_tiles<narrow>(in, out);
+		run_kernel(kernels, [&](auto set) VIGIE_INLINE { add_tiles<tile_for<decltype(set)>>(in, out); });
 	}
 
 private:
-	// A tile is some pixels by a block of outputs, which is two vectors. Its sums stay in registers: 12 of AVX2's 16.
-	struct narrow {
-		static constexpr long lanes = 8, pixels = 6;
-		typedef float floats __attribute__((vector_size(lanes * sizeof(float)), aligned(sizeof(float)), may_alias));
-	};
-	struct wide {
-		static constexpr long lanes = 16, pixels = 8;
-		typedef float floats __attribute__((vector_size(lanes * sizeof(float)), aligned(sizeof(float)), may_alias));
+	// A tile is some pixels by a block of outputs, which is some vectors wide. Its sums stay in registers. With four lanes, spreading a
+	// pixel's value over a vector costs an instruction of its own, so the tile is wide and has few pixels.
+	template <typename set> struct tile_for : set {
+		static constexpr long width = set::lanes == 4 ? 4 : 2, block = width * set::lanes;
+		static constexpr long pixels = set::lanes == 4 ? (set::registers == 16 ? 2 : 5) : (set::registers == 16 ? 6 : 8);
 	};
 
 	static constexpr std::align_val_t cache_line{64};
@@ -84,14 +80,8 @@ private:
 		void operator()(float *p) const { ::operator delete[](p, cache_line); }
 	};
 
-#ifdef __x86_64__
-	__attribute__((target("avx512f")))
-#endif
-	void add_with_avx512(const feature_map &in, feature_map &out) const { add_tiles<wide>(in, out); }
-
-	// add_tiles and add_tile are always inlined, so that they are compiled for their caller's instruction set.
-	template <typename tile> __attribute__((always_inline)) void add_tiles(const feature_map &in, feature_map &out) const {
-		const long side = output_side(in.side), pixels = side * side, block = 2 * tile::lanes, depth = size * size * inputs;
+	template <typename tile> inline VIGIE_INLINE void add_tiles(const feature_map &in, feature_map &out) const {
+		const long side = output_side(in.side), pixels = side * side, block = tile::block, depth = size * size * inputs;
 		for (long first = 0; first < outputs; first += block) {
 			const float *next_block = weights.get() + std::min(first + block, outputs - block) * depth;
 			const long step = block / ((pixels + tile::pixels - 1) / tile::pixels);
@@ -115,36 +105,34 @@ private:
 	// add_tile computes one block of outputs for the windows at from, and adds it to the first count places of to.
 	// The model is larger than the cache, so it also prefetches its share of the next block's weights, from ahead by step.
 	template <typename tile>
-	__attribute__((always_inline)) void add_tile(
+	inline VIGIE_INLINE void add_tile(
 		const float *const *from, long row_length, long first, float *const *to, long count, const float *ahead, long step) const {
 		typedef typename tile::floats floats;
 		const floats *w = reinterpret_cast<const floats *>(weights.get() + first * size * size * inputs);
 		const floats *bias = reinterpret_cast<const floats *>(biases.data() + first);
-		floats low[tile::pixels], high[tile::pixels];
-		for (long i = 0; i < tile::pixels; i++) {
-			low[i] = bias[0];
-			high[i] = bias[1];
-		}
+		floats sums[tile::pixels][tile::width];
+#pragma GCC unroll 8
+		for (long i = 0; i < tile::pixels; i++)
+			for (long v = 0; v < tile::width; v++)
+				sums[i][v] = bias[v];
 		for (long row = 0; row < size; row++)
-			for (long k = row * row_length, end = k + size * inputs; k < end; k++, w += 2, ahead += step) {
+			for (long k = row * row_length, end = k + size * inputs; k < end; k++, w += tile::width, ahead += step) {
 				__builtin_prefetch(ahead, 0, 2);
 #pragma GCC unroll 8
-				for (long i = 0; i < tile::pixels; i++) {
-					low[i] += from[i][k] * w[0];
-					high[i] += from[i][k] * w[1];
-				}
+				for (long i = 0; i < tile::pixels; i++)
+					for (long v = 0; v < tile::width; v++)
+						sums[i][v] += from[i][k] * w[v];
 			}
 #pragma GCC unroll 8
 		for (long i = 0; i < tile::pixels; i++)
-			if (i < count) {
-				floats *out = reinterpret_cast<floats *>(to[i]);
-				const floats a = out[0] + low[i], b = out[1] + high[i];
-				out[0] = a > 0 ? a : 0;
-				out[1] = b > 0 ? b : 0;
+			for (long v = 0; i < count && v < tile::width; v++) {
+				floats &out = reinterpret_cast<floats *>(to[i])[v];
+				const floats sum = out + sums[i][v];
+				out = sum > 0 ? sum : 0;
 			}
 	}
 
-	bool avx512;
+	vigie_kernels kernels;
 	long inputs, outputs, size, stride, padding;
 	std::unique_ptr<float[], free_aligned> weights; // by block of outputs, window row, window column, input channel, output of the block
 	std::vector<float> biases;

@@ -2,7 +2,7 @@
 //
 // dlib looks for faces in a pyramid of ever smaller pictures, with five filters
 // in each, and then drops the boxes that overlap a surer one. Here the levels of
-// the pyramid may be searched apart; features and filters are dlib's own.
+// the pyramid may be searched apart; the features are dlib's own.
 #ifndef VIGIE_DETECTOR_H
 #define VIGIE_DETECTOR_H
 
@@ -13,6 +13,7 @@
 #include <dlib/image_processing.h>
 #include <dlib/image_processing/frontal_face_detector.h>
 
+#include "filters.h"
 #include "pyramid.h"
 
 namespace vigie {
@@ -33,7 +34,7 @@ public:
 	detector() : faces(dlib::get_frontal_face_detector()) {
 		const auto &s = faces.get_scanner();
 		for (unsigned long i = 0; i < faces.num_detectors(); i++) {
-			banks.push_back(s.build_fhog_filterbank(faces.get_w(i)));
+			banks.emplace_back(s.build_fhog_filterbank(faces.get_w(i)));
 			thresholds.push_back(faces.get_w(i)(s.get_num_dimensions()));
 		}
 	}
@@ -41,13 +42,13 @@ public:
 	// scan adds the hits of the levels from first up to, not including, end to
 	// out. Level 0 is the picture itself.
 	template <typename image_type>
-	void scan(const image_type &picture, unsigned long first, unsigned long end, std::vector<hit> &out) const {
+	void scan(const image_type &picture, unsigned long first, unsigned long end, vigie_kernels kernels, std::vector<hit> &out) const {
 		end = std::min(end, levels(picture));
 		dlib::array2d<dlib::rgb_pixel> small, smaller;
 		for (unsigned long level = 0; level < end; level++) {
 			if (level == 0) {
 				if (first == 0)
-					scan_level(picture, level, out);
+					scan_level(picture, level, kernels, out);
 				continue;
 			}
 			if (level == 1)
@@ -57,7 +58,7 @@ public:
 				swap(small, smaller);
 			}
 			if (level >= first)
-				scan_level(small, level, out);
+				scan_level(small, level, kernels, out);
 		}
 	}
 
@@ -102,30 +103,33 @@ private:
 	}
 
 	// scan_level puts all filters over one level while its features are at hand.
-	template <typename image_type> void scan_level(const image_type &picture, unsigned long level, std::vector<hit> &out) const {
+	template <typename image_type>
+	void scan_level(const image_type &picture, unsigned long level, vigie_kernels kernels, std::vector<hit> &out) const {
 		const auto &s = faces.get_scanner();
 		const auto &features = s.get_feature_extractor();
 		const int cell = int(s.get_cell_size()), high = int(s.get_fhog_window_height()), wide = int(s.get_fhog_window_width());
 		const long border = 2 * long(s.get_padding());
 		dlib::array<dlib::array2d<float>> planes;
-		features(picture, planes, cell, high, wide);
+		run_exactly(kernels, [&] { features(picture, planes, cell, high, wide); });
 		if (planes.size() == 0)
 			return; // too small for a single cell
-		dlib::array2d<float> answer;
+		const feature_planes cells(planes);
 		for (unsigned long view = 0; view < banks.size(); view++) {
-			const dlib::rectangle area = dlib::impl::apply_filters_to_fhog(banks[view], planes, answer);
-			for (long r = area.top(); r <= area.bottom(); r++)
-				for (long c = area.left(); c <= area.right(); c++) {
-					if (!(answer[r][c] >= thresholds[view]))
+			const std::vector<float> answers = banks[view].apply(cells, kernels);
+			for (long top = 0; top + high <= cells.rows; top++)
+				for (long left = 0; left + wide <= cells.cols; left++) {
+					const float answer = answers[size_t(top * cells.cols + left)];
+					if (!(answer >= thresholds[view]))
 						continue;
-					const auto found = features.feats_to_image(dlib::centered_rect(dlib::point(c, r), (unsigned long)(wide - border), (unsigned long)(high - border)), cell, high, wide);
-					out.push_back({answer[r][c], pyramid().rect_up(found, level), view});
+					const dlib::point centre(left + wide / 2, top + high / 2);
+					const auto window = dlib::centered_rect(centre, (unsigned long)(wide - border), (unsigned long)(high - border));
+					out.push_back({answer, pyramid().rect_up(features.feats_to_image(window, cell, high, wide), level), view});
 				}
 		}
 	}
 
 	const dlib::frontal_face_detector faces;
-	std::vector<scanner::fhog_filterbank> banks;
+	std::vector<filter_bank> banks;
 	std::vector<double> thresholds;
 };
 

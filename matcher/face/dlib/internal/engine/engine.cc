@@ -64,6 +64,7 @@ vigie_box to(const dlib::rectangle &r) { return {r.left(), r.top(), r.right(), r
 } // namespace
 
 struct vigie_worker {
+	vigie_kernels kernels;
 	std::shared_ptr<const vigie::landmarks> landmarks; // its calls change nothing
 	std::shared_ptr<const vigie::encoder> encoder;
 	vigie::encoder::buffers buffers;
@@ -72,13 +73,14 @@ struct vigie_worker {
 	std::vector<vigie::hit> hits;
 };
 
-int vigie_worker_open(const char *dir, bool avx512, vigie_worker **out, vigie_error *err) {
+int vigie_worker_open(const char *dir, vigie_kernels kernels, vigie_worker **out, vigie_error *err) {
 	return guarded(err, [&] {
 		auto w = std::make_unique<vigie_worker>();
 		const std::string at(dir);
 		faces();
-		w->landmarks = std::make_shared<const vigie::landmarks>(at + "/shape_predictor_5_face_landmarks.dat");
-		w->encoder = std::make_shared<const vigie::encoder>(at + "/dlib_face_recognition_resnet_model_v1.dat", avx512);
+		w->kernels = kernels;
+		w->landmarks = std::make_shared<const vigie::landmarks>(at + "/shape_predictor_5_face_landmarks.dat", kernels);
+		w->encoder = std::make_shared<const vigie::encoder>(at + "/dlib_face_recognition_resnet_model_v1.dat", kernels);
 		*out = w.release();
 	});
 }
@@ -94,7 +96,7 @@ int vigie_scan(vigie_worker *w, const uint8_t *rgb, long width, long height,
 	return guarded(err, [&] {
 		w->hits.clear();
 		fill(w->picture, rgb, width, height);
-		faces().scan(w->picture, (unsigned long)first, (unsigned long)end, w->hits);
+		faces().scan(w->picture, (unsigned long)first, (unsigned long)end, w->kernels, w->hits);
 		*count = int(w->hits.size());
 	});
 }

@@ -3,7 +3,6 @@
 #ifndef VIGIE_ENGINE_H
 #define VIGIE_ENGINE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -30,12 +29,15 @@ typedef struct {
 	long view;
 } vigie_detection;
 
+// vigie_kernels names the widest instructions that a worker may use. The plain ones are SSE4 on x86-64 and NEON on arm64.
+typedef enum { VIGIE_PLAIN, VIGIE_AVX2, VIGIE_AVX512 } vigie_kernels;
+
 typedef struct vigie_worker vigie_worker;
 
-// vigie_worker_open loads the landmark and encoder models of dir. avx512 says that the CPU has AVX-512F.
+// vigie_worker_open loads the landmark and encoder models of dir. The CPU must have the instructions of kernels.
 // vigie_worker_another makes a second worker that shares the models of
 // the first. Each worker serves one call at a time.
-int vigie_worker_open(const char *dir, bool avx512, vigie_worker **out, vigie_error *err);
+int vigie_worker_open(const char *dir, vigie_kernels kernels, vigie_worker **out, vigie_error *err);
 int vigie_worker_another(const vigie_worker *first, vigie_worker **out, vigie_error *err);
 void vigie_worker_close(vigie_worker *w);
 

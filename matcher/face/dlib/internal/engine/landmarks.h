@@ -14,7 +14,7 @@
 
 #include <dlib/image_processing.h>
 
-#include "engine.h"
+#include "kernels.h"
 
 namespace vigie {
 
@@ -22,7 +22,7 @@ namespace vigie {
 // by use.
 class landmarks {
 public:
-	explicit landmarks(const std::string &file) {
+	landmarks(const std::string &file, vigie_kernels kernels) : kernels(kernels) {
 		int version = 0;
 		std::vector<std::vector<dlib::impl::regression_tree>> forests;
 		std::vector<std::vector<unsigned long>> anchors;
@@ -53,10 +53,13 @@ public:
 		buffers scratch;
 		for (const level &l : levels)
 			for (size_t b = 0; b < boxes.size(); b++) {
-				place_pixels(l, shapes[b], to_picture[b], scratch);
-				read_pixels(picture, scratch);
-				descend_trees(l, scratch);
-				add_leaves(l, scratch.nodes, shapes[b]);
+				const auto from_initial = dlib::impl::find_tform_between_shapes(initial, shapes[b]);
+				run_exactly(kernels, [&] {
+					place_pixels(l, shapes[b], from_initial, to_picture[b], scratch);
+					read_pixels(picture, scratch);
+					descend_trees(l, scratch);
+					add_leaves(l, scratch.nodes, shapes[b]);
+				});
 			}
 		std::vector<std::vector<dlib::point>> out(boxes.size());
 		for (size_t b = 0; b < boxes.size(); b++)
@@ -112,8 +115,9 @@ private:
 	}
 
 	// place_pixels finds where a level's pixels lie in the picture, plus a half so that truncating rounds them.
-	void place_pixels(const level &l, const shape &current, const dlib::point_transform_affine &to_picture, buffers &b) const {
-		const dlib::matrix<float, 2, 2> turn = dlib::matrix_cast<float>(dlib::impl::find_tform_between_shapes(initial, current).get_m());
+	static void place_pixels(const level &l, const shape &current, const dlib::point_transform_affine &from_initial,
+		const dlib::point_transform_affine &to_picture, buffers &b) {
+		const dlib::matrix<float, 2, 2> turn = dlib::matrix_cast<float>(from_initial.get_m());
 		const dlib::matrix<double, 2, 2> scale = to_picture.get_m();
 		const dlib::dpoint origin = to_picture.get_b();
 		const float *points = &current(0);
@@ -150,23 +154,27 @@ private:
 			}
 	}
 
-	// add_leaves moves a shape by the leaf reached in each tree. Eight of the sums share a vector register.
+	// add_leaves moves a shape by the leaf reached in each tree. Eight of the sums share two vector registers.
 	static void add_leaves(const level &l, const std::vector<uint32_t> &nodes, shape &current) {
 		static_assert(coordinates == 10, "a shape is eight values and one more point");
-		typedef float eight __attribute__((vector_size(8 * sizeof(float)), aligned(sizeof(float)), may_alias));
-		eight head = *reinterpret_cast<const eight *>(&current(0));
+		typedef float four __attribute__((vector_size(4 * sizeof(float)), aligned(sizeof(float)), may_alias));
+		four *head = reinterpret_cast<four *>(&current(0));
+		four first = head[0], second = head[1];
 		float x = current(8), y = current(9);
 		for (size_t t = 0; t < l.trees; t++) {
 			const float *leaf = &l.leaf_of[(t * (l.splits + 1) + nodes[t] - l.splits) * coordinates];
-			head += *reinterpret_cast<const eight *>(leaf);
+			first += reinterpret_cast<const four *>(leaf)[0];
+			second += reinterpret_cast<const four *>(leaf)[1];
 			x += leaf[8];
 			y += leaf[9];
 		}
-		*reinterpret_cast<eight *>(&current(0)) = head;
+		head[0] = first;
+		head[1] = second;
 		current(8) = x;
 		current(9) = y;
 	}
 
+	vigie_kernels kernels;
 	shape initial;
 	std::vector<level> levels;
 };

@@ -2,7 +2,7 @@
 //
 // dlib gathers four pixels channel by channel. Here one vector holds the channels of a pixel, and the positions of the
 // columns are computed once. The detector's boxes depend on how flat areas are rounded, so the arithmetic keeps dlib's
-// order and the fused multiply-adds that GCC makes of it.
+// order. Where the compiler may fuse multiplications with additions, it then fuses the same ones.
 #ifndef VIGIE_PYRAMID_H
 #define VIGIE_PYRAMID_H
 
@@ -23,7 +23,7 @@ struct source_columns {
 
 	source_columns(long width, double scale) {
 		const double start = -4 * scale;
-		float x[4] = {float(start), float(start + scale), float(std::fma(2, scale, start)), float(std::fma(3, scale, start))};
+		float x[4] = {float(start), float(start + scale), float(start + 2 * scale), float(start + 3 * scale)};
 		for (;;) {
 			for (float &v : x)
 				v += float(4 * scale);
@@ -76,7 +76,7 @@ template <typename image_type> void shrink(const image_type &in, dlib::array2d<d
 		std::copy_n(lower, 3 * width, bottom.data());
 		blend_columns(columns, top.data(), bottom.data(), down, blended.data());
 		to = std::transform(blended.data(), blended.data() + 3 * fast, to, [](float v) { return uint8_t(int(v)); });
-		double x = std::fma(double(fast), x_scale, -x_scale);
+		double x = -x_scale + double(fast) * x_scale;
 		for (long c = fast; c < out.nc(); c++) {
 			x += x_scale;
 			const long left = long(std::floor(x)), right = std::min(left + 1, width - 1);

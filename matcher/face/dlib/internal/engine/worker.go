@@ -3,8 +3,8 @@
 package engine
 
 /*
-#cgo CXXFLAGS: -std=c++17 -O3 -DNDEBUG -Wall
-#cgo amd64 CXXFLAGS: -march=x86-64-v3
+// The processor is named as go-face names it, because the linker mixes their copies of dlib's code. See cxx-portable.
+#cgo CXXFLAGS: -std=c++17 -O3 -DNDEBUG -Wall -march=native
 #cgo LDFLAGS: -ldlib -lblas -llapack -ljpeg
 #include <stdlib.h>
 #include "engine.h"
@@ -15,6 +15,8 @@ import (
 	"errors"
 	"image"
 	"unsafe"
+
+	"golang.org/x/sys/cpu"
 )
 
 // ChipSide is the side of a chip in pixels, ChipBytes its length.
@@ -40,13 +42,34 @@ type Face struct {
 // Hits are the places where the detector's filters answer.
 type Hits []C.vigie_detection
 
-// Open loads the landmark and encoder models of dir. With avx512, which the CPU must have, it gives the same bits faster.
-func Open(dir string, avx512 bool) (*Worker, error) {
+// Kernels names the widest instructions that a worker uses. The results of Plain on x86-64 differ from the others by rounding.
+type Kernels int
+
+// Plain is SSE4 on x86-64 and NEON on arm64.
+const (
+	Plain  Kernels = C.VIGIE_PLAIN
+	AVX2   Kernels = C.VIGIE_AVX2
+	AVX512 Kernels = C.VIGIE_AVX512
+)
+
+// ListKernels returns the kernels that this CPU can run, the fastest first.
+func ListKernels() []Kernels {
+	switch {
+	case !cpu.X86.HasAVX2 || !cpu.X86.HasFMA:
+		return []Kernels{Plain}
+	case !cpu.X86.HasAVX512F:
+		return []Kernels{AVX2, Plain}
+	}
+	return []Kernels{AVX512, AVX2, Plain}
+}
+
+// Open loads the landmark and encoder models of dir. kernels must be among ListKernels.
+func Open(dir string, kernels Kernels) (*Worker, error) {
 	path := C.CString(dir)
 	defer C.free(unsafe.Pointer(path))
 	w := &Worker{}
 	var fault C.vigie_error
-	if C.vigie_worker_open(path, C.bool(avx512), &w.w, &fault) != 0 {
+	if C.vigie_worker_open(path, C.vigie_kernels(kernels), &w.w, &fault) != 0 {
 		return nil, text(&fault)
 	}
 	return w, nil

@@ -5,35 +5,59 @@
 package engine_test
 
 import (
-	"math/rand/v2"
+	"math"
 	"os"
 	"testing"
 
-	"golang.org/x/sys/cpu"
-
+	"vigie/matcher/face/dlib"
 	"vigie/matcher/face/dlib/internal/engine"
 )
 
-func TestAVX512GivesTheSameBits(t *testing.T) {
-	const modelDir = "../../../../../var/models"
-	if _, err := os.Stat(modelDir); err != nil || !cpu.X86.HasAVX512F {
-		t.Skip("SKIPPED: this needs a CPU with AVX-512, and `make models`")
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// encodeSpecimen returns the drawn face as a worker with these kernels sees it.
+func encodeSpecimen(t *testing.T, modelDir string, kernels engine.Kernels) (engine.Face, [128]float32) {
+	w, err := engine.Open(modelDir, kernels)
+	must(t, err)
+	defer w.Close()
+	drawn := dlib.Specimen()
+	size := drawn.Rect.Size()
+	var pixels []byte
+	for i := 0; i < len(drawn.Pix); i += 4 {
+		pixels = append(pixels, drawn.Pix[i:i+3]...)
+	}
+	hits, err := w.Scan(pixels, size.X, size.Y, 0, dlib.AllLevels)
+	must(t, err)
+	faces, err := engine.Choose(hits)
+	if err != nil || len(faces) != 1 {
+		t.Fatalf("kernels %d find %v, %v", kernels, faces, err)
 	}
 	chip := make([]byte, engine.ChipBytes)
-	_, _ = rand.NewChaCha8([32]byte{}).Read(chip)
-	encode := func(avx512 bool) [128]float32 {
-		w, err := engine.Open(modelDir, avx512)
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer w.Close()
-		template, err := w.Embed(chip)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return template
+	must(t, w.Steady(pixels, size.X, size.Y, faces[0].Box, chip))
+	template, err := w.Embed(chip)
+	must(t, err)
+	return faces[0], template
+}
+
+func TestAllKernelsAgree(t *testing.T) {
+	const modelDir = "../../../../../var/models"
+	all := engine.ListKernels()
+	if _, err := os.Stat(modelDir); err != nil || len(all) < 2 {
+		t.Skip("SKIPPED: this needs a CPU with AVX2, and `make models`")
 	}
-	if narrow, wide := encode(false), encode(true); narrow != wide {
-		t.Errorf("AVX2 gives %v, AVX-512 gives %v", narrow, wide)
+	wantFace, want := encodeSpecimen(t, modelDir, all[0])
+	for _, kernels := range all[1:] {
+		face, template := encodeSpecimen(t, modelDir, kernels)
+		if face.Box != wantFace.Box || math.Abs(face.Score-wantFace.Score) > 1e-4 || !dlib.SameEncoding(template, want) {
+			t.Errorf("kernels %d give %+v and %v; the best give %+v and %v", kernels, face, template, wantFace, want)
+		}
+		if kernels == engine.AVX2 && template != want {
+			t.Error("AVX2 and AVX-512 give other bits")
+		}
 	}
 }

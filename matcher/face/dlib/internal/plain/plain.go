@@ -3,8 +3,8 @@
 package plain
 
 /*
-#cgo CXXFLAGS: -std=c++17 -O3 -DNDEBUG -Wall
-#cgo amd64 CXXFLAGS: -march=x86-64-v3
+// The processor is named as go-face names it, because the linker mixes their copies of dlib's code. See cxx-portable.
+#cgo CXXFLAGS: -std=c++17 -O3 -DNDEBUG -Wall -march=native
 #cgo LDFLAGS: -ldlib -lblas -llapack
 #include <stdlib.h>
 #include "plain.h"
