@@ -67,8 +67,8 @@ func (c *Config) check() []finding {
 	add(!(c.Match.TargetAskRate >= 0 && c.Match.TargetAskRate <= 0.5), "match.target_ask_rate", "use 0 to 0.5")
 	add(!(c.Match.BaseRate >= 1e-9 && c.Match.BaseRate <= 0.5), "match.base_rate", "use 0.000000001 to 0.5")
 	add(!(c.Match.Travellers >= 1 && c.Match.Travellers <= 1e9), "match.travellers_per_day", "use 1 to 1000000000")
-	add(!slices.Contains([]string{"auto", "avx512vnni", "avx2", "portable"}, c.Match.Kernel), "match.kernel",
-		"use auto, avx512vnni, avx2 or portable")
+	add(!slices.Contains([]string{"auto", "avx512vnni", "avx2", "neon", "portable"}, c.Match.Kernel), "match.kernel",
+		"use auto, avx512vnni, avx2, neon or portable")
 	add(c.Match.MaxWaiting < 1 || c.Match.MaxWaiting > 10_000, "match.max_waiting", "use 1 to 10000")
 	add(c.Match.History < 1 || c.Match.History > 100_000_000, "match.history", "use 1 to 100000000")
 	add(c.Retention.Ended != 0 && c.Retention.Ended.Std() < time.Hour, "retention.ended", "use 1h or more, or 0s to keep everything")

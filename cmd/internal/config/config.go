@@ -188,7 +188,7 @@ type Match struct {
 	// reports it.
 	Population string `yaml:"population"`
 	// Kernel is the code that scans the faces: auto (default) for the fastest
-	// that this CPU can run, else avx2 (also called avx512vnni) or portable. All give the
+	// that this CPU can run, else avx2 (also called avx512vnni), neon or portable. All give the
 	// same answers; one that the CPU can't run stops the start.
 	Kernel string `yaml:"kernel"`
 	// MaxWaiting is how many face searches may wait while all cores search,

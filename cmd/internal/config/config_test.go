@@ -115,7 +115,7 @@ func TestProblemsNameFileAndLine(t *testing.T) {
 		{"not a mapping", "- 1\n", "v.yaml:1: "},
 		{"range", minimal + "match:\n  target_fpir: 0.9\n", "v.yaml:5: match.target_fpir: use 0.000001 to 0.5"},
 		{"not a number", minimal + "match:\n  base_rate: .nan\n", "v.yaml:5: match.base_rate"},
-		{"unknown kernel", minimal + "match:\n  kernel: sse2\n", "v.yaml:5: match.kernel: use auto, avx512vnni, avx2 or portable"},
+		{"unknown kernel", minimal + "match:\n  kernel: sse2\n", "v.yaml:5: match.kernel: use auto, avx512vnni, avx2, neon or portable"},
 		{"no queue", minimal + "match:\n  max_waiting: 0\n", "v.yaml:5: match.max_waiting: use 1 to 10000"},
 		{"no history", minimal + "match:\n  history: 0\n", "v.yaml:5: match.history: use 1 to 100000000"},
 		{"all addresses", minimal + "listen:\n  api: 0.0.0.0:8443\n", "v.yaml: advertise.api: the node listens on all addresses"},

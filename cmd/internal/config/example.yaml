@@ -206,7 +206,7 @@ match:
   # `vigie entry impact` then counts false leads instead of estimating them. Empty: none.
   population: ""
   # The code that scans the faces: auto (the fastest that this CPU can run),
-  # avx2 (also called avx512vnni) or portable. The answers are the same, bit for bit.
+  # avx2 (also called avx512vnni), neon or portable. The answers are the same, bit for bit.
   kernel: auto
   # How many face searches may wait while all cores are busy. Further searches get the
   # answer 503, and must be sent again.

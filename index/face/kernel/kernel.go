@@ -50,6 +50,7 @@ type kind uint8
 const (
 	portable kind = iota
 	avx2
+	neon
 )
 
 // A Set is one implementation of the kernels. Sets differ in speed only. A Set
@@ -59,12 +60,9 @@ type Set struct {
 	kind kind
 }
 
-// Name returns "avx2" or "portable".
+// Name returns "avx2", "neon" or "portable".
 func (s *Set) Name() string {
-	if s.kind == avx2 {
-		return "avx2"
-	}
-	return "portable"
+	return [...]string{portable: "portable", avx2: "avx2", neon: "neon"}[s.kind]
 }
 
 // Available returns the Sets that this CPU can run, the fastest first. The last
