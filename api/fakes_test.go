@@ -261,7 +261,7 @@ func (w *world) apply(b command.Body) command.Result {
 			delete(w.sessions, x.TokenHash)
 		}
 		for k, s := range w.sessions {
-			if s.User == x.User {
+			if x.ProviderSignIn == "" && s.User == x.User || x.ProviderSignIn != "" && x.Ends(&s) {
 				delete(w.sessions, k)
 			}
 		}

@@ -119,7 +119,9 @@ paths:
       operationId: endSession
       tags: [sessions]
       summary: Sign out
-      description: Ends the session of this request on every node that can be reached, and clears the cookie.
+      description: |
+        Ends the session of this request on every node that can be reached, and clears the cookie. A browser
+        that signed in at the identity provider should then open the address in `X-Vigie-Next`.
       x-permission: own
       x-audit: logout
       x-change: undone by createSession
@@ -128,6 +130,11 @@ paths:
         '204':
           description: Signed out.
           headers:
+            X-Vigie-Next:
+              description: >-
+                The provider's page that signs this browser out there too (OpenID Connect RP-Initiated Logout 1.0).
+                If the provider does not answer, it is the console's page that says so.
+              schema: {type: string}
             X-Trace-Id: {$ref: '#/components/headers/TraceId'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -211,8 +218,8 @@ paths:
       tags: [sessions]
       summary: Finish a sign-in at the identity provider
       description: >-
-        The provider sends people to this address. It redirects to the console, with a session or with the
-        code of the problem. Unknown parameters are ignored (RFC 6749, section 4.1.2). A client that accepts
+        The provider sends people to this address, also after a sign-out. It redirects to the console, with a
+        session or with the code of the problem. Unknown parameters are ignored (RFC 6749, section 4.1.2). A client that accepts
         `text/html` gets no problem document.
       x-permission: public
       x-audit: login
@@ -247,7 +254,8 @@ paths:
       summary: End the sessions of a person who is signed out at the provider
       description: |
         The provider calls this operation (OpenID Connect Back-Channel Logout 1.0), when a person signs out
-        there or their account is closed.
+        there or their account is closed. A token with `sid` ends the sessions of that sign-in, and one without it
+        ends all of the person's.
       x-permission: public
       x-audit: logout
       x-change: undone by createSession
@@ -8138,7 +8146,7 @@ components:
         role: {$ref: '#/components/schemas/Role'}
         post: {$ref: '#/components/schemas/PostName'}
         authority: {$ref: '#/components/schemas/ServiceName'}
-        must_change: {type: boolean, default: true}
+        must_change: {type: boolean, description: 'The default is true.'}
         full_name: {$ref: '#/components/schemas/FullName'}
     FullName: {type: string, maxLength: 80, description: 'How the handover page and the files for a court name the person, beside the login. It needs feature level 11.'}
     ServiceName: {type: string, description: 'A service of the country, such as customs, as the origin of entries names it. Absent or empty: the one that runs the cluster.', maxLength: 200, pattern: '^([^\s].*)?$'}
@@ -8261,8 +8269,8 @@ components:
         chip: {$ref: '#/components/schemas/ChipInput'}
         purpose: {$ref: '#/components/schemas/Purpose'}
         reason: {type: string, description: 'Why this person is searched now; kept in the audit log.', minLength: 3, maxLength: 500, pattern: '\S'}
-        limit: {type: integer, minimum: 1, maximum: 50, default: 10}
-        explain: {type: boolean, default: false, description: 'Ask for the token pairings of name comparisons.'}
+        limit: {type: integer, minimum: 1, maximum: 50, description: 'The default is 10.'}
+        explain: {type: boolean, description: 'Ask for the token pairings of name comparisons.'}
         min_index: {type: integer, format: int64, minimum: 0, description: 'Wait until the node has applied this index.'}
         parents: {$ref: '#/components/schemas/Parents'}
         from_document: {type: array, maxItems: 2, description: 'What was read from a document. Otherwise it is the traveller''s word,
@@ -8348,7 +8356,7 @@ components:
           minItems: 1
           maxItems: 3
           items: {type: string, minLength: 1, maxLength: 200}
-        accept_errors: {type: boolean, default: false, description: 'Search even though check digits are wrong.'}
+        accept_errors: {type: boolean, description: 'Search even though check digits are wrong.'}
         other_readings:
           description: Other readings of the same zone, as `scanMrz` gives them. Their names and numbers are searched too.
           type: array
@@ -9290,7 +9298,7 @@ components:
       properties:
         documents: {type: array, minItems: 1, maxItems: 4, description: 'The numbers of the traveller''s documents, as printed.', items: {type: string, minLength: 1, maxLength: 40}}
         until: {type: string, format: date-time, description: 'A year ahead at most.'}
-        misused_identity: {type: boolean, default: false}
+        misused_identity: {type: boolean}
         reason: {type: string, minLength: 10, maxLength: 300, description: 'Kept with the decision; never who the traveller is.'}
     CaseAct: {type: string, enum: [note, measure, notified, harmless, subjects_told, searched, extended, answered, closed]}
     CaseReply: {type: string, enum: [restricted, disclosed]}
@@ -9365,7 +9373,7 @@ components:
       properties:
         entry_id: {$ref: '#/components/schemas/EntryId'}
         reason: {type: string, minLength: 3, maxLength: 100}
-        drop: {type: boolean, default: false, description: 'No more.'}
+        drop: {type: boolean, description: 'No more.'}
     Canary:
       type: object
       additionalProperties: false
@@ -9669,7 +9677,7 @@ components:
         file: {type: string, format: byte, description: 'The file as the carrier sent it.'}
         purpose: {$ref: '#/components/schemas/Purpose'}
         reason: {type: string, description: 'Why these travellers are searched now; kept in the audit log.', minLength: 3, maxLength: 500, pattern: '\S'}
-        limit: {type: integer, minimum: 1, maximum: 50, default: 10, description: 'The most candidates for one traveller.'}
+        limit: {type: integer, minimum: 1, maximum: 50, description: 'The most candidates for one traveller. The default is 10.'}
         explain: {type: boolean, description: 'Ask for the token pairings of name comparisons.'}
         min_index: {type: integer, format: int64, minimum: 0, description: 'Wait until the node has applied this index.'}
         date_order: {type: string, enum: [dmy, mdy], description: 'For a table: whether 01/02/1990 has the day or the month first.'}
@@ -9892,7 +9900,7 @@ components:
         reference: {type: string, minLength: 1, maxLength: 200, description: 'Of the report, such as a police file. Not a name.'}
         keep_until: {type: string, format: date-time, description: 'The report counts no more from then on, on every node.'}
         releasable_to: {type: array, maxItems: 60, x-omitempty: false, x-omitzero: true, description: 'The countries that the sharing policy may pass the report on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
-        specimen: {type: boolean, default: false}
+        specimen: {type: boolean}
     Report:
       type: object
       additionalProperties: false
@@ -10048,7 +10056,7 @@ components:
         photos: {type: array, maxItems: 4, items: {$ref: '#/components/schemas/PhotoInput'}}
         templates: {type: array, maxItems: 4, items: {$ref: '#/components/schemas/TemplateInput'}}
         as_of_index: {type: integer, format: int64, minimum: 1, description: 'The `index` of the audit event of the search.'}
-        max_candidates: {type: integer, minimum: 1, maximum: 200, default: 20}
+        max_candidates: {type: integer, minimum: 1, maximum: 200, description: 'The default is 20.'}
         min_score: {type: number, format: double, minimum: -1, maximum: 1, description: 'The lowest face score to list: the `threshold` of the audit event. Without `second_min_score`, scores of a second encoder have the threshold of the same false match rate.'}
         second_min_score: {type: number, format: double, minimum: -1, maximum: 1, description: 'The same for scores of a second encoder: the `second_threshold` of the audit event. It goes with `min_score`, on a node that has a second encoder.'}
         fmr: {type: number, format: double, minimum: 0.000000000001, maximum: 0.5, description: 'The false match rate per comparison to take the threshold from.'}
@@ -10575,7 +10583,7 @@ components:
         expires_at: {type: string, format: date-time}
         releasable_to: {type: array, maxItems: 60, description: 'The countries that the sharing policy may pass the entry on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
         caveats: {type: array, maxItems: 10, items: {type: string, minLength: 1, maxLength: 200}}
-        specimen: {type: boolean, default: false}
+        specimen: {type: boolean}
         same_person_as:
           description: |
             The id of an entry of this country that is another warrant for the same person. A confirmation on one of them then counts
@@ -10718,7 +10726,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 200}
         addresses: {type: array, maxItems: 8, description: 'HOST:PORT of the nodes that partners may ask.', items: {type: string, maxLength: 200}}
         country_keys: {type: array, maxItems: 8, description: 'The public parts of the offline keys; later ones come with a certificate.', items: {type: string, maxLength: 300}}
-        threshold: {type: integer, minimum: 1, maximum: 8, default: 1}
+        threshold: {type: integer, minimum: 1, maximum: 8, description: 'The default is 1.'}
         keys_lost: {type: boolean, description: 'Take `country_keys` in place of lost ones. Every partner must replace the card.'}
         new_key: {type: boolean, description: 'Draw another online key.'}
     CountryCertificate:
@@ -11638,7 +11646,7 @@ components:
         reason: {type: string, description: 'Why this person is searched now; kept in the audit log.', minLength: 3, maxLength: 500, pattern: '\S'}
         status: {$ref: '#/components/schemas/EntryStatus'}
         category: {$ref: '#/components/schemas/Category'}
-        limit: {type: integer, minimum: 1, maximum: 500, default: 100}
+        limit: {type: integer, minimum: 1, maximum: 500, description: 'The default is 100.'}
         words: {type: string, minLength: 2, maxLength: 200, description: 'Finds what `text` finds, and other spellings of a name. While
           the text index is built, what is found among names and case references comes at once, as `incomplete`. If that is nothing, the
           search waits for the index.'}
@@ -12795,7 +12803,7 @@ components:
       additionalProperties: false
       required: [kernel, model, templates, rows, skipped, segments, hot_bytes, applied_index, oldest_index]
       properties:
-        kernel: {type: string, description: 'The search kernel in use: `avx512vnni`, `avx2` or `portable`.'}
+        kernel: {type: string, description: 'The search kernel in use: `avx512vnni`, `avx2`, `neon` or `portable`.'}
         model: {type: string}
         templates: {type: integer, description: 'Templates that can be found.'}
         rows: {type: integer, description: 'Templates in memory: those of the history, which only a replay finds, among them.'}
@@ -12938,7 +12946,7 @@ components:
         file: {type: string, format: byte, minLength: 4, description: 'The calibration file, base64; at most 4 MiB.'}
         previous: {$ref: '#/components/schemas/CalibrationVersion'}
         reason: {type: string, description: 'Why; kept for good and shown with the decision.', minLength: 10, maxLength: 1000, pattern: '\S'}
-        dry_run: {type: boolean, default: false, description: 'Only say what would change.'}
+        dry_run: {type: boolean, description: 'Only say what would change.'}
     CalibrationChange:
       type: object
       additionalProperties: false
@@ -12991,10 +12999,10 @@ components:
         family: {type: string, minLength: 1, maxLength: 60, description: 'Of `extend`: the id of the family, or a spelling that belongs to one family alone.'}
         change: {type: integer, format: int64, minimum: 1, maximum: 1000000, description: 'Of `withdraw`: the number of the change.'}
         per_million: {type: integer, minimum: 0, maximum: 100000, description: 'Of `add`: how many of a million names hold one of the spellings, by order of magnitude. A common name is weaker evidence. Without it the name counts as rare.'}
-        allow_shared: {type: boolean, default: false, description: 'Spellings may belong to another family too.'}
+        allow_shared: {type: boolean, description: 'Spellings may belong to another family too.'}
         source: {type: string, description: 'Where the equivalence is attested.', minLength: 10, maxLength: 1000, pattern: '\S'}
         justification: {type: string, description: 'Why it belongs in the table.', minLength: 10, maxLength: 1000, pattern: '\S'}
-        dry_run: {type: boolean, default: false, description: 'Only say what would change.'}
+        dry_run: {type: boolean, description: 'Only say what would change.'}
     FamilyChange:
       type: object
       additionalProperties: false
@@ -13106,7 +13114,7 @@ components:
       required: [role]
       properties:
         role: {$ref: '#/components/schemas/NodeRole'}
-        ttl_seconds: {type: integer, minimum: 60, maximum: 86400, default: 3600}
+        ttl_seconds: {type: integer, minimum: 60, maximum: 86400, description: 'The default is 3600.'}
     Token:
       type: object
       additionalProperties: false
@@ -13155,6 +13163,7 @@ components:
         withheld: {type: array, description: 'Candidates that the first line was not shown, since their entries ask for a discreet check. The second line was told.', items: {type: string}}
         kept: {type: boolean, description: 'The verdict was given while the node was cut off, and is sent on from this event.'}
         recipient: {type: string, description: 'Whom the data was disclosed to, outside of this cluster.'}
+        address: {type: string, description: 'The client''s IP address. It is recorded for a sign-in, a refusal and the use of an API key.'}
         authority: {type: string, description: 'The service that the principal works for; absent for the one that runs the cluster.'}
         limited: {type: array, description: 'The entries of other services of which the sharing policy showed a part, and which.', items: {$ref: '#/components/schemas/LimitedView'}}
         subject: {type: string, description: 'The account, key, node or import batch that the operation was about; `index:N` for a replay as of index N.'}

@@ -138,7 +138,7 @@ func (o Options) withDefaults() Options {
 	def(&o.PasswordSlots, 2)
 	def(&o.MaxPhotoBytes, 30<<20)
 	def(&o.MaxMatches, 16*runtime.GOMAXPROCS(0))
-	def(&o.PhotoWorkers, runtime.NumCPU())
+	def(&o.PhotoWorkers, runtime.GOMAXPROCS(0))
 	def(&o.PhotoQueue, 32)
 	def(&o.MatchPatience, 2*time.Second)
 	def(&o.MaxUploadBytes, 64<<20)

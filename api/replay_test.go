@@ -78,6 +78,7 @@ func TestReplay(t *testing.T) {
 		Seq: 1, Time: testNow.UnixMilli(), Kind: watchlist.AuditSearch, Operation: "replaySearch", Principal: r.lastEvent().Principal, Role: auditor, Post: "rosso",
 		Purpose: "investigation", Reason: "complaint 12", Outcome: "ok", Query: "q-2", Entries: []watchlist.EntryID{entry, entry[:len(entry)-1] + "c"},
 		Evidence: []watchlist.EvidenceKind{"face"}, Index: 10, StateHash: strings.Repeat("ab", 32), Models: map[string]string{"calibration": "v1"}, Subject: "index:7",
+		Address: "192.0.2.7",
 	}
 	if d := cmp.Diff(wantEvent, r.lastEvent()); d != "" {
 		t.Errorf("event: %s", d)

@@ -81,7 +81,12 @@ type Session struct {
 	Node NodeID `json:"node,omitempty" cbor:"5,keyasint,omitempty"`
 	// Terms is zero before feature level 11.
 	Terms SessionTerms `json:"-" cbor:"6,keyasint,omitzero"`
+	// ProviderSignIn is the SHA-256 of the identity provider's id of this sign-in, or NoProviderSignIn. It is "" if that is not known.
+	ProviderSignIn string `json:"-" cbor:"7,keyasint,omitempty"`
 }
+
+// NoProviderSignIn is the Session.ProviderSignIn of a provider's account that was opened with a passkey.
+const NoProviderSignIn = "none"
 
 // SessionTerms says what may end a session before its time. The session carries them, so that all nodes judge it alike.
 type SessionTerms struct {

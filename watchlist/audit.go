@@ -76,4 +76,6 @@ type AuditEvent struct {
 	// LeadOutcome and Decision are those of a search's lead.
 	LeadOutcome LeadOutcome  `json:"lead_outcome,omitempty" cbor:"29,keyasint,omitempty"`
 	Decision    LeadDecision `json:"decision,omitzero" cbor:"30,keyasint,omitzero"`
+	// Address is the client's IP address, for a sign-in, a refusal and the use of an API key.
+	Address string `json:"address,omitempty" cbor:"31,keyasint,omitempty"`
 }

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -120,7 +121,9 @@ func (p *Provider) Begin(ctx context.Context) (address, ticket string, err error
 	}
 	options := []oauth2.AuthCodeOption{
 		oidc.Nonce(v.Nonce), oauth2.S256ChallengeOption(v.Verifier),
-		oauth2.SetAuthURLParam("prompt", "login"), oauth2.SetAuthURLParam("max_age", "0"),
+		oauth2.SetAuthURLParam("prompt", "login"),
+		// Entra answers a max_age of 0 with a token that has expired already.
+		oauth2.SetAuthURLParam("max_age", strconv.Itoa(int(recent.Seconds()))),
 	}
 	if len(p.cfg.TwoFactorACR) > 0 { // Many providers ask for a second factor only on request.
 		options = append(options, oauth2.SetAuthURLParam("acr_values", strings.Join(p.cfg.TwoFactorACR, " ")))
@@ -146,6 +149,10 @@ type Vouched struct {
 	User watchlist.User
 	// HasTwoFactors tells that the provider says that it asked for two.
 	HasTwoFactors bool
+	// SignIn is the watchlist.Session.ProviderSignIn of this sign-in.
+	SignIn string
+	// IDToken is what SignOutAddress takes.
+	IDToken string
 }
 
 // Identify is like Finish, and also tells how the person signed in.
@@ -188,7 +195,8 @@ func (p *Provider) Identify(ctx context.Context, ticket, state, code string) (Vo
 	}
 	u, err := p.account(token.Subject, claims)
 	hasLevel := slices.Contains(p.cfg.TwoFactorACR, first(claims, "acr"))
-	return Vouched{User: u, HasTwoFactors: hasLevel || namesTwoFactors(values(claims, "amr"))}, err
+	hasTwoFactors := hasLevel || namesTwoFactors(values(claims, "amr"))
+	return Vouched{User: u, HasTwoFactors: hasTwoFactors, SignIn: hashSignIn(first(claims, "sid")), IDToken: raw}, err
 }
 
 // factorMethods groups the methods of RFC 8176 by what a person knows, has and is.
@@ -293,23 +301,6 @@ func first(claims map[string]any, path string) string {
 		return v[0]
 	}
 	return ""
-}
-
-// Ended checks the provider's word that a person is signed out, or their account closed
-// there (OpenID Connect Back-Channel Logout 1.0), and says whose sessions end.
-func (p *Provider) Ended(ctx context.Context, token string) (watchlist.UserID, error) {
-	ctx, known, err := p.discover(ctx)
-	if err != nil {
-		return "", err
-	}
-	t, err := known.Verifier(&oidc.Config{ClientID: p.cfg.ClientID, Now: p.now}).VerifyLogout(ctx, token)
-	if err != nil {
-		return "", fmt.Errorf("%w: %w", ErrProviderRefused, err)
-	}
-	if t.Subject == "" {
-		return "", fmt.Errorf("%w: it names a session and no person", ErrProviderRefused)
-	}
-	return p.Account(t.Subject), nil
 }
 
 // findService returns the service to which a claim is mapped. Another spelling of a mapped value counts too, unless it could mean two

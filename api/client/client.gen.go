@@ -3170,6 +3170,9 @@ type AuditActor struct {
 
 // AuditEvent defines model for AuditEvent.
 type AuditEvent struct {
+	// Address The client's IP address. It is recorded for a sign-in, a refusal and the use of an API key.
+	Address string `json:"address,omitempty,omitzero"`
+
 	// Authority The service that the principal works for; absent for the one that runs the cluster.
 	Authority string `json:"authority,omitempty,omitzero"`
 
@@ -4217,8 +4220,10 @@ type CountryInput struct {
 	Name     string `json:"name"`
 
 	// NewKey Draw another online key.
-	NewKey    bool `json:"new_key,omitempty,omitzero"`
-	Threshold int  `json:"threshold,omitempty,omitzero"`
+	NewKey bool `json:"new_key,omitempty,omitzero"`
+
+	// Threshold The default is 1.
+	Threshold int `json:"threshold,omitempty,omitzero"`
 }
 
 // CountryKeysInput defines model for CountryKeysInput.
@@ -5088,8 +5093,10 @@ type EntrySearch struct {
 	Displaced    bool     `json:"displaced,omitempty,omitzero"`
 	EndingWithin int      `json:"ending_within,omitempty,omitzero"`
 	Indistinct   bool     `json:"indistinct,omitempty,omitzero"`
-	Limit        int      `json:"limit,omitempty,omitzero"`
-	Offset       int      `json:"offset,omitempty,omitzero"`
+
+	// Limit The default is 100.
+	Limit  int `json:"limit,omitempty,omitzero"`
+	Offset int `json:"offset,omitempty,omitzero"`
 
 	// Origin ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	Origin Country `json:"origin,omitempty,omitzero"`
@@ -5859,7 +5866,7 @@ type Gallery struct {
 	// HotBytes Memory that a search reads besides the templates.
 	HotBytes int64 `json:"hot_bytes"`
 
-	// Kernel The search kernel in use: `avx512vnni`, `avx2` or `portable`.
+	// Kernel The search kernel in use: `avx512vnni`, `avx2`, `neon` or `portable`.
 	Kernel string `json:"kernel"`
 	Model  string `json:"model"`
 
@@ -6966,7 +6973,7 @@ type ManifestRequest struct {
 	// File The file as the carrier sent it.
 	File []byte `json:"file"`
 
-	// Limit The most candidates for one traveller.
+	// Limit The most candidates for one traveller. The default is 10.
 	Limit int `json:"limit,omitempty,omitzero"`
 
 	// MinIndex Wait until the node has applied this index.
@@ -7074,7 +7081,9 @@ type MatchRequest struct {
 
 	// FromDocument What was read from a document. Otherwise it is the traveller's word, which undoes no referral.
 	FromDocument []StatedField `json:"from_document,omitempty,omitzero"`
-	Limit        int           `json:"limit,omitempty,omitzero"`
+
+	// Limit The default is 10.
+	Limit int `json:"limit,omitempty,omitzero"`
 
 	// MinIndex Wait until the node has applied this index.
 	MinIndex int64       `json:"min_index,omitempty,omitzero"`
@@ -8896,8 +8905,10 @@ type ReplayRequest struct {
 	Calibration CalibrationVersion `json:"calibration,omitempty,omitzero"`
 
 	// Fmr The false match rate per comparison to take the threshold from.
-	Fmr           *float64 `json:"fmr,omitempty"`
-	MaxCandidates int      `json:"max_candidates,omitempty,omitzero"`
+	Fmr *float64 `json:"fmr,omitempty"`
+
+	// MaxCandidates The default is 20.
+	MaxCandidates int `json:"max_candidates,omitempty,omitzero"`
 
 	// MinScore The lowest face score to list: the `threshold` of the audit event. Without `second_min_score`, scores of a second encoder have the threshold of the same false match rate.
 	MinScore *float64     `json:"min_score,omitempty"`
@@ -10017,8 +10028,10 @@ type Token struct {
 
 // TokenCreate defines model for TokenCreate.
 type TokenCreate struct {
-	Role       NodeRole `json:"role"`
-	TtlSeconds int      `json:"ttl_seconds,omitempty,omitzero"`
+	Role NodeRole `json:"role"`
+
+	// TtlSeconds The default is 3600.
+	TtlSeconds int `json:"ttl_seconds,omitempty,omitzero"`
 }
 
 // TokenPair defines model for TokenPair.
@@ -10227,8 +10240,10 @@ type UserCreate struct {
 	FullName FullName `json:"full_name,omitempty,omitzero"`
 
 	// Login Latin letters, with or without accents, digits and `. _ @ + ' -`, beginning with a letter or digit. It is stored in lower case, with accents composed (NFC) and a plain apostrophe. No two accounts differ in accents alone.
-	Login      Login `json:"login"`
-	MustChange bool  `json:"must_change,omitempty,omitzero"`
+	Login Login `json:"login"`
+
+	// MustChange The default is true.
+	MustChange bool `json:"must_change,omitempty,omitzero"`
 
 	// Password At least 12 characters.
 	Password NewPassword `json:"password"`
@@ -15049,7 +15064,8 @@ type ClientInterface interface {
 
 	// EndSession Sign out
 	//
-	// Ends the session of this request on every node that can be reached, and clears the cookie.
+	// Ends the session of this request on every node that can be reached, and clears the cookie. A browser
+	// that signed in at the identity provider should then open the address in `X-Vigie-Next`.
 	//
 	// Corresponds with DELETE /v1/sessions/current (the `EndSession` operationId).
 	EndSession(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -15088,7 +15104,8 @@ type ClientInterface interface {
 	// EndProviderSessionsWithBody End the sessions of a person who is signed out at the provider
 	//
 	// The provider calls this operation (OpenID Connect Back-Channel Logout 1.0), when a person signs out
-	// there or their account is closed.
+	// there or their account is closed. A token with `sid` ends the sessions of that sign-in, and one without it
+	// ends all of the person's.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -15098,7 +15115,8 @@ type ClientInterface interface {
 	// EndProviderSessionsWithFormdataBody End the sessions of a person who is signed out at the provider
 	//
 	// The provider calls this operation (OpenID Connect Back-Channel Logout 1.0), when a person signs out
-	// there or their account is closed.
+	// there or their account is closed. A token with `sid` ends the sessions of that sign-in, and one without it
+	// ends all of the person's.
 	//
 	// Takes a body of the `application/x-www-form-urlencoded` content type.
 	//
@@ -15107,7 +15125,7 @@ type ClientInterface interface {
 
 	// FinishProviderSession Finish a sign-in at the identity provider
 	//
-	// The provider sends people to this address. It redirects to the console, with a session or with the code of the problem. Unknown parameters are ignored (RFC 6749, section 4.1.2). A client that accepts `text/html` gets no problem document.
+	// The provider sends people to this address, also after a sign-out. It redirects to the console, with a session or with the code of the problem. Unknown parameters are ignored (RFC 6749, section 4.1.2). A client that accepts `text/html` gets no problem document.
 	//
 	// Corresponds with GET /v1/sessions/provider/return (the `FinishProviderSession` operationId).
 	FinishProviderSession(ctx context.Context, params *FinishProviderSessionParams, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -20830,7 +20848,8 @@ func (c *Raw) CreateSession(ctx context.Context, body CreateSessionJSONRequestBo
 
 // EndSession Sign out
 //
-// Ends the session of this request on every node that can be reached, and clears the cookie.
+// Ends the session of this request on every node that can be reached, and clears the cookie. A browser
+// that signed in at the identity provider should then open the address in `X-Vigie-Next`.
 //
 // Corresponds with DELETE /v1/sessions/current (the `EndSession` operationId).
 func (c *Raw) EndSession(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -20909,7 +20928,8 @@ func (c *Raw) StartProviderSession(ctx context.Context, reqEditors ...RequestEdi
 // EndProviderSessionsWithBody End the sessions of a person who is signed out at the provider
 //
 // The provider calls this operation (OpenID Connect Back-Channel Logout 1.0), when a person signs out
-// there or their account is closed.
+// there or their account is closed. A token with `sid` ends the sessions of that sign-in, and one without it
+// ends all of the person's.
 //
 // Takes any type of body and a specified content type.
 //
@@ -20929,7 +20949,8 @@ func (c *Raw) EndProviderSessionsWithBody(ctx context.Context, contentType strin
 // EndProviderSessionsWithFormdataBody End the sessions of a person who is signed out at the provider
 //
 // The provider calls this operation (OpenID Connect Back-Channel Logout 1.0), when a person signs out
-// there or their account is closed.
+// there or their account is closed. A token with `sid` ends the sessions of that sign-in, and one without it
+// ends all of the person's.
 //
 // Takes a body of the `application/x-www-form-urlencoded` content type.
 //
@@ -20948,7 +20969,7 @@ func (c *Raw) EndProviderSessionsWithFormdataBody(ctx context.Context, body EndP
 
 // FinishProviderSession Finish a sign-in at the identity provider
 //
-// The provider sends people to this address. It redirects to the console, with a session or with the code of the problem. Unknown parameters are ignored (RFC 6749, section 4.1.2). A client that accepts `text/html` gets no problem document.
+// The provider sends people to this address, also after a sign-out. It redirects to the console, with a session or with the code of the problem. Unknown parameters are ignored (RFC 6749, section 4.1.2). A client that accepts `text/html` gets no problem document.
 //
 // Corresponds with GET /v1/sessions/provider/return (the `FinishProviderSession` operationId).
 func (c *Raw) FinishProviderSession(ctx context.Context, params *FinishProviderSessionParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -34518,7 +34539,8 @@ type ClientWithResponsesInterface interface {
 
 	// EndSessionWithResponse Sign out
 	//
-	// Ends the session of this request on every node that can be reached, and clears the cookie.
+	// Ends the session of this request on every node that can be reached, and clears the cookie. A browser
+	// that signed in at the identity provider should then open the address in `X-Vigie-Next`.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -34561,7 +34583,8 @@ type ClientWithResponsesInterface interface {
 	// EndProviderSessionsWithBodyWithResponse End the sessions of a person who is signed out at the provider
 	//
 	// The provider calls this operation (OpenID Connect Back-Channel Logout 1.0), when a person signs out
-	// there or their account is closed.
+	// there or their account is closed. A token with `sid` ends the sessions of that sign-in, and one without it
+	// ends all of the person's.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -34571,7 +34594,8 @@ type ClientWithResponsesInterface interface {
 	// EndProviderSessionsWithFormdataBodyWithResponse End the sessions of a person who is signed out at the provider
 	//
 	// The provider calls this operation (OpenID Connect Back-Channel Logout 1.0), when a person signs out
-	// there or their account is closed.
+	// there or their account is closed. A token with `sid` ends the sessions of that sign-in, and one without it
+	// ends all of the person's.
 	//
 	// Takes a body of the `application/x-www-form-urlencoded` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -34580,7 +34604,7 @@ type ClientWithResponsesInterface interface {
 
 	// FinishProviderSessionWithResponse Finish a sign-in at the identity provider
 	//
-	// The provider sends people to this address. It redirects to the console, with a session or with the code of the problem. Unknown parameters are ignored (RFC 6749, section 4.1.2). A client that accepts `text/html` gets no problem document.
+	// The provider sends people to this address, also after a sign-out. It redirects to the console, with a session or with the code of the problem. Unknown parameters are ignored (RFC 6749, section 4.1.2). A client that accepts `text/html` gets no problem document.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -46805,7 +46829,8 @@ func (c *ClientWithResponses) CreateSessionWithResponse(ctx context.Context, bod
 
 // EndSessionWithResponse Sign out
 //
-// Ends the session of this request on every node that can be reached, and clears the cookie.
+// Ends the session of this request on every node that can be reached, and clears the cookie. A browser
+// that signed in at the identity provider should then open the address in `X-Vigie-Next`.
 //
 // Returns a wrapper object for the known response body format(s).
 //
@@ -46872,7 +46897,8 @@ func (c *ClientWithResponses) StartProviderSessionWithResponse(ctx context.Conte
 // EndProviderSessionsWithBodyWithResponse End the sessions of a person who is signed out at the provider
 //
 // The provider calls this operation (OpenID Connect Back-Channel Logout 1.0), when a person signs out
-// there or their account is closed.
+// there or their account is closed. A token with `sid` ends the sessions of that sign-in, and one without it
+// ends all of the person's.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -46888,7 +46914,8 @@ func (c *ClientWithResponses) EndProviderSessionsWithBodyWithResponse(ctx contex
 // EndProviderSessionsWithFormdataBodyWithResponse End the sessions of a person who is signed out at the provider
 //
 // The provider calls this operation (OpenID Connect Back-Channel Logout 1.0), when a person signs out
-// there or their account is closed.
+// there or their account is closed. A token with `sid` ends the sessions of that sign-in, and one without it
+// ends all of the person's.
 //
 // Takes a body of the `application/x-www-form-urlencoded` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -46903,7 +46930,7 @@ func (c *ClientWithResponses) EndProviderSessionsWithFormdataBodyWithResponse(ct
 
 // FinishProviderSessionWithResponse Finish a sign-in at the identity provider
 //
-// The provider sends people to this address. It redirects to the console, with a session or with the code of the problem. Unknown parameters are ignored (RFC 6749, section 4.1.2). A client that accepts `text/html` gets no problem document.
+// The provider sends people to this address, also after a sign-out. It redirects to the console, with a session or with the code of the problem. Unknown parameters are ignored (RFC 6749, section 4.1.2). A client that accepts `text/html` gets no problem document.
 //
 // Returns a wrapper object for the known response body format(s).
 //

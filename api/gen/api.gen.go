@@ -3171,6 +3171,9 @@ type AuditActor struct {
 
 // AuditEvent defines model for AuditEvent.
 type AuditEvent struct {
+	// Address The client's IP address. It is recorded for a sign-in, a refusal and the use of an API key.
+	Address string `json:"address,omitempty,omitzero"`
+
 	// Authority The service that the principal works for; absent for the one that runs the cluster.
 	Authority string `json:"authority,omitempty,omitzero"`
 
@@ -4218,8 +4221,10 @@ type CountryInput struct {
 	Name     string `json:"name"`
 
 	// NewKey Draw another online key.
-	NewKey    bool `json:"new_key,omitempty,omitzero"`
-	Threshold int  `json:"threshold,omitempty,omitzero"`
+	NewKey bool `json:"new_key,omitempty,omitzero"`
+
+	// Threshold The default is 1.
+	Threshold int `json:"threshold,omitempty,omitzero"`
 }
 
 // CountryKeysInput defines model for CountryKeysInput.
@@ -5089,8 +5094,10 @@ type EntrySearch struct {
 	Displaced    bool     `json:"displaced,omitempty,omitzero"`
 	EndingWithin int      `json:"ending_within,omitempty,omitzero"`
 	Indistinct   bool     `json:"indistinct,omitempty,omitzero"`
-	Limit        int      `json:"limit,omitempty,omitzero"`
-	Offset       int      `json:"offset,omitempty,omitzero"`
+
+	// Limit The default is 100.
+	Limit  int `json:"limit,omitempty,omitzero"`
+	Offset int `json:"offset,omitempty,omitzero"`
 
 	// Origin ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	Origin Country `json:"origin,omitempty,omitzero"`
@@ -5860,7 +5867,7 @@ type Gallery struct {
 	// HotBytes Memory that a search reads besides the templates.
 	HotBytes int64 `json:"hot_bytes"`
 
-	// Kernel The search kernel in use: `avx512vnni`, `avx2` or `portable`.
+	// Kernel The search kernel in use: `avx512vnni`, `avx2`, `neon` or `portable`.
 	Kernel string `json:"kernel"`
 	Model  string `json:"model"`
 
@@ -6967,7 +6974,7 @@ type ManifestRequest struct {
 	// File The file as the carrier sent it.
 	File []byte `json:"file"`
 
-	// Limit The most candidates for one traveller.
+	// Limit The most candidates for one traveller. The default is 10.
 	Limit int `json:"limit,omitempty,omitzero"`
 
 	// MinIndex Wait until the node has applied this index.
@@ -7075,7 +7082,9 @@ type MatchRequest struct {
 
 	// FromDocument What was read from a document. Otherwise it is the traveller's word, which undoes no referral.
 	FromDocument []StatedField `json:"from_document,omitempty,omitzero"`
-	Limit        int           `json:"limit,omitempty,omitzero"`
+
+	// Limit The default is 10.
+	Limit int `json:"limit,omitempty,omitzero"`
 
 	// MinIndex Wait until the node has applied this index.
 	MinIndex int64       `json:"min_index,omitempty,omitzero"`
@@ -8897,8 +8906,10 @@ type ReplayRequest struct {
 	Calibration CalibrationVersion `json:"calibration,omitempty,omitzero"`
 
 	// Fmr The false match rate per comparison to take the threshold from.
-	Fmr           *float64 `json:"fmr,omitempty"`
-	MaxCandidates int      `json:"max_candidates,omitempty,omitzero"`
+	Fmr *float64 `json:"fmr,omitempty"`
+
+	// MaxCandidates The default is 20.
+	MaxCandidates int `json:"max_candidates,omitempty,omitzero"`
 
 	// MinScore The lowest face score to list: the `threshold` of the audit event. Without `second_min_score`, scores of a second encoder have the threshold of the same false match rate.
 	MinScore *float64     `json:"min_score,omitempty"`
@@ -10018,8 +10029,10 @@ type Token struct {
 
 // TokenCreate defines model for TokenCreate.
 type TokenCreate struct {
-	Role       NodeRole `json:"role"`
-	TtlSeconds int      `json:"ttl_seconds,omitempty,omitzero"`
+	Role NodeRole `json:"role"`
+
+	// TtlSeconds The default is 3600.
+	TtlSeconds int `json:"ttl_seconds,omitempty,omitzero"`
 }
 
 // TokenPair defines model for TokenPair.
@@ -10228,7 +10241,9 @@ type UserCreate struct {
 	FullName FullName `json:"full_name,omitempty,omitzero"`
 
 	// Login Latin letters, with or without accents, digits and `. _ @ + ' -`, beginning with a letter or digit. It is stored in lower case, with accents composed (NFC) and a plain apostrophe. No two accounts differ in accents alone.
-	Login      Login `json:"login"`
+	Login Login `json:"login"`
+
+	// MustChange The default is true.
 	MustChange *bool `json:"must_change,omitempty"`
 
 	// Password At least 12 characters.

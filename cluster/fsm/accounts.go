@@ -157,16 +157,7 @@ func (s *step) guardUser(u, old *watchlist.User) (command.Result, error) {
 }
 
 func (s *step) dropSessions(user watchlist.UserID) error {
-	hashes, err := s.tx.SessionsOf(user)
-	if err != nil {
-		return err
-	}
-	for _, h := range hashes {
-		if err := s.tx.DropSession(h); err != nil {
-			return err
-		}
-	}
-	return nil
+	return s.tx.DropSessionsWhere(func(session *watchlist.Session) bool { return session.User == user })
 }
 
 // signIn starts a session for an account as it was when its password was checked.
@@ -213,8 +204,11 @@ func (s *step) sessionPut(n watchlist.Session) (command.Result, error) {
 	return command.Result{Code: command.OK}, s.tx.PutSession(n)
 }
 
-// sessionDrop ends one session, or all of a user, of which there may be none.
+// sessionDrop ends one session, or those of a sign-in at the provider or of a user, of which there may be none.
 func (s *step) sessionDrop(c command.SessionDrop) (command.Result, error) {
+	if c.TokenHash == "" && c.ProviderSignIn != "" {
+		return command.Result{Code: command.OK}, s.tx.DropSessionsWhere(c.Ends)
+	}
 	if c.TokenHash == "" {
 		if c.User == "" {
 			return invalid("/user", "required", "name a session or a user")

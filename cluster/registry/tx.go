@@ -262,6 +262,17 @@ func (t *Tx) PutSession(s watchlist.Session) error {
 	return t.putAs(bucketSessions, []byte(s.TokenHash), s)
 }
 
+// DropSessionsWhere removes the sessions for which ends is true.
+func (t *Tx) DropSessionsWhere(ends func(*watchlist.Session) bool) error {
+	all, err := allAs[watchlist.Session](&t.View, bucketSessions)
+	for i := 0; i < len(all) && err == nil; i++ {
+		if ends(&all[i]) {
+			err = t.DropSession(all[i].TokenHash)
+		}
+	}
+	return err
+}
+
 // DropSession removes a session; there may be none.
 func (t *Tx) DropSession(tokenHash string) error { return t.drop(bucketSessions, []byte(tokenHash)) }
 

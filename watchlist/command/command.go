@@ -213,10 +213,12 @@ type SessionPut struct {
 	Account uint64            `cbor:"2,keyasint,omitempty"`
 }
 
-// SessionDrop ends a session, or every session of User when TokenHash is "".
+// SessionDrop ends a session. Without TokenHash it ends those that may have begun with ProviderSignIn, or else every session of User.
 type SessionDrop struct {
 	TokenHash string           `cbor:"1,keyasint"`
 	User      watchlist.UserID `cbor:"2,keyasint"`
+	// ProviderSignIn needs SignOutsReader. With it, User may be "".
+	ProviderSignIn string `cbor:"3,keyasint,omitempty"`
 }
 
 // APIKeyPut creates or replaces an API key; revoking puts it with Revoked set.

@@ -155,4 +155,6 @@ const (
 	RegistersReader uint16 = 14
 	// RestoresReader is the feature level from which a restore marks the decisions that it may have lost, and edge posts return them.
 	RestoresReader uint16 = 14
+	// SignOutsReader is the feature level from which a session names its sign-in at the identity provider, and ends with that one alone.
+	SignOutsReader uint16 = 14
 )

@@ -13,3 +13,8 @@ type TwoFactorsPut struct {
 	Node  watchlist.NodeID `cbor:"1,keyasint"`
 	Roles []watchlist.Role `cbor:"2,keyasint,omitempty"`
 }
+
+// Ends reports whether a session may have begun with the command's ProviderSignIn. That holds for a session of User that names none.
+func (c SessionDrop) Ends(s *watchlist.Session) bool {
+	return s.ProviderSignIn == c.ProviderSignIn || s.ProviderSignIn == "" && s.User == c.User
+}

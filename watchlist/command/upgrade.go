@@ -45,6 +45,8 @@ func fieldsReader(b Body) uint16 {
 		return max(since(v.Account != 0, GuardsReader), sessionReader(&v.Session))
 	case PasskeyUse:
 		return sessionReader(&v.Session)
+	case SessionDrop:
+		return since(v.ProviderSignIn != "", SignOutsReader)
 	case APIKeyPut:
 		return max(since(v.Key.Authority != "", ServicesReader), since(v.Key.Role == watchlist.RoleKeeper, KeepersReader),
 			since(v.Key.By != "" || v.Key.RevokedAt != 0 || v.Key.Templates, GuardsReader))
@@ -187,7 +189,8 @@ func contactsReader(contacts *[]watchlist.PostContact) uint16 {
 }
 
 func sessionReader(s *watchlist.Session) uint16 {
-	return max(since(s.Node != "", TheftsReader), since(s.Terms != watchlist.SessionTerms{}, StopsReader))
+	return max(since(s.Node != "", TheftsReader), since(s.Terms != watchlist.SessionTerms{}, StopsReader),
+		since(s.ProviderSignIn != "", SignOutsReader))
 }
 
 // since is the version that a body needs when it has something new in it.

@@ -64,11 +64,23 @@ func (p *Provider) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch r.URL.Path {
 	case "/auth":
 		p.auth(w, r)
+	case "/.well-known/openid-configuration":
+		p.describe(w, r)
 	case "/token":
 		p.token(w, r)
 	default:
 		p.std.ServeHTTP(w, r)
 	}
+}
+
+// describe adds the page for signing out to the discovery document.
+func (p *Provider) describe(w http.ResponseWriter, r *http.Request) {
+	standard := httptest.NewRecorder()
+	p.std.ServeHTTP(standard, r)
+	document := map[string]any{"end_session_endpoint": p.URL + "/logout?tenant=police"}
+	_ = json.Unmarshal(standard.Body.Bytes(), &document)
+	w.Header().Set("Content-Type", "application/json")
+	_ = json.NewEncoder(w).Encode(document)
 }
 
 func (p *Provider) auth(w http.ResponseWriter, r *http.Request) {
@@ -99,6 +111,9 @@ func (p *Provider) token(w http.ResponseWriter, r *http.Request) {
 	p.visits[r.PostFormValue("code")] = nil
 	now := p.Now()
 	claims := map[string]any{"iss": p.URL, "aud": ClientID, "iat": now.Unix(), "exp": now.Add(time.Hour).Unix(), "auth_time": now.Unix(), "nonce": q.Get("nonce")}
+	if q.Get("max_age") == "0" { // Entra does so.
+		claims["exp"] = now.Unix() - 1
+	}
 	maps.Copy(claims, p.claims)
 	w.Header().Set("Content-Type", "application/json")
 	_ = json.NewEncoder(w).Encode(map[string]any{"access_token": "a", "token_type": "Bearer", "id_token": p.sign(claims)})
@@ -113,12 +128,17 @@ func (p *Provider) sign(claims map[string]any) string {
 }
 
 // Logout is the provider's word that a person is signed out.
-func (p *Provider) Logout(subject string) string {
+func (p *Provider) Logout(subject string) string { return p.LogoutOf(map[string]any{"sub": subject}) }
+
+// LogoutOf is a logout token with the claims sub, sid or both.
+func (p *Provider) LogoutOf(named map[string]any) string {
 	now := p.Now()
-	return p.sign(map[string]any{
-		"iss": p.URL, "aud": ClientID, "iat": now.Unix(), "exp": now.Add(time.Minute).Unix(), "jti": "1", "sub": subject,
+	claims := map[string]any{
+		"iss": p.URL, "aud": ClientID, "iat": now.Unix(), "exp": now.Add(time.Minute).Unix(), "jti": "1",
 		"events": map[string]any{"http://schemas.openid.net/event/backchannel-logout": map[string]any{}},
-	})
+	}
+	maps.Copy(claims, named)
+	return p.sign(claims)
 }
 
 // Visit goes to the provider's page as a browser does, and gives the address that it leads

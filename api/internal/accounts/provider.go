@@ -36,15 +36,15 @@ func (h *Handler) StartProviderSession(
 		return gen.StartProviderSession303Response{}, nil
 	}
 	c.Headers["Location"] = address
-	c.Headers["Set-Cookie"] = (&http.Cookie{
+	c.Cookies = append(c.Cookies, &http.Cookie{
 		Name: providerCookie, Value: ticket, Path: "/v1/sessions/provider", MaxAge: int(auth.ProviderLife.Seconds()),
 		Secure: true, HttpOnly: true, SameSite: http.SameSiteLaxMode,
-	}).String()
+	})
 	return gen.StartProviderSession303Response{}, nil
 }
 
-// logProviderFault logs why a sign-in by the provider failed, and returns the problem code. The log names claims, but not their
-// values.
+// logProviderFault logs why a sign-in or sign-out by the provider failed, and returns the problem code. The log names claims, but
+// not their values.
 func (h *Handler) logProviderFault(ctx context.Context, err error) string {
 	code := request.AsError(err).Code
 	switch {
@@ -68,6 +68,11 @@ func (h *Handler) FinishProviderSession(
 	c := request.CallOf(ctx)
 	if h.provider == nil {
 		return nil, request.Fail("provider_off")
+	}
+	if req.Params.State == auth.SignedOutState {
+		c.Event.Kind = "" // Nobody tries to sign in.
+		c.Headers["Location"] = "/"
+		return gen.FinishProviderSession303Response{}, nil
 	}
 	if err := h.countAttempt(ctx, ""); err != nil {
 		return nil, err
@@ -110,8 +115,12 @@ func (h *Handler) signInByProvider(ctx context.Context, p gen.FinishProviderSess
 		return fmt.Errorf("claim amr names no two factors, and acr is not in sign_in.provider.two_factor_acr: %w",
 			request.Fail("provider_one_factor"))
 	}
-	_, err = h.startSession(ctx, &signedInUser{User: u, provider: true, hasTwoAtProvider: person.HasTwoFactors})
-	return err
+	signedIn := signedInUser{User: u, provider: true, hasTwoAtProvider: person.HasTwoFactors, providerSignIn: person.SignIn}
+	if _, err := h.startSession(ctx, &signedIn); err != nil {
+		return err
+	}
+	h.rememberProviderSignIn(c, person.IDToken)
+	return nil
 }
 
 // syncProviderAccount creates or updates the account of a person whom the provider vouches for. An account that was disabled here
@@ -141,31 +150,4 @@ func (h *Handler) syncProviderAccount(ctx context.Context, told *watchlist.User)
 		return nil
 	})
 	return u, err
-}
-
-// EndProviderSessions ends the sessions of a person whom the provider has signed out or closed. A provider may send many such
-// notices at once and never again, so only forged ones count against the limit.
-func (h *Handler) EndProviderSessions(
-	ctx context.Context, req gen.EndProviderSessionsRequestObject,
-) (gen.EndProviderSessionsResponseObject, error) {
-	c := request.CallOf(ctx)
-	if h.provider == nil {
-		return nil, request.Fail("provider_off")
-	}
-	kind := c.Event.Kind
-	c.Event.Kind = "" // anybody may try
-	if !h.HasList() {
-		return nil, request.Fail("not_ready")
-	}
-	if h.forgedLimit.Spent(c.IP, h.Now()) {
-		return nil, &request.Error{Code: "too_many_attempts", Retry: request.DeniedEvery}
-	}
-	id, err := h.provider.Ended(ctx, req.Body.LogoutToken)
-	if err != nil {
-		h.forgedLimit.Allow(c.IP, h.Now())
-		return nil, request.Fail(h.logProviderFault(ctx, err))
-	}
-	c.Event.Kind, c.Event.Subject = kind, string(id)
-	_, err = h.Propose(ctx, request.Idempotency{}, command.SessionDrop{User: id})
-	return gen.EndProviderSessions204Response{}, err
 }

@@ -155,7 +155,8 @@ func (h *Handler) EndSession(ctx context.Context, _ gen.EndSessionRequestObject)
 	}
 	gone := makeSessionCookie("", time.Unix(0, 0))
 	gone.MaxAge = -1
-	c.Headers["Set-Cookie"] = gone.String()
+	c.Cookies = append(c.Cookies, gone)
+	h.leadToProviderSignOut(ctx)
 	return gen.EndSession204Response{}, nil
 }
 

@@ -103,6 +103,8 @@ type signedInUser struct {
 	password, provider bool
 	// hasTwoAtProvider tells that the provider asked for two factors.
 	hasTwoAtProvider bool
+	// providerSignIn is auth.Vouched.SignIn.
+	providerSignIn string
 	// offline: the session holds at this node alone, which is cut off, or whose cluster has no room for it.
 	offline bool
 }
@@ -129,6 +131,9 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (gen.Sessio
 			IdleLimit: h.SignIn.Idle.Milliseconds(), ActiveAt: session.CreatedAt,
 			IsScreen: c.IsBackground || u.provider, HasOneFactor: !u.hasTwoFactors(),
 		}
+	}
+	if h.namesSignIns() {
+		session.ProviderSignIn = u.nameProviderSignIn()
 	}
 	c.Event.Changes = append(c.Event.Changes, u.describeMethods()...)
 	if !u.offline {
@@ -161,11 +166,19 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (gen.Sessio
 	}
 	cookie := makeSessionCookie(token.String(), ends)
 	cookie.MaxAge = int(h.SessionLife.Seconds()) // A browser whose clock is ahead of the node's would drop the cookie by its date.
-	c.Headers["Set-Cookie"] = cookie.String()
+	c.Cookies = append(c.Cookies, cookie)
 	h.Metrics.Logins.WithLabelValues("ok").Inc()
 	return gen.Session{
 		Token: token.String(), ExpiresAt: wire.TimeAt(ends.UnixMilli()), IdleS: session.Terms.IdleLimit / 1000, User: userOut(&u.User),
 	}, nil
+}
+
+// nameProviderSignIn returns the session's watchlist.Session.ProviderSignIn.
+func (u *signedInUser) nameProviderSignIn() string {
+	if u.Provider != "" && !u.provider {
+		return watchlist.NoProviderSignIn
+	}
+	return u.providerSignIn
 }
 
 // describeMethods lists for the audit event how the person signed in.

@@ -80,7 +80,7 @@ func auditOut(e watchlist.AuditEvent) gen.AuditEvent {
 		Entries: wire.CastAll[string](e.Entries), Evidence: wire.CastAll[string](e.Evidence),
 		Index: int64(e.Index), StateHash: e.StateHash, Threshold: e.Threshold, SecondThreshold: e.SecondThreshold,
 		LeadOutcome: gen.LeadOutcome(e.LeadOutcome), Decision: wire.LeadDecisionOut(e.Decision),
-		Recipient: e.Recipient, Subject: e.Subject, Changes: e.Changes,
+		Recipient: e.Recipient, Subject: e.Subject, Changes: e.Changes, Address: e.Address,
 		Reports: wire.CastAll[string](e.Reports), Suppressed: wire.CastAll[string](e.Suppressed),
 		Authority: e.Authority, Limited: wire.MapOrNil(e.Limited, func(l watchlist.Limited) gen.LimitedView {
 			return gen.LimitedView{EntryId: string(l.Entry), Groups: l.Groups}

@@ -102,6 +102,9 @@ func (pl *Pipeline) normaliseMedia(r *http.Request, op *Operation) (string, erro
 		return "", Fail("unsupported_encoding")
 	}
 	media, params, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
+	if media == MediaJSON && slices.Contains(op.Consumes, mediaMergePatch) {
+		media = mediaMergePatch // Generated clients send every JSON body as application/json.
+	}
 	if err != nil || !slices.Contains(op.Consumes, media) {
 		return "", Fail("unsupported_media_type")
 	}

@@ -39,6 +39,10 @@ func (rec *Recorder) Record(ctx context.Context, c *Call, outcome string) error 
 		e.Principal, e.Role, e.Post = c.Caller.ID, c.Caller.Role, c.Caller.Post
 	}
 	e.Authority = c.Caller.Authority
+	// A key never signs in, so each of its calls tells where it is.
+	if e.Kind == watchlist.AuditLogin || outcome != "ok" || c.Caller.Machine {
+		e.Address = c.address
+	}
 	e.Principal = cmp.Or(e.Principal, "unknown")
 	e.Post = cmp.Or(e.Post, rec.Post)
 	actx, cancel := context.WithTimeout(context.WithoutCancel(ctx), auditTimeout)

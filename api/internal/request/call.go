@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/hex"
+	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,11 +17,12 @@ import (
 
 // The media types that are spoken.
 const (
-	MediaJSON      = "application/json"
-	MediaProblem   = "application/problem+json"
-	MediaMultipart = "multipart/form-data"
-	MediaEvents    = "text/event-stream"
-	MediaURLForm   = "application/x-www-form-urlencoded"
+	MediaJSON       = "application/json"
+	MediaProblem    = "application/problem+json"
+	MediaMultipart  = "multipart/form-data"
+	MediaEvents     = "text/event-stream"
+	MediaURLForm    = "application/x-www-form-urlencoded"
+	mediaMergePatch = "application/merge-patch+json"
 )
 
 // Call is the state of one request. Only the request's goroutine uses it.
@@ -46,8 +48,10 @@ type Call struct {
 	credential string
 	// IsBackground tells that a screen has sent the request while nobody was working at it.
 	IsBackground bool
-	// IP is the peer's address, for limits only.
-	IP string
+	// address is the client's IP address. IP is what limits go by: the same, or its IPv6 network.
+	address, IP string
+	// ReadCookie is http.Request.Cookie.
+	ReadCookie func(name string) (*http.Cookie, error)
 	// Event is the audit event as far as it is known; the handler fills in what it alone knows.
 	Event    watchlist.AuditEvent
 	Recorded bool
@@ -55,8 +59,9 @@ type Call struct {
 	accepted bool
 	// handled is true if the handler was called.
 	handled bool
-	// Headers are set on a successful answer.
+	// Headers and Cookies are set on a successful answer.
 	Headers map[string]string
+	Cookies []*http.Cookie
 	// RejectedLines are the lines of an import that don't fit the contract.
 	RejectedLines []RejectedLine
 	// outcome is the code of the problem answered, "ok" otherwise.
@@ -81,15 +86,16 @@ func WithCall(ctx context.Context, c *Call) context.Context {
 func (c *Call) Fork(event watchlist.AuditEvent) *Call {
 	return &Call{
 		Trace: c.Trace, arrived: c.arrived, Operation: c.Operation, Caller: c.Caller, IP: c.IP, Headers: map[string]string{}, Event: event,
-		admitted: c.admitted, IsBulk: c.IsBulk,
+		admitted: c.admitted, IsBulk: c.IsBulk, address: c.address,
 	}
 }
 
-func newCall(op *Operation, ip string) *Call {
+func newCall(op *Operation, address string) *Call {
 	var b [8]byte
 	// crypto/rand.Read never fails since Go 1.24.
 	_, _ = rand.Read(b[:])
-	c := &Call{Trace: hex.EncodeToString(b[:]), arrived: time.Now(), Operation: op, IP: ip, outcome: "ok", Headers: map[string]string{}}
+	c := &Call{Trace: hex.EncodeToString(b[:]), arrived: time.Now(), Operation: op, outcome: "ok", Headers: map[string]string{}}
+	c.address, c.IP = address, auth.AddressGroup(address)
 	c.admitted = c.arrived
 	if op != nil {
 		c.Event = watchlist.AuditEvent{Kind: op.Audit, Operation: op.ID}

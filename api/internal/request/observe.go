@@ -14,7 +14,6 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/admission"
 )
@@ -46,7 +45,8 @@ func (pl *Pipeline) Install(e *echo.Echo, handlers gen.StrictServerInterface) {
 func (pl *Pipeline) observe(next echo.HandlerFunc) echo.HandlerFunc {
 	return func(ec echo.Context) error {
 		op := pl.Operations[RouteKey(ec.Request().Method, ec.Path())]
-		c := newCall(op, auth.AddressGroup(ec.RealIP()))
+		c := newCall(op, ec.RealIP())
+		c.ReadCookie = ec.Request().Cookie
 		ctx := WithCall(ec.Request().Context(), c)
 		ec.SetRequest(ec.Request().WithContext(ctx))
 		setSecurityHeaders(ec.Response().Header(), c.Trace)
@@ -206,6 +206,9 @@ func (pl *Pipeline) auditAnswer(next gen.StrictHandlerFunc, _ string) gen.Strict
 		PadLatency(ctx.Request().Context(), c)
 		for k, v := range c.Headers {
 			ctx.Response().Header().Set(k, v)
+		}
+		for _, cookie := range c.Cookies {
+			ctx.SetCookie(cookie)
 		}
 		return response, nil
 	}

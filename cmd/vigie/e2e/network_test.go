@@ -3,22 +3,27 @@
 package e2e
 
 import (
+	"bytes"
 	"crypto/ecdsa"
 	"crypto/elliptic"
 	"crypto/rand"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
+	"fmt"
 	"net"
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
 
+	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
@@ -137,17 +142,84 @@ func TestE2ELocalMetricsNeedAKeyInANewConfiguration(t *testing.T) {
 	}
 }
 
-func TestE2ENginxAsInTheGuide(t *testing.T) {
-	t.Parallel()
-	c := startNodes(t, clustertest.Options{Nodes: 1})
+// startBehindNginx starts a node and the guide's nginx, and returns the proxy's address with a tablet that trusts it.
+func startBehindNginx(t *testing.T) (c *clustertest.Cluster, url string, tablet *http.Transport) {
+	c = startNodes(t, clustertest.Options{Nodes: 1})
 	restartWith(t, c, "trusted_proxies: []", "trusted_proxies: [127.0.0.1]")
 	dir, address := t.TempDir(), freeAddr(t)
-	tablet := issueMinistryCertificate(t, dir, 90)
+	tablet = issueMinistryCertificate(t, dir, 90)
 	local := strings.NewReplacer(
 		"listen 443", "listen "+address, "127.0.0.1:8443", c.Addr(0), "/etc/vigie/tls", dir, "/etc/vigie/ca.pem", c.Admin.CAFile)
 	startNginx(t, address, local.Replace(readCodeBlock(t, "docs/guide/operations.md", "nginx")))
-	url := "https://" + address
+	return c, "https://" + address, tablet
+}
 
+// TestE2ENginxPassesRefusalsOn sends large uploads that the node refuses before it has read them.
+func TestE2ENginxPassesRefusalsOn(t *testing.T) {
+	testsize.Mark(t, testsize.Large)
+	t.Parallel()
+	c, url, tablet := startBehindNginx(t)
+	tablet.ForceAttemptHTTP2 = true
+	body, statuses := make([]byte, 30<<20), map[int]int{}
+	for i := range 150 {
+		credential, size := "vk_wrong", (3+i%28)<<20
+		if i%2 == 0 {
+			credential = c.Admin.Key
+		}
+		req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, url+"/v1/users", bytes.NewReader(body[:size]))
+		must(t, err)
+		req.Header = http.Header{"Authorization": {"Bearer " + credential}, "Content-Type": {"application/json"}}
+		res, err := tablet.RoundTrip(req)
+		must(t, err)
+		must(t, res.Body.Close())
+		statuses[res.StatusCode]++
+	}
+	if t.Log(statuses); statuses[401]+statuses[413]+statuses[429] != 150 {
+		t.Error("not all refusals have reached the client")
+	}
+}
+
+// TestE2EClientAddress: a header names the client only if a trusted proxy has sent it.
+func TestE2EClientAddress(t *testing.T) {
+	t.Parallel()
+	c, url, tablet := startBehindNginx(t)
+	for from, route := range map[byte]struct {
+		url string
+		via *http.Transport
+	}{2: {url, tablet.Clone()}, 3: {c.URL(0), c.Client().Transport.(*http.Transport).Clone()}} {
+		route.via.DialContext = (&net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, from)}}).DialContext
+		for path, credential := range map[string]string{"/v1/sessions": "", "/v1/users": "vk_wrong", "/v1/keys": c.Admin.Key} {
+			body := map[string]string{"login": "nobody", "password": "a wrong password"}
+			if path == "/v1/keys" {
+				body = map[string]string{"label": fmt.Sprint("gate ", from), "role": "officer"}
+			}
+			req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, route.url+path, bytes.NewReader(mustJSON(t, body)))
+			must(t, err)
+			req.Header = http.Header{
+				"Authorization": {"Bearer " + credential}, "Content-Type": {"application/json"}, "X-Forwarded-For": {"192.0.2.1"},
+			}
+			res, err := route.via.RoundTrip(req)
+			must(t, err)
+			must(t, res.Body.Close())
+		}
+	}
+	var log struct{ Items []client.AuditEvent }
+	call(t, c, 0, "GET", "/v1/audit?limit=100", nil).decode(t, &log)
+	operations := map[string][]string{}
+	for _, e := range log.Items {
+		operations[e.Address] = append(operations[e.Address], e.Operation)
+	}
+	for _, address := range []string{"127.0.0.2", "127.0.0.3"} {
+		got := slices.Sorted(slices.Values(operations[address]))
+		if !slices.Equal(got, []string{"createKey", "createSession", "createUser"}) {
+			t.Errorf("from %s: %v; all: %v", address, got, operations)
+		}
+	}
+}
+
+func TestE2ENginxAsInTheGuide(t *testing.T) {
+	t.Parallel()
+	c, url, tablet := startBehindNginx(t)
 	d, stream := openStreamDesk(t, c)
 	d.enrols(referredName, watchlist.ActionArrest)
 	stream.client, stream.url = &http.Client{Transport: tablet}, url

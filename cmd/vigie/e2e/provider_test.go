@@ -72,7 +72,7 @@ func TestE2EProvider(t *testing.T) {
 		t.Errorf("without a role here: %d %v", res.StatusCode, res.Header)
 	}
 	res := enter("drivers", "chiefs")
-	if res.StatusCode != 303 || res.Header.Get("Location") != "/?provider=in" || len(res.Cookies()) != 1 {
+	if res.StatusCode != 303 || res.Header.Get("Location") != "/?provider=in" || len(res.Cookies()) != 2 {
 		t.Fatalf("%d %v", res.StatusCode, res.Header)
 	}
 	var me client.Me

@@ -1,4 +1,4 @@
-// The lock screen of an account that comes from an identity provider, with a small provider on loopback.
+// The lock screen and the sign-out of an account that comes from an identity provider, with a small provider on loopback.
 // size: large
 import assert from 'node:assert/strict'
 import { generateKeyPairSync, sign } from 'node:crypto'
@@ -21,22 +21,28 @@ async function startProvider() {
     const signed = `${encode({ alg: 'RS256' })}.${encode({ ...claims, auth_time: now })}`
     return `${signed}.${sign('sha256', Buffer.from(signed), privateKey).toString('base64url')}`
   }
+  const signedOut = []
   const server = createServer(async (request, response) => {
     const { pathname, searchParams: query } = new URL(request.url, url)
     if (pathname === '/authorize') {
       const back = `${query.get('redirect_uri')}?${new URLSearchParams({ state: query.get('state'), code: query.get('nonce') })}`
       return response.setHeader('Content-Type', 'text/html').end(`<a href="${back}">Continuer</a>`)
     }
+    if (pathname === '/logout') {
+      signedOut.push(query.has('id_token_hint'))
+      return response.writeHead(303, { Location: `${query.get('post_logout_redirect_uri')}?state=${query.get('state')}` }).end()
+    }
     const answers = {
       '/keys': { keys: [publicKey.export({ format: 'jwk' })] },
       '/token': { access_token: 'unused', token_type: 'Bearer', id_token: makeToken(new URLSearchParams(await text(request)).get('code')) },
     }
     const discovery = { issuer: url, authorization_endpoint: `${url}/authorize`, token_endpoint: `${url}/token`, jwks_uri: `${url}/keys` }
+    discovery.end_session_endpoint = `${url}/logout`
     response.setHeader('Content-Type', 'application/json').end(JSON.stringify(answers[pathname] ?? discovery))
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const url = `http://127.0.0.1:${server.address().port}`
-  return { url, close: () => server.close().closeAllConnections() }
+  return { url, signedOut, close: () => server.close().closeAllConnections() }
 }
 
 async function startNode(issuer) {
@@ -86,4 +92,19 @@ test('a provider’s account opens directly, and only the provider unlocks it', 
   await follow('Se connecter avec Police')
   await follow('Continuer')
   await expectScreen('Voyageur')
+
+  async function signOut() {
+    await page.getByRole('button', { name: 'Menu' }).click()
+    await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Se déconnecter' }).click()])
+  }
+  await signOut()
+  assert.deepEqual(provider.signedOut, [true])
+  await follow('Se connecter avec Police')
+  await follow('Continuer')
+  await expectScreen('Voyageur')
+
+  provider.close()
+  await signOut()
+  await page.getByRole('alert').getByText('cet appareil y reste connecté').waitFor()
+  await shot(page, 'sign-out-without-provider')
 })

@@ -274,19 +274,18 @@ class Session {
     this.wipe()
     if (this.unsent) return this.lock('leaving')
     await this.beforeLeaving()
+    const ending = api.DELETE('/v1/sessions/current')
     try {
-      await answer(api.DELETE('/v1/sessions/current'))
+      await answer(ending)
     } catch (e) {
-      const over = e instanceof Refused && e.problem.code === 'unauthenticated'
-      if (!over) {
-        if (e instanceof Unreachable) this.silent()
-        this.lock('leaving')
-        return
-      }
+      if (e instanceof Unreachable) this.silent()
+      if (!(e instanceof Refused && e.problem.code === 'unauthenticated')) return this.lock('leaving')
     }
     this.era++
     this.me = null
     this.ended()
+    const providerSignOut = (await ending).response.headers.get('X-Vigie-Next')
+    if (providerSignOut) location.assign(providerSignOut)
   }
 
   may(permission: string) {

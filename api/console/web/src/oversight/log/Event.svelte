@@ -10,7 +10,7 @@
 
   const facts = $derived<[string, string | number | undefined][]>([
     [t('column.number'), number(e.seq)], [t('audit.time'), moment(e.time)], [t('audit.who'), e.principal_name ?? e.principal],
-    [t('account.post'), e.post], [t('audit.kind'), t(`audit.kind.${e.kind}`)],
+    [t('account.post'), e.post], [t('audit.address'), e.address], [t('audit.kind'), t(`audit.kind.${e.kind}`)],
     [t('why.purpose'), e.purpose && word('why.purpose', e.purpose)], [t('reason'), e.reason], [t('dossier.recipient'), e.recipient],
     [t('trail.refused'), e.outcome === 'ok' ? '' : e.outcome], [t('audit.about'), e.subject_name ?? e.subject],
     [t('audit.changes'), e.changes?.join(', ')], [t('audit.query'), e.query], [t('audit.index'), e.index],

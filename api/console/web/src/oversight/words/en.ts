@@ -221,6 +221,7 @@ export default {
   'audit.what': 'What',
   'audit.about': 'Subject',
   'audit.entries': '{n, plural, one {# entry} other {# entries}}',
+  'audit.address': 'IP address',
   'audit.changes': 'Changes',
   'audit.query': 'Search number',
   'audit.index': 'List version',

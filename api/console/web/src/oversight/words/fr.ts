@@ -221,6 +221,7 @@ export default {
   'audit.what': 'Quoi',
   'audit.about': 'Au sujet de',
   'audit.entries': '{n, plural, one {# fiche} other {# fiches}}',
+  'audit.address': 'Adresse IP',
   'audit.changes': 'Changements',
   'audit.query': 'Numéro de la recherche',
   'audit.index': 'Index de la liste',

@@ -221,6 +221,7 @@ export default {
   'audit.what': 'O quê',
   'audit.about': 'Sobre',
   'audit.entries': '{n, plural, one {# ficha} other {# fichas}}',
+  'audit.address': 'Endereço IP',
   'audit.changes': 'Alterações',
   'audit.query': 'Número da pesquisa',
   'audit.index': 'Versão da lista',

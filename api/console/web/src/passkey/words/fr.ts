@@ -36,6 +36,7 @@ export default {
   'provider.one_factor': 'Votre rôle exige un second facteur, que ce service n’a pas demandé. Voyez l’administrateur.',
   'provider.unmapped': 'Ce service vous connaît, mais ne vous donne aucun rôle ici. Voyez l’administrateur.',
   'provider.taken': 'Un autre compte a déjà votre identifiant, ou presque le même. Voyez l’administrateur.',
+  'provider.still_in': 'Votre session Vigie est fermée. Ce service n’a pas répondu : cet appareil y reste connecté.',
   'provider.refused': 'La connexion n’a pas abouti. Réessayez.',
   'change.cost': 'Vos sessions sur d’autres appareils seront fermées.',
   'change.done': 'Votre mot de passe est changé.',

@@ -36,6 +36,7 @@ export default {
   'provider.one_factor': 'A sua função exige um segundo fator, que este serviço não pediu. Fale com o administrador.',
   'provider.unmapped': 'Este serviço conhece-o, mas não lhe dá nenhuma função aqui. Fale com o administrador.',
   'provider.taken': 'Outra conta já tem o seu identificador, ou quase o mesmo. Fale com o administrador.',
+  'provider.still_in': 'A sua sessão no Vigie terminou. Este serviço não respondeu: este aparelho continua com sessão lá.',
   'provider.refused': 'A sessão não foi iniciada. Tente de novo.',
   'change.cost': 'As suas sessões noutros aparelhos serão terminadas.',
   'change.done': 'A sua palavra-passe foi alterada.',
