@@ -57,7 +57,7 @@ func open(c config.Faces, model string, second *Second, log *slog.Logger) (Engin
 	}
 	workers := c.Workers
 	if workers == 0 {
-		workers = runtime.NumCPU()
+		workers = runtime.GOMAXPROCS(0)
 	}
 	opt := face.Options{
 		ModelDir: dir, Workers: workers, Queue: c.MaxQueue, MaxBytes: c.MaxBytes, MaxPixels: c.MaxPixels, Logger: log,

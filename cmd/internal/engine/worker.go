@@ -51,13 +51,27 @@ func StartWorker(c config.Faces, logs config.Log, model string, log *slog.Logger
 		return open(c, model, nil, log)
 	}
 	if c.Workers == 0 {
-		c.Workers = runtime.NumCPU()
+		c.Workers = runtime.GOMAXPROCS(0)
 	}
 	worker, err := startWorker(workerSetup{Faces: c, Log: logs, Model: model}, log)
 	if err != nil {
 		return nil, err
 	}
 	return worker, nil
+}
+
+// CheckConfinement starts a worker without models, and fails unless it can give up its rights on this machine.
+func CheckConfinement() error {
+	setup := workerSetup{Faces: config.Faces{Engine: "off", Workers: 1}, Log: config.Log{Level: "error"}}
+	worker, err := startWorker(setup, nil)
+	if err != nil {
+		return err
+	}
+	defer worker.Close()
+	if why := worker.Unconfined(); why != "" {
+		return errors.New(why)
+	}
+	return nil
 }
 
 func startWorker(s workerSetup, log *slog.Logger) (*apart.Engine, error) {
@@ -132,11 +146,13 @@ func RunWorker(workers int, maxBytes int64, stderr io.Writer) error {
 	if err != nil {
 		return parent.Answer(apart.Ready{Failed: err.Error(), Hint: hint.Of(err)})
 	}
+	ready := apart.Ready{Model: engine.Model(), Detector: engine.Detector()}
 	if err := apart.Confine(workers); err != nil {
+		ready.Unconfined = err.Error()
 		log.Warn("photos are read with the node's rights: a photo made to take the decoder over could reach the list",
 			"event", "face_worker_unconfined", "error", err)
 	}
-	if err := parent.Answer(apart.Ready{Model: engine.Model(), Detector: engine.Detector()}); err != nil {
+	if err := parent.Answer(ready); err != nil {
 		return err
 	}
 	return errors.Join(parent.Serve(engine), engine.Close())

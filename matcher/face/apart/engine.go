@@ -34,12 +34,13 @@ type Options struct {
 
 // Engine is a face engine in another process. Its methods may be called concurrently.
 type Engine struct {
-	opt      Options
-	model    string
-	detector atomic.Pointer[string]
-	inside   atomic.Int64
-	ended    atomic.Uint64
-	tickets  *semaphore.Weighted // one for each photo; all for one that must be alone
+	opt        Options
+	model      string
+	unconfined string
+	detector   atomic.Pointer[string]
+	inside     atomic.Int64
+	ended      atomic.Uint64
+	tickets    *semaphore.Weighted // one for each photo; all for one that must be alone
 
 	mu     sync.Mutex // guards the rest, and is held while a process starts
 	proc   *process
@@ -66,12 +67,15 @@ func Open(opt Options) (*Engine, error) {
 	if err != nil {
 		return nil, err
 	}
-	e.proc, e.model = p, p.model
+	e.proc, e.model, e.unconfined = p, p.model, p.unconfined
 	return e, nil
 }
 
 // Model names the encoder and its recipe.
 func (e *Engine) Model() string { return e.model }
+
+// Unconfined says why the first process could not give up its rights, or is "".
+func (e *Engine) Unconfined() string { return e.unconfined }
 
 // Ended counts the processes that ended by themselves, or hung.
 func (e *Engine) Ended() uint64 { return e.ended.Load() }

@@ -27,6 +27,8 @@ type Ready struct {
 	Hint   string `cbor:"3,keyasint,omitempty"`
 	// Detector names what finds the faces.
 	Detector string `cbor:"4,keyasint,omitempty"`
+	// Unconfined says why the process has kept its rights, or is "".
+	Unconfined string `cbor:"5,keyasint,omitempty"`
 }
 
 // Parent is the node, as its face worker sees it.

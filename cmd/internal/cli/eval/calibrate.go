@@ -152,7 +152,7 @@ func startEngine(env *cli.Env, modelsDir string, second secondFlags) (*face.Engi
 // openEngine starts and tests an engine with the models in dir, and with a second encoder unless o is nil.
 func openEngine(env *cli.Env, dir string, o *onnx.Options) (*face.Engine, error) {
 	e, err := face.NewEngine(face.Options{
-		ModelDir: dir, Workers: runtime.NumCPU(), Queue: 1000, Second: o, Logger: slog.New(slog.DiscardHandler),
+		ModelDir: dir, Workers: runtime.GOMAXPROCS(0), Queue: 1000, Second: o, Logger: slog.New(slog.DiscardHandler),
 	})
 	if err != nil {
 		return nil, err

@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -105,6 +106,7 @@ func (d *doctor) run(ctx context.Context) {
 	d.checkKernel(conf.Match.Kernel)
 	d.checkModels(conf)
 	d.checkSecond(conf)
+	d.checkDecoder(conf)
 	d.checkSwap()
 	d.checkClock()
 	d.checkCluster(ctx, conf)
@@ -187,15 +189,11 @@ func (d *doctor) checkPorts(ctx context.Context, c *config.Config) {
 }
 
 func (d *doctor) checkCPU() {
-	switch {
-	case !cpu.X86.HasAVX && !cpu.ARM64.HasASIMD:
-		d.warn("cpu", "a machine with AVX (x86-64) or NEON (arm64) is several times faster",
-			"no vector instructions that the face engine and the gallery use")
-	case cpu.X86.HasAVX && !(cpu.X86.HasAVX2 && cpu.X86.HasFMA):
-		d.warn("cpu", "a machine with AVX2 and FMA is about twice as fast", "AVX without AVX2 and FMA")
-	default:
-		d.ok("cpu", "vector instructions are there")
+	if runtime.GOARCH == "amd64" && !(cpu.X86.HasAVX2 && cpu.X86.HasFMA) {
+		d.warn("cpu", "a machine with AVX2 and FMA answers photos faster", "no AVX2 and FMA: the face engine uses its plain kernels")
+		return
 	}
+	d.ok("cpu", "vector instructions are there; %d cores may be used", runtime.GOMAXPROCS(0))
 }
 
 // checkModels verifies and loads the model files, compares the fast path with go-face, and times one forward pass. The
@@ -238,6 +236,19 @@ func (d *doctor) checkModels(c *config.Config) {
 		return
 	}
 	d.ok("blas", "one face takes %d ms", forward.Milliseconds())
+}
+
+// checkDecoder tries whether the process that reads photos can be confined.
+func (d *doctor) checkDecoder(c *config.Config) {
+	if c.Faces.Engine == "off" || !dlib.Available() {
+		return
+	}
+	if err := engine.CheckConfinement(); err != nil {
+		d.warn("decoder", "use a kernel with seccomp filters, and let a container make the system call seccomp",
+			"NOT CONFINED: a photo that takes the decoder over could reach the list (%v)", err)
+		return
+	}
+	d.ok("decoder", "photos are read by a process that can open no file and no connection")
 }
 
 // checkSwap warns if memory, which holds photos, templates and keys, may be swapped to a disk.
