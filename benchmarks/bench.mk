@@ -67,16 +67,21 @@ bench-thin-link: build bench-encoder demo-faces $(VIGIE_LAST_RELEASE) ## scan to
 	node $(WEB)/test/thin.bench.js "$(VIGIE_TESTDATA)/faces" $(VIGIE_LAST_RELEASE)
 
 # LOAD=Node, LOAD=Kill or LOAD=LargeEncoder runs one part.
-LOAD = .
+LOAD = Node|Kill|LargeEncoder
 # With AVX2=only, nodes and go-face run as on a processor without AVX-512.
 WITH_PROCESSOR = $(if $(AVX2),-exec 'env LD_PRELOAD=$(abspath var/bench/noavx512.so)')
 bench-load: build test-models demo-faces var/bench/noavx512.so $(VIGIE_LAST_RELEASE) ## an officer beside a busy gate; a start after a kill
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) VIGIE_MODELS=$(abspath var/models-test) \
 	  $(GO) test $(WITH_PROCESSOR) -v -run '^$$' -bench '$(LOAD)' -benchtime 1x -timeout 60m ./benchmarks/core $(BENCH)
 
-var/bench/noavx512.so: benchmarks/peers/noavx512.c
+.PHONY: bench-kernels
+bench-kernels: build test-models demo-faces var/bench/noavx.so var/bench/noavx512.so $(VIGIE_LAST_RELEASE) ## a portrait, by processor
+	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) VIGIE_MODELS=$(abspath var/models-test) \
+	  $(GO) test -v -run '^$$' -bench Kernels -benchtime 1x -timeout 60m ./benchmarks/core -entries 2000 $(BENCH)
+
+var/bench/noavx.so var/bench/noavx512.so: benchmarks/peers/noavx512.c
 	@mkdir -p $(@D)
-	$(CC) -O2 -Wall -shared -fPIC -Wl,-z,initfirst -o $@ $<
+	$(CC) -O2 -Wall -shared -fPIC -Wl,-z,initfirst $(if $(filter %/noavx.so,$@),-DHIDE_AVX) -o $@ $<
 
 bench-cutouts: build bench-encoder demo-faces ## persons found and cues raised by what the console sends, against the whole photo
 	$(call need-data,$(LONDON))

@@ -11,7 +11,9 @@ echo "The folder's fingerprint is $(sha256sum <SHA256SUMS | cut -c-64)."
 
 suite=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
 [ "$suite" = "$(cat suite)" ] || fail "this folder is for $(cat suite), and this machine runs $suite. Run 'make usb' on $suite."
-[ "$(uname -m)" != x86_64 ] || grep -qw avx2 /proc/cpuinfo || fail "this processor lacks AVX2, which the package needs. Use a newer one."
+made_for=$(dpkg-deb --field vigie.deb Architecture)
+here=$(dpkg --print-architecture)
+[ "$here" = "$made_for" ] || fail "this folder is for $made_for, and this machine is $here. Run 'make usb ARCH=$here'."
 
 # apt sees this folder alone, and the machine's own sources stay as they are. The link hides spaces in the stick's name.
 work=$(mktemp -d)

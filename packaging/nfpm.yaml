@@ -16,11 +16,11 @@ license: Apache-2.0 AND GPL-3.0-only
 depends: [adduser, "${LIBRARIES}"]
 # OpenBLAS speeds go-face up. systemd needs the two libtss2 packages for a TPM credential that it has made itself.
 recommends: [libopenblas0, ca-certificates, bash-completion, libtss2-esys-3.0.2-0, libtss2-rc0]
+# make deb lays var/deb out as make install does.
 contents:
-  - {src: bin/vigie, dst: /usr/bin/vigie, file_info: {mode: 0755}}
-  - {src: bin/vigie-decode, dst: /usr/bin/vigie-decode, file_info: {mode: 0755}}
+  - {src: var/deb/usr/bin/vigie, dst: /usr/bin/vigie, file_info: {mode: 0755}}
+  - {src: var/deb/usr/bin/vigie-decode, dst: /usr/bin/vigie-decode, file_info: {mode: 0755}}
   - {src: packaging/vigie-run, dst: /usr/sbin/vigie-run, file_info: {mode: 0755}}
-  # make deb lays this out as make install does.
   - {src: var/deb/usr/share, dst: /usr/share, type: tree}
   - {src: packaging/copyright, dst: /usr/share/doc/vigie/copyright, file_info: {mode: 0644}}
   - {src: packaging/vigie-run.bash, dst: /usr/share/bash-completion/completions/vigie-run, file_info: {mode: 0644}}

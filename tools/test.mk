@@ -15,6 +15,8 @@ IS_LARGE = $(filter large,$(SIZE))
 
 # The commits of the releases, from the oldest to the last. Tests and benchmarks run them beside this tree.
 RELEASES := 0060e6d0 53427f55 a905abc0 cf1cf5e1 3f5d3178 fe0a5f5f 2c46894a
+# In the source of a release, this chooses its own compiler.
+AS_RELEASED = PATH="$$PWD/matcher/face/dlib:$$PATH" CXX=$$(basename matcher/face/dlib/cxx-*)
 $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	@rm -rf $@.src && mkdir -p $@.src
 	git archive $* | tar -x -C $@.src
@@ -22,7 +24,7 @@ $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	$(MAKE) --no-print-directory -C $@.src deps
 	@# bench-thin-link drives the last release's console.
 	$(if $(filter $*,$(lastword $(RELEASES))),$(MAKE) --no-print-directory -C $@.src console)
-	cd $@.src && $(GO) build -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie
+	cd $@.src && $(AS_RELEASED) $(GO) build -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie
 	@rm -rf $@.src
 
 # The last two releases without their face engine, which would take minutes to compile. A copy of the source may lack the history.
@@ -43,7 +45,7 @@ E2E = $(PROGRAMS) $(GO_TEST) ./cmd/vigie/e2e -tags e2e -count=1 -parallel $(E2E_
 STAGES = MAKE='$(MAKE)' tools/stages.sh
 
 .PHONY: test test-long test-unit test-e2e test-console test-invariants test-race lint lint-go lint-console screenshots
-.PHONY: test-nodlib test-asm e2e record-release e2e-calibrate test-fuzz fuzz test-arm64 test-inputs bin/vigie-test
+.PHONY: test-nodlib test-asm e2e record-release e2e-calibrate test-fuzz fuzz test-inputs bin/vigie-test
 
 # One run of make installs packages once, so a target names what its later stages need.
 test test-console screenshots: APT += chromium-headless-shell
@@ -96,31 +98,35 @@ $(TEST_DETECTOR): | build $(MODELS) $(RUNTIME)
 	for model in reid-0095 yunet; do bin/vigie models add $$model --from "$(PUBLISHED)" --to $(@D) || exit 1; done
 
 # `make test-long LONG='test-race test-deb'` runs some of the stages.
-LONG ?= test-unit test-race test-e2e test-console test-nodlib test-fuzz sim-short test-install test-deb test-appliance test-debian
+LONG ?= test-unit test-race test-e2e test-console test-nodlib test-fuzz sim-short test-install test-deb test-appliance test-debian \
+  test-image test-atom test-arm64 test-keycloak
 test-long: RAPID_SEED = 0
 test-long: ## before a release: every test, in stages; it leaves out those that have passed on this commit
 	@SIZE=large $(STAGES) --resume $(LONG)
 
 # These try what users get, whatever the size of their tests.
-SHIPPED_TESTS := test-install test-deb test-debian test-appliance e2e-calibrate
+SHIPPED_TESTS := test-install test-deb test-debian test-appliance e2e-calibrate test-image test-atom test-arm64 test-keycloak
 $(SHIPPED_TESTS): export VIGIE_SHIPPED = 1
 $(SHIPPED_TESTS): SIZE = large
 
+MAKE_PACKAGED = $(MAKE) --no-print-directory ENCODERS=var/appliance/models FROM="$(or $(FROM),$(PUBLISHED))"
+E2E_ISOLATED = $(E2E) -exec 'unshare --net' -vet=off -v -timeout 90m
+
 # Boots Debian in QEMU and installs from bin/vigie-usb (root). The test has a network of its own, with nothing but loopback.
 test-appliance: APT += qemu-system-x86 debootstrap e2fsprogs iproute2 dpkg-dev
-test-appliance: deps var/appliance/disk
-	$(MAKE) --no-print-directory usb ENCODERS=var/appliance/models FROM="$(or $(FROM),$(PUBLISHED))"
-	VIGIE_APPLIANCE=1 $(E2E) -exec 'unshare --net' -vet=off -v -timeout 90m -run '^TestAppliance'
+test-appliance: deps var/appliance/disk test-models
+	$(MAKE_PACKAGED) usb
+	VIGIE_APPLIANCE=1 $(E2E_ISOLATED) -run '^TestAppliance'
 
 var/appliance/disk: var/appliance/$(lastword $(RELEASES)).deb tools/applianceimage.sh | deps
-	tools/applianceimage.sh $(@D) $<
+	tools/applianceimage.sh $(@D) amd64 $<
 
 # A release's package, made by its own Makefile from this tree's downloads.
 var/appliance/%.deb: | deps $(MODELS) $(RUNTIME) $(FACES)
 	@rm -rf $@.src && mkdir -p $@.src/var
 	git archive $* | tar -x -C $@.src
 	cp -r var/models var/demo-faces $@.src/var
-	cd $@.src && $(GO) build -buildvcs=false -ldflags '-s -X main.version=$*' -o bin/vigie ./cmd/vigie
+	cd $@.src && $(AS_RELEASED) $(GO) build -buildvcs=false -ldflags '-s -X main.version=$*' -o bin/vigie ./cmd/vigie
 	$(MAKE) --no-print-directory -C $@.src --old-file=release bin/vigie-decode deb 'VERSION=$$(TREE_VERSION)'
 	mv $@.src/bin/*.deb $@
 	@rm -rf $@.src
@@ -179,9 +185,3 @@ fuzz:
 	@set -e; grep -rlE '^func Fuzz' --include='*_test.go' $(FUZZ) | while read -r f; do \
 	  d=$$(dirname $$f); for t in $$(grep -oE '^func Fuzz[A-Za-z0-9_]+' $$f | awk '{print $$2}'); do \
 	    echo "== $$d $$t"; $(GO) test -run '^$$' -fuzz "^$$t$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 1x $$d; done; done
-
-# Runs the face index's portable kernels for arm64. The emulator ignores advice about pages, which one test looks for.
-test-arm64: SIZE = large
-test-arm64: APT += qemu-user
-test-arm64: deps
-	CGO_ENABLED=0 GOARCH=arm64 $(GO) test -tags nodlib -exec qemu-aarch64 -timeout 45m -skip PopulateBringsInThePages ./index/face/...

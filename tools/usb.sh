@@ -4,20 +4,17 @@
 # Writes an apt repository with Vigie's package and all that it depends on or recommends, with checksums and the script that
 # installs from it. The folder takes its place only when it is whole.
 set -euo pipefail
+. "$(dirname "$0")/debian.sh"
 package=$(realpath "$1")
 out=$(realpath -m "$2")
 new=$out.partial
 work=$(mktemp -d)
 trap 'rm -rf "$work" "$new"' EXIT
 rm -rf "$new"
-mkdir -p "$new/debian" "$work"/{lists,archives}/partial
+mkdir -p "$new/debian"
 
-# With an empty list of installed packages, apt also fetches what this machine happens to have.
-: >"$work/status"
-apt=(apt-get -q -o "Dir::State::status=$work/status" -o "Dir::State::lists=$work/lists" -o "Dir::Cache=$work"
-  -o "APT::Sandbox::User=$(id -un)" -o Acquire::http::Timeout=20 -o Acquire::Retries=0)
+open_apt "$work" "$(dpkg-deb --field "$package" Architecture)"
 needs="$(dpkg-deb --field "$package" Recommends), $(dpkg-deb --field "$package" Depends)"
-"${apt[@]}" update --error-on=any
 "${apt[@]}" satisfy --yes --download-only --no-install-recommends "$needs"
 
 # The names leave the versions out, which hold characters that a stick's file system may refuse.
@@ -27,7 +24,7 @@ done
 cp "$package" "$new/vigie.deb"
 cp "$(dirname "$0")/../packaging/install.sh" "$new"
 cd "$new"
-sed -n 's/^VERSION_CODENAME=//p' /etc/os-release >suite
+print_suite >suite
 dpkg-scanpackages . >Packages
 sha256sum install.sh suite Packages vigie.deb debian/*.deb >SHA256SUMS
 rm -rf "$out"

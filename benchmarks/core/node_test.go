@@ -76,13 +76,22 @@ func readPortrait(b *testing.B, number int) []byte {
 }
 
 func startNode(b *testing.B, binary string) *measuredNode {
-	recipe, err := models.OpenRecipe(models.RecommendedRecipe)
-	must(b, err)
+	return startNodeOn(b, binary, models.RecommendedRecipe, nil)
+}
+
+// startNodeOn starts a node in an environment, with the second encoder of a recipe or with dlib alone.
+func startNodeOn(b *testing.B, binary, second string, env []string) *measuredNode {
 	opt := Options{ModelsDir: os.Getenv("VIGIE_MODELS"), Portrait: readPortrait(b, 1), Photos: 25}
-	n := &measuredNode{bench: &bench{Options: opt, report: &Report{}, model: recipe.CompositeModel()}}
+	n := &measuredNode{bench: &bench{Options: opt, report: &Report{}, model: models.DlibModel}}
+	if second != "" {
+		recipe, err := models.OpenRecipe(second)
+		must(b, err)
+		n.model = recipe.CompositeModel()
+	}
+	var err error
 	n.cluster, err = harness.StartCluster(b.Context(), clustertest.Options{
-		Binary: binary, Nodes: 1, Faces: true, Workers: runtime.NumCPU(), ModelsDir: opt.ModelsDir,
-		Set: map[string]string{"faces.second.recipe": models.RecommendedRecipe},
+		Binary: binary, Nodes: 1, Faces: true, Workers: runtime.NumCPU(), ModelsDir: opt.ModelsDir, Env: env,
+		Set: map[string]string{"faces.second.recipe": second},
 	})
 	must(b, err)
 	b.Cleanup(func() { must(b, harness.RemoveCluster(n.cluster)) })

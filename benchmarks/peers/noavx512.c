@@ -1,5 +1,7 @@
-// Preloaded into a program, this hides AVX-512 from it and its children, to measure as on a cheap processor. The ONNX Runtime has
-// no switch for that. The kernel makes each CPUID instruction of the process fault, and the handler answers in its place.
+// Preloaded into a program, this hides AVX-512 from it and its children, to measure as on a cheap processor. Compiled with
+// HIDE_AVX it leaves only x86-64-v2. The ONNX Runtime has no switch for that.
+//
+// The kernel makes each CPUID instruction of the process fault, and the handler answers in its place.
 #define _GNU_SOURCE
 #include <asm/prctl.h>
 #include <cpuid.h>
@@ -26,6 +28,14 @@ static void answer_cpuid(greg_t *registers) {
 		b &= ~(bit_AVX512F | bit_AVX512DQ | bit_AVX512IFMA | bit_AVX512CD | bit_AVX512BW | bit_AVX512VL);
 		c &= ~(bit_AVX512VBMI | bit_AVX512VBMI2 | bit_AVX512VNNI | bit_AVX512BITALG | bit_AVX512VPOPCNTDQ);
 	}
+#ifdef HIDE_AVX
+	if (leaf == 1)
+		c &= ~(bit_AVX | bit_FMA | bit_F16C);
+	if (leaf == 7) {
+		b &= ~(bit_AVX2 | bit_BMI | bit_BMI2);
+		c &= ~(bit_VAES | bit_VPCLMULQDQ);
+	}
+#endif
 	registers[REG_RAX] = a;
 	registers[REG_RBX] = b;
 	registers[REG_RCX] = c;

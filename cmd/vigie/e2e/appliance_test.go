@@ -63,15 +63,29 @@ func (te *technician) awaitProblem(code string, isWanted bool) {
 	})
 }
 
+// startHome starts a home on this machine, with the recommended models and a wanted man.
+func (te *technician) startHome() {
+	runOutside(te.t, ".", "ip", "address", "replace", "10.9.0.1", "dev", "lo")
+	const create = "init --host 10.9.0.1 --country SEN --authority Police --data-dir data --set faces.models_dir="
+	te.runVigie("office", create+recommendedDir(te.t))
+	te.startNode("office", "10.9.0.1:8443")
+	te.listWanted()
+}
+
+// signInAtPost adds a supervisor at home, who signs in at the post from the tablet.
+func (te *technician) signInAtPost(post *virtualMachine) {
+	writeFile(te.t, te.path("tablet", "ca.pem"), []byte(post.run("cat /etc/vigie/ca.pem", "END CERTIFICATE")))
+	added := te.runVigie("office", "user add a.diop --role supervisor --post kidira")
+	te.words["PASSWORD"] = regexp.MustCompile(`\w{5}(-\w{5}){3}`).FindString(added)
+	until(te.t, emulatedPatience, "the post does not get its staff", func() bool { time.Sleep(time.Second); return te.hasHeard("a.diop") })
+	te.runVigie("tablet", "login a.diop --server 10.1.0.1:8443 --ca ca.pem")
+	te.words["PASSWORD"] = chosenPassword
+}
+
 // TestAppliancePost takes an edge post from a bare Debian through a power cut, a new address and a full disk.
 func TestAppliancePost(t *testing.T) {
 	te := newApplianceTechnician(t)
-	models, err := filepath.Abs(repoRoot + "/var/deb/usr/share/vigie/models")
-	must(t, err)
-	runOutside(t, ".", "ip", "address", "replace", "10.9.0.1", "dev", "lo")
-	te.runVigie("office", "init --host 10.9.0.1 --country SEN --authority Police --data-dir data --set faces.models_dir="+models)
-	te.startNode("office", "10.9.0.1:8443")
-	te.listWanted()
+	te.startHome()
 
 	post := newVirtualMachine(t, "disk")
 	te.booted = map[string]*virtualMachine{"kidira": post}
@@ -83,12 +97,7 @@ func TestAppliancePost(t *testing.T) {
 
 	t.Log("the power fails right after set-up")
 	post.boot("10.1.0.1", byInstructions...)
-	writeFile(t, te.path("tablet", "ca.pem"), []byte(post.run("cat /etc/vigie/ca.pem", "END CERTIFICATE")))
-	added := te.runVigie("office", "user add a.diop --role supervisor --post kidira")
-	te.words["PASSWORD"] = regexp.MustCompile(`\w{5}(-\w{5}){3}`).FindString(added)
-	until(t, emulatedPatience, "the post does not get its staff", func() bool { time.Sleep(time.Second); return te.hasHeard("a.diop") })
-	te.runVigie("tablet", "login a.diop --server 10.1.0.1:8443 --ca ca.pem")
-	te.words["PASSWORD"] = chosenPassword
+	te.signInAtPost(post)
 	te.awaitProblem("models", false)
 	te.findWanted("tablet")
 

@@ -143,7 +143,8 @@ func TestInstallGoesOn(t *testing.T) {
 func TestVersionFollowsTag(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	runOutside(t, repoRoot, "cp", "--parents", "Makefile", "tools/test.mk", "benchmarks/bench.mk", "cmd/vigie/main.go", dir)
+	runOutside(t, repoRoot, "cp", "--parents", "Makefile", "packaging/package.mk", "tools/test.mk", "tools/platforms.mk",
+		"benchmarks/bench.mk", "cmd/vigie/main.go", dir)
 	const commit = "git -c user.name=t -c user.email=t@localhost commit -q --allow-empty -m t"
 	const number, later = `\d+\.\d+\.\d+`, `\+\d{12}\.\w+`
 	for _, step := range [][2]string{

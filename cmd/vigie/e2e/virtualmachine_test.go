@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -19,12 +20,23 @@ import (
 const emulatedPatience = 20 * time.Minute
 
 // kernelOptions also spare the emulator work: with random addresses, it would translate each program anew at every start.
-const kernelOptions = "root=/dev/nvme0n1 rw rootwait quiet console=ttyS0 systemd.journald.forward_to_console " +
+const kernelOptions = "root=/dev/nvme0n1 rw rootwait quiet systemd.journald.forward_to_console " +
 	"norandmaps mitigations=off init_on_alloc=0"
+
+// hardware is an emulated machine, and the folder in which tools/applianceimage.sh has made its system.
+type hardware struct{ folder, emulator, board, processor, console string }
+
+// emulatedHardware has the machines by the values of $VIGIE_APPLIANCE.
+var emulatedHardware = map[string]hardware{
+	"1":     {"var/appliance", "qemu-system-x86_64", "q35", "Haswell-v4,-erms", "ttyS0"},
+	"atom":  {"var/platforms/amd64", "qemu-system-x86_64", "q35", "Denverton,-erms", "ttyS0"},
+	"arm64": {"var/platforms/arm64", "qemu-system-aarch64", "virt", "cortex-a72", "ttyAMA0"},
+}
 
 // virtualMachine is the Debian of tools/applianceimage.sh in QEMU, with a USB stick's folder and an empty data disk.
 type virtualMachine struct {
-	t        *testing.T
+	t *testing.T
+	hardware
 	dir      string
 	qemu     *exec.Cmd
 	keyboard net.Conn
@@ -33,9 +45,9 @@ type virtualMachine struct {
 
 // newVirtualMachine makes the disks, with the named image as the system. The stick has the FAT file system.
 func newVirtualMachine(t *testing.T, image string) *virtualMachine {
-	m := &virtualMachine{t: t, dir: t.TempDir()}
-	runOutside(t, repoRoot, "cp", "--sparse=always", "var/appliance/"+image, filepath.Join(m.dir, "disk"))
-	runOutside(t, repoRoot, "cp", "var/appliance/vmlinuz", m.dir)
+	m := &virtualMachine{t: t, hardware: emulatedHardware[os.Getenv("VIGIE_APPLIANCE")], dir: t.TempDir()}
+	runOutside(t, repoRoot, "cp", "--sparse=always", filepath.Join(m.folder, image), filepath.Join(m.dir, "disk"))
+	runOutside(t, repoRoot, "cp", filepath.Join(m.folder, "vmlinuz"), m.dir)
 	runOutside(t, m.dir, "mke2fs", "-q", "-t", "ext4", "data", "2G")
 	must(t, os.Mkdir(filepath.Join(m.dir, "stick"), 0o755))
 	runOutside(t, repoRoot, "cp", "-r", "bin/vigie-usb", filepath.Join(m.dir, "stick"))
@@ -64,13 +76,17 @@ func (m *virtualMachine) boot(address string, options ...string) {
 	port, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
 	must(m.t, err)
 	defer port.Close()
-	m.qemu = exec.Command("qemu-system-x86_64", append([]string{
-		"-M", "q35", "-cpu", "Haswell-v4,-erms", "-m", "2048", "-nodefaults", "-display", "none", "-nic", network,
+	keyboard := []string{"-serial", "chardev:keyboard"}
+	if m.board == "virt" { // This board has one serial port.
+		keyboard = []string{"-device", "pci-serial,chardev=keyboard"}
+	}
+	m.qemu = exec.Command(m.emulator, slices.Concat([]string{
+		"-M", m.board, "-cpu", m.processor, "-m", "2048", "-nodefaults", "-display", "none", "-nic", network,
 		"-drive", "file=disk,format=raw,if=none,id=system", "-device", "nvme,drive=system,serial=1",
 		"-drive", "file=fat:stick,format=raw,if=virtio,readonly=on", "-drive", "file=data,format=raw,if=virtio",
-		"-kernel", "vmlinuz", "-append", kernelOptions,
-		"-serial", "file:console", "-serial", "tcp:" + port.Addr().String(),
-	}, options...)...)
+		"-kernel", "vmlinuz", "-append", kernelOptions + " console=" + m.console,
+		"-serial", "file:console", "-chardev", fmt.Sprintf("socket,id=keyboard,host=127.0.0.1,port=%d", port.Addr().(*net.TCPAddr).Port),
+	}, keyboard, options)...)
 	m.qemu.Dir = m.dir
 	var complaints bytes.Buffer
 	m.qemu.Stderr = &complaints

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,7 +28,7 @@ func install(args []string) error {
 	if args[0] == "models" {
 		return installDlib(from, to)
 	}
-	platform := runtime.GOOS + "/" + runtime.GOARCH
+	platform := runtime.GOOS + "/" + cmp.Or(os.Getenv("TARGET_ARCH"), runtime.GOARCH)
 	lib, ok := models.LibraryFor(platform)
 	if !ok {
 		return fmt.Errorf("no build of the ONNX Runtime is known for %s", platform)
