@@ -16,10 +16,12 @@ var/platforms/templates.json: test-models demo-faces
 	@mkdir -p $(@D) && rm -f $@
 	$(GO) $(COMPARE_TEMPLATES) $(TEMPLATES) -models $(CURDIR)/var/models-test
 
+# This machine's environment may force OpenBLAS to use AVX.
+EMULATE_ATOM := qemu-x86_64 -cpu Denverton -U OPENBLAS_CORETYPE
 EMULATOR_APT := qemu-user debootstrap e2fsprogs iproute2 dpkg-dev
 test-atom: APT += $(EMULATOR_APT) qemu-system-x86
 test-atom: deps var/platforms/amd64/disk var/platforms/templates.json
-	$(GO) $(COMPARE_TEMPLATES) -exec 'qemu-x86_64 -cpu Denverton' $(TEMPLATES) -models $(CURDIR)/var/models-test
+	$(GO) $(COMPARE_TEMPLATES) -exec '$(EMULATE_ATOM)' $(TEMPLATES) -models $(CURDIR)/var/models-test
 	$(MAKE_PACKAGED) usb
 	VIGIE_APPLIANCE=atom $(E2E_ISOLATED) -run '^TestEmulated'
 

@@ -3,6 +3,8 @@ package core
 import (
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -51,9 +53,10 @@ func compareKernels(b *testing.B, recipe string) {
 	}
 }
 
-// preload returns the environment of a process that loads a library of var/bench first.
+// preload returns the environment of a process that loads a library of var/bench first. OpenBLAS then chooses its own kernels.
 func preload(b *testing.B, library string) []string {
 	path, err := filepath.Abs("../../var/bench/" + library)
 	must(b, err)
-	return append(os.Environ(), "LD_PRELOAD="+path)
+	isForced := func(variable string) bool { return strings.HasPrefix(variable, "OPENBLAS_CORETYPE=") }
+	return append(slices.DeleteFunc(os.Environ(), isForced), "LD_PRELOAD="+path)
 }

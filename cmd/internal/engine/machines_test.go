@@ -47,6 +47,7 @@ func encodePortraits(t *testing.T, recipe string, templates map[string][]float32
 	faces := config.Default().Faces
 	faces.ModelsDir, faces.Workers = *modelsFolder, 1
 	faces.Second.Recipe, faces.Second.Dir = recipe, *modelsFolder
+	faces.Second.Library = filepath.Join(*modelsFolder, "libonnxruntime.so.1")
 	e, err := openInWorker(&workerSetup{Faces: faces}, slog.New(slog.DiscardHandler))
 	must(t, err)
 	defer e.Close()

@@ -11,9 +11,10 @@ import (
 func TestEmulatedDemo(t *testing.T) {
 	newApplianceTechnician(t)
 	m := newVirtualMachine(t, "disk")
-	m.boot("")
+	m.boot("", "-smp", "3")
 	m.run(installCommand+" && sync", "is installed")
 	m.run("! grep -w avx /proc/cpuinfo")
+	m.run("nproc; systemd-run --quiet --pipe -p CPUQuota=200% vigie doctor || true", "3\n", "2 cores may be used")
 	m.boot("", append([]string{"-m", "4096"}, byInstructions...)...)
 	kernel := map[string]string{"atom": "portable", "arm64": "neon"}[os.Getenv("VIGIE_APPLIANCE")]
 	m.run("vigie doctor || true", "faces are searched with "+kernel, "the fast path gives go-face's", "can open no file")

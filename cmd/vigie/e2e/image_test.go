@@ -100,7 +100,7 @@ func TestImageKeepsANode(t *testing.T) {
 		t.Errorf("the password %q is missing, or stands in the log", password)
 	}
 	expectEqual(t, "the user", h.run("podman exec vigie id -un"), "vigie\n")
-	h.has(h.run("podman exec vigie vigie doctor"), "reid-0095", "can open no file", "the node answers")
+	h.has(h.run("podman exec vigie vigie doctor"), "reid-0095", "can open no file", "connected")
 	const inside, portrait = "podman exec vigie vigie ", "/usr/share/vigie/demo-faces/profile-picture-1.jpg"
 	h.run(inside + "entry add --name 'KONATE, Zoumana' --birth 1984-05-17 --category smuggler --action arrest --legal-basis warrant " +
 		"--offence smuggling --case DKR-12 --photo " + portrait + " --until " + time.Now().AddDate(0, 6, 0).Format(time.DateOnly))

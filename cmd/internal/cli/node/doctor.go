@@ -189,11 +189,12 @@ func (d *doctor) checkPorts(ctx context.Context, c *config.Config) {
 }
 
 func (d *doctor) checkCPU() {
+	cores := runtime.GOMAXPROCS(0)
 	if runtime.GOARCH == "amd64" && !(cpu.X86.HasAVX2 && cpu.X86.HasFMA) {
-		d.warn("cpu", "a machine with AVX2 and FMA answers photos faster", "no AVX2 and FMA: the face engine uses its plain kernels")
+		d.warn("cpu", "a machine with AVX2 and FMA answers photos faster", "no AVX2 and FMA; %d cores may be used", cores)
 		return
 	}
-	d.ok("cpu", "vector instructions are there; %d cores may be used", runtime.GOMAXPROCS(0))
+	d.ok("cpu", "vector instructions are there; %d cores may be used", cores)
 }
 
 // checkModels verifies and loads the model files, compares the fast path with go-face, and times one forward pass. The
