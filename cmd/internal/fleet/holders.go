@@ -2,7 +2,6 @@ package fleet
 
 import (
 	"errors"
-	"slices"
 
 	"vigie/cluster/registry"
 	"vigie/internal/backend"
@@ -14,27 +13,23 @@ func (s *Surveyor) ListHolding(record string) (out []backend.PostHolder, err err
 	if err != nil {
 		return nil, err
 	}
-	v, err := s.Registry.View()
+	v, feeds, err := ViewFeeds(s.Registry)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
-	feeds, err := v.Feeds()
-	if err != nil {
-		return nil, err
-	}
 	for i := range posts {
 		p := &posts[i]
-		at := slices.IndexFunc(feeds, func(f registry.Feed) bool { return string(f.ID) == p.Feed && !f.Ended })
-		if p.JoinedAt == 0 || p.RemovedAt > 0 || at < 0 {
+		f := findFeed(feeds, p.Feed)
+		if p.JoinedAt == 0 || p.RemovedAt > 0 || f == nil {
 			continue
 		}
 		contact := s.LastContact(p)
-		confirmed := countConfirmed(&feeds[at], contact)
+		confirmed := countConfirmed(f, contact)
 		if contact.RefusesFeed {
 			confirmed = 0 // What it has verified says nothing of what it holds.
 		}
-		state, err := findHolding(record, v, &feeds[at], confirmed)
+		state, err := findHolding(record, v, f, confirmed)
 		if err != nil {
 			return nil, err
 		}

@@ -21,12 +21,11 @@ func CountHeldByPartner(f *registry.Feed, seen feedserve.Contact) uint64 {
 
 // ListLackingPartners lists the partners that have not confirmed that a record is off the list, or any record for "".
 func (s *Surveyor) ListLackingPartners(record string) (out []api.PartnerToCall, err error) {
-	v, err := s.Registry.View()
+	v, feeds, err := ViewFeeds(s.Registry)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
-	feeds, err := v.Feeds()
 	for _, f := range feeds {
 		if f.Ended || f.ID.Post() != "" {
 			continue
@@ -42,7 +41,7 @@ func (s *Surveyor) ListLackingPartners(record string) (out []api.PartnerToCall, 
 		}
 	}
 	slices.SortFunc(out, func(a, b api.PartnerToCall) int { return cmp.Compare(a.Card.Country, b.Card.Country) })
-	return out, err
+	return out, nil
 }
 
 func describePartner(v *registry.View, f *registry.Feed, seen feedserve.Contact) (p api.PartnerToCall, err error) {

@@ -73,23 +73,19 @@ func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []api.EdgePostS
 	}
 	now := s.Now()
 	home := standard{state: s.DescribeHome(), twoFactors: roles}
-	v, err := s.Registry.View()
+	v, feeds, err := ViewFeeds(s.Registry)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
-	feeds, err := v.Feeds()
-	if err != nil {
-		return nil, err
-	}
 	for i := range out {
 		p := &out[i]
-		at := slices.IndexFunc(feeds, func(f registry.Feed) bool { return string(f.ID) == p.Feed && !f.Ended })
-		if at >= 0 {
-			addProgress(p, &feeds[at])
+		f := findFeed(feeds, p.Feed)
+		if f != nil {
+			addProgress(p, f)
 		}
-		if at >= 0 && findWithdrawal != nil {
-			p.LacksSince, err = findWithdrawal(v, &feeds[at], countConfirmed(&feeds[at], p.Contact))
+		if f != nil && findWithdrawal != nil {
+			p.LacksSince, err = findWithdrawal(v, f, countConfirmed(f, p.Contact))
 			if err != nil {
 				return nil, err
 			}

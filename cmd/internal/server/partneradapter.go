@@ -334,15 +334,11 @@ func (a partnerAdapter) Disclosed(id watchlist.EntryID) ([]api.DisclosedPart, er
 
 // Holders implements api.Disclosures.
 func (a partnerAdapter) Holders(id watchlist.EntryID) (out []api.EntryHolder, err error) {
-	v, err := a.reg.View()
+	v, feeds, err := fleet.ViewFeeds(a.reg)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
-	feeds, err := v.Feeds()
-	if err != nil {
-		return nil, err
-	}
 	for i := range feeds {
 		f := &feeds[i]
 		if f.Ended || f.ID.Post() != "" {

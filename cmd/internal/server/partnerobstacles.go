@@ -11,6 +11,7 @@ import (
 
 	"vigie/api"
 	"vigie/cluster/feedpull"
+	"vigie/cmd/internal/fleet"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -241,12 +242,11 @@ func (a partnerAdapter) isOverdue(f *api.PartnerSending) (overdue bool, err erro
 	if confirmed >= f.Size {
 		return false, nil
 	}
-	v, err := a.reg.View()
+	v, feeds, err := fleet.ViewFeeds(a.reg)
 	if err != nil {
 		return false, err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
-	feeds, err := v.Feeds()
 	for i := range feeds {
 		if string(feeds[i].ID) != f.Feed {
 			continue
@@ -258,7 +258,7 @@ func (a partnerAdapter) isOverdue(f *api.PartnerSending) (overdue bool, err erro
 			}
 		}
 	}
-	return false, err
+	return false, nil
 }
 
 // checkSharing finds why the feed to the partner holds no entry.

@@ -8,6 +8,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cmd/internal/differences"
+	"vigie/cmd/internal/fleet"
 	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -40,15 +41,11 @@ func (a partnerAdapter) Returned(after string, limit int) (out []api.ReturnedRec
 	if err != nil {
 		return nil, "", err
 	}
-	v, err := a.reg.View()
+	v, feeds, err := fleet.ViewFeeds(a.reg)
 	if err != nil {
 		return nil, "", err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
-	feeds, err := v.Feeds()
-	if err != nil {
-		return nil, "", err
-	}
 	feeds = slices.DeleteFunc(feeds, func(f registry.Feed) bool { return f.Ended || f.Country == "" })
 	for _, r := range all {
 		x := api.ReturnedRecord{
