@@ -14,10 +14,7 @@ func EdgePostOut(p backend.EdgePostStatus) gen.EdgePost {
 		Records: int64(p.Records), Size: int64(p.Size), VerifiedSize: int64(p.Verified), AskedAt: p.Asked, ClockInDoubt: p.ClockInDoubt,
 		LacksKeys: p.LacksKeys && p.RemovedAt == 0, LateFindings: int(p.LateFindings),
 		Unconfirmed: p.Unconfirmed, InQuarantine: p.InQuarantine, ListCurrentAt: wire.OptionalTime(p.Contact.CurrentAt),
-		Condition: string(p.Health), HomeAddresses: p.HomeAddresses,
-	}
-	if len(p.MissingAddresses) > 0 {
-		out.MissingAddresses = &p.MissingAddresses
+		Condition: string(p.Health), HomeAddresses: p.HomeAddresses, MissingAddresses: wire.OptionalList(p.MissingAddresses),
 	}
 	if len(p.Problems) > 0 {
 		out.Problems = new(wire.Map(p.Problems, func(problem backend.PostProblem) gen.PostProblem { return gen.PostProblem(problem) }))

@@ -89,12 +89,8 @@ func (l *DifferenceLister) findName(v access.Visibility, d *backend.Difference) 
 }
 
 func (l *DifferenceLister) describe(d *backend.Difference) gen.Difference {
-	out := gen.Difference{
+	return gen.Difference{
 		Topic: d.Topic, State: d.State, EntryId: string(d.Entry), Record: string(d.Record), Post: d.Post,
-		By: cmp.Or(l.Records.FindLogin(d.By), d.By), Text: wire.AdviceOut(d.Text),
+		By: cmp.Or(l.Records.FindLogin(d.By), d.By), At: wire.OptionalTime(d.At), Text: wire.AdviceOut(d.Text),
 	}
-	if d.At != 0 {
-		out.At = wire.TimeAt(d.At)
-	}
-	return out
 }
