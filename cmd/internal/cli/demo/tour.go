@@ -223,18 +223,19 @@ func (t *tour) listVisitor(ctx context.Context, photo []byte) error {
 	if err != nil {
 		return err
 	}
-	if err := t.unlistVisitor(ctx, admin); err != nil {
+	visitor := &person{entry: specimen.Person(0, "Visiteur Spécimen", time.Now()), portrait: photo}
+	visitor.entry.CaseReference, visitor.entry.Action = t.cast.newCaseReference(), watchlist.ActionInquiryCheck
+	if _, err := visitor.enrol(ctx, admin); err != nil {
 		return err
 	}
-	t.visitor = &person{entry: specimen.Person(0, "Visiteur Spécimen", time.Now()), portrait: photo}
-	t.visitor.entry.CaseReference, t.visitor.entry.Action = t.cast.newCaseReference(), watchlist.ActionInquiryCheck
-	_, err = t.visitor.enrol(ctx, admin)
+	err = t.unlistVisitor(ctx, admin)
+	t.visitor = visitor
 	return err
 }
 
-// unlistVisitor ends the entry of the last visitor, if it was written and is still in force.
+// unlistVisitor ends the entry of the last visitor, if it is still in force.
 func (t *tour) unlistVisitor(ctx context.Context, admin *client.Client) error {
-	if t.visitor == nil || t.visitor.id == "" {
+	if t.visitor == nil {
 		return nil
 	}
 	if isWanted, err := isListed(ctx, admin, t.visitor); err != nil || !isWanted {
