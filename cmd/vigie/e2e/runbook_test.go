@@ -24,7 +24,7 @@ type operator struct {
 }
 
 var (
-	placeholder   = regexp.MustCompile(`\b(LOGIN|URL|NAME|SINCE|INCIDENT|PHRASE|TODAY|KEYFILE|ADDRESS|FINGERPRINT)\b`)
+	placeholder   = regexp.MustCompile(`\b(LOGIN|URL|NAME|SINCE|INCIDENT|PHRASE|TODAY|KEYFILE|ADDRESS|FINGERPRINT|KEY|DAY|ID)\b`)
 	printedPhrase = regexp.MustCompile(`--confirm ['"]([^'"]+)['"]`)
 	printedCase   = regexp.MustCompile(`I-\d{4}-\d{4}`)
 )
@@ -81,6 +81,30 @@ func (o *operator) typeLine(line string) string {
 		o.words["INCIDENT"] = string(id)
 	}
 	return string(out)
+}
+
+func TestE2ERunbookLeakedKey(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 1})
+	o, stranger := newOperator(t, c, 0), newKeyHolder(t, c, "--role", "keeper")
+	o.env["VIGIE_CONTEXT"] = newAccount(t, c, "chief", "administrator", 0).env["VIGIE_CONTEXT"]
+	id := printedID.FindString(o.ok("entry", "add", writeFile(t, filepath.Join(o.dir, "entry.json"), []byte(exampleEntry(t)))))
+	stranger.ok("entry", "edit", id, "--set", "contact=another desk")
+	stranger.ok("entry", "withdraw", id, "--kind", "lifted", "--reason", "by a stranger")
+
+	o.words["KEY"], o.words["ID"] = strings.Split(stranger.env["VIGIE_KEY"], "_")[1], id
+	o.words["DAY"] = time.Now().UTC().AddDate(0, 0, -1).Format(time.DateOnly)
+	o.has(o.follow("Leaked API key", 1), o.words["KEY"])
+	stranger.fails(exitFailure, "unauthenticated", "entry", "list")
+	touched := o.follow("Leaked API key", 2)
+	for _, line := range []string{`updateEntry .* 127\.0\.0\.1 +` + id + ` .*contact`, `withdrawEntry .* 127\.0\.0\.1 +` + id} {
+		if !regexp.MustCompile(line).MatchString(touched) {
+			t.Errorf("no line like %s in:\n%s", line, touched)
+		}
+	}
+	o.has(o.follow("Leaked API key", 3), "another desk")
+	o.follow("Leaked API key", 5)
+	o.has(o.ok("status"), o.words["INCIDENT"])
 }
 
 // TestE2ERunbook has one cluster lose its password, its quorum, its date and then everything. TestE2EStolenMachines types the rest.

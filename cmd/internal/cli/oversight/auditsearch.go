@@ -2,7 +2,9 @@ package oversight
 
 import (
 	"cmp"
+	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -17,7 +19,8 @@ func auditSearchCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "search", Short: "Search the audit logs of all nodes", Args: cli.NoArgs,
 		Long: `Prints the missing logs, a summary for each person, and then the events. Automatic refreshes
-of a screen are counted on the line of the first read.`,
+of a screen are counted on the line of the first read. TOUCHED names the batch, account or key,
+the entries and documents, and the fields that were changed.`,
 		Example: "  vigie audit search --entry DKR-2026-12 --since 2026-03-01 --reason 'complaint 17/2026'",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if in.Since, in.Until, err = period.read(); err != nil {
@@ -45,15 +48,29 @@ func writeTrail(w io.Writer, trail *client.AuditTrail) {
 		cli.Rowf(w, "INCOMPLETE: events of %s are missing (%s).", gap.Node, gap.Reason)
 	}
 	writePeople(w, trail)
-	cli.Head(w, "TIME", "NODE", "WHO", "OPERATION", "OUTCOME", "REFRESHES", "REASON")
+	cli.Head(w, "TIME", "NODE", "WHO", "OPERATION", "OUTCOME", "REFRESHES", "REASON", "ADDRESS", "TOUCHED")
 	for _, e := range trail.Items {
 		cli.Row(w, cli.FormatTime(e.Time), e.Node, cmp.Or(e.PrincipalName, e.Principal), e.Operation, e.Outcome,
-			formatNumber(int64(e.Refreshes)), cli.Dash(e.Reason))
+			formatNumber(int64(e.Refreshes)), cli.Dash(e.Reason), cli.Dash(e.Address), cli.Dash(describeTouched(&e)))
 	}
 	cli.Rowf(w, "Logs read: %s.", strings.Join(trail.Nodes, ", "))
 	if !trail.NextUntil.IsZero() {
 		cli.Rowf(w, "There are older events: ask again with --until %s", trail.NextUntil.UTC().Format(time.RFC3339Nano))
 	}
+}
+
+// describeTouched names what an event was about, and what it changed.
+func describeTouched(e *client.AuditEvent) string {
+	const mostIDs = 10
+	var parts []string
+	if subject := cmp.Or(e.SubjectName, e.Subject); subject != "" {
+		parts = append(parts, subject)
+	}
+	ids := slices.Concat(e.Entries, e.Reports)
+	if len(ids) > mostIDs {
+		ids = append(ids[:mostIDs], fmt.Sprintf("and %d more (see --json)", len(ids)-mostIDs))
+	}
+	return strings.Join(slices.Concat(parts, ids, e.Changes), " ")
 }
 
 // writePeople sums the events up by person. A node of an earlier release sends no summary.
