@@ -64,10 +64,14 @@ func (p *Preview) Confirm(ctx context.Context, env *Env, change client.PlannedCh
 	return true, nil
 }
 
-// isRefusal reports whether a node has refused a request for what it asks, and not because it is busy or in trouble.
+// isRefusal reports whether a node has refused a request for what it asks. It has not if it is busy or in trouble, or if it is too old
+// to know such a preview.
 func isRefusal(err error) bool {
 	p, isProblem := errors.AsType[*ProblemError](err)
-	return isProblem && p.Status < http.StatusInternalServerError && p.Status != http.StatusTooManyRequests
+	if !isProblem || slices.ContainsFunc(p.Errors, func(f client.FieldProblem) bool { return f.Code == "unknown_field" }) {
+		return false
+	}
+	return p.Status < http.StatusInternalServerError && p.Status != http.StatusTooManyRequests && p.Status != http.StatusRequestTimeout
 }
 
 // IsAttended reports whether a person sits at a terminal, and can be asked.
