@@ -9,7 +9,7 @@
 // that both know, so that a face found by chance meets a birth date that speaks
 // against it. The comparators and their likelihood ratios live in matcher/score,
 // the face pipeline in matcher/face; DESIGN.md has the rules of admission,
-// fusion and bands.
+// and fuse.go those of fusion and bands.
 //
 // The package holds no state of its own and touches no disk: a probe is gone
 // once its lead is returned.

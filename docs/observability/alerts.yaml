@@ -1,4 +1,4 @@
-# Prometheus alerting rules for Vigie. README.md says what each means and what to do.
+# Prometheus alerting rules for Vigie. README.md says what to do about each.
 # Every node is scraped as job "vigie": GET /metrics with an administrator's API key, or
 # listen.metrics without TLS on an inner network.
 groups:

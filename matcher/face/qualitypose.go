@@ -17,7 +17,7 @@ const (
 // pose is what five landmarks tell of how a face is held and framed.
 //
 // They don't tell the pitch: how far the base of the nose lies below the eyes
-// depends more on the person than on the pitch (DESIGN.md has the spread). The
+// depends more on the person than on the pitch. The
 // chin is not among them either, so that lengths down to it are those of a mean
 // face.
 type pose struct {

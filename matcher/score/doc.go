@@ -13,7 +13,7 @@
 // conflict, an omission or a pair of dates is seen in mated pairs and in others, and a
 // curve from the sum over the words to the LLR of the name. What no data at hand can
 // fit (llr.go) is listed there as reasoned. Sums of lines assume independence; what
-// the matcher takes off for dependence is in its DESIGN.
+// the matcher takes off for dependence is in its dependence.go.
 //
 // Every comparator returns false when there is nothing to compare, which counts
 // neither for nor against. Reasons are in French and hold no personal data;

@@ -16,9 +16,10 @@ node:
   # text for a border check, with the post's name.
   purpose: border_check
   reason: ""
-  # Folder for the registry, raft log, photos, audit log and gallery/. Only gallery/ may be
-  # deleted, while the node is stopped: the node rebuilds it. Use a local disk that honours
-  # fsync, and never share the folder between nodes. The service may write only into
+  # Folder for the registry, raft log, photos, audit log and indexes. Only gallery/,
+  # gallery-second/, names/ and photo-copies/ may be deleted, while the node is stopped: the
+  # node makes them again. Use a local disk that honours fsync.
+  # Never share the folder between nodes. The service may write only into
   # /var/lib/vigie. Any other folder, even for key files, needs ReadWritePaths= in the unit
   # ('systemctl edit vigie').
   data_dir: /var/lib/vigie

@@ -31,8 +31,8 @@ population; 'vigie population show' prints it too.
 The estimate comes from the calibration and from the traffic (match.travellers_per_day, or
 --travellers), with one photo per search. It allows for how strangers usually score against
 this kind of face. It cannot know who really resembles this person, and high scores are more
-frequent in reality. Only an administrator may run the command, and it is audited like a
-search.`,
+frequent in reality. Only a list keeper or an administrator may run the command, and it is
+audited like a search.`,
 		Example: "  vigie entry impact SEN-0192f0c1-3333-7abc-8def-0123456789ab --reason 'before activating DKR-2026-0012'\n" +
 			"  vigie entry impact ID --reason 'list review' --travellers 8000 --json",
 		RunE: func(cmd *cobra.Command, args []string) error {
