@@ -95,6 +95,9 @@ func TestE2EAPIGuide(t *testing.T) {
 
 	root, err := filepath.Abs(repoRoot)
 	must(t, err)
+	examples := run("VIGIE_SERVER=" + c.URL(0) + ` VIGIE_KEY="$KEY" VIGIE_CA="$PWD/ca.pem" PHOTO="$PWD/traveller.jpg" ` +
+		"go -C '" + root + "' test -count=1 -vet=off -v -run ExamplesAtANode ./api/client")
+	admin.has(examples, "by name: none", "by face: none", "/birth")
 	writeFile(t, filepath.Join(dir, "main.go"), []byte(local.Replace(readCodeBlock(t, apiGuide, "go"))))
 	// The checkout's sums and -mod=mod stand in for 'go mod tidy', which would download the tests of every dependency.
 	writeFile(t, filepath.Join(dir, "go.sum"), readFile(t, filepath.Join(root, "go.sum")))

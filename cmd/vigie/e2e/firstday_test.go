@@ -118,6 +118,20 @@ func TestJourneyFirstDay(t *testing.T) {
 	}
 	r.has(out, "Mamadou SPECIMEN")
 
+	t.Run("the README's program", func(t *testing.T) {
+		if _, err := exec.LookPath("curl"); err != nil {
+			loudSkip(t, "curl is not installed")
+		}
+		var link struct{ Server, Key string }
+		must(t, json.Unmarshal(readFile(t, r.env["VIGIE_CONTEXT"]), &link))
+		typed, answer, _ := strings.Cut(strings.TrimPrefix(readCodeBlock(t, "README.md", "console"), "$ "), "\n{")
+		typed = strings.NewReplacer("https://127.0.0.1:8443", link.Server, "$KEY", link.Key).Replace(typed)
+		got := runOutside(t, r.dir, "sh", "-c", typed+" --silent --noproxy '*'")
+		for _, pair := range regexp.MustCompile(`"\w+": "[^"]+"`).FindAllString(answer, -1) {
+			r.has(got, strings.Replace(pair, ": ", ":", 1))
+		}
+	})
+
 	t.Run("logins with accents and apostrophes", func(t *testing.T) {
 		v := &cli{t: t, env: r.env}
 		var added struct {
