@@ -58,7 +58,7 @@ bench-mrz: build models demo-faces ## zones read in specimens and in generated c
 	$(GO) test -count=1 -timeout 60m -v -run '^TestScan' -skip Pictures/tablet ./matcher/face -pages 51
 
 LONDON = $(VIGIE_TESTDATA)/faces/london_frll/img_675
-VIGIE_LAST_RELEASE ?= var/bench/vigie-$(lastword $(RELEASES))
+VIGIE_LAST_RELEASE ?= $(LAST_RELEASE)
 bench-demo: build models demo-faces $(VIGIE_LAST_RELEASE) ## the time until the demo is ready, beside the last release
 	tools/bench-demo.sh bin/vigie $(VIGIE_LAST_RELEASE)
 

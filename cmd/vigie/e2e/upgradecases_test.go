@@ -145,6 +145,22 @@ var mistakenMerge = upgradeStory{
 	},
 }
 
+// refusedForeignAlert needs a release in which a country can refuse.
+var refusedForeignAlert = upgradeStory{
+	name: "a partner's alert is refused", isForeign: true,
+	before: func(c *upgradeCase) {
+		newCLI(c.t, c.home).ok("partner", "decide", "refuse", c.wanted.id, "--reference", "14/2027", "--yes")
+		c.await("the refused alert still raises a lead", func() bool { return c.search(c.wanted).Outcome == "none" })
+	},
+	after: func(c *upgradeCase) {
+		if outcome := c.search(c.wanted).Outcome; outcome != "none" {
+			c.fail("a refused alert gives %s", outcome)
+		}
+		newCLI(c.t, c.home).ok("partner", "decide", "accept", c.wanted.id, "--reference", "15/2027", "--yes")
+		c.await("the accepted alert raises no lead", func() bool { return c.search(c.wanted).Outcome == "refer" })
+	},
+}
+
 func (c *upgradeCase) begin() {
 	c.listWanted()
 	c.story.before(c)

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"encoding/json"
 	"math/rand/v2"
 	"net/http"
 	"path/filepath"
@@ -11,6 +12,7 @@ import (
 	"sync"
 	"testing"
 
+	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/linktest"
 	"vigie/internal/testsize"
@@ -141,10 +143,13 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 	if w.release == sixthRelease || w.release == seventhRelease {
 		lasting = append(lasting, w.makeCases([]upgradeStory{mistakenMerge}, "dakar", "kidira")...)
 	}
+	if w.release == seventhRelease {
+		lasting = append(lasting, w.makeCases([]upgradeStory{refusedForeignAlert}, "dakar", "kidira")...)
+	}
 	w.playCases("before all", lasting, (*upgradeCase).begin)
 	deliverFiles := w.sendCouriers()
 	runCaseSystem := w.startCaseSystem()
-	w.backUp()
+	restore := w.backUp(lasting)
 	for _, step := range steps {
 		cases := w.makeCases(linkedStories, step.desks...)
 		w.playCases("before "+step.machine, cases, (*upgradeCase).begin)
@@ -170,6 +175,7 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 		m.awaitRound(w.t)
 		newCLI(w.t, m.cluster).ok("audit", "verify", "--config", filepath.Join(m.cluster.Dir(m.node), "vigie.yaml"))
 	}
+	restore()
 }
 
 // sendCouriers pairs the home with the Gambia, which has no link and stays old, and puts a file on the road in each direction. The
@@ -285,13 +291,37 @@ func (w *workingCountry) setLink(post string, isUp bool) {
 	(&lifeStory{lifeWorld: w.desks[post], events: []string{"a change of the link to " + post}}).setLink(isUp)
 }
 
-// backUp makes the backup that the guide asks for, with the release's command line.
-func (w *workingCountry) backUp() {
+// backUp makes the backup that the guide asks for, with the release's command line. The returned function restores a backup of the
+// last release with this version, and finds the home's cases as they stood.
+func (w *workingCountry) backUp(cases []*upgradeCase) (restore func()) {
+	stood := map[string]client.Adjudication{}
+	for _, c := range cases {
+		if strings.HasPrefix(c.story.name, "dakar") && c.id != "" {
+			var a client.Adjudication
+			call(w.t, w.home, 0, "GET", "/v1/adjudications/"+c.id, nil).decode(w.t, &a)
+			stood[c.id] = a
+		}
+	}
 	dir, config := w.t.TempDir(), filepath.Join(w.home.Dir(0), "vigie.yaml")
 	var key struct{ Recipient string }
 	must(w.t, w.home.Run(w.t.Context(), &key, "backup", "key", "--out", filepath.Join(dir, "backup.key")))
 	file := filepath.Join(dir, "home.vigie")
 	must(w.t, w.home.Run(w.t.Context(), nil, "backup", "--config", config, "--to", file, "--recipient", key.Recipient))
+	return func() {
+		if w.release != seventhRelease {
+			return
+		}
+		restored := serveRestored(w.t, newCLI(w.t, w.home), file, filepath.Join(dir, "backup.key"), freeAddr(w.t))
+		for id, want := range stood {
+			var got client.Adjudication
+			must(w.t, json.Unmarshal(restored.get("/v1/adjudications/"+id), &got))
+			if got.Status != want.Status || len(got.Steps) != len(want.Steps) || len(got.FollowUps) != len(want.FollowUps) {
+				w.t.Errorf("the restored record is %+v, and was %+v", got, want)
+			}
+		}
+		restored.has(restored.ok("hit", "clearances"), "SEN-")
+		restored.has(restored.ok("partner", "decisions"), "14/2027")
+	}
 }
 
 // takeStep upgrades a machine, brings the link back, and makes the guide's checks.
