@@ -383,7 +383,7 @@ class Traveller {
     const [issuer, nationality] = [this.issuer, this.nationality].map((code) => code.trim().toUpperCase())
     const fromDocument = this.fromDocument.filter((field) => (field === 'parents' ? father || mother : place && this.knownBirth))
     return {
-      purpose: this.purpose || usualPurpose(), reason: this.reason.trim() || usual, limit: 10, explain: false,
+      purpose: this.purpose || usualPurpose(), reason: this.reason.trim() || usual,
       ...this.requestZone(),
       ...(this.name.trim() && { names: [{ full: this.name.trim() }] }),
       ...((this.birth || place) && this.knownBirth && { birth: { ...this.knownBirth, ...(place && { place }) } }),

@@ -29,7 +29,7 @@ export const examples: Example[] = [
 export async function fetchPortrait() {
   const { candidates, receipt } = await answer(api.POST('/v1/match', {
     body: {
-      names: [{ full: 'Victor Almeran' }], birth: { date: '1993-02-11' }, limit: 1, explain: false,
+      names: [{ full: 'Victor Almeran' }], birth: { date: '1993-02-11' }, limit: 1,
       purpose: 'border_check', reason: 'demonstration of vigie',
     },
   }))

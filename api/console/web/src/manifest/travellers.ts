@@ -30,7 +30,7 @@ export const asLead = (traveller: Traveller) => traveller as unknown as Schemas[
 export function createForms(traveller: Traveller, reason: string): Record<string, VerdictForm> {
   const { name, birth, sex, nationality, documents } = traveller.person
   const request: Schemas['MatchRequest'] = {
-    names: name ? [{ full: name }] : [], birth, sex, nationality, documents, purpose: 'border_check', reason, limit: 10, explain: false,
+    names: name ? [{ full: name }] : [], birth, sex, nationality, documents, purpose: 'border_check', reason,
   }
   return createVerdicts(asLead(traveller), { request, photo: null, face: null, portrait: null })
 }

@@ -16,7 +16,7 @@
   function submit(e: SubmitEvent) {
     e.preventDefault()
     const why = { purpose: traveller.purpose || usualPurpose(), reason: traveller.reason.trim() || usualReason() }
-    search = answer(api.POST('/v1/match', { body: { ...why, objects: [{ kind, value }], limit: 10, explain: false } }))
+    search = answer(api.POST('/v1/match', { body: { ...why, objects: [{ kind, value }] } }))
   }
   const refusesValue = (e: unknown) => e instanceof Refused && e.problem.errors?.some((f) => f.pointer?.startsWith('/objects/'))
 </script>

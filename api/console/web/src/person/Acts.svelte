@@ -41,7 +41,7 @@
     const { id, revision } = entry
     const written = await sending.run([id, status, reason, revision], (key, signal) => answer(api.PATCH('/v1/entries/{entry}', {
       params: { path: { entry: id }, header: { 'If-Match': `"${revision}"`, 'Idempotency-Key': key } },
-      headers: { 'Content-Type': 'application/merge-patch+json' }, body: { status, ...(reason && { reason }) }, signal,
+      body: { status, ...(reason && { reason }) }, signal,
     })))
     await wanted.look()
     return !!written

@@ -19,7 +19,6 @@ export function writeLink(sending: Sending, entry: Schemas['Entry'], other: stri
   const body = { same_person_as: other, reason }
   const header = { 'If-Match': `"${entry.revision}"`, ...refuseConflicts(sending, other) }
   return sending.run([entry.id, entry.revision, body], (key, signal) => answer(api.PATCH('/v1/entries/{entry}', {
-    params: { path: { entry: entry.id }, header: { ...header, 'Idempotency-Key': key } },
-    headers: { 'Content-Type': 'application/merge-patch+json' }, body, signal,
+    params: { path: { entry: entry.id }, header: { ...header, 'Idempotency-Key': key } }, body, signal,
   })))
 }

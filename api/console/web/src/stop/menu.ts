@@ -46,6 +46,6 @@ export function listMenuItems(one: Opened, record: Adjudication, hasAttachment: 
   return [
     ...listRareChoices(record, (choice) => one.chooseMeasure(choice), one.mustLookAgain),
     ...(corrects ? listCorrections(one, record, hasAttachment) : []),
-    ...(session.may('evidence.export') && !record.document ? [courtFile] : []),
+    ...(session.may('evidence.export') && session.may('audit.read') && !record.document ? [courtFile] : []),
   ]
 }

@@ -39,8 +39,7 @@
     }
     const { id, revision } = entry
     const written = await sending.run([body, revision], (key, signal) => answer(api.PATCH('/v1/entries/{entry}', {
-      params: { path: { entry: id }, header: { 'If-Match': `"${revision}"`, 'Idempotency-Key': key } },
-      headers: { 'Content-Type': 'application/merge-patch+json' }, body, signal,
+      params: { path: { entry: id }, header: { 'If-Match': `"${revision}"`, 'Idempotency-Key': key } }, body, signal,
     })))
     if (written) given.push(body.extension_assessment)
     if (written) advance('kept', written)

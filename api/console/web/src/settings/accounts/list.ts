@@ -12,10 +12,7 @@ export const listRoles = () =>
   (['officer', 'supervisor', 'administrator', 'keeper', 'auditor'] as const).map((role) => [role, t(`role.${role}`)] as const)
 
 export const patchUser = (user: string, body: Schemas['UserPatch'], key: string, signal: AbortSignal) =>
-  answer(api.PATCH('/v1/users/{user}', {
-    params: { path: { user }, header: { 'Idempotency-Key': key } }, headers: { 'Content-Type': 'application/merge-patch+json' },
-    body, signal,
-  }))
+  answer(api.PATCH('/v1/users/{user}', { params: { path: { user }, header: { 'Idempotency-Key': key } }, body, signal }))
 
 const fold = (text: string): string => text.normalize('NFD').replace(/[\p{M}'’]/gu, '').toLowerCase()
 const collator = new Intl.Collator(undefined, { numeric: true })
