@@ -69,8 +69,9 @@ WITH_RELEASES = VIGIE_MIXED_RELEASE=$$(realpath -eq $(MIXED_RELEASE)) $(if $(IS_
 test-e2e: test-inputs $(if $(IS_SMALL),,$(MIXED_RELEASES)) $(if $(IS_LARGE),$(RELEASES:%=var/bench/vigie-%))
 	$(WITH_RELEASES) $(if $(IS_LARGE),VIGIE_ALL_PHOTOS=1) $(E2E) $(SIZED) -run '$(RUN)'
 
-test-console: test-inputs
-	tools/browsertest.sh $(WEB)/test/*.test.js
+LAST_RELEASE := var/bench/vigie-$(lastword $(RELEASES))
+test-console: test-inputs $(if $(IS_LARGE),$(LAST_RELEASE))
+	$(if $(IS_LARGE),VIGIE_LAST_RELEASE=$(abspath $(LAST_RELEASE))) tools/browsertest.sh $(WEB)/test/*.test.js
 
 # Reads the results of the stages before it.
 test-invariants:
@@ -149,11 +150,11 @@ lint-go: deps $(CONSOLE)
 lint-console: $(CONSOLE)
 	cd $(WEB) && npm run --silent lint && npm run --silent check
 
-# Makes the pictures under docs/ again. All screenshots stay in var/console, with faces blurred.
-screenshots: SIZE = large
-screenshots: bin/vigie-test models demo-faces
-	VIGIE_SHOTS=$(CURDIR)/var/console tools/browsertest.sh $(WEB)/test/{admin,desk,stops}.test.js
-	for name in accuracy console second-line; do cp var/console/docs-$$name.jpg docs/$$name.jpg || exit 1; done
+# Takes the pictures of the manual from the demo, with faces blurred.
+screenshots: build models demo-faces
+	@rm -rf var/pictures && mkdir -p var/pictures
+	VIGIE_SHOTS=$(CURDIR)/var/pictures node --test $(WEB)/test/pictures.test.js
+	rm -rf docs/pictures && cp -r var/pictures docs
 
 # Each package's tests without cgo and the face engine.
 test-nodlib:

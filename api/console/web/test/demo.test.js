@@ -1,16 +1,16 @@
 // `vigie demo` as a visitor meets it: the start page, the tour, and the console at its printed address.
 // size: medium
 import assert from 'node:assert/strict'
-import { execFile, spawn } from 'node:child_process'
-import { once } from 'node:events'
+import { execFile } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { promisify } from 'node:util'
 import { accessible, browse, fits, shot, tablet } from './browser.js'
 import { fr } from './catalogue.js'
 import { binary, patience, portraits } from './cluster.js'
+import { pressInDemo, startDemo } from './demo.js'
 import { findHappenings, findTasks } from './person.js'
 import { findStop } from './stop.js'
 
@@ -20,21 +20,12 @@ const run = promisify(execFile)
 const dir = await mkdtemp(join(tmpdir(), 'vigie-visit-'))
 /** The demo lists nobody with this portrait. */
 const stranger = portraits[3]
-let demo, ended, browser, page, screen
-let story = ''
+let demo, browser, page, screen
 const wrong = []
-const readPrinted = (label) => story.match(new RegExp(`^ +${label}  +(\\S+)`, 'm'))[1]
+const readPrinted = (label) => demo.readPrinted(label)
 
 before(async () => {
-  const env = { ...process.env, TMPDIR: dir }
-  demo = spawn(binary, ['demo'], { cwd: resolve(binary, '../..'), env, stdio: ['ignore', 'pipe', 'inherit'] })
-  ended = once(demo, 'exit')
-  const waits = new Promise((ok) => demo.stdout.setEncoding('utf8').on('data', (text) => {
-    story += text
-    if (story.includes('Ctrl-C')) ok()
-  }))
-  await Promise.race([waits, ended])
-  assert.match(story, /All went as it should/)
+  demo = await startDemo(dir)
   browser = await browse(stranger, dir)
   page = await browser.newPage({ locale: 'fr-SN', viewport: { width: 1366, height: 768 } })
   page.setDefaultTimeout(patience)
@@ -44,8 +35,7 @@ before(async () => {
 })
 
 after(async () => {
-  demo.kill('SIGINT')
-  await Promise.all([ended, browser?.close()])
+  await Promise.all([demo?.stop(), browser?.close()])
   await rm(dir, { recursive: true })
   assert.deepEqual(wrong, [])
 })
@@ -53,13 +43,7 @@ after(async () => {
 const see = (text) => screen.getByText(text).first().waitFor()
 const choose = (name) => screen.getByRole('button', { name }).click()
 const read = (path) => page.evaluate(async (address) => (await fetch(address)).json(), path)
-
-/** Presses a button of the demo's own page, and waits until the demo has done its part. */
-async function press(name) {
-  await page.getByRole('button', { name }).click()
-  await page.locator('.busy').waitFor({ state: 'detached' })
-  assert.deepEqual(await page.locator('.failed').allInnerTexts(), [])
-}
+const press = (name) => pressInDemo(page, name)
 
 async function seeLead(name) {
   await screen.getByRole('heading', { name: '1 piste à vérifier' }).waitFor()
@@ -198,7 +182,7 @@ test('the visitor lists himself with the camera, and is found by a file', async 
 })
 
 test('the logs of all nodes verify', async () => {
-  const context = story.replaceAll('\\\n', '').match(/--context +(\S+)/)[1]
+  const context = demo.story.replaceAll('\\\n', '').match(/--context +(\S+)/)[1]
   for (const node of ['node1', 'node2', 'node3', 'lagune/node1', 'neighbour/node1']) {
     await assert.doesNotReject(run(binary, ['audit', 'verify', '--config', join(context, '..', node, 'vigie.yaml')]))
   }

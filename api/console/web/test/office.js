@@ -316,7 +316,6 @@ test('spellings are one name when a second administrator agrees; figures say how
   await legend.nth(5).waitFor()
   const symbols = await legend.evaluateAll((all) => all.map((symbol) => symbol.outerHTML))
   assert.equal(new Set(symbols).size, symbols.length, 'two curves look the same')
-  await shot(page, 'docs-accuracy', { element: page.locator('figure').last(), type: 'jpeg', quality: 70 })
   assert.deepEqual(wrong, [])
   await context.close()
 

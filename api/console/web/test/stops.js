@@ -130,7 +130,6 @@ async function finishThreeStops(isCutOff) {
   await inspect(office, `${link}-2-record`)
   assert.equal(await office.locator('main').getByText(/coupé/i).count(), Number(isCutOff))
   await office.setViewportSize({ width: 1366, height: 860 })
-  if (!isCutOff) await shot(office, 'docs-second-line', { type: 'jpeg', quality: 62 })
   await office.setViewportSize(phone)
   await giveVerdict(office, same, 'Visage comparé')
   await findBand(colleague, armed).locator('img').waitFor()
