@@ -86,7 +86,7 @@ func (h *containerHost) awaitHealth(name string) {
 	})
 }
 
-// TestImageKeepsANode sets a node up on an empty volume, and replaces its container.
+// TestImageKeepsANode sets a node up on an empty volume, replaces its container, and restores its backup.
 func TestImageKeepsANode(t *testing.T) {
 	h := newContainerHost(t)
 	const refused = "! podman run --rm -v vigie:/var/lib/vigie "
@@ -114,10 +114,20 @@ func TestImageKeepsANode(t *testing.T) {
 	h.follow("ca.pem")
 	h.has(h.run("curl --silent --noproxy '*' --cacert ca.pem https://localhost:8443/health/ready"), "ready")
 
+	recipient := regexp.MustCompile(`age1\w+`).FindString(h.run(inside + "backup key --out /tmp/backup.key"))
+	h.run(inside + "backup --to /tmp/vigie.backup --recipient " + recipient)
+	h.run("mkdir backups; podman cp vigie:/tmp/. backups; chmod -R a+rX backups")
+
 	// Without its data the node must not come back as a new cluster, whose list is empty.
 	h.follow("podman stop")
 	h.run("podman run --rm -v vigie:/var/lib/vigie --entrypoint rm vigie -r data")
 	h.has(h.run(refused+"-e VIGIE_COUNTRY=SEN -e VIGIE_AUTHORITY=x vigie"), "names no node")
+
+	h.run("podman volume rm vigie")
+	h.follow("vigie restore")
+	h.follow("VIGIE_COUNTRY=SEN")
+	h.awaitHealth("vigie")
+	h.has(h.run(search), "KONATE")
 }
 
 // TestImageJoins adds a voter and an edge post to a node, each in a container that reaches the others at their published ports.
