@@ -348,7 +348,10 @@ func (c *routeCase) expectOrder(record string, order client.Order, words ...stri
 	}()
 	c.deliver("the order", func() bool {
 		got = []client.Order{readOrder(c.t, c.route.centre, record), readOrder(c.t, c.route.at, record)}
-		return got[0] == order && got[1] == order
+		// The order may be the same before and after the news, so the link stays until the words have crossed too.
+		_, shown, _ := c.second.run(c.t.Context(), "", "hit", "show", record, "--json")
+		isMissing := func(word string) bool { return !strings.Contains(shown, word) }
+		return got[0] == order && got[1] == order && !slices.ContainsFunc(words, isMissing)
 	})
 	c.second.until(append(words, `"order": "`+string(order)+`"`), "hit", "show", record, "--json")
 	until(c.t, patience, "the officer has another order", func() bool {
