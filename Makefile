@@ -100,7 +100,8 @@ install-data: $(MODELS) $(RUNTIME) $(FACES) install-manual try-recommended
 	install -D -m 0644 -t "$(DOC)/vigie-decode" cmd/vigie-decode/*
 
 # The pages keep their places in the tree, so that their links and pictures work.
-MANUAL = $(wildcard *.md */*.md */*/DESIGN.md */*/*/DESIGN.md) LICENSE api/openapi.yaml $(shell find docs -type f)
+MANUAL = $(wildcard *.md */*.md */*/DESIGN.md */*/*/DESIGN.md) LICENSE api/openapi.yaml api/client/example_test.go \
+  $(shell find docs -type f)
 install-manual:
 	@for f in $(sort $(filter-out var/% bin/%,$(MANUAL))); do install -D -m 0644 $$f "$(DOC)/$$f" || exit 1; done
 	install -m 0644 cmd/internal/config/example.yaml "$(DOC)/vigie.yaml"
