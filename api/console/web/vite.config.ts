@@ -48,7 +48,8 @@ export default defineConfig({
       input: ['index.html', 'docs.html'],
       // What the first screen needs compresses better in a few files than in twenty.
       output: {
-        // The first screen lists the names of all other files, and a hash does not compress.
+        // The first screen lists the names of all other files, and a hash compresses only by its alphabet.
+        hashCharacters: 'base36',
         chunkFileNames: 'assets/[hash:7].js',
         assetFileNames: 'assets/[hash:7][extname]',
         codeSplitting: {
