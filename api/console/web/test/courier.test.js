@@ -33,6 +33,7 @@ test('a courier takes one download and one upload', { skip: missing && `missing 
   const openScreen = (name) => page.getByRole('navigation').getByRole('link', { name }).click()
   const openPartner = async (tab) => {
     await openScreen('Partenaires')
+    await page.getByRole('heading', { name: 'Partenaires', level: 1 }).waitFor()
     await page.getByRole('link', { name: /^Mali/ }).click()
     await page.getByRole('tab', { name: tab }).click()
   }

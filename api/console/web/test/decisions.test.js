@@ -35,6 +35,11 @@ test('a partner asks, and the country decides', { skip: missing && `missing ${mi
   const { page, wrong } = await tablet(browser, home.url(), { viewport: sizes.desktop })
   const dialog = page.getByRole('dialog')
   const visit = (at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
+  // Today has links to Mali too, and stays on the screen until the list of partners has loaded.
+  const openMali = async () => {
+    await page.getByRole('heading', { name: 'Partenaires', level: 1 }).waitFor()
+    await page.getByRole('link', { name: /^Mali/ }).click()
+  }
   const submit = async (name) => {
     await accessible(page, name)
     await shot(page, `decisions-${name}`)
@@ -66,7 +71,7 @@ test('a partner asks, and the country decides', { skip: missing && `missing ${mi
   await post(page, `adjudications/${record.id}/clearance`, { documents: ['A01234567'], until, reason: 'simple homonyme' })
   await visit('today')
   await page.getByText(/ALARME/).click()
-  await page.getByRole('link', { name: /^Mali/ }).click()
+  await openMali()
   await page.getByRole('region', { name: 'À décider' }).getByText(names[0].full).waitFor()
   await press(page, /^Transmettre/)
   await submit('send')
@@ -85,7 +90,7 @@ test('a partner asks, and the country decides', { skip: missing && `missing ${mi
   await shot(page, 'decisions-lifted', { fullPage: true })
   await visit('partners')
   await page.getByRole('listitem').filter({ hasText: 'Demande acceptée' }).getByText(/admin · Lever le refus/).waitFor()
-  await page.getByRole('link', { name: /^Mali/ }).click()
+  await openMali()
   await press(page, /conditions pour.*Mali/)
   await dialog.getByLabel('Liste en pause').check()
   await submit('pause')

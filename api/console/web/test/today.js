@@ -120,6 +120,8 @@ test('an administrator has four sections and links to the remedies, where a supe
   const findTarget = (name) => findTasks(admin).getByRole('link', { name }).getAttribute('href')
   assert.equal(await findTarget('Gambie'), '#/partners/GMB')
   assert.equal(await findTarget('1 fiche ne peut pas donner de piste'), '#/entries/indistinct')
+  // The day's figures come last, and move the rows.
+  await admin.getByRole('heading', { name: fr['today.by_hour'] }).waitFor()
   await admin.getByRole('link', { name: '2 fiches à revoir' }).click()
   await admin.getByRole('heading', { name: fr['due.title'] }).waitFor()
   await admin.goBack()

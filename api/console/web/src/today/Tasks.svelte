@@ -2,12 +2,13 @@
   import { Row, Tag } from '../office/kit'
   import StopRow from '../stop/Row.svelte'
   import type { Task } from './task'
-
   let { tasks }: { tasks: Task[] } = $props()
+  /** A row is known by where it leads, so that it does not turn into another task under the finger when more arrive. */
+  const findKey = (i: number): string => `${tasks[i]?.href} ${tasks.slice(0, i).filter((task) => task.href === tasks[i]?.href).length}`
 </script>
 
 <ul class="rows">
-  {#each tasks as { record, ...task }, i (record?.id ?? i)}
+  {#each tasks as { record, ...task }, i (record?.id ?? findKey(i))}
     {#if record}<li class="traveller"><div><StopRow of={record} />{#if task.title}<Tag tone="danger">{task.title}</Tag>{/if}</div></li>
     {:else}<Row {...task} />{/if}
   {/each}
