@@ -138,15 +138,23 @@ test('the first window of a stop', { skip: missing && `missing ${missing}` }, as
     await look('release-dark')
   })
   await t.test('a record keeps its shape while it loads, and one that fails is asked for again', async () => {
-    const asked = new Promise((ok) => page.route(`**/adjudications/${wanted.id}`, ok, { times: 1 }))
+    // The screen also reads again by itself when the stop changes, so every reading fails until the button is pressed.
+    await page.evaluate(() => addEventListener('click', () => (globalThis.isPressed = true), { capture: true }))
+    let fail
+    const failing = new Promise((ok) => (fail = ok))
+    await page.route(`**/adjudications/${wanted.id}`, async (route) => {
+      await failing
+      await ((await page.evaluate(() => globalThis.isPressed)) ? route.continue() : route.abort())
+    })
     await visit(`second/${wanted.id}`)
-    const route = await asked
+    await page.locator('.placeholder').first().waitFor()
     await look('loading')
-    await route.abort()
+    fail()
     await page.getByText('Le poste ne répond pas').waitFor()
     await look('failed')
     await findButton('Réessayer').click()
     await findButton('Remettre à une autorité').waitFor()
+    await page.unrouteAll({ behavior: 'wait' })
   })
   assert.deepEqual(seats.flatMap((seat) => seat.wrong), [])
 })
