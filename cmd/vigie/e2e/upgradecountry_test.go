@@ -315,6 +315,10 @@ func (w *workingCountry) backUp(cases []*upgradeCase) (restore func()) {
 		for id, want := range stood {
 			var got client.Adjudication
 			must(w.t, json.Unmarshal(restored.get("/v1/adjudications/"+id), &got))
+			// Nothing vouches for a prisoner at the centre's own desk, so a restore has him compared again, unless he is to be released.
+			if want.Status == "confirmed" && want.Attention != "release" {
+				want.Status = "possible"
+			}
 			if got.Status != want.Status || len(got.Steps) != len(want.Steps) || len(got.FollowUps) != len(want.FollowUps) {
 				w.t.Errorf("the restored record is %+v, and was %+v", got, want)
 			}
