@@ -11,8 +11,8 @@ import (
 
 func partnerBodyVersionCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "body-version COUNTRY 1|2|3|4|5|6|7", Short: "Set which fields a partner without a link can read",
-		Args: cli.ExactArgs(2, "a country code, such as MLI, and a number from 1 to 7"),
+		Use: "body-version COUNTRY VERSION", Short: "Set which fields a partner without a link can read",
+		Args: cli.ExactArgs(2, "a country code, such as MLI, and a number from 1 to 8"),
 		Long: `A partner gets entries without parents, warnings and contact (body version 1) until Vigie
 knows that the partner can read these fields. A partner with a link reports its body version
 automatically once all its nodes are upgraded. From Vigie 1.3.0, so do its card and its
