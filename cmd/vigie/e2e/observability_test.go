@@ -139,12 +139,8 @@ func metricsOf(t *testing.T, expr string) []string {
 }
 
 // TestAlertRulesAndDashboard: the files have the shape that Prometheus and Grafana
-// want, and the page beside them names every alert and no other.
+// want, and every alert says what to do.
 func TestAlertRulesAndDashboard(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join(observability, "README.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
 	duration := regexp.MustCompile(`^[1-9][0-9]*[smh]$`)
 	seen := map[string]bool{}
 	for _, r := range alertRules(t) {
@@ -162,13 +158,13 @@ func TestAlertRulesAndDashboard(t *testing.T) {
 			t.Errorf("%s is not explained in both languages", r.Alert)
 		}
 		metricsOf(t, r.Expr)
-		if !strings.Contains(string(page), r.Alert) {
-			t.Errorf("the page does not say what to do about %s", r.Alert)
+		if r.Annotations["description"] == "" {
+			t.Errorf("%s does not say what to do", r.Alert)
 		}
-	}
-	for _, name := range regexp.MustCompile(`Vigie[A-Z][A-Za-z]+`).FindAllString(string(page), -1) {
-		if !seen[name] {
-			t.Errorf("the page explains %s, which is no alert", name)
+		for _, page := range regexp.MustCompile(`docs/[\w/-]+\.md`).FindAllString(r.Annotations["description"], -1) {
+			if _, err := os.Stat(filepath.Join(repoRoot, page)); err != nil {
+				t.Errorf("%s: %v", r.Alert, err)
+			}
 		}
 	}
 	ids, taken := map[int]bool{}, map[[2]int]string{}
