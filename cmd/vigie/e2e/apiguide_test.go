@@ -95,13 +95,11 @@ func TestE2EAPIGuide(t *testing.T) {
 
 	root, err := filepath.Abs(repoRoot)
 	must(t, err)
-	examples := run("VIGIE_SERVER=" + c.URL(0) + ` VIGIE_KEY="$KEY" VIGIE_CA="$PWD/ca.pem" PHOTO="$PWD/traveller.jpg" ` +
-		"go -C '" + root + "' test -count=1 -vet=off -v -run ExamplesAtANode ./api/client")
-	admin.has(examples, "by name: none", "by face: none", "/birth")
-	writeFile(t, filepath.Join(dir, "main.go"), []byte(local.Replace(readCodeBlock(t, apiGuide, "go"))))
+	writeFile(t, filepath.Join(dir, "example_test.go"), readFile(t, filepath.Join(root, "api/client/example_test.go")))
 	// The checkout's sums and -mod=mod stand in for 'go mod tidy', which would download the tests of every dependency.
 	writeFile(t, filepath.Join(dir, "go.sum"), readFile(t, filepath.Join(root, "go.sum")))
 	run("go mod init example.org/gate")
 	run(strings.Replace(documented(t, apiGuide, "go mod edit")[0], "/path/to/vigie", root, 1))
-	admin.has(run("go run -mod=mod ."), "none\n")
+	examples := run("VIGIE_SERVER=" + c.URL(0) + ` VIGIE_KEY="$KEY" VIGIE_CA=ca.pem PHOTO=traveller.jpg go test -mod=mod -vet=off -v .`)
+	admin.has(examples, "by name: none", "by face: none", "/birth")
 }
