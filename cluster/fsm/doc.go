@@ -9,5 +9,5 @@
 // index that fails) stops the node with a panic, because skipping it would let
 // the replicas drift apart.
 //
-// DESIGN.md has the rules of each command and what was rejected.
+// DESIGN.md has the contract and what was rejected.
 package fsm

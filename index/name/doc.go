@@ -22,6 +22,9 @@
 //
 // A search runs in stages that stop on score, not on the number of hits; see
 // search.go. Its result depends on the entries alone, not on how they are spread
-// over delta and parts. DESIGN.md says why this is not bleve, which the tests
-// hold it against.
+// over delta and parts. A name such as "Fatou DIOP épouse NDIAYE" is indexed and
+// searched once for each of its names.Readings, and the best one counts. Pruning never
+// changes the answer: a name is skipped only if an upper bound of its score is too low.
+//
+// ADR 0013 says why this is not bleve, which the tests hold it against.
 package name

@@ -11,7 +11,8 @@ import (
 	"vigie/watchlist"
 )
 
-// limits say when parts are moved, see DESIGN.md.
+// limits say when parts are moved. Changes go to a small part, which moves to the big one as a single batch. When dead
+// entries in the big part outnumber the living, everything is read again in the background.
 type limits struct {
 	// flush is how many entries the small part may hold, and how many go into the big
 	// one at once.
