@@ -1,9 +1,10 @@
 <!-- What the import does with each row. A name opens all that was read, and the row's cells. -->
 <script lang="ts">
-  import { Card, Differences, Lines, translateField, number, type Schemas, t, Table, Tag, word } from '../office/kit'
+  import { Card, Differences, translateField, number, type Schemas, t, Table, Tag, word } from '../office/kit'
   import Pager from '../office/table/Pager.svelte'
   import { pageSize } from '../office/table/place.svelte'
-  import { differences, type Said, told } from '../person/told'
+  import Facts from '../person/Facts.svelte'
+  import { differences, type Said } from '../person/told'
   import type { Tone } from '../ui/tone'
   import { isHeld, isUnwanted } from './findings'
   import type { Run } from './run.svelte'
@@ -65,12 +66,7 @@
           <details open={chosen instanceof Set}>
             <summary><bdi>{name || cells?.slice(0, 40) || '–'}</bdi></summary>
             <p class="note"><bdi>{cells}</bdi></p>
-            <dl class="told">
-              {#each told(step as unknown as Said).filter(({ lines }) => lines.length) as { key, label, lines } (key)}
-                <dt>{label}</dt>
-                <dd><Lines {lines} /></dd>
-              {/each}
-            </dl>
+            <Facts of={step as unknown as Said} />
           </details>
           {#if changes.length}<Differences of={changes} />{/if}
         </td>

@@ -1,5 +1,4 @@
-import { convertAtNode, jpeg, longest } from '../camera/photo'
-import { base64 } from '../camera/photo'
+import { base64, convertAtNode, jpeg, longest } from '../camera/photo'
 import type { Schemas } from '../lib/api'
 import type { PhotoFiles } from './photos'
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { ArrowRight, Check, CircleQuestionMark, Equal, EqualNot } from 'lucide'
+  import { Check } from 'lucide'
   import { tick } from 'svelte'
   import { session } from '../account/session.svelte'
   import type { Schemas } from '../lib/api'
@@ -10,7 +10,7 @@
   import { toComparison } from '../shell/route.svelte'
   import Icon from '../ui/Icon.svelte'
   import Problem from '../ui/Problem.svelte'
-  import { nameVerdict, type VerdictForm, verdicts } from './verdict.svelte'
+  import { nameVerdict, type VerdictForm, verdictIcons, verdicts } from './verdict.svelte'
 
   // allowed: the verdicts that the node takes, where they are not the usual ones.
   // onDocument: the verdict is on a reported document.
@@ -25,7 +25,6 @@
   }
   let { form, allowed, onDocument = false, concealed = false, compare }: Props = $props()
   const id = $props.id()
-  const icons = { possible: ArrowRight, confirmed: Equal, not_same_person: EqualNot, inconclusive: CircleQuestionMark }
   const offered = $derived.by(() => {
     if (form.refersOnly && !form.answer) return verdicts.slice(0, 1)
     return allowed ?? (form.answer ? verdicts.slice(1) : verdicts)
@@ -124,7 +123,7 @@
       {#each concealed ? [] : offered.filter((v) => v !== 'possible' || !isDue(form)) as v (v)}
         <button type="button" aria-pressed={form.verdict === v} aria-disabled={form.sending}
           aria-keyshortcuts="Alt+{verdicts.indexOf(v) + 1}" onclick={() => choose(v)}>
-          <Icon of={icons[v]} />
+          <Icon of={verdictIcons[v]} />
           <span>
             {v !== 'possible' ? nameVerdict(v, onDocument) : t('nav.second')}
             <kbd aria-hidden="true">Alt+{verdicts.indexOf(v) + 1}</kbd>

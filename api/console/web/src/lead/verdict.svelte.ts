@@ -1,3 +1,4 @@
+import { ArrowRight, CircleQuestionMark, Equal, EqualNot } from 'lucide'
 import type { Answer, Schemas } from '../lib/api'
 import { surely } from '../lib/surely'
 import { t } from '../lib/words.svelte'
@@ -10,6 +11,7 @@ type Verdict = Schemas['Verdict']
 
 /** In the order of their keys, Alt+1 to Alt+4. */
 export const verdicts = ['possible', 'confirmed', 'not_same_person', 'inconclusive'] as const
+export const verdictIcons = { possible: ArrowRight, confirmed: Equal, not_same_person: EqualNot, inconclusive: CircleQuestionMark }
 const grounds = ['face_compared', 'document_examined', 'interview', 'fingerprints', 'owner_consulted'] as const
 
 /** Words a verdict on a person, or on a reported document. */

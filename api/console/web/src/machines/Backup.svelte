@@ -1,10 +1,10 @@
 <!-- The state of this node's backups, keys and retention. No request can change them, so administrators get the commands. -->
 <script lang="ts">
-  import { advice, age, answer, api, Card, moment, Note, Reading, type Schemas, session, Shown, t } from '../office/kit'
+  import { advice, age, answer, api, Card, join, moment, Note, Reading, type Schemas, session, Shown, t } from '../office/kit'
   import Command from './Command.svelte'
   import Facts from './Facts.svelte'
   import { maxBackupAge } from './limits'
-  import { join, keepFresh } from './state'
+  import { keepFresh } from './state'
 
   let { status }: { status: Schemas['ClusterStatus'] } = $props()
   const { last_backup: backup, settings } = $derived(status)

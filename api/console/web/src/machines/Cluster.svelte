@@ -1,14 +1,14 @@
 <!-- The country's machines, or one edge post. The tasks after a theft or a restore stand first. -->
 <script lang="ts">
   import { t as common } from '../lib/words.svelte'
-  import { answer, api, begin, Head, PageTabs, Reading, type Schemas, session, Shown, t, to } from '../office/kit'
+  import { answer, api, begin, Head, join, PageTabs, Reading, type Schemas, session, Shown, t, to } from '../office/kit'
   import Backup from './Backup.svelte'
   import Faces from './Faces.svelte'
   import Home from './Home.svelte'
   import Posts from './Posts.svelte'
   import PostsSeen from './PostsSeen.svelte'
   import Servers from './Servers.svelte'
-  import { join, keepFresh } from './state'
+  import { keepFresh } from './state'
   import Tasks from './Tasks.svelte'
 
   let { id }: { id: string } = $props()

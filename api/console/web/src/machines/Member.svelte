@@ -1,9 +1,8 @@
 <!-- The row of one node, and what can be done with it. -->
 <script lang="ts">
   import { Crown, ShieldAlert, Trash2, Vote } from 'lucide'
-  import { Act, ActionMenu, age, answer, api, colon, Row, type Schemas, session, t } from '../office/kit'
+  import { Act, ActionMenu, age, answer, api, colon, join, Row, type Schemas, session, t } from '../office/kit'
   import { maxListAge } from './limits'
-  import { join } from './state'
   import Stolen from './Stolen.svelte'
 
   type Removed = (name: string, travellers: string | null) => void

@@ -1,13 +1,13 @@
 <!-- The edge posts, those in trouble first, or the one that has the name. -->
 <script lang="ts">
   import { RadioTower } from 'lucide'
-  import { answer, api, Card, Empty, moment, Reading, Row, Secret, Shown, t } from '../office/kit'
+  import { answer, api, Card, Empty, join, moment, Reading, Row, Secret, Shown, t } from '../office/kit'
   import { once } from '../office/once.svelte'
   import Invite from './Invite.svelte'
   import Post from './Post.svelte'
   import { describeContact, judgePost, toPost } from './posts'
   import { describeProblems } from './problems'
-  import { join, keepFresh } from './state'
+  import { keepFresh } from './state'
 
   let { name, tab, changed }: { name?: string; tab?: string; changed: () => Promise<void> } = $props()
   const posts = new Reading((consistency) => answer(api.GET('/v1/edge-posts', { params: { query: { consistency } } })))

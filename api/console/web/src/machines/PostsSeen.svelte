@@ -1,8 +1,7 @@
 <!-- What a role that does not manage the posts is told of them, or of the one that has the name. -->
 <script lang="ts">
-  import { answer, api, Card, Row, session, Shown, startReading, t } from '../office/kit'
+  import { answer, api, Card, join, Row, session, Shown, startReading, t } from '../office/kit'
   import { describeContact, toPost } from './posts'
-  import { join } from './state'
 
   let { name }: { name?: string } = $props()
 

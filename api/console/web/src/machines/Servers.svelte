@@ -2,11 +2,10 @@
 <script lang="ts">
   import { advice, age, colon, country, moment, t as common } from '../lib/words.svelte'
   import Notices from '../lists/export/Notices.svelte'
-  import { Card, Note, number, Row, type Schemas, session, size, t, to } from '../office/kit'
+  import { Card, join, Note, number, Row, type Schemas, session, size, t, to } from '../office/kit'
   import Facts from './Facts.svelte'
   import Home from './Home.svelte'
   import Member from './Member.svelte'
-  import { join } from './state'
   import Token from './Token.svelte'
 
   let { status, changed }: { status: Schemas['ClusterStatus']; changed: () => Promise<void> } = $props()

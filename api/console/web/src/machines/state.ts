@@ -2,9 +2,6 @@
 import { onMount } from 'svelte'
 import { isOutOfSight, type Reading } from '../office/read.svelte'
 
-/** Joins the parts of a row's second line. */
-export const join = (...parts: (string | 0 | false | undefined)[]): string => parts.filter(Boolean).join(' · ')
-
 /** Reads now, and again at that interval in milliseconds while the component is seen. */
 export function keepFresh(reading: Reading<unknown>, every: number): void {
   onMount(() => {

@@ -1,6 +1,7 @@
 // What the office's pages are made of.
 import './office.css'
 
+export { join } from '../lib/join'
 export * from '../shell/kit'
 export { isOutOfSight, Reading, startReading } from './read.svelte'
 export { Sending } from './send.svelte'

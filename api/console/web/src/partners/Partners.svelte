@@ -2,8 +2,8 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { country, t as common } from '../lib/words.svelte'
-  import { join, keepFresh } from '../machines/state'
-  import { answer, api, begin, Head, PageTabs, Reading, Shown, t, to } from '../office/kit'
+  import { keepFresh } from '../machines/state'
+  import { answer, api, begin, Head, join, PageTabs, Reading, Shown, t, to } from '../office/kit'
   import PostsToCall from '../person/ending/PostsToCall.svelte'
   import Add from './Add.svelte'
   import Country from './Country.svelte'

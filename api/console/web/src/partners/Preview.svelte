@@ -1,9 +1,9 @@
 <!-- What a partner, or another service of this country, would see of an entry, and why not the rest. -->
 <script lang="ts">
   import { Check, X } from 'lucide'
-  import { Act, answer, api, Card, country, Fault, Lines, Row, type Schemas, Sending, session, t, word } from '../office/kit'
+  import { Act, answer, api, Card, country, Fault, Row, type Schemas, Sending, session, t, word } from '../office/kit'
   import { isSameOffice, services } from '../office/services'
-  import { told } from '../person/told'
+  import Facts from '../person/Facts.svelte'
   import Checks from './Checks.svelte'
   import Disclosed from './Disclosed.svelte'
   import { type Group, nameGroup } from './policy'
@@ -53,9 +53,7 @@
     {#if seen?.shown}
       {#if seen.entry}
         <p role="status"><strong>{t('preview.something')}</strong></p>
-        <dl class="told">
-          {#each told(seen.entry).filter((f) => f.lines.length) as f (f.key)}<dt>{f.label}</dt><dd><Lines lines={f.lines} /></dd>{/each}
-        </dl>
+        <Facts of={seen.entry} />
       {/if}
       <ul class="rows">
         {#each seen.groups as { group, shown, code, detail } (group)}

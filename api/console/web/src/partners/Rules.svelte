@@ -1,8 +1,7 @@
 <!-- The sharing rules that hold for all partners, and those between this country's services. -->
 <script lang="ts">
   import { readAdministrators } from '../machines/administrators'
-  import { join } from '../machines/state'
-  import { Card, colon, moment, Reading, Row, t } from '../office/kit'
+  import { Card, colon, join, moment, Reading, Row, t } from '../office/kit'
   import { readOffices } from '../office/services'
   import OfficeWarnings from '../settings/accounts/OfficeWarnings.svelte'
   import Caveat from './Caveat.svelte'

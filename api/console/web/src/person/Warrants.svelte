@@ -1,12 +1,11 @@
 <!-- A person's warrants, each with what it asks. The case knows those that have ended too. -->
 <script lang="ts">
-  import { day, Row, t, Tag, to } from '../office/kit'
+  import { day, join, Row, t, Tag, to } from '../office/kit'
   import Status from './Status.svelte'
   import { isForeign, type Wanted } from './wanted.svelte'
 
   let { wanted }: { wanted: Wanted } = $props()
   const unread = $derived(wanted.story.value?.warrants.filter(({ entry_id }) => wanted.warrants.every((e) => e.id !== entry_id)) ?? [])
-  const join = (...parts: (string | false | undefined)[]): string => parts.filter(Boolean).join(' · ')
 </script>
 
 <ul class="rows">

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { advice, session } from '../shell/kit'
-  import { findPresented, type Presented } from '../stop/presented.svelte'
+  import { findPresented, type Presented, watchView } from '../stop/presented.svelte'
   import { findStopId, type Standing } from './standing'
 
   // The traveller whom an order is about: his photo, his ticket and the name that he presented.
@@ -14,12 +14,7 @@
   const stop = $derived(findStopId(record))
   const specimen = $derived(record.view?.warnings?.find(({ kind }) => kind === 'specimen'))
   const isAtPost = $derived(record.stop?.at_post)
-
-  function observe(element: HTMLElement) {
-    const observer = new IntersectionObserver((seen) => (inView = seen.at(-1)!.isIntersecting))
-    observer.observe(element)
-    return () => observer.disconnect()
-  }
+  const observe = watchView((isSeen) => (inView = isSeen))
 
   $effect.pre(() => {
     const found = (known = findPresented(stop))

@@ -2,7 +2,7 @@
 export { session } from '../account/session.svelte'
 export { answer, type Answer, api, parseAnswer, Refused, type Schemas, Unreachable, withTimeout } from '../lib/api'
 export { advice, age, colon, country, date, lang, languages, listed, moment, word, wordBirths } from '../lib/words.svelte'
-export { begin, route, to, toComparison, toGuide } from './route.svelte'
+export { begin, route, to, toComparison } from './route.svelte'
 export { default as Banner } from '../ui/Banner.svelte'
 export { default as Icon } from '../ui/Icon.svelte'
 export { default as Line } from '../ui/Line.svelte'

@@ -1,7 +1,8 @@
 <!-- What happened in a stop: the search that raised the lead, the verdicts and the measures. -->
 <script lang="ts">
-  import { ArrowRight, CircleQuestionMark, Equal, EqualNot, Search } from 'lucide'
+  import { Search } from 'lucide'
   import Evidence from '../lead/Evidence.svelte'
+  import { verdictIcons } from '../lead/verdict.svelte'
   import { advice, colon, listed, moment, type Schemas, session, Tag } from '../shell/kit'
   import Custody from './Custody.svelte'
   import Event from './Event.svelte'
@@ -12,7 +13,6 @@
 
   type Step = Schemas['VerdictStep']
   let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
-  const icons = { possible: ArrowRight, confirmed: Equal, not_same_person: EqualNot, inconclusive: CircleQuestionMark }
   const kinds = $derived(record.carried_by.length ? colon() + listed(record.carried_by.map((kind) => t(`kind.${kind}`))) : '')
   const searcher = $derived(`${t('record.role.officer')} ${nameAccount(record.searched_by, record.searched_by_login)}`)
   const sign = (who: string, post: string | undefined, at: string) =>
@@ -35,7 +35,7 @@
 </Events>
 <Events title={t('record.steps')}>
   {#each record.steps as step, i (i)}
-    <Event icon={icons[step.verdict]} what={nameStep(step, !!record.document)} by={sign(nameAuthor(step), step.post, step.at)}
+    <Event icon={verdictIcons[step.verdict]} what={nameStep(step, !!record.document)} by={sign(nameAuthor(step), step.post, step.at)}
       isVoid={step.void}>
       {#if step.grounds?.length}<p>{step.grounds.map((ground) => t(`ground.${ground}`)).join(' · ')}</p>{/if}
       {#if step.note}<p><q><bdi>{step.note}</bdi></q></p>{/if}

@@ -4,19 +4,14 @@
   import { untrack } from 'svelte'
   import { findStopId, type Standing } from '../referral/standing'
   import { Icon, session } from '../shell/kit'
-  import { findPresented } from './presented.svelte'
+  import { findPresented, watchView } from './presented.svelte'
 
   // fetches is off on a screen that reads the whole attachment itself.
   let { record, fetches = true }: { record: Standing; fetches?: boolean } = $props()
   const known = $derived(findPresented(findStopId(record)))
   const isAtPost = $derived(record.stop?.at_post)
   let isInView = $state(false)
-
-  function observe(element: HTMLElement) {
-    const observer = new IntersectionObserver((seen) => (isInView = seen.at(-1)!.isIntersecting))
-    observer.observe(element)
-    return () => observer.disconnect()
-  }
+  const observe = watchView((isSeen) => (isInView = isSeen))
 
   $effect(() => (isAtPost ? known.hold() : undefined))
   $effect(() => {

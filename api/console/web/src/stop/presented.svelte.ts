@@ -55,6 +55,13 @@ let known: Record<string, Presented> = {}
 
 export const findPresented = (stop: string) => (known[stop] ??= new Presented())
 
+/** Returns an attachment that tells whether its element is in view. A traveller is fetched only then. */
+export const watchView = (tell: (isInView: boolean) => void) => (element: HTMLElement) => {
+  const observer = new IntersectionObserver((seen) => tell(seen.at(-1)!.isIntersecting))
+  observer.observe(element)
+  return () => observer.disconnect()
+}
+
 session.onwipe.add(() => {
   for (const presented of Object.values(known)) presented.forget()
   known = {}

@@ -1,10 +1,9 @@
 // The words of a hit report, for its owner and for the bureau that lets it leave.
 import { nameVerdict } from '../lead/verdict.svelte'
+import { join } from '../lib/join'
 import { nameMeasure } from '../referral/instruction'
 import { advice, moment, type Schemas } from '../shell/kit'
 import { t } from './words'
-
-const join = (...parts: (string | false | undefined)[]) => parts.filter(Boolean).join(' · ')
 
 /** Says what has become of a report's traveller. */
 export function nameReport({ verdict, did_not_come, on_document, measure, escaped }: Schemas['HitReport']): string {

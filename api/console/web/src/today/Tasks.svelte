@@ -2,6 +2,7 @@
   import { Row, Tag } from '../office/kit'
   import StopRow from '../stop/Row.svelte'
   import type { Task } from './task'
+
   let { tasks }: { tasks: Task[] } = $props()
   /** A row is known by where it leads, so that it does not turn into another task under the finger when more arrive. */
   const findKey = (i: number): string => `${tasks[i]?.href} ${tasks.slice(0, i).filter((task) => task.href === tasks[i]?.href).length}`

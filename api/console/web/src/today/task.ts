@@ -12,5 +12,6 @@ export type Task = {
 }
 
 const urgency = ['danger', 'warn', 'calm', 'good']
+
 /** Puts the most urgent tasks first, and keeps the order of the others. */
 export const sortTasks = (tasks: Task[]): Task[] => [...tasks].sort((a, b) => urgency.indexOf(a.tone) - urgency.indexOf(b.tone))

@@ -1,5 +1,6 @@
 // The servers, posts and partners of the country. Each has one state and at most one task.
 import { Building2, CircleQuestionMark, type IconNode, Lock, Server, UserRound, X } from 'lucide'
+import { join } from '../lib/join'
 import { maxListAge } from '../machines/limits'
 import { describeProblems } from '../machines/problems'
 import { isSameOffice } from '../office/services'
@@ -15,7 +16,6 @@ export type Present = { post: string; isHeld: boolean; since: number }
 
 export const isTroubled = ({ tone }: Unit): boolean => tone === 'danger' || tone === 'warn'
 const since = (at: string): string => age(session.nodeNow - Date.parse(at))
-const join = (...parts: (string | false | undefined)[]): string => parts.filter(Boolean).join(' · ')
 
 export function listServers(status: Status, day?: Schemas['Today']): Unit[] {
   const { quorum, stamp } = status

@@ -5,14 +5,14 @@
   import Icon from './Icon.svelte'
   import type { Tone } from './tone'
 
-  type Props = { title: string; note?: string; tone?: Tone; icon?: IconNode; photo?: string; href?: string; children?: Snippet }
-  let { title, note, tone, icon, photo, href, children }: Props = $props()
+  type Props = { title: string; note?: string; tone?: Tone; icon?: IconNode; href?: string; children?: Snippet }
+  let { title, note, tone, icon, href, children }: Props = $props()
   const usual = $derived(tone === 'good' ? Check : tone === 'warn' || tone === 'danger' ? TriangleAlert : Info)
 </script>
 
 <li data-tone={tone}>
   <svelte:element this={href ? 'a' : 'div'} {href}>
-    {#if photo}<img class="thumbnail" src={photo} alt="" />{:else if icon || tone}<Icon of={icon ?? usual} />{/if}
+    {#if icon || tone}<Icon of={icon ?? usual} />{/if}
     <span><strong><bdi>{title}</bdi></strong> {#if note}<span class="note"><bdi>{note}</bdi></span>{/if}</span>
     {#if href && !children}<Icon of={ChevronRight} />{/if}
   </svelte:element>

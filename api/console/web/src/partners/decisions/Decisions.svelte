@@ -1,6 +1,6 @@
 <!-- The refusals, and the items and hit reports that wait for a decision. Of one partner, it lists only what waits. -->
 <script lang="ts">
-  import { join } from '../../machines/state'
+  import { join } from '../../lib/join'
   import { answer, api, Card, country, moment, type Schemas, session, Shown, startReading, t, Tag, wordBirths } from '../../office/kit'
   import InFavour from '../../stop/InFavour.svelte'
   import { describeReport, nameReport } from '../../stop/reports'
