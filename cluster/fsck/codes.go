@@ -16,6 +16,7 @@ const (
 	ConfigRights    Code = "config-rights"
 	IdentityDamaged Code = "identity-damaged"
 	IdentityForeign Code = "identity-foreign"
+	IdentityRemoved Code = "identity-removed"
 	Leftover        Code = "leftover"
 	StrangeFile     Code = "strange-file"
 	SetAside        Code = "set-aside"
@@ -83,6 +84,8 @@ const (
 	doAnew   = "Start the node: it makes the registry anew from snapshot and log. If it refuses to start: " + doReplace
 	doRepair = "Start the node: where there are other voters it sets a log aside that it can't trust, and gets their state. " +
 		"An edge post makes a new one. If it refuses to start, or this finding stays: " + doReplace
+	doRejoin = "Keep a copy of the folder: its last audit events may be nowhere else. " +
+		"To use the machine again, empty the folder and join."
 	doNothing  = ""
 	doSnapshot = "Leave it where it is and start the node: some minutes later it has made a new snapshot and removed this one. A node that lacks the log before it can't catch up from here until then. If this one can't do without it, it refuses to start and says what to do. Check the disk."
 )
@@ -94,6 +97,7 @@ var catalogue = map[Code]kind{
 	ConfigRights:    {Damage, "Others on this machine can change the configuration, which names keys and ports.", "chmod go-w on it."},
 	IdentityDamaged: {Damage, "The node's identity (ids, certificate, key, authority) is damaged or not whole.", doReplace},
 	IdentityForeign: {Damage, "The identity is not of the cluster or member that the registry knows: parts of two folders were mixed.", doReplace},
+	IdentityRemoved: {Note, "The cluster has removed this node, so it takes no part any more.", doRejoin},
 	Leftover:        {Note, "What a crash or an interrupted step left; the node removes it or takes it up at its next start.", doNothing},
 	StrangeFile:     {Note, "A file that vigie does not make.", "Look at what it is; nothing reads it."},
 	SetAside:        {Damage, "The node has found this damaged, and has not finished making it anew.", "Start the node, and have the other voters run: it goes on by itself, and deletes this in the end. Check the disk."},

@@ -5,11 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"time"
 
 	"vigie/cluster/internal/boltfile"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 // registry checks the registry by itself and against the identity.
@@ -91,6 +93,16 @@ func (c *checker) problem(p registry.Problem) {
 	c.rep.AddCount(code, where, 0, p.Count, "%s", text)
 }
 
+// reportUnlisted tells a node that has applied its own removal from one that holds another's registry.
+func (c *checker) reportUnlisted(store *registry.Store) {
+	former, _ := store.FormerLogs() // A value that does not open has a finding of its own.
+	if slices.ContainsFunc(former, func(log command.FormerLog) bool { return log.Node == c.id.Node }) {
+		c.rep.Add(IdentityRemoved, "identity", 0, "the registry lists this node as a former member")
+		return
+	}
+	c.rep.Add(IdentityForeign, "identity", 0, "the registry does not list this node: it was removed, or this is another's registry")
+}
+
 // members checks identity and registry against each other.
 func (c *checker) members(store *registry.Store) error {
 	list, err := store.Members()
@@ -116,7 +128,7 @@ func (c *checker) members(store *registry.Store) error {
 		}
 	}
 	if len(list) > 0 && !known {
-		c.rep.Add(IdentityForeign, "identity", 0, "the registry does not list this node: it was removed, or this is another's registry")
+		c.reportUnlisted(store)
 	}
 	setup, err := store.Cluster()
 	switch {
