@@ -45,13 +45,20 @@ func (o *outpost) enrolFirstList(first, end int) {
 	}
 }
 
+// backUpNode makes a backup of a cluster's first node, and returns the paths of the backup and of its key.
+func backUpNode(v *cli, c *clustertest.Cluster) (file, key string) {
+	dir := v.t.TempDir()
+	file, key = filepath.Join(dir, "b.vigie"), filepath.Join(dir, "key.txt")
+	var made struct{ Recipient string }
+	must(v.t, json.Unmarshal([]byte(v.ok("backup", "key", "--out", key, "--json")), &made))
+	v.ok("backup", "--config", filepath.Join(c.Dir(0), "vigie.yaml"), "--to", file, "--recipient", made.Recipient)
+	return file, key
+}
+
 // backUpHome returns a function that stops the home, restores the backup elsewhere, and leads the links of the posts there.
 func (o *outpost) backUpHome() (restore func(posts ...*outpost) *cli) {
-	t, dir := o.t, o.t.TempDir()
-	key, file := filepath.Join(dir, "key.txt"), filepath.Join(dir, "b.vigie")
-	var made struct{ Recipient string }
-	must(t, json.Unmarshal([]byte(o.homeV.ok("backup", "key", "--out", key, "--json")), &made))
-	o.homeV.ok("backup", "--config", filepath.Join(o.home.Dir(0), "vigie.yaml"), "--to", file, "--recipient", made.Recipient)
+	t := o.t
+	file, key := backUpNode(o.homeV, o.home)
 	return func(posts ...*outpost) *cli {
 		must(t, o.home.Stop(0))
 		addr := freeAddr(t)
@@ -167,10 +174,7 @@ func TestE2EWholeFirstListOutlastsARestore(t *testing.T) {
 func TestE2EUpgradeEndsTheQuarantineOfAFirstList(t *testing.T) {
 	t.Parallel()
 	t.Run("sixth release without a leaf", func(t *testing.T) { upgradeInQuarantine(t, findSixthRelease(t), cutInFirstFrame) })
-	t.Run("seventh release with a frame", func(t *testing.T) {
-		binary := filepath.Join(filepath.Dir(findLastRelease(t)), "nodlib-"+seventhRelease)
-		upgradeInQuarantine(t, binary, cutInLaterFrame)
-	})
+	t.Run("seventh release with a frame", func(t *testing.T) { upgradeInQuarantine(t, findSeventhRelease(t), cutInLaterFrame) })
 }
 
 func upgradeInQuarantine(t *testing.T, released string, cut int) {

@@ -166,21 +166,11 @@ func (c *routeCase) importText(table string, command ...string) string {
 	return regexp.MustCompile(`undo (\S+)`).FindStringSubmatch(c.keeper.tell(append(command, file)...))[1]
 }
 
-// addPartner pairs the owner with Mali.
-func (w *routeWorld) addPartner() {
-	mali := startNodes(w.t, describeCountry("MLI"))
-	partner := w.staff(&route{at: mali, centre: mali, country: "MLI", setLink: w.voter.setLink})
-	addOwner := initCountry(w.keeper, "--address", partnerAddr(w.t, w.owner, 0))
-	w.keeper.ok(append(initCountry(partner.admin, "--address", partnerAddr(w.t, mali, 0)), "--share", guideShare)...)
-	partner.admin.ok(addOwner...)
-	w.partner = partner
-}
-
 // TestE2EMistakesPage runs every command of "I made a mistake", after making that mistake.
 func TestE2EMistakesPage(t *testing.T) {
 	t.Parallel()
 	w, voter := openOwner(t)
-	w.addPartner()
+	w.partner, _ = w.addMali(false)
 	remedies := readRemedies(t)
 	expectEqual(t, "the rows with commands", len(remedies), len(madeMistakes))
 	for mistake, commands := range remedies {

@@ -47,6 +47,12 @@ func findSixthRelease(t *testing.T) string {
 	return filepath.Join(filepath.Dir(findLastRelease(t)), "nodlib-"+sixthRelease)
 }
 
+// findSeventhRelease is findLastRelease for the last release whose posts return no decision after a restore.
+func findSeventhRelease(t *testing.T) string {
+	t.Helper()
+	return filepath.Join(filepath.Dir(findLastRelease(t)), "nodlib-"+seventhRelease)
+}
+
 // startRelease starts nodes of a release, which stop with the test.
 func startRelease(t *testing.T, commit string, opt clustertest.Options) *clustertest.Cluster {
 	t.Helper()

@@ -27,11 +27,7 @@ func newBurntHome(t *testing.T, postBinary string) *burntHome {
 }
 
 func (h *burntHome) backUp() {
-	dir, v := h.t.TempDir(), newCLI(h.t, h.world.owner)
-	h.key, h.file = filepath.Join(dir, "key.txt"), filepath.Join(dir, "b.vigie")
-	var made struct{ Recipient string }
-	must(h.t, json.Unmarshal([]byte(v.ok("backup", "key", "--out", h.key, "--json")), &made))
-	v.ok("backup", "--config", filepath.Join(h.world.owner.Dir(0), "vigie.yaml"), "--to", h.file, "--recipient", made.Recipient)
+	h.file, h.key = backUpNode(newCLI(h.t, h.world.owner), h.world.owner)
 }
 
 // restore replaces the home, signs its people in again, and tells the post the new address.
@@ -178,7 +174,7 @@ func TestE2EUnchangedRestoreAsksOneActMore(t *testing.T) {
 // TestE2ERestoreWithAPostOfTheSeventhRelease: such a post returns no decision, so its prisoner is compared again. It goes on working.
 func TestE2ERestoreWithAPostOfTheSeventhRelease(t *testing.T) {
 	t.Parallel()
-	h := newBurntHome(t, filepath.Join(filepath.Dir(findLastRelease(t)), "nodlib-"+seventhRelease))
+	h := newBurntHome(t, findSeventhRelease(t))
 	innocent := h.list(nil)
 	prisoner := h.arrest(innocent)
 	namesake, _ := h.clearNamesake()

@@ -46,7 +46,7 @@ type routeWorld struct {
 	t      *testing.T
 	owner  *clustertest.Cluster
 	keeper *cli
-	// voter is the owner's own desk, and partner that of addPartner.
+	// voter is the owner's own desk, and partner that of addMali.
 	voter, partner *route
 	persons        atomic.Uint64
 	// postBinary is the program of the posts, or "" for this tree's.
