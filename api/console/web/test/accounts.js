@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
-import { accessible, shot } from './browser.js'
+import { accessible, press, shot } from './browser.js'
 import { portraits } from './cluster.js'
 import { acceptCosts } from './costs.js'
-import { admin, pictures, press } from './officeseat.js'
+import { admin, pictures } from './officeseat.js'
 import { held, world } from './world.js'
 
 test('accounts: a new officer gets a password that works once; a disabled one is refused', async () => {

@@ -1,7 +1,7 @@
 // Entries with a common name and little else: what the office is told of them, and what the officer is asked.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accessible, fits, shot, sizes } from './browser.js'
+import { accessible, fits, press, shot, sizes } from './browser.js'
 import { portraits } from './cluster.js'
 import { makeZone, openDesk, scan } from './wedge.js'
 import { fr, seated, wanted, world } from './world.js'
@@ -17,7 +17,6 @@ await addEntry('Amadou DIOP', { caveats: ['Peut être armé'] }, listed)
 await addEntry('Moussa FALL', { documents: [{ type: 'passport', number: 'A04417290', issuer: 'SEN' }] })
 await addEntry('Fatou NDIAYE')
 
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const waitForHeading = (page, name) => page.getByRole('heading', { name }).waitFor()
 const scanPassport = (page, name, number) => scan(page, `${makeZone(name, number).join('\n')}\n`)
 

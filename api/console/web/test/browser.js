@@ -163,3 +163,7 @@ export async function shot(page, name, { element = page, ...options } = {}) {
   await element.screenshot({ path: join(shots, `${name}.${options.type === 'jpeg' ? 'jpg' : 'png'}`), ...options })
   await unblur()
 }
+
+export const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
+/** Opens a screen of the console by its address, without loading the page anew. */
+export const visit = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)

@@ -2,13 +2,12 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
-import { accessible, fits, shot } from './browser.js'
+import { accessible, fits, press, shot } from './browser.js'
 import { portraits } from './cluster.js'
 import { expectUncovered, inspect, phone, smallest } from './sizes.js'
 import { openDesk, passports, scan } from './wedge.js'
 import { fr, seated, wantedEntry, world } from './world.js'
 
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const waitForHeading = (page, name) => page.getByRole('heading', { name }).waitFor()
 const [listed, stranger] = [portraits[1], portraits[4]]
 

@@ -1,7 +1,7 @@
 // Two men are held as one, an alert is raised after a sighting, a cleared document has the listed face, and a passenger never comes.
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
-import { accessible, shot } from './browser.js'
+import { accessible, press, shot, visit } from './browser.js'
 import { portraits } from './cluster.js'
 import { findHappenings } from './person.js'
 import { ask } from './printed.js'
@@ -26,8 +26,6 @@ afterEach(() => assert.deepEqual(seats.flatMap((seat) => seat.wrong.splice(0)), 
 for (const { id } of (await (await ask(admin, 'entries')).json()).items) await liftEntry(id)
 
 const otherFace = 'Visage différent de la fiche'
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
-const visit = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
 const read = async (id) => (await ask(office, `adjudications/${id}`)).json()
 const findCard = ({ ticket }) => findRow(office, ticket)
 const listPerson = (full, fields, photo) =>

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { test } from 'node:test'
-import { accessible, fits, program, shot } from './browser.js'
+import { accessible, fits, program, shot, visit } from './browser.js'
 import { binary, portraits } from './cluster.js'
 import { openCountry } from './country.js'
 import { expectWhole } from './firstwindow.js'
@@ -12,7 +12,6 @@ import { laptop } from './sizes.js'
 import { openTab } from './stop.js'
 
 const missing = [program, binary, ...portraits].find((file) => !existsSync(file))
-const visit = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
 const measureHeight = (page) => page.evaluate(() => document.documentElement.scrollHeight)
 
 /** Opens every screen that a role is offered, and every tab of it. Fails on a page that is too high, and on a refused request. */

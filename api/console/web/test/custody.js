@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, test } from 'node:test'
 import { promisify } from 'node:util'
-import { accessible, shot } from './browser.js'
+import { accessible, press, shot, visit } from './browser.js'
 import { binary, portraits, root } from './cluster.js'
 import { ask, paper, printCourtFile, printHandover } from './printed.js'
 import { phone } from './sizes.js'
@@ -42,9 +42,6 @@ const pictured = await cluster.entry({
 }, portraits[3])
 await cluster.vigie('document', 'add', 'B20481937', '--issuer', 'UTO', '--status', 'revoked', '--reported', '2026-03-01',
   '--reference', 'PV 3', '--specimen')
-
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
-const visit = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
 
 const confirm = (page, id) => ask(page, `adjudications/${id}/verdicts`, { verdict: 'confirmed', grounds: ['interview'] })
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { after, afterEach, test } from 'node:test'
-import { accessible, fits, shot, sizes } from './browser.js'
+import { accessible, fits, press, shot, sizes } from './browser.js'
 import { Cluster, portraits } from './cluster.js'
 import { openLink } from './link.js'
 import { another, chooseInMenu, findRow, findStop, same } from './stop.js'
@@ -40,7 +40,6 @@ async function openSeat(login, options) {
   return seats.at(-1).page
 }
 
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const openScreen = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
 const findPerson = (page, person) => findRow(page, person.name)
 const findNotice = (page, hasText) => page.locator('.referral-notice', { hasText })

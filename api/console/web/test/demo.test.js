@@ -12,10 +12,8 @@ import { fr } from './catalogue.js'
 import { binary, patience, portraits } from './cluster.js'
 import { pressInDemo, startDemo } from './demo.js'
 import { findHappenings, findTasks } from './person.js'
-import { findStop } from './stop.js'
+import { another, findStop, same } from './stop.js'
 
-const same = /^(Même personne|C’est lui)/
-const another = /^(Autre personne|Ce n’est pas lui)/
 const run = promisify(execFile)
 const dir = await mkdtemp(join(tmpdir(), 'vigie-visit-'))
 /** The demo lists nobody with this portrait. */

@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accessible, shot, sizes } from './browser.js'
+import { accessible, press, shot, sizes } from './browser.js'
 import { Cluster } from './cluster.js'
 import { password, seated, until } from './world.js'
-
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 
 test('disabling an administrator names the keys that he leaves behind', async () => {
   const leaver = await seated('m.kane', { role: 'administrator' })

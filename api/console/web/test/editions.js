@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { acceptCosts } from './costs.js'
-import { accessible, shot, sizes } from './browser.js'
+import { accessible, press, shot, sizes } from './browser.js'
 import { seated, world } from './world.js'
 
 const officer = await seated('edition.agent')
 const supervisor = await seated('edition.chef', { role: 'supervisor' })
 const admin = await seated('edition.admin', { role: 'administrator', viewport: sizes.desktop })
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 
 async function post({ page }, path, data) {
   const answer = await page.request.post(world.url + path, { data, headers: { Origin: world.url } })

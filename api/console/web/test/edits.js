@@ -1,7 +1,7 @@
 // Nothing typed is lost to another tab, another screen or a reload.
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { accessible, fits, shot, sizes } from './browser.js'
+import { accessible, fits, press, shot, sizes, visit } from './browser.js'
 import { seated, world } from './world.js'
 
 const seat = () => seated('fatou.sarr', { role: 'administrator', viewport: sizes.desktop, hasTouch: false })
@@ -9,8 +9,6 @@ const tabs = [await seat(), await seat()]
 const [first, second] = tabs.map((tab) => tab.page)
 after(() => assert.deepEqual(tabs.flatMap((tab) => tab.wrong), []))
 
-const visit = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const wouldWarn = (page) => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
 const addEntry = async (full) => (await world.cluster.entry({ names: [{ kind: 'primary', full }] })).id
 

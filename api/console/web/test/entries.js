@@ -1,8 +1,9 @@
 // Entries that are written over a poor link, or while a session ends: each says what was typed for it, once.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { press } from './browser.js'
 import { acceptCosts } from './costs.js'
-import { admin, describe, pictures, press } from './officeseat.js'
+import { admin, describe, pictures } from './officeseat.js'
 import { findChanges } from './person.js'
 import { openTab } from './stop.js'
 import { fr, held, password, world } from './world.js'

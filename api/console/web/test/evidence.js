@@ -1,7 +1,7 @@
 // A man with two warrants and his namesake go from the desk to the court, on phones.
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
-import { accessible, shot } from './browser.js'
+import { accessible, press, shot, visit } from './browser.js'
 import { portraits } from './cluster.js'
 import { ask, printCourtFile, printHandover } from './printed.js'
 import { chooseInMenu, findBanner, findStop, same } from './stop.js'
@@ -27,8 +27,6 @@ const pictured = await cluster.entry({ ...person, case_reference: 'Kolda 7', sam
 await cluster.vigie('document', 'add', 'B20481937', '--issuer', 'UTO', '--status', 'stolen', '--reported', '2026-03-01',
   '--reference', 'PV 3', '--specimen')
 
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
-const visit = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
 const read = async (id) => (await ask(office, `adjudications/${id}`)).json()
 const otherFace = 'Visage différent de la fiche'
 

@@ -4,14 +4,13 @@
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { test } from 'node:test'
-import { accessible, browse, fits, program, shot, sizes, tablet } from './browser.js'
+import { accessible, browse, fits, press, program, shot, sizes, tablet } from './browser.js'
 import { binary, Cluster, portraits } from './cluster.js'
 import { signIn } from './firstsignin.js'
 import { act, findTasks } from './person.js'
 
 const missing = [program, binary, portraits[0]].find((file) => !existsSync(file))
 const phone = '+221 33 000 00 45'
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const openScreen = (page, name) => page.getByRole('navigation').getByRole('link', { name }).click()
 
 async function simulateFleet(page) {

@@ -1,7 +1,7 @@
 // A traveller goes from the scan to the printed page, while two officers keep working.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accessible, fits, shot, sizes } from './browser.js'
+import { accessible, fits, press, shot, sizes } from './browser.js'
 import { portraits } from './cluster.js'
 import { findRow, findStop, openTab, same, unfoldNotice } from './stop.js'
 import { makeZone, passports, scan } from './wedge.js'
@@ -19,7 +19,6 @@ const seats = [
   await seated('binta', { role: 'supervisor', viewport: sizes.desktop, hasTouch: false, colorScheme: 'dark' }),
 ]
 const [desk, otherDesk, office] = seats.map((seat) => seat.page)
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 
 async function refer(page, portrait, lines) {
   await page.setInputFiles('input[type=file]', portrait)

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
-import { fits, shot, sizes } from './browser.js'
+import { fits, press, shot, sizes } from './browser.js'
 import { portraits } from './cluster.js'
-import { admin, pictures, press } from './officeseat.js'
+import { admin, pictures } from './officeseat.js'
 import { world } from './world.js'
 
 const check = (page) => press(page, 'Vérifier, sans rien écrire')

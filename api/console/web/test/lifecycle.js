@@ -1,7 +1,7 @@
 // An officer on the smallest phone, a supervisor and the entries' owner follow alerts to their end.
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
-import { accessible, fits, shot, sizes } from './browser.js'
+import { accessible, fits, press, shot, sizes } from './browser.js'
 import { portraits } from './cluster.js'
 import { act, findStatus } from './person.js'
 import { findRow, findStop, findVerdict, openTab, same } from './stop.js'
@@ -19,7 +19,6 @@ const [desk, office, owner] = seats.map((seat) => seat.page)
 const dialog = owner.getByRole('dialog')
 afterEach(() => assert.deepEqual(seats.flatMap((seat) => seat.wrong.splice(0)), []))
 
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const visit = (page, path) => page.evaluate((path) => (location.hash = `#/${path}`), path)
 const findOrder = (page, order, hasText) => page.locator(`[data-order=${order}]`, { hasText }).last()
 const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString().replace(/\.\d+/, '')

@@ -1,12 +1,11 @@
 // Nothing that the officer entered, and no alert, is dropped without a question.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accessible, shot, sizes } from './browser.js'
+import { accessible, press, shot, sizes } from './browser.js'
 import { portraits } from './cluster.js'
 import { openDesk, passports, scan } from './wedge.js'
 import { fr } from './world.js'
 
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const waitForQuestion = (page, name) => page.getByRole('dialog', { name }).waitFor()
 
 test('a chosen verdict is not lost to the next traveller, the form or a scan', async () => {

@@ -3,13 +3,12 @@ import assert from 'node:assert/strict'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { accessible, shot } from './browser.js'
+import { accessible, press, shot } from './browser.js'
 import { Cluster } from './cluster.js'
 import { acceptCosts } from './costs.js'
-import { admin, pictures, press } from './officeseat.js'
+import { admin, pictures } from './officeseat.js'
+import { openTab } from './stop.js'
 import { world } from './world.js'
-
-const openTab = (page, name) => page.getByRole('tab', { name }).click()
 
 await world.cluster.ensureSecondNode()
 

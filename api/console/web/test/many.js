@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { acceptCosts } from './costs.js'
-import { accessible, shot } from './browser.js'
-import { admin, press } from './officeseat.js'
+import { accessible, press, shot } from './browser.js'
+import { admin } from './officeseat.js'
 import { act } from './person.js'
 import { world } from './world.js'
 

@@ -1,7 +1,7 @@
 // A supervisor on a phone and an administrator take their mistakes back.
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
-import { accessible, shot } from './browser.js'
+import { accessible, shot, visit } from './browser.js'
 import { act, findTasks } from './person.js'
 import { phone } from './sizes.js'
 import { chooseInMenu, findStop } from './stop.js'
@@ -22,7 +22,6 @@ const list = (full, date) =>
 const [smuggler, cousin] = [await list('Samba WEXOLAR', '1972-06-09'), await list('Demba KUVIPAT', '1990-01-12')]
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).last().click()
-const visit = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
 const see = (page, text) => page.getByText(text).filter({ visible: true }).first().waitFor()
 
 async function ask(page, path, data, method = data ? 'POST' : 'GET') {

@@ -1,7 +1,7 @@
 // An officer on the smallest phone refers travellers, while a supervisor decides through the API and the list changes.
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
-import { accessible, fits, shot } from './browser.js'
+import { accessible, fits, press, shot } from './browser.js'
 import { portraits } from './cluster.js'
 import { chooseInMenu, unfoldNotice } from './stop.js'
 import { makeZone, passports, scan } from './wedge.js'
@@ -30,7 +30,6 @@ async function callAsSupervisor(path, data) {
   return answer.json()
 }
 
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const findNotice = (page, hasText) => page.locator('.referral-notice', { hasText })
 const listRecords = async ({ id }) => (await callAsSupervisor(`/v1/adjudications?entry_id=${id}`)).items
 

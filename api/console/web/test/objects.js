@@ -1,10 +1,8 @@
 // A boat, vehicle or phone, from the entry's form to the officer's search.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accessible, fits, shot, sizes } from './browser.js'
+import { accessible, fits, press, shot, sizes } from './browser.js'
 import { seated, world } from './world.js'
-
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 
 test('a phone that is added to an entry is found, identifies nobody, and can be removed', async () => {
   const { id } = await world.cluster.entry({ action: 'arrest', names: [{ kind: 'primary', full: 'Ibrahima Xolpirog' }] })

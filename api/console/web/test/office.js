@@ -1,9 +1,9 @@
 // The administrator's work on entries, in a real browser against real nodes.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accessible, shot, sizes } from './browser.js'
+import { accessible, press, shot, sizes } from './browser.js'
 import { portraits } from './cluster.js'
-import { admin, describe, pictures, press } from './officeseat.js'
+import { admin, describe, pictures } from './officeseat.js'
 import { act, findChanges, findStatus, openList } from './person.js'
 import { openTab } from './stop.js'
 import { fr, held, seated, world } from './world.js'

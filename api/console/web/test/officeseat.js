@@ -19,7 +19,6 @@ export async function pictures(page, name) {
   await page.emulateMedia({ colorScheme: 'light' })
   await page.setViewportSize(sizes.desktop)
 }
-export const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 
 export async function describe(page, name) {
   const [given, surname] = name.split(' ')

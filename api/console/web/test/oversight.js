@@ -4,13 +4,12 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { strToU8, unzipSync, zipSync } from 'fflate'
-import { accessible, shot, sizes } from './browser.js'
+import { accessible, press, shot, sizes } from './browser.js'
 import { Cluster, portraits } from './cluster.js'
 import { acceptCosts } from './costs.js'
-import { admin, pictures, press } from './officeseat.js'
+import { admin, pictures } from './officeseat.js'
+import { openTab } from './stop.js'
 import { fr, password, seated, until, world } from './world.js'
-
-const openTab = (page, name) => page.getByRole('tab', { name }).click()
 
 async function download(page, button) {
   const [file] = await Promise.all([page.waitForEvent('download'), press(page, button)])

@@ -3,14 +3,13 @@ import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { test } from 'node:test'
-import { accessible, fits, shot } from './browser.js'
+import { accessible, fits, press, shot } from './browser.js'
 import { portraits } from './cluster.js'
 import { openDesk } from './wedge.js'
 import { fr } from './world.js'
 
 const lines = ['P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<', 'L898902C36UTO7408122F1204159ZE184226B<<<<<10']
 const glyphs = await readFile(resolve(import.meta.dirname, '../../../../matcher/ocr/internal/ocrb/glyphs.png'), 'base64')
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const openFiles = (page, ...files) =>
   page.getByLabel('Ouvrir un fichier').setInputFiles(files.map((buffer, i) => ({ name: `${i}.bin`, mimeType: '', buffer })))
 

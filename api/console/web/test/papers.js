@@ -3,12 +3,10 @@ import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { test } from 'node:test'
-import { accessible, fits, shot } from './browser.js'
+import { accessible, fits, press, shot } from './browser.js'
 import { portraits } from './cluster.js'
 import { openDesk, passports, scan } from './wedge.js'
 import { fr } from './world.js'
-
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 
 /** Gives the form a data page on which a portrait is printed in each of the squares, given as left edge and size. */
 async function addDataPage(page, squares) {

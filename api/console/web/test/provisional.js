@@ -1,7 +1,8 @@
 // A node that is cut off keeps new entries to itself.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { admin, describe, pictures, press } from './officeseat.js'
+import { press } from './browser.js'
+import { admin, describe, pictures } from './officeseat.js'
 import { act, openList } from './person.js'
 import { world } from './world.js'
 

@@ -1,7 +1,7 @@
 // What the officer is asked for, and what a result says beside its outcome. The tests choose the node's outcomes.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accessible, fits, shot, sizes } from './browser.js'
+import { accessible, fits, press, shot, sizes } from './browser.js'
 import { portraits } from './cluster.js'
 import { openDesk, passports, scan } from './wedge.js'
 import { fr } from './world.js'
@@ -11,7 +11,6 @@ const ask = (...what) => ({
   outcome: 'need_more', candidates: [], ask_for: what.map((w) => ({ code: `${w}_of_traveller`, advice: say(w) })),
 })
 const faceless = { cues: [{ code: 'face_not_compared', reason: 'Sans visage.' }], faces: [] }
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const waitForHeading = (page, name) => page.getByRole('heading', { name }).waitFor()
 const waitForQuestion = (page) => page.getByRole('dialog', { name: 'Ce contrôle n’est pas terminé' }).waitFor()
 const [clean, other] = [passports.clean, passports.other].map((text) => text.trim().split('\n'))

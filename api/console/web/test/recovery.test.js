@@ -5,12 +5,11 @@ import { existsSync } from 'node:fs'
 import { cp, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { accessible, browse, fits, program, shot, sizes, tablet } from './browser.js'
+import { accessible, browse, fits, press, program, shot, sizes, tablet } from './browser.js'
 import { binary, Cluster, portraits } from './cluster.js'
 
 const missing = [program, binary, portraits[0]].find((file) => !existsSync(file))
 const password = 'une longue phrase de poste'
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 
 async function putBack(home, post) {
   const [data, snapshot] = ['data', 'snapshot'].map((folder) => join(home.dir, home.nodes[0].name, folder))

@@ -1,7 +1,7 @@
 // An officer on an old phone and a supervisor on a tablet, at two nodes, pass travellers back and forth.
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { accessible, fits, shot, sizes, tablet } from './browser.js'
+import { accessible, fits, press, shot, sizes, tablet } from './browser.js'
 import { portraits } from './cluster.js'
 import { findHappenings } from './person.js'
 import { another, same } from './stop.js'
@@ -25,7 +25,6 @@ await supervisor.page.getByRole('link', { name: 'Deuxième ligne' }).click()
 const [desk, office] = [officer.page, supervisor.page]
 after(() => assert.deepEqual([...officer.wrong, ...supervisor.wrong], []))
 
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const waitForPhotos = (page, n) =>
   page.waitForFunction((n) => [...document.querySelectorAll('.pair img')].filter((i) => i.naturalWidth > 0).length === n, n)
 

@@ -4,13 +4,12 @@ import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { test } from 'node:test'
-import { accessible, browse, fits, program, shot, sizes, tablet } from './browser.js'
+import { accessible, browse, fits, press, program, shot, sizes, tablet } from './browser.js'
 import { fr } from './catalogue.js'
 import { binary, Cluster, portraits } from './cluster.js'
 
 const missing = [program, binary, portraits[0]].find((file) => !existsSync(file))
 const password = 'une longue phrase de poste'
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 
 async function enterFirstTime(page, login, once, landing = 'Voyageur') {
   await page.getByRole('button', { name: 'Se connecter', exact: true }).waitFor()

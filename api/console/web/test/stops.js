@@ -1,7 +1,7 @@
 // Three travellers wait at once, two on one entry and one with two warrants. Everybody works on the smallest phone.
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
-import { accessible, shot } from './browser.js'
+import { accessible, press, shot, visit } from './browser.js'
 import { portraits } from './cluster.js'
 import { laptop, phone } from './sizes.js'
 import { another, findBanner, findRow, findStop, same } from './stop.js'
@@ -39,8 +39,6 @@ for (const page of [colleague, office]) {
   })
 }
 
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
-const visit = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
 const read = (page, path) => page.request.get(`${world.url}/v1/${path}`)
 const findCard = ({ ticket }) => findRow(office, ticket)
 const findBand = (page, { ticket }) => page.locator('.referral-notice', { hasText: ticket })

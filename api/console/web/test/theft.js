@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { fits } from './browser.js'
-import { admin, pictures, press } from './officeseat.js'
+import { fits, press } from './browser.js'
+import { admin, pictures } from './officeseat.js'
 
 test('a stolen post is reported, and the screen says what is left to do', async () => {
   const { page, context, wrong } = await admin('Machines')

@@ -1,7 +1,7 @@
 // What an old tablet with a small screen needs, on a thin link.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accessible, fits, shot, tablet } from './browser.js'
+import { accessible, fits, press, shot, tablet } from './browser.js'
 import { portraits } from './cluster.js'
 import { makeLargePhoto, recordUploads, searchLargePhoto } from './largephoto.js'
 import { drawScene, readPortrait, readScene } from './scene.js'
@@ -9,7 +9,6 @@ import { makeZone, scan } from './wedge.js'
 import { fr, held, seated, wanted, world } from './world.js'
 
 const viewport = { width: 360, height: 640 }
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 
 async function referAndMeasurePhoto(page) {
   const isUpload = (request) => request.url().endsWith('/attachment') && request.method() === 'PUT'

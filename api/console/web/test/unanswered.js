@@ -1,7 +1,7 @@
 // Questions that get no answer or a false one, on a small phone. Every outcome is the node's own.
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { accessible, fits, shot } from './browser.js'
+import { accessible, fits, press, shot } from './browser.js'
 import { portraits } from './cluster.js'
 import { findRow, findStop, openTab, same } from './stop.js'
 import { enterZone, makeZone, openDesk, scan } from './wedge.js'
@@ -21,7 +21,6 @@ const supervisor = await seated('deuxieme.ligne', { role: 'supervisor', viewport
 const [desk, office] = [officer.page, supervisor.page]
 after(() => assert.deepEqual([...officer.wrong, ...supervisor.wrong], []))
 
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const waitForHeading = (page, name) => page.getByRole('heading', { name }).waitFor()
 const waitForRequest = (text) => desk.locator('#instruction').getByText(text).waitFor()
 const scanPassport = (page, name, number) => scan(page, `${makeZone(name, number).join('\n')}\n`)

@@ -1,7 +1,8 @@
 // The systems outside that are notified.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { admin, pictures, press } from './officeseat.js'
+import { press } from './browser.js'
+import { admin, pictures } from './officeseat.js'
 
 test('a webhook gets a new secret, and its refused messages are shown until they are given up', async () => {
   const { page, context } = await admin('Réglages')
