@@ -122,11 +122,12 @@ test-appliance: deps var/appliance/disk test-models
 var/appliance/disk: var/appliance/$(lastword $(RELEASES)).deb tools/applianceimage.sh | deps
 	tools/applianceimage.sh $(@D) amd64 $<
 
-# A release's package, made by its own Makefile from this tree's downloads.
+# A release's package, made by its own Makefile from this tree's downloads. It lacks the recommended models, which the upgrade brings.
 var/appliance/%.deb: | deps $(MODELS) $(RUNTIME) $(FACES)
-	@rm -rf $@.src && mkdir -p $@.src/var
+	@rm -rf $@.src && mkdir -p $@.src/var/models
 	git archive $* | tar -x -C $@.src
-	cp -r var/models var/demo-faces $@.src/var
+	cp $(MODELS) $(RUNTIME) $@.src/var/models
+	cp -r var/demo-faces $@.src/var
 	cd $@.src && $(AS_RELEASED) $(GO) build -buildvcs=false -ldflags '-s -X main.version=$*' -o bin/vigie ./cmd/vigie
 	$(MAKE) --no-print-directory -C $@.src --old-file=release bin/vigie-decode deb 'VERSION=$$(TREE_VERSION)'
 	mv $@.src/bin/*.deb $@
