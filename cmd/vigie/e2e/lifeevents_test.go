@@ -256,9 +256,11 @@ func (s *lifeStory) checkStops(a *modelAlert) {
 	var answer struct{ Items json.RawMessage }
 	s.expect(call(s.t, s.home, 0, "GET", "/v1/stops?entry_id="+a.id, nil), &answer)
 	stops := string(answer.Items)
+	isListed := func(c *modelCase) bool { return strings.Contains(stops, c.id) }
 	for _, c := range s.cases {
-		isListed := strings.Contains(stops, c.id)
-		if c.alert == a && (s.mustStay(c) && !isListed || c.isOver() && isListed) {
+		// After a merge a traveller has two records on the entry, and one of them stands for him.
+		isMissing := s.mustStay(c) && !slices.ContainsFunc(s.listAlike(c), isListed)
+		if c.alert == a && (isMissing || c.isOver() && isListed(c)) {
 			s.fail("must stay: %t, but the owner sees %s", s.mustStay(c), stops)
 		}
 	}
