@@ -16,7 +16,8 @@ import (
 const historyDays = 30
 
 // caseDays says how many days ago there were cases, two on each day. Each such day costs two sign-ins, which are slow.
-var caseDays = []int{23, 2}
+// Today shows an ended stop among its tasks for 48 hours, so the last cases are older than that at any hour of the day.
+var caseDays = []int{23, 3}
 
 // deskPosts are the posts whose desks ask the centre.
 var deskPosts = []string{centralPost, "Aéroport", "Port"}
