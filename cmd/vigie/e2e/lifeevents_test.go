@@ -433,7 +433,7 @@ func (s *lifeStory) takeMeasure(c *modelCase) {
 		s.expect(r, nil)
 		s.noteMeasure(c, measure)
 	case r.status != http.StatusConflict:
-		s.fail("the measure %s on the action %s gets %d", measure, c.alert.action, r.status)
+		s.fail("the measure %s on the action %s gets %d, after %s", measure, c.alert.action, r.status, mustJSON(s.t, next))
 	}
 }
 

@@ -46,7 +46,9 @@ func (s *lifeStory) homeAgrees(c *modelCase, atPost *client.Adjudication) bool {
 	var atHome client.Adjudication
 	s.expect(r, &atHome)
 	s.checkOrder(c, atHome.Instruction, atHome.EntryName)
-	return atHome.Instruction.State == atPost.Instruction.State && atHome.Status == atPost.Status && atHome.Conflict == atPost.Conflict &&
+	// An entry that resumes reaches the post before its records do. After a handover, only NeedsOwner shows which is still on its way.
+	isSameOrder := atHome.Instruction.State == atPost.Instruction.State && atHome.Instruction.NeedsOwner == atPost.Instruction.NeedsOwner
+	return isSameOrder && atHome.Status == atPost.Status && atHome.Conflict == atPost.Conflict &&
 		len(atHome.Steps) == len(atPost.Steps) && len(atHome.FollowUps) == len(atPost.FollowUps) && s.isStored("centre", c, &atHome)
 }
 
