@@ -295,6 +295,7 @@ func (s *lifeStory) resume(a *modelAlert) {
 	s.patch(a, object{
 		"status": "active", "review_by": nextYear, "expires_at": nextYear, "extension_assessment": "the warrant is still in force",
 	})
+	s.awaitResumedRecords()
 }
 
 func (s *lifeStory) erase(a *modelAlert) {

@@ -46,10 +46,24 @@ func (s *lifeStory) homeAgrees(c *modelCase, atPost *client.Adjudication) bool {
 	var atHome client.Adjudication
 	s.expect(r, &atHome)
 	s.checkOrder(c, atHome.Instruction, atHome.EntryName)
-	// An entry that resumes reaches the post before its records do. After a handover, only NeedsOwner shows which is still on its way.
-	isSameOrder := atHome.Instruction.State == atPost.Instruction.State && atHome.Instruction.NeedsOwner == atPost.Instruction.NeedsOwner
-	return isSameOrder && atHome.Status == atPost.Status && atHome.Conflict == atPost.Conflict &&
+	return atHome.Instruction.State == atPost.Instruction.State && atHome.Status == atPost.Status && atHome.Conflict == atPost.Conflict &&
 		len(atHome.Steps) == len(atPost.Steps) && len(atHome.FollowUps) == len(atPost.FollowUps) && s.isStored("centre", c, &atHome)
+}
+
+// awaitResumedRecords waits until a post has heard that its records go on. The resumed entry may arrive first. The post can't tell
+// it from an entry that is older than the ending, so it keeps to the home's last copy of each record.
+func (s *lifeStory) awaitResumedRecords() {
+	if s.edge == nil {
+		return
+	}
+	for _, c := range s.cases {
+		s.await("the post does not hear that a record goes on", func() bool {
+			var atPost, atHome client.Adjudication
+			s.expect(s.send("supervisor", "GET", "/v1/adjudications/"+c.id, nil), &atPost)
+			s.expect(s.send("centre", "GET", "/v1/adjudications/"+c.id, nil), &atHome)
+			return atPost.Instruction.State == atHome.Instruction.State && atPost.Instruction.NeedsOwner == atHome.Instruction.NeedsOwner
+		})
+	}
 }
 
 // playOutage cuts the link, lets the post work alone, lets one thing happen at home, and mends the link.
