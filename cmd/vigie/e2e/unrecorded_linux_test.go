@@ -16,7 +16,7 @@ import (
 
 // TestE2EUnrecorded fills the disk of a node that may search without its audit log, and the
 // room that the log has of its own. Searches go on, reads don't; once there is room the log has
-// every search.
+// every search, and every read that was answered.
 func TestE2EUnrecorded(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 1, Dir: smallDisks(t, 1), Set: map[string]string{"match.unrecorded": "true"}})
@@ -39,22 +39,43 @@ func TestE2EUnrecorded(t *testing.T) {
 		})
 	}
 	done.Wait()
-	if r := call(t, c, 0, "GET", "/v1/entries", nil); r.status != http.StatusServiceUnavailable || !strings.Contains(string(r.body), "audit_unavailable") {
-		t.Errorf("a read without the audit log: %d %s", r.status, r.body)
-	}
+	reads := readUntilRefused(t, c)
 	emptyDisk(t, c, 0)
-	until(t, patience, "the log lacks searches", func() bool {
-		found, late := 0, false
+	until(t, patience, "the log lacks searches or reads", func() bool {
+		found, foundReads, late := 0, 0, false
 		for _, line := range strings.Split(strings.TrimSpace(v.ok("audit", "list", "--lines")), "\n") {
 			var ev client.AuditEvent
 			if err := json.Unmarshal([]byte(line), &ev); err != nil {
 				t.Fatal(err)
+			}
+			if ev.Operation == "listEntries" {
+				foundReads++
 			}
 			if ev.Operation == "match" {
 				found++
 				late = late || strings.Contains(line, "searched_at=")
 			}
 		}
-		return late && found >= int(searches.Load())
+		return late && found >= int(searches.Load()) && foundReads == reads
 	})
+}
+
+// readUntilRefused returns how many reads a node with a full audit log still answers. A read's event is much shorter than that of a
+// long search, so a few may fit into the room that was too small for the last searches.
+func readUntilRefused(t *testing.T, c *clustertest.Cluster) int {
+	t.Helper()
+	const maxReads = 200
+	for reads := range maxReads {
+		r := call(t, c, 0, "GET", "/v1/entries", nil)
+		if r.status == http.StatusOK {
+			continue
+		}
+		if r.status != http.StatusServiceUnavailable || !strings.Contains(string(r.body), "audit_unavailable") {
+			t.Fatalf("a read without the audit log: %d %s", r.status, r.body)
+		}
+		t.Logf("%d reads have fitted into the log", reads)
+		return reads
+	}
+	t.Fatalf("%d reads are answered without the audit log", maxReads)
+	return 0
 }
