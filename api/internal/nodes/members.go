@@ -134,14 +134,30 @@ func (h *Handler) RemoveMember(ctx context.Context, req gen.RemoveMemberRequestO
 	}
 	wctx, cancel := h.WriteContext(ctx)
 	defer cancel()
-	if err := h.ClusterAdmin.Remove(wctx, watchlist.NodeID(req.Member)); err != nil {
+	erasure, err := confirmRemoval(ctx, h.ClusterAdmin.Remove(wctx, watchlist.NodeID(req.Member)), awaitErasure)
+	if err != nil {
 		return nil, err
 	}
 	c := request.CallOf(ctx)
-	erasure := string(awaitErasure(ctx))
-	c.Event.Changes = []string{"travellers=" + erasure}
-	c.Headers["X-Vigie-Travellers"] = erasure
+	c.Event.Changes = []string{"travellers=" + string(erasure)}
+	c.Headers["X-Vigie-Travellers"] = string(erasure)
 	return gen.RemoveMember204Response{}, nil
+}
+
+// confirmRemoval waits for a removed node's report on its travellers. A node reports only once a member has told it of its removal,
+// so the report also settles an unknown outcome. A node that removes itself needs that: the leader may close its connections before
+// it answers, and refuses every further try.
+func confirmRemoval(
+	ctx context.Context, removeErr error, awaitErasure func(context.Context) watchlist.TravellerErasure,
+) (watchlist.TravellerErasure, error) {
+	if removeErr != nil && !errors.Is(removeErr, watchlist.ErrOutcomeUnknown) {
+		return "", removeErr
+	}
+	erasure := awaitErasure(ctx)
+	if erasure == watchlist.TravellersUnconfirmed {
+		return erasure, removeErr
+	}
+	return erasure, nil
 }
 
 // PromoteMember makes a nonvoter a voter.
