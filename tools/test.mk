@@ -14,7 +14,7 @@ IS_SMALL = $(filter small,$(SIZE))
 IS_LARGE = $(filter large,$(SIZE))
 
 # The commits of the releases, from the oldest to the last. Tests and benchmarks run them beside this tree.
-RELEASES := 0060e6d0 53427f55 a905abc0 cf1cf5e1 3f5d3178 fe0a5f5f 2c46894a
+RELEASES := 0060e6d0 53427f55 a905abc0 cf1cf5e1 3f5d3178 fe0a5f5f 2c46894a 53fa95c2
 # In the source of a release, this chooses its own compiler.
 AS_RELEASED = PATH="$$PWD/matcher/face/dlib:$$PATH" CXX=$$(basename matcher/face/dlib/cxx-*)
 $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
@@ -27,9 +27,9 @@ $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	cd $@.src && $(AS_RELEASED) $(GO) build -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie
 	@rm -rf $@.src
 
-# The last two releases without their face engine, which would take minutes to compile. A copy of the source may lack the history.
+# The last three releases without their face engine, which would take minutes to compile. A copy of the source may lack the history.
 MIXED_RELEASE := var/bench/nodlib-$(lastword $(RELEASES))
-MIXED_RELEASES := var/bench/nodlib-fe0a5f5f $(MIXED_RELEASE)
+MIXED_RELEASES := var/bench/nodlib-fe0a5f5f var/bench/nodlib-2c46894a $(MIXED_RELEASE)
 var/bench/nodlib-%:
 	@rm -rf $@.src && mkdir -p $@.src
 	@if git cat-file -e $*; then git archive $* | tar -x -C $@.src && cd $@.src && \
@@ -172,7 +172,6 @@ e2e: build bin/vigie-test test-models demo-faces ## every test that drives the r
 # Pins what this commit offers and stores in testdata/releases. Run it on the commit of a release.
 record-release: build models demo-faces
 	$(E2E) -run '^TestRecordRelease$$' -record $(VERSION)
-	GOFLAGS=-tags=nodlib $(GO) tool -modfile=tools/apidiff/go.mod apidiff -m -w testdata/releases/$(VERSION)/go-api.zip vigie
 
 # Fits a calibration from VIGIE_TESTDATA's photos and adopts it, which takes minutes.
 e2e-calibrate: build models demo-faces

@@ -40,10 +40,10 @@ func TestE2EHomeShowsWhoLearntItsAddress(t *testing.T) {
 	o.homeV.has(o.homeV.ok(append(setUp, "--new-key")...), "vigie country request FILE")
 }
 
-// TestE2EReleasedPostLearnsAnAddressUnseen has a post on the last release, which cannot say what it has learnt.
+// TestE2EReleasedPostLearnsAnAddressUnseen has a post on release 1.4.0, which cannot say what it has learnt.
 func TestE2EReleasedPostLearnsAnAddressUnseen(t *testing.T) {
 	t.Parallel()
-	released := findLastRelease(t)
+	released := findSeventhRelease(t)
 	o := newOutpost(t)
 	countrySetup(t, o.home)
 	p := newPostWithoutList(o, "kidira", released)

@@ -10,7 +10,7 @@ import (
 	"vigie/cluster/clustertest"
 )
 
-// The commits of the releases, with the feature levels 7 to 13.
+// The commits of the releases, with the feature levels 7 to 14.
 const (
 	firstRelease   = "0060e6d0"
 	secondRelease  = "53427f55"
@@ -19,7 +19,13 @@ const (
 	fifthRelease   = "3f5d3178"
 	sixthRelease   = "fe0a5f5f"
 	seventhRelease = "2c46894a"
+	eighthRelease  = "53fa95c2"
 )
+
+// allReleases lists them from the oldest to the last.
+var allReleases = []string{
+	firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease, sixthRelease, seventhRelease, eighthRelease,
+}
 
 // findRelease returns a release's program in the folder that VIGIE_RELEASES names, and skips the test without that variable.
 func findRelease(t *testing.T, commit string) string {

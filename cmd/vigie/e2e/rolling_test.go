@@ -12,7 +12,7 @@ import (
 // and search.
 func TestE2EUpgradeFromTheRelease(t *testing.T) {
 	t.Parallel()
-	for _, release := range []string{firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease, sixthRelease, seventhRelease} {
+	for _, release := range allReleases {
 		t.Run(release, func(t *testing.T) { upgradeUnderLoad(t, startRelease(t, release, clustertest.Options{Nodes: 3})) })
 	}
 }

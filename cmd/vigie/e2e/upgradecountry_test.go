@@ -36,7 +36,7 @@ type upgradeStep struct {
 func TestE2EUpgradeCountry(t *testing.T) {
 	testsize.Mark(t, testsize.Large)
 	t.Parallel()
-	for _, release := range []string{fourthRelease, fifthRelease, sixthRelease, seventhRelease} {
+	for _, release := range allReleases[slices.Index(allReleases, fourthRelease):] {
 		t.Run(release, func(t *testing.T) { upgradeCountry(t, release) })
 	}
 }
@@ -140,10 +140,10 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 		w.makeCases([]upgradeStory{unreferredWarrant}, "dakar", "kidira"),
 		w.makeCases([]upgradeStory{foreignPrisoner}, "bamako"),
 	)
-	if w.release == sixthRelease || w.release == seventhRelease {
+	if w.isAtLeast(sixthRelease) {
 		lasting = append(lasting, w.makeCases([]upgradeStory{mistakenMerge}, "dakar", "kidira")...)
 	}
-	if w.release == seventhRelease {
+	if w.isAtLeast(seventhRelease) {
 		lasting = append(lasting, w.makeCases([]upgradeStory{refusedForeignAlert}, "dakar", "kidira")...)
 	}
 	w.playCases("before all", lasting, (*upgradeCase).begin)
@@ -204,9 +204,14 @@ func (w *workingCountry) sendCouriers() (deliver func()) {
 	}
 }
 
+// isAtLeast reports whether the country comes from a release, or from a later one.
+func (w *workingCountry) isAtLeast(release string) bool {
+	return slices.Index(allReleases, w.release) >= slices.Index(allReleases, release)
+}
+
 // startCaseSystem has a case system send two warrants. The returned function is its next run, which changes one of them.
 func (w *workingCountry) startCaseSystem() (runAgain func()) {
-	if w.release != sixthRelease && w.release != seventhRelease {
+	if !w.isAtLeast(sixthRelease) {
 		return func() {}
 	}
 	s := newCaseSystem(w.t, w.home)
@@ -308,7 +313,7 @@ func (w *workingCountry) backUp(cases []*upgradeCase) (restore func()) {
 	file := filepath.Join(dir, "home.vigie")
 	must(w.t, w.home.Run(w.t.Context(), nil, "backup", "--config", config, "--to", file, "--recipient", key.Recipient))
 	return func() {
-		if w.release != seventhRelease {
+		if !w.isAtLeast(seventhRelease) {
 			return
 		}
 		restored := serveRestored(w.t, newCLI(w.t, w.home), file, filepath.Join(dir, "backup.key"), freeAddr(w.t))
