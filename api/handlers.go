@@ -124,7 +124,7 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 		Env: env, Access: filter, Records: records, AuditReader: d.AuditReader, Evidence: d.Evidence, Cases: d.Cases,
 		Statistics: d.Statistics, Adjudications: d.Adjudications, Entries: d.Entries, Accounts: d.Accounts, AccountList: d.AccountList,
 		Cluster: d.Cluster, Activity: d.Activity, EdgePosts: d.EdgePosts, Texts: d.Texts, Tasks: h.ListTasks,
-		PartnerTasks: h.ListDecisionTasks, IndexLog: indexLog,
+		PartnerTasks: h.ListDecisionTasks, IndexLog: indexLog, Listing: d.Listing,
 	}
 	h.nodesHandler = &nodes.Handler{
 		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,

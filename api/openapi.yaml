@@ -6209,6 +6209,7 @@ paths:
           in: query
           description: Only those on this entry.
           schema: {$ref: '#/components/schemas/EntryId'}
+        - {name: ticket, in: query, description: 'Only those with this ticket.', schema: {$ref: '#/components/schemas/Ticket'}}
         - name: partner
           in: query
           description: Before removing this partner, list instead whom either country keeps on the other's entries, of any service.
@@ -8549,6 +8550,9 @@ components:
 
         After `cannot_answer`, the next question follows. After the last, the outcome is `refer` with an
         `unsettled` candidate, or `not_checked` if the traveller merely has no papers, which is no ground for a referral.
+
+        An officer's search that finds a minor gives `refer` without a candidate, and the cue `fetch_supervisor`. A node that has
+        not yet got its whole list gives `not_checked` in place of `none`, and the cue `list_incomplete`.
       enum: [none, refer, need_more, not_checked]
 
     LeadDecision:
@@ -10037,6 +10041,8 @@ components:
             `face_search_off`: no face was compared. `face_not_compared`: a photo shows no usable face,
             and the papers were searched without it. `minor_cut_off`: a candidate is a
             minor, whom only the second line is shown while there is a link.
+            `fetch_supervisor`: the traveller is referred for an entry that the officer is not shown; the second line has its record.
+            `list_incomplete`: the node has not yet got its whole list.
             `name_listed_but_common`: the exact name is listed, and is too common to raise a lead; never for officers.
             `document_expired`: a document of the probe is past its date of expiry.
             `photo_eyes_covered`, `photo_mouth_covered`, `photo_too_dark`, `photo_backlit`, `photo_blurred`,
@@ -10354,6 +10360,11 @@ components:
           description: |
             True when the node's state is known to differ from the majority's: an
             entry may be missing or wrong. Ask another node. Absent otherwise.
+        incomplete:
+          type: boolean
+          description: |
+            True while the node is still receiving its country's list, and knows that it lacks a part. A search then
+            ends in `not_checked` in place of `none`. Absent otherwise.
         entries: {type: integer}
         provisional: {type: integer, description: 'How many entries match on this node alone, taken while it had no quorum; absent without any.'}
         partners:
@@ -11647,7 +11658,7 @@ components:
         status: {$ref: '#/components/schemas/EntryStatus'}
         category: {$ref: '#/components/schemas/Category'}
         limit: {type: integer, minimum: 1, maximum: 500, description: 'The default is 100.'}
-        words: {type: string, minLength: 2, maxLength: 200, description: 'Finds what `text` finds, and other spellings of a name. While
+        words: {type: string, minLength: 2, maxLength: 200, description: 'Finds what `text` finds, other spellings of a name, and an id by its last six characters. While
           the text index is built, what is found among names and case references comes at once, as `incomplete`. If that is nothing, the
           search waits for the index.'}
         sort: {$ref: '#/components/schemas/EntrySort'}
@@ -13218,7 +13229,7 @@ components:
       properties:
         since: {type: string, format: date-time}
         until: {type: string, format: date-time, description: 'Not included; absent, up to now. 92 days at most lie between.'}
-        entry: {type: string, maxLength: 200, description: 'An id, a case reference or words of a name. It is not recorded.'}
+        entry: {type: string, maxLength: 200, description: 'An id or its last six characters, a ticket, a case reference or words of a name. It is not recorded.'}
         names: {type: boolean, description: 'Add names and case references, if the caller may read entries. Those entries count as seen.'}
         account: {type: string, maxLength: 200, description: 'Login or id of whoever acted, or the id of an API key.'}
         post: {type: string, maxLength: 200}

@@ -3208,6 +3208,9 @@ type AuditEvent struct {
 	//
 	// After `cannot_answer`, the next question follows. After the last, the outcome is `refer` with an
 	// `unsettled` candidate, or `not_checked` if the traveller merely has no papers, which is no ground for a referral.
+	//
+	// An officer's search that finds a minor gives `refer` without a candidate, and the cue `fetch_supervisor`. A node that has
+	// not yet got its whole list gives `not_checked` in place of `none`, and the cue `list_incomplete`.
 	LeadOutcome LeadOutcome `json:"lead_outcome,omitempty,omitzero"`
 
 	// Limited The entries of other services of which the sharing policy showed a part, and which.
@@ -3312,7 +3315,7 @@ type AuditSearch struct {
 	// Account Login or id of whoever acted, or the id of an API key.
 	Account string `json:"account,omitempty,omitzero"`
 
-	// Entry An id, a case reference or words of a name. It is not recorded.
+	// Entry An id or its last six characters, a ticket, a case reference or words of a name. It is not recorded.
 	Entry string `json:"entry,omitempty,omitzero"`
 
 	// Names Add names and case references, if the caller may read entries. Those entries count as seen.
@@ -4341,6 +4344,8 @@ type Cue struct {
 	// `face_search_off`: no face was compared. `face_not_compared`: a photo shows no usable face,
 	// and the papers were searched without it. `minor_cut_off`: a candidate is a
 	// minor, whom only the second line is shown while there is a link.
+	// `fetch_supervisor`: the traveller is referred for an entry that the officer is not shown; the second line has its record.
+	// `list_incomplete`: the node has not yet got its whole list.
 	// `name_listed_but_common`: the exact name is listed, and is too common to raise a lead; never for officers.
 	// `document_expired`: a document of the probe is past its date of expiry.
 	// `photo_eyes_covered`, `photo_mouth_covered`, `photo_too_dark`, `photo_backlit`, `photo_blurred`,
@@ -5119,7 +5124,7 @@ type EntrySearch struct {
 	// Text Words that are written in an entry; see the operation.
 	Text string `json:"text,omitempty,omitzero"`
 
-	// Words Finds what `text` finds, and other spellings of a name. While the text index is built, what is found among names and case references comes at once, as `incomplete`. If that is nothing, the search waits for the index.
+	// Words Finds what `text` finds, other spellings of a name, and an id by its last six characters. While the text index is built, what is found among names and case references comes at once, as `incomplete`. If that is nothing, the search waits for the index.
 	Words string `json:"words,omitempty,omitzero"`
 }
 
@@ -6424,6 +6429,9 @@ type Lead struct {
 	//
 	// After `cannot_answer`, the next question follows. After the last, the outcome is `refer` with an
 	// `unsettled` candidate, or `not_checked` if the traveller merely has no papers, which is no ground for a referral.
+	//
+	// An officer's search that finds a minor gives `refer` without a candidate, and the cue `fetch_supervisor`. A node that has
+	// not yet got its whole list gives `not_checked` in place of `none`, and the cue `list_incomplete`.
 	Outcome LeadOutcome `json:"outcome"`
 
 	// QueryId Ties the lead to its audit event.
@@ -6473,6 +6481,9 @@ type LeadDecision struct {
 //
 // After `cannot_answer`, the next question follows. After the last, the outcome is `refer` with an
 // `unsettled` candidate, or `not_checked` if the traveller merely has no papers, which is no ground for a referral.
+//
+// An officer's search that finds a minor gives `refer` without a candidate, and the cue `fetch_supervisor`. A node that has
+// not yet got its whole list gives `not_checked` in place of `none`, and the cue `list_incomplete`.
 type LeadOutcome string
 
 // Limited There when the entry belongs to another service of the country, and the sharing policy
@@ -9635,9 +9646,13 @@ type Stamp struct {
 
 	// Diverged True when the node's state is known to differ from the majority's: an
 	// entry may be missing or wrong. Ask another node. Absent otherwise.
-	Diverged bool   `json:"diverged,omitempty,omitzero"`
-	Entries  int    `json:"entries"`
-	Node     string `json:"node"`
+	Diverged bool `json:"diverged,omitempty,omitzero"`
+	Entries  int  `json:"entries"`
+
+	// Incomplete True while the node is still receiving its country's list, and knows that it lacks a part. A search then
+	// ends in `not_checked` in place of `none`. Absent otherwise.
+	Incomplete bool   `json:"incomplete,omitempty,omitzero"`
+	Node       string `json:"node"`
 
 	// Partners How old this node's copies of partner countries' lists are; absent without any.
 	Partners []PartnerAge `json:"partners,omitempty,omitzero"`
@@ -11690,6 +11705,9 @@ type ListStopsParams struct {
 
 	// EntryId Only those on this entry.
 	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
+
+	// Ticket Only those with this ticket.
+	Ticket Ticket `form:"ticket,omitempty" json:"ticket,omitempty,omitzero"`
 
 	// Partner Before removing this partner, list instead whom either country keeps on the other's entries, of any service.
 	Partner string `form:"partner,omitempty" json:"partner,omitempty,omitzero"`
@@ -30572,6 +30590,14 @@ func NewListStopsRequest(server string, params *ListStopsParams) (*http.Request,
 		}
 
 		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "entry_id", params.EntryId, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "ticket", params.Ticket, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
 			return nil, err
 		} else {
 			for _, qp := range strings.Split(queryFrag, "&") {

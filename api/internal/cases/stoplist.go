@@ -49,7 +49,11 @@ func (h *StopLister) ListStops(ctx context.Context, req gen.ListStopsRequestObje
 	}
 
 	now := h.Now().UnixMilli()
-	if entry == "" {
+	if ticket := req.Params.Ticket; ticket != "" {
+		for _, list := range []*[]*casefile.Stop{&own.open, &own.ended, &own.listAgain} {
+			*list = slices.DeleteFunc(*list, func(s *casefile.Stop) bool { return s.Ticket != ticket })
+		}
+	} else if entry == "" {
 		own.open = slices.DeleteFunc(own.open, (*casefile.Stop).IsOver)
 	}
 	listed := 0

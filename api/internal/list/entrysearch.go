@@ -169,7 +169,7 @@ func (s *entrySearch) add(id watchlist.EntryID, searched sharing.Groups, fields 
 	return err
 }
 
-// findWords finds words as a text and, if they could be a name, in other spellings too.
+// findWords finds words as a text, as an entry's short number and, if they could be a name, in other spellings too.
 func (s *entrySearch) findWords(ctx context.Context, words string) error {
 	err := s.findText(ctx, words)
 	for _, order := range []cell.Order{cell.DayFirst, cell.MonthFirst} {
@@ -177,10 +177,21 @@ func (s *entrySearch) findWords(ctx context.Context, words string) error {
 			err = s.findText(ctx, dated)
 		}
 	}
+	if err == nil {
+		err = s.findShortNumber(ctx, words)
+	}
 	if err != nil || !mayBeName(words) {
 		return err
 	}
 	return s.findNames(ctx, words, otherSpelling)
+}
+
+func (s *entrySearch) findShortNumber(ctx context.Context, words string) error {
+	ids, err := request.FindByShortNumber(ctx, s.Listing, words)
+	for _, id := range ids {
+		err = cmp.Or(err, s.add(id, sharing.Core, []string{"id"}))
+	}
+	return err
 }
 
 var typedDate = regexp.MustCompile(`\b\d{1,2}(?:[/.-]\d{1,2}[/.-]|(?:er)? (?:de )?\pL+\.? (?:de )?)\d{2,4}\b`)

@@ -38,6 +38,7 @@ type Handler struct {
 	EdgePosts     backend.CompleteEdgePosts
 	Adjudications backend.AdjudicationReader
 	Entries       backend.EntryReader
+	Listing       backend.EntryTable
 	Accounts      auth.Accounts
 	AccountList   backend.AccountLister
 	Cluster       backend.ClusterInfo

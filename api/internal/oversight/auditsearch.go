@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"math"
 	"slices"
 	"strings"
 	"unicode"
@@ -115,11 +116,11 @@ func (h *Handler) offerEntries(ctx context.Context, sought string, wantsNames bo
 		return nil, false, request.FailField("invalid", "/reason", "too_short", "say in a few words why this name or case is looked up")
 	}
 	c.Event.Kind = watchlist.AuditSearch
-	ids, err := h.findEntries(ctx, sought)
+	v, err := h.Access.VisibilityOf(c)
 	if err != nil {
 		return nil, false, err
 	}
-	v, err := h.Access.VisibilityOf(c)
+	ids, err := h.findEntries(ctx, v, sought)
 	if err != nil {
 		return nil, false, err
 	}
@@ -149,14 +150,36 @@ func (h *Handler) offerEntries(ctx context.Context, sought string, wantsNames bo
 	return offered, false, nil
 }
 
-// findEntries asks the text index for a case reference, and for the words of a name in any order. It forgives no wrong letter,
-// because an auditor does not see the name and could not tell that the entry is somebody else's.
-func (h *Handler) findEntries(ctx context.Context, sought string) (ids []watchlist.EntryID, _ error) {
+// findByNumber returns the entries with a short number, and those on which the traveller with that ticket was stopped.
+func (h *Handler) findByNumber(ctx context.Context, v access.Visibility, sought string) ([]watchlist.EntryID, error) {
+	ids, err := request.FindByShortNumber(ctx, h.Listing, sought)
+	number := request.ReadShortNumber(sought)
+	if err != nil || number == "" {
+		return ids, err
+	}
+	records, err := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{
+		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, Ticket: number[:3] + "-" + number[3:], Limit: maxEntryHits,
+	})
+	for i := range records {
+		if !h.Access.HidesRecord(v, &records[i]) {
+			ids = append(ids, records[i].EntryID())
+		}
+	}
+	return ids, err
+}
+
+// findEntries finds entries by number, and asks the text index for a case reference and for the words of a name in any order. It
+// forgives no wrong letter, because an auditor does not see the name and could not tell that the entry is somebody else's.
+func (h *Handler) findEntries(ctx context.Context, v access.Visibility, sought string) ([]watchlist.EntryID, error) {
+	ids, err := h.findByNumber(ctx, v, sought)
+	if err != nil {
+		return nil, err
+	}
 	sought = strings.ReplaceAll(sought, `"`, " ")
 	words := slices.DeleteFunc(strings.Fields(sought), func(word string) bool {
 		return !strings.ContainsFunc(word, unicode.IsLetter) && !strings.ContainsFunc(word, unicode.IsDigit)
 	})
-	unreadable := request.FailField("invalid", "/entry", "malformed", "give an entry's id, a case reference or up to 16 words of a name")
+	unreadable := request.FailField("invalid", "/entry", "malformed", "give an entry's id, a ticket, a case or up to 16 words of a name")
 	if len(words) == 0 || len(words) > maxEntryWords {
 		return nil, unreadable
 	}

@@ -2,10 +2,15 @@ package request
 
 import (
 	"cmp"
+	"context"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 
+	"vigie/internal/backend"
+	"vigie/internal/entryrow"
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
 )
 
@@ -36,4 +41,31 @@ func ParseSearch(header string) (string, error) {
 		return "", FailDetail("invalid_request", "X-Vigie-Search: send a percent-encoded text with a letter or a digit.")
 	}
 	return FoldNumber(text), nil
+}
+
+var shortNumber = regexp.MustCompile(`^(?:№|n°|…|\.\.\.)?\s*([0-9a-f]{3})[\s-]?([0-9a-f]{3})$`)
+
+// ReadShortNumber returns the six characters of a typed ticket, or of an entry's short number, which is the end of its id. It
+// returns "" for any other text.
+func ReadShortNumber(text string) string {
+	parts := shortNumber.FindStringSubmatch(strings.ToLower(strings.TrimSpace(text)))
+	if parts == nil {
+		return ""
+	}
+	return parts[1] + parts[2]
+}
+
+// FindByShortNumber returns the entries whose short number a text is.
+func FindByShortNumber(ctx context.Context, entries backend.EntryTable, text string) (ids []watchlist.EntryID, _ error) {
+	number := ReadShortNumber(text)
+	if number == "" {
+		return nil, nil
+	}
+	rows, err := entries.ListRows(ctx, entryrow.ByID)
+	for _, r := range rows {
+		if strings.HasSuffix(string(r.ID), number) {
+			ids = append(ids, r.ID)
+		}
+	}
+	return ids, err
 }

@@ -31,7 +31,7 @@ the entries and documents, and the fields that were changed.`,
 	}
 	period.add(cmd)
 	f := cmd.Flags()
-	f.StringVar(&in.Entry, "entry", "", "only events about the entry with this id, case reference or name")
+	f.StringVar(&in.Entry, "entry", "", "only events about the entry with this id, short number, ticket, case reference or name")
 	f.StringVar(&in.Account, "account", "", "only events of this login, or of the API key with this id")
 	f.StringVar(&in.Post, "post", "", "only events at this post")
 	f.StringVar(&in.Reason, "reason", "", "why; needed with a case reference or a name")

@@ -63,6 +63,7 @@
   function search(e?: Event): void {
     e?.preventDefault()
     place.words = place.typed.trim()
+    if (!page.value?.items.length) page.forget() // "Nothing found" was the answer to other words.
     void turn(0)
   }
 
@@ -96,6 +97,10 @@
     return () => clearTimeout(timer)
   })
 
+  onMount(() => {
+    place.reload = search
+    return () => place.reload === search && (place.reload = undefined)
+  })
   onMount(async () => {
     await refresh()
     await tick()

@@ -21,6 +21,8 @@ export class Place<Row extends { id: string }, Filters extends Record<string, st
   selected = $state.raw<Row[]>([])
   /** The row that was opened last, which gets the focus back. */
   opened = ''
+  /** Reads the first page. It is set while the table is on the screen. */
+  reload: (() => void) | undefined
 
   constructor(private readonly usualFilters: Filters) {
     this.reset()
@@ -32,6 +34,13 @@ export class Place<Row extends { id: string }, Filters extends Record<string, st
     this.filters = { ...this.usualFilters, ...filters }
     this.offset = 0
     this.selected = []
+  }
+
+  /** Searches for words without any filter: at once if the table is on the screen, and otherwise when it opens. */
+  search(words: string): void {
+    this.reset()
+    this.typed = this.words = words
+    this.reload?.()
   }
 
   isSelected(row: Row): boolean {

@@ -1,4 +1,4 @@
-<!-- One box for a name, a ticket, a case or a post. A single answer opens at once, and several are listed. -->
+<!-- One box for a name, a ticket, a case, a post or a number. A single answer opens at once, and several are listed. -->
 <script lang="ts">
   import { Search } from 'lucide'
   import { Icon, Problem, session } from '../kit'
@@ -28,16 +28,14 @@
     e.preventDefault()
     const asked = words.trim()
     if (!asked) return
-    try {
-      const all = await find(asked)
-      if (words.trim() !== asked) return
-      // A ticket that nobody has is said so, before the list is searched for its digits.
-      const isMissedTicket = readTicket(asked) && all[0]?.prepare && session.may('verdicts.read')
-      if (all.length === 1 && !isMissedTicket) await open(all[0]!)
-      else found = all
-    } catch (e) {
-      problem = e
-    }
+    close()
+    const { all, problem: failure } = await find(asked)
+    if (words.trim() !== asked) return
+    problem = failure
+    // A ticket that nobody has is said so, before the list is searched for its digits.
+    const isMissedTicket = readTicket(asked) && all[0]?.prepare
+    if (all.length === 1 && !isMissedTicket && !failure) await open(all[0]!).catch((e) => (problem = e))
+    else found = all
   }
   function closeOutside(e: Event) {
     if (form.contains(e.target as Node)) return
@@ -66,8 +64,10 @@
   </label>
   <div class:popup={found || problem} aria-live="polite">
     <Problem of={problem} />
-    {#if found && readTicket(words.trim()) && found.every((one) => one.prepare)}<p>{t('find.no_ticket')}</p>
-    {:else if found?.length === 0}<p>{t('find.none')}</p>{/if}
+    {#if !problem && found?.every((one) => one.prepare)}
+      {#if readTicket(words.trim())}<p>{t(session.may('verdicts.read') ? 'find.no_ticket' : 'find.no_own_ticket')}</p>
+      {:else if !found.length}<p>{t('find.none')}</p>{/if}
+    {/if}
     {#each found ?? [] as one, i (i)}<button type="button" class="quiet" onclick={() => open(one)}><bdi>{one.label}</bdi></button>{/each}
   </div>
 </form>
