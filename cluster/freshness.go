@@ -145,6 +145,17 @@ func (f *freshness) age() time.Duration {
 	return f.before + f.uptime() - f.start
 }
 
+// maxUsualLag is the age up to which a list counts as whole although the node has not applied all that is committed.
+const maxUsualLag = 10 * time.Second
+
+// isCatchingUp reports whether the node knows of commands that it has not applied, and has not been current lately.
+func (f *freshness) isCatchingUp() bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.settle()
+	return f.waiting && (!f.known || f.uptime()-f.current > maxUsualLag)
+}
+
 // save notes on disk, as wall time, when the list was last current, so that the
 // age survives a restart. It is best effort: without it, or with a clock that was
 // wrong, the next run shows too high an age. Before the list was current in this
@@ -177,11 +188,12 @@ func (n *Node) connected() bool {
 func (n *Node) Stamp() watchlist.ListStamp {
 	// The age first: the list is at least as new as when its age was taken.
 	age, connected := n.listAge(), n.connected()
+	isCatchingUp := connected && n.fresh.isCatchingUp()
 	index, hash := n.rep.FSM.Stamp()
 	out := watchlist.ListStamp{
 		Node: n.id.Node, AppliedIndex: index, StateHash: hash,
 		AgeMillis: age.Milliseconds(), Connected: connected, Diverged: n.diverged(), Entries: n.rep.Registry.Count(),
-		Clock:    n.ClockDoubt(),
+		Clock: n.ClockDoubt(), Incomplete: isCatchingUp,
 		Paused:   n.upstream.Replica.FSM.ListPaused(),
 		Partners: n.upstream.PartnerAges(), Provisional: len(n.provisional.Matchable(n.Now().UnixMilli())),
 	}

@@ -45,6 +45,9 @@ func withoutDenials(evidence []watchlist.Evidence) []watchlist.Evidence {
 	})
 }
 
+// isDenied reports whether the traveller has said something against a candidate.
+func isDenied(c *scored) bool { return len(withoutDenials(c.Evidence)) < len(c.Evidence) }
+
 // withoutDoubts leaves out the answers that speak against an entry without contradicting it, so that true
 // information hides nobody: a poor photo, one parent of two, or the district in place of the village. What
 // contradicts is a face that is clearly another person's on two good photos, or parents of whom none agrees.
@@ -62,9 +65,9 @@ func (q *query) cannotAnswer(code string) bool { return slices.Contains(q.probe.
 // isUnsettled reports whether a namesake stays in doubt for want of an answer, or of anything to ask.
 // Missing papers alone make nobody unsettled.
 func (q *query) isUnsettled(c *scored) bool {
-	// Other parents answer for a namesake. The holder of a cleared document is asked for a photo in place of a referral,
-	// and no word replaces that photo.
-	if !c.isCleared() && hasOtherParents(c.Evidence) {
+	// Other parents in a document answer for a namesake. The holder of a cleared document is asked for a photo in place of a
+	// referral, and nothing replaces that photo.
+	if !c.isCleared() && hasOtherParents(c.deciding) {
 		return false
 	}
 	if !c.isCleared() && (c.lacksOneParent || c.hasRoom) {

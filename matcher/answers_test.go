@@ -2,6 +2,7 @@ package matcher
 
 import (
 	"errors"
+	"math/rand/v2"
 	"testing"
 
 	"vigie/watchlist"
@@ -34,6 +35,12 @@ func TestWordTakesNothingBack(t *testing.T) {
 	d.wantAsked("nor undoes it", d.check("Mamadou Diallo", "1984-05-17", lies, photographed), "refer 3:possible")
 
 	forecast := d.matcher.ForecastAlerts()
+	if forecast(plain).ReliesOnWord {
+		t.Errorf("while the budget has room: %+v", forecast(plain))
+	}
+	d.fill(rand.New(rand.NewPCG(3, 3)), 600)
+	d.wantAsked("too common a name for that list", d.check("Moussa Diop", "1950-05-17", lies), "none")
+	forecast = d.matcher.ForecastAlerts()
 	if forecast(pictured).ReliesOnWord || !forecast(plain).ReliesOnWord {
 		t.Errorf("with a photo %+v, without %+v", forecast(pictured), forecast(plain))
 	}
@@ -49,7 +56,7 @@ func TestNoAnswerClearsNobody(t *testing.T) {
 		d.wantAsked(text, d.check("Moussa Diop", date, namesParents(text, text)), again)
 	}
 	d.wantAsked("one known parent", d.check("Moussa Diop", date, namesParents("NSP", "Kadiatou Barry")), "refer 1:strong")
-	d.wantAsked("one other parent", d.check("Moussa Diop", date, namesParents("NSP", "Awa Seck")), "none")
+	d.wantAsked("one other parent", d.check("Moussa Diop", date, namesParents("NSP", "Awa Seck"), readFromDocument), "none")
 	d.wantAsked("the parent that the entry lacks", d.check("Mamadou Diallo", date, namesParents("", "Awa Seck")), again)
 	d.wantAsked("placeholders in an entry", d.check("Ibrahima Ndiaye", date), "refer 3:weak")
 	d.wantAsked("two placeholders do not agree", d.check("Ibrahima Ndiaye", date, namesParents("NSP", "-")), "refer 3:weak")
@@ -71,7 +78,8 @@ func TestCannotAnswer(t *testing.T) {
 
 	d.wantAsked("the photo comes first", d.check("Mamadou Diallo", date), "need_more photo_of_traveller parents_of_traveller")
 	d.wantAsked("the next question", d.check("Mamadou Diallo", date, noPhoto), "need_more parents_of_traveller")
-	d.wantAsked("which is answered", d.check("Mamadou Diallo", date, noPhoto, namesParents("Ousmane", "")), "none")
+	d.wantAsked("which a document answers", d.check("Mamadou Diallo", date, noPhoto, namesParents("Ousmane", ""), readFromDocument), "none")
+	d.wantAsked("a word replaces no photo", d.check("Mamadou Diallo", date, noPhoto, namesParents("Ousmane", "")), "refer 1:weak")
 	d.wantAsked("another face settles it", d.check("Mamadou Diallo", date, noParents, photographed), "none")
 	lead := d.check("Mamadou Diallo", date, noPhoto, noParents)
 	d.wantAsked("after the last question", lead, "refer 1:weak")

@@ -11,10 +11,11 @@ import (
 // paperQuestions ask for what completes the papers.
 var paperQuestions = []string{watchlist.SettleNameOfTraveller, watchlist.SettleBirthOfTraveller, watchlist.SettleDocumentOfTraveller}
 
+// wordQuestions are those that a traveller can answer by his mere word.
+var wordQuestions = []string{watchlist.SettleParentsOfTraveller, watchlist.SettleBirthPlaceOfTraveller}
+
 // questionOrder lists what a traveller can be asked for: first the papers, then the photo, which no lie changes.
-var questionOrder = slices.Concat(paperQuestions, []string{
-	watchlist.SettlePhotoOfTraveller, watchlist.SettleParentsOfTraveller, watchlist.SettleBirthPlaceOfTraveller,
-})
+var questionOrder = slices.Concat(paperQuestions, []string{watchlist.SettlePhotoOfTraveller}, wordQuestions)
 
 // askFor names what the officer should add to the probe: what would settle one of the candidates, and the
 // document's number again when it is close to a reported one.
@@ -102,7 +103,7 @@ func rulesOutQuestions(ev watchlist.Evidence) bool {
 
 // photoWouldTell reports whether the probe lacks a good photo of the person present, and one would count for the entry.
 func (q *query) photoWouldTell(e *watchlist.Entry) bool {
-	return !q.hasGoodPhoto() && q.comparesFaceOf(e) && q.m.targetFor(e) > 0
+	return !q.hasGoodPhoto() && q.comparesFaceOf(e) && (!q.hasMinorsFace(e) || q.m.targetFor(e) > 0)
 }
 
 // descentQuestions names the parents and the place of birth as far as the entry's own would carry it over the threshold:

@@ -52,7 +52,8 @@ func TestQuestionSettlesANamesake(t *testing.T) {
 	d.wantAsked("an entry with parents", d.check("Moussa Diop", date), "need_more parents_of_traveller")
 	d.wantAsked("a photo does not answer that", d.check("Moussa Diop", date, photographed), "need_more parents_of_traveller")
 	d.wantAsked("the same parents", d.check("Moussa Diop", date, namesParents("Alfa Diop", "Kadjatou Bary")), "refer 2:strong")
-	d.wantAsked("other parents", d.check("Moussa Diop", date, namesParents("Ousmane", "Awa Seck")), "none")
+	d.wantAsked("other parents", d.check("Moussa Diop", date, namesParents("Ousmane", "Awa Seck")), "refer 2:weak")
+	d.wantAsked("in a document", d.check("Moussa Diop", date, namesParents("Ousmane", "Awa Seck"), readFromDocument), "none")
 
 	d.wantAsked("an entry that can use no answer", d.check("Ibrahima Ndiaye", date), "refer 3:weak")
 	d.wantAsked("nor a date of birth", d.check("Ibrahima Ndiaye", ""), "refer 3:weak")

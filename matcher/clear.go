@@ -91,7 +91,7 @@ func isFaceAlike(evidence []watchlist.Evidence) bool {
 // needsPhotoToClear reports whether a cleared traveller would be stopped or asked about an entry whose photo has not been
 // compared with the person present. The wanted person may have the cleared document in hand.
 func (q *query) needsPhotoToClear(c *scored) bool {
-	return (c.AboveThreshold || len(c.questions) > 0) && !q.hidden(c.Entry) && q.photoWouldTell(c.Entry) && !isFaceAlike(c.Evidence)
+	return (c.AboveThreshold || len(c.questions) > 0) && !q.isDiscreet(c.Entry) && q.photoWouldTell(c.Entry) && !isFaceAlike(c.Evidence)
 }
 
 // noteClearance puts the latest clearance into the lead, unless its entry is hidden from whoever asks.

@@ -132,7 +132,7 @@ func (q *query) listed(ctx context.Context, live []int, d int) error {
 	}
 	for _, m := range hits {
 		e := q.load.entry(m.Entry)
-		if e == nil || !hasAll(e, m) || e.Minor(q.load.now) || q.hidden(e) {
+		if e == nil || !hasAll(e, m) || q.hasMinorsFace(e) || q.hidden(e) {
 			continue
 		}
 		reached := false

@@ -57,7 +57,7 @@ func (c *scored) makeCandidate() watchlist.Candidate {
 	case c.AboveThreshold:
 	case !c.Unsettled:
 		out.Rule = ""
-	case !c.hasRoom || c.isCleared():
+	case !c.hasRoom || c.isCleared() || len(c.questions) > 0:
 		out.Rule = watchlist.RuleUnanswered
 	case findLine(c.Evidence, watchlist.EvidenceName).Code == score.CodeNameOtherSurname:
 		out.Rule = watchlist.RuleOtherSurname
@@ -113,21 +113,33 @@ func (q *query) hasWholePapers() bool {
 	return len(p.Names) > 0 && (known == fullDate || known > 0 && len(p.Documents) > 0)
 }
 
-// decide fills the lead's candidates, withheld entries and outcome from the scored entries, which
-// are in order. Withheld entries are decided among themselves and change nothing else in the lead.
+// decide fills the lead's candidates, withheld entries and outcome from the scored entries, which are in order. Discreet entries
+// are decided among themselves and change nothing else in the lead. A minor's entry is withheld too, but counts for the outcome.
 func (q *query) decide(list []*scored) {
-	var visible, hidden []*scored
+	var visible, minors, discreet, deciding []*scored
 	for _, c := range list {
-		if q.hidden(c.Entry) {
+		switch {
+		case q.isDiscreet(c.Entry):
 			c.Unsettled = c.hasRoom && !c.isCleared()
-			hidden = append(hidden, c)
-			continue
+			discreet = append(discreet, c)
+		case q.hidden(c.Entry):
+			minors, deciding = append(minors, c), append(deciding, c)
+		default:
+			visible, deciding = append(visible, c), append(deciding, c)
 		}
-		visible = append(visible, c)
 	}
-	q.setOutcome(visible)
+	q.setOutcome(deciding)
 	q.cueCommonName(visible)
-	q.lead.Withheld = ranked(q.selectCandidates(hidden, true), q.probe.Limit)
+	if slices.ContainsFunc(minors, isReferred) {
+		q.callSupervisor()
+	}
+	// Each kind has the limit to itself, so that the supervisor who is fetched finds the minor's record.
+	ofMinors := ranked(q.selectCandidates(minors, true), q.probe.Limit)
+	q.lead.Withheld = ranked(slices.Concat(ofMinors, ranked(q.selectCandidates(discreet, true), q.probe.Limit)), MaxLimit)
+	// The second line hears of these now, and not once more if the officer skips the question.
+	q.lead.Questioned = slices.DeleteFunc(q.lead.Questioned, func(asked watchlist.Candidate) bool {
+		return slices.ContainsFunc(ofMinors, func(c watchlist.Candidate) bool { return c.Entry == asked.Entry })
+	})
 
 	// An officer is told nothing of a person whom the traveller almost certainly is not. Programs rely on the namesakes.
 	shown := q.selectCandidates(visible, !q.probe.FirstLine || q.probe.Program)
@@ -143,7 +155,7 @@ func (q *query) setOutcome(list []*scored) {
 	isFinal := refer || len(open) == 0
 	for _, c := range list {
 		c.Unsettled = isFinal && q.isUnsettled(c)
-		if !isReferred(c) {
+		if !isReferred(c) && !q.hidden(c.Entry) {
 			q.lead.Decision.RuledOut++
 			if q.isRuledOutByFace(*c) {
 				q.lead.RuledOutByFace++
@@ -162,6 +174,18 @@ func (q *query) setOutcome(list []*scored) {
 		q.lead.Outcome = watchlist.OutcomeNeedMore
 	default:
 		q.lead.Outcome = watchlist.OutcomeNone
+	}
+}
+
+// heedIncompleteList says so if the node lacks a part of its list, and takes back an outcome that would let the traveller go.
+func (q *query) heedIncompleteList() {
+	if !q.lead.Stamp.Incomplete {
+		return
+	}
+	q.cue(watchlist.Cue{Code: watchlist.CueListIncomplete, Reason: "Ce poste n'a pas encore reçu toute la liste : " +
+		"une personne recherchée peut y manquer. Refaites la recherche dans un moment, ou faites-la faire par un autre poste."})
+	if q.lead.Outcome == watchlist.OutcomeNone {
+		q.lead.Outcome = watchlist.OutcomeNotChecked
 	}
 }
 

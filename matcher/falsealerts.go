@@ -145,7 +145,7 @@ func histogramOf(counts *[llrBins]int64) *histogram {
 
 // predictPapers predicts the evidence between a stranger's papers and those entries of the list that keep accepts.
 // faces tells that faces are compared. The second result counts only the papers whose nationality and date of birth do not disagree,
-// and the third only those of exact namesakes for whom there is no question.
+// and the third only those of exact namesakes who are asked for no photo.
 func predictPapers(
 	list *watchlist.ListMakeup, shape probeShape, faces bool, keep func(watchlist.EntryProfile) bool,
 ) (p, agreeing prediction, exact *histogram) {
@@ -180,7 +180,7 @@ func predictPapers(
 			p[a].add(histogramOf(&counts.names.all).combine(births), lowestLLR, math.Inf(1))
 			births = slices.DeleteFunc(slices.Clone(births), func(c score.Chance) bool { return c.LLR <= -undecided })
 			agreeing[a].add(histogramOf(&counts.names.agreeing).combine(births), lowestLLR, math.Inf(1))
-			if answers(a)&(answerPhoto|answerParents) == 0 {
+			if answers(a)&answerPhoto == 0 {
 				births = slices.DeleteFunc(births, func(c score.Chance) bool { return c.LLR != 0 && c.LLR < corroborates })
 				exact.add(histogramOf(&counts.exact.agreeing).combine(births), lowestLLR, math.Inf(1))
 			}
@@ -228,9 +228,15 @@ func addNameChances(counts *classCounts, e watchlist.EntryProfile, shape probeSh
 	if e.HasSex {
 		llr += score.SexChance().LLR
 	}
-	// Strangers are taken to spell as the list does. Beside a photo or parents, they are asked instead.
-	if min(e.Birth, shape.birth) == watchlist.BirthUnknown && !e.HasFace && !e.HasParents && !(isCompared && e.IsOfOtherArea) {
-		llr += cal.Listed().SameSpelling.LLR
+	// Strangers are taken to spell as the list does. Beside a photo they are asked instead. Beside parents they are asked first,
+	// and the spelling counts only for the exact namesakes whom the answer leaves unsettled.
+	var spelling float64
+	if min(e.Birth, shape.birth) == watchlist.BirthUnknown && !e.HasFace && !(isCompared && e.IsOfOtherArea) {
+		spelling = cal.Listed().SameSpelling.LLR
+	}
+	exactLLR := llr + spelling
+	if !e.HasParents {
+		llr = exactLLR
 	}
 	locate := func(c score.Chance) (bin int, share int64) {
 		return binOf(c.LLR + llr), int64(c.Share * max(1, e.Weight) / shareUnit)
@@ -248,7 +254,7 @@ func addNameChances(counts *classCounts, e watchlist.EntryProfile, shape probeSh
 			counts.names.add(bin, share, agrees)
 			// The first chance is that of the whole name.
 			if i == 0 {
-				counts.exact.add(bin, share, agrees)
+				counts.exact.add(binOf(c.LLR+exactLLR), share, agrees)
 			}
 			if i == 0 && e.HasFullDate && shape.birth == watchlist.BirthByDay {
 				counts.whole.add(bin, share, agrees)

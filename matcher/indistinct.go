@@ -86,7 +86,8 @@ func (f *forecaster) forecast(e *watchlist.Entry) (out watchlist.AlertForecast) 
 		out.Displaced = isWorse(out.When, t.condition(&plain, f.findBudgetsAlone))
 	}
 	if out.When == watchlist.AlertsAfterQuestion {
-		out.ReliesOnWord = t.condition(withoutDescent(plain), f.budgets).Indistinct()
+		bare := withoutDescent(plain)
+		out.ReliesOnWord = t.condition(bare, f.budgets).Indistinct() && !t.reachesSecondLine(bare, f.budgets)
 	}
 	return out
 }
@@ -170,7 +171,7 @@ func (t trial) condition(e *watchlist.Entry, b func(probeShape) budgets) watchli
 		q := t.newQuery(&p, b)
 		switch c, ok := q.weigh(&suspect{entry: e}); {
 		case ok && c.AboveThreshold:
-		case ok && len(c.questions) > 0 && !q.hidden(e):
+		case ok && len(c.questions) > 0 && !q.isDiscreet(e):
 			worst = watchlist.AlertsAfterQuestion
 		case slices.ContainsFunc(e.Documents, identifies):
 			return watchlist.AlertsWithDocument

@@ -74,6 +74,7 @@ func (m *Matcher) match(ctx context.Context, probe watchlist.Probe, spaces []spa
 			return nil, err
 		}
 	}
+	q.heedIncompleteList()
 	if off {
 		q.cue(watchlist.Cue{Code: CueFacesOff, Reason: "La recherche par le visage est suspendue : seuls le nom et les documents ont été recherchés. Comparez le visage vous-même."})
 	}

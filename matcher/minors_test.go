@@ -1,7 +1,10 @@
 package matcher
 
 import (
+	"fmt"
+	"slices"
 	"testing"
+	"time"
 
 	"vigie/watchlist"
 )
@@ -126,4 +129,38 @@ func TestForecastSaysWhatASearchByFaceWouldDo(t *testing.T) {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}
+}
+
+func TestOfficerFetchesTheSupervisorForAMinor(t *testing.T) {
+	d := newDesk(t)
+	year := time.UnixMilli(d.matcher.c.Clock()).Year()
+	aged := func(age int) string { return fmt.Sprint(year-age, "-03-14") }
+	withPassport := func(p *watchlist.Probe) { p.Documents = passport("A01234567", "SEN") }
+	child := d.list("Tekleab WOLDEZGHI", aged(15), func(e *watchlist.Entry) { e.Documents = passport("A01234567", "SEN") })
+	d.list("Mamadou DIALLO", aged(14)[:4], childOf("Alpha", "Kadiatou BARRY"))
+	d.list("Zerbin WXOHALT", aged(22)[:4], d.photo(0.9), func(e *watchlist.Entry) { e.Births[0].To.Year = year - 17 })
+	want := func(what string, lead *watchlist.Lead, outcome string, callsSupervisor bool) {
+		t.Helper()
+		d.wantAsked(what, lead, outcome)
+		hasCue := slices.ContainsFunc(lead.Cues, func(c watchlist.Cue) bool { return c.Code == watchlist.CueFetchSupervisor })
+		if hasCue != callsSupervisor || callsSupervisor && len(lead.Withheld) == 0 {
+			t.Errorf("%s: cues %v, withheld %d", what, lead.Cues, len(lead.Withheld))
+		}
+	}
+
+	want("his own papers", d.check("Tekleab Woldezghi", aged(15), withPassport), "refer", true)
+	want("his passport's number alone", d.check("", "", withPassport), "refer", true)
+	want("his passport with an adult's date", d.check("Tekleab Woldezghi", aged(19), withPassport), "refer 1:strong", false)
+	if lead := d.check("Tekleab Woldezghi", aged(19)); len(lead.Candidates) > 0 {
+		t.Errorf("a typed date opens a child's entry: %s", asked(lead))
+	}
+	want("a namesake is asked", d.check("Mamadou Diallo", aged(16)), "need_more parents_of_traveller", false)
+	want("and answers", d.check("Mamadou Diallo", aged(16), namesParents("Alpha", "Kadiatou Barry")), "refer", true)
+	want("or cannot", d.check("Mamadou Diallo", aged(16), cannotAnswer(questionOrder...)), "refer", true)
+	want("a range, and a minor's date", d.check("Zerbin Wxohalt", aged(17)), "refer", true)
+	want("a range, and an adult's date", d.check("Zerbin Wxohalt", aged(22)), "refer 3:possible", false)
+	want("an adult's face within the range", d.check("", aged(22), photographed), "refer 3:possible", false)
+	want("an older adult's face", d.check("", aged(40), photographed), "none", false)
+	child.Action = watchlist.ActionDiscreetCheck
+	want("a discreet check", d.check("Tekleab Woldezghi", aged(15), withPassport), "none", false)
 }

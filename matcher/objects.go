@@ -18,7 +18,7 @@ type objectIndex interface {
 }
 
 // findObjects looks up the probe's boats, vehicles and phones. It runs after the candidates are decided, so that an object is
-// never evidence on the traveller.
+// never evidence on the traveller. The first line is not shown a minor's object, and so leaves the whole check to the supervisor.
 func (q *query) findObjects(context.Context) error {
 	if len(q.probe.Objects) == 0 {
 		return nil
@@ -32,8 +32,12 @@ func (q *query) findObjects(context.Context) error {
 		for _, e := range q.loadWithProvisional(index.FindObject(searched)) {
 			switch i := slices.IndexFunc(e.Objects, func(o watchlist.Object) bool { return object.Same(o, searched) }); {
 			case i < 0:
+			case q.isDiscreet(e):
+				q.withholdObject(e)
 			case q.hidden(e):
 				q.withholdObject(e)
+				q.callSupervisor()
+				q.lead.Outcome, q.lead.AskFor, q.lead.Questioned = watchlist.OutcomeRefer, nil, nil
 			case shown == q.probe.Limit:
 				q.lead.Truncated = true
 			default:

@@ -62,7 +62,7 @@ func (q *query) rank(ctx context.Context) error {
 		for i := range list {
 			c := &list[i]
 			c.CarriedBy, c.ContradictedBy = sides(c.Evidence)
-			c.Settles = q.settles(c.Entry, c.Evidence)
+			c.Settles, c.HasAdultPapers = q.settles(c.Entry, c.Evidence), q.hasAdultPapers(c.Entry)
 		}
 	}
 	if err := q.addWarrants(ctx); err != nil {

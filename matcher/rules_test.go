@@ -32,8 +32,8 @@ func TestALeadSaysWhichRuleReferredIt(t *testing.T) {
 
 func TestAWaitingNamesakeComesBeforeThoseWhoAreAsked(t *testing.T) {
 	d := newDesk(t)
-	for _, father := range []string{"Gorgui Sarr", "Waly Sarr", "Birame Sarr"} {
-		d.list("Ousmane SARR", "", childOf(father, "Coumba Pouye"))
+	for range 3 {
+		d.list("Ousmane SARR", "", d.photo(0))
 	}
 	waiting := d.list("Ousmane SARR", "")
 	lead := d.check("Ousmane Sarr", "1984-05-17")

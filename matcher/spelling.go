@@ -30,7 +30,8 @@ func (q *query) reachesBySpelling(c *scored) bool {
 	saysMore := func(ev watchlist.Evidence) bool {
 		return ev.Kind == watchlist.EvidenceBirth || ev.Kind == watchlist.EvidenceFace || ev.LLR <= -undecided
 	}
-	if !c.by.Name || score.IsRespelt(findLine(c.Evidence, watchlist.EvidenceName)) || slices.ContainsFunc(c.Evidence, saysMore) {
+	evidence := withoutDenials(c.Evidence)
+	if !c.by.Name || score.IsRespelt(findLine(evidence, watchlist.EvidenceName)) || slices.ContainsFunc(evidence, saysMore) {
 		return false
 	}
 	return q.reaches(c, c.deciding, q.limitsFor(c.Entry).refer-q.weighSameSpelling(c.Entry))

@@ -55,7 +55,7 @@ func (q *query) addWarrant(ctx context.Context, e *watchlist.Entry, found watchl
 	c := watchlist.Candidate{
 		Entry: e, Evidence: evidence, Prior: found.Prior, LogOdds: fused.LogOdds, Adjustments: fused.Adjustments,
 		Band: found.Band, AboveThreshold: found.AboveThreshold, Unsettled: found.Unsettled, CarriedBy: found.CarriedBy,
-		Settles: q.settles(e, evidence), ByLink: true, Rule: watchlist.RuleOtherWarrant,
+		Settles: q.settles(e, evidence), ByLink: true, Rule: watchlist.RuleOtherWarrant, HasAdultPapers: q.hasAdultPapers(e),
 	}
 	_, c.ContradictedBy = sides(evidence)
 	left, err := q.clear(ctx, []*scored{{Candidate: c, by: by}})

@@ -85,6 +85,8 @@ type Candidate struct {
 	Unsettled bool
 	// Rule says why the candidate is referred. It is "" unless it is AboveThreshold or Unsettled.
 	Rule ReferralRule
+	// HasAdultPapers tells that the traveller's papers show an adult, so that the lead is an ordinary one whatever age the entry gives.
+	HasAdultPapers bool
 	// ByLink tells that the candidate is referred only because another warrant of its person is.
 	ByLink bool
 	// CarriedBy are the kinds of evidence that support the candidate, the strongest
@@ -143,6 +145,8 @@ type ListStamp struct {
 	// Diverged tells that the node's list is known to differ from that of the
 	// majority: an entry may be missing or wrong. Ask another node.
 	Diverged bool `json:"diverged,omitempty"`
+	// Incomplete tells that the node is still receiving its country's list, and knows that it lacks a part.
+	Incomplete bool `json:"incomplete,omitempty"`
 	// Entries is the number of entries in the registry, copies of partners' among them.
 	Entries int `json:"entries"`
 	// Partners says how old the copies of partners' lists are, by country.
@@ -199,12 +203,12 @@ type Lead struct {
 	// Truncated tells that more candidates met the operating point than Limit.
 	Truncated bool
 	// Withheld are the candidates that the first line must not learn of, ranked among
-	// themselves: the rest of the lead is as if they were not on the list. Empty unless
+	// themselves. The rest of the lead is as if the discreet ones were not on the list; a minor counts for the outcome. Empty unless
 	// Probe.FirstLine or Probe.Hidden is set.
 	Withheld []Candidate
 	// Questioned are the namesakes that AskFor is about, the likeliest first. They are never shown: the second line
-	// learns of them if the officer skips the question. Those marked Unsettled raise no question themselves, and
-	// are referred once it is answered.
+	// learns of them if the officer skips the question. Those marked Unsettled
+	// are referred once it is answered, unless a document rules them out.
 	Questioned []Candidate
 	// Suppressed are entries that came up and are left out: the traveller had been ruled
 	// out before (Clearance), and the face is another's.

@@ -12,8 +12,16 @@ const (
 	// OutcomeNeedMore: namesakes are listed, and the probe lacks what would tell them apart.
 	OutcomeNeedMore LeadOutcome = "need_more"
 	// OutcomeNotChecked: namesakes are listed, and the traveller has no papers that would tell them apart. That is no
-	// ground for a referral. Only a probe with CannotAnswer gets this outcome.
+	// ground for a referral. It also stands for OutcomeNone while the node's list is incomplete.
 	OutcomeNotChecked LeadOutcome = "not_checked"
+)
+
+// The codes of the cues that explain an outcome for which the lead has no candidate.
+const (
+	// CueFetchSupervisor: the traveller is referred for a minor's entry, which only the second line is shown.
+	CueFetchSupervisor = "fetch_supervisor"
+	// CueListIncomplete: the node has not yet got its whole list.
+	CueListIncomplete = "list_incomplete"
 )
 
 // LeadDecision is the threshold that a search held its candidates to.

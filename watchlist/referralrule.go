@@ -54,9 +54,9 @@ var ruleWords = map[ReferralRule]Advice{
 		"O mesmo nome próprio, data e local de nascimento com outro apelido: pergunte o nome de solteira.",
 	},
 	RuleExactName: {
-		"Orienté parce qu'il porte ce nom, et que rien d'autre ne permet de trancher.",
-		"Referred because he bears that name, and nothing else can settle it.",
-		"Encaminhado porque tem esse nome, e nada mais permite decidir.",
+		"Orienté parce qu'il porte ce nom, et que ni document ni photo ne permet de trancher.",
+		"Referred because he bears that name, and no document or photo settles it.",
+		"Encaminhado porque tem esse nome, e nenhum documento ou fotografia permite decidir.",
 	},
 	RuleUnanswered: {
 		"Orienté parce qu'une question est restée sans réponse.",

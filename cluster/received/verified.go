@@ -40,3 +40,13 @@ func Agrees(k *registry.Received, r feed.Ratchet) bool {
 	h, known := r.HeadCheckpoint()
 	return known && r.Size == h.Size && k.VerifiedAt == h.Issued && k.Quarantine.Reason == ""
 }
+
+// IsIncomplete reports whether copies are known to be missing: the first list has not all come, the state is being fetched anew,
+// or the last checkpoint has more records or far more changes than were taken over. Withdrawals alone leave nothing missing.
+func IsIncomplete(k *registry.Received, r feed.Ratchet) bool {
+	if k.VerifiedAt == 0 || r.Skip || r.Unsynced {
+		return true
+	}
+	h, known := r.HeadCheckpoint()
+	return known && (h.Live+k.Revoked > k.Live || h.Size > r.Size+feed.FrameLeaves)
+}

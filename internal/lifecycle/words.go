@@ -114,9 +114,9 @@ var (
 		Portuguese: "Controlo discreto: o viajante não deve notar nada. Não o aborde nem o retenha.",
 	}
 	fetchChildAdvice = watchlist.Advice{
-		French:     "L'agent n'a pas vu de piste. Allez chercher l'enfant au poste, sans le traiter en suspect.",
-		English:    "The officer saw no lead. Fetch the child from the post, and do not treat them as a suspect.",
-		Portuguese: "O agente não viu nenhuma pista. Vá buscar a criança ao posto, sem a tratar como suspeita.",
+		French:     "L'agent n'a pas vu la fiche. Allez chercher l'enfant au poste, sans le traiter en suspect.",
+		English:    "The officer has not seen the entry. Fetch the child from the post, and do not treat them as a suspect.",
+		Portuguese: "O agente não viu a ficha. Vá buscar a criança ao posto, sem a tratar como suspeita.",
 	}
 	withheldAdvice = watchlist.Advice{
 		French:     "L'agent n'a pas vu cette piste, et n'a retenu personne pour elle. Lisez la fiche avant d'agir.",

@@ -23,7 +23,8 @@ type Lead struct {
 	// IsCorrected tells that the listed identity or the traveller's was corrected after the search.
 	IsCorrected bool
 	// IsMinor tells that the listed person was a minor at the search. A reader who may not see the birth is told that too.
-	IsMinor bool
+	// MayBeAdult tells that the entry's dates of birth allow an adult as well.
+	IsMinor, MayBeAdult bool
 	// IsOverdue tells that the record has kept its traveller for longer than the country's limit.
 	IsOverdue bool
 	// IsOnPaper tells that the lead is printed, without the instruction that a screen shows beside it.

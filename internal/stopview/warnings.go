@@ -94,6 +94,11 @@ func warnOfMinor(l *Lead, _ []Lead) []watchlist.Advice {
 	if !l.IsMinor {
 		return nil
 	}
+	if l.MayBeAdult {
+		return say("L’âge de la fiche est incertain : vérifiez sur les papiers si la personne est mineure",
+			"The entry’s age is uncertain: check on the papers whether the person is a minor",
+			"A idade da ficha é incerta: verifique nos documentos se a pessoa é menor")
+	}
 	return say("La personne fichée est mineure", "The listed person is a minor", "A pessoa listada é menor")
 }
 

@@ -128,7 +128,7 @@ func (rc *Receipts) markAudience(c *request.Call, r *receipt, l *watchlist.Lead)
 		return
 	}
 	for i := range r.Shown {
-		isMinor := i < len(l.Candidates) && l.Candidates[i].Entry.Minor(r.At)
+		isMinor := i < len(l.Candidates) && l.Candidates[i].Entry.Minor(r.At) && !l.Candidates[i].HasAdultPapers
 		mark := forDeskMark
 		if isMinor || c.Event.Purpose == watchlist.PurposeInvestigation {
 			mark = restrictedMark

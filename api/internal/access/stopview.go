@@ -113,7 +113,7 @@ func (rs *Records) makeLead(l, first *lifecycle.Lead, e *watchlist.Entry) (stopv
 	if e == nil {
 		return lead, nil
 	}
-	lead.IsMinor = e.Minor(a.Encounter.At)
+	lead.IsMinor, lead.MayBeAdult = e.Minor(a.Encounter.At), e.MayBeAdult(a.Encounter.At)
 	var photosErr, arrestsErr error
 	lead.Entry, photosErr = rs.addDisclosed(e)
 	lead.Arrests, arrestsErr = rs.Access.listArrests(a.EntryID())

@@ -127,7 +127,7 @@ func manifestWarningOut(w manifest.Warning) gen.ManifestWarning {
 }
 
 // travellerOut converts a person. lead is nil for a person who was not searched. A person who was only partly read is not
-// screened, unless what was read is enough to refer.
+// screened, unless what was read is enough to refer. Nor is one whom the search could not check.
 func travellerOut(p *manifest.Person, position int, lead *gen.Lead) gen.ManifestTraveller {
 	out := gen.ManifestTraveller{
 		Position:   position,
@@ -142,7 +142,8 @@ func travellerOut(p *manifest.Person, position int, lead *gen.Lead) gen.Manifest
 		out.Outcome, out.QueryId, out.Receipt = gen.ManifestTravellerOutcome(lead.Outcome), lead.QueryId, lead.Receipt
 		out.Candidates, out.Truncated, out.Documents, out.AskFor = lead.Candidates, lead.Truncated, lead.Documents, lead.AskFor
 		out.Cues, out.Cleared = append(out.Cues, lead.Cues...), lead.Cleared
-		if p.PartlyRead() && out.Outcome != gen.ManifestTravellerOutcomeRefer {
+		isUnread := p.PartlyRead() && out.Outcome != gen.ManifestTravellerOutcomeRefer
+		if isUnread || lead.Outcome == gen.LeadOutcomeNotChecked {
 			out.Outcome = gen.ManifestTravellerOutcomeNotScreened
 		}
 	}

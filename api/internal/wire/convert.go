@@ -126,7 +126,7 @@ func StampOut(s watchlist.ListStamp) gen.Stamp {
 	return gen.Stamp{
 		Paused: CastAll[string](s.Paused),
 		Node:   string(s.Node), AppliedIndex: int64(s.AppliedIndex), StateHash: s.StateHash,
-		AgeMs: s.AgeMillis, Connected: s.Connected, Diverged: s.Diverged, Entries: s.Entries,
+		AgeMs: s.AgeMillis, Connected: s.Connected, Diverged: s.Diverged, Incomplete: s.Incomplete, Entries: s.Entries,
 		Partners: MapOrNil(s.Partners, partnerAgeOut), Provisional: s.Provisional, ClockDoubt: ClockDoubtOut(s.Clock),
 	}
 }

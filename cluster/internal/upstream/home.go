@@ -13,6 +13,7 @@ import (
 	"vigie/cluster/feedserve"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/wallclock"
+	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/internal/durable"
 	"vigie/watchlist"
@@ -186,6 +187,30 @@ func (s *Service) AdjustStamp(st *watchlist.ListStamp) {
 		st.AgeMillis = max(st.AgeMillis, s.Now().UnixMilli()-since) // Nobody who was listed since then is found here.
 	}
 	st.Connected = st.Connected && s.puller.Linked() && heardLately(s.Replica.FSM.Received(), own, s.Now())
+	st.Incomplete = s.lacksHomeList()
+}
+
+// listJudgement is received.IsIncomplete for one state of the home's feed. The state machine replaces a state and never changes one.
+type listJudgement struct {
+	of           *registry.Received
+	isIncomplete bool
+}
+
+// lacksHomeList reports whether this edge post has not yet got its home's whole list. Every request asks, so the feed's ratchet
+// is decoded once for each state.
+func (s *Service) lacksHomeList() bool {
+	lists := s.Replica.FSM.Received()
+	at := slices.IndexFunc(lists, func(r registry.Received) bool { return r.Origin == s.Country })
+	if at < 0 {
+		return true
+	}
+	judged := s.homeList.Load()
+	if judged == nil || judged.of != &lists[at] {
+		ratchet, err := feed.DecodeRatchet(lists[at].Ratchet)
+		judged = &listJudgement{of: &lists[at], isIncomplete: err != nil || received.IsIncomplete(&lists[at], ratchet)}
+		s.homeList.Store(judged)
+	}
+	return judged.isIncomplete
 }
 
 // LastStamp returns the time of the last command, in Unix milliseconds. At an edge post whose clock is behind, it

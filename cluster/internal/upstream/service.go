@@ -54,6 +54,8 @@ type Service struct {
 	ages    listAges
 	missing missingFiles
 	watch   atomic.Pointer[PostWatch]
+	// homeList caches lacksHomeList.
+	homeList atomic.Pointer[listJudgement]
 	// homeIsAhead tells that the time which the home last told in this run contradicts Wall.
 	homeIsAhead atomic.Bool
 }

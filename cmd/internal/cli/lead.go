@@ -8,6 +8,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli/terminal"
+	"vigie/watchlist"
 )
 
 // PrintLead prints the outcome of a search, the candidates with their evidence, and the list and thresholds that were used.
@@ -104,6 +105,10 @@ func (p *Printer) writeOutcome(lead *client.Lead) {
 	isUnsettled := func(c client.Candidate) bool { return c.Unsettled }
 	isEmpty := lead.Outcome == client.LeadOutcomeNone || len(lead.Candidates) == 0
 	switch {
+	case slices.ContainsFunc(lead.Cues, func(c client.Cue) bool { return c.Code == watchlist.CueFetchSupervisor }):
+		Highlight(p, terminal.Alarm, p.Text("REFER: FETCH THE SUPERVISOR, and keep the traveller at the desk."))
+	case lead.Outcome == client.LeadOutcomeNotChecked && lead.Stamp.Incomplete:
+		Highlight(p, terminal.Caution, p.Text("COULD NOT BE CHECKED: this node has not yet got its whole list."))
 	case slices.ContainsFunc(lead.Candidates, isUnsettled) && !slices.ContainsFunc(lead.Candidates, passes):
 		Highlight(p, terminal.Caution, p.Text("REFER to the second line: a namesake could not be ruled out. The traveller is not a suspect."))
 	case lead.Outcome == client.LeadOutcomeNotChecked:
@@ -329,6 +334,9 @@ func (l Language) describeListState(s client.Stamp) string {
 	}
 	if s.Diverged {
 		state += l.Text(", DIVERGED: this list differs from the other nodes', ask one of them")
+	}
+	if s.Incomplete {
+		state += l.Text(", INCOMPLETE: a part of the list has not yet arrived")
 	}
 	if s.ClockDoubt != nil {
 		state += l.Text(", CLOCK IN DOUBT")

@@ -58,7 +58,7 @@ func (p *Printer) writeShortCandidate(c client.Candidate) {
 // WriteStamp says which list the node answered from, with emphasis if that list may be wrong.
 func (p *Printer) WriteStamp(s client.Stamp) {
 	style := terminal.Plain
-	if !s.Connected || s.Diverged || s.ClockDoubt != nil || len(s.Paused) > 0 {
+	if !s.Connected || s.Diverged || s.Incomplete || s.ClockDoubt != nil || len(s.Paused) > 0 {
 		style = terminal.Caution
 	}
 	if p.isShort {

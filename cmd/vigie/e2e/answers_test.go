@@ -27,7 +27,7 @@ func TestE2EAnswers(t *testing.T) {
 	t.Parallel()
 	q := newQuestioning(t, startNodes(t, clustertest.Options{Nodes: 1}))
 	entry := q.enrol("Mamadou DIALLO", byParents)
-	q.admin.has(q.admin.ok("entry", "get", entry), "goes free by lying")
+	q.admin.lacks(q.admin.ok("entry", "get", entry), "goes free by lying")
 	for _, nothing := range []string{"inconnu", "X", "NSP", "-"} {
 		q.wantOutcome(client.LeadOutcomeNeedMore, q.showingNamesake("--father", nothing, "--mother", nothing))
 	}

@@ -54,7 +54,7 @@ func TestE2EManifest(t *testing.T) {
 	}
 
 	const flight = "UNH+1+PAXLST:D:05B:UN'TDT+20+XX401'\nNAD+FL+++PLANTEDNAME:AWA'\nNAD+FL+++WXOHALT:ZERBINETTA'\nNAD+FL'\nCNT+42:9'UNT+7+1'"
-	officer.has(officer.ok(screen(flight)...), "Refer: 1.", "XX401", "declares 9 and holds 3", "REFER: traveller 2, line 3",
+	officer.has(officer.screenInPart(screen(flight)...), "Refer: 1.", "XX401", "declares 9 and holds 3", "REFER: traveller 2, line 3",
 		"NOT SCREENED: traveller 3, line 4", wanted)
 	officer.ok("match", "name", "Nobody", "Atall", "--purpose", "test", "--reason", "not stopped")
 	officer.fails(exitFailure, "at most 5000 persons", screen("Nom;Prénom\n"+strings.Repeat("SOW;Awa\n", 5001))...)

@@ -133,14 +133,13 @@ func (q questioning) parentsSettleANamesake() {
 	if len(found.Candidates) != 1 || found.Candidates[0].EntryId != entry {
 		q.t.Errorf("with the listed parents: %+v", found.Candidates)
 	}
-	_, text = q.wantOutcome(client.LeadOutcomeNone, search("--father", "Ousmane", "--mother", "Awa Sow"))
+	_, text = q.wantOutcome(client.LeadOutcomeNone, search("--father", "Ousmane", "--mother", "Awa Sow", "--from-document", "parents"))
 	q.tellsNothingOf(entry, text)
 
-	// A traveller who is only partly read is a fault of the file, so the command succeeds.
 	bus := q.screening("DIALLO;Mamadu;23/08/1979;SEN;A04817297", "NOBODY;Atall;17/05/1984;SEN;A05928308", "NOBODY;Atall;31/02/1984;SEN;")
-	printed = q.officer.ok(bus...)
+	printed = q.officer.screenInPart(bus...)
 	q.officer.has(printed, "Refer: 0. Check at the desk: 1. Not screened: 1. No lead: 1.", "Check at the desk: traveller 1", "ask for:")
-	text = q.officer.ok(append(bus, "--json")...)
+	text = q.officer.screenInPart(append(bus, "--json")...)
 	q.officer.has(text, `"need_more"`, "parents_of_traveller")
 	q.tellsNothingOf(entry, text+printed)
 }

@@ -361,6 +361,7 @@ func playMinor(c *routeCase) {
 		c.officer.has(c.search(p), "minor_cut_off")
 		return
 	}
+	c.officer.until([]string{`"outcome": "refer"`, "fetch_supervisor"}, describeSearch(p)...)
 	c.checkOnlySecondLineKnows(p)
 	queue := c.second.ok("hit", "list", "--entry", p.id)
 	c.second.has(queue, "MINOR")

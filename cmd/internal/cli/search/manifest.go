@@ -40,8 +40,11 @@ search, and nothing of the file is kept. --timeout is 10 minutes unless it is gi
 Leads are printed first, then travellers who are not screened, those to check at the desk
 (need_more in --json), and those with warnings or who were ruled out before; --json lists
 everybody in the order of the file. A traveller whose name, birth or document could not be
-read in full is not screened, unless the rest is enough for a lead. The exit code is 1 if
-the node was interrupted before it had searched everybody.`,
+read in full is not screened, unless the rest is enough for a lead. The same holds for
+everybody while the node has not yet got its whole list.
+
+The exit code is 1 if the node was interrupted before it had searched everybody, and
+otherwise 3 if somebody is not screened.`,
 		Example: "  vigie match manifest ferry.xlsx --purpose border_check --reason 'ferry from Banjul, 14:00'",
 		Args:    cli.ExactArgs(1, "the file of the manifest"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -128,13 +131,24 @@ func runManifest(cmd *cobra.Command, env *cli.Env, req client.ManifestRequest) e
 	if slices.ContainsFunc(result.Travellers, searchFailed) {
 		return errors.New("the node did not search every traveller; the warnings of those who are not screened say why")
 	}
+	if slices.ContainsFunc(result.Travellers, isUnscreened) {
+		unscreened := hint.Wrap(errors.New("not every traveller is screened"), "Check the others at the desk, or screen the file again.")
+		return cli.WithExitCode(unscreened, exitUnscreened)
+	}
 	return nil
+}
+
+// exitUnscreened is the exit code of a manifest that was searched to its end, and left somebody unscreened.
+const exitUnscreened = 3
+
+func isUnscreened(t client.ManifestTraveller) bool {
+	return t.Outcome == client.ManifestTravellerOutcomeNotScreened
 }
 
 // searchFailed reports whether a traveller is not screened because of the node rather than the file.
 // One who has a query's id was searched by the part that could be read.
 func searchFailed(t client.ManifestTraveller) bool {
-	if t.Outcome != client.ManifestTravellerOutcomeNotScreened || t.QueryId != "" || len(t.Warnings) == 0 {
+	if !isUnscreened(t) || t.QueryId != "" || len(t.Warnings) == 0 {
 		return false
 	}
 	return !slices.ContainsFunc(t.Warnings, func(w client.ManifestWarning) bool {

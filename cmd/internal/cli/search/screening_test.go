@@ -48,7 +48,10 @@ func TestManifestWithoutKnownHeaders(t *testing.T) {
 		"Name;Pièce présentée;Obs\nOmar BA;A04418273;\nAwa SOW;A07718204;remplacée par Aly Sy\n",
 		"1. Omar Ba, passeport A04418273\n2. Awa Sow, remplacée par Aly Sy\n",
 	} {
-		out := v.OK("match", "manifest", v.WriteFile("bus.csv", content), "--purpose", "border_check", "--reason", "bus")
+		code, out, _ := v.Run("match", "manifest", v.WriteFile("bus.csv", content), "--purpose", "border_check", "--reason", "bus")
+		if code != 3 {
+			t.Errorf("exit %d with a traveller who is not screened", code)
+		}
 		v.Has(out, "REFER: traveller 1", "XOLVANE", "NOT SCREENED: traveller 2")
 	}
 }

@@ -83,7 +83,8 @@ class Desk {
     if (this.obstacle || !traveller.goodBirth || traveller.busy) return
     await traveller.search(usualReason())
     // A scan that came meanwhile has its turn, unless this traveller is not checked yet.
-    const isUnchecked = traveller.hasOpenQuestion || traveller.lead?.outcome === 'not_checked'
+    const isForSupervisor = traveller.lead && readOutcome(traveller.lead) === 'fetch_supervisor'
+    const isUnchecked = traveller.hasOpenQuestion || traveller.lead?.outcome === 'not_checked' || isForSupervisor
     if (this.held && !this.question && !isUnchecked) await this.receiveScan(this.held)
   }
 

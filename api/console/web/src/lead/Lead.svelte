@@ -35,7 +35,7 @@
     // These requests say it already.
     const request = chooseRequest(lead, traveller.failedPhotos)
     const isSaid = traveller.needsRetake || request === 'photo.again' || request === 'photo.failed'
-    if (isSaid && code === findPhotoCue(lead)?.code) return []
+    if ((isSaid && code === findPhotoCue(lead)?.code) || code === readOutcome(lead)) return []
     if (code !== 'face_not_compared') return [word('cue', code, reason)]
     if (document_only) return [t('cue.face_not_compared.document')]
     return [t(lead.faces.length ? 'cue.face_not_compared.one' : 'cue.face_not_compared')]

@@ -27,6 +27,8 @@
     need_more: [CircleQuestionMark, 'calm'],
     unsettled: [Users, 'calm'],
     not_checked: [CircleEllipsis, 'warn'],
+    list_incomplete: [CircleEllipsis, 'warn'],
+    fetch_supervisor: [Users, 'danger'],
     poor_photo: [Camera, 'warn'],
     refer: [TriangleAlert, 'danger'],
     document: [FileX, 'danger'],
@@ -44,6 +46,7 @@
       if (cue?.code.startsWith('photo_')) return word('cue', cue.code, cue.reason)
       return t(cue ? 'ask.photo.again' : 'ask.photo')
     }
+    if (outcome === 'fetch_supervisor' || outcome === 'list_incomplete') return t(`cue.${outcome}`)
     return t(request ? `ask.${request}` : `lead.do.${outcome}`)
   })
   let title: HTMLElement

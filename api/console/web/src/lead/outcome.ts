@@ -1,7 +1,7 @@
 import type { Schemas } from '../lib/api'
 
-/** What the officer is told. It is the lead's outcome, with a document, a mere namesake and an unchecked face set apart. */
-export type Outcome = Schemas['LeadOutcome'] | 'document' | 'unsettled' | 'poor_photo'
+/** What the officer is told. It is the lead's outcome, with the cases set apart that call for other words. */
+export type Outcome = Schemas['LeadOutcome'] | 'document' | 'unsettled' | 'poor_photo' | 'fetch_supervisor' | 'list_incomplete'
 
 /** Gives the candidates that pass the threshold. */
 export const listPassing = (lead: Schemas['Lead']) => lead.candidates.filter((c) => c.threshold !== 'below')
@@ -23,8 +23,12 @@ export const findPhotoCue = ({ cues }: Schemas['Lead']) => cues.find(({ code }) 
 
 /** Gives the outcome that the officer is told. */
 export function readOutcome(lead: Schemas['Lead'], isFaceUnchecked = false): Outcome {
+  // A traveller of a manifest may have no list of cues.
+  const hasCue = (code: string) => lead.cues?.some((cue) => cue.code === code)
   if (lead.outcome === 'none' && isFaceUnchecked) return 'poor_photo'
+  if (lead.outcome === 'not_checked' && hasCue('list_incomplete')) return 'list_incomplete'
   if (lead.outcome !== 'refer' || listPassing(lead).length) return lead.outcome
+  if (hasCue('fetch_supervisor') && !listReports(lead).length) return 'fetch_supervisor'
   return listUnsettled(lead).length && !listReports(lead).length ? 'unsettled' : 'document'
 }
 

@@ -3,7 +3,7 @@ import type { Outcome } from '../lead/outcome'
 /** The notes of each outcome, in hertz. */
 const tunes: Record<Outcome, number[]> = {
   none: [660], need_more: [520, 660], unsettled: [520, 660, 520], not_checked: [520, 520], document: [880, 440], refer: [880, 880, 880],
-  poor_photo: [520, 660],
+  poor_photo: [520, 660], fetch_supervisor: [520, 660, 520], list_incomplete: [520, 520],
 }
 /** The time from one note to the next, in seconds. */
 const beat = 0.18

@@ -3,7 +3,7 @@
   import { usualReason } from '../desk/desk.svelte'
   import { traveller, usualPurpose } from '../desk/traveller.svelte'
   import Why from '../desk/Why.svelte'
-  import { answer, api, Banner, Problem, Refused, type Schemas } from '../shell/kit'
+  import { answer, api, Banner, Problem, Refused, type Schemas, word } from '../shell/kit'
   import Finding from './Finding.svelte'
   import { t } from './words'
 
@@ -44,7 +44,10 @@
       {:then lead}
         <div {@attach (result) => result.scrollIntoView({ block: 'nearest' })}>
           {#each lead.objects ?? [] as found (found.entry_id)}<Finding {found} />
-          {:else}<Banner icon={ArrowRight} tone="plain"><p>{t('objects.none')}</p></Banner>{/each}
+          {:else}
+            {#if lead.outcome === 'none'}<Banner icon={ArrowRight} tone="plain"><p>{t('objects.none')}</p></Banner>{/if}
+          {/each}
+          {#each lead.cues as cue (cue.code)}<Banner tone="warn"><p>{word('cue', cue.code, cue.reason)}</p></Banner>{/each}
           {#if lead.truncated}<p>{t('objects.more')}</p>{/if}
         </div>
       {:catch problem}

@@ -41,7 +41,9 @@
     {/if}
     <span class="name">{me.name}</span>
     {#if isSpecimen}<Tag tone="warn">{t('card.specimen')}</Tag>{/if}
-    {#if isLinkWell() && !troubles.nodes && !troubles.partners}<Tag tone="good" icon={Check}>{t('status.fresh')}</Tag>{/if}
+    {#if isLinkWell() && !session.me?.stamp.incomplete && !troubles.nodes && !troubles.partners}
+      <Tag tone="good" icon={Check}>{t('status.fresh')}</Tag>
+    {/if}
     <button class="quiet" bind:this={opener} aria-label={t('menu.open')} aria-expanded={isOpen} aria-controls="menu"
       onclick={() => (isOpen = !isOpen)}><Icon of={Bars} /></button>
   </div>

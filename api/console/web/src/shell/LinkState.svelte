@@ -13,6 +13,7 @@
   const warnings = $derived([
     // An outage makes every list late, and is said once.
     latePartners.length && session.reachable && stamp.connected && wordAges(latePartners),
+    stamp.incomplete && t('status.incomplete'),
     paused?.length && t('status.paused', { countries: paused.map(country).join(', ') }),
     stamp.provisional && t('status.provisional', { n: stamp.provisional }),
   ].filter(Boolean))
