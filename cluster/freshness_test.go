@@ -227,3 +227,26 @@ func TestDeposedLeaderCannotProveItsTerm(t *testing.T) {
 	}
 	c.net.heal(now.addr)
 }
+
+func TestCatchingUp(t *testing.T) {
+	var uptime time.Duration
+	var applied uint64
+	f := newFreshness(datadir.Layout(t.TempDir()), time.Now, 0, func() time.Duration { return uptime }, func() uint64 { return applied })
+	want := func(what string, isCatchingUp bool) {
+		t.Helper()
+		if f.isCatchingUp() != isCatchingUp {
+			t.Errorf("%s: catching up is %v", what, !isCatchingUp)
+		}
+	}
+	f.confirmed(confirmation{index: 100})
+	want("after a start", true)
+	applied = 100
+	want("with all applied", false)
+	uptime += time.Second
+	f.confirmed(confirmation{index: 101, at: uptime})
+	want("a moment behind", false)
+	uptime += maxUsualLag
+	want("long behind", true)
+	applied, uptime = 101, uptime+time.Hour
+	want("without news since", false)
+}
