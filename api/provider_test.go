@@ -162,7 +162,7 @@ func TestProviderAccountsEnd(t *testing.T) {
 			body: url.Values{"logout_token": {logout}}.Encode(),
 		}
 	}
-	v.problem("provider_refused", end("x"))
+	v.want(400, end("x"))
 	v.want(204, end(v.p.Logout("another")))
 	v.want(200, me(token))
 	v.want(204, end(v.p.Logout("7")))
@@ -211,7 +211,7 @@ func TestProviderSignsEverybodyOut(t *testing.T) {
 	v.want(204, end(v.p.Logout("7")))
 	v.problem("unauthenticated", ask{method: "GET", path: "/v1/me", token: token})
 	for range request.DeniedBurst {
-		v.problem("provider_refused", end("x"))
+		v.want(400, end("x"))
 	}
 	v.problem("too_many_attempts", end("x"))
 }

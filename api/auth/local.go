@@ -2,6 +2,7 @@ package auth
 
 import (
 	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -30,6 +31,35 @@ type LocalSession struct {
 type LocalSessions struct {
 	mu sync.Mutex
 	m  map[string]LocalSession
+	// logouts are those that the cluster has still to take.
+	logouts []*PendingLogout
+}
+
+// PendingLogout reports whether the identity provider has ended a session.
+type PendingLogout func(*watchlist.Session) bool
+
+// BeginLogout drops the sessions that this node opened and a logout ends. IsLoggedOut reports the cluster's until done is called.
+func (l *LocalSessions) BeginLogout(ends PendingLogout) (done func()) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	maps.DeleteFunc(l.m, func(_ string, s LocalSession) bool { return !s.Ended && ends(&s.Session) })
+	l.logouts = append(l.logouts, &ends)
+	return func() {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		l.logouts = slices.DeleteFunc(l.logouts, func(other *PendingLogout) bool { return other == &ends })
+	}
+}
+
+// IsLoggedOut reports whether a logout that the cluster has still to take ends one of the cluster's sessions.
+func (l *LocalSessions) IsLoggedOut(accounts Accounts, tokenHash string) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if len(l.logouts) == 0 {
+		return false
+	}
+	s, err := accounts.Session(tokenHash)
+	return err == nil && slices.ContainsFunc(l.logouts, func(ends *PendingLogout) bool { return (*ends)(&s) })
 }
 
 // Put keeps a session; false when there are too many.

@@ -54,6 +54,9 @@ type Logout struct {
 	User watchlist.UserID
 	// SignIn is a watchlist.Session.ProviderSignIn.
 	SignIn string
+	// TokenID tells the token from all others until Expires, after which it is refused anyway.
+	TokenID string
+	Expires time.Time
 }
 
 // ReadLogout checks a logout token (OpenID Connect Back-Channel Logout 1.0).
@@ -66,7 +69,7 @@ func (p *Provider) ReadLogout(ctx context.Context, token string) (Logout, error)
 	if err != nil {
 		return Logout{}, fmt.Errorf("%w: %w", ErrProviderRefused, err)
 	}
-	out := Logout{SignIn: hashSignIn(t.SessionID)}
+	out := Logout{SignIn: hashSignIn(t.SessionID), TokenID: hashSecret(t.TokenID), Expires: t.Expiry}
 	if t.Subject != "" {
 		out.User = p.Account(t.Subject)
 	}

@@ -134,7 +134,7 @@ func (p *Provider) Logout(subject string) string { return p.LogoutOf(map[string]
 func (p *Provider) LogoutOf(named map[string]any) string {
 	now := p.Now()
 	claims := map[string]any{
-		"iss": p.URL, "aud": ClientID, "iat": now.Unix(), "exp": now.Add(time.Minute).Unix(), "jti": "1",
+		"iss": p.URL, "aud": ClientID, "iat": now.Unix(), "exp": now.Add(time.Minute).Unix(), "jti": rand.Text(),
 		"events": map[string]any{"http://schemas.openid.net/event/backchannel-logout": map[string]any{}},
 	}
 	maps.Copy(claims, named)

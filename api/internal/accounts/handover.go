@@ -29,7 +29,10 @@ const HandoverPause = 15 * time.Second
 // SyncSession runs before every request of a known caller. It reports whether the caller's session is still valid.
 func (h *Handover) SyncSession(ctx context.Context, who *auth.Identity) bool {
 	h.dropEnded(ctx)
-	return !who.Local || h.handOver(ctx, who.TokenHash)
+	if who.Local {
+		return h.handOver(ctx, who.TokenHash)
+	}
+	return who.Machine || !h.Authenticator.Local.IsLoggedOut(h.Accounts, who.TokenHash)
 }
 
 // tryLock takes mu if the cluster can be told of a session now, and reports whether it did.

@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
+	"time"
 
 	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
+	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
@@ -65,7 +67,8 @@ func (h *Handler) leadToProviderSignOut(ctx context.Context) {
 }
 
 // EndProviderSessions ends the sessions of a sign-in or a person whom the provider has signed out or closed. A provider may send many
-// such notices at once and never again, so only forged ones count against the limit.
+// such notices at once and never again, so only forged ones count against the limit. A node that cannot reach a quorum refuses the
+// sessions itself, and tells the cluster later.
 func (h *Handler) EndProviderSessions(
 	ctx context.Context, req gen.EndProviderSessionsRequestObject,
 ) (gen.EndProviderSessionsResponseObject, error) {
@@ -85,14 +88,58 @@ func (h *Handler) EndProviderSessions(
 	if !h.namesSignIns() {
 		logout.SignIn = ""
 	}
-	if err == nil && logout == (auth.Logout{}) {
+	if err == nil && logout.User == "" && logout.SignIn == "" {
 		err = fmt.Errorf("%w: it names no person", auth.ErrProviderRefused)
 	}
 	if err != nil {
 		h.forgedLimit.Allow(c.IP, h.Now())
-		return nil, request.Fail(h.logProviderFault(ctx, err))
+		if code := h.logProviderFault(ctx, err); code != "provider_refused" {
+			return nil, request.Fail(code)
+		}
+		// Section 2.8 of the standard requires the status 400.
+		return nil, request.FailField("invalid_request", "/logout_token", "not_genuine", "no valid logout token: the node's log has the cause")
+	}
+	if !h.usedChallenges.First("logout\n"+logout.TokenID, logout.Expires, h.Now()) {
+		return gen.EndProviderSessions204Response{}, nil // A token that is sent again must not end a later session.
 	}
 	c.Event.Kind, c.Event.Subject = kind, string(logout.User)
-	_, err = h.Propose(ctx, request.Idempotency{}, command.SessionDrop{User: logout.User, ProviderSignIn: logout.SignIn})
-	return gen.EndProviderSessions204Response{}, err
+	drop := command.SessionDrop{User: logout.User, ProviderSignIn: logout.SignIn}
+	done := h.Authenticator.Local.BeginLogout(func(s *watchlist.Session) bool {
+		if drop.ProviderSignIn == "" {
+			return s.User == drop.User
+		}
+		return drop.Ends(s)
+	})
+	if _, err = h.Propose(ctx, request.Idempotency{}, drop); err != nil {
+		go h.deliverLogout(context.WithoutCancel(ctx), command.New(c.Caller.ID, drop), done)
+		return nil, err
+	}
+	done()
+	return gen.EndProviderSessions204Response{}, nil
+}
+
+// logoutPause is the time between two tries to tell the cluster of a logout.
+const logoutPause = time.Second
+
+// deliverLogout proposes a logout until the cluster has it, the node stops, or its sessions have ended anyway. Then it calls done.
+func (h *Handler) deliverLogout(ctx context.Context, drop command.Envelope, done func()) {
+	ctx, cancel := context.WithTimeout(ctx, h.SessionLife)
+	defer cancel()
+	for !h.Stopping.Load() {
+		time.Sleep(logoutPause)
+		if ctx.Err() != nil || h.Consistency.Stamp().Connected && h.proposeLogout(ctx, drop) == nil {
+			done()
+			return
+		}
+	}
+}
+
+func (h *Handler) proposeLogout(ctx context.Context, drop command.Envelope) error {
+	ctx, cancel := context.WithTimeout(ctx, h.WriteTimeout)
+	defer cancel()
+	r, err := h.Writer.Propose(ctx, drop)
+	if err != nil {
+		return err
+	}
+	return h.Consistency.WaitIndex(ctx, r.Index) // Until then the sessions would hold here again.
 }
