@@ -2,16 +2,14 @@ package startpage
 
 import (
 	"crypto/subtle"
-	"net"
 	"net/http"
-	"net/netip"
-	"net/url"
 )
 
-// secretParameter carries the printed secret in the address of a visitor who is not at this machine.
+// secretParameter carries the printed secret in the address that a visitor opens first.
 const secretParameter = "secret"
 
-// admit lets a request through if the visitor is at this machine or has the secret, and no other site's page has sent it.
+// admit lets a request through if the visitor has the secret, and no other site's page has sent it. Coming from this machine
+// proves nothing, because a proxy on it makes every stranger look local.
 func (s *Server) admit(next http.Handler) http.Handler {
 	return http.NewCrossOriginProtection().Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
@@ -20,7 +18,7 @@ func (s *Server) admit(next http.Handler) http.Handler {
 		case s.isSecret(r.URL.Query().Get(secretParameter)):
 			s.setCookie(w, secretParameter, s.Secret)
 			http.Redirect(w, r, Path, http.StatusSeeOther)
-		case isLocal(r) || s.isSecret(s.readCookie(r, secretParameter)):
+		case s.isSecret(s.readCookie(r, secretParameter)):
 			next.ServeHTTP(w, r)
 		default:
 			http.Error(w, "Open the address with the secret that 'vigie demo' has printed.", http.StatusForbidden)
@@ -36,20 +34,6 @@ func isFromOtherSite(r *http.Request) bool {
 	}
 	isStart := r.URL.Path == Path || (r.URL.Path == "/" && !r.URL.Query().Has(consoleParameter))
 	return !isStart || r.Header.Get("Sec-Fetch-Dest") != "document"
-}
-
-// isLocal reports whether a browser on this machine has asked for this machine. Another host name may be a stranger's that points to
-// 127.0.0.1, and a proxy on this machine speaks for somebody else.
-func isLocal(r *http.Request) bool {
-	if r.Header.Get("Forwarded") != "" || r.Header.Get("X-Forwarded-For") != "" || r.Header.Get("X-Real-Ip") != "" {
-		return false
-	}
-	peer, err := netip.ParseAddrPort(r.RemoteAddr)
-	if err != nil || !peer.Addr().IsLoopback() {
-		return false
-	}
-	host := (&url.URL{Host: r.Host}).Hostname()
-	return host == "localhost" || net.ParseIP(host).IsLoopback()
 }
 
 func (s *Server) isSecret(text string) bool {

@@ -50,7 +50,7 @@ type Route struct {
 // Server answers the visitor's browser.
 type Server struct {
 	Demo Demo
-	// Secret admits a visitor who is not at this machine.
+	// Secret admits a visitor.
 	Secret string
 	// Port is the port that the server listens on.
 	Port string
@@ -69,6 +69,10 @@ func (s *Server) Handler(ctx context.Context) http.Handler {
 	mux.HandleFunc("/", s.serveConsole)
 	admitted := s.admit(mux)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == Path+"health" { // A container's health check has no secret.
+			w.WriteHeader(http.StatusNoContent)
+			return
+		}
 		if r.Header.Get("Authorization") != "" {
 			// A program with a key of its own gets what the node gives that key, and nothing of the demonstration's.
 			forward(w, r, s.Demo.Route(""))

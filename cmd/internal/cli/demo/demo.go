@@ -35,7 +35,7 @@ an arrest. Then the demo prints the address of its start page, and waits for Ctr
 
 The start page enters each role without a password, and has a tour in which you cut the
 post's link and kill a server. It answers on this machine only, unless --listen names
-another address. A visitor from elsewhere then needs the printed secret.
+another address. Every visitor needs the secret that the printed address holds.
 
 NOT FOR REAL DATA: the credentials are on the screen and everything is thrown away at
 the end, unless --data keeps it. With --json the story goes to standard error, and the

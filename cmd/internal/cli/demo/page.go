@@ -26,12 +26,10 @@ func (d *demo) openStartPage(ctx context.Context) error {
 	}
 	backend := &pageBackend{tour: t, key: d.officerKey, hasFaces: d.machine.Faces}
 	page := &startpage.Server{Demo: backend, Secret: rand.Text(), Port: port}
-	d.startURL = "http://" + net.JoinHostPort(host, port) + "/"
-	if address := net.ParseIP(host); address.IsUnspecified() {
-		d.startURL = "http://localhost:" + port + "/?secret=" + page.Secret
-	} else if !address.IsLoopback() {
-		d.startURL += "?secret=" + page.Secret
+	if net.ParseIP(host).IsUnspecified() {
+		host = "localhost"
 	}
+	d.startURL = "http://" + net.JoinHostPort(host, port) + "/?secret=" + page.Secret
 	web := &http.Server{Handler: page.Handler(ctx), ReadHeaderTimeout: time.Minute}
 	go func() { _ = web.Serve(d.listener) }() // It ends when it is closed.
 	d.closePage = func() {
