@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
+	"net/http"
+	"net/netip"
 	"runtime"
 	"time"
 
@@ -25,7 +27,9 @@ type Options struct {
 	// tests and for loopback only. Versions below TLS 1.3 are refused.
 	TLS *tls.Config
 	// TrustedProxies are the reverse proxies whose X-Forwarded-For header names the client; default none.
-	TrustedProxies []net.IP
+	TrustedProxies []netip.Prefix
+	// ConnState is the http.Server's hook of that name, or nil.
+	ConnState func(net.Conn, http.ConnState)
 	// MetricsNeedKey makes /metrics ask clients on this machine for a credential too. So does a trusted proxy.
 	MetricsNeedKey bool
 	// Logger receives one line per request; default: discard.

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/netip"
 	"slices"
 	"sync"
 
@@ -72,14 +73,13 @@ func New(deps Deps, options Options) (*Server, error) {
 
 // chooseIPExtractor believes a forwarding header only from the given proxies. The limits on failed sign-ins go by the
 // client's address, so without that header all clients of a proxy would share them.
-func chooseIPExtractor(proxies []net.IP) echo.IPExtractor {
+func chooseIPExtractor(proxies []netip.Prefix) echo.IPExtractor {
 	if len(proxies) == 0 {
 		return echo.ExtractIPDirect()
 	}
 	trust := []echo.TrustOption{echo.TrustLoopback(false), echo.TrustLinkLocal(false), echo.TrustPrivateNet(false)}
-	for _, ip := range proxies {
-		bits := 8 * len(ip)
-		trust = append(trust, echo.TrustIPRange(&net.IPNet{IP: ip, Mask: net.CIDRMask(bits, bits)}))
+	for _, p := range proxies {
+		trust = append(trust, echo.TrustIPRange(&net.IPNet{IP: p.Addr().AsSlice(), Mask: net.CIDRMask(p.Bits(), p.Addr().BitLen())}))
 	}
 	return echo.ExtractIPFromXFFHeader(trust...)
 }
@@ -120,6 +120,7 @@ func (s *Server) httpServer() *http.Server {
 		ReadTimeout:       s.opt.BodyTimeout,
 		WriteTimeout:      s.opt.AnswerTimeout,
 		IdleTimeout:       s.opt.IdleTimeout,
+		ConnState:         s.opt.ConnState,
 		MaxHeaderBytes:    s.opt.MaxHeaderBytes,
 		ErrorLog:          slog.NewLogLogger(s.opt.Logger.Handler(), slog.LevelDebug),
 	}

@@ -1,6 +1,8 @@
 package feedserve
 
 import (
+	"cmp"
+	"container/list"
 	"crypto/tls"
 	"net"
 	"net/http"
@@ -10,9 +12,9 @@ import (
 )
 
 // Cap bounds the connections of a listener, in all and of each address, so that one
-// stranger can't keep everybody else out.
+// stranger can't keep everybody else out. If the server calls NoteIdle, idle connections make way for new ones.
 func Cap(l net.Listener, all, perHost int) net.Listener {
-	return &capped{Listener: l, most: all, perHost: perHost, open: map[string]int{}}
+	return &capped{Listener: l, most: all, perHost: perHost, open: map[string]int{}, idle: map[string]*list.List{}}
 }
 
 type capped struct {
@@ -22,9 +24,11 @@ type capped struct {
 	mu   sync.Mutex
 	all  int            // guarded by mu
 	open map[string]int // by cappedConn.under; guarded by mu
+	// idle holds the connections without a request by cappedConn.under, the longest idle first. No list is empty. Guarded by mu.
+	idle map[string]*list.List
 }
 
-// Accept implements net.Listener. Above a bound a connection is closed at once.
+// Accept implements net.Listener. Above a bound a connection is closed at once, unless an idle one can be closed for it.
 func (c *capped) Accept() (net.Conn, error) {
 	for {
 		conn, err := c.Listener.Accept()
@@ -44,11 +48,33 @@ func (c *capped) add(host string) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.all >= c.most || c.open[host] >= c.perHost {
-		return false
+		idle := c.findIdle(host)
+		if idle == nil {
+			return false
+		}
+		idle.uncount()
+		_ = idle.Conn.Close() // No request is under way on it.
 	}
 	c.all++
 	c.open[host]++
 	return true
+}
+
+// findIdle returns the connection that makes way for one of an address, or nil: the longest idle of that address if it is at its
+// bound, and otherwise of whoever has the most idle ones. The caller holds mu.
+func (c *capped) findIdle(host string) *cappedConn {
+	from := c.idle[host]
+	if c.open[host] < c.perHost {
+		for _, other := range c.idle {
+			if from == nil || other.Len() > from.Len() {
+				from = other
+			}
+		}
+	}
+	if from == nil {
+		return nil
+	}
+	return from.Front().Value.(*cappedConn)
 }
 
 // less counts one connection less under a name. The caller holds mu.
@@ -63,18 +89,56 @@ type cappedConn struct {
 	in *capped
 	// under is what the connection is counted under, "" once it is closed; guarded by in.mu.
 	under string
+	// place is the connection's place in capped.idle, or nil; guarded by in.mu.
+	place *list.Element
 }
 
 // Close implements net.Conn.
 func (c *cappedConn) Close() error {
 	c.in.mu.Lock()
+	c.uncount()
+	c.in.mu.Unlock()
+	return c.Conn.Close()
+}
+
+// uncount frees the connection's room. The caller holds in.mu.
+func (c *cappedConn) uncount() {
 	if c.under != "" {
+		c.setIdle(false)
 		c.in.all--
 		c.in.less(c.under)
 		c.under = ""
 	}
-	c.in.mu.Unlock()
-	return c.Conn.Close()
+}
+
+// setIdle puts the connection at the end of the idle ones, or takes it out. The caller holds in.mu.
+func (c *cappedConn) setIdle(isIdle bool) {
+	idle := cmp.Or(c.in.idle[c.under], list.New())
+	if c.place != nil {
+		idle.Remove(c.place)
+		c.place = nil
+	}
+	if isIdle && c.under != "" {
+		c.place = idle.PushBack(c)
+	}
+	if idle.Len() > 0 {
+		c.in.idle[c.under] = idle
+	} else {
+		delete(c.in.idle, c.under)
+	}
+}
+
+// NoteIdle tells a listener of Cap whether a request is under way on a connection. It is an http.Server's ConnState, in
+// place of countKnown. A connection in its handshake counts as idle, so the bound must exceed the clients that may connect at once.
+func NoteIdle(conn net.Conn, state http.ConnState) {
+	if t, ok := conn.(*tls.Conn); ok {
+		conn = t.NetConn()
+	}
+	if c, ok := conn.(*cappedConn); ok {
+		c.in.mu.Lock()
+		defer c.in.mu.Unlock()
+		c.setIdle(state == http.StateNew || state == http.StateIdle)
+	}
 }
 
 // countUnder counts the connection under another name than its address from here on, and

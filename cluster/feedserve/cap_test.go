@@ -1,72 +1,69 @@
-package feedserve_test
+package feedserve
 
 import (
-	"bufio"
-	"crypto/tls"
+	"net"
 	"net/http"
 	"testing"
-	"time"
-
-	"vigie/cluster/feed"
-	"vigie/cluster/feedserve"
-	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
-// asks connects with a key, asks something and leaves the connection open. It reports whether
-// there was an answer.
-func (w *world) asks(key tls.Certificate) bool {
-	w.t.Helper()
-	conn, err := tls.Dial("tcp", w.addr, &tls.Config{Certificates: []tls.Certificate{key}, ServerName: feed.EdgeName, InsecureSkipVerify: true})
-	if err != nil {
-		return false
-	}
-	w.t.Cleanup(func() { _ = conn.Close() })
-	if _, err := conn.Write([]byte("GET /feed/1/checkpoint HTTP/1.1\r\nHost: home\r\n\r\n")); err != nil {
-		return false
-	}
-	r, err := http.ReadResponse(bufio.NewReader(conn), nil)
-	if err != nil {
-		return false
-	}
-	return r.Body.Close() == nil
+// scriptedConn comes from an address, and notes that it was closed.
+type scriptedConn struct {
+	net.Conn
+	from     string
+	isClosed bool
 }
 
-// TestPostsBehindOneAddress: as many edge posts as there may be are answered when they all come
-// through one gateway; one of them can't take the places of the others.
-func TestPostsBehindOneAddress(t *testing.T) {
-	w := newWorld(t)
-	now := time.Now()
-	border, err := feedserve.NewEdgeBorder("SEN", now)
-	if err != nil {
-		t.Fatal(err)
+func (c *scriptedConn) RemoteAddr() net.Addr { return &net.TCPAddr{IP: net.ParseIP(c.from), Port: 1} }
+
+func (c *scriptedConn) Close() error {
+	c.isClosed = true
+	return nil
+}
+
+// scriptedListener accepts next once.
+type scriptedListener struct {
+	net.Listener
+	next *scriptedConn
+}
+
+func (l *scriptedListener) Accept() (net.Conn, error) {
+	conn := l.next
+	if l.next = nil; conn == nil {
+		return nil, net.ErrClosed
 	}
-	first := &border
-	var last tls.Certificate
-	for n := range watchlist.MaxEdgePosts {
-		name := "post" + string(rune('A'+n/26)) + string(rune('a'+n%26))
-		inv, post, err := feedserve.NewInvitation(watchlist.Origin{Country: "SEN", Authority: "DPAF"}, border, name, []string{w.addr}, now)
-		if err != nil {
-			t.Fatal(err)
+	return conn, nil
+}
+
+func TestIdleConnectionsMakeWayAndWorkingOnesStay(t *testing.T) {
+	const gateway, other, third = "192.0.2.1", "192.0.2.2", "192.0.2.3"
+	inner := new(scriptedListener)
+	listener := Cap(inner, 4, 3)
+	connect := func(from string, states ...http.ConnState) *scriptedConn {
+		raw := &scriptedConn{from: from}
+		inner.next = raw
+		if conn, err := listener.Accept(); err == nil {
+			for _, state := range states {
+				NoteIdle(conn, state)
+			}
 		}
-		w.do(command.EdgePostPut{Post: post, Border: first})
-		first = nil
-		secret, _, err := inv.Secret()
-		if err != nil {
-			t.Fatal(err)
-		}
-		shown, err := feedserve.SelfSigned("SEN", secret, now)
-		if err != nil {
-			t.Fatal(err)
-		}
-		last = tls.Certificate{Certificate: [][]byte{shown}, PrivateKey: secret}
-		if !w.asks(last) {
-			t.Fatalf("post %d gets no answer", n+1)
+		return raw
+	}
+	wantClosed := func(what string, conn *scriptedConn, want bool) {
+		t.Helper()
+		if conn.isClosed != want {
+			t.Errorf("%s: closed %v", what, conn.isClosed)
 		}
 	}
-	for n := 1; w.asks(last); n++ {
-		if n > 40 {
-			t.Fatal("one post has as many connections as it likes")
-		}
-	}
+
+	neighbour, working := connect(other, http.StateNew), connect(gateway, http.StateNew, http.StateActive)
+	silent, rested := connect(gateway, http.StateNew), connect(gateway, http.StateNew, http.StateActive, http.StateIdle)
+	wantClosed("one more of a full address", connect(gateway, http.StateActive), false)
+	wantClosed("its longest idle", silent, true)
+	wantClosed("its other idle one", rested, false)
+	connect(gateway, http.StateActive)
+	wantClosed("one more when all of the address work", connect(gateway), true)
+	wantClosed("another address's idle one", neighbour, false)
+	wantClosed("a new address at a full listener", connect(third, http.StateActive), false)
+	wantClosed("the idle one that it replaces", neighbour, true)
+	wantClosed("a working one", working, false)
 }

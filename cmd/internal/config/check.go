@@ -2,6 +2,7 @@ package config
 
 import (
 	"net"
+	"net/netip"
 	"regexp"
 	"slices"
 	"strconv"
@@ -37,8 +38,9 @@ func (c *Config) check() []finding {
 	add(c.Node.DataDir == "", "node.data_dir", "name the folder for the node's data, such as /var/lib/vigie")
 	add(c.Node.ClusterKeyFile == c.Node.NodeKeyFile, "node.node_key_file", "the node key and the cluster key need a file each")
 	add((c.API.CertificateFile == "") != (c.API.KeyFile == ""), "api.key_file", "set both certificate_file and key_file, or neither")
-	for _, proxy := range c.API.TrustedProxies {
-		add(net.ParseIP(proxy) == nil, "api.trusted_proxies", "use IP addresses, such as 127.0.0.1")
+	for _, proxy := range c.API.ListProxyRanges() {
+		add(!proxy.IsValid(), "api.trusted_proxies", "use IP addresses or ranges, such as 127.0.0.1 or 10.42.0.0/16")
+		add(proxy.Bits() == 0, "api.trusted_proxies", "a range of all addresses lets any client choose its own: name the proxies' network")
 	}
 	if err := seal.CheckSource(c.Node.MasterKey); err != nil {
 		add(true, "node.master_key", err.Error())
@@ -132,4 +134,16 @@ func splitAddress(addr string) (host string, ok bool) {
 	}
 	n, err := strconv.Atoi(p)
 	return host, err == nil && n >= 0 && n <= 65535
+}
+
+// ListProxyRanges returns TrustedProxies as ranges. A value that is neither an address nor a range gives an invalid one.
+func (a API) ListProxyRanges() (ranges []netip.Prefix) {
+	for _, text := range a.TrustedProxies {
+		prefix, _ := netip.ParsePrefix(text)
+		if address, err := netip.ParseAddr(text); err == nil {
+			prefix = netip.PrefixFrom(address.Unmap(), address.Unmap().BitLen())
+		}
+		ranges = append(ranges, prefix.Masked())
+	}
+	return ranges
 }

@@ -122,7 +122,7 @@ type API struct {
 	// shows that certificate to clients that ask for one of its host names, and reads both files again on SIGHUP.
 	CertificateFile string `yaml:"certificate_file"`
 	KeyFile         string `yaml:"key_file"`
-	// TrustedProxies are the IP addresses of reverse proxies whose X-Forwarded-For header names the client; default none.
+	// TrustedProxies are the IP addresses or ranges of reverse proxies whose X-Forwarded-For header names the client; default none.
 	TrustedProxies []string `yaml:"trusted_proxies"`
 	// MetricsNeedKey makes /metrics ask clients on this machine for a key too. It is off in a file that lacks it, so that
 	// older scrapers keep working, and on in a new file.

@@ -186,3 +186,13 @@ func TestFind(t *testing.T) {
 		t.Errorf("asked for: %s", got)
 	}
 }
+
+func TestTrustedProxiesAreAddressesOrRanges(t *testing.T) {
+	for proxy, isValid := range map[string]bool{
+		"127.0.0.1": true, "::1": true, "10.42.0.0/16": true, "fd00::/8": true, "0.0.0.0/0": false, "10.0.0.0/33": false, "ingress": false,
+	} {
+		if _, err := Parse("/etc/x/vigie.yaml", []byte(minimal+"api: {trusted_proxies: ['"+proxy+"']}\n")); (err == nil) != isValid {
+			t.Errorf("%s: %v", proxy, err)
+		}
+	}
+}

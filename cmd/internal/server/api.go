@@ -6,7 +6,6 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
-	"net"
 	"net/http"
 	"os"
 	"strings"
@@ -16,6 +15,7 @@ import (
 
 	"vigie/api"
 	"vigie/api/auth"
+	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/galleries"
@@ -42,10 +42,6 @@ func (s *server) openAPI(ctx context.Context) error {
 		return fmt.Errorf("issue the API certificate: %w", err)
 	}
 	chooseCertificate := func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) { return s.ownCert.choose(hello, certs) }
-	var proxies []net.IP
-	for _, proxy := range s.conf.API.TrustedProxies {
-		proxies = append(proxies, net.ParseIP(proxy))
-	}
 	s.api, err = api.New(s.apiDeps(), api.Options{
 		TLS:           &tls.Config{MinVersion: tls.VersionTLS13, GetCertificate: chooseCertificate},
 		Contract:      s.contract,
@@ -66,7 +62,8 @@ func (s *server) openAPI(ctx context.Context) error {
 		Logger:        s.log,
 		Registry:      s.metrics,
 
-		TrustedProxies: proxies,
+		TrustedProxies: s.conf.API.ListProxyRanges(),
+		ConnState:      feedserve.NoteIdle,
 		MetricsNeedKey: s.conf.API.MetricsNeedKey,
 	})
 	if err != nil {
