@@ -49,10 +49,10 @@ func newServer(t *testing.T) (*fakeDemo, http.Handler) {
 }
 
 const (
-	here       = "127.0.0.1:4000"
-	elsewhere  = "192.0.2.7:4000"
-	withSecret = "vigie-demo-80-secret=printed"
-	asOfficer  = "vigie-demo-80-role=officer"
+	here      = "127.0.0.1:4000"
+	elsewhere = "192.0.2.7:4000"
+	andSecret = "; vigie-demo-80-secret=printed"
+	asOfficer = "vigie-demo-80-role=officer"
 )
 
 // ask hands the handler a request as if it came from peer. headers are pairs of name and value.
@@ -73,7 +73,7 @@ func TestOnlyAVisitorPressesButtonsOrGetsASession(t *testing.T) {
 		headers            []string
 		isAdmitted         bool
 	}{
-		"here with the secret":       {host: "127.0.0.1", peer: here, cookie: "; " + withSecret, isAdmitted: true},
+		"here with the secret":       {host: "127.0.0.1", peer: here, cookie: andSecret, isAdmitted: true},
 		"here, or by a bare proxy":   {host: "127.0.0.1", peer: here},
 		"by the name localhost":      {host: "localhost:80", peer: "[::1]:4000"},
 		"elsewhere with the secret":  {host: "demo.example", peer: elsewhere, cookie: "; vigie-demo-80-secret=printed", isAdmitted: true},
@@ -81,8 +81,8 @@ func TestOnlyAVisitorPressesButtonsOrGetsASession(t *testing.T) {
 		"with a wrong secret":        {host: "demo.example", peer: elsewhere, cookie: "; vigie-demo-80-secret=guessed"},
 		"by a name that points here": {host: "stranger.example", peer: here},
 		"through a proxy":            {host: "127.0.0.1", peer: here, headers: []string{"X-Forwarded-For", "192.0.2.7"}},
-		"from another site":          {host: "127.0.0.1", peer: here, cookie: "; " + withSecret, headers: []string{"Sec-Fetch-Site", "cross-site"}},
-		"from another port":          {host: "127.0.0.1", peer: here, cookie: "; " + withSecret, headers: []string{"Sec-Fetch-Site", "same-site"}},
+		"from another site":          {host: "127.0.0.1", peer: here, cookie: andSecret, headers: []string{"Sec-Fetch-Site", "cross-site"}},
+		"from another port":          {host: "127.0.0.1", peer: here, cookie: andSecret, headers: []string{"Sec-Fetch-Site", "same-site"}},
 		"with some key":              {host: "127.0.0.1", peer: elsewhere, headers: []string{"Authorization", "Bearer own"}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -102,7 +102,7 @@ func TestOnlyAVisitorPressesButtonsOrGetsASession(t *testing.T) {
 
 func TestAnOldBrowserIsKnownByItsOrigin(t *testing.T) {
 	demo, h := newServer(t)
-	ask(h, "POST", "http://127.0.0.1/demo/api/actions/kill", here, "Origin", "http://stranger.example", "Cookie", withSecret)
+	ask(h, "POST", "http://127.0.0.1/demo/api/actions/kill", here, "Origin", "http://stranger.example", "Cookie", asOfficer+andSecret)
 	if len(demo.actions) > 0 {
 		t.Error("another site has pressed a button")
 	}
