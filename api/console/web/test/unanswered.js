@@ -1,5 +1,7 @@
 // Questions that get no answer or a false one, on a small phone. Every outcome is the node's own.
 import assert from 'node:assert/strict'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { accessible, fits, press, shot } from './browser.js'
 import { portraits } from './cluster.js'
@@ -207,15 +209,6 @@ test('a supervisor who searches is not sent to the second line', async () => {
   await inspect(office, '13-supervisor')
 })
 
-test('an entry says when its person would go free by lying', async () => {
-  await openScreen(office, 'entries')
-  await office.getByRole('row', { name: /Fatou NDIAYE.*Passerait en mentant/ }).waitFor()
-  assert.equal(await office.getByText('Passerait en mentant').count(), 1)
-  await office.getByRole('link', { name: 'Fatou NDIAYE' }).click()
-  await office.getByText(/En mentant.*Une photo ou une date de naissance complète/).scrollIntoViewIfNeeded()
-  await inspect(office, '14-entry')
-})
-
 test('one word asks for the rest of the name, and the exact name of a bare entry is a namesake', async () => {
   await addEntry('Ibrahima NDIAYE')
   const { page, context, wrong } = await seated('un.mot', { viewport })
@@ -233,4 +226,21 @@ test('one word asks for the rest of the name, and the exact name of a bare entry
   await inspect(page, '16-exact-name')
   assert.deepEqual(wrong, [])
   await context.close()
+})
+
+test('an entry says when its person would go free by lying', async () => {
+  // On a short list the name refers its bearer whatever she says, so common names first use up the budget's room.
+  const names = ['Mamadou', 'Moussa', 'Ousmane', 'Abdoulaye', 'Cheikh', 'Aminata', 'Awa', 'Oumar']
+    .flatMap((given) => ['NDIAYE', 'DIOP', 'FALL', 'DIALLO', 'SOW'].map((surname) => `${given} ${surname}`))
+  const file = join(world.cluster.dir, 'common.csv')
+  await writeFile(file, ['Nom;Dossier', ...names.map((name, i) => `${name};${i + 1}/26`)].join('\n'))
+  const end = `${new Date().getFullYear() + 1}-06-01`
+  const fields = ['category=smuggler', 'action=arrest', 'legal_basis=test', 'offence=test', `expires_at=${end}`]
+  await world.cluster.vigie('import', 'file', file, ...fields.flatMap((field) => ['--set', field]))
+  await openScreen(office, 'entries')
+  await office.getByRole('row', { name: /Fatou NDIAYE.*Passerait en mentant/ }).waitFor()
+  assert.equal(await office.getByText('Passerait en mentant').count(), 1)
+  await office.getByRole('link', { name: 'Fatou NDIAYE' }).click()
+  await office.getByText(/En mentant.*Une photo ou une date de naissance complète/).scrollIntoViewIfNeeded()
+  await inspect(office, '14-entry')
 })

@@ -4,6 +4,7 @@ import Officer from '../desk/Desk.svelte'
 import type { Schemas } from '../lib/api'
 import type { Key } from '../lib/words.svelte'
 import { referrals } from '../referral/referrals.svelte'
+import type { loaders } from './officescreens'
 import type { Section } from './sections'
 
 /**
@@ -29,11 +30,13 @@ export type Screen = {
   watch?: () => Promise<void>
 }
 
+const loadOffice = (at: keyof typeof loaders): Screen['load'] => async () => (await import('./officescreens')).loaders[at]()
+
 /** Every screen, in the order that it has in its section. One starts at the first that one may use. */
 export const screens: Screen[] = [
-  { at: 'today', in: 'today', title: 'nav.today' as Key, may: 'cluster.read', load: () => import('../today/Today.svelte') },
+  { at: 'today', in: 'today', title: 'nav.today' as Key, may: 'cluster.read', load: loadOffice('today') },
   {
-    at: 'second', in: 'border', title: 'nav.second', may: 'verdicts.read', load: () => import('../stop/Screen.svelte'),
+    at: 'second', in: 'border', title: 'nav.second', may: 'verdicts.read', load: loadOffice('second'),
     waiting: () => session.waiting,
     // An auditor's console reads the queue only when it is opened, since each read stands in the log.
     watch: async () => (session.may('verdicts.decide') ? (await import('../stop/queue.svelte')).queue.start() : undefined),
@@ -43,23 +46,18 @@ export const screens: Screen[] = [
     at: 'shift', in: 'border', title: 'nav.shift', may: 'verdicts.give', role: 'officer', load: () => import('../shift/Shift.svelte'),
     waiting: () => referrals.unseen.length,
   },
-  { at: 'reports', in: 'border', title: 'nav.reports', may: 'verdicts.read', load: () => import('../stop/Reports.svelte') },
+  { at: 'reports', in: 'border', title: 'nav.reports', may: 'verdicts.read', load: loadOffice('reports') },
   { at: 'manifest', in: 'border', title: 'nav.manifest', may: 'verdicts.give', load: () => import('../manifest/Screen.svelte') },
   { at: 'objects', in: 'border', title: 'nav.objects', may: 'verdicts.give', load: () => import('../objects/Screen.svelte') },
-  { at: 'entries', in: 'lists', title: 'nav.entries', may: 'entries.read', load: () => import('../lists/Screen.svelte') },
-  { at: 'documents', in: 'lists', title: 'nav.documents', may: 'documents.read', load: () => import('../lists/documents/Screen.svelte') },
-  { at: 'imports', in: 'lists', title: 'nav.imports' as Key, may: 'entries.write', load: () => import('../imports/Screen.svelte') },
-  { at: 'nodes', in: 'country', title: 'nav.nodes', may: 'cluster.read', load: () => import('../machines/Cluster.svelte') },
-  { at: 'partners', in: 'country', title: 'nav.partners', may: 'cluster.manage', load: () => import('../partners/Partners.svelte') },
-  {
-    at: 'figures', in: 'country', title: 'nav.figures', may: 'calibration.read', load: () => import('../oversight/reports/Figures.svelte'),
-  },
-  { at: 'cases', in: 'country', title: 'nav.cases', may: 'incidents.read', load: () => import('../oversight/incidents/Screen.svelte') },
-  { at: 'log', in: 'country', title: 'nav.log', may: 'audit.read', load: () => import('../oversight/log/Screen.svelte') },
-  {
-    at: 'accounts', in: 'country', title: 'nav.accounts', may: 'accounts.manage',
-    load: () => import('../settings/accounts/Accounts.svelte'),
-  },
+  { at: 'entries', in: 'lists', title: 'nav.entries', may: 'entries.read', load: loadOffice('entries') },
+  { at: 'documents', in: 'lists', title: 'nav.documents', may: 'documents.read', load: loadOffice('documents') },
+  { at: 'imports', in: 'lists', title: 'nav.imports' as Key, may: 'entries.write', load: loadOffice('imports') },
+  { at: 'nodes', in: 'country', title: 'nav.nodes', may: 'cluster.read', load: loadOffice('nodes') },
+  { at: 'partners', in: 'country', title: 'nav.partners', may: 'cluster.manage', load: loadOffice('partners') },
+  { at: 'figures', in: 'country', title: 'nav.figures', may: 'calibration.read', load: loadOffice('figures') },
+  { at: 'cases', in: 'country', title: 'nav.cases', may: 'incidents.read', load: loadOffice('cases') },
+  { at: 'log', in: 'country', title: 'nav.log', may: 'audit.read', load: loadOffice('log') },
+  { at: 'accounts', in: 'country', title: 'nav.accounts', may: 'accounts.manage', load: loadOffice('accounts') },
 ]
 
 /** The screens that every account opens from the menu. */
