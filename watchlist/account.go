@@ -1,5 +1,10 @@
 package watchlist
 
+import (
+	"slices"
+	"strings"
+)
+
 // Role is what an account may do; permissions per role are in the API contract.
 type Role string
 
@@ -56,6 +61,16 @@ type User struct {
 	// LastSignInAt is when the person last signed in at this cluster, in Unix milliseconds, or 0. Apply sets it from feature level 11 on,
 	// and leaves Revision alone.
 	LastSignInAt int64 `json:"last_sign_in_at,omitempty" cbor:"30,keyasint,omitempty"`
+	// LostRoles has the roles that the account has had to give up, separated by spaces. Apply sets it from feature level 15 on.
+	LostRoles string `json:"-" cbor:"18,keyasint,omitempty"`
+	// Unconfirmed tells that a restore has brought the account back, and that it opens nothing until somebody confirms it. Apply sets
+	// it, and a change can only clear it.
+	Unconfirmed bool `json:"unconfirmed,omitempty" cbor:"19,keyasint,omitempty"`
+}
+
+// HasLost reports whether the account has had to give up a role, even if it has that role again.
+func (u *User) HasLost(role Role) bool {
+	return role != "" && slices.Contains(strings.Split(u.LostRoles, " "), string(role))
 }
 
 // KeepAccount is how long a disabled account, or a key that no longer works, is kept, in
@@ -120,6 +135,14 @@ type APIKey struct {
 	RevokedAt int64 `json:"revoked_at,omitempty" cbor:"13,keyasint,omitempty"`
 	// Templates lets an officer's machine search by face templates that it computed.
 	Templates bool `json:"templates,omitempty" cbor:"14,keyasint,omitempty"`
+	// Unconfirmed is as in User, except that no change clears it.
+	Unconfirmed bool `json:"unconfirmed,omitempty" cbor:"15,keyasint,omitempty"`
+}
+
+// EndsWithMaker reports whether the key is revoked once the person behind it no longer administers. Only the keys go on that can
+// neither read nor change the list or the accounts: those of gates and of monitoring.
+func (k *APIKey) EndsWithMaker() bool {
+	return k.Role != RoleOfficer && k.Role != RoleNode && k.Role != RolePartner
 }
 
 // Principal is who makes a request, after authentication.

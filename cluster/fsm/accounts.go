@@ -87,6 +87,7 @@ func (s *step) userPut(u watchlist.User, create bool) (command.Result, error) {
 	}
 	u.CreatedAt, u.StopLiftedAt = s.now, old.StopLiftedAt
 	u.LastSignInAt = old.LastSignInAt
+	u.Unconfirmed = u.Unconfirmed && old.Unconfirmed
 	u.PasswordExposed = old.PasswordExposed && u.PasswordHash == old.PasswordHash
 	if found {
 		u.CreatedAt = old.CreatedAt
@@ -106,7 +107,7 @@ func (s *step) userPut(u watchlist.User, create bool) (command.Result, error) {
 	return result, s.trackStaff(&u, &old)
 }
 
-// storeUser stores the next revision of an account, and ends the sessions that the change makes void.
+// storeUser stores the next revision of an account, and ends the sessions and keys that the change makes void.
 func (s *step) storeUser(u, old *watchlist.User) (command.Result, error) {
 	if s.guarded() {
 		if r, err := s.guardUser(u, old); err != nil || r.Code != command.OK {
@@ -117,8 +118,14 @@ func (s *step) storeUser(u, old *watchlist.User) (command.Result, error) {
 	if owner, isTaken, err := optional(s.tx.LoginOwner(u.LoginKey())); err != nil || (isTaken && owner != u.ID) {
 		return command.Result{Code: command.Exists}, err
 	}
+	s.noteLostRole(u, old)
 	if err := s.tx.PutUser(*u); err != nil {
 		return command.Result{}, err
+	}
+	if old.Administers() && !u.Administers() {
+		if err := s.endAccessOfDismissed(); err != nil {
+			return command.Result{}, err
+		}
 	}
 	if u.Disabled || s.guarded() && u.PasswordHash != old.PasswordHash {
 		if err := s.dropSessions(u.ID); err != nil {

@@ -24,7 +24,7 @@ func (s *step) apiKeyPut(k watchlist.APIKey) (command.Result, error) {
 	if err != nil {
 		return command.Result{}, err
 	}
-	k.CreatedAt = s.now
+	k.CreatedAt, k.Unconfirmed = s.now, old.Unconfirmed
 	if found {
 		if old.Revoked && !k.Revoked {
 			return refused(command.BadTransition)

@@ -94,6 +94,11 @@ func (s *step) readerPut(version uint16) (command.Result, error) {
 			return command.Result{}, err
 		}
 	}
+	if old < command.DismissalsReader && s.hasDismissals() {
+		if err := s.endGrantsOfDismissed(); err != nil {
+			return command.Result{}, err
+		}
+	}
 	return command.Result{Code: command.OK}, s.tx.PutReader(version)
 }
 

@@ -29,6 +29,11 @@ func (s *step) noteRestored(c command.StateRestored) (command.Result, error) {
 	if err := s.endInvitations(); err != nil {
 		return command.Result{}, err
 	}
+	if c.HoldsAccess {
+		if err := s.holdAccess(); err != nil {
+			return command.Result{}, err
+		}
+	}
 	if s.hasRestores() {
 		if err := s.doubtDecisions(min(c.From, s.now)); err != nil {
 			return command.Result{}, err
@@ -107,7 +112,7 @@ func (s *step) forkFeeds(c *command.Rollback) (command.Result, error) {
 	return s.feedsLost()
 }
 
-// confirmRestored takes a person's word on an edge post, on the clearances, or on everybody and everything else.
+// confirmRestored takes a person's word on an edge post, on the clearances, on accounts and keys, or on all but the first two.
 func (s *step) confirmRestored(c command.RestoreConfirm) (command.Result, error) {
 	restoration, err := s.tx.Restoration()
 	switch {
@@ -117,10 +122,15 @@ func (s *step) confirmRestored(c command.RestoreConfirm) (command.Result, error)
 		return invalid("", "not_allowed", "this cluster was not restored, so there is nothing to confirm; a post is confirmed at its home")
 	case c.Post != "" && c.Clearances:
 		return invalid("/clearances", "not_allowed", "confirm the post first, and then the clearances by themselves")
+	case c.Access && (c.Post != "" || c.Clearances):
+		return invalid("/access", "not_allowed", "confirm the accounts and keys by themselves")
 	case c.Post != "":
 		return s.confirmPost(c.Post)
 	case c.Clearances:
 		return s.confirmClearances()
+	}
+	if err := s.confirmAccess(); err != nil || c.Access {
+		return command.Result{Code: command.OK}, err
 	}
 	terms, err := s.tx.PostTerms()
 	if err == nil && terms.RestoredTo != 0 {

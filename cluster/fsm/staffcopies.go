@@ -42,18 +42,26 @@ func (s *step) storeHome(h watchlist.Home) error {
 	return s.tx.PutHome(h)
 }
 
-// takeOrders puts the home's orders about accounts into h, and ends the sessions of those that it has newly disabled.
+// takeOrders puts the home's orders about accounts into h, and ends the sessions and keys of those that it has newly disabled.
 func (s *step) takeOrders(h *watchlist.Home, orders []watchlist.PostAccount) error {
+	dismisses := false
 	for _, a := range orders {
 		if !a.Disabled || watchlist.FindPostAccount(h.Accounts, a.ID).Disabled {
 			continue
 		}
+		dismisses = true
 		if err := s.dropSessions(watchlist.UserID(a.ID)); err != nil {
 			return err
 		}
 	}
 	h.Accounts = staff.MergeOrders(h.Accounts, orders)
-	return nil
+	if !dismisses || !s.hasDismissals() {
+		return nil
+	}
+	if err := s.storeHome(*h); err != nil {
+		return err
+	}
+	return s.endAccessOfDismissed()
 }
 
 // takeAnnouncedOrders takes over what a HomePut says of accounts. Only a home that keeps no staff sends its orders that way.

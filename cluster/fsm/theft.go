@@ -135,6 +135,11 @@ func (s *step) disableIfSuspect(t *watchlist.Theft, u watchlist.User) error {
 		return nil
 	}
 	u.Disabled, t.Accounts = true, append(t.Accounts, u.ID)
+	if s.hasDismissals() { // The dismissal would revoke his keys, but not name them in the theft.
+		if err := s.revokeKeysMadeBy(t, string(u.ID)); err != nil {
+			return err
+		}
+	}
 	_, err := s.userPut(u, false)
 	return err
 }

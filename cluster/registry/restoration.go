@@ -37,7 +37,25 @@ type Admitted struct {
 	Keys     []string `json:"keys,omitempty"`
 }
 
-// ListAdmitted returns those who were let in up to a time, in Unix milliseconds, and have not been shut out.
+// ListUnconfirmed returns the logins of the accounts and the labels of the API keys that wait since a restore.
+func (s *Store) ListUnconfirmed() (names []string, _ error) {
+	users, errUsers := s.Users()
+	keys, errKeys := s.APIKeys()
+	for _, u := range users {
+		if u.Unconfirmed && !u.Disabled {
+			names = append(names, u.Login)
+		}
+	}
+	slices.Sort(names)
+	for _, k := range keys {
+		if k.Unconfirmed && !k.Revoked {
+			names = append(names, "“"+k.Label+"”")
+		}
+	}
+	return names, errors.Join(errUsers, errKeys)
+}
+
+// ListAdmitted returns those who were let in up to a time, in Unix milliseconds, and who are neither shut out nor wait.
 func (s *Store) ListAdmitted(until int64) (*Admitted, error) {
 	feeds, errFeeds := s.Feeds()
 	users, errUsers := s.Users()
@@ -61,12 +79,12 @@ func (s *Store) ListAdmitted(until int64) (*Admitted, error) {
 		}
 	}
 	for _, u := range users {
-		if !u.Disabled && u.CreatedAt <= until {
+		if !u.Disabled && !u.Unconfirmed && u.CreatedAt <= until {
 			out.Accounts = append(out.Accounts, u.Login)
 		}
 	}
 	for _, k := range keys {
-		if !k.Revoked && k.CreatedAt <= until {
+		if !k.Revoked && !k.Unconfirmed && k.CreatedAt <= until {
 			out.Keys = append(out.Keys, string(k.ID))
 		}
 	}

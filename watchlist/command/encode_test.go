@@ -138,6 +138,8 @@ func samples() map[string]command.Envelope {
 	}}
 	bodies["restore_confirm"] = command.RestoreConfirm{Post: "kidira"}
 	bodies["state_restored_from"] = command.StateRestored{From: 5}
+	bodies["state_restored_holding"] = command.StateRestored{From: 5, HoldsAccess: true}
+	bodies["restore_confirm_access"] = command.RestoreConfirm{Access: true}
 	bodies["restore_confirm_clearances"] = command.RestoreConfirm{Clearances: true}
 	const record = "SEN-0192f0c1-0000-8000-8000-000000000003"
 	decided := watchlist.Decision{Topic: watchlist.TopicClearance, Subject: record, Entry: e.ID, By: "u1", At: 6, Revokes: true}

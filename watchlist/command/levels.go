@@ -158,3 +158,10 @@ const (
 	// SignOutsReader is the feature level from which a session names its sign-in at the identity provider, and ends with that one alone.
 	SignOutsReader uint16 = 14
 )
+
+// Feature level 15, release 1.6.0.
+const (
+	// DismissalsReader is the feature level from which keys and invitations end with their maker's rights, an account remembers the roles
+	// that it has lost, and accounts and keys wait after a restore.
+	DismissalsReader uint16 = 15
+)

@@ -6,6 +6,8 @@ type StateRestored struct {
 	Rollback *Rollback `cbor:"1,keyasint,omitempty"`
 	// From is the stamped time of the state that is left, or 0 if that is not known. It needs RestoresReader.
 	From int64 `cbor:"2,keyasint,omitempty"`
+	// HoldsAccess makes the accounts and API keys wait for a RestoreConfirm. It needs DismissalsReader.
+	HoldsAccess bool `cbor:"3,keyasint,omitempty"`
 }
 
 // Rollback says where the feeds of a node that was put back to a snapshot have left their earlier history. Whoever proposes it has
@@ -31,4 +33,6 @@ type RestoreConfirm struct {
 	Post string `cbor:"1,keyasint,omitempty"`
 	// Clearances means the restored clearances instead, as far as no edge post disputes them. It needs RestoresReader.
 	Clearances bool `cbor:"2,keyasint,omitempty"`
+	// Access means the accounts and API keys alone. It needs DismissalsReader.
+	Access bool `cbor:"3,keyasint,omitempty"`
 }

@@ -17,7 +17,7 @@ type ReaderPut struct {
 // minReader is the oldest reader version that can apply a body.
 func minReader(b Body) uint16 {
 	return max(kinds[b.Kind()].reader, fieldsReader(b), since(needsReversals(b), ReversalsReader),
-		since(needsRestores(b), RestoresReader), since(needsCases(b), CasesReader))
+		since(needsRestores(b), RestoresReader), since(needsCases(b), CasesReader), since(needsDismissals(b), DismissalsReader))
 }
 
 // fieldsReader is the oldest reader version that knows every field that a body uses. It has a case
@@ -135,6 +135,21 @@ func needsReversals(b Body) bool {
 		return slices.ContainsFunc(v.Items, func(x ReportItem) bool { return x.Report.Corrected != 0 })
 	case TakeBack:
 		return slices.ContainsFunc(v.Reports, func(r watchlist.ReportedDocument) bool { return r.Corrected != 0 })
+	}
+	return false
+}
+
+// needsDismissals reports whether a body has a field of DismissalsReader.
+func needsDismissals(b Body) bool {
+	switch v := b.(type) {
+	case StateRestored:
+		return v.HoldsAccess
+	case RestoreConfirm:
+		return v.Access
+	case UserPut:
+		return v.User.Unconfirmed || v.User.LostRoles != ""
+	case APIKeyPut:
+		return v.Key.Unconfirmed
 	}
 	return false
 }
