@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
@@ -79,7 +80,7 @@ func TestIdleSessions(t *testing.T) {
 
 	minutes.Store(29)
 	r.want(200, get(busy, "/v1/me"))
-	r.want(200, inBackground(get(screen, "/v1/cluster")))
+	r.problem("screen_locked", inBackground(get(screen, "/v1/cluster")))
 	r.want(200, stream)
 
 	minutes.Store(30)
@@ -98,6 +99,44 @@ func TestIdleSessions(t *testing.T) {
 	r.problem("unauthenticated", inBackground(get(screen, "/v1/cluster")))
 	r.want(204, unlock(goodPassword))
 	r.want(200, get(screen, "/v1/cluster"))
+}
+
+// TestLockedScreens: neither polling, a wrong password nor writes that the screen sends by itself keep or make a session unlocked.
+func TestLockedScreens(t *testing.T) {
+	t.Parallel()
+	var minutes atomic.Int64
+	r := newRig(t, func(o *Options) {
+		o.Now = func() time.Time { return testNow.Add(time.Duration(minutes.Load()) * time.Minute) }
+	})
+	r.useRules()
+	r.person("awa", admin)
+	background := map[string]string{"X-Vigie-Background": "1"}
+	signIn := login("awa", goodPassword)
+	signIn.header = background
+	screen := decode[gen.Session](t, r.want(201, signIn)).Token
+	isLockedFor := func(method, path string, header map[string]string) bool {
+		answer := r.do(ask{method: method, path: path, token: screen, header: header})
+		return strings.Contains(answer.Body.String(), `"code":"screen_locked"`)
+	}
+	const importPart = "/v1/imports/batch-1/entries"
+	for minute := range int64(9) {
+		minutes.Store(minute)
+		if isLockedFor("POST", importPart, background) || isLockedFor("GET", "/v1/entries", background) != (minute >= 5) {
+			t.Errorf("after %d minutes the import stops, or the lock is wrong", minute)
+		}
+	}
+	r.problem("invalid_credentials", ask{method: "POST", path: "/v1/me/presence", token: screen, body: gen.PresenceInput{Password: "wrong"}})
+	minutes.Store(10)
+	for key, op := range r.s.pipeline.Operations {
+		method, path, _ := strings.Cut(key, " ")
+		goesOn := op.Permission == auth.Public || op.ServesLockedScreen || op.ID == "giveVerdict" || op.ID == "attachTraveller"
+		if !goesOn && !isLockedFor(method, samplePath.Replace(path), nil) {
+			t.Errorf("a locked screen may %s", op.ID)
+		}
+	}
+	if isLockedFor("POST", judgedPath, background) {
+		t.Error("a referral that has waited for the link is refused")
+	}
 }
 
 func TestTwoFactorsOfOtherMachines(t *testing.T) {

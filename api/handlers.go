@@ -33,6 +33,7 @@ type (
 // handlers implements gen.StrictServerInterface through the handlers of all areas.
 type handlers struct {
 	*accountsHandler
+	*accounts.Activity
 	*searchHandler
 	*list.Reader
 	*list.Editor
@@ -67,7 +68,9 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 	receipts := &access.Receipts{
 		Env: env, Keys: opt.ReceiptKeys, HasStops: records.HasStops, KeepsResults: records.HasReversals, HasCases: records.HasCases,
 	}
-	budget := &access.Budget{Receipts: receipts, Adjudications: adjudications, Spent: opt.Spent, FacesSpent: opt.FacesSpent}
+	budget := &access.Budget{
+		Receipts: receipts, Adjudications: adjudications, Spent: opt.Spent, FacesSpent: opt.FacesSpent, Offline: opt.SignIn.Offline,
+	}
 	authenticator := &auth.Authenticator{
 		Accounts: d.Accounts, Wait: d.Consistency.WaitIndex, Patience: opt.ReadPatience,
 		Applied: func() uint64 { return d.Consistency.Stamp().AppliedIndex },
@@ -75,7 +78,7 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 
 	directory := newDirectory(d, env)
 	activity := &accounts.Activity{Env: env}
-	h := new(handlers)
+	h := &handlers{Activity: activity}
 	if h.accountsHandler, err = accounts.New(accounts.Config{
 		Env: env, Access: filter, Budget: budget, Audit: audit, Authenticator: authenticator, Accounts: d.Accounts,
 		AccountList: d.AccountList, Passkeys: d.Passkeys, Cluster: d.Cluster, SignIn: opt.SignIn, SessionLife: opt.SessionLife,
@@ -138,7 +141,7 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 	guard := &request.Guard{
 		Env: env, Authenticator: authenticator, Failures: request.NewFailureLimiter(),
 		SyncSession: handover.SyncSession, CheckBudget: budget.CheckRequest, NeedsPasskey: h.accountsHandler.NeedsPasskey,
-		CheckSession: h.CheckSession, NoteRequest: activity.NoteRequest,
+		CheckSession: h.CheckSession, AdmitRequest: activity.AdmitRequest,
 		MetricsNeedKey: opt.MetricsNeedKey || len(opt.TrustedProxies) > 0,
 	}
 	return &request.Pipeline{Env: env, Audit: audit, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil

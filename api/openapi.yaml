@@ -20,6 +20,13 @@ info:
     browser's event streams, do not count as activity. Once a screen's session is idle, these requests work only for
     operations marked `x-locked-screen`, until `POST /v1/me/presence` proves that the person is back.
 
+    **A screen's session locks** after five minutes without its person, or by `DELETE /v1/me/presence`. It then serves only those
+    operations, referrals on earlier leads, and an import that is running. All else is 401 `screen_locked`. For an operation marked
+    `x-fresh-proof`, a person must have signed in or unlocked within the last five minutes (403 `proof_required`).
+
+    **A long outage.** A machine that has been cut off for longer than `sign_in.offline` serves the desk and the second line. It
+    refuses to browse or export the list (403 `offline_too_long`).
+
     **Errors** are RFC 9457 problems (`application/problem+json`). `code` is
     stable and `type` is `urn:vigie:problem:<code>`. 400 means that the request
     does not fit this contract, 422 that it fits but breaks a rule. No error
@@ -413,7 +420,7 @@ paths:
       summary: Unlock a screen with a password or a passkey
       description: |
         Checks the password or a passkey of the session's own account, after a screen has locked
-        itself. It changes nothing. It needs no leader, so that a post that is cut off can unlock its
+        itself, or before an export. It needs no leader, so that a post that is cut off can unlock its
         screens. Attempts are limited like sign-in attempts. An account from the identity provider
         has no password: the person uses a passkey, or signs in again.
       x-permission: own
@@ -438,6 +445,29 @@ paths:
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMedia'}
         '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+    delete:
+      operationId: lockScreen
+      tags: [sessions]
+      summary: Lock your screen
+      description: |
+        Locks a screen's session at this node at once, until `POST /v1/me/presence`. It needs no leader. Other nodes lock it five
+        minutes after its last use. A session that signed in without `X-Vigie-Background` has no lock, and stays as it is.
+      x-permission: own
+      x-audit: none
+      x-change: undone by confirmPresence
+      x-locked-screen: true
+      responses:
+        '204':
+          description: Locked.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooMany'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -731,9 +761,13 @@ paths:
         If an officer or supervisor works at an edge post, a patch that states the post or a password sends the account to that
         post. Give a new password when you move such a person away from the post, or to a role other than these two, because the
         old password may stop working.
+
+        An administrator who is disabled, or gets another role or service, loses his unused invitations and the API keys that he
+        made, also through other keys. Only keys with the roles `officer`, `node` and `partner` go on. `disabled: false` also lets
+        in an account that is `unconfirmed`.
       x-permission: accounts.manage
       x-audit: policy
-      x-change: undone by updateUser
+      x-change: previewed
       x-max-body: 8192
       parameters:
         - {$ref: '#/components/parameters/UserId'}
@@ -2973,6 +3007,7 @@ paths:
         node without a majority refuses it, and so does an edge post. The file is streamed: if the export fails on the
         way, the node breaks the connection, and the caller must discard what has arrived.
       x-permission: entries.export
+      x-fresh-proof: true
       x-audit: export
       x-change: harmless
       x-max-body: 65536
@@ -4737,8 +4772,9 @@ paths:
         A backup or a snapshot brings back access that was removed after it was made. With `post`,
         that edge post gets new items again, and the decisions that it has returned count everywhere.
         With `clearances`, the restored clearances that no post disputes let their holders pass again.
-        With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
-        leads no longer tell of the restore.
+        With `access`, the accounts and API keys that are `unconfirmed` work again, except those of which a
+        post says that they were shut out. With none of these, that happens too, the accounts, API keys and
+        partners leave the cluster's `recovery_tasks`, and leads no longer tell of the restore.
       x-permission: cluster.manage
       x-audit: policy
       x-change: undone by removeEdgePost
@@ -8079,6 +8115,7 @@ components:
         stop_lifted_at: {type: string, format: date-time, description: 'When an administrator last lifted a browsing ban.'}
         edge_post: {type: string, description: 'The edge post that gets this account, and at which it signs in without a link.'}
         from_home: {type: boolean, description: 'At an edge post: its home keeps this account.'}
+        unconfirmed: {type: boolean, description: 'A restore has brought the account back, and it opens nothing here until it is confirmed.'}
         post_warnings:
           description: Where the account does not work, or still works, contrary to these settings. Given in the list and after a change.
           type: array
@@ -8110,6 +8147,7 @@ components:
         remaining: {type: integer, description: 'Changes that are not made yet.'}
         unread_columns: {type: array, items: {type: string}}
         unknown_posts: {type: array, items: {type: string}}
+        not_given_back: {type: array, description: 'Logins whose rows are left out, because they would enable an account or give back a role that it has lost.', items: {type: string}}
         without_account: {type: array, description: 'Logins to disable that no account has.', items: {type: string}}
         sheets: {type: array, description: 'The sheets that hold staff, if there are several.', items: {type: string}}
     StaffChange:
@@ -8120,7 +8158,7 @@ components:
         line: {type: integer}
         login: {type: string}
         full_name: {type: string}
-        actions: {type: array, description: '`create`, `disable`, `enable`, `move`, `set_role`, `set_service`, `set_name` or `renew`.', items: {type: string}}
+        actions: {type: array, description: '`create`, `disable`, `move`, `set_role`, `set_service`, `set_name` or `renew`.', items: {type: string}}
         role: {$ref: '#/components/schemas/Role'}
         post: {type: string}
         authority: {type: string}
@@ -8201,6 +8239,7 @@ components:
       properties:
         user: {$ref: '#/components/schemas/User'}
         index: {type: integer, format: int64}
+        cost: {allOf: [{$ref: '#/components/schemas/Cost'}], x-go-type-skip-optional-pointer: false}
         keys_left: {type: array, x-go-type-skip-optional-pointer: false, description: 'If the account does not administer any more: the keys that it made, also through other keys, and that still work.', items: {$ref: '#/components/schemas/APIKey'}}
         office_warnings: {type: array, x-go-type-skip-optional-pointer: false, items: {$ref: '#/components/schemas/OfficeWarning'}}
     APIKey:
@@ -8221,6 +8260,7 @@ components:
         made_by: {type: string, description: 'The account or key that made it, and answers for what is done with it; absent for keys of earlier versions.'}
         made_by_name: {type: string, description: 'The login or label of `made_by`.'}
         maker_gone: {type: boolean, description: 'The key works, although its maker, or a maker of that key, is disabled, revoked, expired or no administrator any more.'}
+        unconfirmed: {type: boolean, description: 'A restore has brought the key back, and it is refused until that is confirmed.'}
         outlives_maker: {type: boolean, description: 'The key works, and ends later than the key that made it.'}
     KeyList:
       type: object
@@ -9557,6 +9597,7 @@ components:
       required: [reason]
       properties:
         post: {type: string, minLength: 1, maxLength: 64}
+        access: {type: boolean, description: 'Confirm the accounts and API keys alone. Not with `post` or `clearances`.'}
         clearances: {type: boolean, description: 'Confirm the restored clearances that no edge post disputes. Not with `post`.'}
         reason: {type: string, minLength: 1, maxLength: 200}
     TheftTask:
@@ -11477,6 +11518,18 @@ components:
         confirm_clock: {type: boolean, description: 'Confirm the date that the node''s clock shows.'}
         confirm_date: {type: string, pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$', description: 'Confirm this date.'}
         clear_webhook: {type: string, maxLength: 128}
+        change_user: {$ref: '#/components/schemas/PlannedUserChange'}
+
+    PlannedUserChange:
+      description: What is absent stays as it is.
+      type: object
+      additionalProperties: false
+      required: [id]
+      properties:
+        id: {$ref: '#/components/schemas/Uuid'}
+        disabled: {type: boolean}
+        role: {$ref: '#/components/schemas/Role'}
+        authority: {type: string, maxLength: 200}
 
     PlannedRules:
       type: object
@@ -11515,8 +11568,9 @@ components:
             nothing new until the offline key has signed. `keys`: the country's keys, which earlier backups then lack. `uncleared`:
             clearances that end, here or at a partner. `no_bureau`: a partner's hit reports need no more approval. `unasked`: actions of a
             partner that no longer wait for a decision. `no_partner`: new terms for a country that is no partner.
+            `program`: API keys that are revoked.
         count: {type: integer}
-        recipient: {type: string, description: 'That partner or service.'}
+        recipient: {type: string, description: 'That partner or service, or the label of those keys.'}
 
     Inventory:
       type: object

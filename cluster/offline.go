@@ -14,6 +14,7 @@ import (
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/seal"
+	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
@@ -112,6 +113,8 @@ type RecoverConfig struct {
 	Reason string
 	// Confirm must be the plan's Words; "" only makes the plan.
 	Confirm string
+	// Operator is a new administrator's key for whoever recovers. With it, all other keys and accounts wait until they are confirmed.
+	Operator *watchlist.APIKey
 }
 
 // Recover makes a stopped node the only voter of its cluster; see [offline.Recover]. done is false when only the plan was made.
@@ -120,7 +123,7 @@ func Recover(ctx context.Context, rc RecoverConfig) (plan *RecoverPlan, done boo
 	if err != nil {
 		return nil, false, err
 	}
-	return offline.Recover(ctx, cfg, rc.Reason, rc.Confirm)
+	return offline.Recover(ctx, cfg, rc.Reason, rc.Confirm, rc.Operator)
 }
 
 // ClockResetConfig says on which stopped node the cluster's time is set back.

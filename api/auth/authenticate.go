@@ -40,6 +40,9 @@ var ErrUnauthenticated = errors.New("not authenticated")
 // ErrIdle is the ErrUnauthenticated for a session that was not used for too long.
 var ErrIdle = fmt.Errorf("the session is idle: %w", ErrUnauthenticated)
 
+// ErrUnconfirmed is the ErrUnauthenticated for the right secret of a key that waits since a restore.
+var ErrUnconfirmed = fmt.Errorf("the key is not confirmed: %w", ErrUnauthenticated)
+
 // KeyExpiredError is the ErrUnauthenticated for the right secret of a key that ended At, in Unix milliseconds.
 type KeyExpiredError struct{ At int64 }
 
@@ -68,9 +71,9 @@ type Identity struct {
 	Local bool
 	// KeyExpiresAt is watchlist.APIKey.ExpiresAt.
 	KeyExpiresAt int64
-	// SignedInAt and Terms are the session's CreatedAt and Terms.
-	SignedInAt int64
-	Terms      watchlist.SessionTerms
+	// SignedInAt, ExpiresAt and Terms are the session's CreatedAt, ExpiresAt and Terms.
+	SignedInAt, ExpiresAt int64
+	Terms                 watchlist.SessionTerms
 }
 
 // Authenticator turns credentials into identities from this node's accounts.
@@ -115,6 +118,9 @@ func (a *Authenticator) key(k APIKeyToken, now time.Time) (Identity, error) {
 	}
 	if rec.ExpiresAt != 0 && now.UnixMilli() >= rec.ExpiresAt {
 		return Identity{}, &KeyExpiredError{At: rec.ExpiresAt}
+	}
+	if rec.Unconfirmed {
+		return Identity{}, ErrUnconfirmed
 	}
 	return Identity{
 		Principal:    watchlist.Principal{ID: string(rec.ID), Name: rec.Label, Role: rec.Role, Post: rec.Post, Authority: rec.Authority},
@@ -171,7 +177,7 @@ func (a *Authenticator) session(ctx context.Context, t SessionToken, now time.Ti
 	} else if err != nil {
 		return Identity{}, fmt.Errorf("read the account: %w", err)
 	}
-	if now.UnixMilli() >= s.ExpiresAt || u.Disabled {
+	if now.UnixMilli() >= s.ExpiresAt || u.Disabled || u.Unconfirmed {
 		return Identity{}, fmt.Errorf("session refused: %w", ErrUnauthenticated)
 	}
 	return Identity{
@@ -180,6 +186,7 @@ func (a *Authenticator) session(ctx context.Context, t SessionToken, now time.Ti
 		TokenHash:  s.TokenHash,
 		Local:      local,
 		SignedInAt: s.CreatedAt,
+		ExpiresAt:  s.ExpiresAt,
 		Terms:      s.Terms,
 	}, nil
 }

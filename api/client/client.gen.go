@@ -2813,6 +2813,9 @@ type APIKey struct {
 
 	// Templates The key of an officer's machine may search by face templates that it computed. Absent otherwise.
 	Templates bool `json:"templates,omitempty,omitzero"`
+
+	// Unconfirmed A restore has brought the key back, and it is refused until that is confirmed.
+	Unconfirmed bool `json:"unconfirmed,omitempty,omitzero"`
 }
 
 // Action defines model for Action.
@@ -4182,9 +4185,10 @@ type CostEffect struct {
 	// nothing new until the offline key has signed. `keys`: the country's keys, which earlier backups then lack. `uncleared`:
 	// clearances that end, here or at a partner. `no_bureau`: a partner's hit reports need no more approval. `unasked`: actions of a
 	// partner that no longer wait for a decision. `no_partner`: new terms for a country that is no partner.
+	// `program`: API keys that are revoked.
 	Kind string `json:"kind"`
 
-	// Recipient That partner or service.
+	// Recipient That partner or service, or the label of those keys.
 	Recipient string `json:"recipient,omitempty,omitzero"`
 }
 
@@ -8283,7 +8287,10 @@ type PlannedChange struct {
 	// AcceptRules The number of proposed search rules.
 	AcceptRules   int64      `json:"accept_rules,omitempty,omitzero"`
 	ChangeEntries *SetChange `json:"change_entries,omitempty"`
-	ClearWebhook  string     `json:"clear_webhook,omitempty,omitzero"`
+
+	// ChangeUser What is absent stays as it is.
+	ChangeUser   PlannedUserChange `json:"change_user,omitempty,omitzero"`
+	ClearWebhook string            `json:"clear_webhook,omitempty,omitzero"`
 
 	// ConfirmClock Confirm the date that the node's clock shows.
 	ConfirmClock bool `json:"confirm_clock,omitempty,omitzero"`
@@ -8318,6 +8325,14 @@ type PlannedChange struct {
 type PlannedRules struct {
 	MinorsFpir float64 `json:"minors_fpir"`
 	TargetFpir float64 `json:"target_fpir"`
+}
+
+// PlannedUserChange What is absent stays as it is.
+type PlannedUserChange struct {
+	Authority string `json:"authority,omitempty,omitzero"`
+	Disabled  bool   `json:"disabled,omitempty,omitzero"`
+	Id        Uuid   `json:"id"`
+	Role      Role   `json:"role,omitempty,omitzero"`
 }
 
 // PopulationImpact The result of comparing the entry with a population of volunteers.
@@ -9099,6 +9114,9 @@ type ReportWritten struct {
 
 // RestoreConfirmation defines model for RestoreConfirmation.
 type RestoreConfirmation struct {
+	// Access Confirm the accounts and API keys alone. Not with `post` or `clearances`.
+	Access bool `json:"access,omitempty,omitzero"`
+
 	// Clearances Confirm the restored clearances that no edge post disputes. Not with `post`.
 	Clearances bool   `json:"clearances,omitempty,omitzero"`
 	Post       string `json:"post,omitempty,omitzero"`
@@ -9565,7 +9583,7 @@ type SpellingBearers struct {
 
 // StaffChange defines model for StaffChange.
 type StaffChange struct {
-	// Actions `create`, `disable`, `enable`, `move`, `set_role`, `set_service`, `set_name` or `renew`.
+	// Actions `create`, `disable`, `move`, `set_role`, `set_service`, `set_name` or `renew`.
 	Actions     []string `json:"actions"`
 	Authority   string   `json:"authority,omitempty,omitzero"`
 	FormerPost  string   `json:"former_post,omitempty,omitzero"`
@@ -9583,8 +9601,11 @@ type StaffChange struct {
 
 // StaffImport defines model for StaffImport.
 type StaffImport struct {
-	Changes  []StaffChange  `json:"changes"`
-	Problems []StaffProblem `json:"problems"`
+	Changes []StaffChange `json:"changes"`
+
+	// NotGivenBack Logins whose rows are left out, because they would enable an account or give back a role that it has lost.
+	NotGivenBack []string       `json:"not_given_back,omitempty,omitzero"`
+	Problems     []StaffProblem `json:"problems"`
 
 	// Remaining Changes that are not made yet.
 	Remaining int `json:"remaining"`
@@ -10244,6 +10265,9 @@ type User struct {
 
 	// Stopped In the list of accounts: the node that answers has banned the account from browsing. Each node counts by itself.
 	Stopped bool `json:"stopped,omitempty,omitzero"`
+
+	// Unconfirmed A restore has brought the account back, and it opens nothing here until it is confirmed.
+	Unconfirmed bool `json:"unconfirmed,omitempty,omitzero"`
 }
 
 // UserCreate defines model for UserCreate.
@@ -10292,6 +10316,7 @@ type UserPatch struct {
 
 // UserWritten defines model for UserWritten.
 type UserWritten struct {
+	Cost  *Cost `json:"cost,omitempty"`
 	Index int64 `json:"index"`
 
 	// KeysLeft If the account does not administer any more: the keys that it made, also through other keys, and that still work.
@@ -12851,8 +12876,9 @@ type ClientInterface interface {
 	// A backup or a snapshot brings back access that was removed after it was made. With `post`,
 	// that edge post gets new items again, and the decisions that it has returned count everywhere.
 	// With `clearances`, the restored clearances that no post disputes let their holders pass again.
-	// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
-	// leads no longer tell of the restore.
+	// With `access`, the accounts and API keys that are `unconfirmed` work again, except those of which a
+	// post says that they were shut out. With none of these, that happens too, the accounts, API keys and
+	// partners leave the cluster's `recovery_tasks`, and leads no longer tell of the restore.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -12864,8 +12890,9 @@ type ClientInterface interface {
 	// A backup or a snapshot brings back access that was removed after it was made. With `post`,
 	// that edge post gets new items again, and the decisions that it has returned count everywhere.
 	// With `clearances`, the restored clearances that no post disputes let their holders pass again.
-	// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
-	// leads no longer tell of the restore.
+	// With `access`, the accounts and API keys that are `unconfirmed` work again, except those of which a
+	// post says that they were shut out. With none of these, that happens too, the accounts, API keys and
+	// partners leave the cluster's `recovery_tasks`, and leads no longer tell of the restore.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -14480,10 +14507,18 @@ type ClientInterface interface {
 	// Corresponds with PUT /v1/me/password (the `ChangeMyPassword` operationId).
 	ChangeMyPassword(ctx context.Context, body ChangeMyPasswordJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// LockScreen Lock your screen
+	//
+	// Locks a screen's session at this node at once, until `POST /v1/me/presence`. It needs no leader. Other nodes lock it five
+	// minutes after its last use. A session that signed in without `X-Vigie-Background` has no lock, and stays as it is.
+	//
+	// Corresponds with DELETE /v1/me/presence (the `LockScreen` operationId).
+	LockScreen(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// ConfirmPresenceWithBody Unlock a screen with a password or a passkey
 	//
 	// Checks the password or a passkey of the session's own account, after a screen has locked
-	// itself. It changes nothing. It needs no leader, so that a post that is cut off can unlock its
+	// itself, or before an export. It needs no leader, so that a post that is cut off can unlock its
 	// screens. Attempts are limited like sign-in attempts. An account from the identity provider
 	// has no password: the person uses a passkey, or signs in again.
 	//
@@ -14495,7 +14530,7 @@ type ClientInterface interface {
 	// ConfirmPresence Unlock a screen with a password or a passkey
 	//
 	// Checks the password or a passkey of the session's own account, after a screen has locked
-	// itself. It changes nothing. It needs no leader, so that a post that is cut off can unlock its
+	// itself, or before an export. It needs no leader, so that a post that is cut off can unlock its
 	// screens. Attempts are limited like sign-in attempts. An account from the identity provider
 	// has no password: the person uses a passkey, or signs in again.
 	//
@@ -15398,6 +15433,10 @@ type ClientInterface interface {
 	// post. Give a new password when you move such a person away from the post, or to a role other than these two, because the
 	// old password may stop working.
 	//
+	// An administrator who is disabled, or gets another role or service, loses his unused invitations and the API keys that he
+	// made, also through other keys. Only keys with the roles `officer`, `node` and `partner` go on. `disabled: false` also lets
+	// in an account that is `unconfirmed`.
+	//
 	// Takes any type of body and a specified content type.
 	//
 	// Corresponds with PATCH /v1/users/{user} (the `UpdateUser` operationId).
@@ -15412,6 +15451,10 @@ type ClientInterface interface {
 	// If an officer or supervisor works at an edge post, a patch that states the post or a password sends the account to that
 	// post. Give a new password when you move such a person away from the post, or to a role other than these two, because the
 	// old password may stop working.
+	//
+	// An administrator who is disabled, or gets another role or service, loses his unused invitations and the API keys that he
+	// made, also through other keys. Only keys with the roles `officer`, `node` and `partner` go on. `disabled: false` also lets
+	// in an account that is `unconfirmed`.
 	//
 	// Takes a body of the `application/merge-patch+json` content type.
 	//
@@ -16775,8 +16818,9 @@ func (c *Raw) GetCluster(ctx context.Context, reqEditors ...RequestEditorFn) (*h
 // A backup or a snapshot brings back access that was removed after it was made. With `post`,
 // that edge post gets new items again, and the decisions that it has returned count everywhere.
 // With `clearances`, the restored clearances that no post disputes let their holders pass again.
-// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
-// leads no longer tell of the restore.
+// With `access`, the accounts and API keys that are `unconfirmed` work again, except those of which a
+// post says that they were shut out. With none of these, that happens too, the accounts, API keys and
+// partners leave the cluster's `recovery_tasks`, and leads no longer tell of the restore.
 //
 // Takes any type of body and a specified content type.
 //
@@ -16798,8 +16842,9 @@ func (c *Raw) ConfirmRestoreWithBody(ctx context.Context, params *ConfirmRestore
 // A backup or a snapshot brings back access that was removed after it was made. With `post`,
 // that edge post gets new items again, and the decisions that it has returned count everywhere.
 // With `clearances`, the restored clearances that no post disputes let their holders pass again.
-// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
-// leads no longer tell of the restore.
+// With `access`, the accounts and API keys that are `unconfirmed` work again, except those of which a
+// post says that they were shut out. With none of these, that happens too, the accounts, API keys and
+// partners leave the cluster's `recovery_tasks`, and leads no longer tell of the restore.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -19724,10 +19769,28 @@ func (c *Raw) ChangeMyPassword(ctx context.Context, body ChangeMyPasswordJSONReq
 	return c.Client.Do(req)
 }
 
+// LockScreen Lock your screen
+//
+// Locks a screen's session at this node at once, until `POST /v1/me/presence`. It needs no leader. Other nodes lock it five
+// minutes after its last use. A session that signed in without `X-Vigie-Background` has no lock, and stays as it is.
+//
+// Corresponds with DELETE /v1/me/presence (the `LockScreen` operationId).
+func (c *Raw) LockScreen(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewLockScreenRequest(c.Server)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // ConfirmPresenceWithBody Unlock a screen with a password or a passkey
 //
 // Checks the password or a passkey of the session's own account, after a screen has locked
-// itself. It changes nothing. It needs no leader, so that a post that is cut off can unlock its
+// itself, or before an export. It needs no leader, so that a post that is cut off can unlock its
 // screens. Attempts are limited like sign-in attempts. An account from the identity provider
 // has no password: the person uses a passkey, or signs in again.
 //
@@ -19749,7 +19812,7 @@ func (c *Raw) ConfirmPresenceWithBody(ctx context.Context, contentType string, b
 // ConfirmPresence Unlock a screen with a password or a passkey
 //
 // Checks the password or a passkey of the session's own account, after a screen has locked
-// itself. It changes nothing. It needs no leader, so that a post that is cut off can unlock its
+// itself, or before an export. It needs no leader, so that a post that is cut off can unlock its
 // screens. Attempts are limited like sign-in attempts. An account from the identity provider
 // has no password: the person uses a passkey, or signs in again.
 //
@@ -21472,6 +21535,10 @@ func (c *Raw) CreateUser(ctx context.Context, params *CreateUserParams, body Cre
 // post. Give a new password when you move such a person away from the post, or to a role other than these two, because the
 // old password may stop working.
 //
+// An administrator who is disabled, or gets another role or service, loses his unused invitations and the API keys that he
+// made, also through other keys. Only keys with the roles `officer`, `node` and `partner` go on. `disabled: false` also lets
+// in an account that is `unconfirmed`.
+//
 // Takes any type of body and a specified content type.
 //
 // Corresponds with PATCH /v1/users/{user} (the `UpdateUser` operationId).
@@ -21496,6 +21563,10 @@ func (c *Raw) UpdateUserWithBody(ctx context.Context, user UserId, params *Updat
 // If an officer or supervisor works at an edge post, a patch that states the post or a password sends the account to that
 // post. Give a new password when you move such a person away from the post, or to a role other than these two, because the
 // old password may stop working.
+//
+// An administrator who is disabled, or gets another role or service, loses his unused invitations and the API keys that he
+// made, also through other keys. Only keys with the roles `officer`, `node` and `partner` go on. `disabled: false` also lets
+// in an account that is `unconfirmed`.
 //
 // Takes a body of the `application/merge-patch+json` content type.
 //
@@ -28001,6 +28072,33 @@ func NewChangeMyPasswordRequestWithBody(server string, contentType string, body 
 	return req, nil
 }
 
+// NewLockScreenRequest constructs an http.Request for the LockScreen method
+func NewLockScreenRequest(server string) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/me/presence")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodDelete, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
 // NewConfirmPresenceRequest calls the generic ConfirmPresence builder with application/json body
 func NewConfirmPresenceRequest(server string, body ConfirmPresenceJSONRequestBody) (*http.Request, error) {
 	var bodyReader io.Reader
@@ -32230,8 +32328,9 @@ type ClientWithResponsesInterface interface {
 	// A backup or a snapshot brings back access that was removed after it was made. With `post`,
 	// that edge post gets new items again, and the decisions that it has returned count everywhere.
 	// With `clearances`, the restored clearances that no post disputes let their holders pass again.
-	// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
-	// leads no longer tell of the restore.
+	// With `access`, the accounts and API keys that are `unconfirmed` work again, except those of which a
+	// post says that they were shut out. With none of these, that happens too, the accounts, API keys and
+	// partners leave the cluster's `recovery_tasks`, and leads no longer tell of the restore.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -32243,8 +32342,9 @@ type ClientWithResponsesInterface interface {
 	// A backup or a snapshot brings back access that was removed after it was made. With `post`,
 	// that edge post gets new items again, and the decisions that it has returned count everywhere.
 	// With `clearances`, the restored clearances that no post disputes let their holders pass again.
-	// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
-	// leads no longer tell of the restore.
+	// With `access`, the accounts and API keys that are `unconfirmed` work again, except those of which a
+	// post says that they were shut out. With none of these, that happens too, the accounts, API keys and
+	// partners leave the cluster's `recovery_tasks`, and leads no longer tell of the restore.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -33923,10 +34023,20 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with PUT /v1/me/password (the `ChangeMyPassword` operationId).
 	ChangeMyPasswordWithResponse(ctx context.Context, body ChangeMyPasswordJSONRequestBody, reqEditors ...RequestEditorFn) (*ChangeMyPasswordResponse, error)
 
+	// LockScreenWithResponse Lock your screen
+	//
+	// Locks a screen's session at this node at once, until `POST /v1/me/presence`. It needs no leader. Other nodes lock it five
+	// minutes after its last use. A session that signed in without `X-Vigie-Background` has no lock, and stays as it is.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with DELETE /v1/me/presence (the `LockScreen` operationId).
+	LockScreenWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*LockScreenResponse, error)
+
 	// ConfirmPresenceWithBodyWithResponse Unlock a screen with a password or a passkey
 	//
 	// Checks the password or a passkey of the session's own account, after a screen has locked
-	// itself. It changes nothing. It needs no leader, so that a post that is cut off can unlock its
+	// itself, or before an export. It needs no leader, so that a post that is cut off can unlock its
 	// screens. Attempts are limited like sign-in attempts. An account from the identity provider
 	// has no password: the person uses a passkey, or signs in again.
 	//
@@ -33938,7 +34048,7 @@ type ClientWithResponsesInterface interface {
 	// ConfirmPresenceWithResponse Unlock a screen with a password or a passkey
 	//
 	// Checks the password or a passkey of the session's own account, after a screen has locked
-	// itself. It changes nothing. It needs no leader, so that a post that is cut off can unlock its
+	// itself, or before an export. It needs no leader, so that a post that is cut off can unlock its
 	// screens. Attempts are limited like sign-in attempts. An account from the identity provider
 	// has no password: the person uses a passkey, or signs in again.
 	//
@@ -34903,6 +35013,10 @@ type ClientWithResponsesInterface interface {
 	// post. Give a new password when you move such a person away from the post, or to a role other than these two, because the
 	// old password may stop working.
 	//
+	// An administrator who is disabled, or gets another role or service, loses his unused invitations and the API keys that he
+	// made, also through other keys. Only keys with the roles `officer`, `node` and `partner` go on. `disabled: false` also lets
+	// in an account that is `unconfirmed`.
+	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
 	// Corresponds with PATCH /v1/users/{user} (the `UpdateUser` operationId).
@@ -34917,6 +35031,10 @@ type ClientWithResponsesInterface interface {
 	// If an officer or supervisor works at an edge post, a patch that states the post or a password sends the account to that
 	// post. Give a new password when you move such a person away from the post, or to a role other than these two, because the
 	// old password may stop working.
+	//
+	// An administrator who is disabled, or gets another role or service, loses his unused invitations and the API keys that he
+	// made, also through other keys. Only keys with the roles `officer`, `node` and `partner` go on. `disabled: false` also lets
+	// in an account that is `unconfirmed`.
 	//
 	// Takes a body of the `application/merge-patch+json` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -39671,6 +39789,40 @@ func (r ChangeMyPasswordResponse) ContentType() string {
 	return ""
 }
 
+type LockScreenResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+}
+
+// GetBody returns the raw response body bytes
+func (r LockScreenResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r LockScreenResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r LockScreenResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r LockScreenResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ConfirmPresenceResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -43404,8 +43556,9 @@ func (c *ClientWithResponses) GetClusterWithResponse(ctx context.Context, reqEdi
 // A backup or a snapshot brings back access that was removed after it was made. With `post`,
 // that edge post gets new items again, and the decisions that it has returned count everywhere.
 // With `clearances`, the restored clearances that no post disputes let their holders pass again.
-// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
-// leads no longer tell of the restore.
+// With `access`, the accounts and API keys that are `unconfirmed` work again, except those of which a
+// post says that they were shut out. With none of these, that happens too, the accounts, API keys and
+// partners leave the cluster's `recovery_tasks`, and leads no longer tell of the restore.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -43423,8 +43576,9 @@ func (c *ClientWithResponses) ConfirmRestoreWithBodyWithResponse(ctx context.Con
 // A backup or a snapshot brings back access that was removed after it was made. With `post`,
 // that edge post gets new items again, and the decisions that it has returned count everywhere.
 // With `clearances`, the restored clearances that no post disputes let their holders pass again.
-// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
-// leads no longer tell of the restore.
+// With `access`, the accounts and API keys that are `unconfirmed` work again, except those of which a
+// post says that they were shut out. With none of these, that happens too, the accounts, API keys and
+// partners leave the cluster's `recovery_tasks`, and leads no longer tell of the restore.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -45889,10 +46043,26 @@ func (c *ClientWithResponses) ChangeMyPasswordWithResponse(ctx context.Context, 
 	return ParseChangeMyPasswordResponse(rsp)
 }
 
+// LockScreenWithResponse Lock your screen
+//
+// Locks a screen's session at this node at once, until `POST /v1/me/presence`. It needs no leader. Other nodes lock it five
+// minutes after its last use. A session that signed in without `X-Vigie-Background` has no lock, and stays as it is.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with DELETE /v1/me/presence (the `LockScreen` operationId).
+func (c *ClientWithResponses) LockScreenWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*LockScreenResponse, error) {
+	rsp, err := c.LockScreen(ctx, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseLockScreenResponse(rsp)
+}
+
 // ConfirmPresenceWithBodyWithResponse Unlock a screen with a password or a passkey
 //
 // Checks the password or a passkey of the session's own account, after a screen has locked
-// itself. It changes nothing. It needs no leader, so that a post that is cut off can unlock its
+// itself, or before an export. It needs no leader, so that a post that is cut off can unlock its
 // screens. Attempts are limited like sign-in attempts. An account from the identity provider
 // has no password: the person uses a passkey, or signs in again.
 //
@@ -45910,7 +46080,7 @@ func (c *ClientWithResponses) ConfirmPresenceWithBodyWithResponse(ctx context.Co
 // ConfirmPresenceWithResponse Unlock a screen with a password or a passkey
 //
 // Checks the password or a passkey of the session's own account, after a screen has locked
-// itself. It changes nothing. It needs no leader, so that a post that is cut off can unlock its
+// itself, or before an export. It needs no leader, so that a post that is cut off can unlock its
 // screens. Attempts are limited like sign-in attempts. An account from the identity provider
 // has no password: the person uses a passkey, or signs in again.
 //
@@ -47367,6 +47537,10 @@ func (c *ClientWithResponses) CreateUserWithResponse(ctx context.Context, params
 // post. Give a new password when you move such a person away from the post, or to a role other than these two, because the
 // old password may stop working.
 //
+// An administrator who is disabled, or gets another role or service, loses his unused invitations and the API keys that he
+// made, also through other keys. Only keys with the roles `officer`, `node` and `partner` go on. `disabled: false` also lets
+// in an account that is `unconfirmed`.
+//
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
 // Corresponds with PATCH /v1/users/{user} (the `UpdateUser` operationId).
@@ -47387,6 +47561,10 @@ func (c *ClientWithResponses) UpdateUserWithBodyWithResponse(ctx context.Context
 // If an officer or supervisor works at an edge post, a patch that states the post or a password sends the account to that
 // post. Give a new password when you move such a person away from the post, or to a role other than these two, because the
 // old password may stop working.
+//
+// An administrator who is disabled, or gets another role or service, loses his unused invitations and the API keys that he
+// made, also through other keys. Only keys with the roles `officer`, `node` and `partner` go on. `disabled: false` also lets
+// in an account that is `unconfirmed`.
 //
 // Takes a body of the `application/merge-patch+json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -50432,6 +50610,22 @@ func ParseChangeMyPasswordResponse(rsp *http.Response) (*ChangeMyPasswordRespons
 	}
 
 	response := &ChangeMyPasswordResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	return response, nil
+}
+
+// ParseLockScreenResponse parses an HTTP response from a LockScreenWithResponse call
+func ParseLockScreenResponse(rsp *http.Response) (*LockScreenResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &LockScreenResponse{
 		Body:         bodyBytes,
 		HTTPResponse: rsp,
 	}

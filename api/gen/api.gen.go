@@ -2814,6 +2814,9 @@ type APIKey struct {
 
 	// Templates The key of an officer's machine may search by face templates that it computed. Absent otherwise.
 	Templates bool `json:"templates,omitempty,omitzero"`
+
+	// Unconfirmed A restore has brought the key back, and it is refused until that is confirmed.
+	Unconfirmed bool `json:"unconfirmed,omitempty,omitzero"`
 }
 
 // Action defines model for Action.
@@ -4183,9 +4186,10 @@ type CostEffect struct {
 	// nothing new until the offline key has signed. `keys`: the country's keys, which earlier backups then lack. `uncleared`:
 	// clearances that end, here or at a partner. `no_bureau`: a partner's hit reports need no more approval. `unasked`: actions of a
 	// partner that no longer wait for a decision. `no_partner`: new terms for a country that is no partner.
+	// `program`: API keys that are revoked.
 	Kind string `json:"kind"`
 
-	// Recipient That partner or service.
+	// Recipient That partner or service, or the label of those keys.
 	Recipient string `json:"recipient,omitempty,omitzero"`
 }
 
@@ -8284,7 +8288,10 @@ type PlannedChange struct {
 	// AcceptRules The number of proposed search rules.
 	AcceptRules   int64      `json:"accept_rules,omitempty,omitzero"`
 	ChangeEntries *SetChange `json:"change_entries,omitempty"`
-	ClearWebhook  string     `json:"clear_webhook,omitempty,omitzero"`
+
+	// ChangeUser What is absent stays as it is.
+	ChangeUser   PlannedUserChange `json:"change_user,omitempty,omitzero"`
+	ClearWebhook string            `json:"clear_webhook,omitempty,omitzero"`
 
 	// ConfirmClock Confirm the date that the node's clock shows.
 	ConfirmClock bool `json:"confirm_clock,omitempty,omitzero"`
@@ -8319,6 +8326,14 @@ type PlannedChange struct {
 type PlannedRules struct {
 	MinorsFpir float64 `json:"minors_fpir"`
 	TargetFpir float64 `json:"target_fpir"`
+}
+
+// PlannedUserChange What is absent stays as it is.
+type PlannedUserChange struct {
+	Authority string `json:"authority,omitempty,omitzero"`
+	Disabled  bool   `json:"disabled,omitempty,omitzero"`
+	Id        Uuid   `json:"id"`
+	Role      Role   `json:"role,omitempty,omitzero"`
 }
 
 // PopulationImpact The result of comparing the entry with a population of volunteers.
@@ -9100,6 +9115,9 @@ type ReportWritten struct {
 
 // RestoreConfirmation defines model for RestoreConfirmation.
 type RestoreConfirmation struct {
+	// Access Confirm the accounts and API keys alone. Not with `post` or `clearances`.
+	Access bool `json:"access,omitempty,omitzero"`
+
 	// Clearances Confirm the restored clearances that no edge post disputes. Not with `post`.
 	Clearances bool   `json:"clearances,omitempty,omitzero"`
 	Post       string `json:"post,omitempty,omitzero"`
@@ -9566,7 +9584,7 @@ type SpellingBearers struct {
 
 // StaffChange defines model for StaffChange.
 type StaffChange struct {
-	// Actions `create`, `disable`, `enable`, `move`, `set_role`, `set_service`, `set_name` or `renew`.
+	// Actions `create`, `disable`, `move`, `set_role`, `set_service`, `set_name` or `renew`.
 	Actions     []string `json:"actions"`
 	Authority   string   `json:"authority,omitempty,omitzero"`
 	FormerPost  string   `json:"former_post,omitempty,omitzero"`
@@ -9584,8 +9602,11 @@ type StaffChange struct {
 
 // StaffImport defines model for StaffImport.
 type StaffImport struct {
-	Changes  []StaffChange  `json:"changes"`
-	Problems []StaffProblem `json:"problems"`
+	Changes []StaffChange `json:"changes"`
+
+	// NotGivenBack Logins whose rows are left out, because they would enable an account or give back a role that it has lost.
+	NotGivenBack []string       `json:"not_given_back,omitempty,omitzero"`
+	Problems     []StaffProblem `json:"problems"`
 
 	// Remaining Changes that are not made yet.
 	Remaining int `json:"remaining"`
@@ -10245,6 +10266,9 @@ type User struct {
 
 	// Stopped In the list of accounts: the node that answers has banned the account from browsing. Each node counts by itself.
 	Stopped bool `json:"stopped,omitempty,omitzero"`
+
+	// Unconfirmed A restore has brought the account back, and it opens nothing here until it is confirmed.
+	Unconfirmed bool `json:"unconfirmed,omitempty,omitzero"`
 }
 
 // UserCreate defines model for UserCreate.
@@ -10293,6 +10317,7 @@ type UserPatch struct {
 
 // UserWritten defines model for UserWritten.
 type UserWritten struct {
+	Cost  *Cost `json:"cost,omitempty"`
 	Index int64 `json:"index"`
 
 	// KeysLeft If the account does not administer any more: the keys that it made, also through other keys, and that still work.
@@ -12418,6 +12443,9 @@ type ServerInterface interface {
 	// ChangeMyPassword Change your own password
 	// (PUT /v1/me/password)
 	ChangeMyPassword(ctx echo.Context) error
+	// LockScreen Lock your screen
+	// (DELETE /v1/me/presence)
+	LockScreen(ctx echo.Context) error
 	// ConfirmPresence Unlock a screen with a password or a passkey
 	// (POST /v1/me/presence)
 	ConfirmPresence(ctx echo.Context) error
@@ -15687,6 +15715,15 @@ func (w *ServerInterfaceWrapper) ChangeMyPassword(ctx echo.Context) error {
 	return err
 }
 
+// LockScreen converts echo context to params.
+func (w *ServerInterfaceWrapper) LockScreen(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.LockScreen(ctx)
+	return err
+}
+
 // ConfirmPresence converts echo context to params.
 func (w *ServerInterfaceWrapper) ConfirmPresence(ctx echo.Context) error {
 	var err error
@@ -17446,6 +17483,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.DELETE(options.BaseURL+"/v1/me/passkeys/:passkey", wrapper.RemoveMyPasskey, options.OperationMiddlewares["removeMyPasskey"]...)
 	router.POST(options.BaseURL+"/v1/me/passkeys/challenge", wrapper.BeginMyPasskey, options.OperationMiddlewares["beginMyPasskey"]...)
 	router.PUT(options.BaseURL+"/v1/me/password", wrapper.ChangeMyPassword, options.OperationMiddlewares["changeMyPassword"]...)
+	router.DELETE(options.BaseURL+"/v1/me/presence", wrapper.LockScreen, options.OperationMiddlewares["lockScreen"]...)
 	router.POST(options.BaseURL+"/v1/me/presence", wrapper.ConfirmPresence, options.OperationMiddlewares["confirmPresence"]...)
 	router.GET(options.BaseURL+"/v1/me/referrals", wrapper.ListMyReferrals, options.OperationMiddlewares["listMyReferrals"]...)
 	router.GET(options.BaseURL+"/v1/me/shift", wrapper.GetMyShift, options.OperationMiddlewares["getMyShift"]...)
@@ -20137,6 +20175,21 @@ func (response ChangeMyPassword204Response) VisitChangeMyPasswordResponse(w http
 	return nil
 }
 
+type LockScreenRequestObject struct {
+}
+
+type LockScreenResponseObject interface {
+	VisitLockScreenResponse(w http.ResponseWriter) error
+}
+
+type LockScreen204Response struct {
+}
+
+func (response LockScreen204Response) VisitLockScreenResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
 type ConfirmPresenceRequestObject struct {
 	Body *ConfirmPresenceJSONRequestBody
 }
@@ -21956,6 +22009,9 @@ type StrictServerInterface interface {
 	// ChangeMyPassword Change your own password
 	// (PUT /v1/me/password)
 	ChangeMyPassword(ctx context.Context, request ChangeMyPasswordRequestObject) (ChangeMyPasswordResponseObject, error)
+	// LockScreen Lock your screen
+	// (DELETE /v1/me/presence)
+	LockScreen(ctx context.Context, request LockScreenRequestObject) (LockScreenResponseObject, error)
 	// ConfirmPresence Unlock a screen with a password or a passkey
 	// (POST /v1/me/presence)
 	ConfirmPresence(ctx context.Context, request ConfirmPresenceRequestObject) (ConfirmPresenceResponseObject, error)
@@ -26511,6 +26567,29 @@ func (sh *strictHandler) ChangeMyPassword(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(ChangeMyPasswordResponseObject); ok {
 		return validResponse.VisitChangeMyPasswordResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// LockScreen operation middleware
+func (sh *strictHandler) LockScreen(ctx echo.Context) error {
+	var request LockScreenRequestObject
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.LockScreen(ctx.Request().Context(), request.(LockScreenRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "LockScreen")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(LockScreenResponseObject); ok {
+		return validResponse.VisitLockScreenResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -46,7 +46,7 @@ var matrix = []struct {
 		rotateWebhookSecret clearWebhook exportDossier decideOnPartnerItem openIncident addIncidentStep listSubjectRequests
 		openSubjectRequest addSubjectRequestStep searchForSubject getFirstSteps`},
 	{ListRoles(), `
-		listMyPasskeys beginMyPasskey addMyPasskey removeMyPasskey endSession getMe changeMyPassword confirmPresence readValues`},
+		listMyPasskeys beginMyPasskey addMyPasskey removeMyPasskey endSession getMe changeMyPassword confirmPresence lockScreen readValues`},
 	{[]watchlist.Role{officer, supervisor, admin, keeper}, `
 		judgePhoto readMrz convertPhoto scanMrz readChip match matchManifest`},
 	{[]watchlist.Role{supervisor, admin, keeper}, `

@@ -51,6 +51,8 @@ type Outline struct {
 	Machines []Machine
 	// Invitations are the edge posts that have not joined, and are not removed.
 	Invitations []watchlist.EdgePost
+	// APIKeys are those that are not revoked.
+	APIKeys []watchlist.APIKey
 	// SetAside counts the messages that are in quarantine for webhooks.
 	SetAside int
 	// Epoch is that of the feeds to partners.

@@ -4,22 +4,30 @@ import (
 	"context"
 	"math"
 	"slices"
+	"time"
 
 	"github.com/labstack/echo/v4"
 
+	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
-// Budget refuses the reads and searches of people who have browsed too much in a day. Border checks and the queue go on.
+// Budget refuses the reads and searches of people who have browsed too much in a day, and of everybody at a machine that has been cut
+// off for so long that it does not know who was dismissed. Border checks and the queue go on.
 type Budget struct {
 	Receipts      *Receipts
 	Adjudications backend.AdjudicationReader
 	// Spent and FacesSpent are those of api.Options.
 	Spent, FacesSpent func(account string) bool
+	// Offline is how old the list of a machine that is cut off may be while it is browsed.
+	Offline time.Duration
 }
+
+// unknownAge is the age beyond which a stamp says that it does not know.
+const unknownAge = 50 * 365 * 24 * time.Hour
 
 var (
 	browsingStopped = gen.Advice{
@@ -29,6 +37,14 @@ var (
 			"line’s queue go on. An administrator can lift the browsing ban.",
 		Pt: "Esta conta consultou muito mais do que o trabalho de um dia: a sua consulta da lista está parada. " +
 			"Os controlos de fronteira e a fila da segunda linha continuam. Um administrador pode levantar a paragem.",
+	}
+	offlineTooLong = gen.Advice{
+		Fr: "Cette machine est coupée depuis trop longtemps pour savoir qui a encore accès : la liste ne peut être ni consultée ni " +
+			"exportée avant le retour de la liaison. Les contrôles frontaliers et la deuxième ligne continuent.",
+		En: "This machine has been cut off for too long to know who still has access: the list can’t be browsed or exported until the " +
+			"link returns. Border checks and the second line go on.",
+		Pt: "Esta máquina está isolada há demasiado tempo para saber quem ainda tem acesso: a lista não pode ser consultada nem " +
+			"exportada até a ligação voltar. Os controlos de fronteira e a segunda linha continuam.",
 	}
 	facesStopped = gen.Advice{
 		Fr: "Les photos de ce compte ont fait sortir la même fiche des centaines de fois. Contrôlez sans photo, et voyez l’administrateur.",
@@ -42,20 +58,47 @@ func (b *Budget) IsStopped(account string, role watchlist.Role) bool {
 	return role != watchlist.RoleAdministrator && b.Spent(account)
 }
 
-// CheckRequest refuses a search, read or export of a person whose browsing is stopped, unless it is work on a traveller. The purpose
+// CheckRequest refuses a search, read or export where browsing is stopped, unless it is work on a traveller. The purpose
 // of a match is not known yet: budgetedMatcher judges it.
 func (b *Budget) CheckRequest(ec echo.Context, c *request.Call) error {
 	discloses := c.Operation.Audit == watchlist.AuditSearch || c.Operation.Audit == watchlist.AuditRead ||
 		c.Operation.Audit == watchlist.AuditExport
-	if !discloses || c.Operation.ID == "match" || c.Operation.ID == "matchManifest" || c.Caller.Machine ||
-		!b.IsStopped(c.Caller.ID, c.Caller.Role) {
+	if !discloses || c.Operation.ID == "match" || c.Operation.ID == "matchManifest" {
+		return nil
+	}
+	var refusal *request.Error
+	switch {
+	case !c.Caller.Machine && b.IsStopped(c.Caller.ID, c.Caller.Role):
+		refusal = &request.Error{Code: "budget_spent", Advice: browsingStopped}
+	case opensList(c.Operation) && b.isOfflineTooLong():
+		refusal = &request.Error{Code: "offline_too_long", Advice: offlineTooLong}
+	default:
 		return nil
 	}
 	if work, err := b.isDeskWork(ec, c); err != nil || work {
 		return err
 	}
 	c.RecordDenial()
-	return &request.Error{Code: "budget_spent", Advice: browsingStopped}
+	return refusal
+}
+
+// isOfflineTooLong reports whether this machine may have missed a dismissal for longer than it is allowed to.
+func (b *Budget) isOfflineTooLong() bool {
+	stamp := b.Receipts.Consistency.Stamp()
+	hasNoList := stamp.Entries == 0 && stamp.AgeMillis > unknownAge.Milliseconds() // A post that is new, or was removed.
+	return !stamp.Connected && !hasNoList && stamp.AgeMillis > b.Offline.Milliseconds()
+}
+
+// opensList reports whether an operation that discloses something may show the list. That holds for all but those which are known to
+// show only counts, the audit log, or what this machine's own people have done.
+func opensList(op *request.Operation) bool {
+	switch op.Permission {
+	case auth.StatisticsRead, auth.StatisticsExact:
+		return false
+	case auth.AuditRead:
+		return op.ID == "searchAudit" // It finds entries by name.
+	}
+	return !slices.Contains([]string{"listProvisional", "listIncidents", "exportDossier"}, op.ID)
 }
 
 // isDeskWork reports whether a read belongs to a border check or to a supervisor's queue.
@@ -66,7 +109,7 @@ func (b *Budget) isDeskWork(ec echo.Context, c *request.Call) (bool, error) {
 		return true, nil
 	case c.Operation.ID == "getFacePhoto" && b.Receipts.ShowedEntry(c, ec.QueryParam("receipt"), entry):
 		return true, nil
-	case c.Caller.Role != watchlist.RoleSupervisor:
+	case !c.Caller.Role.SecondLine():
 		return false, nil
 	case c.Operation.ID == "getEntry" || c.Operation.ID == "getFacePhoto":
 		return b.isInQueue(entry)
@@ -75,7 +118,7 @@ func (b *Budget) isDeskWork(ec echo.Context, c *request.Call) (bool, error) {
 }
 
 // isInQueue reports whether an entry came up for a traveller who was referred, here or abroad. It reads all hit reports, and so is
-// asked about stopped accounts alone.
+// asked only where browsing is stopped.
 func (b *Budget) isInQueue(id watchlist.EntryID) (bool, error) {
 	records, err := b.Adjudications.Adjudications(watchlist.AdjudicationQuery{Entry: id, Limit: math.MaxInt})
 	if err != nil || slices.ContainsFunc(records, func(a watchlist.Adjudication) bool { return a.EntryID() == id }) {

@@ -2,11 +2,14 @@ package accounts
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
 	"vigie/api/gen"
+	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 // keyMakers knows who made which key, as of one moment.
@@ -89,7 +92,7 @@ func (m *keyMakers) describeKey(k watchlist.APIKey) gen.APIKey {
 // endsLater compares the ends of two keys, where 0 is never.
 func endsLater(end, other int64) bool { return other != 0 && (end == 0 || end > other) }
 
-// listKeysLeft returns the working keys of an account that does not administer any more, or nil.
+// listKeysLeft returns the keys that go on although their account does not administer any more, or nil.
 func (h *Handler) listKeysLeft(u *watchlist.User) (*[]gen.APIKey, error) {
 	if u.Administers() {
 		return nil, nil
@@ -99,8 +102,27 @@ func (h *Handler) listKeysLeft(u *watchlist.User) (*[]gen.APIKey, error) {
 		return nil, err
 	}
 	makers.byID[string(u.ID)] = maker{name: u.Login, isPerson: true} // This node may not have applied the change yet.
-	if left := makers.listMadeBy(string(u.ID)); len(left) > 0 {
+	left := slices.DeleteFunc(makers.listMadeBy(string(u.ID)), func(k watchlist.APIKey) bool { return k.EndsWithMaker() })
+	if len(left) > 0 {
 		return new(wire.Map(left, makers.describeKey)), nil
 	}
 	return nil, nil
+}
+
+// revokeKeysOf revokes the keys that end with an administrator's account.
+func (h *Handler) revokeKeysOf(ctx context.Context, id watchlist.UserID) error {
+	makers, err := h.readKeyMakers()
+	if err != nil {
+		return err
+	}
+	for _, k := range makers.listMadeBy(string(id)) {
+		if !k.EndsWithMaker() {
+			continue
+		}
+		k.Revoked = true
+		if _, err := h.Propose(ctx, request.Idempotency{}, command.APIKeyPut{Key: k}); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -137,7 +137,7 @@ func keyOut(k *watchlist.APIKey) gen.APIKey {
 	return gen.APIKey{
 		Id: string(k.ID), Label: k.Label, Role: gen.Role(k.Role), Post: k.Post, Authority: k.Authority,
 		CreatedAt: wire.TimeAt(k.CreatedAt), Revoked: k.Revoked, MadeBy: k.By, Templates: k.Templates,
-		ExpiresAt: wire.OptionalTime(k.ExpiresAt),
+		ExpiresAt: wire.OptionalTime(k.ExpiresAt), Unconfirmed: k.Unconfirmed && !k.Revoked,
 	}
 }
 

@@ -115,6 +115,9 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (gen.Sessio
 	if h.Thefts.IsExpelled() {
 		return gen.Session{}, request.Fail("machine_expelled")
 	}
+	if u.Unconfirmed {
+		return gen.Session{}, &request.Error{Code: "access_unconfirmed", Advice: request.AccessUnconfirmed}
+	}
 	token, err := auth.NewSessionToken()
 	if err != nil {
 		return gen.Session{}, err
@@ -268,7 +271,7 @@ func (h *Handler) ConfirmPresence(ctx context.Context, req gen.ConfirmPresenceRe
 	} else if _, err := h.confirmByPassword(ctx, req.Body.Password); err != nil {
 		return nil, err
 	}
-	h.Activity.NoteRequest(ctx, &c.Caller, true)
+	h.Activity.noteProof(ctx, &c.Caller)
 	return gen.ConfirmPresence204Response{}, nil
 }
 
@@ -350,7 +353,8 @@ type SignIn struct {
 	Trust        time.Duration
 	// Both lists the roles that need their password and a passkey, beside those that other members or the home name.
 	Both []watchlist.Role
-	// Offline is how old the list of accounts may be while people still sign in at a node that is cut off; 0: nobody does.
+	// Offline is how old the list may be while it can be browsed at a machine that is cut off, and while people sign in at such a
+	// member; 0: nobody does.
 	Offline time.Duration
 	// Idle is how long a session that begins here may go unused; 0 for no limit.
 	Idle time.Duration

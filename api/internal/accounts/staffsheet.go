@@ -50,7 +50,7 @@ func (h *Handler) ImportStaff(ctx context.Context, req gen.ImportStaffRequestObj
 	plan := read.Plan(cluster)
 	out := gen.StaffImport{
 		Changes: []gen.StaffChange{}, Problems: []gen.StaffProblem{}, Unchanged: plan.Unchanged, Remaining: len(plan.Changes),
-		UnreadColumns: read.Unread, UnknownPosts: plan.UnknownPosts, WithoutAccount: plan.WithoutAccount,
+		UnreadColumns: read.Unread, UnknownPosts: plan.UnknownPosts, WithoutAccount: plan.WithoutAccount, NotGivenBack: plan.NotGivenBack,
 	}
 	if len(read.Choices) > 1 {
 		out.Sheets = read.Choices

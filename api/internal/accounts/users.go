@@ -169,7 +169,7 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 		}
 		return h.checkUpdate(c, &before, u)
 	})
-	if err != nil {
+	if err != nil || c.IsPreview {
 		return nil, err
 	}
 	warnings := offices.OmitEmpty(known.WarnOfAccount(watchlist.Role(in.Role), decodePatchText(in.Post), service))
@@ -214,6 +214,12 @@ func (h *Handler) changeUser(
 		if r.Revision == 0 && (u.Disabled || u.PasswordHash != before.PasswordHash) {
 			// A node of an earlier release is still there: the sessions don't end by themselves.
 			if _, err := h.Propose(ctx, idem.ForPart(maxChangeTries+1), command.SessionDrop{User: id}); err != nil {
+				return none, r, err
+			}
+		}
+		if before.Administers() && !u.Administers() && h.Cluster.Status().Reader < int(command.DismissalsReader) {
+			// Nor do the keys end by themselves while the upgrade lasts.
+			if err := h.revokeKeysOf(ctx, id); err != nil {
 				return none, r, err
 			}
 		}
@@ -309,6 +315,7 @@ func patchUser(u *watchlist.User, in *gen.UserPatch, hash string) {
 	}
 	if in.Disabled != nil {
 		u.Disabled = *in.Disabled
+		u.Unconfirmed = u.Unconfirmed && u.Disabled // Whoever enables an account vouches for it.
 	}
 	if in.MustChange != nil {
 		u.MustChange = *in.MustChange
@@ -326,7 +333,7 @@ func userOut(u *watchlist.User) gen.User {
 		Id: string(u.ID), Login: u.Login, Role: gen.Role(u.Role), Post: u.Post, Authority: u.Authority,
 		Disabled: u.Disabled, MustChange: u.MustChange, Provider: u.Provider, CreatedAt: wire.TimeAt(u.CreatedAt),
 		StopLiftedAt: wire.OptionalTime(u.StopLiftedAt), FullName: u.FullName, FromHome: u.Posting.FromHome,
-		LastSignInAt: wire.OptionalTime(u.LastSignInAt),
+		LastSignInAt: wire.OptionalTime(u.LastSignInAt), Unconfirmed: u.Unconfirmed && !u.Disabled,
 	}
 }
 

@@ -19,7 +19,10 @@ func (h *Handler) ConfirmRestore(ctx context.Context, req gen.ConfirmRestoreRequ
 	if in.Post != "" {
 		c.Event.Subject = "edge-post:" + in.Post
 	}
-	confirm := command.RestoreConfirm{Post: in.Post, Clearances: in.Clearances}
+	if in.Access {
+		c.Event.Changes = []string{"access"}
+	}
+	confirm := command.RestoreConfirm{Post: in.Post, Clearances: in.Clearances, Access: in.Access}
 	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", in), confirm)
 	if in.Clearances {
 		c.Event.Subject, c.Event.Changes = "clearances", []string{"confirmed=" + strconv.FormatUint(r.Revision, 10)}

@@ -6,6 +6,7 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/request"
+	"vigie/watchlist"
 )
 
 // Answers adds the cost to the answers of the operations that have a preview, and passes all others on.
@@ -155,4 +156,17 @@ func (a Answers) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestOb
 func (a Answers) ClearWebhook(ctx context.Context, req gen.ClearWebhookRequestObject) (gen.ClearWebhookResponseObject, error) {
 	return addCost(ctx, a.Estimator, a.StrictServerInterface.ClearWebhook, req,
 		func(_ *gen.ClearWebhook204Response, cost *gen.Cost) { setHeader(ctx, cost) })
+}
+
+// UpdateUser adds the cost to the answer. Only an administrator leaves keys behind, so the change of another account needs no draft.
+func (a Answers) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObject) (gen.UpdateUserResponseObject, error) {
+	if u, err := a.Estimator.Sources.Access.Accounts.User(watchlist.UserID(req.User)); err != nil || !u.Administers() {
+		return a.StrictServerInterface.UpdateUser(ctx, req)
+	}
+	planned, patch := req, *req.Body
+	patch.Password = "" // It costs nothing, and takes long to hash.
+	planned.Body, planned.Params = &patch, gen.UpdateUserParams{}
+	count := a.Estimator.draft(bind(a.StrictServerInterface.UpdateUser, planned))
+	return addPlannedCost(ctx, a.Estimator, count, a.StrictServerInterface.UpdateUser, req,
+		func(out *gen.UpdateUser200JSONResponse, cost *gen.Cost) { out.Cost = cost })
 }

@@ -63,6 +63,12 @@ func (c *comparison) countCluster() {
 			c.count(invitations, "", 1)
 		}
 	}
+	for _, key := range listMissing(before.APIKeys, after.APIKeys) {
+		if key.ExpiresAt == 0 || key.ExpiresAt > c.now {
+			c.count(program, key.Label, 1)
+			c.isIrreversible = true
+		}
+	}
 	if before.Certificates != after.Certificates {
 		c.countFinal(keys, "", 1)
 	}

@@ -3,6 +3,7 @@ package preview
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"slices"
 	"time"
 
@@ -73,7 +74,7 @@ func (e *Estimator) listEdits(in *gen.PlannedChange) []choice {
 	}
 }
 
-// listUpkeep has the changes to a cluster's partners, machines, keys, feeds, clock and outboxes.
+// listUpkeep has the changes to a cluster's accounts, partners, machines, keys, feeds, clock and outboxes.
 func (e *Estimator) listUpkeep(in *gen.PlannedChange) []choice {
 	ops := e.Operations
 	partner := gen.RemovePartnerRequestObject{Country: in.RemovePartner}
@@ -85,6 +86,7 @@ func (e *Estimator) listUpkeep(in *gen.PlannedChange) []choice {
 	date := gen.ConfirmClockRequestObject{Body: &gen.ClockConfirmation{Date: cmp.Or(in.ConfirmDate, e.readMachineDate())}}
 	webhook := gen.ClearWebhookRequestObject{Webhook: in.ClearWebhook}
 	return []choice{
+		{in.ChangeUser.Id != "", auth.AccountsManage, e.planUserChange(in.ChangeUser)},
 		{in.RemovePartner != "", auth.ClusterManage, e.draft(bind(ops.RemovePartner, partner))},
 		{in.RemovePost != "", auth.ClusterManage, e.draft(bind(ops.RemoveEdgePost, post))},
 		{in.RemoveMember != "", auth.ClusterManage, e.draft(bind(ops.RemoveMember, member))},
@@ -95,6 +97,18 @@ func (e *Estimator) listUpkeep(in *gen.PlannedChange) []choice {
 		{in.ConfirmClock || in.ConfirmDate != "", auth.ClusterManage, e.planClockConfirmation(date)},
 		{in.ClearWebhook != "", auth.WebhooksManage, e.draft(bind(ops.ClearWebhook, webhook))},
 	}
+}
+
+// planUserChange tries those parts of a change of an account that can take rights away.
+func (e *Estimator) planUserChange(in gen.PlannedUserChange) plan {
+	patch := gen.UserPatch{Role: in.Role}
+	if in.Disabled {
+		patch.Disabled = &in.Disabled
+	}
+	if in.Authority != "" {
+		patch.Authority, _ = json.Marshal(in.Authority) // A string always encodes.
+	}
+	return e.draft(bind(e.Operations.UpdateUser, gen.UpdateUserRequestObject{User: in.Id, Body: &patch}))
 }
 
 // planSetChange goes through all pages of a change of many entries. No page depends on another, so each has a draft of its own.

@@ -34,6 +34,7 @@ const (
 	invitations = "invitations"
 	halted      = "halted"
 	keys        = "keys"
+	program     = "program"
 )
 
 type effect struct{ kind, recipient string }
@@ -57,7 +58,7 @@ func newTally(now int64) *tally {
 	return &tally{now: now, counts: map[effect]int{}, items: map[access.StopPlace]bool{}}
 }
 
-// count counts n things. recipient is a partner, a service or "".
+// count counts n things. recipient is a partner, a service, the label of an API key or "".
 func (t *tally) count(kind, recipient string, n int) {
 	if n > 0 {
 		t.counts[effect{kind, recipient}] += n

@@ -11,6 +11,7 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"vigie/api/auth"
+	"vigie/api/gen"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
 )
@@ -25,9 +26,10 @@ type Guard struct {
 	SyncSession func(ctx context.Context, who *auth.Identity) bool
 	// CheckSession returns auth.ErrUnauthenticated for a session that is idle, or that lacks a second factor which its role now needs.
 	CheckSession func(c *Call, who *auth.Identity) error
-	// NoteRequest is told of each request of a known caller, and whether it shows that somebody is at work.
-	NoteRequest func(ctx context.Context, who *auth.Identity, isActivity bool)
-	// CheckBudget refuses a request of an account whose browsing is stopped.
+	// AdmitRequest is told of each permitted request, and whether it shows that somebody is at work. It refuses what a locked screen
+	// may not do, and what needs a fresh proof of who is there.
+	AdmitRequest func(ctx context.Context, c *Call, isActivity bool) error
+	// CheckBudget refuses to browse where that is stopped, for the account or for the machine.
 	CheckBudget func(ec echo.Context, c *Call) error
 	// NeedsPasskey reports whether an account must add a passkey before anything else.
 	NeedsPasskey func(who *auth.Identity) (bool, error)
@@ -129,12 +131,21 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 			return Fail("cross_origin")
 		}
 	}
-	// An import that somebody has begun goes on behind a locked screen, so its writes count.
-	isPolling := c.IsBackground && (ec.Request().Method == http.MethodGet || c.Operation.ServesLockedScreen)
-	g.NoteRequest(ec.Request().Context(), &who, !isPolling)
+	return g.checkRights(ec, c)
+}
+
+// checkRights refuses what a known caller may not do, or not now.
+func (g *Guard) checkRights(ec echo.Context, c *Call) error {
+	who := &c.Caller
 	if !auth.Allowed(who.Principal, c.Operation.Permission) {
 		c.RecordDenial()
 		return Fail("forbidden")
+	}
+	// An import that somebody has begun goes on behind a locked screen, so its writes count.
+	isPolling := c.IsBackground && (ec.Request().Method == http.MethodGet || c.Operation.ServesLockedScreen)
+	if err := g.AdmitRequest(ec.Request().Context(), c, !isPolling); err != nil {
+		c.RecordDenial()
+		return err
 	}
 	if who.MustChange && c.Operation.Permission != auth.Own {
 		c.RecordDenial()
@@ -146,7 +157,7 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 	if err := g.CheckBudget(ec, c); err != nil {
 		return err
 	}
-	owes, err := g.NeedsPasskey(&who)
+	owes, err := g.NeedsPasskey(who)
 	if err == nil && owes {
 		c.RecordDenial()
 		err = Fail("passkey_due")
@@ -178,11 +189,21 @@ func (c *Call) RecheckCaller(ctx context.Context) error {
 	return nil
 }
 
+// AccessUnconfirmed is the advice to the holder of an account or a key that waits since a restore.
+var AccessUnconfirmed = gen.Advice{
+	Fr: "Vigie a été restauré. Cet accès attend que la personne qui l’a restauré le confirme (vigie cluster confirm --access).",
+	En: "Vigie was restored. This access waits until the person who restored it has confirmed it (vigie cluster confirm --access).",
+	Pt: "O Vigie foi restaurado. Este acesso aguarda que quem o restaurou o confirme (vigie cluster confirm --access).",
+}
+
 // explainUnauthenticated tells the holder of an expired key when it ended. The code stays the one that clients know.
 func explainUnauthenticated(err error, doubt watchlist.ClockDoubt) *Error {
 	out := Fail("unauthenticated")
 	if errors.Is(err, auth.ErrIdle) {
 		out.Detail = "This session has ended, because it was not used for too long. Sign in again; a program should use an API key."
+	}
+	if errors.Is(err, auth.ErrUnconfirmed) {
+		out.Detail, out.Advice = "This API key waits for a confirmation.", AccessUnconfirmed
 	}
 	if key, ok := errors.AsType[*auth.KeyExpiredError](err); ok {
 		out.Detail, out.Advice = "This API key has expired.", wire.KeyExpiryOut(key.At, wire.TimeAt(key.At)).Advice

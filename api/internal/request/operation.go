@@ -26,8 +26,10 @@ type Operation struct {
 	maxValues int
 	// Consumes lists the request's media types, produces those of a successful answer.
 	Consumes, produces []string
-	// ServesLockedScreen is true if a screen may still ask for it once its session is idle.
+	// ServesLockedScreen is true if a screen may still ask for it once its session is locked or idle.
 	ServesLockedScreen bool
+	// NeedsProof is true if a person must have proved who they are a moment ago.
+	NeedsProof bool
 	// query lists the query parameters that it knows.
 	query []string
 	// body is the schema of its JSON body, if any, and params are its parameters, both for the fast-path validator.
@@ -104,6 +106,7 @@ func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*Operation,
 		o.Audit = watchlist.AuditKind(kind)
 	}
 	if err := errors.Join(readExtension(op, "x-max-body", &o.MaxBody), readExtension(op, "x-locked-screen", &o.ServesLockedScreen),
+		readExtension(op, "x-fresh-proof", &o.NeedsProof),
 		readExtension(op, "x-max-multipart", &o.MaxMultipart), readExtension(op, "x-max-values", &o.maxValues)); err != nil {
 		return nil, err
 	}

@@ -44,6 +44,11 @@ var problemKinds = map[string]problemKind{
 
 	"unauthenticated":     {401, "Sign in first", "Send a session token or an API key that is still valid.", 0},
 	"invalid_credentials": {401, "Wrong login or password", "", 0},
+	"screen_locked":       {401, "The screen is locked", "Unlock this session with POST /v1/me/presence.", 0},
+
+	"proof_required":     {403, "Prove who you are", "Give your password or passkey to POST /v1/me/presence, or sign in again.", 0},
+	"access_unconfirmed": {403, "The account is not confirmed", "A restore has brought it back, and nobody has confirmed it yet.", 0},
+	"offline_too_long":   {403, "Cut off for too long", "Beyond sign_in.offline, this machine serves only the desk and the second line.", 0},
 
 	"forbidden":                {403, "Not allowed", "The role of this account doesn't have the permission.", 0},
 	"password_change_required": {403, "New password required", "Set a new password with PUT /v1/me/password first.", 0},

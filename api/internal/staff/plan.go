@@ -40,6 +40,8 @@ type Plan struct {
 	UnknownPosts []string
 	// WithoutAccount has the logins that the sheet disables and that no account has. They may be mistyped.
 	WithoutAccount []string
+	// NotGivenBack has the logins whose rows are left out, because they would give back access that was taken away.
+	NotGivenBack []string
 }
 
 type planner struct {
@@ -116,6 +118,8 @@ func (p *planner) planRow(row *person) {
 		next := old
 		next.Disabled = true
 		p.addChange(Change{Line: row.line, Before: old, After: next})
+	case p.givesBack(row, &old):
+		p.plan.NotGivenBack = append(p.plan.NotGivenBack, row.login)
 	default:
 		if row.renews && old.NeedsPassword() {
 			old.RenewedBySheet = "" // A theft has ended the password that this sheet may have given.
@@ -124,11 +128,19 @@ func (p *planner) planRow(row *person) {
 	}
 }
 
+// givesBack reports whether a row would enable an account, or return a role that it has lost. Nothing tells an old sheet from a new
+// one, so only a change by hand does that.
+func (p *planner) givesBack(row *person, u *watchlist.User) bool {
+	role := cmp.Or(row.role, u.Role)
+	returnsToHost := role == watchlist.RoleAdministrator && u.Authority != "" && watchlist.SameOffice(row.service, p.Services[0])
+	regainsRole := u.HasLost(role) && (role != u.Role || returnsToHost)
+	return (u.Disabled && row.isActive) || regainsRole
+}
+
 // applyRow returns an account as a row wants it.
 func (p *planner) applyRow(row *person, u watchlist.User) watchlist.User {
 	u.Login = row.login
 	u.Role = cmp.Or(row.role, u.Role, watchlist.RoleOfficer)
-	u.Disabled = u.Disabled && !row.isActive
 	if !isPartOf(row.name, u.FullName) {
 		u.FullName = row.name
 	}
@@ -225,7 +237,6 @@ func listActions(old, next *watchlist.User) (actions []string) {
 		}
 	}
 	add("disable", next.Disabled && !old.Disabled)
-	add("enable", old.Disabled && !next.Disabled)
 	add("move", old.Post != next.Post || old.Posting != next.Posting)
 	add("set_role", old.Role != next.Role)
 	add("set_service", old.Authority != next.Authority)

@@ -25,10 +25,10 @@ var details = map[string]string{
 	"no_account":      "no account has this login, but an enabled one has this name: correct the login, or delete the row",
 	"unknown_post":    "no post has this name: correct it, add the edge post first, or declare it as a new post without a machine",
 	"unknown_service": "no account or rule has this service: correct it, or create the service's first account by hand",
-	"is_disabled":     "the account is disabled: write active under Status to enable it, or disabled to leave it",
+	"is_disabled":     "the account is disabled: write disabled under Status, or enable the account by hand first",
 	"of_provider":     "the identity provider keeps this account's role, post and password: change them there",
 	"self_change":     "this would change your own access: ask another administrator",
-	"administrator":   "a sheet removes no administrator: disable or change this account by hand, which names the keys that it leaves",
+	"administrator":   "a sheet removes no administrator: disable or change this account by hand, which names the keys that end with it",
 	"from_home":       "the home cluster keeps this account: import the sheet there",
 }
 

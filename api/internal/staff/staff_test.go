@@ -20,6 +20,8 @@ func newCluster() Cluster {
 			{ID: "4", Login: "sso", Role: watchlist.RoleOfficer, Provider: "https://id.example"},
 			{ID: "5", Login: "me", Role: watchlist.RoleAuditor},
 			{ID: "6", Login: "old", Role: watchlist.RoleOfficer, Post: "rosso"},
+			{ID: "7", Login: "demoted", Role: watchlist.RoleOfficer, LostRoles: "administrator supervisor"},
+			{ID: "8", Login: "moved", Role: watchlist.RoleAdministrator, Authority: "Douanes", LostRoles: "administrator"},
 		},
 	}
 	c.Users[1].Posting.Add("kidira")
@@ -38,6 +40,9 @@ func describe(s *Sheet, plan Plan) string {
 			parts = append(parts, strings.Join(strings.Fields(fmt.Sprintln(u.Login+star, c.Actions, u.Role, u.Post, u.FullName)), " "))
 		}
 	}
+	for _, login := range plan.NotGivenBack {
+		parts = append(parts, login+" is left out")
+	}
 	return strings.Join(parts, "; ")
 }
 
@@ -53,7 +58,10 @@ func TestPlan(t *testing.T) {
 		"login,renew\nm.fall,oui":                              "m.fall* [renew] officer kidira Moussa Fall",
 		"login,service\nm.fall,douanes\nadmin,POLICE":          "m.fall [set_service] officer kidira Moussa Fall",
 		"login,post\nold,Rosso\nm.fall,kidira":                 "old [move] officer rosso",
-		"login,actif\n0042,oui":                                "0042 [enable] officer rosso",
+		"login,actif\n0042,oui":                                "0042 is left out",
+		"login,role\ndemoted,superviseur\nm.fall,superviseur":  "m.fall [set_role] supervisor kidira Moussa Fall; demoted is left out",
+		"login,service\nmoved,Police":                          "moved is left out",
+		"login,role,name\nmoved,admin,Ali Sy":                  "moved [set_name] administrator Ali Sy",
 		"login,post\n0042,rosso\nm.fall,":                      "",
 		"login,post\n0042,kidira":                              "2 is_disabled",
 		"login,post\n42,rosso":                                 "2 look_alike",
@@ -86,7 +94,7 @@ func TestPlan(t *testing.T) {
 			change.After.ID, change.After.PasswordHash = "written", "hash"
 			c.Users = append(c.Users, change.After)
 		}
-		if again := describe(s, s.Plan(c)); again != "" {
+		if again := describe(s, Plan{Changes: s.Plan(c).Changes}); again != "" {
 			t.Errorf("%q gives %q the second time", table, again)
 		}
 	}

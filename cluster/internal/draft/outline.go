@@ -21,7 +21,9 @@ func readOutline(v *registry.View) (changeset.Outline, error) {
 	for _, w := range webhooks {
 		o.SetAside += len(w.SetAside)
 	}
-	err := errors.Join(errPolicies, errRules, errWebhooks, addPartners(&o, v), addMachines(&o, v), addKeys(&o, v))
+	keys, errKeys := v.APIKeys()
+	o.APIKeys = slices.DeleteFunc(keys, func(k watchlist.APIKey) bool { return k.Revoked })
+	err := errors.Join(errPolicies, errRules, errWebhooks, errKeys, addPartners(&o, v), addMachines(&o, v), addKeys(&o, v))
 	return o, err
 }
 

@@ -48,6 +48,8 @@ var noLog = slog.New(slog.DiscardHandler)
 type recovery struct {
 	Plan   *RecoverPlan `json:"plan"`
 	Reason string       `json:"reason"`
+	// operator is the key of whoever runs the recovery now, or nil if accounts and keys are not to wait.
+	operator *watchlist.APIKey
 }
 
 // Recover makes a stopped node the only voter of its cluster. All that its log holds
@@ -56,12 +58,14 @@ type recovery struct {
 // refuses with ErrQuorumLives while the cluster is alive as far as the node can tell,
 // which is no proof: nodes behind a cut link may live, and go on as another cluster
 // under the same name. done is false when only the plan was made.
-// reason and confirm are those of cluster.RecoverConfig.
+// reason, confirm and operator are those of cluster.RecoverConfig.
 //
 // A recovery that is interrupted once it has changed the log is finished by the next call,
 // whatever it confirms, unless the others have a leader again by then; until then Open refuses
 // the folder. Of one that was interrupted before, the next call leaves nothing.
-func Recover(ctx context.Context, cfg *Config, reason, confirm string) (plan *RecoverPlan, done bool, err error) {
+func Recover(
+	ctx context.Context, cfg *Config, reason, confirm string, operator *watchlist.APIKey,
+) (plan *RecoverPlan, done bool, err error) {
 	dir := datadir.Layout(cfg.DataDir)
 	if _, err := datadir.LoadNodeRecord(dir); err != nil {
 		return nil, false, err
@@ -115,6 +119,7 @@ func Recover(ctx context.Context, cfg *Config, reason, confirm string) (plan *Re
 			return r.Plan, false, err
 		}
 	}
+	r.operator = operator
 	if err := r.run(ctx, dir, cfg, id); err != nil {
 		return r.Plan, false, fmt.Errorf("%w: %w", ErrRecovering, err)
 	}
@@ -348,11 +353,15 @@ func (r *recovery) listRestoreCommands(reg *registry.Store, left int64) (out []c
 		return nil, fmt.Errorf("reading what members understand: %w", err)
 	}
 	staying := slices.DeleteFunc(slices.Clone(r.Plan.Members), func(m RecoverMember) bool { return !m.Stays })
-	if level < command.RestoresReader && len(staying) == 0 {
-		level = command.RestoresReader
+	if level < command.DismissalsReader && len(staying) == 0 {
+		level = command.DismissalsReader
 		out = append(out, command.New(replica.NodeActor, command.ReaderPut{Version: level}))
 	}
+	r.Plan.HoldsAccess = r.operator != nil && level >= command.DismissalsReader
 	switch {
+	case r.Plan.HoldsAccess:
+		out = append(out, command.New(replica.NodeActor, command.StateRestored{From: left, HoldsAccess: true}),
+			command.New("local", command.APIKeyPut{Key: *r.operator}))
 	case level >= command.RestoresReader:
 		out = append(out, command.New(replica.NodeActor, command.StateRestored{From: left}))
 	case level >= command.LifecycleReader:

@@ -68,6 +68,8 @@ type RecoverPlan struct {
 	Epoch uint64 `json:"feed_epoch,omitempty"`
 	// IsEdgePost tells that the cluster has a home, which keeps the decisions of its people.
 	IsEdgePost bool `json:"edge_post,omitempty"`
+	// HoldsAccess tells of a finished recovery that accounts and keys wait until they are confirmed.
+	HoldsAccess bool `json:"holds_access,omitempty"`
 }
 
 // Words is the sentence that confirms the plan. It changes when the plan does.

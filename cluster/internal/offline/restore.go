@@ -63,6 +63,8 @@ type RestoreConfig struct {
 	// Today is as in cluster.ClockResetConfig. It says that this machine's clock is right, so that a later time in the backup is set back.
 	// Without it, ErrBackupAhead refuses such a backup, unless the clock is from before the first release and so plainly wrong.
 	Today string
+	// KeepsAccess lets the backup's accounts and API keys work at once. Otherwise they wait for a command.RestoreConfirm.
+	KeepsAccess bool
 }
 
 // RestoreResult names what Restore made.
@@ -120,8 +122,9 @@ func Restore(ctx context.Context, cfg *Config, rc RestoreConfig, src RestoreSour
 		if out.Clock, err = restoreClock(ctx, tmp, cfg, id, rc); err != nil {
 			return err
 		}
-		first := append([]command.Envelope{firstMember(id, rc.Init)}, rc.Init.Commands...)
-		first = append(first, lost.listCommands(founded, now)...)
+		// A key among the last commands comes after the restore, and so does not wait.
+		restored := lost.listCommands(founded, now, rc.KeepsAccess)
+		first := slices.Concat([]command.Envelope{firstMember(id, rc.Init)}, restored, rc.Init.Commands)
 		if err := applyAlone(ctx, tmp, cfg, id, nil, first); err != nil {
 			return err
 		}
@@ -250,11 +253,15 @@ func auditRestore(ctx context.Context, tmp datadir.Layout, cfg *Config, id *data
 		return err
 	}
 	defer func() { err = errors.Join(err, log.Close()) }()
-	_, err = log.Append(ctx, watchlist.AuditEvent{
+	event := watchlist.AuditEvent{
 		Kind: watchlist.AuditCluster, Operation: "restoreBackup", Principal: replica.NodeActor, Outcome: "ok", Reason: rc.Reason,
 		Subject: rc.From, Index: st.Index, StateHash: st.Hash.String(),
 		Changes: []string{"cluster=" + id.Cluster, "from_node=" + string(rc.FromNode), "taken=" + strconv.FormatInt(rc.Taken.UnixMilli(), 10), "entries=" + strconv.FormatUint(st.Entries, 10)},
-	})
+	}
+	if rc.KeepsAccess {
+		event.Changes = append(event.Changes, "keep_access")
+	}
+	_, err = log.Append(ctx, event)
 	return err
 }
 
@@ -271,16 +278,16 @@ func (c *lostCluster) Records(add func(registry.Record) error) (registry.State, 
 
 // listCommands returns the commands that record the restore and the lost audit logs. They raise the feature level first, which the only
 // member would do soon anyway, so that no partner is served before by the rules of an older release.
-func (c *lostCluster) listCommands(backup, now time.Time) (out []command.Envelope) {
-	if c.Reader < command.RestoresReader {
-		out = append(out, command.New(replica.NodeActor, command.ReaderPut{Version: command.RestoresReader}))
+func (c *lostCluster) listCommands(backup, now time.Time, keepsAccess bool) (out []command.Envelope) {
+	if c.Reader < command.DismissalsReader {
+		out = append(out, command.New(replica.NodeActor, command.ReaderPut{Version: command.DismissalsReader}))
 	}
 	logs := []command.FormerLog{}
 	for _, m := range c.Members {
 		logs = append(logs, command.FormerLog{Node: m.ID, Name: m.Name, Backup: backup.UnixMilli(), Until: now.UnixMilli()})
 	}
 	return append(out, command.New(replica.NodeActor, command.LogsLost{Logs: logs}),
-		command.New(replica.NodeActor, command.StateRestored{From: c.Clock}))
+		command.New(replica.NodeActor, command.StateRestored{From: c.Clock, HoldsAccess: !keepsAccess}))
 }
 
 // restoreCopies moves a backup's copies of other machines' logs to their place, under the new node's key.

@@ -57,11 +57,17 @@ func (p *Preview) Confirm(ctx context.Context, env *Env, change client.PlannedCh
 	if len(lines) == 0 || p.Yes || isUrgent || !env.IsAttended() {
 		return true, nil
 	}
-	env.Tell("Type yes to go on:")
-	if answer, _ := bufio.NewReader(env.In).ReadString('\n'); !IsYes(answer) {
-		return false, Usagef("nothing was changed: answer yes, or add --yes")
+	err = env.AskToGoOn()
+	return err == nil, err
+}
+
+// AskToGoOn asks the person at the terminal, and returns an error unless they agree.
+func (e *Env) AskToGoOn() error {
+	e.Tell("Type yes to go on:")
+	if answer, _ := bufio.NewReader(e.In).ReadString('\n'); !IsYes(answer) {
+		return Usagef("nothing was changed: answer yes, or add --yes")
 	}
-	return true, nil
+	return nil
 }
 
 // isRefusal reports whether a node has refused a request for what it asks. It has not if it is busy or in trouble, or if it is too old
@@ -144,6 +150,8 @@ func describeEffect(l Language, e client.CostEffect) string {
 		return l.Text("Invitations of posts that will end: %d.", e.Count)
 	case "halted":
 		return l.Text("%s will get nothing new, not even withdrawals, until the offline key has signed.", e.Recipient)
+	case "program":
+		return l.Text("The program %s will stop: its API key ends.", e.Recipient)
 	case "keys":
 		return l.Text("Earlier backups will lack the new keys.")
 	}

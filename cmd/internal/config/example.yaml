@@ -133,8 +133,9 @@ sign_in:
     # The roles of 'both' need two factors at the provider too. List the values of the claim
     # acr that mean two factors, unless the provider reports them in amr.
     two_factor_acr: []
-  # People can sign in at a node that is cut off, with the accounts that it knows, until its
-  # list is this old. 0s: nobody can sign in there until the link returns.
+  # A machine that is cut off does not know who was dismissed. Once its list is this old, nobody
+  # can browse or export it there. An edge post's desk and second line go on. At a member of
+  # the cluster, nobody can sign in any more. 0s: all that holds as soon as the link is down.
   offline: 72h
   # How long a session may go unused. 0s: no limit. API keys never end for being idle.
   idle: 30m

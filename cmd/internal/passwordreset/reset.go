@@ -84,7 +84,7 @@ func (r *reset) findAccount() error {
 	case r.user.Posting.FromHome:
 		return errors.New("the home cluster keeps this account: run 'vigie user renew' there, or name a local account")
 	case r.user.Disabled:
-		return fmt.Errorf("this account is disabled; 'vigie user renew' by one of these administrators opens it again: %s", logins)
+		return fmt.Errorf("this account is disabled; 'vigie user enable' by one of these administrators opens it again: %s", logins)
 	}
 	return nil
 }
@@ -145,6 +145,7 @@ func (r *reset) settlePasskeys(ctx context.Context) error {
 
 func (r *reset) replacePassword(ctx context.Context) error {
 	r.user.PasswordHash, r.user.MustChange = r.req.PasswordHash, true
+	r.user.Unconfirmed = false // This is the way in for somebody who has restored, and has lost the key that came with it.
 	res, err := r.propose(ctx, command.UserPut{User: r.user})
 	if err == nil && res.Revision == 0 { // At an early feature level, the sessions don't end by themselves.
 		_, err = r.propose(ctx, command.SessionDrop{User: r.user.ID})

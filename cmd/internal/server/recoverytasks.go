@@ -15,6 +15,8 @@ import (
 var recoveryInstructions = map[string]string{
 	"went_back": "THIS NODE HAS GONE BACK IN TIME, as to a snapshot of its disk: SUBJECT had a later list that it had signed. If " +
 		"nobody put it back, its keys are stolen: see 'vigie country --help'.",
+	"access": "These accounts and API keys WAIT, and open nothing: SUBJECT. Shut out again those that were shut out since, and let the " +
+		"others in: 'vigie cluster confirm --access --except LOGIN --reason TEXT'.",
 	"accounts":    "These accounts can sign in, with their earlier passwords. Disable again those that were shut out since: SUBJECT.",
 	"keys":        "These API keys are not revoked. Revoke again those that were revoked since: SUBJECT.",
 	"partners":    "These countries are partners. Remove again those that were removed since: SUBJECT.",
@@ -54,13 +56,17 @@ func (a partnerAdapter) RestoredAt() (int64, error) {
 func (a partnerAdapter) ListRecoveryTasks() ([]watchlist.Task, error) {
 	urgent, clearances, errDifferences := a.listDifferenceTasks()
 	review, errReview := a.listReviewTasks()
+	waiting, errWaiting := a.reg.ListUnconfirmed()
 	feeds, errFeeds := a.reg.Feeds()
 	border, errBorder := a.reg.Border()
 	if errors.Is(errBorder, watchlist.ErrNotFound) {
 		errBorder = nil
 	}
-	if err := errors.Join(errDifferences, errReview, errFeeds, errBorder); err != nil {
+	if err := errors.Join(errDifferences, errReview, errWaiting, errFeeds, errBorder); err != nil {
 		return nil, fmt.Errorf("list the tasks after a loss: %w", err)
+	}
+	if len(waiting) > 0 {
+		urgent = append(urgent, makeRecoveryTask("access", waiting...))
 	}
 	tasks := slices.Concat(urgent, review)
 	for _, f := range feeds {

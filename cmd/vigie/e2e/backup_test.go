@@ -219,8 +219,10 @@ func testRestore(t *testing.T, v *cli, c *clustertest.Cluster, file, key string,
 	}
 	n.has(n.ok("entry", "get", entry), "BACKUP-0", "SPECIMEN")
 	n.has(n.ok("audit", "list", "--newest", "--json"), "restoreBackup", "the test burnt down", rep.Cluster)
-	// The old administrator's key still works, under the new authority.
+	// The old administrator's key works under the new authority, once it is confirmed.
 	old := &cli{t: t, env: map[string]string{"VIGIE_SERVER": "https://" + api, "VIGIE_CA": out.CAFile, "VIGIE_KEY": c.Admin.Key, "HOME": t.TempDir()}}
+	old.fails(exitFailure, "waits for a confirmation", "status")
+	n.ok("cluster", "confirm", "--access", "--reason", "nobody has left")
 	old.has(old.ok("status"), "administrator")
 	n.has(n.ok("token", "create"), "vigie1.")
 	in := importer.EntryInput(&specimen.Entries(31, time.Now())[30])

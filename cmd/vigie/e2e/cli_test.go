@@ -132,6 +132,13 @@ func testAccountCommands(t *testing.T, c *clustertest.Cluster) {
 		if err := json.Unmarshal([]byte(v.ok("user", "renew", "e2e.officer", "--json")), &u); err != nil || u.Password == old.Password {
 			t.Fatal(u, err)
 		}
+		if lost != nil { // A new password alone lets no dismissed person back in.
+			settle(u.Index)
+			if code, _, _ := officer.run(t.Context(), u.Password+"\nanother long sentence\n", login...); code == exitOK {
+				t.Error("a renewal has enabled the account")
+			}
+			must(t, json.Unmarshal([]byte(v.ok("user", "enable", "e2e.officer", "--json")), &u))
+		}
 		settle(u.Index)
 		officer.fails(exitFailure, "Sign in with 'vigie login'", "match", "name", "Fanta", "--purpose", "test", "--reason", "end-to-end")
 		if code, out, errs := officer.run(t.Context(), u.Password+fmt.Sprintf("\nthe long sentence %d\n", i), login...); code != exitOK {

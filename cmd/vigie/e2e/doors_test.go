@@ -79,15 +79,25 @@ func TestE2EKeysAndTheirMakers(t *testing.T) {
 	v.has(v.ok("user", "list"), "LAST SIGN-IN")
 	v.has(v.ok("user", "list", "--json"), "last_sign_in_at")
 
-	said := v.ok("user", "disable", "leaver")
-	v.has(said, "STILL WORK", first.Key.Id, "endless")
-	if strings.Contains(said, "unrelated") {
-		t.Errorf("another's key is named: %s", said)
+	var second client.KeyCreated
+	must(t, json.Unmarshal([]byte(leaver.ok("key", "create", "spare", "--role", "administrator", "--json")), &second))
+	v.ok("key", "create", "register", "--role", "keeper", "--key", second.Secret)
+	v.has(v.ok("key", "revoke", second.Key.Id, "--key", second.Secret), "STILL WORK", "register")
+
+	for _, change := range [][]string{{"disable"}, {"edit", "--role", "auditor"}, {"edit", "--service", "Douanes"}} {
+		preview := v.ok(append(append([]string{"user"}, change...), "leaver", "--dry-run")...)
+		v.has(preview, "The program script will stop", "The program register will stop", "cannot be undone")
+		v.lacks(preview, "endless", "unrelated", "spare")
 	}
-	v.has(v.ok("key", "list"), "leaver", "MAKER GONE: key "+first.Key.Id)
-	v.has(v.ok("status"), "their maker is gone: 2")
-	v.has(v.ok("key", "revoke", first.Key.Id, "--key", first.Secret), "STILL WORK", "endless")
+	v.ok("status", "--key", first.Secret)
+	said := v.ok("user", "disable", "leaver")
+	v.has(said, "STILL WORK", "endless")
+	v.lacks(said, "unrelated", first.Key.Id)
+	v.has(v.ok("key", "list"), "leaver", "MAKER GONE: key ")
 	v.has(v.ok("status"), "their maker is gone: 1")
+	v.has(v.ok("user", "renew", "leaver"), "STAYS CLOSED")
+	v.ok("user", "enable", "leaver")
+	v.fails(exitFailure, "401", "status", "--key", first.Secret)
 
 	if code, _, errs := v.run(t.Context(), "another long sentence\nmotdepasse123\n", "login", "stayer", "--new-password"); code == exitOK {
 		t.Error("a common password is taken")

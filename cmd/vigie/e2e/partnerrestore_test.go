@@ -84,7 +84,8 @@ func serveRestored(t *testing.T, v *cli, file, key, partners string) *cli {
 	dir := t.TempDir()
 	conf, link := filepath.Join(dir, "vigie.yaml"), filepath.Join(dir, "context.json")
 	v.ok("restore", file, "--identity", key, "--config", conf, "--data-dir", filepath.Join(dir, "data"), "--name", "phoenix", "--api", freeAddr(t), "--cluster", freeAddr(t),
-		"--set", "faces.engine=off", "--set", "listen.partners="+partners, "--context", link, "--reason", "the test burnt down")
+		"--set", "faces.engine=off", "--set", "listen.partners="+partners, "--context", link, "--reason", "the test burnt down",
+		"--keep-access")
 	ctx, stop := context.WithCancel(t.Context())
 	served := make(chan int, 1)
 	go func() {

@@ -90,16 +90,23 @@ func TestE2ERecover(t *testing.T) {
 		t.Errorf("%+v", rep)
 	}
 	v.has(v.ok(args...), "Nothing was changed", "--confirm '"+rep.Confirm+"'", "node3", "does not answer",
-		"No clearance lets its holder pass", "have access again")
+		"No clearance lets its holder pass", "last write come back")
 	v.fails(exitUsage, "--reason is required", append(args, "--confirm", rep.Confirm)...)
 	v.fails(exitFailure, rep.Confirm, append(args, "--reason", "x", "--confirm", "yes")...)
-	v.has(v.ok(append(args, "--reason", "the hall burnt down", "--confirm", rep.Confirm)...), "Recovered", "vigie serve")
+	link := filepath.Join(t.TempDir(), "context.json")
+	said := v.ok(append(args, "--reason", "the hall burnt down", "--confirm", rep.Confirm, "--context", link)...)
+	v.has(said, "Recovered", "vigie serve", "vigie cluster confirm --access")
 	if f := v.fsck(exitOK, filepath.Join(c.Dir(self), "data")); !f.Replayed || f.Entries != uint64(len(list)) {
 		t.Errorf("fsck after the recovery: %+v", f)
 	}
 	if err := c.Restart(t.Context(), self); err != nil {
 		t.Fatal(err)
 	}
+	v.fails(exitFailure, "waits for a confirmation", "status", "--server", c.URL(self))
+	until(t, patience, "the accounts and keys are not confirmed", func() bool { // The node may not lead yet.
+		code, _, _ := v.run(t.Context(), "", "cluster", "confirm", "--access", "--reason", "nobody has left", "--context", link)
+		return code == exitOK
+	})
 	in := importer.EntryInput(&list[0])
 	in.CaseReference = "RECOVER-AFTER"
 	r, err := writeOne(t.Context(), c, self, mustJSON(t, in), "recover-after")

@@ -89,7 +89,7 @@ func TestReleasedData(t *testing.T) {
 		config = filepath.Join(restored, "vigie.yaml")
 		v.ok("restore", filepath.Join(dir, "backup.vigie"), "--identity", filepath.Join(dir, "backup.key"), "--reason", "end-to-end test",
 			"--config", config, "--data-dir", filepath.Join(restored, "data"), "--api", api, "--cluster", freeAddr(t),
-			"--set", "faces.engine=off", "--set", "node.max_clock_jump="+anyClockJump)
+			"--set", "faces.engine=off", "--set", "node.max_clock_jump="+anyClockJump, "--keep-access")
 		checkStoredData(t, &stored, config, api)
 	})
 }

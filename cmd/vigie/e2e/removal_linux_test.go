@@ -158,7 +158,7 @@ func TestE2EAbsentNodeErasesOnceTold(t *testing.T) {
 			args := []string{"recover", "--config", filepath.Join(w.c.Dir(0), "vigie.yaml")}
 			var plan recoverReport
 			must(w.t, json.Unmarshal([]byte(w.admin.ok(append(args, "--json")...)), &plan))
-			w.admin.ok(append(args, "--reason", "the hall burnt down", "--confirm", plan.Confirm)...)
+			w.admin.ok(append(args, "--reason", "the hall burnt down", "--confirm", plan.Confirm, "--keep-access")...)
 			must(w.t, w.c.Restart(w.t.Context(), 0))
 			w.startWithoutLeader(w.last)
 		},

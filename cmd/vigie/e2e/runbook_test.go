@@ -121,7 +121,7 @@ func TestE2ERunbook(t *testing.T) {
 	o.ok("login", "--out")
 
 	c.Kill9(1)
-	o.follow("Lost quorum", 1, 2)
+	o.follow("Lost quorum", 1, 2, 3)
 	o.ok("user", "add", "after.recovery", "--role", "officer")
 
 	const ahead = 40 * 24 * time.Hour

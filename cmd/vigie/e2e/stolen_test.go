@@ -183,7 +183,10 @@ func TestE2EStolenQuorum(t *testing.T) {
 	w.steal(w.machines[0])
 	o := newOperator(t, w.home, 1)
 	o.env["VIGIE_CONTEXT"], o.words["KEYFILE"] = chief.env["VIGIE_CONTEXT"], w.offlineKeys[w.home]
-	o.follow("Lost quorum", 1, 2)
+	o.follow("Lost quorum", 1, 2, 3)
+	if code, _, errs := chief.run(t.Context(), "another long sentence\n", "login", "chief"); code != exitOK {
+		t.Fatalf("no sign-in after the recovery: %s", errs)
+	}
 	survivor.link.LeadTo(partnerAddr(t, w.home, 1))
 	o.follow("Sign with the offline key", 1, 2, 3)
 	o.until([]string{"kidira"}, "status")

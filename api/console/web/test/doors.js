@@ -4,10 +4,12 @@ import { accessible, press, shot, sizes } from './browser.js'
 import { Cluster } from './cluster.js'
 import { password, seated, until } from './world.js'
 
-test('disabling an administrator names the keys that he leaves behind', async () => {
+test('disabling an administrator names the programs that stop, and the keys that he leaves behind', async () => {
   const leaver = await seated('m.kane', { role: 'administrator' })
-  const body = JSON.stringify({ label: 'registre', role: 'administrator' })
-  await leaver.page.evaluate((body) => fetch('/v1/keys', { method: 'POST', headers: { 'Content-Type': 'application/json' }, body }), body)
+  for (const key of [{ label: 'registre', role: 'administrator' }, { label: 'portique', role: 'officer' }]) {
+    const request = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(key) }
+    await leaver.page.evaluate((request) => fetch('/v1/keys', request), request)
+  }
   await leaver.context.close()
 
   const { page, context, wrong } = await seated('fatou.sarr', { role: 'administrator', viewport: sizes.desktop, hasTouch: false })
@@ -15,13 +17,38 @@ test('disabling an administrator names the keys that he leaves behind', async ()
   await page.getByRole('row', { name: /m\.kane/ }).getByText('Dernière connexion').waitFor()
   await press(page, 'Modifier le compte m.kane')
   await page.getByRole('dialog').getByRole('checkbox').last().check()
+  await page.getByRole('dialog').getByText(/Le programme registre s’arrêtera/).waitFor()
+  await shot(page, 'office-dismissal')
   await press(page, 'Enregistrer')
-  await page.getByText(/Ces clés restent valables.*registre/).waitFor()
+  await page.getByText(/Ces clés restent valables[^:]*:\sportique\./).waitFor()
   await page.getByRole('tab', { name: 'Clés d’API' }).click()
-  await page.getByRole('row', { name: /^registre.*Son auteur n’a plus accès.*Créée par m\.kane/ }).waitFor()
+  await page.getByRole('row', { name: /^registre.*Révoquée/ }).waitFor()
+  await page.getByRole('row', { name: /^portique.*Son auteur n’a plus accès.*Créée par m\.kane/ }).waitFor()
   await accessible(page, 'keys left behind')
   await shot(page, 'office-keys-left')
   assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('the node refuses what a locked screen asks for, and the screen follows a lock of another tab', async () => {
+  const { page, context } = await seated('a.sy', { role: 'administrator', viewport: sizes.desktop, hasTouch: false })
+  const readList = () => page.evaluate(async () => (await (await fetch('/v1/entries')).json()).code)
+  const unlock = async () => {
+    await page.getByLabel('Mot de passe', { exact: true }).fill(password)
+    await page.keyboard.press('Enter')
+    await page.getByRole('button', { name: 'Menu' }).waitFor()
+  }
+  await press(page, 'Menu')
+  await press(page, 'Verrouiller l’écran')
+  await until(async () => (await readList()) === 'screen_locked', 'the node serves a locked screen')
+  await unlock()
+  assert.equal(await readList(), undefined)
+
+  await page.evaluate(() => fetch('/v1/me/presence', { method: 'DELETE' }))
+  await page.evaluate(() => (location.hash = '#/accounts'))
+  await page.getByRole('heading', { name: 'Écran verrouillé' }).waitFor()
+  await unlock()
+  await page.getByRole('row', { name: /a\.sy/ }).waitFor()
   await context.close()
 })
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { accessible, shot, sizes } from './browser.js'
-import { seated, world } from './world.js'
+import { password, seated, world } from './world.js'
 
 async function openEntries(login) {
   const seat = await seated(login, { role: 'administrator', viewport: sizes.desktop, hasTouch: false })
@@ -26,7 +26,15 @@ test('an administrator exports the filtered list, and another one is told', asyn
   await write()
   await page.getByText('aucun fichier n’a été enregistré').waitFor()
 
-  const [download] = await Promise.all([page.waitForEvent('download'), write()])
+  // A test can't move the node's clock, so the refusal of an old sign-in is put in its place.
+  await page.route('**/v1/exports', (route) => route.fulfill({
+    status: 403, contentType: 'application/problem+json', json: { code: 'proof_required', status: 403, title: 'Prove who you are' },
+  }), { times: 1 })
+  await write()
+  await page.getByText('pour exporter la liste').waitFor()
+  await shot(page, 'office-export-proof')
+  await page.getByLabel('Mot de passe', { exact: true }).fill(password)
+  const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')])
   assert.equal(downloads.length, 1)
   assert.match(download.suggestedFilename(), /^vigie-.*\.csv$/)
   const file = await readFile(await download.path(), 'utf8')

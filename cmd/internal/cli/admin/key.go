@@ -81,6 +81,9 @@ func keyListCmd(env *cli.Env) *cobra.Command {
 					if k.MakerGone {
 						cli.Rowf(w, "MAKER GONE: key %s (%s) still works. Replace it, or run 'vigie key revoke %s'.", k.Id, k.Label, k.Id)
 					}
+					if k.Unconfirmed {
+						cli.Rowf(w, "Key %s (%s) WAITS since a restore: see 'vigie cluster confirm --help'.", k.Id, k.Label)
+					}
 					if k.ServiceFlagged {
 						writeServiceFlag(w, k.Id, k.Authority)
 					}

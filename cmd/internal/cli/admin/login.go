@@ -5,11 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"strings"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
@@ -61,7 +58,7 @@ func LogoutCmd(env *cli.Env) *cobra.Command {
 
 func runLogin(ctx context.Context, env *cli.Env, f cli.Link, login string, change bool) error {
 	lines := bufio.NewReader(env.In)
-	password, err := readSecret(env, lines, "Password: ")
+	password, err := env.ReadSecret(lines, "Password: ")
 	if err != nil {
 		return err
 	}
@@ -75,7 +72,7 @@ func runLogin(ctx context.Context, env *cli.Env, f cli.Link, login string, chang
 		if s.User.MustChange {
 			prompt = "This password works once. " + prompt
 		}
-		fresh, err := readSecret(env, lines, prompt)
+		fresh, err := env.ReadSecret(lines, prompt)
 		if err != nil {
 			return err
 		}
@@ -129,20 +126,3 @@ func runLogout(ctx context.Context, env *cli.Env, f cli.Link) error {
 	}
 	return env.Confirm(err, "Signed out. Commands now use the API key in %s: 'vigie key forget --revoke' ends that.", env.ContextPath())
 }
-
-// readSecret asks for a secret without echo on a terminal, and otherwise reads one line of standard input.
-func readSecret(env *cli.Env, lines *bufio.Reader, prompt string) (string, error) {
-	if f, ok := env.In.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
-		fmt.Fprint(env.Err, env.Fit(env.Err, prompt))
-		b, err := term.ReadPassword(int(f.Fd()))
-		fmt.Fprintln(env.Err)
-		return string(b), err
-	}
-	s, err := lines.ReadString('\n')
-	if s = strings.TrimRight(s, "\r\n"); s == "" {
-		return "", fmt.Errorf("no password on standard input: %w", errors.Join(err, errNeedOneLine))
-	}
-	return s, nil
-}
-
-var errNeedOneLine = errors.New("give it as one line")

@@ -90,6 +90,9 @@ func userListCmd(env *cli.Env) *cobra.Command {
 					if u.ServiceFlagged {
 						writeServiceFlag(w, u.Login, u.Authority)
 					}
+					if u.Unconfirmed {
+						cli.Rowf(w, "%s WAITS since a restore: see 'vigie cluster confirm --help'.", u.Login)
+					}
 					if u.Stopped {
 						marker := cli.ChooseLabel(w, "BROWSING BAN", "STOPPED")
 						cli.Rowf(w, "%s at this node: %s has browsed too much. See 'vigie user lift-stop --help'.", marker, u.Login)

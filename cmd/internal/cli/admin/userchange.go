@@ -52,12 +52,23 @@ func (u changedUser) writeWarnings(w io.Writer) {
 	cli.Lines(w, strings.TrimSpace(describeKeysLeft(u.KeysLeft)))
 }
 
+// confirmChange shows which programs a change of an administrator's account will stop, and reports whether to make the change.
+func confirmChange(ctx context.Context, env *cli.Env, p *cli.Preview, u *client.User, change client.PlannedUserChange) (bool, error) {
+	if u.Role != client.Role(watchlist.RoleAdministrator) && !p.DryRun {
+		return true, nil
+	}
+	change.Id = u.Id
+	return p.Confirm(ctx, env, client.PlannedChange{ChangeUser: change})
+}
+
 func userEditCmd(env *cli.Env) *cobra.Command {
-	var post, role string
+	var post, role, service string
+	var preview cli.Preview
 	cmd := &cobra.Command{
 		Use: "edit LOGIN", Short: "Change the post, role, service or name of an account", Args: cli.ExactArgs(1, "a login"),
 		Long: `The change applies at once, even in open sessions. Earlier searches and entries keep their
-post and owner.
+post and owner. An administrator who gets another role or service loses his API keys, as
+with 'vigie user disable'.
 
 A person who leaves an edge post gets a new one-time password, because that post stores the
 current password.`,
@@ -72,6 +83,10 @@ current password.`,
 		}
 		if len(patch) == 0 {
 			return cli.Usagef("give --post, --service, --name or --role; 'vigie user offices' lists the known names")
+		}
+		planned := client.PlannedUserChange{Role: client.Role(role), Authority: service}
+		if goesOn, err := confirmChange(ctx, env, &preview, u, planned); !goesOn {
+			return err
 		}
 		isMoved := cmd.Flags().Changed("post") && !watchlist.SameOffice(post, u.Post)
 		getsHomeRole := role != "" && !(&watchlist.User{Role: watchlist.Role(role)}).CanBeStaff()
@@ -93,17 +108,25 @@ current password.`,
 	cmd.Flags().String("name", "", "full name, for handover pages and court files; '' for none")
 	cmd.Flags().StringVar(&post, "post", "", "the border post; '' for none")
 	cmd.Flags().StringVar(&role, "role", "", roleHelp)
-	cmd.Flags().String("service", "", "the service; '' for the one that runs the cluster, with its rights")
+	cmd.Flags().StringVar(&service, "service", "", "the service; '' for the one that runs the cluster, with its rights")
 	cli.ChoiceFlag(cmd, "role", cli.Choose(roles...))
-	return cmd
+	return preview.AddFlags(cmd)
 }
 
 func userDisableCmd(env *cli.Env) *cobra.Command {
-	return &cobra.Command{
-		Use: "disable LOGIN", Short: "Disable an account and end its sessions", Args: cli.ExactArgs(1, "a login"),
-		Long: `Also lists the edge posts that have not received the change yet, and the posts that have a
-local account with this login.`,
+	var preview cli.Preview
+	return preview.AddFlags(&cobra.Command{
+		Use: "disable LOGIN", Short: "Disable an account, and end its sessions and keys", Args: cli.ExactArgs(1, "a login"),
+		Long: `An administrator's API keys are revoked for good, also those that were made with them. Only
+the keys of gates (the role officer) and of monitoring go on. The command first names the
+programs that will stop.
+
+It also lists the edge posts that have not received the change yet, and the posts that have
+a local account with this login.`,
 		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, _ []string) error {
+			if goesOn, err := confirmChange(ctx, env, &preview, u, client.PlannedUserChange{Disabled: true}); !goesOn {
+				return err
+			}
 			done, err := changeUser(ctx, c, u.Id, userPatch{"disabled": true}, false)
 			if err != nil {
 				return err
@@ -113,12 +136,14 @@ local account with this login.`,
 			}
 			return done.confirm(env, u.Login+" can't sign in any more.")
 		}),
-	}
+	})
 }
 
 func userEnableCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "enable LOGIN", Short: "Let a disabled account sign in again, with the same password", Args: cli.ExactArgs(1, "a login"),
+		Long: `It also lets in one account that waits since a restore. API keys that ended with the account
+stay revoked.`,
 		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, _ []string) error {
 			done, err := changeUser(ctx, c, u.Id, userPatch{"disabled": false}, false)
 			if err != nil {
@@ -144,18 +169,21 @@ func userRenewCmd(env *cli.Env) *cobra.Command {
 		Long: `Use this command when a password was forgotten, or when a device was lost while somebody was
 signed in on it. On every node that gets the change, the sessions end and the old password
 stops working. Remove the device's passkey with 'vigie user passkey remove'. A disabled
-account is enabled again. If no administrator can sign in, use 'vigie user reset-password'.
+account stays disabled. If no administrator can sign in, use 'vigie user reset-password'.
 
 If you renew a local account at an edge post, the account cannot decide referrals until the
 home appoints it again.`,
 		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, _ []string) error {
-			done, err := changeUser(ctx, c, u.Id, userPatch{"disabled": false}, true)
+			done, err := changeUser(ctx, c, u.Id, userPatch{}, true)
 			if err != nil {
 				return err
 			}
 			return env.Emit(done, func(w io.Writer) {
 				cli.Row(w, "login", done.User.Login)
 				cli.Row(w, "one-time password", done.Password)
+				if done.User.Disabled || done.User.Unconfirmed {
+					cli.Rowf(w, "The account STAYS CLOSED until 'vigie user enable %s'.", u.Login)
+				}
 				done.writeWarnings(w)
 			})
 		}),

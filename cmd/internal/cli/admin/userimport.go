@@ -207,6 +207,7 @@ func writeStaffPlan(w io.Writer, plan *client.StaffImport) {
 	writeNames("Unknown posts (--new-post NAME declares one)", plan.UnknownPosts)
 	writeNames("Sheets with staff (--sheet NAME chooses one)", plan.Sheets)
 	writeNames("To disable, but WITHOUT AN ACCOUNT here (mistyped, or a post's local account?)", plan.WithoutAccount)
+	writeNames("LEFT OUT, since a sheet gives no access back ('vigie user enable' and 'vigie user edit' do)", plan.NotGivenBack)
 	if len(plan.Problems) > 0 {
 		cli.Row(w, "Nothing was written.")
 	} else {

@@ -33,7 +33,7 @@ func (n *Node) Restore(backup Backup) {
 		must(n.t, os.RemoveAll(path))
 	}
 	NewUser(n.t, node.RestoreCmd).Decode(&n.Admin, "restore", backup.file, "--identity", backup.keyFile,
-		"--config", n.configFile, "--context", n.ContextFile, "--reason", "fire")
+		"--config", n.configFile, "--context", n.ContextFile, "--reason", "fire", "--keep-access")
 	n.start()
 }
 
@@ -109,6 +109,6 @@ func (n *Node) Recover(dir string) {
 	user := NewUser(n.t, node.RecoverCmd)
 	var plan struct{ Confirm string }
 	user.Decode(&plan, "recover", "--config", n.configFile)
-	user.OK("recover", "--config", n.configFile, "--reason", "fire", "--confirm", plan.Confirm)
+	user.OK("recover", "--config", n.configFile, "--reason", "fire", "--confirm", plan.Confirm, "--keep-access")
 	n.start()
 }

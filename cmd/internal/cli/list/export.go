@@ -1,7 +1,9 @@
 package list
 
 import (
+	"bufio"
 	"cmp"
+	"context"
 	"fmt"
 	"io"
 	"strconv"
@@ -34,7 +36,9 @@ func ExportCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "export", Short: "Write your service's entries to a file", Args: cli.NoArgs,
 		Long: `Writes your service's own entries, never a partner's. The export is audited, and the other
-administrators see it for 30 days in 'vigie status' and in the console.
+administrators see it for 30 days in 'vigie status' and in the console. A person who signed
+in more than five minutes ago is asked for the password again; a script can give it as one
+line on standard input.
 
 Withdrawn and expired entries are left out unless --status asks for them; they cannot be
 imported again. With --photos the file is a ZIP archive of the list and its photos.
@@ -46,6 +50,12 @@ imported again. With --photos the file is a ZIP archive of the list and its phot
 				return err
 			}
 			report, err := saveExport(cmd, env, in, file)
+			if cli.ProblemCode(err) == "proof_required" {
+				if err := provePresence(cmd.Context(), env); err != nil {
+					return hint.Wrap(err, "An export needs your password again. Nothing was exported.")
+				}
+				report, err = saveExport(cmd, env, in, file)
+			}
 			if err != nil {
 				return err
 			}
@@ -76,6 +86,15 @@ imported again. With --photos the file is a ZIP archive of the list and its phot
 		"format", "to", "reason")
 	cli.RestrictFlag(cmd, "format", cli.Choose(exportFormats...))
 	return env.WithLinkFlags(cmd)
+}
+
+// provePresence asks for the password of whoever is signed in, and has the node check it.
+func provePresence(ctx context.Context, env *cli.Env) error {
+	password, err := env.ReadSecret(bufio.NewReader(env.In), "Your password, to export the list: ")
+	if err != nil {
+		return err
+	}
+	return cli.Check(env.Client().ConfirmPresence(ctx, client.PresenceInput{Password: password}))
 }
 
 // saveExport asks for the export once the file is known to be writable. The file gets its name only when it is whole.

@@ -7,12 +7,14 @@ import (
 	"io"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"vigie/cluster"
 	"vigie/cluster/audit"
 	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/hint"
 	"vigie/watchlist"
 )
@@ -32,6 +34,9 @@ lacks, stay and vote again once this node runs. All other members are refused fr
 Move the contents of their data folders to a safe place, because their audit logs may exist
 only there. Then join them as new nodes ('vigie token create').
 
+The lost voters may have shut somebody out. So accounts and API keys wait for 'vigie cluster
+confirm --access', and a new key for you is written into the context file.
+
 The command refuses if the cluster still seems to work. If another node has a longer log,
 the command tells you to recover that node instead. It cannot see nodes behind a cut link:
 if the lost nodes still run somewhere, there will be two different lists.`
@@ -39,6 +44,7 @@ if the lost nodes still run somewhere, there will be two different lists.`
 // RecoverCmd returns the command 'vigie recover'.
 func RecoverCmd(env *cli.Env) *cobra.Command {
 	var reason, confirm string
+	var keepsAccess bool
 	cmd := &cobra.Command{
 		Use: "recover", Short: "Recover a cluster that has permanently lost most of its voters", Long: recoverLong, Args: cli.NoArgs,
 		Example: "  systemctl stop vigie\n  vigie recover --config /etc/vigie/vigie.yaml\n" +
@@ -48,12 +54,14 @@ func RecoverCmd(env *cli.Env) *cobra.Command {
 			if confirm != "" && reason == "" {
 				return cli.Usagef("--reason is required with --confirm: it goes into the audit log")
 			}
-			return runRecover(cmd.Context(), env, reason, confirm)
+			return runRecover(cmd.Context(), env, reason, confirm, keepsAccess)
 		},
 	}
 	env.AddConfigFlag(cmd)
 	cmd.Flags().StringVar(&reason, "reason", "", "why, for the audit log")
 	cmd.Flags().StringVar(&confirm, "confirm", "", "the confirmation words, which the command prints when you run it without this flag")
+	cmd.Flags().BoolVar(&keepsAccess, "keep-access", false, keepAccessUsage)
+	cmd.Flags().StringVar(&env.ContextFile, "context", "", "context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
 	return cmd
 }
 
@@ -63,21 +71,35 @@ type recoverReport struct {
 	Done bool `json:"done"`
 	*cluster.RecoverPlan
 	Confirm string `json:"confirm"`
+	// ContextFile holds the new key while accounts and keys wait. AdminKey is given only if that file could not be written.
+	ContextFile string `json:"context_file,omitempty"`
+	AdminKey    string `json:"admin_key,omitempty"`
+
+	contextFlag string
 }
 
-func runRecover(ctx context.Context, env *cli.Env, reason, confirm string) error {
+func runRecover(ctx context.Context, env *cli.Env, reason, confirm string, keepsAccess bool) error {
 	c, err := loadConfigAsOwner(env)
 	if err != nil {
 		return err
 	}
 	defer warnOfFullDisk(env, c.Node.DataDir)()
+	key, token, err := newOperatorKey(c.Node.Name, time.Now())
+	if err != nil {
+		return err
+	}
+	key.Label = "operator of " + c.Node.Name + " (vigie recover)"
+	operator := &key
+	if keepsAccess {
+		operator = nil
+	}
 	var damaged *audit.CorruptError
 	plan, done, err := cluster.Recover(ctx, cluster.RecoverConfig{
 		Config: cluster.Config{
 			DataDir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile,
 			Profile: cluster.Profile(c.Link.Profile), Moved: c.Link.Moved, MaxClockJump: c.Node.MaxClockJump.Std(),
 		},
-		Reason: reason, Confirm: confirm,
+		Reason: reason, Confirm: confirm, Operator: operator,
 	})
 	switch {
 	case errors.As(err, &damaged):
@@ -98,7 +120,24 @@ func runRecover(ctx context.Context, env *cli.Env, reason, confirm string) error
 		return hint.Wrap(fmt.Errorf("recover: %w", err), "Nothing was changed. 'vigie fsck' tells what is wrong with the data folder.")
 	}
 	rep := recoverReport{Done: done, RecoverPlan: plan, Confirm: plan.Words()}
+	if plan.HoldsAccess {
+		if rep.ContextFile, err = saveRecoveryKey(env, c, plan.Cluster, token); err != nil {
+			rep.AdminKey = token
+			env.Note("the new key is in no file, so keep it from this output: %v", err)
+		}
+		rep.contextFlag = contextFlag(env, rep.ContextFile)
+	}
 	return env.Emit(rep, func(w io.Writer) { writeRecovery(w, &rep, cli.ShellQuote(c.Path())) })
+}
+
+// saveRecoveryKey writes the key of whoever has recovered a node into a context file, and returns its path.
+func saveRecoveryKey(env *cli.Env, c *config.Config, cluster, token string) (string, error) {
+	ca, err := readCA(c)
+	if err != nil {
+		return "", err
+	}
+	link := cli.Link{Server: "https://" + c.Advertise.API, CA: string(encodeCertPEM(ca)), Key: token, ClusterID: cluster}
+	return saveContext(env, c, link)
 }
 
 func writeRecovery(w io.Writer, rep *recoverReport, config string) {
@@ -128,13 +167,17 @@ func writeRecovery(w io.Writer, rep *recoverReport, config string) {
 	}
 	if !rep.IsEdgePost {
 		writeLostDecisions(w)
-		cli.Row(w, "  Accounts, keys, partners and posts that were shut out after this node's last write have access again.")
+		cli.Row(w, "  Accounts, keys, partners and posts that were shut out after this node's last write come back.")
 	}
 	cli.Row(w, "")
 	if rep.Done {
+		cli.OptionalField(w, "your API key", rep.AdminKey)
 		cli.Row(w, "Recovered. Next:")
 		cli.Row(w, "  vigie serve --config "+config)
-		cli.Row(w, "  vigie status", "what to check and confirm; until then, edge posts get no new entries")
+		if rep.HoldsAccess {
+			writeAccessStep(w, rep.contextFlag)
+		}
+		cli.Row(w, "  vigie status"+rep.contextFlag, "what to check and confirm; until then, edge posts get no new entries")
 		cli.Row(w, "  vigie token create", "to add nodes; the forgotten ones join with an empty data folder: keep what it held, it is evidence")
 		return
 	}

@@ -28,12 +28,12 @@ with 'vigie token create'. Members, join tokens and sessions are not restored.
 
 What was written after the backup is lost. The new audit log begins with the restore. The
 old log is in DATA_DIR/audit-before, with the logs of earlier restores, and its key is
-beside the node's key ('vigie audit verify --dir'). Passwords and API keys of the old
-cluster work; an API key for you is written into the context file, as 'vigie init' does.
+beside the node's key ('vigie audit verify --dir').
 
-Access that you removed after the backup works again, so the command lists the posts,
-partners, accounts and keys for you to check. An edge post gets no new entries before
-'vigie cluster confirm --post NAME'.
+A backup does not know who was shut out after it. So its accounts and API keys wait for
+'vigie cluster confirm --access', and a new key for you is written into the context file.
+Edge posts go on with their staff, and get no new entries before 'vigie cluster confirm
+--post NAME'.
 
 A backup whose time is ahead of this machine's clock needs --today. Its time is then set
 back, as by 'vigie clock reset'.`
@@ -52,6 +52,9 @@ type restoreOutput struct {
 	CAFile        string    `json:"ca_file"`
 	CAFingerprint string    `json:"ca_fingerprint"`
 	ContextFile   string    `json:"context_file"`
+	// AdminKey is given only if the context file could not be written.
+	AdminKey    string `json:"admin_key,omitempty"`
+	HoldsAccess bool   `json:"holds_access"`
 
 	Clock *cluster.ClockPlan `json:"clock_reset,omitempty"`
 	// Admitted names everybody to whom the backup gives access.
@@ -63,9 +66,17 @@ type restoreOutput struct {
 	faces       config.Faces
 }
 
+// restoreFlags are the flags that only 'vigie restore' has.
+type restoreFlags struct {
+	identity, reason, today string
+	keepsAccess             bool
+}
+
+const keepAccessUsage = "for a drill: let all accounts and API keys work at once, even those that were shut out since"
+
 // RestoreCmd returns the command 'vigie restore'.
 func RestoreCmd(env *cli.Env) *cobra.Command {
-	var identity, reason, today string
+	var own restoreFlags
 	cmd := &cobra.Command{
 		Use: "restore FILE --identity KEY-FILE --reason TEXT", Short: "Make a new cluster of one node from a backup", Long: restoreLong,
 		Args: cli.ExactArgs(1, "one backup"),
@@ -74,13 +85,14 @@ func RestoreCmd(env *cli.Env) *cobra.Command {
   vigie serve --config /etc/vigie/vigie.yaml`,
 	}
 	flags := addNodeFlags(env, cmd)
-	cmd.Flags().StringVar(&identity, "identity", "", "file of the private key (required)")
-	cmd.Flags().StringVar(&reason, "reason", "", "why, for the audit log (required)")
-	cmd.Flags().StringVar(&today, "today", "", todayUsage)
+	cmd.Flags().StringVar(&own.identity, "identity", "", "file of the private key (required)")
+	cmd.Flags().StringVar(&own.reason, "reason", "", "why, for the audit log (required)")
+	cmd.Flags().StringVar(&own.today, "today", "", todayUsage)
+	cmd.Flags().BoolVar(&own.keepsAccess, "keep-access", false, keepAccessUsage)
 	cli.ReadFlags(cmd, cli.ReadDay, "today")
 	cmd.Flags().StringVar(&env.ContextFile, "context", "", "context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		out, err := runRestore(cmd.Context(), env, args[0], identity, reason, today, flags)
+		out, err := runRestore(cmd.Context(), env, args[0], own, flags)
 		if out == nil {
 			return err
 		}
@@ -91,8 +103,8 @@ func RestoreCmd(env *cli.Env) *cobra.Command {
 }
 
 // runRestore opens the backup, writes a configuration if there is none, and restores the backup.
-func runRestore(ctx context.Context, env *cli.Env, file, identity, reason, today string, flags *nodeFlags) (out *restoreOutput, err error) {
-	keys, err := cli.ReadIdentities(identity)
+func runRestore(ctx context.Context, env *cli.Env, file string, own restoreFlags, flags *nodeFlags) (out *restoreOutput, err error) {
+	keys, err := cli.ReadIdentities(own.identity)
 	if err != nil {
 		return nil, err
 	}
@@ -113,7 +125,7 @@ func runRestore(ctx context.Context, env *cli.Env, file, identity, reason, today
 	if err != nil {
 		return nil, err
 	}
-	if out, err = restoreInto(ctx, env, c, a, reason, today); out != nil {
+	if out, err = restoreInto(ctx, env, c, a, own); out != nil {
 		out.created, out.faces = created, c.Faces
 	} else if created {
 		os.Remove(c.Path()) // This run wrote the configuration, and no node uses it.
@@ -121,7 +133,7 @@ func runRestore(ctx context.Context, env *cli.Env, file, identity, reason, today
 	return out, err
 }
 
-func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.Archive, reason, today string) (*restoreOutput, error) {
+func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.Archive, flags restoreFlags) (*restoreOutput, error) {
 	m := a.Manifest()
 	if own := c.Origin.Owner(); own != m.Origin {
 		return nil, hint.Wrap(cli.Usagef("%s: origin says %s, %s, the backup belongs to %s, %s",
@@ -136,7 +148,8 @@ func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.
 	defer warnOfFullDisk(env, c.Node.DataDir)()
 	res, err := cluster.Restore(ctx, cluster.RestoreConfig{
 		Init: initConfig(c, command.New("local", command.APIKeyPut{Key: key})),
-		From: m.Cluster, FromNode: m.Node, Reason: reason, Taken: m.Taken, MaxClockJump: c.Node.MaxClockJump.Std(), Today: today,
+		From: m.Cluster, FromNode: m.Node, Reason: flags.reason, Taken: m.Taken, MaxClockJump: c.Node.MaxClockJump.Std(),
+		Today: flags.today, KeepsAccess: flags.keepsAccess,
 	}, a)
 	if errors.Is(err, cluster.ErrNotEmpty) {
 		return nil, hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err), "Choose another node.data_dir, or move the old one away.")
@@ -155,9 +168,12 @@ func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.
 	out := &restoreOutput{
 		ClusterID: res.Cluster, NodeID: string(res.Node), FromCluster: m.Cluster, Taken: m.Taken, Current: m.Current,
 		Index: res.Index, Entries: res.Entries, Clock: res.Clock, Admitted: res.Admitted,
-		ConfigFile: c.Path(), DataDir: c.Node.DataDir,
+		ConfigFile: c.Path(), DataDir: c.Node.DataDir, HoldsAccess: !flags.keepsAccess,
 	}
 	out.CAFile, out.CAFingerprint, out.ContextFile, err = saveAccessFiles(env, c, res.Cluster, token)
+	if out.ContextFile == "" {
+		out.AdminKey = token
+	}
 	out.contextFlag = contextFlag(env, out.ContextFile)
 	out.start = startCommand(env, c.Path())
 	return out, err
@@ -178,6 +194,7 @@ func writeRestore(w io.Writer, out *restoreOutput) {
 	}
 	writeEncoders(w, out.faces)
 	writeAccessFiles(w, out.CAFile, "give it to clients: the old one is not trusted any more", out.CAFingerprint, out.ContextFile)
+	cli.OptionalField(w, "your API key", out.AdminKey)
 	writeAdmitted(w, out.Admitted)
 	writeLostDecisions(w)
 	cli.Row(w, "")
@@ -186,13 +203,21 @@ func writeRestore(w io.Writer, out *restoreOutput) {
 		cli.Row(w, "  "+adviceRestoreConfig)
 	}
 	cli.Row(w, "  "+out.start)
+	if out.HoldsAccess {
+		writeAccessStep(w, out.contextFlag)
+	}
 	cli.Row(w, "  vigie status"+out.contextFlag, "what to check and confirm; until then, edge posts get no new entries")
 	cli.Row(w, "  vigie token create"+out.contextFlag, "to add further nodes: vigie join --token …")
 	cli.Row(w, "  vigie country returned"+out.contextFlag,
 		"what differs, by person, and what partners and edge posts give back once they come")
 }
 
-// writeAdmitted lists who has access again.
+// writeAccessStep names the step that ends the wait of accounts and keys.
+func writeAccessStep(w io.Writer, contextFlag string) {
+	cli.Row(w, "  vigie cluster confirm --access --reason '…'"+contextFlag, "until then NO ACCOUNT AND NO OTHER KEY WORKS here")
+}
+
+// writeAdmitted lists whom the backup knows.
 func writeAdmitted(w io.Writer, a *registry.Admitted) {
 	cli.Row(w, "")
 	cli.Row(w, "Brought back, even if stolen, disabled or revoked after the backup:")

@@ -49,6 +49,7 @@ var untried = map[string]string{
 	"clearWebhook, " + countsRight:        "It needs a receiver that refuses messages, as in the end-to-end tests of webhooks.",
 	"proposeSearchRules, " + countsRight:  "TestAPreviewCountsWhatStricterRulesSilence compares it with searches.",
 	"reviewSearchRules, " + countsRight:   "TestAPreviewCountsWhatStricterRulesSilence compares it with searches.",
+	"updateUser, " + countsRight:          "TestE2EKeysAndTheirMakers compares it with the keys that then work.",
 	"replaceCountryKeys, " + isRefused:    "Only a cluster without partners and posts refuses it.",
 	"openEpoch, " + isRefused:             "A preview names no epoch, and only a wrong one is refused.",
 }
@@ -303,6 +304,14 @@ func (p *previewTester) tryUpkeep() {
 	send[object](p.player, p.keeper, "PUT", "webhooks/room", object{"url": "https://" + p.region.Home.PartnerAddr})
 	clearRoom.rule = costsNothing
 	p.run("clearWebhook", clearRoom)
+
+	changeUser := func(rule, id string) {
+		p.t.Helper()
+		planned := object{"change_user": object{"id": id, "role": "administrator"}}
+		p.run("updateUser", trial{rule, planned, "PATCH users/" + id, object{"role": "administrator"}, "", false})
+	}
+	changeUser(costsNothing, send[client.Me](p.player, p.keeper, "GET", "me", nil).Id)
+	changeUser(isRefused, "0192f0c1-1111-7abc-8def-0123456789ab")
 
 	resumption := object{"recipient": "MLI", "reason": "nothing was lost"}
 	p.run("resumeFeed", trial{isRefused, object{"resume_feed": "MLI"}, "POST country/resumptions", resumption, "", false})

@@ -3,8 +3,8 @@ import { rememberOtherNodes } from '../shell/othernodes'
 
 export type Phase = 'starting' | 'out' | 'change' | 'enrol' | 'in' | 'locked'
 
-/** Why a screen is locked; opened: the tab is new; leaving: the session ends as soon as that can be done. */
-export type Reason = 'idle' | 'opened' | 'chosen' | 'leaving'
+/** Why a screen is locked; opened: the tab is new; proof: an export needs it; leaving: the session ends as soon as it can. */
+export type Reason = 'idle' | 'opened' | 'chosen' | 'proof' | 'leaving'
 
 /** Minutes without a touch after which the screen locks itself. */
 export const idleMinutes = 5
@@ -61,6 +61,8 @@ class Session {
   private touched = Date.now()
   /** The touch that the tab's mark tells of. */
   private noted = 0
+  /** The request that tells the node of a lock, which an unlock must not overtake. */
+  private locking: Promise<unknown> | undefined
   private timer: ReturnType<typeof setTimeout> | undefined
   /** Called when the node answers again. */
   readonly onback = new Set<() => void>()
@@ -87,7 +89,15 @@ class Session {
     api.use({
       // Polling must not keep the session of an abandoned screen alive.
       onRequest: ({ request }) => {
-        if (this.phase !== 'in' || Date.now() - this.touched > 2 * steady) request.headers.set('X-Vigie-Background', '1')
+        const isOpen = ['in', 'change', 'enrol'].includes(this.phase)
+        if (!isOpen || Date.now() - this.touched > 2 * steady) request.headers.set('X-Vigie-Background', '1')
+      },
+      // The node may have locked the session first: for another tab, or because it has not heard from this one.
+      onResponse: async ({ request, response }) => {
+        if (response.status !== 401 || request.headers.has('X-Vigie-Background')) return
+        if (!(await response.clone().text()).includes('"screen_locked"')) return
+        if (this.phase === 'in') this.lock('opened')
+        else if (this.phase !== 'locked') this.ended()
       },
     })
     return this.look()
@@ -255,9 +265,18 @@ class Session {
     sessionStorage.removeItem('open')
     this.reason = reason
     this.phase = 'locked'
+    // Without this word, the node locks the session when the same time has passed as here.
+    if (reason === 'chosen') this.locking = api.DELETE('/v1/me/presence', { signal: AbortSignal.timeout(patience) }).catch(() => {})
+  }
+
+  /** Locks the screen, and waits until its person has unlocked it or the session is over. */
+  async awaitProof(reason: Reason) {
+    if (this.phase === 'in') this.lock(reason)
+    while (this.phase === 'locked') await new Promise((ok) => setTimeout(ok, 200))
   }
 
   async unlock(proof: Schemas['PresenceInput']) {
+    await this.locking
     await answer(api.POST('/v1/me/presence', { body: proof }))
     this.open(this.me?.id ?? '')
     this.phase = 'in'

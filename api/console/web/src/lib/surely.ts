@@ -17,15 +17,16 @@ export async function surely<T>(send: (key: string, signal: AbortSignal) => Prom
   session.unsent++
   try {
     for (;;) {
-      // An idle session takes no write until its screen is unlocked.
+      // A locked session takes few writes until its screen is unlocked.
       let needsPerson: boolean
       try {
         return await answer(send(key, AbortSignal.timeout(patience)))
       } catch (e) {
-        needsPerson = e instanceof Refused && e.problem.code === 'unauthenticated'
-        if (needsPerson) session.ended()
+        const code = e instanceof Refused ? e.problem.code : ''
+        needsPerson = code === 'unauthenticated' || code === 'screen_locked'
+        if (code === 'unauthenticated') session.ended()
         else if (e instanceof Unreachable) session.silent()
-        else if (!(e instanceof Refused && undecided.includes(e.problem.code))) throw e
+        else if (!needsPerson && !undecided.includes(code)) throw e
         void session.look()
       }
       do {

@@ -11,6 +11,7 @@
 
   /** Returns the button of a task and what it confirms, or nothing for a task that has none. */
   function findConfirmation({ code, subject = '' }: Task) {
+    if (code === 'access') return { label: t('recovery.go.access'), body: { access: true } }
     if (code === 'post_unconfirmed') return { label: t('recovery.go.post', { subject }), body: { post: subject } }
     if (code === 'clearances' || code === 'clearances_early') return { label: t('recovery.go.clearances'), body: { clearances: true } }
     return code === 'confirm' ? { label: t('recovery.go'), body: {} } : undefined
@@ -26,6 +27,7 @@
         <div><Icon /><span>{text}</span></div>
         {#if session.may('cluster.manage')}
           {#if theft && task.code === 'since'}<Stolen name={theft.machine} machine={theft.incident} kind="since" {changed} />{/if}
+          {#if task.code === 'access'}<a href={to('accounts')}>{t('nav.accounts')}</a>{/if}
           {#if seenAtPartners.includes(task.code)}<a href={to('partners', 'restore')}>{t('recovery.see')}</a>{/if}
           {#if confirmation}
             <Act {...confirmation} help={text} asksReason done={changed} send={({ header, reason, signal }) =>

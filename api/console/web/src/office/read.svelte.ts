@@ -24,6 +24,11 @@ export class Reading<T> {
     } catch (e) {
       if (turn !== this.turn) return
       if (e instanceof Refused && e.problem.code === 'unauthenticated') session.ended()
+      if (e instanceof Refused && e.problem.code === 'screen_locked') {
+        await session.awaitProof('opened')
+        if (session.phase === 'in' && turn === this.turn) await this.look()
+        return
+      }
       this.problem = e
     } finally {
       if (turn === this.turn) this.busy = false

@@ -50,6 +50,11 @@ export class Sending {
           return call.signal.aborted ? undefined : got
         } catch (e) {
           if (call.signal.aborted) return
+          if (e instanceof Refused && ['screen_locked', 'proof_required'].includes(e.problem.code)) {
+            await session.awaitProof(e.problem.code === 'proof_required' ? 'proof' : 'opened')
+            if (session.phase === 'in' && !call.signal.aborted) continue
+            return
+          }
           // Nothing was done then.
           const soon = e instanceof Refused && undone.includes(e.problem.code) && (session.me?.stamp.age_ms ?? 0) < election && left-- > 0
           if (!soon && !this.again(e)) return

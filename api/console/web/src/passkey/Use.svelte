@@ -11,7 +11,7 @@
   const told = new URLSearchParams(location.search).get('provider')
   const why = {
     provider_down: 'provider.down', provider_unmapped: 'provider.unmapped', exists: 'provider.taken',
-    provider_one_factor: 'provider.one_factor', still_in: 'provider.still_in',
+    provider_one_factor: 'provider.one_factor', still_in: 'provider.still_in', access_unconfirmed: 'provider.unconfirmed',
   } as const
 
   async function go() {

@@ -83,6 +83,8 @@ export default {
   'recovery.go': 'Confirmer la reprise',
   'recovery.went_back':
     'Ce serveur est revenu en arrière, {subject} l’a prouvé. Si personne n’a remis un instantané, ses clés sont volées.',
+  'recovery.access':
+    'Ces comptes et ces clés attendent. Bloquez d’abord ceux qui avaient été exclus, puis laissez entrer les autres : {subject}.',
   'recovery.accounts': 'Ces comptes sont actifs, avec leurs anciens mots de passe. Désactivez ceux qui avaient été exclus : {subject}.',
   'recovery.keys': 'Parmi ces clés d’API, révoquez celles qui l’avaient été : {subject}.',
   'recovery.partners': 'Parmi ces partenaires, retirez ceux qui l’avaient été : {subject}.',
@@ -105,6 +107,7 @@ export default {
   'recovery.partner_held': '{subject} ne reçoit rien avant votre décision sur l’écran des partenaires.',
   'recovery.unsigned': '{subject} ne reçoit rien avant la signature de la clé hors ligne.',
   'recovery.go.post': 'Confirmer le poste {subject}',
+  'recovery.go.access': 'Confirmer les comptes et les clés',
   'recovery.go.clearances': 'Confirmer les mises hors de cause',
   'home.unconfirmed': 'Ce poste ne reçoit aucune nouvelle fiche depuis la restauration du centre. Demandez au centre de le confirmer.',
   'home.title': 'Ce poste et son centre',

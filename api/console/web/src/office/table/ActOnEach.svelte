@@ -1,5 +1,6 @@
 <!-- Names the selected rows, and then does one thing to each. After a refusal the rest stay selected. -->
 <script lang="ts" generics="Row extends { id: string }, Filters extends Record<string, string>">
+  import type { Snippet } from 'svelte'
   import Ask from '../parts/Ask.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
@@ -13,8 +14,9 @@
     name: (row: Row) => string | undefined
     act: (row: Row, reason: string, key: string, signal: AbortSignal) => Promise<object>
     close: () => void
+    children?: Snippet
   }
-  let { place, title, help, asksReason = false, name, act, close }: Props = $props()
+  let { place, title, help, asksReason = false, name, act, close, children }: Props = $props()
   const sending = new Sending()
 
   async function actOnAll(reason: string): Promise<boolean> {
@@ -35,4 +37,5 @@
   {#if help}<p>{help}</p>{/if}
   <p role="status"><strong>{t('table.left', { n: place.selected.length })}</strong></p>
   <p>{#each place.selected as row, i (row.id)}{i ? ', ' : ''}<bdi>{name(row)}</bdi>{/each}</p>
+  {@render children?.()}
 </Ask>

@@ -19,6 +19,7 @@ export default {
   'cost.ask': 'Go on all the same?',
   'cost.reported': 'Hit reports that will go to {recipient}: {n}.',
   'cost.discarded': 'Messages that will never be sent: {n}.',
+  'cost.program': 'The program {recipient} will stop: its API key ends.',
   'cost.invitations': 'Invitations of posts that will end: {n}.',
   'cost.halted': '{recipient} will get nothing new, not even withdrawals, until the offline key has signed.',
   'cost.keys': 'Earlier backups will lack the new keys.',

@@ -19,6 +19,7 @@ export default {
   'cost.ask': 'Continuer quand même ?',
   'cost.reported': 'Avis qui partiront vers {recipient} : {n}.',
   'cost.discarded': 'Messages qui ne seront jamais envoyés : {n}.',
+  'cost.program': 'Le programme {recipient} s’arrêtera : sa clé d’API prend fin.',
   'cost.invitations': 'Invitations de postes qui prendront fin : {n}.',
   'cost.halted': '{recipient} ne recevra plus rien, pas même les retraits, avant la signature de la clé hors ligne.',
   'cost.keys': 'Les nouvelles clés manqueront aux sauvegardes antérieures.',

@@ -19,6 +19,7 @@ export default {
   'cost.ask': 'Continuar mesmo assim?',
   'cost.reported': 'Avisos que seguirão para {recipient}: {n}.',
   'cost.discarded': 'Mensagens que nunca serão enviadas: {n}.',
+  'cost.program': 'O programa {recipient} vai parar: a sua chave de API termina.',
   'cost.invitations': 'Convites de postos que terminarão: {n}.',
   'cost.halted': '{recipient} nada receberá, nem sequer as retiradas, até que a chave offline assine.',
   'cost.keys': 'As cópias de segurança anteriores não terão as novas chaves.',

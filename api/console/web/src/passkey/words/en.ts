@@ -35,6 +35,7 @@ export default {
   'provider.down': 'This service does not answer. Use your password or a passkey.',
   'provider.one_factor': 'Your role needs a second factor, and this service asked for none. See the administrator.',
   'provider.unmapped': 'This service knows you, but gives you no role here. See the administrator.',
+  'provider.unconfirmed': 'Vigie was restored. Your account waits until the administrator has confirmed it.',
   'provider.taken': 'Another account has your login, or nearly the same. See the administrator.',
   'provider.still_in': 'You are signed out of Vigie. This service did not answer, so this device is still signed in there.',
   'provider.refused': 'The sign-in did not succeed. Try again.',

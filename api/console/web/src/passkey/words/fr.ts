@@ -35,6 +35,7 @@ export default {
   'provider.down': 'Ce service ne répond pas. Prenez votre mot de passe ou une clé d’accès.',
   'provider.one_factor': 'Votre rôle exige un second facteur, que ce service n’a pas demandé. Voyez l’administrateur.',
   'provider.unmapped': 'Ce service vous connaît, mais ne vous donne aucun rôle ici. Voyez l’administrateur.',
+  'provider.unconfirmed': 'Vigie a été restauré. Votre compte attend la confirmation de l’administrateur.',
   'provider.taken': 'Un autre compte a déjà votre identifiant, ou presque le même. Voyez l’administrateur.',
   'provider.still_in': 'Votre session Vigie est fermée. Ce service n’a pas répondu : cet appareil y reste connecté.',
   'provider.refused': 'La connexion n’a pas abouti. Réessayez.',

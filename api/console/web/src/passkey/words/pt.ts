@@ -35,6 +35,7 @@ export default {
   'provider.down': 'Este serviço não responde. Use a palavra-passe ou uma chave de acesso.',
   'provider.one_factor': 'A sua função exige um segundo fator, que este serviço não pediu. Fale com o administrador.',
   'provider.unmapped': 'Este serviço conhece-o, mas não lhe dá nenhuma função aqui. Fale com o administrador.',
+  'provider.unconfirmed': 'O Vigie foi restaurado. A sua conta aguarda a confirmação do administrador.',
   'provider.taken': 'Outra conta já tem o seu identificador, ou quase o mesmo. Fale com o administrador.',
   'provider.still_in': 'A sua sessão no Vigie terminou. Este serviço não respondeu: este aparelho continua com sessão lá.',
   'provider.refused': 'A sessão não foi iniciada. Tente de novo.',

@@ -45,7 +45,8 @@
       <th scope="row">{k.label}{#if k.authority}<span class="note"><bdi>{k.authority}</bdi></span>{/if}</th>
       <td>{t(`role.${k.role}`)}{#if k.post}<span class="note"><bdi>{k.post}</bdi></span>{/if}</td>
       <td>
-        <Tag tone={k.revoked ? 'plain' : 'good'}>{t(k.revoked ? 'revoked' : 'account.active')}</Tag>
+        {#if k.unconfirmed}<Tag tone="warn">{t('account.unconfirmed')}</Tag>
+        {:else}<Tag tone={k.revoked ? 'plain' : 'good'}>{t(k.revoked ? 'revoked' : 'account.active')}</Tag>{/if}
         {#if k.maker_gone}<Tag tone="warn">{t('key.maker_gone')}</Tag>
         {:else if k.outlives_maker}<span class="note">{t('key.outlives')}</span>{/if}
         {#if k.service_flagged}<Tag tone="warn">{t('offices.flagged')}</Tag>{/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Cost from '../../office/Cost.svelte'
   import { answer, api, Ask, Input, type Schemas, Sending, session, t, word } from '../../office/kit'
   import Lost from '../../passkey/Lost.svelte'
   import { listRoles, patchUser } from './list'
@@ -27,6 +28,8 @@
   let renew = $state(false)
   const leavesEdgePost = $derived(!!was?.edge_post && (post.trim() !== was.post || !['officer', 'supervisor'].includes(role)))
   const getsPassword = $derived(renew || leavesEdgePost)
+  const isDismissed = $derived(
+    was?.role === 'administrator' && !was.disabled && !was.authority && (disabled || role !== was.role || !!authority.trim()))
   const password = drawPassword()
 
   const add = (key: string, signal: AbortSignal) => answer(api.POST('/v1/users', {
@@ -71,6 +74,7 @@
     {#if leavesEdgePost}<p class="hint">{t('staff.renewal', { post: was.edge_post ?? '' })}</p>
     {:else if !was.from_home}<label class="check"><input type="checkbox" bind:checked={renew} /> {t('account.renew')}</label>{/if}
     <label class="check"><input type="checkbox" bind:checked={disabled} /> {t('account.disable')}</label>
+    {#if isDismissed}<Cost change={{ change_user: { id: was.id, disabled: true } }} />{/if}
     <Lost user={was} />
     <!-- Another node may have stopped an account that this one has not. Administrators are never stopped. -->
     {#if !was.disabled && !was.stopped && was.role !== 'administrator'}

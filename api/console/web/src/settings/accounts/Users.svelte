@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
+  import Cost from '../../office/Cost.svelte'
   import {
     Act, advice, answer, api, DataTable, day, Input, Reading, type Schemas, Secret, session, Shown, t, Tag, to,
   } from '../../office/kit'
@@ -90,7 +91,8 @@
           {#if u.from_home}<span class="note">{t('edge.staff')}</span>{/if}
         </td>
         <td>
-          <Tag tone={u.disabled ? 'plain' : u.must_change ? 'calm' : 'good'}>{t(`account.${findStanding(u)}`)}</Tag>
+          {#if u.unconfirmed}<Tag tone="warn">{t('account.unconfirmed')}</Tag>
+          {:else}<Tag tone={u.disabled ? 'plain' : u.must_change ? 'calm' : 'good'}>{t(`account.${findStanding(u)}`)}</Tag>{/if}
           {#if u.service_flagged}<Tag tone="warn">{t('offices.flagged')}</Tag>{/if}
           {#if u.stopped}<Tag tone="warn">{t('account.stopped')}</Tag>
           {:else if u.stop_lifted_at}<span class="note">{t('account.lifted', { day: day(u.stop_lifted_at) })}</span>{/if}
@@ -101,6 +103,10 @@
           <span class="note">{u.last_sign_in_at ? t('account.seen', { day: day(u.last_sign_in_at) }) : t('account.unseen')}</span>
         </td>
         <td class="act">
+          {#if u.unconfirmed}
+            <Act label={t('account.confirm')} title={t('account.confirm.of', { login: u.login })} {done}
+              send={({ header, signal }) => patchUser(u.id, { disabled: false }, header['Idempotency-Key'], signal)} />
+          {/if}
           {#if u.stopped}
             <button type="button" aria-label={t('account.lift.of', { login: u.login })}
               onclick={() => (lifting = u)}>{t('account.lift')}</button>
@@ -113,7 +119,12 @@
   {/snippet}
 </Shown>
 {#if editing}<User user={editing === 'new' ? null : editing} {done} {offerLift} close={() => (editing = null)} />
-{:else if isDisabling}<ActOnEach {place} title={t('accounts.disable')} name={nameSelectable} act={disable} close={endDisabling} />
+{:else if isDisabling}
+  <ActOnEach {place} title={t('accounts.disable')} name={nameSelectable} act={disable} close={endDisabling}>
+    {#each place.selected.filter((u) => u.role === 'administrator') as { id } (id)}
+      <Cost change={{ change_user: { id, disabled: true } }} />
+    {/each}
+  </ActOnEach>
 {:else if lifting}
   {@const { id: user, login } = lifting}
   <Act label={t('account.lift')} title={t('account.lift.of', { login })} help={t('account.lift.help')} asksReason

@@ -61,6 +61,7 @@
     {#if staff.slips.length && staff.sending.state !== 'sending'}<Slips slips={staff.slips} />{/if}
   {:else if plan}
     {#if plan.unread_columns}<p>{t('staff.unread', { names: plan.unread_columns.join(', ') })}</p>{/if}
+    {#if plan.not_given_back}<Note>{t('staff.withheld', { names: plan.not_given_back.join(', ') })}</Note>{/if}
     {#if plan.without_account}<Note>{t('staff.absent', { names: plan.without_account.join(', ') })}</Note>{/if}
     {#if !staff.problems.length}
       <p role="status">{t('staff.plan', { changes: plan.changes.length, unchanged: plan.unchanged })}</p>
