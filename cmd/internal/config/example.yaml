@@ -77,7 +77,8 @@ api:
   # Other clients get the cluster's certificate. SIGHUP reloads both files.
   certificate_file: ""
   key_file: ""
-  # IP addresses of reverse proxies whose X-Forwarded-For header names the client.
+  # IP addresses or ranges (10.42.0.0/16) of reverse proxies whose X-Forwarded-For header
+  # names the client.
   trusted_proxies: []
   # true: /metrics needs an API key even from clients on this machine, because such a client
   # may be a proxy. If this line is missing, the value is false.
