@@ -90,7 +90,9 @@ func (s *lifeStory) playEvent() {
 		offer(2, inForce && !isListed && len(s.cases) > 0, func() { s.addPassport(a) })
 		offer(3, !a.withdrawn && !a.erased && hasHit, func() { s.withdraw(a) })
 		offer(1, inForce && hasHit, func() { s.interrupt(a) })
+		offer(3, s.edge != nil && inForce && len(s.cases) > 0, func() { s.interrupt(a) })
 		offer(6, !inForce && !a.withdrawn && !a.erased, func() { s.resume(a) })
+		offer(12, s.edge != nil && i == 0 && !inForce && !a.withdrawn && !a.erased, func() { s.resume(a); s.playOutage() })
 		offer(3, (a.withdrawn || a.ending == "expired") && !a.erased, func() { s.erase(a) })
 		offer(1, s.list != "" && (inForce || a.withdrawn), func() { s.importEdition(a, "recherché") })
 		offer(6, inForce && other != a && other.ending == "" && other.name == a.name && len(s.cases) > 0, func() { s.mergeInto(a, other) })
@@ -295,7 +297,6 @@ func (s *lifeStory) resume(a *modelAlert) {
 	s.patch(a, object{
 		"status": "active", "review_by": nextYear, "expires_at": nextYear, "extension_assessment": "the warrant is still in force",
 	})
-	s.awaitResumedRecords()
 }
 
 func (s *lifeStory) erase(a *modelAlert) {

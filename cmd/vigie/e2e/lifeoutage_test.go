@@ -50,26 +50,11 @@ func (s *lifeStory) homeAgrees(c *modelCase, atPost *client.Adjudication) bool {
 		len(atHome.Steps) == len(atPost.Steps) && len(atHome.FollowUps) == len(atPost.FollowUps) && s.isStored("centre", c, &atHome)
 }
 
-// awaitResumedRecords waits until a post has heard that its records go on. The resumed entry may arrive first. The post can't tell
-// it from an entry that is older than the ending, so it keeps to the home's last copy of each record.
-func (s *lifeStory) awaitResumedRecords() {
-	if s.edge == nil {
-		return
-	}
-	for _, c := range s.cases {
-		s.await("the post does not hear that a record goes on", func() bool {
-			var atPost, atHome client.Adjudication
-			s.expect(s.send("supervisor", "GET", "/v1/adjudications/"+c.id, nil), &atPost)
-			s.expect(s.send("centre", "GET", "/v1/adjudications/"+c.id, nil), &atHome)
-			return atPost.Instruction.State == atHome.Instruction.State && atPost.Instruction.NeedsOwner == atHome.Instruction.NeedsOwner
-		})
-	}
-}
-
 // playOutage cuts the link, lets the post work alone, lets one thing happen at home, and mends the link.
 func (s *lifeStory) playOutage() {
 	s.note("outage", nil)
 	s.setLink(false)
+	s.check()
 	before := map[*modelCase]modelCase{}
 	for _, c := range s.cases {
 		was := *c

@@ -128,6 +128,15 @@ func isInForce(w *truth, warrant int) bool { return w.inForce[warrant] }
 
 func isLinked(w *truth, _ int) bool { return !w.isCut }
 
+// cutAfterReturn is for a warrant that leaves the list and comes back just before the link fails.
+func cutAfterReturn(w *truth, warrant int) bool {
+	if w.isCut || !w.inForce[warrant] {
+		return false
+	}
+	w.isCut = true
+	return true
+}
+
 func isAtPost(w *truth, person int) bool { return w.stages[person].isAtPost() }
 
 func canJoinCousins(w *truth, warrant int) bool {
@@ -191,6 +200,9 @@ var stepKinds = []stepKind{
 	{name: "lift and relist", subjects: warrantNames, play: (*player).liftAndRelist, apply: isInForce},
 	{name: "lift, relist and erase", subjects: warrantNames, play: (*player).relistAndErase, apply: isInForce},
 	{name: "suspend and resume", subjects: warrantNames, play: (*player).suspendAndResume, apply: isInForce},
+	{name: "suspend, resume and cut", subjects: warrantNames, play: (*player).resumeAndCut, apply: cutAfterReturn},
+	{name: "expire, extend and cut", subjects: warrantNames, play: (*player).extendAndCut, apply: cutAfterReturn},
+	{name: "lift, relist and cut", subjects: warrantNames, play: (*player).relistAndCut, apply: cutAfterReturn},
 	{name: "misimport and undo", subjects: warrantNames, play: (*player).misimportAndUndo, apply: isInForce},
 	{name: "drop from an edition and undo", subjects: warrantNames, play: (*player).dropAndUndo, apply: isInForce},
 	{name: "unshare and share", subjects: warrantNames, play: (*player).unshareAndShare, apply: isInForce},

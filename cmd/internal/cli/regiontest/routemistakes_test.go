@@ -1,8 +1,10 @@
 package regiontest
 
 import (
+	"fmt"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"vigie/api/client"
 )
@@ -44,6 +46,37 @@ func (p *player) liftByCourier(warrant int) {
 	r.Home.Operator.OK("partner", "export", "MLI", file)
 	p.runCommand(r.Partner, "importPartnerFile", "partner", "import", file)
 	p.awaitList()
+}
+
+// cutAfter takes a warrant off the list and brings it back. The link fails as soon as the desk has it again, which is usually before
+// the desk's records have followed.
+func (p *player) cutAfter(takeOff, bringBack func()) {
+	p.truth.isCut = false
+	takeOff()
+	p.awaitWatcher()
+	bringBack()
+	p.awaitList()
+	p.truth.isCut = true
+	p.link.Cut()
+}
+
+func (p *player) resumeAndCut(warrant int) {
+	p.cutAfter(
+		func() { p.takeOffList(warrant, "PATCH", "", object{"status": "suspended"}) },
+		func() { p.patchWarrant(warrant, object{"status": "active"}) })
+}
+
+func (p *player) extendAndCut(warrant int) {
+	now, terms := time.Now(), p.describeWarrant(warrant)
+	assessment := fmt.Sprint("upheld by order ", p.random.Uint32()) // Each extension needs a new one.
+	extension := object{"review_by": terms["review_by"], "expires_at": terms["expires_at"], "extension_assessment": assessment}
+	p.cutAfter(
+		func() { p.takeOffList(warrant, "PATCH", "", object{"review_by": now, "expires_at": now}) },
+		func() { p.patchWarrant(warrant, extension) })
+}
+
+func (p *player) relistAndCut(warrant int) {
+	p.cutAfter(func() { p.liftWarrant(warrant) }, func() { p.relistWarrant(warrant) })
 }
 
 // listByPhone lets a post that is cut off enter a warrant that it has already, and discard that entry again.

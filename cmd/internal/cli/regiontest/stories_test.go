@@ -106,7 +106,9 @@ func TestStoriesKeepTheRules(t *testing.T) {
 	}
 }
 
-func (d *desk) canPlay(kind *stepKind) bool { return d.link != nil || kind.name != "switch" }
+func (d *desk) canPlay(kind *stepKind) bool {
+	return d.link != nil || (kind.name != "switch" && !strings.HasSuffix(kind.name, " and cut"))
+}
 
 func (d *desk) readStory(t *testing.T, w truth, kinds []stepKind, text string) (story []step) {
 	for words := range strings.SplitSeq(text, ";") {
