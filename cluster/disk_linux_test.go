@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"vigie/internal/testdisk"
 	"vigie/watchlist"
 )
 
@@ -55,15 +56,7 @@ func TestDiskFull(t *testing.T) {
 // onSmallDisk starts a cluster of one node on a file system of its own.
 func onSmallDisk(t *testing.T) *testCluster {
 	t.Helper()
-	mnt := t.TempDir()
-	if err := unix.Mount("tmpfs", mnt, "tmpfs", 0, "size=96m"); err != nil {
-		t.Skipf("no right to mount a small file system: %v", err)
-	}
-	t.Cleanup(func() {
-		if err := unix.Unmount(mnt, 0); err != nil {
-			t.Error(err)
-		}
-	})
+	mnt := testdisk.New(t, "96m", 0)
 	c := &testCluster{t: t, dir: mnt, net: newFabric()}
 	t.Cleanup(c.stopAll)
 	n := c.slot()

@@ -7,23 +7,14 @@ import (
 	"path/filepath"
 	"testing"
 
-	"golang.org/x/sys/unix"
-
+	"vigie/internal/testdisk"
 	"vigie/watchlist"
 )
 
 // TestDiskFull fills a small file system: Append must say so, keep what it
 // acknowledged, and go on once there is room.
 func TestDiskFull(t *testing.T) {
-	mnt := t.TempDir()
-	if err := unix.Mount("tmpfs", mnt, "tmpfs", 0, "size=128k"); err != nil {
-		t.Skipf("no right to mount a small file system: %v", err)
-	}
-	t.Cleanup(func() {
-		if err := unix.Unmount(mnt, 0); err != nil {
-			t.Error(err)
-		}
-	})
+	mnt := testdisk.New(t, "128k", 0)
 	dir, key := filepath.Join(mnt, "audit"), newKey(t)
 	ballast := filepath.Join(mnt, "ballast")
 	l := open(t, dir, key, 0)

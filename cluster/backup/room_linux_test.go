@@ -8,15 +8,12 @@ import (
 	"golang.org/x/sys/unix"
 
 	"vigie/cluster/backup"
+	"vigie/internal/testdisk"
 )
 
 // TestNoRoomToVerify: a backup that can't be tried for want of room is not called damaged.
 func TestNoRoomToVerify(t *testing.T) {
-	mnt := t.TempDir()
-	if err := unix.Mount("tmpfs", mnt, "tmpfs", 0, "size=64k"); err != nil {
-		t.Skipf("no right to mount a small file system: %v", err)
-	}
-	t.Cleanup(func() { must(t, unix.Unmount(mnt, 0)) })
+	mnt := testdisk.New(t, "64k", 0)
 	key := newKey(t)
 	var b bytes.Buffer
 	_, err := backup.Write(t.Context(), backup.Options{Dir: makeNode(t)}, &b, key.Recipient())

@@ -2,14 +2,12 @@ package disk
 
 import (
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
 	"time"
 
-	"golang.org/x/sys/unix"
-
+	"vigie/internal/testdisk"
 	"vigie/watchlist"
 )
 
@@ -17,16 +15,7 @@ import (
 // refusal, writes are refused in words, and once there is room everything is as
 // before, by itself.
 func TestFullDisk(t *testing.T) {
-	mnt := t.TempDir()
-	if err := unix.Mount("tmpfs", mnt, "tmpfs", 0, "size=32m"); err != nil {
-		fmt.Fprintf(os.Stderr, "\n*** SKIPPED %s: no right to mount a small file system: %v\n\n", t.Name(), err)
-		t.Skip(err)
-	}
-	t.Cleanup(func() {
-		if err := unix.Unmount(mnt, unix.MNT_DETACH); err != nil {
-			t.Error(err)
-		}
-	})
+	mnt := testdisk.New(t, "32m", 0)
 	m := watchTest(t, mnt, Limits{})
 	if s := m.Status(); s.State != Healthy || s.Reserve != 2<<20 {
 		t.Fatalf("at first: %+v", s)

@@ -29,7 +29,7 @@ func (s *Store) EachReportAhead() iter.Seq2[*watchlist.ReportedDocument, error] 
 // It stops after an error.
 func ahead[T any](s *Store, b bucket, open func(v *View, key, sealed []byte) (*T, error)) iter.Seq2[*T, error] {
 	return iterate(s, func(v *View) iter.Seq2[*T, error] {
-		go readAhead(v.path)
+		s.runInBackground(s.readAhead)
 		return each(v, b, open)
 	})
 }

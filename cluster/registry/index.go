@@ -71,7 +71,7 @@ func (s *Store) collectPostings(v *View, b bucket, lists postings) error {
 		if err != nil {
 			return err
 		}
-		if s.current.Load() == nil {
+		if s.isClosed() {
 			return ErrClosed
 		}
 		lines, err := v.describe(b, r)
@@ -118,7 +118,7 @@ func readIndexed[T any](s *Store, terms []term, fn func(*View, postings) (T, err
 	}
 	x := g.index
 	if x.isStarted.CompareAndSwap(false, true) {
-		go s.buildIndex(g)
+		s.runInBackground(func() { s.buildIndex(g) })
 	}
 	var lists postings
 	x.mu.RLock()

@@ -17,8 +17,8 @@ const (
 // readAhead has the kernel read a file that somebody waits to have read whole. bbolt maps it
 // for access here and there, so that it would come from the disk page by page. Whatever goes
 // wrong costs time only.
-func readAhead(path string) {
-	f, err := os.Open(path)
+func (s *Store) readAhead() {
+	f, err := os.Open(s.path)
 	if err != nil {
 		return
 	}
@@ -27,7 +27,7 @@ func readAhead(path string) {
 	if err != nil {
 		return
 	}
-	for at := int64(0); at < min(st.Size(), readAheadMost); at += readAheadStep {
+	for at := int64(0); at < min(st.Size(), readAheadMost) && !s.isClosed(); at += readAheadStep {
 		if err := unix.Fadvise(int(f.Fd()), at, readAheadStep, unix.FADV_WILLNEED); err != nil {
 			return
 		}

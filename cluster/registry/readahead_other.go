@@ -3,6 +3,6 @@
 package registry
 
 // readAhead does nothing: the system reads as it likes.
-func readAhead(string) {}
+func (*Store) readAhead() {}
 
 func unmapPages(_, _ uintptr) {}

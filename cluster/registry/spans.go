@@ -24,7 +24,9 @@ type part struct {
 // turn; a span begins with the first and with each one for which begins says so. An error of
 // begins ends it.
 func (v *View) Spans(begins func(Record) (bool, error)) ([]Span, error) {
-	go readAhead(v.path)
+	if v.store != nil {
+		v.store.runInBackground(v.store.readAhead)
+	}
 	var out []Span
 	for _, b := range buckets() {
 		if b.derived || v.tx.Bucket([]byte(b.name)) == nil {

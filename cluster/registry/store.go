@@ -80,6 +80,8 @@ type Store struct {
 	current atomic.Pointer[generation]
 	// writer is held by Update, Replace and Close.
 	writer sync.Mutex
+	// background is held for reading by the store's own goroutines, so that Close can wait for them.
+	background sync.RWMutex
 	// watch is told of each commit; set once, before the store is used.
 	watch       func(sync bool) (end func(error))
 	doubts      chan struct{}
@@ -123,8 +125,21 @@ func (s *Store) Watch(begin func(sync bool) (end func(error))) { s.watch = begin
 // while the key is replaced: Verify tells whether the file is damaged.
 func (s *Store) Doubts() <-chan struct{} { return s.doubts }
 
-// Close waits for an Update or Replace under way and closes the file once the
-// last reader is done. Later calls give ErrClosed.
+// runInBackground starts work that uses the file. The work must end soon after the store is closed.
+func (s *Store) runInBackground(work func()) {
+	go func() {
+		s.background.RLock()
+		defer s.background.RUnlock()
+		if !s.isClosed() {
+			work()
+		}
+	}()
+}
+
+func (s *Store) isClosed() bool { return s.current.Load() == nil }
+
+// Close waits for an Update or Replace under way and for the store's own goroutines, and closes the file once the last reader is done.
+// Later calls give ErrClosed.
 func (s *Store) Close() error {
 	s.writer.Lock()
 	defer s.writer.Unlock()
@@ -132,6 +147,8 @@ func (s *Store) Close() error {
 	if g == nil {
 		return nil
 	}
+	s.background.Lock()
+	defer s.background.Unlock()
 	return g.release()
 }
 

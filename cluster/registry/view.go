@@ -20,7 +20,7 @@ type View struct {
 	tx    *bolt.Tx
 	g     *generation
 	state State
-	path  string // of the registry
+	store *Store // nil in a transaction
 	// absent holds the file key of the last record that was looked for and not found,
 	// by bucket, where a transaction writes it next; nil in a view that only reads.
 	absent map[string][]byte
@@ -51,7 +51,7 @@ func (s *Store) begin() (*View, error) {
 	if err != nil {
 		return nil, errors.Join(err, g.release())
 	}
-	return &View{tx: tx, g: g, path: s.path, doubts: s.doubts}, nil
+	return &View{tx: tx, g: g, store: s, doubts: s.doubts}, nil
 }
 
 // Close ends the view. It may be called once.

@@ -13,6 +13,7 @@ import (
 
 	"vigie/cluster/disk"
 	"vigie/cluster/internal/datadir"
+	"vigie/internal/testdisk"
 	"vigie/watchlist"
 )
 
@@ -20,16 +21,7 @@ import (
 // the kernel refuses it or the node gives up before; what a crash has left is gone after a
 // start.
 func TestSnapshotGivesRoomBack(t *testing.T) {
-	mnt := t.TempDir()
-	if err := unix.Mount("tmpfs", mnt, "tmpfs", 0, "size=4m"); err != nil {
-		t.Skipf("no right to mount a small file system: %v", err)
-	}
-	t.Cleanup(func() {
-		// Raft's own handles of cancelled snapshots are open until they are collected.
-		if err := unix.Unmount(mnt, unix.MNT_DETACH); err != nil {
-			t.Error(err)
-		}
-	})
+	mnt := testdisk.New(t, "4m", 0)
 	free := func() uint64 {
 		var st unix.Statfs_t
 		if err := unix.Statfs(mnt, &st); err != nil {

@@ -20,10 +20,11 @@ import (
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/importer"
 	"vigie/cmd/internal/specimen"
+	"vigie/internal/testdisk"
 )
 
 // smallDisk is what each node of the disk tests has.
-const smallDisk = "size=160m"
+const smallDisk = "160m"
 
 // smallDisks makes a folder with a small file system for each node, or skips.
 func smallDisks(t *testing.T, nodes int) string {
@@ -34,14 +35,7 @@ func smallDisks(t *testing.T, nodes int) string {
 		if err := os.MkdirAll(mnt, 0o700); err != nil {
 			t.Fatal(err)
 		}
-		if err := unix.Mount("tmpfs", mnt, "tmpfs", 0, smallDisk); err != nil {
-			loudSkip(t, "no right to mount small file systems: "+err.Error())
-		}
-		t.Cleanup(func() {
-			if err := unix.Unmount(mnt, unix.MNT_DETACH); err != nil {
-				t.Error(err)
-			}
-		})
+		testdisk.Mount(t, mnt, smallDisk, 0)
 	}
 	return dir
 }
