@@ -43,6 +43,12 @@ const (
 type LocalState struct {
 	// IsCopy tells that an edge post has the record from its home, whose list may be newer than the post's.
 	IsCopy bool
+	// HasNewerList tells that the post's list knows all that the home knew when it wrote the copy.
+	HasNewerList bool
+	// IsNewerInForce tells that the home had the alert in force later than the post's list knows of.
+	IsNewerInForce bool
+	// HasNewLead tells that the traveller is under arrest at the post, and is still to be compared with a warrant that was found since.
+	HasNewLead bool
 	// Unsent tells that some of the record's verdicts or measures are still in this node's outbox.
 	Unsent bool
 	// EndInDoubt tells that the alert has ended on this node alone, and may go on at its owner's.

@@ -36,12 +36,14 @@ type Alert struct {
 }
 
 // DoubtEnd notes whether a node can't rely on the end of a record's alert. The owner may have extended an alert that has expired
-// during an outage, and may have replaced a provisional entry by one of the list.
+// during an outage, and may have replaced a provisional entry by one of the list. An edge post may have heard of a resumed alert by its
+// record, and still lack the entry.
 func (alert *Alert) DoubtEnd(a *watchlist.Adjudication, isCutOff bool) {
 	hasExpired := alert.Ended == watchlist.EndingExpired || alert.End.Kind == watchlist.EndExpired
 	isListed := alert.Entry != nil && alert.Entry.Revision > 0
 	isProvisional := a.Encounter.Revision == 0 && !isListed && alert.End.Kind == ""
-	alert.IsEndInDoubt = alert.Ended != "" && (isProvisional || (hasExpired && isCutOff) || alert.IsEndUnconfirmed)
+	isResumed := a.Local.IsNewerInForce && alert.Entry == nil && alert.End.Kind == ""
+	alert.IsEndInDoubt = alert.Ended != "" && (isProvisional || isResumed || (hasExpired && isCutOff) || alert.IsEndUnconfirmed)
 }
 
 // DoubtExpiry notes that the owner may have extended an expired alert, if isUnconfirmed says so of its id.

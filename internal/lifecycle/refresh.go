@@ -119,15 +119,6 @@ func isFinal(a *watchlist.Adjudication, now int64) bool {
 	return (ground == Ended || ground == Closed) && !IsWatched(a, now)
 }
 
-// isBehindHome reports whether an edge post's list lacks a change that the home's copy of a record already knows of.
-func isBehindHome(a *watchlist.Adjudication, alert Alert) bool {
-	if !a.Local.IsCopy || alert.Ended != "" {
-		return false
-	}
-	isOlder := alert.Entry != nil && a.Compared != nil && alert.Entry.Revision < a.Compared.Revision
-	return a.Ended != "" || isOlder
-}
-
 // KeepCompared gives a record with verdicts its first extract of the entry. A confirmation from before feature level 10 names no
 // revision, so its time stands for it.
 func KeepCompared(a *watchlist.Adjudication, alert Alert) {

@@ -30,6 +30,7 @@ type copiesFile struct {
 	// Served tells that the home sends copies. A home of an older release does not.
 	Served bool `cbor:"1,keyasint,omitempty"`
 	// Epoch is that of the home's feed, and After the home's place up to which the copies are complete.
+	// A record of an earlier epoch has the Index 0.
 	Epoch   uint64                      `cbor:"2,keyasint,omitempty"`
 	After   watchlist.AdjudicationPlace `cbor:"3,keyasint"`
 	Records []watchlist.Adjudication    `cbor:"4,keyasint,omitempty"`
@@ -147,10 +148,10 @@ func (c *Copies) snapshot() copiesFile {
 }
 
 // list returns the copies, which the caller must not change, and a number that changes with them.
-func (c *Copies) list() ([]watchlist.Adjudication, uint64) {
+func (c *Copies) list() (copiesFile, uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.file.Records, c.version
+	return c.file, c.version
 }
 
 // AreServed reports whether this node is an edge post whose home sends it copies.

@@ -4,7 +4,7 @@ import "vigie/watchlist"
 
 // ListCorrected returns the records whose traveller was corrected at home, each with its CorrectedAt.
 func (c *Copies) ListCorrected() map[watchlist.AdjudicationID]int64 {
-	records, _ := c.list()
+	records := c.snapshot().Records
 	corrected := map[watchlist.AdjudicationID]int64{}
 	for i := range records {
 		if a := &records[i]; a.CorrectedAt != 0 {
@@ -16,7 +16,7 @@ func (c *Copies) ListCorrected() map[watchlist.AdjudicationID]int64 {
 
 // ListInherited returns the records of searches that another machine than own made at this post.
 func (c *Copies) ListInherited(own watchlist.NodeID) (ids []watchlist.AdjudicationID) {
-	records, _ := c.list()
+	records := c.snapshot().Records
 	for i := range records {
 		if records[i].Encounter.Node != own {
 			ids = append(ids, records[i].ID)

@@ -109,6 +109,9 @@ func (f *Follower) CatchUp(ctx context.Context, minIndex uint64) error {
 func (f *copiesFile) addPage(page *feedserve.RecordsPage, post string) {
 	if page.Epoch != f.Epoch {
 		clear(f.Sent) // A home that was restored has lost its attachments.
+		for i := range f.Records {
+			f.Records[i].Index = 0
+		}
 	}
 	if !f.Served {
 		f.OwnLevel = command.Reader

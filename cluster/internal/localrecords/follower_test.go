@@ -47,7 +47,7 @@ func (p *testPost) follow() { must(p.t, p.Follower.followMark(p.t.Context())) }
 func TestPostFetchesEveryPageAndThenNothing(t *testing.T) {
 	p := newTestPost(t)
 	p.follow()
-	copies, _ := p.Copies.list()
+	copies := p.Copies.snapshot().Records
 	if p.fetches != 2 || len(copies) != 2 {
 		t.Fatalf("%d requests for %d copies", p.fetches, len(copies))
 	}
@@ -61,7 +61,7 @@ func TestUpgradedHomeIsAskedForEverythingAgain(t *testing.T) {
 	p.mark.Level = command.StopsReader
 	p.follow()
 	p.follow()
-	if copies, _ := p.Copies.list(); p.fetches != 4 || len(copies) != 2 {
+	if copies := p.Copies.snapshot().Records; p.fetches != 4 || len(copies) != 2 {
 		t.Errorf("%d requests for %d copies", p.fetches, len(copies))
 	}
 }

@@ -4,9 +4,12 @@ import (
 	"cmp"
 	"errors"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
+	"vigie/cluster/feed"
+	"vigie/cluster/registry"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -29,7 +32,7 @@ func (v *View) rebuild() error {
 	if !isCutOff {
 		v.expiries = expiryFinder{}
 	}
-	if len(findings)+len(copies) == 0 && !isCutOff {
+	if len(findings)+len(copies.Records) == 0 && !isCutOff {
 		v.local, v.builtFrom = nil, sources{}
 		return nil
 	}
@@ -39,10 +42,9 @@ func (v *View) rebuild() error {
 	if from == v.builtFrom {
 		return nil
 	}
-	records := recordSet{}
-	for _, a := range copies {
-		a.Local.IsCopy = true
-		records[a.ID] = &a
+	records, err := v.readCopies(&copies)
+	if err != nil {
+		return err
 	}
 	if isCutOff {
 		expired, err := v.expiries.findExpired(v.Registry, index, now.UnixMilli())
@@ -68,6 +70,40 @@ func (v *View) rebuild() error {
 	v.placeAll(records, index, now)
 	v.local, v.builtFrom = records, from
 	return nil
+}
+
+// readCopies returns the home's copies, each marked as older or newer than this post's list.
+func (v *View) readCopies(copies *copiesFile) (recordSet, error) {
+	records := recordSet{}
+	if len(copies.Records) == 0 {
+		return records, nil
+	}
+	list, err := v.readListPlace()
+	for _, a := range copies.Records {
+		written := lifecycle.HomePlace{Epoch: copies.Epoch, Index: a.Index}
+		if a.Index == 0 {
+			written.Epoch = unknownEpoch
+		}
+		lifecycle.NoteCopy(&a, written, list)
+		records[a.ID] = &a
+	}
+	return records, err
+}
+
+// unknownEpoch is that of no feed.
+const unknownEpoch = math.MaxUint64
+
+// readListPlace returns how far an edge post has taken over its home's feed, which is the only one that it follows.
+func (v *View) readListPlace() (place lifecycle.ListPlace, _ error) {
+	feeds, err := v.Registry.ReceivedAll()
+	i := slices.IndexFunc(feeds, func(r registry.Received) bool { return r.Origin == v.Country && len(r.Ratchet) > 0 })
+	if err != nil || i < 0 {
+		return place, err
+	}
+	ratchet, err := feed.DecodeRatchet(feeds[i].Ratchet)
+	head, _ := ratchet.HeadCheckpoint()
+	place.Epoch, place.Index, place.EndsUntil = ratchet.Epoch, ratchet.Index, head.Index
+	return place, err
 }
 
 // applyFinding adds a finding of the outbox to its record, as of the time at which it was made.
