@@ -25,6 +25,9 @@ type StopFacts struct {
 	OtherArrest bool `cbor:"6,keyasint,omitempty"`
 }
 
+// SearchAgainOperation names in the audit log a node's own search of a held person.
+const SearchAgainOperation = "searchBeforeRelease"
+
 // ReleaseSearch says that a held person's papers were searched again. The leads that it found go before it, as findings of their own.
 type ReleaseSearch struct {
 	// At is in Unix milliseconds.

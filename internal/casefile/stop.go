@@ -95,6 +95,8 @@ type findings struct {
 	// wasHeld tells that a confirmed traveller was kept at some time, and isHeld that he still is.
 	wasHeld, isHeld        bool
 	hasEscaped, didNotCome bool
+	// isUncompared tells that a node has found the warrant for a prisoner of another, and that nobody has confirmed it yet.
+	isUncompared bool
 }
 
 func (f findings) judge() Outcome {
@@ -108,6 +110,8 @@ func (f findings) judge() Outcome {
 		return Escaped
 	case f.verdict == watchlist.VerdictInconclusive:
 		return NotIdentified
+	case f.isUncompared:
+		return Waiting
 	case f.measure == watchlist.MeasureHandedOver:
 		return HandedOver
 	case f.measure == watchlist.MeasureArrested, f.measure == "" && isConfirmed && f.isHeld:
@@ -141,8 +145,9 @@ func DescribeRecord(a *watchlist.Adjudication, alert lifecycle.Alert, now int64)
 	}
 	s.Outcome = findings{
 		verdict: a.Status, measure: s.Measure, hasEscaped: a.HasEscaped(), didNotCome: lifecycle.DidNotCome(a),
-		isHeld:  lifecycle.IsHeld(a) && (isWatched || lifecycle.KeepsTraveller(a)),
-		wasHeld: a.HadCustody() || (!a.Document && s.Action.NeedsTwo() && (s.Measure != "" || a.Ended != "")),
+		isUncompared: lifecycle.IsFoundByNode(a) && a.Status == watchlist.VerdictPossible && !a.HadCustody(),
+		isHeld:       lifecycle.IsHeld(a) && (isWatched || lifecycle.KeepsTraveller(a)),
+		wasHeld:      a.HadCustody() || (!a.Document && s.Action.NeedsTwo() && (s.Measure != "" || a.Ended != "")),
 	}.judge()
 	return s
 }

@@ -116,6 +116,9 @@ func findNotice(order Order, a *watchlist.Adjudication, alert Alert) (notice wat
 	if a.OverruledBy != "" {
 		return overruledAdvice
 	}
+	if a.Local.HasNewLead && a.Status == watchlist.VerdictConfirmed {
+		return newLeadAdvice
+	}
 	if StateOf(a) != HandedOver {
 		return notice
 	}

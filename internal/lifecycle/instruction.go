@@ -93,6 +93,8 @@ func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instructio
 		next.Order, next.Advice = OrderCheckValidity, joinAdvice(findCause(a), searchAgainAdvice)
 	case state == Ended && isWantedAgain(a, alert):
 		next.Order, next.Advice = OrderNone, wantedAgainAdvice
+	case state == Executed && a.Local.HasNewLead:
+		next.Order, next.Advice = OrderOtherLead, joinAdvice(findCause(a), otherLeadAdvice)
 	case state == Hit && alert.Contradicts(a.Compared): // The hit is too old to be opened again by itself.
 		next.Order, next.Advice = OrderNone, outdatedAdvice
 	case state == Hit && isRaised(a):

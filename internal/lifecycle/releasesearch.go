@@ -8,16 +8,24 @@ import (
 )
 
 // A held person may be wanted on an alert that his search did not show, because it was listed later or under his true name. So his
-// papers are searched again before his release is ordered, and each alert for an arrest that this finds becomes a lead of his stop.
+// papers are searched again while the post has him and before his release is ordered, and each alert for an arrest that this finds
+// becomes a lead of his stop.
 
 // AwaitsSearch reports whether a held person's release waits for his papers to be searched again.
 func AwaitsSearch(a *watchlist.Adjudication) bool {
 	return a.Stop.ID != "" && !a.Stop.Searched && StateOf(a) == Ended
 }
 
-// IsSearchedAgain reports whether a record's traveller is searched again whenever the list changes: he waits or is held on a ground
-// that has fallen away, his post must call the owner, or his entry has come to describe somebody else.
+// IsSearchedAgain reports whether a record's traveller is searched again whenever the list changes: he is held at the post, or his
+// ground is in question.
 func IsSearchedAgain(a *watchlist.Adjudication, now int64) bool {
+	isPrisoner := a.Stop.ID != "" && IsHeld(a) && IsAtPost(a) && now < a.ChangedAt+findReleaseTerm(a)
+	return isPrisoner || IsGroundInQuestion(a, now)
+}
+
+// IsGroundInQuestion reports whether a record's traveller waits or is held on a ground that has fallen away, his post must call the
+// owner, or his entry has come to describe somebody else.
+func IsGroundInQuestion(a *watchlist.Adjudication, now int64) bool {
 	isStopped := IsHeld(a) || (IsPresent(a, now) && len(a.Steps) > 0)
 	isStoppedForNothing := isStopped && findGround(a) == Ended && !a.Stop.OtherArrest
 	isRecent := now < a.ChangedAt+watchlist.WatchHit && IsWatched(a, now)
@@ -35,12 +43,22 @@ func (s Stop) ListIdentities() (identities []*watchlist.Entry) {
 }
 
 // LacksLead reports whether an entry that such a search has found must become a lead of the stop. An arrest warrant always does.
-// Another alert does if it would stop the same listed person, or asks for what a lead of the stop asked for.
-func (s Stop) LacksLead(e *watchlist.Entry) bool {
+// Another alert does if it would stop the same listed person, or asks for what a lead of the stop asked for. carriedBy are the
+// kinds of evidence by which the search found the entry.
+func (s Stop) LacksLead(e *watchlist.Entry, carriedBy ...watchlist.EvidenceKind) bool {
+	// Once an authority was told that its ground is gone, nobody here knows whether it still has him. Only that ground can come back.
+	isOutOfSight := s.Has(isHandedOver) && !s.Has(AwaitsSearch)
+	if isOutOfSight && !s.Has(func(a *watchlist.Adjudication) bool { return e.ID == DeriveRelistedID(a.EntryID()) }) {
+		return false
+	}
+	isPrisoner := s.Has(func(a *watchlist.Adjudication) bool { return IsHeld(a) && KeepsTraveller(a) })
 	isOnEntry := func(l *Lead) bool {
 		a := l.Record
 		if a.EntryID() == e.ID || l.Alert.ID == e.ID {
-			return isDismissed(a) || KeepsTraveller(a) || e.Action != watchlist.ActionArrest || isBehindHome(a, l.Alert)
+			if isDismissed(a) { // Somebody who is ruled out for an entry is not kept for that entry again, unless he stays anyway.
+				return !isPrisoner || !hasNewEvidence(a, e, carriedBy)
+			}
+			return KeepsTraveller(a) || e.Action != watchlist.ActionArrest || isBehindHome(a, l.Alert)
 		}
 		// Listing the wanted man again must not keep the prisoner who turned out to be another.
 		return a.Status == watchlist.VerdictNotSamePerson && e.ID == DeriveRelistedID(a.EntryID())
@@ -51,6 +69,29 @@ func (s Stop) LacksLead(e *watchlist.Entry) bool {
 	}
 	concernsStop := e.Action == watchlist.ActionArrest || (e.Action != watchlist.ActionDiscreetCheck && slices.ContainsFunc(s, asksSame))
 	return concernsStop && !slices.ContainsFunc(s, isOnEntry)
+}
+
+// hasNewEvidence reports whether an entry has changed since a record's last verdict, and now fits its traveller in a further way.
+func hasNewEvidence(a *watchlist.Adjudication, e *watchlist.Entry, carriedBy []watchlist.EvidenceKind) bool {
+	hasSeen := func(v watchlist.VerdictStep) bool { return v.Revision >= e.Revision }
+	isNew := func(kind watchlist.EvidenceKind) bool { return !slices.Contains(a.Encounter.Kinds(), kind) }
+	return !slices.ContainsFunc(a.Steps, hasSeen) && slices.ContainsFunc(carriedBy, isNew)
+}
+
+// isNewLead reports whether such a search has found a record's warrant, and the prisoner is still to be compared with it.
+func isNewLead(a *watchlist.Adjudication) bool {
+	state := StateOf(a)
+	return IsFoundByNode(a) && FindMeasure(a) == watchlist.MeasureArrested && allowsArrest(a) && (state == Referred || state == Awaiting)
+}
+
+// FindCheck returns the first search that a person made of the traveller, or nil if none of its records is left.
+func (s Stop) FindCheck() *watchlist.Encounter {
+	for _, l := range s.SortByAge() {
+		if !IsFoundByNode(l.Record) {
+			return &l.Record.Encounter
+		}
+	}
+	return nil
 }
 
 // LacksReport is LacksLead for a reported document, which concerns a stop that has lost another report.
@@ -107,4 +148,10 @@ func (l *Lead) ExtendsTo(e *watchlist.Entry) bool {
 		return false
 	}
 	return e.PersonID() == l.FindPerson() && e.ID.Origin() == l.Record.EntryID().Origin()
+}
+
+var newLeadAdvice = watchlist.Advice{
+	French:     "Une autre fiche vise peut-être cette personne : comparez-la à cette fiche avant de la remettre.",
+	English:    "Another warrant may be for this person: compare them with it before the handover.",
+	Portuguese: "Outra ficha pode visar esta pessoa: compare-a com essa ficha antes da entrega.",
 }

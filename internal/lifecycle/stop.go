@@ -194,6 +194,7 @@ func (s Stop) Refresh(now int64) {
 			continue
 		}
 		a.Stop.OtherArrest = s.Has(func(other *watchlist.Adjudication) bool { return other != a && keepsForArrest(other) })
+		a.Local.HasNewLead = s.Has(isNewLead)
 		a.Stop.Searched = !isKept && (a.Stop.Searched || !needsSearch)
 	}
 }
@@ -230,8 +231,11 @@ func ChooseOrder(leads Stop, instruct func(*Lead) Instruction) (from *Lead, orde
 		if l.Alert.Unknown { // A provisional entry of another node may have ended there, so an entry of the list goes first.
 			place = min(place, slices.Index(urgency, OrderCallOwner))
 		}
-		if next.Order == OrderCallOwner && IsHeldTwice(l.Record) { // No other lead's order must hide that an innocent may be held.
+		if isNewLead(l.Record) { // He is arrested already, so the comparison comes next.
 			place = len(urgency)
+		}
+		if next.Order == OrderCallOwner && IsHeldTwice(l.Record) { // No other lead's order must hide that an innocent may be held.
+			place = len(urgency) + 1
 		}
 		rank := []int{rankGround(l.Record, next.State), place, len(l.Record.FollowUps), rankEvidence(l)}
 		if slices.Compare(rank, highest) > 0 {

@@ -44,6 +44,9 @@ type View struct {
 	// Records are all that the view rests on, the record itself first.
 	Records []*watchlist.Adjudication
 
+	// Check is the search by which a person stopped the traveller. It is set only on paper, and may be nil.
+	Check *watchlist.Encounter
+
 	// compared are the leads that Weigh goes by.
 	compared []Lead
 }

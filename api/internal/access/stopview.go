@@ -96,7 +96,9 @@ func (rs *Records) ViewOnPaper(c *request.Call, stop lifecycle.Stop, admits func
 		lifecycle.NoteLastWord(&lead.Record, l.Alert, rs.Now().UnixMilli())
 		leads = append(leads, lead)
 	}
-	return stopview.Assemble(leads, evidenceOnly...), nil
+	view := stopview.Assemble(leads, evidenceOnly...)
+	view.Check = stop.FindCheck()
+	return view, nil
 }
 
 // makeLead gathers what a view needs of a lead. e is the version of its entry to show, or nil. After an error the lead lacks a part.

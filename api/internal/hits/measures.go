@@ -68,6 +68,7 @@ func (h *Handler) readRefreshed(ctx context.Context, id string) (watchlist.Adjud
 	if err != nil {
 		return a, lifecycle.Alert{}, err
 	}
+	h.Releases.SearchIfDue(ctx, &a)
 	alert := h.Records.Refresh(&a)
 	return a, alert, nil
 }

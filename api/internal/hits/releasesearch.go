@@ -26,7 +26,7 @@ const releaseSearchTimeout = 30 * time.Second
 // postSearchTimeout is how long an edge post has to search before its home does without the papers, in milliseconds.
 const postSearchTimeout int64 = 15_000
 
-// ReleaseSearcher searches a traveller again when his release is due, and after each change of the list until he has left.
+// ReleaseSearcher searches a traveller again once he is held or his release is due, and after each change of the list until he has left.
 // What it finds goes through the audit log and the outbox, so it works alike with and without a link. It is safe for concurrent use.
 type ReleaseSearcher struct {
 	*request.Env
@@ -38,7 +38,7 @@ type ReleaseSearcher struct {
 	Warrants  backend.WarrantIndex
 
 	running singleflight.Group
-	// searchedWith holds, by the id of a stop, the version of the list with which this node last searched it.
+	// searchedWith holds, by the id of a stop, the searchBasis with which this node last searched it.
 	searchedWith sync.Map
 }
 
@@ -67,9 +67,33 @@ func (r *ReleaseSearcher) SearchIfDue(ctx context.Context, a *watchlist.Adjudica
 	}
 }
 
-// readListVersion returns a number that changes when an entry is added or changed.
-func (r *ReleaseSearcher) readListVersion() uint64 {
-	return r.Records.Access.Entries.CountEntryWrites()
+// searchBasis holds all whose change calls for another search of a stop.
+type searchBasis struct {
+	// entryWrites and provisionalAt change when an entry is added or changed.
+	entryWrites   uint64
+	provisionalAt int64
+	// corrections counts those of the traveller's identity.
+	corrections        int
+	isGroundInQuestion bool
+}
+
+func (r *ReleaseSearcher) readBasis(stop lifecycle.Stop) searchBasis {
+	now := r.Now().UnixMilli()
+	basis := searchBasis{
+		entryWrites:        r.Records.Access.Entries.CountEntryWrites(),
+		isGroundInQuestion: stop.Has(func(a *watchlist.Adjudication) bool { return lifecycle.IsGroundInQuestion(a, now) }),
+	}
+	for _, p := range r.Records.Access.Provisional.All() {
+		basis.provisionalAt = max(basis.provisionalAt, p.WrittenAt)
+	}
+	for _, l := range stop {
+		for _, step := range l.Record.Steps {
+			if step.Corrected {
+				basis.corrections++
+			}
+		}
+	}
+	return basis
 }
 
 // readIfDue returns the refreshed stop of a record, and whether its traveller must be searched now.
@@ -86,8 +110,8 @@ func (r *ReleaseSearcher) readIfDue(a watchlist.Adjudication) (stop lifecycle.St
 		r.searchedWith.Delete(a.Stop.ID)
 		return stop, false
 	}
-	version, _ := r.searchedWith.Load(a.Stop.ID)
-	return stop, version != r.readListVersion() && r.Records.DecidesAlone()
+	basis, _ := r.searchedWith.Load(a.Stop.ID)
+	return stop, basis != r.readBasis(stop) && r.Records.DecidesAlone()
 }
 
 func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.AdjudicationID) error {
@@ -99,38 +123,46 @@ func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.Adjudicat
 	if !isDue {
 		return nil
 	}
-	version := r.readListVersion()
+	basis := r.readBasis(stop)
 	if err := r.awaitIndexes(ctx); err != nil {
 		return err
 	}
-	papers, err := r.readPapers(ctx, stop[0].Record)
+	papers, photos, err := r.readTraveller(ctx, stop[0].Record)
 	if err != nil || (len(papers) == 0 && r.isLeftToPost(stop)) {
 		return err
 	}
 	c := &request.Call{Headers: map[string]string{}, Event: watchlist.AuditEvent{
-		Kind: watchlist.AuditSearch, Operation: "searchBeforeRelease", Principal: string(r.Consistency.Stamp().Node),
+		Kind: watchlist.AuditSearch, Operation: watchlist.SearchAgainOperation, Principal: string(r.Consistency.Stamp().Node),
 		Role: watchlist.RoleNode, Post: a.Encounter.Post, Subject: "adjudication:" + string(id), Purpose: watchlist.PurposeBorderCheck,
-		Reason: "the traveller of the stop " + a.Ticket() + " is searched again before a release",
+		Reason: "the traveller of the stop " + a.Ticket() + " is searched again before a handover or a release",
 	}}
 	c.SetStamp(r.Consistency.Stamp())
 	found, err := r.findOtherWarrants(stop)
 	if err != nil {
 		return err
 	}
-	if _, err := r.findLeads(ctx, c, stop, stop.ListIdentities(), found); err != nil {
+	if _, err := r.findLeads(ctx, c, stop, makeProbes(stop.ListIdentities()), found); err != nil {
 		return err
 	}
 	dropEvidence(found) // So far, listed identities were compared and not the traveller.
-	hasSearched, err := r.findLeads(ctx, c, stop, papers, found)
+	probes := makeProbes(papers)
+	hasSearched, err := r.findLeads(ctx, c, stop, probes, found)
 	if err != nil {
 		return err
+	}
+	if err := r.findLeadsByFace(ctx, c, stop, probes, photos, found); err != nil {
+		// No release waits for the face engine. The papers' result counts, and the next look tries again.
+		r.Logger.Warn("a held person's photo could not be searched again; it is tried again", "record", string(id), "error", err)
+		basis = searchBasis{corrections: -1}
 	}
 	if !r.Records.HasReversals() {
 		dropEvidence(found)
 	}
 	// An alert may have come back during the search, and its old lead with it.
 	present := r.Records.ReadStop(new(a))
-	maps.DeleteFunc(found, func(_ watchlist.EntryID, x foundLead) bool { return x.Entry != nil && !present.LacksLead(x.Entry) })
+	maps.DeleteFunc(found, func(_ watchlist.EntryID, x foundLead) bool {
+		return x.Entry != nil && !present.LacksLead(x.Entry, x.CarriedBy...)
+	})
 	r.referFound(c, stop[0].Record, found)
 	if stop.Has(lifecycle.AwaitsSearch) {
 		done := &watchlist.ReleaseSearch{At: r.Now().UnixMilli(), LacksPapers: !hasSearched}
@@ -139,21 +171,27 @@ func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.Adjudicat
 	if err := r.Audit.Record(ctx, c, "ok"); err != nil {
 		return err
 	}
-	r.searchedWith.Store(a.Stop.ID, version)
+	r.searchedWith.Store(a.Stop.ID, basis)
 	return nil
 }
 
-// readPapers returns the traveller as the officer sent him and as he was corrected, as far as this node can get them.
-func (r *ReleaseSearcher) readPapers(ctx context.Context, a *watchlist.Adjudication) (papers []*watchlist.Entry, _ error) {
+// readTraveller returns the papers as the officer sent them and as they were corrected, and the present photos, as far as this node
+// can get them.
+func (r *ReleaseSearcher) readTraveller(
+	ctx context.Context, a *watchlist.Adjudication,
+) (papers []*watchlist.Entry, photos []watchlist.Photo, _ error) {
 	attachment, _, err := r.Referrals.Attachment(ctx, a)
 	if err != nil || attachment == nil {
-		return nil, err
+		return nil, nil, err
 	}
 	papers = append(papers, lifecycle.DescribeTraveller(&attachment.Traveller))
 	if attachment.Correction != nil {
 		papers = append(papers, lifecycle.DescribeTraveller(new(attachment.Current())))
 	}
-	return papers, nil
+	for _, p := range attachment.Current().Photos {
+		photos = append(photos, watchlist.Photo{Bytes: p.Image, Source: p.Source})
+	}
+	return papers, photos, nil
 }
 
 // isLeftToPost reports whether a home that lacks the papers still waits for the edge post, which may have them.
@@ -216,41 +254,58 @@ func (r *ReleaseSearcher) findOtherWarrants(stop lifecycle.Stop) (candidateSet, 
 	return found, nil
 }
 
-// findLeads searches each identity, and adds to found the candidates that the stop lacks. hasSearched is false if none could be searched.
+// findLeads runs each probe, and adds to found the candidates that the stop lacks. hasSearched is false if none could be searched.
 func (r *ReleaseSearcher) findLeads(
-	ctx context.Context, c *request.Call, stop lifecycle.Stop, identities []*watchlist.Entry, found candidateSet,
+	ctx context.Context, c *request.Call, stop lifecycle.Stop, probes []watchlist.Probe, found candidateSet,
 ) (hasSearched bool, _ error) {
-	for _, e := range identities {
-		for _, probe := range makeProbes(e) {
-			probe.Purpose, probe.Reason, probe.Limit = c.Event.Purpose, c.Event.Reason, maxOtherLeads
-			lead, err := r.Matcher.Match(ctx, probe)
-			if _, isUnfit := errors.AsType[watchlist.ValidationError](err); isUnfit {
-				continue // The officer sent a photo alone, or nothing that is a name.
+	for _, probe := range probes {
+		probe.Purpose, probe.Reason, probe.Limit = c.Event.Purpose, c.Event.Reason, maxOtherLeads
+		lead, err := r.Matcher.Match(ctx, probe)
+		if _, isUnfit := errors.AsType[watchlist.ValidationError](err); isUnfit {
+			continue // The officer sent nothing that is a name.
+		}
+		if err != nil {
+			return false, err
+		}
+		hasSearched = true
+		c.SetStamp(lead.Stamp)
+		c.Event.Query, c.Event.Models = lead.Query, lead.Models
+		for _, cleared := range lead.Suppressed {
+			if x, isFound := found[cleared]; isFound && !stop.IsConfirmedAs(x.Entry) {
+				delete(found, cleared)
 			}
-			if err != nil {
-				return false, err
+		}
+		for _, x := range lead.Candidates {
+			if isNewLead(stop, x, lead.Candidates) && len(found) < maxOtherLeads {
+				found[x.Entry.ID] = foundLead{Candidate: x}
 			}
-			hasSearched = true
-			c.SetStamp(lead.Stamp)
-			c.Event.Query, c.Event.Models = lead.Query, lead.Models
-			for _, cleared := range lead.Suppressed {
-				if x, isFound := found[cleared]; isFound && !stop.IsConfirmedAs(x.Entry) {
-					delete(found, cleared)
-				}
-			}
-			for _, x := range lead.Candidates {
-				if isNewLead(stop, x, lead.Candidates) && len(found) < maxOtherLeads {
-					found[x.Entry.ID] = foundLead{Candidate: x}
-				}
-			}
-			for _, d := range lead.Documents {
-				if stop.LacksReport(d) && len(found) < maxOtherLeads {
-					found[watchlist.EntryID(d.Report.ID)] = foundLead{document: d}
-				}
+		}
+		for _, d := range lead.Documents {
+			if stop.LacksReport(d) && len(found) < maxOtherLeads {
+				found[watchlist.EntryID(d.Report.ID)] = foundLead{document: d}
 			}
 		}
 	}
 	return hasSearched, nil
+}
+
+// findLeadsByFace searches the traveller's photos with the last of his papers, as the desk would. A photo that can't be used is no error.
+func (r *ReleaseSearcher) findLeadsByFace(
+	ctx context.Context, c *request.Call, stop lifecycle.Stop, papers []watchlist.Probe, photos []watchlist.Photo, found candidateSet,
+) error {
+	if len(photos) == 0 {
+		return nil
+	}
+	var probe watchlist.Probe
+	if len(papers) > 0 {
+		probe = papers[len(papers)-1]
+	}
+	probe.Photos = photos
+	_, err := r.findLeads(ctx, c, stop, []watchlist.Probe{probe}, found)
+	if _, isRefused := errors.AsType[*watchlist.FaceError](err); isRefused || errors.Is(err, watchlist.ErrFaceSearchOff) {
+		return nil
+	}
+	return err
 }
 
 // isNewLead reports whether one of a search's candidates must join a stop. A link counts here only from another new lead. Whether a
@@ -263,11 +318,18 @@ func isNewLead(stop lifecycle.Stop, x watchlist.Candidate, all []watchlist.Candi
 	if x.ByLink && !slices.ContainsFunc(all, isNewSource) {
 		return false
 	}
-	return (x.AboveThreshold || stop.IsConfirmedAs(x.Entry)) && stop.LacksLead(x.Entry)
+	return (x.AboveThreshold || stop.IsConfirmedAs(x.Entry)) && stop.LacksLead(x.Entry, x.CarriedBy...)
 }
 
-// makeProbes returns a probe for each document of an identity, and for each of its names with each of its births.
-func makeProbes(e *watchlist.Entry) (probes []watchlist.Probe) {
+func makeProbes(identities []*watchlist.Entry) (probes []watchlist.Probe) {
+	for _, e := range identities {
+		probes = append(probes, makeProbesOf(e)...)
+	}
+	return probes
+}
+
+// makeProbesOf returns a probe for each document of an identity, and for each of its names with each of its births.
+func makeProbesOf(e *watchlist.Entry) (probes []watchlist.Probe) {
 	for _, d := range e.Documents {
 		probes = append(probes, watchlist.Probe{Documents: []watchlist.Document{{Type: d.Type, Number: d.Number, Issuer: d.Issuer}}})
 	}

@@ -83,7 +83,10 @@ func (w *releaseWatcher) lookAt(ctx context.Context, id watchlist.AdjudicationID
 	age := now - a.ChangedAt
 	isResting := now-w.lookedAt[id] < age/20
 	isOwn := a.Encounter.Node == w.searcher.Consistency.Stamp().Node || w.searcher.Records.IsEdgePost() // or its former machine
-	if !isResting && (isOwn || (lifecycle.AwaitsSearch(&a) && age > takeOverAfter)) {
+	// The owner of a new warrant must hear of the prisoner even while his edge post is cut off.
+	post, _ := watchlist.SplitAccount(a.Encounter.By)
+	isAtHomeOfPost := post != "" && lifecycle.IsHeld(&a) && age > takeOverAfter
+	if !isResting && (isOwn || isAtHomeOfPost || (lifecycle.AwaitsSearch(&a) && age > takeOverAfter)) {
 		w.lookedAt[id] = now
 		w.searcher.SearchIfDue(ctx, &a)
 	}

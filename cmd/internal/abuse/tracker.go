@@ -141,6 +141,9 @@ func (w *tracker) findCanary(e *watchlist.AuditEvent) (watchlist.EntryID, bool) 
 // record counts an audit event and returns the alerts that it raises, each at most once within window. An event that
 // is itself an alert marks that alert as raised.
 func (w *tracker) record(e *watchlist.AuditEvent) []alert {
+	if e.Operation == watchlist.SearchAgainOperation { // The node searches by itself, and shows nobody the result.
+		return nil
+	}
 	discloses := e.Outcome == "ok" && (e.Kind == watchlist.AuditSearch || e.Kind == watchlist.AuditRead || e.Kind == watchlist.AuditExport)
 	shown := e.Named
 	if discloses {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -46,7 +47,7 @@ func (h *Hit) listUnlogged(lines []line) map[string]int64 {
 		acts[account]++
 		lastAt[account] = max(lastAt[account], at)
 	}
-	if h.LacksSearch {
+	if h.LacksSearch && !lifecycle.IsFoundByNode(&h.Record) {
 		add(h.Record.Encounter.By, h.Record.Encounter.At)
 	}
 	for i, s := range h.Record.Steps {

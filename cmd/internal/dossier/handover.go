@@ -102,6 +102,17 @@ func (h *Handover) IsGroundless() bool {
 	return isVoid || a.Status != watchlist.VerdictConfirmed || (isReleased(a) && !a.HasEscaped())
 }
 
+// FindCheck returns when and by whom the traveller was stopped, or nil if that is no longer known.
+func (h *Handover) FindCheck() *Check {
+	if h.IsFoundByNode() {
+		return h.Check
+	}
+	return &Check{At: h.Record.Encounter.At, By: h.Record.Encounter.By}
+}
+
+// IsFoundByNode reports whether the lead comes from a node's own search of somebody who was stopped already.
+func (h *Handover) IsFoundByNode() bool { return lifecycle.IsFoundByNode(&h.Record) }
+
 // IsExecuted reports whether the alert has ended by this arrest.
 func (h *Handover) IsExecuted() bool {
 	next := lifecycle.Instruct(&h.Record, lifecycle.Alert{})

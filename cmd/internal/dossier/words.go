@@ -112,7 +112,7 @@ var words = map[string]string{
 	"addSubjectRequestStep": "suite donnée à une demande", "getStatistics": "lecture des chiffres",
 	"getToday":         "lecture des chiffres du jour",
 	"getPrivacyReport": "rapport de protection des données établi", "getPublicReport": "rapport public établi",
-	"checkCourtFile": "vérification d'un fichier signé", "searchBeforeRelease": "dernière recherche avant de relâcher",
+	"checkCourtFile": "vérification d'un fichier signé", "searchBeforeRelease": "nouvelle recherche du voyageur retenu",
 	"searchAudit": "recherche dans les journaux", "listMyImports": "ses propres imports parcourus", "since": "depuis le",
 	"listAudit": "lecture du journal", "verifyAudit": "vérification du journal", "feed": "envoi à un partenaire",
 	"takeBack": "fiche reprise d'un partenaire", "unrecorded": "recherches permises sans journal",

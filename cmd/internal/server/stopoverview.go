@@ -14,6 +14,9 @@ import (
 // be nil, a portrait is cut to its head.
 func (a evidenceAdapter) completeView(ctx context.Context, view stopview.View, faces smallphoto.FaceFinder) (dossier.Overview, error) {
 	o := dossier.Overview{Custody: view.Custody}
+	if view.Check != nil && lifecycle.IsFoundByNode(view.Records[0]) {
+		o.Check = &dossier.Check{At: view.Check.At, By: view.Check.By}
+	}
 	attachment, _, err := a.fetchTraveller(ctx, view.Records[0])
 	if err != nil {
 		return o, err

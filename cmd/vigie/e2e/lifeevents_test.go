@@ -269,8 +269,10 @@ func (s *lifeStory) checkStops(a *modelAlert) {
 }
 
 // interrupt suspends an entry, or lets it expire.
-func (s *lifeStory) interrupt(a *modelAlert) {
-	a.ending = s.draw("suspended", "expired")
+func (s *lifeStory) interrupt(a *modelAlert) { s.interruptBy(a, s.draw("suspended", "expired")) }
+
+func (s *lifeStory) interruptBy(a *modelAlert, ending string) {
+	a.ending = ending
 	s.note(a.ending, a)
 	if a.ending == "suspended" {
 		s.patch(a, object{"status": "suspended"})
@@ -294,9 +296,8 @@ func (s *lifeStory) resume(a *modelAlert) {
 		}
 	}
 	nextYear := time.Now().AddDate(1, 0, 0)
-	s.patch(a, object{
-		"status": "active", "review_by": nextYear, "expires_at": nextYear, "extension_assessment": "the warrant is still in force",
-	})
+	assessment := fmt.Sprint("the warrant is still in force, by order ", len(s.events)) // Each extension needs a new one.
+	s.patch(a, object{"status": "active", "review_by": nextYear, "expires_at": nextYear, "extension_assessment": assessment})
 }
 
 func (s *lifeStory) erase(a *modelAlert) {

@@ -25,6 +25,8 @@ func TestE2ELifeCycleModel(t *testing.T) {
 	newLifeWorld(t).playStories(24, "wait", "act", "hand_over", "call_owner", "release", "other_lead", "none")
 }
 
+func newLifeRandom(t *testing.T) *rand.Rand { return rand.New(rand.NewPCG(chooseSeed(t), 0)) }
+
 func chooseSeed(t *testing.T) uint64 {
 	seed, err := strconv.ParseUint(os.Getenv("RAPID_SEED"), 10, 64)
 	if err != nil {
@@ -79,7 +81,7 @@ type object = map[string]any
 
 func newLifeWorld(t *testing.T) *lifeWorld {
 	set := map[string]string{"listen.partners": freeAddr(t), "watch.stop_at": "0"}
-	w := &lifeWorld{t: t, rng: rand.New(rand.NewPCG(chooseSeed(t), 0)), tokens: map[string]string{}, seen: map[string]int{}}
+	w := &lifeWorld{t: t, rng: newLifeRandom(t), tokens: map[string]string{}, seen: map[string]int{}}
 	w.home = startNodes(t, clustertest.Options{Nodes: 1, Country: "SEN", Set: set})
 	w.partner = startNodes(t, clustertest.Options{Nodes: 1, Country: "MLI", Set: map[string]string{"listen.partners": freeAddr(t)}})
 	homeCard, homePrint := countrySetup(t, w.home)

@@ -21,6 +21,8 @@ type stopStory struct {
 	*lifeStory
 	// wanted is his first warrant.
 	wanted *modelAlert
+	// photo is what the officer takes of him, or nil.
+	photo []byte
 }
 
 func (w *lifeWorld) beginStopStory(name string) *stopStory {
@@ -47,6 +49,9 @@ func (s *stopStory) stopMan(verdict string, sameAs string) (taken client.Verdict
 	}
 	s.expect(s.send("officer", "POST", "/v1/adjudications", in), &taken)
 	traveller := object{"names": []string{s.wanted.name}, "birth": s.wanted.birth, "documents": []object{{"number": s.passport}}}
+	if s.photo != nil {
+		traveller["photos"] = []object{{"image": s.photo}}
+	}
 	attachment := object{"token": taken.AttachToken, "traveller": traveller}
 	s.expect(s.send("officer", "PUT", "/v1/adjudications/"+taken.Id+"/attachment", attachment), nil)
 	return taken

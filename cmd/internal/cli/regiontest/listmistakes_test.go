@@ -103,6 +103,12 @@ func (p *player) referWhileMerged(person int) {
 }
 
 func (p *player) linkAndUnlink(warrant int) {
+	if p.mislinked == nil {
+		p.mislinked = map[string]int{}
+	}
+	for w, id := range p.entries {
+		p.mislinked[id] = w
+	}
 	p.patchWarrant(warrant, object{"same_person_as": p.entries[firstWarrant]})
 	p.awaitWatcher()
 	p.patchWarrant(warrant, object{"same_person_as": "none"})

@@ -41,6 +41,8 @@ type player struct {
 	referrals [3]object
 	// isListed tells of every entry of the story whether it is active at its owner's.
 	isListed map[string]bool
+	// mislinked holds the warrant of each entry that was linked with another man's for a while.
+	mislinked map[string]int
 	// copies holds the saved states that the story goes back to, and leaver is the login of the account that it disables.
 	copies [2]savedCopy
 	leaver string
@@ -205,6 +207,9 @@ func (p *player) findFault(person int) string {
 		return ""
 	}
 	record := p.readRecord(person)
+	if p.ruleOutMislinked(person, record) {
+		return "the " + name + " has a lead on another man's warrant"
+	}
 	stop, want := record.Stop, p.truth.findRightOrder(person)
 	papers := p.readPapers(record.Id)
 	// Somebody who is ruled out may also have a lead on a lifted warrant. Its order lets him go as well.
@@ -226,6 +231,19 @@ func (p *player) findFault(person int) string {
 		return "the record of the " + name + " bears another man's name"
 	}
 	return ""
+}
+
+// ruleOutMislinked compares a prisoner again with another man's warrant, which joined his stop while it was linked with his by mistake.
+// It reports whether there was one.
+func (p *player) ruleOutMislinked(person int, record *client.Adjudication) bool {
+	i := slices.IndexFunc(record.Stop.Leads, func(l client.StopLead) bool {
+		warrant, wasLinked := p.mislinked[l.EntryId]
+		return wasLinked && meantBy[warrant] != person && l.Order == client.OrderCompareAgain
+	})
+	if i >= 0 {
+		p.giveVerdict(p.supervisor, record.Stop.Leads[i].Id, "not_same_person")
+	}
+	return i >= 0
 }
 
 // describeLeads tells how each lead of a stop came to stand as it does, since a race may not come again.

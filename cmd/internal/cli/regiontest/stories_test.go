@@ -44,6 +44,8 @@ var writtenStories = []string{
 	lift by courier the cousin's warrant; remove and pair the partner`,
 	`refer the smuggler; confirm the smuggler; arrest with approval the smuggler; refer the cousin; refuse and accept the first warrant;
 	pause and resume the partner; list and link the alias warrant; refuse and accept the first warrant`,
+	`refer the smuggler; suspend, resume and cut the first warrant; confirm the smuggler; switch the link; refer the cousin;
+	expire, extend and cut the cousin's warrant; switch the link; lift, relist and cut the cousin's warrant; switch the link`,
 	`misreport and correct the passport; remove and report again the passport`,
 	`switch the link; refer the cousin; dispute and confirm the cousin; switch the link`,
 }

@@ -163,7 +163,7 @@ export default {
   'operation.getInventory': 'Inventory viewed',
   'operation.getCase': 'Case of an entry read',
   'operation.listReturned': 'Items sent back after a restore read',
-  'operation.searchBeforeRelease': 'Last search before a traveller is released',
+  'operation.searchBeforeRelease': 'New search of a traveller who is held',
   'operation.lostEvent': 'Event lost or damaged',
   'operation.getPrivacyReport': 'Privacy report written',
   'operation.getPublicReport': 'Public report written',

@@ -163,7 +163,7 @@ export default {
   'operation.getInventory': 'Inventaire consulté',
   'operation.getCase': 'Lecture des contrôles sur une fiche',
   'operation.listReturned': 'Lecture des éléments revenus après une restauration',
-  'operation.searchBeforeRelease': 'Dernière recherche avant de relâcher un voyageur',
+  'operation.searchBeforeRelease': 'Nouvelle recherche d’un voyageur retenu',
   'operation.lostEvent': 'Événement perdu ou abîmé',
   'operation.getPrivacyReport': 'Rapport de protection des données établi',
   'operation.getPublicReport': 'Rapport public établi',

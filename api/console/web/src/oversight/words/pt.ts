@@ -163,7 +163,7 @@ export default {
   'operation.getInventory': 'Inventário consultado',
   'operation.getCase': 'Leitura dos controlos de uma ficha',
   'operation.listReturned': 'Leitura dos itens devolvidos após um restauro',
-  'operation.searchBeforeRelease': 'Última pesquisa antes de libertar um viajante',
+  'operation.searchBeforeRelease': 'Nova pesquisa de um viajante retido',
   'operation.lostEvent': 'Evento perdido ou danificado',
   'operation.getPrivacyReport': 'Relatório de proteção de dados elaborado',
   'operation.getPublicReport': 'Relatório público elaborado',
