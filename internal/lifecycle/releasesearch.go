@@ -19,7 +19,7 @@ func AwaitsSearch(a *watchlist.Adjudication) bool {
 // IsSearchedAgain reports whether a record's traveller is searched again whenever the list changes: he is held at the post, or his
 // ground is in question.
 func IsSearchedAgain(a *watchlist.Adjudication, now int64) bool {
-	isPrisoner := a.Stop.ID != "" && IsHeld(a) && IsAtPost(a) && now < a.ChangedAt+findReleaseTerm(a)
+	isPrisoner := a.Stop.ID != "" && IsHeld(a) && !isHandedOver(a) && now < a.ChangedAt+findReleaseTerm(a)
 	return isPrisoner || IsGroundInQuestion(a, now)
 }
 

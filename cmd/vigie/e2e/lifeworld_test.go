@@ -194,7 +194,14 @@ func (s *lifeStory) check() {
 // get a harmful one meanwhile.
 func (s *lifeStory) checkCase(c *modelCase) {
 	var want string
-	defer func() { s.seen[want]++ }()
+	defer func() {
+		s.seen[want]++
+		if s.t.Failed() {
+			for _, login := range []string{"supervisor", "centre"} {
+				s.t.Logf("the %s reads %s", login, s.send(login, "GET", "/v1/adjudications/"+c.id, nil).body)
+			}
+		}
+	}()
 	s.await(fmt.Sprintf("case %d does not get one right order", slices.Index(s.cases, c)), func() bool {
 		var record client.Adjudication
 		s.expect(s.send("supervisor", "GET", "/v1/adjudications/"+c.id, nil), &record)

@@ -238,7 +238,7 @@ func (p *player) findFault(person int) string {
 func (p *player) ruleOutMislinked(person int, record *client.Adjudication) bool {
 	i := slices.IndexFunc(record.Stop.Leads, func(l client.StopLead) bool {
 		warrant, wasLinked := p.mislinked[l.EntryId]
-		return wasLinked && meantBy[warrant] != person && l.Order == client.OrderCompareAgain
+		return wasLinked && meantBy[warrant] != meantBy[foundBy[person]] && l.Status == client.VerdictPossible
 	})
 	if i >= 0 {
 		p.giveVerdict(p.supervisor, record.Stop.Leads[i].Id, "not_same_person")
