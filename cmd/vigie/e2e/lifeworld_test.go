@@ -238,7 +238,9 @@ func (s *lifeStory) findReferral(c *modelCase) *client.Referral {
 // isStored reports whether the cluster has stored what a node shows, which is what tells the queue and the webhooks.
 func (s *lifeStory) isStored(login string, c *modelCase, shown *client.Adjudication) bool {
 	path := fmt.Sprintf("/v1/adjudications?entry_id=%s&status=%s&attention=%t", c.alert.id, shown.Status, shown.Attention != "")
-	return strings.Contains(string(s.send(login, "GET", path, nil).body), c.id)
+	var stored client.AdjudicationList
+	s.expect(s.send(login, "GET", path, nil), &stored)
+	return slices.ContainsFunc(stored.Items, func(a client.Adjudication) bool { return a.Id == c.id })
 }
 
 // checkOrder fails on an instruction that does either harm, and returns its order in the model's terms.
