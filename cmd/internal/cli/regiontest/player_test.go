@@ -241,7 +241,9 @@ func (p *player) ruleOutMislinked(person int, record *client.Adjudication) bool 
 		return wasLinked && meantBy[warrant] != meantBy[foundBy[person]] && l.Status == client.VerdictPossible
 	})
 	if i >= 0 {
-		p.giveVerdict(p.supervisor, record.Stop.Leads[i].Id, "not_same_person")
+		// The verdict is refused until the cluster has stored that the link is gone. The caller asks again.
+		verdict := object{"verdict": "not_same_person", "grounds": []string{"fingerprints"}}
+		_, _ = try[object](p, p.supervisor, "POST", "adjudications/"+record.Stop.Leads[i].Id+"/verdicts", verdict)
 	}
 	return i >= 0
 }
