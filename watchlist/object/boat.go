@@ -21,7 +21,6 @@ var (
 	registration = lazyregexp.New(`\b(?:(?:[a-z]+[-/.])+(?:\d\d?[-/.])?|[a-z]{1,3} ?)?\d{3,}(?:[-/.][a-z0-9]{1,4}\b| ?[a-z]{1,2}\b)*`)
 	year         = lazyregexp.New(`^(?:19|20)\d\d$`)
 	latinWord    = lazyregexp.New(`^\p{Latin}{2,}$`)
-	romanNumber  = lazyregexp.New(`^[ivx]+$`)
 	// remark matches what is said of a boat and is no part of a name. quality matches what may be either, as in "Cap Vert".
 	remark = lazyregexp.New(`\b(?:oui|non|yes|sim|nao|sans|sem|sin|inconnue?|unknown|unnamed|couleur|wooden|fibre|moteurs?|` +
 		`motorisee?|engine|yamaha|artisanale|saisie|seized|voir|plusieurs|proprietaire|\d+ ?(?:m|metres|cv|hp|places))\b`)
@@ -44,7 +43,9 @@ type boatNumber struct {
 // splitBoat returns the name and the numbers in a folded text without labels. Either may be empty.
 func splitBoat(text string) (name string, numbers []boatNumber) {
 	take := func(kind int, written, bare string) string {
-		numbers = append(numbers, boatNumber{kind, Clean(strings.ReplaceAll(written, ":", " ")), joinWords(bare)})
+		if !isPlaceholder(bare) {
+			numbers = append(numbers, boatNumber{kind, Clean(strings.ReplaceAll(written, ":", " ")), joinWords(bare)})
+		}
 		return " : "
 	}
 	text = shipNumber.ReplaceAllStringFunc(text, func(found string) string {
@@ -94,11 +95,14 @@ func dropBoatLabels(folded string) string {
 func listBoatForms(text string) []form {
 	text = dropBoatLabels(text)
 	name, numbers := splitBoat(text)
+	if len(numbers) == 0 && joinWords(name) == "" {
+		return nil // There was nothing but a placeholder.
+	}
 	forms := []form{{text: joinWords(text)}}
 	var known scope
 	for _, n := range numbers {
-		forms = append(forms, form{text: n.bare})
-		known[n.kind] = cmp.Or(known[n.kind], n.bare)
+		forms = append(forms, form{text: n.bare}, form{text: joinGroups(n.written)})
+		known[n.kind] = cmp.Or(known[n.kind], dropZeros(n.bare))
 	}
 	forms = append(forms, listNameForms(name, form{scope: known})...)
 	if end := strings.IndexAny(name, ",;("); end > 0 { // A flag or a home port may follow the name.
@@ -113,6 +117,7 @@ const minSoundLength = 4
 // listNameForms returns a boat's name as it is written and as it sounds, so that "Diambar" finds "Jambar". Both forms are otherwise
 // like base.
 func listNameForms(name string, base form) []form {
+	name = writeFleetNumbers(name)
 	written, heard := base, base
 	written.text = joinWords(name)
 	for _, word := range cell.Words(name) {
@@ -126,7 +131,7 @@ func listNameForms(name string, base form) []form {
 
 // soundWord returns the likeliest sound of a word, by the rules for persons' names. What numbers the boats of a fleet stays as it is.
 func soundWord(word string) string {
-	if !latinWord.MatchString(word) || romanNumber.MatchString(word) {
+	if !latinWord.MatchString(word) {
 		return word
 	}
 	var sound strings.Builder

@@ -42,20 +42,23 @@ func (f form) matches(other form) bool {
 }
 
 func listForms(o watchlist.Object) []form {
+	if cell.EmptyName(o.Value) {
+		return nil
+	}
 	switch text := fold(o.Value); o.Kind {
 	case watchlist.ObjectPhone:
 		return listPhoneForms(text)
 	case watchlist.ObjectVehicle:
-		return listPlateForms(text)
+		return normaliseNumbers(listPlateForms(text))
 	case watchlist.ObjectBoat:
-		return listBoatForms(text)
+		return normaliseNumbers(listBoatForms(text))
 	}
 	return nil
 }
 
 var dashes = strings.NewReplacer("–", "-", "—", "-", "‑", "-", "‐", "-")
 
-func fold(text string) string { return cell.Fold(dashes.Replace(docnum.Digits(text))) }
+func fold(text string) string { return cell.Fold(dashes.Replace(docnum.Digits(spellNumerals(text)))) }
 
 func joinWords(text string) string { return strings.Join(cell.Words(text), "") }
 
@@ -83,13 +86,14 @@ var remedies = map[watchlist.ObjectKind]string{
 	watchlist.ObjectPhone:   "give one whole phone number, with or without its country code",
 }
 
-// Check lists the objects that no search could find, with pointers below /objects.
-func Check(objects []watchlist.Object) (errs watchlist.ValidationError) {
+// Check lists the objects that no search could find, with pointers below /objects. Those that are stored already pass, so that
+// their entry can still be changed.
+func Check(objects []watchlist.Object, stored ...watchlist.Object) (errs watchlist.ValidationError) {
 	for i, o := range objects {
 		at := fmt.Sprintf("/objects/%d", i)
 		if remedy, known := remedies[o.Kind]; !known {
 			errs = append(errs, watchlist.FieldError{Pointer: at + "/kind", Code: "unknown_value", Detail: "use boat, vehicle or phone"})
-		} else if len(listForms(o)) == 0 {
+		} else if len(listForms(o)) == 0 && !slices.Contains(stored, o) {
 			errs = append(errs, watchlist.FieldError{Pointer: at + "/value", Code: "malformed", Detail: remedy})
 		}
 	}

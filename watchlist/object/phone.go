@@ -103,7 +103,7 @@ func (p phone) listFormerForms() (forms []form) {
 
 func listPhoneForms(text string) (forms []form) {
 	runs := phoneRun.FindAllString(notPhone.ReplaceAllString(text, ";"), 2)
-	if len(runs) != 1 {
+	if len(runs) != 1 || isPlaceholder(runs[0]) {
 		return nil
 	}
 	for _, p := range listPhoneReadings(runs[0]) {

@@ -36,11 +36,13 @@ func dropPlateLabels(folded string) string {
 
 func listPlateForms(text string) (forms []form) {
 	text = dropPlateLabels(text)
-	if whole := joinWords(text); len(whole) >= 4 && strings.ContainsAny(whole, "0123456789") {
+	if whole := joinWords(text); len(whole) >= 4 && strings.ContainsAny(whole, "0123456789") && !isPlaceholder(whole) {
 		forms = append(forms, form{text: whole})
 	}
 	for _, plate := range findPlates(text) {
-		forms = append(forms, form{text: joinWords(plate)})
+		if !isPlaceholder(plate) {
+			forms = append(forms, form{text: joinWords(plate)}, form{text: joinGroups(plate)})
+		}
 	}
 	return forms
 }
