@@ -141,3 +141,16 @@ func TestDefaultDayCountsLessBesideAKnownDay(t *testing.T) {
 		t.Errorf("a default day is worth %v on the papers and %v on the list", onPapers, onList)
 	}
 }
+
+// An earlier release, or a partner, may have stored a program's placeholder as a birth.
+func TestAStoredPlaceholderIsAnUnknownBirth(t *testing.T) {
+	answer := func(birth string) string {
+		d := newDesk(t)
+		d.list("Tekleab WOLDEZGHI", birth)
+		d.fill(rand.New(rand.NewPCG(3, 3)), 300)
+		return summary(d.check("Tekleab Woldezghi", "1984-06-21"))
+	}
+	if got, want := answer("1900-01-01"), answer(""); got != want || got == answer("1961-07-23") {
+		t.Errorf("with the placeholder: %s; without a birth: %s", got, want)
+	}
+}

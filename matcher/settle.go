@@ -72,7 +72,7 @@ const fullDate = 4
 // month, a day.
 func precision(b watchlist.Birth) int {
 	switch {
-	case b.From.IsZero():
+	case b.From.IsZero() || b.IsTooOld():
 		return 0
 	case !b.To.IsZero():
 		return 1

@@ -76,13 +76,20 @@ const (
 // Precision classifies a date of birth.
 func (b Birth) Precision() BirthPrecision {
 	switch {
-	case b.From.IsZero():
+	case b.From.IsZero() || b.IsTooOld():
 		return BirthUnknown
 	case b.From.Day == 0 || !b.To.IsZero() || b.From.IsRegisterDefault():
 		return BirthByYear
 	}
 	return BirthByDay
 }
+
+// lastPlaceholderYear is the last year of the dates that programs write for none: spreadsheets count their days from 1899, 1900 or
+// 1904, and show a bare year as a day of 1905.
+const lastPlaceholderYear = 1905
+
+// IsTooOld reports whether nobody who was born then lives. An entry that is stored with such a birth has an unknown one.
+func (b Birth) IsTooOld() bool { return !b.From.IsZero() && b.From.Year <= lastPlaceholderYear }
 
 // IsRegisterDefault reports whether d is a day that registers write when only the year is known.
 func (d PartialDate) IsRegisterDefault() bool {

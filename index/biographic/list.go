@@ -159,7 +159,9 @@ func newRecord(e *watchlist.Entry, spell func(names.Raw) *spelling) *record {
 	}
 	for _, b := range e.Births {
 		r.hasBirthPlace = r.hasBirthPlace || !names.IsPlaceholder(b.Place)
-		r.births = append(r.births, watchlist.Birth{From: b.From, To: b.To})
+		if !b.IsTooOld() {
+			r.births = append(r.births, watchlist.Birth{From: b.From, To: b.To})
+		}
 	}
 	if len(e.Nationalities) > 0 {
 		r.nationality = e.Nationalities[0]

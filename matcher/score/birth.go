@@ -170,7 +170,7 @@ func (c *Calibration) CompareBirth(probe watchlist.Birth, entry []watchlist.Birt
 	var best watchlist.Evidence
 	found := false
 	for _, e := range entry {
-		if probe.From.IsZero() || e.From.IsZero() {
+		if probe.From.IsZero() || e.From.IsZero() || probe.IsTooOld() || e.IsTooOld() {
 			continue
 		}
 		ev := c.births(probe, e)

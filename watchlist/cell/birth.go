@@ -19,14 +19,13 @@ const maxAlternatives = watchlist.MaxBirths
 
 // The errors and doubts of births.
 var (
-	ErrAge     = &Error{"birth_age", "an age changes with time: give the year of birth, such as vers 1990"}
-	ErrNotBorn = &Error{"birth_future", "the date of birth lies in the future: check the year, and write it with four digits"}
-	ErrTooOld  = &Error{"birth_too_old", "nobody who was born then lives: " +
-		"an empty cell that a spreadsheet took for a date? Clear the cell"}
+	ErrAge       = &Error{"birth_age", "an age changes with time: give the year of birth, such as vers 1990"}
 	ErrRange     = &Error{"birth_range", "the range ends before it begins: write it like 1980-1985"}
 	DoubtYearDay = &Error{
 		"year_as_day", "a spreadsheet has turned a bare year into a day of 1905; it is read as that year again: check it in the source",
 	}
+	DoubtBirthHour = &Error{"birth_hour", "a late hour may be the next midnight in another time zone, so the birth may be on either day: " +
+		"give the day without an hour"}
 )
 
 const aboutWords = `vers|v|ver|circa|ca|c|env|environ|autour de|about|abt|around|approx|approximately|approximativement|est|estimated|` +
@@ -76,22 +75,37 @@ func (r Dates) ReadBirths(text string) (births []watchlist.Birth, doubt, err *Er
 		if err != nil {
 			return nil, nil, err
 		}
+		b.Place = place
+		readings := []watchlist.Birth{b}
 		if year := r.findYearInDay(b); year != 0 {
-			b.From, doubt = watchlist.PartialDate{Year: year}, DoubtYearDay
+			readings[0].From, doubt = watchlist.PartialDate{Year: year}, DoubtYearDay
+		} else if next, ok := findShiftedBirth(b, part); ok {
+			readings, doubt = append(readings, next), DoubtBirthHour
 		}
-		switch b.Place = place; {
-		case b.From.IsZero() || slices.Contains(births, b):
-		case b.From.Year <= 1905:
-			return nil, nil, ErrTooOld
-		case b.From.String() > r.Today.AddDate(0, 0, 1).Format(time.DateOnly):
-			return nil, nil, ErrNotBorn
-		case !b.To.IsZero() && b.To.String() < b.From.String():
-			return nil, nil, ErrRange
-		default:
-			births = append(births, b)
+		for _, b := range readings {
+			if err := CheckBirth(b, r.Today); err != nil {
+				return nil, nil, err
+			}
+			if !b.To.IsZero() && b.To.String() < b.From.String() {
+				return nil, nil, ErrRange
+			}
+			if !b.From.IsZero() && !slices.Contains(births, b) {
+				births = append(births, b)
+			}
 		}
 	}
 	return births, doubt, nil
+}
+
+// findShiftedBirth returns the day after a birth whose text has an hour past noon. Programs store a birthday as its midnight, and
+// export that in another zone: 23:00 UTC on the 11th is the 12th in Lagos. But a register may also give the hour of the birth.
+func findShiftedBirth(b watchlist.Birth, text string) (next watchlist.Birth, ok bool) {
+	if clock, _ := ReadClock(text); clock.SinceMidnight <= 12*time.Hour || b.From.Day == 0 || !b.To.IsZero() {
+		return next, false
+	}
+	day := time.Date(b.From.Year, time.Month(b.From.Month), b.From.Day+1, 0, 0, 0, 0, time.UTC)
+	b.From = watchlist.PartialDate{Year: day.Year(), Month: int(day.Month()), Day: day.Day()}
+	return b, true
 }
 
 func (r Dates) readBirth(text string) (b watchlist.Birth, err *Error) {
@@ -143,8 +157,10 @@ func (r Dates) findYearInDay(b watchlist.Birth) int {
 func (r Dates) ReadOneBirth(text string) (watchlist.Birth, *Error) {
 	births, doubt, err := r.ReadBirths(text)
 	switch {
-	case doubt != nil:
+	case doubt == DoubtYearDay:
 		return watchlist.Birth{}, ErrTooOld
+	case doubt != nil:
+		return watchlist.Birth{}, doubt
 	case len(births) > 1:
 		return watchlist.Birth{}, &Error{"birth_several", "several dates stand where one is expected: keep one, " +
 			"or write a range like 1980-1985"}

@@ -1,6 +1,7 @@
 package cell
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 
@@ -49,7 +50,7 @@ func makeSet(phrases string) map[string]bool {
 	return set
 }
 
-// placeholders are what people write for "nothing". The empty key stands for mere punctuation, such as - or ?.
+// placeholders are what people and programs write for "nothing". The empty key stands for mere punctuation, such as - or ?.
 var placeholders = makeSet(`, néant, ras, r.a.s., rien, rien à signaler, n/a, na, n/d, nd, n.c., nc, nr, s/o, s/n, sans, sans objet,
 	aucun, aucune, inconnu, inconnue, inconnus, inconnues, inconnu(e), ignoré, ignorée, indéterminé, indéterminée, non connu, non connue,
 	non renseigné, non renseignée, non précisé, non précisée, non disponible, non communiqué, non communiquée, non déclaré, non déclarée,
@@ -58,18 +59,27 @@ var placeholders = makeSet(`, néant, ras, r.a.s., rien, rien à signaler, n/a, 
 	not known, not available, not applicable, not given, not stated, not provided, tbc, tbd, desconhecido, desconhecida, desconhecido(a),
 	nenhum, nenhuma, nada, nada consta, não consta, sem, sem informação, ignorado, ignorada, não informado, não indicado, s/d, s/i,
 	não tem, não possui, sem documentos, filiation ignorée, filiation inconnue, se desconoce, desconocido, desconocida, no consta, ninguno,
-	sin datos, indocumentado, indocumentada, no id, مجهول, غير معروف, لا يوجد`)
+	sin datos, indocumentado, indocumentada, no id,
+	undefined, undef, invalid date, object object, nat, dbnull, system.dbnull, blank, empty, not set, no data, no value, nothing,
+	non défini, non définie, indéfini, nulo, vazio, vacío, em branco, indefinido, مجهول, غير معروف, لا يوجد`)
 
 // alsoNames are placeholders that people bear as names.
-var alsoNames = makeSet("na, nan, nil, nada, sem, sans, ras, rien")
+var alsoNames = makeSet("na, nan, nat, nil, nada, sem, sans, ras, rien, blank")
+
+// neverNames are the spellings of alsoNames that only forms and programs use.
+var neverNames = []string{"RAS", "NA", "NIL", "NaN", "NaT", "(blank)", "<NA>", "<nil>"}
 
 // Empty reports whether a text says that there is no value: "Néant", "RAS", "N/A", "inconnu", "-", "#N/A" and the like.
 // Other errors of a spreadsheet, such as "####", hide a value and are not empty.
 func Empty(text string) bool {
-	return text == "" || text == "-0-" || len(text) < 24 && !strings.Contains(text, "##") && placeholders[key(text)]
+	switch text {
+	case "", "-0-", `\N`, `\\N`: // Without their punctuation, these marks of OFAC and MySQL would be values.
+		return true
+	}
+	return len(text) < 24 && !strings.Contains(text, "##") && placeholders[key(text)]
 }
 
 // EmptyName is Empty for a surname or given name, where "Nada" and "SEM" are names.
 func EmptyName(text string) bool {
-	return Empty(text) && (!alsoNames[key(text)] || text == "RAS" || text == "NA" || text == "NIL" || text == "NaN")
+	return Empty(text) && (!alsoNames[key(text)] || slices.Contains(neverNames, text))
 }

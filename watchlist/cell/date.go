@@ -42,7 +42,6 @@ var (
 )
 
 var (
-	clockTime = lazyregexp.New(`(t|,? (a |as |at )?)\d{1,2}[:h]\d\d(:\d\d([.,]\d+)?)?( ?[ap]m)?( ?(z|utc|gmt|[+-]\d\d(:?\d\d)?))?$`)
 	// dayNumber matches a spreadsheet's count of days, which may have a fraction for the time of day.
 	dayNumber = lazyregexp.New(`^(\d\d) ?(\d{3})([.,]\d{1,3}|[.,]\d{5,})?$`)
 	// yearNumber matches a year, also one that a spreadsheet has formatted as an amount: 1 984 or 1984,00.

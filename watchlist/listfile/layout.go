@@ -35,6 +35,8 @@ func applyLayout(text, layout string, dates cell.Dates) string {
 	}
 	first := t.AddDate(0, 0, 1-t.Day())
 	switch {
+	case t.Hour()+t.Minute()+t.Second() > 0:
+		return t.Format(time.RFC3339)
 	case first.Format(layout) != first.AddDate(0, 0, 1).Format(layout):
 		return t.Format(time.DateOnly)
 	case first.Format(layout) != first.AddDate(0, 1, 0).Format(layout):

@@ -276,7 +276,7 @@ documents: [{number: NUMBER, type: TYPE}]`)
 		t.Fatalf("problems: %s", bad)
 	}
 	if e := recs[0].Entry; e.LegalBasis != "inconnu" || len(e.Caveats) != 1 || e.Documents[0].Type != "identity_card" ||
-		e.Issued != time.Date(2026, 2, 3, 0, 0, 0, 0, time.UTC).UnixMilli() {
+		e.Issued != time.Date(2026, 2, 3, 10, 0, 0, 0, time.UTC).UnixMilli() {
 		t.Errorf("%+v", e)
 	}
 }

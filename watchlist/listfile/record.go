@@ -62,7 +62,7 @@ const placeholder = "00000000-0000-7000-8000-000000000000"
 // Check applies the rules of the watchlist to the record. now is the time of the
 // check: an entry that is already over is refused, since it would never match.
 func (r *Record) Check(now time.Time) []Problem {
-	return append(r.checkRules(now), r.findImplausible()...)
+	return append(r.checkRules(now), r.findImplausible(now)...)
 }
 
 // checkRules is Check without the search for values that are allowed but can't be meant.
@@ -134,7 +134,7 @@ func deriveNames(e *watchlist.Entry) {
 }
 
 // findImplausible lists values that are well-formed but can't be meant.
-func (r *Record) findImplausible() (out []Problem) {
+func (r *Record) findImplausible(now time.Time) (out []Problem) {
 	add := func(pointer, detail string) { out = append(out, Problem{Line: r.Line, Field: pointer, Detail: detail}) }
 	e := &r.Entry
 	issued := time.UnixMilli(e.Issued).UTC().Year()
@@ -153,11 +153,11 @@ func (r *Record) findImplausible() (out []Problem) {
 		add("/parents/mother", wrongEncoding)
 	}
 	for i, b := range e.Births {
-		switch {
-		case e.Issued > 0 && b.From.Year > issued:
-			add(fmt.Sprintf("/births/%d/date", i), "the date of birth lies after the date of issue: write years with four digits")
-		case b.From.Year > 0 && b.From.Year <= spreadsheetZero:
-			add(fmt.Sprintf("/births/%d/date", i), "nobody who was born then lives: an empty cell that a spreadsheet took for a date?")
+		at := fmt.Sprintf("/births/%d/date", i)
+		if e.Issued > 0 && b.From.Year > issued {
+			add(at, "the date of birth lies after the date of issue: write years with four digits")
+		} else if fault := cell.CheckBirth(b, now); fault != nil {
+			out = append(out, Problem{Line: r.Line, Field: at, Code: fault.Code, Detail: fault.Detail})
 		}
 	}
 	for i, d := range e.Documents {
@@ -187,6 +187,4 @@ const (
 	wrongEncoding = "its letters were changed by a wrong encoding, the mapping's or that of a program before: " +
 		"save the list as UTF-8 from its source"
 	noCountry = "neither ISO 3166-1 alpha-3 nor ICAO Doc 9303 has this code"
-	// spreadsheetZero is the last year in which spreadsheets have their day 0: 1899, 1900 or 1904.
-	spreadsheetZero = 1904
 )

@@ -27,7 +27,7 @@ func (v *values) addWarning(column string, doubt *cell.Error) {
 	v.warnings = append(v.warnings, Problem{Line: v.line, Field: column, Code: doubt.Code, Detail: doubt.Detail})
 }
 
-// ReadInstant reads a day, or an RFC 3339 instant. With end, a day gives its last second, so that the whole day counts.
+// ReadInstant reads a day with or without a time. With end, a bare day gives its last second, so that the whole day counts.
 // An empty text gives the zero time.
 func ReadInstant(text string, dates cell.Dates, end bool) (time.Time, *cell.Error) {
 	return field.ReadInstant(field.Text{Value: text, Dates: dates}, end)

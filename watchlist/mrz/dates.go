@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"strconv"
 	"strings"
+	"time"
 
 	"vigie/watchlist"
+	"vigie/watchlist/cell"
 )
 
 // readDates reads both dates of the zone; see ParseAt for the century.
@@ -21,6 +23,14 @@ func (d *Document) readDates(l *layout, lines []string, year int) {
 	}
 	if d.Expiry, ok = expiry(d.ExpiryDigits, year); !ok {
 		d.warn(WarningExpiry)
+	}
+}
+
+// DropImpossibleBirth takes a birth that cell.CheckBirth refuses for unreadable. Parsing knows only the year, and leaves such a birth.
+func (d *Document) DropImpossibleBirth(today time.Time) {
+	if cell.CheckBirth(d.Birth, today) != nil {
+		d.Birth = watchlist.Birth{}
+		d.warn(WarningBirth)
 	}
 }
 

@@ -48,6 +48,9 @@ func (h *Handler) AttachTraveller(ctx context.Context, req gen.AttachTravellerRe
 		return nil, request.FailField("invalid", "/token", "not_genuine", "not your attach_token for this record: refer the lead first")
 	}
 	traveller := attachedTravellerIn(&req.Body.Traveller)
+	if checkTravellerBirth(traveller.Birth, h.Now()) != nil {
+		traveller.Birth = "" // The second line still needs the rest, and can correct the birth.
+	}
 	if err := h.makeAttachable(ctx, traveller.Photos); err != nil {
 		return nil, err
 	}
@@ -175,8 +178,8 @@ func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTraveller
 	}
 	c.Event.Query = record.Encounter.Query
 	c.RecordSubject(record.EntryID(), h.Records.IsAboutDocument(&record))
-	if _, err := watchlist.ParsePartialDate(req.Body.Traveller.Birth); err != nil {
-		return nil, request.FailField("invalid", "/traveller/birth", "malformed", "no such date: give YYYY, YYYY-MM or YYYY-MM-DD")
+	if err := checkTravellerBirth(req.Body.Traveller.Birth, h.Now()); err != nil {
+		return nil, err
 	}
 	traveller := attachedTravellerIn(&req.Body.Traveller)
 	if err := h.makeAttachable(ctx, traveller.Photos); err != nil {
@@ -253,6 +256,14 @@ func (h *Handler) makeCorrection(
 	}
 	c.Event.Changes = []string{"in_error=" + string(inError)}
 	return correction, nil
+}
+
+func checkTravellerBirth(text string, today time.Time) error {
+	born, err := watchlist.ParsePartialDate(text)
+	if err != nil {
+		return request.FailField("invalid", "/traveller/birth", "malformed", "no such date: give YYYY, YYYY-MM or YYYY-MM-DD")
+	}
+	return request.CheckBirth(watchlist.Birth{From: born}, "/traveller/birth", today)
 }
 
 func explainAttachmentError(err error) error {

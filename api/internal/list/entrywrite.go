@@ -16,6 +16,7 @@ import (
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
 	"vigie/watchlist"
+	"vigie/watchlist/cell"
 	"vigie/watchlist/command"
 	"vigie/watchlist/object"
 )
@@ -362,9 +363,11 @@ func applyInput(e *watchlist.Entry, in *gen.EntryInput) error {
 	}
 	e.Names = names
 	if in.Objects != nil { // A client of an older release sends none, and must not remove them.
+		stored := e.Objects
 		e.Objects = wire.MapOrNil(in.Objects, wire.ObjectIn)
-		errs = append(errs, object.Check(e.Objects)...)
+		errs = append(errs, object.Check(e.Objects, stored...)...)
 	}
+	storedBirths := e.Births
 	e.Births = nil
 	for i, b := range in.Births {
 		e.Births = append(e.Births, wire.BirthIn(b.Date, b.To, b.Place, "/births/"+strconv.Itoa(i), &errs))
@@ -379,11 +382,12 @@ func applyInput(e *watchlist.Entry, in *gen.EntryInput) error {
 	e.LegalBasis, e.Offence, e.CaseReference = in.LegalBasis, in.Offence, in.CaseReference
 	e.Issued, e.ReviewBy, e.ExpiresAt = in.Issued.UnixMilli(), in.ReviewBy.UnixMilli(), in.ExpiresAt.UnixMilli()
 	for i, b := range e.Births {
+		at := "/births/" + strconv.Itoa(i) + "/date"
 		if b.From.Year > in.Issued.UTC().Year() {
-			errs = append(errs, watchlist.FieldError{
-				Pointer: "/births/" + strconv.Itoa(i) + "/date", Code: "out_of_range",
-				Detail: "the date of birth must not lie after the date of issue",
-			})
+			const detail = "the date of birth must not lie after the date of issue"
+			errs = append(errs, watchlist.FieldError{Pointer: at, Code: "out_of_range", Detail: detail})
+		} else if fault := cell.CheckBirth(b, in.Issued); fault != nil && !slices.Contains(storedBirths, b) {
+			errs = append(errs, watchlist.FieldError{Pointer: at, Code: fault.Code, Detail: fault.Detail})
 		}
 	}
 	e.ReleasableTo = wire.CountriesIn(in.ReleasableTo, "/releasable_to", &errs)

@@ -144,6 +144,9 @@ func (h *Handler) OpenSubjectRequest(
 	if len(errs) > 0 {
 		return nil, errs
 	}
+	if err := request.CheckBirth(who.Birth, "/claimant/birth/date", h.Now()); err != nil {
+		return nil, err
+	}
 	c := watchlist.Case{Kind: watchlist.CaseKind(in.Kind), Title: in.Title, KnownAt: in.ReceivedAt.UnixMilli(), Claimant: who}
 	if c.Due = c.KnownAt + watchlist.RequestTerm; !in.Due.IsZero() {
 		c.Due = in.Due.UnixMilli()

@@ -187,7 +187,10 @@ func (h *Handler) buildProbe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzRe
 	if len(errs) > 0 {
 		return nil, nil, errs
 	}
-	var err error
+	err := request.CheckBirth(p.Birth, "/birth/date", h.Now())
+	if err != nil {
+		return nil, nil, err
+	}
 	if p.Photos, p.Templates, err = h.Photos.ConvertFaces(in.Photos, in.Templates); err != nil {
 		return nil, nil, err
 	}

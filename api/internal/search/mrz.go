@@ -20,12 +20,11 @@ import (
 // ReadMrz reads an MRZ and proposes other readings. Nothing of it is logged or audited but that it was asked for.
 func (h *Handler) ReadMrz(_ context.Context, req gen.ReadMrzRequestObject) (gen.ReadMrzResponseObject, error) {
 	now := h.Now()
-	year := now.Year()
-	d, err := mrz.ParseAt(req.Body.Lines, year)
+	d, err := parseMRZ(req.Body.Lines, now)
 	if err != nil {
 		return nil, convertMRZError(err, "")
 	}
-	proposals, err := mrz.Propose(req.Body.Lines, year)
+	proposals, err := mrz.Propose(req.Body.Lines, now.Year())
 	if err != nil {
 		return nil, convertMRZError(err, "")
 	}
@@ -37,13 +36,20 @@ func (h *Handler) ReadMrz(_ context.Context, req gen.ReadMrzRequestObject) (gen.
 	}, nil
 }
 
+// parseMRZ is mrz.ParseAt on a given day.
+func parseMRZ(lines []string, today time.Time) (mrz.Document, error) {
+	d, err := mrz.ParseAt(lines, today.Year())
+	d.DropImpossibleBirth(today)
+	return d, err
+}
+
 // readMRZ adds what MRZ lines say to the probe, whose other fields stay, and returns it for the answer. It returns nil without
 // lines.
 func (h *Handler) readMRZ(in *gen.MrzInput, p *watchlist.Probe) (*gen.MrzResult, error) {
 	if len(in.Lines) == 0 {
 		return nil, nil
 	}
-	d, err := mrz.ParseAt(in.Lines, h.Now().Year())
+	d, err := parseMRZ(in.Lines, h.Now())
 	if err != nil {
 		return nil, convertMRZError(err, "/mrz")
 	}
@@ -80,6 +86,7 @@ func (h *Handler) readNames(in []gen.ProbeName, p *watchlist.Probe) (zones []mrz
 		if wrong := d.Wrong(); len(wrong) > 0 {
 			return nil, failMRZInName("mrz_check_digit", pointer, wrong[0].Field)
 		}
+		d.DropImpossibleBirth(h.Now())
 		zones = append(zones, d)
 	}
 	return zones, nil
@@ -195,7 +202,7 @@ func (h *Handler) ReadChip(ctx context.Context, req gen.ReadChipRequestObject) (
 	}
 	out := gen.ChipReading{Lines: lines, Chip: makeChipNotice()}
 	if lines != nil {
-		d, err := mrz.ParseAt(lines, h.Now().Year())
+		d, err := parseMRZ(lines, h.Now())
 		if err != nil {
 			return nil, replacePointers(convertMRZError(err, ""), "/lines", "/dg1")
 		}

@@ -58,7 +58,7 @@ func (h *Handler) readScanRequest(req gen.ScanMrzRequestObject) (picture []byte,
 
 // DescribeScan converts the reading of a picture as the operation scanMrz answers it. It fails as mrz.ParseAt does.
 func DescribeScan(scan mrz.Scan, now time.Time) (gen.MrzScan, error) {
-	d, err := mrz.ParseAt(scan.Lines, now.Year())
+	d, err := parseMRZ(scan.Lines, now)
 	if err != nil {
 		return gen.MrzScan{}, err
 	}
@@ -92,7 +92,7 @@ func addWarning(result *gen.MrzResult, code string) {
 // addOtherReadings adds the names and numbers of an MRZ's other readings to the probe, and warns of them in the result.
 func (h *Handler) addOtherReadings(readings [][]string, p *watchlist.Probe, result *gen.MrzResult) error {
 	for i, lines := range readings {
-		d, err := mrz.ParseAt(lines, h.Now().Year())
+		d, err := parseMRZ(lines, h.Now())
 		if err != nil {
 			return request.FailField("mrz_malformed", "/mrz/other_readings/"+strconv.Itoa(i),
 				mrz.CodeFormat, "send whole zones, as scanMrz gives them")

@@ -8,6 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"vigie/watchlist/cell"
 )
 
 // Reader turns what a person typed for a flag into the form that the API takes. It leaves its error in t.
@@ -93,15 +95,20 @@ func AsUsageReader(read Reader) Reader {
 
 // ReadDay reads a whole date as YYYY-MM-DD.
 func ReadDay(t *Typed, flag, text string) string {
-	day := t.Day(flag, text, false)
-	if day.IsZero() {
+	if t.Day(flag, text, false).IsZero() {
 		return ""
 	}
-	return day.Format(time.DateOnly)
+	return t.Date(flag, text, true)
 }
 
-// ReadPastDate reads a date of the past whose day and month may be unknown.
-func ReadPastDate(t *Typed, flag, text string) string { return t.Date(flag, text, false) }
+// ReadBirthDate reads a birth for a field that takes no range.
+func ReadBirthDate(t *Typed, flag, text string) string {
+	born := t.Birth(flag, text)
+	if born.To != "" || born.Place != "" {
+		t.check(flag, cell.ErrDateForm)
+	}
+	return born.Date
+}
 
 // ReadMonth reads a month as YYYY-MM.
 func ReadMonth(t *Typed, flag, text string) string {
@@ -112,20 +119,12 @@ func ReadMonth(t *Typed, flag, text string) string {
 	return date.String()
 }
 
-var dayAndTime = regexp.MustCompile(`(?i)^([^:]+)[t ](\d{1,2})[:h](\d\d)(?::(\d\d))?z?$`)
-
 // ReadTime reads a day as YYYY-MM-DD, or a day with a time as RFC 3339. A time without a zone is in UTC.
 func ReadTime(t *Typed, flag, text string) string {
-	instant := strings.ToUpper(text)
-	if m := dayAndTime.FindStringSubmatch(text); m != nil {
-		instant = fmt.Sprintf("%sT%02s:%s:%02sZ", ReadDay(t, flag, m[1]), m[2], m[3], m[4])
-	} else if !strings.Contains(text, ":") {
+	if clock, err := cell.ReadClock(text); err == nil && !clock.IsSet {
 		return ReadDay(t, flag, text)
 	}
-	if _, err := time.Parse(time.RFC3339, instant); err != nil {
-		t.fail(fmt.Errorf("%s: use a date or a time in UTC, such as 2026-11-24T08:00", flag))
-	}
-	return instant
+	return t.Day(flag, text, false).Format(time.RFC3339Nano)
 }
 
 var originName = regexp.MustCompile(`^[A-Z]{1,3}$|^post/`)

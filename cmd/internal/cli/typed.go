@@ -54,12 +54,13 @@ func (t *Typed) Birth(flag, text string) client.ProbeBirth {
 
 // Date reads a date whose day and month may be unknown. future settles a year of two digits.
 func (t *Typed) Date(flag, text string, future bool) string {
-	d, err := cell.Dates{Order: t.Dates.Order, Today: t.Dates.Today, Future: future}.Read(text)
+	d, err := cell.Dates{Order: t.Dates.Order, Today: t.Dates.Today, Future: future}.ReadDay(text)
 	t.check(flag, err)
 	return d.String()
 }
 
-// Day reads a day to come and returns its beginning, or with end its last second. An empty text gives the zero time.
+// Day reads a day to come, with or without a time. A bare day gives its beginning, or with end its last second.
+// An empty text gives the zero time.
 func (t *Typed) Day(flag, text string, end bool) time.Time {
 	day, err := listfile.ReadInstant(text, cell.Dates{Order: t.Dates.Order, Today: t.Dates.Today, Future: true}, end)
 	t.check(flag, err)

@@ -41,7 +41,7 @@ func makeFullEntry(t *testing.T, number, otherID string) (entry map[string]any) 
 		"names": [{"kind": "primary", "script": "Latn", "full": "Specimen `+number+`", "surname": "`+number+`", "given": "Specimen"}],
 		"births": [{"date": "1980", "to": "1982", "place": "Labé"}], "parents": {"father": "Specimen Père", "mother": "Specimen Mère"},
 		"documents": [{"type": "passport", "number": "`+number+`", "issuer": "GIN", "expiry": "2031-01-02", "status": "valid"}],
-		"objects": [{"kind": "vehicle", "value": "DK-0000-ZZ"}],
+		"objects": [{"kind": "vehicle", "value": "DK-1000-ZZ"}],
 		"facts": "facts", "assessments": "assessments", "warnings": ["armed"], "contact": "contact", "caveats": ["police"],
 		"legal_basis": "basis", "offence": "offence", "case_reference": "case", "releasable_to": ["MLI"],
 		"issued": "`+day(0)+`", "review_by": "`+day(1)+`", "expires_at": "`+day(2)+`",

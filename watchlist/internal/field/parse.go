@@ -98,11 +98,8 @@ func (c Cells) ReadBool() bool {
 	return yes
 }
 
-// ReadInstant reads a day, or outside a mapping an RFC 3339 instant. With end, a day gives its last second.
+// ReadInstant reads a day with or without a time, which is in UTC unless it names its zone. With end, a bare day gives its last second.
 func ReadInstant(text Text, end bool) (time.Time, *cell.Error) {
-	if t, err := time.Parse(time.RFC3339, text.Value); err == nil && !text.Mapped {
-		return t, nil
-	}
 	d, err := text.Dates.Read(text.Value)
 	switch {
 	case err != nil || d.IsZero():
@@ -110,11 +107,20 @@ func ReadInstant(text Text, end bool) (time.Time, *cell.Error) {
 	case d.Day == 0:
 		return time.Time{}, ErrFullDate
 	}
-	t := time.Date(d.Year, time.Month(d.Month), d.Day, 0, 0, 0, 0, time.UTC)
-	if end {
-		return t.AddDate(0, 0, 1).Add(-time.Second), nil
+	clock, err := cell.ReadClock(text.Value)
+	if err != nil {
+		return time.Time{}, err
 	}
-	return t, nil
+	day := time.Date(d.Year, time.Month(d.Month), d.Day, 0, 0, 0, 0, time.UTC)
+	// Databases export a bare day with 00:00. In a mapping's column, so they do with a zone.
+	isExportedDay := text.Column != "" && clock.SinceMidnight == 0 && (!clock.HasZone || text.Mapped)
+	switch {
+	case clock.IsSet && !isExportedDay:
+		return day.Add(clock.SinceMidnight - clock.Offset), nil
+	case end:
+		return day.AddDate(0, 0, 1).Add(-time.Second), nil
+	}
+	return day, nil
 }
 
 func parseReleasableTo(r *Record, c Cells) { r.ReleasableTo = c.ReadCountries() }

@@ -271,7 +271,11 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	if len(e.References) > 0 {
 		w.Field("reference", strings.Join(e.References, ", "))
 	}
-	w.Fieldf("valid", "%s to %s, review by %s", cli.FormatDate(e.Issued), cli.FormatDate(e.ExpiresAt), cli.FormatDate(e.ReviewBy))
+	end := cli.FormatDate(e.ExpiresAt)
+	if e.ExpiresAt.UTC().Format(time.TimeOnly) != "23:59:59" { // The entry ends before its last day does.
+		end += e.ExpiresAt.UTC().Format(" 15:04 UTC")
+	}
+	w.Fieldf("valid", "%s to %s, review by %s", cli.FormatDate(e.Issued), end, cli.FormatDate(e.ReviewBy))
 	for _, x := range e.Extensions {
 		w.Fieldf("extended", "%s by %s, until then review by %s, end %s: %s",
 			cli.FormatDate(x.At), x.By, cli.FormatDate(x.ReviewBy), cli.FormatDate(x.ExpiresAt), x.Assessment)

@@ -34,7 +34,7 @@ func (f *travellerFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.mother, "mother", "", "the name of the traveller's mother")
 	cmd.Flags().StringVar(&f.fromDocument, "from-document", "", fromDocumentUsage)
 	cli.ReadFlags(cmd, cli.AsUsageReader(readStatedFields), "from-document")
-	cli.ReadFlags(cmd, cli.ReadPastDate, "birth")
+	cli.ReadFlags(cmd, cli.ReadBirthDate, "birth")
 }
 
 // readTraveller joins the flags and the lead's MRZ or row, and reads the photos.
