@@ -70,6 +70,7 @@ func Shorten(text string, limit int) string {
 // findNumber says which words lie between the labels and the remarks. It returns false when no
 // word has a digit, or when the first digits after a label are a date's.
 func findNumber(words []word) (start, end int, ok bool) {
+	words = words[:min(len(words), maxWords)]
 	first := slices.IndexFunc(words, word.hasDigit)
 	if first < 0 || first > 0 && words[first].beginsDate() {
 		return 0, 0, false
@@ -85,6 +86,9 @@ func findNumber(words []word) (start, end int, ok bool) {
 }
 
 const (
+	// maxWords is how far into a text a number is looked for, since each word is joined with all before it. A number that fills them is
+	// too long anyway.
+	maxWords = 64
 	// maxZoneNumber is the length of the number field of a machine-readable zone. A series
 	// and its digits fit into that field, so letters before a longer number are a label.
 	maxZoneNumber = 9

@@ -25,6 +25,8 @@ type Options struct {
 	// Fields maps the numbers of an ANSI/NIST-ITL Type-2 record to what they hold, as in "2.018" → "name", where a service
 	// does not number them as INTERPOL does.
 	Fields map[string]string
+	// Done, when it is closed, ends the reading with context.Canceled.
+	Done <-chan struct{}
 }
 
 // File is what a source says.
@@ -74,6 +76,9 @@ func Read(file []byte, opt Options) (*File, error) {
 func (f *File) newPerson(line int, id string, opt *Options) (*Person, error) {
 	if len(f.Persons) == opt.MaxPersons {
 		return nil, sheet.TooLargeError{Detail: "the file has more persons than one import takes: split it"}
+	}
+	if err := sheet.CheckCancelled(opt.Done); err != nil {
+		return nil, err
 	}
 	p := &Person{Line: line, ID: tidy(id), dates: cell.Dates{Today: opt.Today}}
 	// Lines tell the records of an import apart, and XML may be written without line breaks.

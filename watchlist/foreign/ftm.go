@@ -12,7 +12,7 @@ import (
 // readFollowTheMoney reads entities, one a line. Passports and sanctions are lines of their own, before or after their person.
 func readFollowTheMoney(text []byte, opt *Options) (*File, error) {
 	f := &File{Format: FollowTheMoney}
-	g, err := readGraph(text, f)
+	g, err := readGraph(text, f, opt)
 	if err != nil {
 		return nil, err
 	}

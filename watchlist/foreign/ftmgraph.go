@@ -65,12 +65,29 @@ type graph struct {
 	isDelta bool
 }
 
+// hasLongValue reports whether a line of JSON has a text that is too long for a cell.
+func hasLongValue(line []byte) bool {
+	// A character may be written as an escape of six bytes.
+	const maxValueBytes = 6 * sheet.MaxCellLength
+	for value := range bytes.SplitSeq(bytes.ReplaceAll(line, []byte(`\"`), nil), []byte(`"`)) {
+		if len(value) > maxValueBytes {
+			return true
+		}
+	}
+	return false
+}
+
 // readGraph reads entities, one a line. It notes in f the lists, the deleted ids and the number of other records.
-func readGraph(text []byte, f *File) (*graph, error) {
+func readGraph(text []byte, f *File, opt *Options) (*graph, error) {
 	g, lists, line := &graph{byID: map[string]*entity{}}, map[string]bool{}, 0
 	for raw := range bytes.Lines(text) {
 		if line++; len(bytes.TrimSpace(raw)) == 0 {
 			continue
+		}
+		if err := sheet.CheckCancelled(opt.Done); err != nil {
+			return nil, err
+		} else if hasLongValue(raw) {
+			return nil, sheet.ErrLongCell
 		}
 		e := new(entity)
 		err := json.Unmarshal(raw, e)

@@ -13,7 +13,7 @@ import (
 
 // readInterpolXML reads an ANSI/NIST-ITL transaction in the XML of INTERPOL's implementation, version 6.
 func readInterpolXML(text []byte, opt *Options) (*File, error) {
-	root, err := parseXML(text)
+	root, err := parseXML(text, opt)
 	if err != nil {
 		return nil, err
 	}

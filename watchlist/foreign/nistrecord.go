@@ -75,6 +75,9 @@ func cutRecord(file []byte, kind int) (r nistRecord, rest []byte, _ error) {
 		if body = nil; field != imageField {
 			value, body, _ = bytes.Cut(value, []byte(fieldSeparator))
 		}
+		if isDescription := kind <= 2; isDescription && sheet.IsTooLong(value) {
+			return r, nil, sheet.ErrLongCell
+		}
 		r.fields[field] = value
 	}
 	return r, file[length:], nil

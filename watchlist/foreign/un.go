@@ -11,7 +11,7 @@ import (
 
 // readUN reads the UN Security Council's consolidated list, or the part of it for one sanctions regime.
 func readUN(text []byte, opt *Options) (*File, error) {
-	root, err := parseXML(text)
+	root, err := parseXML(text, opt)
 	if err != nil {
 		return nil, err
 	}

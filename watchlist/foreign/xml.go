@@ -25,7 +25,7 @@ type element struct {
 }
 
 // parseXML reads a text that is in UTF-8, whatever its declaration says. It refuses a DOCTYPE, and so every entity.
-func parseXML(text []byte) (*element, error) {
+func parseXML(text []byte, opt *Options) (*element, error) {
 	tokens := xml.NewDecoder(bytes.NewReader(text))
 	tokens.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil }
 	open := []*element{{}}
@@ -44,6 +44,9 @@ func parseXML(text []byte) (*element, error) {
 			if count++; count > maxElements || len(open) > maxDepth {
 				return nil, sheet.TooLargeError{Detail: "the XML has more than 2,000,000 elements or 40 levels: split it"}
 			}
+			if err := sheet.CheckCancelled(opt.Done); err != nil {
+				return nil, err
+			}
 			e := &element{name: t.Name.Local, line: line}
 			parent.children, open = append(parent.children, e), append(open, e)
 		case xml.EndElement:
@@ -51,6 +54,9 @@ func parseXML(text []byte) (*element, error) {
 		case xml.CharData:
 			if len(parent.children) == 0 {
 				parent.text = append(parent.text, t...)
+			}
+			if isPicture := parent.name == "BinaryBase64Object"; !isPicture && sheet.IsTooLong(parent.text) {
+				return nil, sheet.ErrLongCell
 			}
 		}
 	}

@@ -2,6 +2,7 @@ package listfile
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -83,6 +84,9 @@ func (m *Mapping) findHeaders(b []byte, wanted []string) (t *sheet.Table, lacks 
 		if err != nil {
 			return nil, nil, err
 		}
+		if err := sheet.CheckLines(text, cmp.Or(comma, ',')); err != nil {
+			return nil, nil, err
+		}
 		t, lacks = sheet.Open(text, comma, wanted...)
 		if t != nil {
 			err = sheet.CheckWidth(t.Heads)
@@ -115,6 +119,10 @@ func CSV(b []byte, m *Mapping, today time.Time) iter.Seq2[*Record, error] {
 			return
 		}
 		rows := readRows(t)
+		if slices.ContainsFunc(rows, func(r sheet.Row) bool { return slices.ContainsFunc(r.Cells, sheet.IsTooLong) }) {
+			yield(nil, sheet.ErrLongCell)
+			return
+		}
 		if last := len(rows) - 1; last > 0 && roster.IsFooter(rows[last].Cells) {
 			rows = rows[:last]
 		}

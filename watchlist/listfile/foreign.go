@@ -25,7 +25,9 @@ func readForeign(file []byte, opt *Options) (*foreign.File, error) {
 	for tag, field := range opt.Columns {
 		fields[tag] = string(field)
 	}
-	f, err := foreign.Read(file, foreign.Options{Today: opt.Today, MaxPersons: cmp.Or(opt.MaxRows, roster.DefaultMaxRows), Fields: fields})
+	f, err := foreign.Read(file, foreign.Options{
+		Today: opt.Today, MaxPersons: cmp.Or(opt.MaxRows, roster.DefaultMaxRows), Fields: fields, Done: opt.Done,
+	})
 	if bad := new(sheet.Error); errors.As(err, bad) {
 		return nil, fromSheet(*bad)
 	}

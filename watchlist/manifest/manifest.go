@@ -97,6 +97,7 @@ func Read(file []byte, opt Options) (*Manifest, error) {
 	if len(m.Persons) == 0 {
 		return nil, errNobody()
 	}
+	m.dropImpossibleBirths(opt.Today)
 	for i := range m.Persons {
 		m.Persons[i].addBareNumbers()
 	}

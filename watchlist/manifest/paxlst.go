@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"vigie/watchlist/sheet"
 )
 
 const (
@@ -49,6 +51,9 @@ func readPAXLST(text string, start, year int) (*Manifest, error) {
 	segments := newScanner(text, start)
 	line := 0
 	for seg, ok := segments.next(); ok; seg, ok = segments.next() {
+		if slices.ContainsFunc(seg.elements, func(values []string) bool { return slices.ContainsFunc(values, sheet.IsTooLong) }) {
+			return nil, convertTableError(sheet.ErrLongCell)
+		}
 		if err := r.readJoinedSegments(seg); err != nil {
 			return nil, err
 		}

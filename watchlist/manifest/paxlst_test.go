@@ -286,6 +286,10 @@ func TestCarriersSamples(t *testing.T) {
 			}
 			for i, p := range want.Persons {
 				p.Surname = strings.ReplaceAll(p.Surname, "\u0087", "") // One sample has a byte that is no letter.
+				// This sample gives all its ten passengers one birthday, which is then nobody's.
+				if name == "airline2.edi" {
+					p.Birth = "000000"
+				}
 				if got := asSample(m.Persons[i]); !reflect.DeepEqual(got, p) {
 					t.Errorf("person %d: %+v, want %+v", i+1, got, p)
 				}

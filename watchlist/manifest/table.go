@@ -54,6 +54,9 @@ func readTable(file []byte, opt Options) (*Manifest, error) {
 	}
 	usesCapitals := slices.ContainsFunc(list.Rows, func(row roster.Row) bool { return slices.ContainsFunc(nameCells(&row), isCapitalised) })
 	for i := range list.Rows {
+		if err := sheet.CheckCancelled(opt.Done); err != nil {
+			return nil, err
+		}
 		p := convertRow(&list.Rows[i], fields, opt.Today.Year())
 		unread.addDocuments(&p, &list.Rows[i])
 		unread.warn(&p, &list.Rows[i])
@@ -107,6 +110,9 @@ func loadTable(file []byte, opt Options) (book *sheet.Book, list *roster.List, i
 	if err != nil {
 		return nil, nil, false, err
 	}
+	if err := checkLongCells(book); err != nil {
+		return nil, nil, false, err
+	}
 	list, err = roster.ReadBook(book, options)
 	if book.Format != "csv" || list == nil || !lacksHeaders(list) {
 		return book, list, false, err
@@ -124,6 +130,27 @@ func loadTable(file []byte, opt Options) (book *sheet.Book, list *roster.List, i
 		list.Rows[i].Problems = slices.DeleteFunc(list.Rows[i].Problems, func(p roster.Problem) bool { return p.Code == "name_alone" })
 	}
 	return typed, list, true, nil
+}
+
+// A manifest may have maxLongBytes in cells of more than longCell bytes, which is room for any carrier's notes.
+const longCell, maxLongBytes = 1000, 128 << 10
+
+// checkLongCells refuses a table whose long texts would keep a node from its searches.
+func checkLongCells(book *sheet.Book) error {
+	total := 0
+	for _, s := range book.Sheets {
+		for _, row := range s.Rows {
+			for _, text := range slices.Concat(row.Cells, row.Notes) {
+				if len(text) > longCell {
+					total += len(text)
+				}
+			}
+		}
+	}
+	if total > maxLongBytes {
+		return sheet.TooLargeError{Detail: "the cells of over 1,000 bytes hold more than 128 KiB together: delete the long texts"}
+	}
+	return nil
 }
 
 func convertRow(row *roster.Row, fields map[[2]string]string, year int) Person {
@@ -157,7 +184,10 @@ func convertRow(row *roster.Row, fields map[[2]string]string, year int) Person {
 		}
 	}
 	for _, doubt := range row.Warnings {
-		if field := fields[[2]string{doubt.Sheet, doubt.Column}]; field != "" {
+		if doubt.Code == cell.DoubtBirthHour.Code && len(row.Births) == 2 {
+			row.Births = []watchlist.Birth{{From: row.Births[0].From, To: row.Births[1].From, Place: row.Births[0].Place}}
+			p.warn(warnBirthHour(row.Line))
+		} else if field := fields[[2]string{doubt.Sheet, doubt.Column}]; field != "" {
 			p.warn(warnDoubtful(field, row.Line))
 		}
 	}
@@ -284,9 +314,9 @@ func convertTableError(err error) error {
 	}
 	if large, ok := errors.AsType[sheet.TooLargeError](err); ok {
 		return &Error{"table_too_large", true, formatAdvice(
-			"Le tableau est trop grand, et personne n’a été recherché. Découpez-le en fichiers de %d personnes au plus (%s).",
-			"The table is too large, and nobody was searched. A file may hold at most %d persons (%s).",
-			"A tabela é demasiado grande e ninguém foi pesquisado. Divida-a em ficheiros de %d pessoas no máximo (%s).",
+			"Le tableau est trop grand, et personne n’a été recherché. Un fichier tient %d personnes au plus, sans texte démesuré (%s).",
+			"The table is too large, and nobody was searched. A file may hold at most %d persons, and no huge text (%s).",
+			"A tabela é demasiado grande e ninguém foi pesquisado. Um ficheiro leva %d pessoas no máximo, sem textos enormes (%s).",
 			MaxPersons, large.Detail)}
 	}
 	problem, _ := errors.AsType[roster.Problem](err)

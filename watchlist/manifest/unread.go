@@ -164,8 +164,10 @@ func isOldDate(text string, today time.Time) bool {
 		return false
 	}
 	for _, order := range []cell.Order{cell.DayFirst, cell.MonthFirst, cell.YearFirst} {
-		if births, _, _ := (cell.Dates{Order: order, Today: today}).ReadBirths(text); len(births) > 0 {
+		if births, _, err := (cell.Dates{Order: order, Today: today}).ReadBirths(text); len(births) > 0 {
 			return births[0].From.Year <= today.Year()-minAge
+		} else if err == cell.ErrBornToday {
+			return false
 		}
 	}
 	return dateShape.MatchString(text)

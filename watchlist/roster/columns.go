@@ -264,6 +264,9 @@ func (all columns) settleOrders(rows []sheet.Row, language string, opt *Options)
 		if !slices.Contains(dateFields, all[i].Field) && all[i].Field != FullName {
 			continue
 		}
+		if err := sheet.CheckCancelled(opt.Done); err != nil {
+			return err
+		}
 		var evidence cell.OrderEvidence
 		for _, row := range rows {
 			text := cellAt(row, i)

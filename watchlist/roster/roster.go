@@ -140,6 +140,9 @@ func ReadBook(book *sheet.Book, opt Options) (*List, error) {
 	if err != nil {
 		return list, err
 	}
+	if countFullRows(tables) > opt.MaxRows {
+		return nil, opt.refuseRows()
+	}
 	for _, t := range tables {
 		if err := t.read(list, &opt); err != nil {
 			return nil, err
@@ -152,9 +155,25 @@ func ReadBook(book *sheet.Book, opt Options) (*List, error) {
 		}
 	}
 	if len(list.Rows) > opt.MaxRows {
-		return nil, sheet.TooLargeError{Detail: fmt.Sprintf("the file has more than %d rows: split it into several files", opt.MaxRows)}
+		return nil, opt.refuseRows()
 	}
 	return list, nil
+}
+
+// countFullRows counts the rows that have too many cells for a subtitle or a closing line, so that too many are refused unread.
+func countFullRows(tables []*table) (n int) {
+	for _, t := range tables {
+		for _, row := range t.rows {
+			if filled := countFilled(row.Cells); filled > 2 || filled == 2 && len(t.columns) == 2 {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+func (opt *Options) refuseRows() error {
+	return sheet.TooLargeError{Detail: fmt.Sprintf("the file has more than %d rows: split it into several files", opt.MaxRows)}
 }
 
 // chooseTables returns the tables to read. A list's other sheets may hold persons who are no longer wanted, so among

@@ -2,7 +2,6 @@ package roster
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -277,6 +276,9 @@ func (t *table) readBlock(list *List, opt *Options) error {
 		filled += countFilled(row.Cells)
 	}
 	t.detailed = filled > 2*len(t.rows)
+	if err := sheet.CheckCancelled(opt.Done); err != nil {
+		return err
+	}
 	records, below := t.collectRecords(list)
 	if t.next == nil {
 		t.footers = append(t.footers, below...)
@@ -295,10 +297,8 @@ func (t *table) readBlock(list *List, opt *Options) error {
 	first := len(list.Rows)
 	list.Rows = slices.Grow(list.Rows, len(records))
 	for _, raw := range records {
-		select {
-		case <-opt.Done:
-			return context.Canceled
-		default:
+		if err := sheet.CheckCancelled(opt.Done); err != nil {
+			return err
 		}
 		row := t.readRow(raw.Row)
 		row.Headings = t.listHeadings(raw.section)
@@ -351,13 +351,28 @@ func (t *table) countValues(row sheet.Row) int {
 // checkNames notices a table that gives half of each name. It refuses a list of wanted persons whose other half may stand in
 // the next column.
 func (t *table) checkNames(list *List, rows []sheet.Row) error {
-	at := slices.IndexFunc(t.columns, func(c Column) bool { return isMainName(c.Field) })
-	if at < 0 || len(rows) == 0 || bystanderWord.MatchString(joinWords(t.label)) {
+	// A column that is empty in most rows gives no part of the names, whatever its header.
+	givesNames := func(c Column) bool {
+		if !isMainName(c.Field) {
+			return false
+		}
+		filled := 0
+		for _, row := range rows {
+			if !cell.EmptyName(cellAt(row, c.Index-1)) {
+				filled++
+			}
+		}
+		return filled > 0 && 2*filled >= len(rows)
+	}
+	at := slices.IndexFunc(t.columns, givesNames)
+	if at < 0 || bystanderWord.MatchString(joinWords(t.label)) {
 		return nil
 	}
 	c := &t.columns[at]
-	if slices.ContainsFunc(t.columns, func(o Column) bool { return isMainName(o.Field) && o.Field != c.Field || o.continuesName }) ||
-		c.Field == FullName && !holdsSingleWords(rows, at) {
+	// Beside an empty column of given names, that of the surname may well hold whole names.
+	mayBeWhole := c.Field == FullName || c.Field == Surname && t.columns.has(Given)
+	hasRest := slices.ContainsFunc(t.columns, func(o Column) bool { return o.Field != c.Field && givesNames(o) || o.continuesName })
+	if hasRest || mayBeWhole && !holdsSingleWords(rows, at) {
 		return nil
 	}
 	problem := Problem{

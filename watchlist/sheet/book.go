@@ -3,6 +3,7 @@ package sheet
 import (
 	"archive/zip"
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -127,9 +128,9 @@ func loadByContent(file []byte, limits Limits) (*Book, error) {
 	}
 	switch {
 	case has("xl/workbook.xml"):
-		return loadXLSX(file, newParts(archive), limits)
+		return loadXLSX(file, newParts(archive, limits), limits)
 	case has("word/document.xml") || has("word/document2.xml"):
-		return loadDOCX(newParts(archive), limits)
+		return loadDOCX(newParts(archive, limits), limits)
 	case has("content.xml") && has("mimetype"):
 		return loadODS(archive, limits)
 	}
@@ -160,6 +161,7 @@ func checkUnpackedSize(archive *zip.Reader, limits Limits) error {
 type budget struct {
 	Limits
 	rows, cells, merged int
+	text                textCount
 }
 
 func (l Limits) maxCells() int { return (l.Rows+spareRows)*cellsPerRow + 1<<16 }
@@ -167,6 +169,9 @@ func (l Limits) maxCells() int { return (l.Rows+spareRows)*cellsPerRow + 1<<16 }
 // addRow appends a row to a sheet unless it is empty.
 func (b *budget) addRow(s *Sheet, row Row) error {
 	if err := b.checkCancelled(); err != nil {
+		return err
+	}
+	if err := cmp.Or(checkLengths(row.Line, row.Cells, row.Notes), b.addTexts(row.Cells...), b.addTexts(row.Notes...)); err != nil {
 		return err
 	}
 	tidy(row.Cells)

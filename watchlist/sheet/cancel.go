@@ -6,10 +6,12 @@ import (
 	"io"
 )
 
-// checkCancelled fails once nobody waits for the file any more.
-func (l Limits) checkCancelled() error {
+func (l Limits) checkCancelled() error { return CheckCancelled(l.Done) }
+
+// CheckCancelled fails with context.Canceled once done is closed, because nobody waits for the file any more.
+func CheckCancelled(done <-chan struct{}) error {
 	select {
-	case <-l.Done:
+	case <-done:
 		return context.Canceled
 	default:
 		return nil

@@ -1,10 +1,12 @@
 package sheet
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 	"unicode"
 
 	"github.com/xuri/excelize/v2"
@@ -110,7 +112,7 @@ func (b *budget) fillMerges(s *Sheet, merges []merge) error {
 			if b.merged++; b.merged > b.maxCells() {
 				return errTooWide
 			}
-			if err := s.Rows[i].setCell(m.column, value); err != nil {
+			if err := cmp.Or(b.addTexts(value.text), s.Rows[i].setCell(m.column, value)); err != nil {
 				return err
 			}
 		}
@@ -155,7 +157,7 @@ func parseNumberFormat(code string) numberFormat {
 	return numberFormat{precision: findDatePrecision(code)}
 }
 
-// formatDays writes a spreadsheet's count of days as a date with the year first.
+// formatDays writes a spreadsheet's count of days as a date with the year first. A day keeps its hour, even if the cell hides it.
 func formatDays(days float64, precision string, from1904 bool) string {
 	t, err := excelize.ExcelDateToTime(days, from1904)
 	switch {
@@ -164,7 +166,23 @@ func formatDays(days float64, precision string, from1904 bool) string {
 	case err != nil || t.Year() > 9999 || days >= 1900 && days <= 2100: // a bare year, or digits, typed into a column of dates
 		return strconv.FormatFloat(days, 'f', -1, 64)
 	}
+	return formatTime(t, precision)
+}
+
+func formatTime(t time.Time, precision string) string {
+	if t = t.Round(time.Second); precision == "day" && !t.Equal(t.Truncate(24*time.Hour)) {
+		return t.Format(time.DateTime)
+	}
 	return t.Format(dateLayouts[precision])
+}
+
+// parseStoredTime reads a date as XML workbooks store it, with or without a time. It passes over a zone, as spreadsheets do.
+func parseStoredTime(value string) (time.Time, error) {
+	const layout = "2006-01-02T15:04:05"
+	if len(value) < len(layout) {
+		return time.Parse(time.DateOnly, value[:min(len(value), len(time.DateOnly))])
+	}
+	return time.Parse(layout, value[:len(layout)])
 }
 
 // styleTree holds named styles, which inherit from a parent what they do not set.

@@ -42,7 +42,7 @@ func parseLook(css string) look {
 }
 
 func loadHTML(text []byte, limits Limits) (*Book, error) {
-	root, err := parseHTML(text)
+	root, err := parseHTML(text, limits)
 	if err != nil || root.find("tr") == nil {
 		return nil, cmp.Or(err, error(errNoTable))
 	}

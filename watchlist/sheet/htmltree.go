@@ -17,18 +17,25 @@ var (
 
 // parseHTML builds the tree of a page, whose tables may lack end tags. It does not use html.Parse, which copies unclosed
 // elements without a bound on their number, and does not tell that a page is cut off.
-func parseHTML(text []byte) (*node, error) {
+func parseHTML(text []byte, limits Limits) (*node, error) {
 	open := []*node{{name: "div"}}
 	tokens := html.NewTokenizer(bytes.NewReader(text))
+	cellBytes := 0 // cellBytes counts the text since the last cell or paragraph began.
 	for count := 0; tokens.Next() != html.ErrorToken; {
 		switch t := tokens.Token(); t.Type {
 		case html.TextToken:
+			if !isCode(open[len(open)-1]) {
+				cellBytes += len(strings.TrimSpace(t.Data))
+			}
 			if parent := open[len(open)-1]; parent.name != "tr" || strings.TrimSpace(t.Data) != "" {
 				parent.add(&node{text: t.Data})
 				count++
 			}
 		case html.StartTagToken, html.SelfClosingTagToken:
 			n := &node{name: t.Data}
+			if tableRanks[n.name] > 0 || slices.Contains(blockElements, n.name) && !isInCell(open) {
+				cellBytes = 0
+			}
 			for _, a := range t.Attr {
 				n.attributes = append(n.attributes, xml.Attr{Name: xml.Name{Local: a.Key}, Value: a.Val})
 			}
@@ -41,12 +48,20 @@ func parseHTML(text []byte) (*node, error) {
 		}
 		if count > maxNodes || len(open) > maxDepth {
 			return nil, errTooComplex
+		} else if cellBytes > maxCellBytes {
+			return nil, ErrLongCell
+		} else if err := limits.checkCancelled(); err != nil {
+			return nil, err
 		}
 	}
 	if slices.ContainsFunc(open, func(n *node) bool { return n.name == "table" }) {
 		return nil, errDamaged
 	}
 	return open[0], nil
+}
+
+func isInCell(open []*node) bool {
+	return slices.ContainsFunc(open, func(n *node) bool { return tableRanks[n.name] == tableRanks["td"] })
 }
 
 // openElement adds an element to the open ones, after closing those that it ends.

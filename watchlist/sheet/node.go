@@ -25,14 +25,14 @@ type node struct {
 
 // visitNodes calls visit with the tree of each outermost element that has one of the names, so that a large file is never in
 // memory whole. Without names it visits the root.
-func visitNodes(tokens *xml.Decoder, visit func(*node) error, names ...string) error {
+func visitNodes(tokens *boundedTokens, visit func(*node) error, names ...string) error {
 	var open []*node
 	for depth, count := 0, 0; depth <= maxDepth && count <= maxNodes; {
-		token, err := tokens.Token()
+		token, err := tokens.readToken()
 		if errors.Is(err, io.EOF) {
 			return nil
 		} else if err != nil {
-			return errDamaged
+			return err
 		}
 		switch t := token.(type) {
 		case xml.StartElement:

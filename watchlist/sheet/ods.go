@@ -6,7 +6,6 @@ import (
 	"encoding/xml"
 	"errors"
 	"io"
-	"io/fs"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,7 +17,7 @@ import (
 // odsReader reads content.xml of an OpenDocument spreadsheet token by token.
 type odsReader struct {
 	parts  *parts
-	tokens *xml.Decoder
+	tokens *boundedTokens
 	budget budget
 	styles *odsStyles
 	// ticked has the state of each check box by its id.
@@ -27,7 +26,13 @@ type odsReader struct {
 
 // loadODS reads an OpenDocument spreadsheet.
 func loadODS(archive *zip.Reader, limits Limits) (*Book, error) {
-	if kind, _ := fs.ReadFile(archive, "mimetype"); !strings.Contains(string(kind), "spreadsheet") {
+	p := newParts(archive, limits)
+	var kind []byte
+	p.read("mimetype", func(content io.Reader) (err error) {
+		kind, err = io.ReadAll(io.LimitReader(content, 256))
+		return err
+	})
+	if !strings.Contains(string(kind), "spreadsheet") {
 		return nil, Error{Line: 1, Detail: "this document is no spreadsheet: copy its table into one, and save it as .ods or .xlsx"}
 	}
 	content, err := archive.Open("content.xml")
@@ -35,9 +40,9 @@ func loadODS(archive *zip.Reader, limits Limits) (*Book, error) {
 		return nil, errDamaged
 	}
 	defer content.Close()
-	r := odsReader{parts: newParts(archive), budget: budget{Limits: limits}, styles: newODSStyles(), ticked: map[string]bool{}}
+	r := odsReader{parts: p, budget: budget{Limits: limits}, styles: newODSStyles(), ticked: map[string]bool{}}
 	r.parts.read("styles.xml", func(styles io.Reader) error {
-		r.tokens = xml.NewDecoder(styles)
+		r.tokens = newTokens(styles, limits)
 		if !errors.Is(r.visitChildren(func(e xml.StartElement) (bool, error) { r.styles.readElement(e); return false, nil }), io.EOF) {
 			return errDamaged
 		}
@@ -47,7 +52,7 @@ func loadODS(archive *zip.Reader, limits Limits) (*Book, error) {
 		r.styles.pages[master.get("name")] = readMasterPage(master)
 		return nil
 	}, "master-page")
-	r.tokens = xml.NewDecoder(content)
+	r.tokens = newTokens(content, limits)
 	book := &Book{Format: "ods"}
 	err = r.visitChildren(func(e xml.StartElement) (bool, error) {
 		if e.Name.Local != "table" {
@@ -68,11 +73,9 @@ func loadODS(archive *zip.Reader, limits Limits) (*Book, error) {
 // returns true when it has read the element to its end. The error at the end of the document is io.EOF.
 func (r *odsReader) visitChildren(visit func(xml.StartElement) (bool, error)) error {
 	for depth := 0; depth >= 0; {
-		token, err := r.tokens.Token()
-		if errors.Is(err, io.EOF) {
+		token, err := r.tokens.readToken()
+		if err != nil {
 			return err
-		} else if err != nil {
-			return errDamaged
 		}
 		switch t := token.(type) {
 		case xml.EndElement:
@@ -161,8 +164,10 @@ func (r *odsReader) readCell(cell xml.StartElement, style string, s *Sheet, row 
 	struck := r.styles.isStruck(style, false)
 	inGroup := false
 	for open := []odsScope{{text: &text, struck: struck}}; len(open) > 0; {
-		token, err := r.tokens.Token()
-		if err != nil || len(open) > maxDepth {
+		token, err := r.tokens.readToken()
+		if err != nil {
+			return cellValue{}, explainEarlyEnd(err)
+		} else if len(open) > maxDepth {
 			return cellValue{}, errDamaged
 		}
 		switch scope := open[len(open)-1]; t := token.(type) {
@@ -209,7 +214,7 @@ var monthAndYear = lazyregexp.New(`^(\d\d?|\pL+)[ ./-]+\d{4}$|^\d{4}[./-]\d\d?$`
 // odsValue returns a date with the year first, a number in full, and anything else as the cell shows it.
 func odsValue(cell xml.StartElement, shown string, monthOnly bool) string {
 	if value := attribute(cell, "date-value"); len(value) >= len(time.DateOnly) {
-		t, err := time.Parse(time.DateOnly, value[:len(time.DateOnly)])
+		t, err := parseStoredTime(value)
 		days := int(t.Sub(time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)).Hours() / 24)
 		switch {
 		case err != nil || shown == value[:4]:
@@ -221,7 +226,7 @@ func odsValue(cell xml.StartElement, shown string, monthOnly bool) string {
 		case monthOnly || monthAndYear.MatchString(shown):
 			return t.Format(dateLayouts["month"])
 		}
-		return t.Format(time.DateOnly)
+		return formatTime(t, "day")
 	}
 	number, err := strconv.ParseFloat(attribute(cell, "value"), 64)
 	switch {

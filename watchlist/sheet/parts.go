@@ -3,7 +3,6 @@ package sheet
 import (
 	"archive/zip"
 	"cmp"
-	"encoding/xml"
 	"io"
 	"path"
 	"strings"
@@ -11,6 +10,7 @@ import (
 
 // parts reads the files within an office document. It keeps the first error, after which it reads nothing.
 type parts struct {
+	limits   Limits
 	files    map[string]*zip.File
 	pictures map[pictureView][]byte
 	// room is how many more bytes may be unpacked. It stops a file that refers to one part again and again.
@@ -19,8 +19,8 @@ type parts struct {
 	err           error
 }
 
-func newParts(archive *zip.Reader) *parts {
-	p := &parts{files: map[string]*zip.File{}, pictures: map[pictureView][]byte{}}
+func newParts(archive *zip.Reader, limits Limits) *parts {
+	p := &parts{limits: limits, files: map[string]*zip.File{}, pictures: map[pictureView][]byte{}}
 	for _, f := range archive.File {
 		p.files[strings.ToLower(strings.ReplaceAll(f.Name, `\`, "/"))] = f
 		p.room += 2 * int64(f.UncompressedSize64)
@@ -50,7 +50,7 @@ func (p *parts) read(name string, use func(io.Reader) error) {
 
 // visit is visitNodes for a part.
 func (p *parts) visit(name string, visit func(*node) error, names ...string) {
-	p.read(name, func(content io.Reader) error { return visitNodes(xml.NewDecoder(content), visit, names...) })
+	p.read(name, func(content io.Reader) error { return visitNodes(newTokens(content, p.limits), visit, names...) })
 }
 
 // parse returns the root of a part, or nil.

@@ -23,8 +23,8 @@ func loadText(file []byte, limits Limits) (*Book, error) {
 		return nil, Error{Line: 1, Detail: "this is a web archive or a mail, not a table: open it in a spreadsheet and save it as .xlsx"}
 	}
 	separator := findSeparator(text)
-	if hasEndlessLine(text, byte(separator)) {
-		return nil, errTooWide
+	if err := CheckLines(text, separator); err != nil {
+		return nil, err
 	}
 	text = quoteFormulas(text, separator)
 	s := Sheet{separator: separator}
@@ -45,6 +45,9 @@ func loadText(file []byte, limits Limits) (*Book, error) {
 		} else {
 			row.Cells = cells
 			row.Line, _ = rows.FieldPos(0)
+		}
+		if err := checkLengths(row.Line, row.Cells); err != nil {
+			return nil, err
 		}
 		switch {
 		case tidy(row.Cells) && row.Err == nil || row.Line == 1 && bytes.HasPrefix(text, []byte("sep=")):
@@ -68,15 +71,17 @@ func CheckWidth(cells []string) error {
 	return nil
 }
 
-// hasEndlessLine reports whether a line has more separators than the texts in its cells can explain. The CSV reader would
-// allocate a cell for each.
-func hasEndlessLine(text []byte, separator byte) bool {
+// CheckLines returns a TooLargeError for a text with a line that no row explains, before the CSV reader copies it. That reader would
+// also allocate a cell for each separator.
+func CheckLines(text []byte, separator rune) error {
 	for line := range bytes.Lines(text) {
-		if bytes.Count(line, []byte{separator}) > 1<<16 {
-			return true
+		if bytes.Count(line, []byte{byte(separator)}) > 1<<16 {
+			return errTooWide
+		} else if len(line) > maxCellSource {
+			return ErrLongCell
 		}
 	}
-	return false
+	return nil
 }
 
 var workbookTag = lazyregexp.New(`<(\w+:)?Workbook[\s>]`)

@@ -107,6 +107,9 @@ func (b *xlsBook) visitRecords(offset int, visit func(*xlsRecord) error) error {
 		if b.room, stream = b.room-len(stream)+len(rest), rest; r == nil || b.room < 0 || depth == 0 && r.kind != xlsBegin {
 			return errDamaged
 		}
+		if err := b.budget.checkCancelled(); err != nil {
+			return err
+		}
 		if r.kind == xlsBegin {
 			depth++
 		}

@@ -74,7 +74,7 @@ func markDateStyles(f *excelize.File) {
 	unknown := math.MaxInt32
 	marked := map[string]*int{"": &unknown}
 	for precision := range dateLayouts {
-		code := `0.00000"` + dateMark + precision + `"`
+		code := `0.0000000"` + dateMark + precision + `"`
 		if style, err := f.NewStyle(&excelize.Style{CustomNumFmt: &code}); err == nil {
 			marked[precision] = styles.CellXfs.Xf[style].NumFmtID
 		}

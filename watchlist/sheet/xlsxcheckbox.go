@@ -2,7 +2,6 @@ package sheet
 
 import (
 	"cmp"
-	"encoding/xml"
 	"io"
 	"strings"
 )
@@ -30,8 +29,8 @@ func readCheckBoxes(p *parts, drawings []string, heights map[int]float64) map[in
 	}
 	for _, part := range drawings {
 		p.read(part, func(content io.Reader) error {
-			tokens := xml.NewDecoder(content)
-			tokens.Strict, tokens.AutoClose = false, []string{"br"}
+			tokens := newTokens(content, p.limits)
+			tokens.decoder.Strict, tokens.decoder.AutoClose = false, []string{"br"}
 			_ = visitNodes(tokens, addBox, "ClientData") // Excel opens a workbook whose VML is no proper XML.
 			return nil
 		})

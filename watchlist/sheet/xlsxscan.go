@@ -99,12 +99,12 @@ func (found *xlsxFeatures) scan(content io.Reader, s *scannedSheet) error {
 	var c scannedCell
 	filledCells := 0
 	depth, line, column, counted, element, rowStyle := 0, 0, 0, 0, "", ""
-	for tokens := xml.NewDecoder(content); found.filledRows <= found.limits.Rows+spareRows; {
-		token, err := tokens.RawToken()
+	for tokens := newTokens(content, found.limits); found.filledRows <= found.limits.Rows+spareRows; {
+		token, err := tokens.readRawToken()
 		if errors.Is(err, io.EOF) && depth == 0 {
 			return nil
 		} else if err != nil {
-			return errDamaged
+			return explainEarlyEnd(err)
 		}
 		switch t := token.(type) {
 		case xml.StartElement:

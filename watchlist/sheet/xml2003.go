@@ -3,11 +3,8 @@ package sheet
 import (
 	"bytes"
 	"cmp"
-	"encoding/xml"
-	"io"
 	"strconv"
 	"strings"
-	"time"
 )
 
 // xml2003Reader reads the "XML Spreadsheet 2003" of Excel, also called SpreadsheetML.
@@ -20,10 +17,8 @@ type xml2003Reader struct {
 
 // loadXML2003 reads a text that is in UTF-8, whatever its declaration says.
 func loadXML2003(text []byte, limits Limits) (*Book, error) {
-	tokens := xml.NewDecoder(bytes.NewReader(text))
-	tokens.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil }
 	r := xml2003Reader{budget: budget{Limits: limits}, styles: styleTree{}, formats: map[string]numberFormat{}}
-	err := visitNodes(tokens, func(n *node) error {
+	err := visitNodes(newTokens(bytes.NewReader(text), limits), func(n *node) error {
 		if n.name == "Worksheet" {
 			return r.readSheet(n)
 		}
@@ -100,12 +95,11 @@ func (r *xml2003Reader) readData(data *node, style string) cellValue {
 			v.text = formatNumber(number, format, false)
 		}
 	case "DateTime":
-		day, _, _ := strings.Cut(v.text, "T")
-		if day == "1899-12-31" { // Excel writes its day 0 so.
+		if strings.HasPrefix(v.text, "1899-12-31") { // Excel writes its day 0 so.
 			v.text = ""
-		} else if t, err := time.Parse(time.DateOnly, day); err == nil {
+		} else if t, err := parseStoredTime(v.text); err == nil {
 			const unixEpoch = 25569
-			v.text = formatDays(float64(t.Unix()/86400+unixEpoch), cmp.Or(format.precision, "day"), false)
+			v.text = formatDays(float64(t.Unix())/86400+unixEpoch, cmp.Or(format.precision, "day"), false)
 		}
 	case "Boolean":
 		v.text = describeBoolOrError(atoi(v.text), false).text
