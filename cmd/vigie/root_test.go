@@ -48,7 +48,7 @@ func TestReplayNeedsItsFlags(t *testing.T) {
 		"goes with --min-score":          append(whole, "--second-min-score", "0"),
 		"--min-score and --fmr":          append(whole, "--min-score", "0", "--fmr", "1e-6"),
 		"no arguments":                   append(whole, "more"),
-		"border_check, second_line":      append(whole, "--purpose", "curiosity"),
+		"border_check, second_line":      {"audit", "replay", "--template", bad, "--as-of", "7", "--purpose", "curiosity", "--reason", "abc"},
 		"at most four photos":            append(whole, "--photo", "a", "--photo", "b", "--photo", "c", "--photo", "d", "--photo", "e"),
 		"invalid argument \"x\" for \"-": append(whole, "--min-score", "x"),
 	} {

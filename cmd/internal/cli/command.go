@@ -62,11 +62,16 @@ func CompleteFlag(cmd *cobra.Command, flag string, words []string) {
 	_ = cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp))
 }
 
-// CheckFlags checks the characters of each flag that was given, and rewrites those that have a Reader.
-func (env *Env) CheckFlags(cmd *cobra.Command, _ []string) error {
-	typed := env.Typed()
-	cmd.Flags().Visit(typed.rewriteFlag)
-	return typed.Err
+// SetArgs gives the root of the commands its command line. Before a command runs, it refuses repeated flags, checks the characters of
+// each flag that was given, and rewrites those that have a Reader.
+func (env *Env) SetArgs(root *cobra.Command, args []string) {
+	root.SetArgs(append([]string{}, args...)) // For nil, cobra would take the arguments of the process.
+	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error {
+		typed := env.Typed()
+		typed.fail(refuseRepeatedFlags(cmd, args))
+		cmd.Flags().Visit(typed.rewriteFlag)
+		return typed.Err
+	}
 }
 
 // checkCharacters refuses control characters: some texts, such as the name of a new cluster's authority, are stored without

@@ -16,6 +16,7 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
+	"unicode"
 
 	"github.com/spf13/cobra"
 
@@ -128,12 +129,20 @@ func (env *Env) ResolveLink() (Link, error) {
 	if err != nil {
 		return f, err
 	}
-	f.Server = cmp.Or(env.link.server, env.Getenv("VIGIE_SERVER"), env.followLocalNode(env.ContextPath(), f))
-	if key := cmp.Or(env.link.key, env.Getenv("VIGIE_KEY"), f.Key); key != f.Key {
+	// A variable that was read from a file may bring the end of its line along.
+	variables := map[string]string{}
+	for _, name := range []string{"VIGIE_SERVER", "VIGIE_KEY", "VIGIE_TOKEN", "VIGIE_CA"} {
+		variables[name] = strings.TrimSpace(env.Getenv(name))
+		if strings.ContainsFunc(variables[name], unicode.IsControl) {
+			return f, Usagef("$%s holds a line end or another control character: set it to one value on one line", name)
+		}
+	}
+	f.Server = cmp.Or(env.link.server, variables["VIGIE_SERVER"], env.followLocalNode(env.ContextPath(), f))
+	if key := cmp.Or(strings.TrimSpace(env.link.key), variables["VIGIE_KEY"], f.Key); key != f.Key {
 		f.Key, f.Token = key, "" // A key given now replaces the stored session.
 	}
-	f.Token = cmp.Or(env.link.token, env.Getenv("VIGIE_TOKEN"), f.Token)
-	if file := cmp.Or(env.link.ca, env.Getenv("VIGIE_CA")); file != "" {
+	f.Token = cmp.Or(strings.TrimSpace(env.link.token), variables["VIGIE_TOKEN"], f.Token)
+	if file := cmp.Or(env.link.ca, variables["VIGIE_CA"]); file != "" {
 		pem, err := os.ReadFile(file)
 		if err != nil {
 			return f, fmt.Errorf("read the CA certificate: %w", err)

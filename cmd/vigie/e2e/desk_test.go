@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -29,7 +30,10 @@ func TestE2EDesk(t *testing.T) {
 		t.Errorf("the import should warn of one entry:\n%s", out)
 	}
 	args := func(name string, more ...string) []string {
-		return append([]string{"match", "name", name, "--purpose", "border_check", "--reason", "end-to-end"}, more...)
+		if !slices.Contains(more, "--purpose") {
+			more = append(more, "--purpose", "border_check")
+		}
+		return append([]string{"match", "name", name, "--reason", "end-to-end"}, more...)
 	}
 	check := func(name string, more ...string) (lead client.Lead) {
 		t.Helper()

@@ -37,12 +37,12 @@ func (u *User) Run(args ...string) (code int, stdout, stderr string) {
 	var out, errs bytes.Buffer
 	env := &cli.Env{In: strings.NewReader(u.Input), Out: &out, Err: &errs, Getenv: func(name string) string { return u.Env[name] }}
 	defer env.CloseConnections()
-	root := &cobra.Command{Use: "vigie", SilenceErrors: true, SilenceUsage: true, PersistentPreRunE: env.CheckFlags}
+	root := &cobra.Command{Use: "vigie", SilenceErrors: true, SilenceUsage: true}
 	root.PersistentFlags().BoolVar(&env.JSON, "json", false, "")
 	for _, makeCommand := range u.commands {
 		root.AddCommand(makeCommand(env))
 	}
-	root.SetArgs(args)
+	env.SetArgs(root, args)
 	code = env.Exit(root.ExecuteContextC(u.t.Context()))
 	return code, out.String(), errs.String()
 }

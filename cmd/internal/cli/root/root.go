@@ -31,7 +31,7 @@ func WatchSignals() context.Context {
 func Run(ctx context.Context, env *cli.Env, args []string) int {
 	defer env.CloseConnections()
 	root := NewCommand(env)
-	root.SetArgs(append([]string{}, args...)) // For nil, cobra would take the arguments of the process.
+	env.SetArgs(root, args)
 	root.SetIn(env.In)
 	root.SetOut(env.Out)
 	root.SetErr(env.Err)
@@ -54,7 +54,7 @@ func NewCommand(env *cli.Env) *cobra.Command {
 	root := &cobra.Command{
 		Use: "vigie", Short: "A replicated watchlist that matches faces, names and documents", Long: rootLong,
 		SilenceErrors: true, SilenceUsage: true,
-		Args: cli.NoSubcommand, PersistentPreRunE: env.CheckFlags,
+		Args: cli.NoSubcommand,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return cli.AsUsage(err) })
