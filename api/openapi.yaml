@@ -11870,6 +11870,7 @@ components:
       required: [file]
       properties:
         file: {type: string, format: byte}
+        file_name: {type: string, maxLength: 255, description: 'Is read like a title: a name that speaks of victims raises a question.'}
         kind: {type: string, enum: [entries, documents], description: 'Default `entries`.'}
         set: {$ref: '#/components/schemas/ListSettings'}
         columns: {$ref: '#/components/schemas/ListSettings'}
@@ -12261,7 +12262,7 @@ components:
         case_reference: {type: string, maxLength: 200}
         own_case: {type: boolean, description: 'The file gives the reference; it is no default for all lines.'}
         state: {type: string, pattern: '^(closed|held|rejected)$', description: 'For a line that is not to be written.'}
-        ending: {type: string, pattern: '^(executed|lifted|mistaken|expired)$', description: 'The kind that a closed line states.'}
+        ending: {type: string, pattern: '^(executed|lifted|mistaken|expired)$', description: 'The kind that a closed or a held line states.'}
         answer:
           description: Answers `maybe_listed`. It is `other`, or the last 12 characters of the id of the person's entry.
           type: string
@@ -12323,6 +12324,7 @@ components:
         kind: {$ref: '#/components/schemas/EndKind'}
         other_warrants: {type: array, x-go-type-skip-optional-pointer: false, items: {$ref: '#/components/schemas/OtherWarrant'}}
         merged: {type: boolean, description: 'The entry was merged. It is `unsure` while another row or list may want the person.'}
+        stated: {type: boolean, description: 'The person''s own row says that the search is over. Withdraw such an entry with the import.'}
         returned: {type: boolean, description: 'The entry came back after a restore without its source. It is `unsure`, since it may be of another list.'}
         source: {$ref: '#/components/schemas/EntrySource'}
     WithdrawalPlan:

@@ -5934,6 +5934,9 @@ type GoneEntry struct {
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 	// only to an entry without any.
 	Source EntrySource `json:"source"`
+
+	// Stated The person's own row says that the search is over. Withdraw such an entry with the import.
+	Stated bool `json:"stated,omitempty,omitzero"`
 }
 
 // Ground What a verdict rests on. The face is compared by a person.
@@ -6821,6 +6824,9 @@ type ListRequest struct {
 	DateOrder DateOrder `json:"date_order,omitempty,omitzero"`
 	File      []byte    `json:"file"`
 
+	// FileName Is read like a title: a name that speaks of victims raises a question.
+	FileName string `json:"file_name,omitempty,omitzero"`
+
 	// Forget Reads the file without what `source` remembers.
 	Forget bool `json:"forget,omitempty,omitzero"`
 
@@ -6908,7 +6914,7 @@ type ListedPerson struct {
 	CaseReference string   `json:"case_reference,omitempty,omitzero"`
 	Documents     []string `json:"documents,omitempty,omitzero"`
 
-	// Ending The kind that a closed line states.
+	// Ending The kind that a closed or a held line states.
 	Ending string `json:"ending,omitempty,omitzero"`
 	Father string `json:"father,omitempty,omitzero"`
 	Line   int    `json:"line"`

@@ -38,7 +38,7 @@ func (l *List) findAnswer(s *Step, question *Hold, saysOver bool) (isWanted, isA
 	switch question.Code {
 	case codeWithdrawn, "hidden":
 		digests[true] = "" // The person may be taken off in the same way again.
-	case "heading", "label", "offence", codeColumnUnread:
+	case "heading", "file_name", "label", "offence", codeColumnUnread:
 		if !saysOver {
 			digests[true] = digestQuestion(question, nil)
 		}

@@ -72,6 +72,7 @@ func (m *Mapping) readRow(in sheet.Row, positions map[string]int, today time.Tim
 	}
 	r.texts, row.Pictures = row.Texts, in.Pictures
 	rec := r.readRecord(&row)
+	addDangers(&rec.Entry, []string{rec.Entry.Facts, rec.Entry.Assessments}, false)
 	rec.Assessment, rec.Photos, rec.Warnings = r.readOne(&m.Assessment), r.translate(&m.Photos, cell.Empty), r.warnings
 	if len(r.found) > 0 {
 		return nil, explainDates(slices.Compact(r.found))

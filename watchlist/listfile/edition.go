@@ -19,7 +19,7 @@ type Identity struct {
 	Birth         string
 	CaseReference string
 	Documents     []string
-	// Ending is the watchlist.EndKind that a closed line states, or "".
+	// Ending is the watchlist.EndKind that a closed or a held line states, or "".
 	Ending string
 	Father string
 	Line   int

@@ -13,7 +13,12 @@ const (
 )
 
 // Departure is an entry for which a node has found no row that wants its person.
-type Departure struct{ Name, Reason string }
+type Departure struct {
+	Name, Reason string
+	// IsStated tells that the person's own row says that the search is over, so that the import ends the entry unasked. Any other
+	// departure may be a slip: a file that was cut short, or an answer that was only meant to leave rows out.
+	IsStated bool
+}
 
 // Withdrawal says how many entries an edition withdraws. It is the contract's WithdrawalPlan.
 type Withdrawal struct {
@@ -32,9 +37,13 @@ func (l *List) DecideGone(departures []Departure, refused []int) Withdrawal {
 	refused = slices.Sorted(slices.Values(refused))
 	w := Withdrawal{ListSize: len(departures)}
 	hasRefusedPerson := false
+	merelyDeclined := map[string]bool{}
 	for _, s := range l.Plan {
 		if _, isRefused := slices.BinarySearch(refused, s.Line); isRefused && s.state == stateNew {
 			hasRefusedPerson = true
+		}
+		if s.state == stateDeclined && !s.saysOver && s.ending == "" {
+			merelyDeclined[makeNameKey(IdentityOf(s.Person).Name)] = true
 		}
 		if s.staysOnList {
 			w.ListSize++
@@ -42,6 +51,7 @@ func (l *List) DecideGone(departures []Departure, refused []int) Withdrawal {
 	}
 	for i, d := range departures {
 		name := makeNameKey(d.Name)
+		departures[i].IsStated = d.Reason == GoneClosed && !merelyDeclined[name]
 		mayHaveRow := hasRefusedPerson || l.heldNames[name] || l.unchosenNames[name]
 		if d.Reason == GoneAbsent && mayHaveRow {
 			departures[i].Reason = GoneUnsure

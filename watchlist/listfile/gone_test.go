@@ -25,7 +25,7 @@ func TestDecideGone(t *testing.T) {
 			matches = append(matches, Match{Line: i + 2, Entry: string(makeID(i)), Relation: "edition"})
 		}
 		list.ApplyMatches(matches)
-		if got := list.DecideGone(slices.Repeat([]Departure{{"Awa XO", GoneAbsent}}, c.absent), c.refused); got != c.want {
+		if got := list.DecideGone(slices.Repeat([]Departure{{Name: "Awa XO", Reason: GoneAbsent}}, c.absent), c.refused); got != c.want {
 			t.Errorf("%+v: %+v", c, got)
 		}
 	}
@@ -34,7 +34,7 @@ func TestDecideGone(t *testing.T) {
 func TestAPersonWhomAFilterLeavesOutIsNotGone(t *testing.T) {
 	opt := withCase()
 	opt.Only, opt.Columns = []string{"a"}, map[string]roster.Field{"4": "person_id"}
-	departures := []Departure{{"Omar XALB", GoneAbsent}, {"Awa XO", GoneAbsent}}
+	departures := []Departure{{Name: "Omar XALB", Reason: GoneAbsent}, {Name: "Awa XO", Reason: GoneAbsent}}
 	readEntries(t, makeTable("Xyz", "a", "b"), opt).DecideGone(departures, nil)
 	if departures[0].Reason != GoneUnsure || departures[1].Reason != GoneAbsent {
 		t.Error(departures)

@@ -2,6 +2,7 @@ package listfile
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -33,6 +34,8 @@ type Options struct {
 	Wanted map[string]bool
 	// Source names the office's list of which the file is an edition, or is "".
 	Source string
+	// FileName is read like a title, or is "".
+	FileName string
 }
 
 // List is a file as it was read.
@@ -128,7 +131,7 @@ func readEntryList(file []byte, opt Options) (*List, error) {
 	if list.isReview {
 		return list, nil
 	}
-	list.Records, err = CheckLines(records, &list.Lines, &list.Problems, func(r *Record) []Problem {
+	list.Records, err = CheckLines(stopWhenDone(records, opt.Done), &list.Lines, &list.Problems, func(r *Record) []Problem {
 		s := list.StepAt(r.Line)
 		s.Person, s.hasOwnCase = &r.Entry, r.Entry.CaseReference != ""
 		s.stated = list.listStatedFields(s, &opt)
@@ -147,6 +150,7 @@ func readEntryList(file []byte, opt Options) (*List, error) {
 		if list.unreadNationalities[r.Line] {
 			r.Entry.Nationalities = own
 		}
+		list.applyDangers(s)
 		if len(s.keptTexts) > 0 {
 			r.Entry.Facts = strings.TrimSpace(r.Entry.Facts + "\n" + strings.Join(s.keptTexts, "\n"))
 		}
@@ -162,6 +166,9 @@ func readEntryList(file []byte, opt Options) (*List, error) {
 	})
 	if err != nil {
 		return nil, err
+	}
+	if !list.isExport {
+		ReviewSharedBirth(list.Records, opt.Today)
 	}
 	list.Records = list.refuseDuplicates(opt.Photos.resolve(list))
 	if !list.isExport {
@@ -234,7 +241,7 @@ func ReadReports(file []byte, opt Options, keepUntil time.Time) (*List, error) {
 		return list, nil
 	}
 	lineOf := map[[4]string]int{}
-	list.Reports, err = CheckLines(reports, &list.Lines, &list.Problems, func(r *Report) []Problem {
+	list.Reports, err = CheckLines(stopWhenDone(reports, opt.Done), &list.Lines, &list.Problems, func(r *Report) []Problem {
 		r.Fields = r.listFields()
 		defaults.apply(r)
 		if problems := r.Check(opt.Today, keepUntil); len(problems) > 0 {
@@ -340,6 +347,17 @@ func (l *List) sortFindings() {
 // SortByLine puts problems into the order in which people read a report.
 func SortByLine(problems []Problem) {
 	slices.SortStableFunc(problems, func(a, b Problem) int { return a.Line - b.Line })
+}
+
+// stopWhenDone ends a sequence with context.Canceled once done is closed.
+func stopWhenDone[R any](records iter.Seq2[*R, error], done <-chan struct{}) iter.Seq2[*R, error] {
+	return func(yield func(*R, error) bool) {
+		for rec, err := range records {
+			if !yield(rec, cmp.Or(sheet.CheckCancelled(done), err)) {
+				return
+			}
+		}
+	}
 }
 
 // CheckLines counts the lines of a file, collects their problems, and returns the records in which check finds none.

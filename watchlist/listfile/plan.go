@@ -41,8 +41,10 @@ type Step struct {
 	// Holds are the open questions about the person.
 	Holds []*Hold
 
-	// ending is the kind of ending that a closed row states, or "".
+	// ending is the kind of ending that a closed row states, or "". A pending row may state that its measure is lifted.
 	ending watchlist.EndKind
+	// saysOver tells that a declined row was asked about because it says that the search is over.
+	saysOver bool
 	// state decides Outcome; see setState.
 	state rowState
 	// hasOwnCase tells that the case reference is the file's, and not one of Options.Set.
@@ -57,6 +59,8 @@ type Step struct {
 	keptTexts []string
 	columns   []roster.Column
 	stated    field.Patch
+	// dangerTexts wait for applyDangers.
+	dangerTexts []string
 	// entryAnswer is Identity.Answer.
 	entryAnswer string
 	// answers are those about the row that its source may remember.
@@ -185,6 +189,7 @@ func (l *List) ask(s *Step, question Hold, saysOver bool) {
 		return
 	case isAnswered:
 		s.setState(stateDeclined)
+		s.saysOver = saysOver
 		return
 	}
 	if l.holds[question.ID] == nil {

@@ -33,7 +33,7 @@ func (l *List) findKind(question *Hold) string {
 		return "" // One answer must not list two kinds of person.
 	}
 	switch question.Code {
-	case codeWithdrawn, MaybeListed, "heading", "hidden":
+	case codeWithdrawn, MaybeListed, "heading", "file_name", "hidden":
 		return ""
 	case "remark", "label", "offence", "marked":
 		isNotAccused := question.Code == "offence" && wanted.MentionsNotAccused(question.Text)

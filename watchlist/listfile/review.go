@@ -24,6 +24,7 @@ var (
 // holdDetails explains the questions about a table's own words.
 var holdDetails = map[string]string{
 	"heading":        "the title, subtitle or sheet's name above the row is not known to mean that its persons are wanted",
+	"file_name":      "by the name of the file, its persons may not be wanted",
 	"label":          "this role or status is not known to mean that the person is wanted",
 	"label_empty":    "the row has no role or status, while others in this column are not wanted",
 	"remark":         "this may speak of an arrest, a death, a lifted measure, a victim or a child",
@@ -53,6 +54,9 @@ type reviewer struct {
 	ofDocuments map[string]bool
 	// unread has the columns that look like document numbers or births, and fit no field.
 	unread []string
+	// fileNameSays is what the name of the file says against listing its persons.
+	fileName     string
+	fileNameSays wanted.Meaning
 	// The readers remember their results, since most rows repeat the same words.
 	readLabel, readTitle, readRemark, readAside, searchText, readCaseText, readOffence func(string) wanted.Meaning
 }
@@ -90,12 +94,15 @@ func readLabel(text string) wanted.Meaning {
 	return meaning
 }
 
-func newReviewer(l *List, today time.Time) *reviewer {
+func newReviewer(l *List, opt *Options) *reviewer {
 	v := &reviewer{
-		list: l, today: today, kinds: map[string]wanted.Column{}, mixed: map[string]bool{}, ofDocuments: map[string]bool{},
+		list: l, today: opt.Today, kinds: map[string]wanted.Column{}, mixed: map[string]bool{}, ofDocuments: map[string]bool{},
 		readLabel: memoize(readLabel), readTitle: memoize(wanted.ReadTitle), readRemark: memoize(wanted.ReadRemark),
 		searchText: memoize(wanted.SearchText), readCaseText: memoize(wanted.ReadCaseText), readOffence: memoize(wanted.ReadOffence),
 		readAside: memoize(wanted.ReadAside),
+	}
+	if !l.isPublished() {
+		v.fileName, v.fileNameSays = opt.FileName, wanted.ReadFileName(opt.FileName)
 	}
 	hasHeaders := slices.ContainsFunc(l.Columns, func(c roster.Column) bool { return c.Header != "" })
 	for _, c := range l.Columns {
@@ -187,11 +194,12 @@ func (v *reviewer) reviewRow(s *Step, row *roster.Row) error {
 			return refuse(stateBarred, text.Column, errNeverListed)
 		}
 	}
-	isVouched, isProtected := v.reviewHeadings(s, row, own)
-	if isProtected {
-		return refuse(stateClosed, "", errNeverListed)
+	isVouched, protectedState := v.reviewHeadings(s, row, own)
+	if protectedState != stateNew {
+		return refuse(protectedState, "", errNeverListed)
 	}
 	v.reviewTexts(s, row, isVouched)
+	v.reviewFileName(s, row, own)
 	v.reviewUnreadColumns(s, row)
 	if row.Hidden {
 		v.list.askOfHidden(s)
@@ -203,7 +211,28 @@ func (v *reviewer) reviewRow(s *Step, row *roster.Row) error {
 			s.quote(doubt.Code, row.Cells[at])
 		}
 	}
+	// An acquittal in plain words ends the person's entry while the row is pending. An arrest may be one of the past, and waits.
+	if s.state.isHeld() && own != wanted.Sought && v.readEnding(row) == watchlist.EndLifted {
+		s.ending = watchlist.EndLifted
+	}
 	return nil
+}
+
+// reviewFileName asks about an alarming name of the file, unless the table says better who the person is, whose role or status says own.
+func (v *reviewer) reviewFileName(s *Step, row *roster.Row, own wanted.Meaning) {
+	if v.fileNameSays == wanted.Neutral || own == wanted.Sought {
+		return
+	}
+	isAccused := own == wanted.Offender || slices.ContainsFunc(row.Headings, func(h roster.Heading) bool {
+		return h.Kind != "footer" && (v.readTitle(h.Text) == wanted.Offender || v.readTitle(h.Text) == wanted.Sought)
+	})
+	// A victim's row names an offence too, so that answers only a name which is merely doubtful.
+	hasOffence := slices.ContainsFunc(row.Texts(roster.Offence), func(text roster.Text) bool {
+		return v.readOffence(text.Value) < wanted.Unknown
+	})
+	if v.fileNameSays == wanted.Over || !isAccused && (v.fileNameSays == wanted.Protected || !hasOffence) {
+		v.ask(s, "file_name", roster.Text{Value: v.fileName}, v.fileNameSays)
+	}
 }
 
 // isStrayProtected reports whether a cell outside the columns of roles calls the person a victim. A longer address or trade is only
@@ -294,8 +323,8 @@ func (v *reviewer) hasPassed(text string) bool {
 }
 
 // reviewHeadings asks about the texts around a row, whose role or status says own. It reports whether these or own call the person
-// wanted, and whether they call the person a victim or migrant while nothing says otherwise.
-func (v *reviewer) reviewHeadings(s *Step, row *roster.Row, own wanted.Meaning) (isVouched, isProtected bool) {
+// wanted. If they call the person a victim or migrant while nothing says otherwise, it returns the row's state, and else stateNew.
+func (v *reviewer) reviewHeadings(s *Step, row *roster.Row, own wanted.Meaning) (isVouched bool, protectedState rowState) {
 	isVouched, isVouchedNearby := own != wanted.Neutral, own != wanted.Neutral
 	for _, h := range row.Headings {
 		if meaning := v.readTitle(h.Text); h.Kind != "footer" && (meaning == wanted.Offender || meaning == wanted.Sought) {
@@ -309,8 +338,10 @@ func (v *reviewer) reviewHeadings(s *Step, row *roster.Row, own wanted.Meaning) 
 		switch {
 		case h.Kind == "footer":
 			meaning = min(v.searchText(h.Text), wanted.Doubtful)
+		case meaning == wanted.Protected && !isVouchedNearby && isLetterhead:
+			return false, stateBarred // This is more likely the wrong file than the end of a whole list.
 		case meaning == wanted.Protected && !isVouchedNearby:
-			return false, true
+			return false, stateClosed
 		case meaning == wanted.Unknown && (isLetterhead && isVouched || own == wanted.Sought):
 			continue
 		case meaning == wanted.Over && (own == wanted.Sought || isLetterhead && isVouched):
@@ -318,7 +349,7 @@ func (v *reviewer) reviewHeadings(s *Step, row *roster.Row, own wanted.Meaning) 
 		}
 		v.ask(s, "heading", roster.Text{Value: h.Text}, meaning)
 	}
-	return isVouched, false
+	return isVouched, stateNew
 }
 
 // reviewExportedRow asks about what an office has added to a row of an export, and keeps its remarks.

@@ -1,6 +1,7 @@
 package listfile
 
 import (
+	"cmp"
 	"iter"
 	"maps"
 	"slices"
@@ -18,7 +19,7 @@ var requiredFields = []roster.Field{
 
 // readEntryRows makes a record of each row of the table, or sets the Question.
 func (l *List) readEntryRows(opt *Options) iter.Seq2[*Record, error] {
-	review := newReviewer(l, opt.Today)
+	review := newReviewer(l, opt)
 	unused := map[roster.Field]bool{
 		roster.Category: dropUnknownTerms(l, roster.Category, cell.Categories, opt),
 		roster.Action:   dropUnknownTerms(l, roster.Action, cell.Actions, opt),
@@ -113,6 +114,7 @@ func (l *List) readEntryRow(row *roster.Row, unused map[roster.Field]bool, revie
 	s := l.StepAt(row.Line)
 	s.Sheet, s.Cells, s.Person, s.hasOwnCase = row.Sheet, row.Cells, &r.Entry, r.Entry.CaseReference != ""
 	if err := review.review(s, row); err != nil {
+		r.Entry.CaseReference = cmp.Or(r.Entry.CaseReference, opt.Set["case_reference"]) // It tells which warrant has ended.
 		return nil, err
 	}
 	if l.repeatedNames != nil {
@@ -132,6 +134,7 @@ func (l *List) readEntryRow(row *roster.Row, unused map[roster.Field]bool, revie
 	if len(row.Nationalities) == 0 && len(row.Texts(roster.Nationality)) > 0 {
 		l.unreadNationalities[row.Line] = true
 	}
+	s.dangerTexts = review.listDangerTexts(row)
 	s.keptTexts, s.columns = l.listKeptTexts(row, unread), listReadColumns(row)
 	l.Warnings = append(l.Warnings, fromTable(row.Warnings...)...)
 	l.Warnings = append(l.Warnings, v.warnings...)

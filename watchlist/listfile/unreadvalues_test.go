@@ -59,6 +59,8 @@ func TestMarkupIsNoPartOfAName(t *testing.T) {
 
 func TestUnreadValuesAreCounted(t *testing.T) {
 	file := makeTable("Observations", "Vu à Joal", "Voyage avec le passeport A07712093", "Vu à Joal", "Vu à Joal", "Vu à Joal")
+	file = strings.Replace(file, "14/05/1980", "15/06/1979", 2) // A birthday that most rows share has a warning of its own.
+	file = strings.Replace(file, "14/05/1980", "16/07/1978", 1)
 	list := readEntries(t, file+"NB : aussi Ali XOL né le 14/03/1981", withCase())
 	if got := showCodes(list.Warnings); got != "0 mentions_unread, 3 mention_unread, 7 mention_unread" {
 		t.Fatal(got)

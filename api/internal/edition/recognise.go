@@ -84,10 +84,11 @@ func Recognise(
 		shared[e.entry.ID] = true
 	}
 	var doubts map[*person][]*person
-	if name != "" { // A file without a list's name withdraws nobody.
+	if name != "" { // A file without a list's name withdraws nobody for being absent.
 		pairAnswered(lines, members, listed)
 		doubts = findDoubts(lines, members, listed)
 	}
+	closeLifted(lines)
 	mergedRows := countMergedRows(lines)
 	isRenumbered := slices.ContainsFunc(members, func(e *person) bool {
 		return !isSingle(e) && e.partner.ownCase && !shareCase(e.partner, e)
@@ -132,7 +133,9 @@ func Recognise(
 	if name != "" {
 		members = append(members, filter(live, func(e *person) bool { return e.entry.HasLostSource })...)
 	}
-	return matches, keepDoubted(listGone(lines, members, shared, isExcerpt), doubts)
+	outside := filter(live, func(e *person) bool { return !listed[e.entry.ID] && (name == "" || !e.entry.HasLostSource) })
+	gone = keepDoubted(listGone(lines, members, shared, takenOff, isExcerpt), doubts)
+	return matches, append(gone, listClosedOutside(lines, outside, name, takenOff)...)
 }
 
 // pairSurely pairs lines and entries by sureRules. Each warrant gets the line of its own case first. It returns the lines that may

@@ -107,7 +107,7 @@ func decideGone(read *listfile.List, gone []gen.GoneEntry, refused []int) gen.Wi
 	departures := wire.Map(gone, func(g gen.GoneEntry) listfile.Departure { return listfile.Departure{Name: g.Name, Reason: g.Reason} })
 	plan := read.DecideGone(departures, refused)
 	for i, d := range departures {
-		gone[i].Reason = d.Reason
+		gone[i].Reason, gone[i].Stated = d.Reason, d.IsStated
 	}
 	return gen.WithdrawalPlan(plan)
 }
@@ -119,7 +119,7 @@ func readList(
 		return 0, nil, sheet.TooLargeError{Detail: "the file has more than 32 MiB: split it, or use 'vigie import file'"}
 	}
 	opt := listfile.Options{Set: in.Set, Only: in.Only, All: in.All, Wanted: in.Wanted, Source: in.Source}
-	opt.AllSheets, opt.Done = in.AllSheets, ctx.Done()
+	opt.AllSheets, opt.FileName, opt.Done = in.AllSheets, in.FileName, ctx.Done()
 	opt.Today, opt.Sheet, opt.Order, opt.Values = now, in.Sheet, cell.Order(in.DateOrder), in.Values
 	opt.Columns = map[string]roster.Field{}
 	for column, field := range in.Columns {
@@ -229,7 +229,7 @@ func readValue(v gen.TypedValue, dates cell.Dates) (gen.ValueReading, *cell.Erro
 		return gen.ValueReading{DocumentNumber: documents[0].Number, DocumentType: gen.DocumentType(documents[0].Type)}, nil
 	default:
 		dates.Future = v.Kind == "future_date"
-		d, err := dates.Read(text)
+		d, err := dates.ReadDay(text)
 		return gen.ValueReading{Date: d.String()}, err
 	}
 }

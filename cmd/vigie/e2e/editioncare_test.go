@@ -86,7 +86,7 @@ func TestE2EAnUnansweredQuestionChangesNothing(t *testing.T) {
 	t.Parallel()
 	o, rows, random := newListOffice(t), makeRows(12), rand.New(rand.NewPCG(2026, 2))
 	o.ok(o.makeEdition("mbour", rows[:9]...)...)
-	remarks := []string{"Arrested in 2018, active again", "Mandat levé", "Décédé", "Dans nos locaux", "Frère d'une victime"}
+	remarks := []string{"Arrested in 2018, active again", "Mandat levé à confirmer", "Décédé", "Dans nos locaux", "Frère d'une victime"}
 	for range 12 {
 		edition := slices.Clone(rows[:10+random.IntN(3)])
 		for i, row := range edition {

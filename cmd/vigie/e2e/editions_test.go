@@ -69,7 +69,7 @@ func TestE2EEditions(t *testing.T) {
 	command = append(command, "--not-wanted", "arrete-le-3-juin")
 	var report importReport
 	must(t, json.Unmarshal([]byte(v.ok(append(command, "--json")...)), &report))
-	checkActiveRows(t, c, slices.Concat(second[:3], first[2:]))
+	checkActiveRows(t, c, slices.Concat(second[:3], first[3:]))
 	v.ok("import", "undo", string(report.Batch), "--reason", "wrong file")
 	checkActiveRows(t, c, first)
 	v.ok(append(command, "--withdraw-gone")...)

@@ -113,8 +113,14 @@ func listPart[T comparable](key string, list func(*entry) *[]T) Part {
 	return Part{
 		Key:   key,
 		IsSet: func(e *entry) bool { return len(*list(e)) > 0 },
-		Merge: func(e, row *entry, _ Mode) { *list(e) = slices.Clone(*list(row)) },
-		Add:   func(e, row *entry) { *list(e) = addMissing(*list(e), *list(row)) },
+		Merge: func(e, row *entry, how Mode) {
+			if how.Adds {
+				*list(e) = addMissing(*list(e), *list(row))
+			} else {
+				*list(e) = slices.Clone(*list(row))
+			}
+		},
+		Add: func(e, row *entry) { *list(e) = addMissing(*list(e), *list(row)) },
 	}
 }
 

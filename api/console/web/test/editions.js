@@ -137,3 +137,28 @@ test('a list remembers its settings, a cut file needs its own confirmation, and 
   await press(page, 'Annuler l’import')
   await page.getByText(/Fiches réinscrites\s: 3/).waitFor()
 })
+
+test('writing an edition ends the entries whose rows say so, and a file’s name is read like its title', async () => {
+  const { page } = admin
+  await page.reload()
+  const choose = (name, rows) => page.getByLabel('Choisir le fichier')
+    .setInputFiles({ name, mimeType: 'text/csv', buffer: Buffer.from(['Nom;Prénom;Né le;Dossier;Statut', ...rows].join('\n')) })
+  const first = ['VUXAL;Awa;14/03/1961;J-1;', 'VEXIB;Birame;15/04/1962;J-2;', 'VOXUC;Coumba;16/05/1963;J-3;']
+  await choose('victimes.csv', first)
+  await checkAs(page, 'Joal')
+  await page.getByText('D’après le nom du fichier').waitFor()
+  await press(page, 'Inscrire ces 3 personnes')
+  await press(page, 'Écrire 3 fiches')
+  await press(page, 'Choisir un autre fichier')
+
+  await choose('joal.csv', [`${first[0]}acquittée`, first[1], 'VAXOD;Demba;17/06/1964;J-4;'])
+  await checkAs(page, 'Joal')
+  await page.getByText('1 fiche sera retirée').waitFor()
+  await shot(page, 'office-edition-stated')
+  await press(page, 'Écrire 1 fiche')
+  await page.getByText('fiche retirée').waitFor()
+  await shot(page, 'office-edition-ended')
+  const { items } = await world.cluster.vigie('entry', 'list', '--status', 'active')
+  const listed = items.map((entry) => entry.names[0]?.full).filter((name) => / V.X..$/.test(name))
+  assert.deepEqual(listed.sort(), ['Birame VEXIB', 'Coumba VOXUC', 'Demba VAXOD'])
+})

@@ -296,6 +296,7 @@ func (im *importRun) check(records iter.Seq2[*listfile.Record, error]) ([]*listf
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", im.path, err)
 	}
+	listfile.ReviewSharedBirth(good, now)
 	links := im.photos.index.DropLinks(good)
 	good, problems := im.photos.index.Resolve(good)
 	r.Problems, r.Warnings = append(r.Problems, problems...), append(listfile.Doubts(good), links...)

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -143,7 +144,7 @@ or --not-wanted.
 
 With --source NAME, next month's file updates the entries of this file, and the plan shows
 who has left the list. Vigie remembers the flags and answers, so next month you need only
-the file and the name.
+the file and the name. A row that says that its person is no longer wanted ends the entry.
 
 Photos come from the workbook itself, or from --photos: by a column that names them, or by
 files that are named after the case or the document number.
@@ -178,7 +179,7 @@ file.`,
 	}
 	cmd.Flags().StringVar(&source, "source", "", "the name of the list; use the same name for each new edition")
 	cmd.Flags().BoolVar(&f.withdrawGone, "withdraw-gone", false,
-		"withdraw the persons whom the new edition lacks, or marks as no longer wanted")
+		"also withdraw the persons whom the new edition lacks, or whom an answer leaves out")
 	cmd.Flags().IntVar(&f.confirmGone, "confirm-gone", 0, "allow up to this many withdrawals, when more than a fifth of the list is gone")
 	cmd.Flags().BoolVar(&f.forget, "forget", false, "read the file without the flags and answers that --source remembers, and replace them")
 	addYesFlag(cmd, &f.yes)
@@ -197,7 +198,7 @@ file.`,
 
 // importList reads a list, makes its plan, and carries it out unless this is a dry run.
 func (im *importRun) importList(ctx context.Context, opt listfile.Options, read *readFlags) error {
-	opt.Photos = im.photos.index
+	opt.Photos, opt.FileName, opt.Done = im.photos.index, filepath.Base(im.path), ctx.Done()
 	edition, err := im.readEdition(ctx, opt)
 	if err != nil {
 		return err

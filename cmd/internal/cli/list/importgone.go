@@ -26,6 +26,11 @@ type goneEntry struct {
 
 func (g *goneEntry) isSure() bool { return g.Reason != listfile.GoneUnsure }
 
+// withdraws reports whether the import ends an entry: unasked if its row says so, and otherwise with --withdraw-gone.
+func (im *importRun) withdraws(g *goneEntry) bool {
+	return g.Stated || g.isSure() && im.flags.withdrawGone
+}
+
 func (g *goneEntry) explain() string {
 	switch {
 	case g.Withdrawn:
@@ -35,7 +40,8 @@ func (g *goneEntry) explain() string {
 	case !g.isSure() && g.Merged:
 		return "merged, so it stays: if no other row or list wants the person, use 'vigie entry withdraw'"
 	case !g.isSure():
-		return "not sure, so it stays: answer the questions, correct the rejected rows, and check that this is the right file"
+		return "not sure, so it stays: answer the questions, correct the rejected rows, and check that this is the right file; " +
+			"or use 'vigie entry withdraw'"
 	case g.Reason == listfile.GoneClosed:
 		return "the file says that the person is no longer wanted"
 	}
@@ -51,8 +57,13 @@ func (im *importRun) decideGone() {
 	}
 	plan.Withdrawal = client.WithdrawalPlan(im.list.DecideGone(departures, slices.Collect(maps.Keys(im.refused))))
 	for i, d := range departures {
-		plan.Gone[i].Reason = d.Reason
+		plan.Gone[i].Reason, plan.Gone[i].Stated = d.Reason, d.IsStated
 	}
+}
+
+// hasUnstated reports whether somebody is still listed who is gone without a row that says so.
+func (p *plan) hasUnstated() bool {
+	return slices.ContainsFunc(p.Gone, func(g goneEntry) bool { return g.isSure() && !g.Stated && !g.Withdrawn })
 }
 
 // confirmGone asks before a large part of the list is withdrawn. Without a yes the import becomes a dry run, because the last row of
@@ -60,7 +71,7 @@ func (im *importRun) decideGone() {
 func (im *importRun) confirmGone() {
 	plan := im.report.Plan
 	count := plan.Withdrawal.Count
-	if !im.flags.withdrawGone || !plan.Withdrawal.NeedsConfirmation || im.flags.confirmGone >= count {
+	if !im.flags.withdrawGone || !plan.hasUnstated() || !plan.Withdrawal.NeedsConfirmation || im.flags.confirmGone >= count {
 		return
 	}
 	if d := newDialogue(im.env); d.isAttended && !im.flags.dryRun && !im.flags.yes {
@@ -75,7 +86,7 @@ func (im *importRun) confirmGone() {
 	im.flags.dryRun, im.report.DryRun = true, true
 }
 
-// settleGone finds who is held on the entries that are gone, and then withdraws these if the flags say so.
+// settleGone finds who is held on the entries that are gone, and then withdraws those that the import ends.
 func (im *importRun) settleGone(ctx context.Context) error {
 	gone := im.report.Plan.Gone
 	if len(gone) == 0 {
@@ -87,15 +98,15 @@ func (im *importRun) settleGone(ctx context.Context) error {
 	var affected []client.Stop
 	for i := range gone {
 		gone[i].Stops = filterStops(stops, gone[i].EntryId)
-		if gone[i].isSure() {
+		if im.withdraws(&gone[i]) {
 			affected = append(affected, gone[i].Stops...)
 		}
 	}
-	if !im.flags.withdrawGone || im.flags.dryRun {
+	if im.flags.dryRun {
 		return nil
 	}
 	for _, g := range gone {
-		if g.isSure() && len(g.Stops) > 0 {
+		if im.withdraws(&g) && len(g.Stops) > 0 {
 			tellStops(im.env, g.Stops)
 			im.env.Note("%s", describeEnding(im.env.Language(), g.Kind))
 		}
@@ -106,7 +117,7 @@ func (im *importRun) settleGone(ctx context.Context) error {
 	return im.withdrawGone(ctx)
 }
 
-// withdrawGone withdraws, as part of the batch, the entries of those who have surely left the list.
+// withdrawGone withdraws, as part of the batch, the entries that the import ends.
 func (im *importRun) withdrawGone(ctx context.Context) error {
 	plan := im.report.Plan
 	req := client.WithdrawalRequest{
@@ -115,13 +126,16 @@ func (im *importRun) withdrawGone(ctx context.Context) error {
 	}
 	var sure []*goneEntry
 	for i := range plan.Gone {
-		if g := &plan.Gone[i]; g.isSure() {
+		if g := &plan.Gone[i]; im.withdraws(g) {
 			sure = append(sure, g)
 			req.Entries = append(req.Entries, client.WithdrawnEntry{EntryId: g.EntryId, Kind: g.Kind})
 		}
 	}
 	if len(sure) == 0 {
 		return nil
+	}
+	if !im.flags.withdrawGone || !plan.hasUnstated() {
+		req.ConfirmGone = len(sure) // Each has its row, so no cut in the file has ended it.
 	}
 	if plan.isOldNode {
 		return im.withdrawOnOldNode(ctx, sure, req.Reason)

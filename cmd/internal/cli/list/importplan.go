@@ -214,11 +214,14 @@ func (p *plan) writeSummary(w io.Writer, problems []listfile.Problem) {
 		cli.Rowf(w, "To update the persons who are listed with other details, add --source NAME. Lists so far: %s.",
 			cmp.Or(strings.Join(p.sources, ", "), "none, so choose a name"))
 	}
+	if slices.ContainsFunc(p.Gone, func(g goneEntry) bool { return g.Stated && !g.Withdrawn }) {
+		cli.Rowf(w, "Those who are no longer wanted by their rows are still listed. Carrying out the import withdraws them.")
+	}
 	count, size := p.Withdrawal.Count, p.Withdrawal.ListSize
 	if p.Unconfirmed {
 		cli.Rowf(w, "QUESTION: %d of the list's %d persons are gone. Is the file whole, and the right one?", count, size)
 		cli.Rowf(w, "  Nothing is written. Answer with --confirm-gone %d, or leave out --withdraw-gone.", count)
-	} else if slices.ContainsFunc(p.Gone, func(g goneEntry) bool { return g.isSure() && !g.Withdrawn }) {
+	} else if p.hasUnstated() {
 		flags := "--source NAME --withdraw-gone"
 		if p.hasSource {
 			flags = "--withdraw-gone"

@@ -8,23 +8,30 @@
 
   let { run }: { run: Run } = $props()
   const sending = new Sending()
-  let isAsking = $state(false)
+  /** The entries about whose withdrawal the question is open. */
+  let asked = $state.raw<Schemas['GoneEntry'][]>([])
   let confirmed = $state('')
-  let notes = $state.raw<string[]>([])
+  const notes = $derived([
+    ...(run.lastWithdrawal?.rejected ? [t('leaving.refused', { n: run.lastWithdrawal.rejected })] : []),
+    ...(run.lastWithdrawal?.results.some(({ warnings }) => warnings?.length) ? [t('leaving.final')] : []),
+  ])
   const gone = $derived(run.departures?.gone ?? [])
   const plan = $derived(run.departures?.withdrawal)
   const offered = $derived(gone.filter((entry) => ['absent', 'closed'].includes(findState(entry))))
+  /** Only a person who is gone without a row can be missing from a file that was cut short. */
+  const isDoubtful = (entries: Schemas['GoneEntry'][]) => plan?.needs_confirmation && entries.some(({ stated }) => !stated)
   const stops = new Reading(() => answer(api.GET('/v1/stops')))
   const findStops = ({ entry_id }: Schemas['GoneEntry']) => stops.value?.items.filter((stop) => stop.entry_id === entry_id) ?? []
 
   onMount(() => {
-    if (gone.length) void stops.look()
+    if (run.phase === 'written' && run.stated.length) void openQuestion(run.stated)
+    else if (gone.length) void stops.look()
   })
 
   /** Somebody may have been stopped while the plan was being read. */
-  async function openQuestion() {
+  async function openQuestion(entries: Schemas['GoneEntry'][]) {
     await stops.look()
-    isAsking = true
+    asked = entries
   }
 
   function findState({ entry_id, reason }: Schemas['GoneEntry']): string {
@@ -38,16 +45,8 @@
   }
 
   async function withdrawAll(reason: string): Promise<boolean> {
-    const entries = offered.map(({ entry_id, kind }) => ({ entry_id, kind }))
-    const body = { reason, entries, list_size: plan?.list_size, confirm_gone: Number(confirmed) === plan?.count ? plan.count : 0 }
-    const report = await sending.run(body, (_, signal) =>
-      answer(api.POST('/v1/imports/{batch}/withdrawals', { params: { path: { batch: run.job.batch } }, body, signal })))
-    if (!report) return false
-    for (const [i, { outcome }] of report.results.entries()) run.goneWithdrawn[entries[i]!.entry_id] = outcome !== 'rejected'
-    notes = [
-      ...(report.rejected ? [t('leaving.refused', { n: report.rejected })] : []),
-      ...(report.results.some(({ warnings }) => warnings?.length) ? [t('leaving.final')] : []),
-    ]
+    const isConfirmed = !isDoubtful(asked) || [plan?.count, asked.length].includes(Number(confirmed))
+    if (!(await run.withdraw(sending, asked, reason, isConfirmed ? asked.length : 0))) return false
     await run.rememberSettings()
     return true
   }
@@ -62,19 +61,21 @@
   {/each}
 {/snippet}
 
-{#snippet caution()}
-  {#if plan?.needs_confirmation && offered.length}<Note>{t('leaving.many', { n: plan.count, size: plan.list_size })}</Note>{/if}
+{#snippet caution(entries: Schemas['GoneEntry'][])}
+  {#if plan && isDoubtful(entries)}<Note>{t('leaving.many', { n: plan.count, size: plan.list_size })}</Note>{/if}
 {/snippet}
 
 {#if gone.length}
   <Card title={t('run.gone', { n: gone.length })}>
     {#snippet aside()}
       <!-- The new edition is written first, so that a corrected person is never off the list. -->
-      {#if offered.length && (run.phase === 'written' || !run.good)}
-        <button type="button" class="main" onclick={openQuestion}>{t('gone.withdraw', { n: offered.length })}</button>
-      {:else if offered.length}<p class="hint">{t('run.gone.help')}</p>{/if}
+      {#if offered.length && (run.phase === 'written' || !run.good && !run.stated.length)}
+        <button type="button" class="main" onclick={() => openQuestion(offered)}>{t('gone.withdraw', { n: offered.length })}</button>
+      {:else if offered.length}
+        <p class="hint">{t(run.stated.length ? 'run.gone.stated' : 'run.gone.help')}</p>
+      {/if}
     {/snippet}
-    {@render caution()}
+    {@render caution(offered)}
     {#each notes as note (note)}<Note role="alert">{note}</Note>{/each}
     <ul class="rows scroll">
       {#each gone as entry (entry.entry_id)}
@@ -84,17 +85,17 @@
       {/each}
     </ul>
   </Card>
-  {#if isAsking}
-    <Ask title={t('gone.withdraw', { n: offered.length })} go={t('entry.withdraw')} {sending} submit={withdrawAll}
-      close={() => (isAsking = false)} reason={t('entry.withdraw.reason')} hint={t('reason.hint')}>
+  {#if asked.length}
+    <Ask title={t('gone.withdraw', { n: asked.length })} go={t('entry.withdraw')} {sending} submit={withdrawAll}
+      close={() => (asked = [])} reason={t('entry.withdraw.reason')} hint={t('reason.hint')}>
       <p>{t('leaving.undo')}</p>
       <PostsToCall ahead />
-      {@render caution()}
-      {#if plan?.needs_confirmation}
+      {@render caution(asked)}
+      {#if isDoubtful(asked)}
         <Input label={t('leaving.confirm')} at="/confirm_gone" bind:value={confirmed} inputmode="numeric" maxlength={6} />
       {/if}
       {#if stops.problem}<Note role="alert">{t('leaving.unknown')}</Note>{/if}
-      {#each offered.filter((entry) => findStops(entry).length) as entry (entry.entry_id)}
+      {#each asked.filter((entry) => findStops(entry).length) as entry (entry.entry_id)}
         <h3><bdi>{entry.name ?? entry.source.id}</bdi></h3>
         {@render consequences(entry)}
       {/each}

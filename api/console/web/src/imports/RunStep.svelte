@@ -20,6 +20,7 @@
   const leftOutLines = $derived(new Set(leftOut.map(({ line }) => line)))
   const faults = $derived(run.problems.filter((problem) => !leftOutLines.has(problem.line) && !isHeld(problem)))
   const held = $derived(run.problems.filter(isHeld))
+  const hasUnstated = $derived(run.stated.length < (run.departures?.withdrawal?.count ?? 0))
   /** The run that was undone here. */
   let undone = $state.raw<Run>()
   let undo = $state<Undo>()
@@ -39,6 +40,7 @@
     {#if isComplete}
       <ul>
         <li><strong>{t(run.phase === 'checked' ? 'run.good' : 'run.done', { n: run.good })}</strong></li>
+        {#if run.stated.length && run.phase === 'checked'}<li>{t('run.stated', { n: run.stated.length })}</li>{/if}
         {#if run.unchanged}<li>{t('run.unchanged', { n: run.unchanged })}</li>{/if}
         {#if faults.length}<li class="wrong">{t('run.bad', { n: countLines(faults) })}</li>{/if}
         {#if leftOut.length}<li>{t('run.unwanted', { n: leftOutLines.size })}</li>{/if}
@@ -51,7 +53,7 @@
         {#if reading.lines.some(({ id, entry }) => !id && entry?.status === 'draft')}<li>{t('run.drafts')}</li>{/if}
       </ul>
       {#if reading.stale}<Note>{t('plan.stale')}</Note>{/if}
-      {#if run.phase === 'checked' && run.good && run.departures?.withdrawal?.needs_confirmation}
+      {#if run.phase === 'checked' && run.good && run.departures?.withdrawal?.needs_confirmation && hasUnstated}
         <Note>{t('leaving.many', { n: run.departures.withdrawal.count, size: run.departures.withdrawal.list_size })}</Note>
       {/if}
       {#if run.withdrawn.length}
@@ -60,8 +62,10 @@
       {/if}
     {:else if run.phase === 'stopped'}<Note>{t('run.partly')}</Note>{/if}
     <div class="does">
-      {#if run.phase === 'checked' && run.good && isCurrent}
-        <button class:main={!reading.holds?.length} onclick={() => run.write()}>{t(`run.write.${kind.name}`, { n: run.good })}</button>
+      {#if run.phase === 'checked' && (run.good || run.stated.length) && isCurrent}
+        <button class:main={!reading.holds?.length} onclick={() => run.write()}>
+          {run.good ? t(`run.write.${kind.name}`, { n: run.good }) : t('gone.withdraw', { n: run.stated.length })}
+        </button>
       {:else if run.phase === 'stopped'}<button class="main" onclick={() => run.write()}>{t('run.resume')}</button>
       {:else if run.phase === 'ready'}<button class="main" onclick={() => run.check()}>{t('import.check')}</button>
       {:else if reading.settings && isCurrent && run.memory !== 'kept'}

@@ -1,5 +1,5 @@
 import { AlertWatch } from '../lists/alerts/watch.svelte'
-import { answer, api, type Schemas, Sending } from '../office/kit'
+import { answer, api, type Schemas, Sending, t } from '../office/kit'
 import { listFaces } from './faces'
 import { dropRejected, type Finding, listRejections } from './findings'
 import { deriveId } from './ids'
@@ -40,6 +40,7 @@ export class Run {
   readonly results: Record<number, Schemas['ImportResult']> = {}
   /** The entries that were withdrawn because they have left the list. */
   goneWithdrawn = $state<Record<string, boolean>>({})
+  lastWithdrawal = $state.raw<Schemas['ImportReport']>()
   /** Who is gone, as the node has decided. It is undefined until a pass has ended, and if the node could not say. */
   departures = $state.raw<Pick<Schemas['ListReading'], 'gone' | 'withdrawal'>>()
   /** Whether the list has remembered this import's settings. */
@@ -59,6 +60,11 @@ export class Run {
 
   get hasBegun() {
     return ['writing', 'stopped', 'written'].includes(this.phase) || Object.values(this.goneWithdrawn).includes(true)
+  }
+
+  /** The entries that are still listed, and whose rows say that the search is over. */
+  get stated() {
+    return this.departures?.gone?.filter(({ stated, entry_id }) => stated && !this.goneWithdrawn[entry_id]) ?? []
   }
 
   /** The lines that this import has written before, and whose records were withdrawn since, as by an undo. */
@@ -114,6 +120,7 @@ export class Run {
     }
     if (pass !== this.pass) return
     await this.findDepartures()
+    if (!dryRun && pass === this.pass) await this.withdrawStated()
     if (!dryRun) await this.rememberSettings()
     if (pass !== this.pass) return
     this.phase = dryRun ? 'checked' : 'written'
@@ -125,6 +132,26 @@ export class Run {
     const refused = Object.values(this.results).filter(({ outcome }) => outcome === 'rejected').map(({ line }) => line)
     const isOutdated = refused.length && reading.withdrawal?.count
     this.departures = isOutdated ? await this.sending.run('gone', (_, signal) => replan(refused, signal)) : reading
+  }
+
+  /** Ends the entries whose rows say so. One on which somebody waits or is held is left for a question. */
+  private async withdrawStated() {
+    if (!this.stated.length) return
+    const stops = await this.sending.run('stops', (_, signal) => answer(api.GET('/v1/stops', { signal })))
+    const free = this.stated.filter(({ entry_id }) => stops?.items.every((stop) => stop.entry_id !== entry_id))
+    if (free.length) await this.withdraw(this.sending, free, t('leaving.reason', { file: this.job.label }), free.length)
+  }
+
+  /** Withdraws some of those who are gone, as part of the batch. It reports whether the node has answered. */
+  async withdraw(sending: Sending, gone: Schemas['GoneEntry'][], reason: string, confirmed: number): Promise<boolean> {
+    const entries = gone.map(({ entry_id, kind }) => ({ entry_id, kind }))
+    const body = { reason, entries, list_size: this.departures?.withdrawal?.list_size, confirm_gone: confirmed }
+    const report = await sending.run(body, (_, signal) =>
+      answer(api.POST('/v1/imports/{batch}/withdrawals', { params: { path: { batch: this.job.batch } }, body, signal })))
+    if (!report) return false
+    for (const [i, { outcome }] of report.results.entries()) this.goneWithdrawn[entries[i]!.entry_id] = outcome !== 'rejected'
+    this.lastWithdrawal = report
+    return true
   }
 
   /** Stores how the file was read, for the list's next edition. */

@@ -162,6 +162,7 @@ export class Upload {
   private async post(signal: AbortSignal, findings?: Pick<Schemas['ListRequest'], 'rejected' | 'refused'>): Promise<Reading> {
     const body: Schemas['ListRequest'] = {
       kind: this.kind.name,
+      file_name: this.file.name.slice(0, 200),
       ...(this.sheet === allSheets ? { all_sheets: true } : { sheet: this.sheet || undefined }),
       source: this.source || undefined,
       forget: this.forget || undefined,
