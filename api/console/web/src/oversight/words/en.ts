@@ -173,7 +173,7 @@ export default {
   'trail.go': 'Search the logs',
   'trail.clear': 'New search',
   'trail.entry': 'Person or case',
-  'trail.entry.hint': 'Name, case or entry id. Leave it empty for all acts.',
+  'trail.entry.hint': 'Name, case, ticket or entry number. Leave it empty for all acts.',
   'trail.entry.is': 'Entry of {day} ({owner}): {status}',
   'trail.entry.choose': '{n} entries fit. Choose one.',
   'trail.entry.many': 'More than {n} entries fit. Give more of the name.',

@@ -173,7 +173,7 @@ export default {
   'trail.go': 'Chercher dans les journaux',
   'trail.clear': 'Nouvelle recherche',
   'trail.entry': 'Personne ou affaire',
-  'trail.entry.hint': 'Nom, affaire ou numéro de fiche. Vide : tous les actes.',
+  'trail.entry.hint': 'Nom, affaire, ticket ou numéro de fiche. Vide : tous les actes.',
   'trail.entry.is': 'Fiche du {day} ({owner}) : {status}',
   'trail.entry.choose': '{n} fiches trouvées. Choisissez-en une.',
   'trail.entry.many': 'Plus de {n} fiches trouvées. Précisez le nom.',

@@ -173,7 +173,7 @@ export default {
   'trail.go': 'Pesquisar nos registos',
   'trail.clear': 'Nova pesquisa',
   'trail.entry': 'Pessoa ou processo',
-  'trail.entry.hint': 'Nome, processo ou número da ficha. Vazio: todos os atos.',
+  'trail.entry.hint': 'Nome, processo, senha ou número da ficha. Vazio: todos os atos.',
   'trail.entry.is': 'Ficha de {day} ({owner}): {status}',
   'trail.entry.choose': '{n} fichas encontradas. Escolha uma.',
   'trail.entry.many': 'Mais de {n} fichas encontradas. Complete o nome.',
