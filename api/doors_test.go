@@ -139,6 +139,30 @@ func TestLockedScreens(t *testing.T) {
 	}
 }
 
+// TestKeysEndDuringAnUpgrade runs on a world whose state machine does not end them.
+func TestKeysEndDuringAnUpgrade(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.person("stayer", admin)
+	leaver := r.person("leaver", admin)
+	works := map[watchlist.Role]bool{admin: false, officer: true}
+	secrets := map[watchlist.Role]string{}
+	for role := range works {
+		made := decode[gen.KeyCreated](t, r.want(201, ask{
+			method: "POST", path: "/v1/keys", role: admin, body: gen.KeyCreate{Label: "a program", Role: gen.Role(role)},
+		}))
+		key := r.w.keys[watchlist.KeyID(made.Key.Id)]
+		key.By = string(leaver)
+		r.w.keys[key.ID], secrets[role] = key, made.Secret
+	}
+	r.want(200, ask{method: "PATCH", path: "/v1/users/" + string(leaver), role: admin, kind: mediaPatch, body: `{"role":"auditor"}`})
+	for role, want := range works {
+		if got := r.do(ask{method: "GET", path: "/v1/me", token: secrets[role]}).Code == 200; got != want {
+			t.Errorf("his key for %s works: %t", role, got)
+		}
+	}
+}
+
 func TestTwoFactorsOfOtherMachines(t *testing.T) {
 	t.Parallel()
 	roles := []watchlist.Role{admin}

@@ -371,6 +371,28 @@ func TestE2ERestorerAlwaysGetsIn(t *testing.T) {
 	old.lacks(said, "WAIT, and open nothing")
 }
 
+// TestE2EPostsGoOnWhileAccessWaits: a post's staff finish a case while their accounts wait at the restored home, which takes it.
+func TestE2EPostsGoOnWhileAccessWaits(t *testing.T) {
+	t.Parallel()
+	o := newOutpost(t)
+	o.enrols(referredName, watchlist.ActionArrest)
+	o.join()
+	forOfficer, forChief := o.addStaff("first.line", "officer"), o.addStaff("post.chief", "supervisor")
+	o.until("the list", func() bool { return o.finds(referredName) })
+	restartReconfigured(t, o.home, "127.0.0.1:0", o.served)
+	file, key := backUpNode(o.homeV, o.home)
+	restorer := restoreInPlace(t, o.home, file, key)
+	o.untilSays(o.postV, "NO NEW ENTRIES", "status")
+
+	d := newDesk(t, o.post, mustSignIn(t, o.post, "first.line", forOfficer), mustSignIn(t, o.post, "post.chief", forChief))
+	hit := d.makeHit(o.matchPapers(d.officer, referredName))
+	o.until("the hit at home", func() bool {
+		_, out, _ := restorer.run(t.Context(), "", "hit", "show", hit, "--json")
+		return strings.Contains(out, `"confirmed"`)
+	})
+	awaitAccount(restorer, "post.chief", func(u client.User) bool { return u.Unconfirmed })
+}
+
 // TestE2ELongOutageOpensNoList: a post that is cut off for longer than sign_in.offline finishes a case, and shows nobody the list.
 func TestE2ELongOutageOpensNoList(t *testing.T) {
 	t.Parallel()

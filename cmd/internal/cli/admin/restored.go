@@ -107,6 +107,11 @@ func (r *restoreConfirmation) confirmAccess(ctx context.Context) error {
 	for _, line := range lines {
 		r.env.Note("%s", cli.Printable(line))
 	}
+	for _, u := range shutOut.Accounts { // This names the programs that stop with an administrator.
+		if _, err := confirmChange(ctx, r.env, &cli.Preview{Yes: true}, &u, client.PlannedUserChange{Disabled: true}); err != nil {
+			return err
+		}
+	}
 	if len(lines) > 0 && !r.preview.Yes && r.env.IsAttended() {
 		if err := r.env.AskToGoOn(); err != nil {
 			return err
