@@ -93,34 +93,26 @@ func (m *keyMakers) describeKey(k watchlist.APIKey) gen.APIKey {
 func endsLater(end, other int64) bool { return other != 0 && (end == 0 || end > other) }
 
 // listKeysLeft returns the keys that go on although their account does not administer any more, or nil.
-func (h *Handler) listKeysLeft(u *watchlist.User) (*[]gen.APIKey, error) {
+func (m *keyMakers) listKeysLeft(u *watchlist.User) *[]gen.APIKey {
 	if u.Administers() {
-		return nil, nil
+		return nil
 	}
-	makers, err := h.readKeyMakers()
-	if err != nil {
-		return nil, err
+	m.byID[string(u.ID)] = maker{name: u.Login, isPerson: true} // This node may not have applied the change yet.
+	left := slices.DeleteFunc(m.listMadeBy(string(u.ID)), func(k watchlist.APIKey) bool { return k.EndsWithMaker() })
+	if len(left) == 0 {
+		return nil
 	}
-	makers.byID[string(u.ID)] = maker{name: u.Login, isPerson: true} // This node may not have applied the change yet.
-	left := slices.DeleteFunc(makers.listMadeBy(string(u.ID)), func(k watchlist.APIKey) bool { return k.EndsWithMaker() })
-	if len(left) > 0 {
-		return new(wire.Map(left, makers.describeKey)), nil
-	}
-	return nil, nil
+	return new(wire.Map(left, m.describeKey))
 }
 
 // revokeKeysOf revokes the keys that end with an administrator's account.
-func (h *Handler) revokeKeysOf(ctx context.Context, id watchlist.UserID) error {
-	makers, err := h.readKeyMakers()
-	if err != nil {
-		return err
-	}
-	for _, k := range makers.listMadeBy(string(id)) {
+func (m *keyMakers) revokeKeysOf(ctx context.Context, env *request.Env, id watchlist.UserID) error {
+	for _, k := range m.listMadeBy(string(id)) {
 		if !k.EndsWithMaker() {
 			continue
 		}
 		k.Revoked = true
-		if _, err := h.Propose(ctx, request.Idempotency{}, command.APIKeyPut{Key: k}); err != nil {
+		if _, err := env.Propose(ctx, request.Idempotency{}, command.APIKeyPut{Key: k}); err != nil {
 			return err
 		}
 	}

@@ -174,8 +174,12 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 	}
 	warnings := offices.OmitEmpty(known.WarnOfAccount(watchlist.Role(in.Role), decodePatchText(in.Post), service))
 	written := h.describeWrittenUser(ctx, &u, r.Index)
-	left, err := h.listKeysLeft(&u)
-	return gen.UpdateUser200JSONResponse{User: written, Index: int64(r.Index), OfficeWarnings: warnings, KeysLeft: left}, err
+	makers, err := h.readKeyMakers()
+	if err != nil {
+		return nil, err
+	}
+	left := makers.listKeysLeft(&u)
+	return gen.UpdateUser200JSONResponse{User: written, Index: int64(r.Index), OfficeWarnings: warnings, KeysLeft: left}, nil
 }
 
 // maxChangeTries bounds how often a change of an account starts again because another one was faster.
@@ -219,7 +223,11 @@ func (h *Handler) changeUser(
 		}
 		if before.Administers() && !u.Administers() && h.Cluster.Status().Reader < int(command.DismissalsReader) {
 			// Nor do the keys end by themselves while the upgrade lasts.
-			if err := h.revokeKeysOf(ctx, id); err != nil {
+			makers, err := h.readKeyMakers()
+			if err != nil {
+				return none, r, err
+			}
+			if err := makers.revokeKeysOf(ctx, h.Env, id); err != nil {
 				return none, r, err
 			}
 		}
