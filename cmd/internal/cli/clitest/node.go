@@ -4,6 +4,8 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -73,10 +75,12 @@ func startNode(t testing.TB, args, settings []string) *Node {
 	args = append(args,
 		"--config", configFile, "--data-dir", dataDir, "--name", "node1", "--authority", "DPAF",
 		"--api", apiAddr, "--cluster", reserveAddr(t),
-		"--set", "faces.engine=off", "--set", "faces.second.recipe=", "--set", "log.level=error",
 	)
-	for _, setting := range settings {
-		args = append(args, "--set", setting)
+	isSet := map[string]bool{} // A key may be given only once, so the test's own settings displace the usual ones.
+	for _, setting := range slices.Concat(settings, []string{"faces.engine=off", "faces.second.recipe=", "log.level=error"}) {
+		if key, _, _ := strings.Cut(setting, "="); !isSet[key] {
+			args, isSet[key] = append(args, "--set", setting), true
+		}
 	}
 	n := &Node{URL: "https://" + apiAddr, t: t, configFile: configFile, dataDir: dataDir, stop: func() {}}
 	NewUser(t, node.InitCmd, node.JoinCmd).Decode(&n.Admin, args...)
