@@ -98,6 +98,10 @@ func (fake) Extract(_ context.Context, p watchlist.Photo) (watchlist.FaceSample,
 			b[i] = 1
 		}
 		runtime.KeepAlive(b)
+	case "pid":
+		return s, nil, fmt.Errorf("pid %d", os.Getpid())
+	case "cores":
+		return s, nil, fmt.Errorf("cores %d", runtime.GOMAXPROCS(0))
 	case "none":
 		return s, nil, &watchlist.FaceError{Code: watchlist.FaceNone, Detail: "none", Boxes: []watchlist.Box{{Left: 1}}, Err: errors.New("cause")}
 	}

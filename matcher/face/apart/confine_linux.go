@@ -3,6 +3,7 @@ package apart
 import (
 	"fmt"
 	"os"
+	"runtime"
 	"strconv"
 	"strings"
 
@@ -37,6 +38,8 @@ const roomPerWorker = 1 << 30
 // the programs that decode PDF and TIFF, which confine themselves.
 func Confine(workers int) error {
 	decoder.Reserve(workers)
+	// The runtime reads a container's CPU quota again and again. Once it may not, it would take all cores of the host.
+	runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
 	if err := unix.Setrlimit(unix.RLIMIT_CORE, &unix.Rlimit{}); err != nil {
 		return fmt.Errorf("forbidding core dumps: %w", err)
 	}
