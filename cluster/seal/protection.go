@@ -35,8 +35,8 @@ func (p Protection) Advice() string {
 		return "the key files are sealed without a TPM, by a secret on this machine's own disk, " +
 			"so whoever steals it can read the data: " + manual
 	case ProtectionUnknown:
-		return "the key files are sealed by a credential, which protects a stolen disk only if a TPM keeps it: " +
-			"run 'vigie-run doctor' as root to find out"
+		return "the key files are sealed by a credential, which protects a stolen disk only if a TPM or another machine keeps it: " +
+			"with the package, run 'vigie-run doctor' as root to find out"
 	}
 	return "the key files are not sealed, so whoever steals this machine or their disk can read the data: " + manual
 }

@@ -55,7 +55,8 @@ func FailIf(failed bool, err error) error {
 // masterHint says how a command gets the master key that seals the key files.
 const masterHint = "systemd gives it to the service, by LoadCredentialEncrypted= in its unit.\n" +
 	"For a command, as root: vigie-run COMMAND …, or without the package\n" +
-	"systemd-run --pty -p User=vigie -p LoadCredentialEncrypted=vigie-master vigie …"
+	"systemd-run --pty -p User=vigie -p LoadCredentialEncrypted=vigie-master vigie …\n" +
+	"A container needs the secret of its first start at /run/secrets/vigie-master."
 
 // Exit prints the error with which cmd ended, if any, and returns the exit code.
 func (env *Env) Exit(cmd *cobra.Command, err error) int {

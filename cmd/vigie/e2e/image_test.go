@@ -3,7 +3,9 @@
 package e2e
 
 import (
+	"net"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -51,6 +53,7 @@ events_logger = "none"
 		must(t, os.RemoveAll(dir))
 	})
 	h.run("podman load -i " + image)
+	h.follow("podman secret create")
 	return h
 }
 
@@ -86,19 +89,30 @@ func (h *containerHost) awaitHealth(name string) {
 	})
 }
 
+// signIn signs the first administrator in at a container, and returns his one-time password.
+func (h *containerHost) signIn(name string) string {
+	h.t.Helper()
+	password := regexp.MustCompile(`\w{5}(-\w{5}){3}`).FindString(h.run("podman exec " + name + " cat first-start.txt"))
+	h.run("printf '%s\\n' '" + password + "' 'a long secret sentence' | podman exec -i " + name + " vigie login admin")
+	return password
+}
+
 // TestImageKeepsANode sets a node up on an empty volume, replaces its container, and restores its backup.
 func TestImageKeepsANode(t *testing.T) {
 	h := newContainerHost(t)
 	const refused = "! podman run --rm -v vigie:/var/lib/vigie "
 	h.has(h.run(refused+"vigie"), "set VIGIE_COUNTRY")
 	h.has(h.run(refused+"-e VIGIE_HOST=h -e VIGIE_COUNTRY=Nowhere -e VIGIE_AUTHORITY=x vigie"), "--country")
+	h.has(h.run(refused+"-e VIGIE_HOST=h -e VIGIE_COUNTRY=SEN -e VIGIE_AUTHORITY=x vigie"), "/run/secrets/vigie-master")
 
 	h.follow("VIGIE_COUNTRY=SEN")
 	h.awaitHealth("vigie")
-	password := regexp.MustCompile(`\w{5}(-\w{5}){3}`).FindString(h.follow("cat first-start.txt"))
-	if log := h.run("podman logs vigie"); password == "" || strings.Contains(log, password) {
-		t.Errorf("the password %q is missing, or stands in the log", password)
+	h.has(h.follow("cat first-start.txt"), "holds no key")
+	h.run("! podman exec vigie vigie user list")
+	if password := h.signIn("vigie"); strings.Contains(h.run("podman logs vigie"), password) {
+		t.Errorf("the password %q stands in the log", password)
 	}
+	h.run("podman exec vigie grep -q '^vigie-sealed-key/1 credential:vigie-master' data/keys/node.key")
 	expectEqual(t, "the user", h.run("podman exec vigie id -un"), "vigie\n")
 	h.has(h.run("podman exec vigie vigie doctor"), "reid-0095", "can open no file", "connected")
 	const inside, portrait = "podman exec vigie vigie ", "/usr/share/vigie/demo-faces/profile-picture-1.jpg"
@@ -108,15 +122,15 @@ func TestImageKeepsANode(t *testing.T) {
 	h.has(h.run(search), "KONATE")
 
 	h.follow("podman stop")
+	h.has(h.run(refused+"vigie"), "/run/secrets/vigie-master")
 	h.follow("VIGIE_COUNTRY=SEN")
 	h.awaitHealth("vigie")
 	h.has(h.run(search), "KONATE")
 	h.follow("ca.pem")
 	h.has(h.run("curl --silent --noproxy '*' --cacert ca.pem https://localhost:8443/health/ready"), "ready")
 
-	recipient := regexp.MustCompile(`age1\w+`).FindString(h.run(inside + "backup key --out /tmp/backup.key"))
-	h.run(inside + "backup --to /tmp/vigie.backup --recipient " + recipient)
-	h.run("mkdir backups; podman cp vigie:/tmp/. backups; chmod -R a+rX backups")
+	h.backUp("vigie")
+	h.run("mkdir backups; podman cp vigie:/var/lib/vigie/tmp/. backups; chmod -R a+rX backups")
 
 	// Without its data the node must not come back as a new cluster, whose list is empty.
 	h.follow("podman stop")
@@ -130,15 +144,55 @@ func TestImageKeepsANode(t *testing.T) {
 	h.has(h.run(search), "KONATE")
 }
 
+func (h *containerHost) backUp(name string) {
+	h.t.Helper()
+	inside := "podman exec " + name + " vigie "
+	recipient := regexp.MustCompile(`age1\w+`).FindString(h.run(inside + "backup key --out tmp/backup.key"))
+	h.run(inside + "backup --to tmp/vigie.backup --recipient " + recipient)
+}
+
+// TestImageSuitsAStrictHost runs a node as Kubernetes and OpenShift do: with no place to write but its volume, as a user of the host's
+// choice, and with all files opened to the group before each start.
+func TestImageSuitsAStrictHost(t *testing.T) {
+	h := newContainerHost(t)
+	const start = "podman run -d --name vigie --read-only --read-only-tmpfs=false --secret vigie-master -v vigie:/var/lib/vigie " +
+		"-e VIGIE_HOST=localhost -e VIGIE_COUNTRY=SEN -e VIGIE_AUTHORITY=Police --passwd=false --user "
+	h.run(start + "12345:0 vigie")
+	h.awaitHealth("vigie")
+	h.signIn("vigie")
+	h.backUp("vigie")
+	for _, user := range []string{"12345:0", "23456:0"} {
+		h.follow("podman stop")
+		h.run("chmod -R g+rwX $(podman volume inspect --format '{{.Mountpoint}}' vigie)")
+		h.run(start + user + " vigie")
+		h.awaitHealth("vigie")
+		h.has(h.run("podman exec vigie vigie user list"), "admin")
+	}
+}
+
+// TestImageIsUnhealthyWithoutItsNode asks a container whose node is not running, while another server answers at the demo's port.
+func TestImageIsUnhealthyWithoutItsNode(t *testing.T) {
+	h := newContainerHost(t)
+	listener, err := net.Listen("tcp", "127.0.0.1:8080")
+	must(t, err)
+	other := &httptest.Server{Listener: listener, Config: &http.Server{Handler: http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})}}
+	other.Start()
+	defer other.Close()
+	const run = "podman run --rm --network host --secret vigie-master -v vigie:/var/lib/vigie "
+	h.run(run + "-e VIGIE_HOST=localhost -e VIGIE_COUNTRY=SEN -e VIGIE_AUTHORITY=Police vigie init --no-key")
+	expectEqual(t, "the status", h.run(run+"vigie health || echo $?"), "1\n")
+}
+
 // TestImageJoins adds a voter and an edge post to a node, each in a container that reaches the others at their published ports.
 func TestImageJoins(t *testing.T) {
 	h := newContainerHost(t)
 	runOutside(t, ".", "ip", "address", "replace", "10.9.0.1", "dev", "lo")
 	runOutside(t, ".", "ip", "address", "replace", "10.9.0.2", "dev", "lo")
-	const start = "podman run -d -e VIGIE_SET=faces.engine=off "
+	const start = "podman run -d --secret vigie-master -e VIGIE_SET=faces.engine=off "
 	h.run(start + "--name first -p 10.9.0.1:8443-8445:8443-8445 -e VIGIE_HOST=10.9.0.1 " +
 		"-e VIGIE_COUNTRY=SEN -e VIGIE_AUTHORITY=Police vigie")
 	h.awaitHealth("first")
+	h.signIn("first")
 	token := regexp.MustCompile(`vigie1\.\S+`).FindString(h.run("podman exec first vigie token create"))
 	h.run(start + "--name second -p 10.9.0.2:8443-8445:8443-8445 -e VIGIE_HOST=10.9.0.2 -e VIGIE_NAME=dakar-2 -e VIGIE_JOIN_TOKEN=" +
 		token + " vigie")
