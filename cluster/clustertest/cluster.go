@@ -219,6 +219,9 @@ func (c *Cluster) newNodeArgs(n *node) []string {
 	if n.partners != "" {
 		args = append(args, "--set", "listen.partners="+n.partners)
 	}
+	if c.opt.Network != nil { // Such a node listens beyond loopback.
+		args = append(args, "--set", "node.master_key=none")
+	}
 	for k, v := range c.opt.Set {
 		args = append(args, "--set", k+"="+v)
 	}

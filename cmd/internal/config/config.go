@@ -2,7 +2,9 @@ package config
 
 import (
 	"fmt"
+	"net"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -102,6 +104,14 @@ type Listen struct {
 // FindMissing returns the first IP address among these that this machine does not have, or "".
 func (l Listen) FindMissing() string {
 	return address.FindMissing(l.API, l.Cluster, l.Partners, l.Metrics)
+}
+
+// IsBeyondLoopback reports whether other machines can reach the node, which is then taken to be for real use.
+func (l Listen) IsBeyondLoopback() bool {
+	return slices.ContainsFunc([]string{l.API, l.Cluster, l.Partners}, func(hostPort string) bool {
+		host, _, _ := net.SplitHostPort(hostPort)
+		return hostPort != "" && host != "localhost" && !net.ParseIP(host).IsLoopback()
+	})
 }
 
 // Advertise says under which addresses others reach this node.
@@ -352,6 +362,9 @@ type Second struct {
 	// calibration (ADR 0010). The default is the recipe's built-in calibration, which not every recipe has.
 	Calibration string `yaml:"calibration"`
 }
+
+// HasWeakEncoderAlone reports whether faces are searched, and by dlib alone.
+func (f *Faces) HasWeakEncoderAlone() bool { return f.Engine != "off" && !f.Second.On() }
 
 // On reports whether a second encoder is configured.
 func (s Second) On() bool { return s.Recipe != "" }

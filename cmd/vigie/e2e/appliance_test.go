@@ -66,7 +66,7 @@ func (te *technician) awaitProblem(code string, isWanted bool) {
 // startHome starts a home on this machine, with the recommended models and a wanted man.
 func (te *technician) startHome() {
 	runOutside(te.t, ".", "ip", "address", "replace", "10.9.0.1", "dev", "lo")
-	const create = "init --host 10.9.0.1 --country SEN --authority Police --data-dir data --set faces.models_dir="
+	const create = "init --host 10.9.0.1 --country SEN --authority Police --data-dir data --set node.master_key=none --set faces.models_dir="
 	te.runVigie("office", create+recommendedDir(te.t))
 	te.startNode("office", "10.9.0.1:8443")
 	te.listWanted()

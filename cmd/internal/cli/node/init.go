@@ -62,7 +62,11 @@ an administrator with a one-time password. Writes the configuration when there i
 yet, the CA certificate beside it, and a context file (mode 0600) with an API key, so
 that the other commands find the cluster. Refuses a data folder that isn't empty.
 A new configuration turns the second face encoder reid-0095 on if it is installed
-('vigie models add'); --set faces.second.recipe= leaves it off.`,
+('vigie models add'); --set faces.second.recipe= leaves it off.
+
+A node that listens beyond loopback is for real use. It is refused with key files that
+nothing seals, unless --set node.master_key=none says so, and without the second encoder,
+unless faces are off or --set faces.second.recipe= says so. 'join' and 'restore' do the same.`,
 		Example: `  vigie init --name dakar-1 --country SEN --authority 'Direction nationale' --config /etc/vigie/vigie.yaml
   vigie serve --config /etc/vigie/vigie.yaml`,
 	}

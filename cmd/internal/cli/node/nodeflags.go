@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"net"
 	"os"
 	"path/filepath"
@@ -122,14 +123,22 @@ func loadOrCreateConfig(env *cli.Env, n *nodeFlags) (c *config.Config, created b
 		return nil, false, err
 	}
 	if _, err := os.Stat(path); err == nil {
-		if len(given) > 0 {
+		// A file can't say that the weak encoder alone is meant, so that one flag goes with it.
+		choosesWeak := maps.Equal(given, map[string]string{secondRecipeKey: ""})
+		if len(given) > 0 && !choosesWeak {
 			return nil, false, cli.Usagef("%s exists and its values count: leave the flags out, or name another file with --config", path)
 		}
 		c, err := loadConfigAsOwner(env)
 		if err != nil {
 			return nil, false, err
 		}
-		return c, false, checkPlaces(env, c)
+		if choosesWeak && c.Faces.Second.On() {
+			return nil, false, cli.Usagef("%s names a second encoder, and its values count: leave --set out, or change the file", path)
+		}
+		if err := checkPlaces(env, c); err != nil {
+			return nil, false, err
+		}
+		return c, false, checkSafeStart(c, given, false)
 	} else if !errors.Is(err, fs.ErrNotExist) {
 		return nil, false, err
 	}
@@ -161,6 +170,9 @@ func writeConfig(env *cli.Env, path string, given map[string]string) (*config.Co
 	if err := checkPlaces(env, c); err != nil {
 		return nil, err
 	}
+	if err := checkSafeStart(c, given, true); err != nil {
+		return nil, err
+	}
 	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {
 		return nil, err
 	}
@@ -173,7 +185,7 @@ func writeConfig(env *cli.Env, path string, given map[string]string) (*config.Co
 // chooseSecondEncoder adds the recommended second encoder to the values of a new configuration at path, if it is installed
 // and the values do not decide otherwise. The choice is written down, so a node never changes by what is installed later.
 func chooseSecondEncoder(env *cli.Env, path string, given map[string]string) {
-	const recipeKey, dirKey = "faces.second.recipe", "faces.second.dir"
+	const recipeKey, dirKey = secondRecipeKey, "faces.second.dir"
 	recipe, decided := given[recipeKey]
 	if given["faces.engine"] == "off" || decided && (recipe != models.RecommendedRecipe || given[dirKey] != "") {
 		return

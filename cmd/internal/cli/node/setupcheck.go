@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"vigie/cluster/disk"
 	"vigie/cluster/seal"
@@ -37,6 +38,47 @@ func checkPlaces(env *cli.Env, c *config.Config) error {
 		env.Note("warning: %s", address.Advise(host, c.Path()).English)
 	}
 	return nil
+}
+
+// secondRecipeKey chooses the weak encoder alone if it is given with an empty value.
+const secondRecipeKey = "faces.second.recipe"
+
+// checkSafeStart refuses a node for real use with bare key files or with the weak encoder alone, unless that is chosen by name. given
+// holds the values of the flags, and isNew tells that the configuration is written from them.
+func checkSafeStart(c *config.Config, given map[string]string, isNew bool) error {
+	if !c.Listen.IsBeyondLoopback() {
+		return nil
+	}
+	set := func(key, value string) string {
+		if isNew {
+			return "add --set " + key + "=" + value
+		}
+		return "set " + key + " to " + value + " in " + c.Path()
+	}
+	var faults, ways []string
+	if os.Getenv(seal.EnvMaster) == "" && c.Node.MasterKey != seal.Bare {
+		faults = append(faults, "its key files would lie bare, so that whoever gets the disk reads the list")
+		ways = append(ways,
+			"To seal the keys with the package: run this through vigie-run, as root, where systemd runs.",
+			"To seal them in a container: mount 32 or more random bytes as the secret /run/secrets/vigie-master.",
+			"To seal them otherwise: set VIGIE_MASTER_KEY=credential:FILE, and CREDENTIALS_DIRECTORY to its folder, here and for 'serve'.",
+			"To keep them bare, as on an encrypted disk: "+set("node.master_key", seal.Bare)+".")
+	}
+	if _, isChosen := given[secondRecipeKey]; c.Faces.HasWeakEncoderAlone() && !isChosen {
+		faults = append(faults, "it would compare faces by dlib alone, which misses more than twice as many listed persons")
+		install := "To get the recommended encoder: run 'vigie models add reid-0095' and 'vigie models add yunet'"
+		if !isNew {
+			install += ", and set faces.second as that says"
+		}
+		ways = append(ways, install+".",
+			"To search no faces: "+set("faces.engine", "off")+".",
+			"To use dlib alone all the same: add --set "+secondRecipeKey+"=")
+	}
+	if len(faults) == 0 {
+		return nil
+	}
+	refusal := fmt.Errorf("other machines will reach this node, and %s", strings.Join(faults, "; and "))
+	return hint.Wrap(refusal, "Nothing was written, and a token or an invitation still works.\n%s", strings.Join(ways, "\n"))
 }
 
 // checkRoom fails if a node would count the disk as full, or if it could not even hold an empty node.
