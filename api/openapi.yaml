@@ -12512,6 +12512,7 @@ components:
         edge_posts: {$ref: '#/components/schemas/PostSummary'}
         retention_warning: {$ref: '#/components/schemas/Advice'}
         access_warnings: {type: array, description: 'For administrators: where the second factor is not set up, and keys that have outlived their makers.', items: {$ref: '#/components/schemas/Advice'}}
+        setup_tasks: {type: array, description: 'What this node would not be set up with today, since others reach it: bare key files that nobody chose, or the weak face encoder alone.', items: {$ref: '#/components/schemas/Advice'}}
         key_files_warning: {type: string, description: 'Why whoever steals this machine or its disk can read the data, and what to do; absent when nothing is known against the key files.'}
         webhooks_set_aside: {type: integer, description: 'Messages that a webhook''s receiver refused, and that nobody has looked at.'}
         webhooks_disabled: {type: integer, description: 'Webhooks that get nothing, because their receiver said that it is gone.'}

@@ -4112,7 +4112,10 @@ type ClusterStatus struct {
 
 	// Settings What the configuration of the node that is asked means for people. Durations are seconds.
 	Settings Settings `json:"settings,omitempty,omitzero"`
-	Stamp    Stamp    `json:"stamp"`
+
+	// SetupTasks What this node would not be set up with today, since others reach it: bare key files that nobody chose, or the weak face encoder alone.
+	SetupTasks []Advice `json:"setup_tasks,omitempty,omitzero"`
+	Stamp      Stamp    `json:"stamp"`
 
 	// State `leader`, `follower`, `candidate` or `stopped`.
 	State string `json:"state"`

@@ -100,6 +100,8 @@ type ClusterStatus struct {
 	LastBackup *LastBackup
 	// KeyFilesWarning says why a thief could read the node's disk, "" if nothing is known.
 	KeyFilesWarning string
+	// SetupTasks name what a new node for real use would be refused for.
+	SetupTasks []watchlist.Advice
 	// Webhooks counts what the receivers of webhooks have not taken.
 	Webhooks WebhookFaults
 }

@@ -116,6 +116,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		WebhooksSetAside: st.Webhooks.SetAside, WebhooksDisabled: st.Webhooks.Disabled, WebhooksFailing: st.Webhooks.Failing,
 		CertificateProblem: h.describeCertificate(request.CallOf(ctx).Caller.Principal),
 		Expiries:           h.listExpiries(request.CallOf(ctx).Caller.Principal), ServiceFlags: flags, RecoveryTasks: recovery,
+		SetupTasks:     wire.MapOrNil(st.SetupTasks, wire.AdviceOut),
 		AccessWarnings: warnings, EdgePosts: posts, AddressProblem: h.describeAddress(),
 		RetentionWarning: wire.AdviceOut(period.WarnOfRetention(st.Settings.Ended)),
 	}, nil

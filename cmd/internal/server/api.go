@@ -161,7 +161,7 @@ func (s *server) apiDeps() api.Deps {
 		Calendar:    backend.CompleteCalendar(calendar),
 		Rotation:    rotationAdapter{node},
 		Webhooks:    webhookAdapter{reg},
-		Cluster:     backend.CompleteCluster(&statusAdapter{server: s, deadlines: deadlines, keyFilesWarning: s.warnOfKeyFiles()}),
+		Cluster:     backend.CompleteCluster(s.newStatusAdapter(deadlines)),
 
 		Partners:    backend.CompletePartners(partners),
 		PartnerKeys: backend.CompletePartnerKeys(partners),

@@ -18,8 +18,9 @@ import (
 type statusAdapter struct {
 	*server
 	deadlines *deadlineCounter
-	// keyFilesWarning is found once, because only a start changes how the key files are sealed.
+	// keyFilesWarning and setupTasks are found once, because only a start changes them.
 	keyFilesWarning string
+	setupTasks      []watchlist.Advice
 	// origin caches the cluster's owner, which never changes.
 	origin atomic.Pointer[watchlist.Origin]
 }
@@ -43,7 +44,7 @@ func (a *statusAdapter) Status() api.ClusterStatus {
 		State: st.Disk.State.String(), Problem: st.Disk.Problem, Since: st.Disk.Since,
 		Free: st.Disk.Free, Size: st.Disk.Size, Reserve: st.Disk.Reserve, Sync: st.Disk.Worst, Errors: st.Disk.Errors,
 	}
-	out.KeyFilesWarning = a.keyFilesWarning
+	out.KeyFilesWarning, out.SetupTasks = a.keyFilesWarning, a.setupTasks
 	if last := a.backups.Last(); !last.Taken.IsZero() {
 		out.LastBackup = &api.LastBackup{Taken: last.Taken, Index: last.Index}
 	}

@@ -3,7 +3,9 @@
 package e2e
 
 import (
+	"context"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -55,4 +57,29 @@ func TestE2EWrittenConfigurationStartsSafe(t *testing.T) {
 	writeFile(t, file, []byte(strings.Replace(string(text), `master_key: ""`, "master_key: none", 1)))
 	v.fails(exitFailure, "--set faces.second.recipe=", "init", "--config", file)
 	v.ok("init", "--config", file, "--set", "faces.second.recipe=")
+}
+
+// TestE2EExistingNodeRunsWithATask opens a node with bare keys to other machines, in a network of its own that has none.
+func TestE2EExistingNodeRunsWithATask(t *testing.T) {
+	t.Parallel()
+	isolate := []string{"--net", "--pid", "--fork", "--kill-child", "sh", "-ec"}
+	if exec.Command("unshare", append(isolate, "ip link set lo up")...).Run() != nil {
+		loudSkip(t, "only root with iproute2 can make a network")
+	}
+	const script = `ip link set lo up
+"$0" init --config vigie.yaml --data-dir data --country SEN --authority Police --set faces.engine=off >/dev/null
+sed -i 's/^  partners: ""/  partners: 0.0.0.0:8445/' vigie.yaml
+"$0" serve --config vigie.yaml 2>serve.log &
+until "$0" today 2>/dev/null; do sleep 0.2; done
+"$0" status || true
+cat serve.log`
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, "unshare", append(isolate, script, vigieBinary(t))...)
+	cmd.Dir = t.TempDir()
+	cmd.Env = []string{"HOME=" + cmd.Dir, "PATH=" + os.Getenv("PATH")}
+	out, err := cmd.CombinedOutput()
+	if err != nil || strings.Count(string(out), "SET-UP: Whoever gets this node's disk") != 2 || !strings.Contains(string(out), "setup_unsafe") {
+		t.Errorf("today, status and the log must each have the task: %v\n%s", err, out)
+	}
 }

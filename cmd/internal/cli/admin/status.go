@@ -106,6 +106,7 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	for _, warning := range st.AccessWarnings {
 		cli.Rowf(w, "ACCESS: %s", warning.En)
 	}
+	cli.Lines(w, cli.DescribeSetupTasks(st)...)
 	if st.KeyFilesWarning != "" {
 		cli.Rowf(w, "KEYS: %s.", st.KeyFilesWarning)
 	}

@@ -41,6 +41,7 @@ unknown. Anybody else who keeps entries gets his tasks without the counts.`,
 				writeTasks(cmd.Context(), w, env.Client())
 				if st, err := cli.Answer[client.ClusterStatus](env.Client().GetCluster(cmd.Context())); err == nil {
 					cli.Lines(w, cli.DescribeCalendar(st)...)
+					cli.Lines(w, cli.DescribeSetupTasks(st)...)
 					cli.WriteOfficeWarnings(w, &st.ServiceFlags)
 				}
 			}

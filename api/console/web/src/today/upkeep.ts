@@ -45,6 +45,7 @@ export function listUpkeep(status: Status, day?: Schemas['Today']): Task[] {
     ...(status.expiries ?? []).map((end) => advised(end.advice, undefined, end.ended)),
     ...(status.service_flags ?? []).map((flag) => advised(flag.advice, to('accounts'))),
     ...(status.access_warnings ?? []).map((words) => advised(words, to('accounts'))),
+    ...(session.may('cluster.manage') ? status.setup_tasks ?? [] : []).map((words) => advised(words)),
     // A node does not know the backups of the others.
     ...only(session.may('cluster.manage') && (backup?.age_s ?? Infinity) > maxBackupAge,
       { tone: 'warn', title: t('today.backup.none', { name }), note: t('today.fix.backup'), href: to('nodes', 'backup') }),
