@@ -87,7 +87,29 @@ func (v *View) readCopies(copies *copiesFile) (recordSet, error) {
 		lifecycle.NoteCopy(&a, written, list)
 		records[a.ID] = &a
 	}
+	linkStops(records)
 	return records, err
+}
+
+// linkStops names the other copies of a stop in each. The home does not send a record again for a new sibling alone.
+func linkStops(records recordSet) {
+	stops := map[watchlist.QueryID][]watchlist.AdjudicationID{}
+	for id, a := range records {
+		if a.Stop.ID != "" {
+			stops[a.Stop.ID] = append(stops[a.Stop.ID], id)
+		}
+	}
+	for _, ids := range stops {
+		slices.Sort(ids)
+		for _, id := range ids {
+			a := records[id]
+			for _, other := range ids {
+				if other != id && !slices.Contains(a.Siblings, other) {
+					a.Siblings = append(slices.Clip(a.Siblings), other)
+				}
+			}
+		}
+	}
 }
 
 // unknownEpoch is that of no feed.

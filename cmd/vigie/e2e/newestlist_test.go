@@ -130,6 +130,10 @@ func (s *stopStory) playChangedWarrants() {
 		}
 		s.end(other, "mistaken")
 	}
+	s.await("the stop lacks a lead that was ruled out", func() bool {
+		a := s.read("supervisor", id)
+		return !a.Unsent && len(a.Stop.Leads) == 4
+	})
 	s.owner = s.partner
 	raised := &modelAlert{action: "locate", name: s.wanted.name, birth: s.wanted.birth}
 	s.enrol(raised)
