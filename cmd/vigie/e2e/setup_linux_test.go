@@ -32,20 +32,22 @@ func TestE2ESetUpChecksFirst(t *testing.T) {
 		{"restore", file, "--identity", key, "--reason", "a fire"},
 	} {
 		dir := t.TempDir()
-		setUp := slices.Concat(way, []string{"--config", dir + "/vigie.yaml", "--data-dir", "data"})
+		setUp := func(config, data string, more ...string) []string {
+			return slices.Concat(way, []string{"--config", config + "/vigie.yaml", "--data-dir", data}, more)
+		}
 		for _, fault := range [][]string{
-			{"--data-dir", readOnly},
-			{"--data-dir", small + "/data"},
-			{"--data-dir", file},
-			{"--set", "node.node_key_file=" + readOnly + "/keys/node.key"},
-			{"--config", readOnly + "/vigie.yaml", "--data-dir", dir},
+			setUp(dir, readOnly),
+			setUp(dir, small+"/data"),
+			setUp(dir, file),
+			setUp(dir, "data", "--set", "node.node_key_file="+readOnly+"/keys/node.key"),
+			setUp(readOnly, dir),
 		} {
-			v.fails(exitFailure, "still works", slices.Concat(setUp, fault)...)
+			v.fails(exitFailure, "still works", fault...)
 			if left, _ := os.ReadDir(dir); len(left) > 0 {
-				t.Fatalf("%s %s left %v", way[0], fault, left)
+				t.Fatalf("%s left %v", fault, left)
 			}
 		}
-		v.ok(setUp...)
+		v.ok(setUp(dir, "data")...)
 	}
 }
 
