@@ -53,7 +53,8 @@ events_logger = "none"
 		must(t, os.RemoveAll(dir))
 	})
 	h.run("podman load -i " + image)
-	h.follow("podman secret create")
+	h.follow("/dev/urandom")
+	h.run("podman secret create vigie-master secrets/vigie-master")
 	return h
 }
 
@@ -155,7 +156,8 @@ func (h *containerHost) backUp(name string) {
 // choice, and with all files opened to the group before each start.
 func TestImageSuitsAStrictHost(t *testing.T) {
 	h := newContainerHost(t)
-	const start = "podman run -d --name vigie --read-only --read-only-tmpfs=false --secret vigie-master -v vigie:/var/lib/vigie " +
+	const start = "podman run -d --name vigie --read-only --read-only-tmpfs=false -v vigie:/var/lib/vigie " +
+		`-v "$PWD/secrets/vigie-master:/run/secrets/vigie-master:ro" ` +
 		"-e VIGIE_HOST=localhost -e VIGIE_COUNTRY=SEN -e VIGIE_AUTHORITY=Police --passwd=false --user "
 	h.run(start + "12345:0 vigie")
 	h.awaitHealth("vigie")
@@ -180,7 +182,7 @@ func TestImageIsUnhealthyWithoutItsNode(t *testing.T) {
 	defer other.Close()
 	const run = "podman run --rm --network host --secret vigie-master -v vigie:/var/lib/vigie "
 	h.run(run + "-e VIGIE_HOST=localhost -e VIGIE_COUNTRY=SEN -e VIGIE_AUTHORITY=Police vigie init --no-key")
-	expectEqual(t, "the status", h.run(run+"vigie health || echo $?"), "1\n")
+	expectEqual(t, "the status", h.run(run+"vigie health 2>/dev/null || echo $?"), "1\n")
 }
 
 // TestImageJoins adds a voter and an edge post to a node, each in a container that reaches the others at their published ports.
