@@ -13,7 +13,7 @@ var handoverWords = map[string][3]string{
 	"when":          {"Date", "Date", "Data"},
 	"post":          {"Poste", "Post", "Posto"},
 	"by":            {"Contrôle fait par", "Checked by", "Controlo feito por"},
-	"found_later":   {"Fiche trouvée par une recherche automatique", "Entry found by an automatic search", "Ficha achada por pesquisa automática"},
+	"found_later":   {"Trouvée par recherche automatique", "Found by an automatic search", "Encontrada por pesquisa automática"},
 	"traveller":     {"Personne contrôlée", "Person stopped", "Pessoa controlada"},
 	"entry":         {"Personne recherchée", "Wanted person", "Pessoa procurada"},
 	"agreement":     {"Concordance", "Agreement", "Concordância"},

@@ -32,7 +32,7 @@ func listSetupTasks(c *config.Config, keys seal.Protection) (tasks []watchlist.A
 
 var (
 	bareKeysTask = watchlist.Advice{
-		French:     "Qui obtient le disque de ce nœud lit la liste. Scellez ses clés, ou mettez node.master_key à none si le disque est chiffré.",
+		French:     "Qui obtient le disque de ce nœud lit la liste. Scellez ses clés, ou mettez node.master_key à none s'il est chiffré.",
 		English:    "Whoever gets this node's disk reads the list. Seal its key files, or set node.master_key to none if the disk is encrypted.",
 		Portuguese: "Quem obtiver o disco deste nó lê a lista. Sele as suas chaves, ou ponha node.master_key em none se o disco for cifrado.",
 	}

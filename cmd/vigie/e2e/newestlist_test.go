@@ -77,7 +77,8 @@ func (s *stopStory) listStranger() *modelAlert {
 func (s *stopStory) confirmTwice(id string) {
 	s.decide(&modelCase{id: id}, "confirmed")
 	s.await("the home lacks the lead", func() bool { return !s.read("supervisor", id).Unsent })
-	s.expect(s.send("centre", "POST", "/v1/adjudications/"+id+"/verdicts", object{"verdict": "confirmed", "grounds": []string{"interview"}}), nil)
+	verdict := object{"verdict": "confirmed", "grounds": []string{"interview"}}
+	s.expect(s.send("centre", "POST", "/v1/adjudications/"+id+"/verdicts", verdict), nil)
 }
 
 func (s *stopStory) playWarrantBeforeHandover() {
