@@ -10,11 +10,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -213,16 +215,18 @@ func (c *Cluster) newNodeArgs(n *node) []string {
 	args := []string{
 		"--config", filepath.Join(n.dir, "vigie.yaml"), "--name", n.name, "--data-dir", filepath.Join(n.dir, "data"),
 		"--country", c.opt.Country, "--authority", c.opt.Authority, "--api", n.api, "--cluster", n.cluster,
-		"--set", "faces.engine=" + engine, "--set", "faces.models_dir=" + c.opt.ModelsDir,
-		"--set", fmt.Sprintf("faces.workers=%d", c.opt.Workers), "--set", "log.format=text",
+	}
+	settings := map[string]string{
+		"faces.engine": engine, "faces.models_dir": c.opt.ModelsDir, "faces.workers": strconv.Itoa(c.opt.Workers), "log.format": "text",
 	}
 	if n.partners != "" {
-		args = append(args, "--set", "listen.partners="+n.partners)
+		settings["listen.partners"] = n.partners
 	}
 	if c.opt.Network != nil { // Such a node listens beyond loopback.
-		args = append(args, "--set", "node.master_key=none")
+		settings["node.master_key"] = "none"
 	}
-	for k, v := range c.opt.Set {
+	maps.Copy(settings, c.opt.Set)
+	for k, v := range settings {
 		args = append(args, "--set", k+"="+v)
 	}
 	return args
