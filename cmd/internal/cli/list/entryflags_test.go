@@ -3,6 +3,7 @@ package list
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -11,12 +12,18 @@ import (
 	"vigie/internal/testsize"
 )
 
-// makeEntryFlags returns the command that lists a person until the end of the year after next.
+// makeEntryFlags returns the command that lists a person until the end of the year after next, unless more flags say otherwise.
 func makeEntryFlags(name string, more ...string) []string {
-	return append([]string{
-		"entry", "add", "--name", name, "--category", "Passeur", "--action", "ARREST", "--legal-basis", "mandat d'arrêt 12/2026",
-		"--offence", "trafic de migrants", "--case", "DKR-12", "--until", fmt.Sprint("31/12/", time.Now().Year()+2),
-	}, more...)
+	args := append([]string{"entry", "add", "--name", name}, more...)
+	for flag, value := range map[string]string{
+		"--category": "Passeur", "--action": "ARREST", "--legal-basis": "mandat d'arrêt 12/2026", "--offence": "trafic de migrants",
+		"--case": "DKR-12", "--until": fmt.Sprint("31/12/", time.Now().Year()+2),
+	} {
+		if !slices.Contains(more, flag) {
+			args = append(args, flag, value)
+		}
+	}
+	return args
 }
 
 func TestEntryByFlags(t *testing.T) {
