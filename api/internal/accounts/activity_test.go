@@ -41,7 +41,9 @@ func TestActivityReachesOtherNodes(t *testing.T) {
 			t.Helper()
 			for range minutes {
 				time.Sleep(time.Minute)
-				here.NoteRequest(t.Context(), new(c.who), isActivity)
+				if err := here.AdmitRequest(t.Context(), &request.Call{Caller: c.who, Operation: new(request.Operation)}, isActivity); err != nil {
+					t.Fatal(err)
+				}
 				synctest.Wait()
 			}
 			if here.IsIdle(&c.who) != wantIdleHere || there.IsIdle(&c.who) != wantIdleThere {

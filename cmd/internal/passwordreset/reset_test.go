@@ -116,7 +116,7 @@ func TestRefusalsNameTheRemedy(t *testing.T) {
 	t.Parallel()
 	m := startMachine(t, watchlist.User{Login: "omar", Role: watchlist.RoleAdministrator, Disabled: true})
 	m.checkRefused("nobody", "the administrators are: awa")
-	m.checkRefused("omar", "vigie user renew")
+	m.checkRefused("omar", "vigie user enable")
 	m.key = newKey(t)
 	m.checkRefused("awa", "node.node_key_file")
 }
