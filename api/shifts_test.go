@@ -61,6 +61,22 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 	}
 }
 
+// TestALongOutageClosesNoCrossingOnAMember: beyond the limit, the next shift still signs in, and nobody else does.
+func TestALongOutageClosesNoCrossingOnAMember(t *testing.T) {
+	t.Parallel()
+	r := newRig(t, func(o *Options) { o.SignIn.Offline = time.Millisecond })
+	r.person("awa", officer)
+	r.person("binta", watchlist.RoleSupervisor)
+	r.person("coumba", watchlist.RoleAdministrator)
+	r.w.writeErr, r.w.leaderErr, r.w.cutOff = watchlist.ErrNoLeader, watchlist.ErrNoLeader, true
+	for _, name := range []string{"awa", "binta"} {
+		s := decode[gen.Session](t, r.want(201, login(name, goodPassword)))
+		r.want(200, ask{method: "POST", path: "/v1/match", token: s.Token, body: probeInput()})
+		r.want(204, ask{method: "DELETE", path: "/v1/sessions/current", token: s.Token})
+	}
+	r.problem("no_leader", login("coumba", goodPassword))
+}
+
 // TestSignOutWaitsWhereNobodySignsIn: at a post that is cut off and lets nobody in, the session
 // of whoever works there goes on.
 func TestSignOutWaitsWhereNobodySignsIn(t *testing.T) {

@@ -119,7 +119,7 @@ func (h *Handler) recheckAccount(ctx context.Context, u *watchlist.User) (now wa
 	if u.Disabled {
 		return now, false, request.Fail("invalid_credentials")
 	}
-	if err := h.CatchUp(ctx); request.HasCode(err, "no_leader") && h.allowsOffline() {
+	if err := h.CatchUp(ctx); request.HasCode(err, "no_leader") && h.allowsOffline(u.Role) {
 		return *u, true, nil
 	} else if err != nil {
 		return now, false, err

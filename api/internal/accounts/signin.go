@@ -151,7 +151,7 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (gen.Sessio
 		case err == nil && !u.offline:
 			token.Index = r.Index
 		case err == nil:
-		case request.HasCode(err, "no_leader") && h.allowsOffline(), request.HasCode(err, "disk_full"):
+		case request.HasCode(err, "no_leader") && h.allowsOffline(u.Role), request.HasCode(err, "disk_full"):
 			u.offline = true // nothing was written
 		case u.passkey != nil && slices.Contains([]string{"exists", "idempotency_mismatch", "not_found"}, request.AsError(err).Code):
 			// A copy of the authenticator, an answer that was heard on the way, or a passkey that was just removed.
@@ -214,16 +214,18 @@ func (u *signedInUser) makeIdempotency(s watchlist.Session) request.Idempotency 
 	return request.Idempotency{Key: "passkey:" + u.passkey.Challenge, Request: s.TokenHash}
 }
 
-// allowsOffline reports whether people may sign in although the node is cut off.
-func (h *Handler) allowsOffline() bool {
+// allowsOffline reports whether a role may sign in although the node is cut off. Beyond the limit only the staff of a crossing may, so
+// that none closes; they can't browse the list then.
+func (h *Handler) allowsOffline(role watchlist.Role) bool {
 	limit := h.SignIn.Offline
-	return limit > 0 && h.Consistency.Stamp().AgeMillis <= limit.Milliseconds()
+	worksAtCrossing := role == watchlist.RoleOfficer || role == watchlist.RoleSupervisor
+	return limit > 0 && (worksAtCrossing || h.Consistency.Stamp().AgeMillis <= limit.Milliseconds())
 }
 
 // endLocally ends a session at this node after the cluster could not be told, and reports whether it did. The next user of a tablet
 // must not have to wait for the link.
 func (h *Handler) endLocally(c *request.Call, untold error) bool {
-	if !request.IsRetryable(untold) || !h.allowsOffline() && !request.HasCode(untold, "disk_full") {
+	if !request.IsRetryable(untold) || !h.allowsOffline(c.Caller.Role) && !request.HasCode(untold, "disk_full") {
 		return false
 	}
 	session, err := h.Accounts.Session(c.Caller.TokenHash)
@@ -353,8 +355,8 @@ type SignIn struct {
 	Trust        time.Duration
 	// Both lists the roles that need their password and a passkey, beside those that other members or the home name.
 	Both []watchlist.Role
-	// Offline is how old the list may be while it can be browsed at a machine that is cut off, and while people sign in at such a
-	// member; 0: nobody does.
+	// Offline is how old the list may be while it can be browsed at a machine that is cut off, and while other people than
+	// officers and supervisors sign in at such a member. With 0, nobody signs in there.
 	Offline time.Duration
 	// Idle is how long a session that begins here may go unused; 0 for no limit.
 	Idle time.Duration

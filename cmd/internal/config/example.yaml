@@ -135,8 +135,9 @@ sign_in:
     # acr that mean two factors, unless the provider reports them in amr.
     two_factor_acr: []
   # A machine that is cut off does not know who was dismissed. Once its list is this old, nobody
-  # can browse or export it there. An edge post's desk and second line go on. At a member of
-  # the cluster, nobody can sign in any more. 0s: all that holds as soon as the link is down.
+  # can browse or export it there. The desk and the second line go on. At a member of the cluster,
+  # only officers and supervisors can still sign in. 0s: nobody browses, or signs in at a member,
+  # as soon as the link is down.
   offline: 72h
   # How long a session may go unused. 0s: no limit. API keys never end for being idle.
   idle: 30m

@@ -20,8 +20,8 @@ type SignIn struct {
 	Both []string `yaml:"both"`
 	// Provider is an identity provider at which people may sign in; off by default.
 	Provider Provider `yaml:"provider"`
-	// Offline is how old a cut-off node's list may be while that node still lets people sign in and browse; default
-	// 72h. At an edge post it bounds browsing alone.
+	// Offline is how old a cut-off node's list may be while that node still lets people browse; default 72h. At a
+	// member it also bounds the sign-ins of other roles than officer and supervisor.
 	Offline Duration `yaml:"offline"`
 	// Idle is how long a session may go unused; default 30m, and 0s for no limit.
 	Idle Duration `yaml:"idle"`
