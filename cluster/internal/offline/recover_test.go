@@ -87,7 +87,7 @@ func TestRecoverDropsWhatASnapshotReplaced(t *testing.T) {
 	if err := sink.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if plan, _, err := Recover(t.Context(), cfg, "", ""); err != nil || plan.LogIndex != last || plan.LogTerm != 99 {
+	if plan, _, err := Recover(t.Context(), cfg, "", "", nil); err != nil || plan.LogIndex != last || plan.LogTerm != 99 {
 		t.Errorf("%+v %v, want the snapshot's end, %d of term 99", plan, err, last)
 	}
 }
@@ -115,15 +115,15 @@ func TestRecoveryNeedsItsWordsAndAReason(t *testing.T) {
 	cfg := initSurvivor(t)
 	const words = "commit 0 changes and forget lost"
 	for reason, confirm := range map[string]string{"a fire": "yes", "": words} {
-		if _, done, err := Recover(t.Context(), cfg, reason, confirm); done || !errors.Is(err, ErrNotConfirmed) {
+		if _, done, err := Recover(t.Context(), cfg, reason, confirm, nil); done || !errors.Is(err, ErrNotConfirmed) {
 			t.Fatalf("%q, %q: done %v, %v", reason, confirm, done, err)
 		}
 	}
-	if _, done, err := Recover(t.Context(), cfg, "a fire", words); !done || err != nil {
+	if _, done, err := Recover(t.Context(), cfg, "a fire", words, nil); !done || err != nil {
 		t.Fatalf("confirmed: done %v, %v", done, err)
 	}
 	must(t, CheckNoRecovery(datadir.Layout(cfg.DataDir)))
-	if _, _, err := Recover(t.Context(), cfg, "", ""); !errors.Is(err, ErrQuorumLives) {
+	if _, _, err := Recover(t.Context(), cfg, "", "", nil); !errors.Is(err, ErrQuorumLives) {
 		t.Errorf("once more: %v", err)
 	}
 }
