@@ -111,7 +111,8 @@ func (h *Handler) EndProviderSessions(
 		return drop.Ends(s)
 	})
 	if _, err = h.Propose(ctx, request.Idempotency{}, drop); err != nil {
-		go h.deliverLogout(context.WithoutCancel(ctx), command.New(c.Caller.ID, drop), done)
+		pending := pendingLogout{node: h.Env, drop: command.New(c.Caller.ID, drop)}
+		go pending.deliver(context.WithoutCancel(ctx), h.SessionLife, done)
 		return nil, err
 	}
 	done()
@@ -121,25 +122,31 @@ func (h *Handler) EndProviderSessions(
 // logoutPause is the time between two tries to tell the cluster of a logout.
 const logoutPause = time.Second
 
-// deliverLogout proposes a logout until the cluster has it, the node stops, or its sessions have ended anyway. Then it calls done.
-func (h *Handler) deliverLogout(ctx context.Context, drop command.Envelope, done func()) {
-	ctx, cancel := context.WithTimeout(ctx, h.SessionLife)
+// pendingLogout is a logout that this node has accepted and the cluster does not have yet.
+type pendingLogout struct {
+	node *request.Env
+	drop command.Envelope
+}
+
+// deliver proposes the logout until the cluster has it, the node stops, or its sessions have ended anyway. Then it calls done.
+func (l pendingLogout) deliver(ctx context.Context, sessionLife time.Duration, done func()) {
+	ctx, cancel := context.WithTimeout(ctx, sessionLife)
 	defer cancel()
-	for !h.Stopping.Load() {
+	for !l.node.Stopping.Load() {
 		time.Sleep(logoutPause)
-		if ctx.Err() != nil || h.Consistency.Stamp().Connected && h.proposeLogout(ctx, drop) == nil {
+		if ctx.Err() != nil || l.node.Consistency.Stamp().Connected && l.propose(ctx) == nil {
 			done()
 			return
 		}
 	}
 }
 
-func (h *Handler) proposeLogout(ctx context.Context, drop command.Envelope) error {
-	ctx, cancel := context.WithTimeout(ctx, h.WriteTimeout)
+func (l pendingLogout) propose(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, l.node.WriteTimeout)
 	defer cancel()
-	r, err := h.Writer.Propose(ctx, drop)
+	r, err := l.node.Writer.Propose(ctx, l.drop)
 	if err != nil {
 		return err
 	}
-	return h.Consistency.WaitIndex(ctx, r.Index) // Until then the sessions would hold here again.
+	return l.node.Consistency.WaitIndex(ctx, r.Index) // Until then the sessions would hold here again.
 }
