@@ -240,11 +240,12 @@ func testReplayCommands(t *testing.T, c *clustertest.Cluster, entry string, even
 	if err := os.WriteFile(file, mustJSON(t, probe), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	args := []string{"audit", "replay", "--template", file, "--as-of", fmt.Sprint(event.Index), "--purpose", "investigation", "--reason", "end-to-end test"}
+	replay := []string{"audit", "replay", "--template", file, "--purpose", "investigation", "--reason", "end-to-end test"}
+	args := append(replay, "--as-of", fmt.Sprint(event.Index))
 	v.has(v.ok(append(args, "--min-score", fmt.Sprint(event.Threshold))...), entry, "withdrawn", "STATUS NOW", "as given", "List: ")
 	v.has(v.ok(append(args, "--fmr", "1e-9", "--json")...), `"threshold_source": "fmr"`, `"as_of_index"`)
 	v.has(v.ok(args...), "the present operating point")
-	v.fails(exitFailure, "503", append(args, "--as-of", "1000000000")...)
+	v.fails(exitFailure, "503", append(replay, "--as-of", "1000000000")...)
 	if engine {
 		dir, missing := demoFaces()
 		if missing != "" {
