@@ -113,9 +113,12 @@ func (p *player) inspectStop(at place, person int) finding {
 	isStillWaiting := hasGap && order == "compare_again" && w.findRightOrder(person) == "decide"
 	// A prisoner is searched again before his release, and the home cannot reach the post that has his papers.
 	awaitsSearch := at != w.findDesk() && w.isCut && order == "check_validity" && w.findRightOrder(person) == "release"
+	// A partner's copy shows that the warrant was removed, but not why, so it is suspended until its owner decides. That is the only mark
+	// of a stop whose record reaches the home after the loss, and so has no gap.
+	awaitsOwner := w.lacksEnding(at, person) && dig(*record, "entry_now", "ended") == "suspended" && order == "call_owner"
 	return finding{
 		isInForce: isArrestKept && (w.isRightOrder(person, order) || isStillWaiting || awaitsSearch),
-		isMarked:  hasGap && w.canMarkExcuse(at, person, order),
+		isMarked:  awaitsOwner || (hasGap && w.canMarkExcuse(at, person, order)),
 		shown:     fmt.Sprintf("the order for the %s is %s, not %s", name, order, w.findRightOrder(person)),
 	}
 }

@@ -30,6 +30,7 @@ var writtenLosses = map[lossSetting][]string{
 		`refer the namesake; rule out the namesake; give the clearance; back up the home; revoke the clearance; restore the last state`,
 		`refer the smuggler; confirm and arrest the smuggler; refer the cousin; confirm at home the cousin; back up the home;
 		lift the first warrant; refuse the cousin's warrant; restore the last state`,
+		`switch the link; refer the smuggler; confirm and arrest the smuggler; lift the first warrant; restore the first state`,
 	},
 	partnerLoses: {
 		`refer the namesake; confirm and arrest the namesake; refer the cousin; back up the home; refuse the cousin's warrant;
