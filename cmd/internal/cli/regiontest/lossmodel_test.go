@@ -200,6 +200,9 @@ func (w *truth) spreadDecisions() {
 		if w.isPostLinked() && slices.Contains(w.listPlaces(topic), atPost) {
 			post[topic] = max(post[topic], home[topic])
 			if !w.isPostUnconfirmed {
+				// A clearance that a post returns comes back unconfirmed, even if the others were confirmed before.
+				isClearanceReturned := topic == clearanceTopic && post[topic] == clearanceGiven && home[topic] < clearanceGiven
+				w.areClearancesUnconfirmed = w.areClearancesUnconfirmed || isClearanceReturned
 				home[topic] = post[topic]
 			}
 		}

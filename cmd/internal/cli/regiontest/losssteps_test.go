@@ -23,6 +23,7 @@ var writtenLosses = map[lossSetting][]string{
 		`restore the first state; back up the home; restore the last state`,
 		`refer the cousin; confirm and arrest the cousin; back up the home; refuse the cousin's warrant; disable the account;
 		refer the smuggler; confirm the smuggler; recover the last state`,
+		`refer the namesake; rule out the namesake; give the clearance; restore the first state; confirm the clearances`,
 	},
 	postLosesHome: {
 		`refer the namesake; confirm and arrest the namesake; rule out by fingerprints at home the namesake; release at home the namesake;
