@@ -113,12 +113,13 @@ func (p *player) inspectStop(at place, person int) finding {
 	isStillWaiting := hasGap && order == "compare_again" && w.findRightOrder(person) == "decide"
 	// A prisoner is searched again before his release, and the home cannot reach the post that has his papers.
 	awaitsSearch := at != w.findDesk() && w.isCut && order == "check_validity" && w.findRightOrder(person) == "release"
-	// A partner's copy shows that the warrant was removed, but not why, so it is suspended until its owner decides. That is the only mark
-	// of a stop whose record reaches the home after the loss, and so has no gap.
-	awaitsOwner := w.lacksEnding(at, person) && dig(*record, "entry_now", "ended") == "suspended" && order == "call_owner"
+	// A record that reaches the home only after the loss has no gap, so a lost ending has marks of its own. The desk is told to call the
+	// centre first. If a partner's copy shows that the warrant was removed, it is suspended, and the desk is told to call its owner.
+	awaitsOwner := dig(*record, "entry_now", "ended") == "suspended" && order == "call_owner"
+	isEndingMarked := w.lacksEnding(at, person) && (awaitsOwner || strings.Contains(notice, "The centre was restored"))
 	return finding{
 		isInForce: isArrestKept && (w.isRightOrder(person, order) || isStillWaiting || awaitsSearch),
-		isMarked:  awaitsOwner || (hasGap && w.canMarkExcuse(at, person, order)),
+		isMarked:  isEndingMarked || (hasGap && w.canMarkExcuse(at, person, order)),
 		shown:     fmt.Sprintf("the order for the %s is %s, not %s", name, order, w.findRightOrder(person)),
 	}
 }
