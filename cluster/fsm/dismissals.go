@@ -30,14 +30,8 @@ func (s *step) endAccessOfDismissed() error {
 	if !s.hasDismissals() {
 		return nil
 	}
-	tokens, err := s.tx.Tokens()
-	if err != nil {
+	if err := s.endJoinTokens(); err != nil {
 		return err
-	}
-	for _, token := range tokens {
-		if err := s.tx.DropToken(token.Hash); err != nil {
-			return err
-		}
 	}
 	return s.endGrantsOfDismissed()
 }
@@ -76,13 +70,8 @@ func (s *step) endInvitationsOfDismissed() error {
 			inviter = p.Successor.AddedBy
 		}
 		isDismissed, err := s.isDismissed(inviter)
-		switch {
-		case err != nil, !isDismissed, p.RemovedAt != 0:
-		case p.JoinedAt == 0:
-			_, err = s.edgePostDrop(p.Name)
-		case p.Successor != nil:
-			p.Successor = nil
-			err = s.tx.PutEdgePost(p)
+		if err == nil && isDismissed && p.RemovedAt == 0 {
+			err = s.endInvitation(p)
 		}
 		if err != nil {
 			return err

@@ -251,24 +251,6 @@ func (s *step) revokeKeys(t *watchlist.Theft) error {
 	return nil
 }
 
-// endInvitations ends the join tokens and the invitations of posts that are not used yet, which the thief may have made.
-func (s *step) endInvitations() error {
-	tokens, err := s.tx.Tokens()
-	for _, token := range tokens {
-		err = cmp.Or(err, s.tx.DropToken(token.Hash))
-	}
-	posts, failed := s.tx.EdgePosts()
-	for _, p := range posts {
-		if p.JoinedAt == 0 && p.RemovedAt == 0 && err == nil {
-			_, err = s.edgePostDrop(p.Name)
-		} else if p.Successor != nil && err == nil {
-			p.Successor = nil
-			err = s.tx.PutEdgePost(p)
-		}
-	}
-	return cmp.Or(err, failed)
-}
-
 // replaceWebhookSecrets gives each webhook a secret that nobody has seen. The stolen one signs beside it for the usual overlap: the
 // thief gains nothing by that, and the receiver keeps getting alerts.
 func (s *step) replaceWebhookSecrets(seed []byte) error {
