@@ -11,6 +11,15 @@ import { binary, Cluster, portraits } from './cluster.js'
 const missing = [program, binary, portraits[0]].find((file) => !existsSync(file))
 const password = 'une longue phrase de poste'
 
+// A post copies its home's decisions apart from the list, together with the decoys. Once it knows a later decoy, it has them all.
+async function awaitDecisionsAtPost(home, post, decoy) {
+  await home.vigie('audit', 'canary', decoy, '--reason', 'inventé')
+  await post.waitFor(0, async () => {
+    await post.vigie('entry', 'get', decoy)
+    assert.match(JSON.stringify(await post.vigie('incident', 'list')), /canary/)
+  })
+}
+
 async function putBack(home, post) {
   const [data, snapshot] = ['data', 'snapshot'].map((folder) => join(home.dir, home.nodes[0].name, folder))
   const lifted = await home.entry({ names: [{ kind: 'primary', full: 'Lassana CAMARA' }] })
@@ -22,12 +31,16 @@ async function putBack(home, post) {
   await home.vigie('user', 'disable', 'awa.ndiaye')
   await home.vigie('entry', 'withdraw', lifted.id, '--kind', 'lifted', '--reason', 'Mandat levé')
   const { id } = await home.entry({ names: [{ kind: 'primary', full: 'Oumar BALDÉ' }] })
-  await post.waitFor(0, () => post.vigie('entry', 'get', id))
+  await awaitDecisionsAtPost(home, post, id)
   await home.stop(0)
   await rm(data, { recursive: true })
   await rename(snapshot, data)
   await home.run(0)
-  await home.waitFor(0, () => home.vigie('entry', 'get', id))
+  await home.waitFor(0, async () => {
+    await home.vigie('entry', 'get', id)
+    const { differences } = await home.vigie('country', 'returned')
+    assert.deepEqual(differences.map((person) => person.name).sort(), ['Lassana CAMARA', 'awa.ndiaye'])
+  })
 }
 
 test('a post and the accounts are confirmed after a snapshot', { skip: missing && `missing ${missing}` }, async (t) => {
