@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/accounts"
 	"vigie/watchlist"
 )
@@ -16,7 +16,7 @@ func TestUsers(t *testing.T) {
 	r := newRig(t)
 	create := ask{method: "POST", path: "/v1/users", role: admin, body: map[string]any{"login": "awa", "password": goodPassword, "role": "officer", "post": "rosso"}}
 	rec := r.want(201, create)
-	w := decode[gen.UserWritten](t, rec)
+	w := decode[client.UserWritten](t, rec)
 	if w.User.Login != "awa" || !w.User.MustChange || w.User.Post != "rosso" || w.Index == 0 || rec.Header().Get("Location") != "/v1/users/"+w.User.Id {
 		t.Errorf("created %+v", w)
 	}
@@ -29,15 +29,15 @@ func TestUsers(t *testing.T) {
 	patch := func(body string) ask {
 		return ask{method: "PATCH", path: path, role: admin, kind: mediaPatch, body: body}
 	}
-	got := decode[gen.UserWritten](t, r.want(200, patch(`{"role":"supervisor","post":null,"must_change":false}`)))
+	got := decode[client.UserWritten](t, r.want(200, patch(`{"role":"supervisor","post":null,"must_change":false}`)))
 	if got.User.Role != "supervisor" || got.User.MustChange || got.User.Post != "" {
 		t.Errorf("patched %+v", got)
 	}
 	r.want(200, patch(`{"authority":"Douanes","post":"dakar"}`))
-	if got = decode[gen.UserWritten](t, r.want(200, patch(`{"authority":null}`))); got.User.Authority != "" || got.User.Post != "dakar" {
+	if got = decode[client.UserWritten](t, r.want(200, patch(`{"authority":null}`))); got.User.Authority != "" || got.User.Post != "dakar" {
 		t.Errorf("back in the service that runs the cluster: %+v", got)
 	}
-	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
+	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	r.want(200, patch(`{"password":"another long secret"}`))
 	r.problem("unauthenticated", ask{method: "GET", path: "/v1/me", token: s.Token})
 	if u := r.w.users[stored.ID]; !u.MustChange || u.Role != watchlist.RoleSupervisor {
@@ -49,7 +49,7 @@ func TestUsers(t *testing.T) {
 	r.want(201, login("awa", "another long secret"))
 	r.problem("invalid_request", patch(`{}`))
 	r.problem("not_found", ask{method: "PATCH", path: "/v1/users/0192f0c1-4444-7abc-8def-0123456789ab", role: admin, kind: mediaPatch, body: `{"disabled":true}`})
-	list := decode[gen.UserList](t, r.want(200, ask{method: "GET", path: "/v1/users", role: admin}))
+	list := decode[client.UserList](t, r.want(200, ask{method: "GET", path: "/v1/users", role: admin}))
 	if len(list.Items) != 1 || strings.Contains(r.do(ask{method: "GET", path: "/v1/users", role: admin}).Body.String(), "argon2") {
 		t.Errorf("list %+v", list)
 	}
@@ -62,7 +62,7 @@ func TestNobodyDemotesThemselves(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	id := r.person("boss", admin)
-	s := decode[gen.Session](t, r.want(201, login("boss", goodPassword)))
+	s := decode[client.Session](t, r.want(201, login("boss", goodPassword)))
 	for _, body := range []string{`{"role":"officer"}`, `{"disabled":true}`} {
 		r.problem("self_change", ask{method: "PATCH", path: "/v1/users/" + string(id), token: s.Token, kind: mediaPatch, body: body})
 	}
@@ -76,7 +76,7 @@ func TestOwnPasswordNeedsTheOldOne(t *testing.T) {
 	r := newRig(t)
 	id := r.person("boss", admin)
 	other := r.person("second", admin)
-	s := decode[gen.Session](t, r.want(201, login("boss", goodPassword)))
+	s := decode[client.Session](t, r.want(201, login("boss", goodPassword)))
 	patch := func(id watchlist.UserID) ask {
 		return ask{method: "PATCH", path: "/v1/users/" + string(id), token: s.Token, kind: mediaPatch, body: `{"password":"another long secret","post":"x"}`}
 	}
@@ -101,9 +101,9 @@ func TestUserReplay(t *testing.T) {
 		method: "POST", path: "/v1/users", role: admin, header: map[string]string{"Idempotency-Key": "user-0001"},
 		body: map[string]any{"login": "awa", "password": goodPassword, "role": "officer"},
 	}
-	one := decode[gen.UserWritten](t, r.want(201, a))
+	one := decode[client.UserWritten](t, r.want(201, a))
 	rec := r.want(201, a)
-	if two := decode[gen.UserWritten](t, rec); two != one || rec.Header().Get("Idempotency-Replayed") != "true" {
+	if two := decode[client.UserWritten](t, rec); two != one || rec.Header().Get("Idempotency-Replayed") != "true" {
 		t.Errorf("%+v, then %+v", one, two)
 	}
 	first := r.w.log[0].IdemHash
@@ -125,12 +125,12 @@ func TestKeys(t *testing.T) {
 		method: "POST", path: "/v1/keys", role: admin, header: map[string]string{"Idempotency-Key": "kiosk-001"},
 		body: map[string]any{"label": "kiosk", "role": "officer", "expires_at": testNow.Add(time.Hour)},
 	}
-	one := decode[gen.KeyCreated](t, r.want(201, a))
+	one := decode[client.KeyCreated](t, r.want(201, a))
 	tok, ok := auth.ParseAPIKeyToken(one.Secret)
 	if !ok || string(tok.ID) != one.Key.Id || r.w.keys[tok.ID].SecretHash != tok.Hash() {
 		t.Fatalf("key %+v", one)
 	}
-	two := decode[gen.KeyCreated](t, r.want(201, a))
+	two := decode[client.KeyCreated](t, r.want(201, a))
 	if two.Secret != "" || two.Key.Id != one.Key.Id {
 		t.Errorf("replay %+v", two)
 	}

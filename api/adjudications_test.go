@@ -13,7 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -114,16 +114,16 @@ func (j *judgedFake) Adjudications(q watchlist.AdjudicationQuery) (out []watchli
 const judgedPath = "/v1/adjudications"
 
 // leadFor gives an officer a lead with a candidate.
-func (r *rig) leadFor(token string) gen.Lead {
+func (r *rig) leadFor(token string) client.Lead {
 	r.Helper()
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return sampleLead(r.w), nil }
 	if e := sampleLead(r.w).Candidates[0].Entry; r.w.entries[e.ID] == nil {
 		r.w.entries[e.ID] = e // A verdict is checked against the list.
 	}
-	return decode[gen.Lead](r, r.want(200, ask{method: "POST", path: "/v1/match", token: token, body: probeInput()}))
+	return decode[client.Lead](r, r.want(200, ask{method: "POST", path: "/v1/match", token: token, body: probeInput()}))
 }
 
-func verdictOn(lead *gen.Lead, verdict string, change ...func(map[string]any)) map[string]any {
+func verdictOn(lead *client.Lead, verdict string, change ...func(map[string]any)) map[string]any {
 	m := map[string]any{"receipt": lead.Receipt, "entry_id": lead.Candidates[0].EntryId, "verdict": verdict, "grounds": []string{"face_compared"}}
 	for _, f := range change {
 		f(m)
@@ -138,7 +138,7 @@ func TestVerdicts(t *testing.T) {
 	r := newRig(t, func(o *Options) { o.Post = "Rosso" })
 	awa, binta := r.account("awa", officer), r.account("binta", watchlist.RoleSupervisor)
 	lead := r.leadFor(awa)
-	got := decode[gen.VerdictTaken](t, r.want(200, ask{method: "POST", path: judgedPath, token: awa, body: verdictOn(&lead, "confirmed")}))
+	got := decode[client.VerdictTaken](t, r.want(200, ask{method: "POST", path: judgedPath, token: awa, body: verdictOn(&lead, "confirmed")}))
 	e := r.lastEvent()
 	if !got.Awaits || got.Status != "possible" || got.Kept || !strings.Contains(got.Advice.Fr, "autre personne") || e.Kind != watchlist.AuditWrite ||
 		e.Subject != "adjudication:"+got.Id || e.Query != "q-1" || e.Post != "Rosso" || e.Entries[0] != "SEN-0192f0c1-3333-7abc-8def-0123456789ab" || len(e.Findings) > 0 {
@@ -152,11 +152,11 @@ func TestVerdicts(t *testing.T) {
 	decision := map[string]any{"verdict": "confirmed", "grounds": []string{"fingerprints"}}
 	r.problem("people_only", ask{method: "POST", path: one + "/verdicts", role: watchlist.RoleSupervisor, body: decision})
 	r.problem("forbidden", ask{method: "POST", path: one + "/verdicts", token: awa, body: decision})
-	if hit := decode[gen.VerdictTaken](t, r.want(200, ask{method: "POST", path: one + "/verdicts", token: binta, body: decision})); hit.Status != "confirmed" || hit.Awaits {
+	if hit := decode[client.VerdictTaken](t, r.want(200, ask{method: "POST", path: one + "/verdicts", token: binta, body: decision})); hit.Status != "confirmed" || hit.Awaits {
 		t.Errorf("%+v", hit)
 	}
 	r.problem("bad_transition", ask{method: "POST", path: judgedPath, token: awa, body: verdictOn(&lead, "inconclusive")})
-	a := decode[gen.Adjudication](t, r.want(200, ask{method: "GET", path: one, role: watchlist.RoleAuditor}))
+	a := decode[client.Adjudication](t, r.want(200, ask{method: "GET", path: one, role: watchlist.RoleAuditor}))
 	if len(a.Steps) != 2 || a.Steps[0].By != "awa" || a.Steps[1].Role != "supervisor" || a.SearchedBy != "awa" || a.Post != "Rosso" || a.Revision != 3 || a.DecidedAt.IsZero() {
 		t.Errorf("%+v", a)
 	}
@@ -189,7 +189,7 @@ func TestVerdictIsKept(t *testing.T) {
 	var ids []string
 	for _, err := range []error{watchlist.ErrNoLeader, watchlist.ErrOutcomeUnknown, watchlist.ErrDiskFull, watchlist.ErrUpgrading} {
 		r.w.writeErr = err
-		got := decode[gen.VerdictTaken](t, r.want(200, give))
+		got := decode[client.VerdictTaken](t, r.want(200, give))
 		e := r.lastEvent()
 		if !got.Kept || !strings.Contains(got.Advice.Fr, "gardé") || !strings.Contains(got.Advice.Fr, "poursuivez le contrôle") || len(e.Findings) != 1 || !e.Findings[0].Step.Kept || e.Findings[0].Step.Verdict != "not_same_person" || e.Findings[0].Step.By != "awa" {
 			t.Fatalf("%v: %+v, event %+v", err, got, e)
@@ -204,8 +204,8 @@ func TestVerdictIsKept(t *testing.T) {
 	r.w.writeErr, r.w.auditErr = watchlist.ErrNoLeader, errors.New("disk")
 	r.problem("audit_unavailable", give)
 	r.w.auditErr = nil
-	page := decode[gen.AuditPage](t, r.want(200, ask{method: "GET", path: "/v1/audit", role: admin}))
-	if !slices.ContainsFunc(page.Items, func(e gen.AuditEvent) bool { return e.Kept }) {
+	page := decode[client.AuditPage](t, r.want(200, ask{method: "GET", path: "/v1/audit", role: admin}))
+	if !slices.ContainsFunc(page.Items, func(e client.AuditEvent) bool { return e.Kept }) {
 		t.Error("no event says that a verdict was kept")
 	}
 }
@@ -270,7 +270,7 @@ func testNews(t *testing.T) {
 	r := newRig(t)
 	awa, binta := r.account("awa", officer), r.account("binta", watchlist.RoleSupervisor)
 	lead := r.leadFor(awa)
-	empty := decode[gen.AdjudicationList](t, r.want(200, ask{method: "GET", path: judgedPath + "?since=0.0", token: binta}))
+	empty := decode[client.AdjudicationList](t, r.want(200, ask{method: "GET", path: judgedPath + "?since=0.0", token: binta}))
 	if len(empty.Items) != 0 || empty.Next != "0.0" {
 		t.Errorf("%+v", empty)
 	}
@@ -279,11 +279,11 @@ func testNews(t *testing.T) {
 	if r.eventCount() != events {
 		t.Error("waiting for nothing fills the audit log")
 	}
-	got := make(chan gen.AdjudicationList)
+	got := make(chan client.AdjudicationList)
 	go func() {
 		rec := newRecorder()
 		r.s.Handler().ServeHTTP(rec, r.request(ask{method: "GET", path: judgedPath + "?since=0.0&wait=20", token: binta}))
-		got <- decode[gen.AdjudicationList](t, rec)
+		got <- decode[client.AdjudicationList](t, rec)
 	}()
 	r.want(200, ask{method: "POST", path: judgedPath, token: awa, body: verdictOn(&lead, "possible")})
 	news := <-got
@@ -291,11 +291,11 @@ func testNews(t *testing.T) {
 		t.Fatalf("%+v", news)
 	}
 	r.want(200, ask{method: "POST", path: judgedPath + "/" + news.Items[0].Id + "/verdicts", token: binta, body: map[string]any{"verdict": "inconclusive", "grounds": []string{"interview"}}})
-	next := decode[gen.AdjudicationList](t, r.want(200, ask{method: "GET", path: judgedPath + "?since=" + news.Next, token: binta}))
+	next := decode[client.AdjudicationList](t, r.want(200, ask{method: "GET", path: judgedPath + "?since=" + news.Next, token: binta}))
 	if len(next.Items) != 1 || next.Items[0].Status != "inconclusive" {
 		t.Errorf("%+v", next)
 	}
-	if newest := decode[gen.AdjudicationList](t, r.want(200, ask{method: "GET", path: judgedPath + "?status=possible", token: binta})); len(newest.Items) != 0 || newest.Next != "" {
+	if newest := decode[client.AdjudicationList](t, r.want(200, ask{method: "GET", path: judgedPath + "?status=possible", token: binta})); len(newest.Items) != 0 || newest.Next != "" {
 		t.Errorf("%+v", newest)
 	}
 	r.problem("invalid_request", ask{method: "GET", path: judgedPath + "?since=1", token: binta})
@@ -308,7 +308,7 @@ func TestClearTraveller(t *testing.T) {
 	r := newRig(t)
 	awa, binta := r.account("awa", officer), r.account("binta", watchlist.RoleSupervisor)
 	lead := r.leadFor(awa)
-	given := decode[gen.VerdictTaken](t, r.want(200, ask{method: "POST", path: judgedPath, token: awa, body: verdictOn(&lead, "not_same_person")}))
+	given := decode[client.VerdictTaken](t, r.want(200, ask{method: "POST", path: judgedPath, token: awa, body: verdictOn(&lead, "not_same_person")}))
 	one := judgedPath + "/" + given.Id
 	in := map[string]any{"documents": []string{"ZZ9-83-PLANTED"}, "until": testNow.AddDate(0, 6, 0), "reason": "stopped twice before", "misused_identity": true}
 	r.problem("people_only", ask{method: "POST", path: one + "/clearance", role: admin, body: in})
@@ -321,7 +321,7 @@ func TestClearTraveller(t *testing.T) {
 	if !c.Covers([]watchlist.Document{{Number: "zz983planted"}}, testNow.UnixMilli()) || c.Entry != "SEN-0192f0c1-3333-7abc-8def-0123456789ab" {
 		t.Errorf("%+v", c)
 	}
-	if a := decode[gen.Adjudication](t, r.want(200, ask{method: "GET", path: one, token: binta})); a.Clearance.Documents != 1 || !a.Clearance.MisusedIdentity {
+	if a := decode[client.Adjudication](t, r.want(200, ask{method: "GET", path: one, token: binta})); a.Clearance.Documents != 1 || !a.Clearance.MisusedIdentity {
 		t.Errorf("%+v", a.Clearance)
 	}
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
@@ -329,7 +329,7 @@ func TestClearTraveller(t *testing.T) {
 		l.Candidates[0].Cleared, l.Suppressed = &c, []watchlist.EntryID{"SEN-0192f0c1-9999-7abc-8def-0123456789ab"}
 		return l, nil
 	}
-	next := decode[gen.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", token: awa, body: probeInput()}))
+	next := decode[client.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", token: awa, body: probeInput()}))
 	if x := next.Candidates[0].Cleared; !x.MisusedIdentity || !strings.Contains(x.Advice.Fr, "usurpée") || len(r.lastEvent().Suppressed) != 1 {
 		t.Errorf("%+v", x)
 	}
@@ -362,7 +362,7 @@ func TestHitReports(t *testing.T) {
 		{ID: id("SEN", 3), To: "GMB", Entry: entry, Verdict: "confirmed", CreatedAt: now - 500, AnsweredAt: now},
 		{ID: id("SEN", 1), To: "MLI", Entry: entry, Acknowledges: id("MLI", 1), CreatedAt: now},
 	}
-	got := decode[gen.HitReportList](t, r.want(200, ask{method: "GET", path: "/v1/hit-reports", role: watchlist.RoleAuditor}))
+	got := decode[client.HitReportList](t, r.want(200, ask{method: "GET", path: "/v1/hit-reports", role: watchlist.RoleAuditor}))
 	var order []string
 	for _, h := range got.Items {
 		order = append(order, fmt.Sprint(h.Id[len(h.Id)-1:], h.Direction, h.Partner, h.Late))
@@ -370,7 +370,7 @@ func TestHitReports(t *testing.T) {
 	if want := []string{"2receivedMLItrue", "1receivedMLIfalse", "3sentGMBfalse"}; !slices.Equal(order, want) {
 		t.Errorf("%v, want %v", order, want)
 	}
-	if w := decode[gen.HitReportList](t, r.want(200, ask{method: "GET", path: "/v1/hit-reports?waiting=true&limit=1", role: admin})); len(w.Items) != 1 || !w.Truncated {
+	if w := decode[client.HitReportList](t, r.want(200, ask{method: "GET", path: "/v1/hit-reports?waiting=true&limit=1", role: admin})); len(w.Items) != 1 || !w.Truncated {
 		t.Errorf("%+v", w)
 	}
 	one := "/v1/hit-reports/" + string(id("MLI", 1)) + "/acknowledge"

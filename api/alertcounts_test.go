@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -52,16 +52,16 @@ func TestAlertCountsFollowTheReadersRights(t *testing.T) {
 	}}}
 	r.deps.AlertCounts = counts
 	r.restart()
-	count := func(token string) gen.AlertCounts {
-		return decode[gen.AlertCounts](t, r.want(200, ask{path: "/v1/alert-counts?unchanged_since=20", token: token}))
+	count := func(token string) client.AlertCounts {
+		return decode[client.AlertCounts](t, r.want(200, ask{path: "/v1/alert-counts?unchanged_since=20", token: token}))
 	}
-	ofCustoms := gen.AlertTally{AfterQuestion: 3, WithDocument: 1}
+	ofCustoms := client.AlertTally{AfterQuestion: 3, WithDocument: 1}
 	all := count(r.of("CENTIF", admin))
-	if all.Own != (gen.AlertTally{Always: 10, AfterQuestion: 3, WithDocument: 1, Never: 2}) || all.PublicLists.Always != 7 ||
+	if all.Own != (client.AlertTally{Always: 10, AfterQuestion: 3, WithDocument: 1, Never: 2}) || all.PublicLists.Always != 7 ||
 		all.Partners.Never != 5 || all.Unchanged != ofCustoms || all.Displaced != 3 || all.LastChange != 30 || counts.unchangedSince != 20 {
 		t.Errorf("all counts: %+v, unchanged since %d", all, counts.unchangedSince)
 	}
-	if status := decode[gen.ClusterStatus](t, r.want(200, ask{path: "/v1/cluster", role: admin})); status.Alerts.Own != all.Own {
+	if status := decode[client.ClusterStatus](t, r.want(200, ask{path: "/v1/cluster", role: admin})); status.Alerts.Own != all.Own {
 		t.Errorf("the status counts %+v", status.Alerts)
 	}
 
@@ -92,7 +92,7 @@ func TestConditionOnlyForWhoSeesTheWholeEntry(t *testing.T) {
 			}
 		}
 		for _, filter := range []string{"indistinct", "displaced"} {
-			page := decode[gen.EntryList](t, r.want(200, ask{path: "/v1/entries?" + filter + "=true", token: token}))
+			page := decode[client.EntryList](t, r.want(200, ask{path: "/v1/entries?" + filter + "=true", token: token}))
 			if len(page.Items) > 0 != told {
 				t.Errorf("%s finds %d %s entries", service, len(page.Items), filter)
 			}

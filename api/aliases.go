@@ -3,7 +3,7 @@ package api
 import (
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/accounts"
 	"vigie/api/internal/search"
 	"vigie/internal/backend"
@@ -163,7 +163,7 @@ type (
 )
 
 // DescribeScan converts the reading of a picture as the operation scanMrz answers it. It fails as mrz.ParseAt does.
-func DescribeScan(scan mrz.Scan, now time.Time) (gen.MrzScan, error) {
+func DescribeScan(scan mrz.Scan, now time.Time) (client.MrzScan, error) {
 	return search.DescribeScan(scan, now)
 }
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/hits"
 	"vigie/watchlist"
 )
@@ -39,9 +39,9 @@ func TestOnlyAReferralTakesAnAttachment(t *testing.T) {
 	r := newRig(t)
 	searcher, colleague, second := r.account("one", officer), r.account("two", officer), r.account("three", watchlist.RoleSupervisor)
 	lead := r.leadFor(searcher)
-	give := func(token, verdict string) gen.VerdictTaken {
+	give := func(token, verdict string) client.VerdictTaken {
 		answer := r.want(200, ask{method: "POST", path: judgedPath, token: token, body: verdictOn(&lead, verdict)})
-		return decode[gen.VerdictTaken](t, answer)
+		return decode[client.VerdictTaken](t, answer)
 	}
 	if give(colleague, "possible").AttachToken != "" {
 		t.Error("who did not search may attach")
@@ -62,7 +62,7 @@ func TestOnlyAReferralTakesAnAttachment(t *testing.T) {
 	r.problem("not_found", ask{method: "GET", path: path, token: colleague}) // His account names no post.
 	r.problem("forbidden", ask{method: "GET", path: path, role: watchlist.RoleAuditor})
 	r.problem("people_only", ask{method: "GET", path: path, role: admin})
-	got := decode[gen.Attachment](t, r.want(200, ask{method: "GET", path: path, token: second}))
+	got := decode[client.Attachment](t, r.want(200, ask{method: "GET", path: path, token: second}))
 	e := r.lastEvent()
 	if got.Traveller.Names[0] != "Plantedname" || e.Operation != "getAttachment" || e.Subject != "adjudication:"+taken.Id {
 		t.Errorf("%+v, event %+v", got, e)
@@ -91,7 +91,7 @@ func TestQueueNamesEntryAndOfficer(t *testing.T) {
 	}
 	for role, want := range map[watchlist.Role]string{watchlist.RoleSupervisor: e.Names[0].Full, watchlist.RoleAuditor: ""} {
 		answer := r.want(200, ask{method: "GET", path: judgedPath + "?entry_id=" + string(id), role: role})
-		got := decode[gen.AdjudicationList](t, answer).Items
+		got := decode[client.AdjudicationList](t, answer).Items
 		if len(got) != 1 || got[0].EntryName != want || got[0].SearchedByLogin != "one" {
 			t.Errorf("%s reads %+v", role, got)
 		}
@@ -115,7 +115,7 @@ func TestShiftCountsOwnSearches(t *testing.T) {
 	add(3, "one", 11, watchlist.OutcomeRefer)
 	add(7, "two", 2, watchlist.OutcomeRefer)
 	add(2*hits.ShiftPage, "one", 1, watchlist.OutcomeNone)
-	got := decode[gen.Shift](t, r.want(200, ask{method: "GET", path: "/v1/me/shift", token: token}))
+	got := decode[client.Shift](t, r.want(200, ask{method: "GET", path: "/v1/me/shift", token: token}))
 	if got.Searches != 2*hits.ShiftPage+3 || got.Alerts != 3 {
 		t.Errorf("%+v", got)
 	}

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
@@ -111,7 +111,7 @@ func TestReadAudit(t *testing.T) {
 		if next != "" {
 			path += "&cursor=" + next
 		}
-		page := decode[gen.AuditPage](t, r.want(200, ask{method: "GET", path: path, role: watchlist.RoleAuditor}))
+		page := decode[client.AuditPage](t, r.want(200, ask{method: "GET", path: path, role: watchlist.RoleAuditor}))
 		for _, e := range page.Items {
 			seqs = append(seqs, e.Seq)
 			if e.Seq == 1 && (e.Kind != "search" || e.Reason != "lane 3" || e.Purpose != "border_check" || e.Query == "" || e.Role != "officer") {
@@ -140,7 +140,7 @@ func TestReadAuditBackwards(t *testing.T) {
 	}
 	var seqs []int64
 	for path := "/v1/audit?newest=true&limit=2"; path != ""; {
-		page := decode[gen.AuditPage](t, r.want(200, ask{method: "GET", path: path, role: watchlist.RoleAuditor}))
+		page := decode[client.AuditPage](t, r.want(200, ask{method: "GET", path: path, role: watchlist.RoleAuditor}))
 		for _, e := range page.Items {
 			seqs = append(seqs, e.Seq)
 		}
@@ -151,7 +151,7 @@ func TestReadAuditBackwards(t *testing.T) {
 	if !slices.Equal(seqs, []int64{5, 4, 3, 2, 1}) {
 		t.Errorf("sequence %v", seqs)
 	}
-	first := decode[gen.AuditPage](t, r.want(200, ask{method: "GET", path: "/v1/audit?limit=2", role: watchlist.RoleAuditor}))
+	first := decode[client.AuditPage](t, r.want(200, ask{method: "GET", path: "/v1/audit?limit=2", role: watchlist.RoleAuditor}))
 	r.problem("cursor_invalid", ask{method: "GET", path: "/v1/audit?newest=true&cursor=" + first.Next, role: watchlist.RoleAuditor})
 }
 
@@ -167,7 +167,7 @@ func TestEntryHistory(t *testing.T) {
 		r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: `{"purpose":"test","reason":"another person","names":[{"full":"Xavier Quintrell"}]}`})
 	}
 	patch(`"2"`, `{"caveats":["armed"]}`)
-	page := decode[gen.AuditPage](t, r.want(200, ask{method: "GET", path: "/v1/audit?limit=2&entry=" + id, role: watchlist.RoleAuditor}))
+	page := decode[client.AuditPage](t, r.want(200, ask{method: "GET", path: "/v1/audit?limit=2&entry=" + id, role: watchlist.RoleAuditor}))
 	if len(page.Items) != 2 || !slices.Equal(page.Items[0].Changes, []string{"caveats"}) || page.Items[1].Reason != "review of the case" ||
 		!slices.Equal(page.Items[1].Changes, []string{"offence", "status=suspended"}) {
 		t.Errorf("history %+v", page.Items)
@@ -178,8 +178,8 @@ func TestVerifyAudit(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()})
-	see := func() gen.AuditVerification {
-		return decode[gen.AuditVerification](t, r.want(200, ask{method: "GET", path: "/v1/audit/verification", role: watchlist.RoleAuditor}))
+	see := func() client.AuditVerification {
+		return decode[client.AuditVerification](t, r.want(200, ask{method: "GET", path: "/v1/audit/verification", role: watchlist.RoleAuditor}))
 	}
 	if v := see(); !v.Intact || v.Events != 1 || v.Remembered != 1 || v.Head == "" || v.LastAt.IsZero() || v.Damage != "" {
 		t.Errorf("a sound log: %+v", v)
@@ -193,11 +193,11 @@ func TestVerifyAudit(t *testing.T) {
 func TestCluster(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	st := decode[gen.ClusterStatus](t, r.want(200, ask{method: "GET", path: "/v1/cluster", role: watchlist.RoleNode}))
+	st := decode[client.ClusterStatus](t, r.want(200, ask{method: "GET", path: "/v1/cluster", role: watchlist.RoleNode}))
 	if st.State != "leader" || st.Origin.Country != "SEN" || *st.Members[0].Reachable != true || st.Members[1].Lag != nil || st.Clock != "it is 3h0m0s off" {
 		t.Errorf("status %+v", st)
 	}
-	tok := decode[gen.Token](t, r.want(201, ask{method: "POST", path: "/v1/cluster/tokens", role: admin, body: `{"role":"nonvoter","ttl_seconds":120}`}))
+	tok := decode[client.Token](t, r.want(201, ask{method: "POST", path: "/v1/cluster/tokens", role: admin, body: `{"role":"nonvoter","ttl_seconds":120}`}))
 	if tok.Token == "" || tok.Role != "nonvoter" || tok.ExpiresAt.Sub(testNow).Seconds() != 120 {
 		t.Errorf("token %+v", tok)
 	}

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
@@ -47,8 +47,8 @@ func TestStoppedAccountKeepsItsDeskWork(t *testing.T) {
 			t.Errorf("%s %s: event %+v", a.method, a.path, e)
 		}
 	}
-	for _, u := range decode[gen.UserList](t, r.want(http.StatusOK, get(admin, "/v1/users"))).Items {
-		if u.Stopped != (u.Role != gen.RoleAdministrator) {
+	for _, u := range decode[client.UserList](t, r.want(http.StatusOK, get(admin, "/v1/users"))).Items {
+		if u.Stopped != (u.Role != client.RoleAdministrator) {
 			t.Errorf("the %s is listed as stopped: %v", u.Role, u.Stopped)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/policy"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -96,8 +96,8 @@ func (w *world) decide(p command.CalibrationPut) command.Result {
 	return command.Result{Code: command.OK}
 }
 
-func adoptBody(file, previous, reason string, dry bool) gen.CalibrationAdopt {
-	return gen.CalibrationAdopt{File: []byte(file), Previous: previous, Reason: reason, DryRun: dry}
+func adoptBody(file, previous, reason string, dry bool) client.CalibrationAdopt {
+	return client.CalibrationAdopt{File: []byte(file), Previous: previous, Reason: reason, DryRun: dry}
 }
 
 const why = "measured on more people"
@@ -105,14 +105,14 @@ const why = "measured on more people"
 func TestAdoptCalibration(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	adopt := func(key string, body any) (int, gen.CalibrationChange, string) {
+	adopt := func(key string, body any) (int, client.CalibrationChange, string) {
 		t.Helper()
 		a := ask{method: "PUT", path: "/v1/calibration", role: admin, body: body}
 		if key != "" {
 			a.header = map[string]string{"Idempotency-Key": key}
 		}
 		rec := r.do(a)
-		var out gen.CalibrationChange
+		var out client.CalibrationChange
 		_ = json.Unmarshal(rec.Body.Bytes(), &out)
 		return rec.Code, out, rec.Body.String()
 	}
@@ -170,7 +170,7 @@ func TestRefusedCalibrationLeavesNothing(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	for name, c := range map[string]struct {
-		body      gen.CalibrationAdopt
+		body      client.CalibrationAdopt
 		code, has string
 	}{
 		"in force":                  {adoptBody("v1", "v1", why, false), "exists", "in force"},
@@ -192,7 +192,7 @@ func TestRefusedCalibrationLeavesNothing(t *testing.T) {
 func TestGetCalibration(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	get := func() (out gen.Calibration) {
+	get := func() (out client.Calibration) {
 		t.Helper()
 		rec := r.do(ask{method: "GET", path: "/v1/calibration", role: watchlist.RoleAuditor})
 		if rec.Code != 200 {
@@ -254,7 +254,7 @@ func TestReplayNamesTheCalibration(t *testing.T) {
 func TestAdoptForTwoEncoders(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	show := func() (out gen.Calibration) {
+	show := func() (out client.Calibration) {
 		t.Helper()
 		rec := r.do(ask{method: "GET", path: "/v1/calibration", role: admin})
 		if err := json.Unmarshal(rec.Body.Bytes(), &out); err != nil || rec.Code != 200 {

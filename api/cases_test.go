@@ -6,7 +6,7 @@ import (
 	"sync"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -108,9 +108,9 @@ func TestL30IncidentsShowTheirClock(t *testing.T) {
 	r := newRig(t)
 	boss := r.account("boss", admin)
 	r.problem("people_only", ask{method: "POST", path: "/v1/incidents", role: admin, body: incidentInput()})
-	id := decode[gen.CaseWritten](t, r.want(200, ask{method: "POST", path: "/v1/incidents", token: boss, body: incidentInput()})).Id
-	running := func() []gen.RunningCase {
-		return decode[gen.ClusterStatus](t, r.want(200, ask{method: "GET", path: "/v1/cluster", role: watchlist.RoleSupervisor})).Incidents
+	id := decode[client.CaseWritten](t, r.want(200, ask{method: "POST", path: "/v1/incidents", token: boss, body: incidentInput()})).Id
+	running := func() []client.RunningCase {
+		return decode[client.ClusterStatus](t, r.want(200, ask{method: "GET", path: "/v1/cluster", role: watchlist.RoleSupervisor})).Incidents
 	}
 	if got := running(); len(got) != 1 || got[0].Id != id || got[0].Late || got[0].Due.Format("2006-01-02") != "2026-11-25" {
 		t.Errorf("%+v", got)
@@ -124,7 +124,7 @@ func TestL30IncidentsShowTheirClock(t *testing.T) {
 	if got := running(); len(got) != 0 {
 		t.Errorf("told, and still %+v", got)
 	}
-	list := decode[gen.CaseList](t, r.want(200, ask{method: "GET", path: "/v1/incidents", role: watchlist.RoleAuditor}))
+	list := decode[client.CaseList](t, r.want(200, ask{method: "GET", path: "/v1/incidents", role: watchlist.RoleAuditor}))
 	if len(list.Items) != 1 || list.Items[0].MetAt.IsZero() || list.Items[0].Late {
 		t.Errorf("%+v", list)
 	}
@@ -137,7 +137,7 @@ func TestL22SubjectRequests(t *testing.T) {
 	r := newRig(t)
 	boss := r.account("boss", admin)
 	r.problem("forbidden", ask{method: "GET", path: "/v1/subject-requests", role: watchlist.RoleAuditor})
-	id := decode[gen.CaseWritten](t, r.want(200, ask{method: "POST", path: "/v1/subject-requests", token: boss, body: requestInput()})).Id
+	id := decode[client.CaseWritten](t, r.want(200, ask{method: "POST", path: "/v1/subject-requests", token: boss, body: requestInput()})).Id
 	r.w.match = nil
 	suspended := r.enrolled()
 	r.w.entries[watchlist.EntryID(suspended)].Status = watchlist.StatusSuspended
@@ -163,7 +163,7 @@ func TestL22SubjectRequests(t *testing.T) {
 	r.problem("invalid", ask{method: "POST", path: steps, token: boss, body: map[string]any{"act": "extended", "text": "abroad", "due": "2027-11-20T10:00:00Z"}})
 	r.want(200, ask{method: "POST", path: steps, token: boss, body: map[string]any{"act": "extended", "text": "abroad", "due": "2027-01-20T10:00:00Z"}})
 	r.want(200, ask{method: "POST", path: steps, token: boss, body: map[string]any{"act": "answered", "text": "letter", "reply": "restricted"}})
-	list := decode[gen.CaseList](t, r.want(200, ask{method: "GET", path: "/v1/subject-requests", role: admin}))
+	list := decode[client.CaseList](t, r.want(200, ask{method: "GET", path: "/v1/subject-requests", role: admin}))
 	if c := list.Items[0]; len(list.Items) != 1 || c.Due.Format("2006-01-02") != "2027-01-20" || c.MetAt.IsZero() || c.Claimant.Birth.Date != "1984-05" || len(c.Steps) != 4 {
 		t.Errorf("%+v", list)
 	}
@@ -181,7 +181,7 @@ func TestL25CanariesAreSecret(t *testing.T) {
 	r := newRig(t)
 	id := r.enrolled()
 	r.want(200, ask{method: "POST", path: "/v1/canaries", role: watchlist.RoleAuditor, body: map[string]any{"entry_id": id, "reason": "made up"}})
-	if list := decode[gen.CanaryList](t, r.want(200, ask{method: "GET", path: "/v1/canaries", role: admin})); len(list.Items) != 1 || list.Items[0].EntryId != id {
+	if list := decode[client.CanaryList](t, r.want(200, ask{method: "GET", path: "/v1/canaries", role: admin})); len(list.Items) != 1 || list.Items[0].EntryId != id {
 		t.Errorf("%+v", list)
 	}
 	r.problem("forbidden", ask{method: "GET", path: "/v1/canaries", role: watchlist.RoleSupervisor})

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
@@ -53,7 +53,7 @@ func TestControlCharactersAreRefused(t *testing.T) {
 	r.problem("invalid", post("/v1/keys", object{"label": "two\nlines", "role": "officer"}))
 
 	lines := []any{object{"line": 1, "entry": entryInput(object{"facts": "a\u202eb"})}, object{"line": 2, "entry": entryInput()}}
-	got := decode[gen.ImportReport](t, r.want(http.StatusOK, post("/v1/imports/b2/entries", object{"lines": lines})))
+	got := decode[client.ImportReport](t, r.want(http.StatusOK, post("/v1/imports/b2/entries", object{"lines": lines})))
 	if got.Created != 1 || got.Rejected != 1 || got.Results[0].Errors[0].Pointer != "/facts" {
 		t.Errorf("an import with one such line: %+v", got)
 	}

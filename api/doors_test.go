@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -51,7 +51,7 @@ func (r *rig) useRules() *ruledWorld {
 }
 
 func (r *rig) readAccessWarnings() string {
-	status := decode[gen.ClusterStatus](r, r.want(200, ask{method: "GET", path: "/v1/cluster", role: admin}))
+	status := decode[client.ClusterStatus](r, r.want(200, ask{method: "GET", path: "/v1/cluster", role: admin}))
 	return jsonText(r, status.AccessWarnings)
 }
 
@@ -64,7 +64,7 @@ func TestIdleSessions(t *testing.T) {
 		o.Now = func() time.Time { return testNow.Add(time.Duration(minutes.Load()) * time.Minute) }
 	})
 	r.person("awa", watchlist.RoleSupervisor)
-	signIn := func(a ask) string { return decode[gen.Session](t, r.want(201, a)).Token }
+	signIn := func(a ask) string { return decode[client.Session](t, r.want(201, a)).Token }
 	get := func(token, path string) ask { return ask{method: "GET", path: path, token: token} }
 	inBackground := func(a ask) ask {
 		a.header = map[string]string{"X-Vigie-Background": "1"}
@@ -93,7 +93,7 @@ func TestIdleSessions(t *testing.T) {
 	r.want(200, inBackground(get(screen, "/v1/me/referrals")))
 	r.want(200, stream)
 	unlock := func(password string) ask {
-		return inBackground(ask{method: "POST", path: "/v1/me/presence", token: screen, body: gen.PresenceInput{Password: password}})
+		return inBackground(ask{method: "POST", path: "/v1/me/presence", token: screen, body: client.PresenceInput{Password: password}})
 	}
 	r.problem("invalid_credentials", unlock("wrong password 1"))
 	r.problem("unauthenticated", inBackground(get(screen, "/v1/cluster")))
@@ -113,7 +113,7 @@ func TestLockedScreens(t *testing.T) {
 	background := map[string]string{"X-Vigie-Background": "1"}
 	signIn := login("awa", goodPassword)
 	signIn.header = background
-	screen := decode[gen.Session](t, r.want(201, signIn)).Token
+	screen := decode[client.Session](t, r.want(201, signIn)).Token
 	isLockedFor := func(method, path string, header map[string]string) bool {
 		answer := r.do(ask{method: method, path: path, token: screen, header: header})
 		return strings.Contains(answer.Body.String(), `"code":"screen_locked"`)
@@ -125,7 +125,7 @@ func TestLockedScreens(t *testing.T) {
 			t.Errorf("after %d minutes the import stops, or the lock is wrong", minute)
 		}
 	}
-	r.problem("invalid_credentials", ask{method: "POST", path: "/v1/me/presence", token: screen, body: gen.PresenceInput{Password: "wrong"}})
+	r.problem("invalid_credentials", ask{method: "POST", path: "/v1/me/presence", token: screen, body: client.PresenceInput{Password: "wrong"}})
 	minutes.Store(10)
 	for key, op := range r.s.pipeline.Operations {
 		method, path, _ := strings.Cut(key, " ")
@@ -148,8 +148,8 @@ func TestKeysEndDuringAnUpgrade(t *testing.T) {
 	works := map[watchlist.Role]bool{admin: false, officer: true}
 	secrets := map[watchlist.Role]string{}
 	for role := range works {
-		made := decode[gen.KeyCreated](t, r.want(201, ask{
-			method: "POST", path: "/v1/keys", role: admin, body: gen.KeyCreate{Label: "a program", Role: gen.Role(role)},
+		made := decode[client.KeyCreated](t, r.want(201, ask{
+			method: "POST", path: "/v1/keys", role: admin, body: client.KeyCreate{Label: "a program", Role: client.Role(role)},
 		}))
 		key := r.w.keys[watchlist.KeyID(made.Key.Id)]
 		key.By = string(leaver)
@@ -170,7 +170,7 @@ func TestTwoFactorsOfOtherMachines(t *testing.T) {
 	rules := plain.useRules()
 	plain.person("awa", admin)
 	rules.ofHome = roles
-	users := ask{method: "GET", path: "/v1/users", token: decode[gen.Session](t, plain.want(201, login("awa", goodPassword))).Token}
+	users := ask{method: "GET", path: "/v1/users", token: decode[client.Session](t, plain.want(201, login("awa", goodPassword))).Token}
 	plain.want(200, users)
 	if got := plain.readAccessWarnings(); !strings.Contains(got, "a password alone opens this post") {
 		t.Errorf("a post without passkeys warns %s", got)
@@ -183,9 +183,9 @@ func TestTwoFactorsOfOtherMachines(t *testing.T) {
 	post := newRig(t, withPasskeys, func(o *Options) { o.Now = func() time.Time { return now } })
 	rules = post.useRules()
 	id := post.person("awa", admin)
-	post.enrolDevice(decode[gen.Session](t, post.want(201, login("awa", goodPassword))).Token, id)
+	post.enrolDevice(decode[client.Session](t, post.want(201, login("awa", goodPassword))).Token, id)
 	now = now.Add(time.Minute)
-	users.token = decode[gen.Session](t, post.want(201, login("awa", goodPassword))).Token
+	users.token = decode[client.Session](t, post.want(201, login("awa", goodPassword))).Token
 	post.want(200, users)
 	rules.ofHome = roles
 	post.problem("unauthenticated", users)
@@ -229,7 +229,7 @@ func TestAKeyRefersAndNeverDecides(t *testing.T) {
 		r.problem("people_only", give(gate, verdict))
 	}
 	r.problem("people_only", give(r.tokens[officer], "possible"))
-	if decode[gen.VerdictTaken](t, r.want(200, give(gate, "possible"))).AttachToken == "" {
+	if decode[client.VerdictTaken](t, r.want(200, give(gate, "possible"))).AttachToken == "" {
 		t.Error("the gate can't attach its traveller")
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -59,7 +59,7 @@ func TestEdgePosts(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	const path = "/v1/edge-posts"
-	in := decode[gen.EdgePostInvitation](t, r.want(http.StatusCreated, ask{method: "POST", path: path, role: admin, body: `{"name":"kidira","addresses":["sn.example:8445"]}`}))
+	in := decode[client.EdgePostInvitation](t, r.want(http.StatusCreated, ask{method: "POST", path: path, role: admin, body: `{"name":"kidira","addresses":["sn.example:8445"]}`}))
 	if in.Invitation != "vigie-post1.secret" || in.Index == 0 {
 		t.Errorf("invited: %+v", in)
 	}
@@ -73,7 +73,7 @@ func TestEdgePosts(t *testing.T) {
 		t.Error("keys are listed")
 	}
 	states := ""
-	for _, p := range decode[gen.EdgePostList](t, res).Items {
+	for _, p := range decode[client.EdgePostList](t, res).Items {
 		states += string(p.State) + " "
 	}
 	if states != "joined invited removed " {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
@@ -14,14 +14,14 @@ func TestEndedEntryMakesNoHitDuringAnUpgrade(t *testing.T) {
 	r := newRig(t)
 	first, second := r.account("one", officer), r.account("two", watchlist.RoleSupervisor)
 	lead := r.leadFor(first)
-	confirm := func(token string) gen.VerdictTaken {
-		return decode[gen.VerdictTaken](t, r.want(200, ask{method: "POST", path: judgedPath, token: token, body: verdictOn(&lead, "confirmed")}))
+	confirm := func(token string) client.VerdictTaken {
+		return decode[client.VerdictTaken](t, r.want(200, ask{method: "POST", path: judgedPath, token: token, body: verdictOn(&lead, "confirmed")}))
 	}
 	if got := confirm(first); !got.Awaits || got.EntryNow.Ended != "" {
 		t.Fatalf("while the entry holds: %+v", got)
 	}
 	r.w.entries[watchlist.EntryID(lead.Candidates[0].EntryId)].ExpiresAt = testNow.UnixMilli()
-	if got := confirm(second); got.Status != gen.VerdictInconclusive || got.EntryNow.Ended != gen.EntryNowEndedExpired {
+	if got := confirm(second); got.Status != client.VerdictInconclusive || got.EntryNow.Ended != client.EntryNowEndedExpired {
 		t.Errorf("after its end: %+v", got)
 	}
 	if got := r.w.judged.list[0]; got.Status == watchlist.VerdictConfirmed {

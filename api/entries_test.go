@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -18,13 +18,13 @@ func TestEntryLife(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	rec := r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput()})
-	w := decode[gen.EntryWritten](t, rec)
+	w := decode[client.EntryWritten](t, rec)
 	path := "/v1/entries/" + w.Id
 	if w.Revision != 1 || w.Index == 0 || w.Replayed || rec.Header().Get("ETag") != `"1"` || rec.Header().Get("Location") != path {
 		t.Fatalf("created %+v, headers %v", w, rec.Header())
 	}
 	rec = r.want(200, ask{method: "GET", path: path + "?min_index=11", role: watchlist.RoleSupervisor})
-	got := decode[gen.Entry](t, rec)
+	got := decode[client.Entry](t, rec)
 	if got.Names[0].Full != "Mamadou DIALLO" || got.Births[0].Date != "1984-05-17" || got.Status != "active" || got.Origin.Country != "SEN" ||
 		got.ExpiresAt.Format("2006-01-02") != "2028-11-01" || rec.Header().Get("ETag") != `"1"` {
 		t.Errorf("read %+v", got)
@@ -78,10 +78,10 @@ func TestEntryLife(t *testing.T) {
 func TestNumbersInOtherDigits(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	w := decode[gen.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(map[string]any{
+	w := decode[client.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(map[string]any{
 		"documents": []any{map[string]any{"type": "passport", "number": "٠١٢٣٤٥٦٧"}},
 	})}))
-	if got := decode[gen.Entry](t, r.want(200, ask{method: "GET", path: "/v1/entries/" + w.Id, role: admin})); got.Documents[0].Number != "01234567" {
+	if got := decode[client.Entry](t, r.want(200, ask{method: "GET", path: "/v1/entries/" + w.Id, role: admin})); got.Documents[0].Number != "01234567" {
 		t.Errorf("%+v", got.Documents)
 	}
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return sampleLead(r.w), nil }
@@ -162,7 +162,7 @@ func TestListPages(t *testing.T) {
 		if next != "" {
 			p += "&cursor=" + next
 		}
-		page := decode[gen.EntryList](t, r.want(200, ask{method: "GET", path: p, role: admin}))
+		page := decode[client.EntryList](t, r.want(200, ask{method: "GET", path: p, role: admin}))
 		for _, e := range page.Items {
 			if got[e.Id] {
 				t.Errorf("%s twice", e.Id)
@@ -256,9 +256,9 @@ func TestIdempotency(t *testing.T) {
 	r := newRig(t)
 	key := map[string]string{"Idempotency-Key": "enrol-0001"}
 	a := ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(), header: key}
-	first := decode[gen.EntryWritten](t, r.want(201, a))
+	first := decode[client.EntryWritten](t, r.want(201, a))
 	rec := r.want(201, a)
-	again := decode[gen.EntryWritten](t, rec)
+	again := decode[client.EntryWritten](t, rec)
 	if again.Id != first.Id || again.Revision != first.Revision || again.Index != first.Index || !again.Replayed || rec.Header().Get("Idempotency-Replayed") != "true" {
 		t.Errorf("replay %+v of %+v", again, first)
 	}
@@ -273,14 +273,14 @@ func TestIdempotency(t *testing.T) {
 	}
 	// A change that is replayed answers as it did, though the entry has moved on.
 	patch := ask{method: "PATCH", path: "/v1/entries/" + first.Id, role: admin, kind: mediaPatch, body: `{"offence":"x"}`, header: map[string]string{"If-Match": `"1"`, "Idempotency-Key": "patch-0001"}}
-	one := decode[gen.EntryWritten](t, r.want(200, patch))
-	two := decode[gen.EntryWritten](t, r.want(200, patch))
+	one := decode[client.EntryWritten](t, r.want(200, patch))
+	two := decode[client.EntryWritten](t, r.want(200, patch))
 	if !two.Replayed || one.Revision != two.Revision {
 		t.Errorf("replayed patch %+v, %+v", one, two)
 	}
 	withdraw := ask{method: "POST", path: "/v1/entries/" + first.Id + "/withdraw", role: admin, body: map[string]string{"reason": "lifted"}, header: map[string]string{"Idempotency-Key": "withdraw-1"}}
 	r.want(200, withdraw)
-	if w := decode[gen.EntryWritten](t, r.want(200, withdraw)); !w.Replayed {
+	if w := decode[client.EntryWritten](t, r.want(200, withdraw)); !w.Replayed {
 		t.Error("a replayed withdrawal was not told so")
 	}
 }

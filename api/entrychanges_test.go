@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
@@ -23,9 +23,9 @@ func TestEntryChanges(t *testing.T) {
 	patch(`"1"`, `{"offence":"document fraud","caveats":["armed"],"reason":"the court's letter"}`)
 	patch(`"2"`, `{"caveats":null,"births":[{"date":"1985"}]}`)
 
-	get := func(query string) gen.EntryChangeList {
+	get := func(query string) client.EntryChangeList {
 		t.Helper()
-		return decode[gen.EntryChangeList](t, r.want(200, ask{method: "GET", path: path + "/changes" + query, role: admin}))
+		return decode[client.EntryChangeList](t, r.want(200, ask{method: "GET", path: path + "/changes" + query, role: admin}))
 	}
 	all := get("")
 	if len(all.Items) != 3 || all.Next != "" {
@@ -36,14 +36,14 @@ func TestEntryChanges(t *testing.T) {
 		t.Errorf("%+v", all)
 	}
 	birth := func(date string) []any { return []any{map[string]any{"date": date}} }
-	want := []gen.FieldChange{
+	want := []client.FieldChange{
 		{Field: "births", Before: []any{map[string]any{"date": "1984-05-17", "place": "Labé"}}, After: birth("1985")},
 		{Field: "caveats", Before: []any{"armed"}},
 	}
 	if d := cmp.Diff(want, last.Fields); d != "" {
 		t.Error(d)
 	}
-	want = []gen.FieldChange{{Field: "caveats", After: []any{"armed"}}, {Field: "offence", Before: entryInput()["offence"], After: "document fraud"}}
+	want = []client.FieldChange{{Field: "caveats", After: []any{"armed"}}, {Field: "offence", Before: entryInput()["offence"], After: "document fraud"}}
 	if d := cmp.Diff(want, second.Fields); d != "" {
 		t.Error(d)
 	}

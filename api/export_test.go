@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
@@ -56,11 +56,11 @@ func TestExportHoldsOwnEntriesThatFitTheFilters(t *testing.T) {
 		5: {role: watchlist.RoleAuditor}, 1: {token: asCustoms.token}, 0: {role: watchlist.RoleSupervisor},
 	} {
 		a.path = "/v1/cluster"
-		if status := decode[gen.ClusterStatus](t, r.want(200, a)); len(status.Exports) != want || len(status.Incidents) > 0 {
+		if status := decode[client.ClusterStatus](t, r.want(200, a)); len(status.Exports) != want || len(status.Incidents) > 0 {
 			t.Errorf("%d exports are shown, want %d; incidents: %v", len(status.Exports), want, status.Incidents)
 		}
 	}
-	if incidents := decode[gen.CaseList](t, r.want(200, ask{path: "/v1/incidents", role: admin})); len(incidents.Items) > 0 {
+	if incidents := decode[client.CaseList](t, r.want(200, ask{path: "/v1/incidents", role: admin})); len(incidents.Items) > 0 {
 		t.Error(incidents)
 	}
 }
@@ -145,7 +145,7 @@ func TestExportedLineReplacesOnlyItsOwnRevision(t *testing.T) {
 			"entry": entryInput(map[string]any{"action": step.action}),
 		}
 		a := ask{method: "POST", path: "/v1/imports/b1/entries", role: admin, body: map[string]any{"lines": []any{line}}}
-		got := decode[gen.ImportReport](t, r.want(200, a)).Results[0]
+		got := decode[client.ImportReport](t, r.want(200, a)).Results[0]
 		if string(got.Outcome) != step.want || r.w.entries[watchlist.EntryID(id)].Action != "arrest" {
 			t.Errorf("%+v: %+v", step, got)
 		}

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
@@ -23,7 +23,7 @@ func TestFaces(t *testing.T) {
 	kind, body := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"},
 		filePart{"face", request.MediaJSON, `{"left":1,"top":2,"right":3,"bottom":4}`})
 	rec := r.want(201, ask{method: "POST", path: path, role: admin, kind: kind, body: body, header: map[string]string{"If-Match": `"1"`}})
-	w := decode[gen.FaceWritten](t, rec)
+	w := decode[client.FaceWritten](t, rec)
 	if w.Revision != 2 || !w.Face.HasPhoto || w.Face.Model != testModel || rec.Header().Get("ETag") != `"2"` || rec.Header().Get("Location") != path+"/"+w.Face.Id {
 		t.Errorf("added %+v", w)
 	}
@@ -39,7 +39,7 @@ func TestFaces(t *testing.T) {
 	b64 := base64.StdEncoding.EncodeToString([]byte("second"))
 	r.want(201, ask{method: "POST", path: path, role: admin, body: map[string]any{"photo": map[string]any{"image": b64}}})
 	rec = r.want(201, ask{method: "POST", path: path, role: admin, body: map[string]any{"template": map[string]any{"model": testModel, "values": ramp(128)}}})
-	tpl := decode[gen.FaceWritten](t, rec)
+	tpl := decode[client.FaceWritten](t, rec)
 	e := r.w.entries[watchlist.EntryID(id)]
 	if len(e.Faces) != 3 || len(e.Faces[2].Template) != 512 || e.Faces[2].Photo != "" || e.Revision != 4 {
 		t.Errorf("faces %d, revision %d", len(e.Faces), e.Revision)
@@ -133,8 +133,8 @@ func TestFaceReplay(t *testing.T) {
 	kind1, body1 := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"})
 	kind2, body2 := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"}) // another boundary
 	key := map[string]string{"Idempotency-Key": "face-0001"}
-	one := decode[gen.FaceWritten](t, r.want(201, ask{method: "POST", path: path, role: admin, kind: kind1, body: body1, header: key}))
-	two := decode[gen.FaceWritten](t, r.want(201, ask{method: "POST", path: path, role: admin, kind: kind2, body: body2, header: key}))
+	one := decode[client.FaceWritten](t, r.want(201, ask{method: "POST", path: path, role: admin, kind: kind1, body: body1, header: key}))
+	two := decode[client.FaceWritten](t, r.want(201, ask{method: "POST", path: path, role: admin, kind: kind2, body: body2, header: key}))
 	if !two.Replayed || two.Face.Id != one.Face.Id || len(r.w.entries[watchlist.EntryID(id)].Faces) != 1 {
 		t.Errorf("%+v, then %+v", one, two)
 	}
@@ -142,7 +142,7 @@ func TestFaceReplay(t *testing.T) {
 	r.problem("idempotency_mismatch", ask{method: "POST", path: path, role: admin, kind: kind3, body: body3, header: key})
 	del := ask{method: "DELETE", path: path + "/" + one.Face.Id, role: admin, header: map[string]string{"Idempotency-Key": "face-0002", "If-Match": `"2"`}}
 	r.want(200, del)
-	if w := decode[gen.EntryWritten](t, r.want(200, del)); !w.Replayed || w.Revision != 3 {
+	if w := decode[client.EntryWritten](t, r.want(200, del)); !w.Replayed || w.Revision != 3 {
 		t.Errorf("replayed removal %+v", w)
 	}
 }
@@ -183,7 +183,7 @@ func TestRaceWithoutIfMatch(t *testing.T) {
 		}
 		if tc.key == "" {
 			r.problem("bad_transition", change)
-		} else if w := decode[gen.EntryWritten](t, r.want(200, change)); !w.Replayed || w.Revision != 3 {
+		} else if w := decode[client.EntryWritten](t, r.want(200, change)); !w.Replayed || w.Revision != 3 {
 			t.Errorf("replay %+v", w)
 		}
 	}
@@ -207,7 +207,7 @@ func TestSameFaceTwice(t *testing.T) {
 	r.want(201, photo("one", "photo-one"))
 	r.want(201, photo("two", ""))
 	r.want(201, template)
-	if w := decode[gen.FaceWritten](t, r.want(201, photo("one", "photo-one"))); !w.Replayed {
+	if w := decode[client.FaceWritten](t, r.want(201, photo("one", "photo-one"))); !w.Replayed {
 		t.Errorf("replay %+v", w)
 	}
 	kept := len(r.w.blobs)
@@ -259,7 +259,7 @@ func TestOfficerComparesFaces(t *testing.T) {
 	id, other := r.enrolled(), r.enrolled()
 	face := func(id string) string {
 		kind, body := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"})
-		w := decode[gen.FaceWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries/" + id + "/faces", role: admin, kind: kind, body: body, header: map[string]string{"If-Match": `"1"`}}))
+		w := decode[client.FaceWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries/" + id + "/faces", role: admin, kind: kind, body: body, header: map[string]string{"If-Match": `"1"`}}))
 		return "/v1/entries/" + id + "/faces/" + w.Face.Id + "/photo?receipt="
 	}
 	photo, hidden := face(id), face(other)
@@ -272,7 +272,7 @@ func TestOfficerComparesFaces(t *testing.T) {
 	r.person("awa", officer)
 	r.person("moussa", officer)
 	awa, moussa := r.signedIn("awa"), r.signedIn("moussa")
-	receipt := decode[gen.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", token: awa, body: probeInput()})).Receipt
+	receipt := decode[client.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", token: awa, body: probeInput()})).Receipt
 	r.want(200, ask{method: "GET", path: photo + receipt, token: awa})
 	if e := r.lastEvent(); e.Operation != "getFacePhoto" || len(e.Entries) != 1 || string(e.Entries[0]) != id {
 		t.Errorf("%+v", e)

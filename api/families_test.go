@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/names"
@@ -122,17 +122,17 @@ func TestFamilyLifecycle(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	awa, binta := r.account("awa", admin), r.account("binta", admin)
-	dry := decode[gen.FamilyProposal](t, r.want(200, ask{method: "POST", path: changesPath, role: admin, body: familyInput(func(m map[string]any) { m["dry_run"] = true })}))
+	dry := decode[client.FamilyProposal](t, r.want(200, ask{method: "POST", path: changesPath, role: admin, body: familyInput(func(m map[string]any) { m["dry_run"] = true })}))
 	if dry.Number != 0 || dry.Preview.Linked != 3 || dry.Preview.Family != "surname/Diallo" || dry.Preview.Version != names.Version || dry.Preview.Then != names.Version+"+1" ||
 		!dry.Preview.Spellings[0].New || dry.Preview.Spellings[1].New || !strings.Contains(dry.Preview.Notice.Fr, "3 sur 10") || len(r.w.families.list) != 0 {
 		t.Errorf("dry run %+v", dry)
 	}
-	got := decode[gen.FamilyProposal](t, r.want(200, ask{method: "POST", path: changesPath, token: awa, body: familyInput(nil), header: map[string]string{"Idempotency-Key": "family-key-1"}}))
+	got := decode[client.FamilyProposal](t, r.want(200, ask{method: "POST", path: changesPath, token: awa, body: familyInput(nil), header: map[string]string{"Idempotency-Key": "family-key-1"}}))
 	if e := r.lastEvent(); got.Number != 1 || e.Kind != watchlist.AuditPolicy || e.Subject != "family-change:1" || e.Principal != "awa" || e.Reason != "both sides of the border" {
 		t.Errorf("%+v, event %+v", got, e)
 	}
 	one := changesPath + "/1"
-	detail := decode[gen.FamilyChangeDetail](t, r.want(200, ask{method: "GET", path: one, role: watchlist.RoleAuditor}))
+	detail := decode[client.FamilyChangeDetail](t, r.want(200, ask{method: "GET", path: one, role: watchlist.RoleAuditor}))
 	if detail.Change.Status != "proposed" || detail.Change.ProposedBy != "awa" || detail.Change.Family != "surname/Diallo" || detail.Preview.Entries != 10 {
 		t.Errorf("detail %+v", detail)
 	}
@@ -145,17 +145,17 @@ func TestFamilyLifecycle(t *testing.T) {
 	if p := r.problem("families_conflict", ask{method: "POST", path: one + "/review", token: binta, body: map[string]any{"accept": true, "reason": "seen in the register", "revision": 4}}); p.Revision != 0 {
 		t.Errorf("problem %+v", p)
 	}
-	done := decode[gen.FamilyReviewed](t, r.want(200, ask{method: "POST", path: one + "/review", token: binta, body: verdict}))
+	done := decode[client.FamilyReviewed](t, r.want(200, ask{method: "POST", path: one + "/review", token: binta, body: verdict}))
 	if e := r.lastEvent(); done.Version != names.Version+"+1" || done.Status != "accepted" || !slices.Contains(e.Changes, "names="+names.Version+"->"+names.Version+"+1") {
 		t.Errorf("%+v, event %+v", done, e)
 	}
 	r.problem("bad_transition", ask{method: "POST", path: one + "/review", token: binta, body: map[string]any{"accept": false, "reason": "seen in the register", "revision": 1}})
-	table := decode[gen.NameFamilies](t, r.want(200, ask{method: "GET", path: "/v1/name-families?spelling=djaloo", role: watchlist.RoleSupervisor}))
+	table := decode[client.NameFamilies](t, r.want(200, ask{method: "GET", path: "/v1/name-families?spelling=djaloo", role: watchlist.RoleSupervisor}))
 	last := table.Items[0].Spellings[len(table.Items[0].Spellings)-1]
 	if table.Revision != 1 || len(table.Items) != 1 || table.Items[0].Id != "surname/Diallo" || last.Spelling != "Djaloo" || last.Change != 1 {
 		t.Errorf("table %+v", table)
 	}
-	if all := decode[gen.NameFamilies](t, r.want(200, ask{method: "GET", path: "/v1/name-families", role: admin})); len(all.Items) != len(names.Families()) {
+	if all := decode[client.NameFamilies](t, r.want(200, ask{method: "GET", path: "/v1/name-families", role: admin})); len(all.Items) != len(names.Families()) {
 		t.Errorf("%d families", len(all.Items))
 	}
 }
@@ -177,7 +177,7 @@ func TestFamilyHistoryPages(t *testing.T) {
 		t.Errorf("extends %+v", got)
 	}
 	back := map[string]any{"kind": "withdraw", "change": 2, "source": "letter of the partner", "justification": "two names after all"}
-	w := decode[gen.FamilyProposal](t, r.want(200, ask{method: "POST", path: changesPath, token: binta, body: back}))
+	w := decode[client.FamilyProposal](t, r.want(200, ask{method: "POST", path: changesPath, token: binta, body: back}))
 	if !slices.Contains(r.w.families.asked, "Wxobta") || w.Preview.Family != "change/2" {
 		t.Errorf("preview of a withdrawal %+v about %v", w.Preview, r.w.families.asked)
 	}
@@ -185,7 +185,7 @@ func TestFamilyHistoryPages(t *testing.T) {
 	var numbers []int64
 	cursor := ""
 	for {
-		page := decode[gen.FamilyChangeList](t, r.want(200, ask{method: "GET", path: changesPath + "?limit=2&cursor=" + cursor, role: admin}))
+		page := decode[client.FamilyChangeList](t, r.want(200, ask{method: "GET", path: changesPath + "?limit=2&cursor=" + cursor, role: admin}))
 		for _, c := range page.Items {
 			numbers = append(numbers, c.Number)
 			if c.Number == 2 && (c.WithdrawnBy != 5 || c.InForce || c.Revision != 2) {
@@ -199,7 +199,7 @@ func TestFamilyHistoryPages(t *testing.T) {
 	if !slices.Equal(numbers, []int64{5, 4, 3, 2, 1}) {
 		t.Errorf("history %v", numbers)
 	}
-	refused := decode[gen.FamilyChangeList](t, r.want(200, ask{method: "GET", path: changesPath + "?status=refused", role: admin}))
+	refused := decode[client.FamilyChangeList](t, r.want(200, ask{method: "GET", path: changesPath + "?status=refused", role: admin}))
 	if len(refused.Items) != 1 || refused.Items[0].Number != 3 {
 		t.Errorf("refused %+v", refused)
 	}
@@ -268,7 +268,7 @@ func TestFamilyConflict(t *testing.T) {
 		t.Errorf("problem %+v", p)
 	}
 	meant := func(m map[string]any) { shared(m); m["allow_shared"] = true }
-	got := decode[gen.FamilyProposal](t, r.want(200, ask{method: "POST", path: changesPath, token: awa, body: familyInput(meant)}))
+	got := decode[client.FamilyProposal](t, r.want(200, ask{method: "POST", path: changesPath, token: awa, body: familyInput(meant)}))
 	if s := got.Preview.Shared; len(s) != 1 || s[0].Spelling != "Jalloh" || !slices.Equal(s[0].Families, []string{"surname/Diallo"}) {
 		t.Errorf("shared %+v", s)
 	}
@@ -286,8 +286,8 @@ func TestFamilyConflict(t *testing.T) {
 func TestAnswersNameTheTable(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	find := func() gen.EntryList {
-		return decode[gen.EntryList](t, r.want(200, ask{method: "POST", path: "/v1/entries/search", role: admin, body: searchInput()}))
+	find := func() client.EntryList {
+		return decode[client.EntryList](t, r.want(200, ask{method: "POST", path: "/v1/entries/search", role: admin, body: searchInput()}))
 	}
 	if got := find(); got.Names != names.Version || r.lastEvent().Models["names"] != names.Version {
 		t.Errorf("names %q, event %v", got.Names, r.lastEvent().Models)
@@ -302,7 +302,7 @@ func TestAnswersNameTheTable(t *testing.T) {
 		return &watchlist.Replay{AsOf: q.AsOf, Source: watchlist.ThresholdNow, Stamp: r.w.Stamp()}, nil
 	}
 	for index, differs := range map[int]bool{7: true, 8: false} {
-		got := decode[gen.Replay](t, r.want(200, replayAsk(admin, map[string]any{"as_of_index": index})))
+		got := decode[client.Replay](t, r.want(200, replayAsk(admin, map[string]any{"as_of_index": index})))
 		if f := got.NameFamilies; f.Differs != differs || f.Now != 1 || f.Notice.Pt == "" || strings.Contains(f.Notice.Fr, "a changé") != differs {
 			t.Errorf("as of %d: %+v", index, f)
 		}

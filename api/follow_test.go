@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
@@ -23,7 +23,7 @@ func TestFollow(t *testing.T) {
 	lead := r.leadFor(awa)
 	node := httptest.NewServer(r.s.Handler())
 	defer node.Close()
-	listen := func(last string) (next func() (id string, a gen.Adjudication), leave func()) {
+	listen := func(last string) (next func() (id string, a client.Adjudication), leave func()) {
 		t.Helper()
 		req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, node.URL+judgedPath+"/stream", nil)
 		if err != nil {
@@ -42,7 +42,7 @@ func TestFollow(t *testing.T) {
 			t.Fatalf("%d %s", rsp.StatusCode, kind)
 		}
 		lines := bufio.NewScanner(rsp.Body)
-		return func() (id string, a gen.Adjudication) {
+		return func() (id string, a client.Adjudication) {
 			t.Helper()
 			for lines.Scan() {
 				if v, ok := strings.CutPrefix(lines.Text(), "id: "); ok {

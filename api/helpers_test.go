@@ -20,7 +20,7 @@ import (
 	"github.com/getkin/kin-openapi/routers/gorillamux"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -218,10 +218,10 @@ func (r *rig) want(status int, a ask) *httptest.ResponseRecorder {
 
 // problem does a request and checks that it is refused with a code; the answer
 // must be a whole problem.
-func (r *rig) problem(code string, a ask) gen.Problem {
+func (r *rig) problem(code string, a ask) client.Problem {
 	r.Helper()
 	rec := r.do(a)
-	p := decode[gen.Problem](r, rec)
+	p := decode[client.Problem](r, rec)
 	k := request.Fail(code)
 	if p.Code != code {
 		r.Fatalf("%s %s: %d %q, want %q: %s", a.method, a.path, rec.Code, p.Code, code, rec.Body)
@@ -297,7 +297,7 @@ func searchInput(change ...map[string]any) map[string]any {
 func (r *rig) enrolled(change ...map[string]any) string {
 	r.Helper()
 	rec := r.want(http.StatusCreated, ask{method: "POST", path: "/v1/entries", role: watchlist.RoleAdministrator, body: entryInput(change...)})
-	return decode[gen.EntryWritten](r, rec).Id
+	return decode[client.EntryWritten](r, rec).Id
 }
 
 // jsonText gives a value's JSON.

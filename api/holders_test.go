@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -19,8 +19,8 @@ func TestEntryHolders(t *testing.T) {
 		e.ID:   {{Partner: "GMB", Revision: 2, ToldAt: 1, Confirmed: true}, {Partner: "MLI", Revision: 3, ToldAt: 2}},
 		erased: {{Partner: "GMB", Revision: 4, Gone: true, ToldAt: 3, Confirmed: true, SignedAt: 4}, {Partner: "MLI", Revision: 4, Gone: true, ToldAt: 3}},
 	}
-	look := func(id watchlist.EntryID) []gen.EntryHolder {
-		return decode[gen.EntryHolderList](t, r.want(http.StatusOK, ask{path: "/v1/entries/" + string(id) + "/holders", role: admin})).Items
+	look := func(id watchlist.EntryID) []client.EntryHolder {
+		return decode[client.EntryHolderList](t, r.want(http.StatusOK, ask{path: "/v1/entries/" + string(id) + "/holders", role: admin})).Items
 	}
 	if l := look(e.ID); len(l) != 2 || l[0].State != "holds" || l[1].State != "may_hold" || !l[0].SignedAt.IsZero() {
 		t.Errorf("%+v", l)

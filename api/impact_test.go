@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
@@ -36,7 +36,7 @@ func TestEntryImpact(t *testing.T) {
 		method: "POST", path: "/v1/entries/" + id + "/impact", role: admin,
 		body: map[string]any{"purpose": "investigation", "reason": "before activation", "travellers_per_day": 5000},
 	}
-	got := decode[gen.Impact](t, r.want(http.StatusOK, ask))
+	got := decode[client.Impact](t, r.want(http.StatusOK, ask))
 	if got.EntryId != id || got.AlertsPerDay != 0.01 || got.TravellersPerDay != 5000 || got.Faces[0].Fmr != 2e-6 || len(got.Alike) != 2 || !slices.Equal(got.Duplicates, []string{other}) || got.Notice == "" {
 		t.Errorf("answer %+v", got)
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -35,7 +35,7 @@ func TestImport(t *testing.T) {
 		line(8, map[string]any{"facts": strings.Repeat("x", 4000), "extra": "PLANTED"}), // unknown field
 		line(9, map[string]any{"faces": []any{map[string]any{"template": map[string]any{"model": "other", "values": ramp(128)}}}}),
 	}
-	rep := decode[gen.ImportReport](t, r.want(200, importAsk("entries", lines...)))
+	rep := decode[client.ImportReport](t, r.want(200, importAsk("entries", lines...)))
 	if rep.Created != 2 || rep.Rejected != 6 || rep.Index == 0 || rep.DryRun || len(rep.Results) != 8 {
 		t.Fatalf("report %+v", rep)
 	}
@@ -54,17 +54,17 @@ func TestImport(t *testing.T) {
 	}
 
 	// The same again: unchanged; changed: replaced.
-	rep = decode[gen.ImportReport](t, r.want(200, importAsk("entries", with(line(5), known))))
+	rep = decode[client.ImportReport](t, r.want(200, importAsk("entries", with(line(5), known))))
 	if rep.Unchanged != 1 || rep.Index != 0 {
 		t.Errorf("report %+v", rep)
 	}
-	rep = decode[gen.ImportReport](t, r.want(200, importAsk("entries", with(line(5, map[string]any{"offence": "other"}), known))))
+	rep = decode[client.ImportReport](t, r.want(200, importAsk("entries", with(line(5, map[string]any{"offence": "other"}), known))))
 	if rep.Replaced != 1 || rep.Results[0].Revision != 2 {
 		t.Errorf("report %+v", rep)
 	}
 
 	undo := ask{method: "POST", path: "/v1/imports/b1/undo", role: admin, body: map[string]string{"reason": "wrong file"}, header: map[string]string{"Idempotency-Key": "undo-0001"}}
-	u := decode[gen.UndoReport](t, r.want(200, undo))
+	u := decode[client.UndoReport](t, r.want(200, undo))
 	if u.Undone != 3 || u.Kept != 0 {
 		t.Errorf("undo %+v", u)
 	}
@@ -83,7 +83,7 @@ func TestImportOfWithdrawn(t *testing.T) {
 	other := line(2, map[string]any{"offence": "other"})
 	other["id"] = l["id"]
 	for _, ask := range []ask{importAsk("entries?dry_run=true", l), importAsk("entries?dry_run=true", other), importAsk("entries", l)} {
-		if rep := decode[gen.ImportReport](t, r.want(200, ask)); rep.Rejected != 1 || rep.Results[0].Code != "bad_transition" {
+		if rep := decode[client.ImportReport](t, r.want(200, ask)); rep.Rejected != 1 || rep.Results[0].Code != "bad_transition" {
 			t.Errorf("%s: %+v", ask.path, rep)
 		}
 	}
@@ -94,7 +94,7 @@ func TestImportDryRun(t *testing.T) {
 	r := newRig(t)
 	r.w.leaderErr = watchlist.ErrNoLeader
 	photo := map[string]any{"faces": []any{map[string]any{"photo": map[string]any{"image": "AAAA"}}}}
-	rep := decode[gen.ImportReport](t, r.want(200, importAsk("entries?dry_run=true", line(1, photo), line(2, map[string]any{"offence": " "}))))
+	rep := decode[client.ImportReport](t, r.want(200, importAsk("entries?dry_run=true", line(1, photo), line(2, map[string]any{"offence": " "}))))
 	if !rep.DryRun || rep.Created != 1 || rep.Rejected != 1 || rep.Index != 0 || len(r.w.entries)+len(r.w.blobs)+len(r.w.log) != 0 {
 		t.Errorf("report %+v, %d commands", rep, len(r.w.log))
 	}
@@ -118,7 +118,7 @@ func TestImportFitsTheLog(t *testing.T) {
 	}
 	a := importAsk("entries", lines...)
 	a.header = map[string]string{"Idempotency-Key": "import-01"}
-	one := decode[gen.ImportReport](t, r.want(200, a))
+	one := decode[client.ImportReport](t, r.want(200, a))
 	if one.Created != 40 || len(r.w.log) < 4 {
 		t.Fatalf("%d created in %d commands", one.Created, len(r.w.log))
 	}
@@ -127,7 +127,7 @@ func TestImportFitsTheLog(t *testing.T) {
 			t.Errorf("a command of %d bytes: %v", len(b), err)
 		}
 	}
-	two := decode[gen.ImportReport](t, r.want(200, a))
+	two := decode[client.ImportReport](t, r.want(200, a))
 	for i := range one.Results {
 		if one.Results[i].Id != two.Results[i].Id {
 			t.Fatalf("line %d: %s, then %s", i+1, one.Results[i].Id, two.Results[i].Id)
@@ -168,7 +168,7 @@ func TestImportBrokenOff(t *testing.T) {
 		}
 		r.w.breakOff(2)
 		for range 2 {
-			got := decode[gen.ImportReport](t, r.want(200, a))
+			got := decode[client.ImportReport](t, r.want(200, a))
 			for _, one := range got.Results {
 				if r.w.entries[watchlist.EntryID(one.Id)] == nil && r.w.reported.list[watchlist.ReportID(one.Id)] == nil {
 					t.Fatalf("%s: line %d is told to be %s, but is not there", path, one.Line, one.Outcome)
@@ -224,7 +224,7 @@ func TestARepeatedPhotoKeepsItsFace(t *testing.T) {
 		send := func(contact string) *watchlist.Entry {
 			photo := map[string]any{"photo": map[string]any{"image": "AAAA"}}
 			l := map[string]any{"line": 1, field: value, "entry": entryInput(map[string]any{"faces": []any{photo}, "contact": contact})}
-			report := decode[gen.ImportReport](t, r.want(200, importAsk("entries", l)))
+			report := decode[client.ImportReport](t, r.want(200, importAsk("entries", l)))
 			return r.w.entries[watchlist.EntryID(report.Results[0].Id)].Clone()
 		}
 		first := send("Rosso")

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -34,7 +34,7 @@ func TestL14EndingEntries(t *testing.T) {
 	for query, want := range map[string][]string{
 		"ending_within=15": {soon}, "ending_within=122": {soon, later}, "review_within=1": {reviewed}, "review_within=122&ending_within=3660": {soon, later, reviewed},
 	} {
-		got := decode[gen.EntryList](t, r.want(200, ask{method: "GET", path: "/v1/entries?" + query, role: admin}))
+		got := decode[client.EntryList](t, r.want(200, ask{method: "GET", path: "/v1/entries?" + query, role: admin}))
 		ids := map[string]bool{}
 		for _, e := range got.Items {
 			ids[e.Id] = true
@@ -71,20 +71,20 @@ func TestL14EndingEntries(t *testing.T) {
 func TestL17WordsAreFlagged(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	codes := func(w []gen.Warning) string {
+	codes := func(w []client.Warning) string {
 		var out []string
 		for _, x := range w {
 			out = append(out, x.Code+" "+x.Pointer)
 		}
 		return strings.Join(out, ", ")
 	}
-	w := decode[gen.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(map[string]any{
+	w := decode[client.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(map[string]any{
 		"facts": "Opposant politique connu, parle wolof", "caveats": []string{"armed", "séropositif"},
 	})}))
 	if got := codes(w.Warnings); got != "sensitive_words /facts, sensitive_words /caveats/1" {
 		t.Error(got)
 	}
-	w = decode[gen.EntryWritten](t, r.want(200, ask{
+	w = decode[client.EntryWritten](t, r.want(200, ask{
 		method: "PATCH", path: "/v1/entries/" + w.Id, role: admin, kind: mediaPatch, header: map[string]string{"If-Match": `"1"`}, body: `{"assessments":"musulman pratiquant"}`,
 	}))
 	if got := codes(w.Warnings); got != "sensitive_words /assessments" {
@@ -97,12 +97,12 @@ func TestNamesThatAWrongEncodingChanged(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	names := []any{map[string]any{"kind": "primary", "full": "Fodé KANTÉ"}, map[string]any{"kind": "alias", "full": "FodÃ©"}, map[string]any{"kind": "alias", "full": "Fod\ufffd"}}
-	w := decode[gen.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(map[string]any{"names": names})}))
+	w := decode[client.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(map[string]any{"names": names})}))
 	if len(w.Warnings) != 2 || w.Warnings[0].Code != "letters_changed" || w.Warnings[0].Pointer != "/names/1/full" ||
 		w.Warnings[1].Pointer != "/names/2/full" {
 		t.Errorf("%+v", w.Warnings)
 	}
-	w = decode[gen.EntryWritten](t, r.want(200, ask{
+	w = decode[client.EntryWritten](t, r.want(200, ask{
 		method: "PATCH", path: "/v1/entries/" + w.Id, role: admin, kind: mediaPatch, header: map[string]string{"If-Match": `"1"`}, body: `{"offence":"fraud"}`,
 	}))
 	if len(w.Warnings) != 0 {
@@ -116,8 +116,8 @@ func TestL27LikelyDuplicate(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	first := r.enrolled()
-	create := func(change map[string]any) []gen.Warning {
-		return decode[gen.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(change)})).Warnings
+	create := func(change map[string]any) []client.Warning {
+		return decode[client.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(change)})).Warnings
 	}
 	if w := create(nil); len(w) != 1 || w[0].Code != "likely_duplicate" || !strings.Contains(w[0].Detail, first) {
 		t.Errorf("%+v", w)

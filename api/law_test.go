@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
@@ -89,7 +89,7 @@ func TestL12EntryNeedsItsGrounds(t *testing.T) {
 		in := entryInput()
 		delete(in, missing)
 		p := r.problem("invalid_request", ask{method: "POST", path: "/v1/entries", role: admin, body: in})
-		if !slices.ContainsFunc(p.Errors, func(f gen.FieldProblem) bool { return f.Pointer == "/"+missing }) {
+		if !slices.ContainsFunc(p.Errors, func(f client.FieldProblem) bool { return f.Pointer == "/"+missing }) {
 			t.Errorf("without %s: %+v", missing, p.Errors)
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -53,7 +53,7 @@ func TestFilteredListReadsOnlyItsEntries(t *testing.T) {
 	r.restart()
 	var got []string
 	for cursor, more := "", true; more; {
-		page := decode[gen.EntryList](t, r.want(200, ask{method: "GET", path: "/v1/entries?status=draft&limit=2" + cursor, role: admin}))
+		page := decode[client.EntryList](t, r.want(200, ask{method: "GET", path: "/v1/entries?status=draft&limit=2" + cursor, role: admin}))
 		for _, e := range page.Items {
 			got = append(got, e.Id)
 		}
@@ -77,7 +77,7 @@ func TestTheOrderOfAListGivesNoHiddenValueAway(t *testing.T) {
 	r.w.partners.policy.Grants[0].Groups |= sharing.Documents
 	list := func(service, sort string) (found []string) {
 		page := r.want(200, ask{method: "GET", path: "/v1/entries?sort=" + sort, token: r.of(service, admin)})
-		for _, e := range decode[gen.EntryList](t, page).Items {
+		for _, e := range decode[client.EntryList](t, page).Items {
 			found = append(found, e.Id)
 		}
 		return found

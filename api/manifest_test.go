@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/search"
 	"vigie/api/internal/wire"
@@ -28,18 +28,18 @@ func crowd(count int) (travellers []string) {
 	return travellers
 }
 
-func askManifest(role watchlist.Role, file []byte, change ...func(*gen.ManifestRequest)) ask {
-	body := gen.ManifestRequest{File: file, Purpose: gen.PurposeBorderCheck, Reason: "ferry"}
+func askManifest(role watchlist.Role, file []byte, change ...func(*client.ManifestRequest)) ask {
+	body := client.ManifestRequest{File: file, Purpose: client.PurposeBorderCheck, Reason: "ferry"}
 	for _, f := range change {
 		f(&body)
 	}
 	return ask{method: "POST", path: "/v1/match/manifest", role: role, body: body}
 }
 
-func listOutcomes(m gen.ManifestResult) string {
-	return strings.Join(wire.Map(m.Travellers, func(t gen.ManifestTraveller) string {
+func listOutcomes(m client.ManifestResult) string {
+	return strings.Join(wire.Map(m.Travellers, func(t client.ManifestTraveller) string {
 		return strings.Join(append([]string{string(t.Outcome)},
-			wire.Map(t.Warnings, func(w gen.ManifestWarning) string { return w.Code })...), "+")
+			wire.Map(t.Warnings, func(w client.ManifestWarning) string { return w.Code })...), "+")
 	}), " ")
 }
 
@@ -62,7 +62,7 @@ func TestManifestSearchesEachTravellerAsMatchDoes(t *testing.T) {
 		return lead, nil
 	}
 	file := paxlst("PLANTED-DIALLO:AWA'DTM+329:841399", "DISCREET:X", "", "ИВАНОВ:ИВАН'DOC+P+ZZ9PLANT", "ИВАНОВ:ИВАН", "PANIC:X")
-	m := decode[gen.ManifestResult](t, r.want(200, askManifest(officer, file)))
+	m := decode[client.ManifestResult](t, r.want(200, askManifest(officer, file)))
 	const want = "refer+unreadable_value none not_screened+nothing_to_search not_screened+unreadable_value " +
 		"not_screened+unreadable_value+invalid not_screened+internal"
 	if got := listOutcomes(m); got != want || m.Persons != 6 || m.Travellers[2].Line != 4 || m.Travellers[2].Position != 3 {
@@ -97,14 +97,14 @@ func TestManifestComesInParts(t *testing.T) {
 	r := newRig(t)
 	const count = 2*search.PartSize + 1
 	rec := newRecorder()
-	r.s.Handler().ServeHTTP(rec, r.request(askManifest(officer, paxlst(crowd(count)...), func(in *gen.ManifestRequest) { in.Stream = true })))
+	r.s.Handler().ServeHTTP(rec, r.request(askManifest(officer, paxlst(crowd(count)...), func(in *client.ManifestRequest) { in.Stream = true })))
 	parts, position := 0, 0
 	for line := range strings.Lines(rec.Body.String()) {
 		data, ok := strings.CutPrefix(line, "data: ")
 		if !ok {
 			continue
 		}
-		var part gen.ManifestResult
+		var part client.ManifestResult
 		if err := json.Unmarshal([]byte(data), &part); err != nil || part.Persons != count {
 			t.Fatalf("a part for %d persons: %v", part.Persons, err)
 		}
@@ -130,7 +130,7 @@ func TestManifestWithholdsWhatIsNotAudited(t *testing.T) {
 			r.w.auditErr = errors.New("the disk is gone")
 		}
 	}
-	m := decode[gen.ManifestResult](t, r.want(200, askManifest(officer, paxlst(crowd(3*search.PartSize)...))))
+	m := decode[client.ManifestResult](t, r.want(200, askManifest(officer, paxlst(crowd(3*search.PartSize)...))))
 	shown := 0
 	for _, traveller := range m.Travellers {
 		shown += len(traveller.Candidates)
@@ -147,11 +147,11 @@ func TestStoppedAccountScreensManifestsAsBorderChecksOnly(t *testing.T) {
 	r := newRig(t, func(o *Options) { o.Spent = func(string) bool { return true } })
 	r.tokens[officer] = r.account("0192f0c1-4444-7abc-8def-0123456789a0", officer)
 	file := paxlst(crowd(3)...)
-	r.problem("budget_spent", askManifest(officer, file, func(in *gen.ManifestRequest) { in.Purpose = gen.PurposeInvestigation }))
+	r.problem("budget_spent", askManifest(officer, file, func(in *client.ManifestRequest) { in.Purpose = client.PurposeInvestigation }))
 	if len(r.w.probes) > 0 {
 		t.Errorf("%d searches of a stopped account", len(r.w.probes))
 	}
-	if got := listOutcomes(decode[gen.ManifestResult](t, r.want(200, askManifest(officer, file)))); got != "none none none" {
+	if got := listOutcomes(decode[client.ManifestResult](t, r.want(200, askManifest(officer, file)))); got != "none none none" {
 		t.Errorf("border checks: %s", got)
 	}
 }

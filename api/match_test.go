@@ -16,7 +16,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/search"
 	"vigie/watchlist"
@@ -63,7 +63,7 @@ func TestMatch(t *testing.T) {
 		"documents": []any{map[string]any{"number": "O0001"}}, "limit": 5,
 	})
 	rec := r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: body})
-	lead := decode[gen.Lead](t, rec)
+	lead := decode[client.Lead](t, rec)
 	c := lead.Candidates[0]
 	if lead.QueryId != "q-1" || lead.Notice == "" || !lead.Truncated || c.Rank != 1 || c.Band != "strong" || c.LogOdds != 0 || c.Evidence[0].Side != "for" ||
 		c.Evidence[1].Pairs != nil || c.Faces[0] == "" || c.Births[0].Date != "1984-05" || lead.Faces[0].Box.Right != 30 || lead.Cues[0].EntryId == "" || lead.Cues[0].Score != 0 || len(lead.Stages) != 0 || lead.Receipt == "" {
@@ -95,9 +95,9 @@ func TestMatch(t *testing.T) {
 		t.Errorf("event: %s", d)
 	}
 	body["explain"] = true
-	lead = decode[gen.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: body}))
+	lead = decode[client.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: body}))
 	pairs := lead.Candidates[0].Evidence[1].Pairs
-	if len(pairs) != 1 || pairs[0] != (gen.TokenPair{Probe: "mamadu", Entry: "mamadou", Rule: "family", Score: 1, Frequency: 0.04, Llr: 1}) || !r.w.probes[1].Explain {
+	if len(pairs) != 1 || pairs[0] != (client.TokenPair{Probe: "mamadu", Entry: "mamadou", Rule: "family", Score: 1, Frequency: 0.04, Llr: 1}) || !r.w.probes[1].Explain {
 		t.Errorf("explain gave the pairs %+v", pairs)
 	}
 }
@@ -155,14 +155,14 @@ func TestMatchSaysHowItCameAbout(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return sampleLead(r.w), nil }
-	lead := decode[gen.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: watchlist.RoleSupervisor, body: probeInput()}))
+	lead := decode[client.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: watchlist.RoleSupervisor, body: probeInput()}))
 	c := lead.Candidates[0]
-	got := gen.Candidate{Prior: c.Prior, Adjustments: c.Adjustments, CarriedBy: c.CarriedBy, ContradictedBy: c.ContradictedBy, WouldSettle: c.WouldSettle}
-	want := gen.Candidate{
+	got := client.Candidate{Prior: c.Prior, Adjustments: c.Adjustments, CarriedBy: c.CarriedBy, ContradictedBy: c.ContradictedBy, WouldSettle: c.WouldSettle}
+	want := client.Candidate{
 		Prior:       -6.5,
-		Adjustments: []gen.Adjustment{{Code: "papers_may_be_borrowed", Llr: -0.5, Reason: "Même document."}},
-		CarriedBy:   []gen.EvidenceKind{"face", "name"}, ContradictedBy: []gen.EvidenceKind{"birth"},
-		WouldSettle: []gen.Settle{{Code: "birth_of_traveller", Advice: gen.Advice{Fr: "Date.", En: "Date?", Pt: "Data."}}},
+		Adjustments: []client.Adjustment{{Code: "papers_may_be_borrowed", Llr: -0.5, Reason: "Même document."}},
+		CarriedBy:   []client.EvidenceKind{"face", "name"}, ContradictedBy: []client.EvidenceKind{"birth"},
+		WouldSettle: []client.Settle{{Code: "birth_of_traveller", Advice: client.Advice{Fr: "Date.", En: "Date?", Pt: "Data."}}},
 	}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("candidate (-want +got):\n%s", d)
@@ -173,7 +173,7 @@ func TestMatchDefaults(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return &watchlist.Lead{}, nil }
-	lead := decode[gen.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()}))
+	lead := decode[client.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()}))
 	if r.w.probes[0].Limit != search.DefaultLimit || lead.QueryId == "" || string(r.lastEvent().Query) != lead.QueryId ||
 		lead.Candidates == nil {
 		t.Errorf("limit %d, lead %+v", r.w.probes[0].Limit, lead)
@@ -265,7 +265,7 @@ func TestMatchMRZ(t *testing.T) {
 		}
 		return ask{method: "POST", path: "/v1/match", role: officer, body: b}
 	}
-	lead := decode[gen.Lead](t, r.want(200, send(map[string]any{"lines": utopia}, nil)))
+	lead := decode[client.Lead](t, r.want(200, send(map[string]any{"lines": utopia}, nil)))
 	if m := lead.Mrz; m.Format != "TD3" || m.Surname != "ERIKSSON" || m.Number != "L898902C3" || m.Birth.Date != "1974-08-12" || m.Sex != "F" || len(m.Checks) < 4 {
 		t.Errorf("mrz %+v", m)
 	}
@@ -283,7 +283,7 @@ func TestMatchMRZ(t *testing.T) {
 	if len(pr.Errors) == 0 || pr.Errors[0].Pointer != "/mrz/lines/1" || pr.Mrz.Format != "TD3" || pr.Mrz.Surname != "" || strings.Contains(jsonText(t, pr), "ERIKSSON") {
 		t.Errorf("problem %+v", pr)
 	}
-	lead = decode[gen.Lead](t, r.want(200, send(map[string]any{"lines": wrong, "accept_errors": true}, nil)))
+	lead = decode[client.Lead](t, r.want(200, send(map[string]any{"lines": wrong, "accept_errors": true}, nil)))
 	bad := 0
 	for _, c := range lead.Mrz.Checks {
 		if c.Status == "wrong" {
@@ -376,7 +376,7 @@ func TestMatchLimit(t *testing.T) {
 	<-started
 	<-started
 	rec := r.do(ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()})
-	if rec.Code != 503 || rec.Header().Get("Retry-After") == "" || decode[gen.Problem](t, rec).Code != "overloaded" {
+	if rec.Code != 503 || rec.Header().Get("Retry-After") == "" || decode[client.Problem](t, rec).Code != "overloaded" {
 		t.Errorf("%d %s", rec.Code, rec.Body)
 	}
 	close(release)

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
 )
@@ -18,21 +18,21 @@ func TestReadMrz(t *testing.T) {
 	read := func(lines ...string) ask {
 		return ask{method: "POST", path: "/v1/mrz", role: watchlist.RoleOfficer, body: map[string]any{"lines": lines}}
 	}
-	var got gen.MrzReading
-	got = decode[gen.MrzReading](t, r.want(200, read(utopia[0], utopia[1])))
+	var got client.MrzReading
+	got = decode[client.MrzReading](t, r.want(200, read(utopia[0], utopia[1])))
 	if !got.Consistent || len(got.Proposals) != 0 || got.Result.Surname != "ERIKSSON" || got.Result.NationalityPrinted != "UTO" {
 		t.Errorf("clean zone: %+v", got)
 	}
 	bad := strings.Replace(utopia[1], "7408122", "74O8122", 1)
-	got = gen.MrzReading{}
-	got = decode[gen.MrzReading](t, r.want(200, read(utopia[0], bad)))
+	got = client.MrzReading{}
+	got = decode[client.MrzReading](t, r.want(200, read(utopia[0], bad)))
 	if got.Consistent || len(got.Proposals) != 1 || got.Proposals[0].Lines[1] != utopia[1] {
 		t.Fatalf("one letter in a date: %+v", got)
 	}
 	if p := got.Proposals[0].Repairs; len(p) != 1 || p[0].Pointer != "/lines/1" || p[0].Position != 15 || p[0].From != "O" || p[0].To != "0" || !p[0].Sole {
 		t.Errorf("repairs %+v", p)
 	}
-	if !slices.ContainsFunc(got.Result.Advice, func(a gen.MrzAdvice) bool { return a.Code == "birth_date" && a.Advice.Pt != "" }) {
+	if !slices.ContainsFunc(got.Result.Advice, func(a client.MrzAdvice) bool { return a.Code == "birth_date" && a.Advice.Pt != "" }) {
 		t.Errorf("advice %+v", got.Result.Advice)
 	}
 	pr := r.problem("mrz_malformed", read("P<UTO", "L8"))
@@ -115,11 +115,11 @@ func TestExpiredZone(t *testing.T) {
 			t.Fatal(err)
 		}
 		zone := map[string]any{"lines": []string{strings.Join(lines, "")}}
-		reading := decode[gen.MrzReading](t, r.want(200, ask{method: "POST", path: "/v1/mrz", role: officer, body: zone}))
+		reading := decode[client.MrzReading](t, r.want(200, ask{method: "POST", path: "/v1/mrz", role: officer, body: zone}))
 		search := map[string]any{"purpose": "test", "reason": "mrz", "mrz": zone}
-		lead := decode[gen.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: search}))
-		for _, z := range []gen.MrzResult{reading.Result, lead.Mrz} {
-			advised := slices.ContainsFunc(z.Advice, func(a gen.MrzAdvice) bool { return a.Code == "document_expired" && a.Advice.Pt != "" })
+		lead := decode[client.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: search}))
+		for _, z := range []client.MrzResult{reading.Result, lead.Mrz} {
+			advised := slices.ContainsFunc(z.Advice, func(a client.MrzAdvice) bool { return a.Code == "document_expired" && a.Advice.Pt != "" })
 			if z.Expired != want || advised != want || z.Number != "A04719025" || !reading.Consistent {
 				t.Errorf("expiry %s: consistent %v, %+v", expiry, reading.Consistent, z)
 			}

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
@@ -24,7 +24,7 @@ func TestZoneInANameFieldIsSearchedAsAZone(t *testing.T) {
 	r := newRig(t)
 	r.w.match = findNobody
 	zone := utopia[0] + "\r\n" + utopia[1]
-	for _, names := range [][]gen.ProbeName{
+	for _, names := range [][]client.ProbeName{
 		{{Full: zone}},
 		{{Full: zone, Surname: zone}},
 		{{Full: "x", Given: zone}},
@@ -35,7 +35,7 @@ func TestZoneInANameFieldIsSearchedAsAZone(t *testing.T) {
 		{{Full: utopia[1] + " " + utopia[0], Surname: utopia[0], Given: utopia[1]}},
 		{{Full: utopia[0]}, {Full: utopia[1]}},
 	} {
-		lead := decode[gen.Lead](t, r.want(200, askNames(names...)))
+		lead := decode[client.Lead](t, r.want(200, askNames(names...)))
 		p := r.w.probes[len(r.w.probes)-1]
 		if p.Names[0].Full != "ERIKSSON ANNA MARIA" || p.Birth.From.Year != 1974 || len(p.Documents) == 0 ||
 			p.Documents[0].Number != "L898902C3" || lead.Outcome != "none" || (lead.Mrz.Format == "TD3") != (len(names) == 1) {
@@ -48,7 +48,7 @@ func TestDataLineAloneAsksForTheName(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	r.w.match = findNobody
-	lead := decode[gen.Lead](t, r.want(200, askNames(gen.ProbeName{Full: utopia[1]})))
+	lead := decode[client.Lead](t, r.want(200, askNames(client.ProbeName{Full: utopia[1]})))
 	if lead.Outcome != "need_more" || lead.AskFor[0].Code != watchlist.SettleNameOfTraveller || r.lastEvent().LeadOutcome != "need_more" {
 		t.Errorf("%+v", lead)
 	}
@@ -61,7 +61,7 @@ func TestUnreadableZoneInANameIsRefused(t *testing.T) {
 		"mrz_malformed":   utopia[0] + utopia[1][:20],
 		"mrz_check_digit": utopia[0] + strings.Replace(utopia[1], "740812", "740813", 1),
 	} {
-		p := r.problem(code, askNames(gen.ProbeName{Full: "Awa Sow"}, gen.ProbeName{Full: text, Given: text}))
+		p := r.problem(code, askNames(client.ProbeName{Full: "Awa Sow"}, client.ProbeName{Full: text, Given: text}))
 		if p.Errors[0].Pointer != "/names/1/given" || p.Errors[0].Advice.Fr == "" || p.Advice.Pt == "" || len(r.w.probes) > 0 ||
 			strings.Contains(fmt.Sprint(p, r.log.String()), "ERIKSSON") {
 			t.Errorf("%+v", p)

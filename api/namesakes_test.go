@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
@@ -15,7 +15,7 @@ func TestNamesakeOpensNothingOfTheEntry(t *testing.T) {
 	id := r.enrolled()
 	kind, body := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"})
 	faces := "/v1/entries/" + id + "/faces"
-	written := decode[gen.FaceWritten](t, r.want(201, ask{method: "POST", path: faces, role: admin, kind: kind, body: body}))
+	written := decode[client.FaceWritten](t, r.want(201, ask{method: "POST", path: faces, role: admin, kind: kind, body: body}))
 	photo := faces + "/" + written.Face.Id + "/photo?receipt="
 	r.w.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
 		found := []watchlist.Candidate{{Rank: 1, Entry: r.w.entries[watchlist.EntryID(id)], Band: watchlist.BandWeak}}
@@ -27,7 +27,7 @@ func TestNamesakeOpensNothingOfTheEntry(t *testing.T) {
 	}
 	r.person("awa", officer)
 	awa := r.signedIn("awa")
-	question := decode[gen.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", token: awa, body: probeInput()})).QuestionReceipt
+	question := decode[client.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", token: awa, body: probeInput()})).QuestionReceipt
 	skip := func(receipt string) ask {
 		return ask{method: "POST", path: "/v1/skipped-leads", token: awa, body: map[string]any{"receipt": receipt}}
 	}
@@ -39,7 +39,7 @@ func TestNamesakeOpensNothingOfTheEntry(t *testing.T) {
 	probe["cannot_answer"] = []string{"photo_of_traveller"}
 	for _, search := range []ask{{token: awa}, {role: officer}} {
 		search.method, search.path, search.body = "POST", "/v1/match", probe
-		lead := decode[gen.Lead](t, r.want(200, search))
+		lead := decode[client.Lead](t, r.want(200, search))
 		if c := lead.Candidates[0]; len(c.Names)+len(c.Faces) > 0 || c.Action != "withheld" || c.Category != "withheld" {
 			t.Errorf("the first line is shown %+v", c)
 		}
@@ -63,7 +63,7 @@ func TestReleasedProgramGetsNoUnknownAction(t *testing.T) {
 		found := []watchlist.Candidate{{Rank: 1, Entry: entry, Band: watchlist.BandWeak, Unsettled: true}}
 		return &watchlist.Lead{Outcome: watchlist.OutcomeRefer, Candidates: found}, nil
 	}
-	lead := decode[gen.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()}))
+	lead := decode[client.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()}))
 	if c := lead.Candidates[0]; !c.Action.Valid() || !c.Category.Valid() {
 		t.Errorf("the program is shown %+v", c)
 	}

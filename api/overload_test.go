@@ -11,7 +11,7 @@ import (
 	"sync"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/index/face"
 	"vigie/matcher"
 	"vigie/watchlist"
@@ -131,7 +131,7 @@ func TestGalleryQueueIsFull(t *testing.T) {
 	}
 	for _, a := range []ask{match, replayAsk(auditor, map[string]any{"as_of_index": 10})} {
 		rec := r.do(a)
-		if p := decode[gen.Problem](t, rec); rec.Code != http.StatusServiceUnavailable || p.Code != "overloaded" || rec.Header().Get("Retry-After") != "1" {
+		if p := decode[client.Problem](t, rec); rec.Code != http.StatusServiceUnavailable || p.Code != "overloaded" || rec.Header().Get("Retry-After") != "1" {
 			t.Errorf("%s: %d %s", a.path, rec.Code, rec.Body)
 		}
 		if e := r.lastEvent(); e.Outcome != "overloaded" || e.Purpose == "" {
@@ -141,7 +141,7 @@ func TestGalleryQueueIsFull(t *testing.T) {
 	close(reg.release)
 	wg.Wait()
 	for i, rec := range served {
-		if lead := decode[gen.Lead](t, rec); rec.Code != http.StatusOK || len(lead.Candidates) != 1 {
+		if lead := decode[client.Lead](t, rec); rec.Code != http.StatusOK || len(lead.Candidates) != 1 {
 			t.Errorf("search %d: %d %s", i, rec.Code, rec.Body)
 		}
 	}
@@ -150,8 +150,8 @@ func TestGalleryQueueIsFull(t *testing.T) {
 		t.Error("the refusals are not counted")
 	}
 	// Afterwards there is room again, and the replay has the score of the match.
-	lead := decode[gen.Lead](t, r.want(http.StatusOK, match))
-	again := decode[gen.Replay](t, r.want(http.StatusOK, replayAsk(auditor, map[string]any{"as_of_index": 10})))
+	lead := decode[client.Lead](t, r.want(http.StatusOK, match))
+	again := decode[client.Replay](t, r.want(http.StatusOK, replayAsk(auditor, map[string]any{"as_of_index": 10})))
 	if len(again.Candidates) != 1 || again.Candidates[0].Score != lead.Candidates[0].Evidence[0].Score || again.Candidates[0].Status != "active" {
 		t.Errorf("replay %+v", again)
 	}

@@ -17,7 +17,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/internal/testsize"
 )
@@ -48,7 +48,7 @@ func TestOversizeBodyGetsItsProblem(t *testing.T) {
 			if err != nil {
 				t.Fatalf("HTTP/%d %s: %v", major, name, err)
 			}
-			var p gen.Problem
+			var p client.Problem
 			err = json.NewDecoder(res.Body).Decode(&p)
 			res.Body.Close()
 			if err != nil || p.Code != "body_too_large" || res.StatusCode != 413 || res.ProtoMajor != major || res.Close != !h2 {

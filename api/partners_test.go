@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -95,12 +95,12 @@ func (f *partnersFake) Returned(after string, limit int) ([]ReturnedRecord, stri
 func TestReturned(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	page := decode[gen.ReturnedList](t, r.want(200, ask{path: "/v1/country/returned?limit=1", role: admin}))
-	if x := page.Items[0]; x.Record != "SEN-1" || len(x.Missing) != 1 || x.Missing[0] != gen.FieldGroupCase || x.LostPhotos != 2 || x.OffList || page.Next == "" {
+	page := decode[client.ReturnedList](t, r.want(200, ask{path: "/v1/country/returned?limit=1", role: admin}))
+	if x := page.Items[0]; x.Record != "SEN-1" || len(x.Missing) != 1 || x.Missing[0] != client.FieldGroupCase || x.LostPhotos != 2 || x.OffList || page.Next == "" {
 		t.Fatalf("%+v", page)
 	}
-	page = decode[gen.ReturnedList](t, r.want(200, ask{path: "/v1/country/returned?cursor=" + page.Next, role: admin}))
-	if x := page.Items[0]; x.Kind != gen.ReturnedRecordKindReport || len(x.Missing) > 0 {
+	page = decode[client.ReturnedList](t, r.want(200, ask{path: "/v1/country/returned?cursor=" + page.Next, role: admin}))
+	if x := page.Items[0]; x.Kind != client.ReturnedRecordKindReport || len(x.Missing) > 0 {
 		t.Errorf("%+v", page)
 	}
 }
@@ -119,7 +119,7 @@ func TestPartnerOperations(t *testing.T) {
 	if e := r.lastEvent(); e.Kind != watchlist.AuditPolicy || e.Subject != "partner:MLI" || e.Changes[0] != "card=EFGH" {
 		t.Errorf("event %+v", e)
 	}
-	if p := decode[gen.Partner](t, r.want(200, ask{path: "/v1/partners/MLI", role: admin})); p.Sending.Size != 9 || p.Sending.VerifiedSize != 7 {
+	if p := decode[client.Partner](t, r.want(200, ask{path: "/v1/partners/MLI", role: admin})); p.Sending.Size != 9 || p.Sending.VerifiedSize != 7 {
 		t.Errorf("%+v", p)
 	}
 	r.want(404, ask{path: "/v1/partners/GMB", role: admin})
@@ -181,7 +181,7 @@ func TestSharingPolicyOperations(t *testing.T) {
 	}
 	put.Policy.Format, put.Policy.Version, put.Policy.Owner = sharing.Format, 1, "SEN"
 	r.w.partners.policy = put.Policy
-	got := decode[gen.SharingPolicy](t, r.want(200, ask{path: "/v1/sharing-policy", role: admin}))
+	got := decode[client.SharingPolicy](t, r.want(200, ask{path: "/v1/sharing-policy", role: admin}))
 	r.want(404, ask{path: "/v1/sharing-policy?revision=2", role: admin})
 	if got.Revision != 1 || got.DecidedBy != "awa" || got.Grants[0].Partner != "MLI" || got.Grants[0].Groups[0] != "identity" || got.Caveats[0].Withhold[0] != "photo" {
 		t.Errorf("%+v", got)
@@ -190,11 +190,11 @@ func TestSharingPolicyOperations(t *testing.T) {
 	e := r.w.entries[watchlist.EntryID(r.enrolled())]
 	path := "/v1/partners/MLI/entries/" + string(e.ID)
 	e.ReleasableTo = nil
-	if v := decode[gen.PartnerPreview](t, r.want(200, ask{path: path, role: admin})); v.Shown || v.Code != "not_releasable" || !strings.Contains(v.Detail, "releasable_to") || len(v.Groups) != 6 {
+	if v := decode[client.PartnerPreview](t, r.want(200, ask{path: path, role: admin})); v.Shown || v.Code != "not_releasable" || !strings.Contains(v.Detail, "releasable_to") || len(v.Groups) != 6 {
 		t.Errorf("%+v", v)
 	}
 	e.ReleasableTo = []watchlist.Country{"MLI"}
-	v := decode[gen.PartnerPreview](t, r.want(200, ask{path: path, role: admin}))
+	v := decode[client.PartnerPreview](t, r.want(200, ask{path: path, role: admin}))
 	if !v.Shown || !v.Groups[1].Shown || v.Groups[5].Shown || v.Groups[5].Detail == "" || v.Entry.Id != string(e.ID) || v.Entry.Offence != "" {
 		t.Errorf("%+v", v)
 	}
@@ -202,7 +202,7 @@ func TestSharingPolicyOperations(t *testing.T) {
 		t.Errorf("the history of the entry does not have who looked: %v", seen)
 	}
 	e.ExpiresAt = testNow.UnixMilli()
-	if v := decode[gen.PartnerPreview](t, r.want(200, ask{path: path, role: admin})); v.Shown || v.Code != "expired" {
+	if v := decode[client.PartnerPreview](t, r.want(200, ask{path: path, role: admin})); v.Shown || v.Code != "expired" {
 		t.Errorf("%+v", v)
 	}
 	r.want(404, ask{path: "/v1/partners/GMB/entries/" + string(e.ID), role: admin})
@@ -242,7 +242,7 @@ func TestDisclosures(t *testing.T) {
 		t.Errorf("event %+v", e)
 	}
 	r.w.partners.told = []PartnerDisclosure{{To: "GMB"}, {To: "MLI", Entry: watchlist.EntryID(id), Groups: sharing.Case, Reason: "hit", By: "awa", At: 1}}
-	if l := decode[gen.PartnerDisclosureList](t, r.want(200, ask{path: "/v1/partners/MLI/disclosures", role: admin})); len(l.Items) != 1 || l.Items[0].Groups[0] != "case" {
+	if l := decode[client.PartnerDisclosureList](t, r.want(200, ask{path: "/v1/partners/MLI/disclosures", role: admin})); len(l.Items) != 1 || l.Items[0].Groups[0] != "case" {
 		t.Errorf("%+v", l)
 	}
 
@@ -253,7 +253,7 @@ func TestDisclosures(t *testing.T) {
 		{Group: sharing.Photo, At: 2, Entry: &watchlist.Entry{ID: e.ID, Revision: 1, Faces: []watchlist.Face{{ID: face, Photo: "ab"}}}},
 		{Group: sharing.Case, At: 2, Entry: &watchlist.Entry{ID: e.ID, Revision: 1, Facts: "seen before"}},
 	}
-	got := decode[gen.Entry](t, r.want(200, ask{path: "/v1/entries/" + id, role: watchlist.RoleSupervisor}))
+	got := decode[client.Entry](t, r.want(200, ask{path: "/v1/entries/" + id, role: watchlist.RoleSupervisor}))
 	if len(got.Disclosed) != 2 || got.Disclosed[1].Entry.Facts != "seen before" || got.Disclosed[1].Group != "case" || got.Facts != e.Facts {
 		t.Errorf("%+v", got.Disclosed)
 	}

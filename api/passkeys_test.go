@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"vigie/api/auth/passkeytest"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -83,31 +83,31 @@ func (r *rig) enrolDevice(token string, id watchlist.UserID) device {
 
 func (d device) create(token, password string) ask {
 	d.Helper()
-	o := decode[gen.PasskeyOffer](d, d.want(200, ask{method: "POST", path: "/v1/me/passkeys/challenge", token: token, body: map[string]string{"password": password}}))
+	o := decode[client.PasskeyOffer](d, d.want(200, ask{method: "POST", path: "/v1/me/passkeys/challenge", token: token, body: map[string]string{"password": password}}))
 	client, attestation, err := d.Create(o.Challenge, o.Domain, d.origin)
 	if err != nil {
 		d.Fatal(err)
 	}
-	return ask{method: "POST", path: "/v1/me/passkeys", token: token, body: gen.PasskeyCreate{
+	return ask{method: "POST", path: "/v1/me/passkeys", token: token, body: client.PasskeyCreate{
 		Ticket: o.Ticket, Id: passkeytest.Text(d.ID), Name: "tablette", ClientData: passkeytest.Text(client), Attestation: passkeytest.Text(attestation),
 	}}
 }
 
 // prove answers a new challenge.
-func (d device) prove() gen.PasskeyProof {
+func (d device) prove() client.PasskeyProof {
 	d.Helper()
-	c := decode[gen.PasskeyChallenge](d, d.want(200, ask{method: "POST", path: "/v1/passkeys/challenge"}))
+	c := decode[client.PasskeyChallenge](d, d.want(200, ask{method: "POST", path: "/v1/passkeys/challenge"}))
 	client, data, signature, err := d.Sign(c.Challenge, c.Domain, d.origin)
 	if err != nil {
 		d.Fatal(err)
 	}
-	return gen.PasskeyProof{
+	return client.PasskeyProof{
 		Ticket: c.Ticket, Id: passkeytest.Text(d.ID), User: passkeytest.Text(d.User),
 		ClientData: passkeytest.Text(client), AuthenticatorData: passkeytest.Text(data), Signature: passkeytest.Text(signature),
 	}
 }
 
-func byPasskey(p gen.PasskeyProof) ask {
+func byPasskey(p client.PasskeyProof) ask {
 	return ask{method: "POST", path: "/v1/sessions/passkey", body: p}
 }
 
@@ -117,7 +117,7 @@ func TestPasskeySignIn(t *testing.T) {
 	now := testNow
 	r := newRig(t, withPasskeys, func(o *Options) { o.Now = func() time.Time { return now } })
 	id := r.person("awa", officer)
-	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
+	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	r.problem("invalid_credentials", ask{method: "POST", path: "/v1/me/passkeys/challenge", token: s.Token, body: map[string]string{"password": "wrong password 1"}})
 	d := r.enrolDevice(s.Token, id)
 	if e := r.lastEvent(); e.Kind != watchlist.AuditPolicy || e.Subject != string(id) || len(e.Changes) != 1 || !strings.HasPrefix(e.Changes[0], "passkey+") {
@@ -131,7 +131,7 @@ func TestPasskeySignIn(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.s = other
-	got := decode[gen.Session](t, r.want(201, byPasskey(proof)))
+	got := decode[client.Session](t, r.want(201, byPasskey(proof)))
 	if e := r.lastEvent(); e.Kind != watchlist.AuditLogin || e.Principal != string(id) || !slices.Equal(e.Changes, []string{"way=passkey"}) {
 		t.Errorf("event %+v", e)
 	}
@@ -176,20 +176,20 @@ func TestPasskeysAreManaged(t *testing.T) {
 	t.Parallel()
 	r := newRig(t, withPasskeys)
 	id := r.person("awa", officer)
-	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
+	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	a, b := r.enrolDevice(s.Token, id), r.enrolDevice(s.Token, id)
 	mine := ask{method: "GET", path: "/v1/me/passkeys", token: s.Token}
-	list := decode[gen.PasskeyList](t, r.want(200, mine))
+	list := decode[client.PasskeyList](t, r.want(200, mine))
 	if len(list.Items) != 2 || list.Items[0].Name != "tablette" {
 		t.Fatalf("%+v", list)
 	}
 	r.want(204, ask{method: "DELETE", path: "/v1/me/passkeys/" + list.Items[0].Id, token: s.Token})
 	r.problem("not_found", ask{method: "DELETE", path: "/v1/me/passkeys/" + list.Items[0].Id, token: s.Token})
 	r.problem("invalid_credentials", byPasskey(a.prove()))
-	lost := decode[gen.Session](t, r.want(201, byPasskey(b.prove())))
+	lost := decode[client.Session](t, r.want(201, byPasskey(b.prove())))
 
 	path := "/v1/users/" + string(id) + "/passkeys"
-	if got := decode[gen.PasskeyList](t, r.want(200, ask{method: "GET", path: path, role: admin})); len(got.Items) != 1 {
+	if got := decode[client.PasskeyList](t, r.want(200, ask{method: "GET", path: path, role: admin})); len(got.Items) != 1 {
 		t.Errorf("%+v", got)
 	}
 	r.want(204, ask{method: "DELETE", path: path + "/" + list.Items[1].Id, role: admin})
@@ -199,7 +199,7 @@ func TestPasskeysAreManaged(t *testing.T) {
 
 	off := newRig(t)
 	off.problem("passkeys_off", ask{method: "POST", path: "/v1/passkeys/challenge"})
-	if ways := decode[gen.SignInWays](t, off.want(200, ask{method: "GET", path: "/v1/sign-in"})); ways.Passkeys {
+	if ways := decode[client.SignInWays](t, off.want(200, ask{method: "GET", path: "/v1/sign-in"})); ways.Passkeys {
 		t.Error("offered without a domain")
 	}
 }
@@ -210,17 +210,17 @@ func TestBothFactors(t *testing.T) {
 	t.Parallel()
 	r := newRig(t, withPasskeys, func(o *Options) { o.SignIn.Both = []watchlist.Role{admin} })
 	id := r.person("awa", admin)
-	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
+	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	r.problem("passkey_due", ask{method: "GET", path: "/v1/users", token: s.Token})
-	if me := decode[gen.Me](t, r.want(200, ask{method: "GET", path: "/v1/me", token: s.Token})); !me.MustEnrol {
+	if me := decode[client.Me](t, r.want(200, ask{method: "GET", path: "/v1/me", token: s.Token})); !me.MustEnrol {
 		t.Error("me doesn't tell")
 	}
 	d := r.enrolDevice(s.Token, id)
 	r.want(200, ask{method: "GET", path: "/v1/users", token: s.Token})
 	r.problem("passkey_required", login("awa", goodPassword))
 	r.problem("password_required", byPasskey(d.prove()))
-	both := func(password string, p gen.PasskeyProof) ask {
-		return ask{method: "POST", path: "/v1/sessions", body: gen.SessionCreate{Login: "awa", Password: password, Passkey: p}}
+	both := func(password string, p client.PasskeyProof) ask {
+		return ask{method: "POST", path: "/v1/sessions", body: client.SessionCreate{Login: "awa", Password: password, Passkey: p}}
 	}
 	r.problem("invalid_credentials", both("wrong password 1", d.prove()))
 	other, err := passkeytest.New([]byte(id))
@@ -241,11 +241,11 @@ func TestPresenceByPasskey(t *testing.T) {
 	t.Parallel()
 	r := newRig(t, withPasskeys)
 	awa, binta := r.person("awa", officer), r.person("binta", officer)
-	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
+	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	d := r.enrolDevice(s.Token, awa)
-	foreign := r.enrolDevice(decode[gen.Session](t, r.want(201, login("binta", goodPassword))).Token, binta)
-	unlock := func(p gen.PasskeyProof) ask {
-		return ask{method: "POST", path: "/v1/me/presence", token: s.Token, body: gen.PresenceInput{Passkey: p}}
+	foreign := r.enrolDevice(decode[client.Session](t, r.want(201, login("binta", goodPassword))).Token, binta)
+	unlock := func(p client.PasskeyProof) ask {
+		return ask{method: "POST", path: "/v1/me/presence", token: s.Token, body: client.PresenceInput{Passkey: p}}
 	}
 	proof := d.prove()
 	r.want(204, unlock(proof))
@@ -261,7 +261,7 @@ func TestCutOffSignIn(t *testing.T) {
 	t.Parallel()
 	r := newRig(t, withPasskeys, func(o *Options) { o.SignIn.Offline = 72 * time.Hour })
 	id, gone := r.person("awa", officer), r.person("binta", officer)
-	d := r.enrolDevice(decode[gen.Session](t, r.want(201, login("awa", goodPassword))).Token, id)
+	d := r.enrolDevice(decode[client.Session](t, r.want(201, login("awa", goodPassword))).Token, id)
 	r.w.mu.Lock()
 	r.w.sessions = map[string]watchlist.Session{}
 	r.w.mu.Unlock()
@@ -271,7 +271,7 @@ func TestCutOffSignIn(t *testing.T) {
 	proof := d.prove()
 	tokens := []string{}
 	for _, a := range []ask{login("awa", goodPassword), byPasskey(proof), login("binta", goodPassword)} {
-		s := decode[gen.Session](t, r.want(201, a))
+		s := decode[client.Session](t, r.want(201, a))
 		if e := r.lastEvent(); !slices.Contains(e.Changes, "offline") {
 			t.Errorf("event %+v", e)
 		}
@@ -309,8 +309,8 @@ func TestRemovingAPasskeyTwice(t *testing.T) {
 	t.Parallel()
 	r := newRig(t, withPasskeys)
 	id := r.person("awa", officer)
-	d := r.enrolDevice(decode[gen.Session](t, r.want(201, login("awa", goodPassword))).Token, id)
-	lost := decode[gen.Session](t, r.want(201, byPasskey(d.prove())))
+	d := r.enrolDevice(decode[client.Session](t, r.want(201, login("awa", goodPassword))).Token, id)
+	lost := decode[client.Session](t, r.want(201, byPasskey(d.prove())))
 	if _, err := r.w.Propose(t.Context(), command.New("root", command.PasskeyDrop{User: id, ID: d.ID})); err != nil {
 		t.Fatal(err)
 	}

@@ -3,7 +3,7 @@ package api
 import (
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/accounts"
 	"vigie/watchlist"
 )
@@ -15,7 +15,7 @@ func TestPresence(t *testing.T) {
 	r := newRig(t)
 	r.person("awa", officer)
 	r.person("binta", officer)
-	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
+	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	try := func(password string) ask {
 		return ask{method: "POST", path: "/v1/me/presence", token: s.Token, body: map[string]string{"password": password}}
 	}

@@ -11,7 +11,7 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/auth/providertest"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/accounts"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
@@ -102,7 +102,7 @@ func TestProviderSignIn(t *testing.T) {
 	if e := v.lastEvent(); e.Kind != watchlist.AuditLogin || e.Outcome != "ok" || !slices.Equal(e.Changes, []string{"way=provider"}) {
 		t.Errorf("event %+v", e)
 	}
-	me := decode[gen.Me](t, v.want(200, ask{method: "GET", path: "/v1/me", token: token}))
+	me := decode[client.Me](t, v.want(200, ask{method: "GET", path: "/v1/me", token: token}))
 	u := v.w.users[watchlist.UserID(me.Id)]
 	if u.Login != "awa.diop" || u.Role != officer || u.Post != "rosso" || u.Authority != "Douanes" || u.Provider != v.p.URL || u.PasswordHash != "" {
 		t.Errorf("account %+v", u)
@@ -153,7 +153,7 @@ func TestProviderAccountsEnd(t *testing.T) {
 	v.p.Be(claims(nil))
 	token, _ := v.enter(v.back())
 	me := func(token string) ask { return ask{method: "GET", path: "/v1/me", token: token} }
-	id := decode[gen.Me](t, v.want(200, me(token))).Id
+	id := decode[client.Me](t, v.want(200, me(token))).Id
 	d := v.enrolDevice(token, watchlist.UserID(id))
 
 	end := func(logout string) ask {
@@ -224,10 +224,10 @@ func TestProviderAccountHasNoPassword(t *testing.T) {
 	token, _ := v.enter(v.back())
 	v.want(403, ask{method: "POST", path: "/v1/me/presence", token: token, body: map[string]any{"password": "anything"}})
 	*v.now = v.now.Add(time.Minute)
-	if me := decode[gen.Me](t, v.want(200, ask{path: "/v1/me", token: token})); !me.Provider || me.SessionAgeMs != 60_000 {
+	if me := decode[client.Me](t, v.want(200, ask{path: "/v1/me", token: token})); !me.Provider || me.SessionAgeMs != 60_000 {
 		t.Errorf("provider %v, session of %d ms", me.Provider, me.SessionAgeMs)
 	}
-	if me := decode[gen.Me](t, v.want(200, ask{path: "/v1/me", role: officer})); me.Provider {
+	if me := decode[client.Me](t, v.want(200, ask{path: "/v1/me", role: officer})); me.Provider {
 		t.Error("an API key comes from the provider")
 	}
 }
@@ -278,7 +278,7 @@ func TestLoginSpellings(t *testing.T) {
 	for _, typed := range []string{"M.N’Diaye@police.sn", "m.n'diaye@police.sn"} {
 		v.p.Be(claims(map[string]any{"preferred_username": typed, "post": "N’Djamena"}))
 		token, _ := v.enter(v.back())
-		me := decode[gen.Me](t, v.want(200, ask{path: "/v1/me", token: token}))
+		me := decode[client.Me](t, v.want(200, ask{path: "/v1/me", token: token}))
 		if me.Name != "m.n'diaye@police.sn" || me.Post != "N'Djamena" {
 			t.Errorf("%s: %+v", typed, me)
 		}
@@ -287,7 +287,7 @@ func TestLoginSpellings(t *testing.T) {
 		body := map[string]any{"login": login, "password": goodPassword, "role": "officer", "post": "Se\u0301libaby"}
 		return ask{method: "POST", path: "/v1/users", role: admin, body: body}
 	}
-	u := decode[gen.UserWritten](t, v.want(201, create("Ai\u0308ssatou.Ba"))).User
+	u := decode[client.UserWritten](t, v.want(201, create("Ai\u0308ssatou.Ba"))).User
 	if u.Login != "aïssatou.ba" || u.Post != "Sélibaby" {
 		t.Errorf("%+v", u)
 	}
@@ -313,7 +313,7 @@ func TestLoginSpellings(t *testing.T) {
 		return ask{method: "PATCH", path: "/v1/users/" + u.Id, role: admin, kind: mediaPatch, body: map[string]string{"post": post}}
 	}
 	v.problem("invalid_request", move("<b>"))
-	if got := decode[gen.UserWritten](t, v.want(200, move("N’Djamena"))).User.Post; got != "N'Djamena" {
+	if got := decode[client.UserWritten](t, v.want(200, move("N’Djamena"))).User.Post; got != "N'Djamena" {
 		t.Errorf("post %q", got)
 	}
 }

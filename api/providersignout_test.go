@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -79,9 +79,9 @@ func TestProviderLogoutEndsOneSignIn(t *testing.T) {
 		v.p.Be(claims(map[string]any{"sid": sid}))
 		tokens[sid], _ = v.enter(v.back())
 	}
-	id := decode[gen.Me](t, v.want(200, ask{path: "/v1/me", token: tokens["first"]})).Id
+	id := decode[client.Me](t, v.want(200, ask{path: "/v1/me", token: tokens["first"]})).Id
 	device := v.enrolDevice(tokens["first"], watchlist.UserID(id))
-	tokens["passkey"] = decode[gen.Session](t, v.want(201, byPasskey(device.prove()))).Token
+	tokens["passkey"] = decode[client.Session](t, v.want(201, byPasskey(device.prove()))).Token
 	for _, step := range []struct {
 		named map[string]any
 		ended []string

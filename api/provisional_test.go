@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
@@ -46,11 +46,11 @@ func TestProvisional(t *testing.T) {
 	r.problem("still_connected", add)
 
 	r.w.cutOff = true
-	made := decode[gen.ProvisionalEntry](t, r.want(201, add))
+	made := decode[client.ProvisionalEntry](t, r.want(201, add))
 	if !made.Matches || made.EndsAt.Sub(made.WrittenAt) != watchlist.ProvisionalLife || len(r.w.entries) != 0 {
 		t.Errorf("%+v, %d in the list", made, len(r.w.entries))
 	}
-	list := decode[gen.ProvisionalList](t, r.want(200, ask{method: "GET", path: "/v1/provisional", role: watchlist.RoleSupervisor}))
+	list := decode[client.ProvisionalList](t, r.want(200, ask{method: "GET", path: "/v1/provisional", role: watchlist.RoleSupervisor}))
 	if len(list.Items) != 1 || list.Items[0].Entry.Id != made.Entry.Id {
 		t.Errorf("%+v", list)
 	}
@@ -70,7 +70,7 @@ func TestProvisional(t *testing.T) {
 	r.w.twin = false // somebody has seen to it
 	held := slices.Clone(r.w.provisional.list)
 	for _, replayed := range []bool{false, true} {
-		w := decode[gen.EntryWritten](t, r.want(201, accept))
+		w := decode[client.EntryWritten](t, r.want(201, accept))
 		e := r.w.entries[watchlist.EntryID(made.Entry.Id)]
 		if w.Replayed != replayed || w.Id != made.Entry.Id || e == nil || len(r.w.provisional.list) != 0 {
 			t.Errorf("%+v, list %v, here %d", w, r.w.entries, len(r.w.provisional.list))
@@ -85,8 +85,8 @@ func TestProvisionalDiscard(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	r.w.cutOff = true
-	made := decode[gen.ProvisionalEntry](t, r.want(201, ask{method: "POST", path: "/v1/provisional", role: admin, body: entryInput()}))
-	drop := ask{method: "POST", path: "/v1/provisional/" + made.Entry.Id + "/discard", role: watchlist.RoleSupervisor, body: gen.ReasonInput{Reason: "found"}}
+	made := decode[client.ProvisionalEntry](t, r.want(201, ask{method: "POST", path: "/v1/provisional", role: admin, body: entryInput()}))
+	drop := ask{method: "POST", path: "/v1/provisional/" + made.Entry.Id + "/discard", role: watchlist.RoleSupervisor, body: client.ReasonInput{Reason: "found"}}
 	r.problem("forbidden", drop) // an administrator looks out for that person
 	drop.role = admin
 	r.want(204, drop)

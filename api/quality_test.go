@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
@@ -31,7 +31,7 @@ func TestJudgePhoto(t *testing.T) {
 		return watchlist.FaceSample{Box: watchlist.Box{Left: 1, Right: 9, Bottom: 9}, Quality: quality}, nil
 	}
 	before := r.eventCount()
-	v := decode[gen.PhotoVerdict](t, r.want(200, send("?use=reference")))
+	v := decode[client.PhotoVerdict](t, r.want(200, send("?use=reference")))
 	if !asked || !v.Accepted || v.Code != "ok" || v.Use != "reference" || !strings.HasPrefix(v.Advice.Fr, "Lumière de côté") || v.Quality.Components[0].Score != 95 {
 		t.Errorf("verdict %+v", v)
 	}
@@ -46,7 +46,7 @@ func TestJudgePhoto(t *testing.T) {
 			Code: watchlist.FaceTurnedAway, Detail: "d", Measure: &watchlist.FaceMeasure{Component: watchlist.ComponentYaw, Value: 61, Limit: 45},
 		}
 	}
-	v = decode[gen.PhotoVerdict](t, r.want(200, send("")))
+	v = decode[client.PhotoVerdict](t, r.want(200, send("")))
 	if v.Accepted || v.Code != "face_turned_away" || v.Use != "probe" || v.Measured.Value != 61 || v.Measured.Limit != 45 || v.Advice.Pt != "Olhe de frente para a objetiva." || v.Quality.Measures != "m/1" {
 		t.Errorf("verdict %+v", v)
 	}
@@ -75,7 +75,7 @@ func TestRefusalCarriesAdviceAndMeasure(t *testing.T) {
 		}
 	}
 	p := r.problem("face_too_small", ask{method: "POST", path: "/v1/entries/" + id + "/faces", role: admin, body: map[string]any{"photo": map[string]any{"image": "AAAA"}}})
-	want := gen.FaceMeasure{Component: "inter_eye_distance", Value: 11.5, Limit: 20}
+	want := client.FaceMeasure{Component: "inter_eye_distance", Value: 11.5, Limit: 20}
 	if p.Measured != want || !strings.HasPrefix(p.Advice.Fr, "Approchez") || p.Advice.En == "" || p.Advice.Pt == "" {
 		t.Errorf("problem %+v", p)
 	}

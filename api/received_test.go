@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
@@ -30,9 +30,9 @@ func TestPartnerFile(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	post := func(country, file string) ask {
-		return ask{method: "POST", path: "/v1/partners/" + country + "/files", role: admin, body: gen.PartnerFile{File: []byte(file)}}
+		return ask{method: "POST", path: "/v1/partners/" + country + "/files", role: admin, body: client.PartnerFile{File: []byte(file)}}
 	}
-	if l := decode[gen.PartnerList](t, r.want(200, post("MLI", "good"))); l.Entries != 3 || l.Origin != "MLI" {
+	if l := decode[client.PartnerList](t, r.want(200, post("MLI", "good"))); l.Entries != 3 || l.Origin != "MLI" {
 		t.Errorf("held: %+v", l)
 	}
 	if p := r.problem("feed_refused", post("MLI", "bad")); len(p.Errors) != 1 || p.Errors[0].Code != "rollback" {
@@ -52,7 +52,7 @@ func TestPartnerEntriesAreReadOnly(t *testing.T) {
 		Status: watchlist.StatusActive, Revision: 1, Names: []watchlist.Name{{Kind: watchlist.NamePrimary, Full: "Specimen Un"}}, ExpiresAt: testNow.UnixMilli() + 1e9,
 	}
 	path := "/v1/entries/" + string(id)
-	if e := decode[gen.Entry](t, r.want(200, ask{method: "GET", path: path, role: admin})); e.Origin.Country != "MLI" {
+	if e := decode[client.Entry](t, r.want(200, ask{method: "GET", path: path, role: admin})); e.Origin.Country != "MLI" {
 		t.Errorf("read: %+v", e)
 	}
 	match := map[string]string{"If-Match": `"1"`}

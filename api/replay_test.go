@@ -12,7 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
@@ -55,7 +55,7 @@ func TestReplay(t *testing.T) {
 	}
 	photo := base64.StdEncoding.EncodeToString([]byte("jpeg bytes"))
 	rec := r.want(http.StatusOK, replayAsk(auditor, map[string]any{"photos": []any{map[string]any{"image": photo}}, "min_score": 0, "max_candidates": 2}))
-	got := decode[gen.Replay](t, rec)
+	got := decode[client.Replay](t, rec)
 	if c := got.Candidates[0]; c.Score != score || c.Status != "withdrawn" || c.FaceId != "f-1" || got.Candidates[1].Status != "unknown" ||
 		got.OldestIndex != 3 || got.AsOfIndex != 7 || got.ThresholdSource != "min_score" || got.GallerySize != 50 || !got.Truncated || got.Notice == "" ||
 		got.Stamp.AppliedIndex != 10 || rec.Header().Get("X-Vigie-Applied-Index") != "10" {
@@ -178,7 +178,7 @@ func TestFullQueue(t *testing.T) {
 		"replaySearch": replayAsk(auditor),
 	} {
 		rec := r.do(a)
-		p := decode[gen.Problem](t, rec)
+		p := decode[client.Problem](t, rec)
 		if rec.Code != http.StatusServiceUnavailable || rec.Header().Get("Retry-After") != "1" || p.Code != "overloaded" || !strings.Contains(p.Detail, "Nothing was searched") {
 			t.Errorf("%s: %d %v %s", operation, rec.Code, rec.Header(), rec.Body)
 		}
@@ -204,10 +204,10 @@ func TestFullQueue(t *testing.T) {
 func TestClusterShowsTheGallery(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	got := decode[gen.ClusterStatus](t, r.want(http.StatusOK, ask{method: "GET", path: "/v1/cluster", role: auditor})).Gallery
-	want := gen.Gallery{
+	got := decode[client.ClusterStatus](t, r.want(http.StatusOK, ask{method: "GET", path: "/v1/cluster", role: auditor})).Gallery
+	want := client.Gallery{
 		Kernel: "portable", Model: testModel, Templates: 50, Rows: 52, Skipped: 1, Segments: 2, HotBytes: 3400, OldestIndex: 3, AppliedIndex: 10,
-		Files: gen.GalleryFiles{Index: 9, Saves: 2, Failures: 1, WrittenBytes: 4096},
+		Files: client.GalleryFiles{Index: 9, Saves: 2, Failures: 1, WrittenBytes: 4096},
 	}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Error(d)

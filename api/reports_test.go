@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -103,17 +103,17 @@ func reportInput(change ...map[string]any) map[string]any {
 func TestReportLifecycle(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	w := decode[gen.ReportWritten](t, r.want(201, ask{method: "POST", path: "/v1/documents", role: admin, body: reportInput(), header: map[string]string{"Idempotency-Key": "report-key-1"}}))
+	w := decode[client.ReportWritten](t, r.want(201, ask{method: "POST", path: "/v1/documents", role: admin, body: reportInput(), header: map[string]string{"Idempotency-Key": "report-key-1"}}))
 	if e := r.lastEvent(); e.Kind != watchlist.AuditWrite || !slices.Equal(e.Reports, []watchlist.ReportID{watchlist.ReportID(w.Id)}) || len(e.Entries) != 0 {
 		t.Errorf("event %+v", e)
 	}
-	again := decode[gen.ReportWritten](t, r.want(201, ask{method: "POST", path: "/v1/documents", role: admin, body: reportInput(), header: map[string]string{"Idempotency-Key": "report-key-1"}}))
+	again := decode[client.ReportWritten](t, r.want(201, ask{method: "POST", path: "/v1/documents", role: admin, body: reportInput(), header: map[string]string{"Idempotency-Key": "report-key-1"}}))
 	if again.Id != w.Id || !again.Replayed {
 		t.Errorf("again %+v", again)
 	}
 	path := "/v1/documents/" + w.Id
 	rec := r.want(200, ask{method: "GET", path: path, role: watchlist.RoleSupervisor})
-	got := decode[gen.Report](t, rec)
+	got := decode[client.Report](t, rec)
 	if got.Number != "A00123456" || got.Status != "stolen" || !got.Counts || got.Withdrawn || got.Origin.Country != "SEN" || rec.Header().Get("ETag") != `"1"` {
 		t.Errorf("report %+v", got)
 	}
@@ -121,15 +121,15 @@ func TestReportLifecycle(t *testing.T) {
 	r.problem("revision_conflict", ask{method: "PUT", path: path, role: admin, body: reportInput(), header: map[string]string{"If-Match": `"9"`}})
 	r.want(200, ask{method: "PUT", path: path, role: admin, body: reportInput(map[string]any{"status": "lost"}), header: map[string]string{"If-Match": `"1"`}})
 	r.want(201, ask{method: "POST", path: "/v1/documents", role: admin, body: reportInput(map[string]any{"number": "B1", "issuer": "GMB"})})
-	page := decode[gen.ReportList](t, r.want(200, ask{method: "GET", path: "/v1/documents?limit=1", role: admin}))
+	page := decode[client.ReportList](t, r.want(200, ask{method: "GET", path: "/v1/documents?limit=1", role: admin}))
 	if len(page.Items) != 1 || page.Next == "" {
 		t.Fatalf("page %+v", page)
 	}
-	page = decode[gen.ReportList](t, r.want(200, ask{method: "GET", path: "/v1/documents?limit=1&cursor=" + page.Next, role: admin}))
+	page = decode[client.ReportList](t, r.want(200, ask{method: "GET", path: "/v1/documents?limit=1&cursor=" + page.Next, role: admin}))
 	if len(page.Items) != 1 || page.Next != "" {
 		t.Errorf("last page %+v", page)
 	}
-	page = decode[gen.ReportList](t, r.want(200, ask{method: "GET", path: "/v1/documents?status=lost&issuer=SEN", role: admin}))
+	page = decode[client.ReportList](t, r.want(200, ask{method: "GET", path: "/v1/documents?status=lost&issuer=SEN", role: admin}))
 	if len(page.Items) != 1 || page.Items[0].Id != w.Id {
 		t.Errorf("filtered %+v", page)
 	}
@@ -171,9 +171,9 @@ func TestReportImport(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	id := "SEN-0192f0c1-5555-7abc-8def-0123456789ab"
-	send := func(query string, lines ...any) gen.ImportReport {
+	send := func(query string, lines ...any) client.ImportReport {
 		t.Helper()
-		return decode[gen.ImportReport](t, r.want(200, ask{method: "POST", path: "/v1/documents/imports/b1" + query, role: admin, body: map[string]any{"label": "list", "lines": lines}}))
+		return decode[client.ImportReport](t, r.want(200, ask{method: "POST", path: "/v1/documents/imports/b1" + query, role: admin, body: map[string]any{"label": "list", "lines": lines}}))
 	}
 	good := map[string]any{"line": 2, "id": id, "report": reportInput()}
 	bad := map[string]any{"line": 3, "report": reportInput(map[string]any{"issuer": "ZZZ"})}
@@ -201,7 +201,7 @@ func TestReportImport(t *testing.T) {
 	if out = send("", good); out.Replaced != 1 {
 		t.Errorf("changed %+v", out)
 	}
-	undone := decode[gen.UndoReport](t, r.want(200, ask{method: "POST", path: "/v1/documents/imports/b1/undo", role: admin, body: map[string]any{"reason": "wrong file"}}))
+	undone := decode[client.UndoReport](t, r.want(200, ask{method: "POST", path: "/v1/documents/imports/b1/undo", role: admin, body: map[string]any{"reason": "wrong file"}}))
 	if undone.Undone < 2 {
 		t.Errorf("undo %+v", undone)
 	}
@@ -220,7 +220,7 @@ func TestFindingNamesNoPerson(t *testing.T) {
 	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 		return &watchlist.Lead{Documents: []watchlist.DocumentFinding{{Report: report, Kind: watchlist.ReportSame}, {Report: report, Kind: watchlist.ReportNear, OtherType: true, IssuerUnknown: true}}}, nil
 	}
-	lead := decode[gen.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: watchlist.RoleOfficer, body: probeInput()}))
+	lead := decode[client.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: watchlist.RoleOfficer, body: probeInput()}))
 	if len(lead.Candidates) != 0 || len(lead.Documents) != 2 {
 		t.Fatalf("lead %+v", lead)
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
@@ -21,7 +21,7 @@ func TestSearchNeedsAPurpose(t *testing.T) {
 		return ask{method: "POST", path: "/v1/entries/search", role: watchlist.RoleSupervisor, body: searchInput(append([]map[string]any{{"q": "aaaaa"}}, change...)...)}
 	}
 	rec := r.want(200, search())
-	if found := decode[gen.EntryList](t, rec); len(found.Items) != 3 || found.Next != "" {
+	if found := decode[client.EntryList](t, rec); len(found.Items) != 3 || found.Next != "" {
 		t.Errorf("found %d", len(found.Items))
 	}
 	e := r.lastEvent()
@@ -32,7 +32,7 @@ func TestSearchNeedsAPurpose(t *testing.T) {
 	if strings.Contains(r.log.String(), "aaaaa") || rec.Header().Get("X-Vigie-Age-Ms") == "" {
 		t.Errorf("log or headers %v", rec.Header())
 	}
-	found := decode[gen.EntryList](t, r.want(200, search(map[string]any{"status": "active", "limit": 1, "category": "smuggler"})))
+	found := decode[client.EntryList](t, r.want(200, search(map[string]any{"status": "active", "limit": 1, "category": "smuggler"})))
 	if len(found.Items) != 1 || found.Items[0].Status != "active" {
 		t.Errorf("filtered: %+v", found.Items)
 	}
@@ -93,7 +93,7 @@ func TestTextSearch(t *testing.T) {
 		delete(in, "q")
 		return ask{method: "POST", path: "/v1/entries/search", role: watchlist.RoleSupervisor, body: in}
 	}
-	found := decode[gen.EntryList](t, r.want(200, search("zzfaux")))
+	found := decode[client.EntryList](t, r.want(200, search("zzfaux")))
 	if len(found.Items) != 4 || found.TextIndex != int64(r.w.index) || found.Truncated || strings.Join(found.Items[0].Matched, " ") != "facts" {
 		t.Errorf("found %+v", found)
 	}
@@ -103,11 +103,11 @@ func TestTextSearch(t *testing.T) {
 		t.Errorf("event %+v or log", e)
 	}
 	for status, want := range map[string]int{"active": 1, "expired": 1, "draft": 1, "withdrawn": 0} {
-		if got := decode[gen.EntryList](t, r.want(200, search("zzfaux", map[string]any{"status": status, "category": "smuggler"}))); len(got.Items) != want {
+		if got := decode[client.EntryList](t, r.want(200, search("zzfaux", map[string]any{"status": status, "category": "smuggler"}))); len(got.Items) != want {
 			t.Errorf("%s: %d found", status, len(got.Items))
 		}
 	}
-	if got := decode[gen.EntryList](t, r.want(200, search("zzfaux", map[string]any{"limit": 2}))); len(got.Items) != 2 || !got.Truncated {
+	if got := decode[client.EntryList](t, r.want(200, search("zzfaux", map[string]any{"limit": 2}))); len(got.Items) != 2 || !got.Truncated {
 		t.Errorf("limit 2: %+v", got)
 	}
 	if p := r.problem("invalid", search("*zzfaux")); p.Status != 422 || len(p.Errors) != 1 || p.Errors[0].Pointer != "/text" || p.Errors[0].Code != "wildcard" {
@@ -149,7 +149,7 @@ func TestNamesAndCasesAreFoundBeforeTheTextIndex(t *testing.T) {
 		return ask{method: "POST", path: "/v1/entries/search", role: watchlist.RoleKeeper, body: body}
 	}
 	for _, words := range []string{"zzbadiane", "340/2026", "zz340"} {
-		found := decode[gen.EntryList](t, r.want(200, search(words, "suspended")))
+		found := decode[client.EntryList](t, r.want(200, search(words, "suspended")))
 		if len(found.Items) != 1 || found.Items[0].Id != id || !found.Incomplete {
 			t.Errorf("%q: %+v", words, found)
 		}

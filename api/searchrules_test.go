@@ -3,7 +3,7 @@ package api
 import (
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -35,14 +35,14 @@ func (f *rulesFake) review(r command.RulesReview) command.Result {
 func TestL11SearchRules(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	get := func() gen.SearchRules {
-		return decode[gen.SearchRules](t, r.want(200, ask{method: "GET", path: "/v1/search-rules", role: watchlist.RoleAuditor}))
+	get := func() client.SearchRules {
+		return decode[client.SearchRules](t, r.want(200, ask{method: "GET", path: "/v1/search-rules", role: watchlist.RoleAuditor}))
 	}
 	if g := get(); g.TargetFpir != 0.01 || g.MinorsFpir != 0 || g.NodeFpir != 0.01 || g.NodeSetting != 0.03 || len(g.History) != 0 {
 		t.Errorf("%+v", g)
 	}
 	body := map[string]any{"target_fpir": 0.02, "minors_fpir": 0.001, "reason": "second look at each"}
-	c := decode[gen.RuleChange](t, r.want(200, ask{method: "POST", path: "/v1/search-rules", role: admin, body: body}))
+	c := decode[client.RuleChange](t, r.want(200, ask{method: "POST", path: "/v1/search-rules", role: admin, body: body}))
 	if c.Number != 1 || c.Status != "proposed" || !c.ReviewedAt.IsZero() {
 		t.Errorf("%+v", c)
 	}
@@ -50,7 +50,7 @@ func TestL11SearchRules(t *testing.T) {
 		t.Errorf("%+v", e)
 	}
 	review := ask{method: "POST", path: "/v1/search-rules/1/review", role: admin, body: map[string]any{"accept": true, "reason": "agreed for the trial"}}
-	if c = decode[gen.RuleChange](t, r.want(200, review)); c.Status != "accepted" || c.Review != "agreed for the trial" || c.ReviewedAt.IsZero() {
+	if c = decode[client.RuleChange](t, r.want(200, review)); c.Status != "accepted" || c.Review != "agreed for the trial" || c.ReviewedAt.IsZero() {
 		t.Errorf("%+v", c)
 	}
 	if g := get(); g.TargetFpir != 0.02 || g.NodeFpir != 0.02 || g.MinorsFpir != 0.001 || len(g.History) != 1 {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
@@ -19,7 +19,7 @@ func TestSecondEncoderInAnswers(t *testing.T) {
 	t.Parallel()
 	const entry = "SEN-0192f0c1-3333-7abc-8def-0123456789ab"
 	point := &watchlist.OperatingPoint{TargetFPIR: 0.01, GallerySize: 50, FMR: 0.0002, Threshold: 0.3, LowQualityThreshold: 0.35, Calibration: "v2", Cohort: "d"}
-	want := gen.OperatingPoint{TargetFpir: 0.01, GallerySize: 50, Fmr: 0.0002, Threshold: 0.3, LowQualityThreshold: 0.35, Calibration: "v2", Cohort: "d"}
+	want := client.OperatingPoint{TargetFpir: 0.01, GallerySize: 50, Fmr: 0.0002, Threshold: 0.3, LowQualityThreshold: 0.35, Calibration: "v2", Cohort: "d"}
 	asks := map[string]ask{
 		"match":   {method: "POST", path: "/v1/match", role: officer, body: probeInput()},
 		"replay":  replayAsk(auditor, map[string]any{"templates": []any{map[string]any{"model": testModel, "values": ramp(128)}}}),
@@ -54,19 +54,19 @@ func TestSecondEncoderInAnswers(t *testing.T) {
 				}
 				continue
 			}
-			var got gen.OperatingPoint
+			var got client.OperatingPoint
 			switch name {
 			case "match":
-				got = decode[gen.Lead](t, rec).SecondOperatingPoint
+				got = decode[client.Lead](t, rec).SecondOperatingPoint
 			case "replay":
-				out := decode[gen.Replay](t, rec)
+				out := decode[client.Replay](t, rec)
 				if got = out.SecondOperatingPoint; out.Candidates[0].Encoder != "two" {
 					t.Errorf("replay: %s", body)
 				}
 			case "impact":
-				got = decode[gen.Impact](t, rec).SecondOperatingPoint
+				got = decode[client.Impact](t, rec).SecondOperatingPoint
 			default:
-				e := decode[gen.ClusterStatus](t, rec).SecondEncoder
+				e := decode[client.ClusterStatus](t, rec).SecondEncoder
 				if got = want; e.Recipe != "two/1" || e.Model != "one+two/1" || e.Licence != "none stated" || e.Use != "evaluation" || e.Calibration != "v2" || e.Cohort != "d" || e.Gallery.Templates != 4 {
 					t.Errorf("status: %s", body)
 				}

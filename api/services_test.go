@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -95,7 +95,7 @@ func TestServicesSeeTheirPart(t *testing.T) {
 		}
 		a := asks["search"]
 		a.token = r.of("Douanes", officer)
-		c := decode[gen.Lead](t, r.want(200, a)).Candidates
+		c := decode[client.Lead](t, r.want(200, a)).Candidates
 		if len(c) != 1 || c[0].Action != "arrest" || c[0].Caveats[0] != "armed" || c[0].Origin.Authority != "CENTIF" || !strings.Contains(c[0].Limited.Notice.Fr, "CENTIF") || len(c[0].Evidence) != 2 {
 			t.Errorf("%v: the officer is told less than whom to call: %+v", g, c)
 		}
@@ -108,7 +108,7 @@ func TestServicesSeeTheirPart(t *testing.T) {
 	}
 	rule(sharing.Identity | sharing.Photo)
 	got := all(customs)
-	read := decode[gen.Entry](t, r.want(200, ask{path: path, token: customs}))
+	read := decode[client.Entry](t, r.want(200, ask{path: path, token: customs}))
 	if read.Names[0].Full != kept+" name" || read.Facts+read.Offence != "" || len(read.Documents) != 0 || len(read.Limited.Groups) != 3 || got["photo"] != "jpeg" || !strings.Contains(got["by name"], kept) || strings.Contains(got["by text"], kept) {
 		t.Errorf("a part is %+v, %v", read, got)
 	}
@@ -130,8 +130,8 @@ func TestDiscreetAmongServices(t *testing.T) {
 		}
 		return l, nil
 	}
-	search := func(token string) gen.Lead {
-		return decode[gen.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", token: token, body: probeInput()}))
+	search := func(token string) client.Lead {
+		return decode[client.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", token: token, body: probeInput()}))
 	}
 	customs := r.of("Douanes", watchlist.RoleSupervisor)
 	if l := search(customs); len(l.Candidates) != 0 || len(l.Stages) != 0 {
@@ -145,14 +145,14 @@ func TestDiscreetAmongServices(t *testing.T) {
 	}
 	const id = "SEN-0192f0c1-6666-8abc-8def-0123456789ab"
 	r.w.judged.list = []watchlist.Adjudication{{ID: id, Encounter: watchlist.Encounter{Entry: e.ID, Band: watchlist.BandStrong, Discreet: true}, Status: watchlist.VerdictPossible, Index: 3}}
-	if l := decode[gen.AdjudicationList](t, r.want(200, ask{path: "/v1/adjudications", token: customs})); len(l.Items) != 0 {
+	if l := decode[client.AdjudicationList](t, r.want(200, ask{path: "/v1/adjudications", token: customs})); len(l.Items) != 0 {
 		t.Errorf("the list tells: %+v", l)
 	}
-	if l := decode[gen.AdjudicationList](t, r.want(200, ask{path: "/v1/adjudications?since=0.0&wait=1", token: customs})); len(l.Items) != 0 || l.Next != "0.0" {
+	if l := decode[client.AdjudicationList](t, r.want(200, ask{path: "/v1/adjudications?since=0.0&wait=1", token: customs})); len(l.Items) != 0 || l.Next != "0.0" {
 		t.Errorf("the place in the list tells: %+v", l)
 	}
 	r.problem("not_found", ask{path: "/v1/adjudications/" + id, token: customs})
-	if l := decode[gen.AdjudicationList](t, r.want(200, ask{path: "/v1/adjudications", role: admin})); len(l.Items) != 1 {
+	if l := decode[client.AdjudicationList](t, r.want(200, ask{path: "/v1/adjudications", role: admin})); len(l.Items) != 1 {
 		t.Errorf("others see %+v", l)
 	}
 }
@@ -181,13 +181,13 @@ func TestMinorsAmongServices(t *testing.T) {
 			ID: id, Service: "Douanes", Action: x.opened, Status: watchlist.VerdictPossible, Index: 3,
 			Encounter: watchlist.Encounter{Entry: e.ID, Band: watchlist.BandStrong, Discreet: true, At: testNow.UnixMilli()},
 		}}
-		if l := decode[gen.AdjudicationList](t, r.want(200, ask{path: "/v1/adjudications", token: customs})); len(l.Items) != x.told {
+		if l := decode[client.AdjudicationList](t, r.want(200, ask{path: "/v1/adjudications", token: customs})); len(l.Items) != x.told {
 			t.Errorf("%s, now %s: another service is told of %d", x.opened, x.now, len(l.Items))
 		}
 	}
 	r.problem("not_found", ask{path: "/v1/adjudications/" + id, token: customs})
 	e.Action, r.w.judged.list[0].Action = watchlist.ActionLocate, watchlist.ActionLocate
-	if a := decode[gen.Adjudication](t, r.want(200, ask{path: "/v1/adjudications/" + id, token: customs})); a.EntryId != string(e.ID) || a.Action != "locate" {
+	if a := decode[client.Adjudication](t, r.want(200, ask{path: "/v1/adjudications/" + id, token: customs})); a.EntryId != string(e.ID) || a.Action != "locate" {
 		t.Errorf("%+v", a)
 	}
 }
@@ -214,11 +214,11 @@ func TestServicesLearnNoFigures(t *testing.T) {
 			a.role, a.token = "", r.of(x.service, admin)
 			list.role, list.token = "", a.token
 		}
-		if c := decode[gen.Lead](t, r.want(200, a)).Cues; len(c) != 2 || c[0].Score != x.score || c[1].Score != 0.2 {
+		if c := decode[client.Lead](t, r.want(200, a)).Cues; len(c) != 2 || c[0].Score != x.score || c[1].Score != 0.2 {
 			t.Errorf("%q is told %+v", x.service, c)
 		}
 		delete(r.w.entries, e.ID)
-		if l := decode[gen.HitReportList](t, r.want(200, list)).Items; len(l) != x.reports {
+		if l := decode[client.HitReportList](t, r.want(200, list)).Items; len(l) != x.reports {
 			t.Errorf("%q is told of %d encounters with an erased entry", x.service, len(l))
 		}
 		r.w.entries[e.ID] = e
@@ -231,7 +231,7 @@ func TestServicesKeepTheirOwnEntries(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	customs := r.of("Douanes", admin)
-	theirs := decode[gen.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", token: customs, body: entryInput()})).Id
+	theirs := decode[client.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", token: customs, body: entryInput()})).Id
 	if o := r.w.entries[watchlist.EntryID(theirs)].Origin; o.Authority != "Douanes" || o.Country != testOwner {
 		t.Errorf("owner %+v", o)
 	}
@@ -252,17 +252,17 @@ func TestServicesKeepTheirOwnEntries(t *testing.T) {
 	r.problem("forbidden", ask{path: "/v1/users", token: customs})
 
 	in := map[string]any{"login": "d.fall", "password": "a long secret sentence", "role": "officer", "authority": "Douanes"}
-	u := decode[gen.UserWritten](t, r.want(201, ask{method: "POST", path: "/v1/users", role: admin, body: in})).User
+	u := decode[client.UserWritten](t, r.want(201, ask{method: "POST", path: "/v1/users", role: admin, body: in})).User
 	if u.Authority != "Douanes" || r.lastEvent().Changes[1] != "authority=Douanes" {
 		t.Errorf("%+v", u)
 	}
 	patch := ask{method: "PATCH", path: "/v1/users/" + u.Id, role: admin, kind: mediaPatch, body: map[string]any{"authority": " direction NATIONALE"}}
 	r.problem("invalid_request", patch)
 	patch.body = map[string]any{"authority": "direction NATIONALE"}
-	if u = decode[gen.UserWritten](t, r.want(200, patch)).User; u.Authority != "" {
+	if u = decode[client.UserWritten](t, r.want(200, patch)).User; u.Authority != "" {
 		t.Errorf("the cluster's own service is called %q", u.Authority)
 	}
-	if me := decode[gen.Me](t, r.want(200, ask{path: "/v1/me", token: customs})); me.Authority != "Douanes" || strings.Contains(strings.Join(me.Permissions, " "), "cluster.manage") {
+	if me := decode[client.Me](t, r.want(200, ask{path: "/v1/me", token: customs})); me.Authority != "Douanes" || strings.Contains(strings.Join(me.Permissions, " "), "cluster.manage") {
 		t.Errorf("%+v", me)
 	}
 }
@@ -277,13 +277,13 @@ func TestServiceRules(t *testing.T) {
 	}
 	r.want(200, ask{method: "PUT", path: "/v1/sharing-policy", role: admin, body: in})
 	r.w.partners.policy = lastSharing(t, r)
-	got := decode[gen.SharingPolicy](t, r.want(200, ask{path: "/v1/sharing-policy", role: admin}))
+	got := decode[client.SharingPolicy](t, r.want(200, ask{path: "/v1/sharing-policy", role: admin}))
 	if len(got.Grants) != 1 || len(got.Services) != 1 || got.Services[0].Of != "CENTIF" || got.Services[0].Groups[1] != "documents" || !got.Caveats[0].Services {
 		t.Errorf("%+v", got)
 	}
 	e := keptEntry(r.w, "b", watchlist.ActionArrest)
-	look := func(service string) gen.PartnerPreview {
-		return decode[gen.PartnerPreview](t, r.want(200, ask{path: "/v1/services/" + url.PathEscape(service) + "/entries/" + string(e.ID), role: admin}))
+	look := func(service string) client.PartnerPreview {
+		return decode[client.PartnerPreview](t, r.want(200, ask{path: "/v1/services/" + url.PathEscape(service) + "/entries/" + string(e.ID), role: admin}))
 	}
 	if v := look("Douanes"); !v.Shown || v.Groups[1].Shown || v.Groups[1].Detail == "" || v.Entry.Documents[0].Number == "" || len(v.Entry.Names) != 0 {
 		t.Errorf("%+v", v)

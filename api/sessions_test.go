@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/accounts"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
@@ -52,7 +52,7 @@ func TestSignIn(t *testing.T) {
 	r := newRig(t)
 	id := r.person("awa", officer)
 	rec := r.want(201, login("awa", goodPassword))
-	s := decode[gen.Session](t, rec)
+	s := decode[client.Session](t, rec)
 	if e := r.lastEvent(); e.Kind != watchlist.AuditLogin || e.Principal != string(id) || e.Outcome != "ok" {
 		t.Errorf("event %+v", e)
 	}
@@ -70,7 +70,7 @@ func TestSignIn(t *testing.T) {
 	if len(cookies) != 1 || !cookies[0].Secure || !cookies[0].HttpOnly || cookies[0].SameSite != http.SameSiteStrictMode || cookies[0].Value != s.Token {
 		t.Errorf("cookies %v", cookies)
 	}
-	me := decode[gen.Me](t, r.want(200, ask{method: "GET", path: "/v1/me", token: s.Token}))
+	me := decode[client.Me](t, r.want(200, ask{method: "GET", path: "/v1/me", token: s.Token}))
 	if me.Name != "awa" || me.Kind != "user" || len(me.Permissions) != 2 || me.Permissions[0] != "match.run" || me.Stamp.AppliedIndex == 0 {
 		t.Errorf("me %+v", me)
 	}
@@ -184,7 +184,7 @@ func TestCredentialsThatDontHold(t *testing.T) {
 	now := testNow
 	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
 	id := r.person("awa", officer)
-	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
+	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	k, err := auth.NewAPIKeyToken("00000000000000aa")
 	if err != nil {
 		t.Fatal(err)
@@ -214,7 +214,7 @@ func TestCredentialsThatDontHold(t *testing.T) {
 	r.problem("unauthenticated", me(s.Token))
 	u.Disabled, u.Role = false, watchlist.RoleAuditor
 	r.w.users[id] = u
-	if got := decode[gen.Me](t, r.want(200, me(s.Token))); got.Role != "auditor" {
+	if got := decode[client.Me](t, r.want(200, me(s.Token))); got.Role != "auditor" {
 		t.Errorf("a changed role doesn't hold at once: %s", got.Role)
 	}
 	now = now.Add(12 * time.Hour)
@@ -231,7 +231,7 @@ func TestSessionOfAnotherNode(t *testing.T) {
 	t.Parallel()
 	r := newRig(t, func(o *Options) { o.ReadPatience = 5 * time.Second })
 	r.person("awa", officer)
-	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
+	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	behind := &lagging{world: r.w, catchUp: make(chan struct{})}
 	d := r.w.deps()
 	d.Accounts, d.Consistency = behind, behind
@@ -273,7 +273,7 @@ func TestSessionThatIsNotHereYet(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	r.person("awa", officer)
-	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
+	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	behind := &slow{lagging{world: r.w}}
 	d := r.w.deps()
 	d.Accounts, d.Consistency = behind, behind
@@ -312,7 +312,7 @@ func TestCookieNeedsItsOwnOrigin(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	r.person("awa", admin)
-	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
+	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	write := ask{
 		method: "POST", path: "/v1/entries", body: entryInput(), header: map[string]string{"Cookie": request.SessionCookie + "=" + s.Token},
 	}
@@ -346,9 +346,9 @@ func TestPasswordMustChange(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	id := r.person("awa", officer, func(u *watchlist.User) { u.MustChange = true })
-	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
+	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	r.problem("password_change_required", ask{method: "POST", path: "/v1/match", token: s.Token, body: probeInput()})
-	if me := decode[gen.Me](t, r.want(200, ask{method: "GET", path: "/v1/me", token: s.Token})); !me.MustChange {
+	if me := decode[client.Me](t, r.want(200, ask{method: "GET", path: "/v1/me", token: s.Token})); !me.MustChange {
 		t.Error("me doesn't tell")
 	}
 	change := func(old, fresh string) ask {

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/accounts"
 	"vigie/watchlist"
 )
@@ -27,9 +27,9 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 		})
 		r.person("awa", officer)
 		r.person("binta", officer)
-		me := func(s gen.Session) ask { return ask{method: "GET", path: "/v1/me", token: s.Token} }
-		leave := func(s gen.Session) ask { return ask{method: "DELETE", path: "/v1/sessions/current", token: s.Token} }
-		early := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
+		me := func(s client.Session) ask { return ask{method: "GET", path: "/v1/me", token: s.Token} }
+		leave := func(s client.Session) ask { return ask{method: "DELETE", path: "/v1/sessions/current", token: s.Token} }
+		early := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 
 		r.w.writeErr, r.w.cutOff = why, cut
 		if cut {
@@ -40,7 +40,7 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 			t.Errorf("%v: event %+v", why, e)
 		}
 		r.problem("unauthenticated", me(early))
-		late := decode[gen.Session](t, r.want(201, login("binta", goodPassword)))
+		late := decode[client.Session](t, r.want(201, login("binta", goodPassword)))
 		r.want(200, ask{method: "POST", path: "/v1/match", token: late.Token, body: probeInput()})
 		if len(r.w.sessions) != 1 {
 			t.Errorf("%v: %d sessions are written", why, len(r.w.sessions))
@@ -70,7 +70,7 @@ func TestALongOutageClosesNoCrossingOnAMember(t *testing.T) {
 	r.person("coumba", watchlist.RoleAdministrator)
 	r.w.writeErr, r.w.leaderErr, r.w.cutOff = watchlist.ErrNoLeader, watchlist.ErrNoLeader, true
 	for _, name := range []string{"awa", "binta"} {
-		s := decode[gen.Session](t, r.want(201, login(name, goodPassword)))
+		s := decode[client.Session](t, r.want(201, login(name, goodPassword)))
 		r.want(200, ask{method: "POST", path: "/v1/match", token: s.Token, body: probeInput()})
 		r.want(204, ask{method: "DELETE", path: "/v1/sessions/current", token: s.Token})
 	}
@@ -83,7 +83,7 @@ func TestSignOutWaitsWhereNobodySignsIn(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	r.person("awa", officer)
-	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
+	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	r.w.writeErr, r.w.leaderErr, r.w.cutOff = watchlist.ErrNoLeader, watchlist.ErrNoLeader, true
 	r.problem("no_leader", ask{method: "DELETE", path: "/v1/sessions/current", token: s.Token})
 	r.want(200, ask{method: "GET", path: "/v1/me", token: s.Token})
@@ -97,7 +97,7 @@ func TestUntakenSessionHoldsNobodyUp(t *testing.T) {
 	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
 	r.person("awa", officer)
 	r.w.writeErr = watchlist.ErrDiskFull
-	s := decode[gen.Session](t, r.want(201, login("awa", goodPassword)))
+	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	me := ask{method: "GET", path: "/v1/me", token: s.Token}
 	r.want(200, me)
 	r.w.writeErr = nil

@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/index/face"
 	"vigie/matcher"
 	"vigie/watchlist"
@@ -67,9 +67,9 @@ func TestReplayFindsWhatTheMatchFound(t *testing.T) {
 	for round := range 3 {
 		// The replay takes a stamp too: each round adds two entries.
 		want := 2*round + 1
-		lead := decode[gen.Lead](t, r.want(http.StatusOK, ask{method: "POST", path: "/v1/match", role: watchlist.RoleSupervisor, body: body}))
+		lead := decode[client.Lead](t, r.want(http.StatusOK, ask{method: "POST", path: "/v1/match", role: watchlist.RoleSupervisor, body: body}))
 		event := r.lastEvent()
-		again := decode[gen.Replay](t, r.want(http.StatusOK, replayAsk(auditor, map[string]any{"as_of_index": event.Index})))
+		again := decode[client.Replay](t, r.want(http.StatusOK, replayAsk(auditor, map[string]any{"as_of_index": event.Index})))
 		var found, replayed []string
 		for _, c := range lead.Candidates {
 			found = append(found, c.EntryId)

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/oversight"
 	"vigie/watchlist"
 )
@@ -48,11 +48,11 @@ func TestL29StatisticsNameNobody(t *testing.T) {
 	if strings.Contains(rec.Body.String(), "planted") {
 		t.Errorf("somebody is named: %s", rec.Body)
 	}
-	st := decode[gen.Statistics](t, rec)
+	st := decode[client.Statistics](t, rec)
 	if st.Complete || len(st.Nodes) != 3 || !st.Nodes[2].EdgePost || st.Nodes[2].Name != "kidira" || len(st.Rows) != 5 {
 		t.Fatalf("%+v", st)
 	}
-	want := []gen.StatisticsRow{
+	want := []client.StatisticsRow{
 		{Period: "2026-10", Post: "Rosso", Searches: 1205, Leads: 10, NotSamePerson: 10},
 		{Period: "2026-10", AllPosts: true, Searches: 1205, Leads: 10, NotSamePerson: 10},
 		{Period: "2026-11", Post: "Kidira", Running: true, Searches: 30, Leads: 5},
@@ -64,7 +64,7 @@ func TestL29StatisticsNameNobody(t *testing.T) {
 			t.Errorf("row %d: %+v\nwant %+v", i, st.Rows[i], want[i])
 		}
 	}
-	year := decode[gen.Statistics](t, r.want(200, ask{method: "GET", path: "/v1/statistics?since=2026-10&period=year", role: admin}))
+	year := decode[client.Statistics](t, r.want(200, ask{method: "GET", path: "/v1/statistics?since=2026-10&period=year", role: admin}))
 	if len(year.Rows) != 3 || year.Rows[2].Searches != 1275 {
 		t.Errorf("a year: %+v", year.Rows)
 	}
@@ -80,18 +80,18 @@ func TestExactStatisticsAreForSupervisorsAndAdministrators(t *testing.T) {
 		ID: "x", Status: watchlist.VerdictConfirmed, Index: 1, DecidedAt: testNow.UnixMilli() + 90_000,
 		Encounter: watchlist.Encounter{At: testNow.UnixMilli(), Post: "Rosso"},
 	}}
-	exact := decode[gen.Statistics](t, r.want(200, ask{method: "GET", path: "/v1/statistics?exact=true", role: admin}))
-	want := gen.StatisticsRow{
+	exact := decode[client.Statistics](t, r.want(200, ask{method: "GET", path: "/v1/statistics?exact=true", role: admin}))
+	want := client.StatisticsRow{
 		Period: "2026-11", Post: "Rosso", Running: true, Searches: 41, Leads: 2, Confirmed: 1, HalfWithinS: 120, NineTenthsWithinS: 120,
 	}
 	if exact.RoundedTo != 1 || exact.Rows[0] != want {
 		t.Errorf("exact: %+v", exact)
 	}
-	rounded := decode[gen.Statistics](t, r.want(200, ask{method: "GET", path: "/v1/statistics", role: admin}))
-	if want = (gen.StatisticsRow{Period: "2026-11", Post: "Rosso", Running: true, Searches: 40}); rounded.Rows[0] != want {
+	rounded := decode[client.Statistics](t, r.want(200, ask{method: "GET", path: "/v1/statistics", role: admin}))
+	if want = (client.StatisticsRow{Period: "2026-11", Post: "Rosso", Running: true, Searches: 40}); rounded.Rows[0] != want {
 		t.Errorf("by default: %+v", rounded)
 	}
-	second := decode[gen.Statistics](t, r.want(200, ask{method: "GET", path: "/v1/statistics?exact=true", role: watchlist.RoleSupervisor}))
+	second := decode[client.Statistics](t, r.want(200, ask{method: "GET", path: "/v1/statistics?exact=true", role: watchlist.RoleSupervisor}))
 	if second.Rows[0] != exact.Rows[0] {
 		t.Errorf("for a supervisor: %+v", second)
 	}

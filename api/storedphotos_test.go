@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/list"
 	"vigie/watchlist"
 )
@@ -58,8 +58,8 @@ func TestCheckFaces(t *testing.T) {
 	theirs, _ := r.enrolWithProblem(watchlist.PhotoUpsideDown)
 	r.w.entries[watchlist.EntryID(theirs)].Origin.Authority = "Douanes"
 
-	got := decode[gen.FaceCheck](t, r.want(200, ask{method: "GET", path: "/v1/faces/check", role: admin}))
-	want := []gen.FaceFinding{{EntryId: entry, FaceId: face, Problem: gen.FaceFindingProblemUpsideDown}}
+	got := decode[client.FaceCheck](t, r.want(200, ask{method: "GET", path: "/v1/faces/check", role: admin}))
+	want := []client.FaceFinding{{EntryId: entry, FaceId: face, Problem: client.FaceFindingProblemUpsideDown}}
 	if got.Checked != 2 || got.Next != "" || !slices.Equal(got.Items, want) || r.w.entries[watchlist.EntryID(entry)].Revision != 2 {
 		t.Errorf("%+v", got)
 	}
@@ -78,8 +78,8 @@ func TestCheckFacesGoesOn(t *testing.T) {
 		id := watchlist.EntryID("MLI-" + strconv.Itoa(i))
 		r.w.entries[id] = &watchlist.Entry{ID: id}
 	}
-	first := decode[gen.FaceCheck](t, r.want(200, ask{method: "GET", path: "/v1/faces/check", role: admin}))
-	last := decode[gen.FaceCheck](t, r.want(200, ask{method: "GET", path: "/v1/faces/check?cursor=" + first.Next, role: admin}))
+	first := decode[client.FaceCheck](t, r.want(200, ask{method: "GET", path: "/v1/faces/check", role: admin}))
+	last := decode[client.FaceCheck](t, r.want(200, ask{method: "GET", path: "/v1/faces/check?cursor=" + first.Next, role: admin}))
 	if first.Checked != 0 || last.Next != "" || len(last.Items) != 1 || last.Items[0].EntryId != entry {
 		t.Errorf("%+v, then %+v", first, last)
 	}
@@ -91,7 +91,7 @@ func TestRepairFace(t *testing.T) {
 	entry, face := r.enrolWithProblem(watchlist.PhotoUpsideDown)
 	id := watchlist.EntryID(entry)
 	r.w.stored.during = func() { r.w.entries[id].Offence, r.w.entries[id].Revision = "changed meanwhile", 3 }
-	w := decode[gen.FaceWritten](t, r.want(200, askRepair(entry, face)))
+	w := decode[client.FaceWritten](t, r.want(200, askRepair(entry, face)))
 	e := r.w.entries[id]
 	if len(e.Faces) != 1 || e.Faces[0].ID != w.Face.Id || string(r.w.blobs[e.Faces[0].Photo]) != "upright" ||
 		e.Offence != "changed meanwhile" {
@@ -121,8 +121,8 @@ func TestRequestReencoding(t *testing.T) {
 	request := ask{method: "POST", path: "/v1/faces/reencoding", role: admin, body: map[string]any{"reason": "a new encoder"}}
 	r.problem("no_second_encoder", request)
 	r.w.stored.progress = watchlist.Reencoding{State: watchlist.ReencodingOnRequest, Pending: 2, Failed: 1}
-	got := decode[gen.Reencoding](t, r.want(202, request))
-	if got.State != gen.ReencodingStateWorking || got.Total != 3 || r.lastEvent().Reason != "a new encoder" {
+	got := decode[client.Reencoding](t, r.want(202, request))
+	if got.State != client.ReencodingStateWorking || got.Total != 3 || r.lastEvent().Reason != "a new encoder" {
 		t.Errorf("%+v", got)
 	}
 }

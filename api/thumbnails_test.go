@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/list"
 	"vigie/watchlist"
 )
@@ -31,8 +31,8 @@ func TestThumbnailsOfOwnEntriesInOneEvent(t *testing.T) {
 		e.ID = watchlist.EntryID("SEN-0192f0c1-3333-7abc-8def-0123456789a" + strconv.Itoa(i))
 		r.w.entries[e.ID], ids = &e, append(ids, string(e.ID))
 	}
-	rec := r.want(200, ask{method: "POST", path: "/v1/entries/thumbnails", role: admin, body: gen.ThumbnailRequest{Entries: ids}})
-	items := decode[gen.ThumbnailList](t, rec).Items
+	rec := r.want(200, ask{method: "POST", path: "/v1/entries/thumbnails", role: admin, body: client.ThumbnailRequest{Entries: ids}})
+	items := decode[client.ThumbnailList](t, rec).Items
 	if len(items) != 1 || items[0].EntryId != ids[1] {
 		t.Fatalf("%+v", items)
 	}

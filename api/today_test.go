@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
@@ -16,12 +16,12 @@ func (f *countedFake) CountActivity(context.Context, int64) ([]NodeActivity, err
 	return f.recent, nil
 }
 
-func (r *rig) readToday(t *testing.T, post string) (gen.Today, gen.PostActivity) {
-	day := decode[gen.Today](t, r.want(200, ask{method: "GET", path: "/v1/today", role: watchlist.RoleSupervisor}))
-	return day, day.Posts[slices.IndexFunc(day.Posts, func(p gen.PostActivity) bool { return p.Post == post })]
+func (r *rig) readToday(t *testing.T, post string) (client.Today, client.PostActivity) {
+	day := decode[client.Today](t, r.want(200, ask{method: "GET", path: "/v1/today", role: watchlist.RoleSupervisor}))
+	return day, day.Posts[slices.IndexFunc(day.Posts, func(p client.PostActivity) bool { return p.Post == post })]
 }
 
-func checkActivity(t *testing.T, counts gen.ActivityCounts, want string) {
+func checkActivity(t *testing.T, counts client.ActivityCounts, want string) {
 	t.Helper()
 	if got, err := json.Marshal(counts); err != nil || string(got) != want {
 		t.Errorf("got %s (%v), want %s", got, err, want)

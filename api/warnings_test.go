@@ -4,7 +4,7 @@ import (
 	"encoding/base64"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 )
 
 // A photo that looks like none of the entry's others is written, and the answer
@@ -18,11 +18,11 @@ func TestWarningsAboutUnlikeFaces(t *testing.T) {
 	photo := func(text string) map[string]any {
 		return map[string]any{"photo": map[string]any{"image": base64.StdEncoding.EncodeToString([]byte(text))}}
 	}
-	add := func(body map[string]any) []gen.Warning {
+	add := func(body map[string]any) []client.Warning {
 		t.Helper()
-		return decode[gen.FaceWritten](t, r.want(201, ask{method: "POST", path: path, role: admin, body: body})).Warnings
+		return decode[client.FaceWritten](t, r.want(201, ask{method: "POST", path: path, role: admin, body: body})).Warnings
 	}
-	want := func(what string, got []gen.Warning, pointers ...string) {
+	want := func(what string, got []client.Warning, pointers ...string) {
 		t.Helper()
 		if len(got) != len(pointers) {
 			t.Errorf("%s: warnings %+v, want %q", what, got, pointers)
@@ -46,13 +46,13 @@ func TestWarningsAboutUnlikeFaces(t *testing.T) {
 	entry := entryInput()
 	delete(entry, "births") // the same person twice is a warning of its own
 	entry["faces"] = []any{photo("four"), photo("five"), photo("six")}
-	w := decode[gen.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entry}))
+	w := decode[client.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entry}))
 	want("a new entry", w.Warnings, "/faces/0", "/faces/2")
 
 	entry["names"] = []any{map[string]any{"kind": "primary", "full": "Awa SARR"}}
 	for _, dry := range []string{"?dry_run=true", ""} {
 		rec := r.want(200, importAsk("entries"+dry, map[string]any{"line": 7, "entry": entry}))
-		if report := decode[gen.ImportReport](t, rec); len(report.Results) != 1 {
+		if report := decode[client.ImportReport](t, rec); len(report.Results) != 1 {
 			t.Errorf("import%s: %+v", dry, report)
 		} else {
 			want("an import"+dry, report.Results[0].Warnings, "/faces/0", "/faces/2")

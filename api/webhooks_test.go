@@ -7,7 +7,7 @@ import (
 	"sync"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -67,8 +67,8 @@ func TestWebhooks(t *testing.T) {
 	r := newRig(t)
 	const path = "/v1/webhooks/command-room"
 	set := ask{method: "PUT", path: path, role: admin, body: map[string]any{"url": "https://alerts.example/vigie?key=planted"}}
-	first := decode[gen.WebhookWritten](t, r.want(200, set))
-	second := decode[gen.WebhookWritten](t, r.want(200, set))
+	first := decode[client.WebhookWritten](t, r.want(200, set))
+	second := decode[client.WebhookWritten](t, r.want(200, set))
 	secret, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(second.Secret, "whsec_"))
 	if err != nil || len(secret) != watchlist.WebhookSecretSize || first.Secret == second.Secret {
 		t.Fatalf("secrets %q and %q, %v", first.Secret, second.Secret, err)
@@ -77,7 +77,7 @@ func TestWebhooks(t *testing.T) {
 	if body := res.Body.String(); strings.Contains(body, second.Secret) || !strings.Contains(body, "alerts.example") {
 		t.Errorf("%s", body)
 	}
-	if got := decode[gen.WebhookTested](t, r.want(200, ask{method: "POST", path: path + "/test", role: admin})); got.Taken || got.Fault != "unreachable" {
+	if got := decode[client.WebhookTested](t, r.want(200, ask{method: "POST", path: path + "/test", role: admin})); got.Taken || got.Fault != "unreachable" {
 		t.Errorf("%+v", got)
 	}
 	if e := r.lastEvent(); e.Subject != "webhook:command-room" || strings.Contains(strings.Join(e.Changes, " ")+e.Reason, "planted") {

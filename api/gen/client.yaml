@@ -1,4 +1,4 @@
-# oapi-codegen: the client side of ../openapi.yaml
+# oapi-codegen: the types of ../openapi.yaml, which the server shares, and the client's calls
 package: client
 output: ../client/client.gen.go
 generate: {models: true, client: true}
@@ -7,5 +7,8 @@ output-options:
   prefer-skip-optional-pointer-with-omitzero: true
   skip-prune: true
   client-type-name: Raw
-  overlay: {path: overlay-client.yaml}
+  user-templates:
+    client-with-responses.tmpl: |
+      // Answer reads every response, so no type is generated for each.
+  overlay: {path: overlay.yaml}
 compatibility: {always-prefix-enum-values: true}

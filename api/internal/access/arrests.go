@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"slices"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
 // markArrests adds the last arrest of each candidate's person. A failure here must not cost the officer the lead.
-func (fl *Filter) markArrests(candidates []gen.Candidate) {
+func (fl *Filter) markArrests(candidates []client.Candidate) {
 	for i := range candidates {
 		arrests, err := fl.listArrests(watchlist.EntryID(candidates[i].EntryId))
 		if err != nil {
@@ -21,9 +21,9 @@ func (fl *Filter) markArrests(candidates []gen.Candidate) {
 			continue
 		}
 		last := slices.MaxFunc(arrests, func(a, b watchlist.Arrest) int { return cmp.Compare(a.At, b.At) })
-		candidates[i].Arrest = gen.Arrest{
+		candidates[i].Arrest = client.Arrest{
 			At: wire.TimeAt(last.At), Country: string(last.Record.Origin()), Post: last.Post,
-			Notice: wire.AdviceOut(lifecycle.AdviseOnArrest(last, candidates[i].Status == gen.EntryStatusActive)),
+			Notice: wire.AdviceOut(lifecycle.AdviseOnArrest(last, candidates[i].Status == client.EntryStatusActive)),
 		}
 	}
 }

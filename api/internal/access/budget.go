@@ -9,7 +9,7 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/internal/backend"
 	"vigie/watchlist"
@@ -30,7 +30,7 @@ type Budget struct {
 const unknownAge = 50 * 365 * 24 * time.Hour
 
 var (
-	browsingStopped = gen.Advice{
+	browsingStopped = client.Advice{
 		Fr: "Ce compte a consulté bien plus que le travail d’une journée : sa consultation de la liste est arrêtée. " +
 			"Les contrôles frontaliers et la file de deuxième ligne continuent. Un administrateur peut rétablir la consultation.",
 		En: "This account has looked up far more than a day’s work: its browsing of the list is stopped. Border checks and the second " +
@@ -38,7 +38,7 @@ var (
 		Pt: "Esta conta consultou muito mais do que o trabalho de um dia: a sua consulta da lista está parada. " +
 			"Os controlos de fronteira e a fila da segunda linha continuam. Um administrador pode levantar a paragem.",
 	}
-	offlineTooLong = gen.Advice{
+	offlineTooLong = client.Advice{
 		Fr: "Cette machine est coupée depuis trop longtemps pour savoir qui a encore accès : la liste ne peut être ni consultée ni " +
 			"exportée avant le retour de la liaison. Les contrôles frontaliers et la deuxième ligne continuent.",
 		En: "This machine has been cut off for too long to know who still has access: the list can’t be browsed or exported until the " +
@@ -46,7 +46,7 @@ var (
 		Pt: "Esta máquina está isolada há demasiado tempo para saber quem ainda tem acesso: a lista não pode ser consultada nem " +
 			"exportada até a ligação voltar. Os controlos de fronteira e a segunda linha continuam.",
 	}
-	facesStopped = gen.Advice{
+	facesStopped = client.Advice{
 		Fr: "Les photos de ce compte ont fait sortir la même fiche des centaines de fois. Contrôlez sans photo, et voyez l’administrateur.",
 		En: "This account’s photos have brought up the same entry hundreds of times. Check without a photo, and see the administrator.",
 		Pt: "As fotos desta conta fizeram sair a mesma ficha centenas de vezes. Controle sem foto e fale com o administrador.",

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
@@ -98,10 +98,10 @@ func HideDiscreet(c *request.Call, alert lifecycle.Alert) lifecycle.Alert {
 // the lead showed, or 0 if that is not known.
 func (rs *Records) DescribeAlert(
 	c *request.Call, v Visibility, alert lifecycle.Alert, next lifecycle.Instruction, compared *watchlist.Entry, searched uint64,
-) *gen.EntryNow {
+) *client.EntryNow {
 	ended := cmp.Or(next.Ended, alert.Ended)
-	out := &gen.EntryNow{
-		Ended: gen.EntryNowEnded(ended), EndKind: gen.EndKind(cmp.Or(next.EndKind, alert.End.Kind)),
+	out := &client.EntryNow{
+		Ended: client.EntryNowEnded(ended), EndKind: client.EndKind(cmp.Or(next.EndKind, alert.End.Kind)),
 		Unknown: alert.Unknown && ended == "", MayHaveExpired: alert.MayHaveExpired && ended == "",
 		Stamp: wire.StampOut(rs.Consistency.Stamp()),
 	}
@@ -116,13 +116,13 @@ func (rs *Records) DescribeAlert(
 	if e == nil || !auth.Allowed(c.Caller.Principal, auth.VerdictsGive) || (ended != "" && !isStillHeld && !next.HasEscaped) {
 		return out
 	}
-	out.Warnings, out.Contact, out.Caveats = wire.CastAll[gen.SafetyWarning](e.Warnings), e.Contact, e.Caveats
+	out.Warnings, out.Contact, out.Caveats = wire.CastAll[client.SafetyWarning](e.Warnings), e.Contact, e.Caveats
 	out.Owner = e.Origin.Authority + " (" + string(e.Origin.Country) + ")"
 	if (ended != "" && next.State != lifecycle.Unsettled) || alert.Entry == nil { // An unsettled case may still be compared.
 		return out
 	}
 	if !out.MayHaveExpired && ended == "" {
-		out.Action = gen.Action(e.Action)
+		out.Action = client.Action(e.Action)
 	}
 	if v.GroupsOf(e).Has(sharing.Photo) {
 		out.Faces = wire.MapOrNil(wire.OrderFaces(e), func(f watchlist.Face) string { return f.ID })
@@ -140,7 +140,7 @@ func (rs *Records) DescribeAlert(
 
 // listChanges compares an entry with an earlier version. It returns nil if that version is not here or the reader may not see it.
 // The reader is then told only that something changed.
-func listChanges(c *request.Call, v Visibility, was, e *watchlist.Entry) []gen.FieldChange {
+func listChanges(c *request.Call, v Visibility, was, e *watchlist.Entry) []client.FieldChange {
 	if was == nil || !v.GroupsOf(e).Has(sharing.Whole) || !v.GroupsOf(was).Has(sharing.Whole) {
 		return nil
 	}
@@ -148,6 +148,6 @@ func listChanges(c *request.Call, v Visibility, was, e *watchlist.Entry) []gen.F
 	if err != nil || auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
 		return changes
 	}
-	changes = slices.DeleteFunc(changes, func(f gen.FieldChange) bool { return !slices.Contains(fieldsOfLead, f.Field) })
-	return wire.MapOrNil(changes, func(f gen.FieldChange) gen.FieldChange { return gen.FieldChange{Field: f.Field} })
+	changes = slices.DeleteFunc(changes, func(f client.FieldChange) bool { return !slices.Contains(fieldsOfLead, f.Field) })
+	return wire.MapOrNil(changes, func(f client.FieldChange) client.FieldChange { return client.FieldChange{Field: f.Field} })
 }

@@ -3,34 +3,34 @@ package access
 import (
 	"errors"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
 var (
-	otherServiceAdvice = gen.Advice{
+	otherServiceAdvice = client.Advice{
 		Fr: "Ce voyageur est aussi retenu pour une fiche que vous ne pouvez pas lire. Appelez la deuxième ligne du service qui l'a contrôlé.",
 		En: "The traveller is also kept on an alert that you may not read. Call the second line of the service that stopped him.",
 		Pt: "O viajante também está retido por um registo que não pode ler. Ligue à segunda linha do serviço que o controlou.",
 	}
-	unorderedAdvice = gen.Advice{
+	unorderedAdvice = client.Advice{
 		Fr: "Un agent ne note une remise en liberté que si elle est ordonnée. Appelez la deuxième ligne.",
 		En: "An officer records a release only when it is ordered. Call the second line.",
 		Pt: "Um agente só regista uma libertação quando esta é ordenada. Ligue à segunda linha.",
 	}
-	linkedAdvice = gen.Advice{
+	linkedAdvice = client.Advice{
 		Fr: "La liaison fonctionne : demandez à la deuxième ligne de noter elle-même sa décision.",
 		En: "The link is up: ask the second line to record its decision itself.",
 		Pt: "A ligação funciona: peça à segunda linha que registe ela própria a decisão.",
 	}
-	clearingCutOffAdvice = gen.Advice{
+	clearingCutOffAdvice = client.Advice{
 		Fr: "Sans liaison avec le centre, on ne peut ni mémoriser ni oublier un voyageur écarté. Recommencez au retour de la liaison.",
 		En: "Without a link to the centre, no clearance can be given or revoked. Do that when the link is back.",
 		Pt: "Sem ligação ao centro, não se pode memorizar nem esquecer um viajante excluído. Repita quando a ligação voltar.",
 	}
-	clearingAtHomeAdvice = gen.Advice{
+	clearingAtHomeAdvice = client.Advice{
 		Fr: "Le centre a une version plus ancienne : lui seul peut mémoriser ou oublier un voyageur écarté. Demandez-le à sa deuxième ligne.",
 		En: "The centre runs an older version, so clearances are given and revoked only there. Ask its second line.",
 		Pt: "O centro tem uma versão mais antiga: só ele pode memorizar ou esquecer um viajante excluído. Peça à sua segunda linha.",
@@ -171,13 +171,13 @@ func (rs *Records) RequireClearingLink(c *request.Call) error {
 }
 
 // explainNoClearing returns why the caller could clear nobody of an entry here and now, whatever the verdict, or the zero value.
-func (rs *Records) explainNoClearing(c *request.Call, v Visibility, e *watchlist.Entry) gen.Advice {
+func (rs *Records) explainNoClearing(c *request.Call, v Visibility, e *watchlist.Entry) client.Advice {
 	err := rs.RequireClearingLink(c)
 	if err == nil && e != nil && !v.GroupsOf(e).Has(GroupsToClear) {
 		err = FailNotShared(e.Origin)
 	}
 	if err == nil {
-		return gen.Advice{}
+		return client.Advice{}
 	}
 	return request.AsError(err).Advice
 }

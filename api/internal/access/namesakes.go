@@ -1,7 +1,7 @@
 package access
 
 import (
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
@@ -12,16 +12,16 @@ const withheld = "withheld"
 
 // ConcealCandidates leaves of each unsettled namesake only what a referral needs. Anybody can claim that a traveller cannot answer,
 // so anything more would let the first line read the list by common names.
-func ConcealCandidates(l *gen.Lead) {
+func ConcealCandidates(l *client.Lead) {
 	for i, c := range l.Candidates {
 		if !c.Unsettled {
 			continue
 		}
-		l.Candidates[i] = gen.Candidate{
+		l.Candidates[i] = client.Candidate{
 			Rank: c.Rank, EntryId: c.EntryId, Revision: c.Revision, Status: c.Status, Specimen: c.Specimen,
 			Unsettled: true, Band: c.Band, Threshold: c.Threshold, Category: withheld, Action: withheld,
-			Names: []gen.Name{}, Births: []gen.Birth{}, Faces: []string{}, Evidence: []gen.Evidence{}, Adjustments: []gen.Adjustment{},
-			CarriedBy: []gen.EvidenceKind{}, ContradictedBy: []gen.EvidenceKind{}, WouldSettle: []gen.Settle{},
+			Names: []client.Name{}, Births: []client.Birth{}, Faces: []string{}, Evidence: []client.Evidence{}, Adjustments: []client.Adjustment{},
+			CarriedBy: []client.EvidenceKind{}, ContradictedBy: []client.EvidenceKind{}, WouldSettle: []client.Settle{},
 		}
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/stopview"
@@ -139,14 +139,14 @@ func (rc *Receipts) markAudience(c *request.Call, r *receipt, l *watchlist.Lead)
 
 // Reissue seals a new receipt for the caller's own referral, so that the caller can compare and confirm long after the search.
 // revision is the one that the caller is shown now, and view has the photos that it may look at, or is nil.
-func (rc *Receipts) Reissue(c *request.Call, r *watchlist.Referral, revision uint64, view *gen.StopView) (string, error) {
+func (rc *Receipts) Reissue(c *request.Call, r *watchlist.Referral, revision uint64, view *client.StopView) (string, error) {
 	d := &r.Details
 	again := rc.newReceipt(c, &watchlist.Lead{Query: d.Query, Stamp: watchlist.ListStamp{Node: d.Node}})
 	again.Shown = []receiptItem{{Entry: cmp.Or(r.State.MergedFrom, r.Entry), Revision: revision, Band: d.Band}}
 	if r.State.MergedFrom != "" {
 		again.Shown = append(again.Shown, receiptItem{Entry: r.Entry})
 	}
-	for _, photo := range cmp.Or(view, new(gen.StopView)).Photos {
+	for _, photo := range cmp.Or(view, new(client.StopView)).Photos {
 		entry := watchlist.EntryID(photo.EntryId)
 		if !slices.ContainsFunc(again.Shown, func(item receiptItem) bool { return item.Entry == entry }) {
 			again.Shown = append(again.Shown, receiptItem{Entry: entry})

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
@@ -46,7 +46,7 @@ const AboutDocumentDetail = "The record is about a reported document, not a list
 const GroupsToClear = sharing.Identity | sharing.Documents
 
 // Disclose converts a record for a reader, with the names that the reader may see, and notes it in the audit event.
-func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudication) gen.Adjudication {
+func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudication) client.Adjudication {
 	stop := rs.ReadStop(&a)
 	alert := stop[0].Alert
 	out, isDocument := wire.AdjudicationOut(a), a.Document
@@ -61,7 +61,7 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 	}
 	out.Instruction = wire.InstructionOut(next)
 	out.EntryNow = rs.DescribeAlert(c, v, alert, next, a.Compared, a.Encounter.Revision)
-	out.Attention = gen.AdjudicationAttention(lifecycle.FindAttention(&a, rs.Now().UnixMilli()))
+	out.Attention = client.AdjudicationAttention(lifecycle.FindAttention(&a, rs.Now().UnixMilli()))
 	out.Overdue, out.Block = lifecycle.IsOverdue(&a, rs.ReadLimits(), rs.Now().UnixMilli()), string(a.Block)
 	if a.Local.IsBlockLifted {
 		out.Block = ""
@@ -94,7 +94,7 @@ func (rs *Records) instructSecondLine(
 	c *request.Call, v Visibility, a *watchlist.Adjudication, alert lifecycle.Alert,
 ) lifecycle.Instruction {
 	next := lifecycle.Instruct(a, alert)
-	next.CanClear = next.CanClear && c.Caller.Role.SecondLine() && rs.explainNoClearing(c, v, alert.Entry) == gen.Advice{}
+	next.CanClear = next.CanClear && c.Caller.Role.SecondLine() && rs.explainNoClearing(c, v, alert.Entry) == client.Advice{}
 	rs.NoteDelay(&next, alert.ID, rs.IsCutOff(a.Local.Unsent, a.ChangedAt))
 	rs.offerUnordered(&next, a)
 	next.CanSplit = lifecycle.IsJoined(a) && !rs.IsFirstLine(c) && rs.HasReversals()
@@ -124,13 +124,13 @@ func (rs *Records) IsAboutDocument(a *watchlist.Adjudication) bool {
 }
 
 // DescribeDocument returns what every lead shows of a reported document, or only the id once the report is gone.
-func (rs *Records) DescribeDocument(id watchlist.EntryID) gen.ReferredDocument {
+func (rs *Records) DescribeDocument(id watchlist.EntryID) client.ReferredDocument {
 	r, err := rs.Reports.Report(watchlist.ReportID(id))
 	if err != nil {
-		return gen.ReferredDocument{ReportId: string(id), Withdrawn: true}
+		return client.ReferredDocument{ReportId: string(id), Withdrawn: true}
 	}
-	return gen.ReferredDocument{
-		ReportId: string(id), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer), Status: gen.ReportStatus(r.Status),
+	return client.ReferredDocument{
+		ReportId: string(id), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer), Status: client.ReportStatus(r.Status),
 		Withdrawn: !r.Counts(rs.Now().UnixMilli()),
 	}
 }

@@ -3,13 +3,13 @@ package access
 import (
 	"context"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
-var removedAdvice = gen.Advice{
+var removedAdvice = client.Advice{
 	Fr: "Le centre a retiré ce poste, qui n'a plus la liste. Aucune recherche n'a été faite : appelez le centre.",
 	En: "The centre has removed this post, which no longer has the list. Nothing was searched: call the centre.",
 	Pt: "O centro retirou este posto, que já não tem a lista. Nada foi pesquisado: ligue ao centro.",

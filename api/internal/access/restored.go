@@ -3,7 +3,7 @@ package access
 import (
 	"errors"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -21,7 +21,7 @@ func (fl *Filter) adviseOnRestore(entry watchlist.EntryID) watchlist.Advice {
 }
 
 // markRestored adds that advice to each finding of a converted lead.
-func (fl *Filter) markRestored(out *gen.Lead, lead *watchlist.Lead) {
+func (fl *Filter) markRestored(out *client.Lead, lead *watchlist.Lead) {
 	for i, c := range lead.Candidates {
 		out.Candidates[i].Restored = wire.AdviceOut(fl.adviseOnRestore(c.Entry.ID))
 	}
@@ -35,11 +35,11 @@ func (fl *Filter) markRestored(out *gen.Lead, lead *watchlist.Lead) {
 	}
 }
 
-func describeGap(g watchlist.HistoryGap) gen.HistoryGap {
+func describeGap(g watchlist.HistoryGap) client.HistoryGap {
 	if g.Until == 0 {
-		return gen.HistoryGap{}
+		return client.HistoryGap{}
 	}
-	return gen.HistoryGap{From: wire.TimeAt(g.From), Until: wire.TimeAt(g.Until), State: string(g.State), Post: g.Post}
+	return client.HistoryGap{From: wire.TimeAt(g.From), Until: wire.TimeAt(g.Until), State: string(g.State), Post: g.Post}
 }
 
 // predatesRestore reports whether an undecided record is of a search before the last restore, which may have lost its decision.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
@@ -65,7 +65,7 @@ func (rs *Records) GatherStop(a *watchlist.Adjudication, sameAs ...watchlist.Adj
 func (rs *Records) Refresh(a *watchlist.Adjudication) lifecycle.Alert { return rs.ReadStop(a)[0].Alert }
 
 // DescribeStop converts a refreshed stop for a reader of its first record. It returns nil if nobody was stopped.
-func (rs *Records) DescribeStop(c *request.Call, v Visibility, stop lifecycle.Stop) *gen.TravellerStop {
+func (rs *Records) DescribeStop(c *request.Call, v Visibility, stop lifecycle.Stop) *client.TravellerStop {
 	a, now := stop[0].Record, rs.Now().UnixMilli()
 	visible := rs.listVisibleLeads(c, v, stop)
 	if lifecycle.IsDiscreet(a) || !visible.Has(lifecycle.WasPassedOn) {
@@ -74,9 +74,9 @@ func (rs *Records) DescribeStop(c *request.Call, v Visibility, stop lifecycle.St
 	instruct := func(l *lifecycle.Lead) lifecycle.Instruction { return rs.instructReader(c, v, l) }
 	from, order := lifecycle.ChooseOrder(visible, instruct)
 	visible = visible.SortByAge()
-	out := &gen.TravellerStop{
+	out := &client.TravellerStop{
 		Id: string(a.StopID()), Ticket: a.Ticket(), RecordId: string(from.Record.ID), Instruction: *wire.InstructionOut(order),
-		Since: wire.TimeAt(visible[0].Record.ReferredAt()), AtPost: stop.IsAtPost(now), Measure: gen.Measure(lifecycle.FindMeasure(a)),
+		Since: wire.TimeAt(visible[0].Record.ReferredAt()), AtPost: stop.IsAtPost(now), Measure: client.Measure(lifecycle.FindMeasure(a)),
 	}
 	out.Held = out.AtPost && stop.Has(lifecycle.IsHeld)
 	for _, l := range visible {
@@ -117,10 +117,10 @@ func (rs *Records) InstructFirstLine(
 	return next
 }
 
-func describeLead(c *request.Call, v Visibility, l *lifecycle.Lead, next lifecycle.Instruction) gen.StopLead {
+func describeLead(c *request.Call, v Visibility, l *lifecycle.Lead, next lifecycle.Instruction) client.StopLead {
 	a := l.Record
-	out := gen.StopLead{
-		Id: string(a.ID), EntryId: string(a.EntryID()), Status: gen.Verdict(a.Status), Order: gen.Order(next.Order),
+	out := client.StopLead{
+		Id: string(a.ID), EntryId: string(a.EntryID()), Status: client.Verdict(a.Status), Order: client.Order(next.Order),
 		Title: wire.AdviceOut(next.Title),
 	}
 	isConcealed := c.Caller.Role == watchlist.RoleOfficer && a.IsConcealed()
@@ -132,7 +132,7 @@ func describeLead(c *request.Call, v Visibility, l *lifecycle.Lead, next lifecyc
 		out.EntryName = NameAlert(v, alert, a.Compared)
 	}
 	if e := cmp.Or(alert.Entry, a.Compared); e != nil && lifecycle.KeepsTraveller(a) {
-		out.Warnings = wire.CastAll[gen.SafetyWarning](e.Warnings)
+		out.Warnings = wire.CastAll[client.SafetyWarning](e.Warnings)
 	}
 	return out
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
@@ -16,7 +16,7 @@ import (
 )
 
 // ViewOnScreen returns the view of a refreshed stop with its entries as they are now.
-func (rs *Records) ViewOnScreen(c *request.Call, v Visibility, stop lifecycle.Stop) *gen.StopView {
+func (rs *Records) ViewOnScreen(c *request.Call, v Visibility, stop lifecycle.Stop) *client.StopView {
 	return wire.StopViewOut(rs.AssembleView(c, v, stop), rs.FindLogin)
 }
 

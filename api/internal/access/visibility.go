@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
@@ -103,17 +103,17 @@ func (v Visibility) SeesReport(r *watchlist.ReportedDocument) bool {
 }
 
 // LimitEntry returns the visible part of an entry, and notes in the audit event if that is not all.
-func (v Visibility) LimitEntry(c *request.Call, e *watchlist.Entry) (*watchlist.Entry, gen.Limited) {
+func (v Visibility) LimitEntry(c *request.Call, e *watchlist.Entry) (*watchlist.Entry, client.Limited) {
 	return limitToGroups(c, e, v.GroupsOf(e))
 }
 
 // limitToGroups removes the fields that the caller's service may not see.
-func limitToGroups(c *request.Call, e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, gen.Limited) {
+func limitToGroups(c *request.Call, e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, client.Limited) {
 	if g.Has(sharing.Whole) {
-		return e, gen.Limited{}
+		return e, client.Limited{}
 	}
 	c.Event.Limited = append(c.Event.Limited, watchlist.Limited{Entry: e.ID, Groups: g.String()})
-	return sharing.Part(e, g), gen.Limited{Groups: wire.GroupsOut(g), Notice: wire.AdviceOut(watchlist.CallOwner(e.Origin))}
+	return sharing.Part(e, g), client.Limited{Groups: wire.GroupsOut(g), Notice: wire.AdviceOut(watchlist.CallOwner(e.Origin))}
 }
 
 // Require refuses an entry unless the groups g are visible.
@@ -144,8 +144,8 @@ func (v Visibility) HiddenEntries() func(*watchlist.Entry) bool {
 
 // LimitCandidates removes from candidates what is not visible, and returns the limits of each. No candidate is left out, because
 // each says whom to call.
-func (v Visibility) LimitCandidates(c *request.Call, l []watchlist.Candidate) []gen.Limited {
-	out := make([]gen.Limited, len(l))
+func (v Visibility) LimitCandidates(c *request.Call, l []watchlist.Candidate) []client.Limited {
+	out := make([]client.Limited, len(l))
 	for i := range l {
 		x := &l[i]
 		g := v.GroupsOf(x.Entry) | sharing.Core
@@ -166,7 +166,7 @@ func (v Visibility) LimitCandidates(c *request.Call, l []watchlist.Candidate) []
 
 // ApplyLimits adds the result of LimitCandidates to converted candidates. It removes the figures of an entry that is visible in
 // part, because they would reveal the rest.
-func ApplyLimits(l []gen.Candidate, limited []gen.Limited) {
+func ApplyLimits(l []client.Candidate, limited []client.Limited) {
 	for i := range l {
 		if l[i].Limited = limited[i]; len(limited[i].Groups) > 0 {
 			removeCandidateFigures(&l[i])
@@ -233,7 +233,7 @@ func (fl *Filter) RequireVisible(c *request.Call, e *watchlist.Entry, g sharing.
 }
 
 // LimitLead converts a lead without what the caller's service may not see.
-func (fl *Filter) LimitLead(c *request.Call, v Visibility, lead *watchlist.Lead, explain bool) gen.Lead {
+func (fl *Filter) LimitLead(c *request.Call, v Visibility, lead *watchlist.Lead, explain bool) client.Lead {
 	persons := stopview.WeighCandidates(lead.Candidates)
 	limited := v.LimitCandidates(c, lead.Candidates)
 	fl.limitCues(v, lead.Cues)
@@ -258,7 +258,7 @@ func (fl *Filter) LimitLead(c *request.Call, v Visibility, lead *watchlist.Lead,
 }
 
 // markMayHaveExpired marks the findings of a converted lead that have ended by a clock in doubt.
-func (fl *Filter) markMayHaveExpired(out *gen.Lead, lead *watchlist.Lead) {
+func (fl *Filter) markMayHaveExpired(out *client.Lead, lead *watchlist.Lead) {
 	doubt := lead.Stamp.Clock
 	if doubt.IsZero() {
 		return
@@ -311,7 +311,7 @@ func (fl *Filter) FindEntry(id watchlist.EntryID) (*watchlist.Entry, error) {
 
 // RemoveFigures removes every figure from a lead that reveals more than its words. A face's score is linear in the listed person's
 // template, so enough scores for chosen probes give the template away. So do the ratios and sums that follow from the score.
-func RemoveFigures(l *gen.Lead) {
+func RemoveFigures(l *client.Lead) {
 	for i := range l.Cues {
 		l.Cues[i].Score = 0
 	}
@@ -320,7 +320,7 @@ func RemoveFigures(l *gen.Lead) {
 	}
 }
 
-func removeCandidateFigures(c *gen.Candidate) {
+func removeCandidateFigures(c *client.Candidate) {
 	c.Prior, c.LogOdds = 0, 0
 	for j := range c.Evidence {
 		c.Evidence[j].Score, c.Evidence[j].Llr = 0, 0

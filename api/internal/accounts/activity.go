@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/watchlist/command"
@@ -33,7 +34,7 @@ var (
 	// referralSteps are those by which a referral that waited for the link arrives. They need the receipt of an earlier search.
 	referralSteps = []string{"giveVerdict", "attachTraveller"}
 
-	screenLocked = gen.Advice{
+	screenLocked = client.Advice{
 		Fr: "L’écran était verrouillé. Déverrouillez-le, puis recommencez.",
 		En: "The screen was locked. Unlock it, and try again.",
 		Pt: "O ecrã estava bloqueado. Desbloqueie-o e tente de novo.",

@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -81,7 +81,7 @@ func (m *keyMakers) countWorrying() (count int) {
 	return count
 }
 
-func (m *keyMakers) describeKey(k watchlist.APIKey) gen.APIKey {
+func (m *keyMakers) describeKey(k watchlist.APIKey) client.APIKey {
 	out, makers := keyOut(&k), m.listMakers(&k)
 	out.MadeByName = m.byID[k.By].name
 	out.MakerGone = slices.ContainsFunc(makers, func(id string) bool { return !m.byID[id].isActive })
@@ -93,7 +93,7 @@ func (m *keyMakers) describeKey(k watchlist.APIKey) gen.APIKey {
 func endsLater(end, other int64) bool { return other != 0 && (end == 0 || end > other) }
 
 // listKeysLeft returns the keys that go on although their account does not administer any more, or nil.
-func (m *keyMakers) listKeysLeft(u *watchlist.User) *[]gen.APIKey {
+func (m *keyMakers) listKeysLeft(u *watchlist.User) *[]client.APIKey {
 	if u.Administers() {
 		return nil
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
@@ -36,7 +37,7 @@ func (h *Handler) ListKeys(ctx context.Context, req gen.ListKeysRequestObject) (
 	if req.Params.MadeBy != "" {
 		keys = makers.listMadeBy(req.Params.MadeBy)
 	}
-	return gen.ListKeys200JSONResponse{Items: wire.Map(keys, func(k watchlist.APIKey) gen.APIKey {
+	return gen.ListKeys200JSONResponse{Items: wire.Map(keys, func(k watchlist.APIKey) client.APIKey {
 		out := makers.describeKey(k)
 		out.ServiceFlagged = !k.Revoked && known.IsFlagged(k.Authority)
 		return out
@@ -133,9 +134,9 @@ func (h *Handler) RevokeKey(ctx context.Context, req gen.RevokeKeyRequestObject)
 	return gen.RevokeKey204Response{}, nil
 }
 
-func keyOut(k *watchlist.APIKey) gen.APIKey {
-	return gen.APIKey{
-		Id: string(k.ID), Label: k.Label, Role: gen.Role(k.Role), Post: k.Post, Authority: k.Authority,
+func keyOut(k *watchlist.APIKey) client.APIKey {
+	return client.APIKey{
+		Id: string(k.ID), Label: k.Label, Role: client.Role(k.Role), Post: k.Post, Authority: k.Authority,
 		CreatedAt: wire.TimeAt(k.CreatedAt), Revoked: k.Revoked, MadeBy: k.By, Templates: k.Templates,
 		ExpiresAt: wire.OptionalTime(k.ExpiresAt), Unconfirmed: k.Unconfirmed && !k.Revoked,
 	}

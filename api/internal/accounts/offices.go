@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
@@ -18,7 +19,7 @@ func (h *Handler) ListOffices(ctx context.Context, _ gen.ListOfficesRequestObjec
 	if err != nil {
 		return nil, err
 	}
-	out := gen.ListOffices200JSONResponse{Posts: known.Posts, Services: []string{}, Warnings: []gen.OfficeWarning{}}
+	out := gen.ListOffices200JSONResponse{Posts: known.Posts, Services: []string{}, Warnings: []client.OfficeWarning{}}
 	if auth.Allowed(c.Caller.Principal, auth.AccountsManage) {
 		out.Services, out.Warnings = known.Services, known.WarnOfRules()
 	}

@@ -8,14 +8,14 @@ import (
 	"strings"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
 // listOtherNodes returns the other members that a client at clientIP can turn to, by name. A stolen node is left out from the report
 // on, even if its removal has to wait.
-func (h *Handler) listOtherNodes(status *backend.ClusterStatus, clientIP string) ([]gen.OtherNode, error) {
+func (h *Handler) listOtherNodes(status *backend.ClusterStatus, clientIP string) ([]client.OtherNode, error) {
 	excluded := []watchlist.NodeID{status.Node.ID}
 	if len(status.Members) > 1 {
 		cases, err := h.Thefts.ListThefts()
@@ -26,13 +26,13 @@ func (h *Handler) listOtherNodes(status *backend.ClusterStatus, clientIP string)
 			excluded = append(excluded, c.Theft.Node)
 		}
 	}
-	var others []gen.OtherNode
+	var others []client.OtherNode
 	for _, m := range status.Members {
 		if !slices.Contains(excluded, m.ID) && isUsableAddress(m.APIAddr, clientIP) {
-			others = append(others, gen.OtherNode{Name: m.Name, Url: "https://" + m.APIAddr})
+			others = append(others, client.OtherNode{Name: m.Name, Url: "https://" + m.APIAddr})
 		}
 	}
-	slices.SortFunc(others, func(a, b gen.OtherNode) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortFunc(others, func(a, b client.OtherNode) int { return cmp.Compare(a.Name, b.Name) })
 	return others, nil
 }
 

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -53,32 +54,32 @@ func (h *Handler) CreatePasskeySession(
 	return gen.CreatePasskeySession201JSONResponse(out), nil
 }
 
-func (h *Handler) signInByPasskey(ctx context.Context, proof *gen.PasskeyProof) (gen.Session, error) {
+func (h *Handler) signInByPasskey(ctx context.Context, proof *client.PasskeyProof) (client.Session, error) {
 	c := request.CallOf(ctx)
 	in, err := decodeProof(proof)
 	if err != nil {
-		return gen.Session{}, err
+		return client.Session{}, err
 	}
 	u, err := h.Accounts.User(in.User())
 	if errors.Is(err, watchlist.ErrNotFound) {
-		return gen.Session{}, request.Fail("invalid_credentials")
+		return client.Session{}, request.Fail("invalid_credentials")
 	} else if err != nil {
-		return gen.Session{}, err
+		return client.Session{}, err
 	}
 	c.Caller.Principal = watchlist.Principal{ID: string(u.ID), Name: u.Login, Role: u.Role, Post: u.Post, Authority: u.Authority}
 	got, err := h.checkPasskey(ctx, &in)
 	if err != nil {
-		return gen.Session{}, err
+		return client.Session{}, err
 	}
 	now, offline, err := h.recheckAccount(ctx, &u)
 	if err != nil {
-		return gen.Session{}, err
+		return client.Session{}, err
 	}
 	if now.Provider != "" && h.Now().UnixMilli()-now.ProvedAt > h.SignIn.Trust.Milliseconds() {
-		return gen.Session{}, request.Fail("provider_due")
+		return client.Session{}, request.Fail("provider_due")
 	}
 	if now.Provider == "" && h.needsTwoFactors(now.Role) {
-		return gen.Session{}, request.Fail("password_required")
+		return client.Session{}, request.Fail("password_required")
 	}
 	return h.startSession(ctx, &signedInUser{User: now, passkey: &got, offline: offline})
 }
@@ -104,7 +105,7 @@ func (h *Handler) logRefusedPasskey(ctx context.Context) {
 }
 
 // decodeProof decodes the fields of a passkey's proof.
-func decodeProof(p *gen.PasskeyProof) (out auth.PasskeyProof, err error) {
+func decodeProof(p *client.PasskeyProof) (out auth.PasskeyProof, err error) {
 	out.Ticket = p.Ticket
 	return out, decodeFields([]base64Field{
 		{"/id", p.Id, &out.ID},
@@ -276,12 +277,12 @@ func passkeyHandle(id []byte) string {
 	return hex.EncodeToString(h[:8])
 }
 
-func passkeysOut(keys []watchlist.Passkey) gen.PasskeyList {
-	return gen.PasskeyList{Items: wire.Map(keys, func(k watchlist.Passkey) gen.Passkey { return passkeyOut(&k) })}
+func passkeysOut(keys []watchlist.Passkey) client.PasskeyList {
+	return client.PasskeyList{Items: wire.Map(keys, func(k watchlist.Passkey) client.Passkey { return passkeyOut(&k) })}
 }
 
-func passkeyOut(k *watchlist.Passkey) gen.Passkey {
-	return gen.Passkey{
+func passkeyOut(k *watchlist.Passkey) client.Passkey {
+	return client.Passkey{
 		Id: passkeyHandle(k.ID), Name: k.Name, Synced: k.Synced, CreatedAt: wire.TimeAt(k.CreatedAt), UsedAt: wire.OptionalTime(k.UsedAt),
 	}
 }

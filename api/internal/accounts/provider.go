@@ -9,6 +9,7 @@ import (
 	"net/http"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
@@ -91,7 +92,7 @@ func (h *Handler) FinishProviderSession(
 	return gen.FinishProviderSession303Response{}, nil
 }
 
-func (h *Handler) signInByProvider(ctx context.Context, p gen.FinishProviderSessionParams) error {
+func (h *Handler) signInByProvider(ctx context.Context, p client.FinishProviderSessionParams) error {
 	c := request.CallOf(ctx)
 	if p.Code == "" || p.Error != "" { // the person gave up, or the provider refused them
 		return fmt.Errorf("%w: it says %s: %s", auth.ErrProviderRefused, cmp.Or(p.Error, "nothing"), p.ErrorDescription)

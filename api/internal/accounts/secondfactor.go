@@ -6,12 +6,12 @@ import (
 	"slices"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
-var secondFactorElsewhere = gen.Advice{
+var secondFactorElsewhere = client.Advice{
 	Fr: "Votre rôle exige une clé d'accès, que ce nœud ne sait pas vérifier. Utilisez un autre nœud et prévenez l'administrateur.",
 	En: "Your role needs a passkey, which this node is not set up to check. Use another node, and tell the administrator.",
 	Pt: "A sua função exige uma chave de acesso, que este nó não consegue verificar. Use outro nó e avise o administrador.",
@@ -37,7 +37,7 @@ func (u *signedInUser) hasTwoFactors() bool {
 
 // checkSecondFactor demands a passkey beside the password if the account's role needs both. An account without a passkey gets in,
 // to add one.
-func (h *Handler) checkSecondFactor(ctx context.Context, u *signedInUser, proof *gen.PasskeyProof) error {
+func (h *Handler) checkSecondFactor(ctx context.Context, u *signedInUser, proof *client.PasskeyProof) error {
 	if !h.needsTwoFactors(u.Role) {
 		return nil
 	}

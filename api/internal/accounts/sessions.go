@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/console"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
@@ -163,9 +164,9 @@ func (h *Handler) EndSession(ctx context.Context, _ gen.EndSessionRequestObject)
 // GetMe returns the caller's identity and permissions, and the age of the list.
 func (h *Handler) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetMeResponseObject, error) {
 	who := request.CallOf(ctx).Caller
-	kind := gen.MeKindUser
+	kind := client.MeKindUser
 	if who.Machine {
-		kind = gen.MeKindKey
+		kind = client.MeKindKey
 	}
 	owes, err := h.NeedsPasskey(&who)
 	if err != nil {
@@ -183,11 +184,11 @@ func (h *Handler) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 	}
 	age, provider := h.providerSessionAge(&who)
 	return gen.GetMe200JSONResponse{
-		Country: gen.Country(service.Country),
-		Id:      who.ID, Name: who.Name, Kind: kind, Role: gen.Role(who.Role), Post: who.Post, Authority: service.Authority,
+		Country: client.Country(service.Country),
+		Id:      who.ID, Name: who.Name, Kind: kind, Role: client.Role(who.Role), Post: who.Post, Authority: service.Authority,
 		MustChange: who.MustChange, MustEnrol: owes, NodeName: status.Node.Name, OtherNodes: others,
 		Permissions: perms, Stamp: wire.StampOut(h.Consistency.Stamp()), KeyExpiry: wire.KeyExpiryOut(who.KeyExpiresAt, h.Now()),
-		UsualPurpose: gen.Purpose(h.Purpose), UsualReason: h.Reason, Provider: provider, SessionAgeMs: age.Milliseconds(),
+		UsualPurpose: client.Purpose(h.Purpose), UsualReason: h.Reason, Provider: provider, SessionAgeMs: age.Milliseconds(),
 		Losses: wire.DeskLossesOut(status.Losses, who.Role), Console: console.Script(),
 	}, nil
 }

@@ -9,6 +9,7 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/offices"
@@ -110,17 +111,17 @@ type signedInUser struct {
 }
 
 // startSession starts a session. At a node that is cut off, the session is valid at that node only.
-func (h *Handler) startSession(ctx context.Context, u *signedInUser) (gen.Session, error) {
+func (h *Handler) startSession(ctx context.Context, u *signedInUser) (client.Session, error) {
 	c := request.CallOf(ctx)
 	if h.Thefts.IsExpelled() {
-		return gen.Session{}, request.Fail("machine_expelled")
+		return client.Session{}, request.Fail("machine_expelled")
 	}
 	if u.Unconfirmed {
-		return gen.Session{}, &request.Error{Code: "access_unconfirmed", Advice: request.AccessUnconfirmed}
+		return client.Session{}, &request.Error{Code: "access_unconfirmed", Advice: request.AccessUnconfirmed}
 	}
 	token, err := auth.NewSessionToken()
 	if err != nil {
-		return gen.Session{}, err
+		return client.Session{}, err
 	}
 	now := h.Now()
 	ends := now.Add(h.SessionLife)
@@ -156,14 +157,14 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (gen.Sessio
 		case u.passkey != nil && slices.Contains([]string{"exists", "idempotency_mismatch", "not_found"}, request.AsError(err).Code):
 			// A copy of the authenticator, an answer that was heard on the way, or a passkey that was just removed.
 			c.Event.Changes = append(c.Event.Changes, "refused="+request.AsError(err).Code)
-			return gen.Session{}, request.Fail("invalid_credentials")
+			return client.Session{}, request.Fail("invalid_credentials")
 		default:
-			return gen.Session{}, err
+			return client.Session{}, err
 		}
 	}
 	if u.offline {
 		if err := h.startLocalSession(u, session, now); err != nil {
-			return gen.Session{}, err
+			return client.Session{}, err
 		}
 		c.Event.Changes = append(c.Event.Changes, "offline")
 	}
@@ -171,7 +172,7 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (gen.Sessio
 	cookie.MaxAge = int(h.SessionLife.Seconds()) // A browser whose clock is ahead of the node's would drop the cookie by its date.
 	c.Cookies = append(c.Cookies, cookie)
 	h.Metrics.Logins.WithLabelValues("ok").Inc()
-	return gen.Session{
+	return client.Session{
 		Token: token.String(), ExpiresAt: wire.TimeAt(ends.UnixMilli()), IdleS: session.Terms.IdleLimit / 1000, User: userOut(&u.User),
 	}, nil
 }
@@ -277,7 +278,7 @@ func (h *Handler) ConfirmPresence(ctx context.Context, req gen.ConfirmPresenceRe
 	return gen.ConfirmPresence204Response{}, nil
 }
 
-func (h *Handler) confirmByPasskey(ctx context.Context, proof *gen.PasskeyProof) error {
+func (h *Handler) confirmByPasskey(ctx context.Context, proof *client.PasskeyProof) error {
 	if h.passkeys == nil {
 		return request.Fail("passkeys_off")
 	}

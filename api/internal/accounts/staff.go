@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
@@ -12,7 +12,7 @@ import (
 )
 
 // describeUser returns an account with its state at the edge posts.
-func describeUser(known *offices.Known, u *watchlist.User) gen.User {
+func describeUser(known *offices.Known, u *watchlist.User) client.User {
 	out := userOut(u)
 	out.EdgePost = known.FindEdgePost(u)
 	out.PostWarnings = offices.OmitEmpty(known.WarnOfPosts(u))
@@ -21,7 +21,7 @@ func describeUser(known *offices.Known, u *watchlist.User) gen.User {
 
 // describeWrittenUser is describeUser for an account as the cluster has stored it at an index. The write has succeeded, so a node that
 // lags answers with what it knows.
-func (h *Handler) describeWrittenUser(ctx context.Context, written *watchlist.User, index uint64) gen.User {
+func (h *Handler) describeWrittenUser(ctx context.Context, written *watchlist.User, index uint64) client.User {
 	errWait := h.WaitIndex(ctx, index)
 	u, errUser := h.Accounts.User(written.ID)
 	known, errKnown := h.Offices.Read()

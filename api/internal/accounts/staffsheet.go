@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/staff"
@@ -48,8 +49,8 @@ func (h *Handler) ImportStaff(ctx context.Context, req gen.ImportStaffRequestObj
 		return nil, err
 	}
 	plan := read.Plan(cluster)
-	out := gen.StaffImport{
-		Changes: []gen.StaffChange{}, Problems: []gen.StaffProblem{}, Unchanged: plan.Unchanged, Remaining: len(plan.Changes),
+	out := client.StaffImport{
+		Changes: []client.StaffChange{}, Problems: []client.StaffProblem{}, Unchanged: plan.Unchanged, Remaining: len(plan.Changes),
 		UnreadColumns: read.Unread, UnknownPosts: plan.UnknownPosts, WithoutAccount: plan.WithoutAccount, NotGivenBack: plan.NotGivenBack,
 	}
 	if len(read.Choices) > 1 {
@@ -57,8 +58,8 @@ func (h *Handler) ImportStaff(ctx context.Context, req gen.ImportStaffRequestObj
 	}
 	switch {
 	case len(read.Problems) > 0:
-		out.Problems = wire.Map(read.Problems, func(p staff.Problem) gen.StaffProblem {
-			return gen.StaffProblem{Line: p.Line, Column: p.Column, Code: p.Code, Detail: p.Detail}
+		out.Problems = wire.Map(read.Problems, func(p staff.Problem) client.StaffProblem {
+			return client.StaffProblem{Line: p.Line, Column: p.Column, Code: p.Code, Detail: p.Detail}
 		})
 	case in.DryRun:
 		out.Changes = append(out.Changes, wire.Map(plan.Changes, staffChangeOut)...)
@@ -107,14 +108,14 @@ func (h staffImporter) readStaff(ctx context.Context, newPosts []string) (c staf
 }
 
 // writeStaff makes the first changes. Once one is made it returns no error, which would lose the passwords: the next request meets it.
-func (h staffImporter) writeStaff(ctx context.Context, changes []staff.Change, out *gen.StaffImport) error {
+func (h staffImporter) writeStaff(ctx context.Context, changes []staff.Change, out *client.StaffImport) error {
 	began := time.Now()
 	for i, change := range changes[:min(len(changes), maxStaffChanges)] {
 		password, err := h.writeStaffChange(ctx, &change)
 		if request.HasCode(err, "outcome_unknown") {
 			const detail = "the cluster did not confirm this row: import the sheet again, and renew this password if " +
 				"it does not come out then"
-			out.Problems = append(out.Problems, gen.StaffProblem{Line: change.Line, Code: "unconfirmed", Detail: detail})
+			out.Problems = append(out.Problems, client.StaffProblem{Line: change.Line, Code: "unconfirmed", Detail: detail})
 			h.auditStaffChange(ctx, &change, "outcome_unknown")
 			break
 		} else if err != nil && i == 0 {
@@ -178,10 +179,10 @@ func (h staffImporter) auditStaffChange(ctx context.Context, change *staff.Chang
 	return true
 }
 
-func staffChangeOut(c staff.Change) gen.StaffChange {
-	return gen.StaffChange{
+func staffChangeOut(c staff.Change) client.StaffChange {
+	return client.StaffChange{
 		Line: c.Line, Login: c.After.Login, FullName: c.After.FullName, Actions: c.Actions, NewPassword: c.NeedsPassword,
-		Role: gen.Role(c.After.Role), Post: c.After.Post, Authority: c.After.Authority,
-		FormerRole: gen.Role(c.Before.Role), FormerPost: c.Before.Post,
+		Role: client.Role(c.After.Role), Post: c.After.Post, Authority: c.After.Authority,
+		FormerRole: client.Role(c.Before.Role), FormerPost: c.Before.Post,
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
@@ -32,7 +33,7 @@ func (h *Handler) ListUsers(ctx context.Context, req gen.ListUsersRequestObject)
 	}
 	users = slices.Clone(users)
 	slices.SortFunc(users, func(a, b watchlist.User) int { return strings.Compare(a.Login, b.Login) })
-	out := gen.ListUsers200JSONResponse{Items: make([]gen.User, len(users))}
+	out := gen.ListUsers200JSONResponse{Items: make([]client.User, len(users))}
 	for i := range users {
 		out.Items[i] = describeUser(known, &users[i])
 		out.Items[i].ServiceFlagged = !users[i].Disabled && known.IsFlagged(users[i].Authority)
@@ -142,7 +143,7 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 	}
 	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: struct {
 		User  string
-		Patch gen.UserPatch
+		Patch client.UserPatch
 	}{req.User, in}}
 	known, err := h.Offices.Read()
 	if err != nil {
@@ -238,7 +239,7 @@ func (h *Handler) changeUser(
 
 // resetPassword hashes the new password of a patch, if there is one, and takes it out of the patch. It comes before the account is
 // read for the change, since it takes long.
-func (h *Handler) resetPassword(ctx context.Context, id watchlist.UserID, in *gen.UserPatch) (hash string, err error) {
+func (h *Handler) resetPassword(ctx context.Context, id watchlist.UserID, in *client.UserPatch) (hash string, err error) {
 	if in.Password == "" {
 		return "", nil
 	}
@@ -284,7 +285,7 @@ func (h *Handler) lockAccounts(ctx context.Context) (unlock func(), err error) {
 }
 
 // describeUserPatch describes a patch for the audit log.
-func describeUserPatch(in *gen.UserPatch) []string {
+func describeUserPatch(in *client.UserPatch) []string {
 	var out []string
 	if in.Role != "" {
 		out = append(out, "role="+string(in.Role))
@@ -311,7 +312,7 @@ func describeUserPatch(in *gen.UserPatch) []string {
 }
 
 // patchUser changes u; hash is that of the new password, "" for none. Unless the patch says otherwise, the password works once.
-func patchUser(u *watchlist.User, in *gen.UserPatch, hash string) {
+func patchUser(u *watchlist.User, in *client.UserPatch, hash string) {
 	if hash != "" {
 		u.PasswordHash, u.MustChange = hash, true
 	}
@@ -336,9 +337,9 @@ func decodePatchText(value json.RawMessage) (text string) {
 	return text
 }
 
-func userOut(u *watchlist.User) gen.User {
-	return gen.User{
-		Id: string(u.ID), Login: u.Login, Role: gen.Role(u.Role), Post: u.Post, Authority: u.Authority,
+func userOut(u *watchlist.User) client.User {
+	return client.User{
+		Id: string(u.ID), Login: u.Login, Role: client.Role(u.Role), Post: u.Post, Authority: u.Authority,
 		Disabled: u.Disabled, MustChange: u.MustChange, Provider: u.Provider, CreatedAt: wire.TimeAt(u.CreatedAt),
 		StopLiftedAt: wire.OptionalTime(u.StopLiftedAt), FullName: u.FullName, FromHome: u.Posting.FromHome,
 		LastSignInAt: wire.OptionalTime(u.LastSignInAt), Unconfirmed: u.Unconfirmed && !u.Disabled,

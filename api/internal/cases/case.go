@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -53,12 +54,12 @@ func (h *Handler) GetCase(ctx context.Context, req gen.GetCaseRequestObject) (ge
 
 	out := gen.GetCase200JSONResponse{
 		PersonId: string(found.Person), More: found.isCut, Partial: h.Source.Records.IsEdgePost() || !h.Consistency.Stamp().Connected,
-		Stops: []gen.CaseStop{}, Tasks: []gen.CaseTask{}, Clearances: []gen.ListedClearance{},
+		Stops: []client.CaseStop{}, Tasks: []client.CaseTask{}, Clearances: []client.ListedClearance{},
 	}
 	for _, w := range found.warrants {
 		c.RecordSubject(w.ID, w.Report != nil)
 		out.Warrants = append(out.Warrants, h.convertWarrant(c, v, w))
-		clearances, err := h.Clearances.list(c, v, &gen.ListClearancesParams{EntryId: string(w.ID), Limit: maxClearances})
+		clearances, err := h.Clearances.list(c, v, &client.ListClearancesParams{EntryId: string(w.ID), Limit: maxClearances})
 		if err != nil {
 			return nil, err
 		}
@@ -110,17 +111,17 @@ func (h *Handler) cutCase(c *request.Call, v access.Visibility, found *personCas
 	return err
 }
 
-func (h *Handler) convertWarrant(c *request.Call, v access.Visibility, w lifecycle.Alert) gen.CaseWarrant {
-	out := gen.CaseWarrant{EntryId: string(w.ID), Ended: string(w.Ended), EndKind: gen.EndKind(w.End.Kind)}
+func (h *Handler) convertWarrant(c *request.Call, v access.Visibility, w lifecycle.Alert) client.CaseWarrant {
+	out := client.CaseWarrant{EntryId: string(w.ID), Ended: string(w.Ended), EndKind: client.EndKind(w.End.Kind)}
 	if w.Report != nil {
-		out.Owner, out.Action = describeOwner(w.Report.Origin), gen.Action(watchlist.ActionSeizeDocument)
+		out.Owner, out.Action = describeOwner(w.Report.Origin), client.Action(watchlist.ActionSeizeDocument)
 		out.Document.ReportId = out.EntryId
 		if auth.Allowed(c.Caller.Principal, auth.DocumentsRead) {
 			out.Document = h.Source.Records.DescribeDocument(w.ID)
 		}
 	}
 	if e := w.Entry; e != nil {
-		out.Owner, out.Action, out.ExpiresAt = describeOwner(e.Origin), gen.Action(e.Action), wire.TimeAt(e.ExpiresAt)
+		out.Owner, out.Action, out.ExpiresAt = describeOwner(e.Origin), client.Action(e.Action), wire.TimeAt(e.ExpiresAt)
 		if !auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
 			return out
 		}
@@ -134,13 +135,13 @@ func (h *Handler) convertWarrant(c *request.Call, v access.Visibility, w lifecyc
 
 func describeOwner(o watchlist.Origin) string { return o.Authority + " (" + string(o.Country) + ")" }
 
-func convertTraveller(t casefile.Traveller) gen.CaseStop {
+func convertTraveller(t casefile.Traveller) client.CaseStop {
 	s := t[0]
-	out := gen.CaseStop{
+	out := client.CaseStop{
 		Id: string(s.ID), Country: string(s.ID.Origin()), Post: s.Post, Ticket: s.Ticket,
 		Since: wire.TimeAt(s.Since), At: wire.TimeAt(s.At),
-		Outcome: gen.StopOutcome(s.Outcome), Title: wire.AdviceOut(s.Describe()), Verdict: gen.Verdict(s.Verdict),
-		Grounds: wire.CastAll[gen.Ground](s.Grounds), Action: gen.Action(s.Action), InFavour: wire.InFavourOut(t.FindResults()),
+		Outcome: client.StopOutcome(s.Outcome), Title: wire.AdviceOut(s.Describe()), Verdict: client.Verdict(s.Verdict),
+		Grounds: wire.CastAll[client.Ground](s.Grounds), Action: client.Action(s.Action), InFavour: wire.InFavourOut(t.FindResults()),
 	}
 	if results := t.FindResults(); !results.IsZero() && !s.IsOnDocument {
 		out.Evidence = wire.PersonEvidenceOut(stopview.WeighResults(results)).Lines
@@ -153,13 +154,13 @@ func convertTraveller(t casefile.Traveller) gen.CaseStop {
 }
 
 // convertTasks returns one task of each kind, with all the stops and warrants that it is about.
-func convertTasks(tasks []casefile.Task, travellers []casefile.Traveller) (out []gen.CaseTask) {
+func convertTasks(tasks []casefile.Task, travellers []casefile.Traveller) (out []client.CaseTask) {
 	for _, task := range tasks {
-		at := slices.IndexFunc(out, func(x gen.CaseTask) bool { return x.Kind == string(task.Kind) })
+		at := slices.IndexFunc(out, func(x client.CaseTask) bool { return x.Kind == string(task.Kind) })
 		if at < 0 {
 			at = len(out)
 			kind := task.Kind
-			out = append(out, gen.CaseTask{Kind: string(kind), Urgent: kind.IsUrgent(), Text: wire.AdviceOut(kind.Describe())})
+			out = append(out, client.CaseTask{Kind: string(kind), Urgent: kind.IsUrgent(), Text: wire.AdviceOut(kind.Describe())})
 		}
 		stop := task.Stop.ID
 		if i := slices.IndexFunc(travellers, func(t casefile.Traveller) bool { return t[0].IsSameTraveller(task.Stop) }); i >= 0 {
@@ -180,7 +181,7 @@ func addOnce(list []string, id string) []string {
 
 // addIdentities adds the identity under which a confirmed traveller came, for a person who may read the listed one. Nobody else who
 // was stopped has a name in a case. Each look is audited on its record, as a look at the attachment is.
-func (h *Handler) addIdentities(ctx context.Context, v access.Visibility, travellers []casefile.Traveller, out []gen.CaseStop) error {
+func (h *Handler) addIdentities(ctx context.Context, v access.Visibility, travellers []casefile.Traveller, out []client.CaseStop) error {
 	c := request.CallOf(ctx)
 	if c.Caller.Machine || !auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
 		return nil
@@ -212,10 +213,10 @@ func (h *Handler) addIdentities(ctx context.Context, v access.Visibility, travel
 	return nil
 }
 
-func convertIdentity(t watchlist.Traveller) gen.ShownIdentity {
-	out := gen.ShownIdentity{Names: t.Names, Birth: t.Birth, Nationality: string(t.Nationality)}
+func convertIdentity(t watchlist.Traveller) client.ShownIdentity {
+	out := client.ShownIdentity{Names: t.Names, Birth: t.Birth, Nationality: string(t.Nationality)}
 	for _, d := range t.Documents {
-		out.Documents = append(out.Documents, gen.TravellerDocument{Number: d.Number, Issuer: string(d.Issuer)})
+		out.Documents = append(out.Documents, client.TravellerDocument{Number: d.Number, Issuer: string(d.Issuer)})
 	}
 	return out
 }

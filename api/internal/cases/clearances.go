@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -41,7 +42,7 @@ func (h *ClearanceLister) ListClearances(
 		return nil, err
 	}
 	p.Limit = cmp.Or(p.Limit, math.MaxInt32)
-	out := gen.ListClearances200JSONResponse{Items: []gen.ListedClearance{}}
+	out := gen.ListClearances200JSONResponse{Items: []client.ListedClearance{}}
 	items, errItems := h.list(c, v, &p)
 	out.Items = append(out.Items, items[:min(len(items), p.Limit)]...)
 	out.More = len(items) > p.Limit
@@ -59,12 +60,12 @@ func (h *ClearanceLister) ListClearances(
 }
 
 // list returns the clearances that a request asks for, the newest first. It has more than the limit if there are more.
-func (h *ClearanceLister) list(c *request.Call, v access.Visibility, p *gen.ListClearancesParams) ([]gen.ListedClearance, error) {
+func (h *ClearanceLister) list(c *request.Call, v access.Visibility, p *client.ListClearancesParams) ([]client.ListedClearance, error) {
 	entry := watchlist.EntryID(p.EntryId)
 	own, errOwn := h.selectClearances(v, p, h.readOwnClearances(entry))
 	reported, errReported := h.selectClearances(v, p, h.readReportedClearances(entry))
 	items := slices.Concat(own, reported)
-	slices.SortStableFunc(items, func(a, b gen.ListedClearance) int { return b.At.Compare(a.At) })
+	slices.SortStableFunc(items, func(a, b client.ListedClearance) int { return b.At.Compare(a.At) })
 	for i := range items {
 		if !auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
 			items[i].EntryName = ""
@@ -74,9 +75,9 @@ func (h *ClearanceLister) list(c *request.Call, v access.Visibility, p *gen.List
 }
 
 // auditClearances names each listed entry once in the audit log, in as many events as that takes.
-func (h *ClearanceLister) auditClearances(ctx context.Context, items []gen.ListedClearance) error {
+func (h *ClearanceLister) auditClearances(ctx context.Context, items []client.ListedClearance) error {
 	c := request.CallOf(ctx)
-	entries := wire.Map(items, func(x gen.ListedClearance) watchlist.EntryID { return watchlist.EntryID(x.EntryId) })
+	entries := wire.Map(items, func(x client.ListedClearance) watchlist.EntryID { return watchlist.EntryID(x.EntryId) })
 	slices.Sort(entries)
 	entries = slices.Compact(entries)
 	for ; len(entries) > request.MaxAudited; entries = entries[request.MaxAudited:] {
@@ -139,8 +140,8 @@ func (h *ClearanceLister) readReportedClearances(entry watchlist.EntryID) iter.S
 
 // selectClearances converts the clearances that a request asks for and its caller may see, up to one more than its limit.
 func (h *ClearanceLister) selectClearances(
-	v access.Visibility, p *gen.ListClearancesParams, clearances iter.Seq2[placedClearance, error],
-) (items []gen.ListedClearance, _ error) {
+	v access.Visibility, p *client.ListClearancesParams, clearances iter.Seq2[placedClearance, error],
+) (items []client.ListedClearance, _ error) {
 	now := h.Now().UnixMilli()
 	for x, err := range clearances {
 		if err != nil || len(items) > p.Limit {
@@ -166,11 +167,11 @@ func (h *ClearanceLister) selectClearances(
 	return items, nil
 }
 
-func (h *ClearanceLister) describeClearance(v access.Visibility, x *placedClearance, e *watchlist.Entry) (gen.ListedClearance, error) {
-	item := gen.ListedClearance{
+func (h *ClearanceLister) describeClearance(v access.Visibility, x *placedClearance, e *watchlist.Entry) (client.ListedClearance, error) {
+	item := client.ListedClearance{
 		Id: string(x.Adjudication), EntryId: string(e.ID), EntryName: access.VisibleName(v, e), Post: x.post,
 		At: wire.TimeAt(x.At), Until: wire.TimeAt(x.Until), By: cmp.Or(h.Records.FindLogin(x.By), x.By), Reason: x.Reason,
-		Grounds:         wire.OptionalList(wire.CastAll[gen.Ground](x.Grounds)),
+		Grounds:         wire.OptionalList(wire.CastAll[client.Ground](x.Grounds)),
 		MisusedIdentity: x.Misused, Unconfirmed: x.Unconfirmed, Barred: lifecycle.IsBarred(&x.Clearance, e, h.Now().UnixMilli()),
 	}
 	if len(x.Marks) == 0 {

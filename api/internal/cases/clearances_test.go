@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
@@ -25,7 +25,7 @@ func (c entryCounter) Append(_ context.Context, e watchlist.AuditEvent) (uint64,
 // TestLongListOfClearancesIsAudited checks that each entry is logged once, in events that the log takes.
 func TestLongListOfClearancesIsAudited(t *testing.T) {
 	const entries = 25_000
-	items := make([]gen.ListedClearance, entries+100)
+	items := make([]client.ListedClearance, entries+100)
 	for i := range items {
 		items[i].EntryId = fmt.Sprint("SEN-", i%entries)
 	}

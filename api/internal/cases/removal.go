@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/internal/casefile"
@@ -26,9 +26,9 @@ func findPlace(s *casefile.Stop) access.StopPlace {
 }
 
 // listBeforeRemoval returns the stops that the removal of a partner or an edge post would cut off from their alerts.
-func (h *StopLister) listBeforeRemoval(c *request.Call, v access.Visibility, p gen.ListStopsParams) (gen.StopList, error) {
+func (h *StopLister) listBeforeRemoval(c *request.Call, v access.Visibility, p client.ListStopsParams) (client.StopList, error) {
 	if !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
-		return gen.StopList{}, request.Fail("forbidden")
+		return client.StopList{}, request.Fail("forbidden")
 	}
 	list, err := h.ListAffectedStops(v, func(place access.StopPlace) bool {
 		if p.Partner != "" {
@@ -43,7 +43,7 @@ func (h *StopLister) listBeforeRemoval(c *request.Call, v access.Visibility, p g
 }
 
 // ListAffectedStops returns some of the open stops, as far as a reader may see them. The caller audits that.
-func (h *StopLister) ListAffectedStops(v access.Visibility, isAffected func(access.StopPlace) bool) (gen.StopList, error) {
+func (h *StopLister) ListAffectedStops(v access.Visibility, isAffected func(access.StopPlace) bool) (client.StopList, error) {
 	own, errOwn := h.Access.Cluster.Origin()
 	cases, errCases := h.Source.readAll(false)
 	var stops []*casefile.Stop
@@ -52,7 +52,7 @@ func (h *StopLister) ListAffectedStops(v access.Visibility, isAffected func(acce
 	}
 	slices.SortFunc(stops, casefile.CompareStops)
 
-	list := gen.StopList{Items: []gen.Stop{}}
+	list := client.StopList{Items: []client.Stop{}}
 	for _, s := range stops {
 		if !s.IsOpen() || s.IsOver() || !isAffected(findPlace(s)) {
 			continue

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -69,7 +70,7 @@ func (h *StopLister) ListStops(ctx context.Context, req gen.ListStopsRequestObje
 }
 
 // ListTasks returns the stops that wait for the caller's service, and its latest sightings, without names.
-func (h *StopLister) ListTasks(c *request.Call) (gen.StopList, error) {
+func (h *StopLister) ListTasks(c *request.Call) (client.StopList, error) {
 	own, err := h.readOwn(c, "")
 	now := h.Now().UnixMilli()
 	own.open = slices.DeleteFunc(own.open, func(s *casefile.Stop) bool { return len(s.ListTasks(now)) == 0 })
@@ -133,14 +134,14 @@ func (h *StopLister) readOwn(c *request.Call, entry watchlist.EntryID) (own owne
 }
 
 // convert returns the list of the API. findName names the entry of a stop, or returns "".
-func (own *ownersStops) convert(now int64, findName func(*casefile.Stop) string) gen.StopList {
-	list := gen.StopList{Items: []gen.Stop{}, ListAgain: []gen.Stop{}}
+func (own *ownersStops) convert(now int64, findName func(*casefile.Stop) string) client.StopList {
+	list := client.StopList{Items: []client.Stop{}, ListAgain: []client.Stop{}}
 	for _, s := range own.open {
 		list.Items = append(list.Items, convertOpenStop(s, findName(s), now))
 	}
 	for _, s := range own.ended {
 		out := convertStop(s, findName(s))
-		out.Measure, out.Task = gen.Measure(s.Measure), hasTask(s, casefile.TaskEscaped, now)
+		out.Measure, out.Task = client.Measure(s.Measure), hasTask(s, casefile.TaskEscaped, now)
 		out.Free, out.Escaped = s.Measure == watchlist.MeasureReleased, s.Outcome == casefile.Escaped
 		list.Ended = append(list.Ended, out)
 	}
@@ -156,11 +157,11 @@ func hasTask(s *casefile.Stop, kind casefile.TaskKind, now int64) bool {
 	return slices.Contains(s.ListTasks(now), kind)
 }
 
-func convertOpenStop(s *casefile.Stop, name string, now int64) gen.Stop {
+func convertOpenStop(s *casefile.Stop, name string, now int64) client.Stop {
 	out := convertStop(s, name)
 	// A release from before the record was opened again says nothing of where the traveller is now.
 	if lifecycle.IsCustody(s.Measure) {
-		out.Measure = gen.Measure(s.Measure)
+		out.Measure = client.Measure(s.Measure)
 	}
 	out.Held = out.Measure != "" || s.Outcome == casefile.Held
 	out.CallsOwner, out.HeldTwice = s.CallsOwner, s.IsHeldTwice
@@ -168,11 +169,11 @@ func convertOpenStop(s *casefile.Stop, name string, now int64) gen.Stop {
 	return out
 }
 
-func convertStop(s *casefile.Stop, name string) gen.Stop {
+func convertStop(s *casefile.Stop, name string) client.Stop {
 	e := s.Alert.Entry
-	out := gen.Stop{
+	out := client.Stop{
 		Id: string(s.ID), EntryId: string(s.Alert.ID), EntryName: name, PersonId: string(s.FindPerson()),
-		Outcome: gen.StopOutcome(s.Outcome), Post: s.Post, Ticket: s.Ticket, At: wire.TimeAt(s.At), Since: wire.TimeAt(s.Since),
+		Outcome: client.StopOutcome(s.Outcome), Post: s.Post, Ticket: s.Ticket, At: wire.TimeAt(s.At), Since: wire.TimeAt(s.Since),
 		InFavour: wire.InFavourOut(s.Results),
 		Erased:   e == nil && s.Alert.Report == nil, Specimen: e != nil && e.Specimen, OnDocument: s.IsOnDocument,
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -114,7 +115,7 @@ func (h *Handler) ListAdjudications(
 		return nil, err
 	}
 	c.SetStamp(h.Consistency.Stamp())
-	out := gen.AdjudicationList{Items: []gen.Adjudication{}, Next: p.Since}
+	out := client.AdjudicationList{Items: []client.Adjudication{}, Next: p.Since}
 	out.Losses = wire.DeskLossesOut(h.Records.Local.ListLosses(), c.Caller.Role)
 	for _, a := range found {
 		if q.Newest { // A reader who follows the changes gets the result of the search as the next one.

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -99,9 +100,9 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 		return nil, err
 	}
 	c.Event.Query, c.Event.Changes = record.Encounter.Query, []string{"attachment=" + string(state)}
-	out := gen.GetAttachment200JSONResponse{State: gen.AttachmentState(state)}
+	out := gen.GetAttachment200JSONResponse{State: client.AttachmentState(state)}
 	if state == watchlist.AttachmentLost {
-		out.State, out.Lost = gen.AttachmentStateAbsent, true
+		out.State, out.Lost = client.AttachmentStateAbsent, true
 	}
 	if a == nil {
 		return out, nil
@@ -122,7 +123,7 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 		return nil, err
 	}
 	out.Comparison, err = h.compareTraveller(c, &traveller, &record)
-	out.Comparison = slices.DeleteFunc(out.Comparison, func(f gen.FieldComparison) bool { return hidesField(c, &record, string(f.Field)) })
+	out.Comparison = slices.DeleteFunc(out.Comparison, func(f client.FieldComparison) bool { return hidesField(c, &record, string(f.Field)) })
 	return out, err
 }
 
@@ -236,7 +237,7 @@ func (h *Handler) refuseStaleCorrection(ctx context.Context, record *watchlist.A
 }
 
 func (h *Handler) makeCorrection(
-	c *request.Call, record *watchlist.Adjudication, traveller watchlist.Traveller, inError gen.CorrectionInputInError,
+	c *request.Call, record *watchlist.Adjudication, traveller watchlist.Traveller, inError client.CorrectionInputInError,
 ) (watchlist.Correction, error) {
 	correction := watchlist.Correction{By: c.Caller.ID, At: h.Now().UnixMilli(), Traveller: traveller}
 	if h.Records.HasReversals() {
@@ -249,7 +250,7 @@ func (h *Handler) makeCorrection(
 		return correction, request.FailDetail("upgrade_unfinished", reversalsNeedUpgrade)
 	case !traveller.IsZero():
 		return correction, request.FailField("invalid", "/traveller", "not_allowed", "mark the error with an empty traveller, then correct")
-	case inError == gen.CorrectionInputInErrorOriginal:
+	case inError == client.CorrectionInputInErrorOriginal:
 		correction.SetsAside = record.Encounter.Query
 	default:
 		correction.ErrorsUntil = correction.At
@@ -277,15 +278,15 @@ func explainAttachmentError(err error) error {
 	return err
 }
 
-func attachedTravellerIn(in *gen.Traveller) watchlist.Traveller {
+func attachedTravellerIn(in *client.Traveller) watchlist.Traveller {
 	return watchlist.Traveller{
 		Names: in.Names, Birth: in.Birth, BirthPlace: in.BirthPlace, Sex: watchlist.Sex(in.Sex),
 		Nationality: watchlist.Country(in.Nationality), Parents: wire.ParentsIn(in.Parents),
 		FromDocument: wire.CastAll[watchlist.EvidenceKind](in.FromDocument),
-		Documents: wire.MapOrNil(in.Documents, func(d gen.TravellerDocument) watchlist.TravellerDocument {
+		Documents: wire.MapOrNil(in.Documents, func(d client.TravellerDocument) watchlist.TravellerDocument {
 			return watchlist.TravellerDocument{Number: d.Number, Issuer: watchlist.Country(d.Issuer)}
 		}),
-		Photos: wire.MapOrNil(in.Photos, func(p gen.TravellerPhoto) watchlist.TravellerPhoto {
+		Photos: wire.MapOrNil(in.Photos, func(p client.TravellerPhoto) watchlist.TravellerPhoto {
 			if p.OfDocument {
 				return watchlist.TravellerPhoto{Image: p.Image, Source: watchlist.SourceDocument}
 			}
@@ -294,16 +295,16 @@ func attachedTravellerIn(in *gen.Traveller) watchlist.Traveller {
 	}
 }
 
-func attachedTravellerOut(t *watchlist.Traveller) gen.Traveller {
-	return gen.Traveller{
-		Names: t.Names, Birth: t.Birth, BirthPlace: t.BirthPlace, Sex: gen.Sex(t.Sex),
+func attachedTravellerOut(t *watchlist.Traveller) client.Traveller {
+	return client.Traveller{
+		Names: t.Names, Birth: t.Birth, BirthPlace: t.BirthPlace, Sex: client.Sex(t.Sex),
 		Nationality: string(t.Nationality), Parents: wire.ParentsOut(t.Parents),
-		FromDocument: wire.CastAll[gen.StatedField](t.FromDocument),
-		Documents: wire.MapOrNil(t.Documents, func(d watchlist.TravellerDocument) gen.TravellerDocument {
-			return gen.TravellerDocument{Number: d.Number, Issuer: string(d.Issuer)}
+		FromDocument: wire.CastAll[client.StatedField](t.FromDocument),
+		Documents: wire.MapOrNil(t.Documents, func(d watchlist.TravellerDocument) client.TravellerDocument {
+			return client.TravellerDocument{Number: d.Number, Issuer: string(d.Issuer)}
 		}),
-		Photos: wire.MapOrNil(t.Photos, func(p watchlist.TravellerPhoto) gen.TravellerPhoto {
-			return gen.TravellerPhoto{Image: p.Image, OfDocument: p.Source == watchlist.SourceDocument}
+		Photos: wire.MapOrNil(t.Photos, func(p watchlist.TravellerPhoto) client.TravellerPhoto {
+			return client.TravellerPhoto{Image: p.Image, OfDocument: p.Source == watchlist.SourceDocument}
 		}),
 	}
 }

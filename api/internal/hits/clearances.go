@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -175,9 +176,9 @@ func (h *Handler) beginClearance(ctx context.Context, c *request.Call, id, reaso
 	return a, err
 }
 
-func (h *Handler) putClearance(ctx context.Context, id string, i request.Idempotency, x watchlist.Clearance) (gen.ClearanceWritten, error) {
+func (h *Handler) putClearance(ctx context.Context, id string, i request.Idempotency, x watchlist.Clearance) (client.ClearanceWritten, error) {
 	if !h.awaitSent(ctx, x.Adjudication) {
-		return gen.ClearanceWritten{}, request.FailDetail("no_leader", "The decision has not reached the centre yet: try again in a moment.")
+		return client.ClearanceWritten{}, request.FailDetail("no_leader", "The decision has not reached the centre yet: try again in a moment.")
 	}
 	r, err := h.Propose(ctx, i, command.Clear{Clearance: x})
 	if err != nil {
@@ -185,23 +186,23 @@ func (h *Handler) putClearance(ctx context.Context, id string, i request.Idempot
 			e.Detail = "Only whoever was found not to be the same person is remembered so: decide first. " +
 				"If the entry has changed since the decision, open the record again and compare anew."
 		}
-		return gen.ClearanceWritten{}, err
+		return client.ClearanceWritten{}, err
 	}
-	return gen.ClearanceWritten{Id: id, Index: int64(r.Index), Replayed: r.Replayed}, nil
+	return client.ClearanceWritten{Id: id, Index: int64(r.Index), Replayed: r.Replayed}, nil
 }
 
 // findClearance returns the clearance of a record, or the zero value.
-func (h *Handler) findClearance(a *watchlist.Adjudication) (gen.Clearance, error) {
+func (h *Handler) findClearance(a *watchlist.Adjudication) (client.Clearance, error) {
 	all, err := h.Adjudications.Clearances(a.EntryID())
 	for _, c := range all {
 		if c.Adjudication == a.ID {
 			e := h.Records.FindAlert(a).Entry
-			return gen.Clearance{
+			return client.Clearance{
 				At: wire.TimeAt(c.At), Until: wire.TimeAt(c.Until), By: c.By,
 				Reason: c.Reason, MisusedIdentity: c.Misused, Documents: len(c.Marks), Unconfirmed: c.Unconfirmed,
 				Barred: e != nil && lifecycle.IsBarred(&c, e, h.Now().UnixMilli()),
 			}, nil
 		}
 	}
-	return gen.Clearance{}, err
+	return client.Clearance{}, err
 }

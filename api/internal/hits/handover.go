@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -70,7 +71,7 @@ func (h *Handler) limitEntry(c *request.Call, e *watchlist.Entry) (*watchlist.En
 }
 
 // compareTraveller sets a traveller beside the visible part of a record's entry: as it is now or, for a hit, as it was compared.
-func (h *Handler) compareTraveller(c *request.Call, t *watchlist.Traveller, a *watchlist.Adjudication) ([]gen.FieldComparison, error) {
+func (h *Handler) compareTraveller(c *request.Call, t *watchlist.Traveller, a *watchlist.Adjudication) ([]client.FieldComparison, error) {
 	alert := h.Records.Refresh(a)
 	entry := alert.Entry
 	if a.Status == watchlist.VerdictConfirmed || entry == nil {
@@ -80,9 +81,9 @@ func (h *Handler) compareTraveller(c *request.Call, t *watchlist.Traveller, a *w
 	if entry == nil {
 		return nil, err
 	}
-	return wire.Map(h.Handovers.Compare(t, entry), func(f watchlist.FieldComparison) gen.FieldComparison {
-		return gen.FieldComparison{
-			Field: gen.FieldComparisonField(f.Field), Traveller: f.Traveller, Entry: f.Entry, Agreement: gen.FieldComparisonAgreement(f.Agreement),
+	return wire.Map(h.Handovers.Compare(t, entry), func(f watchlist.FieldComparison) client.FieldComparison {
+		return client.FieldComparison{
+			Field: client.FieldComparisonField(f.Field), Traveller: f.Traveller, Entry: f.Entry, Agreement: client.FieldComparisonAgreement(f.Agreement),
 			Stated: f.Stated,
 		}
 	}), nil

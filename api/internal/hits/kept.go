@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/internal/lifecycle"
@@ -37,14 +38,14 @@ func (h *Handler) awaitSent(ctx context.Context, id watchlist.AdjudicationID) bo
 
 // keepVerdict lets a verdict and the other leads that follow it take effect on this node, and puts them into the audit event, from
 // which the outbox sends them on.
-func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (out gen.VerdictTaken, stop lifecycle.Stop, err error) {
+func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (out client.VerdictTaken, stop lifecycle.Stop, err error) {
 	f := &findings[0]
 	a, err := h.Records.Local.FindOrOpen(&f.Encounter)
 	if err != nil {
 		return out, nil, err
 	}
 	a.Local.Unsent = true
-	out = gen.VerdictTaken{Id: string(a.ID), Kept: true, Replayed: lifecycle.Knows(&a, f)}
+	out = client.VerdictTaken{Id: string(a.ID), Kept: true, Replayed: lifecycle.Knows(&a, f)}
 	stop = h.Records.GatherStop(&a, f.SameAs)
 	if out.Replayed {
 		return out, stop, nil

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -14,7 +14,7 @@ const refusedReviewDetail = "An officer marks only his own measures as errors, a
 	"person of the second line. Read the record again, or ask the second line."
 
 // readMeasure converts the request for a measure on a refreshed record, and notes its details in the audit event.
-func (h *Handler) readMeasure(c *request.Call, a *watchlist.Adjudication, in *gen.FollowUpInput) (watchlist.FollowUp, error) {
+func (h *Handler) readMeasure(c *request.Call, a *watchlist.Adjudication, in *client.FollowUpInput) (watchlist.FollowUp, error) {
 	f := watchlist.FollowUp{Measure: watchlist.Measure(in.Measure), By: c.Caller.ID}
 	f.Recipient, f.Escaped, f.OrderedBy = in.Recipient, in.Escaped, in.OrderedBy
 	if in.InError != "" || in.Reviewed {
@@ -42,7 +42,7 @@ func (h *Handler) readMeasure(c *request.Call, a *watchlist.Adjudication, in *ge
 }
 
 // findEarlierMeasure returns the measure that a review names. It may be marked as an error already.
-func findEarlierMeasure(a *watchlist.Adjudication, in *gen.FollowUpInput) (measure watchlist.FollowUp, ok bool) {
+func findEarlierMeasure(a *watchlist.Adjudication, in *client.FollowUpInput) (measure watchlist.FollowUp, ok bool) {
 	reviewed := wire.Map(a.Reviews, func(r watchlist.ReviewedMeasure) watchlist.FollowUp { return r.Measure })
 	for _, f := range slices.Backward(slices.Concat(reviewed, a.FollowUps)) {
 		isOfKind := f.Measure == watchlist.Measure(in.Measure) && (f.Escaped || !in.Escaped)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -44,7 +45,7 @@ func (h *Handler) ListMyReferrals(ctx context.Context, req gen.ListMyReferralsRe
 		return nil, err
 	}
 	out := gen.ListMyReferrals200JSONResponse{
-		Items: make([]gen.Referral, len(found)), Version: watchlist.ReferralsVersion(found), Current: current,
+		Items: make([]client.Referral, len(found)), Version: watchlist.ReferralsVersion(found), Current: current,
 	}
 	for i, r := range found {
 		if out.Items[i], err = h.referralOut(ctx, v, r); err != nil {
@@ -74,15 +75,15 @@ func (h *Handler) untilStopping(ctx context.Context) (context.Context, context.C
 }
 
 // referralOut converts a referral, after checking it against this node's list.
-func (h *Handler) referralOut(ctx context.Context, v access.Visibility, r watchlist.Referral) (out gen.Referral, err error) {
+func (h *Handler) referralOut(ctx context.Context, v access.Visibility, r watchlist.Referral) (out client.Referral, err error) {
 	c := request.CallOf(ctx)
 	r.Document = r.Document || h.Records.IsReport(r.Entry)
 	lead, stop := h.refreshReferral(ctx, &r)
 	next := h.Records.InstructFirstLine(c, &r, lead.Record, lead.Alert)
-	out = gen.Referral{
-		Id: string(r.ID), EntryId: string(r.Entry), Status: gen.Verdict(r.Status), Awaits: r.Awaits, Measure: gen.Measure(r.Measure),
+	out = client.Referral{
+		Id: string(r.ID), EntryId: string(r.Entry), Status: client.Verdict(r.Status), Awaits: r.Awaits, Measure: client.Measure(r.Measure),
 		SearchedAt: wire.TimeAt(r.SearchedAt), ChangedAt: wire.TimeAt(r.ChangedAt), Colleague: r.Details.Colleague,
-		Instruction: wire.InstructionOut(next), Advice: wire.AdviceOut(next.JoinWords()), Conflict: gen.RecordConflict(r.State.Conflict),
+		Instruction: wire.InstructionOut(next), Advice: wire.AdviceOut(next.JoinWords()), Conflict: client.RecordConflict(r.State.Conflict),
 		Unsettled: r.State.Namesake,
 	}
 	if stop != nil {
@@ -93,7 +94,7 @@ func (h *Handler) referralOut(ctx context.Context, v access.Visibility, r watchl
 		out.EntryNow = h.Records.DescribeAlert(c, v, alert, next, compared, r.Details.Revision)
 	}
 	if next.State == lifecycle.Hit && !r.Document {
-		out.EntryNow.Action = gen.Action(next.Action)
+		out.EntryNow.Action = client.Action(next.Action)
 	}
 	if r.Document {
 		out.Document = h.Records.DescribeDocument(r.Entry)

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/internal/lifecycle"
@@ -81,12 +81,12 @@ const reversalsNeedUpgrade = "This can be taken back once every node and this po
 	"second line at home."
 
 // checkSplit refuses a decision that asks for a split which cannot be made. Asking again for one that was made changes nothing.
-func (h *Handler) checkSplit(c *request.Call, a *watchlist.Adjudication, in *gen.DecisionInput) error {
+func (h *Handler) checkSplit(c *request.Call, a *watchlist.Adjudication, in *client.DecisionInput) error {
 	wasSplit := slices.ContainsFunc(a.Steps, func(v watchlist.VerdictStep) bool { return v.Splits })
 	switch {
 	case !in.Split:
 		return nil
-	case in.Verdict != gen.VerdictPossible || in.SameAs != "":
+	case in.Verdict != client.VerdictPossible || in.SameAs != "":
 		return request.FailField("invalid", "/split", "not_allowed", "split with the verdict possible and without same_as, and then decide")
 	case !lifecycle.IsJoined(a) && !wasSplit:
 		return request.FailField("invalid", "/split", "not_allowed",
@@ -143,7 +143,7 @@ func (h *Handler) voidIfAnotherIdentity(ctx context.Context, record watchlist.Ad
 
 // recordCorrection tells a stop's records that their traveller was corrected. aside is the search that is set aside, or "".
 func (h *Handler) recordCorrection(ctx context.Context, record *watchlist.Adjudication, aside watchlist.QueryID) error {
-	verdict := verdictInput{verdict: gen.VerdictPossible, isCorrection: true}
+	verdict := verdictInput{verdict: client.VerdictPossible, isCorrection: true}
 	if h.Records.HasCases() {
 		verdict.setsAside = aside
 	}

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
@@ -25,7 +25,7 @@ type stopTable struct {
 	*Handler
 	call       *request.Call
 	visibility access.Visibility
-	params     *gen.ListAdjudicationsParams
+	params     *client.ListAdjudicationsParams
 	// sought is the folded text of the search, or "".
 	sought string
 	stops  map[watchlist.QueryID]stopRow
@@ -44,8 +44,8 @@ var standing = []watchlist.Verdict{
 
 // listStopTable returns a page of the stops in an order. q has the filters that the store applies.
 func (h *Handler) listStopTable(
-	ctx context.Context, p *gen.ListAdjudicationsParams, q watchlist.AdjudicationQuery,
-) (out gen.AdjudicationList, err error) {
+	ctx context.Context, p *client.ListAdjudicationsParams, q watchlist.AdjudicationQuery,
+) (out client.AdjudicationList, err error) {
 	if p.Since != "" || p.Before != "" || p.Wait > 0 || p.AtPost || p.Attention {
 		return out, request.FailDetail("invalid_request", "sort: a sorted list takes no since, before, wait, at_post or attention.")
 	}
@@ -60,7 +60,7 @@ func (h *Handler) listStopTable(
 		return out, err
 	}
 	keys := t.sortStops()
-	out = gen.AdjudicationList{Items: []gen.Adjudication{}, Total: new(len(keys))}
+	out = client.AdjudicationList{Items: []client.Adjudication{}, Total: new(len(keys))}
 	for _, key := range request.CutPage(keys, p.Offset, p.Limit) {
 		a, err := h.Records.Find(ctx, key.ID)
 		if errors.Is(err, watchlist.ErrNotFound) {

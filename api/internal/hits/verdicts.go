@@ -6,6 +6,7 @@ import (
 	"errors"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -17,8 +18,8 @@ import (
 
 // verdictInput is what both operations that take a verdict have in common.
 type verdictInput struct {
-	verdict gen.Verdict
-	grounds []gen.Ground
+	verdict client.Verdict
+	grounds []client.Ground
 	note    string
 	// sameAs is a record of the same traveller, and leads are all those of the search. Both may be empty.
 	sameAs watchlist.AdjudicationID
@@ -83,7 +84,7 @@ func (h *Handler) DecideAdjudication(
 // recordVerdict records a verdict, and says what to do by the entry as it is now.
 func (h *Handler) recordVerdict(
 	ctx context.Context, e watchlist.Encounter, in verdictInput, i request.Idempotency,
-) (out gen.VerdictTaken, err error) {
+) (out client.VerdictTaken, err error) {
 	c := request.CallOf(ctx)
 	own, err := h.Cluster.Origin()
 	if err != nil {
@@ -94,7 +95,7 @@ func (h *Handler) recordVerdict(
 	c.RecordSubject(e.Entry, h.Records.IsReport(e.Entry))
 	c.Event.Changes = append(c.Event.Changes, "verdict="+string(in.verdict))
 	// To say that two searches met one traveller is a decision too: the verdicts on one then count for the other.
-	isOwnReferral := in.verdict == gen.VerdictPossible && e.By == c.Caller.ID && in.sameAs == ""
+	isOwnReferral := in.verdict == client.VerdictPossible && e.By == c.Caller.ID && in.sameAs == ""
 	if c.Caller.Machine && !isOwnReferral {
 		refusal := request.FailWithAdvice("people_only")
 		refusal.Detail = "An API key can only refer a lead of its own search: give possible, without same_as, or sign in with an account."
@@ -148,7 +149,7 @@ func (h *Handler) recordVerdict(
 	}
 	h.instructAfterVerdict(c, v, &out, stop)
 	record := stop[0].Record
-	isWaiting := out.Status == gen.VerdictPossible && record.Status == watchlist.VerdictPossible
+	isWaiting := out.Status == client.VerdictPossible && record.Status == watchlist.VerdictPossible
 	isKeptOnOtherLead := record.OtherLead && record.Stop.ID != "" && lifecycle.WasPassedOn(record)
 	if (isWaiting || isKeptOnOtherLead) && record.Encounter.By == e.By {
 		out.AttachToken = h.issueAttachToken(c, id, &e)
@@ -156,7 +157,7 @@ func (h *Handler) recordVerdict(
 	return out, nil
 }
 
-var secondLineDecides = gen.Advice{
+var secondLineDecides = client.Advice{
 	Fr: "Seule la deuxième ligne se prononce sur un homonyme non départagé : transmettez-le-lui.",
 	En: "Only the second line decides on an unsettled namesake: pass the traveller on.",
 	Pt: "Só a segunda linha decide sobre um homónimo por esclarecer: encaminhe o viajante.",
@@ -186,7 +187,7 @@ func (h *Handler) checkNamesakeVerdict(id watchlist.AdjudicationID, f *watchlist
 }
 
 // instructAfterVerdict completes the answer to a verdict by what its record and its entry say now.
-func (h *Handler) instructAfterVerdict(c *request.Call, v access.Visibility, out *gen.VerdictTaken, stop lifecycle.Stop) {
+func (h *Handler) instructAfterVerdict(c *request.Call, v access.Visibility, out *client.VerdictTaken, stop lifecycle.Stop) {
 	stop.Refresh(h.Now().UnixMilli())
 	a, alert := stop[0].Record, access.HideDiscreet(c, stop[0].Alert)
 	a.Encounter.Discreet = false // Whoever gives a verdict knows of the record.
@@ -201,7 +202,7 @@ func (h *Handler) instructAfterVerdict(c *request.Call, v access.Visibility, out
 		c.Event.Changes = append(c.Event.Changes, "entry_ended="+string(next.Ended))
 	}
 	if !out.Kept || a.Local.Unsent || next.Ended != "" {
-		out.Status, out.Awaits, out.Advice = gen.Verdict(r.Status), r.Awaits, wire.AdviceOut(next.JoinWords())
+		out.Status, out.Awaits, out.Advice = client.Verdict(r.Status), r.Awaits, wire.AdviceOut(next.JoinWords())
 		if out.Kept {
 			out.Advice = wire.AdviceOut(next.JoinWords(watchlist.KeptNotice(h.Records.IsEdgePost())))
 		}
@@ -226,7 +227,7 @@ func (h *Handler) catchUp(ctx context.Context) {
 // verdict that can't be replicated is stored in the audit event, and the outbox retries it from there.
 func (h *Handler) replicateVerdict(
 	ctx context.Context, id watchlist.AdjudicationID, findings []watchlist.Finding, i request.Idempotency,
-) (out gen.VerdictTaken, stop lifecycle.Stop, err error) {
+) (out client.VerdictTaken, stop lifecycle.Stop, err error) {
 	f := findings[0]
 	step := f.Step
 	out.Id = string(id)
@@ -246,7 +247,7 @@ func (h *Handler) replicateVerdict(
 		return h.keepVerdict(request.CallOf(ctx), findings)
 	}
 	request.CallOf(ctx).Event.Findings = []watchlist.Finding{f}
-	out.Kept, out.Status = true, gen.VerdictPossible
+	out.Kept, out.Status = true, client.VerdictPossible
 	out.Advice = wire.AdviceOut(watchlist.KeptAdvice(step.Verdict, request.AsError(err).Code == "at_home"))
 	if stored, err := h.Adjudications.Adjudication(id); err == nil && lifecycle.IsHeld(&stored) {
 		record = stored
@@ -293,7 +294,7 @@ func (h *Handler) SkipLead(ctx context.Context, req gen.SkipLeadRequestObject) (
 }
 
 // openSkipped returns the candidates that a request names or, if it names none, the namesakes of its question.
-func (h *Handler) openSkipped(in *gen.SkipInput) (encounters []watchlist.Encounter, err error) {
+func (h *Handler) openSkipped(in *client.SkipInput) (encounters []watchlist.Encounter, err error) {
 	if len(in.EntryIds) == 0 {
 		return h.Receipts.OpenQuestion(in.Receipt)
 	}

@@ -7,6 +7,7 @@ import (
 	"encoding/base64"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -27,14 +28,14 @@ func (h *WebhookEditor) ListWebhooks(ctx context.Context, req gen.ListWebhooksRe
 		return nil, err
 	}
 	all, err := h.Store.Webhooks()
-	return gen.ListWebhooks200JSONResponse{Items: wire.Map(all, func(w watchlist.Webhook) gen.Webhook {
-		out := gen.Webhook{
+	return gen.ListWebhooks200JSONResponse{Items: wire.Map(all, func(w watchlist.Webhook) client.Webhook {
+		out := client.Webhook{
 			Name: w.Name, Url: w.URL, By: w.By, At: wire.TimeAt(w.At), Fault: w.Fault, Disabled: w.Disabled(), GivenUp: w.GivenUp,
 		}
 		out.FormerSecretUntil = formerSecretUntil(&w)
 		if len(w.SetAside) > 0 {
-			out.SetAside = new(wire.Map(w.SetAside, func(m watchlist.WebhookMessage) gen.WebhookMessage {
-				return gen.WebhookMessage{Id: m.ID(), AdjudicationId: string(m.Record), ChangedAt: wire.TimeAt(m.ChangedAt), Fault: m.Fault}
+			out.SetAside = new(wire.Map(w.SetAside, func(m watchlist.WebhookMessage) client.WebhookMessage {
+				return client.WebhookMessage{Id: m.ID(), AdjudicationId: string(m.Record), ChangedAt: wire.TimeAt(m.ChangedAt), Fault: m.Fault}
 			}))
 		}
 		out.NotedAt = wire.OptionalTime(w.TakenAt)
@@ -70,14 +71,14 @@ func (h *WebhookEditor) RotateWebhookSecret(
 }
 
 // putWebhook stores a webhook with a new secret.
-func (h *WebhookEditor) putWebhook(ctx context.Context, w watchlist.Webhook) (gen.WebhookWritten, error) {
+func (h *WebhookEditor) putWebhook(ctx context.Context, w watchlist.Webhook) (client.WebhookWritten, error) {
 	w.Secret = make([]byte, watchlist.WebhookSecretSize)
 	_, _ = rand.Read(w.Secret) // never fails
 	r, err := h.Propose(ctx, request.Idempotency{}, command.WebhookPut{Webhook: w})
 	if err != nil {
-		return gen.WebhookWritten{}, err
+		return client.WebhookWritten{}, err
 	}
-	out := gen.WebhookWritten{Name: w.Name, Secret: "whsec_" + base64.StdEncoding.EncodeToString(w.Secret), Index: int64(r.Index)}
+	out := client.WebhookWritten{Name: w.Name, Secret: "whsec_" + base64.StdEncoding.EncodeToString(w.Secret), Index: int64(r.Index)}
 	// The secret is in force and is shown only here, so a failed read must not fail the request.
 	if stored, err := h.findWebhook(w.Name); err == nil && bytes.Equal(stored.Secret, w.Secret) {
 		out.FormerSecretUntil = formerSecretUntil(stored)

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -22,7 +22,7 @@ const itemOverhead = 16
 // batchItem is one line of an import. T is the command that writes one entry or one reported document.
 type batchItem[T any] struct {
 	// result is the outcome of the line. Until the line is written, it is what a dry run answers.
-	result gen.ImportResult
+	result client.ImportResult
 	put    T
 	// size is what put takes in a command, and 0 if there is nothing to write.
 	size int
@@ -123,25 +123,25 @@ func isLineFault(err error) bool {
 	return status >= 400 && status < 500 && status != 499
 }
 
-func rejectLine(line int, err error) gen.ImportResult {
+func rejectLine(line int, err error) client.ImportResult {
 	e := request.AsError(err)
-	return gen.ImportResult{Line: line, Outcome: gen.ImportResultOutcomeRejected, Code: e.Code, Errors: e.Fields}
+	return client.ImportResult{Line: line, Outcome: client.ImportResultOutcomeRejected, Code: e.Code, Errors: e.Fields}
 }
 
 // addResults appends the results of items to a report, and counts the report's outcomes.
-func addResults[T any](r *gen.ImportReport, items []*batchItem[T]) {
+func addResults[T any](r *client.ImportReport, items []*batchItem[T]) {
 	for _, it := range items {
 		r.Results = append(r.Results, it.result)
 	}
 	for _, x := range r.Results {
 		switch x.Outcome {
-		case gen.ImportResultOutcomeCreated:
+		case client.ImportResultOutcomeCreated:
 			r.Created++
-		case gen.ImportResultOutcomeReplaced:
+		case client.ImportResultOutcomeReplaced:
 			r.Replaced++
-		case gen.ImportResultOutcomeUnchanged:
+		case client.ImportResultOutcomeUnchanged:
 			r.Unchanged++
-		case gen.ImportResultOutcomeRejected:
+		case client.ImportResultOutcomeRejected:
 			r.Rejected++
 		}
 	}
@@ -165,22 +165,22 @@ func proposeLines(
 }
 
 // previewResult returns the result of a write over a record at a revision, which is 0 for a new record.
-func previewResult(id string, revision uint64) gen.ImportResult {
+func previewResult(id string, revision uint64) client.ImportResult {
 	if revision == 0 {
-		return gen.ImportResult{Outcome: gen.ImportResultOutcomeCreated, Id: id, Revision: 1}
+		return client.ImportResult{Outcome: client.ImportResultOutcomeCreated, Id: id, Revision: 1}
 	}
-	return gen.ImportResult{Outcome: gen.ImportResultOutcomeReplaced, Id: id, Revision: int64(revision) + 1}
+	return client.ImportResult{Outcome: client.ImportResultOutcomeReplaced, Id: id, Revision: int64(revision) + 1}
 }
 
-func unchangedResult(id string, revision uint64) gen.ImportResult {
-	return gen.ImportResult{Outcome: gen.ImportResultOutcomeUnchanged, Id: id, Revision: int64(revision)}
+func unchangedResult(id string, revision uint64) client.ImportResult {
+	return client.ImportResult{Outcome: client.ImportResultOutcomeUnchanged, Id: id, Revision: int64(revision)}
 }
 
 // undoBatch proposes the undoing of a batch of entries or of reports until nothing of it is left.
-func undoBatch(ctx context.Context, env *request.Env, idem request.Idempotency, batch string, undo command.Body) (gen.UndoReport, error) {
+func undoBatch(ctx context.Context, env *request.Env, idem request.Idempotency, batch string, undo command.Body) (client.UndoReport, error) {
 	c := request.CallOf(ctx)
 	c.Event.Subject = batch
-	out := gen.UndoReport{Batch: batch}
+	out := client.UndoReport{Batch: batch}
 	for n := 0; ; n++ {
 		r, err := env.Propose(ctx, idem.ForPart(n), undo)
 		if err != nil {
@@ -215,7 +215,7 @@ func undoBatch(ctx context.Context, env *request.Env, idem request.Idempotency, 
 // codeNothingUndone is the problem of an undo that took no record back.
 const codeNothingUndone = "nothing_undone"
 
-func refuseIdleUndo(report gen.UndoReport) error {
+func refuseIdleUndo(report client.UndoReport) error {
 	switch {
 	case report.Undone > 0:
 		return nil

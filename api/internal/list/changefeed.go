@@ -8,7 +8,7 @@ import (
 	"sort"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
@@ -34,15 +34,15 @@ type changePage struct {
 	now    listState
 	limit  int
 	cursor changeCursor
-	out    gen.ListChanges
+	out    client.ListChanges
 }
 
-func (f *ChangeFeed) checkRequest(c *request.Call, p *gen.ListEntriesParams) error {
+func (f *ChangeFeed) checkRequest(c *request.Call, p *client.ListEntriesParams) error {
 	switch {
 	case !auth.Allowed(c.Caller.Principal, auth.EntriesWrite):
 		c.RecordDenial()
 		return request.FailDetail("forbidden", "The changes of a list are for those who write it. Use a key with the role keeper.")
-	case *p != gen.ListEntriesParams{Since: p.Since, Limit: p.Limit, MinIndex: p.MinIndex, Consistency: p.Consistency}:
+	case *p != client.ListEntriesParams{Since: p.Since, Limit: p.Limit, MinIndex: p.MinIndex, Consistency: p.Consistency}:
 		return request.FailDetail("invalid_request", "since: the changes take no filter, order or other cursor. Leave these out.")
 	case f.Reader.Cluster.Status().Home != nil:
 		return request.Fail("at_home")
@@ -51,9 +51,9 @@ func (f *ChangeFeed) checkRequest(c *request.Call, p *gen.ListEntriesParams) err
 }
 
 // read returns the next changes. It always asks the leader, because a node that lags would take a good cursor for a lost one.
-func (f *ChangeFeed) read(ctx context.Context, p *gen.ListEntriesParams) (_ *gen.ListChanges, err error) {
+func (f *ChangeFeed) read(ctx context.Context, p *client.ListEntriesParams) (_ *client.ListChanges, err error) {
 	page := changePage{ChangeFeed: f, call: request.CallOf(ctx), limit: cmp.Or(p.Limit, request.DefaultPage)}
-	page.out = gen.ListChanges{Entries: []gen.Entry{}, Erased: []gen.EntryId{}, Hits: []gen.ListHit{}}
+	page.out = client.ListChanges{Entries: []client.Entry{}, Erased: []client.EntryId{}, Hits: []client.ListHit{}}
 	if err := f.checkRequest(page.call, p); err != nil {
 		return nil, err
 	}

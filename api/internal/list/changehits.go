@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/casefile"
@@ -16,7 +16,7 @@ import (
 // placedHit is a record or a partner's report, with its place in the order of changes.
 type placedHit struct {
 	place watchlist.AdjudicationPlace
-	gen.ListHit
+	client.ListHit
 }
 
 // addHits adds the records and reports that have changed since the cursor, as far as the reader has the entries.
@@ -38,7 +38,7 @@ func (p *changePage) addHits() error {
 			until, p.out.More = hits[i-1].place, true
 			break
 		}
-		p.out.Hits = slices.DeleteFunc(p.out.Hits, func(earlier gen.ListHit) bool { return earlier.Id == h.Id })
+		p.out.Hits = slices.DeleteFunc(p.out.Hits, func(earlier client.ListHit) bool { return earlier.Id == h.Id })
 		p.out.Hits = append(p.out.Hits, h.ListHit)
 		p.call.RecordSubject(watchlist.EntryID(h.EntryId), false)
 	}
@@ -144,10 +144,10 @@ func (p *changePage) describeReport(r watchlist.HitReport) (*casefile.Stop, erro
 	return casefile.JoinTwins(stops)[0], nil
 }
 
-func convertHit(s *casefile.Stop, at int64) gen.ListHit {
-	return gen.ListHit{
-		Id: string(s.ID), Replaces: wire.CastAll[string](s.Twins), EntryId: string(s.Alert.ID), Verdict: gen.Verdict(s.Verdict),
-		Outcome: gen.StopOutcome(s.Outcome), Measure: gen.Measure(s.Measure), Escaped: s.Outcome == casefile.Escaped,
+func convertHit(s *casefile.Stop, at int64) client.ListHit {
+	return client.ListHit{
+		Id: string(s.ID), Replaces: wire.CastAll[string](s.Twins), EntryId: string(s.Alert.ID), Verdict: client.Verdict(s.Verdict),
+		Outcome: client.StopOutcome(s.Outcome), Measure: client.Measure(s.Measure), Escaped: s.Outcome == casefile.Escaped,
 		Country: string(s.ID.Origin()), Post: s.Post, Ticket: s.Ticket, At: wire.TimeAt(at),
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/edition"
 	"vigie/api/internal/request"
 	"vigie/api/internal/resend"
@@ -28,10 +28,10 @@ const (
 // checkCodedPerson refuses a line that is about somebody else than the caller's entry of its code, and notes that entry's person for
 // the result.
 func (w *lineWriter) checkCodedPerson(
-	ctx context.Context, line *gen.ImportLine, stored *watchlist.Entry, changes []watchlist.EntryChange,
+	ctx context.Context, line *client.ImportLine, stored *watchlist.Entry, changes []watchlist.EntryChange,
 ) error {
 	id := listfile.IdentityOf(stored)
-	w.persons[line.Line] = &gen.NamedPerson{Name: id.Name, Birth: id.Birth, CaseReference: id.CaseReference}
+	w.persons[line.Line] = &client.NamedPerson{Name: id.Name, Birth: id.Birth, CaseReference: id.CaseReference}
 	row := edition.CodedRow{Identity: identifyLine(line), MayCorrect: line.Review == nil, Today: w.Now()}
 	exported, _ := resend.FindExported(stored, changes, uint64(line.Revision))
 	isOther, err := row.NamesAnother([]*watchlist.Entry{exported, stored}, func() ([]*watchlist.Entry, error) {
@@ -49,9 +49,9 @@ func (w *lineWriter) checkCodedPerson(
 }
 
 // identifyLine returns what a line says of its person.
-func identifyLine(line *gen.ImportLine) listfile.Identity {
+func identifyLine(line *client.ImportLine) listfile.Identity {
 	if line.Review != nil {
-		p := cmp.Or(line.Review.Person, &gen.NamedPerson{})
+		p := cmp.Or(line.Review.Person, &client.NamedPerson{})
 		return listfile.Identity{Name: p.Name, Birth: p.Birth, CaseReference: p.CaseReference}
 	}
 	in := &line.Entry
@@ -62,7 +62,7 @@ func identifyLine(line *gen.ImportLine) listfile.Identity {
 	if len(in.Births) > 0 {
 		id.Birth = in.Births[0].Date
 	}
-	id.Documents = wire.Map(in.Documents, func(d gen.Document) string { return d.Number })
+	id.Documents = wire.Map(in.Documents, func(d client.Document) string { return d.Number })
 	return id
 }
 
@@ -104,7 +104,7 @@ func (h *Importer) listRivals(ctx context.Context, row *listfile.Identity, own *
 }
 
 // nameStoredPersons gives each step that has the code of one of the caller's entries the names and births of that entry.
-func (h *Importer) nameStoredPersons(ctx context.Context, steps []*listfile.Step, out []gen.PlanStep) error {
+func (h *Importer) nameStoredPersons(ctx context.Context, steps []*listfile.Step, out []client.PlanStep) error {
 	c := request.CallOf(ctx)
 	for i, s := range steps {
 		if s.Person.Revision == 0 {

@@ -3,7 +3,7 @@ package list
 import (
 	"slices"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
@@ -14,7 +14,7 @@ import (
 const codeIdentityConflict = "identity_conflict"
 
 // checkNewLink is checkConflicts for an entry that a change links with other warrants. person is its PersonID before the change.
-func (h *Editor) checkNewLink(c *request.Call, e *watchlist.Entry, person watchlist.EntryID) ([]gen.Warning, error) {
+func (h *Editor) checkNewLink(c *request.Call, e *watchlist.Entry, person watchlist.EntryID) ([]client.Warning, error) {
 	if e.PersonID() == person {
 		return nil, nil
 	}
@@ -26,7 +26,7 @@ func (h *Editor) checkNewLink(c *request.Call, e *watchlist.Entry, person watchl
 }
 
 // checkConflicts returns what speaks against taking entries for one person. It is a refusal if the caller has asked for that.
-func (h *Editor) checkConflicts(c *request.Call, e *watchlist.Entry, others ...*watchlist.Entry) ([]gen.Warning, error) {
+func (h *Editor) checkConflicts(c *request.Call, e *watchlist.Entry, others ...*watchlist.Entry) ([]client.Warning, error) {
 	var conflicts watchlist.ValidationError
 	check := func(pointer string, differ func(a, b *watchlist.Entry) bool) {
 		if slices.ContainsFunc(others, func(other *watchlist.Entry) bool { return differ(e, other) }) {
@@ -42,8 +42,8 @@ func (h *Editor) checkConflicts(c *request.Call, e *watchlist.Entry, others ...*
 	if c.RefusesConflicts && len(conflicts) > 0 {
 		return nil, conflicts
 	}
-	return wire.MapOrNil(conflicts, func(f watchlist.FieldError) gen.Warning {
-		return gen.Warning{Pointer: f.Pointer, Code: f.Code, Detail: f.Detail}
+	return wire.MapOrNil(conflicts, func(f watchlist.FieldError) client.Warning {
+		return client.Warning{Pointer: f.Pointer, Code: f.Code, Detail: f.Detail}
 	}), nil
 }
 

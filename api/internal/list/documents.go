@@ -5,6 +5,7 @@ import (
 	"context"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -26,19 +27,19 @@ type Documents struct {
 }
 
 // reportOut converts a reported document as it stands at now.
-func reportOut(r *watchlist.ReportedDocument, now int64) gen.Report {
-	return gen.Report{
+func reportOut(r *watchlist.ReportedDocument, now int64) client.Report {
+	return client.Report{
 		Id: string(r.ID), Origin: wire.OriginOut(r.Origin), Revision: int64(r.Revision),
-		Counts: r.Counts(now), Type: gen.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer),
-		Status: gen.ReportStatus(r.Status), Reported: r.Reported.String(), Expiry: r.Expiry.String(), Reference: r.Reference,
-		KeepUntil: wire.TimeAt(r.KeepUntil), ReleasableTo: wire.CastAll[gen.Country](r.ReleasableTo), Specimen: r.Specimen,
+		Counts: r.Counts(now), Type: client.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer),
+		Status: client.ReportStatus(r.Status), Reported: r.Reported.String(), Expiry: r.Expiry.String(), Reference: r.Reference,
+		KeepUntil: wire.TimeAt(r.KeepUntil), ReleasableTo: wire.CastAll[client.Country](r.ReleasableTo), Specimen: r.Specimen,
 		Withdrawn: r.Withdrawn, WithdrawnReason: r.WithdrawnReason,
 		CreatedAt: wire.TimeAt(r.CreatedAt), UpdatedAt: wire.TimeAt(r.UpdatedAt),
 	}
 }
 
 // applyReport writes a client's fields over r and leaves id, origin, stamps and withdrawal alone. The result is validated.
-func applyReport(r *watchlist.ReportedDocument, in *gen.ReportInput) error {
+func applyReport(r *watchlist.ReportedDocument, in *client.ReportInput) error {
 	if err := request.CheckTexts("", in, r); err != nil {
 		return err
 	}
@@ -80,7 +81,7 @@ func (h *Documents) ListReports(ctx context.Context, req gen.ListReportsRequestO
 		return nil, err
 	}
 	now := h.Now().UnixMilli()
-	out := gen.ListReports200JSONResponse{Items: wire.Map(found, func(r *watchlist.ReportedDocument) gen.Report {
+	out := gen.ListReports200JSONResponse{Items: wire.Map(found, func(r *watchlist.ReportedDocument) client.Report {
 		c.Event.Reports = append(c.Event.Reports, r.ID)
 		return reportOut(r, now)
 	})}
@@ -138,17 +139,17 @@ func (h *Documents) newReport(c *request.Call, given string) (*watchlist.Reporte
 }
 
 // putReport proposes one report and converts the result.
-func (h *Documents) putReport(ctx context.Context, idem request.Idempotency, it command.ReportItem) (gen.ReportWritten, error) {
+func (h *Documents) putReport(ctx context.Context, idem request.Idempotency, it command.ReportItem) (client.ReportWritten, error) {
 	c := request.CallOf(ctx)
 	c.Event.Reports = []watchlist.ReportID{it.Report.ID}
 	r, err := h.Propose(ctx, idem, command.ReportPut{Items: []command.ReportItem{it}})
 	if err != nil {
-		return gen.ReportWritten{}, err
+		return client.ReportWritten{}, err
 	}
 	r.Report = cmp.Or(r.Report, it.Report.ID)
 	c.Event.Reports = []watchlist.ReportID{r.Report}
 	c.Headers["ETag"] = request.FormatETag(r.Revision)
-	out := gen.ReportWritten{Id: string(r.Report), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
+	out := client.ReportWritten{Id: string(r.Report), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
 	if warnings := warnOfEnd(h.Env, "/keep_until", it.Report.KeepUntil); warnings != nil && !it.Report.Withdrawn {
 		out.Warnings = &warnings
 	}
@@ -196,8 +197,8 @@ func (h *Documents) ReplaceReport(ctx context.Context, req gen.ReplaceReportRequ
 	}
 	w, err := h.putReport(ctx, idem, command.ReportItem{Op: command.OpReplace, Report: *r, IfRevision: r.Revision})
 	if lifecycle.CorrectsDocument(r, &before) {
-		w.Warnings = cmp.Or(w.Warnings, new([]gen.Warning))
-		*w.Warnings = append(*w.Warnings, gen.Warning{
+		w.Warnings = cmp.Or(w.Warnings, new([]client.Warning))
+		*w.Warnings = append(*w.Warnings, client.Warning{
 			Pointer: "/number", Code: "document_corrected",
 			Detail: "the report now means another document: a post that has kept the former one must examine it again",
 		})

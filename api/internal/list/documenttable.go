@@ -7,15 +7,15 @@ import (
 	"fmt"
 	"strings"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
 // listSorted returns a page of the reported documents in an order. It reads all of them.
 func (h *Documents) listSorted(
-	ctx context.Context, p *gen.ListReportsParams, keep func(*watchlist.ReportedDocument) bool,
-) (out gen.ReportList, _ error) {
+	ctx context.Context, p *client.ListReportsParams, keep func(*watchlist.ReportedDocument) bool,
+) (out client.ReportList, _ error) {
 	sought, err := request.ParseSearch(p.XVigieSearch)
 	if err != nil {
 		return out, err
@@ -34,7 +34,7 @@ func (h *Documents) listSorted(
 		after = next
 	}
 	request.SortKeys(keys, p.Sort)
-	out = gen.ReportList{Items: []gen.Report{}, Total: new(len(keys))}
+	out = client.ReportList{Items: []client.Report{}, Total: new(len(keys))}
 	for _, key := range request.CutPage(keys, p.Offset, p.Limit) {
 		r, err := h.Reports.Report(watchlist.ReportID(key.ID))
 		if errors.Is(err, watchlist.ErrNotFound) {

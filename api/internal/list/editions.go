@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/edition"
 	"vigie/api/internal/request"
@@ -19,7 +20,7 @@ import (
 func (h *Importer) RecognisePersons(
 	ctx context.Context, req gen.RecognisePersonsRequestObject,
 ) (gen.RecognisePersonsResponseObject, error) {
-	persons := wire.Map(req.Body.Persons, func(p gen.ListedPerson) listfile.Identity { return listfile.Identity(p) })
+	persons := wire.Map(req.Body.Persons, func(p client.ListedPerson) listfile.Identity { return listfile.Identity(p) })
 	if req.Body.Format != "" {
 		out, err := h.recogniseForeign(ctx, persons, req.Body.Format)
 		return gen.RecognisePersons200JSONResponse(out), err
@@ -29,7 +30,7 @@ func (h *Importer) RecognisePersons(
 }
 
 // recognise compares persons with the caller's own entries.
-func (h *Importer) recognise(ctx context.Context, persons []listfile.Identity, name string, isExcerpt bool) (out gen.Recognition, _ error) {
+func (h *Importer) recognise(ctx context.Context, persons []listfile.Identity, name string, isExcerpt bool) (out client.Recognition, _ error) {
 	c := request.CallOf(ctx)
 	// A node that is cut off still shows a plan, as a dry run does, and says that it may be out of date.
 	out.Stale = h.CatchUp(ctx) != nil
@@ -49,13 +50,13 @@ func (h *Importer) recognise(ctx context.Context, persons []listfile.Identity, n
 	}
 	matches, gone := edition.Recognise(persons, own.live, own.takenOff, name, isExcerpt)
 	out.Sources = slices.Sorted(maps.Keys(names))
-	out.Gone = wire.Map(gone, func(g edition.Gone) gen.GoneEntry {
+	out.Gone = wire.Map(gone, func(g edition.Gone) client.GoneEntry {
 		c.RecordDisclosed(g.ID)
 		return goneOut(g)
 	})
-	out.Matches = wire.Map(matches, func(m listfile.Match) gen.ListMatch {
+	out.Matches = wire.Map(matches, func(m listfile.Match) client.ListMatch {
 		c.RecordDisclosed(watchlist.EntryID(m.Entry))
-		return gen.ListMatch(m)
+		return client.ListMatch(m)
 	})
 	return out, h.Editor.Warrants.addToGone(c, out.Gone)
 }
@@ -74,10 +75,10 @@ func (h *Importer) markLostSources(live []*edition.Stored) error {
 }
 
 // warnOfKept says where an update leaves an entry otherwise than its line would have made it.
-func warnOfKept(kept, line *gen.EntryInput, update *gen.LineUpdate, now time.Time) (out []gen.Warning) {
+func warnOfKept(kept, line *client.EntryInput, update *client.LineUpdate, now time.Time) (out []client.Warning) {
 	warn := func(pointer string, differs bool) {
 		if differs {
-			out = append(out, gen.Warning{
+			out = append(out, client.Warning{
 				Pointer: pointer, Code: "stored_value_kept", Detail: "the entry keeps what it has: to change that, edit the entry itself",
 			})
 		}
@@ -95,7 +96,7 @@ func warnOfKept(kept, line *gen.EntryInput, update *gen.LineUpdate, now time.Tim
 }
 
 // refuseUpdate refuses a change that the plan does not cover.
-func refuseUpdate(update *gen.LineUpdate, old *watchlist.Entry) error {
+func refuseUpdate(update *client.LineUpdate, old *watchlist.Entry) error {
 	switch {
 	case update == nil:
 	case update.CompareOnly:

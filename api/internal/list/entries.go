@@ -6,6 +6,7 @@ import (
 	"errors"
 	"strconv"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -43,7 +44,7 @@ func (h *Reader) ListEntries(ctx context.Context, req gen.ListEntriesRequestObje
 	p := req.Params
 	if p.Since != "" {
 		changes, err := h.Changes.read(ctx, &p)
-		return gen.ListEntries200JSONResponse{Items: []gen.EntrySummary{}, Changes: changes}, err
+		return gen.ListEntries200JSONResponse{Items: []client.EntrySummary{}, Changes: changes}, err
 	}
 	if p.Sort != "" || p.Offset > 0 || p.Origin != "" || p.PerPerson {
 		page, err := h.listSorted(ctx, &p)
@@ -88,7 +89,7 @@ func (h *Reader) ListEntries(ctx context.Context, req gen.ListEntriesRequestObje
 }
 
 // filterByKind returns a filter by status and category. "" lets everything through.
-func (h *Reader) filterByKind(status gen.EntryStatus, category gen.Category) func(*watchlist.Entry) bool {
+func (h *Reader) filterByKind(status client.EntryStatus, category client.Category) func(*watchlist.Entry) bool {
 	now := h.Now().UnixMilli()
 	return func(e *watchlist.Entry) bool {
 		return (status == "" || e.EffectiveStatus(now) == watchlist.Status(status)) &&
@@ -115,15 +116,15 @@ func (h *Reader) filterByDueDate(
 }
 
 // summarise converts entries for a list and names them in the audit event.
-func (h *Reader) summarise(ctx context.Context, v access.Visibility, found []*watchlist.Entry) []gen.EntrySummary {
+func (h *Reader) summarise(ctx context.Context, v access.Visibility, found []*watchlist.Entry) []client.EntrySummary {
 	c, now, forecasts := request.CallOf(ctx), h.Now(), access.NewForecasts(h.Forecasts, v, h.Now())
-	out := make([]gen.EntrySummary, len(found))
+	out := make([]client.EntrySummary, len(found))
 	for i, e := range found {
 		part, limited := v.LimitEntry(c, e)
 		out[i] = wire.SummaryOut(part, now)
 		out[i].Limited, out[i].Source = limited, wire.SourceOut(part.Source)
 		f := forecasts.ForEntry(e)
-		out[i].Alerts, out[i].Indistinct, out[i].Displaced = gen.AlertCondition(f.When), len(f.ToAdd) > 0, f.Displaced
+		out[i].Alerts, out[i].Indistinct, out[i].Displaced = client.AlertCondition(f.When), len(f.ToAdd) > 0, f.Displaced
 		out[i].ReliesOnWord, out[i].AsNamesake = f.ReliesOnWord, f.AsNamesake
 		if v.GroupsOf(e).Has(sharing.Identity) {
 			out[i].PersonId = string(e.PersonID())
@@ -152,7 +153,7 @@ func (h *Reader) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (g
 	c.Headers["ETag"] = request.FormatETag(e.Revision)
 	out := wire.EntryOut(part, h.Now())
 	f := access.NewForecasts(h.Forecasts, v, h.Now()).ForEntry(e)
-	out.Limited, out.Alerts, out.Displaced = limited, gen.AlertCondition(f.When), f.Displaced
+	out.Limited, out.Alerts, out.Displaced = limited, client.AlertCondition(f.When), f.Displaced
 	out.ReliesOnWord, out.AsNamesake, out.ByFace = f.ReliesOnWord, f.AsNamesake, string(f.ByFace)
 	out.ToAdd = wire.MapOrNil(f.ToAdd, wire.SettleOut)
 	if v.GroupsOf(e).Has(sharing.Identity) {
@@ -171,8 +172,8 @@ const findBatch = 1024
 
 // listFilter is the part of a list's filter that an EntryFinder can apply. Zero values let everything through.
 type listFilter struct {
-	status         gen.EntryStatus
-	category       gen.Category
+	status         client.EntryStatus
+	category       client.Category
 	ending, review int
 }
 
@@ -223,12 +224,12 @@ func (h *Reader) filterBySource(c *request.Call, keep func(*watchlist.Entry) boo
 }
 
 // listDisclosed converts what the owner of a partner's entry has disclosed, as far as the reader may see those fields.
-func (h *Reader) listDisclosed(e *watchlist.Entry, seen sharing.Groups) ([]gen.DisclosedPart, error) {
+func (h *Reader) listDisclosed(e *watchlist.Entry, seen sharing.Groups) ([]client.DisclosedPart, error) {
 	parts, err := h.Disclosures.Disclosed(e.ID)
 	if err != nil {
 		return nil, err
 	}
-	var out []gen.DisclosedPart
+	var out []client.DisclosedPart
 	for _, p := range parts {
 		if !seen.Has(p.Group) {
 			continue
@@ -236,7 +237,7 @@ func (h *Reader) listDisclosed(e *watchlist.Entry, seen sharing.Groups) ([]gen.D
 		x := p.Entry.Clone()
 		x.Origin, x.Status, x.Category, x.Action, x.Caveats, x.Specimen = e.Origin, e.Status, e.Category, e.Action, e.Caveats, e.Specimen
 		x.Issued, x.ReviewBy, x.Warnings, x.Contact = e.Issued, e.ReviewBy, e.Warnings, e.Contact
-		out = append(out, gen.DisclosedPart{
+		out = append(out, client.DisclosedPart{
 			Group: wire.GroupWords[p.Group], Revision: int64(x.Revision), ReceivedAt: wire.TimeAt(p.At), Entry: wire.EntryOut(x, h.Now()),
 		})
 	}

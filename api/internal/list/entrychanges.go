@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -57,7 +58,7 @@ func (h *Reader) ListEntryChanges(ctx context.Context, req gen.ListEntryChangesR
 			return nil, request.Fail("cursor_invalid")
 		}
 	}
-	out := gen.ListEntryChanges200JSONResponse{Items: []gen.EntryChange{}}
+	out := gen.ListEntryChanges200JSONResponse{Items: []client.EntryChange{}}
 	// An earlier version may have been withheld, as a draft is.
 	seen := func(e *watchlist.Entry) bool { return e == nil || v.GroupsOf(e).Has(sharing.Whole) }
 	for _, c := range slices.Backward(all) {
@@ -81,10 +82,10 @@ func (h *Reader) ListEntryChanges(ctx context.Context, req gen.ListEntryChangesR
 }
 
 // changeOut converts a change. after is the entry as the change left it.
-func changeOut(c *watchlist.EntryChange, after *watchlist.Entry) (gen.EntryChange, error) {
-	out := gen.EntryChange{
-		Revision: int64(c.Revision), Operation: gen.EntryChangeOperation(c.Op), At: time.UnixMilli(c.At).UTC(),
-		By: c.By, Reason: c.Reason, Batch: nameBatch(c.Batch), Fields: []gen.FieldChange{},
+func changeOut(c *watchlist.EntryChange, after *watchlist.Entry) (client.EntryChange, error) {
+	out := client.EntryChange{
+		Revision: int64(c.Revision), Operation: client.EntryChangeOperation(c.Op), At: time.UnixMilli(c.At).UTC(),
+		By: c.By, Reason: c.Reason, Batch: nameBatch(c.Batch), Fields: []client.FieldChange{},
 	}
 	if c.Before == nil {
 		return out, nil

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/internal/lifecycle"
@@ -28,7 +29,7 @@ func (h *Editor) WithdrawEntry(ctx context.Context, req gen.WithdrawEntryRequest
 		if e.End.Kind != "" {
 			c.Event.Changes = []string{"kind=" + string(e.End.Kind)}
 		}
-		var w gen.EntryWritten
+		var w client.EntryWritten
 		put := command.EntryPut{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision}
 		if before.Status == watchlist.StatusWithdrawn {
 			w, err = h.correctEnding(ctx, idem.ForPart(try), put, &before)
@@ -44,7 +45,7 @@ func (h *Editor) WithdrawEntry(ctx context.Context, req gen.WithdrawEntryRequest
 }
 
 // nameSuccessor adds to the result of a withdrawal, or to its refusal, the entry under which the person is still listed.
-func (h *Editor) nameSuccessor(ctx context.Context, id watchlist.EntryID, w *gen.EntryWritten, refusal error) error {
+func (h *Editor) nameSuccessor(ctx context.Context, id watchlist.EntryID, w *client.EntryWritten, refusal error) error {
 	if refusal != nil && !request.HasCode(refusal, "bad_transition") {
 		return refusal
 	}
@@ -57,7 +58,7 @@ func (h *Editor) nameSuccessor(ctx context.Context, id watchlist.EntryID, w *gen
 	return cmp.Or(refusal, err)
 }
 
-var endingCorrected = gen.Warning{
+var endingCorrected = client.Warning{
 	Pointer: "/kind", Code: "ending_corrected",
 	Detail: "the earlier ending is corrected: call whoever holds somebody and is cut off or on an older version, where the old " +
 		"order stays",
@@ -66,7 +67,7 @@ var endingCorrected = gen.Warning{
 // correctEnding proposes the withdrawal of an entry that is withdrawn already: a correction, or the repetition of a request.
 func (h *Editor) correctEnding(
 	ctx context.Context, idem request.Idempotency, p command.EntryPut, before *watchlist.Entry,
-) (w gen.EntryWritten, err error) {
+) (w client.EntryWritten, err error) {
 	isCorrection := lifecycle.CorrectsEnding(&p.Entry, before)
 	err = request.Fail("bad_transition")
 	if isCorrection || idem.Key != "" {
@@ -91,7 +92,7 @@ func (h *Editor) correctEnding(
 
 // putWithdrawal proposes a withdrawal. Nobody must stay wanted until an upgrade ends, so the kind is left out while some member
 // can't read it. An executed alert waits instead, because that member would order the prisoner's release.
-func (h *Editor) putWithdrawal(ctx context.Context, idem request.Idempotency, p command.EntryPut) (gen.EntryWritten, error) {
+func (h *Editor) putWithdrawal(ctx context.Context, idem request.Idempotency, p command.EntryPut) (client.EntryWritten, error) {
 	w, err := h.putTerms(ctx, idem, p)
 	kind := p.Entry.End.Kind
 	if kind == "" || !request.HasCode(err, "upgrade_unfinished") {
@@ -104,7 +105,7 @@ func (h *Editor) putWithdrawal(ctx context.Context, idem request.Idempotency, p 
 	}
 	p.Entry.End = watchlist.AlertEnd{}
 	w, err = h.putTerms(ctx, idem, p)
-	w.Warnings = append(w.Warnings, gen.Warning{
+	w.Warnings = append(w.Warnings, client.Warning{
 		Pointer: "/kind", Code: "kind_not_kept",
 		Detail: "a node runs an older version, so the entry has ended without its kind: call the posts that hold somebody on it",
 	})
@@ -137,7 +138,7 @@ func (h *Editor) MergeEntry(ctx context.Context, req gen.MergeEntryRequestObject
 		return nil, err
 	}
 	c.Headers["ETag"] = request.FormatETag(r.Revision)
-	w := gen.EntryWritten{Id: string(r.Entry), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
+	w := client.EntryWritten{Id: string(r.Entry), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
 	if merged, _ := lifecycle.Merge(into, duplicate); merged != nil {
 		merged.InheritOverride(into)
 		w.Warnings = slices.Concat(conflicts, h.warnOfMisses(merged),

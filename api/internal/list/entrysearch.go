@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/internal/entryrow"
@@ -54,8 +55,8 @@ func (h *Reader) SearchEntries(ctx context.Context, req gen.SearchEntriesRequest
 	case in.Text == "":
 		c.Event.Evidence = []watchlist.EvidenceKind{watchlist.EvidenceName}
 	}
-	t, err := h.openTable(ctx, &gen.ListEntriesParams{
-		Consistency: gen.ListEntriesParamsConsistency(req.Params.Consistency), MinIndex: req.Params.MinIndex,
+	t, err := h.openTable(ctx, &client.ListEntriesParams{
+		Consistency: client.ListEntriesParamsConsistency(req.Params.Consistency), MinIndex: req.Params.MinIndex,
 		Status: in.Status, Category: in.Category, EndingWithin: in.EndingWithin, ReviewWithin: in.ReviewWithin,
 		Indistinct: in.Indistinct, Displaced: in.Displaced, Sort: in.Sort, Offset: in.Offset, Limit: in.Limit,
 		Origin: in.Origin, PerPerson: in.PerPerson,

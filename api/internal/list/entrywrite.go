@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -44,7 +45,7 @@ type Editor struct {
 	// ConvertToJPEG makes an upright JPEG without metadata.
 	ConvertToJPEG func(ctx context.Context, photo []byte) ([]byte, error)
 	// AddRemains says in the note of an erasure what is left elsewhere.
-	AddRemains func(*gen.Erasure) error
+	AddRemains func(*client.Erasure) error
 	// FindLogin returns the login of an account, or "".
 	FindLogin func(account string) string
 }
@@ -89,7 +90,7 @@ func (h *Editor) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObje
 }
 
 // fillEntry writes an input over an entry, makes its faces and validates the result. keep stores the photos, and may be nil.
-func (h *Editor) fillEntry(ctx context.Context, e *watchlist.Entry, in *gen.EntryInput, idem request.Idempotency, keep photoStore) error {
+func (h *Editor) fillEntry(ctx context.Context, e *watchlist.Entry, in *client.EntryInput, idem request.Idempotency, keep photoStore) error {
 	if err := h.fillFields(request.CallOf(ctx), e, in); err != nil {
 		return err
 	}
@@ -104,7 +105,7 @@ func (h *Editor) fillEntry(ctx context.Context, e *watchlist.Entry, in *gen.Entr
 }
 
 // fillFields writes and checks all of an input but its faces, which cost most and so come last.
-func (h *Editor) fillFields(c *request.Call, e *watchlist.Entry, in *gen.EntryInput) error {
+func (h *Editor) fillFields(c *request.Call, e *watchlist.Entry, in *client.EntryInput) error {
 	if err := applyInput(e, in); err != nil {
 		return err
 	}
@@ -127,7 +128,7 @@ func validateWithFaces(e *watchlist.Entry) error {
 }
 
 // putEntry proposes an EntryPut and converts the result.
-func (h *Editor) putEntry(ctx context.Context, idem request.Idempotency, p command.EntryPut) (gen.EntryWritten, error) {
+func (h *Editor) putEntry(ctx context.Context, idem request.Idempotency, p command.EntryPut) (client.EntryWritten, error) {
 	c := request.CallOf(ctx)
 	c.Event.Entries = []watchlist.EntryID{p.Entry.ID}
 	p.Entry.Extensions, p.Entry.Creation, p.Entry.AlertOverride = nil, nil, nil // the state machine keeps them
@@ -135,12 +136,12 @@ func (h *Editor) putEntry(ctx context.Context, idem request.Idempotency, p comma
 	r, err := h.Propose(ctx, idem, p)
 	c.RecordDisclosed(r.Twin)
 	if err != nil {
-		return gen.EntryWritten{}, err
+		return client.EntryWritten{}, err
 	}
 	r.Entry = cmp.Or(r.Entry, p.Entry.ID)
 	c.Event.Entries = []watchlist.EntryID{r.Entry}
 	c.Headers["ETag"] = request.FormatETag(r.Revision)
-	w := gen.EntryWritten{Id: string(r.Entry), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
+	w := client.EntryWritten{Id: string(r.Entry), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
 	p.Entry.ID = r.Entry // A replay names the entry that the first try made.
 	w.OtherWarrants, err = h.Warrants.listOthers(c, &p.Entry)
 	return w, err
@@ -186,28 +187,28 @@ func (h *Editor) ReplaceEntry(ctx context.Context, req gen.ReplaceEntryRequestOb
 
 // changeEntry writes an input over an entry and proposes it.
 func (h *Editor) changeEntry(
-	ctx context.Context, idem request.Idempotency, op command.Op, e *watchlist.Entry, in *gen.EntryInput,
-) (gen.EntryWritten, error) {
+	ctx context.Context, idem request.Idempotency, op command.Op, e *watchlist.Entry, in *client.EntryInput,
+) (client.EntryWritten, error) {
 	revision, before := e.Revision, *e
 	err := applyInput(e, in)
 	if err != nil {
-		return gen.EntryWritten{}, err
+		return client.EntryWritten{}, err
 	}
 	if err := h.Warrants.applyLink(request.CallOf(ctx), e, in.SamePersonAs); err != nil {
-		return gen.EntryWritten{}, err
+		return client.EntryWritten{}, err
 	}
 	if err := e.Validate(); err != nil {
-		return gen.EntryWritten{}, err
+		return client.EntryWritten{}, err
 	}
 	conflicts, err := h.checkNewLink(request.CallOf(ctx), e, before.PersonID())
 	if err != nil {
-		return gen.EntryWritten{}, err
+		return client.EntryWritten{}, err
 	}
 	e.InheritOverride(&before) // as the state machine will, for the audit event and the warning
 	event := &request.CallOf(ctx).Event
 	event.Reason = in.Reason
 	if event.Changes, err = listChangedFields(&before, e); err != nil {
-		return gen.EntryWritten{}, err
+		return client.EntryWritten{}, err
 	}
 	put := h.putEntry
 	if differsInTermsOnly(e, &before) {
@@ -221,7 +222,7 @@ func (h *Editor) changeEntry(
 }
 
 // pickAssessment returns the input's assessment if the change extends the entry, and "" otherwise.
-func pickAssessment(e, before *watchlist.Entry, in *gen.EntryInput) string {
+func pickAssessment(e, before *watchlist.Entry, in *client.EntryInput) string {
 	if !e.Extends(before) {
 		return ""
 	}
@@ -248,7 +249,7 @@ func (h *Editor) UpdateEntry(ctx context.Context, req gen.UpdateEntryRequestObje
 }
 
 // applyPatch merges a patch into the editable part of an entry and checks the result against the contract.
-func (h *Editor) applyPatch(e *watchlist.Entry, patch map[string]any) (*gen.EntryInput, error) {
+func (h *Editor) applyPatch(e *watchlist.Entry, patch map[string]any) (*client.EntryInput, error) {
 	now := wire.EditableOut(e)
 	now.SamePersonAs = "" // The link stays unless the patch names it.
 	if e.Status == watchlist.StatusWithdrawn {
@@ -258,13 +259,13 @@ func (h *Editor) applyPatch(e *watchlist.Entry, patch map[string]any) (*gen.Entr
 	if err != nil {
 		return nil, fmt.Errorf("encode an entry to patch: %w", err)
 	}
-	var in gen.EntryInput
+	var in client.EntryInput
 	err = h.Validator.BindPatch("EntryInput", b, patch, &in)
 	if value, isNamed := patch["same_person_as"]; isNamed && value == nil {
 		in.SamePersonAs = noPerson
 	}
 	if in.Objects == nil {
-		in.Objects = []gen.LinkedObject{} // The entry had none, or the patch has cleared them.
+		in.Objects = []client.LinkedObject{} // The entry had none, or the patch has cleared them.
 	}
 	return &in, err
 }
@@ -281,7 +282,7 @@ const termsNeedUpgrade = "The entry is too large for this change until every nod
 
 // putTerms proposes a change that touches only the terms of an entry. The whole entry goes first, because older members
 // read nothing else; if it leaves no room for the change, the terms go alone.
-func (h *Editor) putTerms(ctx context.Context, idem request.Idempotency, p command.EntryPut) (gen.EntryWritten, error) {
+func (h *Editor) putTerms(ctx context.Context, idem request.Idempotency, p command.EntryPut) (client.EntryWritten, error) {
 	w, err := h.putEntry(ctx, idem, p)
 	if !errors.Is(err, watchlist.ErrTooLarge) {
 		return w, err
@@ -295,7 +296,7 @@ func (h *Editor) putTerms(ctx context.Context, idem request.Idempotency, p comma
 
 // withdrawAbridged withdraws a large entry while some member runs an older release: nobody must stay wanted until an upgrade
 // ends. It makes room by leaving out one part after another. The entry's history keeps the version before.
-func (h *Editor) withdrawAbridged(ctx context.Context, idem request.Idempotency, p command.EntryPut) (gen.EntryWritten, error) {
+func (h *Editor) withdrawAbridged(ctx context.Context, idem request.Idempotency, p command.EntryPut) (client.EntryWritten, error) {
 	e := &p.Entry
 	for _, leaveOut := range []func(){
 		func() { e.Assessments = "" },
@@ -305,14 +306,14 @@ func (h *Editor) withdrawAbridged(ctx context.Context, idem request.Idempotency,
 	} {
 		leaveOut()
 		if w, err := h.putEntry(ctx, idem, p); !errors.Is(err, watchlist.ErrTooLarge) {
-			w.Warnings = []gen.Warning{{
+			w.Warnings = []client.Warning{{
 				Pointer: "/reason", Code: "entry_abridged",
 				Detail: "to make room for the reason while a node runs an older version, some texts are now only in the entry's history",
 			}}
 			return w, err
 		}
 	}
-	return gen.EntryWritten{}, watchlist.ErrUpgrading
+	return client.EntryWritten{}, watchlist.ErrUpgrading
 }
 
 // explainTermsWait returns the refusal of a change of terms during an upgrade its remedy, and returns other errors as they are.
@@ -334,20 +335,20 @@ func differsInTermsOnly(e, before *watchlist.Entry) bool {
 	return applyInput(was, &in) == nil && isSameEntry(was, e)
 }
 
-func nameIn(n gen.Name) watchlist.Name {
+func nameIn(n client.Name) watchlist.Name {
 	return watchlist.Name{
 		Kind: watchlist.NameKind(n.Kind), Script: watchlist.Script(n.Script),
 		Full: strings.TrimSpace(n.Full), Surname: strings.TrimSpace(n.Surname), Given: strings.TrimSpace(n.Given),
 	}
 }
 
-func distinctionIn(d gen.Distinction) watchlist.Distinction {
+func distinctionIn(d client.Distinction) watchlist.Distinction {
 	return watchlist.Distinction{Entry: watchlist.EntryID(d.Entry), Reason: d.Reason}
 }
 
 // applyInput writes a client's fields over e, and leaves id, origin, faces and stamps alone. It returns a watchlist.ValidationError
 // for dates that aren't in the calendar and for new control characters; the other rules are Entry.Validate's.
-func applyInput(e *watchlist.Entry, in *gen.EntryInput) error {
+func applyInput(e *watchlist.Entry, in *client.EntryInput) error {
 	if err := request.CheckTexts("", in, e); err != nil {
 		return err
 	}
@@ -402,7 +403,7 @@ func applyInput(e *watchlist.Entry, in *gen.EntryInput) error {
 	return nil
 }
 
-func documentIn(d gen.Document, pointer string, errs *watchlist.ValidationError) watchlist.Document {
+func documentIn(d client.Document, pointer string, errs *watchlist.ValidationError) watchlist.Document {
 	return watchlist.Document{
 		Type: string(d.Type), Number: wire.NumberIn(d.Number), Issuer: wire.CountryIn(d.Issuer, pointer+"/issuer", errs),
 		Expiry: wire.DateIn(d.Expiry, pointer+"/expiry", errs), Status: watchlist.DocumentStatus(d.Status),

@@ -15,6 +15,7 @@ import (
 	"filippo.io/age"
 	"github.com/klauspost/compress/gzhttp"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -83,7 +84,7 @@ func (h *Reader) ExportList(ctx context.Context, req gen.ExportListRequestObject
 }
 
 // describeExport lists what was asked for, for the audit event.
-func describeExport(in *gen.ListExport) []string {
+func describeExport(in *client.ListExport) []string {
 	asked := []string{
 		"format=" + string(in.Format), "photos=" + strconv.FormatBool(in.Photos), "status=" + string(in.Status),
 		"category=" + string(in.Category), "source=" + string(in.Source), "indistinct=" + strconv.FormatBool(in.Indistinct),
@@ -109,7 +110,7 @@ func parseRecipients(keys []string) (recipients []age.Recipient, _ error) {
 }
 
 // filterForExport returns the filter of an export. Withdrawn and expired entries pass only when their status is asked for.
-func (h *Reader) filterForExport(c *request.Call, in *gen.ListExport) (func(*watchlist.Entry) bool, error) {
+func (h *Reader) filterForExport(c *request.Call, in *client.ListExport) (func(*watchlist.Entry) bool, error) {
 	origin, err := h.Access.Owner(c)
 	if err != nil {
 		return nil, err
@@ -174,7 +175,7 @@ func (w deadlineWriter) Write(p []byte) (int, error) {
 }
 
 // announceExport has the cluster note an export, so that every node shows it. Without a majority there is no export.
-func (h *Reader) announceExport(ctx context.Context, in *gen.ListExport, entries int) error {
+func (h *Reader) announceExport(ctx context.Context, in *client.ListExport, entries int) error {
 	id, err := h.NewID()
 	if err != nil {
 		return err

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -23,7 +24,7 @@ type photoStore func(ctx context.Context, photo []byte) (watchlist.BlobID, error
 // makeFace turns a photo or a template into a face that differs from the others. pointer is its place in the request, and what
 // distinguishes its id. keep stores the photo, and may be nil.
 func (h *Editor) makeFace(
-	ctx context.Context, in *gen.FaceInput, idem request.Idempotency, what, pointer string, others []watchlist.Face, keep photoStore,
+	ctx context.Context, in *client.FaceInput, idem request.Idempotency, what, pointer string, others []watchlist.Face, keep photoStore,
 ) (watchlist.Face, error) {
 	id, err := h.DeriveID(request.CallOf(ctx), idem, "face "+what)
 	if err != nil {
@@ -34,7 +35,7 @@ func (h *Editor) makeFace(
 
 // encodeFace is makeFace for a face whose id is given.
 func (h *Editor) encodeFace(
-	ctx context.Context, in *gen.FaceInput, id, pointer string, others []watchlist.Face, keep photoStore,
+	ctx context.Context, in *client.FaceInput, id, pointer string, others []watchlist.Face, keep photoStore,
 ) (watchlist.Face, error) {
 	f := watchlist.Face{ID: id}
 	if len(in.Photo.Image) == 0 {
@@ -127,10 +128,10 @@ func (h *Editor) AddFace(ctx context.Context, req gen.AddFaceRequestObject) (gen
 // putFace writes a new face into the entry as it is now.
 func (h *Editor) putFace(
 	ctx context.Context, req *gen.AddFaceRequestObject, idem request.Idempotency, face watchlist.Face,
-) (gen.EntryWritten, error) {
+) (client.EntryWritten, error) {
 	e, err := h.loadEntry(ctx, req.Entry, req.Params.IfMatch, false, idem.Key != "")
 	if err != nil {
-		return gen.EntryWritten{}, err
+		return client.EntryWritten{}, err
 	}
 	pointer := "/photo"
 	if face.Photo == "" {
@@ -141,7 +142,7 @@ func (h *Editor) putFace(
 	err = errors.Join(twice, e.Validate())
 	switch {
 	case err != nil && idem.Key == "":
-		return gen.EntryWritten{}, err
+		return client.EntryWritten{}, err
 	case twice != nil:
 		// The face may be there because this request added it before. Only the state machine knows: at this revision it either
 		// replays or refuses.
@@ -232,7 +233,7 @@ func (h *Editor) CheckFaces(ctx context.Context, req gen.CheckFacesRequestObject
 	if err != nil {
 		return nil, err
 	}
-	out, began := gen.FaceCheck{Items: []gen.FaceFinding{}}, time.Now()
+	out, began := client.FaceCheck{Items: []client.FaceFinding{}}, time.Now()
 	for i, e := range entries {
 		if h.Access.SameOwner(e.Origin, own) && !e.Ended(h.Now().UnixMilli()) {
 			if err := h.checkEntryFaces(ctx, e, &out); err != nil {
@@ -250,7 +251,7 @@ func (h *Editor) CheckFaces(ctx context.Context, req gen.CheckFacesRequestObject
 }
 
 // checkEntryFaces adds the photos of one entry to a page of the check.
-func (h *Editor) checkEntryFaces(ctx context.Context, e *watchlist.Entry, out *gen.FaceCheck) error {
+func (h *Editor) checkEntryFaces(ctx context.Context, e *watchlist.Entry, out *client.FaceCheck) error {
 	for _, f := range e.Faces {
 		if f.IsPictureOnly() {
 			continue
@@ -264,8 +265,8 @@ func (h *Editor) checkEntryFaces(ctx context.Context, e *watchlist.Entry, out *g
 			return err
 		}
 		if out.Checked++; found.Problem != "" {
-			problem := gen.FaceFindingProblem(found.Problem)
-			out.Items = append(out.Items, gen.FaceFinding{EntryId: string(e.ID), FaceId: f.ID, Problem: problem})
+			problem := client.FaceFindingProblem(found.Problem)
+			out.Items = append(out.Items, client.FaceFinding{EntryId: string(e.ID), FaceId: f.ID, Problem: problem})
 		}
 	}
 	return nil

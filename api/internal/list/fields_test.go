@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/wire"
 	"vigie/internal/entrytest"
 	"vigie/watchlist"
@@ -20,7 +20,7 @@ func TestEveryEntryFieldHasItsPlaceInTheAPI(t *testing.T) {
 	inputs := map[string]any{"wire.EditableOut": wire.EditableOut(full), "entrytest.FullInput": json.RawMessage(entrytest.FullInput)}
 	for way, input := range inputs {
 		text, err := json.Marshal(input)
-		var in gen.EntryInput
+		var in client.EntryInput
 		var got watchlist.Entry
 		if err := errors.Join(err, json.Unmarshal(text, &in), applyInput(&got, &in)); err != nil {
 			t.Fatal(err)

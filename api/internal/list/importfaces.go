@@ -9,13 +9,13 @@ import (
 	"slices"
 	"strconv"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/resend"
 	"vigie/watchlist"
 )
 
 // setFaces gives an entry the faces of its line. A face that stays keeps its id and its place, since verdicts rest on it.
-func (w *lineWriter) setFaces(ctx context.Context, e *watchlist.Entry, line *gen.ImportLine, t *lineTarget) (out []gen.Warning, _ error) {
+func (w *lineWriter) setFaces(ctx context.Context, e *watchlist.Entry, line *client.ImportLine, t *lineTarget) (out []client.Warning, _ error) {
 	var sent []watchlist.Face
 	for i := range line.Entry.Faces {
 		in, field := &line.Entry.Faces[i], "faces/"+strconv.Itoa(i)
@@ -33,7 +33,7 @@ func (w *lineWriter) setFaces(ctx context.Context, e *watchlist.Entry, line *gen
 	}
 	if line.Entry.Faces != nil && len(line.Entry.Faces) == 0 && len(e.Faces) > 0 && line.Reference == "" && line.Revision == 0 {
 		const detail = "an empty list removes photos only in a line with a reference: remove them in the entry itself"
-		out = append(out, gen.Warning{Pointer: "/faces", Code: "stored_value_kept", Detail: detail})
+		out = append(out, client.Warning{Pointer: "/faces", Code: "stored_value_kept", Detail: detail})
 	}
 	isReplacing := len(sent) > 0 && len(out) == 0 && line.Update == nil && !isFromPublishedList(line)
 	e.Faces = slices.DeleteFunc(e.Faces, func(f watchlist.Face) bool {
@@ -53,7 +53,7 @@ func (w *lineWriter) setFaces(ctx context.Context, e *watchlist.Entry, line *gen
 	return out, validateWithFaces(e)
 }
 
-func hashPhoto(in *gen.FaceInput) watchlist.BlobID {
+func hashPhoto(in *client.FaceInput) watchlist.BlobID {
 	sum := sha256.Sum256(in.Photo.Image)
 	return watchlist.BlobID(hex.EncodeToString(sum[:]))
 }
@@ -61,9 +61,9 @@ func hashPhoto(in *gen.FaceInput) watchlist.BlobID {
 // findOrMakeFace returns the stored face of a photo, or a new one with the given id. It encodes the photo only if neither its id nor
 // its bytes are known. sent has the line's earlier faces.
 func (w *lineWriter) findOrMakeFace(
-	ctx context.Context, in *gen.FaceInput, id, pointer string, stored, sent []watchlist.Face,
+	ctx context.Context, in *client.FaceInput, id, pointer string, stored, sent []watchlist.Face,
 ) (watchlist.Face, error) {
-	photo, isChosen := hashPhoto(in), in.Photo.Face != gen.Box{}
+	photo, isChosen := hashPhoto(in), in.Photo.Face != client.Box{}
 	if at := slices.IndexFunc(stored, func(f watchlist.Face) bool { return f.ID == id || (f.Photo == photo && !isChosen) }); at >= 0 {
 		return stored[at], refuseDuplicateFace(sent, &stored[at], pointer)
 	}

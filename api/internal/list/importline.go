@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
@@ -22,11 +22,11 @@ type lineWriter struct {
 	// references has those of the lines so far.
 	references map[string]bool
 	// persons has, by line, the stored person of each line with an entry's code.
-	persons map[int]*gen.NamedPerson
+	persons map[int]*client.NamedPerson
 }
 
 // prepareEntry makes the write of one line, or only its result if there is nothing to write.
-func (w *lineWriter) prepareEntry(ctx context.Context, line *gen.ImportLine) (it entryItem, _ error) {
+func (w *lineWriter) prepareEntry(ctx context.Context, line *client.ImportLine) (it entryItem, _ error) {
 	if line.Review != nil {
 		return w.prepareReview(ctx, line)
 	}
@@ -50,7 +50,7 @@ func (w *lineWriter) prepareEntry(ctx context.Context, line *gen.ImportLine) (it
 	it.sent = t.findUntold(e)
 	if text := line.Entry.ExtensionAssessment; old != nil && line.Revision > 0 && text != "" && !e.Extends(old) && !hasAssessment(old, text) {
 		const detail = "an assessment without a later date keeps nobody: move review_by, and expires_at if need be"
-		kept = append(kept, gen.Warning{Pointer: "/extension_assessment", Code: "assessment_unused", Detail: detail})
+		kept = append(kept, client.Warning{Pointer: "/extension_assessment", Code: "assessment_unused", Detail: detail})
 	}
 	if old != nil && isSameEntry(old, e) {
 		it.result = unchangedResult(string(e.ID), old.Revision)
@@ -86,7 +86,7 @@ func (w *lineWriter) prepareEntry(ctx context.Context, line *gen.ImportLine) (it
 }
 
 // buildEntry returns the entry as a line leaves it, and warns of what the line does not change.
-func (w *lineWriter) buildEntry(ctx context.Context, line *gen.ImportLine, t *lineTarget) (*watchlist.Entry, []gen.Warning, error) {
+func (w *lineWriter) buildEntry(ctx context.Context, line *client.ImportLine, t *lineTarget) (*watchlist.Entry, []client.Warning, error) {
 	c := request.CallOf(ctx)
 	if err := request.CheckTexts("/source", &line.Source, t.old); err != nil {
 		return nil, nil, err

@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"slices"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -53,7 +54,7 @@ func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesReque
 	}
 	w := &lineWriter{
 		Importer: h, origin: origin, isDry: req.Params.DryRun, references: map[string]bool{},
-		batch: batch, persons: map[int]*gen.NamedPerson{},
+		batch: batch, persons: map[int]*client.NamedPerson{},
 	}
 	items, err := prepareItems(len(req.Body.Lines), func(i int) (entryItem, error) {
 		line := req.Body.Lines[i] // A copy is completed, so that the idempotency key stands for what was sent.
@@ -64,7 +65,7 @@ func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesReque
 	if err != nil {
 		return nil, err
 	}
-	report := gen.ImportReport{Batch: req.Batch, DryRun: req.Params.DryRun}
+	report := client.ImportReport{Batch: req.Batch, DryRun: req.Params.DryRun}
 	slices.SortStableFunc(items, compareWriteOrder)
 	if !report.DryRun {
 		if report.Index, err = writeItems(ctx, h.Env, idem, items, makeEntryBatch(batch, req.Body.Label)); err != nil {
@@ -74,12 +75,12 @@ func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesReque
 			return nil, err
 		}
 	}
-	report.Results = wire.Map(c.RejectedLines, func(r request.RejectedLine) gen.ImportResult { return rejectLine(r.Line, r.Err) })
+	report.Results = wire.Map(c.RejectedLines, func(r request.RejectedLine) client.ImportResult { return rejectLine(r.Line, r.Err) })
 	for _, it := range items {
 		it.result.Person = w.persons[it.result.Line]
 	}
 	addResults(&report, items)
-	slices.SortStableFunc(report.Results, func(a, b gen.ImportResult) int { return a.Line - b.Line })
+	slices.SortStableFunc(report.Results, func(a, b client.ImportResult) int { return a.Line - b.Line })
 	return gen.ImportEntries200JSONResponse(report), nil
 }
 
@@ -92,8 +93,8 @@ func makeEntryBatch(batch watchlist.BatchID, label string) func([]command.EntryP
 
 // warnOfLine returns the warnings about a line that is written, with kept among them. old is nil for a new entry.
 func (h *Importer) warnOfLine(
-	ctx context.Context, line *gen.ImportLine, e, old *watchlist.Entry, kept []gen.Warning, dry bool,
-) (out []gen.Warning, _ error) {
+	ctx context.Context, line *client.ImportLine, e, old *watchlist.Entry, kept []client.Warning, dry bool,
+) (out []client.Warning, _ error) {
 	if len(line.Entry.Faces) > 0 {
 		out = h.Editor.warnOfFaces(e)
 	}
@@ -109,12 +110,12 @@ func (h *Importer) warnOfLine(
 }
 
 // isFromPublishedList reports whether a line comes from neither an export nor an office's own file.
-func isFromPublishedList(line *gen.ImportLine) bool {
+func isFromPublishedList(line *client.ImportLine) bool {
 	return line.Revision == 0 && line.Source.Id != "" && line.Source.Format != watchlist.SourceOffice
 }
 
 // checkChange returns how a line changes its stored entry, and refuses in a dry run too what the real run would.
-func checkChange(line *gen.ImportLine, old, e *watchlist.Entry) ([]gen.FieldChange, error) {
+func checkChange(line *client.ImportLine, old, e *watchlist.Entry) ([]client.FieldChange, error) {
 	if old == nil {
 		return nil, nil
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/resend"
 	"vigie/api/internal/wire"
@@ -16,7 +16,7 @@ import (
 
 // mergeLine turns a line into the whole entry that it leaves: the stored one, with what the sender has changed since the last time.
 // It warns wherever that is not what the line says.
-func (t *lineTarget) mergeLine(line *gen.ImportLine, now time.Time) (warnings []gen.Warning, _ error) {
+func (t *lineTarget) mergeLine(line *client.ImportLine, now time.Time) (warnings []client.Warning, _ error) {
 	if t.old == nil {
 		return nil, nil
 	}
@@ -29,7 +29,7 @@ func (t *lineTarget) mergeLine(line *gen.ImportLine, now time.Time) (warnings []
 		return nil, err
 	}
 	in, whole := line.Entry, wire.EditableOut(merged)
-	whole.Objects = append([]gen.LinkedObject{}, whole.Objects...) // Nil would keep the stored objects.
+	whole.Objects = append([]client.LinkedObject{}, whole.Objects...) // Nil would keep the stored objects.
 	whole.Faces, whole.ExtensionAssessment, whole.SamePersonAs = in.Faces, in.ExtensionAssessment, in.SamePersonAs
 	if isPartial(line) {
 		whole.SamePersonAs = "" // An edition keeps the link.
@@ -44,10 +44,10 @@ func (t *lineTarget) mergeLine(line *gen.ImportLine, now time.Time) (warnings []
 		line.Source.List = cmp.Or(line.Source.List, t.old.Source.List) // a delta may not name the dataset
 	}
 	if line.Update.CompareOnly {
-		line.Source, t.sent = gen.EntrySource{}, nil
+		line.Source, t.sent = client.EntrySource{}, nil
 	}
 	for _, kept := range warnOfKept(&whole, &in, line.Update, now) {
-		if !slices.ContainsFunc(warnings, func(w gen.Warning) bool { return w.Pointer == kept.Pointer }) {
+		if !slices.ContainsFunc(warnings, func(w client.Warning) bool { return w.Pointer == kept.Pointer }) {
 			warnings = append(warnings, kept)
 		}
 	}
@@ -55,10 +55,10 @@ func (t *lineTarget) mergeLine(line *gen.ImportLine, now time.Time) (warnings []
 }
 
 // isPartial reports whether a line states only some fields.
-func isPartial(line *gen.ImportLine) bool { return line.Update != nil || isFromPublishedList(line) }
+func isPartial(line *client.ImportLine) bool { return line.Update != nil || isFromPublishedList(line) }
 
 // readLine returns a version of the entry with what a line states, and names the fields in which the line was damaged.
-func (t *lineTarget) readLine(line *gen.ImportLine, onto *watchlist.Entry) (_ *watchlist.Entry, damaged []string, _ error) {
+func (t *lineTarget) readLine(line *client.ImportLine, onto *watchlist.Entry) (_ *watchlist.Entry, damaged []string, _ error) {
 	row := t.old.Clone()
 	row.Names, row.Objects, row.Status = onto.Names, slices.Clone(onto.Objects), onto.Status
 	if line.Reference != "" {
@@ -87,7 +87,7 @@ func (t *lineTarget) readLine(line *gen.ImportLine, onto *watchlist.Entry) (_ *w
 }
 
 // mergeSent merges the line of a list or a program. Where a person has changed the same value, the line's is the newer one.
-func (t *lineTarget) mergeSent(line *gen.ImportLine) (*watchlist.Entry, []gen.Warning, error) {
+func (t *lineTarget) mergeSent(line *client.ImportLine) (*watchlist.Entry, []client.Warning, error) {
 	stated, damaged, err := t.readLine(line, t.old)
 	if err != nil {
 		return nil, nil, err
@@ -132,7 +132,7 @@ var errStaleSheet = request.FailField("revision_conflict", "/revision", "changed
 
 // mergeSheet merges the row of a returned export. Nobody knows whether it is newer than a change by hand, so it may change only the
 // fields that nobody else has changed since.
-func (t *lineTarget) mergeSheet(line *gen.ImportLine) (*watchlist.Entry, []gen.Warning, error) {
+func (t *lineTarget) mergeSheet(line *client.ImportLine) (*watchlist.Entry, []client.Warning, error) {
 	exported, changed := resend.FindExported(t.old, t.changes, uint64(line.Revision))
 	sent, damaged, err := t.readLine(line, exported)
 	if err != nil {

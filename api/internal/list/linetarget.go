@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/resend"
 	"vigie/watchlist"
@@ -47,7 +47,7 @@ func (h *Importer) resolveReference(owner watchlist.Origin, reference string) (w
 }
 
 // resolveLine returns the id that a line has, that its reference stands for, or a new one.
-func (w *lineWriter) resolveLine(line *gen.ImportLine) (watchlist.EntryID, error) {
+func (w *lineWriter) resolveLine(line *client.ImportLine) (watchlist.EntryID, error) {
 	switch line.Reference = strings.TrimSpace(line.Reference); {
 	case line.Reference == "":
 		return resolveID(w.Env, line.Id, w.origin)
@@ -64,7 +64,7 @@ func (w *lineWriter) resolveLine(line *gen.ImportLine) (watchlist.EntryID, error
 }
 
 // findTarget reads the entry of a line, and refuses one that the line cannot change.
-func (w *lineWriter) findTarget(ctx context.Context, line *gen.ImportLine, result *gen.ImportResult) (t lineTarget, err error) {
+func (w *lineWriter) findTarget(ctx context.Context, line *client.ImportLine, result *client.ImportResult) (t lineTarget, err error) {
 	if t.id, err = w.resolveLine(line); err != nil || line.Id+line.Reference == "" {
 		return t, err
 	}

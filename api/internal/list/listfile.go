@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -58,22 +59,22 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 	if err := h.Editor.Warrants.addToGone(request.CallOf(ctx), gone); err != nil {
 		return nil, err
 	}
-	var known gen.Recognition
+	var known client.Recognition
 	if kind == roster.Entries && read.SourceFormat() == "" && len(in.Rejected) == 0 {
 		if known, err = h.recognise(ctx, read.Identities(), in.Source, read.IsExcerpt() || read.Question != nil); err != nil {
 			return nil, err
 		}
-		read.ApplyMatches(wire.Map(known.Matches, func(m gen.ListMatch) listfile.Match { return listfile.Match(m) }))
+		read.ApplyMatches(wire.Map(known.Matches, func(m client.ListMatch) listfile.Match { return listfile.Match(m) }))
 	}
 	read.CompletePlan()
-	out := gen.ListReading{
+	out := client.ListReading{
 		Gone: append(gone, known.Gone...), Unchosen: read.Unchosen, Stale: known.Stale,
 		Plan: wire.Map(read.Plan, stepOut), Holds: wire.Map(read.Holds, holdOut),
 		Format: read.Format, Encoding: read.Encoding, Separator: read.Separator, Sheets: read.Sheets, Missing: read.Missing,
 		Count:  read.Lines,
 		Fields: wire.CastAll[string](kind.Fields()), Columns: wire.Map(read.Columns, listColumnOut),
 		Problems: wire.Map(read.Problems, listProblemOut), Warnings: wire.Map(read.Warnings, listProblemOut),
-		Skipped: wire.Map(read.Skipped, listProblemOut), Lines: []gen.ListLine{},
+		Skipped: wire.Map(read.Skipped, listProblemOut), Lines: []client.ListLine{},
 	}
 	if err := h.nameStoredPersons(ctx, read.Plan, out.Plan); err != nil {
 		return nil, err
@@ -81,7 +82,7 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 	out.Sources = slices.Compact(slices.Sorted(slices.Values(append(sources, known.Sources...))))
 	out.Withdrawal = decideGone(read, out.Gone, in.Refused)
 	if in.Source != "" {
-		out.Recalled, out.Settings = (*gen.SourceSettings)(&edition.Recalled), (*gen.SourceSettings)(edition.MakeSettings())
+		out.Recalled, out.Settings = (*client.SourceSettings)(&edition.Recalled), (*client.SourceSettings)(edition.MakeSettings())
 	}
 	for i, p := range read.Problems {
 		out.Problems[i].Cell = read.FindUnknownWord(p)
@@ -93,7 +94,7 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 	case read.Question != nil:
 		out.Question = listProblemOut(*read.Question)
 	case len(in.Rejected) > 0:
-		out.RejectedRows, err = read.RejectedRows(wire.Map(in.Rejected, func(p gen.ListProblem) listfile.Problem {
+		out.RejectedRows, err = read.RejectedRows(wire.Map(in.Rejected, func(p client.ListProblem) listfile.Problem {
 			return listfile.Problem{Line: p.Line, Field: p.Field, Detail: p.Detail}
 		}))
 	default:
@@ -103,17 +104,17 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 }
 
 // decideGone settles the reasons of the entries that are gone.
-func decideGone(read *listfile.List, gone []gen.GoneEntry, refused []int) gen.WithdrawalPlan {
-	departures := wire.Map(gone, func(g gen.GoneEntry) listfile.Departure { return listfile.Departure{Name: g.Name, Reason: g.Reason} })
+func decideGone(read *listfile.List, gone []client.GoneEntry, refused []int) client.WithdrawalPlan {
+	departures := wire.Map(gone, func(g client.GoneEntry) listfile.Departure { return listfile.Departure{Name: g.Name, Reason: g.Reason} })
 	plan := read.DecideGone(departures, refused)
 	for i, d := range departures {
 		gone[i].Reason, gone[i].Stated = d.Reason, d.IsStated
 	}
-	return gen.WithdrawalPlan(plan)
+	return client.WithdrawalPlan(plan)
 }
 
 func readList(
-	ctx context.Context, in *gen.ListRequest, remembered listfile.SourceSettings, now time.Time,
+	ctx context.Context, in *client.ListRequest, remembered listfile.SourceSettings, now time.Time,
 ) (roster.Kind, *listfile.Edition, error) {
 	if len(in.File) > maxListBytes {
 		return 0, nil, sheet.TooLargeError{Detail: "the file has more than 32 MiB: split it, or use 'vigie import file'"}
@@ -136,17 +137,17 @@ func readList(
 	return roster.Entries, read, err
 }
 
-func listProblemOut(p listfile.Problem) gen.ListProblem {
-	return gen.ListProblem{Line: p.Line, Field: p.Field, Code: p.Code, Detail: p.Detail}
+func listProblemOut(p listfile.Problem) client.ListProblem {
+	return client.ListProblem{Line: p.Line, Field: p.Field, Code: p.Code, Detail: p.Detail}
 }
 
-func listColumnOut(c roster.Column) gen.ListColumn {
-	return gen.ListColumn{Column: c.Index, Header: c.Name(), Field: string(c.Field), DateOrder: string(c.Order), DateOrderBy: c.OrderBy}
+func listColumnOut(c roster.Column) client.ListColumn {
+	return client.ListColumn{Column: c.Index, Header: c.Name(), Field: string(c.Field), DateOrder: string(c.Order), DateOrderBy: c.OrderBy}
 }
 
-func stepOut(s *listfile.Step) gen.PlanStep {
+func stepOut(s *listfile.Step) client.PlanStep {
 	e := wire.EditableOut(s.Person)
-	step := gen.PlanStep{
+	step := client.PlanStep{
 		Line: s.Line, Row: listfile.RowOf(s.Line), Sheet: s.Sheet, Cells: s.Cells, Outcome: string(s.Outcome),
 		Names: e.Names, Births: e.Births, Sex: e.Sex, Nationalities: e.Nationalities, Documents: e.Documents, Parents: e.Parents,
 		Objects: e.Objects,
@@ -157,40 +158,40 @@ func stepOut(s *listfile.Step) gen.PlanStep {
 	return step
 }
 
-func holdOut(h *listfile.Hold) gen.ListHold {
-	return gen.ListHold{
+func holdOut(h *listfile.Hold) client.ListHold {
+	return client.ListHold{
 		Id: h.ID, Code: h.Code, Column: h.Column, Text: h.Text, Detail: h.Detail, Lines: h.Lines,
 		EntryId: h.Entry, EntryName: h.EntryName, OtherId: h.OtherID,
 	}
 }
 
-func entryLineOut(r *listfile.Record) gen.ListLine {
+func entryLineOut(r *listfile.Record) client.ListLine {
 	if r.Review != nil {
-		review := gen.LineReview{Assessment: r.Assessment, End: gen.EndKind(r.Review.End), ReviewBy: r.Review.Next, ExpiresAt: r.Review.Until}
-		review.Person = (*gen.NamedPerson)(&r.Review.Person)
-		return gen.ListLine{Line: r.Line, Id: string(r.Entry.ID), Revision: int64(r.Entry.Revision), Review: &review}
+		review := client.LineReview{Assessment: r.Assessment, End: client.EndKind(r.Review.End), ReviewBy: r.Review.Next, ExpiresAt: r.Review.Until}
+		review.Person = (*client.NamedPerson)(&r.Review.Person)
+		return client.ListLine{Line: r.Line, Id: string(r.Entry.ID), Revision: int64(r.Entry.Revision), Review: &review}
 	}
-	line := gen.ListLine{
+	line := client.ListLine{
 		Line: r.Line, Id: string(r.Entry.ID), Source: wire.SourceOut(r.Entry.Source), Entry: wire.EditableOut(&r.Entry),
-		PhotoFiles: r.Photos, Revision: int64(r.Entry.Revision), Update: (*gen.LineUpdate)(r.Update),
+		PhotoFiles: r.Photos, Revision: int64(r.Entry.Revision), Update: (*client.LineUpdate)(r.Update),
 	}
 	line.Entry.ExtensionAssessment = r.Assessment
 	for _, picture := range r.Pictures {
-		line.Entry.Faces = append(line.Entry.Faces, gen.FaceInput{Photo: gen.PhotoInput{Image: picture}})
+		line.Entry.Faces = append(line.Entry.Faces, client.FaceInput{Photo: client.PhotoInput{Image: picture}})
 	}
 	return line
 }
 
-func reportLineOut(report *listfile.Report) gen.ListLine {
+func reportLineOut(report *listfile.Report) client.ListLine {
 	r := &report.Document
-	line := gen.ListLine{Line: report.Line, Fields: report.Fields, Report: gen.ReportInput{
-		Type: gen.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer),
-		Status:   gen.ReportStatus(r.Status),
+	line := client.ListLine{Line: report.Line, Fields: report.Fields, Report: client.ReportInput{
+		Type: client.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer),
+		Status:   client.ReportStatus(r.Status),
 		Reported: r.Reported.String(), Expiry: r.Expiry.String(), Reference: r.Reference, KeepUntil: wire.TimeAt(r.KeepUntil),
-		ReleasableTo: wire.CastAll[gen.Country](r.ReleasableTo), Specimen: r.Specimen,
+		ReleasableTo: wire.CastAll[client.Country](r.ReleasableTo), Specimen: r.Specimen,
 	}}
 	if line.Report.ReleasableTo == nil && slices.Contains(report.Fields, "releasable_to") {
-		line.Report.ReleasableTo = []gen.Country{} // An empty cell also counts for a caller that does not send the fields on.
+		line.Report.ReleasableTo = []client.Country{} // An empty cell also counts for a caller that does not send the fields on.
 	}
 	return line
 }
@@ -198,45 +199,45 @@ func reportLineOut(report *listfile.Report) gen.ListLine {
 // ReadValues reads the texts of a form as an import would.
 func (h *Importer) ReadValues(_ context.Context, req gen.ReadValuesRequestObject) (gen.ReadValuesResponseObject, error) {
 	dates := cell.Dates{Order: cell.Order(req.Body.DateOrder), Today: h.LatestTime()}
-	return gen.ReadValues200JSONResponse{Values: wire.Map(req.Body.Values, func(v gen.TypedValue) gen.ValueReading {
+	return gen.ReadValues200JSONResponse{Values: wire.Map(req.Body.Values, func(v client.TypedValue) client.ValueReading {
 		out, err := readValue(v, dates)
 		if err != nil {
-			return gen.ValueReading{Problem: gen.FieldProblem{Code: err.Code, Detail: err.Detail}}
+			return client.ValueReading{Problem: client.FieldProblem{Code: err.Code, Detail: err.Detail}}
 		}
 		return out
 	})}, nil
 }
 
-func readValue(v gen.TypedValue, dates cell.Dates) (gen.ValueReading, *cell.Error) {
+func readValue(v client.TypedValue, dates cell.Dates) (client.ValueReading, *cell.Error) {
 	switch text := strings.TrimSpace(v.Text); v.Kind {
 	case "birth":
 		b, err := dates.ReadOneBirth(text)
-		return gen.ValueReading{Birth: wire.BirthOut(b)}, err
+		return client.ValueReading{Birth: wire.BirthOut(b)}, err
 	case "countries":
 		if code, err := cell.CountryCode(text); err == nil && code != "" {
-			return gen.ValueReading{Countries: []gen.Country{string(code)}}, nil
+			return client.ValueReading{Countries: []client.Country{string(code)}}, nil
 		}
 		countries, err := cell.Countries(text)
-		return gen.ValueReading{Countries: wire.CastAll[gen.Country](countries)}, err
+		return client.ValueReading{Countries: wire.CastAll[client.Country](countries)}, err
 	case "document_number":
 		documents, err := cell.Documents(text)
 		if len(documents) > 1 {
-			return gen.ValueReading{}, &cell.Error{Code: "number_several", Detail: "two document numbers stand in one field: " +
+			return client.ValueReading{}, &cell.Error{Code: "number_several", Detail: "two document numbers stand in one field: " +
 				"give each its own"}
 		} else if len(documents) == 0 {
-			return gen.ValueReading{}, err
+			return client.ValueReading{}, err
 		}
-		return gen.ValueReading{DocumentNumber: documents[0].Number, DocumentType: gen.DocumentType(documents[0].Type)}, nil
+		return client.ValueReading{DocumentNumber: documents[0].Number, DocumentType: client.DocumentType(documents[0].Type)}, nil
 	default:
 		dates.Future = v.Kind == "future_date"
 		d, err := dates.ReadDay(text)
-		return gen.ValueReading{Date: d.String()}, err
+		return client.ValueReading{Date: d.String()}, err
 	}
 }
 
 // linkImported connects a list from another service with the entries that its earlier files made, and returns those whose
 // persons it no longer has.
-func (h *Importer) linkImported(ctx context.Context, read *listfile.List) ([]gen.GoneEntry, error) {
+func (h *Importer) linkImported(ctx context.Context, read *listfile.List) ([]client.GoneEntry, error) {
 	if read.SourceFormat() == "" || read.Question != nil {
 		return nil, nil
 	}
@@ -264,11 +265,11 @@ func (h *Importer) linkImported(ctx context.Context, read *listfile.List) ([]gen
 		earlier = append(earlier, listfile.Imported{Entry: watchlist.EntryID(part.EntryId), Source: source})
 	}
 	gone := read.Link(earlier)
-	read.ApplyMatches(wire.Map(known.Matches, func(m gen.ListMatch) listfile.Match { return listfile.Match(m) }))
-	return wire.Map(gone, func(e listfile.Imported) gen.GoneEntry {
+	read.ApplyMatches(wire.Map(known.Matches, func(m client.ListMatch) listfile.Match { return listfile.Match(m) }))
+	return wire.Map(gone, func(e listfile.Imported) client.GoneEntry {
 		if len(c.Event.Entries) < request.MaxAudited {
 			c.Event.Entries = append(c.Event.Entries, e.Entry)
 		}
-		return gen.GoneEntry{EntryId: string(e.Entry), Source: wire.SourceOut(e.Source), Reason: e.Reason(), Merged: e.IsShared}
+		return client.GoneEntry{EntryId: string(e.Entry), Source: wire.SourceOut(e.Source), Reason: e.Reason(), Merged: e.IsShared}
 	}), nil
 }

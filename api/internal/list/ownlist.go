@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/edition"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -88,7 +88,7 @@ func (h *Importer) listFormer(e *watchlist.Entry, list watchlist.Source) (former
 }
 
 // recogniseForeign tells what the ids of another service's list do not: who was taken off, and which entries were merged.
-func (h *Importer) recogniseForeign(ctx context.Context, persons []listfile.Identity, format string) (out gen.Recognition, _ error) {
+func (h *Importer) recogniseForeign(ctx context.Context, persons []listfile.Identity, format string) (out client.Recognition, _ error) {
 	c := request.CallOf(ctx)
 	out.Stale = h.CatchUp(ctx) != nil
 	own, err := h.loadOwnList(ctx, watchlist.Source{Format: format})
@@ -98,7 +98,7 @@ func (h *Importer) recogniseForeign(ctx context.Context, persons []listfile.Iden
 	for i := range persons {
 		if id := edition.FindTakenOff(own.takenOff, &persons[i]); id != "" {
 			c.RecordDisclosed(id)
-			out.Matches = append(out.Matches, gen.ListMatch{Line: persons[i].Line, Entry: string(id), Relation: "withdrawn"})
+			out.Matches = append(out.Matches, client.ListMatch{Line: persons[i].Line, Entry: string(id), Relation: "withdrawn"})
 		}
 	}
 	isOfFormat := map[watchlist.EntryID]bool{}
@@ -110,25 +110,25 @@ func (h *Importer) recogniseForeign(ctx context.Context, persons []listfile.Iden
 	for _, s := range own.live {
 		if s.IsPart && isOfFormat[s.ID] {
 			c.RecordDisclosed(s.ID)
-			out.Merged = append(out.Merged, gen.MergedSource{EntryId: string(s.ID), Source: wire.SourceOut(s.Source)})
+			out.Merged = append(out.Merged, client.MergedSource{EntryId: string(s.ID), Source: wire.SourceOut(s.Source)})
 		}
 	}
 	merged := edition.MatchMerged(persons, own.live, format)
-	out.Matches = append(wire.Map(merged, func(m listfile.Match) gen.ListMatch { return gen.ListMatch(m) }), out.Matches...)
+	out.Matches = append(wire.Map(merged, func(m listfile.Match) client.ListMatch { return client.ListMatch(m) }), out.Matches...)
 	return out, nil
 }
 
-func goneOut(g edition.Gone) gen.GoneEntry {
+func goneOut(g edition.Gone) client.GoneEntry {
 	source := cmp.Or(g.Source, watchlist.Source{Format: watchlist.SourceOffice, ID: cmp.Or(string(g.Batch), string(g.ID))})
-	return gen.GoneEntry{
+	return client.GoneEntry{
 		EntryId: string(g.ID), Source: wire.SourceOut(source), Name: g.Name, Birth: g.Birth, Reason: g.Reason,
-		Kind: gen.EndKind(g.Kind), Merged: g.IsPart || g.IsMerged, Returned: g.HasLostSource,
+		Kind: client.EndKind(g.Kind), Merged: g.IsPart || g.IsMerged, Returned: g.HasLostSource,
 	}
 }
 
 // keepMerged returns what a list's row makes of a stored entry. e is the entry as the row would leave it. A merged entry has several
 // rows, of which none may wipe what another has brought, so only a line that stands for all of them replaces anything.
-func (h *Importer) keepMerged(line *gen.ImportLine, old, e *watchlist.Entry) (*watchlist.Entry, []gen.Warning, error) {
+func (h *Importer) keepMerged(line *client.ImportLine, old, e *watchlist.Entry) (*watchlist.Entry, []client.Warning, error) {
 	isRow := line.Update != nil || line.Source.Id != "" || line.Reference != ""
 	if old == nil || !isRow || line.Revision > 0 {
 		return e, nil, nil
@@ -143,14 +143,14 @@ func (h *Importer) keepMerged(line *gen.ImportLine, old, e *watchlist.Entry) (*w
 	}
 	limited, kept, held := listfile.LimitMergedUpdate(old, e, rows == 0)
 	limited.Source = cmp.Or(old.Source, e.Source)
-	var warnings []gen.Warning
+	var warnings []client.Warning
 	for _, name := range kept {
 		const detail = "the entry was merged, and keeps what its other rows have brought: to remove that, edit the entry itself"
-		warnings = append(warnings, gen.Warning{Pointer: "/" + name, Code: "stored_value_kept", Detail: detail})
+		warnings = append(warnings, client.Warning{Pointer: "/" + name, Code: "stored_value_kept", Detail: detail})
 	}
 	for _, name := range held {
 		const detail = "the entry was merged, and a row outside this file may still state its value: edit the entry, or correct this row"
-		warnings = append(warnings, gen.Warning{Pointer: "/" + name, Code: listfile.CodeRowsDiffer, Detail: detail})
+		warnings = append(warnings, client.Warning{Pointer: "/" + name, Code: listfile.CodeRowsDiffer, Detail: detail})
 	}
 	return limited, warnings, nil
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -20,7 +21,7 @@ const (
 
 // ListMyImports lists the caller's batches that can still be undone, the newest first.
 func (h *Importer) ListMyImports(ctx context.Context, _ gen.ListMyImportsRequestObject) (gen.ListMyImportsResponseObject, error) {
-	out := gen.ListMyImports200JSONResponse{Items: []gen.PastImport{}}
+	out := gen.ListMyImports200JSONResponse{Items: []client.PastImport{}}
 	_ = h.CatchUp(ctx) // A node that is cut off lists the batches that it knows.
 	batches, err := h.Editions.Batches()
 	if err != nil {
@@ -31,7 +32,7 @@ func (h *Importer) ListMyImports(ctx context.Context, _ gen.ListMyImportsRequest
 	slices.SortFunc(batches, func(a, b watchlist.Batch) int { return cmp.Compare(b.UpdatedAt, a.UpdatedAt) })
 	for _, b := range batches[:min(len(batches), maxPastImports)] {
 		id, isOfDocuments := strings.CutPrefix(nameBatch(b.ID), reportBatchPrefix)
-		out.Items = append(out.Items, gen.PastImport{
+		out.Items = append(out.Items, client.PastImport{
 			Batch: id, Label: b.Label, Documents: isOfDocuments, At: wire.TimeAt(b.UpdatedAt),
 			Written: int(b.Created + b.Changed), Undone: int(b.Undone),
 		})

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -49,10 +50,10 @@ func (h *Reader) ListThumbnails(ctx context.Context, req gen.ListThumbnailsReque
 		readers.Go(func() error { images[i] = h.readThumbnail(ctx, e); return nil })
 	}
 	_ = readers.Wait() // A photo that can't be read is left out.
-	out := gen.ListThumbnails200JSONResponse{Items: []gen.Thumbnail{}}
+	out := gen.ListThumbnails200JSONResponse{Items: []client.Thumbnail{}}
 	for i, e := range entries {
 		if images[i] != nil {
-			out.Items = append(out.Items, gen.Thumbnail{EntryId: string(e.ID), Image: images[i]})
+			out.Items = append(out.Items, client.Thumbnail{EntryId: string(e.ID), Image: images[i]})
 			c.Event.Entries = append(c.Event.Entries, e.ID)
 		}
 	}
@@ -60,7 +61,7 @@ func (h *Reader) ListThumbnails(ctx context.Context, req gen.ListThumbnailsReque
 }
 
 // findOwnPortraits returns those of the entries that belong to this country and have a photo that the caller may see.
-func (h *Reader) findOwnPortraits(c *request.Call, ids []gen.EntryId) ([]*watchlist.Entry, error) {
+func (h *Reader) findOwnPortraits(c *request.Call, ids []client.EntryId) ([]*watchlist.Entry, error) {
 	v, err := h.Access.VisibilityOf(c)
 	if err != nil {
 		return nil, err

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -18,7 +18,7 @@ var unencodable = []string{
 }
 
 // enrolPhoto returns the face of a photo and the file to store. On request, a photo that cannot be encoded becomes a mere picture.
-func (h *Editor) enrolPhoto(ctx context.Context, id string, in *gen.PhotoInput) (watchlist.Face, []byte, error) {
+func (h *Editor) enrolPhoto(ctx context.Context, id string, in *client.PhotoInput) (watchlist.Face, []byte, error) {
 	var sample watchlist.FaceSample
 	var kept []byte
 	err := h.Scheduler.Run(ctx, request.PhotoReadings, func() (err error) {
@@ -41,10 +41,10 @@ func (h *Editor) shouldKeepPicture(c *request.Call, err error) bool {
 }
 
 // warnOfLimitation says what a weak reference or a mere picture can still catch.
-func warnOfLimitation(face watchlist.Face, pointer string) []gen.Warning {
+func warnOfLimitation(face watchlist.Face, pointer string) []client.Warning {
 	advice, isLimited := watchlist.PhotoAdvice(face.Limitation())
 	if !isLimited {
 		return nil
 	}
-	return []gen.Warning{{Pointer: pointer, Code: face.Limitation(), Detail: advice.English}}
+	return []client.Warning{{Pointer: pointer, Code: face.Limitation(), Detail: advice.English}}
 }

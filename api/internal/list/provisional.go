@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -23,7 +24,7 @@ func (h *Editor) ListProvisional(ctx context.Context, _ gen.ListProvisionalReque
 		return nil, err
 	}
 	now := h.Now()
-	out := gen.ListProvisional200JSONResponse{Items: []gen.ProvisionalEntry{}}
+	out := gen.ListProvisional200JSONResponse{Items: []client.ProvisionalEntry{}}
 	for _, p := range h.Provisional.All() {
 		if v.GroupsOf(p.Entry) == 0 {
 			continue
@@ -31,7 +32,7 @@ func (h *Editor) ListProvisional(ctx context.Context, _ gen.ListProvisionalReque
 		part, limited := v.LimitEntry(c, p.Entry)
 		entry := wire.EntryOut(part, now)
 		entry.Limited = limited
-		out.Items = append(out.Items, gen.ProvisionalEntry{
+		out.Items = append(out.Items, client.ProvisionalEntry{
 			Entry: entry, WrittenBy: p.By, WrittenAt: wire.TimeAt(p.WrittenAt),
 			EndsAt: wire.TimeAt(p.EndsAt), Matches: p.Matchable(now.UnixMilli()),
 		})
@@ -94,7 +95,7 @@ func (h *Editor) AcceptProvisional(
 	}
 	if there, err := h.Entries.Entry(held.ID); err == nil {
 		c.Headers["ETag"] = request.FormatETag(there.Revision)
-		out := gen.EntryWritten{
+		out := client.EntryWritten{
 			Id: req.Entry, Revision: int64(there.Revision), Index: int64(h.Consistency.Stamp().AppliedIndex), Replayed: true,
 		}
 		return gen.AcceptProvisional201JSONResponse{
@@ -174,7 +175,7 @@ func (h *Editor) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestOb
 			return nil, &request.Error{Code: "clock_in_doubt", Advice: wire.AdviceOut(doubt.Remedy())}
 		}
 		n, err := h.Eraser.EraseEnded(ctx, c.Caller.ID, in.Reason)
-		return gen.EraseRecords200JSONResponse{Erased: n, Refused: []gen.ErasureRefusal{}}, err
+		return gen.EraseRecords200JSONResponse{Erased: n, Refused: []client.ErasureRefusal{}}, err
 	}
 	body := command.Erase{Reason: in.Reason}
 	for _, id := range in.Records {
@@ -193,7 +194,7 @@ func (h *Editor) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestOb
 	if err != nil {
 		return nil, err
 	}
-	out := gen.EraseRecords200JSONResponse{Refused: []gen.ErasureRefusal{}}
+	out := gen.EraseRecords200JSONResponse{Refused: []client.ErasureRefusal{}}
 	for _, it := range r.Items {
 		if it.Code == command.OK {
 			out.Erased++
@@ -204,7 +205,7 @@ func (h *Editor) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestOb
 		if it.Code == command.BadTransition {
 			detail = "It still counts: withdraw it first."
 		}
-		out.Refused = append(out.Refused, gen.ErasureRefusal{Record: string(it.Entry) + string(it.Report), Code: why.Code, Detail: detail})
+		out.Refused = append(out.Refused, client.ErasureRefusal{Record: string(it.Entry) + string(it.Report), Code: why.Code, Detail: detail})
 	}
 	return out, nil
 }
@@ -222,14 +223,14 @@ func (h *Editor) ListErasures(ctx context.Context, req gen.ListErasuresRequestOb
 	}
 	request.CallOf(ctx).SetStamp(h.Consistency.Stamp())
 	members := h.Cluster.Status().Members
-	out := gen.ListErasures200JSONResponse{Items: []gen.Erasure{}}
+	out := gen.ListErasures200JSONResponse{Items: []client.Erasure{}}
 	for _, e := range list {
-		x := gen.Erasure{
-			Record: e.Record, Kind: gen.ErasureKindEntry, ErasedAt: wire.TimeAt(e.At), ErasedBy: e.By, ErasedByName: h.FindLogin(e.By),
+		x := client.Erasure{
+			Record: e.Record, Kind: client.ErasureKindEntry, ErasedAt: wire.TimeAt(e.At), ErasedBy: e.By, ErasedByName: h.FindLogin(e.By),
 			Reason: e.Reason, Index: int64(e.Index), Revision: int64(e.Revision), TracesOn: []string{},
 		}
 		if e.Report {
-			x.Kind = gen.ErasureKindReport
+			x.Kind = client.ErasureKindReport
 		}
 		for _, m := range members {
 			if m.Horizon < e.Index {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/resend"
@@ -37,7 +38,7 @@ func (h *Documents) ImportReports(ctx context.Context, req gen.ImportReportsRequ
 		it.result.Line = req.Body.Lines[i].Line
 		return it, err
 	})
-	report := gen.ImportReport{Batch: req.Batch, DryRun: req.Params.DryRun}
+	report := client.ImportReport{Batch: req.Batch, DryRun: req.Params.DryRun}
 	if err == nil && !report.DryRun {
 		idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Batch, req.Body)
 		report.Index, err = writeItems(ctx, h.Env, idem, items, func(puts []command.ReportItem) command.Body {
@@ -62,7 +63,7 @@ type registerWriter struct {
 }
 
 // prepareReport makes the write of one line, or only its result if there is nothing to write.
-func (w *registerWriter) prepareReport(ctx context.Context, line *gen.ReportImportLine) (it reportItem, _ error) {
+func (w *registerWriter) prepareReport(ctx context.Context, line *client.ReportImportLine) (it reportItem, _ error) {
 	sent, err := w.newReport(request.CallOf(ctx), line.Id)
 	if err != nil {
 		return it, err
@@ -94,7 +95,7 @@ func (w *registerWriter) prepareReport(ctx context.Context, line *gen.ReportImpo
 		}
 	}
 	it.result.Warnings = append(it.result.Warnings, warnOfEnd(w.Env, "/keep_until", it.put.Report.KeepUntil)...)
-	if it.result.Outcome == gen.ImportResultOutcomeUnchanged {
+	if it.result.Outcome == client.ImportResultOutcomeUnchanged {
 		return it, nil
 	}
 	b, err := command.Marshal(it.put)
@@ -156,7 +157,7 @@ func (w *registerWriter) findErased(sent *watchlist.ReportedDocument) (watchlist
 }
 
 // listUnstated names the fields whose values in a line are only defaults for a new report.
-func (w *registerWriter) listUnstated(line *gen.ReportImportLine) []string {
+func (w *registerWriter) listUnstated(line *client.ReportImportLine) []string {
 	in := &line.Report
 	// A row without an end gets the usual one, counted from the day of each import.
 	hasUsualEnd := in.KeepUntil.Sub(w.Now().AddDate(reportYears, 0, 0)).Abs() < 48*time.Hour
@@ -222,11 +223,11 @@ func (w *registerWriter) mergeReport(row, old *watchlist.ReportedDocument, unsta
 }
 
 // warnOfUnshared says that the default recipients of an import do not reach a report that exists already.
-func warnOfUnshared(row, merged *watchlist.ReportedDocument, unstated []string) []gen.Warning {
+func warnOfUnshared(row, merged *watchlist.ReportedDocument, unstated []string) []client.Warning {
 	isLacking := func(c watchlist.Country) bool { return !slices.Contains(merged.ReleasableTo, c) }
 	if !slices.Contains(unstated, "releasable_to") || !slices.ContainsFunc(row.ReleasableTo, isLacking) {
 		return nil
 	}
 	const detail = "a default holds for new reports only, so this one keeps its recipients: give the file a column for them"
-	return []gen.Warning{{Pointer: "/releasable_to", Code: "stored_value_kept", Detail: detail}}
+	return []client.Warning{{Pointer: "/releasable_to", Code: "stored_value_kept", Detail: detail}}
 }

@@ -3,6 +3,7 @@ package list
 import (
 	"context"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/internal/lifecycle"
@@ -40,7 +41,7 @@ func (h *Editor) RelistEntry(ctx context.Context, req gen.RelistEntryRequestObje
 	}
 	w.Warnings = append(likely, h.warnOfMisses(e)...)
 	if e.Source.ID != "" {
-		w.Warnings = append(w.Warnings, gen.Warning{
+		w.Warnings = append(w.Warnings, client.Warning{
 			Pointer: "/source", Code: "list_row", Detail: "the entry follows its list: have its row corrected, or the next edition may end it again",
 		})
 	}
@@ -62,10 +63,10 @@ func (h *Editor) unmergeEntry(
 		return nil, err
 	}
 	c.Headers["ETag"] = request.FormatETag(r.Revision)
-	w := gen.EntryWritten{Id: string(r.Entry), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
+	w := client.EntryWritten{Id: string(r.Entry), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
 	if into != "" {
 		c.Event.Entries, c.Event.Changes = []watchlist.EntryID{ended.ID, into}, []string{"merge_undone"}
-		w.Warnings = append(h.warnOfPerson(ctx, ended), gen.Warning{
+		w.Warnings = append(h.warnOfPerson(ctx, ended), client.Warning{
 			Pointer: "/id", Code: "merge_undone", Detail: "the merge is undone: check the other entry, which keeps what was changed since",
 		})
 	}
@@ -73,7 +74,7 @@ func (h *Editor) unmergeEntry(
 }
 
 // copyEnded returns the new entry that takes the place of an ended one.
-func copyEnded(ended *watchlist.Entry, in *gen.RelistInput, now int64) (*watchlist.Entry, error) {
+func copyEnded(ended *watchlist.Entry, in *client.RelistInput, now int64) (*watchlist.Entry, error) {
 	if !ended.Ended(now) {
 		return nil, request.FailDetail("bad_transition", notEndedDetail)
 	}

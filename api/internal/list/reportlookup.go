@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
@@ -72,7 +72,7 @@ func (h *Documents) keepFirstVersion(ctx context.Context, id watchlist.ReportID)
 }
 
 // warnOfOthers adds to a write's answer the other reports by which its document is still found, as far as the caller sees them.
-func (h *Documents) warnOfOthers(ctx context.Context, r *watchlist.ReportedDocument, written *gen.ReportWritten) {
+func (h *Documents) warnOfOthers(ctx context.Context, r *watchlist.ReportedDocument, written *client.ReportWritten) {
 	c := request.CallOf(ctx)
 	reports, findErr := h.findReports(ctx, r, nil)
 	v, err := h.Access.VisibilityOf(c)
@@ -89,6 +89,6 @@ func (h *Documents) warnOfOthers(ctx context.Context, r *watchlist.ReportedDocum
 	} else if len(ids) == 0 {
 		return
 	}
-	written.Warnings = cmp.Or(written.Warnings, new([]gen.Warning))
-	*written.Warnings = append(*written.Warnings, gen.Warning{Pointer: "/number", Code: "still_reported", Detail: detail})
+	written.Warnings = cmp.Or(written.Warnings, new([]client.Warning))
+	*written.Warnings = append(*written.Warnings, client.Warning{Pointer: "/number", Code: "still_reported", Detail: detail})
 }

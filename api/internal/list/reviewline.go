@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/resend"
 	"vigie/api/internal/wire"
@@ -20,13 +20,13 @@ func hasAssessment(e *watchlist.Entry, text string) bool {
 }
 
 // prepareReview makes the write of a review sheet's row, which keeps its entry longer or ends it.
-func (w *lineWriter) prepareReview(ctx context.Context, line *gen.ImportLine) (it entryItem, _ error) {
+func (w *lineWriter) prepareReview(ctx context.Context, line *client.ImportLine) (it entryItem, _ error) {
 	old, err := w.Entries.Entry(watchlist.EntryID(line.Id))
 	if err != nil {
 		return it, err
 	}
 	review := line.Review
-	written := gen.LineReview{Assessment: review.Assessment} // The cells about the person are only compared, and may be damaged.
+	written := client.LineReview{Assessment: review.Assessment} // The cells about the person are only compared, and may be damaged.
 	if err := cmp.Or(w.Access.CheckOwner(request.CallOf(ctx), old.Origin), request.CheckTexts("/review", written, nil)); err != nil {
 		return it, err
 	}
@@ -69,7 +69,7 @@ func (w *lineWriter) prepareReview(ctx context.Context, line *gen.ImportLine) (i
 }
 
 // applyReview returns an entry as a review leaves it. Without dates, the next review is in a year, and the entry lasts until then.
-func applyReview(e *watchlist.Entry, review *gen.LineReview, now time.Time) *watchlist.Entry {
+func applyReview(e *watchlist.Entry, review *client.LineReview, now time.Time) *watchlist.Entry {
 	const day = 24 * time.Hour
 	e = e.Clone()
 	if review.End != "" {
@@ -91,7 +91,7 @@ func applyReview(e *watchlist.Entry, review *gen.LineReview, now time.Time) *wat
 }
 
 // checkReview holds a row to the rules of the review's screen.
-func (w *lineWriter) checkReview(e, old *watchlist.Entry, review *gen.LineReview) error {
+func (w *lineWriter) checkReview(e, old *watchlist.Entry, review *client.LineReview) error {
 	if review.End != "" {
 		isStopped, err := w.Editor.Stopped(e.ID)
 		if err == nil && isStopped {

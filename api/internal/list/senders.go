@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -80,7 +80,7 @@ func (s *Senders) storeSent(ctx context.Context, versions []watchlist.SentVersio
 // collectSent returns what must be remembered of the lines that were taken.
 func collectSent[T any](items []*batchItem[T]) (versions []watchlist.SentVersion) {
 	for _, it := range items {
-		if it.sent != nil && it.result.Outcome != gen.ImportResultOutcomeRejected {
+		if it.sent != nil && it.result.Outcome != client.ImportResultOutcomeRejected {
 			it.sent.Item, it.sent.Revision = watchlist.EntryID(it.result.Id), uint64(it.result.Revision)
 			versions = append(versions, *it.sent)
 		}
@@ -103,21 +103,21 @@ var mergeDetails = map[string]string{
 
 // warnOfResent warns of the fields in which a line was damaged, has replaced a person's value, or has left one. No field gets both of
 // the last two.
-func warnOfResent(damaged, replaced, kept []string) []gen.Warning {
+func warnOfResent(damaged, replaced, kept []string) []client.Warning {
 	kept = slices.DeleteFunc(kept, func(field string) bool { return slices.Contains(replaced, field) })
 	return slices.Concat(warnOfMerge(codeDamaged, damaged...), warnOfMerge(codeReplaced, replaced...), warnOfMerge(codeKept, kept...))
 }
 
 // warnOfEntered is warnOfResent for the first line about an item that a person has made.
-func warnOfEntered(damaged, kept []string) []gen.Warning {
+func warnOfEntered(damaged, kept []string) []client.Warning {
 	const detail = "a person has entered this item with another value, which stays: to take the line's, edit the item itself"
-	return append(warnOfMerge(codeDamaged, damaged...), wire.MapOrNil(kept, func(field string) gen.Warning {
-		return gen.Warning{Pointer: "/" + field, Code: codeKept, Detail: detail}
+	return append(warnOfMerge(codeDamaged, damaged...), wire.MapOrNil(kept, func(field string) client.Warning {
+		return client.Warning{Pointer: "/" + field, Code: codeKept, Detail: detail}
 	})...)
 }
 
-func warnOfMerge(code string, fields ...string) []gen.Warning {
-	return wire.MapOrNil(fields, func(field string) gen.Warning {
-		return gen.Warning{Pointer: "/" + field, Code: code, Detail: mergeDetails[code]}
+func warnOfMerge(code string, fields ...string) []client.Warning {
+	return wire.MapOrNil(fields, func(field string) client.Warning {
+		return client.Warning{Pointer: "/" + field, Code: code, Detail: mergeDetails[code]}
 	})
 }

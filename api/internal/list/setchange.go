@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -31,7 +32,7 @@ func (h *Importer) ChangeEntries(ctx context.Context, req gen.ChangeEntriesReque
 	if err != nil {
 		return nil, err
 	}
-	out := gen.SetChangeReport{Results: make([]gen.SetChangeResult, len(page)), Next: string(next)}
+	out := client.SetChangeReport{Results: make([]client.SetChangeResult, len(page)), Next: string(next)}
 	var items []*entryItem
 	for i, old := range page {
 		put := command.EntryPut{Op: command.OpReplace, IfRevision: old.Revision, Entry: *applySetChange(old, in), Reason: in.Reason}
@@ -46,7 +47,7 @@ func (h *Importer) ChangeEntries(ctx context.Context, req gen.ChangeEntriesReque
 			setOutcome(result, rejectLine(0, err))
 			continue
 		}
-		items = append(items, &entryItem{result: gen.ImportResult{Line: i, Id: string(old.ID)}, put: put, size: size, named: true})
+		items = append(items, &entryItem{result: client.ImportResult{Line: i, Id: string(old.ID)}, put: put, size: size, named: true})
 	}
 	if !dry {
 		batch, err := h.Senders.resolveBatch(c, "", req.Batch, false)
@@ -67,8 +68,8 @@ func (h *Importer) ChangeEntries(ctx context.Context, req gen.ChangeEntriesReque
 }
 
 // addNames names the persons of some results of a preview, the rejected ones first. That is audited as a reading of their entries.
-func addNames(c *request.Call, results []gen.SetChangeResult, entries []*watchlist.Entry, most int) {
-	for _, outcome := range []gen.SetChangeResultOutcome{"rejected", "changed"} {
+func addNames(c *request.Call, results []client.SetChangeResult, entries []*watchlist.Entry, most int) {
+	for _, outcome := range []client.SetChangeResultOutcome{"rejected", "changed"} {
 		for i, e := range entries {
 			if results[i].Outcome == outcome && len(e.Names) > 0 && len(c.Event.Entries) < most {
 				results[i].Name = e.Names[0].Full
@@ -81,7 +82,7 @@ func addNames(c *request.Call, results []gen.SetChangeResult, entries []*watchli
 
 // readSelection is readPage for a list of ids.
 func (h *Reader) readSelection(
-	ids []gen.EntryId, after string, keep func(*watchlist.Entry) bool,
+	ids []client.EntryId, after string, keep func(*watchlist.Entry) bool,
 ) (page []*watchlist.Entry, next watchlist.EntryID, _ error) {
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(ids))) {
 		if id <= after {
@@ -101,7 +102,7 @@ func (h *Reader) readSelection(
 	return page, "", nil
 }
 
-func checkSetChange(in *gen.SetChange) error {
+func checkSetChange(in *client.SetChange) error {
 	var errs watchlist.ValidationError
 	if wire.CountriesIn(in.AddReleasableTo, "/add_releasable_to", &errs); len(errs) > 0 {
 		return errs
@@ -114,7 +115,7 @@ func checkSetChange(in *gen.SetChange) error {
 }
 
 // findSet returns the next page of the caller's own entries that pass the filter and have not ended.
-func (h *Importer) findSet(c *request.Call, in *gen.SetChange) ([]*watchlist.Entry, watchlist.EntryID, error) {
+func (h *Importer) findSet(c *request.Call, in *client.SetChange) ([]*watchlist.Entry, watchlist.EntryID, error) {
 	origin, err := h.Access.Owner(c)
 	if err != nil {
 		return nil, "", err
@@ -134,7 +135,7 @@ func (h *Importer) findSet(c *request.Call, in *gen.SetChange) ([]*watchlist.Ent
 	return h.Reader.readPage(watchlist.EntryID(in.After), setChangePage, filter, isInSet)
 }
 
-func applySetChange(old *watchlist.Entry, in *gen.SetChange) *watchlist.Entry {
+func applySetChange(old *watchlist.Entry, in *client.SetChange) *watchlist.Entry {
 	e := old.Clone()
 	e.ReleasableTo = slices.DeleteFunc(e.ReleasableTo, func(c watchlist.Country) bool {
 		return (in.ClearReleasableTo || slices.Contains(in.RemoveReleasableTo, string(c))) &&
@@ -171,14 +172,14 @@ func completePut(put *command.EntryPut, old *watchlist.Entry, assessment string)
 	return measurePut(put, old)
 }
 
-func setOutcome(result *gen.SetChangeResult, written gen.ImportResult) {
-	if result.Outcome = "changed"; written.Outcome == gen.ImportResultOutcomeRejected {
+func setOutcome(result *client.SetChangeResult, written client.ImportResult) {
+	if result.Outcome = "changed"; written.Outcome == client.ImportResultOutcomeRejected {
 		result.Outcome, result.Code, result.Errors, result.After = "rejected", written.Code, written.Errors, result.Before
 	}
 }
 
-func setFieldsOut(e *watchlist.Entry) gen.SetFields {
-	return gen.SetFields{
-		ReleasableTo: append([]gen.Country{}, wire.CastAll[gen.Country](e.ReleasableTo)...), ReviewBy: wire.TimeAt(e.ReviewBy),
+func setFieldsOut(e *watchlist.Entry) client.SetFields {
+	return client.SetFields{
+		ReleasableTo: append([]client.Country{}, wire.CastAll[client.Country](e.ReleasableTo)...), ReviewBy: wire.TimeAt(e.ReviewBy),
 	}
 }

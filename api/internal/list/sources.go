@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
@@ -31,7 +32,7 @@ func (h *Importer) loadSource(ctx context.Context, name string) (settings listfi
 	for _, source := range slices.DeleteFunc(all, func(x watchlist.ListSource) bool { return !h.Access.SameOwner(x.Owner, origin) }) {
 		names = append(names, source.Name)
 		if source.Name == listfile.NameList(name) {
-			err = json.Unmarshal(source.Settings, (*gen.SourceSettings)(&settings))
+			err = json.Unmarshal(source.Settings, (*client.SourceSettings)(&settings))
 		}
 	}
 	return settings, names, err
@@ -58,5 +59,5 @@ func (h *Importer) RememberListSource(
 		}
 	}
 	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, req.Batch, req.Body), put)
-	return gen.RememberListSource200JSONResponse{Batch: req.Batch, Index: int64(r.Index), Results: []gen.ImportResult{}}, err
+	return gen.RememberListSource200JSONResponse{Batch: req.Batch, Index: int64(r.Index), Results: []client.ImportResult{}}, err
 }

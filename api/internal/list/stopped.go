@@ -1,7 +1,7 @@
 package list
 
 import (
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
@@ -10,7 +10,7 @@ import (
 type stoppedEntries func(watchlist.EntryID) (bool, error)
 
 // warn warns if a change takes back part of such a person's identity. before is nil for a new entry.
-func (find stoppedEntries) warn(e, before *watchlist.Entry) []gen.Warning {
+func (find stoppedEntries) warn(e, before *watchlist.Entry) []client.Warning {
 	if before == nil || !lifecycle.Corrects(e, before) {
 		return nil
 	}
@@ -22,5 +22,5 @@ func (find stoppedEntries) warn(e, before *watchlist.Entry) []gen.Warning {
 	} else if !isStopped {
 		return nil
 	}
-	return []gen.Warning{{Pointer: "/", Code: "person_stopped", Detail: detail}}
+	return []client.Warning{{Pointer: "/", Code: "person_stopped", Detail: detail}}
 }

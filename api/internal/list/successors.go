@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
@@ -103,15 +103,15 @@ func refuseStillListed(successor watchlist.EntryID) error {
 }
 
 // warnOfSuccessor returns the warning about a successor, which may be "".
-func warnOfSuccessor(id watchlist.EntryID) []gen.Warning {
+func warnOfSuccessor(id watchlist.EntryID) []client.Warning {
 	if id == "" {
 		return nil
 	}
-	return []gen.Warning{{Pointer: "/id", Code: codeStillListed, Detail: describeSuccessor(id)}}
+	return []client.Warning{{Pointer: "/id", Code: codeStillListed, Detail: describeSuccessor(id)}}
 }
 
 // refuseEnded returns the refusal of a line whose entry is withdrawn or erased, and names a successor in its result.
-func (h *Editor) refuseEnded(ctx context.Context, id watchlist.EntryID, isErased bool, result *gen.ImportResult) error {
+func (h *Editor) refuseEnded(ctx context.Context, id watchlist.EntryID, isErased bool, result *client.ImportResult) error {
 	successor, err := h.findSuccessor(ctx, id, true)
 	result.Successor = string(successor)
 	switch {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unique"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/internal/backend"
@@ -22,7 +22,7 @@ type table struct {
 	*Reader
 	call       *request.Call
 	visibility access.Visibility
-	params     *gen.ListEntriesParams
+	params     *client.ListEntriesParams
 	owner      watchlist.Origin
 	now        int64
 	kinds      map[unique.Handle[entryrow.Kind]]*kindView
@@ -36,7 +36,7 @@ type kindView struct {
 	isAsked bool
 }
 
-func (h *Reader) openTable(ctx context.Context, p *gen.ListEntriesParams) (t *table, err error) {
+func (h *Reader) openTable(ctx context.Context, p *client.ListEntriesParams) (t *table, err error) {
 	t = &table{Reader: h, call: request.CallOf(ctx), params: p, kinds: map[unique.Handle[entryrow.Kind]]*kindView{}}
 	if t.visibility, err = h.Access.BeginRead(ctx, p.Consistency != request.LocalRead, p.MinIndex); err != nil {
 		return nil, err
@@ -132,37 +132,37 @@ func (t *table) cutPage(rows []*entryrow.Row) (page []*entryrow.Row, total int) 
 }
 
 // makePage returns the page asked for, and the total.
-func (t *table) makePage(ctx context.Context, rows []*entryrow.Row) (gen.EntryList, error) {
+func (t *table) makePage(ctx context.Context, rows []*entryrow.Row) (client.EntryList, error) {
 	rows, err := t.filterByContent(ctx, t.arrange(rows))
 	if err != nil {
-		return gen.EntryList{}, err
+		return client.EntryList{}, err
 	}
 	rows, total := t.cutPage(rows)
 	var page []*watchlist.Entry
 	for _, r := range rows {
 		e, err := findEntry(t.Entries, r.ID)
 		if err != nil {
-			return gen.EntryList{}, err
+			return client.EntryList{}, err
 		}
 		if e != nil && t.visibility.GroupsOf(e).Has(sharing.Core) { // The entry may have changed since its row was read.
 			page = append(page, e)
 		}
 	}
-	return gen.EntryList{Items: t.summarise(ctx, t.visibility, page), Total: &total}, nil
+	return client.EntryList{Items: t.summarise(ctx, t.visibility, page), Total: &total}, nil
 }
 
 // listSorted returns a page of the list in an order.
-func (h *Reader) listSorted(ctx context.Context, p *gen.ListEntriesParams) (gen.EntryList, error) {
+func (h *Reader) listSorted(ctx context.Context, p *client.ListEntriesParams) (client.EntryList, error) {
 	if p.Cursor != "" {
-		return gen.EntryList{}, request.FailDetail("cursor_invalid", "A sorted list has no cursor: go on with offset.")
+		return client.EntryList{}, request.FailDetail("cursor_invalid", "A sorted list has no cursor: go on with offset.")
 	}
 	t, err := h.openTable(ctx, p)
 	if err != nil {
-		return gen.EntryList{}, err
+		return client.EntryList{}, err
 	}
 	rows, err := h.Listing.ListRows(ctx, cmp.Or(t.getOrder(), entryrow.ByID))
 	if err != nil {
-		return gen.EntryList{}, err
+		return client.EntryList{}, err
 	}
 	return t.makePage(ctx, rows)
 }

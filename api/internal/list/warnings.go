@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -32,13 +33,13 @@ const codeFaceUnlike = "face_unlike_others"
 
 // warnOfUnlikeFaces warns of each face that looks like none of the others, among those whose place about accepts. pointer gives a
 // face's place in the request.
-func (h *Editor) warnOfUnlikeFaces(faces []watchlist.Face, about func(place int) bool, pointer func(place int) string) (out []gen.Warning) {
+func (h *Editor) warnOfUnlikeFaces(faces []watchlist.Face, about func(place int) bool, pointer func(place int) string) (out []client.Warning) {
 	if len(faces) < 2 {
 		return nil
 	}
 	for _, i := range h.Faces.Apart(faces) {
 		if about(i) {
-			out = append(out, gen.Warning{
+			out = append(out, client.Warning{
 				Pointer: pointer(i), Code: codeFaceUnlike,
 				Detail: "this photo does not look like the entry's others: " +
 					"make sure that it shows the same person; it is compared by itself",
@@ -49,7 +50,7 @@ func (h *Editor) warnOfUnlikeFaces(faces []watchlist.Face, about func(place int)
 }
 
 // warnOfFaces returns the warnings about an entry whose faces a request gives.
-func (h *Editor) warnOfFaces(e *watchlist.Entry) []gen.Warning {
+func (h *Editor) warnOfFaces(e *watchlist.Entry) []client.Warning {
 	pointer := func(i int) string { return "/faces/" + strconv.Itoa(i) }
 	out := h.warnOfUnlikeFaces(e.Faces, func(int) bool { return true }, pointer)
 	for i, face := range e.Faces {
@@ -59,7 +60,7 @@ func (h *Editor) warnOfFaces(e *watchlist.Entry) []gen.Warning {
 }
 
 // warnOfAddedFace returns the warnings about a face that is added to others.
-func (h *Editor) warnOfAddedFace(others []watchlist.Face, face watchlist.Face) []gen.Warning {
+func (h *Editor) warnOfAddedFace(others []watchlist.Face, face watchlist.Face) []client.Warning {
 	faces := slices.DeleteFunc(slices.Clone(others), func(f watchlist.Face) bool { return f.ID == face.ID })
 	pointer := "/photo"
 	if face.Photo == "" {
@@ -70,13 +71,13 @@ func (h *Editor) warnOfAddedFace(others []watchlist.Face, face watchlist.Face) [
 }
 
 // warnOfWords returns the warnings about the texts of an entry that differ from the version before, which may be nil.
-func warnOfWords(e, before *watchlist.Entry) (out []gen.Warning) {
+func warnOfWords(e, before *watchlist.Entry) (out []client.Warning) {
 	if before == nil {
 		before = &watchlist.Entry{}
 	}
 	look := func(pointer, text string) {
 		for _, hit := range sensitive.Find(text) {
-			out = append(out, gen.Warning{
+			out = append(out, client.Warning{
 				Pointer: pointer, Code: codeWords,
 				Detail: fmt.Sprintf("%q may speak of the person's %s: leave that out, unless the law allows it and the case needs it",
 					hit.Words, hit.Kind),
@@ -96,7 +97,7 @@ func warnOfWords(e, before *watchlist.Entry) (out []gen.Warning) {
 	}
 	for i, n := range e.Names {
 		if sheet.Misread(n.Full) && !slices.Contains(before.Names, n) {
-			out = append(out, gen.Warning{
+			out = append(out, client.Warning{
 				Pointer: "/names/" + strconv.Itoa(i) + "/full", Code: codeLetters,
 				Detail: "a program has changed letters of this name by a wrong encoding: write it as its source has it",
 			})
@@ -112,7 +113,7 @@ func warnOfWords(e, before *watchlist.Entry) (out []gen.Warning) {
 
 // warnOfPerson warns of the owner's entries with nearly the same name and the same date of birth as a new entry. It is only advice,
 // so it returns nothing if names can't be searched.
-func (h *Editor) warnOfPerson(ctx context.Context, e *watchlist.Entry) (out []gen.Warning) {
+func (h *Editor) warnOfPerson(ctx context.Context, e *watchlist.Entry) (out []client.Warning) {
 	full := func(b watchlist.Birth) bool { return b.From.Day != 0 && b.To.IsZero() }
 	if len(e.Names) == 0 || !slices.ContainsFunc(e.Births, full) {
 		return nil
@@ -135,7 +136,7 @@ func (h *Editor) warnOfPerson(ctx context.Context, e *watchlist.Entry) (out []ge
 			continue
 		}
 		request.CallOf(ctx).RecordDisclosed(o.ID)
-		out = append(out, gen.Warning{
+		out = append(out, client.Warning{
 			Pointer: "/names/0/full", Code: codeLikely,
 			Detail: fmt.Sprintf("entry %s has a name like this and the same date of birth: "+
 				"if that is the same person, link them with 'vigie entry link', or merge them if they are one warrant", o.ID),
@@ -155,7 +156,7 @@ var additionWords = map[string]string{
 }
 
 // warnOfIndistinct warns of an entry whose person could pass with a new passport, and says what to add.
-func (h *Editor) warnOfIndistinct(e *watchlist.Entry) []gen.Warning {
+func (h *Editor) warnOfIndistinct(e *watchlist.Entry) []client.Warning {
 	if e.Ended(h.Now().UnixMilli()) || e.AlertsAnyway() {
 		return nil
 	}
@@ -168,16 +169,16 @@ func (h *Editor) warnOfIndistinct(e *watchlist.Entry) []gen.Warning {
 	if last > 0 {
 		add = strings.Join(words[:last], ", ") + " or " + add
 	}
-	return []gen.Warning{{
+	return []client.Warning{{
 		Pointer: "/names", Code: codeIndistinct,
 		Detail: "too many travellers fit this entry, so it may raise no lead for a person with a new passport: add " + add,
 	}}
 }
 
-var overrideSteps = map[gen.AlertOverrideInputStep]watchlist.OverrideStep{
-	gen.AlertOverrideInputStepPropose:  watchlist.OverridePropose,
-	gen.AlertOverrideInputStepApprove:  watchlist.OverrideApprove,
-	gen.AlertOverrideInputStepWithdraw: watchlist.OverrideWithdraw,
+var overrideSteps = map[client.AlertOverrideInputStep]watchlist.OverrideStep{
+	client.AlertOverrideInputStepPropose:  watchlist.OverridePropose,
+	client.AlertOverrideInputStepApprove:  watchlist.OverrideApprove,
+	client.AlertOverrideInputStepWithdraw: watchlist.OverrideWithdraw,
 }
 
 // DecideAlertOverride proposes, approves or withdraws that an entry alerts on its name anyway.
@@ -187,7 +188,7 @@ func (h *Editor) DecideAlertOverride(
 	c, in := request.CallOf(ctx), req.Body
 	c.Event.Reason, c.Event.Changes = in.Reason, []string{"alert_override=" + string(in.Step)}
 	idem := newConditionalIdempotency(req.Params.IdempotencyKey, req.Entry, req.Params.IfMatch, in)
-	withdraws := in.Step == gen.AlertOverrideInputStepWithdraw
+	withdraws := in.Step == client.AlertOverrideInputStepWithdraw
 	e, err := h.loadEntry(ctx, req.Entry, req.Params.IfMatch, !withdraws, idem.Key != "")
 	if err != nil {
 		return nil, err
@@ -232,11 +233,11 @@ var overrideRefusals = map[string]string{
 }
 
 // warnOfEndedOverride warns that a change ends the entry's alert override.
-func warnOfEndedOverride(e, before *watchlist.Entry) []gen.Warning {
+func warnOfEndedOverride(e, before *watchlist.Entry) []client.Warning {
 	if before.AlertOverride == nil || e.AlertOverride != nil {
 		return nil
 	}
-	return []gen.Warning{{
+	return []client.Warning{{
 		Pointer: "/names", Code: "alert_override_ended",
 		Detail: "the names changed, which ends the decision or proposal that the entry raises leads on its name alone: propose it " +
 			"again if it is still needed",
@@ -244,15 +245,15 @@ func warnOfEndedOverride(e, before *watchlist.Entry) []gen.Warning {
 }
 
 // warnOfEnd warns of an entry or report whose end, in Unix milliseconds, has passed when it is written.
-func warnOfEnd(env *request.Env, pointer string, end int64) []gen.Warning {
+func warnOfEnd(env *request.Env, pointer string, end int64) []client.Warning {
 	switch {
 	case end <= env.Now().UnixMilli():
-		return []gen.Warning{{
+		return []client.Warning{{
 			Pointer: pointer, Code: "already_ended",
 			Detail: "the end date has already passed, so no search finds this: correct the date, or check the node's clock",
 		}}
 	case env.Consistency.Stamp().Clock.MayHaveEnded(end):
-		return []gen.Warning{{
+		return []client.Warning{{
 			Pointer: pointer, Code: "may_have_expired",
 			Detail: "the end date has passed by the node's clock, which is in doubt: check the date and the clock",
 		}}
@@ -261,17 +262,17 @@ func warnOfEnd(env *request.Env, pointer string, end int64) []gen.Warning {
 }
 
 // warnOfMisses warns of what may keep a search from finding an entry's person.
-func (h *Editor) warnOfMisses(e *watchlist.Entry) []gen.Warning {
+func (h *Editor) warnOfMisses(e *watchlist.Entry) []client.Warning {
 	if e.Status == watchlist.StatusWithdrawn {
 		return nil
 	}
 	return slices.Concat(warnOfEnd(h.Env, "/expires_at", e.ExpiresAt), h.warnOfIndistinct(e), warnOfMinor(e, h.Now().UnixMilli()))
 }
 
-func warnOfMinor(e *watchlist.Entry, now int64) []gen.Warning {
+func warnOfMinor(e *watchlist.Entry, now int64) []client.Warning {
 	if !e.Minor(now) {
 		return nil
 	}
 	const detail = "this person is a minor, so leads go to the second line alone: check the date of birth, and that a child may be listed"
-	return []gen.Warning{{Pointer: "/births", Code: "minor", Detail: detail}}
+	return []client.Warning{{Pointer: "/births", Code: "minor", Detail: detail}}
 }

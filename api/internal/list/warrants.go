@@ -6,7 +6,7 @@ import (
 	"iter"
 	"slices"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -56,19 +56,19 @@ func (w *Warrants) loadOthers(c *request.Call, e *watchlist.Entry) ([]*watchlist
 }
 
 // listOthers converts the other warrants for an entry's person, and names them in the audit event.
-func (w *Warrants) listOthers(c *request.Call, e *watchlist.Entry) ([]gen.OtherWarrant, error) {
+func (w *Warrants) listOthers(c *request.Call, e *watchlist.Entry) ([]client.OtherWarrant, error) {
 	others, err := w.loadOthers(c, e)
-	return wire.MapOrNil(others, func(o *watchlist.Entry) gen.OtherWarrant {
+	return wire.MapOrNil(others, func(o *watchlist.Entry) client.OtherWarrant {
 		c.RecordDisclosed(o.ID)
-		return gen.OtherWarrant{
-			EntryId: string(o.ID), Origin: wire.OriginOut(o.Origin), Action: gen.Action(o.Action), Status: gen.EntryStatus(o.Status),
+		return client.OtherWarrant{
+			EntryId: string(o.ID), Origin: wire.OriginOut(o.Origin), Action: client.Action(o.Action), Status: client.EntryStatus(o.Status),
 			CaseReference: o.CaseReference, ExpiresAt: wire.TimeAt(o.ExpiresAt),
 		}
 	}), err
 }
 
 // addToGone gives each entry that has left its list the other warrants for its person.
-func (w *Warrants) addToGone(c *request.Call, gone []gen.GoneEntry) error {
+func (w *Warrants) addToGone(c *request.Call, gone []client.GoneEntry) error {
 	for i := range gone {
 		e, err := w.Entries.Entry(watchlist.EntryID(gone[i].EntryId))
 		if errors.Is(err, watchlist.ErrNotFound) {
@@ -169,7 +169,7 @@ func (w *Warrants) findFormerPerson(e *watchlist.Entry) (watchlist.EntryID, erro
 }
 
 // restoreLink takes over the link of an exported line. The person's first entry may have ended, or may come later in the file.
-func (w *Warrants) restoreLink(c *request.Call, e *watchlist.Entry, line *gen.ImportLine) error {
+func (w *Warrants) restoreLink(c *request.Call, e *watchlist.Entry, line *client.ImportLine) error {
 	person := watchlist.EntryID(line.Entry.SamePersonAs)
 	if !person.Valid() {
 		return nil
@@ -217,7 +217,7 @@ func (w *Warrants) hideLinks(v access.Visibility, entries iter.Seq2[*watchlist.E
 }
 
 // warnOfHolders tells of the entries that have a document of a new entry: that an import links them, or that somebody may.
-func (w *Warrants) warnOfHolders(c *request.Call, e *watchlist.Entry, isImported bool) (out []gen.Warning, _ error) {
+func (w *Warrants) warnOfHolders(c *request.Call, e *watchlist.Entry, isImported bool) (out []client.Warning, _ error) {
 	person, isLinked := e.PersonID(), e.Person != ""
 	seen := map[watchlist.EntryID]bool{e.ID: true}
 	for i, d := range e.Documents {
@@ -239,7 +239,7 @@ func (w *Warrants) warnOfHolders(c *request.Call, e *watchlist.Entry, isImported
 				person, isLinked = o.PersonID(), true
 				code, detail = "linked", "entry %s is another warrant for this person: the two are linked"
 			}
-			out = append(out, gen.Warning{Pointer: fmt.Sprintf("/documents/%d/number", i), Code: code, Detail: fmt.Sprintf(detail, o.ID)})
+			out = append(out, client.Warning{Pointer: fmt.Sprintf("/documents/%d/number", i), Code: code, Detail: fmt.Sprintf(detail, o.ID)})
 		}
 	}
 	return out, nil

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/edition"
 	"vigie/api/internal/request"
@@ -40,7 +41,7 @@ func (h *Importer) WithdrawGone(ctx context.Context, req gen.WithdrawGoneRequest
 	if err := h.requireConfirmation(ctx, in, items); err != nil {
 		return nil, err
 	}
-	report := gen.ImportReport{Batch: req.Batch}
+	report := client.ImportReport{Batch: req.Batch}
 	report.Index, err = writeItems(ctx, h.Env, request.Idempotency{}, items, makeEntryBatch(batch, ""))
 	if request.HasCode(err, "upgrade_unfinished") {
 		err = h.withdrawSingly(ctx, items)
@@ -57,7 +58,7 @@ func (h *Importer) WithdrawGone(ctx context.Context, req gen.WithdrawGoneRequest
 
 // requireConfirmation refuses to withdraw much of a list unasked. A request that does not give the list's size is measured by what it
 // would write, against all current entries of the service.
-func (h *Importer) requireConfirmation(ctx context.Context, in *gen.WithdrawalRequest, items []*entryItem) (err error) {
+func (h *Importer) requireConfirmation(ctx context.Context, in *client.WithdrawalRequest, items []*entryItem) (err error) {
 	count, size := len(items), in.ListSize
 	if size == 0 {
 		count = len(slices.DeleteFunc(slices.Clone(items), func(it *entryItem) bool { return it.size == 0 || it.isCorrection }))
@@ -73,7 +74,7 @@ func (h *Importer) requireConfirmation(ctx context.Context, in *gen.WithdrawalRe
 // prepareWithdrawal makes the write that ends an entry. It never ends a successor: a person has decided on that one, and the request
 // may be an old one that is sent again.
 func (h *Importer) prepareWithdrawal(
-	ctx context.Context, gone gen.WithdrawnEntry, reason string, batch watchlist.BatchID,
+	ctx context.Context, gone client.WithdrawnEntry, reason string, batch watchlist.BatchID,
 ) (it entryItem, _ error) {
 	c, id := request.CallOf(ctx), watchlist.EntryID(gone.EntryId)
 	if (gone.EntryId == "") == (gone.Reference == "") {
@@ -173,10 +174,10 @@ func makeWithdrawal(old *watchlist.Entry, kind watchlist.EndKind, reason string)
 func (h *Importer) nameSuccessors(ctx context.Context, items []*entryItem) error {
 	for _, it := range items {
 		r := &it.result
-		if r.Outcome == gen.ImportResultOutcomeRejected {
+		if r.Outcome == client.ImportResultOutcomeRejected {
 			continue
 		}
-		isUnchanged := r.Outcome == gen.ImportResultOutcomeUnchanged
+		isUnchanged := r.Outcome == client.ImportResultOutcomeUnchanged
 		successor, err := h.Editor.findSuccessor(ctx, watchlist.EntryID(r.Id), len(items) <= maxNameChecks)
 		if err != nil {
 			return err
@@ -216,7 +217,7 @@ func (h *Importer) withdrawSingly(ctx context.Context, items []*entryItem) error
 			it.result = rejectLine(it.result.Line, err)
 			continue
 		}
-		it.result.Warnings = append(written.Warnings, gen.Warning{
+		it.result.Warnings = append(written.Warnings, client.Warning{
 			Pointer: "/entries", Code: "withdrawn_for_good",
 			Detail: "a node runs an older version, so an undo will not list this entry again",
 		})

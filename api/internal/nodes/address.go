@@ -1,11 +1,11 @@
 package nodes
 
 import (
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/wire"
 )
 
 // describeAddress says what to do about a missing address. Every role gets it, since a post may have no administrator.
-func (h *Handler) describeAddress() gen.Advice {
+func (h *Handler) describeAddress() client.Advice {
 	return wire.AdviceOut(h.Cluster.DescribeMissingAddress())
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -20,8 +21,8 @@ func (h *Handler) GetClock(context.Context, gen.GetClockRequestObject) (gen.GetC
 	return gen.GetClock200JSONResponse(out), err
 }
 
-func (h *Handler) describeClock(doubt watchlist.ClockDoubt) (out gen.Clock, err error) {
-	out = gen.Clock{NodeName: h.Cluster.Status().Node.Name, Now: h.Now().UTC(), ClockDoubt: wire.ClockDoubtOut(doubt)}
+func (h *Handler) describeClock(doubt watchlist.ClockDoubt) (out client.Clock, err error) {
+	out = client.Clock{NodeName: h.Cluster.Status().Node.Name, Now: h.Now().UTC(), ClockDoubt: wire.ClockDoubtOut(doubt)}
 	if doubt.Machine > doubt.Trusted {
 		out.EntriesEnding, err = h.Calendar.CountEnding(doubt)
 	}
@@ -67,11 +68,11 @@ func (h *Handler) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestO
 }
 
 // listExpiries words what ends soon. Only those who manage keys learn their labels.
-func (h *Handler) listExpiries(who watchlist.Principal) []gen.Expiry {
-	return wire.MapOrNil(h.Calendar.ListExpiries(), func(e backend.Expiry) gen.Expiry {
+func (h *Handler) listExpiries(who watchlist.Principal) []client.Expiry {
+	return wire.MapOrNil(h.Calendar.ListExpiries(), func(e backend.Expiry) client.Expiry {
 		if e.Kind == "api_key" && !auth.Allowed(who, auth.AccountsManage) {
 			e.Name = ""
 		}
-		return wire.ExpiryOut(gen.Expiry{Kind: e.Kind, Name: e.Name, At: e.At}, h.Now())
+		return wire.ExpiryOut(client.Expiry{Kind: e.Kind, Name: e.Name, At: e.At}, h.Now())
 	})
 }

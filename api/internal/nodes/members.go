@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -41,7 +42,7 @@ func (h *Handler) RotateDataKey(ctx context.Context, req gen.RotateDataKeyReques
 		what.Absent = append(what.Absent, watchlist.NodeID(id))
 		c.Event.Changes = append(c.Event.Changes, "without="+id)
 	}
-	if what.Key != string(gen.KeyRotationKeyAuthority) && (what.Finish || len(what.Absent) > 0) || what.Finish && len(what.Absent) > 0 {
+	if what.Key != string(client.KeyRotationKeyAuthority) && (what.Finish || len(what.Absent) > 0) || what.Finish && len(what.Absent) > 0 {
 		return nil, request.FailField("invalid", "/key", "not_allowed", "finish and without are for the authority, and one at a time")
 	}
 	wctx, cancel := h.WriteContext(ctx)
@@ -65,7 +66,7 @@ func (h *Handler) mapNodeNames() map[watchlist.NodeID]string {
 	return names
 }
 
-func (h *Handler) describeKeys() (out gen.DataKeys, err error) {
+func (h *Handler) describeKeys() (out client.DataKeys, err error) {
 	st, err := h.Rotation.Keys()
 	if err != nil {
 		return out, err
@@ -92,16 +93,16 @@ func (h *Handler) describeKeys() (out gen.DataKeys, err error) {
 	return out, nil
 }
 
-func authorityStepOut(st *backend.KeyStatus) gen.DataKeysAuthorityStep {
+func authorityStepOut(st *backend.KeyStatus) client.DataKeysAuthorityStep {
 	switch {
 	case len(st.Authorities) < 2:
-		return gen.DataKeysAuthorityStepSettled
+		return client.DataKeysAuthorityStepSettled
 	case !st.Issued:
-		return gen.DataKeysAuthorityStepAccepting
+		return client.DataKeysAuthorityStepAccepting
 	case len(st.Behind) > 0:
-		return gen.DataKeysAuthorityStepCertifying
+		return client.DataKeysAuthorityStepCertifying
 	}
-	return gen.DataKeysAuthorityStepReady
+	return client.DataKeysAuthorityStepReady
 }
 
 const defaultTokenLife = time.Hour

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -31,10 +32,10 @@ func (h *Handler) ConfirmRestore(ctx context.Context, req gen.ConfirmRestoreRequ
 }
 
 // listRecoveryTasks returns, for an administrator, what a loss has left to do.
-func (h *Handler) listRecoveryTasks(c *request.Call) ([]gen.TheftTask, error) {
+func (h *Handler) listRecoveryTasks(c *request.Call) ([]client.TheftTask, error) {
 	if !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
 		return nil, nil
 	}
 	tasks, err := h.Recovery.ListRecoveryTasks()
-	return wire.MapOrNil(tasks, func(task watchlist.Task) gen.TheftTask { return gen.TheftTask(task) }), err
+	return wire.MapOrNil(tasks, func(task watchlist.Task) client.TheftTask { return client.TheftTask(task) }), err
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/offices"
@@ -38,7 +39,7 @@ type Handler struct {
 	Thefts       backend.CompleteThefts
 	SessionLife  time.Duration
 	// AccessWarnings says what a reader should know of second factors and keys.
-	AccessWarnings func(reader watchlist.Principal) ([]gen.Advice, error)
+	AccessWarnings func(reader watchlist.Principal) ([]client.Advice, error)
 
 	searched atomic.Bool // see hasSearched
 	Local    backend.RemovalReader
@@ -78,7 +79,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 	if err != nil {
 		return nil, err
 	}
-	var alerts gen.AlertCounts
+	var alerts client.AlertCounts
 	if c := request.CallOf(ctx); auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
 		v, err := h.Access.VisibilityOf(c)
 		if err != nil {
@@ -93,8 +94,8 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		st.Webhooks = backend.WebhookFaults{} // A count that moves could tell of a discreet alert.
 	}
 	return gen.GetCluster200JSONResponse{
-		Node: gen.Node{
-			Id: string(st.Node.ID), Name: st.Node.Name, Role: gen.NodeRole(st.Node.Role),
+		Node: client.Node{
+			Id: string(st.Node.ID), Name: st.Node.Name, Role: client.NodeRole(st.Node.Role),
 			ClusterAddr: st.Node.ClusterAddr, ApiAddr: st.Node.APIAddr,
 		},
 		State: st.State, Leader: string(st.Leader), Term: int64(st.Term),
@@ -106,7 +107,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		Losses:      wire.Map(st.Losses, wire.LossOut),
 		Replication: replicationOut(&st.Replication),
 		Partners:    wire.MapOrNil(st.Partners, wire.PartnerListOut), Incidents: running, Exports: exports, Alerts: alerts, Thefts: thefts,
-		Settings: gen.Settings{
+		Settings: client.Settings{
 			TargetFpir: st.Settings.TargetFPIR, EndedS: int64(st.Settings.Ended.Seconds()),
 			TracesS: int64(st.Settings.Traces.Seconds()), SessionS: int64(h.SessionLife.Seconds()),
 			AuditS: int64(st.Settings.Audit.Seconds()), Unrecorded: st.Settings.Unrecorded,
@@ -123,16 +124,16 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 }
 
 // summarisePosts returns, for an administrator, the edge posts that are in trouble.
-func (h *Handler) summarisePosts(c *request.Call) (gen.PostSummary, error) {
+func (h *Handler) summarisePosts(c *request.Call) (client.PostSummary, error) {
 	if !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
-		return gen.PostSummary{}, nil
+		return client.PostSummary{}, nil
 	}
 	posts, err := h.EdgePosts.Survey()
 	return offices.PostSummaryOut(posts), err
 }
 
 // listServiceFlags returns, for an administrator, the services on which somebody must decide.
-func (h *Handler) listServiceFlags(c *request.Call) ([]gen.OfficeWarning, error) {
+func (h *Handler) listServiceFlags(c *request.Call) ([]client.OfficeWarning, error) {
 	if !auth.Allowed(c.Caller.Principal, auth.AccountsManage) {
 		return nil, nil
 	}
@@ -144,41 +145,41 @@ func (h *Handler) listServiceFlags(c *request.Call) ([]gen.OfficeWarning, error)
 }
 
 // backupOut returns the zero value for no backup, which the answer leaves out.
-func backupOut(b *backend.LastBackup, now time.Time) gen.LastBackup {
+func backupOut(b *backend.LastBackup, now time.Time) client.LastBackup {
 	if b == nil {
-		return gen.LastBackup{}
+		return client.LastBackup{}
 	}
-	return gen.LastBackup{TakenAt: b.Taken.UTC(), AgeS: int64(now.Sub(b.Taken).Abs().Seconds()), Index: int64(b.Index)}
+	return client.LastBackup{TakenAt: b.Taken.UTC(), AgeS: int64(now.Sub(b.Taken).Abs().Seconds()), Index: int64(b.Index)}
 }
 
 // deadlinesOut returns the zero value, which answers leave out, before the first count.
-func deadlinesOut(d backend.Deadlines) gen.Deadlines {
+func deadlinesOut(d backend.Deadlines) client.Deadlines {
 	if d.At == 0 {
-		return gen.Deadlines{}
+		return client.Deadlines{}
 	}
-	return gen.Deadlines{
+	return client.Deadlines{
 		Ending: d.Ending, EndingSoon: d.Soon, ReviewDue: d.Reviews, ReviewDueSoon: d.ReviewsSoon, Drafts: d.Drafts,
 		ReviewOverdue: d.Overdue, Extended: d.Extended, Extensions: d.Extensions, CountedAt: wire.TimeAt(d.At),
 	}
 }
 
-func quorumOut(q *backend.Quorum) gen.Quorum {
-	return gen.Quorum{
+func quorumOut(q *backend.Quorum) client.Quorum {
+	return client.Quorum{
 		Voters: q.Voters, Answering: q.Answering, Needed: q.Needed,
 		Silent: wire.CastAll[string](q.Silent), Dead: wire.CastAll[string](q.Dead), Advice: q.Advice,
 	}
 }
 
-func diskOut(d backend.DiskStatus) gen.Disk {
-	return gen.Disk{
-		State: gen.DiskState(d.State), Problem: d.Problem, Since: d.Since.UTC(), FreeBytes: d.Free, SizeBytes: d.Size,
+func diskOut(d backend.DiskStatus) client.Disk {
+	return client.Disk{
+		State: client.DiskState(d.State), Problem: d.Problem, Since: d.Since.UTC(), FreeBytes: d.Free, SizeBytes: d.Size,
 		ReserveBytes: d.Reserve, SyncMs: float32(d.Sync.Seconds() * 1000), Errors: int64(d.Errors),
 	}
 }
 
-func replicationOut(r *backend.Replication) gen.Replication {
+func replicationOut(r *backend.Replication) client.Replication {
 	ms := func(d time.Duration) float32 { return float32(d.Seconds() * 1000) }
-	out := gen.Replication{
+	out := client.Replication{
 		Elections: int64(r.Elections), ElectionsWon: int64(r.Won),
 		LeaderChanges: int64(r.LeaderChanges), LeaderlessMs: r.Leaderless.Milliseconds(),
 		Commits: int64(r.Commits), CommitP50Ms: ms(r.CommitP50), CommitP99Ms: ms(r.CommitP99),
@@ -190,55 +191,55 @@ func replicationOut(r *backend.Replication) gen.Replication {
 		out.LeaderSince = r.LeaderSince.UTC()
 	}
 	if !r.SnapshotAt.IsZero() {
-		out.LastSnapshot = gen.Snapshot{
+		out.LastSnapshot = client.Snapshot{
 			Index: int64(r.SnapshotIndex), At: r.SnapshotAt.UTC(), TookMs: r.SnapshotTook.Milliseconds(), Bytes: r.SnapshotBytes,
 		}
 	}
 	return out
 }
 
-func secondOut(e *backend.SecondEncoder, progress watchlist.Reencoding) gen.SecondEncoder {
+func secondOut(e *backend.SecondEncoder, progress watchlist.Reencoding) client.SecondEncoder {
 	if e == nil {
-		return gen.SecondEncoder{}
+		return client.SecondEncoder{}
 	}
-	return gen.SecondEncoder{
-		Recipe: e.Recipe, Model: e.Model, Licence: e.Licence, Use: gen.SecondEncoderUse(e.Use), Detector: e.Detector,
+	return client.SecondEncoder{
+		Recipe: e.Recipe, Model: e.Model, Licence: e.Licence, Use: client.SecondEncoderUse(e.Use), Detector: e.Detector,
 		Calibration: e.Calibration, CalibrationInForce: e.InForce, Cohort: e.Cohort, Gallery: galleryOut(e.Gallery),
 		Reencoding: wire.ReencodingOut(progress),
 	}
 }
 
-func galleryOut(g backend.GalleryStatus) gen.Gallery {
-	out := gen.Gallery{
+func galleryOut(g backend.GalleryStatus) client.Gallery {
+	out := client.Gallery{
 		Kernel: g.Kernel, Model: g.Model, Templates: g.Templates, Rows: g.Rows, Skipped: g.Skipped, Segments: g.Segments,
 		HotBytes: g.HotBytes, AppliedIndex: int64(g.Applied), OldestIndex: int64(g.Oldest),
 	}
 	if f := g.Files; f != nil {
-		out.Files = gen.GalleryFiles{
+		out.Files = client.GalleryFiles{
 			Index: int64(f.Index), Saves: int64(f.Saves), Failures: int64(f.Failures), WrittenBytes: int64(f.Bytes),
 		}
 	}
 	return out
 }
 
-func textOut(t backend.TextStatus) gen.TextIndex {
-	state := gen.TextIndexStateBuilding
+func textOut(t backend.TextStatus) client.TextIndex {
+	state := client.TextIndexStateBuilding
 	switch {
 	case t.Ready && t.Building:
-		state = gen.TextIndexStateRefreshing
+		state = client.TextIndexStateRefreshing
 	case t.Ready:
-		state = gen.TextIndexStateReady
+		state = client.TextIndexStateReady
 	}
-	return gen.TextIndex{
+	return client.TextIndex{
 		State: state, Entries: t.Entries, AppliedIndex: int64(t.Applied), Lag: int64(t.Lag),
 		Deferred: t.Deferred, Done: t.Done, Total: t.Total, Failures: int64(t.Failures),
 	}
 }
 
-func memberOut(m backend.MemberStatus) gen.Member {
-	out := gen.Member{
-		Id: string(m.ID), Name: m.Name, Role: gen.NodeRole(m.Role), Voting: m.Voting, ClusterAddr: m.ClusterAddr, ApiAddr: m.APIAddr,
-		Calibration: m.Calibration, Diverged: m.Diverged, Disk: gen.DiskState(m.Disk),
+func memberOut(m backend.MemberStatus) client.Member {
+	out := client.Member{
+		Id: string(m.ID), Name: m.Name, Role: client.NodeRole(m.Role), Voting: m.Voting, ClusterAddr: m.ClusterAddr, ApiAddr: m.APIAddr,
+		Calibration: m.Calibration, Diverged: m.Diverged, Disk: client.DiskState(m.Disk),
 		Version: m.Version, Reader: m.Reader, FetchedPercent: m.Fetched, Provisional: m.Provisional,
 		ClockDoubt: wire.ClockDoubtOut(m.Clock),
 	}
@@ -255,7 +256,7 @@ func memberOut(m backend.MemberStatus) gen.Member {
 
 // GetLive answers as long as the process serves.
 func (h *Handler) GetLive(context.Context, gen.GetLiveRequestObject) (gen.GetLiveResponseObject, error) {
-	return gen.GetLive200JSONResponse{Status: gen.HealthStatusLive}, nil
+	return gen.GetLive200JSONResponse{Status: client.HealthStatusLive}, nil
 }
 
 // GetReady answers 200 while this node can match.
@@ -270,16 +271,16 @@ func (h *Handler) GetReady(context.Context, gen.GetReadyRequestObject) (gen.GetR
 	cal := h.Calibrations.Status()
 	current := cal.Used == cal.InForce
 	return gen.GetReady200JSONResponse{
-		Status: gen.HealthStatusReady, Connected: &stamp.Connected, Calibration: cal.Used, CalibrationCurrent: &current,
+		Status: client.HealthStatusReady, Connected: &stamp.Connected, Calibration: cal.Used, CalibrationCurrent: &current,
 	}, nil
 }
 
 // faceSearchOut returns the zero value, which answers leave out, until somebody has decided.
-func faceSearchOut(f watchlist.FaceSearch) gen.FaceSearch {
+func faceSearchOut(f watchlist.FaceSearch) client.FaceSearch {
 	if f.By == "" {
-		return gen.FaceSearch{}
+		return client.FaceSearch{}
 	}
-	return gen.FaceSearch{On: !f.Off, Since: wire.TimeAt(f.At), By: f.By, Reason: f.Reason}
+	return client.FaceSearch{On: !f.Off, Since: wire.TimeAt(f.At), By: f.By, Reason: f.Reason}
 }
 
 // firstEntries is how many entries are read to find an active one. A longer list is not a new cluster's.
@@ -323,7 +324,7 @@ func (h *Handler) hasSearched(ctx context.Context) (bool, error) {
 	return h.searched.Load(), err
 }
 
-func addTally(sum *gen.AlertTally, t backend.AlertTally) {
+func addTally(sum *client.AlertTally, t backend.AlertTally) {
 	sum.Always += t.Always
 	sum.AfterQuestion += t.AfterQuestion
 	sum.WithDocument += t.WithDocument
@@ -331,7 +332,7 @@ func addTally(sum *gen.AlertTally, t backend.AlertTally) {
 }
 
 // sumCensus adds up the groups that a reader may know of. It returns the zero value before the first count, which an answer leaves out.
-func sumCensus(c backend.AlertCensus, own watchlist.Country, reader access.Visibility) (out gen.AlertCounts) {
+func sumCensus(c backend.AlertCensus, own watchlist.Country, reader access.Visibility) (out client.AlertCounts) {
 	if c.At == 0 {
 		return out
 	}
@@ -374,7 +375,7 @@ func (h *Handler) CountAlerts(ctx context.Context, req gen.CountAlertsRequestObj
 
 // listRecentExports returns the announced exports, newest first. Who oversees the cluster sees all of them, and an
 // administrator of another service sees those of that service.
-func (h *Handler) listRecentExports(who watchlist.Principal) (out []gen.ExportNotice, _ error) {
+func (h *Handler) listRecentExports(who watchlist.Principal) (out []client.ExportNotice, _ error) {
 	seesAll := auth.Allowed(who, auth.IncidentsRead)
 	if !seesAll && !auth.Allowed(who, auth.EntriesExport) {
 		return nil, nil
@@ -382,38 +383,38 @@ func (h *Handler) listRecentExports(who watchlist.Principal) (out []gen.ExportNo
 	all, err := h.Cases.Cases()
 	for _, c := range all {
 		if n := c.Export; n != nil && c.KeepUntil() > h.Now().UnixMilli() && (seesAll || h.isOwnExport(n.Authority, who)) {
-			out = append(out, gen.ExportNotice{
+			out = append(out, client.ExportNotice{
 				At: wire.TimeAt(c.KnownAt), By: n.By, Authority: n.Authority, Reason: n.Reason, Format: n.Format, Entries: n.Entries,
 				Photos: n.Photos, Encrypted: n.Encrypted,
 			})
 		}
 	}
-	slices.SortStableFunc(out, func(a, b gen.ExportNotice) int { return b.At.Compare(a.At) })
+	slices.SortStableFunc(out, func(a, b client.ExportNotice) int { return b.At.Compare(a.At) })
 	return out, err
 }
 
 // homeOut returns the zero value, which answers leave out, where this cluster is no edge post.
-func homeOut(h *backend.HomeStatus) gen.Home {
+func homeOut(h *backend.HomeStatus) client.Home {
 	if h == nil {
-		return gen.Home{}
+		return client.Home{}
 	}
-	return gen.Home{
+	return client.Home{
 		Post: h.Post, Addresses: h.Addresses, Linked: h.Linked, Removed: h.Removed, Unconfirmed: h.Unconfirmed,
 		Supervisors: h.Supervisors, PhotosHeld: h.PhotosHeld, PhotosMissing: h.PhotosMissing,
 	}
 }
 
 // listRunningIncidents returns the incidents of which the data protection authority must still be notified.
-func (h *Handler) listRunningIncidents() ([]gen.RunningCase, error) {
+func (h *Handler) listRunningIncidents() ([]client.RunningCase, error) {
 	all, err := h.Cases.Cases()
 	if err != nil {
 		return nil, err
 	}
 	now := h.Now().UnixMilli()
-	var out []gen.RunningCase
+	var out []client.RunningCase
 	for _, c := range all {
 		if !c.Kind.Request() && c.MetAt == 0 && c.ClosedAt == 0 {
-			out = append(out, gen.RunningCase{Id: string(c.ID), Title: c.Title, Due: wire.TimeAt(c.Due), Late: c.Late(now)})
+			out = append(out, client.RunningCase{Id: string(c.ID), Title: c.Title, Due: wire.TimeAt(c.Due), Late: c.Late(now)})
 		}
 	}
 	return out, nil

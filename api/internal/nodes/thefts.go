@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -58,15 +59,15 @@ func (h *Handler) ReportTheft(ctx context.Context, req gen.ReportTheftRequestObj
 }
 
 // listChanges returns the changes that the thief may have made, with logins in place of the ids of accounts.
-func (h *Handler) listChanges(incident *watchlist.Case) ([]gen.TheftChange, error) {
+func (h *Handler) listChanges(incident *watchlist.Case) ([]client.TheftChange, error) {
 	changes, errChanges := h.Thefts.ListChanges(incident)
 	users, errUsers := h.AccountList.Users()
 	logins := map[string]string{}
 	for _, u := range users {
 		logins[string(u.ID)] = u.Login
 	}
-	return wire.MapOrNil(changes, func(c watchlist.RecordChange) gen.TheftChange {
-		return gen.TheftChange{Record: c.Record, Op: c.Op, By: cmp.Or(logins[c.By], c.By), At: wire.TimeAt(c.At)}
+	return wire.MapOrNil(changes, func(c watchlist.RecordChange) client.TheftChange {
+		return client.TheftChange{Record: c.Record, Op: c.Op, By: cmp.Or(logins[c.By], c.By), At: wire.TimeAt(c.At)}
 	}), errors.Join(errChanges, errUsers)
 }
 
@@ -152,7 +153,7 @@ func (h *Handler) findMachine(name string, isRemoved bool) (command.TheftReport,
 }
 
 // listOpenThefts returns, for an administrator, the thefts that still have tasks.
-func (h *Handler) listOpenThefts(c *request.Call) (open []gen.Theft, _ error) {
+func (h *Handler) listOpenThefts(c *request.Call) (open []client.Theft, _ error) {
 	if !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
 		return nil, nil
 	}
@@ -171,13 +172,13 @@ func (h *Handler) listOpenThefts(c *request.Call) (open []gen.Theft, _ error) {
 	return open, err
 }
 
-func (h *Handler) describeTheft(c *watchlist.Case) (gen.Theft, error) {
+func (h *Handler) describeTheft(c *watchlist.Case) (client.Theft, error) {
 	t := c.Theft
 	tasks, errTasks := h.Thefts.ListTasks(c)
 	users, errUsers := h.AccountList.Users()
-	out := gen.Theft{
+	out := client.Theft{
 		Incident: string(c.ID), Machine: t.Machine, Since: wire.OptionalTime(t.Since), RevokedKeys: wire.CastAll[string](t.Keys),
-		Posts: t.Posts, Done: []string{}, Tasks: wire.Map(tasks, func(task watchlist.Task) gen.TheftTask { return gen.TheftTask(task) }),
+		Posts: t.Posts, Done: []string{}, Tasks: wire.Map(tasks, func(task watchlist.Task) client.TheftTask { return client.TheftTask(task) }),
 	}
 	for _, step := range t.Steps() {
 		if t.Done[step] > 0 {

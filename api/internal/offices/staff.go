@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/internal/backend"
 	"vigie/watchlist"
 )
@@ -78,7 +78,7 @@ func (k *Known) FindEdgePost(u *watchlist.User) string {
 }
 
 // WarnOfPosts says where an account does not work as its record at home suggests.
-func (k *Known) WarnOfPosts(u *watchlist.User) (out []gen.OfficeWarning) {
+func (k *Known) WarnOfPosts(u *watchlist.User) (out []client.OfficeWarning) {
 	lacksPassword := u.NeedsPassword() || k.hasPasswordOfRemovedPost(u)
 	if lacksPassword && !u.Disabled {
 		out = append(out, wordPostWarning(needsPassword, u.Post, u.Login))
@@ -151,7 +151,7 @@ func findDoubt(p *backend.EdgePostStatus, u *watchlist.User) (doubt, bool) {
 	return notHeard, p.HasNotHeard(account)
 }
 
-func wordPostWarning(d doubt, post, login string) gen.OfficeWarning {
+func wordPostWarning(d doubt, post, login string) client.OfficeWarning {
 	fill := strings.NewReplacer("POST", post, "LOGIN", login).Replace
-	return gen.OfficeWarning{Code: d.code, Name: post, Advice: gen.Advice{Fr: fill(d.fr), En: fill(d.en), Pt: fill(d.pt)}}
+	return client.OfficeWarning{Code: d.code, Name: post, Advice: client.Advice{Fr: fill(d.fr), En: fill(d.en), Pt: fill(d.pt)}}
 }

@@ -4,12 +4,12 @@ import (
 	"slices"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
 // WarnOfAccount returns the doubts about the role, post and service that an account or key is about to get. Each may be empty.
-func (k *Known) WarnOfAccount(role watchlist.Role, post, service string) (out []gen.OfficeWarning) {
+func (k *Known) WarnOfAccount(role watchlist.Role, post, service string) (out []client.OfficeWarning) {
 	if role != "" && len(auth.Granted(watchlist.Principal{Role: role})) == 0 {
 		out = append(out, newWarning(noRights, string(role), nil))
 	}
@@ -23,7 +23,7 @@ func (k *Known) WarnOfAccount(role watchlist.Role, post, service string) (out []
 }
 
 // ListFlags returns the services on which an administrator must decide.
-func (k *Known) ListFlags() (out []gen.OfficeWarning) {
+func (k *Known) ListFlags() (out []client.OfficeWarning) {
 	for _, service := range k.guests {
 		out = append(out, k.flagService(service)...)
 	}
@@ -35,21 +35,21 @@ func (k *Known) IsFlagged(service string) bool {
 	return watchlist.HasOffice(k.guests, service) && len(k.flagService(service)) > 0
 }
 
-func (k *Known) flagService(service string) []gen.OfficeWarning {
+func (k *Known) flagService(service string) []client.OfficeWarning {
 	switch {
 	case service == "":
 		return nil
 	case watchlist.SameOffice(service, k.host):
-		return []gen.OfficeWarning{newWarning(likeHost, service, nil)}
+		return []client.OfficeWarning{newWarning(likeHost, service, nil)}
 	case k.rules.Overlooks(service):
-		return []gen.OfficeWarning{newWarning(noRule, service, k.Services)}
+		return []client.OfficeWarning{newWarning(noRule, service, k.Services)}
 	}
 	return nil
 }
 
 // WarnOfRules returns the flags, and the doubts about the names in the sharing rules.
-func (k *Known) WarnOfRules() []gen.OfficeWarning {
-	out := append([]gen.OfficeWarning{}, k.ListFlags()...)
+func (k *Known) WarnOfRules() []client.OfficeWarning {
+	out := append([]client.OfficeWarning{}, k.ListFlags()...)
 	staffed := slices.Concat([]string{k.host}, k.guests)
 	for _, service := range k.Services {
 		if !watchlist.HasOffice(staffed, service) {
@@ -63,7 +63,7 @@ func (k *Known) WarnOfRules() []gen.OfficeWarning {
 }
 
 // OmitEmpty returns warnings as the answer to a write holds them, which is nil for none.
-func OmitEmpty(warnings []gen.OfficeWarning) *[]gen.OfficeWarning {
+func OmitEmpty(warnings []client.OfficeWarning) *[]client.OfficeWarning {
 	if len(warnings) == 0 {
 		return nil
 	}

@@ -3,7 +3,7 @@ package offices
 import (
 	"fmt"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 )
 
 // doubt is the code of a warning, and its texts with a place for the name.
@@ -49,13 +49,13 @@ var (
 )
 
 // newWarning words a doubt about a name, and suggests the nearest of the candidates.
-func newWarning(d doubt, name string, candidates []string) gen.OfficeWarning {
-	advice := gen.Advice{Fr: fmt.Sprintf(d.fr, name), En: fmt.Sprintf(d.en, name), Pt: fmt.Sprintf(d.pt, name)}
+func newWarning(d doubt, name string, candidates []string) client.OfficeWarning {
+	advice := client.Advice{Fr: fmt.Sprintf(d.fr, name), En: fmt.Sprintf(d.en, name), Pt: fmt.Sprintf(d.pt, name)}
 	nearest := findNearest(name, candidates)
 	if nearest != "" {
 		advice.Fr += " Vouliez-vous dire « " + nearest + " » ?"
 		advice.En += ` Did you mean "` + nearest + `"?`
 		advice.Pt += " Queria dizer «" + nearest + "»?"
 	}
-	return gen.OfficeWarning{Code: d.code, Name: name, Nearest: nearest, Advice: advice}
+	return client.OfficeWarning{Code: d.code, Name: name, Nearest: nearest, Advice: advice}
 }

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -45,9 +46,9 @@ type Handler struct {
 	// IndexLog returns what finds the events of an entry in this or a former log.
 	IndexLog func(backend.AuditReader) backend.IndexedLog
 	// Tasks returns the stops that wait for the caller's service.
-	Tasks func(*request.Call) (gen.StopList, error)
+	Tasks func(*request.Call) (client.StopList, error)
 	// PartnerTasks lists what waits for a decision on partners.
-	PartnerTasks func() ([]gen.PartnerTask, error)
+	PartnerTasks func() ([]client.PartnerTask, error)
 
 	verifying sync.Mutex // held while the whole audit log is read
 }
@@ -73,18 +74,18 @@ func (h *Handler) VerifyAudit(context.Context, gen.VerifyAuditRequestObject) (ge
 	return out, err
 }
 
-func auditOut(e watchlist.AuditEvent) gen.AuditEvent {
-	out := gen.AuditEvent{
-		Seq: int64(e.Seq), Prev: hex.EncodeToString(e.Prev), Time: wire.TimeAt(e.Time), Kind: gen.AuditEventKind(e.Kind),
+func auditOut(e watchlist.AuditEvent) client.AuditEvent {
+	out := client.AuditEvent{
+		Seq: int64(e.Seq), Prev: hex.EncodeToString(e.Prev), Time: wire.TimeAt(e.Time), Kind: client.AuditEventKind(e.Kind),
 		Operation: e.Operation, Principal: e.Principal, Role: string(e.Role), Post: e.Post,
 		Purpose: string(e.Purpose), Reason: e.Reason, Outcome: e.Outcome, Query: string(e.Query),
 		Entries: wire.CastAll[string](e.Entries), Evidence: wire.CastAll[string](e.Evidence),
 		Index: int64(e.Index), StateHash: e.StateHash, Threshold: e.Threshold, SecondThreshold: e.SecondThreshold,
-		LeadOutcome: gen.LeadOutcome(e.LeadOutcome), Decision: wire.LeadDecisionOut(e.Decision),
+		LeadOutcome: client.LeadOutcome(e.LeadOutcome), Decision: wire.LeadDecisionOut(e.Decision),
 		Recipient: e.Recipient, Subject: e.Subject, Changes: e.Changes, Address: e.Address,
 		Reports: wire.CastAll[string](e.Reports), Suppressed: wire.CastAll[string](e.Suppressed),
-		Authority: e.Authority, Limited: wire.MapOrNil(e.Limited, func(l watchlist.Limited) gen.LimitedView {
-			return gen.LimitedView{EntryId: string(l.Entry), Groups: l.Groups}
+		Authority: e.Authority, Limited: wire.MapOrNil(e.Limited, func(l watchlist.Limited) client.LimitedView {
+			return client.LimitedView{EntryId: string(l.Entry), Groups: l.Groups}
 		}),
 	}
 	for _, f := range e.Findings {
@@ -95,7 +96,7 @@ func auditOut(e watchlist.AuditEvent) gen.AuditEvent {
 		}
 	}
 	if len(e.Models) > 0 {
-		out.Models = gen.StringMap(e.Models)
+		out.Models = client.StringMap(e.Models)
 	}
 	return out
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -21,7 +22,7 @@ func (h *Handler) ListAudit(ctx context.Context, req gen.ListAuditRequestObject)
 	if err != nil {
 		return nil, err
 	}
-	out := gen.ListAudit200JSONResponse{Items: []gen.AuditEvent{}}
+	out := gen.ListAudit200JSONResponse{Items: []client.AuditEvent{}}
 	logs := []backend.FormerLog{{Reader: h.AuditReader}}
 	for _, l := range former {
 		out.Missing = append(out.Missing, missingLogOut(l))
@@ -77,8 +78,8 @@ func (h *Handler) ListAudit(ctx context.Context, req gen.ListAuditRequestObject)
 	return out, err
 }
 
-func missingLogOut(l backend.FormerLog) gen.MissingLog {
-	return gen.MissingLog{Node: l.Node, Name: l.Name, Since: wire.OptionalTime(l.Since), Until: wire.TimeAt(l.Until)}
+func missingLogOut(l backend.FormerLog) client.MissingLog {
+	return client.MissingLog{Node: l.Node, Name: l.Name, Since: wire.OptionalTime(l.Since), Until: wire.TimeAt(l.Until)}
 }
 
 // readForward returns at most limit events after the number after, and the number to go on after, or 0 at the end.

@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -42,7 +43,7 @@ func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObj
 	if err != nil {
 		return nil, err
 	}
-	out := gen.SearchAudit200JSONResponse{Items: []gen.AuditEvent{}, Entries: []gen.AuditedEntry{}, Nodes: []string{}, Gaps: []gen.AuditGap{}}
+	out := gen.SearchAudit200JSONResponse{Items: []client.AuditEvent{}, Entries: []client.AuditedEntry{}, Nodes: []string{}, Gaps: []client.AuditGap{}}
 	if sought != "" && d.Entry == "" {
 		if out.Entries, out.MoreEntries, err = h.offerEntries(ctx, sought, in.Names); err != nil {
 			return nil, err
@@ -64,7 +65,7 @@ func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObj
 	h.nameActors(out.Items)
 	out.People = summariseTrail(&trail)
 	for _, g := range trail.Gaps {
-		out.Gaps = append(out.Gaps, gen.AuditGap{Node: g.Node, Reason: g.Reason, Since: wire.OptionalTime(g.Since)})
+		out.Gaps = append(out.Gaps, client.AuditGap{Node: g.Node, Reason: g.Reason, Since: wire.OptionalTime(g.Since)})
 	}
 	out.Nodes = append(out.Nodes, trail.Nodes...)
 	out.NextUntil = wire.OptionalTime(trail.NextUntil)
@@ -75,18 +76,18 @@ func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObj
 }
 
 // summariseTrail says who did what, the earliest first.
-func summariseTrail(trail *backend.Trail) (people []gen.AuditActor) {
+func summariseTrail(trail *backend.Trail) (people []client.AuditActor) {
 	var summary watchlist.AuditSummary
 	for _, e := range slices.Backward(trail.Events) {
 		summary.Add(&e.AuditEvent, e.RefreshedAt)
 	}
 	for _, a := range summary {
-		actor := gen.AuditActor{
+		actor := client.AuditActor{
 			Principal: a.Principal, Name: cmp.Or(trail.Names[a.Principal], a.Principal),
 			First: wire.TimeAt(a.First), Last: wire.TimeAt(a.Last),
 		}
 		for _, act := range a.Acts {
-			actor.Acts = append(actor.Acts, gen.AuditAct{Operation: act.Operation, Refused: act.Refused, Count: act.Count})
+			actor.Acts = append(actor.Acts, client.AuditAct{Operation: act.Operation, Refused: act.Refused, Count: act.Count})
 		}
 		people = append(people, actor)
 	}
@@ -94,7 +95,7 @@ func summariseTrail(trail *backend.Trail) (people []gen.AuditActor) {
 }
 
 // nameActors adds the names of the accounts, keys and nodes that the events mention.
-func (h *Handler) nameActors(events []gen.AuditEvent) {
+func (h *Handler) nameActors(events []client.AuditEvent) {
 	known := map[string]string{"": ""}
 	findName := func(id string) string {
 		if _, ok := known[id]; !ok {
@@ -110,7 +111,7 @@ func (h *Handler) nameActors(events []gen.AuditEvent) {
 
 // offerEntries lists the entries of a case or with a name, and reports whether there are more. The answer tells whether a person is
 // listed, so the call needs a reason and is audited as a search.
-func (h *Handler) offerEntries(ctx context.Context, sought string, wantsNames bool) (offered []gen.AuditedEntry, more bool, _ error) {
+func (h *Handler) offerEntries(ctx context.Context, sought string, wantsNames bool) (offered []client.AuditedEntry, more bool, _ error) {
 	c := request.CallOf(ctx)
 	if utf8.RuneCountInString(c.Event.Reason) < minReason {
 		return nil, false, request.FailField("invalid", "/reason", "too_short", "say in a few words why this name or case is looked up")
@@ -124,7 +125,7 @@ func (h *Handler) offerEntries(ctx context.Context, sought string, wantsNames bo
 	if err != nil {
 		return nil, false, err
 	}
-	offered = []gen.AuditedEntry{}
+	offered = []client.AuditedEntry{}
 	for _, id := range ids {
 		e, err := h.Entries.Entry(id)
 		switch {
@@ -138,9 +139,9 @@ func (h *Handler) offerEntries(ctx context.Context, sought string, wantsNames bo
 			return offered, true, nil
 		}
 		c.Event.Entries = append(c.Event.Entries, id)
-		one := gen.AuditedEntry{
+		one := client.AuditedEntry{
 			Id: string(id), Origin: wire.OriginOut(e.Origin), Issued: wire.TimeAt(e.Issued),
-			Status: gen.EntryStatus(e.EffectiveStatus(h.Now().UnixMilli())),
+			Status: client.EntryStatus(e.EffectiveStatus(h.Now().UnixMilli())),
 		}
 		if wantsNames && auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
 			one.Name, one.CaseReference = access.VisibleName(v, e), e.CaseReference

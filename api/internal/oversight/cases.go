@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -16,8 +17,8 @@ import (
 )
 
 // listCases lists incidents or subject requests. Those with a running deadline come first, the earliest on top.
-func (h *Handler) listCases(ctx context.Context, requests bool, minIndex int64) (gen.CaseList, error) {
-	out := gen.CaseList{Items: []gen.Case{}}
+func (h *Handler) listCases(ctx context.Context, requests bool, minIndex int64) (client.CaseList, error) {
+	out := client.CaseList{Items: []client.Case{}}
 	if err := h.PrepareRead(ctx, false, minIndex); err != nil {
 		return out, err
 	}
@@ -35,7 +36,7 @@ func (h *Handler) listCases(ctx context.Context, requests bool, minIndex int64) 
 		return cmp.Compare(b.KnownAt, a.KnownAt)
 	})
 	now := h.Now().UnixMilli()
-	out.Items = wire.Map(all, func(c watchlist.Case) gen.Case {
+	out.Items = wire.Map(all, func(c watchlist.Case) client.Case {
 		one := caseOut(&c, now)
 		for i := range one.Steps {
 			one.Steps[i].ByName = h.Evidence.NameActor(one.Steps[i].By)
@@ -46,7 +47,7 @@ func (h *Handler) listCases(ctx context.Context, requests bool, minIndex int64) 
 }
 
 // openCase begins a case with a first note.
-func (h *Handler) openCase(ctx context.Context, i request.Idempotency, in watchlist.Case, text string) (out gen.CaseWritten, err error) {
+func (h *Handler) openCase(ctx context.Context, i request.Idempotency, in watchlist.Case, text string) (out client.CaseWritten, err error) {
 	c := request.CallOf(ctx)
 	if c.Caller.Machine {
 		return out, request.FailWithAdvice("people_only")
@@ -61,13 +62,13 @@ func (h *Handler) openCase(ctx context.Context, i request.Idempotency, in watchl
 		return out, err
 	}
 	c.Event.Subject = "case:" + string(r.Case)
-	return gen.CaseWritten{Id: string(r.Case), Index: int64(r.Index), Replayed: r.Replayed}, nil
+	return client.CaseWritten{Id: string(r.Case), Index: int64(r.Index), Replayed: r.Replayed}, nil
 }
 
 // addStep adds a step to an incident or to a subject request.
 func (h *Handler) addStep(
-	ctx context.Context, id string, key string, requests bool, in *gen.CaseStepInput,
-) (out gen.CaseWritten, err error) {
+	ctx context.Context, id string, key string, requests bool, in *client.CaseStepInput,
+) (out client.CaseWritten, err error) {
 	c := request.CallOf(ctx)
 	c.Event.Subject, c.Event.Changes = "case:"+id, []string{"act=" + string(in.Act)}
 	if c.Caller.Machine {
@@ -95,7 +96,7 @@ func (h *Handler) addStep(
 		return out, request.FailDetail("bad_transition", "The case does not take this step: read it again. A closed case takes none. "+
 			"Closing, and marking an error, need an act that has met the deadline. Only a running deadline is extended.")
 	}
-	return gen.CaseWritten{Id: id, Index: int64(r.Index), Replayed: r.Replayed}, err
+	return client.CaseWritten{Id: id, Index: int64(r.Index), Replayed: r.Replayed}, err
 }
 
 // ListIncidents lists incidents.
@@ -163,31 +164,31 @@ func (h *Handler) AddSubjectRequestStep(
 	return gen.AddSubjectRequestStep200JSONResponse(out), err
 }
 
-func caseOut(c *watchlist.Case, now int64) gen.Case {
-	out := gen.Case{
-		Id: string(c.ID), Kind: gen.CaseKind(c.Kind), Title: c.Title, KnownAt: wire.TimeAt(c.KnownAt),
+func caseOut(c *watchlist.Case, now int64) client.Case {
+	out := client.Case{
+		Id: string(c.ID), Kind: client.CaseKind(c.Kind), Title: c.Title, KnownAt: wire.TimeAt(c.KnownAt),
 		Due: wire.TimeAt(c.Due), Late: c.Late(now), Open: c.ClosedAt == 0, Watch: c.Watch, EdgePost: c.EdgePost,
-		Steps: wire.Map(c.Steps, func(x watchlist.CaseStep) gen.CaseStep {
-			return gen.CaseStep{
-				Act: gen.CaseAct(x.Act), InError: x.InError,
-				Text: x.Text, By: x.By, At: wire.TimeAt(x.At), Reply: gen.CaseReply(x.Reply),
+		Steps: wire.Map(c.Steps, func(x watchlist.CaseStep) client.CaseStep {
+			return client.CaseStep{
+				Act: client.CaseAct(x.Act), InError: x.InError,
+				Text: x.Text, By: x.By, At: wire.TimeAt(x.At), Reply: client.CaseReply(x.Reply),
 				Due: wire.OptionalTime(x.Due), Entries: wire.CastAll[string](x.Entries),
 			}
 		}),
 		MetAt: wire.OptionalTime(c.MetAt), ClosedAt: wire.OptionalTime(c.ClosedAt),
 	}
 	if p := c.Claimant; p != nil {
-		out.Claimant = gen.Claimant{
-			Names: wire.Map(p.Names, func(n watchlist.Name) gen.ProbeName {
-				return gen.ProbeName{Full: n.Full, Surname: n.Surname, Given: n.Given, Script: gen.Script(n.Script)}
+		out.Claimant = client.Claimant{
+			Names: wire.Map(p.Names, func(n watchlist.Name) client.ProbeName {
+				return client.ProbeName{Full: n.Full, Surname: n.Surname, Given: n.Given, Script: client.Script(n.Script)}
 			}),
 			Contact: p.Contact, Proof: p.Proof,
-			Documents: wire.MapOrNil(p.Documents, func(d watchlist.Document) gen.ProbeDocument {
-				return gen.ProbeDocument{Type: gen.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer)}
+			Documents: wire.MapOrNil(p.Documents, func(d watchlist.Document) client.ProbeDocument {
+				return client.ProbeDocument{Type: client.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer)}
 			}),
 		}
 		if !p.Birth.From.IsZero() {
-			out.Claimant.Birth = gen.ProbeBirth{Date: p.Birth.From.String(), To: p.Birth.To.String()}
+			out.Claimant.Birth = client.ProbeBirth{Date: p.Birth.From.String(), To: p.Birth.To.String()}
 		}
 		out.Claimant.Birth.Place = p.Birth.Place
 	}
@@ -200,8 +201,8 @@ func (h *Handler) ListCanaries(ctx context.Context, req gen.ListCanariesRequestO
 		return nil, err
 	}
 	all, err := h.Cases.Canaries()
-	return gen.ListCanaries200JSONResponse{Items: wire.Map(all, func(c watchlist.Canary) gen.Canary {
-		return gen.Canary{EntryId: string(c.Entry), Reason: c.Reason, By: c.By, ByName: h.Evidence.NameActor(c.By), At: wire.TimeAt(c.At)}
+	return gen.ListCanaries200JSONResponse{Items: wire.Map(all, func(c watchlist.Canary) client.Canary {
+		return client.Canary{EntryId: string(c.Entry), Reason: c.Reason, By: c.By, ByName: h.Evidence.NameActor(c.By), At: wire.TimeAt(c.At)}
 	})}, err
 }
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
@@ -17,7 +17,7 @@ const maxNamedEntries = 100
 
 // nameEntries tells a caller who may read entries whom the events are about. The call's own event gets the ids of the named entries.
 // Decoys stay unnamed, or looking into one's incident would open another.
-func (h *Handler) nameEntries(c *request.Call, events []gen.AuditEvent) error {
+func (h *Handler) nameEntries(c *request.Call, events []client.AuditEvent) error {
 	if !auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
 		return nil
 	}
@@ -56,12 +56,12 @@ func (h *Handler) nameEntries(c *request.Call, events []gen.AuditEvent) error {
 }
 
 // findMainEntry returns the first entry of an event. A read of several, such as a page of a list, is about none of them.
-func findMainEntry(e *gen.AuditEvent) watchlist.EntryID {
+func findMainEntry(e *client.AuditEvent) watchlist.EntryID {
 	if len(e.Entries) == 0 {
 		return ""
 	}
 	hasOthers := slices.ContainsFunc(e.Entries, func(id string) bool { return id != e.Entries[0] })
-	if hasOthers && e.Kind == gen.AuditEventKindRead {
+	if hasOthers && e.Kind == client.AuditEventKindRead {
 		return ""
 	}
 	return watchlist.EntryID(e.Entries[0])

@@ -3,6 +3,7 @@ package oversight
 import (
 	"context"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -14,16 +15,16 @@ func (h *Handler) CheckCourtFile(ctx context.Context, req gen.CheckCourtFileRequ
 	if err != nil {
 		return nil, err
 	}
-	out := gen.CheckCourtFile200JSONResponse{Result: gen.CourtFileCheckResult(found.Result)}
-	if out.Result != gen.CourtFileCheckResultIntact {
+	out := gen.CheckCourtFile200JSONResponse{Result: client.CourtFileCheckResult(found.Result)}
+	if out.Result != client.CourtFileCheckResultIntact {
 		return out, nil
 	}
-	out.Signed = gen.CourtFileSigner{
+	out.Signed = client.CourtFileSigner{
 		Own: found.IsOwn, Fingerprint: found.Fingerprint, Extract: found.IsExtract, Country: found.Country, Authority: found.Authority,
 		Node: found.Node, MadeBy: found.MadeBy, MadeAt: found.MadeAt, Recipient: found.Recipient,
 	}
 	for _, g := range found.Gaps {
-		out.Gaps = append(out.Gaps, gen.AuditGap{Node: g.Node, Reason: g.Reason, Since: wire.OptionalTime(g.Since)})
+		out.Gaps = append(out.Gaps, client.AuditGap{Node: g.Node, Reason: g.Reason, Since: wire.OptionalTime(g.Since)})
 	}
 	return out, nil
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -33,12 +34,12 @@ func (h *Inventory) GetInventory(ctx context.Context, _ gen.GetInventoryRequestO
 	if err != nil {
 		return nil, err
 	}
-	out := gen.Inventory{Accounts: map[string]int{}, ByLegalBasis: map[string]int{}, ByAge: []int{}}
+	out := client.Inventory{Accounts: map[string]int{}, ByLegalBasis: map[string]int{}, ByAge: []int{}}
 	err = errors.Join(h.countEntries(ctx, v, &out), h.listUsers(&out), h.listPartners(ctx, &out))
 	return gen.GetInventory200JSONResponse(out), err
 }
 
-func (h *Inventory) countEntries(ctx context.Context, v access.Visibility, out *gen.Inventory) error {
+func (h *Inventory) countEntries(ctx context.Context, v access.Visibility, out *client.Inventory) error {
 	const year = 365 * 24 * time.Hour
 	own, err := h.Access.Cluster.Origin()
 	if err != nil {
@@ -71,7 +72,7 @@ func (h *Inventory) countEntries(ctx context.Context, v access.Visibility, out *
 }
 
 // listUsers adds this country's accounts, programs and edge posts.
-func (h *Inventory) listUsers(out *gen.Inventory) error {
+func (h *Inventory) listUsers(out *client.Inventory) error {
 	users, errUsers := h.Accounts.Users()
 	for _, u := range users {
 		if !u.Disabled {
@@ -81,28 +82,28 @@ func (h *Inventory) listUsers(out *gen.Inventory) error {
 	keys, errKeys := h.Accounts.APIKeys()
 	for _, k := range keys {
 		if !k.Revoked && (k.ExpiresAt == 0 || k.ExpiresAt > h.Access.Now().UnixMilli()) {
-			out.Programs = append(out.Programs, gen.InventoryRecipient{Name: k.Label, Place: k.Post, Role: string(k.Role)})
+			out.Programs = append(out.Programs, client.InventoryRecipient{Name: k.Label, Place: k.Post, Role: string(k.Role)})
 		}
 	}
 	posts, errPosts := h.Access.EdgePosts.EdgePosts()
 	for _, p := range posts {
 		if p.JoinedAt != 0 {
-			out.Posts = append(out.Posts, gen.InventoryRecipient{Name: p.Name, Sent: int64(p.Records), Removed: p.RemovedAt != 0})
+			out.Posts = append(out.Posts, client.InventoryRecipient{Name: p.Name, Sent: int64(p.Records), Removed: p.RemovedAt != 0})
 		}
 	}
 	return errors.Join(errUsers, errKeys, errPosts)
 }
 
-func (h *Inventory) listPartners(ctx context.Context, out *gen.Inventory) error {
+func (h *Inventory) listPartners(ctx context.Context, out *client.Inventory) error {
 	listed, errPartners := h.Partners.ListPartners(ctx, gen.ListPartnersRequestObject{})
 	page, _ := listed.(gen.ListPartners200JSONResponse)
 	for _, p := range page.Items {
-		out.Partners = append(out.Partners, gen.InventoryRecipient{
+		out.Partners = append(out.Partners, client.InventoryRecipient{
 			Name: p.Name, Place: p.Country, Sent: p.Sending.Records, ReceivedEntries: p.Receiving.Entries, ReceivedReports: p.Receiving.Reports,
 		})
 	}
 	read, errPolicy := h.Partners.GetSharingPolicy(ctx, gen.GetSharingPolicyRequestObject{})
 	policy, _ := read.(gen.GetSharingPolicy200JSONResponse)
-	out.Policy = gen.SharingPolicy(policy)
+	out.Policy = client.SharingPolicy(policy)
 	return errors.Join(errPartners, errPolicy)
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/internal/backend"
@@ -38,7 +39,7 @@ type reportAnswers struct {
 func (h *Reporter) GetPrivacyReport(
 	ctx context.Context, req gen.GetPrivacyReportRequestObject,
 ) (gen.GetPrivacyReportResponseObject, error) {
-	answers, err := h.readFigures(ctx, gen.GetStatisticsParamsPeriodMonth)
+	answers, err := h.readFigures(ctx, client.GetStatisticsParamsPeriodMonth)
 	if err != nil {
 		return nil, err
 	}
@@ -55,7 +56,7 @@ func (h *Reporter) GetPrivacyReport(
 
 // GetPublicReport returns the page for the public.
 func (h *Reporter) GetPublicReport(ctx context.Context, req gen.GetPublicReportRequestObject) (gen.GetPublicReportResponseObject, error) {
-	answers, err := h.readFigures(ctx, gen.GetStatisticsParamsPeriod(req.Params.Period))
+	answers, err := h.readFigures(ctx, client.GetStatisticsParamsPeriod(req.Params.Period))
 	if err != nil {
 		return nil, err
 	}
@@ -64,14 +65,14 @@ func (h *Reporter) GetPublicReport(ctx context.Context, req gen.GetPublicReportR
 }
 
 // readFigures reads what both pages state. The counts are rounded.
-func (h *Reporter) readFigures(ctx context.Context, period gen.GetStatisticsParamsPeriod) (a reportAnswers, err error) {
+func (h *Reporter) readFigures(ctx context.Context, period client.GetStatisticsParamsPeriod) (a reportAnswers, err error) {
 	if a.Status, err = h.Operations.GetCluster(ctx, gen.GetClusterRequestObject{}); err != nil {
 		return a, err
 	}
 	if a.Calibration, err = h.Operations.GetCalibration(ctx, gen.GetCalibrationRequestObject{}); err != nil {
 		return a, err
 	}
-	a.Statistics, err = h.Operations.GetStatistics(ctx, gen.GetStatisticsRequestObject{Params: gen.GetStatisticsParams{Period: period}})
+	a.Statistics, err = h.Operations.GetStatistics(ctx, gen.GetStatisticsRequestObject{Params: client.GetStatisticsParams{Period: period}})
 	return a, err
 }
 

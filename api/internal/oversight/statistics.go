@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -30,7 +31,7 @@ func (h *Handler) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 	if since == "" {
 		since = time.Date(now.Year(), now.Month()-11, 1, 0, 0, 0, 0, time.UTC).Format("2006-01")
 	}
-	if req.Params.Period == gen.GetStatisticsParamsPeriodYear {
+	if req.Params.Period == client.GetStatisticsParamsPeriodYear {
 		digits = len("2006")
 	}
 	searches, counted, err := h.Statistics.Searches(ctx)
@@ -42,7 +43,7 @@ func (h *Handler) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 	if err != nil {
 		return nil, err
 	}
-	out := gen.Statistics{RoundedTo: watchlist.CountStep, Complete: true, Rows: []gen.StatisticsRow{}, Nodes: []gen.CountedNode{}}
+	out := client.Statistics{RoundedTo: watchlist.CountStep, Complete: true, Rows: []client.StatisticsRow{}, Nodes: []client.CountedNode{}}
 	if exact {
 		out.RoundedTo, c.Event.Changes = 1, []string{"exact"}
 	}
@@ -54,14 +55,14 @@ func (h *Handler) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 		names[m.ID] = m.Name
 	}
 	for _, n := range counted {
-		row := gen.CountedNode{Id: string(n.ID), Name: cmp.Or(n.Post, names[n.ID]), Complete: n.Complete, EdgePost: n.Post != ""}
+		row := client.CountedNode{Id: string(n.ID), Name: cmp.Or(n.Post, names[n.ID]), Complete: n.Complete, EdgePost: n.Post != ""}
 		if !n.Complete {
 			out.Complete = false
 			row.CountedUntil = wire.OptionalTime(n.Until)
 		}
 		out.Nodes = append(out.Nodes, row)
 	}
-	slices.SortFunc(out.Nodes, func(a, b gen.CountedNode) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortFunc(out.Nodes, func(a, b client.CountedNode) int { return cmp.Compare(a.Name, b.Name) })
 	return gen.GetStatistics200JSONResponse(out), nil
 }
 
@@ -71,7 +72,7 @@ const allPosts = "\x7f"
 // periodSum is what happened in one period, at one post or at all.
 type periodSum struct {
 	watchlist.Tally
-	travellers gen.TravellerCounts
+	travellers client.TravellerCounts
 }
 
 // sumTallies adds up searches and verdicts from the period since on, per period and post and over all posts. The first digits
@@ -141,12 +142,12 @@ func tallyRecord(a watchlist.Adjudication) (watchlist.Tally, bool) {
 	return watchlist.TallyVerdict(&a)
 }
 
-func rowOut(t *periodSum, now time.Time, exact bool) gen.StatisticsRow {
+func rowOut(t *periodSum, now time.Time, exact bool) client.StatisticsRow {
 	round, within := func(n uint64) int64 { return int64(watchlist.RoundCount(n)) }, t.DecidedWithin
 	if exact {
 		round, within = func(n uint64) int64 { return int64(n) }, t.DecisionTime
 	}
-	out := gen.StatisticsRow{
+	out := client.StatisticsRow{
 		Period: t.Month, Post: t.Post, Running: t.Month == now.Format("2006-01")[:len(t.Month)],
 		Searches: round(t.Searches), Leads: round(t.Leads), Possible: round(t.Possible),
 		Confirmed: round(t.Confirmed), NotSamePerson: round(t.NotSamePerson), Inconclusive: round(t.Inconclusive),

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/offices"
@@ -24,7 +25,7 @@ const dayHours = 24
 func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (gen.GetTodayResponseObject, error) {
 	now, status := h.Now().UTC(), h.Cluster.Status()
 	day := &dayCounts{since: now.Truncate(time.Hour).Add(-(dayHours - 1) * time.Hour), posts: map[string]*postCounts{}, names: postNames{}}
-	out := gen.Today{Since: day.since, CountedAt: now, Posts: []gen.PostActivity{}}
+	out := client.Today{Since: day.since, CountedAt: now, Posts: []client.PostActivity{}}
 	members := map[watchlist.NodeID]string{}
 	for _, m := range status.Members {
 		members[m.ID] = m.Name
@@ -36,9 +37,9 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 	stamp := h.Consistency.Stamp()
 	request.CallOf(ctx).SetStamp(stamp)
 	if status.Home != nil {
-		out.Missing = append(out.Missing, gen.MissingActivity{Name: status.Home.Post, Reason: "kept_at_home", Verdicts: true})
+		out.Missing = append(out.Missing, client.MissingActivity{Name: status.Home.Post, Reason: "kept_at_home", Verdicts: true})
 	} else if !stamp.Connected {
-		out.Missing = append(out.Missing, gen.MissingActivity{Name: status.Node.Name, Reason: "cut_off", Verdicts: true})
+		out.Missing = append(out.Missing, client.MissingActivity{Name: status.Node.Name, Reason: "cut_off", Verdicts: true})
 	}
 	// An officer of any post can use any member, so what a member lacks may be missing from every post.
 	everywhere := slices.Clone(out.Missing)
@@ -83,9 +84,9 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 }
 
 // addSearches adds the members' searches to day, and returns the nodes whose searches are missing.
-func (h *Handler) addSearches(ctx context.Context, day *dayCounts, members map[watchlist.NodeID]string) ([]gen.MissingActivity, error) {
+func (h *Handler) addSearches(ctx context.Context, day *dayCounts, members map[watchlist.NodeID]string) ([]client.MissingActivity, error) {
 	nodes, err := h.Activity.CountActivity(ctx, day.since.UnixMilli())
-	missing := []gen.MissingActivity{}
+	missing := []client.MissingActivity{}
 	for _, n := range nodes {
 		for _, c := range n.Hours {
 			day.addCounts(c.Post, c.Hour, activity{searches: c.Searches, leads: c.Leads})
@@ -93,8 +94,8 @@ func (h *Handler) addSearches(ctx context.Context, day *dayCounts, members map[w
 		if n.Missing == "" {
 			day.counted = append(day.counted, string(n.Node))
 		} else if n.Missing != "edge_post" {
-			missing = append(missing, gen.MissingActivity{
-				Name: cmp.Or(members[n.Node], string(n.Node)), Reason: gen.MissingActivityReason(n.Missing),
+			missing = append(missing, client.MissingActivity{
+				Name: cmp.Or(members[n.Node], string(n.Node)), Reason: client.MissingActivityReason(n.Missing),
 				Searches: true, Verdicts: n.Missing == "unreachable", // A node that is cut off holds its verdicts back.
 			})
 		}
@@ -103,13 +104,13 @@ func (h *Handler) addSearches(ctx context.Context, day *dayCounts, members map[w
 }
 
 // listEdgeGaps names the edge posts. One whose audit log lags lacks searches, and a silent one may hold verdicts back too.
-func listEdgeGaps(posts []backend.EdgePostStatus, day *dayCounts) (gaps []gen.MissingActivity) {
+func listEdgeGaps(posts []backend.EdgePostStatus, day *dayCounts) (gaps []client.MissingActivity) {
 	for _, p := range posts {
 		wasGone := p.RemovedAt > 0 && p.RemovedAt < day.since.UnixMilli()
 		if p.JoinedAt == 0 || wasGone {
 			continue
 		}
-		gap := gen.MissingActivity{
+		gap := client.MissingActivity{
 			Name: p.Name, Reason: "edge_post", Searches: !slices.Contains(day.counted, p.Feed),
 			Verdicts: p.Unheard || p.Asked.IsZero(), HeardAt: p.Asked.UTC(),
 		}
@@ -122,7 +123,7 @@ func listEdgeGaps(posts []backend.EdgePostStatus, day *dayCounts) (gaps []gen.Mi
 }
 
 // addVerdicts adds referrals and hits to the hour of their search. It reads only the records that changed within the day.
-func (h *Handler) addVerdicts(v access.Visibility, day *dayCounts, members map[watchlist.NodeID]string, edges []gen.MissingActivity) error {
+func (h *Handler) addVerdicts(v access.Visibility, day *dayCounts, members map[watchlist.NodeID]string, edges []client.MissingActivity) error {
 	// One read, because a record that changes between two pages would be missed.
 	records, err := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: day.since.UnixMilli(), Limit: math.MaxInt32,
@@ -184,7 +185,7 @@ func (a *activity) add(b activity) {
 // postCounts holds one post's day, and the edge posts that may know more of it.
 type postCounts struct {
 	hours   [dayHours]activity
-	missing []gen.MissingActivity
+	missing []client.MissingActivity
 }
 
 // dayCounts holds the day of each post and of all posts together.
@@ -220,13 +221,13 @@ func (d *dayCounts) addCounts(name string, at int64, counts activity) *postCount
 }
 
 // convert returns the post's figures, given what else is missing.
-func (p *postCounts) convert(name string, missing []gen.MissingActivity) gen.PostActivity {
-	out := gen.PostActivity{Post: name, SearchesComplete: true, VerdictsComplete: true}
+func (p *postCounts) convert(name string, missing []client.MissingActivity) client.PostActivity {
+	out := client.PostActivity{Post: name, SearchesComplete: true, VerdictsComplete: true}
 	for _, m := range slices.Concat(missing, p.missing) {
 		out.SearchesComplete, out.VerdictsComplete = out.SearchesComplete && !m.Searches, out.VerdictsComplete && !m.Verdicts
 	}
-	figures := func(a activity) gen.ActivityCounts {
-		return gen.ActivityCounts{
+	figures := func(a activity) client.ActivityCounts {
+		return client.ActivityCounts{
 			Searches: omitUnknown(a.searches, out.SearchesComplete), Leads: omitUnknown(a.leads, out.SearchesComplete),
 			Referrals: omitUnknown(a.referrals, out.VerdictsComplete), Hits: omitUnknown(a.hits, out.VerdictsComplete),
 		}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
@@ -35,7 +35,7 @@ func (all stopOutcomes) add(a *watchlist.Adjudication) {
 	all[a.StopID()] = s
 }
 
-func (s stopOutcome) countIn(n *gen.TravellerCounts) {
+func (s stopOutcome) countIn(n *client.TravellerCounts) {
 	n.Referred++
 	if !s.mayBeListed {
 		n.Cleared++
@@ -80,7 +80,7 @@ func (all stopTallies) add(a *watchlist.Adjudication) {
 }
 
 // travellersOut returns the counts of a period. They are unknown if some of its records may have been deleted.
-func travellersOut(sum *periodSum, now time.Time, round func(uint64) int64) (n gen.TravellerCounts, isUnknown bool) {
+func travellersOut(sum *periodSum, now time.Time, round func(uint64) int64) (n client.TravellerCounts, isUnknown bool) {
 	if sum.Month <= watchlist.MonthOf(now.UnixMilli() - watchlist.KeepOpen)[:len(sum.Month)] {
 		return n, true
 	}

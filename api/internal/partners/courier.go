@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -55,7 +56,7 @@ func (h *Handler) writeFile(
 
 // announceContents tells the caller and the audit log what a courier's file holds.
 func announceContents(c *request.Call, x *watchlist.CourierContents) error {
-	text, err := json.Marshal(gen.CourierContents{
+	text, err := json.Marshal(client.CourierContents{
 		Entries: x.Entries, Documents: x.Documents, HitReports: x.HitReports, Withdrawals: x.Withdrawals,
 		Disclosures: x.Disclosures, Photos: x.Photos, LeftOut: x.LeftOut, BodyVersion: int(x.BodyVersion),
 	})

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -83,7 +84,7 @@ func (h *Decider) ListPartnerDecisions(
 	if err != nil {
 		return nil, err
 	}
-	out := gen.ListPartnerDecisions200JSONResponse{Items: []gen.PartnerItem{}, Truncated: len(items) > end}
+	out := gen.ListPartnerDecisions200JSONResponse{Items: []client.PartnerItem{}, Truncated: len(items) > end}
 	for _, item := range items[min(p.Offset, len(items)):min(end, len(items))] {
 		if err := h.describeItem(c, &item); err != nil {
 			return nil, err
@@ -94,7 +95,7 @@ func (h *Decider) ListPartnerDecisions(
 }
 
 // listItems returns the unsent reports, the decisions, and up to maxPending waiting items of each partner, the most urgent first.
-func (h *Decider) listItems(maxPending int) (items []gen.PartnerItem, _ error) {
+func (h *Decider) listItems(maxPending int) (items []client.PartnerItem, _ error) {
 	decisions, err := h.Decisions.PartnerDecisions()
 	if err != nil {
 		return nil, err
@@ -113,19 +114,19 @@ func (h *Decider) listItems(maxPending int) (items []gen.PartnerItem, _ error) {
 			return nil, err
 		}
 		for _, x := range pending {
-			items = append(items, gen.PartnerItem{Id: string(x.ID), State: gen.PartnerItemState(x.Block)})
+			items = append(items, client.PartnerItem{Id: string(x.ID), State: client.PartnerItemState(x.Block)})
 		}
 	}
-	rank := func(x gen.PartnerItem) int {
-		return slices.Index([]gen.PartnerItemState{"unsent", "unreviewed", "same_person", "action", "refused", "withheld", "accepted"}, x.State)
+	rank := func(x client.PartnerItem) int {
+		return slices.Index([]client.PartnerItemState{"unsent", "unreviewed", "same_person", "action", "refused", "withheld", "accepted"}, x.State)
 	}
-	slices.SortStableFunc(items, func(a, b gen.PartnerItem) int { return rank(a) - rank(b) })
+	slices.SortStableFunc(items, func(a, b client.PartnerItem) int { return rank(a) - rank(b) })
 	return items, err
 }
 
-func (h *Decider) convertReport(r watchlist.UnsentReport) gen.PartnerItem {
+func (h *Decider) convertReport(r watchlist.UnsentReport) client.PartnerItem {
 	r.Report.CreatedAt = r.Since
-	item := gen.PartnerItem{
+	item := client.PartnerItem{
 		Id: string(r.Report.ID), State: "unsent", Version: int64(r.Version),
 		Report: hitReportOut(r.Report, r.Report.ID.Origin(), h.Now().UnixMilli()),
 	}
@@ -135,20 +136,20 @@ func (h *Decider) convertReport(r watchlist.UnsentReport) gen.PartnerItem {
 	return item
 }
 
-func (h *Decider) convertDecision(d watchlist.PartnerDecision) gen.PartnerItem {
-	states := map[watchlist.DecisionKind]gen.PartnerItemState{
+func (h *Decider) convertDecision(d watchlist.PartnerDecision) client.PartnerItem {
+	states := map[watchlist.DecisionKind]client.PartnerItemState{
 		watchlist.DecisionRefuse: "unreviewed", watchlist.DecisionReview: "refused", watchlist.DecisionAccept: "accepted",
 	}
-	convertStep := func(s watchlist.DecisionStep) gen.PartnerDecisionStep {
-		return gen.PartnerDecisionStep{
-			Decision: gen.PartnerDecisionKind(s.Kind), Reference: s.Reference, By: cmp.Or(h.Records.FindLogin(s.By), s.By), At: wire.TimeAt(s.At),
+	convertStep := func(s watchlist.DecisionStep) client.PartnerDecisionStep {
+		return client.PartnerDecisionStep{
+			Decision: client.PartnerDecisionKind(s.Kind), Reference: s.Reference, By: cmp.Or(h.Records.FindLogin(s.By), s.By), At: wire.TimeAt(s.At),
 		}
 	}
-	return gen.PartnerItem{Id: string(d.Item), State: states[d.Last().Kind], Steps: wire.Map(d.Steps, convertStep)}
+	return client.PartnerItem{Id: string(d.Item), State: states[d.Last().Kind], Steps: wire.Map(d.Steps, convertStep)}
 }
 
 // describeItem adds what the reader may see of an item's entry or document, which no other operation shows while it is blocked.
-func (h *Decider) describeItem(c *request.Call, item *gen.PartnerItem) error {
+func (h *Decider) describeItem(c *request.Call, item *client.PartnerItem) error {
 	id := watchlist.EntryID(cmp.Or(item.Report.EntryId, item.Id))
 	item.Partner = string(id.Origin())
 	sent, err := h.Decisions.SentCopy(id)
@@ -161,11 +162,11 @@ func (h *Decider) describeItem(c *request.Call, item *gen.PartnerItem) error {
 	}
 	c.RecordSubject(id, sent.Report != nil)
 	if sent.Report != nil && v.SeesAll() {
-		item.Action, item.Documents = gen.Action(watchlist.ActionSeizeDocument), []string{sent.Report.Number}
+		item.Action, item.Documents = client.Action(watchlist.ActionSeizeDocument), []string{sent.Report.Number}
 	}
 	if sent.Entry != nil && v.GroupsOf(sent.Entry) != 0 {
 		e := sharing.Part(sent.Entry, v.GroupsOf(sent.Entry))
-		item.Action, item.Offence, item.Contact = gen.Action(e.Action), e.Offence, e.Contact
+		item.Action, item.Offence, item.Contact = client.Action(e.Action), e.Offence, e.Contact
 		item.Names = wire.MapOrNil(e.Names, func(n watchlist.Name) string { return n.Full })
 		item.Births = wire.MapOrNil(e.Births, wire.BirthOut)
 		item.Documents = wire.MapOrNil(e.Documents, func(d watchlist.Document) string { return d.Number })

@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 )
 
 // growthShownFor is how long a sudden growth of a partner's list stays a task.
 const growthShownFor = 7 * 24 * time.Hour
 
-var taskWords = map[string]gen.Advice{
+var taskWords = map[string]client.Advice{
 	"unsent": {
 		Fr: "ALARME : avis aux partenaires qui attendent votre accord : %d",
 		En: "ALARM: hit reports that wait for your approval: %d",
@@ -34,18 +34,18 @@ var taskWords = map[string]gen.Advice{
 }
 
 // ListDecisionTasks returns what an administrator has to look at.
-func (h *Decider) ListDecisionTasks() (tasks []gen.PartnerTask, _ error) {
+func (h *Decider) ListDecisionTasks() (tasks []client.PartnerTask, _ error) {
 	items, err := h.listItems(0)
 	if err != nil {
 		return nil, err
 	}
 	add := func(kind string, count int, more ...any) {
 		if w, values := taskWords[kind], append([]any{count}, more...); count > 0 {
-			text := gen.Advice{Fr: fmt.Sprintf(w.Fr, values...), En: fmt.Sprintf(w.En, values...), Pt: fmt.Sprintf(w.Pt, values...)}
-			tasks = append(tasks, gen.PartnerTask{Kind: kind, Count: count, Text: text})
+			text := client.Advice{Fr: fmt.Sprintf(w.Fr, values...), En: fmt.Sprintf(w.En, values...), Pt: fmt.Sprintf(w.Pt, values...)}
+			tasks = append(tasks, client.PartnerTask{Kind: kind, Count: count, Text: text})
 		}
 	}
-	counts := map[gen.PartnerItemState]int{}
+	counts := map[client.PartnerItemState]int{}
 	for _, item := range items {
 		counts[item.State]++
 	}

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -23,7 +23,7 @@ type DifferenceLister struct {
 
 // List returns the persons that the caller may know of, the most urgent first, and how many more there are. It notes their entries in
 // the audit event.
-func (l *DifferenceLister) List(c *request.Call) (persons []gen.DifferingPerson, more int, _ error) {
+func (l *DifferenceLister) List(c *request.Call) (persons []client.DifferingPerson, more int, _ error) {
 	all, err := l.Restores.ListDifferences()
 	if err != nil || len(all) == 0 {
 		return nil, 0, err
@@ -51,7 +51,7 @@ func (l *DifferenceLister) List(c *request.Call) (persons []gen.DifferingPerson,
 			continue
 		}
 		if at == len(persons) {
-			persons = append(persons, gen.DifferingPerson{Name: l.findName(v, &d), Urgent: d.IsUrgent})
+			persons = append(persons, client.DifferingPerson{Name: l.findName(v, &d), Urgent: d.IsUrgent})
 		}
 		persons[at].Differences = append(persons[at].Differences, l.describe(&d))
 		if d.Entry != "" && len(c.Event.Entries) < request.MaxAudited && !slices.Contains(c.Event.Entries, d.Entry) {
@@ -88,8 +88,8 @@ func (l *DifferenceLister) findName(v access.Visibility, d *backend.Difference) 
 	return access.VisibleName(v, blocked.Entry)
 }
 
-func (l *DifferenceLister) describe(d *backend.Difference) gen.Difference {
-	return gen.Difference{
+func (l *DifferenceLister) describe(d *backend.Difference) client.Difference {
+	return client.Difference{
 		Topic: d.Topic, State: d.State, EntryId: string(d.Entry), Record: string(d.Record), Post: d.Post,
 		By: cmp.Or(l.Records.FindLogin(d.By), d.By), At: wire.OptionalTime(d.At), Text: wire.AdviceOut(d.Text),
 	}

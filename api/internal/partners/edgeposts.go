@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
@@ -26,7 +27,7 @@ func (h *Handler) ListEdgePosts(ctx context.Context, req gen.ListEdgePostsReques
 	return gen.ListEdgePosts200JSONResponse{Items: wire.Map(all, edgePostOut)}, err
 }
 
-func edgePostOut(p backend.EdgePostStatus) gen.EdgePost {
+func edgePostOut(p backend.EdgePostStatus) client.EdgePost {
 	out := offices.EdgePostOut(p)
 	out.Accounts = postAccountsOut(&p.EdgePost)
 	return out
@@ -94,14 +95,14 @@ func (h *Handler) ListReturned(ctx context.Context, req gen.ListReturnedRequestO
 		return nil, err
 	}
 	request.CallOf(ctx).SetStamp(h.Consistency.Stamp())
-	out := gen.ListReturned200JSONResponse{Items: wire.Map(all, func(r backend.ReturnedRecord) gen.ReturnedRecord {
-		x := gen.ReturnedRecord{
-			Record: r.ID, Kind: gen.ReturnedRecordKindEntry, Revision: int64(r.Revision), OffList: r.Groups == 0,
-			Missing: []gen.FieldGroup{}, LostPhotos: r.LostPhotos, From: r.From, At: wire.TimeAt(r.At),
+	out := gen.ListReturned200JSONResponse{Items: wire.Map(all, func(r backend.ReturnedRecord) client.ReturnedRecord {
+		x := client.ReturnedRecord{
+			Record: r.ID, Kind: client.ReturnedRecordKindEntry, Revision: int64(r.Revision), OffList: r.Groups == 0,
+			Missing: []client.FieldGroup{}, LostPhotos: r.LostPhotos, From: r.From, At: wire.TimeAt(r.At),
 			NotHeldBy: r.NotHeldBy, Leaves: r.Leaves, Conflict: r.Conflict, ReleaseUnknown: r.ReleaseUnknown,
 		}
 		if r.Report {
-			x.Kind = gen.ReturnedRecordKindReport
+			x.Kind = client.ReturnedRecordKindReport
 		} else if !x.OffList {
 			x.Missing = append(x.Missing, wire.GroupsOut(sharing.All&^r.Groups)...)
 		}

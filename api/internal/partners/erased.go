@@ -4,7 +4,7 @@ import (
 	"errors"
 	"math"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
@@ -17,7 +17,7 @@ func (h *Handler) isErased(id watchlist.EntryID) bool {
 }
 
 // AddRemains adds to the note of an erasure the posts and partners that have not confirmed it, and the hits that outlive it.
-func (h *Handler) AddRemains(note *gen.Erasure) error {
+func (h *Handler) AddRemains(note *client.Erasure) error {
 	id := watchlist.EntryID(note.Record)
 	posts, errPosts := h.listPostsLacking(id)
 	for _, post := range posts {

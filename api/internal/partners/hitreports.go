@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -57,7 +58,7 @@ func (h *Handler) ListHitReports(ctx context.Context, req gen.ListHitReportsRequ
 	})
 	all = all[min(req.Params.Offset, len(all)):]
 	limit := cmp.Or(req.Params.Limit, request.DefaultPage)
-	out := gen.HitReportList{Items: []gen.HitReport{}, Truncated: len(all) > limit}
+	out := client.HitReportList{Items: []client.HitReport{}, Truncated: len(all) > limit}
 	c, now := request.CallOf(ctx), h.Now().UnixMilli()
 	for _, hit := range all[:min(len(all), limit)] {
 		c.RecordSubject(hit.Entry, hit.Stop.OnDocument)
@@ -84,18 +85,18 @@ func joinTwinReports(reports []watchlist.HitReport) (joined []watchlist.HitRepor
 	return joined
 }
 
-func hitReportOut(hit watchlist.HitReport, own watchlist.Country, now int64) gen.HitReport {
-	out := gen.HitReport{
-		Id: string(hit.ID), Direction: gen.HitReportDirectionReceived,
-		Partner: string(hit.ID.Origin()), EntryId: string(hit.Entry), Verdict: gen.Verdict(hit.Verdict),
+func hitReportOut(hit watchlist.HitReport, own watchlist.Country, now int64) client.HitReport {
+	out := client.HitReport{
+		Id: string(hit.ID), Direction: client.HitReportDirectionReceived,
+		Partner: string(hit.ID.Origin()), EntryId: string(hit.Entry), Verdict: client.Verdict(hit.Verdict),
 		Post: hit.Post, At: wire.TimeAt(hit.At), Officer: hit.Officer, CreatedAt: wire.TimeAt(hit.CreatedAt),
 		Due: wire.TimeAt(hit.Due()), Late: hit.AnsweredAt == 0 && now > hit.Due(), AnsweredBy: hit.AnsweredBy,
 	}
 	if hit.ID.Origin() == own {
-		out.Direction, out.Partner = gen.HitReportDirectionSent, string(hit.To)
+		out.Direction, out.Partner = client.HitReportDirectionSent, string(hit.To)
 	}
-	out.Measure, out.ClearedUntil = gen.Measure(hit.Measure), wire.OptionalTime(hit.ClearedUntil)
-	out.Escaped, out.Ticket, out.Action = hit.Stop.Escaped, hit.Stop.Ticket, gen.Action(hit.Stop.Action)
+	out.Measure, out.ClearedUntil = client.Measure(hit.Measure), wire.OptionalTime(hit.ClearedUntil)
+	out.Escaped, out.Ticket, out.Action = hit.Stop.Escaped, hit.Stop.Ticket, client.Action(hit.Stop.Action)
 	out.DidNotCome, out.OnDocument, out.InFavour = hit.Stop.DidNotCome, hit.Stop.OnDocument, wire.InFavourOut(hit.Stop.Results)
 	out.OtherFindings, out.StoppedAt = wire.OtherFindingsOut(hit.Stop.Results), wire.OptionalTime(hit.Stop.Since)
 	out.CallsOwner, out.HadCustody = hit.Stop.CallsOwner, hit.Stop.HadCustody

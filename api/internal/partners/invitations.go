@@ -3,14 +3,14 @@ package partners
 import (
 	"context"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
 // prepareInvitation fills in the default addresses, and returns the machine that the invitation replaces, if any.
-func (h *Handler) prepareInvitation(ctx context.Context, in *gen.EdgePostInput) (former gen.EdgePost, err error) {
+func (h *Handler) prepareInvitation(ctx context.Context, in *client.EdgePostInput) (former client.EdgePost, err error) {
 	if len(in.Addresses) == 0 {
 		in.Addresses, err = h.EdgePosts.ListPostAddresses()
 	}

@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/offices"
@@ -154,7 +155,7 @@ func (h *Handler) GetPartner(ctx context.Context, req gen.GetPartnerRequestObjec
 	return gen.GetPartner200JSONResponse(items[0]), err
 }
 
-func (h *Handler) findPartner(c gen.Country) (backend.PartnerStatus, error) {
+func (h *Handler) findPartner(c client.Country) (backend.PartnerStatus, error) {
 	all, err := h.Partners.Partners()
 	if err != nil {
 		return backend.PartnerStatus{}, err
@@ -166,8 +167,8 @@ func (h *Handler) findPartner(c gen.Country) (backend.PartnerStatus, error) {
 	return all[i], nil
 }
 
-func (h *Handler) partnerOut(p backend.PartnerStatus) gen.Partner {
-	out := gen.Partner{
+func (h *Handler) partnerOut(p backend.PartnerStatus) client.Partner {
+	out := client.Partner{
 		Country: string(p.Card.Country), Phone: p.Phone, Addresses: p.Card.Addresses, Fingerprint: p.Fingerprint, Follow: p.Follow,
 		AddedBy: p.AddedBy, AddedAt: wire.TimeAt(p.AddedAt), UpdatedAt: wire.TimeAt(p.UpdatedAt), QuotaMb: int(p.Quota() >> 20),
 	}
@@ -176,7 +177,7 @@ func (h *Handler) partnerOut(p backend.PartnerStatus) gen.Partner {
 		out.Receiving = wire.PartnerListOut(l)
 	}
 	if f := p.Sending; f != nil {
-		out.Sending = gen.PartnerSending{
+		out.Sending = client.PartnerSending{
 			Feed: f.Feed, Epoch: int64(f.Epoch), Size: int64(f.Size),
 			Records: int64(f.Records), Policy: int64(f.Policy), KeyGeneration: int64(f.KeyNo),
 			IssuedAt: wire.TimeAt(f.Issued), KeyedAt: wire.TimeAt(f.Keyed), Unfinished: f.Unfinished, Certified: f.Certified,
@@ -189,7 +190,7 @@ func (h *Handler) partnerOut(p backend.PartnerStatus) gen.Partner {
 	}
 	if f := p.Sending; f != nil && f.Loss != nil {
 		l := f.Loss
-		out.Sending.Loss = gen.FeedLoss{
+		out.Sending.Loss = client.FeedLoss{
 			Epoch: int64(l.Epoch), Asked: l.At > 0, Returned: int64(l.Returned), Ended: int64(l.Ended),
 			Unclear: int64(l.Unclear), Newer: int64(l.Newer), Photos: int64(l.Photos), Left: int64(l.Left),
 		}
@@ -217,7 +218,7 @@ func (h *Handler) AddPartner(ctx context.Context, req gen.AddPartnerRequestObjec
 	if in.QuotaMb > 0 {
 		c.Event.Changes = append(c.Event.Changes, "quota_mb="+strconv.Itoa(in.QuotaMb))
 	}
-	if err := h.setTermsBefore(ctx, body, *cmp.Or(in.Terms, &gen.PartnerTerms{})); err != nil {
+	if err := h.setTermsBefore(ctx, body, *cmp.Or(in.Terms, &client.PartnerTerms{})); err != nil {
 		return nil, err
 	}
 	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", in), body)
@@ -275,7 +276,7 @@ func (h *Handler) SetPartnerBodyVersion(
 }
 
 // describePartners returns partners with their obstacles. The partners are examined at the same time.
-func (h *Handler) describePartners(ctx context.Context, all ...backend.PartnerStatus) ([]gen.Partner, error) {
+func (h *Handler) describePartners(ctx context.Context, all ...backend.PartnerStatus) ([]client.Partner, error) {
 	out := wire.Map(all, h.partnerOut)
 	var searches errgroup.Group
 	for i, p := range all {
@@ -289,12 +290,12 @@ func (h *Handler) describePartners(ctx context.Context, all ...backend.PartnerSt
 	return out, searches.Wait()
 }
 
-func obstacleOut(o backend.PartnerObstacle) gen.PartnerObstacle {
+func obstacleOut(o backend.PartnerObstacle) client.PartnerObstacle {
 	direction := "sending"
 	if o.Receiving {
 		direction = "receiving"
 	}
-	return gen.PartnerObstacle{Direction: direction, Code: o.Code, Detail: o.Detail, Remedy: o.Remedy}
+	return client.PartnerObstacle{Direction: direction, Code: o.Code, Detail: o.Detail, Remedy: o.Remedy}
 }
 
 // findReceivedList returns the state of the list that is received from a partner.
@@ -308,11 +309,11 @@ func (h *Handler) findReceivedList(origin watchlist.Country) (l watchlist.Partne
 }
 
 // heldOut returns the zero value, which answers leave out, if nothing was held.
-func heldOut(h *command.ReceivedHeld) gen.PartnerHeld {
+func heldOut(h *command.ReceivedHeld) client.PartnerHeld {
 	if h == nil {
-		return gen.PartnerHeld{}
+		return client.PartnerHeld{}
 	}
-	return gen.PartnerHeld{
+	return client.PartnerHeld{
 		Feed: h.Feed, Epoch: int64(h.Epoch), Size: int64(h.Size), Root: hex.EncodeToString(h.Root), State: hex.EncodeToString(h.State),
 		Entries: int64(h.Entries), Reports: int64(h.Reports), Left: int64(h.Left),
 		VerifiedAt: wire.OptionalTime(h.VerifiedAt),

@@ -4,6 +4,7 @@ import (
 	"context"
 	"strconv"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
@@ -21,14 +22,14 @@ func (h *Handler) SetPostAccount(ctx context.Context, req gen.SetPostAccountRequ
 }
 
 // postAccountsOut returns a post's accounts without the staff who have left it, or nil if there are none.
-func postAccountsOut(p *watchlist.EdgePost) *[]gen.PostAccount {
-	var out []gen.PostAccount
+func postAccountsOut(p *watchlist.EdgePost) *[]client.PostAccount {
+	var out []client.PostAccount
 	for _, a := range p.Accounts {
 		if a.Left && a.Closed {
 			continue
 		}
-		out = append(out, gen.PostAccount{
-			Id: a.ID, Login: a.Login, Role: gen.Role(a.Role), Key: a.Key, Closed: a.Closed, Decides: a.Decides,
+		out = append(out, client.PostAccount{
+			Id: a.ID, Login: a.Login, Role: client.Role(a.Role), Key: a.Key, Closed: a.Closed, Decides: a.Decides,
 			Disabled: a.Disabled || a.Left, Staff: a.Staff, NotHeard: p.HasNotHeard(a), Renewed: a.Renewed,
 		})
 	}

@@ -3,6 +3,7 @@ package partners
 import (
 	"context"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
@@ -29,11 +30,11 @@ func (h *Handler) ListPostsToCall(ctx context.Context, req gen.ListPostsToCallRe
 		return nil, err
 	}
 	items, err := offices.ListToCall(h.EdgePosts, posts, "")
-	return gen.ListPostsToCall200JSONResponse{Items: append([]gen.PostToCall{}, items...)}, err
+	return gen.ListPostsToCall200JSONResponse{Items: append([]client.PostToCall{}, items...)}, err
 }
 
 // listPostsLacking lists the edge posts and partners that have not confirmed that an entry is off the list.
-func (h *Handler) listPostsLacking(id watchlist.EntryID) ([]gen.PostToCall, error) {
+func (h *Handler) listPostsLacking(id watchlist.EntryID) ([]client.PostToCall, error) {
 	posts, err := h.EdgePosts.ListLacking(string(id))
 	if err != nil {
 		return nil, err

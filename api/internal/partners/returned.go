@@ -3,6 +3,7 @@ package partners
 import (
 	"context"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -10,10 +11,10 @@ import (
 	"vigie/watchlist/command"
 )
 
-func (h *Handler) listUnsettled() ([]gen.UnsettledRecipient, error) {
+func (h *Handler) listUnsettled() ([]client.UnsettledRecipient, error) {
 	all, err := h.Losses.Unsettled()
-	return wire.MapOrNil(all, func(r backend.UnsettledRecipient) gen.UnsettledRecipient {
-		return gen.UnsettledRecipient{
+	return wire.MapOrNil(all, func(r backend.UnsettledRecipient) client.UnsettledRecipient {
+		return client.UnsettledRecipient{
 			Recipient: r.Recipient, Cause: r.Cause, HeldBack: r.HeldBack, LostAfter: int64(r.LostAfter),
 			Unread: wire.CastAll[string](r.Unread),
 		}

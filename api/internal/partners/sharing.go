@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
@@ -27,21 +28,21 @@ func (h *Handler) GetSharingPolicy(ctx context.Context, req gen.GetSharingPolicy
 	}
 	out := gen.GetSharingPolicy200JSONResponse{
 		Revision: int64(p.Version), DecidedBy: p.By, Terms: termsOut(p.Terms), Custody: limitsOut(p.Limits),
-		Grants: []gen.SharingGrant{},
-		Caveats: wire.Map(p.Caveats, func(c sharing.CaveatRule) gen.SharingCaveat {
-			return gen.SharingCaveat{
+		Grants: []client.SharingGrant{},
+		Caveats: wire.Map(p.Caveats, func(c sharing.CaveatRule) client.SharingCaveat {
+			return client.SharingCaveat{
 				Caveat: c.Caveat, Withhold: wire.GroupsOut(c.Withhold), Services: slices.Contains(c.Kinds, sharing.Authority),
 			}
 		}),
 	}
 	for _, g := range p.Grants {
-		categories, groups := wire.CastAll[gen.Category](g.Categories), wire.GroupsOut(g.Groups)
+		categories, groups := wire.CastAll[client.Category](g.Categories), wire.GroupsOut(g.Groups)
 		if g.To.Kind == sharing.Authority {
 			out.Services = append(out.Services,
-				gen.ServiceRule{Service: g.To.Authority, Of: g.Of, Categories: categories, Groups: groups, Reports: g.Reports})
+				client.ServiceRule{Service: g.To.Authority, Of: g.Of, Categories: categories, Groups: groups, Reports: g.Reports})
 		} else {
 			out.Grants = append(out.Grants,
-				gen.SharingGrant{Partner: string(g.To.Country), Categories: categories, Groups: groups, Reports: g.Reports})
+				client.SharingGrant{Partner: string(g.To.Country), Categories: categories, Groups: groups, Reports: g.Reports})
 		}
 	}
 	out.DecidedAt = wire.OptionalTime(p.At)
@@ -49,7 +50,7 @@ func (h *Handler) GetSharingPolicy(ctx context.Context, req gen.GetSharingPolicy
 }
 
 // readPolicy returns the policy that a request would put in force.
-func (h *Handler) readPolicy(ctx context.Context, in *gen.SharingPolicy) (sharing.Policy, error) {
+func (h *Handler) readPolicy(ctx context.Context, in *client.SharingPolicy) (sharing.Policy, error) {
 	var p sharing.Policy
 	if err := h.takeTerms(ctx, &p, in); err != nil {
 		return p, err
@@ -140,10 +141,10 @@ func (h *Handler) PreviewPartnerEntry(
 }
 
 // previewOut converts what a recipient would see, without the entry itself.
-func previewOut(v sharing.View, p *sharing.Policy, why func(sharing.Code) string) gen.PartnerPreview {
-	out := gen.PartnerPreview{Shown: v.Shared(), Code: string(v.Code), Detail: why(v.Code)}
+func previewOut(v sharing.View, p *sharing.Policy, why func(sharing.Code) string) client.PartnerPreview {
+	out := client.PartnerPreview{Shown: v.Shared(), Code: string(v.Code), Detail: why(v.Code)}
 	for _, l := range v.Lines {
-		line := gen.PreviewGroup{Group: wire.GroupWords[l.Group], Shown: l.Shown, Code: string(l.Code), Detail: why(l.Code)}
+		line := client.PreviewGroup{Group: wire.GroupWords[l.Group], Shown: l.Shown, Code: string(l.Code), Detail: why(l.Code)}
 		if l.Code == sharing.CodeCaveat && l.Rule >= 0 {
 			line.Detail = "the caveat " + p.Caveats[l.Rule].Caveat + " withholds it"
 		}
@@ -202,13 +203,13 @@ func (h *Handler) ListDisclosures(ctx context.Context, req gen.ListDisclosuresRe
 	if err != nil {
 		return nil, err
 	}
-	out := gen.ListDisclosures200JSONResponse{Items: []gen.PartnerDisclosure{}}
+	out := gen.ListDisclosures200JSONResponse{Items: []client.PartnerDisclosure{}}
 	for _, d := range all {
 		if string(d.To) != req.Country {
 			continue
 		}
 		c.Event.Entries = append(c.Event.Entries, d.Entry)
-		out.Items = append(out.Items, gen.PartnerDisclosure{
+		out.Items = append(out.Items, client.PartnerDisclosure{
 			EntryId: string(d.Entry), Groups: wire.GroupsOut(d.Groups), Reason: d.Reason, DecidedBy: d.By, DecidedAt: wire.TimeAt(d.At),
 		})
 	}
@@ -265,19 +266,19 @@ func (h *Handler) ListEntryHolders(ctx context.Context, req gen.ListEntryHolders
 		return out, nil
 	}
 	holding, err := h.EdgePosts.ListHolding(string(id))
-	out.EdgePosts = wire.MapOrNil(holding, func(p backend.PostHolder) gen.PostHolder { return gen.PostHolder(p) })
+	out.EdgePosts = wire.MapOrNil(holding, func(p backend.PostHolder) client.PostHolder { return client.PostHolder(p) })
 	return out, err
 }
 
-func holderOut(h backend.EntryHolder) gen.EntryHolder {
-	out := gen.EntryHolder{
-		Partner: string(h.Partner), State: gen.EntryHolderStateMayHold, Revision: int64(h.Revision), ToldAt: wire.TimeAt(h.ToldAt),
+func holderOut(h backend.EntryHolder) client.EntryHolder {
+	out := client.EntryHolder{
+		Partner: string(h.Partner), State: client.EntryHolderStateMayHold, Revision: int64(h.Revision), ToldAt: wire.TimeAt(h.ToldAt),
 		BodyVersion: int(h.BodyVersion),
 	}
 	if h.Confirmed {
-		out.State = gen.EntryHolderStateHolds
+		out.State = client.EntryHolderStateHolds
 		if h.Gone {
-			out.State = gen.EntryHolderStateDeleted
+			out.State = client.EntryHolderStateDeleted
 		}
 	}
 	out.SignedAt = wire.OptionalTime(h.SignedAt)

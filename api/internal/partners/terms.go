@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -15,24 +15,24 @@ import (
 )
 
 // termsOut returns nil for none, so that a policy without terms reads as it does for earlier clients.
-func termsOut(terms []sharing.Terms) *[]gen.PartnerTerms {
+func termsOut(terms []sharing.Terms) *[]client.PartnerTerms {
 	if len(terms) == 0 {
 		return nil
 	}
-	return new(wire.Map(terms, func(t sharing.Terms) gen.PartnerTerms {
-		return gen.PartnerTerms{Partner: string(t.Partner), AskFirst: wire.CastAll[gen.Action](t.AsksFirst), Bureau: t.Bureau, Paused: t.Paused}
+	return new(wire.Map(terms, func(t sharing.Terms) client.PartnerTerms {
+		return client.PartnerTerms{Partner: string(t.Partner), AskFirst: wire.CastAll[client.Action](t.AsksFirst), Bureau: t.Bureau, Paused: t.Paused}
 	}))
 }
 
-func limitsOut(limits watchlist.CustodyLimits) *gen.CustodyLimits {
+func limitsOut(limits watchlist.CustodyLimits) *client.CustodyLimits {
 	if limits == (watchlist.CustodyLimits{}) {
 		return nil
 	}
-	return &gen.CustodyLimits{WaitMinutes: int(limits.WaitMinutes), HoldMinutes: int(limits.HoldMinutes)}
+	return &client.CustodyLimits{WaitMinutes: int(limits.WaitMinutes), HoldMinutes: int(limits.HoldMinutes)}
 }
 
 // takeTerms gives a new policy its terms and limits. Those that a request leaves out stay, since its client may not know of them.
-func (h *Handler) takeTerms(ctx context.Context, p *sharing.Policy, in *gen.SharingPolicy) error {
+func (h *Handler) takeTerms(ctx context.Context, p *sharing.Policy, in *client.SharingPolicy) error {
 	if err := h.PrepareRead(ctx, true, 0); err != nil {
 		return err
 	}
@@ -50,7 +50,7 @@ func (h *Handler) takeTerms(ctx context.Context, p *sharing.Policy, in *gen.Shar
 	return nil
 }
 
-func termsIn(t gen.PartnerTerms) sharing.Terms {
+func termsIn(t client.PartnerTerms) sharing.Terms {
 	return sharing.Terms{
 		Partner: watchlist.Country(t.Partner), AsksFirst: wire.CastAll[watchlist.Action](t.AskFirst),
 		Bureau: strings.TrimSpace(t.Bureau), Paused: t.Paused,
@@ -58,7 +58,7 @@ func termsIn(t gen.PartnerTerms) sharing.Terms {
 }
 
 // setTermsBefore stores the terms that come with a checked card. They go first, so that no entry is in force without them.
-func (h *Handler) setTermsBefore(ctx context.Context, put command.PartnerPut, in gen.PartnerTerms) error {
+func (h *Handler) setTermsBefore(ctx context.Context, put command.PartnerPut, in client.PartnerTerms) error {
 	if in.Partner == "" {
 		return nil
 	}

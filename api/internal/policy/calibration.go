@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -39,11 +40,11 @@ func (h *Handler) GetCalibration(ctx context.Context, _ gen.GetCalibrationReques
 	stamp := h.Consistency.Stamp()
 	request.CallOf(ctx).SetStamp(stamp)
 	st := h.Calibrations.Status()
-	out := gen.Calibration{
-		Version: st.InForce, Recorded: len(st.History) > 0, Used: st.Used, State: gen.CalibrationState(st.State), Shipped: st.Shipped,
+	out := client.Calibration{
+		Version: st.InForce, Recorded: len(st.History) > 0, Used: st.Used, State: client.CalibrationState(st.State), Shipped: st.Shipped,
 		Report: calibrationOut(st.Report), History: wire.Map(st.All, decisionOut), Second: secondCalibrationOut(st.Second),
-		Nodes: wire.Map(h.Cluster.Status().Members, func(m backend.MemberStatus) gen.CalibrationNode {
-			return gen.CalibrationNode{Id: string(m.ID), Name: m.Name, Calibration: m.Calibration, Current: m.Calibration == st.InForce}
+		Nodes: wire.Map(h.Cluster.Status().Members, func(m backend.MemberStatus) client.CalibrationNode {
+			return client.CalibrationNode{Id: string(m.ID), Name: m.Name, Calibration: m.Calibration, Current: m.Calibration == st.InForce}
 		}),
 	}
 	slices.Reverse(out.History)
@@ -79,7 +80,7 @@ func (h *Handler) AdoptCalibration(ctx context.Context, req gen.AdoptCalibration
 	st := statusForModel(h.Calibrations.Status(), then.Model)
 	c.Event.Subject = then.Version
 	c.Event.Changes = []string{"calibration=" + string(in.Previous) + "->" + then.Version}
-	out := gen.CalibrationChange{DryRun: in.DryRun, Templates: st.Templates, Now: calibrationOut(st.Report), Then: calibrationOut(then)}
+	out := client.CalibrationChange{DryRun: in.DryRun, Templates: st.Templates, Now: calibrationOut(st.Report), Then: calibrationOut(then)}
 	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: calibrationTarget{sum, string(in.Previous), in.Reason}}
 	if in.DryRun {
 		c.Event.Changes = append(c.Event.Changes, "dry_run")
@@ -161,13 +162,13 @@ func (h *Handler) proposeAdoption(
 }
 
 // secondCalibrationOut shows how the node stands to the calibration of both encoders.
-func secondCalibrationOut(st *backend.CalibrationStatus) gen.SecondCalibration {
+func secondCalibrationOut(st *backend.CalibrationStatus) client.SecondCalibration {
 	if st == nil {
-		return gen.SecondCalibration{}
+		return client.SecondCalibration{}
 	}
-	out := gen.SecondCalibration{
+	out := client.SecondCalibration{
 		Version: st.InForce, Recorded: len(st.History) > 0, Used: st.Used,
-		State: gen.SecondCalibrationState(st.State), Configured: st.Shipped,
+		State: client.SecondCalibrationState(st.State), Configured: st.Shipped,
 		Report: calibrationOut(st.Report),
 	}
 	if st.State == "changing" {
@@ -176,34 +177,34 @@ func secondCalibrationOut(st *backend.CalibrationStatus) gen.SecondCalibration {
 	return out
 }
 
-func decisionOut(d watchlist.CalibrationDecision) gen.CalibrationDecision {
-	return gen.CalibrationDecision{
+func decisionOut(d watchlist.CalibrationDecision) client.CalibrationDecision {
+	return client.CalibrationDecision{
 		Number: int64(d.Number), Version: d.Version, Model: d.Model, File: string(d.File), Previous: d.Previous,
 		By: d.By, At: wire.TimeAt(d.At), Index: int64(d.Index), Reason: d.Reason, Shipped: d.Shipped,
 	}
 }
 
-func calibrationOut(r backend.CalibrationReport) gen.CalibrationReport {
-	return gen.CalibrationReport{
+func calibrationOut(r backend.CalibrationReport) client.CalibrationReport {
+	return client.CalibrationReport{
 		Version: r.Version, Model: r.Model, Cohort: r.Point.Cohort, OperatingPoint: wire.PointOut(r.Point),
-		Groups: wire.Map(r.Groups, func(g backend.CalibrationGroup) gen.CalibrationGroup {
-			return gen.CalibrationGroup{
+		Groups: wire.Map(r.Groups, func(g backend.CalibrationGroup) client.CalibrationGroup {
+			return client.CalibrationGroup{
 				Name: g.Name, Weight: wire.Finite(g.Weight), Persons: g.Persons,
 				Photos: g.Photos, MatedPairs: g.MatedPairs, ImpostorPairs: g.ImpostorPairs,
 			}
 		}),
-		Folds: wire.Map(r.Folds, func(f backend.CalibrationFold) gen.CalibrationFold {
-			return gen.CalibrationFold{
+		Folds: wire.Map(r.Folds, func(f backend.CalibrationFold) client.CalibrationFold {
+			return client.CalibrationFold{
 				Fold: f.Fold, Group: f.Group, Persons: f.Persons, MatedPairs: f.MatedPairs, ImpostorPairs: f.ImpostorPairs,
 				FnmrAtFmr1e3: wire.Finite(f.FNMR1e3), FnmrAtFmr1e4: wire.Finite(f.FNMR1e4),
 				SharedFmr: wire.Finite(f.SharedFMR), SharedFnmr: wire.Finite(f.SharedFNMR),
 			}
 		}),
-		Det: wire.Map(r.DET, func(c backend.DETCurve) gen.DetCurve {
-			return gen.DetCurve{
+		Det: wire.Map(r.DET, func(c backend.DETCurve) client.DetCurve {
+			return client.DetCurve{
 				Group: c.Group, Persons: c.Persons, MatedPairs: c.MatedPairs, ImpostorPairs: c.ImpostorPairs,
-				Points: wire.Map(c.Points, func(p [2]float64) gen.DetPoint {
-					return gen.DetPoint{Fmr: wire.Finite(p[0]), Fnmr: wire.Finite(p[1])}
+				Points: wire.Map(c.Points, func(p [2]float64) client.DetPoint {
+					return client.DetPoint{Fmr: wire.Finite(p[0]), Fnmr: wire.Finite(p[1])}
 				}),
 			}
 		}),
@@ -233,11 +234,11 @@ func (h *Handler) GetSearchRules(context.Context, gen.GetSearchRulesRequestObjec
 	return out, nil
 }
 
-func ruleChangeOut(c watchlist.RuleChange) gen.RuleChange {
-	return gen.RuleChange{
+func ruleChangeOut(c watchlist.RuleChange) client.RuleChange {
+	return client.RuleChange{
 		Number: int64(c.Number), TargetFpir: c.Rules.TargetFPIR, MinorsFpir: c.Rules.MinorsFPIR, Reason: c.Reason,
 		ProposedBy: c.ProposedBy, ProposedAt: wire.TimeAt(c.ProposedAt),
-		Status: gen.FamilyChangeStatus(c.Status), ReviewedBy: c.ReviewedBy, Review: c.Review,
+		Status: client.FamilyChangeStatus(c.Status), ReviewedBy: c.ReviewedBy, Review: c.Review,
 		ReviewedAt: wire.OptionalTime(c.ReviewedAt),
 	}
 }
@@ -273,20 +274,20 @@ func (h *Handler) ReviewSearchRules(
 }
 
 // readRuleChange returns a decision as it is after a command.
-func (h *Handler) readRuleChange(ctx context.Context, r command.Result) (gen.RuleChange, error) {
+func (h *Handler) readRuleChange(ctx context.Context, r command.Result) (client.RuleChange, error) {
 	request.CallOf(ctx).Event.Subject = "search-rules:" + strconv.FormatUint(r.Change, 10)
 	if request.CallOf(ctx).IsPreview {
-		return gen.RuleChange{}, nil
+		return client.RuleChange{}, nil
 	}
 	if err := h.Consistency.WaitIndex(ctx, r.Index); err != nil {
-		return gen.RuleChange{}, err
+		return client.RuleChange{}, err
 	}
 	changes, err := h.SearchRules.RuleChanges()
 	if err == nil && (r.Change == 0 || r.Change > uint64(len(changes))) {
 		err = watchlist.ErrNotFound
 	}
 	if err != nil {
-		return gen.RuleChange{}, err
+		return client.RuleChange{}, err
 	}
 	return ruleChangeOut(changes[r.Change-1]), nil
 }

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -59,7 +60,7 @@ func (h *Handler) ListFamilyChanges(
 		return nil, err
 	}
 	limit := cmp.Or(p.Limit, request.DefaultPage)
-	out := gen.ListFamilyChanges200JSONResponse{Items: []gen.FamilyChange{}}
+	out := gen.ListFamilyChanges200JSONResponse{Items: []client.FamilyChange{}}
 	for _, c := range slices.Backward(changes) {
 		if c.Number >= before || p.Status != "" && c.Status != watchlist.FamilyStatus(p.Status) {
 			continue
@@ -82,7 +83,7 @@ func (h *Handler) GetFamilyChange(ctx context.Context, req gen.GetFamilyChangeRe
 	if err != nil {
 		return nil, err
 	}
-	out := gen.FamilyChangeDetail{Change: familyChangeOut(&c)}
+	out := client.FamilyChangeDetail{Change: familyChangeOut(&c)}
 	if c.Status == watchlist.FamilyProposed {
 		preview, err := h.previewFamilies(ctx, changes, &c)
 		if err != nil {
@@ -127,7 +128,7 @@ func (h *Handler) ProposeFamilyChange(
 		return nil, err
 	}
 	c.Event.Changes = []string{"kind=" + string(change.Kind), "spellings=" + strconv.Itoa(len(change.Spellings))}
-	out := gen.FamilyProposal{DryRun: in.DryRun}
+	out := client.FamilyProposal{DryRun: in.DryRun}
 	if out.Preview, err = h.previewFamilies(ctx, changes, &change); err != nil {
 		return nil, err
 	}
@@ -177,14 +178,14 @@ func (h *Handler) ReviewFamilyChange(
 	if err != nil {
 		return nil, explainFamilyRefusal(err)
 	}
-	out := gen.FamilyReviewed{
-		Number: req.Change, Status: gen.FamilyChangeStatus(watchlist.FamilyRefused),
+	out := client.FamilyReviewed{
+		Number: req.Change, Status: client.FamilyChangeStatus(watchlist.FamilyRefused),
 		Version: names.VersionOf(r.Revision), Revision: int64(r.Revision),
 		Index: int64(r.Index), Replayed: r.Replayed,
 	}
 	c.Event.Changes = []string{"refused"}
 	if in.Accept {
-		out.Status = gen.FamilyChangeStatus(watchlist.FamilyAccepted)
+		out.Status = client.FamilyChangeStatus(watchlist.FamilyAccepted)
 		c.Event.Changes = []string{"accepted", "names=" + names.VersionOf(r.Revision-1) + "->" + out.Version}
 	}
 	return gen.ReviewFamilyChange200JSONResponse(out), nil
@@ -223,12 +224,12 @@ func explainFamilyRefusal(err error) error {
 
 // checkSharedSpellings refuses a change whose spellings belong to other families, unless it says that this is meant.
 func checkSharedSpellings(table *names.Table, c *watchlist.FamilyChange) error {
-	var errs []gen.FieldProblem
+	var errs []client.FieldProblem
 	for _, sh := range table.Shares(c) {
 		if len(sh.Families) == 0 || c.AllowShared {
 			continue
 		}
-		errs = append(errs, gen.FieldProblem{
+		errs = append(errs, client.FieldProblem{
 			Pointer: "/spellings/" + strconv.Itoa(sh.Place), Code: "in_other_family",
 			Detail: "belongs already to " + strings.Join(wire.Map(sh.Families, familyID), ", "),
 		})
@@ -244,13 +245,13 @@ func checkSharedSpellings(table *names.Table, c *watchlist.FamilyChange) error {
 // previewFamilies says what a change would do to this node's list.
 func (h *Handler) previewFamilies(
 	ctx context.Context, changes []watchlist.FamilyChange, c *watchlist.FamilyChange,
-) (gen.FamilyPreview, error) {
+) (client.FamilyPreview, error) {
 	now, then := names.InForce(changes), names.With(changes, *c)
 	made := c // the change whose spellings come or go
 	if c.Kind == watchlist.FamilyWithdraw {
 		made = &changes[c.Change-1]
 	}
-	concerned, out := slices.Clone(made.Spellings), gen.FamilyPreview{}
+	concerned, out := slices.Clone(made.Spellings), client.FamilyPreview{}
 	if f := now.Target(made); f != nil {
 		out.Family = familyID(f)
 		for _, form := range f.Forms {
@@ -267,15 +268,15 @@ func (h *Handler) previewFamilies(
 	out.Entries, out.Bearers, out.Linked, out.Nearer = impact.Entries, impact.Bearers, impact.Linked, impact.Nearer
 	out.Parted = impact.Parted
 	out.Notice = wire.AdviceOut(impact.Notice())
-	out.Spellings = wire.Map(impact.Spellings, func(b watchlist.SpellingBearers) gen.SpellingBearers {
-		return gen.SpellingBearers{Spelling: b.Spelling, Entries: b.Entries, New: slices.Contains(made.Spellings, b.Spelling)}
+	out.Spellings = wire.Map(impact.Spellings, func(b watchlist.SpellingBearers) client.SpellingBearers {
+		return client.SpellingBearers{Spelling: b.Spelling, Entries: b.Entries, New: slices.Contains(made.Spellings, b.Spelling)}
 	})
-	out.Shared = []gen.SharedSpelling{}
+	out.Shared = []client.SharedSpelling{}
 	if c.Kind != watchlist.FamilyWithdraw {
 		for _, sh := range now.Shares(c) {
 			if len(sh.Families) > 0 {
 				out.Shared = append(out.Shared,
-					gen.SharedSpelling{Spelling: c.Spellings[sh.Place], Families: wire.Map(sh.Families, familyID)})
+					client.SharedSpelling{Spelling: c.Spellings[sh.Place], Families: wire.Map(sh.Families, familyID)})
 			}
 		}
 	}
@@ -294,25 +295,25 @@ func familyID(f *names.Family) string {
 	return f.Kind + "/" + first
 }
 
-func familyOut(f *names.Family) gen.NameFamily {
-	out := gen.NameFamily{
-		Id: familyID(f), Part: gen.FamilyPart(f.Kind), Provenance: f.Provenance, Frequency: f.Frequency, Change: int64(f.Change),
+func familyOut(f *names.Family) client.NameFamily {
+	out := client.NameFamily{
+		Id: familyID(f), Part: client.FamilyPart(f.Kind), Provenance: f.Provenance, Frequency: f.Frequency, Change: int64(f.Change),
 	}
 	for i, form := range f.Forms {
 		by := f.Change
 		if added, ok := f.Added[i]; ok {
 			by = added
 		}
-		out.Spellings = append(out.Spellings, gen.FamilySpelling{Spelling: form, Change: int64(by)})
+		out.Spellings = append(out.Spellings, client.FamilySpelling{Spelling: form, Change: int64(by)})
 	}
 	return out
 }
 
-func familyChangeOut(c *watchlist.FamilyChange) gen.FamilyChange {
-	out := gen.FamilyChange{
-		Number: int64(c.Number), Kind: gen.FamilyChangeKind(c.Kind), Part: c.Part, Spellings: c.Spellings, PerMillion: int(c.PerMillion),
+func familyChangeOut(c *watchlist.FamilyChange) client.FamilyChange {
+	out := client.FamilyChange{
+		Number: int64(c.Number), Kind: client.FamilyChangeKind(c.Kind), Part: c.Part, Spellings: c.Spellings, PerMillion: int(c.PerMillion),
 		AllowShared: c.AllowShared, Source: c.Source, Justification: c.Justification,
-		Status: gen.FamilyChangeStatus(c.Status), InForce: c.InForce(),
+		Status: client.FamilyChangeStatus(c.Status), InForce: c.InForce(),
 		ProposedBy: c.ProposedBy, ProposedAt: wire.TimeAt(c.ProposedAt), ProposedIndex: int64(c.ProposedIndex),
 		Reason: c.Reason, ReviewedBy: c.ReviewedBy, ReviewedIndex: int64(c.ReviewedIndex),
 		Revision: int64(c.Version), WithdrawnBy: int64(c.WithdrawnBy),
@@ -330,7 +331,7 @@ func familyChangeOut(c *watchlist.FamilyChange) gen.FamilyChange {
 }
 
 // familyChangeIn makes the change that a client asks for, checked against the table in force.
-func familyChangeIn(in *gen.FamilyChangeInput, table *names.Table, changes []watchlist.FamilyChange) (watchlist.FamilyChange, error) {
+func familyChangeIn(in *client.FamilyChangeInput, table *names.Table, changes []watchlist.FamilyChange) (watchlist.FamilyChange, error) {
 	c := watchlist.FamilyChange{
 		Kind: watchlist.FamilyChangeKind(in.Kind), Part: string(in.Part), PerMillion: uint32(in.PerMillion), AllowShared: in.AllowShared,
 		Source: strings.TrimSpace(in.Source), Justification: strings.TrimSpace(in.Justification),

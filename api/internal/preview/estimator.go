@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -28,7 +29,7 @@ type Estimator struct {
 	Operations gen.StrictServerInterface
 	Drafter    changeset.Drafter
 	Sources    Sources
-	FindStops  func(access.Visibility, func(access.StopPlace) bool) (gen.StopList, error)
+	FindStops  func(access.Visibility, func(access.StopPlace) bool) (client.StopList, error)
 	// Drafts has room for MaxDrafts, and holds one value for each open draft.
 	Drafts chan struct{}
 }
@@ -90,7 +91,7 @@ func (e *Estimator) draft(makeChange change) plan {
 }
 
 // estimate returns a plan's cost, or nil if it has none. Its only error is the operation's refusal: any other makes the cost incomplete.
-func (e *Estimator) estimate(ctx context.Context, timeout time.Duration, count plan) (*gen.Cost, error) {
+func (e *Estimator) estimate(ctx context.Context, timeout time.Duration, count plan) (*client.Cost, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	t := newTally(e.Now().UnixMilli())
@@ -99,7 +100,7 @@ func (e *Estimator) estimate(ctx context.Context, timeout time.Duration, count p
 	if refused, isRefused := errors.AsType[refusal](err); isRefused {
 		return nil, refused.error
 	}
-	cost := &gen.Cost{Effects: t.listEffects(), Irreversible: t.isIrreversible}
+	cost := &client.Cost{Effects: t.listEffects(), Irreversible: t.isIrreversible}
 	if t.mayAffectStops() {
 		err = errors.Join(err, e.addStops(request.CallOf(ctx), cost, t))
 	}
@@ -113,7 +114,7 @@ func (e *Estimator) estimate(ctx context.Context, timeout time.Duration, count p
 	return cost, nil
 }
 
-func (e *Estimator) addStops(c *request.Call, cost *gen.Cost, t *tally) error {
+func (e *Estimator) addStops(c *request.Call, cost *client.Cost, t *tally) error {
 	v, err := e.Sources.Access.VisibilityOf(c)
 	if err != nil {
 		return err

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 )
@@ -37,7 +38,7 @@ type choice struct {
 }
 
 // findPlan returns the plan of the one change that a preview names, if the caller may make it.
-func (e *Estimator) findPlan(c *request.Call, in *gen.PlannedChange) (plan, error) {
+func (e *Estimator) findPlan(c *request.Call, in *client.PlannedChange) (plan, error) {
 	choices := slices.DeleteFunc(slices.Concat(e.listEdits(in), e.listUpkeep(in)), func(x choice) bool { return !x.isGiven })
 	if len(choices) != 1 {
 		return nil, request.FailField("invalid", "", "conflict", "give exactly one change")
@@ -50,13 +51,13 @@ func (e *Estimator) findPlan(c *request.Call, in *gen.PlannedChange) (plan, erro
 }
 
 // listEdits has the changes to the list, and to the rules by which it is searched and shared.
-func (e *Estimator) listEdits(in *gen.PlannedChange) []choice {
-	ops, why := e.Operations, &gen.ReasonInput{Reason: reason}
+func (e *Estimator) listEdits(in *client.PlannedChange) []choice {
+	ops, why := e.Operations, &client.ReasonInput{Reason: reason}
 	rules := gen.ProposeSearchRulesRequestObject{
-		Body: &gen.SearchRulesInput{TargetFpir: in.SearchRules.TargetFpir, MinorsFpir: in.SearchRules.MinorsFpir, Reason: reason},
+		Body: &client.SearchRulesInput{TargetFpir: in.SearchRules.TargetFpir, MinorsFpir: in.SearchRules.MinorsFpir, Reason: reason},
 	}
-	review := gen.ReviewSearchRulesRequestObject{Change: in.AcceptRules, Body: &gen.RuleReviewInput{Accept: true, Reason: reason}}
-	erasure := gen.EraseRecordsRequestObject{Body: &gen.ErasureInput{Records: in.Erase, Ended: in.EraseEnded, Reason: reason}}
+	review := gen.ReviewSearchRulesRequestObject{Change: in.AcceptRules, Body: &client.RuleReviewInput{Accept: true, Reason: reason}}
+	erasure := gen.EraseRecordsRequestObject{Body: &client.ErasureInput{Records: in.Erase, Ended: in.EraseEnded, Reason: reason}}
 	undoImport := gen.UndoImportRequestObject{Batch: in.UndoImport, Body: why}
 	undoReports := gen.UndoReportsRequestObject{Batch: in.UndoReports, Body: why}
 	decide := in.Decide
@@ -75,15 +76,15 @@ func (e *Estimator) listEdits(in *gen.PlannedChange) []choice {
 }
 
 // listUpkeep has the changes to a cluster's accounts, partners, machines, keys, feeds, clock and outboxes.
-func (e *Estimator) listUpkeep(in *gen.PlannedChange) []choice {
+func (e *Estimator) listUpkeep(in *client.PlannedChange) []choice {
 	ops := e.Operations
 	partner := gen.RemovePartnerRequestObject{Country: in.RemovePartner}
 	post := gen.RemoveEdgePostRequestObject{Post: in.RemovePost}
 	member := gen.RemoveMemberRequestObject{Member: e.findMemberID(in.RemoveMember)}
-	theft := gen.ReportTheftRequestObject{Body: &gen.TheftReport{Machine: in.Stolen}}
-	keys := gen.ReplaceCountryKeysRequestObject{Body: &gen.CountryKeysInput{Reason: reason}}
-	resumption := gen.ResumeFeedRequestObject{Body: &gen.FeedResumption{Recipient: in.ResumeFeed, Reason: reason}}
-	date := gen.ConfirmClockRequestObject{Body: &gen.ClockConfirmation{Date: cmp.Or(in.ConfirmDate, e.readMachineDate())}}
+	theft := gen.ReportTheftRequestObject{Body: &client.TheftReport{Machine: in.Stolen}}
+	keys := gen.ReplaceCountryKeysRequestObject{Body: &client.CountryKeysInput{Reason: reason}}
+	resumption := gen.ResumeFeedRequestObject{Body: &client.FeedResumption{Recipient: in.ResumeFeed, Reason: reason}}
+	date := gen.ConfirmClockRequestObject{Body: &client.ClockConfirmation{Date: cmp.Or(in.ConfirmDate, e.readMachineDate())}}
 	webhook := gen.ClearWebhookRequestObject{Webhook: in.ClearWebhook}
 	return []choice{
 		{in.ChangeUser.Id != "", auth.AccountsManage, e.planUserChange(in.ChangeUser)},
@@ -100,8 +101,8 @@ func (e *Estimator) listUpkeep(in *gen.PlannedChange) []choice {
 }
 
 // planUserChange tries those parts of a change of an account that can take rights away.
-func (e *Estimator) planUserChange(in gen.PlannedUserChange) plan {
-	patch := gen.UserPatch{Role: in.Role}
+func (e *Estimator) planUserChange(in client.PlannedUserChange) plan {
+	patch := client.UserPatch{Role: in.Role}
 	if in.Disabled {
 		patch.Disabled = &in.Disabled
 	}
@@ -112,7 +113,7 @@ func (e *Estimator) planUserChange(in gen.PlannedUserChange) plan {
 }
 
 // planSetChange goes through all pages of a change of many entries. No page depends on another, so each has a draft of its own.
-func (e *Estimator) planSetChange(in *gen.SetChange) plan {
+func (e *Estimator) planSetChange(in *client.SetChange) plan {
 	return func(ctx context.Context, t *tally) error {
 		batch, err := e.NewID()
 		if err != nil {
@@ -149,7 +150,7 @@ func (e *Estimator) planClockConfirmation(req gen.ConfirmClockRequestObject) pla
 // openNextEpoch learns the present epoch, which a preview does not give, from the refusal of a wrong one.
 func (e *Estimator) openNextEpoch(ctx context.Context) error {
 	open := func(epoch uint64) error {
-		return bind(e.Operations.OpenEpoch, gen.OpenEpochRequestObject{Body: &gen.EpochInput{Epoch: int64(epoch), Reason: reason}})(ctx)
+		return bind(e.Operations.OpenEpoch, gen.OpenEpochRequestObject{Body: &client.EpochInput{Epoch: int64(epoch), Reason: reason}})(ctx)
 	}
 	err := open(0)
 	if err != nil && request.AsError(err).Revision > 0 {

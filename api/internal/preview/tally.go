@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/internal/changeset"
 	"vigie/watchlist"
@@ -88,11 +88,11 @@ func (t *tally) affects(stop access.StopPlace) bool {
 	return isOnItem || slices.ContainsFunc(t.partners, isAtPartner) || slices.ContainsFunc(t.machines, isAtMachine)
 }
 
-func (t *tally) listEffects() (effects []gen.CostEffect) {
+func (t *tally) listEffects() (effects []client.CostEffect) {
 	for e, count := range t.counts {
-		effects = append(effects, gen.CostEffect{Kind: e.kind, Recipient: e.recipient, Count: count})
+		effects = append(effects, client.CostEffect{Kind: e.kind, Recipient: e.recipient, Count: count})
 	}
-	slices.SortFunc(effects, func(a, b gen.CostEffect) int {
+	slices.SortFunc(effects, func(a, b client.CostEffect) int {
 		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Recipient, b.Recipient))
 	})
 	return effects

@@ -15,7 +15,7 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 )
 
 const (
@@ -175,7 +175,7 @@ func checkQuery(r *http.Request, op *Operation) error {
 }
 
 func failParameter(name, rule, detail string) error {
-	return &Error{Code: "invalid_request", Fields: []gen.FieldProblem{{Parameter: name, Code: rule, Detail: detail}}}
+	return &Error{Code: "invalid_request", Fields: []client.FieldProblem{{Parameter: name, Code: rule, Detail: detail}}}
 }
 
 func joinNames(names []string) string {

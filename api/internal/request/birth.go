@@ -3,7 +3,7 @@ package request
 import (
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 )
@@ -15,7 +15,7 @@ func CheckBirth(b watchlist.Birth, pointer string, today time.Time) error {
 		return nil
 	}
 	refusal := FailField("invalid", pointer, fault.Code, fault.Detail)
-	refusal.Advice = gen.Advice{
+	refusal.Advice = client.Advice{
 		Fr: "Cette date de naissance est impossible ou trop récente. Corrigez-la, ou laissez-la vide.",
 		En: "This date of birth is impossible or too recent. Correct it, or leave it empty.",
 		Pt: "Esta data de nascimento é impossível ou demasiado recente. Corrija-a ou deixe-a vazia.",

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/plaintext"
 )
@@ -36,7 +36,7 @@ func checkRequestTexts(operation string, request any) error {
 	problem := Fail("invalid")
 	for _, t := range findUnusualTexts(reflect.ValueOf(request)) {
 		part, rest, _ := strings.Cut(t.pointer[1:], "/")
-		f := gen.FieldProblem{Code: "control_character"}
+		f := client.FieldProblem{Code: "control_character"}
 		switch skipped, ok := checkedElsewhere[operation]; {
 		case !strings.HasSuffix(part, "Body"):
 			f.Parameter, f.Detail = t.pointer[strings.LastIndexByte(t.pointer, '/')+1:], describeControl("", t.text)

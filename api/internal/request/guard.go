@@ -11,7 +11,7 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"vigie/api/auth"
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
 )
@@ -190,7 +190,7 @@ func (c *Call) RecheckCaller(ctx context.Context) error {
 }
 
 // AccessUnconfirmed is the advice to the holder of an account or a key that waits since a restore.
-var AccessUnconfirmed = gen.Advice{
+var AccessUnconfirmed = client.Advice{
 	Fr: "Vigie a été restauré. Cet accès attend que la personne qui l’a restauré le confirme (vigie cluster confirm --access).",
 	En: "Vigie was restored. This access waits until the person who restored it has confirmed it (vigie cluster confirm --access).",
 	Pt: "O Vigie foi restaurado. Este acesso aguarda que quem o restaurou o confirme (vigie cluster confirm --access).",

@@ -11,7 +11,7 @@ import (
 	"net/http"
 	"strconv"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
 	"vigie/watchlist"
@@ -97,14 +97,14 @@ func (ps *Photos) readPhotoPart(p *multipart.Part, pointer string) ([]byte, erro
 }
 
 // photoNames are the names of a form's photo parts, with what they say of them.
-var photoNames = map[string]gen.PhotoInputSource{
-	"photo": "", "live_photo": gen.PhotoInputSourceLive, "document_photo": gen.PhotoInputSourceDocument,
+var photoNames = map[string]client.PhotoInputSource{
+	"photo": "", "live_photo": client.PhotoInputSourceLive, "document_photo": client.PhotoInputSourceDocument,
 }
 
 // ReadProbeForm reads a form with a probe part, which must fit a schema of the contract, into dst. It appends the photo parts to
 // photos, which is dst's list.
-func (ps *Photos) ReadProbeForm(r *multipart.Reader, schema string, dst any, photos *[]gen.PhotoInput) error {
-	var parts []gen.PhotoInput
+func (ps *Photos) ReadProbeForm(r *multipart.Reader, schema string, dst any, photos *[]client.PhotoInput) error {
+	var parts []client.PhotoInput
 	hasProbe := false
 	malformed := FailDetail("malformed_form", "Send one part named probe, and one to four named photo, live_photo or document_photo.")
 	for {
@@ -125,7 +125,7 @@ func (ps *Photos) ReadProbeForm(r *multipart.Reader, schema string, dst any, pho
 		case isPhoto && len(parts) < MaxPhotos:
 			var b []byte
 			b, err = ps.readPhotoPart(p, "/photos/"+strconv.Itoa(len(parts)))
-			parts = append(parts, gen.PhotoInput{Image: b, Source: source})
+			parts = append(parts, client.PhotoInput{Image: b, Source: source})
 		default:
 			err = malformed
 		}
@@ -141,8 +141,8 @@ func (ps *Photos) ReadProbeForm(r *multipart.Reader, schema string, dst any, pho
 }
 
 // ReadFaceForm reads a form with a photo part and an optional face part, which holds the face's box.
-func (ps *Photos) ReadFaceForm(r *multipart.Reader) (*gen.FaceInput, error) {
-	var in gen.FaceInput
+func (ps *Photos) ReadFaceForm(r *multipart.Reader) (*client.FaceInput, error) {
+	var in client.FaceInput
 	seen := map[string]bool{}
 	for {
 		p, name, err := nextPart(r)
@@ -186,7 +186,7 @@ func (ps *Photos) failTooLarge(pointer string) error {
 }
 
 // ConvertFaces checks and converts the photos and templates of a probe.
-func (ps *Photos) ConvertFaces(photos []gen.PhotoInput, templates []gen.TemplateInput) ([]watchlist.Photo, []watchlist.FaceSample, error) {
+func (ps *Photos) ConvertFaces(photos []client.PhotoInput, templates []client.TemplateInput) ([]watchlist.Photo, []watchlist.FaceSample, error) {
 	var (
 		pictures []watchlist.Photo
 		samples  []watchlist.FaceSample
@@ -227,7 +227,7 @@ func (ps *Photos) ReadPictureForm(r *multipart.Reader) ([]byte, error) {
 }
 
 // ConvertTemplate checks and converts a template that a client computed. It gets poorFlag if its stated quality is too low.
-func (ps *Photos) ConvertTemplate(in gen.TemplateInput, pointer, poorFlag string) (watchlist.FaceSample, error) {
+func (ps *Photos) ConvertTemplate(in client.TemplateInput, pointer, poorFlag string) (watchlist.FaceSample, error) {
 	if err := watchlist.CheckTemplate(in.Values); err != nil {
 		return watchlist.FaceSample{}, FailField(watchlist.FaceBadTemplate, pointer+"/values",
 			watchlist.FaceBadTemplate, watchlist.TemplateDims+" finite values, not all zero")

@@ -12,7 +12,7 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -275,12 +275,12 @@ type Error struct {
 	Code     string
 	Detail   string
 	Retry    time.Duration
-	Fields   []gen.FieldProblem
-	boxes    []gen.Box
+	Fields   []client.FieldProblem
+	boxes    []client.Box
 	measured *watchlist.FaceMeasure
-	MRZ      *gen.MrzResult
+	MRZ      *client.MrzResult
 	// Advice says what to do, if the code alone does not.
-	Advice   gen.Advice
+	Advice   client.Advice
 	Revision uint64
 	// history says which indexes a replay can ask for; nil for other problems.
 	history *watchlist.HistoryError
@@ -319,7 +319,7 @@ func Explain(err error, details map[string]string) error {
 
 // FailField returns the error of a problem code with one faulty field. rule and detail say what is wrong at pointer.
 func FailField(code, pointer, rule, detail string) *Error {
-	return &Error{Code: code, Fields: []gen.FieldProblem{{Pointer: pointer, Code: rule, Detail: detail}}}
+	return &Error{Code: code, Fields: []client.FieldProblem{{Pointer: pointer, Code: rule, Detail: detail}}}
 }
 
 // ConvertRefusal returns the error for a command that the state machine refused.
@@ -332,10 +332,10 @@ func ConvertRefusal(r command.Result) error {
 }
 
 // ConvertFields converts the faulty fields of a domain error.
-func ConvertFields(v watchlist.ValidationError) []gen.FieldProblem {
-	out := make([]gen.FieldProblem, len(v))
+func ConvertFields(v watchlist.ValidationError) []client.FieldProblem {
+	out := make([]client.FieldProblem, len(v))
 	for i, f := range v {
-		out[i] = gen.FieldProblem{Pointer: f.Pointer, Code: f.Code, Detail: f.Detail}
+		out[i] = client.FieldProblem{Pointer: f.Pointer, Code: f.Code, Detail: f.Detail}
 	}
 	return out
 }
@@ -371,7 +371,7 @@ func AsError(err error) *Error {
 	case errors.As(err, &feed):
 		return &Error{
 			Code: "feed_refused", Detail: feed.Text(),
-			Fields: []gen.FieldProblem{{Pointer: "/file", Code: feed.Reason, Detail: feed.Text()}},
+			Fields: []client.FieldProblem{{Pointer: "/file", Code: feed.Reason, Detail: feed.Text()}},
 		}
 	case errors.As(err, &tooBg):
 		return failBodyTooLarge(tooBg.Limit)
@@ -427,9 +427,9 @@ func convertEchoError(he *echo.HTTPError) *Error {
 }
 
 // buildProblem builds the body of the answer.
-func (e *Error) buildProblem(trace string) gen.Problem {
+func (e *Error) buildProblem(trace string) client.Problem {
 	k := problemKinds[e.Code]
-	p := gen.Problem{
+	p := client.Problem{
 		Type: "urn:vigie:problem:" + e.Code, Title: k.title, Status: k.status, Code: e.Code,
 		Detail: k.detail, TraceId: trace, Errors: e.Fields, Boxes: e.boxes, Revision: int64(e.Revision),
 	}
@@ -442,7 +442,7 @@ func (e *Error) buildProblem(trace string) gen.Problem {
 	if a, ok := watchlist.DiskAdvice(e.Code, e.Cause); ok {
 		p.Advice = wire.AdviceOut(a)
 	}
-	if e.Advice != (gen.Advice{}) {
+	if e.Advice != (client.Advice{}) {
 		p.Advice = e.Advice
 	}
 	if e.measured != nil {
@@ -482,7 +482,7 @@ func PointAtPhoto(err error, pointer string) error {
 		return err
 	}
 	e := AsError(err)
-	e.Fields = []gen.FieldProblem{{Pointer: pointer, Code: e.Code, Detail: e.Detail}}
+	e.Fields = []client.FieldProblem{{Pointer: pointer, Code: e.Code, Detail: e.Detail}}
 	return e
 }
 

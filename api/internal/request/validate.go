@@ -18,7 +18,7 @@ import (
 	oapimw "github.com/oapi-codegen/echo-middleware"
 	"github.com/oapi-codegen/runtime"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 )
 
 // MaxFieldProblems caps the list of one answer.
@@ -185,10 +185,10 @@ func addRequestProblem(e *Error, x *openapi3filter.RequestError) {
 	var parse *openapi3filter.ParseError
 	switch {
 	case x.Parameter != nil && errors.Is(x.Err, openapi3filter.ErrInvalidRequired):
-		e.Fields = append(e.Fields, gen.FieldProblem{Parameter: x.Parameter.Name, Code: "required", Detail: "this parameter is required"})
+		e.Fields = append(e.Fields, client.FieldProblem{Parameter: x.Parameter.Name, Code: "required", Detail: "this parameter is required"})
 	case x.Parameter != nil && (errors.As(x.Err, &parse) || errors.Is(x.Err, openapi3filter.ErrInvalidEmptyValue)):
 		e.Fields = append(e.Fields,
-			gen.FieldProblem{Parameter: x.Parameter.Name, Code: "malformed", Detail: "not a value of this parameter's type"})
+			client.FieldProblem{Parameter: x.Parameter.Name, Code: "malformed", Detail: "not a value of this parameter's type"})
 	case x.Parameter != nil:
 		collectProblems(e, x.Err, x.Parameter.Name)
 	case errors.Is(x.Err, openapi3filter.ErrInvalidRequired):
@@ -206,8 +206,8 @@ var unsupportedProperty = regexp.MustCompile(`^property "([a-z_]{1,40})" is unsu
 
 // convertSchemaError names the field by the contract's own names and the rule. An unknown field that isn't named like one of the
 // contract's is told by the object that holds it, since its name may be anything; the body itself has the pointer "".
-func convertSchemaError(x *openapi3.SchemaError, parameter string) gen.FieldProblem {
-	f := gen.FieldProblem{Parameter: parameter}
+func convertSchemaError(x *openapi3.SchemaError, parameter string) client.FieldProblem {
+	f := client.FieldProblem{Parameter: parameter}
 	if path := x.JSONPointer(); parameter == "" {
 		for _, p := range path {
 			f.Pointer += "/" + strings.NewReplacer("~", "~0", "/", "~1").Replace(p)

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
@@ -51,7 +51,7 @@ func TestHistoryOfAnEarlierRelease(t *testing.T) {
 }
 
 func TestEveryFieldOfALineIsKnown(t *testing.T) {
-	for f := range reflect.TypeFor[gen.EntryInput]().Fields() {
+	for f := range reflect.TypeFor[client.EntryInput]().Fields() {
 		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
 		hasOwnRule := slices.Contains([]string{"faces", "same_person_as", "reason", "extension_assessment"}, name)
 		if !hasOwnRule && !getField(&watchlist.Entry{}, EntryFields[name]).IsValid() {

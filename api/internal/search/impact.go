@@ -5,6 +5,7 @@ import (
 	"errors"
 	"strconv"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -49,7 +50,7 @@ func (h *Handler) EntryImpact(ctx context.Context, req gen.EntryImpactRequestObj
 	limited := v.LimitCandidates(c, out.Alike)
 	answer := h.impactOut(out)
 	if forecast.When != "" { // The matcher's ToAdd may rest on a slightly older list, and must not contradict the condition.
-		answer.Alerts, answer.Displaced = gen.AlertCondition(forecast.When), forecast.Displaced
+		answer.Alerts, answer.Displaced = client.AlertCondition(forecast.When), forecast.Displaced
 		answer.ReliesOnWord, answer.AsNamesake = forecast.ReliesOnWord, forecast.AsNamesake
 		answer.Indistinct, answer.ToAdd = len(forecast.ToAdd) > 0, wire.MapOrNil(forecast.ToAdd, wire.SettleOut)
 	}
@@ -57,20 +58,20 @@ func (h *Handler) EntryImpact(ctx context.Context, req gen.EntryImpactRequestObj
 	return gen.EntryImpact200JSONResponse(answer), nil
 }
 
-func (h *Handler) impactOut(i *watchlist.Impact) gen.Impact {
+func (h *Handler) impactOut(i *watchlist.Impact) client.Impact {
 	now := h.Now()
-	return gen.Impact{
+	return client.Impact{
 		QueryId: string(i.Query), Notice: wire.LeadNotice, EntryId: string(i.Entry),
-		Revision: int64(i.Revision), Status: gen.EntryStatus(i.Status),
-		Faces: wire.Map(i.Faces, func(f watchlist.FaceImpact) gen.FaceImpact {
-			return gen.FaceImpact{FaceId: f.Face, Comparable: f.Comparable, Fmr: wire.Finite(f.FMR), TypicalFmr: wire.Finite(f.Typical)}
+		Revision: int64(i.Revision), Status: client.EntryStatus(i.Status),
+		Faces: wire.Map(i.Faces, func(f watchlist.FaceImpact) client.FaceImpact {
+			return client.FaceImpact{FaceId: f.Face, Comparable: f.Comparable, Fmr: wire.Finite(f.FMR), TypicalFmr: wire.Finite(f.Typical)}
 		}),
 		OperatingPoint: wire.PointOut(i.Point), SecondOperatingPoint: wire.SecondPointOut(i.SecondPoint),
 		TravellersPerDay: wire.Finite(i.Travellers), AlertsPerDay: wire.Finite(i.Alerts), TypicalAlertsPerDay: wire.Finite(i.TypicalAlerts),
 		Indistinct: len(i.ToAdd) > 0, ToAdd: wire.MapOrNil(i.ToAdd, wire.SettleOut), NameAlertsPerDay: wire.Finite(i.NameAlerts),
 		Population: populationOut(&i.Population, i.Travellers),
-		Alike:      wire.Map(i.Alike, func(c watchlist.Candidate) gen.Candidate { return wire.CandidateOut(c, false, now) }),
-		Duplicates: wire.Map(i.Duplicates(), func(id watchlist.EntryID) gen.EntryId { return gen.EntryId(id) }),
+		Alike:      wire.Map(i.Alike, func(c watchlist.Candidate) client.Candidate { return wire.CandidateOut(c, false, now) }),
+		Duplicates: wire.Map(i.Duplicates(), func(id watchlist.EntryID) client.EntryId { return client.EntryId(id) }),
 		Stamp:      wire.StampOut(i.Stamp), Models: wire.ModelsOut(i.Models), Truncated: i.Truncated,
 	}
 }
@@ -89,10 +90,10 @@ var populationDetails = map[watchlist.PopulationState]string{
 }
 
 // populationOut shows what the population says, at a traffic.
-func populationOut(p *watchlist.PopulationImpact, travellers float64) gen.PopulationImpact {
-	out := gen.PopulationImpact{
-		State: gen.PopulationImpactState(p.State), Detail: populationDetails[p.State], Digest: p.Digest, Model: p.Model, Basis: p.Basis,
-		Groups: wire.Map(p.Groups, func(g watchlist.GroupImpact) gen.GroupImpact { return groupOut(g, travellers) }),
+func populationOut(p *watchlist.PopulationImpact, travellers float64) client.PopulationImpact {
+	out := client.PopulationImpact{
+		State: client.PopulationImpactState(p.State), Detail: populationDetails[p.State], Digest: p.Digest, Model: p.Model, Basis: p.Basis,
+		Groups: wire.Map(p.Groups, func(g watchlist.GroupImpact) client.GroupImpact { return groupOut(g, travellers) }),
 	}
 	out.CreatedAt = wire.OptionalTime(p.CreatedAt)
 	if p.State == watchlist.PopulationReplayed {
@@ -101,8 +102,8 @@ func populationOut(p *watchlist.PopulationImpact, travellers float64) gen.Popula
 	return out
 }
 
-func groupOut(g watchlist.GroupImpact, travellers float64) gen.GroupImpact {
-	return gen.GroupImpact{
+func groupOut(g watchlist.GroupImpact, travellers float64) client.GroupImpact {
+	return client.GroupImpact{
 		Name: g.Name, Persons: g.Persons, Photos: g.Photos, Shown: g.Shown, MayBeThisPerson: g.MayBe,
 		Rate: g.Rate, RateLow: g.Low, RateHigh: g.High,
 		AlertsPerDay: wire.Finite(g.Rate * travellers), AlertsPerDayLow: wire.Finite(g.Low * travellers),
@@ -116,7 +117,7 @@ func (h *Handler) ReplaySearch(ctx context.Context, req gen.ReplaySearchRequestO
 	c := request.CallOf(ctx)
 	in := req.JSONBody
 	if req.MultipartBody != nil {
-		in = new(gen.ReplayRequest)
+		in = new(client.ReplayRequest)
 		if err := h.Photos.ReadProbeForm(req.MultipartBody, "ReplayRequest", in, &in.Photos); err != nil {
 			return nil, err
 		}
@@ -159,26 +160,26 @@ func (h *Handler) ReplaySearch(ctx context.Context, req gen.ReplaySearchRequestO
 }
 
 // describeFamilyDrift compares the table of spelling families with the one that was in force at an index.
-func (h *Handler) describeFamilyDrift(asOf uint64) (gen.FamilyDrift, error) {
+func (h *Handler) describeFamilyDrift(asOf uint64) (client.FamilyDrift, error) {
 	changes, err := h.Families.FamilyChanges()
 	if err != nil {
-		return gen.FamilyDrift{}, err
+		return client.FamilyDrift{}, err
 	}
 	d := watchlist.FamilyDrift{AsOf: watchlist.FamilyVersionAsOf(changes, asOf), Now: watchlist.FamilyVersion(changes)}
-	return gen.FamilyDrift{AsOf: int64(d.AsOf), Now: int64(d.Now), Differs: d.AsOf != d.Now, Notice: wire.AdviceOut(d.Notice())}, nil
+	return client.FamilyDrift{AsOf: int64(d.AsOf), Now: int64(d.Now), Differs: d.AsOf != d.Now, Notice: wire.AdviceOut(d.Notice())}, nil
 }
 
-func replayOut(r *watchlist.Replay) gen.Replay {
-	return gen.Replay{
+func replayOut(r *watchlist.Replay) client.Replay {
+	return client.Replay{
 		QueryId: string(r.Query), Notice: wire.LeadNotice, AsOfIndex: int64(r.AsOf), OldestIndex: int64(r.Oldest),
-		Candidates: wire.Map(r.Candidates, func(c watchlist.ReplayCandidate) gen.ReplayCandidate {
-			return gen.ReplayCandidate{
+		Candidates: wire.Map(r.Candidates, func(c watchlist.ReplayCandidate) client.ReplayCandidate {
+			return client.ReplayCandidate{
 				Rank: c.Rank, EntryId: string(c.Entry), FaceId: c.Face, OtherFaceIds: c.Others.List(),
 				Score: wire.Finite(c.Score), Llr: wire.Finite(c.LLR),
-				Encoder: c.Encoder, Status: gen.ReplayCandidateStatus(c.Status),
+				Encoder: c.Encoder, Status: client.ReplayCandidateStatus(c.Status),
 			}
 		}),
-		Threshold: wire.Finite(r.Point.Threshold), ThresholdSource: gen.ReplayThresholdSource(r.Source),
+		Threshold: wire.Finite(r.Point.Threshold), ThresholdSource: client.ReplayThresholdSource(r.Source),
 		LowQualityThreshold: wire.Finite(r.Point.LowQualityThreshold), Frames: r.Frames,
 		Fmr: wire.Finite(r.Point.FMR), TargetFpir: wire.Finite(r.Point.TargetFPIR), GallerySize: r.Point.GallerySize,
 		Calibration: r.Point.Calibration, Cohort: r.Point.Cohort, SecondOperatingPoint: wire.SecondPointOut(r.SecondPoint),

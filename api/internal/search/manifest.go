@@ -17,6 +17,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -73,7 +74,7 @@ type manifestStream func(w http.ResponseWriter) error
 func (f manifestStream) VisitMatchManifestResponse(w http.ResponseWriter) error { return f(w) }
 
 // streamManifest writes the first part, and then each further part as soon as it is searched and audited.
-func (h *Handler) streamManifest(ctx context.Context, w http.ResponseWriter, run *screening, part gen.ManifestResult) error {
+func (h *Handler) streamManifest(ctx context.Context, w http.ResponseWriter, run *screening, part client.ManifestResult) error {
 	w.Header().Set("Content-Type", request.MediaEvents)
 	w.WriteHeader(http.StatusOK)
 	control := http.NewResponseController(w)
@@ -107,57 +108,57 @@ func convertManifestError(err error) error {
 }
 
 // manifestOut converts everything of a manifest but its travellers.
-func manifestOut(m *manifest.Manifest, id string, stamp watchlist.ListStamp) gen.ManifestResult {
-	return gen.ManifestResult{
+func manifestOut(m *manifest.Manifest, id string, stamp watchlist.ListStamp) client.ManifestResult {
+	return client.ManifestResult{
 		Id:        id,
-		Format:    gen.ManifestResultFormat(m.Format),
+		Format:    client.ManifestResultFormat(m.Format),
 		Transport: m.Transport,
 		Persons:   len(m.Persons),
 		Notice:    wire.LeadNotice,
-		Columns: wire.MapOrNil(m.Columns, func(c manifest.Column) gen.ManifestColumn {
-			return gen.ManifestColumn{Header: c.Header, Field: c.Field}
+		Columns: wire.MapOrNil(m.Columns, func(c manifest.Column) client.ManifestColumn {
+			return client.ManifestColumn{Header: c.Header, Field: c.Field}
 		}),
 		Warnings: wire.Map(m.Warnings, manifestWarningOut),
 		Stamp:    wire.StampOut(stamp),
 	}
 }
 
-func manifestWarningOut(w manifest.Warning) gen.ManifestWarning {
-	return gen.ManifestWarning{Code: w.Code, Field: w.Field, Line: w.Line, Advice: wire.AdviceOut(w.Advice)}
+func manifestWarningOut(w manifest.Warning) client.ManifestWarning {
+	return client.ManifestWarning{Code: w.Code, Field: w.Field, Line: w.Line, Advice: wire.AdviceOut(w.Advice)}
 }
 
 // travellerOut converts a person. lead is nil for a person who was not searched. A person who was only partly read is not
 // screened, unless what was read is enough to refer. Nor is one whom the search could not check.
-func travellerOut(p *manifest.Person, position int, lead *gen.Lead) gen.ManifestTraveller {
-	out := gen.ManifestTraveller{
+func travellerOut(p *manifest.Person, position int, lead *client.Lead) client.ManifestTraveller {
+	out := client.ManifestTraveller{
 		Position:   position,
 		Sheet:      p.Sheet,
 		Line:       p.Line,
 		Person:     manifestPersonOut(p),
-		Outcome:    gen.ManifestTravellerOutcomeNotScreened,
-		Candidates: []gen.Candidate{},
+		Outcome:    client.ManifestTravellerOutcomeNotScreened,
+		Candidates: []client.Candidate{},
 		Warnings:   wire.Map(p.Warnings, manifestWarningOut),
 	}
 	if lead != nil {
-		out.Outcome, out.QueryId, out.Receipt = gen.ManifestTravellerOutcome(lead.Outcome), lead.QueryId, lead.Receipt
+		out.Outcome, out.QueryId, out.Receipt = client.ManifestTravellerOutcome(lead.Outcome), lead.QueryId, lead.Receipt
 		out.Candidates, out.Truncated, out.Documents, out.AskFor = lead.Candidates, lead.Truncated, lead.Documents, lead.AskFor
 		out.Cues, out.Cleared = append(out.Cues, lead.Cues...), lead.Cleared
-		isUnread := p.PartlyRead() && out.Outcome != gen.ManifestTravellerOutcomeRefer
-		if isUnread || lead.Outcome == gen.LeadOutcomeNotChecked {
-			out.Outcome = gen.ManifestTravellerOutcomeNotScreened
+		isUnread := p.PartlyRead() && out.Outcome != client.ManifestTravellerOutcomeRefer
+		if isUnread || lead.Outcome == client.LeadOutcomeNotChecked {
+			out.Outcome = client.ManifestTravellerOutcomeNotScreened
 		}
 	}
 	return out
 }
 
-func manifestPersonOut(p *manifest.Person) gen.ManifestPerson {
-	out := gen.ManifestPerson{
-		Role:        gen.ManifestPersonRole(p.Role),
-		Birth:       gen.ProbeBirth{Date: p.Birth.From.String(), To: p.Birth.To.String(), Place: p.Birth.Place},
-		Sex:         gen.Sex(p.Sex),
+func manifestPersonOut(p *manifest.Person) client.ManifestPerson {
+	out := client.ManifestPerson{
+		Role:        client.ManifestPersonRole(p.Role),
+		Birth:       client.ProbeBirth{Date: p.Birth.From.String(), To: p.Birth.To.String(), Place: p.Birth.Place},
+		Sex:         client.Sex(p.Sex),
 		Nationality: string(p.Nationality),
-		Documents: wire.MapOrNil(p.Documents, func(d watchlist.Document) gen.ProbeDocument {
-			return gen.ProbeDocument{Type: gen.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer), Expiry: d.Expiry.String()}
+		Documents: wire.MapOrNil(p.Documents, func(d watchlist.Document) client.ProbeDocument {
+			return client.ProbeDocument{Type: client.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer), Expiry: d.Expiry.String()}
 		}),
 	}
 	if len(p.Names) > 0 {
@@ -169,7 +170,7 @@ func manifestPersonOut(p *manifest.Person) gen.ManifestPerson {
 // PartSize is how many travellers of a manifest are searched, audited and sent together.
 const PartSize = 100
 
-var searchFailed = gen.Advice{
+var searchFailed = client.Advice{
 	Fr: "La recherche n’a pas abouti. Contrôlez ce voyageur au guichet, ou renvoyez le fichier.",
 	En: "The search did not complete. Check this traveller at the desk, or send the file again.",
 	Pt: "A pesquisa não foi concluída. Controle este viajante no balcão ou envie de novo o ficheiro.",
@@ -180,7 +181,7 @@ var searchFailed = gen.Advice{
 type screening struct {
 	handler *Handler
 	id      string
-	request *gen.ManifestRequest
+	request *client.ManifestRequest
 	persons []manifest.Person
 	// next is the index of the first person of the next part, and screened counts the persons who got an outcome.
 	next, screened int
@@ -193,7 +194,7 @@ type travellerSearch struct {
 	person *manifest.Person
 	// call is nil if the search never began.
 	call *request.Call
-	lead *gen.Lead
+	lead *client.Lead
 	err  *request.Error
 }
 
@@ -208,7 +209,7 @@ func (r *screening) earlyFailure() error {
 }
 
 // screenPart searches the next travellers and returns them once their audit events are durable.
-func (r *screening) screenPart(ctx context.Context) []gen.ManifestTraveller {
+func (r *screening) screenPart(ctx context.Context) []client.ManifestTraveller {
 	searches := make([]travellerSearch, min(PartSize, len(r.persons)-r.next))
 	// One search per core keeps the node busy, and leaves seats to the desks.
 	var searchers errgroup.Group
@@ -225,7 +226,7 @@ func (r *screening) screenPart(ctx context.Context) []gen.ManifestTraveller {
 	auditors.Wait()
 
 	c := request.CallOf(ctx)
-	out := make([]gen.ManifestTraveller, len(searches))
+	out := make([]client.ManifestTraveller, len(searches))
 	for i, search := range searches {
 		out[i] = travellerOut(search.person, r.next+i+1, search.lead)
 		if search.lead != nil {
@@ -233,7 +234,7 @@ func (r *screening) screenPart(ctx context.Context) []gen.ManifestTraveller {
 			c.PadLatency = c.PadLatency || search.call.PadLatency
 		}
 		if search.err != nil {
-			warning := gen.ManifestWarning{Code: search.err.Code, Advice: cmp.Or(search.err.Advice, searchFailed)}
+			warning := client.ManifestWarning{Code: search.err.Code, Advice: cmp.Or(search.err.Advice, searchFailed)}
 			out[i].Warnings = append(out[i].Warnings, warning)
 		}
 	}
@@ -272,7 +273,7 @@ func (r *screening) search(ctx context.Context, p *manifest.Person) travellerSea
 }
 
 // match searches for a person. A name that the matcher can't compare is left out, so that the documents are still searched.
-func (r *screening) match(ctx context.Context, p *manifest.Person) (*gen.Lead, error) {
+func (r *screening) match(ctx context.Context, p *manifest.Person) (*client.Lead, error) {
 	probe := &watchlist.Probe{
 		Names: p.Names, Birth: p.Birth, Sex: p.Sex, Nationality: p.Nationality, Documents: p.Documents,
 		Purpose: watchlist.Purpose(r.request.Purpose), Reason: r.request.Reason,

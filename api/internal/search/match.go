@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -44,7 +45,7 @@ func (h *Handler) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 	c := request.CallOf(ctx)
 	in := req.JSONBody
 	if req.MultipartBody != nil {
-		in = new(gen.MatchRequest)
+		in = new(client.MatchRequest)
 		if err := h.Photos.ReadProbeForm(req.MultipartBody, "MatchRequest", in, &in.Photos); err != nil {
 			return nil, err
 		}
@@ -84,7 +85,7 @@ func (h *Handler) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 
 // searchProbe searches for one traveller and returns the lead as the caller may see it, with its receipt. It fills in the
 // audit event of the call in ctx, which must be recorded before the lead leaves the node.
-func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, gap nameGap) (*gen.Lead, error) {
+func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, gap nameGap) (*client.Lead, error) {
 	c := request.CallOf(ctx)
 	v, err := h.Access.VisibilityOf(c)
 	if err != nil {
@@ -167,7 +168,7 @@ func (h *Handler) auditLead(c *request.Call, l *watchlist.Lead) {
 }
 
 // buildProbe converts a request. It also returns what the request's MRZ says, or nil.
-func (h *Handler) buildProbe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzResult, error) {
+func (h *Handler) buildProbe(in *client.MatchRequest) (*watchlist.Probe, *client.MrzResult, error) {
 	p := &watchlist.Probe{
 		Sex: watchlist.Sex(in.Sex), Nationality: watchlist.Country(in.Nationality),
 		Purpose: watchlist.Purpose(in.Purpose), Reason: in.Reason, Limit: in.Limit, Explain: in.Explain,
@@ -238,7 +239,7 @@ type pointedError interface{ JSONPointer() string }
 
 // convertMatchError points the matcher's errors at the request as it was sent, whose lists lack the names and documents that came
 // from an MRZ.
-func convertMatchError(err error, in *gen.MatchRequest) error {
+func convertMatchError(err error, in *client.MatchRequest) error {
 	if _, ok := errors.AsType[*watchlist.FaceError](err); ok {
 		return pointAtChip(convertFaceError(err, len(in.Photos), len(in.Templates)), in)
 	}

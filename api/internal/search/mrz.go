@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -30,8 +31,8 @@ func (h *Handler) ReadMrz(_ context.Context, req gen.ReadMrzRequestObject) (gen.
 	}
 	return gen.ReadMrz200JSONResponse{
 		Result: *mrzOut(&d, "", now), Consistent: len(d.Wrong())+len(d.Warnings) == 0,
-		Proposals: wire.Map(proposals, func(p mrz.Proposal) gen.MrzProposal {
-			return gen.MrzProposal{Lines: p.Lines, Repairs: repairsOut(p.Repairs, "")}
+		Proposals: wire.Map(proposals, func(p mrz.Proposal) client.MrzProposal {
+			return client.MrzProposal{Lines: p.Lines, Repairs: repairsOut(p.Repairs, "")}
 		}),
 	}, nil
 }
@@ -45,7 +46,7 @@ func parseMRZ(lines []string, today time.Time) (mrz.Document, error) {
 
 // readMRZ adds what MRZ lines say to the probe, whose other fields stay, and returns it for the answer. It returns nil without
 // lines.
-func (h *Handler) readMRZ(in *gen.MrzInput, p *watchlist.Probe) (*gen.MrzResult, error) {
+func (h *Handler) readMRZ(in *client.MrzInput, p *watchlist.Probe) (*client.MrzResult, error) {
 	if len(in.Lines) == 0 {
 		return nil, nil
 	}
@@ -56,10 +57,10 @@ func (h *Handler) readMRZ(in *gen.MrzInput, p *watchlist.Probe) (*gen.MrzResult,
 	if wrong := d.Wrong(); len(wrong) > 0 && !in.AcceptErrors {
 		e := &request.Error{
 			Code: "mrz_check_digit", Advice: adviseOnMRZ(mrz.AdviceCheck),
-			MRZ: &gen.MrzResult{Format: string(d.Format), Checks: checksOut(d.Checks, "/mrz")},
+			MRZ: &client.MrzResult{Format: string(d.Format), Checks: checksOut(d.Checks, "/mrz")},
 		}
 		for _, w := range wrong {
-			e.Fields = append(e.Fields, gen.FieldProblem{
+			e.Fields = append(e.Fields, client.FieldProblem{
 				Pointer: convertLinePointer(w.Pointer, "/mrz"), Code: "wrong_check_digit", Detail: w.Field, Advice: adviseOnMRZ(w.Field),
 			})
 		}
@@ -71,7 +72,7 @@ func (h *Handler) readMRZ(in *gen.MrzInput, p *watchlist.Probe) (*gen.MrzResult,
 }
 
 // readNames adds the ordinary names of a request to the probe, and returns the MRZs that stand in the place of the others.
-func (h *Handler) readNames(in []gen.ProbeName, p *watchlist.Probe) (zones []mrz.Document, _ error) {
+func (h *Handler) readNames(in []client.ProbeName, p *watchlist.Probe) (zones []mrz.Document, _ error) {
 	for i, n := range in {
 		field := slices.IndexFunc([]string{n.Surname, n.Given, n.Full}, mrz.InName)
 		if field < 0 {
@@ -93,7 +94,7 @@ func (h *Handler) readNames(in []gen.ProbeName, p *watchlist.Probe) (zones []mrz
 }
 
 // splitNameFields returns the texts of a name, each once: clients make the full name of the surname and the given names.
-func splitNameFields(n gen.ProbeName) []string {
+func splitNameFields(n client.ProbeName) []string {
 	fields := []string{strings.TrimSpace(n.Surname), strings.TrimSpace(n.Given)}
 	rest := n.Full
 	for _, part := range fields {
@@ -112,7 +113,7 @@ func splitNameFields(n gen.ProbeName) []string {
 func failMRZInName(code, pointer, cause string) error {
 	e := &request.Error{Code: code, Advice: adviseOnMRZ(mrz.CodeInName)}
 	e.Detail = "A name holds a machine-readable zone that can't be read. Nothing was searched."
-	problem := gen.FieldProblem{Pointer: pointer, Code: cause, Detail: e.Advice.En, Advice: adviseOnMRZ(cause)}
+	problem := client.FieldProblem{Pointer: pointer, Code: cause, Detail: e.Advice.En, Advice: adviseOnMRZ(cause)}
 	if cause != mrz.CodeInName {
 		problem.Code, problem.Detail = "wrong_check_digit", cause
 	}
@@ -135,7 +136,7 @@ func convertMRZError(err error, under string) error {
 }
 
 // adviseOnMRZ returns the advice for a code in three languages, or the zero value.
-func adviseOnMRZ(code string) gen.Advice {
+func adviseOnMRZ(code string) client.Advice {
 	a, _ := mrz.Advice(code)
 	return wire.AdviceOut(a)
 }
@@ -148,9 +149,9 @@ func convertLinePointer(p, under string) string {
 	return p
 }
 
-func checksOut(in []mrz.Check, under string) []gen.MrzCheck {
-	return wire.Map(in, func(c mrz.Check) gen.MrzCheck {
-		out := gen.MrzCheck{Field: c.Field, Status: gen.MrzCheckStatus(c.Status), Position: c.Position}
+func checksOut(in []mrz.Check, under string) []client.MrzCheck {
+	return wire.Map(in, func(c mrz.Check) client.MrzCheck {
+		out := client.MrzCheck{Field: c.Field, Status: client.MrzCheckStatus(c.Status), Position: c.Position}
 		if c.Pointer != "" {
 			out.Pointer = convertLinePointer(c.Pointer, under)
 		}
@@ -158,21 +159,21 @@ func checksOut(in []mrz.Check, under string) []gen.MrzCheck {
 	})
 }
 
-func repairsOut(in []mrz.Repair, under string) []gen.MrzRepair {
-	return wire.MapOrNil(in, func(r mrz.Repair) gen.MrzRepair {
-		return gen.MrzRepair{
+func repairsOut(in []mrz.Repair, under string) []client.MrzRepair {
+	return wire.MapOrNil(in, func(r mrz.Repair) client.MrzRepair {
+		return client.MrzRepair{
 			Field: r.Field, Pointer: convertLinePointer(r.Pointer, under), Position: r.Position, From: r.From, To: r.To, Sole: r.Sole,
 		}
 	})
 }
 
-func mrzOut(d *mrz.Document, under string, now time.Time) *gen.MrzResult {
-	out := &gen.MrzResult{
+func mrzOut(d *mrz.Document, under string, now time.Time) *client.MrzResult {
+	out := &client.MrzResult{
 		Format: string(d.Format), DocumentCode: d.Code, Issuer: string(d.Issuer), IssuerPrinted: d.IssuerPrinted, Number: d.Number,
 		Surname: d.Surname, Given: d.Given, LikelySurname: d.LikelySurname, LikelyGiven: d.LikelyGiven,
 		Truncated: d.Truncated, NoSecondary: d.NoSecondary, Nationality: string(d.Nationality), NationalityPrinted: d.NationalityPrinted,
-		Birth: gen.ProbeBirth{Date: d.Birth.From.String(), To: d.Birth.To.String()},
-		Sex:   gen.Sex(d.Sex), Expiry: d.Expiry.String(), Checks: checksOut(d.Checks, under),
+		Birth: client.ProbeBirth{Date: d.Birth.From.String(), To: d.Birth.To.String()},
+		Sex:   client.Sex(d.Sex), Expiry: d.Expiry.String(), Checks: checksOut(d.Checks, under),
 		Repairs: repairsOut(d.Repairs, under), Warnings: d.Warnings, Expired: d.Expiry.Passed(now),
 		OtherNumbers: d.OtherNumbers(),
 	}
@@ -185,7 +186,7 @@ func mrzOut(d *mrz.Document, under string, now time.Time) *gen.MrzResult {
 	}
 	for _, code := range codes {
 		if a, ok := mrz.Advice(code); ok {
-			out.Advice = append(out.Advice, gen.MrzAdvice{Code: code, Advice: wire.AdviceOut(a)})
+			out.Advice = append(out.Advice, client.MrzAdvice{Code: code, Advice: wire.AdviceOut(a)})
 		}
 	}
 	return out
@@ -200,7 +201,7 @@ func (h *Handler) ReadChip(ctx context.Context, req gen.ReadChipRequestObject) (
 	if err != nil {
 		return nil, err
 	}
-	out := gen.ChipReading{Lines: lines, Chip: makeChipNotice()}
+	out := client.ChipReading{Lines: lines, Chip: makeChipNotice()}
 	if lines != nil {
 		d, err := parseMRZ(lines, h.Now())
 		if err != nil {
@@ -220,15 +221,15 @@ func (h *Handler) ReadChip(ctx context.Context, req gen.ReadChipRequestObject) (
 	return gen.ReadChip200JSONResponse(out), nil
 }
 
-func hasChip(in gen.ChipInput) bool { return len(in.Dg1)+len(in.Dg2) > 0 }
+func hasChip(in client.ChipInput) bool { return len(in.Dg1)+len(in.Dg2) > 0 }
 
-func makeChipNotice() gen.ChipNotice {
-	return gen.ChipNotice{SignatureVerified: false, Advice: adviseOnMRZ(mrz.AdviceChipUnverified)}
+func makeChipNotice() client.ChipNotice {
+	return client.ChipNotice{SignatureVerified: false, Advice: adviseOnMRZ(mrz.AdviceChipUnverified)}
 }
 
 // readDataGroups returns the lines of DG1 and the image of DG2, each nil if its file is absent. under is the pointer of the object
 // that holds the files.
-func readDataGroups(in gen.ChipInput, under string) (lines []string, portrait []byte, err error) {
+func readDataGroups(in client.ChipInput, under string) (lines []string, portrait []byte, err error) {
 	if len(in.Dg1) > 0 {
 		if lines, err = chip.ReadDG1(in.Dg1); err != nil {
 			return nil, nil, request.FailField("chip_malformed", under+"/dg1", "chip_malformed", err.Error())
@@ -243,7 +244,7 @@ func readDataGroups(in gen.ChipInput, under string) (lines []string, portrait []
 }
 
 // readDocument adds the MRZ and the chip of a request to the probe, and returns the MRZ for the answer, or nil.
-func (h *Handler) readDocument(in *gen.MatchRequest, p *watchlist.Probe) (*gen.MrzResult, error) {
+func (h *Handler) readDocument(in *client.MatchRequest, p *watchlist.Probe) (*client.MrzResult, error) {
 	lines, portrait, err := readDataGroups(in.Chip, "/chip")
 	switch {
 	case err != nil:
@@ -259,16 +260,16 @@ func (h *Handler) readDocument(in *gen.MatchRequest, p *watchlist.Probe) (*gen.M
 	if lines == nil {
 		return h.readMRZ(&in.Mrz, p)
 	}
-	zone, err := h.readMRZ(&gen.MrzInput{Lines: lines, AcceptErrors: in.Chip.AcceptErrors}, p)
+	zone, err := h.readMRZ(&client.MrzInput{Lines: lines, AcceptErrors: in.Chip.AcceptErrors}, p)
 	if err != nil {
 		return nil, replacePointers(err, "/mrz/lines", "/chip/dg1")
 	}
-	zone.Advice = append(zone.Advice, gen.MrzAdvice{Code: mrz.AdviceChipUnverified, Advice: adviseOnMRZ(mrz.AdviceChipUnverified)})
+	zone.Advice = append(zone.Advice, client.MrzAdvice{Code: mrz.AdviceChipUnverified, Advice: adviseOnMRZ(mrz.AdviceChipUnverified)})
 	return zone, nil
 }
 
 // pointAtChip points an error about the probe's last photo at DG2, if that photo came from there.
-func pointAtChip(err error, in *gen.MatchRequest) error {
+func pointAtChip(err error, in *client.MatchRequest) error {
 	if len(in.Chip.Dg2) == 0 {
 		return err
 	}

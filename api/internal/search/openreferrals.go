@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -20,7 +20,7 @@ const (
 
 // findOpenReferrals lists who waits or is held at the caller's post on what a lead shows. The referred travellers are never
 // searched, so the officer decides whether this is the same person. A failure here must not cost the officer the lead.
-func (h *Handler) findOpenReferrals(ctx context.Context, lead *gen.Lead) (out []gen.OpenReferral) {
+func (h *Handler) findOpenReferrals(ctx context.Context, lead *client.Lead) (out []client.OpenReferral) {
 	c := request.CallOf(ctx)
 	if lead.Receipt == "" || c.Caller.Machine {
 		return nil
@@ -49,7 +49,7 @@ func (h *Handler) findOpenReferrals(ctx context.Context, lead *gen.Lead) (out []
 	for _, r := range list {
 		id, shown := string(r.Entry), slices.Contains(entries, r.Entry)
 		if shown && (r.Status == watchlist.VerdictPossible || r.State.Ticket != "") { // An older home also lists decided ones.
-			out = append(out, gen.OpenReferral{
+			out = append(out, client.OpenReferral{
 				Id: string(r.ID), EntryId: id, SearchedAt: wire.TimeAt(r.SearchedAt), Colleague: r.Details.Colleague, Ticket: r.State.Ticket,
 			})
 		}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -57,20 +58,20 @@ func (h *Handler) readScanRequest(req gen.ScanMrzRequestObject) (picture []byte,
 }
 
 // DescribeScan converts the reading of a picture as the operation scanMrz answers it. It fails as mrz.ParseAt does.
-func DescribeScan(scan mrz.Scan, now time.Time) (gen.MrzScan, error) {
+func DescribeScan(scan mrz.Scan, now time.Time) (client.MrzScan, error) {
 	d, err := parseMRZ(scan.Lines, now)
 	if err != nil {
-		return gen.MrzScan{}, err
+		return client.MrzScan{}, err
 	}
-	out := gen.MrzScan{
+	out := client.MrzScan{
 		Lines:         scan.Lines,
 		Result:        *mrzOut(&d, "", now),
 		Warnings:      []string{},
 		OtherReadings: append([][]string{}, scan.OtherReadings...),
 		Portrait:      scan.Portrait,
-		Doubts: wire.Map(scan.Doubts, func(doubt mrz.Doubt) gen.MrzDoubt {
+		Doubts: wire.Map(scan.Doubts, func(doubt mrz.Doubt) client.MrzDoubt {
 			read := scan.Lines[doubt.Line][doubt.Position : doubt.Position+1]
-			return gen.MrzDoubt{Line: doubt.Line, Position: doubt.Position, Read: read, Others: strings.Split(doubt.Others, "")}
+			return client.MrzDoubt{Line: doubt.Line, Position: doubt.Position, Read: read, Others: strings.Split(doubt.Others, "")}
 		}),
 	}
 	if len(scan.Doubts) > 0 {
@@ -84,13 +85,13 @@ func DescribeScan(scan mrz.Scan, now time.Time) (gen.MrzScan, error) {
 	return out, nil
 }
 
-func addWarning(result *gen.MrzResult, code string) {
+func addWarning(result *client.MrzResult, code string) {
 	result.Warnings = append(result.Warnings, code)
-	result.Advice = append(result.Advice, gen.MrzAdvice{Code: code, Advice: adviseOnMRZ(code)})
+	result.Advice = append(result.Advice, client.MrzAdvice{Code: code, Advice: adviseOnMRZ(code)})
 }
 
 // addOtherReadings adds the names and numbers of an MRZ's other readings to the probe, and warns of them in the result.
-func (h *Handler) addOtherReadings(readings [][]string, p *watchlist.Probe, result *gen.MrzResult) error {
+func (h *Handler) addOtherReadings(readings [][]string, p *watchlist.Probe, result *client.MrzResult) error {
 	for i, lines := range readings {
 		d, err := parseMRZ(lines, h.Now())
 		if err != nil {
@@ -114,7 +115,7 @@ var verdictCodes = []string{
 
 // JudgePhoto says whether a photo would be accepted and what to fix. Nothing of the photo is kept.
 func (h *Handler) JudgePhoto(ctx context.Context, req gen.JudgePhotoRequestObject) (gen.JudgePhotoResponseObject, error) {
-	in := new(gen.FaceInput)
+	in := new(client.FaceInput)
 	if req.JSONBody != nil {
 		in.Photo = req.JSONBody.Photo
 	}
@@ -127,7 +128,7 @@ func (h *Handler) JudgePhoto(ctx context.Context, req gen.JudgePhotoRequestObjec
 	if err := h.Photos.CheckSize(in.Photo.Image, "/photo/image"); err != nil {
 		return nil, err
 	}
-	out := gen.PhotoVerdict{Accepted: true, Code: "ok", Use: cmp.Or(req.Params.Use, "probe"), Detector: h.Enroller.Detector()}
+	out := client.PhotoVerdict{Accepted: true, Code: "ok", Use: cmp.Or(req.Params.Use, "probe"), Detector: h.Enroller.Detector()}
 	var sample watchlist.FaceSample
 	err := h.Scheduler.Run(ctx, request.PhotoReadings, func() (err error) {
 		sample, err = h.Enroller.Judge(ctx, watchlist.Photo{Bytes: in.Photo.Image, Face: wire.BoxIn(in.Photo.Face)}, out.Use == "reference")

@@ -4,36 +4,36 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
 // ClockDoubtOut converts a doubt about a clock. It returns nil if there is none.
-func ClockDoubtOut(d watchlist.ClockDoubt) *gen.ClockDoubt {
+func ClockDoubtOut(d watchlist.ClockDoubt) *client.ClockDoubt {
 	if d.IsZero() {
 		return nil
 	}
-	return &gen.ClockDoubt{
+	return &client.ClockDoubt{
 		Machine: TimeAt(d.Machine), Trusted: TimeAt(d.Trusted), Advice: AdviceOut(d.Notice()),
 		Remedy: AdviceOut(d.Remedy()),
 	}
 }
 
 // PrefixMayHaveExpired puts the advice to check with the owner before another advice.
-func PrefixMayHaveExpired(a gen.Advice) gen.Advice {
+func PrefixMayHaveExpired(a client.Advice) client.Advice {
 	return PrefixAdvice(watchlist.MayHaveExpiredAdvice(), a)
 }
 
 // PrefixAdvice puts an advice, which may be zero, before another.
-func PrefixAdvice(first watchlist.Advice, a gen.Advice) gen.Advice {
+func PrefixAdvice(first watchlist.Advice, a client.Advice) client.Advice {
 	if first == (watchlist.Advice{}) {
 		return a
 	}
-	return gen.Advice{Fr: first.French + " " + a.Fr, En: first.English + " " + a.En, Pt: first.Portuguese + " " + a.Pt}
+	return client.Advice{Fr: first.French + " " + a.Fr, En: first.English + " " + a.En, Pt: first.Portuguese + " " + a.Pt}
 }
 
 // expiryWords has a sentence and a remedy for each kind of expiry. The name and the date take the place of %s. It is only read.
-var expiryWords = map[string]gen.Advice{
+var expiryWords = map[string]client.Advice{
 	"authority": {
 		Fr: "L'autorité de certification%s. Sans elle, les nœuds se refusent : « vigie cluster rotate authority ».",
 		En: "The certificate authority%s. Without it the nodes refuse each other: 'vigie cluster rotate authority'.",
@@ -72,11 +72,11 @@ var expiryWords = map[string]gen.Advice{
 }
 
 // ExpiryOut words the end of a certificate or key as it stands at now.
-func ExpiryOut(e gen.Expiry, now time.Time) gen.Expiry {
-	out := gen.Expiry{Kind: e.Kind, Name: e.Name, At: e.At.UTC(), Ended: !now.Before(e.At)}
-	words, verb, name := expiryWords[e.Kind], gen.Advice{Fr: "expire le", En: "expires on", Pt: "expira em"}, ""
+func ExpiryOut(e client.Expiry, now time.Time) client.Expiry {
+	out := client.Expiry{Kind: e.Kind, Name: e.Name, At: e.At.UTC(), Ended: !now.Before(e.At)}
+	words, verb, name := expiryWords[e.Kind], client.Advice{Fr: "expire le", En: "expires on", Pt: "expira em"}, ""
 	if out.Ended {
-		verb = gen.Advice{Fr: "a expiré le", En: "expired on", Pt: "expirou em"}
+		verb = client.Advice{Fr: "a expiré le", En: "expired on", Pt: "expirou em"}
 	}
 	if e.Name != "" {
 		name = ` "` + e.Name + `"`
@@ -84,14 +84,14 @@ func ExpiryOut(e gen.Expiry, now time.Time) gen.Expiry {
 	fill := func(sentence, verb string) string {
 		return fmt.Sprintf(sentence, name+" "+verb+" "+out.At.Format(time.DateOnly))
 	}
-	out.Advice = gen.Advice{Fr: fill(words.Fr, verb.Fr), En: fill(words.En, verb.En), Pt: fill(words.Pt, verb.Pt)}
+	out.Advice = client.Advice{Fr: fill(words.Fr, verb.Fr), En: fill(words.En, verb.En), Pt: fill(words.Pt, verb.Pt)}
 	return out
 }
 
 // KeyExpiryOut words the end of an API key, in Unix milliseconds, for its holder. It returns nil for 0, and while the end is far off.
-func KeyExpiryOut(end int64, now time.Time) *gen.Expiry {
+func KeyExpiryOut(end int64, now time.Time) *client.Expiry {
 	if end == 0 || TimeAt(end).Sub(now) > watchlist.ExpiryNotice {
 		return nil
 	}
-	return new(ExpiryOut(gen.Expiry{Kind: "api_key", At: TimeAt(end)}, now))
+	return new(ExpiryOut(client.Expiry{Kind: "api_key", At: TimeAt(end)}, now))
 }

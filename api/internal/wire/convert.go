@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/country"
@@ -38,45 +38,45 @@ func Cast[B, A ~string](a A) B { return B(string(a)) }
 // CastAll converts a slice between string types. It returns nil for an empty slice.
 func CastAll[B, A ~string](in []A) []B { return MapOrNil(in, Cast[B, A]) }
 
-func nameOut(n watchlist.Name) gen.Name {
-	return gen.Name{Kind: gen.NameKind(n.Kind), Script: gen.Script(n.Script), Full: n.Full, Surname: n.Surname, Given: n.Given}
+func nameOut(n watchlist.Name) client.Name {
+	return client.Name{Kind: client.NameKind(n.Kind), Script: client.Script(n.Script), Full: n.Full, Surname: n.Surname, Given: n.Given}
 }
 
 // BirthOut converts a date and place of birth.
-func BirthOut(b watchlist.Birth) gen.Birth {
-	return gen.Birth{Date: b.From.String(), To: b.To.String(), Place: b.Place}
+func BirthOut(b watchlist.Birth) client.Birth {
+	return client.Birth{Date: b.From.String(), To: b.To.String(), Place: b.Place}
 }
 
-func documentOut(d watchlist.Document) gen.Document {
-	return gen.Document{
-		Type: gen.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer),
-		Expiry: d.Expiry.String(), Status: gen.DocumentStatus(d.Status),
+func documentOut(d watchlist.Document) client.Document {
+	return client.Document{
+		Type: client.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer),
+		Expiry: d.Expiry.String(), Status: client.DocumentStatus(d.Status),
 	}
 }
 
 // BoxOut converts the box around a face.
-func BoxOut(b watchlist.Box) gen.Box {
-	return gen.Box{Left: b.Left, Top: b.Top, Right: b.Right, Bottom: b.Bottom}
+func BoxOut(b watchlist.Box) client.Box {
+	return client.Box{Left: b.Left, Top: b.Top, Right: b.Right, Bottom: b.Bottom}
 }
 
 // BoxesOut converts the boxes around faces.
-func BoxesOut(in []watchlist.Box) []gen.Box { return MapOrNil(in, BoxOut) }
+func BoxesOut(in []watchlist.Box) []client.Box { return MapOrNil(in, BoxOut) }
 
 // BoxIn converts the box that a client picked. It returns nil for the zero box.
-func BoxIn(b gen.Box) *watchlist.Box {
-	if b == (gen.Box{}) {
+func BoxIn(b client.Box) *watchlist.Box {
+	if b == (client.Box{}) {
 		return nil
 	}
 	return &watchlist.Box{Left: b.Left, Top: b.Top, Right: b.Right, Bottom: b.Bottom}
 }
 
 // QualityOut converts the measured quality of a face, with advice.
-func QualityOut(q watchlist.FaceQuality) gen.FaceQuality {
-	out := gen.FaceQuality{
+func QualityOut(q watchlist.FaceQuality) client.FaceQuality {
+	out := client.FaceQuality{
 		InterEyePx: Finite(q.InterEye), Sharpness: Finite(q.Sharpness), Dark: Finite(q.Dark), Bright: Finite(q.Bright),
 		Flags: q.Flags, Measures: q.Measures,
-		Components: MapOrNil(q.Components, func(c watchlist.QualityComponent) gen.QualityComponent {
-			return gen.QualityComponent{Name: c.Name, Value: Finite(c.Value), Score: c.Score}
+		Components: MapOrNil(q.Components, func(c watchlist.QualityComponent) client.QualityComponent {
+			return client.QualityComponent{Name: c.Name, Value: Finite(c.Value), Score: c.Score}
 		}),
 	}
 	if a, ok := q.Advice(); ok {
@@ -86,13 +86,13 @@ func QualityOut(q watchlist.FaceQuality) gen.FaceQuality {
 }
 
 // AdviceOut converts advice in three languages.
-func AdviceOut(a watchlist.Advice) gen.Advice {
-	return gen.Advice{Fr: a.French, En: a.English, Pt: a.Portuguese}
+func AdviceOut(a watchlist.Advice) client.Advice {
+	return client.Advice{Fr: a.French, En: a.English, Pt: a.Portuguese}
 }
 
 // MeasuredOut converts the measure for which a photo was refused.
-func MeasuredOut(m watchlist.FaceMeasure) gen.FaceMeasure {
-	return gen.FaceMeasure{Component: m.Component, Value: Finite(m.Value), Limit: Finite(m.Limit)}
+func MeasuredOut(m watchlist.FaceMeasure) client.FaceMeasure {
+	return client.FaceMeasure{Component: m.Component, Value: Finite(m.Value), Limit: Finite(m.Limit)}
 }
 
 // OrderFaces returns an entry's faces as they are shown beside a traveller: mere pictures come last.
@@ -109,21 +109,21 @@ func OrderFaces(e *watchlist.Entry) []watchlist.Face {
 }
 
 // FaceOut converts a face of an entry whose review is due at reviewBy.
-func FaceOut(f watchlist.Face, reviewBy int64) gen.Face {
+func FaceOut(f watchlist.Face, reviewBy int64) client.Face {
 	quality := QualityOut(f.Quality)
 	// The owner of a weak reference can seldom take it again, and reads what it is still good for.
 	if advice, isLimited := watchlist.PhotoAdvice(f.Limitation()); isLimited {
 		quality.Advice = AdviceOut(advice)
 	}
-	return gen.Face{
+	return client.Face{
 		Id: f.ID, Model: f.Model, Quality: quality, HasPhoto: f.Photo != "",
 		AddedAt: OptionalTime(f.AddedAt), ReplaceBy: OptionalTime(f.ReplaceBy(reviewBy)),
 	}
 }
 
 // StampOut converts the stamp that says which state of the list an answer saw.
-func StampOut(s watchlist.ListStamp) gen.Stamp {
-	return gen.Stamp{
+func StampOut(s watchlist.ListStamp) client.Stamp {
+	return client.Stamp{
 		Paused: CastAll[string](s.Paused),
 		Node:   string(s.Node), AppliedIndex: int64(s.AppliedIndex), StateHash: s.StateHash,
 		AgeMs: s.AgeMillis, Connected: s.Connected, Diverged: s.Diverged, Incomplete: s.Incomplete, Entries: s.Entries,
@@ -132,43 +132,43 @@ func StampOut(s watchlist.ListStamp) gen.Stamp {
 }
 
 // OriginOut converts the owner of a record.
-func OriginOut(o watchlist.Origin) gen.Origin {
-	return gen.Origin{Country: string(o.Country), Authority: o.Authority}
+func OriginOut(o watchlist.Origin) client.Origin {
+	return client.Origin{Country: string(o.Country), Authority: o.Authority}
 }
 
 // EntryOut converts a whole entry, with the status that it has at now.
-func EntryOut(e *watchlist.Entry, now time.Time) gen.Entry {
-	return gen.Entry{
+func EntryOut(e *watchlist.Entry, now time.Time) client.Entry {
+	return client.Entry{
 		Id: string(e.ID), Origin: OriginOut(e.Origin),
-		Category: gen.Category(e.Category), Action: gen.Action(e.Action),
-		Status: gen.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Revision: int64(e.Revision),
-		Names: Map(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Sex: gen.Sex(e.Sex),
-		Nationalities: CastAll[gen.Country](e.Nationalities), Documents: MapOrNil(e.Documents, documentOut),
-		Faces: Map(e.Faces, func(f watchlist.Face) gen.Face { return FaceOut(f, e.ReviewBy) }), Facts: e.Facts, Assessments: e.Assessments,
+		Category: client.Category(e.Category), Action: client.Action(e.Action),
+		Status: client.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Revision: int64(e.Revision),
+		Names: Map(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Sex: client.Sex(e.Sex),
+		Nationalities: CastAll[client.Country](e.Nationalities), Documents: MapOrNil(e.Documents, documentOut),
+		Faces: Map(e.Faces, func(f watchlist.Face) client.Face { return FaceOut(f, e.ReviewBy) }), Facts: e.Facts, Assessments: e.Assessments,
 		LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
 		Issued: TimeAt(e.Issued), ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt),
-		ReleasableTo: CastAll[gen.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen, Minor: e.Minor(now.UnixMilli()),
+		ReleasableTo: CastAll[client.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen, Minor: e.Minor(now.UnixMilli()),
 		CreatedAt: TimeAt(e.CreatedAt), UpdatedAt: TimeAt(e.UpdatedAt), WithdrawnReason: e.WithdrawnReason,
-		EndKind: gen.EndKind(e.End.Kind), MergedInto: string(e.End.Into),
+		EndKind: client.EndKind(e.End.Kind), MergedInto: string(e.End.Into),
 		DistinctFrom: MapOrNil(e.Distinct, distinctionOut), Extensions: MapOrNil(e.Extensions, extensionOut), AlertOverride: OverrideOut(e),
-		Parents: ParentsOut(e.Parents), Warnings: CastAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
+		Parents: ParentsOut(e.Parents), Warnings: CastAll[client.SafetyWarning](e.Warnings), Contact: e.Contact,
 		Source: SourceOut(e.Source), Objects: MapOrNil(e.Objects, objectOut), References: e.References,
 	}
 }
 
-func distinctionOut(d watchlist.Distinction) gen.Distinction {
-	return gen.Distinction{Entry: string(d.Entry), Reason: d.Reason}
+func distinctionOut(d watchlist.Distinction) client.Distinction {
+	return client.Distinction{Entry: string(d.Entry), Reason: d.Reason}
 }
 
-func extensionOut(x watchlist.Extension) gen.Extension {
-	return gen.Extension{At: TimeAt(x.At), By: x.By, ReviewBy: TimeAt(x.ReviewBy), ExpiresAt: TimeAt(x.ExpiresAt), Assessment: x.Assessment}
+func extensionOut(x watchlist.Extension) client.Extension {
+	return client.Extension{At: TimeAt(x.At), By: x.By, ReviewBy: TimeAt(x.ReviewBy), ExpiresAt: TimeAt(x.ExpiresAt), Assessment: x.Assessment}
 }
 
 // SummaryOut converts what a list shows of an entry.
-func SummaryOut(e *watchlist.Entry, now time.Time) gen.EntrySummary {
-	return gen.EntrySummary{
-		Id: string(e.ID), Origin: OriginOut(e.Origin), Category: gen.Category(e.Category), Action: gen.Action(e.Action),
-		Status: gen.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Revision: int64(e.Revision),
+func SummaryOut(e *watchlist.Entry, now time.Time) client.EntrySummary {
+	return client.EntrySummary{
+		Id: string(e.ID), Origin: OriginOut(e.Origin), Category: client.Category(e.Category), Action: client.Action(e.Action),
+		Status: client.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Revision: int64(e.Revision),
 		Names: Map(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Faces: e.CountEncodedFaces(), Specimen: e.Specimen,
 		ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt), UpdatedAt: TimeAt(e.UpdatedAt),
 		Extensions: len(e.Extensions), CaseReference: e.CaseReference,
@@ -176,27 +176,27 @@ func SummaryOut(e *watchlist.Entry, now time.Time) gen.EntrySummary {
 }
 
 // EditableOut converts the part of an entry that a client can edit.
-func EditableOut(e *watchlist.Entry) gen.EntryInput {
-	return gen.EntryInput{
-		Category: gen.Category(e.Category), Action: gen.Action(e.Action), Status: gen.EntryInputStatus(e.Status),
-		Names: MapOrNil(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Sex: gen.Sex(e.Sex),
-		Nationalities: CastAll[gen.Country](e.Nationalities), Documents: MapOrNil(e.Documents, documentOut),
+func EditableOut(e *watchlist.Entry) client.EntryInput {
+	return client.EntryInput{
+		Category: client.Category(e.Category), Action: client.Action(e.Action), Status: client.EntryInputStatus(e.Status),
+		Names: MapOrNil(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Sex: client.Sex(e.Sex),
+		Nationalities: CastAll[client.Country](e.Nationalities), Documents: MapOrNil(e.Documents, documentOut),
 		Facts: e.Facts, Assessments: e.Assessments,
 		LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
 		Issued: TimeAt(e.Issued), ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt),
-		ReleasableTo: CastAll[gen.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen,
+		ReleasableTo: CastAll[client.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen,
 		DistinctFrom: MapOrNil(e.Distinct, distinctionOut), Objects: editableObjectsOut(e.Objects), SamePersonAs: string(e.Person),
-		Parents: ParentsOut(e.Parents), Warnings: CastAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
+		Parents: ParentsOut(e.Parents), Warnings: CastAll[client.SafetyWarning](e.Warnings), Contact: e.Contact,
 	}
 }
 
 // ParentsOut converts the names of a person's parents.
-func ParentsOut(p watchlist.Parents) gen.Parents {
-	return gen.Parents{Father: p.Father, Mother: p.Mother}
+func ParentsOut(p watchlist.Parents) client.Parents {
+	return client.Parents{Father: p.Father, Mother: p.Mother}
 }
 
 // ParentsIn converts and trims the names of a person's parents.
-func ParentsIn(p gen.Parents) watchlist.Parents {
+func ParentsIn(p client.Parents) watchlist.Parents {
 	return watchlist.Parents{Father: strings.TrimSpace(p.Father), Mother: strings.TrimSpace(p.Mother)}
 }
 
@@ -220,7 +220,7 @@ func CountryIn(code, pointer string, errs *watchlist.ValidationError) watchlist.
 }
 
 // CountriesIn is CountryIn for a list.
-func CountriesIn(in []gen.Country, pointer string, errs *watchlist.ValidationError) []watchlist.Country {
+func CountriesIn(in []client.Country, pointer string, errs *watchlist.ValidationError) []watchlist.Country {
 	var out []watchlist.Country
 	for i, c := range in {
 		out = append(out, CountryIn(c, pointer+"/"+strconv.Itoa(i), errs))
@@ -245,7 +245,7 @@ func TimeAt(ms int64) time.Time { return time.UnixMilli(ms).UTC() }
 const maxNumber = 40
 
 // ProbeNameIn converts a name of a traveller or claimant.
-func ProbeNameIn(n gen.ProbeName) watchlist.Name {
+func ProbeNameIn(n client.ProbeName) watchlist.Name {
 	return watchlist.Name{
 		Kind: watchlist.NamePrimary, Script: watchlist.Script(n.Script),
 		Full: strings.TrimSpace(n.Full), Surname: strings.TrimSpace(n.Surname), Given: strings.TrimSpace(n.Given),
@@ -253,7 +253,7 @@ func ProbeNameIn(n gen.ProbeName) watchlist.Name {
 }
 
 // ProbeDocumentIn converts a document of a traveller or claimant, without its expiry.
-func ProbeDocumentIn(d gen.ProbeDocument) watchlist.Document {
+func ProbeDocumentIn(d client.ProbeDocument) watchlist.Document {
 	out := watchlist.Document{
 		Type: string(d.Type), Number: docnum.Shorten(NumberIn(d.Number), maxNumber), Issuer: watchlist.Country(d.Issuer),
 	}
@@ -262,46 +262,46 @@ func ProbeDocumentIn(d gen.ProbeDocument) watchlist.Document {
 }
 
 // ReencodingOut converts the progress of re-encoding the stored photos.
-func ReencodingOut(r watchlist.Reencoding) gen.Reencoding {
-	return gen.Reencoding{
-		State: gen.ReencodingState(r.State), Total: r.Total(), Done: r.Done, Pending: r.Pending,
+func ReencodingOut(r watchlist.Reencoding) client.Reencoding {
+	return client.Reencoding{
+		State: client.ReencodingState(r.State), Total: r.Total(), Done: r.Done, Pending: r.Pending,
 		NoPhoto: r.NoPhoto, Missing: r.Missing, Failed: r.Failed, OtherEncoder: r.OtherEncoder,
 	}
 }
 
 // OverrideOut converts an entry's alert override. It returns the zero value, which answers leave out, if there is none.
-func OverrideOut(e *watchlist.Entry) gen.AlertOverride {
+func OverrideOut(e *watchlist.Entry) client.AlertOverride {
 	o := e.AlertOverride
 	if o == nil {
-		return gen.AlertOverride{}
+		return client.AlertOverride{}
 	}
-	out := gen.AlertOverride{
-		State: gen.AlertOverrideStateProposed, Reason: o.Reason, ProposedBy: o.ProposedBy, ProposedAt: OptionalTime(o.ProposedAt),
+	out := client.AlertOverride{
+		State: client.AlertOverrideStateProposed, Reason: o.Reason, ProposedBy: o.ProposedBy, ProposedAt: OptionalTime(o.ProposedAt),
 		ApprovedBy: o.ApprovedBy, ApprovedAt: OptionalTime(o.ApprovedAt), NameAlertsPerDay: o.NameAlerts,
 	}
 	if e.AlertsAnyway() {
-		out.State = gen.AlertOverrideStateApproved
+		out.State = client.AlertOverrideStateApproved
 	}
 	return out
 }
 
 // SourceOut converts the list from which an entry was imported.
-func SourceOut(s watchlist.Source) gen.EntrySource {
-	return gen.EntrySource{Format: gen.EntrySourceFormat(s.Format), List: s.List, Id: s.ID}
+func SourceOut(s watchlist.Source) client.EntrySource {
+	return client.EntrySource{Format: client.EntrySourceFormat(s.Format), List: s.List, Id: s.ID}
 }
 
 // WrittenOut converts the result of a write that has no record to show.
-func WrittenOut(r command.Result) gen.Written {
-	return gen.Written{Index: int64(r.Index), Replayed: r.Replayed}
+func WrittenOut(r command.Result) client.Written {
+	return client.Written{Index: int64(r.Index), Replayed: r.Replayed}
 }
 
-func partnerAgeOut(a watchlist.PartnerAge) gen.PartnerAge {
-	return gen.PartnerAge{Origin: string(a.Origin), AgeMs: a.AgeMillis, Late: a.Late, Quarantine: a.Quarantine, Unusable: int64(a.Unusable)}
+func partnerAgeOut(a watchlist.PartnerAge) client.PartnerAge {
+	return client.PartnerAge{Origin: string(a.Origin), AgeMs: a.AgeMillis, Late: a.Late, Quarantine: a.Quarantine, Unusable: int64(a.Unusable)}
 }
 
 // PartnerListOut converts the state of a list that is received from a partner.
-func PartnerListOut(l watchlist.PartnerList) gen.PartnerList {
-	return gen.PartnerList{
+func PartnerListOut(l watchlist.PartnerList) client.PartnerList {
+	return client.PartnerList{
 		Origin: string(l.Origin), AgeMs: l.AgeMillis, Late: l.Late, Quarantine: l.Quarantine, QuarantineDetail: l.QuarantineDetail,
 		LastQuarantine: l.LastQuarantine, Feed: l.Feed, Entries: int64(l.Entries), Reports: int64(l.Reports), Bytes: int64(l.Bytes),
 		Epoch: int64(l.Epoch), Size: int64(l.Size), Behind: int64(l.Behind), Deleting: int64(l.Deleting), History: l.History,
@@ -313,15 +313,15 @@ func PartnerListOut(l watchlist.PartnerList) gen.PartnerList {
 }
 
 // GroupWords has the contract's word for each group of fields. It is only read.
-var GroupWords = map[sharing.Groups]gen.FieldGroup{
-	sharing.Core: gen.FieldGroupCore, sharing.Identity: gen.FieldGroupIdentity, sharing.Templates: gen.FieldGroupTemplates,
-	sharing.Documents: gen.FieldGroupDocuments, sharing.Photo: gen.FieldGroupPhoto, sharing.Case: gen.FieldGroupCase,
-	sharing.Objects: gen.FieldGroupObjects,
+var GroupWords = map[sharing.Groups]client.FieldGroup{
+	sharing.Core: client.FieldGroupCore, sharing.Identity: client.FieldGroupIdentity, sharing.Templates: client.FieldGroupTemplates,
+	sharing.Documents: client.FieldGroupDocuments, sharing.Photo: client.FieldGroupPhoto, sharing.Case: client.FieldGroupCase,
+	sharing.Objects: client.FieldGroupObjects,
 }
 
 // GroupsOut converts a set of field groups.
-func GroupsOut(g sharing.Groups) []gen.FieldGroup {
-	var out []gen.FieldGroup
+func GroupsOut(g sharing.Groups) []client.FieldGroup {
+	var out []client.FieldGroup
 	each := sharing.Each()
 	for _, one := range append(each[:], sharing.Objects) {
 		if g.Has(one) {
@@ -332,7 +332,7 @@ func GroupsOut(g sharing.Groups) []gen.FieldGroup {
 }
 
 // GroupsIn converts a list of field groups to a set.
-func GroupsIn(in []gen.FieldGroup) (g sharing.Groups) {
+func GroupsIn(in []client.FieldGroup) (g sharing.Groups) {
 	for one, word := range GroupWords {
 		if slices.Contains(in, word) {
 			g |= one

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/internal/entrytest"
 	"vigie/internal/stopview"
 	"vigie/watchlist"
@@ -26,7 +26,7 @@ func TestEveryEntryFieldHasItsPlaceInALead(t *testing.T) {
 }
 
 func TestEveryEntryFieldHasItsPlaceInAnObjectFinding(t *testing.T) {
-	view := func(e *watchlist.Entry) any { return ObjectFindingOut(watchlist.Object{}, e, gen.Limited{}) }
+	view := func(e *watchlist.Entry) any { return ObjectFindingOut(watchlist.Object{}, e, client.Limited{}) }
 	entrytest.CheckShown(t, "the finding of an object", view, entrytest.LeftOut{
 		"the action is not meant for whoever has the object": "Action",
 		"no person is compared":                              "Sex Nationalities Documents Faces Parents Person",

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/internal/lifecycle"
 	"vigie/internal/stopview"
 	"vigie/watchlist"
@@ -29,12 +29,12 @@ func Finite(x float64) float64 {
 }
 
 // LeadOut converts a lead. With explain, the evidence on names includes the compared words.
-func LeadOut(l *watchlist.Lead, explain bool, now time.Time) gen.Lead {
-	return gen.Lead{
+func LeadOut(l *watchlist.Lead, explain bool, now time.Time) client.Lead {
+	return client.Lead{
 		QueryId: string(l.Query), Notice: LeadNotice,
-		Outcome: gen.LeadOutcome(cmp.Or(l.Outcome, watchlist.OutcomeNone)), Decision: LeadDecisionOut(l.Decision),
+		Outcome: client.LeadOutcome(cmp.Or(l.Outcome, watchlist.OutcomeNone)), Decision: LeadDecisionOut(l.Decision),
 		AskFor: MapOrNil(l.AskFor, SettleOut), Cleared: clearedLineOut(l.Cleared),
-		Candidates:     Map(l.Candidates, func(c watchlist.Candidate) gen.Candidate { return CandidateOut(c, explain, now) }),
+		Candidates:     Map(l.Candidates, func(c watchlist.Candidate) client.Candidate { return CandidateOut(c, explain, now) }),
 		Cues:           Map(l.Cues, cueOut),
 		Documents:      MapOrNil(l.Documents, findingOut),
 		OperatingPoint: PointOut(l.OperatingPoint), SecondOperatingPoint: SecondPointOut(l.SecondPoint),
@@ -45,23 +45,23 @@ func LeadOut(l *watchlist.Lead, explain bool, now time.Time) gen.Lead {
 }
 
 // LeadDecisionOut converts the thresholds by which a lead was decided.
-func LeadDecisionOut(d watchlist.LeadDecision) gen.LeadDecision {
-	return gen.LeadDecision{
+func LeadDecisionOut(d watchlist.LeadDecision) client.LeadDecision {
+	return client.LeadDecision{
 		TargetFpir: Finite(d.TargetFPIR), Threshold: Finite(d.Threshold), FaceThreshold: Finite(d.FaceThreshold), RuledOut: d.RuledOut,
 	}
 }
 
-func cueOut(c watchlist.Cue) gen.Cue {
+func cueOut(c watchlist.Cue) client.Cue {
 	advice, _ := watchlist.CueAdvice(c.Code)
-	return gen.Cue{
-		Code: c.Code, Reason: c.Reason, Advice: AdviceOut(advice), Score: Finite(c.Score), EntryId: gen.EntryId(c.Entry),
+	return client.Cue{
+		Code: c.Code, Reason: c.Reason, Advice: AdviceOut(advice), Score: Finite(c.Score), EntryId: client.EntryId(c.Entry),
 		DocumentOnly: c.DocumentOnly,
 	}
 }
 
 // PointOut converts an operating point.
-func PointOut(p watchlist.OperatingPoint) gen.OperatingPoint {
-	return gen.OperatingPoint{
+func PointOut(p watchlist.OperatingPoint) client.OperatingPoint {
+	return client.OperatingPoint{
 		TargetFpir: Finite(p.TargetFPIR), GallerySize: p.GallerySize,
 		Fmr: Finite(p.FMR), Threshold: Finite(p.Threshold),
 		LowQualityThreshold: Finite(p.LowQualityThreshold), Calibration: p.Calibration, Cohort: p.Cohort,
@@ -69,101 +69,101 @@ func PointOut(p watchlist.OperatingPoint) gen.OperatingPoint {
 }
 
 // SecondPointOut converts the second encoder's operating point. It returns the zero value, which answers leave out, for nil.
-func SecondPointOut(p *watchlist.OperatingPoint) gen.SecondPoint {
+func SecondPointOut(p *watchlist.OperatingPoint) client.SecondPoint {
 	if p == nil {
-		return gen.SecondPoint{}
+		return client.SecondPoint{}
 	}
 	return PointOut(*p)
 }
 
 // ModelsOut converts the versions of the models that a search used.
-func ModelsOut(m map[string]string) gen.StringMap {
-	out := gen.StringMap{}
+func ModelsOut(m map[string]string) client.StringMap {
+	out := client.StringMap{}
 	maps.Copy(out, m)
 	return out
 }
 
 // StageOut converts the time of one stage of a search.
-func StageOut(s watchlist.StageTime) gen.Stage { return gen.Stage{Stage: s.Stage, Us: s.Micros} }
+func StageOut(s watchlist.StageTime) client.Stage { return client.Stage{Stage: s.Stage, Us: s.Micros} }
 
 // ProbeFaceOut converts a face that was found in a probe.
-func ProbeFaceOut(f watchlist.FaceSample) gen.ProbeFace {
-	return gen.ProbeFace{Box: BoxOut(f.Box), Model: f.Model, Quality: QualityOut(f.Quality)}
+func ProbeFaceOut(f watchlist.FaceSample) client.ProbeFace {
+	return client.ProbeFace{Box: BoxOut(f.Box), Model: f.Model, Quality: QualityOut(f.Quality)}
 }
 
 // CandidateOut converts a candidate with its evidence.
-func CandidateOut(c watchlist.Candidate, explain bool, now time.Time) gen.Candidate {
+func CandidateOut(c watchlist.Candidate, explain bool, now time.Time) client.Candidate {
 	e := c.Entry
-	return gen.Candidate{
+	return client.Candidate{
 		Rank: c.Rank, EntryId: string(e.ID), Provisional: c.Provisional, Origin: OriginOut(e.Origin), Revision: int64(e.Revision),
-		Status: gen.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Category: gen.Category(e.Category),
-		Action: gen.Action(e.Action), Caveats: e.Caveats, Specimen: e.Specimen,
-		Parents: ParentsOut(e.Parents), Warnings: CastAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
+		Status: client.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Category: client.Category(e.Category),
+		Action: client.Action(e.Action), Caveats: e.Caveats, Specimen: e.Specimen,
+		Parents: ParentsOut(e.Parents), Warnings: CastAll[client.SafetyWarning](e.Warnings), Contact: e.Contact,
 		Names: Map(e.Names, nameOut), Births: Map(e.Births, BirthOut),
 		Faces:    Map(OrderFaces(e), func(f watchlist.Face) string { return f.ID }),
-		Evidence: Map(c.Evidence, func(v watchlist.Evidence) gen.Evidence { return evidenceOut(v, explain) }),
-		Prior:    Finite(c.Prior), LogOdds: Finite(c.LogOdds), Band: gen.CandidateBand(c.Band), Threshold: thresholdOut(c),
+		Evidence: Map(c.Evidence, func(v watchlist.Evidence) client.Evidence { return evidenceOut(v, explain) }),
+		Prior:    Finite(c.Prior), LogOdds: Finite(c.LogOdds), Band: client.CandidateBand(c.Band), Threshold: thresholdOut(c),
 		Adjustments: Map(c.Adjustments, adjustmentOut), Unsettled: c.Unsettled, Rule: ruleOut(c.Rule),
 		CarriedBy: Map(c.CarriedBy, kindOut), ContradictedBy: Map(c.ContradictedBy, kindOut),
 		WouldSettle: Map(c.Settles, SettleOut), Cleared: candidateClearedOut(&c), Links: linksOut(c.Links),
 	}
 }
 
-func ruleOut(rule watchlist.ReferralRule) gen.ReferralRule {
-	return gen.ReferralRule{Code: string(rule), Text: AdviceOut(rule.Describe())}
+func ruleOut(rule watchlist.ReferralRule) client.ReferralRule {
+	return client.ReferralRule{Code: string(rule), Text: AdviceOut(rule.Describe())}
 }
 
-func thresholdOut(c watchlist.Candidate) gen.CandidateThreshold {
+func thresholdOut(c watchlist.Candidate) client.CandidateThreshold {
 	if c.AboveThreshold {
-		return gen.CandidateThresholdAbove
+		return client.CandidateThresholdAbove
 	}
-	return gen.CandidateThresholdBelow
+	return client.CandidateThresholdBelow
 }
 
 // linksOut returns the zero value, which answers leave out, for nil.
-func linksOut(l *watchlist.Links) gen.Links {
+func linksOut(l *watchlist.Links) client.Links {
 	if l == nil {
-		return gen.Links{}
+		return client.Links{}
 	}
-	return gen.Links{
-		Entries: CastAll[string](l.Entries), First: string(l.First), Action: gen.Action(l.Action), Notice: AdviceOut(l.Notice()),
+	return client.Links{
+		Entries: CastAll[string](l.Entries), First: string(l.First), Action: client.Action(l.Action), Notice: AdviceOut(l.Notice()),
 	}
 }
 
-func adjustmentOut(a watchlist.Adjustment) gen.Adjustment {
-	return gen.Adjustment{Code: a.Code, Llr: Finite(a.LLR), Reason: a.Reason}
+func adjustmentOut(a watchlist.Adjustment) client.Adjustment {
+	return client.Adjustment{Code: a.Code, Llr: Finite(a.LLR), Reason: a.Reason}
 }
 
-func kindOut(k watchlist.EvidenceKind) gen.EvidenceKind { return gen.EvidenceKind(k) }
+func kindOut(k watchlist.EvidenceKind) client.EvidenceKind { return client.EvidenceKind(k) }
 
 // SettleOut converts a question that would settle a lead.
-func SettleOut(s watchlist.Settle) gen.Settle {
-	return gen.Settle{Code: gen.SettleCode(s.Code), Advice: AdviceOut(s.Advice)}
+func SettleOut(s watchlist.Settle) client.Settle {
+	return client.Settle{Code: client.SettleCode(s.Code), Advice: AdviceOut(s.Advice)}
 }
 
 // undecided is the log10 likelihood ratio up to which evidence speaks neither for nor against.
 const undecided = 0.3
 
-func sideOut(llr float64) gen.EvidenceSide {
+func sideOut(llr float64) client.EvidenceSide {
 	switch {
 	case llr > undecided:
-		return gen.EvidenceSideFor
+		return client.EvidenceSideFor
 	case llr < -undecided:
-		return gen.EvidenceSideAgainst
+		return client.EvidenceSideAgainst
 	}
-	return gen.EvidenceSideUndecided
+	return client.EvidenceSideUndecided
 }
 
-func evidenceOut(v watchlist.Evidence, explain bool) gen.Evidence {
-	out := gen.Evidence{
-		Kind: gen.EvidenceKind(v.Kind), Side: sideOut(v.LLR), Score: Finite(v.Score), Llr: Finite(v.LLR), Code: v.Code, Reason: v.Reason,
+func evidenceOut(v watchlist.Evidence, explain bool) client.Evidence {
+	out := client.Evidence{
+		Kind: client.EvidenceKind(v.Kind), Side: sideOut(v.LLR), Score: Finite(v.Score), Llr: Finite(v.LLR), Code: v.Code, Reason: v.Reason,
 	}
 	if len(v.Params) > 0 {
-		out.Params = gen.StringMap(v.Params)
+		out.Params = client.StringMap(v.Params)
 	}
 	if explain {
-		out.Pairs = MapOrNil(v.Pairs, func(p watchlist.TokenPair) gen.TokenPair {
-			return gen.TokenPair{
+		out.Pairs = MapOrNil(v.Pairs, func(p watchlist.TokenPair) client.TokenPair {
+			return client.TokenPair{
 				Probe: p.Probe, Entry: p.Entry, Rule: p.Rule, Score: Finite(p.Score), Frequency: Finite(p.Frequency), Llr: Finite(p.LLR),
 			}
 		})
@@ -172,12 +172,12 @@ func evidenceOut(v watchlist.Evidence, explain bool) gen.Evidence {
 }
 
 // findingOut converts what a lead says of a reported document.
-func findingOut(f watchlist.DocumentFinding) gen.DocumentFinding {
+func findingOut(f watchlist.DocumentFinding) client.DocumentFinding {
 	r := f.Report
-	return gen.DocumentFinding{
-		Document: f.Document, Kind: gen.DocumentFindingKind(f.Kind), ReportId: string(r.ID),
-		Origin: OriginOut(r.Origin), Status: gen.ReportStatus(r.Status),
-		Type: gen.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer), Reported: r.Reported.String(),
+	return client.DocumentFinding{
+		Document: f.Document, Kind: client.DocumentFindingKind(f.Kind), ReportId: string(r.ID),
+		Origin: OriginOut(r.Origin), Status: client.ReportStatus(r.Status),
+		Type: client.DocumentType(r.Type), Number: r.Number, NumberTo: r.NumberTo, Issuer: string(r.Issuer), Reported: r.Reported.String(),
 		Reference: r.Reference, OtherType: f.OtherType, IssuerUnknown: f.IssuerUnknown, Specimen: r.Specimen, Notice: AdviceOut(f.Notice()),
 	}
 }
@@ -196,16 +196,16 @@ func PlaceIn(text string) (p watchlist.AdjudicationPlace, ok bool) {
 }
 
 // AdjudicationOut converts the record of a lead's verdicts, without names.
-func AdjudicationOut(a watchlist.Adjudication) gen.Adjudication {
+func AdjudicationOut(a watchlist.Adjudication) client.Adjudication {
 	e := &a.Encounter
-	out := gen.Adjudication{
+	out := client.Adjudication{
 		Id: string(a.ID), EntryId: string(a.EntryID()), Revision: int64(e.Revision),
-		Action: gen.Action(a.Action), Status: gen.Verdict(a.Status), Awaits: a.Awaits,
-		Discreet: e.Discreet, QueryId: string(e.Query), Band: gen.CandidateBand(e.Band), CarriedBy: Map(e.Kinds(), kindOut),
+		Action: client.Action(a.Action), Status: client.Verdict(a.Status), Awaits: a.Awaits,
+		Discreet: e.Discreet, QueryId: string(e.Query), Band: client.CandidateBand(e.Band), CarriedBy: Map(e.Kinds(), kindOut),
 		SearchedAt: TimeAt(e.At), SearchedBy: e.By, Node: string(e.Node), Unsettled: e.IsUnsettled(),
 		Post: e.Post, OpenedAt: TimeAt(a.OpenedAt), ChangedAt: TimeAt(a.ChangedAt),
 		KeepUntil: TimeAt(a.KeepUntil()), Steps: Map(stopview.ListVerdicts(&a), stepOut), Place: PlaceOut(a.Index, a.Place),
-		DecidedAt: OptionalTime(a.DecidedAt), Conflict: gen.RecordConflict(a.Conflict), Unsent: a.Local.Unsent,
+		DecidedAt: OptionalTime(a.DecidedAt), Conflict: client.RecordConflict(a.Conflict), Unsent: a.Local.Unsent,
 		Overruled: a.OverruledBy != "", Rule: ruleOut(e.Rule),
 	}
 	if a.MergedInto != "" {
@@ -218,35 +218,35 @@ func AdjudicationOut(a watchlist.Adjudication) gen.Adjudication {
 }
 
 // InstructionOut converts an instruction.
-func InstructionOut(next lifecycle.Instruction) *gen.Instruction {
-	return &gen.Instruction{
-		State: gen.InstructionState(next.State), Order: gen.Order(next.Order), Action: gen.Action(next.Action),
+func InstructionOut(next lifecycle.Instruction) *client.Instruction {
+	return &client.Instruction{
+		State: client.InstructionState(next.State), Order: client.Order(next.Order), Action: client.Action(next.Action),
 		Title: AdviceOut(next.Title), Advice: AdviceOut(next.Advice), Notice: AdviceOut(next.Notice), HasDissent: next.HasDissent,
-		Measures: CastAll[gen.Measure](next.Measures), NeedsOwner: next.NeedsOwner, Verdicts: CastAll[gen.Verdict](next.Verdicts),
+		Measures: CastAll[client.Measure](next.Measures), NeedsOwner: next.NeedsOwner, Verdicts: CastAll[client.Verdict](next.Verdicts),
 		CanPrint: next.CanPrint, CanClear: next.CanClear, TakesEscape: next.TakesEscape, TakesWord: next.TakesWord, CanSplit: next.CanSplit,
 	}
 }
 
-func stepOut(v watchlist.VerdictStep) gen.VerdictStep {
-	return gen.VerdictStep{
-		Verdict: gen.Verdict(v.Verdict), Grounds: CastAll[gen.Ground](v.Grounds),
-		Note: v.Note, By: v.By, Role: gen.Role(v.Role), Post: v.Post,
+func stepOut(v watchlist.VerdictStep) client.VerdictStep {
+	return client.VerdictStep{
+		Verdict: client.Verdict(v.Verdict), Grounds: CastAll[client.Ground](v.Grounds),
+		Note: v.Note, By: v.By, Role: client.Role(v.Role), Post: v.Post,
 		At: TimeAt(v.At), Kept: v.Kept, Late: v.Late, Revision: int64(v.Revision), Void: v.Void, GivenOn: string(v.GivenOn),
 		Splits: v.Splits, Dissents: v.Dissents, DidNotCome: v.DidNotCome,
 	}
 }
 
-func clearedOut(c *watchlist.Clearance) gen.Cleared {
+func clearedOut(c *watchlist.Clearance) client.Cleared {
 	if c == nil {
-		return gen.Cleared{}
+		return client.Cleared{}
 	}
-	return gen.Cleared{
+	return client.Cleared{
 		At: TimeAt(c.At), Until: TimeAt(c.Until), MisusedIdentity: c.Misused, Unconfirmed: c.Unconfirmed, Advice: AdviceOut(c.Notice()),
 	}
 }
 
 // candidateClearedOut is clearedOut for a candidate, who may have the listed face all the same.
-func candidateClearedOut(c *watchlist.Candidate) gen.Cleared {
+func candidateClearedOut(c *watchlist.Candidate) client.Cleared {
 	out := clearedOut(c.Cleared)
 	if c.IsClearanceInDoubt {
 		earlier := watchlist.EarlierClearance{At: c.Cleared.At, Grounds: c.Cleared.Grounds}
@@ -256,7 +256,7 @@ func candidateClearedOut(c *watchlist.Candidate) gen.Cleared {
 }
 
 // clearedLineOut is like clearedOut, for a lead that does not show the entry.
-func clearedLineOut(c *watchlist.Clearance) gen.Cleared {
+func clearedLineOut(c *watchlist.Clearance) client.Cleared {
 	out := clearedOut(c)
 	if c != nil {
 		out.Advice = AdviceOut(c.Line())

@@ -1,18 +1,18 @@
 package wire
 
 import (
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/internal/loss"
 	"vigie/watchlist"
 )
 
 // LossOut converts a loss.
-func LossOut(l loss.Loss) gen.Loss {
-	return gen.Loss{Kind: string(l.Kind), Place: l.Place, Notice: AdviceOut(l.Describe())}
+func LossOut(l loss.Loss) client.Loss {
+	return client.Loss{Kind: string(l.Kind), Place: l.Place, Notice: AdviceOut(l.Describe())}
 }
 
 // DeskLossesOut returns the losses that somebody with a role must make up for.
-func DeskLossesOut(losses []loss.Loss, role watchlist.Role) (out gen.Losses) {
+func DeskLossesOut(losses []loss.Loss, role watchlist.Role) (out client.Losses) {
 	for _, l := range losses {
 		if l.ConcernsDesk() && role.SecondLine() {
 			out = append(out, LossOut(l))

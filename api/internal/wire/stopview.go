@@ -4,23 +4,23 @@ import (
 	"cmp"
 	"slices"
 
-	"vigie/api/gen"
+	"vigie/api/client"
 	"vigie/internal/stopview"
 	"vigie/watchlist"
 )
 
 // StopViewOut converts the view of a stop. findLogin names an account, or returns "".
-func StopViewOut(v stopview.View, findLogin func(string) string) *gen.StopView {
-	out := &gen.StopView{HeldBy: v.Custody.FindRecipient(), Evidence: MapOrNil(v.Weigh(stopview.Papers{}), PersonEvidenceOut)}
+func StopViewOut(v stopview.View, findLogin func(string) string) *client.StopView {
+	out := &client.StopView{HeldBy: v.Custody.FindRecipient(), Evidence: MapOrNil(v.Weigh(stopview.Papers{}), PersonEvidenceOut)}
 	out.Warnings = MapOrNil(v.Warnings, StopWarningOut)
 	for _, p := range v.Photos {
-		out.Photos = append(out.Photos, gen.ListedPhoto{EntryId: string(p.Entry), FaceId: p.Face.ID})
+		out.Photos = append(out.Photos, client.ListedPhoto{EntryId: string(p.Entry), FaceId: p.Face.ID})
 	}
 	if len(v.Warrants) > 1 {
 		out.Warrants = Map(v.Warrants, warrantOut)
 	}
 	for _, m := range v.Custody {
-		step := gen.CustodyStep{RecordId: string(m.Record), FollowUp: FollowUpOut(m.FollowUp, findLogin), AwaitsReview: m.AwaitsReview}
+		step := client.CustodyStep{RecordId: string(m.Record), FollowUp: FollowUpOut(m.FollowUp, findLogin), AwaitsReview: m.AwaitsReview}
 		if r := m.Reviewer; r != nil {
 			step.InError, step.ReviewedBy, step.ReviewedAt = r.Review.Error, cmp.Or(findLogin(r.By), r.By), TimeAt(r.At)
 		}
@@ -29,8 +29,8 @@ func StopViewOut(v stopview.View, findLogin func(string) string) *gen.StopView {
 	return out
 }
 
-func warrantOut(l stopview.Lead) gen.StopWarrant {
-	out := gen.StopWarrant{RecordId: string(l.Record.ID), EntryId: string(l.Record.EntryID()), SamePerson: l.IsSamePerson}
+func warrantOut(l stopview.Lead) client.StopWarrant {
+	out := client.StopWarrant{RecordId: string(l.Record.ID), EntryId: string(l.Record.EntryID()), SamePerson: l.IsSamePerson}
 	if e := l.Entry; e != nil {
 		out.CaseReference, out.Offence, out.LegalBasis = e.CaseReference, e.Offence, e.LegalBasis
 	}
@@ -38,40 +38,40 @@ func warrantOut(l stopview.Lead) gen.StopWarrant {
 }
 
 // FollowUpOut converts a measure.
-func FollowUpOut(f watchlist.FollowUp, findLogin func(string) string) gen.FollowUp {
-	return gen.FollowUp{
-		Measure: gen.Measure(f.Measure), By: f.By, ByLogin: findLogin(f.By), At: TimeAt(f.At), OwnerAgreed: f.OwnerAgreed, Kept: f.ID != "",
+func FollowUpOut(f watchlist.FollowUp, findLogin func(string) string) client.FollowUp {
+	return client.FollowUp{
+		Measure: client.Measure(f.Measure), By: f.By, ByLogin: findLogin(f.By), At: TimeAt(f.At), OwnerAgreed: f.OwnerAgreed, Kept: f.ID != "",
 		Recipient: f.Recipient, Escaped: f.Escaped, OrderedBy: f.OrderedBy,
 	}
 }
 
 // PersonEvidenceOut converts the evidence on one listed person.
-func PersonEvidenceOut(e stopview.Evidence) gen.PersonEvidence {
-	lineOut := func(l stopview.Line) gen.EvidenceLine {
-		return gen.EvidenceLine{Side: string(l.Side), Kinds: MapOrNil(l.Kinds, kindOut), Text: AdviceOut(l.Text)}
+func PersonEvidenceOut(e stopview.Evidence) client.PersonEvidence {
+	lineOut := func(l stopview.Line) client.EvidenceLine {
+		return client.EvidenceLine{Side: string(l.Side), Kinds: MapOrNil(l.Kinds, kindOut), Text: AdviceOut(l.Text)}
 	}
-	return gen.PersonEvidence{
+	return client.PersonEvidence{
 		EntryIds: CastAll[string](e.Entries), Name: e.Name, Lines: Map(e.Lines, lineOut), Question: AdviceOut(e.Question()),
 	}
 }
 
 // StopWarningOut converts a warning.
-func StopWarningOut(w stopview.Warning) gen.StopWarning {
-	return gen.StopWarning{Kind: w.Kind, Text: AdviceOut(w.Text)}
+func StopWarningOut(w stopview.Warning) client.StopWarning {
+	return client.StopWarning{Kind: w.Kind, Text: AdviceOut(w.Text)}
 }
 
 // InFavourOut says what the results of a search have in a traveller's favour, such as another face.
-func InFavourOut(results watchlist.ComparisonResults) *[]gen.Advice {
+func InFavourOut(results watchlist.ComparisonResults) *[]client.Advice {
 	return listFindings(results, stopview.Against)
 }
 
 // OtherFindingsOut says what InFavourOut leaves out of the comparisons that were made.
-func OtherFindingsOut(results watchlist.ComparisonResults) *[]gen.Advice {
+func OtherFindingsOut(results watchlist.ComparisonResults) *[]client.Advice {
 	return listFindings(results, stopview.For, stopview.Undecided)
 }
 
-func listFindings(results watchlist.ComparisonResults, sides ...stopview.Side) *[]gen.Advice {
-	var lines []gen.Advice
+func listFindings(results watchlist.ComparisonResults, sides ...stopview.Side) *[]client.Advice {
+	var lines []client.Advice
 	for _, l := range stopview.WeighResults(results).Lines {
 		if slices.Contains(sides, l.Side) {
 			lines = append(lines, AdviceOut(l.Text))

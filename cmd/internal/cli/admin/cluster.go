@@ -121,8 +121,10 @@ func writeMembers(w io.Writer, st *client.ClusterStatus) {
 	cli.Head(w, "NODE", "ID", "ROLE", "VOTES", "ANSWERS", "LIST AGE", cli.ChooseLabel(w, "VERSION", "RELEASE"), "API")
 	for _, m := range st.Members {
 		answers := "unknown"
-		if m.Reachable || m.LastContactMs > 0 || m.Id == st.Node.Id {
-			answers = fmt.Sprint(m.Reachable || m.Id == st.Node.Id)
+		if m.Id == st.Node.Id {
+			answers = "true"
+		} else if m.Reachable != nil {
+			answers = fmt.Sprint(*m.Reachable)
 		}
 		role := string(m.Role)
 		if m.Id == st.Leader {

@@ -62,8 +62,8 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 		if m.Id == st.Leader {
 			state = "leader"
 		}
-		if m.Reachable || m.LastContactMs > 0 {
-			lag, reach = fmt.Sprint(m.Lag), fmt.Sprint(m.Reachable)
+		if m.Reachable != nil && m.Lag != nil {
+			lag, reach = fmt.Sprint(*m.Lag), fmt.Sprint(*m.Reachable)
 		}
 		if m.Id == st.Node.Id {
 			state, reach = st.State+" (asked)", "true"

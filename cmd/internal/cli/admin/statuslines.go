@@ -15,10 +15,10 @@ import (
 
 // listAge formats the age of a node's list, or returns "-" if the node was never heard from.
 func listAge(m *client.Member) string {
-	if !m.Reachable && m.LastContactMs == 0 {
+	if m.ListAgeMs == nil {
 		return "-"
 	}
-	return cli.FormatDuration(time.Duration(m.ListAgeMs) * time.Millisecond)
+	return cli.FormatDuration(time.Duration(*m.ListAgeMs) * time.Millisecond)
 }
 
 // formatElapsed formats the time from an event by the node's clock until now by this machine's, which may be behind it.

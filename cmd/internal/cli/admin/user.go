@@ -46,7 +46,7 @@ each service sees of the other services' entries.`,
 			}
 			u, err := cli.Answer[client.UserWritten](env.Client().CreateUser(cmd.Context(),
 				&client.CreateUserParams{IdempotencyKey: cli.IdempotencyKey()}, client.UserCreate{
-					Login: args[0], Password: password, Role: client.Role(role), Post: post, Authority: service, MustChange: true,
+					Login: args[0], Password: password, Role: client.Role(role), Post: post, Authority: service, MustChange: new(true),
 					FullName: name,
 				}))
 			if err != nil {

@@ -15,7 +15,7 @@ import (
 	"vigie/watchlist"
 )
 
-// userPatch is a merge patch of an account. client.UserPatch can't express false or an empty text.
+// userPatch is a merge patch of an account, with only the fields that change.
 type userPatch map[string]any
 
 // changedUser is what the commands print of a changed account.
