@@ -138,7 +138,9 @@ func TestVerdicts(t *testing.T) {
 	r := newRig(t, func(o *Options) { o.Post = "Rosso" })
 	awa, binta := r.account("awa", officer), r.account("binta", watchlist.RoleSupervisor)
 	lead := r.leadFor(awa)
-	got := decode[client.VerdictTaken](t, r.want(200, ask{method: "POST", path: judgedPath, token: awa, body: verdictOn(&lead, "confirmed")}))
+	got := decode[client.VerdictTaken](t, r.want(200, ask{
+		method: "POST", path: judgedPath, token: awa, body: verdictOn(&lead, "confirmed"),
+	}))
 	e := r.lastEvent()
 	if !got.Awaits || got.Status != "possible" || got.Kept || !strings.Contains(got.Advice.Fr, "autre personne") || e.Kind != watchlist.AuditWrite ||
 		e.Subject != "adjudication:"+got.Id || e.Query != "q-1" || e.Post != "Rosso" || e.Entries[0] != "SEN-0192f0c1-3333-7abc-8def-0123456789ab" || len(e.Findings) > 0 {

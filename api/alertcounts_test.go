@@ -6,25 +6,26 @@ import (
 	"testing"
 
 	"vigie/api/client"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
 
 // fixedCounts is an AlertCounter with one census.
 type fixedCounts struct {
-	census         AlertCensus
+	census         backend.AlertCensus
 	unchangedSince int64
 }
 
-func (f *fixedCounts) Latest() AlertCensus { return f.census }
+func (f *fixedCounts) Latest() backend.AlertCensus { return f.census }
 
-func (f *fixedCounts) Count(_ context.Context, unchangedSince int64) (AlertCensus, error) {
+func (f *fixedCounts) Count(_ context.Context, unchangedSince int64) (backend.AlertCensus, error) {
 	f.unchangedSince = unchangedSince
 	return f.census, nil
 }
 
 // neverAlerts forecasts that every entry is displaced and never alerts.
-type neverAlerts struct{}
+type neverAlerts struct{ nothing }
 
 func (neverAlerts) ForecastAlerts() func(*watchlist.Entry) watchlist.AlertForecast {
 	return func(*watchlist.Entry) watchlist.AlertForecast {
@@ -44,7 +45,7 @@ func TestAlertCountsFollowTheReadersRights(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	centif, customs := watchlist.Origin{Country: testOwner, Authority: "CENTIF"}, watchlist.Origin{Country: testOwner, Authority: "Douanes"}
-	counts := &fixedCounts{census: AlertCensus{At: testNow.UnixMilli(), Groups: map[AlertGroup]AlertTally{
+	counts := &fixedCounts{census: backend.AlertCensus{At: testNow.UnixMilli(), Groups: map[backend.AlertGroup]backend.AlertTally{
 		{Owner: centif}:                           {Always: 10, Never: 2, Displaced: 2, LastChange: 30},
 		{Owner: customs, Unchanged: true}:         {AfterQuestion: 3, WithDocument: 1, Displaced: 1, LastChange: 20},
 		{Owner: customs, Public: true}:            {Always: 7, LastChange: 40},
@@ -98,12 +99,4 @@ func TestConditionOnlyForWhoSeesTheWholeEntry(t *testing.T) {
 			}
 		}
 	}
-}
-
-func TestAlertCountsAreUnknownWithoutACounter(t *testing.T) {
-	t.Parallel()
-	r := newRig(t)
-	r.deps.AlertCounts = nil
-	r.restart()
-	r.problem("no_alert_counts", ask{path: "/v1/alert-counts", role: admin})
 }

@@ -110,7 +110,9 @@ func TestL30IncidentsShowTheirClock(t *testing.T) {
 	r.problem("people_only", ask{method: "POST", path: "/v1/incidents", role: admin, body: incidentInput()})
 	id := decode[client.CaseWritten](t, r.want(200, ask{method: "POST", path: "/v1/incidents", token: boss, body: incidentInput()})).Id
 	running := func() []client.RunningCase {
-		return decode[client.ClusterStatus](t, r.want(200, ask{method: "GET", path: "/v1/cluster", role: watchlist.RoleSupervisor})).Incidents
+		return decode[client.ClusterStatus](t, r.want(200, ask{
+			method: "GET", path: "/v1/cluster", role: watchlist.RoleSupervisor,
+		})).Incidents
 	}
 	if got := running(); len(got) != 1 || got[0].Id != id || got[0].Late || got[0].Due.Format("2006-01-02") != "2026-11-25" {
 		t.Errorf("%+v", got)
@@ -137,7 +139,9 @@ func TestL22SubjectRequests(t *testing.T) {
 	r := newRig(t)
 	boss := r.account("boss", admin)
 	r.problem("forbidden", ask{method: "GET", path: "/v1/subject-requests", role: watchlist.RoleAuditor})
-	id := decode[client.CaseWritten](t, r.want(200, ask{method: "POST", path: "/v1/subject-requests", token: boss, body: requestInput()})).Id
+	id := decode[client.CaseWritten](t, r.want(200, ask{
+		method: "POST", path: "/v1/subject-requests", token: boss, body: requestInput(),
+	})).Id
 	r.w.match = nil
 	suspended := r.enrolled()
 	r.w.entries[watchlist.EntryID(suspended)].Status = watchlist.StatusSuspended

@@ -4,99 +4,82 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
-	"slices"
 
 	"vigie/api/auth"
+	"vigie/internal/backend"
+	"vigie/internal/changeset"
 )
 
-// Deps is what the API needs of the rest of the node. Each is required unless its comment says otherwise, and must
-// be safe for concurrent use.
+// Deps is what the API needs of the rest of the node. Each part is required, and must be safe for concurrent use.
 type Deps struct {
-	Writer       Writer
-	Entries      EntryReader
-	Reports      ReportReader
+	Writer       backend.Writer
+	Drafter      changeset.Drafter
+	Entries      backend.EntryReader
+	Reports      backend.ReportReader
 	Accounts     auth.Accounts
-	AccountList  AccountLister
-	Passkeys     PasskeyReader
-	Matcher      Matcher
-	Enroller     Enroller
-	Faces        FaceComparer
-	Blobs        Blobs
-	Provisional  Provisional
-	Eraser       Eraser
-	Auditor      Auditor
-	AuditReader  AuditReader
-	Consistency  Consistency
-	Names        NameSearcher
-	Texts        TextSearcher
-	Cluster      ClusterInfo
-	ClusterAdmin ClusterAdmin
-	Rotation     Rotation
-	StoredPhotos StoredPhotos
-	Calibrations Calibrations
-	Families     NameFamilies
-	Feeds        PartnerFeeds
-	Partners     Partners
-	PartnerKeys  PartnerKeys
-	Losses       Losses
-	EdgePosts    EdgePosts
+	Factors      backend.FactorRules
+	Orders       auth.HomeOrders
+	AccountList  backend.AccountLister
+	Passkeys     backend.PasskeyReader
+	Matcher      backend.Matcher
+	Enroller     backend.Enroller
+	Faces        backend.FaceComparer
+	Blobs        backend.Blobs
+	Provisional  backend.Provisional
+	Eraser       backend.Eraser
+	Auditor      backend.Auditor
+	AuditReader  backend.AuditReader
+	FormerLogs   backend.FormerLogLister
+	Consistency  backend.Consistency
+	Names        backend.NameSearcher
+	Texts        backend.TextSearcher
+	Cluster      backend.ClusterInfo
+	ClusterAdmin backend.ClusterAdmin
+	Rotation     backend.Rotation
+	StoredPhotos backend.StoredPhotos
+	Calibrations backend.Calibrations
+	Families     backend.NameFamilies
+	Feeds        backend.PartnerFeeds
+	Partners     backend.Partners
+	PartnerKeys  backend.PartnerKeys
+	Losses       backend.Losses
+	EdgePosts    backend.EdgePosts
 
-	Adjudications AdjudicationReader
-	SearchRules   RuleReader
-	Statistics    Statistician
-	Evidence      Evidence
-	Cases         CaseReader
-	Webhooks      Webhooks
-	Services      Services
-	Disclosures   Disclosures
-	Referrals     Referrals
+	Adjudications backend.AdjudicationReader
+	SearchRules   backend.RuleReader
+	Statistics    backend.Statistician
+	Evidence      backend.Evidence
+	Cases         backend.CaseReader
+	Webhooks      backend.Webhooks
+	Services      backend.Services
+	Disclosures   backend.Disclosures
+	Referrals     backend.Referrals
 
-	// Holders may be nil; then a dry run of an import does not find duplicate documents.
-	Holders DocumentHolders
-	// Distinctness may be nil; then no write warns of an indistinct entry.
-	Distinctness Distinctness
-	// Forecasts may be nil; then no entry says when it alerts.
-	Forecasts AlertForecaster
-	// AlertCounts may be nil; then the status has no counts, and a request for them is refused.
-	AlertCounts AlertCounter
-	// Listing may be nil; then a filtered list reads every entry.
-	Listing EntryFinder
-	// Warrants may be nil; then no entry names the other warrants for its person.
-	Warrants WarrantIndex
-	// Pages may be nil; then pictures of documents are refused as on a node without a face engine.
-	Pages PageReader
-	// Handovers may be nil; then an attachment has no comparison, and there is no handover page.
-	Handovers Handovers
-	// Activity may be nil; then the searches of the last 24 hours are unknown.
-	Activity ActivityCounter
-	// Calendar may be nil; then the status announces no ends, and no request ends a doubt about the clock.
-	Calendar Calendar
-	// Thefts may be nil; then no machine can be reported as stolen.
-	Thefts Thefts
-	// Notes may be nil; then no arrests or clearances are listed, and an entry that is gone has no kind of ending.
-	Notes AlertNotes
-	// Decisions may be nil; then no refusals are listed, and nobody is overdue.
-	Decisions PartnerDecisions
-	// Corrections may be nil; then no traveller can be corrected.
-	Corrections Corrections
-	// Local may be nil; then a node that is cut off keeps verdicts for the cluster, and has no second line of its own.
-	Local LocalRecords
-	// Editions may be nil; then an import knows nothing of erased and merged entries.
-	Editions EditionNotes
+	Holders      backend.DocumentHolders
+	Distinctness backend.Distinctness
+	Forecasts    backend.AlertForecaster
+	AlertCounts  backend.AlertCounter
+	Listing      backend.EntryFinder
+	Warrants     backend.WarrantIndex
+	Pages        backend.PageReader
+	Handovers    backend.Handovers
+	Activity     backend.ActivityCounter
+	Calendar     backend.Calendar
+	Thefts       backend.Thefts
+	Notes        backend.AlertNotes
+	Decisions    backend.PartnerDecisions
+	Corrections  backend.Corrections
+	Local        backend.LocalRecords
+	Editions     backend.EditionNotes
 }
 
-// check names every required dependency that is nil.
+// check names every dependency that is nil.
 func (d *Deps) check() error {
 	var errs []error
 	for field, value := range reflect.ValueOf(*d).Fields() {
-		if value.IsNil() && !slices.Contains(optionalDeps, field.Name) {
+		if value.IsNil() {
 			errs = append(errs, fmt.Errorf("dependency %s is missing", field.Name))
 		}
 	}
 	return errors.Join(errs...)
-}
-
-var optionalDeps = []string{
-	"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages", "Handovers", "Activity", "Warrants",
-	"Calendar", "Thefts", "Notes", "Corrections", "Local", "Editions", "Decisions",
 }

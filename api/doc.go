@@ -1,7 +1,8 @@
 // Package api serves Vigie's REST interface and the console. Fill in Deps, call New, and then Serve.
 //
-// openapi.yaml is the contract. The request types and routes in api/gen are generated from it, and requests are checked against
-// it. Permissions, audit kinds and size limits come from its x- extensions, and New fails if an operation lacks them.
+// openapi.yaml is the contract. The types in api/client and the routes in api/gen are generated from it, and requests are
+// checked against it.
+// Permissions, audit kinds and size limits come from its x- extensions, and New fails if an operation lacks them.
 //
 // This package only connects the parts under api/internal. Package request is the middleware, access decides what a caller may
 // see, wire converts types, and backend declares the dependencies. Eight packages serve one area of the contract each, and never

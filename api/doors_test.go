@@ -9,6 +9,7 @@ import (
 	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -33,7 +34,7 @@ type ruledWorld struct {
 	ofMembers, ofHome []watchlist.Role
 }
 
-func (w *ruledWorld) Status() ClusterStatus {
+func (w *ruledWorld) Status() backend.ClusterStatus {
 	status := w.world.Status()
 	status.Reader = int(command.StopsReader)
 	return status
@@ -45,7 +46,7 @@ func (w *ruledWorld) ListTwoFactorRoles() (ofMembers, ofHome []watchlist.Role, e
 
 func (r *rig) useRules() *ruledWorld {
 	w := &ruledWorld{world: r.w}
-	r.deps.Cluster, r.deps.Accounts = w, w
+	r.deps.Cluster, r.deps.Factors = w, w
 	r.restart()
 	return w
 }

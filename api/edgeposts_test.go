@@ -7,13 +7,14 @@ import (
 	"testing"
 
 	"vigie/api/client"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
-func (f *partnersFake) EdgePosts() ([]EdgePostStatus, error) {
+func (f *partnersFake) EdgePosts() ([]backend.EdgePostStatus, error) {
 	at := testNow.UnixMilli()
-	return []EdgePostStatus{
+	return []backend.EdgePostStatus{
 		{EdgePost: watchlist.EdgePost{Name: "kidira", SPKI: "plantedsecret", Recipient: []byte("plantedsecret"), AddedBy: "u1", AddedAt: at, EndsAt: at, JoinedAt: at}, Records: 3, Size: 5, Verified: 4, Asked: testNow},
 		{EdgePost: watchlist.EdgePost{Name: "podor", AddedBy: "u1", AddedAt: at, EndsAt: at}},
 		{EdgePost: watchlist.EdgePost{Name: "rosso", AddedBy: "u1", AddedAt: at, EndsAt: at, JoinedAt: at, RemovedAt: at}},

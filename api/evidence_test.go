@@ -10,17 +10,18 @@ import (
 )
 
 type evidenceFake struct {
-	asked    []Disclosure
-	journals []JournalDisclosure
+	nothing
+	asked    []backend.Disclosure
+	journals []backend.JournalDisclosure
 }
 
-func (f *evidenceFake) Journal(_ context.Context, d JournalDisclosure) ([]byte, error) {
+func (f *evidenceFake) Journal(_ context.Context, d backend.JournalDisclosure) ([]byte, error) {
 	f.journals = append(f.journals, d)
 	return []byte("journal"), nil
 }
 
-func (f *evidenceFake) ReadTrail(context.Context, JournalDisclosure) (Trail, error) {
-	return Trail{}, nil
+func (f *evidenceFake) ReadTrail(context.Context, backend.JournalDisclosure) (backend.Trail, error) {
+	return backend.Trail{}, nil
 }
 
 func (f *evidenceFake) NameActor(string) string { return "" }
@@ -33,7 +34,7 @@ func (f *evidenceFake) CheckFile(context.Context, []byte) (backend.FileCheck, er
 	return backend.FileCheck{Result: "other_kind"}, nil
 }
 
-func (f *evidenceFake) Dossier(_ context.Context, d Disclosure) ([]byte, error) {
+func (f *evidenceFake) Dossier(_ context.Context, d backend.Disclosure) ([]byte, error) {
 	f.asked = append(f.asked, d)
 	return []byte("archive"), nil
 }

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"vigie/api/client"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -100,7 +101,7 @@ func TestExportThatFailsBreaksTheConnection(t *testing.T) {
 }
 
 // slowBlobs takes its time over each photo, as a slow disk or link would.
-type slowBlobs struct{ Blobs }
+type slowBlobs struct{ backend.Blobs }
 
 func (slowBlobs) Get(context.Context, watchlist.BlobID) ([]byte, error) {
 	time.Sleep(50 * time.Millisecond)

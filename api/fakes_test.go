@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -23,9 +24,10 @@ const (
 // world stands in for the rest of the node: a registry with a state machine of
 // its own, a matcher, a blob store, an audit log.
 type world struct {
+	nothing
 	stored storedFake
 
-	settings    Settings
+	settings    backend.Settings
 	apart       []int // the faces that Apart lists
 	mu          sync.Mutex
 	index       uint64
@@ -75,8 +77,8 @@ type world struct {
 	decisions  []watchlist.CalibrationDecision
 	rules      rulesFake
 	putErr     error // of the blob store
-	others     []MemberStatus
-	second     *SecondEncoder
+	others     []backend.MemberStatus
+	second     *backend.SecondEncoder
 	moved      int
 	textErr    error
 	textBehind bool
@@ -89,7 +91,7 @@ type idemRecord struct {
 
 func newWorld() *world {
 	return &world{
-		others: []MemberStatus{{Member: watchlist.Member{ID: "b", Name: "b", Role: watchlist.NodeVoter}}},
+		others: []backend.MemberStatus{{Member: watchlist.Member{ID: "b", Name: "b", Role: watchlist.NodeVoter}}},
 		index:  10, now: testNow.UnixMilli(),
 		entries: map[watchlist.EntryID]*watchlist.Entry{}, users: map[watchlist.UserID]watchlist.User{},
 		sessions: map[string]watchlist.Session{}, keys: map[watchlist.KeyID]watchlist.APIKey{},
@@ -102,6 +104,9 @@ func (w *world) deps() Deps {
 		Writer: w, Entries: w, Reports: w, Accounts: w, AccountList: w, Passkeys: w, Matcher: w, Enroller: w, Faces: w, Blobs: w, Provisional: &w.provisional, Eraser: eraserFake{w},
 		Auditor: w, AuditReader: w, Consistency: w, Names: nameFake{w}, Texts: textFake{w}, Cluster: w, ClusterAdmin: w, Rotation: w, Calibrations: calibFake{w}, Families: &w.families, Feeds: feedsFake{w}, Partners: &w.partners, PartnerKeys: &w.partners, Losses: &w.partners, EdgePosts: &w.partners, Adjudications: &w.judged, SearchRules: &w.rules, Statistics: &w.counted, Activity: &w.counted, Evidence: &w.evidence, Cases: &w.cases, Webhooks: &w.hooks, Services: &w.partners, Disclosures: &w.partners,
 		Referrals: &w.judged, StoredPhotos: &w.stored, AlertCounts: &fixedCounts{},
+		Drafter: w, Factors: w, Orders: w, FormerLogs: w, Holders: w, Distinctness: w, Forecasts: w, Listing: finderFake{w}, Warrants: w,
+		Pages: w, Handovers: w, Calendar: w, Thefts: w, Notes: notesFake{all: &w.judged}, Decisions: w, Corrections: w, Editions: w,
+		Local: replicatedRecords{RecordReader: &w.judged},
 	}
 }
 
@@ -114,6 +119,9 @@ func (w *world) Apart(faces []watchlist.Face) []int {
 }
 
 func (w *world) Propose(ctx context.Context, e command.Envelope) (command.Result, error) {
+	if e.Body.Kind() == command.KindSentPut {
+		return command.Result{Code: command.OK}, nil // The world keeps no versions that were sent.
+	}
 	if _, err := e.Encode(); err != nil {
 		return command.Result{}, err
 	}
@@ -483,19 +491,29 @@ func (w *world) Read(from uint64, limit int) ([]watchlist.AuditEvent, error) {
 	return slices.Clone(rest[:min(limit, len(rest))]), nil
 }
 
+func (w *world) ListEntryEvents(_ context.Context, id watchlist.EntryID, last uint64, limit int) (found []watchlist.AuditEvent, _ error) {
+	events, err := w.Read(1, int(last))
+	for _, e := range slices.Backward(events) {
+		if slices.Contains(e.Entries, id) {
+			found = append(found, e)
+		}
+	}
+	return found[:min(len(found), limit)], err
+}
+
 func (w *world) Count() uint64 {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return uint64(len(w.events))
 }
 
-func (w *world) Verify() (AuditProof, error) {
+func (w *world) Verify() (backend.AuditProof, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.auditDamage != "" {
-		return AuditProof{Events: 1, Damage: w.auditDamage}, nil
+		return backend.AuditProof{Events: 1, Damage: w.auditDamage}, nil
 	}
-	return AuditProof{Events: uint64(len(w.events)), LastTime: w.now, Head: "ab", Remembered: 1}, nil
+	return backend.AuditProof{Events: uint64(len(w.events)), LastTime: w.now, Head: "ab", Remembered: 1}, nil
 }
 
 func (w *world) WaitIndex(ctx context.Context, index uint64) error {
@@ -520,18 +538,18 @@ func (w *world) Stamp() watchlist.ListStamp {
 	}
 }
 
-func (w *world) Status() ClusterStatus {
+func (w *world) Status() backend.ClusterStatus {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	n := watchlist.Member{ID: "7f0c1d52-0b7c-4b1e-9a55-0d5a3a1b2c3d", Name: "dakar-1", Role: watchlist.NodeVoter, ClusterAddr: "127.0.0.1:1", APIAddr: "127.0.0.1:2"}
-	return ClusterStatus{
+	return backend.ClusterStatus{
 		Node: n, State: "leader", Leader: n.ID, Term: 1, Committed: w.index, Applied: w.index, Version: "test", Clock: "it is 3h0m0s off",
-		Members: append([]MemberStatus{{Member: n, Known: true, Reachable: true}}, w.others...), Second: w.second,
-		Gallery: GalleryStatus{
+		Members: append([]backend.MemberStatus{{Member: n, Known: true, Reachable: true}}, w.others...), Second: w.second,
+		Gallery: backend.GalleryStatus{
 			Kernel: "portable", Model: testModel, Templates: 50, Rows: 52, Skipped: 1, Segments: 2, HotBytes: 3400, Oldest: 3, Applied: w.index,
-			Files: &GalleryFiles{Index: 9, Saves: 2, Failures: 1, Bytes: 4096},
+			Files: &backend.GalleryFiles{Index: 9, Saves: 2, Failures: 1, Bytes: 4096},
 		},
-		Text: TextStatus{Ready: true, Entries: 5, Applied: w.index, Done: 4, Total: 4}, Settings: w.settings,
+		Text: backend.TextStatus{Ready: true, Entries: 5, Applied: w.index, Done: 4, Total: 4}, Settings: w.settings,
 	}
 }
 
@@ -620,8 +638,8 @@ func ramp(n int) []float32 {
 
 var errFake = errors.New("fake failure")
 
-func (w *world) Keys() (KeyStatus, error) {
-	return KeyStatus{Retiring: true, WaitsFor: []watchlist.NodeID{"b"}}, nil
+func (w *world) Keys() (backend.KeyStatus, error) {
+	return backend.KeyStatus{Retiring: true, WaitsFor: []watchlist.NodeID{"b"}}, nil
 }
 
-func (w *world) Rotate(context.Context, KeyChange) error { return w.adminErr }
+func (w *world) Rotate(context.Context, backend.KeyChange) error { return w.adminErr }

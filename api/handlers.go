@@ -15,6 +15,7 @@ import (
 	"vigie/api/internal/preview"
 	"vigie/api/internal/request"
 	"vigie/api/internal/search"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -55,7 +56,7 @@ type handlers struct {
 }
 
 // connect gives the middleware and each handler the dependencies that they need.
-func connect(d *completeDeps, opt *Options, validator *request.Validator) (*request.Pipeline, *handlers, error) {
+func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipeline, *handlers, error) {
 	metrics, err := request.NewMetrics(opt.Registry)
 	if err != nil {
 		return nil, nil, err
@@ -83,7 +84,7 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 		Env: env, Access: filter, Budget: budget, Audit: audit, Authenticator: authenticator, Accounts: d.Accounts,
 		AccountList: d.AccountList, Passkeys: d.Passkeys, Cluster: d.Cluster, SignIn: opt.SignIn, SessionLife: opt.SessionLife,
 		Purpose: opt.Purpose, Reason: opt.Reason, ReceiptKeys: opt.ReceiptKeys, Passwords: opt.Passwords, PasswordSlots: opt.PasswordSlots,
-		Thefts: d.Thefts, Offices: directory, Activity: activity, Factors: d.factors, Orders: d.orders,
+		Thefts: d.Thefts, Offices: directory, Activity: activity, Factors: d.Factors, Orders: d.Orders,
 	}); err != nil {
 		return nil, nil, err
 	}
@@ -109,7 +110,7 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 		Referrals: d.Referrals, AuditReader: d.AuditReader, Cluster: d.Cluster, StreamLife: opt.StreamLife,
 		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Handovers: d.Handovers, Corrections: d.Corrections,
 		Releases: &hits.ReleaseSearcher{
-			Env: env, Records: records, Referrals: d.Referrals, Matcher: d.Matcher, Audit: audit, Warrants: d.Warrants, Registry: d.position,
+			Env: env, Records: records, Referrals: d.Referrals, Matcher: d.Matcher, Audit: audit, Warrants: d.Warrants, Registry: d.Entries,
 		},
 	}
 	h.WebhookEditor = &hits.WebhookEditor{Env: env, Store: d.Webhooks}
@@ -127,7 +128,7 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 		Env: env, Access: filter, Records: records, AuditReader: d.AuditReader, Evidence: d.Evidence, Cases: d.Cases,
 		Statistics: d.Statistics, Adjudications: d.Adjudications, Entries: d.Entries, Accounts: d.Accounts, AccountList: d.AccountList,
 		Cluster: d.Cluster, Activity: d.Activity, EdgePosts: d.EdgePosts, Texts: d.Texts, Tasks: h.ListTasks,
-		PartnerTasks: h.ListDecisionTasks, IndexLog: indexLog, Listing: d.Listing,
+		PartnerTasks: h.ListDecisionTasks, FormerLogs: d.FormerLogs, Listing: d.Listing,
 	}
 	h.nodesHandler = &nodes.Handler{
 		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,
@@ -147,7 +148,7 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 	return &request.Pipeline{Env: env, Audit: audit, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil
 }
 
-func (h *handlers) connectCases(d *completeDeps, records *access.Records, audit *request.Recorder) {
+func (h *handlers) connectCases(d *Deps, records *access.Records, audit *request.Recorder) {
 	env, filter := records.Access.Env, records.Access
 	h.ClearanceLister = &cases.ClearanceLister{
 		Env: env, Access: filter, Records: records, Audit: audit, Adjudications: records.Adjudications, Notes: d.Notes,
@@ -159,30 +160,28 @@ func (h *handlers) connectCases(d *completeDeps, records *access.Records, audit 
 	}
 }
 
-func (h *handlers) connectImports(d *completeDeps, filter *access.Filter) {
+func (h *handlers) connectImports(d *Deps, filter *access.Filter) {
 	env := filter.Env
-	senders := &list.Senders{Env: env, Access: filter, Notes: d.Editions, SharesBatchNames: d.sharesBatchNames}
+	senders := &list.Senders{Env: env, Access: filter, Notes: d.Editions}
 	h.Importer = &list.Importer{
 		Env: env, Access: filter, Reader: h.Reader, Editor: h.Editor, Entries: d.Entries, Blobs: d.Blobs, Holders: d.Holders,
 		Editions: d.Editions, Losses: d.Losses, Senders: senders,
 	}
-	h.Documents = &list.Documents{Env: env, Access: filter, Reports: d.Reports, Senders: senders, NeedsIDs: d.needsReportIDs}
+	h.Documents = &list.Documents{Env: env, Access: filter, Reports: d.Reports, Senders: senders}
 }
 
 // connectSummaries adds what draws on the handlers of several areas.
-func (h *handlers) connectSummaries(d *completeDeps, filter *access.Filter) {
+func (h *handlers) connectSummaries(d *Deps, filter *access.Filter) {
 	h.Editor.AddRemains = h.partnersHandler.AddRemains
 	h.Inventory = &oversight.Inventory{Access: filter, Accounts: d.AccountList, Partners: h.partnersHandler}
 	h.Reporter = &oversight.Reporter{Operations: h, Writer: d.Evidence}
 	h.Estimator = &preview.Estimator{
-		Env: filter.Env, Operations: h, Drafter: d.drafter, FindStops: h.ListAffectedStops, Drafts: make(chan struct{}, preview.MaxDrafts),
-		Sources: preview.Sources{
-			Access: filter, Reports: d.Reports, ForecastUnder: d.forecastUnder, Losses: d.Losses, Recipients: d.previewedLosses,
-		},
+		Env: filter.Env, Operations: h, Drafter: d.Drafter, FindStops: h.ListAffectedStops, Drafts: make(chan struct{}, preview.MaxDrafts),
+		Sources: preview.Sources{Access: filter, Reports: d.Reports, Forecasts: d.Forecasts, Losses: d.Losses},
 	}
 }
 
-func newListReader(d *completeDeps, filter *access.Filter, receipts *access.Receipts) *list.Reader {
+func newListReader(d *Deps, filter *access.Filter, receipts *access.Receipts) *list.Reader {
 	warrants := &list.Warrants{Env: filter.Env, Access: filter, Entries: d.Entries, Index: d.Warrants, Holders: d.Holders, History: d.Entries}
 	r := &list.Reader{
 		Env: filter.Env, Access: filter, Receipts: receipts, Entries: d.Entries, Listing: d.Listing, Names: d.Names, Texts: d.Texts,
@@ -192,7 +191,7 @@ func newListReader(d *completeDeps, filter *access.Filter, receipts *access.Rece
 	return r
 }
 
-func newRecords(d *completeDeps, env *request.Env) *access.Records {
+func newRecords(d *Deps, env *request.Env) *access.Records {
 	filter := &access.Filter{
 		Env: env, Services: d.Services, Cluster: d.Cluster, Entries: d.Entries, Provisional: d.Provisional, Notes: d.Notes, Local: d.Local,
 	}
@@ -206,7 +205,7 @@ func newRecords(d *completeDeps, env *request.Env) *access.Records {
 	}
 }
 
-func newEnv(d *completeDeps, opt *Options, metrics *request.Metrics) *request.Env {
+func newEnv(d *Deps, opt *Options, metrics *request.Metrics) *request.Env {
 	return &request.Env{
 		Writer: d.Writer, Consistency: d.Consistency, Logger: opt.Logger, Metrics: metrics, Now: opt.Now, NewID: opt.NewID, Post: opt.Post,
 		ReadTimeout: opt.ReadPatience, WriteTimeout: opt.WritePatience, AnswerTimeout: opt.AnswerTimeout,
@@ -217,7 +216,7 @@ func newEnv(d *completeDeps, opt *Options, metrics *request.Metrics) *request.En
 	}
 }
 
-func newDirectory(d *completeDeps, env *request.Env) *offices.Directory {
+func newDirectory(d *Deps, env *request.Env) *offices.Directory {
 	return &offices.Directory{
 		Env: env, Accounts: d.AccountList, Cluster: d.Cluster, EdgePosts: d.EdgePosts, Services: d.Services, Served: d.Thefts,
 	}
@@ -225,8 +224,8 @@ func newDirectory(d *completeDeps, env *request.Env) *offices.Directory {
 
 // localReader reads records with this node's outbox applied, and everything else as it is replicated.
 type localReader struct {
-	AdjudicationReader
-	local LocalRecords
+	backend.AdjudicationReader
+	local backend.LocalRecords
 }
 
 // Adjudication implements AdjudicationReader.

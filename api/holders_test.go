@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -15,12 +16,14 @@ func TestEntryHolders(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	e, erased := keptEntry(r.w, "b", watchlist.ActionArrest), watchlist.EntryID("SEN-0192f0c1-3333-7abc-8def-0123456789ac")
-	r.w.partners.holders = map[watchlist.EntryID][]EntryHolder{
+	r.w.partners.holders = map[watchlist.EntryID][]backend.EntryHolder{
 		e.ID:   {{Partner: "GMB", Revision: 2, ToldAt: 1, Confirmed: true}, {Partner: "MLI", Revision: 3, ToldAt: 2}},
 		erased: {{Partner: "GMB", Revision: 4, Gone: true, ToldAt: 3, Confirmed: true, SignedAt: 4}, {Partner: "MLI", Revision: 4, Gone: true, ToldAt: 3}},
 	}
 	look := func(id watchlist.EntryID) []client.EntryHolder {
-		return decode[client.EntryHolderList](t, r.want(http.StatusOK, ask{path: "/v1/entries/" + string(id) + "/holders", role: admin})).Items
+		return decode[client.EntryHolderList](t, r.want(http.StatusOK, ask{
+			path: "/v1/entries/" + string(id) + "/holders", role: admin,
+		})).Items
 	}
 	if l := look(e.ID); len(l) != 2 || l[0].State != "holds" || l[1].State != "may_hold" || !l[0].SignedAt.IsZero() {
 		t.Errorf("%+v", l)

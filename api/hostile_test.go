@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"vigie/api/internal/request"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -137,7 +138,7 @@ func TestUserUpdateKeepsAnotherOne(t *testing.T) {
 
 // overtaken is a writer before which another node changes an account once.
 type overtaken struct {
-	Writer
+	backend.Writer
 	first *func()
 }
 

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"vigie/api/client"
+	"vigie/internal/backend"
+	"vigie/internal/entryrow"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -13,15 +15,35 @@ import (
 type finderFake struct{ w *world }
 
 func (f finderFake) Find(after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool) []watchlist.EntryID {
+	f.w.mu.Lock()
+	defer f.w.mu.Unlock()
 	ids := slices.DeleteFunc(slices.Sorted(maps.Keys(f.w.entries)), func(id watchlist.EntryID) bool {
 		return id <= after || !keep(f.w.entries[id])
 	})
 	return ids[:min(len(ids), limit)]
 }
 
+func (f finderFake) ListRows(order entryrow.Order) (rows []*entryrow.Row) {
+	f.w.mu.Lock()
+	defer f.w.mu.Unlock()
+	for _, e := range f.w.entries {
+		rows = append(rows, entryrow.New(e))
+	}
+	slices.SortFunc(rows, order.Compare)
+	return rows
+}
+
+func (f finderFake) FindRow(id watchlist.EntryID) *entryrow.Row {
+	e, err := f.w.Entry(id)
+	if err != nil {
+		return nil
+	}
+	return entryrow.New(e)
+}
+
 // countingReader counts the entries that are read.
 type countingReader struct {
-	EntryReader
+	backend.EntryReader
 	read int
 }
 
@@ -49,7 +71,7 @@ func TestFilteredListReadsOnlyItsEntries(t *testing.T) {
 	}
 	slices.Sort(want)
 	reader := &countingReader{EntryReader: r.deps.Entries}
-	r.deps.Entries, r.deps.Listing = reader, finderFake{r.w}
+	r.deps.Entries = reader
 	r.restart()
 	var got []string
 	for cursor, more := "", true; more; {

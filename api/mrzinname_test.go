@@ -10,7 +10,7 @@ import (
 	"vigie/watchlist"
 )
 
-func askNames(names ...gen.ProbeName) ask {
+func askNames(names ...client.ProbeName) ask {
 	body := map[string]any{"purpose": "border_check", "reason": "lane 3", "names": names}
 	return ask{method: "POST", path: "/v1/match", role: officer, body: body}
 }

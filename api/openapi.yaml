@@ -3493,7 +3493,7 @@ paths:
       description: |
         Reads every entry to make a new count. For a quick answer, `alerts` in `GET /v1/cluster` has the last count. To
         see what a change does to the entries that were listed before it, count first, and count again with
-        `unchanged_since` set to the first answer's `last_change`. 409 `no_alert_counts` on a node that does not count.
+        `unchanged_since` set to the first answer's `last_change`.
       x-permission: entries.read
       x-audit: none
       parameters:

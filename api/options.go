@@ -15,6 +15,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"vigie/api/auth"
+	"vigie/api/internal/accounts"
 	"vigie/watchlist"
 )
 
@@ -165,3 +166,6 @@ func newUUID() (string, error) {
 	}
 	return id.String(), nil
 }
+
+// SignIn says how people sign in, besides with a login and a password.
+type SignIn = accounts.SignIn

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"context"
 	"errors"
 	"io"
 	"net/http"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"vigie/api/client"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -17,37 +19,44 @@ import (
 
 // partnersFake is a country with one partner, Mali.
 type partnersFake struct {
+	nothing
 	policy sharing.Policy
 	export error
 	// write replaces the export's content, if set.
 	write func(io.Writer) error
-	told  []PartnerDisclosure
-	heard []DisclosedPart
+	told  []backend.PartnerDisclosure
+	heard []backend.DisclosedPart
 	// holders are by entry.
-	holders map[watchlist.EntryID][]EntryHolder
+	holders map[watchlist.EntryID][]backend.EntryHolder
 }
 
-func (f *partnersFake) Country() (CountryStatus, error) {
-	return CountryStatus{
+func (f *partnersFake) Country() (backend.CountryStatus, error) {
+	return backend.CountryStatus{
 		Country: "SEN", SetUp: true, Certified: true, Request: "request", Card: "card", Fingerprint: "ABCD",
 		Border: watchlist.Border{Name: "DPAF", Threshold: 1, Epoch: 1, Serial: 2, Signers: []watchlist.FeedSigner{{Verifier: "public", Secret: "plantedsecret"}}, TLSKey: []byte("plantedsecret")},
 	}, nil
 }
 
-func (f *partnersFake) Partners() ([]PartnerStatus, error) {
-	return []PartnerStatus{{Partner: watchlist.Partner{Card: watchlist.PartnerCard{Country: "MLI", Name: "Police"}}, Fingerprint: "EFGH", Sending: &PartnerSending{Feed: "f", Size: 9, Verified: 7, Asked: testNow}}}, nil
+func (f *partnersFake) Partners() ([]backend.PartnerStatus, error) {
+	return []backend.PartnerStatus{{Partner: watchlist.Partner{Card: watchlist.PartnerCard{Country: "MLI", Name: "Police"}}, Fingerprint: "EFGH", Sending: &backend.PartnerSending{Feed: "f", Size: 9, Verified: 7, Asked: testNow}}}, nil
 }
 
 func (f *partnersFake) Between() *sharing.Policy { return f.policy.Between() }
 
-func (f *partnersFake) Sharing(version uint64) (SharingDecision, error) {
+func (f *partnersFake) Sharing(version uint64) (backend.SharingDecision, error) {
 	if version > f.policy.Version {
-		return SharingDecision{}, watchlist.ErrNotFound
+		return backend.SharingDecision{}, watchlist.ErrNotFound
 	}
-	return SharingDecision{Policy: f.policy, By: "awa", At: testNow.UnixMilli()}, nil
+	return backend.SharingDecision{Policy: f.policy, By: "awa", At: testNow.UnixMilli()}, nil
 }
 
-func (f *partnersFake) Export(_ watchlist.Country, _, _ uint64, w io.Writer) error {
+func (f *partnersFake) Survey() ([]backend.EdgePostStatus, error) { return f.EdgePosts() }
+
+func (f *partnersFake) ListLacking(string) ([]backend.EdgePostStatus, error) { return nil, nil }
+
+func (f *partnersFake) WriteFile(
+	_ context.Context, _ watchlist.Country, _ watchlist.CourierOrder, _ func(watchlist.CourierContents), w io.Writer,
+) error {
 	if f.export != nil {
 		return f.export
 	}
@@ -84,11 +93,13 @@ func (f *partnersFake) Copy(e *watchlist.Entry, g sharing.Groups) (*watchlist.En
 	return c, nil
 }
 
-func (f *partnersFake) Returned(after string, limit int) ([]ReturnedRecord, string, error) {
+func (f *partnersFake) Returned(after string, limit int) ([]backend.ReturnedRecord, string, error) {
 	if after != "" {
-		return []ReturnedRecord{{ID: "SEN-2", Report: true, Groups: sharing.Core | sharing.Documents, From: []string{"MLI"}}}, "", nil
+		return []backend.ReturnedRecord{
+			{ID: "SEN-2", Report: true, Groups: sharing.Core | sharing.Documents, From: []string{"MLI"}},
+		}, "", nil
 	}
-	return []ReturnedRecord{{ID: "SEN-1", Revision: 3, Groups: sharing.All &^ sharing.Case, LostPhotos: 2, From: []string{"MLI"}}}, "SEN-1", nil
+	return []backend.ReturnedRecord{{ID: "SEN-1", Revision: 3, Groups: sharing.All &^ sharing.Case, LostPhotos: 2, From: []string{"MLI"}}}, "SEN-1", nil
 }
 
 // TestReturned: groups that did not come back are named, page after page.
@@ -219,11 +230,15 @@ func lastSharing(t *testing.T, r *rig) sharing.Policy {
 	return put.Policy
 }
 
-func (f *partnersFake) Disclosures() ([]PartnerDisclosure, error) { return f.told, nil }
+func (f *partnersFake) Disclosures() ([]backend.PartnerDisclosure, error) { return f.told, nil }
 
-func (f *partnersFake) Holders(e watchlist.EntryID) ([]EntryHolder, error) { return f.holders[e], nil }
+func (f *partnersFake) Holders(e watchlist.EntryID) ([]backend.EntryHolder, error) {
+	return f.holders[e], nil
+}
 
-func (f *partnersFake) Disclosed(watchlist.EntryID) ([]DisclosedPart, error) { return f.heard, nil }
+func (f *partnersFake) Disclosed(watchlist.EntryID) ([]backend.DisclosedPart, error) {
+	return f.heard, nil
+}
 
 // TestDisclosures: the decision to show a partner more of an entry names it, the groups and
 // the reason; what a partner disclosed stands beside its entry.
@@ -241,7 +256,7 @@ func TestDisclosures(t *testing.T) {
 	if e := r.lastEvent(); e.Kind != watchlist.AuditExport || e.Recipient != "MLI" || e.Reason != "confirmed at Kidira" || e.Changes[0] != "disclose=photo+case" || string(e.Entries[0]) != id {
 		t.Errorf("event %+v", e)
 	}
-	r.w.partners.told = []PartnerDisclosure{{To: "GMB"}, {To: "MLI", Entry: watchlist.EntryID(id), Groups: sharing.Case, Reason: "hit", By: "awa", At: 1}}
+	r.w.partners.told = []backend.PartnerDisclosure{{To: "GMB"}, {To: "MLI", Entry: watchlist.EntryID(id), Groups: sharing.Case, Reason: "hit", By: "awa", At: 1}}
 	if l := decode[client.PartnerDisclosureList](t, r.want(200, ask{path: "/v1/partners/MLI/disclosures", role: admin})); len(l.Items) != 1 || l.Items[0].Groups[0] != "case" {
 		t.Errorf("%+v", l)
 	}
@@ -249,7 +264,7 @@ func TestDisclosures(t *testing.T) {
 	e := r.w.entries[watchlist.EntryID(id)]
 	r.w.blobs["ab"] = []byte("jpeg")
 	const face = "0192f0c1-4444-7abc-8def-0123456789ab"
-	r.w.partners.heard = []DisclosedPart{
+	r.w.partners.heard = []backend.DisclosedPart{
 		{Group: sharing.Photo, At: 2, Entry: &watchlist.Entry{ID: e.ID, Revision: 1, Faces: []watchlist.Face{{ID: face, Photo: "ab"}}}},
 		{Group: sharing.Case, At: 2, Entry: &watchlist.Entry{ID: e.ID, Revision: 1, Facts: "seen before"}},
 	}

@@ -84,12 +84,12 @@ func (r *rig) enrolDevice(token string, id watchlist.UserID) device {
 func (d device) create(token, password string) ask {
 	d.Helper()
 	o := decode[client.PasskeyOffer](d, d.want(200, ask{method: "POST", path: "/v1/me/passkeys/challenge", token: token, body: map[string]string{"password": password}}))
-	client, attestation, err := d.Create(o.Challenge, o.Domain, d.origin)
+	clientData, attestation, err := d.Create(o.Challenge, o.Domain, d.origin)
 	if err != nil {
 		d.Fatal(err)
 	}
 	return ask{method: "POST", path: "/v1/me/passkeys", token: token, body: client.PasskeyCreate{
-		Ticket: o.Ticket, Id: passkeytest.Text(d.ID), Name: "tablette", ClientData: passkeytest.Text(client), Attestation: passkeytest.Text(attestation),
+		Ticket: o.Ticket, Id: passkeytest.Text(d.ID), Name: "tablette", ClientData: passkeytest.Text(clientData), Attestation: passkeytest.Text(attestation),
 	}}
 }
 
@@ -97,13 +97,13 @@ func (d device) create(token, password string) ask {
 func (d device) prove() client.PasskeyProof {
 	d.Helper()
 	c := decode[client.PasskeyChallenge](d, d.want(200, ask{method: "POST", path: "/v1/passkeys/challenge"}))
-	client, data, signature, err := d.Sign(c.Challenge, c.Domain, d.origin)
+	clientData, data, signature, err := d.Sign(c.Challenge, c.Domain, d.origin)
 	if err != nil {
 		d.Fatal(err)
 	}
 	return client.PasskeyProof{
 		Ticket: c.Ticket, Id: passkeytest.Text(d.ID), User: passkeytest.Text(d.User),
-		ClientData: passkeytest.Text(client), AuthenticatorData: passkeytest.Text(data), Signature: passkeytest.Text(signature),
+		ClientData: passkeytest.Text(clientData), AuthenticatorData: passkeytest.Text(data), Signature: passkeytest.Text(signature),
 	}
 }
 

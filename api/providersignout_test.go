@@ -8,6 +8,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -15,7 +16,7 @@ import (
 // signOutWorld is a world at the feature level from which sessions name their sign-ins.
 type signOutWorld struct{ *world }
 
-func (w signOutWorld) Status() ClusterStatus {
+func (w signOutWorld) Status() backend.ClusterStatus {
 	status := w.world.Status()
 	status.Reader = int(command.SignOutsReader)
 	return status

@@ -240,3 +240,14 @@ func TestFindingNamesNoPerson(t *testing.T) {
 		t.Errorf("event %+v", e)
 	}
 }
+
+func (w *world) FindReports(_ context.Context, d watchlist.Document) (ids []watchlist.ReportID, _ error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for id, r := range w.reported.list {
+		if r.Number == d.Number {
+			ids = append(ids, id)
+		}
+	}
+	return ids, nil
+}

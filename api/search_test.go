@@ -107,7 +107,9 @@ func TestTextSearch(t *testing.T) {
 			t.Errorf("%s: %d found", status, len(got.Items))
 		}
 	}
-	if got := decode[client.EntryList](t, r.want(200, search("zzfaux", map[string]any{"limit": 2}))); len(got.Items) != 2 || !got.Truncated {
+	if got := decode[client.EntryList](
+		t, r.want(200, search("zzfaux", map[string]any{"limit": 2})),
+	); len(got.Items) != 2 || !got.Truncated {
 		t.Errorf("limit 2: %+v", got)
 	}
 	if p := r.problem("invalid", search("*zzfaux")); p.Status != 422 || len(p.Errors) != 1 || p.Errors[0].Pointer != "/text" || p.Errors[0].Code != "wildcard" {

@@ -49,14 +49,14 @@ func New(deps Deps, options Options) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	pipeline, handlers, err := connect(complete(deps), &opt, rules.validator)
+	pipeline, handlers, err := connect(&deps, &opt, rules.validator)
 	if err != nil {
 		return nil, err
 	}
 	pipeline.Operations = request.FitPhoto(rules.operations, opt.MaxPhotoBytes)
 	s := &Server{opt: opt, pipeline: pipeline, releases: handlers.hitsHandler.Releases}
 	operations := preview.Answers{StrictServerInterface: handlers, Estimator: handlers.Estimator}
-	e := s.newRouter(refuseUnsupported(operations, handlers, &deps))
+	e := s.newRouter(operations)
 	if err := request.CheckRoutes(rules.operations, listRoutes(e)); err != nil {
 		return nil, err
 	}
@@ -131,7 +131,7 @@ func (s *Server) httpServer() *http.Server {
 	return h
 }
 
-// Handler returns the whole HTTP handler, for tests and for embedding.
+// Handler returns the whole HTTP handler, for tests.
 func (s *Server) Handler() http.Handler { return s.handler }
 
 // Serve accepts connections on ln until Shutdown is called or ctx ends; it then finishes the requests in flight, for at most

@@ -9,17 +9,18 @@ import (
 	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/oversight"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
 // countedFake is what the nodes have counted.
 type countedFake struct {
-	nodes   []CountedNode
+	nodes   []backend.CountedNode
 	tallies []watchlist.Tally
-	recent  []NodeActivity
+	recent  []backend.NodeActivity
 }
 
-func (f *countedFake) Searches(context.Context) ([]watchlist.Tally, []CountedNode, error) {
+func (f *countedFake) Searches(context.Context) ([]watchlist.Tally, []backend.CountedNode, error) {
 	return f.tallies, f.nodes, nil
 }
 
@@ -29,7 +30,7 @@ func TestL29StatisticsNameNobody(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	r.w.counted = countedFake{
-		nodes: []CountedNode{{ID: "a", Complete: true}, {ID: "b", Until: testNow.UnixMilli()}, {ID: "SEN/post/x", Post: "kidira"}},
+		nodes: []backend.CountedNode{{ID: "a", Complete: true}, {ID: "b", Until: testNow.UnixMilli()}, {ID: "SEN/post/x", Post: "kidira"}},
 		tallies: []watchlist.Tally{
 			{Month: "2026-10", Post: "Rosso", Searches: 1203, Leads: 12, NotSamePerson: 9},
 			{Month: "2026-11", Post: "Rosso", Searches: 40, Leads: 2, Confirmed: 1},
@@ -91,7 +92,9 @@ func TestExactStatisticsAreForSupervisorsAndAdministrators(t *testing.T) {
 	if want = (client.StatisticsRow{Period: "2026-11", Post: "Rosso", Running: true, Searches: 40}); rounded.Rows[0] != want {
 		t.Errorf("by default: %+v", rounded)
 	}
-	second := decode[client.Statistics](t, r.want(200, ask{method: "GET", path: "/v1/statistics?exact=true", role: watchlist.RoleSupervisor}))
+	second := decode[client.Statistics](t, r.want(200, ask{
+		method: "GET", path: "/v1/statistics?exact=true", role: watchlist.RoleSupervisor,
+	}))
 	if second.Rows[0] != exact.Rows[0] {
 		t.Errorf("for a supervisor: %+v", second)
 	}

@@ -12539,7 +12539,7 @@ type ClientInterface interface {
 	//
 	// Reads every entry to make a new count. For a quick answer, `alerts` in `GET /v1/cluster` has the last count. To
 	// see what a change does to the entries that were listed before it, count first, and count again with
-	// `unchanged_since` set to the first answer's `last_change`. 409 `no_alert_counts` on a node that does not count.
+	// `unchanged_since` set to the first answer's `last_change`.
 	//
 	// Corresponds with GET /v1/alert-counts (the `CountAlerts` operationId).
 	CountAlerts(ctx context.Context, params *CountAlertsParams, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -16241,7 +16241,7 @@ func (c *Raw) DecideAdjudication(ctx context.Context, adjudication AdjudicationI
 //
 // Reads every entry to make a new count. For a quick answer, `alerts` in `GET /v1/cluster` has the last count. To
 // see what a change does to the entries that were listed before it, count first, and count again with
-// `unchanged_since` set to the first answer's `last_change`. 409 `no_alert_counts` on a node that does not count.
+// `unchanged_since` set to the first answer's `last_change`.
 //
 // Corresponds with GET /v1/alert-counts (the `CountAlerts` operationId).
 func (c *Raw) CountAlerts(ctx context.Context, params *CountAlertsParams, reqEditors ...RequestEditorFn) (*http.Response, error) {

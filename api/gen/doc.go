@@ -1,5 +1,4 @@
-// Package gen holds the request and answer types and the routes of the REST
-// interface, generated from ../openapi.yaml; run `make generate` after changing
-// that. The overlay leaves out what is handled in one place by package api.
+// Package gen holds the routes of the REST interface, generated from ../openapi.yaml; run `make generate` after changing that.
+// The contract's types are generated once, into package client. The overlay leaves out what package api handles in one place.
 // requests.json is the part of the contract that a node reads when it starts.
 package gen

@@ -15,6 +15,10 @@ type Calendar interface {
 	CountEnding(doubt watchlist.ClockDoubt) (int, error)
 	// ListExpiries returns the ends that are due to be announced, the earliest first.
 	ListExpiries() []Expiry
+	// DescribeCertificateProblem says what is wrong with the organisation's own certificate.
+	DescribeCertificateProblem() string
+	// CheckDate refuses a day as ConfirmDate would, and changes nothing.
+	CheckDate(day watchlist.PartialDate) error
 }
 
 // The refusals of Calendar.ConfirmDate.
@@ -29,10 +33,4 @@ type Expiry struct {
 	// Kind is one of those that the contract lists for Expiry. Name tells several of a kind apart.
 	Kind, Name string
 	At         time.Time
-}
-
-// DateChecker extends Calendar.
-type DateChecker interface {
-	// CheckDate refuses a day as ConfirmDate would, and changes nothing.
-	CheckDate(day watchlist.PartialDate) error
 }

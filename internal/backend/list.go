@@ -17,6 +17,19 @@ type EntryReader interface {
 	Entries(after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool) ([]*watchlist.Entry, watchlist.EntryID, error)
 	// EntryChanges lists what its owner changed of an entry, the first change first.
 	EntryChanges(id watchlist.EntryID) ([]watchlist.EntryChange, error)
+	// CountEntryWrites says how often entries were written.
+	CountEntryWrites() uint64
+	// Position returns the raft index that the entries stand at.
+	Position() (index, term uint64, stateHash string)
+	// ListWritten returns the entries that were written or removed after a raft index. ok is false if this node cannot tell.
+	ListWritten(since uint64) (ids []watchlist.EntryID, ok bool)
+	// FindLastWrite returns the last raft index, up to the given one, at which an entry was written, or 0 if that is not known.
+	FindLastWrite(until uint64) (uint64, error)
+	// ReportsTo iterates over the hit reports on a country's entries by their Index, the newest first.
+	ReportsTo(owner watchlist.Country) iter.Seq2[watchlist.HitReport, error]
+	Erased(id string) (bool, error)
+	ErasedOwner(id watchlist.EntryID) (string, error)
+	AlertEnd(id watchlist.EntryID) (watchlist.AlertEnd, error)
 }
 
 // NameSearcher finds entries by name.
@@ -32,6 +45,10 @@ type EntryFinder interface {
 	// Find returns the first limit ids after the given one, in order, of the entries that keep accepts. keep sees only id,
 	// status, category and the dates of review and end.
 	Find(after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool) []watchlist.EntryID
+	// ListRows returns all rows in an order. The slice is shared.
+	ListRows(order entryrow.Order) []*entryrow.Row
+	// FindRow returns nil for an unknown id.
+	FindRow(id watchlist.EntryID) *entryrow.Row
 }
 
 // WarrantIndex finds the linked entries of a person.
@@ -58,6 +75,8 @@ type Enroller interface {
 	Judge(ctx context.Context, p watchlist.Photo, reference bool) (watchlist.FaceSample, error)
 	// Model names the templates that this node makes, and takes in place of photos.
 	Model() string
+	// Detector says which face detector is in use.
+	Detector() string
 }
 
 // Blobs keeps photos by hash.
@@ -69,6 +88,8 @@ type Blobs interface {
 	Get(ctx context.Context, id watchlist.BlobID) ([]byte, error)
 	// Photo is Get for a photo of an entry, which may be a partner country's: then it is asked for there too.
 	Photo(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) ([]byte, error)
+	// ReadSmallCopy returns the small copy of a photo that an edge post holds, or nil.
+	ReadSmallCopy(e watchlist.EntryID, id watchlist.BlobID) []byte
 }
 
 // StoredPhotos runs enrolled photos through the face engine again.
@@ -97,6 +118,8 @@ type Distinctness interface {
 type AlertForecaster interface {
 	// ForecastAlerts returns a function for one goroutine that judges whole entries on the present list.
 	ForecastAlerts() func(e *watchlist.Entry) watchlist.AlertForecast
+	// ForecastAlertsUnder says when entries would alert under other search rules.
+	ForecastAlertsUnder(watchlist.SearchRules) func(*watchlist.Entry) watchlist.AlertForecast
 }
 
 // Provisional are the entries that this node took while it had no quorum.
@@ -127,33 +150,14 @@ type ReportReader interface {
 	Reports(
 		after watchlist.ReportID, limit int, keep func(*watchlist.ReportedDocument) bool,
 	) ([]*watchlist.ReportedDocument, watchlist.ReportID, error)
+	// FindReports returns the reports that may be about a document, withdrawn ones too.
+	FindReports(ctx context.Context, d watchlist.Document) ([]watchlist.ReportID, error)
+	// ListCorrectedReports returns the reports that were once about another document.
+	ListCorrectedReports() []watchlist.ReportID
 }
 
 // DocumentHolders finds entries by the numbers of their documents.
 type DocumentHolders interface {
 	// DocumentHolders returns the ids of a country's own entries that may hold a normalised number.
 	DocumentHolders(country watchlist.Country, number string) []watchlist.EntryID
-}
-
-// EntryRows is what an EntryFinder may also implement. Without it, a sorted list reads every entry.
-type EntryRows interface {
-	// ListRows returns all rows in an order. The slice is shared.
-	ListRows(order entryrow.Order) []*entryrow.Row
-	// FindRow returns nil for an unknown id.
-	FindRow(id watchlist.EntryID) *entryrow.Row
-}
-
-// ListHistory is what an EntryReader may also implement. Without it, no program can follow the list.
-type ListHistory interface {
-	// Position returns the raft index that the entries stand at.
-	Position() (index, term uint64, stateHash string)
-	// ListWritten returns the entries that were written or removed after a raft index. ok is false if this node cannot tell.
-	ListWritten(since uint64) (ids []watchlist.EntryID, ok bool)
-	// FindLastWrite returns the last raft index, up to the given one, at which an entry was written, or 0 if that is not known.
-	FindLastWrite(until uint64) (uint64, error)
-	// ReportsTo iterates over the hit reports on a country's entries by their Index, the newest first.
-	ReportsTo(owner watchlist.Country) iter.Seq2[watchlist.HitReport, error]
-	Erased(id string) (bool, error)
-	ErasedOwner(id watchlist.EntryID) (string, error)
-	AlertEnd(id watchlist.EntryID) (watchlist.AlertEnd, error)
 }

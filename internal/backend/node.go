@@ -38,6 +38,8 @@ type ClusterInfo interface {
 	Status() ClusterStatus
 	// Origin is the owner of the entries written here.
 	Origin() (watchlist.Origin, error)
+	// DescribeMissingAddress says what to do if the machine lacks an address that the node listens at.
+	DescribeMissingAddress() watchlist.Advice
 }
 
 // ClusterAdmin changes the membership.
@@ -48,10 +50,6 @@ type ClusterAdmin interface {
 	Promote(ctx context.Context, id watchlist.NodeID) error
 	// TransferLeadership makes the voter to the leader, or any for "".
 	TransferLeadership(ctx context.Context, to watchlist.NodeID) error
-}
-
-// RemovalPreparer extends ClusterAdmin.
-type RemovalPreparer interface {
 	// PrepareRemoval has a member hand over the travellers that it alone holds. After Remove, awaitErasure says what became of its copies.
 	PrepareRemoval(ctx context.Context, id watchlist.NodeID) (awaitErasure func(context.Context) watchlist.TravellerErasure, _ error)
 }

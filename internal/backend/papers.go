@@ -1,15 +1,8 @@
 package backend
 
 import (
-	"context"
 	"time"
 )
-
-// ReportWriter writes the pages that describe an installation, as HTML. Deps.Evidence may implement it.
-type ReportWriter interface {
-	WritePrivacyReport(r Report) ([]byte, error)
-	WritePublicReport(r Report) ([]byte, error)
-}
 
 // Report asks for a page about the installation.
 type Report struct {
@@ -19,12 +12,6 @@ type Report struct {
 	By string
 	// No node knows these facts. The public page has only Contact.
 	Controller, Contact, Authorisation, Processors string
-}
-
-// FileChecker checks a file that Evidence has made, here or elsewhere. Deps.Evidence may implement it.
-type FileChecker interface {
-	// CheckFile keeps nothing of the file. A bad file is a result, and no error.
-	CheckFile(ctx context.Context, file []byte) (FileCheck, error)
 }
 
 // FileCheck is what the check of a file has found. Only an intact file has more than a Result.

@@ -18,9 +18,12 @@ type Partners interface {
 	// Sharing is the policy in force, or an earlier one by its version; without any, the empty policy of this country. It fails with
 	// watchlist.ErrNotFound for a version that there was not.
 	Sharing(version uint64) (SharingDecision, error)
-	// Export writes a partner's feed as a file. What fails before the first byte is watchlist.ErrNotFound for a country without a
-	// feed, or a FieldError. lost is how many steps of its own feed the partner has left after a loss, 0 for none.
-	Export(c watchlist.Country, from, lost uint64, w io.Writer) error
+	// WriteFile writes a courier's file. It calls announce before it writes the first byte.
+	WriteFile(
+		ctx context.Context, c watchlist.Country, o watchlist.CourierOrder, announce func(watchlist.CourierContents), w io.Writer,
+	) error
+	// Obstacles may read the whole list and ask the partner, for a few seconds. held is zero if nothing was received.
+	Obstacles(ctx context.Context, p PartnerStatus, held watchlist.PartnerList) ([]PartnerObstacle, error)
 }
 
 // PartnerKeys draws the secrets that go into commands, and reads cards.
@@ -33,6 +36,8 @@ type PartnerKeys interface {
 	Rekey(c watchlist.Country) (command.FeedRekey, error)
 	// Copy is what a partner that may see these groups gets of an entry.
 	Copy(e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, error)
+	// ReplaceKeys returns the raft index of the change, or 0 if there are no such keys.
+	ReplaceKeys(ctx context.Context, actor string) (uint64, error)
 }
 
 // CountryStatus is what this country is to its partners.
@@ -102,24 +107,6 @@ type PartnerObstacle struct {
 	Code, Detail, Remedy string
 }
 
-// KeyReplacer replaces the keys by which partners and edge posts know this country. Deps.PartnerKeys may implement it.
-type KeyReplacer interface {
-	// ReplaceKeys returns the raft index of the change, or 0 if there are no such keys.
-	ReplaceKeys(ctx context.Context, actor string) (uint64, error)
-}
-
-// CourierWriter writes a courier's file with photos and disclosures. Deps.Partners may implement it.
-type CourierWriter interface {
-	// WriteFile is like Partners.Export. It calls announce before it writes the first byte.
-	WriteFile(ctx context.Context, c watchlist.Country, o watchlist.CourierOrder, announce func(watchlist.CourierContents), w io.Writer) error
-}
-
-// ObstacleFinder says why nothing flows. Deps.Partners may implement it.
-type ObstacleFinder interface {
-	// Obstacles may read the whole list and ask the partner, for a few seconds. held is zero if nothing was received.
-	Obstacles(ctx context.Context, p PartnerStatus, held watchlist.PartnerList) ([]PartnerObstacle, error)
-}
-
 // PartnerFeeds is what this cluster receives of partner countries.
 type PartnerFeeds interface {
 	// ImportFeed takes over a file of a partner's feed, or a part of one. It fails with a *watchlist.FeedError for what does not
@@ -180,6 +167,16 @@ type EdgePosts interface {
 	// MoveHome has this cluster, an edge post, ask its home at other addresses. The error wraps watchlist.ErrNotFound where it is
 	// none.
 	MoveHome(ctx context.Context, actor string, addresses []string) (command.Result, error)
+	// ListPostAddresses says where posts can call.
+	ListPostAddresses() ([]string, error)
+	// Survey lists all posts, the worst first.
+	Survey() ([]EdgePostStatus, error)
+	// ListLacking lists the posts that have not confirmed that a record is off the list.
+	ListLacking(record string) ([]EdgePostStatus, error)
+	// ListLackingPartners lists the partners that have not confirmed that a record is off the list, or any record for "".
+	ListLackingPartners(record string) ([]PartnerToCall, error)
+	// ListHolding lists the posts in service by name.
+	ListHolding(record string) ([]PostHolder, error)
 }
 
 // EdgePostStatus is an edge post and where the feed to it stands.
@@ -226,6 +223,16 @@ type Losses interface {
 	// Returned returns at most limit records that nobody has changed since, after the given id, and the id to go on after, "" at the
 	// end.
 	Returned(after string, limit int) (list []ReturnedRecord, next string, err error)
+	// RestoredAt returns when the cluster last went back to an earlier state, in Unix milliseconds, or 0.
+	RestoredAt() (int64, error)
+	// ListRecoveryTasks returns what people must still do.
+	ListRecoveryTasks() ([]watchlist.Task, error)
+	// AdviseOnRestore returns what the reader of a lead on an entry or a reported document must know of a restore, or the zero value.
+	AdviseOnRestore(watchlist.EntryID) (watchlist.Advice, error)
+	// ListDifferences returns the most urgent first.
+	ListDifferences() ([]Difference, error)
+	// Unsettled lists the recipients that have not answered since a loss, or that wait for a decision.
+	Unsettled() ([]UnsettledRecipient, error)
 }
 
 // ReturnedRecord is an entry or a reported document that partners or posts gave back.

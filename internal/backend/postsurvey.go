@@ -19,14 +19,6 @@ const (
 // PostProblem is one thing that is wrong with an edge post. The contract lists the codes.
 type PostProblem struct{ Code, Detail, Remedy string }
 
-// PostSurveyor knows which edge posts need attention. Deps.EdgePosts may implement it.
-type PostSurveyor interface {
-	// Survey lists all posts, the worst first.
-	Survey() ([]EdgePostStatus, error)
-	// ListLacking lists the posts that have not confirmed that a record is off the list.
-	ListLacking(record string) ([]EdgePostStatus, error)
-}
-
 // PartnerToCall is a partner that has not confirmed a withdrawal.
 type PartnerToCall struct {
 	watchlist.Partner
@@ -35,17 +27,5 @@ type PartnerToCall struct {
 	CutOff, IsFormer bool
 }
 
-// PartnerSurveyor knows which partners need a call. Deps.EdgePosts may implement it.
-type PartnerSurveyor interface {
-	// ListLackingPartners lists the partners that have not confirmed that a record is off the list, or any record for "".
-	ListLackingPartners(record string) ([]PartnerToCall, error)
-}
-
 // PostHolder says whether an edge post has a record. State is as in the contract.
 type PostHolder struct{ Name, State string }
-
-// HolderSurveyor knows which edge posts have a record. Deps.EdgePosts may implement it.
-type HolderSurveyor interface {
-	// ListHolding lists the posts in service by name.
-	ListHolding(record string) ([]PostHolder, error)
-}

@@ -2,8 +2,11 @@ package backend
 
 import (
 	"context"
+	"iter"
 	"time"
 
+	"vigie/internal/lifecycle"
+	"vigie/internal/loss"
 	"vigie/internal/stopview"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -65,6 +68,8 @@ type AuditReader interface {
 	Count() uint64
 	// Verify reads the whole log. Damage is no error.
 	Verify() (AuditProof, error)
+	// ListEntryEvents returns an entry's events without reading the others.
+	ListEntryEvents(ctx context.Context, id watchlist.EntryID, last uint64, limit int) ([]watchlist.AuditEvent, error)
 }
 
 // AuditProof is what a look at the whole audit log found.
@@ -86,6 +91,16 @@ type Evidence interface {
 	Dossier(ctx context.Context, d Disclosure) ([]byte, error)
 	// Journal is what was done in a time, by the audit logs of all nodes.
 	Journal(ctx context.Context, d JournalDisclosure) ([]byte, error)
+	// ReadGaps returns the gaps that a file of evidence states.
+	ReadGaps(file []byte) ([]TrailGap, error)
+	// ReadTrail gathers what Evidence.Journal would put into a file.
+	ReadTrail(ctx context.Context, d JournalDisclosure) (Trail, error)
+	// NameActor returns the login, key label or node name for an id of the log, or "" if it is unknown.
+	NameActor(id string) string
+	WritePrivacyReport(r Report) ([]byte, error)
+	WritePublicReport(r Report) ([]byte, error)
+	// CheckFile keeps nothing of the file. A bad file is a result, and no error.
+	CheckFile(ctx context.Context, file []byte) (FileCheck, error)
 }
 
 // JournalDisclosure says what is disclosed of the audit logs: From is included and Until is not; Entry, Account (an id) and Post
@@ -185,6 +200,20 @@ type AlertNotes interface {
 	// Arrests and Clearances list those on an entry, or on all entries if entry is "".
 	Arrests(entry watchlist.EntryID) ([]watchlist.Arrest, error)
 	Clearances(entry watchlist.EntryID) ([]watchlist.Clearance, error)
+	// IsEndUnconfirmed says whether a partner has said that its entry has ended.
+	IsEndUnconfirmed(watchlist.EntryID) (bool, error)
+	// Relistings returns one note for each entry whose person the owner must list again.
+	Relistings(now int64) ([]lifecycle.RuledOut, error)
+	// ErasedOwner returns the service that owned an erased entry, or "" if that is not known.
+	ErasedOwner(id watchlist.EntryID) (string, error)
+	// These iterate from the newest on, over at least: the arrests whose entry is neither withdrawn nor gone, the reports on which
+	// somebody was kept, the reports with a clearance, and this country's clearances.
+	StandingArrests() iter.Seq2[watchlist.Arrest, error]
+	StoppingReports() iter.Seq2[watchlist.HitReport, error]
+	ClearingReports() iter.Seq2[watchlist.HitReport, error]
+	NewestClearances() iter.Seq2[watchlist.Clearance, error]
+	// ReportsOn iterates over the reports on an entry, the newest first.
+	ReportsOn(watchlist.EntryID) iter.Seq2[watchlist.HitReport, error]
 }
 
 // Corrections stores the second line's corrections of referred travellers.
@@ -201,6 +230,10 @@ type EditionNotes interface {
 	MergedParts(into watchlist.EntryID) ([]watchlist.MergedPart, error)
 	// ListSources returns what the named lists of all owners remember.
 	ListSources() ([]watchlist.ListSource, error)
+	// Batches lists the past imports.
+	Batches() ([]watchlist.Batch, error)
+	// SentVersions says what lists and programs have last sent.
+	SentVersions(item watchlist.EntryID) ([]watchlist.SentVersion, error)
 }
 
 // RecordReader reads records of the second line.
@@ -222,4 +255,26 @@ type LocalRecords interface {
 	IsAppointed(account string) bool
 	// FindLogin returns the login of an account of the home or of an edge post, or "".
 	FindLogin(account string) string
+	// Arrests lists the arrests on an entry, with those that have not left this node yet.
+	Arrests(watchlist.EntryID) ([]watchlist.Arrest, error)
+	// ListLosses says what damaged files may have cost.
+	ListLosses() []loss.Loss
+	// HasStops says whether the cluster that stores the records takes findings on whole stops.
+	HasStops() bool
+	// HasReversals says whether that cluster has the rules by which mistakes are taken back.
+	HasReversals() bool
+	// HasCustody says whether the cluster that stores the records takes the details of measures.
+	HasCustody() bool
+	// IsRemoved says whether this node is an edge post that its home has removed.
+	IsRemoved() bool
+	// HasCases reports whether the cluster that stores this node's records has reached command.CasesReader.
+	HasCases() bool
+	// Holds lists who is held as a person, with what this node has recorded since it last reached its cluster.
+	Holds(person watchlist.EntryID) ([]watchlist.Hold, error)
+}
+
+// FactorRules knows of which roles other machines demand two factors.
+type FactorRules interface {
+	// ListTwoFactorRoles returns the roles that the members name, and those that an edge post's home names.
+	ListTwoFactorRoles() (ofMembers, ofHome []watchlist.Role, err error)
 }

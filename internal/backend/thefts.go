@@ -12,16 +12,8 @@ type Thefts interface {
 	FindStolenSender(*watchlist.Adjudication) string
 	// IsExpelled reports whether this machine itself was taken out.
 	IsExpelled() bool
-}
-
-// ServedPosts knows where the members stand. A Thefts may implement it.
-type ServedPosts interface {
 	// ListNodePosts returns the posts that the members' configurations name.
 	ListNodePosts() ([]string, error)
-}
-
-// TheftChanges knows what a thief may have done to the list. A Thefts may implement it.
-type TheftChanges interface {
 	// ListChanges returns what was changed while the thief could write, the oldest first.
 	ListChanges(*watchlist.Case) ([]watchlist.RecordChange, error)
 }

@@ -1,18 +1,8 @@
 package backend
 
 import (
-	"context"
-
 	"vigie/watchlist"
 )
-
-// TrailReader reads the audit logs of all nodes for a screen. Evidence may also implement it.
-type TrailReader interface {
-	// ReadTrail gathers what Evidence.Journal would put into a file.
-	ReadTrail(ctx context.Context, d JournalDisclosure) (Trail, error)
-	// NameActor returns the login, key label or node name for an id of the log, or "" if it is unknown.
-	NameActor(id string) string
-}
 
 // Trail is the contract's AuditTrail. Times are Unix milliseconds, and 0 when absent.
 type Trail struct {

@@ -20,8 +20,9 @@ func ConcealCandidates(l *client.Lead) {
 		l.Candidates[i] = client.Candidate{
 			Rank: c.Rank, EntryId: c.EntryId, Revision: c.Revision, Status: c.Status, Specimen: c.Specimen,
 			Unsettled: true, Band: c.Band, Threshold: c.Threshold, Category: withheld, Action: withheld,
-			Names: []client.Name{}, Births: []client.Birth{}, Faces: []string{}, Evidence: []client.Evidence{}, Adjustments: []client.Adjustment{},
-			CarriedBy: []client.EvidenceKind{}, ContradictedBy: []client.EvidenceKind{}, WouldSettle: []client.Settle{},
+			Names: []client.Name{}, Births: []client.Birth{}, Faces: []string{}, Evidence: []client.Evidence{},
+			Adjustments: []client.Adjustment{},
+			CarriedBy:   []client.EvidenceKind{}, ContradictedBy: []client.EvidenceKind{}, WouldSettle: []client.Settle{},
 		}
 	}
 }

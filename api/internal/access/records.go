@@ -25,8 +25,8 @@ type Records struct {
 	Accounts      auth.Accounts
 	Disclosures   backend.Disclosures
 	Thefts        backend.Thefts
-	Local         backend.CompleteLocal
-	Recovery      backend.Recovery
+	Local         backend.LocalRecords
+	Recovery      backend.Losses
 	Decisions     backend.PartnerDecisions
 }
 

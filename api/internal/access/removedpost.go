@@ -16,7 +16,7 @@ var removedAdvice = client.Advice{
 }
 
 // RequireList refuses at an edge post that its home has removed. Its list is empty, so it would let everybody pass.
-func RequireList(local backend.RemovalReader) error {
+func RequireList(local backend.LocalRecords) error {
 	if local.IsRemoved() {
 		return &request.Error{Code: "post_removed", Advice: removedAdvice}
 	}
@@ -26,7 +26,7 @@ func RequireList(local backend.RemovalReader) error {
 // ListedMatcher is a matcher that searches only while RequireList allows.
 type ListedMatcher struct {
 	backend.Matcher
-	Local backend.RemovalReader
+	Local backend.LocalRecords
 }
 
 // Match implements Matcher.

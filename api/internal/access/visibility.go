@@ -21,16 +21,16 @@ type Filter struct {
 	*request.Env
 	Services    backend.Services
 	Cluster     backend.ClusterInfo
-	Entries     backend.CompleteEntries
+	Entries     backend.EntryReader
 	Provisional backend.Provisional
 	// Records, Reports, Accounts and EdgePosts tell what a record is about, and which service has stopped its traveller.
 	Records   backend.RecordReader
 	Reports   backend.ReportReader
 	Accounts  auth.Accounts
 	EdgePosts backend.EdgePosts
-	Notes     backend.CompleteNotes
-	Local     backend.CompleteLocal
-	Restores  backend.RestoreReview
+	Notes     backend.AlertNotes
+	Local     backend.LocalRecords
+	Restores  backend.Losses
 }
 
 // Owner returns the country and service that own the records which the caller writes.

@@ -29,7 +29,7 @@ type ClearanceLister struct {
 	Records       *access.Records
 	Audit         *request.Recorder
 	Adjudications backend.AdjudicationReader
-	Notes         backend.CompleteNotes
+	Notes         backend.AlertNotes
 }
 
 // ListClearances lists the clearances on the entries that the caller may read, the newest first.

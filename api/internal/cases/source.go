@@ -19,8 +19,8 @@ const maxOfKind = 200
 // Source reads cases from a node's stores.
 type Source struct {
 	Records  *access.Records
-	Notes    backend.CompleteNotes
-	History  backend.ListHistory
+	Notes    backend.AlertNotes
+	History  backend.EntryReader
 	Warrants backend.WarrantIndex
 	Parts    backend.EditionNotes
 }

@@ -123,7 +123,9 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 		return nil, err
 	}
 	out.Comparison, err = h.compareTraveller(c, &traveller, &record)
-	out.Comparison = slices.DeleteFunc(out.Comparison, func(f client.FieldComparison) bool { return hidesField(c, &record, string(f.Field)) })
+	out.Comparison = slices.DeleteFunc(out.Comparison, func(f client.FieldComparison) bool {
+		return hidesField(c, &record, string(f.Field))
+	})
 	return out, err
 }
 

@@ -176,7 +176,9 @@ func (h *Handler) beginClearance(ctx context.Context, c *request.Call, id, reaso
 	return a, err
 }
 
-func (h *Handler) putClearance(ctx context.Context, id string, i request.Idempotency, x watchlist.Clearance) (client.ClearanceWritten, error) {
+func (h *Handler) putClearance(
+	ctx context.Context, id string, i request.Idempotency, x watchlist.Clearance,
+) (client.ClearanceWritten, error) {
 	if !h.awaitSent(ctx, x.Adjudication) {
 		return client.ClearanceWritten{}, request.FailDetail("no_leader", "The decision has not reached the centre yet: try again in a moment.")
 	}

@@ -34,7 +34,7 @@ type ReleaseSearcher struct {
 	Referrals backend.Referrals
 	Matcher   backend.Matcher
 	Audit     *request.Recorder
-	Registry  backend.PositionReader
+	Registry  backend.EntryReader
 	Warrants  backend.WarrantIndex
 
 	running singleflight.Group

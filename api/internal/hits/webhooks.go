@@ -35,7 +35,9 @@ func (h *WebhookEditor) ListWebhooks(ctx context.Context, req gen.ListWebhooksRe
 		out.FormerSecretUntil = formerSecretUntil(&w)
 		if len(w.SetAside) > 0 {
 			out.SetAside = new(wire.Map(w.SetAside, func(m watchlist.WebhookMessage) client.WebhookMessage {
-				return client.WebhookMessage{Id: m.ID(), AdjudicationId: string(m.Record), ChangedAt: wire.TimeAt(m.ChangedAt), Fault: m.Fault}
+				return client.WebhookMessage{
+					Id: m.ID(), AdjudicationId: string(m.Record), ChangedAt: wire.TimeAt(m.ChangedAt), Fault: m.Fault,
+				}
 			}))
 		}
 		out.NotedAt = wire.OptionalTime(w.TakenAt)

@@ -177,7 +177,9 @@ func unchangedResult(id string, revision uint64) client.ImportResult {
 }
 
 // undoBatch proposes the undoing of a batch of entries or of reports until nothing of it is left.
-func undoBatch(ctx context.Context, env *request.Env, idem request.Idempotency, batch string, undo command.Body) (client.UndoReport, error) {
+func undoBatch(
+	ctx context.Context, env *request.Env, idem request.Idempotency, batch string, undo command.Body,
+) (client.UndoReport, error) {
 	c := request.CallOf(ctx)
 	c.Event.Subject = batch
 	out := client.UndoReport{Batch: batch}

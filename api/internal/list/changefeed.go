@@ -19,8 +19,8 @@ import (
 // ChangeFeed tells a service what has become of its own entries since a cursor.
 type ChangeFeed struct {
 	Reader   *Reader
-	History  backend.ListHistory
-	Recovery backend.Recovery
+	History  backend.EntryReader
+	Recovery backend.Losses
 	Eraser   backend.Eraser
 	// Adjudications has only what is replicated, so that a cursor means the same on every node.
 	Adjudications backend.AdjudicationReader
@@ -92,10 +92,7 @@ func (f *ChangeFeed) readState(ctx context.Context) (now listState, err error) {
 // listChanged returns, in order, the ids of all owners' entries that the reader may not have as they are.
 func (p *changePage) listChanged(ctx context.Context) ([]watchlist.EntryID, error) {
 	from, to := p.cursor.From, p.cursor.To
-	rows, err := p.Reader.Listing.ListRows(ctx, entryrow.ByEnd)
-	if err != nil {
-		return nil, err
-	}
+	rows := p.Reader.Listing.ListRows(entryrow.ByEnd)
 	var ids []watchlist.EntryID
 	if from == (listState{}) {
 		erasures, _, err := p.Eraser.Erasures(string(p.cursor.After), math.MaxInt)

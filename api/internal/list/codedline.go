@@ -35,7 +35,7 @@ func (w *lineWriter) checkCodedPerson(
 	row := edition.CodedRow{Identity: identifyLine(line), MayCorrect: line.Review == nil, Today: w.Now()}
 	exported, _ := resend.FindExported(stored, changes, uint64(line.Revision))
 	isOther, err := row.NamesAnother([]*watchlist.Entry{exported, stored}, func() ([]*watchlist.Entry, error) {
-		return w.listRivals(ctx, &row.Identity, stored)
+		return w.listRivals(&row.Identity, stored)
 	})
 	// Returning a sheet is no browsing, so the audit log names only the persons whom the caller did not know.
 	if isOther || cell.Empty(row.Name) {
@@ -67,12 +67,8 @@ func identifyLine(line *client.ImportLine) listfile.Identity {
 }
 
 // listRivals returns all versions of the owner's other entries that have a row's name or case.
-func (h *Importer) listRivals(ctx context.Context, row *listfile.Identity, own *watchlist.Entry) (rivals []*watchlist.Entry, _ error) {
-	byName, nameErr := h.Reader.Listing.ListRows(ctx, entryrow.ByName)
-	byCase, caseErr := h.Reader.Listing.ListRows(ctx, entryrow.ByCase)
-	if err := cmp.Or(nameErr, caseErr); err != nil {
-		return nil, err
-	}
+func (h *Importer) listRivals(row *listfile.Identity, own *watchlist.Entry) (rivals []*watchlist.Entry, _ error) {
+	byName, byCase := h.Reader.Listing.ListRows(entryrow.ByName), h.Reader.Listing.ListRows(entryrow.ByCase)
 	rows := entryrow.FindByName(byName, row.Name)
 	rows = rows[:min(len(rows), maxRivalsByName)]
 	if ofCase := entryrow.FindByCase(byCase, row.CaseReference); len(ofCase) <= maxRivalsByCase {

@@ -20,10 +20,8 @@ import (
 type Documents struct {
 	*request.Env
 	Access  *access.Filter
-	Reports backend.CompleteReports
-	// NeedsIDs is true if only its id tells that a line of a register was sent before.
-	NeedsIDs bool
-	Senders  *Senders
+	Reports backend.ReportReader
+	Senders *Senders
 }
 
 // reportOut converts a reported document as it stands at now.

@@ -30,7 +30,9 @@ func (h *Importer) RecognisePersons(
 }
 
 // recognise compares persons with the caller's own entries.
-func (h *Importer) recognise(ctx context.Context, persons []listfile.Identity, name string, isExcerpt bool) (out client.Recognition, _ error) {
+func (h *Importer) recognise(
+	ctx context.Context, persons []listfile.Identity, name string, isExcerpt bool,
+) (out client.Recognition, _ error) {
 	c := request.CallOf(ctx)
 	// A node that is cut off still shows a plan, as a dry run does, and says that it may be out of date.
 	out.Stale = h.CatchUp(ctx) != nil

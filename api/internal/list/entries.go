@@ -24,12 +24,12 @@ type Reader struct {
 	Receipts    *access.Receipts
 	Entries     backend.EntryReader
 	Warrants    *Warrants
-	Listing     backend.EntryTable
+	Listing     backend.EntryFinder
 	Names       backend.NameSearcher
 	Texts       backend.TextSearcher
 	Families    backend.NameFamilies
 	Forecasts   backend.AlertForecaster
-	Blobs       backend.CompleteBlobs
+	Blobs       backend.Blobs
 	Disclosures backend.Disclosures
 	Cluster     backend.ClusterInfo
 	Changes     *ChangeFeed
@@ -189,10 +189,7 @@ func (h *Reader) readPage(
 		return hasKind(e) && (f.ending == 0 || e.EndsWithin(f.ending, now)) && (f.review == 0 || e.ReviewWithin(f.review, now))
 	}
 	for {
-		ids, err := h.Listing.Find(after, findBatch, mayPass)
-		if err != nil {
-			return nil, "", err
-		}
+		ids := h.Listing.Find(after, findBatch, mayPass)
 		for _, id := range ids {
 			if len(page) == limit {
 				return page, after, nil

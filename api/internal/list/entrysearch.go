@@ -125,8 +125,9 @@ func mayBeName(words string) bool { return isPlain(words) && !strings.ContainsAn
 // was found passes the filters, and otherwise keeps nothing.
 func (s *entrySearch) findWithoutIndex(ctx context.Context, words string) (hasAnswer bool, err error) {
 	err = s.Scheduler.Run(ctx, request.PaperSearches, func() error {
-		if err := s.findInRows(ctx, words); err != nil || !mayBeName(words) {
-			return err
+		s.findInRows(words)
+		if !mayBeName(words) {
+			return nil
 		}
 		return s.findNames(ctx, words, otherSpelling)
 	})
@@ -143,31 +144,27 @@ func (s *entrySearch) findWithoutIndex(ctx context.Context, words string) (hasAn
 }
 
 // findInRows finds the entries of any status whose first name, or whose case reference, has all the words.
-func (s *entrySearch) findInRows(ctx context.Context, words string) error {
-	rows, err := s.Listing.ListRows(ctx, entryrow.ByID)
+func (s *entrySearch) findInRows(words string) {
 	query := entryrow.NewQuery(words)
-	for _, r := range rows {
+	for _, r := range s.Listing.ListRows(entryrow.ByID) {
 		if query.IsInName(r) {
-			err = cmp.Or(err, s.add(r.ID, sharing.Identity, []string{"name"}))
+			s.add(r.ID, sharing.Identity, []string{"name"})
 		}
 		if query.IsInCase(r) {
-			err = cmp.Or(err, s.add(r.ID, sharing.Case, []string{"case"}))
+			s.add(r.ID, sharing.Case, []string{"case"})
 		}
 	}
-	return err
 }
 
 // add takes an entry that was found, if the reader sees the groups in which it was looked for.
-func (s *entrySearch) add(id watchlist.EntryID, searched sharing.Groups, fields []string) error {
+func (s *entrySearch) add(id watchlist.EntryID, searched sharing.Groups, fields []string) {
 	if _, isKnown := s.matched[id]; isKnown {
-		return nil
+		return
 	}
-	r, err := s.Listing.FindRow(id)
-	if r != nil && s.viewKind(r).groups.Has(searched) {
+	if r := s.Listing.FindRow(id); r != nil && s.viewKind(r).groups.Has(searched) {
 		s.rows = append(s.rows, r)
 		s.matched[id] = fields
 	}
-	return err
 }
 
 // findWords finds words as a text, as an entry's short number and, if they could be a name, in other spellings too.
@@ -178,21 +175,13 @@ func (s *entrySearch) findWords(ctx context.Context, words string) error {
 			err = s.findText(ctx, dated)
 		}
 	}
-	if err == nil {
-		err = s.findShortNumber(ctx, words)
+	for _, id := range request.FindByShortNumber(s.Listing, words) {
+		s.add(id, sharing.Core, []string{"id"})
 	}
 	if err != nil || !mayBeName(words) {
 		return err
 	}
 	return s.findNames(ctx, words, otherSpelling)
-}
-
-func (s *entrySearch) findShortNumber(ctx context.Context, words string) error {
-	ids, err := request.FindByShortNumber(ctx, s.Listing, words)
-	for _, id := range ids {
-		err = cmp.Or(err, s.add(id, sharing.Core, []string{"id"}))
-	}
-	return err
 }
 
 var typedDate = regexp.MustCompile(`\b\d{1,2}(?:[/.-]\d{1,2}[/.-]|(?:er)? (?:de )?\pL+\.? (?:de )?)\d{2,4}\b`)
@@ -229,9 +218,7 @@ func (s *entrySearch) findNames(ctx context.Context, q string, least float64) er
 	s.namesVersion = families.Version()
 	s.call.Event.Models = map[string]string{"names": s.namesVersion}
 	for _, hit := range hits {
-		if err := s.add(hit.Entry, sharing.Identity, nil); err != nil {
-			return err
-		}
+		s.add(hit.Entry, sharing.Identity, nil)
 	}
 	return nil
 }
@@ -250,9 +237,7 @@ func (s *entrySearch) findText(ctx context.Context, text string) error {
 	s.textIndex, s.isIncomplete = found.Index, found.Total > len(found.Matches)
 	for _, m := range found.Matches {
 		// A word that is found, or is not, would tell what is in a field that is not shown.
-		if err := s.add(m.Entry, sharing.Whole, m.Fields); err != nil {
-			return err
-		}
+		s.add(m.Entry, sharing.Whole, m.Fields)
 	}
 	return nil
 }

@@ -90,7 +90,9 @@ func (h *Editor) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObje
 }
 
 // fillEntry writes an input over an entry, makes its faces and validates the result. keep stores the photos, and may be nil.
-func (h *Editor) fillEntry(ctx context.Context, e *watchlist.Entry, in *client.EntryInput, idem request.Idempotency, keep photoStore) error {
+func (h *Editor) fillEntry(
+	ctx context.Context, e *watchlist.Entry, in *client.EntryInput, idem request.Idempotency, keep photoStore,
+) error {
 	if err := h.fillFields(request.CallOf(ctx), e, in); err != nil {
 		return err
 	}

@@ -15,7 +15,9 @@ import (
 )
 
 // setFaces gives an entry the faces of its line. A face that stays keeps its id and its place, since verdicts rest on it.
-func (w *lineWriter) setFaces(ctx context.Context, e *watchlist.Entry, line *client.ImportLine, t *lineTarget) (out []client.Warning, _ error) {
+func (w *lineWriter) setFaces(
+	ctx context.Context, e *watchlist.Entry, line *client.ImportLine, t *lineTarget,
+) (out []client.Warning, _ error) {
 	var sent []watchlist.Face
 	for i := range line.Entry.Faces {
 		in, field := &line.Entry.Faces[i], "faces/"+strconv.Itoa(i)

@@ -27,7 +27,7 @@ type Importer struct {
 	Entries  backend.EntryReader
 	Blobs    backend.Blobs
 	Holders  backend.DocumentHolders
-	Editions backend.CompleteEditions
+	Editions backend.EditionNotes
 	Losses   backend.Losses
 	Senders  *Senders
 }

@@ -205,7 +205,9 @@ func (h *Editor) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestOb
 		if it.Code == command.BadTransition {
 			detail = "It still counts: withdraw it first."
 		}
-		out.Refused = append(out.Refused, client.ErasureRefusal{Record: string(it.Entry) + string(it.Report), Code: why.Code, Detail: detail})
+		out.Refused = append(out.Refused, client.ErasureRefusal{
+			Record: string(it.Entry) + string(it.Report), Code: why.Code, Detail: detail,
+		})
 	}
 	return out, nil
 }

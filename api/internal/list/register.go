@@ -99,8 +99,8 @@ func (w *registerWriter) prepareReport(ctx context.Context, line *client.ReportI
 		return it, nil
 	}
 	b, err := command.Marshal(it.put)
-	// A line without an id is unchanged on a second try too, wherever documents are recognised.
-	it.size, it.named = len(b)+itemOverhead, line.Id != "" || !w.NeedsIDs
+	// A line without an id is unchanged on a second try too, because its document is recognised.
+	it.size, it.named = len(b)+itemOverhead, true
 	return it, err
 }
 

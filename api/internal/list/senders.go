@@ -20,9 +20,7 @@ import (
 type Senders struct {
 	*request.Env
 	Access *access.Filter
-	Notes  backend.CompleteEditions
-	// SharesBatchNames is true if the batches of all services are stored under their names alone.
-	SharesBatchNames bool
+	Notes  backend.EditionNotes
 }
 
 // serviceMark stands between a batch's name and its service in the stored id. No client's name holds it.
@@ -39,7 +37,7 @@ func nameBatch(id watchlist.BatchID) string {
 func (s *Senders) resolveBatch(c *request.Call, prefix, name string, isUndo bool) (watchlist.BatchID, error) {
 	plain := watchlist.BatchID(name)
 	host, err := s.Access.Cluster.Origin()
-	if err != nil || s.SharesBatchNames || c.Caller.Authority == "" || watchlist.SameOffice(c.Caller.Authority, host.Authority) {
+	if err != nil || c.Caller.Authority == "" || watchlist.SameOffice(c.Caller.Authority, host.Authority) {
 		return plain, err
 	}
 	scoped := watchlist.BatchID(fmt.Sprintf("%s%s%.8x", name, serviceMark, sha256.Sum256([]byte(watchlist.OfficeKey(c.Caller.Authority)))))

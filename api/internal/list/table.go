@@ -160,11 +160,7 @@ func (h *Reader) listSorted(ctx context.Context, p *client.ListEntriesParams) (c
 	if err != nil {
 		return client.EntryList{}, err
 	}
-	rows, err := h.Listing.ListRows(ctx, cmp.Or(t.getOrder(), entryrow.ByID))
-	if err != nil {
-		return client.EntryList{}, err
-	}
-	return t.makePage(ctx, rows)
+	return t.makePage(ctx, h.Listing.ListRows(cmp.Or(t.getOrder(), entryrow.ByID)))
 }
 
 // countCurrent counts the caller's own entries that have not ended.
@@ -173,15 +169,14 @@ func (h *Reader) countCurrent(ctx context.Context) (count int, _ error) {
 	if err != nil {
 		return 0, err
 	}
-	rows, err := h.Listing.ListRows(ctx, entryrow.ByEnd)
 	now := h.Now().UnixMilli()
-	for _, r := range rows {
+	for _, r := range h.Listing.ListRows(entryrow.ByEnd) {
 		kind := r.Kind.Value()
 		if kind.Status != watchlist.StatusWithdrawn && r.ExpiresAt > now && h.Access.SameOwner(kind.Origin, owner) {
 			count++
 		}
 	}
-	return count, err
+	return count, nil
 }
 
 // findEntry returns an entry, or nil if there is none.

@@ -33,7 +33,9 @@ const codeFaceUnlike = "face_unlike_others"
 
 // warnOfUnlikeFaces warns of each face that looks like none of the others, among those whose place about accepts. pointer gives a
 // face's place in the request.
-func (h *Editor) warnOfUnlikeFaces(faces []watchlist.Face, about func(place int) bool, pointer func(place int) string) (out []client.Warning) {
+func (h *Editor) warnOfUnlikeFaces(
+	faces []watchlist.Face, about func(place int) bool, pointer func(place int) string,
+) (out []client.Warning) {
 	if len(faces) < 2 {
 		return nil
 	}

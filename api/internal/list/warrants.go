@@ -26,7 +26,7 @@ type Warrants struct {
 	Entries backend.EntryReader
 	Index   backend.WarrantIndex
 	Holders backend.DocumentHolders
-	History backend.ListHistory
+	History backend.EntryReader
 }
 
 // loadVisible returns those of some entries that have not ended and whose person the caller may know.
@@ -239,7 +239,9 @@ func (w *Warrants) warnOfHolders(c *request.Call, e *watchlist.Entry, isImported
 				person, isLinked = o.PersonID(), true
 				code, detail = "linked", "entry %s is another warrant for this person: the two are linked"
 			}
-			out = append(out, client.Warning{Pointer: fmt.Sprintf("/documents/%d/number", i), Code: code, Detail: fmt.Sprintf(detail, o.ID)})
+			out = append(out, client.Warning{
+				Pointer: fmt.Sprintf("/documents/%d/number", i), Code: code, Detail: fmt.Sprintf(detail, o.ID),
+			})
 		}
 	}
 	return out, nil

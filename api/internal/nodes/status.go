@@ -23,26 +23,26 @@ type Handler struct {
 	*request.Env
 	Access       *access.Filter
 	Offices      *offices.Directory
-	Cluster      backend.CompleteCluster
-	ClusterAdmin backend.CompleteClusterAdmin
+	Cluster      backend.ClusterInfo
+	ClusterAdmin backend.ClusterAdmin
 	Rotation     backend.Rotation
 	Calibrations backend.Calibrations
 	StoredPhotos backend.StoredPhotos
 	AlertCounts  backend.AlertCounter
-	Calendar     backend.CompleteCalendar
+	Calendar     backend.Calendar
 	Cases        backend.CaseReader
 	Entries      backend.EntryReader
 	AccountList  backend.AccountLister
 	Statistics   backend.Statistician
-	EdgePosts    backend.CompleteEdgePosts
-	Recovery     backend.Recovery
-	Thefts       backend.CompleteThefts
+	EdgePosts    backend.EdgePosts
+	Recovery     backend.Losses
+	Thefts       backend.Thefts
 	SessionLife  time.Duration
 	// AccessWarnings says what a reader should know of second factors and keys.
 	AccessWarnings func(reader watchlist.Principal) ([]client.Advice, error)
 
 	searched atomic.Bool // see hasSearched
-	Local    backend.RemovalReader
+	Local    backend.LocalRecords
 }
 
 // GetCluster returns the state of the cluster as this node sees it.

@@ -178,7 +178,8 @@ func (h *Handler) describeTheft(c *watchlist.Case) (client.Theft, error) {
 	users, errUsers := h.AccountList.Users()
 	out := client.Theft{
 		Incident: string(c.ID), Machine: t.Machine, Since: wire.OptionalTime(t.Since), RevokedKeys: wire.CastAll[string](t.Keys),
-		Posts: t.Posts, Done: []string{}, Tasks: wire.Map(tasks, func(task watchlist.Task) client.TheftTask { return client.TheftTask(task) }),
+		Posts: t.Posts, Done: []string{},
+		Tasks: wire.Map(tasks, func(task watchlist.Task) client.TheftTask { return client.TheftTask(task) }),
 	}
 	for _, step := range t.Steps() {
 		if t.Done[step] > 0 {

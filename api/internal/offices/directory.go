@@ -18,7 +18,7 @@ type Directory struct {
 	Cluster   backend.ClusterInfo
 	EdgePosts backend.EdgePosts
 	Services  backend.Services
-	Served    backend.ServedPosts
+	Served    backend.Thefts
 }
 
 // Known holds the names that are in use at one moment.

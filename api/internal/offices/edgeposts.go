@@ -17,7 +17,9 @@ func EdgePostOut(p backend.EdgePostStatus) client.EdgePost {
 		Condition: string(p.Health), HomeAddresses: p.HomeAddresses, MissingAddresses: wire.OptionalList(p.MissingAddresses),
 	}
 	if len(p.Problems) > 0 {
-		out.Problems = new(wire.Map(p.Problems, func(problem backend.PostProblem) client.PostProblem { return client.PostProblem(problem) }))
+		out.Problems = new(wire.Map(p.Problems, func(problem backend.PostProblem) client.PostProblem {
+			return client.PostProblem(problem)
+		}))
 	}
 	if len(p.Accounts) > 0 {
 		out.Deciders = &p.Deciders
@@ -61,7 +63,7 @@ func PostSummaryOut(posts []backend.EdgePostStatus) client.PostSummary {
 }
 
 // ListToCall returns those of the posts that need a call, and the partners that lack the withdrawal of a record, or any for "".
-func ListToCall(from backend.PartnerSurveyor, posts []backend.EdgePostStatus, record string) ([]client.PostToCall, error) {
+func ListToCall(from backend.EdgePosts, posts []backend.EdgePostStatus, record string) ([]client.PostToCall, error) {
 	out := postsToCallOut(posts)
 	partners, err := from.ListLackingPartners(record)
 	for _, p := range partners {

@@ -30,21 +30,20 @@ type Handler struct {
 	*request.Env
 	Access        *access.Filter
 	Records       *access.Records
-	AuditReader   backend.CompleteAuditReader
-	Evidence      backend.CompleteEvidence
+	AuditReader   backend.AuditReader
+	Evidence      backend.Evidence
 	Texts         backend.TextSearcher
 	Cases         backend.CaseReader
 	Statistics    backend.Statistician
 	Activity      backend.ActivityCounter
-	EdgePosts     backend.CompleteEdgePosts
+	EdgePosts     backend.EdgePosts
 	Adjudications backend.AdjudicationReader
 	Entries       backend.EntryReader
-	Listing       backend.EntryTable
+	Listing       backend.EntryFinder
 	Accounts      auth.Accounts
 	AccountList   backend.AccountLister
 	Cluster       backend.ClusterInfo
-	// IndexLog returns what finds the events of an entry in this or a former log.
-	IndexLog func(backend.AuditReader) backend.IndexedLog
+	FormerLogs    backend.FormerLogLister
 	// Tasks returns the stops that wait for the caller's service.
 	Tasks func(*request.Call) (client.StopList, error)
 	// PartnerTasks lists what waits for a decision on partners.

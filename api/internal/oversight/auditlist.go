@@ -18,7 +18,7 @@ import (
 // ListAudit reads this node's audit log and those that it keeps from before a restore, oldest first unless the newest are asked for.
 // A cursor holds the number of the last event read and, after an @, the former node whose log has it.
 func (h *Handler) ListAudit(ctx context.Context, req gen.ListAuditRequestObject) (gen.ListAuditResponseObject, error) {
-	former, err := h.AuditReader.FormerLogs()
+	former, err := h.FormerLogs.FormerLogs()
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,7 @@ func (h *Handler) readBackward(
 		next = min(next, before)
 	}
 	if about != "" {
-		out, err = h.IndexLog(log).ListEntryEvents(ctx, about, next-1, limit+1)
+		out, err = log.ListEntryEvents(ctx, about, next-1, limit+1)
 		if err != nil || len(out) <= limit {
 			return out, 0, err
 		}
@@ -132,7 +132,7 @@ func (h *Handler) readBackward(
 
 // verifyFormerLogs adds the logs from before a restore to the verification of this node's own log.
 func (h *Handler) verifyFormerLogs(out *gen.VerifyAudit200JSONResponse) error {
-	former, err := h.AuditReader.FormerLogs()
+	former, err := h.FormerLogs.FormerLogs()
 	if err != nil {
 		return err
 	}

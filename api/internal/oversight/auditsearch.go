@@ -152,11 +152,11 @@ func (h *Handler) offerEntries(ctx context.Context, sought string, wantsNames bo
 }
 
 // findByNumber returns the entries with a short number, and those on which the traveller with that ticket was stopped.
-func (h *Handler) findByNumber(ctx context.Context, v access.Visibility, sought string) ([]watchlist.EntryID, error) {
-	ids, err := request.FindByShortNumber(ctx, h.Listing, sought)
+func (h *Handler) findByNumber(v access.Visibility, sought string) ([]watchlist.EntryID, error) {
+	ids := request.FindByShortNumber(h.Listing, sought)
 	number := request.ReadShortNumber(sought)
-	if err != nil || number == "" {
-		return ids, err
+	if number == "" {
+		return ids, nil
 	}
 	records, err := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, Ticket: number[:3] + "-" + number[3:], Limit: maxEntryHits,
@@ -172,7 +172,7 @@ func (h *Handler) findByNumber(ctx context.Context, v access.Visibility, sought 
 // findEntries finds entries by number, and asks the text index for a case reference and for the words of a name in any order. It
 // forgives no wrong letter, because an auditor does not see the name and could not tell that the entry is somebody else's.
 func (h *Handler) findEntries(ctx context.Context, v access.Visibility, sought string) ([]watchlist.EntryID, error) {
-	ids, err := h.findByNumber(ctx, v, sought)
+	ids, err := h.findByNumber(v, sought)
 	if err != nil {
 		return nil, err
 	}

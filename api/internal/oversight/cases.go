@@ -202,7 +202,9 @@ func (h *Handler) ListCanaries(ctx context.Context, req gen.ListCanariesRequestO
 	}
 	all, err := h.Cases.Canaries()
 	return gen.ListCanaries200JSONResponse{Items: wire.Map(all, func(c watchlist.Canary) client.Canary {
-		return client.Canary{EntryId: string(c.Entry), Reason: c.Reason, By: c.By, ByName: h.Evidence.NameActor(c.By), At: wire.TimeAt(c.At)}
+		return client.Canary{
+			EntryId: string(c.Entry), Reason: c.Reason, By: c.By, ByName: h.Evidence.NameActor(c.By), At: wire.TimeAt(c.At),
+		}
 	})}, err
 }
 

@@ -24,7 +24,7 @@ type Reporter struct {
 		GetStatistics(context.Context, gen.GetStatisticsRequestObject) (gen.GetStatisticsResponseObject, error)
 		GetInventory(context.Context, gen.GetInventoryRequestObject) (gen.GetInventoryResponseObject, error)
 	}
-	Writer backend.ReportWriter
+	Writer backend.Evidence
 }
 
 // reportAnswers is the content of backend.Report.Answers.

@@ -123,7 +123,9 @@ func listEdgeGaps(posts []backend.EdgePostStatus, day *dayCounts) (gaps []client
 }
 
 // addVerdicts adds referrals and hits to the hour of their search. It reads only the records that changed within the day.
-func (h *Handler) addVerdicts(v access.Visibility, day *dayCounts, members map[watchlist.NodeID]string, edges []client.MissingActivity) error {
+func (h *Handler) addVerdicts(
+	v access.Visibility, day *dayCounts, members map[watchlist.NodeID]string, edges []client.MissingActivity,
+) error {
 	// One read, because a record that changes between two pages would be missed.
 	records, err := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: day.since.UnixMilli(), Limit: math.MaxInt32,

@@ -18,7 +18,7 @@ const maxDifferingPersons = 1000
 // DifferenceLister groups by person what people may have decided otherwise than a restored cluster has it.
 type DifferenceLister struct {
 	Records  *access.Records
-	Restores backend.RestoreReview
+	Restores backend.Losses
 }
 
 // List returns the persons that the caller may know of, the most urgent first, and how many more there are. It notes their entries in

@@ -26,13 +26,13 @@ type Handler struct {
 	*request.Env
 	Access        *access.Filter
 	Offices       *offices.Directory
-	Partners      backend.CompletePartners
-	PartnerKeys   backend.CompletePartnerKeys
+	Partners      backend.Partners
+	PartnerKeys   backend.PartnerKeys
 	Feeds         backend.PartnerFeeds
 	Disclosures   backend.Disclosures
-	Losses        backend.CompleteLosses
-	EdgePosts     backend.CompleteEdgePosts
-	Entries       backend.CompleteEntries
+	Losses        backend.Losses
+	EdgePosts     backend.EdgePosts
+	Entries       backend.EntryReader
 	Adjudications backend.AdjudicationReader
 	Cluster       backend.ClusterInfo
 	Differences   *DifferenceLister

@@ -20,12 +20,10 @@ var errUnanswered = errors.New("the partner has not answered since the loss")
 
 // Sources tell what a draft has not written.
 type Sources struct {
-	Access  *access.Filter
-	Reports backend.ReportReader
-	// ForecastUnder returns a function that says when an entry would alert under the given rules.
-	ForecastUnder func(watchlist.SearchRules) (func(*watchlist.Entry) watchlist.AlertForecast, error)
-	Losses        backend.Losses
-	Recipients    backend.UnsettledLister
+	Access    *access.Filter
+	Reports   backend.ReportReader
+	Forecasts backend.AlertForecaster
+	Losses    backend.Losses
 }
 
 // comparison counts how one draft differs from the state on which it rests. It does not know which operation has made the draft.
@@ -146,7 +144,7 @@ func (c *comparison) countResumptions(ctx context.Context) error {
 		if !slices.Contains(c.set.After.Partners, partner) {
 			continue
 		}
-		all, err := c.Recipients.Unsettled()
+		all, err := c.Losses.Unsettled()
 		i := slices.IndexFunc(all, func(r backend.UnsettledRecipient) bool { return r.Recipient == string(partner) })
 		if i < 0 {
 			return err

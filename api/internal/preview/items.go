@@ -3,7 +3,6 @@ package preview
 import (
 	"cmp"
 	"context"
-	"errors"
 	"reflect"
 	"slices"
 
@@ -52,10 +51,9 @@ func (c *comparison) newItemComparison() (*itemComparison, error) {
 	if before.Rules == after.Rules {
 		return items, nil
 	}
-	var errBefore, errAfter error
-	items.forecastBefore, errBefore = c.ForecastUnder(before.Rules)
-	items.forecastAfter, errAfter = c.ForecastUnder(after.Rules)
-	return items, errors.Join(errBefore, errAfter)
+	items.forecastBefore = c.Forecasts.ForecastAlertsUnder(before.Rules)
+	items.forecastAfter = c.Forecasts.ForecastAlertsUnder(after.Rules)
+	return items, nil
 }
 
 func (c *itemComparison) countAll(ctx context.Context) error {

@@ -2,7 +2,6 @@ package request
 
 import (
 	"cmp"
-	"context"
 	"net/url"
 	"regexp"
 	"slices"
@@ -56,16 +55,15 @@ func ReadShortNumber(text string) string {
 }
 
 // FindByShortNumber returns the entries whose short number a text is.
-func FindByShortNumber(ctx context.Context, entries backend.EntryTable, text string) (ids []watchlist.EntryID, _ error) {
+func FindByShortNumber(entries backend.EntryFinder, text string) (ids []watchlist.EntryID) {
 	number := ReadShortNumber(text)
 	if number == "" {
-		return nil, nil
+		return nil
 	}
-	rows, err := entries.ListRows(ctx, entryrow.ByID)
-	for _, r := range rows {
+	for _, r := range entries.ListRows(entryrow.ByID) {
 		if strings.HasSuffix(string(r.ID), number) {
 			ids = append(ids, r.ID)
 		}
 	}
-	return ids, err
+	return ids
 }

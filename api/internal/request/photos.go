@@ -186,7 +186,9 @@ func (ps *Photos) failTooLarge(pointer string) error {
 }
 
 // ConvertFaces checks and converts the photos and templates of a probe.
-func (ps *Photos) ConvertFaces(photos []client.PhotoInput, templates []client.TemplateInput) ([]watchlist.Photo, []watchlist.FaceSample, error) {
+func (ps *Photos) ConvertFaces(
+	photos []client.PhotoInput, templates []client.TemplateInput,
+) ([]watchlist.Photo, []watchlist.FaceSample, error) {
 	var (
 		pictures []watchlist.Photo
 		samples  []watchlist.FaceSample

@@ -117,7 +117,6 @@ var problemKinds = map[string]problemKind{
 	"provisional_full":  {409, "Too many provisional entries", "This node takes no more: drop some that are over.", 0},
 	"rotating":          {409, "An earlier key is still being replaced", "GET /v1/cluster/keys says how far that is.", 0},
 	"no_second_encoder": {409, "No second encoder", "This node compares by one encoder: ask one that has faces.second configured.", 0},
-	"no_alert_counts":   {409, "Entries are not counted", "This node does not know when its entries raise leads: ask another node.", 0},
 	"not_repairable":    {409, "The photo can't be repaired", "It is not one face upside down: remove it, and enrol a photo again.", 0},
 	"not_rotating": {409, "Nothing is being replaced", "The cluster has one certificate authority: " +
 		"begin with the key authority, without finish.", 0},

@@ -185,7 +185,9 @@ func addRequestProblem(e *Error, x *openapi3filter.RequestError) {
 	var parse *openapi3filter.ParseError
 	switch {
 	case x.Parameter != nil && errors.Is(x.Err, openapi3filter.ErrInvalidRequired):
-		e.Fields = append(e.Fields, client.FieldProblem{Parameter: x.Parameter.Name, Code: "required", Detail: "this parameter is required"})
+		e.Fields = append(e.Fields, client.FieldProblem{
+			Parameter: x.Parameter.Name, Code: "required", Detail: "this parameter is required",
+		})
 	case x.Parameter != nil && (errors.As(x.Err, &parse) || errors.Is(x.Err, openapi3filter.ErrInvalidEmptyValue)):
 		e.Fields = append(e.Fields,
 			client.FieldProblem{Parameter: x.Parameter.Name, Code: "malformed", Detail: "not a value of this parameter's type"})

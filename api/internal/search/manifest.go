@@ -158,7 +158,9 @@ func manifestPersonOut(p *manifest.Person) client.ManifestPerson {
 		Sex:         client.Sex(p.Sex),
 		Nationality: string(p.Nationality),
 		Documents: wire.MapOrNil(p.Documents, func(d watchlist.Document) client.ProbeDocument {
-			return client.ProbeDocument{Type: client.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer), Expiry: d.Expiry.String()}
+			return client.ProbeDocument{
+				Type: client.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer), Expiry: d.Expiry.String(),
+			}
 		}),
 	}
 	if len(p.Names) > 0 {

@@ -27,7 +27,7 @@ type Handler struct {
 	Audit     *request.Recorder
 	Photos    *request.Photos
 	Matcher   backend.Matcher
-	Enroller  backend.CompleteEnroller
+	Enroller  backend.Enroller
 	Entries   backend.EntryReader
 	Families  backend.NameFamilies
 	Cases     backend.CaseReader

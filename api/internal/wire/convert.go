@@ -144,8 +144,9 @@ func EntryOut(e *watchlist.Entry, now time.Time) client.Entry {
 		Status: client.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Revision: int64(e.Revision),
 		Names: Map(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Sex: client.Sex(e.Sex),
 		Nationalities: CastAll[client.Country](e.Nationalities), Documents: MapOrNil(e.Documents, documentOut),
-		Faces: Map(e.Faces, func(f watchlist.Face) client.Face { return FaceOut(f, e.ReviewBy) }), Facts: e.Facts, Assessments: e.Assessments,
-		LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
+		Faces: Map(e.Faces, func(f watchlist.Face) client.Face { return FaceOut(f, e.ReviewBy) }), Facts: e.Facts,
+		Assessments: e.Assessments,
+		LegalBasis:  e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
 		Issued: TimeAt(e.Issued), ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt),
 		ReleasableTo: CastAll[client.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen, Minor: e.Minor(now.UnixMilli()),
 		CreatedAt: TimeAt(e.CreatedAt), UpdatedAt: TimeAt(e.UpdatedAt), WithdrawnReason: e.WithdrawnReason,
@@ -161,7 +162,9 @@ func distinctionOut(d watchlist.Distinction) client.Distinction {
 }
 
 func extensionOut(x watchlist.Extension) client.Extension {
-	return client.Extension{At: TimeAt(x.At), By: x.By, ReviewBy: TimeAt(x.ReviewBy), ExpiresAt: TimeAt(x.ExpiresAt), Assessment: x.Assessment}
+	return client.Extension{
+		At: TimeAt(x.At), By: x.By, ReviewBy: TimeAt(x.ReviewBy), ExpiresAt: TimeAt(x.ExpiresAt), Assessment: x.Assessment,
+	}
 }
 
 // SummaryOut converts what a list shows of an entry.
@@ -296,7 +299,9 @@ func WrittenOut(r command.Result) client.Written {
 }
 
 func partnerAgeOut(a watchlist.PartnerAge) client.PartnerAge {
-	return client.PartnerAge{Origin: string(a.Origin), AgeMs: a.AgeMillis, Late: a.Late, Quarantine: a.Quarantine, Unusable: int64(a.Unusable)}
+	return client.PartnerAge{
+		Origin: string(a.Origin), AgeMs: a.AgeMillis, Late: a.Late, Quarantine: a.Quarantine, Unusable: int64(a.Unusable),
+	}
 }
 
 // PartnerListOut converts the state of a list that is received from a partner.
@@ -349,7 +354,7 @@ func OptionalTime(ms int64) time.Time {
 	return TimeAt(ms)
 }
 
-// OptionalList returns nil for an empty list. A released type takes a new list by pointer, so that it stays comparable.
+// OptionalList returns nil for an empty list. It is for the lists that the generated types hold by pointer.
 func OptionalList[T any](list []T) *[]T {
 	if len(list) == 0 {
 		return nil

@@ -40,7 +40,8 @@ func warrantOut(l stopview.Lead) client.StopWarrant {
 // FollowUpOut converts a measure.
 func FollowUpOut(f watchlist.FollowUp, findLogin func(string) string) client.FollowUp {
 	return client.FollowUp{
-		Measure: client.Measure(f.Measure), By: f.By, ByLogin: findLogin(f.By), At: TimeAt(f.At), OwnerAgreed: f.OwnerAgreed, Kept: f.ID != "",
+		Measure: client.Measure(f.Measure), By: f.By, ByLogin: findLogin(f.By), At: TimeAt(f.At), OwnerAgreed: f.OwnerAgreed,
+		Kept:      f.ID != "",
 		Recipient: f.Recipient, Escaped: f.Escaped, OrderedBy: f.OrderedBy,
 	}
 }

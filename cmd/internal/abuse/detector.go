@@ -10,10 +10,10 @@ import (
 	"github.com/google/uuid"
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/api"
 	"vigie/cluster"
 	"vigie/cluster/audit"
 	"vigie/cmd/internal/config"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -25,7 +25,7 @@ const canaryCacheTTL = 5 * time.Second
 // counts a metric, and has the cluster open an incident, however long that takes. It is safe for concurrent use.
 type Detector struct {
 	// auditor stores events and audit reads them back. lastBeforeStart is the last event of earlier runs.
-	auditor         api.Auditor
+	auditor         backend.Auditor
 	audit           *audit.Log
 	lastBeforeStart uint64
 
@@ -52,7 +52,7 @@ type proposer interface {
 }
 
 // NewDetector returns a detector that passes events on to next, and registers its metric with reg.
-func NewDetector(n *cluster.Node, next api.Auditor, c config.Watch, log *slog.Logger, reg prometheus.Registerer) *Detector {
+func NewDetector(n *cluster.Node, next backend.Auditor, c config.Watch, log *slog.Logger, reg prometheus.Registerer) *Detector {
 	d := &Detector{
 		auditor: next, audit: n.Audit(), lastBeforeStart: n.Audit().Count(), node: n, cluster: n, log: log, alerts: make(chan alert, 100),
 		wake: make(chan struct{}, 1),
@@ -72,7 +72,7 @@ func NewDetector(n *cluster.Node, next api.Auditor, c config.Watch, log *slog.Lo
 	return d
 }
 
-// Append implements api.Auditor.
+// Append implements backend.Auditor.
 func (d *Detector) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, error) {
 	seq, err := d.auditor.Append(ctx, ev)
 	if err != nil {

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"vigie/api"
 	"vigie/cluster/disk"
 	"vigie/cluster/feed"
 	"vigie/cluster/registry"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -18,7 +18,7 @@ var testNow = time.Date(2027, 1, 5, 12, 0, 0, 0, time.UTC)
 
 func minutesAgo(n time.Duration) int64 { return testNow.Add(-n * time.Minute).UnixMilli() }
 
-type post = api.EdgePostStatus
+type post = backend.EdgePostStatus
 
 var testHome = standard{
 	twoFactors: []watchlist.Role{watchlist.RoleSupervisor},

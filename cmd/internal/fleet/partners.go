@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"vigie/api"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
+	"vigie/internal/backend"
 )
 
 // partnerSilence is how long a linked partner may go without a request. It asks for news twice a minute.
@@ -20,7 +20,7 @@ func CountHeldByPartner(f *registry.Feed, seen feedserve.Contact) uint64 {
 }
 
 // ListLackingPartners lists the partners that have not confirmed that a record is off the list, or any record for "".
-func (s *Surveyor) ListLackingPartners(record string) (out []api.PartnerToCall, err error) {
+func (s *Surveyor) ListLackingPartners(record string) (out []backend.PartnerToCall, err error) {
 	v, feeds, err := ViewFeeds(s.Registry)
 	if err != nil {
 		return nil, err
@@ -40,11 +40,11 @@ func (s *Surveyor) ListLackingPartners(record string) (out []api.PartnerToCall, 
 			out = append(out, p)
 		}
 	}
-	slices.SortFunc(out, func(a, b api.PartnerToCall) int { return cmp.Compare(a.Card.Country, b.Card.Country) })
+	slices.SortFunc(out, func(a, b backend.PartnerToCall) int { return cmp.Compare(a.Card.Country, b.Card.Country) })
 	return out, nil
 }
 
-func describePartner(v *registry.View, f *registry.Feed, seen feedserve.Contact) (p api.PartnerToCall, err error) {
+func describePartner(v *registry.View, f *registry.Feed, seen feedserve.Contact) (p backend.PartnerToCall, err error) {
 	p.IsFormer = f.Former != nil
 	if p.IsFormer {
 		p.Partner = *f.Former

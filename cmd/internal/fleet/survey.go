@@ -5,14 +5,14 @@ import (
 	"slices"
 	"time"
 
-	"vigie/api"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
-// Surveyor reads the posts from a node's registry. It implements api.PostSurveyor, and is safe for concurrent use.
+// Surveyor reads the posts from a node's registry. It implements backend.EdgePosts, and is safe for concurrent use.
 type Surveyor struct {
 	Registry    *registry.Store
 	LastContact func(*watchlist.EdgePost) watchlist.PostContact
@@ -39,22 +39,22 @@ func (s *Surveyor) chooseFinder(record string) withdrawalFinder {
 }
 
 // EdgePosts lists the posts by name. It is quicker than Survey, because it does not look for withdrawals.
-func (s *Surveyor) EdgePosts() ([]api.EdgePostStatus, error) { return s.readPosts(nil) }
+func (s *Surveyor) EdgePosts() ([]backend.EdgePostStatus, error) { return s.readPosts(nil) }
 
 // Survey lists the posts, the worst first.
-func (s *Surveyor) Survey() ([]api.EdgePostStatus, error) {
+func (s *Surveyor) Survey() ([]backend.EdgePostStatus, error) {
 	posts, err := s.readPosts(s.scanner.findFirst)
 	slices.SortStableFunc(posts, compareUrgency)
 	return posts, err
 }
 
 // ListLacking lists the posts that have not confirmed that a record is off the list.
-func (s *Surveyor) ListLacking(record string) ([]api.EdgePostStatus, error) {
+func (s *Surveyor) ListLacking(record string) ([]backend.EdgePostStatus, error) {
 	posts, err := s.readPosts(s.chooseFinder(record))
-	return slices.DeleteFunc(posts, func(p api.EdgePostStatus) bool { return p.LacksSince == 0 }), err
+	return slices.DeleteFunc(posts, func(p backend.EdgePostStatus) bool { return p.LacksSince == 0 }), err
 }
 
-func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []api.EdgePostStatus, err error) {
+func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []backend.EdgePostStatus, err error) {
 	level, errLevel := s.Registry.Reader()
 	posts, errPosts := s.Registry.EdgePosts()
 	roles, errRoles := s.Registry.TwoFactorRoles()
@@ -65,7 +65,7 @@ func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []api.EdgePostS
 	if err := errors.Join(errLevel, errPosts, errRoles, errBorder); err != nil {
 		return nil, err
 	}
-	out := make([]api.EdgePostStatus, len(posts))
+	out := make([]backend.EdgePostStatus, len(posts))
 	for i := range posts {
 		out[i].EdgePost = posts[i]
 		out[i].Contact = s.LastContact(&posts[i])
@@ -97,7 +97,7 @@ func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []api.EdgePostS
 
 // compareAddresses says whether a post in service has the addresses on its home's card. To lack one is no trouble, since a post may
 // reach its home over another network.
-func compareAddresses(p *api.EdgePostStatus, addresses []string) {
+func compareAddresses(p *backend.EdgePostStatus, addresses []string) {
 	if p.JoinedAt == 0 || p.RemovedAt > 0 || len(addresses) == 0 {
 		return
 	}
@@ -113,7 +113,7 @@ func compareAddresses(p *api.EdgePostStatus, addresses []string) {
 }
 
 // addProgress says how far a post has got in its feed. Each record that it lacks is a step that it has to fetch again.
-func addProgress(p *api.EdgePostStatus, f *registry.Feed) {
+func addProgress(p *backend.EdgePostStatus, f *registry.Feed) {
 	c := p.Contact
 	p.Size = f.Size
 	p.Records = f.Live - min(c.Lacks, f.Live)

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"vigie/api"
 	"vigie/cluster/disk"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -24,59 +24,65 @@ const (
 // problemKind is one thing that can be wrong with a post. POST in its texts stands for the post's name.
 type problemKind struct {
 	code           string
-	health         api.PostHealth
+	health         backend.PostHealth
 	detail, remedy string
 }
 
 // problemKinds are in the order of urgency.
 var problemKinds = []problemKind{
 	{
-		"lacks_withdrawal", api.PostTrouble, "POST may still stop somebody who is off the list.",
+		"lacks_withdrawal", backend.PostTrouble, "POST may still stop somebody who is off the list.",
 		"Call it, and have it check every lead with the home before any measure.",
 	},
-	{"silent", api.PostTrouble, "POST is silent.", "Call it, and have power, link and 'vigie status' checked there."},
+	{"silent", backend.PostTrouble, "POST is silent.", "Call it, and have power, link and 'vigie status' checked there."},
 	{
-		"address", api.PostTrouble, "POST has lost its network address, so its tablets may not reach it.",
+		"address", backend.PostTrouble, "POST has lost its network address, so its tablets may not reach it.",
 		"Have its cable checked and its address given back, or do what 'vigie-run doctor' says there.",
 	},
-	{"quarantine", api.PostTrouble, "POST refuses the list, which is IN QUARANTINE there.", "Read 'vigie status' there, or set it up anew."},
+	{"quarantine", backend.PostTrouble, "POST refuses the list, which is IN QUARANTINE there.", "Read 'vigie status' there, or set it up anew."},
 	{
-		"unconfirmed", api.PostTrouble, "POST gets NO NEW ENTRIES since the restore.",
+		"unconfirmed", backend.PostTrouble, "POST gets NO NEW ENTRIES since the restore.",
 		"If it was not stolen: 'vigie cluster confirm --post POST --reason TEXT'.",
 	},
-	{"list_old", api.PostTrouble, "POST is linked, but lacks a part of the list.", "Check its link's speed, and 'vigie status' there."},
-	{"disk", api.PostTrouble, "The disk of POST is nearly full, slow or failing.", "Run 'vigie doctor' there; make room or replace it."},
-	{"clock", api.PostTrouble, "The clock of POST is wrong or in doubt.", "Set it as 'vigie status' there says, and check its battery."},
+	{"list_old", backend.PostTrouble, "POST is linked, but lacks a part of the list.", "Check its link's speed, and 'vigie status' there."},
 	{
-		"nobody_decides", api.PostTrouble, "Nobody may decide at POST, so its referrals wait while it is cut off.",
+		"disk", backend.PostTrouble, "The disk of POST is nearly full, slow or failing.",
+		"Run 'vigie doctor' there; make room or replace it.",
+	},
+	{
+		"clock", backend.PostTrouble, "The clock of POST is wrong or in doubt.",
+		"Set it as 'vigie status' there says, and check its battery.",
+	},
+	{
+		"nobody_decides", backend.PostTrouble, "Nobody may decide at POST, so its referrals wait while it is cut off.",
 		"Give it a supervisor, or appoint one of its own: 'vigie cluster post account POST LOGIN --decides'.",
 	},
 	{
-		"unsent", api.PostTrouble,
+		"unsent", backend.PostTrouble,
 		"POST holds unsent verdicts, discreet leads or audit events.", "Ask it who is held there, and read its log.",
 	},
 	{
-		"provisional", api.PostTrouble, "POST has provisional entries that no other post finds.",
+		"provisional", backend.PostTrouble, "POST has provisional entries that no other post finds.",
 		"Read 'vigie provisional list' there, and enter them at home.",
 	},
 	{
-		"models", api.PostTrouble, "POST lacks a face model or calibration of the home, or runs another.",
+		"models", backend.PostTrouble, "POST lacks a face model or calibration of the home, or runs another.",
 		"Give both the same version, models and settings under faces: see 'vigie-run doctor' on each.",
 	},
 	{
-		"one_factor", api.PostTrouble, "At POST, a password alone opens accounts that need two factors.",
+		"one_factor", backend.PostTrouble, "At POST, a password alone opens accounts that need two factors.",
 		"Set sign_in.domain there, and restart it.",
 	},
 	{
-		"lacks_keys", api.PostTrouble, "POST has not taken the new keys.",
+		"lacks_keys", backend.PostTrouble, "POST has not taken the new keys.",
 		"It does when it next asks; on an older version, upgrade it first. If it has a link and this stays, set it up anew.",
 	},
-	{"invitation_ended", api.PostTrouble, "The invitation of POST has ended unused.", "Add the post again, or remove it."},
+	{"invitation_ended", backend.PostTrouble, "The invitation of POST has ended unused.", "Add the post again, or remove it."},
 	{
-		"contact_unknown", api.PostUnknown, "POST has not asked this node lately, and may ask another.",
+		"contact_unknown", backend.PostUnknown, "POST has not asked this node lately, and may ask another.",
 		"Upgrade all nodes of the home, which then share their contacts.",
 	},
-	{"not_reported", api.PostUnknown, "POST has not reported its whole state.", "Start it, or finish the upgrade there and at home."},
+	{"not_reported", backend.PostUnknown, "POST has not reported its whole state.", "Start it, or finish the upgrade there and at home."},
 	{
 		"late_findings", "", "POST sent verdicts or discreet leads after its removal, which count for nothing.",
 		"Look for late_finding in 'vigie audit list --lines' on the nodes that it asks, and call its officers.",
@@ -84,16 +90,16 @@ var problemKinds = []problemKind{
 }
 
 // judgePost fills in a post's problems and health. sharesContacts is false while each node knows only the posts that ask it.
-func judgePost(p *api.EdgePostStatus, home standard, now time.Time, sharesContacts bool) {
+func judgePost(p *backend.EdgePostStatus, home standard, now time.Time, sharesContacts bool) {
 	var found map[string]bool
 	switch {
 	case p.RemovedAt > 0:
 		found = map[string]bool{"late_findings": p.LateFindings > 0}
 	case p.JoinedAt == 0:
-		p.Health = api.PostUnknown
+		p.Health = backend.PostUnknown
 		found = map[string]bool{"invitation_ended": now.UnixMilli() >= p.EndsAt}
 	default:
-		p.Health = api.PostOK
+		p.Health = backend.PostOK
 		p.Deciders = countDeciders(&p.EdgePost)
 		found = findProblems(p, home, now, sharesContacts)
 	}
@@ -110,14 +116,14 @@ func judgePost(p *api.EdgePostStatus, home standard, now time.Time, sharesContac
 		if kind.code == "models" {
 			details = append(details, home.listDifferences(p.Contact)...)
 		}
-		p.Problems = append(p.Problems, api.PostProblem{
+		p.Problems = append(p.Problems, backend.PostProblem{
 			Code: kind.code, Detail: strings.Join(details, " "), Remedy: strings.ReplaceAll(kind.remedy, "POST", p.Name),
 		})
 	}
 }
 
 // findProblems says, by code, what is wrong with a post in service.
-func findProblems(p *api.EdgePostStatus, home standard, now time.Time, sharesContacts bool) map[string]bool {
+func findProblems(p *backend.EdgePostStatus, home standard, now time.Time, sharesContacts bool) map[string]bool {
 	isOlder := func(at int64, limit time.Duration) bool { return at > 0 && now.Sub(time.UnixMilli(at)).Abs() > limit }
 	c, state := p.Contact, p.Contact.State
 	isUnheard := isOlder(cmp.Or(c.At, p.JoinedAt), maxSilence)
@@ -159,9 +165,9 @@ func countDeciders(p *watchlist.EdgePost) (count int) {
 }
 
 // compareUrgency orders posts by their worst problem. Removed posts come last.
-func compareUrgency(a, b api.EdgePostStatus) int { return cmp.Compare(rankPost(&a), rankPost(&b)) }
+func compareUrgency(a, b backend.EdgePostStatus) int { return cmp.Compare(rankPost(&a), rankPost(&b)) }
 
-func rankPost(p *api.EdgePostStatus) int {
+func rankPost(p *backend.EdgePostStatus) int {
 	switch {
 	case p.RemovedAt > 0:
 		return len(problemKinds) + 1

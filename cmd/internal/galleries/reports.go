@@ -4,21 +4,21 @@ import (
 	"encoding/json"
 	"errors"
 
-	"vigie/api"
+	"vigie/internal/backend"
 	"vigie/matcher"
 	"vigie/models"
 	"vigie/watchlist"
 )
 
-// Reports implements api.Calibrations for a Set. It is safe for concurrent use.
+// Reports implements backend.Calibrations for a Set. It is safe for concurrent use.
 type Reports struct {
 	Set
 	// TargetFPIR returns the target FPIR at which the node searches now.
 	TargetFPIR func() float64
 }
 
-// Status implements api.Calibrations.
-func (r Reports) Status() api.CalibrationStatus {
+// Status implements backend.Calibrations.
+func (r Reports) Status() backend.CalibrationStatus {
 	out := r.status(r.First)
 	if r.Second != nil {
 		second := r.status(r.Second)
@@ -27,24 +27,24 @@ func (r Reports) Status() api.CalibrationStatus {
 	return out
 }
 
-func (r Reports) status(m *Manager) api.CalibrationStatus {
+func (r Reports) status(m *Manager) backend.CalibrationStatus {
 	st := m.Status()
-	return api.CalibrationStatus{
+	return backend.CalibrationStatus{
 		InForce: st.InForce, Used: st.Used, Shipped: st.Shipped, State: string(st.State), Projected: min(st.Done, st.Total), ToProject: st.Total,
 		Templates: m.Stats().Templates, Report: r.describe(m.Calibration()), History: st.History, All: st.All,
 	}
 }
 
-// Shipped implements api.Calibrations.
-func (r Reports) Shipped() ([]byte, api.CalibrationReport) {
+// Shipped implements backend.Calibrations.
+func (r Reports) Shipped() ([]byte, backend.CalibrationReport) {
 	return r.First.opt.Shipped, r.describe(r.First.shipped)
 }
 
-// Inspect implements api.Calibrations. Besides passing models.LoadCalibration, the calibration must fit this node's
+// Inspect implements backend.Calibrations. Besides passing models.LoadCalibration, the calibration must fit this node's
 // engine and describe its cohort.
-func (r Reports) Inspect(file []byte) (api.CalibrationReport, error) {
-	refuse := func(code, detail string) (api.CalibrationReport, error) {
-		return api.CalibrationReport{}, watchlist.ValidationError{{Pointer: "/file", Code: code, Detail: detail}}
+func (r Reports) Inspect(file []byte) (backend.CalibrationReport, error) {
+	refuse := func(code, detail string) (backend.CalibrationReport, error) {
+		return backend.CalibrationReport{}, watchlist.ValidationError{{Pointer: "/file", Code: code, Detail: detail}}
 	}
 	var head struct {
 		Format        string `json:"format"`
@@ -78,25 +78,25 @@ func (r Reports) Inspect(file []byte) (api.CalibrationReport, error) {
 }
 
 // describe reports on a calibration at the current size of the list.
-func (r Reports) describe(c *models.Calibration) api.CalibrationReport {
+func (r Reports) describe(c *models.Calibration) backend.CalibrationReport {
 	d := c.Data()
 	op := watchlist.OperatingPoint{TargetFPIR: r.TargetFPIR(), GallerySize: r.Templates(), Calibration: c.Version(), Cohort: c.Cohort()}
 	op.FMR, op.Threshold = c.OperatingPoint(op.TargetFPIR, op.GallerySize)
 	op.LowQualityThreshold = c.ThresholdAtFMR(op.FMR * matcher.LowQualityFMR)
-	out := api.CalibrationReport{Version: c.Version(), Model: c.Model(), Point: op}
+	out := backend.CalibrationReport{Version: c.Version(), Model: c.Model(), Point: op}
 	for _, g := range d.Cohort.Groups {
-		out.Groups = append(out.Groups, api.CalibrationGroup{
+		out.Groups = append(out.Groups, backend.CalibrationGroup{
 			Name: g.Name, Weight: g.Weight, Persons: g.Persons, Photos: g.Photos, MatedPairs: g.MatedPairs, ImpostorPairs: g.ImpostorPairs,
 		})
 	}
 	for _, f := range d.Folds {
-		out.Folds = append(out.Folds, api.CalibrationFold{
+		out.Folds = append(out.Folds, backend.CalibrationFold{
 			Fold: f.Fold, Group: f.Group, Persons: f.Persons, MatedPairs: f.MatedPairs, ImpostorPairs: f.ImpostorPairs,
 			FNMR1e3: f.FNMR1e3, FNMR1e4: f.FNMR1e4, SharedFMR: f.SharedFMR, SharedFNMR: f.SharedFNMR,
 		})
 	}
 	for _, det := range c.DET() {
-		curve := api.DETCurve{Group: det.Group, Persons: det.Persons, MatedPairs: det.MatedPairs, ImpostorPairs: det.ImpostorPairs}
+		curve := backend.DETCurve{Group: det.Group, Persons: det.Persons, MatedPairs: det.MatedPairs, ImpostorPairs: det.ImpostorPairs}
 		for _, p := range det.Points {
 			curve.Points = append(curve.Points, [2]float64{p.FMR, p.FNMR})
 		}

@@ -10,7 +10,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"vigie/api"
 	"vigie/cluster"
 	"vigie/cluster/audit"
 	"vigie/cluster/blob"
@@ -21,25 +20,26 @@ import (
 	"vigie/cmd/internal/fleet"
 	"vigie/cmd/internal/webhook"
 	"vigie/index/name"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/names"
 )
 
-// eraseAdapter implements api.Eraser.
+// eraseAdapter implements backend.Eraser.
 type eraseAdapter struct{ node *cluster.Node }
 
-// EraseEnded implements api.Eraser.
+// EraseEnded implements backend.Eraser.
 func (e eraseAdapter) EraseEnded(ctx context.Context, actor, reason string) (int, error) {
 	return e.node.EraseEnded(ctx, actor, reason, true)
 }
 
-// Erasures implements api.Eraser.
+// Erasures implements backend.Eraser.
 func (e eraseAdapter) Erasures(after string, limit int) ([]watchlist.Erasure, string, error) {
 	return e.node.Registry().Erasures(after, limit)
 }
 
-// familyAdapter implements api.NameFamilies from the registry and the name index.
+// familyAdapter implements backend.NameFamilies from the registry and the name index.
 type familyAdapter struct {
 	reg   *registry.Store
 	index *name.Index
@@ -58,48 +58,48 @@ func (n familyAdapter) Preview(ctx context.Context, now, then *names.Table, spel
 	return n.index.Preview(ctx, now, then, spellings)
 }
 
-// provisionalAdapter implements api.Provisional, for the entries that a node accepted without a quorum.
+// provisionalAdapter implements backend.Provisional, for the entries that a node accepted without a quorum.
 type provisionalAdapter struct {
 	*provisional.Journal
 	blobs *blob.Store
 }
 
-// KeepPhoto implements api.Provisional.
+// KeepPhoto implements backend.Provisional.
 func (a provisionalAdapter) KeepPhoto(_ context.Context, photo []byte) (watchlist.BlobID, error) {
 	id := blob.Name(photo)
 	return id, a.blobs.Accept(id, photo)
 }
 
-// statisticsAdapter implements api.Statistician and api.ActivityCounter.
+// statisticsAdapter implements backend.Statistician and backend.ActivityCounter.
 type statisticsAdapter struct{ node *cluster.Node }
 
-// Searches implements api.Statistician.
-func (a statisticsAdapter) Searches(ctx context.Context) ([]watchlist.Tally, []api.CountedNode, error) {
+// Searches implements backend.Statistician.
+func (a statisticsAdapter) Searches(ctx context.Context) ([]watchlist.Tally, []backend.CountedNode, error) {
 	sums, list, err := a.node.Searches(ctx)
-	out := make([]api.CountedNode, len(list))
+	out := make([]backend.CountedNode, len(list))
 	for i, c := range list {
-		out[i] = api.CountedNode{ID: c.Node, Complete: c.Now, Until: c.Until, Post: c.Post}
+		out[i] = backend.CountedNode{ID: c.Node, Complete: c.Now, Until: c.Until, Post: c.Post}
 	}
 	return sums, out, err
 }
 
-// CountActivity implements api.ActivityCounter.
-func (a statisticsAdapter) CountActivity(ctx context.Context, since int64) ([]api.NodeActivity, error) {
+// CountActivity implements backend.ActivityCounter.
+func (a statisticsAdapter) CountActivity(ctx context.Context, since int64) ([]backend.NodeActivity, error) {
 	nodes, err := a.node.CountActivity(ctx, since)
-	out := make([]api.NodeActivity, len(nodes))
+	out := make([]backend.NodeActivity, len(nodes))
 	for i, n := range nodes {
-		out[i] = api.NodeActivity{Node: n.Node, Missing: n.Missing}
+		out[i] = backend.NodeActivity{Node: n.Node, Missing: n.Missing}
 		for _, h := range n.Hours {
-			out[i].Hours = append(out[i].Hours, api.HourCount(h))
+			out[i].Hours = append(out[i].Hours, backend.HourCount(h))
 		}
 	}
 	return out, err
 }
 
-// webhookAdapter implements api.Webhooks.
+// webhookAdapter implements backend.Webhooks.
 type webhookAdapter struct{ *registry.Store }
 
-// TestWebhook implements api.Webhooks.
+// TestWebhook implements backend.Webhooks.
 func (webhookAdapter) TestWebhook(ctx context.Context, w *watchlist.Webhook) (string, error) {
 	r := webhook.NewReceiver(w)
 	defer r.Close()
@@ -111,22 +111,22 @@ func (webhookAdapter) TestWebhook(ctx context.Context, w *watchlist.Webhook) (st
 	return "", err
 }
 
-// rotationAdapter implements api.Rotation.
+// rotationAdapter implements backend.Rotation.
 type rotationAdapter struct{ node *cluster.Node }
 
-// Keys implements api.Rotation.
-func (a rotationAdapter) Keys() (api.KeyStatus, error) {
+// Keys implements backend.Rotation.
+func (a rotationAdapter) Keys() (backend.KeyStatus, error) {
 	st := a.node.Keys()
 	ca, err := a.node.Authority()
-	return api.KeyStatus{
+	return backend.KeyStatus{
 		Resealing: st.Resealing, Done: st.Done, Problem: st.Problem, Retiring: st.Retiring, WaitsFor: st.WaitsFor,
 		Renaming: st.Renaming, Unaware: st.Unaware,
 		Authorities: ca.Certificates, Issued: ca.Issued, Behind: ca.WaitsFor, Absent: ca.Absent,
 	}, err
 }
 
-// Rotate implements api.Rotation.
-func (a rotationAdapter) Rotate(ctx context.Context, what api.KeyChange) error {
+// Rotate implements backend.Rotation.
+func (a rotationAdapter) Rotate(ctx context.Context, what backend.KeyChange) error {
 	switch {
 	case what.Key == "node":
 		return a.node.RotateNodeKey()
@@ -140,14 +140,14 @@ func (a rotationAdapter) Rotate(ctx context.Context, what api.KeyChange) error {
 	return a.node.RotateAuthority(ctx, what.Absent)
 }
 
-// courierAdapter implements api.PartnerFeeds. A courier's file holds the partner's list and the partner's
+// courierAdapter implements backend.PartnerFeeds. A courier's file holds the partner's list and the partner's
 // acknowledgement of this country's list.
 type courierAdapter struct {
 	*cluster.Node
 	server *feedserve.Server
 }
 
-// ImportFeed implements api.PartnerFeeds.
+// ImportFeed implements backend.PartnerFeeds.
 func (a courierAdapter) ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error {
 	if err := a.Node.ImportFeed(ctx, origin, actor, file); err != nil {
 		return err
@@ -160,13 +160,13 @@ func (a courierAdapter) ImportFeed(ctx context.Context, origin watchlist.Country
 	return feedserve.Explain(err)
 }
 
-// photoAdapter implements api.Blobs, including the photos of partner countries' entries.
+// photoAdapter implements backend.Blobs, including the photos of partner countries' entries.
 type photoAdapter struct {
 	*blob.Store
 	node *cluster.Node
 }
 
-// Photo implements api.Blobs.
+// Photo implements backend.Blobs.
 func (a photoAdapter) Photo(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) ([]byte, error) {
 	return a.node.Photo(ctx, e, id)
 }
@@ -176,7 +176,7 @@ func (a photoAdapter) ReadSmallCopy(e watchlist.EntryID, id watchlist.BlobID) []
 	return a.node.PhotoCopies().Read(e, id)
 }
 
-// auditAdapter implements api.AuditReader. last returns this log's latest checkpoint as the cluster has replicated it,
+// auditAdapter implements backend.AuditReader. last returns this log's latest checkpoint as the cluster has replicated it,
 // or watchlist.ErrNotFound.
 type auditAdapter struct {
 	*audit.Log
@@ -187,20 +187,20 @@ func newAuditAdapter(n *cluster.Node) auditAdapter {
 	return auditAdapter{n.Audit(), func() (watchlist.AuditCheckpoint, error) { return n.Registry().LastCheckpoint(n.ID()) }}
 }
 
-// Verify implements api.AuditReader. It also compares the log with its replicated checkpoint, because a log with an
+// Verify implements backend.AuditReader. It also compares the log with its replicated checkpoint, because a log with an
 // intact chain may still be an older copy, or a forgery by somebody who has the node's key.
-func (a auditAdapter) Verify() (api.AuditProof, error) {
+func (a auditAdapter) Verify() (backend.AuditProof, error) {
 	last, err := a.last() // Read the checkpoint first, so that it is not ahead of the verified log.
 	known := err == nil
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
-		return api.AuditProof{}, err
+		return backend.AuditProof{}, err
 	}
 	r, err := a.Log.Verify()
 	var bad *audit.CorruptError
 	if errors.As(err, &bad) {
-		return api.AuditProof{Events: max(bad.Seq, 1) - 1, Damage: describeDamage(err)}, nil
+		return backend.AuditProof{Events: max(bad.Seq, 1) - 1, Damage: describeDamage(err)}, nil
 	}
-	out := api.AuditProof{Events: r.Events, LastTime: r.LastTime, Head: r.Head}
+	out := backend.AuditProof{Events: r.Events, LastTime: r.LastTime, Head: r.Head}
 	if err != nil || !known {
 		return out, err
 	}
@@ -208,14 +208,14 @@ func (a auditAdapter) Verify() (api.AuditProof, error) {
 	if r.Events > last.Last {
 		next, err := a.Read(last.Last+1, 1)
 		if err != nil {
-			return api.AuditProof{}, err
+			return backend.AuditProof{}, err
 		}
 		if len(next) == 1 && next[0].Seq == last.Last+1 {
 			head = hex.EncodeToString(next[0].Prev)
 		}
 	}
 	if r.Events < last.Last || head != hex.EncodeToString(last.Head) {
-		return api.AuditProof{
+		return backend.AuditProof{
 			Damage: "whole in itself, but not the log that the other nodes remember: it was replaced by an older copy, begun anew, or made again",
 		}, nil
 	}
@@ -223,7 +223,7 @@ func (a auditAdapter) Verify() (api.AuditProof, error) {
 	return out, nil
 }
 
-// edgeAdapter implements api.EdgePosts.
+// edgeAdapter implements backend.EdgePosts.
 type edgeAdapter struct {
 	reg    *registry.Store
 	server *feedserve.Server
@@ -231,7 +231,7 @@ type edgeAdapter struct {
 	*fleet.Surveyor
 }
 
-// Invite implements api.EdgePosts.
+// Invite implements backend.EdgePosts.
 func (a edgeAdapter) Invite(name string, addresses []string) (put command.EdgePostPut, invitation string, err error) {
 	own, err := a.reg.Cluster()
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/api"
 	"vigie/cluster/snapshot"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -30,10 +30,10 @@ type countedList interface {
 	Entries(after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool) ([]*watchlist.Entry, watchlist.EntryID, error)
 }
 
-// alertCounter implements api.AlertCounter. It is safe for concurrent use.
+// alertCounter implements backend.AlertCounter. It is safe for concurrent use.
 type alertCounter struct {
 	list      countedList
-	forecasts api.AlertForecaster
+	forecasts backend.AlertForecaster
 	country   watchlist.Country
 	// position changes whenever an entry changes, once the indexes have followed.
 	position func() uint64
@@ -46,7 +46,7 @@ type alertCounter struct {
 	waiting atomic.Int32
 
 	mu   sync.Mutex // guards the fields below
-	last api.AlertCensus
+	last backend.AlertCensus
 	// at is the position of the last count, and began its start. A long list is not counted unasked before restUntil.
 	at               uint64
 	began, restUntil time.Time
@@ -59,9 +59,9 @@ func (s *server) newAlertCounter() *alertCounter {
 	}
 }
 
-// Latest implements api.AlertCounter. If the last count is out of date, Latest counts a short list again, and starts the count of a
+// Latest implements backend.AlertCounter. If the last count is out of date, Latest counts a short list again, and starts the count of a
 // long list in the background.
-func (a *alertCounter) Latest() api.AlertCensus {
+func (a *alertCounter) Latest() backend.AlertCensus {
 	last, current, rested := a.state()
 	switch {
 	case current:
@@ -82,7 +82,7 @@ func (a *alertCounter) Latest() api.AlertCensus {
 }
 
 // state returns the last count, whether it is current, and whether the rest after it is over.
-func (a *alertCounter) state() (last api.AlertCensus, current, rested bool) {
+func (a *alertCounter) state() (last backend.AlertCensus, current, rested bool) {
 	position := a.position()
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -100,8 +100,8 @@ func (a *alertCounter) refresh() {
 	}
 }
 
-// Count implements api.AlertCounter.
-func (a *alertCounter) Count(ctx context.Context, unchangedSince int64) (api.AlertCensus, error) {
+// Count implements backend.AlertCounter.
+func (a *alertCounter) Count(ctx context.Context, unchangedSince int64) (backend.AlertCensus, error) {
 	a.waiting.Add(1)
 	defer a.waiting.Add(-1)
 	select {
@@ -109,12 +109,12 @@ func (a *alertCounter) Count(ctx context.Context, unchangedSince int64) (api.Ale
 		defer func() { <-a.turn }()
 		return a.count(ctx, unchangedSince)
 	case <-ctx.Done():
-		return api.AlertCensus{}, ctx.Err()
+		return backend.AlertCensus{}, ctx.Err()
 	}
 }
 
 // count reads the list and keeps the result, unless it fails. The caller has the turn.
-func (a *alertCounter) count(ctx context.Context, unchangedSince int64) (api.AlertCensus, error) {
+func (a *alertCounter) count(ctx context.Context, unchangedSince int64) (backend.AlertCensus, error) {
 	began, position := time.Now(), a.position()
 	census, err := a.tally(ctx, unchangedSince)
 	a.mu.Lock()
@@ -126,8 +126,8 @@ func (a *alertCounter) count(ctx context.Context, unchangedSince int64) (api.Ale
 	return census, err
 }
 
-func (a *alertCounter) tally(ctx context.Context, unchangedSince int64) (api.AlertCensus, error) {
-	census := api.AlertCensus{At: a.now(), Groups: map[api.AlertGroup]api.AlertTally{}}
+func (a *alertCounter) tally(ctx context.Context, unchangedSince int64) (backend.AlertCensus, error) {
+	census := backend.AlertCensus{At: a.now(), Groups: map[backend.AlertGroup]backend.AlertTally{}}
 	forecast, pace := a.forecasts.ForecastAlerts(), snapshot.NewPacer(&a.waiting)
 	for after, more := watchlist.EntryID(""), true; more; more = after != "" {
 		page, next, err := a.list.Entries(after, countPage, nil)
@@ -135,13 +135,13 @@ func (a *alertCounter) tally(ctx context.Context, unchangedSince int64) (api.Ale
 			err = ctx.Err()
 		}
 		if err != nil {
-			return api.AlertCensus{}, fmt.Errorf("count the entries: %w", err)
+			return backend.AlertCensus{}, fmt.Errorf("count the entries: %w", err)
 		}
 		for _, e := range page {
 			if pace.Step(); e.EffectiveStatus(census.At) != watchlist.StatusActive {
 				continue
 			}
-			group := api.AlertGroup{
+			group := backend.AlertGroup{
 				Owner: e.Origin, Public: e.Source.IsPublic(), Discreet: e.Action == watchlist.ActionDiscreetCheck,
 				Unchanged: e.UpdatedAt <= unchangedSince,
 			}
@@ -164,7 +164,7 @@ func (a *alertCounter) registerMetrics(reg prometheus.Registerer) {
 		if census.At == 0 {
 			return
 		}
-		var own, public, partners api.AlertTally
+		var own, public, partners backend.AlertTally
 		for group, t := range census.Groups {
 			sum := &own
 			switch {
@@ -181,7 +181,7 @@ func (a *alertCounter) registerMetrics(reg prometheus.Registerer) {
 			sum.Displaced += t.Displaced
 		}
 		const name, help = "vigie_entries_alerting", "Active entries that do not always alert, by when they do; without discreet entries."
-		for list, t := range map[string]api.AlertTally{"own": own, "public_lists": public, "partners": partners} {
+		for list, t := range map[string]backend.AlertTally{"own": own, "public_lists": public, "partners": partners} {
 			m.gauge(name, help, float64(t.AfterQuestion), "list", list, "when", string(watchlist.AlertsAfterQuestion))
 			m.gauge(name, help, float64(t.WithDocument), "list", list, "when", string(watchlist.AlertsWithDocument))
 			m.gauge(name, help, float64(t.Never), "list", list, "when", string(watchlist.AlertsNever))

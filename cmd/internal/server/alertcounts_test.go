@@ -12,7 +12,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/api"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -56,6 +56,10 @@ func (l *judgedList) Entries(after watchlist.EntryID, limit int, _ func(*watchli
 	return page, "", l.err
 }
 
+func (l *judgedList) ForecastAlertsUnder(watchlist.SearchRules) func(*watchlist.Entry) watchlist.AlertForecast {
+	return l.ForecastAlerts()
+}
+
 func (l *judgedList) ForecastAlerts() func(*watchlist.Entry) watchlist.AlertForecast {
 	l.counts.Add(1)
 	return func(e *watchlist.Entry) watchlist.AlertForecast {
@@ -70,7 +74,7 @@ func (l *judgedList) counter() *alertCounter {
 	}
 }
 
-var ownGroup = api.AlertGroup{Owner: watchlist.Origin{Country: "SEN"}}
+var ownGroup = backend.AlertGroup{Owner: watchlist.Origin{Country: "SEN"}}
 
 func mixedList() *judgedList {
 	l := &judgedList{}
@@ -88,7 +92,7 @@ func mixedList() *judgedList {
 func TestCountGroupsTheActiveEntries(t *testing.T) {
 	census, err := mixedList().counter().Count(t.Context(), 10)
 	own := ownGroup.Owner
-	want := map[api.AlertGroup]api.AlertTally{
+	want := map[backend.AlertGroup]backend.AlertTally{
 		{Owner: own, Unchanged: true}: {Always: 2 * countPage, AfterQuestion: 3, Displaced: 3, LastChange: 10},
 		{Owner: own}:                  {WithDocument: 2, LastChange: 20},
 		{Owner: watchlist.Origin{Country: "MLI"}, Unchanged: true}: {Never: 4, LastChange: 10},

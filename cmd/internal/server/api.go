@@ -21,9 +21,8 @@ import (
 	"vigie/cmd/internal/galleries"
 	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/passwordcost"
+	"vigie/index/document"
 	"vigie/internal/address"
-	"vigie/internal/backend"
-	"vigie/internal/changeset"
 	"vigie/watchlist"
 )
 
@@ -87,9 +86,6 @@ func (s *server) DescribeMissingAddress() watchlist.Advice {
 }
 
 // apiDeps connects the API to the node, the indexes and the adapters, and registers the adapters' metrics.
-//
-// The API would replace an extension that a dependency lacks by a fallback, in silence. The conversions to the complete
-// interfaces make that an error of compilation.
 func (s *server) apiDeps() api.Deps {
 	node, reg := s.node, s.node.Registry()
 	calibrations := galleries.Reports{Set: s.galleries, TargetFPIR: s.policy.targetFPIR}
@@ -103,35 +99,30 @@ func (s *server) apiDeps() api.Deps {
 	calendar.registerMetrics(s.metrics)
 	evidence := evidenceAdapter{node, calibrations, s.names.index.Table}
 	ordered := postAdapter{reg, node.Home}
-	var (
-		_ changeset.Drafter       = node
-		_ auth.HomeOrders         = ordered
-		_ backend.FactorRules     = ordered
-		_ backend.PositionReader  = reg
-		_ backend.EntryRows       = &s.listing
-		_ backend.RulesForecaster = s.galleries.First
-	)
 	return api.Deps{
 		Writer:       node,
+		Drafter:      node,
 		Consistency:  node,
-		ClusterAdmin: backend.CompleteClusterAdmin(node),
+		ClusterAdmin: node,
 		Services:     node,
 		Holders:      node,
 		Referrals:    node,
 		Corrections:  node,
-		Local:        backend.CompleteLocal(node.LocalRecords()),
+		Local:        node.LocalRecords(),
 
-		Entries:       backend.CompleteEntries(reg),
+		Entries:       reg,
 		Warrants:      &s.listing,
 		Listing:       &s.listing,
-		Reports:       backend.CompleteReports(findableReports{reg, s.documents}),
+		Reports:       findableReports{reg, s.documents},
 		Accounts:      ordered,
+		Factors:       ordered,
+		Orders:        ordered,
 		AccountList:   ordered,
 		Passkeys:      reg,
 		Adjudications: reg,
-		Editions:      backend.CompleteEditions(reg),
+		Editions:      reg,
 		Decisions:     reg,
-		Notes:         backend.CompleteNotes(reg),
+		Notes:         reg,
 		Cases:         ordered,
 		SearchRules:   reg,
 
@@ -141,7 +132,7 @@ func (s *server) apiDeps() api.Deps {
 		AlertCounts:  alerts,
 		Faces:        s.galleries,
 		Calibrations: calibrations,
-		Enroller:     backend.CompleteEnroller(s.faces),
+		Enroller:     s.faces,
 		Pages:        s.faces,
 		StoredPhotos: storedPhotosAdapter{&s.examiner, s.reencoder},
 		Names:        s.names.index,
@@ -149,26 +140,27 @@ func (s *server) apiDeps() api.Deps {
 		Texts:        s.texts,
 
 		Auditor:     s.auditor,
-		AuditReader: backend.CompleteAuditReader(formerLogAdapter{newAuditAdapter(node), node}),
-		Evidence:    backend.CompleteEvidence(evidence),
+		AuditReader: newAuditAdapter(node),
+		FormerLogs:  formerLogAdapter{node},
+		Evidence:    evidence,
 		Handovers:   handoverAdapter{evidence, s.faces},
 		Statistics:  statisticsAdapter{node},
 		Activity:    statisticsAdapter{node},
-		Blobs:       backend.CompleteBlobs(photoAdapter{node.Blobs(), node}),
+		Blobs:       photoAdapter{node.Blobs(), node},
 		Provisional: provisionalAdapter{node.Provisional(), node.Blobs()},
 		Eraser:      eraseAdapter{node},
-		Thefts:      backend.CompleteThefts(s.thefts),
-		Calendar:    backend.CompleteCalendar(calendar),
+		Thefts:      s.thefts,
+		Calendar:    calendar,
 		Rotation:    rotationAdapter{node},
 		Webhooks:    webhookAdapter{reg},
-		Cluster:     backend.CompleteCluster(s.newStatusAdapter(deadlines)),
+		Cluster:     s.newStatusAdapter(deadlines),
 
-		Partners:    backend.CompletePartners(partners),
-		PartnerKeys: backend.CompletePartnerKeys(partners),
-		Losses:      backend.CompleteLosses(partners),
+		Partners:    partners,
+		PartnerKeys: partners,
+		Losses:      partners,
 		Disclosures: partners,
 		Feeds:       courierAdapter{node, s.partners},
-		EdgePosts:   backend.CompleteEdgePosts(edgeAdapter{reg, s.partners, node, s.newSurveyor()}),
+		EdgePosts:   edgeAdapter{reg, s.partners, node, s.newSurveyor()},
 	}
 }
 
@@ -250,5 +242,15 @@ func loadProvider(p *config.Provider) (*auth.ProviderConfig, error) {
 // findableReports adds the index of documents to the stored reports.
 type findableReports struct {
 	*registry.Store
-	api.ReportFinder
+	index *document.Index
+}
+
+// FindReports implements backend.ReportReader.
+func (r findableReports) FindReports(ctx context.Context, d watchlist.Document) ([]watchlist.ReportID, error) {
+	return r.index.FindReports(ctx, d)
+}
+
+// ListCorrectedReports implements backend.ReportReader.
+func (r findableReports) ListCorrectedReports() []watchlist.ReportID {
+	return r.index.ListCorrectedReports()
 }

@@ -7,12 +7,12 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/api"
 	"vigie/cluster"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
-// calendarAdapter implements api.Calendar.
+// calendarAdapter implements backend.Calendar.
 type calendarAdapter struct {
 	node *cluster.Node
 	log  *slog.Logger
@@ -21,7 +21,7 @@ type calendarAdapter struct {
 	ownCert     *ownCertificate
 }
 
-// ConfirmDate implements api.Calendar.
+// ConfirmDate implements backend.Calendar.
 func (a calendarAdapter) ConfirmDate(day watchlist.PartialDate) error {
 	if err := a.CheckDate(day); err != nil {
 		return err
@@ -29,13 +29,13 @@ func (a calendarAdapter) ConfirmDate(day watchlist.PartialDate) error {
 	return convertClockError(a.node.ConfirmClock(day))
 }
 
-// CheckDate implements backend.DateChecker. A doubt that lasts although a witness is heard is not ended even for a moment, since one
+// CheckDate implements backend.Calendar. A doubt that lasts although a witness is heard is not ended even for a moment, since one
 // write in that moment would make the cluster's time leap.
 func (a calendarAdapter) CheckDate(day watchlist.PartialDate) error {
 	st := a.node.Status()
 	hearsWitness := st.ClockOffsetMillis != 0 || a.node.Home() != nil && a.node.Linked()
 	if doubt := st.Stamp.Clock; doubt.Machine > doubt.Trusted && hearsWitness {
-		return api.ErrDateContradicted
+		return backend.ErrDateContradicted
 	}
 	return convertClockError(a.node.CheckDay(day))
 }
@@ -43,14 +43,14 @@ func (a calendarAdapter) CheckDate(day watchlist.PartialDate) error {
 func convertClockError(err error) error {
 	switch {
 	case errors.Is(err, cluster.ErrOtherDate):
-		return api.ErrOtherDate
+		return backend.ErrOtherDate
 	case errors.Is(err, cluster.ErrClockJump):
-		return api.ErrClockJump
+		return backend.ErrClockJump
 	}
 	return err
 }
 
-// CountEnding implements api.Calendar.
+// CountEnding implements backend.Calendar.
 func (a calendarAdapter) CountEnding(doubt watchlist.ClockDoubt) (n int, _ error) {
 	for e, err := range a.node.Registry().EachOutline() {
 		if err != nil {

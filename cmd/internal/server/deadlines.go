@@ -9,8 +9,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/api"
 	"vigie/cluster/snapshot"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -33,7 +33,7 @@ type deadlineCounter struct {
 	log      *slog.Logger
 
 	mu   sync.Mutex // guards the fields below
-	last api.Deadlines
+	last backend.Deadlines
 	// at is the position of the last count, and began its start. No count starts before restUntil.
 	at               uint64
 	began, restUntil time.Time
@@ -54,7 +54,7 @@ func (s *server) newDeadlines() *deadlineCounter {
 
 // get returns the last count. If that count is old or the list has changed, get starts another and waits for it
 // briefly, so the answer for a short list is current except in the rest after a slow count.
-func (d *deadlineCounter) get() api.Deadlines {
+func (d *deadlineCounter) get() backend.Deadlines {
 	d.mu.Lock()
 	if now := time.Now(); d.running == nil && now.After(d.restUntil) && (d.at != d.position() || now.Sub(d.began) > recountInterval) {
 		d.began, d.at, d.running = now, d.position(), make(chan struct{})
@@ -79,7 +79,7 @@ func (d *deadlineCounter) get() api.Deadlines {
 
 func (d *deadlineCounter) count(done chan struct{}) {
 	begin := time.Now()
-	sum := api.Deadlines{Deadlines: watchlist.Deadlines{At: d.now()}}
+	sum := backend.Deadlines{Deadlines: watchlist.Deadlines{At: d.now()}}
 	var failed error
 	pace := snapshot.NewPacer(&d.waiting)
 	for e, err := range d.outlines() {

@@ -8,17 +8,17 @@ import (
 	"slices"
 	"time"
 
-	"vigie/api"
 	"vigie/cluster"
 	"vigie/cmd/internal/dossier"
 	"vigie/cmd/internal/galleries"
+	"vigie/internal/backend"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/names"
 )
 
-// evidenceAdapter implements api.Evidence: it assembles the signed files for a court.
+// evidenceAdapter implements backend.Evidence: it assembles the signed files for a court.
 type evidenceAdapter struct {
 	node         *cluster.Node
 	calibrations galleries.Reports
@@ -26,8 +26,8 @@ type evidenceAdapter struct {
 	spellings func() *names.Table
 }
 
-// Dossier implements api.Evidence.
-func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte, error) {
+// Dossier implements backend.Evidence.
+func (a evidenceAdapter) Dossier(ctx context.Context, q backend.Disclosure) ([]byte, error) {
 	reg, e := a.node.Registry(), &q.Record.Encounter
 	setup, err := reg.Cluster()
 	if err != nil {
@@ -137,8 +137,8 @@ func (a evidenceAdapter) addNames(out *dossier.Disclosed, people []string) error
 	return err
 }
 
-// Journal implements api.Evidence.
-func (a evidenceAdapter) Journal(ctx context.Context, q api.JournalDisclosure) ([]byte, error) {
+// Journal implements backend.Evidence.
+func (a evidenceAdapter) Journal(ctx context.Context, q backend.JournalDisclosure) ([]byte, error) {
 	setup, err := a.node.Registry().Cluster()
 	if err != nil {
 		return nil, err
@@ -152,7 +152,9 @@ func (a evidenceAdapter) Journal(ctx context.Context, q api.JournalDisclosure) (
 }
 
 // gatherJournal asks every node for its events, and names their accounts and nodes.
-func (a evidenceAdapter) gatherJournal(ctx context.Context, setup command.ClusterSetup, q api.JournalDisclosure) (*dossier.Journal, error) {
+func (a evidenceAdapter) gatherJournal(
+	ctx context.Context, setup command.ClusterSetup, q backend.JournalDisclosure,
+) (*dossier.Journal, error) {
 	j := &dossier.Journal{Disclosed: a.newDisclosed(setup, q.By, q.Recipient, q.Reason), Asked: cluster.JournalQuery{
 		From: q.From.UnixMilli(), Until: q.Until.UnixMilli(), Entry: q.Entry, Account: q.Account, Post: q.Post,
 	}}
@@ -176,28 +178,28 @@ func (a evidenceAdapter) gatherJournal(ctx context.Context, setup command.Cluste
 	return j, nil
 }
 
-// ReadTrail implements api.TrailReader.
-func (a evidenceAdapter) ReadTrail(ctx context.Context, q api.JournalDisclosure) (api.Trail, error) {
+// ReadTrail implements backend.Evidence.
+func (a evidenceAdapter) ReadTrail(ctx context.Context, q backend.JournalDisclosure) (backend.Trail, error) {
 	setup, err := a.node.Registry().Cluster()
 	if err != nil {
-		return api.Trail{}, err
+		return backend.Trail{}, err
 	}
 	j, err := a.gatherJournal(ctx, setup, q)
 	if err != nil {
-		return api.Trail{}, err
+		return backend.Trail{}, err
 	}
 	trail, err := j.ReadTrail()
 	if err != nil {
-		return api.Trail{}, err
+		return backend.Trail{}, err
 	}
-	out := api.Trail{NextUntil: trail.NextUntil, Names: j.Accounts}
+	out := backend.Trail{NextUntil: trail.NextUntil, Names: j.Accounts}
 	for _, l := range slices.Backward(trail.Lines) {
-		out.Events = append(out.Events, api.TrailEvent{
+		out.Events = append(out.Events, backend.TrailEvent{
 			AuditEvent: l.AuditEvent, Node: l.Node, Refreshes: l.Refreshes, RefreshedAt: l.RefreshedAt,
 		})
 	}
 	for _, g := range trail.Gaps {
-		out.Gaps = append(out.Gaps, api.TrailGap{Node: g.Node, Reason: g.Reason, Since: g.Since})
+		out.Gaps = append(out.Gaps, backend.TrailGap{Node: g.Node, Reason: g.Reason, Since: g.Since})
 	}
 	for _, p := range j.Parts() {
 		out.Nodes = append(out.Nodes, p.Node)
@@ -206,10 +208,10 @@ func (a evidenceAdapter) ReadTrail(ctx context.Context, q api.JournalDisclosure)
 }
 
 // ReadGaps tells the API what a file of Dossier or Journal lacks.
-func (evidenceAdapter) ReadGaps(file []byte) (gaps []api.TrailGap, _ error) {
+func (evidenceAdapter) ReadGaps(file []byte) (gaps []backend.TrailGap, _ error) {
 	trail, err := dossier.ReadGaps(file)
 	for _, g := range trail.Gaps {
-		gaps = append(gaps, api.TrailGap{Node: g.Node, Reason: g.Reason, Since: g.Since})
+		gaps = append(gaps, backend.TrailGap{Node: g.Node, Reason: g.Reason, Since: g.Since})
 	}
 	return gaps, err
 }
@@ -327,7 +329,7 @@ func (a evidenceAdapter) addCalibration(ctx context.Context, h *dossier.Hit, ver
 }
 
 // groupErrorRates returns the error rates that were measured for a calibration, per group of people.
-func groupErrorRates(r api.CalibrationReport) []dossier.Measured {
+func groupErrorRates(r backend.CalibrationReport) []dossier.Measured {
 	byFold := map[string][]dossier.Measured{}
 	for _, f := range r.Folds {
 		byFold[f.Fold] = append(byFold[f.Fold], dossier.Measured{
@@ -346,7 +348,7 @@ func (a evidenceAdapter) accountName(id string) string {
 	return login
 }
 
-// NameActor implements api.TrailReader.
+// NameActor implements backend.Evidence.
 func (a evidenceAdapter) NameActor(id string) string {
 	if u, err := a.node.Registry().User(watchlist.UserID(id)); err == nil {
 		return u.Login

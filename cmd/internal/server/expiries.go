@@ -9,25 +9,27 @@ import (
 	"slices"
 	"time"
 
-	"vigie/api"
 	"vigie/cluster/feed"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
 // expirySources finds, by kind, everything whose end stops work. Accounts and partners' cards have no end, and the cluster issues
 // its certificate for the API daily. The map is only read.
-var expirySources = map[string]func(calendarAdapter) ([]api.Expiry, error){
+var expirySources = map[string]func(calendarAdapter) ([]backend.Expiry, error){
 	"authority":           calendarAdapter.findAuthorityEnd,
 	"node_certificate":    calendarAdapter.findNodeEnd,
 	"country_certificate": calendarAdapter.findCountryEnd,
 	"partner_certificate": calendarAdapter.findPartnerEnds,
 	"api_key":             calendarAdapter.findKeyEnds,
-	"provider_authority":  func(a calendarAdapter) ([]api.Expiry, error) { return []api.Expiry{{At: a.providerEnd}}, nil },
-	"api_certificate":     func(a calendarAdapter) ([]api.Expiry, error) { return []api.Expiry{{At: a.ownCert.readEnd()}}, nil },
+	"provider_authority":  func(a calendarAdapter) ([]backend.Expiry, error) { return []backend.Expiry{{At: a.providerEnd}}, nil },
+	"api_certificate": func(a calendarAdapter) ([]backend.Expiry, error) {
+		return []backend.Expiry{{At: a.ownCert.readEnd()}}, nil
+	},
 }
 
-// ListExpiries implements api.Calendar. A clock in doubt may be right, so what would end by it is announced too.
-func (a calendarAdapter) ListExpiries() (out []api.Expiry) {
+// ListExpiries implements backend.Calendar. A clock in doubt may be right, so what would end by it is announced too.
+func (a calendarAdapter) ListExpiries() (out []backend.Expiry) {
 	horizon := time.UnixMilli(max(a.node.Now().UnixMilli(), a.node.ClockDoubt().Machine)).Add(watchlist.ExpiryNotice)
 	for kind, find := range expirySources {
 		found, err := find(a)
@@ -40,37 +42,37 @@ func (a calendarAdapter) ListExpiries() (out []api.Expiry) {
 			}
 		}
 	}
-	slices.SortFunc(out, func(x, y api.Expiry) int {
+	slices.SortFunc(out, func(x, y backend.Expiry) int {
 		return cmp.Or(x.At.Compare(y.At), cmp.Compare(x.Kind+x.Name, y.Kind+y.Name))
 	})
 	return out
 }
 
-func (a calendarAdapter) findAuthorityEnd() ([]api.Expiry, error) {
+func (a calendarAdapter) findAuthorityEnd() ([]backend.Expiry, error) {
 	authority, err := a.node.Authority()
 	if len(authority.Certificates) == 0 {
 		return nil, err
 	}
-	return []api.Expiry{{At: authority.Certificates[0].NotAfter}}, err
+	return []backend.Expiry{{At: authority.Certificates[0].NotAfter}}, err
 }
 
 // findNodeEnd leaves out a certificate that ends only because its authority does.
-func (a calendarAdapter) findNodeEnd() ([]api.Expiry, error) {
+func (a calendarAdapter) findNodeEnd() ([]backend.Expiry, error) {
 	st := a.node.Status()
 	authority, err := a.findAuthorityEnd()
 	if len(authority) > 0 && authority[0].At.UnixMilli() == st.CertificateEnds {
 		return nil, err
 	}
-	return []api.Expiry{{Name: st.Name, At: time.UnixMilli(st.CertificateEnds)}}, err
+	return []backend.Expiry{{Name: st.Name, At: time.UnixMilli(st.CertificateEnds)}}, err
 }
 
-func (a calendarAdapter) findCountryEnd() ([]api.Expiry, error) {
+func (a calendarAdapter) findCountryEnd() ([]backend.Expiry, error) {
 	border, err := a.node.Registry().Border()
-	return []api.Expiry{{At: time.UnixMilli(certifiedUntil(border))}}, err
+	return []backend.Expiry{{At: time.UnixMilli(certifiedUntil(border))}}, err
 }
 
 // findPartnerEnds returns when the last certified feed key of each partner ends.
-func (a calendarAdapter) findPartnerEnds() (out []api.Expiry, _ error) {
+func (a calendarAdapter) findPartnerEnds() (out []backend.Expiry, _ error) {
 	all, failed := a.node.Registry().ReceivedAll()
 	for _, list := range all {
 		if list.Removed != nil || len(list.Ratchet) == 0 {
@@ -84,18 +86,18 @@ func (a calendarAdapter) findPartnerEnds() (out []api.Expiry, _ error) {
 				end = max(end, key.Until)
 			}
 		}
-		out = append(out, api.Expiry{Name: string(list.Origin), At: time.UnixMilli(end)})
+		out = append(out, backend.Expiry{Name: string(list.Origin), At: time.UnixMilli(end)})
 	}
 	return out, failed
 }
 
 // findKeyEnds leaves out the keys that nobody misses: those that were revoked, or ended over a month ago.
-func (a calendarAdapter) findKeyEnds() (out []api.Expiry, _ error) {
+func (a calendarAdapter) findKeyEnds() (out []backend.Expiry, _ error) {
 	keys, err := a.node.Registry().APIKeys()
 	since := a.node.Now().Add(-watchlist.ExpiryNotice)
 	for _, key := range keys {
 		if end := time.UnixMilli(key.ExpiresAt); !key.Revoked && end.After(since) {
-			out = append(out, api.Expiry{Name: key.Label, At: end})
+			out = append(out, backend.Expiry{Name: key.Label, At: end})
 		}
 	}
 	return out, err

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"time"
 
-	"vigie/api"
 	"vigie/cmd/internal/fleet"
 	"vigie/cmd/internal/galleries"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -70,21 +70,21 @@ func (s *server) registerPostMetrics() {
 			s.log.Warn("the edge posts are missing from the metrics", "error", err)
 			return
 		}
-		counts := map[api.PostHealth]float64{}
+		counts := map[backend.PostHealth]float64{}
 		for i := range posts {
 			if p := &posts[i]; p.RemovedAt == 0 {
 				counts[p.Health]++
 				samplePost(m, p, surveyor.Now())
 			}
 		}
-		for _, health := range []api.PostHealth{api.PostOK, api.PostUnknown, api.PostTrouble} {
+		for _, health := range []backend.PostHealth{backend.PostOK, backend.PostUnknown, backend.PostTrouble} {
 			m.gauge("vigie_edge_posts", "Edge posts that are invited or have joined.", counts[health], "health", string(health))
 		}
 	}))
 }
 
 // samplePost leaves out what a post has not reported.
-func samplePost(m sampler, p *api.EdgePostStatus, now time.Time) {
+func samplePost(m sampler, p *backend.EdgePostStatus, now time.Time) {
 	gauge := func(name, help string, value float64, labels ...string) {
 		m.gauge("vigie_edge_post_"+name, help, value, append(labels, "post", p.Name)...)
 	}

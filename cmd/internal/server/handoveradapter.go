@@ -6,28 +6,28 @@ import (
 	"slices"
 	"time"
 
-	"vigie/api"
 	"vigie/cmd/internal/dossier"
 	"vigie/cmd/internal/smallphoto"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
 // handoverPhotoTimeout is how long a handover page waits for the photos of one side: for a partner to send them, or for the engine.
 const handoverPhotoTimeout = 10 * time.Second
 
-// handoverAdapter implements api.Handovers.
+// handoverAdapter implements backend.Handovers.
 type handoverAdapter struct {
 	evidence evidenceAdapter
 	faces    smallphoto.FaceFinder
 }
 
-// Compare implements api.Handovers.
+// Compare implements backend.Handovers.
 func (a handoverAdapter) Compare(t *watchlist.Traveller, e *watchlist.Entry) []watchlist.FieldComparison {
 	return dossier.Compare(a.evidence.spellings(), t, e)
 }
 
-// MakePage implements api.Handovers.
-func (a handoverAdapter) MakePage(ctx context.Context, q api.Handover) ([]byte, error) {
+// MakePage implements backend.Handovers.
+func (a handoverAdapter) MakePage(ctx context.Context, q backend.Handover) ([]byte, error) {
 	node := a.evidence.node
 	setup, err := node.Registry().Cluster()
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"vigie/internal/backend"
 )
 
-// WritePrivacyReport implements backend.ReportWriter.
+// WritePrivacyReport implements backend.Evidence.
 func (a evidenceAdapter) WritePrivacyReport(r backend.Report) ([]byte, error) {
 	var answers facts.Answers
 	if err := json.Unmarshal(r.Answers, &answers); err != nil {
@@ -23,7 +23,7 @@ func (a evidenceAdapter) WritePrivacyReport(r backend.Report) ([]byte, error) {
 	return dossier.PrivacyPage(page)
 }
 
-// WritePublicReport implements backend.ReportWriter.
+// WritePublicReport implements backend.Evidence.
 func (a evidenceAdapter) WritePublicReport(r backend.Report) ([]byte, error) {
 	var answers facts.Answers
 	if err := json.Unmarshal(r.Answers, &answers); err != nil {
@@ -34,7 +34,7 @@ func (a evidenceAdapter) WritePublicReport(r backend.Report) ([]byte, error) {
 	return dossier.PublicPage(page)
 }
 
-// CheckFile implements backend.FileChecker.
+// CheckFile implements backend.Evidence.
 func (a evidenceAdapter) CheckFile(_ context.Context, file []byte) (backend.FileCheck, error) {
 	finding, v := dossier.Inspect(file)
 	if finding != dossier.Intact {

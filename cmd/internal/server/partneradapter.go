@@ -10,12 +10,12 @@ import (
 	"strings"
 	"time"
 
-	"vigie/api"
 	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/cmd/internal/fleet"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -42,13 +42,13 @@ func (a partnerAdapter) now() time.Time {
 	return now
 }
 
-// Country implements api.Partners.
-func (a partnerAdapter) Country() (api.CountryStatus, error) {
+// Country implements backend.Partners.
+func (a partnerAdapter) Country() (backend.CountryStatus, error) {
 	own, err := a.origin()
 	if err != nil {
-		return api.CountryStatus{}, err
+		return backend.CountryStatus{}, err
 	}
-	out := api.CountryStatus{Country: own.Country}
+	out := backend.CountryStatus{Country: own.Country}
 	b, err := a.reg.Border()
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return out, nil
@@ -114,8 +114,8 @@ func certifiedUntil(b watchlist.Border) int64 {
 	return c.Until(b.Epoch, own)
 }
 
-// Partners implements api.Partners.
-func (a partnerAdapter) Partners() ([]api.PartnerStatus, error) {
+// Partners implements backend.Partners.
+func (a partnerAdapter) Partners() ([]backend.PartnerStatus, error) {
 	all, err := a.reg.Partners()
 	if err != nil || len(all) == 0 {
 		return nil, err
@@ -128,14 +128,14 @@ func (a partnerAdapter) Partners() ([]api.PartnerStatus, error) {
 	if err != nil {
 		return nil, err
 	}
-	var out []api.PartnerStatus
+	var out []backend.PartnerStatus
 	for _, p := range all {
-		st := api.PartnerStatus{Partner: p, Fingerprint: feed.Fingerprint(p.Card)}
+		st := backend.PartnerStatus{Partner: p, Fingerprint: feed.Fingerprint(p.Card)}
 		for _, f := range feeds {
 			if f.Country != p.Card.Country || f.Ended {
 				continue
 			}
-			st.Sending = &api.PartnerSending{
+			st.Sending = &backend.PartnerSending{
 				Feed: string(f.ID), Epoch: f.Epoch, Size: f.Size, Records: f.Live, Policy: f.Policy, KeyNo: uint64(f.Keys.Generation),
 				Issued: f.Issued, Keyed: f.KeyedAt, Unfinished: f.Walk != "",
 				Certified:   f.Keys.Epoch == f.Epoch && isCertified(b, f.Epoch, f.Size, f.Issued),
@@ -145,7 +145,7 @@ func (a partnerAdapter) Partners() ([]api.PartnerStatus, error) {
 				st.Sending.Cosigned, st.Sending.CosignedAt = x.Size, x.At
 			}
 			if l := f.Lost; l != nil {
-				st.Sending.Loss = &api.FeedLoss{
+				st.Sending.Loss = &backend.FeedLoss{
 					Epoch: f.Epoch, At: l.At, Returned: l.Back, Ended: l.Ended, Unclear: l.Unclear, Newer: l.Newer, Photos: l.Photos,
 				}
 				if f.Fork != nil {
@@ -167,30 +167,25 @@ func (a partnerAdapter) Partners() ([]api.PartnerStatus, error) {
 	return out, nil
 }
 
-// Sharing implements api.Partners.
-func (a partnerAdapter) Sharing(version uint64) (api.SharingDecision, error) {
+// Sharing implements backend.Partners.
+func (a partnerAdapter) Sharing(version uint64) (backend.SharingDecision, error) {
 	own, err := a.origin()
 	if err != nil {
-		return api.SharingDecision{}, err
+		return backend.SharingDecision{}, err
 	}
 	list, err := a.reg.SharingDecisions()
 	switch {
 	case err != nil:
-		return api.SharingDecision{}, err
+		return backend.SharingDecision{}, err
 	case version > uint64(len(list)):
-		return api.SharingDecision{}, watchlist.ErrNotFound
+		return backend.SharingDecision{}, watchlist.ErrNotFound
 	case len(list) == 0:
-		return api.SharingDecision{Policy: sharing.Policy{Format: sharing.Format, Owner: own.Country}}, nil
+		return backend.SharingDecision{Policy: sharing.Policy{Format: sharing.Format, Owner: own.Country}}, nil
 	case version == 0:
 		version = uint64(len(list))
 	}
 	x := list[version-1]
-	return api.SharingDecision{Policy: x.Policy, By: x.By, At: x.At}, nil
-}
-
-// Export implements api.Partners.
-func (a partnerAdapter) Export(c watchlist.Country, from, lost uint64, w io.Writer) error {
-	return a.WriteFile(context.Background(), c, watchlist.CourierOrder{From: from, LostAfter: lost}, func(watchlist.CourierContents) {}, w)
+	return backend.SharingDecision{Policy: x.Policy, By: x.By, At: x.At}, nil
 }
 
 // WriteFile is Export for a caller that wants to know what the file holds.
@@ -204,7 +199,7 @@ func (a partnerAdapter) WriteFile(
 	return b.Flush()
 }
 
-// SetUp implements api.PartnerKeys.
+// SetUp implements backend.PartnerKeys.
 func (a partnerAdapter) SetUp(said watchlist.Border, newKey bool) (command.BorderPut, error) {
 	own, err := a.origin()
 	if err != nil {
@@ -228,7 +223,7 @@ func (a partnerAdapter) SetUp(said watchlist.Border, newKey bool) (command.Borde
 	return command.BorderPut{Border: b}, errors.Join(err, errLevel)
 }
 
-// Pair implements api.PartnerKeys.
+// Pair implements backend.PartnerKeys.
 func (a partnerAdapter) Pair(text, fingerprint string, follow, replace bool) (command.PartnerPut, error) {
 	card, err := feed.ParseCard(text)
 	if err != nil {
@@ -281,7 +276,7 @@ func (a partnerAdapter) nextKeys(c watchlist.Country, recipient []byte) (command
 	return command.FeedKeys{}, watchlist.ErrNotFound
 }
 
-// Rekey implements api.PartnerKeys.
+// Rekey implements backend.PartnerKeys.
 func (a partnerAdapter) Rekey(c watchlist.Country) (command.FeedRekey, error) {
 	p, err := a.reg.Partner(c)
 	if err != nil {
@@ -291,36 +286,36 @@ func (a partnerAdapter) Rekey(c watchlist.Country) (command.FeedRekey, error) {
 	return command.FeedRekey{Keys: keys}, err
 }
 
-// Copy implements api.PartnerKeys.
+// Copy implements backend.PartnerKeys.
 func (a partnerAdapter) Copy(e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, error) {
 	return feed.CopyOf(e, g)
 }
 
-// Disclosures implements api.Disclosures.
-func (a partnerAdapter) Disclosures() ([]api.PartnerDisclosure, error) {
+// Disclosures implements backend.Disclosures.
+func (a partnerAdapter) Disclosures() ([]backend.PartnerDisclosure, error) {
 	all, err := a.reg.Disclosures()
-	out := make([]api.PartnerDisclosure, len(all))
+	out := make([]backend.PartnerDisclosure, len(all))
 	for i, x := range all {
-		out[i] = api.PartnerDisclosure{To: x.To, Entry: x.Entry, Groups: x.Groups, By: x.By, Reason: x.Reason, At: x.At}
+		out[i] = backend.PartnerDisclosure{To: x.To, Entry: x.Entry, Groups: x.Groups, By: x.By, Reason: x.Reason, At: x.At}
 	}
 	return out, err
 }
 
-// Disclosed implements api.Disclosures.
-func (a partnerAdapter) Disclosed(id watchlist.EntryID) ([]api.DisclosedPart, error) {
+// Disclosed implements backend.Disclosures.
+func (a partnerAdapter) Disclosed(id watchlist.EntryID) ([]backend.DisclosedPart, error) {
 	all, err := a.reg.Disclosed(id)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return nil, nil
 	} else if err != nil {
 		return nil, err
 	}
-	out := make([]api.DisclosedPart, len(all.Parts))
+	out := make([]backend.DisclosedPart, len(all.Parts))
 	for i, p := range all.Parts {
 		var x feed.Disclosure
 		if err := command.Unmarshal(p.Disclosure, &x); err != nil {
 			return nil, fmt.Errorf("a disclosure that is kept: %w", err)
 		}
-		out[i] = api.DisclosedPart{Group: p.Group, At: p.At}
+		out[i] = backend.DisclosedPart{Group: p.Group, At: p.At}
 		if out[i].Entry, err = x.Entry(); err != nil {
 			return nil, fmt.Errorf("a disclosure that is kept: %w", err)
 		}
@@ -332,8 +327,8 @@ func (a partnerAdapter) Disclosed(id watchlist.EntryID) ([]api.DisclosedPart, er
 	return out, nil
 }
 
-// Holders implements api.Disclosures.
-func (a partnerAdapter) Holders(id watchlist.EntryID) (out []api.EntryHolder, err error) {
+// Holders implements backend.Disclosures.
+func (a partnerAdapter) Holders(id watchlist.EntryID) (out []backend.EntryHolder, err error) {
 	v, feeds, err := fleet.ViewFeeds(a.reg)
 	if err != nil {
 		return nil, err
@@ -357,7 +352,7 @@ func (a partnerAdapter) Holders(id watchlist.EntryID) (out []api.EntryHolder, er
 		if k.Leaf == nil {
 			continue // A record's last leaf is never missing.
 		}
-		h := api.EntryHolder{Partner: f.Country, Revision: k.Leaf.Revision, Gone: k.Leaf.Type == feed.Tombstone, ToldAt: k.Leaf.Time}
+		h := backend.EntryHolder{Partner: f.Country, Revision: k.Leaf.Revision, Gone: k.Leaf.Type == feed.Tombstone, ToldAt: k.Leaf.Time}
 		h.BodyVersion = f.BodyVersion()
 		if x := f.Cosigned; x != nil && x.Size > at {
 			h.SignedAt = x.At

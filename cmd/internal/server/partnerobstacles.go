@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"vigie/api"
 	"vigie/cluster/feedpull"
 	"vigie/cmd/internal/fleet"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -161,7 +161,7 @@ var obstacleWords = map[string]struct{ cause, remedy string }{
 type obstacles struct {
 	partner   watchlist.Country
 	receiving bool // receiving is the direction of what is added next.
-	found     []api.PartnerObstacle
+	found     []backend.PartnerObstacle
 	// now is this node's time, and isTrusted is false while its clock is wrong or in doubt.
 	now       time.Time
 	isTrusted bool
@@ -175,11 +175,15 @@ func (o *obstacles) add(code string, facts ...string) {
 	if len(facts) > 0 {
 		cause += " (" + strings.Join(facts, ", ") + ")"
 	}
-	o.found = append(o.found, api.PartnerObstacle{Receiving: o.receiving, Code: code, Detail: cause, Remedy: name.Replace(words.remedy)})
+	o.found = append(o.found, backend.PartnerObstacle{
+		Receiving: o.receiving, Code: code, Detail: cause, Remedy: name.Replace(words.remedy),
+	})
 }
 
-// Obstacles implements api.ObstacleFinder.
-func (a partnerAdapter) Obstacles(ctx context.Context, p api.PartnerStatus, held watchlist.PartnerList) ([]api.PartnerObstacle, error) {
+// Obstacles implements backend.Partners.
+func (a partnerAdapter) Obstacles(
+	ctx context.Context, p backend.PartnerStatus, held watchlist.PartnerList,
+) ([]backend.PartnerObstacle, error) {
 	own, err := a.reg.Border()
 	if err != nil {
 		return nil, err
@@ -199,7 +203,7 @@ func (a partnerAdapter) Obstacles(ctx context.Context, p api.PartnerStatus, held
 }
 
 // checkDelivery finds what keeps the partner from getting this country's feed.
-func (a partnerAdapter) checkDelivery(o *obstacles, own watchlist.Border, f *api.PartnerSending) error {
+func (a partnerAdapter) checkDelivery(o *obstacles, own watchlist.Border, f *backend.PartnerSending) error {
 	switch {
 	case f.Another:
 		o.add("another_history")
@@ -237,7 +241,7 @@ func (a partnerAdapter) checkDelivery(o *obstacles, own watchlist.Border, f *api
 }
 
 // isOverdue reports whether the first step that the partner has not confirmed is older than fetchOverdue.
-func (a partnerAdapter) isOverdue(f *api.PartnerSending) (overdue bool, err error) {
+func (a partnerAdapter) isOverdue(f *backend.PartnerSending) (overdue bool, err error) {
 	confirmed := max(f.Verified, f.Cosigned)
 	if confirmed >= f.Size {
 		return false, nil
@@ -262,7 +266,7 @@ func (a partnerAdapter) isOverdue(f *api.PartnerSending) (overdue bool, err erro
 }
 
 // checkSharing finds why the feed to the partner holds no entry.
-func (a partnerAdapter) checkSharing(o *obstacles, f *api.PartnerSending) error {
+func (a partnerAdapter) checkSharing(o *obstacles, f *backend.PartnerSending) error {
 	policy, err := a.Sharing(0)
 	if err != nil {
 		return err

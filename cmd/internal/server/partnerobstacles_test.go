@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"vigie/api"
 	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -35,7 +35,7 @@ func TestOverdueSteps(t *testing.T) {
 		t.Fatal(err)
 	}
 	for confirmed, want := range []bool{true, false, false} {
-		sending := &api.PartnerSending{Feed: string(f.ID), Size: f.Size, Issued: now, Cosigned: uint64(confirmed)}
+		sending := &backend.PartnerSending{Feed: string(f.ID), Size: f.Size, Issued: now, Cosigned: uint64(confirmed)}
 		if got, err := (partnerAdapter{reg: reg}).isOverdue(sending); got != want || err != nil {
 			t.Errorf("%d steps confirmed: %v, %v", confirmed, got, err)
 		}

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/api"
 	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cmd/internal/differences"
@@ -15,17 +14,14 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// formerLogAdapter adds the logs of lost and removed nodes to this node's audit log.
-type formerLogAdapter struct {
-	auditAdapter
-	node *cluster.Node
-}
+// formerLogAdapter reads the audit logs of lost and removed nodes.
+type formerLogAdapter struct{ node *cluster.Node }
 
 // FormerLogs lists those logs for the API.
-func (a formerLogAdapter) FormerLogs() (out []api.FormerLog, err error) {
+func (a formerLogAdapter) FormerLogs() (out []backend.FormerLog, err error) {
 	all, err := a.node.FormerLogs()
 	for _, l := range all {
-		x := api.FormerLog{Node: string(l.Node), Name: l.Name, Until: l.Until, Damaged: l.Damaged}
+		x := backend.FormerLog{Node: string(l.Node), Name: l.Name, Until: l.Until, Damaged: l.Damaged}
 		if l.Log != nil {
 			x.Since = l.Backup
 			x.Reader = auditAdapter{l.Log, func() (watchlist.AuditCheckpoint, error) { return a.node.Registry().LastCheckpoint(l.Node) }}
@@ -35,8 +31,8 @@ func (a formerLogAdapter) FormerLogs() (out []api.FormerLog, err error) {
 	return out, err
 }
 
-// Returned implements api.Losses.
-func (a partnerAdapter) Returned(after string, limit int) (out []api.ReturnedRecord, next string, err error) {
+// Returned implements backend.Losses.
+func (a partnerAdapter) Returned(after string, limit int) (out []backend.ReturnedRecord, next string, err error) {
 	all, next, err := a.reg.ReturnedAfter(after, limit)
 	if err != nil {
 		return nil, "", err
@@ -48,7 +44,7 @@ func (a partnerAdapter) Returned(after string, limit int) (out []api.ReturnedRec
 	defer func() { err = errors.Join(err, v.Close()) }()
 	feeds = slices.DeleteFunc(feeds, func(f registry.Feed) bool { return f.Ended || f.Country == "" })
 	for _, r := range all {
-		x := api.ReturnedRecord{
+		x := backend.ReturnedRecord{
 			ID: string(r.Entry), Report: r.Report, Revision: r.Revision, Groups: r.Groups, LostPhotos: len(r.Lacks), From: r.From, At: r.At,
 			NotHeldBy: r.NotHeldBy, Leaves: r.HeldBy, Conflict: r.Conflict, ReleaseUnknown: !r.Own && r.Groups != 0,
 		}
@@ -82,7 +78,7 @@ func isPublished(v *registry.View, f *registry.Feed, id string) (bool, error) {
 }
 
 // Unsettled lists the recipients that have not answered since a loss, or that wait for a decision.
-func (a partnerAdapter) Unsettled() (out []api.UnsettledRecipient, err error) {
+func (a partnerAdapter) Unsettled() (out []backend.UnsettledRecipient, err error) {
 	reader, err := a.reg.Reader()
 	if err != nil {
 		return nil, err
@@ -92,7 +88,7 @@ func (a partnerAdapter) Unsettled() (out []api.UnsettledRecipient, err error) {
 		if f.Unsettled() == "" || f.Fork == nil {
 			continue
 		}
-		x := api.UnsettledRecipient{
+		x := backend.UnsettledRecipient{
 			Recipient: f.ID.To(), Cause: f.Unsettled(), LostAfter: f.Fork.Size, HeldBack: f.IsHeldBack() &&
 				reader >= command.RecoveryReader,
 		}
@@ -107,13 +103,13 @@ func (a partnerAdapter) Unsettled() (out []api.UnsettledRecipient, err error) {
 // checkHeldBack notes the obstacle of a feed that is held back since a loss.
 func (a partnerAdapter) checkHeldBack(o *obstacles) error {
 	all, err := a.Unsettled()
-	if slices.ContainsFunc(all, func(r api.UnsettledRecipient) bool { return r.HeldBack && r.Recipient == string(o.partner) }) {
+	if slices.ContainsFunc(all, func(r backend.UnsettledRecipient) bool { return r.HeldBack && r.Recipient == string(o.partner) }) {
 		o.add("held_back")
 	}
 	return err
 }
 
-// AdviseOnRestore implements backend.RestoreReview.
+// AdviseOnRestore implements backend.Losses.
 func (a partnerAdapter) AdviseOnRestore(entry watchlist.EntryID) (_ watchlist.Advice, err error) {
 	v, err := a.reg.View()
 	if err != nil {
@@ -123,7 +119,7 @@ func (a partnerAdapter) AdviseOnRestore(entry watchlist.EntryID) (_ watchlist.Ad
 	return differences.AdviseOnEntry(v, entry)
 }
 
-// ListDifferences implements backend.RestoreReview.
+// ListDifferences implements backend.Losses.
 func (a partnerAdapter) ListDifferences() ([]backend.Difference, error) {
 	review, err := a.readReview()
 	return review.Differences, err

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"vigie/internal/address"
+	"vigie/internal/backend"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
@@ -76,7 +77,7 @@ type server struct {
 	backups   *backup.Server
 	partners  *feedserve.Server
 	detector  *abuse.Detector
-	auditor   api.Auditor
+	auditor   backend.Auditor
 	reencoder *reencode.Worker // reencoder is nil on a node that re-encodes nothing.
 	api       *api.Server
 	listener  net.Listener

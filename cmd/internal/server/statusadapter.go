@@ -5,16 +5,16 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/api"
 	"vigie/cluster"
 	"vigie/cluster/seal"
 	"vigie/cmd/internal/galleries"
 	"vigie/cmd/internal/webhook"
 	"vigie/index/text"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
-// statusAdapter implements api.ClusterInfo from the server's components.
+// statusAdapter implements backend.ClusterInfo from the server's components.
 type statusAdapter struct {
 	*server
 	deadlines *deadlineCounter
@@ -25,34 +25,34 @@ type statusAdapter struct {
 	origin atomic.Pointer[watchlist.Origin]
 }
 
-// Status implements api.ClusterInfo.
-func (a *statusAdapter) Status() api.ClusterStatus {
+// Status implements backend.ClusterInfo.
+func (a *statusAdapter) Status() backend.ClusterStatus {
 	st := a.node.Status()
-	out := api.ClusterStatus{
+	out := backend.ClusterStatus{
 		Node:    watchlist.Member{ID: st.ID, Name: st.Name, Role: st.Role},
 		Version: a.version, Reader: int(st.Reader), State: st.State, Divergence: st.Divergence, Clock: st.ClockProblem,
 		Leader: st.Leader, Term: st.Term, Committed: st.CommitIndex, Applied: st.Stamp.AppliedIndex,
 		Replication: replicationStatus(&st), Partners: st.Partners, Deadlines: a.deadlines.get(),
 		Gallery: a.galleryStatus(a.galleries.First), Second: a.secondStatus(), Text: textStatus(a.texts.Status()),
 	}
-	out.Settings = api.Settings{
+	out.Settings = backend.Settings{
 		TargetFPIR: a.policy.targetFPIR(), Unrecorded: a.conf.Match.Unrecorded,
 		Audit: a.conf.Retention.Audit.Std(), Ended: a.conf.Retention.Ended.Std(), Traces: a.conf.Retention.Traces.Std(),
 	}
 	out.Losses = a.node.Losses().List()
-	out.Disk = api.DiskStatus{
+	out.Disk = backend.DiskStatus{
 		State: st.Disk.State.String(), Problem: st.Disk.Problem, Since: st.Disk.Since,
 		Free: st.Disk.Free, Size: st.Disk.Size, Reserve: st.Disk.Reserve, Sync: st.Disk.Worst, Errors: st.Disk.Errors,
 	}
 	out.KeyFilesWarning, out.SetupTasks = a.keyFilesWarning, a.setupTasks
 	if last := a.backups.Last(); !last.Taken.IsZero() {
-		out.LastBackup = &api.LastBackup{Taken: last.Taken, Index: last.Index}
+		out.LastBackup = &backend.LastBackup{Taken: last.Taken, Index: last.Index}
 	}
 	if hooks, err := a.node.Registry().Webhooks(); err == nil {
-		out.Webhooks = api.WebhookFaults(webhook.Summarize(hooks))
+		out.Webhooks = backend.WebhookFaults(webhook.Summarize(hooks))
 	}
 	if h := a.node.Home(); h != nil {
-		out.Home = &api.HomeStatus{Post: h.Post, Addresses: h.Addresses, Linked: a.node.Linked(), Removed: h.Removed}
+		out.Home = &backend.HomeStatus{Post: h.Post, Addresses: h.Addresses, Linked: a.node.Linked(), Removed: h.Removed}
 		out.Home.Supervisors = countSupervisors(a.node.Registry(), h)
 		out.Home.Unconfirmed = h.UnconfirmedAt != 0
 		out.Home.PhotosHeld, out.Home.PhotosMissing = a.node.PhotoCopies().Count()
@@ -61,7 +61,9 @@ func (a *statusAdapter) Status() api.ClusterStatus {
 		out.FaceSearch = f
 	}
 	q := &st.Quorum
-	out.Quorum = api.Quorum{Voters: q.Voters, Answering: q.Answering, Needed: q.Needed, Silent: q.Silent, Dead: q.Dead, Advice: q.Advice}
+	out.Quorum = backend.Quorum{
+		Voters: q.Voters, Answering: q.Answering, Needed: q.Needed, Silent: q.Silent, Dead: q.Dead, Advice: q.Advice,
+	}
 	if st.State == "shutdown" {
 		out.State = "stopped"
 	}
@@ -69,7 +71,7 @@ func (a *statusAdapter) Status() api.ClusterStatus {
 		if m.ID == st.ID {
 			out.Node = m.Member
 		}
-		out.Members = append(out.Members, api.MemberStatus{
+		out.Members = append(out.Members, backend.MemberStatus{
 			Member: m.Member, Voting: m.Voting, Known: m.SeenMillis >= 0, Reachable: m.Reachable, Lag: m.Lag,
 			LastContact: time.Duration(m.SeenMillis) * time.Millisecond, ListAge: m.ListAge, Calibration: m.Calibration,
 			Diverged: m.Diverged, Disk: m.Disk, Clock: m.Clock,
@@ -79,35 +81,35 @@ func (a *statusAdapter) Status() api.ClusterStatus {
 	return out
 }
 
-func (a *statusAdapter) galleryStatus(m *galleries.Manager) api.GalleryStatus {
+func (a *statusAdapter) galleryStatus(m *galleries.Manager) backend.GalleryStatus {
 	st := m.Stats()
-	out := api.GalleryStatus{
+	out := backend.GalleryStatus{
 		Kernel: a.kernel, Model: m.Model(), Templates: st.Templates, Rows: st.Rows, Skipped: st.Skipped, Segments: st.Segments,
 		HotBytes: int64(st.Rows) * int64(st.HotBytes), Oldest: st.Oldest, Applied: st.Applied,
 	}
 	if files, ok := m.KeptStats(); ok {
-		out.Files = &api.GalleryFiles{Index: files.Applied, Saves: files.Saves, Failures: files.Failures, Bytes: files.Bytes}
+		out.Files = &backend.GalleryFiles{Index: files.Applied, Saves: files.Saves, Failures: files.Failures, Bytes: files.Bytes}
 	}
 	return out
 }
 
 // secondStatus describes the second encoder, or returns nil if there is none.
-func (a *statusAdapter) secondStatus() *api.SecondEncoder {
+func (a *statusAdapter) secondStatus() *backend.SecondEncoder {
 	if a.second == nil {
 		return nil
 	}
 	m, recipe := a.galleries.Second, a.second.Recipe
 	used := m.Calibration()
-	return &api.SecondEncoder{
+	return &backend.SecondEncoder{
 		Recipe: recipe.ID, Model: used.Model(), Licence: recipe.File.Licence, Use: recipe.Use, Detector: a.faces.Detector(),
 		Calibration: used.Version(), InForce: m.Status().InForce, Cohort: used.Cohort(), Gallery: a.galleryStatus(m),
 	}
 }
 
 // replicationStatus converts the cluster's counters for the API.
-func replicationStatus(st *cluster.Status) api.Replication {
+func replicationStatus(st *cluster.Status) backend.Replication {
 	r := &st.Replication
-	out := api.Replication{
+	out := backend.Replication{
 		Elections: r.Elections, Won: r.Won, LeaderChanges: r.LeaderChanges, Leaderless: r.Leaderless,
 		Commits: r.Commits, Applied: r.Applied, Lag: r.Lag,
 		CommitP50: r.CommitP50, CommitP99: r.CommitP99, ApplyP50: r.ApplyP50, ApplyP99: r.ApplyP99,
@@ -121,7 +123,7 @@ func replicationStatus(st *cluster.Status) api.Replication {
 	return out
 }
 
-// Origin implements api.ClusterInfo.
+// Origin implements backend.ClusterInfo.
 func (a *statusAdapter) Origin() (watchlist.Origin, error) {
 	if o := a.origin.Load(); o != nil {
 		return *o, nil
@@ -147,8 +149,8 @@ func (s *server) warnOfKeyFiles() string {
 }
 
 // textStatus converts the text index's status for the API.
-func textStatus(s text.Status) api.TextStatus {
-	return api.TextStatus{
+func textStatus(s text.Status) backend.TextStatus {
+	return backend.TextStatus{
 		Ready: s.Ready, Building: s.Building, Deferred: s.Deferred, Done: s.Done, Total: s.Total,
 		Entries: s.Entries, Applied: s.Applied, Lag: s.Lag, Failures: s.Failures,
 	}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/api"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -25,7 +25,7 @@ const (
 // Search events wait in memory and are written, with the time of the search, as soon as the log accepts them. All
 // other requests are refused as on any node. Buffering begins only once the setting itself is recorded in the log.
 type bufferedAuditor struct {
-	api.Auditor
+	backend.Auditor
 	setting watchlist.AuditEvent
 	now     func() time.Time
 	log     *slog.Logger
@@ -37,7 +37,7 @@ type bufferedAuditor struct {
 }
 
 func newBufferedAuditor(
-	to api.Auditor, node watchlist.NodeID, now func() time.Time, log *slog.Logger, waiting prometheus.Gauge,
+	to backend.Auditor, node watchlist.NodeID, now func() time.Time, log *slog.Logger, waiting prometheus.Gauge,
 ) *bufferedAuditor {
 	return &bufferedAuditor{
 		Auditor: to, now: now, log: log, waiting: waiting,
@@ -55,7 +55,7 @@ func newUnrecordedGauge() prometheus.Gauge {
 	})
 }
 
-// Append implements api.Auditor. A buffered event has the number 0.
+// Append implements backend.Auditor. A buffered event has the number 0.
 func (u *bufferedAuditor) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, error) {
 	seq, err := u.Auditor.Append(ctx, ev)
 	if err == nil || ev.Kind != watchlist.AuditSearch || ev.Operation != "match" || ev.Outcome != "ok" {

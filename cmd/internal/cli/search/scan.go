@@ -2,7 +2,6 @@ package search
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -79,16 +78,7 @@ func scanLocally(ctx context.Context, _ *cli.Env, path string) (*client.MrzScan,
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	described, err := api.DescribeScan(scan, time.Now())
-	if err != nil {
-		return nil, err
-	}
-	// The server's and the client's types are generated apart from one contract, so JSON converts them.
-	encoded, err := json.Marshal(described)
-	if err != nil {
-		return nil, err
-	}
-	out := new(client.MrzScan)
-	return out, json.Unmarshal(encoded, out)
+	return &described, err
 }
 
 // savePortrait writes a portrait to a file that only its owner can read. An empty path writes nothing.
