@@ -1,13 +1,13 @@
 # Benchmarks, chaos and simulation. The Makefile includes this file; `make help-bench` lists its targets.
-.PHONY: help-bench bench bench-core var/faces bench-encoder bench-faces bench-search bench-morphs bench-recaptures bench-mrz
+.PHONY: help-bench bench bench-core var/faces bench-encoder bench-faces bench-search bench-morphs bench-mrz
 .PHONY: bench-demo
-.PHONY: bench-lists bench-fusion bench-desk bench-manifest bench-backup bench-names bench-cluster bench-regional bench-security bench-load
+.PHONY: bench-lists bench-desk bench-manifest bench-backup bench-names bench-cluster bench-regional bench-security bench-load
 .PHONY: chaos sim sim-short sim-bugs fuzz-search calibrate-faces calibrate-names soak bench-thin-link bench-cutouts bench-post bench-country
 
 help-bench:
 	@grep -hE '^[a-z0-9/-]+:.*##' benchmarks/bench.mk | sed -E 's/:.*## /\t/' | expand -t 18
 
-bench: bench-core bench-faces bench-search bench-morphs bench-recaptures bench-mrz bench-names bench-desk bench-manifest bench-backup bench-lists bench-cluster bench-regional bench-security ## all benchmarks
+bench: bench-core bench-faces bench-search bench-morphs bench-mrz bench-names bench-desk bench-manifest bench-backup bench-lists bench-cluster bench-regional bench-security ## all benchmarks
 
 bench-core: build bench-encoder demo-faces ## benchmarks/out/core.json and docs/benchmarks/speed.md
 	$(GO) run ./benchmarks/cmd/bench -binary bin/vigie -area core $(BENCH)
@@ -47,11 +47,6 @@ bench-morphs: models ## morphs of the consented portraits: what is noticed (APCE
 	$(call need-data,$(VIGIE_TESTDATA)/faces/london_frll)
 	$(LAY_OUT_FACES) && \
 	$(GO) run ./benchmarks/cmd/bench -area morphs -portraits "$(VIGIE_TESTDATA)/faces/london_frll" -faces var/faces
-
-bench-recaptures: models ## simulated photos of prints and screens: what cues find (APCER, BPCER)
-	$(call need-data,$(VIGIE_TESTDATA)/faces/london_frll)
-	$(LAY_OUT_FACES) && \
-	$(GO) run ./benchmarks/cmd/bench -area recaptures -portraits "$(VIGIE_TESTDATA)/faces/london_frll" -faces var/faces
 
 bench-mrz: build models demo-faces ## zones read in specimens and in generated camera pictures
 	$(GO) test -count=1 -timeout 60m -v -run '^TestScanCameraPictures$$/tablet' ./matcher/face -pages 500
@@ -108,7 +103,6 @@ DESK_PHOTOS = $(wildcard $(VIGIE_TESTDATA)/faces)
 # Templates and calibrations are kept until the code that makes them changes.
 DESK_SOURCES = models matcher/face benchmarks/evalfaces benchmarks/desk/faces.go go.mod
 DESK_CACHE = var/bench/desk-$(shell git ls-files -z $(DESK_SOURCES) | xargs -0 cat | sha256sum | cut -c1-12)
-bench-fusion: bench-desk
 bench-desk: build $(if $(DESK_PHOTOS),bench-encoder var/faces) $(VIGIE_LAST_RELEASE) ## travellers at a real node: innocents alerted on, listed persons found, time of a search
 	$(GO) run -trimpath ./benchmarks/cmd/bench -area desk -binary bin/vigie -release $(VIGIE_LAST_RELEASE) \
 	  $(if $(DESK_PHOTOS),-faces var/faces -templates $(DESK_CACHE)) $(BENCH)

@@ -10,10 +10,6 @@ type ListMakeup struct {
 	Sample []EntryProfile
 	// ShortNames counts the names of at most two words among those of Sample that are not IsOfOtherArea.
 	ShortNames Proportion
-	// SameNationality is always zero.
-	//
-	// Deprecated: see EntryProfile.Nationality.
-	SameNationality Proportion
 }
 
 // EntryProfile says how common an entry's biographic data are on the list.

@@ -83,9 +83,6 @@ func NewProvider(cfg ProviderConfig, tickets *Tickets, now func() time.Time) *Pr
 	return &Provider{cfg: cfg, client: &http.Client{Timeout: providerPatience, Transport: t}, tickets: tickets, now: now}
 }
 
-// Issuer names the provider.
-func (p *Provider) Issuer() string { return p.cfg.Issuer }
-
 // visit is what a ticket remembers of a person who was sent to the provider.
 type visit struct{ State, Nonce, Verifier string }
 

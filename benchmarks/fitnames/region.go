@@ -8,7 +8,6 @@ import (
 
 	"vigie/benchmarks/gen"
 	"vigie/benchmarks/internal/harness"
-	"vigie/matcher/score"
 	"vigie/watchlist"
 )
 
@@ -37,14 +36,6 @@ type Region struct{ given, surnames []family }
 
 // Written is a made-up person's name, from which documents are written.
 type Written struct{ words []family }
-
-// ReadRegion reads the counts and the spellings in a folder of labelled names; the
-// digests are those of the files.
-func ReadRegion(dir string) (*Region, []score.CohortFile, error) {
-	r := &reader{dir: dir}
-	g, err := r.region()
-	return g, r.files, err
-}
 
 func (r *reader) region() (*Region, error) {
 	counts, err := r.rows("senegal_name_token_counts.csv", true)

@@ -11,7 +11,7 @@ import (
 	"vigie/watchlist/names"
 )
 
-// ReadOfficials is ReadRegion for the names that the counts list, in Latin letters.
+// ReadOfficials reads the names that the counts of a folder of labelled names list, in Latin letters.
 func ReadOfficials(dir string) (*Region, error) {
 	r := &reader{dir: dir}
 	g, err := r.region()

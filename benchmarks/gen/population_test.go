@@ -6,7 +6,6 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/models"
 	"vigie/models/calibrate"
 )
 
@@ -124,33 +123,5 @@ func TestFitRefusesTooFewMates(t *testing.T) {
 	}
 	if _, err := FitPopulation(nil); err == nil {
 		t.Error("a fit without templates must fail")
-	}
-}
-
-func TestDiverseHitsTheFalseMatchRate(t *testing.T) {
-	cal, err := models.DefaultCalibration()
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := CohortPopulation(cal, 0.3)
-	if err != nil {
-		t.Fatal(err)
-	}
-	d, err := p.Diverse(7, 0.6, 0.0057)
-	if err != nil {
-		t.Fatal(err)
-	}
-	m, err := d.Measure(1, 200_000, 0.5, 0.6)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if f := m.FMR[1].FMR; f < 0.0047 || f > 0.0068 {
-		t.Errorf("FMR at 0.6 is %.4f, 0.0057 was asked for", f)
-	}
-	if m.FMR[0].FMR >= m.FMR[1].FMR/5 || m.Mated >= m.Impostor {
-		t.Errorf("the distances make no sense: %+v", m)
-	}
-	if len(d.groups) != clusters || d.groups[clusters-1].upTo < 0.999999 {
-		t.Error("the clusters do not add up")
 	}
 }

@@ -27,8 +27,6 @@ type Options struct {
 	Passes, Queries int
 	// Medium and Large are the sizes of the drawn galleries; 100,000 and 1,000,000 make the rows that the goals speak of.
 	Medium, Large int
-	// Deprecated: Batch, Small and Big are ignored.
-	Batch, Small, Big int
 	// Only runs just the steps whose name contains it; "" runs all.
 	Only string
 	// LoadSeconds is how long each slice of the run with inserts takes; there
@@ -46,7 +44,6 @@ type Report struct {
 	// Populations are what the galleries were drawn from.
 	Populations []Population      `json:"populations"`
 	Rows        []Row             `json:"rows"`
-	Prefixes    []Prefix          `json:"prefixes"`
 	Inserts     []Insert          `json:"inserts"`
 	Load        *LoadRun          `json:"load,omitempty"`
 	Memory      []Memory          `json:"memory"`
@@ -151,25 +148,4 @@ func (b *bench) each(ctx context.Context, c comparison, sides func(*comparison) 
 		}
 	}
 	return nil
-}
-
-// Prefix is what the codes do with one plane or two.
-//
-// Deprecated: no run measures it.
-type Prefix struct {
-	Space  string  `json:"space"`
-	N      int     `json:"n"`
-	Limit  float64 `json:"limit"`
-	Planes int     `json:"planes"`
-	// Chosen says that Fit takes this number for these templates.
-	Chosen bool `json:"chosen"`
-	// Scanned is the number of bytes that level 1 streams per row; Level1 and
-	// Level2 are the shares of the rows that pass.
-	Scanned float64 `json:"scanned_bytes"`
-	Level1  float64 `json:"level_1"`
-	Level2  float64 `json:"level_2"`
-	// MinUS and MedianUS are a scan's time in microseconds, of all passes over
-	// the queries.
-	MinUS    float64 `json:"min_us"`
-	MedianUS float64 `json:"median_us"`
 }

@@ -38,9 +38,6 @@ func (s State) String() string {
 	return "unknown"
 }
 
-// States lists all states, the good one first.
-func States() []State { return []State{Healthy, Slow, Full, Failing, Hung, Corrupt} }
-
 // Limits are what the states are told by. A zero field takes its default.
 type Limits struct {
 	// Slow is how long a sync may take (0: 1 s), Hung how long a write may stay

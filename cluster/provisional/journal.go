@@ -36,8 +36,8 @@ type Sealer interface {
 type Journal struct {
 	dir    string
 	sealer Sealer
-	// damaged names the files of which Open could read neither copy. The pointer keeps Journal comparable, as it was released.
-	damaged *[]string
+	// damaged names the files of which Open could read neither copy.
+	damaged []string
 
 	mu   sync.Mutex // held by writers
 	list atomic.Pointer[[]watchlist.ProvisionalEntry]
@@ -49,7 +49,7 @@ const newPattern = "new-*"
 // Open reads the journal in dir, which need not exist. An entry of which neither copy can be read is
 // logged and left where it is: the node serves without it.
 func Open(dir string, sealer Sealer, log *slog.Logger) (*Journal, error) {
-	j := &Journal{dir: dir, sealer: sealer, damaged: new([]string)}
+	j := &Journal{dir: dir, sealer: sealer}
 	if err := j.load(log); err != nil {
 		return nil, err
 	}
@@ -89,7 +89,7 @@ func (j *Journal) load(log *slog.Logger) error {
 		})
 		if err != nil {
 			log.Error("a provisional entry can't be read; 'vigie fsck' tells more", "file", name, "error", err)
-			*j.damaged = append(*j.damaged, name)
+			j.damaged = append(j.damaged, name)
 		} else if usedMirror {
 			log.Warn("a provisional entry was mended from its second copy. Check the disk", "event", "disk_mended", "part", "provisional")
 		}
@@ -99,7 +99,7 @@ func (j *Journal) load(log *slog.Logger) error {
 }
 
 // ListDamaged names the files of the entries that Open could not read.
-func (j *Journal) ListDamaged() []string { return *j.damaged }
+func (j *Journal) ListDamaged() []string { return j.damaged }
 
 // Each reads the files in dir in the order of their names and calls f with each
 // entry, or with the error of a file that is damaged or another's.

@@ -8,14 +8,8 @@ import (
 	"vigie/watchlist"
 )
 
-// HandIn gives one bucket of what is held of a feed, for its origin to have back. table is
-// Table's; size is how many leaves the origin has left: what it has itself is elided, and so
-// is a record without a copy here.
-func HandIn(v *registry.View, origin watchlist.Country, table []byte, bucket int, size uint64) (b feed.HeldBucket, err error) {
-	return HeldBucket(v, origin, feed.NewTableProver(table), bucket, size)
-}
-
-// HeldBucket is HandIn for callers that go through many buckets and hash the table once.
+// HeldBucket gives one bucket of what is held of a feed, for its origin to have back. size is how many leaves the origin has left:
+// what it has itself is elided, and so is a record without a copy here.
 func HeldBucket(
 	v *registry.View, origin watchlist.Country, table *feed.TableProver, bucket int, size uint64,
 ) (b feed.HeldBucket, err error) {

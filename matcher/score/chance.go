@@ -43,23 +43,6 @@ func (c *Calibration) NameChancesAmong(name, borne []watchlist.WordCount, short 
 	return c.nameChances(name, short, func(i int) float64 { return borneFrequency(borne[i]) })
 }
 
-// NameChancesByNationality is NameChances for the strangers of the entry's nationality, and for all others.
-// The shares are of all strangers; nationals is EntryProfile.Nationality.
-//
-// Deprecated: it takes the list's nationalities for the travellers'. Use NameChancesAmong.
-func (c *Calibration) NameChancesByNationality(name []watchlist.WordCount, short, nationals watchlist.Proportion) (same, others []Chance) {
-	part := c.nationalShare(nationals)
-	same = c.NameChancesAmong(name, name, short)
-	others = c.nameChances(name, short, func(i int) float64 {
-		return max(0, listFrequency(name[i])-float64(part*nationalFrequency(name[i]))) / (1 - part)
-	})
-	for i := range same {
-		same[i].Share *= part
-		others[i].Share *= 1 - part
-	}
-	return same, others
-}
-
 // OtherGivenChance is the chance that a stranger bears a listed surname beside another given name, which the tables do not both know.
 func (c *Calibration) OtherGivenChance(surname, borne watchlist.WordCount) Chance {
 	return Chance{unusualGivenName * borneFrequency(borne), c.equal(wordFrequency(surname)) + c.data.Listed.OtherGiven.LLR}

@@ -12,16 +12,8 @@ var (
 	// where a list may be longer.
 	strict = must(decOptions(MaxItems).DecMode())
 	stored = must(decOptions(1 << 17).DecMode())
-	// parts is stored for those who want some fields only.
-	parts = must(partOptions().DecMode())
 )
 
-func partOptions() cbor.DecOptions {
-	o := decOptions(1 << 17)
-	o.ExtraReturnErrors = cbor.ExtraDecErrorNone
-	o.DupMapKey = cbor.DupMapKeyQuiet // to look for them it remembers every field that it passes over
-	return o
-}
 
 func decOptions(maxArray int) cbor.DecOptions {
 	return cbor.DecOptions{
@@ -39,7 +31,7 @@ func decOptions(maxArray int) cbor.DecOptions {
 	}
 }
 
-// must serves the three modes above, whose options are constants.
+// must serves the modes above, whose options are constants.
 func must[T any](v T, err error) T {
 	if err != nil {
 		panic(err)
@@ -61,15 +53,6 @@ func Marshal(v any) ([]byte, error) {
 // at most 131,072 items. Its errors hold no value of the input.
 func Unmarshal(b []byte, v any) error {
 	if err := stored.Unmarshal(b, v); err != nil {
-		return scrub(err)
-	}
-	return nil
-}
-
-// UnmarshalPart is Unmarshal for a type with some of the fields; the others are passed
-// over, which takes a fraction of the time.
-func UnmarshalPart(b []byte, v any) error {
-	if err := parts.Unmarshal(b, v); err != nil {
 		return scrub(err)
 	}
 	return nil

@@ -8,7 +8,6 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/morphs"
-	"vigie/benchmarks/recaptures"
 	"vigie/matcher"
 	"vigie/matcher/face"
 	"vigie/matcher/face/dlib"
@@ -45,30 +44,4 @@ func measureMorphs(ctx context.Context, f flags) error {
 	text := f.machine.Heading("Results", "make bench-morphs") + report.Markdown()
 	fmt.Println(text)
 	return benchmarks.WriteJSON(f.out, "morphs", report)
-}
-
-// recapturePersons bounds the real photos of a group.
-const recapturePersons = 400
-
-// measureRecaptures simulates photos of prints and screens and measures what cues
-// find of them.
-func measureRecaptures(ctx context.Context, f flags) error {
-	if f.portraits == "" || f.faces == "" {
-		return errors.New("give -portraits DIR and -faces DIR (make bench-recaptures does)")
-	}
-	finder, err := dlib.Open(f.models)
-	if err != nil {
-		return fmt.Errorf("start the face engine: %w", err)
-	}
-	defer finder.Close()
-	report, err := recaptures.Run(ctx, finder, recaptures.Options{
-		Portraits: f.portraits, Faces: f.faces, PerGroup: recapturePersons,
-		Progress: printProgress,
-	})
-	if err != nil {
-		return err
-	}
-	text := f.machine.Heading("Results", "make bench-recaptures") + report.Markdown()
-	fmt.Println(text)
-	return benchmarks.WriteJSON(f.out, "recaptures", report)
 }

@@ -48,12 +48,10 @@ var areas = map[string]func(context.Context, flags) error{
 	"calibrations":      fitShipped,
 	"search":            measureSearch,
 	"morphs":            measureMorphs,
-	"recaptures":        measureRecaptures,
 	"names":             measureNames,
 	"names-large":       measureLargeHere,
 	"names-start":       measureLargeHere,
 	"desk":              measureDesk,
-	"fusion":            measureDesk,
 	"real-names":        measureRealNames,
 	"manifest":          measureManifest,
 	"backup":            measureBackup,
@@ -67,11 +65,11 @@ var areas = map[string]func(context.Context, flags) error{
 func run(ctx context.Context) (err error) {
 	f := flags{machine: benchmarks.ThisMachine(time.Now())}
 	flag.StringVar(&f.binary, "binary", "bin/vigie", "the program to measure")
-	flag.StringVar(&f.area, "area", "core", "what to measure: core, faces, search, morphs, recaptures, names, desk, manifest, backup, "+
+	flag.StringVar(&f.area, "area", "core", "what to measure: core, faces, search, morphs, names, desk, manifest, backup, "+
 		"real-names, cluster, regional, security, security-requests, security-images, border; calibrations fits the shipped ones")
-	flag.StringVar(&f.faces, "faces", "", "for -area faces, search, morphs, recaptures and desk: DIR/<group>/<person>/<photo>.jpg")
+	flag.StringVar(&f.faces, "faces", "", "for -area faces, search, morphs and desk: DIR/<group>/<person>/<photo>.jpg")
 	flag.StringVar(&f.press, "press", "", "for -area border and calibrations: press photos, DIR/<person>/<photo>.jpg")
-	flag.StringVar(&f.portraits, "portraits", "", "for -area morphs and recaptures: the folder of consented portraits")
+	flag.StringVar(&f.portraits, "portraits", "", "for -area morphs: the folder of consented portraits")
 	flag.StringVar(&f.names, "names", "", "for -area names, desk and manifest: the folder of labelled names")
 	flag.StringVar(&f.templates, "templates", "", "for -area faces, search and desk: a private folder that keeps templates between runs")
 	flag.StringVar(&f.list, "list", "", "for -area names-large and names-start: the list, a name a line")

@@ -51,40 +51,6 @@ func (s *Set) Distances(q, base []float32, dim int, out []float32) {
 	}
 }
 
-// Norms writes to out[j] the squared norm of row j of base, for all of out.
-func (s *Set) Norms(base []float32, dim int, out []float32) {
-	s.Distances(make([]float32, dim), base, dim, out)
-}
-
-// Multi8 writes to out[8j+i] the squared distance of query i of 8 and row j of
-// base, for all of out, in one pass over base.
-func (s *Set) Multi8(queries, base []float32, dim int, out []float32) {
-	n := len(out) / 8
-	checkRows(base, dim, n)
-	if len(queries) < 8*dim || len(out)%8 != 0 {
-		panic("flat: not eight queries")
-	}
-	if s.kind == avx512 {
-		pairs := n / 2
-		if pairs > 0 {
-			s.multi8(queries, base, dim, pairs, out)
-		}
-		base, out = base[2*pairs*dim:], out[16*pairs:]
-	}
-	const block = 16
-	var d [block]float32
-	for len(out) > 0 {
-		m := min(block, len(out)/8)
-		for i := range 8 {
-			s.distances(queries[i*dim:(i+1)*dim], base, d[:m])
-			for j, v := range d[:m] {
-				out[8*j+i] = v
-			}
-		}
-		base, out = base[m*dim:], out[8*m:]
-	}
-}
-
 // Stream reads all of b and returns the sum of its 64-bit words, little-endian,
 // modulo 2^64; up to 1,023 bytes at the end are left out. It shows how fast
 // memory can be read.

@@ -13,18 +13,6 @@ func supported() []kind {
 	return kinds
 }
 
-// tileShape returns how many rows and queries a tile has.
-func (s *Set) tileShape() (rows, width int) {
-	switch s.kind {
-	case avx512:
-		return 12, 32
-	case avx2:
-		return 6, 16
-	default:
-		return 1, 8
-	}
-}
-
 func (s *Set) distances(q, base, out []float32) {
 	switch s.kind {
 	case avx512:
@@ -34,10 +22,6 @@ func (s *Set) distances(q, base, out []float32) {
 	default:
 		distancesPortable(q, base, out)
 	}
-}
-
-func (s *Set) multi8(queries, base []float32, dim, pairs int, out []float32) {
-	multi8AVX512(&queries[0], &base[0], &out[0], dim, pairs)
 }
 
 func (s *Set) stream(b []byte) uint64 {
@@ -51,17 +35,6 @@ func (s *Set) stream(b []byte) uint64 {
 	}
 }
 
-func (s *Set) tile(rows, panel []float32, dim int, norms, queryNorms, bounds, out []float32, masks []uint32) {
-	switch s.kind {
-	case avx512:
-		tileAVX512(&rows[0], &panel[0], dim, &norms[0], &queryNorms[0], &bounds[0], &out[0], &masks[0])
-	case avx2:
-		tileAVX2(&rows[0], &panel[0], dim, &norms[0], &queryNorms[0], &bounds[0], &out[0], &masks[0])
-	default:
-		masks[0] = tilePortable(rows, panel, dim, 8, norms[0], queryNorms, bounds, out)
-	}
-}
-
 //go:noescape
 func distancesAVX512(x, rows, out *float32, dim, n int)
 
@@ -69,16 +42,7 @@ func distancesAVX512(x, rows, out *float32, dim, n int)
 func distancesAVX2(x, rows, out *float32, dim, n int)
 
 //go:noescape
-func multi8AVX512(queries, rows, out *float32, dim, pairs int)
-
-//go:noescape
 func streamAVX512(b *byte, kilobytes int) uint64
 
 //go:noescape
 func streamAVX2(b *byte, kilobytes int) uint64
-
-//go:noescape
-func tileAVX512(rows, panel *float32, dim int, norms, queryNorms, bounds, out *float32, masks *uint32)
-
-//go:noescape
-func tileAVX2(rows, panel *float32, dim int, norms, queryNorms, bounds, out *float32, masks *uint32)

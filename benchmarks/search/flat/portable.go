@@ -22,18 +22,3 @@ func streamPortable(b []byte) (sum uint64) {
 	}
 	return sum
 }
-
-// tilePortable is one tile of a single row and a panel of one query at a time.
-func tilePortable(row, panel []float32, dim, width int, norm float32, queryNorms, bounds, out []float32) (mask uint32) {
-	for j := range width {
-		var sum float32
-		for i := range dim {
-			sum += row[i] * panel[i*width+j]
-		}
-		out[j] = norm + queryNorms[j] - 2*sum
-		if out[j] < bounds[j] {
-			mask |= 1 << j
-		}
-	}
-	return mask
-}

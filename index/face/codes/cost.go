@@ -18,10 +18,6 @@ const (
 	costDeepen = 45
 )
 
-// Fits says whether the first planes of so many rows are taken to stay in the last-level
-// cache between searches.
-func Fits(rows int) bool { return rows <= fitsCache/firstBytes }
-
 // looser is how much more than the typical bound a search is taken to be limited to.
 const looser = 7.0 / 6
 

@@ -34,7 +34,6 @@ func flats(a *asm) {
 	})
 	a.stream("streamAVX512", true)
 	a.stream("streamAVX2", false)
-	a.multi8(order)
 }
 
 // squares sums the squared differences of x and one row and moves on to the
@@ -101,56 +100,6 @@ func (a *asm) stream(name string, wide bool) {
 	sum := a.GP64()
 	a.VMOVQ(x(0), sum)
 	a.Store(sum, a.ReturnIndex(0))
-	a.VZEROUPPER()
-	a.RET()
-}
-
-// multi8 compares pairs of rows with eight queries: registers 0 to 7 sum for the
-// first row, 16 to 23 for the second.
-func (a *asm) multi8(order operand.Mem) {
-	a.function("multi8AVX512", "func(queries, rows, out *float32, dim, pairs int)")
-	queries, rows, out, chunks, pairs := a.arg64("queries"), a.arg64("rows"), a.arg64("out"), a.arg64("dim"), a.arg64("pairs")
-	stride, stride3 := a.GP64(), a.GP64()
-	a.MOVQ(chunks, stride)
-	a.SHLQ(imm(2), stride)
-	a.LEAQ(operand.Mem{Base: stride, Index: stride, Scale: 2}, stride3)
-	a.SHRQ(imm(4), chunks)
-	r := rower{asm: a, stride: stride, stride3: stride3}
-	a.Label("pair")
-	left, q, q4 := a.GP64(), a.GP64(), a.GP64()
-	a.MOVQ(chunks, left)
-	a.MOVQ(queries, q)
-	a.LEAQ(operand.Mem{Base: queries, Index: stride, Scale: 4}, q4)
-	for k := range 8 {
-		a.VPXORD(z(k), z(k), z(k))
-		a.VPXORD(z(16+k), z(16+k), z(16+k))
-	}
-	a.Label("chunk")
-	second := operand.Mem{Base: rows, Index: stride, Scale: 1}
-	a.VMOVUPS(mem(rows, 0), z(14))
-	a.VMOVUPS(second, z(15))
-	first, last := r.fours(q), r.fours(q4)
-	for k, query := range append(first[:], last[:]...) {
-		a.VMOVUPS(query, z(13))
-		a.VSUBPS(z(13), z(14), z(24+k%4))
-		a.VSUBPS(z(13), z(15), z(28+k%4))
-		a.VFMADD231PS(z(24+k%4), z(24+k%4), z(k))
-		a.VFMADD231PS(z(28+k%4), z(28+k%4), z(16+k))
-	}
-	for _, p := range []reg.Register{rows, q, q4} {
-		a.ADDQ(imm(64), p)
-	}
-	a.DECQ(left)
-	a.JNZ(label("chunk"))
-	a.ADDQ(stride, rows)
-	a.foldRows(order, mem(out, 0))
-	for k := range 8 {
-		a.VMOVAPS(z(16+k), z(k))
-	}
-	a.foldRows(order, mem(out, 32))
-	a.ADDQ(imm(64), out)
-	a.DECQ(pairs)
-	a.JNZ(label("pair"))
 	a.VZEROUPPER()
 	a.RET()
 }

@@ -59,7 +59,6 @@ func generate() ([]file, error) {
 		{"kernel", "distances_amd64.s", distances},
 		{"fullcodes", "multiply_amd64.s", writeFullCodes},
 		{"flat", "scan_amd64.s", flats},
-		{"flat", "gemm_amd64.s", gemms},
 	}
 	var files []file
 	for _, p := range plans {

@@ -42,15 +42,6 @@ func (r rower) write(name string, many int, several, one func(rower)) {
 	a.RET()
 }
 
-// fours gives the operands of rows 0 to 3 behind base.
-func (r rower) fours(base reg.Register) [4]operand.Mem {
-	return [4]operand.Mem{
-		{Base: base},
-		{Base: base, Index: r.stride, Scale: 1},
-		{Base: base, Index: r.stride, Scale: 2},
-		{Base: base, Index: r.stride3, Scale: 1},
-	}
-}
 
 // foldRows adds the 16 lanes of each of registers 0 to 7 and stores the 8 sums.
 func (a *asm) foldRows(order, out operand.Mem) {
