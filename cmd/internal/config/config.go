@@ -134,8 +134,7 @@ type API struct {
 	KeyFile         string `yaml:"key_file"`
 	// TrustedProxies are the IP addresses or ranges of reverse proxies whose X-Forwarded-For header names the client; default none.
 	TrustedProxies []string `yaml:"trusted_proxies"`
-	// MetricsNeedKey makes /metrics ask clients on this machine for a key too. It is off in a file that lacks it, so that
-	// older scrapers keep working, and on in a new file.
+	// MetricsNeedKey makes /metrics ask clients on this machine for a key too, since a proxy may stand in for them; default true.
 	MetricsNeedKey bool `yaml:"metrics_need_key"`
 }
 
@@ -266,6 +265,7 @@ func Default() Config {
 			MaxDowntime:  Duration(24 * time.Hour),
 		},
 		Listen: Listen{API: "127.0.0.1:8443", Cluster: "127.0.0.1:8444"},
+		API:    API{MetricsNeedKey: true},
 		SignIn: SignIn{
 			Offline:  Duration(72 * time.Hour),
 			Idle:     Duration(30 * time.Minute),

@@ -23,7 +23,6 @@ func TestExampleHoldsTheDefaults(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want.API.MetricsNeedKey = true // Only new files have it on.
 	if d := cmp.Diff(want, got, cmp.AllowUnexported(Config{}), cmpopts.EquateEmpty()); d != "" {
 		t.Errorf("the example differs from the defaults (-default +example):\n%s", d)
 	}

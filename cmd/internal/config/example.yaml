@@ -81,7 +81,7 @@ api:
   # names the client.
   trusted_proxies: []
   # true: /metrics needs an API key even from clients on this machine, because such a client
-  # may be a proxy. If this line is missing, the value is false.
+  # may be a proxy.
   metrics_need_key: true
 
 # How people sign in. The same on all nodes.
@@ -129,7 +129,8 @@ sign_in:
     # Maps values of the authority claim to services, such as {douanes: Douanes}. "" means
     # the service that runs the cluster.
     authorities: {}
-    # How long a person's passkeys work after the last sign-in at the provider.
+    # How long a person's passkeys, and the API keys that he made, work after his last sign-in
+    # at the provider.
     trust: 168h
     # The roles of 'both' need two factors at the provider too. List the values of the claim
     # acr that mean two factors, unless the provider reports them in amr.

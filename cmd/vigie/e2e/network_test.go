@@ -129,7 +129,7 @@ func TestE2EOwnCertificate(t *testing.T) {
 	}
 }
 
-func TestE2ELocalMetricsNeedAKeyInANewConfiguration(t *testing.T) {
+func TestE2ELocalMetricsNeedAKey(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 1})
 	hangUp(t, c, "there is no certificate to reload")
@@ -137,8 +137,12 @@ func TestE2ELocalMetricsNeedAKeyInANewConfiguration(t *testing.T) {
 		t.Errorf("a new configuration answers %d", status)
 	}
 	restartWith(t, c, "metrics_need_key: true", "")
-	if status := fetchStatus(t, c.Client().Transport, c.URL(0)+"/metrics", ""); status != http.StatusOK {
+	if status := fetchStatus(t, c.Client().Transport, c.URL(0)+"/metrics", ""); status != http.StatusUnauthorized {
 		t.Errorf("a configuration without the setting answers %d", status)
+	}
+	restartWith(t, c, "trusted_proxies: []", "trusted_proxies: []\n  metrics_need_key: false")
+	if status := fetchStatus(t, c.Client().Transport, c.URL(0)+"/metrics", ""); status != http.StatusOK {
+		t.Errorf("a configuration that asks for no key answers %d", status)
 	}
 }
 
