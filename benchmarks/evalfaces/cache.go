@@ -2,7 +2,10 @@ package evalfaces
 
 import (
 	"bufio"
+	"cmp"
 	"context"
+	"crypto/aes"
+	"crypto/cipher"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -23,8 +26,8 @@ import (
 const cacheFile = "vigie-templates.cbor"
 
 // Cache keeps the templates of photos between runs, so that a run that was ended
-// can go on. It holds biometric data: its folder is the user's alone, records are
-// keyed by the photo's digest and tell no name. Safe for concurrent use.
+// can go on. A record opens only with the digest of its photo, which the file lacks, so the
+// cache tells nothing to somebody without the photos. Safe for concurrent use.
 type Cache struct {
 	dir   string
 	model string
@@ -42,9 +45,29 @@ type record struct {
 	Digest    [32]byte              `cbor:"2,keyasint"`
 	Reference []float32             `cbor:"3,keyasint,omitempty"`
 	Probe     []float32             `cbor:"4,keyasint,omitempty"`
-	Quality   watchlist.FaceQuality `cbor:"5,keyasint"`
+	Quality   watchlist.FaceQuality `cbor:"5,keyasint,omitzero"`
 	Refused   string                `cbor:"6,keyasint,omitempty"`
 	Stages    []watchlist.StageTime `cbor:"7,keyasint,omitempty"`
+	// Sealed is a whole record, encrypted. In the file, a record has only this, its Model, and a label as its Digest.
+	Sealed []byte `cbor:"8,keyasint,omitempty"`
+}
+
+// deriveSeal returns the label under which a photo's record is found, and the cipher that opens it.
+func deriveSeal(digest [32]byte) (label [32]byte, _ cipher.AEAD) {
+	key := sha256.Sum256(append([]byte("vigie/cache/key"), digest[:]...))
+	block, _ := aes.NewCipher(key[:])              // It takes every key of this size.
+	aead, _ := cipher.NewGCMWithRandomNonce(block) // It takes every AES block.
+	return sha256.Sum256(append([]byte("vigie/cache/label"), digest[:]...)), aead
+}
+
+// seal returns a record as the file holds it.
+func (r record) seal() (record, error) {
+	if r.Sealed != nil {
+		return r, nil
+	}
+	label, aead := deriveSeal(r.Digest)
+	content, err := cbor.Marshal(r)
+	return record{Model: r.Model, Digest: label, Sealed: aead.Seal(nil, nil, content, nil)}, err
 }
 
 // OpenCache opens the cache in a folder, which is made if it is missing and must
@@ -83,10 +106,11 @@ func OpenCache(dir, model string) (*Cache, error) {
 	return c, nil
 }
 
-// load reads the records and leaves the file ready to be added to.
+// load reads the records and leaves the file ready to be added to. It seals the bare records of an earlier release.
 func (c *Cache) load() error {
 	d := cbor.NewDecoder(bufio.NewReaderSize(c.file, 1<<20))
 	whole := 0
+	var rewrite []record // from the first bare record on
 	for {
 		var r record
 		if err := d.Decode(&r); err != nil {
@@ -95,30 +119,43 @@ func (c *Cache) load() error {
 			}
 			break
 		}
-		whole = d.NumBytesRead()
+		if r.Sealed != nil && rewrite == nil {
+			whole = d.NumBytesRead()
+		} else {
+			rewrite = append(rewrite, r)
+		}
+		sealed, err := r.seal()
+		if err != nil {
+			return err
+		}
 		if r.Model == c.model {
-			c.have[r.Digest] = r
+			c.have[sealed.Digest] = sealed
 		}
 	}
 	if err := c.file.Truncate(int64(whole)); err != nil {
 		return err
 	}
 	_, err := c.file.Seek(int64(whole), io.SeekStart)
+	for _, r := range rewrite {
+		err = cmp.Or(err, c.write(r))
+	}
 	return err
 }
 
-// get gives the record of a photo.
-func (c *Cache) get(digest [32]byte) (record, bool) {
+// get gives the record of a photo. A damaged one counts as missing.
+func (c *Cache) get(digest [32]byte) (r record, _ bool) {
 	if c == nil {
-		return record{}, false
+		return r, false
 	}
+	label, aead := deriveSeal(digest)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	r, ok := c.have[digest]
-	if ok {
-		c.hits++
+	content, err := aead.Open(nil, nil, c.have[label].Sealed, nil)
+	if err != nil || cbor.Unmarshal(content, &r) != nil {
+		return record{}, false
 	}
-	return r, ok
+	c.hits++
+	return r, true
 }
 
 // put adds a record.
@@ -127,8 +164,13 @@ func (c *Cache) put(r record) error {
 		return nil
 	}
 	r.Model = c.model
-	b, err := cbor.Marshal(r)
-	if err != nil {
+	return c.write(r)
+}
+
+func (c *Cache) write(r record) error {
+	sealed, errSeal := r.seal()
+	b, err := cbor.Marshal(sealed)
+	if err := errors.Join(errSeal, err); err != nil {
 		return fmt.Errorf("encode a template for the cache: %w", err)
 	}
 	c.mu.Lock()
