@@ -5,12 +5,14 @@ package onnx
 import (
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"runtime/debug"
 	"sync"
 	"sync/atomic"
 
 	ort "github.com/yalue/onnxruntime_go"
+	"golang.org/x/sys/unix"
 
 	"vigie/models"
 )
@@ -22,9 +24,14 @@ var environment struct {
 	library string // "" until one is loaded
 }
 
-// load loads the library, once for the process.
-func load(library string) error {
-	path, err := filepath.Abs(library)
+// load verifies the library, and loads it once for the process.
+func load(o Options) error {
+	verified, err := o.freezeLibrary()
+	if err != nil {
+		return err
+	}
+	defer verified.Close()
+	path, err := filepath.Abs(o.Library)
 	if err != nil {
 		return fmt.Errorf("the ONNX Runtime's library: %w", err)
 	}
@@ -37,12 +44,28 @@ func load(library string) error {
 	default:
 		return fmt.Errorf("the ONNX Runtime is loaded from %s already, and a process can have one only", environment.library)
 	}
-	ort.SetSharedLibraryPath(path)
+	ort.SetSharedLibraryPath(fmt.Sprintf("/proc/self/fd/%d", verified.Fd()))
 	if err := ort.InitializeEnvironment(ort.WithLogLevelError()); err != nil {
 		return fmt.Errorf("load the ONNX Runtime from %s: %w", path, err)
 	}
 	environment.library = path
 	return nil
+}
+
+// freezeLibrary returns a verified copy of the library in memory, which nobody can change between its check and its use.
+func (o Options) freezeLibrary() (*os.File, error) {
+	fd, err := unix.MemfdCreate("onnxruntime", unix.MFD_CLOEXEC|unix.MFD_ALLOW_SEALING)
+	if err != nil {
+		return nil, fmt.Errorf("make room for the ONNX Runtime's library: %w", err)
+	}
+	frozen := os.NewFile(uintptr(fd), "onnxruntime")
+	if err = o.copyLibrary(frozen); err == nil {
+		_, err = unix.FcntlInt(frozen.Fd(), unix.F_ADD_SEALS, unix.F_SEAL_WRITE|unix.F_SEAL_GROW|unix.F_SEAL_SHRINK|unix.F_SEAL_SEAL)
+	}
+	if err != nil {
+		return nil, errors.Join(err, frozen.Close())
+	}
+	return frozen, nil
 }
 
 // sharedSession holds a model's weights for all workers. The runtime lets them run it at the same time.
@@ -75,12 +98,15 @@ func Available() bool { return true }
 // the weights. The library stays loaded until the process ends, and a
 // second path is refused. Every error names the file that it is about.
 func Open(o Options, n int) ([]*Encoder, error) {
-	model, err := o.check()
-	if err != nil {
+	if err := o.Recipe.Check(); err != nil {
 		return nil, fmt.Errorf("second encoder: %w", err)
 	}
-	if err := load(o.Library); err != nil {
+	if err := load(o); err != nil {
 		return nil, fmt.Errorf("second encoder: %w", err)
+	}
+	model, err := readModel(o.Model, o.Recipe.File)
+	if err != nil {
+		return nil, fmt.Errorf("second encoder: the model of recipe %s: %w", o.Recipe.ID, err)
 	}
 	defer debug.FreeOSMemory() // The runtime has copied the file's bytes.
 	session, err := openSharedSession(model, o.Recipe)

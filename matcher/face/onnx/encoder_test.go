@@ -148,3 +148,17 @@ func TestOpenRefuses(t *testing.T) {
 		}
 	})
 }
+
+// TestTheVerifiedCopyRuns: whoever replaces the library's file after its check changes nothing in the process.
+func TestTheVerifiedCopyRuns(t *testing.T) {
+	lib := onnxtest.Runtime(t, root)
+	pool, err := onnx.Open(onnx.Options{Library: lib, Model: onnxtest.Write(t, 128, "nchw"), Recipe: onnxtest.Recipe(128, "nchw")}, 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer pool[0].Close()
+	mapped, err := os.ReadFile("/proc/self/maps")
+	if err != nil || strings.Contains(string(mapped), filepath.Base(lib)) || !strings.Contains(string(mapped), "/memfd:onnxruntime") {
+		t.Errorf("the process runs the file, and not its verified copy: %v", err)
+	}
+}

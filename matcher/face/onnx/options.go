@@ -43,36 +43,29 @@ func (o Options) FindDetector() string {
 	return ""
 }
 
-// check verifies recipe and library, and gives the verified bytes of the model.
-func (o Options) check() ([]byte, error) {
-	if err := o.Recipe.Check(); err != nil {
-		return nil, err
-	}
+// copyLibrary copies the library to w, and fails unless what it has copied has the expected digest.
+func (o Options) copyLibrary(w io.Writer) error {
 	want := o.LibrarySHA256
 	if want == "" {
 		known, ok := models.LibraryFor(runtime.GOOS + "/" + runtime.GOARCH)
 		if !ok {
-			return nil, fmt.Errorf("no build of the ONNX Runtime is known for %s/%s: give the digest of the library", runtime.GOOS, runtime.GOARCH)
+			return fmt.Errorf("no build of the ONNX Runtime is known for %s/%s: give the digest of the library", runtime.GOOS, runtime.GOARCH)
 		}
 		want = known.File.SHA256
 	}
 	lib, err := os.Open(o.Library)
 	if err != nil {
-		return nil, fmt.Errorf("the ONNX Runtime's library: %w", err)
+		return fmt.Errorf("the ONNX Runtime's library: %w", err)
 	}
 	defer lib.Close()
 	h := sha256.New()
-	if _, err := io.Copy(h, lib); err != nil {
-		return nil, fmt.Errorf("the ONNX Runtime's library: %w", err)
+	if _, err := io.Copy(io.MultiWriter(h, w), lib); err != nil {
+		return fmt.Errorf("the ONNX Runtime's library: %w", err)
 	}
 	if got := hex.EncodeToString(h.Sum(nil)); got != want {
-		return nil, fmt.Errorf("the ONNX Runtime's library %s has SHA-256 %s instead of %s", o.Library, got, want)
+		return fmt.Errorf("the ONNX Runtime's library %s has SHA-256 %s instead of %s", o.Library, got, want)
 	}
-	model, err := readModel(o.Model, o.Recipe.File)
-	if err != nil {
-		return nil, fmt.Errorf("the model of recipe %s: %w", o.Recipe.ID, err)
-	}
-	return model, nil
+	return nil
 }
 
 func readModel(path string, want models.File) ([]byte, error) {
