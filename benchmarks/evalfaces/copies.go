@@ -7,7 +7,6 @@ import (
 	"sync"
 
 	"vigie/benchmarks/internal/conditions"
-	"vigie/matcher/face"
 	"vigie/watchlist"
 )
 
@@ -70,7 +69,7 @@ func encodeCopies(ctx context.Context, photo int, contenders []*encoded) error {
 	if err != nil {
 		return err
 	}
-	upright, err := face.Shrink(ctx, content, copySize)
+	upright, err := shrink(ctx, contenders[0].Engine, content, copySize)
 	if err != nil {
 		return ctx.Err()
 	}

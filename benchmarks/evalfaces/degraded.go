@@ -14,7 +14,6 @@ import (
 
 	"vigie/benchmarks/evalfaces/degrade"
 	"vigie/benchmarks/internal/harness"
-	"vigie/matcher/face"
 	"vigie/models"
 )
 
@@ -58,7 +57,7 @@ func (s *Set) degraded(ctx context.Context, engine Engine, c *models.Calibration
 	done := 0
 	err = inParallel(ctx, o.workers(), len(probes), func(ctx context.Context, i int) error {
 		p := probes[i]
-		photo, interEye, err := p.upright(ctx)
+		photo, interEye, err := p.upright(ctx, engine)
 		if err != nil {
 			return err
 		}
@@ -147,7 +146,7 @@ func (s *Set) probes(c *models.Calibration, most int) ([]probe, map[string][]ref
 
 // upright reads the photo as a JPEG without orientation, and tells how far apart the
 // eyes are in it.
-func (p probe) upright(ctx context.Context) ([]byte, float64, error) {
+func (p probe) upright(ctx context.Context, engine Engine) ([]byte, float64, error) {
 	b, err := p.file.read()
 	if err != nil {
 		return nil, 0, err
@@ -156,7 +155,7 @@ func (p probe) upright(ctx context.Context) ([]byte, float64, error) {
 	if err != nil {
 		return nil, 0, fmt.Errorf("%s: %w", p.file, err)
 	}
-	photo, err := face.Shrink(ctx, b, degradedSize)
+	photo, err := shrink(ctx, engine, b, degradedSize)
 	if err != nil {
 		return nil, 0, fmt.Errorf("%s: %w", p.file, err)
 	}

@@ -8,7 +8,6 @@ import (
 	"math"
 
 	"vigie/benchmarks/internal/harness"
-	"vigie/matcher/face"
 	"vigie/watchlist"
 )
 
@@ -24,7 +23,7 @@ func newFacePatch(ctx context.Context, engine Engine, f photoFile) (*facePatch, 
 	if err != nil {
 		return nil, err
 	}
-	small, err := face.Shrink(ctx, b, doublesSize)
+	small, err := shrink(ctx, engine, b, doublesSize)
 	if err != nil {
 		return nil, ctx.Err()
 	}

@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"vigie/matcher/face"
 	"vigie/models/calibrate"
 	"vigie/watchlist"
 )
@@ -24,6 +25,16 @@ type Engine interface {
 	Both(ctx context.Context, p watchlist.Photo) (probe watchlist.FaceSample, reference []float32, stages []watchlist.StageTime, err error)
 	Extract(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []watchlist.StageTime, error)
 	Model() string
+}
+
+// shrink is face.Shrink, in the engine's process if that is another.
+func shrink(ctx context.Context, engine Engine, photo []byte, long int) ([]byte, error) {
+	if sandbox, ok := engine.(interface {
+		Shrink(ctx context.Context, photo []byte, long int) ([]byte, error)
+	}); ok {
+		return sandbox.Shrink(ctx, photo, long)
+	}
+	return face.Shrink(ctx, photo, long)
 }
 
 // Options steer a run; the zero value is good.

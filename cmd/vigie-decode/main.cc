@@ -26,7 +26,7 @@ static bool confine(size_t file_bytes) {
 	scmp_filter_ctx filter = seccomp_init(SCMP_ACT_ERRNO(EPERM));
 	for (const char *name : {"write", "brk", "mmap", "munmap", "mremap", "madvise", "futex", "getrandom", "exit_group"})
 		seccomp_rule_add(filter, SCMP_ACT_ALLOW, seccomp_syscall_resolve_name(name), 0);
-	// Where the kernel has no filters, the face worker has none either, and the node's log says so.
+	// Where the kernel has no filters, the face worker has none either, and runs only if a person has accepted that.
 	return seccomp_load(filter) == 0 || (prctl(PR_SET_SECCOMP, 2, nullptr) < 0 && errno != EFAULT);
 }
 

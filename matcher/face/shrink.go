@@ -7,9 +7,9 @@ import (
 	"vigie/watchlist"
 )
 
-// NeedsSandbox reports whether a file is a HEIC, AVIF, PDF, TIFF or JPEG 2000. Large decoders read these, so a program
-// that is not confined leaves them to a node.
-func NeedsSandbox(b []byte) bool {
+// NeedsLargeDecoder reports whether a file is a HEIC, AVIF, PDF, TIFF or JPEG 2000. The command line leaves these to a node,
+// since its own machine may lack their decoders.
+func NeedsLargeDecoder(b []byte) bool {
 	f, _ := sniff(b)
 	return f == formatHEIF || f == formatPDF || f == formatTIFF || f == formatJP2
 }

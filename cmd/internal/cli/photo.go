@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"vigie/api/client"
+	"vigie/cmd/internal/engine"
 	"vigie/cmd/internal/hint"
 	"vigie/matcher/face"
 	"vigie/matcher/face/heif"
@@ -51,11 +52,14 @@ func FitPhotos(ctx context.Context, c *client.Client, photos [][]byte, room int)
 	return nil
 }
 
-// ShrinkPhoto returns a photo as a JPEG of at most long pixels. The node converts the formats that only its sandboxed
-// process should decode. A file that is refused gives a *watchlist.FaceError.
+// ShrinkPhoto returns a photo as a JPEG of at most long pixels. A sandboxed process decodes it: this machine's, or
+// else the node's. A file that is refused gives a *watchlist.FaceError.
 func ShrinkPhoto(ctx context.Context, c *client.Client, photo []byte, long int) ([]byte, error) {
-	if !face.NeedsSandbox(photo) {
-		return face.Shrink(ctx, photo, long)
+	if !face.NeedsLargeDecoder(photo) {
+		if decoder, err := engine.StartDecoder(); err == nil {
+			defer decoder.Close()
+			return decoder.Shrink(ctx, photo, long)
+		}
 	}
 	converted, err := Retry[client.PhotoFile](ctx, func() (*http.Response, error) {
 		return c.ConvertPhotoFile(ctx, photo)
@@ -118,7 +122,7 @@ func longSide(photo []byte) int {
 	if h, err := jp2.ReadHeader(photo); err == nil {
 		return max(h.Width, h.Height)
 	}
-	if face.NeedsSandbox(photo) {
+	if face.NeedsLargeDecoder(photo) {
 		if size, _, err := rows.MeasureTIFF(photo); err == nil {
 			return max(size.X, size.Y)
 		}

@@ -5,12 +5,26 @@ import (
 	"errors"
 	"image"
 	"image/jpeg"
+	"os"
+	"slices"
 	"testing"
 
 	"vigie/api/client"
+	"vigie/cmd/internal/engine"
 	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
+
+func TestMain(m *testing.M) {
+	// A command in this process starts this program again to decode a photo.
+	if slices.Contains(os.Args, engine.WorkerCommand) {
+		if engine.RunWorker(1, MaxPhotoBytes, os.Stderr) != nil {
+			os.Exit(1)
+		}
+		return
+	}
+	m.Run()
+}
 
 // heavy is a photo of w x h px whose file has so many bytes.
 func heavy(t *testing.T, w, h, size int) []byte {

@@ -3,13 +3,11 @@ package engine
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"slices"
 	"time"
 
 	"github.com/prometheus/procfs"
 
-	"vigie/cmd/internal/config"
 	"vigie/matcher/face"
 	"vigie/watchlist"
 )
@@ -22,9 +20,7 @@ type Cost struct {
 
 // MeasureCost encodes photos one by one in a sandboxed process of its own, with the models of o.
 func MeasureCost(ctx context.Context, o face.Options, photos [][]byte) (Cost, error) {
-	setup := workerSetup{Faces: config.Default().Faces, Log: config.Log{Level: "error"}, Uncalibrated: o.Second}
-	setup.Faces.ModelsDir, setup.Faces.Workers = o.ModelDir, o.Workers
-	worker, err := startWorker(setup, slog.New(slog.DiscardHandler))
+	worker, err := StartEncoder(o.ModelDir, o.Second, o.Workers)
 	if err != nil {
 		return Cost{}, err
 	}

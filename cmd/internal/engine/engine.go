@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
+	"time"
 
 	"vigie/cluster/seal"
 	"vigie/cmd/internal/config"
@@ -77,14 +78,19 @@ func open(c config.Faces, model string, second *Second, log *slog.Logger) (Engin
 			return nil, errors.Join(err, e.Close())
 		}
 	}
+	forward := warnOfSelfTest(e, log)
+	log.Info("the face engine is ready", "engine", c.Engine, "workers", workers, "forward_pass", forward.String(), "model", e.Model(),
+		"detector", e.Detector())
+	return e, nil
+}
+
+// warnOfSelfTest logs what is wrong with the engine, and returns the time of a forward pass.
+func warnOfSelfTest(e *face.Engine, log *slog.Logger) time.Duration {
 	forward, warning := e.SelfTest()
 	if warning != "" {
 		log.Warn("the face engine is not what it should be; see 'vigie doctor'", "warning", warning, "forward_pass", forward.String())
-	} else {
-		log.Info("the face engine is ready", "engine", c.Engine, "workers", workers, "forward_pass", forward.String(), "model", e.Model(),
-			"detector", e.Detector())
 	}
-	return e, nil
+	return forward
 }
 
 // testSecond runs the second encoder's self-test before the first photo arrives, and logs which encoder it is.

@@ -28,14 +28,29 @@ type workerSetup struct {
 	Model string
 	// Uncalibrated is a second encoder that is only tried, in place of that of Faces.
 	Uncalibrated *onnx.Options
+	// MayStayUnconfined lets the process work although it can't give up its rights.
+	MayStayUnconfined bool
 }
+
+// EnvUnconfined is the environment variable by which a person accepts that photos are read without a sandbox, if it is "1".
+const EnvUnconfined = "VIGIE_UNCONFINED"
+
+// ConfinementHint says what to do on a machine that has no sandbox.
+const ConfinementHint = "Use a Linux kernel with seccomp filters, and let a container make the system call seccomp. " +
+	"A node can also do without photos (faces.engine: off). To read them without a sandbox all the same, set " + EnvUnconfined + "=1."
 
 // WorkerCommand is the name of the hidden subcommand that calls RunWorker.
 const WorkerCommand = "face-worker"
 
 func openInWorker(s *workerSetup, log *slog.Logger) (Engine, error) {
 	if s.Uncalibrated != nil {
-		return face.NewEngine(face.Options{ModelDir: s.Faces.ModelsDir, Workers: s.Faces.Workers, Second: s.Uncalibrated, Logger: log})
+		e, err := face.NewEngine(face.Options{ModelDir: s.Faces.ModelsDir, Workers: s.Faces.Workers, Second: s.Uncalibrated, Logger: log})
+		if err != nil {
+			return nil, err
+		}
+		warnOfSelfTest(e, log)
+		_, err = e.SecondTest()
+		return e, err
 	}
 	second, err := LoadSecond(s.Faces.Second)
 	if err != nil {
@@ -53,25 +68,40 @@ func StartWorker(c config.Faces, logs config.Log, model string, log *slog.Logger
 	if c.Workers == 0 {
 		c.Workers = runtime.GOMAXPROCS(0)
 	}
-	worker, err := startWorker(workerSetup{Faces: c, Log: logs, Model: model}, log)
+	worker, err := startWorker(workerSetup{Faces: c, Log: logs, Model: model, MayStayUnconfined: mayStayUnconfined()}, log)
 	if err != nil {
 		return nil, err
 	}
 	return worker, nil
 }
 
-// CheckConfinement starts a worker without models, and fails unless it can give up its rights on this machine.
+func mayStayUnconfined() bool { return os.Getenv(EnvUnconfined) == "1" }
+
+// StartEncoder starts a sandboxed process for a command that encodes many photos, with a second encoder unless that is nil.
+func StartEncoder(modelsDir string, second *onnx.Options, workers int) (*apart.Engine, error) {
+	setup := workerSetup{
+		Faces: config.Default().Faces, Log: config.Log{Level: "warn", Format: "text"}, Uncalibrated: second,
+		MayStayUnconfined: mayStayUnconfined(),
+	}
+	setup.Faces.ModelsDir, setup.Faces.Workers, setup.Faces.MaxQueue = modelsDir, workers, 1000
+	return startWorker(setup, nil)
+}
+
+// StartDecoder starts a sandboxed process without models, for a command that only shrinks or scans a picture.
+func StartDecoder() (*apart.Engine, error) { return startDecoder(mayStayUnconfined()) }
+
+func startDecoder(mayStayUnconfined bool) (*apart.Engine, error) {
+	faces := config.Faces{Engine: "off", Workers: 1, MaxBytes: config.Default().Faces.MaxBytes}
+	return startWorker(workerSetup{Faces: faces, Log: config.Log{Level: "error"}, MayStayUnconfined: mayStayUnconfined}, nil)
+}
+
+// CheckConfinement fails unless a worker can give up its rights on this machine.
 func CheckConfinement() error {
-	setup := workerSetup{Faces: config.Faces{Engine: "off", Workers: 1}, Log: config.Log{Level: "error"}}
-	worker, err := startWorker(setup, nil)
+	worker, err := startDecoder(false)
 	if err != nil {
 		return err
 	}
-	defer worker.Close()
-	if why := worker.Unconfined(); why != "" {
-		return errors.New(why)
-	}
-	return nil
+	return worker.Close()
 }
 
 func startWorker(s workerSetup, log *slog.Logger) (*apart.Engine, error) {
@@ -86,7 +116,8 @@ func startWorker(s workerSetup, log *slog.Logger) (*apart.Engine, error) {
 	}
 	e, err := apart.Open(apart.Options{
 		Command: func() *exec.Cmd {
-			cmd := exec.Command(program, WorkerCommand, fmt.Sprintf("--workers=%d", c.Workers), fmt.Sprintf("--max-bytes=%d", c.MaxBytes))
+			// The flags come first, so that a test's program refuses them. It would otherwise run its tests, and start itself without end.
+			cmd := exec.Command(program, fmt.Sprintf("--workers=%d", c.Workers), fmt.Sprintf("--max-bytes=%d", c.MaxBytes), WorkerCommand)
 			cmd.Stderr, cmd.Env = os.Stderr, workerEnv(os.Environ())
 			return cmd
 		},
@@ -146,13 +177,14 @@ func RunWorker(workers int, maxBytes int64, stderr io.Writer) error {
 	if err != nil {
 		return parent.Answer(apart.Ready{Failed: err.Error(), Hint: hint.Of(err)})
 	}
-	ready := apart.Ready{Model: engine.Model(), Detector: engine.Detector()}
 	if err := apart.Confine(workers); err != nil {
-		ready.Unconfined = err.Error()
+		if !setup.MayStayUnconfined {
+			return parent.Answer(apart.Ready{Failed: "photos can't be read in a sandbox here: " + err.Error(), Hint: ConfinementHint})
+		}
 		log.Warn("photos are read with the node's rights: a photo made to take the decoder over could reach the list",
 			"event", "face_worker_unconfined", "error", err)
 	}
-	if err := parent.Answer(ready); err != nil {
+	if err := parent.Answer(apart.Ready{Model: engine.Model(), Detector: engine.Detector()}); err != nil {
 		return err
 	}
 	return errors.Join(parent.Serve(engine), engine.Close())

@@ -12,10 +12,19 @@ import (
 	"sync"
 	"testing"
 
+	"vigie/cmd/internal/config"
+	"vigie/cmd/internal/engine"
 	"vigie/cmd/internal/passwordcost"
 )
 
 func TestMain(m *testing.M) {
+	// A command in this process starts this program again to decode a photo.
+	if slices.Contains(os.Args, engine.WorkerCommand) {
+		if engine.RunWorker(1, config.Default().Faces.MaxBytes, os.Stderr) != nil {
+			os.Exit(1)
+		}
+		return
+	}
 	// A command in this process finds vigie-decode on PATH.
 	bin, _ := filepath.Abs(repoRoot + "/bin")
 	os.Setenv("PATH", os.Getenv("PATH")+":"+bin)

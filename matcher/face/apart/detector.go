@@ -17,6 +17,6 @@ func (e *Engine) Detector() string { return *e.detector.Load() }
 
 // EnrolWithHOG calls the method of that name in the process.
 func (e *Engine) EnrolWithHOG(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []byte, error) {
-	r, err := e.work(ctx, &request{taskEnrolHOG, p})
+	r, err := e.work(ctx, &request{Task: taskEnrolHOG, Photo: p})
 	return r.Sample, r.Kept, err
 }

@@ -34,13 +34,12 @@ type Options struct {
 
 // Engine is a face engine in another process. Its methods may be called concurrently.
 type Engine struct {
-	opt        Options
-	model      string
-	unconfined string
-	detector   atomic.Pointer[string]
-	inside     atomic.Int64
-	ended      atomic.Uint64
-	tickets    *semaphore.Weighted // one for each photo; all for one that must be alone
+	opt      Options
+	model    string
+	detector atomic.Pointer[string]
+	inside   atomic.Int64
+	ended    atomic.Uint64
+	tickets  *semaphore.Weighted // one for each photo; all for one that must be alone
 
 	mu     sync.Mutex // guards the rest, and is held while a process starts
 	proc   *process
@@ -67,15 +66,12 @@ func Open(opt Options) (*Engine, error) {
 	if err != nil {
 		return nil, err
 	}
-	e.proc, e.model, e.unconfined = p, p.model, p.unconfined
+	e.proc, e.model = p, p.model
 	return e, nil
 }
 
 // Model names the encoder and its recipe.
 func (e *Engine) Model() string { return e.model }
-
-// Unconfined says why the first process could not give up its rights, or is "".
-func (e *Engine) Unconfined() string { return e.unconfined }
 
 // Ended counts the processes that ended by themselves, or hung.
 func (e *Engine) Ended() uint64 { return e.ended.Load() }
@@ -103,13 +99,13 @@ func (e *Engine) Close() error {
 
 // Extract is that of the engine in the process.
 func (e *Engine) Extract(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []watchlist.StageTime, error) {
-	r, err := e.work(ctx, &request{taskExtract, p})
+	r, err := e.work(ctx, &request{Task: taskExtract, Photo: p})
 	return r.Sample, r.Stages, err
 }
 
 // Enrol is that of the engine in the process.
 func (e *Engine) Enrol(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []byte, error) {
-	r, err := e.work(ctx, &request{taskEnrol, p})
+	r, err := e.work(ctx, &request{Task: taskEnrol, Photo: p})
 	return r.Sample, r.Kept, err
 }
 
@@ -119,7 +115,7 @@ func (e *Engine) Judge(ctx context.Context, p watchlist.Photo, reference bool) (
 	if reference {
 		what = taskEnrolOK
 	}
-	r, err := e.work(ctx, &request{what, p})
+	r, err := e.work(ctx, &request{Task: what, Photo: p})
 	return r.Sample, err
 }
 
@@ -185,9 +181,9 @@ func (e *Engine) try(ctx context.Context, req *request, tickets int64) (reply, e
 // over.
 func (e *Engine) check(req *request, r *reply) error {
 	enrols := req.Task == taskEnrol || req.Task == taskEnrolHOG
-	wantsTemplate := req.Task == taskExtract || enrols
+	wantsTemplate := req.Task == taskExtract || req.Task == taskBoth || enrols
 	switch {
-	case req.Task == taskScanPage:
+	case req.Task == taskScanPage || req.Task == taskScanZone:
 		return checkScan(r.Scan)
 	case wantsTemplate && r.Sample.Model != e.model:
 		return errors.New("the face worker answers with a template of another model")
@@ -196,7 +192,7 @@ func (e *Engine) check(req *request, r *reply) error {
 			return fmt.Errorf("the face worker's answer: %w", err)
 		}
 	}
-	if (enrols || req.Task == taskConvert) && !isJPEG(r.Kept) {
+	if (enrols || req.Task == taskConvert || req.Task == taskShrink) && !isJPEG(r.Kept) {
 		return errors.New("the face worker gives no JPEG to keep")
 	}
 	return nil

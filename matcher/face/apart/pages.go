@@ -17,7 +17,7 @@ type PageWorker interface {
 
 // ScanPage calls the method of that name in the process.
 func (e *Engine) ScanPage(ctx context.Context, picture []byte) (mrz.Scan, error) {
-	r, err := e.work(ctx, &request{taskScanPage, watchlist.Photo{Bytes: picture}})
+	r, err := e.work(ctx, &request{Task: taskScanPage, Photo: watchlist.Photo{Bytes: picture}})
 	if err != nil {
 		return mrz.Scan{}, err
 	}
@@ -26,7 +26,7 @@ func (e *Engine) ScanPage(ctx context.Context, picture []byte) (mrz.Scan, error)
 
 // ConvertToJPEG calls the method of that name in the process.
 func (e *Engine) ConvertToJPEG(ctx context.Context, photo []byte) ([]byte, error) {
-	r, err := e.work(ctx, &request{taskConvert, watchlist.Photo{Bytes: photo}})
+	r, err := e.work(ctx, &request{Task: taskConvert, Photo: watchlist.Photo{Bytes: photo}})
 	return r.Kept, err
 }
 

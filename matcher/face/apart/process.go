@@ -16,12 +16,11 @@ func (e *StartError) Error() string { return e.Reason }
 
 // process is one run of the worker.
 type process struct {
-	cmd        *exec.Cmd
-	model      string
-	unconfined string
-	idle       chan line // as many as photos at once
-	gone       chan struct{}
-	err        error // of the process, once gone is closed
+	cmd   *exec.Cmd
+	model string
+	idle  chan line // as many as photos at once
+	gone  chan struct{}
+	err   error // of the process, once gone is closed
 }
 
 // start runs the process until it is ready.
@@ -77,7 +76,7 @@ func (e *Engine) start() (_ *process, err error) {
 		p.end()
 		return nil, err
 	}
-	p.model, p.unconfined = ready.Model, ready.Unconfined
+	p.model = ready.Model
 	e.detector.Store(&ready.Detector)
 	return p, nil
 }

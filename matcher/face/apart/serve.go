@@ -27,8 +27,6 @@ type Ready struct {
 	Hint   string `cbor:"3,keyasint,omitempty"`
 	// Detector names what finds the faces.
 	Detector string `cbor:"4,keyasint,omitempty"`
-	// Unconfined says why the process has kept its rights, or is "".
-	Unconfined string `cbor:"5,keyasint,omitempty"`
 }
 
 // Parent is the node, as its face worker sees it.
@@ -109,6 +107,8 @@ func do(w Worker, req *request) *reply {
 		out.Sample, err = w.Judge(ctx, req.Photo, req.Task == taskEnrolOK)
 	case taskScanPage, taskConvert:
 		err = doPageTask(ctx, w, req, out)
+	case taskShrink, taskScanZone, taskBoth:
+		err = doCommandLineTask(ctx, w, req, out)
 	default:
 		err = errors.New("the face worker does not know this task: node and worker are of different releases")
 	}

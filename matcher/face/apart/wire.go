@@ -30,23 +30,32 @@ const (
 	taskEnrolHOG task = "enrol-hog"
 	taskScanPage task = "scan-page"
 	taskConvert  task = "convert"
+
+	// These are the command line's.
+	taskShrink   task = "shrink"
+	taskScanZone task = "scan-zone"
+	taskBoth     task = "both"
 )
 
 type request struct {
 	Task  task            `cbor:"1,keyasint"`
 	Photo watchlist.Photo `cbor:"2,keyasint"`
+	// Long is the most pixels on the long side of taskShrink's answer.
+	Long int `cbor:"3,keyasint,omitempty"`
 }
 
 type reply struct {
 	Sample watchlist.FaceSample  `cbor:"1,keyasint"`
 	Stages []watchlist.StageTime `cbor:"2,keyasint,omitempty"`
-	// Kept is the photo that an entry keeps, or the answer to taskConvert.
+	// Kept is the photo that an entry keeps, or the answer to taskConvert or taskShrink.
 	Kept []byte `cbor:"3,keyasint,omitempty"`
 	// Refused is a *watchlist.FaceError, Failed any other error.
 	Refused *refusal `cbor:"4,keyasint,omitempty"`
 	Failed  string   `cbor:"5,keyasint,omitempty"`
-	// Scan answers taskScanPage.
+	// Scan answers taskScanPage and taskScanZone.
 	Scan *mrz.Scan `cbor:"6,keyasint,omitempty"`
+	// Reference is the second template of taskBoth.
+	Reference []float32 `cbor:"7,keyasint,omitempty"`
 }
 
 type refusal struct {

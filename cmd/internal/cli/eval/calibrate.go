@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"log/slog"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -19,7 +18,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/engine"
 	"vigie/internal/durable"
-	"vigie/matcher/face"
+	"vigie/matcher/face/apart"
 	"vigie/matcher/face/onnx"
 	"vigie/matcher/score"
 	"vigie/models"
@@ -52,8 +51,8 @@ says whether they miss fewer persons than the models in force: those of the node
 configuration, or else those that a new node would run. Without --out it only compares, for
 which 30 persons suffice, 10 of them with two photos.
 
-With --cache, an interrupted run continues where it stopped. The cache folder contains
-templates, which are BIOMETRIC DATA, so only you may have access to it. The templates are
+With --cache, an interrupted run continues where it stopped. The cache folder must be yours
+alone, and each template in it opens only with its photo. The templates are
 removed after a successful run, unless you give --keep-cache.`,
 		Example: `  vigie calibrate faces/ --out calibration.json
   vigie calibrate faces/ --recipe sface-2021dec --recipe-dir /usr/share/vigie/models --out both.json`,
@@ -95,7 +94,7 @@ func calibrateFaces(ctx context.Context, env *cli.Env, dir string, f calibrateFl
 	}
 	defer encoder.Close()
 	options := progressOptions(env)
-	if options.Cache, err = f.cache.open(encoder.Pipeline()); err != nil {
+	if options.Cache, err = f.cache.open(namePipeline(encoder)); err != nil {
 		return err
 	}
 	defer func() { err = closeCache(env, f.cache, options.Cache, err) }()
@@ -136,8 +135,8 @@ func emitCalibration(env *cli.Env, file string, c *models.Calibration, compared 
 	})
 }
 
-// startEngine starts a face engine in this process.
-func startEngine(env *cli.Env, modelsDir string, second secondFlags) (*face.Engine, error) {
+// startEngine starts a face engine in a sandboxed process.
+func startEngine(env *cli.Env, modelsDir string, second secondFlags) (*apart.Engine, error) {
 	dir, err := engine.ModelsDir(modelsDir)
 	if err != nil {
 		return nil, err
@@ -150,24 +149,23 @@ func startEngine(env *cli.Env, modelsDir string, second secondFlags) (*face.Engi
 }
 
 // openEngine starts and tests an engine with the models in dir, and with a second encoder unless o is nil.
-func openEngine(env *cli.Env, dir string, o *onnx.Options) (*face.Engine, error) {
-	e, err := face.NewEngine(face.Options{
-		ModelDir: dir, Workers: runtime.GOMAXPROCS(0), Queue: 1000, Second: o, Logger: slog.New(slog.DiscardHandler),
-	})
+func openEngine(env *cli.Env, dir string, o *onnx.Options) (*apart.Engine, error) {
+	e, err := engine.StartEncoder(dir, o, runtime.GOMAXPROCS(0))
 	if err != nil {
-		return nil, err
-	}
-	if _, warning := e.SelfTest(); warning != "" {
-		env.Note("warning: %s", warning)
-	}
-	if _, err := e.SecondTest(); err != nil {
-		e.Close()
 		return nil, err
 	}
 	if o != nil && o.Recipe.Use == models.UseEvaluation {
 		env.Note("note: the second encoder %s is for evaluation only: %s", o.Recipe.ID, o.Recipe.File.Licence)
 	}
 	return e, nil
+}
+
+// namePipeline names all that a cached template depends on.
+func namePipeline(e *apart.Engine) string {
+	if e.Detector() == models.DetectorName {
+		return e.Model() + " " + e.Detector()
+	}
+	return e.Model()
 }
 
 // progressOptions returns options that show progress on standard error: a bar on a terminal, otherwise a line every

@@ -64,7 +64,7 @@ func openSide(env *cli.Env, modelsDir string, o *onnx.Options, cache cacheFlags)
 		return nil, nil, err
 	}
 	s = &side{Name: "dlib alone", Contender: evalfaces.Contender{Engine: e}}
-	key := e.Pipeline()
+	key := namePipeline(e)
 	if o != nil {
 		s.Name = fmt.Sprintf("dlib and %s, detector %s", o.Recipe.ID, e.Detector())
 		s.Parts = calibrate.PartsFor(o.Recipe)

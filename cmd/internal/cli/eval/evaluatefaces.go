@@ -58,7 +58,7 @@ aggregates: no name of a person or photo is printed or written. With --recipe, d
 second encoder are measured together, and each alone.
 
 Progress goes to standard error. With --cache an interrupted run continues where it stopped.
-The cache folder contains templates, which are BIOMETRIC DATA. It is made with mode 0700 and
+Each template in the cache opens only with its photo. The folder is made with mode 0700 and
 must be yours alone; the templates are removed when the run has succeeded, unless you give
 --keep-cache. Without --cache no template is written anywhere.`,
 		Example: `  vigie evaluate faces faces/ --out card/
@@ -110,7 +110,7 @@ func evaluateFaces(ctx context.Context, env *cli.Env, dir string, f evaluateFlag
 	}
 	options := progressOptions(env)
 	options.Degrade = f.degrade
-	if options.Cache, err = f.cache.open(encoder.Pipeline()); err != nil {
+	if options.Cache, err = f.cache.open(namePipeline(encoder)); err != nil {
 		return err
 	}
 	defer func() { err = closeCache(env, f.cache, options.Cache, err) }()

@@ -7,13 +7,27 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/engine"
 	"vigie/cmd/internal/importer"
 	"vigie/watchlist"
 	"vigie/watchlist/listfile"
 )
+
+func TestMain(m *testing.M) {
+	// A command in this process starts this program again to decode a photo.
+	if slices.Contains(os.Args, engine.WorkerCommand) {
+		if engine.RunWorker(1, cli.MaxPhotoBytes, os.Stderr) != nil {
+			os.Exit(1)
+		}
+		return
+	}
+	m.Run()
+}
 
 // newSender returns a sender with a journal and a photo folder, but no node.
 func newSender(t *testing.T, files map[string][]byte) *sender {

@@ -245,8 +245,8 @@ func (d *doctor) checkDecoder(c *config.Config) {
 		return
 	}
 	if err := engine.CheckConfinement(); err != nil {
-		d.warn("decoder", "use a kernel with seccomp filters, and let a container make the system call seccomp",
-			"NOT CONFINED: a photo that takes the decoder over could reach the list (%v)", err)
+		d.warn("decoder", engine.ConfinementHint,
+			"NOT CONFINED: the node does not start, or a photo that takes the decoder over could reach the list (%v)", err)
 		return
 	}
 	d.ok("decoder", "photos are read by a process that can open no file and no connection")
@@ -392,7 +392,7 @@ func (d *doctor) checkSecond(c *config.Config) {
 	}
 	for _, path := range []string{s.Options.Library, filepath.Dir(s.Options.Library), s.Options.Model} {
 		if st, err := os.Stat(path); err == nil && st.Mode().Perm()&0o022 != 0 {
-			d.warn(check, "chmod go-w "+path, "%s can be changed by other users; what it holds runs with the node's rights", path)
+			d.warn(check, "chmod go-w "+path, "%s can be changed by other users, who could keep the node from starting", path)
 		}
 	}
 	if s.Recipe.Use == models.UseEvaluation {

@@ -14,8 +14,8 @@ import (
 	"vigie/api"
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/engine"
 	"vigie/cmd/internal/hint"
-	"vigie/matcher/face"
 )
 
 func mrzScanCmd(env *cli.Env) *cobra.Command {
@@ -73,7 +73,12 @@ func scanLocally(ctx context.Context, _ *cli.Env, path string) (*client.MrzScan,
 	if err != nil {
 		return nil, err
 	}
-	scan, err := face.ScanZone(ctx, picture)
+	decoder, err := engine.StartDecoder()
+	if err != nil {
+		return nil, err
+	}
+	defer decoder.Close()
+	scan, err := decoder.ScanZone(ctx, picture)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
