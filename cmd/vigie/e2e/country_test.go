@@ -216,7 +216,7 @@ func (te *technician) awaitWord(person *cli, word string, args ...string) (out s
 // pairWithMali follows the guide's section on a partner, whose own commands are not counted.
 func (te *technician) pairWithMali() {
 	te.typeLine("bamako", installCommand)
-	te.typeLine("bamako", "vigie-run --start init --host 10.9.0.1 --country MLI --authority Police")
+	te.typeLine("bamako", "vigie-run --start init --no-key=false --host 10.9.0.1 --country MLI --authority Police")
 	card := te.runVigie("bamako", "partner init ../office/mali.card --name Police --key mali.key --address 10.9.0.1:8445")
 	te.words["FINGERPRINT"] = cardFingerprint.FindString(card)
 	te.words["FINGERPRINT"] = cardFingerprint.FindString(te.follow(countryGuide, "A partner"))

@@ -139,10 +139,11 @@ func TestImageKeepsANode(t *testing.T) {
 	h.has(h.run(refused+"-e VIGIE_COUNTRY=SEN -e VIGIE_AUTHORITY=x vigie"), "names no node")
 
 	h.run("podman volume rm vigie")
-	h.follow("vigie restore")
+	key := regexp.MustCompile(`your API key +(\S+)`).FindStringSubmatch(h.follow("vigie restore"))[1]
 	h.follow("VIGIE_COUNTRY=SEN")
 	h.awaitHealth("vigie")
-	h.has(h.run(search), "KONATE")
+	h.run("! podman exec vigie vigie user list")
+	h.has(h.run(strings.Replace(search, "exec ", "exec -e VIGIE_KEY="+key+" ", 1)), "KONATE")
 }
 
 func (h *containerHost) backUp(name string) {

@@ -4,9 +4,11 @@ package e2e
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -40,6 +42,36 @@ func TestE2ERealNodeStartsSafe(t *testing.T) {
 			t.Errorf("%s was refused, and has written %v", way[0], left)
 		}
 		operator.ok(slices.Concat(setUp, bare, weak)...)
+	}
+}
+
+// TestE2ESealedNodeStoresNoKey sets nodes up that would listen on all addresses. It starts none of them.
+func TestE2ESealedNodeStoresNoKey(t *testing.T) {
+	t.Parallel()
+	o := newOutpost(t)
+	v, key, file := o.homeV, t.TempDir()+"/key", t.TempDir()+"/backup"
+	v.ok("backup", "--config", o.home.Dir(0)+"/vigie.yaml", "--to", file,
+		"--recipient", guideWords["RECIPIENT"].FindString(v.ok("backup", "key", "--out", key)))
+	secrets := filepath.Dir(writeFile(t, t.TempDir()+"/master", []byte(strings.Repeat("a secret ", 8))))
+	for _, c := range []struct {
+		way               []string
+		isShown, isStored bool
+	}{
+		{way: []string{"init", "--country", "SEN", "--authority", "Police"}},
+		{way: []string{"init", "--country", "SEN", "--authority", "Police", "--no-key=false"}, isShown: true, isStored: true},
+		{way: []string{"join", "--feed", v.invitePostAt("kidira", o.served)}},
+		{way: []string{"restore", file, "--identity", key, "--reason", "a fire"}, isShown: true},
+	} {
+		dir := t.TempDir()
+		cmd := exec.Command(vigieBinary(t), slices.Concat(c.way, []string{
+			"--config", dir + "/vigie.yaml", "--data-dir", dir + "/data", "--cluster", freeAddr(t), "--api", "0.0.0.0:8443",
+			"--set", "advertise.api=localhost:8443", "--set", "faces.engine=off", "--context", dir + "/context.json", "--json",
+		})...)
+		cmd.Env = []string{"HOME=" + dir, "VIGIE_MASTER_KEY=credential:master", "CREDENTIALS_DIRECTORY=" + secrets}
+		out, err := cmd.Output()
+		must(t, err)
+		expectEqual(t, fmt.Sprint(c.way, " shows a key"), regexp.MustCompile(`"admin_key": *"\w`).Match(out), c.isShown)
+		expectEqual(t, fmt.Sprint(c.way, " stores a key"), strings.Contains(string(readFile(t, dir+"/context.json")), `"key"`), c.isStored)
 	}
 }
 

@@ -137,6 +137,7 @@ mkdir -p /run/systemd/system; ln -sf /bin/true /usr/local/bin/systemctl; ln -sf 
 config='--config /etc/vigie/vigie.yaml'
 init="init $config --name n1 --country SEN --authority Test --api $API --cluster $CLUSTER --set faces.engine=off"
 VIGIE_TPM=/run/absent says 'nothing was sealed' vigie-run $init
+[ -e /dev/tpmrm0 ] || says 'has no TPM' vigie-run $init
 test -z "$(find /etc/credstore.encrypted /var/lib/vigie -type f)"
 
 export VIGIE_TPM=$FIRST VIGIE_CONTEXT=/etc/vigie/context.json

@@ -121,7 +121,8 @@ func (m *virtualMachine) cutPower() {
 func (m *virtualMachine) run(command string, want ...string) string {
 	m.t.Helper()
 	began := time.Now()
-	_, err := fmt.Fprintf(m.keyboard, "(%s) </dev/null; printf '\\nended with %%d\\n' $?\n", command)
+	// The machine has no TPM.
+	_, err := fmt.Fprintf(m.keyboard, "(export VIGIE_TPM=none; %s) </dev/null; printf '\\nended with %%d\\n' $?\n", command)
 	must(m.t, err)
 	out, code := m.readAnswer()
 	m.t.Logf("%4.0f s  %.100s", time.Since(began).Seconds(), command)

@@ -66,7 +66,8 @@ A new configuration turns the second face encoder reid-0095 on if it is installe
 
 A node that listens beyond loopback is for real use. It is refused with key files that
 nothing seals, unless --set node.master_key=none says so, and without the second encoder,
-unless faces are off or --set faces.second.recipe= says so. 'join' and 'restore' do the same.`,
+unless faces are off or --set faces.second.recipe= says so. 'join' and 'restore' do the same.
+Beside sealed key files, such a node gets no API key: sign in with 'vigie login'.`,
 		Example: `  vigie init --name dakar-1 --country SEN --authority 'Direction nationale' --config /etc/vigie/vigie.yaml
   vigie serve --config /etc/vigie/vigie.yaml`,
 	}
@@ -172,7 +173,7 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, setup *set
 		return nil, err
 	}
 	commands := []command.Envelope{command.New("local", command.UserPut{User: user, Create: true})}
-	if setup.noKey {
+	if !setup.storesKey(c) {
 		token = ""
 	} else {
 		commands = append(commands, command.New(string(user.ID), command.APIKeyPut{Key: key})) // The administrator answers for the key.

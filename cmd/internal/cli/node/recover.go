@@ -35,7 +35,8 @@ Move the contents of their data folders to a safe place, because their audit log
 only there. Then join them as new nodes ('vigie token create').
 
 The lost voters may have shut somebody out. So accounts and API keys wait for 'vigie cluster
-confirm --access', and a new key for you is written into the context file.
+confirm --access', and a new key for you is written into the context file. A node with
+sealed key files that listens beyond loopback prints that key instead.
 
 The command refuses if the cluster still seems to work. If another node has a longer log,
 the command tells you to recover that node instead. It cannot see nodes behind a cut link:
@@ -71,7 +72,7 @@ type recoverReport struct {
 	Done bool `json:"done"`
 	*cluster.RecoverPlan
 	Confirm string `json:"confirm"`
-	// ContextFile holds the new key while accounts and keys wait. AdminKey is given only if that file could not be written.
+	// ContextFile holds the new key while accounts and keys wait. AdminKey is given only if that file does not.
 	ContextFile string `json:"context_file,omitempty"`
 	AdminKey    string `json:"admin_key,omitempty"`
 
@@ -121,9 +122,11 @@ func runRecover(ctx context.Context, env *cli.Env, reason, confirm string, keeps
 	}
 	rep := recoverReport{Done: done, RecoverPlan: plan, Confirm: plan.Words()}
 	if plan.HoldsAccess {
-		if rep.ContextFile, err = saveRecoveryKey(env, c, plan.Cluster, token); err != nil {
-			rep.AdminKey = token
+		if rep.ContextFile, err = saveRecoveryKey(env, c, plan.Cluster, chooseStoredKey(c, token)); err != nil {
 			env.Note("the new key is in no file, so keep it from this output: %v", err)
+		}
+		if err != nil || !mayStoreKey(c) {
+			rep.AdminKey = token
 		}
 		rep.contextFlag = contextFlag(env, rep.ContextFile)
 	}
@@ -171,7 +174,7 @@ func writeRecovery(w io.Writer, rep *recoverReport, config string) {
 	}
 	cli.Row(w, "")
 	if rep.Done {
-		cli.OptionalField(w, "your API key", rep.AdminKey)
+		writeOperatorKey(w, rep.AdminKey)
 		cli.Row(w, "Recovered. Next:")
 		cli.Row(w, "  vigie serve --config "+config)
 		if rep.HoldsAccess {

@@ -32,6 +32,7 @@ beside the node's key ('vigie audit verify --dir').
 
 A backup does not know who was shut out after it. So its accounts and API keys wait for
 'vigie cluster confirm --access', and a new key for you is written into the context file.
+A node with sealed key files that listens beyond loopback prints that key instead.
 Edge posts go on with their staff, and get no new entries before 'vigie cluster confirm
 --post NAME'.
 
@@ -52,7 +53,7 @@ type restoreOutput struct {
 	CAFile        string    `json:"ca_file"`
 	CAFingerprint string    `json:"ca_fingerprint"`
 	ContextFile   string    `json:"context_file"`
-	// AdminKey is given only if the context file could not be written.
+	// AdminKey is given only if no context file holds it.
 	AdminKey    string `json:"admin_key,omitempty"`
 	HoldsAccess bool   `json:"holds_access"`
 
@@ -170,8 +171,8 @@ func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.
 		Index: res.Index, Entries: res.Entries, Clock: res.Clock, Admitted: res.Admitted,
 		ConfigFile: c.Path(), DataDir: c.Node.DataDir, HoldsAccess: !flags.keepsAccess,
 	}
-	out.CAFile, out.CAFingerprint, out.ContextFile, err = saveAccessFiles(env, c, res.Cluster, token)
-	if out.ContextFile == "" {
+	out.CAFile, out.CAFingerprint, out.ContextFile, err = saveAccessFiles(env, c, res.Cluster, chooseStoredKey(c, token))
+	if out.ContextFile == "" || !mayStoreKey(c) {
 		out.AdminKey = token
 	}
 	out.contextFlag = contextFlag(env, out.ContextFile)
@@ -194,7 +195,7 @@ func writeRestore(w io.Writer, out *restoreOutput) {
 	}
 	writeEncoders(w, out.faces)
 	writeAccessFiles(w, out.CAFile, "give it to clients: the old one is not trusted any more", out.CAFingerprint, out.ContextFile)
-	cli.OptionalField(w, "your API key", out.AdminKey)
+	writeOperatorKey(w, out.AdminKey)
 	writeAdmitted(w, out.Admitted)
 	writeLostDecisions(w)
 	cli.Row(w, "")
@@ -210,6 +211,21 @@ func writeRestore(w io.Writer, out *restoreOutput) {
 	cli.Row(w, "  vigie token create"+out.contextFlag, "to add further nodes: vigie join --token …")
 	cli.Row(w, "  vigie country returned"+out.contextFlag,
 		"what differs, by person, and what partners and edge posts give back once they come")
+}
+
+// chooseStoredKey returns what the context file gets of the key of whoever restores or recovers.
+func chooseStoredKey(c *config.Config, key string) string {
+	if mayStoreKey(c) {
+		return key
+	}
+	return ""
+}
+
+// writeOperatorKey shows that key if no file holds it.
+func writeOperatorKey(w io.Writer, key string) {
+	if key != "" {
+		cli.Row(w, "your API key", key, "shown once: put it into $VIGIE_KEY, and revoke it when you can sign in")
+	}
 }
 
 // writeAccessStep names the step that ends the wait of accounts and keys.

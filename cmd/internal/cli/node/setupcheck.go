@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -79,6 +80,13 @@ func checkSafeStart(c *config.Config, given map[string]string, isNew bool) error
 	}
 	refusal := fmt.Errorf("other machines will reach this node, and %s", strings.Join(faults, "; and "))
 	return hint.Wrap(refusal, "Nothing was written, and a token or an invitation still works.\n%s", strings.Join(ways, "\n"))
+}
+
+// mayStoreKey reports whether a new administrator's key may lie on a node's machine without having been asked for. Beside the sealed key
+// files of a node for real use it may not: whoever gets the disk would read the list through the other nodes.
+func mayStoreKey(c *config.Config) bool {
+	isSealed := cmp.Or(c.Node.MasterKey, os.Getenv(seal.EnvMaster), seal.Bare) != seal.Bare
+	return !isSealed || !c.Listen.IsBeyondLoopback()
 }
 
 // checkRoom fails if a node would count the disk as full, or if it could not even hold an empty node.

@@ -18,16 +18,24 @@ type setupFlags struct {
 	login      string
 	noKey      bool
 	recipients []string
+	// isGiven reports whether a flag was typed.
+	isGiven func(name string) bool
 }
 
 func addSetupFlags(cmd *cobra.Command, adminHelp string) *setupFlags {
-	s := &setupFlags{}
+	s := &setupFlags{isGiven: cmd.Flags().Changed}
 	cmd.Flags().StringVar(&s.login, "admin", "admin", adminHelp)
 	cmd.Flags().BoolVar(&s.noKey, "no-key", false,
-		"leave no administrator's API key on this machine; at an edge post, show no password either")
+		"leave no administrator's API key on this machine; at an edge post, show no password either. "+
+			"A node with sealed keys beyond loopback leaves no key anyway, unless you give --no-key=false")
 	cmd.Flags().StringArrayVar(&s.recipients, "backup-recipient", nil,
 		"public key of 'vigie backup key', which turns the package's daily backups on; may be repeated")
 	return s
+}
+
+// storesKey reports whether the context file gets an administrator's API key.
+func (s *setupFlags) storesKey(c *config.Config) bool {
+	return !s.noKey && (mayStoreKey(c) || s.isGiven("no-key"))
 }
 
 // check refuses bad values before anything is written, and normalises the login.
