@@ -4,7 +4,7 @@ package watchlist
 type ListSource struct {
 	Owner Origin `cbor:"1,keyasint"`
 	Name  string `cbor:"2,keyasint"`
-	// Settings are the API's SourceSettings in JSON. The state machine does not read them.
+	// Settings are the API's SourceSettings in JSON. The state machine only removes their answers, at an erasure.
 	Settings []byte `cbor:"3,keyasint"`
 	// Batch is the import that last changed the settings. Its undo puts Prior back, which is nil if there were none.
 	Batch BatchID `cbor:"4,keyasint,omitempty"`

@@ -103,3 +103,35 @@ func TestSourceSettingsFollowTheirBatch(t *testing.T) {
 		}
 	}
 }
+
+// TestAnErasureTakesItsListsAnswers: an old log replays as it was, and the latest edition keeps its answers when the node erases.
+func TestAnErasureTakesItsListsAnswers(t *testing.T) {
+	for _, c := range []struct {
+		level       uint16
+		actor, left string
+	}{{command.CasesReader, "awa", "earlier latest"}, {command.DismissalsReader, "node", "latest"}, {command.DismissalsReader, "awa", ""}} {
+		o := newAtLevel(t, c.level)
+		put := create(1)
+		put.Entry.Source = watchlist.Source{Format: watchlist.SourceOffice, ID: "mbour"}
+		o.want(command.OK, put)
+		for _, list := range []string{"mbour", "thies"} {
+			for _, edition := range []string{"earlier", "latest"} {
+				settings := fmt.Appendf(nil, `{"answers":{"%s-%s":true},"set":{"action":"locate"}}`, list, edition)
+				o.want(command.OK, command.SourcePut{Owner: entry(1).Origin, Name: list, Batch: watchlist.BatchID(edition), Settings: settings})
+			}
+		}
+		o.withdrawInBatch(1)
+		o.node.apply(o.addAs(c.actor, "", nil, command.Erase{Entries: []watchlist.EntryID{entryID(1)}, Reason: "acquitted"}))
+
+		sources, err := o.reg.ListSources()
+		stored := fmt.Sprintf("%s %s %s %s", sources[0].Settings, sources[0].Prior, sources[1].Settings, sources[1].Prior)
+		if err != nil || strings.Count(stored, `"action":"locate"`) != 4 || strings.Count(stored, "thies-") != 2 {
+			t.Errorf("%+v: flags or another list's answers are gone: %q, %v", c, stored, err)
+		}
+		for _, edition := range []string{"earlier", "latest"} {
+			if strings.Contains(stored, "mbour-"+edition) != strings.Contains(c.left, edition) {
+				t.Errorf("%+v, the %s edition: %q", c, edition, stored)
+			}
+		}
+	}
+}

@@ -90,6 +90,9 @@ func (s *step) eraseEntry(id watchlist.EntryID, reason string) (command.Result, 
 			return r, err
 		}
 	}
+	if err := s.forgetAnswers(e); err != nil {
+		return r, err
+	}
 	s.tx.At(s.index)
 	if err := s.tx.DropEntry(id); err != nil {
 		return r, err

@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"bytes"
+	"encoding/json"
 	"slices"
 
 	"vigie/watchlist"
@@ -80,6 +81,42 @@ func (s *step) undoSource(source watchlist.ListSource, batch watchlist.BatchID) 
 	}
 	source.Settings, source.Batch, source.Prior = left[0].Settings, left[0].Batch, prior
 	return s.tx.PutListSource(source)
+}
+
+// forgetAnswers removes the answers that may be about an erased entry's person from its list, since they are digests of names. Nothing
+// tells whose they are, so those of earlier editions all go. The latest edition's go when a person erases: an entry that the node erases
+// ended long ago, and the list would otherwise ask all its questions again with each edition.
+func (s *step) forgetAnswers(e *watchlist.Entry) error {
+	if !s.hasDismissals() || e.Source.Format != watchlist.SourceOffice {
+		return nil
+	}
+	all, err := s.tx.ListSources()
+	at := slices.IndexFunc(all, func(x watchlist.ListSource) bool { return x.Name == e.Source.ID && s.sameOwner(x.Owner, e.Origin) })
+	if err != nil || at < 0 {
+		return err
+	}
+	source, versions := all[at], listSettings(all[at])
+	for i := range versions {
+		if i > 0 || s.env.Actor != nodeActor {
+			versions[i].Settings = dropAnswers(versions[i].Settings)
+		}
+	}
+	source.Settings = versions[0].Settings
+	if source.Prior, err = s.encodePrior(versions[1:]); err != nil {
+		return err
+	}
+	return s.tx.PutListSource(source)
+}
+
+// dropAnswers returns a list's settings without their answers.
+func dropAnswers(settings []byte) []byte {
+	var members map[string]json.RawMessage
+	if json.Unmarshal(settings, &members) != nil || members["answers"] == nil {
+		return settings
+	}
+	delete(members, "answers")
+	left, _ := json.Marshal(members) // They have just been read as JSON. The keys come out sorted.
+	return left
 }
 
 // settingsVersion is the settings that one batch gave a list.
