@@ -69,9 +69,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	receipts := &access.Receipts{
 		Env: env, Keys: opt.ReceiptKeys, HasStops: records.HasStops, KeepsResults: records.HasReversals, HasCases: records.HasCases,
 	}
-	budget := &access.Budget{
-		Receipts: receipts, Adjudications: adjudications, Spent: opt.Spent, FacesSpent: opt.FacesSpent, Offline: opt.SignIn.Offline,
-	}
+	budget := newBudget(opt, receipts, adjudications)
 	authenticator := &auth.Authenticator{
 		Accounts: d.Accounts, Wait: d.Consistency.WaitIndex, Patience: opt.ReadPatience,
 		Applied: func() uint64 { return d.Consistency.Stamp().AppliedIndex },
@@ -79,12 +77,14 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 
 	directory := newDirectory(d, env)
 	activity := &accounts.Activity{Env: env}
+	handover := &accounts.Handover{Env: env, Authenticator: authenticator, Accounts: d.Accounts}
+	handover.ResumeLogouts(opt.LogoutsFile)
 	h := &handlers{Activity: activity}
 	if h.accountsHandler, err = accounts.New(accounts.Config{
 		Env: env, Access: filter, Budget: budget, Audit: audit, Authenticator: authenticator, Accounts: d.Accounts,
 		AccountList: d.AccountList, Passkeys: d.Passkeys, Cluster: d.Cluster, SignIn: opt.SignIn, SessionLife: opt.SessionLife,
 		Purpose: opt.Purpose, Reason: opt.Reason, ReceiptKeys: opt.ReceiptKeys, Passwords: opt.Passwords, PasswordSlots: opt.PasswordSlots,
-		Thefts: d.Thefts, Offices: directory, Activity: activity, Factors: d.Factors, Orders: d.Orders,
+		Thefts: d.Thefts, Offices: directory, Activity: activity, Handover: handover, Factors: d.Factors, Orders: d.Orders,
 	}); err != nil {
 		return nil, nil, err
 	}
@@ -138,7 +138,6 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Local: d.Local,
 	}
 	h.connectSummaries(d, filter)
-	handover := &accounts.Handover{Env: env, Authenticator: authenticator, Accounts: d.Accounts}
 	guard := &request.Guard{
 		Env: env, Authenticator: authenticator, Failures: request.NewFailureLimiter(),
 		SyncSession: handover.SyncSession, CheckBudget: budget.CheckRequest, NeedsPasskey: h.accountsHandler.NeedsPasskey,
@@ -213,6 +212,13 @@ func newEnv(d *Deps, opt *Options, metrics *request.Metrics) *request.Env {
 			MaxMatches: opt.MaxMatches, PhotoWorkers: opt.PhotoWorkers, PhotoQueue: opt.PhotoQueue, PasswordSlots: opt.PasswordSlots,
 			Timeout: opt.MatchPatience,
 		}),
+	}
+}
+
+func newBudget(opt *Options, receipts *access.Receipts, adjudications backend.AdjudicationReader) *access.Budget {
+	return &access.Budget{
+		Receipts: receipts, Adjudications: adjudications, Spent: opt.Spent, FacesSpent: opt.FacesSpent, Offline: opt.SignIn.Offline,
+		IsAccessInDoubt: opt.IsAccessInDoubt,
 	}
 }
 

@@ -543,7 +543,7 @@ paths:
       description: |
         Needs the password once more: a session that was left open must not be enough to take an
         account over. An account of an identity provider has no password, and must have signed in
-        within the last ten minutes.
+        within the last five minutes.
       x-permission: own
       x-audit: login
       x-change: harmless
@@ -667,6 +667,7 @@ paths:
       summary: Create an account
       description: The first password is set here and, unless `must_change` is false, has to be changed at the first sign-in.
       x-permission: accounts.manage
+      x-fresh-proof: true
       x-audit: policy
       x-change: undone by updateUser
       x-max-body: 8192
@@ -717,6 +718,7 @@ paths:
         their one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
         It needs feature level 11.
       x-permission: accounts.manage
+      x-fresh-proof: true
       x-audit: policy
       x-change: undone by updateUser
       x-max-body: 8388608
@@ -766,6 +768,7 @@ paths:
         made, also through other keys. Only keys with the roles `officer`, `node` and `partner` go on. `disabled: false` also lets
         in an account that is `unconfirmed`.
       x-permission: accounts.manage
+      x-fresh-proof: true
       x-audit: policy
       x-change: previewed
       x-max-body: 8192
@@ -967,6 +970,7 @@ paths:
         replayed request (same `Idempotency-Key`) answers without the secret;
         revoke that key and create another if it was lost.
       x-permission: accounts.manage
+      x-fresh-proof: true
       x-audit: policy
       x-change: undone by revokeKey
       x-max-body: 4096
@@ -3677,6 +3681,7 @@ paths:
       summary: Make a join token
       description: Admits one new node. The token is shown once, works once, and ends after `ttl_seconds`.
       x-permission: cluster.manage
+      x-fresh-proof: true
       x-audit: cluster
       x-change: undone by removeMember
       x-max-body: 4096
@@ -3943,6 +3948,7 @@ paths:
         and works once, within a week. If the post has not joined yet, inviting it again cancels the earlier
         invitation.
       x-permission: cluster.manage
+      x-fresh-proof: true
       x-audit: cluster
       x-change: undone by removeEdgePost
       x-max-body: 16384
@@ -3984,6 +3990,7 @@ paths:
         An edge post reports its accounts to its home. Only those with `decides` count as the second line there. A disabled account
         stops working when the post next has a link, and what it decides until then does not count at home.
       x-permission: accounts.manage
+      x-fresh-proof: true
       x-audit: policy
       x-change: undone by setPostAccount
       x-max-body: 1024
@@ -4655,6 +4662,7 @@ paths:
         answer is 412. Partners get the change within seconds, and lose the items that they may no longer
         see.
       x-permission: cluster.manage
+      x-fresh-proof: true
       x-audit: policy
       x-change: previewed
       x-max-body: 65536
@@ -4776,6 +4784,7 @@ paths:
         post says that they were shut out. With none of these, that happens too, the accounts, API keys and
         partners leave the cluster's `recovery_tasks`, and leads no longer tell of the restore.
       x-permission: cluster.manage
+      x-fresh-proof: true
       x-audit: policy
       x-change: undone by removeEdgePost
       x-max-body: 65536
@@ -4926,6 +4935,7 @@ paths:
         Takes the card that the partner sent. `fingerprint` must be the fingerprint that the partner's staff
         read to you. Set `replace` to replace the card of an existing partner.
       x-permission: cluster.manage
+      x-fresh-proof: true
       x-audit: policy
       x-change: undone by removePartner
       x-max-body: 65536
@@ -6196,6 +6206,7 @@ paths:
         its recipient. Only a person can export: an API key gets 403 `people_only`. A record that is
         not a hit gives 409 `not_confirmed`, unless `unconfirmed` is set.
       x-permission: evidence.export
+      x-fresh-proof: true
       x-audit: export
       x-change: harmless
       x-max-body: 4096
@@ -7485,8 +7496,8 @@ paths:
       summary: Read the Prometheus metrics
       description: |
         Returns the counters and histograms of the node, without any personal label. A request without an
-        account is accepted only from the node's own machine (loopback, no proxy in between). The setting
-        `metrics_need_key`, in the API's section of the configuration, makes local scrapers need a key too.
+        account is accepted only from the node's own machine (loopback, no proxy in between), and only if
+        `metrics_need_key`, in the API's section of the configuration, is false.
       x-permission: metrics.read
       x-audit: none
       responses:

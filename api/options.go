@@ -54,6 +54,8 @@ type Options struct {
 
 	// SignIn says how people sign in.
 	SignIn SignIn
+	// LogoutsFile keeps the logouts that the cluster has still to take over a restart; default: they are in memory alone.
+	LogoutsFile string
 
 	// Spent tells whether a person's account has browsed all that it may in a day; default
 	// never. Border checks and a supervisor's queue go on. Administrators and API keys are not
@@ -62,6 +64,8 @@ type Options struct {
 	// FacesSpent tells whether an account that is spent may not send faces with a border check
 	// either; default never.
 	FacesSpent func(account string) bool
+	// IsAccessInDoubt tells whether a snapshot may have brought dismissed supervisors back, so that none may browse; default never.
+	IsAccessInDoubt func() bool
 
 	// TargetFPIR is the node's own setting for face searches, to be shown.
 	TargetFPIR float64

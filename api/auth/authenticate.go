@@ -43,6 +43,9 @@ var ErrIdle = fmt.Errorf("the session is idle: %w", ErrUnauthenticated)
 // ErrUnconfirmed is the ErrUnauthenticated for the right secret of a key that waits since a restore.
 var ErrUnconfirmed = fmt.Errorf("the key is not confirmed: %w", ErrUnauthenticated)
 
+// ErrMakerUnproved is the ErrUnauthenticated for the right secret of a key for whose maker the identity provider has not vouched lately.
+var ErrMakerUnproved = fmt.Errorf("the key's maker has not signed in lately: %w", ErrUnauthenticated)
+
 // KeyExpiredError is the ErrUnauthenticated for the right secret of a key that ended At, in Unix milliseconds.
 type KeyExpiredError struct{ At int64 }
 
@@ -86,8 +89,9 @@ type Authenticator struct {
 	Patience time.Duration
 	// Applied is the index that the node has applied.
 	Applied func() uint64
-	// Local are the sessions that this node opened or ended while the cluster could not be told.
-	Local LocalSessions
+	// Local are the sessions that this node opened, and Logouts end those that it has ended, while the cluster could not be told.
+	Local   LocalSessions
+	Logouts Logouts
 }
 
 // Authenticate checks a session token or API key at now. It returns
@@ -154,9 +158,6 @@ func (a *Authenticator) awaited(ctx context.Context, index uint64, mayWait func(
 
 func (a *Authenticator) session(ctx context.Context, t SessionToken, now time.Time, mayWait func() bool) (Identity, error) {
 	own, here := a.Local.Get(t.Hash())
-	if here && own.Ended {
-		return Identity{}, fmt.Errorf("session ended here: %w", ErrUnauthenticated)
-	}
 	s, err := a.Accounts.Session(t.Hash())
 	local := false
 	if errors.Is(err, watchlist.ErrNotFound) {
@@ -170,6 +171,9 @@ func (a *Authenticator) session(ctx context.Context, t SessionToken, now time.Ti
 		return Identity{}, fmt.Errorf("unknown session: %w", ErrUnauthenticated)
 	} else if err != nil {
 		return Identity{}, fmt.Errorf("read the session: %w", err)
+	}
+	if !local && a.Logouts.Ends(&s) {
+		return Identity{}, fmt.Errorf("session ended here: %w", ErrUnauthenticated)
 	}
 	u, err := a.Accounts.User(s.User)
 	if errors.Is(err, watchlist.ErrNotFound) {

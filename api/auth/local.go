@@ -2,7 +2,6 @@ package auth
 
 import (
 	"maps"
-	"slices"
 	"sync"
 	"time"
 
@@ -17,9 +16,6 @@ const maxLocal = 4096
 // over.
 type LocalSession struct {
 	watchlist.Session
-	// Ended: it is the cluster's, and its person has ended it here while the cluster could not be
-	// told. This node refuses it until the cluster has dropped it.
-	Ended bool
 	// PasswordHash is what the password was checked against, "" when none was.
 	PasswordHash string
 	// Passkey has opened the session, if its ID is set.
@@ -31,35 +27,13 @@ type LocalSession struct {
 type LocalSessions struct {
 	mu sync.Mutex
 	m  map[string]LocalSession
-	// logouts are those that the cluster has still to take.
-	logouts []*PendingLogout
 }
 
-// PendingLogout reports whether the identity provider has ended a session.
-type PendingLogout func(*watchlist.Session) bool
-
-// BeginLogout drops the sessions that this node opened and a logout ends. IsLoggedOut reports the cluster's until done is called.
-func (l *LocalSessions) BeginLogout(ends PendingLogout) (done func()) {
+// DropLoggedOut drops the sessions that a logout ends.
+func (l *LocalSessions) DropLoggedOut(logout PendingLogout) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	maps.DeleteFunc(l.m, func(_ string, s LocalSession) bool { return !s.Ended && ends(&s.Session) })
-	l.logouts = append(l.logouts, &ends)
-	return func() {
-		l.mu.Lock()
-		defer l.mu.Unlock()
-		l.logouts = slices.DeleteFunc(l.logouts, func(other *PendingLogout) bool { return other == &ends })
-	}
-}
-
-// IsLoggedOut reports whether a logout that the cluster has still to take ends one of the cluster's sessions.
-func (l *LocalSessions) IsLoggedOut(accounts Accounts, tokenHash string) bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if len(l.logouts) == 0 {
-		return false
-	}
-	s, err := accounts.Session(tokenHash)
-	return err == nil && slices.ContainsFunc(l.logouts, func(ends *PendingLogout) bool { return (*ends)(&s) })
+	maps.DeleteFunc(l.m, func(_ string, s LocalSession) bool { return logout.Ends(&s.Session) })
 }
 
 // Put keeps a session; false when there are too many.
@@ -83,18 +57,6 @@ func (l *LocalSessions) Get(tokenHash string) (LocalSession, bool) {
 	defer l.mu.Unlock()
 	s, ok := l.m[tokenHash]
 	return s, ok
-}
-
-// Ended gives one of the sessions that the cluster must still drop.
-func (l *LocalSessions) Ended() (LocalSession, bool) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for _, s := range l.m {
-		if s.Ended {
-			return s, true
-		}
-	}
-	return LocalSession{}, false
 }
 
 // Drop ends a session here, and tells whether there was one.

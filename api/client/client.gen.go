@@ -12202,8 +12202,8 @@ type ClientInterface interface {
 	// GetMetrics Read the Prometheus metrics
 	//
 	// Returns the counters and histograms of the node, without any personal label. A request without an
-	// account is accepted only from the node's own machine (loopback, no proxy in between). The setting
-	// `metrics_need_key`, in the API's section of the configuration, makes local scrapers need a key too.
+	// account is accepted only from the node's own machine (loopback, no proxy in between), and only if
+	// `metrics_need_key`, in the API's section of the configuration, is false.
 	//
 	// Corresponds with GET /metrics (the `GetMetrics` operationId).
 	GetMetrics(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -14473,7 +14473,7 @@ type ClientInterface interface {
 	//
 	// Needs the password once more: a session that was left open must not be enough to take an
 	// account over. An account of an identity provider has no password, and must have signed in
-	// within the last ten minutes.
+	// within the last five minutes.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -14484,7 +14484,7 @@ type ClientInterface interface {
 	//
 	// Needs the password once more: a session that was left open must not be enough to take an
 	// account over. An account of an identity provider has no password, and must have signed in
-	// within the last ten minutes.
+	// within the last five minutes.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -15674,8 +15674,8 @@ func (c *Raw) GetReady(ctx context.Context, reqEditors ...RequestEditorFn) (*htt
 // GetMetrics Read the Prometheus metrics
 //
 // Returns the counters and histograms of the node, without any personal label. A request without an
-// account is accepted only from the node's own machine (loopback, no proxy in between). The setting
-// `metrics_need_key`, in the API's section of the configuration, makes local scrapers need a key too.
+// account is accepted only from the node's own machine (loopback, no proxy in between), and only if
+// `metrics_need_key`, in the API's section of the configuration, is false.
 //
 // Corresponds with GET /metrics (the `GetMetrics` operationId).
 func (c *Raw) GetMetrics(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -19685,7 +19685,7 @@ func (c *Raw) AddMyPasskey(ctx context.Context, body AddMyPasskeyJSONRequestBody
 //
 // Needs the password once more: a session that was left open must not be enough to take an
 // account over. An account of an identity provider has no password, and must have signed in
-// within the last ten minutes.
+// within the last five minutes.
 //
 // Takes any type of body and a specified content type.
 //
@@ -19706,7 +19706,7 @@ func (c *Raw) BeginMyPasskeyWithBody(ctx context.Context, contentType string, bo
 //
 // Needs the password once more: a session that was left open must not be enough to take an
 // account over. An account of an identity provider has no password, and must have signed in
-// within the last ten minutes.
+// within the last five minutes.
 //
 // Takes a body of the `application/json` content type.
 //

@@ -94,15 +94,22 @@ func (s *step) isDismissed(principal string) (bool, error) {
 	return !u.Administers() || watchlist.FindPostAccount(home.Accounts, person).Disabled, nil
 }
 
-// holdAccess makes all accounts and keys wait, and ends their sessions. An edge post's copies of its staff follow their home instead.
-func (s *step) holdAccess() error {
+// holdAccess makes accounts and keys wait, and ends all sessions. An edge post's copies of its staff follow their home instead.
+//
+// After a snapshot nobody stands by with a new key, so those go on who keep a crossing open. An administrator gets in by a reset of his
+// password on the node's machine; if no administrator has a password, the identity provider's go on.
+func (s *step) holdAccess(isSnapshot bool) error {
 	users, errUsers := s.tx.Users()
 	keys, errKeys := s.tx.APIKeys()
 	if err := errors.Join(errUsers, errKeys); err != nil {
 		return err
 	}
+	goesOn := func(role watchlist.Role) bool {
+		return isSnapshot && (role == watchlist.RoleOfficer || role == watchlist.RoleSupervisor || role == watchlist.RoleNode)
+	}
+	hasWayIn := !isSnapshot || slices.ContainsFunc(users, func(u watchlist.User) bool { return u.Administers() && u.Provider == "" })
 	for _, u := range users {
-		if u.Disabled || u.Posting.FromHome {
+		if u.Disabled || u.Posting.FromHome || goesOn(u.Role) || (u.Administers() && !hasWayIn) {
 			continue
 		}
 		u.Unconfirmed = true
@@ -111,7 +118,7 @@ func (s *step) holdAccess() error {
 		}
 	}
 	for _, k := range keys {
-		if k.Revoked {
+		if k.Revoked || goesOn(k.Role) {
 			continue
 		}
 		k.Unconfirmed = true

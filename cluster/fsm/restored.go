@@ -19,6 +19,7 @@ func (s *step) noteRestored(c command.StateRestored) (command.Result, error) {
 			return r, err
 		}
 		restoration.ProvedBy = feed.ID(c.Rollback.Feed).To()
+		restoration.StopsBrowsing = s.hasDismissals()
 	}
 	for _, f := range s.feeds {
 		if f.ID.Post() != "" && !f.Ended && f.UnconfirmedAt == 0 {
@@ -29,8 +30,8 @@ func (s *step) noteRestored(c command.StateRestored) (command.Result, error) {
 	if err := s.endInvitations(); err != nil {
 		return command.Result{}, err
 	}
-	if c.HoldsAccess {
-		if err := s.holdAccess(); err != nil {
+	if c.HoldsAccess || restoration.StopsBrowsing {
+		if err := s.holdAccess(c.Rollback != nil); err != nil {
 			return command.Result{}, err
 		}
 	}
@@ -129,8 +130,11 @@ func (s *step) confirmRestored(c command.RestoreConfirm) (command.Result, error)
 	case c.Clearances:
 		return s.confirmClearances()
 	}
-	if err := s.confirmAccess(); err != nil || c.Access {
-		return command.Result{Code: command.OK}, err
+	if err := s.confirmAccess(); err != nil {
+		return command.Result{}, err
+	}
+	if restoration.StopsBrowsing = false; c.Access {
+		return command.Result{Code: command.OK}, s.tx.PutRestoration(restoration)
 	}
 	terms, err := s.tx.PostTerms()
 	if err == nil && terms.RestoredTo != 0 {

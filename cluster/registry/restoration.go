@@ -15,6 +15,9 @@ type Restoration struct {
 	ProvedBy string `cbor:"2,keyasint,omitempty"`
 	// Confirmed means that a person has checked the accounts, API keys and partners.
 	Confirmed bool `cbor:"3,keyasint,omitempty"`
+	// StopsBrowsing means that the supervisors whom a snapshot has brought back work without having been confirmed, and must not browse
+	// the list yet. It is set from feature level 15 on.
+	StopsBrowsing bool `cbor:"4,keyasint,omitempty"`
 }
 
 // Restoration returns the last one, or the zero value.

@@ -22,6 +22,8 @@ type Budget struct {
 	Adjudications backend.AdjudicationReader
 	// Spent and FacesSpent are those of api.Options.
 	Spent, FacesSpent func(account string) bool
+	// IsAccessInDoubt is that of api.Options.
+	IsAccessInDoubt func() bool
 	// Offline is how old the list of a machine that is cut off may be while it is browsed.
 	Offline time.Duration
 }
@@ -72,6 +74,8 @@ func (b *Budget) CheckRequest(ec echo.Context, c *request.Call) error {
 		refusal = &request.Error{Code: "budget_spent", Advice: browsingStopped}
 	case opensList(c.Operation) && b.isOfflineTooLong():
 		refusal = &request.Error{Code: "offline_too_long", Advice: offlineTooLong}
+	case opensList(c.Operation) && c.Caller.Role == watchlist.RoleSupervisor && b.IsAccessInDoubt != nil && b.IsAccessInDoubt():
+		refusal = &request.Error{Code: "access_unconfirmed", Advice: request.AccessUnconfirmed}
 	default:
 		return nil
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"vigie/api/auth"
@@ -20,6 +21,8 @@ type Handover struct {
 
 	mu       sync.Mutex // held while the cluster is told of a session
 	failedAt time.Time  // when the cluster last failed to take one; guarded by mu
+
+	isDelivering atomic.Bool // whether deliverSoon is at work
 }
 
 // HandoverPause is how long no session is handed over after the cluster failed to take one, because each try delays somebody's
@@ -28,11 +31,8 @@ const HandoverPause = 15 * time.Second
 
 // SyncSession runs before every request of a known caller. It reports whether the caller's session is still valid.
 func (h *Handover) SyncSession(ctx context.Context, who *auth.Identity) bool {
-	h.dropEnded(ctx)
-	if who.Local {
-		return h.handOver(ctx, who.TokenHash)
-	}
-	return who.Machine || !h.Authenticator.Local.IsLoggedOut(h.Accounts, who.TokenHash)
+	h.deliverLogout(ctx)
+	return !who.Local || h.handOver(ctx, who.TokenHash)
 }
 
 // tryLock takes mu if the cluster can be told of a session now, and reports whether it did.
@@ -47,24 +47,68 @@ func (h *Handover) tryLock() bool {
 	return true
 }
 
-// dropEnded has the cluster drop one session that was ended here while the node was cut off.
-func (h *Handover) dropEnded(ctx context.Context) {
-	l, ok := h.Authenticator.Local.Ended()
-	if !ok || !h.tryLock() {
+// ResumeLogouts takes up the logouts that the node's last run has left in a file.
+func (h *Handover) ResumeLogouts(file string) {
+	h.logLogoutFault(h.Authenticator.Logouts.Open(file))
+	h.deliverSoon()
+}
+
+// keepLogout ends sessions at this node, until the cluster has dropped them.
+func (h *Handover) keepLogout(logout auth.PendingLogout) {
+	h.logLogoutFault(h.Authenticator.Logouts.Add(logout))
+}
+
+// logLogoutFault only logs, because a bad disk must neither keep a person signed in nor stop the node.
+func (h *Handover) logLogoutFault(err error) {
+	if err != nil {
+		h.Logger.Error("logouts that the cluster has not taken may not outlast a restart", "event", "logouts_unsaved", "error", err)
+	}
+}
+
+// logoutPause is the time between two tries to tell the cluster of a logout.
+const logoutPause = time.Second
+
+// deliverSoon tells the cluster of all logouts without waiting for requests, until none is left or the node stops.
+func (h *Handover) deliverSoon() {
+	hasWork := func() bool {
+		_, isPending := h.Authenticator.Logouts.FindNext(h.Now())
+		return isPending && !h.Stopping.Load()
+	}
+	if !hasWork() || !h.isDelivering.CompareAndSwap(false, true) {
 		return
 	}
+	go func() {
+		time.Sleep(logoutPause)
+		for hasWork() && h.deliverLogout(context.Background()) {
+		}
+		h.isDelivering.Store(false)
+		h.deliverSoon()
+	}()
+}
+
+// deliverLogout has the cluster take one logout, and reports whether it did.
+func (h *Handover) deliverLogout(ctx context.Context) bool {
+	logouts := &h.Authenticator.Logouts
+	if _, isPending := logouts.FindNext(h.Now()); !isPending || !h.tryLock() {
+		return false
+	}
 	defer h.mu.Unlock()
+	logout, isPending := logouts.FindNext(h.Now()) // Whoever held mu may have delivered the first.
+	if !isPending {
+		return false
+	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), h.ReadTimeout)
 	defer cancel()
-	r, err := h.Writer.Propose(ctx, command.New(string(l.User), command.SessionDrop{TokenHash: l.TokenHash}))
+	r, err := h.Writer.Propose(ctx, command.New(logout.Actor, logout.Drop))
 	if err == nil {
-		err = h.Consistency.WaitIndex(ctx, r.Index) // until then it would hold here again
+		err = h.Consistency.WaitIndex(ctx, r.Index) // Until then the sessions would hold here again.
 	}
 	if err != nil {
 		h.failedAt = h.Now()
-		return
+		return false
 	}
-	h.Authenticator.Local.Drop(l.TokenHash)
+	h.logLogoutFault(logouts.Remove(logout))
+	return true
 }
 
 // handOver returns the cluster a session that this node opened by itself, if the cluster is reachable and the account and its

@@ -3,8 +3,10 @@ package accounts
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 
+	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -117,4 +119,44 @@ func (m *keyMakers) revokeKeysOf(ctx context.Context, env *request.Env, id watch
 		}
 	}
 	return nil
+}
+
+// checkKeyMaker refuses a key that would end with its maker while the identity provider, which tells of no dismissal, has not vouched for
+// him lately. His next sign-in ends the key or lets it go on. An outage does not count, since the node would not hear of that sign-in.
+func (h *Handler) checkKeyMaker(who *auth.Identity) error {
+	if key := (watchlist.APIKey{Role: who.Role}); !key.EndsWithMaker() {
+		return nil
+	}
+	person, err := h.findPersonBehind(who.ID)
+	if err != nil || person.Provider == "" {
+		return err
+	}
+	trust := max(h.SignIn.Trust, h.SessionLife).Milliseconds()
+	endsAt, now := person.ProvedAt+trust, h.Now().UnixMilli()
+	switch {
+	case now-h.Consistency.Stamp().AgeMillis >= endsAt:
+		return auth.ErrMakerUnproved
+	case now >= endsAt-trust/2 && endsLater(who.KeyExpiresAt, endsAt):
+		who.KeyExpiresAt = endsAt // Every answer warns the holder.
+	}
+	return nil
+}
+
+// findPersonBehind returns the account that made a key, also through other keys, or the zero value.
+func (h *Handler) findPersonBehind(id string) (watchlist.User, error) {
+	var seen []string
+	for !slices.Contains(seen, id) {
+		key, err := h.Accounts.APIKey(watchlist.KeyID(id))
+		if errors.Is(err, watchlist.ErrNotFound) {
+			break
+		} else if err != nil || key.By == "" {
+			return watchlist.User{}, err
+		}
+		seen, id = append(seen, id), key.By
+	}
+	person, err := h.Accounts.User(watchlist.UserID(id))
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return watchlist.User{}, nil
+	}
+	return person, err
 }

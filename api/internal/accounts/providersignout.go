@@ -5,12 +5,10 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
-	"time"
 
 	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
-	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
@@ -103,50 +101,15 @@ func (h *Handler) EndProviderSessions(
 		return gen.EndProviderSessions204Response{}, nil // A token that is sent again must not end a later session.
 	}
 	c.Event.Kind, c.Event.Subject = kind, string(logout.User)
-	drop := command.SessionDrop{User: logout.User, ProviderSignIn: logout.SignIn}
-	done := h.Authenticator.Local.BeginLogout(func(s *watchlist.Session) bool {
-		if drop.ProviderSignIn == "" {
-			return s.User == drop.User
-		}
-		return drop.Ends(s)
-	})
-	if _, err = h.Propose(ctx, request.Idempotency{}, drop); err != nil {
-		pending := pendingLogout{node: h.Env, drop: command.New(c.Caller.ID, drop)}
-		go pending.deliver(context.WithoutCancel(ctx), h.SessionLife, done)
+	accepted := auth.PendingLogout{
+		Drop:  command.SessionDrop{User: logout.User, ProviderSignIn: logout.SignIn},
+		Actor: c.Caller.ID, Until: h.Now().Add(h.SessionLife).UnixMilli(),
+	}
+	h.Authenticator.Local.DropLoggedOut(accepted)
+	if _, err = h.Propose(ctx, request.Idempotency{}, accepted.Drop); err != nil {
+		h.Handover.keepLogout(accepted)
+		h.Handover.deliverSoon()
 		return nil, err
 	}
-	done()
 	return gen.EndProviderSessions204Response{}, nil
-}
-
-// logoutPause is the time between two tries to tell the cluster of a logout.
-const logoutPause = time.Second
-
-// pendingLogout is a logout that this node has accepted and the cluster does not have yet.
-type pendingLogout struct {
-	node *request.Env
-	drop command.Envelope
-}
-
-// deliver proposes the logout until the cluster has it, the node stops, or its sessions have ended anyway. Then it calls done.
-func (l pendingLogout) deliver(ctx context.Context, sessionLife time.Duration, done func()) {
-	ctx, cancel := context.WithTimeout(ctx, sessionLife)
-	defer cancel()
-	for !l.node.Stopping.Load() {
-		time.Sleep(logoutPause)
-		if ctx.Err() != nil || l.node.Consistency.Stamp().Connected && l.propose(ctx) == nil {
-			done()
-			return
-		}
-	}
-}
-
-func (l pendingLogout) propose(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, l.node.WriteTimeout)
-	defer cancel()
-	r, err := l.node.Writer.Propose(ctx, l.drop)
-	if err != nil {
-		return err
-	}
-	return l.node.Consistency.WaitIndex(ctx, r.Index) // Until then the sessions would hold here again.
 }

@@ -76,6 +76,9 @@ func (h *Handler) NeedsPasskey(who *auth.Identity) (bool, error) {
 // CheckSession implements request.Guard.CheckSession. A session of one factor ends when a promotion or a new rule calls for two,
 // unless its account had no passkey to show at the sign-in.
 func (h *Handler) CheckSession(c *request.Call, who *auth.Identity) error {
+	if who.Machine {
+		return h.checkKeyMaker(who)
+	}
 	isLockedScreen := who.Terms.IsScreen && c.IsBackground && c.Operation.ServesLockedScreen
 	if !isLockedScreen && h.Activity.IsIdle(who) {
 		return auth.ErrIdle

@@ -29,6 +29,7 @@ type Config struct {
 	Audit         *request.Recorder
 	Authenticator *auth.Authenticator
 	Activity      *Activity
+	Handover      *Handover
 	Accounts      auth.Accounts
 	AccountList   backend.AccountLister
 	Passkeys      backend.PasskeyReader
@@ -229,10 +230,9 @@ func (h *Handler) endLocally(c *request.Call, untold error) bool {
 	if !request.IsRetryable(untold) || !h.allowsOffline(c.Caller.Role) && !request.HasCode(untold, "disk_full") {
 		return false
 	}
-	session, err := h.Accounts.Session(c.Caller.TokenHash)
-	if err != nil || !h.Authenticator.Local.Put(auth.LocalSession{Session: session, Ended: true}, h.Now()) {
-		return false
-	}
+	h.Handover.keepLogout(auth.PendingLogout{
+		Drop: command.SessionDrop{TokenHash: c.Caller.TokenHash}, Actor: c.Caller.ID, Until: c.Caller.ExpiresAt,
+	})
 	c.Event.Changes = append(c.Event.Changes, "offline")
 	return true
 }
@@ -254,9 +254,6 @@ func (h *Handler) startLocalSession(u *signedInUser, session watchlist.Session, 
 	}
 	return nil
 }
-
-// freshSession is the age up to which a session counts as a password.
-const freshSession = 10 * time.Minute
 
 // ConfirmPresence checks the caller's password or passkey against this node's copy of the accounts, so that a screen can be unlocked
 // while the link is down.
@@ -300,7 +297,7 @@ func (h *Handler) confirmByPasskey(ctx context.Context, proof *client.PasskeyPro
 }
 
 // confirmByPassword checks the caller's password against this node's copy of the accounts. An account from the identity provider
-// has no password, so its session must be younger than freshSession.
+// has no password, so its session must be younger than ProofLife.
 func (h *Handler) confirmByPassword(ctx context.Context, password string) (watchlist.User, error) {
 	c := request.CallOf(ctx)
 	limitKey := c.Caller.ID + "\n" + c.IP
@@ -313,7 +310,7 @@ func (h *Handler) confirmByPassword(ctx context.Context, password string) (watch
 		return u, err
 	}
 	if u.Provider != "" {
-		if age, _ := h.providerSessionAge(&c.Caller); age == 0 || age > freshSession {
+		if age, _ := h.providerSessionAge(&c.Caller); age == 0 || age > ProofLife {
 			return u, request.Fail("sign_in_again")
 		}
 		return u, nil
@@ -350,7 +347,7 @@ type SignIn struct {
 	// Name is shown by authenticators beside the account.
 	Name string
 	// Provider is an identity provider, nil for none; ProviderName is what people call it. Trust is how long after the provider last
-	// vouched for a person their passkeys still open the account.
+	// vouched for a person their passkeys still open the account, and the API keys that they made still work.
 	Provider     *auth.ProviderConfig
 	ProviderName string
 	Trust        time.Duration

@@ -24,7 +24,8 @@ type Guard struct {
 	Failures *auth.Limiter
 	// SyncSession reconciles the sessions that began or ended while the node was cut off, and reports whether the caller's is valid.
 	SyncSession func(ctx context.Context, who *auth.Identity) bool
-	// CheckSession returns auth.ErrUnauthenticated for a session that is idle, or that lacks a second factor which its role now needs.
+	// CheckSession returns auth.ErrUnauthenticated for a session that is idle, or that lacks a second factor which its role now needs,
+	// and for a key whose maker may have been dismissed at the identity provider.
 	CheckSession func(c *Call, who *auth.Identity) error
 	// AdmitRequest is told of each permitted request, and whether it shows that somebody is at work. It refuses what a locked screen
 	// may not do, and what needs a fresh proof of who is there.
@@ -191,9 +192,18 @@ func (c *Call) RecheckCaller(ctx context.Context) error {
 
 // AccessUnconfirmed is the advice to the holder of an account or a key that waits since a restore.
 var AccessUnconfirmed = client.Advice{
-	Fr: "Vigie a été restauré. Cet accès attend que la personne qui l’a restauré le confirme (vigie cluster confirm --access).",
-	En: "Vigie was restored. This access waits until the person who restored it has confirmed it (vigie cluster confirm --access).",
-	Pt: "O Vigie foi restaurado. Este acesso aguarda que quem o restaurou o confirme (vigie cluster confirm --access).",
+	Fr: "Vigie est revenu à un état antérieur. Cet accès attend qu’un administrateur le confirme (vigie cluster confirm --access). " +
+		"Celui-ci peut entrer par la machine du nœud (vigie-run user reset-password).",
+	En: "Vigie has gone back to an earlier state. This access waits until an administrator confirms it (vigie cluster confirm --access). " +
+		"He can get in on the node’s machine (vigie-run user reset-password).",
+	Pt: "O Vigie voltou a um estado anterior. Este acesso aguarda que um administrador o confirme (vigie cluster confirm --access). " +
+		"Este pode entrar pela máquina do nó (vigie-run user reset-password).",
+}
+
+var makerUnproved = client.Advice{
+	Fr: "L’auteur de cette clé doit se reconnecter par le fournisseur d’identité. La clé d’un administrateur local n’en dépend pas.",
+	En: "Whoever made this key must sign in at the identity provider again. A local administrator’s key does not depend on that.",
+	Pt: "Quem criou esta chave tem de voltar a entrar pelo fornecedor de identidade. A de um administrador local não depende disso.",
 }
 
 // explainUnauthenticated tells the holder of an expired key when it ended. The code stays the one that clients know.
@@ -204,6 +214,9 @@ func explainUnauthenticated(err error, doubt watchlist.ClockDoubt) *Error {
 	}
 	if errors.Is(err, auth.ErrUnconfirmed) {
 		out.Detail, out.Advice = "This API key waits for a confirmation.", AccessUnconfirmed
+	}
+	if errors.Is(err, auth.ErrMakerUnproved) {
+		out.Detail, out.Advice = "This API key waits for a sign-in of its maker.", makerUnproved
 	}
 	if key, ok := errors.AsType[*auth.KeyExpiredError](err); ok {
 		out.Detail, out.Advice = "This API key has expired.", wire.KeyExpiryOut(key.At, wire.TimeAt(key.At)).Advice

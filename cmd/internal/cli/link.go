@@ -317,10 +317,13 @@ func Retry[T any](ctx context.Context, send func() (*http.Response, error)) (*T,
 }
 
 // DialWith returns a client for the node and credential in f, with the timeout of --timeout.
-func (env *Env) DialWith(f Link) (*client.Client, error) {
-	c, err := NewClient(f, env.link.timeout, 0)
+func (env *Env) DialWith(f Link) (*client.Client, error) { return env.DialWithin(f, env.link.timeout) }
+
+// DialWithin is DialWith for a command that needs another timeout.
+func (env *Env) DialWithin(f Link, timeout time.Duration) (*client.Client, error) {
+	c, err := NewClient(f, timeout, 0)
 	if err == nil {
-		c.Client = &keyWatcher{next: c.Client, env: env}
+		c.Client = &prover{next: &keyWatcher{next: c.Client, env: env}, node: c, env: env}
 		env.clients = append(env.clients, c)
 	}
 	return c, err

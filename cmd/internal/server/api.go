@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -15,6 +16,7 @@ import (
 
 	"vigie/api"
 	"vigie/api/auth"
+	"vigie/cluster"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
 	"vigie/cmd/internal/config"
@@ -45,6 +47,7 @@ func (s *server) openAPI(ctx context.Context) error {
 		TLS:           &tls.Config{MinVersion: tls.VersionTLS13, GetCertificate: chooseCertificate},
 		Contract:      s.contract,
 		SignIn:        signIn,
+		LogoutsFile:   filepath.Join(cluster.PathsOf(s.conf.Node.DataDir).Identity, "logouts.json"),
 		Passwords:     passwordcost.Get(),
 		Post:          postName(s.conf.Node.Post, s.node.Home()),
 		Purpose:       watchlist.Purpose(s.conf.Node.Purpose),
@@ -64,6 +67,10 @@ func (s *server) openAPI(ctx context.Context) error {
 		TrustedProxies: s.conf.API.ListProxyRanges(),
 		ConnState:      feedserve.NoteIdle,
 		MetricsNeedKey: s.conf.API.MetricsNeedKey,
+		IsAccessInDoubt: func() bool {
+			restoration, err := s.node.Registry().Restoration()
+			return err != nil || restoration.StopsBrowsing
+		},
 	})
 	if err != nil {
 		return err
@@ -197,7 +204,7 @@ func (s *server) openMetrics(ctx context.Context) error {
 // signInOptions converts the sign_in section of the configuration for the API.
 func signInOptions(c *config.Config) (api.SignIn, error) {
 	in := api.SignIn{Domain: c.SignIn.Domain, Origins: c.SignIn.Origins, Name: "Vigie", Offline: c.SignIn.Offline.Std()}
-	in.Idle = c.SignIn.Idle.Std()
+	in.Idle, in.Trust = c.SignIn.Idle.Std(), c.SignIn.Provider.Trust.Std()
 	for _, r := range c.SignIn.Both {
 		in.Both = append(in.Both, watchlist.Role(r))
 	}
@@ -205,7 +212,7 @@ func signInOptions(c *config.Config) (api.SignIn, error) {
 		return in, nil
 	}
 	var err error
-	in.ProviderName, in.Trust = c.SignIn.Provider.Name, c.SignIn.Provider.Trust.Std()
+	in.ProviderName = c.SignIn.Provider.Name
 	in.Provider, err = loadProvider(&c.SignIn.Provider)
 	return in, err
 }

@@ -462,3 +462,29 @@ func TestE2ETheNodeLocksAndAsksForProof(t *testing.T) {
 	}
 	newCLI(t, c).ok("export", "--format", "csv", "--to", filepath.Join(t.TempDir(), "list.csv"), "--reason", "a program's copy")
 }
+
+// TestE2EAnOpenSessionGivesNoAccess: whoever finds an administrator's session can't get around the proof that an export needs.
+func TestE2EAnOpenSessionGivesNoAccess(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 1})
+	newAccount(t, c, "awa", "administrator", 0)
+	admin, w := newAccount(t, c, "omar", "administrator", 0), signInWorld{T: t, c: c}
+	const password = "another long sentence"
+	found := w.session(0, "/v1/sessions", client.SessionCreate{Login: "awa", Password: password})
+	restartShifted(t, c, 0, 7*time.Minute)
+	for _, request := range []string{
+		"POST /v1/keys", "POST /v1/users", "PATCH /v1/users/" + found.User.Id, "POST /v1/staff-imports", "POST /v1/cluster/tokens",
+		"POST /v1/edge-posts", "PUT /v1/edge-posts/kidira/accounts/a", "POST /v1/partners", "PUT /v1/sharing-policy",
+		"POST /v1/cluster/confirmations", "POST /v1/adjudications/a/dossier",
+	} {
+		method, path, _ := strings.Cut(request, " ")
+		expectEqual(t, request, w.as(found.Token, 0, method, path, struct{}{}).code(), "proof_required")
+	}
+	create := []string{"key", "create", "a program", "--role", "administrator"}
+	admin.fails(exitFailure, "needs your password again", create...)
+	if code, _, errs := admin.run(t.Context(), password+"\n", create...); code != exitOK {
+		t.Errorf("a key with the password exits %d: %s", code, errs)
+	}
+	admin.ok("user", "add", "binta", "--role", "administrator")
+	newCLI(t, c).ok(create...)
+}

@@ -8,6 +8,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"vigie/api/auth/providertest"
 	"vigie/api/client"
@@ -31,7 +34,8 @@ func startWithProvider(t *testing.T, nodes int) providerVisitor {
 	must(t, c.Stop(0))
 	path := filepath.Join(c.Dir(0), "vigie.yaml")
 	conf := string(readFile(t, path))
-	for old, fresh := range map[string]string{`issuer: ""`: "issuer: " + p.URL, "roles: {}": "roles: {chiefs: supervisor}"} {
+	const roles = "roles: {chiefs: supervisor, heads: administrator}"
+	for old, fresh := range map[string]string{`issuer: ""`: "issuer: " + p.URL, "roles: {}": roles} {
 		if strings.Count(conf, old) != 1 {
 			t.Fatalf("the configuration has no %q", old)
 		}
@@ -86,7 +90,8 @@ func TestE2EProvider(t *testing.T) {
 	}
 }
 
-// TestE2EProviderLogout: a bad token gets 400, a token counts once, and a logout outlasts the lack of a quorum.
+// TestE2EProviderLogout: a bad token gets 400, a token counts once, and a logout, the provider's or a person's own, outlasts the lack
+// of a quorum and a restart.
 func TestE2EProviderLogout(t *testing.T) {
 	t.Parallel()
 	v := startWithProvider(t, 2)
@@ -118,7 +123,13 @@ func TestE2EProviderLogout(t *testing.T) {
 	expectEqual(t, "the same token again", sendLogout(logout), http.StatusNoContent)
 	expectEqual(t, "a later session", askMe(0, second), http.StatusOK)
 
-	until(t, patience, "the other node lacks the session", func() bool { return askMe(1, second) == http.StatusOK })
+	newAccount(t, v.c, "binta", "officer", 0)
+	w := signInWorld{T: t, c: v.c}
+	signInHere := func() string {
+		return w.session(0, "/v1/sessions", client.SessionCreate{Login: "binta", Password: "another long sentence"}).Token
+	}
+	leaving, staying := signInHere(), signInHere()
+	until(t, patience, "the other node lacks the sessions", func() bool { return askMe(1, staying) == http.StatusOK })
 	must(t, v.c.Stop(1))
 	until(t, patience, "the node does not notice", func() bool {
 		var me client.Me
@@ -127,6 +138,58 @@ func TestE2EProviderLogout(t *testing.T) {
 	})
 	expectEqual(t, "a logout without a quorum", sendLogout(v.provider.Logout("7")), http.StatusServiceUnavailable)
 	expectEqual(t, "its session", askMe(0, second), http.StatusUnauthorized)
-	must(t, v.c.Restart(t.Context(), 1))
-	until(t, patience, "the session lives on at the other node", func() bool { return askMe(1, second) != http.StatusOK })
+	expectEqual(t, "a person's own logout", w.as(leaving, 0, "DELETE", "/v1/sessions/current", nil).status, http.StatusNoContent)
+
+	must(t, v.c.Stop(0))
+	var restarts errgroup.Group
+	for node := range 2 {
+		restarts.Go(func() error { return v.c.Restart(t.Context(), node) })
+	}
+	must(t, restarts.Wait())
+	until(t, patience, "a session that nobody ended is gone", func() bool { return askMe(1, staying) == http.StatusOK })
+	for _, token := range []string{second, leaving} {
+		until(t, patience, "the session lives on at the other node", func() bool { return askMe(1, token) != http.StatusOK })
+		expectEqual(t, "the session after a restart", askMe(0, token), http.StatusUnauthorized)
+	}
+}
+
+// TestE2EKeysWaitForTheProvidersWord: an administrator whom the provider has closed can't keep the list open with a key.
+func TestE2EKeysWaitForTheProvidersWord(t *testing.T) {
+	t.Parallel()
+	v := startWithProvider(t, 1)
+	w := signInWorld{T: t, c: v.c}
+	makeKey := func(maker string, role client.Role) string {
+		var key client.KeyCreated
+		w.as(maker, 0, "POST", "/v1/keys", map[string]any{"label": "a program", "role": role}).decode(t, &key)
+		return key.Secret
+	}
+	session := v.enter("heads").Cookies()[0].Value
+	own, gate := makeKey(session, client.RoleAdministrator), makeKey(session, client.RoleOfficer)
+	handedOn := makeKey(own, client.RoleKeeper)
+	expectStatus := func(when string, want int, keys ...string) {
+		t.Helper()
+		for _, key := range keys {
+			expectEqual(t, when, w.as(key, 0, "GET", "/v1/me", nil).status, want)
+		}
+	}
+	expectStatus("at first", http.StatusOK, own, gate, handedOn)
+
+	// An hour past the twelve of a session, which is the least trust.
+	restartWith(t, v.c, "trust: 168h", "trust: 1h")
+	restartShifted(t, v.c, 0, 13*time.Hour)
+	newCLI(t, v.c).ok("clock", "confirm", time.Now().Add(13*time.Hour).UTC().Format(time.DateOnly))
+	until(t, patience, "the key goes on", func() bool {
+		return strings.Contains(string(w.as(own, 0, "GET", "/v1/me", nil).body), "must sign in at the identity provider")
+	})
+	expectStatus("a key that was made with it", http.StatusUnauthorized, handedOn)
+	expectStatus("a gate", http.StatusOK, gate)
+	newCLI(t, v.c).ok("user", "list")
+
+	restartWith(t, v.c, "trust: 1h", "trust: 14h")
+	expectStatus("within the trust", http.StatusOK, own, handedOn)
+	program := newCLI(t, v.c)
+	program.env["VIGIE_KEY"] = own
+	if _, _, notes := program.run(t.Context(), "", "user", "list"); !strings.Contains(notes, "Your API key expires") {
+		t.Errorf("its holder is not warned: %q", notes)
+	}
 }

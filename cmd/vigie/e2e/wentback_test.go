@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -79,6 +80,7 @@ func checkSnapshotPutBack(d *disaster, writes []string, clockShift time.Duration
 	for _, c := range recipients {
 		d.waitHeld(c, withdrawn, later)
 	}
+	gate, chief := newKeyHolder(t, d.home, "--role", "officer"), newKeyHolder(t, d.home, "--role", "supervisor")
 	putBack := d.takeSnapshot()
 	d.homeV.ok("entry", "withdraw", filepath.Base(withdrawn), "--reason", "acquitted")
 	wanted := []string{d.addEntry("NDIAYEXU", `["MLI"]`)}
@@ -98,10 +100,20 @@ func checkSnapshotPutBack(d *disaster, writes []string, clockShift time.Duration
 		wanted = append(wanted, d.addEntry(name, `["MLI"]`))
 	}
 	d.leadLinks(partnerAddr(t, d.home, 0))
+	until(t, patience, "the administrator's key goes on", func() bool { return !d.holds(d.home, "/v1/me") })
+	d.homeV.fails(exitFailure, "user reset-password", "status")
+	gate.ok(append([]string{"match", "name", "SARRXA"}, forTest...)...)
+	chief.ok("hit", "list")
+	chief.fails(exitFailure, "access_unconfirmed", "entry", "list")
+	o.words["LOGIN"] = "admin"
+	o.input = regexp.MustCompile(`one-time password +(\S+)`).FindStringSubmatch(o.follow("Lost password", 1))[1] + "\na new long sentence\n"
+	o.follow("Lost password", 2)
 	o.until([]string{"GONE BACK IN TIME"}, "status")
 	until(t, patience, "both answer", func() bool { return !strings.Contains(o.ok("country", "returned"), "has not answered") })
-	o.has(o.follow("Snapshot put back", 2), filepath.Base(wanted[0]), filepath.Base(withdrawn), "suspended", "offline key signs")
+	o.has(o.follow("Snapshot put back", 3), filepath.Base(wanted[0]), filepath.Base(withdrawn), "suspended", "offline key signs")
 	o.has(o.ok("audit", "list", "--json", "--newest"), "put back to a snapshot")
+	o.follow("Confirm access", 1)
+	chief.ok("entry", "list")
 	o.follow("Sign with the offline key", 1, 2, 3)
 	if strings.Contains(o.ok("status"), "until you decide") {
 		t.Fatalf("Mali is held back:\n%s", o.ok("country", "returned"))

@@ -129,7 +129,7 @@ export class Cluster {
     return `https://${this.nodes[i].api}`
   }
 
-  async run(i) {
+  async run(i, checkReady = () => this.vigie('status', '--server', this.url(i))) {
     const node = this.nodes[i]
     const log = await open(join(this.dir, `${node.name}.log`), 'a')
     node.process = spawn(this.binary, ['serve', '--config', node.config], { env: this.env, stdio: ['ignore', log.fd, log.fd] })
@@ -137,7 +137,7 @@ export class Cluster {
     process.once('exit', () => node.process.kill('SIGKILL')) // whatever ended the tests
     await log.close()
     await this.waitFor(i, () => checkListening(node.api))
-    await this.waitFor(i, () => this.vigie('status', '--server', this.url(i)))
+    await this.waitFor(i, checkReady)
   }
 
   /** Repeats a check of node i until it no longer throws. */

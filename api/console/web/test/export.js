@@ -31,7 +31,7 @@ test('an administrator exports the filtered list, and another one is told', asyn
     status: 403, contentType: 'application/problem+json', json: { code: 'proof_required', status: 403, title: 'Prove who you are' },
   }), { times: 1 })
   await write()
-  await page.getByText('pour exporter la liste').waitFor()
+  await page.getByText('pour exporter des données').waitFor()
   await shot(page, 'office-export-proof')
   await page.getByLabel('Mot de passe', { exact: true }).fill(password)
   const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')])

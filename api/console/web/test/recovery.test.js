@@ -35,10 +35,16 @@ async function putBack(home, post) {
   await home.stop(0)
   await rm(data, { recursive: true })
   await rename(snapshot, data)
-  await home.run(0)
+  await home.run(0, () => assert.rejects(home.vigie('status'), /waits for a confirmation/))
+  return id
+}
+
+/** Waits until the post has returned all that the snapshot lacks. The operator's key waits, so the browser's session asks. */
+async function awaitReturned(home, page, id) {
+  const { value } = (await page.context().cookies()).find((cookie) => cookie.name === 'vigie_session')
   await home.waitFor(0, async () => {
-    await home.vigie('entry', 'get', id)
-    const { differences } = await home.vigie('country', 'returned')
+    await home.vigie('entry', 'get', id, '--token', value)
+    const { differences } = await home.vigie('country', 'returned', '--token', value)
     assert.deepEqual(differences.map((person) => person.name).sort(), ['Lassana CAMARA', 'awa.ndiaye'])
   })
 }
@@ -48,16 +54,19 @@ test('a post and the accounts are confirmed after a snapshot', { skip: missing &
   t.after(() => home.close())
   const post = await Cluster.joinAsPost(home, 'kidira', home.nodes[0].partners)
   t.after(() => post.close())
-  await putBack(home, post)
+  const lost = await putBack(home, post)
+  const reset = await home.vigie('user', 'reset-password', 'admin', '--config', home.nodes[0].config, '--reason', 'instantané')
   const browser = await browse(portraits[0], home.dir)
   t.after(() => browser.close())
   const { page, wrong } = await tablet(browser, home.url(), { viewport: sizes.desktop })
   await page.getByLabel('Identifiant', { exact: true }).fill('admin')
-  await page.getByLabel('Mot de passe', { exact: true }).fill(home.nodes[0].printed.admin_password)
+  await page.getByLabel('Mot de passe', { exact: true }).fill(reset.one_time_password)
   await press(page, 'Se connecter')
   await page.getByLabel('Nouveau mot de passe', { exact: true }).fill(password)
   await page.getByLabel('Le nouveau, encore une fois', { exact: true }).fill(password)
   await page.getByRole('button', { name: 'Enregistrer' }).click()
+  await page.getByRole('navigation').waitFor()
+  await awaitReturned(home, page, lost)
   await page.getByRole('navigation').getByRole('link', { name: 'Machines', exact: true }).click()
 
   const tasks = page.getByRole('region', { name: /Reprise/ })

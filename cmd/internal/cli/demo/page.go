@@ -99,6 +99,9 @@ func (b *pageBackend) Route(role string) startpage.Route {
 	if c == nil {
 		c = b.tour.home
 	}
+	if slices.Contains([]string{"administrator", "keeper", "neighbour"}, role) {
+		c.staff.keepProved(login)
+	}
 	return startpage.Route{Address: c.Addr(c.findRunning()), Transport: c.Client().Transport, Token: c.staff.findToken(login)}
 }
 

@@ -23,11 +23,14 @@ type staff struct {
 	mu      sync.Mutex
 	tokens  map[string]string
 	clients map[cli.Link]*client.Client
+	// provedAt tells when each session last gave its password, by node and token.
+	provedAt map[cli.Link]time.Time
 }
 
 func newStaff(ca []byte, password string, findURL func() string) *staff {
 	return &staff{
 		ca: string(ca), password: password, findURL: findURL, tokens: map[string]string{}, clients: map[cli.Link]*client.Client{},
+		provedAt: map[cli.Link]time.Time{},
 	}
 }
 
@@ -69,6 +72,22 @@ func (s *staff) signIn(ctx context.Context, login string) (*client.Client, error
 	s.tokens[login] = session.Token
 	s.mu.Unlock()
 	return s.connect(session.Token)
+}
+
+// keepProved gives an account's password before its node would ask for it, since a visitor has none to type.
+func (s *staff) keepProved(login string) {
+	const interval = 4 * time.Minute
+	link := cli.Link{Server: s.findURL(), Token: s.findToken(login)}
+	s.mu.Lock()
+	isDue := link.Token != "" && time.Since(s.provedAt[link]) > interval
+	if isDue {
+		s.provedAt[link] = time.Now()
+	}
+	s.mu.Unlock()
+	if api, err := s.connect(link.Token); isDue && err == nil {
+		// After a failure the console asks, or the next try succeeds.
+		_ = cli.Check(api.ConfirmPresence(context.Background(), client.PresenceInput{Password: s.password}))
+	}
 }
 
 // signInAll signs several accounts in at the same time.

@@ -1,9 +1,7 @@
 package list
 
 import (
-	"bufio"
 	"cmp"
-	"context"
 	"fmt"
 	"io"
 	"strconv"
@@ -50,12 +48,6 @@ imported again. With --photos the file is a ZIP archive of the list and its phot
 				return err
 			}
 			report, err := saveExport(cmd, env, in, file)
-			if cli.ProblemCode(err) == "proof_required" {
-				if err := provePresence(cmd.Context(), env); err != nil {
-					return hint.Wrap(err, "An export needs your password again. Nothing was exported.")
-				}
-				report, err = saveExport(cmd, env, in, file)
-			}
 			if err != nil {
 				return err
 			}
@@ -88,15 +80,6 @@ imported again. With --photos the file is a ZIP archive of the list and its phot
 	return env.WithLinkFlags(cmd)
 }
 
-// provePresence asks for the password of whoever is signed in, and has the node check it.
-func provePresence(ctx context.Context, env *cli.Env) error {
-	password, err := env.ReadSecret(bufio.NewReader(env.In), "Your password, to export the list: ")
-	if err != nil {
-		return err
-	}
-	return cli.Check(env.Client().ConfirmPresence(ctx, client.PresenceInput{Password: password}))
-}
-
 // saveExport asks for the export once the file is known to be writable. The file gets its name only when it is whole.
 func saveExport(cmd *cobra.Command, env *cli.Env, in client.ListExport, file string) (exportReport, error) {
 	report := exportReport{File: file}
@@ -104,7 +87,7 @@ func saveExport(cmd *cobra.Command, env *cli.Env, in client.ListExport, file str
 	if err != nil {
 		return report, err
 	}
-	c, err := cli.NewClient(link, exportTimeout, 0)
+	c, err := env.DialWithin(link, exportTimeout)
 	if cmd.Flags().Changed("timeout") {
 		c, err = env.DialWith(link)
 	}

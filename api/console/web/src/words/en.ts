@@ -20,7 +20,7 @@ const en: Words = {
   'lock.go': 'Unlock',
   'lock.other': 'End this session',
   'lock.next': 'Sign in as somebody else',
-  'lock.proof': 'Confirm that it is you, to export the list.',
+  'lock.proof': 'Confirm that it is you, to export data or to give access.',
   'lock.opened': 'Confirm that it is you.',
   'nav.label': 'Screens',
   'nav.search': 'Traveller',

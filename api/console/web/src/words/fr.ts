@@ -20,7 +20,7 @@ const fr = {
   'lock.go': 'Déverrouiller',
   'lock.other': 'Fermer cette session',
   'lock.next': 'Se connecter avec un autre compte',
-  'lock.proof': 'Confirmez que c’est bien vous, pour exporter la liste.',
+  'lock.proof': 'Confirmez que c’est bien vous, pour exporter des données ou donner un accès.',
   'lock.opened': 'Confirmez que c’est bien vous.',
   'nav.label': 'Écrans',
   'nav.search': 'Voyageur',

@@ -20,7 +20,7 @@ const pt: Words = {
   'lock.go': 'Desbloquear',
   'lock.other': 'Terminar esta sessão',
   'lock.next': 'Entrar com outra conta',
-  'lock.proof': 'Confirme a sua identidade para exportar a lista.',
+  'lock.proof': 'Confirme a sua identidade para exportar dados ou dar acesso.',
   'lock.opened': 'Confirme a sua identidade.',
   'nav.label': 'Ecrãs',
   'nav.search': 'Viajante',
