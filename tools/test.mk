@@ -54,7 +54,7 @@ test: deps $(CONSOLE) ## the unit tests and the main journeys; CI adds SIZE=medi
 	@$(MAKE) --no-print-directory -j2 test-inputs
 	@$(STAGES) test-unit test-e2e test-console $(if $(IS_SMALL),,test-invariants)
 
-test-inputs: build test-models demo-faces mrz-oracle $(if $(IS_SMALL),,bin/vigie-test models-eval)
+test-inputs: build bin/vigie-test test-models demo-faces mrz-oracle $(if $(IS_SMALL),,models-eval)
 
 # The program with cheap password hashes and a clock that tests can shift. Go knows when it is out of date.
 bin/vigie-test: build
@@ -169,9 +169,11 @@ e2e: SIZE = large
 e2e: build bin/vigie-test test-models demo-faces ## every test that drives the running binary; RUN=PATTERN for some
 	$(E2E) -v -timeout 60m -run '$(RUN)'
 
-# Pins what this commit offers and stores in testdata/releases. Run it on the commit of a release.
-record-release: build models demo-faces
-	$(E2E) -run '^TestRecordRelease$$' -record $(VERSION)
+# Pins what this commit offers and stores in testdata/releases. Run it on the commit of a release, or give one of RELEASES as RELEASE.
+RECORDED = $(if $(RELEASE),var/bench/vigie-$(RELEASE),bin/vigie)
+record-release: PROGRAMS = VIGIE_BINARY=$(CURDIR)/$(RECORDED)
+record-release: $(if $(RELEASE),$(RECORDED),build) models demo-faces
+	$(E2E) -vet=off -run '^TestRecordRelease$$' -record $(or $(RELEASE),$(VERSION))
 
 # Fits a calibration from VIGIE_TESTDATA's photos and adopts it, which takes minutes.
 e2e-calibrate: build models demo-faces
