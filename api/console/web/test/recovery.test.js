@@ -115,7 +115,7 @@ test('accounts wait after a restore, and are let in one by one or together', { s
     await press(page, 'Se connecter')
   }
   await signIn()
-  await page.getByText('Vigie a été restauré').waitFor()
+  await page.getByText('Cet accès attend qu’un administrateur le confirme').waitFor()
   await home.vigie('user', 'enable', 'admin')
   await signIn()
   await page.getByLabel('Nouveau mot de passe', { exact: true }).fill(password)
@@ -127,7 +127,16 @@ test('accounts wait after a restore, and are let in one by one or together', { s
   await accessible(page, 'accounts that wait')
   await shot(page, 'accounts-wait')
   await press(page, 'Laisser entrer omar.ba')
+  // A test can't move the node's clock, so the refusal of an old sign-in is put in its place.
+  await page.route('**/v1/users/*', (route) => route.fulfill({
+    status: 403, contentType: 'application/problem+json', json: { code: 'proof_required', status: 403, title: 'Prove who you are' },
+  }), { times: 1 })
   await press(page.getByRole('dialog'), 'Laisser entrer')
+  await page.getByText('ou donner un accès').waitFor()
+  await shot(page, 'accounts-proof')
+  await page.getByLabel('Mot de passe', { exact: true }).fill(password)
+  await page.keyboard.press('Enter')
+  await page.getByRole('row', { name: /awa\.ndiaye.*En attente/ }).waitFor()
   await page.getByRole('row', { name: /omar\.ba.*En attente/ }).waitFor({ state: 'detached' })
 
   await page.getByRole('navigation').getByRole('link', { name: 'Machines', exact: true }).click()
