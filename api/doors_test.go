@@ -9,9 +9,7 @@ import (
 	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/internal/backend"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 func TestEveryOperationAcceptsJSON(t *testing.T) {
@@ -32,12 +30,6 @@ func TestEveryOperationAcceptsJSON(t *testing.T) {
 type ruledWorld struct {
 	*world
 	ofMembers, ofHome []watchlist.Role
-}
-
-func (w *ruledWorld) Status() backend.ClusterStatus {
-	status := w.world.Status()
-	status.Reader = int(command.StopsReader)
-	return status
 }
 
 func (w *ruledWorld) ListTwoFactorRoles() (ofMembers, ofHome []watchlist.Role, err error) {
@@ -72,7 +64,6 @@ func TestIdleSessions(t *testing.T) {
 		return a
 	}
 	awa := login("awa", goodPassword)
-	beforeUpgrade := signIn(awa)
 	r.useRules()
 	busy, forgotten, screen := signIn(awa), signIn(awa), signIn(inBackground(awa))
 	stream := ask{method: "GET", path: judgedPath + "/stream?since=0.0", header: map[string]string{
@@ -85,7 +76,7 @@ func TestIdleSessions(t *testing.T) {
 	r.want(200, stream)
 
 	minutes.Store(30)
-	for _, token := range []string{busy, beforeUpgrade, r.tokens[admin]} {
+	for _, token := range []string{busy, r.tokens[admin]} {
 		r.want(200, get(token, "/v1/cluster"))
 	}
 	r.problem("unauthenticated", get(forgotten, "/v1/me"))

@@ -70,9 +70,6 @@ func (nothing) StoppingReports() iter.Seq2[watchlist.HitReport, error]      { re
 func (nothing) ClearingReports() iter.Seq2[watchlist.HitReport, error]      { return listNothing }
 func (nothing) NewestClearances() iter.Seq2[watchlist.Clearance, error]     { return listNothing }
 func (nothing) ListLosses() []loss.Loss                                     { return nil }
-func (nothing) HasStops() bool                                              { return false }
-func (nothing) HasReversals() bool                                          { return false }
-func (nothing) HasCustody() bool                                            { return false }
 func (nothing) IsRemoved() bool                                             { return false }
 func (nothing) MakePage(context.Context, backend.Handover) ([]byte, error) {
 	return nil, errors.ErrUnsupported
@@ -129,7 +126,6 @@ func (nothing) ListTwoFactorRoles() (ofMembers, ofHome []watchlist.Role, err err
 	return nil, nil, nil
 }
 
-func (nothing) HasCases() bool                                    { return false }
 func (nothing) Holds(watchlist.EntryID) ([]watchlist.Hold, error) { return nil, nil }
 
 // notesFake finds the reports on an entry by reading all.

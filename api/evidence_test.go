@@ -111,7 +111,7 @@ func TestL2AuditExport(t *testing.T) {
 	r.problem("audit_unavailable", ask{method: "POST", path: path, token: token, body: body()})
 }
 
-// TestNoJournalOfNobody: a login or a post that was typed wrongly gives no signed file which says
+// TestNoJournalOfNobody: a login that was typed wrongly gives no signed file which says
 // that nothing was done. Whoever is deleted by now is asked about by id.
 func TestNoJournalOfNobody(t *testing.T) {
 	t.Parallel()
@@ -124,7 +124,7 @@ func TestNoJournalOfNobody(t *testing.T) {
 			field: value, "since": testNow.UTC().AddDate(0, 0, -1).Format(time.RFC3339), "recipient": "Tribunal de Dakar", "reason": "requisition 112/2026",
 		}}
 	}
-	for _, x := range [][2]string{{"account", "Binta"}, {"account", "bitna"}, {"post", "Rosso"}} {
+	for _, x := range [][2]string{{"account", "Binta"}, {"account", "bitna"}} {
 		if p := r.problem("invalid", about(x[0], x[1])); len(p.Errors) != 1 || p.Errors[0].Pointer != "/"+x[0] {
 			t.Errorf("%v: %+v", x, p.Errors)
 		}

@@ -67,7 +67,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	records := newRecords(d, env)
 	filter, adjudications := records.Access, records.Adjudications
 	receipts := &access.Receipts{
-		Env: env, Keys: opt.ReceiptKeys, HasStops: records.HasStops, KeepsResults: records.HasReversals, HasCases: records.HasCases,
+		Env: env, Keys: opt.ReceiptKeys,
 	}
 	budget := newBudget(opt, receipts, adjudications)
 	authenticator := &auth.Authenticator{

@@ -90,6 +90,7 @@ func TestMatch(t *testing.T) {
 		Purpose: "border_check", Reason: "lane 3", Outcome: "ok", Query: "q-1", Entries: []watchlist.EntryID{"SEN-0192f0c1-3333-7abc-8def-0123456789ab", "SEN-0192f0c1-9999-7abc-8def-0123456789ab"},
 		Evidence: []watchlist.EvidenceKind{"face", "name", "birth", "sex", "nationality", "document"}, Index: 10, StateHash: strings.Repeat("ab", 32),
 		Models: map[string]string{"face": testModel}, Threshold: 0.4, Address: "192.0.2.7",
+		Changes: []string{"face_score:SEN-0192f0c1-3333-7abc-8def-0123456789ab=NaN"},
 	}
 	if d := cmp.Diff(wantEvent, e); d != "" {
 		t.Errorf("event: %s", d)

@@ -716,7 +716,6 @@ paths:
 
         Send it with `dry_run` for the plan. Without `dry_run`, one request makes up to 25 changes and returns them with
         their one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
-        It needs feature level 11.
       x-permission: accounts.manage
       x-fresh-proof: true
       x-audit: policy
@@ -3732,7 +3731,7 @@ paths:
             X-Vigie-Travellers:
               description: |
                 What became of the node's copies of travellers. `erased`. `kept`: it hides some that it could not hand over or erase.
-                `unconfirmed`: it did not answer or runs an older version, so the cluster lacks the travellers that it alone holds. Start
+                `unconfirmed`: it did not answer, so the cluster lacks the travellers that it alone holds. Start
                 it with its link, on this version, and it erases the others.
               schema: {type: string}
             X-Trace-Id: {$ref: '#/components/headers/TraceId'}
@@ -5049,11 +5048,9 @@ paths:
       tags: [partners]
       summary: Set which fields a partner without a link can read
       description: |
-        Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-        bodies, objects from version 3 on, and kinds of ending from version 4 on. A partner with a
-        link reports its body version automatically, and that report overrides this setting. So do cards and
-        files from releases after 1.2.0. Otherwise ask the partner's operator: an older Vigie sets aside every entry
-        that has one of these fields.
+        A partner gets nothing until it is known to read version 8 of a feed's bodies, as Vigie does from 1.5.0 on. Its link,
+        its card and its files say so by themselves, and override this setting. Otherwise ask the partner's operator: an older
+        Vigie sets aside every entry that has a newer field.
       x-permission: cluster.manage
       x-audit: policy
       x-change: undone by setPartnerBodyVersion
@@ -5153,7 +5150,7 @@ paths:
           schema: {type: integer, format: int64, minimum: 0}
         - name: first
           in: query
-          description: For a partner on release 1.2.0 or older that asks for a file from leaf 0.
+          description: Says that the partner has nothing of the feed, whatever it has confirmed.
           schema: {type: boolean}
       responses:
         '200':
@@ -7640,7 +7637,7 @@ components:
       in: header
       description: |
         Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
-        model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
+        model `picture_only`, which people can look at and which is never searched.
       schema: {type: boolean}
     RefuseConflicts:
       name: X-Refuse-Conflicts
@@ -8198,7 +8195,7 @@ components:
         authority: {$ref: '#/components/schemas/ServiceName'}
         must_change: {type: boolean, description: 'The default is true.'}
         full_name: {$ref: '#/components/schemas/FullName'}
-    FullName: {type: string, maxLength: 80, description: 'How the handover page and the files for a court name the person, beside the login. It needs feature level 11.'}
+    FullName: {type: string, maxLength: 80, description: 'How the handover page and the files for a court name the person, beside the login.'}
     ServiceName: {type: string, description: 'A service of the country, such as customs, as the origin of entries names it. Absent or empty: the one that runs the cluster.', maxLength: 200, pattern: '^([^\s].*)?$'}
     PostName: {type: string, description: 'The border post: Latin letters, digits, spaces and `. _ '' - ( ) , /`. It is stored with accents composed and a plain apostrophe.', maxLength: 64}
     UserPatch:
@@ -8236,7 +8233,7 @@ components:
             `no_rights`: the role grants nothing.
 
             An account's `post_warnings` name an edge post. `still_open`: it has not heard that the account has left or is disabled.
-            `not_heard`: it lacks the last change. `takes_no_staff`: it has not started, or runs an older version. `post_unconfirmed`:
+            `not_heard`: it lacks the last change. `takes_no_staff`: it has not started. `post_unconfirmed`:
             it waits for its confirmation after a restore. `not_assigned`: the account is older than the upgrade. `home_only`: no post
             gets this kind of account. `needs_password`: the password has ended. `namesake`: the post has a local account of that
             login. `accounts_unknown`: it has not reported its accounts.
@@ -9413,7 +9410,7 @@ components:
         name: {type: string}
         secret: {type: string, description: 'What the receiver verifies messages with. It is a credential.'}
         index: {type: integer, format: int64}
-        former_secret_until: {type: string, format: date-time, description: 'Until when the replaced secret signs too. Absent if there was none, or while a member runs an older version.'}
+        former_secret_until: {type: string, format: date-time, description: 'Until when the replaced secret signs too. Absent if there was none.'}
     WebhookTested:
       type: object
       additionalProperties: false
@@ -11015,7 +11012,7 @@ components:
             `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`,
             `shares_nothing`; and, while items still flow, `clock_ahead`, `clock_behind`, `clock_here`,
             `clock_dropped`. About replaced keys: `keys_unsigned`, `keys_not_taken`, `keys_old_used`,
-            `keys_retired`. More may be added.
+            `keys_retired`. `older_version`: the partner gets nothing until it runs 1.5.0 or later. More may be added.
         detail: {type: string, description: 'The cause, in English.'}
         remedy: {type: string, description: 'What to do, in English.'}
     PartnerSending:
@@ -12537,6 +12534,7 @@ components:
         service_flags: {type: array, description: 'For administrators: the services on which somebody must decide.', items: {$ref: '#/components/schemas/OfficeWarning'}}
         incidents: {type: array, description: 'Those whose clock runs: tell the data protection authority by then.', items: {$ref: '#/components/schemas/RunningCase'}}
         reader: {type: integer, description: 'The version of replicated commands that every node was able to read, and that may be written: what a new version of Vigie brings waits until all nodes run it. Older versions refuse the data from then on.'}
+        outdated_partners: {type: array, description: 'The partners that get nothing, since they have not shown that they run 1.5.0 or later.', items: {type: string}}
         address_problem: {$ref: '#/components/schemas/Advice'} # The machine lacks an IP address that the node listens at.
         certificate_problem: {type: string, description: 'For administrators: what is wrong with the files of this node''s `api.certificate_file`, and the remedy.'}
         expiries: {type: array, description: 'The earliest first.', items: {$ref: '#/components/schemas/Expiry'}}
@@ -12559,7 +12557,7 @@ components:
       required: [name]
       properties:
         name: {$ref: '#/components/schemas/EdgePostName'}
-        replace: {type: boolean, description: 'Invites a new machine for an existing post. The former one works until the new one joins. It needs feature level 11.'}
+        replace: {type: boolean, description: 'Invites a new machine for an existing post. The former one works until the new one joins.'}
         addresses: {type: array, minItems: 1, maxItems: 8, description: 'HOST:PORT of the nodes that the post can reach, with the port of `listen.partners`. Names are better than numbers: they can move. By default, those of the voters.', items: {type: string, minLength: 3, maxLength: 200}}
         phone: {$ref: '#/components/schemas/PostPhone'}
     PostPhone: {type: string, maxLength: 64, description: 'One or more phone numbers: digits, spaces and `+ ( ) . , / -`.'}
@@ -12594,14 +12592,14 @@ components:
         code:
           type: string
           description: |
-            The worst first: `lacks_withdrawal`, `silent`, `address`, `quarantine`, `unconfirmed`, `list_old`, `disk`, `clock`,
+            The worst first: `lacks_withdrawal`, `older_version`, `silent`, `address`, `quarantine`, `unconfirmed`, `list_old`, `disk`, `clock`,
             `nobody_decides`, `unsent`, `provisional`, `models`, `one_factor`, `lacks_keys`, `invitation_ended`.
-            These are no trouble: `contact_unknown`, `not_reported`, `late_findings`.
+            These are no trouble: `not_reported`, `late_findings`.
         detail: {type: string}
         remedy: {type: string}
     PostReport:
       type: object
-      description: What a post said of its machine at its last contact. Absent for a post of an older version.
+      description: What a post said of its machine at its last contact. Absent until it has reported.
       additionalProperties: false
       required: [release, model, calibration, disk, disk_free_percent, clock_ahead_s, unsent, provisional]
       properties:
@@ -12659,7 +12657,7 @@ components:
         key: {type: boolean, description: 'It is an API key.'}
         closed: {type: boolean, description: 'The post itself has disabled or revoked it, or does not hold this member of staff.'}
         staff: {type: boolean, description: 'The home keeps this account. It is changed under `/v1/users`, with the same id.'}
-        not_heard: {type: boolean, description: 'The post has not heard of the last change yet. A post of version 1.1.0 does not tell.'}
+        not_heard: {type: boolean, description: 'The post has not heard of the last change yet.'}
         renewed: {type: boolean, description: 'It has lost its appointment, because its password was renewed at the post.'}
         decides: {type: boolean, description: 'The home has appointed it to the second line.'}
         disabled: {type: boolean, description: 'The home has shut it out.'}
@@ -12692,13 +12690,13 @@ components:
         home_addresses:
           type: string
           description: |
-            Whether the post had the addresses of this country's card at its last contact: `known`, `missing`, or `unknown` if it or a node
-            of the home runs an older version. Absent if the card has no addresses, or the post is not in service.
+            Whether the post had the addresses of this country's card at its last contact: `known`, `missing`, or `unknown` if it has
+            not said. Absent if the card has no addresses, or the post is not in service.
         missing_addresses: {type: array, x-go-type-skip-optional-pointer: false, items: {type: string}, description: 'Those that it lacked.'}
         deciders: {type: integer, x-go-type-skip-optional-pointer: false, description: 'The accounts that can decide there. Absent if it has reported no accounts.'}
         accounts:
           type: array
-          description: Absent for a post of an older version.
+          description: Absent until the post has reported.
           x-go-type-skip-optional-pointer: false
           items: {$ref: '#/components/schemas/PostAccount'}
     HomeInput:
@@ -12716,6 +12714,7 @@ components:
         post: {type: string, description: 'The name of this post there.'}
         addresses: {type: array, items: {type: string}}
         linked: {type: boolean, description: 'Whether it answered the last time that it was asked.'}
+        outdated: {type: boolean, description: 'It runs a version older than 1.5.0, so the link counts as down and this post keeps its work.'}
         removed: {type: boolean, description: 'It has removed this post, whose list is deleted.'}
         unconfirmed: {type: boolean, description: 'It was restored, and sends no new items until somebody there confirms this post.'}
         supervisors: {type: integer, description: 'How many accounts the home has appointed to decide here.'}

@@ -8,26 +8,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/internal/backend"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
-
-// signOutWorld is a world at the feature level from which sessions name their sign-ins.
-type signOutWorld struct{ *world }
-
-func (w signOutWorld) Status() backend.ClusterStatus {
-	status := w.world.Status()
-	status.Reader = int(command.SignOutsReader)
-	return status
-}
-
-func newSignOutVisitor(t *testing.T) visitor {
-	v := newVisitor(t)
-	v.deps.Cluster = signOutWorld{v.w}
-	v.restart()
-	return v
-}
 
 // signOutOfTablet signs in at the provider and out again, and returns where the browser is sent.
 func (v visitor) signOutOfTablet(change map[string]any, meanwhile func()) string {
@@ -47,7 +29,7 @@ func (v visitor) signOutOfTablet(change map[string]any, meanwhile func()) string
 
 func TestSignOutGoesOnToTheProvider(t *testing.T) {
 	t.Parallel()
-	v := newSignOutVisitor(t)
+	v := newVisitor(t)
 	for padding, hasHint := range map[int]bool{0: true, 4000: false} {
 		next, err := url.Parse(v.signOutOfTablet(map[string]any{"groups": strings.Repeat("g", padding)}, func() {}))
 		query := next.Query()
@@ -64,17 +46,9 @@ func TestSignOutGoesOnToTheProvider(t *testing.T) {
 	}
 }
 
-// The provider would answer with a logout, which such a cluster takes for all of the person's tablets.
-func TestOlderClusterDoesNotSignOutAtTheProvider(t *testing.T) {
-	t.Parallel()
-	if next := newVisitor(t).signOutOfTablet(nil, func() {}); next != "" {
-		t.Errorf("the browser is sent to %s", next)
-	}
-}
-
 func TestProviderLogoutEndsOneSignIn(t *testing.T) {
 	t.Parallel()
-	v := newSignOutVisitor(t)
+	v := newVisitor(t)
 	tokens := map[string]string{}
 	for _, sid := range []string{"first", "second", "third", ""} {
 		v.p.Be(claims(map[string]any{"sid": sid}))

@@ -62,9 +62,9 @@ func TestTodayGivesNoZeroForWhatIsMissing(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	for reason, want := range map[string]string{
-		"":              `{"hits":0,"leads":0,"referrals":0,"searches":7}`,
-		"older_release": `{"hits":0,"referrals":0,"searches":7}`,
-		"unreachable":   `{"searches":7}`,
+		"":               `{"hits":0,"leads":0,"referrals":0,"searches":7}`,
+		"log_incomplete": `{"hits":0,"referrals":0,"searches":7}`,
+		"unreachable":    `{"searches":7}`,
 	} {
 		r.w.counted.recent = []backend.NodeActivity{
 			{Node: "a", Hours: []backend.HourCount{{Hour: testNow.UnixMilli(), Post: "Diama", Searches: 7}}}, {Node: "b", Missing: reason},

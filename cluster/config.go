@@ -163,8 +163,6 @@ type Config struct {
 	MaxDowntime time.Duration
 	// Seams replaces what lies outside the process; for cluster/sim and the demonstration.
 	Seams seam.Seams
-	// noTransfer makes the node one of a release that knows no state transfer; for tests.
-	noTransfer bool
 	// slack has raft wait so many times longer for a leader, 0 for once: tests run many nodes in
 	// one process, beside others.
 	slack time.Duration

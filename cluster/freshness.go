@@ -192,7 +192,7 @@ func (n *Node) Stamp() watchlist.ListStamp {
 	index, hash := n.rep.FSM.Stamp()
 	out := watchlist.ListStamp{
 		Node: n.id.Node, AppliedIndex: index, StateHash: hash,
-		AgeMillis: age.Milliseconds(), Connected: connected, Diverged: n.diverged(), Entries: n.rep.Registry.Count(),
+		AgeMillis: age.Milliseconds(), Connected: connected && n.hasOldestLevel(), Diverged: n.diverged(), Entries: n.rep.Registry.Count(),
 		Clock: n.ClockDoubt(), Incomplete: isCatchingUp,
 		Paused:   n.upstream.Replica.FSM.ListPaused(),
 		Partners: n.upstream.PartnerAges(), Provisional: len(n.provisional.Matchable(n.Now().UnixMilli())),

@@ -40,8 +40,6 @@ type JoinConfig struct {
 	ClusterAdvertise, APIAdvertise string
 	// Dial replaces the network, as in Config.
 	Dial transport.DialFunc
-	// Admitted, if set, is told the cluster's owner once the node is admitted. A token of an earlier release does not name it.
-	Admitted func(watchlist.Origin)
 }
 
 // Join makes an empty data folder the home of a new member: it draws the node's
@@ -69,9 +67,6 @@ func Join(ctx context.Context, jc JoinConfig) error {
 		members, err := obtain(ctx, id, token, jc)
 		if err != nil {
 			return err
-		}
-		if jc.Admitted != nil {
-			jc.Admitted(id.Setup.Origin)
 		}
 		if err := os.MkdirAll(tmp.Identity(), 0o700); err != nil {
 			return fmt.Errorf("making the identity folder: %w", err)

@@ -74,13 +74,15 @@ type Node struct {
 	losses     *repair.Losses
 
 	proposals *replica.Proposer
-	fresh     *freshness
-	confirms  *confirmer
-	progress  *progressTable
-	states    *divergence
-	moved     moved
-	pollNow   chan struct{} // asks for the others' progress now
-	barrier   atomic.Uint64 // the last term in which a Barrier succeeded
+	// reachedOldest is the cache of hasOldestLevel.
+	reachedOldest atomic.Bool
+	fresh         *freshness
+	confirms      *confirmer
+	progress      *progressTable
+	states        *divergence
+	moved         moved
+	pollNow       chan struct{} // asks for the others' progress now
+	barrier       atomic.Uint64 // the last term in which a Barrier succeeded
 
 	stopping    <-chan struct{}    // closed by Shutdown
 	cancel      context.CancelFunc // ends background work
@@ -323,13 +325,11 @@ func (n *Node) startRaft() error {
 		Stream:  n.members.Guard(n.quarantine.Guard(n.net.Raft())),
 		MaxPool: 3, Timeout: n.timing.rpc, Logger: replica.NewLogger(n.log),
 	}))
-	if !n.cfg.noTransfer {
-		offerer := &repair.Offerer{
-			Replica: n.rep, Net: n.net, Heartbeat: n.timing.heartbeat, AskTimeout: n.askTimeout(),
-			ApplyAsLeader: n.applyAsLeader, Stopping: n.stopping,
-		}
-		trans.OfferState = offerer.OfferState
+	offerer := &repair.Offerer{
+		Replica: n.rep, Net: n.net, Heartbeat: n.timing.heartbeat, AskTimeout: n.askTimeout(),
+		ApplyAsLeader: n.applyAsLeader, Stopping: n.stopping,
 	}
+	trans.OfferState = offerer.OfferState
 	if err := n.rep.Start(vetoed{trans, n.veto}, nil); err != nil {
 		return errors.Join(err, trans.Close())
 	}

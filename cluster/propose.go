@@ -39,9 +39,6 @@ func (n *Node) Propose(ctx context.Context, env command.Envelope) (command.Resul
 		ctx, cancel = context.WithTimeout(ctx, defaultPropose)
 		defer cancel()
 	}
-	if err := n.withoutReason(&env); err != nil {
-		return command.Result{}, err
-	}
 	encoded, err := env.Encode()
 	if err != nil {
 		return command.Result{}, err
@@ -175,6 +172,9 @@ const actorNode = replica.NodeActor
 
 // applyAsLeader appends a command to this node's log without forwarding it. It is for services that are wired before raft starts.
 func (n *Node) applyAsLeader(ctx context.Context, env command.Envelope) (command.Result, error) {
+	if err := n.readable(&env); err != nil {
+		return command.Result{}, err
+	}
 	return n.proposals.Apply(ctx, env, nil)
 }
 

@@ -285,37 +285,3 @@ func tryNodesThatFetchedLead(t *testing.T) (keptLeader bool) {
 	c.leader().mustPut(200)
 	return true
 }
-
-// TestTransferWithFormerRelease: nodes of a release that knows no transfer give and get
-// the state as before.
-func TestTransferWithFormerRelease(t *testing.T) {
-	t.Parallel()
-	retryAfterElections(t, tryTransferWithFormerRelease)
-}
-
-func tryTransferWithFormerRelease(t *testing.T) (keptLeader bool) {
-	former := true
-	c := newCluster(t, 1, func(cfg *Config) { cfg.noTransfer = former })
-	c.nodes[0].putAll(0, 100)
-	former = false
-	n := c.join(watchlist.NodeVoter)
-	c.waitVoters(2)
-	n.waitEntry(99)
-	if n.fetched() != 0 {
-		t.Error("a former release handed out chunks")
-	}
-	late := c.join(watchlist.NodeVoter) // n has the state for it; its log begins here
-	c.waitVoters(3)
-	c.transferTo(late)
-	former = true
-	old := c.join(watchlist.NodeNonvoter) // it asks for no chunks, and takes no offer
-	old.waitEntry(99)
-	c.sameState()
-	if c.leader() != late {
-		return false
-	}
-	if old.fetched() != 0 || old.node.tel.restores.Load() != 1 {
-		t.Errorf("%d bytes fetched, %d snapshots", old.fetched(), old.node.tel.restores.Load())
-	}
-	return true
-}

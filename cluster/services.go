@@ -106,7 +106,6 @@ func (n *Node) wireTransfers(control *http.ServeMux) error {
 		AskTimeout:   n.askTimeout(),
 		TrailingLogs: n.cfg.TrailingLogs,
 		Fast:         n.cfg.Profile == ProfileLAN || n.cfg.Profile == "",
-		Disabled:     n.cfg.noTransfer,
 		Others:       n.directory.Others,
 		Sources:      func() []watchlist.NodeID { return slices.DeleteFunc(blobPeers{n}.Sources(), n.knownWrong) },
 		Forward:      n.forward,

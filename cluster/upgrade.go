@@ -10,7 +10,7 @@ import (
 )
 
 // readable refuses a command that some member may not be able to read yet: it would
-// stop that member.
+// stop that member. Below command.OldestReader that is nearly every command.
 func (n *Node) readable(env *command.Envelope) error {
 	if env.MinReader <= 1 {
 		return nil
@@ -25,43 +25,34 @@ func (n *Node) readable(env *command.Envelope) error {
 	return nil
 }
 
-// ensureReadable is readable, except that a sole member which was just upgraded raises the feature level at once. It has
-// nobody to wait for.
+// hasOldestLevel reports whether the cluster has reached command.OldestReader. Until then it takes no writes, and this node works as
+// one that is cut off. The feature level never falls, so true is cached.
+func (n *Node) hasOldestLevel() bool {
+	if !n.reachedOldest.Load() {
+		inForce, err := n.rep.Registry.Reader()
+		if err != nil || inForce < command.OldestReader {
+			return false
+		}
+		n.reachedOldest.Store(true)
+	}
+	return true
+}
+
+// ensureReadable is readable, by the leader's feature level and not by that of a node that lags. A sole member which was just upgraded
+// raises the level at once, since it has nobody to wait for.
 func (n *Node) ensureReadable(ctx context.Context, env *command.Envelope) error {
-	refusal := n.readable(env)
-	if !errors.Is(refusal, watchlist.ErrUpgrading) || len(n.directory.Others()) > 0 {
+	if refusal := n.readable(env); !errors.Is(refusal, watchlist.ErrUpgrading) {
 		return refusal
 	}
 	if err := n.Linearizable(ctx); err != nil {
 		return err
 	}
-	if !n.leads() {
-		return refusal
-	}
-	if err := n.raiseReader(ctx); err != nil {
-		return err
+	if n.leads() && len(n.directory.Others()) == 0 {
+		if err := n.raiseReader(ctx); err != nil {
+			return err
+		}
 	}
 	return n.readable(env)
-}
-
-// withoutReason leaves the reason out of a change of an entry while some member can't read
-// it yet: the change itself, such as a suspension, must not wait for an upgrade.
-func (n *Node) withoutReason(env *command.Envelope) error {
-	p, ok := env.Body.(command.EntryPut)
-	if !ok || p.Reason == "" {
-		return nil
-	}
-	inForce, err := n.rep.Registry.Reader()
-	if err != nil {
-		return fmt.Errorf("reading the reader version in force: %w", err)
-	}
-	if inForce >= command.ChangesReader {
-		return nil
-	}
-	p.Reason = ""
-	bare := command.New(env.Actor, p)
-	env.MinReader, env.Body = bare.MinReader, bare.Body
-	return nil
 }
 
 // raiseReader allows newer commands once every member says now that it can read them.
@@ -99,3 +90,6 @@ func (n *Node) raiseReader(ctx context.Context) error {
 	}
 	return nil
 }
+
+// IsHomeOutdated reports whether this is an edge post whose home is too old to be followed.
+func (n *Node) IsHomeOutdated() bool { return n.upstream.Puller().IsHomeOutdated() }

@@ -27,9 +27,10 @@ $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	cd $@.src && $(AS_RELEASED) $(GO) build -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie
 	@rm -rf $@.src
 
-# The last three releases without their face engine, which would take minutes to compile. A copy of the source may lack the history.
+# The last release, and the one before it, without their face engine, which would take minutes to compile. A copy of the source may lack
+# the history.
 MIXED_RELEASE := var/bench/nodlib-$(lastword $(RELEASES))
-MIXED_RELEASES := var/bench/nodlib-fe0a5f5f var/bench/nodlib-2c46894a $(MIXED_RELEASE)
+MIXED_RELEASES := var/bench/nodlib-2c46894a $(MIXED_RELEASE)
 var/bench/nodlib-%:
 	@rm -rf $@.src && mkdir -p $@.src
 	@if git cat-file -e $*; then git archive $* | tar -x -C $@.src && cd $@.src && \

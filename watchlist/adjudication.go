@@ -148,24 +148,6 @@ func (f *Finding) NeedsStops() bool {
 	return hasNewStep || hasNewMeasure || hasNewMark || f.SameAs != "" || f.IsOtherLead || f.Search != nil
 }
 
-// NeedsReversals reports whether the finding has a field that nodes before feature level 13 refuse.
-func (f *Finding) NeedsReversals() bool {
-	if !f.Encounter.Results.IsZero() {
-		return true
-	}
-	if v := f.Step; v != nil && (v.Splits || v.Dissents || v.Sequence != Sequence{}) {
-		return true
-	}
-	return f.Measure != nil && (f.Measure.Overrules || f.Measure.Sequence != Sequence{})
-}
-
-// NeedsCases reports whether the finding has a field that nodes before feature level 14 refuse.
-func (f *Finding) NeedsCases() bool {
-	hasNewStep := f.Step != nil && (f.Step.DidNotCome || f.Step.SetsAside != "")
-	hasNewSearch := f.Encounter.Cleared != nil || f.Encounter.Rule != ""
-	return hasNewStep || hasNewSearch || (f.Measure != nil && f.Measure.OthersHeld != 0)
-}
-
 // Adjudication is what people made of one candidate of one lead.
 type Adjudication struct {
 	ID        AdjudicationID `json:"id" cbor:"1,keyasint"`

@@ -6,7 +6,7 @@ type CourierOrder struct {
 	From uint64
 	// LostAfter is how many steps of its own feed the partner has left after a loss, or 0.
 	LostAfter uint64
-	// IsFirst tells that the partner has nothing of the feed, whatever it has confirmed. That matters to releases up to 1.2.0.
+	// IsFirst tells that the partner has nothing of the feed, whatever it has confirmed.
 	IsFirst bool
 }
 

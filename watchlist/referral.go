@@ -15,37 +15,35 @@ const MaxReferrals = 200
 // It also leaves out the record's place in the order of changes, because gaps between places would reveal discreet
 // alerts.
 type Referral struct {
-	ID AdjudicationID `cbor:"1,keyasint"`
+	ID AdjudicationID
 	// Entry is the id of the entry or, if Document is true, of the reported document.
-	Entry    EntryID `cbor:"2,keyasint"`
-	Document bool    `cbor:"3,keyasint,omitempty"`
-	Status   Verdict `cbor:"4,keyasint"`
+	Entry    EntryID
+	Document bool
+	Status   Verdict
 	// Awaits and Single are those of Adjudication.
-	Awaits bool `cbor:"5,keyasint,omitempty"`
-	Single bool `cbor:"6,keyasint,omitempty"`
+	Awaits bool
+	Single bool
 	// Measure is the last one that followed a hit, or "".
-	Measure Measure `cbor:"7,keyasint,omitempty"`
+	Measure Measure
 	// SearchedAt and ChangedAt are Unix milliseconds.
-	SearchedAt int64 `cbor:"8,keyasint"`
-	ChangedAt  int64 `cbor:"9,keyasint"`
-	// Details go only to an edge post that asks for them, because an earlier release refuses unknown fields.
-	Details ReferralDetails `cbor:"10,keyasint,omitzero"`
-	// State is set by the node that answers. An edge post derives it from its copy of the record.
-	State ReferralState `cbor:"-"`
+	SearchedAt int64
+	ChangedAt  int64
+	Details    ReferralDetails
+	State      ReferralState
 }
 
-// ReferralDetails is the part of a referral that the homes of an earlier release do not send.
+// ReferralDetails says how a referral came about, and what the account may do.
 type ReferralDetails struct {
-	Ended Ending `cbor:"1,keyasint,omitempty"`
+	Ended Ending
 	// Node, Query, Revision and Band are those of the Encounter.
-	Node     NodeID  `cbor:"7,keyasint,omitempty"`
-	Query    QueryID `cbor:"2,keyasint,omitempty"`
-	Revision uint64  `cbor:"3,keyasint,omitempty"`
-	Band     Band    `cbor:"4,keyasint,omitempty"`
+	Node     NodeID
+	Query    QueryID
+	Revision uint64
+	Band     Band
 	// Confirmable tells that the record awaits a confirmation, and that the account that searched has given none.
-	Confirmable bool `cbor:"5,keyasint,omitempty"`
+	Confirmable bool
 	// Colleague tells that another account of the same post searched.
-	Colleague bool `cbor:"6,keyasint,omitempty"`
+	Colleague bool
 }
 
 // ReferralState says where a referral stands in the life cycle of its alert.
@@ -65,7 +63,7 @@ type ReferralState struct {
 	Unsent    bool
 	// Namesake is Encounter.IsUnsettled, and Concealed is Adjudication.IsConcealed.
 	Namesake, Concealed bool
-	// Ticket is that of the stop, or "" if an older home has sent the referral.
+	// Ticket is that of the stop.
 	Ticket string
 }
 
@@ -98,26 +96,23 @@ func (r *Referral) End(why Ending) {
 // ReferralQuery asks for the referrals of one account, the last change first.
 type ReferralQuery struct {
 	// By is the account, as Encounter.By names it.
-	By string `cbor:"1,keyasint"`
+	By string
 	// Within is how long ago a referral may have changed last.
-	Within time.Duration `cbor:"2,keyasint"`
+	Within time.Duration
 	// The answer is held back for up to Wait while the list's ReferralsVersion is Seen.
-	Seen string        `cbor:"3,keyasint,omitempty"`
-	Wait time.Duration `cbor:"4,keyasint,omitempty"`
-	// Post names the account's post, or EdgePost its edge post. The list then also has the colleagues' referrals, since the
+	Seen string
+	Wait time.Duration
+	// Post names the account's post. The list then also has the colleagues' referrals, since the
 	// officer who searched may have gone home.
-	Post     string `cbor:"-"`
-	EdgePost string `cbor:"-"`
+	Post string
 	// IsPerson tells that the account is no API key.
-	IsPerson bool `cbor:"-"`
+	IsPerson bool
 	// Open asks instead for the undecided referrals of the account and its colleagues.
-	Open bool `cbor:"-"`
-	// Entries narrows an Open query to those entries, unless it is nil. An older home may list more.
-	Entries *[]EntryID `cbor:"-"`
-	// Stateless tells that an edge post asks which keeps no copies of records, and so gets no ReferralState.
-	Stateless bool `cbor:"-"`
+	Open bool
+	// Entries narrows an Open query to those entries, unless it is nil.
+	Entries *[]EntryID
 	// Filter leaves out what the account's service may not read. It may be nil.
-	Filter RecordFilter `cbor:"-"`
+	Filter RecordFilter
 }
 
 // RecordFilter knows which records one reader must not learn of.
@@ -125,8 +120,8 @@ type RecordFilter interface {
 	Hides(a *Adjudication) bool
 }
 
-// ReferralsVersion returns a digest of a list of referrals. An edge post and its home must get the same digest whatever their
-// releases, so its text is fixed and leaves out the details.
+// ReferralsVersion returns a digest of a list of referrals. Every node must get the same digest whatever its release, so
+// its text is fixed.
 func ReferralsVersion(list []Referral) string {
 	items := make([]string, len(list))
 	for i, r := range list {

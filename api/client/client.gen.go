@@ -4085,6 +4085,9 @@ type ClusterStatus struct {
 	Node    Node     `json:"node"`
 	Origin  Origin   `json:"origin"`
 
+	// OutdatedPartners The partners that get nothing, since they have not shown that they run 1.5.0 or later.
+	OutdatedPartners []string `json:"outdated_partners,omitempty,omitzero"`
+
 	// Partners The lists received of partner countries; on an edge post also that of its home.
 	Partners []PartnerList `json:"partners,omitempty,omitzero"`
 
@@ -4679,7 +4682,7 @@ type DocumentType string
 
 // EdgePost defines model for EdgePost.
 type EdgePost struct {
-	// Accounts Absent for a post of an older version.
+	// Accounts Absent until the post has reported.
 	Accounts *[]PostAccount `json:"accounts,omitempty"`
 	AddedAt  time.Time      `json:"added_at"`
 	AddedBy  string         `json:"added_by"`
@@ -4696,8 +4699,8 @@ type EdgePost struct {
 	// Deciders The accounts that can decide there. Absent if it has reported no accounts.
 	Deciders *int `json:"deciders,omitempty"`
 
-	// HomeAddresses Whether the post had the addresses of this country's card at its last contact: `known`, `missing`, or `unknown` if it or a node
-	// of the home runs an older version. Absent if the card has no addresses, or the post is not in service.
+	// HomeAddresses Whether the post had the addresses of this country's card at its last contact: `known`, `missing`, or `unknown` if it has
+	// not said. Absent if the card has no addresses, or the post is not in service.
 	HomeAddresses string `json:"home_addresses,omitempty,omitzero"`
 
 	// InQuarantine It refused the list at its last contact, so `records` and `verified_size` do not say what it holds.
@@ -4726,7 +4729,7 @@ type EdgePost struct {
 	Records   int64     `json:"records"`
 	RemovedAt time.Time `json:"removed_at,omitempty,omitzero"`
 
-	// Report What a post said of its machine at its last contact. Absent for a post of an older version.
+	// Report What a post said of its machine at its last contact. Absent until it has reported.
 	Report PostReport `json:"report,omitempty,omitzero"`
 
 	// Size Steps of the feed.
@@ -4752,7 +4755,7 @@ type EdgePostInput struct {
 	// Phone One or more phone numbers: digits, spaces and `+ ( ) . , / -`.
 	Phone PostPhone `json:"phone,omitempty,omitzero"`
 
-	// Replace Invites a new machine for an existing post. The former one works until the new one joins. It needs feature level 11.
+	// Replace Invites a new machine for an existing post. The former one works until the new one joins.
 	Replace bool `json:"replace,omitempty,omitzero"`
 }
 
@@ -5864,7 +5867,7 @@ type FollowUpInput struct {
 	ValidityChecked bool `json:"validity_checked,omitempty,omitzero"`
 }
 
-// FullName How the handover page and the files for a court name the person, beside the login. It needs feature level 11.
+// FullName How the handover page and the files for a court name the person, beside the login.
 type FullName = string
 
 // Gallery The face index of this node.
@@ -6071,6 +6074,9 @@ type Home struct {
 
 	// Linked Whether it answered the last time that it was asked.
 	Linked bool `json:"linked"`
+
+	// Outdated It runs a version older than 1.5.0, so the link counts as down and this post keeps its work.
+	Outdated bool `json:"outdated,omitempty,omitzero"`
 
 	// PhotosHeld The listed photos of which this post has a small copy.
 	PhotosHeld int `json:"photos_held,omitempty,omitzero"`
@@ -7574,7 +7580,7 @@ type OfficeWarning struct {
 	// `no_rights`: the role grants nothing.
 	//
 	// An account's `post_warnings` name an edge post. `still_open`: it has not heard that the account has left or is disabled.
-	// `not_heard`: it lacks the last change. `takes_no_staff`: it has not started, or runs an older version. `post_unconfirmed`:
+	// `not_heard`: it lacks the last change. `takes_no_staff`: it has not started. `post_unconfirmed`:
 	// it waits for its confirmation after a restore. `not_assigned`: the account is older than the upgrade. `home_only`: no post
 	// gets this kind of account. `needs_password`: the password has ended. `namesake`: the post has a local account of that
 	// login. `accounts_unknown`: it has not reported its accounts.
@@ -7919,7 +7925,7 @@ type PartnerList struct {
 
 // PartnerObstacle One reason why nothing reaches a partner, or nothing comes from it.
 type PartnerObstacle struct {
-	// Code Sending: `not_certified`, `another_history`, `lost_history`, `held_back`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while items still flow, `clock_ahead`, `clock_behind`, `clock_here`, `clock_dropped`. About replaced keys: `keys_unsigned`, `keys_not_taken`, `keys_old_used`, `keys_retired`. More may be added.
+	// Code Sending: `not_certified`, `another_history`, `lost_history`, `held_back`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while items still flow, `clock_ahead`, `clock_behind`, `clock_here`, `clock_dropped`. About replaced keys: `keys_unsigned`, `keys_not_taken`, `keys_old_used`, `keys_retired`. `older_version`: the partner gets nothing until it runs 1.5.0 or later. More may be added.
 	Code string `json:"code"`
 
 	// Detail The cause, in English.
@@ -8397,7 +8403,7 @@ type PostAccount struct {
 	// Login The login, or the label of a key.
 	Login string `json:"login"`
 
-	// NotHeard The post has not heard of the last change yet. A post of version 1.1.0 does not tell.
+	// NotHeard The post has not heard of the last change yet.
 	NotHeard bool `json:"not_heard,omitempty,omitzero"`
 
 	// Renewed It has lost its appointment, because its password was renewed at the post.
@@ -8448,15 +8454,15 @@ type PostPhone = string
 
 // PostProblem defines model for PostProblem.
 type PostProblem struct {
-	// Code The worst first: `lacks_withdrawal`, `silent`, `address`, `quarantine`, `unconfirmed`, `list_old`, `disk`, `clock`,
+	// Code The worst first: `lacks_withdrawal`, `older_version`, `silent`, `address`, `quarantine`, `unconfirmed`, `list_old`, `disk`, `clock`,
 	// `nobody_decides`, `unsent`, `provisional`, `models`, `one_factor`, `lacks_keys`, `invitation_ended`.
-	// These are no trouble: `contact_unknown`, `not_reported`, `late_findings`.
+	// These are no trouble: `not_reported`, `late_findings`.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 	Remedy string `json:"remedy"`
 }
 
-// PostReport What a post said of its machine at its last contact. Absent for a post of an older version.
+// PostReport What a post said of its machine at its last contact. Absent until it has reported.
 type PostReport struct {
 	Calibration string `json:"calibration"`
 
@@ -10249,7 +10255,7 @@ type User struct {
 	// FromHome At an edge post: its home keeps this account.
 	FromHome bool `json:"from_home,omitempty,omitzero"`
 
-	// FullName How the handover page and the files for a court name the person, beside the login. It needs feature level 11.
+	// FullName How the handover page and the files for a court name the person, beside the login.
 	FullName FullName `json:"full_name,omitempty,omitzero"`
 	Id       Uuid     `json:"id"`
 
@@ -10284,7 +10290,7 @@ type UserCreate struct {
 	// Authority A service of the country, such as customs, as the origin of entries names it. Absent or empty: the one that runs the cluster.
 	Authority ServiceName `json:"authority,omitempty,omitzero"`
 
-	// FullName How the handover page and the files for a court name the person, beside the login. It needs feature level 11.
+	// FullName How the handover page and the files for a court name the person, beside the login.
 	FullName FullName `json:"full_name,omitempty,omitzero"`
 
 	// Login Latin letters, with or without accents, digits and `. _ @ + ' -`, beginning with a letter or digit. It is stored in lower case, with accents composed (NFC) and a plain apostrophe. No two accounts differ in accents alone.
@@ -10531,7 +10537,7 @@ type WebhookTested struct {
 
 // WebhookWritten defines model for WebhookWritten.
 type WebhookWritten struct {
-	// FormerSecretUntil Until when the replaced secret signs too. Absent if there was none, or while a member runs an older version.
+	// FormerSecretUntil Until when the replaced secret signs too. Absent if there was none.
 	FormerSecretUntil time.Time `json:"former_secret_until,omitempty,omitzero"`
 	Index             int64     `json:"index"`
 	Name              string    `json:"name"`
@@ -11097,7 +11103,7 @@ type CreateEntryParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 
 	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
-	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
+	// model `picture_only`, which people can look at and which is never searched.
 	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
 
 	// XRefuseConflicts Refuses to merge or link persons whose births, sexes or faces conflict, with 422 and the field code `identity_conflict`.
@@ -11204,7 +11210,7 @@ type AddFaceParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 
 	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
-	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
+	// model `picture_only`, which people can look at and which is never searched.
 	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
 }
 
@@ -11342,7 +11348,7 @@ type ImportEntriesParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 
 	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
-	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
+	// model `picture_only`, which people can look at and which is never searched.
 	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
 }
 
@@ -11604,7 +11610,7 @@ type ExportPartnerFeedParams struct {
 	// LostAfter For a partner without a link that has lost the end of its own list: how many steps it has left (`left` in its `loss`). The file then gives back what this country holds beyond. 0: nothing was lost.
 	LostAfter int64 `form:"lost_after,omitempty" json:"lost_after,omitempty,omitzero"`
 
-	// First For a partner on release 1.2.0 or older that asks for a file from leaf 0.
+	// First Says that the partner has nothing of the feed, whatever it has confirmed.
 	First bool `form:"first,omitempty" json:"first,omitempty,omitzero"`
 }
 
@@ -11637,7 +11643,7 @@ type CreateProvisionalParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 
 	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
-	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
+	// model `picture_only`, which people can look at and which is never searched.
 	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
 }
 
@@ -14795,11 +14801,9 @@ type ClientInterface interface {
 
 	// SetPartnerBodyVersionWithBody Set which fields a partner without a link can read
 	//
-	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-	// bodies, objects from version 3 on, and kinds of ending from version 4 on. A partner with a
-	// link reports its body version automatically, and that report overrides this setting. So do cards and
-	// files from releases after 1.2.0. Otherwise ask the partner's operator: an older Vigie sets aside every entry
-	// that has one of these fields.
+	// A partner gets nothing until it is known to read version 8 of a feed's bodies, as Vigie does from 1.5.0 on. Its link,
+	// its card and its files say so by themselves, and override this setting. Otherwise ask the partner's operator: an older
+	// Vigie sets aside every entry that has a newer field.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -14808,11 +14812,9 @@ type ClientInterface interface {
 
 	// SetPartnerBodyVersion Set which fields a partner without a link can read
 	//
-	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-	// bodies, objects from version 3 on, and kinds of ending from version 4 on. A partner with a
-	// link reports its body version automatically, and that report overrides this setting. So do cards and
-	// files from releases after 1.2.0. Otherwise ask the partner's operator: an older Vigie sets aside every entry
-	// that has one of these fields.
+	// A partner gets nothing until it is known to read version 8 of a feed's bodies, as Vigie does from 1.5.0 on. Its link,
+	// its card and its files say so by themselves, and override this setting. Otherwise ask the partner's operator: an older
+	// Vigie sets aside every entry that has a newer field.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -15263,7 +15265,6 @@ type ClientInterface interface {
 	//
 	// Send it with `dry_run` for the plan. Without `dry_run`, one request makes up to 25 changes and returns them with
 	// their one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
-	// It needs feature level 11.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -15278,7 +15279,6 @@ type ClientInterface interface {
 	//
 	// Send it with `dry_run` for the plan. Without `dry_run`, one request makes up to 25 changes and returns them with
 	// their one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
-	// It needs feature level 11.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -20307,11 +20307,9 @@ func (c *Raw) GetPartner(ctx context.Context, country PartnerCountry, params *Ge
 
 // SetPartnerBodyVersionWithBody Set which fields a partner without a link can read
 //
-// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-// bodies, objects from version 3 on, and kinds of ending from version 4 on. A partner with a
-// link reports its body version automatically, and that report overrides this setting. So do cards and
-// files from releases after 1.2.0. Otherwise ask the partner's operator: an older Vigie sets aside every entry
-// that has one of these fields.
+// A partner gets nothing until it is known to read version 8 of a feed's bodies, as Vigie does from 1.5.0 on. Its link,
+// its card and its files say so by themselves, and override this setting. Otherwise ask the partner's operator: an older
+// Vigie sets aside every entry that has a newer field.
 //
 // Takes any type of body and a specified content type.
 //
@@ -20330,11 +20328,9 @@ func (c *Raw) SetPartnerBodyVersionWithBody(ctx context.Context, country Partner
 
 // SetPartnerBodyVersion Set which fields a partner without a link can read
 //
-// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-// bodies, objects from version 3 on, and kinds of ending from version 4 on. A partner with a
-// link reports its body version automatically, and that report overrides this setting. So do cards and
-// files from releases after 1.2.0. Otherwise ask the partner's operator: an older Vigie sets aside every entry
-// that has one of these fields.
+// A partner gets nothing until it is known to read version 8 of a feed's bodies, as Vigie does from 1.5.0 on. Its link,
+// its card and its files say so by themselves, and override this setting. Otherwise ask the partner's operator: an older
+// Vigie sets aside every entry that has a newer field.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -21205,7 +21201,6 @@ func (c *Raw) SkipLead(ctx context.Context, body SkipLeadJSONRequestBody, reqEdi
 //
 // Send it with `dry_run` for the plan. Without `dry_run`, one request makes up to 25 changes and returns them with
 // their one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
-// It needs feature level 11.
 //
 // Takes any type of body and a specified content type.
 //
@@ -21230,7 +21225,6 @@ func (c *Raw) ImportStaffWithBody(ctx context.Context, contentType string, body 
 //
 // Send it with `dry_run` for the plan. Without `dry_run`, one request makes up to 25 changes and returns them with
 // their one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
-// It needs feature level 11.
 //
 // Takes a body of the `application/json` content type.
 //

@@ -23,6 +23,7 @@ import (
 	"time"
 
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 const contextName = "context.json"
@@ -358,7 +359,7 @@ func (c *Cluster) waitReady(ctx context.Context, n *node) error {
 		var h struct {
 			Connected bool `json:"connected"`
 		}
-		if err := c.get(ctx, n, "/health/ready", poll, &h); err == nil && (h.Connected || c.opt.Feed != "") {
+		if err := c.get(ctx, n, "/health/ready", poll, &h); err == nil && (h.Connected || c.opt.Feed != "" || c.awaitsOthers(ctx, n)) {
 			return nil
 		}
 		select {
@@ -413,11 +414,28 @@ type Status struct {
 	State string              `json:"state"`
 	Term  uint64              `json:"term"`
 	Stamp watchlist.ListStamp `json:"stamp"`
+	// Reader is the feature level of the cluster, and that of a member is the one of its program.
+	Reader uint16 `json:"reader"`
 	// Members are the nodes that the node knows of.
 	Members []struct {
 		Name   string `json:"name"`
+		Reader uint16 `json:"reader"`
 		Voting bool   `json:"voting"`
 	} `json:"members"`
+}
+
+// awaitsOthers reports whether an upgraded node counts as cut off only because another member is too old.
+func (c *Cluster) awaitsOthers(ctx context.Context, n *node) bool {
+	var s Status
+	if c.get(ctx, n, "/v1/cluster", poll, &s) != nil || s.Reader >= command.OldestReader {
+		return false
+	}
+	for _, m := range s.Members {
+		if m.Name != n.name && m.Reader > 0 && m.Reader < command.OldestReader {
+			return true
+		}
+	}
+	return false
 }
 
 // Status asks node i for its state.

@@ -25,13 +25,11 @@ func hasDetails(e *watchlist.Entry) bool {
 	return e.Parents == want.Parents && e.Contact == want.Contact && slices.Equal(e.Warnings, want.Warnings)
 }
 
-// pairAt pairs Mali, at the newest reader version, with Senegal at another. Mali lists entry 0
+// pairWithDetails pairs Mali with Senegal. Mali lists entry 0
 // without details and entry 1 with them; Senegal does not pull yet.
-func pairAt(t *testing.T, reader uint16, shown sharing.Groups) *loss {
+func pairWithDetails(t *testing.T, shown sharing.Groups) *loss {
 	t.Helper()
 	x := &loss{mali: newCountry(t, "MLI"), sen: newLone(t), now: time.Now().UnixMilli()}
-	x.mali.do(command.ReaderPut{Version: command.DetailsReader})
-	x.sen.do(command.ReaderPut{Version: reader})
 	_, addr := x.mali.serve()
 	card := x.mali.border("MLI", addr)
 	x.mali.add("MLI", x.sen.border("SEN"))
@@ -63,40 +61,10 @@ func (x *loss) awaitCopy(what string, n int, ok func(*watchlist.Entry) bool) reg
 	})
 }
 
-// TestDetailsFollowTheRecipient: a partner that can't read parents, warnings and contact gets the
-// entry without them, gets them after its upgrade, and has the entry again after going back.
-func TestDetailsFollowTheRecipient(t *testing.T) {
-	t.Parallel()
-	x := pairAt(t, command.DetailsReader-1, feedtest.Shown)
-	plain := func(e *watchlist.Entry) bool { return !e.HasDetails() }
-	stop := x.sen.pullUntil()
-	x.awaitCopy("the entry without details", 1, plain)
-	stop()
-	beforeUpgrade, size := x.sen.records(), x.feed().Size
-
-	x.sen.do(command.ReaderPut{Version: command.DetailsReader})
-	stop = x.sen.pullUntil()
-	x.awaitCopy("the details", 1, hasDetails)
-	stop()
-	if got := x.feed().Size - size; got != 1 {
-		t.Errorf("%d new leaves, though one entry has details", got)
-	}
-
-	x.sen.restore(beforeUpgrade, false)
-	x.put(2, 0, addDetails)
-	x.sen.pull()
-	x.awaitCopy("a later entry without details", 2, plain)
-	if k := x.awaitCopy("the earlier entry", 1, plain); k.Aside != 0 || k.Entries != 3 || k.Quarantine.Reason != "" {
-		t.Errorf("after going back: %d entries, %d set aside, %+v", k.Entries, k.Aside, k.Quarantine)
-	}
-}
-
-// TestDetailsBeforeTheUpgradeAreSetAside: while a member may run an older release, every member
-// treats version 2 of the bodies as that release does.
+// TestDetailsBeforeTheUpgradeAreSetAside: an old log is replayed with the bodies that its release knew.
 func TestDetailsBeforeTheUpgradeAreSetAside(t *testing.T) {
 	t.Parallel()
-	sen := newLone(t)
-	sen.do(command.ReaderPut{Version: command.DetailsReader - 1})
+	sen := newCountryAt(t, "SEN", command.DetailsReader-1)
 	s := sen.pair()
 	s.Do(func(o *feedtest.Origin) {
 		e := feedtest.Person("MLI", 1)
@@ -114,46 +82,41 @@ func TestDetailsBeforeTheUpgradeAreSetAside(t *testing.T) {
 // that the partner holds.
 func TestParentsAreDisclosedWithTheIdentity(t *testing.T) {
 	t.Parallel()
-	for reader, father := range map[uint16]string{command.DetailsReader - 1: "", command.DetailsReader: "Specimen Père"} {
-		x := pairAt(t, reader, sharing.Core|sharing.Documents)
-		x.sen.pull()
-		id := feedtest.Person("MLI", 1).ID
-		x.awaitCopy("the core", 1, func(e *watchlist.Entry) bool { return e.Parents.Father == "" && (e.Contact == "") == (father == "") })
-		x.mali.do(command.Disclose{To: "SEN", Entry: id, Groups: sharing.Identity, Reason: "hit"})
-		x.sen.until("the disclosure", func(k registry.Received) bool { return k.Disclosed > 0 })
-		told, err := x.sen.reg.Disclosed(id)
-		must(t, err)
-		var d feed.Disclosure
-		must(t, command.Unmarshal(told.Parts[0].Disclosure, &d))
-		part, err := d.Entry()
-		must(t, err)
-		if len(part.Names) == 0 || part.Parents.Father != father {
-			t.Errorf("reader %d was told %+v", reader, part.Parents)
-		}
+	x := pairWithDetails(t, sharing.Core|sharing.Documents)
+	x.sen.pull()
+	id := feedtest.Person("MLI", 1).ID
+	x.awaitCopy("the core", 1, func(e *watchlist.Entry) bool { return e.Parents.Father == "" && e.Contact != "" })
+	x.mali.do(command.Disclose{To: "SEN", Entry: id, Groups: sharing.Identity, Reason: "hit"})
+	x.sen.until("the disclosure", func(k registry.Received) bool { return k.Disclosed > 0 })
+	told, err := x.sen.reg.Disclosed(id)
+	must(t, err)
+	var d feed.Disclosure
+	must(t, command.Unmarshal(told.Parts[0].Disclosure, &d))
+	part, err := d.Entry()
+	must(t, err)
+	if len(part.Names) == 0 || part.Parents.Father != "Specimen Père" {
+		t.Errorf("told %+v", part.Parents)
 	}
 }
 
-// TestDetailsAfterALoss: details come back from a partner that had them, and their removal too. A
-// partner that never had them erases none.
+// TestDetailsAfterALoss: details come back from a partner that had them, and their removal too.
 func TestDetailsAfterALoss(t *testing.T) {
 	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
-	for reader, carried := range map[uint16]bool{command.DetailsReader - 1: false, command.DetailsReader: true} {
-		x := pairAt(t, reader, feedtest.Shown)
-		x.sen.pull()
-		x.awaitCopy("the list", 1, func(e *watchlist.Entry) bool { return hasDetails(e) == carried })
-		x.backup = x.mali.records()
-		x.put(0, 1, addDetails)
-		x.put(1, 1, nil)
-		x.awaitCopy("the changes", 1, func(e *watchlist.Entry) bool { return e.Revision == 2 })
-		x.mali.restore(x.backup, true)
-		x.handedIn()
-		for n, want := range []bool{carried, !carried} {
-			e, err := x.mali.reg.Entry(feedtest.Person("MLI", n).ID)
-			must(t, err)
-			if e.Revision != 2 || hasDetails(e) != want {
-				t.Errorf("reader %d, entry %d: revision %d, details %v", reader, n, e.Revision, hasDetails(e))
-			}
+	x := pairWithDetails(t, feedtest.Shown)
+	x.sen.pull()
+	x.awaitCopy("the list", 1, hasDetails)
+	x.backup = x.mali.records()
+	x.put(0, 1, addDetails)
+	x.put(1, 1, nil)
+	x.awaitCopy("the changes", 1, func(e *watchlist.Entry) bool { return e.Revision == 2 })
+	x.mali.restore(x.backup, true)
+	x.handedIn()
+	for n, want := range []bool{true, false} {
+		e, err := x.mali.reg.Entry(feedtest.Person("MLI", n).ID)
+		must(t, err)
+		if e.Revision != 2 || hasDetails(e) != want {
+			t.Errorf("entry %d: revision %d, details %v", n, e.Revision, hasDetails(e))
 		}
 	}
 }

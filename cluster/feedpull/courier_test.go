@@ -22,8 +22,6 @@ import (
 func TestCourierBack(t *testing.T) {
 	t.Parallel() // it waits most of the time
 	mali, sen := newCountry(t, "MLI"), newCountry(t, "SEN")
-	mali.do(command.ReaderPut{Version: command.FeedsReader})
-	sen.do(command.ReaderPut{Version: command.FeedsReader})
 	server, _ := mali.serve()
 	card, own := mali.border("MLI"), sen.border("SEN")
 	mali.add("MLI", own)

@@ -5,7 +5,6 @@ import (
 	"errors"
 
 	"vigie/cluster/feed"
-	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
@@ -25,7 +24,7 @@ func (f *follower) disclosures(ctx context.Context) error {
 		return err
 	}
 	_, err = f.in.propose(ctx, command.ReceivedDisclosures{Origin: f.in.origin, Feed: k.Feed, List: a.body})
-	if errors.Is(err, errRaced) || errors.Is(err, watchlist.ErrUpgrading) {
+	if errors.Is(err, errRaced) {
 		f.log.Debug("disclosures can't be taken over now; they are asked for again", "error", err)
 		return nil
 	}

@@ -20,7 +20,9 @@ import (
 // open that leaf is refused and changes nothing.
 func TestDisclosures(t *testing.T) {
 	mali, sen := newCountry(t, "MLI"), newLone(t)
-	server, err := feedserve.New(feedserve.Config{Registry: mali.reg, Wait: mali.fsm.WaitApplied, Logger: slog.New(slog.DiscardHandler)})
+	server, err := feedserve.New(feedserve.Config{
+		Registry: mali.reg, Wait: mali.fsm.WaitApplied, Propose: mali.Propose, Logger: slog.New(slog.DiscardHandler),
+	})
 	must(t, err)
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)

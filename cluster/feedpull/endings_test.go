@@ -13,7 +13,6 @@ import (
 	"vigie/cluster/feedpull"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
-	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -92,13 +91,11 @@ func (x *loss) catchUp(byCourier bool, check func()) {
 	<-done
 }
 
-// pairForEndings gives Senegal, at a feature level, ten entries of a Mali that publishes version 4.
-func pairForEndings(t *testing.T, level uint16) *loss {
-	x := pairAt(t, level, feedtest.Shown)
-	x.mali.do(command.ReaderPut{Version: command.LifecycleReader})
-	x.mali.do(command.FeedBodies{Feed: string(x.feed().ID), Version: feed.BodiesV4})
+// pairForEndings gives Senegal ten entries of Mali.
+func pairForEndings(t *testing.T) *loss {
+	x := pairWithDetails(t, feedtest.Shown)
 	for n := 2; n < 10; n++ {
-		x.put(n, 0, func(e *watchlist.Entry) { e.Sex, e.Faces = "", nil })
+		x.put(n, 0, func(e *watchlist.Entry) { e.Sex, e.Faces, e.CaseReference = "", nil, "PV 2" })
 	}
 	x.tick()
 	x.catchUp(true, func() {})
@@ -114,8 +111,8 @@ func TestEndingsCross(t *testing.T) {
 	}{"one frame": {}, "frames": {padding: 260}, "buckets": {padding: 520}, "courier": {260, true}} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			x := pairForEndings(t, command.LifecycleReader)
-			want := map[int]watchlist.AlertEnd{1: {Kind: "executed"}, 2: {Kind: "lifted"}, 3: {Kind: "mistaken"}, 4: {}}
+			x := pairForEndings(t)
+			want := map[int]watchlist.AlertEnd{1: {Kind: "executed", Arrest: "unclear"}, 2: {Kind: "lifted"}, 3: {Kind: "mistaken"}, 4: {}}
 			for n, end := range want {
 				x.withdrawAs(n, end.Kind)
 			}
@@ -151,30 +148,11 @@ func (x *loss) checkFindable(duplicate int, merge command.Result) {
 	}
 }
 
-// TestEndingsAtAnOlderLevel: a receiver that is taken for a reader of version 4, and is none, takes every withdrawal.
-func TestEndingsAtAnOlderLevel(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
-	t.Parallel()
-	for _, byCourier := range []bool{false, true} {
-		t.Run(fmt.Sprint("courier=", byCourier), func(t *testing.T) {
-			x := pairForEndings(t, command.LifecycleReader-1)
-			x.withdrawAs(1, watchlist.EndExecuted)
-			x.pad(260)
-			merge := x.mali.do(command.EntryMerge{Duplicate: personID(5), Into: personID(6), Reason: "the same person"})
-			x.catchUp(byCourier, func() { x.checkFindable(5, merge) })
-			if x.holdsCopy(1) || x.holdsCopy(5) {
-				t.Error("a withdrawal was not taken")
-			}
-			x.checkEnd(1, watchlist.AlertEnd{})
-		})
-	}
-}
-
 // TestEndingsThatChange: a later kind crosses, unless the entry is no longer shared or never came. A merged entry that is withheld
 // is not named.
 func TestEndingsThatChange(t *testing.T) {
 	t.Parallel()
-	x := pairForEndings(t, command.LifecycleReader)
+	x := pairForEndings(t)
 	x.edit(1, command.OpPatch, func(e *watchlist.Entry) { e.Status = watchlist.StatusSuspended })
 	x.edit(2, command.OpPatch, func(e *watchlist.Entry) { e.ReleasableTo = nil })
 	x.edit(4, command.OpPatch, func(e *watchlist.Entry) { e.Caveats = []string{"unknown to the policy"} })
@@ -194,7 +172,7 @@ func TestEndingsThatChange(t *testing.T) {
 // TestEndingsAfterALoss: a lost withdrawal comes back as a suspension without a kind, and the partner keeps the kind that it knew.
 func TestEndingsAfterALoss(t *testing.T) {
 	t.Parallel()
-	x := pairForEndings(t, command.LifecycleReader)
+	x := pairForEndings(t)
 	x.withdrawAs(1, watchlist.EndLifted)
 	x.backup = x.mali.records()
 	x.withdrawAs(2, watchlist.EndExecuted)
@@ -209,26 +187,24 @@ func TestEndingsAfterALoss(t *testing.T) {
 			t.Errorf("entry %d is %q, want %q", n, got, want)
 		}
 	}
-	x.checkEnd(2, watchlist.AlertEnd{Kind: watchlist.EndExecuted})
+	x.checkEnd(2, watchlist.AlertEnd{Kind: watchlist.EndExecuted, Arrest: "unclear"})
 }
 
 func TestAnUndoneWithdrawalReachesThePartner(t *testing.T) {
 	t.Parallel()
-	for _, level := range []uint16{command.ListsReader, command.LifecycleReader} {
-		x := pairForEndings(t, level)
-		e, err := x.mali.reg.Entry(personID(2))
-		must(t, err)
-		e.Status, e.WithdrawnReason, e.End.Kind = watchlist.StatusWithdrawn, "gone", watchlist.EndLifted
-		x.mali.do(command.EntryBatch{Batch: "b", Items: []command.EntryPut{{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision}}})
-		x.tick()
-		x.catchUp(false, func() {})
-		wasGone := !x.holdsCopy(2)
-		x.mali.do(command.BatchUndo{Batch: "b", Reason: "the file was cut"})
-		x.tick()
-		x.catchUp(false, func() {})
-		if !wasGone || !x.holdsCopy(2) {
-			t.Errorf("level %d: gone %v, back %v", level, wasGone, x.holdsCopy(2))
-		}
-		x.checkEnd(2, watchlist.AlertEnd{})
+	x := pairForEndings(t)
+	e, err := x.mali.reg.Entry(personID(2))
+	must(t, err)
+	e.Status, e.WithdrawnReason, e.End.Kind = watchlist.StatusWithdrawn, "gone", watchlist.EndLifted
+	x.mali.do(command.EntryBatch{Batch: "b", Items: []command.EntryPut{{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision}}})
+	x.tick()
+	x.catchUp(false, func() {})
+	wasGone := !x.holdsCopy(2)
+	x.mali.do(command.BatchUndo{Batch: "b", Reason: "the file was cut"})
+	x.tick()
+	x.catchUp(false, func() {})
+	if !wasGone || !x.holdsCopy(2) {
+		t.Errorf("gone %v, back %v", wasGone, x.holdsCopy(2))
 	}
+	x.checkEnd(2, watchlist.AlertEnd{})
 }

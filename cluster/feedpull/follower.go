@@ -240,6 +240,10 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 		f.sentState = 0
 	}
 	f.lost = err == nil && a.lost
+	if err == nil && f.home && feedserve.ParseRecordsMark(a.records).Level < command.OldestReader {
+		f.news.note(HomeNews{isOutdated: true})
+		return nil, "", errHomeOutdated
+	}
 	if err == nil && f.home {
 		f.linked.Store(true) // what is missing may take hours
 		if a.time > 0 && f.homeTime != nil {

@@ -17,9 +17,6 @@ import (
 func TestFeedForgets(t *testing.T) {
 	const quarter = 91 * 24 * 60 * 60 * 1000
 	mali, sen := newCountry(t, "MLI"), newLone(t)
-	for _, l := range []*lone{mali, sen} {
-		l.do(command.ReaderPut{Version: command.FeedsReader})
-	}
 	_, addr := mali.serve()
 	card := mali.border("MLI", addr)
 	mali.add("MLI", sen.border("SEN"))
@@ -125,7 +122,6 @@ func TestFeedForgets(t *testing.T) {
 			next.index = index
 			next.restore(old, false)
 		} else {
-			next.do(command.ReaderPut{Version: command.FeedsReader})
 			next.do(command.BorderPut{Border: border})
 			next.add("SEN", card)
 		}

@@ -12,7 +12,7 @@ import (
 
 // TestFutureCheckpointBlocksNothing: an origin whose time falls back within an epoch is followed once every member knows that rule.
 func TestFutureCheckpointBlocksNothing(t *testing.T) {
-	l, ahead := newLone(t), (48 * time.Hour).Milliseconds()
+	l, ahead := newCountryAt(t, "SEN", command.ListsReader-1), (48 * time.Hour).Milliseconds()
 	s := l.pair()
 	s.Do(func(o *feedtest.Origin) {
 		o.Now += ahead

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/feed"
 	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/feedserve"
@@ -92,8 +93,6 @@ func (x *loss) put(n int, ifRevision uint64, change func(*watchlist.Entry)) {
 func newLoss(t *testing.T) *loss {
 	t.Helper()
 	x := &loss{mali: newCountry(t, "MLI"), sen: newLone(t), now: time.Now().UnixMilli()}
-	x.mali.do(command.ReaderPut{Version: command.FeedsReader})
-	x.sen.do(command.ReaderPut{Version: command.FeedsReader})
 	_, addr := x.mali.serve()
 	card := x.mali.border("MLI", addr)
 	x.mali.add("MLI", x.sen.border("SEN"))
@@ -299,8 +298,6 @@ func TestPostGivesBack(t *testing.T) {
 	testsize.Mark(t, testsize.Medium)
 	t.Parallel() // it waits most of the time
 	home, post := newLone(t), newLone(t)
-	home.do(command.ReaderPut{Version: command.FeedsReader})
-	post.do(command.ReaderPut{Version: command.FeedsReader})
 	_, addr := home.serve()
 	now := time.UnixMilli(max(home.now, time.Now().UnixMilli()))
 	border, err := feedserve.NewEdgeBorder("SEN", now)
@@ -316,6 +313,7 @@ func TestPostGivesBack(t *testing.T) {
 	put(1)
 	h, err := feedpull.Join(t.Context(), inv, feedpull.Options{})
 	must(t, err)
+	home.do(command.FeedBodies{Feed: h.Feed, Version: feed.BodiesV8, IsNew: true})
 	for home.do(command.FeedTick{}).More {
 	}
 	post.do(command.HomePut{Home: h})

@@ -47,15 +47,16 @@ type lone struct {
 	offline note.Signer
 	// photos are those that this country's disks have.
 	photos album
-	// upgrading refuses commands that some member can't read yet, as a node does.
-	upgrading bool
-	// wait is feedserve.Config.UpgradeWait.
-	wait time.Duration
 }
 
 func newLone(t testing.TB) *lone { return newCountry(t, "SEN") }
 
 func newCountry(t testing.TB, country watchlist.Country) *lone {
+	t.Helper()
+	return newCountryAt(t, country, command.OldestReader)
+}
+
+func newCountryAt(t testing.TB, country watchlist.Country, level uint16) *lone {
 	t.Helper()
 	key, err := seal.NewKey()
 	must(t, err)
@@ -67,6 +68,7 @@ func newCountry(t testing.TB, country watchlist.Country) *lone {
 	t.Cleanup(func() { l.fsm.Close(); must(t, l.reg.Close()) })
 	_, err = l.Propose(t.Context(), command.New("a", command.ClusterSetup{ClusterID: "c", Origin: watchlist.Origin{Country: country, Authority: "DPAF"}, CACert: []byte("c"), CAKey: []byte("k")}))
 	must(t, err)
+	l.do(command.ReaderPut{Version: level})
 	return l
 }
 
@@ -96,11 +98,6 @@ func (l *lone) machine() *fsm.FSM {
 func (l *lone) Propose(_ context.Context, env command.Envelope) (command.Result, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.upgrading {
-		if reader, err := l.reg.Reader(); err != nil || env.MinReader > reader && env.Kind != command.KindReaderPut {
-			return command.Result{}, errors.Join(watchlist.ErrUpgrading, err)
-		}
-	}
 	l.index++
 	env.Time = l.now
 	data, err := fsm.SealCommand(l.key, &env)

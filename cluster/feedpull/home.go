@@ -56,6 +56,12 @@ func answered(err error) bool {
 	return err == nil || errors.As(err, &s) || errors.Is(err, errHeld) || errors.Is(err, errRaced) || feed.ReasonOf(err) != ""
 }
 
+// errHomeOutdated makes the link count as down, so that the post keeps its work until the home can take it.
+var errHomeOutdated = errors.New("the home runs a version older than 1.5.0: upgrade all its nodes. This post keeps its unsent work")
+
+// IsHomeOutdated reports whether this edge post's home was below command.OldestReader at its last answer.
+func (p *Puller) IsHomeOutdated() bool { return p.news.read().isOutdated }
+
 // Linked reports whether this edge post's home answered the last time that it was asked.
 func (p *Puller) Linked() bool { return p.linked.Load() }
 
@@ -262,10 +268,9 @@ func (p *Puller) NoteRemoval(ctx context.Context, answer error) error {
 	if err != nil {
 		return err
 	}
-	level, err := p.c.Registry().Reader()
-	isStolen := h.Stolen || said.isStolen && level >= command.TheftsReader
-	if err != nil || h.Removed && h.Stolen == isStolen {
-		return err
+	isStolen := h.Stolen || said.isStolen
+	if h.Removed && h.Stolen == isStolen {
+		return nil
 	}
 	p.opt.Logger.Error("the home has removed this edge post: its list is deleted here", "event", "edge_post_removed", "stolen", isStolen)
 	h.Removed, h.Stolen = true, isStolen
@@ -277,7 +282,7 @@ func (p *Puller) NoteRemoval(ctx context.Context, answer error) error {
 // and gives what the post keeps of its home. The invitation is used up by it, also when
 // the answer is lost on the way.
 func Join(ctx context.Context, inv feed.Invitation, opt Options) (watchlist.Home, error) {
-	// A post stamps its first command by its clock, and that cannot be taken back. The home of an earlier release does not check it.
+	// A post stamps its first command by its clock, and that cannot be taken back.
 	now := time.Now()
 	clock := "this machine's clock says " + now.UTC().Format("2006-01-02 15:04 MST")
 	if now.UnixMilli() > inv.EndsAt {

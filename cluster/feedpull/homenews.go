@@ -14,12 +14,14 @@ import (
 
 // HomeNews is what an edge post's home said when it was last asked for news.
 type HomeNews struct {
-	// Notes marks the home's notes. It is "" before the first answer, and from a home of a release without notes.
+	// Notes marks the home's notes. It is "" before the first answer.
 	Notes string
 	// Epoch and Size are those of the feed at home.
 	Epoch, Size uint64
 	// address counts along the home's addresses to the one that answered.
 	address int
+	// isOutdated tells that the answer was not used, because the home is too old.
+	isOutdated bool
 }
 
 // homeNews passes the news from the follower to other goroutines. The zero value is ready.

@@ -140,16 +140,9 @@ func (im *importing) flush(ctx context.Context) error {
 	return im.takeEnds(ctx)
 }
 
-// takeEnds takes the revocation sets with endings over, if this cluster reads them. The plain sets then find nothing left to do.
+// takeEnds takes the revocation sets with endings over. The plain sets then find nothing left to do.
 func (im *importing) takeEnds(ctx context.Context) error {
-	bodies, err := im.in.readBodyVersion()
-	if err != nil {
-		return err
-	}
 	for _, set := range im.ends {
-		if bodies < feed.ReadSetVersion(set) {
-			continue
-		}
 		if err := im.take(ctx, []command.ReceivedPart{part(feed.PartRevocations, set, nil)}); err != nil {
 			return err
 		}

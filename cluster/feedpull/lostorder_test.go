@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/feed"
 	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
@@ -17,12 +18,12 @@ import (
 func newRecovered(t *testing.T) *loss {
 	t.Helper()
 	x := &loss{mali: newCountry(t, "MLI"), now: time.Now().UnixMilli()}
-	x.mali.do(command.ReaderPut{Version: command.RecoveryReader})
 	x.mali.border("MLI")
 	var policy sharing.Policy
 	partners := []watchlist.Country{"GMB", "SEN"}
 	for _, c := range partners {
 		x.mali.add("MLI", newCountry(t, c).border(c))
+		x.mali.do(command.FeedBodies{Feed: string(x.findFeed(c).ID), Version: feed.BodiesV1}) // Such a feed has never carried a contact.
 		policy.Grants = append(policy.Grants, sharing.Grant{To: sharing.Recipient{Kind: sharing.Partner, Country: c}, Groups: sharing.All})
 	}
 	x.mali.do(command.SharingPut{Policy: policy})

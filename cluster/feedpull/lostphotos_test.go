@@ -18,8 +18,6 @@ import (
 // shown.
 func TestLostPhotoComesBack(t *testing.T) {
 	mali, sen := newCountry(t, "MLI"), newLone(t)
-	mali.do(command.ReaderPut{Version: command.FeedsReader})
-	sen.do(command.ReaderPut{Version: command.FeedsReader})
 	_, addr := mali.serve()
 	card := mali.border("MLI", addr)
 	mali.add("MLI", sen.border("SEN"))

@@ -19,7 +19,6 @@ import (
 
 func TestStolenPostIsTold(t *testing.T) {
 	post := newLone(t)
-	post.do(command.ReaderPut{Version: command.TheftsReader})
 	home, h := served(t)
 	post.do(command.HomePut{Home: h})
 	home.do(command.TheftReport{Machine: "kidira", IsPost: true})
@@ -53,7 +52,6 @@ func TestOnlyOfflineKeysAnnounce(t *testing.T) {
 	_, pinned := drawKeys(t, "MLI")
 	pinned.CountryKeys = []string{public}
 	sen := newLone(t)
-	sen.do(command.ReaderPut{Version: command.TheftsReader})
 	if _, err := sen.reg.Border(); err != nil {
 		own, _ := drawKeys(t, "SEN")
 		sen.do(command.BorderPut{Border: own})

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/feed"
 	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/feedserve"
@@ -35,6 +36,7 @@ func served(t *testing.T) (home *lone, place watchlist.Home) {
 	home.do(command.EdgePostPut{Post: invited, Border: &border})
 	place, err = feedpull.Join(t.Context(), inv, feedpull.Options{})
 	must(t, err)
+	home.do(command.FeedBodies{Feed: place.Feed, Version: feed.BodiesV8, IsNew: true})
 	return home, place
 }
 

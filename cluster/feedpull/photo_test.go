@@ -99,7 +99,6 @@ func TestPartnerPhotos(t *testing.T) {
 	done := make(chan error, 1)
 	go func() { done <- server.Serve(l) }()
 	t.Cleanup(func() { must(t, server.Close()); must(t, <-done) })
-	sen.do(command.ReaderPut{Version: command.ServicesReader})
 	card := mali.border("MLI", l.Addr().String())
 	mali.add("MLI", sen.border("SEN"))
 	policy := func(version uint64, g sharing.Groups) {

@@ -20,7 +20,6 @@ import (
 	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
-	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -31,8 +30,6 @@ type relay struct {
 	// other reports whether a request gets to the second node; seen is given each answer.
 	other func(*http.Request) bool
 	seen  func(*http.Response) error
-	// upgrade, if not 0, has the countries in an upgrade, which hand-ins wait for that long.
-	upgrade time.Duration
 }
 
 func (r *relay) serve(t *testing.T, s *httptest.Server, mali, sen *lone) {
@@ -65,14 +62,6 @@ func (r *relay) serve(t *testing.T, s *httptest.Server, mali, sen *lone) {
 func lostPhoto(t *testing.T, photo []byte, toSen sharing.Groups, r *relay) (mali, sen, gambia *lone) {
 	t.Helper()
 	mali, sen, gambia = newCountry(t, "MLI"), newCountry(t, "SEN"), newCountry(t, "GMB")
-	for _, l := range []*lone{mali, sen, gambia} {
-		if l.wait = r.upgrade; l.wait > 0 {
-			l.upgrading = true
-			l.do(command.ReaderPut{Version: command.FeedsReader})
-			continue
-		}
-		l.do(command.ReaderPut{Version: command.PhotosReader})
-	}
 	s := httptest.NewUnstartedServer(nil)
 	card := mali.border("MLI", s.Listener.Addr().String())
 	mali.add("MLI", sen.border("SEN"))
@@ -161,33 +150,5 @@ func TestPhotoIsNotNamedToAll(t *testing.T) {
 	must(t, err)
 	if len(marks) != 1 || len(marks[0].Lacks) != 1 || answers.Load() == 0 {
 		t.Errorf("%d answers, noted: %+v", answers.Load(), marks)
-	}
-}
-
-// TestPhotosWaitForAnUpgrade: what comes back while an upgrade goes on is taken after it, with
-// the photos.
-func TestPhotosWaitForAnUpgrade(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
-	var mali, sen *lone
-	photo := []byte("photo")
-	mali, sen, _ = lostPhoto(t, photo, sharing.All, &relay{upgrade: time.Hour, seen: func(r *http.Response) error {
-		if !strings.HasSuffix(r.Request.URL.Path, "/held") || r.StatusCode != http.StatusServiceUnavailable {
-			return nil
-		}
-		_, err := mali.Propose(t.Context(), command.New("node", command.ReaderPut{Version: command.PhotosReader}))
-		return err
-	}})
-	_, err := sen.photos.keep(t.Context(), photo)
-	must(t, err)
-	if l := sen.handsIn(mali, "SEN"); l.Back != 1 || l.Photos != 1 {
-		t.Errorf("came back: %+v", l)
-	}
-}
-
-// TestHandInDuringAnUpgrade: where an upgrade does not end, the records come back all the same.
-func TestHandInDuringAnUpgrade(t *testing.T) {
-	mali, sen, _ := lostPhoto(t, []byte("photo"), sharing.All, &relay{upgrade: time.Nanosecond})
-	if l := sen.handsIn(mali, "SEN"); l.Back != 1 || l.Photos != 0 {
-		t.Errorf("came back: %+v", l)
 	}
 }

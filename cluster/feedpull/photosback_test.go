@@ -28,9 +28,6 @@ import (
 func TestPhotosComeBack(t *testing.T) {
 	testsize.Mark(t, testsize.Medium)
 	mali, sen, gambia := newCountry(t, "MLI"), newCountry(t, "SEN"), newCountry(t, "GMB")
-	for _, l := range []*lone{mali, sen, gambia} {
-		l.do(command.ReaderPut{Version: command.PhotosReader})
-	}
 	_, addr := mali.serve()
 	card := mali.border("MLI", addr)
 	mali.add("MLI", sen.border("SEN"))
@@ -162,8 +159,6 @@ func TestPhotosComeBack(t *testing.T) {
 // and not in other bytes.
 func TestAttackPhotoBack(t *testing.T) {
 	mali, sen := newCountry(t, "MLI"), newCountry(t, "SEN")
-	mali.do(command.ReaderPut{Version: command.PhotosReader})
-	sen.do(command.ReaderPut{Version: command.PhotosReader})
 	_, addr := mali.serve()
 	card := mali.border("MLI", addr)
 	mali.add("MLI", sen.border("SEN"))

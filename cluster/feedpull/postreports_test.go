@@ -15,7 +15,6 @@ import (
 
 func serveCurrentPost(t *testing.T) (*lone, *watchlist.Home, *feedpull.Puller) {
 	home, h := served(t)
-	home.do(command.ReaderPut{Version: command.LifecycleReader})
 	return home, &h, feedpull.New(newLone(t), feedpull.Options{})
 }
 
@@ -24,7 +23,9 @@ func TestReportsNeverChangeTheHomesOrders(t *testing.T) {
 	check := func(want watchlist.PostAccount, report ...watchlist.PostAccount) {
 		t.Helper()
 		must(t, post.ReportAccounts(t.Context(), h, report))
-		if p, err := home.reg.EdgePost("kidira"); err != nil || !slices.Equal(p.Accounts, []watchlist.PostAccount{want}) {
+		p, err := home.reg.EdgePost("kidira")
+		want.ChangedAt = p.AccountsVersion
+		if err != nil || !slices.Equal(p.Accounts, []watchlist.PostAccount{want}) {
 			t.Errorf("%+v, %v", p.Accounts, err)
 		}
 	}

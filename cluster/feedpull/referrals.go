@@ -18,20 +18,6 @@ func SendAttachment(ctx context.Context, h *watchlist.Home, a *watchlist.Attachm
 	return err
 }
 
-// AskReferrals asks an edge post's home what became of the referrals of one of the post's accounts.
-func AskReferrals(ctx context.Context, h *watchlist.Home, q watchlist.ReferralQuery, opt Options) ([]watchlist.Referral, error) {
-	// The options travel in the address, where the home of an earlier release ignores them.
-	b, err := postHome(ctx, h, fmt.Sprintf("referrals?details=true&open=%t", q.Open), q, opt)
-	if err != nil {
-		return nil, err
-	}
-	var list []watchlist.Referral
-	if err := command.Unmarshal(b, &list); err != nil {
-		return nil, fmt.Errorf("read the home's referrals: %w", err)
-	}
-	return list, nil
-}
-
 // RecordsMark returns what this edge post's home last said of the post's records, or the zero value.
 func (p *Puller) RecordsMark() feedserve.RecordsMark { return *p.records.Load() }
 

@@ -67,7 +67,7 @@ func (l *lone) certify(country watchlist.Country, epoch uint64) {
 func (l *lone) serve() (*feedserve.Server, string) {
 	l.t.Helper()
 	server, err := feedserve.New(feedserve.Config{
-		Registry: l.reg, Wait: func(ctx context.Context, i uint64) error { return l.machine().WaitApplied(ctx, i) }, Propose: l.Propose, Logger: slog.New(slog.DiscardHandler), Held: l.photos.held, Keep: l.photos.keep, UpgradeWait: l.wait, Lost: l.photos.missing,
+		Registry: l.reg, Wait: func(ctx context.Context, i uint64) error { return l.machine().WaitApplied(ctx, i) }, Propose: l.Propose, Logger: slog.New(slog.DiscardHandler), Held: l.photos.held, Keep: l.photos.keep, Lost: l.photos.missing,
 	})
 	must(l.t, err)
 	on, err := net.Listen("tcp", "127.0.0.1:0")
@@ -86,6 +86,7 @@ func (l *lone) add(own watchlist.Country, card watchlist.PartnerCard) {
 	keys, err := feedserve.NewKeys(id, 1, 1, card.Recipient)
 	must(l.t, err)
 	l.do(command.PartnerPut{Card: card, Follow: len(card.Addresses) > 0, Create: true, Keys: &keys})
+	l.do(command.FeedBodies{Feed: string(id), Version: feed.BodiesV8})
 }
 
 // TestServedFeed: what the origin's half serves, the receiver's half takes over, while

@@ -54,7 +54,6 @@ func (c narrowConn) Read(b []byte) (int, error) {
 // home's for the whole.
 func TestPostCatchesUp(t *testing.T) {
 	home, post := newLone(t), newLone(t)
-	home.do(command.ReaderPut{Version: command.FeedsReader})
 	server, addr := home.serve()
 
 	now := time.UnixMilli(max(home.now, time.Now().UnixMilli()))

@@ -33,10 +33,9 @@ type crossing struct {
 	cut func()
 }
 
-func newCrossings(t *testing.T, level uint16, entries ...int) *crossings {
+func newCrossings(t *testing.T, entries ...int) *crossings {
 	t.Parallel()
 	c := &crossings{lone: newLone(t)}
-	c.do(command.ReaderPut{Version: level})
 	_, c.addr = c.serve()
 	c.began = time.UnixMilli(max(c.now, time.Now().UnixMilli()))
 	var err error
@@ -58,7 +57,15 @@ func (c *crossings) put(n int, status watchlist.Status) {
 	c.do(put)
 }
 
-func (c *crossings) join(level uint16) *crossing {
+// join adds a post, which follows the home.
+func (c *crossings) join() *crossing {
+	p := c.admit()
+	p.reconnect()
+	return p
+}
+
+// admit adds a post that does not ask yet.
+func (c *crossings) admit() *crossing {
 	c.joined++
 	now, _ := c.Clock()
 	own, name := watchlist.Origin{Country: "SEN", Authority: "DPAF"}, fmt.Sprint("post", c.joined)
@@ -71,10 +78,8 @@ func (c *crossings) join(level uint16) *crossing {
 	c.do(put)
 	h, err := feedpull.Join(c.t.Context(), inv, feedpull.Options{})
 	must(c.t, err)
-	p := &crossing{lone: newLone(c.t)}
-	p.do(command.ReaderPut{Version: level})
+	p := &crossing{lone: newLone(c.t), cut: func() {}}
 	p.do(command.HomePut{Home: h})
-	p.cut = p.pullUntil()
 	c.t.Cleanup(func() { p.cut() })
 	return p
 }
@@ -162,27 +167,23 @@ func (c *crossings) awaitStored(wantLayers, wantSeeds int) {
 	})
 }
 
-func TestPostsOfOneReleaseShareALog(t *testing.T) {
-	c := newCrossings(t, command.StopsReader, 1, 2, 3)
+func TestPostsShareALog(t *testing.T) {
+	c := newCrossings(t, 1, 2, 3)
 	var posts []*crossing
-	for _, level := range []uint16{command.StopsReader, command.LifecycleReader, command.StopsReader, command.LifecycleReader} {
-		posts = append(posts, c.join(level))
+	for range 4 {
+		posts = append(posts, c.join())
 	}
 	c.awaitList([]int{1, 2, 3}, posts...)
-	c.awaitStored(2, 6)
+	c.awaitStored(1, 3)
 
 	c.do(command.EdgePostDrop{Name: "post1"})
-	for i, p := range []*crossing{posts[1], posts[3]} {
-		p.do(command.ReaderPut{Version: command.StopsReader})
-		p.reconnect()
-		c.put(1+i, watchlist.StatusSuspended)
-		c.put(4+i, watchlist.StatusActive)
-		c.awaitList([]int{2 + i, 3 + i, 4 + i}, posts[1:]...)
-	}
+	c.put(1, watchlist.StatusSuspended)
+	c.put(4, watchlist.StatusActive)
+	c.awaitList([]int{2, 3, 4}, posts[1:]...)
 	c.awaitOneLog(posts[1:]...)
 	c.awaitStored(1, 3)
 	c.put(3, watchlist.StatusSuspended)
-	c.awaitList([]int{4, 5}, posts[1:]...)
+	c.awaitList([]int{2, 4}, posts[1:]...)
 }
 
 // awaitOneLog has the posts ask until all have moved to one log.
@@ -211,8 +212,8 @@ func (c *crossings) restoreBackup(backup []registry.Record, posts ...*crossing) 
 }
 
 func TestSharingPostsAreConfirmedOneByOne(t *testing.T) {
-	c := newCrossings(t, command.StopsReader, 1, 2, 3)
-	linked, away := c.join(command.StopsReader), c.join(command.StopsReader)
+	c := newCrossings(t, 1, 2, 3)
+	linked, away := c.join(), c.join()
 	c.awaitList([]int{1, 2, 3}, linked, away)
 	c.awaitStored(1, 3)
 	backup := c.records()
@@ -241,12 +242,19 @@ func TestSharingPostsAreConfirmedOneByOne(t *testing.T) {
 
 // TestAMovedPostGivesBack: the backup is from before the upgrade's move, so the home has lost the log that the post follows.
 func TestAMovedPostGivesBack(t *testing.T) {
-	c := newCrossings(t, command.LifecycleReader, 1, 2, 3)
-	posts := []*crossing{c.join(command.StopsReader), c.join(command.StopsReader)}
-	c.awaitList([]int{1, 2, 3}, posts...)
-	c.awaitStored(2, 6)
+	c := newCrossings(t, 1, 2, 3)
+	posts := []*crossing{c.admit(), c.admit()}
+	c.do(command.FeedBodies{Feed: string(c.listFeeds()[1].ID), Version: feed.BodiesV7, IsNew: true})
+	c.awaitStored(2, 6) // Posts of different releases have a log each, and keep it when they are upgraded.
+	for _, f := range c.listFeeds() {
+		c.do(command.FeedBodies{Feed: string(f.ID), Version: feed.BodiesV8})
+	}
+	c.await("the new bodies", func() bool { return !c.do(command.FeedTick{}).More })
 	backup := c.records()
-	c.do(command.ReaderPut{Version: command.StopsReader})
+	for _, p := range posts {
+		p.reconnect()
+	}
+	c.awaitList([]int{1, 2, 3}, posts...)
 	c.awaitOneLog(posts...)
 	c.put(4, watchlist.StatusActive)
 	c.put(1, watchlist.StatusSuspended)
@@ -268,8 +276,8 @@ func TestAMovedPostGivesBack(t *testing.T) {
 // TestAMovedPostRaisesADoubt: one backup is restored twice, and a post that moved in between is the first to answer.
 func TestAMovedPostRaisesADoubt(t *testing.T) {
 	testsize.Mark(t, testsize.Medium)
-	c := newCrossings(t, command.StopsReader, 1, 2)
-	moved, stayed := c.join(command.StopsReader), c.join(command.StopsReader)
+	c := newCrossings(t, 1, 2)
+	moved, stayed := c.join(), c.join()
 	c.awaitList([]int{1, 2}, moved, stayed)
 	backup := c.records()
 	c.restoreBackup(backup, moved, stayed)
@@ -297,8 +305,8 @@ func TestAMovedPostRaisesADoubt(t *testing.T) {
 }
 
 func TestASharedLogKeepsWhatOnePostLacks(t *testing.T) {
-	c := newCrossings(t, command.StopsReader, 1, 2)
-	linked, away := c.join(command.StopsReader), c.join(command.StopsReader)
+	c := newCrossings(t, 1, 2)
+	linked, away := c.join(), c.join()
 	c.awaitList([]int{1, 2}, linked, away)
 	linked.cut()
 	away.cut()
@@ -331,7 +339,7 @@ func TestASharedLogKeepsWhatOnePostLacks(t *testing.T) {
 		t.Errorf("%d leaves are left that no post needs", leaves)
 	}
 	_, c.addr = c.serve()
-	c.awaitList([]int{1, 2}, c.join(command.StopsReader))
+	c.awaitList([]int{1, 2}, c.join())
 }
 
 func TestSeedsAreForgottenInHalfMergedLayers(t *testing.T) {

@@ -15,7 +15,6 @@ import (
 
 func TestASuccessorsInvitationOnlyJoins(t *testing.T) {
 	home, former := served(t)
-	home.do(command.ReaderPut{Version: command.StopsReader})
 	border, err := home.reg.EdgeBorder()
 	must(t, err)
 	now := time.UnixMilli(max(home.now, time.Now().UnixMilli()))
@@ -48,6 +47,7 @@ func TestASuccessorsInvitationOnlyJoins(t *testing.T) {
 	}
 	successor, err := feedpull.Join(t.Context(), inv, feedpull.Options{})
 	must(t, err)
+	home.do(command.FeedBodies{Feed: successor.Feed, Version: feed.BodiesV8, IsNew: true})
 	home.do(command.FeedTick{})
 	if isServed(&former) || !isServed(&successor) {
 		t.Error("the successor has not taken the former machine's place")

@@ -13,7 +13,7 @@ import (
 
 // askNews sends a request for news. An edge post's few audit events ride on it, which costs no connection and no round trip.
 func (f *follower) askNews(ctx context.Context, path string, wait time.Duration) (answer, error) {
-	if f.trail == nil || f.linked.Load() && f.records.Load().Level < command.StopsReader {
+	if f.trail == nil {
 		return f.c.get(ctx, path, wait, maxSmall)
 	}
 	batch, settle := f.trail.Carry()
@@ -38,11 +38,7 @@ func addTrail(req *http.Request) {
 
 // SendTrail sends this edge post's audit events over a connection of their own, if they should not wait.
 func (p *Puller) SendTrail(ctx context.Context, h *watchlist.Home) error {
-	if p.opt.Trail == nil || h.Removed || !p.Linked() || p.RecordsMark().Level < command.StopsReader {
-		return nil
-	}
-	p.opt.Trail.HomeMends.Store(p.RecordsMark().Level >= command.ChronologyReader)
-	if !p.opt.Trail.IsDue() {
+	if p.opt.Trail == nil || h.Removed || !p.Linked() || !p.opt.Trail.IsDue() {
 		return nil
 	}
 	c, err := homeClient(p.preferLinked(*h), &p.opt)

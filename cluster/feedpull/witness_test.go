@@ -44,7 +44,6 @@ func region(t *testing.T, twin bool) (sen, mali, gambia *lone) {
 	var cards [3]watchlist.PartnerCard
 	all := []*lone{sen, mali, gambia}
 	for i, l := range all {
-		l.do(command.ReaderPut{Version: command.FeedsReader})
 		_, addr := l.serve()
 		cards[i] = l.border([]watchlist.Country{"SEN", "MLI", "GMB"}[i], addr)
 	}

@@ -20,9 +20,8 @@ func (s *Server) noteConfirmation(ctx context.Context, r *request, f *registry.F
 	}
 	isNews := false
 	err := s.at(r.to, func(n *moment) error {
-		level, err := n.v.Reader()
-		if err != nil || level < command.RoutesReader || (n.m.withdrawn <= known && !isLast) {
-			return err
+		if n.m.withdrawn <= known && !isLast {
+			return nil
 		}
 		root, err := feed.Root(n.m.tree, size)
 		isNews = err == nil && hex.EncodeToString(root) == r.q.Get("root")

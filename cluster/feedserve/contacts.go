@@ -45,10 +45,6 @@ func (s *Server) noteContact(ctx context.Context, r *request) (wantsState bool) 
 	if err != nil {
 		return false
 	}
-	level, err := s.cfg.Registry.Reader()
-	if err != nil {
-		return false
-	}
 	now, _ := s.Clock()
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -56,7 +52,7 @@ func (s *Server) noteContact(ctx context.Context, r *request) (wantsState bool) 
 	if own := s.contacts[r.to]; own.Feed == r.post.Feed && own.Supersedes(last, now.UnixMilli()) {
 		last = own
 	}
-	contact := fitToLevel(readContact(r, &f, last, hasOtherHistory, now), level)
+	contact := readContact(r, &f, last, hasOtherHistory, now)
 	s.contacts[r.to] = contact
 	if hasChanged(r.post.Contact, contact) {
 		s.hasNews.Store(true)
@@ -149,12 +145,8 @@ func ListMissingAddresses(addresses []string, c watchlist.PostContact) []string 
 	return homeaddress.ListMissing(addresses, c.HomeAddresses)
 }
 
-// ListContacts returns this node's contacts that are not recorded yet. Below the feature level that records them, it returns none.
+// ListContacts returns this node's contacts that are not recorded yet.
 func (s *Server) ListContacts() (contacts []watchlist.PostContact, _ error) {
-	level, err := s.cfg.Registry.Reader()
-	if err != nil || level < command.StopsReader {
-		return nil, err
-	}
 	posts, err := s.listPosts()
 	for i := range posts {
 		if c, ok := s.findUnrecorded(&posts[i]); ok {

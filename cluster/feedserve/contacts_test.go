@@ -9,7 +9,6 @@ import (
 
 	"vigie/cluster/registry"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // askAt returns the contact after a request at a Unix time, for a feed of five leaves.
@@ -58,33 +57,9 @@ func TestAContactDropsAStateOutOfBounds(t *testing.T) {
 	}
 }
 
-func TestASetupIsAskedForOnceItCanBeRecorded(t *testing.T) {
-	for _, isNew := range []bool{false, true} {
-		state := watchlist.PostState{Disk: "ok", Setup: watchlist.PostSetup{Reported: isNew}}
-		text, _, _ := EncodePostState(state)
-		whole := askAt(watchlist.PostContact{}, 1000, "clock=1000&state="+text)
-		before := fitToLevel(whole, command.StopsReader)
-		tick := command.New(Actor, command.FeedTick{Contacts: &[]watchlist.PostContact{before}})
-		if !before.HasState() || before.State.Setup.Reported || tick.MinReader > command.StopsReader {
-			t.Errorf("during the upgrade: %+v", before)
-		}
-		if after := fitToLevel(before, command.PostSetupReader); after.HasState() == isNew {
-			t.Errorf("after the upgrade: %+v", after)
-		}
-		if got := fitToLevel(whole, command.PostSetupReader); got != whole {
-			t.Errorf("sent again: %+v", got)
-		}
-	}
-}
-
-func TestAddressesAreRecordedOnceEveryMemberReadsThem(t *testing.T) {
-	whole := askAt(watchlist.PostContact{}, 1000, "dials=1z141z3.k2")
-	for level, want := range map[uint16]string{command.ReversalsReader: "", command.RestoresReader: "1z141z3.k2"} {
-		fitted := fitToLevel(whole, level)
-		tick := command.New(Actor, command.FeedTick{Contacts: &[]watchlist.PostContact{fitted}})
-		if fitted.HomeAddresses != want || (tick.MinReader == command.RestoresReader) != (want != "") {
-			t.Errorf("at level %d: %q, which needs level %d", level, fitted.HomeAddresses, tick.MinReader)
-		}
+func TestOnlyDigestsOfAddressesAreRecorded(t *testing.T) {
+	if c := askAt(watchlist.PostContact{}, 1000, "dials=1z141z3.k2"); c.HomeAddresses != "1z141z3.k2" {
+		t.Errorf("the digests are %q", c.HomeAddresses)
 	}
 	for _, text := range []string{"k2.<b>.k3", strings.Repeat("k2.", 30)} {
 		if c := askAt(watchlist.PostContact{}, 1000, "dials="+text); c.HomeAddresses != "" {

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"errors"
 	"io"
-	"slices"
 
 	"golang.org/x/mod/sumdb/note"
 
@@ -88,7 +87,7 @@ func (n *moment) exportList(order watchlist.CourierOrder, w io.Writer) (*feed.Co
 
 // listHeadParts returns the parts of a file up to its revocations.
 func (n *moment) listHeadParts(order watchlist.CourierOrder) ([]part, error) {
-	// An older release goes by this one proof. It is most likely at the size that it has confirmed.
+	// A partner beyond the reach of the leaves' hashes goes by this one proof. It is most likely at the size that it has confirmed.
 	proved := order.From
 	if confirmed := n.f.CountHeld(n.f.FindConfirmed()); proved == 0 && !order.IsFirst && confirmed >= n.trim.Size {
 		proved = min(confirmed, n.f.Size)
@@ -105,11 +104,11 @@ func (n *moment) listHeadParts(order watchlist.CourierOrder) ([]part, error) {
 		return nil, err
 	}
 	parts := []part{{feed.PartCertificate, cert}, {feed.PartKey, key}, {feed.PartCheckpoint, checkpoint}}
-	// An older release refuses an unknown type of part, but passes over every proof before the last.
+	// The supplements travel as proofs, and the last proof is the real one.
 	for _, b := range append(supplements, feed.JoinHashes(proof)) {
 		parts = append(parts, part{feed.PartConsistency, b})
 	}
-	sets, err := n.listRevocationSets(order.From, feed.BodiesV1)
+	sets, err := n.listRevocationSets(order.From)
 	for _, set := range sets {
 		parts = append(parts, part{feed.PartRevocations, set})
 	}
@@ -119,23 +118,21 @@ func (n *moment) listHeadParts(order watchlist.CourierOrder) ([]part, error) {
 // maxLeafHashes is how many steps a partner may have missed without having said where it stands. Their hashes take 4 MiB.
 const maxLeafHashes = 1 << 17
 
-// listSupplements returns the leaves' hashes, the version that this cluster reads, and the revocation sets with endings.
+// listSupplements returns the leaves' hashes, and the version that this cluster reads.
 func (n *moment) listSupplements(from uint64, signer note.Signer) ([][]byte, error) {
 	first := max(from, n.trim.Size, n.f.Size-min(n.f.Size, maxLeafHashes))
 	frontier, errFrontier := feed.Frontier(n.m.tree, first)
 	leaves, errLeaves := hashes(n.v, &n.f, first, n.f.Size-first)
 	level, errLevel := n.v.Reader()
 	reader, errReader := feed.SignReader(n.f.ID, received.BodyVersion(level), signer)
-	sets, errSets := n.listRevocationSets(from, n.f.BodyVersion())
-	sets = slices.DeleteFunc(sets, func(set []byte) bool { return !feed.HasEnds(set) })
 	parts := [][]byte{feed.LeafHashes{From: first, Frontier: frontier, Hashes: leaves}.Encode(), reader}
-	return append(parts, sets...), errors.Join(errFrontier, errLeaves, errLevel, errReader, errSets)
+	return parts, errors.Join(errFrontier, errLeaves, errLevel, errReader)
 }
 
 // listRevocationSets returns all the sets from a leaf on.
-func (n *moment) listRevocationSets(from uint64, bodies uint8) (sets [][]byte, err error) {
+func (n *moment) listRevocationSets(from uint64) (sets [][]byte, err error) {
 	for {
-		set, next, err := n.revocations(from, n.f.Size, bodies)
+		set, next, err := n.revocations(from, n.f.Size)
 		sets = append(sets, set)
 		if err != nil || next == 0 {
 			return sets, err

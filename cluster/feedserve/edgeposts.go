@@ -107,7 +107,7 @@ func (s *Server) serveJoin(w http.ResponseWriter, req *http.Request) {
 	if !ok {
 		return
 	}
-	theirs, _ := strconv.ParseInt(req.URL.Query().Get("clock"), 10, 64) // A post of an earlier release names none.
+	theirs, _ := strconv.ParseInt(req.URL.Query().Get("clock"), 10, 64)
 	if now, _ := s.Clock(); wallclock.Contradicts(now.UnixMilli(), theirs) {
 		s.refuse(w, g.to, errClockAhead)
 		return
@@ -124,7 +124,7 @@ func (s *Server) serveJoin(w http.ResponseWriter, req *http.Request) {
 func (s *Server) serveFindings(w http.ResponseWriter, req *http.Request) {
 	var in command.Adjudicate
 	g, ok := s.received(w, req, &in, true)
-	if !ok || s.refuseUntilReturned(w, req, g) {
+	if !ok || s.refuseUntilReturned(w, g) {
 		return
 	}
 	in.Node, in.Seq = watchlist.NodeID(g.to), 0

@@ -32,6 +32,13 @@ type enclosures struct {
 	contents    watchlist.CourierContents
 }
 
+// errExportOutdated keeps a file from a program that would set entries aside without a word to its officers.
+var errExportOutdated = watchlist.ValidationError{{
+	Pointer: "/country", Code: "older_version",
+	Detail: "the partner has not shown that it runs Vigie 1.5.0 or later, so it gets no file: call it, and ask it to upgrade. " +
+		"Then import its next file, or run 'vigie partner body-version COUNTRY 8'",
+}}
+
 // WriteFile writes a courier's file with all that a partner would get over a link. announce is called before the first byte is
 // written. Explain translates the errors.
 func (s *Server) WriteFile(
@@ -41,6 +48,9 @@ func (s *Server) WriteFile(
 	var x enclosures
 	var out *feed.ContainerWriter
 	err := openExport(s.cfg.Registry, string(to), func(n *moment) (err error) {
+		if n.f.BodyVersion() < feed.BodiesV8 && n.f.Former == nil { // A former partner gets only withdrawals, and can state no version.
+			return errExportOutdated
+		}
 		x.feed = n.f
 		if err := errors.Join(x.addRecords(n, order.From), x.addDisclosures(n)); err != nil {
 			return err
@@ -155,18 +165,13 @@ func (x *enclosures) addDisclosures(n *moment) error {
 	}
 }
 
-// choose leaves out what the partner's release can't read, and the photos that are not here or find no room. New photos go first. The
+// choose leaves out the photos that are not here or find no room. New photos go first. The
 // others take turns by chance, so that later files bring what this one lacks.
 func (x *enclosures) choose(measure func(watchlist.BlobID) (int, error)) {
 	c := &x.contents
 	c.BodyVersion = x.feed.BodyVersion()
 	all := x.photos
 	x.photos = nil
-	if c.BodyVersion < feed.BodiesV6 {
-		c.LeftOut = len(all) + c.Disclosures
-		c.Disclosures, x.disclosures = 0, nil
-		return
-	}
 	seed := maphash.MakeSeed()
 	slices.SortFunc(all, func(a, b enclosedPhoto) int {
 		return cmp.Compare(maphash.Comparable(seed, a), maphash.Comparable(seed, b))

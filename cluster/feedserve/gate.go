@@ -101,7 +101,9 @@ func (s *Server) guard(next http.Handler) http.Handler {
 		case !s.endOutdated(w, req):
 			conn.wasKnown.Store(true)
 			s.noteKeysTaken(req, g)
-			next.ServeHTTP(w, req)
+			if !s.refuseOutdated(w, req, g) {
+				next.ServeHTTP(w, req)
+			}
 		}
 	})
 }

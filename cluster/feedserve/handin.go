@@ -10,11 +10,9 @@ import (
 	"io"
 	"log/slog"
 	"net/http"
-	"time"
 
 	"vigie/cluster/feed"
 	"vigie/cluster/internal/wallclock"
-	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -84,31 +82,14 @@ func (s *Server) handedIn(ctx context.Context, to string, h feed.HandIn) ([]byte
 	if r := feed.ReasonOf(err); r != "" {
 		s.cfg.Logger.Warn("what a recipient hands in of its feed does not hold", "event", "feed_hand_in_refused", "partner", to, "reason", string(r))
 	}
-	photos := false
-	if err == nil {
-		photos, err = s.photosRead()
-	}
 	for i := 0; err == nil && i < len(list); i++ {
-		list[i].Photos = photos
+		list[i].Photos = true
 		err = s.takeBack(ctx, to, list[i])
 	}
 	if err != nil {
 		return nil, err
 	}
 	return s.lostPhotos(ctx, to, list)
-}
-
-// photosRead reports whether every member reads commands about photos that come back. An
-// upgrade mostly ends soon; one that does not must not keep withdrawals from the recipient.
-func (s *Server) photosRead() (bool, error) {
-	reader, err := s.cfg.Registry.Reader()
-	if err != nil || reader >= command.PhotosReader {
-		return err == nil, err
-	}
-	if time.Since(s.began) < s.cfg.UpgradeWait {
-		return false, errors.Join(errUnfinished, watchlist.ErrUpgrading)
-	}
-	return false, nil
 }
 
 // takeBack has one part of it written and recorded, and returns when it is here.
@@ -142,12 +123,7 @@ func (n *moment) back(h feed.HandIn, log *slog.Logger) ([]command.TakeBack, erro
 	if err != nil {
 		return nil, err
 	}
-	reader, err := n.v.Reader()
-	if err != nil {
-		return nil, err
-	}
-	out := &taking{feed: string(n.f.ID), detailed: reader >= command.RecoveryReader}
-	out.extras = feed.ExtrasFor(n.f.ID, received.BodyVersion(reader))
+	out := &taking{feed: string(n.f.ID), extras: feed.ExtrasFor(n.f.ID, feed.BodiesV8)}
 	for i, list := range buckets {
 		if err := n.bucketBack(out, &c, h.Buckets[i].Number, list); err != nil {
 			return nil, err
@@ -161,7 +137,7 @@ func (n *moment) back(h feed.HandIn, log *slog.Logger) ([]command.TakeBack, erro
 		out.now.Size = max(c.Size, n.f.Fork.Size)
 	}
 	list := out.end()
-	for i := 0; out.detailed && i < len(list); i++ {
+	for i := 0; i < len(list); i++ {
 		list[i].AsOf, list[i].PolicyLost = c.Issued, n.hasLostPolicy(&c)
 	}
 	return list, nil
@@ -298,18 +274,14 @@ type taking struct {
 	done []command.TakeBack
 	// unclear lists the records that command.TakeBack.Unclear only counts.
 	unclear []string
-	// detailed means that all members read the fields that need command.RecoveryReader.
-	detailed bool
 	// extras are those that all members read.
 	extras feed.Extras
 }
 
-// name adds a record to list, which is one of the fields of t.now that need command.RecoveryReader.
+// name adds a record to list, which is one of the fields of t.now.
 func (t *taking) name(list *[]watchlist.EntryID, id string) {
-	if t.detailed {
-		t.room(len(id) + 8)
-		*list = append(*list, watchlist.EntryID(id))
-	}
+	t.room(len(id) + 8)
+	*list = append(*list, watchlist.EntryID(id))
 }
 
 // room begins another command when the present one is full.

@@ -9,7 +9,6 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"math"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -107,9 +106,8 @@ func (s *Server) handler() http.Handler {
 	if s.cfg.Attachment != nil {
 		mux.HandleFunc("POST /feed/1/correction", s.serveCorrection)
 	}
-	if s.cfg.Attach != nil && s.cfg.Referrals != nil {
+	if s.cfg.Attach != nil {
 		mux.HandleFunc("POST /feed/1/attachment", s.serveAttachment)
-		mux.HandleFunc("POST /feed/1/referrals", s.serveReferrals)
 	}
 	return mux
 }
@@ -385,7 +383,7 @@ func (s *Server) wait(ctx context.Context, r *request) error {
 		if r.post != nil && orders != "" && orders != s.mark(&f) {
 			return nil
 		}
-		if r.post != nil && r.q.Has("records") && hasNewRecords(r.q.Get("records"), s.markRecords(r.post, f.Epoch)) {
+		if r.post != nil && r.q.Has("records") && r.q.Get("records") != s.markRecords(r.post, f.Epoch) {
 			return nil
 		}
 		if r.post != nil && r.q.Has("notes") && r.q.Get("notes") != s.markNotes() {
@@ -433,7 +431,7 @@ func (s *Server) checkpoint(r *request, n *moment) (answer, error) {
 }
 
 func revocations(r *request, n *moment) (answer, error) {
-	b, next, err := n.revocations(r.number("from"), r.number("size"), uint8(min(r.number("bodies"), math.MaxUint8)))
+	b, next, err := n.revocations(r.number("from"), r.number("size"))
 	return answer{body: b, next: next}, err
 }
 
@@ -533,11 +531,4 @@ func (s *Server) admitted(posts bool, handle func(http.ResponseWriter, *http.Req
 			s.refuse(w, g.to, err)
 		}
 	}
-}
-
-// hasNewRecords compares the mark that a post has seen with the present one. A post of release 1.1.0 does not repeat the level, and
-// must still be made to wait.
-func hasNewRecords(seenMark, presentMark string) bool {
-	seen, present := ParseRecordsMark(seenMark), ParseRecordsMark(presentMark)
-	return seen.Epoch != present.Epoch || seen.Index != present.Index
 }

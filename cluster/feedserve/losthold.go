@@ -24,9 +24,6 @@ func (n *moment) checkSettled() error {
 	if !n.f.IsHeldBack() {
 		return nil
 	}
-	if reader, err := n.v.Reader(); err != nil || reader < command.RecoveryReader {
-		return err
-	}
 	return errHeldBack
 }
 
@@ -59,8 +56,6 @@ func (s *Server) answerUnchanged(f *registry.Feed, holds bool) ([]command.TakeBa
 	}
 	out := &taking{feed: string(f.ID)}
 	err = s.at(f.ID.To(), func(n *moment) error {
-		reader, err := n.v.Reader()
-		out.detailed = reader >= command.RecoveryReader
 		for _, m := range marks {
 			if !holds || m.Own || m.Groups != 0 {
 				continue
@@ -71,7 +66,7 @@ func (s *Server) answerUnchanged(f *registry.Feed, holds bool) ([]command.TakeBa
 				out.name(&out.now.Held, string(m.Entry))
 			}
 		}
-		return err
+		return nil
 	})
 	out.now.Size = max(f.Fork.Size, 1)
 	return out.end(), err

@@ -35,7 +35,7 @@ var (
 	errMovedOn      = &problem{410, "moved_on"}
 	errBadRequest   = &problem{400, "bad_request"}
 	errRemoved      = &problem{410, "removed"}
-	errStolen       = &problem{410, "removed_stolen"} // Earlier releases read this as "removed".
+	errStolen       = &problem{410, "removed_stolen"}
 	errRetiredKey   = &problem{403, "retired_key"}
 	errNoFile       = &problem{404, "no_file"}
 	errNotCertified = &problem{503, "not_certified"}

@@ -46,7 +46,7 @@ func (s *Server) markNotes() string {
 func (s *Server) serveNotes(w http.ResponseWriter, req *http.Request) {
 	var q NotesQuery
 	g, ok := s.received(w, req, &q, true)
-	if !ok || s.refuseUntilReturned(w, req, g) {
+	if !ok || s.refuseUntilReturned(w, g) {
 		return
 	}
 	s.toPost(w, req, func() ([]byte, error) {

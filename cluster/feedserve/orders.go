@@ -12,11 +12,9 @@ import (
 	"strconv"
 	"strings"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
-	"vigie/watchlist/sharing"
 )
 
 // Orders is what holds at an edge post as at its home, beside the list. It travels as
@@ -130,33 +128,17 @@ func (o Orders) Mark() string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// readOrders gives the orders for the post of a feed. A post that gets no objects would refuse rules
-// that name them.
+// readOrders gives the orders for the post of a feed.
 func (s *Server) readOrders(f *registry.Feed) (Orders, error) {
 	posts, err := s.listPosts()
 	i := slices.IndexFunc(posts, func(p watchlist.EdgePost) bool { return p.Feed == string(f.ID) })
 	if i < 0 {
 		return Orders{}, cmp.Or(err, watchlist.ErrNotFound)
 	}
-	p := posts[i]
-	o, err := OrdersOf(s.cfg.Registry, "")
-	o.Accounts = registry.ListAccountOrders(p.Accounts)
-	bodies := f.BodyVersion()
-	if bodies >= feed.BodiesV4 {
-		o.UnconfirmedAt = f.UnconfirmedAt
-	}
-	if err == nil && bodies >= feed.BodiesV5 {
-		o.Accounts, o.AccountsVersion = nil, readAccountsVersion(&p)
-		o.TwoFactors, err = s.cfg.Registry.TwoFactorRoles()
-	}
-	if err != nil || bodies >= feed.BodiesV3 || len(o.Between) == 0 {
-		return o, err
-	}
-	rules, err := sharing.Decode(o.Between)
-	if err == nil {
-		o.Between, err = rules.WithoutObjects().Encode()
-	}
-	return o, err
+	o, errOrders := OrdersOf(s.cfg.Registry, "")
+	o.UnconfirmedAt, o.AccountsVersion = f.UnconfirmedAt, readAccountsVersion(&posts[i])
+	o.TwoFactors, err = s.cfg.Registry.TwoFactorRoles()
+	return o, errors.Join(errOrders, err)
 }
 
 // mark is that of this cluster's orders, "" where they can't be read.

@@ -9,6 +9,7 @@ import (
 	"io"
 	"net/http"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -58,6 +59,7 @@ func newPartner(t *testing.T, w *world, b watchlist.Border) *partner {
 // get gives status, headers, body and the proof that came with it.
 func (p *partner) get(path string, header ...string) (int, http.Header, []byte, [][]byte) {
 	p.t.Helper()
+	path = strings.Replace(path, "checkpoint?", "checkpoint?bodies=8&", 1)
 	req, err := http.NewRequestWithContext(p.t.Context(), http.MethodGet, p.base+path, nil)
 	if err != nil {
 		p.t.Fatal(err)

@@ -61,7 +61,6 @@ func TestStricterPolicyAtOnce(t *testing.T) {
 func TestFirstListIsWhole(t *testing.T) {
 	defer feedserve.SetWholeWait(feedserve.SetWholeWait(50 * time.Millisecond))
 	w := newWorld(t)
-	w.do(command.ReaderPut{Version: command.FeedsReader})
 	w.setUp()
 	w.policy(0, sharing.Identity|sharing.Documents, "MLI")
 	const many = 300 // one FeedTick publishes 256

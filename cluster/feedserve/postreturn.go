@@ -7,7 +7,7 @@ import (
 	"vigie/watchlist/command"
 )
 
-// ReturnsParameter is the query by which an edge post says that it can return its copies to a restored home.
+// ReturnsParameter is the query by which an edge post says that it can return its copies to a restored home. A home of 1.5.0 needs it.
 const ReturnsParameter = "returns=1"
 
 // The answers of a home that an edge post acts on.
@@ -19,9 +19,9 @@ var (
 )
 
 // refuseUntilReturned answers a post that must first return its copies, and reports whether it did. The home's records and notes would
-// replace those copies, and the post's findings rest on them. A post of an earlier release returns nothing, and is served at once.
-func (s *Server) refuseUntilReturned(w http.ResponseWriter, req *http.Request, g guest) bool {
-	if !req.URL.Query().Has("returns") || g.post.RemovedAt > 0 {
+// replace those copies, and the post's findings rest on them.
+func (s *Server) refuseUntilReturned(w http.ResponseWriter, g guest) bool {
+	if g.post.RemovedAt > 0 {
 		return false
 	}
 	f, err := s.head(g.to)

@@ -43,19 +43,3 @@ func readPostState(query url.Values, last watchlist.PostContact) (state watchlis
 	}
 	return state, markState(text)
 }
-
-// fitToLevel leaves out of a contact what the cluster can't record yet. Once it can, a state that was cut short counts as unknown,
-// so the post is asked for it again.
-func fitToLevel(c watchlist.PostContact, level uint16) watchlist.PostContact {
-	if level < command.RestoresReader {
-		c.HomeAddresses = ""
-	}
-	if level < command.PostSetupReader {
-		c.State.Setup = watchlist.PostSetup{}
-		return c
-	}
-	if _, mark, _ := EncodePostState(c.State); !c.State.Setup.Reported && mark != c.StateMark {
-		c.State, c.StateMark = watchlist.PostState{}, 0
-	}
-	return c
-}

@@ -2,6 +2,7 @@ package feedserve
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"net/http"
@@ -22,24 +23,21 @@ const (
 )
 
 // RecordsMark tells an edge post how far its records at home have got: the epoch of its feed, and the raft index of their last
-// change. It is zero if the home sends no records.
+// change.
 type RecordsMark struct {
 	Epoch, Index uint64
-	// Level is the home's feature level, or 0 if that is below command.StopsReader.
+	// Level is the home's feature level.
 	Level uint16
 }
 
 // String returns the mark as it travels.
 func (m RecordsMark) String() string {
-	if m.Level == 0 {
-		return fmt.Sprintf("%d.%d", m.Epoch, m.Index)
-	}
-	return fmt.Sprintf("%d.%d.%d", m.Epoch, m.Index, m.Level) // A post of release 1.1.0 reads the first two numbers.
+	return fmt.Sprintf("%d.%d.%d", m.Epoch, m.Index, m.Level)
 }
 
 // ParseRecordsMark is the inverse of String. Any other text gives the zero value.
 func ParseRecordsMark(text string) (m RecordsMark) {
-	if read, _ := fmt.Sscanf(text, "%d.%d.%d", &m.Epoch, &m.Index, &m.Level); read < 2 {
+	if _, err := fmt.Sscanf(text, "%d.%d.%d", &m.Epoch, &m.Index, &m.Level); err != nil {
 		return RecordsMark{}
 	}
 	return m
@@ -50,7 +48,7 @@ type RecordsQuery struct {
 	Epoch    uint64                      `cbor:"1,keyasint"`
 	After    watchlist.AdjudicationPlace `cbor:"2,keyasint"`
 	MinIndex uint64                      `cbor:"3,keyasint"`
-	// WantsNames asks for FullNames. Posts and homes below command.StopsReader refuse these two fields.
+	// WantsNames is always set, since a home of 1.5.0 sends no FullNames without it.
 	WantsNames bool `cbor:"4,keyasint,omitempty"`
 }
 
@@ -110,28 +108,21 @@ func scanRecords(reg *registry.Store, post string, after *watchlist.Adjudication
 	}
 }
 
-// markRecords returns the mark of an edge post's records, or the zero mark while some member could not take what the post decides.
+// markRecords returns the mark of an edge post's records.
 func (s *Server) markRecords(post *watchlist.EdgePost, epoch uint64) string {
-	level, err := s.cfg.Registry.Reader()
-	if err != nil || level < command.LifecycleReader {
-		return RecordsMark{}.String()
-	}
-	index, err := s.tail.findLastChange(s.cfg.Registry, post.Name)
-	if err != nil {
+	level, errLevel := s.cfg.Registry.Reader()
+	index, errIndex := s.tail.findLastChange(s.cfg.Registry, post.Name)
+	if err := errors.Join(errLevel, errIndex); err != nil {
 		s.cfg.Logger.Warn("the records of edge posts can't be read", "error", err)
 	}
-	mark := RecordsMark{Epoch: epoch, Index: index}
-	if level >= command.StopsReader {
-		mark.Level = level
-	}
-	return mark.String()
+	return RecordsMark{Epoch: epoch, Index: index, Level: level}.String()
 }
 
 // serveRecords sends an edge post the records of its own searches.
 func (s *Server) serveRecords(w http.ResponseWriter, req *http.Request) {
 	var q RecordsQuery
 	g, ok := s.received(w, req, &q, true)
-	if !ok || s.refuseUntilReturned(w, req, g) {
+	if !ok || s.refuseUntilReturned(w, g) {
 		return
 	}
 	ctx, cancel := context.WithTimeout(req.Context(), recordsWait)
@@ -173,9 +164,6 @@ func (s *Server) readRecords(g guest, q RecordsQuery) (RecordsPage, error) {
 	})
 	if !page.More && page.Next.Index <= index {
 		page.Next = watchlist.AdjudicationPlace{Index: index, Place: math.MaxUint32}
-	}
-	if !q.WantsNames {
-		page.FullNames = nil
 	}
 	return page, err
 }

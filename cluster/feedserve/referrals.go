@@ -5,12 +5,7 @@ import (
 	"net/http"
 
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
-
-// maxReferralWaits is how many officers of one edge post may wait for a decision at once. Further ones are answered
-// without waiting, so that the post keeps connections for its feed.
-const maxReferralWaits = maxPerHost / 2
 
 // serveAttachment takes over the attachment of a referral that was made at an edge post. One that comes too late counts
 // as delivered, so that the post erases it.
@@ -39,44 +34,4 @@ func (s *Server) serveAttachment(w http.ResponseWriter, req *http.Request) {
 		s.cfg.Logger.Warn("the attachment that an edge post sent was not taken", "post", g.post.Name, "error", err)
 		s.refuse(w, g.to, errUnfinished)
 	}
-}
-
-// serveReferrals tells an edge post what became of the referrals of one of its own accounts.
-func (s *Server) serveReferrals(w http.ResponseWriter, req *http.Request) {
-	var q watchlist.ReferralQuery
-	g, ok := s.received(w, req, &q, true)
-	if !ok {
-		return
-	}
-	q.By = accountAtPost(g.post.Name, q.By)
-	q.Stateless = true
-	wantsDetails := req.URL.Query().Get("details") == "true"
-	if wantsDetails {
-		q.EdgePost, q.Open = g.post.Name, req.URL.Query().Get("open") == "true"
-	}
-	waits := s.held(g.to).referralWaits
-	select {
-	case waits <- struct{}{}:
-		defer func() { <-waits }()
-	default:
-		q.Wait = 0
-	}
-	list, current, err := s.cfg.Referrals(req.Context(), q)
-	if err == nil && !current {
-		err = errUnfinished
-	}
-	if !wantsDetails {
-		for i := range list {
-			list[i].Details = watchlist.ReferralDetails{}
-		}
-	}
-	var b []byte
-	if err == nil {
-		b, err = command.Marshal(append([]watchlist.Referral{}, list...))
-	}
-	if err != nil {
-		s.refuse(w, g.to, err)
-		return
-	}
-	_, _ = w.Write(b) // A failed write means that the post has gone.
 }

@@ -108,9 +108,6 @@ func PrepareRekey(reg *registry.Store, certificate []byte) (_ *command.PartnerRe
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
-	if level, err := v.Reader(); err != nil || level < command.TheftsReader {
-		return nil, err
-	}
 	p, err := succession.Verify(v, certificate)
 	if errors.Is(err, succession.ErrNoNews) {
 		return nil, nil

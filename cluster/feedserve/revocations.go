@@ -11,12 +11,9 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// maxMerges bounds the chain of merges that isMergedIntoLive follows.
-const maxMerges = 32
-
 // revocations signs the records that were taken away from a leaf on, as of a size: the
-// first of them, and from where to ask for the others, 0 when there are none. bodies is the version that the recipient reads.
-func (n *moment) revocations(from, size uint64, bodies uint8) (set []byte, next uint64, err error) {
+// first of them, and from where to ask for the others, 0 when there are none.
+func (n *moment) revocations(from, size uint64) (set []byte, next uint64, err error) {
 	signer, _, err := n.signer()
 	if err != nil {
 		return nil, 0, err
@@ -35,52 +32,17 @@ func (n *moment) revocations(from, size uint64, bodies uint8) (set []byte, next 
 		s.Records = s.Records[:maxRevocations]
 		next = s.Records[maxRevocations-1].Seq + 1
 	}
-	s.Records, err = n.applyEnds(s.Records, bodies)
-	if err != nil {
-		return nil, 0, err
+	for i := range s.Records {
+		r := &s.Records[i]
+		if r.End, err = n.findEnd(r.Record); err != nil {
+			return nil, 0, err
+		}
+		if r.Grounds, err = n.findGrounds(*r); err != nil {
+			return nil, 0, err
+		}
 	}
 	set, err = s.Sign(n.codec, n.f.Keys.Generation, n.f.Keys.Content, signer)
 	return set, next, err
-}
-
-// applyEnds adds the endings to the records of a set. For an older reader it leaves merged duplicates out instead: that reader
-// would drop them at once, before the merged entry has come. Their tombstones follow that entry in the leaves.
-func (n *moment) applyEnds(records []feed.Revocation, bodies uint8) ([]feed.Revocation, error) {
-	out := records[:0]
-	for _, r := range records {
-		end, err := n.findEnd(r.Record)
-		if err != nil {
-			return nil, err
-		}
-		if bodies >= feed.BodiesV6 {
-			r.End = limitEnd(end, bodies)
-			if r.Grounds, err = n.findGrounds(r); err != nil {
-				return nil, err
-			}
-		} else if bodies >= feed.BodiesV4 {
-			r.End = watchlist.AlertEnd{Kind: end.Kind, Into: end.Into}
-		} else if waits, err := n.isMergedIntoLive(end); err != nil {
-			return nil, err
-		} else if waits {
-			continue
-		}
-		out = append(out, r)
-	}
-	return out, nil
-}
-
-// limitEnd returns what a reader of version 6 or later of the bodies knows of an ending.
-func limitEnd(end watchlist.AlertEnd, bodies uint8) watchlist.AlertEnd {
-	switch {
-	case bodies >= feed.BodiesV8:
-		return end
-	case bodies == feed.BodiesV7:
-		end.Arrest = ""
-		return end
-	case end.Kind == watchlist.EndExecuted:
-		return watchlist.AlertEnd{Kind: end.Kind, Corrected: end.Corrected}
-	}
-	return watchlist.AlertEnd{Kind: end.Kind, Into: end.Into}
 }
 
 // findGrounds returns the grounds of an executed alert whose case is disclosed to the partner, or the zero value. They are read
@@ -116,15 +78,4 @@ func (n *moment) findEnd(record string) (watchlist.AlertEnd, error) {
 		return watchlist.AlertEnd{}, err
 	}
 	return *k.End, nil
-}
-
-// isMergedIntoLive reports whether an alert goes on in an entry that the feed shows.
-func (n *moment) isMergedIntoLive(end watchlist.AlertEnd) (isLive bool, err error) {
-	for merges := 0; err == nil && end.Into != "" && merges < maxMerges; merges++ {
-		if len(n.m.live.Hash(string(end.Into))) > 0 {
-			return true, nil
-		}
-		end, err = n.findEnd(string(end.Into))
-	}
-	return false, err
 }

@@ -82,17 +82,11 @@ type Config struct {
 	// the voters. Without them the photos of records that come back are not asked for.
 	Held func(ctx context.Context, id watchlist.BlobID) ([]byte, error)
 	Keep func(ctx context.Context, photo []byte) (watchlist.BlobID, error)
-	// UpgradeWait is how long after New a recipient that gives records back after a loss is
-	// put off while some member can't read yet that photos come back too. From then on it is
-	// heard, and the photos of what comes back are not asked for.
-	UpgradeWait time.Duration
 	// Lost, if set, lists the photos that entries name and that no node of this cluster had
 	// when it was last asked: recipients give them back.
 	Lost func() []watchlist.BlobID
-	// Attach stores the attachment of a referral that an edge post made, and Referrals tells the
-	// post what became of its referrals. Without them neither is served.
-	Attach    func(a *watchlist.Attachment) error
-	Referrals func(ctx context.Context, q watchlist.ReferralQuery) (list []watchlist.Referral, current bool, err error)
+	// Attach stores the attachment of a referral that an edge post made. Without it none is taken.
+	Attach func(a *watchlist.Attachment) error
 	// Attachment reads an attachment from whichever member holds it. Without it no correction reaches an edge post.
 	Attachment func(context.Context, *watchlist.Adjudication) (*watchlist.Attachment, watchlist.AttachmentState, error)
 	// SmallPhoto makes the copy of a listed photo that edge posts hold. Without it they hold none.
@@ -110,7 +104,6 @@ type Server struct {
 	cfg   Config
 	codec *feed.Codec
 	web   *http.Server
-	began time.Time
 	// firstIndex and firstTime are the raft index and the node's time when the server was made.
 	firstIndex uint64
 	firstTime  time.Time
@@ -139,8 +132,6 @@ type held struct {
 	told  *rate.Limiter
 	mu    sync.Mutex
 	m     *mirror
-	// referralWaits bounds the requests of an edge post that wait for a decision.
-	referralWaits chan struct{}
 	// attempts paces the records of refused requests.
 	attempts rate.Sometimes
 	// carrying is held while the audit events on a request for news are stored. trailWarnings paces the log of their refusals.
@@ -218,6 +209,8 @@ type Contact struct {
 	ClockInDoubt bool
 	// InQuarantine tells that an edge post says that it refuses the feed.
 	InQuarantine bool
+	// readsCurrentBodies tells that the last request for news came from 1.5.0 or later.
+	readsCurrentBodies bool
 }
 
 // New makes a Server; Serve begins to answer.
@@ -226,7 +219,7 @@ func New(cfg Config) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Server{cfg: cfg, codec: codec, began: time.Now(), feeds: map[string]*held{}, seen: map[string]Contact{}}
+	s := &Server{cfg: cfg, codec: codec, feeds: map[string]*held{}, seen: map[string]Contact{}}
 	s.contacts = map[string]watchlist.PostContact{}
 	if cfg.CatchUp != nil {
 		s.firstIndex, _, _ = cfg.Registry.Position()
@@ -389,7 +382,6 @@ func (s *Server) held(to string) *held {
 	h := s.feeds[to]
 	if h == nil {
 		h = &held{slots: make(chan struct{}, maxRequests), waits: make(chan struct{}, maxRequests), told: rate.NewLimiter(toldPace, maxTold)}
-		h.referralWaits = make(chan struct{}, maxReferralWaits)
 		h.attempts.Interval, h.trailWarnings.Interval = attemptsEvery, attemptsEvery
 		h.rest = time.AfterFunc(mirrorLife, func() { s.drop(h) })
 		s.feeds[to] = h

@@ -2,7 +2,6 @@ package feedserve
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"vigie/cluster/feed"
@@ -26,12 +25,6 @@ func findMove(f *registry.Feed, feeds []registry.Feed) *registry.Feed {
 	}
 	// A receiver refuses a checkpoint that lies far ahead, and the log goes on growing.
 	if common.Size > f.Size+feed.DefaultLimits().Ahead/2 {
-		return nil
-	}
-	// A post of release 1.1.0 takes no withdrawals while it fetches a whole list, and misreads them in a shorter log.
-	isRelated := slices.ContainsFunc(f.ListLayers(), func(layer uint64) bool { return slices.Contains(common.ListLayers(), layer) })
-	suitsOlderPost := isRelated && common.Size >= f.Size
-	if f.BodyVersion() < feed.BodiesV5 && !suitsOlderPost {
 		return nil
 	}
 	return common

@@ -68,12 +68,10 @@ func (s *Server) takeCarriedTrail(req *http.Request, g guest) (addReceipt func(h
 	}
 }
 
-// takeTrail takes nothing while a member of an earlier release could not keep it, nor from a post that may have been stolen since the
-// backup that was restored here.
+// takeTrail takes nothing from a post that may have been stolen since the backup that was restored here.
 func (s *Server) takeTrail(ctx context.Context, g guest, batch trail.Batch) (trail.Receipt, error) {
-	level, errLevel := s.cfg.Registry.Reader()
 	f, errFeed := s.head(g.to)
-	if s.cfg.Trails == nil || errLevel != nil || errFeed != nil || level < command.StopsReader || f.UnconfirmedAt != 0 {
+	if s.cfg.Trails == nil || errFeed != nil || f.UnconfirmedAt != 0 {
 		return trail.Receipt{}, errUnfinished
 	}
 	receipt, err := s.cfg.Trails.ReceiveFromPost(ctx, g.post, batch)

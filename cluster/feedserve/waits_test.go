@@ -19,7 +19,7 @@ func TestManyWaits(t *testing.T) {
 	answers := make(chan int, 20)
 	for range 20 {
 		go func() {
-			res, err := p.web.Get(p.base + "checkpoint?epoch=1&wait=50&from=" + strconv.FormatUint(size, 10))
+			res, err := p.web.Get(p.base + "checkpoint?bodies=8&epoch=1&wait=50&from=" + strconv.FormatUint(size, 10))
 			if err != nil {
 				answers <- 0
 				return

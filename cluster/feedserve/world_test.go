@@ -85,6 +85,7 @@ func newWorld(t *testing.T) *world {
 		}
 	})
 	w.do(command.ClusterSetup{ClusterID: "c", Origin: watchlist.Origin{Country: "SEN", Authority: "DPAF"}, CACert: []byte("c"), CAKey: []byte("k")})
+	w.do(command.ReaderPut{Version: command.OldestReader})
 	return w
 }
 
@@ -181,6 +182,7 @@ func (w *world) pair(c watchlist.Country) watchlist.Border {
 		w.t.Fatal(err)
 	}
 	w.do(command.PartnerPut{Card: card, Create: true, Keys: &keys})
+	w.do(command.FeedBodies{Feed: keys.Feed, Version: feed.BodiesV8})
 	return b
 }
 
@@ -215,6 +217,9 @@ func person(n int) watchlist.Entry {
 func (w *world) put(n int, ifRevision uint64, change func(*watchlist.Entry)) {
 	w.t.Helper()
 	p := command.EntryPut{Op: command.OpReplace, Entry: person(n), IfRevision: ifRevision}
+	if old, err := w.reg.Entry(p.Entry.ID); err == nil {
+		p.Entry.Issued, p.Entry.ReviewBy, p.Entry.ExpiresAt = old.Issued, old.ReviewBy, old.ExpiresAt
+	}
 	if change != nil {
 		change(&p.Entry)
 	}

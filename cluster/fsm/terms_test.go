@@ -15,9 +15,6 @@ func TestTermsChangeAlone(t *testing.T) {
 	want := s.listed()
 	want.Status, want.ReleasableTo = watchlist.StatusSuspended, []watchlist.Country{"MLI"}
 	put := command.EntryPut{Op: command.OpPatch, Entry: *want, IfRevision: want.Revision, Reason: "levé"}.KeepTermsOnly()
-	if got := command.New("u1", command.EntryBatch{Items: []command.EntryPut{put}}).MinReader; got != command.TermsReader {
-		t.Errorf("members of reader version %d would be sent it", got)
-	}
 	s.as("u1", command.OK, put)
 	got := s.listed()
 	want.Revision, want.UpdatedAt = want.Revision+1, got.UpdatedAt

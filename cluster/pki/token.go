@@ -56,8 +56,7 @@ type Token struct {
 	// addresses belong to. The secret is sent to no other key: a certificate of
 	// the authority alone proves little, removed nodes keep theirs.
 	Pins [][]byte `cbor:"6,keyasint"`
-	// Origin is the cluster's owner, so that a new node knows it before the token is spent. It is nil in a token of an
-	// earlier release.
+	// Origin is the cluster's owner, so that a new node knows it before the token is spent.
 	Origin *watchlist.Origin `cbor:"7,keyasint,omitempty"`
 }
 

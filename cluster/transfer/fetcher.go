@@ -33,9 +33,6 @@ const (
 	roomWait = time.Minute
 	// tellAfter is after how many rounds in vain the operator hears of it, each time.
 	tellAfter = 10
-	// waitForNewer is how many rounds a source of a newer release is waited for while
-	// others answer that they know no transfer.
-	waitForNewer = 5
 )
 
 // Peers is the rest of the cluster.
@@ -43,8 +40,7 @@ type Peers interface {
 	// Sources gives the other nodes, the best first.
 	Sources() []watchlist.NodeID
 	// Manifest and Chunk ask one of them. An image is the present state when it is not
-	// named; the manifest names its chunks from number from on. Errors wrap ErrUnsupported
-	// and ErrGone.
+	// named; the manifest names its chunks from number from on. Errors wrap ErrGone.
 	Manifest(ctx context.Context, peer watchlist.NodeID, image string, from int) (Manifest, error)
 	Chunk(ctx context.Context, peer watchlist.NodeID, image string, n int) ([]byte, error)
 	// Done tells one that its state is not needed any more.
@@ -131,8 +127,7 @@ type State struct {
 }
 
 // Fetch gets a state of the raft index that least gives, or a later one, and goes on trying
-// until ctx ends. ErrUnsupported alone ends it before: no node that answers can hand its state
-// over. least may change meanwhile.
+// until ctx ends. least may change meanwhile.
 func (f *Fetcher) Fetch(ctx context.Context, least func() uint64) (State, error) {
 	f.running.Store(true)
 	defer f.running.Store(false)
@@ -148,11 +143,11 @@ func (f *Fetcher) Fetch(ctx context.Context, least func() uint64) (State, error)
 	defer t.release(ctx)
 	for pause, round := firstPause, 1; ; pause, round = min(2*pause, longestPause), round+1 {
 		before := f.bytes.Load()
-		st, err := t.round(ctx, round)
+		st, err := t.round(ctx)
 		if f.bytes.Load() > before {
 			pause, round = firstPause, 1
 		}
-		if err == nil || errors.Is(err, ErrUnsupported) || ctx.Err() != nil {
+		if err == nil || ctx.Err() != nil {
 			return st, err
 		}
 		if noRoom(err) {
@@ -256,12 +251,12 @@ func (t *transfer) discard() {
 }
 
 // round asks every source once, the next going on where the last one stopped.
-func (t *transfer) round(ctx context.Context, round int) (State, error) {
+func (t *transfer) round(ctx context.Context) (State, error) {
 	sources := t.opt.Peers.Sources()
 	if len(t.wrong) >= len(sources) {
 		clear(t.wrong) // none is left: begin anew
 	}
-	old, errs := 0, []error{errors.New("no node to ask")}
+	errs := []error{errors.New("no node to ask")}
 	for _, peer := range sources {
 		if t.wrong[peer] {
 			continue
@@ -270,18 +265,12 @@ func (t *transfer) round(ctx context.Context, round int) (State, error) {
 		switch {
 		case err == nil || ctx.Err() != nil || noRoom(err):
 			return st, err
-		case errors.Is(err, ErrUnsupported):
-			old++
-			continue
 		case errors.Is(err, ErrWrong):
 			t.wrong[peer] = true
 			t.releaseSource(ctx, peer)
 			t.opt.Logger.Error("a node hands out a wrong state", "event", "transfer_wrong", "source", string(peer), "error", err)
 		}
 		errs = append(errs, fmt.Errorf("node %s: %w", peer, err))
-	}
-	if old > 0 && (len(errs) == 1 || round >= waitForNewer) {
-		return State{}, ErrUnsupported
 	}
 	return State{}, errors.Join(errs[min(1, len(errs)-1):]...)
 }
@@ -291,7 +280,7 @@ func (t *transfer) from(ctx context.Context, peer watchlist.NodeID) (State, erro
 	for {
 		before := t.bytes.Load()
 		st, err := t.try(ctx, peer)
-		if err == nil || ctx.Err() != nil || errors.Is(err, ErrUnsupported) || errors.Is(err, ErrWrong) || noRoom(err) {
+		if err == nil || ctx.Err() != nil || errors.Is(err, ErrWrong) || noRoom(err) {
 			return st, err
 		}
 		if errors.Is(err, ErrGone) {

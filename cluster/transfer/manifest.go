@@ -27,8 +27,6 @@ const (
 
 // Errors of a transfer.
 var (
-	// ErrUnsupported: the source is of a release that knows no transfer.
-	ErrUnsupported = errors.New("the node's release can't hand over its state in pieces")
 	// ErrGone: the source has let go of the state that the manifest is of.
 	ErrGone = errors.New("the source does not keep that state any more")
 	// ErrWrong: the source sent something else than it had announced.

@@ -347,30 +347,6 @@ func TestLessIsWanted(t *testing.T) {
 	}
 }
 
-// TestOldReleases: members that know no transfer are no reason to wait, unless another
-// one may come.
-func TestOldReleases(t *testing.T) {
-	a, b := newHolder(t), newHolder(t)
-	a.write(7, 1)
-	b.write(7, 1)
-	l := newLink(a, b)
-	l.onManifest = func(watchlist.NodeID, *Manifest) error { return ErrUnsupported }
-	if _, err := newJoiner(t).fetch(t, t.Context(), l, 1); !errors.Is(err, ErrUnsupported) {
-		t.Errorf("all old: %v", err)
-	}
-	tries := 0
-	l.onManifest = func(peer watchlist.NodeID, _ *Manifest) error {
-		if peer == "n0" {
-			return ErrUnsupported
-		}
-		if tries++; tries < 4 {
-			return errCut
-		}
-		return nil
-	}
-	newJoiner(t).mustFetch(t, l, b)
-}
-
 // TestDamageOnDisk: what was spoilt while the node was off is fetched again.
 func TestDamageOnDisk(t *testing.T) {
 	h, j := newHolder(t), newJoiner(t)

@@ -84,6 +84,8 @@ type ClusterStatus struct {
 	Replication Replication
 	// Partners are the lists received of partner countries.
 	Partners []watchlist.PartnerList
+	// OutdatedPartners are the countries that get nothing until they run 1.5.0 or later.
+	OutdatedPartners []string
 	// Home is the cluster that this edge post follows, nil for none.
 	Home *HomeStatus
 	// FaceSearch is the switch for face search.

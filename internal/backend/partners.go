@@ -75,6 +75,8 @@ type PartnerSending struct {
 	Unfinished, Certified               bool
 	// BodyVersion is the version of the bodies that the feed is published in.
 	BodyVersion uint8
+	// Outdated tells that the partner is not served, because it has not shown that it runs 1.5.0 or later.
+	Outdated bool
 	// History stands for all steps, to be compared with the partner's by voice.
 	History string
 	// Asked is when the partner last asked this node, zero for never; it had then verified the first Verified steps.
@@ -190,6 +192,8 @@ type EdgePostStatus struct {
 	ClockInDoubt bool
 	// Unconfirmed and InQuarantine are as in the contract.
 	Unconfirmed, InQuarantine bool
+	// Outdated tells that the post is not served, because it runs a version older than 1.5.0.
+	Outdated bool
 	// LacksSince is the time of a withdrawal that the post has not confirmed, in Unix milliseconds, or 0.
 	LacksSince int64
 	// Health is the contract's condition. Problems, Deciders and CutOff are as in the contract.
@@ -210,6 +214,8 @@ type HomeStatus struct {
 	Addresses []string
 	// Linked is true if the home answered the last request.
 	Linked, Removed bool
+	// Outdated is true while the home runs a version older than 1.5.0.
+	Outdated bool
 	// Unconfirmed is true while a restored home withholds new records.
 	Unconfirmed bool
 	// Supervisors counts the accounts that may decide here.

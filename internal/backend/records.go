@@ -259,16 +259,8 @@ type LocalRecords interface {
 	Arrests(watchlist.EntryID) ([]watchlist.Arrest, error)
 	// ListLosses says what damaged files may have cost.
 	ListLosses() []loss.Loss
-	// HasStops says whether the cluster that stores the records takes findings on whole stops.
-	HasStops() bool
-	// HasReversals says whether that cluster has the rules by which mistakes are taken back.
-	HasReversals() bool
-	// HasCustody says whether the cluster that stores the records takes the details of measures.
-	HasCustody() bool
 	// IsRemoved says whether this node is an edge post that its home has removed.
 	IsRemoved() bool
-	// HasCases reports whether the cluster that stores this node's records has reached command.CasesReader.
-	HasCases() bool
 	// Holds lists who is held as a person, with what this node has recorded since it last reached its cluster.
 	Holds(person watchlist.EntryID) ([]watchlist.Hold, error)
 }

@@ -38,8 +38,7 @@ func IsSamePost(e *watchlist.Encounter, q *watchlist.ReferralQuery, isEdgePost b
 	if (q.Post == "" || e.Post == "") && q.IsPerson && isEdgePost {
 		return true // An edge post is one crossing, whether or not its accounts name it.
 	}
-	edgePost, _ := watchlist.SplitAccount(e.By)
-	return (q.Post != "" && watchlist.SameOffice(e.Post, q.Post)) || (edgePost != "" && edgePost == q.EdgePost)
+	return q.Post != "" && watchlist.SameOffice(e.Post, q.Post)
 }
 
 // ListFirstLineMeasures returns the measures that an officer may record. He releases nobody without the order to.

@@ -43,23 +43,17 @@ func noteState(r *watchlist.Referral, a *watchlist.Adjudication) {
 }
 
 // InstructReferral returns the first line's instruction. It first notes in the referral an ending that only this node knows of,
-// such as that of a provisional entry. The referral may lack its state, and record is nil, if it comes from an older home.
+// such as that of a provisional entry. record is nil if it has just been deleted.
 func InstructReferral(r *watchlist.Referral, record *watchlist.Adjudication, alert Alert, now int64) Instruction {
 	a := rebuildRecord(r)
 	if record != nil {
 		*a = *record
 	}
-	_, hasState := orders[State(r.State.Name)]
-	if !hasState {
-		// An older home tells only the band, and the only weak candidates that officers refer are unsettled namesakes.
-		r.State.Namesake = r.Details.Band == watchlist.BandWeak
-		r.State.Concealed = r.State.Namesake && !r.Awaits && r.Status != watchlist.VerdictConfirmed && r.Measure == ""
-	}
-	if !hasState || (a.Ended == "" && alert.Ended != "") {
+	if a.Ended == "" && alert.Ended != "" {
 		if alert.Entry != nil {
 			a.ActionNow = alert.Entry.Action
 		}
-		if a.Ended == "" && !isDismissed(a) {
+		if !isDismissed(a) {
 			noteEnding(a, alert, now)
 			updateUndecided(a, now)
 			a.Stop.Searched = true // No search follows an ending that only this reader sees.
@@ -110,15 +104,4 @@ func NeedsSecondLine(a *watchlist.Adjudication) bool {
 	isOfSecondLine := func(s watchlist.VerdictStep) bool { return s.Role.SecondLine() }
 	isBeyondOfficer := a.Encounter.IsUnsettled() || a.Encounter.Cleared != nil
 	return isBeyondOfficer && !slices.ContainsFunc(a.Confirmations(), isOfSecondLine)
-}
-
-// DropState makes a referral readable for an edge post of an older release. Such a post takes every ending for a release, so ok is
-// false for a referral that it would misread.
-func DropState(r *watchlist.Referral) (ok bool) {
-	state := State(r.State.Name)
-	if r.State.MergedFrom != "" || state == Voided {
-		r.Details.Confirmable = false // The post's receipt would name the wrong entry or revision.
-	}
-	r.State = watchlist.ReferralState{}
-	return r.Details.Ended == "" || state == Ended || state == Closed
 }

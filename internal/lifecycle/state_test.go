@@ -170,18 +170,6 @@ func TestOldHitStaysOnRecordAndOrdersNothing(t *testing.T) {
 	s.take(watchlist.FollowUp{Measure: watchlist.MeasureHandedOver}, NotAllowed)
 }
 
-func TestOlderPostIsNotToldOfAnExecutedAlert(t *testing.T) {
-	for kind, want := range map[watchlist.EndKind]bool{watchlist.EndExecuted: false, "": false, watchlist.EndLifted: true} {
-		s := newArrest(t)
-		s.end(kind)
-		refresh(&s.record, s.alert, s.now)
-		r, _ := MakeReferral(&s.record)
-		if DropState(&r) != want {
-			t.Errorf("%q: want %t", kind, want)
-		}
-	}
-}
-
 func TestSkippedLeadOrdersNoRelease(t *testing.T) {
 	s := newReferral(t)
 	s.record.Steps = nil

@@ -146,6 +146,13 @@ func (s Stop) FollowCase() {
 	}
 }
 
+// UseCurrentRules puts the stop under all the rules of this release. Only the replay of an old log takes them one by one.
+func (s Stop) UseCurrentRules() {
+	s.Unite()
+	s.MakeReversible()
+	s.FollowCase()
+}
+
 // LinkSiblings names the other records of the stop in each.
 func (s Stop) LinkSiblings() {
 	sorted := s.SortByAge()

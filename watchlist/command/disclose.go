@@ -25,6 +25,3 @@ type ReceivedDisclosures struct {
 	// List is as docs/feed-format.md says, section 4.
 	List []byte `cbor:"3,keyasint"`
 }
-
-// limits reports whether a policy has rules between services.
-func (c SharingPut) limits() bool { return c.Policy.Between() != nil }

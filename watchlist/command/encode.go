@@ -109,11 +109,11 @@ func decodeEnvelope(b []byte) (Envelope, error) {
 
 // decodeBody reads the body from Raw.
 func (e *Envelope) decodeBody() error {
-	info := kinds[e.Kind]
-	if info.decode == nil {
+	decode := kinds[e.Kind]
+	if decode == nil {
 		return fmt.Errorf("decode command: kind %d: %w", e.Kind, ErrUnknown)
 	}
-	body, err := info.decode(e.Raw)
+	body, err := decode(e.Raw)
 	if err != nil {
 		return err
 	}

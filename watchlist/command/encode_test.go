@@ -238,6 +238,13 @@ func TestGoldenBytes(t *testing.T) {
 	kinds := map[command.Kind]bool{}
 	for name, env := range samples() {
 		kinds[env.Kind] = true
+		// A golden file names the level of the release that wrote it, which may be one that is only replayed now.
+		if written, err := command.Decode(readGolden(name)); err == nil && written.MinReader < command.OldestReader {
+			if env.MinReader > command.OldestReader {
+				t.Errorf("%s is of level %d, and now needs %d", name, written.MinReader, env.MinReader)
+			}
+			env.MinReader = written.MinReader
+		}
 		got, err := env.Encode()
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
@@ -285,6 +292,13 @@ func TestGoldenResult(t *testing.T) {
 }
 
 // checkGolden compares with testdata/NAME.hex: 32 bytes a line.
+// readGolden returns the bytes of a golden file, or none.
+func readGolden(name string) []byte {
+	text, _ := os.ReadFile(filepath.Join("testdata", name+".hex"))
+	b, _ := hex.DecodeString(strings.Join(strings.Fields(string(text)), ""))
+	return b
+}
+
 func checkGolden(t *testing.T, name string, got []byte) {
 	t.Helper()
 	path := filepath.Join("testdata", name+".hex")
@@ -297,15 +311,7 @@ func checkGolden(t *testing.T, name string, got []byte) {
 			t.Fatal(err)
 		}
 	}
-	text, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	want, err := hex.DecodeString(strings.Join(strings.Fields(string(text)), ""))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if !bytes.Equal(got, want) {
+	if want := readGolden(name); !bytes.Equal(got, want) {
 		t.Errorf("%s: the bytes of this command changed; a node of another release could not read them.\n got %x\nwant %x", name, got, want)
 	}
 }
@@ -438,4 +444,11 @@ func FuzzDecode(f *testing.F) {
 			t.Fatalf("encoding is not stable: %v", err)
 		}
 	})
+}
+
+func detailedEntry() watchlist.Entry {
+	e := sampleEntry()
+	e.Parents = watchlist.Parents{Father: "Specimen Père", Mother: "Specimen Mère"}
+	e.Warnings, e.Contact = []watchlist.SafetyWarning{watchlist.WarningArmed}, "DPAF, 800 00 00"
+	return e
 }

@@ -18,6 +18,8 @@ func TestGroup(t *testing.T) {
 	var want []command.Envelope
 	for _, name := range []string{"entry_put", "session_put", "entry_put_measured"} {
 		env := all[name]
+		written, _ := command.Decode(readGolden(name))
+		env.MinReader = written.MinReader
 		if !env.Groupable() {
 			t.Errorf("%s does not go into a group", name)
 		}

@@ -2,7 +2,7 @@ package command
 
 // This file lists the feature levels, oldest first, each with the first release that has it. A cluster reaches a level when all its
 // members run a binary whose Reader is at least that level. Only then may it write the commands and fields of that level, and apply
-// its rules. Level 1 needs no name. A level has one name for each subject that it changed, and a released name keeps its number.
+// its rules. Level 1 needs no name. A level has one name for each rule that the code asks about, and keeps its number.
 
 // Feature level 2, release 0.1.0.
 const (
@@ -22,9 +22,6 @@ const (
 
 // Feature level 4, release 0.1.0.
 const (
-	// AccessReader is the feature level from which accounts have passkeys, or come from an identity provider, and from which the cluster
-	// key is replaced.
-	AccessReader uint16 = 4
 	// ChangesReader is the feature level from which changes of entries are kept with the values before.
 	ChangesReader uint16 = 4
 	// FeedsReader is the feature level from which a feed is served once its whole list is in it, and what proves a partner's records is
@@ -33,8 +30,6 @@ const (
 	// GuardsReader is the feature level from which the state machine itself holds changes of accounts, keys and their maker, calibrations
 	// and the action of a record to what people rely on: before, some member would apply them otherwise.
 	GuardsReader uint16 = 4
-	// OrdersReader is the feature level from which an edge post keeps what its home says of face search apart from its own switch.
-	OrdersReader uint16 = 4
 	// ServicesReader is the feature level from which accounts belong to services, rules stand between these, and groups of fields are
 	// disclosed.
 	ServicesReader uint16 = 4
@@ -49,8 +44,6 @@ const (
 const (
 	// AuthorityReader is the feature level from which nodes replace their TLS keys, and the cluster its authority.
 	AuthorityReader uint16 = 5
-	// PhotosReader is the feature level from which photos come back after a loss, and feeds forget what their recipients have.
-	PhotosReader uint16 = 5
 	// RoundsReader is the feature level from which a verdict that a cut-off post kept from before the record was opened again is late.
 	RoundsReader uint16 = 5
 )
@@ -73,10 +66,6 @@ const (
 	// DetailsReader is the feature level from which entries have parents, warnings, a contact and an alert override, and feeds carry
 	// them.
 	DetailsReader uint16 = 8
-	// ExportsReader is the feature level from which a case can be the notice of an export.
-	ExportsReader uint16 = 8
-	// LiftReader is the feature level from which an administrator can lift the stop of an account.
-	LiftReader uint16 = 8
 	// ReencodeReader is the feature level from which stored photos are re-encoded.
 	ReencodeReader uint16 = 8
 	// ReferralsReader is the feature level from which referrals have attachments, hits record what followed, and a record tells that it
@@ -91,8 +80,6 @@ const (
 
 // Feature level 9, release 1.0.0.
 const (
-	// ClockResetReader is the feature level from which the cluster's time can be set back.
-	ClockResetReader uint16 = 9
 	// EndingsReader is the feature level from which verdicts and measures are checked against the entry as it is now, and the second line
 	// can agree with an officer's dismissal.
 	EndingsReader uint16 = 9
@@ -128,10 +115,6 @@ const (
 	ChronologyReader uint16 = 12
 	// CustodyReader is the feature level from which a measure has details and can be reviewed, and a record says if it is an exercise.
 	CustodyReader uint16 = 12
-	// KeepersReader is the feature level from which there are list keepers, and entries have the references of a program.
-	KeepersReader uint16 = 12
-	// PostSetupReader is the feature level from which a home records how its edge posts are set up.
-	PostSetupReader uint16 = 12
 	// RoutesReader is the feature level from which partners have the safeguards of edge posts, and a pairing can end and begin again.
 	RoutesReader uint16 = 12
 )
@@ -145,11 +128,12 @@ const (
 
 // Feature level 14, release 1.5.0.
 const (
+	// OldestReader is the lowest feature level at which this release writes, and the level that it expects of posts, homes and
+	// partners. Lower levels are only replayed.
+	OldestReader uint16 = 14
 	// CasesReader is the feature level from which orders go by the whole case of a listed person: by the others who are held as him, by
 	// the arrest that his owner meant, and by a raised action.
 	CasesReader uint16 = 14
-	// RatingsReader is the feature level from which stored photos get their unified quality score.
-	RatingsReader uint16 = 14
 	// RegistersReader is the feature level from which a report tells that a person has made it, and a found document is remembered
 	// after its erasure.
 	RegistersReader uint16 = 14

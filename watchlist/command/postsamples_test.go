@@ -1,8 +1,6 @@
 package command_test
 
 import (
-	"testing"
-
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -32,13 +30,5 @@ func postSamples() map[string]command.Body {
 				InForce: true, Action: watchlist.ActionArrest, Decided: true, Confirmations: 2, Disputes: 1, Unauthorised: true,
 			},
 		}}},
-	}
-}
-
-func TestPostCommandsWaitForTheirLevel(t *testing.T) {
-	for name, body := range postSamples() {
-		if got := command.New("u1", body).MinReader; got != command.LifecycleReader {
-			t.Errorf("%s needs level %d", name, got)
-		}
 	}
 }

@@ -45,10 +45,6 @@ type TakeBack struct {
 	Held []watchlist.EntryID `cbor:"14,keyasint,omitempty"`
 }
 
-func (c *TakeBack) hasRecoveryFields() bool {
-	return len(c.Absent)+len(c.Doubted)+len(c.Unread)+len(c.Held) > 0 || c.AsOf != 0 || c.PolicyLost
-}
-
 // FeedResume is a person's decision to serve a recipient the list as it is now, whatever the recipient held before a loss.
 type FeedResume struct {
 	// To is a country code, or post/NAME.

@@ -1,8 +1,6 @@
 package command
 
 import (
-	"slices"
-
 	"vigie/watchlist"
 )
 
@@ -47,9 +45,4 @@ type WebhookRefusals struct {
 // administrator.
 type WebhookClear struct {
 	Name string `cbor:"1,keyasint"`
-}
-
-// reader returns the oldest reader version that knows the fields that the command uses.
-func (c WebhooksTaken) reader() uint16 {
-	return since(slices.ContainsFunc(c.Webhooks, func(x WebhookTaken) bool { return x.Refusals != nil }), WebhooksReader)
 }

@@ -37,16 +37,3 @@ func (p *Policy) NamesObjects() bool {
 	return slices.ContainsFunc(p.Grants, func(g Grant) bool { return g.Groups.Has(Objects) }) ||
 		slices.ContainsFunc(p.Caveats, func(c CaveatRule) bool { return c.Withhold.Has(Objects) })
 }
-
-// WithoutObjects returns a copy of the policy for a reader that neither gets objects nor knows their group.
-func (p *Policy) WithoutObjects() *Policy {
-	out := *p
-	out.Grants, out.Caveats = slices.Clone(p.Grants), slices.Clone(p.Caveats)
-	for i := range out.Grants {
-		out.Grants[i].Groups &^= Objects
-	}
-	for i := range out.Caveats {
-		out.Caveats[i].Withhold &^= Objects
-	}
-	return &out
-}

@@ -30,11 +30,6 @@ var (
 		En: "Without a link to the centre, no clearance can be given or revoked. Do that when the link is back.",
 		Pt: "Sem ligação ao centro, não se pode memorizar nem esquecer um viajante excluído. Repita quando a ligação voltar.",
 	}
-	clearingAtHomeAdvice = client.Advice{
-		Fr: "Le centre a une version plus ancienne : lui seul peut mémoriser ou oublier un voyageur écarté. Demandez-le à sa deuxième ligne.",
-		En: "The centre runs an older version, so clearances are given and revoked only there. Ask its second line.",
-		Pt: "O centro tem uma versão mais antiga: só ele pode memorizar ou esquecer um viajante excluído. Peça à sua segunda linha.",
-	}
 )
 
 // RequireWholeStop refuses an act that holds for the whole stop, unless the caller may read every record that keeps the traveller.
@@ -124,14 +119,11 @@ func (rs *Records) RequireMeasure(c *request.Call, a *watchlist.Adjudication, f 
 	}
 	isUnordered := f.Measure == watchlist.MeasureReleased && !f.HasDetails() && (!lifecycle.IsFreeToGo(a) || lifecycle.AwaitsSearch(a))
 	switch {
-	case !rs.IsFirstLine(c), rs.HasStops() && !isUnordered:
+	case !rs.IsFirstLine(c), !isUnordered:
 	case c.Caller.Role.SecondLine():
 		return rs.RequireAppointed(c)
-	case isUnordered:
-		return &request.Error{Code: "forbidden", Detail: unorderedAdvice.En, Advice: unorderedAdvice}
 	default:
-		return request.FailDetail("forbidden",
-			"An officer records measures once every node and the post's home run the new version. Until then, ask the second line.")
+		return &request.Error{Code: "forbidden", Detail: unorderedAdvice.En, Advice: unorderedAdvice}
 	}
 	if f.Measure == watchlist.MeasureArrested && !f.IsReview() {
 		return nil // Every other measure ends the stop.
@@ -147,25 +139,20 @@ func (rs *Records) offerMeasures(c *request.Call, next *lifecycle.Instruction, a
 	full := lifecycle.Instruct(a, alert)
 	next.CanPrint = full.CanPrint && !a.IsConcealed()
 	rs.offerUnordered(next, a)
-	if rs.HasStops() {
-		next.Measures, next.NeedsOwner = full.ListFirstLineMeasures(), full.NeedsOwner
-	}
+	next.Measures, next.NeedsOwner = full.ListFirstLineMeasures(), full.NeedsOwner
 }
 
-// offerUnordered adds the escape and the measures on somebody's word to an instruction, once the cluster takes them.
+// offerUnordered adds the escape and the measures on somebody's word to an instruction.
 func (rs *Records) offerUnordered(next *lifecycle.Instruction, a *watchlist.Adjudication) {
-	if lifecycle.KeepsTraveller(a) && rs.HasCustody() {
+	if lifecycle.KeepsTraveller(a) {
 		next.OfferUnordered(a, rs.IsCutOff(a.Local.Unsent, a.ChangedAt))
 	}
 }
 
 // RequireClearingLink refuses a clearance, or its revocation, that could not reach the cluster from here.
 func (rs *Records) RequireClearingLink(c *request.Call) error {
-	switch {
-	case !rs.Consistency.Stamp().Connected:
+	if !rs.Consistency.Stamp().Connected {
 		return &request.Error{Code: "no_leader", Detail: clearingCutOffAdvice.En, Advice: clearingCutOffAdvice}
-	case rs.IsEdgePost() && !rs.HasStops():
-		return &request.Error{Code: "at_home", Detail: clearingAtHomeAdvice.En, Advice: clearingAtHomeAdvice}
 	}
 	return rs.RequireAppointed(c)
 }

@@ -19,12 +19,6 @@ type Receipts struct {
 	*request.Env
 	// Keys returns the cluster's keys for receipts, the newest first.
 	Keys func() ([][]byte, error)
-	// HasStops is Records.HasStops.
-	HasStops func() bool
-	// KeepsResults reports whether records take the results of comparisons.
-	KeepsResults func() bool
-	// HasCases is Records.HasCases.
-	HasCases func() bool
 }
 
 // receipt lets the reader of a lead give verdicts on its candidates, at any node and after any restart, although leads are not
@@ -72,7 +66,7 @@ func (r *receipt) makeEncounter(c receiptItem) watchlist.Encounter {
 }
 
 // makeCandidateItem returns what a record keeps of a candidate. It counts the place of birth as birth and the parents as name,
-// because members and homes of an older release refuse other kinds of evidence, and the verdict or discreet alert would be lost.
+// because the state machine refuses other kinds of evidence.
 func makeCandidateItem(c watchlist.Candidate) receiptItem {
 	var kinds []watchlist.EvidenceKind
 	for _, kind := range c.CarriedBy {
@@ -102,9 +96,6 @@ func (rc *Receipts) Issue(c *request.Call, l *watchlist.Lead) (string, error) {
 	r := rc.newReceipt(c, l)
 	r.Shown = wire.Map(l.Candidates, makeCandidateItem)
 	for i, x := range l.Candidates {
-		if !rc.HasCases() {
-			break
-		}
 		r.Shown[i].rule = x.Rule
 		if x.IsClearanceInDoubt {
 			r.Shown[i].cleared = &watchlist.EarlierClearance{At: x.Cleared.At, Grounds: x.Cleared.Grounds}
@@ -124,7 +115,7 @@ func (rc *Receipts) Issue(c *request.Call, l *watchlist.Lead) (string, error) {
 
 // markAudience says of all that the second line has found whether officers may be shown it: no minor, and nothing of an investigation.
 func (rc *Receipts) markAudience(c *request.Call, r *receipt, l *watchlist.Lead) {
-	if !c.Caller.Role.SecondLine() || !rc.HasStops() {
+	if !c.Caller.Role.SecondLine() {
 		return
 	}
 	for i := range r.Shown {
@@ -223,14 +214,8 @@ func (rc *Receipts) Sign(b []byte) (out [][]byte, err error) {
 func (rc *Receipts) Withhold(c *request.Call, l *watchlist.Lead) {
 	r := rc.newReceipt(c, l)
 	for _, x := range l.Withheld {
-		if !rc.KeepsResults() {
-			x.Evidence = nil
-		}
 		e := r.makeEncounter(makeCandidateItem(x))
-		e.Discreet = true
-		if rc.HasCases() {
-			e.Rule = x.Rule
-		}
+		e.Discreet, e.Rule = true, x.Rule
 		c.Event.Findings = append(c.Event.Findings, watchlist.Finding{Encounter: e})
 	}
 	l.Withheld, l.Stages, c.PadLatency = nil, nil, true

@@ -3,8 +3,6 @@ package access
 import (
 	"crypto/aes"
 	"crypto/cipher"
-	"crypto/hmac"
-	"crypto/sha256"
 	"encoding/base64"
 	"slices"
 
@@ -19,40 +17,28 @@ const (
 	receiptKeyLabel  = "vigie/receipt-key/1"
 )
 
-// receiptWithResults is a receipt from feature level 13 on. It is encrypted, because an officer must not learn how an unsettled
-// namesake compares. Before that level a receipt is only signed, so that every member can read it.
+// receiptWithResults is a receipt as it travels. It is encrypted, because an officer must not learn how an unsettled namesake compares.
 type receiptWithResults struct {
 	Receipt receipt                       `cbor:"1,keyasint"`
 	Results []watchlist.ComparisonResults `cbor:"2,keyasint"`
-	// Cleared has the items that have one, by their place. It needs feature level 14.
+	// Cleared has the items that have one, by their place.
 	Cleared map[int]*watchlist.EarlierClearance `cbor:"3,keyasint,omitempty"`
 	// Rules is like Cleared.
 	Rules map[int]watchlist.ReferralRule `cbor:"4,keyasint,omitempty"`
 }
 
 func (rc *Receipts) sealReceipt(r *receipt) (string, error) {
-	if rc.KeepsResults() {
-		whole := receiptWithResults{Receipt: *r, Cleared: map[int]*watchlist.EarlierClearance{}, Rules: map[int]watchlist.ReferralRule{}}
-		for i, item := range r.Shown {
-			whole.Results = append(whole.Results, item.results)
-			if item.cleared != nil {
-				whole.Cleared[i] = item.cleared
-			}
-			if item.rule != "" {
-				whole.Rules[i] = item.rule
-			}
+	whole := receiptWithResults{Receipt: *r, Cleared: map[int]*watchlist.EarlierClearance{}, Rules: map[int]watchlist.ReferralRule{}}
+	for i, item := range r.Shown {
+		whole.Results = append(whole.Results, item.results)
+		if item.cleared != nil {
+			whole.Cleared[i] = item.cleared
 		}
-		return rc.encrypt(receiptKeyLabel, whole)
+		if item.rule != "" {
+			whole.Rules[i] = item.rule
+		}
 	}
-	b, err := command.Marshal(r)
-	if err != nil {
-		return "", err
-	}
-	marks, err := rc.Sign(b)
-	if err != nil {
-		return "", err
-	}
-	return base64.RawURLEncoding.EncodeToString(append(marks[0], b...)), nil
+	return rc.encrypt(receiptKeyLabel, whole)
 }
 
 func (rc *Receipts) readReceipt(text string) (receipt, error) {
@@ -62,28 +48,13 @@ func (rc *Receipts) readReceipt(text string) (receipt, error) {
 		return receipt{}, err
 	}
 	if !isGenuine {
-		return rc.readSignedReceipt(text)
+		return receipt{}, request.FailField("invalid", "/receipt", "not_genuine", "not the receipt of a lead of this cluster")
 	}
 	for i, results := range whole.Results {
 		item := &whole.Receipt.Shown[i]
 		item.results, item.cleared, item.rule = results, whole.Cleared[i], whole.Rules[i]
 	}
 	return whole.Receipt, nil
-}
-
-func (rc *Receipts) readSignedReceipt(text string) (r receipt, _ error) {
-	var marks [][]byte
-	b, err := base64.RawURLEncoding.DecodeString(text)
-	if err == nil && len(b) >= sha256.Size {
-		if marks, err = rc.Sign(b[sha256.Size:]); err != nil {
-			return receipt{}, err
-		}
-	}
-	if !slices.ContainsFunc(marks, func(m []byte) bool { return hmac.Equal(b[:sha256.Size], m) }) ||
-		command.Unmarshal(b[sha256.Size:], &r) != nil {
-		return receipt{}, request.FailField("invalid", "/receipt", "not_genuine", "not the receipt of a lead of this cluster")
-	}
-	return r, nil
 }
 
 func (rc *Receipts) encrypt(label string, value any) (string, error) {

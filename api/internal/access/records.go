@@ -97,16 +97,14 @@ func (rs *Records) instructSecondLine(
 	next.CanClear = next.CanClear && c.Caller.Role.SecondLine() && rs.explainNoClearing(c, v, alert.Entry) == client.Advice{}
 	rs.NoteDelay(&next, alert.ID, rs.IsCutOff(a.Local.Unsent, a.ChangedAt))
 	rs.offerUnordered(&next, a)
-	next.CanSplit = lifecycle.IsJoined(a) && !rs.IsFirstLine(c) && rs.HasReversals()
+	next.CanSplit = lifecycle.IsJoined(a) && !rs.IsFirstLine(c)
 	if a.OverruledBy != "" && watchlist.SameAccount(a.OverruledBy, c.Caller.ID) {
 		next.Verdicts = slices.DeleteFunc(next.Verdicts, func(v watchlist.Verdict) bool { return v == a.Status })
 	}
 	if c.Caller.Role.SecondLine() && rs.RequireAppointed(c) != nil {
 		asOfficer := next.ListFirstLineMeasures()
 		next.NoteNotAppointed()
-		if rs.HasStops() {
-			next.Measures = asOfficer
-		}
+		next.Measures = asOfficer
 	}
 	return next
 }

@@ -12,20 +12,8 @@ import (
 	"vigie/watchlist"
 )
 
-// HasStops reports whether the cluster that stores this node's records takes findings on whole stops.
-func (rs *Records) HasStops() bool { return rs.Local.HasStops() }
-
-// HasCustody reports whether that cluster also takes the details of measures.
-func (rs *Records) HasCustody() bool { return rs.Local.HasCustody() }
-
-// HasReversals reports whether that cluster also has the rules by which mistakes are taken back.
-func (rs *Records) HasReversals() bool { return rs.Local.HasReversals() }
-
-// HasCases reports whether the orders of that cluster go by the whole case of a listed person.
-func (rs *Records) HasCases() bool { return rs.Local.HasCases() }
-
 // ReadStop brings a copy of a record up to date with this node's list, and returns its stop. It does not wait for the cluster to
-// mark the record, so it also works while the node is cut off and during an upgrade.
+// mark the record, so it also works while the node is cut off.
 func (rs *Records) ReadStop(a *watchlist.Adjudication) lifecycle.Stop {
 	stop := rs.GatherStop(a)
 	stop.Refresh(rs.Now().UnixMilli())

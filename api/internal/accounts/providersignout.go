@@ -21,11 +21,6 @@ const (
 	noIDToken  = "-"
 )
 
-// namesSignIns reports whether sessions name their sign-ins at the provider.
-func (h *Handler) namesSignIns() bool {
-	return h.Cluster.Status().Reader >= int(command.SignOutsReader)
-}
-
 func makeSignOutCookie(value string, maxAge int) *http.Cookie {
 	return &http.Cookie{
 		Name: signOutCookie, Value: value, Path: "/v1/sessions/current", MaxAge: maxAge,
@@ -33,12 +28,8 @@ func makeSignOutCookie(value string, maxAge int) *http.Cookie {
 	}
 }
 
-// rememberProviderSignIn prepares the browser's sign-out at the provider. It does nothing while the provider's logout would end the
-// person's sessions on all tablets.
+// rememberProviderSignIn prepares the browser's sign-out at the provider.
 func (h *Handler) rememberProviderSignIn(c *request.Call, idToken string) {
-	if !h.namesSignIns() {
-		return
-	}
 	if len(idToken) > maxIDToken {
 		idToken = noIDToken
 	}
@@ -83,9 +74,6 @@ func (h *Handler) EndProviderSessions(
 		return nil, &request.Error{Code: "too_many_attempts", Retry: request.DeniedEvery}
 	}
 	logout, err := h.provider.ReadLogout(ctx, req.Body.LogoutToken)
-	if !h.namesSignIns() {
-		logout.SignIn = ""
-	}
 	if err == nil && logout.User == "" && logout.SignIn == "" {
 		err = fmt.Errorf("%w: it names no person", auth.ErrProviderRefused)
 	}

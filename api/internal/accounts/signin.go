@@ -127,18 +127,10 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (client.Ses
 	now := h.Now()
 	ends := now.Add(h.SessionLife)
 	session := watchlist.Session{TokenHash: token.Hash(), User: u.ID, CreatedAt: now.UnixMilli(), ExpiresAt: ends.UnixMilli()}
-	st := h.Cluster.Status()
-	if st.Reader >= int(command.TheftsReader) {
-		session.Node = st.Node.ID
-	}
-	if st.Reader >= int(command.StopsReader) {
-		session.Terms = watchlist.SessionTerms{
-			IdleLimit: h.SignIn.Idle.Milliseconds(), ActiveAt: session.CreatedAt,
-			IsScreen: c.IsBackground || u.provider, HasOneFactor: !u.hasTwoFactors(),
-		}
-	}
-	if h.namesSignIns() {
-		session.ProviderSignIn = u.nameProviderSignIn()
+	session.Node, session.ProviderSignIn = h.Cluster.Status().Node.ID, u.nameProviderSignIn()
+	session.Terms = watchlist.SessionTerms{
+		IdleLimit: h.SignIn.Idle.Milliseconds(), ActiveAt: session.CreatedAt,
+		IsScreen: c.IsBackground || u.provider, HasOneFactor: !u.hasTwoFactors(),
 	}
 	c.Event.Changes = append(c.Event.Changes, u.describeMethods()...)
 	if !u.offline {
@@ -153,7 +145,8 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (client.Ses
 		case err == nil && !u.offline:
 			token.Index = r.Index
 		case err == nil:
-		case request.HasCode(err, "no_leader") && h.allowsOffline(u.Role), request.HasCode(err, "disk_full"):
+		case request.HasCode(err, "no_leader") && h.allowsOffline(u.Role), request.HasCode(err, "disk_full"),
+			request.HasCode(err, "upgrade_unfinished"):
 			u.offline = true // nothing was written
 		case u.passkey != nil && slices.Contains([]string{"exists", "idempotency_mismatch", "not_found"}, request.AsError(err).Code):
 			// A copy of the authenticator, an answer that was heard on the way, or a passkey that was just removed.

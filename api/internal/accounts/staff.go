@@ -8,7 +8,6 @@ import (
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // describeUser returns an account with its state at the edge posts.
@@ -29,13 +28,6 @@ func (h *Handler) describeWrittenUser(ctx context.Context, written *watchlist.Us
 		return userOut(written)
 	}
 	return describeUser(known, &u)
-}
-
-// assignToPost asks the cluster to send an account to its post, which matters for one that is older than the upgrade.
-func (h *Handler) assignToPost(u *watchlist.User) {
-	if h.Cluster.Status().Reader >= int(command.StopsReader) {
-		u.Posting.Add(u.Post)
-	}
 }
 
 // checkPasswordOfNamesakes is checkPassword where an edge post may have two accounts of one login, its own and its home's.

@@ -77,9 +77,6 @@ func (h staffImporter) readStaff(ctx context.Context, newPosts []string) (c staf
 	if err := h.CatchUp(ctx); err != nil {
 		return c, err
 	}
-	if h.Cluster.Status().Reader < int(command.StopsReader) {
-		return c, watchlist.ErrUpgrading
-	}
 	users, errUsers := h.AccountList.Users()
 	known, errOffices := h.Offices.Read()
 	edges, errEdges := h.Offices.EdgePosts.EdgePosts()

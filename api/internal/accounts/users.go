@@ -160,7 +160,7 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 			if u.Post, err = parsePost(u.Post); err != nil {
 				return err
 			}
-			h.assignToPost(u)
+			u.Posting.Add(u.Post)
 		}
 		if in.Authority != nil {
 			u.Authority = service
@@ -216,14 +216,8 @@ func (h *Handler) changeUser(
 		case err != nil:
 			return none, r, err
 		}
-		if r.Revision == 0 && (u.Disabled || u.PasswordHash != before.PasswordHash) {
-			// A node of an earlier release is still there: the sessions don't end by themselves.
-			if _, err := h.Propose(ctx, idem.ForPart(maxChangeTries+1), command.SessionDrop{User: id}); err != nil {
-				return none, r, err
-			}
-		}
 		if before.Administers() && !u.Administers() && h.Cluster.Status().Reader < int(command.DismissalsReader) {
-			// Nor do the keys end by themselves while the upgrade lasts.
+			// The keys do not end by themselves while the upgrade lasts.
 			makers, err := h.readKeyMakers()
 			if err != nil {
 				return none, r, err

@@ -198,7 +198,7 @@ func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTraveller
 	if err := h.voidIfAnotherIdentity(ctx, record, &correction); err != nil {
 		return nil, explainAttachmentError(err)
 	}
-	if err := h.Corrections.CorrectTraveller(ctx, &record, correction); err != nil || !correction.MarksError() || !h.Records.HasCases() {
+	if err := h.Corrections.CorrectTraveller(ctx, &record, correction); err != nil || !correction.MarksError() {
 		return gen.CorrectTraveller204Response{}, explainAttachmentError(err)
 	}
 	return gen.CorrectTraveller204Response{}, h.followSetAside(ctx, record.ID)
@@ -241,15 +241,10 @@ func (h *Handler) refuseStaleCorrection(ctx context.Context, record *watchlist.A
 func (h *Handler) makeCorrection(
 	c *request.Call, record *watchlist.Adjudication, traveller watchlist.Traveller, inError client.CorrectionInputInError,
 ) (watchlist.Correction, error) {
-	correction := watchlist.Correction{By: c.Caller.ID, At: h.Now().UnixMilli(), Traveller: traveller}
-	if h.Records.HasReversals() {
-		correction.Undo = []watchlist.CorrectionUndo{}
-	}
+	correction := watchlist.Correction{By: c.Caller.ID, At: h.Now().UnixMilli(), Traveller: traveller, Undo: []watchlist.CorrectionUndo{}}
 	switch {
 	case inError == "":
 		return correction, nil
-	case !h.Records.HasReversals():
-		return correction, request.FailDetail("upgrade_unfinished", reversalsNeedUpgrade)
 	case !traveller.IsZero():
 		return correction, request.FailField("invalid", "/traveller", "not_allowed", "mark the error with an empty traveller, then correct")
 	case inError == client.CorrectionInputInErrorOriginal:

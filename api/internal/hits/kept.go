@@ -53,15 +53,7 @@ func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (ou
 	if err := h.refuseSecondAccount(c, &a, f.Step.Verdict); err != nil {
 		return out, nil, err
 	}
-	if h.Records.HasStops() {
-		stop.Unite()
-	}
-	if h.Records.HasReversals() {
-		stop.MakeReversible()
-	}
-	if h.Records.HasCases() {
-		stop.FollowCase()
-	}
+	stop.UseCurrentRules()
 	f.Step.At = stop.DateNext(f.Step.At)
 	f.Step.Sequence = h.numberNext(stop)
 	switch lifecycle.PrepareKeptVerdict(a, stop[0].Alert, f) {
@@ -88,11 +80,8 @@ func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (ou
 	return out, stop.DropSplit(), nil
 }
 
-// numberNext returns the sequence of the next verdict or measure that this node keeps on a stop, or zero during an upgrade.
+// numberNext returns the sequence of the next verdict or measure that this node keeps on a stop.
 func (h *Handler) numberNext(stop lifecycle.Stop) watchlist.Sequence {
-	if !h.Records.HasReversals() {
-		return watchlist.Sequence{}
-	}
 	return stop.NumberNext(h.Consistency.Stamp().Node, h.Now().UnixMilli())
 }
 

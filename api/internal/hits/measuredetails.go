@@ -30,14 +30,6 @@ func (h *Handler) readMeasure(c *request.Call, a *watchlist.Adjudication, in *cl
 		return f, faults
 	}
 	noteDetails(c, f)
-	if h.Records.HasCustody() {
-		return f, nil
-	}
-	f.Recipient = "" // A handover must not wait for an upgrade. Its audit event has the recipient.
-	if f.HasDetails() {
-		return f, request.FailDetail("upgrade_unfinished", "An escape, an error and a measure on somebody's word can be recorded once "+
-			"every node and this post's home run the new version. Until then, tell the second line and the owner of the alert.")
-	}
 	return f, nil
 }
 

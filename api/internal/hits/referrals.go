@@ -111,7 +111,7 @@ func (h *Handler) referralOut(ctx context.Context, v access.Visibility, r watchl
 	return out, err
 }
 
-// refreshReferral brings a referral up to date with its stop. An edge post whose home runs an older release has no record, and so no stop.
+// refreshReferral brings a referral up to date with its stop. A record that has just been deleted has no stop.
 func (h *Handler) refreshReferral(ctx context.Context, r *watchlist.Referral) (*lifecycle.Lead, lifecycle.Stop) {
 	a, err := h.Adjudications.Adjudication(r.ID)
 	if err != nil {

@@ -155,9 +155,6 @@ func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.Adjudicat
 		r.Logger.Warn("a held person's photo could not be searched again; it is tried again", "record", string(id), "error", err)
 		basis = searchBasis{corrections: -1}
 	}
-	if !r.Records.HasReversals() {
-		dropEvidence(found)
-	}
 	// An alert may have come back during the search, and its old lead with it.
 	present := r.Records.ReadStop(new(a))
 	maps.DeleteFunc(found, func(_ watchlist.EntryID, x foundLead) bool {

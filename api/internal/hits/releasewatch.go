@@ -28,9 +28,6 @@ func WatchReleases(ctx context.Context, searcher *ReleaseSearcher) {
 			return
 		case <-time.After(releaseWatchEvery):
 		}
-		if !searcher.Records.HasStops() {
-			continue
-		}
 		if err := w.readChanges(); err != nil {
 			searcher.Logger.Warn("the records of held persons could not be read; it is tried again", "error", err)
 		}

@@ -49,10 +49,6 @@ func (h *Handler) findSameTraveller(ctx context.Context, name string, e *watchli
 	if name == "" {
 		return "", nil
 	}
-	if !h.Records.HasStops() {
-		return "", request.FailDetail("upgrade_unfinished", "Two searches can be joined once every node and this post's home run the "+
-			"new version. Until then, refer the traveller without same_as and tell the second line.")
-	}
 	v, err := h.Access.VisibilityOf(request.CallOf(ctx))
 	if err != nil {
 		return "", err
@@ -77,9 +73,6 @@ func (h *Handler) findSameTraveller(ctx context.Context, name string, e *watchli
 	return records[0].ID, nil
 }
 
-const reversalsNeedUpgrade = "This can be taken back once every node and this post's home run the new version. Until then, tell the " +
-	"second line at home."
-
 // checkSplit refuses a decision that asks for a split which cannot be made. Asking again for one that was made changes nothing.
 func (h *Handler) checkSplit(c *request.Call, a *watchlist.Adjudication, in *client.DecisionInput) error {
 	wasSplit := slices.ContainsFunc(a.Steps, func(v watchlist.VerdictStep) bool { return v.Splits })
@@ -91,8 +84,6 @@ func (h *Handler) checkSplit(c *request.Call, a *watchlist.Adjudication, in *cli
 	case !lifecycle.IsJoined(a) && !wasSplit:
 		return request.FailField("invalid", "/split", "not_allowed",
 			"nobody has joined this search with an earlier one: split a record of the later search")
-	case !h.Records.HasReversals():
-		return request.FailDetail("upgrade_unfinished", reversalsNeedUpgrade)
 	}
 	return h.Records.RequireWholeStop(c, a)
 }
@@ -121,7 +112,7 @@ func formatTicket(typed string) string {
 func (h *Handler) voidIfAnotherIdentity(ctx context.Context, record watchlist.Adjudication, corrected *watchlist.Correction) error {
 	stop := h.Records.ReadStop(&record)
 	isConfirmed := stop.Has(func(a *watchlist.Adjudication) bool { return len(a.Confirmations()) > 0 })
-	if !isConfirmed || !h.Records.HasStops() || len(corrected.Validate()) > 0 {
+	if !isConfirmed || len(corrected.Validate()) > 0 {
 		return nil
 	}
 	attachment, state, err := h.Referrals.Attachment(ctx, &record)
@@ -143,10 +134,7 @@ func (h *Handler) voidIfAnotherIdentity(ctx context.Context, record watchlist.Ad
 
 // recordCorrection tells a stop's records that their traveller was corrected. aside is the search that is set aside, or "".
 func (h *Handler) recordCorrection(ctx context.Context, record *watchlist.Adjudication, aside watchlist.QueryID) error {
-	verdict := verdictInput{verdict: client.VerdictPossible, isCorrection: true}
-	if h.Records.HasCases() {
-		verdict.setsAside = aside
-	}
+	verdict := verdictInput{verdict: client.VerdictPossible, isCorrection: true, setsAside: aside}
 	_, err := h.recordVerdict(ctx, record.Encounter, verdict, request.Idempotency{})
 	return err
 }
@@ -162,10 +150,6 @@ func findSetAside(a *watchlist.Attachment) watchlist.QueryID {
 func checkAbsence(records *access.Records, id watchlist.AdjudicationID, f *watchlist.Finding) error {
 	if !f.Step.DidNotCome {
 		return nil
-	}
-	if !records.HasCases() {
-		return request.FailDetail("upgrade_unfinished", "A passenger can be closed as not come once every node and this post's home run "+
-			"the new version. Until then, give inconclusive with a ground, and say so in the note.")
 	}
 	a, err := records.Adjudications.Adjudication(id)
 	if f.SameAs != "" || (err == nil && records.ReadStop(&a).WasSeen()) {

@@ -136,13 +136,7 @@ func (h *Handler) recordVerdict(
 	if err := checkAbsence(h.Records, id, &f); err != nil {
 		return out, err
 	}
-	findings := []watchlist.Finding{f}
-	if h.Records.HasStops() {
-		findings = append(findings, h.referOtherLeads(id, &f, in.leads)...)
-	} else if step.Verdict == watchlist.VerdictConfirmed {
-		// A late verdict changes nothing in any release, so no hit is made during an upgrade or by a verdict that is sent on later.
-		step.Late = h.Records.FindAlert(&watchlist.Adjudication{Encounter: e}).Ended != ""
-	}
+	findings := append([]watchlist.Finding{f}, h.referOtherLeads(id, &f, in.leads)...)
 	out, stop, err := h.replicateVerdict(ctx, id, findings, i)
 	if err != nil {
 		return out, err

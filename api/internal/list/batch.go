@@ -78,9 +78,6 @@ func writeItems[T any](
 		puts, ids := takeChunk(items)
 		body := makeCommand(puts)
 		r, err := proposeLines(ctx, env, idem.ForPart(n), body, ids)
-		if b, ok := body.(command.EntryBatch); ok && slices.ContainsFunc(b.Items, func(p command.EntryPut) bool { return p.TermsOnly }) {
-			err = explainTermsWait(err)
-		}
 		if err != nil {
 			return 0, err
 		}

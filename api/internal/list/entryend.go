@@ -34,7 +34,7 @@ func (h *Editor) WithdrawEntry(ctx context.Context, req gen.WithdrawEntryRequest
 		if before.Status == watchlist.StatusWithdrawn {
 			w, err = h.correctEnding(ctx, idem.ForPart(try), put, &before)
 		} else {
-			w, err = h.putWithdrawal(ctx, idem.ForPart(try), put)
+			w, err = h.putTerms(ctx, idem.ForPart(try), put)
 		}
 		if shouldRetry(err, req.Params.IfMatch, try) {
 			continue
@@ -60,8 +60,7 @@ func (h *Editor) nameSuccessor(ctx context.Context, id watchlist.EntryID, w *cli
 
 var endingCorrected = client.Warning{
 	Pointer: "/kind", Code: "ending_corrected",
-	Detail: "the earlier ending is corrected: call whoever holds somebody and is cut off or on an older version, where the old " +
-		"order stays",
+	Detail: "the earlier ending is corrected: call whoever holds somebody and is cut off, where the old order stays",
 }
 
 // correctEnding proposes the withdrawal of an entry that is withdrawn already: a correction, or the repetition of a request.
@@ -71,14 +70,11 @@ func (h *Editor) correctEnding(
 	isCorrection := lifecycle.CorrectsEnding(&p.Entry, before)
 	err = request.Fail("bad_transition")
 	if isCorrection || idem.Key != "" {
-		w, err = h.putWithdrawal(ctx, idem, p)
+		w, err = h.putTerms(ctx, idem, p)
 	}
 	switch isRefused := request.HasCode(err, "bad_transition"); {
 	case isRefused && before.End.Kind == watchlist.EndMerged:
 		return w, explainMerged(before)
-	case isRefused && isCorrection:
-		return w, request.FailDetail("upgrade_unfinished", "An ending can be corrected once the operator has updated the nodes that "+
-			"'vigie cluster members' names. Until then, call the posts that hold somebody.")
 	case isRefused:
 		return w, request.FailDetail("bad_transition", "The entry is withdrawn already. To correct its ending, give a kind and a new reason.")
 	case err != nil || w.Replayed:
@@ -88,28 +84,6 @@ func (h *Editor) correctEnding(
 	event.Changes = append(event.Changes, "ending_corrected")
 	w.Warnings = append(w.Warnings, endingCorrected)
 	return w, nil
-}
-
-// putWithdrawal proposes a withdrawal. Nobody must stay wanted until an upgrade ends, so the kind is left out while some member
-// can't read it. An executed alert waits instead, because that member would order the prisoner's release.
-func (h *Editor) putWithdrawal(ctx context.Context, idem request.Idempotency, p command.EntryPut) (client.EntryWritten, error) {
-	w, err := h.putTerms(ctx, idem, p)
-	kind := p.Entry.End.Kind
-	if kind == "" || !request.HasCode(err, "upgrade_unfinished") {
-		return w, err
-	}
-	if kind == watchlist.EndExecuted || kind == watchlist.EndMerged {
-		const detail = "A node of an older version would order the person's release. End the entry once the operator has updated the " +
-			"nodes that 'vigie cluster members' names."
-		return w, &request.Error{Code: "upgrade_unfinished", Detail: detail, Cause: err}
-	}
-	p.Entry.End = watchlist.AlertEnd{}
-	w, err = h.putTerms(ctx, idem, p)
-	w.Warnings = append(w.Warnings, client.Warning{
-		Pointer: "/kind", Code: "kind_not_kept",
-		Detail: "a node runs an older version, so the entry has ended without its kind: call the posts that hold somebody on it",
-	})
-	return w, err
 }
 
 // MergeEntry merges a duplicate into another entry.

@@ -278,52 +278,13 @@ func shouldRetry(err error, ifMatch string, try int) bool {
 	return err != nil && ifMatch == "" && try < 3 && request.AsError(err).Code == "revision_conflict"
 }
 
-// termsNeedUpgrade is the answer to a change of terms that some member could not read yet.
-const termsNeedUpgrade = "The entry is too large for this change until every node runs the new version. Shorten one of its texts in " +
-	"the same change, or ask the operator to update the nodes that 'vigie cluster members' names."
-
-// putTerms proposes a change that touches only the terms of an entry. The whole entry goes first, because older members
-// read nothing else; if it leaves no room for the change, the terms go alone.
+// putTerms proposes a change that touches only the terms of an entry. If the whole entry leaves no room for the change, the terms go alone.
 func (h *Editor) putTerms(ctx context.Context, idem request.Idempotency, p command.EntryPut) (client.EntryWritten, error) {
 	w, err := h.putEntry(ctx, idem, p)
 	if !errors.Is(err, watchlist.ErrTooLarge) {
 		return w, err
 	}
-	w, err = h.putEntry(ctx, idem, p.KeepTermsOnly())
-	if request.HasCode(err, "upgrade_unfinished") && p.Op == command.OpWithdraw {
-		w, err = h.withdrawAbridged(ctx, idem, p)
-	}
-	return w, explainTermsWait(err)
-}
-
-// withdrawAbridged withdraws a large entry while some member runs an older release: nobody must stay wanted until an upgrade
-// ends. It makes room by leaving out one part after another. The entry's history keeps the version before.
-func (h *Editor) withdrawAbridged(ctx context.Context, idem request.Idempotency, p command.EntryPut) (client.EntryWritten, error) {
-	e := &p.Entry
-	for _, leaveOut := range []func(){
-		func() { e.Assessments = "" },
-		func() { e.Facts = "" },
-		func() { e.Names = e.Names[:min(len(e.Names), 1)] },
-		func() { e.Caveats, e.Distinct, e.Births = nil, nil, nil },
-	} {
-		leaveOut()
-		if w, err := h.putEntry(ctx, idem, p); !errors.Is(err, watchlist.ErrTooLarge) {
-			w.Warnings = []client.Warning{{
-				Pointer: "/reason", Code: "entry_abridged",
-				Detail: "to make room for the reason while a node runs an older version, some texts are now only in the entry's history",
-			}}
-			return w, err
-		}
-	}
-	return client.EntryWritten{}, watchlist.ErrUpgrading
-}
-
-// explainTermsWait returns the refusal of a change of terms during an upgrade its remedy, and returns other errors as they are.
-func explainTermsWait(err error) error {
-	if request.HasCode(err, "upgrade_unfinished") {
-		return &request.Error{Code: "upgrade_unfinished", Detail: termsNeedUpgrade, Cause: err}
-	}
-	return err
+	return h.putEntry(ctx, idem, p.KeepTermsOnly())
 }
 
 // differsInTermsOnly reports whether a version of an entry says the same of person and case as the one before, nil for none.
@@ -365,7 +326,7 @@ func applyInput(e *watchlist.Entry, in *client.EntryInput) error {
 		errs = append(errs, unclear...)
 	}
 	e.Names = names
-	if in.Objects != nil { // A client of an older release sends none, and must not remove them.
+	if in.Objects != nil { // A request that says nothing of them leaves them.
 		stored := e.Objects
 		e.Objects = wire.MapOrNil(in.Objects, wire.ObjectIn)
 		errs = append(errs, object.Check(e.Objects, stored...)...)

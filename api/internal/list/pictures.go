@@ -9,7 +9,6 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // unencodable lists the refusals of a photo that a person can still look at. Among several faces the caller has to choose.
@@ -33,11 +32,10 @@ func (h *Editor) enrolPhoto(ctx context.Context, id string, in *client.PhotoInpu
 	return face, kept, err
 }
 
-// shouldKeepPicture reports whether a refused photo is kept. It is not while an older member would count it as a face.
+// shouldKeepPicture reports whether a refused photo is kept.
 func (h *Editor) shouldKeepPicture(c *request.Call, err error) bool {
 	refusal, refused := errors.AsType[*watchlist.FaceError](err)
-	return refused && c.KeepsPictures && slices.Contains(unencodable, refusal.Code) &&
-		h.Cluster.Status().Reader >= int(command.LifecycleReader)
+	return refused && c.KeepsPictures && slices.Contains(unencodable, refusal.Code)
 }
 
 // warnOfLimitation says what a weak reference or a mere picture can still catch.

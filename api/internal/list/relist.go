@@ -56,7 +56,7 @@ func (h *Editor) unmergeEntry(
 	c, into := request.CallOf(ctx), ended.End.Into
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Entry, req.Body)
 	r, err := h.Propose(ctx, idem, command.EntryMerge{Duplicate: ended.ID, Into: into, Reason: req.Body.Reason, Undo: dates})
-	if request.HasCode(err, "bad_transition") || (into == "" && request.HasCode(err, "upgrade_unfinished")) {
+	if request.HasCode(err, "bad_transition") {
 		return nil, request.FailDetail("bad_transition", notEndedDetail)
 	}
 	if err != nil {

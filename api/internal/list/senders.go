@@ -52,7 +52,7 @@ func (s *Senders) resolveBatch(c *request.Call, prefix, name string, isUndo bool
 	return scoped, err
 }
 
-// storeSent stores versions in commands that fit the log. While an upgrade is unfinished, the history has to do.
+// storeSent stores versions in commands that fit the log.
 func (s *Senders) storeSent(ctx context.Context, versions []watchlist.SentVersion) error {
 	var items []*batchItem[watchlist.SentVersion]
 	for _, version := range versions {
@@ -67,8 +67,7 @@ func (s *Senders) storeSent(ctx context.Context, versions []watchlist.SentVersio
 	for len(items) > 0 {
 		chunk, _ := takeChunk(items)
 		items = items[len(chunk):]
-		_, err := s.Propose(ctx, request.Idempotency{}, command.SentPut{Versions: chunk})
-		if err != nil && !request.HasCode(err, "upgrade_unfinished") {
+		if _, err := s.Propose(ctx, request.Idempotency{}, command.SentPut{Versions: chunk}); err != nil {
 			return err
 		}
 	}

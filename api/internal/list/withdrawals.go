@@ -43,9 +43,6 @@ func (h *Importer) WithdrawGone(ctx context.Context, req gen.WithdrawGoneRequest
 	}
 	report := client.ImportReport{Batch: req.Batch}
 	report.Index, err = writeItems(ctx, h.Env, request.Idempotency{}, items, makeEntryBatch(batch, ""))
-	if request.HasCode(err, "upgrade_unfinished") {
-		err = h.withdrawSingly(ctx, items)
-	}
 	if err == nil {
 		err = h.Senders.storeSent(ctx, collectSent(items))
 	}
@@ -193,37 +190,6 @@ func (h *Importer) nameSuccessors(ctx context.Context, items []*entryItem) error
 
 // maxNameChecks is the most withdrawals of one request whose successors are also looked for by name, which takes a search each.
 const maxNameChecks = 1000
-
-// withdrawSingly withdraws outside the batch what older members can't read in one: nobody must stay wanted until an upgrade ends.
-func (h *Importer) withdrawSingly(ctx context.Context, items []*entryItem) error {
-	c := request.CallOf(ctx)
-	for _, it := range items {
-		if it.size == 0 {
-			continue
-		}
-		old, err := h.Entries.Entry(it.put.Entry.ID)
-		if err != nil {
-			return err
-		}
-		if old.Status == watchlist.StatusWithdrawn {
-			continue
-		}
-		audited := c.Event.Entries
-		put := command.EntryPut{Op: command.OpWithdraw, Entry: *old.WithTerms(&it.put.Entry), IfRevision: it.put.IfRevision}
-		written, err := h.Editor.putWithdrawal(ctx, request.Idempotency{}, put)
-		c.Event.Entries = audited
-		c.RecordSubject(old.ID, false)
-		if err != nil {
-			it.result = rejectLine(it.result.Line, err)
-			continue
-		}
-		it.result.Warnings = append(written.Warnings, client.Warning{
-			Pointer: "/entries", Code: "withdrawn_for_good",
-			Detail: "a node runs an older version, so an undo will not list this entry again",
-		})
-	}
-	return nil
-}
 
 // maxSuperseded is the most entries that one command can keep withdrawn.
 const maxSuperseded = 1000

@@ -119,6 +119,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		Expiries:           h.listExpiries(request.CallOf(ctx).Caller.Principal), ServiceFlags: flags, RecoveryTasks: recovery,
 		SetupTasks:     wire.MapOrNil(st.SetupTasks, wire.AdviceOut),
 		AccessWarnings: warnings, EdgePosts: posts, AddressProblem: h.describeAddress(),
+		OutdatedPartners: st.OutdatedPartners,
 		RetentionWarning: wire.AdviceOut(period.WarnOfRetention(st.Settings.Ended)),
 	}, nil
 }
@@ -399,7 +400,7 @@ func homeOut(h *backend.HomeStatus) client.Home {
 		return client.Home{}
 	}
 	return client.Home{
-		Post: h.Post, Addresses: h.Addresses, Linked: h.Linked, Removed: h.Removed, Unconfirmed: h.Unconfirmed,
+		Post: h.Post, Addresses: h.Addresses, Linked: h.Linked, Removed: h.Removed, Unconfirmed: h.Unconfirmed, Outdated: h.Outdated,
 		Supervisors: h.Supervisors, PhotosHeld: h.PhotosHeld, PhotosMissing: h.PhotosMissing,
 	}
 }

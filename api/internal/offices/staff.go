@@ -25,9 +25,9 @@ var (
 	}
 	takesNoStaff = doubt{
 		code: "takes_no_staff",
-		fr:   "POST n’a encore pris aucun compte du centre. Démarrez-le, ou mettez-le à niveau s’il est en version 1.1.0 ou antérieure.",
-		en:   "POST has taken no accounts from its home yet. Start it, or upgrade it if it runs version 1.1.0 or older.",
-		pt:   "POST ainda não recebeu contas do centro. Inicie-o, ou atualize-o se tiver a versão 1.1.0 ou anterior.",
+		fr:   "POST n’a encore pris aucun compte du centre. Démarrez-le, et vérifiez sa liaison.",
+		en:   "POST has taken no accounts from its home yet. Start it, and check its link.",
+		pt:   "POST ainda não recebeu contas do centro. Inicie-o e verifique a ligação.",
 	}
 	unconfirmed = doubt{
 		code: "post_unconfirmed",

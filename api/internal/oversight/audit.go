@@ -6,8 +6,6 @@ import (
 	"encoding/hex"
 	"errors"
 	"regexp"
-	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -21,7 +19,6 @@ import (
 	"vigie/internal/backend"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
 )
 
@@ -203,9 +200,6 @@ func (h *Handler) checkJournal(c *request.Call, d backend.JournalDisclosure) (ba
 	if d.Account, err = h.resolveAccount(d.Account); err != nil {
 		return d, err
 	}
-	if err := h.checkPost(d.Post); err != nil {
-		return d, err
-	}
 	if d.Entry != "" {
 		c.Event.Entries = []watchlist.EntryID{d.Entry}
 	}
@@ -259,34 +253,4 @@ func (h *Handler) findPostAccount(account string) string {
 		}
 	}
 	return ""
-}
-
-// checkPost refuses a post that differs only in spelling from one that accounts have, for the same reason as resolveAccount. A post
-// that nobody has now passes, because it may be in the log. From feature level 10 on, every node finds a post in all its spellings.
-func (h *Handler) checkPost(post string) error {
-	if post == "" || post == h.Post || h.Cluster.Status().Reader >= int(command.LifecycleReader) {
-		return nil
-	}
-	users, err := h.AccountList.Users()
-	if err != nil {
-		return err
-	}
-	keys, err := h.AccountList.APIKeys()
-	if err != nil {
-		return err
-	}
-	known := []string{h.Post}
-	for i := range users {
-		known = append(known, users[i].Post)
-	}
-	for i := range keys {
-		known = append(known, keys[i].Post)
-	}
-	if slices.Contains(known, post) {
-		return nil
-	}
-	if i := slices.IndexFunc(known, func(x string) bool { return watchlist.SameOffice(x, post) }); i >= 0 {
-		return request.FailField("invalid", "/post", "unknown_value", "the post is written "+strconv.Quote(known[i]))
-	}
-	return nil
 }

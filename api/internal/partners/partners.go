@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/hex"
-	"errors"
 	"slices"
 	"strconv"
 
@@ -231,10 +230,6 @@ func (h *Handler) RemovePartner(ctx context.Context, req gen.RemovePartnerReques
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Country, nil)
 	drop := command.PartnerDrop{Country: watchlist.Country(req.Country), TakesBack: !req.Params.Forget}
 	r, err := h.Propose(ctx, idem, drop)
-	if errors.Is(err, watchlist.ErrUpgrading) {
-		drop.TakesBack = false // Some member can't take the list back yet.
-		r, err = h.Propose(ctx, idem, drop)
-	}
 	if !drop.TakesBack {
 		request.CallOf(ctx).Event.Changes = []string{"list_not_taken_back"}
 	}

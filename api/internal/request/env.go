@@ -114,9 +114,6 @@ func (env *Env) ProposeWithin(ctx context.Context, patience time.Duration, i Ide
 	switch {
 	case errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, watchlist.ErrNoLeader):
 		return r, &Error{Code: "outcome_unknown", Cause: err}
-	case errors.Is(err, watchlist.ErrUpgrading) && e.MinReader == command.DetailsReader &&
-		(body.Kind() == command.KindEntryPut || body.Kind() == command.KindEntryBatch):
-		return r, &Error{Code: "upgrade_unfinished", Detail: detailsNeedUpgrade, Cause: err}
 	case err != nil:
 		return r, err
 	case r.Code != command.OK:
@@ -130,10 +127,6 @@ func (env *Env) ProposeWithin(ctx context.Context, patience time.Duration, i Ide
 	}
 	return r, nil
 }
-
-// detailsNeedUpgrade is the answer to an entry that some member could not read yet.
-const detailsNeedUpgrade = "An entry can have parents, warnings and contact once every node runs the new version. Leave them out for " +
-	"now, or ask the operator to update the nodes that 'vigie cluster members' names."
 
 // ownWriteTimeout bounds the wait for a write to come back from the leader.
 const ownWriteTimeout = time.Second

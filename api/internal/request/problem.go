@@ -213,7 +213,8 @@ var problemKinds = map[string]problemKind{
 		"or did not take over in time; nothing was changed. GET /v1/cluster shows how the nodes do.", 5 * time.Second},
 	"upgrade_unfinished": {
 		503, "Upgrade unfinished",
-		"Not every node runs the version that this needs yet. Ask the operator to update the others.", time.Minute,
+		"Not every node runs the version that this needs; nothing was written. Searches go on. Ask the operator to upgrade or remove " +
+			"the nodes that 'vigie status' names.", time.Minute,
 	},
 	"post_removed": {503, "Post removed", "Its home has removed this post, which has no list: call the centre.", time.Minute},
 	"node_diverged": {503, "Node diverged", "The node's state differs from the majority's. " +

@@ -145,8 +145,7 @@ func (h *Handler) auditLead(c *request.Call, l *watchlist.Lead) {
 	for _, x := range l.Candidates {
 		c.Event.Entries = append(c.Event.Entries, x.Entry.ID)
 	}
-	// An earlier release would leave the scores of other entries in a court's excerpt.
-	if slices.Contains(c.Event.Evidence, watchlist.EvidenceFace) && h.Receipts.HasStops() {
+	if slices.Contains(c.Event.Evidence, watchlist.EvidenceFace) {
 		lifecycle.NoteFaceScores(&c.Event, slices.Concat(l.Candidates, l.Withheld))
 	}
 	for _, x := range l.Documents {

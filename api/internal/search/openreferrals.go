@@ -14,8 +14,6 @@ import (
 const (
 	// openWithin is how far back open referrals are looked for.
 	openWithin = 12 * time.Hour
-	// openTimeout is how long a lead at an edge post waits for the home cluster, which has the records.
-	openTimeout = time.Second
 )
 
 // findOpenReferrals lists who waits or is held at the caller's post on what a lead shows. The referred travellers are never
@@ -29,8 +27,6 @@ func (h *Handler) findOpenReferrals(ctx context.Context, lead *client.Lead) (out
 	if err != nil {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, openTimeout)
-	defer cancel()
 	var entries []watchlist.EntryID
 	for _, x := range lead.Candidates {
 		entries = append(entries, watchlist.EntryID(x.EntryId))
@@ -47,10 +43,10 @@ func (h *Handler) findOpenReferrals(ctx context.Context, lead *client.Lead) (out
 		h.Logger.Warn("the open referrals could not be read for a lead", "error", err)
 	}
 	for _, r := range list {
-		id, shown := string(r.Entry), slices.Contains(entries, r.Entry)
-		if shown && (r.Status == watchlist.VerdictPossible || r.State.Ticket != "") { // An older home also lists decided ones.
+		if slices.Contains(entries, r.Entry) {
 			out = append(out, client.OpenReferral{
-				Id: string(r.ID), EntryId: id, SearchedAt: wire.TimeAt(r.SearchedAt), Colleague: r.Details.Colleague, Ticket: r.State.Ticket,
+				Id: string(r.ID), EntryId: string(r.Entry), SearchedAt: wire.TimeAt(r.SearchedAt), Colleague: r.Details.Colleague,
+				Ticket: r.State.Ticket,
 			})
 		}
 	}

@@ -27,7 +27,7 @@ type HourCount struct {
 type NodeActivity struct {
 	Node  watchlist.NodeID `cbor:"1,keyasint"`
 	Hours []HourCount      `cbor:"2,keyasint,omitempty"`
-	// Missing says why Hours may lack searches: "unreachable", "older_release", "log_incomplete", "removed" or "edge_post".
+	// Missing says why Hours may lack searches: "unreachable", "log_incomplete", "removed" or "edge_post".
 	Missing string `cbor:"3,keyasint,omitempty"`
 }
 
@@ -56,10 +56,7 @@ func (s *Service) CountActivity(ctx context.Context, since int64) ([]NodeActivit
 }
 
 func (s *Service) askActivity(ctx context.Context, member watchlist.NodeID, since int64) (out NodeActivity) {
-	switch err := rpc.PostLimit(ctx, s.Net.Client(), member, pathActivity, since, &out, maxLongReply); {
-	case errors.Is(err, rpc.ErrUnknownRequest):
-		return NodeActivity{Node: member, Missing: "older_release"}
-	case err != nil:
+	if err := rpc.PostLimit(ctx, s.Net.Client(), member, pathActivity, since, &out, maxLongReply); err != nil {
 		return NodeActivity{Node: member, Missing: "unreachable"}
 	}
 	return out

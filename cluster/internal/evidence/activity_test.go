@@ -74,10 +74,3 @@ func (olderMember) RoundTrip(r *http.Request) (*http.Response, error) {
 	http.NotFound(answer, r)
 	return answer.Result(), nil
 }
-
-func TestActivityNamesAnOlderRelease(t *testing.T) {
-	s := Service{Net: olderMember{}}
-	if got := s.askActivity(t.Context(), "old", 0); got.Node != "old" || got.Missing != "older_release" {
-		t.Errorf("%+v", got)
-	}
-}

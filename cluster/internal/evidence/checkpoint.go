@@ -150,7 +150,7 @@ func (s *Service) nextCheckpoint(log heldLog, last watchlist.AuditCheckpoint, up
 	if log.copy != nil {
 		return s.nextCopyCheckpoint(log, last, upTo)
 	}
-	if log.id == s.Self && s.canTellPost() {
+	if log.id == s.Self {
 		c.Post = s.Post
 	}
 	from := func(first uint64) ([]watchlist.AuditEvent, error) {

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"vigie/cluster/internal/rpc"
-	"vigie/watchlist/command"
 )
 
 // announceInterval is how often a node tries to tell the cluster its post.
@@ -20,17 +19,11 @@ func (s *Service) announcePost(ctx context.Context) {
 			return
 		}
 		// A node that is cut off must not read its log again and again.
-		if !s.canTellPost() || s.Linearizable(ctx) != nil {
+		if s.Linearizable(ctx) != nil {
 			continue
 		}
 		if _, err := s.Checkpoint(ctx, true); err != nil {
 			s.Log.Debug("the cluster does not know this node's post yet", "error", err)
 		}
 	}
-}
-
-// canTellPost reports whether every member reads a checkpoint that names a post.
-func (s *Service) canTellPost() bool {
-	level, err := s.Replica.Registry.Reader()
-	return err == nil && level >= command.LifecycleReader
 }

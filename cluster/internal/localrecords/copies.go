@@ -27,7 +27,7 @@ const copiesLabel = "vigie/record-copies/1"
 
 // copiesFile is the content of the sealed file.
 type copiesFile struct {
-	// Served tells that the home sends copies. A home of an older release does not.
+	// Served tells that the home has sent copies.
 	Served bool `cbor:"1,keyasint,omitempty"`
 	// Epoch is that of the home's feed, and After the home's place up to which the copies are complete.
 	// A record of an earlier epoch has the Index 0.

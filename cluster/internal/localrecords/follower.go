@@ -87,8 +87,7 @@ func (f *Follower) CatchUp(ctx context.Context, minIndex uint64) error {
 	defer f.fetching.Unlock()
 	for {
 		have := f.Copies.snapshot()
-		query := feedserve.RecordsQuery{Epoch: have.Epoch, After: have.After, MinIndex: minIndex}
-		query.WantsNames = have.HomeLevel >= command.StopsReader
+		query := feedserve.RecordsQuery{Epoch: have.Epoch, After: have.After, MinIndex: minIndex, WantsNames: true}
 		page, err := f.Fetch(ctx, query)
 		if errors.Is(err, feedserve.ErrReturnDue) {
 			// The home's records would replace copies that may know more.

@@ -12,7 +12,6 @@ import (
 	"vigie/cluster/registry"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // sources names the state of everything that the local records follow from. Entries end by their date, so the time is part of it.
@@ -151,10 +150,8 @@ func (v *View) applyFinding(records recordSet, f *watchlist.Finding) error {
 	if err != nil {
 		return err
 	}
-	if f.Basis != nil && v.hasLevel(command.ChronologyReader) {
+	if f.Basis != nil {
 		stop.TakeInOrder(f, at)
-	} else if f.Basis != nil {
-		stop.Take(f, at)
 	} else if f.Step != nil {
 		// The verdict takes effect only in the cluster. Until then it shows that somebody waits, or has been let go.
 		step := *f.Step
@@ -219,17 +216,7 @@ func (v *View) readStop(records recordSet, a *watchlist.Adjudication, now int64,
 	if err != nil {
 		return nil, err
 	}
-	if v.HasStops() {
-		stop.Unite()
-	} else {
-		stop.LinkSiblings()
-	}
-	if v.HasReversals() {
-		stop.MakeReversible()
-	}
-	if v.HasCases() {
-		stop.FollowCase()
-	}
+	stop.UseCurrentRules()
 	for _, l := range stop {
 		records[l.Record.ID] = l.Record
 	}

@@ -22,7 +22,7 @@ const (
 // ReturnFirst returns the copies before the post gets a restored home's list, which may have a partner's entry again that was refused.
 // The list matters more, so after a failure the follower tries again by itself.
 func (f *Follower) ReturnFirst(ctx context.Context) {
-	if f.Copies.snapshot().HomeLevel < command.RestoresReader {
+	if !f.Copies.AreServed() {
 		return
 	}
 	f.fetching.Lock()

@@ -12,7 +12,6 @@ import (
 	"vigie/internal/lifecycle"
 	"vigie/internal/loss"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // Config is what a View needs of its node.
@@ -205,34 +204,11 @@ func (v *View) IsRemoved() bool {
 	return h != nil && h.Removed
 }
 
-// DecidesAlone reports whether this node may let verdicts and measures take effect before the cluster has them. It may not while the
-// cluster that must take them later runs an older release, or after its home has removed it.
+// DecidesAlone reports whether this node may let verdicts and measures take effect before the cluster has them. An edge post may not
+// until it has the copies of its records, or after its home has removed it.
 func (v *View) DecidesAlone() bool {
-	if h := v.Home(); h != nil && (h.Removed || !v.Copies.AreServed()) {
-		return false
-	}
-	level, err := v.Registry.Reader()
-	return err == nil && level >= command.LifecycleReader
-}
-
-// HasCustody is HasStops for command.CustodyReader.
-func (v *View) HasCustody() bool { return v.hasLevel(command.CustodyReader) }
-
-// HasReversals is HasStops for command.ReversalsReader.
-func (v *View) HasReversals() bool { return v.hasLevel(command.ReversalsReader) }
-
-// HasCases is HasStops for command.CasesReader.
-func (v *View) HasCases() bool { return v.hasLevel(command.CasesReader) }
-
-// HasStops reports whether this node and the cluster that stores its records have both reached command.StopsReader.
-func (v *View) HasStops() bool { return v.hasLevel(command.StopsReader) }
-
-func (v *View) hasLevel(least uint16) bool {
-	if v.IsEdgePost() && v.Copies.snapshot().HomeLevel < least {
-		return false
-	}
-	level, err := v.Registry.Reader()
-	return err == nil && level >= least
+	h := v.Home()
+	return h == nil || (!h.Removed && v.Copies.AreServed())
 }
 
 // IsAppointed reports whether an account with a role of the second line counts as such. At an edge post the home decides that.

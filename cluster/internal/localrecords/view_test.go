@@ -12,7 +12,6 @@ import (
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 const (
@@ -122,19 +121,16 @@ func TestClientResumesAfterARestartWithinTheSecond(t *testing.T) {
 
 func TestWhoDecidesAlone(t *testing.T) {
 	for name, c := range map[string]struct {
-		level          uint16
 		home           *watchlist.Home
 		isServed, want bool
 	}{
-		"member":                     {level: command.LifecycleReader, want: true},
-		"member of an older cluster": {level: command.LifecycleReader - 1},
-		"post":                       {level: command.Reader, home: &watchlist.Home{}, isServed: true, want: true},
-		"post of an older home":      {level: command.Reader, home: &watchlist.Home{}},
-		"removed post":               {level: command.Reader, home: &watchlist.Home{Removed: true}, isServed: true},
+		"member":              {want: true},
+		"post":                {home: &watchlist.Home{}, isServed: true, want: true},
+		"post without copies": {home: &watchlist.Home{}},
+		"removed post":        {home: &watchlist.Home{Removed: true}, isServed: true},
 	} {
 		n := newTestNode(t)
 		n.home = c.home
-		must(t, n.Registry.Update(1, 1, func(tx *registry.Tx) error { return tx.PutReader(c.level) }))
 		if c.isServed {
 			must(t, n.Copies.update(func(f *copiesFile) { f.addPage(&feedserve.RecordsPage{Epoch: 1}, "kidira") }))
 		}

@@ -210,7 +210,7 @@ func (s *Service) serveAnnounce(ctx context.Context, a announcement) (got datadi
 	return got, err
 }
 
-// askAddress implements doubles.Watch.AskAddress. A member of an earlier release states no address.
+// askAddress implements doubles.Watch.AskAddress.
 func (s *Service) askAddress(ctx context.Context, id watchlist.NodeID) string {
 	// The announcer waits only so long, and a member that has moved must not lose its turn to its old address.
 	ctx, cancel := context.WithTimeout(ctx, s.ElectionWait/2)

@@ -119,8 +119,8 @@ func resetAlone(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadi
 		return plan, err
 	}
 	reader, err := rep.Registry.Reader()
-	if err == nil && reader < command.ClockResetReader {
-		err = CheckResetResult(p.Apply(ctx, command.New(replica.NodeActor, command.ReaderPut{Version: command.ClockResetReader}), nil))
+	if err == nil && reader < command.OldestReader {
+		err = CheckResetResult(p.Apply(ctx, command.New(replica.NodeActor, command.ReaderPut{Version: command.OldestReader}), nil))
 	}
 	if err != nil {
 		return nil, err

@@ -312,23 +312,22 @@ func (r *recovery) forget(ctx context.Context, dir datadir.Layout, cfg *Config, 
 		if err != nil {
 			return 0, "", fmt.Errorf("reading what partners are told: %w", err)
 		}
-		if open := (command.BorderEpoch{IfEpoch: last}); last < r.Plan.Epoch { // else an interrupted recovery did it
+		if last < r.Plan.Epoch { // else an interrupted recovery did it
+			open := command.BorderEpoch{IfEpoch: last}
 			if last+1 < r.Plan.Epoch {
 				open.To = r.Plan.Epoch
 			}
 			envs = append(envs, command.New(replica.NodeActor, open))
 		}
-		if reader, err := rep.Registry.Reader(); err != nil {
-			return 0, "", fmt.Errorf("reading what members understand: %w", err)
-		} else if reader >= command.FeedsReader {
-			envs = append(envs, command.New(replica.NodeActor, command.FeedsLost{}))
-		}
+		envs = append(envs, command.New(replica.NodeActor, command.FeedsLost{}))
 	}
 	restored, err := r.listRestoreCommands(rep.Registry, left)
 	if err != nil {
 		return 0, "", err
 	}
-	for _, env := range append(envs, restored...) {
+	// Members that are older than command.OldestReader stop at this command, until they are upgraded.
+	first := command.New(replica.NodeActor, command.ReaderPut{Version: command.OldestReader})
+	for _, env := range slices.Concat([]command.Envelope{first}, envs, restored) {
 		res, err := p.Apply(ctx, env, nil)
 		if err != nil {
 			return 0, "", fmt.Errorf("rewriting the members: %w", err)
@@ -358,14 +357,9 @@ func (r *recovery) listRestoreCommands(reg *registry.Store, left int64) (out []c
 		out = append(out, command.New(replica.NodeActor, command.ReaderPut{Version: level}))
 	}
 	r.Plan.HoldsAccess = r.operator != nil && level >= command.DismissalsReader
-	switch {
-	case r.Plan.HoldsAccess:
-		out = append(out, command.New(replica.NodeActor, command.StateRestored{From: left, HoldsAccess: true}),
-			command.New("local", command.APIKeyPut{Key: *r.operator}))
-	case level >= command.RestoresReader:
-		out = append(out, command.New(replica.NodeActor, command.StateRestored{From: left}))
-	case level >= command.LifecycleReader:
-		out = append(out, command.New(replica.NodeActor, command.StateRestored{}))
+	out = append(out, command.New(replica.NodeActor, command.StateRestored{From: left, HoldsAccess: r.Plan.HoldsAccess}))
+	if r.Plan.HoldsAccess {
+		out = append(out, command.New("local", command.APIKeyPut{Key: *r.operator}))
 	}
 	return out, nil
 }

@@ -130,11 +130,7 @@ func nextEpoch(reg *registry.Store, now time.Time) (uint64, error) {
 	if err != nil || last == 0 {
 		return 0, err
 	}
-	reader, err := reg.Reader()
-	if reader < command.EpochsReader {
-		return last + 1, err
-	}
-	return feed.NextEpoch(last, now.UnixMilli()), err
+	return feed.NextEpoch(last, now.UnixMilli()), nil
 }
 
 // lastEpoch is that of the feeds, 0 where there are none.

@@ -69,7 +69,7 @@ func (s *Service) runCopies(ctx context.Context) {
 }
 
 func (s *Service) makesCopies() bool {
-	return !s.IsEdgePost() && s.IsLoaded() && s.Stamp().Connected && s.requireLevel(command.ReversalsReader) == nil
+	return !s.IsEdgePost() && s.IsLoaded() && s.Stamp().Connected
 }
 
 // readHit returns a record's stop if its attachment is evidence now, and otherwise nil.

@@ -49,7 +49,7 @@ func (s *Service) runCorrections(ctx context.Context) {
 
 func (r *correctionRelay) announceAll(ctx context.Context) error {
 	r.unannounced = append(r.unannounced, r.Store.takeCorrected()...)
-	if len(r.unannounced) == 0 || !r.Stamp().Connected || r.requireLevel(command.StopsReader) != nil {
+	if len(r.unannounced) == 0 || !r.Stamp().Connected {
 		return nil
 	}
 	due := r.unannounced

@@ -177,7 +177,7 @@ func (s *Service) fetch(ctx context.Context, st stop, found *location) {
 	for range others {
 		r := <-replies
 		found.files = append(found.files, r.files...)
-		if r.err != nil && !errors.Is(r.err, rpc.ErrUnknownRequest) {
+		if r.err != nil {
 			found.state = watchlist.AttachmentUnreachable
 		}
 		if found.isComplete(st) {

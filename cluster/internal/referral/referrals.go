@@ -21,15 +21,8 @@ const (
 )
 
 // Referrals returns the referrals of an account, as soon as they differ from those seen, or when the wait or ctx ends.
-// An edge post without copies asks its home. current is false if the answer may lack decisions, because the link is down.
+// current is false if the answer may lack decisions: the link is down, or an edge post has not got its copies yet.
 func (s *Service) Referrals(ctx context.Context, q watchlist.ReferralQuery) (list []watchlist.Referral, current bool, err error) {
-	if s.IsEdgePost() && !s.Copies.AreServed() {
-		list, err := s.Home.AskReferrals(ctx, q)
-		if err != nil {
-			s.Log.Debug("the home cluster did not tell what became of referrals", "error", err)
-		}
-		return list, err == nil, nil
-	}
 	ctx, cancel := context.WithTimeout(ctx, min(q.Wait, maxWait))
 	defer cancel()
 	since := s.Now().Add(-min(q.Within, maxWithin)).UnixMilli()
@@ -37,7 +30,7 @@ func (s *Service) Referrals(ctx context.Context, q watchlist.ReferralQuery) (lis
 		seen := s.LastChange(s.findDesk(&q))
 		list, err := s.listReferrals(&q, since)
 		if err != nil || watchlist.ReferralsVersion(list) != q.Seen || !s.awaitChange(ctx, s.findDesk(&q), seen) {
-			return list, s.Stamp().Connected, err
+			return list, s.Stamp().Connected && (!s.IsEdgePost() || s.Copies.AreServed()), err
 		}
 	}
 }
@@ -47,7 +40,7 @@ func (s *Service) findDesk(q *watchlist.ReferralQuery) watchlist.Desk {
 	if s.IsEdgePost() {
 		return watchlist.Desk{}
 	}
-	return watchlist.Desk{Account: q.By, Post: q.Post, EdgePost: q.EdgePost}
+	return watchlist.Desk{Account: q.By, Post: q.Post}
 }
 
 // awaitChange waits until a desk's records may have changed since LastChange returned seen, and reports false if ctx ends first. On a
@@ -132,10 +125,6 @@ func (s *Service) makeReferral(q *watchlist.ReferralQuery, a *watchlist.Adjudica
 	}
 	r, ok = lifecycle.MakeReferral(a)
 	r.Details.Colleague, r.Details.Confirmable = isColleague, lifecycle.AwaitsAccount(a, q.By)
-	if ok && q.Stateless {
-		// Such a post takes every referral of a colleague for a release.
-		ok = lifecycle.DropState(&r) && (!isColleague || q.Open || r.Details.Ended != "")
-	}
-	isOpen := r.Status == watchlist.VerdictPossible || (lifecycle.IsPresent(a, now) && !q.Stateless)
+	isOpen := r.Status == watchlist.VerdictPossible || lifecycle.IsPresent(a, now)
 	return r, ok && (!q.Open || isOpen), nil
 }

@@ -31,29 +31,12 @@ func (s *Service) runHandOver(ctx context.Context) {
 // hold up the others.
 func (s *Service) handOver(ctx context.Context) error {
 	for _, f := range s.Store.list() {
-		send := s.moveHome
-		if s.Copies.AreServed() {
-			send = s.copyHome
-		}
 		// A file may have been erased meanwhile, and its record may not be here yet.
-		if err := send(ctx, f); err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+		if err := s.copyHome(ctx, f); err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 			return err
 		}
 	}
 	return nil
-}
-
-// moveHome sends an attachment to a home of an older release, which alone has a second line, and erases it here.
-func (s *Service) moveHome(ctx context.Context, f file) error {
-	a, err := s.Store.get(f.record)
-	if err != nil {
-		return err
-	}
-	a.Traveller.FromDocument = nil // Such a home refuses unknown fields.
-	if err := s.Home.SendAttachment(ctx, a); err != nil {
-		return err
-	}
-	return s.Store.erase(f.record)
 }
 
 // copyHome sends an attachment once the home has all verdicts on it. Until then the home may take its referral for closed.

@@ -3,7 +3,6 @@ package referral
 import (
 	"context"
 	"errors"
-	"fmt"
 	"log/slog"
 	"net/http"
 	"slices"
@@ -35,7 +34,6 @@ const (
 type Registry interface {
 	Entry(id watchlist.EntryID) (*watchlist.Entry, error)
 	Report(id watchlist.ReportID) (*watchlist.ReportedDocument, error)
-	Reader() (uint16, error)
 	Alert(a *watchlist.Adjudication, now int64) (lifecycle.Alert, error)
 }
 
@@ -43,7 +41,6 @@ type Registry interface {
 // link is down.
 type Home interface {
 	SendAttachment(ctx context.Context, a *watchlist.Attachment) error
-	AskReferrals(ctx context.Context, q watchlist.ReferralQuery) ([]watchlist.Referral, error)
 	AskTraveller(ctx context.Context, record watchlist.AdjudicationID) (feedserve.HomeCorrection, error)
 	AskCorrection(ctx context.Context, record watchlist.AdjudicationID) (feedserve.HomeCorrection, error)
 }
@@ -93,8 +90,7 @@ func (s *Service) Register(control *http.ServeMux) {
 }
 
 // Attach stores the attachment of a referral on this node. The record need not be here yet: the verdict that opens it
-// may still wait in an outbox. The error wraps watchlist.ErrReferralClosed if the attachment would be erased at once,
-// and watchlist.ErrUpgrading while this node could still go back to a release that would never erase it.
+// may still wait in an outbox. The error wraps watchlist.ErrReferralClosed if the attachment would be erased at once.
 func (s *Service) Attach(a *watchlist.Attachment) error {
 	if !watchlist.EntryID(a.Record).Valid() {
 		return watchlist.ErrNotFound
@@ -106,12 +102,6 @@ func (s *Service) Attach(a *watchlist.Attachment) error {
 		if bad := c.Validate(); len(bad) > 0 {
 			return bad
 		}
-	}
-	if err := s.requireLevel(command.ReferralsReader); err != nil {
-		return err
-	}
-	if s.requireLevel(command.LifecycleReader) != nil {
-		a.Traveller.FromDocument = nil // A member of an earlier release could not read the attachment.
 	}
 	now := s.Now().UnixMilli()
 	a.At = min(a.At, now)
@@ -138,25 +128,11 @@ func (s *Service) Attach(a *watchlist.Attachment) error {
 	return s.Store.put(a)
 }
 
-func (s *Service) requireLevel(least uint16) error {
-	level, err := s.Registry.Reader()
-	if err != nil {
-		return fmt.Errorf("reading the feature level in force: %w", err)
-	}
-	if level < least {
-		return watchlist.ErrUpgrading
-	}
-	return nil
-}
-
 // Correct adds the second line's correction to the attachment of a record's stop, on the node that holds it. Beside the errors of Attach,
 // it returns watchlist.ErrMemberAway if that node does not answer.
 func (s *Service) Correct(ctx context.Context, record *watchlist.Adjudication, c watchlist.Correction) error {
 	if bad := c.Validate(); len(bad) > 0 {
 		return bad
-	}
-	if err := s.requireLevel(command.LifecycleReader); err != nil {
-		return err
 	}
 	found, err := s.locate(ctx, record)
 	switch {

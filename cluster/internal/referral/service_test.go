@@ -18,7 +18,6 @@ import (
 	"vigie/cluster/seal"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 const (
@@ -39,14 +38,13 @@ type post struct {
 	records   []*watchlist.Adjudication // the last change first
 	erased    bool
 	connected bool
-	reader    uint16
 }
 
 func newPost(t *testing.T) *post {
 	t.Helper()
 	key, err := seal.NewKey()
 	must(t, err)
-	p := &post{t: t, dir: filepath.Join(t.TempDir(), "referrals"), key: key, now: searchedAt, connected: true, reader: command.Reader}
+	p := &post{t: t, dir: filepath.Join(t.TempDir(), "referrals"), key: key, now: searchedAt, connected: true}
 	p.Service = &Service{
 		Log:         slog.New(slog.DiscardHandler),
 		Registry:    p,
@@ -76,8 +74,6 @@ func (p *post) restart() {
 	p.Store, err = OpenStore(p.dir, p.key)
 	must(p.t, err)
 }
-
-func (p *post) Reader() (uint16, error) { return p.reader, nil }
 
 func (p *post) Alert(*watchlist.Adjudication, int64) (lifecycle.Alert, error) {
 	return lifecycle.Alert{}, nil
@@ -232,7 +228,6 @@ func TestAttachRefusals(t *testing.T) {
 	}{
 		"decided":          {func(p *post, _ *watchlist.Attachment) { p.decide("inconclusive") }, watchlist.ErrReferralClosed},
 		"another account":  {func(_ *post, a *watchlist.Attachment) { a.By = "kidira/officer" }, watchlist.ErrReferralClosed},
-		"during upgrade":   {func(p *post, _ *watchlist.Attachment) { p.reader = 7 }, watchlist.ErrUpgrading},
 		"a path for an id": {func(_ *post, a *watchlist.Attachment) { a.Record = "../keys" }, watchlist.ErrNotFound},
 		"an old hit": {
 			func(p *post, _ *watchlist.Attachment) { p.decide(watchlist.VerdictConfirmed); p.passHours(72) }, watchlist.ErrReferralClosed,

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/internal/level10"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/registry"
@@ -61,10 +60,6 @@ func (w *Watcher) Run(ctx context.Context) {
 
 // findOutdated returns up to watchBatch watched records that a Recheck would change.
 func (w *Watcher) findOutdated() (outdated []watchlist.AdjudicationID, err error) {
-	level, err := w.Registry.Reader()
-	if err != nil || level < command.EndingsReader {
-		return nil, err
-	}
 	now := w.Now().UnixMilli()
 	if err := w.readChanges(now); err != nil {
 		return nil, err
@@ -74,9 +69,9 @@ func (w *Watcher) findOutdated() (outdated []watchlist.AdjudicationID, err error
 			delete(w.watched, id)
 			continue
 		}
-		isOutdated, err := w.checkRecord(a, level, now)
+		isOutdated, err := w.checkRecord(a, now)
 		if err == nil && isOutdated {
-			isOutdated, err = w.checkStored(id, level, now)
+			isOutdated, err = w.checkStored(id, now)
 		}
 		if err != nil {
 			return nil, err
@@ -89,7 +84,7 @@ func (w *Watcher) findOutdated() (outdated []watchlist.AdjudicationID, err error
 }
 
 // checkStored reads a record anew and checks it. A change without news keeps a record's place, so readChanges misses it.
-func (w *Watcher) checkStored(id watchlist.AdjudicationID, level uint16, now int64) (isOutdated bool, err error) {
+func (w *Watcher) checkStored(id watchlist.AdjudicationID, now int64) (isOutdated bool, err error) {
 	a, err := w.Registry.Adjudication(id)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		delete(w.watched, id)
@@ -99,27 +94,16 @@ func (w *Watcher) checkStored(id watchlist.AdjudicationID, level uint16, now int
 		return false, err
 	}
 	w.watched[id] = a
-	return w.checkRecord(a, level, now)
+	return w.checkRecord(a, now)
 }
 
-// checkRecord reports whether a Recheck at a feature level would change a record or its stop.
-func (w *Watcher) checkRecord(a watchlist.Adjudication, level uint16, now int64) (isOutdated bool, err error) {
+// checkRecord reports whether a Recheck would change a record or its stop.
+func (w *Watcher) checkRecord(a watchlist.Adjudication, now int64) (isOutdated bool, err error) {
 	stop, err := lifecycle.ReadStop(&a, lifecycle.Source{Record: w.Registry.Adjudication, Alert: w.Registry.Alert}, now)
-	switch alert := stop[0].Alert; {
-	case err != nil:
+	if err != nil {
 		return false, err
-	case level < command.LifecycleReader:
-		return alert.Ended != "" && a.MayHold(now), nil
-	case level < command.StopsReader:
-		return level10.IsWatched(&a, now) && level10.Refresh(&a, alert, now), nil
 	}
-	stop.Unite()
-	if level >= command.ReversalsReader {
-		stop.MakeReversible()
-	}
-	if level >= command.CasesReader {
-		stop.FollowCase()
-	}
+	stop.UseCurrentRules()
 	stop.Refresh(now)
 	return slices.ContainsFunc(stop, (*lifecycle.Lead).HasChanged), nil
 }

@@ -52,7 +52,7 @@ type Offerer struct {
 }
 
 // OfferState waits while a follower fetches the state, and gives the index that it
-// reached. The error wraps rpc.ErrUnknownRequest when its release knows no transfer.
+// reached. The error wraps rpc.ErrUnknownRequest when raft must send its snapshot.
 func (o *Offerer) OfferState(id raft.ServerID, index uint64) (uint64, error) {
 	if o.Replica.FSM.Applied() < index {
 		// What members hand over is the state as of a command, and raft's snapshot also

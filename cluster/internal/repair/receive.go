@@ -78,7 +78,7 @@ func (t *Transfers) Run(ctx context.Context) {
 	if t.Quarantine.IsRepairing() {
 		t.once.Do(func() { close(t.hasState) })
 		t.repair(ctx)
-	} else if t.Replica.Raft.LastIndex() == 0 && t.Replica.FSM.Applied() == 0 && !t.Disabled {
+	} else if t.Replica.Raft.LastIndex() == 0 && t.Replica.FSM.Applied() == 0 {
 		t.least.CompareAndSwap(0, 1)
 		t.receive(ctx)
 	}
@@ -98,16 +98,11 @@ func (t *Transfers) Run(ctx context.Context) {
 }
 
 // receive fetches a state of raft index least at least and makes it this node's own. It
-// tries until that is done, or no member can hand its state over: raft does it then.
+// tries until that is done.
 func (t *Transfers) receive(ctx context.Context) {
 	begin := time.Now()
 	for pause := t.Heartbeat; t.Replica.FSM.Applied() < t.least.Load(); pause = min(2*pause, time.Minute) {
 		st, err := t.fetcher.Fetch(ctx, func() uint64 { return max(t.least.Load(), t.Replica.FSM.Applied()+1) })
-		if errors.Is(err, transfer.ErrUnsupported) {
-			t.Log.Info("the members' releases can't hand over their state in pieces; the leader sends all of it",
-				"event", "transfer_unsupported")
-			return
-		}
 		fetched := time.Since(begin)
 		if err == nil {
 			err = t.install(ctx, st)
@@ -209,11 +204,8 @@ func (p statePeers) ask(ctx context.Context, limit time.Duration, peer watchlist
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	b, err := rpc.RoundTrip(ctx, p.t.Net.BulkClient(), http.MethodGet, peer, path, nil, size)
-	switch {
-	case errors.Is(err, watchlist.ErrNotFound):
+	if errors.Is(err, watchlist.ErrNotFound) {
 		return nil, fmt.Errorf("%w: %w", transfer.ErrGone, err)
-	case errors.Is(err, rpc.ErrUnknownRequest):
-		return nil, fmt.Errorf("%w: %w", transfer.ErrUnsupported, err)
 	}
 	return b, err
 }

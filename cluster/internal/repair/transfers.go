@@ -47,8 +47,6 @@ type Transfers struct {
 	// TrailingLogs is that of cluster.Config, and Fast is true on a local network.
 	TrailingLogs uint64
 	Fast         bool
-	// Disabled imitates a release that knows no state transfer; for tests.
-	Disabled bool
 	// Others lists the other members. Sources lists whom to fetch from, best first, without those whose state is known to be wrong.
 	Others  func() []watchlist.Member
 	Sources func() []watchlist.NodeID
@@ -91,9 +89,6 @@ func (t *Transfers) Open() error {
 
 // Register adds the routes on which members fetch this node's state, and on which a leader offers its own.
 func (t *Transfers) Register(control *http.ServeMux) {
-	if t.Disabled {
-		return
-	}
 	control.HandleFunc("GET "+pathState, t.serveState)
 	control.HandleFunc("GET "+pathState+"/{image}", t.serveNames)
 	control.HandleFunc("GET "+pathState+"/{image}/{n}", t.serveChunk)

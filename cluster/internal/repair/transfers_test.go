@@ -58,10 +58,6 @@ func TestOnlyASoundStateIsGivenOut(t *testing.T) {
 	if _, err := ask(); err == nil {
 		t.Error("a wrong state was given out")
 	}
-	tr.Net = loopback{http.NotFoundHandler()}
-	if _, err := ask(); !errors.Is(err, transfer.ErrUnsupported) {
-		t.Errorf("an older release: %v", err)
-	}
 }
 
 func TestOfferStartsAFetchOnlyForALaterState(t *testing.T) {

@@ -46,8 +46,6 @@ type Proposer struct {
 	ended   chan struct{} // closed when nothing is handed to raft any more
 	last    int64         // last stamped time; guarded by the token
 	term    uint64        // the term that last belongs to
-	// grouping is true once every member can read command groups.
-	grouping atomic.Bool
 
 	slots chan struct{} // one per proposal under way
 	mu    sync.Mutex
@@ -235,7 +233,7 @@ func (p *Proposer) enqueue(list []*proposal) []entry {
 	if err != nil {
 		return []entry{{list: list, err: err}}
 	}
-	if len(list) > 1 && p.mayGroup() {
+	if len(list) > 1 {
 		commands := make([][]byte, len(list))
 		for i, q := range list {
 			commands[i] = q.encoded
@@ -282,17 +280,6 @@ func (p *Proposer) stamp(ctx context.Context) (int64, error) {
 	}
 	p.last = max(p.last, wall)
 	return p.last, nil
-}
-
-// mayGroup reports whether every member can read command groups. The feature level never falls, so true is cached.
-func (p *Proposer) mayGroup() bool {
-	if p.grouping.Load() {
-		return true
-	}
-	inForce, err := p.rep.Registry.Reader()
-	ok := err == nil && inForce >= command.GroupReader
-	p.grouping.Store(ok)
-	return ok
 }
 
 // ClassifyError maps the error of a raft future to an error of cluster.Node.Propose. Unless raft certainly appended

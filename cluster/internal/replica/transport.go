@@ -254,7 +254,7 @@ func (t *Transport) maskCandidate(h raft.RPCHeader) raft.RPCHeader {
 }
 
 // InstallSnapshot implements raft.Transport. Raft would send the snapshot in one stream and start over after every
-// cut, so the follower is asked to fetch the state itself. A follower of an older release gets the stream.
+// cut, so the follower is asked to fetch the state itself.
 func (t *Transport) InstallSnapshot(
 	id raft.ServerID, target raft.ServerAddress, args *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader,
 ) error {

@@ -71,14 +71,7 @@ func (s *Service) RotateClusterKey(ctx context.Context) error {
 	if s.Replica.Raft.CurrentTerm() != term {
 		return watchlist.ErrNoLeader // another leader may have shared other keys
 	}
-	change := command.KeySwitch{CAKey: sealed, Holders: holders}
-	inForce, err := s.Replica.Registry.Reader()
-	if err != nil {
-		return fmt.Errorf("reading the reader version in force: %w", err)
-	}
-	if inForce >= command.AuthorityReader { // below this feature level the authority never changes
-		change.Replaces = setup.CAKey
-	}
+	change := command.KeySwitch{CAKey: sealed, Holders: holders, Replaces: setup.CAKey}
 	res, err := s.Proposer.Apply(ctx, command.New(replica.NodeActor, change), nil)
 	if err == nil && res.Code != command.OK {
 		err = fmt.Errorf("a node joined or the authority was replaced meanwhile; begin again (%s)", res.Code)
@@ -213,7 +206,7 @@ func (s *Service) retireClusterKey(ctx context.Context) error {
 	s.updateStatus(func(st *KeyStatus) { st.WaitsFor = waits })
 	if quiet && s.Replica.Leads() {
 		// Raft takes a snapshot only after a new command, so the leader proposes one without effect.
-		noop := command.New(replica.NodeActor, command.ReaderPut{Version: command.AccessReader})
+		noop := command.New(replica.NodeActor, command.ReaderPut{Version: 1})
 		if _, err := s.Proposer.Apply(ctx, noop, nil); err != nil {
 			return err
 		}

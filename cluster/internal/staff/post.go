@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // MergeCopy returns an account as a post stores it once its home has sent a copy. held is zero for a new account.
@@ -65,7 +64,7 @@ func KeepShutOut(held, sent []watchlist.PostAccount) []watchlist.PostAccount {
 }
 
 // ListHeld returns a post's report. local are its own accounts and keys, of which no secret is reported.
-func ListHeld(users []watchlist.User, local, orders []watchlist.PostAccount, homeLevel uint16) (held []watchlist.HeldAccount) {
+func ListHeld(users []watchlist.User, local, orders []watchlist.PostAccount) (held []watchlist.HeldAccount) {
 	for _, a := range local {
 		order := watchlist.FindPostAccount(orders, a.ID)
 		held = append(held, watchlist.HeldAccount{Account: watchlist.PostAccount{
@@ -83,7 +82,7 @@ func ListHeld(users []watchlist.User, local, orders []watchlist.PostAccount, hom
 		if !u.MustChange {
 			account.PasswordHash = u.PasswordHash
 		}
-		if u.Disabled && u.PasswordHash != "" && homeLevel >= command.ChronologyReader { // The home's own dismissal removes the password.
+		if u.Disabled && u.PasswordHash != "" { // The home's own dismissal removes the password.
 			account.DisabledAt = u.DisabledAt
 		}
 		held = append(held, account)

@@ -48,7 +48,7 @@ func (c *country) link() {
 		p, old := &c.posts[i], c.user
 		c.now++
 		staff.Acknowledge(p, c.heard[i])
-		for _, held := range staff.ListHeld(c.copies[i:i+1], nil, nil, command.Reader) {
+		for _, held := range staff.ListHeld(c.copies[i:i+1], nil, nil) {
 			staff.TakeReport(p, &c.user, held, c.now, command.Reader)
 		}
 		staff.Track(p, &old, &c.user, c.now, command.Reader)

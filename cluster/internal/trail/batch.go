@@ -40,7 +40,7 @@ type Batch struct {
 	IsOldest bool `cbor:"7,keyasint,omitempty"`
 	// IsAdvance tells that the events are those of hits, sent ahead of a backlog in a chain of their own.
 	IsAdvance bool `cbor:"8,keyasint,omitempty"`
-	// Repair takes the place of all other fields. Only a home of feature level 12 takes it.
+	// Repair takes the place of all other fields.
 	Repair *Repair `cbor:"9,keyasint,omitempty"`
 
 	// next is the number after the last event. Only the sender knows it.

@@ -71,7 +71,7 @@ func (c *cursor) makeBatch(maxBytes int) (b Batch, err error) {
 	if !isUsable {
 		b.Context = 0
 	}
-	// A gap travels in batches of its own. A receiver of an earlier release refuses those, and so still gets all before the gap.
+	// A gap travels in batches of its own.
 	if end := slices.IndexFunc(events, func(e []byte) bool { return audit.IsPlaceholder(e) != audit.IsPlaceholder(events[0]) }); end > 0 {
 		events = events[:end]
 	}

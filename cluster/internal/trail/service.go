@@ -174,7 +174,7 @@ func (s *Service) supplyVoter(ctx context.Context, id watchlist.NodeID, r *relay
 			}
 			continue
 		}
-		if errors.Is(err, rpc.ErrRefused) && !errors.Is(err, rpc.ErrUnknownRequest) && !hasFailed {
+		if errors.Is(err, rpc.ErrRefused) && !hasFailed {
 			hasFailed = true
 			s.Log.Warn("a voter takes no copies of the audit logs; it is tried again", "member", string(id), "error", err)
 		}

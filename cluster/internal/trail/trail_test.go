@@ -64,7 +64,6 @@ func (w *world) startPost(dir string) {
 	w.Cleanup(func() { log.Close() })
 	w.dir, w.log, w.uplink = dir, log, &Uplink{}
 	w.uplink.Init([]OwnLog{{Log: log}}, func() {})
-	w.uplink.HomeMends.Store(true)
 }
 
 func (w *world) search(count int) (last watchlist.QueryID) {

@@ -60,8 +60,6 @@ type Uplink struct {
 	// homeGaps is the last Receipt.Gaps, and tried the result of markGaps after the last repair.
 	homeGaps atomic.Uint32
 	tried    atomic.Uint64
-	// HomeMends tells that the home has the feature level for a Repair.
-	HomeMends atomic.Bool
 
 	size    batchSize
 	advance *advance
@@ -151,7 +149,7 @@ func (u *Uplink) markGaps() uint64 { return uint64(u.homeGaps.Load())<<32 | uint
 
 func (u *Uplink) hasNewGaps() bool {
 	mark := u.markGaps()
-	return u.HomeMends.Load() && mark != 0 && mark != u.tried.Load()
+	return mark != 0 && mark != u.tried.Load()
 }
 
 // mend has post and home fill each other's gaps. After a failure it waits for the next Forget, so that it holds back no event.

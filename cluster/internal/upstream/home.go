@@ -54,16 +54,6 @@ func (s *Service) SendAttachment(ctx context.Context, a *watchlist.Attachment) e
 	return feedpull.SendAttachment(ctx, h, a, feedpull.Options{Logger: s.Log})
 }
 
-// AskReferrals asks this edge post's home what became of an account's referrals. The error is watchlist.ErrNoLeader while
-// the link is down.
-func (s *Service) AskReferrals(ctx context.Context, q watchlist.ReferralQuery) ([]watchlist.Referral, error) {
-	h := s.home()
-	if h == nil || h.Removed || !s.puller.Linked() {
-		return nil, watchlist.ErrNoLeader
-	}
-	return feedpull.AskReferrals(ctx, h, q, feedpull.Options{Logger: s.Log})
-}
-
 // AskRecords asks this edge post's home for the post's records. The error is watchlist.ErrNoLeader while the link is down.
 func (s *Service) AskRecords(ctx context.Context, q feedserve.RecordsQuery) (feedserve.RecordsPage, error) {
 	h := s.home()

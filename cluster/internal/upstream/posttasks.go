@@ -30,10 +30,7 @@ func (s *Service) repeatAtPost(ctx context.Context, name string, task func(conte
 			pause = time.Second
 			continue
 		}
-		level, err := s.Replica.Registry.Reader()
-		if err == nil && level >= command.LifecycleReader {
-			err = task(ctx, h)
-		}
+		err := task(ctx, h)
 		if err == nil || errors.Is(err, feedserve.ErrReturnDue) || ctx.Err() != nil {
 			pause = taskEvery
 			continue

@@ -8,7 +8,6 @@ import (
 
 	"vigie/cluster/feedserve"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // reportState is what a report depends on: this post's raft index, and the epoch at home, which rises when the home is restored.
@@ -17,7 +16,7 @@ type reportState struct{ index, epoch uint64 }
 // checkReportDue returns the present state, and whether it differs from last while the home is there to take a report.
 func (s *Service) checkReportDue(h *watchlist.Home, last reportState) (reportState, bool) {
 	index, _, _ := s.Replica.Registry.Position()
-	now := reportState{index, s.puller.RecordsMark().Epoch} // The epoch is 0 if the home's release takes no reports.
+	now := reportState{index, s.puller.RecordsMark().Epoch} // The epoch is 0 until the home has answered.
 	return now, now != last && now.epoch > 0 && !h.Removed && s.puller.Linked()
 }
 
@@ -26,15 +25,9 @@ type accountReporter struct {
 	s    *Service
 	last reportState
 	sent []watchlist.PostAccount
-	// tookServices tells that the home knew PostAccount.Service and FullName at the last look. An older one refuses these fields.
-	tookServices bool
 }
 
 func (r *accountReporter) report(ctx context.Context, h *watchlist.Home) error {
-	takesServices := r.s.puller.RecordsMark().Level >= command.StopsReader
-	if takesServices != r.tookServices {
-		r.last, r.tookServices = reportState{}, takesServices
-	}
 	now, isDue := r.s.checkReportDue(h, r.last)
 	if !isDue {
 		return nil
@@ -48,11 +41,6 @@ func (r *accountReporter) report(ctx context.Context, h *watchlist.Home) error {
 		return err
 	}
 	accounts := listAccounts(users, keys, r.s.Now().UnixMilli())
-	if !takesServices {
-		for i := range accounts {
-			accounts[i].Service, accounts[i].FullName = "", ""
-		}
-	}
 	if now.epoch != r.last.epoch || !slices.Equal(accounts, r.sent) {
 		if err := r.s.puller.ReportAccounts(ctx, h, accounts); err != nil {
 			return err

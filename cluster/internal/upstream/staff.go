@@ -66,7 +66,7 @@ func (c *staffCopier) listHeld(h *watchlist.Home) ([]watchlist.HeldAccount, erro
 		return nil, err
 	}
 	keys, err := c.s.Replica.Registry.APIKeys()
-	return staff.ListHeld(users, listAccounts(users, keys, c.s.Now().UnixMilli()), h.Accounts, c.s.puller.RecordsMark().Level), err
+	return staff.ListHeld(users, listAccounts(users, keys, c.s.Now().UnixMilli()), h.Accounts), err
 }
 
 // exchange sends a report in as many requests as it takes, and stores the answer to the last.

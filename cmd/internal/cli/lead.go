@@ -99,7 +99,7 @@ var answerFlags = map[client.SettleCode]string{
 	client.SettleCodeNameOfTraveller:       "(--name)",
 }
 
-// writeOutcome says what to do with the traveller. A node of an earlier release sends no outcome.
+// writeOutcome says what to do with the traveller.
 func (p *Printer) writeOutcome(lead *client.Lead) {
 	passes := func(c client.Candidate) bool { return c.Threshold == client.CandidateThresholdAbove }
 	isUnsettled := func(c client.Candidate) bool { return c.Unsettled }

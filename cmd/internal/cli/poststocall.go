@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"errors"
-	"net/http"
 	"slices"
 	"time"
 
@@ -19,7 +18,7 @@ const (
 // TellWhomToCall names the posts and partners that lack a withdrawal. Call it after anything that may take a record off the list.
 func TellWhomToCall(ctx context.Context, env *Env) {
 	posts, err := awaitConfirmations(ctx, env.Client())
-	if err != nil && !LacksRoute(err) && !env.JSON {
+	if err != nil && !env.JSON {
 		env.Tell("Whether every edge post has this change is not known: see 'vigie today'.")
 	}
 	for _, line := range env.Language().DescribePostsToCall(posts) {
@@ -40,11 +39,6 @@ func awaitConfirmations(ctx context.Context, c *client.Client) ([]client.PostToC
 		}
 		time.Sleep(confirmPause)
 	}
-}
-
-// LacksRoute reports whether the node's release does not know what was asked.
-func LacksRoute(err error) bool {
-	return HasStatus(err, http.StatusNotFound) || HasStatus(err, http.StatusMethodNotAllowed)
 }
 
 // HasStatus reports whether the node has refused a request with that HTTP status.

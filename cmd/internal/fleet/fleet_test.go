@@ -53,6 +53,8 @@ func TestProblemsAndTheirOrder(t *testing.T) {
 	}{
 		{"trouble lacks_withdrawal silent", func(p *post) { p.Contact.At, p.LacksSince = minutesAgo(6), minutesAgo(0) }},
 		{"trouble lacks_withdrawal", func(p *post) { p.LacksSince = minutesAgo(6) }},
+		{"trouble lacks_withdrawal older_version", func(p *post) { p.Outdated, p.LacksSince = true, minutesAgo(0) }},
+		{"trouble older_version", func(p *post) { p.Outdated, p.Contact.CurrentAt = true, minutesAgo(60) }},
 		{"trouble silent", func(p *post) { p.Contact.At, p.Contact.CurrentAt = minutesAgo(60), minutesAgo(60) }},
 		{"trouble silent", func(p *post) { p.Contact.At = minutesAgo(-60) }},
 		{"trouble silent not_reported", func(p *post) { p.Contact = watchlist.PostContact{} }},
@@ -74,33 +76,22 @@ func TestProblemsAndTheirOrder(t *testing.T) {
 		{"trouble models", func(p *post) { p.Contact.State.Calibration = "c0" }},
 		{"trouble models", func(p *post) { p.Contact.State.Setup.SecondCalibration = "c0" }},
 		{"trouble models", func(p *post) { p.Contact.State.Setup.Detector = "hog" }},
-		{"trouble models not_reported", func(p *post) { p.Contact.State.SecondModel, p.Contact.State.Setup = "", watchlist.PostSetup{} }},
 		{"trouble one_factor", func(p *post) { p.Contact.State.Setup.HasPasskeys = false }},
 		{"trouble invitation_ended", func(p *post) { p.JoinedAt, p.EndsAt = 0, minutesAgo(1) }},
 		{"unknown not_reported", func(p *post) { p.Contact.StateMark, p.Contact.State = 0, watchlist.PostState{} }},
-		{"unknown not_reported", func(p *post) { p.Contact.State.Setup = watchlist.PostSetup{} }},
 		{"ok", func(p *post) { p.LacksSince, p.Contact.UnsentSince = minutesAgo(1), minutesAgo(1) }},
 		{"", func(p *post) { p.RemovedAt, p.Contact.At = minutesAgo(60), minutesAgo(60) }},
 	} {
 		p := makeHealthyPost()
 		tc.change(&p)
-		judgePost(&p, testHome, testNow, true)
+		judgePost(&p, testHome, testNow)
 		if got := describeJudgement(p); got != tc.want {
 			t.Errorf("case %d is %q, want %q", i, got, tc.want)
 		}
 		posts = append(posts, p)
 	}
-	if !slices.IsSortedFunc(posts, compareUrgency) || compareUrgency(posts[0], posts[2]) >= 0 {
+	if !slices.IsSortedFunc(posts, compareUrgency) || compareUrgency(posts[0], posts[3]) >= 0 {
 		t.Error("the cases above are not ordered by urgency")
-	}
-}
-
-func TestNoPostIsCalledSilentBeforeTheNodesShareContacts(t *testing.T) {
-	p := makeHealthyPost()
-	p.Contact, p.LacksSince = watchlist.PostContact{}, minutesAgo(60)
-	judgePost(&p, testHome, testNow, false)
-	if got := describeJudgement(p); got != "unknown contact_unknown" {
-		t.Error(got)
 	}
 }
 

@@ -56,6 +56,6 @@ func describePartner(v *registry.View, f *registry.Feed, seen feedserve.Contact)
 		p.Heard = time.UnixMilli(f.Cosigned.At).UTC()
 	}
 	mayAskElsewhere := p.Follow && seen.At.IsZero()
-	p.CutOff = !mayAskElsewhere && time.Since(seen.At) > partnerSilence
+	p.CutOff = seen.IsOutdated(f) || (!mayAskElsewhere && time.Since(seen.At) > partnerSilence)
 	return p, err
 }

@@ -28,7 +28,7 @@ func (home standard) listDifferences(contact watchlist.PostContact) (differences
 	compare("Encoders", cmp.Or(post.SecondModel, post.Model), cmp.Or(own.SecondModel, own.Model))
 	compare("Calibration", post.Calibration, own.Calibration)
 	if !post.Setup.Reported {
-		return differences
+		return differences // The contact was recorded before the post's upgrade.
 	}
 	compare("Detector", post.Setup.Detector, own.Setup.Detector)
 	if post.SecondModel == own.SecondModel {
@@ -42,9 +42,4 @@ func (home standard) demandsTwoFactors(p *watchlist.EdgePost) bool {
 	return slices.ContainsFunc(p.Accounts, func(a watchlist.PostAccount) bool {
 		return !a.Key && !a.Disabled && !a.Left && !a.Closed && slices.Contains(home.twoFactors, a.Role)
 	})
-}
-
-// needsSetup reports whether a post can't be judged without the part of its state that older releases do not send.
-func (home standard) needsSetup(p *watchlist.EdgePost) bool {
-	return home.state.Setup.Detector != "" || home.demandsTwoFactors(p)
 }

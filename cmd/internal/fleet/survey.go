@@ -9,7 +9,6 @@ import (
 	"vigie/cluster/registry"
 	"vigie/internal/backend"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // Surveyor reads the posts from a node's registry. It implements backend.EdgePosts, and is safe for concurrent use.
@@ -55,14 +54,13 @@ func (s *Surveyor) ListLacking(record string) ([]backend.EdgePostStatus, error) 
 }
 
 func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []backend.EdgePostStatus, err error) {
-	level, errLevel := s.Registry.Reader()
 	posts, errPosts := s.Registry.EdgePosts()
 	roles, errRoles := s.Registry.TwoFactorRoles()
 	border, errBorder := s.Registry.Border()
 	if errors.Is(errBorder, watchlist.ErrNotFound) {
 		errBorder = nil
 	}
-	if err := errors.Join(errLevel, errPosts, errRoles, errBorder); err != nil {
+	if err := errors.Join(errPosts, errRoles, errBorder); err != nil {
 		return nil, err
 	}
 	out := make([]backend.EdgePostStatus, len(posts))
@@ -83,6 +81,8 @@ func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []backend.EdgeP
 		f := findFeed(feeds, p.Feed)
 		if f != nil {
 			addProgress(p, f)
+			seen, _ := s.Seen(f.ID.To())
+			p.Outdated = p.Contact.At > 0 && seen.IsOutdated(f)
 		}
 		if f != nil && findWithdrawal != nil {
 			p.LacksSince, err = findWithdrawal(v, f, countConfirmed(f, p.Contact))
@@ -90,7 +90,7 @@ func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []backend.EdgeP
 				return nil, err
 			}
 		}
-		judgePost(p, home, now, level >= command.StopsReader)
+		judgePost(p, home, now)
 	}
 	return out, nil
 }

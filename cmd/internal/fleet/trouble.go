@@ -34,6 +34,10 @@ var problemKinds = []problemKind{
 		"lacks_withdrawal", backend.PostTrouble, "POST may still stop somebody who is off the list.",
 		"Call it, and have it check every lead with the home before any measure.",
 	},
+	{
+		"older_version", backend.PostTrouble, "POST runs a version older than 1.5.0, so ITS LIST NO LONGER MOVES and its work waits.",
+		"Upgrade it, which loses nothing. Until then, call it for each urgent entry, and ask whom it holds.",
+	},
 	{"silent", backend.PostTrouble, "POST is silent.", "Call it, and have power, link and 'vigie status' checked there."},
 	{
 		"address", backend.PostTrouble, "POST has lost its network address, so its tablets may not reach it.",
@@ -75,22 +79,18 @@ var problemKinds = []problemKind{
 	},
 	{
 		"lacks_keys", backend.PostTrouble, "POST has not taken the new keys.",
-		"It does when it next asks; on an older version, upgrade it first. If it has a link and this stays, set it up anew.",
+		"It does when it next asks. If it has a link and this stays, set it up anew.",
 	},
 	{"invitation_ended", backend.PostTrouble, "The invitation of POST has ended unused.", "Add the post again, or remove it."},
-	{
-		"contact_unknown", backend.PostUnknown, "POST has not asked this node lately, and may ask another.",
-		"Upgrade all nodes of the home, which then share their contacts.",
-	},
-	{"not_reported", backend.PostUnknown, "POST has not reported its whole state.", "Start it, or finish the upgrade there and at home."},
+	{"not_reported", backend.PostUnknown, "POST has not reported its state.", "Start it, and check its link."},
 	{
 		"late_findings", "", "POST sent verdicts or discreet leads after its removal, which count for nothing.",
 		"Look for late_finding in 'vigie audit list --lines' on the nodes that it asks, and call its officers.",
 	},
 }
 
-// judgePost fills in a post's problems and health. sharesContacts is false while each node knows only the posts that ask it.
-func judgePost(p *backend.EdgePostStatus, home standard, now time.Time, sharesContacts bool) {
+// judgePost fills in a post's problems and health.
+func judgePost(p *backend.EdgePostStatus, home standard, now time.Time) {
 	var found map[string]bool
 	switch {
 	case p.RemovedAt > 0:
@@ -101,10 +101,10 @@ func judgePost(p *backend.EdgePostStatus, home standard, now time.Time, sharesCo
 	default:
 		p.Health = backend.PostOK
 		p.Deciders = countDeciders(&p.EdgePost)
-		found = findProblems(p, home, now, sharesContacts)
+		found = findProblems(p, home, now)
 	}
-	p.Unheard = found["silent"] || found["contact_unknown"]
-	p.CutOff = found["silent"] || found["quarantine"]
+	p.Unheard = found["silent"]
+	p.CutOff = found["silent"] || found["quarantine"] || found["older_version"]
 	for _, kind := range problemKinds {
 		if !found[kind.code] {
 			continue
@@ -123,18 +123,17 @@ func judgePost(p *backend.EdgePostStatus, home standard, now time.Time, sharesCo
 }
 
 // findProblems says, by code, what is wrong with a post in service.
-func findProblems(p *backend.EdgePostStatus, home standard, now time.Time, sharesContacts bool) map[string]bool {
+func findProblems(p *backend.EdgePostStatus, home standard, now time.Time) map[string]bool {
 	isOlder := func(at int64, limit time.Duration) bool { return at > 0 && now.Sub(time.UnixMilli(at)).Abs() > limit }
 	c, state := p.Contact, p.Contact.State
 	isUnheard := isOlder(cmp.Or(c.At, p.JoinedAt), maxSilence)
-	isElsewhere := !sharesContacts && (isUnheard || c.At == 0)
-	isCutOff := isUnheard || p.InQuarantine
+	isCutOff := isUnheard || p.InQuarantine || p.Outdated
 	isWithdrawalLate := isCutOff || isOlder(p.LacksSince, maxSilence)
 	isDiskBad := state.Disk != disk.Healthy.String() || state.DiskFreePercent < minFreePercent
-	lacksSetup := !state.Setup.Reported && home.needsSetup(&p.EdgePost)
 	return map[string]bool{
-		"lacks_withdrawal": p.LacksSince > 0 && isWithdrawalLate && !isElsewhere,
-		"silent":           isUnheard && !isElsewhere,
+		"lacks_withdrawal": p.LacksSince > 0 && isWithdrawalLate,
+		"older_version":    p.Outdated,
+		"silent":           isUnheard,
 		"quarantine":       p.InQuarantine,
 		"unconfirmed":      p.Unconfirmed,
 		"list_old":         !isCutOff && !p.Unconfirmed && isOlder(cmp.Or(c.CurrentAt, p.JoinedAt), maxDelay),
@@ -147,8 +146,7 @@ func findProblems(p *backend.EdgePostStatus, home standard, now time.Time, share
 		"one_factor":       state.Setup.Reported && !state.Setup.HasPasskeys && home.demandsTwoFactors(&p.EdgePost),
 		"address":          state.Setup.LacksAddress,
 		"lacks_keys":       p.LacksKeys,
-		"contact_unknown":  isElsewhere,
-		"not_reported":     (!c.HasState() || lacksSetup) && !isElsewhere,
+		"not_reported":     !c.HasState(),
 	}
 }
 

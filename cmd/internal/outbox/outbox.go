@@ -228,7 +228,7 @@ func (o *Outbox) deliver(ctx context.Context, x item) bool {
 }
 
 // homeBackoff returns how long a post waits before it tries its home cluster again, given the last wait. Each try
-// costs the link a connection, also while the home has no majority or runs an earlier release. A try is free only
+// costs the link a connection, also while the home has no majority. A try is free only
 // while there is no link, and a removed post can't tell whether there is one.
 func homeBackoff(last time.Duration, removed bool, err error) time.Duration {
 	switch {

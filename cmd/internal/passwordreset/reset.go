@@ -119,7 +119,7 @@ func (r *reset) openIncident(ctx context.Context) error {
 		r.node.Status().Name, what, r.user.Login, r.req.Reason)
 	res, err := r.propose(ctx, command.CaseOpen{Case: watchlist.Case{
 		Kind: watchlist.CaseIncident, Title: fmt.Sprintf("the password of %.36s was reset on a node's machine", r.user.Login), Watch: watch,
-		// A leader of an earlier release refuses a time that is ahead of its own clock.
+		// The leader's clock may be a little behind this one.
 		KnownAt: r.node.Now().Add(-time.Minute).UnixMilli(),
 		Steps:   []watchlist.CaseStep{{ID: uuid.NewString(), Act: watchlist.CaseNote, Text: text}},
 	}})
@@ -146,10 +146,7 @@ func (r *reset) settlePasskeys(ctx context.Context) error {
 func (r *reset) replacePassword(ctx context.Context) error {
 	r.user.PasswordHash, r.user.MustChange = r.req.PasswordHash, true
 	r.user.Unconfirmed = false // This is the way in for somebody who has restored, and has lost the key that came with it.
-	res, err := r.propose(ctx, command.UserPut{User: r.user})
-	if err == nil && res.Revision == 0 { // At an early feature level, the sessions don't end by themselves.
-		_, err = r.propose(ctx, command.SessionDrop{User: r.user.ID})
-	}
+	_, err := r.propose(ctx, command.UserPut{User: r.user})
 	return err
 }
 

@@ -167,7 +167,7 @@ func (w *Worker) decideState(ctx context.Context, s *survey) watchlist.Reencodin
 	if w.Cluster.Linearizable(ctx) != nil {
 		return watchlist.ReencodingBlocked
 	}
-	if reader, err := w.List.Reader(); err != nil || reader < command.ReencodeReader || (w.Rates && reader < command.RatingsReader) {
+	if reader, err := w.List.Reader(); err != nil || reader < command.OldestReader {
 		return watchlist.ReencodingUpgrading
 	}
 	if search, err := w.List.FaceSearch(); err == nil && search.Off {

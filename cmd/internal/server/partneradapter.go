@@ -157,7 +157,9 @@ func (a partnerAdapter) Partners() ([]backend.PartnerStatus, error) {
 				return nil, err
 			}
 			st.Sending.History = feed.History(f.ID, f.Epoch, f.Size, root)
-			if c, ok := a.server.Seen(f.ID.To()); ok {
+			c, ok := a.server.Seen(f.ID.To())
+			st.Sending.Outdated = c.IsOutdated(&f)
+			if ok {
 				st.Sending.Asked, st.Sending.Verified, st.Sending.Ahead = c.At, c.Size, c.Epoch == f.Epoch && c.Size > f.Size
 				st.Sending.Another = c.Another
 			}

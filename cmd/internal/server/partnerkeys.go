@@ -18,11 +18,9 @@ const (
 	signKeysRemedy = "run 'vigie country request FILE', 'vigie country sign FILE --with KEYFILE' where the offline key is, " +
 		"and 'vigie country install FILE'"
 	partnerKeysRemedy = "once the certificate is installed, a partner with a link takes them by itself. By courier, send it 'vigie " +
-		"partner export COUNTRY FILE' and import its next file. A partner on an older version does not take them: send it a new 'vigie " +
-		"partner card FILE', read the fingerprint over the telephone, and have it run 'vigie partner add FILE --fingerprint F " +
-		"--replace' (with --courier if it has no link)"
-	postKeysRemedy = "A post takes them when it next reaches this cluster. One on an older version gets nothing new until it is " +
-		"upgraded. If an upgraded post with a link stays listed, a thief may have reached it first: run 'vigie cluster post remove " +
+		"partner export COUNTRY FILE' and import its next file."
+	postKeysRemedy = "A post takes them when it next reaches this cluster. If a post with a link stays listed, " +
+		"a thief may have reached it first: run 'vigie cluster post remove " +
 		"NAME' and 'vigie cluster post add NAME', and set it up anew with 'vigie join --feed'."
 )
 

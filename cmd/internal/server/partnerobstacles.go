@@ -28,6 +28,11 @@ const (
 
 // obstacleWords gives the cause and the remedy of each obstacle. PARTNER stands for the partner's country code.
 var obstacleWords = map[string]struct{ cause, remedy string }{
+	"older_version": {
+		"PARTNER has not shown that it runs Vigie 1.5.0 or later, so it gets NO ENTRIES, WITHDRAWALS OR HIT REPORTS from here",
+		"ask it to upgrade all its nodes, and call it for each withdrawal and hit meanwhile. A link then resumes by itself; " +
+			"by courier, import its next file, or run 'vigie partner body-version PARTNER 8'",
+	},
 	"not_certified": {
 		"this country has no valid certificate",
 		"have the offline key sign one: 'vigie country request FILE', 'sign', 'install'",
@@ -204,6 +209,9 @@ func (a partnerAdapter) Obstacles(
 
 // checkDelivery finds what keeps the partner from getting this country's feed.
 func (a partnerAdapter) checkDelivery(o *obstacles, own watchlist.Border, f *backend.PartnerSending) error {
+	if f.Outdated {
+		o.add("older_version")
+	}
 	switch {
 	case f.Another:
 		o.add("another_history")
@@ -224,6 +232,7 @@ func (a partnerAdapter) checkDelivery(o *obstacles, own watchlist.Border, f *bac
 	heard := !f.Asked.IsZero() || f.CosignedAt > 0
 	listener := a.server.Addr()
 	switch {
+	case f.Outdated:
 	case len(own.Addresses) == 0 && !heard:
 		o.add("no_address")
 	case len(own.Addresses) > 0 && listener == "" && (len(members) == 1 || !heard):

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net"
 	"sync"
-	"time"
 
 	"vigie/internal/address"
 
@@ -24,26 +23,24 @@ func (s *server) openFeeds(context.Context) (err error) {
 	blobs, audit := s.node.Blobs(), feedAuditor{s.node}
 	small := &smallphoto.Maker{Photo: s.node.Photo, Examiner: &s.examiner}
 	s.partners, err = feedserve.New(feedserve.Config{
-		Registry:    s.node.Registry(),
-		Wait:        s.node.WaitIndex,
-		CatchUp:     s.node.Linearizable,
-		Propose:     s.node.Propose,
-		Clock:       s.node.TrustedTime,
-		Fetch:       s.node.Fetch,
-		Held:        s.node.HeldPhoto,
-		File:        blobs.Piece,
-		Keep:        blobs.Put,
-		Lost:        blobs.Lost,
-		SmallPhoto:  small.Make,
-		Attach:      s.node.Attach,
-		Attachment:  s.node.Attachment,
-		Referrals:   s.node.Referrals,
-		Disclosed:   audit.recordFetch,
-		TakenBack:   audit.recordBackfill,
-		Refused:     audit.recordRefusal,
-		Trails:      s.node.Trails(),
-		UpgradeWait: 10 * time.Minute,
-		Logger:      s.log,
+		Registry:   s.node.Registry(),
+		Wait:       s.node.WaitIndex,
+		CatchUp:    s.node.Linearizable,
+		Propose:    s.node.Propose,
+		Clock:      s.node.TrustedTime,
+		Fetch:      s.node.Fetch,
+		Held:       s.node.HeldPhoto,
+		File:       blobs.Piece,
+		Keep:       blobs.Put,
+		Lost:       blobs.Lost,
+		SmallPhoto: small.Make,
+		Attach:     s.node.Attach,
+		Attachment: s.node.Attachment,
+		Disclosed:  audit.recordFetch,
+		TakenBack:  audit.recordBackfill,
+		Refused:    audit.recordRefusal,
+		Trails:     s.node.Trails(),
+		Logger:     s.log,
 	})
 	if err != nil {
 		return err

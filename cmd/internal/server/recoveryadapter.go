@@ -10,7 +10,6 @@ import (
 	"vigie/cmd/internal/fleet"
 	"vigie/internal/backend"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
 )
 
@@ -79,18 +78,13 @@ func isPublished(v *registry.View, f *registry.Feed, id string) (bool, error) {
 
 // Unsettled lists the recipients that have not answered since a loss, or that wait for a decision.
 func (a partnerAdapter) Unsettled() (out []backend.UnsettledRecipient, err error) {
-	reader, err := a.reg.Reader()
-	if err != nil {
-		return nil, err
-	}
 	feeds, err := a.reg.Feeds()
 	for _, f := range feeds {
 		if f.Unsettled() == "" || f.Fork == nil {
 			continue
 		}
 		x := backend.UnsettledRecipient{
-			Recipient: f.ID.To(), Cause: f.Unsettled(), LostAfter: f.Fork.Size, HeldBack: f.IsHeldBack() &&
-				reader >= command.RecoveryReader,
+			Recipient: f.ID.To(), Cause: f.Unsettled(), LostAfter: f.Fork.Size, HeldBack: f.IsHeldBack(),
 		}
 		if f.Lost.Unread != nil {
 			x.Unread = *f.Lost.Unread

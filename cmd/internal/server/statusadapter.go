@@ -39,6 +39,7 @@ func (a *statusAdapter) Status() backend.ClusterStatus {
 		TargetFPIR: a.policy.targetFPIR(), Unrecorded: a.conf.Match.Unrecorded,
 		Audit: a.conf.Retention.Audit.Std(), Ended: a.conf.Retention.Ended.Std(), Traces: a.conf.Retention.Traces.Std(),
 	}
+	out.OutdatedPartners = a.partners.ListOutdatedPartners()
 	out.Losses = a.node.Losses().List()
 	out.Disk = backend.DiskStatus{
 		State: st.Disk.State.String(), Problem: st.Disk.Problem, Since: st.Disk.Since,
@@ -53,6 +54,7 @@ func (a *statusAdapter) Status() backend.ClusterStatus {
 	}
 	if h := a.node.Home(); h != nil {
 		out.Home = &backend.HomeStatus{Post: h.Post, Addresses: h.Addresses, Linked: a.node.Linked(), Removed: h.Removed}
+		out.Home.Outdated = a.node.IsHomeOutdated()
 		out.Home.Supervisors = countSupervisors(a.node.Registry(), h)
 		out.Home.Unconfirmed = h.UnconfirmedAt != 0
 		out.Home.PhotosHeld, out.Home.PhotosMissing = a.node.PhotoCopies().Count()

@@ -3,7 +3,6 @@ package webhook
 import (
 	"bytes"
 	"context"
-	"errors"
 	"log/slog"
 	"slices"
 	"sync"
@@ -152,21 +151,17 @@ func (t *Dispatcher) recordProgress(ctx context.Context) {
 		f.logged = fault
 		t.metrics.faulty.WithLabelValues(name).Set(countIf(fault != ""))
 	}
-	err := t.proposeProgress(ctx, reportSize)
-	if errors.Is(err, watchlist.ErrUpgrading) { // Some member can't store refused messages yet, so they stay in memory.
-		err = t.proposeProgress(ctx, 0)
-	}
-	if err != nil && ctx.Err() == nil {
+	if err := t.proposeProgress(ctx); err != nil && ctx.Err() == nil {
 		t.log.Warn("how far webhooks are could not be noted", "error", err)
 	}
 }
 
-// proposeProgress proposes the progress of all receivers, with at most limit newly refused and limit settled messages each.
-func (t *Dispatcher) proposeProgress(ctx context.Context, limit int) error {
+// proposeProgress proposes the progress of all receivers, with at most reportSize newly refused and settled messages each.
+func (t *Dispatcher) proposeProgress(ctx context.Context) error {
 	var c command.WebhooksTaken
 	for _, f := range t.followers {
 		if !f.disabled { // A repeated report could cross the command that sets the webhook again, and disable it anew.
-			c.Webhooks = append(c.Webhooks, f.queue.progress.report(limit))
+			c.Webhooks = append(c.Webhooks, f.queue.progress.report(reportSize))
 		}
 	}
 	ctx, end := context.WithTimeout(ctx, timeout)

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"testing"
 
 	"vigie/api/client"
@@ -112,55 +111,4 @@ func restoreAfterFsck(t *testing.T, c *clustertest.Cluster) *cli {
 	v.ok("fsck", "--config", conf)
 	v.ok("backup", "--config", conf, "--to", file, "--recipient", made.Recipient)
 	return serveRestored(t, v, file, key, freeAddr(t))
-}
-
-// TestE2EEndingsWithTheLastRelease: a partner and a post on the last release take our withdrawals and hit reports, and we take theirs.
-func TestE2EEndingsWithTheLastRelease(t *testing.T) {
-	t.Parallel()
-	mali, o := startThirdRelease(t, describeMali()), newOutpost(t)
-	pairCountries(t, o.home, mali)
-	setPolicy(t, mali, "grants:\n  - partner: SEN\n    groups: [identity]\ncaveats: []\n")
-	var in client.EdgePostInvitation
-	must(t, json.Unmarshal([]byte(o.homeV.ok("cluster", "post", "add", "kidira", "--address", o.served, "--json")), &in))
-	post := startThirdRelease(t, clustertest.Options{Feed: in.Invitation})
-	we := &listOwner{t, o.home, "MLI", []*clustertest.Cluster{mali, post}}
-	they := &listOwner{t, mali, "SEN", []*clustertest.Cluster{o.home, post}}
-	openDesk := func(c *clustertest.Cluster) *desk {
-		return newDesk(t, c, newAccount(t, c, "first.line", "officer", 0), newAccount(t, c, "second.line", "supervisor", 0))
-	}
-	for _, kind := range []string{"executed", "lifted", "mistaken", "expired", ""} {
-		we.withdraw(we.enrol("Quirinella Wxo"+kind), kind)
-	}
-	we.merge(we.enrol("Fiordiligi Kxtwice"), we.enrol("Dorabella Jyother"))
-	we.awaitReport(openDesk(mali).arrestByName("Fiordiligi Kxtwice"), "")
-
-	d, entry := openDesk(o.home), they.enrol(referredName)
-	hit := d.arrestByName(referredName)
-	we.enrol("Baldassare Qulater") // Once this has crossed, so has whatever the arrest published.
-	they.awaitReport(hit, "")
-	they.withdraw(entry, "")
-	d.awaitOrderOnBothLines(hit, "call_owner", referredName)
-}
-
-// TestE2EEndingsByCourierToTheLastRelease: a partner that is wrongly said to read version 4 takes the withdrawals of a file.
-func TestE2EEndingsByCourierToTheLastRelease(t *testing.T) {
-	t.Parallel()
-	mali, o := startThirdRelease(t, describeMali()), newOutpost(t)
-	pairCountries(t, o.home, mali, "--courier")
-	we, maliV := &listOwner{t: t, c: o.home, partner: "MLI"}, newCLI(t, mali)
-	export := func(from, records int64) (file string, size int64) {
-		file, size = filepath.Join(t.TempDir(), "to-mali.feed"), partnerSettled(t, o.homeV, "MLI", records).Sending.Size
-		o.homeV.ok("partner", "export", "MLI", file, "--from", strconv.FormatInt(from, 10))
-		return file, size
-	}
-	o.homeV.ok("partner", "body-version", "MLI", "4")
-	entry := we.enrol(referredName)
-	file, size := export(0, 1)
-	maliV.ok("partner", "import", file)
-	awaitEntry(t, mali, "the entry", entry, func(*client.Entry) bool { return true })
-	we.withdraw(entry, "lifted")
-	file, _ = export(size, 0)
-	maliV.ok("partner", "import", file)
-	we.holders = append(we.holders, mali)
-	we.awaitGone(entry)
 }

@@ -166,26 +166,6 @@ func TestE2ECountryKeysByCourier(t *testing.T) {
 	sen.awaitKeysTaken()
 }
 
-// TestE2ECountryKeysReleasedPartner follows the instruction for a partner on the first release.
-func TestE2ECountryKeysReleasedPartner(t *testing.T) {
-	t.Parallel()
-	sen, mali := pairKeyHolders(t, startReleased, nil, nil)
-	sen.share("SARRXA")
-	mali.awaitStatus("1 entries")
-	thief := serveStolenCopy(t, sen.nodes, freeAddr(t))
-	mali.share("KEITAX")
-	thief.until([]string{"1 entries"}, "partner", "status")
-	sen.replaceKeys()
-	sen.awaitStatus("older version", "--replace")
-	mali.ok("partner", "add", sen.card, "--replace", "--fingerprint", fingerprintRE.FindString(sen.ok("partner", "card", sen.card)))
-	sen.awaitKeysTaken()
-	mali.share("TRAORX")
-	sen.share("NDIAYX")
-	sen.awaitStatus("2 entries")
-	mali.awaitStatus("2 entries")
-	thief.has(thief.ok("partner", "status"), "1 entries", "Nothing flows from MLI")
-}
-
 // TestE2ECountryKeysAtPost: a post that a thief has fed returns to its home's list, and refuses the thief from then on.
 func TestE2ECountryKeysAtPost(t *testing.T) {
 	t.Parallel()
@@ -221,26 +201,6 @@ func TestE2ECountryKeysAtPost(t *testing.T) {
 	if !o.finds(wanted) {
 		t.Error("the post believed the old keys")
 	}
-}
-
-func TestE2ECountryKeysReleasedPost(t *testing.T) {
-	t.Parallel()
-	o := newOutpost(t)
-	const wanted, later = "Zerbinetta Wxohalt", "Osmodia Wxolater"
-	o.enrols(wanted, watchlist.ActionArrest)
-	o.homeV.ok("cluster", "post", "add", "kidira", "--address", o.served)
-	o.homeV.ok("country", "replace-keys", "--reason", "before the post joins")
-	var in client.EdgePostInvitation
-	must(t, json.Unmarshal([]byte(o.homeV.ok("cluster", "post", "add", "kidira", "--address", o.served, "--json")), &in))
-	o.post = startReleased(t, clustertest.Options{Nodes: 1, Feed: in.Invitation})
-	o.postV = newCLI(t, o.post)
-	o.until("the list", func() bool { return o.finds(wanted) })
-	o.homeV.ok("country", "replace-keys", "--reason", "a node was stolen")
-	o.enrols(later, watchlist.ActionLocate)
-	o.untilSays(o.postV, "NO LINK", "status")
-	o.homeV.has(o.homeV.ok("cluster", "post", "list"), "upgrade it first")
-	upgradeNode(t, o.post, 0)
-	o.until("the list after the upgrade", func() bool { return o.finds(later) && o.finds(wanted) })
 }
 
 // TestE2ERemovedPostMakesNoHit: its late verdict is shown at home, but opens no record, which is what webhooks follow.

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -66,9 +65,6 @@ func (o *courierOffice) checkListOf(other *courierOffice) {
 func TestE2ESixWeeksOfCouriers(t *testing.T) {
 	t.Parallel()
 	sen, mali := pairByCourier(t, startNodes(t, describeCountry("SEN")), startNodes(t, describeMali()), guideShare)
-	sen.ok("partner", "body-version", "MLI", "1") // Countries that paired on an older release begin so.
-	_, said := sen.send()
-	sen.has(said, "WARNING", "may lack warnings")
 	var late string
 	for _, fate := range []string{"arrives", "lost", "read twice", "delayed", "overtakes", "arrives"} {
 		toMali, toSenegal := sen.work(), mali.work()
@@ -93,7 +89,7 @@ func TestE2ESixWeeksOfCouriers(t *testing.T) {
 		sen.has(sen.ok("today"), "CALL MLI")
 	}
 	carryFile(mali.cli, "SEN", sen.cli)
-	_, said = sen.send()
+	_, said := sen.send()
 	sen.has(said, "Entries: 6,", "new withdrawals: 0")
 	sen.lacks(said+sen.ok("today"), "WARNING", "CALL MLI")
 
@@ -143,25 +139,5 @@ func TestE2ECourierCarriesPhotos(t *testing.T) {
 	}
 	if !bytes.Equal(readPhoto(mali), readPhoto(sen)) {
 		t.Error("the partner shows another photo")
-	}
-}
-
-func TestE2ECouriersWithTheFifthRelease(t *testing.T) {
-	t.Parallel()
-	old := startRelease(t, fifthRelease, describeMali())
-	sen, mali := pairByCourier(t, startNodes(t, describeCountry("SEN")), old, guideShare)
-	sen.ok("partner", "body-version", "MLI", "5")
-	for week := range 3 {
-		mali.read(sen.work())
-		file := mali.work()
-		if week > 0 {
-			from := strconv.FormatInt(partnerSettled(t, sen.cli, "MLI", int64(len(sen.active))).Receiving.Size, 10)
-			sen.fails(exitFailure, "--from "+from, "partner", "import", file)
-			mali.ok("partner", "export", "SEN", file, "--from", from)
-		}
-		sen.read(file)
-		mali.checkListOf(sen)
-		sen.checkListOf(mali)
-		sen.lacks(sen.ok("today"), "CALL MLI")
 	}
 }

@@ -156,23 +156,6 @@ func (o *outpost) loseVerdicts() (d *desk, hits []string, restoreLink func()) {
 	return d, hits, restoreLink
 }
 
-// TestE2EUpgradeRevivesAStoppedHome: release 1.2.0 panics on arrests without verdicts, at each start.
-func TestE2EUpgradeRevivesAStoppedHome(t *testing.T) {
-	t.Parallel()
-	o := newOutpostOf(t, clustertest.Options{Binary: findRelease(t, fifthRelease)})
-	o.opt.Binary = vigieBinary(t)
-	_, hits, restoreLink := o.loseVerdicts()
-	restoreLink()
-	until(t, patience, "the released home does not panic", func() bool { return !o.home.Running(0) })
-	o.home.Install(0, vigieBinary(t))
-	must(t, o.home.Restart(t.Context(), 0))
-	chief := newAccount(t, o.home, "centre.chief", "supervisor", 0)
-	chief.until(hits, "hit", "list")
-	chief.has(chief.ok("hit", "show", hits[0]), "arrested")
-	chief.ok("hit", "decide", hits[0], "--verdict", "confirmed", "--ground", "interview")
-	chief.until(hits, "hit", "list", "--at-post")
-}
-
 func TestE2EArrestsOutliveTheirVerdicts(t *testing.T) {
 	t.Parallel()
 	o := newOutpost(t)
@@ -255,13 +238,7 @@ func TestE2EVotersMendAndBackUpEachOther(t *testing.T) {
 // TestE2ERestoreKeepsTheOrderOfFacts: a post releases one prisoner and hands another over while its home is lost.
 func TestE2ERestoreKeepsTheOrderOfFacts(t *testing.T) {
 	t.Parallel()
-	t.Run("this release", func(t *testing.T) { restoreAfterMeasures(t, vigieBinary(t)) })
-	t.Run("a post of 1.2.0", func(t *testing.T) { restoreAfterMeasures(t, findRelease(t, fifthRelease)) })
-}
-
-func restoreAfterMeasures(t *testing.T, postBinary string) {
 	o := &disaster{outpost: newOutpost(t)}
-	o.opt.Binary = postBinary
 	d := o.staffPost(referredName, otherName)
 	restore := o.backUp(o.home.Dir(0))
 	hits := map[client.Measure]string{"released": d.arrestByName(referredName), "handed_over": d.arrestByName(otherName)}

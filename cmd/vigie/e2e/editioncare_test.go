@@ -153,29 +153,6 @@ func TestE2EUndoneEditionReachesAPostThatHoldsSomebody(t *testing.T) {
 	restoreAfterFsck(t, post.home)
 }
 
-func TestE2EEditionBesideTheLastRelease(t *testing.T) {
-	t.Parallel()
-	c, rows := startThirdRelease(t, clustertest.Options{}), makeRows(4)
-	awaitReader(t, c)
-	o := &listOffice{newCLI(t, c), t, c, filepath.Join(t.TempDir(), "list")}
-	o.has(o.ok(o.makeEdition("mbour", rows...)...), "does not remember")
-	rows[0] += "barbu"
-	o.has(o.ok(o.makeEdition("mbour", rows[:3]...)...), "1 updated", "is final")
-	checkActiveRows(t, c, rows[:3])
-
-	// The first node is upgraded, and a second keeps the cluster at the last release's feature level.
-	_, err := c.Admit(t.Context(), "voter")
-	must(t, err)
-	must(t, c.Stop(0))
-	c.Install(0, vigieBinary(t))
-	must(t, c.Restart(t.Context(), 0))
-	_, err = c.Leader(t.Context())
-	must(t, err)
-	closing := o.makeEdition("mbour", rows[0], rows[1]+"arrêté", rows[2]+"levé")
-	o.fails(exitFailure, "will not list this entry again", append(closing, "--not-wanted", "arrêté", "--not-wanted", "levé")...)
-	checkActiveRows(t, c, rows[:2])
-}
-
 func TestE2EEditionRemembersTheMostAnswers(t *testing.T) {
 	t.Parallel()
 	o, rows := newListOffice(t), []string{stayingRow}
@@ -205,49 +182,4 @@ func TestE2ENamedListOutlastsTheUpgrade(t *testing.T) {
 	o.has(o.ok(again...), "4 unchanged")
 	must(t, c.Stop(0))
 	o.fsck(0, filepath.Join(c.Dir(0), "data"))
-}
-
-// TestE2ENamedListsDuringTheUpgrade checks that nodes which hide the names of lists and nodes of 1.1.0, which do not, keep one state.
-// A node that joins fetches the state from a member, so the lists travel from each version to the other.
-func TestE2ENamedListsDuringTheUpgrade(t *testing.T) {
-	t.Parallel()
-	c, rows := startRelease(t, fourthRelease, clustertest.Options{Nodes: 1}), makeRows(8)
-	awaitReader(t, c)
-	o := &listOffice{newCLI(t, c), t, c, filepath.Join(t.TempDir(), "list")}
-	sources := []string{"mbour", "kayar", "joal", "rosso"}
-	importList := func(i int) {
-		o.ok(o.makeEdition(sources[i], rows[2*i:2*i+2]...)...)
-	}
-	addNode := func(binary string) int {
-		node, err := c.Admit(t.Context(), "nonvoter")
-		must(t, err)
-		c.Install(node, binary)
-		must(t, c.Restart(t.Context(), node))
-		until(t, patience, "the node has not fetched the state", func() bool {
-			return strings.Contains(string(readFile(t, c.LogFile(node))), "event=transfer_done")
-		})
-		return node
-	}
-	importList(0)
-	importList(1)
-	addNode(vigieBinary(t))
-	importList(2)
-
-	// An old member that is down keeps the cluster at its feature level, and leaves only upgraded nodes to fetch from.
-	absent := addNode(findRelease(t, fourthRelease))
-	must(t, c.Stop(absent))
-	upgradeNode(t, c, 0)
-	importList(3)
-	addNode(findRelease(t, fourthRelease))
-	must(t, c.Restart(t.Context(), absent))
-
-	_, err := c.Converge(t.Context(), 0)
-	must(t, err)
-	for node := range c.Len() {
-		for i, source := range sources {
-			o.makeEdition(source, rows[2*i:2*i+2]...)
-			// Without --set, the import works only if the list remembers its settings.
-			o.has(o.ok("import", "file", o.path, "--source", source, "--server", c.URL(node)), "2 unchanged")
-		}
-	}
 }

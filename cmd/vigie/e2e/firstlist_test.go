@@ -169,28 +169,3 @@ func TestE2EWholeFirstListOutlastsARestore(t *testing.T) {
 		})
 	}
 }
-
-// TestE2EUpgradeEndsTheQuarantineOfAFirstList: these releases refuse a restored home for good after a cut at these steps.
-func TestE2EUpgradeEndsTheQuarantineOfAFirstList(t *testing.T) {
-	t.Parallel()
-	t.Run("sixth release without a leaf", func(t *testing.T) { upgradeInQuarantine(t, findSixthRelease(t), cutInFirstFrame) })
-	t.Run("seventh release with a frame", func(t *testing.T) { upgradeInQuarantine(t, findSeventhRelease(t), cutInLaterFrame) })
-}
-
-func upgradeInQuarantine(t *testing.T, released string, cut int) {
-	t.Parallel()
-	o := newOutpost(t)
-	p := newPostWithoutList(o, "kidira", released)
-	o.enrolFirstList(0, firstListSize)
-	restore := o.backUpHome()
-	fetchBytes(p, cut)
-	restored := restore(p)
-	restored.ok("cluster", "confirm", "--post", "kidira", "--reason", "called the post")
-	restored.ok("entry", "add", writeFile(t, filepath.Join(t.TempDir(), "entry.json"), []byte(exampleEntry(t))))
-	p.untilSays(restored, "IN QUARANTINE", "cluster", "post", "list")
-
-	must(t, p.post.Stop(0))
-	p.post.Install(0, vigieBinary(t))
-	must(t, p.post.Restart(t.Context(), 0))
-	awaitWholeList(p, "kidira", firstListSize+1)
-}

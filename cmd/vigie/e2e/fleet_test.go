@@ -57,14 +57,14 @@ func TestE2EFleet(t *testing.T) {
 	o.link.LeadTo(partnerAddr(t, o.home, 2))
 	v.ok("cluster", "post", "add", "kidira", "--address", o.link.Addr(), "--phone", phone)
 	o.join() // The second invitation keeps the number.
-	startRelease(t, fourthRelease, clustertest.Options{Nodes: 1, Feed: v.invitePostAt("diama", partnerAddr(t, o.home, 1))})
+	startNodes(t, clustertest.Options{Nodes: 1, Feed: v.invitePostAt("diama", partnerAddr(t, o.home, 1))})
 	v.fails(exitFailure, "digits", "cluster", "post", "phone", "diama", "ask Awa")
 	v.ok("cluster", "post", "phone", "diama", "33 000 00 02")
 
 	o.untilSays(v, "Face model", "cluster", "post", "list") // A post may have its list before it has reported its state.
 	before := o.awaitOneView(0, 1, 2)
-	if r := before["kidira"].Report; r.Release == "" || r.Model == "" || r.Disk == "" || before["diama"].Report != (client.PostReport{}) {
-		t.Errorf("only kidira should report its state: %+v", before)
+	if r := before["kidira"].Report; r.Release == "" || r.Model == "" || r.Disk == "" {
+		t.Errorf("kidira should report its state: %+v", before)
 	}
 	for _, problem := range *cmp.Or(before["kidira"].Problems, &[]client.PostProblem{}) {
 		r := before["kidira"].Report
@@ -73,9 +73,9 @@ func TestE2EFleet(t *testing.T) {
 			t.Errorf("a new post has the problem %s", problem.Code)
 		}
 	}
-	v.has(v.ok("cluster", "post", "list"), phone, "33 000 00 02", "not reported", "Nobody may decide at kidira")
+	v.has(v.ok("cluster", "post", "list"), phone, "33 000 00 02", "Nobody may decide at kidira")
 	v.has(v.ok("status"), "2 in trouble", phone)
-	v.has(exported(t, o.home, 0), `vigie_edge_post_problem{post="diama",problem="not_reported"} 1`, `_disk_free_ratio{post="kidira"}`)
+	v.has(exported(t, o.home, 0), `vigie_edge_post_problem{post="diama",problem="nobody_decides"} 1`, `_disk_free_ratio{post="kidira"}`)
 
 	o.link.Break()
 	o.home.Kill9(2)
@@ -98,21 +98,4 @@ func TestE2EFleet(t *testing.T) {
 	if o.finds(wanted) {
 		t.Error("the post is no longer named, but still finds the entry")
 	}
-}
-
-// TestE2EFleetOfAnOlderHome: a post follows a home of the last release, and its state shows once that home is upgraded.
-func TestE2EFleetOfAnOlderHome(t *testing.T) {
-	t.Parallel()
-	const wanted = "Zerbinetta Wxohalt"
-	o := &outpost{t: t, entries: map[string]string{}, link: linktest.New(t)}
-	o.home = startRelease(t, fourthRelease, clustertest.Options{Nodes: 1, Set: map[string]string{"listen.partners": "127.0.0.1:0"}})
-	o.homeV = newCLI(t, o.home)
-	o.link.LeadTo(partnerAddr(t, o.home, 0))
-	o.join()
-	o.enrols(wanted, watchlist.ActionArrest)
-	o.until("the entry", func() bool { return o.finds(wanted) })
-	o.homeV.has(o.homeV.ok("cluster", "post", "list"), "not reported")
-	upgradeNode(t, o.home, 0)
-	o.link.LeadTo(partnerAddr(t, o.home, 0))
-	o.untilSays(o.homeV, "Face model", "cluster", "post", "list")
 }

@@ -65,20 +65,3 @@ func TestE2EFullNames(t *testing.T) {
 		t.Error("a removed name is still in the accounts or the log")
 	}
 }
-
-func TestE2EFullNamesBesideLevel10(t *testing.T) {
-	t.Parallel()
-	older, named := clustertest.Options{Binary: findRelease(t, fourthRelease)}, []string{"--name", "Chef SPECIMEN"}
-	t.Run("older home", func(t *testing.T) {
-		o := newOutpostOf(t, older)
-		o.opt = clustertest.Options{}
-		d, hit := confirmWithCentre(o, nil, named)
-		d.second.has(d.printHandover(hit, "en"), "Chef SPECIMEN (second.line)", "<b>centre.chief</b>")
-	})
-	t.Run("older post", func(t *testing.T) {
-		o := newOutpostOf(t, clustertest.Options{})
-		o.opt = older
-		d, hit := confirmWithCentre(o, named, nil)
-		d.second.has(d.printHandover(hit, "en"), "<b>centre.chief</b>")
-	})
-}

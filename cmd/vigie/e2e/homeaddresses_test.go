@@ -39,18 +39,3 @@ func TestE2EHomeShowsWhoLearntItsAddress(t *testing.T) {
 	o.postV.has(o.postV.ok("status"), moved.Addr())
 	o.homeV.has(o.homeV.ok(append(setUp, "--new-key")...), "vigie country request FILE")
 }
-
-// TestE2EReleasedPostLearnsAnAddressUnseen has a post on release 1.4.0, which cannot say what it has learnt.
-func TestE2EReleasedPostLearnsAnAddressUnseen(t *testing.T) {
-	t.Parallel()
-	released := findSeventhRelease(t)
-	o := newOutpost(t)
-	countrySetup(t, o.home)
-	p := newPostWithoutList(o, "kidira", released)
-	p.link.LeadTo(o.served)
-	must(t, p.post.Restart(t.Context(), 0))
-	p.untilSays(p.postV, "linked to the home cluster", "status")
-	o.homeV.ok("country", "setup", "--name", "DPAF", "--address", p.link.Addr(), "--address", o.served)
-	p.untilSays(p.postV, o.served, "status")
-	o.homeV.has(o.homeV.ok("cluster", "post", "list"), "The home's addresses are unknown for kidira")
-}

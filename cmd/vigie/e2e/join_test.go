@@ -11,7 +11,6 @@ import (
 
 	"vigie/cluster/clustertest"
 	"vigie/cluster/pki"
-	"vigie/internal/testsize"
 )
 
 func createToken(t *testing.T, v *cli) string {
@@ -61,15 +60,4 @@ func TestE2EJoinTakesTheOrigin(t *testing.T) {
 		}
 		v.has(string(readFile(t, filepath.Join(dir, "vigie.yaml"))), `country: "SEN"`, `authority: "Clustertest"`)
 	}
-}
-
-// TestE2EJoinReleasedCluster: a node joins a cluster of the released program without being told its owner.
-func TestE2EJoinReleasedCluster(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
-	t.Parallel()
-	v := newCLI(t, startReleased(t, clustertest.Options{Nodes: 1}))
-	r, api := terminal{v, t.TempDir()}, freeAddr(t)
-	v.has(r.typeIn("vigie join --config vigie.yaml --data-dir data --token "+createToken(t, v)+nodeFlags(t, api)), "SEN, Clustertest")
-	r.serve("vigie serve", api)()
-	r.serve("vigie serve", api)
 }

@@ -3,15 +3,12 @@
 package e2e
 
 import (
-	"encoding/json"
-	"net/http"
 	"strings"
 	"testing"
 	"time"
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/watchlist/command"
 )
 
 // wide returns n characters of four bytes each, in the Adlam script.
@@ -49,37 +46,22 @@ func readEntry(t *testing.T, c *clustertest.Cluster, id string) (e client.Entry)
 	return e
 }
 
-// awaitCopy waits until each recipient has a copy of an entry, or has none.
-func awaitCopy(t *testing.T, id string, held bool, recipients ...*clustertest.Cluster) {
-	t.Helper()
-	for _, c := range recipients {
-		until(t, 2*patience, "the change at a recipient", func() bool {
-			status := call(t, c, 0, "GET", "/v1/entries/"+id+"?consistency=local", nil).status
-			return held && status == http.StatusOK || !held && status == http.StatusNotFound
-		})
-	}
-}
-
 // endLargeEntry takes an entry through every change of its terms, each with the longest reason, and erases it.
 func endLargeEntry(t *testing.T, c *clustertest.Cluster, id string, recipients ...*clustertest.Cluster) {
 	t.Helper()
 	v, reason := newCLI(t, c), wide(500)
 	day := func(months int) string { return time.Now().AddDate(0, months, 0).Format(time.DateOnly) }
-	awaitCopy(t, id, true, recipients...)
 	v.ok("entry", "edit", id, "--set", "status=suspended", "--set", "reason="+reason)
-	awaitCopy(t, id, false, recipients...)
 	v.ok("entry", "edit", id, "--set", "status=active", "--set", "reason="+reason)
 	v.ok("entry", "extend", id, "--until", day(24), "--review", day(12), "--assessment", reason)
 	v.ok("entry", "edit-many", "--all", "--add-releasable-to", "GMB", "--reason", reason)
 	v.ok("entry", "edit", id, "--set", "expires_at="+day(13), "--set", "reason="+reason)
 	v.fails(exitFailure, "shorten its texts", "entry", "edit", id, "--set", "case_reference="+wide(200))
-	awaitCopy(t, id, true, recipients...)
 	v.ok("entry", "withdraw", id, "--reason", reason)
 	if e := readEntry(t, c, id); e.Status != "withdrawn" || e.WithdrawnReason != reason || e.Facts != wide(4000) || len(e.Names) != 7 ||
 		len(e.ReleasableTo) != 2 || len(e.Extensions) != 1 {
 		t.Errorf("the withdrawn entry is %s, and has lost a part", e.Status)
 	}
-	awaitCopy(t, id, false, recipients...)
 	v.ok("entry", "erase", id, "--reason", wide(200))
 	v.fails(exitFailure, "404", "entry", "get", id)
 }
@@ -87,37 +69,5 @@ func endLargeEntry(t *testing.T, c *clustertest.Cluster, id string, recipients .
 func TestE2ELargestEntryCanEnd(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 1})
-	until(t, patience, "the feature level", func() bool { return clusterStatus(t, c, 0).Reader >= int(command.TermsReader) })
 	endLargeEntry(t, c, enrolLargest(t, c))
-}
-
-// TestE2EReleasedLargestEntry: entries that the release stored end during an upgrade and after it, also at a partner and an
-// edge post that still run the release.
-func TestE2EReleasedLargestEntry(t *testing.T) {
-	t.Parallel()
-	set := map[string]string{"listen.partners": "127.0.0.1:0"}
-	home := startReleased(t, clustertest.Options{Nodes: 2, Set: set})
-	early, late := enrolLargest(t, home), enrolLargest(t, home)
-	if r := call(t, home, 0, "POST", "/v1/entries/"+early+"/withdraw", []byte(`{"reason":"levé"}`)); r.code() != "entry_too_large" {
-		t.Fatalf("the release answers %d %s", r.status, r.body)
-	}
-	upgradeNode(t, home, 0)
-	v := newCLI(t, home)
-	v.until([]string{"UPGRADE UNDER WAY"}, "cluster", "members")
-	v.fails(exitFailure, "Shorten one of its texts", "entry", "edit", early, "--set", "status=suspended", "--set", "reason="+wide(500))
-	v.has(v.ok("entry", "withdraw", early, "--reason", wide(500)), "only in the entry's history")
-	v.has(v.ok("entry", "history", early, "--json"), `"before": "`+wide(4000))
-	_, err := home.Converge(t.Context(), 0)
-	must(t, err)
-	if e := readEntry(t, home, early); e.Status != "withdrawn" || e.WithdrawnReason != wide(500) || e.Facts != wide(4000) {
-		t.Errorf("the entry is %s, or has lost more than it had to", e.Status)
-	}
-
-	upgradeNode(t, home, 1)
-	until(t, patience, "the end of the upgrade", func() bool { return clusterStatus(t, home, 0).Reader >= int(command.TermsReader) })
-	mali := startReleased(t, clustertest.Options{Nodes: 1, Country: "MLI", Set: set})
-	pairCountries(t, home, mali)
-	var in client.EdgePostInvitation
-	must(t, json.Unmarshal([]byte(v.ok("cluster", "post", "add", "kidira", "--address", partnerAddr(t, home, 1), "--json")), &in))
-	endLargeEntry(t, home, late, mali, startReleased(t, clustertest.Options{Nodes: 1, Feed: in.Invitation}))
 }

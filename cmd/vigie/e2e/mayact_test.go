@@ -149,35 +149,3 @@ func TestE2ESmallEdgePost(t *testing.T) {
 		t.Errorf("the home has the officer's arrest as %s, with the conflict %q", a.Status, a.Conflict)
 	}
 }
-
-// TestE2ESmallPostBesideLevel10: a post says what its older home can't take, and an older post goes on after a correction at home.
-func TestE2ESmallPostBesideLevel10(t *testing.T) {
-	t.Parallel()
-	older := clustertest.Options{Binary: findRelease(t, "cf1cf5e1")}
-	for name, releases := range map[string][2]clustertest.Options{"older home": {older, {}}, "older post": {{}, older}} {
-		t.Run(name, func(t *testing.T) {
-			o := newOutpostOf(t, releases[0])
-			o.opt = releases[1]
-			newDesk(t, o.home, nil, nil).enrols(referredName, watchlist.ActionArrest)
-			o.join()
-			officer := newAccount(t, o.post, "first.line", "officer", 0, "--service", "Douanes")
-			d := newDesk(t, o.post, officer, newAccount(t, o.post, "second.line", "supervisor", 0))
-			centre := newAccount(t, o.home, "centre.chief", "supervisor", 0)
-			o.appointSupervisor("second.line")
-			o.until("the list", func() bool { return strings.Contains(d.match(officer, referredName), referredName) })
-			record := d.referName()
-			if name == "older home" {
-				d.second.fails(exitFailure, "nothing was decided. The centre runs an older version", clearAndDecide(record)...)
-			}
-			centre.until([]string{record}, "hit", "list")
-			centre.until([]string{plantedName}, "hit", "traveller", record)
-			centre.ok("hit", "correct", record, "--father", "Ansoumana")
-			centre.ok("hit", "decide", record, "--verdict", "confirmed", "--ground", "interview")
-			d.second.until([]string{"centre.chief"}, "hit", "show", record)
-			d.decide(record, "confirmed")
-			officer.fails(exitFailure, "403", "hit", "follow-up", record, "--measure", "arrested")
-			d.second.ok("hit", "follow-up", record, "--measure", "arrested")
-			centre.until([]string{record, "arrested"}, "hit", "list", "--all")
-		})
-	}
-}

@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/cluster/clustertest"
 	"vigie/watchlist"
 )
 
@@ -65,21 +64,6 @@ func TestE2EHandoverListsEachWarrant(t *testing.T) {
 	keeper.endEntry(entry, "expired")
 	keeper.ok("entry", "erase", entry, "--reason", "ended")
 	keeper.has(keeper.ok("entry", "stops"), "TO DO: call", "(ticket ", "Waited:", entry)
-}
-
-// TestE2ECorrectedEndingReachesAnOlderPartner: a partner at feature level 10 follows while its record is still unsettled.
-func TestE2ECorrectedEndingReachesAnOlderPartner(t *testing.T) {
-	t.Parallel()
-	mali, o := startRelease(t, fourthRelease, describeMali()), newOutpost(t)
-	pairCountries(t, o.home, mali)
-	we := &listOwner{t, o.home, "MLI", []*clustertest.Cluster{mali}}
-	d := newDesk(t, mali, newAccount(t, mali, "first.line", "officer", 0), newAccount(t, mali, "second.line", "supervisor", 0))
-	entry := we.enrol(referredName)
-	hit := d.arrestByName(referredName)
-	for _, x := range [][2]string{{"expired", "call_owner"}, {"mistaken", "release"}} {
-		we.withdraw(entry, x[0])
-		d.awaitOrderOnBothLines(hit, x[1], referredName)
-	}
 }
 
 func TestE2EPlanWarnsOfAPrisonersIdentity(t *testing.T) {

@@ -60,10 +60,8 @@ func playPause(c *routeCase) {
 	c.admin.ok("partner", "terms", "SEN", "--pause")
 	c.expectOrder(hit, "call_owner")
 	c.awaitNoLead(p)
-	if c.world.postBinary == "" {
-		c.officer.until([]string{`"paused"`}, describeSearch(p)...)
-		c.expectOrder(hit, "call_owner", "Call your centre")
-	}
+	c.officer.until([]string{`"paused"`}, describeSearch(p)...)
+	c.expectOrder(hit, "call_owner", "Call your centre")
 	c.admin.ok("partner", "terms", "SEN", "--pause=false")
 	c.expectOrder(hit, "act")
 }
@@ -77,10 +75,8 @@ func playApproval(c *routeCase) {
 	c.officer.lacks(lead+c.match(c.officer, waiting.name), "DNLT", waiting.id)
 	hit := c.makeHit(lead)
 	c.admin.until([]string{"ALARM: hit reports", "until you decide: 1"}, "today")
-	if c.world.postBinary == "" {
-		c.second.has(c.second.ok("hit", "show", hit), "A national of our country", "your own prosecutor")
-		c.second.has(c.printHandover(hit, "en"), "A national of our country")
-	}
+	c.second.has(c.second.ok("hit", "show", hit), "A national of our country", "your own prosecutor")
+	c.second.has(c.printHandover(hit, "en"), "A national of our country")
 	c.decideOn("accept", waiting.id)
 	c.search(waiting)
 	c.list(nil)
@@ -106,23 +102,6 @@ func (w *routeWorld) addMali(isCourier bool) (_ *route, addOwner []string) {
 	w.keeper.ok(addMali...)
 	r.admin.ok(append(addOwner, "--share", guideShare)...)
 	return r, addOwner
-}
-
-// TestE2EDecisionsBesideTheSixthRelease has both the owner and the deciding country's post on that release.
-func TestE2EDecisionsBesideTheSixthRelease(t *testing.T) {
-	t.Parallel()
-	options := describeCountry("SEN")
-	options.Binary = findSixthRelease(t)
-	w := &routeWorld{t: t, owner: startNodes(t, options), postBinary: options.Binary}
-	w.keeper = newAccount(t, w.owner, "list.keeper", "administrator", 0)
-	mali, _ := w.addMali(false)
-	c := w.beginCase(t, w.addPost("released post", "diboli", mali))
-	playRefusal(c)
-	playPause(c)
-	playApproval(c)
-	p := c.list(nil)
-	c.apart(func() { c.admin.has(c.decideOn("refuse", p.id), "CALL diboli") })
-	c.awaitNoLead(p)
 }
 
 func TestE2ERefusalIsReviewedAndLasts(t *testing.T) {

@@ -99,36 +99,3 @@ func TestE2ELostCountryKey(t *testing.T) {
 	p.mali.has(p.mali.tell("partner", "remove", "SEN", "--yes", "--forget"), "Nothing was taken back")
 	p.mali.fails(exitFailure, "never trusted again", p.addSenegal...)
 }
-
-// TestE2ERoutesWithTheFifthRelease: its partner and its post take endings that have last words, and we take its own.
-func TestE2ERoutesWithTheFifthRelease(t *testing.T) {
-	t.Parallel()
-	p := arrestAbroad(t, startRelease(t, fifthRelease, describeMali()))
-	home, old := p.owner.c, p.desk.c
-	oldPost := startRelease(t, fifthRelease, clustertest.Options{Feed: p.sen.invitePostAt("kidira", partnerAddr(t, home, 0))})
-	newPost := startNodes(t, clustertest.Options{Nodes: 1, Country: "MLI", Feed: p.mali.invitePostAt("diboli", partnerAddr(t, old, 0))})
-	setPolicy(t, old, "grants: [{partner: SEN, groups: [identity]}]")
-	for _, owner := range []*listOwner{
-		{t, home, "MLI", []*clustertest.Cluster{old, oldPost, newPost}}, {t, old, "SEN", []*clustertest.Cluster{home, oldPost, newPost}},
-	} {
-		entry := owner.enrol("Baldassare Qulater")
-		newCLI(t, owner.c).ok("partner", "disclose", entry, "--partner", owner.partner, "--group", "case", "--reason", "after the hit")
-		newDesk(t, owner.c, nil, nil).patchEntry(entry, `{"names":[{"kind":"primary","full":"Ortensio Vzother"}]}`)
-		newCLI(t, owner.holders[0]).until([]string{"Vzother", borderLegalBasis}, "entry", "get", entry)
-		owner.withdraw(entry, "executed")
-	}
-	until(t, patience, "a call stays", func() bool { return !strings.Contains(p.sen.ok("today"), "CALL ") })
-	p.removeWhileAway()
-}
-
-func TestE2ELostCountryKeyWithTheFifthRelease(t *testing.T) {
-	t.Parallel()
-	p := arrestAbroad(t, startRelease(t, fifthRelease, describeMali()))
-	addSenegal := initCountry(p.sen, "--address", p.address, "--key-lost")
-	p.mali.ok("partner", "remove", "SEN", "--yes")
-	p.desk.awaitOrderOnBothLines(p.hit, "call_owner", referredName)
-	p.mali.ok(addSenegal...)
-	p.sen.ok(append(p.addMali, "--anew")...)
-	p.desk.awaitOrderOnBothLines(p.hit, "act", referredName)
-	p.owner.awaitReport(p.hit, "arrested")
-}

@@ -100,17 +100,6 @@ func TestE2EPictureTravels(t *testing.T) {
 	}
 }
 
-// TestE2EPictureAtLastRelease: a partner that knows no pictures takes the entry, and asks for no photo.
-func TestE2EPictureAtLastRelease(t *testing.T) {
-	t.Parallel()
-	models, _ := needFaces(t)
-	opt := describeMali()
-	opt.Faces, opt.ModelsDir = true, models
-	mali := startThirdRelease(t, opt)
-	home := newOutpostOf(t, clustertest.Options{Faces: true, ModelsDir: models}).home
-	checkPicture(t, mali, sharePicture(t, home, mali))
-}
-
 // TestE2EHandoverHeads: an entry's portrait goes before its older and newer pictures, and is printed at the traveller's size.
 func TestE2EHandoverHeads(t *testing.T) {
 	t.Parallel()

@@ -10,9 +10,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/linktest"
-	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
@@ -131,51 +129,4 @@ func TestE2EPostIncidentsReachTheHome(t *testing.T) {
 	o.link.LeadTo(address)
 	restored.until([]string{"post.chief"}, "cluster", "post", "list")
 	checkEachOnce(restored)
-}
-
-// TestE2EPostBesideTheLastRelease: a referral is decided at home whichever side is older, and the two catch up after its upgrade.
-func TestE2EPostBesideTheLastRelease(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
-	t.Parallel()
-	type starter func(*testing.T, clustertest.Options) *clustertest.Cluster
-	for name, start := range map[string]struct{ home, post starter }{
-		"old home": {startThirdRelease, startNodes}, "old post": {startNodes, startThirdRelease},
-	} {
-		t.Run(name, func(t *testing.T) {
-			o := &outpost{t: t, entries: map[string]string{}, link: linktest.New(t)}
-			o.home = start.home(t, clustertest.Options{Nodes: 1, Set: map[string]string{"listen.partners": freeAddr(t)}})
-			o.homeV = newCLI(t, o.home)
-			o.link.LeadTo(partnerAddr(t, o.home, 0))
-			o.enrols(referredName, watchlist.ActionArrest)
-			var in client.EdgePostInvitation
-			must(t, json.Unmarshal([]byte(o.homeV.ok("cluster", "post", "add", "kidira", "--address", o.link.Addr(), "--json")), &in))
-			o.post = start.post(t, clustertest.Options{Nodes: 1, Feed: in.Invitation})
-			o.postV = newCLI(t, o.post)
-			o.until("the list", func() bool { return o.finds(referredName) })
-			awaitReader(t, o.post)
-
-			officer := newAccount(t, o.post, "first.line", "officer", 0)
-			d := newDesk(t, o.post, officer, newAccount(t, o.home, "second.line", "supervisor", 0))
-			taken, note := d.refer(o.matchPapers(d.officer, referredName))
-			d.officer.has(note, "is attached")
-			d.awaitTraveller(taken.Id)
-			told := d.awaitInBackground(taken.Id)
-			d.decide(taken.Id, "not_same_person")
-			d.officer.has(told(), "not_same_person")
-			d.clearPassport(taken.Id)
-			o.enrols("Osmodia Wxolater", watchlist.ActionLocate)
-			o.until("a later entry", func() bool { return o.finds("Osmodia Wxolater") })
-			if log := string(readFile(t, o.post.LogFile(0))); strings.Contains(log, "tried again") || strings.Contains(log, "orders of") {
-				t.Errorf("the two releases misunderstand each other:\n%s", log)
-			}
-
-			for _, c := range []*clustertest.Cluster{o.home, o.post} {
-				must(t, c.Stop(0))
-				c.Install(0, vigieBinary(t))
-				must(t, c.Restart(t.Context(), 0))
-			}
-			o.appointSupervisor("admin")
-			o.until("the clearance", func() bool { return !searchClearedPassport(t, o.post).Cleared.At.IsZero() })
-		})
-	}
 }

@@ -183,7 +183,7 @@ func TestE2EReencodingForRecipients(t *testing.T) {
 	testsize.Mark(t, testsize.Large)
 	both := findEncoder(t, recommendedRecipe, recommendedDir(t))
 	for name, start := range map[string]func(*testing.T, clustertest.Options) *clustertest.Cluster{
-		"current": startNodes, "released": startReleased,
+		"current": startNodes, "released": startLastRelease,
 	} {
 		t.Run(name, func(t *testing.T) {
 			opt := facesOptions(t, 1)
@@ -247,19 +247,6 @@ func TestE2EReencodingForRecipients(t *testing.T) {
 func keepPartnerPort(t *testing.T, c *clustertest.Cluster) {
 	path := filepath.Join(c.Dir(0), "vigie.yaml")
 	writeFile(t, path, []byte(strings.Replace(string(readFile(t, path)), "127.0.0.1:0", partnerAddr(t, c, 0), 1)))
-}
-
-// TestE2EReencodingWaitsForUpgrade: a member on the older release could not apply the command.
-func TestE2EReencodingWaitsForUpgrade(t *testing.T) {
-	t.Parallel()
-	testsize.Mark(t, testsize.Large)
-	findEncoder(t, recommendedRecipe, recommendedDir(t))
-	l := newPortraitList(t, startReleased(t, facesOptions(t, 2)), 0, 1)
-	l.Install(0, vigieBinary(t))
-	addEncoder(t, l.Cluster, 0, recommendedRecipe, recommendedDir(t))
-	l.awaitProgress(0, client.Reencoding{State: "upgrading", Total: 1, Pending: 1})
-	upgradeNode(t, l.Cluster, 1)
-	l.awaitProgress(0, client.Reencoding{State: "done", Total: 1, Done: 1})
 }
 
 func recommendedDir(t *testing.T) string { return onnxtest.Recommended(t, repoRoot) }

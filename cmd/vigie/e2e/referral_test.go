@@ -256,39 +256,3 @@ func TestE2EReferralAtEdgePost(t *testing.T) {
 	awaitAttachments(t, o.home, 0)
 	awaitAttachments(t, o.post, 0)
 }
-
-// TestE2EReferralBesideTheRelease: while a member runs the released program, a person and a document are referred and
-// decided without their attachments. What that member can't read waits for its upgrade.
-func TestE2EReferralBesideTheRelease(t *testing.T) {
-	t.Parallel()
-	released := findRelease(t, firstRelease)
-	c, err := clustertest.Start(t.Context(), clustertest.Options{Nodes: 2, Binary: released, Dir: t.TempDir()})
-	must(t, err)
-	defer func() { must(t, c.Close()) }()
-	upgrade := func(i int) {
-		must(t, c.Stop(i))
-		c.Install(i, vigieBinary(t))
-		must(t, c.Restart(t.Context(), i))
-	}
-	upgrade(0)
-	d := newDesk(t, c, newAccount(t, c, "first.line", "officer", 0), newAccount(t, c, "second.line", "supervisor", 0))
-	d.enrols(referredName, watchlist.ActionLocate)
-
-	person, note := d.refer(d.match(d.officer, referredName))
-	d.officer.has(note, "The referral stands")
-	document, _ := d.refer(d.searchStolen(newCLI(t, c)))
-	d.second.has(d.second.ok("hit", "list"), "document S61937204")
-	d.second.ok("hit", "decide", document.Id, "--verdict", "inconclusive", "--ground", "document_examined")
-	var hit client.VerdictTaken
-	out := d.second.ok("hit", "decide", person.Id, "--verdict", "confirmed", "--ground", "interview", "--json")
-	must(t, json.Unmarshal([]byte(out), &hit))
-	d.second.fails(exitFailure, "Not every node", "hit", "follow-up", person.Id, "--measure", "released")
-	if _, err := c.Converge(t.Context(), uint64(hit.Index)); err != nil || countAttachments(t, c) > 0 {
-		t.Fatalf("%d attachments, %v", countAttachments(t, c), err)
-	}
-
-	upgrade(1)
-	awaitReader(t, c)
-	d.second.ok("hit", "follow-up", person.Id, "--measure", "released")
-	d.awaitTraveller(d.referName())
-}

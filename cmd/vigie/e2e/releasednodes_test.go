@@ -22,11 +22,6 @@ const (
 	eighthRelease  = "53fa95c2"
 )
 
-// allReleases lists them from the oldest to the last.
-var allReleases = []string{
-	firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease, sixthRelease, seventhRelease, eighthRelease,
-}
-
 // findRelease returns a release's program in the folder that VIGIE_RELEASES names, and skips the test without that variable.
 func findRelease(t *testing.T, commit string) string {
 	t.Helper()
@@ -47,13 +42,7 @@ func findLastRelease(t *testing.T) string {
 	return binary
 }
 
-// findSixthRelease is findLastRelease for the last release that cannot take mistakes back.
-func findSixthRelease(t *testing.T) string {
-	t.Helper()
-	return filepath.Join(filepath.Dir(findLastRelease(t)), "nodlib-"+sixthRelease)
-}
-
-// findSeventhRelease is findLastRelease for the last release whose posts return no decision after a restore.
+// findSeventhRelease is findLastRelease for the last release that is too old to work beside this tree.
 func findSeventhRelease(t *testing.T) string {
 	t.Helper()
 	return filepath.Join(filepath.Dir(findLastRelease(t)), "nodlib-"+seventhRelease)
@@ -69,15 +58,14 @@ func startRelease(t *testing.T, commit string, opt clustertest.Options) *cluster
 	return c
 }
 
+// startLastRelease starts nodes of the last release, with its face engine.
+func startLastRelease(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
+	t.Helper()
+	return startRelease(t, eighthRelease, opt)
+}
+
 // startReleased starts nodes of the first release.
 func startReleased(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
 	t.Helper()
 	return startRelease(t, firstRelease, opt)
-}
-
-// startThirdRelease starts one node of the third release.
-func startThirdRelease(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
-	t.Helper()
-	opt.Nodes = 1
-	return startRelease(t, thirdRelease, opt)
 }

@@ -19,10 +19,9 @@ type burntHome struct {
 	key, file string
 }
 
-// newBurntHome runs a home with the post kidira. postBinary is "" for this tree's.
-func newBurntHome(t *testing.T, postBinary string) *burntHome {
+// newBurntHome runs a home with the post kidira.
+func newBurntHome(t *testing.T) *burntHome {
 	w, voter := openOwner(t)
-	w.postBinary = postBinary
 	return &burntHome{routeCase: w.beginCase(t, w.addPost("post", "kidira", voter)), centre: voter.supervisor}
 }
 
@@ -101,7 +100,7 @@ func awaitOrderAt(v *cli, record, order string) string {
 // TestE2ERestoreUndoesNoDecision loses a release, a revocation, an ending and a dismissal from service, and gets them back from a post.
 func TestE2ERestoreUndoesNoDecision(t *testing.T) {
 	t.Parallel()
-	h := newBurntHome(t, "")
+	h := newBurntHome(t)
 	innocent, lifted := h.list(nil), h.list(nil)
 	prisoner := h.arrest(innocent)
 	impostor, clearance := h.clearNamesake()
@@ -153,7 +152,7 @@ func TestE2ERestoreUndoesNoDecision(t *testing.T) {
 // TestE2EUnchangedRestoreAsksOneActMore has a prisoner and a clearance on which nobody has decided since the backup.
 func TestE2EUnchangedRestoreAsksOneActMore(t *testing.T) {
 	t.Parallel()
-	h := newBurntHome(t, "")
+	h := newBurntHome(t)
 	prisoner := h.arrest(h.list(nil))
 	namesake, _ := h.clearNamesake()
 	h.backUp()
@@ -169,31 +168,4 @@ func TestE2EUnchangedRestoreAsksOneActMore(t *testing.T) {
 	h.awaitTasks("")
 	h.awaitCleared(namesake, h.officer, h.centre)
 	awaitOrderAt(h.centre, prisoner, "act")
-}
-
-// TestE2ERestoreWithAPostOfTheSeventhRelease: such a post returns no decision, so its prisoner is compared again. It goes on working.
-func TestE2ERestoreWithAPostOfTheSeventhRelease(t *testing.T) {
-	t.Parallel()
-	h := newBurntHome(t, findSeventhRelease(t))
-	innocent := h.list(nil)
-	prisoner := h.arrest(innocent)
-	namesake, _ := h.clearNamesake()
-	h.backUp()
-	for _, verdict := range []string{"possible", "not_same_person"} {
-		h.centre.ok("hit", "decide", prisoner, "--verdict", verdict, "--ground", "fingerprints")
-	}
-	h.expectOrder(prisoner, "release")
-	h.restore()
-
-	awaitOrderAt(h.centre, prisoner, "compare_again")
-	awaitOrderAt(h.second, prisoner, "compare_again")
-	h.officer.until([]string{`"outcome": "refer"`}, searchCleared(namesake)...)
-	h.admin.has(h.admin.ok("country", "returned"), "URGENT: "+innocent.name, "have him compared again")
-	h.admin.has(h.admin.ok("status"), "These posts have not said which were revoked since: kidira")
-
-	h.admin.ok("cluster", "confirm", "--post", "kidira", "--reason", "called its chief")
-	h.admin.ok("cluster", "confirm", "--clearances", "--reason", "asked the second line")
-	h.awaitCleared(namesake, h.officer)
-	h.decide(prisoner, "not_same_person")
-	awaitOrderAt(h.centre, prisoner, "release")
 }

@@ -8,23 +8,10 @@ import (
 	"vigie/cluster/clustertest"
 )
 
-// TestE2EUpgradeFromTheRelease replaces the released program on three nodes, one after the other, while clients write
-// and search.
-func TestE2EUpgradeFromTheRelease(t *testing.T) {
-	t.Parallel()
-	for _, release := range allReleases {
-		t.Run(release, func(t *testing.T) { upgradeUnderLoad(t, startRelease(t, release, clustertest.Options{Nodes: 3})) })
-	}
-}
-
-// TestE2EMixedCluster is the part of the upgrade tests that CI runs: the last release beside this tree, without the face engine.
+// TestE2EMixedCluster replaces the last release on three nodes, one after the other, while clients write and search.
 func TestE2EMixedCluster(t *testing.T) {
 	t.Parallel()
-	binary := findLastRelease(t)
-	upgradeUnderLoad(t, startNodes(t, clustertest.Options{Nodes: 3, Binary: binary}))
-}
-
-func upgradeUnderLoad(t *testing.T, c *clustertest.Cluster) {
+	c := startNodes(t, clustertest.Options{Nodes: 3, Binary: findLastRelease(t)})
 	reads := searchAll(t, c)
 	got := writeWhile(t, c, func(got *acked) {
 		for i := range c.Len() {

@@ -4,10 +4,8 @@ package e2e
 
 import (
 	"strings"
-	"testing"
 
 	"vigie/api/client"
-	"vigie/cluster/clustertest"
 )
 
 func recordMeasure(v *cli, record, measure string, flags ...string) {
@@ -88,36 +86,6 @@ func playWord(c *routeCase) {
 	c.deliver("the review", func() bool { return !strings.Contains(c.second.ok("hit", "list", "--attention"), free) })
 	c.decide(held, "not_same_person")
 	c.expectOrder(held, "release")
-}
-
-// TestE2ECustodyWithTheFifthRelease: its post follows an error and an escape, and as an owner it reads the escape as a release.
-func TestE2ECustodyWithTheFifthRelease(t *testing.T) {
-	t.Parallel()
-	abroad := arrestAbroad(t, startRelease(t, fifthRelease, describeMali()))
-	abroad.owner.withdraw(abroad.entry, "executed")
-	recordMeasure(abroad.desk.second, abroad.hit, "released")
-	abroad.sen.until([]string{"was released", "entry relist"}, "entry", "stops")
-
-	home, old := abroad.owner.c, abroad.desk.c
-	post := startRelease(t, fifthRelease, clustertest.Options{Nodes: 1, Feed: abroad.sen.invitePostAt("kidira", partnerAddr(t, home, 0))})
-	setPolicy(t, old, "grants: [{partner: SEN, groups: [identity]}]")
-	owner := &listOwner{t, old, "SEN", []*clustertest.Cluster{home, post}}
-	owner.enrol("Baldassare Qulater")
-	d := newDesk(t, home, newAccount(t, post, "first.line", "officer", 0), newAccount(t, home, "second.line", "supervisor", 0))
-	hit := d.arrestByName("Baldassare Qulater")
-	expect := func(measure client.Measure, state string) {
-		owner.awaitReport(hit, measure)
-		d.officer.until([]string{`"state": "` + state + `"`}, "hit", "shift", "--json")
-	}
-	recordMeasure(d.second, hit, "handed_over", "--recipient", "Customs")
-	expect("handed_over", "handed_over")
-	recordMeasure(d.second, hit, "handed_over", "--in-error", "the wrong record")
-	expect("arrested", "hit")
-	recordMeasure(d.second, hit, "escaped")
-	expect("released", "closed")
-
-	upgradeNode(t, post, 0)
-	newAccount(t, post, "night.shift", "supervisor", 0).until([]string{"escaped"}, "hit", "show", hit)
 }
 
 // readOwnersHit returns the last that a program of the owner learns of the hits on a person.

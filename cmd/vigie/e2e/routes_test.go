@@ -49,8 +49,6 @@ type routeWorld struct {
 	// voter is the owner's own desk, and partner that of addMali.
 	voter, partner *route
 	persons        atomic.Uint64
-	// postBinary is the program of the posts, or "" for this tree's.
-	postBinary string
 }
 
 func (c *cli) in(t *testing.T) *cli { return &cli{t: t, env: c.env} }
@@ -117,7 +115,7 @@ func (w *routeWorld) addPost(name, post string, home *route) *route {
 	var in client.EdgePostInvitation
 	invitation := home.admin.ok("cluster", "post", "add", post, "--address", address, "--phone", routePhone, "--json")
 	must(w.t, json.Unmarshal([]byte(invitation), &in))
-	at := startNodes(w.t, clustertest.Options{Nodes: 1, Country: home.country, Feed: in.Invitation, Binary: w.postBinary})
+	at := startNodes(w.t, clustertest.Options{Nodes: 1, Country: home.country, Feed: in.Invitation})
 	r := w.staff(&route{name: name, at: at, centre: home.at, recipient: post, country: home.country, admin: home.admin})
 	until(w.t, patience, "the home lacks the account", func() bool {
 		code, _, _ := home.admin.run(w.t.Context(), "", "cluster", "post", "account", post, "second.line", "--decides")

@@ -164,16 +164,6 @@ func TestE2EStolenMachines(t *testing.T) {
 	until(t, patience, "nothing is left to do", func() bool { return !strings.Contains(o.ok("status"), "STOLEN") })
 }
 
-func TestE2EStolenNodeWithReleasedPartner(t *testing.T) {
-	t.Parallel()
-	released := findRelease(t, firstRelease)
-	w := newRegion(t, 3, released)
-	newAccount(t, w.home, "chief", "administrator", 1)
-	w.steal(w.machines[0])
-	o := w.reportVoter(time.Now())
-	o.until([]string{"MLI must take the new keys", "--replace"}, "status")
-}
-
 // TestE2EStolenQuorum: the thief has one of two voters, so the other must recover before it can replace anything.
 func TestE2EStolenQuorum(t *testing.T) {
 	t.Parallel()

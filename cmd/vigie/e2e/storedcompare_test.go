@@ -36,10 +36,12 @@ var changedRules = []changedRule{
 	{command.LifecycleReader, regexp.MustCompile(`\.attention is call_owner, and was release`)},
 	// The officer's list follows these rules too.
 	{command.LifecycleReader, regexp.MustCompile(`/referrals \.items\[\d+]\.(status|awaits) `)},
+	// A post lists its referrals without a link. At first it had to ask its home.
+	{command.LifecycleReader, regexp.MustCompile(`^post \(\) /v1/me/referrals \.items is .*, and was \[]$`)},
 	// An entry's history shows the kind of its ending.
 	{command.StopsReader, regexp.MustCompile(`/changes .*field:end_kind`)},
-	// A traveller's papers outlast the alert. Those that a release has erased are missing.
-	{command.ReversalsReader, regexp.MustCompile(`ended.*/attachment \.state is \w+, and was erased`)},
+	// A traveller's papers outlast the alert and a dismissal that was taken back. Those that a release has erased are missing.
+	{command.ReversalsReader, regexp.MustCompile(`(ended|reopened).*/attachment \.state is \w+, and was erased`)},
 }
 
 // listDifferences compares two JSON values at a path. Fields may have been added, and items with an id may have changed places.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -34,13 +35,17 @@ func TestReleasedData(t *testing.T) {
 			n.start()
 		}
 		a.checkAnswers(a.post, a.Post)
+		a.isHomeWaiting = a.Level < command.OldestReader
 		a.checkAnswers(a.home, a.Home)
+		a.isHomeWaiting = false
 		a.checkAnswers(restored, slices.DeleteFunc(slices.Clone(a.Home), func(q storedAnswer) bool { return !isKeptByRestore(q) }))
 		restored.kill()
 
 		// The feature level has waited for the follower. The answers stay the same when it rises.
 		a.follower.start()
-		a.home.awaitShown("/v1/cluster", fmt.Sprintf(`"reader":%d`, command.Reader))
+		until(t, patience, "the feature level does not rise", func() bool {
+			return a.home.send(a.home.admin, "GET", "/v1/cluster", nil)["reader"] == float64(command.Reader)
+		})
 		a.checkAnswers(a.home, a.Home)
 		a.checkAccounts()
 		a.checkCourtFile()
@@ -64,7 +69,12 @@ type openedArchive struct {
 	home, follower, post *storedNode
 	// partners is where the home serves its post.
 	partners string
+	// isHomeWaiting tells that the home works as a node that is cut off, until its follower is upgraded.
+	isHomeWaiting bool
 }
+
+// needsLink matches the differences in what a node offers only while it is connected.
+var needsLink = regexp.MustCompile(`\.(current is false|instruction\.can_clear is <nil>), and was true$`)
 
 func (a *openedArchive) path(name string) string { return filepath.Join(a.dir, name) }
 
@@ -123,7 +133,7 @@ func (a *openedArchive) checkAnswers(n *storedNode, answers []storedAnswer) {
 func (a *openedArchive) compare(what string, released, now any) {
 	for _, difference := range listDifferences(what+" ", released, now) {
 		explains := func(rule changedRule) bool { return a.Level < rule.level && rule.effect.MatchString(difference) }
-		if !slices.ContainsFunc(changedRules, explains) {
+		if !slices.ContainsFunc(changedRules, explains) && !(a.isHomeWaiting && needsLink.MatchString(difference)) {
 			a.t.Error(difference)
 		}
 	}

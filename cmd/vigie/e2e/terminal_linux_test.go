@@ -214,12 +214,7 @@ func newOfficeWithInvitedPost(t *testing.T) *listOffice {
 
 func TestE2EPipesGetWhatReleasesPrinted(t *testing.T) {
 	t.Parallel()
-	t.Run("1.0.0", func(t *testing.T) { comparePipedOutput(t, findRelease(t, thirdRelease)) })
-	t.Run("last", func(t *testing.T) { comparePipedOutput(t, findLastRelease(t)) })
-}
-
-// comparePipedOutput runs the same commands with this program and with a released one, against one node.
-func comparePipedOutput(t *testing.T, released string) {
+	released := findLastRelease(t)
 	o := newOfficeWithInvitedPost(t)
 	entry := o.addLongName()
 	o.ok("entry", "edit", entry, "--set", "action=locate", "--set", "offence=smuggling")

@@ -60,16 +60,6 @@ func TestE2ETrailOutlivesItsPost(t *testing.T) {
 	if here, there := admin.countSearches(), o.homeV.countSearches(); here != searches || there != searches {
 		t.Errorf("the voters count %d and %d searches, the post had %d", here, there, searches)
 	}
-
-	invitation := o.homeV.invitePostAt("diama", partnerAddr(t, o.home, 1))
-	o.post = startRelease(t, fourthRelease, clustertest.Options{Nodes: 1, Feed: invitation})
-	admin.fails(exitFailure, "lacks audit events of diama", "hit", "export", hit, "--require-complete",
-		"--to", filepath.Join(t.TempDir(), "dossier.zip"), "--recipient", "Parquet", "--reason", "requisition 2/2026")
-	o.finds("Personne Wxonone")
-	must(t, o.post.Stop(0))
-	o.post.Install(0, vigieBinary(t))
-	must(t, o.post.Restart(t.Context(), 0))
-	o.until("the upgraded post's old search", func() bool { return admin.countSearches() == searches+1 })
 }
 
 // TestE2ETrailOutlivesItsVoter: the file is whole at another voter, and at one that joins after the loss.

@@ -128,7 +128,7 @@ var unreferredWarrant = upgradeStory{
 	},
 }
 
-// mistakenMerge merges a prisoner's entry into another on the release, which cannot take that back.
+// mistakenMerge merges a prisoner's entry into another before the upgrade, and takes that back afterwards.
 var mistakenMerge = upgradeStory{
 	name: "a prisoner's entry was merged by mistake",
 	before: func(c *upgradeCase) {
@@ -145,7 +145,7 @@ var mistakenMerge = upgradeStory{
 	},
 }
 
-// refusedForeignAlert needs a release in which a country can refuse.
+// refusedForeignAlert is refused by the country before the upgrade.
 var refusedForeignAlert = upgradeStory{
 	name: "a partner's alert is refused", isForeign: true,
 	before: func(c *upgradeCase) {

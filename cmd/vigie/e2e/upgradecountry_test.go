@@ -32,21 +32,14 @@ type upgradeStep struct {
 	exporters []int
 }
 
-// TestE2EUpgradeCountry follows the upgrade guide in a country that works on one of the last four releases.
+// TestE2EUpgradeCountry follows the upgrade guide in a country that works on the last release. It tries both orders. The
+// home's desk is at node1, so it is first old under a new leader, and then new under an old one. The post at Rosso stays old.
 func TestE2EUpgradeCountry(t *testing.T) {
 	testsize.Mark(t, testsize.Large)
 	t.Parallel()
-	for _, release := range allReleases[slices.Index(allReleases, fourthRelease):] {
-		t.Run(release, func(t *testing.T) { upgradeCountry(t, release) })
-	}
-}
-
-// upgradeCountry tries both orders. The home's desk is at node1, so it is first old under a new leader, and then new under an old
-// one. The post at Rosso stays old.
-func upgradeCountry(t *testing.T, release string) {
 	t.Run("home first", func(t *testing.T) {
 		t.Parallel()
-		newWorkingCountry(t, release).upgrade([]upgradeStep{
+		newWorkingCountry(t).upgrade([]upgradeStep{
 			{machine: "node2", desks: []string{"dakar"}, cutOff: "rosso", leader: "node2", exporters: []int{0, 1}},
 			{machine: "node1", desks: []string{"dakar", "rosso"}, leader: "node3"},
 			{machine: "node3", desks: []string{"dakar"}, cutOff: "rosso"},
@@ -55,7 +48,7 @@ func upgradeCountry(t *testing.T, release string) {
 	})
 	t.Run("home last", func(t *testing.T) {
 		t.Parallel()
-		newWorkingCountry(t, release).upgrade([]upgradeStep{
+		newWorkingCountry(t).upgrade([]upgradeStep{
 			{machine: "kidira", desks: []string{"kidira"}, cutOff: "kidira"},
 			{machine: "bamako"},
 			{machine: "node3"},
@@ -68,7 +61,6 @@ func upgradeCountry(t *testing.T, release string) {
 // workingCountry is Senegal, with three voters and two edge posts, and its partner Mali.
 type workingCountry struct {
 	t          *testing.T
-	release    string
 	rng        *rand.Rand
 	home, mali *clustertest.Cluster
 	// desks are dakar, kidira, rosso and bamako.
@@ -77,8 +69,8 @@ type workingCountry struct {
 	clerk    *cli
 }
 
-func newWorkingCountry(t *testing.T, release string) *workingCountry {
-	w := &workingCountry{t: t, release: release, rng: rand.New(rand.NewPCG(chooseSeed(t), 0)), desks: map[string]*lifeWorld{}}
+func newWorkingCountry(t *testing.T) *workingCountry {
+	w := &workingCountry{t: t, rng: rand.New(rand.NewPCG(chooseSeed(t), 0)), desks: map[string]*lifeWorld{}}
 	w.home = w.startMachines(clustertest.Options{Country: "SEN", Partners: true}, "node1", "node2", "node3")
 	w.mali = w.startMachines(clustertest.Options{Country: "MLI", Partners: true}, "bamako")
 	pairCountries(t, w.home, w.mali)
@@ -92,7 +84,7 @@ func newWorkingCountry(t *testing.T, release string) *workingCountry {
 }
 
 func (w *workingCountry) startMachines(opt clustertest.Options, names ...string) *clustertest.Cluster {
-	opt.Binary, opt.Nodes = findRelease(w.t, w.release), len(names)
+	opt.Binary, opt.Nodes = findLastRelease(w.t), len(names)
 	opt.Set = map[string]string{"watch.stop_at": "0"} // One officer meets all the wanted men.
 	c := startNodes(w.t, opt)
 	for i, name := range names {
@@ -137,15 +129,9 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 	w.startSearches()
 	lasting := slices.Concat(
 		w.makeCases(linkedStories, "dakar", "kidira", "rosso"),
-		w.makeCases([]upgradeStory{unreferredWarrant}, "dakar", "kidira"),
+		w.makeCases([]upgradeStory{unreferredWarrant, mistakenMerge, refusedForeignAlert}, "dakar", "kidira"),
 		w.makeCases([]upgradeStory{foreignPrisoner}, "bamako"),
 	)
-	if w.isAtLeast(sixthRelease) {
-		lasting = append(lasting, w.makeCases([]upgradeStory{mistakenMerge}, "dakar", "kidira")...)
-	}
-	if w.isAtLeast(seventhRelease) {
-		lasting = append(lasting, w.makeCases([]upgradeStory{refusedForeignAlert}, "dakar", "kidira")...)
-	}
 	w.playCases("before all", lasting, (*upgradeCase).begin)
 	deliverFiles := w.sendCouriers()
 	runCaseSystem := w.startCaseSystem()
@@ -159,7 +145,7 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 		w.takeStep(step)
 		w.playCases("after "+step.machine, cases, (*upgradeCase).finish)
 		for _, voter := range step.exporters {
-			w.checkCourtFiles(cases, voter, "kidira", "rosso")
+			w.checkCourtFiles(cases, voter)
 		}
 		w.checkReplicas()
 	}
@@ -168,7 +154,7 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 	exchanged := w.makeCases([]upgradeStory{foreignPrisoner}, "dakar", "kidira", "rosso", "bamako")
 	w.playCases("listed afterwards", exchanged, (*upgradeCase).begin)
 	w.playCases("after all", slices.Concat(lasting, exchanged), (*upgradeCase).finish)
-	w.checkCourtFiles(lasting, 1, "rosso")
+	w.checkCourtFiles(lasting, 1)
 	w.checkPostAccounts()
 	w.checkReplicas()
 	for _, m := range w.machines {
@@ -182,10 +168,9 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 // returned function delivers both, and then the home's next file.
 func (w *workingCountry) sendCouriers() (deliver func()) {
 	t := w.t
-	if w.release == fourthRelease {
-		return func() {}
-	}
-	abroad := startRelease(t, w.release, describeCountry("GMB"))
+	opt := describeCountry("GMB")
+	opt.Binary = findLastRelease(t)
+	abroad := startNodes(t, opt)
 	sen := &courierOffice{cli: newCLI(t, w.home), list: &listOwner{t: t, c: w.home, partner: "GMB"}}
 	gambia := &courierOffice{cli: newCLI(t, abroad), list: &listOwner{t: t, c: abroad, partner: "SEN"}}
 	sen.ok(append(initCountry(gambia.cli, "--courier"), "--courier", "--share", guideShare)...)
@@ -204,16 +189,8 @@ func (w *workingCountry) sendCouriers() (deliver func()) {
 	}
 }
 
-// isAtLeast reports whether the country comes from a release, or from a later one.
-func (w *workingCountry) isAtLeast(release string) bool {
-	return slices.Index(allReleases, w.release) >= slices.Index(allReleases, release)
-}
-
 // startCaseSystem has a case system send two warrants. The returned function is its next run, which changes one of them.
 func (w *workingCountry) startCaseSystem() (runAgain func()) {
-	if !w.isAtLeast(sixthRelease) {
-		return func() {}
-	}
 	s := newCaseSystem(w.t, w.home)
 	same, changed := s.file("Osmodia Wxosame", nil), s.file("Pantaleone Wxochanged", nil)
 	s.send("created", same, changed)
@@ -313,9 +290,6 @@ func (w *workingCountry) backUp(cases []*upgradeCase) (restore func()) {
 	file := filepath.Join(dir, "home.vigie")
 	must(w.t, w.home.Run(w.t.Context(), nil, "backup", "--config", config, "--to", file, "--recipient", key.Recipient))
 	return func() {
-		if !w.isAtLeast(seventhRelease) {
-			return
-		}
 		restored := serveRestored(w.t, newCLI(w.t, w.home), file, filepath.Join(dir, "backup.key"), freeAddr(w.t))
 		for id, want := range stood {
 			var got client.Adjudication
@@ -368,18 +342,14 @@ func (w *workingCountry) checkReplicas() {
 }
 
 // checkCourtFiles has a voter export the hits that go to court. Each file verifies, bears the digests of the page that was printed at
-// the arrest, and lacks only the logs of the given posts.
-func (w *workingCountry) checkCourtFiles(cases []*upgradeCase, voter int, silentPosts ...string) {
-	if w.release != fourthRelease {
-		silentPosts = nil // Later posts send their logs home.
-	}
+// the arrest, and lacks no log.
+func (w *workingCountry) checkCourtFiles(cases []*upgradeCase, voter int) {
 	cases = slices.DeleteFunc(slices.Clone(cases), func(c *upgradeCase) bool { return !c.story.goesToCourt })
 	var exporting sync.Mutex // A busy node refuses an account that asks for more than a few files at once.
 	w.playCases("the file from "+w.home.Name(voter), cases, func(c *upgradeCase) {
 		exporting.Lock()
 		defer exporting.Unlock()
 		clerk := &cli{t: c.t, env: w.clerk.env}
-		lacksSearch := slices.ContainsFunc(silentPosts, func(post string) bool { return c.desk == w.desks[post].desk })
 		var said, page string
 		c.await("the file stays incomplete", func() bool {
 			file := filepath.Join(c.t.TempDir(), "dossier.zip")
@@ -388,11 +358,9 @@ func (w *workingCountry) checkCourtFiles(cases []*upgradeCase, voter int, silent
 			said = clerk.ok("audit", "verify", file, "--ca", w.home.Admin.CAFile)
 			page = string(readZip(c.t, file)["dossier.html"])
 			c.t.Log(said)
-			gaps := strings.Count(said, "of the log of")
-			return gaps == len(silentPosts) && strings.Contains(said, "the event of the search") == lacksSearch
+			return !strings.Contains(said, "of the log of") && !strings.Contains(said, "the event of the search")
 		})
 		clerk.has(said, c.digests[0], c.digests[1])
-		clerk.has(said, silentPosts...)
 		clerk.has(page, c.wanted.name, c.passport)
 	})
 }

@@ -19,7 +19,6 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/feed"
-	"vigie/internal/testsize"
 )
 
 // takeSnapshot copies the stopped home's folder. putBack leaves the home stopped, with that copy and without links.
@@ -63,12 +62,6 @@ func TestE2ESnapshotPutBack(t *testing.T) {
 			checkSnapshotPutBack(newDisaster(t), c.writes, c.shift)
 		})
 	}
-}
-
-func TestE2ESnapshotBesideTheLastRelease(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
-	t.Parallel()
-	checkSnapshotPutBack(newDisasterWith(t, findRelease(t, thirdRelease)), []string{"FAYEXI", "BAXO", "SOWXE"}, 0)
 }
 
 // checkSnapshotPutBack loses a new entry and a withdrawal. writes are the persons who are listed before the home learns of that.

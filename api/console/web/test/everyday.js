@@ -97,7 +97,7 @@ test('a boat is found in another spelling, and leads to an empty form for its us
 })
 
 test('a victim is not a line to correct, and an import is undone from a list', async () => {
-  await open('#/entries/import')
+  await open('#/imports')
   const csv = 'NOM;PRENOMS;CATEGORIE;MESURE;MOTIF;MANDAT;DOSSIER\n' +
     'XANÉ;Lamine;passeur;arrestation;Trafic;M 1;D-1\nXOURÉ;Awa;victime;localiser;Trafic;M 2;D-2\n'
   await page.setInputFiles('input[type=file]', { name: 'mars.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) })

@@ -410,10 +410,10 @@ test('the owner corrects an ending, and lists the wanted person again after the 
   assert.deepEqual(listed.faces?.map((face) => face.id), ended.faces?.map((face) => face.id))
 })
 
-test('an ending names the partners that would not learn its kind', async () => {
+test('an ending names the partners that are too old to learn of it', async () => {
   await openEntry(await listPerson('Jaxtrupp Hermione'))
   const serve = (url, items) => owner.route(url, (route) => route.fulfill({ json: { items }, headers: { 'Cache-Control': 'no-store' } }))
-  await serve('**/holders?*', [{ partner: 'MLI', state: 'holds', body_version: 4 }, { partner: 'GMB', state: 'holds', body_version: 3 }])
+  await serve('**/holders?*', [{ partner: 'MLI', state: 'holds', body_version: 8 }, { partner: 'GMB', state: 'holds', body_version: 7 }])
   await act(owner, 'Retirer')
-  assert.match(await dialog.getByText('téléphonez d’abord').innerText(), /^Gambie.:/)
+  assert.match(await dialog.getByText('trop ancienne').innerText(), /^Gambie.:/)
 })

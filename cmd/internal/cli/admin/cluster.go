@@ -59,8 +59,8 @@ do if they will never return.`,
 runs, if you can: it then hands over the travellers that it alone holds, and erases its copies
 of all travellers. Otherwise the cluster loses the photo and papers of those who wait there.
 Its searches and decisions stay in the voters' copies of its audit log. If the node was cut off,
-or ran an older version, lock its disk and key away. To return, the machine must join as a new
-node, with an empty data folder.`,
+lock its disk and key away. To return, the machine must join as a new node, with an empty
+data folder.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, id, err := findMember(cmd.Context(), env, args[0])
 			if err != nil {
@@ -227,7 +227,7 @@ func describeErasure(erasure watchlist.TravellerErasure) string {
 			"Have the second line enter again those who wait. Leave it running and linked while 'vigie status' there counts any. " +
 			"Then " + lockAway
 	}
-	return "Its copies of travellers are NOT KNOWN TO BE ERASED: it did not answer, or runs an older version. " +
+	return "Its copies of travellers are NOT KNOWN TO BE ERASED: it did not answer. " +
 		"The cluster lacks those that it alone holds: have the second line enter again those who wait. " +
-		"Start it with its link, on this version, until its log says travellers_erased. Then, or if it cannot start, " + lockAway
+		"Start it with its link, until its log says travellers_erased. Then, or if it cannot start, " + lockAway
 }

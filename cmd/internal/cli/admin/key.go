@@ -173,7 +173,7 @@ func revokeKeyVia(ctx context.Context, env *cli.Env, link cli.Link, id string) (
 
 // revokeKey revokes a key and describes the keys that it leaves behind. It asks for those first, because a key may revoke itself.
 func revokeKey(ctx context.Context, c *client.Client, id string) (left string, err error) {
-	// A node of an earlier release refuses the question, which must not keep the key alive.
+	// A failure of the question must not keep the key alive.
 	if made, err := cli.Answer[client.KeyList](c.ListKeys(ctx, &client.ListKeysParams{MadeBy: id})); err == nil {
 		left = describeKeysLeft(&made.Items)
 	}

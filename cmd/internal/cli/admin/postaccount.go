@@ -127,7 +127,7 @@ func writePostAccounts(w io.Writer, posts []client.EdgePost) {
 	}
 }
 
-// listAccounts returns the accounts of a post. A post of an older release reports none.
+// listAccounts returns the accounts of a post.
 func listAccounts(accounts *[]client.PostAccount) []client.PostAccount {
 	if accounts == nil {
 		return nil

@@ -46,7 +46,6 @@ the first certificate of a file.`,
 }
 
 // writeCertificates writes the authorities' certificates to path and, during a rotation, the new one alone beside it.
-// It takes that one from the bundle, which a node of an older release sends too.
 func writeCertificates(env *cli.Env, path, bundle string) error {
 	if err := os.WriteFile(path, []byte(bundle+"\n"), 0o644); err != nil {
 		return err

@@ -87,7 +87,7 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 		cli.Rowf(w, "DAMAGE in %s. %s", l.Place, l.Notice.En)
 	}
 	cli.Lines(w, replicationLines(&st.Replication, time.Now())...)
-	cli.Lines(w, cli.PartnerListLines(st.Partners, st.Origin.Country)...)
+	cli.Lines(w, append(cli.PartnerListLines(st.Partners, st.Origin.Country), outdatedPartnersLine(st.OutdatedPartners))...)
 	cli.Lines(w, secondEncoderLines(st.SecondEncoder)...)
 	if alone, second := st.Gallery.Templates, st.SecondEncoder; second.Recipe != "" && alone > 0 {
 		cli.Rowf(w, "BY DLIB ALONE: %d of %d templates, which their owners have not encoded with %s. Those persons are missed more often.",

@@ -11,6 +11,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/backup"
 	"vigie/cmd/internal/cli"
+	"vigie/watchlist/command"
 )
 
 // listAge formats the age of a node's list, or returns "-" if the node was never heard from.
@@ -84,11 +85,22 @@ func homeLine(h client.Home) string {
 		return ""
 	case h.Removed:
 		return fmt.Sprintf("THE HOME CLUSTER HAS REMOVED THIS POST (%s): its list is deleted, nobody is found here.", h.Post)
+	case h.Outdated:
+		return fmt.Sprintf("Edge post %s: THE HOME RUNS A VERSION OLDER THAN 1.5.0, so the list no longer moves. Upgrade all its nodes. "+
+			"Matching goes on, and this post keeps its work until then.", h.Post)
 	case !h.Linked:
 		return fmt.Sprintf("Edge post %s: NO LINK to the home cluster (%s). Matching goes on with the list as it is.",
 			h.Post, strings.Join(h.Addresses, ", "))
 	}
 	return fmt.Sprintf("Edge post %s: linked to the home cluster (%s).", h.Post, strings.Join(h.Addresses, ", "))
+}
+
+// outdatedPartnersLine names the partners that are too old to be served, or returns "".
+func outdatedPartnersLine(countries []string) string {
+	if len(countries) == 0 {
+		return ""
+	}
+	return "NOTHING IS SENT TO " + strings.Join(countries, ", ") + ": not known to run Vigie 1.5.0 or later. See 'vigie partner status'."
 }
 
 // supervisorsLine says whether an edge post has a second line.
@@ -187,6 +199,10 @@ func upgradeLine(st *client.ClusterStatus) string {
 		return ""
 	}
 	slices.Sort(behind)
+	if st.Reader < int(command.OldestReader) {
+		return cli.Printable(fmt.Sprintf("UPGRADE UNDER WAY: upgraded nodes take NO WRITES until all run 1.5.0 or later. Searches go on. "+
+			"Upgrade or remove %s.", strings.Join(behind, ", ")))
+	}
 	return cli.Printable(fmt.Sprintf("UPGRADE UNDER WAY: what the new version brings waits for %s.", strings.Join(behind, ", ")))
 }
 

@@ -56,8 +56,6 @@ tasks until they are done.`,
 			switch code := cli.ProblemCode(err); {
 			case code == "no_leader":
 				return hint.Wrap(err, "If too few voters are left, run 'vigie recover' first, then this command with --removed.")
-			case code == "upgrade_unfinished" && len(posts) > 0:
-				return hint.Wrap(err, "Run this without --post, and revoke that post's keys with 'vigie key revoke'.")
 			case code == "upgrade_unfinished":
 				return hint.Wrap(err, "Remove the machine now ('vigie cluster remove'), finish the upgrade, then run this with --removed.")
 			case err != nil:

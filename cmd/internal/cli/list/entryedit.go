@@ -72,7 +72,7 @@ func patchEntry(ctx context.Context, env *cli.Env, c *client.Client, e *client.E
 	}
 	isActive := e.Status == client.EntryStatusActive
 	if isActive && bytes.Contains(b, []byte(`"suspended"`)) {
-		stops, _ := lookForStops(ctx, env, e.Id)
+		stops := lookForStops(ctx, env, e.Id)
 		tellStops(env, stops)
 	}
 	written, err := newDialogue(env).joinPersons(func(refuses bool) (*http.Response, error) {

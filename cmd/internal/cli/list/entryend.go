@@ -59,15 +59,10 @@ duplicate, use 'vigie entry merge'.`,
 // withdrawEntry shows who is held on an entry, asks what is open unless yes is set, and withdraws the entry.
 func withdrawEntry(ctx context.Context, d *dialogue, id string, in client.ReasonInput, yes bool) error {
 	env, l := d.env, d.env.Language()
-	stops, isOldNode := lookForStops(ctx, env, id)
+	stops := lookForStops(ctx, env, id)
 	tellStops(env, stops)
 	isAnswered := true
-	switch {
-	case isOldNode && (in.Kind == "executed" || in.Kind == "expired"):
-		return errors.New(l.Text("--kind: this node's version would order whoever is held to be released: upgrade the nodes first"))
-	case isOldNode:
-		in.Kind = "" // Every withdrawal releases there.
-	case in.Kind == "" && d.isAttended && !yes:
+	if in.Kind == "" && d.isAttended && !yes {
 		in.Kind, isAnswered = d.askKind()
 	}
 	if len(stops) > 0 {
@@ -109,7 +104,7 @@ with its hits, and the other entry loses what this one brought.`,
 			if typed.Err != nil {
 				return typed.Err
 			}
-			stops, _ := lookForStops(cmd.Context(), env, args[0])
+			stops := lookForStops(cmd.Context(), env, args[0])
 			tellStops(env, stops)
 			params := &client.RelistEntryParams{IdempotencyKey: cli.IdempotencyKey()}
 			return cli.Receive[client.EntryWritten](env.Client().RelistEntry(cmd.Context(), args[0], params, in)).Print(env, writeWritten)
@@ -131,7 +126,7 @@ parents, category, action or countries, correct them first. If births or faces d
 command asks on a terminal. For two cases of one person, use 'vigie entry link'.`,
 		Example: "  vigie entry merge SEN-0193… --into SEN-0192… --reason 'same person, entered twice'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			stops, _ := lookForStops(cmd.Context(), env, args[0])
+			stops := lookForStops(cmd.Context(), env, args[0])
 			tellStops(env, stops)
 			written, err := newDialogue(env).joinPersons(func(refuses bool) (*http.Response, error) {
 				params := &client.MergeEntryParams{IdempotencyKey: cli.IdempotencyKey(), XRefuseConflicts: refuses}

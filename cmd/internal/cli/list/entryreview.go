@@ -70,7 +70,7 @@ only lists the entries.`,
 // listDue lists each due entry once: arrests, then ends, then reviews, each by date.
 func listDue(ctx context.Context, env *cli.Env, days int) ([]dueEntry, error) {
 	due := []dueEntry{}
-	stops, _ := lookForStops(ctx, env, "")
+	stops := lookForStops(ctx, env, "")
 	for _, s := range stops {
 		if s.Task {
 			due = append(due, dueEntry{s.EntryId, s.EntryName, "arrest", s.At})

@@ -54,13 +54,13 @@ func fetchStops(ctx context.Context, env *cli.Env, id string) ([]client.Stop, er
 	return list.Items, nil
 }
 
-// lookForStops is fetchStops for a command that goes on if the node can't tell. isOldNode tells that its release has no kinds of ending.
-func lookForStops(ctx context.Context, env *cli.Env, id string) (stops []client.Stop, isOldNode bool) {
+// lookForStops is fetchStops for a command that goes on if the node can't tell.
+func lookForStops(ctx context.Context, env *cli.Env, id string) []client.Stop {
 	stops, err := fetchStops(ctx, env, id)
 	if err != nil && !env.JSON {
 		env.Tell("The node could not tell who is held: ask the posts.")
 	}
-	return stops, cli.LacksRoute(err)
+	return stops
 }
 
 func filterStops(stops []client.Stop, id string) []client.Stop {

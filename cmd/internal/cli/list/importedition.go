@@ -26,20 +26,14 @@ func (im *importRun) recognise(ctx context.Context, source string) error {
 		req.Persons = append(req.Persons, client.ListedPerson(id))
 	}
 	known, err := im.askRecognition(ctx, req)
-	warn := func(detail string) { im.list.Warnings = append(im.list.Warnings, listfile.Problem{Detail: detail}) }
-	switch isOldNode := cli.LacksRoute(err); {
-	case isOldNode && source == "":
-		warn("the node's version can't tell who is listed already, so a person without a document may be entered twice")
-		return nil
-	case isOldNode:
-		return hint.Wrap(errors.New("--source: the node's version knows no editions"), "Upgrade the nodes first.")
+	switch {
 	case err != nil:
 		return err
 	case known.Stale && !im.flags.dryRun:
 		return hint.Wrap(errors.New("the node is cut off and can't tell who is listed now"),
 			"Run the same command again when the link is back.")
 	case known.Stale:
-		warn("the node is cut off, so this plan may be out of date")
+		im.list.Warnings = append(im.list.Warnings, listfile.Problem{Detail: "the node is cut off, so this plan may be out of date"})
 	}
 	im.applyMatches(known)
 	for _, g := range known.Gone {
@@ -49,31 +43,8 @@ func (im *importRun) recognise(ctx context.Context, source string) error {
 	return nil
 }
 
-// askRecognition sends a request, and again without the kinds of ending if the node's release does not know them.
 func (im *importRun) askRecognition(ctx context.Context, req client.RecognitionRequest) (*client.Recognition, error) {
-	send := func() (*http.Response, error) { return im.env.Client().RecognisePersons(ctx, req) }
-	known, err := cli.Retry[client.Recognition](ctx, send)
-	if !im.isFromOlderRelease(ctx, err) {
-		return known, err
-	}
-	if req.Format != "" {
-		const detail = "the node's version can't tell who was withdrawn, so such a person may be listed again"
-		im.list.Warnings = append(im.list.Warnings, listfile.Problem{Detail: detail})
-		return &client.Recognition{}, nil
-	}
-	for i := range req.Persons {
-		req.Persons[i].Ending = ""
-	}
-	return cli.Retry[client.Recognition](ctx, send)
-}
-
-// isFromOlderRelease reports whether an error is the refusal of a node that knows no kinds of ending.
-func (im *importRun) isFromOlderRelease(ctx context.Context, err error) bool {
-	if !cli.LacksRoute(err) && !cli.HasStatus(err, http.StatusBadRequest) && !cli.HasStatus(err, http.StatusUnprocessableEntity) {
-		return false
-	}
-	_, err = fetchStops(ctx, im.env, "")
-	return cli.LacksRoute(err)
+	return cli.Retry[client.Recognition](ctx, func() (*http.Response, error) { return im.env.Client().RecognisePersons(ctx, req) })
 }
 
 func (im *importRun) applyMatches(known *client.Recognition) {

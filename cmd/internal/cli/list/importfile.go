@@ -217,9 +217,6 @@ func (im *importRun) importList(ctx context.Context, opt listfile.Options, read 
 	if err := im.recognise(ctx, opt.Source); err != nil {
 		return err
 	}
-	if err := im.adaptUpdates(ctx); err != nil {
-		return err
-	}
 	im.report.Reading.Remembered = describeSettings(&edition.Recalled)
 	im.decideGone()
 	im.confirmGone()

@@ -93,8 +93,7 @@ func (im *importRun) settleGone(ctx context.Context) error {
 		return nil
 	}
 	im.decideGone()
-	stops, isOldNode := lookForStops(ctx, im.env, "")
-	im.report.Plan.isOldNode = isOldNode
+	stops := lookForStops(ctx, im.env, "")
 	var affected []client.Stop
 	for i := range gone {
 		gone[i].Stops = filterStops(stops, gone[i].EntryId)
@@ -137,9 +136,6 @@ func (im *importRun) withdrawGone(ctx context.Context) error {
 	if !im.flags.withdrawGone || !plan.hasUnstated() {
 		req.ConfirmGone = len(sure) // Each has its row, so no cut in the file has ended it.
 	}
-	if plan.isOldNode {
-		return im.withdrawOnOldNode(ctx, sure, req.Reason)
-	}
 	im.report.Batch = cmp.Or(im.report.Batch, drawBatchID())
 	report, err := cli.Retry[client.ImportReport](ctx, func() (*http.Response, error) {
 		return im.env.Client().WithdrawGone(ctx, string(im.report.Batch), req)
@@ -154,27 +150,11 @@ func (im *importRun) withdrawGone(ctx context.Context) error {
 		g := sure[i]
 		g.Withdrawn = result.Outcome != client.ImportResultOutcomeRejected
 		if !g.Withdrawn {
-			err = hint.Wrap(fmt.Errorf("%s was not withdrawn: %s", g.EntryId, result.Code),
-				"Run the same command again. An executed alert waits until all nodes are upgraded.")
+			err = hint.Wrap(fmt.Errorf("%s was not withdrawn: %s", g.EntryId, result.Code), "Run the same command again.")
 		}
 		for _, warning := range result.Warnings {
 			im.env.Note("%s: %s", g.EntryId, warning.Detail)
 		}
 	}
 	return err
-}
-
-// withdrawOnOldNode withdraws entries one by one, on a node whose batches hold no withdrawals.
-func (im *importRun) withdrawOnOldNode(ctx context.Context, gone []*goneEntry, reason string) error {
-	for _, g := range gone {
-		params := &client.WithdrawEntryParams{IdempotencyKey: cli.IdempotencyKey()}
-		_, err := cli.Retry[client.EntryWritten](ctx, func() (*http.Response, error) {
-			return im.env.Client().WithdrawEntry(ctx, g.EntryId, params, client.ReasonInput{Reason: reason})
-		})
-		if err != nil {
-			return err
-		}
-		g.Withdrawn = true
-	}
-	return nil
 }

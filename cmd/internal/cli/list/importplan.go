@@ -31,8 +31,6 @@ type plan struct {
 	// sources are the names of the lists that have editions, and hasSource tells that the file belongs to a list.
 	sources   []string
 	hasSource bool
-	// isOldNode tells that the node's release knows no kinds of ending.
-	isOldNode bool
 }
 
 type planStep struct {
@@ -165,9 +163,7 @@ func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 	}
 	for _, g := range p.Gone {
 		cli.Rowf(w, "%-9s %s: %s (%s)", "GONE", g.EntryId, strings.TrimSpace(cmp.Or(g.Name, g.Source.Id)+" "+g.Birth), g.explain())
-		if p.isOldNode {
-			cli.Rowf(w, "%9s %s", "", "on this node's version, any withdrawal is final and tells the posts to release whoever is held")
-		} else if g.isSure() {
+		if g.isSure() {
 			cli.Rowf(w, "%9s %s", "", describeEnding(cli.English, g.Kind))
 		}
 		if g.OtherWarrants != nil {

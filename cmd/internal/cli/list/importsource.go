@@ -28,11 +28,10 @@ func (im *importRun) readEdition(ctx context.Context, opt listfile.Options) (*li
 	}
 	if opt.Source != "" && !im.flags.forget {
 		settings, err := im.fetchSettings(ctx, opt.Source)
-		if err == nil {
-			remembered = listfile.SourceSettings(*settings)
-		} else if !cli.LacksRoute(err) {
+		if err != nil {
 			return nil, err
 		}
+		remembered = listfile.SourceSettings(*settings)
 	}
 	edition, err := listfile.ReadEdition(im.input, opt, remembered)
 	if err != nil && len(remembered.Columns)+len(remembered.Only) > 0 {
@@ -54,12 +53,8 @@ func (im *importRun) rememberSettings(ctx context.Context, edition *listfile.Edi
 	if err == nil {
 		return
 	}
-	cause := err.Error()
-	if cli.LacksRoute(err) || cli.ProblemCode(err) == "upgrade_unfinished" {
-		cause = "a node runs an older version"
-	}
 	im.report.Warnings = append(im.report.Warnings, listfile.Problem{
-		Code: "settings_not_kept", Detail: "the list does not remember this import's flags, so give them again next time: " + cause,
+		Code: "settings_not_kept", Detail: "the list does not remember this import's flags, so give them again next time: " + err.Error(),
 	})
 }
 
@@ -89,22 +84,4 @@ func describeSettings(s *listfile.SourceSettings) (flags []string) {
 	addIf(s.AllSheets, "--all-sheets")
 	addIf(len(s.Answers) > 0, fmt.Sprintf("(%d answers)", len(s.Answers)))
 	return flags
-}
-
-// adaptUpdates makes the updates name whole fields if the node's release knows no smaller parts.
-func (im *importRun) adaptUpdates(ctx context.Context) error {
-	if !slices.ContainsFunc(im.list.Records, func(r *listfile.Record) bool { return r.Update != nil }) {
-		return nil
-	}
-	if _, err := im.fetchSettings(ctx, ""); !cli.LacksRoute(err) {
-		return err
-	}
-	for _, r := range im.list.Records {
-		if r.Update != nil {
-			r.Update.Fields, r.Update.FactHeaders = r.Update.ListWholeFields(), nil
-		}
-	}
-	const detail = "the node's version replaces all names, documents, objects or facts at once, also those added by hand: read the plan"
-	im.list.Warnings = append(im.list.Warnings, listfile.Problem{Detail: detail})
-	return nil
 }

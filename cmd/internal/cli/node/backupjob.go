@@ -82,7 +82,7 @@ func (j *backupJob) write(ctx context.Context, w io.Writer, recipients []agefile
 	if errors.Is(err, cluster.ErrInUse) {
 		if j.running, err = backup.Dial(ctx, j.opt.Dir); err != nil {
 			return hint.Wrap(fmt.Errorf("the data folder is in use, but no node offers a backup: %w", err),
-				"A node does once it is ready; its log says if it cannot. Stop this node first if it runs an earlier version.")
+				"A node does once it is ready; its log says if it cannot.")
 		}
 		yieldToNode()
 		err, otherwise = j.running.Write(w, j.opt.Lacking, recipients...), "See the node's log, and run the backup again."

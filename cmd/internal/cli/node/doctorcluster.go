@@ -52,6 +52,7 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 	for _, warning := range st.AccessWarnings {
 		d.warn("access", "'vigie status' lists this until it is done", "%s", warning.En)
 	}
+	d.checkVersions(ctx, c, st)
 	d.checkRecovery(st)
 	d.checkEdgePosts(st.EdgePosts)
 	d.checkCalibration(ctx, c)
@@ -211,7 +212,7 @@ func (d *doctor) checkRetention(ctx context.Context, conf *config.Config, m *cli
 	}
 	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
 	if err != nil || st.Settings.AuditS == 0 {
-		return // The member is starting, or its release reports no settings.
+		return // The member is starting.
 	}
 	if own, its := conf.Retention.Ended.Std(), time.Duration(st.Settings.EndedS)*time.Second; own != its {
 		d.fail("retention",

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,7 +18,6 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/hint"
-	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
@@ -101,21 +99,21 @@ func argOrStdin(env *cli.Env, word string) (string, error) {
 	return strings.TrimSpace(string(b)), err
 }
 
-// placeholderOrigin stands in a new configuration until a cluster of an earlier release has told its owner.
-var placeholderOrigin = watchlist.Origin{Country: "XXX", Authority: "not known yet"}
-
 // joinByToken admits this machine to the token's cluster, and returns the configuration with the cluster's owner.
 func joinByToken(ctx context.Context, env *cli.Env, flags *nodeFlags, text string) (c *config.Config, created bool, err error) {
 	token, err := pki.ParseToken(text)
 	if err != nil {
 		return nil, false, hint.Wrap(fmt.Errorf("--token: %w", err), "Copy the whole word that 'vigie token create' printed.")
 	}
-	owner := *cmp.Or(token.Origin, &placeholderOrigin)
+	if token.Origin == nil {
+		return nil, false, hint.Wrap(cli.Usagef("--token is from a version before 1.5.0"), "Upgrade that cluster, and get a new token.")
+	}
+	owner := *token.Origin
 	flags.defaults = map[string]string{"origin.country": string(owner.Country), "origin.authority": owner.Authority}
 	if c, created, err = loadOrCreateConfig(env, flags); err != nil {
 		return nil, false, err
 	}
-	if said := c.Origin; token.Origin != nil && said.Owner() != owner {
+	if said := c.Origin; said.Owner() != owner {
 		remedy := "Leave --country and --authority out."
 		if !created {
 			remedy = "Correct origin in " + c.Path() + "."
@@ -123,7 +121,7 @@ func joinByToken(ctx context.Context, env *cli.Env, flags *nodeFlags, text strin
 		err = hint.Wrap(cli.Usagef("origin says %s, %q, but the cluster belongs to %s, %q",
 			said.Country, said.Authority, owner.Country, owner.Authority), "%s The token still works.", remedy)
 	} else {
-		owner, err = joinCluster(ctx, c, text)
+		err = joinCluster(ctx, c, text)
 	}
 	if err != nil {
 		if created {
@@ -131,41 +129,16 @@ func joinByToken(ctx context.Context, env *cli.Env, flags *nodeFlags, text strin
 		}
 		return nil, false, err
 	}
-	if c.Origin.Owner() != owner {
-		correctOrigin(env, flags, c, created, owner)
-	}
 	return c, created, nil
 }
 
-// correctOrigin gives the configuration of an admitted node the cluster's owner. It rewrites only a file that this run
-// created. The node starts in any case, because it goes by the cluster's owner.
-func correctOrigin(env *cli.Env, flags *nodeFlags, c *config.Config, created bool, owner watchlist.Origin) {
-	said := c.Origin.Owner()
-	c.Origin = config.Origin{Country: string(owner.Country), Authority: owner.Authority}
-	given, err := flags.given()
-	if created && err == nil {
-		given["origin.country"], given["origin.authority"] = c.Origin.Country, c.Origin.Authority
-		_, err = writeConfig(env, c.Path(), given)
-	}
-	mistyped := said.Country != placeholderOrigin.Country && said.Country != owner.Country ||
-		said.Authority != placeholderOrigin.Authority && said.Authority != owner.Authority
-	switch {
-	case !created || err != nil:
-		env.Note("note: the cluster belongs to %s, %q, and the node goes by that: correct origin in %s",
-			owner.Country, owner.Authority, c.Path())
-	case mistyped:
-		env.Note("note: the cluster belongs to %s, %q: that is written to %s in place of what was given",
-			owner.Country, owner.Authority, c.Path())
-	}
-}
-
 // joinCluster spends the token, and returns the cluster's owner.
-func joinCluster(ctx context.Context, c *config.Config, token string) (owner watchlist.Origin, err error) {
-	err = cluster.Join(ctx, cluster.JoinConfig{
+func joinCluster(ctx context.Context, c *config.Config, token string) error {
+	err := cluster.Join(ctx, cluster.JoinConfig{
 		Token: token, DataDir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile, Name: c.Node.Name,
-		ClusterAdvertise: c.Advertise.Cluster, APIAdvertise: c.Advertise.API, Admitted: func(o watchlist.Origin) { owner = o },
+		ClusterAdvertise: c.Advertise.Cluster, APIAdvertise: c.Advertise.API,
 	})
-	return owner, explainJoinError(c, err)
+	return explainJoinError(c, err)
 }
 
 // explainJoinError adds a hint to an error of cluster.Join.

@@ -73,7 +73,7 @@ func describeTouched(e *client.AuditEvent) string {
 	return strings.Join(slices.Concat(parts, ids, e.Changes), " ")
 }
 
-// writePeople sums the events up by person. A node of an earlier release sends no summary.
+// writePeople sums the events up by person.
 func writePeople(w io.Writer, trail *client.AuditTrail) {
 	if len(trail.People) == 0 {
 		return

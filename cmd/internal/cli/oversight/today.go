@@ -71,7 +71,6 @@ func writeTasks(ctx context.Context, w io.Writer, c *client.Client) {
 
 var missingReasons = map[client.MissingActivityReason]string{
 	"unreachable":    "does not answer; its figures are added when it is back",
-	"older_release":  "runs an older version; upgrade it to count its searches",
 	"log_incomplete": "could not count its whole audit log; ask again, then run 'vigie audit verify' there",
 	"removed":        "was removed, with the count of its searches",
 	"edge_post":      "has not sent all its audit log; 'vigie today' there counts its searches",

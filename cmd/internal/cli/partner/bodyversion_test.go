@@ -17,5 +17,5 @@ func TestCourierGetsTheNewestBodies(t *testing.T) {
 	newest := int(received.BodyVersion(command.Reader))
 	// The node looks for the partner only once the version has passed both checks.
 	admin.Fails(cli.ExitFailure, "404", "partner", "body-version", "MLI", strconv.Itoa(newest))
-	admin.Fails(cli.ExitUsage, "the version is 1", "partner", "body-version", "MLI", strconv.Itoa(newest+1))
+	admin.Fails(cli.ExitUsage, "the version is 8", "partner", "body-version", "MLI", strconv.Itoa(newest+1))
 }

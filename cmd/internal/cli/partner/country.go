@@ -388,10 +388,8 @@ func countryReplaceKeysCmd(env *cli.Env) *cobra.Command {
 stay.
 
 Edge posts move to the new keys at their next contact; unused invitations end. Partners move
-once the offline key has signed: 'vigie country request', 'sign', 'install'. A post on an
-older version gets nothing new until it is upgraded. A partner on an older version gets
-nothing new until it has the new card. 'vigie partner status' and 'vigie cluster post list'
-show who is missing.
+once the offline key has signed: 'vigie country request', 'sign', 'install'.
+'vigie partner status' and 'vigie cluster post list' show who is missing.
 
 Then make a backup: earlier backups contain keys that nobody accepts any more. After a
 restore, let partners and posts give back what was lost first, because they need the old

@@ -7,7 +7,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/cluster/feed"
 	"vigie/cmd/internal/cli"
 )
 
@@ -52,13 +51,7 @@ func describeContents(header string) string {
 	}
 	text := fmt.Sprintf(". Entries: %d, reported documents: %d, new withdrawals: %d, hit reports: %d, disclosures: %d, photos: %d.",
 		c.Entries, c.Documents, c.Withdrawals, c.HitReports, c.Disclosures, c.Photos)
-	switch {
-	case c.BodyVersion < int(feed.BodiesV5):
-		text += fmt.Sprintf(" WARNING: the partner is only known to read version %d, so the file may lack warnings, endings and arrests. "+
-			"Import its file first, or see 'vigie partner body-version --help'.", c.BodyVersion)
-	case c.LeftOut > 0 && c.BodyVersion < int(feed.BodiesV6):
-		text += fmt.Sprintf(" Photos and disclosures that the partner's release can't read: %d.", c.LeftOut)
-	case c.LeftOut > 0:
+	if c.LeftOut > 0 {
 		text += fmt.Sprintf(" Photos left for later files, for lack of room or because this node lacks them: %d.", c.LeftOut)
 	}
 	return text

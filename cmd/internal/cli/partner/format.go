@@ -113,9 +113,5 @@ func describeSending(f client.PartnerSending) string {
 	case f.Unfinished:
 		return "still looking at entries after a change of policy"
 	}
-	text := "as of " + f.IssuedAt.UTC().Format(time.RFC3339)
-	if f.BodyVersion == 1 {
-		text += ", without parents, warnings and contact: 'vigie partner body-version --help'"
-	}
-	return text
+	return "as of " + f.IssuedAt.UTC().Format(time.RFC3339)
 }

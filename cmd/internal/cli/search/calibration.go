@@ -63,8 +63,7 @@ func calibrationAdoptCmd(env *cli.Env) *cobra.Command {
 why. Every node then rebuilds its face gallery. Until it has finished, the node answers with
 the earlier calibration and keeps both galleries in memory. Every lead names the calibration
 that was used. The command prints the threshold and the groups before and after the change;
---dry-run only prints them. First upgrade all nodes to a version that has this command: an
-older node stops when it receives the change.
+--dry-run only prints them.
 
 A file for two encoders (from 'vigie calibrate DIR --recipe') applies to the nodes that run
 that second encoder, so send the command to one of those nodes. The other nodes store the

@@ -10,7 +10,7 @@ import (
 	"vigie/cmd/internal/cli"
 )
 
-// writeEntryNow prints what a person must know of the entry before acting. A node of an earlier release sends none.
+// writeEntryNow prints what a person must know of the entry before acting.
 func writeEntryNow(w *cli.Printer, now *client.EntryNow, status client.Verdict) {
 	if now == nil {
 		return
@@ -60,7 +60,7 @@ func describeOrder(l cli.Language, next *client.Instruction, now *client.EntryNo
 		return ""
 	case now.MayHaveExpired:
 		return ", " + l.Text("may have expired: check before acting")
-	case now.Ended != "" && (next == nil || next.Order == client.OrderRelease): // A node of an earlier release sends no instruction.
+	case now.Ended != "" && (next == nil || next.Order == client.OrderRelease):
 		return l.Text(", RELEASE (entry %s)", l.Word(now.Ended))
 	case next == nil:
 		return ""

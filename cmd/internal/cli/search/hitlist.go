@@ -32,7 +32,7 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 				Status: client.Verdict(status), EntryId: entry, Attention: attention, Before: before, Limit: limit, Post: post,
 				Ticket: formatTicket(ticket), AtPost: atPost, XVigieSearch: url.PathEscape(search), Sort: sort, Offset: offset,
 			}
-			if againstFace { // An older node refuses the parameter.
+			if againstFace {
 				params.AgainstFace = &againstFace
 			}
 			reply := cli.Receive[client.AdjudicationList](env.Client().ListAdjudications(cmd.Context(), params))

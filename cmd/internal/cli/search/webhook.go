@@ -68,9 +68,6 @@ func webhookRotateCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if out.FormerSecretUntil.IsZero() {
-				env.Note("warning: the old secret may have ended at once, as it does while a member runs an older version")
-			}
 			return env.Emit(out, func(w io.Writer) { writeWebhookSecret(w, out) })
 		},
 	}

@@ -11,10 +11,7 @@
   /** The entries about whose withdrawal the question is open. */
   let asked = $state.raw<Schemas['GoneEntry'][]>([])
   let confirmed = $state('')
-  const notes = $derived([
-    ...(run.lastWithdrawal?.rejected ? [t('leaving.refused', { n: run.lastWithdrawal.rejected })] : []),
-    ...(run.lastWithdrawal?.results.some(({ warnings }) => warnings?.length) ? [t('leaving.final')] : []),
-  ])
+  const notes = $derived(run.lastWithdrawal?.rejected ? [t('leaving.refused', { n: run.lastWithdrawal.rejected })] : [])
   const gone = $derived(run.departures?.gone ?? [])
   const plan = $derived(run.departures?.withdrawal)
   const offered = $derived(gone.filter((entry) => ['absent', 'closed'].includes(findState(entry))))

@@ -106,7 +106,7 @@ export class VerdictForm {
   /** How the record stands as far as this device knows; undefined before a verdict. */
   get status(): Verdict | undefined {
     if (this.answer) return this.answer.status
-    // In a cluster of an older release, a node calls every verdict that it keeps possible. A dismissal is still acted on at once.
+    // An edge post without its copies calls every verdict that it keeps possible. A dismissal is still acted on at once.
     if (this.last?.kept && this.last.instruction?.state === 'dismissed' && this.said) return this.said
     return this.last?.status ?? (this.joined || this.sharedId ? 'possible' : undefined)
   }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import { begin, Head, session, t, to } from '../office/kit'
+  import { begin, Head, session, t } from '../office/kit'
   import PostsToCall from '../person/ending/PostsToCall.svelte'
   import Edit, { wipeDraft } from '../person/form/Edit.svelte'
   import Page from '../person/Page.svelte'
@@ -18,7 +18,6 @@
   // Whoever opens another page reads on at its heading.
   let before: string | undefined
   $effect(() => {
-    if (entry === 'import') location.replace(to('imports'))
     if (before !== undefined && before !== id) void tick().then(begin)
     before = id
   })

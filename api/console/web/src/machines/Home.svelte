@@ -9,7 +9,7 @@
   {#if home.removed}
     <Note>{t('home.removed')}</Note>
   {:else}
-    <Note tone={home.linked ? 'good' : 'warn'}>{t(home.linked ? 'home.linked' : 'home.cut')}</Note>
+    <Note tone={home.linked ? 'good' : 'warn'}>{t(home.linked ? 'home.linked' : home.outdated ? 'home.outdated' : 'home.cut')}</Note>
     {#if home.unconfirmed}<Note>{t('home.unconfirmed')}</Note>{/if}
     {#if home.supervisors}<p>{t('home.supervisors', { n: home.supervisors })}</p>{:else}<Note>{t('home.nobody')}</Note>{/if}
     <p>{t('home.photos', { n: home.photos_held ?? 0 })}</p>

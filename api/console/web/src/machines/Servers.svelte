@@ -13,7 +13,6 @@
   const { quorum, disk } = $derived(status)
   let removals = $state<{ name: string; erasure: 'erased' | 'kept' | 'unconfirmed' }[]>([])
 
-  /** A node of an older version says nothing of its copies of travellers, and has had nothing erased. */
   const removed = (name: string, said: string | null) =>
     removals.push({ name, erasure: said === 'erased' || said === 'kept' ? said : 'unconfirmed' })
 </script>

@@ -52,9 +52,7 @@
         <Card title={t('page.acts')}>
           <ul class="rows">
             <Act look="row" label={t('replace.title')} help={t('replace.help')} cost={{ replace_keys: true }} asksReason {done}
-              send={({ reason, signal }) => answer(api.POST('/v1/country/keys', { body: { reason }, signal }))}>
-              <p>{t('replace.older')}</p>
-            </Act>
+              send={({ reason, signal }) => answer(api.POST('/v1/country/keys', { body: { reason }, signal }))} />
             <Act look="row" label={t('country.epoch')} help={t('country.epoch.help')} cost={{ open_epoch: true }} asksReason {done}
               body={own.epoch} send={({ header, reason, signal }) =>
                 answer(api.POST('/v1/country/epoch', { params: { header }, body: { epoch: own.epoch ?? 1, reason }, signal }))} />

@@ -1,7 +1,8 @@
 <!-- Lists that travel as files, where there is no link between two countries. -->
 <script lang="ts">
   import { base64 } from '../camera/photo'
-  import { Act, answer, api, Ask, Card, country, Input, Note, number, Row, type Schemas, Sending, t } from '../office/kit'
+  import { Act, answer, api, Ask, Card, country, Note, number, Row, type Schemas, Sending, t } from '../office/kit'
+  import { servedVersion } from '../person/stops'
   import { splitFile } from './container'
   import Export from './Export.svelte'
 
@@ -9,12 +10,10 @@
   const name = $derived(country(partner.country))
   const path = $derived({ country: partner.country })
   const sending = new Sending()
-  const versions = ['1', '2', '3', '4', '5', '6', '7', '8'] as const
   let isAsking = $state(false)
   let file = $state.raw<File | null>(null)
   let taken = $state('')
   let isDamaged = $state(false)
-  let version = $state('1')
 
   async function take() {
     if (!file) return false
@@ -40,11 +39,10 @@
   <ul class="rows">
     <Export country={partner.country} />
     <Row title={t('courier.from', { name })}><button type="button" onclick={() => (isAsking = true)}>{t('courier.read')}</button></Row>
-    <Act look="row" label={t('courier.fields')} go={t('edit.save')} help={t('courier.fields.help')} body={version} {done}
-      prepare={() => (version = String(partner.sending?.body_version ?? 1))} send={({ header, signal }) =>
-        answer(api.PUT('/v1/partners/{country}/body-version', { params: { path, header }, body: { version: Number(version) }, signal }))}>
-      <Input label={t('courier.fields')} at="/version" bind:value={version} options={versions.map((v) => [v, t(`courier.fields.${v}`)])} />
-    </Act>
+    {#if partner.sending && (partner.sending.body_version ?? 0) < servedVersion}
+      <Act look="row" label={t('courier.fields')} help={t('courier.fields.help')} {done} send={({ header, signal }) =>
+        answer(api.PUT('/v1/partners/{country}/body-version', { params: { path, header }, body: { version: servedVersion }, signal }))} />
+    {/if}
   </ul>
   {#if taken}<Note tone="good" role="status">{taken}</Note>{/if}
 </Card>

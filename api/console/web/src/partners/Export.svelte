@@ -6,7 +6,6 @@
   // Downloads the courier's file for a partner, and says what it holds.
   let { country }: { country: string } = $props()
   const sending = new Sending()
-  const wholeCaseVersion = 5
   let contents = $state.raw<Schemas['CourierContents'] | null>(null)
 
   async function download() {
@@ -29,7 +28,6 @@
     {#if contents}
       <Note tone="good">{t('export.holds', contents)}</Note>
       {#if contents.left_out}<Note>{t('export.left_out', contents)}</Note>{/if}
-      {#if contents.body_version < wholeCaseVersion}<Note>{t('export.old')}</Note>{/if}
     {/if}
   </div>
 </Row>

@@ -3,7 +3,6 @@
   import Facts from '../machines/Facts.svelte'
   import { shortenAge } from '../machines/posts'
   import { Act, answer, api, Card, country, moment, Note, number, PageTabs, type Schemas, Stat, t } from '../office/kit'
-  import { kindsVersion } from '../person/stops'
   import Courier from './Courier.svelte'
   import Decisions from './decisions/Decisions.svelte'
   import TermsCard from './decisions/TermsCard.svelte'
@@ -40,8 +39,6 @@
         {#if grants.length > 1}<div class="does"><Grant {policy} partner={code} {was} {done} /></div>{/if}
       {/each}
       <p class="hint">{t('policy.help')}</p>
-      {#if sending?.body_version === 1}<Note tone="calm">{t('partner.bodies')}</Note>{/if}
-      {#if sending && (sending.body_version ?? 0) < kindsVersion}<Note tone="calm">{t('partner.kinds')}</Note>{/if}
     </Card>
     <TermsCard {policy} partner={code} {done} />
   </div>

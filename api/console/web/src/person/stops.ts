@@ -4,18 +4,18 @@ import type { Tone } from '../ui/tone'
 
 /** How long an ending waits to learn who is held, in milliseconds. */
 const timeout = 10_000
-/** The first version of a feed's bodies that has the kind of an ending. */
-export const kindsVersion = 4
+/** The version of a feed's bodies that a partner must read to be served. */
+export const servedVersion = 8
 
 /** Reads who waits or is held on one entry, or on all entries of the caller's service. */
 export const readStops = (entry_id?: string) =>
   answer(api.GET('/v1/stops', { params: { query: { entry_id } }, signal: AbortSignal.timeout(timeout) }))
 
-/** Lists the partners that may have an entry and are not known to read the kind of its ending. */
+/** Lists the partners that may have an entry and are too old to be told of its ending. */
 export async function listPartnersToCall(entry: string): Promise<string[]> {
   const params = { path: { entry }, query: { consistency: 'local' as const } }
   const { items } = await answer(api.GET('/v1/entries/{entry}/holders', { params, signal: AbortSignal.timeout(timeout) }))
-  return items.filter((holder) => holder.state !== 'deleted' && (holder.body_version ?? 0) < kindsVersion).map((holder) => holder.partner)
+  return items.filter((holder) => holder.state !== 'deleted' && (holder.body_version ?? 0) < servedVersion).map((holder) => holder.partner)
 }
 
 /** Says where and when a traveller was stopped or cleared. */

@@ -58,7 +58,6 @@ export function chooseAnswer(lead: Schemas['Lead'], verdicts: Record<string, Ver
   const leadingForm = stop && forms.find((form) => form.record?.id === stop.record_id)
   const elsewhere = referrals.items?.find((r) => r.id === stop?.record_id && readStage(r) !== 'possible')
   const keeping = answers.find((a) => a.status === 'confirmed' || a.status === 'possible')
-  // A home of an older release knows no stops.
   const chosen = stop ? (leadingForm ? leadingForm.answer : elsewhere) : (keeping ?? answers[0])
   if (!chosen) return answers.find((a) => a.receipt)
   const isOpen = (id: string) => (verdicts[id]?.status ?? 'possible') === 'possible' && !stop?.leads.some((one) => one.entry_id === id)

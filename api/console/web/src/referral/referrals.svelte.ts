@@ -94,8 +94,6 @@ class Referrals {
 
   private take({ items, current }: Schemas['ReferralList']) {
     this.current = current
-    // Without its link, the edge post of an older home lists nothing, and what was known stays true.
-    if (!current && !items.length && this.items) return
     const isNewShift = !this.items
     this.items = items
     this.heard = Date.now()

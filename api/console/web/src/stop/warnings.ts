@@ -10,7 +10,7 @@ const isNote = ({ kind }: Warning) => kind === 'already_arrested' || kind === 'c
 /** Lists what one must know before approaching the traveller, from all his leads and from his papers. */
 export function listDangers(record: Standing, ofPapers: Warning[] = []): string[] {
   const now = readFacts(record)
-  // An edge post whose home runs release 1.0.0 has no record, and so no view.
+  // A referral whose record has just been deleted has no view.
   if (!record.view) return [...(now?.warnings ?? []).map((danger) => t(`card.warning.${danger}`)), ...(now?.caveats ?? [])]
   const given = record.view.warnings?.filter((one) => one.kind !== 'specimen' && !isNote(one)) ?? []
   return [...new Set([...given, ...ofPapers].map(({ text }) => advice(text)))]

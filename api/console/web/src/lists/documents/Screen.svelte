@@ -9,8 +9,7 @@
   const story = $derived(readCase(id))
   const report = $derived(story.value?.warrants[0]?.document)
   $effect(() => {
-    if (id === 'import') location.replace(to('imports', 'documents'))
-    else if (id) void story.look()
+    if (id) void story.look()
   })
 </script>
 

@@ -64,7 +64,6 @@ export default {
     'Entries: {entries}, documents: {documents}, new withdrawals: {withdrawals}, hit reports: {hit_reports}, disclosures: ' +
     '{disclosures}, photos: {photos}.',
   'export.left_out': 'Photos or disclosures left out, for lack of room or because of the partner’s version: {left_out}.',
-  'export.old': 'The file may lack warnings, endings and arrests. Import the partner’s file first, or set what its version reads.',
   'due.title': 'Review entries',
   'due.why.arrest': 'Person arrested',
   'due.why.ending': 'Ends within {days} days',

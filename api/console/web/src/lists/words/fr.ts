@@ -73,8 +73,6 @@ export default {
     'Fiches : {entries}, documents : {documents}, nouveaux retraits : {withdrawals}, comptes rendus : {hit_reports}, compléments : ' +
     '{disclosures}, photos : {photos}.',
   'export.left_out': 'Photos ou compléments omis, faute de place ou à cause de la version du partenaire : {left_out}.',
-  'export.old':
-    'Mises en garde, fins et interpellations peuvent manquer. Lisez d’abord le fichier du partenaire, ou indiquez ce que lit sa version.',
   'due.title': 'Revue des fiches',
   'due.why.arrest': 'Personne interpellée',
   'due.why.ending': 'Expire sous {days} jours',

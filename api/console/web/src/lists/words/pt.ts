@@ -69,7 +69,6 @@ export default {
     'Fichas: {entries}, documentos: {documents}, novas retiradas: {withdrawals}, avisos: {hit_reports}, complementos: ' +
     '{disclosures}, fotografias: {photos}.',
   'export.left_out': 'Fotografias ou complementos omitidos, por falta de espaço ou devido à versão do parceiro: {left_out}.',
-  'export.old': 'Podem faltar avisos, fins e detenções. Importe primeiro o ficheiro do parceiro, ou indique o que a sua versão lê.',
   'due.title': 'Revisão das fichas',
   'due.why.arrest': 'Pessoa detida',
   'due.why.ending': 'Expira em {days} dias',

@@ -49,6 +49,8 @@ export default {
   'terms.hold': 'Personne retenue, en minutes',
   'terms.minutes': 'Donnez chaque délai en minutes, en chiffres seulement.',
   'obstacle.held_back': 'Envois en pause depuis la restauration : voir « Après la restauration ».',
+  'obstacle.older_version':
+    'Il ne reçoit rien sans Vigie 1.5.0 ou plus. Demandez sa mise à jour, et appelez-le à chaque retrait ou contrôle positif.',
   'obstacle.clock_ahead': 'Son horloge avance, ou la nôtre retarde. Des fiches peuvent manquer.',
   'obstacle.clock_behind': 'Son horloge retarde ou est douteuse, ou la nôtre avance.',
   'obstacle.clock_here': 'L’horloge de ce serveur est fausse ou douteuse.',
@@ -77,8 +79,7 @@ export default {
   'obstacle.unreachable':
     'Aucune de ses adresses ne répond. Vérifiez la liaison et les pare-feu, et demandez-lui si listen.partners est réglé.',
   'obstacle.keys_unsigned': 'Les anciennes clés restent valables tant que la clé hors ligne n’a pas signé le prochain certificat.',
-  'obstacle.keys_not_taken':
-    'Il accepte peut-être nos anciennes clés. Sans liaison, échangez un fichier. Sur une version ancienne, il lui faut notre carte à jour.',
+  'obstacle.keys_not_taken': 'Il accepte peut-être encore nos anciennes clés. Sans liaison, échangez des fichiers.',
   'obstacle.keys_old_used':
     'Quelqu’un a utilisé une de ses anciennes clés et a été refusé. Prévenez le partenaire : c’est peut-être une machine volée.',
   'obstacle.keys_retired': 'Il refuse nos clés, remplacées depuis cette sauvegarde. Remplacez-les sous « Notre carte et nos clés ».',
@@ -117,8 +118,6 @@ export default {
   'replace.title': 'Remplacer les clés',
   'replace.help':
     'Les postes prennent seuls les nouvelles clés, les partenaires après signature par la clé hors ligne. Faites ensuite une sauvegarde.',
-  'replace.older':
-    'Sur une version ancienne, un poste ne reçoit plus rien avant sa mise à jour, ni un partenaire avant d’avoir la nouvelle carte.',
   'add.phone': 'Téléphone pour les retraits urgents',
   'add.anew': 'Il a refait l’appairage : effacer sa liste ici et prendre la nouvelle',
   'country_key.lost': 'La clé du pays est perdue',
@@ -144,8 +143,6 @@ export default {
   'partner.remove': 'Exclure ce partenaire',
   'partner.remove.help':
     'Sa liste est effacée ici, et la vôtre lui est retirée. Éléments en vigueur chez lui jusqu’à ce qu’il l’apprenne : {n}.',
-  'partner.bodies': 'Reçoit les fiches sans parents, mises en garde ni contact, tant qu’on ignore si sa version les lit.',
-  'partner.kinds': 'N’apprend pas comment une fiche finit : téléphonez-lui s’il retient quelqu’un.',
   'partner.unconfirmed': '{n, plural, =0 {Il a tout confirmé} one {# changement non confirmé} other {# changements non confirmés}}',
   'partner.flow': 'Reçoit : {gets, number} · Donne : {gives, number}',
   'partner.list': 'Sa liste est {state}.',
@@ -228,16 +225,8 @@ export default {
   'courier.help': 'Le fichier est chiffré pour le partenaire : il peut voyager par clé USB ou par courrier.',
   'courier.write': 'Télécharger le fichier',
   'courier.read': 'Lire son fichier',
-  'courier.fields.help': 'Tous ses serveurs doivent être à jour : une version plus ancienne écarte toute fiche qui porte ces champs.',
+  'courier.fields.help': 'Seulement si tous ses serveurs ont Vigie 1.5.0 ou plus : une version plus ancienne écarte des fiches.',
   'courier.from': 'Fichier reçu de : {name}',
   'courier.taken': '{name} : {n} fiches tenues ici.',
-  'courier.fields.1': '1 : les fiches de base',
-  'courier.fields.2': '2 : aussi parents, dangers et contact',
-  'courier.fields.3': '3 : aussi les objets liés',
-  'courier.fields.4': '4 : aussi fins, mesures et mises hors de cause',
-  'courier.fields.5': '5 : aussi fiches liées et tickets',
-  'courier.fields.6': '6 : aussi photos et compléments communiqués',
-  'courier.fields.7': '7 : aussi les révisions corrigées',
-  'courier.fields.8': '8 : aussi ce qui concorde dans un contrôle, et les documents',
-  'courier.fields': 'Régler ce que sa version lit',
+  'courier.fields': 'Noter sa mise à jour',
 }

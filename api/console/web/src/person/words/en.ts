@@ -5,7 +5,7 @@ export default {
   'stops.waiting': 'A traveller waits',
   'stops.none': 'Nobody waits or is held, except perhaps at a post that is cut off.',
   'stops.failed': 'Whether somebody is held on this entry could not be read. Call the posts.',
-  'stops.call': '{countries}: phone first. An older version does not learn how the entry ends, and holds nobody any longer.',
+  'stops.call': '{countries}: phone it. Its version is too old, so it does not learn that the entry ends.',
   'stops.partners': 'Which partners have this entry could not be read. If it is shared, phone them.',
   'stops.ticket': 'ticket {ticket}',
   'stops.calls': 'The post needs your answer. Waited: {age}',
@@ -25,9 +25,7 @@ export default {
   'end.merged': 'Duplicate',
   'end.merged.effect': 'To be merged: whoever is held stays held, on the other entry.',
   'end.waiting': 'Nobody is released while another entry keeps them.',
-  'warning.kind_not_kept': 'A node is not updated, so posts do not learn how the entry ended. Call those that hold somebody.',
-  'warning.ending_corrected':
-    'Ending corrected. Call whoever holds somebody and is cut off or on an older version: the old order stays there.',
+  'warning.ending_corrected': 'Ending corrected. Call whoever holds somebody and is cut off: the old order stays there.',
   'warning.list_row': 'Have the row corrected in its list, or the next edition may end this entry again.',
   'warning.alert_override_ended':
     'The names have changed, so the entry no longer raises leads on the name alone. Propose it again if needed.',

@@ -5,7 +5,7 @@ export default {
   'stops.waiting': 'Un voyageur attend',
   'stops.none': 'Aucun voyageur en attente ni retenu, sauf peut-être à un poste coupé du réseau.',
   'stops.failed': 'Impossible de savoir si quelqu’un est retenu sur cette fiche. Appelez les postes.',
-  'stops.call': '{countries} : téléphonez d’abord. Une ancienne version n’apprend pas comment la fiche finit, et ne retient plus personne.',
+  'stops.call': '{countries} : téléphonez. Sa version est trop ancienne pour apprendre que la fiche finit.',
   'stops.partners': 'Impossible de savoir quels partenaires ont cette fiche. Si elle est partagée, téléphonez-leur.',
   'stops.ticket': 'ticket {ticket}',
   'stops.calls': 'Le poste attend votre réponse. Attente : {age}',
@@ -25,10 +25,7 @@ export default {
   'end.merged': 'Doublon',
   'end.merged.effect': 'À fusionner : la personne retenue le reste, sur l’autre fiche.',
   'end.waiting': 'Personne n’est relâché tant qu’une autre fiche le retient.',
-  'warning.kind_not_kept':
-    'Un serveur n’est pas à jour : les postes ignorent comment la fiche a fini. Appelez ceux qui retiennent quelqu’un.',
-  'warning.ending_corrected':
-    'Fin rectifiée. Appelez qui retient quelqu’un sans liaison ou avec une ancienne version : l’ancien ordre y reste.',
+  'warning.ending_corrected': 'Fin rectifiée. Appelez qui retient quelqu’un sans liaison : l’ancien ordre y reste.',
   'warning.list_row': 'Faites corriger la ligne dans sa liste, sinon la prochaine édition peut retirer cette fiche.',
   'warning.alert_override_ended':
     'Les noms ont changé : la fiche ne donne plus de piste sur le nom seul. Proposez-le de nouveau s’il le faut.',
