@@ -437,7 +437,7 @@ groups:
           description: >-
             'vigie cluster post list' says what to do about each problem (docs/reference/sharing.md#the-state-of-a-post).
       - alert: VigiePostTrouble
-        expr: max by (post, problem) (vigie_edge_post_problem{problem!~"lacks_withdrawal|silent|not_reported|contact_unknown"}) > 0
+        expr: max by (post, problem) (vigie_edge_post_problem{problem!~"lacks_withdrawal|silent|not_reported"}) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
