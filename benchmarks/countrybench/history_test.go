@@ -284,7 +284,12 @@ func (h *history) exportJournal(old hit) error {
 // export fetches a signed file, and keeps it for verifyExports.
 func (h *history) export(path string, in any) error {
 	var file []byte
-	if err := h.try(askedVoter, "POST", path, in, &file); err != nil {
+	err := h.try(askedVoter, "POST", path, in, &file)
+	if err != nil && strings.Contains(err.Error(), "proof_required") { // It slows one try in five minutes, which no median shows.
+		h.ask(askedVoter, "POST", "/v1/me/presence", client.PresenceInput{Password: h.home.Admin.Password}, nil)
+		err = h.try(askedVoter, "POST", path, in, &file)
+	}
+	if err != nil {
 		return err
 	}
 	h.exports = append(h.exports, file)

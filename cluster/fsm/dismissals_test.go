@@ -77,3 +77,27 @@ func TestWhoAPostSaysWasShutOutGoesOnWaiting(t *testing.T) {
 		t.Error("letting people in has ended the warnings on leads")
 	}
 }
+
+// TestASnapshotLeavesAWayIn: the provider's administrators wait only if another can have his password reset. An old log replays as it was.
+func TestASnapshotLeavesAWayIn(t *testing.T) {
+	for _, c := range []struct {
+		level           uint16
+		hasLocal, waits bool
+	}{{command.RestoresReader, true, false}, {command.DismissalsReader, true, true}, {command.DismissalsReader, false, false}} {
+		h := newHomeWithPosts(t)
+		if c.level > command.RestoresReader {
+			h.want(command.OK, command.ReaderPut{Version: c.level})
+		}
+		if c.hasLocal {
+			h.addAdministrator("chief")
+		}
+		provided := watchlist.User{ID: "head", Login: "head", Role: watchlist.RoleAdministrator, Provider: "https://id.example"}
+		h.want(command.OK, command.UserPut{User: provided, Create: true})
+		h.want(command.OK, command.StateRestored{Rollback: &command.Rollback{Feed: postFeeds["kidira"], IfEpoch: 1, Epoch: 1}})
+		for id, waits := range map[watchlist.UserID]bool{"head": c.waits, "s1": false} {
+			if u, err := h.reg.User(id); err != nil || u.Unconfirmed != waits {
+				t.Errorf("%+v: %s waits: %t %v", c, id, u.Unconfirmed, err)
+			}
+		}
+	}
+}

@@ -3,6 +3,7 @@ package casework
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -122,7 +123,13 @@ func (k *checker) verifyCourtFile(ctx context.Context, id string) error {
 	r := request{token: k.centre.administrator, method: http.MethodPost, path: "/v1/adjudications/" + id + "/dossier"}
 	r.body = object{"recipient": "Tribunal de Dakar", "reason": "requisition 112/2026"}
 	var archive []byte
-	if err := k.centre.getSite().send(ctx, r, &archive); err != nil {
+	at := k.centre.getSite()
+	err := at.send(ctx, r, &archive)
+	if refused, ok := errors.AsType[*refusal](err); ok && refused.Code == "proof_required" {
+		proof := request{token: r.token, method: http.MethodPost, path: "/v1/me/presence", body: object{"password": password}}
+		err = errors.Join(at.send(ctx, proof, nil), at.send(ctx, r, &archive))
+	}
+	if err != nil {
 		return err
 	}
 	path := filepath.Join(opt.Dir, id+".zip")

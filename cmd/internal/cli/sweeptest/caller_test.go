@@ -93,6 +93,10 @@ func (c *caller) send(r request) answer {
 	t := c.site.t
 	t.Helper()
 	a := c.exchange(r)
+	if a.outcome == "proof_required" { // On a slow machine, the sign-in is too old.
+		c.do("POST", "me/presence", `{"password":"`+regiontest.Password+`"}`)
+		a = c.exchange(r)
+	}
 	what := fmt.Sprintf("the answer to %s %s for %s", r.method, r.path, c)
 	if apisweep.IsFault(a.status) {
 		t.Errorf("%s is a fault: %s", what, a)

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/cmd/internal/cli/regiontest"
 	"vigie/internal/apisweep"
 	"vigie/watchlist"
 )
@@ -90,9 +89,6 @@ type denial struct{ account, operation string }
 func (c *caller) checkAllowed(op operation) {
 	from := samples[op.id]
 	r := c.draftRequest(op, from)
-	if op.id == "exportList" { // On a slow machine, the sign-in is too old for it.
-		c.do("POST", "me/presence", `{"password":"`+regiontest.Password+`"}`)
-	}
 	switch {
 	case c.site == c.site.home:
 		c.expect(cmp.Or(from.refusal, succeeded), op, r)
