@@ -28,7 +28,7 @@ func TestReleasedData(t *testing.T) {
 				t.Errorf("%s has the state hash %s, and had %s", name, got, want)
 			}
 		}
-		a.compare("court.zip", a.CourtFile, a.home.run("audit", "verify", a.path("court.zip"), "--ca", a.home.path("ca.pem")))
+		a.verifyCourtFile()
 
 		restored := a.restoreBackup()
 		for _, n := range []*storedNode{a.home, a.post, restored} {
@@ -107,6 +107,12 @@ func (a *openedArchive) replay(name string) (stateHash string) {
 		a.t.Errorf("the log of %s was not replayed: %v", name, report)
 	}
 	return fmt.Sprint(report["state_hash"])
+}
+
+// verifyCourtFile verifies the release's file eleven years later, when all its certificates have ended.
+func (a *openedArchive) verifyCourtFile() {
+	court := &storedNode{t: a.t, dir: a.dir, binary: shiftedBinary(a.t, time.Until(a.Killed.AddDate(11, 0, 0)))}
+	a.compare("court.zip", a.CourtFile, court.run("audit", "verify", a.path("court.zip"), "--ca", a.home.path("ca.pem")))
 }
 
 func (a *openedArchive) restoreBackup() *storedNode {
