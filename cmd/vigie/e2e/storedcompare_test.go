@@ -41,7 +41,8 @@ var changedRules = []changedRule{
 	// An entry's history shows the kind of its ending.
 	{command.StopsReader, regexp.MustCompile(`/changes .*field:end_kind`)},
 	// A traveller's papers outlast the alert and a dismissal that was taken back. Those that a release has erased are missing.
-	{command.ReversalsReader, regexp.MustCompile(`(ended|reopened).*/attachment \.state is \w+, and was erased`)},
+	{command.ReversalsReader, regexp.MustCompile(`ended.*/attachment \.state is \w+, and was erased`)},
+	{command.ReversalsReader, regexp.MustCompile(`reopened.*/attachment \.state is (absent|unreachable), and was erased`)},
 }
 
 // listDifferences compares two JSON values at a path. Fields may have been added, and items with an id may have changed places.
