@@ -37,7 +37,7 @@ type PostContact struct {
 	HomeAddresses string `cbor:"14,keyasint,omitempty"`
 }
 
-// HasState reports whether the post has described its machine. Posts of older releases do not.
+// HasState reports whether the post has described its machine.
 func (c PostContact) HasState() bool { return c.StateMark != 0 }
 
 // Supersedes reports whether c is the later of two contacts. One that a wrong clock has dated well after now supersedes none.

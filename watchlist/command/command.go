@@ -217,7 +217,7 @@ type SessionPut struct {
 type SessionDrop struct {
 	TokenHash string           `cbor:"1,keyasint"`
 	User      watchlist.UserID `cbor:"2,keyasint"`
-	// ProviderSignIn needs SignOutsReader. With it, User may be "".
+	// ProviderSignIn is set from feature level 14 on. With it, User may be "".
 	ProviderSignIn string `cbor:"3,keyasint,omitempty"`
 }
 

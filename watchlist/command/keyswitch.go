@@ -8,6 +8,6 @@ type KeySwitch struct {
 	CAKey   []byte             `cbor:"1,keyasint"`
 	Holders []watchlist.NodeID `cbor:"2,keyasint"`
 	// Replaces is ClusterSetup.CAKey when this was made: with another one the authority was
-	// replaced meanwhile, and CAKey is not its key. It is empty before AuthorityReader.
+	// replaced meanwhile, and CAKey is not its key. It is empty before feature level 5.
 	Replaces []byte `cbor:"3,keyasint,omitempty"`
 }

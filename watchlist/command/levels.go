@@ -42,8 +42,6 @@ const (
 
 // Feature level 5, release 0.1.0.
 const (
-	// AuthorityReader is the feature level from which nodes replace their TLS keys, and the cluster its authority.
-	AuthorityReader uint16 = 5
 	// RoundsReader is the feature level from which a verdict that a cut-off post kept from before the record was opened again is late.
 	RoundsReader uint16 = 5
 )
@@ -139,8 +137,6 @@ const (
 	RegistersReader uint16 = 14
 	// RestoresReader is the feature level from which a restore marks the decisions that it may have lost, and edge posts return them.
 	RestoresReader uint16 = 14
-	// SignOutsReader is the feature level from which a session names its sign-in at the identity provider, and ends with that one alone.
-	SignOutsReader uint16 = 14
 )
 
 // Feature level 15, release 1.6.0.

@@ -31,9 +31,3 @@ func (p *Policy) decideObjects(r Recipient, e *watchlist.Entry, v View) Line {
 	}
 	return Line{Group: Objects, Code: CodeNotGranted, Rule: -1}
 }
-
-// NamesObjects reports whether a rule names the group Objects. Older releases refuse such a policy.
-func (p *Policy) NamesObjects() bool {
-	return slices.ContainsFunc(p.Grants, func(g Grant) bool { return g.Groups.Has(Objects) }) ||
-		slices.ContainsFunc(p.Caveats, func(c CaveatRule) bool { return c.Withhold.Has(Objects) })
-}

@@ -46,18 +46,11 @@ func TestE2EJoinTakesTheOrigin(t *testing.T) {
 	_, out, _ := v.run(t.Context(), "", "doctor", "--config", config)
 	v.has(out, `the configuration says SEN, "Clustertset"`)
 
-	// A token of the released program does not name the owner.
-	for flag, note := range map[string]string{"--name=plain": "", "--authority=Clustertset": "in place of what was given"} {
-		parsed, err := pki.ParseToken(createToken(t, v))
-		must(t, err)
-		parsed.Origin = nil
-		token, err := parsed.Text()
-		must(t, err)
-		dir := t.TempDir()
-		code, _, errs := v.run(t.Context(), "", append(join(dir, token, freeAddr(t)), flag)...)
-		if code != exitOK || !strings.Contains(errs, note) || note == "" && errs != "" {
-			t.Fatalf("%s: exit %d: %s", flag, code, errs)
-		}
-		v.has(string(readFile(t, filepath.Join(dir, "vigie.yaml"))), `country: "SEN"`, `authority: "Clustertest"`)
-	}
+	// A token of the first release does not name the owner.
+	parsed, err := pki.ParseToken(createToken(t, v))
+	must(t, err)
+	parsed.Origin = nil
+	token, err = parsed.Text()
+	must(t, err)
+	v.fails(exitUsage, "before 1.5.0", join(t.TempDir(), token, freeAddr(t))...)
 }

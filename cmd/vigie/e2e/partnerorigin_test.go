@@ -40,7 +40,7 @@ func newAsPartner(t *testing.T, country watchlist.Country) (p *asPartner, cardFi
 	t.Helper()
 	b, err := feedserve.NewBorder(country, time.Now())
 	must(t, err)
-	b.Name, b.CountryKeys, b.Threshold = "Police", []string{b.Signers[0].Verifier}, 1
+	b.Name, b.CountryKeys, b.Threshold = watchlist.JoinCardName("Police", feed.BodiesV8), []string{b.Signers[0].Verifier}, 1
 	card, err := feedserve.Card(country, b)
 	must(t, err)
 	text, err := feed.FormatCard(card)
@@ -89,7 +89,7 @@ func (p *asPartner) follow(addr string, origin watchlist.PartnerCard) (changes [
 	opened, err := feed.UnwrapKey(p.border.Recipient, p.ratchet.Feed, 1, binary.BigEndian.Uint32(key), key[4:])
 	must(p.t, err)
 	p.keys = feed.ContentKeys{binary.BigEndian.Uint32(key): opened}
-	res, note := p.get(addr, fmt.Sprintf("checkpoint?epoch=%d&from=%d&wait=10", p.ratchet.Epoch, p.ratchet.Size))
+	res, note := p.get(addr, fmt.Sprintf("checkpoint?bodies=8&epoch=%d&from=%d&wait=10", p.ratchet.Epoch, p.ratchet.Size))
 	p.ratchet, _, err = p.ratchet.AcceptCheckpoint(note, proofOf(p.t, res), feed.Clock{}, feed.DefaultLimits())
 	must(p.t, err)
 	head, _ := p.ratchet.HeadCheckpoint()
@@ -109,7 +109,7 @@ func (p *asPartner) renewed(addr string) feed.News {
 		_, cert := p.get(addr, "certificate")
 		r, err := p.ratchet.AcceptCertificate(cert)
 		must(p.t, err)
-		res, err := p.web.Get(fmt.Sprintf("https://%s/feed/1/checkpoint?epoch=%d&from=%d", addr, r.Epoch, r.Size))
+		res, err := p.web.Get(fmt.Sprintf("https://%s/feed/1/checkpoint?bodies=8&epoch=%d&from=%d", addr, r.Epoch, r.Size))
 		must(p.t, err)
 		note, err := io.ReadAll(res.Body)
 		must(p.t, errors.Join(err, res.Body.Close()))
@@ -207,7 +207,7 @@ func TestE2EPartnerOrigin(t *testing.T) {
 		root []byte
 		want string
 	}{{make([]byte, 32), "NEVER SIGNED"}, {head.Root, "as of"}} {
-		mali.get(partnerAddr(t, c, 0), fmt.Sprintf("checkpoint?epoch=1&from=%d&root=%x", head.Size, x.root))
+		mali.get(partnerAddr(t, c, 0), fmt.Sprintf("checkpoint?bodies=8&epoch=1&from=%d&root=%x", head.Size, x.root))
 		v.has(v.ok("partner", "status"), x.want)
 	}
 
@@ -256,7 +256,7 @@ func TestE2EPartnerOrigin(t *testing.T) {
 // the time of issue: then they are asked again.
 func sameBytes(t *testing.T, c *clustertest.Cluster, p *asPartner, size int64) {
 	t.Helper()
-	for _, path := range []string{"certificate", "key", "checkpoint?from=0", "frames/0?epoch=1&size=%d", "revocations?epoch=1&size=%d", "state/table?epoch=1&size=%d"} {
+	for _, path := range []string{"certificate", "key", "checkpoint?bodies=8&from=0", "frames/0?epoch=1&size=%d", "revocations?epoch=1&size=%d", "state/table?epoch=1&size=%d"} {
 		if strings.Contains(path, "%d") {
 			path = fmt.Sprintf(path, size)
 		}

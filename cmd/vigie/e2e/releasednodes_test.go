@@ -10,14 +10,10 @@ import (
 	"vigie/cluster/clustertest"
 )
 
-// The commits of the releases, with the feature levels 7 to 14.
+// The commits of the releases 0.1.0, 1.1.0, 1.4.0 and 1.5.0.
 const (
 	firstRelease   = "0060e6d0"
-	secondRelease  = "53427f55"
-	thirdRelease   = "a905abc0"
 	fourthRelease  = "cf1cf5e1"
-	fifthRelease   = "3f5d3178"
-	sixthRelease   = "fe0a5f5f"
 	seventhRelease = "2c46894a"
 	eighthRelease  = "53fa95c2"
 )

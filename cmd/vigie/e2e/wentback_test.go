@@ -140,7 +140,7 @@ func TestE2ESnapshotNeedsProof(t *testing.T) {
 	v.ok("partner", "add", maliCard, "--fingerprint", fingerprint)
 	partnerSettled(t, v, "MLI", 0)
 	mali.follow(address, own)
-	_, genuine := mali.get(address, "checkpoint")
+	_, genuine := mali.get(address, "checkpoint?bodies=8")
 	head, _ := mali.ratchet.HeadCheckpoint()
 	head.Size = 99
 	signer, err := note.NewSigner(mali.border.Signers[0].Secret)
@@ -149,7 +149,7 @@ func TestE2ESnapshotNeedsProof(t *testing.T) {
 	must(t, err)
 
 	for want, checkpoint := range map[int][]byte{http.StatusBadRequest: forged, http.StatusServiceUnavailable: genuine} {
-		claim, err := mali.web.Get("https://" + address + "/feed/1/checkpoint?epoch=1&from=99&held=1")
+		claim, err := mali.web.Get("https://" + address + "/feed/1/checkpoint?bodies=8&epoch=1&from=99&held=1")
 		must(t, err)
 		must(t, claim.Body.Close())
 		body, err := feed.HandIn{Checkpoint: checkpoint, Buckets: []feed.HeldBucket{}, Last: true}.Encode()

@@ -9,7 +9,7 @@ import (
 	"vigie/cmd/internal/cli"
 )
 
-// writeView prints the warnings, warrants and custody of a stop. A node of an earlier release sends only the entry's warnings, in now.
+// writeView prints the warnings, warrants and custody of a stop. Without a view, now has the entry's warnings.
 func writeView(w *cli.Printer, view *client.StopView, now *client.EntryNow) {
 	if view == nil {
 		if now != nil {

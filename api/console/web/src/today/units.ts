@@ -61,7 +61,8 @@ function describeEdgePost(name: string, { edges, toCall, day }: PostNews): Unit 
   if (call?.lacks) return report('danger', isSilent ? silence : t('unit.lacks'), t('today.call', { name }), t('today.call.why'))
   if (isSilent) return report('danger', silence, t('fleet.silent', { name }), t('today.fix.edge'))
   if (post?.condition === 'trouble' && problems[0]) {
-    return report('warn', t(has('nobody_decides') ? 'unit.nobody' : 'unit.trouble'), problems[0].text, problems[0].note)
+    const tone = has('older_version') ? 'danger' : 'warn'
+    return report(tone, t(has('nobody_decides') ? 'unit.nobody' : 'unit.trouble'), problems[0].text, problems[0].note)
   }
   const isUnknown = post ? post.condition !== 'ok' : gap?.verdicts
   return isUnknown ? { name, href, tone: 'plain', icon: CircleQuestionMark } : { name, href, tone: 'good' }
