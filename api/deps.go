@@ -6,14 +6,14 @@ import (
 	"reflect"
 
 	"vigie/api/auth"
+	"vigie/cluster/registry"
 	"vigie/internal/backend"
-	"vigie/internal/changeset"
 )
 
 // Deps is what the API needs of the rest of the node. Each part is required, and must be safe for concurrent use.
 type Deps struct {
 	Writer       backend.Writer
-	Drafter      changeset.Drafter
+	Drafter      registry.Drafter
 	Entries      backend.EntryReader
 	Reports      backend.ReportReader
 	Accounts     auth.Accounts

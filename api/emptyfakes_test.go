@@ -8,12 +8,11 @@ import (
 	"slices"
 
 	"vigie/api/internal/request"
+	"vigie/cluster/registry"
 	"vigie/internal/backend"
-	"vigie/internal/changeset"
-	"vigie/internal/lifecycle"
-	"vigie/internal/loss"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // nothing stands in for the parts of a node that these tests leave empty.
@@ -69,7 +68,7 @@ func (nothing) StandingArrests() iter.Seq2[watchlist.Arrest, error]         { re
 func (nothing) StoppingReports() iter.Seq2[watchlist.HitReport, error]      { return listNothing }
 func (nothing) ClearingReports() iter.Seq2[watchlist.HitReport, error]      { return listNothing }
 func (nothing) NewestClearances() iter.Seq2[watchlist.Clearance, error]     { return listNothing }
-func (nothing) ListLosses() []loss.Loss                                     { return nil }
+func (nothing) ListLosses() []watchlist.Loss                                { return nil }
 func (nothing) IsRemoved() bool                                             { return false }
 func (nothing) MakePage(context.Context, backend.Handover) ([]byte, error) {
 	return nil, errors.ErrUnsupported
@@ -194,7 +193,7 @@ func (nothing) PrepareRemoval(context.Context, watchlist.NodeID) (func(context.C
 func (nothing) CheckDate(watchlist.PartialDate) error { return nil }
 
 // TryChange never calls the change, which such a backend would commit.
-func (nothing) TryChange(context.Context, func(context.Context) error, func(*changeset.Set) error) error {
+func (nothing) TryChange(context.Context, func(context.Context) error, func(*registry.ChangeSet) error) error {
 	return errors.ErrUnsupported
 }
 

@@ -7,8 +7,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/internal/backend"
-	"vigie/internal/entryrow"
 	"vigie/watchlist"
+	"vigie/watchlist/list/entryrow"
 	"vigie/watchlist/sharing"
 )
 

@@ -36,7 +36,6 @@ import (
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
 	"vigie/cluster/transport"
-	"vigie/internal/loss"
 	"vigie/watchlist"
 )
 
@@ -306,7 +305,7 @@ func (n *Node) openStores() error {
 		return err
 	}
 	for _, name := range n.provisional.ListDamaged() {
-		n.losses.Report(loss.Loss{Kind: loss.Provisional, Place: name})
+		n.losses.Report(watchlist.Loss{Kind: watchlist.LostProvisional, Place: name})
 	}
 	n.audit, err = audit.Open(n.dir.Audit(), audit.Options{
 		Sealer: n.id.NodeKey, Node: n.id.Node, Logger: n.log, Now: n.Now, Behind: n.clock.IsBehind,

@@ -10,7 +10,7 @@ import (
 	"vigie/cluster/internal/draft"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
-	"vigie/internal/changeset"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -178,9 +178,9 @@ func (n *Node) applyAsLeader(ctx context.Context, env command.Envelope) (command
 	return n.proposals.Apply(ctx, env, nil)
 }
 
-// TryChange works out what a change would do, and commits nothing; see [changeset.Drafter]. Only Propose and Remove, and what does no
+// TryChange works out what a change would do, and commits nothing; see [registry.Drafter]. Only Propose and Remove, and what does no
 // more than call them, may be used within it.
-func (n *Node) TryChange(ctx context.Context, change func(context.Context) error, read func(*changeset.Set) error) error {
+func (n *Node) TryChange(ctx context.Context, change func(context.Context) error, read func(*registry.ChangeSet) error) error {
 	return draft.Try(ctx, n.rep.FSM, change, read)
 }
 

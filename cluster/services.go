@@ -19,9 +19,8 @@ import (
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/upstream"
-	"vigie/internal/lifecycle"
-	"vigie/internal/loss"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // This file wires the node's services. Each service gets the parts that it uses, never the Node.
@@ -240,10 +239,10 @@ func (n *Node) wireReferrals(control *http.ServeMux) error {
 		Provisional: n.provisional.All, Home: n.Home, Stamp: n.Stamp, Now: n.Now, Losses: n.losses.List,
 	}
 	store.OnDamage = func(id watchlist.AdjudicationID) {
-		n.losses.Report(loss.Loss{Kind: loss.Traveller, Place: "record " + string(id)})
+		n.losses.Report(watchlist.Loss{Kind: watchlist.LostTraveller, Place: "record " + string(id)})
 	}
 	if local.Copies.WereLost {
-		n.losses.Report(loss.Loss{Kind: loss.Records, Place: "the records on " + n.Now().UTC().Format(time.DateOnly)})
+		n.losses.Report(watchlist.Loss{Kind: watchlist.LostRecords, Place: "the records on " + n.Now().UTC().Format(time.DateOnly)})
 	}
 	n.records = localrecords.NewView(local)
 	n.records.Follower = &localrecords.Follower{Config: local, Announced: n.upstream.Puller().RecordsMark, Fetch: n.upstream.AskRecords}
@@ -254,7 +253,7 @@ func (n *Node) wireReferrals(control *http.ServeMux) error {
 		Records:    n.records,
 		Replicated: n.rep.Registry,
 		OnLoss: func(id watchlist.AdjudicationID) {
-			n.losses.Report(loss.Loss{Kind: loss.Evidence, Place: "record " + string(id)})
+			n.losses.Report(watchlist.Loss{Kind: watchlist.LostEvidence, Place: "record " + string(id)})
 		},
 		Leads:       n.leads,
 		Copies:      local.Copies,

@@ -4,7 +4,6 @@ import (
 	"math"
 	"sync"
 
-	"vigie/internal/area"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 )
@@ -88,7 +87,7 @@ func (m *Matcher) isOwn(owner watchlist.Country, public bool) bool {
 func (m *Matcher) budgetsFor(list *watchlist.ListMakeup, shape probeShape) budgets {
 	index, isByNationality := m.c.Biographics.(travellerIndex)
 	if isByNationality {
-		shape.nationality = area.GroupRare(shape.nationality, index.Nationals(shape.nationality).Count)
+		shape.nationality = watchlist.GroupRareNationality(shape.nationality, index.Nationals(shape.nationality).Count)
 	}
 	target, templates := m.target(), size(m.spaces)
 	key := budgetKey{shape: shape, alerts: target - min(mostForFaces*target, enoughFMR*float64(templates))}

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"vigie/internal/lifecycle"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // AnotherPerson is the log10 likelihood ratio down to which the face of somebody whose

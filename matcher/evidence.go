@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 
-	"vigie/internal/area"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 )
@@ -167,7 +166,7 @@ func (q *query) compareNames(e *watchlist.Entry) (ev watchlist.Evidence, weak, o
 		if ev.Params[score.ParamNeedsDate] != "" && !isSameDay {
 			ev, ok = q.parseNames().CompareStrictly(list, count)
 		}
-		if ev.Params != nil && area.IsWestAfrican(among) {
+		if ev.Params != nil && watchlist.IsWestAfrican(among) {
 			ev.Params[score.ParamWestAfrican] = "true"
 		}
 		return ev, ok
@@ -203,7 +202,7 @@ func (q *query) nationalityOf(e *watchlist.Entry) watchlist.Country {
 	if slices.Contains(e.Nationalities, q.probe.Nationality) {
 		return q.probe.Nationality
 	}
-	return area.FindNationality(e)
+	return watchlist.FindNationality(e)
 }
 
 // isWeak reports whether name evidence rests on a weak alias.

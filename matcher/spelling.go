@@ -3,7 +3,6 @@ package matcher
 import (
 	"slices"
 
-	"vigie/internal/area"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 )
@@ -40,7 +39,7 @@ func (q *query) reachesBySpelling(c *scored) bool {
 // weighSameSpelling returns what the very spelling of an entry's name adds. It was fitted on neighbours, so it adds nothing beside a
 // passport of another area.
 func (q *query) weighSameSpelling(e *watchlist.Entry) float64 {
-	if shown := q.probe.Nationality; shown != "" && len(e.Nationalities) > 0 && area.Of(shown) != area.Of(q.nationalityOf(e)) {
+	if shown := q.probe.Nationality; shown != "" && len(e.Nationalities) > 0 && watchlist.FindArea(shown) != watchlist.FindArea(q.nationalityOf(e)) {
 		return 0
 	}
 	return score.Shipped().Listed().SameSpelling.LLR

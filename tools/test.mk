@@ -182,7 +182,7 @@ e2e-calibrate: build models demo-faces
 
 # Gives a few thousand made-up inputs to each reader of a partner country's bytes.
 test-fuzz:
-	@$(MAKE) --no-print-directory fuzz FUZZ=./cluster/feed FUZZTIME=5000x
+	@$(MAKE) --no-print-directory fuzz FUZZ=./watchlist/feed FUZZTIME=5000x
 
 # Runs every fuzz target for FUZZTIME, or those under FUZZ=./FOLDER.
 fuzz:

@@ -3,8 +3,8 @@ package watchlist
 import (
 	"unicode/utf8"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist/frozen"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 // The bounds of a calibration decision: a reason that a court can read has at

@@ -8,4 +8,13 @@
 // arguments after it returns.
 //
 // Vocabulary follows ISO/IEC 2382-37 and ISO/IEC 19795-1.
+//
+// The code in area.go divides nationalities by their distance from Senegal. Names are counted within an area, so that a list of distant
+// persons does not make local names seem rare.
+//
+// The code in loss.go says what a damaged file may have cost a node, in words for the people who must make up for it.
+//
+// Whoever meets damage makes a Loss and reports it to the node, which opens an incident and shows the loss in its status.
+//
+// The code in period.go reads the durations of settings, and warns of a retention period that was probably mistyped.
 package watchlist

@@ -1,6 +1,6 @@
 package watchlist
 
-import "vigie/watchlist/internal/lazyregexp"
+import "vigie/internal/lazyregexp"
 
 // MaxEdgePosts bounds the edge posts of a cluster: each write is published to every one.
 const MaxEdgePosts = 64

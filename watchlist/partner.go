@@ -8,8 +8,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist/frozen"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 // The limits of a card.
@@ -40,7 +40,7 @@ type PartnerCard struct {
 	Addresses []string `cbor:"7,keyasint,omitempty"`
 }
 
-// Validate checks the form of a card; the keys themselves are for cluster/feed.
+// Validate checks the form of a card; the keys themselves are for watchlist/feed.
 func (c *PartnerCard) Validate() ValidationError {
 	var v ValidationError
 	add := func(bad bool, pointer, detail string) {

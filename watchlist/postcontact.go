@@ -1,6 +1,6 @@
 package watchlist
 
-import "vigie/watchlist/internal/lazyregexp"
+import "vigie/internal/lazyregexp"
 
 var (
 	postPhoneRE = lazyregexp.New(`^[0-9+(][0-9 +().,/-]{2,63}$`)

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"net/url"
 
-	"vigie/watchlist/internal/lazyregexp"
+	"vigie/internal/lazyregexp"
 )
 
 var webhookRE = lazyregexp.New(`^[a-z0-9][a-z0-9-]{0,39}$`)

@@ -18,8 +18,8 @@ import (
 	"vigie/cluster/audit"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 const (

@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"vigie/watchlist"
-	"vigie/watchlist/exportfile"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/exportfile"
+	"vigie/watchlist/list/listfile"
 )
 
 const (

@@ -13,8 +13,8 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // Search says what was looked for in everything that went to one partner.

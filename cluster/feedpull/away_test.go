@@ -12,10 +12,10 @@ import (
 	"testing/synctest"
 	"time"
 
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // TestAwayPartnerIsToldOnce: a partner that is away for weeks fills no disk, although each of

@@ -5,12 +5,12 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/registry"
 	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 	"vigie/watchlist/sharing"
 )
 

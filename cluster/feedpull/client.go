@@ -15,13 +15,12 @@ import (
 	"strings"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
-	"vigie/cluster/internal/homeaddress"
 	"vigie/cluster/internal/succession"
 	"vigie/cluster/internal/trail"
 	"vigie/cluster/pki"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 const (
@@ -267,7 +266,7 @@ func headers(h http.Header) (a answer, err error) {
 	a.orders, a.lists = h.Get("Vigie-Orders"), h.Get("Vigie-Lists")
 	a.records = h.Get("Vigie-Records")
 	a.receipt = h.Get(trail.Header)
-	a.addresses = h.Get(homeaddress.Header)
+	a.addresses = h.Get(feed.AddressHeader)
 	a.notes = h.Get("Vigie-Notes")
 	a.wantsState = h.Get(feedserve.StateWantedHeader) != ""
 	a.lost = h.Get("Vigie-Lost") != ""

@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // disclosures takes over what the partner has disclosed of single entries since it was last

@@ -6,9 +6,9 @@ import (
 	mutex "sync" // A type of this package is called sync.
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // rescanAfter is how far a feed moves on before its dropped records are read again although their number is the same.

@@ -8,9 +8,9 @@ import (
 	mutex "sync"
 
 	"vigie/cluster/blob"
-	"vigie/cluster/feed"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 var enclosureCodec = mutex.OnceValues(feed.NewCodec)

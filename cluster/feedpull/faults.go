@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // maxRaced is how many rounds in a row may come to nothing for a reason that time

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/registry"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // A first list can take hours on a slow link. Its origin may be restored at any step of it, with all its leaves or with fewer.

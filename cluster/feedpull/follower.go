@@ -11,14 +11,13 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
-	"vigie/cluster/internal/homeaddress"
 	"vigie/cluster/internal/trail"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 const (
@@ -233,7 +232,7 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 	path := fmt.Sprintf("checkpoint?epoch=%d&from=%d&wait=%d&bodies=%d", epoch, from, seconds, bodies)
 	if f.home {
 		path += "&records=" + f.records.Load().String() + "&notes=" + url.QueryEscape(f.news.read().Notes) + f.describeState()
-		path += "&homes=" + homeaddress.Digest(f.heardAddresses) + f.describeAddresses()
+		path += "&homes=" + feed.DigestAddress(f.heardAddresses) + f.describeAddresses()
 	}
 	a, err := f.askNews(ctx, path+verified+f.offers(&k)+f.orders()+f.describePost(&k), time.Duration(seconds)*time.Second)
 	if err != nil || a.wantsState {

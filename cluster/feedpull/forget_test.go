@@ -4,10 +4,10 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed/feedtest"
 	"vigie/watchlist/sharing"
 )
 

@@ -3,8 +3,8 @@ package feedpull_test
 import (
 	"testing"
 
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedpull"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // TestAttackFreeze: whoever delivers the same signed state for ever makes no list fresh. A node

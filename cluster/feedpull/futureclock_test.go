@@ -4,10 +4,10 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/registry"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // TestFutureCheckpointBlocksNothing: an origin whose time falls back within an epoch is followed once every member knows that rule.

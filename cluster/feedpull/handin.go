@@ -10,10 +10,10 @@ import (
 	"net/http"
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // handInBytes is about how much one request hands in: half a minute of a very slow link.

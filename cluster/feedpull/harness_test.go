@@ -14,8 +14,6 @@ import (
 	"github.com/hashicorp/raft"
 	"golang.org/x/mod/sumdb/note"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/fsm"
 	"vigie/cluster/pki"
@@ -23,6 +21,8 @@ import (
 	"vigie/cluster/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 )
 
 const fromMali = feed.ID("MLI/partner/SEN/0123456789abcdef")

@@ -16,10 +16,10 @@ import (
 
 	"vigie/cluster/internal/wait"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 const (

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"sync/atomic"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // HomeNews is what an edge post's home said when it was last asked for news.

@@ -8,9 +8,9 @@ import (
 	"io"
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // Import takes over what a courier's file holds of a partner's feed (docs/feed-format.md,

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedpull"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // TestImport: a partner without a link is followed by files alone, first the state,

@@ -10,11 +10,11 @@ import (
 
 	"golang.org/x/time/rate"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 const (

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // photosBack gives the origin the photos that its disks have lost, though not its entries, and

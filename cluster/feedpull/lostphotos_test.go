@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"vigie/cluster/blob"
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed/feedtest"
 	"vigie/watchlist/sharing"
 )
 

@@ -9,12 +9,12 @@ import (
 
 	"golang.org/x/mod/sumdb/note"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/internal/succession"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 func TestStolenPostIsTold(t *testing.T) {

@@ -4,9 +4,9 @@ import (
 	"log/slog"
 	"testing"
 
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/registry"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // TestPostWithoutClockBattery: a post that was off for a month, and goes on from the time when it

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/registry"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // TestPullFirst: the first leaves of a feed arrive also when their frame is too long for

@@ -6,8 +6,8 @@ import (
 	"errors"
 	"fmt"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // Photo fetches a piece of a photo of a partner's entry, and the size of the whole, from the

@@ -12,13 +12,13 @@ import (
 	"time"
 
 	"vigie/cluster/blob"
-	"vigie/cluster/feed"
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
 	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 	"vigie/watchlist/sharing"
 )
 

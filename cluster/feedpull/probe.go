@@ -7,8 +7,8 @@ import (
 	mutex "sync" // A type of this package is called sync.
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // Reach says how far a request to a partner got. A greater value is further.

@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/registry"
 	"vigie/internal/testsize"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // TestPull: a new feed, an entry more, a change and a withdrawal arrive; then a long

@@ -19,9 +19,9 @@ import (
 
 	"golang.org/x/time/rate"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // The pauses after a failure: doubled each time, and between half and all of that. A

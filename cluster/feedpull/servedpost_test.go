@@ -9,12 +9,12 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // narrow is a link that brings some bytes and then none, until it is opened.

@@ -7,8 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/received"
@@ -16,6 +14,8 @@ import (
 	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // crossings is a home with edge posts.

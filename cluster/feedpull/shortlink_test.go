@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/registry"
 	"vigie/internal/testsize"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // moments is a link that is there for a moment at a time: a connection brings so many bytes and

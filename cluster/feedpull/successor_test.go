@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 func TestASuccessorsInvitationOnlyJoins(t *testing.T) {

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // sync brings a feed from what was taken over to one checkpoint.

@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/registry"
 	"vigie/internal/testsize"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // spoil has every frame refused.

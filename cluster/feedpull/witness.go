@@ -7,11 +7,11 @@ import (
 	mutex "sync" // a type of this package is called sync
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // witnessEvery is how often a partner is asked what it shows to all of its partners.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 const (

@@ -4,9 +4,9 @@ import (
 	"context"
 	"encoding/hex"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // noteConfirmation records that a partner's request for news confirms a withdrawal, so that no node names that partner any more.

@@ -8,12 +8,11 @@ import (
 
 	"golang.org/x/time/rate"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/internal/homeaddress"
 	"vigie/cluster/internal/wait"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // A node keeps each edge post's last request in memory. It records at once what has changed at a post. That a post has merely
@@ -69,7 +68,7 @@ func readContact(r *request, f *registry.Feed, last watchlist.PostContact, hasOt
 	if !c.Supersedes(last, c.At) {
 		c.At = last.At + 1 // The clock of the node that was asked before is a little ahead.
 	}
-	c.HomeAddresses = homeaddress.ReadDigests(r.q.Get("dials"))
+	c.HomeAddresses = feed.ReadAddressDigests(r.q.Get("dials"))
 	c.RefusesFeed = r.q.Has("quarantine") || hasOtherHistory
 	switch {
 	case r.q.Has("held") && !c.RefusesFeed:
@@ -142,7 +141,7 @@ func (s *Server) LastContact(post *watchlist.EdgePost) watchlist.PostContact {
 
 // ListMissingAddresses returns those of a home's addresses that a post did not have at a contact.
 func ListMissingAddresses(addresses []string, c watchlist.PostContact) []string {
-	return homeaddress.ListMissing(addresses, c.HomeAddresses)
+	return feed.ListMissingAddresses(addresses, c.HomeAddresses)
 }
 
 // ListContacts returns this node's contacts that are not recorded yet.

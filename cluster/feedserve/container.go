@@ -8,10 +8,10 @@ import (
 
 	"golang.org/x/mod/sumdb/note"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // Export writes a container for a courier: what the recipient (feed.ID.To) needs to go on from its

@@ -8,11 +8,11 @@ import (
 	"errors"
 	"io"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // heldBytes is about how much of what is handed in one part of a file has, heldBuckets the

@@ -3,8 +3,8 @@ package feedserve
 import (
 	"errors"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
 )
 

@@ -9,10 +9,10 @@ import (
 	"strconv"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/internal/wallclock"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 
 	"golang.org/x/mod/sumdb/note"
 )

@@ -8,9 +8,9 @@ import (
 	"io"
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
 )
 

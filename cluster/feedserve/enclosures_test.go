@@ -3,9 +3,9 @@ package feedserve
 import (
 	"testing"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 func TestPhotosTakeTurnsInFiles(t *testing.T) {

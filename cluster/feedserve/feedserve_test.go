@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
 )
 

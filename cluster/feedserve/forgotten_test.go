@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
+	"vigie/watchlist/feed"
 )
 
 // TestForgottenStepsAreNoFault: a partner that asks for steps that are forgotten here is told so.

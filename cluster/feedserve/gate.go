@@ -11,11 +11,11 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/internal/succession"
 	"vigie/cluster/pki"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // attemptsEvery is how often the attempts under one name are recorded, so that a thief cannot fill the disk.

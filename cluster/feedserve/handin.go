@@ -11,11 +11,11 @@ import (
 	"log/slog"
 	"net/http"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // maxBack is about how many bytes one TakeBack has.

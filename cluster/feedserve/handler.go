@@ -15,10 +15,9 @@ import (
 	"strings"
 	"time"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/internal/homeaddress"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // maxBuckets is about how many bytes of buckets one answer has.
@@ -135,7 +134,7 @@ func (s *Server) tellTime(h http.Header) {
 // tellAddresses tells an edge post where its home listens, unless heard is the digest of that.
 func (s *Server) tellAddresses(h http.Header, heard string) {
 	if header := s.findNewAddresses(heard); header != "" {
-		h.Set(homeaddress.Header, header)
+		h.Set(feed.AddressHeader, header)
 	}
 }
 
@@ -143,7 +142,7 @@ func (s *Server) tellAddresses(h http.Header, heard string) {
 func (s *Server) findNewAddresses(heard string) string {
 	border, err := s.cfg.Registry.Border()
 	header := strings.Join(border.Addresses, " ")
-	if err != nil || homeaddress.Digest(header) == heard {
+	if err != nil || feed.DigestAddress(header) == heard {
 		return ""
 	}
 	return header

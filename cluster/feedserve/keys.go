@@ -11,11 +11,11 @@ import (
 	"math/big"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/internal/succession"
 	"vigie/cluster/pki"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 
 	"golang.org/x/mod/sumdb/note"
 )

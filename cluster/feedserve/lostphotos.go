@@ -4,8 +4,8 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // lostPage is after how many photos a list of lost ones ends.

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"unique"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
+	"vigie/watchlist/feed"
 )
 
 // keptTables is how many tables of bucket hashes are held for partners that are

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
 
 	"golang.org/x/mod/sumdb/note"

@@ -13,9 +13,9 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // partner follows the feed over the wire, by docs/feed-format.md alone.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strconv"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
 )
 

@@ -13,10 +13,10 @@ import (
 	"strconv"
 	"sync"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"unique"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
 )
 

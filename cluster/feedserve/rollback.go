@@ -9,9 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // A sole voter that was put back to a snapshot learns of it from a recipient, which holds a checkpoint that the node has forgotten.

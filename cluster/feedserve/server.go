@@ -15,12 +15,12 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/internal/trail"
 	"vigie/cluster/pki"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 
 	"golang.org/x/time/rate"
 )

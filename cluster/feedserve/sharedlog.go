@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // lossHold is how long a post stays on its own log after it has answered for a loss. The move forgets what the post gave back.

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"net/http"
 
-	"vigie/cluster/internal/staff"
 	"vigie/watchlist"
+	"vigie/watchlist/account/staff"
 	"vigie/watchlist/command"
 )
 

@@ -11,13 +11,13 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
 
 	"github.com/hashicorp/raft"

@@ -1,10 +1,10 @@
 package fsm
 
 import (
-	"vigie/internal/lifecycle"
-	"vigie/internal/takenoff"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/list/takenoff"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // acceptItem lifts a refusal, or admits an item that waits. The item waits again if its owner changes its action to another one

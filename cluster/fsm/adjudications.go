@@ -4,12 +4,12 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/cluster/internal/level10"
 	"vigie/cluster/planted"
 	"vigie/cluster/registry"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/level10"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // adjudicate adds findings: that of a person at work, or those that a node's audit log

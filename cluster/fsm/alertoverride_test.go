@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/cluster/feed/feedtest"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // staff is a cluster at the newest reader version with one entry, the administrators u1 and u2,

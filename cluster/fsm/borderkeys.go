@@ -5,10 +5,10 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/internal/succession"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // replaceBorder stores new keys for partners and edge posts.

@@ -6,9 +6,9 @@ import (
 	"unicode/utf8"
 
 	"vigie/cluster/registry"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // clear remembers the traveller of an adjudication as another person, or forgets them.

@@ -3,8 +3,8 @@ package fsm
 import (
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // replaceCountryKeys retires each trusted key that is not among the next ones.

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"vigie/cluster/registry"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // standing says how a returned decision stands to the home's state.

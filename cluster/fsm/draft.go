@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"vigie/cluster/registry"
-	"vigie/internal/changeset"
 	"vigie/watchlist/command"
 )
 
@@ -53,7 +52,7 @@ func (f *FSM) newDraftBatch(stored *registry.Draft) (*batch, error) {
 }
 
 // Apply applies one command. The result's index is that of the state on which the draft rests, so nobody waits for it. The error is
-// changeset.ErrUnfinished once ctx has ended or the draft is too large.
+// registry.ErrUnfinished once ctx has ended or the draft is too large.
 func (d *Draft) Apply(ctx context.Context, env *command.Envelope) (command.Result, error) {
 	if err := d.checkRoom(ctx); err != nil {
 		return command.Result{}, err
@@ -100,7 +99,7 @@ func (d *Draft) Finish(ctx context.Context) error {
 
 func (d *Draft) checkRoom(ctx context.Context) error {
 	if ctx.Err() != nil || d.Size() > maxDraftBytes {
-		return changeset.ErrUnfinished
+		return registry.ErrUnfinished
 	}
 	return nil
 }

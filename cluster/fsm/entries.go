@@ -7,9 +7,9 @@ import (
 
 	"vigie/cluster/planted"
 	"vigie/cluster/registry"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // entryPut writes one entry, or says why not. In a batch, nil for none, it also records what

@@ -3,9 +3,9 @@ package fsm
 import (
 	"bytes"
 
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // keepChange keeps what an entry was before a change, with who made it and why; old is nil

@@ -1,8 +1,8 @@
 package fsm
 
 import (
-	"vigie/cluster/feed"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // feedBodies changes the version of the bodies that a feed is published in. The walk that

@@ -1,11 +1,11 @@
 package fsm
 
 import (
-	"vigie/cluster/feed"
 	"vigie/cluster/received"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // addEnd adds an entry's ending to next, which is its tombstone or the zero value. old is the entry's last leaf. If that is a

@@ -3,10 +3,10 @@ package fsm_test
 import (
 	"testing"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/feed/feedtest"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // TestCopyExpiresAndComesBack: a copy that runs out is noted as expired, until its owner extends it.

@@ -7,9 +7,9 @@ import (
 	"iter"
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // listSharers returns the feeds that have the log of f, with f itself.

@@ -3,9 +3,9 @@ package fsm
 import (
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // The most work that one FeedTick does. These bounds are part of the replicated

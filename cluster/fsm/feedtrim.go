@@ -3,8 +3,8 @@ package fsm
 import (
 	"math/bits"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // feedTrim notes where a feed stands, and a quarter of a year later forgets what came before,

@@ -3,11 +3,11 @@ package fsm_test
 import (
 	"fmt"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/internal/succession"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 	"vigie/watchlist/sharing"
 )
 

@@ -4,12 +4,12 @@ import (
 	"math"
 	"slices"
 
-	"vigie/cluster/feed"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/stop/lifecycle"
 )
 
-// This file applies the rules of internal/lifecycle/gap.go to the stored records.
+// This file applies the rules of watchlist/stop/lifecycle/gap.go to the stored records.
 
 // recordsPerScan is how many records are held in memory while all are visited.
 const recordsPerScan = 1024

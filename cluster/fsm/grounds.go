@@ -5,9 +5,9 @@ import (
 	"math"
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/received"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // addGrounds writes the grounds that a partner has disclosed into its entries' copies, and into the extracts of the records on them.

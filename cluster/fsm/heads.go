@@ -3,10 +3,10 @@ package fsm
 import (
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // headsEvery is how often the log of heads gets a leaf while the feeds go on, in

@@ -3,11 +3,11 @@ package fsm
 import (
 	"errors"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // day is how long a report waits that could not be taken out of a feed yet, in

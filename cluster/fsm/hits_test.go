@@ -3,10 +3,10 @@ package fsm_test
 import (
 	"testing"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/feed/feedtest"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // hits gives the reports by id.

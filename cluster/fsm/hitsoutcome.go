@@ -3,9 +3,9 @@ package fsm
 import (
 	"slices"
 
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // readsBodies reports whether the feed to a partner carries what a version of the bodies adds.

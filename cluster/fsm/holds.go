@@ -3,10 +3,10 @@ package fsm
 import (
 	"slices"
 
-	"vigie/cluster/feed"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // The cluster notes who is held as which listed person. Its own records read those notes when they are refreshed. A partner who holds

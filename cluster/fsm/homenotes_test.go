@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/cluster/feed/feedtest"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // TestPostCopiesNotes: what a post has stored reads back as the home sent it, so that their marks agree.

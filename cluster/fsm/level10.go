@@ -3,9 +3,9 @@ package fsm
 import (
 	"slices"
 
-	"vigie/cluster/internal/level10"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/level10"
 )
 
 // This file applies verdicts and measures up to feature level 10. Like level9.go, it never changes.

@@ -3,9 +3,9 @@ package fsm
 import (
 	"slices"
 
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // maxMergedEntry is the most bytes of a merged entry, so that it still fits a command and a feed. It is part of the replicated

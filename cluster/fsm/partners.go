@@ -6,11 +6,11 @@ import (
 	"path"
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/internal/succession"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
 )
 

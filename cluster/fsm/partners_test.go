@@ -19,12 +19,12 @@ import (
 	"github.com/hashicorp/raft"
 	"golang.org/x/mod/sumdb/note"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/internal/racetest"
 	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
 )
 

@@ -4,11 +4,11 @@ import (
 	"bytes"
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // hasRoutes reports whether every member knows the rules of command.RoutesReader.

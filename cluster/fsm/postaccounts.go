@@ -3,11 +3,11 @@ package fsm
 import (
 	"slices"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/internal/staff"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/account/staff"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // putPostAccount appoints or disables an account of an edge post, or takes that back.

@@ -1,9 +1,9 @@
 package fsm
 
 import (
-	"vigie/cluster/feed"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // recordContacts stores each contact that is the newest of its post. It skips those of machines that were removed or replaced.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // restoredHome is a home with the posts kidira and diama, whose lost time begins at lostAt.

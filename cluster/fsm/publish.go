@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
 )
 

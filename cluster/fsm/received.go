@@ -7,11 +7,11 @@ import (
 	"errors"
 	"fmt"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // maxPurge is how many records of a removed partner one command deletes. It is part of

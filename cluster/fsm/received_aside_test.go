@@ -4,10 +4,10 @@ import (
 	"errors"
 	"testing"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/feed/feedtest"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // TestReceivedAside: a partner's word on documents that we or others have issued, on a

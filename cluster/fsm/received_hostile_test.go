@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/feed/feedtest"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 )
 
 // TestReceivedAgain: what a removed partner left in the queue of ends stops no node when

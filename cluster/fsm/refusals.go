@@ -3,9 +3,9 @@ package fsm
 import (
 	"cmp"
 
-	"vigie/internal/takenoff"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/list/takenoff"
 )
 
 func (s *step) applyPartnerDecide(c command.PartnerDecide) (command.Result, error) {

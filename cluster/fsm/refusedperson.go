@@ -3,8 +3,8 @@ package fsm
 import (
 	"slices"
 
-	"vigie/internal/takenoff"
 	"vigie/watchlist"
+	"vigie/watchlist/list/takenoff"
 )
 
 // A country refuses a person, not an entry. From feature level 14 on, a refusal takes in the warrants that their owner has linked with

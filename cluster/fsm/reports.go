@@ -5,9 +5,9 @@ import (
 	"iter"
 
 	"vigie/cluster/registry"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // Reported is an Index that also follows the reported documents.

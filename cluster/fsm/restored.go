@@ -5,10 +5,10 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // noteRestored asks for a person's word on everybody whom an earlier state has brought back, and ends its invitations.

@@ -3,9 +3,9 @@ package fsm
 import (
 	"slices"
 
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // noteRuledOutHere keeps or drops the note of a record on an own entry, before the record is stored.

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 func (o one) endAs(t *testing.T, kind watchlist.EndKind, reason string, want command.Code) {

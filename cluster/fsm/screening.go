@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/received"
-	"vigie/internal/takenoff"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/list/takenoff"
 	"vigie/watchlist/sharing"
 )
 

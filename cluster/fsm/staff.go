@@ -3,10 +3,10 @@ package fsm
 import (
 	"slices"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/internal/staff"
 	"vigie/watchlist"
+	"vigie/watchlist/account/staff"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // keepsStaff reports whether this cluster keeps the accounts of its edge posts.

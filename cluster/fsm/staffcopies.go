@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"vigie/cluster/internal/staff"
 	"vigie/watchlist"
+	"vigie/watchlist/account/staff"
 	"vigie/watchlist/command"
 )
 

@@ -2,9 +2,9 @@ package fsm
 
 import (
 	"vigie/cluster/planted"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // readStop returns the stop of a record, joined with that of the record sameAs, which may be "".

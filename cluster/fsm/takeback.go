@@ -7,10 +7,10 @@ import (
 
 	"github.com/google/uuid"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
 )
 

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/cluster/feed"
-	"vigie/internal/entrytest"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/list/entrytest"
 	"vigie/watchlist/sharing"
 )
 

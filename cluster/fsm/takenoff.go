@@ -4,9 +4,9 @@ import (
 	"crypto/sha256"
 
 	"vigie/cluster/registry"
-	"vigie/internal/takenoff"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/list/takenoff"
 )
 
 // keepDigests replaces what editions know of an entry by digests, before the entry is erased.

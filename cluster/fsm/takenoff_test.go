@@ -5,9 +5,9 @@ import (
 	"io"
 	"testing"
 
-	"vigie/internal/takenoff"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/list/takenoff"
 )
 
 func TestDigestsOutlastUpgradeRotationAndSnapshot(t *testing.T) {

@@ -4,9 +4,9 @@ import (
 	"math"
 	"slices"
 
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // unmergeEntry takes a merge back. The duplicate returns under its own id with its records, and the other entry loses what it brought.

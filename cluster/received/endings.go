@@ -3,9 +3,9 @@ package received
 import (
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // maxDuplicates is how many merged copies may wait for their entries. Any more go at once. It is part of the replicated behaviour.

@@ -3,9 +3,9 @@ package received
 import (
 	"fmt"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // HeldBucket gives one bucket of what is held of a feed, for its origin to have back. size is how many leaves the origin has left:

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"fmt"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // homeQuota is the most bytes that the bodies of the list of a post's home take.

@@ -6,9 +6,9 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // staged gives the bytes that were staged, if they are whole and the right ones.

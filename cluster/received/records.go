@@ -10,9 +10,9 @@ import (
 
 	"github.com/google/uuid"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // load gives the records of a bucket as they are now. The caller may change them in

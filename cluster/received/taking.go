@@ -9,11 +9,11 @@ import (
 	"strings"
 	"sync"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/internal/succession"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // The bounds of what one partner can make this cluster keep. They are part of the

@@ -5,9 +5,9 @@ import (
 
 	"golang.org/x/mod/sumdb/note"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // Verified says how far a partner's feed was verified here, with this country's signature

@@ -3,9 +3,9 @@ package received_test
 import (
 	"testing"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
+	"vigie/watchlist/feed"
 )
 
 func TestIsIncomplete(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"math"
 	"slices"
 
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // adjudicationKey orders the records by their last change.

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/cluster/feed"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // endNote says how an entry ended that has left the registry. Of an executed entry that is still here, it has only the arrest that was

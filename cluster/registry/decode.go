@@ -5,10 +5,10 @@ import (
 	"encoding/binary"
 	"errors"
 
-	"vigie/cluster/feed"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 var errUnknownBucket = errors.New("no record of this bucket is known")

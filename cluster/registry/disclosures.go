@@ -3,9 +3,9 @@ package registry
 import (
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
 )
 

@@ -10,4 +10,7 @@
 // Any goroutine may read at any time, also while a restored state replaces the
 // file; Update and Replace belong to the state machine alone. DESIGN.md tells
 // why the package is shaped like this.
+//
+// The code in changeset.go describes what some commands would change, as the state machine has worked it out in a draft. The cluster makes
+// a Set, and the API counts its cost.
 package registry

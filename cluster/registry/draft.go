@@ -5,7 +5,6 @@ import (
 
 	"github.com/tidwall/btree"
 
-	"vigie/internal/changeset"
 	"vigie/watchlist"
 )
 
@@ -35,29 +34,29 @@ func (d *Draft) Close() error { return d.Before.Close() }
 func (d *Draft) Size() int { return d.Tx.overlay.bytes }
 
 // WrittenEntries iterates over the entries that the draft has stored or deleted.
-func (d *Draft) WrittenEntries() changeset.Written[watchlist.Entry] {
+func (d *Draft) WrittenEntries() Written[watchlist.Entry] {
 	return walkWritten[watchlist.Entry](d, bucketEntries)
 }
 
 // WrittenReports is WrittenEntries for reported documents.
-func (d *Draft) WrittenReports() changeset.Written[watchlist.ReportedDocument] {
+func (d *Draft) WrittenReports() Written[watchlist.ReportedDocument] {
 	return walkWritten[watchlist.ReportedDocument](d, bucketReports)
 }
 
 // WrittenHitReports is WrittenEntries for hit reports.
-func (d *Draft) WrittenHitReports() changeset.Written[watchlist.HitReport] {
+func (d *Draft) WrittenHitReports() Written[watchlist.HitReport] {
 	return walkWritten[watchlist.HitReport](d, bucketHitReports)
 }
 
 // WrittenClearances is WrittenEntries for clearances.
-func (d *Draft) WrittenClearances() changeset.Written[watchlist.Clearance] {
+func (d *Draft) WrittenClearances() Written[watchlist.Clearance] {
 	return walkWritten[watchlist.Clearance](d, bucketClearances)
 }
 
-func walkWritten[T any](d *Draft, b bucket) iter.Seq2[changeset.Pair[T], error] {
-	return func(yield func(changeset.Pair[T], error) bool) {
+func walkWritten[T any](d *Draft, b bucket) iter.Seq2[ChangePair[T], error] {
+	return func(yield func(ChangePair[T], error) bool) {
 		d.Tx.overlay.cover(b, nil).written.Scan(func(key string, _ []byte) bool {
-			var pair changeset.Pair[T]
+			var pair ChangePair[T]
 			var err error
 			if pair.Before, err = readByFileKey[T](d.Before, b, []byte(key)); err == nil {
 				pair.After, err = readByFileKey[T](&d.Tx.View, b, []byte(key))

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/internal/entrytest"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/list/entrytest"
 )
 
 func TestEntryDecoderAgreesWithUnmarshal(t *testing.T) {

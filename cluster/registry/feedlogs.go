@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strconv"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // FeedLog says where the leaves of a feed are stored. No leaf names its recipient, so the feeds to edge posts share one log of leaves,

@@ -8,9 +8,9 @@ import (
 	"iter"
 	"math"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // Feed is where the feed to one partner stands. Its leaves, and which of them is the

@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"iter"
 
-	"vigie/cluster/feed"
+	"vigie/watchlist/feed"
 )
 
 // FeedTrim says what of a feed is forgotten: of its first Size leaves there are those that

@@ -7,8 +7,8 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // HeadsLog is where the log of the heads of this country's feeds to partners stands; see

@@ -1,8 +1,8 @@
 package registry
 
 import (
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // A term names one list of the index.

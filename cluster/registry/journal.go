@@ -1,8 +1,8 @@
 package registry
 
 import (
-	"vigie/cluster/feed"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // Journaled returns the journal's decision with a watchlist.Decision.Key, or the zero value.

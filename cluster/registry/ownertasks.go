@@ -3,8 +3,8 @@ package registry
 import (
 	"slices"
 
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // RuledOut lists the notes of travellers who were ruled out.

@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"fmt"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // Rebase turns a record of one cluster into that of a new cluster which takes its

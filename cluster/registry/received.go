@@ -5,9 +5,9 @@ import (
 	"encoding/binary"
 	"errors"
 
-	"vigie/cluster/feed"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // Received is what the cluster keeps of a partner's feed beside the records.

@@ -6,9 +6,9 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/cluster/internal/level10"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/level10"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // redating moves stamps of a false future back to the true time.

@@ -1,9 +1,9 @@
 package registry
 
 import (
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // ExhibitPhotos lists the photos of this country's entries that are kept as they stood when

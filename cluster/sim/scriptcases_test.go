@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"vigie/cluster/registry"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // playArrest has a traveller with two warrants referred, confirmed and arrested. He is released once both warrants have ended.

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // playPosts has a home admit two edge posts, whose feeds share a log, part and meet again while the other clients write entries.

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/internal/area"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -103,11 +102,11 @@ func TestCountsFollowTheList(t *testing.T) {
 
 func TestEntryIsNotItsOwnCompatriot(t *testing.T) {
 	x := New()
-	for i := range area.LeastNationals {
+	for i := range watchlist.LeastNationals {
 		put(t, x, watchlist.EntryID(fmt.Sprint(i)), []string{"Abebe BEKELE", "Girma DESTA"}[i%2], birth(t, "1982", ""), "ETH")
 	}
 	got := x.CountAmong(names.Split(watchlist.Name{Full: "Bekele"})[0], "ETH").National
-	if got != (watchlist.Proportion{Count: area.LeastNationals/2 - 1, Total: area.LeastNationals - 1}) {
+	if got != (watchlist.Proportion{Count: watchlist.LeastNationals/2 - 1, Total: watchlist.LeastNationals - 1}) {
 		t.Errorf("holders among an entry's compatriots: %v", got)
 	}
 }

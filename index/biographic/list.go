@@ -4,7 +4,6 @@ import (
 	"hash/crc32"
 	"slices"
 
-	"vigie/internal/area"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -23,7 +22,7 @@ type list struct {
 	entries int
 	vocabulary
 	postings map[posting][]*record
-	areas    [area.Count]areaCounts
+	areas    [watchlist.AreaCount]areaCounts
 	// years counts the entries of each area by their year of birth.
 	years map[areaYear]int
 	// nationals counts the entries by their first nationality.
@@ -38,7 +37,7 @@ type list struct {
 type areaCounts struct{ entries, dated, nationals int }
 
 type areaYear struct {
-	area area.Area
+	area watchlist.Area
 	year int
 }
 
@@ -61,7 +60,7 @@ type record struct {
 	names       [][]*spelling
 	births      []watchlist.Birth
 	nationality watchlist.Country
-	area        area.Area
+	area        watchlist.Area
 	public      bool
 	isMale      bool
 	// The entry has a photo, a sex, a parent, a place of birth, a document, a weak alias.
@@ -153,7 +152,7 @@ func (l *list) listOtherWarrants(r *record) []*record {
 // newRecord describes an entry; spell gives the spelling of each word.
 func newRecord(e *watchlist.Entry, spell func(names.Raw) *spelling) *record {
 	r := &record{
-		id: e.ID, person: e.PersonID(), public: e.Source.IsPublic(), area: area.Of(area.FindNationality(e)),
+		id: e.ID, person: e.PersonID(), public: e.Source.IsPublic(), area: watchlist.FindArea(watchlist.FindNationality(e)),
 		hasFace: e.CountEncodedFaces() > 0, hasSex: e.Sex != "", isMale: e.Sex == watchlist.SexMale, hasDocument: len(e.Documents) > 0,
 		hasParents: !names.IsPlaceholder(e.Parents.Father) || !names.IsPlaceholder(e.Parents.Mother),
 	}

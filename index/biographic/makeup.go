@@ -3,7 +3,6 @@ package biographic
 import (
 	"slices"
 
-	"vigie/internal/area"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -32,9 +31,9 @@ func (x *Index) CountAmong(raw names.Raw, nationality watchlist.Country) watchli
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	if s := x.list.lookUp(raw); s != nil {
-		return x.list.countWord(s, area.Of(nationality), nationality, true)
+		return x.list.countWord(s, watchlist.FindArea(nationality), nationality, true)
 	}
-	return watchlist.WordCount{Listed: watchlist.Proportion{Total: x.list.areas[area.Of(nationality)].entries}}
+	return watchlist.WordCount{Listed: watchlist.Proportion{Total: x.list.areas[watchlist.FindArea(nationality)].entries}}
 }
 
 // Nationals gives the share of a nationality among the active entries that have one of its area, or of a nearer area.
@@ -46,24 +45,24 @@ func (x *Index) Nationals(nationality watchlist.Country) watchlist.Proportion {
 
 func (l *list) shareOf(nationality watchlist.Country) watchlist.Proportion {
 	share := watchlist.Proportion{Count: l.nationals[nationality]}
-	for _, counts := range l.areas[:area.Of(nationality)+1] {
+	for _, counts := range l.areas[:watchlist.FindArea(nationality)+1] {
 		share.Total += counts.nationals
 	}
 	return share
 }
 
-func (l *list) countIn(w *word, a area.Area) watchlist.Proportion {
+func (l *list) countIn(w *word, a watchlist.Area) watchlist.Proportion {
 	return watchlist.Proportion{Count: int(w.holdersIn[a]), Total: l.areas[a].entries}
 }
 
 // countWord counts a word of an entry in an area and a nationality. Among its own nationality the entry is left out, since every
 // entry would otherwise make its name look common.
-func (l *list) countWord(s *spelling, a area.Area, nationality watchlist.Country, isOwnNationality bool) watchlist.WordCount {
+func (l *list) countWord(s *spelling, a watchlist.Area, nationality watchlist.Country, isOwnNationality bool) watchlist.WordCount {
 	out := watchlist.WordCount{Regional: s.regional, Listed: l.countIn(s.word, a)}
-	if a != area.Local {
-		out.Local = l.countIn(s.word, area.Local)
+	if a != watchlist.AreaLocal {
+		out.Local = l.countIn(s.word, watchlist.AreaLocal)
 	}
-	if l.nationals[nationality] < area.LeastNationals {
+	if l.nationals[nationality] < watchlist.LeastNationals {
 		return out
 	}
 	out.National = watchlist.Proportion{Count: l.nationalWords[nationalWord{s.word, nationality}], Total: l.nationals[nationality]}
@@ -139,9 +138,9 @@ func (l *list) appendSample(sample []watchlist.EntryProfile, g *group, traveller
 
 func (l *list) profile(r *record, travellers watchlist.Country) watchlist.EntryProfile {
 	// Entries without a nationality may be anybody's compatriots, so travellers are taken to resemble them.
-	from := max(area.Local, area.Of(travellers))
-	if r.area == area.Unknown {
-		from = area.Unknown
+	from := max(watchlist.AreaLocal, watchlist.FindArea(travellers))
+	if r.area == watchlist.AreaUnknown {
+		from = watchlist.AreaUnknown
 	}
 	birth := r.bestBirth()
 	p := watchlist.EntryProfile{
@@ -158,7 +157,7 @@ func (l *list) profile(r *record, travellers watchlist.Country) watchlist.EntryP
 		HasDocument:    r.hasDocument,
 		Owner:          r.id.Origin(),
 		Public:         r.public,
-		IsCompatriot:   area.GroupRare(r.nationality, l.nationals[r.nationality]) == travellers,
+		IsCompatriot:   watchlist.GroupRareNationality(r.nationality, l.nationals[r.nationality]) == travellers,
 		IsOfOtherArea:  r.area != from,
 	}
 	for i, name := range r.names {

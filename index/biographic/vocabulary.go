@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strconv"
 
-	"vigie/internal/area"
-	"vigie/internal/slip"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -24,7 +22,7 @@ type word struct {
 	// holders counts the entries that hold the word, spellings the spellings that point at it.
 	holders, spellings int
 	// holdersIn counts the holders in each area.
-	holdersIn [area.Count]int32
+	holdersIn [watchlist.AreaCount]int32
 }
 
 // spelling is one way to write a word.
@@ -102,7 +100,7 @@ func (v vocabulary) release(s *spelling) {
 func (v vocabulary) findSlips(raw names.Raw) (found []*spelling) {
 	typed := v.lookUp(raw)
 	isKnown := typed != nil && typed.inTable
-	for text := range slip.List(raw.Text) {
+	for text := range names.ListSlips(raw.Text) {
 		for _, s := range v.byText[string(text)] {
 			if !isKnown || !s.inTable {
 				found = append(found, s)

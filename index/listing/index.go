@@ -7,8 +7,8 @@ import (
 	"slices"
 	"sync"
 
-	"vigie/internal/entryrow"
 	"vigie/watchlist"
+	"vigie/watchlist/list/entryrow"
 )
 
 // Index follows the registry. It is safe for concurrent use, and its zero value is empty.

@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"vigie/internal/entryrow"
 	"vigie/watchlist"
+	"vigie/watchlist/list/entryrow"
 )
 
 // sortedRows is the list in one order, with the changes since it was sorted. A reader sorts them in, so that a write costs little.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/internal/entryrow"
 	"vigie/watchlist"
+	"vigie/watchlist/list/entryrow"
 )
 
 func TestOrdersFollowEveryChange(t *testing.T) {

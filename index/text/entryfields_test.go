@@ -3,8 +3,8 @@ package text
 import (
 	"testing"
 
-	"vigie/internal/entrytest"
 	"vigie/watchlist"
+	"vigie/watchlist/list/entrytest"
 )
 
 func TestEveryEntryFieldHasItsPlaceInTheTextIndex(t *testing.T) {

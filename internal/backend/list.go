@@ -4,8 +4,8 @@ import (
 	"context"
 	"iter"
 
-	"vigie/internal/entryrow"
 	"vigie/watchlist"
+	"vigie/watchlist/list/entryrow"
 )
 
 // EntryReader reads this node's copy of the registry. Entries are shared: they are not changed.

@@ -5,7 +5,6 @@ import (
 	"crypto/x509"
 	"time"
 
-	"vigie/internal/loss"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -79,7 +78,7 @@ type ClusterStatus struct {
 	// Disk is the disk of the node that is asked.
 	Disk DiskStatus
 	// Losses are what damage on that disk may have cost lately.
-	Losses []loss.Loss
+	Losses []watchlist.Loss
 	// Replication is how replication does on it.
 	Replication Replication
 	// Partners are the lists received of partner countries.

@@ -5,11 +5,10 @@ import (
 	"iter"
 	"time"
 
-	"vigie/internal/lifecycle"
-	"vigie/internal/loss"
-	"vigie/internal/stopview"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
+	"vigie/watchlist/stop/lifecycle"
+	"vigie/watchlist/stop/stopview"
 )
 
 // Services supplies the inter-service policy of this country, whose services share one list.
@@ -258,7 +257,7 @@ type LocalRecords interface {
 	// Arrests lists the arrests on an entry, with those that have not left this node yet.
 	Arrests(watchlist.EntryID) ([]watchlist.Arrest, error)
 	// ListLosses says what damaged files may have cost.
-	ListLosses() []loss.Loss
+	ListLosses() []watchlist.Loss
 	// IsRemoved says whether this node is an edge post that its home has removed.
 	IsRemoved() bool
 	// Holds lists who is held as a person, with what this node has recorded since it last reached its cluster.

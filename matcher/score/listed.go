@@ -3,7 +3,6 @@ package score
 import (
 	"math"
 
-	"vigie/internal/area"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -87,7 +86,7 @@ func borneFrequency(w watchlist.WordCount) float64 {
 func refute(count watchlist.Proportion, expected float64) (float64, bool) {
 	const leastHolders, leastRatio = 4, 2
 	share := float64(count.Count) / float64(max(1, count.Total))
-	return min(mostFrequent, share), count.Total >= area.LeastNationals && count.Count >= leastHolders && share > leastRatio*expected
+	return min(mostFrequent, share), count.Total >= watchlist.LeastNationals && count.Count >= leastHolders && share > leastRatio*expected
 }
 
 // wordFrequency is the frequency that a word is weighed by. A word that is rare among the entry's compatriots

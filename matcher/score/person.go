@@ -3,7 +3,6 @@ package score
 import (
 	"slices"
 
-	"vigie/internal/area"
 	"vigie/watchlist"
 	"vigie/watchlist/country"
 )
@@ -35,7 +34,9 @@ func CompareSex(probe, entry watchlist.Sex) (watchlist.Evidence, bool) {
 var stateless = []watchlist.Country{"XXA", "XXB", "XXC", "XXX", "UNO", "UNA", "UNK", "XPO", "XEC", "XOM", "XBA", "XIM", "XCC", "XCE", "XCO", "XMP", "XES", "XDC", "XAF", "XAU", "EUE"}
 
 // isOfRegion reports whether a country is one where a second passport is easily had.
-func isOfRegion(c watchlist.Country) bool { return area.Of(c) == area.Local || area.Of(c) == area.Near }
+func isOfRegion(c watchlist.Country) bool {
+	return watchlist.FindArea(c) == watchlist.AreaLocal || watchlist.FindArea(c) == watchlist.AreaNear
+}
 
 // nationalityOfNeighbour is the LLR of another nationality of the region. Second passports are ordinary among smugglers,
 // so it counts for nothing.

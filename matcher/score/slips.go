@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 
-	"vigie/internal/slip"
 	"vigie/watchlist/names"
 )
 
@@ -87,7 +86,7 @@ func isSettled(p names.Pair) bool {
 // weighSlip gives the LLR of two words on the view that one is the other mistyped, or 0 if no slip explains them.
 // The slip may be the list's as well as the officer's.
 func (m nameMatch) weighSlip(typed, listed *names.Token) float64 {
-	if !slip.Explains(typed.Text, listed.Text) || typed.Source != "" || listed.Source != "" || !isWholeWord(listed) {
+	if !names.IsSlip(typed.Text, listed.Text) || typed.Source != "" || listed.Source != "" || !isWholeWord(listed) {
 		return 0
 	}
 	unseen := math.Pow(10, -unseenRarity-float64(rarityPerLetter*float64(len(listed.Text))))
@@ -125,5 +124,5 @@ func (m nameMatch) areTwoSurnames(p names.Pair) bool {
 	}
 	typed, listed := m.probe[p.Probe], m.entry[p.Entry]
 	isSurname := func(t *names.Token) bool { return len(t.Families) > 0 && !t.IsGivenName() }
-	return isSurname(typed) && isSurname(listed) && !slip.Explains(typed.Text, listed.Text)
+	return isSurname(typed) && isSurname(listed) && !names.IsSlip(typed.Text, listed.Text)
 }

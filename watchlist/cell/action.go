@@ -3,8 +3,8 @@ package cell
 import (
 	"strings"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 // The words of an office's order, as keys. The lists are model-written.

@@ -6,9 +6,9 @@ import (
 	"time"
 	"unicode"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 // ApproximateYears is how far "vers 1980" reaches to either side.

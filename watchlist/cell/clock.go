@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 // clockTime matches the time of day at the end of a folded date. Its groups are hour, minute, second, "a" or "p", and the zone.

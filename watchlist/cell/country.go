@@ -8,9 +8,9 @@ import (
 	"golang.org/x/text/language"
 	"golang.org/x/text/language/display"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/country"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 // ErrCountry is the error for a text that names no country.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 // Order says in which order a date that consists of numbers gives day, month and year.

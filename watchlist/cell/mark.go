@@ -1,6 +1,6 @@
 package cell
 
-import "vigie/watchlist/internal/lazyregexp"
+import "vigie/internal/lazyregexp"
 
 // mark matches a cross, a tick or any other lone symbol, the letters that Wingdings draws as such, and a ticked "yes".
 var mark = lazyregexp.New(`(?i)^[\[(]?[xûüýþ•*\p{So}\p{Sm}\p{Co}]\x{fe0f}?[\])]?$|` +

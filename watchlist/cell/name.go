@@ -5,8 +5,8 @@ import (
 	"strings"
 	"unicode"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 const (

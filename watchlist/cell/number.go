@@ -4,11 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/country"
 	"vigie/watchlist/docnum"
-	"vigie/watchlist/internal/items"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 // The errors of document numbers.
@@ -77,7 +76,7 @@ func Documents(text string) ([]watchlist.Document, *Error) {
 
 // splitListed cuts a text at the numbers of its items, or else between two whole numbers that only a space parts.
 func splitListed(text string) []string {
-	listed := items.Split(text, "")
+	listed := SplitItems(text, "")
 	if len(listed) != 1 {
 		return listed
 	}

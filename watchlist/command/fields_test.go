@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/entrytest"
+	"vigie/watchlist/list/entrytest"
 )
 
 // TestEveryEntryFieldHasItsPlaceInTheLevels fails for a new field that could be written while an older node would drop it.

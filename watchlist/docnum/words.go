@@ -5,7 +5,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"vigie/watchlist/internal/lazyregexp"
+	"vigie/internal/lazyregexp"
 )
 
 // The tables hold words in capitals without accents. They are only read.

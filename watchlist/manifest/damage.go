@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"vigie/watchlist/internal/lazyregexp"
+	"vigie/internal/lazyregexp"
 )
 
 // joinedSegment matches the end of a value and the next element, with "+" between them, where a terminator was lost.

@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 
-	"vigie/watchlist/internal/lazyregexp"
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
-	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/mrz"
 	"vigie/watchlist/names"
 )

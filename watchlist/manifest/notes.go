@@ -5,9 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/columnkind"
-	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
@@ -94,10 +93,10 @@ func readNote(note roster.Note, opt Options) (persons []Person) {
 
 // listDocumentNumbers returns the numbers of documents in a text as one cell, without those of the vehicle.
 func listDocumentNumbers(text string, today time.Time) string {
-	mentions := columnkind.FindMentions("", text, today)
+	mentions := cell.FindMentions("", text, today)
 	var numbers []string
 	for _, n := range findNumbers(text) {
-		if slices.ContainsFunc(mentions, func(m columnkind.Mention) bool { return strings.Contains(n.number, m.Value) }) {
+		if slices.ContainsFunc(mentions, func(m cell.Mention) bool { return strings.Contains(n.number, m.Value) }) {
 			numbers = append(numbers, n.number)
 		}
 	}
@@ -120,11 +119,11 @@ var formWord = lazyregexp.New(`^(?:and|or|et|ou|of|authori[sz]ed|signature|membe
 func mentionsPerson(text string, today time.Time) bool {
 	hasName := personInRemark.MatchString(": " + strings.ReplaceAll(text, ",", ""))
 	for piece := range strings.SplitSeq(text, ", ") {
-		if hasName && len(columnkind.FindMentions("", piece, today)) > 0 {
+		if hasName && len(cell.FindMentions("", piece, today)) > 0 {
 			return true
 		}
 	}
-	return slices.ContainsFunc(columnkind.FindMentions("", text, today), func(m columnkind.Mention) bool { return m.IsLabelled })
+	return slices.ContainsFunc(cell.FindMentions("", text, today), func(m cell.Mention) bool { return m.IsLabelled })
 }
 
 // readNotedPerson reads a part of a note like a line of a typed manifest.

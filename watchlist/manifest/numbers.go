@@ -7,11 +7,10 @@ import (
 	"time"
 	"unicode"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
-	"vigie/watchlist/internal/columnkind"
-	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
@@ -82,7 +81,7 @@ func (p *Person) addStrayNumbers(text roster.Text, lacksDocument bool, today tim
 		d := watchlist.Document{Type: cell.FindDocumentType(n.label), Number: n.number}
 		isAnnounced := cell.FindDocumentType(text.Column) != "" && !strings.Contains(cell.Fold(text.Column), "boarding")
 		looksLikeOne := lacksDocument && (isAnnounced ||
-			columnkind.Guess(text.Column+" "+n.label, slices.Values([]string{n.number}), today) == columnkind.DocumentNumbers)
+			cell.GuessColumn(text.Column+" "+n.label, slices.Values([]string{n.number}), today) == cell.DocumentNumbers)
 		if d.Type != "" || looksLikeOne {
 			p.addFoundDocument(d)
 		}
@@ -92,7 +91,7 @@ func (p *Person) addStrayNumbers(text roster.Text, lacksDocument bool, today tim
 // addBareNumbers searches each number without the codes around it too.
 func (p *Person) addBareNumbers() {
 	for _, d := range p.Documents {
-		if number, ok := columnkind.TrimAffixes(d.Number); ok {
+		if number, ok := cell.TrimAffixes(d.Number); ok {
 			d.Number = number
 			p.addFoundDocument(d)
 		}

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"unicode"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
-	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/plaintext"
 	"vigie/watchlist/sheet"
 )

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )

@@ -8,10 +8,9 @@ import (
 	"strconv"
 	"strings"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/columnkind"
-	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/mrz"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
@@ -41,7 +40,7 @@ func readTable(file []byte, opt Options) (*Manifest, error) {
 	fields := mapFields(list.Columns)
 	for _, c := range list.Columns {
 		field := columnFields[c.Field]
-		if c.Field == roster.Unused && unread.get(c.Sheet, c.Name()).kind == columnkind.DocumentNumbers {
+		if c.Field == roster.Unused && unread.get(c.Sheet, c.Name()).kind == cell.DocumentNumbers {
 			field = FieldDocument
 		}
 		if !isTyped {

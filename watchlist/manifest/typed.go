@@ -6,8 +6,8 @@ import (
 	"time"
 	"unicode"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )

@@ -6,9 +6,8 @@ import (
 	"time"
 	"unicode"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/columnkind"
-	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/roster"
 )
 
@@ -42,7 +41,7 @@ type unreadColumns struct {
 // unreadColumn is what the header and the values of an unused column suggest.
 type unreadColumn struct {
 	nameHeader, birthHeader, otherHeader, remarkHeader, replacementHeader bool
-	kind                                                                  columnkind.Kind
+	kind                                                                  cell.ColumnKind
 	values                                                                []string
 	// halfNames counts the values that stand beside half a name.
 	halfNames int
@@ -65,7 +64,7 @@ func surveyUnread(rows []roster.Row, today time.Time) *unreadColumns {
 	}
 	for key, c := range u.columns {
 		if !c.remarkHeader { // Remarks are read one by one.
-			c.kind = columnkind.Guess(key[1], slices.Values(c.values), today)
+			c.kind = cell.GuessColumn(key[1], slices.Values(c.values), today)
 		}
 	}
 	return u
@@ -98,7 +97,7 @@ func (u *unreadColumns) addDocuments(p *Person, row *roster.Row) {
 		text := roster.Text{Column: column.Name(), Value: row.Cells[i]}
 		c := u.get(row.Sheet, text.Column)
 		hidesNumber := !c.otherHeader && len(row.Documents) == 0 && lostNumber.MatchString(text.Value)
-		if c.kind == columnkind.DocumentNumbers || hidesNumber {
+		if c.kind == cell.DocumentNumbers || hidesNumber {
 			if p.addNumberCell(text) {
 				continue
 			}
@@ -129,12 +128,12 @@ func (u *unreadColumns) warn(p *Person, row *roster.Row) {
 		c := u.get(row.Sheet, text.Column)
 		hasDigit := strings.ContainsFunc(text.Value, unicode.IsDigit)
 		switch {
-		case c.kind == columnkind.DocumentNumbers:
+		case c.kind == cell.DocumentNumbers:
 		case p.Birth.From.IsZero() && mentionsBirth(text.Value, u.today):
 			p.warn(warnColumnUnread(FieldBirth, text.Column, row.Line))
-		case c.otherHeader && (c.kind != columnkind.BirthDates || len(text.Value) <= 4): // A fare may look like a year.
+		case c.otherHeader && (c.kind != cell.BirthDates || len(text.Value) <= 4): // A fare may look like a year.
 		case hasDigit && p.Birth.From.IsZero() &&
-			(c.birthHeader || c.kind == columnkind.BirthDates || len(text.Value) > 4 && isOldDate(text.Value, u.today)):
+			(c.birthHeader || c.kind == cell.BirthDates || len(text.Value) > 4 && isOldDate(text.Value, u.today)):
 			p.warn(warnColumnUnread(FieldBirth, text.Column, row.Line))
 		case !hasDigit && mayLackName && len(text.Value) > 1 && (half || c.nameHeader || 2*c.halfNames > len(c.values)):
 			p.warn(warnColumnUnread(FieldName, text.Column, row.Line))
@@ -148,8 +147,8 @@ func (u *unreadColumns) warn(p *Person, row *roster.Row) {
 }
 
 func mentionsBirth(text string, today time.Time) bool {
-	return slices.ContainsFunc(columnkind.FindMentions("", text, today), func(m columnkind.Mention) bool {
-		return m.Kind == columnkind.BirthDates && m.IsLabelled
+	return slices.ContainsFunc(cell.FindMentions("", text, today), func(m cell.Mention) bool {
+		return m.Kind == cell.BirthDates && m.IsLabelled
 	})
 }
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/watchlist/internal/lazyregexp"
+	"vigie/internal/lazyregexp"
 )
 
 // No check digit guards the name, and optical readers often take its fillers for letters, K

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"unicode"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/country"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 // CodeInName is the code of the advice on a zone that stands in a name field and can't be read.

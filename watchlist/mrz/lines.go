@@ -7,8 +7,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 const (

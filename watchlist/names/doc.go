@@ -31,6 +31,9 @@
 // Everything is pure: no clock, no randomness, no global state but tables that
 // are built once and never change. All functions are safe for concurrent use.
 // Equal input gives equal keys on every node that runs the same Version.
+//
+// The code in slip.go defines a slip of the hand in a word: one letter is added, left out or replaced, or two neighbours change places.
+// Words are in lower-case a to z. The index of births retrieves by slips, and the comparison of names weighs them.
 package names
 
 // Version names the rules and the table of the release; Table.Version says what

@@ -7,9 +7,9 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/names"
 )
 

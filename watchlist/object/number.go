@@ -6,8 +6,8 @@ import (
 	"strings"
 	"unicode"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 // This file makes the numbers in objects comparable: a number is its value, however it is written.

@@ -3,8 +3,8 @@ package object
 import (
 	"strings"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 var (

@@ -6,11 +6,10 @@ import (
 	"strconv"
 	"strings"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
-	"vigie/watchlist/internal/items"
-	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
 
@@ -118,7 +117,7 @@ func (r *Row) readBirths() {
 			len(text.Value) < 3 && slices.Contains(strings.Fields(c.key), "age"):
 			r.ages = append(r.ages, text)
 		case c.part == wholeBirth || c.part == birthAge:
-			for _, text.Value = range items.Split(text.Value, "") {
+			for _, text.Value = range cell.SplitItems(text.Value, "") {
 				r.readBirth(text)
 			}
 		default:

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/watchlist/internal/field"
+	"vigie/watchlist/list/field"
 )
 
 // Field says what a column holds.

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"sync"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
-	"vigie/watchlist/internal/field"
-	"vigie/watchlist/internal/lazyregexp"
+	"vigie/watchlist/list/field"
 )
 
 // languages are in the order of headerWords.

@@ -5,9 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/items"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 // maxAsideWords is the length of a clause from which it has a subject of its own.
@@ -138,7 +137,7 @@ func (r *Row) readLabelledValue(dates cell.Dates, m []string, lacksBirth bool) {
 	if _, err := cell.Country(adjective); err != nil && !strings.EqualFold(adjective, "diplomatic") {
 		return // A "seized passport" may have an innocent holder.
 	}
-	for _, item := range items.Split(document, "") {
+	for _, item := range cell.SplitItems(document, "") {
 		if at := strings.IndexAny(item, digits); at > 0 && foreignNumber.MatchString(joinWords(item[:at])) {
 			continue
 		}

@@ -5,10 +5,9 @@ import (
 	"strings"
 	"unicode"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/items"
-	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
 
@@ -188,7 +187,7 @@ var nestedBracket = lazyregexp.New(`(\([^()]*)\(([^()]*)\)`)
 
 // splitAliases cuts a cell at semicolons and numbers first, because a comma may stand within a name.
 func (r *Row) splitAliases(text string) []string {
-	aliases := items.Split(text, ";")
+	aliases := cell.SplitItems(text, ";")
 	for i, alias := range aliases {
 		if len(alias) > 1 && strings.Count(alias, `"`) == 2 && alias[0] == '"' && alias[len(alias)-1] == '"' {
 			alias = alias[1 : len(alias)-1]

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"strings"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 var (

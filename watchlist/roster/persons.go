@@ -7,10 +7,10 @@ import (
 	"strings"
 	"unicode"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 // maxPersonsOfID is how many different persons under one identifier a row is compared with. maxRowsOfPerson bounds the work too.

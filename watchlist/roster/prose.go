@@ -5,11 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
-	"vigie/watchlist/internal/items"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 var (
@@ -23,7 +22,7 @@ var (
 
 // readDescribedNumbers reads a cell that describes each document in a sentence. err is what cell.Documents says of the whole cell.
 func (r *Row) readDescribedNumbers(text Text, err *cell.Error) (all []watchlist.Document) {
-	listed := items.Split(text.Value, ";\n")
+	listed := cell.SplitItems(text.Value, ";\n")
 	for _, item := range listed {
 		documents, itemErr := findDocuments(strings.Trim(item, `"`))
 		all = append(all, documents...)

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 // The folded words that describe people and name nobody. The lists are model-written. They only tell how a table is laid out:

@@ -7,12 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/columnkind"
-	"vigie/watchlist/internal/field"
-	"vigie/watchlist/internal/lazyregexp"
-	"vigie/watchlist/internal/weblink"
+	"vigie/watchlist/list/field"
 	"vigie/watchlist/sheet"
 )
 
@@ -273,7 +271,7 @@ func (r *Row) readSex() {
 func (r *Row) readDocuments(index int) {
 	t := r.table
 	numbers := r.readText(&t.columns[index])
-	numbers.Value = weblink.Drop(numbers.Value)
+	numbers.Value = cell.DropLinks(numbers.Value)
 	documents := r.readNumbers(numbers)
 	if len(documents) == 0 {
 		return
@@ -297,7 +295,7 @@ func (r *Row) readDocuments(index int) {
 			d.Type = "other"
 		}
 		r.addDocument(d)
-		if number, ok := columnkind.TrimAffixes(d.Number); ok && r.isListed() {
+		if number, ok := cell.TrimAffixes(d.Number); ok && r.isListed() {
 			d.Number = number
 			r.addDocument(d)
 		}

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"unicode"
 
+	"vigie/internal/lazyregexp"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/lazyregexp"
 )
 
 // The words that begin the clauses of an identity sentence: "Awa SOW, née le 17/03/1984 à Podor, fille de Modou et de Fatou BA".

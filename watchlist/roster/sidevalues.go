@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"vigie/watchlist/cell"
-	"vigie/watchlist/internal/items"
 )
 
 // CodeValueUnread is the code of the warning about a value that is among a row's Remarks, because it could not be read.
@@ -53,10 +52,10 @@ func readEach[T any](r *Row, text Text, read func(string) ([]T, *cell.Error)) []
 		r.noteUnread(text, err)
 		return all
 	}
-	for _, text.Value = range items.Split(text.Value, ";|\n") {
+	for _, text.Value = range cell.SplitItems(text.Value, ";|\n") {
 		values, err := read(strings.TrimSuffix(text.Value, "."))
 		if err != nil {
-			values = readAllOrNone(items.Split(text.Value, ","), read)
+			values = readAllOrNone(cell.SplitItems(text.Value, ","), read)
 		}
 		if values == nil {
 			r.noteUnread(text, err)

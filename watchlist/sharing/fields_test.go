@@ -3,7 +3,7 @@ package sharing_test
 import (
 	"testing"
 
-	"vigie/internal/entrytest"
+	"vigie/watchlist/list/entrytest"
 	"vigie/watchlist/sharing"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/watchlist/internal/lazyregexp"
+	"vigie/internal/lazyregexp"
 )
 
 var (

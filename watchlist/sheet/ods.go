@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"vigie/watchlist/internal/lazyregexp"
+	"vigie/internal/lazyregexp"
 )
 
 // odsReader reads content.xml of an OpenDocument spreadsheet token by token.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"vigie/watchlist/internal/lazyregexp"
+	"vigie/internal/lazyregexp"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"vigie/watchlist/internal/lazyregexp"
+	"vigie/internal/lazyregexp"
 )
 
 // Cropping decodes a picture, so the pixels of one picture and of all in a file are limited.

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"io"
 
-	"vigie/watchlist/internal/lazyregexp"
+	"vigie/internal/lazyregexp"
 )
 
 // loadText reads a table of separated values.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
-	"vigie/watchlist/internal/lazyregexp"
+	"vigie/internal/lazyregexp"
 )
 
 // loadXLSX reads an Office Open XML workbook.

@@ -6,8 +6,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/wire"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // markArrests adds the last arrest of each candidate's person. A failure here must not cost the officer the lead.

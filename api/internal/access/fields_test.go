@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"vigie/api/internal/request"
-	"vigie/internal/entrytest"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/list/entrytest"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // currentList is a node whose list is up to date.

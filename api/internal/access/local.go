@@ -6,8 +6,8 @@ import (
 
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // maxSendDelay is how long the outbox may take on a link that works.

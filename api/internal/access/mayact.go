@@ -5,8 +5,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 var (

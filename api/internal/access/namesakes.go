@@ -3,8 +3,8 @@ package access
 import (
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // withheld stands for the category and the action of an unsettled namesake, since the contract requires both.

@@ -10,8 +10,8 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/stopview"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/stopview"
 )
 
 // Receipts issues and checks the receipts of leads.

@@ -11,9 +11,9 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // Records reads adjudications as far as the caller may know of them. An adjudication holds only ids, so Records adds the names.

@@ -8,8 +8,8 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // ReadStop brings a copy of a record up to date with this node's list, and returns its stop. It does not wait for the cluster to

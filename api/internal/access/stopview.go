@@ -9,10 +9,10 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/lifecycle"
-	"vigie/internal/stopview"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
+	"vigie/watchlist/stop/lifecycle"
+	"vigie/watchlist/stop/stopview"
 )
 
 // ViewOnScreen returns the view of a refreshed stop with its entries as they are now.

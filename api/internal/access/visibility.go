@@ -11,9 +11,9 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
-	"vigie/internal/stopview"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
+	"vigie/watchlist/stop/stopview"
 )
 
 // Filter applies the inter-service policy: it knows who owns a record and which service may see what of it.

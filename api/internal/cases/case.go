@@ -12,11 +12,11 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
-	"vigie/internal/casefile"
-	"vigie/internal/lifecycle"
-	"vigie/internal/stopview"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
+	"vigie/watchlist/stop/casefile"
+	"vigie/watchlist/stop/lifecycle"
+	"vigie/watchlist/stop/stopview"
 )
 
 const (

@@ -8,9 +8,9 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
-	"vigie/internal/casefile"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/casefile"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 func findPlace(s *casefile.Stop) access.StopPlace {

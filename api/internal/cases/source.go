@@ -8,9 +8,9 @@ import (
 
 	"vigie/api/internal/access"
 	"vigie/internal/backend"
-	"vigie/internal/casefile"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/casefile"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // maxOfKind bounds each reading of one entry's records and reports, so that a case costs the same however often its name comes up.

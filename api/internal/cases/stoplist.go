@@ -9,9 +9,9 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/casefile"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/casefile"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 const (

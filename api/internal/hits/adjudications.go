@@ -12,8 +12,8 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // Handler serves verdicts and what follows them.

@@ -12,10 +12,10 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // ClearTraveller remembers the traveller of a record as another person. The numbers of their documents end here: neither log, audit

@@ -10,9 +10,9 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
-	"vigie/internal/lifecycle"
-	"vigie/internal/stopview"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
+	"vigie/watchlist/stop/stopview"
 )
 
 // handoverPolicy lets the page have its own styles and embedded photos, and nothing else.

@@ -7,9 +7,9 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // proposeInOrder proposes a verdict or a measure on a record. It fails with watchlist.ErrNoLeader if the command must go through the

@@ -16,8 +16,8 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/internal/backend"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // releaseSearchTimeout bounds one search, with the fetching of the traveller's papers from another node.

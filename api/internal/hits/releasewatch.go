@@ -5,8 +5,8 @@ import (
 	"math"
 	"time"
 
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 const (

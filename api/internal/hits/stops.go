@@ -10,8 +10,8 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // maxOtherLeads is how many leads follow one verdict or one search, so that they fit one batch of the outbox.

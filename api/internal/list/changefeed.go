@@ -12,8 +12,8 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
-	"vigie/internal/entryrow"
 	"vigie/watchlist"
+	"vigie/watchlist/list/entryrow"
 )
 
 // ChangeFeed tells a service what has become of its own entries since a cursor.

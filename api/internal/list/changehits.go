@@ -8,9 +8,9 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/casefile"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/casefile"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // placedHit is a record or a partner's report, with its place in the order of changes.

@@ -7,14 +7,13 @@ import (
 	"strings"
 
 	"vigie/api/client"
-	"vigie/api/internal/edition"
 	"vigie/api/internal/request"
-	"vigie/api/internal/resend"
 	"vigie/api/internal/wire"
-	"vigie/internal/entryrow"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/edition"
+	"vigie/watchlist/list/entryrow"
+	"vigie/watchlist/list/listfile"
 )
 
 // This file is about the rows of a review sheet or an export, which carry the code of an entry.
@@ -33,7 +32,7 @@ func (w *lineWriter) checkCodedPerson(
 	id := listfile.IdentityOf(stored)
 	w.persons[line.Line] = &client.NamedPerson{Name: id.Name, Birth: id.Birth, CaseReference: id.CaseReference}
 	row := edition.CodedRow{Identity: identifyLine(line), MayCorrect: line.Review == nil, Today: w.Now()}
-	exported, _ := resend.FindExported(stored, changes, uint64(line.Revision))
+	exported, _ := edition.FindExported(stored, changes, uint64(line.Revision))
 	isOther, err := row.NamesAnother([]*watchlist.Entry{exported, stored}, func() ([]*watchlist.Entry, error) {
 		return w.listRivals(&row.Identity, stored)
 	})

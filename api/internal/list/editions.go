@@ -9,11 +9,11 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/edition"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/edition"
+	"vigie/watchlist/list/listfile"
 )
 
 // RecognisePersons finds the entries of the persons of a list that the caller has read itself.

@@ -12,9 +12,9 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
-	"vigie/internal/entryrow"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
+	"vigie/watchlist/list/entryrow"
 	"vigie/watchlist/sharing"
 )
 

@@ -21,7 +21,7 @@ import (
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
-	"vigie/watchlist/exportfile"
+	"vigie/watchlist/list/exportfile"
 )
 
 // ExportList announces an export, and returns an answer that streams it. The audit event is written in between, as for

@@ -8,8 +8,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/wire"
-	"vigie/internal/entrytest"
 	"vigie/watchlist"
+	"vigie/watchlist/list/entrytest"
 )
 
 // A new field of Entry fails this test until the console's and the CLI's lines bring it to a node, or it is named here.

@@ -10,8 +10,8 @@ import (
 	"strconv"
 
 	"vigie/api/client"
-	"vigie/api/internal/resend"
 	"vigie/watchlist"
+	"vigie/watchlist/list/edition"
 )
 
 // setFaces gives an entry the faces of its line. A face that stays keeps its id and its place, since verdicts rest on it.
@@ -22,7 +22,7 @@ func (w *lineWriter) setFaces(
 	for i := range line.Entry.Faces {
 		in, field := &line.Entry.Faces[i], "faces/"+strconv.Itoa(i)
 		box := in.Photo.Face
-		id := resend.DeriveFaceID(t.id, fmt.Append(nil, hashPhoto(in), box.Left, box.Top, box.Right, box.Bottom, in.Template.Values))
+		id := edition.DeriveFaceID(t.id, fmt.Append(nil, hashPhoto(in), box.Left, box.Top, box.Right, box.Bottom, in.Template.Values))
 		if line.Revision == 0 && indexFace(e, id) < 0 && t.history.HasRemoved(id) {
 			out = append(out, warnOfMerge(codeKept, field)...)
 			continue
@@ -43,7 +43,7 @@ func (w *lineWriter) setFaces(
 		case slices.ContainsFunc(sent, func(s watchlist.Face) bool { return s.ID == f.ID }):
 			return false
 		case line.Reference != "":
-			return line.Entry.Faces != nil && resend.HasSent(t.id, f.ID) // The photos of people and of other references stay.
+			return line.Entry.Faces != nil && edition.HasSent(t.id, f.ID) // The photos of people and of other references stay.
 		}
 		return isReplacing && (line.Revision == 0 || f.Photo != "") // An export lacks the faces without a photo.
 	})

@@ -8,9 +8,9 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // lineWriter prepares the lines of one request of an import.

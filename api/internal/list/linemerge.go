@@ -7,11 +7,11 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/api/internal/resend"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/edition"
+	"vigie/watchlist/list/listfile"
 )
 
 // mergeLine turns a line into the whole entry that it leaves: the stored one, with what the sender has changed since the last time.
@@ -71,7 +71,7 @@ func (t *lineTarget) readLine(line *client.ImportLine, onto *watchlist.Entry) (_
 		return nil, nil, err
 	}
 	isTable := line.Revision > 0 || line.Update != nil
-	damaged = resend.Repair(row, onto, resend.EntryFields, isTable)
+	damaged = edition.Repair(row, onto, edition.EntryFields, isTable)
 	if !isPartial(line) {
 		return row, damaged, nil
 	}
@@ -97,7 +97,7 @@ func (t *lineTarget) mergeSent(line *client.ImportLine) (*watchlist.Entry, []cli
 	if isFirst {
 		// The list has sent nothing yet. It needs only the terms against which its dates and its status are read.
 		last = &watchlist.Entry{}
-		resend.Copy(last, t.old, resend.EntryFields, "status", "issued", "review_by", "expires_at")
+		edition.Copy(last, t.old, edition.EntryFields, "status", "issued", "review_by", "expires_at")
 	}
 	if t.sent, _, err = t.readLine(line, last); err != nil {
 		return nil, nil, err
@@ -106,20 +106,20 @@ func (t *lineTarget) mergeSent(line *client.ImportLine) (*watchlist.Entry, []cli
 	if t.sent.ReviewBy == t.sent.ExpiresAt && t.sent.ReviewBy < last.ReviewBy && t.old.ReviewBy != last.ReviewBy {
 		t.sent.ReviewBy = last.ReviewBy
 	}
-	merged, conflicts := resend.Merge(last, t.sent, t.old, resend.EntryFields)
+	merged, conflicts := edition.Merge(last, t.sent, t.old, edition.EntryFields)
 	if isFirst {
-		merged, conflicts = resend.Complete(t.history.Last, t.sent, t.old, resend.EntryFields), nil
+		merged, conflicts = edition.Complete(t.history.Last, t.sent, t.old, edition.EntryFields), nil
 		merged.Status = t.sent.Status
 	}
 	merged = merged.Clone()
-	resend.Repair(merged, t.old, resend.EntryFields, line.Update != nil)
+	edition.Repair(merged, t.old, edition.EntryFields, line.Update != nil)
 	if merged.Status != t.old.Status {
 		merged.Status = stated.Status // An edition lifts no suspension.
 	}
 	if stated.ReviewBy <= stated.ExpiresAt {
 		merged.ReviewBy = min(merged.ReviewBy, merged.ExpiresAt)
 	}
-	changed, kept := resend.Diff(merged, t.old, resend.EntryFields), resend.Diff(merged, stated, resend.EntryFields)
+	changed, kept := edition.Diff(merged, t.old, edition.EntryFields), edition.Diff(merged, stated, edition.EntryFields)
 	conflicts = slices.DeleteFunc(conflicts, func(name string) bool { return !slices.Contains(changed, name) })
 	if isFirst {
 		return merged, warnOfEntered(damaged, kept), nil
@@ -133,7 +133,7 @@ var errStaleSheet = request.FailField("revision_conflict", "/revision", "changed
 // mergeSheet merges the row of a returned export. Nobody knows whether it is newer than a change by hand, so it may change only the
 // fields that nobody else has changed since.
 func (t *lineTarget) mergeSheet(line *client.ImportLine) (*watchlist.Entry, []client.Warning, error) {
-	exported, changed := resend.FindExported(t.old, t.changes, uint64(line.Revision))
+	exported, changed := edition.FindExported(t.old, t.changes, uint64(line.Revision))
 	sent, damaged, err := t.readLine(line, exported)
 	if err != nil {
 		return nil, nil, err
@@ -146,8 +146,8 @@ func (t *lineTarget) mergeSheet(line *client.ImportLine) (*watchlist.Entry, []cl
 	if restoreMonths(sent.Births, exported.Births) {
 		damaged = append(damaged, "births")
 	}
-	merged, _ := resend.Merge(exported, sent, t.old, resend.EntryFields)
-	collides := slices.ContainsFunc(resend.Diff(merged, t.old, resend.EntryFields), func(name string) bool {
+	merged, _ := edition.Merge(exported, sent, t.old, edition.EntryFields)
+	collides := slices.ContainsFunc(edition.Diff(merged, t.old, edition.EntryFields), func(name string) bool {
 		return slices.Contains(changed, name)
 	})
 	isSameFace := func(a, b watchlist.Face) bool { return a.ID == b.ID }
@@ -156,7 +156,7 @@ func (t *lineTarget) mergeSheet(line *client.ImportLine) (*watchlist.Entry, []cl
 	if collides || hasOldPhotos || isRelinked || uint64(line.Revision) > t.old.Revision {
 		t.stale = errStaleSheet
 	}
-	kept := resend.Diff(merged, sent, resend.EntryFields)
+	kept := edition.Diff(merged, sent, edition.EntryFields)
 	return merged, warnOfResent(damaged, nil, kept), nil
 }
 

@@ -8,8 +8,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/api/internal/resend"
 	"vigie/watchlist"
+	"vigie/watchlist/list/edition"
 )
 
 // lineTarget is the entry that a line is about.
@@ -20,7 +20,7 @@ type lineTarget struct {
 	old, undone *watchlist.Entry
 	// changes are those of old, and history also follows its predecessors.
 	changes []watchlist.EntryChange
-	history resend.History
+	history edition.History
 	// sent is what the sender has now stated, or nil if that is not to be remembered.
 	sent *watchlist.Entry
 	// stale is the refusal of a sheet's row that collides with a later change.
@@ -31,7 +31,7 @@ type lineTarget struct {
 func (h *Importer) resolveReference(owner watchlist.Origin, reference string) (watchlist.EntryID, error) {
 	// No reference holds a line break, so the further ids are no other reference's.
 	derive := func(n int) watchlist.EntryID {
-		return resend.DeriveEntryID(owner, strings.TrimSuffix(fmt.Sprint(reference, "\n", n), "\n0"))
+		return edition.DeriveEntryID(owner, strings.TrimSuffix(fmt.Sprint(reference, "\n", n), "\n0"))
 	}
 	for n := 0; ; n++ {
 		l, err := h.Editor.Warrants.traceLineage(derive(n))
@@ -95,7 +95,7 @@ func (w *lineWriter) findTarget(ctx context.Context, line *client.ImportLine, re
 	}
 	refusal := w.Editor.refuseEnded(ctx, t.id, l.isErased, result) // not "unchanged": nobody is found by it
 	// Another run lists anew what an undo has withdrawn. The undone run itself, sent again, does not.
-	if line.Reference != "" && !l.isErased && result.Successor == "" && resend.IsUndone(t.old, t.changes) && t.changes[0].Batch != w.batch {
+	if line.Reference != "" && !l.isErased && result.Successor == "" && edition.IsUndone(t.old, t.changes) && t.changes[0].Batch != w.batch {
 		return lineTarget{id: t.id, undone: t.old}, nil
 	}
 	return t, refusal
@@ -132,11 +132,11 @@ func (t *lineTarget) findUntold(written *watchlist.Entry) *watchlist.SentVersion
 	if t.sent == nil {
 		return nil
 	}
-	told, _ := resend.Merge(t.old, written, t.history.Last, resend.EntryFields)
-	if len(resend.Diff(told, t.sent, resend.EntryFields)) == 0 {
+	told, _ := edition.Merge(t.old, written, t.history.Last, edition.EntryFields)
+	if len(edition.Diff(told, t.sent, edition.EntryFields)) == 0 {
 		return nil
 	}
 	var empty watchlist.Entry
-	stated, _ := resend.Merge(&empty, t.sent, &empty, resend.EntryFields)
+	stated, _ := edition.Merge(&empty, t.sent, &empty, edition.EntryFields)
 	return &watchlist.SentVersion{Sender: t.history.Sender, Entry: stated}
 }

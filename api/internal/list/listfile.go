@@ -14,7 +14,7 @@ import (
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )

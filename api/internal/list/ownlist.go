@@ -6,12 +6,12 @@ import (
 	"slices"
 
 	"vigie/api/client"
-	"vigie/api/internal/edition"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/takenoff"
 	"vigie/watchlist"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/edition"
+	"vigie/watchlist/list/listfile"
+	"vigie/watchlist/list/takenoff"
 )
 
 // ownList is what an edition is compared with.

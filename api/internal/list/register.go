@@ -10,10 +10,10 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
-	"vigie/api/internal/resend"
-	"vigie/internal/takenoff"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/list/edition"
+	"vigie/watchlist/list/takenoff"
 )
 
 // reportItem is one line of an import of reported documents.
@@ -183,21 +183,21 @@ func (w *registerWriter) mergeReport(row, old *watchlist.ReportedDocument, unsta
 		version, last = watchlist.SentVersion{}, old
 	}
 	sent := row.Clone()
-	damaged := resend.Repair(sent, last, resend.ReportFields, true)
+	damaged := edition.Repair(sent, last, edition.ReportFields, true)
 	if version.IsUnsentReport() {
 		last = &watchlist.ReportedDocument{}
 	}
-	resend.Copy(sent, last, resend.ReportFields, unstated...)
-	if len(resend.Diff(last, sent, resend.ReportFields)) > 0 {
+	edition.Copy(sent, last, edition.ReportFields, unstated...)
+	if len(edition.Diff(last, sent, edition.ReportFields)) > 0 {
 		it.sent = &watchlist.SentVersion{Report: sent}
 	}
 	if version.Report == nil && old.Revision > 1 && old.ID != sent.ID {
 		last = sent // An earlier release has not noted who changed the report, so it may have been a person.
 	}
-	merged, conflicts := resend.Merge(last, sent, old, resend.ReportFields)
+	merged, conflicts := edition.Merge(last, sent, old, edition.ReportFields)
 	switch {
 	case version.IsUnsentReport():
-		merged, conflicts = resend.Complete(version.Report, sent, old, resend.ReportFields), nil
+		merged, conflicts = edition.Complete(version.Report, sent, old, edition.ReportFields), nil
 		merged.Specimen = old.Specimen
 	case merged.Number != old.Number || merged.NumberTo != old.NumberTo:
 		merged.Number, merged.NumberTo = sent.Number, sent.NumberTo // Both ends of a run come from one side.
@@ -209,11 +209,11 @@ func (w *registerWriter) mergeReport(row, old *watchlist.ReportedDocument, unsta
 	}
 	it.put = command.ReportItem{Op: command.OpReplace, Report: *merged, IfRevision: old.Revision}
 	it.result = previewResult(string(old.ID), old.Revision)
-	if len(resend.Diff(merged, old, resend.ReportFields)) == 0 {
+	if len(edition.Diff(merged, old, edition.ReportFields)) == 0 {
 		it.result = unchangedResult(string(old.ID), old.Revision)
 	}
 	isUnstated := func(field string) bool { return slices.Contains(unstated, field) }
-	kept := slices.DeleteFunc(resend.Diff(merged, sent, resend.ReportFields), isUnstated)
+	kept := slices.DeleteFunc(edition.Diff(merged, sent, edition.ReportFields), isUnstated)
 	warnings := warnOfResent(damaged, conflicts, kept)
 	if version.IsUnsentReport() {
 		warnings = warnOfEntered(damaged, kept)

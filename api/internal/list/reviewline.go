@@ -8,10 +8,10 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/api/internal/resend"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/list/edition"
 )
 
 // hasAssessment reports whether an entry was last kept on an assessment.
@@ -37,8 +37,8 @@ func (w *lineWriter) prepareReview(ctx context.Context, line *client.ImportLine)
 	if err := w.checkCodedPerson(ctx, line, old, history); err != nil {
 		return it, err
 	}
-	exported, changed := resend.FindExported(old, history, uint64(line.Revision))
-	e, _ := resend.Merge(exported, applyReview(exported, review, w.Now()), old, resend.EntryFields)
+	exported, changed := edition.FindExported(old, history, uint64(line.Revision))
+	e, _ := edition.Merge(exported, applyReview(exported, review, w.Now()), old, edition.EntryFields)
 	// Dates that the row leaves open follow from the day, so the assessment shows that the row has come before.
 	isRepeated := slices.Contains(changed, "review_by") && review.ReviewBy.IsZero() && review.ExpiresAt.IsZero() && review.End == ""
 	if len(changed) > 0 && isSameEntry(old, e) && e.End == old.End || isRepeated && hasAssessment(old, review.Assessment) {

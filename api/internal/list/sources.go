@@ -10,7 +10,7 @@ import (
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 // GetListSource returns what one of the caller's lists remembers.

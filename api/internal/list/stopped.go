@@ -2,8 +2,8 @@ package list
 
 import (
 	"vigie/api/client"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // stoppedEntries reports whether somebody waits, is held or was handed over on an entry.

@@ -6,9 +6,9 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // codeStillListed says that an ending leaves the person listed in the same case.

@@ -12,8 +12,8 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/internal/backend"
-	"vigie/internal/entryrow"
 	"vigie/watchlist"
+	"vigie/watchlist/list/entryrow"
 	"vigie/watchlist/sharing"
 )
 

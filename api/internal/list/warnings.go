@@ -13,7 +13,7 @@ import (
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
-	"vigie/watchlist/sensitive"
+	"vigie/watchlist/plaintext"
 	"vigie/watchlist/sheet"
 )
 
@@ -78,7 +78,7 @@ func warnOfWords(e, before *watchlist.Entry) (out []client.Warning) {
 		before = &watchlist.Entry{}
 	}
 	look := func(pointer, text string) {
-		for _, hit := range sensitive.Find(text) {
+		for _, hit := range plaintext.FindSensitive(text) {
 			out = append(out, client.Warning{
 				Pointer: pointer, Code: codeWords,
 				Detail: fmt.Sprintf("%q may speak of the person's %s: leave that out, unless the law allows it and the case needs it",

@@ -9,13 +9,12 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/edition"
 	"vigie/api/internal/request"
-	"vigie/api/internal/resend"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/edition"
+	"vigie/watchlist/list/listfile"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // WithdrawGone withdraws entries as part of a batch, so that its undo lists them again.
@@ -140,7 +139,7 @@ func (t *lineTarget) correctEnding(kind watchlist.EndKind, reason string, batch 
 	if !t.history.HasEnded(batch, kind) { // Otherwise this is an old request.
 		t.sent.Status, t.sent.End = watchlist.StatusWithdrawn, watchlist.AlertEnd{Kind: kind}
 	}
-	merged, conflicts := resend.Merge(last, t.sent, t.old, resend.Fields{"kind": "End"})
+	merged, conflicts := edition.Merge(last, t.sent, t.old, edition.Fields{"kind": "End"})
 	switch {
 	case kind == stored:
 	case merged.End.Kind == stored:

@@ -14,7 +14,6 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
-	"vigie/internal/period"
 	"vigie/watchlist"
 )
 
@@ -120,7 +119,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		SetupTasks:     wire.MapOrNil(st.SetupTasks, wire.AdviceOut),
 		AccessWarnings: warnings, EdgePosts: posts, AddressProblem: h.describeAddress(),
 		OutdatedPartners: st.OutdatedPartners,
-		RetentionWarning: wire.AdviceOut(period.WarnOfRetention(st.Settings.Ended)),
+		RetentionWarning: wire.AdviceOut(watchlist.WarnOfRetention(st.Settings.Ended)),
 	}, nil
 }
 

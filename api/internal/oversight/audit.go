@@ -17,9 +17,9 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // Handler serves the audit log, evidence, cases and statistics.

@@ -15,8 +15,8 @@ import (
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/internal/backend"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 const dayHours = 24

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // stopOutcome is what has become of one referred traveller.

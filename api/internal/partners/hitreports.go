@@ -9,10 +9,10 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/casefile"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/casefile"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // ListHitReports lists the hits reported to and by partners. Those that have waited longest for an answer come first.

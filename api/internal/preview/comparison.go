@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"vigie/api/internal/access"
+	"vigie/cluster/registry"
 	"vigie/internal/backend"
-	"vigie/internal/changeset"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -30,7 +30,7 @@ type Sources struct {
 type comparison struct {
 	*Sources
 	*tally
-	set *changeset.Set
+	set *registry.ChangeSet
 }
 
 func (c *comparison) countAll(ctx context.Context) error {

@@ -9,7 +9,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
-	"vigie/internal/changeset"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -27,7 +27,7 @@ type Estimator struct {
 	*request.Env
 	// Operations are the handlers that make the changes.
 	Operations gen.StrictServerInterface
-	Drafter    changeset.Drafter
+	Drafter    registry.Drafter
 	Sources    Sources
 	FindStops  func(access.Visibility, func(access.StopPlace) bool) (client.StopList, error)
 	// Drafts has room for MaxDrafts, and holds one value for each open draft.
@@ -72,19 +72,19 @@ func (e *Estimator) draft(makeChange change) plan {
 		case e.Drafts <- struct{}{}:
 			defer func() { <-e.Drafts }()
 		case <-drafting.Done():
-			return changeset.ErrUnfinished
+			return registry.ErrUnfinished
 		}
 		tryChange := func(ctx context.Context) error {
 			err := makeChange(enterPreview(ctx))
 			switch {
 			case err == nil:
 				return nil
-			case ctx.Err() != nil, errors.Is(err, changeset.ErrUnfinished):
-				return changeset.ErrUnfinished
+			case ctx.Err() != nil, errors.Is(err, registry.ErrUnfinished):
+				return registry.ErrUnfinished
 			}
 			return refusal{err}
 		}
-		return e.Drafter.TryChange(drafting, tryChange, func(set *changeset.Set) error {
+		return e.Drafter.TryChange(drafting, tryChange, func(set *registry.ChangeSet) error {
 			return (&comparison{Sources: &e.Sources, tally: t, set: set}).countAll(ctx)
 		})
 	}

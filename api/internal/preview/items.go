@@ -7,10 +7,10 @@ import (
 	"slices"
 
 	"vigie/api/internal/request"
-	"vigie/internal/changeset"
-	"vigie/internal/lifecycle"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // itemComparison counts what a draft does to entries and reported documents: to those that it has written and, if it has changed how
@@ -87,14 +87,14 @@ func (c *itemComparison) compareUnwritten(ctx context.Context, isWritten map[wat
 			return err
 		}
 		if !isWritten[e.ID] {
-			c.compareEntries(changeset.Pair[watchlist.Entry]{Before: e, After: e})
+			c.compareEntries(registry.ChangePair[watchlist.Entry]{Before: e, After: e})
 		}
 	}
 	for after := watchlist.ReportID(""); ctx.Err() == nil; {
 		page, next, err := c.Reports.Reports(after, itemsPerPage, c.isInForce)
 		for _, r := range page {
 			if !isWritten[watchlist.EntryID(r.ID)] {
-				c.compareReports(changeset.Pair[watchlist.ReportedDocument]{Before: r, After: r})
+				c.compareReports(registry.ChangePair[watchlist.ReportedDocument]{Before: r, After: r})
 			}
 		}
 		if err != nil || next == "" {
@@ -127,7 +127,7 @@ func (c *itemComparison) compareStanding(id watchlist.EntryID, wasInForce, isInF
 	return wasInForce && isInForce
 }
 
-func (c *itemComparison) compareEntries(e changeset.Pair[watchlist.Entry]) {
+func (c *itemComparison) compareEntries(e registry.ChangePair[watchlist.Entry]) {
 	id := cmp.Or(e.Before, e.After).ID
 	if !c.compareStanding(id, c.isActive(e.Before), c.isActive(e.After), e.After == nil) {
 		return
@@ -146,7 +146,7 @@ func (c *itemComparison) compareEntries(e changeset.Pair[watchlist.Entry]) {
 	}
 }
 
-func (c *itemComparison) compareReports(r changeset.Pair[watchlist.ReportedDocument]) {
+func (c *itemComparison) compareReports(r registry.ChangePair[watchlist.ReportedDocument]) {
 	id := watchlist.EntryID(cmp.Or(r.Before, r.After).ID)
 	if !c.compareStanding(id, c.isInForce(r.Before), c.isInForce(r.After), r.After == nil) {
 		return

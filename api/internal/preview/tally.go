@@ -7,7 +7,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/access"
-	"vigie/internal/changeset"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -51,7 +51,7 @@ type tally struct {
 	items map[access.StopPlace]bool
 	// partners and machines are those that are cut off, with all their stops.
 	partners []watchlist.Country
-	machines []changeset.Machine
+	machines []registry.OutlineMachine
 }
 
 func newTally(now int64) *tally {
@@ -81,7 +81,7 @@ func (t *tally) mayAffectStops() bool { return len(t.items)+len(t.partners)+len(
 
 func (t *tally) affects(stop access.StopPlace) bool {
 	isAtPartner := func(partner watchlist.Country) bool { return stop.Involves(string(partner)) }
-	isAtMachine := func(m changeset.Machine) bool {
+	isAtMachine := func(m registry.OutlineMachine) bool {
 		return (m.Post != "" && stop.EdgePost == m.Post) || (m.Node != "" && stop.Node == m.Node)
 	}
 	isOnItem := t.items[access.StopPlace{Entry: stop.Entry}] || t.items[access.StopPlace{Entry: stop.Entry, Partner: stop.Partner}]

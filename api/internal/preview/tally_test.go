@@ -4,14 +4,14 @@ import (
 	"testing"
 
 	"vigie/api/internal/access"
-	"vigie/internal/changeset"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
 
 func TestOnlyThePartnerThatLosesAnEntryIsAffected(t *testing.T) {
-	after := changeset.Outline{Partners: []watchlist.Country{"MLI", "GMB", "GIN"}}
-	sum := &itemComparison{comparison: &comparison{tally: newTally(0), set: &changeset.Set{After: after}}}
+	after := registry.Outline{Partners: []watchlist.Country{"MLI", "GMB", "GIN"}}
+	sum := &itemComparison{comparison: &comparison{tally: newTally(0), set: &registry.ChangeSet{After: after}}}
 	whole := sharing.View{Groups: sharing.Whole}
 	sum.compareViews("SEN-1", sharing.Recipient{Kind: sharing.Partner, Country: "MLI"}, whole, sharing.View{})
 	sum.compareViews("SEN-1", sharing.Recipient{Kind: sharing.Partner, Country: "GMB"}, whole, sharing.View{Groups: sharing.Core})

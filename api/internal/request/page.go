@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"vigie/internal/backend"
-	"vigie/internal/entryrow"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
+	"vigie/watchlist/list/entryrow"
 )
 
 // CutPage returns one page of a list. A limit of 0 is DefaultPage.

@@ -14,7 +14,6 @@ import (
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
 	"vigie/watchlist"
-	"vigie/watchlist/chip"
 	"vigie/watchlist/mrz"
 )
 
@@ -231,12 +230,12 @@ func makeChipNotice() client.ChipNotice {
 // that holds the files.
 func readDataGroups(in client.ChipInput, under string) (lines []string, portrait []byte, err error) {
 	if len(in.Dg1) > 0 {
-		if lines, err = chip.ReadDG1(in.Dg1); err != nil {
+		if lines, err = mrz.ReadDG1(in.Dg1); err != nil {
 			return nil, nil, request.FailField("chip_malformed", under+"/dg1", "chip_malformed", err.Error())
 		}
 	}
 	if len(in.Dg2) > 0 {
-		if portrait, err = chip.ReadDG2(in.Dg2); err != nil {
+		if portrait, err = mrz.ReadDG2(in.Dg2); err != nil {
 			return nil, nil, request.FailField("chip_malformed", under+"/dg2", "chip_malformed", err.Error())
 		}
 	}

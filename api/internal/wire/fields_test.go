@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/internal/entrytest"
-	"vigie/internal/stopview"
 	"vigie/watchlist"
+	"vigie/watchlist/list/entrytest"
+	"vigie/watchlist/stop/stopview"
 )
 
 var beforeAll = time.UnixMilli(entrytest.BeforeAll)

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/internal/lifecycle"
-	"vigie/internal/stopview"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
+	"vigie/watchlist/stop/stopview"
 )
 
 // LeadNotice stands in every lead, as the law demands (L6 in PRIVACY.md).

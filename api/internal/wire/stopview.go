@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"vigie/api/client"
-	"vigie/internal/stopview"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/stopview"
 )
 
 // StopViewOut converts the view of a stop. findLogin names an account, or returns "".

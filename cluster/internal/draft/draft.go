@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"vigie/cluster/fsm"
-	"vigie/internal/changeset"
+	"vigie/cluster/registry"
 	"vigie/watchlist/command"
 )
 
@@ -21,8 +21,8 @@ func FindProposer(ctx context.Context) Proposer {
 	return propose
 }
 
-// Try does what changeset.Drafter describes.
-func Try(ctx context.Context, machine *fsm.FSM, change func(context.Context) error, read func(*changeset.Set) error) (err error) {
+// Try does what registry.Drafter describes.
+func Try(ctx context.Context, machine *fsm.FSM, change func(context.Context) error, read func(*registry.ChangeSet) error) (err error) {
 	d, err := machine.BeginDraft()
 	if err != nil {
 		return err
@@ -34,10 +34,10 @@ func Try(ctx context.Context, machine *fsm.FSM, change func(context.Context) err
 	if errChange == nil {
 		errChange = d.Finish(ctx)
 	}
-	if errChange != nil && !errors.Is(errChange, changeset.ErrUnfinished) {
+	if errChange != nil && !errors.Is(errChange, registry.ErrUnfinished) {
 		return errChange
 	}
-	set := &changeset.Set{
+	set := &registry.ChangeSet{
 		Entries: d.WrittenEntries(), Reports: d.WrittenReports(), HitReports: d.WrittenHitReports(), Clearances: d.WrittenClearances(),
 		ClearedAbroad: d.Before.EachHitReport(),
 	}

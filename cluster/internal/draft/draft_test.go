@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"vigie/cluster/internal/replica/replicatest"
-	"vigie/internal/changeset"
+	"vigie/cluster/registry"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
 )
@@ -29,7 +29,7 @@ func TestADraftReadsItsOwnWritesAndHoldsUpNoOther(t *testing.T) {
 		return errors.Join(err, putPolicy(ctx, 1), putPolicy(ctx, 2))
 	}
 	var before, after uint64
-	replicatest.Must(t, Try(t.Context(), leader.FSM, change, func(set *changeset.Set) error {
+	replicatest.Must(t, Try(t.Context(), leader.FSM, change, func(set *registry.ChangeSet) error {
 		before, after = set.Before.Policy.Version, set.After.Policy.Version
 		return nil
 	}))
@@ -51,11 +51,11 @@ func TestADraftThatRunsOutOfTimeShowsItsPart(t *testing.T) {
 		return putPolicy(context.WithoutCancel(ctx), 1)
 	}
 	var after uint64
-	err := Try(ctx, leader.FSM, change, func(set *changeset.Set) error {
+	err := Try(ctx, leader.FSM, change, func(set *registry.ChangeSet) error {
 		after = set.After.Policy.Version
 		return nil
 	})
-	if !errors.Is(err, changeset.ErrUnfinished) || after != 1 {
+	if !errors.Is(err, registry.ErrUnfinished) || after != 1 {
 		t.Errorf("the draft has version %d: %v", after, err)
 	}
 }

@@ -5,12 +5,11 @@ import (
 	"slices"
 
 	"vigie/cluster/registry"
-	"vigie/internal/changeset"
 	"vigie/watchlist"
 )
 
-func readOutline(v *registry.View) (changeset.Outline, error) {
-	var o changeset.Outline
+func readOutline(v *registry.View) (registry.Outline, error) {
+	var o registry.Outline
 	policies, errPolicies := v.SharingDecisions()
 	if n := len(policies); n > 0 {
 		o.Policy = policies[n-1].Policy
@@ -27,7 +26,7 @@ func readOutline(v *registry.View) (changeset.Outline, error) {
 	return o, err
 }
 
-func addPartners(o *changeset.Outline, v *registry.View) error {
+func addPartners(o *registry.Outline, v *registry.View) error {
 	partners, errPartners := v.Partners()
 	for _, p := range partners {
 		o.Partners = append(o.Partners, p.Card.Country)
@@ -46,13 +45,13 @@ func addPartners(o *changeset.Outline, v *registry.View) error {
 }
 
 // addMachines leaves out a member that is reported stolen, since the leader is about to remove it.
-func addMachines(o *changeset.Outline, v *registry.View) error {
+func addMachines(o *registry.Outline, v *registry.View) error {
 	members, errMembers := v.Members()
 	cases, errCases := v.Cases()
 	for _, m := range members {
 		isStolen := slices.ContainsFunc(cases, func(c watchlist.Case) bool { return c.Theft != nil && c.Theft.Node == m.ID })
 		if !isStolen {
-			o.Machines = append(o.Machines, changeset.Machine{Node: m.ID})
+			o.Machines = append(o.Machines, registry.OutlineMachine{Node: m.ID})
 		}
 	}
 	posts, errPosts := v.EdgePosts()
@@ -62,13 +61,13 @@ func addMachines(o *changeset.Outline, v *registry.View) error {
 		case p.JoinedAt == 0:
 			o.Invitations = append(o.Invitations, p)
 		default:
-			o.Machines = append(o.Machines, changeset.Machine{Post: p.Name})
+			o.Machines = append(o.Machines, registry.OutlineMachine{Post: p.Name})
 		}
 	}
 	return errors.Join(errMembers, errCases, errPosts)
 }
 
-func addKeys(o *changeset.Outline, v *registry.View) error {
+func addKeys(o *registry.Outline, v *registry.View) error {
 	for _, read := range []func() (watchlist.Border, error){v.Border, v.EdgeBorder} {
 		b, err := read()
 		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {

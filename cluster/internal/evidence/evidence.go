@@ -18,9 +18,9 @@ import (
 	"vigie/cluster/audit"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/pki"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 const (

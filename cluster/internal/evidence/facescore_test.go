@@ -3,8 +3,8 @@ package evidence
 import (
 	"testing"
 
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // TestExcerptsKeepOnlyTheirOwnFaceScore checks that no score gives a discreet check away.

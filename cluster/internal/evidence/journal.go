@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"vigie/cluster/audit"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 const (

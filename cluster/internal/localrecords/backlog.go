@@ -6,9 +6,9 @@ import (
 	"sync"
 	"time"
 
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 const (

@@ -17,9 +17,9 @@ import (
 
 	"vigie/cluster/registry"
 	"vigie/internal/durable"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // copiesLabel ties the sealed file to its format.

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"vigie/cluster/registry"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // expiryFinder finds the replicated records whose alert has expired while this node is cut off. The leader marks such records, but

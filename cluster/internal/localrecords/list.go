@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"vigie/cluster/registry"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // List is the registry with what only this node knows of its alerts: its provisional entries, and the state of its link.

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // sources names the state of everything that the local records follow from. Entries end by their date, so the time is part of it.

@@ -9,15 +9,14 @@ import (
 	"time"
 
 	"vigie/cluster/registry"
-	"vigie/internal/lifecycle"
-	"vigie/internal/loss"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // Config is what a View needs of its node.
 type Config struct {
 	// Losses lists what damage may have cost the node lately.
-	Losses func() []loss.Loss
+	Losses func() []watchlist.Loss
 
 	Log      *slog.Logger
 	Country  watchlist.Country
@@ -256,4 +255,4 @@ func (v *View) findPostAccount(post, id string) watchlist.PostAccount {
 }
 
 // ListLosses says what the records may lack because of damage.
-func (v *View) ListLosses() []loss.Loss { return v.Losses() }
+func (v *View) ListLosses() []watchlist.Loss { return v.Losses() }

@@ -11,13 +11,13 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/blob"
-	"vigie/cluster/feed"
 	"vigie/cluster/fsm"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // ErrQuorumLives: the cluster is not lost, as far as this node can tell.

@@ -23,7 +23,6 @@ import (
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
 	"vigie/internal/durable"
-	"vigie/internal/loss"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -302,6 +301,6 @@ func restoreCopies(ctx context.Context, dir datadir.Layout, id *datadir.Identity
 	if err != nil {
 		return err
 	}
-	store := &trail.Store{Dir: dir.AuditCopies(), Key: key, Log: log, ReportLoss: func(loss.Loss) {}} // The store logs it.
+	store := &trail.Store{Dir: dir.AuditCopies(), Key: key, Log: log, ReportLoss: func(watchlist.Loss) {}} // The store logs it.
 	return errors.Join(store.Reseal(ctx, key.Current), store.Close())
 }

@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"vigie/cluster/internal/rpc"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // heldFile is the attachment that was sent for one record, or a part of it.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"vigie/cluster/internal/rpc"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 const (

@@ -12,9 +12,9 @@ import (
 	"vigie/cluster/internal/localrecords"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/seam"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // The routes on the control plane at which a member gives out an attachment, and takes a correction of it.

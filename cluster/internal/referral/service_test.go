@@ -16,8 +16,8 @@ import (
 
 	"vigie/cluster/internal/localrecords"
 	"vigie/cluster/seal"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 const (

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // stop holds a record, and after it the others that share its traveller's attachment.

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"vigie/cluster/internal/rpc"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 const (

@@ -10,9 +10,9 @@ import (
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/registry"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 const (

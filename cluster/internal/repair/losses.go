@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"vigie/cluster/internal/rpc"
-	"vigie/internal/loss"
 	"vigie/watchlist"
 )
 
@@ -35,13 +34,13 @@ type Losses struct {
 
 	mu sync.Mutex
 	// pending have no incident yet. recorded have one, and shown are those of them that are still news.
-	pending, recorded, shown []loss.Loss
+	pending, recorded, shown []watchlist.Loss
 }
 
 func (s *Losses) nameWatch() string { return "damage:" + string(s.Self) }
 
 // Report notes a loss, unless it is known. It never waits.
-func (s *Losses) Report(l loss.Loss) {
+func (s *Losses) Report(l watchlist.Loss) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if hasLoss(s.pending, l) || hasLoss(s.recorded, l) {
@@ -51,19 +50,19 @@ func (s *Losses) Report(l loss.Loss) {
 	s.Log.Error("DATA ON THE DISK IS DAMAGED. "+l.Describe().English, "event", "data_lost", "kind", string(l.Kind), "place", l.Place)
 }
 
-func hasLoss(list []loss.Loss, l loss.Loss) bool {
-	return slices.ContainsFunc(list, func(x loss.Loss) bool { return x.Kind == l.Kind && x.Place == l.Place })
+func hasLoss(list []watchlist.Loss, l watchlist.Loss) bool {
+	return slices.ContainsFunc(list, func(x watchlist.Loss) bool { return x.Kind == l.Kind && x.Place == l.Place })
 }
 
 // List returns the recent losses, the oldest first.
-func (s *Losses) List() []loss.Loss {
+func (s *Losses) List() []watchlist.Loss {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.Concat(s.shown, s.pending)
 }
 
 // isRecorded reports whether a loss has its incident.
-func (s *Losses) isRecorded(l loss.Loss) bool {
+func (s *Losses) isRecorded(l watchlist.Loss) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return hasLoss(s.recorded, l)
@@ -75,10 +74,10 @@ func (s *Losses) Load() error {
 	if err != nil {
 		return err
 	}
-	var recorded, shown []loss.Loss
+	var recorded, shown []watchlist.Loss
 	for _, c := range slices.DeleteFunc(cases, func(c watchlist.Case) bool { return c.Watch != s.nameWatch() }) {
 		for _, step := range c.Steps {
-			var l loss.Loss
+			var l watchlist.Loss
 			if _, err := fmt.Sscanf(step.ID, lossStep, &l.Kind, &l.From, &l.Until, &l.Place); err != nil {
 				continue // A person has written this step.
 			}
@@ -91,7 +90,7 @@ func (s *Losses) Load() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.recorded, s.shown = recorded, shown
-	s.pending = slices.DeleteFunc(s.pending, func(l loss.Loss) bool { return hasLoss(recorded, l) })
+	s.pending = slices.DeleteFunc(s.pending, func(l watchlist.Loss) bool { return hasLoss(recorded, l) })
 	return nil
 }
 

@@ -15,7 +15,6 @@ import (
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/registry"
 	"vigie/internal/durable"
-	"vigie/internal/loss"
 	"vigie/watchlist"
 )
 
@@ -60,7 +59,7 @@ func (q *Quarantine) DropReplacedLog(ctx context.Context, losses *Losses) {
 	if !q.dir.Quarantined(replacedLog) {
 		return
 	}
-	l := loss.Loss{Kind: loss.LastChanges, Place: "the raft log before " + losses.Now().UTC().Format(time.RFC3339)}
+	l := watchlist.Loss{Kind: watchlist.LostLastChanges, Place: "the raft log before " + losses.Now().UTC().Format(time.RFC3339)}
 	for losses.Report(l); !losses.isRecorded(l); {
 		if !rpc.Pause(ctx, reviewLossesEvery) {
 			return

@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"vigie/cluster/registry"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // ListDue returns what EraseEnded would erase now, and the number of all of this country's entries and reports.

@@ -10,7 +10,6 @@ import (
 
 	"vigie/cluster/audit"
 	"vigie/cluster/internal/rpc"
-	"vigie/internal/loss"
 	"vigie/watchlist"
 )
 
@@ -114,19 +113,19 @@ func (s *Service) serveRepair(_ context.Context, in repairRequest) (Repair, erro
 
 // reportGaps reports what this node's disk has lost. It is called before any mending, so that no damage goes untold.
 func (s *Service) reportGaps() {
-	report := func(kind loss.Kind, machine watchlist.NodeID, g audit.Gap) {
+	report := func(kind watchlist.LossKind, machine watchlist.NodeID, g audit.Gap) {
 		place := fmt.Sprintf("the log of %.64s from event %d", s.nameMachine(machine), g.First)
-		s.ReportLoss(loss.Loss{Kind: kind, Place: place, From: g.From, Until: g.Until})
+		s.ReportLoss(watchlist.Loss{Kind: kind, Place: place, From: g.From, Until: g.Until})
 	}
 	for _, own := range s.Own {
 		for _, g := range own.Log.Gaps() {
-			report(loss.AuditEvents, own.Node, g)
+			report(watchlist.LostAuditEvents, own.Node, g)
 		}
 	}
 	for _, c := range s.List() {
 		for _, g := range c.Gaps() {
 			if !g.IsRecorded { // A gap that was received has its incident.
-				report(loss.AuditCopy, c.Source, g)
+				report(watchlist.LostAuditCopy, c.Source, g)
 			}
 		}
 	}

@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/feed"
 	"vigie/cluster/internal/wait"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 const (

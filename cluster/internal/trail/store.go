@@ -16,10 +16,9 @@ import (
 	"sync"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/feed"
 	"vigie/internal/durable"
-	"vigie/internal/loss"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 const (
@@ -70,7 +69,7 @@ type Store struct {
 	Key audit.Sealer
 	Log *slog.Logger
 	// ReportLoss is told of damage to any log on this node.
-	ReportLoss func(loss.Loss)
+	ReportLoss func(watchlist.Loss)
 
 	loading sync.Once
 	// unread is why a copy is neither open nor set aside.
@@ -118,7 +117,7 @@ func (s *Store) load() {
 		if errors.As(err, new(*audit.CorruptError)) {
 			aside := DamagedPrefix + name + "-" + rand.Text() // The same copy may have been damaged before.
 			err = os.Rename(dir, filepath.Join(s.Dir, aside))
-			s.ReportLoss(loss.Loss{Kind: loss.AuditCopy, Place: fmt.Sprintf("%.150s", aside)})
+			s.ReportLoss(watchlist.Loss{Kind: watchlist.LostAuditCopy, Place: fmt.Sprintf("%.150s", aside)})
 		}
 		s.unread = errors.Join(s.unread, err)
 	}

@@ -13,7 +13,6 @@ import (
 
 	"vigie/cluster/audit"
 	"vigie/cluster/seal"
-	"vigie/internal/loss"
 	"vigie/watchlist"
 )
 
@@ -28,7 +27,7 @@ type world struct {
 	uplink    *Uplink
 	now       time.Time
 	incidents int
-	losses    []loss.Loss
+	losses    []watchlist.Loss
 }
 
 func (w *world) check(err error) {
@@ -48,7 +47,7 @@ func newWorld(t *testing.T) *world {
 		OpenCase: func(context.Context, watchlist.Case) error { w.incidents++; return nil },
 	}
 	w.home.Uplink = &Uplink{}
-	w.home.ReportLoss = func(l loss.Loss) { w.losses = append(w.losses, l) }
+	w.home.ReportLoss = func(l watchlist.Loss) { w.losses = append(w.losses, l) }
 	w.home.Register(http.NewServeMux())
 	t.Cleanup(func() { w.home.Close() })
 	w.startPost(t.TempDir())

@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/internal/datadir"
@@ -18,6 +17,7 @@ import (
 	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // FaceSearch returns the switch for face search that applies here. At an edge post, face search is off if either the

@@ -5,11 +5,11 @@ import (
 	"errors"
 
 	"vigie/cluster/blob"
-	"vigie/cluster/feed"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // ImportFeed imports a courier's file of a partner's feed; see feedpull.Import. A refusal is a *watchlist.FeedError.

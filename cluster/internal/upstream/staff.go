@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"vigie/cluster/feedserve"
-	"vigie/cluster/internal/staff"
 	"vigie/watchlist"
+	"vigie/watchlist/account/staff"
 	"vigie/watchlist/command"
 )
 

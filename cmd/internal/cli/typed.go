@@ -8,7 +8,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 // Typed reads the values of flags as people type them, and keeps the first error.

@@ -11,7 +11,6 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"vigie/internal/address"
-	"vigie/internal/period"
 	"vigie/watchlist"
 )
 
@@ -328,7 +327,7 @@ type Duration time.Duration
 
 // UnmarshalYAML implements yaml.Unmarshaler; the error carries the line.
 func (d *Duration) UnmarshalYAML(n *yaml.Node) error {
-	v, err := period.Parse(n.Value)
+	v, err := watchlist.ParsePeriod(n.Value)
 	if err != nil {
 		problem := fmt.Sprintf("line %d: a duration has a number and a unit, such as 20s or 1h30m, or 30d or 5y", n.Line)
 		return &yaml.TypeError{Errors: []string{problem}}

@@ -1,10 +1,10 @@
 package differences
 
 import (
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // AdviseOnEntry returns what the reader of a lead on an entry or a reported document must know of a restore, or the zero value.

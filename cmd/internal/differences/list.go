@@ -6,11 +6,11 @@ import (
 	"math"
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/internal/backend"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // rank orders the differences by what a delay costs. The ranks before rankToSettle are urgent.

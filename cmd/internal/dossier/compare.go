@@ -3,10 +3,10 @@ package dossier
 import (
 	"slices"
 
-	"vigie/internal/stopview"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
+	"vigie/watchlist/stop/stopview"
 )
 
 // Compare sets a traveller beside an entry, with the comparators of a search. A field that neither has is left out.

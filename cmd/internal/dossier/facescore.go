@@ -3,7 +3,7 @@ package dossier
 import (
 	"slices"
 
-	"vigie/internal/lifecycle"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // FaceScore returns the score that the search gave the hit's face, or 0 if it noted none.

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/entrytest"
 	"vigie/watchlist"
+	"vigie/watchlist/list/entrytest"
 	"vigie/watchlist/names"
 )
 

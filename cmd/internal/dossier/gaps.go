@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // NoteGaps says whether the logs lack events of the hit itself. A copy that ends early may lack later looks, which the file always

@@ -9,9 +9,9 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"vigie/internal/lifecycle"
-	"vigie/internal/stopview"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
+	"vigie/watchlist/stop/stopview"
 )
 
 // maxHandoverLines is how many confirmations, and how many measures, fit on the handover page.

@@ -3,8 +3,8 @@ package dossier
 import (
 	"slices"
 
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // State returns the codes of the words that say where the alert and its comparison stand.

@@ -1,8 +1,8 @@
 package dossier
 
 import (
-	"vigie/internal/stopview"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/stopview"
 )
 
 // Overview is the view of a stop as both papers have it.

@@ -12,10 +12,10 @@ import (
 	"time"
 
 	"vigie/cluster"
-	"vigie/internal/lifecycle"
-	"vigie/internal/stopview"
 	"vigie/watchlist"
 	"vigie/watchlist/plaintext"
+	"vigie/watchlist/stop/lifecycle"
+	"vigie/watchlist/stop/stopview"
 )
 
 //go:embed *.tmpl

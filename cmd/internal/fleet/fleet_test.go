@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"vigie/cluster/disk"
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/internal/backend"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 var testNow = time.Date(2027, 1, 5, 12, 0, 0, 0, time.UTC)

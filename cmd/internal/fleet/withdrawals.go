@@ -4,9 +4,9 @@ import (
 	"iter"
 	"sync"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // feedReader is the part of registry.View that holds the leaves.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/internal/entrytest"
+	"vigie/watchlist/list/entrytest"
 )
 
 func TestEveryEntryFieldHasItsPlaceInAnImport(t *testing.T) {

@@ -11,7 +11,6 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/audit"
 	"vigie/cluster/feedserve"
-	"vigie/internal/loss"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -129,7 +128,7 @@ func (o *Outbox) queueBacklog() error {
 		o.log.Error("the registry does not tell what of the audit log the cluster has got, so all is sent again", "error", err)
 	}
 	if from > o.Count() {
-		o.node.Losses().Report(loss.Loss{Kind: loss.Findings, Place: fmt.Sprint("the audit log after event ", from)})
+		o.node.Losses().Report(watchlist.Loss{Kind: watchlist.LostFindings, Place: fmt.Sprint("the audit log after event ", from)})
 		from = 0 // The log was replaced. The cluster ignores duplicates.
 	}
 	backlog, read, err := o.readFindings(from+1, o.Count())

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"vigie/cluster/audit"
-	"vigie/internal/loss"
 	"vigie/watchlist"
 )
 
@@ -34,7 +33,9 @@ func (o *Outbox) reportGaps(isUnsent func(audit.Gap) bool) {
 		if !isUnsent(g) {
 			continue
 		}
-		o.node.Losses().Report(loss.Loss{Kind: loss.Findings, Place: fmt.Sprint("audit event ", g.First), From: g.From, Until: g.Until})
+		o.node.Losses().Report(watchlist.Loss{
+			Kind: watchlist.LostFindings, Place: fmt.Sprint("audit event ", g.First), From: g.From, Until: g.Until,
+		})
 		o.mu.Lock()
 		o.gaps = append(o.gaps, g)
 		o.mu.Unlock()

@@ -13,7 +13,6 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/audit"
 	"vigie/cluster/blob"
-	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/provisional"
 	"vigie/cluster/registry"
@@ -23,6 +22,7 @@ import (
 	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/names"
 )
 

@@ -12,10 +12,10 @@ import (
 	"vigie/cmd/internal/dossier"
 	"vigie/cmd/internal/galleries"
 	"vigie/internal/backend"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/names"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // evidenceAdapter implements backend.Evidence: it assembles the signed files for a court.

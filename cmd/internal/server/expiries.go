@@ -9,9 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/internal/backend"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // expirySources finds, by kind, everything whose end stops work. Accounts and partners' cards have no end, and the cluster issues

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
@@ -18,6 +17,7 @@ import (
 	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
 )
 

@@ -6,9 +6,9 @@ import (
 	"errors"
 	"net"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/pki"
+	"vigie/watchlist/feed"
 )
 
 // checkListener refuses an invitation that no node would answer. A node does not know the others' configuration, so if it does not

@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
 	"vigie/internal/backend"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // TestOverdueSteps: a partner is behind by the age of the first step that it lacks, however long the feed was quiet before.

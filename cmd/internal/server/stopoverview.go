@@ -5,9 +5,9 @@ import (
 
 	"vigie/cmd/internal/dossier"
 	"vigie/cmd/internal/smallphoto"
-	"vigie/internal/lifecycle"
-	"vigie/internal/stopview"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
+	"vigie/watchlist/stop/stopview"
 )
 
 // completeView adds to the view of a stop what both papers need: each warrant's digests, and the listed photo. With faces, which may

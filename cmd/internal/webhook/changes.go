@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
 )
 
 // change is something that receivers are told: a record of the second line has changed, or a partner has reported a hit.

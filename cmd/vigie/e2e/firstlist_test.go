@@ -13,10 +13,10 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cluster/feed"
 	"vigie/cmd/internal/importer"
 	"vigie/cmd/internal/linktest"
 	"vigie/cmd/internal/specimen"
+	"vigie/watchlist/feed"
 )
 
 // firstListSize takes three frames.

@@ -8,7 +8,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster"
 	"vigie/watchlist"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 // These types read what commands print with --json. They repeat the program's own, so that a

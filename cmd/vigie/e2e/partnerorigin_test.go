@@ -20,9 +20,9 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // asPartner is a partner's machine with nothing but its keys and the origin's card.

@@ -13,7 +13,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cluster/feed"
+	"vigie/watchlist/feed"
 )
 
 // TestE2EPartnerRestore: a cluster that was restored from a backup has its partners, asks

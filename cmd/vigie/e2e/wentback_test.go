@@ -18,7 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cluster/feed"
+	"vigie/watchlist/feed"
 )
 
 // takeSnapshot copies the stopped home's folder. putBack leaves the home stopped, with that copy and without links.

@@ -15,7 +15,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/watchlist"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 // reportsPerRequest is how many lines an import of documents sends in one request.

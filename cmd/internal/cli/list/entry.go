@@ -20,7 +20,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/hint"
 	"vigie/watchlist"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 // EntryCmd returns the command 'vigie entry'.

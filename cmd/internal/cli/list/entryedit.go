@@ -18,7 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 	"vigie/watchlist/plaintext"
 )
 

@@ -9,8 +9,8 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/importer"
-	"vigie/internal/entrytest"
 	"vigie/watchlist"
+	"vigie/watchlist/list/entrytest"
 )
 
 // makeAnswer returns an entry as a node sends it. The editable fields come from importer.EntryInput, which has its own guard.

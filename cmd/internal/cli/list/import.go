@@ -18,7 +18,7 @@ import (
 	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/importer"
 	"vigie/watchlist"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 // ImportCmd returns the command 'vigie import'.

@@ -10,7 +10,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/hint"
 	"vigie/watchlist"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 // recognise connects the list with the entries that its persons have already, and notes who is gone.

@@ -16,7 +16,7 @@ import (
 	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/importer"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )

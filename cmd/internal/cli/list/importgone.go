@@ -13,7 +13,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/hint"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 // goneEntry is an entry whose person has left the list.

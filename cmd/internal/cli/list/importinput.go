@@ -9,7 +9,7 @@ import (
 
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/hint"
-	"vigie/watchlist/exportfile"
+	"vigie/watchlist/list/exportfile"
 	"vigie/watchlist/sheet"
 )
 

@@ -16,7 +16,7 @@ import (
 	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/importer"
 	"vigie/watchlist"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 // journalPath returns the path of an input file's journal.

@@ -12,7 +12,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/importer"
 	"vigie/watchlist"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 // linePhoto is the n-th photo of a line, counted from 1.

@@ -15,7 +15,7 @@ import (
 	"vigie/cmd/internal/engine"
 	"vigie/cmd/internal/importer"
 	"vigie/watchlist"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 func TestMain(m *testing.M) {

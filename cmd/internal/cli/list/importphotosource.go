@@ -12,7 +12,7 @@ import (
 	"golang.org/x/text/encoding/charmap"
 
 	"vigie/cmd/internal/cli"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 // photoSource is the folder or zip file that holds a list's photos. The zero value has none.

@@ -12,7 +12,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/watchlist"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 // exitHeld is the exit status of an import in which nothing is wrong, but rows wait for an answer.

@@ -13,7 +13,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/hint"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 	"vigie/watchlist/roster"
 )
 

@@ -20,7 +20,7 @@ import (
 	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/importer"
 	"vigie/watchlist"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 const (

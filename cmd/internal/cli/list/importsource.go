@@ -11,7 +11,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/hint"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 func (im *importRun) fetchSettings(ctx context.Context, source string) (*client.SourceSettings, error) {

@@ -12,7 +12,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/owncert"
-	"vigie/internal/period"
+	"vigie/watchlist"
 )
 
 // ConfigCmd returns the command 'vigie config'.
@@ -42,7 +42,7 @@ func ConfigCmd(env *cli.Env) *cobra.Command {
 			} else if err != nil {
 				return err
 			}
-			if warning := period.WarnOfRetention(c.Retention.Ended.Std()).English; warning != "" {
+			if warning := watchlist.WarnOfRetention(c.Retention.Ended.Std()).English; warning != "" {
 				env.Note("warning: %s", warning)
 			}
 			plain, err := configAsMap(c)

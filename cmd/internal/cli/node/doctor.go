@@ -23,7 +23,6 @@ import (
 	"vigie/cmd/internal/hint"
 	"vigie/index/face/kernel"
 	"vigie/internal/address"
-	"vigie/internal/period"
 	"vigie/matcher/face"
 	"vigie/matcher/face/dlib"
 	"vigie/matcher/face/onnx"
@@ -114,7 +113,7 @@ func (d *doctor) run(ctx context.Context) {
 
 // checkConfig warns if other users may change the file, which names the keys and ports.
 func (d *doctor) checkConfig(c *config.Config) {
-	if warning := period.WarnOfRetention(c.Retention.Ended.Std()).English; warning != "" {
+	if warning := watchlist.WarnOfRetention(c.Retention.Ended.Std()).English; warning != "" {
 		d.warn("retention", "correct it on all nodes, and restart them", "%s", warning)
 	}
 	st, err := os.Stat(c.Path())

@@ -7,9 +7,9 @@ import (
 	"golang.org/x/mod/semver"
 
 	"vigie/api/client"
-	"vigie/cluster/feed"
 	"vigie/cmd/internal/cli"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // oldestVersion is the oldest release that works beside this one. Built without a number, it calls itself oldestCommit.

@@ -12,13 +12,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cluster"
-	"vigie/cluster/feed"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/pki"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/hint"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // JoinCmd returns the command 'vigie join'.

@@ -14,10 +14,10 @@ import (
 	"golang.org/x/mod/sumdb/note"
 
 	"vigie/api/client"
-	"vigie/cluster/feed"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/hint"
 	"vigie/watchlist"
+	"vigie/watchlist/feed"
 )
 
 // CountryCmd returns the command 'vigie country'.

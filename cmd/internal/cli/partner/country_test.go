@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/mod/sumdb/note"
 
-	"vigie/cluster/feed"
+	"vigie/watchlist/feed"
 )
 
 // TestLeaveOut: a request without one online key revokes that and no other.

@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/cluster/feed"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/hint"
+	"vigie/watchlist/feed"
 )
 
 // maxRequestBytes is how much of a courier's file goes into one request, unless a single part is longer.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/cluster/feed"
+	"vigie/watchlist/feed"
 )
 
 // TestSplitFeed: each piece of a long file can be read without the others.

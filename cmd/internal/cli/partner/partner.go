@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/cluster/feed"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/hint"
+	"vigie/watchlist/feed"
 )
 
 // PartnerCmd returns the command 'vigie partner'.

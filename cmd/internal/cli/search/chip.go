@@ -12,7 +12,6 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/hint"
-	"vigie/watchlist/chip"
 	"vigie/watchlist/mrz"
 )
 
@@ -42,7 +41,7 @@ data does not prove that the document is genuine.`,
 			req.Chip = client.ChipInput{Dg1: files["DG1"], Dg2: files["DG2"], AcceptErrors: f.acceptErrors}
 			if len(photos) > 0 && len(req.Chip.Dg2) > 0 {
 				// The probe part of a form is too small for some DG2 files, so the portrait travels as a photo.
-				portrait, err := chip.ReadDG2(req.Chip.Dg2)
+				portrait, err := mrz.ReadDG2(req.Chip.Dg2)
 				if err != nil {
 					return fmt.Errorf("DG2: %w", err)
 				}
@@ -110,7 +109,7 @@ func (files chipFiles) addFile(path string, named bool) error {
 	if err != nil {
 		return err
 	}
-	switch group := chip.Identify(content); {
+	switch group := mrz.IdentifyChipFile(content); {
 	case group == "" && named:
 		return hint.Wrap(errors.New(path+" is no data group of a chip"), "Give DG1 and DG2 in binary, as the reader saved them.")
 	case files[group] != nil:
@@ -128,5 +127,5 @@ func readChipFile(path string) ([]byte, error) {
 		return nil, err
 	}
 	defer file.Close()
-	return io.ReadAll(io.LimitReader(file, chip.MaxBytes+1))
+	return io.ReadAll(io.LimitReader(file, mrz.MaxChipBytes+1))
 }

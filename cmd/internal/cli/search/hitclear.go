@@ -15,7 +15,7 @@ import (
 	"vigie/cmd/internal/hint"
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
-	"vigie/watchlist/listfile"
+	"vigie/watchlist/list/listfile"
 )
 
 // clearFlags holds the flags of 'vigie hit clear'.

@@ -1,2 +1,0 @@
-// Package homeaddress lets a linked edge post follow the addresses of its home.
-package homeaddress

@@ -1,0 +1,52 @@
+package feed_test
+
+import (
+	"slices"
+	"testing"
+
+	"vigie/watchlist/feed"
+	"vigie/watchlist/sharing"
+)
+
+// TestObjectsNeedGrantAndVersion: whoever lacks either gets the very leaf of an entry without objects.
+func TestObjectsNeedGrantAndVersion(t *testing.T) {
+	const toPost = feed.ID("SEN/post/kidira/0123456789abcdef")
+	post, partner := sharing.Recipient{Kind: sharing.Post, Country: "SEN"}, sharing.Recipient{Kind: sharing.Partner, Country: "MLI"}
+	for name, c := range map[string]struct {
+		id                feed.ID
+		to                sharing.Recipient
+		version           uint8
+		granted, withheld sharing.Groups
+		want              bool
+	}{
+		"a post":           {toPost, post, feed.BodiesV3, 0, 0, true},
+		"an older post":    {toPost, post, feed.BodiesV2, 0, 0, false},
+		"a partner":        {testFeed, partner, feed.BodiesV3, sharing.Identity | sharing.Objects, 0, true},
+		"an older partner": {testFeed, partner, feed.BodiesV2, sharing.Whole, 0, false},
+		"an older grant":   {testFeed, partner, feed.BodiesV3, sharing.All, 0, false},
+		"a caveat":         {testFeed, partner, feed.BodiesV3, sharing.Whole, sharing.Objects, false},
+	} {
+		policy := &sharing.Policy{
+			Owner: "SEN", Grants: []sharing.Grant{{To: partner, Groups: c.granted}},
+			Caveats: []sharing.CaveatRule{{Caveat: "police use", Withhold: c.withheld}},
+		}
+		salts, err := feed.NewSalts(c.id, 1, make([]byte, feed.SecretSize))
+		if err != nil {
+			t.Fatal(err)
+		}
+		e, publisher := fullEntry(), feed.NewPublisher(c.to, salts).WithBodies(c.version)
+		published, _, _ := publisher.Entry(policy, e, nil, false, 1, testTime)
+		served, err := published.Keep().Item(e, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, err := feed.Ratchet{Feed: c.id}.OpenItem(served)
+		if err != nil || !slices.Equal(got.Hash, published.Hash) || slices.Equal(got.Entry.Objects, e.Objects) != c.want {
+			t.Fatalf("%s got %+v, %v", name, got.Entry, err)
+		}
+		e.Objects = nil
+		if bare, _, _ := publisher.Entry(policy, e, nil, false, 1, testTime); slices.Equal(bare.Hash, got.Hash) == c.want {
+			t.Errorf("%s: the leaf does not depend on the objects as it should", name)
+		}
+	}
+}

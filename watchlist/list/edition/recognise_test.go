@@ -1,0 +1,157 @@
+package edition
+
+import (
+	"fmt"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+
+	"vigie/watchlist"
+	"vigie/watchlist/list/listfile"
+	"vigie/watchlist/list/takenoff"
+)
+
+// parse reads persons written as "name,birth,document,reference,state" and separated by semicolons.
+func parse(text string) (all []listfile.Identity) {
+	for i, one := range strings.Split(text, ";") {
+		f := strings.Split(one+",,,,", ",")
+		all = append(all, listfile.Identity{
+			Line: i + 1, Name: f[0], Birth: f[1], Documents: strings.Fields(f[2]), CaseReference: f[3], OwnCase: f[3] != "", State: f[4],
+		})
+	}
+	return all
+}
+
+func TestRecognise(t *testing.T) {
+	const man = "Ali Xa,1980-03-04,A0123456,"
+	const stays = ";Omar Zy,1970-02-03"
+	for _, c := range []struct{ what, storedAs, stored, name, file, want string }{
+		{"birth corrected", "l", "Ali Xa,1980-03-04", "l", "XA Ali,1981-03-04", "1=a edition"},
+		{"name corrected", "l", "Ali Xarr,1980-03-04", "l", "Ali Xar,1980-03-04", "1=a edition"},
+		{"by the document", "l", "Ali Xa,1980-03-04,A0123456", "l", "Aly Ibou Xa,1975,A0123456", "1=a edition"},
+		{"a twin is another", "l", "Assane Xa,1980-03-04" + stays, "l", "Ousseynou Xa,1980-03-04" + stays, "2=b edition, a absent"},
+		{
+			"a twin in the same case", "l", "Assane Xa,1980-03-04,,R1" + stays, "l", "Ousseynou Xa,1980-03-04,,R1" + stays,
+			"1=a maybe_listed, 2=b edition, a unsure",
+		},
+		{
+			"twins respelt", "l", "Assane Cissokho,1980,,R1;Ousseynou Cissokho,1980,,R1" + stays,
+			"l", "Usseynu Sisoko,1980,,R1;Asan Sisoko,1980,,R1" + stays,
+			"1=b maybe_listed, 2=a maybe_listed, 3=c edition, a unsure, b unsure",
+		},
+		{
+			"one year in a large case", "l", "Ali Xa,1980,,R1", "l", "Awa Xo,1980,,R1" + strings.Repeat(";Omar Zy,1970,,R1", maxSmallCase),
+			"a unsure",
+		},
+		{"a brother", "l", "Amadou Xa,1980-03-04,,R1" + stays, "l", "Mamadou Xa,1983-07-02,,R1" + stays, "2=b edition, a absent"},
+		{"a brother's near birth", "l", "Ali Xa,1980-03-04,,R1" + stays, "l", "Omar Xa,1982-03-04,,R1" + stays, "2=b edition, a absent"},
+		{"a stranger's birthday", "l", "Ali Xa,1980-03-04,,R1" + stays, "l", "Awa Xo,1980-03-04,,R2" + stays, "2=b edition, a absent"},
+		{
+			"respelt, with a fuller birth", "l", "Ali Cissokho,1980,,R1" + stays, "l", "Ali Sissoko,1980-03-04,,R1" + stays,
+			"1=a maybe_listed, 2=b edition, a unsure",
+		},
+		{"held", "l", "Ali Xa,1980-03-04", "l", "Ali Xa,1980-03-04,,,held", "a unsure"},
+		{"a namesake is another", "l", "Ali Xa,1980-03-04" + stays, "l", "Ali Xa,1992-11-20" + stays, "2=b edition, a absent"},
+		{"a reference used again", "l", "Ali Xa,1980-03-04,,R1" + stays, "l", "Awa Xo,1990-05-06,,R1" + stays, "2=b edition, a absent"},
+		{"closed", "l", "Ali Xa,1980-03-04", "l", "Ali Xa,1980-03-04,,,closed", "a closed"},
+		{"an unread row", "l", "Ali Xa,1980-03-04" + stays, "l", ",,,,rejected" + stays, "2=b edition, a unsure"},
+		{"the wrong file", "l", "Ali Xa,1980-03-04", "l", "Awa Xo,1990-05-06", "a unsure"},
+		{"another list's", "k", "Ali Xa,1980-03-04" + stays, "l", "Ali Xa,1980-03-04", "1=a listed"},
+		{"another case", "", "Ali Xa,1980-03-04,,R1", "", "Ali Xa,1980-03-04,,R2", "1=a other_case"},
+		{"another list's warrant", "k", man + "R1", "l", man + "R2", "1=a other_warrant"},
+		{"two warrants", "l", man + "R1;" + man + "R2", "l", man + "R2;" + man + "R1", "1=b edition, 2=a edition"},
+		{"one of two is absent", "l", man + "R1;" + man + "R2", "l", man + "R2", "1=b edition, a absent"},
+		{"one ends as another begins", "l", man + "R1", "l", man + "R2;" + man + "R1,closed", "a closed"},
+		{"case corrected", "l", man + "R1", "l", man + "R2", "1=a edition"},
+		{"a namesake of two warrants", "k", man + "R1;" + man + "R2", "l", "Ali Xa,1980-03-04,,R3", "1=a other_case"},
+		{"no case, beside two warrants", "k", man + "R1;" + man + "R2", "", man, "1=a listed"},
+		{"a register's day", "", "Ali Xa,1980-01-01,,R1", "", "Ali Xa,1980-01-01,,R2", ""},
+		{
+			"named later", "", "Ali Xa,1980-03-04" + stays + ";Awa Xo", "l", "Ali Xa,1980-03-04" + stays,
+			"1=a edition, 2=b edition, c absent",
+		},
+		{
+			"never named", "", "Xa,1980,,1;Xb,1981,,2;Xc,1982,,3;Xd,1983,,4", "", "Xa,1980,,1;Xb,1981,,2;Xc,1982,,3",
+			"1=a edition, 2=b edition, 3=c edition, d absent",
+		},
+	} {
+		var stored []*Stored
+		for i, id := range parse(c.stored) {
+			stored = append(stored, &Stored{Identity: id, ID: watchlist.EntryID(rune('a' + i)), Batch: "first"})
+			if c.storedAs != "" {
+				stored[i].Source = watchlist.Source{Format: watchlist.SourceOffice, ID: c.storedAs}
+			}
+		}
+		matches, gone := Recognise(parse(c.file), stored, &takenoff.Index{}, c.name, false)
+		var got []string
+		for _, m := range matches {
+			got = append(got, fmt.Sprintf("%d=%s %s", m.Line, m.Entry, m.Relation))
+		}
+		for _, g := range gone {
+			got = append(got, string(g.ID)+" "+g.Reason)
+		}
+		if strings.Join(got, ", ") != c.want {
+			t.Errorf("%s: %q, want %q", c.what, got, c.want)
+		}
+	}
+}
+
+func TestTakenOffForOneCase(t *testing.T) {
+	list := watchlist.Source{Format: watchlist.SourceOffice, ID: "l"}
+	lifted := &watchlist.Entry{
+		ID: "x", Status: watchlist.StatusWithdrawn, Names: []watchlist.Name{{Full: "Ali Xa"}}, CaseReference: "R1", Source: list,
+	}
+	index := takenoff.NewIndex(nil, lifted.Origin, list)
+	index.Add(lifted.ID, takenoff.Digest(nil, lifted, nil, nil))
+	stored := []*Stored{{Identity: parse("Omar Zy,1970-02-03,,S1")[0], ID: "a", Source: list}}
+	for file, want := range map[string]string{
+		"Ali Xa,,,R1": "withdrawn", "Ali Xa": "withdrawn",
+		"Ali Xa,,,R2;Omar Zy,1970-02-03,,S1": "new_case", "Ali Xa,,,R2;Omar Zy,1970-02-03,,S2": "withdrawn",
+	} {
+		if matches, _ := Recognise(parse(file), stored, index, "l", false); matches[0].Relation != want {
+			t.Errorf("%s: %+v, want %s", file, matches, want)
+		}
+	}
+}
+
+// timePlan reads a list and recognises its persons among as many entries, of which every tenth has another year of birth.
+func timePlan(b *testing.B, rows int) time.Duration {
+	var file strings.Builder
+	var stored []*Stored
+	file.WriteString("Nom;Prénom;Né le;Dossier;Observations\n")
+	for i := range rows {
+		surname := "X" + strings.Map(func(r rune) rune { return r - '0' + 'A' }, fmt.Sprint(i))
+		fmt.Fprintf(&file, "%s;Omar;%d-05-14;D-%d;vu au quai %[3]d\n", surname, 1980+min(i%10, 1), i)
+		id := listfile.Identity{Name: "Omar " + surname, Birth: "1981-05-14", CaseReference: fmt.Sprint("D-", i)}
+		stored = append(stored, &Stored{Identity: id, Source: watchlist.Source{Format: watchlist.SourceOffice, ID: "l"}})
+	}
+	opt := listfile.Options{Source: "l", Set: map[string]string{
+		"category": "smuggler", "action": "locate", "legal_basis": "warrant", "offence": "smuggling", "expires_at": "2029-12-31",
+	}}
+	opt.Today = time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC)
+	runtime.GC()
+	begin := time.Now()
+	list, err := listfile.ReadEntries([]byte(file.String()), opt)
+	if err != nil {
+		b.Fatal(err)
+	}
+	matches, _ := Recognise(list.Identities(), stored, &takenoff.Index{}, "l", false)
+	if list.ApplyMatches(matches); len(matches) != rows {
+		b.Fatalf("%d of %d persons were recognised", len(matches), rows)
+	}
+	return time.Since(begin)
+}
+
+func BenchmarkPlan(b *testing.B) {
+	var small, large time.Duration
+	for b.Loop() {
+		// One short run is too noisy to divide by, so the long one stands amid ten of them.
+		for i := range 10 {
+			if small += timePlan(b, 10_000) / 10; i == 4 {
+				large += timePlan(b, 100_000)
+			}
+		}
+	}
+	b.ReportMetric(float64(large)/float64(small), "100k/10k")
+}

@@ -1,0 +1,18 @@
+package watchlist
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestEachLanguageNamesTheWholeTime(t *testing.T) {
+	const span = ". (1970-01-01 00:01 – 1970-01-01 00:03 UTC)"
+	for kind := range words {
+		a := Loss{Kind: kind, From: 90_000, Until: 150_000}.Describe()
+		for _, text := range []string{a.French, a.English, a.Portuguese} {
+			if !strings.HasSuffix(text, span) {
+				t.Errorf("%s: %q", kind, text)
+			}
+		}
+	}
+}

@@ -1,0 +1,53 @@
+package watchlist
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"strconv"
+	"time"
+)
+
+const (
+	day  = 24 * time.Hour
+	year = 365 * day
+	// longest keeps a period far from the overflow of time.Duration.
+	longest = 200 * year
+	// shortestPlausible is the least retention that leaves time to notice a wrong ending.
+	shortestPlausible = 7 * day
+)
+
+var daysOrYears = regexp.MustCompile(`^(\d+)([dy])$`)
+
+// ParsePeriod reads a whole number of days or years, such as 30d or 5y, or whatever time.ParseDuration reads. A year has 365 days.
+func ParsePeriod(text string) (time.Duration, error) {
+	found := daysOrYears.FindStringSubmatch(text)
+	if found == nil {
+		return time.ParseDuration(text)
+	}
+	unit := day
+	if found[2] == "y" {
+		unit = year
+	}
+	count, err := strconv.ParseInt(found[1], 10, 64)
+	if err != nil || count > int64(longest/unit) {
+		return 0, errors.New("longer than 200 years")
+	}
+	return time.Duration(count) * unit, nil
+}
+
+// WarnOfRetention says what an implausibly short retention.ended will erase. For any other, the advice is empty.
+func WarnOfRetention(ended time.Duration) Advice {
+	if ended == 0 || ended >= shortestPlausible {
+		return Advice{}
+	}
+	hours := int(ended.Hours())
+	return Advice{
+		French: fmt.Sprintf("retention.ended efface pour de bon chaque fiche, avec ses photos et son historique, dès %d h après sa fin. "+
+			"L'unité m désigne des minutes : écrivez 30d pour des jours, ou 5y pour des années.", hours),
+		English: fmt.Sprintf("retention.ended erases each entry for good, with its photos and history, as early as %d h after its end. "+
+			"The unit m means minutes: write 30d for days, or 5y for years.", hours),
+		Portuguese: fmt.Sprintf("retention.ended apaga de vez cada ficha, com as fotos e o histórico, logo %d h após o seu fim. "+
+			"A unidade m significa minutos: escreva 30d para dias, ou 5y para anos.", hours),
+	}
+}

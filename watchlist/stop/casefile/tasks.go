@@ -1,0 +1,76 @@
+package casefile
+
+import (
+	"cmp"
+	"slices"
+
+	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
+)
+
+// TaskKind says what an owner has to do.
+type TaskKind string
+
+// The kinds of task.
+const (
+	// TaskHeldTwice asks to have the posts find out which of two travellers is the wanted person.
+	TaskHeldTwice TaskKind = "held_twice"
+	// TaskCallPost asks to tell a post whether to keep its traveller.
+	TaskCallPost TaskKind = "call_post"
+	// TaskListAgain asks to list somebody again whose alert was closed as executed on another, or on a man who is free again.
+	TaskListAgain TaskKind = "list_again"
+	// TaskEscaped asks to check an entry after its person has fled.
+	TaskEscaped TaskKind = "escaped"
+	// TaskEndOrKeep asks to end an entry after an arrest, or to keep it by a new assessment.
+	TaskEndOrKeep TaskKind = "end_or_keep"
+)
+
+var urgency = []TaskKind{TaskHeldTwice, TaskCallPost, TaskListAgain, TaskEscaped, TaskEndOrKeep}
+
+// IsUrgent reports whether somebody who may be innocent is kept until the task is done.
+func (k TaskKind) IsUrgent() bool { return k == TaskHeldTwice || k == TaskCallPost }
+
+// Task is one thing to do about one stop and one warrant.
+type Task struct {
+	Kind TaskKind
+	Stop *Stop
+}
+
+// ListTasks returns the tasks that follow from a stop itself.
+func (s *Stop) ListTasks(now int64) (kinds []TaskKind) {
+	e := s.Alert.Entry
+	if s.IsHeldTwice {
+		kinds = append(kinds, TaskHeldTwice)
+	}
+	if s.CallsOwner {
+		kinds = append(kinds, TaskCallPost)
+	}
+	isUnread := e != nil && s.Alert.Ended == "" && e.UpdatedAt < s.knownAt && s.IsRecent(watchlist.WatchHit, now)
+	if s.Outcome == Escaped && isUnread {
+		kinds = append(kinds, TaskEscaped)
+	}
+	if s.IsArrest && e != nil && lifecycle.AwaitsOwner(s.At, e, now) {
+		kinds = append(kinds, TaskEndOrKeep)
+	}
+	return kinds
+}
+
+func (c *Case) addTasks(now int64) {
+	for _, s := range c.Stops {
+		for _, kind := range s.ListTasks(now) {
+			c.Tasks = append(c.Tasks, Task{kind, s})
+		}
+	}
+	slices.SortStableFunc(c.Tasks, func(a, b Task) int { return cmp.Compare(slices.Index(urgency, a.Kind), slices.Index(urgency, b.Kind)) })
+}
+
+// makeRelisting returns the task of a note. The note outlasts its record, so it makes a stop of its own.
+func makeRelisting(note lifecycle.RuledOut, alert lifecycle.Alert) Task {
+	s := &Stop{ID: note.Record, Alert: alert, Post: note.Post, Ticket: note.Ticket, Since: note.At, At: note.At, Outcome: RuledOut}
+	if note.Escaped {
+		s.Outcome = Escaped
+	} else if note.IsFree {
+		s.Outcome = Released
+	}
+	return Task{TaskListAgain, s}
+}
