@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/api/apitest"
 	"vigie/api/auth"
 	"vigie/api/internal/request"
-	"vigie/internal/apisweep"
 	"vigie/watchlist"
 )
 
@@ -33,7 +33,7 @@ func FuzzRequests(f *testing.F) {
 		f.Fatal(err)
 	}
 	w.keys[admin.ID] = watchlist.APIKey{ID: admin.ID, SecretHash: admin.Hash(), Role: watchlist.RoleAdministrator}
-	for i, seed := range apisweep.ListSeeds() {
+	for i, seed := range apitest.ListSeeds() {
 		op := i
 		if seed.Operation != "" {
 			op = slices.IndexFunc(keys, func(key string) bool { return s.pipeline.Operations[key].ID == seed.Operation })
@@ -56,7 +56,7 @@ func FuzzRequests(f *testing.F) {
 		req.Header.Set("Authorization", "Bearer "+admin.String())
 		rec := httptest.NewRecorder()
 		s.Handler().ServeHTTP(rec, req)
-		if apisweep.IsFault(rec.Code) {
+		if apitest.IsFault(rec.Code) {
 			t.Errorf("%s %s: %d %s", method, req.URL, rec.Code, rec.Body)
 		}
 	})

@@ -9,14 +9,14 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/api/apitest"
 	"vigie/api/internal/request"
-	"vigie/internal/apisweep"
 	"vigie/watchlist"
 )
 
 func leaks(t *testing.T, what, text string) {
 	t.Helper()
-	apisweep.CheckNotRepeated(t, what, text)
+	apitest.CheckNotRepeated(t, what, text)
 }
 
 // TestNothingSentIsRepeated sends planted values through every gate and looks
@@ -29,7 +29,7 @@ func TestNothingSentIsRepeated(t *testing.T) {
 	}
 	for key, op := range r.s.pipeline.Operations {
 		method, path, _ := strings.Cut(key, " ")
-		for i, b := range apisweep.ListPlantedBodies() {
+		for i, b := range apitest.ListPlantedBodies() {
 			kinds := op.Consumes
 			if len(kinds) == 0 {
 				kinds = []string{request.MediaJSON}
@@ -37,11 +37,11 @@ func TestNothingSentIsRepeated(t *testing.T) {
 			for _, kind := range kinds {
 				a := ask{method: method, path: samplePath.Replace(path), role: admin, body: b, kind: kind, header: map[string]string{"If-Match": `"1"`, "Accept": "*/*"}}
 				if kind == request.MediaMultipart {
-					a.kind += "; boundary=" + apisweep.PlantedName
+					a.kind += "; boundary=" + apitest.PlantedName
 				}
 				rec := r.do(a)
 				leaks(t, fmt.Sprintf("%s with body %d", op.ID, i), rec.Body.String()+fmt.Sprint(rec.Header()))
-				if apisweep.IsFault(rec.Code) {
+				if apitest.IsFault(rec.Code) {
 					t.Errorf("%s with body %d: %d %s", op.ID, i, rec.Code, rec.Body)
 				}
 			}
@@ -62,13 +62,13 @@ func TestNothingSentIsRepeated(t *testing.T) {
 func spoilPath(t *testing.T, r *rig, method, path string) {
 	t.Helper()
 	bad := samplePath.Replace(strings.NewReplacer(":entry", "PLANTED-DIALLO", ":face", "ZZ9PLANT", ":user", "ZZ9PLANT", ":key", "ZZ9PLANT", ":member", "ZZ9PLANT", ":batch", "..ZZ9PLANT").Replace(path))
-	for _, query := range apisweep.ListPlantedQueries() {
-		a := ask{method: method, path: bad + "?" + query, role: admin, header: apisweep.MakePlantedHeaders()}
+	for _, query := range apitest.ListPlantedQueries() {
+		a := ask{method: method, path: bad + "?" + query, role: admin, header: apitest.MakePlantedHeaders()}
 		rec := r.do(a)
 		leaks(t, method+" "+path+" spoilt", rec.Body.String()+fmt.Sprint(rec.Header()))
 	}
 	rec := httptest.NewRecorder()
-	r.s.Handler().ServeHTTP(rec, r.request(ask{method: method, path: bad, token: apisweep.PlantedCredential}))
+	r.s.Handler().ServeHTTP(rec, r.request(ask{method: method, path: bad, token: apitest.PlantedCredential}))
 	leaks(t, method+" "+path+" with a bad key", rec.Body.String())
 }
 
@@ -79,10 +79,10 @@ func TestLeakDetectorWorks(t *testing.T) {
 	r := newRig(t)
 	id := r.enrolled(map[string]any{"names": []any{map[string]any{"kind": "primary", "full": "PLANTED-DIALLO"}}})
 	rec := r.want(200, ask{method: "GET", path: "/v1/entries/" + id, role: admin})
-	if !strings.Contains(rec.Body.String(), apisweep.PlantedName) {
+	if !strings.Contains(rec.Body.String(), apitest.PlantedName) {
 		t.Fatal("the entry's name was not found in its own answer")
 	}
-	if !bytes.Contains([]byte(base64.StdEncoding.EncodeToString([]byte("PLANTEDPHOTO"))), []byte(apisweep.PlantedPhoto)) {
+	if !bytes.Contains([]byte(base64.StdEncoding.EncodeToString([]byte("PLANTEDPHOTO"))), []byte(apitest.PlantedPhoto)) {
 		t.Fatal("the planted photo is not what the requests hold")
 	}
 	leaks(t, "the log of a read", r.log.String())

@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/api/apitest"
 	"vigie/api/auth"
 	"vigie/api/internal/request"
-	"vigie/internal/apisweep"
 	"vigie/watchlist"
 )
 
-var everyone = apisweep.ListRoles()
+var everyone = apitest.ListRoles()
 
 var samplePath = strings.NewReplacer(
 	":entry", "SEN-0192f0c1-3333-7abc-8def-0123456789ab", ":face", "0192f0c1-4444-7abc-8def-0123456789ab",
@@ -27,7 +27,7 @@ func TestRoleMatrix(t *testing.T) {
 		t.Fatalf("the matrix lacks %d roles", d)
 	}
 	for key, op := range r.s.pipeline.Operations {
-		allowed, listed := apisweep.FindRoles(op.ID)
+		allowed, listed := apitest.FindRoles(op.ID)
 		if !listed {
 			t.Errorf("%s is not in the matrix", op.ID)
 			continue

@@ -19,7 +19,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // unsized hides a body's length, so that it is sent without one.
@@ -118,7 +118,7 @@ func TestOversizeBodyFromCurl(t *testing.T) {
 // TestPhotoSizesInTheContract: what the text promises is what the caps let
 // through.
 func TestPhotoSizesInTheContract(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	doc := contractDoc(t)
 	for path, caps := range map[string][]string{

@@ -9,8 +9,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/disk"
-	"vigie/cluster/internal/replica"
+	"vigie/cluster/replica"
+	"vigie/cluster/store/disk"
 	"vigie/watchlist"
 )
 

@@ -3,13 +3,13 @@ package cluster
 import (
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // TestMovedVoterIsNeededForQuorum: the leader comes back at another address while a third voter is down. The voter that
 // stayed has the longer log, so it alone can be elected, and it must find the one that moved without a leader's help.
 func TestMovedVoterIsNeededForQuorum(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	mover := c.leader()

@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"vigie/cluster/internal/rotation"
-	"vigie/cluster/pki"
-	"vigie/cluster/transport"
-	"vigie/internal/testsize"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/member/transport"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -15,7 +15,7 @@ import (
 // while entries are written; a node that was away comes back by itself, and neither the old
 // key nor a certificate of the old authority opens anything.
 func TestKeysByWhichNodesKnowEachOther(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	leader := c.leader()
@@ -125,7 +125,7 @@ func (c *testCluster) replaced() {
 // TestAwayHalfway: a node that knows both authorities and has a certificate of the one that was
 // ended while it was away comes back by itself.
 func TestAwayHalfway(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	leader := c.leader()
@@ -153,7 +153,7 @@ func TestAwayHalfway(t *testing.T) {
 
 // TestAuthorityThatHasEnded: no member, whatever it tells, brings it back.
 func TestAuthorityThatHasEnded(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader().node
@@ -174,7 +174,7 @@ func TestAuthorityThatHasEnded(t *testing.T) {
 // TestCertificateOfANodeBehind: it stays the next authority's, since the others may have ended
 // the one in force by now.
 func TestCertificateOfANodeBehind(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader().node

@@ -5,9 +5,9 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"vigie/cluster/blob"
-	"vigie/cluster/internal/replica"
 	"vigie/cluster/registry"
+	"vigie/cluster/replica"
+	"vigie/cluster/store/blob"
 	"vigie/watchlist"
 )
 

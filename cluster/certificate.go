@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
 )
 
 // APICertificate makes a server certificate for the REST API, signed by the

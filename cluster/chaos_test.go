@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -19,7 +19,7 @@ import (
 // off and stopped in turn. Afterwards every acknowledged entry is on every node,
 // an entry refused for certain is on none, and the states are equal.
 func TestAcknowledgedWritesSurviveFaults(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, func(cfg *Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs, cfg.SnapshotInterval = 50, 20, 50*time.Millisecond

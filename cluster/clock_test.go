@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/pki"
-	"vigie/internal/testsize"
+	"vigie/cluster/member/pki"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -81,7 +81,7 @@ func dayOf(at time.Time) watchlist.PartialDate {
 
 // TestVotersWitnessEachOther: two wrong clocks don't outvote one that has run on, but three that agree end the doubt.
 func TestVotersWitnessEachOther(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	var next atomic.Int64
 	skew := make([]atomic.Int64, 3)

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -100,7 +100,7 @@ func TestLeaderStops(t *testing.T) {
 }
 
 func TestLeaderCutOff(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	old := c.leader()
@@ -159,7 +159,7 @@ func TestConcurrentFailoverKeepsAWriteIdempotent(t *testing.T) {
 }
 
 func TestIsolatedNodeGoesOnReading(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.leader().mustPut(1)
@@ -189,7 +189,7 @@ func TestIsolatedNodeGoesOnReading(t *testing.T) {
 }
 
 func TestRestartKeepsEverything(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.nodes[0]
@@ -214,7 +214,7 @@ func TestRestartKeepsEverything(t *testing.T) {
 }
 
 func TestAddressChange(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	n := c.followers()[0]
@@ -232,7 +232,7 @@ func TestAddressChange(t *testing.T) {
 }
 
 func TestFiveNodesLoseTwo(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 5, nil)
 	c.leader().mustPut(1)
@@ -246,7 +246,7 @@ func TestFiveNodesLoseTwo(t *testing.T) {
 }
 
 func TestLateJoinerGetsSnapshot(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 1, func(cfg *Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs, cfg.SnapshotInterval = 20, 5, 20*time.Millisecond

@@ -5,9 +5,9 @@ import (
 	"os"
 	"testing"
 
-	"vigie/cluster/internal/datadir"
 	"vigie/cluster/registry"
-	"vigie/internal/testsize"
+	"vigie/cluster/store/datadir"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -62,7 +62,7 @@ func must(t testing.TB, err error) {
 // writes and linearizable reads, flags its answers and does not go on leading; the
 // others go on.
 func TestDivergedNodeStops(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.write(1)

@@ -12,15 +12,14 @@ import (
 	"github.com/hashicorp/raft"
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/cluster/blob"
-	"vigie/cluster/disk"
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/nodetime"
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/seam"
-	"vigie/cluster/internal/wallclock"
-	"vigie/cluster/seal"
-	"vigie/cluster/transport"
+	"vigie/cluster/clock"
+	"vigie/cluster/member/transport"
+	"vigie/cluster/replica"
+	"vigie/cluster/seam"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/datadir"
+	"vigie/cluster/store/disk"
+	"vigie/cluster/store/seal"
 )
 
 // Profile names the timing that suits the links between the nodes.
@@ -193,7 +192,7 @@ func (c *Config) setDefaults() error {
 	c.MaxClockJump = cmp.Or(c.MaxClockJump, maxIdleTime)
 	c.MaxDowntime = cmp.Or(c.MaxDowntime, defaultMaxDowntime)
 	if c.uptime == nil && c.Seams.Uptime == nil {
-		c.boot = wallclock.ReadBootID()
+		c.boot = clock.ReadBootID()
 	}
 	if c.uptime == nil {
 		c.uptime = c.Seams.Uptime
@@ -238,6 +237,6 @@ const maxIdleTime = 400 * 24 * time.Hour
 const defaultMaxDowntime = 24 * time.Hour
 
 // describeMachine returns the machine's clocks, and how far they are believed.
-func (c *Config) describeMachine() nodetime.Machine {
-	return nodetime.Machine{Now: c.Now, Uptime: c.uptime, Boot: c.boot, MaxDowntime: c.MaxDowntime, MaxClockJump: c.MaxClockJump}
+func (c *Config) describeMachine() clock.Machine {
+	return clock.Machine{Now: c.Now, Uptime: c.uptime, Boot: c.boot, MaxDowntime: c.MaxDowntime, MaxClockJump: c.MaxClockJump}
 }

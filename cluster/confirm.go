@@ -10,9 +10,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/internal/rpc"
-	"vigie/cluster/internal/wait"
+	"vigie/cluster/member/rpc"
 	"vigie/cluster/planted"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 

@@ -8,8 +8,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/internal/offline"
-	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/upstream"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 )
 

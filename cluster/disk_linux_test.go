@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"vigie/internal/testdisk"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -56,7 +56,7 @@ func TestDiskFull(t *testing.T) {
 // onSmallDisk starts a cluster of one node on a file system of its own.
 func onSmallDisk(t *testing.T) *testCluster {
 	t.Helper()
-	mnt := testdisk.New(t, "96m", 0)
+	mnt := testkit.NewDisk(t, "96m", 0)
 	c := &testCluster{t: t, dir: mnt, net: newFabric()}
 	t.Cleanup(c.stopAll)
 	n := c.slot()

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/cluster/internal/wait"
+	"vigie/internal/wait"
 
-	"vigie/cluster/disk"
+	"vigie/cluster/store/disk"
 	"vigie/watchlist"
 )
 

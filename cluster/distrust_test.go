@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -14,7 +14,7 @@ import (
 // all others have ended. It says that its clock is to be looked at, and is not recovered: the
 // others are there.
 func TestMembersThatANodeDistrusts(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	ahead := func() time.Time { return time.Now().Add(300 * 24 * time.Hour) }
 	var wrong *testNode
@@ -41,7 +41,7 @@ func TestMembersThatANodeDistrusts(t *testing.T) {
 // TestRecoverAfterAnotherAuthority: a node that was off while the cluster's authority was replaced
 // is not recovered while the others are there.
 func TestRecoverAfterAnotherAuthority(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	away := c.followers()[0]

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/blob"
 	"vigie/cluster/internal/retention"
-	"vigie/internal/testsize"
+	"vigie/cluster/store/blob"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -18,7 +18,7 @@ import (
 // neither log nor snapshots of any node hold it, also of one with a dead clock battery, and all of
 // them start again.
 func TestErasedRecordsLeaveTheDisks(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	const behind = 40
 	c := newCluster(t, 3, func(cfg *Config) {
@@ -77,7 +77,7 @@ func TestErasedRecordsLeaveTheDisks(t *testing.T) {
 // TestRemovedPostForgets: an edge post that its home has removed rids its disk of the list,
 // although nobody tells it any more how old that is.
 func TestRemovedPostForgets(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 1, func(cfg *Config) { cfg.EraseEvery = 50 * time.Millisecond })
 	n := c.leader().node

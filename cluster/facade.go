@@ -6,18 +6,17 @@ import (
 	"crypto/x509"
 	"time"
 
-	"vigie/cluster/internal/datadir"
+	"vigie/cluster/clock"
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/localrecords"
-	"vigie/cluster/internal/nodetime"
 	"vigie/cluster/internal/photocopies"
 	"vigie/cluster/internal/referral"
-	"vigie/cluster/internal/repair"
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
-	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/upstream"
-	"vigie/cluster/internal/wallclock"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/replica/repair"
+	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -48,9 +47,9 @@ var (
 	// ErrManyEnded: more records are due to be erased than goes by itself.
 	ErrManyEnded = retention.ErrManyEnded
 	// ErrOtherDate means that the date to confirm is not the one that the node's clock shows.
-	ErrOtherDate = nodetime.ErrOtherDate
+	ErrOtherDate = clock.ErrOtherDate
 	// ErrClockJump means that the date to confirm lies further ahead than Config.MaxClockJump allows.
-	ErrClockJump = nodetime.ErrClockJump
+	ErrClockJump = clock.ErrClockJump
 	// ErrSetAside: Open found the raft log or the registry damaged and has moved it into the
 	// folder damaged. Open the node again, with new indexes: it repairs itself then. Each part is
 	// set aside once; while that lies there, further damage is an error like any other.
@@ -250,10 +249,10 @@ func (n *Node) GatherPostContacts(ctx context.Context) []watchlist.PostContact {
 	return n.upstream.GatherContacts(ctx)
 }
 
-// Now returns the time for expiry, sessions and audit events; see [nodetime.Service.Now].
+// Now returns the time for expiry, sessions and audit events; see [clock.Service.Now].
 func (n *Node) Now() time.Time { return n.clock.Now() }
 
-// TrustedTime returns this node's time in Unix milliseconds, and whether others may go by it; see [nodetime.Service.TrustedTime].
+// TrustedTime returns this node's time in Unix milliseconds, and whether others may go by it; see [clock.Service.TrustedTime].
 func (n *Node) TrustedTime() (now int64, trusted bool) { return n.clock.TrustedTime() }
 
 // ClockDoubt says whether this node's time is in doubt.
@@ -265,28 +264,28 @@ func (n *Node) CheckDay(day watchlist.PartialDate) error {
 	return err
 }
 
-// ConfirmClock ends a doubt on an administrator's word that it is the given day; see [nodetime.Service.ConfirmClock].
+// ConfirmClock ends a doubt on an administrator's word that it is the given day; see [clock.Service.ConfirmClock].
 func (n *Node) ConfirmClock(day watchlist.PartialDate) error { return n.clock.ConfirmClock(day) }
 
 // ReadClockDoubt judges this machine's clock by the trusted time noted in cfg.DataDir, as a node that starts now would. It writes nothing.
 func ReadClockDoubt(cfg Config) watchlist.ClockDoubt {
-	return nodetime.ReadDoubt(datadir.Layout(cfg.DataDir), nodetime.Machine{
-		Now: time.Now, Uptime: uptime, Boot: wallclock.ReadBootID(),
+	return clock.ReadDoubt(datadir.Layout(cfg.DataDir), clock.Machine{
+		Now: time.Now, Uptime: uptime, Boot: clock.ReadBootID(),
 		MaxDowntime: cmp.Or(cfg.MaxDowntime, defaultMaxDowntime), MaxClockJump: cmp.Or(cfg.MaxClockJump, maxIdleTime),
 	})
 }
 
-// NewToken makes a secret that lets one node join with the given role; see [membership.Service.NewToken].
+// NewToken makes a secret that lets one node join with the given role; see [member.Service.NewToken].
 func (n *Node) NewToken(ctx context.Context, role watchlist.NodeRole, ttl time.Duration) (string, error) {
 	return n.members.NewToken(ctx, role, ttl)
 }
 
-// Promote makes a nonvoter a voter; see [membership.Service.Promote].
+// Promote makes a nonvoter a voter; see [member.Service.Promote].
 func (n *Node) Promote(ctx context.Context, id watchlist.NodeID) error {
 	return n.members.Promote(ctx, id)
 }
 
-// Remove takes a node out of the cluster; see [membership.Service.Remove].
+// Remove takes a node out of the cluster; see [member.Service.Remove].
 func (n *Node) Remove(ctx context.Context, id watchlist.NodeID) error {
 	return n.members.Remove(ctx, id)
 }
@@ -298,7 +297,7 @@ func (n *Node) PrepareRemoval(
 	return n.removals.Prepare(ctx, id)
 }
 
-// TransferLeadership makes the voter to the leader, or any other voter for ""; see [membership.Service.TransferLeadership].
+// TransferLeadership makes the voter to the leader, or any other voter for ""; see [member.Service.TransferLeadership].
 func (n *Node) TransferLeadership(ctx context.Context, to watchlist.NodeID) error {
 	return n.members.TransferLeadership(ctx, to)
 }

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/wallclock"
+	"vigie/cluster/clock"
+	"vigie/cluster/store/datadir"
 )
 
 // TestAgeBridgesRestart: a node that starts alone must not present an old list
@@ -36,7 +36,7 @@ func TestAgeBridgesRestart(t *testing.T) {
 		t.Fatal(err)
 	}
 	n.start()
-	if got := n.node.Stamp().AgeMillis; got < wallclock.UnknownAge.Milliseconds() {
+	if got := n.node.Stamp().AgeMillis; got < clock.UnknownAge.Milliseconds() {
 		t.Errorf("age %d ms with a note from the future; want unknown", got)
 	}
 	n.stop()

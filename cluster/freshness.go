@@ -8,8 +8,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/wallclock"
+	"vigie/cluster/clock"
+	"vigie/cluster/store/datadir"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 )
@@ -53,12 +53,12 @@ type confirmation struct {
 
 // newFreshness reads when the last run was current. last is the time of the last
 // command in the registry, Unix milliseconds. The age at start is never
-// flattering: without a note it is the time since that command, and wallclock.UnknownAge
+// flattering: without a note it is the time since that command, and clock.UnknownAge
 // while the clock contradicts what is on the disk.
 func newFreshness(dir datadir.Layout, now func() time.Time, last int64, uptime func() time.Duration, applied func() uint64) *freshness {
 	f := &freshness{
 		path: dir.IdentityFile(datadir.CurrentFile), now: now, uptime: uptime, applied: applied, last: last, start: uptime(),
-		before: wallclock.UnknownAge,
+		before: clock.UnknownAge,
 	}
 	f.bridge()
 	return f
@@ -77,7 +77,7 @@ func (f *freshness) bridge() {
 		}
 	}
 	if noted <= wall {
-		f.start, f.before, f.told = f.uptime(), min(wallclock.UnknownAge, wallclock.Millis(wall-noted)), true
+		f.start, f.before, f.told = f.uptime(), min(clock.UnknownAge, clock.Millis(wall-noted)), true
 	}
 }
 
@@ -116,7 +116,7 @@ func (f *freshness) ahead() time.Duration {
 	if wall < f.last {
 		return 0
 	}
-	return wallclock.Millis(wall) - f.uptime()
+	return clock.Millis(wall) - f.uptime()
 }
 
 // paused is for how long this machine stood still since the list was current, if its clock was
@@ -125,8 +125,8 @@ func (f *freshness) paused() time.Duration {
 	if f.offset == 0 {
 		return 0
 	}
-	if gap := wallclock.Millis(f.now().UnixMilli()) - f.uptime() - f.offset; gap > maxUnpaused {
-		return min(gap, wallclock.UnknownAge)
+	if gap := clock.Millis(f.now().UnixMilli()) - f.uptime() - f.offset; gap > maxUnpaused {
+		return min(gap, clock.UnknownAge)
 	}
 	return 0
 }

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/wallclock"
+	"vigie/cluster/clock"
+	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 )
 
@@ -26,10 +26,10 @@ func TestAgeAtStart(t *testing.T) {
 		"note":                     {ago(10 * day), strconv.FormatInt(ago(time.Hour), 10), time.Hour},
 		"no note":                  {ago(10 * day), "", 10 * day},
 		"damaged note":             {ago(10 * day), "x", 10 * day},
-		"note from the future":     {ago(10 * day), strconv.FormatInt(ago(-time.Hour), 10), wallclock.UnknownAge},
-		"clock behind the list":    {ago(-time.Hour), strconv.FormatInt(ago(time.Hour), 10), wallclock.UnknownAge},
-		"no list yet":              {0, "", wallclock.UnknownAge},
-		"note before any calendar": {ago(day), strconv.FormatInt(-1<<62, 10), wallclock.UnknownAge},
+		"note from the future":     {ago(10 * day), strconv.FormatInt(ago(-time.Hour), 10), clock.UnknownAge},
+		"clock behind the list":    {ago(-time.Hour), strconv.FormatInt(ago(time.Hour), 10), clock.UnknownAge},
+		"no list yet":              {0, "", clock.UnknownAge},
+		"note before any calendar": {ago(day), strconv.FormatInt(-1<<62, 10), clock.UnknownAge},
 	} {
 		dir := datadir.Layout(t.TempDir())
 		if err := os.Mkdir(dir.Identity(), 0o700); err != nil {
@@ -60,7 +60,7 @@ func TestAgeOnceTheClockIsRight(t *testing.T) {
 	right := time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC)
 	wall, up := time.Unix(0, 0), time.Minute
 	f := newFreshness(datadir.Layout(t.TempDir()), func() time.Time { return wall }, right.Add(-time.Hour).UnixMilli(), func() time.Duration { return up }, func() uint64 { return 0 })
-	if got := f.age(); got < wallclock.UnknownAge {
+	if got := f.age(); got < clock.UnknownAge {
 		t.Errorf("age %s by a clock that says 1970", got)
 	}
 	wall = right

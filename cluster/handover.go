@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 )
 

@@ -11,7 +11,7 @@ import (
 	"vigie/cluster/feedpull"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/received"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -19,7 +19,7 @@ import (
 // TestPostWithAClockAhead: an edge post whose clock was set months ahead, while it runs or while it
 // was off, stamps nothing by it: what its home's list seeks until then would be gone there for good.
 func TestPostWithAClockAhead(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	home := newCluster(t, 1, nil).leader()
 	place := postOf(t, home)

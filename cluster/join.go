@@ -13,12 +13,12 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/membership"
-	"vigie/cluster/internal/rpc"
-	"vigie/cluster/pki"
-	"vigie/cluster/seal"
-	"vigie/cluster/transport"
+	"vigie/cluster/member"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
+	"vigie/cluster/store/datadir"
+	"vigie/cluster/store/seal"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -96,7 +96,7 @@ func obtain(ctx context.Context, id *datadir.Identity, token pki.Token, jc JoinC
 	if err != nil {
 		return datadir.Roster{}, err
 	}
-	body, err := command.Marshal(membership.JoinRequest{
+	body, err := command.Marshal(member.JoinRequest{
 		Secret: token.Secret, Request: csr, Role: token.Role,
 		Name: jc.Name, ClusterAddr: jc.ClusterAdvertise, APIAddr: jc.APIAdvertise, Reader: command.Reader,
 	})
@@ -132,36 +132,36 @@ func obtain(ctx context.Context, id *datadir.Identity, token pki.Token, jc JoinC
 	}
 }
 
-func askJoin(ctx context.Context, client *http.Client, addr string, body []byte) (membership.JoinReply, error) {
+func askJoin(ctx context.Context, client *http.Client, addr string, body []byte) (member.JoinReply, error) {
 	var connected atomic.Bool
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }})
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "https://"+addr+membership.PathJoin, bytes.NewReader(body))
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "https://"+addr+member.PathJoin, bytes.NewReader(body))
 	if err != nil {
-		return membership.JoinReply{}, fmt.Errorf("making the join request: %w", err)
+		return member.JoinReply{}, fmt.Errorf("making the join request: %w", err)
 	}
 	resp, err := client.Do(req)
 	if err != nil && connected.Load() {
-		return membership.JoinReply{}, fmt.Errorf("%w: asking to join: %w", watchlist.ErrOutcomeUnknown, err)
+		return member.JoinReply{}, fmt.Errorf("%w: asking to join: %w", watchlist.ErrOutcomeUnknown, err)
 	} else if err != nil {
-		return membership.JoinReply{}, fmt.Errorf("asking to join: %w", err)
+		return member.JoinReply{}, fmt.Errorf("asking to join: %w", err)
 	}
 	defer resp.Body.Close()
 	b, err := io.ReadAll(io.LimitReader(resp.Body, rpc.MaxReply))
 	if err != nil {
-		return membership.JoinReply{}, fmt.Errorf("%w: reading the answer: %w", watchlist.ErrOutcomeUnknown, err)
+		return member.JoinReply{}, fmt.Errorf("%w: reading the answer: %w", watchlist.ErrOutcomeUnknown, err)
 	}
 	if resp.StatusCode == http.StatusTooManyRequests {
-		return membership.JoinReply{}, fmt.Errorf("too many join requests: %w", watchlist.ErrOverloaded)
+		return member.JoinReply{}, fmt.Errorf("too many join requests: %w", watchlist.ErrOverloaded)
 	}
 	if resp.StatusCode != http.StatusOK {
-		return membership.JoinReply{}, rpc.ReplyError(b)
+		return member.JoinReply{}, rpc.ReplyError(b)
 	}
-	var out membership.JoinReply
+	var out member.JoinReply
 	return out, rpc.Decode(b, &out)
 }
 
 // acceptJoin checks what the cluster sent and takes it over.
-func acceptJoin(id *datadir.Identity, token pki.Token, got membership.JoinReply) error {
+func acceptJoin(id *datadir.Identity, token pki.Token, got member.JoinReply) error {
 	var err error
 	id.Setup = got.Setup
 	id.Cluster, id.Node = got.Setup.ClusterID, got.Node

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"vigie/cluster/internal/repair"
+	"vigie/cluster/replica/repair"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -21,10 +21,10 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/clustertest"
-	"vigie/cluster/internal/membership"
-	"vigie/cluster/pki"
-	"vigie/cluster/transport"
-	"vigie/internal/testsize"
+	"vigie/cluster/member"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/member/transport"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -54,7 +54,7 @@ func TestNonvoter(t *testing.T) {
 }
 
 func TestRemovedMemberIsRefused(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	_, others := c.split()
@@ -83,7 +83,7 @@ func TestRemovedMemberIsRefused(t *testing.T) {
 	if _, err := gone.node.Propose(ctx, command.New("t", command.EntryPut{Op: command.OpCreate, Entry: testEntry(5)})); err == nil {
 		t.Error("a removed member wrote")
 	}
-	c.eventually("the removed node does not say so", func() bool { return gone.node.Status().Quorum.Advice == membership.ShutOutAdvice })
+	c.eventually("the removed node does not say so", func() bool { return gone.node.Status().Quorum.Advice == member.ShutOutAdvice })
 	gone.stop()
 	gone.start() // a restart brings it no access
 	time.Sleep(300 * time.Millisecond)
@@ -126,7 +126,7 @@ func TestRemoveLeader(t *testing.T) {
 // TestLeaderLosesItsRecord: a leader that must take itself out, since leadership came back to
 // it meanwhile, goes on like every removed node: it answers, says so, and ends in good order.
 func TestLeaderLosesItsRecord(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	old, others := c.split()
@@ -136,7 +136,7 @@ func TestLeaderLosesItsRecord(t *testing.T) {
 	}
 	c.eventually("another node leads", func() bool { return others[0].node.Leads() || others[1].node.Leads() })
 	others[0].mustPut(1)
-	c.eventually("the removed node says so", func() bool { return old.node.Status().Quorum.Advice == membership.ShutOutAdvice })
+	c.eventually("the removed node says so", func() bool { return old.node.Status().Quorum.Advice == member.ShutOutAdvice })
 	trans := old.node.trans
 	old.stop()
 	if !trans.IsShutdown() {
@@ -449,7 +449,7 @@ func TestKeysOnAnotherMedium(t *testing.T) {
 // TestAllNodesMove: nodes that all get other addresses at once find each other where the
 // configuration says, and know the new addresses from then on.
 func TestAllNodesMove(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	moved := map[string]string{}
 	c := newCluster(t, 3, func(cfg *Config) { cfg.Moved = moved })

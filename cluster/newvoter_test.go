@@ -3,7 +3,7 @@ package cluster
 import (
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -11,7 +11,7 @@ import (
 // entry when the leader is lost. The three that are left are a majority, if the one that was away
 // lets a node in that it has never heard of, and votes for it. Simulated seed 3092.
 func TestNewVoterIsElected(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.sameState()

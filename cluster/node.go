@@ -15,27 +15,27 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/blob"
-	"vigie/cluster/disk"
+	"vigie/cluster/clock"
 	"vigie/cluster/fsm"
-	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/localrecords"
-	"vigie/cluster/internal/membership"
-	"vigie/cluster/internal/nodetime"
 	"vigie/cluster/internal/offline"
 	"vigie/cluster/internal/referral"
-	"vigie/cluster/internal/repair"
-	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
-	"vigie/cluster/internal/seam"
 	"vigie/cluster/internal/trail"
 	"vigie/cluster/internal/upstream"
+	"vigie/cluster/member"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/provisional"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
-	"vigie/cluster/transport"
+	"vigie/cluster/replica"
+	"vigie/cluster/replica/repair"
+	"vigie/cluster/seam"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/datadir"
+	"vigie/cluster/store/disk"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 
@@ -50,14 +50,14 @@ type Node struct {
 	rep       *replica.Replica
 	net       seam.Network
 	tls       *transport.Transport // the same, nil in a simulation
-	directory *membership.Directory
+	directory *member.Directory
 	blobs     *blob.Store
 	audit     *audit.Log
 	disk      *disk.Monitor
 	veto      *veto
 
-	clock     *nodetime.Service
-	members   *membership.Service
+	clock     *clock.Service
+	members   *member.Service
 	trails    *trail.Service
 	evidence  *evidence.Service
 	upstream  *upstream.Service
@@ -255,7 +255,7 @@ func openDir(n *Node) (*datadir.Identity, error) {
 // openNetwork loads the member directory and binds the cluster port.
 func (n *Node) openNetwork(ctx context.Context, control, join http.Handler) error {
 	var err error
-	if n.directory, err = membership.LoadDirectory(n.dir, n.rep.Registry, n.id.Node, n.cfg.Moved); err != nil {
+	if n.directory, err = member.LoadDirectory(n.dir, n.rep.Registry, n.id.Node, n.cfg.Moved); err != nil {
 		n.log.Error("the node goes by the members in its registry. Check the disk", "event", "disk_set_aside", "error", err)
 	}
 	n.directory.SaveTo(n.dir, n.log)

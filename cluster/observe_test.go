@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/internal/replica"
+	"vigie/cluster/replica"
 )
 
 // TestAwayMemberIsToldOnce: a member that is away for weeks fills no disk with what raft says

@@ -7,13 +7,12 @@ import (
 	"log/slog"
 	"time"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/nodetime"
+	"vigie/cluster/clock"
 	"vigie/cluster/internal/offline"
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/rpc"
-	"vigie/cluster/internal/wallclock"
-	"vigie/cluster/seal"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/replica"
+	"vigie/cluster/store/datadir"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -164,8 +163,8 @@ func resetWithMembers(ctx context.Context, cfg Config, now func() time.Time) (pl
 		return plan, err
 	}
 	for _, m := range n.directory.Others() {
-		if p, err := n.askProgress(waiting, m.ID); err == nil && wallclock.Contradicts(now().UnixMilli(), p.Clock) {
-			ahead := nodetime.FormatSpan(time.UnixMilli(p.Clock).Sub(now()))
+		if p, err := n.askProgress(waiting, m.ID); err == nil && clock.Contradicts(now().UnixMilli(), p.Clock) {
+			ahead := clock.FormatSpan(time.UnixMilli(p.Clock).Sub(now()))
 			return nil, fmt.Errorf("the clock of %s is %s ahead of this machine's: set it right", m.Name, ahead)
 		}
 	}

@@ -3,13 +3,13 @@ package cluster
 import (
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // TestDeposedLeaderWithShortLog: a leader drops all of its log, as after an erasure, is cut off, and
 // writes an entry that nobody else gets. The next leader's take its place all the same.
 func TestDeposedLeaderWithShortLog(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	var old *testNode

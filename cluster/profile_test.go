@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/internal/datadir"
+	"vigie/cluster/store/datadir"
 )
 
 func TestProfileFor(t *testing.T) {

@@ -7,10 +7,10 @@ import (
 	"net/http"
 	"time"
 
-	"vigie/cluster/internal/draft"
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/fsm/draft"
+	"vigie/cluster/member/rpc"
 	"vigie/cluster/registry"
+	"vigie/cluster/replica"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -8,9 +8,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/seam"
-	"vigie/internal/testsize"
+	"vigie/cluster/replica"
+	"vigie/cluster/seam"
+	"vigie/internal/testkit"
 )
 
 // compactedLog no longer shows what was compacted, which raft-wal does for as long
@@ -30,7 +30,7 @@ func (l compactedLog) GetLog(index uint64, out *raft.Log) error {
 // take entries behind it. raft v1.8.0 keeps the old end and refuses them; the
 // simulation found it.
 func TestSnapshotOverALongerLog(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, func(cfg *Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs = 1<<20, 2

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/replica"
 	"vigie/watchlist"
 )
 

@@ -8,9 +8,9 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/seam"
-	"vigie/internal/testsize"
+	"vigie/cluster/seam"
+	"vigie/cluster/store/datadir"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -53,7 +53,7 @@ func (n *testNode) putEach(from, to int) {
 // TestJoinFetchesState: a new node has the state before raft sends it anything, through a
 // link that is cut again and again.
 func TestJoinFetchesState(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	c.nodes[0].putAll(0, 400)
@@ -177,7 +177,7 @@ func retryAfterElections(t *testing.T, scenario func(*testing.T) bool) {
 // TestLaggingNodeFetchesState: a node that was away for longer than the leader's log
 // reaches back fetches the state, and gets the rest from the log.
 func TestLaggingNodeFetchesState(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	retryAfterElections(t, tryLaggingNodeFetchesState)
 }
@@ -212,7 +212,7 @@ func tryLaggingNodeFetchesState(t *testing.T) (keptLeader bool) {
 // TestLaggingNodeCatchesUpWithIdleLeader: it needs no further write, though the leader's
 // snapshot ends behind the last command.
 func TestLaggingNodeCatchesUpWithIdleLeader(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	retryAfterElections(t, tryLaggingNodeCatchesUpWithIdleLeader)
 }
@@ -250,7 +250,7 @@ func tryLaggingNodeCatchesUpWithIdleLeader(t *testing.T) (keptLeader bool) {
 // TestNodesThatFetchedLead: members that got their state from another one can do without that
 // one: each of them may be all that is left of the log.
 func TestNodesThatFetchedLead(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	retryAfterElections(t, tryNodesThatFetchedLead)
 }

@@ -13,9 +13,9 @@ import (
 
 	"golang.org/x/mod/sumdb/note"
 
-	"vigie/cluster/internal/datadir"
+	"vigie/cluster/store/datadir"
 	"vigie/internal/durable"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -38,7 +38,7 @@ func (n *testNode) refuses(what string, want error) {
 // write under way that the leader could not commit. The leader carries on with it,
 // and with the members that are left.
 func TestRecover(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 4, nil)
 	edge := c.join(watchlist.NodeNonvoter)
@@ -190,7 +190,7 @@ func TestRecoverKnowsWhomToAsk(t *testing.T) {
 // starting, and is finished by the next call: not while the others have a leader again, and not
 // if nothing of it was done.
 func TestRecoverInterrupted(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.leader().mustPut(1)

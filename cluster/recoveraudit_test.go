@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/internal/datadir"
+	"vigie/cluster/store/datadir"
 )
 
 // TestRecoverNeedsTheAuditLog: a recovery that could not be noted does not begin, and

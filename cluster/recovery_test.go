@@ -12,7 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/fsm"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -46,7 +46,7 @@ func (h *holdingIndex) Applied() uint64 { return h.applied.Load() }
 // configuration in its log, but not yet applied the member's record, must not
 // take it for a stranger.
 func TestLaggingLeaderKeepsNewMembers(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 2, nil)
 	lags := c.slot()

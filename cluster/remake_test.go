@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/disk"
-	"vigie/cluster/internal/datadir"
 	"vigie/cluster/registry"
-	"vigie/internal/testsize"
+	"vigie/cluster/store/datadir"
+	"vigie/cluster/store/disk"
+	"vigie/internal/testkit"
 )
 
 // spoilRecords flips a bit in the sealed value of one entry, wherever the file has it.
@@ -44,7 +44,7 @@ func spoilRecords(t *testing.T, n *testNode) {
 
 // TestRegistryIsMadeAnew: a node whose registry is damaged has all of it in its snapshot and log.
 func TestRegistryIsMadeAnew(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 1, func(cfg *Config) { cfg.TrailingLogs = 5 })
 	n := c.nodes[0]
@@ -90,7 +90,7 @@ func TestRegistryIsMadeAnew(t *testing.T) {
 // TestRemadeRegistryWaits: without a leader a node can't know how much of its log counts, and must
 // not answer from its snapshot.
 func TestRemadeRegistryWaits(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.leader().putAll(0, 20)

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/disk"
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/rpc"
-	"vigie/internal/testsize"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/store/datadir"
+	"vigie/cluster/store/disk"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -58,7 +58,7 @@ func TestLogIsRepaired(t *testing.T) {
 // TestLostLogHasNoVote: a write is on the leader and on a node that then loses its log. With that
 // node's vote the third would lead, and the write be gone.
 func TestLostLogHasNoVote(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.sameState() // the one that lags knows both others for voters
@@ -111,7 +111,7 @@ func TestLostLogHasNoVote(t *testing.T) {
 // TestRepairAfterRecovery: of two voters none is a majority. The sound one carries on alone, and
 // the other finds its way back.
 func TestRepairAfterRecovery(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 2, nil)
 	c.leader().putAll(0, 20)

@@ -3,7 +3,7 @@ package cluster
 import (
 	"vigie/cluster/audit"
 	"vigie/cluster/internal/evidence"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 )
 
 // FormerLog is the audit log of a node that was removed, or lost before a restore.

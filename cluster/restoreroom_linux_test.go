@@ -6,15 +6,15 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/disk"
-	"vigie/cluster/internal/datadir"
-	"vigie/internal/testsize"
+	"vigie/cluster/store/datadir"
+	"vigie/cluster/store/disk"
+	"vigie/internal/testkit"
 )
 
 // TestStartWithoutRoomToRestore: a node that got a whole state, and had no room to make a
 // registry of it, starts with the list that it has, and takes the state over once there is room.
 func TestStartWithoutRoomToRestore(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := onSmallDisk(t)
 	n := c.nodes[0]

@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"vigie/cluster/blob"
-	"vigie/cluster/disk"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/disk"
 	"vigie/watchlist"
 )
 

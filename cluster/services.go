@@ -8,17 +8,17 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/internal/datadir"
+	"vigie/cluster/clock"
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/localrecords"
-	"vigie/cluster/internal/membership"
-	"vigie/cluster/internal/nodetime"
 	"vigie/cluster/internal/photocopies"
 	"vigie/cluster/internal/referral"
-	"vigie/cluster/internal/repair"
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/upstream"
+	"vigie/cluster/member"
+	"vigie/cluster/replica/repair"
+	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -26,7 +26,7 @@ import (
 // This file wires the node's services. Each service gets the parts that it uses, never the Node.
 
 func (n *Node) wireClock() error {
-	n.clock = &nodetime.Service{
+	n.clock = &clock.Service{
 		Self:        n.id.Node,
 		Log:         n.log,
 		Dir:         n.dir,
@@ -41,9 +41,9 @@ func (n *Node) wireClock() error {
 		AskTimeout:  n.askTimeout(),
 		Renew:       n.renew,
 		Stopping:    n.stopping,
-		Peer: func(id watchlist.NodeID) nodetime.Peer {
+		Peer: func(id watchlist.NodeID) clock.Peer {
 			p := n.progress.get(id)
-			return nodetime.Peer{Clock: p.Clock, ClockDistrusted: p.ClockDistrusted, Doubt: p.Doubt, HeardAt: p.up}
+			return clock.Peer{Clock: p.Clock, ClockDistrusted: p.ClockDistrusted, Doubt: p.Doubt, HeardAt: p.up}
 		},
 		HandOver: func(ctx context.Context, fit func(clock int64) bool) error {
 			if !n.leads() {
@@ -58,7 +58,7 @@ func (n *Node) wireClock() error {
 }
 
 func (n *Node) wireMembership(control, join *http.ServeMux) {
-	n.members = &membership.Service{
+	n.members = &member.Service{
 		Log:           n.log,
 		ID:            n.id,
 		Replica:       n.rep,
@@ -79,9 +79,9 @@ func (n *Node) wireMembership(control, join *http.ServeMux) {
 		HandOver:      func(ctx context.Context, to watchlist.NodeID) error { return n.handOver(ctx, to, nil) },
 		Connected:     n.connected,
 		Stopping:      n.stopping,
-		AskProgress: func(ctx context.Context, id watchlist.NodeID) (membership.Progress, error) {
+		AskProgress: func(ctx context.Context, id watchlist.NodeID) (member.Progress, error) {
 			p, err := n.askProgress(ctx, id)
-			return membership.Progress{Received: p.Received, ClusterAddr: p.ClusterAddr}, err
+			return member.Progress{Received: p.Received, ClusterAddr: p.ClusterAddr}, err
 		},
 	}
 	if n.tls != nil {

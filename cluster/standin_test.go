@@ -7,8 +7,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/internal/seam"
-	"vigie/internal/testsize"
+	"vigie/cluster/seam"
+	"vigie/internal/testkit"
 )
 
 // overtakenLog is compacted up to an entry as soon as the one before it was read.
@@ -30,7 +30,7 @@ func (l *overtakenLog) GetLog(index uint64, out *raft.Log) error {
 // TestStandInIsNotSent: a leader reads the entry before its snapshot's last one, and then misses
 // that. The follower must get the write that it held, not an empty entry of its index and term.
 func TestStandInIsNotSent(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	var logs sync.Map // of *overtakenLog, by data directory
 	c := newCluster(t, 3, func(cfg *Config) {

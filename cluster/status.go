@@ -9,10 +9,10 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/disk"
-	"vigie/cluster/internal/membership"
-	"vigie/cluster/internal/rpc"
-	"vigie/cluster/internal/wait"
+	"vigie/cluster/member"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/store/disk"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -295,7 +295,7 @@ func (n *Node) Status() Status {
 		}
 	}
 	if n.members.IsShutOut() {
-		s.Quorum.Advice = membership.ShutOutAdvice
+		s.Quorum.Advice = member.ShutOutAdvice
 	}
 	if advice := n.removals.Advise(); advice != "" {
 		s.Quorum.Advice = strings.TrimSuffix(advice+"; "+s.Quorum.Advice, "; ")

@@ -8,7 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 )
 
 // Shutdown stops the node: leadership is handed over first, proposals under way

@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"vigie/cluster/internal/datadir"
+	"vigie/cluster/store/datadir"
 )
 
 // Paths names the parts of a data folder.

@@ -5,15 +5,15 @@ import (
 	"path/filepath"
 	"testing"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/pki"
-	"vigie/internal/testsize"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/store/datadir"
+	"vigie/internal/testkit"
 )
 
 // TestTLSKeyOnAFullDisk: a key whose file could not be written when it came into use is still
 // there after the next one has been begun and the node has crashed.
 func TestTLSKeyOnAFullDisk(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader()

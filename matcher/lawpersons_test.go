@@ -13,8 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/internal/testdir"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/manifest"
 	"vigie/watchlist/mrz"
@@ -66,7 +65,7 @@ func generateHolders(_ *testing.T, r *rand.Rand) (out []holder) {
 
 // readRealHolders returns the names of OFAC's individuals, each with its first alias.
 func readRealHolders(t *testing.T, r *rand.Rand) (out []holder) {
-	text, err := os.ReadFile(filepath.Join(testdir.Find(), "names", "ofac", "ofac_individual_alias_pairs.csv"))
+	text, err := os.ReadFile(filepath.Join(testkit.FindData(), "names", "ofac", "ofac_individual_alias_pairs.csv"))
 	if err != nil {
 		t.Skip("SKIPPED: no real names; set VIGIE_TESTDATA")
 	}
@@ -104,7 +103,7 @@ func (d *desk) listHolder(h holder, number int) *watchlist.Entry {
 // forEachList calls try on a short and a long list, of generated and of real names, with listed holders and strangers.
 func forEachList(t *testing.T, try func(d *desk, listed, strangers []holder)) {
 	sample := 300
-	if !testsize.Runs(testsize.Large) {
+	if !testkit.RunsSize(testkit.Large) {
 		sample = 30
 	}
 	for name, draw := range map[string]func(*testing.T, *rand.Rand) []holder{"generated": generateHolders, "real": readRealHolders} {

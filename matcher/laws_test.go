@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
 func TestLawsOfAnAnswer(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	forEachList(t, func(d *desk, listed, strangers []holder) {
 		forecast := d.matcher.ForecastAlerts()
 		for _, h := range listed {

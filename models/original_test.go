@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/testdir"
+	"vigie/internal/testkit"
 	"vigie/models/openvino"
 )
 
@@ -95,7 +95,7 @@ func TestInstallOriginalFromFolder(t *testing.T) {
 
 // Intel's files convert to the very bytes that the recommended recipe names, and that its calibration was fitted with.
 func TestRecommendedConversion(t *testing.T) {
-	from := testdir.Find("models", RecommendedRecipe)
+	from := testkit.FindData("models", RecommendedRecipe)
 	if _, err := os.Stat(from); err != nil {
 		t.Skipf("SKIPPED: Intel's files are not in %s; set VIGIE_TESTDATA", from)
 	}

@@ -4,7 +4,7 @@ FUZZ ?= .
 # Property tests draw the same cases in every run; at 0, as in test-long, they draw new ones.
 export RAPID_SEED ?= 2026
 
-# The largest tests that run: small, medium or large. Each test states its own size; see internal/testsize.
+# The largest tests that run: small, medium or large. Each test states its own size; see internal/testkit.
 SIZE ?= small
 ifeq ($(filter $(SIZE),small medium large),)
 $(error SIZE is '$(SIZE)': give small, medium or large)
@@ -85,7 +85,7 @@ ifeq ($(SIZE),large)
 	@# The state machine's long tests compute on one goroutine, and would take most of an hour here. test-unit runs them.
 	VIGIE_TEST_SIZE=medium $(GO_TEST) $(SIZED) -race -short ./cluster/fsm ./index/... ./api/...
 else
-	$(GO_TEST) -vet=off -race -short ./api/internal/admission ./cluster/internal/replica ./cluster/transport
+	$(GO_TEST) -vet=off -race -short ./api/internal/admission ./cluster/replica ./cluster/member/transport
 	$(GO_TEST) -vet=off -race -run '^TestConcurrent' ./cluster ./index/text
 endif
 

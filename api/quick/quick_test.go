@@ -12,7 +12,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 
 	"vigie/api/quick"
-	"vigie/internal/racetest"
+	"vigie/internal/testkit"
 )
 
 const values = 2000
@@ -102,7 +102,7 @@ func twice(b []byte) bool {
 // must pass the full check.
 func TestNeverMoreThanTheContract(t *testing.T) {
 	t.Parallel()
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	doc := contract(t)
 	pieces := strings.Fields(`" { } [ ] , : \ \u 0 00 -1 1e9 1e39 1001 -1000.5 0.1.2 null true "x" "" "active" "draft" "names" "full" "issued" {"a":1} [] , ] "2026-02-30T00:00:00Z" "2026-01-01T00:00:00+01:00" é 9999999999999999 "SEN" "\ud800"`)
 	pieces = append(pieces, "\x00", "\xff", "\n", strings.Repeat("y", 4001), strings.Repeat(`1,`, 600))

@@ -19,7 +19,7 @@ import (
 )
 
 // The product's settings of the link profile "lan" (cluster/config.go) and of its
-// log (cluster/internal/replica).
+// log (cluster/replica).
 const (
 	heartbeat  = 300 * time.Millisecond
 	commit     = 20 * time.Millisecond

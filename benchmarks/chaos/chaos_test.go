@@ -9,12 +9,12 @@ import (
 
 	"vigie/benchmarks/chaos/internal/casework"
 	"vigie/benchmarks/internal/harness"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // TestChaos is the short form: one round of each fault, on real processes.
 func TestChaos(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	binary, err := harness.ProvideBinary(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -38,7 +38,7 @@ func TestChaos(t *testing.T) {
 }
 
 func TestACourtFileOutlivesTheVoterOfItsReferral(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	binary := os.Getenv("VIGIE_BINARY")
 	if binary == "" {
 		t.Skip("needs a program with a face engine in VIGIE_BINARY: make test SIZE=medium runs it")

@@ -13,7 +13,7 @@ import (
 	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/audit"
 	"vigie/cluster/audit/tamper"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"vigie/benchmarks/internal/harness"
-	"vigie/cluster/disk"
+	"vigie/cluster/store/disk"
 )
 
 // kind is one kind of fault; do makes it, ends it, and has all nodes run again. share is

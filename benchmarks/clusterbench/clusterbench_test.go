@@ -13,7 +13,7 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/bareraft"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // TestMain is one node of bare raft when the test binary is started as one.
@@ -31,7 +31,7 @@ func TestMain(m *testing.M) {
 // TestRun measures a little of everything but idle nodes, on real processes. It
 // judges no time.
 func TestRun(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	binary := filepath.Join(t.TempDir(), "vigie")
 	// The face engine has no part in this, and the build is quicker without.
 	cmd := exec.Command("go", "build", "-trimpath", "-tags", "nodlib", "-o", binary, "vigie/cmd/vigie")

@@ -16,7 +16,7 @@ import (
 	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/fsm"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

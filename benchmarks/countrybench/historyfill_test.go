@@ -17,7 +17,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/audit"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )

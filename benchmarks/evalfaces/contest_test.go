@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
@@ -39,7 +39,7 @@ func encodeMadeUp(persons int, noise, poorNoise float64) *encoded {
 }
 
 func TestVerdicts(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	calibration, err := models.DefaultCalibration()
 	if err != nil {
 		t.Fatal(err)
@@ -63,7 +63,7 @@ func TestVerdicts(t *testing.T) {
 
 // A fit that had seen the persons would pull each one's two photos together, although they have nothing in common.
 func TestAFitGainsNothingOnThePersonsCompared(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	e := encodeMadeUp(40, 1000, 1000)
 	e.Parts = []calibrate.Part{{Model: models.DlibModel, Dim: models.DlibDim, Weight: 1, Within: 10}}
 	results, err := newSearcher(e).searchUnseen(t.Context())

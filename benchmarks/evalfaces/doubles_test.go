@@ -10,7 +10,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -40,7 +40,7 @@ func texture(seed uint64, size int, scale, dx, dy, gain float64) *facePatch {
 // TestLikeness: the same picture moved, stretched, scaled and dimmed is the same, and
 // another is not.
 func TestLikeness(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	a := texture(1, 300, 1, 0, 0, 30)
 	for name, c := range map[string]struct {
 		b    *facePatch
@@ -73,7 +73,7 @@ func (confused) Both(context.Context, watchlist.Photo) (watchlist.FaceSample, []
 // Copies of one photograph, under a name each and in two groups, are one person; the
 // templates, which tell nobody apart, decide nothing.
 func TestDoublesOfSeveralGroups(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	dir := t.TempDir()
 	for i := range 5 { // p3 has a photograph of his own
 		var b bytes.Buffer

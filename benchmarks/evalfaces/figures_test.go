@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/models/calibrate"
 )
 
@@ -72,7 +72,7 @@ func TestKnownFaults(t *testing.T) {
 // One man under two labels lifts the false match rate while the labels stand,
 // and never falls into two folds.
 func TestDisjointFigures(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	set := drawnSet()
 	var err error
 	if set.Faults, err = knownFaults(set.Groups, set.Excluded); err != nil {
@@ -131,7 +131,7 @@ func TestGroupOfFewPersons(t *testing.T) {
 
 // With composite templates each encoder is measured by itself too.
 func TestEachEncoderAlone(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	set := drawnSet()
 	parts := []calibrate.Part{{Model: "a", Dim: 8, Weight: 0.7}, {Model: "b", Dim: 4, Weight: 0.3}}
 	alone, err := eachAlone(set, set.compared(), parts)

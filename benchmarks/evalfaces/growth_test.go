@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
@@ -137,7 +137,7 @@ func uneven(r *rand.Rand, n, dim int) strangers {
 // which is no such population, it errs on the side of more false positives, by less
 // than half.
 func TestExtensionForesees(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	const dim = 12
 	t.Run("as supposed", func(t *testing.T) { foresees(t, uneven(rand.New(rand.NewPCG(5, 5)), 2000, dim), dim, 0.9, 1.1) })
 	t.Run("crowd", func(t *testing.T) { foresees(t, crowd(rand.New(rand.NewPCG(5, 5)), 2000, dim), dim, 0.9, 1.5) })
@@ -184,7 +184,7 @@ func foresees(t *testing.T, all strangers, dim int, low, high float64) {
 // gallery grows, no setting touched. The real test data is measured by make
 // bench-faces.
 func TestThresholdHolds(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	set := &Set{Model: "test", Excluded: calibrate.Pairs{}, Stages: map[string][]int64{}}
 	for at, name := range []string{"other", calibrate.DefaultAnchor} {
 		r := rand.New(rand.NewPCG(uint64(at), 6))

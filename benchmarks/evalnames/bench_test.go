@@ -11,13 +11,12 @@ import (
 	"testing"
 
 	"vigie/benchmarks/gen"
-	"vigie/internal/testdir"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 func labelledNames(t testing.TB) *Data {
 	t.Helper()
-	dir := testdir.Find()
+	dir := testkit.FindData()
 	dir = filepath.Join(dir, "names")
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
 		t.Skip("SKIPPED: no labelled names; set VIGIE_TESTDATA to the folder that holds names/")
@@ -28,7 +27,7 @@ func labelledNames(t testing.TB) *Data {
 // TestBench measures the labelled names on a smaller list and holds every set
 // against what was measured, less a margin for chance.
 func TestBench(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	observed := 0
 	b, err := RunBench(context.Background(), BenchOptions{
 		Data: labelledNames(t), Seed: 5, ListSize: 15_000, Targets: 1000, PerOrthography: 120, Typos: 300, Strangers: 1500,

@@ -20,7 +20,7 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/gen"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/index/face/file"
 	"vigie/index/name"
 	"vigie/watchlist"

@@ -9,8 +9,7 @@ import (
 	"testing"
 
 	"vigie/benchmarks/internal/realnames"
-	"vigie/internal/testdir"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 )
@@ -18,7 +17,7 @@ import (
 // labelled is the folder of labelled names, or a loud skip.
 func labelled(t *testing.T) string {
 	t.Helper()
-	dir := testdir.Find()
+	dir := testkit.FindData()
 	dir = filepath.Join(dir, "names")
 	if _, err := os.Stat(dir); err != nil {
 		t.Skipf("SKIPPED: no test data in %s; set VIGIE_TESTDATA", dir)
@@ -29,7 +28,7 @@ func labelled(t *testing.T) string {
 // TestFit makes a small calibration twice: equal bytes, little error on people that
 // it did not see, and no name in it.
 func TestFit(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	dir := labelled(t)
 	var files [2]bytes.Buffer
 	for i := range files {

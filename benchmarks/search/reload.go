@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/index/face"
 	"vigie/index/face/file"
 	"vigie/watchlist"

@@ -14,7 +14,7 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/gen"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/models"
 	"vigie/models/calibrate"
 	"vigie/watchlist"
@@ -206,7 +206,7 @@ func TestGoalsTakeTheWorseKindAndMissNothing(t *testing.T) {
 // TestStepsOnSmallGalleries runs steps as make bench-search does, without peers,
 // and asks for exact answers and a report that can be written.
 func TestStepsOnSmallGalleries(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	cal, err := models.DefaultCalibration()
 	if err != nil {
 		t.Fatal(err)

@@ -8,13 +8,13 @@ import (
 	"testing"
 	"time"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // TestRun measures a little of everything on a real process. It judges no time, but what
 // must hold at any speed.
 func TestRun(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	binary := filepath.Join(t.TempDir(), "vigie")
 	cmd := exec.Command("go", "build", "-trimpath", "-tags", "nodlib", "-o", binary, "vigie/cmd/vigie")
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")

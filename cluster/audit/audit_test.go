@@ -16,7 +16,7 @@ import (
 	"go.uber.org/goleak"
 
 	"vigie/cluster/audit/tamper"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 

@@ -7,14 +7,14 @@ import (
 	"path/filepath"
 	"testing"
 
-	"vigie/internal/testdisk"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
 // TestDiskFull fills a small file system: Append must say so, keep what it
 // acknowledged, and go on once there is room.
 func TestDiskFull(t *testing.T) {
-	mnt := testdisk.New(t, "128k", 0)
+	mnt := testkit.NewDisk(t, "128k", 0)
 	dir, key := filepath.Join(mnt, "audit"), newKey(t)
 	ballast := filepath.Join(mnt, "ballast")
 	l := open(t, dir, key, 0)

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"vigie/cluster/audit/tamper"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 

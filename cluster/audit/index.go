@@ -14,7 +14,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/cluster/internal/wait"
+	"vigie/internal/wait"
 )
 
 // minRun is how many events at the end of a log are worth a file. Fewer are indexed in memory for each lookup.

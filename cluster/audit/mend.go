@@ -12,8 +12,8 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/internal/wait"
 	"vigie/internal/durable"
+	"vigie/internal/wait"
 )
 
 const (

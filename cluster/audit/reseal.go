@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"vigie/cluster/internal/wait"
+	"vigie/internal/wait"
 
 	"vigie/watchlist"
 )

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 

@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"vigie/cluster/disk"
+	"vigie/cluster/store/disk"
 )
 
 // spareName is a file whose blocks are allocated already. It becomes the next

@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"time"
 
-	"vigie/cluster/internal/wait"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 

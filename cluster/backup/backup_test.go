@@ -18,8 +18,8 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/backup"
-	"vigie/cluster/blob"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -19,7 +19,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/audit"
 	"vigie/cluster/backup"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

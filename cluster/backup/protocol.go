@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 
 	"vigie/cluster"
-	"vigie/cluster/blob"
+	"vigie/cluster/store/blob"
 	"vigie/watchlist"
 )
 

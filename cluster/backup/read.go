@@ -10,11 +10,11 @@ import (
 	"filippo.io/age"
 
 	"vigie/cluster"
-	"vigie/cluster/blob"
 	"vigie/cluster/internal/trail"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
-	"vigie/cluster/snapshot"
+	"vigie/cluster/replica/snapshot"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/seal"
 )
 
 // Archive is a backup being read, from front to end: Records, then Rest, once. It

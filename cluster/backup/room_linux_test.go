@@ -8,12 +8,12 @@ import (
 	"golang.org/x/sys/unix"
 
 	"vigie/cluster/backup"
-	"vigie/internal/testdisk"
+	"vigie/internal/testkit"
 )
 
 // TestNoRoomToVerify: a backup that can't be tried for want of room is not called damaged.
 func TestNoRoomToVerify(t *testing.T) {
-	mnt := testdisk.New(t, "64k", 0)
+	mnt := testkit.NewDisk(t, "64k", 0)
 	key := newKey(t)
 	var b bytes.Buffer
 	_, err := backup.Write(t.Context(), backup.Options{Dir: makeNode(t)}, &b, key.Recipient())

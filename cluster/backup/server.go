@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"vigie/cluster"
-	"vigie/cluster/seal"
-	"vigie/cluster/snapshot"
+	"vigie/cluster/replica/snapshot"
+	"vigie/cluster/store/seal"
 	"vigie/internal/localsocket"
 	"vigie/watchlist"
 )

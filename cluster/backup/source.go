@@ -12,7 +12,7 @@ import (
 	"vigie/cluster/audit"
 	"vigie/cluster/internal/referral"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 

@@ -8,10 +8,10 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/audit"
-	"vigie/cluster/blob"
 	"vigie/cluster/internal/trail"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 

@@ -16,13 +16,13 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/audit"
-	"vigie/cluster/blob"
 	"vigie/cluster/fsm"
-	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/trail"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/datadir"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 

@@ -18,4 +18,10 @@
 //
 // It imports the standard library and watchlist only: it knows Vigie by its
 // command line and its HTTPS interface.
+//
+// The code in link.go is a network link on loopback that a test can cut, slow and measure.
+//
+//	link := clustertest.NewLink(t)
+//	link.LeadTo(serverAddress) // Clients call link.Addr().
+//	link.LeadTo("")            // The link is cut.
 package clustertest

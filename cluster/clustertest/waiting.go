@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"vigie/cluster/internal/wait"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 

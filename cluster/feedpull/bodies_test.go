@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"vigie/cluster/registry"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -101,7 +101,7 @@ func TestParentsAreDisclosedWithTheIdentity(t *testing.T) {
 
 // TestDetailsAfterALoss: details come back from a partner that had them, and their removal too.
 func TestDetailsAfterALoss(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	x := pairWithDetails(t, feedtest.Shown)
 	x.sen.pull()

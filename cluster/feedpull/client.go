@@ -16,9 +16,9 @@ import (
 	"time"
 
 	"vigie/cluster/feedserve"
-	"vigie/cluster/internal/succession"
 	"vigie/cluster/internal/trail"
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/received"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 )
@@ -145,7 +145,7 @@ func (c *client) verifyKey(s tls.ConnectionState) error {
 	if pki.SPKI(leaf) == c.spki {
 		return nil
 	}
-	if _, follows := succession.FollowChain(c.spki, leaf); follows && c.acceptsSuccessor {
+	if _, follows := received.FollowKeyChain(c.spki, leaf); follows && c.acceptsSuccessor {
 		return nil
 	}
 	return &otherKeyError{leaf}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	mutex "sync"
 
-	"vigie/cluster/blob"
+	"vigie/cluster/store/blob"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"

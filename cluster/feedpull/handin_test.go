@@ -10,7 +10,7 @@ import (
 	"vigie/cluster/feedserve"
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -130,7 +130,7 @@ func newLoss(t *testing.T) *loss {
 // TestLostEndComesBack: a country that was restored from a backup has from its partner what
 // it signed after that, and the partner goes on without losing anything.
 func TestLostEndComesBack(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel() // it waits most of the time
 	x := newLoss(t)
 	x.mali.restore(x.backup, true)
@@ -215,7 +215,7 @@ func (x *loss) goOn(f registry.Feed, entries uint64) {
 // TestDecisionsAfterTheLossStand: an entry that somebody withdraws after the restore stays
 // withdrawn, though the partner has a later revision of it.
 func TestDecisionsAfterTheLossStand(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	x := newLoss(t)
 	x.put(1, 2, func(e *watchlist.Entry) { e.Names[0].Full = "Specimen Latest" })
 	x.sen.until("the third revision", func(registry.Received) bool {
@@ -245,7 +245,7 @@ func TestDecisionsAfterTheLossStand(t *testing.T) {
 // TestEmptiedListIsHandedIn: a partner whose whole list was taken away after the backup says
 // so, though that concerns more buckets than one part may have.
 func TestEmptiedListIsHandedIn(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel() // it waits most of the time
 	x := newLoss(t)
 	const all = 1800 // in more than 1,024 buckets
@@ -277,7 +277,7 @@ func TestEmptiedListIsHandedIn(t *testing.T) {
 // TestRestoreWithoutEpoch: a disk that is copied back looks to a partner like a rollback, and
 // its list stays.
 func TestRestoreWithoutEpoch(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	x := newLoss(t)
 	x.mali.restore(x.backup, false)
 	for n := range 40 {
@@ -295,7 +295,7 @@ func TestRestoreWithoutEpoch(t *testing.T) {
 // TestPostGivesBack: an edge post has all of an entry, and gives its restored home all of it
 // but the photo.
 func TestPostGivesBack(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel() // it waits most of the time
 	home, post := newLone(t), newLone(t)
 	_, addr := home.serve()

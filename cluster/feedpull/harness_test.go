@@ -16,9 +16,9 @@ import (
 
 	"vigie/cluster/feedpull"
 	"vigie/cluster/fsm"
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"

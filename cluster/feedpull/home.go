@@ -14,7 +14,7 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/internal/wait"
+	"vigie/internal/wait"
 
 	"vigie/cluster/feedserve"
 	"vigie/watchlist"

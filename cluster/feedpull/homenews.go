@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 
 	"vigie/cluster/feedserve"
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 )

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/blob"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/blob"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed/feedtest"

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"vigie/cluster/feedserve"
-	"vigie/cluster/internal/succession"
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/received"
 	"vigie/watchlist/command"
 )
 
@@ -39,7 +39,7 @@ func (f *follower) examineKey(ctx context.Context, failure error) (bool, error) 
 		return false, nil
 	}
 	if f.home {
-		move, ok := succession.FollowChain(f.c.spki, other.leaf)
+		move, ok := received.FollowKeyChain(f.c.spki, other.leaf)
 		if !ok {
 			return false, nil
 		}
@@ -51,7 +51,7 @@ func (f *follower) examineKey(ctx context.Context, failure error) (bool, error) 
 		return false, err
 	}
 	if !slices.Contains(p.Keys.Retired, pki.SPKI(other.leaf)) {
-		return f.in.takeNewKeys(ctx, succession.ReadProof(other.leaf))
+		return f.in.takeNewKeys(ctx, received.ReadSuccession(other.leaf))
 	}
 	if f.in.now()-p.Keys.UsedAt > time.Minute.Milliseconds() {
 		address := f.c.addrs[f.c.at%len(f.c.addrs)]

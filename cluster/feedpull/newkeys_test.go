@@ -11,7 +11,7 @@ import (
 
 	"vigie/cluster/feedpull"
 	"vigie/cluster/feedserve"
-	"vigie/cluster/internal/succession"
+	"vigie/cluster/received"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -61,7 +61,7 @@ func TestOnlyOfflineKeysAnnounce(t *testing.T) {
 	sen.do(command.PartnerPut{Card: pinned, Create: true, Keys: &keys})
 	announce := func(old watchlist.PartnerCard) []byte {
 		_, next := drawKeys(t, "MLI")
-		a, err := succession.Announce(old, next, nil)
+		a, err := received.AnnounceKeys(old, next, nil)
 		must(t, err)
 		return a
 	}
@@ -75,7 +75,7 @@ func TestOnlyOfflineKeysAnnounce(t *testing.T) {
 			Keys: []feed.FeedKey{{Key: online.Verifier, From: 1, To: 1, Until: 1}},
 		}.Sign(offline)
 		must(t, err)
-		rekey, err := feedserve.PrepareRekey(sen.reg, succession.Attach(certificate, attached))
+		rekey, err := feedserve.PrepareRekey(sen.reg, received.AttachSuccession(certificate, attached))
 		must(t, err)
 		return rekey
 	}
@@ -107,11 +107,11 @@ func TestOnlyPinnedKeyEndorses(t *testing.T) {
 	forger := old
 	forger.TLSKey = stranger.TLSKey
 	for i, by := range []watchlist.Border{old, stranger, forger} {
-		der, err := succession.Endorse(by, next)
+		der, err := received.EndorseKeys(by, next)
 		must(t, err)
 		leaf, err := x509.ParseCertificate(der)
 		must(t, err)
-		if _, ok := succession.FollowChain(pinned.SPKI, leaf); ok != (i == 0) {
+		if _, ok := received.FollowKeyChain(pinned.SPKI, leaf); ok != (i == 0) {
 			t.Errorf("signer %d: followed %v", i, ok)
 		}
 	}

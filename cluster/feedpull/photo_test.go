@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/blob"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/blob"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed/feedtest"

@@ -15,9 +15,9 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/blob"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/blob"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"

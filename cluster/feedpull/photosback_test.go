@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/blob"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
-	"vigie/internal/testsize"
+	"vigie/cluster/store/blob"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -26,7 +26,7 @@ import (
 // partners that hold them, also when another partner, which sees less of them, came first. A
 // photo that nobody has looked at abroad is named as missing.
 func TestPhotosComeBack(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	mali, sen, gambia := newCountry(t, "MLI"), newCountry(t, "SEN"), newCountry(t, "GMB")
 	_, addr := mali.serve()
 	card := mali.border("MLI", addr)

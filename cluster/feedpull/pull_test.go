@@ -13,7 +13,7 @@ import (
 
 	"vigie/cluster/feedpull"
 	"vigie/cluster/registry"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist/feed"
 	"vigie/watchlist/feed/feedtest"
 )
@@ -185,7 +185,7 @@ func TestPullEpochs(t *testing.T) {
 // TestPullHostile: what a partner's node makes up goes nowhere; the reason is stated,
 // the list stays, and the feed goes on when the node comes to its senses.
 func TestPullHostile(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	for name, c := range map[string]struct {
 		path   string
 		tamper func(b []byte) []byte

@@ -15,7 +15,7 @@ import (
 
 	"vigie/cluster/feedserve"
 	"vigie/cluster/internal/trail"
-	"vigie/cluster/internal/wait"
+	"vigie/internal/wait"
 
 	"golang.org/x/time/rate"
 

@@ -7,7 +7,7 @@ import (
 	"net/http"
 
 	"vigie/cluster/feedserve"
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

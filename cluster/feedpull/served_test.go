@@ -12,7 +12,7 @@ import (
 
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -92,7 +92,7 @@ func (l *lone) add(own watchlist.Country, card watchlist.PartnerCard) {
 // TestServedFeed: what the origin's half serves, the receiver's half takes over, while
 // the origin goes on writing, and after a change of policy.
 func TestServedFeed(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	mali, sen := newCountry(t, "MLI"), newLone(t)
 	_, addr := mali.serve()
 	card := mali.border("MLI", addr)

@@ -11,7 +11,7 @@ import (
 	"vigie/cluster/feedserve"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -275,7 +275,7 @@ func TestAMovedPostGivesBack(t *testing.T) {
 
 // TestAMovedPostRaisesADoubt: one backup is restored twice, and a post that moved in between is the first to answer.
 func TestAMovedPostRaisesADoubt(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	c := newCrossings(t, 1, 2)
 	moved, stayed := c.join(), c.join()
 	c.awaitList([]int{1, 2}, moved, stayed)

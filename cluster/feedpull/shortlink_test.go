@@ -13,7 +13,7 @@ import (
 
 	"vigie/cluster/feedpull"
 	"vigie/cluster/registry"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist/feed"
 	"vigie/watchlist/feed/feedtest"
 )
@@ -87,7 +87,7 @@ func TestPullInMoments(t *testing.T) {
 
 // TestPhotoInMoments: a post gets a photo from its home over such a link.
 func TestPhotoInMoments(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel() // it waits most of the time
 	home, h := served(t)
 	photo := make([]byte, 100<<10)

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"vigie/cluster/feedserve"
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"time"
 
-	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/trail"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

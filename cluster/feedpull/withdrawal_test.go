@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"vigie/cluster/registry"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 	"vigie/watchlist/feed/feedtest"
@@ -78,7 +78,7 @@ func TestPullWithdrawals(t *testing.T) {
 // TestPullWhileBehind: a withdrawal does not wait until everything is here that was said
 // before it.
 func TestPullWhileBehind(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	l := newLone(t)
 	s := l.pair()
 	s.Do(func(o *feedtest.Origin) {
@@ -159,7 +159,7 @@ func (l *lone) quota(mb uint32) {
 // TestPullRoom: what a partner's quota has no room for is fetched as soon as it has: by another
 // quota, or since the partner has withdrawn others.
 func TestPullRoom(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	for name, withdrawn := range map[string]int{"another quota": 0, "fewer entries": 1000} {
 		t.Run(name, func(t *testing.T) {
 			l := newLone(t)

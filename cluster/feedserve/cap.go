@@ -8,7 +8,7 @@ import (
 	"net/http"
 	"sync"
 
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
 )
 
 // Cap bounds the connections of a listener, in all and of each address, so that one

@@ -8,8 +8,8 @@ import (
 
 	"golang.org/x/time/rate"
 
-	"vigie/cluster/internal/wait"
 	"vigie/cluster/registry"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"

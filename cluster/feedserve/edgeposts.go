@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"time"
 
-	"vigie/cluster/internal/wallclock"
+	"vigie/cluster/clock"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -108,7 +108,7 @@ func (s *Server) serveJoin(w http.ResponseWriter, req *http.Request) {
 		return
 	}
 	theirs, _ := strconv.ParseInt(req.URL.Query().Get("clock"), 10, 64)
-	if now, _ := s.Clock(); wallclock.Contradicts(now.UnixMilli(), theirs) {
+	if now, _ := s.Clock(); clock.Contradicts(now.UnixMilli(), theirs) {
 		s.refuse(w, g.to, errClockAhead)
 		return
 	}

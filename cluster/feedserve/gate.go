@@ -11,8 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/cluster/internal/succession"
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/received"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -64,7 +64,7 @@ func (s *Server) verifyConnection(st tls.ConnectionState) error {
 	if s.findFormerOwner(&st) != "" {
 		return nil
 	}
-	if rekey, err := PrepareRekey(s.cfg.Registry, succession.ReadProof(st.PeerCertificates[0])); err != nil || rekey != nil {
+	if rekey, err := PrepareRekey(s.cfg.Registry, received.ReadSuccession(st.PeerCertificates[0])); err != nil || rekey != nil {
 		return err
 	}
 	_, err = s.guest(&st) // The keys may have been taken meanwhile.
@@ -109,7 +109,7 @@ func (s *Server) guard(next http.Handler) http.Handler {
 }
 
 func (s *Server) takeNewKeys(req *http.Request) error {
-	rekey, err := PrepareRekey(s.cfg.Registry, succession.ReadProof(req.TLS.PeerCertificates[0]))
+	rekey, err := PrepareRekey(s.cfg.Registry, received.ReadSuccession(req.TLS.PeerCertificates[0]))
 	if err != nil || rekey == nil {
 		return err
 	}

@@ -11,7 +11,7 @@ import (
 	"log/slog"
 	"net/http"
 
-	"vigie/cluster/internal/wallclock"
+	"vigie/cluster/clock"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -165,7 +165,7 @@ func (n *moment) redateLeapt(list []command.TakeBack, now int64) {
 		restored = n.f.KeyedAt
 	}
 	redate := func(created, updated *int64) {
-		if wallclock.Contradicts(now, *updated) {
+		if clock.Contradicts(now, *updated) {
 			*created, *updated = min(*created, restored), restored
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/internal/wait"
+	"vigie/internal/wait"
 
 	"vigie/cluster/registry"
 	"vigie/watchlist"

@@ -11,8 +11,8 @@ import (
 	"math/big"
 	"time"
 
-	"vigie/cluster/internal/succession"
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/received"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -31,7 +31,7 @@ func NewSignerFor(c watchlist.Country, b watchlist.Border) (watchlist.FeedSigner
 	if _, err := rand.Read(name); err != nil {
 		return watchlist.FeedSigner{}, fmt.Errorf("feed key: %w", err)
 	}
-	secret, public, err := note.GenerateKey(rand.Reader, string(c)+"/feed/"+hex.EncodeToString(name)+succession.Digest(b.Announcement))
+	secret, public, err := note.GenerateKey(rand.Reader, string(c)+"/feed/"+hex.EncodeToString(name)+received.DigestKeys(b.Announcement))
 	if err != nil {
 		return watchlist.FeedSigner{}, fmt.Errorf("feed key: %w", err)
 	}
@@ -79,7 +79,7 @@ func SelfSigned(c watchlist.Country, key crypto.Signer, now time.Time) ([]byte, 
 func Certificate(b watchlist.Border) (tls.Certificate, error) {
 	key, err := pki.ParseKey(b.TLSKey)
 	if err == nil && len(b.Announcement) > 0 {
-		b.TLSCert, err = succession.EmbedProof(b, b.Certificate)
+		b.TLSCert, err = received.EmbedSuccession(b, b.Certificate)
 	}
 	if err != nil {
 		return tls.Certificate{}, err

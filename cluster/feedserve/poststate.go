@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"strconv"
 
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/cluster/internal/draft"
-	"vigie/cluster/internal/succession"
+	"vigie/cluster/fsm/draft"
+	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -74,7 +74,7 @@ func (s *Server) drawReplacement() (c command.BorderReplace, err error) {
 	}
 	next, err := NewEdgeBorder(setup.Origin.Country, now)
 	if err == nil {
-		next.TLSCert, err = succession.Endorse(old, next)
+		next.TLSCert, err = received.EndorseKeys(old, next)
 	}
 	c.Posts, c.IfPosts = &next, old.TLSCert
 	return c, err
@@ -90,7 +90,7 @@ func drawPartnerKeys(c watchlist.Country, old watchlist.Border, now time.Time) (
 	if err := errors.Join(oldErr, err); err != nil {
 		return nil, err
 	}
-	if next.Announcement, err = succession.Announce(oldCard, card, old.Announcement); err != nil {
+	if next.Announcement, err = received.AnnounceKeys(oldCard, card, old.Announcement); err != nil {
 		return nil, err
 	}
 	next.CountryKeys = old.CountryKeys
@@ -108,8 +108,8 @@ func PrepareRekey(reg *registry.Store, certificate []byte) (_ *command.PartnerRe
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
-	p, err := succession.Verify(v, certificate)
-	if errors.Is(err, succession.ErrNoNews) {
+	p, err := received.VerifySuccession(v, certificate)
+	if errors.Is(err, received.ErrNoNews) {
 		return nil, nil
 	} else if err != nil {
 		return nil, err

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"vigie/cluster/internal/trail"
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"

@@ -14,7 +14,7 @@ import (
 	"vigie/cluster/feedserve"
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"

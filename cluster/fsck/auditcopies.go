@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/trail"
+	"vigie/cluster/store/datadir"
 )
 
 // checkAuditCopies checks the chains of the other machines' audit logs.

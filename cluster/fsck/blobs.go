@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/blob"
 	"vigie/cluster/provisional"
+	"vigie/cluster/store/blob"
 	"vigie/watchlist"
 )
 

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"vigie/cluster"
-	"vigie/cluster/disk"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/disk"
+	"vigie/cluster/store/seal"
 )
 
 // openWait is how long an open database of another process is waited for.

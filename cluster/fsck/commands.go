@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/raft-wal/metadb"
 
 	"vigie/cluster/fsm"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist/command"
 )
 

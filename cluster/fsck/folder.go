@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"vigie/cluster"
-	"vigie/cluster/disk"
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/datadir"
+	"vigie/cluster/store/disk"
+	"vigie/cluster/store/seal"
 )
 
 // keys reads both key files. ok is false when one is there but can't be used, which

@@ -18,8 +18,8 @@ import (
 	"github.com/hashicorp/raft-wal/types"
 	bolt "go.etcd.io/bbolt"
 
-	"vigie/cluster/disk"
-	"vigie/cluster/internal/boltfile"
+	"vigie/cluster/registry"
+	"vigie/cluster/store/disk"
 )
 
 // maxSegment bounds the file of one segment that is read into memory: 16 MiB and one
@@ -45,7 +45,7 @@ func (c *checker) openLog() (l *raftLog, ok bool) {
 		c.rep.Add(LogMeta, c.rel(path), 0, "the file is missing")
 		return l, false
 	}
-	_, bad, err := boltfile.Walk(path)
+	_, bad, err := registry.WalkPages(path)
 	if err != nil {
 		c.rep.Add(LogMeta, c.rel(path), 0, "%v", err)
 		return l, false

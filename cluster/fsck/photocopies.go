@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/photocopies"
+	"vigie/cluster/store/datadir"
 )
 
 // checkPhotoCopies opens an edge post's small copies of the listed photos.

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/internal/boltfile"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -22,7 +21,7 @@ func (c *checker) registry(ctx context.Context) error {
 		return nil
 	}
 	c.step("registry", 0, 0)
-	_, bad, err := boltfile.Walk(c.paths.Registry)
+	_, bad, err := registry.WalkPages(c.paths.Registry)
 	if err != nil {
 		c.rep.Add(RegistryPages, "registry.db", 0, "%v", err)
 		return nil

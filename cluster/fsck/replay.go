@@ -14,7 +14,7 @@ import (
 
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 )
 
 // replayBatch is how many entries go into one transaction: fewer syncs.

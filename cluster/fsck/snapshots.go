@@ -17,7 +17,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/registry"
-	"vigie/cluster/snapshot"
+	"vigie/cluster/replica/snapshot"
 )
 
 // snapshotFile is one snapshot on the disk.

@@ -11,7 +11,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/fsck"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/cluster/internal/succession"
+	"vigie/cluster/received"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -110,8 +110,8 @@ func (s *step) changePartner(c watchlist.Country, change func(*watchlist.Partner
 
 // rekeyPartner takes a partner's new keys. Its old TLS key, content key and online keys all end in this one step.
 func (s *step) rekeyPartner(c *command.PartnerRekey) (command.Result, error) {
-	p, err := succession.Verify(&s.tx.View, c.Certificate)
-	if errors.Is(err, succession.ErrNoNews) {
+	p, err := received.VerifySuccession(&s.tx.View, c.Certificate)
+	if errors.Is(err, received.ErrNoNews) {
 		return refused(command.Exists)
 	} else if err != nil {
 		return command.Result{}, err

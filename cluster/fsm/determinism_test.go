@@ -14,8 +14,7 @@ import (
 
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
-	"vigie/internal/racetest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -196,8 +195,8 @@ func (m *model) put(p command.EntryPut) (command.Code, uint64) {
 // TestModel drives random entry commands, restarts and restores against the
 // model.
 func TestModel(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
-	racetest.SkipIfShort(t)
+	testkit.MarkSize(t, testkit.Medium)
+	testkit.SkipInShortRace(t)
 	key := newKey(t)
 	dirs := 0
 	base := t.TempDir()

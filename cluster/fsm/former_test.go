@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist/command"
 
 	"github.com/hashicorp/raft"

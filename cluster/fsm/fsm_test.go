@@ -16,7 +16,7 @@ import (
 
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
-	"vigie/cluster/snapshot"
+	"vigie/cluster/replica/snapshot"
 	"vigie/watchlist/command"
 
 	"github.com/hashicorp/raft"

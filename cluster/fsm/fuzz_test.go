@@ -15,8 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/cluster/fsm"
-	"vigie/internal/racetest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -165,8 +164,8 @@ func FuzzCommands(f *testing.F) {
 // TestEveryKindIsFuzzed fails for a kind of command without a generator, or with one whose commands are always refused. A short run
 // goes on past its seeds while a kind is missing, since any change to a generator draws other scripts.
 func TestEveryKindIsFuzzed(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
-	racetest.SkipIfShort(t)
+	testkit.MarkSize(t, testkit.Medium)
+	testkit.SkipInShortRace(t)
 	const shortSeeds, allSeeds = 24, 400
 	samples := readSamples(t)
 	// Each run begins with the only setup that can be taken, and a purge is due only after thousands of copies.
@@ -174,7 +173,7 @@ func TestEveryKindIsFuzzed(t *testing.T) {
 		return kind == command.KindClusterSetup || kind == command.KindReceivedPurge
 	})
 	for seed := range uint64(allSeeds) {
-		if !testsize.Runs(testsize.Large) && seed >= shortSeeds && len(missing) == 0 {
+		if !testkit.RunsSize(testkit.Large) && seed >= shortSeeds && len(missing) == 0 {
 			break
 		}
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

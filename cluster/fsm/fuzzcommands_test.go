@@ -3,7 +3,7 @@ package fsm_test
 import (
 	"fmt"
 
-	"vigie/cluster/internal/succession"
+	"vigie/cluster/received"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -271,10 +271,10 @@ func (z *fuzzer) fitFeedSample(sample command.Body) command.Body {
 	case command.FeedRekey:
 		return command.FeedRekey{Keys: z.makeNextKeys(pick(z.r, toMali, toPost))}
 	case command.PartnerRekey:
-		announcement, _ := succession.Announce(pair(z.t, "MLI", 1).Card, pair(z.t, "GMB", 1).Card, nil)
-		_, online := noteKey(z.t, "MLI/feed/2"+succession.Digest(announcement))
+		announcement, _ := received.AnnounceKeys(pair(z.t, "MLI", 1).Card, pair(z.t, "GMB", 1).Card, nil)
+		_, online := noteKey(z.t, "MLI/feed/2"+received.DigestKeys(announcement))
 		certificate := z.mali.Certificate(z.last, feed.FeedKey{Key: online, From: 1, To: 9, Until: 2 * start})
-		return command.PartnerRekey{Certificate: succession.Attach(certificate, announcement), Keys: z.makeNextKeys(toMali)}
+		return command.PartnerRekey{Certificate: received.AttachSuccession(certificate, announcement), Keys: z.makeNextKeys(toMali)}
 	case command.FeedBodies:
 		c.Feed, c.IsNew = pick(z.r, toMali, toPost), z.r.IntN(2) == 0
 		return c

@@ -11,7 +11,7 @@ import (
 
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 

@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"vigie/internal/racetest"
+	"vigie/internal/testkit"
 )
 
 // TestCheckpoints: however the log is cut into batches, every node knows the same
@@ -12,7 +12,7 @@ import (
 // never reaches the state machine, and after a restart or a restored state none that
 // it did not pass.
 func TestCheckpoints(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	key := newKey(t)
 	j := newJournal(t, key)
 	j.add(setupBody())

@@ -6,7 +6,7 @@ import (
 	"path"
 	"slices"
 
-	"vigie/cluster/internal/succession"
+	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -115,7 +115,7 @@ func (s *step) borderCertify(c *command.BorderCertify) (command.Result, error) {
 	if b.Next != nil {
 		b.Signers, announcement = b.Next.Signers, b.Next.Announcement
 	}
-	if !succession.Vouches(cert.Keys, succession.Digest(announcement)) {
+	if !received.Vouches(cert.Keys, received.DigestKeys(announcement)) {
 		return invalid("/certificate", "not_allowed", "it certifies keys that were replaced: sign a new 'vigie country request FILE'")
 	}
 	var signers []watchlist.FeedSigner
@@ -132,7 +132,7 @@ func (s *step) borderCertify(c *command.BorderCertify) (command.Result, error) {
 			return command.Result{}, err
 		}
 	}
-	b.Certificate, b.Serial, b.Signers = succession.Attach(c.Certificate, announcement), cert.Serial, signers
+	b.Certificate, b.Serial, b.Signers = received.AttachSuccession(c.Certificate, announcement), cert.Serial, signers
 	b.CountryKeys, b.Threshold = cert.Country.Keys, cert.Country.Threshold
 	return command.Result{Code: command.OK, Revision: b.Serial}, s.tx.PutBorder(b)
 }

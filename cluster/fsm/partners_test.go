@@ -20,8 +20,7 @@ import (
 	"golang.org/x/mod/sumdb/note"
 
 	"vigie/cluster/registry"
-	"vigie/internal/racetest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -253,8 +252,8 @@ func (j *journal) share(n int, seed uint64) {
 // TestFeedsAgree: nodes that cut the log into other transactions, restart and restore
 // on the way have the same feeds, and these show what the policy says and no more.
 func TestFeedsAgree(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
-	racetest.SkipIfShort(t)
+	testkit.MarkSize(t, testkit.Medium)
+	testkit.SkipInShortRace(t)
 	key := newKey(t)
 	j := newJournal(t, key)
 	j.add(setupBody())

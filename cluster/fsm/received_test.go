@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/cluster/registry"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -200,7 +200,7 @@ func TestReceivedRevocations(t *testing.T) {
 // TestReceivedState: a new partner's state comes by bucket, in pieces where it is too
 // long for one command, and leaves go on from there.
 func TestReceivedState(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	p := newPartnered(t)
 	for n := range 300 {
 		p.mali.Put(feedtest.Person("MLI", n), feedtest.Shown)
@@ -291,7 +291,7 @@ func TestReceivedMark(t *testing.T) {
 // TestReceivedRemoval: removing a partner deletes what came from it and nothing else,
 // in several steps when it is much, and says what was held.
 func TestReceivedRemoval(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	p := newPartnered(t)
 	p.want(command.OK, create(1))
 	const many = 4200 // more than one command deletes

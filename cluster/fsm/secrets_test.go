@@ -9,7 +9,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"vigie/cluster/registry"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -56,7 +56,7 @@ func plant(n *node, j *journal) {
 // the registry, the log and a snapshot hold nothing of a person; without keys
 // all of it is there, so the search can find it.
 func TestL24NothingPlantedIsReadable(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	key := newKey(t)
 	sealed := newNode(t, t.TempDir(), key)
 	defer sealed.close()

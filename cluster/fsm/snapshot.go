@@ -9,7 +9,7 @@ import (
 
 	"vigie/cluster/planted"
 	"vigie/cluster/registry"
-	"vigie/cluster/snapshot"
+	"vigie/cluster/replica/snapshot"
 
 	"github.com/hashicorp/raft"
 )

@@ -10,8 +10,7 @@ import (
 
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
-	"vigie/internal/racetest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -121,8 +120,8 @@ func TestKeeperStarts(t *testing.T) {
 // TestKeeperModel: whatever the history and however old the files, a keeper that
 // starts from them holds what the registry holds.
 func TestKeeperModel(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
-	racetest.SkipIfShort(t)
+	testkit.MarkSize(t, testkit.Medium)
+	testkit.SkipInShortRace(t)
 	for seed := range uint64(6) {
 		rng := rand.New(rand.NewPCG(seed, 2))
 		o := newOne(t)

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 )

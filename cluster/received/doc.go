@@ -5,4 +5,7 @@
 //
 // All parts of one call count, or none. A refusal is a *feed.Rejection; every other
 // error comes from Store.
+//
+// The code in keyannouncement.go and keyhandshake.go proves that a cluster's new keys follow its old ones: to partners by the signature of
+// the offline keys, and to edge posts by that of the old key. The formats are in docs/feed-format.md, section 14.
 package received

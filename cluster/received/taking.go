@@ -9,7 +9,6 @@ import (
 	"strings"
 	"sync"
 
-	"vigie/cluster/internal/succession"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -205,7 +204,7 @@ func (t *Taking) part(p command.ReceivedPart) error {
 	switch feed.PartType(p.Type) {
 	case feed.PartCertificate:
 		t.r, err = t.r.AcceptCertificate(data)
-		if err == nil && !succession.Vouches(t.r.Keys, t.pins.digest) {
+		if err == nil && !Vouches(t.r.Keys, t.pins.digest) {
 			err = refuse(feed.OldCertificate, "it certifies keys that the partner has replaced")
 		}
 	case feed.PartCheckpoint:

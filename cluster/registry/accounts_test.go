@@ -6,7 +6,7 @@ import (
 	"sync"
 	"testing"
 
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 

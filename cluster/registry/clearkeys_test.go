@@ -9,7 +9,7 @@ import (
 	"reflect"
 	"testing"
 
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 
 	bolt "go.etcd.io/bbolt"

@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"vigie/internal/testdisk"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -22,7 +22,7 @@ func TestClosedStoreHoldsNoFile(t *testing.T) {
 		if err := s.Close(); err != nil {
 			t.Fatal(err)
 		}
-		if held := testdisk.ListHeld(dir); len(held) > 0 {
+		if held := testkit.ListHeld(dir); len(held) > 0 {
 			t.Fatalf("a closed store holds %q", held)
 		}
 	}

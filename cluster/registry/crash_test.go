@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 )
 
 const crashDir = "VIGIE_REGISTRY_CRASH_DIR"

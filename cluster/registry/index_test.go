@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 

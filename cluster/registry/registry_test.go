@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 

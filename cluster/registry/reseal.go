@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/cluster/internal/wait"
+	"vigie/internal/wait"
 
 	bolt "go.etcd.io/bbolt"
 	bolterrors "go.etcd.io/bbolt/errors"

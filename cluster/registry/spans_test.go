@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 )
 
 // TestSortedRun: records come in the order of their keys, whether they fit into memory or not.

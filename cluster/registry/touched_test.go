@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"vigie/cluster/registry"
-	"vigie/internal/racetest"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 
 	gocmp "github.com/google/go-cmp/cmp"
@@ -67,7 +67,7 @@ func (h *history) tell(since uint64) []string {
 // other records, reopened files, a state replaced by a restored one, and writes
 // of an earlier release, which does not note anything.
 func TestChangedSinceModel(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	for seed := range uint64(8) {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		path, key := filepath.Join(t.TempDir(), "r.db"), newKey(t)

@@ -8,8 +8,6 @@ import (
 	"path/filepath"
 	"syscall"
 
-	"vigie/cluster/internal/boltfile"
-
 	bolt "go.etcd.io/bbolt"
 	bolterrors "go.etcd.io/bbolt/errors"
 )
@@ -40,8 +38,8 @@ func Whole(path string) error {
 	if err != nil {
 		return fmt.Errorf("open %s: %w", name, err)
 	}
-	_, _, err = boltfile.Walk(path) // The open file keeps writers out meanwhile.
-	if errors.Is(err, boltfile.ErrPages) || errors.Is(err, syscall.EIO) {
+	_, _, err = WalkPages(path) // The open file keeps writers out meanwhile.
+	if errors.Is(err, ErrPages) || errors.Is(err, syscall.EIO) {
 		err = fmt.Errorf("%w: %w", ErrCut, err)
 	}
 	if err = errors.Join(err, db.Close()); err != nil {

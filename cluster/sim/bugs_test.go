@@ -13,7 +13,7 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/cluster/planted"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 const (
@@ -26,7 +26,7 @@ const (
 // TestPlantedBugs runs the ring against each planted bug; two at a time, one
 // worker each. Without a bug the same binary must find nothing.
 func TestPlantedBugs(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	template := newTemplate(t)
 	control := hunt(t, template, "", controlSeeds)
 	if control.Caught {

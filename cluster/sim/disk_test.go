@@ -15,7 +15,7 @@ import (
 	"github.com/hashicorp/raft"
 	"github.com/hashicorp/raft-wal/types"
 
-	"vigie/cluster/internal/seam"
+	"vigie/cluster/seam"
 )
 
 // sector is what a disk writes in one piece.

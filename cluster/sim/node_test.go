@@ -15,9 +15,9 @@ import (
 	"github.com/hashicorp/raft-wal/types"
 
 	"vigie/cluster"
-	disks "vigie/cluster/disk"
 	"vigie/cluster/fsm"
-	"vigie/cluster/internal/seam"
+	"vigie/cluster/seam"
+	disks "vigie/cluster/store/disk"
 	"vigie/watchlist"
 )
 

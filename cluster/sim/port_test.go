@@ -13,7 +13,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/internal/seam"
+	"vigie/cluster/seam"
 	"vigie/watchlist"
 )
 

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 func newTemplate(t *testing.T) string {
@@ -39,7 +39,7 @@ func complain(t *testing.T, r *result) {
 // TestSimulation is the short ring: whole nodes in virtual time, under faults.
 // VIGIE_SIM_SEED runs that seed alone, VIGIE_SIM_TIMES times.
 func TestSimulation(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	var list []uint64
 	var hours time.Duration
 	if one := os.Getenv("VIGIE_SIM_SEED"); one != "" {

@@ -9,16 +9,15 @@ import (
 
 	"vigie/index/face/kernel"
 	"vigie/index/indextest"
-	"vigie/internal/racetest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
 // TestCeiling holds level 3 to scores, for all kernels: no row with a score of
 // the bound may have a float32 distance above the ceiling.
 func TestCeiling(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
-	racetest.SkipIfShort(t)
+	testkit.MarkSize(t, testkit.Medium)
+	testkit.SkipInShortRace(t)
 	rng := rand.New(rand.NewPCG(12, 12))
 	d2 := make([]float32, 1)
 	for i := range 30_000 {
@@ -64,8 +63,8 @@ func TestCeiling(t *testing.T) {
 // followed by others that they can: the search must leave the codes and come back
 // to them, and find what the definition finds.
 func TestCodesGiveWay(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
-	racetest.SkipIfShort(t)
+	testkit.MarkSize(t, testkit.Medium)
+	testkit.SkipInShortRace(t)
 	const near, far, long = 8000, 16_000, 512
 	rng := rand.New(rand.NewPCG(13, 13))
 	draw := func(side float32) []float32 {
@@ -119,7 +118,7 @@ func TestCodesGiveWay(t *testing.T) {
 
 // TestFullCodesSpareTheTemplates searches long templates without leading dimensions, which came in one at a time.
 func TestFullCodesSpareTheTemplates(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	const rows, dim = 900, 256
 	rng := rand.New(rand.NewPCG(14, 14))
 	space := unitSpace{model: indextest.Model}

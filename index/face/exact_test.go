@@ -13,16 +13,15 @@ import (
 	"testing"
 
 	"vigie/index/indextest"
-	"vigie/internal/racetest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // TestExact: exact search returns what a brute-force float64
 // scan returns, bit for bit.
 func TestExact(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	rounds := uint64(24)
-	if !testsize.Runs(testsize.Large) {
+	if !testkit.RunsSize(testkit.Large) {
 		rounds = 8
 	}
 	for seed := range rounds {
@@ -66,9 +65,9 @@ func FuzzExact(f *testing.F) {
 // VIGIE_FUZZ_SEARCHES says: a few thousand without it, a million for a release.
 // Most galleries are small and change all the time; every hundredth is large.
 func TestExactMillion(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	total := int64(4000)
-	if !testsize.Runs(testsize.Large) {
+	if !testkit.RunsSize(testkit.Large) {
 		total = 1000
 	}
 	if s := os.Getenv("VIGIE_FUZZ_SEARCHES"); s != "" {
@@ -125,7 +124,7 @@ func oneWorld(t *testing.T, seed uint64) (searches int64) {
 // TestLargeGallery searches a gallery of several segments at its usual sizes,
 // while the background works on them.
 func TestLargeGallery(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	for seed := uint64(7); seed < 9; seed++ {
 		w := newWorld(seed, 128)
 		w.style, w.many = 0, 5000

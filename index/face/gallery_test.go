@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"vigie/index/indextest"
-	"vigie/internal/racetest"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -257,7 +257,7 @@ func TestUnchangedFacesStayInPlace(t *testing.T) {
 }
 
 func TestCompactionKeepsTheLiving(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	rng := rand.New(rand.NewPCG(4, 1))
 	g := openGallery(t, Options{History: 1})
 	const n = 3000

@@ -9,14 +9,14 @@ import (
 	"testing"
 
 	"vigie/index/indextest"
-	"vigie/internal/racetest"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
 // TestAsOfEveryIndex asks a gallery for every state of a random history, while
 // the background merges and fits.
 func TestAsOfEveryIndex(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	for seed := range uint64(6) {
 		w := newWorld(100+seed, 128)
 		defer w.close(t)

@@ -6,8 +6,7 @@ import (
 	"testing"
 
 	"vigie/index/face/file"
-	"vigie/internal/racetest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -16,9 +15,9 @@ import (
 // since their files, and holds every answer, present and past, to the
 // definition.
 func TestKeeperModel(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	worlds := 12
-	if !testsize.Runs(testsize.Large) {
+	if !testkit.RunsSize(testkit.Large) {
 		worlds = 4
 	}
 	for seed := range uint64(worlds) {

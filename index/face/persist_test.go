@@ -13,10 +13,10 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/index/face/file"
 	"vigie/index/indextest"
-	"vigie/internal/racetest"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -115,7 +115,7 @@ func finds(t testing.TB, g *Gallery, e *watchlist.Entry, asOf uint64) bool {
 // TestKeeperConformance runs the suite of all indexes while the files are
 // written as fast as can be.
 func TestKeeperConformance(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	indextest.Run(t, func(t testing.TB) *Keeper {
 		s := newShelf(t)
 		k := Keep(New(s.space, Options{}), file.NewDir(s.dir, s.seal), KeepOptions{Every: time.Nanosecond})

@@ -11,7 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/benchmarks/gen"
-	"vigie/internal/racetest"
+	"vigie/internal/testkit"
 )
 
 // bleveDocument hands precomputed keywords to bleve. It takes the place of bleve's
@@ -125,7 +125,7 @@ type fuzzyReader interface {
 // of the same names: every key finds the same names, and every word the same
 // near spellings, in one segment as in many.
 func TestAgainstBleve(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	x := newIndex(t)
 	list := append(gen.Names(6, 4000), "Maria Da Silva", "محمد ولد الشيخ", "Müller Ly Ba", "M. Nd. Sy")
 	if err := x.Rebuild(entriesOf(list[:2600]), 1); err != nil {

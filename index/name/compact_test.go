@@ -8,14 +8,14 @@ import (
 
 	gocmp "github.com/google/go-cmp/cmp"
 
-	"vigie/internal/racetest"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
 // TestMemoryStaysBounded writes entries over and over under names that were never
 // there before: what is gone is dropped, its words, ids and numbers.
 func TestMemoryStaysBounded(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	x := newIndex(t)
 	x.slack = 500
 	const living = 200

@@ -13,7 +13,7 @@ import (
 
 	gocmp "github.com/google/go-cmp/cmp"
 
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/index/face/file"
 	"vigie/index/indextest"
 	"vigie/watchlist"

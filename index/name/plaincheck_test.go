@@ -11,8 +11,7 @@ import (
 	gocmp "github.com/google/go-cmp/cmp"
 
 	"vigie/benchmarks/gen"
-	"vigie/internal/racetest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -133,8 +132,8 @@ func checkAlike(t *testing.T, x *Index, l plainList, list []watchlist.Name) {
 // bit, over generated lists: built at once, then changed name by name through delta,
 // segments and rebuilds.
 func TestAgainstPlainScan(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
-	racetest.SkipIfShort(t)
+	testkit.MarkSize(t, testkit.Medium)
+	testkit.SkipInShortRace(t)
 	r := rand.New(rand.NewPCG(5, 2026))
 	x, l := newIndex(t), plainList{}
 	entries := plainEntries(r, 0, 4500)

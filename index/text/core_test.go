@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/index/indextest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -30,7 +30,7 @@ func testCore(t testing.TB) *core {
 
 // TestConformance: the suite looks for active entries, this index has all.
 func TestConformance(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	indextest.Run(t, testCore, func(ctx context.Context, c *core, e *watchlist.Entry) ([]watchlist.EntryID, error) {
 		if len(e.Names) == 0 {
 			return nil, nil

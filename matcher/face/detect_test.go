@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/image/draw"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )
@@ -31,7 +31,7 @@ func TestCoarseToFineFindsTheSameFace(t *testing.T) {
 	<-e.workers // No worker is idle, so the spy sees every level.
 	defer func() { e.workers <- worker }()
 	step, compared, spared := 10, 0, 0
-	if !testsize.Runs(testsize.Large) {
+	if !testkit.RunsSize(testkit.Large) {
 		step = 150
 	}
 	files, _ := filepath.Glob(filepath.Join(testdata(t, "london_frll"), "..", "*", "*", "*.jpg"))

@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )
@@ -104,7 +104,7 @@ func TestStages(t *testing.T) {
 // A small face in a large photo is cut from pixels of the photo, not from those
 // it was found in: its chip is as sharp as a large face's.
 func TestSmallFaceIsCutFromTheFinestPixels(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	e := engine(t)
 	near, err := extract(t, e, jpegOf(t, crowd(1, 1, 380), 95))
 	if err != nil {

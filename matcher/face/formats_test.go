@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/rows"
 	"vigie/watchlist"
 )
@@ -94,7 +94,7 @@ func TestFormats(t *testing.T) {
 
 // Large files give the face that a small one gives, and its box in their own pixels.
 func TestLargeFormats(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	e := engine(t)
 	want, err := extract(t, e, listCards(t, "flate.pdf")["flate.pdf"])
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 	"sync"
 	"testing"
 
-	"vigie/internal/testdir"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )
@@ -55,7 +55,7 @@ func engine(t testing.TB) *Engine {
 // testdata gives a folder of the test data's faces.
 func testdata(t testing.TB, name string) string {
 	t.Helper()
-	root := testdir.Find()
+	root := testkit.FindData()
 	dir := filepath.Join(root, "faces", name)
 	if _, err := os.Stat(dir); err != nil {
 		t.Skipf("SKIPPED: no test photos in %s; set VIGIE_TESTDATA", dir)

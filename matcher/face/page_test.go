@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/ocr/ocrtest"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
@@ -86,7 +86,7 @@ func TestScanSpecimens(t *testing.T) {
 }
 
 func TestScanCameraPictures(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	poor := ocrtest.Tablet
 	poor.Width, poor.Height, poor.Glare = 1100, 825, 1.3
 	for stream, c := range []struct {
@@ -110,7 +110,7 @@ func TestScanCameraPictures(t *testing.T) {
 
 // The specimens are printed in other makers' OCR-B than the templates, which the drawn pages are not.
 func TestScanPhotographedSpecimens(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	pages := readSpecimenPages(t)
 	random := rand.New(rand.NewPCG(*pageSeed, 2))
 	var tally scanTally

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/dlib"
 	"vigie/matcher/face/onnx"
 	"vigie/matcher/face/onnx/onnxtest"
@@ -41,7 +41,7 @@ func specimenEncoder(t *testing.T, mirror string) onnx.Options {
 // A composite template is the dlib template, and after it the second encoder's
 // values. What is compared between photos stays what it is without it.
 func TestCompositeTemplate(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	photo := watchlist.Photo{Bytes: jpegOf(t, dlib.Specimen(), 90)}
 	for _, mirror := range []string{models.MirrorNone, models.MirrorReferences, models.MirrorBoth} {
 		o := specimenEncoder(t, mirror)
@@ -80,7 +80,7 @@ func TestCompositeTemplate(t *testing.T) {
 
 // The same photo gives the same template bytes on every run and every worker.
 func TestCompositeTemplateIsStable(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	for name, o := range map[string]onnx.Options{"specimen": specimenEncoder(t, models.MirrorReferences), "evaluation": evaluationEncoder(t)} {
 		t.Run(name, func(t *testing.T) {
 			if o.Model == "" {

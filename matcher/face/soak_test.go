@@ -15,8 +15,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"vigie/internal/testdir"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )
@@ -59,7 +58,7 @@ func soakPhotos(t *testing.T, some int) [][]byte {
 	for side := 120; side <= 460; side += 10 {
 		out = append(out, jpegOf(t, crowd(1, 1, side), 90))
 	}
-	root := testdir.Find()
+	root := testkit.FindData()
 	for _, pattern := range []string{"congress/*_512/*.jpg", "nigeria_officials/img_250/*.jpg", "london_frll/img_675/*.jpg"} {
 		files, _ := filepath.Glob(filepath.Join(root, "faces", pattern))
 		for _, name := range files[:min(len(files), some)] {
@@ -75,7 +74,7 @@ func soakPhotos(t *testing.T, some int) [][]byte {
 // median over 2,000 photos, or a fifth of a shorter run. Every photo gives the same
 // answer each time it comes round.
 func TestSoak(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	n, some := *soakImages, 80
 	if n < 20_000 {
 		some = 10 // so that each photo comes round

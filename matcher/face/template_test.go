@@ -10,8 +10,7 @@ import (
 	"sync"
 	"testing"
 
-	"vigie/internal/testdir"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )
@@ -49,7 +48,7 @@ func spied(t *testing.T) (*Engine, *spy) {
 // size searched, its encoding is go-face's template of the very file. No step of
 // the pipeline adds or takes anything.
 func TestFirstEncodingIsGoFaces(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	e, s := spied(t)
 	ref, err := dlib.OpenReference(modelDir)
 	if err != nil {
@@ -57,7 +56,7 @@ func TestFirstEncodingIsGoFaces(t *testing.T) {
 	}
 	defer ref.Close()
 	files := [][]byte{jpegOf(t, dlib.Specimen(), 90), jpegOf(t, crowd(1, 1, 790), 80)}
-	root := testdir.Find()
+	root := testkit.FindData()
 	for _, folder := range []string{"congress/a_2017_2021_512", "nigeria_officials/img_250", "london_frll/img_675"} {
 		names, _ := filepath.Glob(filepath.Join(root, "faces", folder, "*.jpg"))
 		for i := 0; i < len(names); i += max(len(names)/5, 1) {

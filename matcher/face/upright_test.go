@@ -13,7 +13,7 @@ import (
 	"golang.org/x/image/bmp"
 	"golang.org/x/image/tiff"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )
@@ -41,7 +41,7 @@ func measureDistance(a, b []float32) (d float64) {
 func TestAnyWayUp(t *testing.T) {
 	e := engine(t)
 	photos := [][]byte{jpegOf(t, dlib.Specimen(), 95)}
-	if testsize.Runs(testsize.Large) {
+	if testkit.RunsSize(testkit.Large) {
 		files, _ := filepath.Glob(filepath.Join(testdata(t, "london_frll"), "img_675", "neutral_front*"))
 		for _, file := range files {
 			b, err := os.ReadFile(file)

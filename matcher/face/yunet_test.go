@@ -12,7 +12,7 @@ import (
 	"sync"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/onnx"
 	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
@@ -49,7 +49,7 @@ func yunetEngine(t testing.TB) *Engine {
 
 // TestWithYuNet repeats the tests of what must not depend on the detector.
 func TestWithYuNet(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	yunetEngine(t)
 	for name, test := range map[string]func(*testing.T){
 		"turned": TestAnyWayUp, "orientation": TestOrientation, "ghost": TestGhostImage, "two far away": TestTwoPersonsFarAway,
@@ -80,7 +80,7 @@ func TestYuNetFindsNoFaceInBlankPictures(t *testing.T) {
 // TestYuNetAgreesWithHOG checks that HOG's box picks the face, and that dlib's half is what a node without YuNet makes.
 // The face is also found when it fills the frame, and behind a cloth.
 func TestYuNetAgreesWithHOG(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	e := yunetEngine(t)
 	files, _ := filepath.Glob(filepath.Join(testdata(t, "london_frll"), "img_675", "neutral_front*"))
 	for i, file := range files[:8] {

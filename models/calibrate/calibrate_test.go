@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/models"
 )
 
@@ -54,7 +54,7 @@ func population(seed uint64) Input {
 }
 
 func TestFit(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	in := population(1)
 	c, err := Fit(in, Options{})
 	if err != nil {
@@ -108,7 +108,7 @@ func TestFit(t *testing.T) {
 }
 
 func TestFitIsDeterministic(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	var files [2]bytes.Buffer
 	for i := range files {
 		c, err := Fit(population(2), Options{})

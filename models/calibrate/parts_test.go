@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/models"
 )
 
@@ -29,7 +29,7 @@ func twofold(seed uint64) Input {
 // A composite calibration is fitted part by part, its rates on the weighted score;
 // and it projects as the fit did.
 func TestFitComposite(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	in := twofold(1)
 	c, err := Fit(in, Options{})
 	if err != nil {
@@ -95,7 +95,7 @@ func TestFitComposite(t *testing.T) {
 // A margin raises the thresholds of searches to those of a lower rate, in the table and beyond it, and leaves the
 // scores that many strangers reach as they were.
 func TestMarginRaisesThresholds(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	in := twofold(1)
 	plain, err := Fit(in, Options{})
 	if err != nil {
@@ -143,7 +143,7 @@ func TestPartsFor(t *testing.T) {
 
 // Zeros that pad an encoder's values change no score.
 func TestFitPadded(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	plain, padded := twofold(1), twofold(1)
 	padded.Parts[1].Dim += 8
 	for _, g := range padded.Groups {

@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"vigie/internal/racetest"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
@@ -143,7 +143,7 @@ func (x *receiver) sync(h *history, at int64) {
 // TestRandomHistories: whatever changes at the origin, and however a receiver is cut
 // off on the way, in the end it holds what the policy lets it see, and nothing else.
 func TestRandomHistories(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	ends := 0
 	for seed := range uint64(12) {
 		h := newHistory(t, seed)

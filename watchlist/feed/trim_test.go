@@ -9,16 +9,15 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/internal/racetest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist/feed"
 )
 
 // TestForgottenTree: a tree whose first leaves are forgotten proves the same as the whole one,
 // from there on, whether it holds the later leaves or reads them.
 func TestForgottenTree(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
-	racetest.SkipIfShort(t)
+	testkit.MarkSize(t, testkit.Medium)
+	testkit.SkipInShortRace(t)
 	const all = 2100
 	hashes := make([][]byte, all)
 	whole := feed.NewTree()

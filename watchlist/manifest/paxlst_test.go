@@ -13,7 +13,7 @@ import (
 	"time"
 	"unicode/utf16"
 
-	"vigie/internal/testdir"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -257,7 +257,7 @@ func asSample(p Person) samplePerson {
 }
 
 func TestCarriersSamples(t *testing.T) {
-	dir := testdir.Find("formats", "paxlst")
+	dir := testkit.FindData("formats", "paxlst")
 	text, err := os.ReadFile(filepath.Join(dir, "EXPECTED.json"))
 	if err != nil {
 		t.Skipf("SKIPPED: set VIGIE_TESTDATA to the folder that holds formats/paxlst (%v)", err)

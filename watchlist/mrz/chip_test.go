@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/testdir"
+	"vigie/internal/testkit"
 )
 
 const passport = "P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<L898902C36UTO7408122F1204159ZE184226B<<<<<10"
@@ -76,7 +76,7 @@ func TestBadFilesAreNamed(t *testing.T) {
 }
 
 func TestSpecimenChips(t *testing.T) {
-	dir := testdir.Find("formats", "emrtd")
+	dir := testkit.FindData("formats", "emrtd")
 	listing, err := os.ReadFile(filepath.Join(dir, "EXPECTED.json"))
 	if err != nil {
 		t.Skipf("SKIPPED: no chip files in %s; set VIGIE_TESTDATA", dir)

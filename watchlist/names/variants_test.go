@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"vigie/internal/testdir"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -17,7 +17,7 @@ type variant struct{ canonical, form, orthography, kind string }
 
 func variants(t testing.TB) []variant {
 	t.Helper()
-	dir := testdir.Find()
+	dir := testkit.FindData()
 	f, err := os.Open(filepath.Join(dir, "names", "west_african_variants.csv"))
 	if errors.Is(err, fs.ErrNotExist) {
 		t.Skip("SKIPPED: no test data; set VIGIE_TESTDATA to the folder that holds names/")

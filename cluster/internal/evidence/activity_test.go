@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/internal/seam"
+	"vigie/cluster/seam"
 	"vigie/watchlist"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

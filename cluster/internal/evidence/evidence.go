@@ -16,8 +16,8 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/internal/rpc"
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/stop/lifecycle"

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 )
 

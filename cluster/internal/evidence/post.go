@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 )
 
 // announceInterval is how often a node tries to tell the cluster its post.

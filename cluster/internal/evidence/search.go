@@ -6,8 +6,8 @@ import (
 	"slices"
 	"sync"
 
-	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/trail"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 )
 

@@ -8,10 +8,10 @@ import (
 	"sync"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/rpc"
-	"vigie/cluster/internal/seam"
 	"vigie/cluster/internal/trail"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/replica"
+	"vigie/cluster/seam"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

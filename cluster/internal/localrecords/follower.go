@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"vigie/cluster/feedserve"
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -10,7 +10,7 @@ import (
 
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/wallclock"
+	"vigie/cluster/clock"
 	"vigie/cluster/registry"
+	"vigie/cluster/replica"
+	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 )
 
@@ -55,7 +55,7 @@ func PlanClockReset(reg *registry.Store, self watchlist.NodeID, now time.Time) (
 			p.Partners = append(p.Partners, string(f.Country))
 		}
 	}
-	if p.Leapt = wallclock.Contradicts(now.UnixMilli(), last); p.Leapt {
+	if p.Leapt = clock.Contradicts(now.UnixMilli(), last); p.Leapt {
 		p.Records, err = reg.ListLeapEffects(now.UnixMilli())
 	}
 	return p, err

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/cluster/disk"
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/nodetime"
-	"vigie/cluster/internal/replica"
+	"vigie/cluster/clock"
+	"vigie/cluster/replica"
+	"vigie/cluster/store/datadir"
+	"vigie/cluster/store/disk"
 	"vigie/watchlist/command"
 )
 
@@ -25,7 +25,7 @@ const firstYear = 2026
 
 // ResetClock sets a cluster's time back to the clock of a stopped node's machine. today and reason are those of cluster.ClockResetConfig.
 // If the cluster has other members, withMembers must commit the reset; the data folder is not locked meanwhile. ResetClock may be
-// interrupted and called again. After datadir.ErrInUse, nodetime.ErrOtherDate and ErrBeforeAuthority, nothing has changed.
+// interrupted and called again. After datadir.ErrInUse, clock.ErrOtherDate and ErrBeforeAuthority, nothing has changed.
 func ResetClock(
 	ctx context.Context, cfg *Config, today, reason string, withMembers func(context.Context) (*ClockPlan, error),
 ) (plan *ClockPlan, err error) {
@@ -59,7 +59,7 @@ func ResetClock(
 		return plan, err
 	}
 	return plan, useStopped(cfg, func(dir datadir.Layout, id *datadir.Identity) error {
-		if err := nodetime.ResetFiles(dir, cfg.Machine, plan.Leapt); err != nil {
+		if err := clock.ResetFiles(dir, cfg.Machine, plan.Leapt); err != nil {
 			return err
 		}
 		return plan.audit(ctx, dir, cfg, id, reason, "done")
@@ -69,7 +69,7 @@ func ResetClock(
 // checkToday compares a typed date with the machine's, in UTC and in its time zone.
 func checkToday(today string, now time.Time) error {
 	if now.Year() < firstYear || today != now.UTC().Format(time.DateOnly) && today != now.Local().Format(time.DateOnly) {
-		return nodetime.ErrOtherDate
+		return clock.ErrOtherDate
 	}
 	return nil
 }

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/nodetime"
+	"vigie/cluster/clock"
+	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -27,7 +27,7 @@ func TestResetClockOfALoneNode(t *testing.T) {
 		after time.Time
 	}{
 		{founding.AddDate(-20, 0, 0), "2006-03-01", ErrBeforeAuthority, leap},
-		{founding, "2026-03-05", nodetime.ErrOtherDate, leap},
+		{founding, "2026-03-05", clock.ErrOtherDate, leap},
 		{founding, "2026-03-01", nil, founding},
 	} {
 		setClock(cfg, step.clock)

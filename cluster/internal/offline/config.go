@@ -4,16 +4,16 @@ import (
 	"log/slog"
 	"time"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/nodetime"
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/transport"
+	"vigie/cluster/clock"
+	"vigie/cluster/member/transport"
+	"vigie/cluster/replica"
+	"vigie/cluster/store/datadir"
 )
 
 // Config holds what the tools need of cluster.Config, with the defaults filled in. Only Moved and Dial may be nil. Init and Restore
 // take the folder, the key files, the logger and the clock from here: package cluster has copied them from the InitConfig.
 type Config struct {
-	nodetime.Machine
+	clock.Machine
 	DataDir, NodeKeyFile, ClusterKeyFile string
 	Logger                               *slog.Logger
 	// Moved, Dial and raft's Heartbeat are for asking the other members before a recovery.

@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"time"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/pki"
-	"vigie/cluster/seal"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/store/datadir"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -9,12 +9,12 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/blob"
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/nodetime"
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/pki"
-	"vigie/cluster/transport"
+	"vigie/cluster/clock"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/member/transport"
+	"vigie/cluster/replica"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -127,7 +127,7 @@ func aloneReplica(
 		return nil, nil, errors.Join(err, rep.Stop())
 	}
 	return rep, replica.NewProposer(rep, id.ClusterKey, func(last int64) (int64, error) {
-		return nodetime.StampAlone(dir, cfg.Machine, last)
+		return clock.StampAlone(dir, cfg.Machine, last)
 	}), nil
 }
 

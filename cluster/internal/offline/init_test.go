@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/nodetime"
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/replica/replicatest"
-	"vigie/cluster/pki"
+	"vigie/cluster/clock"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/replica"
+	"vigie/cluster/replica/replicatest"
+	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -33,7 +33,7 @@ func newConfig(t *testing.T) *Config {
 	cfg := &Config{
 		DataDir: t.TempDir(), NodeKeyFile: filepath.Join(keys, "node.key"), ClusterKeyFile: filepath.Join(keys, "cluster.key"),
 		Logger: noLog, ConfigureReplica: replicatest.Configure,
-		Machine: nodetime.Machine{Uptime: func() time.Duration { return 0 }, MaxDowntime: 24 * time.Hour, MaxClockJump: 48 * time.Hour},
+		Machine: clock.Machine{Uptime: func() time.Duration { return 0 }, MaxDowntime: 24 * time.Hour, MaxClockJump: 48 * time.Hour},
 		Dial:    func(context.Context, string, string) (net.Conn, error) { return nil, net.ErrClosed },
 	}
 	setClock(cfg, founding)

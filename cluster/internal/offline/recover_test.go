@@ -7,8 +7,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/replica"
+	"vigie/cluster/replica"
+	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 )
 

@@ -10,11 +10,11 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/blob"
 	"vigie/cluster/fsm"
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/replica"
 	"vigie/cluster/registry"
+	"vigie/cluster/replica"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"

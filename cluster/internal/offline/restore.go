@@ -13,15 +13,15 @@ import (
 	"strconv"
 	"time"
 
-	"vigie/cluster/blob"
-	"vigie/cluster/internal/datadir"
+	"vigie/cluster/clock"
 	"vigie/cluster/internal/referral"
-	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/trail"
-	"vigie/cluster/internal/wallclock"
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/replica"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/datadir"
+	"vigie/cluster/store/seal"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -156,7 +156,7 @@ func restoreClock(ctx context.Context, tmp datadir.Layout, cfg *Config, id *data
 	switch {
 	case err != nil:
 		return nil, err
-	case rc.Today == "" && (plan.Leapt || wallclock.Contradicts(now.UnixMilli(), rc.Taken.UnixMilli())):
+	case rc.Today == "" && (plan.Leapt || clock.Contradicts(now.UnixMilli(), rc.Taken.UnixMilli())):
 		return nil, fmt.Errorf("%w: its last write is dated %s", ErrBackupAhead, plan.From.Format(time.RFC3339))
 	case !plan.Leapt:
 		return nil, nil

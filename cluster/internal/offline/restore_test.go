@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"vigie/cluster/internal/datadir"
+	"vigie/cluster/store/datadir"
 )
 
 // auditFileOnly is a backup whose only file is an audit file of this name.

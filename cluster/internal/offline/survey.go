@@ -8,11 +8,11 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/membership"
 	"vigie/cluster/internal/rotation"
-	"vigie/cluster/internal/rpc"
-	"vigie/cluster/transport"
+	"vigie/cluster/member"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
+	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 )
 
@@ -48,7 +48,7 @@ func (s surveyed) silent() bool {
 
 // refusedUs reports whether the member broke the handshake off: it does not count
 // this node among the members any more.
-func (s surveyed) refusedUs() bool { return s.err != nil && membership.IsRefusal(s.err) }
+func (s surveyed) refusedUs() bool { return s.err != nil && member.IsRefusal(s.err) }
 
 // errDistrusted: a member is there, and can't be asked, since this node does not take its
 // certificate.
@@ -56,9 +56,9 @@ var errDistrusted = errors.New("this node does not take its certificate: look at
 
 // survey asks all other members, at once, in the name of a node that does not run.
 func survey(
-	ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, reg membership.Registry,
+	ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, reg member.Registry,
 ) (out []surveyed, err error) {
-	b, err := membership.LoadDirectory(dir, reg, id.Node, cfg.Moved)
+	b, err := member.LoadDirectory(dir, reg, id.Node, cfg.Moved)
 	if err != nil {
 		return nil, err
 	}

@@ -8,8 +8,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/cluster/internal/wait"
 	"vigie/cluster/registry"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 

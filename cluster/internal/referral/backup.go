@@ -6,7 +6,7 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 )
 

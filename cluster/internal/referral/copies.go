@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/replica"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

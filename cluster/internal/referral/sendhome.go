@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"os"
 
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 )
 

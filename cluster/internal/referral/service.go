@@ -10,8 +10,8 @@ import (
 
 	"vigie/cluster/feedserve"
 	"vigie/cluster/internal/localrecords"
-	"vigie/cluster/internal/rpc"
-	"vigie/cluster/internal/seam"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/seam"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/stop/lifecycle"

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"syscall"
 
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"

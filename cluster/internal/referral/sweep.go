@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/cluster/registry"
+	"vigie/cluster/replica"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/stop/lifecycle"

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"vigie/cluster/internal/replica"
+	"vigie/cluster/replica"
 	"vigie/watchlist"
 )
 

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/cluster/registry"
+	"vigie/cluster/replica"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/blob"
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/trail"
 	"vigie/cluster/provisional"
+	"vigie/cluster/replica"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -9,10 +9,10 @@ import (
 	"net/http"
 	"slices"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/rpc"
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/replica"
+	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -8,15 +8,15 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/internal/wait"
+	"vigie/internal/wait"
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/rpc"
-	"vigie/cluster/seal"
-	"vigie/cluster/snapshot"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/replica"
+	"vigie/cluster/replica/snapshot"
+	"vigie/cluster/store/datadir"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/replica"
 	"vigie/watchlist"
 )
 

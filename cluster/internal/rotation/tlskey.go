@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/cluster/internal/wait"
+	"vigie/internal/wait"
 
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/replica"
+	"vigie/cluster/store/datadir"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 )
 

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/internal/wait"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 )

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/internal/rpc"
-	"vigie/cluster/internal/seam"
-	"vigie/cluster/internal/wait"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/seam"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 

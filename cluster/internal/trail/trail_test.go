@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 

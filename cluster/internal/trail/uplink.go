@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/internal/rpc"
-	"vigie/cluster/internal/wait"
+	"vigie/cluster/member/rpc"
+	"vigie/internal/wait"
 	"vigie/watchlist/command"
 )
 

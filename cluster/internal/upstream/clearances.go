@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"vigie/cluster/feedserve"
-	"vigie/cluster/internal/wait"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

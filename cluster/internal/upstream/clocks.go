@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"vigie/cluster/internal/wait"
-	"vigie/cluster/internal/wallclock"
+	"vigie/cluster/clock"
 	"vigie/cluster/registry"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -33,7 +33,7 @@ func (s *Service) hearPartners(ctx context.Context) {
 // hearHome takes the time that this post's home tells, which it does only while it trusts its own clock.
 func (s *Service) hearHome(at time.Time) {
 	s.OnHomeTime(at)
-	s.homeIsAhead.Store(wallclock.Contradicts(s.Wall().UnixMilli(), at.UnixMilli()))
+	s.homeIsAhead.Store(clock.Contradicts(s.Wall().UnixMilli(), at.UnixMilli()))
 }
 
 // followsHome reports whether this is an edge post that takes its home's word for a later time. One that knows the time does not,
@@ -51,10 +51,10 @@ func (s *Service) followsHome() bool {
 func (s *Service) countDropped(r *registry.Received) uint64 {
 	now := s.Now().UnixMilli()
 	earliest := now
-	if r.Origin == s.Country && wallclock.Contradicts(r.VerifiedAt, r.HeardAt) {
+	if r.Origin == s.Country && clock.Contradicts(r.VerifiedAt, r.HeardAt) {
 		earliest = min(now, r.VerifiedAt+max(0, now-r.HeardAt)) // This is the time at home.
 	}
-	if wall := s.Wall().UnixMilli(); wallclock.Contradicts(wall, now) && !wallclock.Contradicts(wall, r.VerifiedAt) {
+	if wall := s.Wall().UnixMilli(); clock.Contradicts(wall, now) && !clock.Contradicts(wall, r.VerifiedAt) {
 		earliest = min(earliest, wall)
 	}
 	return s.puller.CountDropped(r.Origin, earliest)

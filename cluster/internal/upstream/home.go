@@ -8,12 +8,12 @@ import (
 	"strconv"
 	"time"
 
+	"vigie/cluster/clock"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/feedserve"
-	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/datadir"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -162,13 +162,13 @@ func (s *Service) AdjustStamp(st *watchlist.ListStamp) {
 	if s.home() == nil {
 		return
 	}
-	own, age := s.Country, wallclock.UnknownAge.Milliseconds()
+	own, age := s.Country, clock.UnknownAge.Milliseconds()
 	st.Partners = slices.DeleteFunc(st.Partners, func(p watchlist.PartnerAge) bool {
 		if p.Origin != own {
 			return false
 		}
 		age = p.AgeMillis
-		isInDoubt := p.Late && age == wallclock.UnknownAge.Milliseconds()
+		isInDoubt := p.Late && age == clock.UnknownAge.Milliseconds()
 		return p.Quarantine == "" && p.Unusable == 0 && !isInDoubt // a list with a problem keeps its own item
 	})
 	st.Partners = append(st.Partners, s.relayedAges()...)
@@ -216,7 +216,7 @@ func (s *Service) LastStamp() (int64, error) {
 // stampOfHome raises last to the time at which the home signed its list, if wall contradicts that time.
 func stampOfHome(last, wall int64, all []registry.Received, own watchlist.Country) int64 {
 	for _, r := range all {
-		if r.Origin == own && wallclock.Contradicts(wall, r.VerifiedAt) {
+		if r.Origin == own && clock.Contradicts(wall, r.VerifiedAt) {
 			last = max(last, r.VerifiedAt)
 		}
 	}

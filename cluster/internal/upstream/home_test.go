@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/internal/wallclock"
+	"vigie/cluster/clock"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
@@ -16,7 +16,7 @@ func TestPostGoesByItsHomesClock(t *testing.T) {
 	wall, up := signed.Add(-30*day), time.Hour
 	last := wall
 	list := []registry.Received{{Origin: "MLI", VerifiedAt: signed.Add(day).UnixMilli()}, {Origin: "SEN", VerifiedAt: signed.UnixMilli()}}
-	c := &wallclock.Steady{
+	c := &clock.Steady{
 		Wall:      func() time.Time { return wall },
 		Uptime:    func() time.Duration { return up },
 		LastStamp: func() (int64, error) { return stampOfHome(last.UnixMilli(), wall.UnixMilli(), list, "SEN"), nil },

@@ -4,7 +4,7 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/internal/wallclock"
+	"vigie/cluster/clock"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
@@ -31,15 +31,15 @@ func (a *listAges) at(c watchlist.Country, verified, wall int64, right bool, up 
 	l, known := a.seen[c]
 	switch since := up - l.up; {
 	case right:
-		l.age = wallclock.Millis(max(0, wall-verified))
+		l.age = clock.Millis(max(0, wall-verified))
 	case !known:
-		l.age = wallclock.UnknownAge // this machine may have been off for weeks
-	case l.age < wallclock.UnknownAge:
-		l.age = max(0, l.age+since-wallclock.Millis(verified-l.verified))
+		l.age = clock.UnknownAge // this machine may have been off for weeks
+	case l.age < clock.UnknownAge:
+		l.age = max(0, l.age+since-clock.Millis(verified-l.verified))
 	case l.verified != verified:
 		l.age = since // the list arrived after the last sample
 	}
-	l.age = min(l.age, wallclock.UnknownAge)
+	l.age = min(l.age, clock.UnknownAge)
 	l.verified, l.up = verified, up
 	if a.seen == nil {
 		a.seen = map[watchlist.Country]listAgeSample{}
@@ -55,11 +55,11 @@ func (s *Service) listNow(r *registry.Received) (now int64, known bool) {
 		return wall, true // there is no list yet
 	}
 	own := s.Now().UnixMilli()
-	if wallclock.Contradicts(wall, r.VerifiedAt) && !wallclock.Contradicts(wall, own) {
+	if clock.Contradicts(wall, r.VerifiedAt) && !clock.Contradicts(wall, own) {
 		// Nothing else speaks against this clock. The owner's time may have leapt, and have ended entries that still hold.
 		return wall, false
 	}
 	least := max(own, r.HeardAt, r.VerifiedAt)
-	age := s.ages.at(r.Origin, r.VerifiedAt, max(wall, r.HeardAt), !wallclock.Contradicts(wall, least), s.Uptime())
-	return r.VerifiedAt + age.Milliseconds(), age < wallclock.UnknownAge
+	age := s.ages.at(r.Origin, r.VerifiedAt, max(wall, r.HeardAt), !clock.Contradicts(wall, least), s.Uptime())
+	return r.VerifiedAt + age.Milliseconds(), age < clock.UnknownAge
 }

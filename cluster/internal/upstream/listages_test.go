@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/internal/wallclock"
+	"vigie/cluster/clock"
 	"vigie/cluster/registry"
 )
 
@@ -15,7 +15,7 @@ func TestDeadClockMakesNoListFresh(t *testing.T) {
 	signed := time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC)
 	wall, up := signed.Add(time.Hour), time.Minute
 	start := func() *Service {
-		c := &wallclock.Steady{
+		c := &clock.Steady{
 			Wall:      func() time.Time { return wall },
 			Uptime:    func() time.Duration { return up },
 			LastStamp: func() (int64, error) { return signed.UnixMilli(), nil },
@@ -28,7 +28,7 @@ func TestDeadClockMakesNoListFresh(t *testing.T) {
 	want := func(what string, age time.Duration, late bool) {
 		t.Helper()
 		if got := n.partnerAge(&list); got.AgeMillis != age.Milliseconds() || got.Late != late {
-			t.Errorf("%s: %s old, late %v; want %s, %v", what, wallclock.Millis(got.AgeMillis), got.Late, age, late)
+			t.Errorf("%s: %s old, late %v; want %s, %v", what, clock.Millis(got.AgeMillis), got.Late, age, late)
 		}
 	}
 	want("a right clock", time.Hour, true)
@@ -37,7 +37,7 @@ func TestDeadClockMakesNoListFresh(t *testing.T) {
 
 	up = time.Minute
 	n = start()
-	want("started by a dead clock", wallclock.UnknownAge, true)
+	want("started by a dead clock", clock.UnknownAge, true)
 	up += time.Second
 	list.VerifiedAt, list.Due = signed.Add(20*day).UnixMilli(), signed.Add(20*day+5*time.Minute).UnixMilli()
 	want("the home signed a new one", time.Second, false)

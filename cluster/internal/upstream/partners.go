@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 
-	"vigie/cluster/blob"
+	"vigie/cluster/clock"
 	"vigie/cluster/feedpull"
-	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/blob"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 )
@@ -49,11 +49,11 @@ func (s *Service) partnerAge(r *registry.Received) watchlist.PartnerAge {
 // ageAt returns the age of a list at now. If known is false or the list is dated ahead, the age is unknown and the list is late.
 func ageAt(r *registry.Received, now int64, known bool) watchlist.PartnerAge {
 	a := watchlist.PartnerAge{
-		Origin: r.Origin, AgeMillis: wallclock.UnknownAge.Milliseconds(), Quarantine: r.Quarantine.Reason, Unusable: r.Aside,
+		Origin: r.Origin, AgeMillis: clock.UnknownAge.Milliseconds(), Quarantine: r.Quarantine.Reason, Unusable: r.Aside,
 	}
 	switch {
 	case r.VerifiedAt == 0:
-	case known && !wallclock.Contradicts(now, r.VerifiedAt):
+	case known && !clock.Contradicts(now, r.VerifiedAt):
 		a.AgeMillis, a.Late = max(0, now-r.VerifiedAt), now > r.Due
 	default:
 		a.Late = true

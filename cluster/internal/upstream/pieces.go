@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"vigie/cluster/blob"
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/store/blob"
 	"vigie/watchlist"
 )
 

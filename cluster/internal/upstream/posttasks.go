@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"vigie/cluster/feedserve"
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/wait"
+	"vigie/cluster/replica"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/internal/rpc"
+	"vigie/cluster/member/rpc"
 	"vigie/watchlist"
 )
 

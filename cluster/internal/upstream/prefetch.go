@@ -7,8 +7,8 @@ import (
 	"maps"
 	"time"
 
-	"vigie/cluster/internal/wait"
 	"vigie/cluster/registry"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )

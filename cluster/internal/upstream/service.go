@@ -7,14 +7,14 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/cluster/blob"
+	"vigie/cluster/clock"
 	"vigie/cluster/feedpull"
-	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/photocopies"
-	"vigie/cluster/internal/replica"
-	"vigie/cluster/internal/seam"
 	"vigie/cluster/internal/trail"
-	"vigie/cluster/internal/wallclock"
+	"vigie/cluster/replica"
+	"vigie/cluster/seam"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 )
 
@@ -39,7 +39,7 @@ type Service struct {
 	Wall, Now func() time.Time
 	Uptime    func() time.Duration
 	// Clock is the node's trusted time, for which a partner's signed time is a witness.
-	Clock *wallclock.Trusted
+	Clock *clock.Trusted
 	// OnHomeTime gets the time that an edge post's home reports.
 	OnHomeTime func(time.Time)
 	// PhotoCopies has an edge post's small copies of the listed photos, if KeepsCopies is set.

@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"vigie/cluster/internal/datadir"
+	"vigie/cluster/store/datadir"
 )
 
 // TestToldHome: a post remembers over a restart in which epoch its home had all findings; without a

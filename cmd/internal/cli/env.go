@@ -14,7 +14,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 	"vigie/matcher/face/dlib"
 )
 

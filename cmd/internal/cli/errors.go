@@ -7,9 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 // The exit codes of every subcommand.

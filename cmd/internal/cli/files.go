@@ -10,8 +10,8 @@ import (
 
 	agefile "filippo.io/age"
 
-	"vigie/cmd/internal/hint"
 	"vigie/internal/durable"
+	"vigie/internal/hint"
 	"vigie/watchlist/sheet"
 )
 

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 func TestLanguageFollowsFlagAndLocale(t *testing.T) {

@@ -21,7 +21,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 // linkFlags holds the flags that say how to reach a node.

@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"strings"
 
+	"vigie/cluster/member/address"
 	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/hint"
-	"vigie/internal/address"
+	"vigie/internal/hint"
 )
 
 // ContextBeside returns the context file that set-up leaves beside a node's configuration.

@@ -12,7 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/engine"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 	"vigie/matcher/face"
 	"vigie/matcher/face/heif"
 	"vigie/matcher/face/jp2"

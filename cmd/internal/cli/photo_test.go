@@ -11,7 +11,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/engine"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -39,7 +39,7 @@ func heavy(t *testing.T, w, h, size int) []byte {
 // TestPhotosFitTheRequest: two photos of a telephone go with an entry that a post takes
 // while it is cut off; what fits is sent as it is.
 func TestPhotosFitTheRequest(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	small, large := heavy(t, 600, 800, 100_000), heavy(t, 3000, 2000, 3_500_000)
 	photos := [][]byte{large, small, large}
 	if err := FitPhotos(t.Context(), nil, photos, MaxJSONPhotoBytes); err != nil {

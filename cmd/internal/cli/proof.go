@@ -9,7 +9,7 @@ import (
 	"net/http"
 
 	"vigie/api/client"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 // prover passes requests on. If the node wants a fresh proof of who is there, it asks for the password and sends the request again.

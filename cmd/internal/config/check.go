@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 )
 
 // finding is one broken rule, identified by the dotted path of its key.

@@ -10,7 +10,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"vigie/internal/address"
+	"vigie/cluster/member/address"
 	"vigie/watchlist"
 )
 

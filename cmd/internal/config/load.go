@@ -15,8 +15,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"vigie/cluster/seal"
-	"vigie/cmd/internal/hint"
+	"vigie/cluster/store/seal"
+	"vigie/internal/hint"
 	"vigie/watchlist/sheet"
 )
 

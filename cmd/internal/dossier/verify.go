@@ -15,7 +15,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/audit"
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
 	"vigie/watchlist"
 )
 

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"time"
 
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/hint"
 	"vigie/index/face/kernel"
+	"vigie/internal/hint"
 	"vigie/matcher/face"
 	"vigie/matcher/face/apart"
 	"vigie/matcher/face/dlib"

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"vigie/cmd/internal/config"
-	"vigie/internal/testdir"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/dlib"
 	"vigie/models"
 	"vigie/watchlist"
@@ -35,7 +35,7 @@ func listPortraits(t *testing.T) []string {
 	portraits, err := filepath.Glob("../../../var/demo-faces/profile-picture-[1-4].jpg")
 	must(t, err)
 	for _, folder := range []string{"congress/a_2017_2021_512", "london_frll/img_675", "nigeria_officials/img_250"} {
-		names, err := filepath.Glob(testdir.Find("faces", folder, "*.jpg"))
+		names, err := filepath.Glob(testkit.FindData("faces", folder, "*.jpg"))
 		must(t, err)
 		portraits = append(portraits, names[:min(len(names), 4)]...)
 	}

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 
 	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
 )

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/disk"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/disk"
 	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"vigie/cluster/disk"
+	"vigie/cluster/store/disk"
 	"vigie/internal/backend"
 	"vigie/watchlist"
 )

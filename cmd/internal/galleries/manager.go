@@ -10,8 +10,8 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"vigie/cluster/blob"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/blob"
 	"vigie/index/face"
 	"vigie/index/face/file"
 	"vigie/models"

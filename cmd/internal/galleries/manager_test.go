@@ -12,8 +12,8 @@ import (
 
 	"go.uber.org/goleak"
 
-	"vigie/cluster/blob"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/blob"
 	"vigie/models"
 	"vigie/watchlist"
 )

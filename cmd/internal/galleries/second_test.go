@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/cluster/blob"
+	"vigie/cluster/store/blob"
 	"vigie/models"
 	"vigie/watchlist"
 )

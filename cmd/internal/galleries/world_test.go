@@ -13,9 +13,9 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/blob"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/seal"
 	"vigie/index/face"
 	"vigie/matcher"
 	"vigie/models"

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"vigie/cluster"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

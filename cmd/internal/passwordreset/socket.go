@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"vigie/cluster"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/internal/localsocket"
 	"vigie/watchlist"
 )

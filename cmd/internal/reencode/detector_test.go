@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face"
 	"vigie/matcher/face/onnx"
 	"vigie/matcher/face/onnx/onnxtest"
@@ -40,7 +40,7 @@ func openEngines(t *testing.T) (hog, yunet *face.Engine) {
 // TestOldTemplatesAreSound examines with YuNet what dlib's detector enrolled. Of several faces the smallest is enrolled,
 // which YuNet may take for a bystander's.
 func TestOldTemplatesAreSound(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	hog, yunet := openEngines(t)
 	photos := append(readPortraits(t, "nigeria_officials", "img_250/*.jpg", 20), readPortraits(t, "../faces-wild", "lfw/*/*.jpg", 200)...)
 	examined, picked := 0, 0

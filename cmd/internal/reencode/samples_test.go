@@ -12,8 +12,7 @@ import (
 
 	"golang.org/x/image/draw"
 
-	"vigie/internal/testdir"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
@@ -52,7 +51,7 @@ func turnJPEG(t *testing.T, photo []byte, quarters int) []byte {
 // has the person before its last underscore, and exclude_pairs.csv names those who are in the set under two names.
 func readPortraits(t *testing.T, set, pattern string, n int) (photos [][]byte) {
 	t.Helper()
-	dir := testdir.Find("faces", set)
+	dir := testkit.FindData("faces", set)
 	paths, err := filepath.Glob(filepath.Join(dir, pattern))
 	if err != nil || len(paths) == 0 {
 		t.Skipf("SKIPPED: no test photos in %s; set VIGIE_TESTDATA", dir)
@@ -86,7 +85,7 @@ func placeInFrame(t *testing.T, photo []byte) []byte {
 // TestSameSample measures both sides of sameSample with the real engine: the stored copy of a photo gives its template
 // again, and no other photo does.
 func TestSameSample(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	if !dlib.Available() {
 		t.Skip("SKIPPED: needs the face engine")
 	}

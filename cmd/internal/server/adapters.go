@@ -12,10 +12,10 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/audit"
-	"vigie/cluster/blob"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/provisional"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/blob"
 	"vigie/cmd/internal/fleet"
 	"vigie/cmd/internal/webhook"
 	"vigie/index/name"

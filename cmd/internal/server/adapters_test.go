@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/cluster/snapshot"
+	"vigie/cluster/replica/snapshot"
 	"vigie/internal/backend"
 	"vigie/watchlist"
 )

@@ -18,13 +18,13 @@ import (
 	"vigie/api/auth"
 	"vigie/cluster"
 	"vigie/cluster/feedserve"
+	"vigie/cluster/member/address"
 	"vigie/cluster/registry"
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/galleries"
-	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/passwordcost"
 	"vigie/index/document"
-	"vigie/internal/address"
+	"vigie/internal/hint"
 	"vigie/watchlist"
 )
 

@@ -11,13 +11,12 @@ import (
 	"path/filepath"
 	"slices"
 
-	"vigie/cluster/blob"
 	"vigie/cluster/fsm"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/engine"
 	"vigie/cmd/internal/galleries"
-	"vigie/cmd/internal/hint"
 	"vigie/index/biographic"
 	"vigie/index/document"
 	"vigie/index/face"
@@ -25,6 +24,7 @@ import (
 	"vigie/index/face/kernel"
 	"vigie/index/name"
 	"vigie/index/text"
+	"vigie/internal/hint"
 	"vigie/models"
 )
 

@@ -6,7 +6,7 @@ import (
 	"crypto/x509"
 	"encoding/json"
 
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
 	"vigie/cmd/internal/dossier"
 	"vigie/cmd/internal/dossier/facts"
 	"vigie/internal/backend"

@@ -7,7 +7,7 @@ import (
 	"net"
 
 	"vigie/cluster/feedserve"
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
 	"vigie/watchlist/feed"
 )
 

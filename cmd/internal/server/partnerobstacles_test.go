@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"

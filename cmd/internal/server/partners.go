@@ -7,12 +7,12 @@ import (
 	"net"
 	"sync"
 
-	"vigie/internal/address"
+	"vigie/cluster/member/address"
 
 	"vigie/cluster"
 	"vigie/cluster/feedserve"
-	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/smallphoto"
+	"vigie/internal/hint"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"

@@ -13,7 +13,7 @@ import (
 	"syscall"
 	"time"
 
-	"vigie/internal/address"
+	"vigie/cluster/member/address"
 	"vigie/internal/backend"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -24,12 +24,11 @@ import (
 	"vigie/cluster/backup"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/fsm"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/abuse"
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/engine"
 	"vigie/cmd/internal/galleries"
-	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/outbox"
 	"vigie/cmd/internal/reencode"
 	"vigie/cmd/internal/theft"
@@ -38,6 +37,7 @@ import (
 	"vigie/index/document"
 	"vigie/index/listing"
 	"vigie/index/text"
+	"vigie/internal/hint"
 	"vigie/models"
 )
 

@@ -1,7 +1,7 @@
 package server
 
 import (
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/config"
 	"vigie/watchlist"
 )

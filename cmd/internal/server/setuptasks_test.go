@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/config"
 	"vigie/watchlist"
 )

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"vigie/cluster"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/galleries"
 	"vigie/cmd/internal/webhook"
 	"vigie/index/text"

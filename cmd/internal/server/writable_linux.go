@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 // CheckWritable returns an error with a hint if this process can't write into dir. A missing folder is no error here.

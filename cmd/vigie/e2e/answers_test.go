@@ -12,7 +12,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
 	"vigie/watchlist"
 )
 
@@ -55,7 +54,7 @@ func TestE2EAnswersAtACutOffPost(t *testing.T) {
 	q.skipQuestion(entry)
 	q.settleNamesake(entry)
 
-	o.link = linktest.NewAt(t, o.link.Addr())
+	o.link = clustertest.NewLinkAt(t, o.link.Addr())
 	o.link.LeadTo(o.served)
 	if a := home.waits(0, entry, 3); !a.Unsettled || a.Status != client.VerdictConfirmed {
 		t.Errorf("the home has %+v", a)

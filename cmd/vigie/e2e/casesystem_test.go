@@ -22,7 +22,7 @@ import (
 	"vigie/api/client"
 	"vigie/benchmarks/gen"
 	"vigie/cluster/clustertest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // caseSystem is a program that keeps its warrants in step, as the integrator's guide says.
@@ -177,7 +177,7 @@ func makeFaces(photo []byte) []object { return []object{{"photo": object{"image"
 
 // TestE2ECaseSystemStaysInStep gives a photo to one warrant in fifty, or with VIGIE_ALL_PHOTOS to each.
 func TestE2ECaseSystemStaysInStep(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	models, portraits := needFaces(t)
 	c := startNodes(t, clustertest.Options{Nodes: 3, Faces: true, ModelsDir: models, Set: map[string]string{"watch.entries_per_day": "100"}})

@@ -20,7 +20,7 @@ import (
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/importer"
 	"vigie/cmd/internal/specimen"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -49,7 +49,7 @@ func midChange(t *testing.T, c *clustertest.Cluster, version string) (seen strin
 // its gallery into another calibration's space. It comes back, goes on, finds every
 // face, and says in the lead which calibration it used.
 func TestE2ERestartDuringChange(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 1})
 	const batches, each = 6, 100
@@ -103,7 +103,7 @@ func TestE2ERestartDuringChange(t *testing.T) {
 // the command says so. It goes on from a cache that knows all others' templates, made
 // up, and so encodes the six alone; TestCalibrateFromPhotos encodes everybody.
 func TestE2ECalibrateAndAdopt(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	modelsDir, portraits := needFaces(t)
 	folder := t.TempDir()

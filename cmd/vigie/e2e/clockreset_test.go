@@ -14,8 +14,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // leapBy is longer than a node's certificate lasts.
@@ -137,7 +136,7 @@ func TestE2EKeyEndedByLeap(t *testing.T) {
 // A home and its post have run with a wrong date. After the reset they and their partner find what was not erased.
 func TestE2EClockReset(t *testing.T) {
 	t.Parallel()
-	o := &outpost{t: t, link: linktest.New(t), served: freeAddr(t)}
+	o := &outpost{t: t, link: clustertest.NewLink(t), served: freeAddr(t)}
 	o.home = startNodes(t, clustertest.Options{Nodes: 1, Set: map[string]string{"listen.partners": o.served}})
 	o.homeV = newCLI(t, o.home)
 	o.link.LeadTo(o.served)
@@ -192,7 +191,7 @@ func TestE2EClockReset(t *testing.T) {
 
 // A reset on one voter sets back the two that run on.
 func TestE2EClockResetOfThree(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 3})
 	const name, later = "Zerbinetta Wxohalt", "Quirinella Wxowatch"

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // checkSearches wants every valid entry found on every machine, and a doubt named wherever the clock is far ahead.
@@ -54,7 +54,7 @@ func TestE2EWrongClocks(t *testing.T) {
 	t.Parallel()
 	seed, _ := strconv.ParseUint(cmp.Or(os.Getenv("RAPID_SEED"), "2026"), 10, 64)
 	seed, rounds := cmp.Or(seed, rand.Uint64()), 30
-	if !testsize.Runs(testsize.Large) {
+	if !testkit.RunsSize(testkit.Large) {
 		rounds = 8
 	}
 	for _, voters := range []int{1, 3} {

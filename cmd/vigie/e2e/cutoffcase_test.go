@@ -15,7 +15,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
 	"vigie/watchlist"
 )
 
@@ -106,7 +105,7 @@ func TestE2ECutOffVoterFinishesACase(t *testing.T) {
 func TestE2EEdgePostFinishesACase(t *testing.T) {
 	t.Parallel()
 	w := newLifeWorld(t)
-	o := &outpost{t: t, home: w.home, homeV: newCLI(t, w.home), served: partnerAddr(t, w.home, 0), link: linktest.New(t)}
+	o := &outpost{t: t, home: w.home, homeV: newCLI(t, w.home), served: partnerAddr(t, w.home, 0), link: clustertest.NewLink(t)}
 	o.link.LeadTo(o.served)
 	o.join()
 	owner := newDesk(t, w.partner, nil, nil)
@@ -131,7 +130,7 @@ func TestE2EEdgePostFinishesACase(t *testing.T) {
 	until(t, patience, "the withdrawal does not arrive", func() bool {
 		return call(t, w.home, 0, "GET", "/v1/entries/"+entry, nil).status == http.StatusNotFound
 	})
-	o.link = linktest.NewAt(t, o.link.Addr())
+	o.link = clustertest.NewLinkAt(t, o.link.Addr())
 	o.link.LeadTo(o.served)
 
 	admin := newAccount(t, w.home, "list.keeper", "administrator", 0)

@@ -14,7 +14,7 @@ import (
 	"vigie/cluster/audit"
 	"vigie/cluster/audit/tamper"
 	"vigie/cluster/clustertest"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 

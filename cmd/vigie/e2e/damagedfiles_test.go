@@ -17,7 +17,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -218,7 +218,7 @@ func (x *crossing) tryEveryFile(column int) {
 	outcomes, restore := readOutcomes(x.t, column), x.saveFolders()
 	for k, kind := range x.listKinds(outcomes) {
 		for h, harm := range harms {
-			if !testsize.Runs(testsize.Large) && h != (k+column)%len(harms) {
+			if !testkit.RunsSize(testkit.Large) && h != (k+column)%len(harms) {
 				continue
 			}
 			restore()

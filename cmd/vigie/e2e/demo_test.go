@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"vigie/cmd/internal/specimen"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/dlib"
 )
 
@@ -68,7 +68,7 @@ func checkGone(t *testing.T, tmp string) {
 
 // TestDemoTakesOwnPortraits gives the demo a person with two photos, one with a single photo, and a picture without a face.
 func TestDemoTakesOwnPortraits(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	own, data := t.TempDir(), t.TempDir()
 	cmd, _, faces := demoCommand(t, "--once", "--faces", own, "--data", data)
@@ -114,7 +114,7 @@ func checkStory(t *testing.T, story string, parts ...string) {
 // TestDemoWaitsForCtrlC runs the commands that the demonstration prints, while
 // it waits, and then ends it as Ctrl-C does.
 func TestDemoWaitsForCtrlC(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	if _, err := exec.LookPath("curl"); err != nil {
 		loudSkip(t, "curl is not installed")
@@ -153,7 +153,7 @@ func TestDemoWaitsForCtrlC(t *testing.T) {
 
 // TestDemoRunsWithoutModels checks that the demonstration goes on by names, and says what is missing.
 func TestDemoRunsWithoutModels(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	cmd, tmp, _ := demoCommand(t, "--once")
 	cmd.Dir, cmd.Env = tmp, append(cmd.Env, "VIGIE_MODELS="+t.TempDir())

@@ -20,7 +20,7 @@ import (
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/importer"
 	"vigie/cmd/internal/specimen"
-	"vigie/internal/testdisk"
+	"vigie/internal/testkit"
 )
 
 // smallDisk is what each node of the disk tests has.
@@ -35,7 +35,7 @@ func smallDisks(t *testing.T, nodes int) string {
 		if err := os.MkdirAll(mnt, 0o700); err != nil {
 			t.Fatal(err)
 		}
-		testdisk.Mount(t, mnt, smallDisk, 0)
+		testkit.Mount(t, mnt, smallDisk, 0)
 	}
 	return dir
 }

@@ -15,7 +15,7 @@ import (
 	"vigie/cluster/clustertest"
 	"vigie/cluster/fsck"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/importer"
 	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"

@@ -12,7 +12,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
 )
@@ -128,7 +127,7 @@ func TestE2EIncompleteList(t *testing.T) {
 		keeper.importWanted(table)
 	}
 	listMore(0)
-	link, served := linktest.New(t), partnerAddr(t, home, 0)
+	link, served := clustertest.NewLink(t), partnerAddr(t, home, 0)
 	var in client.EdgePostInvitation
 	must(t, json.Unmarshal([]byte(keeper.ok("cluster", "post", "add", "kidira", "--address", link.Addr(), "--json")), &in))
 	const portion = 45_000 // bytes: more than the post fetches at once, and a fraction of a batch

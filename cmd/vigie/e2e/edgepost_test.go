@@ -14,7 +14,6 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/importer"
-	"vigie/cmd/internal/linktest"
 	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 )
@@ -25,7 +24,7 @@ type outpost struct {
 	t            *testing.T
 	home, post   *clustertest.Cluster
 	homeV, postV *cli
-	link         *linktest.Link
+	link         *clustertest.Link
 	served       string
 	opt          clustertest.Options
 	// entries are ids at home, by name.
@@ -39,7 +38,7 @@ func newOutpostOf(t *testing.T, opt clustertest.Options) *outpost {
 	o := &outpost{t: t, opt: opt, entries: map[string]string{}}
 	opt.Nodes, opt.Set = 1, map[string]string{"listen.partners": "127.0.0.1:0"}
 	o.home = startNodes(t, opt)
-	o.homeV, o.served, o.link = newCLI(t, o.home), partnerAddr(t, o.home, 0), linktest.New(t)
+	o.homeV, o.served, o.link = newCLI(t, o.home), partnerAddr(t, o.home, 0), clustertest.NewLink(t)
 	o.link.LeadTo(o.served)
 	return o
 }
@@ -174,7 +173,7 @@ func TestE2EEdgePost(t *testing.T) {
 	}
 	o.postV.until([]string{"CUT OFF", "NO LINK"}, "status")
 
-	o.link = linktest.NewAt(t, o.link.Addr())
+	o.link = clustertest.NewLinkAt(t, o.link.Addr())
 	o.link.LeadTo(o.served)
 	o.until("the withdrawal", func() bool { return !o.finds(gone) })
 	if a := here.waits(0, o.entries[watched], 0); !a.Discreet || a.Post != "kidira" {

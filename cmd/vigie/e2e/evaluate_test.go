@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // vigieRun runs the binary and gives its streams; err is that of a failed run.
@@ -67,7 +67,7 @@ func evaluationFolder(t *testing.T, faces string) string {
 // figures that it can tell, null for the others, the model card, and a cache that
 // is gone after a run that succeeded.
 func TestE2EEvaluateFaces(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	models, faces := needFaces(t)
 	dir, out, cache := evaluationFolder(t, faces), filepath.Join(t.TempDir(), "card"), filepath.Join(t.TempDir(), "cache")
@@ -224,7 +224,7 @@ func checkCard(t *testing.T, out, stdout string) {
 // TestE2EEvaluateOddFolders: what cannot be measured is said before the first
 // photo is, without the name of a person.
 func TestE2EEvaluateOddFolders(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	models, missing := testModels()
 	if missing != "" {

@@ -14,7 +14,6 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/importer"
-	"vigie/cmd/internal/linktest"
 	"vigie/cmd/internal/specimen"
 	"vigie/watchlist/feed"
 )
@@ -26,7 +25,7 @@ const firstListSize = 2*feed.FrameLeaves + 20
 // binary is "" for this version.
 func newPostWithoutList(o *outpost, name, binary string) *outpost {
 	t := o.t
-	p := &outpost{t: t, home: o.home, homeV: o.homeV, served: o.served, link: linktest.New(t)}
+	p := &outpost{t: t, home: o.home, homeV: o.homeV, served: o.served, link: clustertest.NewLink(t)}
 	p.link.LeadOnceTo(o.served)
 	var in client.EdgePostInvitation
 	must(t, json.Unmarshal([]byte(o.homeV.ok("cluster", "post", "add", name, "--address", p.link.Addr(), "--json")), &in))

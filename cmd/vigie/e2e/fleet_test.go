@@ -11,7 +11,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
 	"vigie/watchlist"
 )
 
@@ -49,7 +48,7 @@ func (o *outpost) awaitOneView(voters ...int) map[string]client.EdgePost {
 func TestE2EFleet(t *testing.T) {
 	t.Parallel()
 	const wanted, phone = "Zerbinetta Wxohalt", "+221 33 000 00 01"
-	o := &outpost{t: t, entries: map[string]string{}, link: linktest.New(t)}
+	o := &outpost{t: t, entries: map[string]string{}, link: clustertest.NewLink(t)}
 	o.home = startNodes(t, clustertest.Options{Nodes: 3, Set: map[string]string{"listen.partners": "127.0.0.1:0"}})
 	o.homeV = newCLI(t, o.home)
 	v := o.homeV

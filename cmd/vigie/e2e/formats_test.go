@@ -18,8 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/testdir"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/ocr/ocrtest"
 	"vigie/watchlist"
 )
@@ -104,7 +103,7 @@ func TestE2EFormats(t *testing.T) {
 		v.has(v.ok("mrz", "scan", writeFile(t, filepath.Join(dir, "page.pdf"), wrapInPDF(t, page))), lines...)
 	})
 	t.Run("30MiB", func(t *testing.T) {
-		testsize.Mark(t, testsize.Large)
+		testkit.MarkSize(t, testkit.Large)
 		v, largest := newCLI(t, c), padHEIC(t, dir, 30<<20)
 		v.has(v.ok(search(largest)...), id)
 		v.has(v.ok(search(largest, largest)...), id)
@@ -135,10 +134,10 @@ func TestE2EFormats(t *testing.T) {
 
 // TestE2EExamplePhotos searches each file of VIGIE_TESTDATA's files/photos. It must find its own person and no other.
 func TestE2EExamplePhotos(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	models, _ := needFaces(t)
-	data := testdir.Find()
+	data := testkit.FindData()
 	files, _ := filepath.Glob(filepath.Join(data, "files/photos/*"))
 	if len(files) == 0 {
 		loudSkip(t, "no files/photos in VIGIE_TESTDATA")

@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"vigie/cluster/clustertest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // TestE2ETrustedProxyRange: the audit log has the client that a proxy within the range names, and believes no other proxy.
@@ -52,7 +52,7 @@ func TestE2ESilentConnectionsMakeWay(t *testing.T) {
 
 // TestDemoAsksForItsSecret: nobody enters without the secret, here or through a bare proxy, and the printed address is enough.
 func TestDemoAsksForItsSecret(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	cmd, _, _ := demoCommand(t)
 	out, err := cmd.StdoutPipe()

@@ -23,7 +23,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"vigie/cluster/clustertest"
-	"vigie/internal/testdir"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/dlib"
 	"vigie/models"
 )
@@ -52,7 +52,7 @@ func testModels() (dir, missing string) {
 
 // testFaces gives the folder of the face sets, or why there is none.
 func testFaces() (dir, missing string) {
-	data := testdir.Find()
+	data := testkit.FindData()
 	dir = filepath.Join(data, "faces")
 	if _, err := os.Stat(dir); err != nil {
 		return "", "the face sets are missing: set VIGIE_TESTDATA (" + err.Error() + ")"

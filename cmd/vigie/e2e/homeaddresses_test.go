@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cmd/internal/linktest"
+	"vigie/cluster/clustertest"
 )
 
 // TestE2EHomeShowsWhoLearntItsAddress moves a home while one post is linked and another is cut off.
@@ -24,7 +24,7 @@ func TestE2EHomeShowsWhoLearntItsAddress(t *testing.T) {
 	o.untilSays(o.homeV, "All addresses of the home are known at fongolembi, kidira", "cluster", "post", "list")
 	must(t, away.post.Stop(0))
 
-	moved := linktest.New(t)
+	moved := clustertest.NewLink(t)
 	moved.LeadTo(o.served)
 	said := o.homeV.ok(append(setUp, "--address", moved.Addr())...)
 	o.homeV.has(said, "vigie partner card", "vigie cluster post list")

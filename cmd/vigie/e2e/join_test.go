@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"vigie/cluster/clustertest"
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
 )
 
 func createToken(t *testing.T, v *cli) string {

@@ -15,7 +15,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // TestE2ELifeCycleModel draws sequences of events for one wanted person after another, and holds the running program against the
@@ -41,7 +41,7 @@ func chooseSeed(t *testing.T) uint64 {
 // playStories plays so many stories, and four times as many long ones without -short. They must reach the given orders and events.
 func (w *lifeWorld) playStories(persons int, mustReach ...string) {
 	steps := 30
-	if testsize.Runs(testsize.Large) {
+	if testkit.RunsSize(testkit.Large) {
 		persons, steps = 4*persons, 2*steps
 	}
 	for n := range persons {

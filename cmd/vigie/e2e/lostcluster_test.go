@@ -15,7 +15,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
 )
 
 // disaster is Senegal's cluster with an edge post and the partner Mali, each behind a link of its own.
@@ -23,7 +22,7 @@ type disaster struct {
 	*outpost
 	mali       *clustertest.Cluster
 	maliV      *cli
-	maliLink   *linktest.Link
+	maliLink   *clustertest.Link
 	countryKey string
 	// restoredAt is where the restored node listens for partners.
 	restoredAt string
@@ -36,7 +35,7 @@ func newDisaster(t *testing.T) *disaster { return newDisasterWith(t, "") }
 // newDisasterWith runs the post and the partner on another program, unless binary is "".
 func newDisasterWith(t *testing.T, binary string) *disaster {
 	t.Helper()
-	d := &disaster{outpost: newOutpost(t), maliLink: linktest.New(t)}
+	d := &disaster{outpost: newOutpost(t), maliLink: clustertest.NewLink(t)}
 	d.maliLink.LeadTo(d.served)
 	d.opt.Binary = binary
 	listening := map[string]string{"listen.partners": "127.0.0.1:0"}
@@ -98,7 +97,7 @@ func (d *disaster) backUp(dir string) (restore func() *cli) {
 func (d *disaster) reconnect(v *cli, who string) {
 	d.t.Helper()
 	v.has(v.ok("country", "returned"), who+" has not answered")
-	map[string]*linktest.Link{"MLI": d.maliLink, "post/kidira": d.link}[who].LeadTo(d.restoredAt)
+	map[string]*clustertest.Link{"MLI": d.maliLink, "post/kidira": d.link}[who].LeadTo(d.restoredAt)
 	until(d.t, patience, who+" answers", func() bool { return !strings.Contains(v.ok("country", "returned"), who+" has not answered") })
 }
 

@@ -13,7 +13,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 )
 
 // TestE2EMasterKey: a node's key files are put under a credential of its service. Nothing on

@@ -23,7 +23,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -160,7 +160,7 @@ func startBehindNginx(t *testing.T) (c *clustertest.Cluster, url string, tablet 
 
 // TestE2ENginxPassesRefusalsOn sends large uploads that the node refuses before it has read them.
 func TestE2ENginxPassesRefusalsOn(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	c, url, tablet := startBehindNginx(t)
 	tablet.ForceAttemptHTTP2 = true

@@ -14,8 +14,7 @@ import (
 	"vigie/benchmarks/evalfaces"
 	"vigie/cluster/clustertest"
 	"vigie/internal/durable"
-	"vigie/internal/testdir"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
 )
@@ -90,7 +89,7 @@ func (w *workshop) switchOver(c *clustertest.Cluster) {
 
 // TestE2EOwnEncoder follows the guide with the recommended encoder under another name, and then spoils its recipe.
 func TestE2EOwnEncoder(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	w, v := newWorkshop(t, readFile(t, recommendedDir(t)+"/face-reidentification-retail-0095.onnx")), &cli{t: t}
 	v.has(w.follow("vigie models add", ""), "128 pixels", "256 values", "red, green, blue", "levels from 0 to 255")
@@ -137,11 +136,11 @@ func (w *workshop) borrowCalibration() {
 // TestE2EChangeOfEncoder takes a synthetic model with 512 outputs from its file to a search at a post. At each step the home, the post
 // and a partner find everybody, and say where that is by dlib alone.
 func TestE2EChangeOfEncoder(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	w := newWorkshop(t, onnxtest.Model(512, "nchw"))
 	w.follow("vigie models add", "")
-	if !testsize.Runs(testsize.Large) {
+	if !testkit.RunsSize(testkit.Large) {
 		w.borrowCalibration()
 	} else {
 		w.gatherPhotos(400)
@@ -185,7 +184,7 @@ func TestE2EChangeOfEncoder(t *testing.T) {
 
 func TestE2EModelsAddRunsTheModel(t *testing.T) {
 	t.Parallel()
-	inputs, dir := testdir.Find("roundtrips"), t.TempDir()
+	inputs, dir := testkit.FindData("roundtrips"), t.TempDir()
 	if _, err := os.Stat(inputs); err != nil {
 		loudSkip(t, "VIGIE_TESTDATA has no roundtrips")
 	}

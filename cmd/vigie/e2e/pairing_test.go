@@ -12,7 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 var fingerprintRE = regexp.MustCompile(`[A-Z2-7]{4}(-[A-Z2-7]{4}){4}`)
@@ -87,7 +87,7 @@ func TestE2EPairingByTheGuide(t *testing.T) {
 
 // TestE2EWhyNothingFlows goes through the obstacles that a pairing by the guide does not meet.
 func TestE2EWhyNothingFlows(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	sen := startNodes(t, clustertest.Options{Nodes: 1})
 	mali := startNodes(t, clustertest.Options{Nodes: 1, Country: "MLI", Set: map[string]string{"listen.partners": "127.0.0.1:0"}})

@@ -15,7 +15,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 )
 
 // neighbours are two countries, each with a cluster of its own, its own authority and

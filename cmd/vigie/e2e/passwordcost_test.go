@@ -9,7 +9,7 @@ import (
 
 	"vigie/cluster/clustertest"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 )
 
 // TestJourneyPasswordsHaveFullCosts reads the hashes that the shipped program stores: the one of init, and a chosen password's.

@@ -17,7 +17,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -60,7 +60,7 @@ func checkPicture(t *testing.T, c *clustertest.Cluster, entry string) (path stri
 
 // TestE2EPictureTravels follows a picture to a partner, a cut-off post, an export and a backup, and then erases it.
 func TestE2EPictureTravels(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	models, _ := needFaces(t)
 	withFaces := clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models}

@@ -17,7 +17,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // TestLinkedLibraries holds all that the program loads at its start against the libraries whose licences have been read.
@@ -43,7 +43,7 @@ func TestLinkedLibraries(t *testing.T) {
 
 // TestE2EEveryFormat has the sandboxed process read the drawn face from every sample file.
 func TestE2EEveryFormat(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	models, _ := needFaces(t)
 	c := startNodes(t, clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models})

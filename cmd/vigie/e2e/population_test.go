@@ -16,12 +16,12 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/importer"
 	"vigie/cmd/internal/specimen"
 	"vigie/index/face"
 	"vigie/internal/durable"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/population"
 	"vigie/models"
 )
@@ -113,7 +113,7 @@ func counted(t *testing.T, list []uint64, threshold float64, photos ...client.Te
 // file, another model's, one that serves, whose counts are those of a plain scan,
 // and a damaged one. The file shows nothing, and no answer says who was shown.
 func TestE2EPopulation(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 1, Set: map[string]string{"match.population": "people"}})
 	path, v := filepath.Join(c.Dir(0), "people"), newCLI(t, c)
@@ -192,7 +192,7 @@ func TestE2EPopulation(t *testing.T) {
 // TestE2EPopulationPhotos builds a population from portraits and shows it an entry
 // whose photo is one of them.
 func TestE2EPopulationPhotos(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	models, portraits := needFaces(t)
 	c := startNodes(t, clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models, Set: map[string]string{"match.population": "people"}})

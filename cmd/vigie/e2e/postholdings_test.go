@@ -17,7 +17,7 @@ import (
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/importer"
 	"vigie/cmd/internal/specimen"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -128,7 +128,7 @@ func (o *outpost) awaitPhotoCopies(want int) (files []string) {
 
 // TestE2EPostHoldsPhotos follows the small copies through an outage, a new key, damage, withdrawals, the setting and the post's removal.
 func TestE2EPostHoldsPhotos(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	models, missing := testModels()
 	portraits, none := demoFaces()

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/cmd/internal/linktest"
+	"vigie/cluster/clustertest"
 	"vigie/watchlist"
 )
 
@@ -19,7 +19,7 @@ func (o *outpost) dropLink() (restore func()) {
 	o.link.Close()
 	o.untilSays(o.postV, "NO LINK", "status")
 	return func() {
-		o.link = linktest.NewAt(o.t, o.link.Addr())
+		o.link = clustertest.NewLinkAt(o.t, o.link.Addr())
 		o.link.LeadTo(o.served)
 	}
 }

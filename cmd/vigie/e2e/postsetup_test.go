@@ -12,7 +12,6 @@ import (
 	"vigie/api/auth/passkeytest"
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
 )
 
 // TestE2EPostsCheckAsTheirHome: the home names a post that lacks its face engine and its second factor. Once the post has passkeys,
@@ -21,7 +20,7 @@ func TestE2EPostsCheckAsTheirHome(t *testing.T) {
 	t.Parallel()
 	models, _ := needFaces(t)
 	const password = "une longue phrase de poste"
-	o := &outpost{t: t, link: linktest.New(t)}
+	o := &outpost{t: t, link: clustertest.NewLink(t)}
 	o.home = startNodes(t, clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models, Set: map[string]string{
 		"listen.partners": "127.0.0.1:0", "sign_in.domain": "localhost", "sign_in.both": "[supervisor]",
 	}})

@@ -18,8 +18,7 @@ import (
 	"time"
 
 	"vigie/cluster/clustertest"
-	"vigie/internal/testdir"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // publishedTable says where a publisher's file has what. The test counts its persons by this, without Vigie's readers.
@@ -105,9 +104,9 @@ func importAnswering(t *testing.T, v *cli, args []string) (entries map[int]strin
 
 // TestE2EPublishedTables: with three flags and ten answers, 95 % of a list's living persons are there once, and found by passport.
 func TestE2EPublishedTables(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
-	data := testdir.Find()
+	data := testkit.FindData()
 	for _, table := range []publishedTable{
 		{"uk-2018.csv", 1, []string{"Group ID"}, "Group Type", "Individual", "Passport Details", []string{"--column", "NI Number=number"}},
 		{"eu-libya.csv", 0, []string{"annex", "recordId"}, "schema", "Person", "passportNumber", nil},

@@ -9,13 +9,13 @@ import (
 	"testing"
 
 	"vigie/cluster/clustertest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // TestE2EPythonClient generates a client from the contract that a node serves, as an integrator would, and works with it.
 // It installs the generator from PyPI.
 func TestE2EPythonClient(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	models, faces := needFaces(t)
 	if exec.CommandContext(t.Context(), "python3", "-c", "import ensurepip").Run() != nil {

@@ -16,13 +16,13 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // TestE2EQuality spoils a portrait in every way that the gate knows and asks a
 // running node what it thinks of it.
 func TestE2EQuality(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	models, faces := needFaces(t)
 	portrait := readPicture(t, filepath.Join(faces, "profile-picture-1.jpg"))

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"vigie/cluster/clustertest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
 )
@@ -19,7 +19,7 @@ import (
 // TestE2ERecommendedEncoder follows an operator who has dlib's models and the runtime, as the package installs them.
 // doctor recommends the encoder, it is downloaded, a new cluster uses it, and an earlier node stays as it is.
 func TestE2ERecommendedEncoder(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	dir, faces := linkPackagedModels(t)
 	data, missing := testFaces()

@@ -16,7 +16,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
 )
@@ -180,7 +180,7 @@ func TestE2EReencoding(t *testing.T) {
 // and by both encoders once they have the second. The partner's own entry is left as it is.
 func TestE2EReencodingForRecipients(t *testing.T) {
 	t.Parallel()
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	both := findEncoder(t, recommendedRecipe, recommendedDir(t))
 	for name, start := range map[string]func(*testing.T, clustertest.Options) *clustertest.Cluster{
 		"current": startNodes, "released": startLastRelease,

@@ -13,7 +13,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
 	"vigie/watchlist"
 )
 
@@ -245,7 +244,7 @@ func TestE2EReferralAtEdgePost(t *testing.T) {
 	record := taken.Id
 	d.officer.has(d.officer.ok("hit", "shift"), "The link is down")
 	awaitAttachments(t, o.post, 1)
-	o.link = linktest.NewAt(t, o.link.Addr())
+	o.link = clustertest.NewLinkAt(t, o.link.Addr())
 	o.link.LeadTo(o.served)
 	d.awaitTraveller(record)
 	awaitAttachments(t, o.post, 1) // The link may fail again before the decision.

@@ -12,7 +12,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
 )
 
 // region is a home of some voters, with an edge post and a partner, which share their entries.
@@ -31,7 +30,7 @@ type region struct {
 type machine struct {
 	cluster *clustertest.Cluster
 	node    int
-	link    *linktest.Link
+	link    *clustertest.Link
 	offset  time.Duration
 }
 
@@ -63,7 +62,7 @@ func newRegion(t *testing.T, voters int, partnerBinary string) *region {
 func (w *region) setUpCountry(c *clustertest.Cluster) (addresses, card []string) {
 	v, dir := newCLI(w.t, c), w.t.TempDir()
 	for i := range c.Len() {
-		m := &machine{cluster: c, node: i, link: linktest.New(w.t)}
+		m := &machine{cluster: c, node: i, link: clustertest.NewLink(w.t)}
 		m.link.LeadTo(partnerAddr(w.t, c, i))
 		w.machines, addresses = append(w.machines, m), append(addresses, "--address", m.link.Addr())
 	}

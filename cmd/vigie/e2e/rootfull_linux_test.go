@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"vigie/internal/testdisk"
+	"vigie/internal/testkit"
 )
 
 // TestE2EPostStartsOnADiskThatRootHasFilled: what the post frees there goes to root's reserve, and the post gets no block back.
@@ -22,7 +22,7 @@ func TestE2EPostStartsOnADiskThatRootHasFilled(t *testing.T) {
 	if out, err := exec.Command("sh", "-c", mount, image, data).CombinedOutput(); err != nil {
 		loudSkip(t, fmt.Sprintf("no right to mount an ext4 file system: %s", out))
 	}
-	testdisk.UnmountAtEnd(t, data)
+	testkit.UnmountAtEnd(t, data)
 	o := newOutpost(t)
 	o.opt.Dir = dir
 	d := o.staffPost(referredName)

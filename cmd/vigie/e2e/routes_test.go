@@ -20,7 +20,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
 )
 
 const guideShare = "identity,documents,templates,reports"
@@ -91,12 +90,12 @@ func carryFile(from *cli, country string, to *cli) {
 
 // openSwitchedLink returns an address that leads to a cluster's listener for partners, and the switch of that link.
 func openSwitchedLink(t *testing.T, c *clustertest.Cluster) (address string, set func(isUp bool)) {
-	l, served := linktest.New(t), partnerAddr(t, c, 0)
+	l, served := clustertest.NewLink(t), partnerAddr(t, c, 0)
 	l.LeadTo(served)
 	return l.Addr(), func(isUp bool) {
 		l.Close()
 		if isUp {
-			l = linktest.NewAt(t, l.Addr())
+			l = clustertest.NewLinkAt(t, l.Addr())
 			l.LeadTo(served)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/onnx/onnxtest"
 )
 
@@ -18,7 +18,7 @@ import (
 // own, which nothing is measured with before it is calibrated. What is missing is
 // named, and nothing crashes.
 func TestE2ESecondEncoder(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	dlibModels, faces := needFaces(t)
 	library := onnxtest.Library(t, repoRoot)

@@ -18,7 +18,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
 	"vigie/watchlist"
 )
 
@@ -181,7 +180,7 @@ func TestE2EEndedEntryAtEdgePost(t *testing.T) {
 	if !strings.Contains(got.Instruction.Notice.En, "phone or radio") || got.EntryNow.Stamp.Connected || got.EntryNow.Stamp.AgeMs == 0 {
 		t.Errorf("a post that is cut off must say so: %s, %+v", got.Status, got.EntryNow)
 	}
-	o.link = linktest.NewAt(t, o.link.Addr())
+	o.link = clustertest.NewLinkAt(t, o.link.Addr())
 	o.link.LeadTo(o.served)
 	o.until("the withdrawal and the verdict", func() bool { return !o.finds(referredName) && len(d.readRecord(open.Id).Steps) == 3 })
 	d.officer.until([]string{releaseWords, "ended before"}, "hit", "await", open.Id)

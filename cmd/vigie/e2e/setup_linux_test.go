@@ -13,14 +13,14 @@ import (
 	"golang.org/x/sys/unix"
 
 	"vigie/cluster/clustertest"
-	"vigie/internal/testdisk"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
 // TestE2ESetUpChecksFirst: no way of setting a node up spends or writes anything where the node's files could not be written.
 func TestE2ESetUpChecksFirst(t *testing.T) {
 	t.Parallel()
-	readOnly, small := testdisk.New(t, "1g", unix.MS_RDONLY), testdisk.New(t, "64k", 0)
+	readOnly, small := testkit.NewDisk(t, "1g", unix.MS_RDONLY), testkit.NewDisk(t, "64k", 0)
 	o := newOutpost(t)
 	v, key, file := o.homeV, t.TempDir()+"/key", t.TempDir()+"/backup"
 	v.ok("backup", "--config", o.home.Dir(0)+"/vigie.yaml", "--to", file,
@@ -79,7 +79,7 @@ func TestE2ELostAddress(t *testing.T) {
 // TestE2EBackupOnAFullDisk: backups beyond --keep make room, and those within it stay until there is a new one.
 func TestE2EBackupOnAFullDisk(t *testing.T) {
 	t.Parallel()
-	dir := testdisk.New(t, "5m", 0)
+	dir := testkit.NewDisk(t, "5m", 0)
 	c := startNodes(t, clustertest.Options{Nodes: 1})
 	v := newCLI(t, c)
 	var newest string

@@ -11,8 +11,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/testdir"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // captureDesk is a node with the recommended models, on which Mamadou DIALLO is listed with one photo at a time.
@@ -24,11 +23,11 @@ type captureDesk struct {
 
 func openCaptureDesk(t *testing.T, binary string) *captureDesk {
 	dir, _ := linkPackagedModels(t)
-	if testdir.Find("captures") == "" {
+	if testkit.FindData("captures") == "" {
 		loudSkip(t, "VIGIE_TESTDATA has no captures")
 	}
 	for _, model := range []string{"reid-0095", "yunet"} {
-		if stdout, stderr, err := vigieRun(t, "models", "add", model, "--from", testdir.Find("models"), "--to", dir); err != nil {
+		if stdout, stderr, err := vigieRun(t, "models", "add", model, "--from", testkit.FindData("models"), "--to", dir); err != nil {
 			t.Fatal(err, stdout, stderr)
 		}
 	}
@@ -38,9 +37,9 @@ func openCaptureDesk(t *testing.T, binary string) *captureDesk {
 
 // readPhoto reads a capture, or else a portrait of the London set such as "neutral_front__043".
 func (d *captureDesk) readPhoto(name string) client.PhotoInput {
-	image, err := os.ReadFile(filepath.Join(testdir.Find("captures"), name))
+	image, err := os.ReadFile(filepath.Join(testkit.FindData("captures"), name))
 	if err != nil {
-		paths, _ := filepath.Glob(filepath.Join(testdir.Find("faces"), "london_frll", "img_675", name+"_*.jpg"))
+		paths, _ := filepath.Glob(filepath.Join(testkit.FindData("faces"), "london_frll", "img_675", name+"_*.jpg"))
 		image = readFile(d.t, paths[0])
 	}
 	return client.PhotoInput{Image: image}
@@ -137,7 +136,7 @@ func TestE2EASpoiltPhotoLetsNobodyGo(t *testing.T) {
 }
 
 func TestE2EPhotosOfAnEarlierReleaseAreRated(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	for photo, isSpoilt := range map[string]bool{"lines-listed.jpg": true, "neutral_front__043": false} {
 		d := openCaptureDesk(t, findRelease(t, seventhRelease))

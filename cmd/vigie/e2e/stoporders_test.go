@@ -13,7 +13,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
 )
 
 // stopStory is one wanted man and the travellers who are taken for him.
@@ -202,7 +201,7 @@ func (w *lifeWorld) playStopStories() {
 }
 
 func (w *lifeWorld) moveToEdgePost(opt clustertest.Options) {
-	w.edge = &outpost{t: w.t, home: w.home, homeV: newCLI(w.t, w.home), served: partnerAddr(w.t, w.home, 0), link: linktest.New(w.t), opt: opt}
+	w.edge = &outpost{t: w.t, home: w.home, homeV: newCLI(w.t, w.home), served: partnerAddr(w.t, w.home, 0), link: clustertest.NewLink(w.t), opt: opt}
 	w.edge.link.LeadTo(w.edge.served)
 	w.edge.join()
 	w.desk = w.edge.post
@@ -214,7 +213,7 @@ func (w *lifeWorld) moveToEdgePost(opt clustertest.Options) {
 func (s *lifeStory) setLink(isUp bool) {
 	s.isCut = !isUp
 	if isUp {
-		s.edge.link = linktest.NewAt(s.t, s.edge.link.Addr())
+		s.edge.link = clustertest.NewLinkAt(s.t, s.edge.link.Addr())
 		s.edge.link.LeadTo(s.edge.served)
 	} else {
 		s.edge.link.Close()

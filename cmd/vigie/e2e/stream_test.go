@@ -18,7 +18,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
 	"vigie/watchlist"
 )
 
@@ -146,7 +145,7 @@ func TestE2EStreamOnACutOffVoter(t *testing.T) {
 func TestE2EStreamOnAnEdgePost(t *testing.T) {
 	t.Parallel()
 	w := newLifeWorld(t)
-	o := &outpost{t: t, home: w.home, homeV: newCLI(t, w.home), served: partnerAddr(t, w.home, 0), link: linktest.New(t)}
+	o := &outpost{t: t, home: w.home, homeV: newCLI(t, w.home), served: partnerAddr(t, w.home, 0), link: clustertest.NewLink(t)}
 	o.link.LeadTo(o.served)
 	o.join()
 	o.entries = map[string]string{referredName: newDesk(t, w.home, nil, nil).enrols(referredName, watchlist.ActionArrest)}

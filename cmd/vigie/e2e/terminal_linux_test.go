@@ -19,7 +19,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 const terminalWidth = 80
@@ -110,7 +110,7 @@ func (o *listOffice) addLongName() string {
 }
 
 func TestE2ETerminalFitsTheCommonCommands(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	for _, locale := range []string{"en_GM.UTF-8", "fr_SN.UTF-8"} {
 		t.Run(locale, func(t *testing.T) { runCommonCommands(t, locale) })

@@ -13,7 +13,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
 	"vigie/watchlist"
 )
 
@@ -44,7 +43,7 @@ func destroyNode(t *testing.T, c *clustertest.Cluster, i int) {
 // last release sends no events until it is upgraded, which the export announces.
 func TestE2ETrailOutlivesItsPost(t *testing.T) {
 	t.Parallel()
-	o := &outpost{t: t, entries: map[string]string{}, link: linktest.New(t)}
+	o := &outpost{t: t, entries: map[string]string{}, link: clustertest.NewLink(t)}
 	o.home = startNodes(t, clustertest.Options{Nodes: 3, Set: map[string]string{"listen.partners": "127.0.0.1:0"}})
 	o.homeV = newCLI(t, o.home)
 	o.link.LeadTo(partnerAddr(t, o.home, 2))

@@ -10,7 +10,6 @@ import (
 
 	"vigie/benchmarks/gen"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
 	"vigie/models"
 )
 
@@ -19,7 +18,7 @@ import (
 func TestE2ETransfer(t *testing.T) {
 	t.Parallel()
 	const cuts, most = 5, 256 << 10
-	l := linktest.New(t)
+	l := clustertest.NewLink(t)
 	set := map[string]string{"advertise.cluster": l.Addr(), "faces.second.recipe": ""}
 	c := startNodes(t, clustertest.Options{Nodes: 1, Set: set})
 	delete(set, "advertise.cluster") // the others are reached directly

@@ -8,13 +8,13 @@ import (
 	"testing"
 
 	"vigie/cluster/clustertest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // TestE2ETypeScriptClient generates types from the contract that a node serves, with the generator's defaults. The guide's calls
 // must compile with them, and work.
 func TestE2ETypeScriptClient(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	models, faces := needFaces(t)
 	modules, err := filepath.Abs(repoRoot + "/api/console/web/node_modules")

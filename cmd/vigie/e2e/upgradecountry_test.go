@@ -14,8 +14,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/linktest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist/command"
 )
 
@@ -35,7 +34,7 @@ type upgradeStep struct {
 // TestE2EUpgradeCountry follows the upgrade guide in a country that works on the last release. It tries both orders. The
 // home's desk is at node1, so it is first old under a new leader, and then new under an old one. The post at Rosso stays old.
 func TestE2EUpgradeCountry(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	t.Run("home first", func(t *testing.T) {
 		t.Parallel()
@@ -103,7 +102,7 @@ func (w *workingCountry) openDesk(name string, at, home, partner *clustertest.Cl
 
 // addPost adds an edge post that follows one voter. Of its own accounts the home appoints one, and disables another.
 func (w *workingCountry) addPost(name string, voter int) {
-	o := &outpost{t: w.t, home: w.home, homeV: newCLI(w.t, w.home), served: w.home.PartnerAddr(voter), link: linktest.New(w.t)}
+	o := &outpost{t: w.t, home: w.home, homeV: newCLI(w.t, w.home), served: w.home.PartnerAddr(voter), link: clustertest.NewLink(w.t)}
 	o.link.LeadTo(o.served)
 	o.post = w.startMachines(clustertest.Options{Feed: o.homeV.invitePostAt(name, o.link.Addr())}, name)
 	o.postV = newCLI(w.t, o.post)

@@ -11,14 +11,14 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/internal/testdir"
+	"vigie/internal/testkit"
 )
 
 // TestE2EUpsideDownPhotos: the older release enrolled photos upside down. After the upgrade they are listed without a
 // change, and once repaired the person is found.
 func TestE2EUpsideDownPhotos(t *testing.T) {
 	t.Parallel()
-	dir := testdir.Find("files", "photos")
+	dir := testkit.FindData("files", "photos")
 	upright, err := os.ReadFile(filepath.Join(dir, "upright-007.jpg"))
 	if err != nil {
 		loudSkip(t, "no photos in "+dir)

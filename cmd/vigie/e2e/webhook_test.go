@@ -19,7 +19,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -141,7 +141,7 @@ func (p *pickyRoom) check(f func() bool) bool {
 // TestE2EWebhookSetsAside: a refused message holds up no alert, and the other nodes show it after the leader has gone.
 // 410 disables the webhook until it is set again, and both secrets sign after a rotation.
 func TestE2EWebhookSetsAside(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 3})
 	h := &hitWorld{t, c, newAccount(t, c, "hook.moussa", "officer", 1), newAccount(t, c, "hook.binta", "supervisor", 1), nil}

@@ -6,8 +6,7 @@ import (
 	"testing"
 
 	"vigie/index/face/kernel"
-	"vigie/internal/racetest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // rotated is the rotated vector at a position, in units of 8-bit steps, in
@@ -38,7 +37,7 @@ func (b *Basis) points(code *[Dims]byte, p int) (four, eight float64) {
 // TestErrorsAreUpperBounds holds the bounds that Append works out against
 // float64.
 func TestErrorsAreUpperBounds(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	r := rand.New(rand.NewPCG(11, 12))
 	for n := range 3 * len(shapes) {
 		s := newScene(t, r, n%len(shapes))
@@ -84,8 +83,8 @@ func TestErrorsAreUpperBounds(t *testing.T) {
 // TestRotationBoundHolds tries vectors whose values all lie halfway between two multiples of
 // the grain, but for the largest.
 func TestRotationBoundHolds(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
-	racetest.SkipIfShort(t)
+	testkit.MarkSize(t, testkit.Medium)
+	testkit.SkipInShortRace(t)
 	r := rand.New(rand.NewPCG(13, 14))
 	worst := 0.0
 	for _, dim := range []int{16, 80, 128, 512} {
@@ -116,7 +115,7 @@ func TestRotationBoundHolds(t *testing.T) {
 // in float64, for random codes and queries: a row whose code point is near enough
 // must pass.
 func TestThresholdsAreTheLeastValues(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	r := rand.New(rand.NewPCG(15, 16))
 	tight, passing, high := [3]int{}, [3]int{}, 0
 	for n := range 60 {

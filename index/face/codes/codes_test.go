@@ -9,8 +9,7 @@ import (
 	"testing"
 
 	"vigie/index/face/kernel"
-	"vigie/internal/racetest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // TestReadersScanWhileRowsAreAppended runs scans of published marks beside the
@@ -103,8 +102,8 @@ func TestNothingAllocates(t *testing.T) {
 // survivors in each, so that both buffers are used again, and that the second plane
 // is read for single rows, for whole chunks, and by turns.
 func TestEveryChunkIsSeen(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
-	racetest.SkipIfShort(t)
+	testkit.MarkSize(t, testkit.Medium)
+	testkit.SkipInShortRace(t)
 	n := 12*chunkRows + 77
 	_, rows := fitted(t, 64, n, 0, 25)
 	deepened, both := false, false

@@ -7,8 +7,7 @@ import (
 	"time"
 
 	"vigie/index/face/kernel"
-	"vigie/internal/racetest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // scene is a segment and the vectors in it.
@@ -226,14 +225,14 @@ func (s *scene) codesOf(k *kernel.Set) *Codes {
 }
 
 func TestScanLosesNothing(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	seed := uint64(2026)
-	if testsize.Runs(testsize.Large) {
+	if testkit.RunsSize(testkit.Large) {
 		seed = uint64(time.Now().UnixNano())
 	}
 	t.Logf("seed %d", seed)
 	scenes := 150
-	if !testsize.Runs(testsize.Large) {
+	if !testkit.RunsSize(testkit.Large) {
 		scenes = 30
 	}
 	searches := 0

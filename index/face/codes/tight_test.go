@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"vigie/index/face/kernel"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // TestCodesAreTight holds the share of rows that pass level 1, in a space like
@@ -14,7 +14,7 @@ import (
 // what the triangle inequality about the same 4-bit points would let pass without any
 // rounding and without int8 weights: anchors must do better.
 func TestCodesAreTight(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	const n, dim, carried = 16000, 128, 80
 	const queries = 8
 	r := rand.New(rand.NewPCG(31, 32))

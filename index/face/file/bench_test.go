@@ -8,7 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 )
 
 // randomSegment draws n unit rows of dim values, one entry and face each.

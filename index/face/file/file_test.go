@@ -16,7 +16,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/internal/racetest"
+	"vigie/internal/testkit"
 )
 
 var update = flag.Bool("update", false, "write the golden files anew")
@@ -124,7 +124,7 @@ func TestGolden(t *testing.T) {
 
 // TestEveryFlippedByte changes every byte of both kinds of file in turn.
 func TestEveryFlippedByte(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	d := newDir(t, newKey(t))
 	ref := writeSegment(t, d, tiny(t))
 	writeManifest(t, d, manifestOf(ref))

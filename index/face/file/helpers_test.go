@@ -8,7 +8,7 @@ import (
 	"reflect"
 	"testing"
 
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 
 	"github.com/google/go-cmp/cmp"
 )

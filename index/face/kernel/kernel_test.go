@@ -10,8 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/internal/racetest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // eachSet runs f once for every Set of this CPU.
@@ -52,8 +51,8 @@ func TestScanMatchesModel(t *testing.T) {
 
 // TestLongScans takes several runs of a packing scan, with few and many survivors.
 func TestLongScans(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
-	racetest.SkipIfShort(t)
+	testkit.MarkSize(t, testkit.Medium)
+	testkit.SkipInShortRace(t)
 	eachSet(t, func(t *testing.T, s *Set) {
 		r := rand.New(rand.NewPCG(11, 12))
 		for planes := 1; planes <= MaxPlanes; planes++ {
@@ -98,7 +97,7 @@ func (g *gallery) scan(s *Set, lanes int, thr int32, base uint32, out []uint32, 
 }
 
 func TestRefineMatchesModel(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	eachSet(t, func(t *testing.T, s *Set) {
 		r := rand.New(rand.NewPCG(3, 4))
 		for round := range 400 {

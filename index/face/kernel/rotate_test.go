@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"vigie/internal/racetest"
+	"vigie/internal/testkit"
 )
 
 // randomRotation has rows whose norm is as large as MaxStretch allows, and values of one
@@ -30,7 +30,7 @@ func randomRotation(r *rand.Rand, dim int, flat bool) *Rotation {
 // TestRotateIsWithinItsGrain holds each product to float64, and all Sets to the same bits.
 // A vector along a flat row makes the largest sum that there can be.
 func TestRotateIsWithinItsGrain(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	eachSet(t, func(t *testing.T, s *Set) {
 		r := rand.New(rand.NewPCG(5, 6))
 		for _, dim := range []int{16, 32, 48, 128, 144, 512, 4096} {

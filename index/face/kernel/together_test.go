@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/internal/racetest"
+	"vigie/internal/testkit"
 )
 
 // several makes queries of one gallery, with thresholds that some lanes reach and
@@ -54,7 +54,7 @@ func several(r *rand.Rand, g *gallery, n, lanes int) (all []Wanted) {
 
 // TestScanAllMatchesModel holds the scan for several queries to what each alone gives.
 func TestScanAllMatchesModel(t *testing.T) {
-	racetest.SkipIfShort(t)
+	testkit.SkipInShortRace(t)
 	eachSet(t, func(t *testing.T, s *Set) {
 		r := rand.New(rand.NewPCG(21, 22))
 		var rooms Rooms

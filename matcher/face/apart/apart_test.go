@@ -19,7 +19,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -194,7 +194,7 @@ func TestOnePhotoCostsNobodyElse(t *testing.T) {
 }
 
 func TestHungWorkerIsEnded(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	e, _ := open(t, func(o *Options) { o.Patience = 3 * time.Second })
 	var face *watchlist.FaceError
 	if _, _, err := e.Extract(t.Context(), photo("hang")); !errors.As(err, &face) || face.Code != watchlist.FaceCorrupt {
@@ -206,7 +206,7 @@ func TestHungWorkerIsEnded(t *testing.T) {
 }
 
 func TestQueueIsBounded(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	e, _ := open(t, func(o *Options) { o.Queue = 1 })
 	var face *watchlist.FaceError
 	refused, all := make(chan error, 6), sync.WaitGroup{}

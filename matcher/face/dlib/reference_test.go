@@ -13,8 +13,7 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/internal/testdir"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // `make soak` compares more.
@@ -24,7 +23,7 @@ var mostPhotos = flag.Int("photos", 20, "photos of VIGIE_TESTDATA that a test co
 // drawn specimen.
 func photos(t testing.TB, n int) [][]byte {
 	t.Helper()
-	root := testdir.Find()
+	root := testkit.FindData()
 	file, err := encode(Specimen())
 	if err != nil {
 		t.Fatal(err)
@@ -61,7 +60,7 @@ func judged(b []byte) (JPEG, bool) {
 // go-face is the engine of record: on the same file the same faces come out,
 // with the same boxes and landmarks, and templates that differ by rounding alone.
 func TestEqualToGoFace(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	r := open(t)
 	ref, err := OpenReference(modelDir)
 	if err != nil {

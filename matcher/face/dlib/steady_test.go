@@ -10,7 +10,7 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/matcher/face/dlib/internal/plain"
 )
 
@@ -18,7 +18,7 @@ import (
 // chip, which takes seven runs of them, must be the one that dlib's own code
 // gives, to the last bit, wherever the box lies.
 func TestSteadyIsDlibs(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	r := open(t)
 	ref, err := plain.Open(filepath.Join(modelDir, "shape_predictor_5_face_landmarks.dat"))
 	if err != nil {
@@ -60,7 +60,7 @@ func TestSteadyIsDlibs(t *testing.T) {
 
 // Searching in two parts finds what searching at once finds, in the same order.
 func TestPartsMakeTheWhole(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	r := open(t)
 	pictures := []Pixels{pixelsOf(Specimen()), crowded(5, 4), NewPixels(1, 1), NewPixels(40, 300), NewPixels(81, 81)}
 	for i, file := range photos(t, 40) {

@@ -14,7 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/country"
 	"vigie/watchlist/list/foreign"
@@ -108,7 +108,7 @@ func installLibrary(t *testing.T) string {
 
 // TestFollowTheMoneyLibrary checks both directions with the format's own library.
 func TestFollowTheMoneyLibrary(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	python := installLibrary(t)
 	var lines []*Line
 	var export []byte

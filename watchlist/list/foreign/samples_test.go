@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/testdir"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
 )
@@ -35,7 +35,7 @@ type expected struct {
 
 // eachSample reads the samples in a folder of the test data.
 func eachSample(t *testing.T, folder string, check func(*testing.T, *File, expected)) {
-	dir := testdir.Find("formats", folder)
+	dir := testkit.FindData("formats", folder)
 	answers, err := os.ReadFile(filepath.Join(dir, "EXPECTED.json"))
 	if err != nil {
 		fmt.Fprintf(os.Stderr, "*** SKIPPED %s: no samples in %s; set VIGIE_TESTDATA\n", t.Name(), dir)

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -25,7 +25,7 @@ var openings = []string{
 // two listed persons, and for one with two warrants. The four rules of the manual are judged from the events alone.
 func TestEverySequenceKeepsTheRules(t *testing.T) {
 	depth := 4
-	if !testsize.Runs(testsize.Large) {
+	if !testkit.RunsSize(testkit.Large) {
 		depth = 3
 	}
 	for _, opening := range openings {

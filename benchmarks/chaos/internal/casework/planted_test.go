@@ -16,7 +16,7 @@ import (
 	"vigie/api/client"
 	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 const patience = 2 * time.Minute
@@ -126,7 +126,7 @@ func awaitFindings(ctx context.Context, t *testing.T, x *trial, want ...Kind) {
 }
 
 func TestPlantedFaultsAreCaught(t *testing.T) {
-	testsize.Mark(t, testsize.Large)
+	testkit.MarkSize(t, testkit.Large)
 	binary, err := harness.ProvideBinary(t.TempDir())
 	must(t, err)
 	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute)

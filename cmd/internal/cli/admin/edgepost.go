@@ -8,7 +8,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 const edgePostLong = `An ordinary node uses some gigabytes of traffic a month, even when the list does not change.

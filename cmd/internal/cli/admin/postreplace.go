@@ -8,7 +8,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 const postAddressHelp = "HOST:PORT of listen.partners on a node that the post can reach; may be repeated (default: all voters)"

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
 )
 
 func TestTextLine(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 func stolenCmd(env *cli.Env) *cobra.Command {

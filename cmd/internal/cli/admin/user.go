@@ -12,7 +12,7 @@ import (
 	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 // roles are the values of --role, as the API contract lists them.

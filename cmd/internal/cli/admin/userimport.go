@@ -15,7 +15,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 const userImportLong = `Reads a table (xlsx, xls, ods, docx or CSV) with headers in French, English or Portuguese:

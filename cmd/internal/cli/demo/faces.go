@@ -11,8 +11,8 @@ import (
 
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/engine"
-	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/specimen"
+	"vigie/internal/hint"
 	"vigie/models"
 	"vigie/watchlist"
 )

@@ -11,7 +11,7 @@ import (
 	"vigie/benchmarks/evalfaces"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/engine"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
 )

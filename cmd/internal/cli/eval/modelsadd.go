@@ -14,7 +14,7 @@ import (
 
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/engine"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 	"vigie/models"
 )
 

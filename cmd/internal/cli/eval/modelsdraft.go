@@ -14,9 +14,9 @@ import (
 
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/engine"
-	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/recipe"
 	"vigie/internal/durable"
+	"vigie/internal/hint"
 	"vigie/models"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/engine"
-	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/recipe"
+	"vigie/internal/hint"
 	"vigie/internal/onnxgraph"
 	"vigie/matcher/face/onnx"
 	"vigie/models"

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/benchmarks/evalfaces"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/engine"

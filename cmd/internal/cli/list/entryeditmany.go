@@ -13,7 +13,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 // setReport is what 'vigie entry edit-many' prints.

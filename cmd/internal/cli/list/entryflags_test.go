@@ -9,7 +9,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // makeEntryFlags returns the command that lists a person until the end of the year after next, unless more flags say otherwise.
@@ -27,7 +27,7 @@ func makeEntryFlags(name string, more ...string) []string {
 }
 
 func TestEntryByFlags(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	o := newListOffice(t)
 	var added client.EntryWritten

@@ -11,8 +11,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
 	"vigie/internal/durable"
+	"vigie/internal/hint"
 )
 
 // exportTimeout replaces the default of --timeout, which a long list on a slow link would outlast.

@@ -13,7 +13,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 func TestEditionTellsTheKind(t *testing.T) {
@@ -43,7 +43,7 @@ func TestEditionTellsTheKind(t *testing.T) {
 }
 
 func TestEditionKeepsOffWhoWasTakenOff(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	o := newListOffice(t)
 	first := o.makeEdition("mbour", stayingRow, "Ousmane XARR;1980-03-14;;;")
@@ -73,7 +73,7 @@ func TestEditionKeepsOffWhoWasTakenOff(t *testing.T) {
 }
 
 func TestEditionFollowsAMerge(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	o := newListOffice(t)
 	rows := []string{stayingRow, "Ali XARR;1980-03-14;A0193456;D-1;barbu", "Baye XOL;1981;B7719021;D-2;cicatrice"}
@@ -106,7 +106,7 @@ func TestEditionFollowsAMerge(t *testing.T) {
 }
 
 func TestNobodyIsListedByOversight(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	o := newListOffice(t)
 	rows := []string{stayingRow, "Awa XOL;1985-06-17;;;", "Ousmane XARR;1980-03-14;A0193456;;"}
@@ -132,7 +132,7 @@ func TestNobodyIsListedByOversight(t *testing.T) {
 }
 
 func TestEditionsAreUndoneInReverseOrder(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	o := newListOffice(t)
 	rows := []string{stayingRow, stayingRow + "barbu", stayingRow + "cicatrice"}
@@ -152,7 +152,7 @@ func TestEditionsAreUndoneInReverseOrder(t *testing.T) {
 
 // The persons share few names, so that namesakes abound, and half of them have no document or no reference.
 func TestRandomEditions(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	o, random, serial := newListOffice(t), rand.New(rand.NewPCG(2026, 1)), 0
 	pick := func(words ...string) string { return words[random.IntN(len(words))] }
@@ -188,7 +188,7 @@ func TestRandomEditions(t *testing.T) {
 }
 
 func TestEditionKeepsHandEditsAndTellsTwinsApart(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	o, row := newListOffice(t), "Ali XARR;1960-01-13;A01937461;D-0;"
 	o.OK(o.makeEdition("mbour", row, "Assane XOL;1988-06-15;;PV3;")...)

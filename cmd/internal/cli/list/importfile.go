@@ -13,8 +13,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/importer"
+	"vigie/internal/hint"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/list/listfile"
 	"vigie/watchlist/roster"

@@ -8,7 +8,7 @@ import (
 	"filippo.io/age"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 	"vigie/watchlist/list/exportfile"
 	"vigie/watchlist/sheet"
 )

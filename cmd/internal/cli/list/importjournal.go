@@ -13,8 +13,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/importer"
+	"vigie/internal/hint"
 	"vigie/watchlist"
 	"vigie/watchlist/list/listfile"
 )

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/list/listfile"
 	"vigie/watchlist/roster"

@@ -7,7 +7,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 const provisionalLong = `Use a provisional entry when a post is cut off from the cluster and must watch for a person

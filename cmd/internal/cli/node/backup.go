@@ -16,7 +16,7 @@ import (
 
 	"vigie/cluster/backup"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 const backupLong = `Writes the whole state of the cluster into one encrypted file: the registry as it is at one

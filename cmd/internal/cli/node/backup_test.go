@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"vigie/cluster/backup"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 func TestBackupThatWasNotTried(t *testing.T) {

@@ -13,10 +13,10 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/backup"
-	"vigie/cluster/blob"
+	"vigie/cluster/store/blob"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
 	"vigie/internal/durable"
+	"vigie/internal/hint"
 	"vigie/watchlist"
 )
 

@@ -13,7 +13,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 const clockResetLong = `Use this command when the cluster's time is in the future, because a node ran with a wrong

@@ -10,7 +10,7 @@ import (
 	"vigie/cluster"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 // checkCluster asks a node for the cluster's state, and connects to every member's addresses from this machine.

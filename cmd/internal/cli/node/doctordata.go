@@ -4,7 +4,7 @@ import (
 	"os"
 
 	"vigie/cluster/backup"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/config"
 )

@@ -14,8 +14,8 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/fsck"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/server"
+	"vigie/internal/hint"
 )
 
 // exitNotChecked is fsck's exit code when the folder could not be checked.

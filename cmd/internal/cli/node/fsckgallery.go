@@ -11,7 +11,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/fsck"
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/server"
 	"vigie/index/face"
 	"vigie/index/face/file"

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"vigie/cluster/registry"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/index/face"
 	"vigie/watchlist"
 )

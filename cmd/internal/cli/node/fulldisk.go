@@ -4,7 +4,7 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/disk"
+	"vigie/cluster/store/disk"
 	"vigie/cmd/internal/cli"
 )
 

@@ -13,10 +13,10 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/feedpull"
-	"vigie/cluster/pki"
+	"vigie/cluster/member/pki"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
 )

@@ -17,8 +17,8 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/engine"
-	"vigie/cmd/internal/hint"
 	"vigie/internal/durable"
+	"vigie/internal/hint"
 	"vigie/models"
 )
 

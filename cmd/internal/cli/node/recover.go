@@ -15,7 +15,7 @@ import (
 	"vigie/cluster/audit"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 	"vigie/watchlist"
 )
 

@@ -12,11 +12,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/auth"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/passwordcost"
 	"vigie/cmd/internal/passwordreset"
+	"vigie/internal/hint"
 	"vigie/watchlist"
 )
 

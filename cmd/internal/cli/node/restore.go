@@ -16,7 +16,7 @@ import (
 	"vigie/cluster/registry"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 	"vigie/watchlist/command"
 )
 

@@ -7,13 +7,13 @@ import (
 	"path/filepath"
 	"strings"
 
-	"vigie/cluster/disk"
-	"vigie/cluster/seal"
+	"vigie/cluster/member/address"
+	"vigie/cluster/store/disk"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/server"
-	"vigie/internal/address"
+	"vigie/internal/hint"
 )
 
 // checkPlaces refuses a set-up whose files could not be written. It runs before a token or an invitation is spent, and writes nothing.

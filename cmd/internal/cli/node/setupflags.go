@@ -9,8 +9,8 @@ import (
 
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/hint"
 	"vigie/internal/durable"
+	"vigie/internal/hint"
 )
 
 // setupFlags holds the flags of init and join that are not part of the configuration.

@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 // checkOwner stops root from writing files into a data folder of another user, because the node could then not open

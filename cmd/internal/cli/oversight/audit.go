@@ -16,9 +16,9 @@ import (
 	"vigie/api/client"
 	"vigie/cluster"
 	"vigie/cluster/audit"
-	"vigie/cluster/seal"
+	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 	"vigie/watchlist/plaintext"
 )
 

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"vigie/cluster/audit"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 // verifyCopies verifies a node's copies of other machines' logs. It fails for damage on this disk, and returns the gaps that the

@@ -16,7 +16,7 @@ import (
 	"vigie/cluster"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/dossier"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 // readDossier reads an evidence file. identity names the private key if the file is encrypted.

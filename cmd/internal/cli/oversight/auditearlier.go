@@ -8,7 +8,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/audit"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 	"vigie/watchlist"
 )
 

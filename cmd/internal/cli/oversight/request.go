@@ -11,7 +11,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/dossier"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 // RequestCmd returns the command 'vigie request'.

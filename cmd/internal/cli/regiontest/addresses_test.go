@@ -3,11 +3,11 @@ package regiontest
 import (
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 func TestAPostFollowsItsHomesAddresses(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	p := newPlayer(t, "post")
 	r := p.region
 	listAtPost := func() {

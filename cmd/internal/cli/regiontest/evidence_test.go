@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -120,7 +120,7 @@ func (p *player) confirmLookalike(entry string, probe object) (record string, sh
 }
 
 func TestEvidenceAgainstALeadIsOnEverySurface(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	for _, route := range []string{"voter", "post", "partner"} {
 		t.Run(route, func(t *testing.T) {
 			t.Parallel()
@@ -166,7 +166,7 @@ func checkSurfaces(t *testing.T, kind watchlist.EvidenceKind, shown map[string]a
 }
 
 func TestAnOfficerLearnsNoEvidenceOnAnUnsettledNamesake(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	p := newPlayer(t, "voter")
 	p.identities[firstWarrant] = identity{name: "Moussa FALL", caseNumber: "case 1"}
 	entry := p.describeWarrant(firstWarrant)
@@ -188,7 +188,7 @@ func TestAnOfficerLearnsNoEvidenceOnAnUnsettledNamesake(t *testing.T) {
 }
 
 func TestBothPapersGiveThePresentLegalBasis(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	p := newPlayer(t, "voter")
 	entry, probe := p.listLookalike("")
 	record, _ := p.confirmLookalike(entry, probe)
@@ -237,7 +237,7 @@ func (p *player) findWithheld(action string, age int) (record client.Adjudicatio
 }
 
 func TestOnlyAChildIsFetchedAndGoesIntoCare(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	p := newPlayer(t, "voter")
 	discreet, _ := p.findWithheld("discreet_check", 40)
 	child, probe := p.findWithheld("locate", 12)

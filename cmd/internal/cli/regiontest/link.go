@@ -3,7 +3,7 @@ package regiontest
 import (
 	"testing"
 
-	"vigie/cmd/internal/linktest"
+	"vigie/cluster/clustertest"
 )
 
 // Link connects two sites. It has one relay for each side that takes calls.
@@ -12,13 +12,13 @@ type Link struct {
 }
 
 type relay struct {
-	*linktest.Link
+	*clustertest.Link
 	target string
 }
 
 // addRelay returns an address that leads to target while the link is up.
 func (l *Link) addRelay(t testing.TB, target string) string {
-	r := relay{linktest.New(t), target}
+	r := relay{clustertest.NewLink(t), target}
 	r.LeadTo(target)
 	l.relays = append(l.relays, r)
 	return r.Addr()

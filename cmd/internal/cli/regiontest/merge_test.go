@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // version is what the test changes of an item: two single values, and which of three countries may get it.
@@ -148,7 +148,7 @@ func (s sender) openRegister(number string) wayIn {
 
 // TestNoChangeIsLostInSilence lets a sender and a person change one item in any order, on each way by which a list comes again.
 func TestNoChangeIsLostInSilence(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	s := newSender(t, Start(t, GuideShare), "Douanes")
 	for i, open := range []func(string) wayIn{s.openProgram, s.openEdition, s.openSheet, s.openRegister} {
 		for story := range 4 {

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // caseCheck plays what the stories of casemodel_test.go leave out: faces, papers, clearances, documents and roles.
@@ -26,7 +26,7 @@ type listedMan struct {
 }
 
 func TestAPersonHasOneCase(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	for _, route := range []string{"voter", "post", "partner"} {
 		t.Run(route, func(t *testing.T) {
 			t.Parallel()

@@ -9,7 +9,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli/clitest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // checkCost previews a change and makes it. Both must give the same cost, which reads as want.
@@ -56,7 +56,7 @@ func (p *player) awaitCopies(want int64) {
 }
 
 func TestAPreviewSaysWhatThePartnerLoses(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	p := newPlayer(t, "partner")
 	p.listLookalike("")
 	for _, step := range []struct {
@@ -96,7 +96,7 @@ func TestAPreviewSaysWhatThePartnerLoses(t *testing.T) {
 }
 
 func TestAPreviewSaysWhatARemovalCosts(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	p := newPlayer(t, "post")
 	p.arrestListed()
 	p.awaitCopies(2)
@@ -115,7 +115,7 @@ func TestAPreviewSaysWhatARemovalCosts(t *testing.T) {
 }
 
 func TestAPreviewCountsWhatStricterRulesSilence(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	p := newPlayer(t, "voter")
 	names := []string{"Lamine BADJI", "Ousmane SARR", "Moussa KANE", "Abdou FAYE"}
 	for _, name := range names {
@@ -155,7 +155,7 @@ func TestAPreviewCountsWhatStricterRulesSilence(t *testing.T) {
 }
 
 func TestAnAuditorLearnsWhatOutlivesAnErasure(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	p := newPlayer(t, "post")
 	entry, record := p.arrestListed()
 	if out := p.keeper.OK("cluster", "stolen", PostName, "--dry-run"); !strings.Contains(out, "HELD") {

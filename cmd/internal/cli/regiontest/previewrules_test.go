@@ -12,7 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli/clitest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // The three rules of a preview.
@@ -62,7 +62,7 @@ type previewTester struct {
 
 // TestEveryPreviewKeepsTheRules tries the three rules on each operation that the contract marks as previewed.
 func TestEveryPreviewKeepsTheRules(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	p := &previewTester{player: newPlayer(t, "partner"), isTried: map[string]bool{}}
 	p.tryPolicies()
 	p.tryTermsAndDecisions()

@@ -7,7 +7,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli/clitest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // listStates returns the states of the items on which Mali has decided or has to, by their ids.
@@ -43,7 +43,7 @@ func (p *player) arrestUnheard() (record string) {
 }
 
 func TestARefusalCoversEveryWarrantOfItsPerson(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	for name, refused := range map[string]int{"the warrant of the arrest": firstWarrant, "the other warrant": aliasWarrant} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -81,7 +81,7 @@ func TestARefusalCoversEveryWarrantOfItsPerson(t *testing.T) {
 }
 
 func TestNoReportLeavesOnAnEndedWarrantOfARefusedPerson(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	p := newPlayer(t, "partner")
 	entry, probe := p.listLookalike("")
 	p.awaitCopies(2)
@@ -99,7 +99,7 @@ func TestNoReportLeavesOnAnEndedWarrantOfARefusedPerson(t *testing.T) {
 }
 
 func TestAnAcceptanceHoldsForTheIdentityThatWasAccepted(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	p := newPlayer(t, "partner")
 	bureau := p.region.Partner.Operator
 	bureau.OK("partner", "terms", "SEN", "--ask-first", "arrest")
@@ -141,7 +141,7 @@ func TestAnAcceptanceHoldsForTheIdentityThatWasAccepted(t *testing.T) {
 }
 
 func TestTheStatusShowsTheTermsAndACountryThatIsNoPartner(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	p := newPlayer(t, "voter")
 	policy := send[client.SharingPolicy](p, p.keeper, "GET", "sharing-policy", nil)
 	policy.Terms = &[]client.PartnerTerms{

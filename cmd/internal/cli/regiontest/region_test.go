@@ -6,11 +6,11 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli/clitest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 func TestAWithdrawalCrossesOnlyALinkThatIsUp(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	r := Start(t, GuideShare)
 	keeper := r.AddAccount(r.Home, "list.keeper", "administrator")
 	atPost, abroad := r.AddAccount(r.Post, "first.line", "officer"), r.AddAccount(r.Partner, "first.line", "officer")

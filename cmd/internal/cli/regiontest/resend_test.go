@@ -7,11 +7,11 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 func TestListsThatComeAgain(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	r := Start(t, GuideShare)
 	s := newSender(t, r, "Douanes")
 	s.correctEndings()

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 var (
@@ -54,7 +54,7 @@ var writtenStories = []string{
 // traveller must have the order and the papers that model_test.go gives him. In some stories a home goes back in time, and the rule of
 // lossmodel_test.go holds. Others are about what the owner of a warrant reads, by casemodel_test.go.
 func TestStoriesKeepTheRules(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	for number, route := range []string{"voter", "post", "partner", "partner with photos"} {
 		t.Run(route, func(t *testing.T) {
 			t.Parallel()
@@ -222,7 +222,7 @@ func (d *desk) playStory(t *testing.T, names *rand.Rand, start truth, story []st
 }
 
 func TestUnlinkingTwiceDoesNotRestoreTheWrongLink(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	names := rand.New(rand.NewPCG(0, 0))
 	p := &player{desk: openDesk(t, "voter"), t: t, began: time.Now(), isListed: map[string]bool{}}
 	for _, warrant := range []int{firstWarrant, cousinsWarrant} {

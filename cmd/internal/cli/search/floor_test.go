@@ -11,7 +11,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli/clitest"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist/mrz"
 )
 
@@ -72,7 +72,7 @@ func screenRows(t *testing.T, officer *clitest.User, content string) client.Mani
 // TestFloorHoldsWhileTheListGrows: the listed name with the listed date is referred when it is typed, read from an MRZ
 // or on a manifest, under any nationality, until the floor alone exceeds the budget and the status says so.
 func TestFloorHoldsWhileTheListGrows(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	admin := newAdministrator(t, "match.target_fpir=0.001")
 	r := rand.New(rand.NewPCG(2026, 1))
@@ -116,7 +116,7 @@ func TestFloorHoldsWhileTheListGrows(t *testing.T) {
 
 // TestPublishedNamesAreFound: a rare name that is listed with a nationality, and a clan's name that is listed as a weak alias.
 func TestPublishedNamesAreFound(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	admin := newAdministrator(t)
 	listRows(t, admin, "Name;Nationality\nOsagie EHIGIATOR;NGA\nKibrom GHEBREHIWET;ERI\n")

@@ -12,7 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/list/listfile"

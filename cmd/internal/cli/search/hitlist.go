@@ -9,7 +9,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 // watchSeconds is how long one request of 'vigie hit watch' waits for changes.

@@ -15,7 +15,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/engine"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 func mrzScanCmd(env *cli.Env) *cobra.Command {

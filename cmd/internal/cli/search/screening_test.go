@@ -7,7 +7,7 @@ import (
 	"vigie/cmd/internal/cli/admin"
 	"vigie/cmd/internal/cli/clitest"
 	"vigie/cmd/internal/cli/list"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 )
 
 // newAdministrator returns the administrator of a new node with the given settings.
@@ -19,7 +19,7 @@ func newAdministrator(t *testing.T, settings ...string) *clitest.User {
 
 // TestNothingGoesUnread: a passport in a remark finds a bus's driver, while one that may be another's is reported and finds nobody.
 func TestNothingGoesUnread(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	v := newAdministrator(t)
 	file := v.WriteFile("list.csv", "Nom;Prénom;Né le;Observations\n"+
@@ -38,7 +38,7 @@ func TestNothingGoesUnread(t *testing.T) {
 
 // TestManifestWithoutKnownHeaders finds the bearer of a listed passport under an unknown header and in a typed list.
 func TestManifestWithoutKnownHeaders(t *testing.T) {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	v := newAdministrator(t)
 	v.OK("import", "file", v.WriteFile("list.csv", "Nom;Prénom;Passeport;Mesure;Dossier\nXOLVANE;Ibrahima;A04418273;arrest;1/26\n"),

@@ -9,7 +9,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/hint"
+	"vigie/internal/hint"
 )
 
 func hitWebhookCmd(env *cli.Env) *cobra.Command {

@@ -14,8 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"vigie/api/apitest"
 	"vigie/cmd/internal/cli/regiontest"
-	"vigie/internal/apisweep"
 	"vigie/watchlist"
 )
 
@@ -98,7 +98,7 @@ func (c *caller) send(r request) answer {
 		a = c.exchange(r)
 	}
 	what := fmt.Sprintf("the answer to %s %s for %s", r.method, r.path, c)
-	if apisweep.IsFault(a.status) {
+	if apitest.IsFault(a.status) {
 		t.Errorf("%s is a fault: %s", what, a)
 	}
 	mayShow := c.sees

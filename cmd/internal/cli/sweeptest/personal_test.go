@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/apisweep"
+	"vigie/api/apitest"
 	"vigie/watchlist"
 )
 
@@ -83,7 +83,7 @@ func (p *personalData) find(text string) (found dataKind) {
 // check fails the test if text holds a planted value, or personal data that is not among mayShow.
 func (p *personalData) check(t *testing.T, what, text string, mayShow dataKind) {
 	t.Helper()
-	apisweep.CheckNotRepeated(t, what, text)
+	apitest.CheckNotRepeated(t, what, text)
 	text = strings.ToLower(text)
 	for _, at := range madeUpWord.FindAllStringIndex(text, -1) {
 		if p.kinds[text[at[0]:at[1]]]&^mayShow != 0 {

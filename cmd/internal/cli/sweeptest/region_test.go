@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
+	"vigie/api/apitest"
 	"vigie/api/client"
 	"vigie/cmd/internal/cli/regiontest"
-	"vigie/internal/apisweep"
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -56,13 +56,13 @@ type site struct {
 
 // startRegion runs and fills the nodes. The test ends with checkTraces.
 func startRegion(t *testing.T) *region {
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	nodes := regiontest.Start(t, regiontest.GuideShare, "log.level=debug", "api.metrics_need_key=true")
 	r := &region{t: t, nodes: nodes, data: newPersonalData()}
-	r.home = r.addSite("the home", nodes.Home, apisweep.ListRoles())
+	r.home = r.addSite("the home", nodes.Home, apitest.ListRoles())
 	isKeeper := func(role watchlist.Role) bool { return role == keeper } // A post keeps no list, and refuses that role.
-	r.post = r.addSite("the post", nodes.Post, slices.DeleteFunc(apisweep.ListRoles(), isKeeper))
+	r.post = r.addSite("the post", nodes.Post, slices.DeleteFunc(apitest.ListRoles(), isKeeper))
 	r.partner = r.addSite("the partner", nodes.Partner, []watchlist.Role{officer, supervisor, admin})
 	r.colleague = r.home.addPerson(admin, `"post":"Dakar"`)
 	r.fill()

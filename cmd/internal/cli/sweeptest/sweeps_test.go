@@ -8,13 +8,13 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/apisweep"
+	"vigie/api/apitest"
 	"vigie/watchlist"
 )
 
 func TestEveryOperationHasItsRolesAndItsSample(t *testing.T) {
 	for _, op := range listOperations(t) {
-		if _, isListed := apisweep.FindRoles(op.id); !isListed {
+		if _, isListed := apitest.FindRoles(op.id); !isListed {
 			t.Errorf("%s is not in the matrix of package apisweep", op.id)
 		}
 		if _, hasSample := samples[op.id]; op.needsSample && !hasSample {
@@ -41,7 +41,7 @@ func TestRoleMatrixOnRealNodes(t *testing.T) {
 	r.checkDetector()
 	unaudited := map[denial]bool{}
 	r.sweep(func(s *site, op operation) {
-		allowed, _ := apisweep.FindRoles(op.id)
+		allowed, _ := apitest.FindRoles(op.id)
 		if allowed == nil {
 			s.nobody.checkAllowed(op)
 			return
@@ -49,7 +49,7 @@ func TestRoleMatrixOnRealNodes(t *testing.T) {
 		// A refused request changes nothing, so one serves for all who are refused.
 		refused := s.staff[admin].draftRequest(op, samples[op.id])
 		s.nobody.expect("unauthenticated", op, refused)
-		for _, role := range apisweep.ListRoles() {
+		for _, role := range apitest.ListRoles() {
 			if s.staff[role] != nil && !slices.Contains(allowed, role) {
 				s.staff[role].expect("forbidden", op, refused)
 				unaudited[denial{s.staff[role].id, op.id}] = true
@@ -115,23 +115,23 @@ func TestNothingSentIsRepeatedByRealNodes(t *testing.T) {
 	startRegion(t).sweep(func(s *site, op operation) {
 		who := s.staff[admin]
 		valid := who.draftRequest(op, samples[op.id])
-		for _, query := range apisweep.ListPlantedQueries() {
-			who.send(request{method: op.method, path: valid.path, query: query, headers: apisweep.MakePlantedHeaders()})
+		for _, query := range apitest.ListPlantedQueries() {
+			who.send(request{method: op.method, path: valid.path, query: query, headers: apitest.MakePlantedHeaders()})
 		}
 		if pathParameter.MatchString(op.path) {
 			spoilt := valid
-			spoilt.path = pathParameter.ReplaceAllString(op.path, ".."+apisweep.PlantedName)
+			spoilt.path = pathParameter.ReplaceAllString(op.path, ".."+apitest.PlantedName)
 			who.send(spoilt)
 		}
 		s.nobody.send(request{method: op.method, path: valid.path, headers: map[string]string{
-			"Authorization": "Bearer " + apisweep.PlantedCredential,
+			"Authorization": "Bearer " + apitest.PlantedCredential,
 		}})
 		for _, media := range op.media {
-			for _, body := range slices.Concat(apisweep.ListPlantedBodies(), s.data.listSpoiltBodies(valid.body)) {
+			for _, body := range slices.Concat(apitest.ListPlantedBodies(), s.data.listSpoiltBodies(valid.body)) {
 				planted := valid
 				planted.media, planted.body = media, body
 				if strings.HasPrefix(media, "multipart/") {
-					planted.media += "; boundary=" + apisweep.PlantedName
+					planted.media += "; boundary=" + apitest.PlantedName
 				}
 				who.send(planted)
 			}
@@ -158,7 +158,7 @@ func TestSeedsOnRealNodes(t *testing.T) {
 	startRegion(t).sweep(func(s *site, op operation) {
 		who := s.staff[admin]
 		valid := who.draftRequest(op, samples[op.id])
-		for _, seed := range apisweep.ListSeeds() {
+		for _, seed := range apitest.ListSeeds() {
 			if seed.Operation != "" && seed.Operation != op.id {
 				continue
 			}

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/testsize"
+	"vigie/internal/testkit"
 	"vigie/models"
 )
 
@@ -16,7 +16,7 @@ import (
 // under root, the repository's folder; without it the test is skipped, loudly.
 func Library(t testing.TB, root string) string {
 	t.Helper()
-	testsize.Mark(t, testsize.Medium)
+	testkit.MarkSize(t, testkit.Medium)
 	path, err := filepath.Abs(filepath.Join(root, "var", "models-eval", "libonnxruntime.so.1"))
 	if err != nil {
 		t.Fatal(err)

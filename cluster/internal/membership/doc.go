@@ -1,6 +1,0 @@
-// Package membership knows a cluster's members, admits and removes them, and makes raft's configuration follow their records.
-//
-// LoadDirectory returns the member directory, which tells the transport who may connect and where members are. For a running node, also
-// fill in a Service, call Register, put Guard around raft's connections, and keep Run going. The leader calls Reconcile often, and
-// RemoveFromRaft before it drops a member's record. "Membership" in cluster/DESIGN.md has the rules.
-package membership

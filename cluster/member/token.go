@@ -1,0 +1,61 @@
+package member
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"vigie/cluster/member/pki"
+	"vigie/cluster/replica"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// maxTokenAddrs bounds the addresses in a token: about 550 characters in all.
+const maxTokenAddrs = 8
+
+// NewToken makes a join token: a word that lets one node join with the given
+// role. ttl 0 means one hour; more than 24 hours is refused. The token names
+// this node's address first, then the other members' (at most 8 in all), their
+// keys, the hash of the cluster's authority and its owner. Treat it as a secret.
+func (s *Service) NewToken(ctx context.Context, role watchlist.NodeRole, ttl time.Duration) (string, error) {
+	if role != watchlist.NodeVoter && role != watchlist.NodeNonvoter {
+		return "", fmt.Errorf("a node joins as voter or nonvoter, not as %q", string(role))
+	}
+	ttl = cmp.Or(ttl, pki.TokenDefaultLife)
+	if ttl < 0 || ttl > pki.TokenMaxLife {
+		return "", fmt.Errorf("a join token lasts at most %s", pki.TokenMaxLife)
+	}
+	// This node may not have heard yet that a member was removed.
+	if err := s.Linearizable(ctx); err != nil {
+		return "", fmt.Errorf("making a join token: %w", err)
+	}
+	// The end is compared with the cluster's stamped time, which this node's
+	// clock may be behind.
+	clock, err := s.Replica.Registry.Clock()
+	if err != nil {
+		return "", fmt.Errorf("reading the cluster's clock: %w", err)
+	}
+	ends := max(clock, s.Now().UnixMilli()) + ttl.Milliseconds()
+	addrs, pins := []string{s.ClusterAddr}, []string{pki.SPKI(s.ID.Certificate().Leaf)}
+	for _, m := range s.Directory.Others() {
+		if m.ClusterAddr != "" && len(addrs) < maxTokenAddrs {
+			addrs, pins = append(addrs, m.ClusterAddr), append(pins, m.SPKI)
+		}
+	}
+	tok, err := pki.NewToken(s.ID.Authorities().Current, addrs, pins, role, ends)
+	if err != nil {
+		return "", err
+	}
+	tok.Origin = new(s.ID.Setup.Origin)
+	put := command.TokenPut{Hash: pki.SecretHash(tok.Secret), Role: role, ExpiresAt: ends}
+	res, err := s.Propose(ctx, command.New(replica.NodeActor, put))
+	if err != nil {
+		return "", fmt.Errorf("registering a join token: %w", err)
+	}
+	if res.Code != command.OK {
+		return "", fmt.Errorf("registering a join token: %s", res.Code)
+	}
+	return tok.Text()
+}
