@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/accounts"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"reflect"
 
-	"vigie/api/auth"
 	"vigie/cluster/registry"
 	"vigie/internal/backend"
+	"vigie/node/account/auth"
 )
 
 // Deps is what the API needs of the rest of the node. Each part is required, and must be safe for concurrent use.

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

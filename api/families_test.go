@@ -8,8 +8,8 @@ import (
 	"sync"
 	"testing"
 
-	"vigie/api/auth"
 	"vigie/api/client"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/names"

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"vigie/api/auth"
 	"vigie/api/internal/access"
 	"vigie/api/internal/accounts"
 	"vigie/api/internal/cases"
@@ -16,6 +15,7 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/search"
 	"vigie/internal/backend"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

@@ -19,9 +19,9 @@ import (
 	"github.com/getkin/kin-openapi/routers"
 	"github.com/getkin/kin-openapi/routers/gorillamux"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"vigie/api/apitest"
-	"vigie/api/auth"
 	"vigie/api/internal/request"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

@@ -14,8 +14,8 @@ import (
 	"github.com/google/uuid"
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/api/auth"
 	"vigie/api/internal/accounts"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

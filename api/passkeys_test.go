@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/api/auth/passkeytest"
 	"vigie/api/client"
+	"vigie/node/account/authtest"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -65,14 +65,14 @@ func (w *world) applyPasskey(b command.Body) command.Result {
 // device is an authenticator in the hands of somebody who is signed in.
 type device struct {
 	*rig
-	*passkeytest.Authenticator
+	*authtest.Authenticator
 	origin string
 }
 
 // enrol adds a passkey to the account of a session.
 func (r *rig) enrolDevice(token string, id watchlist.UserID) device {
 	r.Helper()
-	a, err := passkeytest.New([]byte(id))
+	a, err := authtest.NewAuthenticator([]byte(id))
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -89,7 +89,7 @@ func (d device) create(token, password string) ask {
 		d.Fatal(err)
 	}
 	return ask{method: "POST", path: "/v1/me/passkeys", token: token, body: client.PasskeyCreate{
-		Ticket: o.Ticket, Id: passkeytest.Text(d.ID), Name: "tablette", ClientData: passkeytest.Text(clientData), Attestation: passkeytest.Text(attestation),
+		Ticket: o.Ticket, Id: authtest.Text(d.ID), Name: "tablette", ClientData: authtest.Text(clientData), Attestation: authtest.Text(attestation),
 	}}
 }
 
@@ -102,8 +102,8 @@ func (d device) prove() client.PasskeyProof {
 		d.Fatal(err)
 	}
 	return client.PasskeyProof{
-		Ticket: c.Ticket, Id: passkeytest.Text(d.ID), User: passkeytest.Text(d.User),
-		ClientData: passkeytest.Text(clientData), AuthenticatorData: passkeytest.Text(data), Signature: passkeytest.Text(signature),
+		Ticket: c.Ticket, Id: authtest.Text(d.ID), User: authtest.Text(d.User),
+		ClientData: authtest.Text(clientData), AuthenticatorData: authtest.Text(data), Signature: authtest.Text(signature),
 	}
 }
 
@@ -151,11 +151,11 @@ func TestPasskeySignIn(t *testing.T) {
 	r.problem("invalid_credentials", byPasskey(d.prove()))
 	d.Unverified = false
 	broken := d.prove()
-	broken.Signature = passkeytest.Text([]byte("x"))
+	broken.Signature = authtest.Text([]byte("x"))
 	r.problem("invalid_credentials", byPasskey(broken))
 	stranger := r.person("binta", officer)
 	taken := d.prove()
-	taken.User = passkeytest.Text([]byte(stranger))
+	taken.User = authtest.Text([]byte(stranger))
 	r.problem("invalid_credentials", byPasskey(taken))
 	r.want(201, byPasskey(d.prove()))
 	d.Counter = 1 // a copy of the authenticator, made earlier
@@ -223,7 +223,7 @@ func TestBothFactors(t *testing.T) {
 		return ask{method: "POST", path: "/v1/sessions", body: client.SessionCreate{Login: "awa", Password: password, Passkey: p}}
 	}
 	r.problem("invalid_credentials", both("wrong password 1", d.prove()))
-	other, err := passkeytest.New([]byte(id))
+	other, err := authtest.NewAuthenticator([]byte(id))
 	if err != nil {
 		t.Fatal(err)
 	}

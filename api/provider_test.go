@@ -9,24 +9,24 @@ import (
 	"testing"
 	"time"
 
-	"vigie/api/auth"
-	"vigie/api/auth/providertest"
 	"vigie/api/client"
 	"vigie/api/internal/accounts"
 	"vigie/api/internal/request"
+	"vigie/node/account/auth"
+	"vigie/node/account/authtest"
 	"vigie/watchlist"
 )
 
 // visitor signs in by a provider that a test started.
 type visitor struct {
 	*rig
-	p   *providertest.Provider
+	p   *authtest.Provider
 	now *time.Time
 }
 
 func newVisitor(t *testing.T) visitor {
 	t.Helper()
-	p, err := providertest.New()
+	p, err := authtest.NewProvider()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,7 +37,7 @@ func newVisitor(t *testing.T) visitor {
 		o.Now = p.Now
 		o.SignIn.ProviderName, o.SignIn.Trust = "Police nationale", 7*24*time.Hour
 		o.SignIn.Provider = &auth.ProviderConfig{
-			Issuer: p.URL, ClientID: providertest.ClientID, ClientSecret: "s", Redirect: "https://vigie.example/v1/sessions/provider/return", Scopes: []string{"openid"},
+			Issuer: p.URL, ClientID: authtest.ClientID, ClientSecret: "s", Redirect: "https://vigie.example/v1/sessions/provider/return", Scopes: []string{"openid"},
 			Login: "preferred_username", Role: "realm_access.roles", Post: "post", Authority: "service",
 			Roles:       map[string]watchlist.Role{"vigie-officer": officer, "vigie-chief": watchlist.RoleSupervisor},
 			Authorities: map[string]string{"police": "", "customs": "Douanes"},

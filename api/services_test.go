@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/auth"
 	"vigie/api/client"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )

@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/accounts"
 	"vigie/api/internal/request"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
-	"vigie/api/auth"
 	"vigie/api/internal/request"
+	"vigie/node/account/auth"
 )
 
 // wholeContract is parsed and checked once. Tests only read it.

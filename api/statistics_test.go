@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/oversight"
 	"vigie/internal/backend"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

@@ -152,14 +152,14 @@ chaos: build models demo-faces ## break clusters of three and five real nodes wi
 SEEDS ?= 10000
 SIM := CGO_ENABLED=0 VIGIE_SIM_LOG=var/sim/seeds.jsonl VIGIE_SIM_SEED=$(SEED) VIGIE_SIM_TIMES=$(TIMES) $(GO) test -tags nodlib -count=1 -timeout 0 -v
 sim: ## SEEDS simulated clusters under faults (goes on where it was ended), or one SEED, TIMES times
-	@if [ -n "$(SEED)" ]; then $(SIM) -run '^TestSimulation$$' ./cluster/sim; else VIGIE_SIM_SEEDS=$(SEEDS) $(SIM) -run '^TestLongRing$$' ./cluster/sim; fi
+	@if [ -n "$(SEED)" ]; then $(SIM) -run '^TestSimulation$$' ./node/sim; else VIGIE_SIM_SEEDS=$(SEEDS) $(SIM) -run '^TestLongRing$$' ./node/sim; fi
 
 sim-short: ## simulated clusters under faults: 24 cluster-hours
-	$(SIM) -run '^TestSimulation$$' ./cluster/sim
+	$(SIM) -run '^TestSimulation$$' ./node/sim
 
 sim-bugs soak fuzz-search: SIZE = large
 sim-bugs: ## the simulation must find each planted bug within 300 seeds
-	CGO_ENABLED=0 $(GO) test -tags 'nodlib plantedbugs' -count=1 -timeout 30m -v -run '^(TestPlantedBugs|TestNothingPlantedInANormalBuild)$$' ./cluster/sim
+	CGO_ENABLED=0 $(GO) test -tags 'nodlib plantedbugs' -count=1 -timeout 30m -v -run '^(TestPlantedBugs|TestNothingPlantedInANormalBuild)$$' ./node/sim
 
 fuzz-search: ## a million face searches against a float64 scan of every template
 	VIGIE_FUZZ_SEARCHES=1000000 $(GO) test -count=1 -timeout 60m -v -run '^TestExactMillion$$' ./index/face

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"testing"
 
-	"vigie/cluster/internal/rotation"
 	"vigie/cluster/member/pki"
 	"vigie/cluster/member/transport"
 	"vigie/internal/testkit"
+	"vigie/node/upkeep"
 	"vigie/watchlist"
 )
 
@@ -166,7 +166,7 @@ func TestAuthorityThatHasEnded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := n.rotation.AdoptAuthority(rotation.AuthorityReply{Setup: old, Roster: list}); err == nil || n.id.Authorities().Matches(&old) {
+	if err := n.rotation.AdoptAuthority(upkeep.AuthorityReply{Setup: old, Roster: list}); err == nil || n.id.Authorities().Matches(&old) {
 		t.Errorf("it counts again: %v", err)
 	}
 }

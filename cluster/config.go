@@ -160,7 +160,7 @@ type Config struct {
 	MaxClockJump time.Duration
 	// MaxDowntime is how long the machine may have been off, by its clock alone, before that clock is in doubt (0: 24 hours).
 	MaxDowntime time.Duration
-	// Seams replaces what lies outside the process; for cluster/sim and the demonstration.
+	// Seams replaces what lies outside the process; for node/sim and the demonstration.
 	Seams seam.Seams
 	// slack has raft wait so many times longer for a leader, 0 for once: tests run many nodes in
 	// one process, beside others.

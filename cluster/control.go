@@ -7,9 +7,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/internal/offline"
-	"vigie/cluster/internal/upstream"
 	"vigie/cluster/member/rpc"
+	"vigie/node/feed/upstream"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 )
 

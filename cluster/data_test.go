@@ -13,8 +13,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/cluster/audit"
 	"vigie/cluster/store/seal"
+	"vigie/node/audit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/internal/retention"
 	"vigie/cluster/store/blob"
 	"vigie/internal/testkit"
+	"vigie/node/upkeep"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -116,11 +116,11 @@ func TestManyEndedWaitForAPerson(t *testing.T) {
 	c := newCluster(t, 1, func(cfg *Config) { cfg.Retention = time.Nanosecond })
 	n := c.leader().node
 	batch := command.EntryBatch{Batch: "b"}
-	for i := range retention.AlwaysErased + 1 {
+	for i := range upkeep.AlwaysErased + 1 {
 		e := testEntry(i)
 		e.ExpiresAt, e.Faces = 3, nil
 		batch.Items = append(batch.Items, command.EntryPut{Op: command.OpCreate, Entry: e})
-		if len(batch.Items) == 100 || i == retention.AlwaysErased {
+		if len(batch.Items) == 100 || i == upkeep.AlwaysErased {
 			if res, err := n.Propose(ctxFor(t), command.New("tester", batch)); err != nil || res.Code != command.OK {
 				t.Fatal(res, err)
 			}
@@ -130,7 +130,7 @@ func TestManyEndedWaitForAPerson(t *testing.T) {
 	if count, err := n.EraseEnded(ctxFor(t), "tester", "retention", false); count != 0 || !errors.Is(err, ErrManyEnded) {
 		t.Errorf("%d erased, %v", count, err)
 	}
-	if count, err := n.EraseEnded(ctxFor(t), "tester", "looked at", true); count != retention.AlwaysErased+1 || err != nil || n.Registry().Count() != 0 {
+	if count, err := n.EraseEnded(ctxFor(t), "tester", "looked at", true); count != upkeep.AlwaysErased+1 || err != nil || n.Registry().Count() != 0 {
 		t.Errorf("%d erased, %d left, %v", count, n.Registry().Count(), err)
 	}
 }

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/internal/evidence"
 	"vigie/cluster/store/datadir"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 )
 

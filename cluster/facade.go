@@ -7,16 +7,14 @@ import (
 	"time"
 
 	"vigie/cluster/clock"
-	"vigie/cluster/internal/evidence"
-	"vigie/cluster/internal/localrecords"
-	"vigie/cluster/internal/photocopies"
-	"vigie/cluster/internal/referral"
-	"vigie/cluster/internal/retention"
-	"vigie/cluster/internal/rotation"
-	"vigie/cluster/internal/upstream"
 	"vigie/cluster/member/rpc"
 	"vigie/cluster/replica/repair"
 	"vigie/cluster/store/datadir"
+	"vigie/node/audit/evidence"
+	"vigie/node/feed/upstream"
+	"vigie/node/stop/localrecords"
+	"vigie/node/stop/referral"
+	"vigie/node/upkeep"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -45,7 +43,7 @@ var (
 	// ErrInUse: another process runs on the data folder.
 	ErrInUse = datadir.ErrInUse
 	// ErrManyEnded: more records are due to be erased than goes by itself.
-	ErrManyEnded = retention.ErrManyEnded
+	ErrManyEnded = upkeep.ErrManyEnded
 	// ErrOtherDate means that the date to confirm is not the one that the node's clock shows.
 	ErrOtherDate = clock.ErrOtherDate
 	// ErrClockJump means that the date to confirm lies further ahead than Config.MaxClockJump allows.
@@ -69,8 +67,8 @@ type (
 	NodeEvidence    = evidence.NodeEvidence
 	CheckpointSpan  = evidence.CheckpointSpan
 	Signature       = evidence.Signature
-	KeyStatus       = rotation.KeyStatus
-	AuthorityStatus = rotation.AuthorityStatus
+	KeyStatus       = upkeep.KeyStatus
+	AuthorityStatus = upkeep.AuthorityStatus
 )
 
 // Vacant refuses what Init and Join would not take: a data folder with ErrNotEmpty, a key file with os.ErrExist.
@@ -163,7 +161,7 @@ func (n *Node) Photo(ctx context.Context, e watchlist.EntryID, id watchlist.Blob
 }
 
 // PhotoCopies returns an edge post's small copies of the listed photos. Other nodes have none.
-func (n *Node) PhotoCopies() *photocopies.Keeper { return n.upstream.PhotoCopies }
+func (n *Node) PhotoCopies() *upstream.PhotoKeeper { return n.upstream.PhotoCopies }
 
 // HeldPhoto returns a photo that a member holds; see [upstream.Service.HeldPhoto].
 func (n *Node) HeldPhoto(ctx context.Context, id watchlist.BlobID) ([]byte, error) {
@@ -202,24 +200,24 @@ func (n *Node) ListDue() (command.Erase, error) {
 	return due, err
 }
 
-// EraseEnded erases the records that ended Config.Retention ago or earlier; see [retention.Service.EraseEnded].
+// EraseEnded erases the records that ended Config.Retention ago or earlier; see [upkeep.Retention.EraseEnded].
 func (n *Node) EraseEnded(ctx context.Context, actor, reason string, all bool) (erased int, err error) {
 	return n.retention.EraseEnded(ctx, actor, reason, all)
 }
 
-// Horizon returns the raft index up to which erased records have left this node; see [retention.Service.Watermark].
+// Horizon returns the raft index up to which erased records have left this node; see [upkeep.Retention.Watermark].
 func (n *Node) Horizon() uint64 { return n.retention.Watermark() }
 
 // Keys reports the progress of the key rotations that concern this node.
 func (n *Node) Keys() KeyStatus { return n.rotation.Keys() }
 
-// RotateNodeKey begins to replace the key for what this node stores; see [rotation.Service.RotateNodeKey].
+// RotateNodeKey begins to replace the key for what this node stores; see [upkeep.Rotation.RotateNodeKey].
 func (n *Node) RotateNodeKey() error { return n.rotation.RotateNodeKey() }
 
-// RotateClusterKey begins to replace the key that all members share; see [rotation.Service.RotateClusterKey].
+// RotateClusterKey begins to replace the key that all members share; see [upkeep.Rotation.RotateClusterKey].
 func (n *Node) RotateClusterKey(ctx context.Context) error { return n.rotation.RotateClusterKey(ctx) }
 
-// RotateTLSKey begins to replace the key by which members know this node; see [rotation.Service.RotateTLSKey].
+// RotateTLSKey begins to replace the key by which members know this node; see [upkeep.Rotation.RotateTLSKey].
 func (n *Node) RotateTLSKey() error { return n.rotation.RotateTLSKey() }
 
 // Authority reports the cluster's certificate authorities and the progress of their rotation.
@@ -228,15 +226,15 @@ func (n *Node) Authority() (AuthorityStatus, error) { return n.rotation.Authorit
 // Vouches reports whether the authority in force issued cert.
 func (n *Node) Vouches(cert *x509.Certificate) bool { return n.rotation.Vouches(cert) }
 
-// RotateAuthority begins to replace the cluster's authority; see [rotation.Service.RotateAuthority].
+// RotateAuthority begins to replace the cluster's authority; see [upkeep.Rotation.RotateAuthority].
 func (n *Node) RotateAuthority(ctx context.Context, absent []watchlist.NodeID) error {
 	return n.rotation.RotateAuthority(ctx, absent)
 }
 
-// DropAuthority ends the rotation of the authority; see [rotation.Service.DropAuthority].
+// DropAuthority ends the rotation of the authority; see [upkeep.Rotation.DropAuthority].
 func (n *Node) DropAuthority(ctx context.Context) error { return n.rotation.DropAuthority(ctx) }
 
-// DeriveKeys returns keys that only the cluster's members can compute; see [rotation.Service.DeriveKeys].
+// DeriveKeys returns keys that only the cluster's members can compute; see [upkeep.Rotation.DeriveKeys].
 func (n *Node) DeriveKeys(purpose string) ([][]byte, error) { return n.rotation.DeriveKeys(purpose) }
 
 // WatchPosts gives the node the state that it reports as an edge post, and the contacts that it has as a home.

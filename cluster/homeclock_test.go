@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feedpull"
-	"vigie/cluster/feedserve"
 	"vigie/cluster/received"
 	"vigie/internal/testkit"
+	"vigie/node/feed/feedpull"
+	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/internal/evidence"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

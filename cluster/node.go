@@ -14,20 +14,10 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/audit"
 	"vigie/cluster/clock"
 	"vigie/cluster/fsm"
-	"vigie/cluster/internal/evidence"
-	"vigie/cluster/internal/localrecords"
-	"vigie/cluster/internal/offline"
-	"vigie/cluster/internal/referral"
-	"vigie/cluster/internal/retention"
-	"vigie/cluster/internal/rotation"
-	"vigie/cluster/internal/trail"
-	"vigie/cluster/internal/upstream"
 	"vigie/cluster/member"
 	"vigie/cluster/member/transport"
-	"vigie/cluster/provisional"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica"
 	"vigie/cluster/replica/repair"
@@ -36,6 +26,15 @@ import (
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/disk"
 	"vigie/cluster/store/seal"
+	"vigie/node/audit"
+	"vigie/node/audit/evidence"
+	"vigie/node/audit/trail"
+	"vigie/node/feed/upstream"
+	"vigie/node/list/provisional"
+	"vigie/node/stop/localrecords"
+	"vigie/node/stop/referral"
+	"vigie/node/upkeep"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 )
 
@@ -61,8 +60,8 @@ type Node struct {
 	trails    *trail.Service
 	evidence  *evidence.Service
 	upstream  *upstream.Service
-	retention *retention.Service
-	rotation  *rotation.Service
+	retention *upkeep.Retention
+	rotation  *upkeep.Rotation
 	referrals *referral.Service
 	removals  *referral.Removals
 	records   *localrecords.View

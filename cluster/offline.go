@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"vigie/cluster/clock"
-	"vigie/cluster/internal/offline"
 	"vigie/cluster/member/rpc"
 	"vigie/cluster/replica"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"vigie/cluster/audit"
 	"vigie/cluster/store/datadir"
+	"vigie/node/audit"
 )
 
 // TestRecoverNeedsTheAuditLog: a recovery that could not be noted does not begin, and

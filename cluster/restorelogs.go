@@ -1,9 +1,9 @@
 package cluster
 
 import (
-	"vigie/cluster/audit"
-	"vigie/cluster/internal/evidence"
 	"vigie/cluster/store/seal"
+	"vigie/node/audit"
+	"vigie/node/audit/evidence"
 )
 
 // FormerLog is the audit log of a node that was removed, or lost before a restore.

@@ -9,16 +9,14 @@ import (
 	"time"
 
 	"vigie/cluster/clock"
-	"vigie/cluster/internal/evidence"
-	"vigie/cluster/internal/localrecords"
-	"vigie/cluster/internal/photocopies"
-	"vigie/cluster/internal/referral"
-	"vigie/cluster/internal/retention"
-	"vigie/cluster/internal/rotation"
-	"vigie/cluster/internal/upstream"
 	"vigie/cluster/member"
 	"vigie/cluster/replica/repair"
 	"vigie/cluster/store/datadir"
+	"vigie/node/audit/evidence"
+	"vigie/node/feed/upstream"
+	"vigie/node/stop/localrecords"
+	"vigie/node/stop/referral"
+	"vigie/node/upkeep"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -176,8 +174,8 @@ func (n *Node) wireUpstream(control *http.ServeMux) {
 		Clock:        n.clock.Trusted(),
 	}
 	n.upstream.KeepsCopies = !n.cfg.NoPhotoCopies
-	n.upstream.PhotoCopies = &photocopies.Keeper{
-		Store:      &photocopies.Store{Dir: n.dir.PhotoCopies(), Sealer: n.id.NodeKey},
+	n.upstream.PhotoCopies = &upstream.PhotoKeeper{
+		Store:      &upstream.PhotoStore{Dir: n.dir.PhotoCopies(), Sealer: n.id.NodeKey},
 		Registry:   n.rep.Registry,
 		Country:    n.id.Setup.Origin.Country,
 		MayFetch:   func() bool { return n.countSpareBytes() >= 0 && n.upstream.MayFetchCopies() },
@@ -206,7 +204,7 @@ func (n *Node) listAtPost() ([]watchlist.Adjudication, bool) {
 }
 
 func (n *Node) wireRetention() {
-	n.retention = &retention.Service{
+	n.retention = &upkeep.Retention{
 		Self:        n.id.Node,
 		Country:     n.id.Setup.Origin.Country,
 		Log:         n.log,
@@ -294,7 +292,7 @@ func (n *Node) newRecordWatcher() *referral.Watcher {
 }
 
 func (n *Node) wireRotation(control, join *http.ServeMux) {
-	n.rotation = &rotation.Service{
+	n.rotation = &upkeep.Rotation{
 		Log:            n.log,
 		Dir:            n.dir,
 		ID:             n.id,
@@ -321,9 +319,9 @@ func (n *Node) wireRotation(control, join *http.ServeMux) {
 		Others:         n.directory.Others,
 		AdoptRoster:    n.directory.Adopt,
 		Behind:         n.directory.IsBehind,
-		Peer: func(id watchlist.NodeID) rotation.Peer {
+		Peer: func(id watchlist.NodeID) upkeep.Peer {
 			p := n.progress.get(id)
-			return rotation.Peer{Reachable: p.ok, Applied: p.Applied, ClusterKey: p.ClusterKey, OldKey: p.OldKey}
+			return upkeep.Peer{Reachable: p.ok, Applied: p.Applied, ClusterKey: p.ClusterKey, OldKey: p.OldKey}
 		},
 	}
 	n.rotation.Register(control, join)

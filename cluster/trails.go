@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"net/http"
 
-	"vigie/cluster/audit"
-	"vigie/cluster/internal/trail"
+	"vigie/node/audit"
+	"vigie/node/audit/trail"
 	"vigie/watchlist"
 )
 

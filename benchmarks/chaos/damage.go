@@ -11,9 +11,9 @@ import (
 
 	"vigie/benchmarks/chaos/internal/casework"
 	"vigie/benchmarks/internal/harness"
-	"vigie/cluster/audit"
-	"vigie/cluster/audit/tamper"
 	"vigie/cluster/store/seal"
+	"vigie/node/audit"
+	"vigie/node/audit/tamper"
 	"vigie/watchlist"
 )
 

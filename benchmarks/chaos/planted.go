@@ -10,7 +10,7 @@ import (
 
 // hunts are those of cluster/planted's bugs that show under this package's clients, with the fault
 // that brings each out and how many rounds of it are made. The others need withdrawals, batches,
-// snapshots or linearizable reads, which cluster/sim has.
+// snapshots or linearizable reads, which node/sim has.
 var hunts = []struct {
 	bug, fault string
 	rounds     int

@@ -15,9 +15,9 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"vigie/cluster"
-	"vigie/cluster/audit"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
+	"vigie/node/audit"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )

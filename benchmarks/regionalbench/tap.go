@@ -8,7 +8,7 @@ import (
 	"net"
 	"sync"
 
-	"vigie/cluster/feedserve"
+	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 )
 

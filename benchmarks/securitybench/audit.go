@@ -13,9 +13,9 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/internal/harness"
-	"vigie/cluster/audit"
-	"vigie/cluster/audit/tamper"
 	"vigie/cluster/store/seal"
+	"vigie/node/audit"
+	"vigie/node/audit/tamper"
 	"vigie/watchlist"
 )
 

@@ -15,10 +15,10 @@ import (
 	"filippo.io/age"
 
 	"vigie/benchmarks/internal/harness"
-	"vigie/cluster/backup"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/registry"
 	"vigie/models"
+	"vigie/node/upkeep/backup"
 )
 
 // Disk says what a thief finds on the disks of nodes that lost their power.

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feedserve"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
+	"vigie/node/config"
+	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 )
 

@@ -104,7 +104,7 @@ func TestReferenceListsEveryCommandAndSetting(t *testing.T) {
 	writeCommand(&page, program, doctor)
 
 	page.WriteString("\n## Settings\n\n`vigie config example` prints these as a file.\n\n| setting | value | meaning |\n|---|---|---|\n")
-	example, err := os.ReadFile("../internal/config/example.yaml")
+	example, err := os.ReadFile("../../node/config/example.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

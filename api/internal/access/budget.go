@@ -8,10 +8,10 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/internal/backend"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

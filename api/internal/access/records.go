@@ -6,11 +6,11 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 	"vigie/watchlist/stop/lifecycle"

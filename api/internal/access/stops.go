@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )

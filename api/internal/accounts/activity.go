@@ -7,10 +7,10 @@ import (
 	"sync"
 	"time"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
+	"vigie/node/account/auth"
 	"vigie/watchlist/command"
 )
 

@@ -6,9 +6,9 @@ import (
 	"testing/synctest"
 	"time"
 
-	"vigie/api/auth"
 	"vigie/api/internal/request"
 	"vigie/internal/backend"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/api/auth"
 	"vigie/api/internal/request"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

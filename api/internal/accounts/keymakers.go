@@ -6,10 +6,10 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/internal/backend"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

@@ -10,11 +10,11 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -8,10 +8,10 @@ import (
 	"log/slog"
 	"net/http"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

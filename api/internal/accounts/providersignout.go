@@ -6,9 +6,9 @@ import (
 	"net/http"
 	"strings"
 
-	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
+	"vigie/node/account/auth"
 	"vigie/watchlist/command"
 )
 

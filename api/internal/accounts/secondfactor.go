@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

@@ -9,12 +9,12 @@ import (
 	"sync"
 	"time"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/console"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

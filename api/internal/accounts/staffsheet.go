@@ -7,12 +7,11 @@ import (
 	"strconv"
 	"time"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
-	"vigie/api/internal/staff"
 	"vigie/api/internal/wire"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sheet"
@@ -30,9 +29,9 @@ func (h *Handler) ImportStaff(ctx context.Context, req gen.ImportStaffRequestObj
 	if in.DryRun {
 		request.CallOf(ctx).Event.Changes = []string{"dry_run"}
 	}
-	var read *staff.Sheet
+	var read *auth.StaffSheet
 	err := h.Scheduler.Run(ctx, request.LongJobs, func() (err error) {
-		read, err = staff.Read(ctx, in.File, in.Sheet)
+		read, err = auth.ReadStaffSheet(ctx, in.File, in.Sheet)
 		if errors.As(err, new(sheet.TooLargeError)) {
 			return request.FailField("list_too_large", "/file", "too_long", err.Error())
 		} else if err != nil && !errors.Is(err, context.Canceled) {
@@ -58,7 +57,7 @@ func (h *Handler) ImportStaff(ctx context.Context, req gen.ImportStaffRequestObj
 	}
 	switch {
 	case len(read.Problems) > 0:
-		out.Problems = wire.Map(read.Problems, func(p staff.Problem) client.StaffProblem {
+		out.Problems = wire.Map(read.Problems, func(p auth.StaffProblem) client.StaffProblem {
 			return client.StaffProblem{Line: p.Line, Column: p.Column, Code: p.Code, Detail: p.Detail}
 		})
 	case in.DryRun:
@@ -73,7 +72,7 @@ func (h *Handler) ImportStaff(ctx context.Context, req gen.ImportStaffRequestObj
 type staffImporter struct{ *Handler }
 
 // readStaff returns the accounts, posts and services as the leader has them.
-func (h staffImporter) readStaff(ctx context.Context, newPosts []string) (c staff.Cluster, err error) {
+func (h staffImporter) readStaff(ctx context.Context, newPosts []string) (c auth.StaffCluster, err error) {
 	if err := h.CatchUp(ctx); err != nil {
 		return c, err
 	}
@@ -83,7 +82,9 @@ func (h staffImporter) readStaff(ctx context.Context, newPosts []string) (c staf
 	if err := errors.Join(errUsers, errOffices, errEdges); err != nil {
 		return c, err
 	}
-	c = staff.Cluster{Users: users, Posts: known.Posts, Services: known.Services, Caller: watchlist.UserID(request.CallOf(ctx).Caller.ID)}
+	c = auth.StaffCluster{
+		Users: users, Posts: known.Posts, Services: known.Services, Caller: watchlist.UserID(request.CallOf(ctx).Caller.ID),
+	}
 	for _, u := range users {
 		if u.Disabled { // The sheet itself may just have disabled the last account of a post or service.
 			c.Posts, c.Services = watchlist.AddOffices(c.Posts, u.Post), watchlist.AddOffices(c.Services, u.Authority)
@@ -105,7 +106,7 @@ func (h staffImporter) readStaff(ctx context.Context, newPosts []string) (c staf
 }
 
 // writeStaff makes the first changes. Once one is made it returns no error, which would lose the passwords: the next request meets it.
-func (h staffImporter) writeStaff(ctx context.Context, changes []staff.Change, out *client.StaffImport) error {
+func (h staffImporter) writeStaff(ctx context.Context, changes []auth.StaffChange, out *client.StaffImport) error {
 	began := time.Now()
 	for i, change := range changes[:min(len(changes), maxStaffChanges)] {
 		password, err := h.writeStaffChange(ctx, &change)
@@ -132,7 +133,7 @@ func (h staffImporter) writeStaff(ctx context.Context, changes []staff.Change, o
 }
 
 // writeStaffChange writes one account, and returns its new password, if any. The cluster refuses it if the account changed meanwhile.
-func (h staffImporter) writeStaffChange(ctx context.Context, change *staff.Change) (password string, err error) {
+func (h staffImporter) writeStaffChange(ctx context.Context, change *auth.StaffChange) (password string, err error) {
 	u, isNew := &change.After, change.Before.ID == ""
 	if isNew {
 		id, err := h.NewID()
@@ -152,7 +153,7 @@ func (h staffImporter) writeStaffChange(ctx context.Context, change *staff.Chang
 }
 
 // auditStaffChange gives a change an audit event of its own. If that fails it returns false, and the request's event takes its place.
-func (h staffImporter) auditStaffChange(ctx context.Context, change *staff.Change, outcome string) bool {
+func (h staffImporter) auditStaffChange(ctx context.Context, change *auth.StaffChange, outcome string) bool {
 	c, u := request.CallOf(ctx), &change.After
 	event := c.Event
 	event.Subject = string(u.ID)
@@ -176,7 +177,7 @@ func (h staffImporter) auditStaffChange(ctx context.Context, change *staff.Chang
 	return true
 }
 
-func staffChangeOut(c staff.Change) client.StaffChange {
+func staffChangeOut(c auth.StaffChange) client.StaffChange {
 	return client.StaffChange{
 		Line: c.Line, Login: c.After.Login, FullName: c.After.FullName, Actions: c.Actions, NewPassword: c.NeedsPassword,
 		Role: client.Role(c.After.Role), Post: c.After.Post, Authority: c.After.Authority,

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"vigie/api/auth"
 	"vigie/api/client"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

@@ -11,13 +11,13 @@ import (
 	"math"
 	"slices"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/casefile"
 	"vigie/watchlist/stop/lifecycle"

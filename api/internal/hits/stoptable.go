@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )

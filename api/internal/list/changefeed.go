@@ -7,11 +7,11 @@ import (
 	"slices"
 	"sort"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/list/entryrow"
 )

@@ -13,11 +13,11 @@ import (
 	"golang.org/x/image/draw"
 	"golang.org/x/sync/errgroup"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )

@@ -1,7 +1,7 @@
 package nodes
 
 import (
-	"vigie/api/auth"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

@@ -6,7 +6,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
@@ -14,6 +13,7 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

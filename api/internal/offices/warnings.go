@@ -3,8 +3,8 @@ package offices
 import (
 	"slices"
 
-	"vigie/api/auth"
 	"vigie/api/client"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

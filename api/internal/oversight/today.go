@@ -8,13 +8,13 @@ import (
 	"slices"
 	"time"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/internal/backend"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )

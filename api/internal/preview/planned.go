@@ -7,10 +7,10 @@ import (
 	"slices"
 	"time"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
+	"vigie/node/account/auth"
 )
 
 // reason stands in for the one that the real request will give.

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"vigie/api/auth"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
-	"vigie/api/auth"
 	"vigie/api/quick"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

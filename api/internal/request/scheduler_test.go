@@ -10,7 +10,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/api/auth"
+	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
 

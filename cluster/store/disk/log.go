@@ -88,7 +88,7 @@ type Options struct {
 	Segment int
 	Logger  hclog.Logger
 
-	// Files and Meta replace the system's files, nil for those; for cluster/sim.
+	// Files and Meta replace the system's files, nil for those; for node/sim.
 	Files types.VFS
 	Meta  types.MetaStore
 }

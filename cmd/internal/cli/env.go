@@ -13,9 +13,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/cmd/internal/config"
 	"vigie/internal/hint"
 	"vigie/matcher/face/dlib"
+	"vigie/node/config"
 )
 
 // Env is one run of vigie: its streams, its environment and the flags that subcommands share.

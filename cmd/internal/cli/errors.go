@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cluster/store/seal"
-	"vigie/cmd/internal/config"
 	"vigie/internal/hint"
+	"vigie/node/config"
 )
 
 // The exit codes of every subcommand.

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"vigie/cluster/member/address"
-	"vigie/cmd/internal/config"
 	"vigie/internal/hint"
+	"vigie/node/config"
 )
 
 // ContextBeside returns the context file that set-up leaves beside a node's configuration.

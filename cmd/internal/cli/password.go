@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/term"
 
-	"vigie/api/auth"
+	"vigie/node/account/auth"
 )
 
 // OneTimePassword returns a random password that is easy to read aloud.

@@ -11,12 +11,12 @@ import (
 	"slices"
 
 	"vigie/api/client"
-	"vigie/cmd/internal/engine"
 	"vigie/internal/hint"
 	"vigie/matcher/face"
 	"vigie/matcher/face/heif"
 	"vigie/matcher/face/jp2"
 	"vigie/matcher/face/rows"
+	"vigie/node/search/engine"
 	"vigie/watchlist"
 )
 

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/cmd/internal/engine"
 	"vigie/internal/testkit"
+	"vigie/node/search/engine"
 	"vigie/watchlist"
 )
 

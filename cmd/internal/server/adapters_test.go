@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/cluster/audit"
 	"vigie/cluster/store/seal"
+	"vigie/node/audit"
 	"vigie/watchlist"
 )
 

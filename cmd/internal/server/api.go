@@ -15,16 +15,15 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"vigie/api"
-	"vigie/api/auth"
 	"vigie/cluster"
-	"vigie/cluster/feedserve"
 	"vigie/cluster/member/address"
 	"vigie/cluster/registry"
-	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/galleries"
-	"vigie/cmd/internal/passwordcost"
 	"vigie/index/document"
 	"vigie/internal/hint"
+	"vigie/node/account/auth"
+	"vigie/node/config"
+	"vigie/node/feed/feedserve"
+	"vigie/node/search"
 	"vigie/watchlist"
 )
 
@@ -48,7 +47,7 @@ func (s *server) openAPI(ctx context.Context) error {
 		Contract:      s.contract,
 		SignIn:        signIn,
 		LogoutsFile:   filepath.Join(cluster.PathsOf(s.conf.Node.DataDir).Identity, "logouts.json"),
-		Passwords:     passwordcost.Get(),
+		Passwords:     auth.PasswordCost(),
 		Post:          postName(s.conf.Node.Post, s.node.Home()),
 		Purpose:       watchlist.Purpose(s.conf.Node.Purpose),
 		Reason:        s.conf.Node.Reason,
@@ -95,7 +94,7 @@ func (s *server) DescribeMissingAddress() watchlist.Advice {
 // apiDeps connects the API to the node, the indexes and the adapters, and registers the adapters' metrics.
 func (s *server) apiDeps() api.Deps {
 	node, reg := s.node, s.node.Registry()
-	calibrations := galleries.Reports{Set: s.galleries, TargetFPIR: s.policy.targetFPIR}
+	calibrations := search.Reports{Galleries: s.galleries, TargetFPIR: s.policy.targetFPIR}
 	partners := partnerAdapter{reg, s.partners}
 	partners.registerMetrics(s.metrics, node.Now)
 	deadlines := s.newDeadlines()

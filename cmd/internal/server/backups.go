@@ -4,7 +4,7 @@ import (
 	"context"
 	"math"
 
-	"vigie/cluster/backup"
+	"vigie/node/upkeep/backup"
 )
 
 // openBackups lets 'vigie backup' on this machine back the node up while it runs.

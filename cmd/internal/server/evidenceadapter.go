@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"vigie/cluster"
-	"vigie/cmd/internal/dossier"
-	"vigie/cmd/internal/galleries"
 	"vigie/internal/backend"
+	"vigie/node/search"
+	"vigie/node/stop/dossier"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/names"
@@ -21,7 +21,7 @@ import (
 // evidenceAdapter implements backend.Evidence: it assembles the signed files for a court.
 type evidenceAdapter struct {
 	node         *cluster.Node
-	calibrations galleries.Reports
+	calibrations search.Reports
 	// spellings returns the table of spelling families in force.
 	spellings func() *names.Table
 }

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"vigie/cmd/internal/dossier"
+	"vigie/node/stop/dossier"
 	"vigie/watchlist"
 )
 

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"time"
 
-	"vigie/cmd/internal/fleet"
-	"vigie/cmd/internal/galleries"
 	"vigie/internal/backend"
+	"vigie/node/feed/fleet"
+	"vigie/node/search"
 	"vigie/watchlist"
 )
 
@@ -56,7 +56,7 @@ func (s *server) describePost() watchlist.PostState {
 	return state
 }
 
-func lacksCalibration(m *galleries.Manager) bool {
+func lacksCalibration(m *search.Manager) bool {
 	status := m.Status()
 	return status.Used != status.InForce
 }

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cmd/internal/dossier"
-	"vigie/cmd/internal/smallphoto"
 	"vigie/internal/backend"
+	"vigie/node/search"
+	"vigie/node/stop/dossier"
 	"vigie/watchlist"
 )
 
@@ -18,7 +18,7 @@ const handoverPhotoTimeout = 10 * time.Second
 // handoverAdapter implements backend.Handovers.
 type handoverAdapter struct {
 	evidence evidenceAdapter
-	faces    smallphoto.FaceFinder
+	faces    search.FaceFinder
 }
 
 // Compare implements backend.Handovers.
@@ -54,7 +54,7 @@ func (a handoverAdapter) cutTravellerHeads(ctx context.Context, h *dossier.Hando
 	defer cancel()
 	h.Stop.Photos = slices.Clone(h.Stop.Photos)
 	for i, photo := range h.Stop.Photos {
-		h.Stop.Photos[i].Image = smallphoto.CutHead(ctx, a.faces, photo.Image)
+		h.Stop.Photos[i].Image = search.CutHead(ctx, a.faces, photo.Image)
 	}
 }
 

@@ -14,9 +14,6 @@ import (
 	"vigie/cluster/fsm"
 	"vigie/cluster/store/blob"
 	"vigie/cluster/store/seal"
-	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/engine"
-	"vigie/cmd/internal/galleries"
 	"vigie/index/biographic"
 	"vigie/index/document"
 	"vigie/index/face"
@@ -26,6 +23,9 @@ import (
 	"vigie/index/text"
 	"vigie/internal/hint"
 	"vigie/models"
+	"vigie/node/config"
+	"vigie/node/search"
+	"vigie/node/search/engine"
 )
 
 // The folders of the indexes' files within the data folder.
@@ -50,7 +50,7 @@ func (s *server) openIndexes(context.Context) error {
 	if err := s.openGalleries(kernel); err != nil {
 		return err
 	}
-	s.onStop(func() error { return s.galleries.Each((*galleries.Manager).Close) })
+	s.onStop(func() error { return s.galleries.Each((*search.Manager).Close) })
 
 	names, err := name.New()
 	if err != nil {
@@ -71,7 +71,7 @@ func (s *server) openIndexes(context.Context) error {
 // openGalleries creates dlib's gallery and that of the second encoder. If the second encoder is off, its folder is
 // removed, because nothing would take withdrawn faces out of those files any more.
 func (s *server) openGalleries(k *kernel.Set) (err error) {
-	first := galleries.Options{
+	first := search.Options{
 		Shipped: models.ShippedCalibration(),
 		Earlier: models.EarlierCalibration(models.DlibModel),
 		Model:   models.DlibModel,
@@ -98,13 +98,13 @@ func (s *server) openGalleries(k *kernel.Set) (err error) {
 		second.NoArchive = true
 		second.Logger = s.log.With("gallery", "second")
 		first.Gallery.Elsewhere, second.Gallery.Elsewhere = second.Model, first.Model
-		if s.galleries.Second, err = galleries.New(second); err != nil {
+		if s.galleries.Second, err = search.NewManager(second); err != nil {
 			return fmt.Errorf("the second encoder's gallery: %w", err)
 		}
 	} else if err := os.RemoveAll(second.Dir); err != nil {
 		return fmt.Errorf("remove the gallery of a second encoder that is off: %w", err)
 	}
-	s.galleries.First, err = galleries.New(first)
+	s.galleries.First, err = search.NewManager(first)
 	return err
 }
 
@@ -117,12 +117,12 @@ func (s *server) setCalibrationFiles(b *blob.Store) {
 
 // forgetFaces drops the faces that were gone by a raft index from the galleries.
 func (s *server) forgetFaces(ctx context.Context, index uint64) error {
-	return s.galleries.Each(func(m *galleries.Manager) error { return m.Forget(ctx, index) })
+	return s.galleries.Each(func(m *search.Manager) error { return m.Forget(ctx, index) })
 }
 
 // resealIndexes rewrites the indexes' files under the current node key.
 func (s *server) resealIndexes(ctx context.Context) error {
-	err := s.galleries.Each(func(m *galleries.Manager) error { return m.Renew(ctx) })
+	err := s.galleries.Each(func(m *search.Manager) error { return m.Renew(ctx) })
 	if s.names.persistent != nil {
 		err = errors.Join(err, s.names.persistent.Renew(ctx))
 	}

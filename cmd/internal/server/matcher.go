@@ -7,10 +7,10 @@ import (
 	"github.com/google/uuid"
 
 	"vigie/cluster"
-	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/engine"
 	"vigie/matcher"
 	"vigie/matcher/population"
+	"vigie/node/config"
+	"vigie/node/search/engine"
 	"vigie/watchlist"
 )
 

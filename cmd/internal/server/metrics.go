@@ -6,11 +6,11 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/cmd/internal/galleries"
 	"vigie/index/face"
 	"vigie/index/name"
 	"vigie/index/text"
 	"vigie/models"
+	"vigie/node/search"
 )
 
 // collector is a prometheus.Collector that reads its values at each scrape. It describes no metric in advance, because
@@ -94,7 +94,7 @@ func sampleGallery(m sampler, prefix string, st face.Stats, kernel string) {
 	m.gauge(prefix+"kernel_info", "The search kernel in use.", 1, "kernel", kernel)
 }
 
-func sampleGalleryFiles(m sampler, prefix string, g *galleries.Manager) {
+func sampleGalleryFiles(m sampler, prefix string, g *search.Manager) {
 	st, _ := g.KeptStats()
 	m.counter(prefix+"saves_total", "Writes of the gallery's files.", float64(st.Saves))
 	m.counter(prefix+"save_failures_total", "Writes of the gallery's files that failed; the next start takes longer.", float64(st.Failures))
@@ -102,7 +102,7 @@ func sampleGalleryFiles(m sampler, prefix string, g *galleries.Manager) {
 	m.gauge(prefix+"saved_index", "The raft index that the gallery's files are as of, 0 without files.", float64(st.Applied))
 }
 
-func sampleCalibration(m sampler, st galleries.Status) {
+func sampleCalibration(m sampler, st search.Status) {
 	m.flag("vigie_calibration_current", "1 while the node compares faces by the calibration in force, 0 while by an earlier one.",
 		st.Used == st.InForce)
 	m.gauge("vigie_calibration_info", "The calibration used, the one in force, and how the node stands to it.", 1,
@@ -111,7 +111,7 @@ func sampleCalibration(m sampler, st galleries.Status) {
 	m.counter("vigie_calibration_change_failures_total", "Tries of such a change that failed.", float64(st.Failures))
 }
 
-func sampleSecondEncoder(m sampler, r *models.Recipe, st galleries.Status) {
+func sampleSecondEncoder(m sampler, r *models.Recipe, st search.Status) {
 	m.gauge("vigie_second_encoder_info", "The second face encoder in use, what it may be used for, and its calibration.", 1,
 		"recipe", r.ID, "use", r.Use, "calibration", st.Used)
 	m.flag("vigie_second_calibration_current",

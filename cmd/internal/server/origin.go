@@ -1,6 +1,6 @@
 package server
 
-import "vigie/cmd/internal/config"
+import "vigie/node/config"
 
 // adoptOrigin makes the cluster's owner this node's, whatever the configuration says. The owner never changes, and a
 // mistyped one must not keep a voter from starting.

@@ -11,14 +11,13 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/owncert"
+	"vigie/node/config"
 )
 
 // ownCertificate is the certificate that an organisation has given the API, if any. It is safe for concurrent use.
 type ownCertificate struct {
 	conf *config.Config
-	cert atomic.Pointer[owncert.Certificate]
+	cert atomic.Pointer[config.Certificate]
 }
 
 // load reads the files, and after an error keeps the certificate in use. Without one in use it takes whatever can be served,
@@ -34,8 +33,8 @@ func (o *ownCertificate) load(now time.Time) error {
 	return err
 }
 
-func (o *ownCertificate) readNext(now time.Time) (*owncert.Certificate, error) {
-	cert, err := owncert.Read(o.conf)
+func (o *ownCertificate) readNext(now time.Time) (*config.Certificate, error) {
+	cert, err := config.ReadCertificate(o.conf)
 	if old := o.cert.Load(); err == nil && old != nil {
 		err = cert.CheckRenewal(old, now)
 	}

@@ -7,9 +7,9 @@ import (
 	"encoding/json"
 
 	"vigie/cluster/member/pki"
-	"vigie/cmd/internal/dossier"
 	"vigie/cmd/internal/dossier/facts"
 	"vigie/internal/backend"
+	"vigie/node/stop/dossier"
 )
 
 // WritePrivacyReport implements backend.Evidence.

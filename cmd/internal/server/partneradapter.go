@@ -10,11 +10,11 @@ import (
 	"strings"
 	"time"
 
-	"vigie/cluster/feedserve"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
-	"vigie/cmd/internal/fleet"
 	"vigie/internal/backend"
+	"vigie/node/feed/feedserve"
+	"vigie/node/feed/fleet"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"vigie/cmd/internal/theft"
+	"vigie/node/audit/incident"
 	"vigie/watchlist"
 )
 
@@ -24,18 +24,18 @@ const (
 		"NAME' and 'vigie cluster post add NAME', and set it up anew with 'vigie join --feed'."
 )
 
-// federation implements theft.Federation.
+// federation implements incident.Federation.
 type federation struct{ server *server }
 
-func (s *server) newFederation() theft.Federation { return federation{s} }
+func (s *server) newFederation() incident.Federation { return federation{s} }
 
-// ReplaceKeys implements theft.Federation. It needs openFeeds to have run.
+// ReplaceKeys implements incident.Federation. It needs openFeeds to have run.
 func (f federation) ReplaceKeys(ctx context.Context, actor string) error {
 	_, err := f.server.partners.ReplaceKeys(ctx, actor)
 	return err
 }
 
-// ListKeyTasks implements theft.Federation.
+// ListKeyTasks implements incident.Federation.
 func (f federation) ListKeyTasks() ([]watchlist.Task, error) {
 	return partnerAdapter{reg: f.server.node.Registry()}.ListKeyTasks()
 }

@@ -6,8 +6,8 @@ import (
 	"errors"
 	"net"
 
-	"vigie/cluster/feedserve"
 	"vigie/cluster/member/pki"
+	"vigie/node/feed/feedserve"
 	"vigie/watchlist/feed"
 )
 

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"vigie/cluster/feedpull"
-	"vigie/cmd/internal/fleet"
 	"vigie/internal/backend"
+	"vigie/node/feed/feedpull"
+	"vigie/node/feed/fleet"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )

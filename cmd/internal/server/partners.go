@@ -10,9 +10,9 @@ import (
 	"vigie/cluster/member/address"
 
 	"vigie/cluster"
-	"vigie/cluster/feedserve"
-	"vigie/cmd/internal/smallphoto"
 	"vigie/internal/hint"
+	"vigie/node/feed/feedserve"
+	"vigie/node/search"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -21,7 +21,7 @@ import (
 // openFeeds creates the server of the feeds to partner countries and edge posts. openPartners makes it listen.
 func (s *server) openFeeds(context.Context) (err error) {
 	blobs, audit := s.node.Blobs(), feedAuditor{s.node}
-	small := &smallphoto.Maker{Photo: s.node.Photo, Examiner: &s.examiner}
+	small := &search.SmallPhotoMaker{Photo: s.node.Photo, Examiner: &s.examiner}
 	s.partners, err = feedserve.New(feedserve.Config{
 		Registry:   s.node.Registry(),
 		Wait:       s.node.WaitIndex,

@@ -3,7 +3,7 @@ package server
 import (
 	"context"
 
-	"vigie/cmd/internal/passwordreset"
+	"vigie/node/account/passwordreset"
 )
 
 // openPasswordReset serves 'vigie user reset-password' on this machine. A failure is only logged, because the node must

@@ -6,9 +6,9 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/registry"
-	"vigie/cmd/internal/differences"
-	"vigie/cmd/internal/fleet"
 	"vigie/internal/backend"
+	"vigie/node/feed/fleet"
+	"vigie/node/upkeep"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -110,7 +110,7 @@ func (a partnerAdapter) AdviseOnRestore(entry watchlist.EntryID) (_ watchlist.Ad
 		return watchlist.Advice{}, err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
-	return differences.AdviseOnEntry(v, entry)
+	return upkeep.AdviseOnEntry(v, entry)
 }
 
 // ListDifferences implements backend.Losses.
@@ -119,11 +119,11 @@ func (a partnerAdapter) ListDifferences() ([]backend.Difference, error) {
 	return review.Differences, err
 }
 
-func (a partnerAdapter) readReview() (_ differences.Review, err error) {
+func (a partnerAdapter) readReview() (_ upkeep.Review, err error) {
 	v, err := a.reg.View()
 	if err != nil {
-		return differences.Review{}, err
+		return upkeep.Review{}, err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
-	return differences.Read(v, a.now().UnixMilli())
+	return upkeep.ReadReview(v, a.now().UnixMilli())
 }

@@ -5,9 +5,9 @@ import (
 	"sync"
 
 	"vigie/cluster/registry"
-	"vigie/cmd/internal/engine"
-	"vigie/cmd/internal/reencode"
 	"vigie/models"
+	"vigie/node/search"
+	"vigie/node/search/engine"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
 )
@@ -19,7 +19,7 @@ func (s *server) openReencoder(ctx context.Context) error {
 	if s.faces.Detector() == "" || s.node.Home() != nil {
 		return nil
 	}
-	config := reencode.Config{
+	config := search.ReencodeConfig{
 		List: s.node.Registry(), Cluster: s.node, Audit: s.node.Audit().Append, Examiner: &s.examiner,
 		Country: s.conf.Origin.Owner().Country, Now: s.node.Now, Log: s.log,
 	}
@@ -29,12 +29,12 @@ func (s *server) openReencoder(ctx context.Context) error {
 
 	rating := config
 	rating.List, rating.Rates = wholeEntries{s.node.Registry()}, true
-	running.Go(func() { reencode.NewWorker(rating).Run(ctx) })
+	running.Go(func() { search.NewReencoder(rating).Run(ctx) })
 	if s.second == nil || !watchlist.IsComposite(s.faces.Model()) {
 		return nil
 	}
 	config.OnRequest = s.second.Recipe.Use == models.UseEvaluation
-	s.reencoder = reencode.NewWorker(config)
+	s.reencoder = search.NewReencoder(config)
 	s.metrics.MustRegister(collector(func(m sampler) { sampleReencoding(m, s.reencoder.Status()) }))
 	running.Go(func() { s.reencoder.Run(ctx) })
 	return nil
@@ -43,7 +43,7 @@ func (s *server) openReencoder(ctx context.Context) error {
 // wholeEntries is a list that gives whole entries for outlines, which lack the quality of faces.
 type wholeEntries struct{ *registry.Store }
 
-// Outlines implements reencode.List.
+// Outlines implements search.ReencodeList.
 func (l wholeEntries) Outlines(after watchlist.EntryID, limit int) ([]*watchlist.Entry, watchlist.EntryID, error) {
 	return l.Entries(after, limit, nil)
 }
@@ -60,8 +60,8 @@ func sampleReencoding(m sampler, r watchlist.Reencoding) {
 
 // storedPhotosAdapter implements api.StoredPhotos. worker is nil on a node that re-encodes nothing.
 type storedPhotosAdapter struct {
-	*reencode.Examiner
-	worker *reencode.Worker
+	*search.Examiner
+	worker *search.Reencoder
 }
 
 // Reencoding implements api.StoredPhotos.
@@ -82,7 +82,7 @@ func (a storedPhotosAdapter) RequestReencoding() {
 // foregroundEngine is the engine as requests use it. It counts their photos, so that stored ones wait for them.
 type foregroundEngine struct {
 	engine.Engine
-	traffic *reencode.Traffic
+	traffic *search.Traffic
 }
 
 // Extract implements engine.Engine.

@@ -21,24 +21,22 @@ import (
 
 	"vigie/api"
 	"vigie/cluster"
-	"vigie/cluster/backup"
-	"vigie/cluster/feedserve"
 	"vigie/cluster/fsm"
 	"vigie/cluster/store/seal"
-	"vigie/cmd/internal/abuse"
-	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/engine"
-	"vigie/cmd/internal/galleries"
-	"vigie/cmd/internal/outbox"
-	"vigie/cmd/internal/reencode"
-	"vigie/cmd/internal/theft"
-	"vigie/cmd/internal/webhook"
 	"vigie/index/biographic"
 	"vigie/index/document"
 	"vigie/index/listing"
 	"vigie/index/text"
 	"vigie/internal/hint"
 	"vigie/models"
+	"vigie/node/audit/incident"
+	"vigie/node/config"
+	"vigie/node/feed/feedserve"
+	"vigie/node/search"
+	"vigie/node/search/engine"
+	"vigie/node/stop/outbox"
+	"vigie/node/stop/webhook"
+	"vigie/node/upkeep/backup"
 )
 
 // The limits on client connections, in total and per address. Many screens may share one address.
@@ -61,11 +59,11 @@ type server struct {
 	contract *api.Contract
 	faces    engine.Engine
 	second   *engine.Second // second is nil without a second encoder.
-	examiner reencode.Examiner
+	examiner search.Examiner
 
 	key         *seal.Key // key is the node key, which also seals the indexes' files.
 	kernel      string
-	galleries   galleries.Set
+	galleries   search.Galleries
 	names       nameIndex
 	documents   *document.Index
 	biographics *biographic.Index
@@ -76,12 +74,12 @@ type server struct {
 	policy    searchPolicy
 	backups   *backup.Server
 	partners  *feedserve.Server
-	detector  *abuse.Detector
+	detector  *incident.Detector
 	auditor   backend.Auditor
-	reencoder *reencode.Worker // reencoder is nil on a node that re-encodes nothing.
+	reencoder *search.Reencoder // reencoder is nil on a node that re-encodes nothing.
 	api       *api.Server
 	listener  net.Listener
-	thefts    *theft.Responder
+	thefts    *incident.TheftResponder
 }
 
 // errRebuild ends a run of a node that rebuilds its registry in the next run.
@@ -187,7 +185,7 @@ func (s *server) openEngine(context.Context) error {
 	}
 	s.onStop(s.faces.Close)
 	s.metrics.MustRegister(engine.WorkerCollector(s.faces))
-	s.examiner = reencode.Examiner{Engine: s.faces, Traffic: new(reencode.Traffic)}
+	s.examiner = search.Examiner{Engine: s.faces, Traffic: new(search.Traffic)}
 	s.faces = foregroundEngine{s.faces, s.examiner.Traffic}
 	return nil
 }
@@ -273,7 +271,7 @@ func (s *server) openAuditor(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.detector = abuse.NewDetector(s.node, out, s.conf.Watch, s.log, s.metrics)
+	s.detector = incident.NewDetector(s.node, out, s.conf.Watch, s.log, s.metrics)
 	s.auditor = s.detector
 	loops.Go(func() { out.Run(ctx) })
 	loops.Go(func() { s.detector.Run(ctx) })
@@ -296,7 +294,7 @@ func (s *server) openThefts(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	var running sync.WaitGroup
 	s.onStop(func() error { cancel(); running.Wait(); return nil })
-	s.thefts = &theft.Responder{Node: s.node, Federation: s.newFederation(), Log: s.log}
+	s.thefts = &incident.TheftResponder{Node: s.node, Federation: s.newFederation(), Log: s.log}
 	running.Go(func() { s.thefts.Run(ctx) })
 	return nil
 }

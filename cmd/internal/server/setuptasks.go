@@ -2,7 +2,7 @@ package server
 
 import (
 	"vigie/cluster/store/seal"
-	"vigie/cmd/internal/config"
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 

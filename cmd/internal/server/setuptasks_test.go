@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"vigie/cluster/store/seal"
-	"vigie/cmd/internal/config"
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 

@@ -7,10 +7,10 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/store/seal"
-	"vigie/cmd/internal/galleries"
-	"vigie/cmd/internal/webhook"
 	"vigie/index/text"
 	"vigie/internal/backend"
+	"vigie/node/search"
+	"vigie/node/stop/webhook"
 	"vigie/watchlist"
 )
 
@@ -83,7 +83,7 @@ func (a *statusAdapter) Status() backend.ClusterStatus {
 	return out
 }
 
-func (a *statusAdapter) galleryStatus(m *galleries.Manager) backend.GalleryStatus {
+func (a *statusAdapter) galleryStatus(m *search.Manager) backend.GalleryStatus {
 	st := m.Stats()
 	out := backend.GalleryStatus{
 		Kernel: a.kernel, Model: m.Model(), Templates: st.Templates, Rows: st.Rows, Skipped: st.Skipped, Segments: st.Segments,

@@ -3,8 +3,8 @@ package server
 import (
 	"context"
 
-	"vigie/cmd/internal/dossier"
-	"vigie/cmd/internal/smallphoto"
+	"vigie/node/search"
+	"vigie/node/stop/dossier"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 	"vigie/watchlist/stop/stopview"
@@ -12,7 +12,7 @@ import (
 
 // completeView adds to the view of a stop what both papers need: each warrant's digests, and the listed photo. With faces, which may
 // be nil, a portrait is cut to its head.
-func (a evidenceAdapter) completeView(ctx context.Context, view stopview.View, faces smallphoto.FaceFinder) (dossier.Overview, error) {
+func (a evidenceAdapter) completeView(ctx context.Context, view stopview.View, faces search.FaceFinder) (dossier.Overview, error) {
 	o := dossier.Overview{Custody: view.Custody}
 	if view.Check != nil && lifecycle.IsFoundByNode(view.Records[0]) {
 		o.Check = &dossier.Check{At: view.Check.At, By: view.Check.By}
@@ -46,7 +46,7 @@ func (a evidenceAdapter) completeView(ctx context.Context, view stopview.View, f
 			continue
 		}
 		if faces != nil && !p.Face.IsPictureOnly() {
-			photo = smallphoto.CutHead(ctx, faces, photo)
+			photo = search.CutHead(ctx, faces, photo)
 		}
 		o.EntryPhoto, o.PhotoFrom = photo, p.Entry
 		break

@@ -11,10 +11,10 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/cluster/audit"
-	"vigie/cluster/audit/tamper"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/store/seal"
+	"vigie/node/audit"
+	"vigie/node/audit/tamper"
 	"vigie/watchlist"
 )
 

@@ -16,10 +16,10 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
-	"vigie/api/auth"
-	"vigie/api/auth/providertest"
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/node/account/auth"
+	"vigie/node/account/authtest"
 	"vigie/watchlist"
 )
 
@@ -31,7 +31,7 @@ type holder struct {
 	login, role string
 	// group is what the identity provider says of him, or "" for an account with a password.
 	group    string
-	provider *providertest.Provider
+	provider *authtest.Provider
 	// opens tells for each credential whether it gives more than a desk has.
 	opens map[string]func() bool
 	// gates are the secrets of the keys that must outlast him.
@@ -210,11 +210,11 @@ type workplace struct {
 	*outpost
 	c        *clustertest.Cluster
 	v        *cli
-	provider *providertest.Provider
+	provider *authtest.Provider
 }
 
 func newWorkplace(t *testing.T, isPost bool) *workplace {
-	provider, err := providertest.New()
+	provider, err := authtest.NewProvider()
 	must(t, err)
 	t.Cleanup(provider.Close)
 	w := &workplace{outpost: newOutpost(t), provider: provider}
@@ -224,7 +224,7 @@ func newWorkplace(t *testing.T, isPost bool) *workplace {
 		w.c, w.v = w.post, w.postV
 	}
 	restartReconfigured(t, w.c, `domain: ""`, "domain: localhost", `issuer: ""`, "issuer: "+provider.URL, `    name: ""`, "    name: Police",
-		`client_id: ""`, "client_id: "+providertest.ClientID, "roles: {}", "roles: {chiefs: administrator, desks: officer}")
+		`client_id: ""`, "client_id: "+authtest.ClientID, "roles: {}", "roles: {chiefs: administrator, desks: officer}")
 	return w
 }
 

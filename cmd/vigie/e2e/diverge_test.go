@@ -13,11 +13,11 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cluster/fsck"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/importer"
 	"vigie/cmd/internal/specimen"
+	"vigie/node/upkeep/fsck"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/dossier"
 	"vigie/models"
+	"vigie/node/stop/dossier"
 )
 
 // testE2EL28PrivacyDossier: the file for the data protection authority says what is in

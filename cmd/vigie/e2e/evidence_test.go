@@ -16,7 +16,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/dossier"
+	"vigie/node/stop/dossier"
 	"vigie/watchlist"
 )
 

@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"vigie/cluster/clustertest"
-	"vigie/cluster/fsck"
 	"vigie/cmd/internal/importer"
 	"vigie/cmd/internal/specimen"
+	"vigie/node/upkeep/fsck"
 )
 
 // TestE2EFsck kills the leader and then a follower in the midst of writes; their

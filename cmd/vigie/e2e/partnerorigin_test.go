@@ -20,7 +20,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cluster/feedserve"
+	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 )

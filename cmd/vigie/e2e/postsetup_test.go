@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/api/auth/passkeytest"
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/node/account/authtest"
 )
 
 // TestE2EPostsCheckAsTheirHome: the home names a post that lacks its face engine and its second factor. Once the post has passkeys,
@@ -41,7 +41,7 @@ func TestE2EPostsCheckAsTheirHome(t *testing.T) {
 	o.until("the second factor", func() bool { return !strings.Contains(o.homeV.ok("cluster", "post", "list"), "a password alone") })
 
 	places := []*signInWorld{{T: t, c: o.home}, {T: t, c: o.post}}
-	byHandle := map[string]*passkeytest.Authenticator{} // A device overwrites the passkey that has the same handle.
+	byHandle := map[string]*authtest.Authenticator{} // A device overwrites the passkey that has the same handle.
 	for _, w := range places {
 		w.enrol(w.session(0, "/v1/sessions", client.SessionCreate{Login: "awa", Password: password}), password)
 		byHandle[string(w.d.User)] = w.d

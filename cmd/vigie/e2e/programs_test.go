@@ -12,9 +12,9 @@ import (
 	"sync"
 	"testing"
 
-	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/engine"
-	"vigie/cmd/internal/passwordcost"
+	"vigie/node/account/auth"
+	"vigie/node/config"
+	"vigie/node/search/engine"
 )
 
 func TestMain(m *testing.M) {
@@ -28,7 +28,7 @@ func TestMain(m *testing.M) {
 	// A command in this process finds vigie-decode on PATH.
 	bin, _ := filepath.Abs(repoRoot + "/bin")
 	os.Setenv("PATH", os.Getenv("PATH")+":"+bin)
-	passwordcost.LowerForTests()
+	auth.LowerPasswordCostForTests()
 	m.Run()
 }
 

@@ -12,24 +12,24 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"vigie/api/auth/providertest"
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/node/account/authtest"
 )
 
 // providerVisitor is a browser at the first node of a cluster whose identity provider maps "chiefs" to supervisors.
 type providerVisitor struct {
 	t        *testing.T
 	c        *clustertest.Cluster
-	provider *providertest.Provider
+	provider *authtest.Provider
 }
 
 func startWithProvider(t *testing.T, nodes int) providerVisitor {
-	p, err := providertest.New()
+	p, err := authtest.NewProvider()
 	must(t, err)
 	t.Cleanup(p.Close)
 	c := startNodes(t, clustertest.Options{Nodes: nodes, Set: map[string]string{
-		"sign_in.provider.name": "Police nationale", "sign_in.provider.client_id": providertest.ClientID,
+		"sign_in.provider.name": "Police nationale", "sign_in.provider.client_id": authtest.ClientID,
 	}})
 	must(t, c.Stop(0))
 	path := filepath.Join(c.Dir(0), "vigie.yaml")

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/config"
+	"vigie/node/config"
 )
 
 // TestE2ERetentionOfNewNodes: a node that joins by the command that was printed keeps ended

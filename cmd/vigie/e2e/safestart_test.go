@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/cmd/internal/config"
+	"vigie/node/config"
 )
 
 // TestE2ERealNodeStartsSafe sets nodes up that would listen on all addresses. It starts none of them.

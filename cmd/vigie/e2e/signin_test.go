@@ -10,16 +10,16 @@ import (
 	"testing"
 	"time"
 
-	"vigie/api/auth/passkeytest"
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/node/account/authtest"
 )
 
 // signInWorld is a cluster whose people sign in by passkey, and one device of theirs.
 type signInWorld struct {
 	*testing.T
 	c *clustertest.Cluster
-	d *passkeytest.Authenticator
+	d *authtest.Authenticator
 }
 
 func (w signInWorld) origin(node int) string {
@@ -58,7 +58,7 @@ func (w *signInWorld) enrol(s client.Session, password string) {
 	w.as(s.Token, 0, "POST", "/v1/me/passkeys/challenge", client.PasskeyBegin{Password: password}).decode(w.T, &o)
 	handle, err := base64.RawURLEncoding.DecodeString(o.User)
 	must(w.T, err)
-	d, err := passkeytest.New(handle)
+	d, err := authtest.NewAuthenticator(handle)
 	if err != nil {
 		w.Fatal(err)
 	}
@@ -67,7 +67,7 @@ func (w *signInWorld) enrol(s client.Session, password string) {
 		w.Fatal(err)
 	}
 	if r := w.as(s.Token, 0, "POST", "/v1/me/passkeys", client.PasskeyCreate{
-		Ticket: o.Ticket, Id: passkeytest.Text(d.ID), Name: "tablette", ClientData: passkeytest.Text(made), Attestation: passkeytest.Text(attestation),
+		Ticket: o.Ticket, Id: authtest.Text(d.ID), Name: "tablette", ClientData: authtest.Text(made), Attestation: authtest.Text(attestation),
 	}); r.status != 201 {
 		w.Fatalf("add a passkey: %d %s", r.status, r.body)
 	}
@@ -84,8 +84,8 @@ func (w signInWorld) prove(from, at int) client.PasskeyProof {
 		w.Fatal(err)
 	}
 	return client.PasskeyProof{
-		Ticket: o.Ticket, Id: passkeytest.Text(w.d.ID), User: passkeytest.Text(w.d.User),
-		ClientData: passkeytest.Text(made), AuthenticatorData: passkeytest.Text(data), Signature: passkeytest.Text(signature),
+		Ticket: o.Ticket, Id: authtest.Text(w.d.ID), User: authtest.Text(w.d.User),
+		ClientData: authtest.Text(made), AuthenticatorData: authtest.Text(data), Signature: authtest.Text(signature),
 	}
 }
 

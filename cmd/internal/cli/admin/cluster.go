@@ -10,8 +10,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
 	"vigie/internal/hint"
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/node/account/auth"
 )
 
 // KeyCmd returns the command 'vigie key'.

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/cluster/backup"
 	"vigie/cmd/internal/cli"
+	"vigie/node/upkeep/backup"
 	"vigie/watchlist/command"
 )
 

@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"vigie/api/auth"
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
+	"vigie/node/account/auth"
 )
 
 // roles are the values of --role, as the API contract lists them.

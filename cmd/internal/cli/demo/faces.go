@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/engine"
 	"vigie/cmd/internal/specimen"
 	"vigie/internal/hint"
 	"vigie/models"
+	"vigie/node/search/engine"
 	"vigie/watchlist"
 )
 

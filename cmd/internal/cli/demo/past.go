@@ -17,8 +17,8 @@ import (
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/cli/node"
-	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/server"
+	"vigie/node/config"
 )
 
 // pastClock starts in the past, and can jump forwards.

@@ -16,12 +16,12 @@ import (
 	"vigie/benchmarks/evalfaces"
 	"vigie/benchmarks/fitnames"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/engine"
 	"vigie/internal/durable"
 	"vigie/matcher/face/apart"
 	"vigie/matcher/face/onnx"
 	"vigie/matcher/score"
 	"vigie/models"
+	"vigie/node/search/engine"
 )
 
 // calibrateFlags holds the flags of 'vigie calibrate'.

@@ -8,14 +8,14 @@ import (
 
 	"vigie/benchmarks/evalfaces"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/engine"
 	"vigie/internal/durable"
 	"vigie/internal/hint"
 	"vigie/matcher/face"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
 	"vigie/models/calibrate"
+	"vigie/node/config"
+	"vigie/node/search/engine"
 )
 
 // side is the candidate or the models in force.

@@ -6,7 +6,7 @@ import (
 
 	"vigie/benchmarks/evalfaces"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/engine"
+	"vigie/node/search/engine"
 )
 
 var verdicts = map[string]string{

@@ -5,7 +5,7 @@ import (
 
 	"vigie/benchmarks/evalquality"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/engine"
+	"vigie/node/search/engine"
 )
 
 // EvaluateCmd returns the command 'vigie evaluate'.

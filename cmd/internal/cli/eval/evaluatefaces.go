@@ -15,7 +15,7 @@ import (
 	"vigie/benchmarks/evalfaces"
 	"vigie/benchmarks/evalfaces/card"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/engine"
+	"vigie/node/search/engine"
 )
 
 // evaluateFlags holds the flags of 'vigie evaluate faces'.

@@ -10,10 +10,10 @@ import (
 
 	"vigie/benchmarks/evalfaces"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/engine"
 	"vigie/internal/hint"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
+	"vigie/node/search/engine"
 )
 
 // The default folders of dlib's models, and of second encoders other than the recommended one.

@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/engine"
 	"vigie/models"
+	"vigie/node/search/engine"
 )
 
 // ModelsCmd returns the command 'vigie models'.

@@ -13,9 +13,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/engine"
 	"vigie/internal/hint"
 	"vigie/models"
+	"vigie/node/search/engine"
 )
 
 // addFlags holds the flags of 'vigie models add'.

@@ -13,11 +13,11 @@ import (
 	"strings"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/engine"
 	"vigie/cmd/internal/recipe"
 	"vigie/internal/durable"
 	"vigie/internal/hint"
 	"vigie/models"
+	"vigie/node/search/engine"
 )
 
 // maxModelBytes is the size of the largest model file that a recipe can name.

@@ -6,12 +6,12 @@ import (
 	"path/filepath"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/engine"
 	"vigie/cmd/internal/recipe"
 	"vigie/internal/hint"
 	"vigie/internal/onnxgraph"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
+	"vigie/node/search/engine"
 )
 
 // findRunner looks for the ONNX Runtime in a folder and beside the other models. Without one it says so and returns nil,

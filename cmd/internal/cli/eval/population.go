@@ -13,10 +13,10 @@ import (
 	"vigie/benchmarks/evalfaces"
 	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/engine"
 	"vigie/internal/durable"
 	"vigie/matcher/population"
+	"vigie/node/config"
+	"vigie/node/search/engine"
 	"vigie/watchlist"
 )
 

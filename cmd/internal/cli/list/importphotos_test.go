@@ -12,8 +12,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/engine"
 	"vigie/cmd/internal/importer"
+	"vigie/node/search/engine"
 	"vigie/watchlist"
 	"vigie/watchlist/list/listfile"
 )

@@ -14,9 +14,9 @@ import (
 	agefile "filippo.io/age"
 	"github.com/spf13/cobra"
 
-	"vigie/cluster/backup"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
+	"vigie/node/upkeep/backup"
 )
 
 const backupLong = `Writes the whole state of the cluster into one encrypted file: the registry as it is at one

@@ -6,8 +6,8 @@ import (
 	"syscall"
 	"testing"
 
-	"vigie/cluster/backup"
 	"vigie/internal/hint"
+	"vigie/node/upkeep/backup"
 )
 
 func TestBackupThatWasNotTried(t *testing.T) {

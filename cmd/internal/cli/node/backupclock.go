@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"vigie/cluster"
-	"vigie/cmd/internal/config"
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 

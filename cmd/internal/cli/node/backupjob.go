@@ -12,11 +12,11 @@ import (
 	agefile "filippo.io/age"
 
 	"vigie/cluster"
-	"vigie/cluster/backup"
 	"vigie/cluster/store/blob"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/durable"
 	"vigie/internal/hint"
+	"vigie/node/upkeep/backup"
 	"vigie/watchlist"
 )
 

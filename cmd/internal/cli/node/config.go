@@ -10,8 +10,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/owncert"
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 
@@ -37,7 +36,7 @@ func ConfigCmd(env *cli.Env) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if err := owncert.CheckFiles(c, time.Now()); errors.Is(err, owncert.ErrNoIssuer) || errors.Is(err, fs.ErrPermission) {
+			if err := config.CheckCertificateFiles(c, time.Now()); errors.Is(err, config.ErrNoIssuer) || errors.Is(err, fs.ErrPermission) {
 				env.Note("warning: %v", err)
 			} else if err != nil {
 				return err

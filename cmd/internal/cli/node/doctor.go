@@ -19,14 +19,14 @@ import (
 
 	"vigie/cluster/member/address"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/engine"
 	"vigie/index/face/kernel"
 	"vigie/internal/hint"
 	"vigie/matcher/face"
 	"vigie/matcher/face/dlib"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
+	"vigie/node/config"
+	"vigie/node/search/engine"
 	"vigie/watchlist"
 )
 

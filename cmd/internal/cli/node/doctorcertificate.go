@@ -5,14 +5,13 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/owncert"
+	"vigie/node/config"
 )
 
 // checkCertificate checks the files of the organisation's certificate, if there is one.
 func (d *doctor) checkCertificate(c *config.Config) {
-	switch err := owncert.CheckFiles(c, time.Now()); {
-	case errors.Is(err, owncert.ErrNoIssuer):
+	switch err := config.CheckCertificateFiles(c, time.Now()); {
+	case errors.Is(err, config.ErrNoIssuer):
 		d.warn("certificate", "", "%v", err)
 	case err != nil:
 		d.fail("certificate", "mend the files, then run 'systemctl reload vigie'", "%v", err)

@@ -9,8 +9,8 @@ import (
 	"vigie/api/client"
 	"vigie/cluster"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
 	"vigie/internal/hint"
+	"vigie/node/config"
 )
 
 // checkCluster asks a node for the cluster's state, and connects to every member's addresses from this machine.

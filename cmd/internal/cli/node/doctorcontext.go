@@ -10,7 +10,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
+	"vigie/node/config"
 )
 
 // checkContextFiles looks for an administrator's key in the places where init, join and restore leave one.

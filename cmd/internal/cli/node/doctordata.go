@@ -3,10 +3,10 @@ package node
 import (
 	"os"
 
-	"vigie/cluster/backup"
 	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
+	"vigie/node/config"
+	"vigie/node/upkeep/backup"
 )
 
 // checkKeys checks that the key files are there and private, and whether they would protect a stolen disk.

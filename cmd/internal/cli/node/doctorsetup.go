@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
+	"vigie/node/config"
 )
 
 // checkCAFile looks at the certificate that set-up wrote for the tablets. A node that joined with a token has none.

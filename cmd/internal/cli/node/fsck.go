@@ -12,10 +12,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cluster"
-	"vigie/cluster/fsck"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/server"
 	"vigie/internal/hint"
+	"vigie/node/upkeep/fsck"
 )
 
 // exitNotChecked is fsck's exit code when the folder could not be checked.

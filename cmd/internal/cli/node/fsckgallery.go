@@ -9,12 +9,12 @@ import (
 	"slices"
 
 	"vigie/cluster"
-	"vigie/cluster/fsck"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/server"
 	"vigie/index/face"
 	"vigie/index/face/file"
+	"vigie/node/upkeep/fsck"
 	"vigie/watchlist"
 )
 

@@ -17,16 +17,16 @@ import (
 	"github.com/google/uuid"
 	"github.com/spf13/cobra"
 
-	"vigie/api/auth"
 	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/blob"
 	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
 	"vigie/internal/durable"
 	"vigie/internal/hint"
 	"vigie/models"
+	"vigie/node/account/auth"
+	"vigie/node/config"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

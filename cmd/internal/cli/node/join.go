@@ -12,11 +12,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cluster"
-	"vigie/cluster/feedpull"
 	"vigie/cluster/member/pki"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
 	"vigie/internal/hint"
+	"vigie/node/config"
+	"vigie/node/feed/feedpull"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
 )

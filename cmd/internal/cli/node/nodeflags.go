@@ -15,11 +15,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/engine"
 	"vigie/internal/durable"
 	"vigie/internal/hint"
 	"vigie/models"
+	"vigie/node/config"
+	"vigie/node/search/engine"
 )
 
 // nodeFlags holds the flags of init, join and restore from which a configuration is written.

@@ -12,10 +12,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cluster"
-	"vigie/cluster/audit"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
 	"vigie/internal/hint"
+	"vigie/node/audit"
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 

@@ -11,12 +11,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"vigie/api/auth"
 	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/passwordcost"
-	"vigie/cmd/internal/passwordreset"
 	"vigie/internal/hint"
+	"vigie/node/account/auth"
+	"vigie/node/account/passwordreset"
 	"vigie/watchlist"
 )
 
@@ -105,7 +104,7 @@ func drawPassword(ctx context.Context) (password, hash string, err error) {
 	if password, err = cli.OneTimePassword(); err != nil {
 		return "", "", err
 	}
-	h, err := auth.NewHasher(passwordcost.Get(), 1)
+	h, err := auth.NewHasher(auth.PasswordCost(), 1)
 	if err != nil {
 		return "", "", err
 	}

@@ -12,11 +12,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cluster"
-	"vigie/cluster/backup"
 	"vigie/cluster/registry"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
 	"vigie/internal/hint"
+	"vigie/node/config"
+	"vigie/node/upkeep/backup"
 	"vigie/watchlist/command"
 )
 

@@ -4,9 +4,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
-	"vigie/cmd/internal/engine"
 	"vigie/cmd/internal/server"
+	"vigie/node/config"
+	"vigie/node/search/engine"
 )
 
 // ServeCmd returns the command 'vigie serve'.

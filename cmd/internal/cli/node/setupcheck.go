@@ -11,9 +11,9 @@ import (
 	"vigie/cluster/store/disk"
 	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/server"
 	"vigie/internal/hint"
+	"vigie/node/config"
 )
 
 // checkPlaces refuses a set-up whose files could not be written. It runs before a token or an invitation is spent, and writes nothing.

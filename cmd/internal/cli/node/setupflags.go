@@ -8,9 +8,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/config"
 	"vigie/internal/durable"
 	"vigie/internal/hint"
+	"vigie/node/config"
 )
 
 // setupFlags holds the flags of init and join that are not part of the configuration.

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/tpm"
+	"vigie/node/config"
 )
 
 // maxSealedSize is far more bytes than a sealed secret has.
@@ -16,8 +16,8 @@ const maxSealedSize = 16 << 10
 // TPMCmd returns the hidden command 'vigie tpm', through which vigie-run reaches the TPM.
 func TPMCmd(env *cli.Env) *cobra.Command {
 	cmd := cli.Group("tpm", "Seal and open a secret with this machine's TPM (used by vigie-run)", "",
-		tpmFilterCmd(env, "seal", "Seal the secret on standard input", tpm.Seal),
-		tpmFilterCmd(env, "open", "Open the sealed secret on standard input", tpm.Open))
+		tpmFilterCmd(env, "seal", "Seal the secret on standard input", config.SealToTPM),
+		tpmFilterCmd(env, "open", "Open the sealed secret on standard input", config.OpenFromTPM))
 	cmd.Hidden = true
 	return cmd
 }

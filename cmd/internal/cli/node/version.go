@@ -19,8 +19,8 @@ import (
 
 	"vigie/api/console"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/engine"
 	"vigie/models"
+	"vigie/node/search/engine"
 )
 
 // VersionCmd returns the command 'vigie version'.

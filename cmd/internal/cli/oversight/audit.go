@@ -15,10 +15,10 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster"
-	"vigie/cluster/audit"
 	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
+	"vigie/node/audit"
 	"vigie/watchlist/plaintext"
 )
 

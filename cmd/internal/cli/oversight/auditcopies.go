@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/cluster/audit"
 	"vigie/internal/hint"
+	"vigie/node/audit"
 )
 
 // verifyCopies verifies a node's copies of other machines' logs. It fails for damage on this disk, and returns the gaps that the

@@ -15,8 +15,8 @@ import (
 
 	"vigie/cluster"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/dossier"
 	"vigie/internal/hint"
+	"vigie/node/stop/dossier"
 )
 
 // readDossier reads an evidence file. identity names the private key if the file is encrypted.

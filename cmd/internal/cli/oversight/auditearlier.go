@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/cluster/audit"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
+	"vigie/node/audit"
 	"vigie/watchlist"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/dossier"
 	"vigie/cmd/internal/dossier/facts"
+	"vigie/node/stop/dossier"
 )
 
 // DossierCmd returns the command 'vigie dossier'.

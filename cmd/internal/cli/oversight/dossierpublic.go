@@ -9,7 +9,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/dossier"
+	"vigie/node/stop/dossier"
 )
 
 func dossierPublicCmd(env *cli.Env) *cobra.Command {

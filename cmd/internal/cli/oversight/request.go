@@ -10,8 +10,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/dossier"
 	"vigie/internal/hint"
+	"vigie/node/stop/dossier"
 )
 
 // RequestCmd returns the command 'vigie request'.

@@ -14,8 +14,8 @@ import (
 	"vigie/api"
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/engine"
 	"vigie/internal/hint"
+	"vigie/node/search/engine"
 )
 
 func mrzScanCmd(env *cli.Env) *cobra.Command {

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/cmd/internal/dossier"
+	"vigie/node/stop/dossier"
 	"vigie/watchlist"
 )
 

@@ -1,2 +1,0 @@
-// Package passkeytest is an authenticator in software, for tests.
-package passkeytest

@@ -1,2 +1,0 @@
-// Package providertest is a small identity provider on loopback, for tests.
-package providertest

@@ -1,4 +1,0 @@
-// Package tamper changes the files of a closed audit log as somebody would who wants an
-// event gone. Tests and benchmarks ask audit.Verify to notice each change. It knows the
-// files by their description in cluster/audit/DESIGN.md, not by the code that writes them.
-package tamper

@@ -1,0 +1,17 @@
+// Package incident detects accounts that browse the list or whose password is being guessed. Put a Detector in front of
+// the audit log with NewDetector, keep Detector.Run running, and let the API ask Detector.Spent before it serves an
+// account.
+//
+// The detector counts, per account and day, the entries shown, the searches and the wrong passwords, and it watches
+// for canaries, which are decoy entries. It counts audit events only, so it can restore its counts from the log after
+// a restart.
+//
+// Border checks and the second line's queue are counted apart from browsing. Both raise an alert at the same limits.
+// What travellers bring is not held against an account: the size of a crowd, its namesakes, and the current cases.
+// Far beyond a limit browsing is stopped, until an administrator lifts the stop.
+//
+// The code in theftchanges.go, theftposts.go, theft.go and thefttasks.go follows up a stolen node or edge post.
+//
+// A command.TheftReport opens the incident. Keep Responder.Run going on every node: the leader then takes the steps that are not
+// done, so the work outlasts the request, a restart and a change of leader. ListTasks says what people must still do.
+package incident

@@ -1,0 +1,89 @@
+package upstream
+
+import (
+	"context"
+	"log/slog"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"vigie/cluster/clock"
+	"vigie/cluster/replica"
+	"vigie/cluster/seam"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/datadir"
+	"vigie/node/audit/trail"
+	"vigie/node/feed/feedpull"
+	"vigie/watchlist"
+)
+
+// Service follows the lists that come from outside the cluster. Set every exported field and call Init; it is then
+// safe for concurrent use.
+type Service struct {
+	Self    watchlist.NodeID
+	Country watchlist.Country
+	Log     *slog.Logger
+	Dir     datadir.Layout
+	Replica *replica.Replica
+	Blobs   *blob.Store
+	Net     seam.Callers
+	// Cluster takes the commands that bring feeds into the log.
+	Cluster feedpull.Cluster
+	// Others lists the members except this node, and Reachable reports whether a member answered the last poll.
+	Others    func() []watchlist.Member
+	Reachable func(watchlist.NodeID) bool
+	// Leads reports whether this node leads and has committed an entry of its term.
+	Leads func() bool
+	// Wall is the machine's clock. Now is the same clock, but never behind LastStamp. Uptime never jumps.
+	Wall, Now func() time.Time
+	Uptime    func() time.Duration
+	// Clock is the node's trusted time, for which a partner's signed time is a witness.
+	Clock *clock.Trusted
+	// OnHomeTime gets the time that an edge post's home reports.
+	OnHomeTime func(time.Time)
+	// PhotoCopies has an edge post's small copies of the listed photos, if KeepsCopies is set.
+	PhotoCopies *PhotoKeeper
+	KeepsCopies bool
+	// BeforeHandIn is as in feedpull.Options.
+	BeforeHandIn func(context.Context)
+	// Trail sends an edge post's audit log home. It must be initialised before Run.
+	Trail trail.Uplink
+
+	puller  *feedpull.Puller
+	ages    listAges
+	missing missingFiles
+	watch   atomic.Pointer[PostWatch]
+	// homeList caches lacksHomeList.
+	homeList atomic.Pointer[listJudgement]
+	// homeIsAhead tells that the time which the home last told in this run contradicts Wall.
+	homeIsAhead atomic.Bool
+}
+
+// Init completes s. It must be called once, before any other method.
+func (s *Service) Init() {
+	s.puller = feedpull.New(s.Cluster, feedpull.Options{
+		Logger: s.Log, Actor: replica.NodeActor, Photo: s.HeldPhoto, HomeTime: s.hearHome, State: s.describePost, Trail: &s.Trail,
+		BeforeHandIn: s.BeforeHandIn,
+	})
+}
+
+// Run pulls the feeds whenever this node leads, until ctx ends.
+func (s *Service) Run(ctx context.Context) {
+	var tasks sync.WaitGroup
+	defer tasks.Wait()
+	tasks.Go(func() { s.hearPartners(ctx) })
+	tasks.Go(func() { s.repeatAtPost(ctx, "report accounts", (&accountReporter{s: s}).report) })
+	tasks.Go(func() { s.repeatAtPost(ctx, "copy staff", (&staffCopier{s: s}).update) })
+	tasks.Go(func() { s.repeatAtPost(ctx, "report incidents", (&incidentReporter{s: s}).report) })
+	tasks.Go(func() { s.repeatAtPost(ctx, "copy notes", (&noteCopier{s: s}).update) })
+	tasks.Go(func() { s.repeatAtPost(ctx, "send audit events", s.puller.SendTrail) })
+	tasks.Go(func() { s.keepPhotoCopies(ctx) })
+	tasks.Go(func() { s.prefetchPhotos(ctx) })
+	s.puller.Run(ctx, s.Leads)
+}
+
+// Puller returns the puller of the feeds, for its counters and for moving the home.
+func (s *Service) Puller() *feedpull.Puller { return s.puller }
+
+// home is the cluster that this cluster is an edge post of, or nil.
+func (s *Service) home() *watchlist.Home { return s.Replica.FSM.Home() }

@@ -1,0 +1,106 @@
+package search
+
+import (
+	"encoding/json"
+	"errors"
+
+	"vigie/internal/backend"
+	"vigie/matcher"
+	"vigie/models"
+	"vigie/watchlist"
+)
+
+// Reports implements backend.Calibrations for a Set. It is safe for concurrent use.
+type Reports struct {
+	Galleries
+	// TargetFPIR returns the target FPIR at which the node searches now.
+	TargetFPIR func() float64
+}
+
+// Status implements backend.Calibrations.
+func (r Reports) Status() backend.CalibrationStatus {
+	out := r.status(r.First)
+	if r.Second != nil {
+		second := r.status(r.Second)
+		out.Second = &second
+	}
+	return out
+}
+
+func (r Reports) status(m *Manager) backend.CalibrationStatus {
+	st := m.Status()
+	return backend.CalibrationStatus{
+		InForce: st.InForce, Used: st.Used, Shipped: st.Shipped, State: string(st.State), Projected: min(st.Done, st.Total), ToProject: st.Total,
+		Templates: m.Stats().Templates, Report: r.describe(m.Calibration()), History: st.History, All: st.All,
+	}
+}
+
+// Shipped implements backend.Calibrations.
+func (r Reports) Shipped() ([]byte, backend.CalibrationReport) {
+	return r.First.opt.Shipped, r.describe(r.First.shipped)
+}
+
+// Inspect implements backend.Calibrations. Besides passing models.LoadCalibration, the calibration must fit this node's
+// engine and describe its cohort.
+func (r Reports) Inspect(file []byte) (backend.CalibrationReport, error) {
+	refuse := func(code, detail string) (backend.CalibrationReport, error) {
+		return backend.CalibrationReport{}, watchlist.ValidationError{{Pointer: "/file", Code: code, Detail: detail}}
+	}
+	var head struct {
+		Format        string `json:"format"`
+		FormatVersion int    `json:"format_version"`
+	}
+	if json.Unmarshal(file, &head) != nil || head.Format != models.CalibrationFormat {
+		return refuse("format", "this is no face calibration; 'vigie calibrate' writes one")
+	}
+	if head.FormatVersion > models.CompositeCalibrationFormat {
+		return refuse("format_version", "a newer version wrote the file than this node runs")
+	}
+	c, err := parseCalibration(file)
+	switch {
+	case errors.Is(err, models.ErrChanged):
+		return refuse("digest", "the file was changed since it was fitted: its content does not give its version")
+	case err != nil:
+		return refuse("malformed", "the file has unknown or missing fields, or values out of range")
+	}
+	of := r.First
+	if r.Second != nil && c.Model() == r.Second.opt.Model {
+		of = r.Second
+	}
+	if c.Model() != of.opt.Model {
+		return refuse("other_model", "the calibration is for templates of another model than this node's engine makes; "+
+			"one of two encoders is adopted on a node that runs both")
+	}
+	if err := c.CheckCohort(); err != nil {
+		return refuse("cohort", err.Error()) // The error holds only numbers, no personal data.
+	}
+	return r.describe(c), nil
+}
+
+// describe reports on a calibration at the current size of the list.
+func (r Reports) describe(c *models.Calibration) backend.CalibrationReport {
+	d := c.Data()
+	op := watchlist.OperatingPoint{TargetFPIR: r.TargetFPIR(), GallerySize: r.Templates(), Calibration: c.Version(), Cohort: c.Cohort()}
+	op.FMR, op.Threshold = c.OperatingPoint(op.TargetFPIR, op.GallerySize)
+	op.LowQualityThreshold = c.ThresholdAtFMR(op.FMR * matcher.LowQualityFMR)
+	out := backend.CalibrationReport{Version: c.Version(), Model: c.Model(), Point: op}
+	for _, g := range d.Cohort.Groups {
+		out.Groups = append(out.Groups, backend.CalibrationGroup{
+			Name: g.Name, Weight: g.Weight, Persons: g.Persons, Photos: g.Photos, MatedPairs: g.MatedPairs, ImpostorPairs: g.ImpostorPairs,
+		})
+	}
+	for _, f := range d.Folds {
+		out.Folds = append(out.Folds, backend.CalibrationFold{
+			Fold: f.Fold, Group: f.Group, Persons: f.Persons, MatedPairs: f.MatedPairs, ImpostorPairs: f.ImpostorPairs,
+			FNMR1e3: f.FNMR1e3, FNMR1e4: f.FNMR1e4, SharedFMR: f.SharedFMR, SharedFNMR: f.SharedFNMR,
+		})
+	}
+	for _, det := range c.DET() {
+		curve := backend.DETCurve{Group: det.Group, Persons: det.Persons, MatedPairs: det.MatedPairs, ImpostorPairs: det.ImpostorPairs}
+		for _, p := range det.Points {
+			curve.Points = append(curve.Points, [2]float64{p.FMR, p.FNMR})
+		}
+		out.DET = append(out.DET, curve)
+	}
+	return out
+}

@@ -1,0 +1,141 @@
+package upkeep
+
+import (
+	"context"
+	"log/slog"
+	"net/http"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
+	"vigie/cluster/replica"
+	"vigie/cluster/seam"
+	"vigie/cluster/store/blob"
+	"vigie/cluster/store/datadir"
+	"vigie/node/audit"
+	"vigie/node/audit/trail"
+	"vigie/node/feed/upstream"
+	"vigie/node/list/provisional"
+	"vigie/node/stop/localrecords"
+	"vigie/node/stop/referral"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// The routes of this package. PathAuthority is on the join plane, because its callers have no valid certificate.
+const (
+	pathRotate    = "/v1/rotate-key"
+	pathKeys      = "/v1/keys"
+	PathAuthority = "/v1/authority"
+)
+
+const (
+	// keysEvery is how often the loops check for work, and keysRetry is the pause after resealing failed.
+	keysEvery = 2 * time.Second
+	keysRetry = time.Minute
+)
+
+// KeyStatus reports the progress of the key rotations that concern a node.
+type KeyStatus struct {
+	// Resealing is true while old data is sealed with a new node key. Done counts the values, photos and files visited,
+	// and Problem says why the work has stalled.
+	Resealing bool
+	Done      int
+	Problem   string
+	// Retiring is true while an earlier cluster key still exists. WaitsFor lists the members that need that key or are
+	// unreachable.
+	Retiring bool
+	WaitsFor []watchlist.NodeID
+	// Renaming is true while the node's TLS key is being replaced. Unaware lists the members that are not known to have
+	// the next key.
+	Renaming bool
+	Unaware  []watchlist.NodeID
+}
+
+// Peer is what a member last reported about itself.
+type Peer struct {
+	// Reachable is true if the member answered the last poll.
+	Reachable bool
+	Applied   uint64
+	// ClusterKey names the key that the member seals with, and OldKey is its Service.HoldsOldKey.
+	ClusterKey string
+	OldKey     bool
+}
+
+// Rotation rotates keys and the authority. Set every exported field first; it is then safe for concurrent use.
+type Rotation struct {
+	Log          *slog.Logger
+	Dir          datadir.Layout
+	ID           *datadir.Identity
+	Replica      *replica.Replica
+	Proposer     *replica.Proposer
+	Blobs        *blob.Store
+	Audit        *audit.Log
+	AuditCopies  *trail.Store
+	Provisional  *provisional.Journal
+	Attachments  *referral.Store
+	PhotoCopies  *upstream.PhotoStore
+	RecordCopies *localrecords.Copies
+	Net          seam.Callers
+	// TLS is nil in a simulation.
+	TLS *transport.Transport
+	// The key files and Resealed, which may be nil, are those of cluster.Config.
+	NodeKeyFile, ClusterKeyFile string
+	Resealed                    func(context.Context) error
+	// Propose, Linearizable and Now are those of cluster.Node.
+	Propose      func(context.Context, command.Envelope) (command.Result, error)
+	Linearizable func(context.Context) error
+	Now          func() time.Time
+	// ClockBad reports whether this node's clock is known to be wrong.
+	ClockBad func() bool
+	// CompactLog removes everything up to a raft index from the log and the snapshots.
+	CompactLog func(ctx context.Context, index uint64) error
+	// Roster returns the newest known member list, and Others that list without this node. AdoptRoster offers a
+	// list from a peer. Behind reports whether such a list is newer than this node's registry.
+	Roster      func() (datadir.Roster, error)
+	Others      func() []watchlist.Member
+	AdoptRoster func(datadir.Roster)
+	Behind      func() bool
+	Peer        func(watchlist.NodeID) Peer
+
+	busy        sync.Mutex  // held while a key is made or replaced
+	oldKey      atomic.Bool // see HoldsOldKey
+	cleanRuns   int         // consecutive checks at which no member needed an earlier cluster key; of RunClusterKey
+	publishedAt uint64      // a raft index that holds this node's next TLS key, or 0; of RunCertificate
+
+	mu     sync.Mutex
+	status KeyStatus
+}
+
+// Register adds the routes on which other nodes take part in a rotation.
+func (s *Rotation) Register(control, join *http.ServeMux) {
+	control.HandleFunc("POST "+pathRotate, s.serveRotate)
+	rpc.Handle(control, pathKeys, func(_ context.Context, in keyOffer) (struct{}, error) { return struct{}{}, s.mergeKeys(in.Keys) })
+	join.HandleFunc("POST "+PathAuthority, s.serveAuthority)
+}
+
+// HoldsOldKey reports whether this node's log or snapshots hold anything sealed with an earlier cluster key.
+func (s *Rotation) HoldsOldKey() bool { return s.oldKey.Load() }
+
+func (s *Rotation) updateStatus(f func(*KeyStatus)) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	f(&s.status)
+}
+
+// Keys reports the progress of the key rotations that concern this node.
+func (s *Rotation) Keys() KeyStatus {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	st := s.status
+	s.ID.Mu.RLock()
+	defer s.ID.Mu.RUnlock()
+	st.Renaming = st.Renaming || s.ID.NextKey != nil
+	st.Resealing, st.Retiring = s.ID.NodeKey.Len() > 1, s.ID.ClusterKey.Len() > 1
+	if setup, err := s.Replica.Registry.Cluster(); err == nil && !s.ID.ClusterKey.Newest() && s.ID.ClusterKey.Current(setup.CAKey) {
+		st.Retiring = false // the next key was shared but never used, because a member did not take it
+	}
+	return st
+}
