@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/api/internal/accounts"
+	"vigie/api/internal/account"
 	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
@@ -153,7 +153,7 @@ func TestKeys(t *testing.T) {
 	// replace the old credential.
 	delete(r.w.idem, "0000000000000003|kiosk-001")
 	k := r.w.keys[tok.ID]
-	k.CreatedAt -= accounts.IdempotencyLife.Milliseconds() + 1
+	k.CreatedAt -= account.IdempotencyLife.Milliseconds() + 1
 	r.w.keys[tok.ID] = k
 	r.problem("exists", a)
 }

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/api/internal/hits"
+	"vigie/api/internal/stop"
 	"vigie/watchlist"
 )
 
@@ -114,9 +114,9 @@ func TestShiftCountsOwnSearches(t *testing.T) {
 	add(5, "one", 13, watchlist.OutcomeRefer)
 	add(3, "one", 11, watchlist.OutcomeRefer)
 	add(7, "two", 2, watchlist.OutcomeRefer)
-	add(2*hits.ShiftPage, "one", 1, watchlist.OutcomeNone)
+	add(2*stop.ShiftPage, "one", 1, watchlist.OutcomeNone)
 	got := decode[client.Shift](t, r.want(200, ask{method: "GET", path: "/v1/me/shift", token: token}))
-	if got.Searches != 2*hits.ShiftPage+3 || got.Alerts != 3 {
+	if got.Searches != 2*stop.ShiftPage+3 || got.Alerts != 3 {
 		t.Errorf("%+v", got)
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/api/internal/policy"
+	"vigie/api/internal/search"
 	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -153,7 +153,7 @@ func TestAdoptCalibration(t *testing.T) {
 		"no reason":      {map[string]any{"file": "djM=", "previous": "v2"}, 400, "invalid_request", "reason"},
 		"no previous":    {map[string]any{"file": "djM=", "reason": why}, 400, "invalid_request", "previous"},
 		"too large a file": {
-			adoptBody("v"+strings.Repeat("x", policy.MaxCalibrationFile), "v2", why, false), 422, "invalid", `"too_large"`,
+			adoptBody("v"+strings.Repeat("x", search.MaxCalibrationFile), "v2", why, false), 422, "invalid", `"too_large"`,
 		},
 	} {
 		code, _, text := adopt("", c.body)

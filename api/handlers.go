@@ -2,18 +2,16 @@ package api
 
 import (
 	"vigie/api/internal/access"
-	"vigie/api/internal/accounts"
-	"vigie/api/internal/cases"
-	"vigie/api/internal/hits"
+	"vigie/api/internal/account"
+	"vigie/api/internal/audit"
+	"vigie/api/internal/feed"
 	"vigie/api/internal/list"
-	"vigie/api/internal/nodes"
 	"vigie/api/internal/offices"
-	"vigie/api/internal/oversight"
-	"vigie/api/internal/partners"
-	"vigie/api/internal/policy"
 	"vigie/api/internal/preview"
 	"vigie/api/internal/request"
 	"vigie/api/internal/search"
+	"vigie/api/internal/stop"
+	"vigie/api/internal/upkeep"
 	"vigie/internal/backend"
 	"vigie/node/account/auth"
 	"vigie/watchlist"
@@ -21,20 +19,20 @@ import (
 
 // Embedded fields need distinct names.
 type (
-	accountsHandler  = accounts.Handler
+	accountsHandler  = account.Handler
 	searchHandler    = search.Handler
-	hitsHandler      = hits.Handler
-	casesHandler     = cases.Handler
-	policyHandler    = policy.Handler
-	partnersHandler  = partners.Handler
-	oversightHandler = oversight.Handler
-	nodesHandler     = nodes.Handler
+	hitsHandler      = stop.Handler
+	casesHandler     = stop.CaseHandler
+	policyHandler    = search.PolicyHandler
+	partnersHandler  = feed.Handler
+	oversightHandler = audit.Handler
+	nodesHandler     = upkeep.Handler
 )
 
 // handlers implements gen.StrictServerInterface through the handlers of all areas.
 type handlers struct {
 	*accountsHandler
-	*accounts.Activity
+	*account.Activity
 	*searchHandler
 	*list.Reader
 	*list.Editor
@@ -42,17 +40,17 @@ type handlers struct {
 	*list.Documents
 	*hitsHandler
 	*casesHandler
-	*cases.StopLister
-	*cases.ClearanceLister
-	*hits.WebhookEditor
+	*stop.StopLister
+	*stop.ClearanceLister
+	*stop.WebhookEditor
 	*policyHandler
 	*partnersHandler
-	*partners.Decider
+	*feed.Decider
 	*oversightHandler
 	*nodesHandler
 	*preview.Estimator
-	*oversight.Inventory
-	*oversight.Reporter
+	*audit.Inventory
+	*audit.Reporter
 }
 
 // connect gives the middleware and each handler the dependencies that they need.
@@ -62,7 +60,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		return nil, nil, err
 	}
 	env := newEnv(d, opt, metrics)
-	audit := &request.Recorder{Env: env, Auditor: d.Auditor}
+	recorder := &request.Recorder{Env: env, Auditor: d.Auditor}
 	photos := &request.Photos{Validator: validator, Enroller: d.Enroller, MaxPhotoBytes: opt.MaxPhotoBytes}
 	records := newRecords(d, env)
 	filter, adjudications := records.Access, records.Adjudications
@@ -76,12 +74,12 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	}
 
 	directory := newDirectory(d, env)
-	activity := &accounts.Activity{Env: env}
-	handover := &accounts.Handover{Env: env, Authenticator: authenticator, Accounts: d.Accounts}
+	activity := &account.Activity{Env: env}
+	handover := &account.Handover{Env: env, Authenticator: authenticator, Accounts: d.Accounts}
 	handover.ResumeLogouts(opt.LogoutsFile)
 	h := &handlers{Activity: activity}
-	if h.accountsHandler, err = accounts.New(accounts.Config{
-		Env: env, Access: filter, Budget: budget, Audit: audit, Authenticator: authenticator, Accounts: d.Accounts,
+	if h.accountsHandler, err = account.New(account.Config{
+		Env: env, Access: filter, Budget: budget, Audit: recorder, Authenticator: authenticator, Accounts: d.Accounts,
 		AccountList: d.AccountList, Passkeys: d.Passkeys, Cluster: d.Cluster, SignIn: opt.SignIn, SessionLife: opt.SessionLife,
 		Purpose: opt.Purpose, Reason: opt.Reason, ReceiptKeys: opt.ReceiptKeys, Passwords: opt.Passwords, PasswordSlots: opt.PasswordSlots,
 		Thefts: d.Thefts, Offices: directory, Activity: activity, Handover: handover, Factors: d.Factors, Orders: d.Orders,
@@ -89,14 +87,14 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		return nil, nil, err
 	}
 	h.searchHandler = &search.Handler{
-		Env: env, Access: filter, Receipts: receipts, Audit: audit, Photos: photos,
+		Env: env, Access: filter, Receipts: receipts, Audit: recorder, Photos: photos,
 		Matcher:  budget.LimitMatcher(access.ListedMatcher{Matcher: d.Matcher, Local: d.Local}),
 		Enroller: d.Enroller, Entries: d.Entries, Families: d.Families, Cases: d.Cases, Pages: d.Pages, Forecasts: d.Forecasts,
 		Referrals: d.Referrals,
 	}
 	h.Reader = newListReader(d, filter, receipts)
 	h.Reader.FindLogin, h.Reader.FindAlert = records.FindLogin, records.FindAlert
-	h.connectCases(d, records, audit)
+	h.connectCases(d, records, recorder)
 	h.Editor = &list.Editor{
 		Env: env, Access: filter, Photos: photos, Validator: validator, Entries: d.Entries, Reports: d.Reports,
 		Provisional: d.Provisional, Eraser: d.Eraser, Names: d.Names, Matcher: d.Matcher, Distinctness: d.Distinctness,
@@ -105,32 +103,33 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		FindLogin: records.FindLogin,
 	}
 	h.connectImports(d, filter)
-	h.hitsHandler = &hits.Handler{
-		Env: env, Access: filter, Records: records, Receipts: receipts, Audit: audit, Adjudications: adjudications,
+	h.hitsHandler = &stop.Handler{
+		Env: env, Access: filter, Records: records, Receipts: receipts, Audit: recorder, Adjudications: adjudications,
 		Referrals: d.Referrals, AuditReader: d.AuditReader, Cluster: d.Cluster, StreamLife: opt.StreamLife,
 		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Handovers: d.Handovers, Corrections: d.Corrections,
-		Releases: &hits.ReleaseSearcher{
-			Env: env, Records: records, Referrals: d.Referrals, Matcher: d.Matcher, Audit: audit, Warrants: d.Warrants, Registry: d.Entries,
+		Releases: &stop.ReleaseSearcher{
+			Env: env, Records: records, Referrals: d.Referrals, Matcher: d.Matcher, Audit: recorder, Warrants: d.Warrants,
+			Registry: d.Entries,
 		},
 	}
-	h.WebhookEditor = &hits.WebhookEditor{Env: env, Store: d.Webhooks}
-	h.policyHandler = &policy.Handler{
+	h.WebhookEditor = &stop.WebhookEditor{Env: env, Store: d.Webhooks}
+	h.policyHandler = &search.PolicyHandler{
 		Env: env, Calibrations: d.Calibrations, Families: d.Families, SearchRules: d.SearchRules, Blobs: d.Blobs, Cluster: d.Cluster,
 		TargetFPIR: opt.TargetFPIR,
 	}
-	h.partnersHandler = &partners.Handler{
+	h.partnersHandler = &feed.Handler{
 		Env: env, Access: filter, Partners: d.Partners, PartnerKeys: d.PartnerKeys, Feeds: d.Feeds, Disclosures: d.Disclosures,
 		Offices: directory, Losses: d.Losses, EdgePosts: d.EdgePosts, Entries: d.Entries, Adjudications: d.Adjudications, Cluster: d.Cluster,
-		Differences: &partners.DifferenceLister{Records: records, Restores: d.Losses},
+		Differences: &feed.DifferenceLister{Records: records, Restores: d.Losses},
 	}
-	h.Decider = &partners.Decider{Env: env, Records: records, Decisions: d.Decisions}
-	h.oversightHandler = &oversight.Handler{
+	h.Decider = &feed.Decider{Env: env, Records: records, Decisions: d.Decisions}
+	h.oversightHandler = &audit.Handler{
 		Env: env, Access: filter, Records: records, AuditReader: d.AuditReader, Evidence: d.Evidence, Cases: d.Cases,
 		Statistics: d.Statistics, Adjudications: d.Adjudications, Entries: d.Entries, Accounts: d.Accounts, AccountList: d.AccountList,
 		Cluster: d.Cluster, Activity: d.Activity, EdgePosts: d.EdgePosts, Texts: d.Texts, Tasks: h.ListTasks,
 		PartnerTasks: h.ListDecisionTasks, FormerLogs: d.FormerLogs, Listing: d.Listing,
 	}
-	h.nodesHandler = &nodes.Handler{
+	h.nodesHandler = &upkeep.Handler{
 		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,
 		StoredPhotos: d.StoredPhotos, AlertCounts: d.AlertCounts, Cases: d.Cases, Entries: d.Entries, AccountList: d.AccountList,
 		Statistics: d.Statistics, SessionLife: opt.SessionLife, Calendar: d.Calendar, Thefts: d.Thefts, EdgePosts: d.EdgePosts,
@@ -144,17 +143,17 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		CheckSession: h.CheckSession, AdmitRequest: activity.AdmitRequest,
 		MetricsNeedKey: opt.MetricsNeedKey || len(opt.TrustedProxies) > 0,
 	}
-	return &request.Pipeline{Env: env, Audit: audit, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil
+	return &request.Pipeline{Env: env, Audit: recorder, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil
 }
 
 func (h *handlers) connectCases(d *Deps, records *access.Records, audit *request.Recorder) {
 	env, filter := records.Access.Env, records.Access
-	h.ClearanceLister = &cases.ClearanceLister{
+	h.ClearanceLister = &stop.ClearanceLister{
 		Env: env, Access: filter, Records: records, Audit: audit, Adjudications: records.Adjudications, Notes: d.Notes,
 	}
-	source := &cases.Source{Records: records, Notes: d.Notes, History: d.Entries, Warrants: d.Warrants, Parts: d.Editions}
-	h.StopLister = &cases.StopLister{Env: env, Access: filter, Source: source}
-	h.casesHandler = &cases.Handler{
+	source := &stop.CaseSource{Records: records, Notes: d.Notes, History: d.Entries, Warrants: d.Warrants, Parts: d.Editions}
+	h.StopLister = &stop.StopLister{Env: env, Access: filter, Source: source}
+	h.casesHandler = &stop.CaseHandler{
 		Env: env, Access: filter, Source: source, Clearances: h.ClearanceLister, Referrals: d.Referrals, Audit: audit,
 	}
 }
@@ -172,8 +171,8 @@ func (h *handlers) connectImports(d *Deps, filter *access.Filter) {
 // connectSummaries adds what draws on the handlers of several areas.
 func (h *handlers) connectSummaries(d *Deps, filter *access.Filter) {
 	h.Editor.AddRemains = h.partnersHandler.AddRemains
-	h.Inventory = &oversight.Inventory{Access: filter, Accounts: d.AccountList, Partners: h.partnersHandler}
-	h.Reporter = &oversight.Reporter{Operations: h, Writer: d.Evidence}
+	h.Inventory = &audit.Inventory{Access: filter, Accounts: d.AccountList, Partners: h.partnersHandler}
+	h.Reporter = &audit.Reporter{Operations: h, Writer: d.Evidence}
 	h.Estimator = &preview.Estimator{
 		Env: filter.Env, Operations: h, Drafter: d.Drafter, FindStops: h.ListAffectedStops, Drafts: make(chan struct{}, preview.MaxDrafts),
 		Sources: preview.Sources{Access: filter, Reports: d.Reports, Forecasts: d.Forecasts, Losses: d.Losses},

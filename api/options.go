@@ -14,7 +14,7 @@ import (
 	"github.com/google/uuid"
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/api/internal/accounts"
+	"vigie/api/internal/account"
 	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
@@ -172,4 +172,4 @@ func newUUID() (string, error) {
 }
 
 // SignIn says how people sign in, besides with a login and a password.
-type SignIn = accounts.SignIn
+type SignIn = account.SignIn

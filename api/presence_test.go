@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/api/internal/accounts"
+	"vigie/api/internal/account"
 	"vigie/watchlist"
 )
 
@@ -24,7 +24,7 @@ func TestPresence(t *testing.T) {
 	if e := r.lastEvent(); e.Kind != watchlist.AuditLogin || e.Outcome != "ok" {
 		t.Errorf("event %+v", e)
 	}
-	for range accounts.LoginBurst {
+	for range account.LoginBurst {
 		r.problem("invalid_credentials", try("wrong password 1"))
 	}
 	r.problem("too_many_attempts", try(goodPassword))

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/api/internal/accounts"
+	"vigie/api/internal/account"
 	"vigie/api/internal/request"
 	"vigie/node/account/auth"
 	"vigie/node/account/authtest"
@@ -205,7 +205,7 @@ func TestProviderSignsEverybodyOut(t *testing.T) {
 			body: url.Values{"logout_token": {logout}}.Encode(),
 		}
 	}
-	for range accounts.AddrBurst {
+	for range account.AddrBurst {
 		v.want(204, end(v.p.Logout("another")))
 	}
 	v.want(204, end(v.p.Logout("7")))
@@ -263,7 +263,7 @@ func TestProviderReturn(t *testing.T) {
 		t.Errorf("two codes: %s", told)
 	}
 	told := ""
-	for range accounts.AddrBurst {
+	for range account.AddrBurst {
 		_, told = v.enter(ask{path: back + "error=access_denied", header: page})
 	}
 	if told != "too_many_attempts" {

@@ -19,9 +19,9 @@ import (
 
 	"vigie/api/console"
 	"vigie/api/gen"
-	"vigie/api/internal/hits"
 	"vigie/api/internal/preview"
 	"vigie/api/internal/request"
+	"vigie/api/internal/stop"
 )
 
 const minTLS = tls.VersionTLS13
@@ -32,7 +32,7 @@ type Server struct {
 	pipeline *request.Pipeline
 	handler  http.Handler
 	http     *http.Server
-	releases *hits.ReleaseSearcher
+	releases *stop.ReleaseSearcher
 }
 
 // New builds a server. It fails when a dependency is missing or when an operation of the contract has no known permission, audit
@@ -141,7 +141,7 @@ func (s *Server) Serve(ctx context.Context, ln net.Listener) error {
 	var watcher sync.WaitGroup
 	defer watcher.Wait()
 	defer stopWatching()
-	watcher.Go(func() { hits.WatchReleases(watching, s.releases) })
+	watcher.Go(func() { stop.WatchReleases(watching, s.releases) })
 	failed := make(chan error, 1)
 	go func() {
 		if s.http.TLSConfig != nil {

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/api/internal/accounts"
+	"vigie/api/internal/account"
 	"vigie/api/internal/request"
 	"vigie/node/account/auth"
 	"vigie/watchlist"
@@ -123,7 +123,7 @@ func TestAccountIsLimited(t *testing.T) {
 		return a
 	}
 	r.want(201, from(1, "awa", goodPassword))
-	for i := range accounts.GuessBurst - 1 {
+	for i := range account.GuessBurst - 1 {
 		r.problem("invalid_credentials", from(100+i, "awa", "wrong password 1"))
 	}
 	if rec := r.want(429, from(200, "awa", goodPassword)); rec.Header().Get("Retry-After") != "600" {
@@ -131,10 +131,10 @@ func TestAccountIsLimited(t *testing.T) {
 	}
 	r.want(201, from(1, "awa", goodPassword))
 	r.want(201, from(200, "binta", goodPassword)) // another account
-	now = now.Add(accounts.GuessEvery)
+	now = now.Add(account.GuessEvery)
 	r.want(201, from(200, "awa", goodPassword))
-	now = now.Add(accounts.PlaceKept + time.Minute)
-	for i := range accounts.GuessBurst {
+	now = now.Add(account.PlaceKept + time.Minute)
+	for i := range account.GuessBurst {
 		r.problem("invalid_credentials", from(100+i, "awa", "wrong password 1"))
 	}
 	r.want(429, from(1, "awa", goodPassword)) // that was long ago
@@ -145,7 +145,7 @@ func TestSignInIsLimited(t *testing.T) {
 	now := testNow
 	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
 	r.person("awa", officer)
-	for range accounts.LoginBurst {
+	for range account.LoginBurst {
 		r.problem("invalid_credentials", login("awa", "wrong password 1"))
 	}
 	before := r.eventCount()
@@ -156,7 +156,7 @@ func TestSignInIsLimited(t *testing.T) {
 	other := login("awa", goodPassword)
 	other.remote = "192.0.2.99:1"
 	r.want(201, other) // another address is another limit
-	now = now.Add(accounts.LoginEvery)
+	now = now.Add(account.LoginEvery)
 	r.want(201, login("awa", goodPassword))
 	r.want(201, login("awa", goodPassword)) // a success gives the allowance back
 
@@ -170,10 +170,10 @@ func TestSignInIsLimited(t *testing.T) {
 	}
 	r.want(200, ask{method: "GET", path: "/v1/me", role: officer}) // good credentials aren't counted
 
-	for i := range accounts.AddrBurst + 1 {
+	for i := range account.AddrBurst + 1 {
 		a := login("user"+strconv.Itoa(i), "wrong password 1")
 		a.remote = "192.0.2.200:1"
-		if rec := r.do(a); i < accounts.AddrBurst && rec.Code == 429 || i == accounts.AddrBurst && rec.Code != 429 {
+		if rec := r.do(a); i < account.AddrBurst && rec.Code == 429 || i == account.AddrBurst && rec.Code != 429 {
 			t.Fatalf("try %d from one address: %d", i, rec.Code)
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/api/internal/accounts"
+	"vigie/api/internal/account"
 	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
@@ -48,7 +48,7 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 
 		r.w.writeErr, r.w.leaderErr, r.w.cutOff = nil, nil, false
 		for range 2 { // one with each request
-			now = now.Add(accounts.HandoverPause)
+			now = now.Add(account.HandoverPause)
 			r.want(200, me(late))
 		}
 		token, _ := auth.ParseSessionToken(late.Token)
@@ -105,7 +105,7 @@ func TestUntakenSessionHoldsNobodyUp(t *testing.T) {
 	if len(r.w.sessions) != 0 {
 		t.Error("it was asked at once")
 	}
-	now = now.Add(accounts.HandoverPause)
+	now = now.Add(account.HandoverPause)
 	r.want(200, me)
 	if len(r.w.sessions) != 1 {
 		t.Error("the session was not taken over")

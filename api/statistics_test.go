@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/api/internal/oversight"
+	"vigie/api/internal/audit"
 	"vigie/internal/backend"
 	"vigie/node/account/auth"
 	"vigie/watchlist"
@@ -38,7 +38,7 @@ func TestL29StatisticsNameNobody(t *testing.T) {
 			{Month: "2025-11", Post: "Kidira", Searches: 500},
 		},
 	}
-	for i := range oversight.CountPage + 1 { // more than one page of records
+	for i := range audit.CountPage + 1 { // more than one page of records
 		r.w.judged.list = append(r.w.judged.list, watchlist.Adjudication{
 			ID: watchlist.AdjudicationID(strings.Repeat("x", i)), Status: watchlist.VerdictNotSamePerson, Index: uint64(i + 1),
 			Encounter: watchlist.Encounter{At: testNow.UnixMilli(), Post: "Rosso", By: "planted-officer", Entry: "SEN-planted"}, DecidedAt: testNow.UnixMilli() + 90_000,

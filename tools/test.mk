@@ -85,7 +85,7 @@ ifeq ($(SIZE),large)
 	@# The state machine's long tests compute on one goroutine, and would take most of an hour here. test-unit runs them.
 	VIGIE_TEST_SIZE=medium $(GO_TEST) $(SIZED) -race -short ./cluster/fsm ./index/... ./api/...
 else
-	$(GO_TEST) -vet=off -race -short ./api/internal/admission ./cluster/replica ./cluster/member/transport
+	$(GO_TEST) -vet=off -race -short ./api/internal/request ./cluster/replica ./cluster/member/transport
 	$(GO_TEST) -vet=off -race -run '^TestConcurrent' ./cluster ./index/text
 endif
 

@@ -15,7 +15,6 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"vigie/api/gen"
-	"vigie/api/internal/admission"
 )
 
 // Pipeline is the middleware around the handlers.
@@ -29,12 +28,12 @@ type Pipeline struct {
 	// MaxUploadBytes is how much the bodies in flight may hold together.
 	MaxUploadBytes int64
 
-	uploads *admission.UploadRoom
+	uploads *UploadRoom
 }
 
 // Install registers the handlers at e, behind the middleware. It may be called once.
 func (pl *Pipeline) Install(e *echo.Echo, handlers gen.StrictServerInterface) {
-	pl.uploads = admission.NewUploadRoom(pl.MaxUploadBytes)
+	pl.uploads = NewUploadRoom(pl.MaxUploadBytes)
 	e.JSONSerializer = serializer{}
 	e.Use(pl.observe, pl.Guard.authorise, pl.countUpload, pl.admit, pl.validate)
 	gen.RegisterHandlers(e, gen.NewStrictHandler(handlers, []gen.StrictMiddlewareFunc{pl.auditAnswer}))

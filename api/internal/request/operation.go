@@ -9,7 +9,6 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
-	"vigie/api/quick"
 	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
@@ -33,7 +32,7 @@ type Operation struct {
 	// query lists the query parameters that it knows.
 	query []string
 	// body is the schema of its JSON body, if any, and params are its parameters, both for the fast-path validator.
-	body   *quick.Schema
+	body   *FastSchema
 	params []parameter
 }
 
@@ -41,7 +40,7 @@ type Operation struct {
 type parameter struct {
 	in, name string
 	required bool
-	schema   *quick.Schema
+	schema   *FastSchema
 }
 
 // formRoom is what a form may hold besides one photo of the largest size.
@@ -114,7 +113,7 @@ func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*Operation,
 		for ct := range op.RequestBody.Value.Content {
 			o.Consumes = append(o.Consumes, ct)
 			if ct == MediaJSON {
-				o.body = quick.Compile(op.RequestBody.Value.Content[ct].Schema)
+				o.body = CompileFastSchema(op.RequestBody.Value.Content[ct].Schema)
 			}
 			if ct == MediaMultipart && o.MaxMultipart <= 0 || ct != MediaMultipart && o.MaxBody <= 0 {
 				return nil, errors.New("a body without x-max-body")
@@ -134,7 +133,7 @@ func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*Operation,
 				o.query = append(o.query, p.Value.Name)
 			}
 			o.params = append(o.params,
-				parameter{in: p.Value.In, name: p.Value.Name, required: p.Value.Required, schema: quick.Compile(p.Value.Schema)})
+				parameter{in: p.Value.In, name: p.Value.Name, required: p.Value.Required, schema: CompileFastSchema(p.Value.Schema)})
 		}
 	}
 	return o, nil

@@ -7,7 +7,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/api/internal/admission"
 	"vigie/watchlist"
 )
 
@@ -46,7 +45,7 @@ type SchedulerLimits struct {
 // Scheduler decides when the costly work of requests runs. It is safe for concurrent use.
 type Scheduler struct {
 	metrics    *Metrics
-	queues     [workKinds]*admission.Queue
+	queues     [workKinds]*Queue
 	lastSearch atomic.Pointer[time.Time]
 }
 
@@ -56,7 +55,7 @@ func NewScheduler(metrics *Metrics, limits SchedulerLimits) *Scheduler {
 	cores := runtime.GOMAXPROCS(0)
 	// More searches by papers at once would only slow each other. The gallery, in contrast, serves many templates in one pass.
 	paperSeats := min(2*cores, limits.MaxMatches)
-	s.queues = [workKinds]*admission.Queue{
+	s.queues = [workKinds]*Queue{
 		PaperSearches:    {Seats: paperSeats, Spare: 1, Depth: limits.MaxMatches - paperSeats},
 		TemplateSearches: {Seats: limits.MaxMatches, Spare: 1},
 		PhotoReadings:    {Seats: limits.PhotoWorkers, Depth: limits.PhotoQueue},
@@ -102,7 +101,7 @@ func (s *Scheduler) RunSearch(ctx context.Context, p *watchlist.Probe, search fu
 
 func (s *Scheduler) run(ctx context.Context, kind Work, width int, work func() error) error {
 	c := CallOf(ctx)
-	ticket := admission.Ticket{Account: c.Caller.ID, IsBulk: c.IsBulk, Width: width}
+	ticket := Ticket{Account: c.Caller.ID, IsBulk: c.IsBulk, Width: width}
 	if kind == SignIns {
 		ticket.Account = c.IP // The wait must not tell whether an account exists.
 	}
@@ -110,7 +109,7 @@ func (s *Scheduler) run(ctx context.Context, kind Work, width int, work func() e
 		s.lastSearch.Store(new(time.Now()))
 	}
 	release, err := s.queues[kind].Acquire(ctx, ticket)
-	if errors.Is(err, admission.ErrBusy) {
+	if errors.Is(err, ErrBusy) {
 		return s.metrics.refuseAsBusy(queueLabels[kind])
 	}
 	if err != nil {

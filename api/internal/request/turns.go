@@ -6,7 +6,6 @@ import (
 	"iter"
 	"time"
 
-	"vigie/api/internal/admission"
 	"vigie/watchlist"
 )
 
@@ -65,8 +64,8 @@ func (s *Stream) takeTurn(ctx context.Context) (err error) {
 	if s.worked+time.Since(s.began) >= turnLength {
 		s.Leave()
 	}
-	for s.release == nil && (err == nil || errors.Is(err, admission.ErrBusy)) {
-		s.release, err = s.scheduler.queues[LongJobs].Acquire(ctx, admission.Ticket{Account: CallOf(ctx).Caller.ID, IsBulk: true})
+	for s.release == nil && (err == nil || errors.Is(err, ErrBusy)) {
+		s.release, err = s.scheduler.queues[LongJobs].Acquire(ctx, Ticket{Account: CallOf(ctx).Caller.ID, IsBulk: true})
 		s.began = time.Now()
 	}
 	return err

@@ -1,0 +1,171 @@
+package account
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"vigie/api/client"
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/node/account/auth"
+	"vigie/watchlist/command"
+)
+
+const (
+	// reportsPerLimit is how often the cluster hears of a busy session within its idle limit. Another node may therefore end the session
+	// a tenth of that limit too early, and never too late.
+	reportsPerLimit = 10
+	// screenReports is how often, at least, the cluster hears of a busy screen. Another node may lock it that much too early.
+	screenReports = time.Minute
+	// LockAfter is how long a screen's session stays unlocked without its person. The console's page locks itself after the same time.
+	LockAfter = 5 * time.Minute
+	// ProofLife is how long a sign-in or an unlock counts as proof of who is there.
+	ProofLife = 5 * time.Minute
+	// importPause is the longest pause between two requests of an import that goes on behind the lock.
+	importPause = 2 * time.Minute
+)
+
+var (
+	// importSteps are the operations that a running import sends.
+	importSteps = []string{"importEntries", "importReports", "readList", "rememberListSource"}
+	// referralSteps are those by which a referral that waited for the link arrives. They need the receipt of an earlier search.
+	referralSteps = []string{"giveVerdict", "attachTraveller"}
+
+	screenLocked = client.Advice{
+		Fr: "L’écran était verrouillé. Déverrouillez-le, puis recommencez.",
+		En: "The screen was locked. Unlock it, and try again.",
+		Pt: "O ecrã estava bloqueado. Desbloqueie-o e tente de novo.",
+	}
+)
+
+// Activity knows when sessions were last used, and which are locked. It remembers each use at this node, which is all that a cut-off
+// node needs, and tells the cluster now and then. It is safe for concurrent use.
+type Activity struct {
+	*request.Env
+
+	mu   sync.Mutex
+	uses map[string]sessionUse // by token hash; guarded by mu
+}
+
+// sessionUse holds times in Unix milliseconds.
+type sessionUse struct {
+	// workedAt is the last request that keeps the session from ending, and attendedAt the last one that keeps it from locking.
+	workedAt, attendedAt int64
+	provedAt, importedAt int64
+	// isLocked tells that its person has locked the screen.
+	isLocked bool
+	// reportedAt is when this node last tried to tell the cluster.
+	reportedAt int64
+	// endsAt is when the session ends at the latest.
+	endsAt int64
+}
+
+// IsIdle reports whether a session has gone unused for too long, here and as far as the cluster has told.
+func (a *Activity) IsIdle(who *auth.Identity) bool {
+	if who.Terms.IdleLimit == 0 {
+		return false
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	last := max(who.Terms.ActiveAt, a.uses[who.TokenHash].workedAt)
+	return a.Now().UnixMilli()-last >= who.Terms.IdleLimit
+}
+
+// AdmitRequest implements request.Guard.AdmitRequest. A request that is no activity still brings the cluster up to date after an outage.
+func (a *Activity) AdmitRequest(ctx context.Context, c *request.Call, isActivity bool) (err error) {
+	who, op := &c.Caller, c.Operation
+	if who.Machine {
+		return nil
+	}
+	a.changeUse(ctx, who, func(use *sessionUse, now int64) {
+		isUnattended := now-max(who.Terms.ActiveAt, use.attendedAt) >= LockAfter.Milliseconds()
+		isLocked := who.Terms.IsScreen && (use.isLocked || isUnattended)
+		isImport := slices.Contains(importSteps, op.ID)
+		wasBegun := slices.Contains(referralSteps, op.ID) || (isImport && now-use.importedAt < importPause.Milliseconds())
+		switch {
+		case isLocked && op.ServesLockedScreen:
+			return
+		case isLocked && !wasBegun:
+			err = &request.Error{Code: "screen_locked", Advice: screenLocked}
+			return
+		case op.NeedsProof && now-max(who.SignedInAt, use.provedAt) >= ProofLife.Milliseconds():
+			err = request.Fail("proof_required")
+		}
+		if isImport {
+			use.importedAt = now
+		}
+		if isActivity {
+			use.workedAt = now
+		}
+		isOfScreenAlone := who.Terms.IsScreen && c.IsBackground
+		if isActivity && !isLocked && !isOfScreenAlone {
+			use.attendedAt = now
+		}
+	})
+	return err
+}
+
+// noteProof unlocks a session whose person has just proved who they are.
+func (a *Activity) noteProof(ctx context.Context, who *auth.Identity) {
+	a.changeUse(ctx, who, func(use *sessionUse, now int64) {
+		use.workedAt, use.attendedAt, use.provedAt, use.isLocked = now, now, now, false
+	})
+}
+
+// LockScreen locks a screen's session at this node, until its next proof. Other sessions have no lock.
+func (a *Activity) LockScreen(ctx context.Context, _ gen.LockScreenRequestObject) (gen.LockScreenResponseObject, error) {
+	who := &request.CallOf(ctx).Caller
+	if who.Machine {
+		return nil, request.Fail("people_only")
+	}
+	a.changeUse(ctx, who, func(use *sessionUse, _ int64) { use.isLocked = true })
+	return gen.LockScreen204Response{}, nil
+}
+
+// changeUse changes what this node knows of a session, and tells the cluster if that is due.
+func (a *Activity) changeUse(ctx context.Context, who *auth.Identity, change func(use *sessionUse, now int64)) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	now := a.Now().UnixMilli()
+	use, isKnown := a.uses[who.TokenHash]
+	if !isKnown {
+		a.forgetEnded(now)
+	}
+	change(&use, now)
+	use.endsAt = who.ExpiresAt
+	interval := findReportInterval(who)
+	isNews := interval > 0 && use.attendedAt-who.Terms.ActiveAt >= interval
+	hasPaused := now-use.reportedAt >= min(interval, HandoverPause.Milliseconds())
+	if isNews && hasPaused && a.Consistency.Stamp().Connected {
+		use.reportedAt = now
+		go a.report(context.WithoutCancel(ctx), command.New(who.ID, command.SessionTouch{TokenHash: who.TokenHash, At: use.attendedAt}))
+	}
+	a.uses[who.TokenHash] = use
+}
+
+// findReportInterval returns how often the cluster hears of a busy session, in milliseconds, or 0 for never.
+func findReportInterval(who *auth.Identity) int64 {
+	interval := who.Terms.IdleLimit / reportsPerLimit
+	if who.Terms.IsScreen && (interval == 0 || interval > screenReports.Milliseconds()) {
+		return screenReports.Milliseconds()
+	}
+	return interval
+}
+
+// forgetEnded makes room for another session. The caller holds mu.
+func (a *Activity) forgetEnded(now int64) {
+	if a.uses == nil {
+		a.uses = map[string]sessionUse{}
+	}
+	maps.DeleteFunc(a.uses, func(_ string, use sessionUse) bool { return use.endsAt <= now })
+}
+
+// report runs beside the request, because a search must not wait for the link.
+func (a *Activity) report(ctx context.Context, touch command.Envelope) {
+	ctx, cancel := context.WithTimeout(ctx, a.WriteTimeout)
+	defer cancel()
+	_, _ = a.Writer.Propose(ctx, touch) // After a failure the use is still news, and a later request tries again.
+}

@@ -1,0 +1,153 @@
+package account
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"strconv"
+	"time"
+
+	"vigie/api/client"
+	"vigie/api/gen"
+	"vigie/api/internal/offices"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/node/account/auth"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// IdempotencyLife is how long the state machine remembers an idempotency key.
+const IdempotencyLife = 24 * time.Hour
+
+// ListKeys lists the API keys, the newest first.
+func (h *Handler) ListKeys(ctx context.Context, req gen.ListKeysRequestObject) (gen.ListKeysResponseObject, error) {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
+		return nil, err
+	}
+	makers, err := h.readKeyMakers()
+	if err != nil {
+		return nil, err
+	}
+	known, err := h.Offices.Read()
+	if err != nil {
+		return nil, err
+	}
+	keys := makers.keys
+	if req.Params.MadeBy != "" {
+		keys = makers.listMadeBy(req.Params.MadeBy)
+	}
+	return gen.ListKeys200JSONResponse{Items: wire.Map(keys, func(k watchlist.APIKey) client.APIKey {
+		out := makers.describeKey(k)
+		out.ServiceFlagged = !k.Revoked && known.IsFlagged(k.Authority)
+		return out
+	})}, nil
+}
+
+// CreateKey creates an API key and shows its secret, once.
+func (h *Handler) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject) (gen.CreateKeyResponseObject, error) {
+	c := request.CallOf(ctx)
+	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: req.Body}
+	id, err := h.deriveKeyID(c, idem)
+	if err != nil {
+		return nil, err
+	}
+	c.Event.Subject, c.Event.Changes = id, []string{"role=" + string(req.Body.Role)}
+	if req.Body.Templates {
+		c.Event.Changes = append(c.Event.Changes, "templates")
+	}
+	if old, err := h.Accounts.APIKey(watchlist.KeyID(id)); err == nil &&
+		h.Now().UnixMilli()-old.CreatedAt > IdempotencyLife.Milliseconds() {
+		// The idempotency key is long forgotten: it must not replace that key.
+		return nil, request.Fail("exists")
+	}
+	token, err := auth.NewAPIKeyToken(watchlist.KeyID(id))
+	if err != nil {
+		return nil, err
+	}
+	service, err := h.normaliseService(req.Body.Authority)
+	if err != nil {
+		return nil, err
+	}
+	post, err := parsePost(req.Body.Post)
+	if err != nil {
+		return nil, err
+	}
+	now := h.Now()
+	k := watchlist.APIKey{
+		ID: token.ID, SecretHash: token.Hash(), Role: watchlist.Role(req.Body.Role), Label: req.Body.Label,
+		Post: post, Authority: service, CreatedAt: now.UnixMilli(), Templates: req.Body.Templates,
+	}
+	if end := req.Body.ExpiresAt; !end.IsZero() {
+		if !end.After(now) {
+			return nil, request.FailField("invalid", "/expires_at", "out_of_range", "the end must lie ahead")
+		}
+		k.ExpiresAt = end.UnixMilli()
+	}
+	known, err := h.Offices.Read()
+	if err != nil {
+		return nil, err
+	}
+	r, err := h.Propose(ctx, idem, command.APIKeyPut{Key: k})
+	if err != nil {
+		return nil, err
+	}
+	out := gen.CreateKey201JSONResponse{Key: keyOut(&k), Index: int64(r.Index), Secret: token.String()}
+	out.OfficeWarnings = offices.OmitEmpty(known.WarnOfAccount(k.Role, post, service))
+	if r.Replayed {
+		// The first answer's secret is gone: only its hash was kept.
+		if err := h.WaitIndex(ctx, r.Index); err != nil {
+			return nil, err
+		}
+		stored, err := h.Accounts.APIKey(k.ID)
+		if err != nil {
+			return nil, err
+		}
+		out.Key, out.Secret = keyOut(&stored), ""
+	}
+	out.Key.OutlivesMaker = endsLater(k.ExpiresAt, c.Caller.KeyExpiresAt)
+	return out, nil
+}
+
+// RevokeKey revokes an API key.
+func (h *Handler) RevokeKey(ctx context.Context, req gen.RevokeKeyRequestObject) (gen.RevokeKeyResponseObject, error) {
+	c := request.CallOf(ctx)
+	c.Event.Subject, c.Event.Changes = req.Key, []string{"revoked"}
+	if err := h.CatchUp(ctx); err != nil {
+		return nil, err
+	}
+	k, err := h.Accounts.APIKey(watchlist.KeyID(req.Key))
+	if err != nil {
+		return nil, err
+	}
+	if !k.Revoked {
+		k.Revoked = true
+		if _, err := h.Propose(ctx, request.Idempotency{}, command.APIKeyPut{Key: k}); err != nil {
+			return nil, err
+		}
+	}
+	makers, err := h.readKeyMakers()
+	if err != nil {
+		return nil, err
+	}
+	c.Headers["X-Vigie-Keys-Left"] = strconv.Itoa(len(makers.listMadeBy(req.Key)))
+	return gen.RevokeKey204Response{}, nil
+}
+
+func keyOut(k *watchlist.APIKey) client.APIKey {
+	return client.APIKey{
+		Id: string(k.ID), Label: k.Label, Role: client.Role(k.Role), Post: k.Post, Authority: k.Authority,
+		CreatedAt: wire.TimeAt(k.CreatedAt), Revoked: k.Revoked, MadeBy: k.By, Templates: k.Templates,
+		ExpiresAt: wire.OptionalTime(k.ExpiresAt), Unconfirmed: k.Unconfirmed && !k.Revoked,
+	}
+}
+
+// deriveKeyID returns the id of a new API key: 16 hexadecimal digits, which are the same for every try of a request.
+func (h *Handler) deriveKeyID(c *request.Call, i request.Idempotency) (string, error) {
+	id, err := h.DeriveID(c, i, "key")
+	if err != nil {
+		return "", err
+	}
+	sum := sha256.Sum256([]byte(id))
+	return hex.EncodeToString(sum[:8]), nil
+}

@@ -1,3 +1,0 @@
-// Package accounts serves sign-in by password, passkey and identity provider, and the administration of accounts and API keys.
-// Make its Handler with New. The cryptography is in node/account/auth.
-package accounts

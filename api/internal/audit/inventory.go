@@ -1,0 +1,109 @@
+package audit
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"vigie/api/client"
+	"vigie/api/gen"
+	"vigie/api/internal/access"
+	"vigie/api/internal/request"
+	"vigie/internal/backend"
+	"vigie/watchlist"
+	"vigie/watchlist/sharing"
+)
+
+// leastOfBasis is how many entries must share a legal basis for its text to be shown. A rarer one may name a case.
+const leastOfBasis = 5
+
+// Inventory tells auditors what is held and who gets it, without the lists that only administrators may read.
+type Inventory struct {
+	Access   *access.Filter
+	Accounts backend.AccountLister
+	Partners interface {
+		ListPartners(context.Context, gen.ListPartnersRequestObject) (gen.ListPartnersResponseObject, error)
+		GetSharingPolicy(context.Context, gen.GetSharingPolicyRequestObject) (gen.GetSharingPolicyResponseObject, error)
+	}
+}
+
+// GetInventory returns the facts of the papers for a data protection authority.
+func (h *Inventory) GetInventory(ctx context.Context, _ gen.GetInventoryRequestObject) (gen.GetInventoryResponseObject, error) {
+	v, err := h.Access.BeginRead(ctx, true, 0)
+	if err != nil {
+		return nil, err
+	}
+	out := client.Inventory{Accounts: map[string]int{}, ByLegalBasis: map[string]int{}, ByAge: []int{}}
+	err = errors.Join(h.countEntries(ctx, v, &out), h.listUsers(&out), h.listPartners(ctx, &out))
+	return gen.GetInventory200JSONResponse(out), err
+}
+
+func (h *Inventory) countEntries(ctx context.Context, v access.Visibility, out *client.Inventory) error {
+	const year = 365 * 24 * time.Hour
+	own, err := h.Access.Cluster.Origin()
+	if err != nil {
+		return err
+	}
+	now, bases := h.Access.Now(), map[string]int{}
+	entries := request.WalkEntries(ctx, h.Access.Entries, func(e *watchlist.Entry) bool { return e.Origin.Country == own.Country })
+	for e, err := range h.Access.Scheduler.NewStream().Pace(ctx, entries) {
+		if err != nil {
+			return err
+		}
+		basis := ""
+		if v.GroupsOf(e).Has(sharing.Case) {
+			basis = strings.TrimSpace(e.LegalBasis)
+		}
+		bases[basis]++
+		age := max(int(now.Sub(time.UnixMilli(e.CreatedAt))/year), 0)
+		for len(out.ByAge) <= age {
+			out.ByAge = append(out.ByAge, 0)
+		}
+		out.ByAge[age]++
+	}
+	for basis, count := range bases {
+		if count < leastOfBasis {
+			basis = ""
+		}
+		out.ByLegalBasis[basis] += count
+	}
+	return nil
+}
+
+// listUsers adds this country's accounts, programs and edge posts.
+func (h *Inventory) listUsers(out *client.Inventory) error {
+	users, errUsers := h.Accounts.Users()
+	for _, u := range users {
+		if !u.Disabled {
+			out.Accounts[string(u.Role)]++
+		}
+	}
+	keys, errKeys := h.Accounts.APIKeys()
+	for _, k := range keys {
+		if !k.Revoked && (k.ExpiresAt == 0 || k.ExpiresAt > h.Access.Now().UnixMilli()) {
+			out.Programs = append(out.Programs, client.InventoryRecipient{Name: k.Label, Place: k.Post, Role: string(k.Role)})
+		}
+	}
+	posts, errPosts := h.Access.EdgePosts.EdgePosts()
+	for _, p := range posts {
+		if p.JoinedAt != 0 {
+			out.Posts = append(out.Posts, client.InventoryRecipient{Name: p.Name, Sent: int64(p.Records), Removed: p.RemovedAt != 0})
+		}
+	}
+	return errors.Join(errUsers, errKeys, errPosts)
+}
+
+func (h *Inventory) listPartners(ctx context.Context, out *client.Inventory) error {
+	listed, errPartners := h.Partners.ListPartners(ctx, gen.ListPartnersRequestObject{})
+	page, _ := listed.(gen.ListPartners200JSONResponse)
+	for _, p := range page.Items {
+		out.Partners = append(out.Partners, client.InventoryRecipient{
+			Name: p.Name, Place: p.Country, Sent: p.Sending.Records, ReceivedEntries: p.Receiving.Entries, ReceivedReports: p.Receiving.Reports,
+		})
+	}
+	read, errPolicy := h.Partners.GetSharingPolicy(ctx, gen.GetSharingPolicyRequestObject{})
+	policy, _ := read.(gen.GetSharingPolicy200JSONResponse)
+	out.Policy = client.SharingPolicy(policy)
+	return errors.Join(errPartners, errPolicy)
+}

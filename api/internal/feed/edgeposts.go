@@ -1,0 +1,119 @@
+package feed
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+
+	"vigie/api/client"
+	"vigie/api/gen"
+	"vigie/api/internal/offices"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/internal/backend"
+	"vigie/node/account/auth"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+	"vigie/watchlist/sharing"
+)
+
+// ListEdgePosts lists the edge posts.
+func (h *Handler) ListEdgePosts(ctx context.Context, req gen.ListEdgePostsRequestObject) (gen.ListEdgePostsResponseObject, error) {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
+		return nil, err
+	}
+	all, err := h.EdgePosts.Survey()
+	return gen.ListEdgePosts200JSONResponse{Items: wire.Map(all, edgePostOut)}, err
+}
+
+func edgePostOut(p backend.EdgePostStatus) client.EdgePost {
+	out := offices.EdgePostOut(p)
+	out.Accounts = postAccountsOut(&p.EdgePost)
+	return out
+}
+
+// InviteEdgePost invites a post on a poor link.
+func (h *Handler) InviteEdgePost(ctx context.Context, req gen.InviteEdgePostRequestObject) (gen.InviteEdgePostResponseObject, error) {
+	in := req.Body
+	request.CallOf(ctx).Event.Subject = "edge-post:" + in.Name
+	if err := h.CatchUp(ctx); err != nil {
+		return nil, err
+	}
+	former, err := h.prepareInvitation(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	put, invitation, err := h.EdgePosts.Invite(in.Name, in.Addresses)
+	if err != nil {
+		return nil, err
+	}
+	put.Replace = in.Replace
+	put.Post.Phone = in.Phone
+	r, err := h.Propose(ctx, request.Idempotency{}, put)
+	return gen.InviteEdgePost201JSONResponse{
+		Name: in.Name, Invitation: invitation, EndsAt: wire.TimeAt(put.Post.EndsAt), Index: int64(r.Index),
+		Addresses: &in.Addresses, Replaces: former,
+	}, err
+}
+
+// RemoveEdgePost removes an edge post.
+func (h *Handler) RemoveEdgePost(ctx context.Context, req gen.RemoveEdgePostRequestObject) (gen.RemoveEdgePostResponseObject, error) {
+	request.CallOf(ctx).Event.Subject = "edge-post:" + req.Post
+	_, err := h.Propose(ctx, request.Idempotency{}, command.EdgePostDrop{Name: req.Post})
+	return gen.RemoveEdgePost204Response{}, err
+}
+
+// MoveHome gives an edge post new addresses at which to call its home.
+func (h *Handler) MoveHome(ctx context.Context, req gen.MoveHomeRequestObject) (gen.MoveHomeResponseObject, error) {
+	c := request.CallOf(ctx)
+	c.Event.Subject, c.Event.Changes = "home", []string{"addresses=" + strings.Join(req.Body.Addresses, ",")}
+	wctx, cancel := h.WriteContext(ctx)
+	defer cancel()
+	r, err := h.EdgePosts.MoveHome(wctx, c.Caller.ID, req.Body.Addresses)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return nil, &request.Error{Code: "no_edge_post", Cause: err}
+	} else if err != nil {
+		return nil, err
+	}
+	if r.Code != command.OK {
+		return nil, request.ConvertRefusal(r)
+	}
+	c.RecordWrite(r.Index, r.Replayed)
+	return gen.MoveHome204Response{}, nil
+}
+
+// ListReturned lists the records that partners and edge posts backfilled after a loss.
+func (h *Handler) ListReturned(ctx context.Context, req gen.ListReturnedRequestObject) (gen.ListReturnedResponseObject, error) {
+	cur, err := request.ParseCursor(req.Params.Cursor, "returned")
+	if err != nil {
+		return nil, err
+	}
+	limit := cmp.Or(req.Params.Limit, request.DefaultPage)
+	all, next, err := h.Losses.Returned(cur.After, limit)
+	if err != nil {
+		return nil, err
+	}
+	request.CallOf(ctx).SetStamp(h.Consistency.Stamp())
+	out := gen.ListReturned200JSONResponse{Items: wire.Map(all, func(r backend.ReturnedRecord) client.ReturnedRecord {
+		x := client.ReturnedRecord{
+			Record: r.ID, Kind: client.ReturnedRecordKindEntry, Revision: int64(r.Revision), OffList: r.Groups == 0,
+			Missing: []client.FieldGroup{}, LostPhotos: r.LostPhotos, From: r.From, At: wire.TimeAt(r.At),
+			NotHeldBy: r.NotHeldBy, Leaves: r.Leaves, Conflict: r.Conflict, ReleaseUnknown: r.ReleaseUnknown,
+		}
+		if r.Report {
+			x.Kind = client.ReturnedRecordKindReport
+		} else if !x.OffList {
+			x.Missing = append(x.Missing, wire.GroupsOut(sharing.All&^r.Groups)...)
+		}
+		return x
+	})}
+	out.Next = cur.Next(next)
+	if out.Unsettled, err = h.listUnsettled(); err != nil {
+		return nil, err
+	}
+	if c := request.CallOf(ctx); cur.After == "" && auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
+		out.Differences, out.MoreDifferences, err = h.Differences.List(c)
+	}
+	return out, err
+}

@@ -1,0 +1,30 @@
+package feed
+
+import (
+	"context"
+
+	"vigie/api/client"
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/internal/backend"
+	"vigie/watchlist/command"
+)
+
+func (h *Handler) listUnsettled() ([]client.UnsettledRecipient, error) {
+	all, err := h.Losses.Unsettled()
+	return wire.MapOrNil(all, func(r backend.UnsettledRecipient) client.UnsettledRecipient {
+		return client.UnsettledRecipient{
+			Recipient: r.Recipient, Cause: r.Cause, HeldBack: r.HeldBack, LostAfter: int64(r.LostAfter),
+			Unread: wire.CastAll[string](r.Unread),
+		}
+	}), err
+}
+
+// ResumeFeed records the decision to serve a recipient the list as it is after a loss.
+func (h *Handler) ResumeFeed(ctx context.Context, req gen.ResumeFeedRequestObject) (gen.ResumeFeedResponseObject, error) {
+	c, to := request.CallOf(ctx), req.Body.Recipient
+	c.Event.Subject, c.Event.Reason = "partner:"+to, req.Body.Reason
+	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, to, nil), command.FeedResume{To: to})
+	return gen.ResumeFeed200JSONResponse(wire.WrittenOut(r)), err
+}

@@ -1,2 +1,0 @@
-// Package nodes serves the state of a node and its cluster, changes of membership, and the rotation of keys.
-package nodes

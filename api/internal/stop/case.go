@@ -1,0 +1,224 @@
+package stop
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"vigie/api/client"
+	"vigie/api/gen"
+	"vigie/api/internal/access"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/internal/backend"
+	"vigie/node/account/auth"
+	"vigie/watchlist"
+	"vigie/watchlist/sharing"
+	"vigie/watchlist/stop/casefile"
+	"vigie/watchlist/stop/lifecycle"
+	"vigie/watchlist/stop/stopview"
+)
+
+const (
+	// maxClearances is as in the contract.
+	maxClearances = 100
+	// The identities of the newest maxIdentities hits are read, within identityTimeout in all. Each may have to come from another node.
+	maxIdentities   = 10
+	identityTimeout = 3 * time.Second
+)
+
+// CaseHandler serves the case of one person.
+type CaseHandler struct {
+	*request.Env
+	Access     *access.Filter
+	Source     *CaseSource
+	Clearances *ClearanceLister
+	Referrals  backend.Referrals
+	Audit      *request.Recorder
+}
+
+// GetCase returns what has become of a listed person or a reported document, as far as the caller's role and service may know.
+func (h *CaseHandler) GetCase(ctx context.Context, req gen.GetCaseRequestObject) (gen.GetCaseResponseObject, error) {
+	c := request.CallOf(ctx)
+	v, err := h.Access.BeginRead(ctx, false, req.Params.MinIndex)
+	if err != nil {
+		return nil, err
+	}
+	found, err := h.Source.readPerson(watchlist.EntryID(req.Entry))
+	if err != nil {
+		return nil, err
+	}
+	if err := h.cutCase(c, v, &found); err != nil {
+		return nil, err
+	}
+
+	out := gen.GetCase200JSONResponse{
+		PersonId: string(found.Person), More: found.isCut, Partial: h.Source.Records.IsEdgePost() || !h.Consistency.Stamp().Connected,
+		Stops: []client.CaseStop{}, Tasks: []client.CaseTask{}, Clearances: []client.ListedClearance{},
+	}
+	for _, w := range found.warrants {
+		c.RecordSubject(w.ID, w.Report != nil)
+		out.Warrants = append(out.Warrants, h.convertWarrant(c, v, w))
+		clearances, err := h.Clearances.list(c, v, &client.ListClearancesParams{EntryId: string(w.ID), Limit: maxClearances})
+		if err != nil {
+			return nil, err
+		}
+		out.Clearances = append(out.Clearances, clearances[:min(len(clearances), maxClearances)]...)
+	}
+	out.Name = out.Warrants[0].Name
+	travellers := found.ListTravellers()
+	for _, t := range travellers {
+		out.Stops = append(out.Stops, convertTraveller(t))
+	}
+	out.Tasks = append(out.Tasks, convertTasks(found.Tasks, travellers)...)
+	return out, h.addIdentities(ctx, v, travellers, out.Stops)
+}
+
+// cutCase removes the warrants and stops that the caller may not see, and the tasks of other services. It fails with
+// watchlist.ErrNotFound if nothing is left of the warrant that was asked for.
+func (h *CaseHandler) cutCase(c *request.Call, v access.Visibility, found *personCase) error {
+	service, err := h.Access.Owner(c)
+	if err != nil {
+		return err
+	}
+	found.Stops = slices.DeleteFunc(found.Stops, func(s *casefile.Stop) bool { return hidesStop(h.Access, v, s, service.Country) })
+	isHidden := func(w lifecycle.Alert) bool {
+		switch {
+		case w.Report != nil:
+			return !v.SeesReport(w.Report)
+		case w.Entry != nil:
+			return v.GroupsOf(w.Entry) == 0
+		}
+		return !slices.ContainsFunc(found.Stops, func(s *casefile.Stop) bool { return s.Alert.ID == w.ID })
+	}
+	if isHidden(found.warrants[0]) {
+		return watchlist.ErrNotFound
+	}
+	found.warrants = slices.DeleteFunc(found.warrants, isHidden)
+	if !slices.ContainsFunc(found.warrants, func(w lifecycle.Alert) bool { return w.ID == found.Person }) && !v.SeesAll() {
+		found.Person = found.warrants[0].ID // The link would name a hidden entry.
+	}
+	found.Stops = slices.DeleteFunc(found.Stops, func(s *casefile.Stop) bool {
+		return !slices.ContainsFunc(found.warrants, func(w lifecycle.Alert) bool { return w.ID == s.Alert.ID })
+	})
+	found.Tasks = slices.DeleteFunc(found.Tasks, func(task casefile.Task) bool {
+		isOwn := false
+		if err == nil {
+			isOwn, err = h.Source.isOwnedBy(&task.Stop.Alert, service)
+		}
+		return !isOwn
+	})
+	return err
+}
+
+func (h *CaseHandler) convertWarrant(c *request.Call, v access.Visibility, w lifecycle.Alert) client.CaseWarrant {
+	out := client.CaseWarrant{EntryId: string(w.ID), Ended: string(w.Ended), EndKind: client.EndKind(w.End.Kind)}
+	if w.Report != nil {
+		out.Owner, out.Action = describeOwner(w.Report.Origin), client.Action(watchlist.ActionSeizeDocument)
+		out.Document.ReportId = out.EntryId
+		if auth.Allowed(c.Caller.Principal, auth.DocumentsRead) {
+			out.Document = h.Source.Records.DescribeDocument(w.ID)
+		}
+	}
+	if e := w.Entry; e != nil {
+		out.Owner, out.Action, out.ExpiresAt = describeOwner(e.Origin), client.Action(e.Action), wire.TimeAt(e.ExpiresAt)
+		if !auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+			return out
+		}
+		out.Name = access.VisibleName(v, e)
+		if v.GroupsOf(e).Has(sharing.Case) {
+			out.CaseReference, out.Offence = e.CaseReference, e.Offence
+		}
+	}
+	return out
+}
+
+func describeOwner(o watchlist.Origin) string { return o.Authority + " (" + string(o.Country) + ")" }
+
+func convertTraveller(t casefile.Traveller) client.CaseStop {
+	s := t[0]
+	out := client.CaseStop{
+		Id: string(s.ID), Country: string(s.ID.Origin()), Post: s.Post, Ticket: s.Ticket,
+		Since: wire.TimeAt(s.Since), At: wire.TimeAt(s.At),
+		Outcome: client.StopOutcome(s.Outcome), Title: wire.AdviceOut(s.Describe()), Verdict: client.Verdict(s.Verdict),
+		Grounds: wire.CastAll[client.Ground](s.Grounds), Action: client.Action(s.Action), InFavour: wire.InFavourOut(t.FindResults()),
+	}
+	if results := t.FindResults(); !results.IsZero() && !s.IsOnDocument {
+		out.Evidence = wire.PersonEvidenceOut(stopview.WeighResults(results)).Lines
+	}
+	for _, line := range t {
+		out.EntryIds = append(out.EntryIds, string(line.Alert.ID))
+		out.CallsOwner, out.HeldTwice = out.CallsOwner || line.CallsOwner, out.HeldTwice || line.IsHeldTwice
+	}
+	return out
+}
+
+// convertTasks returns one task of each kind, with all the stops and warrants that it is about.
+func convertTasks(tasks []casefile.Task, travellers []casefile.Traveller) (out []client.CaseTask) {
+	for _, task := range tasks {
+		at := slices.IndexFunc(out, func(x client.CaseTask) bool { return x.Kind == string(task.Kind) })
+		if at < 0 {
+			at = len(out)
+			kind := task.Kind
+			out = append(out, client.CaseTask{Kind: string(kind), Urgent: kind.IsUrgent(), Text: wire.AdviceOut(kind.Describe())})
+		}
+		stop := task.Stop.ID
+		if i := slices.IndexFunc(travellers, func(t casefile.Traveller) bool { return t[0].IsSameTraveller(task.Stop) }); i >= 0 {
+			stop = travellers[i][0].ID
+		}
+		out[at].StopIds = addOnce(out[at].StopIds, string(stop))
+		out[at].EntryIds = addOnce(out[at].EntryIds, string(task.Stop.Alert.ID))
+	}
+	return out
+}
+
+func addOnce(list []string, id string) []string {
+	if slices.Contains(list, id) {
+		return list
+	}
+	return append(list, id)
+}
+
+// addIdentities adds the identity under which a confirmed traveller came, for a person who may read the listed one. Nobody else who
+// was stopped has a name in a case. Each look is audited on its record, as a look at the attachment is.
+func (h *CaseHandler) addIdentities(
+	ctx context.Context, v access.Visibility, travellers []casefile.Traveller, out []client.CaseStop,
+) error {
+	c := request.CallOf(ctx)
+	if c.Caller.Machine || !auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+		return nil
+	}
+	reading, cancel := context.WithTimeout(ctx, identityTimeout)
+	defer cancel()
+	left := maxIdentities
+	for i, t := range travellers {
+		s := t[0]
+		maySee := s.Alert.Entry == nil || v.GroupsOf(s.Alert.Entry).Has(sharing.Identity)
+		// The bearer of a reported document is not wanted, and may be its victim.
+		if s.Record == nil || s.Verdict != watchlist.VerdictConfirmed || s.IsOnDocument || !maySee || left == 0 {
+			continue
+		}
+		left--
+		attachment, state, err := h.Referrals.Attachment(reading, s.Record)
+		out[i].ShownUnreachable = err != nil || state == watchlist.AttachmentUnreachable
+		if attachment == nil {
+			continue
+		}
+		look := c.Fork(c.Event)
+		look.Event.Subject, look.Event.Query = "adjudication:"+string(s.ID), s.Record.Encounter.Query
+		look.Event.Entries, look.Event.Changes = []watchlist.EntryID{s.Alert.ID}, []string{"attachment=identity"}
+		if err := h.Audit.Record(ctx, look, "ok"); err != nil {
+			return err
+		}
+		out[i].Shown = convertIdentity(attachment.Current())
+	}
+	return nil
+}
+
+func convertIdentity(t watchlist.Traveller) client.ShownIdentity {
+	out := client.ShownIdentity{Names: t.Names, Birth: t.Birth, Nationality: string(t.Nationality)}
+	for _, d := range t.Documents {
+		out.Documents = append(out.Documents, client.TravellerDocument{Number: d.Number, Issuer: string(d.Issuer)})
+	}
+	return out
+}

@@ -1,0 +1,429 @@
+package upkeep
+
+import (
+	"context"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"vigie/api/client"
+	"vigie/api/gen"
+	"vigie/api/internal/access"
+	"vigie/api/internal/offices"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/internal/backend"
+	"vigie/node/account/auth"
+	"vigie/watchlist"
+)
+
+// Handler serves the status and the administration of the cluster.
+type Handler struct {
+	*request.Env
+	Access       *access.Filter
+	Offices      *offices.Directory
+	Cluster      backend.ClusterInfo
+	ClusterAdmin backend.ClusterAdmin
+	Rotation     backend.Rotation
+	Calibrations backend.Calibrations
+	StoredPhotos backend.StoredPhotos
+	AlertCounts  backend.AlertCounter
+	Calendar     backend.Calendar
+	Cases        backend.CaseReader
+	Entries      backend.EntryReader
+	AccountList  backend.AccountLister
+	Statistics   backend.Statistician
+	EdgePosts    backend.EdgePosts
+	Recovery     backend.Losses
+	Thefts       backend.Thefts
+	SessionLife  time.Duration
+	// AccessWarnings says what a reader should know of second factors and keys.
+	AccessWarnings func(reader watchlist.Principal) ([]client.Advice, error)
+
+	searched atomic.Bool // see hasSearched
+	Local    backend.LocalRecords
+}
+
+// GetCluster returns the state of the cluster as this node sees it.
+func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject) (gen.GetClusterResponseObject, error) {
+	origin, err := h.Cluster.Origin()
+	if err != nil {
+		return nil, err
+	}
+	running, err := h.listRunningIncidents()
+	if err != nil {
+		return nil, err
+	}
+	exports, err := h.listRecentExports(request.CallOf(ctx).Caller.Principal)
+	if err != nil {
+		return nil, err
+	}
+	thefts, err := h.listOpenThefts(request.CallOf(ctx))
+	if err != nil {
+		return nil, err
+	}
+	recovery, err := h.listRecoveryTasks(request.CallOf(ctx))
+	if err != nil {
+		return nil, err
+	}
+	flags, err := h.listServiceFlags(request.CallOf(ctx))
+	if err != nil {
+		return nil, err
+	}
+	warnings, err := h.AccessWarnings(request.CallOf(ctx).Caller.Principal)
+	if err != nil {
+		return nil, err
+	}
+	posts, err := h.summarisePosts(request.CallOf(ctx))
+	if err != nil {
+		return nil, err
+	}
+	var alerts client.AlertCounts
+	if c := request.CallOf(ctx); auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+		v, err := h.Access.VisibilityOf(c)
+		if err != nil {
+			return nil, err
+		}
+		alerts = sumCensus(h.AlertCounts.Latest(), origin.Country, v)
+	}
+	stamp := h.Consistency.Stamp()
+	request.CallOf(ctx).SetStamp(stamp)
+	st := h.Cluster.Status()
+	if !auth.Allowed(request.CallOf(ctx).Caller.Principal, auth.WebhooksManage) {
+		st.Webhooks = backend.WebhookFaults{} // A count that moves could tell of a discreet alert.
+	}
+	return gen.GetCluster200JSONResponse{
+		Node: client.Node{
+			Id: string(st.Node.ID), Name: st.Node.Name, Role: client.NodeRole(st.Node.Role),
+			ClusterAddr: st.Node.ClusterAddr, ApiAddr: st.Node.APIAddr,
+		},
+		State: st.State, Leader: string(st.Leader), Term: int64(st.Term),
+		CommitIndex: int64(st.Committed), AppliedIndex: int64(st.Applied), Version: st.Version,
+		Origin: wire.OriginOut(origin),
+		Stamp:  wire.StampOut(stamp), Members: wire.Map(st.Members, memberOut), Gallery: galleryOut(st.Gallery),
+		SecondEncoder: secondOut(st.Second, h.StoredPhotos.Reencoding()),
+		Text:          textOut(st.Text), Divergence: st.Divergence, Clock: st.Clock, Disk: diskOut(st.Disk),
+		Losses:      wire.Map(st.Losses, wire.LossOut),
+		Replication: replicationOut(&st.Replication),
+		Partners:    wire.MapOrNil(st.Partners, wire.PartnerListOut), Incidents: running, Exports: exports, Alerts: alerts, Thefts: thefts,
+		Settings: client.Settings{
+			TargetFpir: st.Settings.TargetFPIR, EndedS: int64(st.Settings.Ended.Seconds()),
+			TracesS: int64(st.Settings.Traces.Seconds()), SessionS: int64(h.SessionLife.Seconds()),
+			AuditS: int64(st.Settings.Audit.Seconds()), Unrecorded: st.Settings.Unrecorded,
+		},
+		Quorum: quorumOut(&st.Quorum), Reader: st.Reader, FaceSearch: faceSearchOut(st.FaceSearch), Home: homeOut(st.Home),
+		Deadlines: deadlinesOut(st.Deadlines), LastBackup: backupOut(st.LastBackup, h.Now()), KeyFilesWarning: st.KeyFilesWarning,
+		WebhooksSetAside: st.Webhooks.SetAside, WebhooksDisabled: st.Webhooks.Disabled, WebhooksFailing: st.Webhooks.Failing,
+		CertificateProblem: h.describeCertificate(request.CallOf(ctx).Caller.Principal),
+		Expiries:           h.listExpiries(request.CallOf(ctx).Caller.Principal), ServiceFlags: flags, RecoveryTasks: recovery,
+		SetupTasks:     wire.MapOrNil(st.SetupTasks, wire.AdviceOut),
+		AccessWarnings: warnings, EdgePosts: posts, AddressProblem: h.describeAddress(),
+		OutdatedPartners: st.OutdatedPartners,
+		RetentionWarning: wire.AdviceOut(watchlist.WarnOfRetention(st.Settings.Ended)),
+	}, nil
+}
+
+// summarisePosts returns, for an administrator, the edge posts that are in trouble.
+func (h *Handler) summarisePosts(c *request.Call) (client.PostSummary, error) {
+	if !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
+		return client.PostSummary{}, nil
+	}
+	posts, err := h.EdgePosts.Survey()
+	return offices.PostSummaryOut(posts), err
+}
+
+// listServiceFlags returns, for an administrator, the services on which somebody must decide.
+func (h *Handler) listServiceFlags(c *request.Call) ([]client.OfficeWarning, error) {
+	if !auth.Allowed(c.Caller.Principal, auth.AccountsManage) {
+		return nil, nil
+	}
+	known, err := h.Offices.Read()
+	if err != nil {
+		return nil, err
+	}
+	return known.ListFlags(), nil
+}
+
+// backupOut returns the zero value for no backup, which the answer leaves out.
+func backupOut(b *backend.LastBackup, now time.Time) client.LastBackup {
+	if b == nil {
+		return client.LastBackup{}
+	}
+	return client.LastBackup{TakenAt: b.Taken.UTC(), AgeS: int64(now.Sub(b.Taken).Abs().Seconds()), Index: int64(b.Index)}
+}
+
+// deadlinesOut returns the zero value, which answers leave out, before the first count.
+func deadlinesOut(d backend.Deadlines) client.Deadlines {
+	if d.At == 0 {
+		return client.Deadlines{}
+	}
+	return client.Deadlines{
+		Ending: d.Ending, EndingSoon: d.Soon, ReviewDue: d.Reviews, ReviewDueSoon: d.ReviewsSoon, Drafts: d.Drafts,
+		ReviewOverdue: d.Overdue, Extended: d.Extended, Extensions: d.Extensions, CountedAt: wire.TimeAt(d.At),
+	}
+}
+
+func quorumOut(q *backend.Quorum) client.Quorum {
+	return client.Quorum{
+		Voters: q.Voters, Answering: q.Answering, Needed: q.Needed,
+		Silent: wire.CastAll[string](q.Silent), Dead: wire.CastAll[string](q.Dead), Advice: q.Advice,
+	}
+}
+
+func diskOut(d backend.DiskStatus) client.Disk {
+	return client.Disk{
+		State: client.DiskState(d.State), Problem: d.Problem, Since: d.Since.UTC(), FreeBytes: d.Free, SizeBytes: d.Size,
+		ReserveBytes: d.Reserve, SyncMs: float32(d.Sync.Seconds() * 1000), Errors: int64(d.Errors),
+	}
+}
+
+func replicationOut(r *backend.Replication) client.Replication {
+	ms := func(d time.Duration) float32 { return float32(d.Seconds() * 1000) }
+	out := client.Replication{
+		Elections: int64(r.Elections), ElectionsWon: int64(r.Won),
+		LeaderChanges: int64(r.LeaderChanges), LeaderlessMs: r.Leaderless.Milliseconds(),
+		Commits: int64(r.Commits), CommitP50Ms: ms(r.CommitP50), CommitP99Ms: ms(r.CommitP99),
+		Applied: int64(r.Applied), ApplyP50Ms: ms(r.ApplyP50), ApplyP99Ms: ms(r.ApplyP99), ApplyLag: int64(r.Lag),
+		Snapshots: int64(r.Snapshots), SnapshotFailures: int64(r.SnapshotFailures), SnapshotsReceived: int64(r.SnapshotsReceived),
+		BlobsWanted: int64(r.BlobsWanted), BlobsFetched: int64(r.BlobsFetched), BlobFetchFailures: int64(r.BlobFetchFailures),
+	}
+	if !r.LeaderSince.IsZero() {
+		out.LeaderSince = r.LeaderSince.UTC()
+	}
+	if !r.SnapshotAt.IsZero() {
+		out.LastSnapshot = client.Snapshot{
+			Index: int64(r.SnapshotIndex), At: r.SnapshotAt.UTC(), TookMs: r.SnapshotTook.Milliseconds(), Bytes: r.SnapshotBytes,
+		}
+	}
+	return out
+}
+
+func secondOut(e *backend.SecondEncoder, progress watchlist.Reencoding) client.SecondEncoder {
+	if e == nil {
+		return client.SecondEncoder{}
+	}
+	return client.SecondEncoder{
+		Recipe: e.Recipe, Model: e.Model, Licence: e.Licence, Use: client.SecondEncoderUse(e.Use), Detector: e.Detector,
+		Calibration: e.Calibration, CalibrationInForce: e.InForce, Cohort: e.Cohort, Gallery: galleryOut(e.Gallery),
+		Reencoding: wire.ReencodingOut(progress),
+	}
+}
+
+func galleryOut(g backend.GalleryStatus) client.Gallery {
+	out := client.Gallery{
+		Kernel: g.Kernel, Model: g.Model, Templates: g.Templates, Rows: g.Rows, Skipped: g.Skipped, Segments: g.Segments,
+		HotBytes: g.HotBytes, AppliedIndex: int64(g.Applied), OldestIndex: int64(g.Oldest),
+	}
+	if f := g.Files; f != nil {
+		out.Files = client.GalleryFiles{
+			Index: int64(f.Index), Saves: int64(f.Saves), Failures: int64(f.Failures), WrittenBytes: int64(f.Bytes),
+		}
+	}
+	return out
+}
+
+func textOut(t backend.TextStatus) client.TextIndex {
+	state := client.TextIndexStateBuilding
+	switch {
+	case t.Ready && t.Building:
+		state = client.TextIndexStateRefreshing
+	case t.Ready:
+		state = client.TextIndexStateReady
+	}
+	return client.TextIndex{
+		State: state, Entries: t.Entries, AppliedIndex: int64(t.Applied), Lag: int64(t.Lag),
+		Deferred: t.Deferred, Done: t.Done, Total: t.Total, Failures: int64(t.Failures),
+	}
+}
+
+func memberOut(m backend.MemberStatus) client.Member {
+	out := client.Member{
+		Id: string(m.ID), Name: m.Name, Role: client.NodeRole(m.Role), Voting: m.Voting, ClusterAddr: m.ClusterAddr, ApiAddr: m.APIAddr,
+		Calibration: m.Calibration, Diverged: m.Diverged, Disk: client.DiskState(m.Disk),
+		Version: m.Version, Reader: m.Reader, FetchedPercent: m.Fetched, Provisional: m.Provisional,
+		ClockDoubt: wire.ClockDoubtOut(m.Clock),
+	}
+	if m.Known {
+		reachable, lag, contact := m.Reachable, int64(m.Lag), m.LastContact.Milliseconds()
+		out.Reachable, out.Lag, out.LastContactMs = &reachable, &lag, &contact
+		if m.ListAge >= 0 {
+			age := m.ListAge.Milliseconds()
+			out.ListAgeMs = &age
+		}
+	}
+	return out
+}
+
+// GetLive answers as long as the process serves.
+func (h *Handler) GetLive(context.Context, gen.GetLiveRequestObject) (gen.GetLiveResponseObject, error) {
+	return gen.GetLive200JSONResponse{Status: client.HealthStatusLive}, nil
+}
+
+// GetReady answers 200 while this node can match.
+func (h *Handler) GetReady(context.Context, gen.GetReadyRequestObject) (gen.GetReadyResponseObject, error) {
+	stamp := h.Consistency.Stamp()
+	if h.Stopping.Load() || stamp.AppliedIndex == 0 {
+		return nil, request.Fail("not_ready")
+	}
+	if err := access.RequireList(h.Local); err != nil {
+		return nil, err
+	}
+	cal := h.Calibrations.Status()
+	current := cal.Used == cal.InForce
+	return gen.GetReady200JSONResponse{
+		Status: client.HealthStatusReady, Connected: &stamp.Connected, Calibration: cal.Used, CalibrationCurrent: &current,
+	}, nil
+}
+
+// faceSearchOut returns the zero value, which answers leave out, until somebody has decided.
+func faceSearchOut(f watchlist.FaceSearch) client.FaceSearch {
+	if f.By == "" {
+		return client.FaceSearch{}
+	}
+	return client.FaceSearch{On: !f.Off, Since: wire.TimeAt(f.At), By: f.By, Reason: f.Reason}
+}
+
+// firstEntries is how many entries are read to find an active one. A longer list is not a new cluster's.
+const firstEntries = 200
+
+// GetFirstSteps returns which of the first day's steps are done. Nothing is stored for it: the answer follows from the accounts, the
+// list and the counts of searches.
+func (h *Handler) GetFirstSteps(ctx context.Context, _ gen.GetFirstStepsRequestObject) (gen.GetFirstStepsResponseObject, error) {
+	users, err := h.AccountList.Users()
+	if err != nil {
+		return nil, err
+	}
+	enabled := 0
+	for i := range users {
+		if !users[i].Disabled {
+			enabled++
+		}
+	}
+	entries, next, err := h.Entries.Entries("", firstEntries, nil)
+	if err != nil {
+		return nil, err
+	}
+	now := h.Now().UnixMilli()
+	isActive := func(e *watchlist.Entry) bool { return e.EffectiveStatus(now) == watchlist.StatusActive }
+	out := gen.GetFirstSteps200JSONResponse{Accounts: enabled > 1, List: next != "" || slices.ContainsFunc(entries, isActive)}
+	if out.List {
+		out.Search, err = h.hasSearched(ctx)
+	}
+	return out, err
+}
+
+// hasSearched reports whether any node has answered a search. Counting asks all nodes, so a yes is remembered.
+func (h *Handler) hasSearched(ctx context.Context) (bool, error) {
+	if h.searched.Load() {
+		return true, nil
+	}
+	tallies, _, err := h.Statistics.Searches(ctx)
+	if slices.ContainsFunc(tallies, func(t watchlist.Tally) bool { return t.Searches > 0 }) {
+		h.searched.Store(true)
+	}
+	return h.searched.Load(), err
+}
+
+func addTally(sum *client.AlertTally, t backend.AlertTally) {
+	sum.Always += t.Always
+	sum.AfterQuestion += t.AfterQuestion
+	sum.WithDocument += t.WithDocument
+	sum.Never += t.Never
+}
+
+// sumCensus adds up the groups that a reader may know of. It returns the zero value before the first count, which an answer leaves out.
+func sumCensus(c backend.AlertCensus, own watchlist.Country, reader access.Visibility) (out client.AlertCounts) {
+	if c.At == 0 {
+		return out
+	}
+	out.CountedAt = wire.TimeAt(c.At)
+	out.FloorOverBudget = c.FloorOverBudget
+	for group, t := range c.Groups {
+		switch {
+		case !reader.SeesAllOf(group.Owner):
+		case group.Owner.Country != own:
+			addTally(&out.Partners, t)
+		case group.Public:
+			addTally(&out.PublicLists, t)
+		default:
+			addTally(&out.Own, t)
+			out.Displaced, out.LastChange = out.Displaced+t.Displaced, max(out.LastChange, t.LastChange)
+			if group.Unchanged {
+				addTally(&out.Unchanged, t)
+			}
+		}
+	}
+	return out
+}
+
+// CountAlerts counts the active entries by when they alert, now.
+func (h *Handler) CountAlerts(ctx context.Context, req gen.CountAlertsRequestObject) (gen.CountAlertsResponseObject, error) {
+	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
+		return nil, err
+	}
+	own, err := h.Cluster.Origin()
+	if err != nil {
+		return nil, err
+	}
+	v, err := h.Access.VisibilityOf(request.CallOf(ctx))
+	if err != nil {
+		return nil, err
+	}
+	census, err := h.AlertCounts.Count(ctx, req.Params.UnchangedSince)
+	return gen.CountAlerts200JSONResponse(sumCensus(census, own.Country, v)), err
+}
+
+// listRecentExports returns the announced exports, newest first. Who oversees the cluster sees all of them, and an
+// administrator of another service sees those of that service.
+func (h *Handler) listRecentExports(who watchlist.Principal) (out []client.ExportNotice, _ error) {
+	seesAll := auth.Allowed(who, auth.IncidentsRead)
+	if !seesAll && !auth.Allowed(who, auth.EntriesExport) {
+		return nil, nil
+	}
+	all, err := h.Cases.Cases()
+	for _, c := range all {
+		if n := c.Export; n != nil && c.KeepUntil() > h.Now().UnixMilli() && (seesAll || h.isOwnExport(n.Authority, who)) {
+			out = append(out, client.ExportNotice{
+				At: wire.TimeAt(c.KnownAt), By: n.By, Authority: n.Authority, Reason: n.Reason, Format: n.Format, Entries: n.Entries,
+				Photos: n.Photos, Encrypted: n.Encrypted,
+			})
+		}
+	}
+	slices.SortStableFunc(out, func(a, b client.ExportNotice) int { return b.At.Compare(a.At) })
+	return out, err
+}
+
+// homeOut returns the zero value, which answers leave out, where this cluster is no edge post.
+func homeOut(h *backend.HomeStatus) client.Home {
+	if h == nil {
+		return client.Home{}
+	}
+	return client.Home{
+		Post: h.Post, Addresses: h.Addresses, Linked: h.Linked, Removed: h.Removed, Unconfirmed: h.Unconfirmed, Outdated: h.Outdated,
+		Supervisors: h.Supervisors, PhotosHeld: h.PhotosHeld, PhotosMissing: h.PhotosMissing,
+	}
+}
+
+// listRunningIncidents returns the incidents of which the data protection authority must still be notified.
+func (h *Handler) listRunningIncidents() ([]client.RunningCase, error) {
+	all, err := h.Cases.Cases()
+	if err != nil {
+		return nil, err
+	}
+	now := h.Now().UnixMilli()
+	var out []client.RunningCase
+	for _, c := range all {
+		if !c.Kind.Request() && c.MetAt == 0 && c.ClosedAt == 0 {
+			out = append(out, client.RunningCase{Id: string(c.ID), Title: c.Title, Due: wire.TimeAt(c.Due), Late: c.Late(now)})
+		}
+	}
+	return out, nil
+}
+
+// isOwnExport reports whether an export was made by the reader's service. The empty name is the service that runs the cluster.
+func (h *Handler) isOwnExport(service string, reader watchlist.Principal) bool {
+	if service == "" {
+		return reader.Authority == ""
+	}
+	return h.Access.SameOwner(watchlist.Origin{Authority: service}, watchlist.Origin{Authority: reader.Authority})
+}
