@@ -84,16 +84,16 @@ bench-cutouts: build bench-encoder demo-faces ## persons found and cues raised b
 
 PLAN_ROWS ?= 100000
 bench-lists: build $(VIGIE_LAST_RELEASE) ## export and reading of 100,000 rows against 10,000; a plan and a restart beside the last release
-	$(GO) test -run '^$$' -bench 'Export|Read' -benchtime 1x -timeout 30m ./benchmarks/listbench
+	$(GO) test -run '^$$' -bench 'Export|Read' -benchtime 1x -timeout 30m ./benchmarks/countrybench
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) \
-	  $(GO) test -v -run '^$$' -bench 'Plan|Restart' -benchtime 1x -timeout 90m ./benchmarks/listbench -plan-rows $(PLAN_ROWS)
+	  $(GO) test -v -run '^$$' -bench 'Plan|Restart' -benchtime 1x -timeout 90m ./benchmarks/countrybench -plan-rows $(PLAN_ROWS)
 
 bench-post: build models $(VIGIE_LAST_RELEASE) ## bytes on an edge post's link: for a listed photo, and idle beside the last release
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) VIGIE_MODELS=$(abspath var/models) \
-	  VIGIE_TESTDATA=$(abspath $(VIGIE_TESTDATA)) $(GO) test -v -run '^$$' -bench . -benchtime 1x -timeout 30m ./benchmarks/postbench
+	  VIGIE_TESTDATA=$(abspath $(VIGIE_TESTDATA)) $(GO) test -v -run '^$$' -bench 'Idle|Photos' -benchtime 1x -timeout 30m ./benchmarks/countrybench
 
 # COUNTRY=Posts, COUNTRY=History or COUNTRY=BusyDay runs one part.
-COUNTRY = .
+COUNTRY = Posts|History|BusyDay|List$$
 bench-country: build ## three voters with 45 edge posts against one; daily work after ten times the history
 	VIGIE_BINARY=$(abspath bin/vigie) $(GO) test -v -run '^$$' -bench '$(COUNTRY)' -benchtime 1x -timeout 120m \
 	  ./benchmarks/countrybench $(BENCH)
@@ -101,7 +101,7 @@ bench-country: build ## three voters with 45 edge posts against one; daily work 
 # Without photos, or with DESK_PHOTOS= on the command line, bench-desk runs on names alone.
 DESK_PHOTOS = $(wildcard $(VIGIE_TESTDATA)/faces)
 # Templates and calibrations are kept until the code that makes them changes.
-DESK_SOURCES = models matcher/face benchmarks/evalfaces benchmarks/desk/faces.go go.mod
+DESK_SOURCES = models matcher/face matcher/eval/evalfaces benchmarks/desk/faces.go go.mod
 DESK_CACHE = var/bench/desk-$(shell git ls-files -z $(DESK_SOURCES) | xargs -0 cat | sha256sum | cut -c1-12)
 bench-desk: build $(if $(DESK_PHOTOS),bench-encoder var/faces) $(VIGIE_LAST_RELEASE) ## travellers at a real node: innocents alerted on, listed persons found, time of a search
 	$(GO) run -trimpath ./benchmarks/cmd/bench -area desk -binary bin/vigie -release $(VIGIE_LAST_RELEASE) \

@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 
 	"vigie/internal/durable"
-	"vigie/models/openvino"
 )
 
 // RecommendedRecipe names the built-in recipe of the second encoder that a new node uses when it is installed.
@@ -66,7 +65,7 @@ func InstallOriginal(r Recipe, from Source, dir string) error {
 	if err != nil {
 		return err
 	}
-	model, err := openvino.Convert(graph, weights)
+	model, err := ConvertOpenVINO(graph, weights)
 	if err != nil {
 		return fmt.Errorf("convert %s: %w", r.Original.Graph.Name, err)
 	}

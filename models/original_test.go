@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"vigie/internal/testkit"
-	"vigie/models/openvino"
 )
 
 // specimenOriginal returns a recipe that is converted from a small network, and the files of that network.
@@ -21,7 +20,7 @@ func specimenOriginal(t *testing.T) (r Recipe, graph, weights []byte) {
 		t.Fatal(err)
 	}
 	weights = make([]byte, 2*141)
-	model, err := openvino.Convert(graph, weights)
+	model, err := ConvertOpenVINO(graph, weights)
 	if err != nil {
 		t.Fatal(err)
 	}

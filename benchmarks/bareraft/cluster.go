@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // size is how many nodes a Cluster has.
@@ -122,7 +122,7 @@ func (c *Cluster) leader(ctx context.Context) (*process, error) {
 				return p, nil
 			}
 		}
-		if err := harness.Await(ctx, tick.C); err != nil {
+		if err := eval.Await(ctx, tick.C); err != nil {
 			return nil, fmt.Errorf("no bare node leads: %w", err)
 		}
 	}

@@ -14,8 +14,7 @@ import (
 	"github.com/hashicorp/raft"
 	wal "github.com/hashicorp/raft-wal"
 
-	"vigie/benchmarks"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // The product's settings of the link profile "lan" (cluster/config.go) and of its
@@ -50,10 +49,10 @@ type Load struct {
 // Result is what a Load found: entries applied and how long each took from Apply
 // until it was applied on the leader.
 type Result struct {
-	Writes  int                `json:"writes"`
-	Failed  int                `json:"failed"`
-	Seconds float64            `json:"seconds"`
-	Latency benchmarks.Latency `json:"latency"`
+	Writes  int          `json:"writes"`
+	Failed  int          `json:"failed"`
+	Seconds float64      `json:"seconds"`
+	Latency eval.Latency `json:"latency"`
 }
 
 // reply is a line that a node writes, one per request, and one with its address
@@ -150,11 +149,11 @@ func (n *node) load(l Load) Result {
 		payload[i] = byte(i * 131)
 	}
 	begin := time.Now()
-	all, failed, _ := harness.TimeCalls(context.Background(), l.Clients, time.Duration(l.Millis)*time.Millisecond, func(_, _ int) error {
+	all, failed, _ := eval.TimeCalls(context.Background(), l.Clients, time.Duration(l.Millis)*time.Millisecond, func(_, _ int) error {
 		return n.raft.Apply(payload, rpcTimeout).Error()
 	})
 	took := time.Since(begin).Seconds()
-	return Result{Writes: len(all), Failed: failed, Seconds: took, Latency: benchmarks.Summarise(all)}
+	return Result{Writes: len(all), Failed: failed, Seconds: took, Latency: eval.Summarise(all)}
 }
 
 func (n *node) close() error {

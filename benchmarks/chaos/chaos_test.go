@@ -7,15 +7,15 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/benchmarks"
 	"vigie/benchmarks/chaos/internal/casework"
-	"vigie/benchmarks/internal/harness"
 	"vigie/internal/testkit"
 )
 
 // TestChaos is the short form: one round of each fault, on real processes.
 func TestChaos(t *testing.T) {
 	testkit.MarkSize(t, testkit.Medium)
-	binary, err := harness.ProvideBinary(t.TempDir())
+	binary, err := benchmarks.ProvideBinary(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}

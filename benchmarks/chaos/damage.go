@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"vigie/benchmarks/chaos/internal/casework"
-	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/store/seal"
+	"vigie/matcher/eval"
 	"vigie/node/audit"
 	"vigie/node/audit/tamper"
 	"vigie/watchlist"
@@ -37,7 +37,7 @@ func damageFile(pattern string) func(context.Context, *run, int) error {
 func (r *run) awaitFiles(ctx context.Context, node int, pattern string) (files []string, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, settleTime)
 	defer cancel()
-	err := harness.Poll(ctx, 100*time.Millisecond, func() (_ bool, err error) {
+	err := eval.Poll(ctx, 100*time.Millisecond, func() (_ bool, err error) {
 		files, err = filepath.Glob(filepath.Join(r.machines[node].dataDir, pattern))
 		return len(files) > 0, err
 	})
@@ -68,7 +68,7 @@ func damageAuditLog(ctx context.Context, r *run, node int) error {
 	waiting, cancel := context.WithTimeout(ctx, settleTime)
 	defer cancel()
 	copied := 0
-	err := harness.Poll(waiting, 200*time.Millisecond, func() (_ bool, err error) {
+	err := eval.Poll(waiting, 200*time.Millisecond, func() (_ bool, err error) {
 		copied, err = countCopiedEvents(r.machines[0].dataDir)
 		return copied > 0, err
 	})
@@ -91,7 +91,7 @@ func damageAuditLog(ctx context.Context, r *run, node int) error {
 	if err := r.restart(ctx, node); err != nil {
 		return err
 	}
-	if err := harness.Poll(waiting, time.Second, func() (bool, error) { return verify() == nil, nil }); err != nil {
+	if err := eval.Poll(waiting, time.Second, func() (bool, error) { return verify() == nil, nil }); err != nil {
 		return fmt.Errorf("waiting for the audit log to be mended: %w", err)
 	}
 	return nil

@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // smallDisk is a file system of its own for a node.
@@ -31,7 +31,7 @@ func newDisk(path string) (d *smallDisk, why string, err error) {
 		err = os.Truncate(d.image, diskSize)
 	}
 	if err == nil {
-		err = harness.RunTool("mkfs.ext4", "-q", "-m", "0", "-E", "root_owner=0:0", d.image)
+		err = eval.RunTool("mkfs.ext4", "-q", "-m", "0", "-E", "root_owner=0:0", d.image)
 	}
 	if err == nil {
 		err = d.mount()
@@ -50,7 +50,7 @@ func newDisk(path string) (d *smallDisk, why string, err error) {
 }
 
 func (d *smallDisk) mount() error {
-	return harness.RunTool("mount", "-t", "ext4", "-o", "loop", d.image, d.path)
+	return eval.RunTool("mount", "-t", "ext4", "-o", "loop", d.image, d.path)
 }
 
 // release unmounts the disk, also while something still uses it.

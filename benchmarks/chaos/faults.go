@@ -13,8 +13,9 @@ import (
 	"syscall"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/store/disk"
+	"vigie/matcher/eval"
 )
 
 // kind is one kind of fault; do makes it, ends it, and has all nodes run again. share is
@@ -71,7 +72,7 @@ func faults() []kind {
 func kill(ctx context.Context, r *run, node int) error {
 	r.traffic.down(node)
 	r.machines[node].kill()
-	if err := harness.Sleep(ctx, time.Duration(r.rnd.IntN(1000))*time.Millisecond); err != nil {
+	if err := eval.Sleep(ctx, time.Duration(r.rnd.IntN(1000))*time.Millisecond); err != nil {
 		return err
 	}
 	return r.restart(ctx, node)
@@ -110,7 +111,7 @@ func (r *run) restart(ctx context.Context, node int) error {
 func diskFull(ctx context.Context, r *run, node int) error { return fill(ctx, r, node) }
 
 func allFull(ctx context.Context, r *run, _ int) error {
-	return fill(ctx, r, harness.ListNodes(r.c)...)
+	return fill(ctx, r, benchmarks.ListNodes(r.c)...)
 }
 
 // fill leaves no space for a while.
@@ -119,7 +120,7 @@ func fill(ctx context.Context, r *run, list ...int) error {
 	for _, i := range list {
 		errs = append(errs, ballast(filepath.Join(r.machines[i].dataDir, "ballast")))
 	}
-	errs = append(errs, harness.Sleep(ctx, time.Second+time.Duration(r.rnd.IntN(1000))*time.Millisecond))
+	errs = append(errs, eval.Sleep(ctx, time.Second+time.Duration(r.rnd.IntN(1000))*time.Millisecond))
 	for _, i := range list {
 		errs = append(errs, os.Remove(filepath.Join(r.machines[i].dataDir, "ballast")))
 	}
@@ -205,7 +206,7 @@ func syncError(ctx context.Context, r *run, node int) error {
 	if err := cmd.Start(); err != nil {
 		return fmt.Errorf("starting strace: %w", err)
 	}
-	err := harness.Sleep(ctx, 1500*time.Millisecond)
+	err := eval.Sleep(ctx, 1500*time.Millisecond)
 	_ = cmd.Process.Signal(os.Interrupt)
 	_ = cmd.Wait() // it ends by the signal
 	if err != nil {
@@ -235,7 +236,7 @@ func (r *run) searches(ctx context.Context, node int) error {
 			r.res.Died++
 			return r.machines[node].restart(ctx) // it says which
 		}
-		if nerr := harness.Sleep(ctx, 50*time.Millisecond); nerr != nil {
+		if nerr := eval.Sleep(ctx, 50*time.Millisecond); nerr != nil {
 			return fmt.Errorf("%s answers no searches (%d): %w", r.machines[node].name, status, errors.Join(err, nerr))
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // The faults of links. Nobody is marked as down: a node that is cut off must answer
@@ -15,7 +15,7 @@ import (
 func cutOff(ctx context.Context, r *run, node int) error {
 	err := r.net.Cut(node)
 	if err == nil {
-		err = harness.Sleep(ctx, time.Second+time.Duration(r.rnd.IntN(3000))*time.Millisecond)
+		err = eval.Sleep(ctx, time.Second+time.Duration(r.rnd.IntN(3000))*time.Millisecond)
 	}
 	return errors.Join(err, r.net.Mend(node))
 }
@@ -26,13 +26,13 @@ func cutOffPowerCut(ctx context.Context, r *run, node int) (err error) {
 	if err := r.net.Cut(node); err != nil {
 		return err
 	}
-	if err := harness.Sleep(ctx, 2*time.Second); err != nil {
+	if err := eval.Sleep(ctx, 2*time.Second); err != nil {
 		return err
 	}
 	if err := powerCut(ctx, r, node); err != nil {
 		return err
 	}
-	return harness.Sleep(ctx, time.Second)
+	return eval.Sleep(ctx, time.Second)
 }
 
 // halfLink lets the leader and another node not reach each other, while both reach the
@@ -47,7 +47,7 @@ func halfLink(ctx context.Context, r *run, node int) error {
 	}
 	err = r.net.Part(leader, node)
 	if err == nil {
-		err = harness.Sleep(ctx, time.Second+time.Duration(r.rnd.IntN(3000))*time.Millisecond)
+		err = eval.Sleep(ctx, time.Second+time.Duration(r.rnd.IntN(3000))*time.Millisecond)
 	}
 	return errors.Join(err, r.net.Join(leader, node))
 }
@@ -56,7 +56,7 @@ func halfLink(ctx context.Context, r *run, node int) error {
 func slowLink(ctx context.Context, r *run, node int) error {
 	err := r.net.Limit(node, 512)
 	if err == nil {
-		err = harness.Sleep(ctx, 3*time.Second)
+		err = eval.Sleep(ctx, 3*time.Second)
 	}
 	return errors.Join(err, r.net.Limit(node, 0))
 }

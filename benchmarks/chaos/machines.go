@@ -6,8 +6,8 @@ import (
 	"net"
 	"path/filepath"
 
+	"vigie/benchmarks"
 	"vigie/benchmarks/chaos/internal/casework"
-	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
 )
 
@@ -27,7 +27,7 @@ func (m machine) getPID() int                       { return m.cluster.PID(m.nod
 func (m machine) isRunning() bool                   { return m.cluster.Running(m.node) }
 
 func (m machine) search(ctx context.Context) (status int, answer []byte, err error) {
-	return harness.Send(ctx, m.cluster, m.node, "POST", "/v1/match", []byte(probe), "")
+	return benchmarks.Send(ctx, m.cluster, m.node, "POST", "/v1/match", []byte(probe), "")
 }
 
 // locateData returns the folder in which clustertest will put the data of a machine.

@@ -7,21 +7,24 @@ import (
 	"os/exec"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 // powerCut takes the power from one node: its disk loses what was not synced.
 func powerCut(ctx context.Context, r *run, node int) error { return r.cut(ctx, node) }
 
 // allPower takes it from all nodes at the same moment, as in one building.
-func allPower(ctx context.Context, r *run, _ int) error { return r.cut(ctx, harness.ListNodes(r.c)...) }
+func allPower(ctx context.Context, r *run, _ int) error {
+	return r.cut(ctx, benchmarks.ListNodes(r.c)...)
+}
 
 func (r *run) cut(ctx context.Context, list ...int) error {
 	for _, i := range list {
 		r.traffic.down(i)
 	}
 	each := func(do func(i int) error) error {
-		return errors.Join(harness.RunEach(len(list), func(n int) error { return do(list[n]) })...)
+		return errors.Join(eval.RunEach(len(list), func(n int) error { return do(list[n]) })...)
 	}
 	if err := each(func(i int) error {
 		err := r.disks[i].cut()
@@ -30,7 +33,7 @@ func (r *run) cut(ctx context.Context, list ...int) error {
 	}); err != nil {
 		return err
 	}
-	if err := harness.Sleep(ctx, time.Duration(r.rnd.IntN(500))*time.Millisecond); err != nil {
+	if err := eval.Sleep(ctx, time.Duration(r.rnd.IntN(500))*time.Millisecond); err != nil {
 		return err
 	}
 	// Together: a node is ready once it hears a leader.
@@ -78,6 +81,6 @@ func pause(ctx context.Context, r *run, node int) error {
 	if err := stopProcess(pid); err != nil {
 		return fmt.Errorf("halting a node: %w", err)
 	}
-	err := harness.Sleep(ctx, 500*time.Millisecond+time.Duration(r.rnd.IntN(1500))*time.Millisecond)
+	err := eval.Sleep(ctx, 500*time.Millisecond+time.Duration(r.rnd.IntN(1500))*time.Millisecond)
 	return errors.Join(err, continueProcess(pid))
 }

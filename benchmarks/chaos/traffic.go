@@ -8,8 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval"
 )
 
 const writers = 2
@@ -60,7 +61,7 @@ func startTraffic(ctx context.Context, c *clustertest.Cluster, machines []machin
 			defer tick.Stop()
 			for ctx.Err() == nil {
 				t.search(ctx, i)
-				_ = harness.Await(ctx, tick.C) // The loop sees that ctx has ended.
+				_ = eval.Await(ctx, tick.C) // The loop sees that ctx has ended.
 			}
 		})
 	}
@@ -74,7 +75,7 @@ const halted = 2 * time.Second
 func (t *traffic) watchHalts(ctx context.Context) {
 	tick := time.NewTicker(halted / 20)
 	defer tick.Stop()
-	for last := time.Now(); harness.Await(ctx, tick.C) == nil; {
+	for last := time.Now(); eval.Await(ctx, tick.C) == nil; {
 		if time.Since(last) > halted {
 			for i := range t.machines {
 				t.mark(i, 0)
@@ -119,12 +120,12 @@ func (t *traffic) alive(node int) int {
 
 // write sends one entry until some node acknowledges it.
 func (t *traffic) write(ctx context.Context, node int, ref string) {
-	e := harness.MakeEntry(ref, nil, "")
+	e := benchmarks.MakeEntry(ref, nil, "")
 	e["case_reference"] = ref
-	body := harness.EncodeJSON(e)
+	body := benchmarks.EncodeJSON(e)
 	for ; ctx.Err() == nil; node++ {
 		t.gate.RLock()
-		status, answer, err := harness.Send(ctx, t.c, node%t.c.Len(), "POST", "/v1/entries", body, ref)
+		status, answer, err := benchmarks.Send(ctx, t.c, node%t.c.Len(), "POST", "/v1/entries", body, ref)
 		t.gate.RUnlock()
 		if err == nil && status == http.StatusCreated {
 			var out struct {
@@ -138,7 +139,7 @@ func (t *traffic) write(ctx context.Context, node int, ref string) {
 			t.mu.Unlock()
 			return
 		}
-		_ = harness.Sleep(ctx, 10*time.Millisecond) // The loop sees that ctx has ended.
+		_ = eval.Sleep(ctx, 10*time.Millisecond) // The loop sees that ctx has ended.
 	}
 }
 
@@ -150,7 +151,7 @@ func (t *traffic) search(ctx context.Context, node int) {
 	}
 	status, answer, err := t.machines[node].search(ctx)
 	if err != nil {
-		_ = harness.Sleep(ctx, halted/10) // until a halt would have been seen
+		_ = eval.Sleep(ctx, halted/10) // until a halt would have been seen
 	}
 	if ctx.Err() != nil || t.alive(node) != before {
 		return
@@ -201,7 +202,7 @@ func stamped(lead []byte) bool {
 
 // list reads all entries of a node's own copy.
 func list(ctx context.Context, c *clustertest.Cluster, node int) ([]entry, error) {
-	items, err := harness.ListEntries(ctx, c, node, "consistency=local&limit=500")
+	items, err := benchmarks.ListEntries(ctx, c, node, "consistency=local&limit=500")
 	var all []entry
 	for _, e := range items {
 		if len(e.Names) > 0 {

@@ -11,9 +11,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/benchmarks"
 	"vigie/benchmarks/bareraft"
 	"vigie/internal/testkit"
+	"vigie/matcher/eval"
 )
 
 // TestMain is one node of bare raft when the test binary is started as one.
@@ -138,8 +138,8 @@ func TestGoalsJudge(t *testing.T) {
 	w := WritePass{Clients: 64, Face: true, Ratio: 0.5}
 	w.PerSecond, w.Latency.P99 = 5000, 20
 	r := &Report{
-		Writes: []WritePass{w, {Clients: 1, Face: true}}, Import: &Import{PerSecond: 30000}, Kills: &Gaps{Gap: benchmarks.Latency{P50: 500, P99: 900}, Lost: 1},
-		Transfers: &Gaps{Gap: benchmarks.Latency{P99: 100}}, Rolling: &Rolling{}, Restarts: []Start{{Millis: 900}}, Joins: []Start{{Millis: 900, TotalMillis: 3100}},
+		Writes: []WritePass{w, {Clients: 1, Face: true}}, Import: &Import{PerSecond: 30000}, Kills: &Gaps{Gap: eval.Latency{P50: 500, P99: 900}, Lost: 1},
+		Transfers: &Gaps{Gap: eval.Latency{P99: 100}}, Rolling: &Rolling{}, Restarts: []Start{{Millis: 900}}, Joins: []Start{{Millis: 900, TotalMillis: 3100}},
 		Idle: []IdleTraffic{{Profile: "satellite", Node: "nonvoter", GBPerMonth: 0.3}, {Profile: "lan", Node: "nonvoter", GBPerMonth: 9}, {Profile: "feed", GBPerMonth: 0.2}},
 	}
 	var missed []string

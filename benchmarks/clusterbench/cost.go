@@ -4,7 +4,7 @@ import (
 	"os"
 	"time"
 
-	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 // CPU is processor time: seconds of a process, or microseconds per write in a Cost.
@@ -15,7 +15,7 @@ type CPU struct {
 
 // cpuOf gives the processor time that a process has used.
 func cpuOf(pid int) (CPU, error) {
-	user, system, err := benchmarks.ProcessTime(pid)
+	user, system, err := eval.ProcessTime(pid)
 	return CPU{User: user.Seconds(), System: system.Seconds()}, err
 }
 

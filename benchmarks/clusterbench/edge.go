@@ -7,8 +7,9 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval"
 )
 
 const (
@@ -32,27 +33,27 @@ func (b *bench) edge(ctx context.Context) (err error) {
 	}
 	defer release()
 	settings := map[string]string{"listen.partners": addrs[0]}
-	home, err := harness.StartCluster(ctx, clustertest.Options{Binary: b.Binary, Nodes: 1, Set: settings})
+	home, err := benchmarks.StartCluster(ctx, clustertest.Options{Binary: b.Binary, Nodes: 1, Set: settings})
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, harness.RemoveCluster(home)) }()
+	defer func() { err = errors.Join(err, benchmarks.RemoveCluster(home)) }()
 	request := map[string]any{"name": "bench", "addresses": addrs}
 	var in struct{ Invitation string }
-	if err := harness.CallPatiently(ctx, home, 0, "POST", "/v1/edge-posts", request, &in); err != nil {
+	if err := benchmarks.CallPatiently(ctx, home, 0, "POST", "/v1/edge-posts", request, &in); err != nil {
 		return err
 	}
-	post, err := harness.StartCluster(ctx, clustertest.Options{Binary: b.Binary, Nodes: 1, Feed: in.Invitation})
+	post, err := benchmarks.StartCluster(ctx, clustertest.Options{Binary: b.Binary, Nodes: 1, Feed: in.Invitation})
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, harness.RemoveCluster(post)) }()
-	if err := harness.Sleep(ctx, 10*time.Second); err != nil { // what a new post has to do is over
+	defer func() { err = errors.Join(err, benchmarks.RemoveCluster(post)) }()
+	if err := eval.Sleep(ctx, 10*time.Second); err != nil { // what a new post has to do is over
 		return err
 	}
 	b.Progress("listening to an edge post, no changes")
 	nodes := []owner{newOwner(home.PID(0), addrs[0]), newOwner(post.PID(0), post.ClusterAddr(0))}
-	idle, err := measureTraffic(nodes, func() error { return harness.Sleep(ctx, max(b.Idle, edgeIdle)) })
+	idle, err := measureTraffic(nodes, func() error { return eval.Sleep(ctx, max(b.Idle, edgeIdle)) })
 	if err != nil {
 		return err
 	}
@@ -81,14 +82,14 @@ func (b *bench) change(ctx context.Context, home, post *clustertest.Cluster) err
 		return err
 	}
 	for _, body := range list {
-		if err := harness.CallPatiently(ctx, home, 0, "POST", "/v1/entries", json.RawMessage(body), nil); err != nil {
+		if err := benchmarks.CallPatiently(ctx, home, 0, "POST", "/v1/entries", json.RawMessage(body), nil); err != nil {
 			return err
 		}
-		if err := harness.Sleep(ctx, changeEvery); err != nil {
+		if err := eval.Sleep(ctx, changeEvery); err != nil {
 			return err
 		}
 	}
-	return harness.Poll(ctx, 100*time.Millisecond, func() (bool, error) {
+	return eval.Poll(ctx, 100*time.Millisecond, func() (bool, error) {
 		st, err := post.Status(ctx, 0)
 		return st.Stamp.Entries == changes, err
 	})

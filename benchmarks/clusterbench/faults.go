@@ -11,19 +11,19 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/chaos"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // Gaps sums up how long nobody could write: per fault the longest time without an
 // acknowledgement of the worst of the clients, one per living node.
 type Gaps struct {
-	Runs int                `json:"runs"`
-	Gap  benchmarks.Latency `json:"write_gap"`
+	Runs int          `json:"runs"`
+	Gap  eval.Latency `json:"write_gap"`
 	// Call is how long the request for it took, of a transfer.
-	Call *benchmarks.Latency `json:"call,omitempty"`
+	Call *eval.Latency `json:"call,omitempty"`
 	// Restart is the time from the start of the killed process until the node said
 	// that it was ready and had a leader.
-	Restart *benchmarks.Latency `json:"restart,omitempty"`
+	Restart *eval.Latency `json:"restart,omitempty"`
 	// Acked counts the acknowledged writes of all runs; Lost, over all nodes, those
 	// that a node did not hold at the end, Wrong those held twice or under another
 	// id.
@@ -79,11 +79,11 @@ func (b *bench) gaps(ctx context.Context, runs int, f fault) (out *Gaps, err err
 			return nil, fmt.Errorf("%s, run %d: %w", f.what, n+1, err)
 		}
 	}
-	out = &Gaps{Runs: runs, Gap: benchmarks.Summarise(seen.gaps), Acked: len(seen.acked)}
+	out = &Gaps{Runs: runs, Gap: eval.Summarise(seen.gaps), Acked: len(seen.acked)}
 	if f.dies {
-		out.Restart = new(benchmarks.Summarise(seen.steps))
+		out.Restart = new(eval.Summarise(seen.steps))
 	} else {
-		out.Call = new(benchmarks.Summarise(seen.steps))
+		out.Call = new(eval.Summarise(seen.steps))
 	}
 	out.Lost, out.Wrong, err = chaos.Lost(ctx, b.c, seen.acked)
 	return out, err
@@ -98,19 +98,19 @@ func (b *bench) once(ctx context.Context, rnd *rand.Rand, f fault, series string
 	if err != nil {
 		return err
 	}
-	w := startWriters(ctx, b.c, slices.DeleteFunc(harness.ListNodes(b.c), func(i int) bool { return f.dies && i == leader }), series)
+	w := startWriters(ctx, b.c, slices.DeleteFunc(benchmarks.ListNodes(b.c), func(i int) bool { return f.dies && i == leader }), series)
 	defer w.stop()
 	begin := time.Now()
 	if err := w.until(ctx, begin); err != nil {
 		return err
 	}
-	if err := harness.Sleep(ctx, quiet+time.Duration(rnd.Int64N(int64(quiet/2)))); err != nil {
+	if err := eval.Sleep(ctx, quiet+time.Duration(rnd.Int64N(int64(quiet/2)))); err != nil {
 		return err
 	}
 	at := time.Now()
 	if f.dies {
 		b.c.Kill9(leader)
-	} else if err := harness.CallPatiently(ctx, b.c, leader, http.MethodPost, "/v1/cluster/transfer", nil, nil); err != nil {
+	} else if err := benchmarks.CallPatiently(ctx, b.c, leader, http.MethodPost, "/v1/cluster/transfer", nil, nil); err != nil {
 		return err
 	}
 	step := time.Since(at)

@@ -3,11 +3,11 @@ package clusterbench
 import (
 	"slices"
 
-	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 // goals judges the report against the goals.
-func goals(r *Report) []benchmarks.Goal {
+func goals(r *Report) []eval.Goal {
 	var rate, ratio, p99, fresh, restart, edge []float64
 	for _, w := range r.Writes {
 		if w.Clients == 64 && w.Face {
@@ -25,11 +25,11 @@ func goals(r *Report) []benchmarks.Goal {
 			edge = append(edge, t.GBPerMonth)
 		}
 	}
-	least := func(what string, want float64, unit string, values []float64) benchmarks.Goal {
-		return benchmarks.Goal{What: what, Want: want, Unit: unit}.Judge(values...)
+	least := func(what string, want float64, unit string, values []float64) eval.Goal {
+		return eval.Goal{What: what, Want: want, Unit: unit}.Judge(values...)
 	}
-	most := func(what string, want float64, unit string, values []float64) benchmarks.Goal {
-		return benchmarks.Goal{What: what, Want: want, AtMost: true, Unit: unit}.Judge(values...)
+	most := func(what string, want float64, unit string, values []float64) eval.Goal {
+		return eval.Goal{What: what, Want: want, AtMost: true, Unit: unit}.Judge(values...)
 	}
 	var imported, killP50, killP99, moveP99, failed, lost []float64
 	if r.Import != nil {
@@ -45,7 +45,7 @@ func goals(r *Report) []benchmarks.Goal {
 	if r.Rolling != nil {
 		failed, lostRolling = []float64{float64(r.Rolling.ReadsFailed)}, []float64{float64(r.Rolling.Lost)}
 	}
-	out := []benchmarks.Goal{
+	out := []eval.Goal{
 		least("durable REST writes per second, 64 clients", 4000, "", rate),
 		least("the same over bare raft with the same payload", 0.4, "x", ratio),
 		most("the same, p99", 50, "ms", p99),

@@ -7,8 +7,9 @@ import (
 	"fmt"
 	"net/netip"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval"
 )
 
 // ErrRights: listening to the wire needs Linux and the right to read packets.
@@ -41,11 +42,11 @@ func (b *bench) idle(ctx context.Context) (err error) {
 	var nodes []owner
 	for _, profile := range profiles {
 		b.Progress("idle nodes, link profile " + profile)
-		c, startErr := harness.StartCluster(ctx, clustertest.Options{Binary: b.Binary, Set: map[string]string{"link.profile": profile}})
+		c, startErr := benchmarks.StartCluster(ctx, clustertest.Options{Binary: b.Binary, Set: map[string]string{"link.profile": profile}})
 		if startErr != nil {
 			return startErr
 		}
-		defer func() { err = errors.Join(err, harness.RemoveCluster(c)) }()
+		defer func() { err = errors.Join(err, benchmarks.RemoveCluster(c)) }()
 		clusters = append(clusters, c)
 		i, err := c.Admit(ctx, "nonvoter")
 		if err != nil {
@@ -61,7 +62,7 @@ func (b *bench) idle(ctx context.Context) (err error) {
 			nodes = append(nodes, newOwner(c.PID(i), c.ClusterAddr(i)))
 		}
 	}
-	if err := harness.Sleep(ctx, b.Idle/10); err != nil { // what a new node has to do is over
+	if err := eval.Sleep(ctx, b.Idle/10); err != nil { // what a new node has to do is over
 		return err
 	}
 	return b.reportIdle(ctx, clusters, nodes)
@@ -76,7 +77,7 @@ func (b *bench) reportIdle(ctx context.Context, clusters []*clustertest.Cluster,
 		}
 	}
 	b.Progress(fmt.Sprintf("listening to idle nodes for %v", b.Idle))
-	heard, err := measureTraffic(nodes, func() error { return harness.Sleep(ctx, b.Idle) })
+	heard, err := measureTraffic(nodes, func() error { return eval.Sleep(ctx, b.Idle) })
 	if err != nil {
 		return err
 	}

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
 )
 
@@ -44,7 +44,7 @@ func newLean(ctx context.Context, c *clustertest.Cluster, node int) (*lean, erro
 
 // create sends an entry and gives the answer's status.
 func (l *lean) create(body []byte) (int, error) {
-	if err := l.conn.SetDeadline(time.Now().Add(harness.Timeout)); err != nil {
+	if err := l.conn.SetDeadline(time.Now().Add(benchmarks.Timeout)); err != nil {
 		return 0, fmt.Errorf("set a deadline: %w", err)
 	}
 	l.buf = append(l.buf[:0], l.head...)

@@ -8,8 +8,9 @@ import (
 	"net/http"
 	"time"
 
-	"vigie/benchmarks/gen"
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/gen"
 )
 
 // Import is a bulk import: requests of batchLines entries with a name and a
@@ -33,7 +34,7 @@ type Start struct {
 }
 
 const (
-	batchLines = harness.ImportLines
+	batchLines = benchmarks.ImportLines
 	importers  = 4
 )
 
@@ -89,7 +90,7 @@ func (b *bench) fill(ctx context.Context) (*target, error) {
 	}
 	b.Progress(fmt.Sprintf("importing %d entries", b.Entries))
 	took, used, err := measureCPU(b.listPIDs(leader), func() error {
-		return harness.RunQueue(importers, len(requests), func(i int) error {
+		return eval.RunQueue(importers, len(requests), func(i int) error {
 			return b.persist(ctx, leader, requests[i], fmt.Sprintf("benchmark-import-%06d", i))
 		})
 	})
@@ -98,7 +99,7 @@ func (b *bench) fill(ctx context.Context) (*target, error) {
 	}
 	cost := divideCost(used[0], used[1:], b.Entries)
 	b.report.Import = &Import{Entries: b.Entries, Seconds: took, PerSecond: float64(b.Entries) / took, Cost: cost}
-	return &target{name: names[b.Entries-1], gallery: b.Entries, body: harness.EncodeJSON(map[string]any{
+	return &target{name: names[b.Entries-1], gallery: b.Entries, body: benchmarks.EncodeJSON(map[string]any{
 		"purpose": "test", "reason": "benchmark", "names": []map[string]any{{"full": names[b.Entries-1]}},
 		"templates": []map[string]any{{"values": templates[b.Entries-1], "model": b.cal.Model()}},
 	})}, nil
@@ -106,10 +107,10 @@ func (b *bench) fill(ctx context.Context) (*target, error) {
 
 // requests makes the requests of an import: an entry for each name and template.
 func (b *bench) requests(names []string, templates [][]float32) [][]byte {
-	entry := func(i int) map[string]any { return harness.MakeEntry(names[i], templates[i], b.cal.Model()) }
+	entry := func(i int) map[string]any { return benchmarks.MakeEntry(names[i], templates[i], b.cal.Model()) }
 	var out [][]byte
 	for at := 0; at < len(names); at += batchLines {
-		out = append(out, harness.EncodeImport(at, len(names), entry))
+		out = append(out, benchmarks.EncodeImport(at, len(names), entry))
 	}
 	return out
 }
@@ -117,7 +118,7 @@ func (b *bench) requests(names []string, templates [][]float32) [][]byte {
 // importFor has the importers send requests over and over, each time for new entries, and
 // gives how many entries they wrote.
 func (b *bench) importFor(ctx context.Context, node int, requests [][]byte, series string, during time.Duration) (int, error) {
-	times, _, err := harness.TimeCalls(ctx, importers, during, func(_, i int) error {
+	times, _, err := eval.TimeCalls(ctx, importers, during, func(_, i int) error {
 		return b.persist(ctx, node, requests[i%(len(requests)-1)], fmt.Sprintf("%s-%06d", series, i)) // the last has fewer lines
 	})
 	return len(times) * batchLines, err
@@ -127,7 +128,7 @@ func (b *bench) importFor(ctx context.Context, node int, requests [][]byte, seri
 // key, as the command line does: on a busy machine the leader may change meanwhile.
 func (b *bench) persist(ctx context.Context, node int, body []byte, key string) error {
 	for ; ; node = (node + 1) % b.c.Len() {
-		status, answer, err := harness.Send(ctx, b.c, node, http.MethodPost, "/v1/imports/bench/entries", body, key)
+		status, answer, err := benchmarks.Send(ctx, b.c, node, http.MethodPost, "/v1/imports/bench/entries", body, key)
 		switch {
 		case ctx.Err() != nil:
 			return ctx.Err()
@@ -172,10 +173,10 @@ func (b *bench) rest(ctx context.Context) error {
 	b.Progress("waiting for the text indexes")
 	ctx, cancel := context.WithTimeout(ctx, 5*settle)
 	defer cancel()
-	question := harness.EncodeJSON(map[string]any{"purpose": "test", "reason": "benchmark", "text": "Derniere"})
-	for _, node := range harness.ListNodes(b.c) {
+	question := benchmarks.EncodeJSON(map[string]any{"purpose": "test", "reason": "benchmark", "text": "Derniere"})
+	for _, node := range benchmarks.ListNodes(b.c) {
 		for {
-			status, answer, err := harness.Send(ctx, b.c, node, http.MethodPost, "/v1/entries/search?consistency=local", question, "")
+			status, answer, err := benchmarks.Send(ctx, b.c, node, http.MethodPost, "/v1/entries/search?consistency=local", question, "")
 			if err == nil && status == http.StatusOK {
 				break
 			}
@@ -196,7 +197,7 @@ func (b *bench) rest(ctx context.Context) error {
 // was taken out the others seal their records anew.
 func (b *bench) calm(ctx context.Context) error {
 	for quiet, end := 0, time.Now().Add(2*time.Minute); quiet < 3 && time.Now().Before(end); quiet++ {
-		_, used, err := measureCPU(otherPIDs(b.c, -1), func() error { return harness.Sleep(ctx, time.Second) })
+		_, used, err := measureCPU(otherPIDs(b.c, -1), func() error { return eval.Sleep(ctx, time.Second) })
 		if err != nil {
 			return err
 		}
@@ -238,12 +239,12 @@ func (b *bench) remove(ctx context.Context, node int) error {
 			Name string `json:"name"`
 		} `json:"members"`
 	}
-	if err := harness.CallPatiently(ctx, b.c, leader, http.MethodGet, "/v1/cluster", nil, &st); err != nil {
+	if err := benchmarks.CallPatiently(ctx, b.c, leader, http.MethodGet, "/v1/cluster", nil, &st); err != nil {
 		return err
 	}
 	for _, m := range st.Members {
 		if m.Name == b.c.Name(node) {
-			err = harness.CallPatiently(ctx, b.c, leader, http.MethodDelete, "/v1/cluster/members/"+m.ID, nil, nil)
+			err = benchmarks.CallPatiently(ctx, b.c, leader, http.MethodDelete, "/v1/cluster/members/"+m.ID, nil, nil)
 		}
 	}
 	b.c.Kill9(node)
@@ -287,12 +288,12 @@ func (b *bench) startUntil(ctx context.Context, node int, t *target) (took time.
 // finds asks one node for the target.
 func (b *bench) finds(ctx context.Context, node int, t *target) bool {
 	var lead struct {
-		Candidates []harness.ListedEntry
+		Candidates []benchmarks.ListedEntry
 		Point      struct {
 			Gallery int `json:"gallery_size"`
 		} `json:"operating_point"`
 	}
-	if err := harness.CallPatiently(ctx, b.c, node, http.MethodPost, "/v1/match", t.body, &lead); err != nil {
+	if err := benchmarks.CallPatiently(ctx, b.c, node, http.MethodPost, "/v1/match", t.body, &lead); err != nil {
 		return false
 	}
 	return lead.Point.Gallery == t.gallery && len(lead.Candidates) > 0 && len(lead.Candidates[0].Names) > 0 && lead.Candidates[0].Names[0].Full == t.name

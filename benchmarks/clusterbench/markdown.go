@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 // Markdown gives the section of the area's page in docs/benchmarks.
@@ -14,7 +15,7 @@ func (r *Report) Markdown() string {
 	var b strings.Builder
 	b.WriteString(r.Machine.Heading("Results", "make bench-cluster"))
 	// The tables below have the other figures.
-	b.WriteString(benchmarks.GoalTable(slices.DeleteFunc(slices.Clone(r.Goals), func(g benchmarks.Goal) bool { return g.Unit != "s" })))
+	b.WriteString(eval.GoalTable(slices.DeleteFunc(slices.Clone(r.Goals), func(g eval.Goal) bool { return g.Unit != "s" })))
 	for _, s := range r.Skipped {
 		fmt.Fprintf(&b, "\n**SKIPPED** %s\n", s)
 	}
@@ -22,7 +23,7 @@ func (r *Report) Markdown() string {
 	r.faultTable(&b)
 	r.writeImport(&b)
 	r.idleTable(&b)
-	b.WriteString(benchmarks.Details + benchmarks.GoalTable(r.Goals))
+	b.WriteString(benchmarks.Details + eval.GoalTable(r.Goals))
 	r.writeStarts(&b)
 	if len(r.Profile) > 0 {
 		b.WriteString("\nWhere the processor time of a node goes while 64 clients write to the leader (entries with templates), sampled by perf, kernel included. A stack counts where the first of the rules of `benchmarks/clusterbench/profile.go` finds a function of it, so that syncs and TLS count as such wherever they are called from. Left, allocation counts apart, as it does with garbage collection; right, with whoever allocates:\n")

@@ -14,7 +14,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/benchmarks/gen"
+	"vigie/matcher/eval/gen"
 )
 
 // Share is how much of one node's processor time went where.

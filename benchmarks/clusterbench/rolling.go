@@ -9,8 +9,8 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/chaos"
-	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval"
 )
 
 // Rolling is what clients saw while all nodes were restarted, one after the other,
@@ -20,17 +20,17 @@ type Rolling struct {
 	// Reads are searches by name, of a client per node every readEvery. Moved counts
 	// those that another node than the client's own answered, Failed those that no
 	// node did.
-	Reads       int                `json:"reads"`
-	ReadsMoved  int                `json:"reads_moved"`
-	ReadsFailed int                `json:"reads_failed"`
-	ReadLatency benchmarks.Latency `json:"read_latency"`
-	Acked       int                `json:"acked"`
-	Lost        int                `json:"acked_lost"`
-	Wrong       int                `json:"wrong"`
+	Reads       int          `json:"reads"`
+	ReadsMoved  int          `json:"reads_moved"`
+	ReadsFailed int          `json:"reads_failed"`
+	ReadLatency eval.Latency `json:"read_latency"`
+	Acked       int          `json:"acked"`
+	Lost        int          `json:"acked_lost"`
+	Wrong       int          `json:"wrong"`
 	// Gaps are, per restart, the longest time without an acknowledgement of one of
 	// the writers; Down is how long a restart took.
-	Gaps benchmarks.Latency `json:"write_gap"`
-	Down benchmarks.Latency `json:"down"`
+	Gaps eval.Latency `json:"write_gap"`
+	Down eval.Latency `json:"down"`
 }
 
 // readEvery is the pause between two searches of one client.
@@ -38,7 +38,7 @@ const readEvery = 10 * time.Millisecond
 
 // rolling restarts every node under load.
 func (b *bench) rolling(ctx context.Context) error {
-	w := startWriters(ctx, b.c, harness.ListNodes(b.c), "ROLL")
+	w := startWriters(ctx, b.c, benchmarks.ListNodes(b.c), "ROLL")
 	defer w.stop()
 	r := startReaders(ctx, b.c)
 	defer r.stop()
@@ -66,8 +66,8 @@ func (b *bench) rolling(ctx context.Context) error {
 	}
 	w.stop()
 	r.stop()
-	out.Reads, out.ReadsMoved, out.ReadsFailed, out.ReadLatency = len(r.times), r.moved, r.failed, benchmarks.Summarise(r.times)
-	out.Gaps, out.Down, out.Acked = benchmarks.Summarise(gaps), benchmarks.Summarise(down), len(w.acked)
+	out.Reads, out.ReadsMoved, out.ReadsFailed, out.ReadLatency = len(r.times), r.moved, r.failed, eval.Summarise(r.times)
+	out.Gaps, out.Down, out.Acked = eval.Summarise(gaps), eval.Summarise(down), len(w.acked)
 	if _, err := b.c.Converge(ctx, 1); err != nil {
 		return err
 	}
@@ -93,7 +93,7 @@ func startReaders(ctx context.Context, c *clustertest.Cluster) *readers {
 	r := &readers{c: c, quit: quit}
 	for i := range c.Len() {
 		r.wg.Go(func() {
-			for harness.Sleep(ctx, readEvery) == nil {
+			for eval.Sleep(ctx, readEvery) == nil {
 				r.read(ctx, i)
 			}
 		})
@@ -106,7 +106,7 @@ func (r *readers) read(ctx context.Context, own int) {
 	begin := time.Now()
 	body := []byte(`{"purpose":"test","reason":"benchmark","names":[{"full":"Specimen Nobody"}]}`)
 	for k := range r.c.Len() {
-		status, _, err := harness.Send(ctx, r.c, (own+k)%r.c.Len(), http.MethodPost, "/v1/match", body, "")
+		status, _, err := benchmarks.Send(ctx, r.c, (own+k)%r.c.Len(), http.MethodPost, "/v1/match", body, "")
 		if ctx.Err() != nil {
 			return
 		}

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval"
 	"vigie/models"
 )
 
@@ -40,8 +40,8 @@ type Options struct {
 
 // Report is the content of cluster.json.
 type Report struct {
-	Machine benchmarks.Machine `json:"machine"`
-	Goals   []benchmarks.Goal  `json:"goals"`
+	Machine eval.Machine `json:"machine"`
+	Goals   []eval.Goal  `json:"goals"`
 	// PayloadBytes is the size of an entry of the writes in the raft log; the bare
 	// raft writes as many. PlainBytes is that of one without a template.
 	PayloadBytes int           `json:"payload_bytes"`
@@ -81,7 +81,7 @@ func Run(ctx context.Context, opt Options) (*Report, error) {
 		return nil, fmt.Errorf("read the calibration: %w", err)
 	}
 	begin := time.Now()
-	b := &bench{Options: opt, cal: cal, report: &Report{Machine: benchmarks.ThisMachine(begin)}}
+	b := &bench{Options: opt, cal: cal, report: &Report{Machine: eval.ThisMachine(begin)}}
 	for _, step := range []struct {
 		name string
 		run  func(context.Context) error
@@ -103,7 +103,7 @@ func Run(ctx context.Context, opt Options) (*Report, error) {
 		}
 	}
 	b.report.Goals = goals(b.report)
-	b.report.LoadAfter = benchmarks.ThisMachine(time.Now()).LoadAvg
+	b.report.LoadAfter = eval.ThisMachine(time.Now()).LoadAvg
 	b.report.Seconds = time.Since(begin).Seconds()
 	return b.report, nil
 }
@@ -111,11 +111,11 @@ func Run(ctx context.Context, opt Options) (*Report, error) {
 // on runs a step on three new nodes.
 func (b *bench) on(step func(context.Context) error) func(context.Context) error {
 	return func(ctx context.Context) (err error) {
-		b.c, err = harness.StartCluster(ctx, clustertest.Options{Binary: b.Binary})
+		b.c, err = benchmarks.StartCluster(ctx, clustertest.Options{Binary: b.Binary})
 		if err != nil {
 			return err
 		}
-		defer func() { err = errors.Join(err, harness.RemoveCluster(b.c)) }()
+		defer func() { err = errors.Join(err, benchmarks.RemoveCluster(b.c)) }()
 		return step(ctx)
 	}
 }

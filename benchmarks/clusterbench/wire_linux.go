@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // wire counts the TCP packets on the loopback by their two ports.
@@ -59,7 +59,7 @@ func listen(own []owner) (*wire, error) {
 	}
 	w.wg.Go(func() { w.read(ctx) })
 	// This keeps track of which process holds which port.
-	w.wg.Go(func() { w.fail(harness.Poll(ctx, lookEvery, func() (bool, error) { return false, w.sockets() })) })
+	w.wg.Go(func() { w.fail(eval.Poll(ctx, lookEvery, func() (bool, error) { return false, w.sockets() })) })
 	return w, nil
 }
 

@@ -9,8 +9,9 @@ import (
 	"sync"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval"
 )
 
 // span is one acknowledged write.
@@ -49,10 +50,10 @@ func startWriters(ctx context.Context, c *clustertest.Cluster, nodes []int, seri
 
 // write sends one entry until it is acknowledged.
 func (w *writers) write(ctx context.Context, i, node int, name string) {
-	body := harness.EncodeJSON(harness.MakeEntry(name, nil, ""))
+	body := benchmarks.EncodeJSON(benchmarks.MakeEntry(name, nil, ""))
 	begin := time.Now()
 	for ; ctx.Err() == nil; node = (node + 1) % w.c.Len() {
-		status, answer, err := harness.Send(ctx, w.c, node, http.MethodPost, "/v1/entries", body, name)
+		status, answer, err := benchmarks.Send(ctx, w.c, node, http.MethodPost, "/v1/entries", body, name)
 		if err == nil && status == http.StatusCreated {
 			var out struct {
 				ID string `json:"id"`
@@ -64,14 +65,14 @@ func (w *writers) write(ctx context.Context, i, node int, name string) {
 			w.mu.Unlock()
 			return
 		}
-		_ = harness.Sleep(ctx, pause) // The loop sees that ctx has ended.
+		_ = eval.Sleep(ctx, pause) // The loop sees that ctx has ended.
 	}
 }
 
 // until waits until every writer has had a write acknowledged that it began after
 // an instant.
 func (w *writers) until(ctx context.Context, after time.Time) error {
-	err := harness.Poll(ctx, pause, func() (bool, error) {
+	err := eval.Poll(ctx, pause, func() (bool, error) {
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		return !slices.ContainsFunc(w.spans, func(s []span) bool { return len(s) == 0 || !s[len(s)-1].begin.After(after) }), nil

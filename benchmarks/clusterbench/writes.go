@@ -12,11 +12,11 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/bareraft"
-	"vigie/benchmarks/gen"
-	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/fsm"
 	"vigie/cluster/store/seal"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/gen"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -35,11 +35,11 @@ type WritePass struct {
 
 // Rate is what some clients achieved.
 type Rate struct {
-	Seconds   float64            `json:"seconds"`
-	PerSecond float64            `json:"writes_per_second"`
-	Failed    int                `json:"failed"`
-	Latency   benchmarks.Latency `json:"latency"`
-	Cost      Cost               `json:"cpu_us_per_write"`
+	Seconds   float64      `json:"seconds"`
+	PerSecond float64      `json:"writes_per_second"`
+	Failed    int          `json:"failed"`
+	Latency   eval.Latency `json:"latency"`
+	Cost      Cost         `json:"cpu_us_per_write"`
 }
 
 // load is one line of the writes' table.
@@ -148,7 +148,7 @@ func (b *bench) ours(ctx context.Context, l load, seed uint64) (Rate, error) {
 		return Rate{}, err
 	}
 	rate, cost := float64(len(times))/seconds, divideCost(used[0], used[1:], len(times))
-	return Rate{Seconds: seconds, PerSecond: rate, Failed: failed, Latency: benchmarks.Summarise(times), Cost: cost}, nil
+	return Rate{Seconds: seconds, PerSecond: rate, Failed: failed, Latency: eval.Summarise(times), Cost: cost}, nil
 }
 
 // entries makes requests for made-up entries.
@@ -163,7 +163,7 @@ func (b *bench) entries(seed uint64, n int, face bool) ([][]byte, error) {
 	}
 	out := make([][]byte, n)
 	for i := range out {
-		out[i] = harness.EncodeJSON(harness.MakeEntry(names[i], templates[i], b.cal.Model()))
+		out[i] = benchmarks.EncodeJSON(benchmarks.MakeEntry(names[i], templates[i], b.cal.Model()))
 	}
 	return out, nil
 }
@@ -178,10 +178,10 @@ func (b *bench) hammer(ctx context.Context, node, clients int, list [][]byte, du
 		}
 		defer func() { err = errors.Join(err, conns[i].conn.Close()) }()
 	}
-	times, fails, last := harness.TimeCalls(ctx, clients, during, func(client, n int) error {
+	times, fails, last := eval.TimeCalls(ctx, clients, during, func(client, n int) error {
 		status, err := conns[client].create(list[n%len(list)])
 		if err != nil {
-			return errors.Join(harness.ErrConnectionLost, err)
+			return errors.Join(eval.ErrConnectionLost, err)
 		}
 		if status != http.StatusCreated {
 			return fmt.Errorf("status %d", status)
@@ -220,7 +220,7 @@ func (b *bench) bare(ctx context.Context, c *bareraft.Cluster, clients, size int
 // otherPIDs are the processes of the running nodes but one.
 func otherPIDs(c *clustertest.Cluster, but int) []int {
 	var out []int
-	for _, i := range harness.ListNodes(c) {
+	for _, i := range benchmarks.ListNodes(c) {
 		if i != but && c.Running(i) {
 			out = append(out, c.PID(i))
 		}
@@ -228,7 +228,7 @@ func otherPIDs(c *clustertest.Cluster, but int) []int {
 	return out
 }
 
-// stored is the entry of harness.MakeEntry as it stands in a command.
+// stored is the entry of benchmarks.MakeEntry as it stands in a command.
 func stored(name string, template []float32, model string) watchlist.Entry {
 	now := time.Now()
 	e := watchlist.Entry{
@@ -237,8 +237,8 @@ func stored(name string, template []float32, model string) watchlist.Entry {
 		Category: watchlist.CategorySmuggler, Action: watchlist.ActionLocate, Status: watchlist.StatusActive, Specimen: true,
 		Names:      []watchlist.Name{{Kind: watchlist.NamePrimary, Full: name}},
 		LegalBasis: "specimen", Offence: "specimen", CaseReference: "BENCH",
-		Issued: now.UnixMilli(), ReviewBy: now.AddDate(harness.ReviewAfter, 0, 0).UnixMilli(),
-		ExpiresAt: now.AddDate(harness.ExpireAfter, 0, 0).UnixMilli(),
+		Issued: now.UnixMilli(), ReviewBy: now.AddDate(benchmarks.ReviewAfter, 0, 0).UnixMilli(),
+		ExpiresAt: now.AddDate(benchmarks.ExpireAfter, 0, 0).UnixMilli(),
 	}
 	if template != nil {
 		e.Faces = []watchlist.Face{{ID: "0192f0c1-0000-7000-8000-000000000000", Template: watchlist.EncodeTemplate(template), Model: model}}

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval"
 	"vigie/models"
 )
 
@@ -37,22 +37,22 @@ type Options struct {
 
 // Writes is the rate of single durable writes with a number of clients.
 type Writes struct {
-	Clients   int                `json:"clients"`
-	Seconds   float64            `json:"seconds"`
-	PerSecond float64            `json:"writes_per_second"`
-	Failed    int                `json:"failed"`
-	LastError string             `json:"last_error,omitempty"`
-	Latency   benchmarks.Latency `json:"latency"`
+	Clients   int          `json:"clients"`
+	Seconds   float64      `json:"seconds"`
+	PerSecond float64      `json:"writes_per_second"`
+	Failed    int          `json:"failed"`
+	LastError string       `json:"last_error,omitempty"`
+	Latency   eval.Latency `json:"latency"`
 }
 
 // Query is one kind of match query at one list size.
 type Query struct {
-	What    string             `json:"what"`
-	Entries int                `json:"entries"`
-	Gallery int                `json:"gallery"`
-	Latency benchmarks.Latency `json:"latency"`
+	What    string       `json:"what"`
+	Entries int          `json:"entries"`
+	Gallery int          `json:"gallery"`
+	Latency eval.Latency `json:"latency"`
 	// Node is the node's own time, the sum of the stages it states.
-	Node benchmarks.Latency `json:"node_latency"`
+	Node eval.Latency `json:"node_latency"`
 	// Stages is the p50 of each stage, milliseconds.
 	Stages map[string]float64 `json:"stages_p50_ms"`
 	// Found is the share of queries whose person came first.
@@ -72,19 +72,19 @@ type Import struct {
 // FaceSearch is the gallery alone, top 10 over all templates, no threshold and
 // at the product's operating point.
 type FaceSearch struct {
-	Templates int                `json:"templates"`
-	BuildMS   float64            `json:"build_ms"`
-	Top10     benchmarks.Latency `json:"top10"`
-	AtPoint   benchmarks.Latency `json:"at_operating_point"`
-	Threshold float64            `json:"threshold"`
+	Templates int          `json:"templates"`
+	BuildMS   float64      `json:"build_ms"`
+	Top10     eval.Latency `json:"top10"`
+	AtPoint   eval.Latency `json:"at_operating_point"`
+	Threshold float64      `json:"threshold"`
 }
 
 // Report is the content of core.json.
 type Report struct {
-	Machine benchmarks.Machine `json:"machine"`
-	Writes  []Writes           `json:"writes"`
-	Imports []Import           `json:"imports"`
-	Names   []Query            `json:"names"`
+	Machine eval.Machine `json:"machine"`
+	Writes  []Writes     `json:"writes"`
+	Imports []Import     `json:"imports"`
+	Names   []Query      `json:"names"`
 	// Photos are the queries of all passes, PhotoPasses each pass alone.
 	Photos      []Query     `json:"photos"`
 	PhotoPasses []PhotoPass `json:"photo_passes"`
@@ -93,15 +93,15 @@ type Report struct {
 	// list after photos, 0 when the system doesn't tell.
 	WorkersMB float64 `json:"two_workers_rss_mb"`
 	// RecommendedMB is the same with the recommended models.
-	RecommendedMB float64           `json:"recommended_rss_mb"`
-	Goals         []benchmarks.Goal `json:"photo_goals"`
-	Faces         []FaceSearch      `json:"face_search"`
+	RecommendedMB float64      `json:"recommended_rss_mb"`
+	Goals         []eval.Goal  `json:"photo_goals"`
+	Faces         []FaceSearch `json:"face_search"`
 }
 
 // Run measures everything. It takes some minutes, needs the binary, and leaves
 // nothing behind.
 func Run(ctx context.Context, opt Options) (*Report, error) {
-	r := &Report{Machine: benchmarks.ThisMachine(time.Now())}
+	r := &Report{Machine: eval.ThisMachine(time.Now())}
 	faces, err := faceSearch(ctx, opt)
 	if err != nil {
 		return nil, fmt.Errorf("face search: %w", err)
@@ -127,7 +127,7 @@ func Run(ctx context.Context, opt Options) (*Report, error) {
 
 // RunRecommended measures only the portrait and the memory with the recommended models.
 func RunRecommended(ctx context.Context, opt Options) (*Report, error) {
-	r := &Report{Machine: benchmarks.ThisMachine(time.Now())}
+	r := &Report{Machine: eval.ThisMachine(time.Now())}
 	b := &bench{Options: opt, report: r}
 	err := b.measurePair(ctx)
 	r.Goals = judgeRecommended(r, r.passes(0))
@@ -148,7 +148,7 @@ type bench struct {
 // two face workers.
 func (b *bench) onFreshCluster(ctx context.Context, nodes int, phase func(context.Context) error) error {
 	var err error
-	b.cluster, err = harness.StartCluster(ctx, clustertest.Options{
+	b.cluster, err = benchmarks.StartCluster(ctx, clustertest.Options{
 		Binary: b.Binary, Nodes: nodes, Faces: nodes == 1, Workers: 2, ModelsDir: b.ModelsDir,
 		Set: map[string]string{"faces.second.recipe": b.recipe}, Progress: b.Progress,
 	})
@@ -156,7 +156,7 @@ func (b *bench) onFreshCluster(ctx context.Context, nodes int, phase func(contex
 		return err
 	}
 	b.entries = 0
-	return errors.Join(phase(ctx), harness.RemoveCluster(b.cluster))
+	return errors.Join(phase(ctx), benchmarks.RemoveCluster(b.cluster))
 }
 
 // singleWrites measures writes one by one.

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"testing"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 	"vigie/matcher/face"
 	"vigie/matcher/face/onnx"
 	"vigie/matcher/face/onnx/onnxtest"
@@ -54,7 +54,7 @@ func runEncoder(b *testing.B, file string, workers int) {
 	must(b, err)
 	defer engine.Close()
 	portrait := watchlist.Photo{Bytes: readPortrait(b, 1)}
-	must(b, harness.RunQueue(workers, 12, func(int) error {
+	must(b, eval.RunQueue(workers, 12, func(int) error {
 		_, _, err := engine.Extract(b.Context(), portrait)
 		return err
 	}))

@@ -6,9 +6,9 @@ import (
 	"iter"
 	"time"
 
-	"vigie/benchmarks"
-	"vigie/benchmarks/gen"
 	"vigie/index/face"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/gen"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -64,7 +64,7 @@ func oneGallery(ctx context.Context, cal *models.Calibration, n int) (FaceSearch
 			*q.into = append(*q.into, time.Since(t))
 		}
 	}
-	f.Top10, f.AtPoint = benchmarks.Summarise(top), benchmarks.Summarise(point)
+	f.Top10, f.AtPoint = eval.Summarise(top), eval.Summarise(point)
 	return f, nil
 }
 

@@ -1,18 +1,18 @@
 package core
 
-import "vigie/benchmarks"
+import "vigie/matcher/eval"
 
 // goals judges the path from photo to answer: at a gallery of 100,000, over
 // HTTPS, warm.
-func goals(r *Report) []benchmarks.Goal {
+func goals(r *Report) []eval.Goal {
 	p50 := func(p PhotoPass) float64 { return p.Latency.P50 }
 	ratio := func(p PhotoPass) float64 { return p.Ratio }
 	portrait, large := r.passes(0), r.passes(1)
-	most := func(what string, want float64, unit string, values []float64) benchmarks.Goal {
-		return benchmarks.Goal{What: what, Want: want, AtMost: true, Unit: unit}.Judge(values...)
+	most := func(what string, want float64, unit string, values []float64) eval.Goal {
+		return eval.Goal{What: what, Want: want, AtMost: true, Unit: unit}.Judge(values...)
 	}
-	least := func(what string, want float64, values []float64) benchmarks.Goal {
-		return benchmarks.Goal{What: what, Want: want, Unit: "x"}.Judge(values...)
+	least := func(what string, want float64, values []float64) eval.Goal {
+		return eval.Goal{What: what, Want: want, Unit: "x"}.Judge(values...)
 	}
 	var scaling, memory []float64
 	for _, rate := range r.Rates {
@@ -21,7 +21,7 @@ func goals(r *Report) []benchmarks.Goal {
 	if r.WorkersMB > 0 {
 		memory = []float64{r.WorkersMB}
 	}
-	return append([]benchmarks.Goal{
+	return append([]eval.Goal{
 		most("512 px portrait to answer, p50", 60, "ms", each(portrait, p50)),
 		most("512 px portrait to answer, p99", 110, "ms", each(portrait, func(p PhotoPass) float64 { return p.Latency.P99 })),
 		most("512 px portrait to answer over go-face alone on the same file, by p50", 0.7, "x", each(portrait, ratio)),
@@ -33,14 +33,14 @@ func goals(r *Report) []benchmarks.Goal {
 }
 
 // judgeRecommended judges time and memory with the recommended models.
-func judgeRecommended(r *Report, passes []PhotoPass) []benchmarks.Goal {
+func judgeRecommended(r *Report, passes []PhotoPass) []eval.Goal {
 	var megabytes []float64
 	if r.RecommendedMB > 0 {
 		megabytes = []float64{r.RecommendedMB}
 	}
-	speed := benchmarks.Goal{What: "recommended models: 512 px portrait to answer over go-face alone", Want: 0.7, AtMost: true, Unit: "x"}
-	memory := benchmarks.Goal{What: "recommended models: memory in RAM, after photos", Want: 350, AtMost: true, Unit: "MB"}
-	return []benchmarks.Goal{speed.Judge(each(passes, func(p PhotoPass) float64 { return p.Ratio })...), memory.Judge(megabytes...)}
+	speed := eval.Goal{What: "recommended models: 512 px portrait to answer over go-face alone", Want: 0.7, AtMost: true, Unit: "x"}
+	memory := eval.Goal{What: "recommended models: memory in RAM, after photos", Want: 350, AtMost: true, Unit: "MB"}
+	return []eval.Goal{speed.Judge(each(passes, func(p PhotoPass) float64 { return p.Ratio })...), memory.Judge(megabytes...)}
 }
 
 // passes gives the passes of the i-th picture.

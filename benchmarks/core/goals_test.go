@@ -5,15 +5,16 @@ import (
 	"testing"
 
 	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 func TestGoals(t *testing.T) {
 	r := &Report{
 		Photos: []Query{{What: "small"}, {What: "large"}, {What: "pair"}},
 		PhotoPasses: []PhotoPass{
-			{What: "small", Latency: benchmarks.Latency{P50: 40, P99: 120}, Ratio: 0.6},
+			{What: "small", Latency: eval.Latency{P50: 40, P99: 120}, Ratio: 0.6},
 			{What: "pair", Ratio: 0.8},
-			{What: "large", Latency: benchmarks.Latency{P50: 130, P99: 140}, Ratio: 0.1},
+			{What: "large", Latency: eval.Latency{P50: 130, P99: 140}, Ratio: 0.1},
 		},
 		RecommendedMB: 340,
 		Rates:         []Rate{{OneCore: 10, TwoCores: 18, Ratio: 1.8}},

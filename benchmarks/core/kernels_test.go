@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 	"vigie/models"
 )
 
@@ -34,7 +34,7 @@ func compareKernels(b *testing.B, recipe string) {
 	}
 	for _, n := range nodes {
 		must(b, n.fill(b.Context(), *listSize))
-		must(b, harness.AwaitTextIndex(b.Context(), n.cluster))
+		must(b, benchmarks.AwaitTextIndex(b.Context(), n.cluster))
 		awaitIdle(b, n.cluster.PID(0))
 	}
 	// An administrator's answers are not padded. The nodes take turns, so that a changing load weighs on all.
@@ -46,7 +46,7 @@ func compareKernels(b *testing.B, recipe string) {
 			times[name] = append(times[name], took)
 		}
 	}
-	findMedian := func(name string) float64 { return benchmarks.Summarise(times[name]).P50 }
+	findMedian := func(name string) float64 { return eval.Summarise(times[name]).P50 }
 	b.ReportMetric(findMedian("best"), "ms-best")
 	for _, pair := range [][2]string{{"v2", "best"}, {"avx2", "best"}, {"best", "best-released"}, {"avx2", "avx2-released"}} {
 		b.ReportMetric(findMedian(pair[0])/findMedian(pair[1]), pair[0]+"/"+pair[1])

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/benchmarks"
-	"vigie/benchmarks/gen"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/gen"
 )
 
 // photosInFlight is how many searches the gate sends at once.
@@ -92,9 +92,9 @@ func measureOfficer(b *testing.B, n *measuredNode, searches int) {
 	busy := n.timeOfficer(b, searches)
 	g.stop()
 	for kind := range idle.took {
-		p95 := benchmarks.Summarise(busy.took[kind]).P95
+		p95 := eval.Summarise(busy.took[kind]).P95
 		b.ReportMetric(p95, "ms-"+kind)
-		b.ReportMetric(p95/benchmarks.Summarise(idle.took[kind]).P95, "ratio-"+kind)
+		b.ReportMetric(p95/eval.Summarise(idle.took[kind]).P95, "ratio-"+kind)
 	}
 	b.ReportMetric(float64(idle.refused+busy.refused+g.refused.Load()), "refused")
 	b.ReportMetric(idle.megabytes, "MB-idle")

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 // Markdown gives the section of the area's page in docs/benchmarks.
@@ -51,8 +52,8 @@ func (r *Report) photoTables(b *strings.Builder) {
 	if len(r.PhotoPasses) == 0 {
 		return
 	}
-	others := slices.DeleteFunc(slices.Clone(r.Goals), func(g benchmarks.Goal) bool { return g.Unit == "ms" })
-	b.WriteString("\n" + benchmarks.GoalTable(others))
+	others := slices.DeleteFunc(slices.Clone(r.Goals), func(g eval.Goal) bool { return g.Unit == "ms" })
+	b.WriteString("\n" + eval.GoalTable(others))
 	if len(r.Rates) == 0 {
 		return
 	}

@@ -18,8 +18,8 @@ import (
 	"golang.org/x/sys/cpu"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval"
 	"vigie/matcher/face/dlib"
 	"vigie/matcher/ocr/ocrtest"
 	"vigie/models"
@@ -52,7 +52,7 @@ func BenchmarkNode(b *testing.B) {
 	}
 	must(b, imports.Wait())
 	for _, n := range nodes {
-		must(b, harness.AwaitTextIndex(b.Context(), n.cluster))
+		must(b, benchmarks.AwaitTextIndex(b.Context(), n.cluster))
 		awaitIdle(b, n.cluster.PID(0))
 	}
 	b.Run("Zone", func(b *testing.B) { measureZones(b, nodes) })
@@ -89,15 +89,15 @@ func startNodeOn(b *testing.B, binary, second string, env []string) *measuredNod
 		n.model = recipe.CompositeModel()
 	}
 	var err error
-	n.cluster, err = harness.StartCluster(b.Context(), clustertest.Options{
+	n.cluster, err = benchmarks.StartCluster(b.Context(), clustertest.Options{
 		Binary: binary, Nodes: 1, Faces: true, Workers: runtime.NumCPU(), ModelsDir: opt.ModelsDir, Env: env,
 		Set: map[string]string{"faces.second.recipe": second},
 	})
 	must(b, err)
-	b.Cleanup(func() { must(b, harness.RemoveCluster(n.cluster)) })
+	b.Cleanup(func() { must(b, benchmarks.RemoveCluster(n.cluster)) })
 	for label, key := range map[string]*string{"gate": &n.gate, "desk": &n.officer} {
 		var made struct{ Secret string }
-		must(b, harness.Call(b.Context(), n.cluster, 0, "POST", "/v1/keys", map[string]any{"label": label, "role": "officer"}, &made))
+		must(b, benchmarks.Call(b.Context(), n.cluster, 0, "POST", "/v1/keys", map[string]any{"label": label, "role": "officer"}, &made))
 		*key = made.Secret
 	}
 	photos, err := n.pictures()
@@ -108,7 +108,7 @@ func startNodeOn(b *testing.B, binary, second string, env []string) *measuredNod
 
 func (n *measuredNode) timeRequest(ctx context.Context, key, path string, body json.RawMessage) (time.Duration, error) {
 	start := time.Now()
-	err := harness.Request{Method: "POST", URL: n.cluster.URL(0) + path, APIKey: key}.Call(ctx, n.cluster.Client(), body, nil)
+	err := benchmarks.Request{Method: "POST", URL: n.cluster.URL(0) + path, APIKey: key}.Call(ctx, n.cluster.Client(), body, nil)
 	return time.Since(start), err
 }
 
@@ -143,7 +143,9 @@ func measureZones(b *testing.B, nodes map[string]*measuredNode) {
 		must(b, err)
 		page := ocrtest.Tablet.Photograph(random, ocrtest.DrawPage(random, ocrtest.RandomLines(random), portrait))
 		for suffix, n := range nodes {
-			took, err := n.timeRequest(b.Context(), n.cluster.Admin.Key, "/v1/mrz/scan", harness.EncodeJSON(map[string]any{"image": page}))
+			took, err := n.timeRequest(
+				b.Context(), n.cluster.Admin.Key, "/v1/mrz/scan", benchmarks.EncodeJSON(map[string]any{"image": page}),
+			)
 			if err != nil && !strings.Contains(err.Error(), mrz.CodeNotFound) {
 				b.Fatal(err)
 			}
@@ -154,12 +156,12 @@ func measureZones(b *testing.B, nodes map[string]*measuredNode) {
 		}
 	}
 	for suffix := range nodes {
-		median := benchmarks.Summarise(readings[suffix]).P50
+		median := eval.Summarise(readings[suffix]).P50
 		b.ReportMetric(median, "ms"+suffix)
-		b.ReportMetric(median/benchmarks.Summarise(searches[suffix]).P50, "ratio"+suffix)
+		b.ReportMetric(median/eval.Summarise(searches[suffix]).P50, "ratio"+suffix)
 	}
 }
 
 func encodeSearch(list, field string, value any) json.RawMessage {
-	return harness.EncodeJSON(map[string]any{list: []map[string]any{{field: value}}, "purpose": "border_check", "reason": "benchmark"})
+	return benchmarks.EncodeJSON(map[string]any{list: []map[string]any{{field: value}}, "purpose": "border_check", "reason": "benchmark"})
 }

@@ -17,7 +17,7 @@ import (
 	"golang.org/x/image/draw"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 	"vigie/matcher/face/dlib"
 	"vigie/models"
 )
@@ -46,7 +46,7 @@ func (b *bench) pictures() ([]photo, error) {
 			return nil, err
 		}
 		p.what += fmt.Sprintf(", %d kB", len(p.file)/1000)
-		p.body = harness.EncodeJSON(map[string]any{
+		p.body = benchmarks.EncodeJSON(map[string]any{
 			"photos":  []map[string]any{{"image": base64.StdEncoding.EncodeToString(p.file)}},
 			"purpose": "test", "reason": "benchmark", "limit": 10,
 		})
@@ -76,9 +76,9 @@ func canvas(src image.Image, w, h, margin int) ([]byte, error) {
 // PhotoPass is one pass of queries with one picture; go-face, alone in the load
 // generator, worked on the same file between them.
 type PhotoPass struct {
-	What    string             `json:"what"`
-	Latency benchmarks.Latency `json:"latency"`
-	GoFace  benchmarks.Latency `json:"go_face_latency"`
+	What    string       `json:"what"`
+	Latency eval.Latency `json:"latency"`
+	GoFace  eval.Latency `json:"go_face_latency"`
 	// Ratio is photo to answer over go-face, by their medians.
 	Ratio float64 `json:"ratio_to_go_face"`
 }
@@ -187,7 +187,7 @@ func (b *bench) photoPass(ctx context.Context, ref *dlib.Reference, p photo, all
 			return err
 		}
 	}
-	q := PhotoPass{What: p.what, Latency: benchmarks.Summarise(all.took[len(all.took)-b.Photos:]), GoFace: benchmarks.Summarise(theirs)}
+	q := PhotoPass{What: p.what, Latency: eval.Summarise(all.took[len(all.took)-b.Photos:]), GoFace: eval.Summarise(theirs)}
 	if q.GoFace.P50 == 0 {
 		return errors.New("go-face was not measured")
 	}

@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // family gives a process and those that it started, such as a node's face worker.
@@ -49,8 +49,8 @@ func resident(pid int) (float64, error) {
 		if _, err := os.Stat(status); err != nil {
 			return 0, fmt.Errorf("read the memory: %w", err)
 		}
-		own += harness.ReadKilobytes(status, "RssAnon") + harness.ReadKilobytes(status, "RssShmem")
-		files = max(files, harness.ReadKilobytes(status, "RssFile"))
+		own += eval.ReadKilobytes(status, "RssAnon") + eval.ReadKilobytes(status, "RssShmem")
+		files = max(files, eval.ReadKilobytes(status, "RssFile"))
 	}
 	return float64(own+files) * 1024 / 1e6, nil
 }

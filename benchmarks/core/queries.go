@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/gen"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/gen"
 	"vigie/watchlist"
 )
 
@@ -20,7 +20,7 @@ func (b *bench) names(ctx context.Context) error {
 	}
 	listed := gen.Names(uint64(b.entries)+7, b.Queries)
 	encode := func(i int) json.RawMessage {
-		return harness.EncodeJSON(map[string]any{
+		return benchmarks.EncodeJSON(map[string]any{
 			"names":   []map[string]any{{"full": gen.Misspell(uint64(i), listed[i])}},
 			"purpose": "test", "reason": "benchmark", "limit": 10,
 		})
@@ -63,10 +63,10 @@ func (q *Query) record(took time.Duration, l *lead) {
 
 // sum fills the figures from what was recorded.
 func (q *Query) sum() {
-	q.Latency, q.Node = benchmarks.Summarise(q.took), benchmarks.Summarise(q.node)
+	q.Latency, q.Node = eval.Summarise(q.took), eval.Summarise(q.node)
 	q.Stages = map[string]float64{}
 	for s, d := range q.stages {
-		q.Stages[s] = benchmarks.Summarise(d).P50
+		q.Stages[s] = eval.Summarise(d).P50
 	}
 }
 
@@ -79,14 +79,14 @@ func (b *bench) follower(ctx context.Context) (int, error) {
 // match sends one search and records its times in q.
 func (b *bench) match(ctx context.Context, node int, body json.RawMessage, q *Query) (l lead, err error) {
 	start := time.Now()
-	err = harness.Call(ctx, b.cluster, node, "POST", "/v1/match", body, &l)
+	err = benchmarks.Call(ctx, b.cluster, node, "POST", "/v1/match", body, &l)
 	q.record(time.Since(start), &l)
 	return l, err
 }
 
 // lead is what the benchmark reads of a match answer.
 type lead struct {
-	Candidates     []harness.ListedEntry    `json:"candidates"`
+	Candidates     []benchmarks.ListedEntry `json:"candidates"`
 	OperatingPoint watchlist.OperatingPoint `json:"operating_point"`
 	Stamp          watchlist.ListStamp      `json:"stamp"`
 	Stages         []watchlist.StageTime    `json:"stages"`

@@ -16,9 +16,9 @@ import (
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/gen"
-	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/gen"
 	"vigie/models"
 )
 
@@ -59,7 +59,7 @@ func compareKills(b *testing.B, hasFaces bool) {
 	for _, n := range nodes {
 		// Both programs begin with their indexes' files up to date. Each has its own copy, since the release opens no upgraded folder.
 		must(b, n.cluster.Stop(0))
-		must(b, harness.RunTool("cp", "-a", n.locate("data"), n.locate(releasedProgram)))
+		must(b, eval.RunTool("cp", "-a", n.locate("data"), n.locate(releasedProgram)))
 	}
 	for _, n := range nodes {
 		n.cluster.Install(0, os.Getenv(currentProgram))
@@ -125,15 +125,15 @@ func fillCountry(b *testing.B, hasFaces bool) []*killedNode {
 	post := killedNode{B: b, names: voter.names, portrait: voter.portrait}
 	opt.Feed, opt.Partners = invited.Invitation, false
 	post.start(opt)
-	for at := 0; at < *listSize; at += harness.ImportLines {
-		voter.call("/v1/imports/bench/entries", harness.EncodeImport(at, *listSize, func(i int) map[string]any {
-			e := harness.MakeEntry(voter.names[i], draw(), recipe.CompositeModel())
+	for at := 0; at < *listSize; at += benchmarks.ImportLines {
+		voter.call("/v1/imports/bench/entries", benchmarks.EncodeImport(at, *listSize, func(i int) map[string]any {
+			e := benchmarks.MakeEntry(voter.names[i], draw(), recipe.CompositeModel())
 			e["births"], e["documents"] = []any{describeBirth(i)}, describePassport(i)
 			e["case_reference"], e["nationalities"] = fmt.Sprint("DKR-", i), []string{"SEN"}
 			return e
 		}), nil)
 	}
-	must(b, harness.Poll(b.Context(), time.Second, func() (bool, error) {
+	must(b, eval.Poll(b.Context(), time.Second, func() (bool, error) {
 		status, err := post.cluster.Status(b.Context(), 0)
 		return status.Stamp.Entries == *listSize, err
 	}))
@@ -145,18 +145,18 @@ func describeBirth(i int) map[string]any {
 }
 
 func describePassport(i int) []map[string]any {
-	return []map[string]any{{"type": "passport", "issuer": "SEN", "number": harness.MakePassportNumber(i)}}
+	return []map[string]any{{"type": "passport", "issuer": "SEN", "number": benchmarks.MakePassportNumber(i)}}
 }
 
 func (n *killedNode) start(opt clustertest.Options) {
-	c, err := harness.StartCluster(n.Context(), opt)
+	c, err := benchmarks.StartCluster(n.Context(), opt)
 	must(n.B, err)
-	n.Cleanup(func() { must(n.B, harness.RemoveCluster(c)) })
+	n.Cleanup(func() { must(n.B, benchmarks.RemoveCluster(c)) })
 	n.cluster = c
 }
 
 func (n *killedNode) call(path string, in, out any) {
-	must(n.B, harness.CallPatiently(n.Context(), n.cluster, 0, "POST", path, in, out))
+	must(n.B, benchmarks.CallPatiently(n.Context(), n.cluster, 0, "POST", path, in, out))
 }
 
 // searchPapers searches for a listed person, who must be found.
@@ -173,7 +173,7 @@ func (n *killedNode) searchPapers(i int) {
 
 func (n *killedNode) searchText(i int) {
 	var found struct{ Total int }
-	n.call("/v1/entries/search", map[string]any{"text": harness.MakePassportNumber(i), "purpose": "test", "reason": "benchmark"}, &found)
+	n.call("/v1/entries/search", map[string]any{"text": benchmarks.MakePassportNumber(i), "purpose": "test", "reason": "benchmark"}, &found)
 	if found.Total != 1 {
 		n.Fatalf("the passport of entry %d finds %d entries", i, found.Total)
 	}
@@ -197,7 +197,7 @@ func (n *killedNode) timeFirstWords(costs restartCosts, isByName bool) {
 }
 
 // timeSearches times searches one after another, with a pause between them as at a row of desks.
-func (n *killedNode) timeSearches(count int, search func(i int)) benchmarks.Latency {
+func (n *killedNode) timeSearches(count int, search func(i int)) eval.Latency {
 	var times []time.Duration
 	for i := range count {
 		began := time.Now()
@@ -205,7 +205,7 @@ func (n *killedNode) timeSearches(count int, search func(i int)) benchmarks.Late
 		times = append(times, time.Since(began))
 		time.Sleep(10 * time.Millisecond)
 	}
-	return benchmarks.Summarise(times)
+	return eval.Summarise(times)
 }
 
 func (n *killedNode) measureUntilWarm(costs restartCosts) {
@@ -237,7 +237,7 @@ func (n *killedNode) startExports() (stop func()) {
 	for range 4 {
 		exports.Go(func() {
 			for ctx.Err() == nil {
-				err := harness.Call(ctx, n.cluster, 0, "POST", "/v1/exports", map[string]any{"format": "xlsx", "reason": "for the benchmark"}, nil)
+				err := benchmarks.Call(ctx, n.cluster, 0, "POST", "/v1/exports", map[string]any{"format": "xlsx", "reason": "for the benchmark"}, nil)
 				if err != nil && ctx.Err() == nil {
 					n.Errorf("export: %v", err)
 					return
@@ -280,7 +280,7 @@ func readUsage(b *testing.B, pid int) (seconds, megabytes float64) {
 			must(b, err)
 			seconds += ticks / ticksPerSecond
 		}
-		megabytes += float64(harness.ReadKilobytes(fmt.Sprintf("/proc/%d/status", pid), "VmHWM")) * 1024 / 1e6
+		megabytes += float64(eval.ReadKilobytes(fmt.Sprintf("/proc/%d/status", pid), "VmHWM")) * 1024 / 1e6
 	}
 	return seconds, megabytes
 }

@@ -6,7 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 // memory asks with every picture, two clients at once, and reads what the node
@@ -56,8 +57,8 @@ func (b *bench) scaling(ctx context.Context, p photo) error {
 // atOnce gives the answers per second that two clients get.
 func (b *bench) atOnce(ctx context.Context, p photo, seconds float64) (float64, error) {
 	start := time.Now()
-	times, _, err := harness.TimeCalls(ctx, 2, time.Duration(seconds*float64(time.Second)), func(_, _ int) error {
-		return harness.Call(ctx, b.cluster, 0, "POST", "/v1/match", p.body, nil)
+	times, _, err := eval.TimeCalls(ctx, 2, time.Duration(seconds*float64(time.Second)), func(_, _ int) error {
+		return benchmarks.Call(ctx, b.cluster, 0, "POST", "/v1/match", p.body, nil)
 	})
 	return float64(len(times)) / time.Since(start).Seconds(), err
 }

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/gen"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/gen"
 	"vigie/models"
 )
 
@@ -20,8 +20,8 @@ func (b *bench) writes(ctx context.Context, clients int) error {
 	}
 	names := gen.Names(uint64(clients), 20000)
 	start := time.Now()
-	all, failed, last := harness.TimeCalls(ctx, clients, time.Duration(b.WriteSeconds)*time.Second, func(_, i int) error {
-		return harness.Call(ctx, b.cluster, leader, "POST", "/v1/entries", harness.MakeEntry(names[i%len(names)], nil, ""), nil)
+	all, failed, last := eval.TimeCalls(ctx, clients, time.Duration(b.WriteSeconds)*time.Second, func(_, i int) error {
+		return benchmarks.Call(ctx, b.cluster, leader, "POST", "/v1/entries", benchmarks.MakeEntry(names[i%len(names)], nil, ""), nil)
 	})
 	took := time.Since(start).Seconds()
 	if len(all) == 0 {
@@ -30,7 +30,7 @@ func (b *bench) writes(ctx context.Context, clients int) error {
 	b.entries += len(all)
 	w := Writes{
 		Clients: clients, Seconds: took, PerSecond: float64(len(all)) / took, Failed: failed,
-		Latency: benchmarks.Summarise(all),
+		Latency: eval.Summarise(all),
 	}
 	if last != nil {
 		w.LastError = last.Error()
@@ -57,12 +57,12 @@ func (b *bench) fill(ctx context.Context, size int) error {
 	}
 	path := fmt.Sprintf("/v1/imports/bench-%d/entries", size)
 	start := time.Now()
-	for at := 0; at < n; at += harness.ImportLines {
-		body := harness.EncodeImport(at, n, func(i int) map[string]any { return harness.MakeEntry(names[i], draw(), b.model) })
+	for at := 0; at < n; at += benchmarks.ImportLines {
+		body := benchmarks.EncodeImport(at, n, func(i int) map[string]any { return benchmarks.MakeEntry(names[i], draw(), b.model) })
 		var out struct {
 			Rejected int `json:"rejected"`
 		}
-		if err := harness.Call(ctx, b.cluster, leader, "POST", path, body, &out); err != nil {
+		if err := benchmarks.Call(ctx, b.cluster, leader, "POST", path, body, &out); err != nil {
 			return err
 		}
 		if out.Rejected > 0 {

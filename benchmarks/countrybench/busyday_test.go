@@ -10,7 +10,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/benchmarks"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // busyRepeats is how often each task is done, so that it takes many of the ticks in which a process's time is counted.
@@ -20,7 +20,7 @@ const busyRepeats = 300
 func BenchmarkBusyDay(b *testing.B) {
 	h := &history{country: startCountry(b), began: time.Now(), isOfToday: true}
 	h.signIn()
-	entries, err := harness.ListEntries(b.Context(), h.home, 0, "")
+	entries, err := benchmarks.ListEntries(b.Context(), h.home, 0, "")
 	must(b, err)
 	h.spare, h.listed = entries[:2*busyRepeats+1], entries[2*busyRepeats+1:]
 	h.ended = h.spare[0].ID
@@ -81,7 +81,7 @@ func (h *history) measureCPU(entry, name string) map[string]time.Duration {
 		"ending": func() { h.endEntry(leader) },
 	}
 	readCPU := func() time.Duration {
-		user, system, err := benchmarks.ProcessTime(h.home.PID(leader))
+		user, system, err := eval.ProcessTime(h.home.PID(leader))
 		must(h.b, err)
 		return user + system
 	}

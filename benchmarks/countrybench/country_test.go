@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"vigie/benchmarks/gen"
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval/gen"
 )
 
 var (
@@ -41,9 +41,9 @@ func startCluster(b *testing.B, opt clustertest.Options) *clustertest.Cluster {
 		b.Fatal("VIGIE_BINARY names no program: run make bench-country")
 	}
 	opt.ReadyTimeout = 15 * time.Minute // A start reads all events that were filled in, and a backup copies them.
-	c, err := harness.StartCluster(b.Context(), opt)
+	c, err := benchmarks.StartCluster(b.Context(), opt)
 	must(b, err)
-	b.Cleanup(func() { must(b, harness.RemoveCluster(c)) })
+	b.Cleanup(func() { must(b, benchmarks.RemoveCluster(c)) })
 	return c
 }
 
@@ -60,12 +60,12 @@ func startCountry(b *testing.B) *country {
 
 func (c *country) call(at *clustertest.Cluster, method, path string, in, out any) {
 	c.b.Helper()
-	must(c.b, harness.CallPatiently(c.b.Context(), at, 0, method, path, in, out))
+	must(c.b, benchmarks.CallPatiently(c.b.Context(), at, 0, method, path, in, out))
 }
 
 func (c *country) importLines(path string, body any) error {
 	var out struct{ Rejected int }
-	if err := harness.CallPatiently(c.b.Context(), c.home, 0, "POST", path, body, &out); err != nil {
+	if err := benchmarks.CallPatiently(c.b.Context(), c.home, 0, "POST", path, body, &out); err != nil {
 		return err
 	}
 	if out.Rejected > 0 {
@@ -76,8 +76,8 @@ func (c *country) importLines(path string, body any) error {
 
 // importDocuments reports the passports with the numbers from first up to end as stolen.
 func (c *country) importDocuments(first, end int) error {
-	for at := first; at < end; at += harness.DocumentLines {
-		if err := c.importLines("/v1/documents/imports/lost", harness.EncodeStolenPassports(at, end)); err != nil {
+	for at := first; at < end; at += benchmarks.DocumentLines {
+		if err := c.importLines("/v1/documents/imports/lost", benchmarks.EncodeStolenPassports(at, end)); err != nil {
 			return err
 		}
 	}
@@ -116,8 +116,8 @@ func reportAtMost(b *testing.B, value, goal float64, unit string) {
 
 func (c *country) importEntries(count int) {
 	c.names = gen.Names(1, count)
-	for at := 0; at < count; at += harness.ImportLines {
-		body := harness.EncodeImport(at, count, func(i int) map[string]any { return harness.MakeEntry(c.names[i], nil, "") })
+	for at := 0; at < count; at += benchmarks.ImportLines {
+		body := benchmarks.EncodeImport(at, count, func(i int) map[string]any { return benchmarks.MakeEntry(c.names[i], nil, "") })
 		must(c.b, c.importLines("/v1/imports/country/entries", body))
 	}
 }

@@ -16,8 +16,9 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"vigie/api/client"
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster"
+	"vigie/matcher/eval"
 )
 
 var historyScale = flag.Float64("history", 1, "the share of the full history, which is 3 million audit events and 30,000 referrals")
@@ -36,7 +37,7 @@ type history struct {
 	token, account string
 	began          time.Time
 	// spare are the entries that the benchmark may end, and listed those on which the history is.
-	spare, listed []harness.ListedEntry
+	spare, listed []benchmarks.ListedEntry
 	// ended is a withdrawn entry, of which each old arrest gets a copy.
 	ended string
 	// isOfToday puts the referrals that are filled in into the last hours.
@@ -54,7 +55,7 @@ func BenchmarkHistory(b *testing.B) {
 	h := &history{country: startCountry(b), began: time.Now()}
 	h.importStaff(*postCount)
 	h.signIn()
-	entries, err := harness.ListEntries(b.Context(), h.home, 0, "")
+	entries, err := benchmarks.ListEntries(b.Context(), h.home, 0, "")
 	must(b, err)
 	h.spare, h.listed = entries[:2*repeats+1], entries[2*repeats+1:]
 	h.ended = h.spare[0].ID
@@ -91,7 +92,7 @@ func (h *history) ask(voter int, method, path string, in, out any) {
 }
 
 func (h *history) try(voter int, method, path string, in, out any) error {
-	return harness.Request{Method: method, URL: h.home.URL(voter) + path, APIKey: h.token}.Call(h.b.Context(), h.home.Client(), in, out)
+	return benchmarks.Request{Method: method, URL: h.home.URL(voter) + path, APIKey: h.token}.Call(h.b.Context(), h.home.Client(), in, out)
 }
 
 func (h *history) expect(what string, got, want int) {
@@ -117,7 +118,7 @@ func (h *history) signIn() {
 // refer lists a person, and gives a verdict on so many travellers of that name.
 func (h *history) refer(name string, verdict client.Verdict, travellers int) hit {
 	var entry client.EntryWritten
-	wanted := harness.MakeEntry(name, nil, "")
+	wanted := benchmarks.MakeEntry(name, nil, "")
 	wanted["specimen"] = false // A specimen's hit is counted apart.
 	h.call(h.home, "POST", "/v1/entries", wanted, &entry)
 	probe := map[string]any{
@@ -155,7 +156,7 @@ func (h *history) grow(events, records int, warm hit) {
 	_, err = h.home.Converge(ctx, 0)
 	must(h.b, err)
 	h.signIn()
-	must(h.b, harness.Poll(ctx, time.Second, func() (bool, error) {
+	must(h.b, eval.Poll(ctx, time.Second, func() (bool, error) {
 		err := h.warmUp(warm)
 		if err != nil && time.Since(filled) < 10*time.Second+time.Duration(events)*500*time.Microsecond {
 			return false, nil
@@ -189,7 +190,7 @@ func (h *history) warmUp(warm hit) error {
 func (h *history) awaitRest() {
 	const pause, ticksAtRest = 3 * time.Second, 60
 	before := -ticksAtRest
-	must(h.b, harness.Poll(h.b.Context(), pause, func() (bool, error) {
+	must(h.b, eval.Poll(h.b.Context(), pause, func() (bool, error) {
 		ticks := 0
 		for voter := range h.home.Len() {
 			stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", h.home.PID(voter)))
@@ -339,7 +340,7 @@ func (h *history) measureSizes() map[string]int64 {
 	for voter := range h.home.Len() {
 		status := fmt.Sprintf("/proc/%d/status", h.home.PID(voter))
 		h.b.Logf("voter %d: %d MiB resident, of which %d are not files",
-			voter, harness.ReadKilobytes(status, "VmRSS")/1024, harness.ReadKilobytes(status, "RssAnon")/1024)
+			voter, eval.ReadKilobytes(status, "VmRSS")/1024, eval.ReadKilobytes(status, "RssAnon")/1024)
 		must(h.b, fs.WalkDir(os.DirFS(h.findPaths(voter).Root), ".", func(path string, file fs.DirEntry, err error) error {
 			if err != nil || file.IsDir() || filepath.Dir(path) == "." {
 				return err

@@ -11,8 +11,9 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval"
 )
 
 var postCount = flag.Int("posts", 45, "the edge posts")
@@ -29,7 +30,7 @@ type fleet struct {
 	*country
 	posts []*clustertest.Cluster
 	// link counts the bytes of the first post.
-	link harness.LinkCounter
+	link benchmarks.LinkCounter
 	// listed counts the entries in force.
 	listed int
 }
@@ -74,7 +75,7 @@ func (f *fleet) addPost(address string) {
 // countRecords returns how many entries and documents a post holds.
 func (f *fleet) countRecords(post *clustertest.Cluster) (entries, documents int, err error) {
 	var status client.ClusterStatus
-	err = harness.CallPatiently(f.b.Context(), post, 0, "GET", "/v1/cluster", nil, &status)
+	err = benchmarks.CallPatiently(f.b.Context(), post, 0, "GET", "/v1/cluster", nil, &status)
 	for _, list := range status.Partners {
 		documents += int(list.Reports)
 	}
@@ -83,8 +84,8 @@ func (f *fleet) countRecords(post *clustertest.Cluster) (entries, documents int,
 
 // awaitList waits until each post has exactly the entries in force, and at least so many documents.
 func (f *fleet) awaitList(wantDocuments int, posts ...*clustertest.Cluster) {
-	must(f.b, errors.Join(harness.RunEach(len(posts), func(i int) error {
-		return harness.Poll(f.b.Context(), 500*time.Millisecond, func() (bool, error) {
+	must(f.b, errors.Join(eval.RunEach(len(posts), func(i int) error {
+		return eval.Poll(f.b.Context(), 500*time.Millisecond, func() (bool, error) {
 			entries, documents, err := f.countRecords(posts[i])
 			return entries == f.listed && documents >= wantDocuments, err
 		})
@@ -98,7 +99,7 @@ func measureMachine(b *testing.B, c *clustertest.Cluster, name string) machine {
 	file, err := os.Stat(filepath.Join(c.Dir(0), "data", "registry.db"))
 	must(b, err)
 	readMemory := func(key string) float64 {
-		return float64(harness.ReadKilobytes(fmt.Sprintf("/proc/%d/status", c.PID(0)), key)) / 1024
+		return float64(eval.ReadKilobytes(fmt.Sprintf("/proc/%d/status", c.PID(0)), key)) / 1024
 	}
 	m := machine{resident: readMemory("VmRSS"), registry: float64(file.Size()) / mebibyte}
 	b.Logf("%s: %.0f MiB resident, of which %.0f are not files; registry %.0f MiB", name, m.resident, readMemory("RssAnon"), m.registry)
@@ -106,7 +107,7 @@ func measureMachine(b *testing.B, c *clustertest.Cluster, name string) machine {
 }
 
 func (f *fleet) measureWithdrawals() {
-	var page struct{ Items []harness.ListedEntry }
+	var page struct{ Items []benchmarks.ListedEntry }
 	f.call(f.home, "GET", fmt.Sprint("/v1/entries?limit=", 2*withdrawals), nil, &page)
 	reportAtMost(f.b, f.timeWithdrawals(page.Items[:withdrawals]), 10, "withdrawal-s")
 
@@ -121,7 +122,7 @@ func (f *fleet) measureWithdrawals() {
 }
 
 // timeWithdrawals returns the longest time from the request to withdraw an entry until the last post has dropped it, in seconds.
-func (f *fleet) timeWithdrawals(entries []harness.ListedEntry) (longest float64) {
+func (f *fleet) timeWithdrawals(entries []benchmarks.ListedEntry) (longest float64) {
 	for _, e := range entries {
 		began := time.Now()
 		f.call(f.home, "POST", "/v1/entries/"+e.ID+"/withdraw", map[string]any{"kind": "mistaken", "reason": "benchmark"}, nil)

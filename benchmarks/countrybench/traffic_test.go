@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/benchmarks/gen"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/gen"
 )
 
 const (
@@ -37,7 +37,7 @@ func (f *fleet) searchAtPost(name string) {
 }
 
 func (f *fleet) awaitSearchesAtHome(want int) {
-	must(f.b, harness.Poll(f.b.Context(), time.Second, func() (bool, error) {
+	must(f.b, eval.Poll(f.b.Context(), time.Second, func() (bool, error) {
 		var statistics client.Statistics
 		f.call(f.home, "GET", "/v1/statistics?exact=true", nil, &statistics)
 		counted := 0

@@ -16,7 +16,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // writeInterval is the pause between two new entries while searches are timed.
@@ -34,10 +34,10 @@ type BackupOptions struct {
 
 // BackupPass holds the times of searches without a backup, and during one.
 type BackupPass struct {
-	Usual  benchmarks.Latency `json:"usual"`
-	During benchmarks.Latency `json:"during"`
-	Took   time.Duration      `json:"took_ns"`
-	Bytes  int64              `json:"bytes"`
+	Usual  eval.Latency  `json:"usual"`
+	During eval.Latency  `json:"during"`
+	Took   time.Duration `json:"took_ns"`
+	Bytes  int64         `json:"bytes"`
 }
 
 // BackupReport is the result of MeasureBackup.
@@ -104,7 +104,7 @@ func MeasureBackup(ctx context.Context, o BackupOptions) (report *BackupReport, 
 // timeAfterImport waits for the text index, and lists the drafts, of which there are none.
 func (n *node) timeAfterImport(ctx context.Context) (textIndex, drafts time.Duration, err error) {
 	start, search := time.Now(), object{"text": "specimen", "purpose": "test", "reason": "benchmark"}
-	if err := harness.CallPatiently(ctx, n.cluster, 0, "POST", "/v1/entries/search", search, nil); err != nil {
+	if err := benchmarks.CallPatiently(ctx, n.cluster, 0, "POST", "/v1/entries/search", search, nil); err != nil {
 		return 0, 0, err
 	}
 	textIndex, start = time.Since(start), time.Now()
@@ -113,10 +113,10 @@ func (n *node) timeAfterImport(ctx context.Context) (textIndex, drafts time.Dura
 }
 
 // timeSearches searches and writes for as long as beside runs. It also returns the states that the node was seen in.
-func (n *node) timeSearches(ctx context.Context, s *stream, beside func() error) (benchmarks.Latency, map[listState]bool, error) {
+func (n *node) timeSearches(ctx context.Context, s *stream, beside func() error) (eval.Latency, map[listState]bool, error) {
 	key, err := n.makeKey(ctx, "supervisor")
 	if err != nil {
-		return benchmarks.Latency{}, nil, err
+		return eval.Latency{}, nil, err
 	}
 	var done atomic.Bool
 	var times []time.Duration
@@ -150,7 +150,7 @@ func (n *node) timeSearches(ctx context.Context, s *stream, beside func() error)
 		return nil
 	})
 	err = group.Wait()
-	return benchmarks.Summarise(times), seen, err
+	return eval.Summarise(times), seen, err
 }
 
 // backUp runs 'vigie backup', which includes the trial restore, and returns the state that it restored.
@@ -177,13 +177,13 @@ func (n *node) backUp(ctx context.Context, binary string, pass *BackupPass) (lis
 }
 
 // Goals judges the slowest searches.
-func (r *BackupReport) Goals() []benchmarks.Goal {
+func (r *BackupReport) Goals() []eval.Goal {
 	var ratios []float64
 	for _, p := range r.Passes {
 		ratios = append(ratios, p.During.P99/p.Usual.P99)
 	}
 	name := fmt.Sprintf("search p99 during a backup over the usual, %d entries", r.Entries)
-	return []benchmarks.Goal{benchmarks.Goal{What: name, Want: 2, AtMost: true, Unit: "x"}.Judge(ratios...)}
+	return []eval.Goal{eval.Goal{What: name, Want: 2, AtMost: true, Unit: "x"}.Judge(ratios...)}
 }
 
 // Markdown lists the passes.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"vigie/benchmarks"
+	"vigie/matcher/eval"
 	"vigie/watchlist"
 )
 
@@ -21,13 +21,13 @@ type hardCase struct {
 	among func(v *visit, entry string) bool
 	end   ending
 	// bound is the goal for the share that ends so, or nil if the share is only reported.
-	bound *benchmarks.Goal
+	bound *eval.Goal
 }
 
 // makeGoal names the bound of a case that has one.
-func (c hardCase) makeGoal() benchmarks.Goal {
+func (c hardCase) makeGoal() eval.Goal {
 	g := *c.bound
-	g.What, g.Unit = c.traveller+": "+c.end.name, benchmarks.Share
+	g.What, g.Unit = c.traveller+": "+c.end.name, eval.Share
 	return g
 }
 
@@ -45,10 +45,10 @@ var (
 )
 
 var (
-	nobody      = &benchmarks.Goal{AtMost: true}
-	mostListed  = &benchmarks.Goal{Want: 0.85}
-	fewBrothers = &benchmarks.Goal{Want: 0.25, AtMost: true}
-	fewTwins    = &benchmarks.Goal{Want: 0.10, AtMost: true}
+	nobody      = &eval.Goal{AtMost: true}
+	mostListed  = &eval.Goal{Want: 0.85}
+	fewBrothers = &eval.Goal{Want: 0.25, AtMost: true}
+	fewTwins    = &eval.Goal{Want: 0.10, AtMost: true}
 )
 
 var hardCases = [...]hardCase{

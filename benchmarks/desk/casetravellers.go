@@ -3,7 +3,7 @@ package desk
 import (
 	"strings"
 
-	"vigie/benchmarks/fitnames"
+	"vigie/matcher/eval/fitnames"
 	"vigie/watchlist"
 )
 

@@ -11,8 +11,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"vigie/benchmarks/evalfaces"
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/evalfaces"
 	"vigie/models/calibrate"
 )
 
@@ -84,7 +85,7 @@ func subjectsOf(set *evalfaces.Set) (out []subject) {
 			if g.Name != group || p.Refused != "" || doubtful[p.Person] {
 				continue
 			}
-			probe := harness.ChooseProbe(p.Template, p.Probe)
+			probe := eval.ChooseProbe(p.Template, p.Probe)
 			if last := len(out) - 1; last >= 0 && out[last].name == p.Person {
 				out[last].probe, out[last].mated = probe, true
 			} else {
@@ -104,7 +105,7 @@ func (o Options) loadCalibration(e encoders, unseen []subject) ([]byte, error) {
 	for _, s := range unseen {
 		inputs = append(inputs, s.name)
 	}
-	path := filepath.Join(o.Cache, fmt.Sprintf("calibration-%x.json", sha256.Sum256(harness.EncodeJSON(inputs))))
+	path := filepath.Join(o.Cache, fmt.Sprintf("calibration-%x.json", sha256.Sum256(benchmarks.EncodeJSON(inputs))))
 	if file, err := os.ReadFile(path); err == nil && json.Valid(file) {
 		return file, nil
 	}

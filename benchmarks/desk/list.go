@@ -5,7 +5,7 @@ import (
 	"errors"
 	"math/rand/v2"
 
-	"vigie/benchmarks/fitnames"
+	"vigie/matcher/eval/fitnames"
 )
 
 // drawList draws listed persons with the officials' names in the folder names. The stream goes on to draw travellers.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // listedEvery says how many travellers of a manifest there are for each listed one.
@@ -53,7 +53,7 @@ func MeasureManifest(ctx context.Context, o ManifestOptions) (report *ManifestRe
 	}
 	defer func() { err = errors.Join(err, n.close()) }()
 	// Building the text index would take one core from the first passes.
-	if err := harness.AwaitTextIndex(ctx, n.cluster); err != nil {
+	if err := benchmarks.AwaitTextIndex(ctx, n.cluster); err != nil {
 		return nil, err
 	}
 	report = &ManifestReport{Entries: o.Entries, Travellers: o.Travellers}
@@ -113,7 +113,7 @@ func (n *node) timeManifest(ctx context.Context, role string, travellers []paper
 			return pass, fmt.Errorf("traveller %d got %+v in the manifest, but %+v alone", i+1, together.Travellers[i], alone)
 		}
 	}
-	pass.Alerts = harness.Count(singles, lead.alerts)
+	pass.Alerts = eval.Count(singles, lead.alerts)
 	return pass, nil
 }
 
@@ -138,8 +138,8 @@ func writePAXLST(travellers []papers) []byte {
 func (p ManifestPass) ratio() float64 { return p.Manifest.Seconds() / p.Singles.Seconds() }
 
 // Goals judges the ratio for each role.
-func (r *ManifestReport) Goals() []benchmarks.Goal {
-	var goals []benchmarks.Goal
+func (r *ManifestReport) Goals() []eval.Goal {
+	var goals []eval.Goal
 	for _, role := range manifestRoles {
 		var ratios []float64
 		for _, p := range r.Passes {
@@ -148,7 +148,7 @@ func (r *ManifestReport) Goals() []benchmarks.Goal {
 			}
 		}
 		name := fmt.Sprintf("%d travellers against %d entries, manifest over single requests, %s", r.Travellers, r.Entries, role)
-		g := benchmarks.Goal{What: name, Want: 0.5, AtMost: true, Unit: "x"}.Judge(ratios...)
+		g := eval.Goal{What: name, Want: 0.5, AtMost: true, Unit: "x"}.Judge(ratios...)
 		for _, p := range r.Passes {
 			if p.Role == role && p.ratio() == *g.Value {
 				g.Rests = fmt.Sprintf("%d ms against %d ms, the median of %d passes", p.Manifest.Milliseconds(), p.Singles.Milliseconds(), len(ratios))

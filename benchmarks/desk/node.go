@@ -9,7 +9,7 @@ import (
 	"net/http"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
 	"vigie/watchlist"
 )
@@ -71,17 +71,17 @@ func (l lead) refers(entry string) bool {
 
 // startNode starts a node; settings are configuration values by their dotted paths.
 func startNode(ctx context.Context, binary string, faces encoders, settings map[string]string) (*node, error) {
-	c, err := harness.StartCluster(ctx, clustertest.Options{
+	c, err := benchmarks.StartCluster(ctx, clustertest.Options{
 		Binary: binary, Nodes: 1, Faces: faces.isPair(), ModelsDir: faces.modelsDir, Set: settings,
 	})
 	return &node{cluster: c, faces: faces}, err
 }
 
-func (n *node) close() error { return harness.RemoveCluster(n.cluster) }
+func (n *node) close() error { return benchmarks.RemoveCluster(n.cluster) }
 
 // call sends one request and decodes the answer. Any status but 2xx is an error.
 func (n *node) call(ctx context.Context, key, method, path string, in, out any) error {
-	return harness.Request{Method: method, URL: n.cluster.URL(0) + path, APIKey: key}.Call(ctx, n.cluster.Client(), in, out)
+	return benchmarks.Request{Method: method, URL: n.cluster.URL(0) + path, APIKey: key}.Call(ctx, n.cluster.Client(), in, out)
 }
 
 // adoptCalibration puts a face calibration in force and waits until searches go by it.
@@ -131,7 +131,7 @@ func (n *node) detectCannotAnswer(ctx context.Context) error {
 	}
 	err := n.call(ctx, n.cluster.Admin.Key, "POST", "/v1/match", probe, nil)
 	n.takesCannotAnswer = err == nil
-	var refusal *harness.Refusal
+	var refusal *benchmarks.Refusal
 	if errors.As(err, &refusal) && (refusal.Status == http.StatusBadRequest || refusal.Status == http.StatusUnprocessableEntity) {
 		return nil
 	}
@@ -199,7 +199,7 @@ func (n *node) importEntries(ctx context.Context, count int, describe func(i int
 }
 
 func (n *node) entryOf(p listedPerson) object {
-	e := harness.MakeEntry(p.name.Recorded(), nil, "")
+	e := benchmarks.MakeEntry(p.name.Recorded(), nil, "")
 	e["nationalities"] = []any{p.nationality}
 	if !p.listedBirth.IsZero() {
 		e["births"] = []object{birthOf(p.listedBirth, p.place, p.hasPlace)}
@@ -232,7 +232,7 @@ func birthOf(date watchlist.PartialDate, place string, withPlace bool) object {
 
 // listIndistinct gives the ids of the entries that the node flags as indistinct.
 func (n *node) listIndistinct(ctx context.Context) (map[string]bool, error) {
-	items, err := harness.ListEntries(ctx, n.cluster, 0, "indistinct=true&limit=200")
+	items, err := benchmarks.ListEntries(ctx, n.cluster, 0, "indistinct=true&limit=200")
 	flagged := map[string]bool{}
 	for _, e := range items {
 		flagged[e.ID] = true

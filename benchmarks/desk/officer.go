@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 	"vigie/watchlist"
 )
 
@@ -92,5 +92,5 @@ func (n *node) check(ctx context.Context, key string, v *visit) (err error) {
 
 // checkAll plays the officers of several desks that share one key.
 func (n *node) checkAll(ctx context.Context, key string, visits []*visit) error {
-	return harness.RunQueue(desks, len(visits), func(i int) error { return n.check(ctx, key, visits[i]) })
+	return eval.RunQueue(desks, len(visits), func(i int) error { return n.check(ctx, key, visits[i]) })
 }

@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"vigie/benchmarks"
-	"vigie/benchmarks/fitnames"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/fitnames"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
@@ -40,16 +40,16 @@ func RunPair(ctx context.Context, o Options) (*PairReport, error) {
 }
 
 // Goals judges the bounds that depend on faces, each by the worst length of the list.
-func (r *PairReport) Goals() []benchmarks.Goal {
+func (r *PairReport) Goals() []eval.Goal {
 	all := func(Row) bool { return true }
 	withPhoto := func(row Row) (Count, int) { return row.InnocentWithPhoto, r.persons(row.StrangerFaces) }
 	photo := func(row Row) (Count, int) { return row.Photo, r.persons(row.Photo.Of) }
 	falsePapers := func(row Row) (Count, int) { return row.FalsePapers, r.persons(row.FalsePapers.Of) }
-	const share = benchmarks.Share
-	return []benchmarks.Goal{
-		r.judge(benchmarks.Goal{What: "innocents referred, with a photo too", Want: 0.012, AtMost: true, Unit: share}, all, withPhoto),
-		r.judge(benchmarks.Goal{What: "found, photo on both sides", Want: 0.96, Unit: share}, all, photo),
-		r.judge(benchmarks.Goal{What: "found under false papers", Want: 0.85, Unit: share}, all, falsePapers),
+	const share = eval.Share
+	return []eval.Goal{
+		r.judge(eval.Goal{What: "innocents referred, with a photo too", Want: 0.012, AtMost: true, Unit: share}, all, withPhoto),
+		r.judge(eval.Goal{What: "found, photo on both sides", Want: 0.96, Unit: share}, all, photo),
+		r.judge(eval.Goal{What: "found under false papers", Want: 0.85, Unit: share}, all, falsePapers),
 	}
 }
 

@@ -4,14 +4,14 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 // plainCases are listed persons whom a clerk with a paper list would catch. They meet lists of every length.
 var plainCases = [...]hardCase{
-	{"the listed name and date, 1 January or 31 December", hasDefaultDay, drawMistyped(0), nil, endFound, &benchmarks.Goal{Want: 1}},
-	{"the listed date, a slip in the surname", hasOrdinaryDay, drawMistyped(1), nil, endFound, &benchmarks.Goal{Want: 0.98}},
-	{"the listed date, a slip in each of two words", hasOrdinaryDay, drawMistyped(2), nil, endFound, &benchmarks.Goal{Want: 0.95}},
+	{"the listed name and date, 1 January or 31 December", hasDefaultDay, drawMistyped(0), nil, endFound, &eval.Goal{Want: 1}},
+	{"the listed date, a slip in the surname", hasOrdinaryDay, drawMistyped(1), nil, endFound, &eval.Goal{Want: 0.98}},
+	{"the listed date, a slip in each of two words", hasOrdinaryDay, drawMistyped(2), nil, endFound, &eval.Goal{Want: 0.95}},
 }
 
 func hasDefaultDay(p listedPerson) bool { return p.listedBirth.IsRegisterDefault() && !p.isRenamed() }

@@ -8,8 +8,9 @@ import (
 	"slices"
 	"strconv"
 
-	"vigie/benchmarks/internal/harness"
-	"vigie/benchmarks/internal/realnames"
+	"vigie/benchmarks"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/fitnames"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 )
@@ -20,14 +21,14 @@ const realFolds = 4
 // RunReal measures on the public figures that no weight was fitted on. They are dealt into folds Options.Splits times.
 func RunReal(ctx context.Context, o Options) (*RealReport, error) {
 	read := func(file string, hasHeader bool) ([][]string, error) {
-		rows, _, err := harness.ReadCSV(filepath.Join(o.Names, file), hasHeader)
+		rows, _, err := eval.ReadCSV(filepath.Join(o.Names, file), hasHeader)
 		return rows, err
 	}
-	corpus, err := realnames.ReadCorpus(read)
+	corpus, err := fitnames.ReadCorpus(read)
 	if err != nil {
 		return nil, err
 	}
-	ofac, err := realnames.ReadOFAC(read)
+	ofac, err := fitnames.ReadOFAC(read)
 	if err != nil {
 		return nil, err
 	}
@@ -43,7 +44,7 @@ func RunReal(ctx context.Context, o Options) (*RealReport, error) {
 			return nil, err
 		}
 		region := realRound{binary: o.Binary, fold: all.fold}
-		region.people = slices.DeleteFunc(slices.Clone(people), func(p realnames.Person) bool { return !p.IsOfRegion() })
+		region.people = slices.DeleteFunc(slices.Clone(people), func(p fitnames.Person) bool { return !p.IsOfRegion() })
 		if err := region.measure(ctx, &report.Region, ofac, &report.WithOFAC); err != nil {
 			return nil, err
 		}
@@ -54,7 +55,7 @@ func RunReal(ctx context.Context, o Options) (*RealReport, error) {
 // realRound is one node that lists all folds of some public figures but one.
 type realRound struct {
 	binary string
-	people []realnames.Person
+	people []fitnames.Person
 	fold   int
 
 	node *node
@@ -63,7 +64,7 @@ type realRound struct {
 }
 
 // measure counts into one row and then, with the foreign persons listed too, into another.
-func (r *realRound) measure(ctx context.Context, row *realRow, foreign []realnames.Sanctioned, withForeign *realRow) (err error) {
+func (r *realRound) measure(ctx context.Context, row *realRow, foreign []fitnames.Sanctioned, withForeign *realRow) (err error) {
 	if r.node, err = startNode(ctx, r.binary, dlibAlone(), nil); err != nil {
 		return err
 	}
@@ -102,7 +103,7 @@ func (r *realRound) enrol(ctx context.Context) error {
 	}
 	ids, err := r.node.importEntries(ctx, len(places), func(i int) object {
 		p := r.people[places[i]]
-		e := harness.MakeEntry(p.Name, nil, "")
+		e := benchmarks.MakeEntry(p.Name, nil, "")
 		e["nationalities"] = []any{p.Nationality}
 		if p.Sex != "" {
 			e["sex"] = p.Sex
@@ -120,8 +121,8 @@ func (r *realRound) enrol(ctx context.Context) error {
 }
 
 // describeSanctioned returns the line that imports a person as part of a public list.
-func describeSanctioned(p realnames.Sanctioned, number int) object {
-	e := harness.MakeEntry(p.Name, nil, "")
+func describeSanctioned(p fitnames.Sanctioned, number int) object {
+	e := benchmarks.MakeEntry(p.Name, nil, "")
 	if code, problem := cell.Country(p.Nationality); problem == nil && code != "" {
 		e["nationalities"] = []any{code}
 	}
@@ -134,14 +135,14 @@ func describeSanctioned(p realnames.Sanctioned, number int) object {
 // realVisit is a search for the person at a place, with the papers shown and the count that it goes into.
 type realVisit struct {
 	place  int
-	papers realnames.Record
+	papers fitnames.Record
 	count  *Count
 }
 
 // listVisits sends the unlisted fold and one listed fold, so that each person comes once in each role.
 func (r *realRound) listVisits(row *realRow) (visits []realVisit) {
 	for place, p := range r.people {
-		send := func(papers realnames.Record, count *Count) { visits = append(visits, realVisit{place, papers, count}) }
+		send := func(papers fitnames.Record, count *Count) { visits = append(visits, realVisit{place, papers, count}) }
 		if place%realFolds == r.fold {
 			send(p.Record, row.countInnocents(p.Nationality))
 		}
@@ -156,9 +157,9 @@ func (r *realRound) listVisits(row *realRow) (visits []realVisit) {
 		for _, variant := range p.ListVariants() {
 			send(variant, &row.Variants)
 		}
-		if at := slices.Index(realnames.Region, p.Nationality); at >= 0 {
-			step := 1 + place%(len(realnames.Region)-1)
-			p.Nationality = realnames.Region[(at+step)%len(realnames.Region)]
+		if at := slices.Index(fitnames.RegionCountries, p.Nationality); at >= 0 {
+			step := 1 + place%(len(fitnames.RegionCountries)-1)
+			p.Nationality = fitnames.RegionCountries[(at+step)%len(fitnames.RegionCountries)]
 			send(p.Record, &row.Neighbour)
 		}
 	}
@@ -172,7 +173,7 @@ func (r *realRound) count(ctx context.Context, row *realRow) error {
 	}
 	visits := r.listVisits(row)
 	leads := make([]lead, len(visits))
-	err = harness.RunQueue(desks, len(visits), func(i int) (err error) {
+	err = eval.RunQueue(desks, len(visits), func(i int) (err error) {
 		shown := visits[i].papers
 		holder := person{birth: shown.Birth, nationality: shown.Nationality, sex: r.people[visits[i].place].Sex, passport: "A48151623"}
 		leads[i], err = r.node.search(ctx, key, papers{person: holder, written: shown.Name})

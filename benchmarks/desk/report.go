@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 // Report is what Run measured.
@@ -104,7 +104,7 @@ func (c Count) rate() float64 { return float64(c.N) / float64(max(1, c.Of)) }
 
 // interval is the 95 % interval of the rate if it rests on so many independent trials.
 func (c Count) interval(trials int) [2]float64 {
-	low, high := benchmarks.WilsonInterval(c.rate(), trials)
+	low, high := eval.WilsonInterval(c.rate(), trials)
 	return [2]float64{low, high}
 }
 
@@ -120,7 +120,7 @@ func (c Count) cell(trials int) string {
 func (r *Report) persons(count int) int { return count / max(1, r.Splits) }
 
 // Goals judges each bound by the worst row that it holds for.
-func (r *Report) Goals() []benchmarks.Goal {
+func (r *Report) Goals() []eval.Goal {
 	usual := func(row Row) bool { return row.isUsual() }
 	minority := func(row Row) bool { return row.Names == namesMinority }
 	youngMen := func(row Row) bool { return row.Names == namesYoungMen }
@@ -132,20 +132,20 @@ func (r *Report) Goals() []benchmarks.Goal {
 	withPhoto := func(row Row) (Count, int) { return row.InnocentWithPhoto, r.persons(row.StrangerFaces) }
 	byPhoto := func(row Row) (Count, int) { return row.ByPhoto, r.persons(row.ByPhoto.Of) }
 	dated := each(func(row Row) Count { return Count{row.FullDate.N + row.Year.N, row.FullDate.Of + row.Year.Of} })
-	atMost := func(what string, want float64) benchmarks.Goal {
-		return benchmarks.Goal{What: what, Want: want, AtMost: true, Unit: benchmarks.Share}
+	atMost := func(what string, want float64) eval.Goal {
+		return eval.Goal{What: what, Want: want, AtMost: true, Unit: eval.Share}
 	}
-	atLeast := func(what string, want float64) benchmarks.Goal {
-		return benchmarks.Goal{What: what, Want: want, Unit: benchmarks.Share}
+	atLeast := func(what string, want float64) eval.Goal {
+		return eval.Goal{What: what, Want: want, Unit: eval.Share}
 	}
-	slower := func(what string, now, release float64) benchmarks.Goal {
-		g := benchmarks.Goal{What: "time of a search by papers over the earlier release, " + what, Want: 1.2, AtMost: true}
+	slower := func(what string, now, release float64) eval.Goal {
+		g := eval.Goal{What: "time of a search by papers over the earlier release, " + what, Want: 1.2, AtMost: true}
 		if release == 0 {
 			return g
 		}
 		return g.Judge(now / release)
 	}
-	goals := []benchmarks.Goal{
+	goals := []eval.Goal{
 		r.judge(atMost("innocents asked", 0.10), usual, each(func(row Row) Count { return row.Asked })),
 		r.judge(atMost("innocents referred, by papers", 0.01), usual, innocent),
 		r.judge(atMost("innocents referred, with a photo too", 0.012), usual, withPhoto),
@@ -176,7 +176,7 @@ func (r *Report) Goals() []benchmarks.Goal {
 }
 
 // judge fills a goal with the worst of the rows that keep accepts.
-func (r *Report) judge(g benchmarks.Goal, keep func(Row) bool, pick func(Row) (Count, int)) benchmarks.Goal {
+func (r *Report) judge(g eval.Goal, keep func(Row) bool, pick func(Row) (Count, int)) eval.Goal {
 	for _, row := range r.Rows {
 		count, trials := pick(row)
 		if !keep(row) || count.Of == 0 || g.Value != nil && (count.rate() > *g.Value) != g.AtMost {

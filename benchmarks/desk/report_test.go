@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 // TestGoalsGoByTheWorstRow: a goal is judged by the worst list that it holds for.
@@ -16,7 +16,7 @@ func TestGoalsGoByTheWorstRow(t *testing.T) {
 			{series: series{Names: namesOfficials, Target: strictTarget}, Entries: 2000, Year: Count{50, 100}, Hidden: Count{1, 100}},
 			{series: series{Names: namesMinority}, Entries: 2000, Innocent: Count{19, 1000}, Year: Count{10, 100}},
 		},
-		Speed: Speed{Now: benchmarks.Latency{P50: 2.75, P99: 20}, Release: benchmarks.Latency{P50: 2.5, P99: 10}},
+		Speed: Speed{Now: eval.Latency{P50: 2.75, P99: 20}, Release: eval.Latency{P50: 2.5, P99: 10}},
 	}
 	for what, want := range map[string]struct {
 		value   float64
@@ -56,7 +56,7 @@ func TestPairGoals(t *testing.T) {
 			t.Errorf("%s: %v, reached %v", g.What, *g.Value, g.Reached)
 		}
 	}
-	if low, _ := benchmarks.WilsonInterval(0.84, 100); goals[2].Interval[0] != low {
+	if low, _ := eval.WilsonInterval(0.84, 100); goals[2].Interval[0] != low {
 		t.Errorf("the interval is %v", *goals[2].Interval)
 	}
 }

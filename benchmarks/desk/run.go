@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strconv"
 
-	"vigie/benchmarks/evalfaces"
-	"vigie/benchmarks/fitnames"
+	"vigie/matcher/eval/evalfaces"
+	"vigie/matcher/eval/fitnames"
 )
 
 // Options say what Run measures.

@@ -10,14 +10,14 @@ import (
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // Speed is the time of a search by papers, from the request to its answer.
 type Speed struct {
-	Entries int                `json:"entries"`
-	Now     benchmarks.Latency `json:"now"`
-	Release benchmarks.Latency `json:"release"`
+	Entries int          `json:"entries"`
+	Now     eval.Latency `json:"now"`
+	Release eval.Latency `json:"release"`
 	// Now and Release are a supervisor's times. An officer's answers are padded to steps of 25 ms, so their quantiles jump,
 	// and OfficerNow and OfficerRelease are means, in milliseconds.
 	OfficerNow     float64 `json:"officer_now_ms"`
@@ -62,7 +62,7 @@ func measureSpeed(ctx context.Context, o Options, s *stream) (speed Speed, err e
 	}
 	// A node builds its text index after each start, which would slow the searches of both nodes.
 	o.Progress("waiting for the text indexes")
-	if err := errors.Join(harness.AwaitTextIndex(ctx, now.cluster), harness.AwaitTextIndex(ctx, release.cluster)); err != nil {
+	if err := errors.Join(benchmarks.AwaitTextIndex(ctx, now.cluster), benchmarks.AwaitTextIndex(ctx, release.cluster)); err != nil {
 		return speed, err
 	}
 	o.Progress("searching")
@@ -77,7 +77,7 @@ func measureSpeed(ctx context.Context, o Options, s *stream) (speed Speed, err e
 	}
 	officer, err := timeInTurns(ctx, nodes, s, "officer", o.SpeedSearches/10)
 	return Speed{
-		Entries: len(list), Now: benchmarks.Summarise(supervisor[0]), Release: benchmarks.Summarise(supervisor[1]),
+		Entries: len(list), Now: eval.Summarise(supervisor[0]), Release: eval.Summarise(supervisor[1]),
 		OfficerNow: averageMilliseconds(officer[0]), OfficerRelease: averageMilliseconds(officer[1]),
 	}, err
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"vigie/benchmarks/fitnames"
+	"vigie/matcher/eval/fitnames"
 	"vigie/watchlist"
 )
 

@@ -10,7 +10,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )
@@ -39,7 +39,7 @@ type portrait struct {
 // readPortraits reads the London set: london_info.csv and
 // img_675/{neutral,smiling}_front__<id>_*.jpg.
 func (r *run) readPortraits(ctx context.Context, dir string) ([]portrait, error) {
-	rows, _, err := harness.ReadCSV(filepath.Join(dir, "london_info.csv"), true)
+	rows, _, err := eval.ReadCSV(filepath.Join(dir, "london_info.csv"), true)
 	if err != nil {
 		return nil, fmt.Errorf("read the list of portraits: %w", err)
 	}
@@ -153,7 +153,7 @@ func partners(list []portrait) (pairs [][2]int) {
 	for i, p := range list {
 		best, score := -1, -2.0
 		for j, q := range list {
-			if s := harness.Dot(p.document, q.document); i != j && p.sex == q.sex && p.group == q.group && s > score {
+			if s := eval.Dot(p.document, q.document); i != j && p.sex == q.sex && p.group == q.group && s > score {
 				best, score = j, s
 			}
 		}

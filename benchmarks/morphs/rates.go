@@ -3,7 +3,7 @@ package morphs
 import (
 	"slices"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // Rates says how one limit of the score between document and live photo fares:
@@ -34,7 +34,7 @@ func at(limit float64, bonaFide, attacks []float64) Rates {
 
 // below is the share of scores under a limit, 0 of none.
 func below(scores []float64, limit float64) float64 {
-	n := harness.Count(scores, func(s float64) bool { return s < limit })
+	n := eval.Count(scores, func(s float64) bool { return s < limit })
 	return float64(n) / float64(max(len(scores), 1))
 }
 

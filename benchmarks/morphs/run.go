@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 	"vigie/models"
 )
 
@@ -103,7 +103,7 @@ func Run(ctx context.Context, encoder Encoder, finder Landmarks, cal *models.Cal
 		}
 		for _, g := range []*Group{&all, groups[p.group]} {
 			g.Persons++
-			g.bonaFide = append(g.bonaFide, harness.Dot(p.document, p.live))
+			g.bonaFide = append(g.bonaFide, eval.Dot(p.document, p.live))
 		}
 	}
 	if err := r.attack(ctx, list, groups); err != nil {
@@ -164,7 +164,7 @@ func (r *run) attack(ctx context.Context, list []portrait, groups map[string]*Gr
 			r.report.Undetected++
 			continue
 		}
-		first, second := harness.Dot(t, a.live), harness.Dot(t, b.live)
+		first, second := eval.Dot(t, a.live), eval.Dot(t, b.live)
 		r.listed(list, t, pair[0], true)
 		r.listed(list, t, pair[1], true)
 		for _, g := range []*Group{groups["all"], groups[a.group]} {
@@ -204,7 +204,7 @@ func (r *run) listed(list []portrait, document []float32, traveller int, attack 
 	_, l.Threshold = r.cal.OperatingPoint(0.01, 1000)
 	flagged := 0
 	for i, p := range list {
-		if i != traveller && harness.Dot(document, p.live) >= l.Threshold && harness.Dot(list[traveller].live, p.live) < l.Threshold {
+		if i != traveller && eval.Dot(document, p.live) >= l.Threshold && eval.Dot(list[traveller].live, p.live) < l.Threshold {
 			flagged = 1
 		}
 	}
@@ -271,7 +271,7 @@ func (r *run) agedGroup(ctx context.Context, dir string) (scores []float64, err 
 			case first == nil:
 				first = t
 			default:
-				scores = append(scores, harness.Dot(first, t))
+				scores = append(scores, eval.Dot(first, t))
 			}
 		}
 	}

@@ -7,7 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/mat"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 	"vigie/matcher/face/dlib"
 )
 
@@ -156,7 +156,7 @@ func blend(a, b dlib.Pixels, pa, pb []point, share float64) (dlib.Pixels, error)
 // edge is.
 func sample(p dlib.Pixels, at point) (v [3]float64) {
 	for c := range v {
-		v[c] = harness.Interpolate(at.x, at.y, p.W, p.H, func(x, y int) uint8 { return p.Pix[3*(y*p.W+x)+c] })
+		v[c] = eval.Interpolate(at.x, at.y, p.W, p.H, func(x, y int) uint8 { return p.Pix[3*(y*p.W+x)+c] })
 	}
 	return v
 }

@@ -9,15 +9,14 @@ import (
 	"sync"
 	"time"
 
-	"vigie/benchmarks"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // Connected is how soon a change is on every node of both partners, from the moment that
 // it was asked for in the origin's API.
 type Connected struct {
-	Additions   benchmarks.Latency `json:"additions"`
-	Withdrawals benchmarks.Latency `json:"withdrawals"`
+	Additions   eval.Latency `json:"additions"`
+	Withdrawals eval.Latency `json:"withdrawals"`
 }
 
 const (
@@ -50,7 +49,7 @@ func (b *bench) watch(ctx context.Context) (all []*watcher, stop func()) {
 			w := &watcher{first: map[string]time.Time{}, gone: map[string]time.Time{}}
 			all = append(all, w)
 			wg.Go(func() {
-				for tick := time.Tick(look); harness.Await(ctx, tick) == nil; {
+				for tick := time.Tick(look); eval.Await(ctx, tick) == nil; {
 					found, err := x.finds(ctx, i, probe)
 					w.note(found, err, ctx.Err() != nil)
 				}
@@ -125,13 +124,13 @@ func (b *bench) connected(ctx context.Context) error {
 	all, stop := b.watch(ctx)
 	defer stop()
 	added, taken := make([]time.Duration, warm+b.Samples), make([]time.Duration, warm+b.Samples)
-	errs := harness.RunEach(len(added), func(n int) (err error) {
-		if err = harness.Sleep(ctx, time.Duration(n)*b.Every); err == nil {
+	errs := eval.RunEach(len(added), func(n int) (err error) {
+		if err = eval.Sleep(ctx, time.Duration(n)*b.Every); err == nil {
 			added[n], taken[n], err = b.sample(ctx, all, b.sen)
 		}
 		return err
 	})
-	b.report.Connected = Connected{Additions: benchmarks.Summarise(added[warm:]), Withdrawals: benchmarks.Summarise(taken[warm:])}
+	b.report.Connected = Connected{Additions: eval.Summarise(added[warm:]), Withdrawals: eval.Summarise(taken[warm:])}
 	return cmp.Or(errs...)
 }
 

@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/mod/sumdb/note"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
@@ -32,7 +32,7 @@ type country struct {
 
 // found starts a country's nodes, and has its offline key certify them.
 func found(ctx context.Context, binary string, code watchlist.Country, nodes int, p place) (*country, error) {
-	c, err := harness.StartCluster(ctx, clustertest.Options{
+	c, err := benchmarks.StartCluster(ctx, clustertest.Options{
 		Binary: binary, Nodes: nodes, Country: string(code), On: p.on, Set: map[string]string{"listen.partners": p.host + ":0"},
 	})
 	if err != nil {
@@ -45,7 +45,7 @@ func found(ctx context.Context, binary string, code watchlist.Country, nodes int
 	return x, nil
 }
 
-func (x *country) close() error { return harness.RemoveCluster(x.c) }
+func (x *country) close() error { return benchmarks.RemoveCluster(x.c) }
 
 // setUp draws the keys and has them certified.
 func (x *country) setUp(ctx context.Context) error {
@@ -143,5 +143,5 @@ func (x *country) border() (b watchlist.Border, err error) {
 
 // ask sends a request that has to succeed, again while there is no leader.
 func (x *country) ask(ctx context.Context, node int, method, path string, in, out any) error {
-	return harness.CallPatiently(ctx, x.c, node, method, path, in, out)
+	return benchmarks.CallPatiently(ctx, x.c, node, method, path, in, out)
 }

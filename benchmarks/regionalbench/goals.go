@@ -5,26 +5,26 @@ import (
 	"fmt"
 	"strings"
 
-	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 // goals judges the report by what partner countries are promised.
-func goals(r *Report) []benchmarks.Goal {
-	most := func(what string, want float64, unit string, value float64) benchmarks.Goal {
-		return benchmarks.Goal{What: what, Want: want, AtMost: true, Unit: unit}.Judge(value)
+func goals(r *Report) []eval.Goal {
+	most := func(what string, want float64, unit string, value float64) eval.Goal {
+		return eval.Goal{What: what, Want: want, AtMost: true, Unit: unit}.Judge(value)
 	}
 	s, leaked, control := r.Silence, 0, len(r.Searches) > 0
 	for _, x := range r.Searches {
 		leaked, control = leaked+len(x.Found), control && x.Granted
 	}
-	out := []benchmarks.Goal{
+	out := []eval.Goal{
 		most("connected: a withdrawal is off every node of every partner, p99", 2, "s", r.Connected.Withdrawals.P99/1000),
 		most("connected: an addition is found on every node of every partner, p99", 2, "s", r.Connected.Additions.P99/1000),
 		most(fmt.Sprintf("after a long silence: withdrawals gone, at %d kbit/s", s.Kbit), 5, "s", s.Revoked),
 		most(fmt.Sprintf("after a long silence: all %d changes there and verified, the link cut %d times on the way", s.Changes, s.Cuts), 360, "s", s.Converged),
 		most("the same: on the wire", 20, "MB", float64(s.Bytes)/1e6),
 	}
-	last := benchmarks.Goal{What: "withheld values that crossed a border", Want: 0, AtMost: true}
+	last := eval.Goal{What: "withheld values that crossed a border", Want: 0, AtMost: true}
 	if control { // else the search proves nothing
 		last = last.Judge(float64(leaked))
 	}
@@ -39,7 +39,7 @@ func (r *Report) Markdown() string {
 		"|---|---|---|---|---|---|\n", r.Ground, look)
 	for _, x := range []struct {
 		what string
-		l    benchmarks.Latency
+		l    eval.Latency
 	}{{"addition", r.Connected.Additions}, {"withdrawal", r.Connected.Withdrawals}} {
 		fmt.Fprintf(&b, "| %s | %d | %.0f | %.0f | %.0f | %.0f |\n", x.what, x.l.Count, x.l.P50, x.l.P95, x.l.P99, x.l.Max)
 	}

@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // namespaces is the ground of network namespaces with cables between them.
@@ -45,7 +45,7 @@ func (g *namespaces) String() string {
 }
 
 // run runs a command of iproute2.
-var run = harness.RunTool
+var run = eval.RunTool
 
 func address(n int) string { return "10.77.0." + strconv.Itoa(n) }
 

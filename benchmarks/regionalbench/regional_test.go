@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/benchmarks"
 	"vigie/internal/testkit"
+	"vigie/matcher/eval"
 )
 
 // TestRun measures a little of everything on real processes, over relays. It judges no
@@ -92,7 +92,7 @@ func TestRelay(t *testing.T) {
 
 // TestGoals: a search that would find nothing at all proves nothing.
 func TestGoals(t *testing.T) {
-	r := &Report{Connected: Connected{Withdrawals: benchmarks.Latency{P99: 2100}}, Searches: []Search{{Partner: "MLI"}}}
+	r := &Report{Connected: Connected{Withdrawals: eval.Latency{P99: 2100}}, Searches: []Search{{Partner: "MLI"}}}
 	g := goals(r)
 	if g[0].Reached || !g[1].Reached || g[5].Reached || g[5].Value != nil {
 		t.Errorf("%+v", g)

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -42,8 +42,8 @@ type Options struct {
 
 // Report is the content of regional.json.
 type Report struct {
-	Machine benchmarks.Machine `json:"machine"`
-	Goals   []benchmarks.Goal  `json:"goals"`
+	Machine eval.Machine `json:"machine"`
+	Goals   []eval.Goal  `json:"goals"`
 	// Ground says what lay between the countries.
 	Ground    string    `json:"ground"`
 	Nodes     int       `json:"nodes_per_country"`
@@ -93,7 +93,7 @@ func Run(ctx context.Context, opt Options) (r *Report, err error) {
 		return nil, fmt.Errorf("read the calibration: %w", err)
 	}
 	begin := time.Now()
-	b := &bench{Options: opt, cal: cal, taps: map[*country]*tap{}, report: &Report{Machine: benchmarks.ThisMachine(begin), Nodes: opt.Nodes}}
+	b := &bench{Options: opt, cal: cal, taps: map[*country]*tap{}, report: &Report{Machine: eval.ThisMachine(begin), Nodes: opt.Nodes}}
 	var g ground = &loopback{}
 	if !opt.Loopback {
 		if g, err = newGround(); err != nil {
@@ -119,7 +119,7 @@ func Run(ctx context.Context, opt Options) (r *Report, err error) {
 		}
 	}
 	b.report.Goals = goals(b.report)
-	b.report.LoadAfter = benchmarks.ThisMachine(time.Now()).LoadAvg
+	b.report.LoadAfter = eval.ThisMachine(time.Now()).LoadAvg
 	b.report.Seconds = time.Since(begin).Seconds()
 	return b.report, nil
 }
@@ -192,7 +192,7 @@ func (b *bench) entry(category watchlist.Category, name string, template []float
 	if category == rest { // there are many, and no two people have one document
 		number = fmt.Sprintf("%s%07d", number, b.made.Add(1))
 	}
-	e := harness.MakeEntry(name, template, b.cal.Model())
+	e := benchmarks.MakeEntry(name, template, b.cal.Model())
 	e["category"], e["releasable_to"] = category, []string{"MLI", "GMB"}
 	e["facts"], e["case_reference"] = plantedFacts, plantedCase
 	e["documents"] = []map[string]any{{"type": "passport", "number": number, "issuer": "SEN"}}

@@ -9,8 +9,9 @@ import (
 	"sync"
 	"time"
 
-	"vigie/benchmarks/gen"
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/gen"
 )
 
 // Silence is what happens when the link comes back after a long time, seen on every node
@@ -60,7 +61,7 @@ func (b *bench) silence(ctx context.Context) error {
 		return err
 	}
 	written := time.Now()
-	if err := harness.Await(ctx, lost); err != nil {
+	if err := eval.Await(ctx, lost); err != nil {
 		return err
 	}
 	before, err := b.way.bytes()
@@ -100,7 +101,7 @@ func (b *bench) cutAgain(ctx context.Context) error {
 	// 500 bytes a change, and a reserve.
 	pause := time.Duration(float64(b.Changes) * 500 * 8 / float64(b.Kbit*1000) * 0.9 / float64(max(b.Cuts, 1)) * 1e9)
 	for range b.Cuts {
-		if harness.Sleep(ctx, pause) != nil {
+		if eval.Sleep(ctx, pause) != nil {
 			return fmt.Errorf("all had arrived before the link was cut %d times", b.Cuts)
 		}
 		if err := b.way.cut(true); err != nil {
@@ -169,13 +170,15 @@ func (b *bench) write(ctx context.Context, batch string, n int) error {
 		names[0] = marker
 	}
 	var requests []json.RawMessage
-	for at := 0; at < n; at += harness.ImportLines {
-		requests = append(requests, harness.EncodeImport(at, n, func(i int) map[string]any { return b.entry(rest, names[i], draw.Draw()) }))
+	for at := 0; at < n; at += benchmarks.ImportLines {
+		requests = append(requests, benchmarks.EncodeImport(at, n, func(i int) map[string]any {
+			return b.entry(rest, names[i], draw.Draw())
+		}))
 	}
-	return harness.RunQueue(importers, len(requests), func(i int) error {
+	return eval.RunQueue(importers, len(requests), func(i int) error {
 		var out struct {
 			Rejected int
-			Results  []harness.ListedEntry
+			Results  []benchmarks.ListedEntry
 		}
 		if err := b.sen.ask(ctx, 0, http.MethodPost, "/v1/imports/"+batch+"/entries", requests[i], &out); err != nil {
 			return err

@@ -7,11 +7,10 @@ import (
 	"slices"
 	"strconv"
 
-	"vigie/benchmarks/internal/harness"
-
-	"vigie/benchmarks/gen"
 	"vigie/index/face"
 	"vigie/index/face/mem"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/gen"
 	"vigie/watchlist"
 )
 
@@ -139,7 +138,7 @@ func (d *data) projectAll() error {
 	}
 	d.hold[1] = mem.New(d.n * d.dim * 4)
 	d.rows = d.hold[1].Float32s()
-	return harness.RunOnAllCores(d.n, func(i int) error {
+	return eval.RunOnAllCores(d.n, func(i int) error {
 		z, err := d.space.Project(d.template(i))
 		if err != nil {
 			return fmt.Errorf("project template %d: %w", i, err)

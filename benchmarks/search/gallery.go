@@ -5,9 +5,9 @@ import (
 	"runtime"
 	"time"
 
-	"vigie/benchmarks/gen"
 	"vigie/index/face"
 	"vigie/index/face/kernel"
+	"vigie/matcher/eval/gen"
 )
 
 // bestKernel names the kernels that this CPU runs best, kernels all that it runs,

@@ -5,17 +5,17 @@ import (
 	"math"
 	"slices"
 
-	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 // goals judges a report. A goal without its rows is not reached.
-func goals(r *Report) []benchmarks.Goal {
+func goals(r *Report) []eval.Goal {
 	g := judge{r}
 	peer := blasName
 	if slices.ContainsFunc(r.Rows, func(row Row) bool { return row.Contender == faissName }) {
 		peer = faissName
 	}
-	out := []benchmarks.Goal{
+	out := []eval.Goal{
 		g.flat("recommended 100k", 1, 5),
 		g.flat("recommended 1M", 1, 5),
 		g.against("recommended 100k", 1, 1, peer, oursName),
@@ -29,13 +29,13 @@ func goals(r *Report) []benchmarks.Goal {
 
 type judge struct{ r *Report }
 
-func (j judge) flat(name string, threads int, want float64) benchmarks.Goal {
+func (j judge) flat(name string, threads int, want float64) eval.Goal {
 	return j.against(name, threads, want, flatName, oursName)
 }
 
 // against holds one contender against another of the same contest.
-func (j judge) against(name string, threads int, want float64, slow, fast string) benchmarks.Goal {
-	g := benchmarks.Goal{What: fmt.Sprintf("%s, %d thread%s: %s over %s", name, threads, plural(threads), slow, fast), Want: want, Unit: "x"}
+func (j judge) against(name string, threads int, want float64, slow, fast string) eval.Goal {
+	g := eval.Goal{What: fmt.Sprintf("%s, %d thread%s: %s over %s", name, threads, plural(threads), slow, fast), Want: want, Unit: "x"}
 	return g.JudgeBoth(j.worst(name, threads, slow, fast, math.Min))
 }
 
@@ -70,7 +70,7 @@ func (j judge) row(name string, threads int, kind, contender string) *Row {
 	return nil
 }
 
-func (j judge) differences() benchmarks.Goal {
+func (j judge) differences() eval.Goal {
 	sum, answers := 0.0, 0
 	for _, r := range j.r.Rows {
 		if r.Differences != nil {
@@ -78,29 +78,29 @@ func (j judge) differences() benchmarks.Goal {
 			answers += r.Passes * r.Queries
 		}
 	}
-	return benchmarks.Goal{
+	return eval.Goal{
 		What: fmt.Sprintf("%d answers of this run that differ from the float64 brute force", answers), AtMost: true,
 		Value: &sum, Reached: sum == 0 && answers > 0,
 	}
 }
 
 // writing judges what doesn't come from contests.
-func (j judge) writing() []benchmarks.Goal {
-	p99 := benchmarks.Goal{What: "dlib 1M: p99 of queries while 5,000 inserts/s are applied, over alone", Want: 1.3, AtMost: true, Unit: "x"}
+func (j judge) writing() []eval.Goal {
+	p99 := eval.Goal{What: "dlib 1M: p99 of queries while 5,000 inserts/s are applied, over alone", Want: 1.3, AtMost: true, Unit: "x"}
 	if l := j.r.Load; l != nil {
 		p99 = p99.Judge(l.Ratios...)
 		if l.PerSecond < 0.98*insertRate {
 			p99.Reached, p99.Rests = false, fmt.Sprintf("**only %.0f inserts/s were applied**", l.PerSecond)
 		}
 	}
-	start := benchmarks.Goal{What: "recommended 1M: ready from the files", Want: 3, AtMost: true, Unit: "s"}
+	start := eval.Goal{What: "recommended 1M: ready from the files", Want: 3, AtMost: true, Unit: "s"}
 	if l := j.r.Reload; l != nil && l.N == 1_000_000 {
 		start = start.JudgeBoth(&l.Load, &l.LoadMedian)
 		if l.Differences != 0 {
 			start.Reached, start.Rests = false, fmt.Sprintf("**%d answers differ**", l.Differences)
 		}
 	}
-	return []benchmarks.Goal{p99, start}
+	return []eval.Goal{p99, start}
 }
 
 func plural(n int) string {

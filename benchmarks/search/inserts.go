@@ -7,10 +7,10 @@ import (
 	"slices"
 	"time"
 
-	"vigie/benchmarks"
 	"vigie/index/face"
 	"vigie/index/face/codes"
 	"vigie/index/face/kernel"
+	"vigie/matcher/eval"
 	"vigie/watchlist"
 )
 
@@ -179,22 +179,22 @@ func micros(d time.Duration) float64 { return float64(d.Nanoseconds()) / 1000 }
 // slice in turns; queries arrive at a fixed rate whether or not earlier ones are
 // answered, and their time counts from when they were due.
 type LoadRun struct {
-	Space     string             `json:"space"`
-	N         int                `json:"n"`
-	Tau       float64            `json:"tau"`
-	QueryRate int                `json:"queries_per_second"`
-	Inserts   int                `json:"inserts_per_second"`
-	Seconds   float64            `json:"slice_seconds"`
-	Slices    int                `json:"slices"`
-	Alone     benchmarks.Latency `json:"alone"`
-	Under     benchmarks.Latency `json:"under_inserts"`
+	Space     string       `json:"space"`
+	N         int          `json:"n"`
+	Tau       float64      `json:"tau"`
+	QueryRate int          `json:"queries_per_second"`
+	Inserts   int          `json:"inserts_per_second"`
+	Seconds   float64      `json:"slice_seconds"`
+	Slices    int          `json:"slices"`
+	Alone     eval.Latency `json:"alone"`
+	Under     eval.Latency `json:"under_inserts"`
 	// Ratios are the p99 under inserts over that alone of each two slices in turn,
 	// RatioP99 that of all their queries: the machine's own pauses fall on single slices.
 	Ratios   []float64 `json:"slice_ratios_p99"`
 	RatioP99 float64   `json:"ratio_p99"`
 	// Apply is the time of Apply with one entry: it is visible when Apply
 	// returns. Applied is how many there were, PerSecond the rate reached.
-	Apply     benchmarks.Latency `json:"apply"`
-	Applied   int                `json:"applied"`
-	PerSecond float64            `json:"applied_per_second"`
+	Apply     eval.Latency `json:"apply"`
+	Applied   int          `json:"applied"`
+	PerSecond float64      `json:"applied_per_second"`
 }

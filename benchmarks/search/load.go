@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"vigie/benchmarks"
 	"vigie/index/face"
+	"vigie/matcher/eval"
 	"vigie/watchlist"
 )
 
@@ -44,7 +44,7 @@ func (b *bench) underLoad(ctx context.Context, d *data, g *face.Gallery) error {
 			return err
 		}
 		alone = append(alone, took...)
-		quiet := benchmarks.Summarise(took)
+		quiet := eval.Summarise(took)
 		entries := make([]*watchlist.Entry, perSlice)
 		for i := range entries {
 			entries[i] = newcomer(d, 1<<20+s*perSlice+i, fresh.template(s*perSlice+i))
@@ -64,10 +64,10 @@ func (b *bench) underLoad(ctx context.Context, d *data, g *face.Gallery) error {
 			return err
 		}
 		under = append(under, took...)
-		r.Ratios = append(r.Ratios, benchmarks.Summarise(took).P99/quiet.P99)
+		r.Ratios = append(r.Ratios, eval.Summarise(took).P99/quiet.P99)
 	}
 	r.Applied, r.PerSecond = len(apply), float64(len(apply))/inserting.Seconds()
-	r.Alone, r.Under, r.Apply = benchmarks.Summarise(alone), benchmarks.Summarise(under), benchmarks.Summarise(apply)
+	r.Alone, r.Under, r.Apply = eval.Summarise(alone), eval.Summarise(under), eval.Summarise(apply)
 	r.RatioP99 = r.Under.P99 / r.Alone.P99
 	b.report.Load = r
 	return nil

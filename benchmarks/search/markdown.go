@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // line is a row in one line, for the progress.
@@ -28,7 +28,7 @@ func (r Row) line() string {
 func (r *Report) Markdown() string {
 	var b strings.Builder
 	b.WriteString(r.Machine.Heading("Results", "make bench-search"))
-	b.WriteString(benchmarks.GoalTable(r.Goals))
+	b.WriteString(eval.GoalTable(r.Goals))
 	r.writeSummary(&b)
 	b.WriteString(benchmarks.Details)
 	r.populationTable(&b)
@@ -48,13 +48,13 @@ func (r *Report) writeSummary(b *strings.Builder) {
 			rows = append(rows, row)
 		}
 	}
-	columns := harness.GroupBy(rows, func(row Row) string { return row.Contender })
+	columns := eval.GroupBy(rows, func(row Row) string { return row.Contender })
 	b.WriteString("\nMedian milliseconds per non-mated face on one core:\n\n| templates |")
 	for _, column := range columns {
 		fmt.Fprintf(b, " %s |", column[0].Contender)
 	}
 	b.WriteString("\n|---|" + strings.Repeat("---|", len(columns)))
-	for _, line := range harness.GroupBy(rows, func(row Row) string { return row.Name }) {
+	for _, line := range eval.GroupBy(rows, func(row Row) string { return row.Name }) {
 		fmt.Fprintf(b, "\n| %s |", line[0].Name)
 		for _, column := range columns {
 			if cell := (judge{r}).row(line[0].Name, 1, "miss", column[0].Contender); cell != nil {
@@ -114,7 +114,7 @@ func (r *Report) noise() (worst, typical float64) {
 
 // rowTables writes a table per space.
 func (r *Report) rowTables(b *strings.Builder) {
-	for _, rows := range harness.GroupBy(r.Rows, func(row Row) string { return row.Space }) {
+	for _, rows := range eval.GroupBy(r.Rows, func(row Row) string { return row.Space }) {
 		s := rows[0].Space
 		queries := rows[0].Queries
 		for _, row := range rows {

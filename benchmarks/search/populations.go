@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 
-	"vigie/benchmarks/gen"
+	"vigie/matcher/eval/gen"
 )
 
 const (

@@ -3,8 +3,8 @@ package search
 import (
 	"fmt"
 
-	"vigie/benchmarks/internal/harness"
 	"vigie/index/face"
+	"vigie/matcher/eval"
 	"vigie/models/calibrate"
 )
 
@@ -18,7 +18,7 @@ func convertTemplates(groups []calibrate.Group, convert func([]float32) ([]float
 			if err != nil {
 				return nil, err
 			}
-			probe, err := convert(harness.ChooseProbe(s.Template, s.Probe))
+			probe, err := convert(eval.ChooseProbe(s.Template, s.Probe))
 			if err != nil {
 				return nil, err
 			}
@@ -36,13 +36,13 @@ func realData(space face.Space, label string, groups []calibrate.Group) (*data, 
 	var hit, miss [][]float32
 	person := 0
 	for _, g := range groups {
-		for i, list := range harness.GroupBy(g.Samples, func(s calibrate.Sample) string { return s.Person }) {
+		for i, list := range eval.GroupBy(g.Samples, func(s calibrate.Sample) string { return s.Person }) {
 			if i%10 == 0 {
-				miss = append(miss, harness.ChooseProbe(list[0].Template, list[0].Probe))
+				miss = append(miss, eval.ChooseProbe(list[0].Template, list[0].Probe))
 				continue
 			}
 			if len(list) > 1 {
-				hit, list = append(hit, harness.ChooseProbe(list[0].Template, list[0].Probe)), list[1:]
+				hit, list = append(hit, eval.ChooseProbe(list[0].Template, list[0].Probe)), list[1:]
 			}
 			for _, s := range list {
 				d.owner = append(d.owner, int32(person))

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"vigie/benchmarks"
-	"vigie/benchmarks/gen"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/gen"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
@@ -38,17 +38,17 @@ type Options struct {
 
 // Report is the content of search.json.
 type Report struct {
-	Machine benchmarks.Machine `json:"machine"`
+	Machine eval.Machine `json:"machine"`
 	// Stream is the bandwidth of reading memory.
 	Stream []Bandwidth `json:"stream"`
 	// Populations are what the galleries were drawn from.
-	Populations []Population      `json:"populations"`
-	Rows        []Row             `json:"rows"`
-	Inserts     []Insert          `json:"inserts"`
-	Load        *LoadRun          `json:"load,omitempty"`
-	Memory      []Memory          `json:"memory"`
-	Reload      *Reload           `json:"reload,omitempty"`
-	Goals       []benchmarks.Goal `json:"goals"`
+	Populations []Population `json:"populations"`
+	Rows        []Row        `json:"rows"`
+	Inserts     []Insert     `json:"inserts"`
+	Load        *LoadRun     `json:"load,omitempty"`
+	Memory      []Memory     `json:"memory"`
+	Reload      *Reload      `json:"reload,omitempty"`
+	Goals       []eval.Goal  `json:"goals"`
 	// Notes say what was left out, and why.
 	Notes []string `json:"notes"`
 	// Seconds is how long the whole run took.
@@ -88,7 +88,7 @@ func Run(ctx context.Context, opt Options) (r *Report, err error) {
 	if err := os.MkdirAll(opt.Cache, 0o755); err != nil {
 		return nil, fmt.Errorf("make the cache folder: %w", err)
 	}
-	b := &bench{Options: opt, report: &Report{Machine: benchmarks.ThisMachine(start)}}
+	b := &bench{Options: opt, report: &Report{Machine: eval.ThisMachine(start)}}
 	if b.cal, err = models.DefaultCalibration(); err != nil {
 		return nil, fmt.Errorf("read the calibration: %w", err)
 	}

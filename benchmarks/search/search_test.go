@@ -12,9 +12,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/benchmarks"
-	"vigie/benchmarks/gen"
 	"vigie/internal/testkit"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/gen"
 	"vigie/models"
 	"vigie/models/calibrate"
 	"vigie/watchlist"
@@ -184,7 +184,7 @@ func TestGoalsTakeTheWorseKindAndMissNothing(t *testing.T) {
 		row("recommended 1M", oursName+" avx2", "hit", 1, 11, &zero), row("recommended 1M", oursName+" avx2", "miss", 1, 12, &zero),
 		row("dlib 1M", oursName, "hit", 1, 10, &zero), row("dlib 1M", flatName, "hit", 1, 300, nil),
 	}}
-	by := map[string]benchmarks.Goal{}
+	by := map[string]eval.Goal{}
 	for _, g := range goals(r) {
 		by[g.What] = g
 	}

@@ -3,12 +3,12 @@ package search
 import (
 	"runtime/debug"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // resident is the memory of this process after a collection, in bytes, 0 when
 // unknown.
 func resident() int {
 	debug.FreeOSMemory()
-	return harness.ReadKilobytes("/proc/self/status", "VmRSS") * 1024
+	return eval.ReadKilobytes("/proc/self/status", "VmRSS") * 1024
 }

@@ -11,9 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/benchmarks"
-	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/store/seal"
+	"vigie/matcher/eval"
 	"vigie/node/audit"
 	"vigie/node/audit/tamper"
 	"vigie/watchlist"
@@ -26,11 +25,11 @@ type Audit struct {
 	// event waits for the one that it shares and, before that, for what is left of the one
 	// under way, since a log grows in one place; Beyond is all the rest of its wait: encoding,
 	// sealing, hashing, queueing, waking up.
-	Append benchmarks.Latency `json:"append"`
-	Sync   benchmarks.Latency `json:"sync"`
-	Beyond benchmarks.Latency `json:"beyond_the_sync"`
+	Append eval.Latency `json:"append"`
+	Sync   eval.Latency `json:"sync"`
+	Beyond eval.Latency `json:"beyond_the_sync"`
 	// Alone is Beyond for single events with a pause after each.
-	Alone benchmarks.Latency `json:"beyond_the_sync_alone"`
+	Alone eval.Latency `json:"beyond_the_sync_alone"`
 	// Events were verified, several times; PerSecond has each pass.
 	Events    uint64    `json:"verified_events"`
 	PerSecond []float64 `json:"verified_per_second"`
@@ -124,7 +123,7 @@ func (b *bench) audit(ctx context.Context, dir string) error {
 
 // write appends events, and gives how long each waited, how long each sync took, and how long
 // events waited beyond the syncs.
-func (b *bench) write(ctx context.Context, dir string, key *seal.Key, writers, events int, pause time.Duration) (all, sync1, beyond benchmarks.Latency, err error) {
+func (b *bench) write(ctx context.Context, dir string, key *seal.Key, writers, events int, pause time.Duration) (all, sync1, beyond eval.Latency, err error) {
 	disk := &syncs{since: time.Now()}
 	l, err := audit.Open(dir, audit.Options{Sealer: key, Node: "bench", Logger: slog.New(slog.DiscardHandler), Watch: disk.watch})
 	if err != nil {
@@ -134,7 +133,7 @@ func (b *bench) write(ctx context.Context, dir string, key *seal.Key, writers, e
 	waits := make([][]wait, writers)
 	end := time.Now().Add(b.Within)
 	var next atomic.Int64
-	errs := harness.RunEach(writers, func(w int) (err error) {
+	errs := eval.RunEach(writers, func(w int) (err error) {
 		for next.Add(1) <= int64(events) && time.Now().Before(end) && err == nil {
 			one := wait{begin: time.Since(disk.since)}
 			one.seq, err = l.Append(ctx, search())
@@ -155,7 +154,7 @@ func (b *bench) write(ctx context.Context, dir string, key *seal.Key, writers, e
 	for _, s := range disk.list {
 		syncs = append(syncs, s.end-s.begin)
 	}
-	return benchmarks.Summarise(took), benchmarks.Summarise(syncs), benchmarks.Summarise(rest), nil
+	return eval.Summarise(took), eval.Summarise(syncs), eval.Summarise(rest), nil
 }
 
 // falsify changes small logs in every way that package tamper knows.

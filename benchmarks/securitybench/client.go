@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
 )
 
@@ -16,5 +16,5 @@ const patience = 45 * time.Second
 func ask(ctx context.Context, c *clustertest.Cluster, node int, method, path string, in, out any) error {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	return harness.Call(ctx, c, node, method, path, in, out)
+	return benchmarks.Call(ctx, c, node, method, path, in, out)
 }

@@ -14,9 +14,9 @@ import (
 
 	"filippo.io/age"
 
-	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/registry"
+	"vigie/matcher/eval"
 	"vigie/models"
 	"vigie/node/upkeep/backup"
 )
@@ -110,7 +110,7 @@ func (b *bench) plant(ctx context.Context, c *clustertest.Cluster) (*loot, error
 			}
 		})
 	}
-	err := harness.Poll(ctx, 5*time.Millisecond, func() (bool, error) {
+	err := eval.Poll(ctx, 5*time.Millisecond, func() (bool, error) {
 		l.mu.Lock()
 		defer l.mu.Unlock()
 		return l.acked >= b.Entries && l.answered >= b.Entries, nil
@@ -205,7 +205,7 @@ func storedPhoto(ctx context.Context, c *clustertest.Cluster, node int, id, who 
 // inClear starts the nodes again, so that one has everything that was acknowledged, stops
 // them, opens that one with its keys, and repeats the search there.
 func (b *bench) inClear(ctx context.Context, c *clustertest.Cluster, l *loot, dir string) error {
-	errs := harness.RunEach(c.Len(), func(i int) error { return c.Restart(ctx, i) })
+	errs := eval.RunEach(c.Len(), func(i int) error { return c.Restart(ctx, i) })
 	if err := errors.Join(errs...); err != nil {
 		return fmt.Errorf("start after the power cut: %w", err)
 	}

@@ -21,15 +21,15 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
-	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval"
 )
 
 // FuzzReport is the content of security-requests.json: what a node answered to requests made
 // at random from its own contract.
 type FuzzReport struct {
-	Machine benchmarks.Machine `json:"machine"`
-	Goals   []benchmarks.Goal  `json:"goals"`
+	Machine eval.Machine `json:"machine"`
+	Goals   []eval.Goal  `json:"goals"`
 	// Strangers had no credential or a made-up one, Holders the administrator's.
 	Strangers int `json:"requests_of_strangers"`
 	Holders   int `json:"requests_of_an_administrator"`
@@ -55,13 +55,13 @@ type FuzzReport struct {
 // RunRequests sends opt.Requests to a new node, or as many as opt.Within allows.
 func RunRequests(ctx context.Context, opt Options) (*FuzzReport, error) {
 	begin := time.Now()
-	b, r := &bench{Options: opt}, &FuzzReport{Machine: benchmarks.ThisMachine(begin), Status: map[int]int{}, Busy: map[string]int{}}
+	b, r := &bench{Options: opt}, &FuzzReport{Machine: eval.ThisMachine(begin), Status: map[int]int{}, Busy: map[string]int{}}
 	err := inFolder(ctx, func(ctx context.Context, dir string) error { return b.fuzz(ctx, dir, r) })
 	if err != nil {
 		return nil, fmt.Errorf("requests at random: %w", err)
 	}
 	r.Goals = r.goals()
-	r.LoadAfter, r.Seconds = benchmarks.ThisMachine(time.Now()).LoadAvg, time.Since(begin).Seconds()
+	r.LoadAfter, r.Seconds = eval.ThisMachine(time.Now()).LoadAvg, time.Since(begin).Seconds()
 	return r, nil
 }
 
@@ -313,13 +313,13 @@ func counts[K comparable](of map[K]int) string {
 	return strings.Join(out, ", ")
 }
 
-func (f *FuzzReport) goals() []benchmarks.Goal {
+func (f *FuzzReport) goals() []eval.Goal {
 	ended := 0
 	if f.Ended {
 		ended = 1
 	}
-	return []benchmarks.Goal{
-		benchmarks.Goal{What: "requests sent at random", Want: 100_000, Rests: fmt.Sprintf("%d operations, each asked %d times or more", f.Operations, f.Least)}.Judge(float64(f.Strangers + f.Holders)),
+	return []eval.Goal{
+		eval.Goal{What: "requests sent at random", Want: 100_000, Rests: fmt.Sprintf("%d operations, each asked %d times or more", f.Operations, f.Least)}.Judge(float64(f.Strangers + f.Holders)),
 		none("5xx other than a declared 503, missing answers, panics, ends of the node", "all requests",
 			f.Holders > 0 && f.Strangers > 0, len(f.Failures)+f.Panics+ended),
 		none("answers that gave a stranger what is not public", fmt.Sprintf("%d requests without a valid credential", f.Strangers),
@@ -332,7 +332,7 @@ func (f *FuzzReport) goals() []benchmarks.Goal {
 func (f *FuzzReport) Markdown() string {
 	var b strings.Builder
 	b.WriteString(f.Machine.Heading("Random requests", "make bench-security"))
-	b.WriteString(benchmarks.GoalTable(f.Goals))
+	b.WriteString(eval.GoalTable(f.Goals))
 	fmt.Fprintf(&b, "\nAnswers by status: %s.", counts(f.Status))
 	if len(f.Busy) > 0 {
 		fmt.Fprintf(&b, " Of those with 503: %s.", counts(f.Busy))

@@ -5,11 +5,12 @@ import (
 	"strings"
 
 	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 // none is a goal of not one; without a proof that one would be seen it stays unmeasured.
-func none(what, rests string, proved bool, found int) benchmarks.Goal {
-	g := benchmarks.Goal{What: what, AtMost: true, Rests: rests}
+func none(what, rests string, proved bool, found int) eval.Goal {
+	g := eval.Goal{What: what, AtMost: true, Rests: rests}
 	if proved { // else the search proves nothing
 		g = g.Judge(float64(found))
 	}
@@ -17,18 +18,18 @@ func none(what, rests string, proved bool, found int) benchmarks.Goal {
 }
 
 // goals judges the report by what a court and an attacker will look at.
-func goals(r *Report) []benchmarks.Goal {
+func goals(r *Report) []eval.Goal {
 	d, a := r.Disk, r.Audit
-	verify := benchmarks.Goal{What: "audit log: events verified per second", Want: 200_000, Rests: fmt.Sprintf("%d events, the median of %d passes", a.Events, len(a.PerSecond))}.Judge(a.PerSecond...)
+	verify := eval.Goal{What: "audit log: events verified per second", Want: 200_000, Rests: fmt.Sprintf("%d events, the median of %d passes", a.Events, len(a.PerSecond))}.Judge(a.PerSecond...)
 	verify.Best = nil // the others have one pass
 	control := d.Stored > 0 && d.ClearFound == d.Stored
 	searched := fmt.Sprintf("%d files, %.0f MB", d.Files, float64(d.Bytes)/1e6)
-	return []benchmarks.Goal{
+	return []eval.Goal{
 		none("stolen disks: values of entries found", fmt.Sprintf("%d values of %d entries in %s", d.EntryValues, d.Entries, searched), control, len(d.EntryFound)),
 		none("stolen disks: values of travellers found whom nobody decided on", fmt.Sprintf("%d values of %d probes in %s", d.ProbeValues, d.Probes, searched), control, len(d.ProbeFound)+d.ClearProbes),
 		verify,
 		none("audit log: falsifications that were not noticed", fmt.Sprintf("%d changes of files, %d flipped bytes", a.Changes, a.Flipped), a.Changes > 0 && a.Flipped > 0, len(a.Missed)),
-		benchmarks.Goal{What: "an event's cost to a search beyond the sync, p99", Want: 1, AtMost: true, Unit: "ms", Rests: fmt.Sprintf("%d events, %d at once", a.Beyond.Count, a.Writers)}.Judge(a.Beyond.P99),
+		eval.Goal{What: "an event's cost to a search beyond the sync, p99", Want: 1, AtMost: true, Unit: "ms", Rests: fmt.Sprintf("%d events, %d at once", a.Beyond.Count, a.Writers)}.Judge(a.Beyond.P99),
 	}
 }
 
@@ -37,7 +38,7 @@ func (r *Report) Markdown() string {
 	var b strings.Builder
 	d, a := r.Disk, r.Audit
 	b.WriteString(r.Machine.Heading("Stolen disks and falsified logs", "make bench-security"))
-	b.WriteString(benchmarks.GoalTable(r.Goals))
+	b.WriteString(eval.GoalTable(r.Goals))
 	photos := "Photos were not searched for: the program had no face engine."
 	if d.Photos {
 		photos = "Fragments of photos were searched for too."
@@ -59,7 +60,7 @@ func (r *Report) Markdown() string {
 	for _, x := range []struct {
 		writers int
 		what    string
-		l       benchmarks.Latency
+		l       eval.Latency
 	}{
 		{a.Writers, "events, in all", a.Append},
 		{a.Writers, "events, beyond the sync", a.Beyond},

@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval"
 )
 
 // attackers is how many send photos at once.
@@ -23,8 +23,8 @@ const attackers = 4
 // ImageReport is the content of security-images.json: what a node did with photos that were
 // made to break what decodes them.
 type ImageReport struct {
-	Machine benchmarks.Machine `json:"machine"`
-	Goals   []benchmarks.Goal  `json:"goals"`
+	Machine eval.Machine `json:"machine"`
+	Goals   []eval.Goal  `json:"goals"`
 	// Sent counts the spoilt photos that were answered, Status the answers by status, 0 for
 	// none.
 	Sent   int         `json:"sent"`
@@ -36,11 +36,11 @@ type ImageReport struct {
 	// Sound is how long another user's search by photo took while as many clients sent the
 	// same photos whole, Hostile while they sent them spoilt. Failed counts that user's
 	// searches without a lead.
-	Sound     benchmarks.Latency `json:"others_beside_sound_photos"`
-	Hostile   benchmarks.Latency `json:"others_beside_spoilt_photos"`
-	Failed    int                `json:"others_failed"`
-	LoadAfter string             `json:"load_average_after"`
-	Seconds   float64            `json:"seconds"`
+	Sound     eval.Latency `json:"others_beside_sound_photos"`
+	Hostile   eval.Latency `json:"others_beside_spoilt_photos"`
+	Failed    int          `json:"others_failed"`
+	LoadAfter string       `json:"load_average_after"`
+	Seconds   float64      `json:"seconds"`
 }
 
 // RunImages sends count spoilt copies of pictures, or as many as opt.Within allows, to a node
@@ -48,7 +48,7 @@ type ImageReport struct {
 func RunImages(ctx context.Context, opt Options, pictures [][]byte, count int) (*ImageReport, error) {
 	begin := time.Now()
 	b := &bench{Options: opt}
-	r := &ImageReport{Machine: benchmarks.ThisMachine(begin), Status: map[int]int{}}
+	r := &ImageReport{Machine: eval.ThisMachine(begin), Status: map[int]int{}}
 	err := inFolder(ctx, func(ctx context.Context, dir string) (err error) {
 		c, err := b.start(ctx, dir, 1)
 		if err != nil {
@@ -78,13 +78,13 @@ func RunImages(ctx context.Context, opt Options, pictures [][]byte, count int) (
 		r.Sent += n
 	}
 	r.Goals = r.goals()
-	r.LoadAfter, r.Seconds = benchmarks.ThisMachine(time.Now()).LoadAvg, time.Since(begin).Seconds()
+	r.LoadAfter, r.Seconds = eval.ThisMachine(time.Now()).LoadAvg, time.Since(begin).Seconds()
 	return r, nil
 }
 
 // beside sends photos, changed, from several clients, and searches the portrait as another
 // user meanwhile. It gives the answers by status, and that user's times and failures.
-func (b *bench) beside(ctx context.Context, c *clustertest.Cluster, pictures [][]byte, count int, within time.Duration, change func([]byte) []byte) (map[int]int, benchmarks.Latency, int, error) {
+func (b *bench) beside(ctx context.Context, c *clustertest.Cluster, pictures [][]byte, count int, within time.Duration, change func([]byte) []byte) (map[int]int, eval.Latency, int, error) {
 	end := time.Now().Add(within)
 	status := map[int]int{}
 	var mu sync.Mutex
@@ -93,7 +93,7 @@ func (b *bench) beside(ctx context.Context, c *clustertest.Cluster, pictures [][
 	for range attackers {
 		senders.Go(func() {
 			for next.Add(1) <= int64(count) && time.Now().Before(end) && ctx.Err() == nil {
-				var refused *harness.Refusal
+				var refused *benchmarks.Refusal
 				code, err := 200, ask(ctx, c, 0, "POST", "/v1/match", photoProbe(change(pick(pictures))), nil)
 				if errors.As(err, &refused) {
 					code = refused.Status
@@ -126,7 +126,7 @@ func (b *bench) beside(ctx context.Context, c *clustertest.Cluster, pictures [][
 	senders.Wait()
 	close(done)
 	other.Wait()
-	return status, benchmarks.Summarise(took), failed, ctx.Err()
+	return status, eval.Summarise(took), failed, ctx.Err()
 }
 
 func photoProbe(photo []byte) map[string]any {
@@ -167,19 +167,19 @@ func spoilt(picture []byte) []byte {
 	return b
 }
 
-func (r *ImageReport) goals() []benchmarks.Goal {
+func (r *ImageReport) goals() []eval.Goal {
 	ended := 0.0
 	if r.Ended {
 		ended = 1
 	}
-	slower := benchmarks.Goal{What: "another user's search by photo, p99, beside spoilt photos over beside sound ones", Want: 2, AtMost: true, Unit: "x", Rests: fmt.Sprintf("%d and %d searches", r.Hostile.Count, r.Sound.Count)}
+	slower := eval.Goal{What: "another user's search by photo, p99, beside spoilt photos over beside sound ones", Want: 2, AtMost: true, Unit: "x", Rests: fmt.Sprintf("%d and %d searches", r.Hostile.Count, r.Sound.Count)}
 	if r.Sound.P99 > 0 {
 		slower = slower.Judge(r.Hostile.P99 / r.Sound.P99)
 	}
-	return []benchmarks.Goal{
-		benchmarks.Goal{What: "spoilt photos sent", Want: 50_000}.Judge(float64(r.Sent)),
-		benchmarks.Goal{What: "ends of the node", AtMost: true, Rests: fmt.Sprintf("%d spoilt photos", r.Sent)}.Judge(ended),
-		benchmarks.Goal{What: "another user's searches that failed meanwhile", AtMost: true, Rests: fmt.Sprintf("%d searches", r.Hostile.Count+r.Sound.Count)}.Judge(float64(r.Failed)),
+	return []eval.Goal{
+		eval.Goal{What: "spoilt photos sent", Want: 50_000}.Judge(float64(r.Sent)),
+		eval.Goal{What: "ends of the node", AtMost: true, Rests: fmt.Sprintf("%d spoilt photos", r.Sent)}.Judge(ended),
+		eval.Goal{What: "another user's searches that failed meanwhile", AtMost: true, Rests: fmt.Sprintf("%d searches", r.Hostile.Count+r.Sound.Count)}.Judge(float64(r.Failed)),
 		slower,
 	}
 }
@@ -188,12 +188,12 @@ func (r *ImageReport) goals() []benchmarks.Goal {
 func (r *ImageReport) Markdown() string {
 	var b strings.Builder
 	b.WriteString(r.Machine.Heading("Corrupted photos", "make bench-security"))
-	b.WriteString(benchmarks.GoalTable(r.Goals[min(1, len(r.Goals)):])) // The second row has the exact number of photos.
+	b.WriteString(eval.GoalTable(r.Goals[min(1, len(r.Goals)):])) // The second row has the exact number of photos.
 	fmt.Fprintf(&b, "\nAnswers by status: %s. The face worker ended %d times.\n", counts(r.Status), r.Workers)
 	b.WriteString(benchmarks.Details + "| another user's searches | count | p50 ms | p95 | p99 | most |\n|---|---|---|---|---|---|\n")
 	for _, x := range []struct {
 		what string
-		l    benchmarks.Latency
+		l    eval.Latency
 	}{{"beside sound photos", r.Sound}, {"beside spoilt photos", r.Hostile}} {
 		fmt.Fprintf(&b, "| %s | %d | %.0f | %.0f | %.0f | %.0f |\n", x.what, x.l.Count, x.l.P50, x.l.P95, x.l.P99, x.l.Max)
 	}

@@ -10,7 +10,7 @@ import (
 	"math/rand/v2"
 	"strings"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/watchlist"
 )
 
@@ -61,7 +61,7 @@ func (p person) marks(who string) map[string][]byte {
 	packed := watchlist.EncodeTemplate(p.template)
 	out := map[string][]byte{
 		who + ": name": []byte(p.surname), who + ": document": []byte(p.number), who + ": template": packed[64:96],
-		who + ": template as sent": bytes.Trim(harness.EncodeJSON(p.template[16:20]), "[]"),
+		who + ": template as sent": bytes.Trim(benchmarks.EncodeJSON(p.template[16:20]), "[]"),
 	}
 	if p.photo != nil {
 		addPhoto(out, who+": photo", p.photo)
@@ -81,7 +81,7 @@ func addPhoto(out map[string][]byte, what string, photo []byte) {
 
 // entry is the person as an entry; model names the encoder of the template.
 func (p person) entry(model string) map[string]any {
-	e := harness.MakeEntry("Specimen "+p.surname, p.template, model)
+	e := benchmarks.MakeEntry("Specimen "+p.surname, p.template, model)
 	e["documents"] = []map[string]any{{"type": "passport", "number": p.number, "issuer": "SEN"}}
 	if p.photo != nil {
 		e["faces"] = append(e["faces"].([]map[string]any), map[string]any{"photo": map[string]any{"image": p.photo}})

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 
 	"github.com/getkin/kin-openapi/openapi3"
 )
@@ -80,7 +80,7 @@ func (m *maker) request(op *operation) request {
 		}
 		text, ok := m.value(v.Name, v.Schema, 0).(string)
 		if !ok {
-			text = string(harness.EncodeJSON(m.value(v.Name, v.Schema, 0)))
+			text = string(benchmarks.EncodeJSON(m.value(v.Name, v.Schema, 0)))
 		}
 		switch v.In {
 		case openapi3.ParameterInPath:
@@ -103,7 +103,7 @@ func (m *maker) request(op *operation) request {
 		r.path += "?" + query.Encode()
 	}
 	for kind, media := range op.content {
-		r.kind, r.body = kind, string(harness.EncodeJSON(m.value("", media.Schema, 0)))
+		r.kind, r.body = kind, string(benchmarks.EncodeJSON(m.value("", media.Schema, 0)))
 		if strings.HasPrefix(kind, "multipart/") {
 			r.kind += "; boundary=x"
 			r.body = "--x\r\nContent-Disposition: form-data; name=\"" + pick([]string{"probe", "photo", "face", "file"}) + "\"\r\nContent-Type: application/json\r\n\r\n" + r.body + "\r\n--x--"

@@ -7,8 +7,8 @@ import (
 	"os"
 	"time"
 
-	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval"
 )
 
 // Options say what to measure. Binary is required.
@@ -34,12 +34,12 @@ type Options struct {
 
 // Report is the content of security.json.
 type Report struct {
-	Machine   benchmarks.Machine `json:"machine"`
-	Goals     []benchmarks.Goal  `json:"goals"`
-	Disk      Disk               `json:"stolen_disk"`
-	Audit     Audit              `json:"audit"`
-	LoadAfter string             `json:"load_average_after"`
-	Seconds   float64            `json:"seconds"`
+	Machine   eval.Machine `json:"machine"`
+	Goals     []eval.Goal  `json:"goals"`
+	Disk      Disk         `json:"stolen_disk"`
+	Audit     Audit        `json:"audit"`
+	LoadAfter string       `json:"load_average_after"`
+	Seconds   float64      `json:"seconds"`
 }
 
 type bench struct {
@@ -50,7 +50,7 @@ type bench struct {
 // Run measures everything and leaves nothing behind.
 func Run(ctx context.Context, opt Options) (*Report, error) {
 	begin := time.Now()
-	b := &bench{Options: opt, report: &Report{Machine: benchmarks.ThisMachine(begin)}}
+	b := &bench{Options: opt, report: &Report{Machine: eval.ThisMachine(begin)}}
 	for _, step := range []struct {
 		name string
 		run  func(ctx context.Context, dir string) error
@@ -64,7 +64,7 @@ func Run(ctx context.Context, opt Options) (*Report, error) {
 		}
 	}
 	b.report.Goals = goals(b.report)
-	b.report.LoadAfter = benchmarks.ThisMachine(time.Now()).LoadAvg
+	b.report.LoadAfter = eval.ThisMachine(time.Now()).LoadAvg
 	b.report.Seconds = time.Since(begin).Seconds()
 	return b.report, nil
 }

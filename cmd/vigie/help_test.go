@@ -9,13 +9,12 @@ import (
 
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/cli/root"
-	"vigie/cmd/internal/cli/terminal"
 )
 
 // checkHelp checks the help of a command and of its subcommands, and returns the former.
 func checkHelp(t *testing.T, cmd *cobra.Command) string {
 	cmd.InitDefaultHelpFlag()
-	page := &terminal.Page{Screen: terminal.Screen{Width: 80}}
+	page := &cli.Page{Screen: cli.Screen{Width: 80}}
 	cli.WriteHelp(page, cmd)
 	shown := page.Render()
 	for line := range strings.SplitSeq(shown, "\n") {

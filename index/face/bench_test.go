@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/benchmarks/gen"
 	"vigie/index/face/codes"
+	"vigie/matcher/eval/gen"
 	"vigie/models"
 	"vigie/watchlist"
 )

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"vigie/index/face/file"
-	"vigie/index/internal/writebehind"
 	"vigie/watchlist"
 )
 
@@ -53,7 +52,7 @@ type Keeper struct {
 	every time.Duration
 	log   *slog.Logger
 
-	writes     *writebehind.Scheduler
+	writes     *file.Scheduler
 	begin, end sync.Once
 	counts     keptCounts
 
@@ -104,7 +103,7 @@ func Keep(g *Gallery, d *file.Dir, o KeepOptions) *Keeper {
 	return &Keeper{
 		Gallery: g, dir: d, every: o.Every, log: o.Logger,
 		tag:    file.Tag{Model: g.space.Model(), Calibration: o.Calibration, Projection: projectionDigest(g.space)},
-		writes: writebehind.New(), files: map[uint32]kept{},
+		writes: file.NewScheduler(), files: map[uint32]kept{},
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/benchmarks/gen"
+	"vigie/matcher/eval/gen"
 	"vigie/watchlist"
 )
 

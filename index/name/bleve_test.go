@@ -10,8 +10,8 @@ import (
 	index "github.com/blevesearch/bleve_index_api"
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/benchmarks/gen"
 	"vigie/internal/testkit"
+	"vigie/matcher/eval/gen"
 )
 
 // bleveDocument hands precomputed keywords to bleve. It takes the place of bleve's

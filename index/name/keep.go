@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"vigie/index/face/file"
-	"vigie/index/internal/writebehind"
 	"vigie/watchlist"
 )
 
@@ -55,7 +54,7 @@ type Keeper struct {
 	every time.Duration
 	log   *slog.Logger
 
-	writes *writebehind.Scheduler
+	writes *file.Scheduler
 	end    sync.Once
 	counts struct{ saves, failures, bytes, applied atomic.Uint64 }
 
@@ -83,7 +82,7 @@ func Keep(x *Index, d *file.Dir, o KeepOptions) *Keeper {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
-	return &Keeper{Index: x, dir: d, every: o.Every, log: o.Logger, writes: writebehind.New()}
+	return &Keeper{Index: x, dir: d, every: o.Every, log: o.Logger, writes: file.NewScheduler()}
 }
 
 // KeptStats returns the counters.

@@ -10,8 +10,8 @@ import (
 
 	gocmp "github.com/google/go-cmp/cmp"
 
-	"vigie/benchmarks/gen"
 	"vigie/internal/testkit"
+	"vigie/matcher/eval/gen"
 	"vigie/watchlist"
 )
 

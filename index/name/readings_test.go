@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/benchmarks/gen"
+	"vigie/matcher/eval/gen"
 	"vigie/watchlist"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"go.uber.org/goleak"
 
-	"vigie/benchmarks/gen"
+	"vigie/matcher/eval/gen"
 	"vigie/watchlist"
 )
 

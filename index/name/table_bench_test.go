@@ -3,7 +3,7 @@ package name
 import (
 	"testing"
 
-	"vigie/benchmarks/gen"
+	"vigie/matcher/eval/gen"
 	"vigie/watchlist/names"
 )
 

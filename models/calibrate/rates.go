@@ -79,7 +79,7 @@ func addMargin(rates []float64, margin float64) {
 // it (Maximum likelihood estimation of intrinsic dimension, 2004) from distances
 // sqrt(2-2s): 26 for West African faces, 25 for US faces. The heavier tail of before
 // (shape -0.05) set thresholds in a gallery of 10,000 that let 0.3 to 0.4 of the target
-// FPIR through (benchmarks/evalfaces, growth of the gallery).
+// FPIR through (matcher/eval/evalfaces, growth of the gallery).
 func endingTail(top []comparison, start float64) (sigma, xi float64) {
 	var a, weight float64
 	for _, c := range top {

@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"vigie/benchmarks"
 	"vigie/cluster/planted"
 	"vigie/internal/testkit"
+	"vigie/matcher/eval"
 )
 
 const (
@@ -33,7 +33,7 @@ func TestPlantedBugs(t *testing.T) {
 		t.Fatalf("without a bug the ring complains of seed %d: %s", control.Seed, control.By)
 	}
 	t.Logf("no bug: %d seeds in %.0f s, nothing found", control.Seeds, control.Seconds)
-	g := gate{Commit: benchmarks.ThisMachine(time.Now()).Commit, Date: time.Now().UTC().Format("2006-01-02 15:04")}
+	g := gate{Commit: eval.ThisMachine(time.Now()).Commit, Date: time.Now().UTC().Format("2006-01-02 15:04")}
 	g.Bugs = make([]caught, lastBug)
 	var wg sync.WaitGroup
 	slots := make(chan struct{}, 2)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 // total adds up the results of many seeds.
@@ -115,7 +116,7 @@ func (g *gate) table() string {
 }
 
 // report writes benchmarks/out/sim.json and the results in docs/benchmarks/faults.md.
-func report(m benchmarks.Machine, s *total) error {
+func report(m eval.Machine, s *total) error {
 	g := &gate{}
 	if b, err := os.ReadFile(bugsFile); err == nil {
 		if err := json.Unmarshal(b, g); err != nil {
@@ -123,7 +124,7 @@ func report(m benchmarks.Machine, s *total) error {
 		}
 	}
 	out := struct {
-		Machine benchmarks.Machine `json:"machine"`
+		Machine eval.Machine `json:"machine"`
 		*total
 		Planted int   `json:"planted_bugs_caught"`
 		Gate    *gate `json:"mutation_gate"`

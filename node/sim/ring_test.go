@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/benchmarks"
 	"vigie/internal/testkit"
+	"vigie/matcher/eval"
 )
 
 func newTemplate(t *testing.T) string {
@@ -118,7 +118,7 @@ func TestLongRing(t *testing.T) {
 	if n == 0 {
 		t.Skip("make sim")
 	}
-	machine := benchmarks.ThisMachine(time.Now())
+	machine := eval.ThisMachine(time.Now())
 	path := filepath.Join("../..", os.Getenv("VIGIE_SIM_LOG"))
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		t.Fatal(err)

@@ -17,7 +17,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 // envTemplate tells a worker where the template is.
@@ -149,7 +149,7 @@ func (w *worker) hangs(limit time.Duration, over <-chan struct{}) bool {
 // cpu is the processor time that the process has used, 0 where the machine does
 // not tell.
 func (w *worker) cpu() time.Duration {
-	user, system, _ := benchmarks.ProcessTime(w.cmd.Process.Pid) // it may just have ended
+	user, system, _ := eval.ProcessTime(w.cmd.Process.Pid) // it may just have ended
 	return user + system
 }
 

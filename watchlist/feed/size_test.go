@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"vigie/benchmarks/gen"
+	"vigie/matcher/eval/gen"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"

@@ -11,6 +11,7 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/desk"
+	"vigie/matcher/eval"
 	"vigie/models"
 )
 
@@ -86,7 +87,7 @@ func measureDesk(ctx context.Context, f flags) error {
 	rates := *report
 	rates.Speed = desk.Speed{}
 	text := f.machine.Heading(title, "make bench-desk") + rates.Markdown() +
-		benchmarks.Details + benchmarks.GoalTable(report.Goals())
+		benchmarks.Details + eval.GoalTable(report.Goals())
 	return f.publish("desk", report, text, f.isWholeDesk())
 }
 
@@ -107,7 +108,7 @@ func measureDeskPair(ctx context.Context, f flags, o desk.Options) error {
 		return err
 	}
 	heading := f.machine.Heading("dlib and "+models.RecommendedRecipe+", as recommended", "make bench-desk")
-	text := heading + report.Markdown() + benchmarks.Details + benchmarks.GoalTable(report.Goals())
+	text := heading + report.Markdown() + benchmarks.Details + eval.GoalTable(report.Goals())
 	return f.publish("desk-second", report, text, f.isWholeDesk())
 }
 
@@ -140,7 +141,7 @@ func measureManifest(ctx context.Context, f flags) error {
 	if err != nil {
 		return err
 	}
-	text := f.machine.Heading("Results", "make bench-manifest") + benchmarks.GoalTable(report.Goals()) +
+	text := f.machine.Heading("Results", "make bench-manifest") + eval.GoalTable(report.Goals()) +
 		benchmarks.Details + report.Markdown()
 	return f.publish("manifest", report, text, !f.quick)
 }
@@ -158,6 +159,6 @@ func measureBackup(ctx context.Context, f flags) error {
 	if err != nil {
 		return err
 	}
-	text := f.machine.Heading("Results", "make bench-backup") + benchmarks.GoalTable(report.Goals()) + "\n" + report.Markdown()
+	text := f.machine.Heading("Results", "make bench-backup") + eval.GoalTable(report.Goals()) + "\n" + report.Markdown()
 	return f.publish("backup", report, text, !f.quick)
 }

@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/evalfaces"
-	"vigie/benchmarks/evalfaces/card"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/evalfaces"
 	"vigie/matcher/face"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
@@ -99,21 +99,21 @@ func (f flags) measure(ctx context.Context, second *onnx.Options, name, title st
 	}
 	measured := struct {
 		*evalfaces.Report
-		Goals   []benchmarks.Goal  `json:"goals"`
-		Machine benchmarks.Machine `json:"machine"`
+		Goals   []eval.Goal  `json:"goals"`
+		Machine eval.Machine `json:"machine"`
 	}{report, evalfaces.Goals(report), f.machine}
-	if err := card.Write(filepath.Join(f.out, name), report, f.machine); err != nil {
+	if err := evalfaces.WriteCard(filepath.Join(f.out, name), report, f.machine); err != nil {
 		return fmt.Errorf("write the model card: %w", err)
 	}
 	// The summary has the other figures.
-	growth := slices.DeleteFunc(slices.Clone(measured.Goals), func(g benchmarks.Goal) bool { return !strings.Contains(g.What, "its target") })
-	text := f.machine.Heading(title, "make bench-faces") + report.Summary() + "\n" + benchmarks.GoalTable(growth) +
+	growth := slices.DeleteFunc(slices.Clone(measured.Goals), func(g eval.Goal) bool { return !strings.Contains(g.What, "its target") })
+	text := f.machine.Heading(title, "make bench-faces") + report.Summary() + "\n" + eval.GoalTable(growth) +
 		benchmarks.Details + "The calibration's own person-disjoint test:\n\n" + evalfaces.FoldsMarkdown(cal.Data())
 	return f.publish(name, measured, text, true)
 }
 
 // busy tells whether more ran on the machine than it has cores for.
-func busy(m benchmarks.Machine) bool {
+func busy(m eval.Machine) bool {
 	var load float64
 	n, err := fmt.Sscan(m.LoadAvg, &load)
 	return err == nil && n == 1 && load > float64(m.Cores)

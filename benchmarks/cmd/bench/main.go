@@ -14,6 +14,7 @@ import (
 	"vigie/benchmarks"
 	"vigie/benchmarks/bareraft"
 	"vigie/benchmarks/desk"
+	"vigie/matcher/eval"
 )
 
 func main() {
@@ -37,7 +38,7 @@ type flags struct {
 	within                         time.Duration
 	seed                           uint64
 	// machine is read at the start, before the benchmark adds its own load.
-	machine benchmarks.Machine
+	machine eval.Machine
 }
 
 // areas holds the driver of each value of -area.
@@ -63,7 +64,7 @@ var areas = map[string]func(context.Context, flags) error{
 }
 
 func run(ctx context.Context) (err error) {
-	f := flags{machine: benchmarks.ThisMachine(time.Now())}
+	f := flags{machine: eval.ThisMachine(time.Now())}
 	flag.StringVar(&f.binary, "binary", "bin/vigie", "the program to measure")
 	flag.StringVar(&f.area, "area", "core", "what to measure: core, faces, search, morphs, names, desk, manifest, backup, "+
 		"real-names, cluster, regional, security, security-requests, security-images, border; calibrations fits the shipped ones")

@@ -10,8 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"vigie/benchmarks"
-	"vigie/benchmarks/evalnames"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/evalnames"
 )
 
 const (
@@ -55,12 +55,12 @@ func measureNames(ctx context.Context, f flags) error {
 	if large != nil {
 		text += large.Markdown() + "\n"
 	}
-	text += report.Markdown() + "\n" + benchmarks.GoalTable(goals)
+	text += report.Markdown() + "\n" + eval.GoalTable(goals)
 	return f.publish("names", struct {
 		*evalnames.Bench
-		Large   *evalnames.Large   `json:"large"`
-		Goals   []benchmarks.Goal  `json:"goals"`
-		Machine benchmarks.Machine `json:"machine"`
+		Large   *evalnames.Large `json:"large"`
+		Goals   []eval.Goal      `json:"goals"`
+		Machine eval.Machine     `json:"machine"`
 	}{report, large, goals, f.machine}, text, f.only == "")
 }
 

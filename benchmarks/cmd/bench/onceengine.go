@@ -6,7 +6,7 @@ import (
 	"errors"
 	"sync"
 
-	"vigie/benchmarks/evalfaces"
+	"vigie/matcher/eval/evalfaces"
 	"vigie/watchlist"
 )
 

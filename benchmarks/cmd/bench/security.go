@@ -14,8 +14,8 @@ import (
 	"golang.org/x/image/bmp"
 	"golang.org/x/image/draw"
 
-	"vigie/benchmarks/internal/harness"
 	"vigie/benchmarks/securitybench"
+	"vigie/matcher/eval"
 )
 
 // measureSecurity attacks real processes and their files.
@@ -89,7 +89,7 @@ func picturesOf(portrait []byte) ([][]byte, error) {
 			return nil, fmt.Errorf("no pictures %s: run this in the repository's root", pattern)
 		}
 		for _, f := range files {
-			p, _, err := harness.ReadFile(f)
+			p, _, err := eval.ReadFile(f)
 			if err != nil {
 				return nil, fmt.Errorf("read a picture: %w", err)
 			}

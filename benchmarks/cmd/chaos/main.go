@@ -15,6 +15,7 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/chaos"
+	"vigie/matcher/eval"
 )
 
 func main() {
@@ -37,7 +38,7 @@ func run() error {
 	flag.Parse()
 	ctx, cancel := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer cancel()
-	all := &record{Machine: benchmarks.ThisMachine(time.Now()), Result: chaos.NewResult(*seed)}
+	all := &record{Machine: eval.ThisMachine(time.Now()), Result: chaos.NewResult(*seed)}
 	var err error
 	if *planted != "" {
 		err = all.add(ctx, chaos.Hunt, chaos.Options{Binary: *planted, Seed: *seed})
@@ -69,7 +70,7 @@ func run() error {
 // record is chaos.json.
 type record struct {
 	mu      sync.Mutex
-	Machine benchmarks.Machine `json:"machine"`
+	Machine eval.Machine `json:"machine"`
 	*chaos.Result
 }
 

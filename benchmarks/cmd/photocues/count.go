@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"vigie/benchmarks/internal/conditions"
+	"vigie/matcher/eval/conditions"
 	"vigie/matcher/face"
 	"vigie/matcher/face/onnx"
 	"vigie/models"

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/image/draw"
 
-	"vigie/benchmarks/internal/conditions"
+	"vigie/matcher/eval/conditions"
 	"vigie/matcher/face"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"

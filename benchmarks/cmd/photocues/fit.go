@@ -9,8 +9,8 @@ import (
 	"os"
 	"slices"
 
-	"vigie/benchmarks/internal/conditions"
 	"vigie/internal/logistic"
+	"vigie/matcher/eval/conditions"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )

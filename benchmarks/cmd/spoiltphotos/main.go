@@ -11,8 +11,9 @@ import (
 	"strings"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval"
 	"vigie/models"
 )
 
@@ -38,14 +39,14 @@ func run(ctx context.Context) (err error) {
 	}
 	var nodes []*node
 	for _, binary := range flag.Args() {
-		cluster, startErr := harness.StartCluster(ctx, clustertest.Options{
+		cluster, startErr := benchmarks.StartCluster(ctx, clustertest.Options{
 			Binary: binary, Nodes: 1, Faces: true, Workers: 2, ModelsDir: *modelDir,
 			Set: map[string]string{"faces.second.recipe": models.RecommendedRecipe},
 		})
 		if startErr != nil {
 			return startErr
 		}
-		defer func() { err = errors.Join(err, harness.RemoveCluster(cluster)) }()
+		defer func() { err = errors.Join(err, benchmarks.RemoveCluster(cluster)) }()
 		nodes = append(nodes, &node{cluster})
 	}
 
@@ -69,7 +70,7 @@ func run(ctx context.Context) (err error) {
 // measureGroup prints the rows of one group.
 func measureGroup(ctx context.Context, nodes []*node, group string, persons []person) error {
 	trials := make([]*trial, len(nodes))
-	err := harness.RunQueue(len(nodes), len(nodes), func(i int) error {
+	err := eval.RunQueue(len(nodes), len(nodes), func(i int) error {
 		trials[i] = &trial{node: nodes[i], persons: persons, counts: map[string]*count{}}
 		return trials[i].run(ctx)
 	})

@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"vigie/api/client"
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
 	"vigie/watchlist"
 )
@@ -19,11 +19,11 @@ type object = map[string]any
 type node struct{ cluster *clustertest.Cluster }
 
 func (n *node) post(ctx context.Context, path string, in, out any) error {
-	return harness.CallPatiently(ctx, n.cluster, 0, http.MethodPost, path, in, out)
+	return benchmarks.CallPatiently(ctx, n.cluster, 0, http.MethodPost, path, in, out)
 }
 
 func isPhotoRefused(err error) bool {
-	refusal, ok := errors.AsType[*harness.Refusal](err)
+	refusal, ok := errors.AsType[*benchmarks.Refusal](err)
 	return ok && refusal.Status == http.StatusUnprocessableEntity
 }
 
@@ -38,7 +38,7 @@ func (n *node) findFace(ctx context.Context, image []byte) (watchlist.Box, error
 
 // list enters a person with a year of birth and a photo. If the photo is refused, he is listed without one, as a keeper would do.
 func (n *node) list(ctx context.Context, who papers, image []byte) (id string, isWeak bool, _ error) {
-	entry := harness.MakeEntry(who.name, nil, "")
+	entry := benchmarks.MakeEntry(who.name, nil, "")
 	entry["births"] = []object{{"date": strconv.Itoa(who.year)}}
 	var written client.EntryWritten
 	if err := n.post(ctx, "/v1/entries", entry, &written); err != nil {

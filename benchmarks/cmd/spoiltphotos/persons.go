@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"vigie/benchmarks/internal/conditions"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/conditions"
 	"vigie/watchlist"
 )
 
@@ -40,7 +40,7 @@ func readPersons(ctx context.Context, n *node, folder string, most int) (persons
 		}
 		var photos [2]photo
 		seed := 2 * uint64(len(persons))
-		err = harness.RunOnAllCores(len(photos), func(i int) (err error) {
+		err = eval.RunOnAllCores(len(photos), func(i int) (err error) {
 			photos[i], err = readPhoto(ctx, n, paths[i], seed+uint64(i))
 			return err
 		})

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"vigie/api/client"
-	"vigie/benchmarks/internal/conditions"
+	"vigie/matcher/eval/conditions"
 )
 
 // count is how many of some searches or photos had a result.

@@ -12,9 +12,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"vigie/benchmarks/evalfaces"
-	"vigie/benchmarks/internal/conditions"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/conditions"
+	"vigie/matcher/eval/evalfaces"
 	"vigie/models/calibrate"
 	"vigie/watchlist"
 )
@@ -100,7 +100,7 @@ func Load(ctx context.Context, engine evalfaces.Engine, portraits, press string)
 	paths := slices.Concat(portraitPaths, pressPaths)
 	c := &Cohort{Model: engine.Model(), Same: set.Corrected(), Photos: make([]Photo, len(paths))}
 	digests := make([][sha256.Size]byte, len(paths))
-	err = harness.RunOnAllCores(len(paths), func(i int) error {
+	err = eval.RunOnAllCores(len(paths), func(i int) error {
 		folder := filepath.Dir(paths[i])
 		p := &c.Photos[i]
 		p.Person, p.Group = filepath.Base(folder), pressGroup

@@ -1,8 +1,8 @@
 package border
 
 import (
-	"vigie/benchmarks/internal/conditions"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/conditions"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
@@ -25,7 +25,7 @@ func (c *Cohort) fitWithout(model string, leaveOut func(Photo) bool) (*models.Ca
 		dim += recipe.TemplateDim()
 	}
 	usable := c.filter(func(p Photo) bool { return !leaveOut(p) && p.Samples[""].Reference != nil })
-	for _, photos := range harness.GroupBy(usable, func(p Photo) string { return p.Group }) {
+	for _, photos := range eval.GroupBy(usable, func(p Photo) string { return p.Group }) {
 		group := calibrate.Group{Name: photos[0].Group}
 		for _, p := range photos {
 			group.Samples = append(group.Samples, p.asSample().Values(0, dim))

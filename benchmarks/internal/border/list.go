@@ -5,11 +5,11 @@ import (
 	"log/slog"
 	"math"
 
-	"vigie/benchmarks/internal/conditions"
-	"vigie/benchmarks/internal/harness"
 	"vigie/index/document"
 	faceindex "vigie/index/face"
 	"vigie/matcher"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/conditions"
 	"vigie/matcher/face"
 	"vigie/models"
 	"vigie/watchlist"
@@ -48,7 +48,7 @@ func newList(c *models.Calibration, photos []Photo, condition conditions.Conditi
 		l.entries[e.ID] = e
 		all = append(all, e)
 	}
-	return l, l.gallery.Rebuild(harness.YieldEntries(all), 1)
+	return l, l.gallery.Rebuild(eval.YieldEntries(all), 1)
 }
 
 // entryPrefix makes an entry's id of a label.

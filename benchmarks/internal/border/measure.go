@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/benchmarks/internal/conditions"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/conditions"
 	"vigie/models"
 	"vigie/models/calibrate"
 	"vigie/watchlist"
@@ -112,7 +112,7 @@ func (c *Cohort) countClosestTenth(ctx context.Context, cal *models.Calibration,
 	photos = slices.DeleteFunc(slices.Clone(photos), func(p Photo) bool { return p.Samples[""].Reference == nil })
 	for bit := range halvings {
 		var halves []*list
-		for _, half := range harness.GroupBy(photos, func(p Photo) uint64 { return hashOf(p.Person) >> (32 + bit) & 1 }) {
+		for _, half := range eval.GroupBy(photos, func(p Photo) uint64 { return hashOf(p.Person) >> (32 + bit) & 1 }) {
 			l, err := newList(cal, half, "")
 			if err != nil {
 				return count, err

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/benchmarks/internal/conditions"
+	"vigie/matcher/eval/conditions"
 )
 
 // Count is how often something held, of how many trials.

@@ -9,27 +9,25 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-
-	"vigie/cmd/internal/cli/terminal"
 )
 
 // FitHelp lays the help of root and of its subcommands out for a terminal. A pipe gets cobra's own layout.
 func (env *Env) FitHelp(root *cobra.Command) {
 	plain := root.HelpFunc()
 	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
-		screen, ok := terminal.Detect(env.Out, env.Getenv)
+		screen, ok := DetectScreen(env.Out, env.Getenv)
 		if !ok {
 			plain(cmd, args)
 			return
 		}
-		page := &terminal.Page{Screen: screen}
+		page := &Page{Screen: screen}
 		WriteHelp(page, cmd)
 		_, _ = io.WriteString(env.Out, page.Render())
 	})
 }
 
 // WriteHelp fills a page with the help of cmd.
-func WriteHelp(w *terminal.Page, cmd *cobra.Command) {
+func WriteHelp(w *Page, cmd *cobra.Command) {
 	writeDescription(w, cmp.Or(cmd.Long, cmd.Short))
 	writeHeading(w, "Usage:")
 	Row(w, "  "+cmd.UseLine())
@@ -60,7 +58,7 @@ func WriteHelp(w *terminal.Page, cmd *cobra.Command) {
 
 func writeHeading(w io.Writer, title string) {
 	Row(w, "")
-	Highlight(w, terminal.Strong, title)
+	Highlight(w, Strong, title)
 }
 
 var (
@@ -83,7 +81,7 @@ func splitDescription(text string) (lines []string) {
 		case isAligned:
 			lines[len(lines)-1] += " " + rest
 		case term != nil:
-			meaningColumn = terminal.Measure(line) - terminal.Measure(term[2])
+			meaningColumn = MeasureText(line) - MeasureText(term[2])
 			lines = append(lines, line)
 		default:
 			meaningColumn = -1
@@ -94,7 +92,7 @@ func splitDescription(text string) (lines []string) {
 }
 
 // writeDescription undoes the line breaks of a command's description, so that the page can make its own.
-func writeDescription(w *terminal.Page, text string) {
+func writeDescription(w *Page, text string) {
 	var paragraph []string
 	endParagraph := func() {
 		if len(paragraph) > 0 {
@@ -121,9 +119,9 @@ func writeDescription(w *terminal.Page, text string) {
 }
 
 // writeExamples writes commands so that they can be pasted. The comment of a long command goes above it.
-func writeExamples(w *terminal.Page, examples string) {
+func writeExamples(w *Page, examples string) {
 	for line := range strings.SplitSeq(continuedLine.ReplaceAllString(examples, " "), "\n") {
-		if terminal.Measure(line) <= w.Width {
+		if MeasureText(line) <= w.Width {
 			Row(w, line)
 			continue
 		}

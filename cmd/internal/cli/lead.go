@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"vigie/api/client"
-	"vigie/cmd/internal/cli/terminal"
 	"vigie/watchlist"
 )
 
@@ -106,19 +105,19 @@ func (p *Printer) writeOutcome(lead *client.Lead) {
 	isEmpty := lead.Outcome == client.LeadOutcomeNone || len(lead.Candidates) == 0
 	switch {
 	case slices.ContainsFunc(lead.Cues, func(c client.Cue) bool { return c.Code == watchlist.CueFetchSupervisor }):
-		Highlight(p, terminal.Alarm, p.Text("REFER: FETCH THE SUPERVISOR, and keep the traveller at the desk."))
+		Highlight(p, Alarm, p.Text("REFER: FETCH THE SUPERVISOR, and keep the traveller at the desk."))
 	case lead.Outcome == client.LeadOutcomeNotChecked && lead.Stamp.Incomplete:
-		Highlight(p, terminal.Caution, p.Text("COULD NOT BE CHECKED: this node has not yet got its whole list."))
+		Highlight(p, Caution, p.Text("COULD NOT BE CHECKED: this node has not yet got its whole list."))
 	case slices.ContainsFunc(lead.Candidates, isUnsettled) && !slices.ContainsFunc(lead.Candidates, passes):
-		Highlight(p, terminal.Caution, p.Text("REFER to the second line: a namesake could not be ruled out. The traveller is not a suspect."))
+		Highlight(p, Caution, p.Text("REFER to the second line: a namesake could not be ruled out. The traveller is not a suspect."))
 	case lead.Outcome == client.LeadOutcomeNotChecked:
-		Highlight(p, terminal.Caution, p.Text("COULD NOT BE CHECKED: too little is known of the traveller. That is no ground for a referral."))
+		Highlight(p, Caution, p.Text("COULD NOT BE CHECKED: too little is known of the traveller. That is no ground for a referral."))
 	case lead.Outcome == client.LeadOutcomeRefer:
-		Highlight(p, terminal.Alarm, p.Text("REFER to the second line."))
+		Highlight(p, Alarm, p.Text("REFER to the second line."))
 	case len(lead.Objects) > 0 && len(lead.Candidates) == 0:
-		Highlight(p, terminal.Caution, p.Text("LINKED OBJECT: nobody is identified."))
+		Highlight(p, Caution, p.Text("LINKED OBJECT: nobody is identified."))
 	case lead.Outcome == client.LeadOutcomeNeedMore:
-		Highlight(p, terminal.Caution, p.Text("NEED MORE: a routine question, not a lead. Repeat the same search and add:"))
+		Highlight(p, Caution, p.Text("NEED MORE: a routine question, not a lead. Repeat the same search and add:"))
 		for _, s := range lead.AskFor {
 			Row(p, strings.TrimRight("  "+p.Advice(s.Advice)+" "+answerFlags[s.Code], " "))
 			if question := client.Question(s.Code); question.Valid() {
@@ -126,9 +125,9 @@ func (p *Printer) writeOutcome(lead *client.Lead) {
 			}
 		}
 	case isEmpty && p.isShort:
-		Highlight(p, terminal.Strong, p.Text("NO LEAD. That does not mean that the person is not wanted."))
+		Highlight(p, Strong, p.Text("NO LEAD. That does not mean that the person is not wanted."))
 	case isEmpty:
-		Highlight(p, terminal.Strong, p.Text("No candidate at this operating point. That does not mean that the person is not wanted."))
+		Highlight(p, Strong, p.Text("No candidate at this operating point. That does not mean that the person is not wanted."))
 	}
 	Lines(p, p.Advice(lead.Cleared.Advice))
 }
@@ -239,10 +238,10 @@ func (l Language) describeCandidate(c client.Candidate) string {
 
 // writeDetail writes an indented line under a candidate's name.
 func (p *Printer) writeDetail(format string, args ...any) {
-	p.highlightDetail(terminal.Plain, p.Text(format, args...))
+	p.highlightDetail(Plain, p.Text(format, args...))
 }
 
-func (p *Printer) highlightDetail(style terminal.Style, text string) {
+func (p *Printer) highlightDetail(style Style, text string) {
 	if p.isShort {
 		Highlight(p, style, "   "+text)
 	} else {
@@ -253,7 +252,7 @@ func (p *Printer) highlightDetail(style terminal.Style, text string) {
 // writeCandidateNotes writes what the officer must know besides the evidence.
 func (p *Printer) writeCandidateNotes(c client.Candidate) {
 	if warnings := Words(p.Language, c.Warnings); warnings != "" {
-		p.highlightDetail(terminal.Alarm, p.Text("WARNING: %s", strings.ToUpper(strings.ReplaceAll(warnings, "_", " "))))
+		p.highlightDetail(Alarm, p.Text("WARNING: %s", strings.ToUpper(strings.ReplaceAll(warnings, "_", " "))))
 	}
 	for _, note := range [][2]string{
 		{p.Word("call"), c.Contact},
@@ -297,7 +296,7 @@ func (p *Printer) writeDocumentFinding(d client.DocumentFinding) {
 	if d.Specimen {
 		mark = p.Text("SPECIMEN ")
 	}
-	Highlight(p, terminal.Caution, p.Text("DOCUMENT%s: %s", p.ShowCode(" (%s)", d.Kind), p.Advice(d.Notice)))
+	Highlight(p, Caution, p.Text("DOCUMENT%s: %s", p.ShowCode(" (%s)", d.Kind), p.Advice(d.Notice)))
 	p.Rowf("  %sreported: %s %s %s, %s, %s, reference %s, report %s",
 		mark, d.Issuer, p.Word(d.Type), p.NumberRange(d.Number, d.NumberTo), p.Word(d.Status), d.Reported, d.Reference, d.ReportId)
 }

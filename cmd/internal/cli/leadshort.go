@@ -7,21 +7,20 @@ import (
 	"strings"
 
 	"vigie/api/client"
-	"vigie/cmd/internal/cli/terminal"
 )
 
 // FiguresUsage is the help of --explain, which sets Env.Explain.
 const FiguresUsage = "show the figures behind each candidate on a terminal too"
 
 // WriteFindings writes the instruction, the persons and the reasons of a lead, as a terminal shows them without --explain.
-func WriteFindings(out io.Writer, lead *client.Lead, l Language, screen terminal.Screen) error {
+func WriteFindings(out io.Writer, lead *client.Lead, l Language, screen Screen) error {
 	return writePage(out, screen, func(w io.Writer) { (&Printer{Writer: w, Language: l, isShort: true}).writeFindings(lead) })
 }
 
 // writeShortCandidate says all that writeFullCandidate says in words, and leaves out figures and codes.
 func (p *Printer) writeShortCandidate(c client.Candidate) {
 	for _, line := range findPage(p).Wrap(fmt.Sprintf("%d. ", c.Rank), "     ", Printable(p.describeCandidate(c))) {
-		Highlight(p, terminal.Strong, line)
+		Highlight(p, Strong, line)
 	}
 	p.writeDetail("%s: %s", strings.ToUpper(p.Word(c.Band)), p.describeAction(c))
 	p.writeCandidateNotes(c)
@@ -57,9 +56,9 @@ func (p *Printer) writeShortCandidate(c client.Candidate) {
 
 // WriteStamp says which list the node answered from, with emphasis if that list may be wrong.
 func (p *Printer) WriteStamp(s client.Stamp) {
-	style := terminal.Plain
+	style := Plain
 	if !s.Connected || s.Diverged || s.Incomplete || s.ClockDoubt != nil || len(s.Paused) > 0 {
-		style = terminal.Caution
+		style = Caution
 	}
 	if p.isShort {
 		Highlight(p, style, p.Text("List: %d entries, age %s, %s", s.Entries, p.formatAge(s.AgeMs), p.describeListState(s)))

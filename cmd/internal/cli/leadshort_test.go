@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/cmd/internal/cli/terminal"
 )
 
 const eventfulLead = `{"outcome": "need_more", "truncated": true, "notice": "A person decides.",
@@ -30,7 +29,7 @@ func TestAShortLeadKeepsWhatBearsOnADecision(t *testing.T) {
 	}
 	var out strings.Builder
 	write := func(w io.Writer) { (&Printer{Writer: w, Language: English, isShort: true}).writeLead(&lead) }
-	if err := writePage(&out, terminal.Screen{Width: 60}, write); err != nil {
+	if err := writePage(&out, Screen{Width: 60}, write); err != nil {
 		t.Fatal(err)
 	}
 	shown := strings.Join(strings.Fields(out.String()), " ")

@@ -16,7 +16,6 @@ import (
 	"github.com/spf13/pflag"
 	"golang.org/x/term"
 
-	"vigie/cmd/internal/cli/terminal"
 	"vigie/watchlist/plaintext"
 )
 
@@ -25,7 +24,7 @@ func (env *Env) Emit(v any, table func(w io.Writer)) error {
 	if env.JSON {
 		return env.EmitJSON(v)
 	}
-	if screen, ok := terminal.Detect(env.Out, env.Getenv); ok {
+	if screen, ok := DetectScreen(env.Out, env.Getenv); ok {
 		return writePage(env.Out, screen, table)
 	}
 	// The table's writer sends each cell by itself, which would be a system call each.
@@ -38,19 +37,19 @@ func (env *Env) Emit(v any, table func(w io.Writer)) error {
 	return out.Flush()
 }
 
-func writePage(out io.Writer, screen terminal.Screen, table func(w io.Writer)) error {
-	page := &terminal.Page{Screen: screen}
+func writePage(out io.Writer, screen Screen, table func(w io.Writer)) error {
+	page := &Page{Screen: screen}
 	table(page)
 	_, err := io.WriteString(out, page.Render())
 	return err
 }
 
 // findPage returns the page that w fills, or nil if w does not lead to a terminal.
-func findPage(w io.Writer) *terminal.Page {
+func findPage(w io.Writer) *Page {
 	if p, ok := w.(*Printer); ok {
 		return findPage(p.Writer)
 	}
-	page, _ := w.(*terminal.Page)
+	page, _ := w.(*Page)
 	return page
 }
 
@@ -68,7 +67,7 @@ func ChooseLabel(w io.Writer, present, released string) string {
 // Fit returns text without control characters, and within the width of w if w is a terminal.
 func (env *Env) Fit(w io.Writer, text string) string {
 	text = plaintext.Neutralise(text)
-	if screen, ok := terminal.Detect(w, env.Getenv); ok {
+	if screen, ok := DetectScreen(w, env.Getenv); ok {
 		return screen.Fit(text)
 	}
 	return text
@@ -82,7 +81,7 @@ func (env *Env) EmitJSON(v any) error {
 }
 
 // Row writes one row of a table. A cell of several lines goes on in its column, and no stored text can control the terminal.
-func Row(w io.Writer, cells ...any) { Highlight(w, terminal.Plain, cells...) }
+func Row(w io.Writer, cells ...any) { Highlight(w, Plain, cells...) }
 
 // Head writes the headings of a table. Each row of the table must have as many cells.
 func Head(w io.Writer, labels ...any) {
@@ -107,7 +106,7 @@ func formatCells(cells []any) []string {
 }
 
 // Highlight is Row with a style, which only a terminal shows.
-func Highlight(w io.Writer, style terminal.Style, cells ...any) {
+func Highlight(w io.Writer, style Style, cells ...any) {
 	texts := formatCells(cells)
 	if page := findPage(w); page != nil {
 		page.AddRow(style, texts...)

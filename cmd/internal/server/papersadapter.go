@@ -6,8 +6,8 @@ import (
 	"crypto/x509"
 	"encoding/json"
 
+	"vigie/api/facts"
 	"vigie/cluster/member/pki"
-	"vigie/cmd/internal/dossier/facts"
 	"vigie/internal/backend"
 	"vigie/node/stop/dossier"
 )

@@ -18,7 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 )
 
@@ -50,7 +50,7 @@ func busy(t *testing.T, c *clustertest.Cluster, nodes int, run string) (done fun
 				return
 			}
 			e.Names[0].Full, e.Documents = name, nil // each run enters the same people
-			r, err := patiently(t, c, i%nodes, "POST", "/v1/entries", mustJSON(t, importer.EntryInput(&e)), "Idempotency-Key", fmt.Sprintf("e2e-%s-%d", run, i))
+			r, err := patiently(t, c, i%nodes, "POST", "/v1/entries", mustJSON(t, list.EntryInput(&e)), "Idempotency-Key", fmt.Sprintf("e2e-%s-%d", run, i))
 			if err != nil || r.status != 201 {
 				t.Errorf("write: %v %d %s", err, r.status, r.body)
 				return

@@ -15,7 +15,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 )
 
@@ -25,10 +25,10 @@ func TestE2EBackup(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 3})
 	v := newCLI(t, c)
-	list := specimen.Entries(30, time.Now())
+	entries := specimen.Entries(30, time.Now())
 	var first, last client.EntryWritten
-	for i := range list {
-		in := importer.EntryInput(&list[i])
+	for i := range entries {
+		in := list.EntryInput(&entries[i])
 		in.CaseReference = fmt.Sprintf("BACKUP-%d", i)
 		r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", in.CaseReference)
 		if r.status != http.StatusCreated {
@@ -225,7 +225,7 @@ func testRestore(t *testing.T, v *cli, c *clustertest.Cluster, file, key string,
 	n.ok("cluster", "confirm", "--access", "--reason", "nobody has left")
 	old.has(old.ok("status"), "administrator")
 	n.has(n.ok("token", "create"), "vigie1.")
-	in := importer.EntryInput(&specimen.Entries(31, time.Now())[30])
+	in := list.EntryInput(&specimen.Entries(31, time.Now())[30])
 	in.CaseReference = "AFTER-RESTORE"
 	n.ok("entry", "add", writeFile(t, filepath.Join(dir, "e.json"), mustJSON(t, in)))
 }

@@ -25,7 +25,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/models"
 )
@@ -45,8 +45,8 @@ type badCase struct {
 // testE2EBadInput sends every kind of bad input to one node: each gets its own
 // 4xx, and the node goes on serving.
 func testE2EBadInput(t *testing.T, c *clustertest.Cluster, engine bool) {
-	list := specimen.Entries(3, time.Now())
-	good := importer.EntryInput(&list[2])
+	entries := specimen.Entries(3, time.Now())
+	good := list.EntryInput(&entries[2])
 	good.Documents = []client.Document{{Type: "passport", Number: "BI7351094", Issuer: "UTO"}}
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, good), "Idempotency-Key", "e2e-bad-base")
 	if r.status != http.StatusCreated {

@@ -11,7 +11,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 )
@@ -22,7 +22,7 @@ func enrolUntil(t *testing.T, c *clustertest.Cluster, name string, days int) str
 	e := specimen.Person(days+100, name, time.Now().AddDate(0, -1, 0))
 	end := time.Now().AddDate(0, 0, days).UnixMilli()
 	e.Action, e.ReviewBy, e.ExpiresAt = watchlist.ActionRefuse, end, end
-	r, err := patiently(t, c, 0, "POST", "/v1/entries", mustJSON(t, importer.EntryInput(&e)))
+	r, err := patiently(t, c, 0, "POST", "/v1/entries", mustJSON(t, list.EntryInput(&e)))
 	if must(t, err); r.status != 201 {
 		t.Fatalf("enrol: %d %s", r.status, r.body)
 	}

@@ -20,9 +20,9 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/benchmarks/gen"
 	"vigie/cluster/clustertest"
 	"vigie/internal/testkit"
+	"vigie/matcher/eval/gen"
 )
 
 // caseSystem is a program that keeps its warrants in step, as the integrator's guide says.

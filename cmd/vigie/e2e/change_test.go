@@ -18,7 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/internal/testkit"
 	"vigie/models"
@@ -58,7 +58,7 @@ func TestE2ERestartDuringChange(t *testing.T) {
 		var req client.ImportRequest
 		for i := range each {
 			n := b*each + i
-			in := importer.EntryInput(&entries[n])
+			in := list.EntryInput(&entries[n])
 			in.Faces = []client.FaceInput{{Template: madeUpTemplate(t, uint64(n))}, {Template: madeUpTemplate(t, uint64(100_000+n))}}
 			req.Lines = append(req.Lines, client.ImportLine{Line: n + 1, Entry: in})
 		}

@@ -17,7 +17,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 )
 
@@ -141,7 +141,7 @@ func testE2EFaces(t *testing.T, c *clustertest.Cluster) {
 		if score[p.group] == nil {
 			score[p.group] = &hits{}
 		}
-		in := importer.EntryInput(&names[i])
+		in := list.EntryInput(&names[i])
 		photo, err := os.ReadFile(p.enrol)
 		if err != nil {
 			t.Fatal(err)

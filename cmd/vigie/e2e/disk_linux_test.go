@@ -18,7 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/internal/testkit"
 )
@@ -84,7 +84,7 @@ type diskWriter struct {
 
 func newDiskWriter(c *clustertest.Cluster) *diskWriter {
 	template := specimen.Entries(1, time.Now())
-	return &diskWriter{c: c, in: importer.EntryInput(&template[0]), got: &acked{entries: map[string]string{}}}
+	return &diskWriter{c: c, in: list.EntryInput(&template[0]), got: &acked{entries: map[string]string{}}}
 }
 
 // write sends one entry to a node.

@@ -15,7 +15,7 @@ import (
 	"vigie/cluster/clustertest"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/node/upkeep/fsck"
 	"vigie/watchlist"
@@ -29,7 +29,7 @@ func TestE2EDivergedNode(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 3})
 	v := newCLI(t, c)
-	in := importer.EntryInput(&specimen.Entries(2, time.Now())[0])
+	in := list.EntryInput(&specimen.Entries(2, time.Now())[0])
 	in.CaseReference = "DIVERGE-1"
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "diverge-1")
 	if r.status != http.StatusCreated {

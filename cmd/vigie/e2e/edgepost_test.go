@@ -13,7 +13,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 )
@@ -49,7 +49,7 @@ func (o *outpost) enrols(name string, action watchlist.Action) {
 	e := specimen.Entries(3, time.Now())[2]
 	e.Names, e.Action = []watchlist.Name{{Kind: watchlist.NamePrimary, Script: watchlist.ScriptLatin, Full: name}}, action
 	e.Documents = []watchlist.Document{{Type: "passport", Number: "A" + strings.Repeat("7", len(name)-8), Issuer: "SEN", Status: watchlist.DocumentValid}}
-	r := call(o.t, o.home, 0, "POST", "/v1/entries", mustJSON(o.t, importer.EntryInput(&e)))
+	r := call(o.t, o.home, 0, "POST", "/v1/entries", mustJSON(o.t, list.EntryInput(&e)))
 	if r.status != http.StatusCreated {
 		o.t.Fatalf("enrol: %d %s", r.status, r.body)
 	}

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/benchmarks/evalnames"
+	"vigie/matcher/eval/evalnames"
 )
 
 // TestE2EEvaluateNames drives `vigie evaluate names` with another engine beside

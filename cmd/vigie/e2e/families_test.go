@@ -12,7 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
@@ -36,7 +36,7 @@ func newFamilyWorld(t *testing.T, c *clustertest.Cluster) *familyWorld {
 	t.Helper()
 	e := specimen.Entries(3, time.Now())[2]
 	e.Names = []watchlist.Name{{Kind: watchlist.NamePrimary, Script: watchlist.ScriptLatin, Full: "Hadjaratou Quozzi"}}
-	in := importer.EntryInput(&e)
+	in := list.EntryInput(&e)
 	in.Documents = nil // others enrol the same person
 	in.Faces = []client.FaceInput{{Template: madeUpTemplate(t, 4242)}}
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "e2e-families-entry")

@@ -13,7 +13,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/watchlist/feed"
 )
@@ -38,7 +38,7 @@ func newPostWithoutList(o *outpost, name, binary string) *outpost {
 // enrolFirstList adds the entries of the first list with the numbers from first up to end.
 func (o *outpost) enrolFirstList(first, end int) {
 	for _, e := range specimen.Entries(firstListSize, time.Now())[first:end] {
-		if r := call(o.t, o.home, 0, "POST", "/v1/entries", mustJSON(o.t, importer.EntryInput(&e))); r.status != http.StatusCreated {
+		if r := call(o.t, o.home, 0, "POST", "/v1/entries", mustJSON(o.t, list.EntryInput(&e))); r.status != http.StatusCreated {
 			o.t.Fatalf("enrol: %d %s", r.status, r.body)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/node/upkeep/fsck"
 )
@@ -77,7 +77,7 @@ func writeWhile(t *testing.T, c *clustertest.Cluster, during func(*acked)) *acke
 	var writers sync.WaitGroup
 	template := specimen.Entries(3, time.Now())
 	for w := range 3 {
-		in := importer.EntryInput(&template[w])
+		in := list.EntryInput(&template[w])
 		in.Documents = nil // nobody is entered twice with one
 		writers.Go(func() {
 			for n := 0; ctx.Err() == nil; n++ {

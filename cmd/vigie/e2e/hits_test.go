@@ -12,7 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 )
@@ -53,7 +53,7 @@ func (h *hitWorld) enrols(name string, action watchlist.Action) string {
 	e := specimen.Entries(3, time.Now())[2]
 	e.Names, e.Documents, e.Action = []watchlist.Name{{Kind: watchlist.NamePrimary, Script: watchlist.ScriptLatin, Full: name}}, nil, action
 	e.Births, e.Sex, e.Nationalities = nil, "", nil // they would rule the namesake of clears out
-	r := call(h.t, h.c, 0, "POST", "/v1/entries", mustJSON(h.t, importer.EntryInput(&e)), "Idempotency-Key", "e2e-hits-"+strings.ReplaceAll(name, " ", "-"))
+	r := call(h.t, h.c, 0, "POST", "/v1/entries", mustJSON(h.t, list.EntryInput(&e)), "Idempotency-Key", "e2e-hits-"+strings.ReplaceAll(name, " ", "-"))
 	if r.status != 201 {
 		h.t.Fatalf("enrol: %d %s", r.status, r.body)
 	}

@@ -10,7 +10,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 )
 
@@ -20,7 +20,7 @@ import (
 func testE2EImpact(t *testing.T, c *clustertest.Cluster) {
 	face := madeUpTemplate(t, 77)
 	active := enrolTemplate(t, c, 0, "e2e-impact-1", face)
-	in := importer.EntryInput(&specimen.Entries(3, time.Now())[2])
+	in := list.EntryInput(&specimen.Entries(3, time.Now())[2])
 	in.Documents = nil // others enrol the same person
 	in.Faces, in.Status = []client.FaceInput{{Template: face}}, "draft"
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "e2e-impact-2")

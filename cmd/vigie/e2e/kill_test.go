@@ -13,7 +13,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 )
 
@@ -84,7 +84,7 @@ func testE2EKillLeader(t *testing.T, c *clustertest.Cluster) {
 	var writers sync.WaitGroup
 	template := specimen.Entries(8, time.Now())
 	for w := range 8 {
-		in := importer.EntryInput(&template[w])
+		in := list.EntryInput(&template[w])
 		in.Documents = nil // nobody is entered twice with one
 		writers.Go(func() {
 			for n := 0; ctx.Err() == nil; n++ {

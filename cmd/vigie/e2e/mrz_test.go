@@ -11,7 +11,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
@@ -24,7 +24,7 @@ func testE2EMrz(t *testing.T, c *clustertest.Cluster) {
 	e := specimen.Entries(4, time.Now())[3]
 	e.Names = []watchlist.Name{{Kind: watchlist.NamePrimary, Full: "Zoumana KEBBEH", Surname: "KEBBEH", Given: "Zoumana"}}
 	e.Documents = []watchlist.Document{{Type: "passport", Number: "AZ0158826", Issuer: "UTO", Status: watchlist.DocumentValid}}
-	in := importer.EntryInput(&e)
+	in := list.EntryInput(&e)
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "e2e-mrz-1")
 	if r.status != 201 {
 		t.Fatalf("add an entry: %d %s", r.status, r.body)

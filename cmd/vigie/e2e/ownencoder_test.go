@@ -11,10 +11,10 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/benchmarks/evalfaces"
 	"vigie/cluster/clustertest"
 	"vigie/internal/durable"
 	"vigie/internal/testkit"
+	"vigie/matcher/eval/evalfaces"
 	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
 )

@@ -14,7 +14,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
@@ -49,7 +49,7 @@ func (q questioning) enrol(name string, more func(*watchlist.Entry)) string {
 	e.Births, e.Documents, e.Nationalities, e.Sex, e.Action = nil, nil, nil, "", watchlist.ActionArrest
 	e.Warnings, e.Contact = []watchlist.SafetyWarning{"armed"}, listedContact
 	more(&e)
-	r := call(q.t, q.c, 0, "POST", "/v1/entries", mustJSON(q.t, importer.EntryInput(&e)))
+	r := call(q.t, q.c, 0, "POST", "/v1/entries", mustJSON(q.t, list.EntryInput(&e)))
 	if r.status != http.StatusCreated {
 		q.t.Fatalf("enrol: %d %s", r.status, r.body)
 	}

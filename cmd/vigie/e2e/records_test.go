@@ -13,7 +13,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 )
@@ -125,7 +125,7 @@ func testE2ESearchRules(t *testing.T, c *clustertest.Cluster) {
 	e := specimen.Entries(1, time.Now())[0]
 	e.Names = []watchlist.Name{{Kind: watchlist.NamePrimary, Script: watchlist.ScriptLatin, Full: "Xanadou Mbirqa"}}
 	e.Births = []watchlist.Birth{{From: watchlist.PartialDate{Year: time.Now().Year() - 15}}}
-	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, importer.EntryInput(&e)), "Idempotency-Key", "e2e-minor")
+	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, list.EntryInput(&e)), "Idempotency-Key", "e2e-minor")
 	if r.status != 201 {
 		t.Fatalf("%d %s", r.status, r.body)
 	}

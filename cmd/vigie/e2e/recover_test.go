@@ -16,7 +16,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 )
 
@@ -27,10 +27,10 @@ func TestE2ERecover(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 4})
 	v := newCLI(t, c)
-	list := specimen.Entries(20, time.Now())
+	entries := specimen.Entries(20, time.Now())
 	got := &acked{entries: map[string]string{}}
-	for i := range list {
-		in := importer.EntryInput(&list[i])
+	for i := range entries {
+		in := list.EntryInput(&entries[i])
 		in.CaseReference = fmt.Sprintf("RECOVER-%d", i)
 		r, err := writeOne(t.Context(), c, i, mustJSON(t, in), in.CaseReference)
 		if err != nil || r.status != http.StatusCreated {
@@ -96,7 +96,7 @@ func TestE2ERecover(t *testing.T) {
 	link := filepath.Join(t.TempDir(), "context.json")
 	said := v.ok(append(args, "--reason", "the hall burnt down", "--confirm", rep.Confirm, "--context", link)...)
 	v.has(said, "Recovered", "vigie serve", "vigie cluster confirm --access")
-	if f := v.fsck(exitOK, filepath.Join(c.Dir(self), "data")); !f.Replayed || f.Entries != uint64(len(list)) {
+	if f := v.fsck(exitOK, filepath.Join(c.Dir(self), "data")); !f.Replayed || f.Entries != uint64(len(entries)) {
 		t.Errorf("fsck after the recovery: %+v", f)
 	}
 	if err := c.Restart(t.Context(), self); err != nil {
@@ -107,7 +107,7 @@ func TestE2ERecover(t *testing.T) {
 		code, _, _ := v.run(t.Context(), "", "cluster", "confirm", "--access", "--reason", "nobody has left", "--context", link)
 		return code == exitOK
 	})
-	in := importer.EntryInput(&list[0])
+	in := list.EntryInput(&entries[0])
 	in.CaseReference = "RECOVER-AFTER"
 	r, err := writeOne(t.Context(), c, self, mustJSON(t, in), "recover-after")
 	if err != nil || r.status != http.StatusCreated {

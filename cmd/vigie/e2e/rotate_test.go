@@ -16,7 +16,7 @@ import (
 	"vigie/cluster/clustertest"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 )
 
@@ -43,7 +43,7 @@ func TestE2ERotateKeys(t *testing.T) {
 		e := entries[i]
 		e.Names[0].Full = fmt.Sprintf("Wxoqrotate%05d Planted", i)
 		planted[fmt.Sprint(i)] = []byte(fmt.Sprintf("Wxoqrotate%05d", i))
-		r, err := patiently(t, c, i%c.Len(), "POST", "/v1/entries", mustJSON(t, importer.EntryInput(&e)), "Idempotency-Key", fmt.Sprintf("e2e-rotate-%d", i))
+		r, err := patiently(t, c, i%c.Len(), "POST", "/v1/entries", mustJSON(t, list.EntryInput(&e)), "Idempotency-Key", fmt.Sprintf("e2e-rotate-%d", i))
 		if err == nil && r.status != 201 {
 			err = fmt.Errorf("%d %s", r.status, r.body)
 		}

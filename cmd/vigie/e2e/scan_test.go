@@ -15,7 +15,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/matcher/ocr/ocrtest"
 	"vigie/watchlist"
@@ -44,7 +44,7 @@ func enrolHolder(t *testing.T, c *clustertest.Cluster, number string, photo []by
 	e.Documents = []watchlist.Document{{Type: "passport", Number: number, Issuer: "UTO", Status: watchlist.DocumentValid}}
 	e.Births, e.Sex, e.Faces = nil, "", nil
 	var written client.EntryWritten
-	call(t, c, 0, "POST", "/v1/entries", mustJSON(t, importer.EntryInput(&e))).decode(t, &written)
+	call(t, c, 0, "POST", "/v1/entries", mustJSON(t, list.EntryInput(&e))).decode(t, &written)
 	face := mustJSON(t, map[string]any{"photo": map[string]any{"image": photo}})
 	if r := call(t, c, 0, "POST", "/v1/entries/"+written.Id+"/faces", face); r.status != 201 {
 		t.Fatalf("add a face: %d %s", r.status, r.body)

@@ -17,7 +17,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
@@ -89,7 +89,7 @@ func (s *secondCluster) restart(node int, change func()) string {
 // enrol writes a specimen with a portrait on a node and waits for all nodes.
 func (s *secondCluster) enrol(node int, key string, portrait int) client.EntryWritten {
 	s.t.Helper()
-	in := importer.EntryInput(&specimen.Entries(3, time.Now())[2])
+	in := list.EntryInput(&specimen.Entries(3, time.Now())[2])
 	in.Documents = nil // two entries with one document would be refused as duplicates
 	in.Faces = []client.FaceInput{{Photo: client.PhotoInput{Image: s.portraits[portrait]}}}
 	r := call(s.t, s.Cluster, node, "POST", "/v1/entries", mustJSON(s.t, in), "Idempotency-Key", key)

@@ -14,7 +14,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 )
 
@@ -22,8 +22,8 @@ import (
 // node from the index of the write on, also after a node has started again; what is
 // searched for is in no log.
 func testE2EText(t *testing.T, c *clustertest.Cluster) {
-	list := specimen.Entries(2, time.Now())
-	in := importer.EntryInput(&list[0])
+	entries := specimen.Entries(2, time.Now())
+	in := list.EntryInput(&entries[0])
 	in.Status, in.CaseReference, in.Facts = "draft", "ZIG-2026-0012", "Vendait de faux passeports à Ziguinchor."
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "e2e-text")
 	if r.status != http.StatusCreated {

@@ -12,7 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 )
 
@@ -20,8 +20,8 @@ import (
 // and searches everything that the nodes have written since: neither the probe
 // nor, in clear, the entry may be found.
 func testE2ENoTrace(t *testing.T, c *clustertest.Cluster, engine bool) {
-	list := specimen.Entries(3, time.Now())
-	in := importer.EntryInput(&list[2])
+	entries := specimen.Entries(3, time.Now())
+	in := list.EntryInput(&entries[2])
 	in.Names = []client.Name{{Kind: "primary", Full: "Xaarkanam Entrywitness"}}
 	in.Documents = []client.Document{{Type: "passport", Number: "EW7351094", Issuer: "UTO"}}
 	needles := map[string][]byte{

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/benchmarks/gen"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval/gen"
 	"vigie/models"
 )
 

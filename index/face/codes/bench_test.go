@@ -6,8 +6,8 @@ import (
 	"sync"
 	"testing"
 
-	"vigie/benchmarks/gen"
 	"vigie/index/face/kernel"
+	"vigie/matcher/eval/gen"
 	"vigie/models"
 )
 

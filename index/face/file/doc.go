@@ -24,4 +24,9 @@
 // Files are written under a temporary name, synced, renamed, and their folder is
 // synced; the manifest comes last, and only then are the files that it does not
 // name removed. A crash leaves the old gallery or the new one.
+//
+// The code in writebehind.go decides when an index writes its changes to its files.
+//
+// Count changes with Add, start the background loop with Start, and end it with Stop. The index does the writing itself
+// and reports what it wrote with Done.
 package file

@@ -16,7 +16,7 @@ import (
 
 	"vigie/matcher/face/onnx"
 	"vigie/matcher/face/onnx/onnxtest"
-	"vigie/models/openvino"
+	"vigie/models"
 )
 
 // A network with every layer that can be converted, and with an input size and a dimension of its own, gives the values
@@ -32,7 +32,7 @@ func TestConvertedModel(t *testing.T) {
 		w[i] = float64(i*7%19-9) / 16
 		weights = binary.LittleEndian.AppendUint16(weights, float16.Fromfloat32(float32(w[i])).Bits())
 	}
-	model, err := openvino.Convert(graph, weights)
+	model, err := models.ConvertOpenVINO(graph, weights)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,8 +11,8 @@ import (
 	"path/filepath"
 	"runtime"
 
-	"vigie/internal/onnxgraph"
 	"vigie/models"
+	"vigie/models/recipe"
 )
 
 // ErrAbsent says that this build can't run ONNX models.
@@ -86,7 +86,7 @@ func readModel(path string, want models.File) ([]byte, error) {
 	if sum := sha256.Sum256(b); hex.EncodeToString(sum[:]) != want.SHA256 {
 		return nil, fmt.Errorf("%s has SHA-256 %x instead of %s", path, sum, want.SHA256)
 	}
-	if err := onnxgraph.CheckWeights(b); err != nil {
+	if err := recipe.CheckWeights(b); err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	return b, nil

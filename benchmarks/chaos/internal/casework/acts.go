@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"vigie/api/client"
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/watchlist"
 )
 
@@ -52,7 +52,7 @@ func (t *trial) listPerson(ctx context.Context, warrants int) *person {
 		passport: fmt.Sprintf("A%09d", t.rnd.IntN(1e9)),
 	}
 	for i := range warrants {
-		e := harness.MakeEntry(p.name, nil, "")
+		e := benchmarks.MakeEntry(p.name, nil, "")
 		e["action"], e["case_reference"] = client.ActionArrest, t.makeName()
 		e["births"], e["documents"] = []object{{"date": p.birth}}, p.listDocuments()
 		if t.photos.Listed != nil {

@@ -7,8 +7,9 @@ import (
 	"sync"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
+	"vigie/matcher/eval"
 )
 
 // PostName is the name of the edge post.
@@ -17,7 +18,7 @@ const PostName = "kidira"
 // InvitePost returns the invitation with which the edge post must join. It will call its home at the addresses.
 func InvitePost(ctx context.Context, home *clustertest.Cluster, addresses []string) (string, error) {
 	var out struct{ Invitation string }
-	err := harness.CallPatiently(ctx, home, 0, "POST", "/v1/edge-posts", object{"name": PostName, "addresses": addresses}, &out)
+	err := benchmarks.CallPatiently(ctx, home, 0, "POST", "/v1/edge-posts", object{"name": PostName, "addresses": addresses}, &out)
 	return out.Invitation, err
 }
 
@@ -179,7 +180,7 @@ func checkUntilSound(ctx context.Context, cases []*trial, timeout time.Duration)
 		if deadline.IsZero() {
 			deadline = time.Now().Add(timeout)
 		}
-		if len(unsound) == 0 || !time.Now().Before(deadline) || harness.Sleep(ctx, time.Second) != nil {
+		if len(unsound) == 0 || !time.Now().Before(deadline) || eval.Sleep(ctx, time.Second) != nil {
 			return findings
 		}
 		cases = unsound

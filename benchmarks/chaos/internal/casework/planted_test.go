@@ -14,9 +14,10 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
 	"vigie/internal/testkit"
+	"vigie/matcher/eval"
 )
 
 const patience = 2 * time.Minute
@@ -41,7 +42,7 @@ func openCountry(ctx context.Context, t *testing.T, binary string) (c *Country, 
 	link, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
 	t.Cleanup(func() { _ = link.Close() })
-	go new(harness.LinkCounter).Relay(link, home.PartnerAddr(0))
+	go new(benchmarks.LinkCounter).Relay(link, home.PartnerAddr(0))
 	invitation, err := InvitePost(ctx, home, []string{link.Addr().String()})
 	must(t, err)
 	c, err = Open(ctx, Options{Home: home, Post: start(clustertest.Options{Feed: invitation}), Binary: binary, Dir: t.TempDir()})
@@ -109,7 +110,7 @@ func damageAnswer(machine http.RoundTripper, r *http.Request) (*http.Response, e
 func awaitFindings(ctx context.Context, t *testing.T, x *trial, want ...Kind) {
 	t.Helper()
 	slices.Sort(want)
-	for deadline := time.Now().Add(patience); ; must(t, harness.Sleep(ctx, retryPause)) {
+	for deadline := time.Now().Add(patience); ; must(t, eval.Sleep(ctx, retryPause)) {
 		findings := x.check(ctx)
 		var got []Kind
 		for _, f := range findings {
@@ -127,7 +128,7 @@ func awaitFindings(ctx context.Context, t *testing.T, x *trial, want ...Kind) {
 
 func TestPlantedFaultsAreCaught(t *testing.T) {
 	testkit.MarkSize(t, testkit.Large)
-	binary, err := harness.ProvideBinary(t.TempDir())
+	binary, err := benchmarks.ProvideBinary(t.TempDir())
 	must(t, err)
 	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute)
 	defer cancel()
@@ -139,7 +140,7 @@ func TestPlantedFaultsAreCaught(t *testing.T) {
 		}
 		playing, cancel := context.WithTimeout(ctx, patience)
 		defer cancel()
-		harness.RunEach(len(cases), func(i int) error {
+		eval.RunEach(len(cases), func(i int) error {
 			stories[i/2].play(playing, cases[i])
 			return nil
 		})
@@ -199,7 +200,7 @@ func testPostPutBack(ctx context.Context, t *testing.T, c *Country, link net.Lis
 	officer := x.hire(ctx, "officer", PostName)
 	s := x.refer(ctx, x.here, x.here.officer, p)
 	older := filepath.Join(t.TempDir(), "data")
-	changeFolder(ctx, t, c.opt.Post, func(data string) { must(t, harness.RunTool("cp", "-a", data, older)) })
+	changeFolder(ctx, t, c.opt.Post, func(data string) { must(t, eval.RunTool("cp", "-a", data, older)) })
 
 	x.giveVerdict(ctx, s, x.here.officer, client.VerdictConfirmed)
 	x.decide(ctx, x.here, s, client.VerdictConfirmed)

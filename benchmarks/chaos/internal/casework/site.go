@@ -8,7 +8,7 @@ import (
 	"net/http"
 
 	"vigie/api/client"
-	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
 )
 
@@ -79,9 +79,9 @@ func hasStatus(err error, status int) bool {
 
 // send makes one request, within the timeout of the client. out is nil, a *[]byte for the answer as it is, or a pointer to decode into.
 func (s *site) send(ctx context.Context, r request, out any) error {
-	req := harness.Request{Method: r.method, URL: s.url + r.path, APIKey: r.token, IdempotencyKey: r.idempotencyKey}
+	req := benchmarks.Request{Method: r.method, URL: s.url + r.path, APIKey: r.token, IdempotencyKey: r.idempotencyKey}
 	if r.body != nil {
-		req.Body = harness.EncodeJSON(r.body)
+		req.Body = benchmarks.EncodeJSON(r.body)
 	}
 	status, answer, err := req.Send(ctx, s.client)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/benchmarks/internal/harness"
+	"vigie/matcher/eval"
 )
 
 // retryPause is the time between two tries of a request.
@@ -80,7 +80,7 @@ func (t *trial) makeName() string {
 }
 
 func (t *trial) pause(ctx context.Context, paces float64) {
-	_ = harness.Sleep(ctx, time.Duration(t.rnd.Float64()*paces*float64(t.country.opt.Pace))) // The next step sees that ctx has ended.
+	_ = eval.Sleep(ctx, time.Duration(t.rnd.Float64()*paces*float64(t.country.opt.Pace))) // The next step sees that ctx has ended.
 }
 
 // repeat calls try until it succeeds, and reports whether it has. The desk moves to its next machine after each failure.
@@ -97,7 +97,7 @@ func (t *trial) repeat(ctx context.Context, d *desk, try func(*site) error) bool
 			last = fmt.Errorf("%s: %w", d.getSite().name, err)
 		}
 		d.at++
-		if harness.Sleep(ctx, retryPause) != nil {
+		if eval.Sleep(ctx, retryPause) != nil {
 			t.err = last
 		}
 	}

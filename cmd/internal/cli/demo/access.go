@@ -11,7 +11,6 @@ import (
 
 	"vigie/api/console"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/cli/terminal"
 )
 
 // showAccess prints the addresses and credentials.
@@ -25,8 +24,8 @@ func (d *demo) showAccess(context.Context) error {
 		return err
 	}
 	d.beginScene("Your turn: the start page has a tour, and needs no password")
-	page := &terminal.Page{Screen: d.screen}
-	addRow := func(label, text string) { page.AddRow(terminal.Plain, indent+label, text) }
+	page := &cli.Page{Screen: d.screen}
+	addRow := func(label, text string) { page.AddRow(cli.Plain, indent+label, text) }
 	addRow("start", d.startURL)
 	if console.Built() {
 		addRow("console", d.home.URL(0)+" (accept the demo's own certificate)")

@@ -7,7 +7,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 )
@@ -98,7 +98,7 @@ func (p *person) takePhoto() ([]byte, error) {
 
 // enrol writes the person's entry with the portrait, and returns the write's index.
 func (p *person) enrol(ctx context.Context, admin *client.Client) (int64, error) {
-	in := importer.EntryInput(&p.entry)
+	in := list.EntryInput(&p.entry)
 	if p.portrait != nil {
 		in.Faces = []client.FaceInput{{Photo: client.PhotoInput{Image: p.portrait}}}
 	}

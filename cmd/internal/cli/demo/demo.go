@@ -14,7 +14,6 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/cli/terminal"
 )
 
 // demoFlags are the flags of vigie demo.
@@ -86,7 +85,7 @@ type demo struct {
 }
 
 func (d *demo) run(ctx context.Context) (err error) {
-	d.highlight(terminal.Caution, "DEMO: made-up people, throw-away keys, this machine only. All of it really runs.")
+	d.highlight(cli.Caution, "DEMO: made-up people, throw-away keys, this machine only. All of it really runs.")
 	if d.listener, err = net.Listen("tcp", d.flags.listen); err != nil {
 		return cli.Usagef("--listen: %v; give a free address, such as 127.0.0.1:8080", err)
 	}

@@ -10,7 +10,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 )
@@ -57,7 +57,7 @@ func importCrowd(ctx context.Context, admin *client.Client, crowd []watchlist.En
 		req := client.ImportRequest{Label: "demonstration"}
 		for i := range chunk {
 			line++
-			req.Lines = append(req.Lines, client.ImportLine{Line: line, Entry: importer.EntryInput(&chunk[i])})
+			req.Lines = append(req.Lines, client.ImportLine{Line: line, Entry: list.EntryInput(&chunk[i])})
 		}
 		params := &client.ImportEntriesParams{IdempotencyKey: cli.IdempotencyKey()}
 		report, err := cli.Answer[client.ImportReport](admin.ImportEntries(ctx, "demo", params, req))

@@ -8,7 +8,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/cli/terminal"
 )
 
 // indent sets a scene's lines off from its title.
@@ -18,7 +17,7 @@ const indent = "   "
 type narrator struct {
 	// out is standard output, or standard error under --json.
 	out      io.Writer
-	screen   terminal.Screen
+	screen   cli.Screen
 	failures []string
 }
 
@@ -27,30 +26,30 @@ func newNarrator(env *cli.Env) *narrator {
 	if env.JSON {
 		n.out = env.Err
 	}
-	n.screen, _ = terminal.Detect(n.out, env.Getenv)
+	n.screen, _ = cli.DetectScreen(n.out, env.Getenv)
 	return n
 }
 
-func (n *narrator) writeLines(style terminal.Style, margin, text string) {
+func (n *narrator) writeLines(style cli.Style, margin, text string) {
 	for _, line := range n.screen.Wrap(margin, margin, cli.Printable(text)) {
 		fmt.Fprintln(n.out, n.screen.Paint(style, line))
 	}
 }
 
-func (n *narrator) highlight(style terminal.Style, text string) { n.writeLines(style, "", text) }
+func (n *narrator) highlight(style cli.Style, text string) { n.writeLines(style, "", text) }
 
 func (n *narrator) say(format string, args ...any) {
-	n.highlight(terminal.Plain, fmt.Sprintf(format, args...))
+	n.highlight(cli.Plain, fmt.Sprintf(format, args...))
 }
 
 func (n *narrator) beginScene(format string, args ...any) {
 	n.say("")
-	n.highlight(terminal.Strong, fmt.Sprintf(format, args...))
+	n.highlight(cli.Strong, fmt.Sprintf(format, args...))
 }
 
 // tell prints a sentence of the current scene.
 func (n *narrator) tell(format string, args ...any) {
-	n.writeLines(terminal.Plain, indent, fmt.Sprintf(format, args...))
+	n.writeLines(cli.Plain, indent, fmt.Sprintf(format, args...))
 }
 
 // showLead prints a lead as 'vigie match' does, without the advice on weighing and settling each candidate.
@@ -76,7 +75,7 @@ func (n *narrator) expect(ok bool, format string, args ...any) bool {
 	if !ok {
 		text := fmt.Sprintf(format, args...)
 		n.failures = append(n.failures, text)
-		n.highlight(terminal.Alarm, "!! "+text)
+		n.highlight(cli.Alarm, "!! "+text)
 	}
 	return ok
 }

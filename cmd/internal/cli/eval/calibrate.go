@@ -13,10 +13,10 @@ import (
 	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
-	"vigie/benchmarks/evalfaces"
-	"vigie/benchmarks/fitnames"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/durable"
+	"vigie/matcher/eval/evalfaces"
+	"vigie/matcher/eval/fitnames"
 	"vigie/matcher/face/apart"
 	"vigie/matcher/face/onnx"
 	"vigie/matcher/score"

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"io/fs"
 
-	"vigie/benchmarks/evalfaces"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/durable"
 	"vigie/internal/hint"
+	"vigie/matcher/eval/evalfaces"
 	"vigie/matcher/face"
 	"vigie/matcher/face/onnx"
 	"vigie/models"

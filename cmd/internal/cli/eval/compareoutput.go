@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"io"
 
-	"vigie/benchmarks/evalfaces"
 	"vigie/cmd/internal/cli"
+	"vigie/matcher/eval/evalfaces"
 	"vigie/node/search/engine"
 )
 

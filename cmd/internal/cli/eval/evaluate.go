@@ -3,8 +3,8 @@ package eval
 import (
 	"github.com/spf13/cobra"
 
-	"vigie/benchmarks/evalquality"
 	"vigie/cmd/internal/cli"
+	"vigie/matcher/eval/evalquality"
 	"vigie/node/search/engine"
 )
 

@@ -11,10 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"vigie/benchmarks"
-	"vigie/benchmarks/evalfaces"
-	"vigie/benchmarks/evalfaces/card"
 	"vigie/cmd/internal/cli"
+	"vigie/matcher/eval"
+	"vigie/matcher/eval/evalfaces"
 	"vigie/node/search/engine"
 )
 
@@ -96,7 +95,7 @@ func evaluateFaces(ctx context.Context, env *cli.Env, dir string, f evaluateFlag
 			return err
 		}
 	}
-	on := benchmarks.ThisMachine(time.Now())
+	on := eval.ThisMachine(time.Now())
 	build := env.Build()
 	on.Commit = strings.TrimSpace(build.Version + " " + build.Revision)
 	encoder, err := startEngine(env, f.models, f.second)
@@ -120,7 +119,7 @@ func evaluateFaces(ctx context.Context, env *cli.Env, dir string, f evaluateFlag
 	}
 	var unwritten error // The report is printed even if the card fails: it took long to make.
 	if f.out != "" {
-		if unwritten = card.Write(f.out, r, on); unwritten == nil {
+		if unwritten = evalfaces.WriteCard(f.out, r, on); unwritten == nil {
 			env.Note("model card: %s/card.md", f.out)
 		}
 	}

@@ -8,9 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"vigie/benchmarks/evalnames"
-	"vigie/benchmarks/evalnames/plots"
 	"vigie/cmd/internal/cli"
+	"vigie/matcher/eval/evalnames"
 )
 
 func evaluateNamesCmd(env *cli.Env) *cobra.Command {
@@ -68,7 +67,7 @@ yente's id. The names are sent from this machine to that address.`,
 				return err
 			}
 			if plot != "" {
-				if err := plots.Write(plot, r); err != nil {
+				if err := evalnames.WritePlots(plot, r); err != nil {
 					return err
 				}
 			}

@@ -8,9 +8,9 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"vigie/benchmarks/evalfaces"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
+	"vigie/matcher/eval/evalfaces"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
 	"vigie/node/search/engine"

@@ -13,10 +13,10 @@ import (
 	"strings"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/recipe"
 	"vigie/internal/durable"
 	"vigie/internal/hint"
 	"vigie/models"
+	"vigie/models/recipe"
 	"vigie/node/search/engine"
 )
 

@@ -6,11 +6,10 @@ import (
 	"path/filepath"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/recipe"
 	"vigie/internal/hint"
-	"vigie/internal/onnxgraph"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
+	"vigie/models/recipe"
 	"vigie/node/search/engine"
 )
 
@@ -23,8 +22,8 @@ func findRunner(env *cli.Env, folder string) recipe.Runner {
 		if dir == "" || !onnx.Available() || engine.VerifyRuntime(dir) != nil {
 			continue
 		}
-		return func(model []byte, in models.RecipeInput) ([]onnxgraph.Tensor, error) {
-			_, outputs := onnxgraph.ListTensors(model)
+		return func(model []byte, in models.RecipeInput) ([]recipe.Tensor, error) {
+			_, outputs := recipe.ListTensors(model)
 			shapes, err := onnx.RunOnce(filepath.Join(dir, library.File.Name), model, in)
 			for i, shape := range shapes {
 				outputs[i].Shape = shape

@@ -10,10 +10,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"vigie/benchmarks/evalfaces"
 	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/durable"
+	"vigie/matcher/eval/evalfaces"
 	"vigie/matcher/population"
 	"vigie/node/config"
 	"vigie/node/search/engine"

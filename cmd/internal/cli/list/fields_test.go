@@ -8,15 +8,14 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/importer"
 	"vigie/watchlist"
 	"vigie/watchlist/list/entrytest"
 )
 
-// makeAnswer returns an entry as a node sends it. The editable fields come from importer.EntryInput, which has its own guard.
+// makeAnswer returns an entry as a node sends it. The editable fields come from list.EntryInput, which has its own guard.
 func makeAnswer(t *testing.T, e *watchlist.Entry) *client.Entry {
 	t.Helper()
-	editable, err := json.Marshal(importer.EntryInput(e))
+	editable, err := json.Marshal(EntryInput(e))
 	if err != nil {
 		t.Fatal(err)
 	}

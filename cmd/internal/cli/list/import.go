@@ -15,7 +15,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/importer"
 	"vigie/internal/hint"
 	"vigie/watchlist"
 	"vigie/watchlist/list/listfile"
@@ -221,7 +220,7 @@ func (im *importRun) readMapping() (*listfile.Mapping, error) {
 	if err != nil {
 		return nil, cli.AsUsage(err)
 	}
-	im.mapSum = importer.Digest(text)
+	im.mapSum = DigestInput(text)
 	return m, nil
 }
 

@@ -13,7 +13,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/importer"
 	"vigie/internal/hint"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/list/listfile"
@@ -212,7 +211,7 @@ func (im *importRun) importList(ctx context.Context, opt listfile.Options, read 
 	if err != nil {
 		return err
 	}
-	im.mapSum, im.sheet, im.asksNode = importer.Digest(append(settings, listfile.NameList(opt.Source)...)), read.nameSheets(), true
+	im.mapSum, im.sheet, im.asksNode = DigestInput(append(settings, listfile.NameList(opt.Source)...)), read.nameSheets(), true
 	im.list, im.isEdition, im.report.Reading, im.report.Plan = list, opt.Source != "", newReading(list), &plan{}
 	if err := im.recognise(ctx, opt.Source); err != nil {
 		return err

@@ -13,7 +13,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/importer"
 	"vigie/internal/hint"
 	"vigie/watchlist"
 	"vigie/watchlist/list/listfile"
@@ -24,10 +23,10 @@ func journalPath(input string) string { return input + ".vigie-journal" }
 
 // openJournal opens the journal of an earlier run on this cluster, or starts a new journal. A journal none of whose entries the
 // cluster has belongs to another, such as the one on which the file was tried, and is left as it is.
-func (im *importRun) openJournal(ctx context.Context) (_ *importer.Journal, path string, _ error) {
+func (im *importRun) openJournal(ctx context.Context) (_ *Journal, path string, _ error) {
 	name := im.path
 	if im.sheet != "" {
-		name += "." + importer.Digest([]byte(im.sheet))[:8]
+		name += "." + DigestInput([]byte(im.sheet))[:8]
 	}
 	for n, path := 2, journalPath(name); ; n, path = n+1, journalPath(fmt.Sprint(name, ".", n)) {
 		j, err := im.openJournalAt(path)
@@ -58,10 +57,10 @@ func drawBatchID() watchlist.BatchID {
 	return watchlist.BatchID(fmt.Sprintf("import-%s-%s", time.Now().UTC().Format("20060102"), uuid.NewString()[:8]))
 }
 
-func (im *importRun) openJournalAt(path string) (*importer.Journal, error) {
-	open := importer.OpenJournal
+func (im *importRun) openJournalAt(path string) (*Journal, error) {
+	open := OpenJournal
 	if im.flags.dryRun {
-		if open = importer.ReadJournal; im.flags.restart {
+		if open = ReadJournal; im.flags.restart {
 			path = ""
 		}
 	} else if im.flags.restart {
@@ -69,12 +68,12 @@ func (im *importRun) openJournalAt(path string) (*importer.Journal, error) {
 			return nil, err
 		}
 	}
-	j, err := open(path, importer.Header{Batch: drawBatchID(), Input: importer.Digest(im.input), Mapping: im.mapSum})
-	if errors.Is(err, importer.ErrOtherInput) && im.bySource && !im.flags.restart {
+	j, err := open(path, JournalHeader{Batch: drawBatchID(), Input: DigestInput(im.input), Mapping: im.mapSum})
+	if errors.Is(err, ErrOtherInput) && im.bySource && !im.flags.restart {
 		im.flags.restart = true
 		return im.openJournalAt(path)
 	}
-	if errors.Is(err, importer.ErrOtherInput) {
+	if errors.Is(err, ErrOtherInput) {
 		return nil, hint.Wrap(err, "Put corrected lines into a file of their own and import that. If the earlier batch was undone, "+
 			"give --restart to begin a new batch from %s; otherwise that enters everybody a second time.", filepath.Base(im.path))
 	}
@@ -82,7 +81,7 @@ func (im *importRun) openJournalAt(path string) (*importer.Journal, error) {
 }
 
 // checkStillListed reports whether the entry that an earlier run wrote for a line still counts, and rejects the line if not.
-func (s *sender) checkStillListed(ctx context.Context, step importer.Step) (bool, error) {
+func (s *sender) checkStillListed(ctx context.Context, step JournalStep) (bool, error) {
 	e, err := cli.Answer[client.Entry](s.c.GetEntry(ctx, string(step.Entry), &client.GetEntryParams{}))
 	if !cli.HasStatus(err, http.StatusNotFound) && (err != nil || e.Status != "withdrawn") {
 		return err == nil, err

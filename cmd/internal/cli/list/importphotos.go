@@ -10,7 +10,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/importer"
 	"vigie/watchlist"
 	"vigie/watchlist/list/listfile"
 )
@@ -97,12 +96,12 @@ func (s *sender) dropPhotos(pc pendingLine, r client.ImportResult) (less pending
 // refusePhoto records in report and journal that a photo is left out. The entry is still written.
 func (s *sender) refusePhoto(line, n int, code string, errs []client.FieldProblem) error {
 	s.recordRefusal(line, fmt.Sprintf("photo %d", n), code, errs)
-	return s.journal.Record(importer.Step{Line: line, Photo: n, Refused: code})
+	return s.journal.Record(JournalStep{Line: line, Photo: n, Refused: code})
 }
 
 // retryPhotos sends the photos that an earlier run could not add to a written entry. An entry that is unchanged since
 // is sent again whole. A changed entry only gets the photos added, so that nobody's edits are lost.
-func (s *sender) retryPhotos(ctx context.Context, rec *listfile.Record, step importer.Step) (again bool, err error) {
+func (s *sender) retryPhotos(ctx context.Context, rec *listfile.Record, step JournalStep) (again bool, err error) {
 	var open []int
 	for i := range rec.CountPhotos() {
 		if _, done := s.journal.Done(rec.Line, i+1); !done {
@@ -144,7 +143,7 @@ func (s *sender) addPhoto(ctx context.Context, rec *listfile.Record, n int, entr
 	case err == nil:
 		s.updateReport(func(r *importReport) { r.Photos++ })
 		s.recordWarnings(rec.Line, "photos", f.Warnings)
-		return s.journal.Record(importer.Step{Line: rec.Line, Photo: n, Entry: entry})
+		return s.journal.Record(JournalStep{Line: rec.Line, Photo: n, Entry: entry})
 	case errors.As(err, &pe) && pe.Status < 500 && pe.Status != 401 && pe.Status != 403 && pe.Status != 429:
 		return s.refusePhoto(rec.Line, n, pe.Code, pe.Errors)
 	}

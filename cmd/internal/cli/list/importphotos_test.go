@@ -12,7 +12,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/importer"
 	"vigie/node/search/engine"
 	"vigie/watchlist"
 	"vigie/watchlist/list/listfile"
@@ -42,7 +41,7 @@ func newSender(t *testing.T, files map[string][]byte) *sender {
 	if err != nil {
 		t.Fatal(err)
 	}
-	j, err := importer.OpenJournal(filepath.Join(dir, "journal"), importer.Header{Batch: "import-20261123-0a1b2c3d"})
+	j, err := OpenJournal(filepath.Join(dir, "journal"), JournalHeader{Batch: "import-20261123-0a1b2c3d"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -122,7 +121,7 @@ func TestARefusedPhotoIsDroppedAlone(t *testing.T) {
 }
 
 func TestImportEntryIDs(t *testing.T) {
-	j, err := importer.OpenJournal(filepath.Join(t.TempDir(), "j"), importer.Header{Batch: "import-20261123-0a1b2c3d"})
+	j, err := OpenJournal(filepath.Join(t.TempDir(), "j"), JournalHeader{Batch: "import-20261123-0a1b2c3d"})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,7 +17,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/importer"
 	"vigie/internal/hint"
 	"vigie/watchlist"
 	"vigie/watchlist/list/listfile"
@@ -36,7 +35,7 @@ const (
 type sender struct {
 	im      *importRun
 	c       *client.Client
-	journal *importer.Journal
+	journal *Journal
 	origin  string
 
 	mu sync.Mutex // guards im.report while requests are on their way
@@ -127,7 +126,7 @@ func (s *sender) loadUnsent(ctx context.Context, rec *listfile.Record) (*pending
 func (s *sender) post(ctx context.Context, open []pendingLine) (*http.Response, error) {
 	req := client.ImportRequest{Label: cmp.Or(s.im.flags.label, filepath.Base(s.im.path))}
 	for _, pc := range open {
-		line := client.ImportLine{Line: pc.rec.Line, Id: s.deriveEntryID(pc.rec.Line), Entry: importer.EntryInput(&pc.rec.Entry)}
+		line := client.ImportLine{Line: pc.rec.Line, Id: s.deriveEntryID(pc.rec.Line), Entry: EntryInput(&pc.rec.Entry)}
 		line.Source, line.Update = toEntrySource(pc.rec.Entry.Source), (*client.LineUpdate)(pc.rec.Update)
 		// An export from another country brings new entries, since an id names its owner.
 		if id := pc.rec.Entry.ID; id != "" && string(id.Origin()) == s.origin {
@@ -174,7 +173,7 @@ func (s *sender) recordResults(sent []pendingLine, report *client.ImportReport) 
 				s.recordRefusal(pc.rec.Line, "", r.Code, r.Errors)
 			}
 			s.updateReport(func(r *importReport) { r.Good, s.im.refused[pc.rec.Line] = r.Good-1, true })
-			err = s.journal.Record(importer.Step{Line: pc.rec.Line, Entry: watchlist.EntryID(r.Id), Refused: r.Code})
+			err = s.journal.Record(JournalStep{Line: pc.rec.Line, Entry: watchlist.EntryID(r.Id), Refused: r.Code})
 			if err != nil {
 				return nil, err
 			}
@@ -200,13 +199,13 @@ func (s *sender) recordWritten(pc pendingLine, r client.ImportResult) error {
 	if _, earlier := s.journal.Done(pc.rec.Line, 0); !earlier && (pc.rec.Entry.ID == "" || r.Outcome != "unchanged") {
 		s.updateReport(func(r *importReport) { r.Written++ })
 	}
-	steps := []importer.Step{{Line: pc.rec.Line, Entry: id, Revision: uint64(r.Revision)}}
+	steps := []JournalStep{{Line: pc.rec.Line, Entry: id, Revision: uint64(r.Revision)}}
 	for _, ph := range pc.photos {
 		if _, earlier := s.journal.Done(pc.rec.Line, ph.n); !earlier {
 			if pc.rec.Entry.ID == "" || r.Outcome == "created" || slices.ContainsFunc(r.Changes, isChangeOfFaces) {
 				s.updateReport(func(r *importReport) { r.Photos++ })
 			}
-			steps = append(steps, importer.Step{Line: pc.rec.Line, Photo: ph.n, Entry: id})
+			steps = append(steps, JournalStep{Line: pc.rec.Line, Photo: ph.n, Entry: id})
 		}
 	}
 	for _, step := range steps {

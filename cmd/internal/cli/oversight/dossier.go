@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
+	"vigie/api/facts"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/dossier/facts"
 	"vigie/node/stop/dossier"
 )
 

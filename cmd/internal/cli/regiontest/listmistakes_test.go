@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"vigie/api/client"
-	"vigie/benchmarks/gen"
+	"vigie/matcher/eval/gen"
 	"vigie/models"
 )
 

@@ -1,2 +1,0 @@
-// Package plots draws the evaluation of name searches as SVG files.
-package plots

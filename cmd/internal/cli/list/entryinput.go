@@ -1,0 +1,51 @@
+package list
+
+import (
+	"time"
+
+	"vigie/api/client"
+	"vigie/watchlist"
+)
+
+// EntryInput converts an entry into the form that the API accepts.
+func EntryInput(e *watchlist.Entry) client.EntryInput {
+	in := client.EntryInput{
+		Category: client.Category(e.Category), Action: client.Action(e.Action), Status: client.EntryInputStatus(e.Status), Sex: client.Sex(e.Sex),
+		Facts: e.Facts, Assessments: e.Assessments, LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
+		Issued: time.UnixMilli(e.Issued).UTC(), ReviewBy: time.UnixMilli(e.ReviewBy).UTC(), ExpiresAt: time.UnixMilli(e.ExpiresAt).UTC(),
+		Caveats: e.Caveats, Specimen: e.Specimen, SamePersonAs: string(e.Person),
+		Parents: client.Parents{Father: e.Parents.Father, Mother: e.Parents.Mother}, Contact: e.Contact,
+	}
+	if e.Objects != nil {
+		in.Objects = []client.LinkedObject{} // Unlike nil, an empty list removes those of a stored entry.
+	}
+	for _, o := range e.Objects {
+		in.Objects = append(in.Objects, client.LinkedObject{Kind: client.ObjectKind(o.Kind), Value: o.Value})
+	}
+	for _, w := range e.Warnings {
+		in.Warnings = append(in.Warnings, client.SafetyWarning(w))
+	}
+	for _, d := range e.Distinct {
+		in.DistinctFrom = append(in.DistinctFrom, client.Distinction{Entry: string(d.Entry), Reason: d.Reason})
+	}
+	for _, n := range e.Names {
+		in.Names = append(in.Names,
+			client.Name{Kind: client.NameKind(n.Kind), Script: client.Script(n.Script), Full: n.Full, Surname: n.Surname, Given: n.Given})
+	}
+	for _, b := range e.Births {
+		in.Births = append(in.Births, client.Birth{Date: b.From.String(), To: b.To.String(), Place: b.Place})
+	}
+	for _, d := range e.Documents {
+		in.Documents = append(in.Documents, client.Document{
+			Type: client.DocumentType(d.Type), Number: d.Number, Issuer: string(d.Issuer), Expiry: d.Expiry.String(),
+			Status: client.DocumentStatus(d.Status),
+		})
+	}
+	for _, c := range e.Nationalities {
+		in.Nationalities = append(in.Nationalities, string(c))
+	}
+	for _, c := range e.ReleasableTo {
+		in.ReleasableTo = append(in.ReleasableTo, string(c))
+	}
+	return in
+}

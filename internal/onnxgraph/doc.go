@@ -1,2 +1,0 @@
-// Package onnxgraph reads the structure of an ONNX file without the runtime.
-package onnxgraph
