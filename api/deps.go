@@ -35,6 +35,7 @@ type Deps struct {
 	Texts        backend.TextSearcher
 	Cluster      backend.ClusterInfo
 	ClusterAdmin backend.ClusterAdmin
+	Removals     backend.Removals
 	Rotation     backend.Rotation
 	StoredPhotos backend.StoredPhotos
 	Calibrations backend.Calibrations

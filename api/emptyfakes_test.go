@@ -186,7 +186,7 @@ func (replicatedRecords) FindOrOpen(*watchlist.Encounter) (watchlist.Adjudicatio
 	return watchlist.Adjudication{}, errors.ErrUnsupported
 }
 
-func (nothing) PrepareRemoval(context.Context, watchlist.NodeID) (func(context.Context) watchlist.TravellerErasure, error) {
+func (nothing) Prepare(context.Context, watchlist.NodeID) (func(context.Context) watchlist.TravellerErasure, error) {
 	return func(context.Context) watchlist.TravellerErasure { return watchlist.TravellersUnconfirmed }, nil
 }
 
@@ -201,6 +201,6 @@ func (n nothing) ForecastAlertsUnder(watchlist.SearchRules) func(*watchlist.Entr
 	return n.ForecastAlerts()
 }
 
-func (nothing) CorrectTraveller(context.Context, *watchlist.Adjudication, watchlist.Correction) error {
+func (nothing) Correct(context.Context, *watchlist.Adjudication, watchlist.Correction) error {
 	return errors.ErrUnsupported
 }

@@ -102,7 +102,7 @@ func newWorld() *world {
 func (w *world) deps() Deps {
 	return Deps{
 		Writer: w, Entries: w, Reports: w, Accounts: w, AccountList: w, Passkeys: w, Matcher: w, Enroller: w, Faces: w, Blobs: w, Provisional: &w.provisional, Eraser: eraserFake{w},
-		Auditor: w, AuditReader: w, Consistency: w, Names: nameFake{w}, Texts: textFake{w}, Cluster: w, ClusterAdmin: w, Rotation: w, Calibrations: calibFake{w}, Families: &w.families, Feeds: feedsFake{w}, Partners: &w.partners, PartnerKeys: &w.partners, Losses: &w.partners, EdgePosts: &w.partners, Adjudications: &w.judged, SearchRules: &w.rules, Statistics: &w.counted, Activity: &w.counted, Evidence: &w.evidence, Cases: &w.cases, Webhooks: &w.hooks, Services: &w.partners, Disclosures: &w.partners,
+		Auditor: w, AuditReader: w, Consistency: w, Names: nameFake{w}, Texts: textFake{w}, Cluster: w, ClusterAdmin: w, Removals: w, Rotation: w, Calibrations: calibFake{w}, Families: &w.families, Feeds: feedsFake{w}, Partners: &w.partners, PartnerKeys: &w.partners, Losses: &w.partners, EdgePosts: &w.partners, Adjudications: &w.judged, SearchRules: &w.rules, Statistics: &w.counted, Activity: &w.counted, Evidence: &w.evidence, Cases: &w.cases, Webhooks: &w.hooks, Services: &w.partners, Disclosures: &w.partners,
 		Referrals: &w.judged, StoredPhotos: &w.stored, AlertCounts: &fixedCounts{},
 		Drafter: w, Factors: w, Orders: w, FormerLogs: w, Holders: w, Distinctness: w, Forecasts: w, Listing: finderFake{w}, Warrants: w,
 		Pages: w, Handovers: w, Calendar: w, Thefts: w, Notes: notesFake{all: &w.judged}, Decisions: w, Corrections: w, Editions: w,

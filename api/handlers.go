@@ -130,7 +130,8 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		PartnerTasks: h.ListDecisionTasks, FormerLogs: d.FormerLogs, Listing: d.Listing,
 	}
 	h.nodesHandler = &upkeep.Handler{
-		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,
+		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Removals: d.Removals, Rotation: d.Rotation,
+		Calibrations: d.Calibrations,
 		StoredPhotos: d.StoredPhotos, AlertCounts: d.AlertCounts, Cases: d.Cases, Entries: d.Entries, AccountList: d.AccountList,
 		Statistics: d.Statistics, SessionLife: opt.SessionLife, Calendar: d.Calendar, Thefts: d.Thefts, EdgePosts: d.EdgePosts,
 		Offices: directory, Recovery: d.Losses, AccessWarnings: h.ListAccessWarnings,

@@ -143,7 +143,7 @@ func (p vetoedPipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raf
 // healthier reports whether another voter answers and says that its disk is
 // healthy, by its last answer.
 func (n *Node) healthier() bool {
-	return slices.ContainsFunc(withoutNode(n.rep.Voters(), n.id.Node), func(id watchlist.NodeID) bool {
+	return slices.ContainsFunc(withoutNode(n.Replica.Voters(), n.Identity.Node), func(id watchlist.NodeID) bool {
 		p := n.progress.get(id)
 		return p.ok && p.healthy()
 	})

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"testing"
@@ -21,11 +21,11 @@ func TestMovedVoterIsNeededForQuorum(t *testing.T) {
 			n.stop()
 		}
 	}
-	c.eventually("the quorum is lost", func() bool { return !stayer.node.leads() })
+	c.eventually("the quorum is lost", func() bool { return !stayer.node.Cluster.Leads() })
 	mover.addr = ""
 	mover.start()
 	c.eventually("the new address is recorded", func() bool {
-		m, err := stayer.node.Registry().Member(mover.node.ID())
+		m, err := stayer.node.Cluster.Registry().Member(mover.node.Cluster.ID())
 		return err == nil && m.ClusterAddr == mover.addr
 	})
 	c.leader().mustPut(2)

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"errors"
@@ -20,20 +20,20 @@ func TestKeysByWhichNodesKnowEachOther(t *testing.T) {
 	c := newCluster(t, 3, nil)
 	leader := c.leader()
 	leader.mustPut(1)
-	stolen := leader.node.id.Certificate()
-	if err := leader.node.RotateTLSKey(); err != nil {
+	stolen := leader.node.Cluster.Identity.Certificate()
+	if err := leader.node.Rotation.RotateTLSKey(); err != nil {
 		t.Fatal(err)
 	}
-	if err := leader.node.RotateTLSKey(); !errors.Is(err, watchlist.ErrRotating) {
+	if err := leader.node.Rotation.RotateTLSKey(); !errors.Is(err, watchlist.ErrRotating) {
 		t.Errorf("two keys at once: %v", err)
 	}
 	wrote := 1
 	c.eventually("the key is replaced", func() bool {
 		wrote++
 		leader.mustPut(wrote)
-		return !leader.node.Keys().Renaming
+		return !leader.node.Rotation.Keys().Renaming
 	})
-	if pki.SPKI(leader.node.id.Certificate().Leaf) == pki.SPKI(stolen.Leaf) {
+	if pki.SPKI(leader.node.Cluster.Identity.Certificate().Leaf) == pki.SPKI(stolen.Leaf) {
 		t.Error("the key is the same")
 	}
 	_, others := c.split()
@@ -42,51 +42,51 @@ func TestKeysByWhichNodesKnowEachOther(t *testing.T) {
 		t.Error("the old key is let in")
 	}
 
-	absent := []watchlist.NodeID{away.node.ID()}
+	absent := []watchlist.NodeID{away.node.Cluster.ID()}
 	away.stop()
 	n := c.leader().node
-	old, err := n.Authority()
+	old, err := n.Rotation.Authority()
 	if err != nil {
 		t.Fatal(err)
 	}
 	c.eventually("the cluster key is replaced without a member, or nobody says why not", func() bool {
-		return errors.Is(n.RotateClusterKey(ctxFor(t)), watchlist.ErrMemberAway)
+		return errors.Is(n.Rotation.RotateClusterKey(ctxFor(t)), watchlist.ErrMemberAway)
 	})
-	if n.Keys().Retiring {
+	if n.Rotation.Keys().Retiring {
 		t.Error("the cluster key is said to be replaced")
 	}
-	if err := n.DropAuthority(ctxFor(t)); !errors.Is(err, watchlist.ErrNotFound) {
+	if err := n.Rotation.DropAuthority(ctxFor(t)); !errors.Is(err, watchlist.ErrNotFound) {
 		t.Errorf("nothing to drop: %v", err)
 	}
-	if err := n.RotateAuthority(ctxFor(t), nil); err != nil {
+	if err := n.Rotation.RotateAuthority(ctxFor(t), nil); err != nil {
 		t.Fatal(err)
 	}
-	if err := n.RotateClusterKey(ctxFor(t)); !errors.Is(err, watchlist.ErrRotating) {
+	if err := n.Rotation.RotateClusterKey(ctxFor(t)); !errors.Is(err, watchlist.ErrRotating) {
 		t.Errorf("the cluster key beside the authority: %v", err)
 	}
 	c.eventually("one member is waited for", func() bool {
-		st, err := n.Authority()
+		st, err := n.Rotation.Authority()
 		return err == nil && !st.Issued && len(st.WaitsFor) == 1 && len(st.Certificates) == 2
 	})
-	if err := n.DropAuthority(ctxFor(t)); !errors.Is(err, watchlist.ErrRotating) {
+	if err := n.Rotation.DropAuthority(ctxFor(t)); !errors.Is(err, watchlist.ErrRotating) {
 		t.Errorf("dropped too early: %v", err)
 	}
-	stranger := n.id.Certificate()
-	if err := n.RotateAuthority(ctxFor(t), absent); err != nil {
+	stranger := n.Cluster.Identity.Certificate()
+	if err := n.Rotation.RotateAuthority(ctxFor(t), absent); err != nil {
 		t.Fatal(err)
 	}
 	c.eventually("the others have new certificates", func() bool {
 		wrote++
 		c.leader().mustPut(wrote)
-		st, err := n.Authority()
+		st, err := n.Rotation.Authority()
 		return err == nil && st.Issued && len(st.WaitsFor) == 0
 	})
-	if err := n.DropAuthority(ctxFor(t)); err != nil {
+	if err := n.Rotation.DropAuthority(ctxFor(t)); err != nil {
 		t.Fatal(err)
 	}
 	c.eventually("all know it", func() bool {
 		for _, x := range c.running() {
-			if st, err := x.node.Authority(); err != nil || len(st.Certificates) != 1 || st.Certificates[0].Equal(old.Certificates[0]) {
+			if st, err := x.node.Rotation.Authority(); err != nil || len(st.Certificates) != 1 || st.Certificates[0].Equal(old.Certificates[0]) {
 				return false
 			}
 		}
@@ -106,15 +106,15 @@ func TestKeysByWhichNodesKnowEachOther(t *testing.T) {
 func (c *testCluster) replaced() {
 	c.t.Helper()
 	c.eventually("the members have new certificates", func() bool {
-		st, err := c.leader().node.Authority()
+		st, err := c.leader().node.Rotation.Authority()
 		return err == nil && st.Issued && len(st.WaitsFor) == 0
 	})
-	if err := c.leader().node.DropAuthority(ctxFor(c.t)); err != nil {
+	if err := c.leader().node.Rotation.DropAuthority(ctxFor(c.t)); err != nil {
 		c.t.Fatal(err)
 	}
 	c.eventually("all know the authority", func() bool {
 		for _, x := range c.running() {
-			if st, err := x.node.Authority(); err != nil || len(st.Certificates) != 1 {
+			if st, err := x.node.Rotation.Authority(); err != nil || len(st.Certificates) != 1 {
 				return false
 			}
 		}
@@ -131,18 +131,18 @@ func TestAwayHalfway(t *testing.T) {
 	leader := c.leader()
 	_, others := c.split()
 	waits, away := others[0], others[1]
-	id := away.node.ID()
+	id := away.node.Cluster.ID()
 	waits.stop()
-	if err := leader.node.RotateAuthority(ctxFor(t), nil); err != nil {
+	if err := leader.node.Rotation.RotateAuthority(ctxFor(t), nil); err != nil {
 		t.Fatal(err)
 	}
 	c.eventually("the node accepts the next authority", func() bool {
-		m, err := leader.node.rep.Registry.Member(id)
+		m, err := leader.node.Cluster.Replica.Registry.Member(id)
 		return err == nil && m.Trusts != ""
 	})
 	away.stop()
 	waits.start()
-	if err := c.leader().node.RotateAuthority(ctxFor(t), []watchlist.NodeID{id}); err != nil {
+	if err := c.leader().node.Rotation.RotateAuthority(ctxFor(t), []watchlist.NodeID{id}); err != nil {
 		t.Fatal(err)
 	}
 	c.replaced()
@@ -157,16 +157,18 @@ func TestAuthorityThatHasEnded(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader().node
-	old := n.id.Authorities().Setup
-	if err := n.RotateAuthority(ctxFor(t), nil); err != nil {
+	old := n.Cluster.Identity.Authorities().Setup
+	if err := n.Rotation.RotateAuthority(ctxFor(t), nil); err != nil {
 		t.Fatal(err)
 	}
 	c.replaced()
-	list, err := n.directory.Members()
+	list, err := n.Cluster.Directory.Members()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := n.rotation.AdoptAuthority(upkeep.AuthorityReply{Setup: old, Roster: list}); err == nil || n.id.Authorities().Matches(&old) {
+	if err := n.Rotation.AdoptAuthority(
+		upkeep.AuthorityReply{Setup: old, Roster: list},
+	); err == nil || n.Cluster.Identity.Authorities().Matches(&old) {
 		t.Errorf("it counts again: %v", err)
 	}
 }
@@ -178,17 +180,17 @@ func TestCertificateOfANodeBehind(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader().node
-	if err := n.RotateAuthority(ctxFor(t), nil); err != nil {
+	if err := n.Rotation.RotateAuthority(ctxFor(t), nil); err != nil {
 		t.Fatal(err)
 	}
-	c.eventually("it has a new certificate", func() bool { return !n.Vouches(n.id.Certificate().Leaf) })
-	list, err := n.directory.Members()
+	c.eventually("it has a new certificate", func() bool { return !n.Rotation.Vouches(n.Cluster.Identity.Certificate().Leaf) })
+	list, err := n.Cluster.Directory.Members()
 	if err != nil {
 		t.Fatal(err)
 	}
 	list.Index += 1000 // as the leader's answer to an announcement gives it
-	n.directory.Adopt(list)
-	if err := n.rotation.FollowAuthority(ctxFor(t)); err != nil || n.Vouches(n.id.Certificate().Leaf) {
+	n.Cluster.Directory.Adopt(list)
+	if err := n.Rotation.FollowAuthority(ctxFor(t)); err != nil || n.Rotation.Vouches(n.Cluster.Identity.Certificate().Leaf) {
 		t.Errorf("it went back to the old one: %v", err)
 	}
 }

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"context"
@@ -34,7 +34,7 @@ func BenchmarkPropose(b *testing.B) {
 						for left.Add(-1) >= 0 {
 							begin := time.Now()
 							env := command.New("bench", command.EntryPut{Op: command.OpCreate, Entry: testEntry(int(next.Add(1)))})
-							if _, err := n.node.Propose(context.Background(), env); err != nil {
+							if _, err := n.node.Cluster.Propose(context.Background(), env); err != nil {
 								b.Error(err)
 							}
 							times[k] = append(times[k], time.Since(begin))
@@ -59,7 +59,7 @@ func BenchmarkLinearizable(b *testing.B) {
 	for where, n := range map[string]*testNode{"leader": c.leader(), "follower": c.followers()[0]} {
 		b.Run(where, func(b *testing.B) {
 			for b.Loop() {
-				if err := n.node.Linearizable(context.Background()); err != nil {
+				if err := n.node.Cluster.Linearizable(context.Background()); err != nil {
 					b.Fatal(err)
 				}
 			}
@@ -73,7 +73,7 @@ func BenchmarkStamp(b *testing.B) {
 	for where, n := range map[string]*testNode{"leader": c.leader(), "follower": c.followers()[0]} {
 		b.Run(where, func(b *testing.B) {
 			for b.Loop() {
-				n.node.Stamp()
+				n.node.Cluster.Stamp()
 			}
 		})
 	}

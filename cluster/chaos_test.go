@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster"
 	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -21,7 +22,7 @@ import (
 func TestAcknowledgedWritesSurviveFaults(t *testing.T) {
 	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
-	c := newCluster(t, 3, func(cfg *Config) {
+	c := newCluster(t, 3, func(cfg *cluster.Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs, cfg.SnapshotInterval = 50, 20, 50*time.Millisecond
 	})
 	w := &writers{acked: make(map[int]bool), refused: make(map[int]bool)}
@@ -62,12 +63,12 @@ func TestAcknowledgedWritesSurviveFaults(t *testing.T) {
 	c.sameState()
 	for _, n := range c.nodes {
 		for i := range w.acked {
-			if _, err := n.node.Registry().Entry(testEntry(i).ID); err != nil {
+			if _, err := n.node.Cluster.Registry().Entry(testEntry(i).ID); err != nil {
 				t.Errorf("node %s lost the acknowledged entry %d: %v", n.addr, i, err)
 			}
 		}
 		for i := range w.refused {
-			if _, err := n.node.Registry().Entry(testEntry(i).ID); !errors.Is(err, watchlist.ErrNotFound) {
+			if _, err := n.node.Cluster.Registry().Entry(testEntry(i).ID); !errors.Is(err, watchlist.ErrNotFound) {
 				t.Errorf("node %s holds entry %d, which was refused: %v", n.addr, i, err)
 			}
 		}
@@ -92,7 +93,7 @@ func (w *writers) one(ctx context.Context, n *testNode) {
 	if i%2 == 0 {
 		env.IdemKey, env.IdemHash = fmt.Sprint(i), make([]byte, 32)
 	}
-	res, err := n.node.Propose(ctx, env)
+	res, err := n.node.Cluster.Propose(ctx, env)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	switch {

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"context"
@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster"
 	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -18,10 +19,10 @@ func TestConcurrentNodes(t *testing.T) {
 		for i, n := range c.nodes {
 			res := n.mustPut(i)
 			for _, other := range c.nodes {
-				if err := other.node.WaitIndex(ctxFor(t), res.Index); err != nil {
+				if err := other.node.Cluster.WaitIndex(ctxFor(t), res.Index); err != nil {
 					t.Fatal(err)
 				}
-				if _, err := other.node.Registry().Entry(testEntry(i).ID); err != nil {
+				if _, err := other.node.Cluster.Registry().Entry(testEntry(i).ID); err != nil {
 					t.Errorf("entry %d on node %s: %v", i, other.addr, err)
 				}
 			}
@@ -31,10 +32,10 @@ func TestConcurrentNodes(t *testing.T) {
 	t.Run("linearizable reads on every node", func(t *testing.T) {
 		for i, n := range c.nodes {
 			c.nodes[(i+1)%3].mustPut(10 + i)
-			if err := n.node.Linearizable(ctxFor(t)); err != nil {
+			if err := n.node.Cluster.Linearizable(ctxFor(t)); err != nil {
 				t.Fatal(err)
 			}
-			if _, err := n.node.Registry().Entry(testEntry(10 + i).ID); err != nil {
+			if _, err := n.node.Cluster.Registry().Entry(testEntry(10 + i).ID); err != nil {
 				t.Errorf("a linearizable read on node %d misses an acknowledged write: %v", i, err)
 			}
 		}
@@ -48,30 +49,30 @@ func TestConcurrentNodes(t *testing.T) {
 	t.Run("stamps are current", func(t *testing.T) {
 		for _, n := range c.nodes {
 			c.eventually("stamp", func() bool {
-				st := n.node.Stamp()
+				st := n.node.Cluster.Stamp()
 				return st.Connected && st.AgeMillis < 1000 && st.Entries == 6
 			})
 		}
 	})
 	t.Run("status", func(t *testing.T) {
 		c.eventually("status knows all members", func() bool {
-			st := c.followers()[0].node.Status()
+			st := c.followers()[0].node.Cluster.Status()
 			for _, m := range st.Members {
 				if !m.Voting || !m.Reachable || m.Lag != 0 || m.ClusterAddr == "" {
 					return false
 				}
 			}
-			return len(st.Members) == 3 && st.State == "follower" && st.Leader == c.leader().node.ID()
+			return len(st.Members) == 3 && st.State == "follower" && st.Leader == c.leader().node.Cluster.ID()
 		})
 	})
 	t.Run("transfer", func(t *testing.T) {
-		old := c.leader().node.ID()
+		old := c.leader().node.Cluster.ID()
 		c.eventually("the leader does not change", func() bool { // a busy machine may elect it again
-			err := c.followers()[0].node.TransferLeadership(ctxFor(t), "")
+			err := c.followers()[0].node.Cluster.Members.TransferLeadership(ctxFor(t), "")
 			if err != nil && !errors.Is(err, watchlist.ErrNoLeader) {
 				t.Fatal(err)
 			}
-			return c.leader().node.ID() != old
+			return c.leader().node.Cluster.ID() != old
 		})
 		c.leader().mustPut(20)
 	})
@@ -89,7 +90,7 @@ func TestLeaderStops(t *testing.T) {
 	}
 	t.Logf("leader stopped to two writes done: %s", time.Since(begin))
 	for _, n := range c.running() {
-		if err := n.node.Linearizable(ctxFor(t)); err != nil {
+		if err := n.node.Cluster.Linearizable(ctxFor(t)); err != nil {
 			t.Error(err)
 		}
 	}
@@ -108,10 +109,12 @@ func TestLeaderCutOff(t *testing.T) {
 	// The old leader must not answer linearizable reads nor take writes.
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
 	defer cancel()
-	if err := old.node.Linearizable(ctx); !errors.Is(err, watchlist.ErrNoLeader) {
+	if err := old.node.Cluster.Linearizable(ctx); !errors.Is(err, watchlist.ErrNoLeader) {
 		t.Errorf("linearizable read on a leader cut off: %v, want ErrNoLeader", err)
 	}
-	if res, err := old.node.Propose(ctx, command.New("t", command.EntryPut{Op: command.OpCreate, Entry: testEntry(7)})); err == nil {
+	if res, err := old.node.Cluster.Propose(ctx, command.New("t", command.EntryPut{
+		Op: command.OpCreate, Entry: testEntry(7),
+	})); err == nil {
 		t.Errorf("a leader cut off accepted a write: %+v", res)
 	}
 	next := c.leader()
@@ -122,7 +125,7 @@ func TestLeaderCutOff(t *testing.T) {
 	c.net.heal(old.addr)
 	old.waitEntry(1)
 	c.sameState()
-	if _, err := old.node.Registry().Entry(testEntry(7).ID); !errors.Is(err, watchlist.ErrNotFound) {
+	if _, err := old.node.Cluster.Registry().Entry(testEntry(7).ID); !errors.Is(err, watchlist.ErrNotFound) {
 		t.Errorf("the refused write is there: %v", err)
 	}
 }
@@ -138,7 +141,7 @@ func TestConcurrentFailoverKeepsAWriteIdempotent(t *testing.T) {
 		t.Helper()
 		c.eventually("no leader takes the request", func() bool {
 			var err error
-			if res, err = writer.node.Propose(ctxFor(t), env); err != nil && !passes(err) {
+			if res, err = writer.node.Cluster.Propose(ctxFor(t), env); err != nil && !passes(err) {
 				t.Fatal(err)
 			}
 			return err == nil
@@ -165,26 +168,26 @@ func TestIsolatedNodeGoesOnReading(t *testing.T) {
 	c.leader().mustPut(1)
 	lone := c.followers()[0]
 	lone.waitEntry(1)
-	c.eventually("fresh", func() bool { st := lone.node.Stamp(); return st.Connected && st.AgeMillis < 500 })
+	c.eventually("fresh", func() bool { st := lone.node.Cluster.Stamp(); return st.Connected && st.AgeMillis < 500 })
 	c.net.isolate(lone.addr)
 	c.leader().mustPut(2)
-	c.eventually("the stamp shows the cut", func() bool { st := lone.node.Stamp(); return !st.Connected && st.AgeMillis > 700 })
-	before := lone.node.Stamp()
-	if _, err := lone.node.Registry().Entry(testEntry(1).ID); err != nil {
+	c.eventually("the stamp shows the cut", func() bool { st := lone.node.Cluster.Stamp(); return !st.Connected && st.AgeMillis > 700 })
+	before := lone.node.Cluster.Stamp()
+	if _, err := lone.node.Cluster.Registry().Entry(testEntry(1).ID); err != nil {
 		t.Errorf("an isolated node must go on reading: %v", err)
 	}
-	c.eventually("age grows", func() bool { return lone.node.Stamp().AgeMillis > before.AgeMillis+100 })
-	if lone.node.Stamp().AppliedIndex != before.AppliedIndex {
+	c.eventually("age grows", func() bool { return lone.node.Cluster.Stamp().AgeMillis > before.AgeMillis+100 })
+	if lone.node.Cluster.Stamp().AppliedIndex != before.AppliedIndex {
 		t.Error("an isolated node applied something")
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 300*time.Millisecond)
 	defer cancel()
-	if _, err := lone.node.Propose(ctx, command.New("t", command.EntryPut{Op: command.OpCreate, Entry: testEntry(3)})); !errors.Is(err, watchlist.ErrNoLeader) {
+	if _, err := lone.node.Cluster.Propose(ctx, command.New("t", command.EntryPut{Op: command.OpCreate, Entry: testEntry(3)})); !errors.Is(err, watchlist.ErrNoLeader) {
 		t.Errorf("write on an isolated node: %v, want ErrNoLeader", err)
 	}
 	c.net.heal(lone.addr)
 	lone.waitEntry(2)
-	c.eventually("fresh again", func() bool { st := lone.node.Stamp(); return st.Connected && st.AgeMillis < 500 })
+	c.eventually("fresh again", func() bool { st := lone.node.Cluster.Stamp(); return st.Connected && st.AgeMillis < 500 })
 	c.sameState()
 }
 
@@ -196,20 +199,20 @@ func TestRestartKeepsEverything(t *testing.T) {
 	for i := range 20 {
 		n.mustPut(i)
 	}
-	index, hash := n.node.rep.FSM.Stamp()
-	term := n.node.Status().Term
+	index, hash := n.node.Cluster.Replica.FSM.Stamp()
+	term := n.node.Cluster.Status().Term
 	n.stop()
 	n.start()
-	if i, h := n.node.rep.FSM.Stamp(); i < index || (i == index && h != hash) {
+	if i, h := n.node.Cluster.Replica.FSM.Stamp(); i < index || (i == index && h != hash) {
 		t.Errorf("after the restart: index %d hash %s, before %d %s", i, h, index, hash)
 	}
 	c.leader()
 	n.mustPut(100)
-	if got := n.node.Status().Term; got <= term {
+	if got := n.node.Cluster.Status().Term; got <= term {
 		t.Errorf("term %d after the restart, %d before", got, term)
 	}
-	if n.node.Registry().Count() != 21 {
-		t.Errorf("%d entries, want 21", n.node.Registry().Count())
+	if n.node.Cluster.Registry().Count() != 21 {
+		t.Errorf("%d entries, want 21", n.node.Cluster.Registry().Count())
 	}
 }
 
@@ -224,9 +227,9 @@ func TestAddressChange(t *testing.T) {
 	n.start()
 	n.waitEntry(1)
 	c.sameState()
-	id := n.node.ID()
+	id := n.node.Cluster.ID()
 	c.eventually("the new address is known", func() bool {
-		m, err := c.leader().node.Registry().Member(id)
+		m, err := c.leader().node.Cluster.Registry().Member(id)
 		return err == nil && m.ClusterAddr == n.addr
 	})
 }
@@ -248,7 +251,7 @@ func TestFiveNodesLoseTwo(t *testing.T) {
 func TestLateJoinerGetsSnapshot(t *testing.T) {
 	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
-	c := newCluster(t, 1, func(cfg *Config) {
+	c := newCluster(t, 1, func(cfg *cluster.Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs, cfg.SnapshotInterval = 20, 5, 20*time.Millisecond
 	})
 	n := c.nodes[0]
@@ -256,15 +259,15 @@ func TestLateJoinerGetsSnapshot(t *testing.T) {
 		n.mustPut(i)
 	}
 	c.eventually("the log is compacted", func() bool {
-		first, err := n.node.rep.Log.FirstIndex()
+		first, err := n.node.Cluster.Replica.Log.FirstIndex()
 		return err == nil && first > 50
 	})
 	late := c.join(watchlist.NodeVoter)
 	late.waitEntry(99)
 	c.waitVoters(2)
 	c.sameState()
-	if late.node.Registry().Count() != 100 {
-		t.Errorf("%d entries, want 100", late.node.Registry().Count())
+	if late.node.Cluster.Registry().Count() != 100 {
+		t.Errorf("%d entries, want 100", late.node.Cluster.Registry().Count())
 	}
 	late.mustPut(200)
 	// And again from its own disk.
@@ -278,7 +281,7 @@ func TestTooLarge(t *testing.T) {
 	c := newCluster(t, 1, nil)
 	e := testEntry(1)
 	e.Facts = string(make([]byte, 70<<10))
-	_, err := c.nodes[0].node.Propose(ctxFor(t), command.New("t", command.EntryPut{Op: command.OpCreate, Entry: e}))
+	_, err := c.nodes[0].node.Cluster.Propose(ctxFor(t), command.New("t", command.EntryPut{Op: command.OpCreate, Entry: e}))
 	if !errors.Is(err, watchlist.ErrTooLarge) {
 		t.Errorf("error = %v, want ErrTooLarge", err)
 	}

@@ -22,9 +22,9 @@ func (n *Node) stamp(last int64) (int64, error) {
 	if n.diverged() {
 		return 0, errDiverged
 	}
-	wall, err := n.clock.Stamp(last)
+	wall, err := n.Clock.Stamp(last)
 	if err == nil {
-		wall = n.upstream.CommandTime(wall)
+		wall = n.services.CommandTime(wall)
 	}
 	return wall, err
 }
@@ -32,55 +32,55 @@ func (n *Node) stamp(last int64) (int64, error) {
 // compareStates judges what the members said of their states, tells the operator, and
 // as a leader with a wrong state gives way to a voter with a right one.
 func (n *Node) compareStates(ctx context.Context) {
-	voters := n.rep.Voters()
+	voters := n.Replica.Voters()
 	var peers []watchlist.NodeID
-	for _, m := range n.directory.Others() {
+	for _, m := range n.Directory.Others() {
 		peers = append(peers, m.ID)
 	}
 	before := n.states.now()
-	v := n.states.judge(n.id.Node, voters, peers, n.rep.Registry.ID(), func(c claim) (string, bool) {
+	v := n.states.judge(n.Identity.Node, voters, peers, n.Replica.Registry.ID(), func(c claim) (string, bool) {
 		if c.check {
-			return n.rep.FSM.CheckAt(c.index)
+			return n.Replica.FSM.CheckAt(c.index)
 		}
-		return n.rep.FSM.HashAt(c.index)
+		return n.Replica.FSM.HashAt(c.index)
 	})
 	if text := v.text(); n.states.news(text) {
 		if text == "" {
-			n.log.Info("the members' states agree again")
+			n.Log.Info("the members' states agree again")
 		} else {
-			n.log.Error("THE STATES OF THE NODES DIVERGE", "index", v.index, "what", text)
+			n.Log.Error("THE STATES OF THE NODES DIVERGE", "index", v.index, "what", text)
 		}
 	}
 	if v.open && !before.open {
 		// Nobody has a majority: whoever is damaged may see it by itself.
-		n.background(ctx, "verifying", n.verifyOwn)
+		n.RunInBackground("verifying", n.verifyOwn)
 	}
 }
 
 // verifyOwn adds this node's registry up.
 func (n *Node) verifyOwn(ctx context.Context) {
-	switch err := n.rep.Registry.Verify(ctx); {
+	switch err := n.Replica.Registry.Verify(ctx); {
 	case errors.Is(err, registry.ErrCorrupt):
 		n.states.prove()
-		n.log.Error("this node's registry is damaged", "error", err)
+		n.Log.Error("this node's registry is damaged", "error", err)
 	case err != nil && ctx.Err() == nil:
-		n.log.Warn("the registry could not be verified", "error", err)
+		n.Log.Warn("the registry could not be verified", "error", err)
 	}
 }
 
 // giveWay hands leadership over when this node must not lead.
 func (n *Node) giveWay(ctx context.Context) {
 	v := n.states.now()
-	if !v.self || !n.leads() {
+	if !v.self || !n.Leads() {
 		return
 	}
 	// At the same index, a voter with the same state is as wrong.
-	applied, mine := n.rep.FSM.Stamp()
+	applied, mine := n.Replica.FSM.Stamp()
 	fit := func(p progressReply) bool { return p.Applied != applied || p.StateHash != mine }
-	ctx, cancel := context.WithTimeout(ctx, n.electionWait())
+	ctx, cancel := context.WithTimeout(ctx, n.ElectionWait())
 	defer cancel()
 	if err := n.handOver(ctx, "", fit); err != nil {
-		n.log.Warn("leadership could not be given to a voter with the right state", "error", err)
+		n.Log.Warn("leadership could not be given to a voter with the right state", "error", err)
 	}
 }
 

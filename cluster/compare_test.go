@@ -1,10 +1,11 @@
-package cluster
+package cluster_test
 
 import (
 	"errors"
 	"os"
 	"testing"
 
+	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/datadir"
 	"vigie/internal/testkit"
@@ -17,7 +18,7 @@ import (
 func (n *testNode) falsify() {
 	n.c.t.Helper()
 	l := datadir.Layout(n.dir)
-	node, cl := PathsOf(n.dir).KeyFiles("", "")
+	node, cl := cluster.PathsOf(n.dir).KeyFiles("", "")
 	id, err := datadir.LoadIdentity(l, node, cl)
 	must(n.c.t, err)
 	old, err := registry.Open(l.Registry(), id.NodeKey)
@@ -70,23 +71,23 @@ func TestDivergedNodeStops(t *testing.T) {
 	bad.stop()
 	bad.falsify()
 	bad.start()
-	c.eventually("the node sees that it is wrong", func() bool { return bad.node.Stamp().Diverged })
-	if st := bad.node.Status(); st.Divergence == "" {
+	c.eventually("the node sees that it is wrong", func() bool { return bad.node.Cluster.Stamp().Diverged })
+	if st := bad.node.Cluster.Status(); st.Divergence == "" {
 		t.Error("the status does not tell")
 	}
 	env := command.New("t", command.EntryPut{Op: command.OpCreate, Entry: testEntry(50)})
-	if _, err := bad.node.Propose(ctxFor(t), env); !errors.Is(err, watchlist.ErrDiverged) {
+	if _, err := bad.node.Cluster.Propose(ctxFor(t), env); !errors.Is(err, watchlist.ErrDiverged) {
 		t.Errorf("a write there: %v", err)
 	}
-	if err := bad.node.Linearizable(ctxFor(t)); !errors.Is(err, watchlist.ErrDiverged) {
+	if err := bad.node.Cluster.Linearizable(ctxFor(t)); !errors.Is(err, watchlist.ErrDiverged) {
 		t.Errorf("a linearizable read there: %v", err)
 	}
 	for _, n := range c.running() {
 		if n == bad {
 			continue
 		}
-		c.eventually("the others know who is wrong", func() bool { return n.node.knownWrong(bad.node.ID()) })
-		if st := n.node.Stamp(); st.Diverged {
+		c.eventually("the others know who is wrong", func() bool { return n.node.Cluster.IsKnownWrong(bad.node.Cluster.ID()) })
+		if st := n.node.Cluster.Stamp(); st.Diverged {
 			t.Error("a healthy node takes itself for wrong")
 		}
 	}
@@ -94,16 +95,16 @@ func TestDivergedNodeStops(t *testing.T) {
 
 	// Whoever makes it the leader: it gives way, and writes go on.
 	if l := c.leader(); l != bad {
-		id := l.node.rep.Servers()
+		id := l.node.Cluster.Replica.Servers()
 		for _, s := range id {
-			if string(s.ID) == string(bad.node.ID()) {
-				_ = l.node.rep.Raft.LeadershipTransferToServer(s.ID, s.Address).Error()
+			if string(s.ID) == string(bad.node.Cluster.ID()) {
+				_ = l.node.Cluster.Replica.Raft.LeadershipTransferToServer(s.ID, s.Address).Error()
 			}
 		}
 	}
 	c.eventually("another one leads", func() bool {
 		for _, n := range c.running() {
-			if n != bad && n.node.leads() {
+			if n != bad && n.node.Cluster.Leads() {
 				return true
 			}
 		}
@@ -111,7 +112,7 @@ func TestDivergedNodeStops(t *testing.T) {
 	})
 	c.write(3)
 	// A command more at the same index everywhere changes nothing of the verdict.
-	if !bad.node.Stamp().Diverged {
+	if !bad.node.Cluster.Stamp().Diverged {
 		t.Error("the node takes itself for right again")
 	}
 }
@@ -124,7 +125,7 @@ func (c *testCluster) write(i int) {
 		for _, n := range c.running() {
 			env := command.New("t", command.EntryPut{Op: command.OpCreate, Entry: testEntry(i)})
 			env.IdemKey, env.IdemHash = "write"+string(rune('a'+i)), []byte{1}
-			if res, err := n.node.Propose(ctxFor(c.t), env); err == nil && res.Code == command.OK {
+			if res, err := n.node.Cluster.Propose(ctxFor(c.t), env); err == nil && res.Code == command.OK {
 				index = res.Index
 				return true
 			}
@@ -132,7 +133,7 @@ func (c *testCluster) write(i int) {
 		return false
 	})
 	for _, n := range c.running() {
-		must(c.t, n.node.WaitIndex(ctxFor(c.t), index))
+		must(c.t, n.node.Cluster.WaitIndex(ctxFor(c.t), index))
 	}
 }
 
@@ -146,8 +147,8 @@ func TestTwoNodesDisagree(t *testing.T) {
 	bad.falsify()
 	bad.start()
 	for _, n := range c.running() {
-		c.eventually("both tell", func() bool { return n.node.Status().Divergence != "" })
-		if n.node.Stamp().Diverged {
+		c.eventually("both tell", func() bool { return n.node.Cluster.Status().Divergence != "" })
+		if n.node.Cluster.Stamp().Diverged {
 			t.Error("a node stopped without a majority against it")
 		}
 	}

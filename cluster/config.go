@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -93,16 +92,13 @@ type Config struct {
 	// them on another medium so that a stolen disk yields nothing.
 	NodeKeyFile, ClusterKeyFile string
 	// NodeKey, when not nil, is what others in the process seal with: it becomes the key in
-	// NodeKeyFile, also when that is replaced. Resealed has them write their files anew then.
-	NodeKey  *seal.Key
-	Resealed func(ctx context.Context) error
+	// NodeKeyFile, also when that is replaced.
+	NodeKey *seal.Key
 	// ClusterListen is the host:port to bind for the other nodes, and
 	// ClusterAdvertise the host:port as they reach it ("" for the bound address).
 	ClusterListen, ClusterAdvertise string
 	// APIAdvertise is the host:port of this node's REST API, as shown to others.
 	APIAdvertise string
-	// Post is the border post at which this node stands, or "".
-	Post string
 	// Name is shown to people; "" keeps the one given at Init or Join.
 	Name    string
 	Profile Profile
@@ -133,19 +129,6 @@ type Config struct {
 	// ScrubEvery is how often everything on the disk is read back (0: 24 h).
 	ScrubEvery time.Duration
 
-	// Retention is how long after its end the leader erases a record (0: never), and
-	// Traces how long after that log and snapshots may still hold it (0: 30 days).
-	// EraseEvery is how often that is looked at (0: 24 h).
-	Retention, Traces, EraseEvery time.Duration
-	// AuditKept is for how long the events of the audit log are kept at least (0: for
-	// ever).
-	AuditKept time.Duration
-	// NoPhotoCopies has an edge post hold no small copies of the listed photos, and delete those that it has.
-	NoPhotoCopies bool
-	// Forget has the derived indexes drop, from memory and files, what was gone by a raft
-	// index; nil when they keep nothing of the past.
-	Forget func(ctx context.Context, index uint64) error
-
 	// Moved says where members are reached that have another address than they last told, by
 	// name or id: when all nodes move at once, none could tell the others. Both addresses are
 	// tried.
@@ -165,17 +148,17 @@ type Config struct {
 	// slack has raft wait so many times longer for a leader, 0 for once: tests run many nodes in
 	// one process, beside others.
 	slack time.Duration
-	// segment is the size of a file of the raft log, 0 for the usual; for Init, which
+	// SegmentSize is the size of a file of the raft log, 0 for the usual; for Init, which
 	// writes a few entries, and tests.
-	segment int
+	SegmentSize int
 	// uptime never jumps; tests replace it.
 	uptime func() time.Duration
 	// boot names the boot from which uptime counts, or is "".
 	boot string
 }
 
-// setDefaults fills what was left out and checks the rest.
-func (c *Config) setDefaults() error {
+// SetDefaults fills what was left out and checks the rest.
+func (c *Config) SetDefaults() error {
 	if c.DataDir == "" {
 		return errors.New("a node needs a data folder")
 	}
@@ -203,8 +186,6 @@ func (c *Config) setDefaults() error {
 	c.SnapshotThreshold = cmp.Or(c.SnapshotThreshold, 8192)
 	c.SnapshotInterval = cmp.Or(c.SnapshotInterval, 2*time.Minute)
 	c.ScrubEvery = cmp.Or(c.ScrubEvery, 24*time.Hour)
-	c.Traces = cmp.Or(c.Traces, 30*24*time.Hour)
-	c.EraseEvery = cmp.Or(c.EraseEvery, 24*time.Hour)
 	c.TrailingLogs = cmp.Or(c.TrailingLogs, 10240)
 	return nil
 }
@@ -227,7 +208,21 @@ func (c *Config) replicaConfig(dir datadir.Layout, id *datadir.Identity, t timin
 	// A leader that is removed goes on like every other removed node. Raft would end by
 	// itself, and leave its transport open.
 	r.ShutdownOnRemove = false
-	return replica.Config{Dir: dir, Identity: id, Raft: r, Logger: log, Seams: c.Seams, SegmentSize: c.segment}
+	return replica.Config{Dir: dir, Identity: id, Raft: r, Logger: log, Seams: c.Seams, SegmentSize: c.SegmentSize}
+}
+
+// ConfigureLoneReplica configures a replica that runs without a network, as in the tools for a stopped node. Nobody else votes, so the
+// election need not wait.
+func (c *Config) ConfigureLoneReplica(dir datadir.Layout, id *datadir.Identity, log *slog.Logger) replica.Config {
+	alone, _ := ProfileLAN.timing() // It fails only for an unknown profile.
+	alone.heartbeat, alone.election, alone.lease = 50*time.Millisecond, 50*time.Millisecond, 50*time.Millisecond
+	return c.replicaConfig(dir, id, alone, log)
+}
+
+// Heartbeat returns raft's heartbeat timeout under a known profile.
+func (p Profile) Heartbeat() time.Duration {
+	t, _ := p.timing() // Config.SetDefaults refuses an unknown profile.
+	return t.heartbeat
 }
 
 // maxIdleTime is the default of Config.MaxClockJump: longer than a cluster is off between two seasons.
@@ -236,7 +231,7 @@ const maxIdleTime = 400 * 24 * time.Hour
 // defaultMaxDowntime lets a post that is switched off every night start without a question.
 const defaultMaxDowntime = 24 * time.Hour
 
-// describeMachine returns the machine's clocks, and how far they are believed.
-func (c *Config) describeMachine() clock.Machine {
+// DescribeMachine returns the machine's clocks, and how far they are believed.
+func (c *Config) DescribeMachine() clock.Machine {
 	return clock.Machine{Now: c.Now, Uptime: c.uptime, Boot: c.boot, MaxDowntime: c.MaxDowntime, MaxClockJump: c.MaxClockJump}
 }

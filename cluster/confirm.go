@@ -12,6 +12,7 @@ import (
 
 	"vigie/cluster/member/rpc"
 	"vigie/cluster/planted"
+	"vigie/cluster/replica/repair"
 	"vigie/internal/wait"
 	"vigie/watchlist"
 )
@@ -27,10 +28,10 @@ type termReply struct {
 
 func (n *Node) serveTerm(w http.ResponseWriter, _ *http.Request) {
 	if n.quarantine.IsRepairing() { // it has forgotten its term, and would confirm any leader
-		rpc.Reply(w, nil, fmt.Errorf("%w: %w", rpc.ErrRefused, ErrRepairing))
+		rpc.Reply(w, nil, fmt.Errorf("%w: %w", rpc.ErrRefused, repair.ErrRepairing))
 		return
 	}
-	rpc.Reply(w, termReply{Term: n.rep.Raft.CurrentTerm()}, nil)
+	rpc.Reply(w, termReply{Term: n.Replica.Raft.CurrentTerm()}, nil)
 }
 
 // confirmer shares rounds between those who ask for one.
@@ -54,7 +55,7 @@ func newConfirmer() *confirmer {
 // confirmation waits for a round that starts after the call; only the leader's
 // succeeds.
 func (n *Node) confirmation(ctx context.Context) (confirmation, error) {
-	ctx, cancel := context.WithTimeout(ctx, 2*n.electionWait())
+	ctx, cancel := context.WithTimeout(ctx, 2*n.ElectionWait())
 	defer cancel()
 	done := make(chan confirmed, 1)
 	select {
@@ -85,7 +86,7 @@ func (n *Node) confirmLoop(ctx context.Context) {
 		case w := <-n.confirms.asks:
 			waiting = append(waiting, w)
 		case <-tick.C:
-			if !n.leads() {
+			if !n.Leads() {
 				continue
 			}
 		case <-ctx.Done():
@@ -109,25 +110,25 @@ func (n *Node) confirmLoop(ctx context.Context) {
 // confirmRound finds the index of the last command committed by now, with proof
 // that no other node can have committed anything else by now.
 func (n *Node) confirmRound(ctx context.Context) (confirmation, error) {
-	if !n.leads() {
+	if !n.Leads() {
 		return confirmation{}, rpc.ErrNotLeader
 	}
-	term := n.rep.Raft.CurrentTerm()
-	sctx, cancel := context.WithTimeout(ctx, n.electionWait())
+	term := n.Replica.Raft.CurrentTerm()
+	sctx, cancel := context.WithTimeout(ctx, n.ElectionWait())
 	defer cancel()
 	if err := n.settleTerm(sctx, term); err != nil {
 		return confirmation{}, err
 	}
-	c := confirmation{term: term, at: n.cfg.uptime(), offset: n.fresh.ahead()}
-	commit := n.rep.Raft.CommitIndex()
+	c := confirmation{term: term, at: n.Config.uptime(), offset: n.fresh.ahead()}
+	commit := n.Replica.Raft.CommitIndex()
 	if err := n.proveTerm(ctx, term); err != nil {
 		return confirmation{}, err
 	}
-	if !n.leads() || n.rep.Raft.CurrentTerm() != term {
+	if !n.Leads() || n.Replica.Raft.CurrentTerm() != term {
 		return confirmation{}, watchlist.ErrNoLeader
 	}
 	var err error
-	if c.index, err = n.rep.LastCommand(commit); err != nil {
+	if c.index, err = n.Replica.LastCommand(commit); err != nil {
 		return confirmation{}, err
 	}
 	n.confirms.mu.Lock()
@@ -145,11 +146,11 @@ func (n *Node) proveTerm(ctx context.Context, term uint64) error {
 	if planted.Alive(planted.NoTermCheck) {
 		return nil
 	}
-	voters, votes := n.rep.Voters(), 0
-	if slices.Contains(voters, n.id.Node) && n.rep.Raft.CurrentTerm() <= term {
+	voters, votes := n.Replica.Voters(), 0
+	if slices.Contains(voters, n.Identity.Node) && n.Replica.Raft.CurrentTerm() <= term {
 		votes++
 	}
-	peers, need := withoutNode(voters, n.id.Node), len(voters)/2+1
+	peers, need := withoutNode(voters, n.Identity.Node), len(voters)/2+1
 	answers := make(chan bool, len(peers))
 	asked := 0
 	for _, id := range peers {
@@ -202,9 +203,9 @@ func (n *Node) followLoop(ctx context.Context) {
 	tick := time.NewTicker(n.timing.confirm)
 	defer tick.Stop()
 	for {
-		if leader := n.leader(); leader != "" && leader != n.id.Node {
+		if leader := n.leader(); leader != "" && leader != n.Identity.Node {
 			if _, err := n.askIndex(ctx, leader, indexRequest{Recent: true}); err != nil {
-				n.log.Debug("the leader did not confirm the list", "error", err)
+				n.Log.Debug("the leader did not confirm the list", "error", err)
 			}
 		}
 		if !wait.Until(ctx, tick.C) {
@@ -219,7 +220,7 @@ func (n *Node) recent(ctx context.Context) (confirmation, error) {
 	c := n.confirms.last
 	n.confirms.mu.Unlock()
 	// It stays true whoever leads now.
-	if c.term != 0 && c.term == n.rep.Raft.CurrentTerm() && n.cfg.uptime()-c.at < 2*n.timing.confirm {
+	if c.term != 0 && c.term == n.Replica.Raft.CurrentTerm() && n.Config.uptime()-c.at < 2*n.timing.confirm {
 		return c, nil
 	}
 	return n.confirmation(ctx)

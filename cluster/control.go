@@ -8,8 +8,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/member/rpc"
-	"vigie/node/feed/upstream"
-	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 )
 
@@ -30,7 +28,7 @@ func (n *Node) controlPlane() *http.ServeMux {
 	rpc.Handle(mux, pathIndex, n.serveIndex)
 	mux.HandleFunc("POST "+pathTerm, n.serveTerm)
 	mux.HandleFunc("POST "+pathProgress, n.serveProgress)
-	mux.HandleFunc("POST "+offline.PathLogEnd, n.serveLogEnd)
+	mux.HandleFunc("POST "+PathLogEnd, n.serveLogEnd)
 	return mux
 }
 
@@ -40,8 +38,8 @@ type blobPeers struct{ n *Node }
 // Replicas implements blob.Peers: the other voters, and how many of them make a
 // majority together with this node.
 func (p blobPeers) Replicas() (peers []watchlist.NodeID, need int) {
-	voters := p.n.rep.Voters()
-	peers = withoutNode(voters, p.n.id.Node)
+	voters := p.n.Replica.Voters()
+	peers = withoutNode(voters, p.n.Identity.Node)
 	self := len(voters) - len(peers)
 	return peers, len(voters)/2 + 1 - self
 }
@@ -51,7 +49,7 @@ func (p blobPeers) Replicas() (peers []watchlist.NodeID, need int) {
 func (p blobPeers) Sources() []watchlist.NodeID {
 	leader := p.n.leader()
 	var up, down, last []watchlist.NodeID
-	for _, m := range p.n.directory.Others() {
+	for _, m := range p.n.Directory.Others() {
 		switch {
 		case m.ID == leader:
 			last = append(last, m.ID)
@@ -61,41 +59,53 @@ func (p blobPeers) Sources() []watchlist.NodeID {
 			down = append(down, m.ID)
 		}
 	}
-	if p.n.Home() != nil {
-		down = append(down, upstream.HomeSource)
+	if p.n.Replica.FSM.Home() != nil {
+		down = append(down, HomeSource)
 	}
 	return append(append(up, last...), down...)
 }
 
 // post sends a request to a member and decodes the answer into out, which may be nil.
 func (n *Node) post(ctx context.Context, peer watchlist.NodeID, path string, in, out any) error {
-	return rpc.Post(ctx, n.net.Client(), peer, path, in, out)
+	return rpc.Post(ctx, n.Net.Client(), peer, path, in, out)
 }
 
 // Push implements blob.Peers.
 func (p blobPeers) Push(ctx context.Context, peer watchlist.NodeID, id watchlist.BlobID, plain []byte) error {
-	return p.n.upstream.Push(ctx, peer, id, plain)
+	return p.n.services.PushBlob(ctx, peer, id, plain)
 }
 
 // Piece implements blob.Peers.
 func (p blobPeers) Piece(ctx context.Context, peer watchlist.NodeID, id watchlist.BlobID, offset int) ([]byte, int, error) {
-	return p.n.upstream.Piece(ctx, peer, id, offset)
+	return p.n.services.FetchPiece(ctx, peer, id, offset)
+}
+
+// PathLogEnd is the route on which a running node answers with its LogEnd.
+const PathLogEnd = "/v1/log-end"
+
+// LogEnd is where a node's raft log ends, and whom the node takes for the leader.
+type LogEnd struct {
+	Index  uint64           `cbor:"1,keyasint"`
+	Term   uint64           `cbor:"2,keyasint"`
+	Leader watchlist.NodeID `cbor:"3,keyasint,omitempty"`
+	// Repairing: the node has no log and no vote; Index and Term are those of its registry.
+	Repairing bool `cbor:"4,keyasint,omitempty"`
 }
 
 // serveLogEnd answers a member that is being recovered.
 func (n *Node) serveLogEnd(w http.ResponseWriter, _ *http.Request) {
 	if n.quarantine.IsRepairing() {
-		index, term, _ := n.rep.Registry.Position()
-		rpc.Reply(w, offline.LogEnd{Index: index, Term: term, Repairing: true}, nil)
+		index, term, _ := n.Replica.Registry.Position()
+		rpc.Reply(w, LogEnd{Index: index, Term: term, Repairing: true}, nil)
 		return
 	}
 	var last raft.Log
-	index := n.rep.Raft.LastIndex()
+	index := n.Replica.Raft.LastIndex()
 	if index > 0 {
-		if err := n.rep.Store.GetLog(index, &last); err != nil {
+		if err := n.Replica.Store.GetLog(index, &last); err != nil {
 			rpc.Reply(w, nil, fmt.Errorf("%w: reading the end of the log: %w", rpc.ErrRefused, err))
 			return
 		}
 	}
-	rpc.Reply(w, offline.LogEnd{Index: index, Term: last.Term, Leader: n.leader()}, nil)
+	rpc.Reply(w, LogEnd{Index: index, Term: last.Term, Leader: n.leader()}, nil)
 }

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"bytes"
@@ -13,7 +13,9 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"vigie/cluster"
 	"vigie/cluster/store/seal"
+	"vigie/node"
 	"vigie/node/audit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -29,7 +31,7 @@ func TestBlobsReachAllNodes(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	want := photo(1, 700_000)
-	id, err := c.followers()[0].node.Blobs().Put(ctxFor(t), want)
+	id, err := c.followers()[0].node.Cluster.Blobs.Put(ctxFor(t), want)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,24 +42,24 @@ func TestBlobsReachAllNodes(t *testing.T) {
 	}
 	late := c.join(watchlist.NodeNonvoter)
 	for _, n := range c.running() {
-		c.eventually("the photo arrives by itself", func() bool { return n.node.Blobs().Has(id) })
-		got, err := n.node.Blobs().Get(ctxFor(t), id)
+		c.eventually("the photo arrives by itself", func() bool { return n.node.Cluster.Blobs.Has(id) })
+		got, err := n.node.Cluster.Blobs.Get(ctxFor(t), id)
 		if err != nil || !bytes.Equal(got, want) {
 			t.Errorf("node %s: %v", n.addr, err)
 		}
 	}
-	c.eventually("no photo is wanted", func() bool { return late.node.Status().BlobsWanted == 0 })
+	c.eventually("no photo is wanted", func() bool { return late.node.Cluster.Status().BlobsWanted == 0 })
 }
 
 // TestExhibitPhotosReachNewNodes: the photo that a hit rests on gets to a node that joins after
 // the entry has another one, and to one that lost it.
 func TestExhibitPhotosReachNewNodes(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, 1, func(cfg *Config) { cfg.EraseEvery = 50 * time.Millisecond })
+	c := newClusterWithOptions(t, 1, nil, node.Options{EraseEvery: 50 * time.Millisecond}, nil)
 	n := c.leader().node
 	do := func(b command.Body) {
 		t.Helper()
-		if res, err := n.Propose(ctxFor(t), command.New("t", b)); err != nil || res.Code != command.OK || len(res.Items) > 0 && res.Items[0].Code != command.OK {
+		if res, err := n.Cluster.Propose(ctxFor(t), command.New("t", b)); err != nil || res.Code != command.OK || len(res.Items) > 0 && res.Items[0].Code != command.OK {
 			t.Fatalf("%T: %+v, %v", b, res, err)
 		}
 	}
@@ -65,24 +67,24 @@ func TestExhibitPhotosReachNewNodes(t *testing.T) {
 	var ids [2]watchlist.BlobID
 	for i := range ids {
 		var err error
-		if ids[i], err = n.Blobs().Put(ctxFor(t), photo(byte(i), 1000)); err != nil {
+		if ids[i], err = n.Cluster.Blobs.Put(ctxFor(t), photo(byte(i), 1000)); err != nil {
 			t.Fatal(err)
 		}
 	}
 	e.Faces[0].Photo = ids[0]
 	do(command.EntryPut{Op: command.OpCreate, Entry: e})
-	do(command.Adjudicate{Node: n.ID(), Seq: 1, Findings: []watchlist.Finding{{
-		Encounter: watchlist.Encounter{Query: "q1", Entry: e.ID, Revision: 1, Band: watchlist.BandStrong, Node: n.ID(), Post: "Rosso", By: "o1", At: 1},
+	do(command.Adjudicate{Node: n.Cluster.ID(), Seq: 1, Findings: []watchlist.Finding{{
+		Encounter: watchlist.Encounter{Query: "q1", Entry: e.ID, Revision: 1, Band: watchlist.BandStrong, Node: n.Cluster.ID(), Post: "Rosso", By: "o1", At: 1},
 		Step:      &watchlist.VerdictStep{ID: "s1", Verdict: watchlist.VerdictConfirmed, Grounds: []watchlist.Ground{watchlist.GroundFace}, By: "o1", Role: watchlist.RoleOfficer, At: 1, Kept: true},
 	}}})
 	e.Faces[0].Photo = ids[1]
 	do(command.EntryPut{Op: command.OpReplace, Entry: e, IfRevision: 1})
 	late := c.join(watchlist.NodeNonvoter)
-	c.eventually("the photo that the hit rests on is not here", func() bool { return late.node.Blobs().Has(ids[0]) })
+	c.eventually("the photo that the hit rests on is not here", func() bool { return late.node.Cluster.Blobs.Has(ids[0]) })
 	if err := os.Remove(filepath.Join(late.dir, "blobs", string(ids[0][:2]), string(ids[0]))); err != nil {
 		t.Fatal(err)
 	}
-	c.eventually("a lost photo does not come back", func() bool { return late.node.Blobs().Has(ids[0]) })
+	c.eventually("a lost photo does not come back", func() bool { return late.node.Cluster.Blobs.Has(ids[0]) })
 }
 
 func TestBlobPutNeedsMajority(t *testing.T) {
@@ -90,12 +92,12 @@ func TestBlobPutNeedsMajority(t *testing.T) {
 	c := newCluster(t, 3, nil)
 	f := c.followers()
 	f[0].stop()
-	if _, err := c.leader().node.Blobs().Put(ctxFor(t), photo(1, 1000)); err != nil {
+	if _, err := c.leader().node.Cluster.Blobs.Put(ctxFor(t), photo(1, 1000)); err != nil {
 		t.Errorf("two of three nodes: %v", err)
 	}
 	lone := c.leader()
 	c.net.isolate(lone.addr)
-	if _, err := lone.node.Blobs().Put(ctxFor(t), photo(2, 1000)); err == nil {
+	if _, err := lone.node.Cluster.Blobs.Put(ctxFor(t), photo(2, 1000)); err == nil {
 		t.Error("Put without a majority reported success")
 	}
 	c.net.heal(lone.addr)
@@ -105,7 +107,7 @@ func TestBlobPutNeedsMajority(t *testing.T) {
 // and an audit line, and looks for them in every file but the keys.
 func TestNothingInClearOnDisk(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, 2, func(cfg *Config) { cfg.SnapshotThreshold, cfg.TrailingLogs = 8, 4 })
+	c := newCluster(t, 2, func(cfg *cluster.Config) { cfg.SnapshotThreshold, cfg.TrailingLogs = 8, 4 })
 	lead := c.leader()
 	n := lead.node
 	do := func(b command.Body) {
@@ -116,7 +118,7 @@ func TestNothingInClearOnDisk(t *testing.T) {
 	}
 	for i := range 12 {
 		e := testEntry(i)
-		id, err := n.Blobs().Put(ctxFor(t), photo(byte(i), 5000))
+		id, err := n.Cluster.Blobs.Put(ctxFor(t), photo(byte(i), 5000))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -124,12 +126,12 @@ func TestNothingInClearOnDisk(t *testing.T) {
 		do(command.EntryPut{Op: command.OpCreate, Entry: e})
 	}
 	do(command.UserPut{User: watchlist.User{ID: "u1", Login: "plantedlogin", Role: watchlist.RoleOfficer, PasswordHash: "PLANTEDHASH"}, Create: true})
-	if _, err := n.Audit().Append(ctxFor(t), watchlist.AuditEvent{Kind: watchlist.AuditSearch, Reason: "PLANTEDREASON", Outcome: "ok"}); err != nil {
+	if _, err := n.Audit.Append(ctxFor(t), watchlist.AuditEvent{Kind: watchlist.AuditSearch, Reason: "PLANTEDREASON", Outcome: "ok"}); err != nil {
 		t.Fatal(err)
 	}
 	c.sameState()
 	for _, m := range c.running() {
-		if err := m.node.rep.Raft.Snapshot().Error(); err != nil {
+		if err := m.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -169,13 +171,13 @@ func TestAuditSurvivesRestart(t *testing.T) {
 	c := newCluster(t, 1, nil)
 	n := c.nodes[0]
 	for range 5 {
-		if _, err := n.node.Audit().Append(ctxFor(t), watchlist.AuditEvent{Kind: watchlist.AuditSearch, Outcome: "ok"}); err != nil {
+		if _, err := n.node.Audit.Append(ctxFor(t), watchlist.AuditEvent{Kind: watchlist.AuditSearch, Outcome: "ok"}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	n.stop()
 	n.start()
-	if seq, err := n.node.Audit().Append(ctxFor(t), watchlist.AuditEvent{Kind: watchlist.AuditRead, Outcome: "ok"}); err != nil || seq != 6 {
+	if seq, err := n.node.Audit.Append(ctxFor(t), watchlist.AuditEvent{Kind: watchlist.AuditRead, Outcome: "ok"}); err != nil || seq != 6 {
 		t.Errorf("event %d, %v; want 6", seq, err)
 	}
 	n.stop()
@@ -191,7 +193,7 @@ func TestAuditSurvivesRestart(t *testing.T) {
 func TestMetrics(t *testing.T) {
 	t.Parallel()
 	reg := prometheus.NewPedanticRegistry()
-	c := newCluster(t, 1, func(cfg *Config) { cfg.Registerer = reg })
+	c := newCluster(t, 1, func(cfg *cluster.Config) { cfg.Registerer = reg })
 	c.leader().mustPut(1)
 	values := samples(t, reg)
 	if values["vigie_cluster_leader"] != 1 || values["vigie_cluster_entries"] != 1 || values["vigie_cluster_voters"] != 1 {

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"errors"
@@ -9,6 +9,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"vigie/internal/testkit"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 )
 
@@ -24,18 +25,18 @@ func TestDiskFull(t *testing.T) {
 	fill(t, ballast)
 	var failed error
 	for i := 2; !errors.Is(failed, watchlist.ErrDiskFull) && i < 200; i++ {
-		_, failed = n.node.Blobs().Put(ctxFor(t), photo(byte(i), 500_000))
+		_, failed = n.node.Cluster.Blobs.Put(ctxFor(t), photo(byte(i), 500_000))
 	}
 	if !errors.Is(failed, watchlist.ErrDiskFull) {
 		t.Errorf("photo on a full disk: %v, want ErrDiskFull", failed)
 	}
 	for i := 2; i < 20; i++ {
-		_, err := n.node.Audit().Append(ctxFor(t), watchlist.AuditEvent{Kind: watchlist.AuditRead, Outcome: "ok"})
+		_, err := n.node.Audit.Append(ctxFor(t), watchlist.AuditEvent{Kind: watchlist.AuditRead, Outcome: "ok"})
 		if err != nil && !errors.Is(err, watchlist.ErrDiskFull) {
 			t.Errorf("audit on a full disk: %v", err)
 		}
 	}
-	if _, err := n.node.Registry().Entry(testEntry(1).ID); err != nil {
+	if _, err := n.node.Cluster.Registry().Entry(testEntry(1).ID); err != nil {
 		t.Errorf("read on a full disk: %v", err)
 	}
 	if err := os.Remove(ballast); err != nil {
@@ -45,10 +46,10 @@ func TestDiskFull(t *testing.T) {
 		_, err := n.put(100)
 		return err == nil
 	})
-	if _, err := n.node.Blobs().Put(ctxFor(t), photo(1, 1000)); err != nil {
+	if _, err := n.node.Cluster.Blobs.Put(ctxFor(t), photo(1, 1000)); err != nil {
 		t.Errorf("photo after there is room: %v", err)
 	}
-	if _, err := n.node.Audit().Append(ctxFor(t), watchlist.AuditEvent{Kind: watchlist.AuditRead, Outcome: "ok"}); err != nil {
+	if _, err := n.node.Audit.Append(ctxFor(t), watchlist.AuditEvent{Kind: watchlist.AuditRead, Outcome: "ok"}); err != nil {
 		t.Errorf("audit after there is room: %v", err)
 	}
 }
@@ -60,7 +61,7 @@ func onSmallDisk(t *testing.T) *testCluster {
 	c := &testCluster{t: t, dir: mnt, net: newFabric()}
 	t.Cleanup(c.stopAll)
 	n := c.slot()
-	if _, err := Init(ctxFor(t), InitConfig{DataDir: n.dir, Origin: testOrigin}); err != nil {
+	if _, err := offline.Init(ctxFor(t), offline.InitConfig{DataDir: n.dir, Origin: testOrigin}); err != nil {
 		t.Fatal(err)
 	}
 	n.start()

@@ -22,13 +22,10 @@ const (
 // watchDisk begins to watch the disk of the data folder.
 func (n *Node) watchDisk() error {
 	var err error
-	n.disk, err = disk.Watch(string(n.dir), n.cfg.DiskLimits, n.log)
-	n.veto = &veto{disk: n.disk, healthier: n.healthier, patience: softVeto * n.timing.election}
+	n.Disk, err = disk.Watch(string(n.Dir), n.Config.DiskLimits, n.Log)
+	n.veto = &veto{disk: n.Disk, healthier: n.healthier, patience: softVeto * n.timing.election}
 	return err
 }
-
-// Disk is the state of the disk under the data folder.
-func (n *Node) Disk() disk.Status { return n.disk.Status() }
 
 // healthy reports whether a member may take over for its disk. One that says
 // nothing is of a release that does not know its disk.
@@ -43,25 +40,25 @@ func (n *Node) diskLoop(ctx context.Context) {
 	tick := time.NewTicker(diskEvery)
 	defer tick.Stop()
 	var tried time.Time
-	was := n.disk.State()
+	was := n.Disk.State()
 	for wait.Until(ctx, tick.C) {
-		state := n.disk.State()
+		state := n.Disk.State()
 		if state == disk.Corrupt && was != state {
 			n.scrubber.Wake() // unless it is asked for already
 		}
 		was = state
-		if state == disk.Healthy || !n.leads() || !n.rep.HasOtherVoter() || time.Since(tried) < handEvery {
+		if state == disk.Healthy || !n.Leads() || !n.Replica.HasOtherVoter() || time.Since(tried) < handEvery {
 			continue
 		}
 		tried = time.Now()
-		hctx, cancel := context.WithTimeout(ctx, n.electionWait())
+		hctx, cancel := context.WithTimeout(ctx, n.ElectionWait())
 		err := n.handOver(hctx, "", progressReply.healthy)
 		cancel()
 		if err != nil {
-			n.log.Warn("leadership could not be given to a voter with a healthy disk", "event", "disk_handover_failed", "disk", state.String(), "error", err)
+			n.Log.Warn("leadership could not be given to a voter with a healthy disk", "event", "disk_handover_failed", "disk", state.String(), "error", err)
 			continue
 		}
-		n.log.Warn("leadership was given to a voter with a healthy disk", "event", "disk_handover", "disk", state.String())
+		n.Log.Warn("leadership was given to a voter with a healthy disk", "event", "disk_handover", "disk", state.String())
 	}
 }
 
@@ -69,7 +66,7 @@ func (n *Node) diskLoop(ctx context.Context) {
 // before anything is proposed. While another voter can take over, the refusal
 // wraps watchlist.ErrNoLeader besides: another try finds that one.
 func (n *Node) writable() error {
-	err := n.disk.Writable()
+	err := n.Disk.Writable()
 	if err != nil && n.healthier() {
 		return fmt.Errorf("%w: %w", watchlist.ErrNoLeader, err)
 	}
@@ -79,7 +76,7 @@ func (n *Node) writable() error {
 // alone adds what this node's own disk has to do with the lack of a leader: with
 // a hung disk it can't follow one.
 func (n *Node) alone(err error) error {
-	if errors.Is(err, watchlist.ErrNoLeader) && n.disk.State() == disk.Hung {
+	if errors.Is(err, watchlist.ErrNoLeader) && n.Disk.State() == disk.Hung {
 		return disk.ErrHung
 	}
 	return err

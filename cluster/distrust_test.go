@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"errors"
@@ -6,7 +6,9 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster"
 	"vigie/internal/testkit"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 )
 
@@ -19,22 +21,23 @@ func TestMembersThatANodeDistrusts(t *testing.T) {
 	ahead := func() time.Time { return time.Now().Add(300 * 24 * time.Hour) }
 	var wrong *testNode
 	c := newCluster(t, 3, nil)
-	c.tune = func(cfg *Config) {
+	c.tune = func(cfg *cluster.Config) {
 		if wrong != nil && cfg.DataDir == wrong.dir {
 			// A node believes such a clock only after a reboot, and if it may have been off for so long.
-			cfg.Now, cfg.uptime, cfg.boot, cfg.MaxDowntime = ahead, uptime, "another boot", 365*24*time.Hour
+			cfg.Now, cfg.Seams.Uptime, cfg.MaxDowntime = ahead, cluster.ReadUptime, 365*24*time.Hour
+			cfg.SetBoot("another boot")
 		}
 	}
 	c.leader().mustPut(1)
 	wrong = c.followers()[0]
 	wrong.stop()
-	cfg := Config{DataDir: wrong.dir, Dial: c.net.dialer(wrong.addr), Now: ahead}
-	if plan, _, err := Recover(ctxFor(t), RecoverConfig{Config: cfg}); !errors.Is(err, ErrQuorumLives) {
+	cfg := cluster.Config{DataDir: wrong.dir, Dial: c.net.dialer(wrong.addr), Now: ahead}
+	if plan, _, err := offline.Recover(ctxFor(t), offline.RecoverConfig{Config: cfg}); !errors.Is(err, offline.ErrQuorumLives) {
 		t.Errorf("with a wrong clock: %+v %v", plan, err)
 	}
 	wrong.start()
 	c.eventually("the node does not say what is wrong", func() bool {
-		return strings.Contains(wrong.node.Status().Quorum.Advice, "this machine's clock")
+		return strings.Contains(wrong.node.Cluster.Status().Quorum.Advice, "this machine's clock")
 	})
 }
 
@@ -45,11 +48,11 @@ func TestRecoverAfterAnotherAuthority(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	away := c.followers()[0]
-	id := away.node.ID()
+	id := away.node.Cluster.ID()
 	away.stop()
-	if err := c.leader().node.RotateAuthority(ctxFor(t), []watchlist.NodeID{id}); err != nil {
+	if err := c.leader().node.Rotation.RotateAuthority(ctxFor(t), []watchlist.NodeID{id}); err != nil {
 		t.Fatal(err)
 	}
 	c.replaced()
-	away.refuses("with another authority", ErrQuorumLives)
+	away.refuses("with another authority", offline.ErrQuorumLives)
 }

@@ -2,8 +2,8 @@
 // log and the registry, talks to the other nodes, and is the only way to change
 // what they share.
 //
-// Init makes a new cluster of one node, Join fetches the identity of a further
-// one, and Open starts a node. A Node proposes commands from wherever it stands
+// Join fetches the identity of a further
+// node, and Open starts a node. A Node proposes commands from wherever it stands
 // (they are forwarded to the leader), says how current its list is (Stamp),
 // waits for an index (WaitIndex) or for everything committed (Linearizable),
 // and admits or removes members.
@@ -12,8 +12,8 @@
 // connect and with which key, and the leader makes the raft configuration agree
 // with them. DESIGN.md tells how, and what was rejected.
 //
-// The node's parts are the packages under internal. services.go wires them, and
-// facade.go forwards to them. offline.go does both for the tools that work on a stopped node.
+// parts.go wires the node's parts, which are the packages below this one. The package knows no service: package node starts those,
+// through the interface Services.
 //
 // A Node may be used from any goroutine.
 package cluster

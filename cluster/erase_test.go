@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"errors"
@@ -7,8 +7,11 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster"
+	"vigie/cluster/replica"
 	"vigie/cluster/store/blob"
 	"vigie/internal/testkit"
+	"vigie/node"
 	"vigie/node/upkeep"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -21,13 +24,12 @@ func TestErasedRecordsLeaveTheDisks(t *testing.T) {
 	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	const behind = 40
-	c := newCluster(t, 3, func(cfg *Config) {
+	c := newClusterWithOptions(t, 3, func(cfg *cluster.Config) {
 		if filepath.Base(cfg.DataDir) == "2" {
 			cfg.Now = func() time.Time { return time.Now().Add(-56 * 365 * day) }
 		}
-		cfg.TrailingLogs, cfg.segment = behind, 64<<10
-		cfg.Retention, cfg.Traces, cfg.EraseEvery = time.Nanosecond, time.Nanosecond, 50*time.Millisecond
-	})
+		cfg.TrailingLogs, cfg.SegmentSize = behind, 64<<10
+	}, node.Options{Retention: time.Nanosecond, Traces: time.Nanosecond, EraseEvery: 50 * time.Millisecond}, nil)
 	lead := c.leader()
 	lead.mustPut(1)
 	lead.mustPut(2)
@@ -39,23 +41,23 @@ func TestErasedRecordsLeaveTheDisks(t *testing.T) {
 	var erased []watchlist.Erasure
 	c.eventually("the withdrawn entry is still there", func() bool {
 		var err error
-		erased, _, err = lead.node.Registry().Erasures("", 10)
+		erased, _, err = lead.node.Cluster.Registry().Erasures("", 10)
 		return err == nil && len(erased) == 1
 	})
-	if erased[0].Record != string(e.ID) || erased[0].By != actorNode {
+	if erased[0].Record != string(e.ID) || erased[0].By != replica.NodeActor {
 		t.Errorf("%+v", erased[0])
 	}
-	if h := lead.node.Horizon(); h >= erased[0].Index {
+	if h := lead.node.Retention.Watermark(); h >= erased[0].Index {
 		t.Errorf("horizon %d, while the log's file holds %d", h, erased[0].Index)
 	}
 	for i := range 8 * behind { // more than a file of the log
 		lead.mustPut(100 + i)
 	}
 	for _, n := range c.nodes {
-		c.eventually("a disk still holds what was erased", func() bool { return n.node.Horizon() >= erased[0].Index })
+		c.eventually("a disk still holds what was erased", func() bool { return n.node.Retention.Watermark() >= erased[0].Index })
 	}
 	c.eventually("the others don't say that it left them", func() bool {
-		for _, m := range lead.node.Status().Members {
+		for _, m := range lead.node.Cluster.Status().Members {
 			if m.Horizon < erased[0].Index {
 				return false
 			}
@@ -68,7 +70,7 @@ func TestErasedRecordsLeaveTheDisks(t *testing.T) {
 	}
 	for _, n := range c.nodes {
 		n.waitEntry(2)
-		if _, err := n.node.Registry().Entry(e.ID); !errors.Is(err, watchlist.ErrNotFound) {
+		if _, err := n.node.Cluster.Registry().Entry(e.ID); !errors.Is(err, watchlist.ErrNotFound) {
 			t.Errorf("after a restart: %v", err)
 		}
 	}
@@ -79,23 +81,23 @@ func TestErasedRecordsLeaveTheDisks(t *testing.T) {
 func TestRemovedPostForgets(t *testing.T) {
 	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
-	c := newCluster(t, 1, func(cfg *Config) { cfg.EraseEvery = 50 * time.Millisecond })
+	c := newClusterWithOptions(t, 1, nil, node.Options{EraseEvery: 50 * time.Millisecond}, nil)
 	n := c.leader().node
-	origin := n.id.Setup.Origin.Country
+	origin := n.Cluster.Identity.Setup.Origin.Country
 	put := command.HomePut{Home: watchlist.Home{Feed: string(origin) + "/post/kidira/0123456789abcdef", Post: "kidira", Addresses: []string{"127.0.0.1:1"}}}
 	var removed uint64
 	for _, put.Home.Removed = range []bool{false, true} {
-		res, err := n.Propose(ctxFor(t), command.New("tester", put))
+		res, err := n.Cluster.Propose(ctxFor(t), command.New("tester", put))
 		if err != nil || res.Code != command.OK {
 			t.Fatal(res, err)
 		}
 		removed = res.Index
 	}
-	c.eventually("the disk still holds what the post had", func() bool { return n.Horizon() >= removed })
+	c.eventually("the disk still holds what the post had", func() bool { return n.Retention.Watermark() >= removed })
 	c.stopAll()
 	c.nodes[0].start()
 	put.Home.Addresses = []string{"127.0.0.1:2"}
-	if res, err := c.leader().node.Propose(ctxFor(t), command.New("tester", put)); err != nil || res.Code != command.OK || res.Index <= removed {
+	if res, err := c.leader().node.Cluster.Propose(ctxFor(t), command.New("tester", put)); err != nil || res.Code != command.OK || res.Index <= removed {
 		t.Errorf("after a restart with an empty log: %+v %v", res, err)
 	}
 }
@@ -104,16 +106,16 @@ func TestRemovedPostForgets(t *testing.T) {
 // other either.
 func TestGonePhotosAreNotAskedFor(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, 1, func(cfg *Config) { cfg.EraseEvery = 50 * time.Millisecond })
+	c := newClusterWithOptions(t, 1, nil, node.Options{EraseEvery: 50 * time.Millisecond}, nil)
 	n := c.leader().node
-	n.Blobs().Want(blob.Name([]byte("replaced")))
-	c.eventually("it is still asked for", func() bool { return n.Blobs().Wanted() == 0 })
+	n.Cluster.Blobs.Want(blob.Name([]byte("replaced")))
+	c.eventually("it is still asked for", func() bool { return n.Cluster.Blobs.Wanted() == 0 })
 }
 
 // TestManyEndedWaitForAPerson: a wrong clock or date must not empty the list overnight.
 func TestManyEndedWaitForAPerson(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, 1, func(cfg *Config) { cfg.Retention = time.Nanosecond })
+	c := newClusterWithOptions(t, 1, nil, node.Options{Retention: time.Nanosecond}, nil)
 	n := c.leader().node
 	batch := command.EntryBatch{Batch: "b"}
 	for i := range upkeep.AlwaysErased + 1 {
@@ -121,17 +123,17 @@ func TestManyEndedWaitForAPerson(t *testing.T) {
 		e.ExpiresAt, e.Faces = 3, nil
 		batch.Items = append(batch.Items, command.EntryPut{Op: command.OpCreate, Entry: e})
 		if len(batch.Items) == 100 || i == upkeep.AlwaysErased {
-			if res, err := n.Propose(ctxFor(t), command.New("tester", batch)); err != nil || res.Code != command.OK {
+			if res, err := n.Cluster.Propose(ctxFor(t), command.New("tester", batch)); err != nil || res.Code != command.OK {
 				t.Fatal(res, err)
 			}
 			batch.Items = nil
 		}
 	}
-	if count, err := n.EraseEnded(ctxFor(t), "tester", "retention", false); count != 0 || !errors.Is(err, ErrManyEnded) {
+	if count, err := n.Retention.EraseEnded(ctxFor(t), "tester", "retention", false); count != 0 || !errors.Is(err, upkeep.ErrManyEnded) {
 		t.Errorf("%d erased, %v", count, err)
 	}
-	if count, err := n.EraseEnded(ctxFor(t), "tester", "looked at", true); count != upkeep.AlwaysErased+1 || err != nil || n.Registry().Count() != 0 {
-		t.Errorf("%d erased, %d left, %v", count, n.Registry().Count(), err)
+	if count, err := n.Retention.EraseEnded(ctxFor(t), "tester", "looked at", true); count != upkeep.AlwaysErased+1 || err != nil || n.Cluster.Registry().Count() != 0 {
+		t.Errorf("%d erased, %d left, %v", count, n.Cluster.Registry().Count(), err)
 	}
 }
 
@@ -144,19 +146,19 @@ func TestLogIsShortenedForAMoment(t *testing.T) {
 	for i := range 10 {
 		n.mustPut(i)
 	}
-	usual := n.node.rep.Raft.ReloadableConfig()
+	usual := n.node.Cluster.Replica.Raft.ReloadableConfig()
 	var wg sync.WaitGroup
 	for range 4 {
 		wg.Go(func() {
 			for range 10 {
-				if err := n.node.retention.CompactLog(ctxFor(t), n.node.rep.Raft.LastIndex()); err != nil {
+				if err := n.node.Retention.CompactLog(ctxFor(t), n.node.Cluster.Replica.Raft.LastIndex()); err != nil {
 					t.Error(err)
 				}
 			}
 		})
 	}
 	wg.Wait()
-	if now := n.node.rep.Raft.ReloadableConfig(); now != usual {
+	if now := n.node.Cluster.Replica.Raft.ReloadableConfig(); now != usual {
 		t.Errorf("%+v, before %+v", now, usual)
 	}
 }
@@ -164,10 +166,10 @@ func TestLogIsShortenedForAMoment(t *testing.T) {
 // TestWrongPrisonersEntryWaitsForItsOwner: the owner needs the entry to list the wanted person again.
 func TestWrongPrisonersEntryWaitsForItsOwner(t *testing.T) {
 	t.Parallel()
-	n := newCluster(t, 1, func(cfg *Config) { cfg.Retention = time.Nanosecond }).leader().node
+	n := newClusterWithOptions(t, 1, nil, node.Options{Retention: time.Nanosecond}, nil).leader().node
 	do := func(b command.Body) {
 		t.Helper()
-		if res, err := n.Propose(ctxFor(t), command.New("s1", b)); err != nil || res.Code != command.OK {
+		if res, err := n.Cluster.Propose(ctxFor(t), command.New("s1", b)); err != nil || res.Code != command.OK {
 			t.Fatalf("%T: %+v, %v", b, res, err)
 		}
 	}
@@ -177,14 +179,16 @@ func TestWrongPrisonersEntryWaitsForItsOwner(t *testing.T) {
 	do(command.EntryPut{Op: command.OpCreate, Entry: e})
 	for _, v := range []watchlist.Verdict{watchlist.VerdictConfirmed, watchlist.VerdictNotSamePerson} {
 		do(command.Adjudicate{Findings: []watchlist.Finding{{
-			Encounter: watchlist.Encounter{Query: "q1", Entry: e.ID, Revision: 1, Band: watchlist.BandStrong, Node: n.ID(), By: "s1", At: 1},
+			Encounter: watchlist.Encounter{Query: "q1", Entry: e.ID, Revision: 1, Band: watchlist.BandStrong, Node: n.Cluster.ID(), By: "s1", At: 1},
 			Step:      &watchlist.VerdictStep{ID: string(v), Verdict: v, Grounds: []watchlist.Ground{watchlist.GroundFace}, By: "s1"},
 		}}})
 	}
 	for corrections, kind := range []watchlist.EndKind{watchlist.EndExecuted, watchlist.EndLifted} {
 		e.Status, e.WithdrawnReason, e.End.Kind = watchlist.StatusWithdrawn, "closed", kind
 		do(command.EntryPut{Op: command.OpWithdraw, Entry: e, IfRevision: uint64(1 + corrections)})
-		if count, err := n.EraseEnded(ctxFor(t), "tester", "retention", true); (count == 1) != (kind == watchlist.EndLifted) || err != nil {
+		if count, err := n.Retention.EraseEnded(
+			ctxFor(t), "tester", "retention", true,
+		); (count == 1) != (kind == watchlist.EndLifted) || err != nil {
 			t.Errorf("%s: %d erased, %v", kind, count, err)
 		}
 	}
@@ -192,11 +196,11 @@ func TestWrongPrisonersEntryWaitsForItsOwner(t *testing.T) {
 
 func TestAnEntryOutlivesItsOpenStop(t *testing.T) {
 	t.Parallel()
-	n := newCluster(t, 1, func(cfg *Config) { cfg.Retention = time.Nanosecond }).leader().node
+	n := newClusterWithOptions(t, 1, nil, node.Options{Retention: time.Nanosecond}, nil).leader().node
 	actor := "s1"
 	do := func(b command.Body) {
 		t.Helper()
-		if res, err := n.Propose(ctxFor(t), command.New(actor, b)); err != nil || res.Code != command.OK {
+		if res, err := n.Cluster.Propose(ctxFor(t), command.New(actor, b)); err != nil || res.Code != command.OK {
 			t.Fatalf("%T: %+v, %v", b, res, err)
 		}
 	}
@@ -210,14 +214,16 @@ func TestAnEntryOutlivesItsOpenStop(t *testing.T) {
 		actor = login
 		step := watchlist.VerdictStep{ID: login, Verdict: watchlist.VerdictConfirmed, By: login}
 		step.Grounds = []watchlist.Ground{watchlist.GroundFace}
-		met := watchlist.Encounter{Query: "q1", Entry: held.ID, Revision: 1, Band: watchlist.BandStrong, Node: n.ID(), By: "s1", At: 1}
+		met := watchlist.Encounter{
+			Query: "q1", Entry: held.ID, Revision: 1, Band: watchlist.BandStrong, Node: n.Cluster.ID(), By: "s1", At: 1,
+		}
 		do(command.Adjudicate{Findings: []watchlist.Finding{{Encounter: met, Step: &step}}})
 	}
 	for _, e := range []watchlist.Entry{held, other} {
 		e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, "closed"
 		do(command.EntryPut{Op: command.OpWithdraw, Entry: e, IfRevision: 1})
 	}
-	if due, err := n.ListDue(); len(due.Entries) != 1 || due.Entries[0] != other.ID || err != nil {
+	if due, _, err := n.Retention.ListDue(); len(due.Entries) != 1 || due.Entries[0] != other.ID || err != nil {
 		t.Errorf("due: %v, %v", due.Entries, err)
 	}
 }

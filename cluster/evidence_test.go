@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"os"
@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster"
 	"vigie/cluster/store/datadir"
 	"vigie/node/audit/evidence"
 	"vigie/watchlist"
@@ -22,10 +23,10 @@ func TestEvidenceTellsWhatItLacks(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader()
-	q := EvidenceQuery{Query: "q1", Record: "SEN-r1", Entry: "SEN-1", From: 1}
+	q := evidence.EvidenceQuery{Query: "q1", Record: "SEN-r1", Entry: "SEN-1", From: 1}
 	add := func(n *testNode, ev watchlist.AuditEvent) {
 		ev.Outcome = "ok"
-		if _, err := n.node.Audit().Append(ctxFor(t), ev); err != nil {
+		if _, err := n.node.Audit.Append(ctxFor(t), ev); err != nil {
 			t.Error(err)
 		}
 	}
@@ -46,12 +47,12 @@ func TestEvidenceTellsWhatItLacks(t *testing.T) {
 		})
 	}
 	wg.Wait()
-	ask := func() NodeEvidence {
+	ask := func() evidence.NodeEvidence {
 		t.Helper()
-		var out []NodeEvidence
+		var out []evidence.NodeEvidence
 		c.eventually("the log is not counted up to now", func() (done bool) { // within its own patience
 			var err error
-			if out, err = c.leader().node.Evidence(ctxFor(t), q); err != nil || len(out) != 1 {
+			if out, err = c.leader().node.Evidence.Evidence(ctxFor(t), q); err != nil || len(out) != 1 {
 				t.Fatalf("%+v %v", out, err)
 			}
 			return out[0].Until == 0
@@ -96,9 +97,9 @@ func TestStatisticsWriteNothing(t *testing.T) {
 		t.Helper()
 		var tallies []watchlist.Tally
 		c.eventually("the searches are not counted up to now", func() bool {
-			var counted []Counted
+			var counted []evidence.Counted
 			var err error
-			if tallies, counted, err = n.Searches(ctxFor(t)); err != nil || len(counted) != 1 {
+			if tallies, counted, err = n.Evidence.Searches(ctxFor(t)); err != nil || len(counted) != 1 {
 				t.Fatalf("%+v %v", counted, err)
 			}
 			return counted[0].Now
@@ -113,14 +114,14 @@ func TestStatisticsWriteNothing(t *testing.T) {
 			t.Errorf("%d searches, want %d", got, want)
 		}
 		if want == 3 {
-			if _, err := n.evidence.Checkpoint(ctxFor(t), true); err != nil {
+			if _, err := n.Evidence.Checkpoint(ctxFor(t), true); err != nil {
 				t.Fatal(err)
 			}
 		}
-		if all, err := n.rep.Registry.Checkpoints(n.ID()); err != nil || (len(all) > 0) != (want >= 3) || len(all) > 1 {
+		if all, err := n.Cluster.Replica.Registry.Checkpoints(n.Cluster.ID()); err != nil || (len(all) > 0) != (want >= 3) || len(all) > 1 {
 			t.Errorf("after %d: %d checkpoints, %v", want, len(all), err)
 		}
-		if _, err := n.Audit().Append(ctxFor(t), watchlist.AuditEvent{Kind: watchlist.AuditSearch, Operation: "match", Outcome: "ok"}); err != nil {
+		if _, err := n.Audit.Append(ctxFor(t), watchlist.AuditEvent{Kind: watchlist.AuditSearch, Operation: "match", Outcome: "ok"}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -132,26 +133,26 @@ func TestEvidenceOfAWrongClock(t *testing.T) {
 	t.Parallel()
 	var nodes atomic.Int32
 	ahead := make([]atomic.Int64, 3)
-	c := newCluster(t, 3, func(cfg *Config) {
+	c := newCluster(t, 3, func(cfg *cluster.Config) {
 		mine := &ahead[nodes.Add(1)-1]
 		cfg.Now = func() time.Time { return time.Now().Add(time.Duration(mine.Load())) }
 	})
 	follower := c.followers()[0]
 	wrong := &ahead[slices.Index(c.nodes, follower)]
 	wrong.Store(int64(30 * day))
-	q := EvidenceQuery{Query: "q1", Record: "SEN-r1", Entry: "SEN-1", From: follower.node.Now().UnixMilli()}
+	q := evidence.EvidenceQuery{Query: "q1", Record: "SEN-r1", Entry: "SEN-1", From: follower.node.Cluster.Now().UnixMilli()}
 	for _, ev := range []watchlist.AuditEvent{
 		{Kind: watchlist.AuditSearch, Operation: "match", Query: "q1", Entries: []watchlist.EntryID{"SEN-1"}},
 		{Kind: watchlist.AuditRead, Operation: "getEntry", Entries: []watchlist.EntryID{"SEN-9"}},
 	} {
 		ev.Outcome = "ok"
-		if _, err := follower.node.Audit().Append(ctxFor(t), ev); err != nil {
+		if _, err := follower.node.Audit.Append(ctxFor(t), ev); err != nil {
 			t.Fatal(err)
 		}
 		c.eventually("the search is not found", func() bool {
-			out, err := c.leader().node.Evidence(ctxFor(t), q)
-			return err == nil && slices.ContainsFunc(out, func(e NodeEvidence) bool {
-				return e.Node == follower.node.ID() && len(e.Events) == 1 && e.Until == 0
+			out, err := c.leader().node.Evidence.Evidence(ctxFor(t), q)
+			return err == nil && slices.ContainsFunc(out, func(e evidence.NodeEvidence) bool {
+				return e.Node == follower.node.Cluster.ID() && len(e.Events) == 1 && e.Until == 0
 			})
 		})
 		wrong.Store(0)

@@ -1,9 +1,10 @@
-package cluster
+package cluster_test
 
 import (
 	"testing"
 	"time"
 
+	"vigie/cluster"
 	"vigie/cluster/fsm"
 	"vigie/index/name"
 	"vigie/watchlist"
@@ -16,7 +17,7 @@ import (
 func TestFamiliesBySnapshot(t *testing.T) {
 	t.Parallel()
 	found := map[*testNode]*name.Index{}
-	c := newClusterWith(t, 1, func(cfg *Config) {
+	c := newClusterWith(t, 1, func(cfg *cluster.Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs, cfg.SnapshotInterval = 20, 5, 20*time.Millisecond
 	}, func(n *testNode) []fsm.Index {
 		x, err := name.New()
@@ -34,7 +35,7 @@ func TestFamiliesBySnapshot(t *testing.T) {
 	n := c.nodes[0]
 	do := func(actor string, body command.Body) {
 		t.Helper()
-		if r, err := n.node.Propose(ctxFor(t), command.New(actor, body)); err != nil || r.Code != command.OK {
+		if r, err := n.node.Cluster.Propose(ctxFor(t), command.New(actor, body)); err != nil || r.Code != command.OK {
 			t.Fatalf("%+v %v", r, err)
 		}
 	}
@@ -67,7 +68,7 @@ func TestFamiliesBySnapshot(t *testing.T) {
 		n.mustPut(10 + i)
 	}
 	c.eventually("the log is compacted", func() bool {
-		first, err := n.node.rep.Log.FirstIndex()
+		first, err := n.node.Cluster.Replica.Log.FirstIndex()
 		return err == nil && first > 50
 	})
 	late := c.join(watchlist.NodeVoter)

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"context"
@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster"
 	"vigie/cluster/clock"
 	"vigie/cluster/store/datadir"
 )
@@ -17,15 +18,15 @@ func TestAgeBridgesRestart(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 2, nil)
 	n := c.followers()[0]
-	c.eventually("current", func() bool { return n.node.Stamp().AgeMillis < 500 })
+	c.eventually("current", func() bool { return n.node.Cluster.Stamp().AgeMillis < 500 })
 	c.stopAll()
 	if _, err := os.ReadFile(datadir.Layout(n.dir).IdentityFile(datadir.CurrentFile)); err != nil {
 		t.Fatal(err)
 	}
 	off := 3 * time.Hour
-	c.tune = func(cfg *Config) { cfg.Now = func() time.Time { return time.Now().Add(off) } }
+	c.tune = func(cfg *cluster.Config) { cfg.Now = func() time.Time { return time.Now().Add(off) } }
 	n.start()
-	st := n.node.Stamp()
+	st := n.node.Cluster.Stamp()
 	if st.Connected || st.AgeMillis < off.Milliseconds() {
 		t.Errorf("age %d ms, connected %v; want at least %d and false", st.AgeMillis, st.Connected, off.Milliseconds())
 	}
@@ -36,7 +37,7 @@ func TestAgeBridgesRestart(t *testing.T) {
 		t.Fatal(err)
 	}
 	n.start()
-	if got := n.node.Stamp().AgeMillis; got < clock.UnknownAge.Milliseconds() {
+	if got := n.node.Cluster.Stamp().AgeMillis; got < clock.UnknownAge.Milliseconds() {
 		t.Errorf("age %d ms with a note from the future; want unknown", got)
 	}
 	n.stop()
@@ -45,7 +46,7 @@ func TestAgeBridgesRestart(t *testing.T) {
 		t.Fatal(err)
 	}
 	n.start()
-	if got := n.node.Stamp().AgeMillis; got < off.Milliseconds() {
+	if got := n.node.Cluster.Stamp().AgeMillis; got < off.Milliseconds() {
 		t.Errorf("age %d ms without a note; want at least %d", got, off.Milliseconds())
 	}
 }
@@ -57,16 +58,16 @@ func TestStampedTimeNeverFalls(t *testing.T) {
 	c := newCluster(t, 1, nil)
 	n := c.nodes[0]
 	n.mustPut(1)
-	first, err := n.node.Registry().Entry(testEntry(1).ID)
+	first, err := n.node.Cluster.Registry().Entry(testEntry(1).ID)
 	if err != nil {
 		t.Fatal(err)
 	}
 	n.stop()
-	c.tune = func(cfg *Config) { cfg.Now = func() time.Time { return time.Unix(1000, 0) } }
+	c.tune = func(cfg *cluster.Config) { cfg.Now = func() time.Time { return time.Unix(1000, 0) } }
 	n.start()
 	c.leader()
 	n.mustPut(2)
-	second, err := n.node.Registry().Entry(testEntry(2).ID)
+	second, err := n.node.Cluster.Registry().Entry(testEntry(2).ID)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -79,7 +80,7 @@ func TestBackgroundPanicIsSurvived(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.nodes[0].node
-	if n.survive(t.Context(), "test", func(context.Context) { panic("boom") }) {
+	if n.Cluster.Survive("test", func(context.Context) { panic("boom") }) {
 		t.Error("a panic counted as the end of the work")
 	}
 	c.nodes[0].mustPut(1)

@@ -169,13 +169,13 @@ func (f *freshness) save(now time.Time) {
 	}
 }
 
-// connected reports whether this node hears a leader, or leads.
-func (n *Node) connected() bool {
-	switch n.rep.Raft.State() {
+// IsConnected reports whether this node hears a leader, or leads.
+func (n *Node) IsConnected() bool {
+	switch n.Replica.Raft.State() {
 	case raft.Leader:
 		return true // without a quorum it steps down after the lease
 	case raft.Follower:
-		return n.leader() != "" && time.Since(n.rep.Raft.LastContact()) < 2*n.timing.heartbeat
+		return n.leader() != "" && time.Since(n.Replica.Raft.LastContact()) < 2*n.timing.heartbeat
 	default:
 		return false
 	}
@@ -187,25 +187,25 @@ func (n *Node) connected() bool {
 // age of 100 years means unknown.
 func (n *Node) Stamp() watchlist.ListStamp {
 	// The age first: the list is at least as new as when its age was taken.
-	age, connected := n.listAge(), n.connected()
+	age, connected := n.listAge(), n.IsConnected()
 	isCatchingUp := connected && n.fresh.isCatchingUp()
-	index, hash := n.rep.FSM.Stamp()
+	index, hash := n.Replica.FSM.Stamp()
 	out := watchlist.ListStamp{
-		Node: n.id.Node, AppliedIndex: index, StateHash: hash,
-		AgeMillis: age.Milliseconds(), Connected: connected && n.hasOldestLevel(), Diverged: n.diverged(), Entries: n.rep.Registry.Count(),
-		Clock: n.ClockDoubt(), Incomplete: isCatchingUp,
-		Paused:   n.upstream.Replica.FSM.ListPaused(),
-		Partners: n.upstream.PartnerAges(), Provisional: len(n.provisional.Matchable(n.Now().UnixMilli())),
+		Node: n.Identity.Node, AppliedIndex: index, StateHash: hash,
+		AgeMillis: age.Milliseconds(), Connected: connected && n.hasOldestLevel(), Diverged: n.diverged(),
+		Entries: n.Replica.Registry.Count(),
+		Clock:   n.Clock.ClockDoubt(), Incomplete: isCatchingUp,
+		Paused: n.Replica.FSM.ListPaused(),
 	}
-	n.upstream.AdjustStamp(&out)
+	n.services.CompleteStamp(&out)
 	return out
 }
 
 // listAge is 0 for the only voter of a cluster: nobody else can commit anything.
 func (n *Node) listAge() time.Duration {
-	term := n.rep.Raft.CurrentTerm()
-	if n.leads() && !n.rep.HasOtherVoter() && n.barrier.Load() == term {
-		n.fresh.confirmed(confirmation{index: n.rep.FSM.Applied(), term: term, at: n.cfg.uptime(), offset: n.fresh.ahead()})
+	term := n.Replica.Raft.CurrentTerm()
+	if n.Leads() && !n.Replica.HasOtherVoter() && n.barrier.Load() == term {
+		n.fresh.confirmed(confirmation{index: n.Replica.FSM.Applied(), term: term, at: n.Config.uptime(), offset: n.fresh.ahead()})
 	}
 	return n.fresh.age()
 }

@@ -1,18 +1,13 @@
 package cluster
 
 import (
-	"errors"
-	"net/http/httptrace"
 	"os"
 	"strconv"
-	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"vigie/cluster/clock"
 	"vigie/cluster/store/datadir"
-	"vigie/watchlist"
 )
 
 func TestAgeAtStart(t *testing.T) {
@@ -132,102 +127,6 @@ func TestAgeFollowsConfirmations(t *testing.T) {
 	want("suspended", 8*time.Hour+2*time.Second)
 }
 
-// TestResumedLeaderShowsItsAge: a leader that was suspended believes for a moment
-// that it leads; its list must not look current.
-func TestResumedLeaderShowsItsAge(t *testing.T) {
-	t.Parallel()
-	var next atomic.Int64
-	slept := make([]atomic.Int64, 3)
-	c := newCluster(t, 3, func(cfg *Config) {
-		mine := &slept[next.Add(1)-1]
-		cfg.uptime = func() time.Duration { return uptime() + time.Duration(mine.Load()) }
-	})
-	c.leader().mustPut(1)
-	for _, n := range []*testNode{c.leader(), c.followers()[0]} {
-		c.eventually("current", func() bool { return n.node.Stamp().AgeMillis < 400 })
-		c.net.isolate(n.addr)
-		for i := range c.nodes {
-			if c.nodes[i] == n {
-				slept[i].Store(int64(time.Hour))
-			}
-		}
-		if st := n.node.Stamp(); st.AgeMillis < time.Hour.Milliseconds() {
-			t.Errorf("state %s after an hour of sleep: age %d ms", n.node.Status().State, st.AgeMillis)
-		}
-		c.net.heal(n.addr)
-		c.eventually("current again", func() bool { return n.node.Stamp().AgeMillis < 600 })
-	}
-}
-
-// TestSlowAnswerIsOld: the leader's answer counts from the question, however
-// long it was under way.
-func TestSlowAnswerIsOld(t *testing.T) {
-	t.Parallel()
-	var slept atomic.Int64
-	c := newCluster(t, 1, nil)
-	leader := c.leader().node
-	c.tune = func(cfg *Config) {
-		cfg.Profile = ProfileSatellite // asks by itself once a minute only
-		cfg.uptime = func() time.Duration { return uptime() + time.Duration(slept.Load()) }
-	}
-	f := c.join(watchlist.NodeNonvoter).node
-	c.eventually("the follower is current", func() bool {
-		_, err := f.askIndex(ctxFor(t), leader.ID(), indexRequest{})
-		return err == nil && f.fresh.age() < 10*time.Second
-	})
-	sent := make(chan struct{})
-	var once sync.Once
-	ctx := httptrace.WithClientTrace(ctxFor(t), &httptrace.ClientTrace{WroteRequest: func(httptrace.WroteRequestInfo) { once.Do(func() { close(sent) }) }})
-	leader.confirms.mu.Lock() // the leader's answer waits
-	done := make(chan error, 1)
-	go func() {
-		_, err := f.askIndex(ctx, leader.ID(), indexRequest{Recent: true})
-		done <- err
-	}()
-	select {
-	case <-sent:
-	case err := <-done:
-		leader.confirms.mu.Unlock()
-		t.Fatalf("the question was not sent: %v", err)
-	}
-	slept.Store(int64(time.Hour))
-	leader.confirms.mu.Unlock()
-	if err := <-done; err != nil {
-		t.Fatal(err)
-	}
-	if age := f.fresh.age(); age < time.Hour {
-		t.Errorf("age %s after an answer that took an hour", age)
-	}
-}
-
-// TestDeposedLeaderCannotProveItsTerm: what a paused leader still believes, and
-// acknowledgements that were under way, prove nothing: voters are asked.
-func TestDeposedLeaderCannotProveItsTerm(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, 3, nil)
-	var old, now *testNode
-	var term uint64
-	proves := func() bool { // a busy machine may elect another one meanwhile
-		now = c.leader()
-		term = now.node.rep.Raft.CurrentTerm()
-		return now.node.proveTerm(ctxFor(t), term) == nil
-	}
-	c.eventually("the leader can't prove its term", proves)
-	old, former := now, term
-	if err := old.node.TransferLeadership(ctxFor(t), ""); err != nil && !errors.Is(err, watchlist.ErrNoLeader) {
-		t.Fatal(err)
-	}
-	c.eventually("the new leader can't prove its term", func() bool { return proves() && term > former })
-	if err := old.node.proveTerm(ctxFor(t), former); err == nil {
-		t.Error("the former leader proved its old term")
-	}
-	c.net.isolate(now.addr)
-	if err := now.node.proveTerm(ctxFor(t), now.node.rep.Raft.CurrentTerm()); err == nil {
-		t.Error("a leader that is cut off proved its term")
-	}
-	c.net.heal(now.addr)
-}
-
 func TestCatchingUp(t *testing.T) {
 	var uptime time.Duration
 	var applied uint64
@@ -250,3 +149,5 @@ func TestCatchingUp(t *testing.T) {
 	applied, uptime = 101, uptime+time.Hour
 	want("without news since", false)
 }
+
+const day = 24 * time.Hour

@@ -25,8 +25,8 @@ func (n *Node) handOver(ctx context.Context, to watchlist.NodeID, fit func(progr
 	var mu sync.Mutex
 	var heirs []heir
 	var wg sync.WaitGroup
-	for _, s := range n.rep.Servers() {
-		if s.Suffrage != raft.Voter || s.ID == raft.ServerID(n.id.Node) || to != "" && s.ID != raft.ServerID(to) {
+	for _, s := range n.Replica.Servers() {
+		if s.Suffrage != raft.Voter || s.ID == raft.ServerID(n.Identity.Node) || to != "" && s.ID != raft.ServerID(to) {
 			continue
 		}
 		wg.Go(func() {
@@ -44,7 +44,7 @@ func (n *Node) handOver(ctx context.Context, to watchlist.NodeID, fit func(progr
 		if err = n.abdicate(ctx, h.server); err == nil {
 			return nil
 		}
-		if err = fmt.Errorf("%w: %w", rpc.ErrNotTaken, err); !n.leads() || ctx.Err() != nil {
+		if err = fmt.Errorf("%w: %w", rpc.ErrNotTaken, err); !n.Leads() || ctx.Err() != nil {
 			return err
 		}
 	}
@@ -67,7 +67,7 @@ func (n *Node) abdicate(ctx context.Context, heir raft.Server) error {
 		case <-ctx.Done():
 		}
 	}()
-	resume, err := n.proposals.Hold(ctx, n.timing.election/2)
+	resume, err := n.Proposer.Hold(ctx, n.timing.election/2)
 	if err != nil {
 		return err
 	}
@@ -77,22 +77,22 @@ func (n *Node) abdicate(ctx context.Context, heir raft.Server) error {
 		if err != nil {
 			return err
 		}
-		if p.Received >= n.rep.Raft.LastIndex() {
+		if p.Received >= n.Replica.Raft.LastIndex() {
 			break
 		}
 		if !rpc.Pause(ctx, time.Millisecond) {
 			return fmt.Errorf("node %s lacks the end of the log: %w", heir.ID, ctx.Err())
 		}
 	}
-	addr, id := n.rep.Raft.LeaderWithID()
+	addr, id := n.Replica.Raft.LeaderWithID()
 	stand := raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(id), Addr: []byte(addr)}}
-	err = n.rep.Await(ctx, answered(func() error {
+	err = n.Replica.Await(ctx, answered(func() error {
 		return n.trans.TimeoutNow(heir.ID, heir.Address, &stand, new(raft.TimeoutNowResponse))
 	}))
 	if err != nil {
 		return fmt.Errorf("asking node %s to stand for election: %w", heir.ID, err)
 	}
-	for n.leads() {
+	for n.Leads() {
 		if !rpc.Pause(ctx, time.Millisecond) {
 			return fmt.Errorf("node %s was not elected: %w", heir.ID, ctx.Err())
 		}

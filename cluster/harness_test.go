@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"context"
@@ -17,8 +17,11 @@ import (
 	"github.com/hashicorp/raft"
 	"go.uber.org/goleak"
 
+	"vigie/cluster"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/fsm"
+	"vigie/node"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -92,35 +95,44 @@ type testNode struct {
 	c    *testCluster
 	dir  string
 	addr string
-	node *Node
+	node *node.Node
 }
 
 // testCluster is some nodes in this process, over loopback.
 type testCluster struct {
-	t     testing.TB
-	dir   string
-	keys  atomic.Int64
-	net   *fabric
-	tune  func(*Config)
-	nodes []*testNode
+	t       testing.TB
+	dir     string
+	keys    atomic.Int64
+	net     *fabric
+	tune    func(*cluster.Config)
+	options node.Options
+	nodes   []*testNode
 	// indexes makes the derived indexes of a node that starts, nil for none.
 	indexes func(*testNode) []fsm.Index
 }
 
 // newCluster starts size voters. tune may change each node's configuration.
-func newCluster(t testing.TB, size int, tune func(*Config)) *testCluster {
+func newCluster(t testing.TB, size int, tune func(*cluster.Config)) *testCluster {
 	t.Helper()
 	return newClusterWith(t, size, tune, nil)
 }
 
 // newClusterWith is newCluster with derived indexes.
-func newClusterWith(t testing.TB, size int, tune func(*Config), indexes func(*testNode) []fsm.Index) *testCluster {
+func newClusterWith(t testing.TB, size int, tune func(*cluster.Config), indexes func(*testNode) []fsm.Index) *testCluster {
+	t.Helper()
+	return newClusterWithOptions(t, size, tune, node.Options{}, indexes)
+}
+
+// newClusterWithOptions is newClusterWith with options for the services.
+func newClusterWithOptions(
+	t testing.TB, size int, tune func(*cluster.Config), options node.Options, indexes func(*testNode) []fsm.Index,
+) *testCluster {
 	t.Helper()
 	// The folder first: it is removed after the nodes have stopped.
-	c := &testCluster{t: t, dir: t.TempDir(), net: newFabric(), tune: tune, indexes: indexes}
+	c := &testCluster{t: t, dir: t.TempDir(), net: newFabric(), tune: tune, options: options, indexes: indexes}
 	t.Cleanup(c.stopAll)
 	first := c.slot()
-	if _, err := Init(ctxFor(t), InitConfig{DataDir: first.dir, Origin: testOrigin, Name: "n0"}); err != nil {
+	if _, err := offline.Init(ctxFor(t), offline.InitConfig{DataDir: first.dir, Origin: testOrigin, Name: "n0"}); err != nil {
 		t.Fatal(err)
 	}
 	first.start()
@@ -161,7 +173,9 @@ func (c *testCluster) join(role watchlist.NodeRole) *testNode {
 	})
 	n.start()
 	c.eventually("raft does not replicate to the new node", func() bool {
-		return slices.ContainsFunc(n.node.rep.Servers(), func(s raft.Server) bool { return s.ID == raft.ServerID(n.node.ID()) })
+		return slices.ContainsFunc(n.node.Cluster.Replica.Servers(), func(s raft.Server) bool {
+			return s.ID == raft.ServerID(n.node.Cluster.ID())
+		})
 	})
 	return n
 }
@@ -171,7 +185,7 @@ func (c *testCluster) token(role watchlist.NodeRole) string {
 	var tok string
 	c.eventually("no join token", func() bool { // a busy machine may elect another leader
 		var err error
-		tok, err = c.leader().node.NewToken(ctxFor(c.t), role, 0)
+		tok, err = c.leader().node.Cluster.Members.NewToken(ctxFor(c.t), role, 0)
 		if err != nil && !passes(err) && !errors.Is(err, watchlist.ErrDiverged) { // such a leader gives way
 			c.t.Fatal(err)
 		}
@@ -181,7 +195,7 @@ func (c *testCluster) token(role watchlist.NodeRole) string {
 }
 
 func (n *testNode) joins(token string) error {
-	return Join(ctxFor(n.c.t), JoinConfig{Token: token, DataDir: n.dir, Name: fmt.Sprintf("n%d", len(n.c.nodes)-1)})
+	return cluster.Join(ctxFor(n.c.t), cluster.JoinConfig{Token: token, DataDir: n.dir, Name: fmt.Sprintf("n%d", len(n.c.nodes)-1)})
 }
 
 func (n *testNode) obtain(token string) {
@@ -215,10 +229,11 @@ func (n *testNode) startWithin(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	cfg := Config{
+	cfg := cluster.Config{
 		DataDir: n.dir, Listener: ln, ClusterAdvertise: n.addr, Dial: n.c.net.dialer(n.addr),
-		Logger: testLogger(), slack: 3,
+		Logger: testLogger(),
 	}
+	cfg.SetSlack(3)
 	if n.c.tune != nil {
 		n.c.tune(&cfg)
 	}
@@ -226,7 +241,7 @@ func (n *testNode) startWithin(ctx context.Context) error {
 	if n.c.indexes != nil {
 		indexes = n.c.indexes(n)
 	}
-	node, err := Open(ctx, cfg, indexes)
+	node, err := node.Open(ctx, cfg, n.c.options, indexes)
 	if err != nil {
 		return errors.Join(err, ln.Close())
 	}
@@ -250,7 +265,7 @@ func (n *testNode) stop() {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
 	defer cancel()
-	if err := n.node.Shutdown(ctx); err != nil {
+	if err := n.node.Cluster.Shutdown(ctx); err != nil {
 		n.c.t.Errorf("shutdown: %v", err)
 	}
 	n.node = nil
@@ -296,7 +311,7 @@ func (c *testCluster) leader() *testNode {
 			c.net.mu.Lock()
 			cut := c.net.cut[n.addr]
 			c.net.mu.Unlock()
-			if !cut && n.node.leads() && n.node.rep.Raft.VerifyLeader().Error() == nil {
+			if !cut && n.node.Cluster.Leads() && n.node.Cluster.Replica.Raft.VerifyLeader().Error() == nil {
 				found = n
 				return true
 			}
@@ -328,7 +343,7 @@ func (c *testCluster) waitVoters(want int) {
 	c.t.Helper()
 	c.eventually(fmt.Sprintf("%d voters", want), func() bool {
 		voters := 0
-		for _, m := range c.leader().node.Status().Members {
+		for _, m := range c.leader().node.Cluster.Status().Members {
 			if m.Voting {
 				voters++
 			}
@@ -350,7 +365,7 @@ func (n *testNode) do(actor string, b command.Body) (command.Result, error) {
 	env := command.New(actor, b)
 	env.IdemKey, env.IdemHash = fmt.Sprint(n.c.keys.Add(1)), make([]byte, 32)
 	for {
-		res, err := n.node.Propose(ctx, env)
+		res, err := n.node.Cluster.Propose(ctx, env)
 		if ctx.Err() != nil || !passes(err) {
 			return res, err
 		}
@@ -379,7 +394,7 @@ func (n *testNode) mustPut(i int) command.Result {
 func (n *testNode) waitEntry(i int) {
 	n.c.t.Helper()
 	n.c.eventually(fmt.Sprintf("entry %d does not arrive", i), func() bool {
-		_, err := n.node.Registry().Entry(testEntry(i).ID)
+		_, err := n.node.Cluster.Registry().Entry(testEntry(i).ID)
 		return err == nil
 	})
 }
@@ -391,15 +406,15 @@ func (c *testCluster) sameState() {
 	var least uint64
 	c.eventually("the leader can't prove itself", func() bool {
 		l := c.leader().node
-		err := l.Linearizable(ctxFor(c.t))
-		least = l.rep.FSM.Applied()
+		err := l.Cluster.Linearizable(ctxFor(c.t))
+		least = l.Cluster.Replica.FSM.Applied()
 		return err == nil
 	})
 	c.eventually("the nodes don't come to one index", func() bool {
 		all := c.running()
-		index, hash := all[0].node.rep.FSM.Stamp()
+		index, hash := all[0].node.Cluster.Replica.FSM.Stamp()
 		for _, n := range all[1:] {
-			i, h := n.node.rep.FSM.Stamp()
+			i, h := n.node.Cluster.Replica.FSM.Stamp()
 			if i == index && h != hash {
 				c.t.Fatalf("node %s: hash %s at index %d, node %s has %s", n.addr, h, i, all[0].addr, hash)
 			}

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"log/slog"
@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster"
 	"vigie/cluster/received"
 	"vigie/internal/testkit"
 	"vigie/node/feed/feedpull"
@@ -24,21 +25,23 @@ func TestPostWithAClockAhead(t *testing.T) {
 	home := newCluster(t, 1, nil).leader()
 	place := postOf(t, home)
 	var ahead atomic.Int64
-	c := newCluster(t, 1, func(cfg *Config) { cfg.Now = func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) } })
+	c := newCluster(t, 1, func(cfg *cluster.Config) {
+		cfg.Now = func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
+	})
 	post := c.leader()
 	propose(t, post, command.HomePut{Home: place})
-	c.eventually("the home has told the time", post.node.clock.HasHeardHome)
+	c.eventually("the home has told the time", post.node.Cluster.Clock.HasHeardHome)
 
 	stamped := func(what string) {
 		t.Helper()
 		if _, err := post.do("t", command.FeedTick{}); err != nil {
 			t.Fatalf("%s: %v", what, err)
 		}
-		last, err := post.node.Registry().Clock()
+		last, err := post.node.Cluster.Registry().Clock()
 		if off := time.Since(time.UnixMilli(last)); err != nil || off.Abs() > time.Minute {
 			t.Errorf("%s: a command is stamped %s off, %v", what, off, err)
 		}
-		if off := time.Since(post.node.Now()); off.Abs() > time.Minute {
+		if off := time.Since(post.node.Cluster.Now()); off.Abs() > time.Minute {
 			t.Errorf("%s: answers are dated %s off", what, off)
 		}
 	}
@@ -47,10 +50,12 @@ func TestPostWithAClockAhead(t *testing.T) {
 	post.start()
 	c.leader()
 	stamped("off meanwhile")
-	c.eventually("the status says so", func() bool { return strings.Contains(post.node.Status().ClockProblem, "ahead of the home's") })
+	c.eventually("the status says so", func() bool {
+		return strings.Contains(post.node.Cluster.Status().ClockProblem, "ahead of the home's")
+	})
 	ahead.Store(0)
 	stamped("set right")
-	if s := post.node.Status(); s.ClockProblem != "" {
+	if s := post.node.Cluster.Status(); s.ClockProblem != "" {
 		t.Errorf("set right, the status says %q", s.ClockProblem)
 	}
 }
@@ -59,7 +64,7 @@ func TestPostWithAClockAhead(t *testing.T) {
 func postOf(t *testing.T, home *testNode) watchlist.Home {
 	t.Helper()
 	n := home.node
-	server, err := feedserve.New(feedserve.Config{Registry: n.Registry(), Wait: n.WaitIndex, Propose: n.Propose, Logger: slog.New(slog.DiscardHandler), Clock: n.TrustedTime})
+	server, err := feedserve.New(feedserve.Config{Registry: n.Cluster.Registry(), Wait: n.Cluster.WaitIndex, Propose: n.Cluster.Propose, Logger: slog.New(slog.DiscardHandler), Clock: n.Cluster.Clock.TrustedTime})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -103,7 +108,7 @@ func postOf(t *testing.T, home *testNode) watchlist.Home {
 // propose has a node take a command.
 func propose(t *testing.T, n *testNode, b command.Body) {
 	t.Helper()
-	if r, err := n.node.Propose(ctxFor(t), command.New("t", b)); err != nil || r.Code != command.OK {
+	if r, err := n.node.Cluster.Propose(ctxFor(t), command.New("t", b)); err != nil || r.Code != command.OK {
 		t.Fatalf("%T: %s %v %v", b, r.Code, r.Fields, err)
 	}
 }

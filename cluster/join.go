@@ -54,7 +54,7 @@ func Join(ctx context.Context, jc JoinConfig) error {
 		defer cancel()
 	}
 	cfg := Config{DataDir: jc.DataDir, NodeKeyFile: jc.NodeKeyFile, ClusterKeyFile: jc.ClusterKeyFile}
-	if err := cfg.setDefaults(); err != nil {
+	if err := cfg.SetDefaults(); err != nil {
 		return err
 	}
 	token, err := pki.ParseToken(jc.Token)
@@ -80,7 +80,7 @@ func Join(ctx context.Context, jc JoinConfig) error {
 }
 
 // Origin returns the country and authority that own the cluster. A node knows them from the moment it is admitted.
-func (n *Node) Origin() watchlist.Origin { return n.id.Setup.Origin }
+func (n *Node) Origin() watchlist.Origin { return n.Identity.Setup.Origin }
 
 // obtain draws the node's keys and asks the token's addresses, one after the
 // other, to admit it.
@@ -115,7 +115,7 @@ func obtain(ctx context.Context, id *datadir.Identity, token pki.Token, jc JoinC
 				return got.Roster, acceptJoin(id, token, got)
 			}
 			errs = append(errs, fmt.Errorf("%s: %w", addr, err))
-			if errors.Is(err, ErrTokenRefused) || errors.Is(err, ErrAddressTaken) || ctx.Err() != nil {
+			if errors.Is(err, rpc.ErrTokenRefused) || errors.Is(err, rpc.ErrAddressTaken) || ctx.Err() != nil {
 				elects = false
 				break
 			}

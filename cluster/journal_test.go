@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"testing"
@@ -23,18 +23,18 @@ func TestJournalSaysWhoSawAnEntry(t *testing.T) {
 		{Kind: watchlist.AuditRead, Operation: "getEntry", Principal: "binta", Entries: []watchlist.EntryID{"SEN-1"}},
 	} {
 		ev.Outcome = "ok"
-		if _, err := n.Audit().Append(ctxFor(t), ev); err != nil {
+		if _, err := n.Audit.Append(ctxFor(t), ev); err != nil {
 			t.Fatal(err)
 		}
 	}
 	gone := command.Checkpoint{Checkpoint: watchlist.AuditCheckpoint{Node: "gone", First: 1, Last: 9, Head: []byte{1}, Root: []byte{1}, Until: time.Now().UnixMilli()}}
-	if r, err := n.Propose(ctxFor(t), command.New("gone", gone)); err != nil || r.Code != command.OK {
+	if r, err := n.Cluster.Propose(ctxFor(t), command.New("gone", gone)); err != nil || r.Code != command.OK {
 		t.Fatalf("%+v %v", r, err)
 	}
-	journal := func(q JournalQuery) (own NodeEvidence, told []watchlist.AuditEvent) {
+	journal := func(q evidence.JournalQuery) (own evidence.NodeEvidence, told []watchlist.AuditEvent) {
 		t.Helper()
 		c.eventually("the log is not read up to now", func() bool { // within its own patience
-			out, err := n.Journal(ctxFor(t), q)
+			out, err := n.Evidence.Journal(ctxFor(t), q)
 			if err != nil || len(out) != 2 || out[1].Node != "gone" || !out[1].Removed || !out[1].Missing {
 				t.Fatalf("%+v %v", out, err)
 			}
@@ -51,7 +51,7 @@ func TestJournalSaysWhoSawAnEntry(t *testing.T) {
 		return own, told
 	}
 	now := time.Now()
-	q := JournalQuery{From: now.Add(-time.Hour).UnixMilli(), Until: now.Add(time.Hour).UnixMilli(), Entry: "SEN-1"}
+	q := evidence.JournalQuery{From: now.Add(-time.Hour).UnixMilli(), Until: now.Add(time.Hour).UnixMilli(), Entry: "SEN-1"}
 	own, told := journal(q)
 	if len(told) != 4 || own.Cut || own.Read == nil || uint64(len(own.Checkpoints)) != own.Read.Last-own.Read.First+1 || own.Checkpoints[0].First != 1 {
 		t.Fatalf("%d events, read %+v of %+v", len(told), own.Read, own.Checkpoints)
@@ -62,13 +62,13 @@ func TestJournalSaysWhoSawAnEntry(t *testing.T) {
 		}
 	}
 	for _, x := range []struct {
-		q    JournalQuery
+		q    evidence.JournalQuery
 		want int
 	}{
-		{JournalQuery{From: q.From, Until: q.Until, Account: "awa"}, 3},
-		{JournalQuery{From: q.From, Until: q.Until, Post: "Rosso"}, 1},
-		{JournalQuery{From: q.From, Until: q.Until, Account: "binta", Entry: "SEN-2"}, 1}, // suppressed
-		{JournalQuery{From: q.From - 1, Until: q.From}, 0},
+		{evidence.JournalQuery{From: q.From, Until: q.Until, Account: "awa"}, 3},
+		{evidence.JournalQuery{From: q.From, Until: q.Until, Post: "Rosso"}, 1},
+		{evidence.JournalQuery{From: q.From, Until: q.Until, Account: "binta", Entry: "SEN-2"}, 1}, // suppressed
+		{evidence.JournalQuery{From: q.From - 1, Until: q.From}, 0},
 	} {
 		_, told := journal(x.q)
 		if len(told) != x.want {

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"bytes"
@@ -20,11 +20,17 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/member"
 	"vigie/cluster/member/pki"
+	"vigie/cluster/member/rpc"
 	"vigie/cluster/member/transport"
+	"vigie/cluster/replica"
+	"vigie/cluster/store/datadir"
 	"vigie/internal/testkit"
+	"vigie/node"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -34,14 +40,14 @@ func TestNonvoter(t *testing.T) {
 	c := newCluster(t, 1, nil)
 	edge := c.join(watchlist.NodeNonvoter)
 	res := edge.mustPut(1) // forwarded
-	if err := edge.node.WaitIndex(ctxFor(t), res.Index); err != nil {
+	if err := edge.node.Cluster.WaitIndex(ctxFor(t), res.Index); err != nil {
 		t.Fatal(err)
 	}
-	if err := edge.node.Linearizable(ctxFor(t)); err != nil {
+	if err := edge.node.Cluster.Linearizable(ctxFor(t)); err != nil {
 		t.Error(err)
 	}
-	for _, s := range c.leader().node.rep.Servers() {
-		if s.ID == raft.ServerID(edge.node.ID()) && s.Suffrage != raft.Nonvoter {
+	for _, s := range c.leader().node.Cluster.Replica.Servers() {
+		if s.ID == raft.ServerID(edge.node.Cluster.ID()) && s.Suffrage != raft.Nonvoter {
 			t.Errorf("the nonvoter became %s", s.Suffrage)
 		}
 	}
@@ -59,42 +65,44 @@ func TestRemovedMemberIsRefused(t *testing.T) {
 	c := newCluster(t, 3, nil)
 	_, others := c.split()
 	gone, other := others[0], others[1]
-	id := gone.node.ID()
+	id := gone.node.Cluster.ID()
 	other.removes(id)
 	for _, n := range c.running() {
 		if n == gone {
 			continue
 		}
 		c.eventually("the member is gone everywhere", func() bool {
-			_, err := n.node.Registry().Member(id)
-			return errors.Is(err, watchlist.ErrNotFound) && len(n.node.rep.Servers()) == 2
+			_, err := n.node.Cluster.Registry().Member(id)
+			return errors.Is(err, watchlist.ErrNotFound) && len(n.node.Cluster.Replica.Servers()) == 2
 		})
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
-		err := gone.node.post(ctx, n.node.ID(), pathProgress, struct{}{}, nil)
+		err := gone.node.Cluster.AskForProgress(ctx, n.node.Cluster.ID())
 		cancel()
 		if err == nil {
 			t.Error("a removed member is still answered")
 		}
 	}
 	// What it knew stays readable, and is marked as old.
-	c.eventually("the removed node knows that it is cut off", func() bool { return !gone.node.Stamp().Connected })
+	c.eventually("the removed node knows that it is cut off", func() bool { return !gone.node.Cluster.Stamp().Connected })
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
-	if _, err := gone.node.Propose(ctx, command.New("t", command.EntryPut{Op: command.OpCreate, Entry: testEntry(5)})); err == nil {
+	if _, err := gone.node.Cluster.Propose(ctx, command.New("t", command.EntryPut{Op: command.OpCreate, Entry: testEntry(5)})); err == nil {
 		t.Error("a removed member wrote")
 	}
-	c.eventually("the removed node does not say so", func() bool { return gone.node.Status().Quorum.Advice == member.ShutOutAdvice })
+	c.eventually("the removed node does not say so", func() bool {
+		return gone.node.Cluster.Status().Quorum.Advice == member.ShutOutAdvice
+	})
 	gone.stop()
 	gone.start() // a restart brings it no access
 	time.Sleep(300 * time.Millisecond)
 	c.leader().mustPut(1)
-	if got := len(c.leader().node.rep.Servers()); got != 2 {
+	if got := len(c.leader().node.Cluster.Replica.Servers()); got != 2 {
 		t.Errorf("%d raft servers, want 2", got)
 	}
-	if _, err := gone.node.Registry().Entry(testEntry(1).ID); !errors.Is(err, watchlist.ErrNotFound) {
+	if _, err := gone.node.Cluster.Registry().Entry(testEntry(1).ID); !errors.Is(err, watchlist.ErrNotFound) {
 		t.Errorf("a removed member got a new entry: %v", err)
 	}
-	if err := c.leader().node.Remove(ctxFor(t), id); !errors.Is(err, watchlist.ErrNotFound) {
+	if err := c.leader().node.Cluster.Members.Remove(ctxFor(t), id); !errors.Is(err, watchlist.ErrNotFound) {
 		t.Errorf("removing it again: %v, want ErrNotFound", err)
 	}
 }
@@ -103,7 +111,7 @@ func TestRemovedMemberIsRefused(t *testing.T) {
 func (n *testNode) removes(id watchlist.NodeID) {
 	n.c.t.Helper()
 	n.c.eventually("the member is not removed", func() bool {
-		err := n.node.Remove(ctxFor(n.c.t), id)
+		err := n.node.Cluster.Members.Remove(ctxFor(n.c.t), id)
 		if err != nil && !passes(err) && !errors.Is(err, watchlist.ErrMemberAway) && !errors.Is(err, watchlist.ErrNotFound) { // by a try before
 			n.c.t.Fatal(err)
 		}
@@ -116,7 +124,7 @@ func TestRemoveLeader(t *testing.T) {
 	c := newCluster(t, 3, nil)
 	old, others := c.split()
 	by := others[0]
-	by.removes(old.node.ID())
+	by.removes(old.node.Cluster.ID())
 	if c.leader() == old {
 		t.Error("the removed node leads")
 	}
@@ -131,13 +139,13 @@ func TestLeaderLosesItsRecord(t *testing.T) {
 	c := newCluster(t, 3, nil)
 	old, others := c.split()
 	// As a leader of an earlier release does it: see RemoveFromRaft.
-	if res, err := old.node.proposals.Apply(ctxFor(t), command.New(actorNode, command.MemberDrop{ID: old.node.ID()}), nil); err != nil || res.Code != command.OK {
+	if res, err := old.node.Cluster.Proposer.Apply(ctxFor(t), command.New(replica.NodeActor, command.MemberDrop{ID: old.node.Cluster.ID()}), nil); err != nil || res.Code != command.OK {
 		t.Fatal(res.Code, err)
 	}
-	c.eventually("another node leads", func() bool { return others[0].node.Leads() || others[1].node.Leads() })
+	c.eventually("another node leads", func() bool { return others[0].node.Cluster.Leads() || others[1].node.Cluster.Leads() })
 	others[0].mustPut(1)
-	c.eventually("the removed node says so", func() bool { return old.node.Status().Quorum.Advice == member.ShutOutAdvice })
-	trans := old.node.trans
+	c.eventually("the removed node says so", func() bool { return old.node.Cluster.Status().Quorum.Advice == member.ShutOutAdvice })
+	trans := old.node.Cluster.Transport()
 	old.stop()
 	if !trans.IsShutdown() {
 		t.Error("raft's transport was left open")
@@ -148,9 +156,9 @@ func TestRemoveKeepsQuorum(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	f := c.followers()
-	id := f[0].node.ID()
+	id := f[0].node.Cluster.ID()
 	f[1].stop()
-	if err := c.leader().node.Remove(ctxFor(t), id); !errors.Is(err, watchlist.ErrMemberAway) {
+	if err := c.leader().node.Cluster.Members.Remove(ctxFor(t), id); !errors.Is(err, watchlist.ErrMemberAway) {
 		t.Errorf("a removal that would stop the cluster: %v, want ErrMemberAway", err)
 	}
 	c.leader().mustPut(1)
@@ -159,19 +167,19 @@ func TestRemoveKeepsQuorum(t *testing.T) {
 func TestTokens(t *testing.T) {
 	t.Parallel()
 	var skip atomic.Int64 // the cluster's clock runs ahead by this
-	c := newCluster(t, 1, func(cfg *Config) {
+	c := newCluster(t, 1, func(cfg *cluster.Config) {
 		cfg.Now = func() time.Time { return time.Now().Add(time.Duration(skip.Load())) }
-		cfg.uptime = func() time.Duration { return uptime() + time.Duration(skip.Load()) }
+		cfg.Seams.Uptime = func() time.Duration { return cluster.ReadUptime() + time.Duration(skip.Load()) }
 	})
 	leader := c.leader().node
 	join := func(token string) error {
-		return Join(ctxFor(t), JoinConfig{Token: token, DataDir: filepath.Join(t.TempDir(), "d")})
+		return cluster.Join(ctxFor(t), cluster.JoinConfig{Token: token, DataDir: filepath.Join(t.TempDir(), "d")})
 	}
 	used := c.token(watchlist.NodeVoter)
 	if err := join(used); err != nil {
 		t.Fatal(err)
 	}
-	ended, err := leader.NewToken(ctxFor(t), watchlist.NodeVoter, 0)
+	ended, err := leader.Cluster.Members.NewToken(ctxFor(t), watchlist.NodeVoter, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -188,10 +196,10 @@ func TestTokens(t *testing.T) {
 		token string
 		want  error
 	}{
-		"used":         {used, ErrTokenRefused},
-		"ended":        {ended, ErrTokenRefused},
-		"other secret": {text(t, secret), ErrTokenRefused},
-		"other role":   {text(t, otherRole), ErrTokenRefused},
+		"used":         {used, rpc.ErrTokenRefused},
+		"ended":        {ended, rpc.ErrTokenRefused},
+		"other secret": {text(t, secret), rpc.ErrTokenRefused},
+		"other role":   {text(t, otherRole), rpc.ErrTokenRefused},
 		"other CA":     {text(t, otherCA), nil},
 		"cut":          {used[:len(used)/2], pki.ErrBadToken},
 		"no token":     {"vigie1." + base64.RawURLEncoding.EncodeToString([]byte("x")), pki.ErrBadToken},
@@ -206,11 +214,11 @@ func TestTokens(t *testing.T) {
 		t.Errorf("the good token: %v", err)
 	}
 	for _, ttl := range []time.Duration{-1, 25 * time.Hour} {
-		if _, err := leader.NewToken(ctxFor(t), watchlist.NodeVoter, ttl); err == nil {
+		if _, err := leader.Cluster.Members.NewToken(ctxFor(t), watchlist.NodeVoter, ttl); err == nil {
 			t.Errorf("a token of %s was made", ttl)
 		}
 	}
-	if _, err := leader.NewToken(ctxFor(t), "chief", 0); err == nil {
+	if _, err := leader.Cluster.Members.NewToken(ctxFor(t), "chief", 0); err == nil {
 		t.Error("a token of an unknown role was made")
 	}
 }
@@ -256,10 +264,12 @@ func TestJoinOverABreakingLink(t *testing.T) {
 		}
 		return conn, err
 	}
-	if err := Join(ctxFor(t), JoinConfig{Token: c.token(watchlist.NodeVoter), DataDir: t.TempDir(), Name: "n1", Dial: dial}); err != nil {
+	if err := cluster.Join(ctxFor(t), cluster.JoinConfig{
+		Token: c.token(watchlist.NodeVoter), DataDir: t.TempDir(), Name: "n1", Dial: dial,
+	}); err != nil {
 		t.Fatal(err)
 	}
-	if list, err := c.leader().node.Registry().Members(); err != nil || len(list) != 2 || dials.Load() != 2 {
+	if list, err := c.leader().node.Cluster.Registry().Members(); err != nil || len(list) != 2 || dials.Load() != 2 {
 		t.Errorf("%d members after %d connections, %v", len(list), dials.Load(), err)
 	}
 }
@@ -274,7 +284,7 @@ func TestFailedJoinLeavesNothing(t *testing.T) {
 	}
 	tok.Secret = make([]byte, 32)
 	dir := filepath.Join(t.TempDir(), "d")
-	if err := Join(ctxFor(t), JoinConfig{Token: text(t, tok), DataDir: dir}); err == nil {
+	if err := cluster.Join(ctxFor(t), cluster.JoinConfig{Token: text(t, tok), DataDir: dir}); err == nil {
 		t.Fatal("a wrong token was accepted")
 	}
 	list, err := os.ReadDir(dir)
@@ -286,10 +296,10 @@ func TestFailedJoinLeavesNothing(t *testing.T) {
 			t.Errorf("%s was left behind", e.Name())
 		}
 	}
-	if err := Join(ctxFor(t), JoinConfig{Token: good, DataDir: dir}); err != nil {
+	if err := cluster.Join(ctxFor(t), cluster.JoinConfig{Token: good, DataDir: dir}); err != nil {
 		t.Errorf("joining into the same folder: %v", err)
 	}
-	if err := Join(ctxFor(t), JoinConfig{Token: good, DataDir: dir}); !errors.Is(err, ErrNotEmpty) {
+	if err := cluster.Join(ctxFor(t), cluster.JoinConfig{Token: good, DataDir: dir}); !errors.Is(err, datadir.ErrNotEmpty) {
 		t.Errorf("joining twice: %v, want ErrNotEmpty", err)
 	}
 }
@@ -330,12 +340,12 @@ func TestForeignNodesAreRefused(t *testing.T) {
 	a, b := newCluster(t, 1, nil), newCluster(t, 1, nil)
 	target, stranger := a.nodes[0], b.nodes[0]
 	for _, proto := range []string{transport.ProtoNode, transport.ProtoRaft} {
-		cert := stranger.node.id.Certificate()
+		cert := stranger.node.Cluster.Identity.Certificate()
 		if err := connect(target.addr, proto, cert); err == nil {
 			t.Errorf("%s: a node of another cluster was let in", proto)
 		}
 		// The same names under another authority.
-		ca, err := pki.NewAuthority(target.node.id.Cluster, time.Now())
+		ca, err := pki.NewAuthority(target.node.Cluster.Identity.Cluster, time.Now())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -343,7 +353,7 @@ func TestForeignNodesAreRefused(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		leaf, err := ca.SignNode(&key.PublicKey, target.node.id.Cluster, target.node.ID(), time.Now())
+		leaf, err := ca.SignNode(&key.PublicKey, target.node.Cluster.Identity.Cluster, target.node.Cluster.ID(), time.Now())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -351,11 +361,11 @@ func TestForeignNodesAreRefused(t *testing.T) {
 			t.Errorf("%s: a certificate of a foreign authority was let in", proto)
 		}
 		// The right authority, a member's id, another key: pinning.
-		own, err := target.node.id.Authority()
+		own, err := target.node.Cluster.Identity.Authority()
 		if err != nil {
 			t.Fatal(err)
 		}
-		leaf, err = own.SignNode(&key.PublicKey, target.node.id.Cluster, target.node.ID(), time.Now())
+		leaf, err = own.SignNode(&key.PublicKey, target.node.Cluster.Identity.Cluster, target.node.Cluster.ID(), time.Now())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -386,25 +396,29 @@ func TestInitRefusals(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "d")
 	bad := command.New("t", command.UserPut{})
-	if _, err := Init(ctxFor(t), InitConfig{DataDir: dir, Origin: testOrigin, Commands: []command.Envelope{bad}}); err == nil {
+	if _, err := offline.Init(ctxFor(t), offline.InitConfig{
+		DataDir: dir, Origin: testOrigin, Commands: []command.Envelope{bad},
+	}); err == nil {
 		t.Error("a refused first command did not stop Init")
 	}
-	if _, err := Init(ctxFor(t), InitConfig{DataDir: dir}); err == nil {
+	if _, err := offline.Init(ctxFor(t), offline.InitConfig{DataDir: dir}); err == nil {
 		t.Error("a cluster without an origin was made")
 	}
-	if _, err := Open(context.Background(), Config{DataDir: dir, ClusterListen: "127.0.0.1:0"}, nil); !errors.Is(err, ErrNoIdentity) {
+	if _, err := node.Open(context.Background(), cluster.Config{
+		DataDir: dir, ClusterListen: "127.0.0.1:0",
+	}, node.Options{}, nil); !errors.Is(err, datadir.ErrNoIdentity) {
 		t.Errorf("Open of an empty folder: %v, want ErrNoIdentity", err)
 	}
-	res, err := Init(ctxFor(t), InitConfig{DataDir: dir, Origin: testOrigin})
+	res, err := offline.Init(ctxFor(t), offline.InitConfig{DataDir: dir, Origin: testOrigin})
 	if err != nil || res.Cluster == "" || res.Node == "" || len(res.AuthorityHash) != 64 {
 		t.Fatalf("Init into the same folder after failures: %+v, %v", res, err)
 	}
-	if _, err := Init(ctxFor(t), InitConfig{DataDir: dir, Origin: testOrigin}); !errors.Is(err, ErrNotEmpty) {
+	if _, err := offline.Init(ctxFor(t), offline.InitConfig{DataDir: dir, Origin: testOrigin}); !errors.Is(err, datadir.ErrNotEmpty) {
 		t.Errorf("Init twice: %v, want ErrNotEmpty", err)
 	}
 	// A key is never overwritten.
 	other := filepath.Join(t.TempDir(), "d")
-	if _, err := Init(ctxFor(t), InitConfig{DataDir: other, Origin: testOrigin, NodeKeyFile: filepath.Join(dir, "keys", "node.key")}); !errors.Is(err, fs.ErrExist) {
+	if _, err := offline.Init(ctxFor(t), offline.InitConfig{DataDir: other, Origin: testOrigin, NodeKeyFile: filepath.Join(dir, "keys", "node.key")}); !errors.Is(err, fs.ErrExist) {
 		t.Errorf("Init over a key: %v, want ErrExist", err)
 	}
 }
@@ -412,8 +426,8 @@ func TestInitRefusals(t *testing.T) {
 func TestTwoProcessesOnOneFolder(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, nil)
-	_, err := Open(context.Background(), Config{DataDir: c.nodes[0].dir, ClusterListen: "127.0.0.1:0"}, nil)
-	if !errors.Is(err, ErrInUse) {
+	_, err := node.Open(context.Background(), cluster.Config{DataDir: c.nodes[0].dir, ClusterListen: "127.0.0.1:0"}, node.Options{}, nil)
+	if !errors.Is(err, datadir.ErrInUse) {
 		t.Errorf("second Open: %v, want ErrInUse", err)
 	}
 	c.nodes[0].mustPut(1)
@@ -422,26 +436,26 @@ func TestTwoProcessesOnOneFolder(t *testing.T) {
 func TestKeysOnAnotherMedium(t *testing.T) {
 	t.Parallel()
 	dir, stick := filepath.Join(t.TempDir(), "d"), t.TempDir()
-	ic := InitConfig{
+	ic := offline.InitConfig{
 		DataDir: dir, Origin: testOrigin,
 		NodeKeyFile: filepath.Join(stick, "n"), ClusterKeyFile: filepath.Join(stick, "c"),
 	}
-	if _, err := Init(ctxFor(t), ic); err != nil {
+	if _, err := offline.Init(ctxFor(t), ic); err != nil {
 		t.Fatal(err)
 	}
-	cfg := Config{DataDir: dir, ClusterListen: "127.0.0.1:0", NodeKeyFile: ic.NodeKeyFile, ClusterKeyFile: ic.ClusterKeyFile}
-	n, err := Open(context.Background(), cfg, nil)
+	cfg := cluster.Config{DataDir: dir, ClusterListen: "127.0.0.1:0", NodeKeyFile: ic.NodeKeyFile, ClusterKeyFile: ic.ClusterKeyFile}
+	n, err := node.Open(context.Background(), cfg, node.Options{}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := n.Shutdown(ctxFor(t)); err != nil {
+	if err := n.Cluster.Shutdown(ctxFor(t)); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(filepath.Join(dir, "keys")); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("there is a key folder on the disk: %v", err)
 	}
 	cfg.NodeKeyFile = ""
-	if _, err := Open(context.Background(), cfg, nil); err == nil || strings.Contains(err.Error(), "panic") {
+	if _, err := node.Open(context.Background(), cfg, node.Options{}, nil); err == nil || strings.Contains(err.Error(), "panic") {
 		t.Errorf("Open without the key: %v, want an error", err)
 	}
 }
@@ -452,7 +466,7 @@ func TestAllNodesMove(t *testing.T) {
 	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	moved := map[string]string{}
-	c := newCluster(t, 3, func(cfg *Config) { cfg.Moved = moved })
+	c := newCluster(t, 3, func(cfg *cluster.Config) { cfg.Moved = moved })
 	c.leader().mustPut(1)
 	c.stopAll()
 	addrs, release, err := clustertest.Reserve(3)
@@ -469,7 +483,7 @@ func TestAllNodesMove(t *testing.T) {
 	}
 	c.leader().mustPut(2)
 	c.eventually("the new addresses", func() bool {
-		list, err := c.leader().node.rep.Registry.Members()
+		list, err := c.leader().node.Cluster.Replica.Registry.Members()
 		return err == nil && !slices.ContainsFunc(list, func(m watchlist.Member) bool { return moved[m.Name] != m.ClusterAddr })
 	})
 }
@@ -479,12 +493,12 @@ func TestCertificateIsRenewed(t *testing.T) {
 	c := newCluster(t, 1, nil)
 	n := c.nodes[0]
 	n.mustPut(1)
-	before := n.node.id.Certificate().Leaf
+	before := n.node.Cluster.Identity.Certificate().Leaf
 	n.stop()
 	later := time.Now().Add(pki.NodeLife + time.Hour) // ended while the node was off
-	c.tune = func(cfg *Config) { cfg.Now = func() time.Time { return later } }
+	c.tune = func(cfg *cluster.Config) { cfg.Now = func() time.Time { return later } }
 	n.start()
-	after := n.node.id.Certificate().Leaf
+	after := n.node.Cluster.Identity.Certificate().Leaf
 	if !after.NotAfter.After(later) || pki.SPKI(after) != pki.SPKI(before) {
 		t.Errorf("certificate to %s with SPKI %s; want a later one with the same key", after.NotAfter, pki.SPKI(after))
 	}
@@ -498,11 +512,11 @@ func TestEndOfTheAuthorityIsTold(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.nodes[0]
-	ends := n.node.id.Authorities().Current.NotAfter
+	ends := n.node.Cluster.Identity.Authorities().Current.NotAfter
 	n.stop()
-	c.tune = func(cfg *Config) { cfg.Now = func() time.Time { return ends.Add(-20 * 24 * time.Hour) } }
+	c.tune = func(cfg *cluster.Config) { cfg.Now = func() time.Time { return ends.Add(-20 * 24 * time.Hour) } }
 	n.start()
-	if got := time.UnixMilli(n.node.Status().CertificateEnds); got.After(ends) {
+	if got := time.UnixMilli(n.node.Cluster.Status().CertificateEnds); got.After(ends) {
 		t.Errorf("the certificate is said to be good until %s, its authority ends on %s", got, ends)
 	}
 }
@@ -510,7 +524,7 @@ func TestEndOfTheAuthorityIsTold(t *testing.T) {
 func TestAPICertificate(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, nil)
-	cert, ca, err := c.nodes[0].node.APICertificate([]string{"localhost", "127.0.0.1"})
+	cert, ca, err := c.nodes[0].node.Cluster.APICertificate([]string{"localhost", "127.0.0.1"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -526,17 +540,17 @@ func TestAPICertificate(t *testing.T) {
 func TestJoinSparesTheToken(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, nil)
-	jc := JoinConfig{Token: c.token(watchlist.NodeNonvoter), DataDir: filepath.Join(c.dir, "new"), NodeKeyFile: filepath.Join(c.dir, "node.key")}
+	jc := cluster.JoinConfig{Token: c.token(watchlist.NodeNonvoter), DataDir: filepath.Join(c.dir, "new"), NodeKeyFile: filepath.Join(c.dir, "node.key")}
 	if err := os.WriteFile(jc.NodeKeyFile, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if err := Join(ctxFor(t), jc); !errors.Is(err, os.ErrExist) {
+	if err := cluster.Join(ctxFor(t), jc); !errors.Is(err, os.ErrExist) {
 		t.Errorf("%v, want os.ErrExist", err)
 	}
 	if err := os.Remove(jc.NodeKeyFile); err != nil {
 		t.Fatal(err)
 	}
-	if err := Join(ctxFor(t), jc); err != nil {
+	if err := cluster.Join(ctxFor(t), jc); err != nil {
 		t.Error(err)
 	}
 }

@@ -22,7 +22,6 @@ type scrape struct {
 	certificate                   time.Duration // until the certificate ends
 	voters, provisional, diverged int
 	unsentReports                 int
-	refused, failed               uint64 // of partners' feeds
 }
 
 // sampler receives the samples of one scrape. Labels are given as pairs of name and value.
@@ -49,11 +48,11 @@ func newSampler(send func(prometheus.Metric)) sampler {
 
 // register adds the node's metrics to the configured registerer.
 func (n *Node) register() error {
-	if n.cfg.Registerer == nil {
+	if n.Config.Registerer == nil {
 		return nil
 	}
 	c := &collector{n}
-	if err := n.cfg.Registerer.Register(c); err != nil {
+	if err := n.Config.Registerer.Register(c); err != nil {
 		return fmt.Errorf("registering the cluster's metrics: %w", err)
 	}
 	n.metrics = c
@@ -73,14 +72,13 @@ func (c *collector) Describe(ch chan<- *prometheus.Desc) {
 // Collect implements prometheus.Collector.
 func (c *collector) Collect(ch chan<- prometheus.Metric) {
 	n := c.n
-	s := scrape{Status: n.Status(), contact: -1, voters: len(n.rep.Voters())}
-	s.provisional, s.diverged = len(n.provisional.All()), len(n.states.now().others)
-	s.certificate = time.UnixMilli(s.CertificateEnds).Sub(n.cfg.Now())
-	s.refused, s.failed = n.upstream.Puller().Counts()
+	s := scrape{Status: n.Status(), contact: -1, voters: len(n.Replica.Voters())}
+	s.provisional, s.diverged = n.services.ReportProgress().Provisional, len(n.states.now().others)
+	s.certificate = time.UnixMilli(s.CertificateEnds).Sub(n.Config.Now())
 	s.unsentReports = c.countUnsentReports()
 	if s.State == "leader" {
 		s.contact = 0
-	} else if last := n.rep.Raft.LastContact(); !last.IsZero() {
+	} else if last := n.Replica.Raft.LastContact(); !last.IsZero() {
 		s.contact = time.Since(last).Seconds()
 	}
 	s.sample(newSampler(func(m prometheus.Metric) { ch <- m }), n.tel)
@@ -91,7 +89,7 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 
 // countUnsentReports counts the hit reports that wait for approval, or returns -1.
 func (c *collector) countUnsentReports() (n int) {
-	reports, err := c.n.rep.Registry.UnsentReports()
+	reports, err := c.n.Replica.Registry.UnsentReports()
 	if err != nil {
 		return -1
 	}
@@ -163,8 +161,8 @@ func (s *scrape) sampleCounters(out sampler, t *telemetry) {
 	out.counter("blobs_fetched_total", float64(r.Fetched), "Photos and other files that this node fetched from others.")
 	out.counter("blob_fetch_failures_total", float64(r.FetchFailures), "Tries to fetch a photo or file that failed.")
 	out.counter("blob_fetched_bytes_total", float64(r.FetchedBytes), "What was fetched.")
-	out.counter("feed_refusals_total", float64(s.refused), "Parts of partners' feeds that this node refused as the leader.")
-	out.counter("feed_failures_total", float64(s.failed), "Tries to reach a partner that failed.")
+	out.counter("feed_refusals_total", float64(s.FeedRefusals), "Parts of partners' feeds that this node refused as the leader.")
+	out.counter("feed_failures_total", float64(s.FeedFailures), "Tries to reach a partner that failed.")
 	for outcome, n := range t.proposals {
 		out.counter("proposals_total", float64(n.Load()),
 			"Writes proposed on this node as the leader, by how they ended.", "outcome", outcome)

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"testing"
@@ -23,11 +23,11 @@ func TestNewVoterIsElected(t *testing.T) {
 	leader := c.transferTo(c.running()[0]) // not the new one
 	second := c.running()[1]
 	second.stop()
-	last := fourth.node.rep.Raft.LastIndex()
+	last := fourth.node.Cluster.Replica.Raft.LastIndex()
 	// It reaches the fourth and no majority.
-	leader.node.rep.Raft.Barrier(patience)
+	leader.node.Cluster.Replica.Raft.Barrier(patience)
 	c.eventually("the last entry does not arrive", func() bool {
-		return fourth.node.rep.Raft.LastIndex() > last || !leader.node.leads()
+		return fourth.node.Cluster.Replica.Raft.LastIndex() > last || !leader.node.Cluster.Leads()
 	})
 	leader.stop()
 	second.start()

@@ -16,7 +16,7 @@ const observed = 256
 // anything else of this node.
 func (n *Node) watchRaft() {
 	n.seen = make(chan raft.Observation, observed)
-	n.rep.Raft.RegisterObserver(raft.NewObserver(n.seen, false, func(o *raft.Observation) bool {
+	n.Replica.Raft.RegisterObserver(raft.NewObserver(n.seen, false, func(o *raft.Observation) bool {
 		switch o.Data.(type) {
 		case raft.RaftState, raft.LeaderObservation, raft.FailedHeartbeatObservation, raft.ResumedHeartbeatObservation:
 			return true
@@ -50,10 +50,10 @@ func (n *Node) observe(data any, silent map[raft.ServerID]bool) {
 		switch d {
 		case raft.Candidate:
 			n.tel.candidacies.Add(1)
-			n.log.Info("this node stands for election", "event", "election", "term", n.rep.Raft.CurrentTerm())
+			n.Log.Info("this node stands for election", "event", "election", "term", n.Replica.Raft.CurrentTerm())
 		case raft.Leader:
 			n.tel.wins.Add(1)
-			n.log.Info("this node leads", "event", "election_won", "term", n.rep.Raft.CurrentTerm())
+			n.Log.Info("this node leads", "event", "election_won", "term", n.Replica.Raft.CurrentTerm())
 		case raft.Follower, raft.Shutdown:
 		}
 	case raft.FailedHeartbeatObservation:
@@ -62,9 +62,9 @@ func (n *Node) observe(data any, silent map[raft.ServerID]bool) {
 			return
 		}
 		silent[d.PeerID] = true
-		n.log.Warn("a member does not answer the leader's heartbeats", "event", "heartbeat_failed", "member", string(d.PeerID))
+		n.Log.Warn("a member does not answer the leader's heartbeats", "event", "heartbeat_failed", "member", string(d.PeerID))
 	case raft.ResumedHeartbeatObservation:
 		delete(silent, d.PeerID)
-		n.log.Info("a member answers the leader's heartbeats again", "event", "heartbeat_resumed", "member", string(d.PeerID))
+		n.Log.Info("a member answers the leader's heartbeats again", "event", "heartbeat_resumed", "member", string(d.PeerID))
 	}
 }

@@ -18,8 +18,8 @@ import (
 func TestAwayMemberIsToldOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var out bytes.Buffer
-		n := &Node{log: slog.New(slog.NewTextHandler(&out, nil)), tel: &telemetry{}}
-		l, silent := replica.NewLogger(n.log).Named("replication"), map[raft.ServerID]bool{}
+		n := &Node{Log: slog.New(slog.NewTextHandler(&out, nil)), tel: &telemetry{}}
+		l, silent := replica.NewLogger(n.Log).Named("replication"), map[raft.ServerID]bool{}
 		lines := func(what string) int {
 			defer out.Reset()
 			return strings.Count(out.String(), what)

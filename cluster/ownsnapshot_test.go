@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"testing"
@@ -20,7 +20,7 @@ func TestDeposedLeaderWithShortLog(t *testing.T) {
 		}
 		c.sameState()
 		old, others = c.split()
-		r := old.node.rep.Raft
+		r := old.node.Cluster.Replica.Raft
 		short := r.ReloadableConfig()
 		short.TrailingLogs = 0
 		must(t, r.ReloadConfig(short))
@@ -31,8 +31,8 @@ func TestDeposedLeaderWithShortLog(t *testing.T) {
 		if r.Barrier(patience).Error() == nil {
 			return false
 		}
-		first, err := old.node.rep.Store.FirstIndex()
-		return err == nil && first > max(others[0].node.rep.Raft.LastIndex(), old.node.rep.Raft.AppliedIndex())
+		first, err := old.node.Cluster.Replica.Store.FirstIndex()
+		return err == nil && first > max(others[0].node.Cluster.Replica.Raft.LastIndex(), old.node.Cluster.Replica.Raft.AppliedIndex())
 	})
 	others[0].mustPut(1)
 	c.net.heal(old.addr)

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"log/slog"
 	"testing"
 	"time"
 
@@ -38,7 +39,7 @@ func TestProfilesFitTheirLinks(t *testing.T) {
 			t.Errorf("%s: the link carries %d bytes of a snapshot in %s, less than %d", profile, carries, tm.rpc, step)
 		}
 		cfg := Config{SnapshotThreshold: 1, TrailingLogs: 1, SnapshotInterval: tm.poll}
-		conf := cfg.replicaConfig("", &datadir.Identity{}, tm, testLogger()).Raft
+		conf := cfg.replicaConfig("", &datadir.Identity{}, tm, slog.New(slog.DiscardHandler)).Raft
 		conf.LocalID = "n"
 		if conf.MaxAppendEntries != tm.batch {
 			t.Errorf("%s: raft sends %d entries at once, want %d", profile, conf.MaxAppendEntries, tm.batch)

@@ -49,13 +49,13 @@ func (n *Node) Propose(ctx context.Context, env command.Envelope) (command.Resul
 	if propose := draft.FindProposer(ctx); propose != nil {
 		return n.proposeInDraft(propose, encoded)
 	}
-	if c, ok := env.Body.(command.Clear); ok && n.Home() != nil {
-		return n.upstream.ClearAtHome(ctx, &env, c.Clearance)
+	if c, ok := env.Body.(command.Clear); ok && n.Replica.FSM.Home() != nil {
+		return n.services.ClearAtHome(ctx, &env, c)
 	}
 	if err := n.ensureReadable(ctx, &env); err != nil {
 		return command.Result{}, err
 	}
-	patience := time.Now().Add(n.electionWait())
+	patience := time.Now().Add(n.ElectionWait())
 	inDoubt := false // an earlier try may have been committed
 	for pause := 10 * time.Millisecond; ; pause = min(2*pause, 200*time.Millisecond) {
 		moved := n.moved.next()
@@ -69,7 +69,7 @@ func (n *Node) Propose(ctx context.Context, env command.Envelope) (command.Resul
 			if env.IdemKey == "" {
 				return command.Result{}, err
 			}
-			patience = time.Now().Add(n.electionWait())
+			patience = time.Now().Add(n.ElectionWait())
 		case !errors.Is(err, watchlist.ErrNoLeader):
 			return command.Result{}, doubt(err, inDoubt)
 		}
@@ -96,18 +96,18 @@ func doubt(err error, inDoubt bool) error {
 	return err
 }
 
-// electionWait is how long a node waits for a leader to appear: several
+// ElectionWait is how long a node waits for a leader to appear: several
 // elections.
-func (n *Node) electionWait() time.Duration { return max(10*n.timing.election, 3*time.Second) }
+func (n *Node) ElectionWait() time.Duration { return max(10*n.timing.election, 3*time.Second) }
 
 // proposeOnce tries the leader of the moment. watchlist.ErrNoLeader means that
 // nothing was committed and another try is right.
 func (n *Node) proposeOnce(ctx context.Context, env command.Envelope, encoded []byte) (command.Result, error) {
-	if n.leads() {
+	if n.Leads() {
 		return n.lead(ctx, env, encoded)
 	}
 	leader := n.leader()
-	if leader == "" || leader == n.id.Node {
+	if leader == "" || leader == n.Identity.Node {
 		return command.Result{}, watchlist.ErrNoLeader
 	}
 	return n.forward(ctx, leader, encoded)
@@ -115,7 +115,7 @@ func (n *Node) proposeOnce(ctx context.Context, env command.Envelope, encoded []
 
 // forward sends a command to the node that is taken for the leader.
 func (n *Node) forward(ctx context.Context, leader watchlist.NodeID, encoded []byte) (command.Result, error) {
-	body, err := rpc.RoundTrip(ctx, n.net.Client(), http.MethodPost, leader, pathPropose, encoded, rpc.MaxReply)
+	body, err := rpc.RoundTrip(ctx, n.Net.Client(), http.MethodPost, leader, pathPropose, encoded, rpc.MaxReply)
 	if err != nil {
 		return command.Result{}, rpc.ClassifyLeaderError(err)
 	}
@@ -151,7 +151,7 @@ func (n *Node) forwarded(r *http.Request) (command.Result, error) {
 	if err != nil {
 		return command.Result{}, fmt.Errorf("%w: %w", rpc.ErrRefused, err)
 	}
-	if !n.leads() {
+	if !n.Leads() {
 		return command.Result{}, rpc.ErrNotLeader
 	}
 	return n.lead(r.Context(), env, b)
@@ -160,11 +160,11 @@ func (n *Node) forwarded(r *http.Request) (command.Result, error) {
 // lead is what the leader does with a command, its own or another member's.
 func (n *Node) lead(ctx context.Context, env command.Envelope, encoded []byte) (command.Result, error) {
 	if drop, ok := env.Body.(command.MemberDrop); ok {
-		if err := n.members.RemoveFromRaft(ctx, drop.ID); err != nil {
+		if err := n.Members.RemoveFromRaft(ctx, drop.ID); err != nil {
 			return command.Result{}, err
 		}
 	}
-	return n.proposals.Apply(ctx, env, encoded)
+	return n.Proposer.Apply(ctx, env, encoded)
 }
 
 // actorNode is the actor of commands that nodes propose by themselves.
@@ -172,16 +172,16 @@ const actorNode = replica.NodeActor
 
 // applyAsLeader appends a command to this node's log without forwarding it. It is for services that are wired before raft starts.
 func (n *Node) applyAsLeader(ctx context.Context, env command.Envelope) (command.Result, error) {
-	if err := n.readable(&env); err != nil {
+	if err := n.CheckLevel(&env); err != nil {
 		return command.Result{}, err
 	}
-	return n.proposals.Apply(ctx, env, nil)
+	return n.Proposer.Apply(ctx, env, nil)
 }
 
 // TryChange works out what a change would do, and commits nothing; see [registry.Drafter]. Only Propose and Remove, and what does no
 // more than call them, may be used within it.
 func (n *Node) TryChange(ctx context.Context, change func(context.Context) error, read func(*registry.ChangeSet) error) error {
-	return draft.Try(ctx, n.rep.FSM, change, read)
+	return draft.Try(ctx, n.Replica.FSM, change, read)
 }
 
 // proposeInDraft decodes and stamps a command, as on its way through the log.
@@ -190,7 +190,7 @@ func (n *Node) proposeInDraft(propose draft.Proposer, encoded []byte) (command.R
 	if err != nil {
 		return command.Result{}, err
 	}
-	if err := n.readable(&env); err != nil {
+	if err := n.CheckLevel(&env); err != nil {
 		return command.Result{}, err
 	}
 	env.Time = n.Now().UnixMilli()

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/cluster/replica/repair"
 	"vigie/watchlist"
 )
 
@@ -51,7 +52,7 @@ func quorumOf(members []MemberStatus, up time.Duration) Quorum {
 			quiet = time.Duration(m.SeenMillis) * time.Millisecond
 		}
 		if m.Repairing {
-			m.Name += " (" + ErrRepairing.Error() + ")"
+			m.Name += " (" + repair.ErrRepairing.Error() + ")"
 		}
 		q.Silent = append(q.Silent, m.ID)
 		silent = append(silent, m.Name)

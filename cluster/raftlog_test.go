@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"cmp"
@@ -8,6 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster"
 	"vigie/cluster/replica"
 	"vigie/cluster/seam"
 	"vigie/internal/testkit"
@@ -32,13 +33,13 @@ func (l compactedLog) GetLog(index uint64, out *raft.Log) error {
 func TestSnapshotOverALongerLog(t *testing.T) {
 	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
-	c := newCluster(t, 3, func(cfg *Config) {
+	c := newCluster(t, 3, func(cfg *cluster.Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs = 1<<20, 2
 		cfg.Seams.Log = func(l seam.Log) seam.Log { return compactedLog{l} }
 	})
 	old := c.leader()
 	old.mustPut(1)
-	r := old.node.rep.Raft
+	r := old.node.Cluster.Replica.Raft
 	c.eventually("the cut leader stores no entries", func() bool {
 		c.transferTo(old) // again, when a busy machine let it notice too soon
 		c.net.isolate(old.addr)
@@ -57,17 +58,17 @@ func TestSnapshotOverALongerLog(t *testing.T) {
 	for i := 10; i < 20; i++ {
 		now.mustPut(i)
 	}
-	if err := now.node.rep.Raft.Snapshot().Error(); err != nil {
+	if err := now.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
 		t.Fatal(err)
 	}
-	if at := now.node.rep.Raft.LastIndex(); at >= end {
+	if at := now.node.Cluster.Replica.Raft.LastIndex(); at >= end {
 		t.Fatalf("the committed log ends at %d, the cut one at %d: nothing is tested", at, end)
 	}
 	c.net.heal(old.addr)
 	old.waitEntry(19)
 	now.mustPut(30)
 	old.waitEntry(30)
-	if at := old.node.rep.Raft.LastIndex(); at >= end {
+	if at := old.node.Cluster.Replica.Raft.LastIndex(); at >= end {
 		t.Errorf("the log still ends at %d", at)
 	}
 	// It votes and leads with what it has now, also after a restart.
@@ -92,31 +93,31 @@ func (d dialOnly) Dial(a raft.ServerAddress, timeout time.Duration) (net.Conn, e
 // has acknowledged since.
 func TestNothingIsInstalledTwice(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, 2, func(cfg *Config) { cfg.SnapshotThreshold, cfg.TrailingLogs = 1<<20, 4 })
+	c := newCluster(t, 2, func(cfg *cluster.Config) { cfg.SnapshotThreshold, cfg.TrailingLogs = 1<<20, 4 })
 	leader, rest := c.split()
 	f := rest[0]
 	leader.mustPut(1)
-	if err := leader.node.rep.Raft.Snapshot().Error(); err != nil {
+	if err := leader.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
 		t.Fatal(err)
 	}
-	list, err := leader.node.rep.Snapshots.List()
+	list, err := leader.node.Cluster.Replica.Snapshots.List()
 	if err != nil || len(list) == 0 {
 		t.Fatalf("no snapshot: %v", err)
 	}
 	leader.mustPut(2)
 	f.waitEntry(2)
-	first, err := f.node.rep.Log.FirstIndex()
+	first, err := f.node.Cluster.Replica.Log.FirstIndex()
 	if err != nil {
 		t.Fatal(err)
 	}
-	meta, content, err := leader.node.rep.Snapshots.Open(list[0].ID)
+	meta, content, err := leader.node.Cluster.Replica.Snapshots.Open(list[0].ID)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer content.Close()
 	args := raft.InstallSnapshotRequest{
-		RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(leader.node.ID()), Addr: []byte(leader.node.ID())}, SnapshotVersion: meta.Version,
-		Term: leader.node.rep.Raft.CurrentTerm(), LastLogIndex: meta.Index, LastLogTerm: meta.Term,
+		RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(leader.node.Cluster.ID()), Addr: []byte(leader.node.Cluster.ID())}, SnapshotVersion: meta.Version,
+		Term: leader.node.Cluster.Replica.Raft.CurrentTerm(), LastLogIndex: meta.Index, LastLogTerm: meta.Term,
 		Configuration: raft.EncodeConfiguration(meta.Configuration), ConfigurationIndex: meta.ConfigurationIndex, Size: meta.Size,
 	}
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -124,14 +125,14 @@ func TestNothingIsInstalledTwice(t *testing.T) {
 		t.Fatal(err)
 	}
 	trans := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream: dialOnly{ln, leader.node.net.Raft()}, Timeout: 5 * time.Second, Logger: replica.NewLogger(testLogger()),
+		Stream: dialOnly{ln, leader.node.Cluster.Net.Raft()}, Timeout: 5 * time.Second, Logger: replica.NewLogger(testLogger()),
 	})
 	defer trans.Close()
 	var resp raft.InstallSnapshotResponse
-	if err := trans.InstallSnapshot("", raft.ServerAddress(f.node.ID()), &args, &resp, content); err != nil || !resp.Success {
+	if err := trans.InstallSnapshot("", raft.ServerAddress(f.node.Cluster.ID()), &args, &resp, content); err != nil || !resp.Success {
 		t.Fatalf("the follower answers %+v, %v", resp, err)
 	}
-	if now, err := f.node.rep.Log.FirstIndex(); err != nil || now != first {
+	if now, err := f.node.Cluster.Replica.Log.FirstIndex(); err != nil || now != first {
 		t.Errorf("the log began at %d, now at %d (%v)", first, now, err)
 	}
 	c.sameState()

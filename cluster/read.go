@@ -29,7 +29,7 @@ type indexReply struct {
 // command at a raft index, such as the one in a Result: reading your own writes
 // on any node. Otherwise it returns ctx's error.
 func (n *Node) WaitIndex(ctx context.Context, index uint64) error {
-	return n.rep.FSM.WaitApplied(ctx, index)
+	return n.Replica.FSM.WaitApplied(ctx, index)
 }
 
 // Linearizable returns once this node holds everything that was committed
@@ -42,7 +42,7 @@ func (n *Node) Linearizable(ctx context.Context) error {
 	if n.diverged() {
 		return fmt.Errorf("linearizable read: %w", watchlist.ErrDiverged)
 	}
-	deadline := time.Now().Add(n.electionWait())
+	deadline := time.Now().Add(n.ElectionWait())
 	for pause := 10 * time.Millisecond; ; pause = min(2*pause, 200*time.Millisecond) {
 		moved := n.moved.next()
 		index, err := n.readIndex(ctx)
@@ -66,7 +66,7 @@ func (n *Node) Linearizable(ctx context.Context) error {
 
 // readIndex asks the leader of the moment.
 func (n *Node) readIndex(ctx context.Context) (uint64, error) {
-	if n.leads() {
+	if n.Leads() {
 		c, err := n.confirmation(ctx)
 		if errors.Is(err, rpc.ErrNotLeader) {
 			err = watchlist.ErrNoLeader
@@ -74,7 +74,7 @@ func (n *Node) readIndex(ctx context.Context) (uint64, error) {
 		return c.index, err
 	}
 	leader := n.leader()
-	if leader == "" || leader == n.id.Node {
+	if leader == "" || leader == n.Identity.Node {
 		return 0, watchlist.ErrNoLeader
 	}
 	return n.askIndex(ctx, leader, indexRequest{})
@@ -86,7 +86,7 @@ func (n *Node) readIndex(ctx context.Context) (uint64, error) {
 func (n *Node) askIndex(ctx context.Context, leader watchlist.NodeID, in indexRequest) (uint64, error) {
 	ctx, cancel := context.WithTimeout(ctx, 2*n.timing.election+n.timing.heartbeat)
 	defer cancel()
-	begin, offset := n.cfg.uptime(), n.fresh.ahead()
+	begin, offset := n.Config.uptime(), n.fresh.ahead()
 	var out indexReply
 	if err := n.post(ctx, leader, pathIndex, in, &out); err != nil {
 		if errors.Is(err, rpc.ErrRefused) {
@@ -104,10 +104,10 @@ func (n *Node) settleTerm(ctx context.Context, term uint64) error {
 	if n.barrier.Load() == term {
 		return nil
 	}
-	if err := n.rep.Await(ctx, n.rep.Raft.Barrier(replica.EnqueueTimeout)); err != nil {
+	if err := n.Replica.Await(ctx, n.Replica.Raft.Barrier(replica.EnqueueTimeout)); err != nil {
 		return fmt.Errorf("%w: %w", watchlist.ErrNoLeader, err)
 	}
-	if n.rep.Raft.CurrentTerm() != term {
+	if n.Replica.Raft.CurrentTerm() != term {
 		return watchlist.ErrNoLeader
 	}
 	n.barrier.Store(term)
@@ -116,7 +116,7 @@ func (n *Node) settleTerm(ctx context.Context, term uint64) error {
 
 // serveIndex is the leader's half of readIndex.
 func (n *Node) serveIndex(ctx context.Context, in indexRequest) (indexReply, error) {
-	if !n.leads() {
+	if !n.Leads() {
 		return indexReply{}, rpc.ErrNotLeader
 	}
 	if !in.Recent {
@@ -124,6 +124,6 @@ func (n *Node) serveIndex(ctx context.Context, in indexRequest) (indexReply, err
 		return indexReply{Index: c.index}, err
 	}
 	c, err := n.recent(ctx)
-	age := n.cfg.uptime() - c.at
+	age := n.Config.uptime() - c.at
 	return indexReply{Index: c.index, AgeMicros: age.Microseconds() + 1}, err
 }

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"vigie/cluster"
 	"vigie/cluster/seam"
 	"vigie/cluster/store/datadir"
 	"vigie/internal/testkit"
@@ -17,7 +18,7 @@ import (
 
 // fetched is how many bytes of chunks a node has got.
 func (n *testNode) fetched() uint64 {
-	return n.node.transfers.Progress().Bytes
+	return n.node.Cluster.Transfers().Progress().Bytes
 }
 
 // putAll writes entries from to to-1, some at once.
@@ -42,7 +43,7 @@ func (n *testNode) putAll(from, to int) {
 // read before it compacted its log may arrive afterwards, and must not be enough for a stopped node to catch up.
 func (n *testNode) putEach(from, to int) {
 	n.c.t.Helper()
-	if carried := n.node.timing.batch + int(n.node.cfg.TrailingLogs); to-from <= carried {
+	if carried := n.node.Cluster.BatchSize() + int(n.node.Cluster.Config.TrailingLogs); to-from <= carried {
 		n.c.t.Fatalf("one request and the log's tail carry %d entries, so %d are too few", carried, to-from)
 	}
 	for i := from; i < to; i++ {
@@ -58,7 +59,7 @@ func TestJoinFetchesState(t *testing.T) {
 	c := newCluster(t, 1, nil)
 	c.nodes[0].putAll(0, 400)
 	var cuts atomic.Int64
-	c.tune = func(cfg *Config) {
+	c.tune = func(cfg *cluster.Config) {
 		dial := cfg.Dial
 		cfg.Dial = func(ctx context.Context, network, addr string) (net.Conn, error) {
 			conn, err := dial(ctx, network, addr)
@@ -71,8 +72,8 @@ func TestJoinFetchesState(t *testing.T) {
 	n := c.join(watchlist.NodeNonvoter)
 	n.waitEntry(399)
 	c.sameState()
-	if got := n.node.tel.entries.Load(); got > 100 || n.fetched() == 0 || n.node.tel.restores.Load() != 1 || cuts.Load() != 5 {
-		t.Errorf("%d log entries, %d bytes fetched, %d snapshots, %d cuts", got, n.fetched(), n.node.tel.restores.Load(), cuts.Load())
+	if got := n.node.Cluster.CountAppliedEntries(); got > 100 || n.fetched() == 0 || n.node.Cluster.CountRestores() != 1 || cuts.Load() != 5 {
+		t.Errorf("%d log entries, %d bytes fetched, %d snapshots, %d cuts", got, n.fetched(), n.node.Cluster.CountRestores(), cuts.Load())
 	}
 	c.eventually("the transfer is cleared away", func() bool {
 		_, err := os.Stat(datadir.Layout(n.dir).Transfer())
@@ -117,8 +118,8 @@ func TestRestartWhileFetching(t *testing.T) {
 	n := c.slot()
 	n.obtain(c.token(watchlist.NodeNonvoter))
 	var read atomic.Int64
-	c.tune = func(cfg *Config) {
-		cfg.Profile = ProfileRegional
+	c.tune = func(cfg *cluster.Config) {
+		cfg.Profile = cluster.ProfileRegional
 		dial := cfg.Dial
 		cfg.Dial = func(ctx context.Context, network, addr string) (net.Conn, error) {
 			if read.Load() > bytesBeforeCut {
@@ -131,7 +132,7 @@ func TestRestartWhileFetching(t *testing.T) {
 	n.start()
 	c.eventually("the link is cut", func() bool { return read.Load() > bytesBeforeCut })
 	n.stop()
-	c.tune = func(cfg *Config) { cfg.Profile = ProfileRegional }
+	c.tune = func(cfg *cluster.Config) { cfg.Profile = cluster.ProfileRegional }
 	n.start()
 	c.tune = nil
 	n.waitEntry(1199)
@@ -218,7 +219,7 @@ func TestLaggingNodeCatchesUpWithIdleLeader(t *testing.T) {
 }
 
 func tryLaggingNodeCatchesUpWithIdleLeader(t *testing.T) (keptLeader bool) {
-	c := newCluster(t, 3, func(cfg *Config) {
+	c := newCluster(t, 3, func(cfg *cluster.Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs = 1<<20, 2
 		cfg.Seams.Log = func(l seam.Log) seam.Log { return compactedLog{l} }
 	})
@@ -229,12 +230,12 @@ func tryLaggingNodeCatchesUpWithIdleLeader(t *testing.T) (keptLeader bool) {
 	c.leader().putEach(200, 300)
 	c.transferTo(next)
 	next.waitEntry(299)
-	if err := next.node.rep.Raft.Barrier(0).Error(); err != nil {
+	if err := next.node.Cluster.Replica.Raft.Barrier(0).Error(); err != nil {
 		return false
 	}
 	for _, m := range []*testNode{first, next} { // a former leader goes on sending for a while, and may lead again
 		m.waitEntry(299)
-		if err := m.node.rep.Raft.Snapshot().Error(); err != nil {
+		if err := m.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -256,7 +257,7 @@ func TestNodesThatFetchedLead(t *testing.T) {
 }
 
 func tryNodesThatFetchedLead(t *testing.T) (keptLeader bool) {
-	c := newCluster(t, 3, func(cfg *Config) {
+	c := newCluster(t, 3, func(cfg *cluster.Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs = 1<<20, 2
 		cfg.Seams.Log = func(l seam.Log) seam.Log { return compactedLog{l} }
 	})
@@ -269,7 +270,7 @@ func tryNodesThatFetchedLead(t *testing.T) (keptLeader bool) {
 		}
 		for _, m := range []*testNode{leader, others[1-i]} { // whoever sends to n has no log for it
 			m.waitEntry(100*i + 99)
-			if err := m.node.rep.Raft.Snapshot().Error(); err != nil {
+			if err := m.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -279,9 +280,11 @@ func tryNodesThatFetchedLead(t *testing.T) (keptLeader bool) {
 			t.Error("nothing was fetched")
 		}
 	}
-	leader.node.stopOnce.Do(func() { leader.node.stopErr = leader.node.close() }) // it hands nothing over
+	leader.node.Cluster.StopWithoutHandover()
 	leader.stop()
-	c.eventually("a node that fetched its state leads", func() bool { return others[0].node.Leads() || others[1].node.Leads() })
+	c.eventually("a node that fetched its state leads", func() bool {
+		return others[0].node.Cluster.Leads() || others[1].node.Cluster.Leads()
+	})
 	c.leader().mustPut(200)
 	return true
 }

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"context"
@@ -13,16 +13,18 @@ import (
 
 	"golang.org/x/mod/sumdb/note"
 
+	"vigie/cluster"
 	"vigie/cluster/store/datadir"
 	"vigie/internal/durable"
 	"vigie/internal/testkit"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
-func (n *testNode) recover(reason, confirm string) (*RecoverPlan, bool, error) {
-	cfg := Config{DataDir: n.dir, Dial: n.c.net.dialer(n.addr)}
-	return Recover(ctxFor(n.c.t), RecoverConfig{Config: cfg, Reason: reason, Confirm: confirm})
+func (n *testNode) recover(reason, confirm string) (*offline.RecoverPlan, bool, error) {
+	cfg := cluster.Config{DataDir: n.dir, Dial: n.c.net.dialer(n.addr)}
+	return offline.Recover(ctxFor(n.c.t), offline.RecoverConfig{Config: cfg, Reason: reason, Confirm: confirm})
 }
 
 // refuses checks that a stopped node is not recovered.
@@ -57,7 +59,7 @@ func TestRecover(t *testing.T) {
 	}
 	// Nobody is lost yet.
 	lead.stop()
-	lead.refuses("with a leader elsewhere", ErrQuorumLives)
+	lead.refuses("with a leader elsewhere", offline.ErrQuorumLives)
 	lead.start()
 	c.waitVoters(4)
 	lead = c.transferTo(lead)
@@ -67,7 +69,7 @@ func TestRecover(t *testing.T) {
 			c.net.isolate(n.addr)
 		}
 		// Without a time limit: what is in doubt then is in the leader's log.
-		_, err := lead.node.Propose(ctxFor(t), command.New("tester", command.EntryPut{Op: command.OpCreate, Entry: testEntry(100)}))
+		_, err := lead.node.Cluster.Propose(ctxFor(t), command.New("tester", command.EntryPut{Op: command.OpCreate, Entry: testEntry(100)}))
 		if errors.Is(err, watchlist.ErrOutcomeUnknown) {
 			return true
 		}
@@ -86,12 +88,12 @@ func TestRecover(t *testing.T) {
 	for _, n := range append(lost, kept...) {
 		c.net.heal(n.addr)
 	}
-	if _, _, err := lead.recover("test", ""); !errors.Is(err, ErrInUse) {
+	if _, _, err := lead.recover("test", ""); !errors.Is(err, datadir.ErrInUse) {
 		t.Errorf("a running node: %v", err)
 	}
 	lead.stop()
 
-	var plan *RecoverPlan
+	var plan *offline.RecoverPlan
 	c.eventually("those that are left don't answer", func() bool {
 		var done bool
 		var err error
@@ -113,13 +115,13 @@ func TestRecover(t *testing.T) {
 		t.Errorf("%+v", plan.Members)
 	}
 	for _, bad := range [][2]string{{"test", "yes"}, {"", plan.Words()}} {
-		if _, done, err := lead.recover(bad[0], bad[1]); done || !errors.Is(err, ErrNotConfirmed) {
+		if _, done, err := lead.recover(bad[0], bad[1]); done || !errors.Is(err, offline.ErrNotConfirmed) {
 			t.Errorf("%q: %v %v", bad, done, err)
 		}
 	}
 	c.eventually("the plan changes again and again", func() bool { // a busy machine may keep a member from answering
 		_, done, err := lead.recover("both halls burnt", plan.Words())
-		if err != nil && !errors.Is(err, ErrNotConfirmed) {
+		if err != nil && !errors.Is(err, offline.ErrNotConfirmed) {
 			t.Fatal(err)
 		}
 		return done
@@ -129,25 +131,25 @@ func TestRecover(t *testing.T) {
 	c.waitVoters(2)
 	c.leader().mustPut(200)
 	c.eventually("the nodes don't agree", func() bool {
-		index, hash := lead.node.rep.FSM.Stamp()
+		index, hash := lead.node.Cluster.Replica.FSM.Stamp()
 		for _, n := range kept {
-			if i, h := n.node.rep.FSM.Stamp(); i != index || h != hash {
+			if i, h := n.node.Cluster.Replica.FSM.Stamp(); i != index || h != hash {
 				return false
 			}
 		}
 		return true
 	})
-	if got, err := lead.node.Registry().Members(); err != nil || len(got) != 3 {
+	if got, err := lead.node.Cluster.Registry().Members(); err != nil || len(got) != 3 {
 		t.Errorf("%+v %v", got, err)
 	}
-	if err := lead.node.Registry().Verify(t.Context()); err != nil {
+	if err := lead.node.Cluster.Registry().Verify(t.Context()); err != nil {
 		t.Error(err)
 	}
 	// One that was given up is refused, and can't be recovered beside the cluster.
-	lost[0].refuses("a node that was given up", ErrQuorumLives)
+	lost[0].refuses("a node that was given up", offline.ErrQuorumLives)
 	if lost[0].tryStart() == nil {
 		time.Sleep(time.Second)
-		if _, err := lost[0].node.rep.Registry.Entry(testEntry(200).ID); err == nil || lost[0].node.Stamp().Connected {
+		if _, err := lost[0].node.Cluster.Replica.Registry.Entry(testEntry(200).ID); err == nil || lost[0].node.Cluster.Stamp().Connected {
 			t.Error("a node that was given up takes part")
 		}
 	}
@@ -159,7 +161,7 @@ func (c *testCluster) transferTo(n *testNode) *testNode {
 	c.eventually("the wanted node does not lead", func() bool {
 		now := c.leader()
 		if now != n { // a busy machine may elect another one: the next try tells
-			_ = now.node.TransferLeadership(ctxFor(c.t), n.node.ID())
+			_ = now.node.Cluster.Members.TransferLeadership(ctxFor(c.t), n.node.Cluster.ID())
 		}
 		return c.leader() == n
 	})
@@ -215,7 +217,7 @@ func TestRecoverInterrupted(t *testing.T) {
 		if err := durable.WriteFile(dir.IdentityFile(datadir.RecoverFile), b, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if err := n.tryStart(); !errors.Is(err, ErrRecovering) {
+		if err := n.tryStart(); !errors.Is(err, datadir.ErrRecovering) {
 			t.Fatalf("%v", err)
 		}
 	}
@@ -226,11 +228,11 @@ func TestRecoverInterrupted(t *testing.T) {
 	n.start() // nothing was done, and nobody wants it any more
 	n.stop()
 	note()
-	confirmed := RecoverConfig{Config: Config{DataDir: n.dir}, Reason: "test", Confirm: plan.Words()}
-	if plan, _, err = Recover(ctx, confirmed); !errors.Is(err, ErrRecovering) { // the configuration is written, the members are not
+	confirmed := offline.RecoverConfig{Config: cluster.Config{DataDir: n.dir}, Reason: "test", Confirm: plan.Words()}
+	if plan, _, err = offline.Recover(ctx, confirmed); !errors.Is(err, datadir.ErrRecovering) { // the configuration is written, the members are not
 		t.Fatalf("a recovery without time: %v", err)
 	}
-	if err := n.tryStart(); !errors.Is(err, ErrRecovering) {
+	if err := n.tryStart(); !errors.Is(err, datadir.ErrRecovering) {
 		t.Fatalf("%v", err)
 	}
 	others := slices.DeleteFunc(slices.Clone(c.nodes), func(x *testNode) bool { return x == n })
@@ -238,7 +240,7 @@ func TestRecoverInterrupted(t *testing.T) {
 		x.start()
 	}
 	c.leader().mustPut(3)
-	n.refuses("while the others have a leader again", ErrQuorumLives)
+	n.refuses("while the others have a leader again", offline.ErrQuorumLives)
 	for _, x := range others {
 		x.stop()
 	}
@@ -248,11 +250,11 @@ func TestRecoverInterrupted(t *testing.T) {
 	n.start()
 	c.waitVoters(1)
 	n.mustPut(2)
-	if got, err := n.node.Registry().Members(); err != nil || len(got) != 1 {
+	if got, err := n.node.Cluster.Registry().Members(); err != nil || len(got) != 1 {
 		t.Errorf("%+v %v", got, err)
 	}
 	// Partners may hold what only the others had.
-	if b, err := n.node.Registry().Border(); err != nil || b.Epoch < 2 || b.Epoch != plan.Epoch {
+	if b, err := n.node.Cluster.Registry().Border(); err != nil || b.Epoch < 2 || b.Epoch != plan.Epoch {
 		t.Errorf("epoch %d, planned %d, %v", b.Epoch, plan.Epoch, err)
 	}
 }

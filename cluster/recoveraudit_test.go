@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"errors"
@@ -35,7 +35,7 @@ func TestRecoverNeedsTheAuditLog(t *testing.T) {
 	}
 	for _, words := range []string{"", plan.Words()} {
 		var damaged *audit.CorruptError
-		if _, done, err := n.recover("test", words); done || !errors.As(err, &damaged) || errors.Is(err, ErrRecovering) {
+		if _, done, err := n.recover("test", words); done || !errors.As(err, &damaged) || errors.Is(err, datadir.ErrRecovering) {
 			t.Fatalf("%q: %v %v", words, done, err)
 		}
 	}

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"context"
@@ -11,8 +11,10 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster"
 	"vigie/cluster/fsm"
 	"vigie/internal/testkit"
+	"vigie/node"
 	"vigie/watchlist"
 )
 
@@ -57,8 +59,9 @@ func TestLaggingLeaderKeepsNewMembers(t *testing.T) {
 	}
 	lags.addr = ln.Addr().String()
 	h := &holdingIndex{held: make(chan struct{}, 1), open: make(chan struct{})}
-	cfg := Config{DataDir: lags.dir, Listener: ln, ClusterAdvertise: lags.addr, Dial: c.net.dialer(lags.addr), Logger: testLogger(), slack: 100} // it leads only once it is asked to
-	if lags.node, err = Open(context.Background(), cfg, []fsm.Index{h}); err != nil {
+	cfg := cluster.Config{DataDir: lags.dir, Listener: ln, ClusterAdvertise: lags.addr, Dial: c.net.dialer(lags.addr), Logger: testLogger()}
+	cfg.SetSlack(100) // It leads only once. it is asked to
+	if lags.node, err = node.Open(context.Background(), cfg, node.Options{}, []fsm.Index{h}); err != nil {
 		t.Fatal(err)
 	}
 	defer close(h.open) // before the cluster stops
@@ -67,19 +70,21 @@ func TestLaggingLeaderKeepsNewMembers(t *testing.T) {
 	<-h.held // its state machine stands still from here on
 	joined := c.join(watchlist.NodeVoter)
 	c.waitVoters(4)
-	id := raft.ServerID(lags.node.ID())
+	id := raft.ServerID(lags.node.Cluster.ID())
 	c.eventually("the lagging node does not lead", func() bool {
 		if now := c.leader(); now != lags { // a busy machine may elect another one
-			_ = now.node.rep.Raft.LeadershipTransferToServer(id, raft.ServerAddress(id)).Error()
+			_ = now.node.Cluster.Replica.Raft.LeadershipTransferToServer(id, raft.ServerAddress(id)).Error()
 		}
-		return lags.node.leads()
+		return lags.node.Cluster.Leads()
 	})
 	ctx, cancel := context.WithTimeout(context.Background(), 300*time.Millisecond)
 	defer cancel()
-	if err := lags.node.members.Reconcile(ctx); err == nil {
+	if err := lags.node.Cluster.Members.Reconcile(ctx); err == nil {
 		t.Error("the raft configuration was brought in line with records that are not applied yet")
 	}
-	if !slices.ContainsFunc(lags.node.rep.Servers(), func(s raft.Server) bool { return s.ID == raft.ServerID(joined.node.ID()) }) {
+	if !slices.ContainsFunc(lags.node.Cluster.Replica.Servers(), func(s raft.Server) bool {
+		return s.ID == raft.ServerID(joined.node.Cluster.ID())
+	}) {
 		t.Error("the lagging leader removed a member with a record")
 	}
 }

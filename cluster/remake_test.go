@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"bytes"
@@ -8,7 +8,9 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster"
 	"vigie/cluster/registry"
+	"vigie/cluster/replica/repair"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/disk"
 	"vigie/internal/testkit"
@@ -46,22 +48,22 @@ func spoilRecords(t *testing.T, n *testNode) {
 func TestRegistryIsMadeAnew(t *testing.T) {
 	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
-	c := newCluster(t, 1, func(cfg *Config) { cfg.TrailingLogs = 5 })
+	c := newCluster(t, 1, func(cfg *cluster.Config) { cfg.TrailingLogs = 5 })
 	n := c.nodes[0]
 	n.putAll(0, 20)
-	if err := n.node.rep.Raft.Snapshot().Error(); err != nil {
+	if err := n.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
 		t.Fatal(err)
 	}
 	n.putAll(20, 30)
 	whole := func() {
 		t.Helper()
 		for i := range 30 { // at once: the snapshot's list is shown to nobody
-			if _, err := n.node.Registry().Entry(testEntry(i).ID); err != nil {
+			if _, err := n.node.Cluster.Registry().Entry(testEntry(i).ID); err != nil {
 				t.Fatalf("entry %d: %v", i, err)
 			}
 		}
 		n.waitRepaired()
-		if err := n.node.Registry().Verify(ctxFor(t)); err != nil {
+		if err := n.node.Cluster.Registry().Verify(ctxFor(t)); err != nil {
 			t.Error(err)
 		}
 	}
@@ -73,11 +75,11 @@ func TestRegistryIsMadeAnew(t *testing.T) {
 	whole()
 
 	spoilRecords(t, n) // while it runs
-	if err := n.node.scrubber.Scrub(ctxFor(t)); !errors.Is(err, registry.ErrCorrupt) {
+	if err := n.node.Cluster.Scrubber().Scrub(ctxFor(t)); !errors.Is(err, registry.ErrCorrupt) {
 		t.Fatalf("the scrub: %v", err)
 	}
 	select {
-	case <-n.node.Remake():
+	case <-n.node.Cluster.RebuildRequested():
 	default:
 		t.Fatal("the node does not ask to be opened again")
 	}
@@ -100,7 +102,7 @@ func TestRemadeRegistryWaits(t *testing.T) {
 	if err := os.Truncate(datadir.Layout(n.dir).Registry(), 64<<10); err != nil {
 		t.Fatal(err)
 	}
-	if err := n.tryStart(); !errors.Is(err, ErrSetAside) {
+	if err := n.tryStart(); !errors.Is(err, repair.ErrSetAside) {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
@@ -111,7 +113,7 @@ func TestRemadeRegistryWaits(t *testing.T) {
 	c.nodes[1].start()
 	c.nodes[2].start()
 	n.start()
-	if _, err := n.node.Registry().Entry(testEntry(19).ID); err != nil {
+	if _, err := n.node.Cluster.Registry().Entry(testEntry(19).ID); err != nil {
 		t.Error(err)
 	}
 }
@@ -128,7 +130,7 @@ func TestLogAndRegistryAreRepaired(t *testing.T) {
 	if err := os.Truncate(datadir.Layout(n.dir).Registry(), 64<<10); err != nil {
 		t.Fatal(err)
 	}
-	if err := n.tryStart(); !errors.Is(err, ErrSetAside) {
+	if err := n.tryStart(); !errors.Is(err, repair.ErrSetAside) {
 		t.Fatal(err)
 	}
 	n.startDamaged()
@@ -145,17 +147,17 @@ func TestSnapshotReplacesTheLog(t *testing.T) {
 	bad := c.leader()
 	bad.putAll(0, 20)
 	damage(t, one(t, bad, "raft/*.wal"))
-	bad.node.retention.Compacting.Lock() // holds the mending up
-	if err := bad.node.rep.Log.Verify(ctxFor(t)); !errors.Is(err, disk.ErrCorrupt) {
+	bad.node.Retention.Compacting.Lock() // holds the mending up
+	if err := bad.node.Cluster.Replica.Log.Verify(ctxFor(t)); !errors.Is(err, disk.ErrCorrupt) {
 		t.Errorf("reading the log: %v", err)
 	}
-	c.eventually("the damaged node still leads", func() bool { return !bad.node.leads() })
-	if err := bad.node.veto.vote(); err == nil {
+	c.eventually("the damaged node still leads", func() bool { return !bad.node.Cluster.Leads() })
+	if err := bad.node.Cluster.CheckMayVote(); err == nil {
 		t.Error("the damaged node would ask for votes")
 	}
 	c.leader().mustPut(100)
 	bad.waitEntry(100)
-	bad.node.retention.Compacting.Unlock()
+	bad.node.Retention.Compacting.Unlock()
 	bad.waitRepaired()
 	c.transferTo(bad).mustPut(101)
 	c.sameState()

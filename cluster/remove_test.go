@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import "testing"
 
@@ -11,11 +11,11 @@ func TestRemovalCutShort(t *testing.T) {
 	c.waitVoters(2)
 	stays, others := c.split()
 	gone := others[0]
-	gone.removes(gone.node.ID())
-	stays.node.stopOnce.Do(func() { stays.node.stopErr = stays.node.close() }) // it hands nothing over
+	gone.removes(gone.node.Cluster.ID())
+	stays.node.Cluster.StopWithoutHandover()
 	stays.stop()
 	gone.stop()
 	stays.start()
-	c.eventually("the other node leads", stays.node.Leads)
+	c.eventually("the other node leads", stays.node.Cluster.Leads)
 	stays.mustPut(1)
 }

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"errors"
@@ -7,7 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster"
 	"vigie/cluster/member/rpc"
+	"vigie/cluster/replica/repair"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/disk"
 	"vigie/internal/testkit"
@@ -17,7 +19,7 @@ import (
 // startDamaged starts a node that must find damage first.
 func (n *testNode) startDamaged() {
 	n.c.t.Helper()
-	if err := n.tryStart(); !errors.Is(err, ErrSetAside) {
+	if err := n.tryStart(); !errors.Is(err, repair.ErrSetAside) {
 		n.c.t.Fatalf("a start with damage: %v, want ErrSetAside", err)
 	}
 	n.start()
@@ -28,7 +30,7 @@ func (n *testNode) waitRepaired() {
 	n.c.t.Helper()
 	n.c.eventually("the node does not repair itself", func() bool {
 		_, err := os.Stat(datadir.Layout(n.dir).Damaged())
-		return os.IsNotExist(err) && n.node.veto.vote() == nil
+		return os.IsNotExist(err) && n.node.Cluster.CheckMayVote() == nil
 	})
 }
 
@@ -44,7 +46,7 @@ func TestLogIsRepaired(t *testing.T) {
 	c.leader().putAll(20, 150) // more than a leader sends at once
 	bad.startDamaged()
 	bad.waitRepaired()
-	c.eventually("the repair is not counted", func() bool { return bad.node.tel.repairs.Load() == 1 })
+	c.eventually("the repair is not counted", func() bool { return bad.node.Cluster.CountRepairs() == 1 })
 	c.leader().mustPut(150)
 	c.sameState()
 	c.transferTo(bad).mustPut(151)
@@ -74,23 +76,23 @@ func TestLostLogHasNoVote(t *testing.T) {
 	}
 	loses.startDamaged()
 	lags.start()
-	for end := time.Now().Add(8 * lags.node.timing.election); time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
-		if lags.node.leads() {
+	for end := time.Now().Add(8 * lags.node.Cluster.ElectionTimeout()); time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
+		if lags.node.Cluster.Leads() {
 			t.Fatal("a node that lacks an acknowledged write was elected")
 		}
 	}
-	if _, err := loses.node.Registry().Entry(testEntry(50).ID); err != nil {
+	if _, err := loses.node.Cluster.Registry().Entry(testEntry(50).ID); err != nil {
 		t.Errorf("the node does not answer from the list that it has: %v", err)
 	}
-	if d := loses.node.Disk(); d.State != disk.Corrupt || !strings.Contains(d.Problem, "set aside") {
+	if d := loses.node.Cluster.Disk.Status(); d.State != disk.Corrupt || !strings.Contains(d.Problem, "set aside") {
 		t.Errorf("it says of its disk: %+v", d)
 	}
-	if err := lags.node.post(ctxFor(t), loses.node.ID(), pathTerm, struct{}{}, &termReply{}); !errors.Is(err, rpc.ErrRefused) {
+	if err := lags.node.Cluster.AskForTerm(ctxFor(t), loses.node.Cluster.ID()); !errors.Is(err, rpc.ErrRefused) {
 		t.Errorf("asked for the term that it has forgotten: %v", err)
 	}
 	c.eventually("it counts for the quorum", func() bool {
-		q := lags.node.Status().Quorum
-		return q.Answering == 1 && strings.Contains(q.Advice, ErrRepairing.Error())
+		q := lags.node.Cluster.Status().Quorum
+		return q.Answering == 1 && strings.Contains(q.Advice, repair.ErrRepairing.Error())
 	})
 	// No recovery may pass over what only its registry holds.
 	lags.stop()
@@ -98,7 +100,7 @@ func TestLostLogHasNoVote(t *testing.T) {
 		t.Errorf("recovering the node that lags: %v", err)
 	}
 	loses.stop()
-	loses.refuses("without its log", ErrRepairing)
+	loses.refuses("without its log", repair.ErrRepairing)
 
 	loses.start()
 	lags.start()
@@ -143,7 +145,7 @@ func TestLoneNodeKeepsItsLog(t *testing.T) {
 	c.join(watchlist.NodeNonvoter)
 	n.stop()
 	damage(t, one(t, n, "raft/*.wal"))
-	if err := n.tryStart(); errors.Is(err, ErrSetAside) || RejoinAdvice(err) == "" || LogSetAside(n.dir) {
+	if err := n.tryStart(); errors.Is(err, repair.ErrSetAside) || repair.RejoinAdvice(err) == "" || cluster.LogSetAside(n.dir) {
 		t.Fatalf("the only voter, with a damaged log: %v", err)
 	}
 }

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"os"
@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/disk"
 	"vigie/internal/testkit"
@@ -28,7 +29,7 @@ func TestStartWithoutRoomToRestore(t *testing.T) {
 	n.start()
 	c.leader()
 	n.putAll(5, 10)
-	if err := n.node.rep.Raft.Snapshot().Error(); err != nil {
+	if err := n.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
 		t.Fatal(err)
 	}
 	n.stop()
@@ -47,7 +48,7 @@ func TestStartWithoutRoomToRestore(t *testing.T) {
 	}
 	n.waitEntry(9)
 	c.leader()
-	c.eventually("the node notices the room", func() bool { return n.node.Disk().State != disk.Full })
+	c.eventually("the node notices the room", func() bool { return n.node.Cluster.Disk.Status().State != disk.Full })
 	n.mustPut(10)
 }
 
@@ -62,7 +63,7 @@ func TestCertificateIsDueOnAFullDisk(t *testing.T) {
 		t.Fatal(err)
 	}
 	fill(t, filepath.Join(c.dir, "ballast"))
-	c.tune = func(cfg *Config) { cfg.Now = func() time.Time { return time.Now().Add(150 * 24 * time.Hour) } }
+	c.tune = func(cfg *cluster.Config) { cfg.Now = func() time.Time { return time.Now().Add(150 * 24 * time.Hour) } }
 	n.start()
 	n.waitEntry(0)
 }

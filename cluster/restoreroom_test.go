@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"net/http"
@@ -14,8 +14,8 @@ func TestStateThatCantBeRestored(t *testing.T) {
 	c := newCluster(t, 1, nil)
 	n := c.nodes[0]
 	n.mustPut(0)
-	r := n.node.rep.Raft
-	if err := n.node.trans.InstallLocal(ctxFor(t), &raft.InstallSnapshotRequest{
+	r := n.node.Cluster.Replica.Raft
+	if err := n.node.Cluster.Transport().InstallLocal(ctxFor(t), &raft.InstallSnapshotRequest{
 		RPCHeader:       raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax},
 		SnapshotVersion: raft.SnapshotVersionMax, Term: r.CurrentTerm(), LastLogIndex: 1000, LastLogTerm: 1,
 		Configuration: raft.EncodeConfiguration(r.GetConfiguration().Configuration()), ConfigurationIndex: 1,

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"bytes"
@@ -53,21 +53,21 @@ func TestScrubMendsPhotos(t *testing.T) {
 	// Each node is handed the photo. A copy that is still on its way from the leader would mend the damage before the scrub.
 	id := blob.Name(photo(7, 50_000))
 	for _, member := range c.nodes {
-		if err := member.node.Blobs().Accept(id, photo(7, 50_000)); err != nil {
+		if err := member.node.Cluster.Blobs.Accept(id, photo(7, 50_000)); err != nil {
 			t.Fatal(err)
 		}
 	}
 	damage(t, one(t, n, "blobs/??/"+string(id)))
-	if _, err := n.node.Blobs().Local(id); err == nil {
+	if _, err := n.node.Cluster.Blobs.Local(id); err == nil {
 		t.Fatal("the damage is not seen")
 	}
-	if err := n.node.scrubber.Scrub(ctxFor(t)); err != nil {
+	if err := n.node.Cluster.Scrubber().Scrub(ctxFor(t)); err != nil {
 		t.Fatal(err)
 	}
-	if got, err := n.node.Blobs().Local(id); err != nil || !bytes.Equal(got, photo(7, 50_000)) {
+	if got, err := n.node.Cluster.Blobs.Local(id); err != nil || !bytes.Equal(got, photo(7, 50_000)) {
 		t.Errorf("after the scrub: %v", err)
 	}
-	if s := n.node.Disk(); s.State != disk.Healthy {
+	if s := n.node.Cluster.Disk.Status(); s.State != disk.Healthy {
 		t.Errorf("disk %+v", s)
 	}
 }
@@ -80,28 +80,28 @@ func TestScrubReplacesASnapshot(t *testing.T) {
 	for i := range 5 {
 		n.mustPut(i)
 	}
-	if err := n.node.rep.Raft.Snapshot().Error(); err != nil {
+	if err := n.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
 		t.Fatal(err)
 	}
-	if err := n.node.scrubber.Scrub(ctxFor(t)); err != nil {
+	if err := n.node.Cluster.Scrubber().Scrub(ctxFor(t)); err != nil {
 		t.Fatal(err)
 	}
 	path := one(t, n, "raft/snapshots/*/state.bin")
 	damage(t, path)
-	if err := n.node.rep.VerifySnapshot(ctxFor(t)); err == nil {
+	if err := n.node.Cluster.Replica.VerifySnapshot(ctxFor(t)); err == nil {
 		t.Fatal("the damage is not seen")
 	}
 	// By the node's own scrub: one of the test's would wake it, and both would write a snapshot.
-	n.node.scrubber.Wake()
+	n.node.Cluster.Scrubber().Wake()
 	c.eventually("the damaged snapshot is not replaced", func() bool { // though nothing was written since
 		_, err := os.Stat(filepath.Dir(path))
 		return os.IsNotExist(err)
 	})
-	if err := n.node.scrubber.Scrub(ctxFor(t)); err != nil {
+	if err := n.node.Cluster.Scrubber().Scrub(ctxFor(t)); err != nil {
 		t.Fatal(err)
 	}
-	if err := n.node.rep.VerifySnapshot(ctxFor(t)); err != nil || n.node.Disk().State != disk.Healthy {
-		t.Errorf("after the scrub: %v, %+v", err, n.node.Disk())
+	if err := n.node.Cluster.Replica.VerifySnapshot(ctxFor(t)); err != nil || n.node.Cluster.Disk.Status().State != disk.Healthy {
+		t.Errorf("after the scrub: %v, %+v", err, n.node.Cluster.Disk.Status())
 	}
 	if now := one(t, n, "raft/snapshots/*/state.bin"); now == path {
 		t.Error("the damaged snapshot is kept")
@@ -139,10 +139,10 @@ func TestSnapshotNotes(t *testing.T) {
 		n.waitEntry(30 + i)
 	}
 	path := spoil(anotherIndex)
-	if err := n.node.rep.Raft.Snapshot().Error(); err != nil {
+	if err := n.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
 		t.Fatal(err)
 	}
-	if err := n.node.scrubber.Scrub(ctxFor(t)); err != nil {
+	if err := n.node.Cluster.Scrubber().Scrub(ctxFor(t)); err != nil {
 		t.Fatal(err)
 	}
 	if now := one(t, n, "raft/snapshots/*/meta.json"); now == path {

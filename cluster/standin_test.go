@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"sync"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster"
 	"vigie/cluster/seam"
 	"vigie/internal/testkit"
 )
@@ -33,7 +34,7 @@ func TestStandInIsNotSent(t *testing.T) {
 	testkit.MarkSize(t, testkit.Medium)
 	t.Parallel()
 	var logs sync.Map // of *overtakenLog, by data directory
-	c := newCluster(t, 3, func(cfg *Config) {
+	c := newCluster(t, 3, func(cfg *cluster.Config) {
 		cfg.SnapshotThreshold = 1 << 20
 		cfg.Seams.Log = func(l seam.Log) seam.Log {
 			out := &overtakenLog{Log: l}
@@ -49,7 +50,7 @@ func TestStandInIsNotSent(t *testing.T) {
 	leader.mustPut(2)
 	other.waitEntry(2)
 	for _, n := range []*testNode{leader, other} {
-		if err := n.node.rep.Raft.Snapshot().Error(); err != nil {
+		if err := n.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -60,7 +61,7 @@ func TestStandInIsNotSent(t *testing.T) {
 	now.mustPut(3)
 	stored, _ := logs.Load(now.dir)
 	log := stored.(*overtakenLog)
-	snapshots, err := now.node.rep.Snapshots.List()
+	snapshots, err := now.node.Cluster.Replica.Snapshots.List()
 	must(t, err)
 	log.at.Store(snapshots[0].Index)
 	behind.start()

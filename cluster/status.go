@@ -11,6 +11,7 @@ import (
 
 	"vigie/cluster/member"
 	"vigie/cluster/member/rpc"
+	"vigie/cluster/replica/repair"
 	"vigie/cluster/store/disk"
 	"vigie/internal/wait"
 	"vigie/watchlist"
@@ -65,20 +66,20 @@ type progressReply struct {
 
 func (n *Node) ownProgress() progressReply {
 	st := n.Stamp()
-	count, head := n.audit.Head()
-	clock := n.clock.Trusted().Read()
+	services := n.services.ReportProgress()
+	clock := n.Clock.Trusted().Read()
 	p := progressReply{
-		Applied: st.AppliedIndex, StateHash: st.StateHash, Received: n.rep.Raft.LastIndex(),
-		AgeMs: st.AgeMillis, Connected: st.Connected, AuditCount: count, AuditHead: head,
-		Clock: clock.Now.UnixMilli(), ClockDistrusted: clock.InDoubt || clock.Behind, Doubt: st.Clock, Disk: n.disk.State().String(),
-		Reader: command.Reader, Version: n.cfg.Version, Provisional: len(n.provisional.All()), Horizon: n.Horizon(),
+		Applied: st.AppliedIndex, StateHash: st.StateHash, Received: n.Replica.Raft.LastIndex(),
+		AgeMs: st.AgeMillis, Connected: st.Connected, AuditCount: services.AuditCount, AuditHead: services.AuditHead,
+		Clock: clock.Now.UnixMilli(), ClockDistrusted: clock.InDoubt || clock.Behind, Doubt: st.Clock, Disk: n.Disk.State().String(),
+		Reader: command.Reader, Version: n.Config.Version, Provisional: services.Provisional, Horizon: services.PurgeWatermark,
 		Fetched: n.transfers.Progress().Percent(),
 	}
-	p.ClusterKey, p.OldKey, p.Repairing = n.id.ClusterKey.Name(), n.rotation.HoldsOldKey(), n.quarantine.IsRepairing()
-	p.ClusterAddr = n.cfg.ClusterAdvertise
-	p.CheckIndex, p.CheckHash = n.rep.FSM.LastCheck()
-	if n.cfg.Calibration != nil {
-		p.Calibration = n.cfg.Calibration()
+	p.ClusterKey, p.OldKey, p.Repairing = n.Identity.ClusterKey.Name(), services.HoldsOldKey, n.quarantine.IsRepairing()
+	p.ClusterAddr = n.Config.ClusterAdvertise
+	p.CheckIndex, p.CheckHash = n.Replica.FSM.LastCheck()
+	if n.Config.Calibration != nil {
+		p.Calibration = n.Config.Calibration()
 	}
 	return p
 }
@@ -95,13 +96,38 @@ func (n *Node) askProgress(ctx context.Context, id watchlist.NodeID) (progressRe
 	var p progressReply
 	err := n.post(ctx, id, pathProgress, struct{}{}, &p)
 	if err == nil && p.Repairing {
-		err = ErrRepairing
+		err = repair.ErrRepairing
 	}
 	return p, err
 }
 
 // askTimeout bounds a short question to another member.
 func (n *Node) askTimeout() time.Duration { return max(2*n.timing.heartbeat, time.Second) }
+
+// Peer is what another member last said of itself.
+type Peer struct {
+	// IsReachable tells that the last question was answered.
+	IsReachable bool
+	Applied     uint64
+	// Clock is its wall clock, in Unix milliseconds.
+	Clock int64
+	// ClusterKey names the key that it seals with. HoldsOldKey is as in ServiceProgress.
+	ClusterKey  string
+	HoldsOldKey bool
+}
+
+// FindPeer returns what a member last said, from memory.
+func (n *Node) FindPeer(id watchlist.NodeID) Peer { return makePeer(n.progress.get(id)) }
+
+// AskPeer asks a member now.
+func (n *Node) AskPeer(ctx context.Context, id watchlist.NodeID) (Peer, error) {
+	p, err := n.askProgress(ctx, id)
+	return makePeer(progressSeen{progressReply: p, ok: err == nil}), err
+}
+
+func makePeer(p progressSeen) Peer {
+	return Peer{IsReachable: p.ok, Applied: p.Applied, Clock: p.Clock, ClusterKey: p.ClusterKey, HoldsOldKey: p.OldKey}
+}
 
 // progressTable keeps the last answer of each member.
 type progressTable struct {
@@ -123,7 +149,7 @@ func newProgressTable() *progressTable {
 func (t *progressTable) put(id watchlist.NodeID, p progressReply, up time.Duration, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if err != nil && !errors.Is(err, ErrRepairing) {
+	if err != nil && !errors.Is(err, repair.ErrRepairing) {
 		old := t.seen[id]
 		old.ok = false
 		t.seen[id] = old
@@ -144,17 +170,17 @@ func (n *Node) pollLoop(ctx context.Context) {
 	defer tick.Stop()
 	for {
 		var wg sync.WaitGroup
-		for _, m := range n.directory.Others() {
+		for _, m := range n.Directory.Others() {
 			wg.Go(func() {
 				p, err := n.askProgress(ctx, m.ID)
-				n.progress.put(m.ID, p, n.cfg.uptime(), err)
+				n.progress.put(m.ID, p, n.Config.uptime(), err)
 				if err == nil {
 					n.states.hear(m.ID, p)
 				}
 			})
 		}
 		wg.Wait()
-		n.clock.HearTimeSources()
+		n.Clock.HearTimeSources()
 		n.compareStates(ctx)
 		select {
 		case <-tick.C:
@@ -206,6 +232,8 @@ type Status struct {
 	Replication Replication `json:"replication"`
 	// Partners are the lists received of partners, by country.
 	Partners []watchlist.PartnerList `json:"partners,omitempty"`
+	// FeedRefusals counts the parts of partners' feeds that were refused, and FeedFailures the failed tries to reach a partner.
+	FeedRefusals, FeedFailures uint64 `json:"-"`
 }
 
 // MemberStatus is one member as this node sees it.
@@ -255,65 +283,63 @@ type MemberStatus struct {
 // Status reports from memory; it asks no other node. What it says of others is
 // as old as SeenMillis.
 func (n *Node) Status() Status {
-	n.id.Mu.RLock()
-	ends := min(n.id.Cert.NotAfter.UnixMilli(), n.id.Authorities().Issuer(n.id.Cert).NotAfter.UnixMilli())
-	n.id.Mu.RUnlock()
+	n.Identity.Mu.RLock()
+	ends := min(n.Identity.Cert.NotAfter.UnixMilli(), n.Identity.Authorities().Issuer(n.Identity.Cert).NotAfter.UnixMilli())
+	n.Identity.Mu.RUnlock()
 	s := Status{
-		ID: n.id.Node, Name: n.id.Name, Role: n.id.Role, Cluster: n.id.Cluster,
-		State: strings.ToLower(n.rep.Raft.State().String()), Leader: n.leader(), Term: n.rep.Raft.CurrentTerm(),
-		CommitIndex: n.rep.Raft.CommitIndex(), LastIndex: n.rep.Raft.LastIndex(),
-		Stamp: n.Stamp(), AuditEvents: n.audit.Count(), BlobsWanted: n.blobs.Wanted(),
-		CertificateEnds: ends, Disk: n.disk.Status(), Partners: n.PartnerLists(),
+		ID: n.Identity.Node, Name: n.Identity.Name, Role: n.Identity.Role, Cluster: n.Identity.Cluster,
+		State: strings.ToLower(n.Replica.Raft.State().String()), Leader: n.leader(), Term: n.Replica.Raft.CurrentTerm(),
+		CommitIndex: n.Replica.Raft.CommitIndex(), LastIndex: n.Replica.Raft.LastIndex(),
+		Stamp: n.Stamp(), BlobsWanted: n.Blobs.Wanted(),
+		CertificateEnds: ends, Disk: n.Disk.Status(),
 	}
 	s.Replication = n.replication(s.Stamp.AppliedIndex, s.CommitIndex)
-	s.ClockOffsetMillis, s.ClockProblem = n.clock.Status()
+	s.ClockOffsetMillis, s.ClockProblem = n.Clock.Status()
 	v := n.states.now()
 	s.Divergence = v.text()
-	voters := n.rep.Voters()
-	list, err := n.directory.Members()
+	voters := n.Replica.Voters()
+	list, err := n.Directory.Members()
 	if err != nil {
-		n.log.Warn("the member list could not be read", "error", err)
+		n.Log.Warn("the member list could not be read", "error", err)
 	}
 	for _, m := range list.Members {
 		ms := n.memberStatus(m, slices.Contains(voters, m.ID), s.CommitIndex)
-		ms.Diverged = m.ID == n.id.Node && v.self || slices.Contains(v.others, m.ID)
-		if ms.Clock = n.progress.get(m.ID).Doubt; m.ID == n.id.Node {
+		ms.Diverged = m.ID == n.Identity.Node && v.self || slices.Contains(v.others, m.ID)
+		if ms.Clock = n.progress.get(m.ID).Doubt; m.ID == n.Identity.Node {
 			ms.Clock = s.Stamp.Clock
 		}
 		s.Members = append(s.Members, ms)
-		if m.ID == n.id.Node {
+		if m.ID == n.Identity.Node {
 			s.Role = m.Role // it may have been promoted
 		}
 	}
-	if s.Reader, err = n.rep.Registry.Reader(); err != nil {
-		n.log.Warn("the reader version in force could not be read", "error", err)
+	if s.Reader, err = n.Replica.Registry.Reader(); err != nil {
+		n.Log.Warn("the reader version in force could not be read", "error", err)
 	}
 	s.Quorum = quorumOf(s.Members, time.Since(processStart))
-	for _, advice := range []string{adviseOnNamesakes(s.Members), n.members.AdviseOnCopies()} {
+	for _, advice := range []string{adviseOnNamesakes(s.Members), n.Members.AdviseOnCopies()} {
 		if advice != "" {
 			s.Quorum.Advice = strings.TrimSuffix(advice+"; "+s.Quorum.Advice, "; ")
 		}
 	}
-	if n.members.IsShutOut() {
+	if n.Members.IsShutOut() {
 		s.Quorum.Advice = member.ShutOutAdvice
 	}
-	if advice := n.removals.Advise(); advice != "" {
-		s.Quorum.Advice = strings.TrimSuffix(advice+"; "+s.Quorum.Advice, "; ")
-	}
+	n.services.CompleteStatus(&s)
 	return s
 }
 
 func (n *Node) memberStatus(m watchlist.Member, voting bool, commit uint64) MemberStatus {
-	if m.ID == n.id.Node {
-		st := n.Stamp()
+	if m.ID == n.Identity.Node {
+		st, services := n.Stamp(), n.services.ReportProgress()
 		out := MemberStatus{
 			Member: m, Voting: voting, Reachable: true, AppliedIndex: st.AppliedIndex, StateHash: st.StateHash,
-			Lag: n.lag(st.AppliedIndex, commit), ListAge: time.Duration(st.AgeMillis) * time.Millisecond, Disk: n.disk.State().String(),
-			Version: n.cfg.Version, Reader: command.Reader, Provisional: len(n.provisional.All()), Horizon: n.Horizon(),
+			Lag: n.lag(st.AppliedIndex, commit), ListAge: time.Duration(st.AgeMillis) * time.Millisecond, Disk: n.Disk.State().String(),
+			Version: n.Config.Version, Reader: command.Reader, Provisional: services.Provisional, Horizon: services.PurgeWatermark,
 			Fetched: n.transfers.Progress().Percent(),
 		}
-		if n.cfg.Calibration != nil {
-			out.Calibration = n.cfg.Calibration()
+		if n.Config.Calibration != nil {
+			out.Calibration = n.Config.Calibration()
 		}
 		return out
 	}
@@ -344,8 +370,8 @@ func listAge(p progressSeen, since time.Duration) time.Duration {
 // lag counts the entries between two indexes, not counting those at the end
 // that reach no state machine.
 func (n *Node) lag(applied, commit uint64) uint64 {
-	if commit <= n.rep.Raft.LastIndex() {
-		if last, err := n.rep.LastCommand(commit); err == nil {
+	if commit <= n.Replica.Raft.LastIndex() {
+		if last, err := n.Replica.LastCommand(commit); err == nil {
 			commit = last
 		}
 	}
@@ -361,32 +387,32 @@ func (n *Node) housekeeping(ctx context.Context) {
 	var swept, saved, renewed time.Time
 	for {
 		if !wait.Until(ctx, tick.C) {
-			n.directory.SaveCurrent()
+			n.Directory.SaveCurrent()
 			return
 		}
-		if n.leads() {
-			rctx, cancel := context.WithTimeout(ctx, n.electionWait())
-			if err := n.members.Reconcile(rctx); err != nil && !errors.Is(err, watchlist.ErrNoLeader) {
-				n.log.Warn("the raft configuration could not be brought in line", "error", err)
+		if n.Leads() {
+			rctx, cancel := context.WithTimeout(ctx, n.ElectionWait())
+			if err := n.Members.Reconcile(rctx); err != nil && !errors.Is(err, watchlist.ErrNoLeader) {
+				n.Log.Warn("the raft configuration could not be brought in line", "error", err)
 			}
 			if err := n.raiseReader(rctx); err != nil && !errors.Is(err, watchlist.ErrNoLeader) {
-				n.log.Warn("new kinds of command could not be allowed", "error", err)
+				n.Log.Warn("new kinds of command could not be allowed", "error", err)
 			}
 			cancel()
 		}
 		now := time.Now()
 		if now.Sub(swept) >= time.Second {
-			n.net.Sweep()
+			n.Net.Sweep()
 			n.transfers.Sweep()
-			n.clock.Check(ctx)
-			n.upstream.PartnerAges() // under a wrong clock, ages count on from the last call
+			n.Clock.Check(ctx)
+			n.services.Tick()
 			n.giveWay(ctx)
-			n.directory.SaveCurrent()
+			n.Directory.SaveCurrent()
 			swept = now
 		}
 		if now.Sub(saved) >= 30*time.Second {
-			n.fresh.save(n.cfg.Now())
-			_ = n.clock.Save()
+			n.fresh.save(n.Config.Now())
+			_ = n.Clock.Save()
 			saved = now
 		}
 		if now.Sub(renewed) >= time.Hour {

@@ -16,17 +16,17 @@ import (
 // opposite order of Open. It may be called more than once.
 func (n *Node) Shutdown(ctx context.Context) error {
 	n.stopOnce.Do(func() {
-		if n.rep.Raft.State() == raft.Leader && n.rep.HasOtherVoter() {
+		if n.Replica.Raft.State() == raft.Leader && n.Replica.HasOtherVoter() {
 			// One try: without a successor the others elect one anyway.
 			if err := n.handOver(ctx, "", nil); err != nil {
-				n.log.Warn("leadership could not be handed over", "error", err)
+				n.Log.Warn("leadership could not be handed over", "error", err)
 			} else {
 				n.linger(ctx)
 			}
 		}
-		n.proposals.Drain(ctx)
-		n.fresh.save(n.cfg.Now())
-		_ = n.clock.Save()
+		n.Proposer.Drain(ctx)
+		n.fresh.save(n.Config.Now())
+		_ = n.Clock.Save()
 		n.stopErr = n.close()
 	})
 	return n.stopErr
@@ -46,40 +46,35 @@ func (n *Node) close() error {
 	n.wg.Wait()
 	var errs []error
 	if n.metrics != nil {
-		n.cfg.Registerer.Unregister(n.metrics)
+		n.Config.Registerer.Unregister(n.metrics)
 	}
-	if n.blobs != nil {
-		n.blobs.Close() // its transfers end; local reads go on
+	if n.Blobs != nil {
+		n.Blobs.Close() // its transfers end; local reads go on
 	}
-	if n.rep != nil && n.rep.Raft != nil {
-		if n.proposals != nil {
+	if n.Replica != nil && n.Replica.Raft != nil {
+		if n.Proposer != nil {
 			ctx, cancel := context.WithTimeout(context.Background(), 2*n.timing.election)
-			n.proposals.Close(ctx)
+			n.Proposer.Close(ctx)
 			cancel()
 		}
-		n.rep.FSM.Close()
+		n.Replica.FSM.Close()
 		n.settle()
-		n.rep.Log.Release()
-		n.settle()                                         // raft may have waited for the disk until now
-		errs = append(errs, n.rep.Raft.Shutdown().Error()) // raft answers its callers
+		n.Replica.Log.Release()
+		n.settle()                                             // raft may have waited for the disk until now
+		errs = append(errs, n.Replica.Raft.Shutdown().Error()) // raft answers its callers
 	}
-	if n.net != nil {
-		errs = append(errs, n.net.Close()) // waits for handlers
+	if n.Net != nil {
+		errs = append(errs, n.Net.Close()) // waits for handlers
 	}
 	if n.transfers != nil {
 		n.transfers.Close()
 	}
-	if n.trails != nil {
-		errs = append(errs, n.trails.Close())
+	errs = append(errs, n.services.Close())
+	if n.Replica != nil {
+		errs = append(errs, n.Replica.Stop(), n.quarantine.Close())
 	}
-	if n.audit != nil {
-		errs = append(errs, n.audit.Close())
-	}
-	if n.rep != nil {
-		errs = append(errs, n.rep.Stop(), n.quarantine.Close())
-	}
-	if n.disk != nil {
-		n.disk.Close()
+	if n.Disk != nil {
+		n.Disk.Close()
 	}
 	if n.unlock != nil {
 		errs = append(errs, n.unlock())
@@ -94,33 +89,33 @@ func (n *Node) close() error {
 func (n *Node) settle() {
 	ctx, cancel := context.WithTimeout(context.Background(), n.timing.heartbeat)
 	defer cancel()
-	if n.proposals != nil {
-		n.proposals.AwaitAnswers(ctx)
+	if n.Proposer != nil {
+		n.Proposer.AwaitAnswers(ctx)
 	}
-	n.rep.DrainAwaits(ctx)
+	n.Replica.DrainAwaits(ctx)
 }
 
-// background runs f until life ends, which Shutdown does. If it panics it is
+// RunInBackground runs f until Shutdown. If it panics it is
 // started again after a pause: one loop must not take the node down, nor stop
 // for good.
-func (n *Node) background(life context.Context, name string, f func(context.Context)) {
+func (n *Node) RunInBackground(name string, f func(context.Context)) {
 	n.wg.Go(func() {
-		for life.Err() == nil {
-			if n.survive(life, name, f) {
+		for n.life.Err() == nil {
+			if n.survive(name, f) {
 				return
 			}
-			rpc.Pause(life, time.Second)
+			rpc.Pause(n.life, time.Second)
 		}
 	})
 }
 
 // survive reports whether f ended by itself.
-func (n *Node) survive(life context.Context, name string, f func(context.Context)) (ended bool) {
+func (n *Node) survive(name string, f func(context.Context)) (ended bool) {
 	defer func() {
 		if v := recover(); v != nil {
-			n.log.Error("background work panicked", "part", name, "stack", string(debug.Stack()))
+			n.Log.Error("background work panicked", "part", name, "stack", string(debug.Stack()))
 		}
 	}()
-	f(life)
+	f(n.life)
 	return true
 }

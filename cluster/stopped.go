@@ -4,8 +4,11 @@ import (
 	"cmp"
 	"os"
 	"path/filepath"
+	"time"
 
+	"vigie/cluster/clock"
 	"vigie/cluster/store/datadir"
+	"vigie/watchlist"
 )
 
 // Paths names the parts of a data folder.
@@ -44,3 +47,14 @@ func HasNode(dir string) bool {
 	_, err := os.Lstat(datadir.Layout(dir).IdentityFile(datadir.NodeFile))
 	return err == nil
 }
+
+// ReadClockDoubt judges this machine's clock by the trusted time noted in cfg.DataDir, as a node that starts now would. It writes nothing.
+func ReadClockDoubt(cfg Config) watchlist.ClockDoubt {
+	return clock.ReadDoubt(datadir.Layout(cfg.DataDir), clock.Machine{
+		Now: time.Now, Uptime: uptime, Boot: clock.ReadBootID(),
+		MaxDowntime: cmp.Or(cfg.MaxDowntime, defaultMaxDowntime), MaxClockJump: cmp.Or(cfg.MaxClockJump, maxIdleTime),
+	})
+}
+
+// LogSetAside reports whether the node in the data folder dir is without its raft log until it has got the state of the others.
+func LogSetAside(dir string) bool { return datadir.Layout(dir).Quarantined(datadir.Layout(dir).Raft()) }

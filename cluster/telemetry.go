@@ -224,7 +224,7 @@ func (t *telemetry) histograms() []prometheus.Histogram {
 func (n *Node) replication(applied, commit uint64) Replication {
 	r := n.tel.report(time.Now())
 	r.Lag = n.lag(applied, commit)
-	b := n.blobs.Stats()
+	b := n.Blobs.Stats()
 	r.Wanted, r.Fetched, r.FetchFailures, r.FetchedBytes = b.Wanted, b.Fetched, b.Failures, b.Bytes
 	return r
 }
@@ -235,10 +235,10 @@ func (n *Node) tellLeader(id watchlist.NodeID) {
 	switch {
 	case !news:
 	case id == "":
-		n.log.Warn("no leader is known", "event", "leader_lost", "term", n.rep.Raft.CurrentTerm())
+		n.Log.Warn("no leader is known", "event", "leader_lost", "term", n.Replica.Raft.CurrentTerm())
 	default:
 		n.moved.tell()
-		n.log.Info("a leader is known", "event", "leader", "leader", string(id), "own", id == n.id.Node, "term", n.rep.Raft.CurrentTerm(),
+		n.Log.Info("a leader is known", "event", "leader", "leader", string(id), "own", id == n.Identity.Node, "term", n.Replica.Raft.CurrentTerm(),
 			"without_ms", gap.Milliseconds())
 	}
 }

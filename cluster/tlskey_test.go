@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"os"
@@ -17,13 +17,13 @@ func TestTLSKeyOnAFullDisk(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader()
-	file := n.node.dir.IdentityFile(datadir.KeyFile)
+	file := n.node.Cluster.Dir.IdentityFile(datadir.KeyFile)
 	old, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	first := pki.SPKI(n.node.id.Certificate().Leaf)
-	if err := n.node.RotateTLSKey(); err != nil {
+	first := pki.SPKI(n.node.Cluster.Identity.Certificate().Leaf)
+	if err := n.node.Rotation.RotateTLSKey(); err != nil {
 		t.Fatal(err)
 	}
 	if err := os.Remove(file); err != nil {
@@ -33,7 +33,7 @@ func TestTLSKeyOnAFullDisk(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.eventually("the key is in use", func() bool {
-		return !n.node.Keys().Renaming && pki.SPKI(n.node.id.Certificate().Leaf) != first
+		return !n.node.Rotation.Keys().Renaming && pki.SPKI(n.node.Cluster.Identity.Certificate().Leaf) != first
 	})
 	if err := os.RemoveAll(file); err != nil {
 		t.Fatal(err)
@@ -41,12 +41,14 @@ func TestTLSKeyOnAFullDisk(t *testing.T) {
 	if err := os.WriteFile(file, old, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if err := n.node.RotateTLSKey(); err != nil {
+	if err := n.node.Rotation.RotateTLSKey(); err != nil {
 		t.Fatal(err)
 	}
-	n.node.id.Mu.Lock() // what is on the disk now is what a crash leaves
-	defer n.node.id.Mu.Unlock()
-	if _, err := datadir.LoadIdentity(n.node.dir, n.node.cfg.NodeKeyFile, n.node.cfg.ClusterKeyFile); err != nil {
+	n.node.Cluster.Identity.Mu.Lock() // what is on the disk now is what a crash leaves
+	defer n.node.Cluster.Identity.Mu.Unlock()
+	if _, err := datadir.LoadIdentity(
+		n.node.Cluster.Dir, n.node.Cluster.Config.NodeKeyFile, n.node.Cluster.Config.ClusterKeyFile,
+	); err != nil {
 		t.Errorf("the node does not start: %v", err)
 	}
 }

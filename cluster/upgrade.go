@@ -9,13 +9,13 @@ import (
 	"vigie/watchlist/command"
 )
 
-// readable refuses a command that some member may not be able to read yet: it would
+// CheckLevel refuses a command that some member may not be able to read yet: it would
 // stop that member. Below command.OldestReader that is nearly every command.
-func (n *Node) readable(env *command.Envelope) error {
+func (n *Node) CheckLevel(env *command.Envelope) error {
 	if env.MinReader <= 1 {
 		return nil
 	}
-	inForce, err := n.rep.Registry.Reader()
+	inForce, err := n.Replica.Registry.Reader()
 	if err != nil {
 		return fmt.Errorf("reading the reader version in force: %w", err)
 	}
@@ -29,7 +29,7 @@ func (n *Node) readable(env *command.Envelope) error {
 // one that is cut off. The feature level never falls, so true is cached.
 func (n *Node) hasOldestLevel() bool {
 	if !n.reachedOldest.Load() {
-		inForce, err := n.rep.Registry.Reader()
+		inForce, err := n.Replica.Registry.Reader()
 		if err != nil || inForce < command.OldestReader {
 			return false
 		}
@@ -38,38 +38,38 @@ func (n *Node) hasOldestLevel() bool {
 	return true
 }
 
-// ensureReadable is readable, by the leader's feature level and not by that of a node that lags. A sole member which was just upgraded
+// ensureReadable is CheckLevel, by the leader's feature level and not by that of a node that lags. A sole member which was just upgraded
 // raises the level at once, since it has nobody to wait for.
 func (n *Node) ensureReadable(ctx context.Context, env *command.Envelope) error {
-	if refusal := n.readable(env); !errors.Is(refusal, watchlist.ErrUpgrading) {
+	if refusal := n.CheckLevel(env); !errors.Is(refusal, watchlist.ErrUpgrading) {
 		return refusal
 	}
 	if err := n.Linearizable(ctx); err != nil {
 		return err
 	}
-	if n.leads() && len(n.directory.Others()) == 0 {
+	if n.Leads() && len(n.Directory.Others()) == 0 {
 		if err := n.raiseReader(ctx); err != nil {
 			return err
 		}
 	}
-	return n.readable(env)
+	return n.CheckLevel(env)
 }
 
 // raiseReader allows newer commands once every member says now that it can read them.
 // A member that is away holds it up until it answers or is removed. Only the leader
 // calls it.
 func (n *Node) raiseReader(ctx context.Context) error {
-	inForce, err := n.rep.Registry.Reader()
+	inForce, err := n.Replica.Registry.Reader()
 	if err != nil {
 		return fmt.Errorf("reading the reader version in force: %w", err)
 	}
-	roster, err := n.directory.Members()
+	roster, err := n.Directory.Members()
 	if err != nil {
 		return err
 	}
 	all := command.Reader
 	for _, m := range roster.Members {
-		if m.ID == n.id.Node {
+		if m.ID == n.Identity.Node {
 			continue
 		}
 		p := n.progress.get(m.ID)
@@ -81,15 +81,12 @@ func (n *Node) raiseReader(ctx context.Context) error {
 	if all <= inForce {
 		return nil
 	}
-	res, err := n.proposals.Apply(ctx, command.New(actorNode, command.ReaderPut{Version: all}), nil)
+	res, err := n.Proposer.Apply(ctx, command.New(actorNode, command.ReaderPut{Version: all}), nil)
 	if err != nil {
 		return err
 	}
 	if res.Code == command.OK {
-		n.log.Info("every node runs the new release: what it brings is allowed from now on", "event", "upgraded", "reader", all)
+		n.Log.Info("every node runs the new release: what it brings is allowed from now on", "event", "upgraded", "reader", all)
 	}
 	return nil
 }
-
-// IsHomeOutdated reports whether this is an edge post whose home is too old to be followed.
-func (n *Node) IsHomeOutdated() bool { return n.upstream.Puller().IsHomeOutdated() }

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"errors"
@@ -16,12 +16,12 @@ func TestNewerCommandsWait(t *testing.T) {
 	n := c.leader()
 	env := command.New("tester", command.EntryPut{Op: command.OpCreate, Entry: testEntry(1)})
 	env.MinReader = command.Reader + 1
-	if _, err := n.node.Propose(ctxFor(t), env); err == nil || errors.Is(err, watchlist.ErrOutcomeUnknown) {
+	if _, err := n.node.Cluster.Propose(ctxFor(t), env); err == nil || errors.Is(err, watchlist.ErrOutcomeUnknown) {
 		t.Errorf("%v", err)
 	}
 	n.mustPut(2)
-	c.eventually("this release's commands are not allowed", func() bool { return n.node.Status().Reader == command.Reader })
-	if err := n.node.readable(&env); !errors.Is(err, watchlist.ErrUpgrading) {
+	c.eventually("this release's commands are not allowed", func() bool { return n.node.Cluster.Status().Reader == command.Reader })
+	if err := n.node.Cluster.CheckLevel(&env); !errors.Is(err, watchlist.ErrUpgrading) {
 		t.Errorf("%v", err)
 	}
 }

@@ -17,8 +17,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/benchmarks"
-	"vigie/cluster"
 	"vigie/matcher/eval"
+	"vigie/node/audit/evidence"
 )
 
 var historyScale = flag.Float64("history", 1, "the share of the full history, which is 3 million audit events and 30,000 referrals")
@@ -314,7 +314,7 @@ func (h *history) verifyExports() error {
 // verifyExport fails unless a file verifies, lacks no log, and has the hit's search and verdict.
 func (h *history) verifyExport(path string) error {
 	var verified struct {
-		Dossier, Journal struct{ Logs []cluster.NodeEvidence }
+		Dossier, Journal struct{ Logs []evidence.NodeEvidence }
 		Missing          []string
 	}
 	if err := h.home.Run(h.b.Context(), &verified, "audit", "verify", path); err != nil {

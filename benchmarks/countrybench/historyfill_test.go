@@ -18,6 +18,7 @@ import (
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
 	"vigie/node/audit"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -39,7 +40,7 @@ func (h *history) loadIdentity(voter int) (watchlist.NodeID, *seal.Key) {
 	nodeKey, errNode := seal.Load(nodeFile)
 	clusterKey, errCluster := seal.Load(clusterFile)
 	must(h.b, errors.Join(errNode, errCluster))
-	identity, err := cluster.ReadIdentity(paths.Root, nodeKey, clusterKey)
+	identity, err := offline.ReadIdentity(paths.Root, nodeKey, clusterKey)
 	must(h.b, err)
 	return identity.Node, nodeKey
 }

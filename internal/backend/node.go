@@ -49,8 +49,12 @@ type ClusterAdmin interface {
 	Promote(ctx context.Context, id watchlist.NodeID) error
 	// TransferLeadership makes the voter to the leader, or any for "".
 	TransferLeadership(ctx context.Context, to watchlist.NodeID) error
-	// PrepareRemoval has a member hand over the travellers that it alone holds. After Remove, awaitErasure says what became of its copies.
-	PrepareRemoval(ctx context.Context, id watchlist.NodeID) (awaitErasure func(context.Context) watchlist.TravellerErasure, _ error)
+}
+
+// Removals saves the travellers of a member that is removed.
+type Removals interface {
+	// Prepare has a member hand over the travellers that it alone holds. After Remove, awaitErasure says what became of its copies.
+	Prepare(ctx context.Context, id watchlist.NodeID) (awaitErasure func(context.Context) watchlist.TravellerErasure, _ error)
 }
 
 // ClusterStatus is the cluster as one node sees it.

@@ -217,8 +217,8 @@ type AlertNotes interface {
 
 // Corrections stores the second line's corrections of referred travellers.
 type Corrections interface {
-	// CorrectTraveller has the errors of Referrals.Attach, and watchlist.ErrMemberAway.
-	CorrectTraveller(ctx context.Context, record *watchlist.Adjudication, c watchlist.Correction) error
+	// Correct has the errors of Referrals.Attach, and watchlist.ErrMemberAway.
+	Correct(ctx context.Context, record *watchlist.Adjudication, c watchlist.Correction) error
 }
 
 // EditionNotes reads what the next edition of a list must know beside the entries.

@@ -6,6 +6,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"vigie/cluster/store/datadir"
+	"vigie/cluster/store/seal"
 	"vigie/watchlist"
 )
 
@@ -63,4 +65,9 @@ func openFinished(dir string, key Sealer) (Earlier, error) {
 		e.LastTime = last[0].Time
 	}
 	return e, nil
+}
+
+// OpenEarlierLogs opens, for reading, the audit logs that restores have left in a data folder, the newest first.
+func OpenEarlierLogs(dir datadir.Layout, nodeKeyFile string) []Earlier {
+	return OpenEarlier(dir.AuditBefore(), func() (Sealer, error) { return seal.Load(seal.AuditBeforeFile(nodeKeyFile)) })
 }

@@ -157,7 +157,7 @@ func (cl *client) propose(m *member, env command.Envelope) (res command.Result, 
 	if r == nil {
 		return res, out, true
 	}
-	res, err := r.node.Propose(ctx, env)
+	res, err := r.node.Cluster.Propose(ctx, env)
 	switch {
 	case r.isOver(), errors.Is(err, watchlist.ErrOutcomeUnknown):
 		return res, outcome{Unknown: true}, false
@@ -178,14 +178,14 @@ func (cl *client) readOwn(id watchlist.EntryID, wrote command.Result) {
 	m := cl.c.someone(cl.rng)
 	r, ctx, cancel := cl.alive(m, cl.patience())
 	defer cancel()
-	if r == nil || r.node.WaitIndex(ctx, wrote.Index) != nil {
+	if r == nil || r.node.Cluster.WaitIndex(ctx, wrote.Index) != nil {
 		return
 	}
 	found, _ := r.shadow.get(id)
 	if found.Rev < wrote.Revision && !r.isOver() {
 		cl.c.history.violated("node %d waited for raft index %d and its index holds revision %d, written was %d", m.i, wrote.Index, found.Rev, wrote.Revision)
 	}
-	e, err := r.node.Registry().Entry(id)
+	e, err := r.node.Cluster.Registry().Entry(id)
 	if r.isOver() {
 		return
 	}
@@ -202,10 +202,10 @@ func (cl *client) read(m *member, id watchlist.EntryID) {
 		return
 	}
 	called := time.Now()
-	if err := r.node.Linearizable(ctx); err != nil {
+	if err := r.node.Cluster.Linearizable(ctx); err != nil {
 		return
 	}
-	e, err := r.node.Registry().Entry(id)
+	e, err := r.node.Cluster.Registry().Entry(id)
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) || r.isOver() {
 		return
 	}
@@ -222,9 +222,9 @@ func (cl *client) local(m *member, id watchlist.EntryID) {
 		return
 	}
 	began := time.Now()
-	stamp := r.node.Stamp()
+	stamp := r.node.Cluster.Stamp()
 	found, _ := r.shadow.get(id)
-	e, err := r.node.Registry().Entry(id)
+	e, err := r.node.Cluster.Registry().Entry(id)
 	took := time.Since(began)
 	if r.isOver() {
 		return
@@ -273,7 +273,7 @@ func (cl *client) churn(m *member) {
 		return
 	}
 	// What becomes of it shows in the state hash.
-	_, _ = r.node.Propose(ctx, command.New("churn", bodies[cl.rng.IntN(len(bodies))]))
+	_, _ = r.node.Cluster.Propose(ctx, command.New("churn", bodies[cl.rng.IntN(len(bodies))]))
 }
 
 func entryID(i int) watchlist.EntryID {

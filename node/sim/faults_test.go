@@ -16,7 +16,7 @@ func (c *simulation) target(i int) *member {
 		return c.members[i]
 	}
 	for _, m := range c.members {
-		if r := m.current(); r != nil && r.node.Status().State == "leader" {
+		if r := m.current(); r != nil && r.node.Cluster.Status().State == "leader" {
 			return m
 		}
 	}
@@ -66,7 +66,7 @@ func (c *simulation) strike(e event) {
 	case transfer:
 		if r := m.current(); r != nil {
 			ctx, cancel := context.WithTimeout(context.Background(), 10*unit(c.plan.Profile))
-			_ = r.node.TransferLeadership(ctx, "") // it may fail; nothing may break
+			_ = r.node.Cluster.Members.TransferLeadership(ctx, "") // it may fail; nothing may break
 			cancel()
 		}
 	case remove:
@@ -283,5 +283,5 @@ func (c *simulation) remove(m *member) {
 	ctx, cancel := context.WithTimeout(context.Background(), 60*unit(c.plan.Profile))
 	defer cancel()
 	m.wanted = false
-	_ = r.node.Remove(ctx, m.id)
+	_ = r.node.Cluster.Members.Remove(ctx, m.id)
 }

@@ -16,8 +16,10 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/fsm"
+	"vigie/cluster/replica/repair"
 	"vigie/cluster/seam"
 	disks "vigie/cluster/store/disk"
+	"vigie/node"
 	"vigie/watchlist"
 )
 
@@ -47,7 +49,7 @@ type member struct {
 
 // run is one life of a node, from start to stop or crash.
 type run struct {
-	node   *cluster.Node
+	node   *node.Node
 	shadow *shadow
 	port   *port
 	disk   *disk
@@ -107,7 +109,7 @@ func (m *member) open() {
 			Uptime:      func() time.Duration { return time.Since(begin) + time.Hour },
 		},
 	}
-	node, err := cluster.Open(context.Background(), cfg, []fsm.Index{r.shadow})
+	node, err := node.Open(context.Background(), cfg, node.Options{}, []fsm.Index{r.shadow})
 	if err != nil {
 		m.startFailed(r, err)
 		return
@@ -116,7 +118,7 @@ func (m *member) open() {
 		m.rotten.Store(false) // the log was empty
 	}
 	r.node = node
-	r.shadow.reg.Store(node.Registry())
+	r.shadow.reg.Store(node.Cluster.Registry())
 	m.mu.Lock()
 	m.run, m.last = r, r
 	m.mu.Unlock()
@@ -142,7 +144,7 @@ func (m *member) startFailed(r *run, err error) {
 	if r.port != nil {
 		r.port.cutOff(errReset)
 	}
-	if errors.Is(err, cluster.ErrSetAside) {
+	if errors.Is(err, repair.ErrSetAside) {
 		m.setAside(err)
 		return
 	}
@@ -168,9 +170,9 @@ func (d *disk) left() *disk {
 }
 
 // checkRollback: what a node has applied stays applied.
-func (m *member) checkRollback(n *cluster.Node) {
+func (m *member) checkRollback(n *node.Node) {
 	// A snapshot that is restored at a start shows before Open returns.
-	if now := n.Stamp().AppliedIndex; now < m.c.reached(m.i) {
+	if now := n.Cluster.Stamp().AppliedIndex; now < m.c.reached(m.i) {
 		m.c.history.violated("node %d starts at raft index %d, it was at %d", m.i, now, m.c.reached(m.i))
 	}
 }
@@ -197,7 +199,7 @@ func (m *member) crash(power bool) {
 	cancel()
 	m.c.wg.Go(func() {
 		// What it says of its dead disk and network does not matter.
-		_ = r.node.Shutdown(ctx)
+		_ = r.node.Cluster.Shutdown(ctx)
 		close(r.gone)
 	})
 	<-r.gone
@@ -216,7 +218,7 @@ func (m *member) stop() {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 20*unit(m.c.plan.Profile))
 	defer cancel()
-	err := r.node.Shutdown(ctx)
+	err := r.node.Cluster.Shutdown(ctx)
 	r.end()
 	defer close(r.gone) // once the disk for the next run is known
 	if image := r.disk.left(); image != nil {

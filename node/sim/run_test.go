@@ -257,16 +257,16 @@ func (c *simulation) settled() string {
 			return fmt.Sprintf("node %d is down", m.i)
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), 40*unit(c.plan.Profile))
-		err := r.node.Linearizable(ctx)
+		err := r.node.Cluster.Linearizable(ctx)
 		cancel()
 		if err != nil {
 			return fmt.Sprintf("node %d: %v", m.i, err)
 		}
-		index = max(index, r.node.Stamp().AppliedIndex)
+		index = max(index, r.node.Cluster.Stamp().AppliedIndex)
 	}
 	for _, m := range c.members {
-		if r := m.current(); r != nil && m.wanted && !m.removed && r.node.Stamp().AppliedIndex != index {
-			return fmt.Sprintf("node %d is at %d, another at %d", m.i, r.node.Stamp().AppliedIndex, index)
+		if r := m.current(); r != nil && m.wanted && !m.removed && r.node.Cluster.Stamp().AppliedIndex != index {
+			return fmt.Sprintf("node %d is at %d, another at %d", m.i, r.node.Cluster.Stamp().AppliedIndex, index)
 		}
 	}
 	return ""
@@ -280,13 +280,13 @@ func (c *simulation) verify() {
 		if r == nil || !m.wanted || m.removed {
 			continue
 		}
-		stamp := r.node.Stamp()
+		stamp := r.node.Cluster.Stamp()
 		h.moved(m.i, stamp.AppliedIndex, stamp.StateHash)
-		if err := r.node.Registry().Verify(context.Background()); err != nil {
+		if err := r.node.Cluster.Registry().Verify(context.Background()); err != nil {
 			h.violated("node %d: the registry does not verify: %v", m.i, err)
 		}
 		h.lost(m.i, func(id watchlist.EntryID) value {
-			e, err := r.node.Registry().Entry(id)
+			e, err := r.node.Cluster.Registry().Entry(id)
 			if err != nil {
 				return value{}
 			}
@@ -296,7 +296,7 @@ func (c *simulation) verify() {
 			s.verify(m.i, r)
 		}
 		stored := 0
-		for e, err := range r.node.Registry().Each() {
+		for e, err := range r.node.Cluster.Registry().Each() {
 			if err != nil {
 				h.violated("node %d: reading the registry: %v", m.i, err)
 				break
@@ -311,7 +311,7 @@ func (c *simulation) verify() {
 		}
 		for i := range c.plan.Entries {
 			id := entryID(i)
-			e, err := r.node.Registry().Entry(id)
+			e, err := r.node.Cluster.Registry().Entry(id)
 			if err != nil {
 				e = nil
 			}

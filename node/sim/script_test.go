@@ -89,7 +89,7 @@ func checkFacts(v *registry.View, facts []fact) (err error) {
 
 // view reads one state of a node.
 func (r *run) view(read func(*registry.View) error) error {
-	v, err := r.node.Registry().View()
+	v, err := r.node.Cluster.Registry().View()
 	if err != nil {
 		return err
 	}
@@ -230,7 +230,7 @@ func (s *script) view(read func(*registry.View) error) error {
 	for ; s.ctx.Err() == nil; time.Sleep(unit(s.c.plan.Profile)) {
 		m := s.c.someone(s.route)
 		r, ctx, cancel := s.alive(m, 2*unit(s.c.plan.Profile))
-		isCurrent := r != nil && r.node.WaitIndex(ctx, s.index) == nil
+		isCurrent := r != nil && r.node.Cluster.WaitIndex(ctx, s.index) == nil
 		cancel()
 		if !isCurrent {
 			continue

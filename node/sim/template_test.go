@@ -15,6 +15,8 @@ import (
 	"github.com/hashicorp/raft-wal/segment"
 
 	"vigie/cluster"
+	"vigie/node"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -92,15 +94,15 @@ func makeCluster(dir string, voters int, spares []watchlist.NodeRole) (out []sou
 	defer cancel()
 	at := func(i int) string { return filepath.Join(dir, fmt.Sprint(i)) }
 	user := command.UserPut{User: watchlist.User{ID: simUser, Login: "sim", Role: watchlist.RoleOfficer, PasswordHash: "$argon2id$x"}, Create: true}
-	first, err := cluster.Init(ctx, cluster.InitConfig{DataDir: at(0), Origin: origin, Commands: []command.Envelope{command.New("init", user)}})
+	first, err := offline.Init(ctx, offline.InitConfig{DataDir: at(0), Origin: origin, Commands: []command.Envelope{command.New("init", user)}})
 	if err != nil {
 		return nil, err
 	}
 	out = append(out, source{ID: first.Node, Dir: at(0)})
-	var nodes []*cluster.Node
+	var nodes []*node.Node
 	defer func() {
 		for i := len(nodes) - 1; i >= 0; i-- {
-			err = errors.Join(err, nodes[i].Shutdown(ctx))
+			err = errors.Join(err, nodes[i].Cluster.Shutdown(ctx))
 		}
 	}()
 	start := func(i int) error {
@@ -108,7 +110,7 @@ func makeCluster(dir string, voters int, spares []watchlist.NodeRole) (out []sou
 		if err != nil {
 			return err
 		}
-		n, err := cluster.Open(ctx, cluster.Config{DataDir: at(i), Listener: ln, DiskLimits: roomy(), Profile: cluster.ProfileRegional /* patient: real time, busy machines */}, nil)
+		n, err := node.Open(ctx, cluster.Config{DataDir: at(i), Listener: ln, DiskLimits: roomy(), Profile: cluster.ProfileRegional /* patient: real time, busy machines */}, node.Options{}, nil)
 		if err == nil {
 			nodes = append(nodes, n)
 		}
@@ -122,9 +124,9 @@ func makeCluster(dir string, voters int, spares []watchlist.NodeRole) (out []sou
 		if i >= voters {
 			role = spares[i-voters]
 		}
-		token, err := nodes[0].NewToken(ctx, role, 0)
+		token, err := nodes[0].Cluster.Members.NewToken(ctx, role, 0)
 		for errors.Is(err, watchlist.ErrNoLeader) || errors.Is(err, watchlist.ErrOutcomeUnknown) {
-			token, err = nodes[0].NewToken(ctx, role, 0)
+			token, err = nodes[0].Cluster.Members.NewToken(ctx, role, 0)
 		}
 		if err != nil {
 			return nil, err
@@ -157,10 +159,10 @@ func nodeID(dir string) (watchlist.NodeID, error) {
 	return rec.Node, json.Unmarshal(b, &rec)
 }
 
-func awaitVoters(ctx context.Context, n *cluster.Node, want int) error {
+func awaitVoters(ctx context.Context, n *node.Node, want int) error {
 	for {
 		voting := 0
-		for _, m := range n.Status().Members {
+		for _, m := range n.Cluster.Status().Members {
 			if m.Voting {
 				voting++
 			}

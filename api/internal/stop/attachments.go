@@ -198,7 +198,7 @@ func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTraveller
 	if err := h.voidIfAnotherIdentity(ctx, record, &correction); err != nil {
 		return nil, explainAttachmentError(err)
 	}
-	if err := h.Corrections.CorrectTraveller(ctx, &record, correction); err != nil || !correction.MarksError() {
+	if err := h.Corrections.Correct(ctx, &record, correction); err != nil || !correction.MarksError() {
 		return gen.CorrectTraveller204Response{}, explainAttachmentError(err)
 	}
 	return gen.CorrectTraveller204Response{}, h.followSetAside(ctx, record.ID)

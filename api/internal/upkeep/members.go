@@ -129,7 +129,7 @@ func (h *Handler) RemoveMember(ctx context.Context, req gen.RemoveMemberRequestO
 	if request.CallOf(ctx).IsPreview {
 		return gen.RemoveMember204Response{}, h.ClusterAdmin.Remove(ctx, watchlist.NodeID(req.Member))
 	}
-	awaitErasure, err := h.ClusterAdmin.PrepareRemoval(ctx, watchlist.NodeID(req.Member))
+	awaitErasure, err := h.Removals.Prepare(ctx, watchlist.NodeID(req.Member))
 	if err != nil {
 		return nil, err
 	}

@@ -24,6 +24,7 @@ type Handler struct {
 	Offices      *offices.Directory
 	Cluster      backend.ClusterInfo
 	ClusterAdmin backend.ClusterAdmin
+	Removals     backend.Removals
 	Rotation     backend.Rotation
 	Calibrations backend.Calibrations
 	StoredPhotos backend.StoredPhotos

@@ -9,6 +9,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 )
 
@@ -17,7 +18,7 @@ import (
 func TestInterruptedBuild(t *testing.T) {
 	dir := datadir.Layout(t.TempDir())
 	again := func() error {
-		_, err := cluster.Init(t.Context(), cluster.InitConfig{DataDir: string(dir), Origin: watchlist.Origin{Country: "SEN", Authority: "DPAF"}})
+		_, err := offline.Init(t.Context(), offline.InitConfig{DataDir: string(dir), Origin: watchlist.Origin{Country: "SEN", Authority: "DPAF"}})
 		return err
 	}
 	if err := again(); err != nil {
@@ -47,7 +48,7 @@ func TestInterruptedBuild(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(cut, datadir.MovingFile), note, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if err := again(); !errors.Is(err, cluster.ErrNotEmpty) {
+	if err := again(); !errors.Is(err, datadir.ErrNotEmpty) {
 		t.Fatalf("cut short behind the last step: %v, want ErrNotEmpty", err)
 	}
 	if err := os.Mkdir(cut, 0o700); err != nil {
@@ -71,14 +72,14 @@ func TestInterruptedBuild(t *testing.T) {
 // TestVacant: a disk of its own, and what an attempt before has left, are as good as an empty folder.
 func TestVacant(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
-	if err := cluster.Vacant(dir); err != nil {
+	if err := datadir.Vacant(dir); err != nil {
 		t.Error(err)
 	}
 	for _, name := range []string{"lock", "lost+found", datadir.BuildPrefix + "1", "raft"} {
 		if err := os.MkdirAll(filepath.Join(dir, name), 0o700); err != nil {
 			t.Fatal(err)
 		}
-		if err := cluster.Vacant(dir); errors.Is(err, cluster.ErrNotEmpty) != (name == "raft") || err != nil && name != "raft" {
+		if err := datadir.Vacant(dir); errors.Is(err, datadir.ErrNotEmpty) != (name == "raft") || err != nil && name != "raft" {
 			t.Errorf("with %s: %v", name, err)
 		}
 	}

@@ -10,14 +10,16 @@ import (
 
 	"github.com/google/uuid"
 
-	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/blob"
 	"vigie/index/name"
 	"vigie/internal/backend"
+	"vigie/node"
 	"vigie/node/audit"
+	"vigie/node/feed/feedpull"
 	"vigie/node/feed/feedserve"
 	"vigie/node/feed/fleet"
+	"vigie/node/feed/upstream"
 	"vigie/node/list/provisional"
 	"vigie/node/stop/webhook"
 	"vigie/watchlist"
@@ -27,16 +29,16 @@ import (
 )
 
 // eraseAdapter implements backend.Eraser.
-type eraseAdapter struct{ node *cluster.Node }
+type eraseAdapter struct{ node *node.Node }
 
 // EraseEnded implements backend.Eraser.
 func (e eraseAdapter) EraseEnded(ctx context.Context, actor, reason string) (int, error) {
-	return e.node.EraseEnded(ctx, actor, reason, true)
+	return e.node.Retention.EraseEnded(ctx, actor, reason, true)
 }
 
 // Erasures implements backend.Eraser.
 func (e eraseAdapter) Erasures(after string, limit int) ([]watchlist.Erasure, string, error) {
-	return e.node.Registry().Erasures(after, limit)
+	return e.node.Cluster.Registry().Erasures(after, limit)
 }
 
 // familyAdapter implements backend.NameFamilies from the registry and the name index.
@@ -71,11 +73,11 @@ func (a provisionalAdapter) KeepPhoto(_ context.Context, photo []byte) (watchlis
 }
 
 // statisticsAdapter implements backend.Statistician and backend.ActivityCounter.
-type statisticsAdapter struct{ node *cluster.Node }
+type statisticsAdapter struct{ node *node.Node }
 
 // Searches implements backend.Statistician.
 func (a statisticsAdapter) Searches(ctx context.Context) ([]watchlist.Tally, []backend.CountedNode, error) {
-	sums, list, err := a.node.Searches(ctx)
+	sums, list, err := a.node.Evidence.Searches(ctx)
 	out := make([]backend.CountedNode, len(list))
 	for i, c := range list {
 		out[i] = backend.CountedNode{ID: c.Node, Complete: c.Now, Until: c.Until, Post: c.Post}
@@ -85,7 +87,7 @@ func (a statisticsAdapter) Searches(ctx context.Context) ([]watchlist.Tally, []b
 
 // CountActivity implements backend.ActivityCounter.
 func (a statisticsAdapter) CountActivity(ctx context.Context, since int64) ([]backend.NodeActivity, error) {
-	nodes, err := a.node.CountActivity(ctx, since)
+	nodes, err := a.node.Evidence.CountActivity(ctx, since)
 	out := make([]backend.NodeActivity, len(nodes))
 	for i, n := range nodes {
 		out[i] = backend.NodeActivity{Node: n.Node, Missing: n.Missing}
@@ -112,12 +114,12 @@ func (webhookAdapter) TestWebhook(ctx context.Context, w *watchlist.Webhook) (st
 }
 
 // rotationAdapter implements backend.Rotation.
-type rotationAdapter struct{ node *cluster.Node }
+type rotationAdapter struct{ node *node.Node }
 
 // Keys implements backend.Rotation.
 func (a rotationAdapter) Keys() (backend.KeyStatus, error) {
-	st := a.node.Keys()
-	ca, err := a.node.Authority()
+	st := a.node.Rotation.Keys()
+	ca, err := a.node.Rotation.Authority()
 	return backend.KeyStatus{
 		Resealing: st.Resealing, Done: st.Done, Problem: st.Problem, Retiring: st.Retiring, WaitsFor: st.WaitsFor,
 		Renaming: st.Renaming, Unaware: st.Unaware,
@@ -129,27 +131,27 @@ func (a rotationAdapter) Keys() (backend.KeyStatus, error) {
 func (a rotationAdapter) Rotate(ctx context.Context, what backend.KeyChange) error {
 	switch {
 	case what.Key == "node":
-		return a.node.RotateNodeKey()
+		return a.node.Rotation.RotateNodeKey()
 	case what.Key == "tls":
-		return a.node.RotateTLSKey()
+		return a.node.Rotation.RotateTLSKey()
 	case what.Key == "cluster":
-		return a.node.RotateClusterKey(ctx)
+		return a.node.Rotation.RotateClusterKey(ctx)
 	case what.Finish:
-		return a.node.DropAuthority(ctx)
+		return a.node.Rotation.DropAuthority(ctx)
 	}
-	return a.node.RotateAuthority(ctx, what.Absent)
+	return a.node.Rotation.RotateAuthority(ctx, what.Absent)
 }
 
 // courierAdapter implements backend.PartnerFeeds. A courier's file holds the partner's list and the partner's
 // acknowledgement of this country's list.
 type courierAdapter struct {
-	*cluster.Node
+	*upstream.Service
 	server *feedserve.Server
 }
 
 // ImportFeed implements backend.PartnerFeeds.
 func (a courierAdapter) ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error {
-	if err := a.Node.ImportFeed(ctx, origin, actor, file); err != nil {
+	if err := a.Service.ImportFeed(ctx, origin, actor, file); err != nil {
 		return err
 	}
 	err := a.server.Courier(ctx, origin, file)
@@ -163,17 +165,17 @@ func (a courierAdapter) ImportFeed(ctx context.Context, origin watchlist.Country
 // photoAdapter implements backend.Blobs, including the photos of partner countries' entries.
 type photoAdapter struct {
 	*blob.Store
-	node *cluster.Node
+	node *node.Node
 }
 
 // Photo implements backend.Blobs.
 func (a photoAdapter) Photo(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) ([]byte, error) {
-	return a.node.Photo(ctx, e, id)
+	return a.node.Upstream.PhotoOrCopy(ctx, e, id)
 }
 
 // ReadSmallCopy returns an edge post's small copy of a photo, or nil.
 func (a photoAdapter) ReadSmallCopy(e watchlist.EntryID, id watchlist.BlobID) []byte {
-	return a.node.PhotoCopies().Read(e, id)
+	return a.node.Upstream.PhotoCopies.Read(e, id)
 }
 
 // auditAdapter implements backend.AuditReader. last returns this log's latest checkpoint as the cluster has replicated it,
@@ -183,8 +185,8 @@ type auditAdapter struct {
 	last func() (watchlist.AuditCheckpoint, error)
 }
 
-func newAuditAdapter(n *cluster.Node) auditAdapter {
-	return auditAdapter{n.Audit(), func() (watchlist.AuditCheckpoint, error) { return n.Registry().LastCheckpoint(n.ID()) }}
+func newAuditAdapter(n *node.Node) auditAdapter {
+	return auditAdapter{n.Audit, func() (watchlist.AuditCheckpoint, error) { return n.Cluster.Registry().LastCheckpoint(n.Cluster.ID()) }}
 }
 
 // Verify implements backend.AuditReader. It also compares the log with its replicated checkpoint, because a log with an
@@ -227,7 +229,7 @@ func (a auditAdapter) Verify() (backend.AuditProof, error) {
 type edgeAdapter struct {
 	reg    *registry.Store
 	server *feedserve.Server
-	*cluster.Node
+	*feedpull.Puller
 	*fleet.Surveyor
 }
 

@@ -54,8 +54,8 @@ type alertCounter struct {
 
 func (s *server) newAlertCounter() *alertCounter {
 	return &alertCounter{
-		list: s.node.Registry(), forecasts: s.galleries.First, country: watchlist.Country(s.conf.Origin.Country),
-		position: func() uint64 { return s.node.Stamp().AppliedIndex }, now: s.policy.now, log: s.log, turn: make(chan struct{}, 1),
+		list: s.node.Cluster.Registry(), forecasts: s.galleries.First, country: watchlist.Country(s.conf.Origin.Country),
+		position: func() uint64 { return s.node.Cluster.Stamp().AppliedIndex }, now: s.policy.now, log: s.log, turn: make(chan struct{}, 1),
 	}
 }
 

@@ -48,7 +48,7 @@ func (s *server) openAPI(ctx context.Context) error {
 		SignIn:        signIn,
 		LogoutsFile:   filepath.Join(cluster.PathsOf(s.conf.Node.DataDir).Identity, "logouts.json"),
 		Passwords:     auth.PasswordCost(),
-		Post:          postName(s.conf.Node.Post, s.node.Home()),
+		Post:          postName(s.conf.Node.Post, s.node.Cluster.Replica.FSM.Home()),
 		Purpose:       watchlist.Purpose(s.conf.Node.Purpose),
 		Reason:        s.conf.Node.Reason,
 		TargetFPIR:    s.conf.Match.TargetFPIR,
@@ -56,8 +56,8 @@ func (s *server) openAPI(ctx context.Context) error {
 		PhotoWorkers:  s.conf.Faces.Workers,
 		PhotoQueue:    s.conf.Faces.MaxQueue,
 		StopGrace:     s.conf.Node.StopGrace.Std(),
-		Now:           s.node.Now,
-		ReceiptKeys:   func() ([][]byte, error) { return s.node.DeriveKeys("vigie/receipt/1") },
+		Now:           s.node.Cluster.Now,
+		ReceiptKeys:   func() ([][]byte, error) { return s.node.Rotation.DeriveKeys("vigie/receipt/1") },
 		Spent:         s.detector.Spent,
 		FacesSpent:    s.detector.FacesSpent,
 		Logger:        s.log,
@@ -67,7 +67,7 @@ func (s *server) openAPI(ctx context.Context) error {
 		ConnState:      feedserve.NoteIdle,
 		MetricsNeedKey: s.conf.API.MetricsNeedKey,
 		IsAccessInDoubt: func() bool {
-			restoration, err := s.node.Registry().Restoration()
+			restoration, err := s.node.Cluster.Registry().Restoration()
 			return err != nil || restoration.StopsBrowsing
 		},
 	})
@@ -93,10 +93,10 @@ func (s *server) DescribeMissingAddress() watchlist.Advice {
 
 // apiDeps connects the API to the node, the indexes and the adapters, and registers the adapters' metrics.
 func (s *server) apiDeps() api.Deps {
-	node, reg := s.node, s.node.Registry()
+	node, reg := s.node, s.node.Cluster.Registry()
 	calibrations := search.Reports{Galleries: s.galleries, TargetFPIR: s.policy.targetFPIR}
 	partners := partnerAdapter{reg, s.partners}
-	partners.registerMetrics(s.metrics, node.Now)
+	partners.registerMetrics(s.metrics, node.Cluster.Now)
 	deadlines := s.newDeadlines()
 	deadlines.registerMetrics(s.metrics)
 	alerts := s.newAlertCounter()
@@ -104,17 +104,18 @@ func (s *server) apiDeps() api.Deps {
 	calendar := calendarAdapter{node, s.log, readBundleEnd(s.conf.SignIn.Provider.CAFile), s.ownCert}
 	calendar.registerMetrics(s.metrics)
 	evidence := evidenceAdapter{node, calibrations, s.names.index.Table}
-	ordered := postAdapter{reg, node.Home}
+	ordered := postAdapter{reg, node.Cluster.Replica.FSM.Home}
 	return api.Deps{
-		Writer:       node,
-		Drafter:      node,
-		Consistency:  node,
-		ClusterAdmin: node,
-		Services:     node,
-		Holders:      node,
-		Referrals:    node,
-		Corrections:  node,
-		Local:        node.LocalRecords(),
+		Writer:       node.Cluster,
+		Drafter:      node.Cluster,
+		Consistency:  node.Cluster,
+		ClusterAdmin: node.Cluster.Members,
+		Removals:     node.Removals,
+		Services:     node.Cluster.Replica.FSM,
+		Holders:      node.Cluster.Replica.FSM,
+		Referrals:    node.Referrals,
+		Corrections:  node.Referrals,
+		Local:        node.Records,
 
 		Entries:       reg,
 		Warrants:      &s.listing,
@@ -152,8 +153,8 @@ func (s *server) apiDeps() api.Deps {
 		Handovers:   handoverAdapter{evidence, s.faces},
 		Statistics:  statisticsAdapter{node},
 		Activity:    statisticsAdapter{node},
-		Blobs:       photoAdapter{node.Blobs(), node},
-		Provisional: provisionalAdapter{node.Provisional(), node.Blobs()},
+		Blobs:       photoAdapter{node.Cluster.Blobs, node},
+		Provisional: provisionalAdapter{node.Provisional, node.Cluster.Blobs},
 		Eraser:      eraseAdapter{node},
 		Thefts:      s.thefts,
 		Calendar:    calendar,
@@ -165,8 +166,8 @@ func (s *server) apiDeps() api.Deps {
 		PartnerKeys: partners,
 		Losses:      partners,
 		Disclosures: partners,
-		Feeds:       courierAdapter{node, s.partners},
-		EdgePosts:   edgeAdapter{reg, s.partners, node, s.newSurveyor()},
+		Feeds:       courierAdapter{node.Upstream, s.partners},
+		EdgePosts:   edgeAdapter{reg, s.partners, node.Upstream.Puller(), s.newSurveyor()},
 	}
 }
 

@@ -7,14 +7,15 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/cluster"
+	"vigie/cluster/clock"
 	"vigie/internal/backend"
+	"vigie/node"
 	"vigie/watchlist"
 )
 
 // calendarAdapter implements backend.Calendar.
 type calendarAdapter struct {
-	node *cluster.Node
+	node *node.Node
 	log  *slog.Logger
 	// providerEnd is when the configured authority of the identity provider ends, or zero.
 	providerEnd time.Time
@@ -26,25 +27,26 @@ func (a calendarAdapter) ConfirmDate(day watchlist.PartialDate) error {
 	if err := a.CheckDate(day); err != nil {
 		return err
 	}
-	return convertClockError(a.node.ConfirmClock(day))
+	return convertClockError(a.node.Cluster.Clock.ConfirmClock(day))
 }
 
 // CheckDate implements backend.Calendar. A doubt that lasts although a witness is heard is not ended even for a moment, since one
 // write in that moment would make the cluster's time leap.
 func (a calendarAdapter) CheckDate(day watchlist.PartialDate) error {
-	st := a.node.Status()
-	hearsWitness := st.ClockOffsetMillis != 0 || a.node.Home() != nil && a.node.Linked()
+	st := a.node.Cluster.Status()
+	hearsWitness := st.ClockOffsetMillis != 0 || a.node.Cluster.Replica.FSM.Home() != nil && a.node.Upstream.Puller().Linked()
 	if doubt := st.Stamp.Clock; doubt.Machine > doubt.Trusted && hearsWitness {
 		return backend.ErrDateContradicted
 	}
-	return convertClockError(a.node.CheckDay(day))
+	_, err := a.node.Cluster.Clock.MatchDay(day)
+	return convertClockError(err)
 }
 
 func convertClockError(err error) error {
 	switch {
-	case errors.Is(err, cluster.ErrOtherDate):
+	case errors.Is(err, clock.ErrOtherDate):
 		return backend.ErrOtherDate
-	case errors.Is(err, cluster.ErrClockJump):
+	case errors.Is(err, clock.ErrClockJump):
 		return backend.ErrClockJump
 	}
 	return err
@@ -52,7 +54,7 @@ func convertClockError(err error) error {
 
 // CountEnding implements backend.Calendar.
 func (a calendarAdapter) CountEnding(doubt watchlist.ClockDoubt) (n int, _ error) {
-	for e, err := range a.node.Registry().EachOutline() {
+	for e, err := range a.node.Cluster.Registry().EachOutline() {
 		if err != nil {
 			return 0, err
 		}
@@ -65,7 +67,10 @@ func (a calendarAdapter) CountEnding(doubt watchlist.ClockDoubt) (n int, _ error
 
 func (a calendarAdapter) registerMetrics(reg prometheus.Registerer) {
 	reg.MustRegister(collector(func(m sampler) {
-		m.flag("vigie_clock_in_doubt", "1 while this node's clock disagrees with the time that it goes by.", !a.node.ClockDoubt().IsZero())
+		m.flag(
+			"vigie_clock_in_doubt", "1 while this node's clock disagrees with the time that it goes by.",
+			!a.node.Cluster.Clock.ClockDoubt().IsZero(),
+		)
 		counts := map[string]float64{}
 		for _, e := range a.ListExpiries() {
 			counts[e.Kind]++

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster"
+	"vigie/node"
 	"vigie/watchlist"
 )
 
@@ -29,19 +29,19 @@ type certSource struct {
 	issuedAt time.Time
 }
 
-func newCertSource(node *cluster.Node, hosts []string) *certSource {
+func newCertSource(n *node.Node, hosts []string) *certSource {
 	var issuedIn watchlist.ClockDoubt
 	issue := func() (tls.Certificate, error) {
-		issuedIn = node.ClockDoubt()
-		cert, _, err := node.APICertificate(hosts)
+		issuedIn = n.Cluster.Clock.ClockDoubt()
+		cert, _, err := n.Cluster.APICertificate(hosts)
 		return cert, err
 	}
 	valid := func(cert *x509.Certificate) bool {
 		// A certificate covers both times of a doubt, so it is outdated once the machine's clock has been set to another day.
-		doubt := node.ClockDoubt()
-		return node.Vouches(cert) && (time.Duration(doubt.Machine-issuedIn.Machine)*time.Millisecond).Abs() < certRefreshInterval
+		doubt := n.Cluster.Clock.ClockDoubt()
+		return n.Rotation.Vouches(cert) && (time.Duration(doubt.Machine-issuedIn.Machine)*time.Millisecond).Abs() < certRefreshInterval
 	}
-	return &certSource{now: node.Now, issue: issue, valid: valid}
+	return &certSource{now: n.Cluster.Now, issue: issue, valid: valid}
 }
 
 // get implements tls.Config.GetCertificate. If issuing fails, the old certificate stays in use.

@@ -8,8 +8,9 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster"
 	"vigie/internal/backend"
+	"vigie/node"
+	"vigie/node/audit/evidence"
 	"vigie/node/search"
 	"vigie/node/stop/dossier"
 	"vigie/watchlist"
@@ -20,7 +21,7 @@ import (
 
 // evidenceAdapter implements backend.Evidence: it assembles the signed files for a court.
 type evidenceAdapter struct {
-	node         *cluster.Node
+	node         *node.Node
 	calibrations search.Reports
 	// spellings returns the table of spelling families in force.
 	spellings func() *names.Table
@@ -28,14 +29,14 @@ type evidenceAdapter struct {
 
 // Dossier implements backend.Evidence.
 func (a evidenceAdapter) Dossier(ctx context.Context, q backend.Disclosure) ([]byte, error) {
-	reg, e := a.node.Registry(), &q.Record.Encounter
+	reg, e := a.node.Cluster.Registry(), &q.Record.Encounter
 	setup, err := reg.Cluster()
 	if err != nil {
 		return nil, err
 	}
 	h := &dossier.Hit{Disclosed: a.newDisclosed(setup, q.By, q.Recipient, q.Reason), Record: q.Record}
 	from := min(e.At, q.Record.OpenedAt) // The searching node's clock may have been ahead.
-	asked := cluster.EvidenceQuery{Query: e.Query, Record: q.Record.ID, Entry: e.Entry, From: from}
+	asked := evidence.EvidenceQuery{Query: e.Query, Record: q.Record.ID, Entry: e.Entry, From: from}
 	asked.Post, _ = watchlist.SplitAccount(e.By)
 	for _, other := range q.View.Records[1:] {
 		asked.Siblings += " " + string(other.ID)
@@ -44,7 +45,7 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q backend.Disclosure) ([]b
 	if h.Overview, err = a.completeView(ctx, q.View, nil); err != nil {
 		return nil, err
 	}
-	if h.Logs, err = a.node.Evidence(ctx, asked); err != nil {
+	if h.Logs, err = a.node.Evidence.Evidence(ctx, asked); err != nil {
 		return nil, err
 	}
 	files := map[string][]byte{}
@@ -79,13 +80,13 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q backend.Disclosure) ([]b
 	}
 	if at := &h.Record.Encounter; h.Nodes[at.Node] == "" { // An edge post, or a node that was removed since.
 		h.Nodes[at.Node] = cmp.Or(asked.Post, at.Post, string(at.Node))
-		isItsLog := func(l cluster.NodeEvidence) bool { return l.Node == at.Node || (l.Post != "" && l.Post == asked.Post) }
+		isItsLog := func(l evidence.NodeEvidence) bool { return l.Node == at.Node || (l.Post != "" && l.Post == asked.Post) }
 		if h.LacksSearch && !slices.ContainsFunc(h.Logs, isItsLog) {
-			h.Logs = append(h.Logs, cluster.NodeEvidence{Node: at.Node, Missing: true})
+			h.Logs = append(h.Logs, evidence.NodeEvidence{Node: at.Node, Missing: true})
 		}
 	}
-	h.Witnesses = a.node.Witnesses(ctx, h.Checkpoints())
-	return dossier.Pack(h, files, setup.CACert, a.node)
+	h.Witnesses = a.node.Evidence.Witnesses(ctx, h.Checkpoints())
+	return dossier.Pack(h, files, setup.CACert, a.node.Evidence)
 }
 
 // fetchTraveller returns the attachment of a hit or an arrest. That of any other record is on no paper.
@@ -95,7 +96,7 @@ func (a evidenceAdapter) fetchTraveller(
 	if record.Status != watchlist.VerdictConfirmed && !record.HadCustody() {
 		return nil, dossier.TravellerWithheld, nil
 	}
-	return a.node.Attachment(ctx, record)
+	return a.node.Referrals.Attachment(ctx, record)
 }
 
 // describeStop fetches the traveller of a hit, and sets them beside the entry.
@@ -110,7 +111,7 @@ func (a evidenceAdapter) describeStop(ctx context.Context, record *watchlist.Adj
 // newDisclosed returns the header that all files for a court share.
 func (a evidenceAdapter) newDisclosed(setup command.ClusterSetup, by, recipient, reason string) dossier.Disclosed {
 	return dossier.Disclosed{
-		Cluster: setup.ClusterID, Origin: setup.Origin, MadeAt: a.node.Now().UTC().Truncate(time.Millisecond),
+		Cluster: setup.ClusterID, Origin: setup.Origin, MadeAt: a.node.Cluster.Now().UTC().Truncate(time.Millisecond),
 		MadeBy: by, Recipient: recipient, Reason: reason,
 		Accounts: map[string]string{}, Nodes: map[watchlist.NodeID]string{},
 	}
@@ -121,7 +122,7 @@ func (a evidenceAdapter) addNames(out *dossier.Disclosed, people []string) error
 	for _, id := range people {
 		out.Accounts[id] = a.accountName(id)
 	}
-	members, err := a.node.Registry().Members()
+	members, err := a.node.Cluster.Registry().Members()
 	for _, m := range members {
 		out.Nodes[m.ID] = m.Name
 	}
@@ -139,7 +140,7 @@ func (a evidenceAdapter) addNames(out *dossier.Disclosed, people []string) error
 
 // Journal implements backend.Evidence.
 func (a evidenceAdapter) Journal(ctx context.Context, q backend.JournalDisclosure) ([]byte, error) {
-	setup, err := a.node.Registry().Cluster()
+	setup, err := a.node.Cluster.Registry().Cluster()
 	if err != nil {
 		return nil, err
 	}
@@ -147,19 +148,19 @@ func (a evidenceAdapter) Journal(ctx context.Context, q backend.JournalDisclosur
 	if err != nil {
 		return nil, err
 	}
-	j.Witnesses = a.node.Witnesses(ctx, j.Checkpoints())
-	return dossier.PackJournal(j, setup.CACert, a.node)
+	j.Witnesses = a.node.Evidence.Witnesses(ctx, j.Checkpoints())
+	return dossier.PackJournal(j, setup.CACert, a.node.Evidence)
 }
 
 // gatherJournal asks every node for its events, and names their accounts and nodes.
 func (a evidenceAdapter) gatherJournal(
 	ctx context.Context, setup command.ClusterSetup, q backend.JournalDisclosure,
 ) (*dossier.Journal, error) {
-	j := &dossier.Journal{Disclosed: a.newDisclosed(setup, q.By, q.Recipient, q.Reason), Asked: cluster.JournalQuery{
+	j := &dossier.Journal{Disclosed: a.newDisclosed(setup, q.By, q.Recipient, q.Reason), Asked: evidence.JournalQuery{
 		From: q.From.UnixMilli(), Until: q.Until.UnixMilli(), Entry: q.Entry, Account: q.Account, Post: q.Post,
 	}}
 	var err error
-	if j.Logs, err = a.node.Journal(ctx, j.Asked); err != nil {
+	if j.Logs, err = a.node.Evidence.Journal(ctx, j.Asked); err != nil {
 		return nil, err
 	}
 	people := []string{q.By, q.Account}
@@ -180,7 +181,7 @@ func (a evidenceAdapter) gatherJournal(
 
 // ReadTrail implements backend.Evidence.
 func (a evidenceAdapter) ReadTrail(ctx context.Context, q backend.JournalDisclosure) (backend.Trail, error) {
-	setup, err := a.node.Registry().Cluster()
+	setup, err := a.node.Cluster.Registry().Cluster()
 	if err != nil {
 		return backend.Trail{}, err
 	}
@@ -223,7 +224,7 @@ func (a evidenceAdapter) addEntry(ctx context.Context, h *dossier.Hit, own watch
 		h.Absent = dossier.AbsentForeign
 		return nil
 	}
-	now, err := a.node.Registry().Entry(e.Entry)
+	now, err := a.node.Cluster.Registry().Entry(e.Entry)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		h.Absent = dossier.AbsentErased
 		return nil
@@ -232,7 +233,7 @@ func (a evidenceAdapter) addEntry(ctx context.Context, h *dossier.Hit, own watch
 		return err
 	}
 	if now.Revision != e.Revision {
-		x, err := a.node.Registry().Exhibit(e.Entry, e.Revision)
+		x, err := a.node.Cluster.Registry().Exhibit(e.Entry, e.Revision)
 		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 			return err
 		}
@@ -243,7 +244,7 @@ func (a evidenceAdapter) addEntry(ctx context.Context, h *dossier.Hit, own watch
 	}
 	h.Entry = now.Clone()
 	h.Entry.Distinct, h.Entry.Person = nil, "" // They name other entries, which the court has not asked for.
-	return addPhotos(ctx, a.node.Blobs(), h, files)
+	return addPhotos(ctx, a.node.Cluster.Blobs, h, files)
 }
 
 // photoSource returns photos. The error wraps watchlist.ErrNotFound if no node has the photo.
@@ -304,7 +305,7 @@ func (a evidenceAdapter) addCalibration(ctx context.Context, h *dossier.Hit, ver
 	}
 	c := &dossier.Calibration{Version: version}
 	file, report := a.calibrations.Shipped()
-	decisions, err := a.node.Registry().Calibrations()
+	decisions, err := a.node.Cluster.Registry().Calibrations()
 	if err != nil {
 		return err
 	}
@@ -313,7 +314,7 @@ func (a evidenceAdapter) addCalibration(ctx context.Context, h *dossier.Hit, ver
 			continue
 		}
 		c.Decision = &decisions[i]
-		if file, err = a.node.Blobs().Get(ctx, c.Decision.File); err != nil {
+		if file, err = a.node.Cluster.Blobs.Get(ctx, c.Decision.File); err != nil {
 			return err
 		}
 		if report, err = a.calibrations.Inspect(file); err != nil {
@@ -342,7 +343,7 @@ func groupErrorRates(r backend.CalibrationReport) []dossier.Measured {
 // accountName returns "Full name (login)" as far as these are known, or else the id.
 func (a evidenceAdapter) accountName(id string) string {
 	login := cmp.Or(a.NameActor(id), id)
-	if name := a.node.LocalRecords().FindFullName(id); name != "" {
+	if name := a.node.Records.FindFullName(id); name != "" {
 		return name + " (" + login + ")"
 	}
 	return login
@@ -350,14 +351,14 @@ func (a evidenceAdapter) accountName(id string) string {
 
 // NameActor implements backend.Evidence.
 func (a evidenceAdapter) NameActor(id string) string {
-	if u, err := a.node.Registry().User(watchlist.UserID(id)); err == nil {
+	if u, err := a.node.Cluster.Registry().User(watchlist.UserID(id)); err == nil {
 		return u.Login
 	}
-	if k, err := a.node.Registry().APIKey(watchlist.KeyID(id)); err == nil {
+	if k, err := a.node.Cluster.Registry().APIKey(watchlist.KeyID(id)); err == nil {
 		return k.Label
 	}
-	if m, err := a.node.Registry().Member(watchlist.NodeID(id)); err == nil {
+	if m, err := a.node.Cluster.Registry().Member(watchlist.NodeID(id)); err == nil {
 		return m.Name
 	}
-	return a.node.LocalRecords().FindLogin(id)
+	return a.node.Records.FindLogin(id)
 }

@@ -30,7 +30,7 @@ var expirySources = map[string]func(calendarAdapter) ([]backend.Expiry, error){
 
 // ListExpiries implements backend.Calendar. A clock in doubt may be right, so what would end by it is announced too.
 func (a calendarAdapter) ListExpiries() (out []backend.Expiry) {
-	horizon := time.UnixMilli(max(a.node.Now().UnixMilli(), a.node.ClockDoubt().Machine)).Add(watchlist.ExpiryNotice)
+	horizon := time.UnixMilli(max(a.node.Cluster.Now().UnixMilli(), a.node.Cluster.Clock.ClockDoubt().Machine)).Add(watchlist.ExpiryNotice)
 	for kind, find := range expirySources {
 		found, err := find(a)
 		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
@@ -49,7 +49,7 @@ func (a calendarAdapter) ListExpiries() (out []backend.Expiry) {
 }
 
 func (a calendarAdapter) findAuthorityEnd() ([]backend.Expiry, error) {
-	authority, err := a.node.Authority()
+	authority, err := a.node.Rotation.Authority()
 	if len(authority.Certificates) == 0 {
 		return nil, err
 	}
@@ -58,7 +58,7 @@ func (a calendarAdapter) findAuthorityEnd() ([]backend.Expiry, error) {
 
 // findNodeEnd leaves out a certificate that ends only because its authority does.
 func (a calendarAdapter) findNodeEnd() ([]backend.Expiry, error) {
-	st := a.node.Status()
+	st := a.node.Cluster.Status()
 	authority, err := a.findAuthorityEnd()
 	if len(authority) > 0 && authority[0].At.UnixMilli() == st.CertificateEnds {
 		return nil, err
@@ -67,13 +67,13 @@ func (a calendarAdapter) findNodeEnd() ([]backend.Expiry, error) {
 }
 
 func (a calendarAdapter) findCountryEnd() ([]backend.Expiry, error) {
-	border, err := a.node.Registry().Border()
+	border, err := a.node.Cluster.Registry().Border()
 	return []backend.Expiry{{At: time.UnixMilli(certifiedUntil(border))}}, err
 }
 
 // findPartnerEnds returns when the last certified feed key of each partner ends.
 func (a calendarAdapter) findPartnerEnds() (out []backend.Expiry, _ error) {
-	all, failed := a.node.Registry().ReceivedAll()
+	all, failed := a.node.Cluster.Registry().ReceivedAll()
 	for _, list := range all {
 		if list.Removed != nil || len(list.Ratchet) == 0 {
 			continue
@@ -93,8 +93,8 @@ func (a calendarAdapter) findPartnerEnds() (out []backend.Expiry, _ error) {
 
 // findKeyEnds leaves out the keys that nobody misses: those that were revoked, or ended over a month ago.
 func (a calendarAdapter) findKeyEnds() (out []backend.Expiry, _ error) {
-	keys, err := a.node.Registry().APIKeys()
-	since := a.node.Now().Add(-watchlist.ExpiryNotice)
+	keys, err := a.node.Cluster.Registry().APIKeys()
+	since := a.node.Cluster.Now().Add(-watchlist.ExpiryNotice)
 	for _, key := range keys {
 		if end := time.UnixMilli(key.ExpiresAt); !key.Revoked && end.After(since) {
 			out = append(out, backend.Expiry{Name: key.Label, At: end})

@@ -16,7 +16,7 @@ const freeStep = 5
 // newSurveyor goes by the time that the contacts are dated with.
 func (s *server) newSurveyor() *fleet.Surveyor {
 	return &fleet.Surveyor{
-		Registry: s.node.Registry(), LastContact: s.partners.LastContact, Seen: s.partners.Seen, DescribeHome: s.describeChecks,
+		Registry: s.node.Cluster.Registry(), LastContact: s.partners.LastContact, Seen: s.partners.Seen, DescribeHome: s.describeChecks,
 		Now: func() time.Time {
 			now, _ := s.partners.Clock()
 			return now
@@ -40,14 +40,14 @@ func (s *server) describeChecks() watchlist.PostState {
 
 // describePost returns what this node tells its home if it is an edge post. The figures are coarse, because each change is sent.
 func (s *server) describePost() watchlist.PostState {
-	disk, first := s.node.Disk(), s.galleries.First
+	disk, first := s.node.Cluster.Disk.Status(), s.galleries.First
 	free := uint8(min(100, 100*disk.Free/max(disk.Size, 1)))
 	state := s.describeChecks()
 	state.Release = s.version
 	state.Disk = disk.State.String()
 	state.DiskFreePercent = free - free%freeStep
-	state.Unsent = uint32(s.node.LocalRecords().Backlog.Count()) + uint32(s.node.Trails().Uplink.CountOverdue())
-	state.Provisional = uint32(len(s.node.Provisional().All()))
+	state.Unsent = uint32(s.node.Records.Backlog.Count()) + uint32(s.node.Trails.Uplink.CountOverdue())
+	state.Provisional = uint32(len(s.node.Provisional.All()))
 	state.Setup.LacksAddress = s.conf.Listen.FindMissing() != ""
 	state.ModelsBehind = lacksCalibration(first) || first.Stats().Skipped > 0
 	if second := s.galleries.Second; second != nil {

@@ -29,13 +29,13 @@ func (a handoverAdapter) Compare(t *watchlist.Traveller, e *watchlist.Entry) []w
 // MakePage implements backend.Handovers.
 func (a handoverAdapter) MakePage(ctx context.Context, q backend.Handover) ([]byte, error) {
 	node := a.evidence.node
-	setup, err := node.Registry().Cluster()
+	setup, err := node.Cluster.Registry().Cluster()
 	if err != nil {
 		return nil, err
 	}
 	h := &dossier.Handover{
-		Language: cmp.Or(q.Language, "fr"), Origin: setup.Origin, MadeAt: node.Now(), MadeBy: q.By, Recipient: q.Recipient,
-		Record: q.Record, Entry: q.Entry, Changed: q.Changed, Clock: node.ClockDoubt(),
+		Language: cmp.Or(q.Language, "fr"), Origin: setup.Origin, MadeAt: node.Cluster.Now(), MadeBy: q.By, Recipient: q.Recipient,
+		Record: q.Record, Entry: q.Entry, Changed: q.Changed, Clock: node.Cluster.Clock.ClockDoubt(),
 	}
 	if h.Stop, err = a.evidence.describeStop(ctx, &h.Record, h.Entry); err != nil {
 		return nil, err
@@ -44,7 +44,7 @@ func (a handoverAdapter) MakePage(ctx context.Context, q backend.Handover) ([]by
 		return nil, err
 	}
 	a.cutTravellerHeads(ctx, h)
-	noteListAge(h, node.Stamp())
+	noteListAge(h, node.Cluster.Stamp())
 	return h.Page(a.evidence.accountName)
 }
 

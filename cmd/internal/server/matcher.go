@@ -6,9 +6,9 @@ import (
 
 	"github.com/google/uuid"
 
-	"vigie/cluster"
 	"vigie/matcher"
 	"vigie/matcher/population"
+	"vigie/node"
 	"vigie/node/config"
 	"vigie/node/search/engine"
 	"vigie/watchlist"
@@ -20,7 +20,7 @@ func (s *server) openMatcher(context.Context) error {
 		s.log.Warn("match.target_fpir is laxer than the cluster has decided; what was decided counts: 'vigie search-rules show'",
 			"setting", setting, "counts", decided)
 	}
-	reg := s.node.Registry()
+	reg := s.node.Cluster.Registry()
 	return s.galleries.Start(reg, matcher.Config{
 		Encoder:       s.faces,
 		Names:         s.names.index,
@@ -32,9 +32,9 @@ func (s *server) openMatcher(context.Context) error {
 		Reports:       reg,
 		Clearances:    reg,
 		List:          reg.Each,
-		Provisional:   s.node.Provisional().Matchable,
+		Provisional:   s.node.Provisional.Matchable,
 		ListWarrants:  s.listing.ListWarrants,
-		Stamper:       s.node,
+		Stamper:       s.node.Cluster,
 		Clock:         s.policy.now,
 		Rules:         s.policy.rules,
 		FacesOff:      s.policy.facesOff,
@@ -42,7 +42,7 @@ func (s *server) openMatcher(context.Context) error {
 		BaseRate:      s.conf.Match.BaseRate,
 		TargetFPIR:    s.conf.Match.TargetFPIR,
 		TargetAskRate: s.conf.Match.TargetAskRate,
-		Country:       s.node.Origin().Country,
+		Country:       s.node.Cluster.Origin().Country,
 		Travellers:    s.conf.Match.Travellers,
 		Population:    loadPopulation(s.conf, s.log),
 		Logger:        s.log,
@@ -52,12 +52,12 @@ func (s *server) openMatcher(context.Context) error {
 // searchPolicy reads from the node what the cluster has decided about searches. It falls back to the defaults if the
 // registry can't be read, which makes the search fail anyway.
 type searchPolicy struct {
-	node           *cluster.Node
+	node           *node.Node
 	configuredFPIR float64
 }
 
 func (p searchPolicy) rules() watchlist.SearchRules {
-	changes, err := p.node.Registry().RuleChanges()
+	changes, err := p.node.Cluster.Registry().RuleChanges()
 	if err != nil {
 		return watchlist.ShippedRules()
 	}
@@ -68,12 +68,12 @@ func (p searchPolicy) rules() watchlist.SearchRules {
 func (p searchPolicy) targetFPIR() float64 { return p.rules().Target(p.configuredFPIR) }
 
 func (p searchPolicy) facesOff() bool {
-	f, err := p.node.FaceSearch()
+	f, err := p.node.Upstream.FaceSearch()
 	return err == nil && f.Off
 }
 
 // now returns the time that expiry is measured against, in Unix milliseconds.
-func (p searchPolicy) now() int64 { return p.node.Now().UnixMilli() }
+func (p searchPolicy) now() int64 { return p.node.Cluster.Now().UnixMilli() }
 
 // loadPopulation loads the configured population, or returns nil if there is none. An unusable file does not stop the
 // node, which officers need; the entry impact test then says that nothing was replayed.

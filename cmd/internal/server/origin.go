@@ -5,7 +5,7 @@ import "vigie/node/config"
 // adoptOrigin makes the cluster's owner this node's, whatever the configuration says. The owner never changes, and a
 // mistyped one must not keep a voter from starting.
 func (s *server) adoptOrigin() {
-	own := s.node.Origin()
+	own := s.node.Cluster.Origin()
 	if s.conf.Origin.Owner() == own {
 		return
 	}

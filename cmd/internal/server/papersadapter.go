@@ -19,7 +19,7 @@ func (a evidenceAdapter) WritePrivacyReport(r backend.Report) ([]byte, error) {
 		return nil, err
 	}
 	page := &dossier.Privacy{Controller: r.Controller, Contact: r.Contact, Authorisation: r.Authorisation, Processors: r.Processors}
-	answers.FillPrivacy(page, r.By, a.node.Now())
+	answers.FillPrivacy(page, r.By, a.node.Cluster.Now())
 	return dossier.PrivacyPage(page)
 }
 
@@ -29,7 +29,7 @@ func (a evidenceAdapter) WritePublicReport(r backend.Report) ([]byte, error) {
 	if err := json.Unmarshal(r.Answers, &answers); err != nil {
 		return nil, err
 	}
-	page := answers.MakePublic(a.node.Now())
+	page := answers.MakePublic(a.node.Cluster.Now())
 	page.Contact = r.Contact
 	return dossier.PublicPage(page)
 }
@@ -40,7 +40,7 @@ func (a evidenceAdapter) CheckFile(_ context.Context, file []byte) (backend.File
 	if finding != dossier.Intact {
 		return backend.FileCheck{Result: string(finding)}, nil
 	}
-	setup, err := a.node.Registry().Cluster()
+	setup, err := a.node.Cluster.Registry().Cluster()
 	if err != nil {
 		return backend.FileCheck{}, err
 	}

@@ -37,7 +37,7 @@ func (f federation) ReplaceKeys(ctx context.Context, actor string) error {
 
 // ListKeyTasks implements incident.Federation.
 func (f federation) ListKeyTasks() ([]watchlist.Task, error) {
-	return partnerAdapter{reg: f.server.node.Registry()}.ListKeyTasks()
+	return partnerAdapter{reg: f.server.node.Cluster.Registry()}.ListKeyTasks()
 }
 
 // ReplaceKeys replaces the keys for the API, and returns the raft index of the change, or 0 if there are none.

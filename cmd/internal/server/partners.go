@@ -9,9 +9,10 @@ import (
 
 	"vigie/cluster/member/address"
 
-	"vigie/cluster"
 	"vigie/internal/hint"
+	"vigie/node"
 	"vigie/node/feed/feedserve"
+	"vigie/node/feed/upstream"
 	"vigie/node/search"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -20,32 +21,32 @@ import (
 
 // openFeeds creates the server of the feeds to partner countries and edge posts. openPartners makes it listen.
 func (s *server) openFeeds(context.Context) (err error) {
-	blobs, audit := s.node.Blobs(), feedAuditor{s.node}
-	small := &search.SmallPhotoMaker{Photo: s.node.Photo, Examiner: &s.examiner}
+	blobs, audit := s.node.Cluster.Blobs, feedAuditor{s.node}
+	small := &search.SmallPhotoMaker{Photo: s.node.Upstream.PhotoOrCopy, Examiner: &s.examiner}
 	s.partners, err = feedserve.New(feedserve.Config{
-		Registry:   s.node.Registry(),
-		Wait:       s.node.WaitIndex,
-		CatchUp:    s.node.Linearizable,
-		Propose:    s.node.Propose,
-		Clock:      s.node.TrustedTime,
-		Fetch:      s.node.Fetch,
-		Held:       s.node.HeldPhoto,
+		Registry:   s.node.Cluster.Registry(),
+		Wait:       s.node.Cluster.WaitIndex,
+		CatchUp:    s.node.Cluster.Linearizable,
+		Propose:    s.node.Cluster.Propose,
+		Clock:      s.node.Cluster.Clock.TrustedTime,
+		Fetch:      s.node.Upstream.Fetch,
+		Held:       s.node.Upstream.HeldPhoto,
 		File:       blobs.Piece,
 		Keep:       blobs.Put,
 		Lost:       blobs.Lost,
 		SmallPhoto: small.Make,
-		Attach:     s.node.Attach,
-		Attachment: s.node.Attachment,
+		Attach:     s.node.Referrals.Attach,
+		Attachment: s.node.Referrals.Attachment,
 		Disclosed:  audit.recordFetch,
 		TakenBack:  audit.recordBackfill,
 		Refused:    audit.recordRefusal,
-		Trails:     s.node.Trails(),
+		Trails:     s.node.Trails,
 		Logger:     s.log,
 	})
 	if err != nil {
 		return err
 	}
-	s.node.WatchPosts(s.describePost, s.partners.ListContacts)
+	s.node.Upstream.WatchPosts(upstream.PostWatch{Describe: s.describePost, ListContacts: s.partners.ListContacts})
 	s.registerPostMetrics()
 	return nil
 }
@@ -53,8 +54,9 @@ func (s *server) openFeeds(context.Context) (err error) {
 // openPartners renews the feeds while this node leads, and serves them if listen.partners is set.
 func (s *server) openPartners(ctx context.Context) error {
 	renewer := &feedserve.Keeper{
-		Registry: s.node.Registry(), Leads: s.node.Leads, Propose: s.node.Propose, Logger: s.log, Clock: s.node.TrustedTime,
-		Contacts: s.node.GatherPostContacts,
+		Registry: s.node.Cluster.Registry(), Leads: s.node.Cluster.Leads, Propose: s.node.Cluster.Propose, Logger: s.log,
+		Clock:    s.node.Cluster.Clock.TrustedTime,
+		Contacts: s.node.Upstream.GatherContacts,
 	}
 	var wg sync.WaitGroup
 	life, cancel := context.WithCancel(context.WithoutCancel(ctx))
@@ -82,20 +84,20 @@ func (s *server) openPartners(ctx context.Context) error {
 }
 
 // feedAuditor writes the audit events of the feed server.
-type feedAuditor struct{ node *cluster.Node }
+type feedAuditor struct{ node *node.Node }
 
 // recordRefusal records what was not accepted from a partner or a post.
 func (a feedAuditor) recordRefusal(ctx context.Context, to string, e watchlist.AuditEvent) error {
 	e.Kind, e.Operation, e.Principal, e.Role = watchlist.AuditCluster, "refuseSender", "partner:"+to, watchlist.RolePartner
-	_, err := a.node.Audit().Append(ctx, e)
+	_, err := a.node.Audit.Append(ctx, e)
 	return err
 }
 
 // recordFetch records that a partner fetches a part of its feed.
 func (a feedAuditor) recordFetch(ctx context.Context, to watchlist.Country, part string) error {
-	_, err := a.node.Audit().Append(ctx, watchlist.AuditEvent{
+	_, err := a.node.Audit.Append(ctx, watchlist.AuditEvent{
 		Kind: watchlist.AuditExport, Operation: "feed", Principal: "partner:" + string(to), Role: watchlist.RolePartner, Outcome: "ok",
-		Subject: part, Recipient: string(to), Index: a.node.Stamp().AppliedIndex,
+		Subject: part, Recipient: string(to), Index: a.node.Cluster.Stamp().AppliedIndex,
 	})
 	return err
 }
@@ -147,7 +149,7 @@ func (a feedAuditor) recordBackfill(ctx context.Context, to string, body command
 		}
 	}
 	for _, f := range order {
-		if _, err := a.node.Audit().Append(ctx, *events[f]); err != nil {
+		if _, err := a.node.Audit.Append(ctx, *events[f]); err != nil {
 			return fmt.Errorf("recording what came back: %w", err)
 		}
 	}
@@ -156,7 +158,7 @@ func (a feedAuditor) recordBackfill(ctx context.Context, to string, body command
 
 // recordRollback records that a recipient has proved that this node went back in time.
 func (a feedAuditor) recordRollback(ctx context.Context, to string, r command.Result) error {
-	_, err := a.node.Audit().Append(ctx, watchlist.AuditEvent{
+	_, err := a.node.Audit.Append(ctx, watchlist.AuditEvent{
 		Kind: watchlist.AuditCluster, Operation: "restoreBackup", Principal: string(watchlist.RoleNode), Outcome: "ok", Index: r.Index,
 		Reason: "the node was put back to a snapshot: what this log held after that snapshot is lost", Changes: []string{"proved_by=" + to},
 	})
@@ -178,7 +180,7 @@ func (a feedAuditor) recordPhotos(ctx context.Context, to string, c *command.Pho
 	if len(e.Entries) == 0 {
 		return nil
 	}
-	if _, err := a.node.Audit().Append(ctx, e); err != nil {
+	if _, err := a.node.Audit.Append(ctx, e); err != nil {
 		return fmt.Errorf("recording photos that came back: %w", err)
 	}
 	return nil

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/internal/backend"
+	"vigie/node"
 	"vigie/node/feed/fleet"
 	"vigie/node/upkeep"
 	"vigie/watchlist"
@@ -14,16 +14,18 @@ import (
 )
 
 // formerLogAdapter reads the audit logs of lost and removed nodes.
-type formerLogAdapter struct{ node *cluster.Node }
+type formerLogAdapter struct{ node *node.Node }
 
 // FormerLogs lists those logs for the API.
 func (a formerLogAdapter) FormerLogs() (out []backend.FormerLog, err error) {
-	all, err := a.node.FormerLogs()
+	all, err := a.node.Evidence.FormerLogs()
 	for _, l := range all {
 		x := backend.FormerLog{Node: string(l.Node), Name: l.Name, Until: l.Until, Damaged: l.Damaged}
 		if l.Log != nil {
 			x.Since = l.Backup
-			x.Reader = auditAdapter{l.Log, func() (watchlist.AuditCheckpoint, error) { return a.node.Registry().LastCheckpoint(l.Node) }}
+			x.Reader = auditAdapter{l.Log, func() (watchlist.AuditCheckpoint, error) {
+				return a.node.Cluster.Registry().LastCheckpoint(l.Node)
+			}}
 		}
 		out = append(out, x)
 	}

@@ -15,20 +15,20 @@ import (
 // openReencoder starts to rate the stored photos and, on a node with a second encoder, to re-encode them. An edge post gets its
 // faces from its home.
 func (s *server) openReencoder(ctx context.Context) error {
-	s.examiner.Photo = s.node.HeldPhoto
-	if s.faces.Detector() == "" || s.node.Home() != nil {
+	s.examiner.Photo = s.node.Upstream.HeldPhoto
+	if s.faces.Detector() == "" || s.node.Cluster.Replica.FSM.Home() != nil {
 		return nil
 	}
 	config := search.ReencodeConfig{
-		List: s.node.Registry(), Cluster: s.node, Audit: s.node.Audit().Append, Examiner: &s.examiner,
-		Country: s.conf.Origin.Owner().Country, Now: s.node.Now, Log: s.log,
+		List: s.node.Cluster.Registry(), Cluster: s.node.Cluster, Audit: s.node.Audit.Append, Examiner: &s.examiner,
+		Country: s.conf.Origin.Owner().Country, Now: s.node.Cluster.Now, Log: s.log,
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup
 	s.onStop(func() error { cancel(); running.Wait(); return nil })
 
 	rating := config
-	rating.List, rating.Rates = wholeEntries{s.node.Registry()}, true
+	rating.List, rating.Rates = wholeEntries{s.node.Cluster.Registry()}, true
 	running.Go(func() { search.NewReencoder(rating).Run(ctx) })
 	if s.second == nil || !watchlist.IsComposite(s.faces.Model()) {
 		return nil

@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"vigie/cluster/member/address"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/replica/repair"
 	"vigie/internal/backend"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -22,6 +24,7 @@ import (
 	"vigie/api"
 	"vigie/cluster"
 	"vigie/cluster/fsm"
+	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
 	"vigie/index/biographic"
 	"vigie/index/document"
@@ -29,6 +32,7 @@ import (
 	"vigie/index/text"
 	"vigie/internal/hint"
 	"vigie/models"
+	"vigie/node"
 	"vigie/node/audit/incident"
 	"vigie/node/config"
 	"vigie/node/feed/feedserve"
@@ -70,7 +74,7 @@ type server struct {
 	texts       *text.Index
 	listing     listing.Index
 
-	node      *cluster.Node
+	node      *node.Node
 	policy    searchPolicy
 	backups   *backup.Server
 	partners  *feedserve.Server
@@ -113,7 +117,7 @@ func RunWithClock(ctx context.Context, conf *config.Config, version string, log 
 	for {
 		s := &server{conf: conf, version: version, log: log, clock: clock, ownCert: own, metrics: prometheus.NewRegistry()}
 		err := s.run(ctx)
-		if !errors.Is(err, cluster.ErrSetAside) && err != errRebuild { // A failed stop ends the node.
+		if !errors.Is(err, repair.ErrSetAside) && err != errRebuild { // A failed stop ends the node.
 			return err
 		}
 		if ctx.Err() != nil {
@@ -153,14 +157,14 @@ func (s *server) run(ctx context.Context) (err error) {
 		}
 	}
 	listener := address.WithLoopback(s.listener)
-	s.texts.StartOnDemand(s.node.Registry())
-	s.log.Info("ready", "api", s.listener.Addr().String(), "cluster", s.node.Addr(), "node", string(s.node.ID()),
+	s.texts.StartOnDemand(s.node.Cluster.Registry())
+	s.log.Info("ready", "api", s.listener.Addr().String(), "cluster", s.node.Cluster.Addr(), "node", string(s.node.Cluster.ID()),
 		"version", s.version, "console", "https://"+s.conf.Advertise.API+"/")
 	// Status takes every lock that the node's loops hold, so a stuck node stops feeding the watchdog.
-	notifyStopping := notifyReady(ctx, func() bool { return s.node.Status().State != "" }, s.log)
+	notifyStopping := notifyReady(ctx, func() bool { return s.node.Cluster.Status().State != "" }, s.log)
 	go func() {
 		select {
-		case <-s.node.Remake():
+		case <-s.node.Cluster.RebuildRequested():
 			end(errRebuild)
 		case <-ctx.Done():
 			notifyStopping()
@@ -206,31 +210,28 @@ func (s *server) openNode(ctx context.Context) (err error) {
 		ClusterListen:    c.Listen.Cluster,
 		ClusterAdvertise: c.Advertise.Cluster,
 		APIAdvertise:     c.Advertise.API,
-		Post:             c.Node.Post,
 		Profile:          cluster.Profile(c.Link.Profile),
 		Moved:            c.Link.Moved,
 		MaxDowntime:      c.Node.MaxDowntime.Std(),
 		MaxClockJump:     c.Node.MaxClockJump.Std(),
-		Retention:        c.Retention.Ended.Std(),
-		Traces:           c.Retention.Traces.Std(),
-		NoPhotoCopies:    !c.Faces.PostCopies,
-		AuditKept:        c.Retention.Audit.Std(),
 		Calibration:      s.galleries.First.Used,
 		OnBlobs:          s.setCalibrationFiles,
-		Forget:           s.forgetFaces,
-		Resealed:         s.resealIndexes,
 		Logger:           s.log,
 		Registerer:       s.metrics,
 		Now:              s.clock.Now,
 	}
 	settings.Seams.Uptime = s.clock.Uptime
-	if s.node, err = cluster.Open(ctx, settings, indexes); err != nil {
+	options := node.Options{
+		Post: c.Node.Post, NoPhotoCopies: !c.Faces.PostCopies, Forget: s.forgetFaces, Resealed: s.resealIndexes,
+		Retention: c.Retention.Ended.Std(), Traces: c.Retention.Traces.Std(), AuditKept: c.Retention.Audit.Std(),
+	}
+	if s.node, err = node.Open(ctx, settings, options, indexes); err != nil {
 		return explainOpenError(err)
 	}
 	s.onStop(s.stopNode)
 	s.policy = searchPolicy{s.node, c.Match.TargetFPIR}
 	s.adoptOrigin()
-	s.log.Info("state is loaded", "entries", s.node.Registry().Count(), "templates", s.galleries.Templates(),
+	s.log.Info("state is loaded", "entries", s.node.Cluster.Registry().Count(), "templates", s.galleries.Templates(),
 		"took", time.Since(begin).Round(time.Millisecond).String())
 	return nil
 }
@@ -238,18 +239,18 @@ func (s *server) openNode(ctx context.Context) (err error) {
 // explainOpenError adds a hint to an error of cluster.Open.
 func explainOpenError(err error) error {
 	switch {
-	case errors.Is(err, cluster.ErrSetAside):
+	case errors.Is(err, repair.ErrSetAside):
 		return err
-	case errors.Is(err, cluster.ErrNoIdentity):
+	case errors.Is(err, datadir.ErrNoIdentity):
 		return hint.Wrap(err, "Begin with 'vigie init' (new cluster) or 'vigie join' (one more node).")
-	case errors.Is(err, cluster.ErrOlderRelease):
+	case errors.Is(err, rpc.ErrOlderRelease):
 		return hint.Wrap(err,
 			"'vigie cluster members' on another node shows the versions. There is no way back to an older one but a backup from before "+
 				"the upgrade.")
-	case errors.Is(err, cluster.ErrRecovering):
+	case errors.Is(err, datadir.ErrRecovering):
 		return hint.Wrap(err, "'vigie recover' finishes it, or says why it must not.")
 	}
-	return hint.Wrap(fmt.Errorf("start the node: %w", err), "%s", cluster.RejoinAdvice(err))
+	return hint.Wrap(fmt.Errorf("start the node: %w", err), "%s", repair.RejoinAdvice(err))
 }
 
 // stopNode closes the text index, which reads the registry, and then the node, which closes the registry.
@@ -257,7 +258,7 @@ func (s *server) stopNode() error {
 	err := s.texts.Close()
 	ctx, cancel := context.WithTimeout(context.Background(), s.conf.Node.StopGrace.Std()+5*time.Second)
 	defer cancel()
-	return errors.Join(err, s.node.Shutdown(ctx))
+	return errors.Join(err, s.node.Cluster.Shutdown(ctx))
 }
 
 // openAuditor builds the chain through which the API writes audit events: the optional buffer, the abuse detector, the
@@ -267,11 +268,11 @@ func (s *server) openAuditor(ctx context.Context) error {
 	var loops sync.WaitGroup
 	s.onStop(func() error { cancel(); loops.Wait(); return nil })
 
-	out, err := outbox.New(s.node, s.log)
+	out, err := outbox.New(s.node.Cluster, s.node.Audit, s.node.Records, s.node.Upstream)
 	if err != nil {
 		return err
 	}
-	s.detector = incident.NewDetector(s.node, out, s.conf.Watch, s.log, s.metrics)
+	s.detector = incident.NewDetector(s.node.Cluster, s.node.Audit, out, s.conf.Watch, s.log, s.metrics)
 	s.auditor = s.detector
 	loops.Go(func() { out.Run(ctx) })
 	loops.Go(func() { s.detector.Run(ctx) })
@@ -279,12 +280,12 @@ func (s *server) openAuditor(ctx context.Context) error {
 	unrecorded := newUnrecordedGauge()
 	s.metrics.MustRegister(unrecorded)
 	if s.conf.Match.Unrecorded {
-		buffer := newBufferedAuditor(s.detector, s.node.ID(), s.node.Now, s.log, unrecorded)
+		buffer := newBufferedAuditor(s.detector, s.node.Cluster.ID(), s.node.Cluster.Now, s.log, unrecorded)
 		s.auditor = buffer
 		loops.Go(func() { buffer.run(ctx) })
 	}
 
-	webhooks := webhook.NewDispatcher(s.node.Registry(), s.node, s.log, s.metrics)
+	webhooks := webhook.NewDispatcher(s.node.Cluster.Registry(), s.node.Cluster, s.log, s.metrics)
 	loops.Go(func() { webhooks.Run(ctx) })
 	return nil
 }
@@ -294,7 +295,9 @@ func (s *server) openThefts(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	var running sync.WaitGroup
 	s.onStop(func() error { cancel(); running.Wait(); return nil })
-	s.thefts = &incident.TheftResponder{Node: s.node, Federation: s.newFederation(), Log: s.log}
+	s.thefts = &incident.TheftResponder{
+		Node: s.node.Cluster, Rotation: s.node.Rotation, Audit: s.node.Audit, Federation: s.newFederation(), Log: s.log,
+	}
 	running.Go(func() { s.thefts.Run(ctx) })
 	return nil
 }

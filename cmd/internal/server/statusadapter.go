@@ -27,7 +27,7 @@ type statusAdapter struct {
 
 // Status implements backend.ClusterInfo.
 func (a *statusAdapter) Status() backend.ClusterStatus {
-	st := a.node.Status()
+	st := a.node.Cluster.Status()
 	out := backend.ClusterStatus{
 		Node:    watchlist.Member{ID: st.ID, Name: st.Name, Role: st.Role},
 		Version: a.version, Reader: int(st.Reader), State: st.State, Divergence: st.Divergence, Clock: st.ClockProblem,
@@ -40,7 +40,7 @@ func (a *statusAdapter) Status() backend.ClusterStatus {
 		Audit: a.conf.Retention.Audit.Std(), Ended: a.conf.Retention.Ended.Std(), Traces: a.conf.Retention.Traces.Std(),
 	}
 	out.OutdatedPartners = a.partners.ListOutdatedPartners()
-	out.Losses = a.node.Losses().List()
+	out.Losses = a.node.Cluster.Losses.List()
 	out.Disk = backend.DiskStatus{
 		State: st.Disk.State.String(), Problem: st.Disk.Problem, Since: st.Disk.Since,
 		Free: st.Disk.Free, Size: st.Disk.Size, Reserve: st.Disk.Reserve, Sync: st.Disk.Worst, Errors: st.Disk.Errors,
@@ -49,17 +49,17 @@ func (a *statusAdapter) Status() backend.ClusterStatus {
 	if last := a.backups.Last(); !last.Taken.IsZero() {
 		out.LastBackup = &backend.LastBackup{Taken: last.Taken, Index: last.Index}
 	}
-	if hooks, err := a.node.Registry().Webhooks(); err == nil {
+	if hooks, err := a.node.Cluster.Registry().Webhooks(); err == nil {
 		out.Webhooks = backend.WebhookFaults(webhook.Summarize(hooks))
 	}
-	if h := a.node.Home(); h != nil {
-		out.Home = &backend.HomeStatus{Post: h.Post, Addresses: h.Addresses, Linked: a.node.Linked(), Removed: h.Removed}
-		out.Home.Outdated = a.node.IsHomeOutdated()
-		out.Home.Supervisors = countSupervisors(a.node.Registry(), h)
+	if h := a.node.Cluster.Replica.FSM.Home(); h != nil {
+		out.Home = &backend.HomeStatus{Post: h.Post, Addresses: h.Addresses, Linked: a.node.Upstream.Puller().Linked(), Removed: h.Removed}
+		out.Home.Outdated = a.node.Upstream.Puller().IsHomeOutdated()
+		out.Home.Supervisors = countSupervisors(a.node.Cluster.Registry(), h)
 		out.Home.Unconfirmed = h.UnconfirmedAt != 0
-		out.Home.PhotosHeld, out.Home.PhotosMissing = a.node.PhotoCopies().Count()
+		out.Home.PhotosHeld, out.Home.PhotosMissing = a.node.Upstream.PhotoCopies.Count()
 	}
-	if f, err := a.node.FaceSearch(); err == nil {
+	if f, err := a.node.Upstream.FaceSearch(); err == nil {
 		out.FaceSearch = f
 	}
 	q := &st.Quorum
@@ -130,7 +130,7 @@ func (a *statusAdapter) Origin() (watchlist.Origin, error) {
 	if o := a.origin.Load(); o != nil {
 		return *o, nil
 	}
-	setup, err := a.node.Registry().Cluster()
+	setup, err := a.node.Cluster.Registry().Cluster()
 	if err != nil {
 		return watchlist.Origin{}, fmt.Errorf("read the cluster's origin: %w", err)
 	}

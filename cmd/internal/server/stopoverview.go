@@ -41,7 +41,7 @@ func (a evidenceAdapter) completeView(ctx context.Context, view stopview.View, f
 	ctx, cancel := context.WithTimeout(ctx, handoverPhotoTimeout)
 	defer cancel()
 	for _, p := range view.Photos {
-		photo, err := a.node.Photo(ctx, p.Entry, p.Face.Photo)
+		photo, err := a.node.Upstream.PhotoOrCopy(ctx, p.Entry, p.Face.Photo)
 		if o.PhotoMissing = err != nil; o.PhotoMissing {
 			continue
 		}

@@ -31,7 +31,7 @@ func (s *server) openTwoFactors(ctx context.Context) error {
 // shareTwoFactorRoles tries to tell the cluster this node's sign_in.both until it has, or ctx ends. That may take until the link is
 // back, or every member is upgraded.
 func (s *server) shareTwoFactorRoles(ctx context.Context) {
-	own := command.TwoFactorsPut{Node: s.node.ID()}
+	own := command.TwoFactorsPut{Node: s.node.Cluster.ID()}
 	for _, role := range s.conf.SignIn.Both {
 		own.Roles = append(own.Roles, watchlist.Role(role))
 	}
@@ -48,10 +48,10 @@ func (s *server) shareTwoFactorRoles(ctx context.Context) {
 func (s *server) putTwoFactorRoles(ctx context.Context, own command.TwoFactorsPut) error {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
-	if err := s.node.Linearizable(ctx); err != nil {
+	if err := s.node.Cluster.Linearizable(ctx); err != nil {
 		return err
 	}
-	demands, err := s.node.Registry().TwoFactorDemands()
+	demands, err := s.node.Cluster.Registry().TwoFactorDemands()
 	var stored []watchlist.Role
 	for _, demand := range demands {
 		if demand.Node == own.Node {
@@ -61,7 +61,7 @@ func (s *server) putTwoFactorRoles(ctx context.Context, own command.TwoFactorsPu
 	if err != nil || slices.Equal(stored, own.Roles) {
 		return err
 	}
-	result, err := s.node.Propose(ctx, command.New(string(own.Node), own))
+	result, err := s.node.Cluster.Propose(ctx, command.New(string(own.Node), own))
 	if err == nil && result.Code != command.OK {
 		return errors.New(string(result.Code))
 	}

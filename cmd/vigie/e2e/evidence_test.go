@@ -14,8 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster"
 	"vigie/cluster/clustertest"
+	"vigie/node/audit/evidence"
 	"vigie/node/stop/dossier"
 	"vigie/watchlist"
 )
@@ -107,7 +107,7 @@ func (h *hitWorld) whoSaw(admin *cli, entry string) []string {
 		if err := json.Unmarshal([]byte(admin.ok("audit", "verify", file, "--ca", h.c.Admin.CAFile, "--json")), &v); err != nil {
 			h.t.Fatal(err)
 		}
-		late := slices.ContainsFunc(v.Journal.Logs, func(l cluster.NodeEvidence) bool { return l.Until > 0 })
+		late := slices.ContainsFunc(v.Journal.Logs, func(l evidence.NodeEvidence) bool { return l.Until > 0 })
 		return v.Witnesses == 2 && len(v.Missing) == 0 && !late
 	})
 	if len(v.Journal.Parts()) != h.c.Len() || v.Hit != nil {

@@ -15,6 +15,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster"
 	"vigie/cluster/clustertest"
+	"vigie/node"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -117,7 +118,9 @@ func TestE2ELostEnd(t *testing.T) {
 // somebody by photos, as the face engine of another build would.
 func enrolStopped(t *testing.T, c *clustertest.Cluster, photos ...[]byte) string {
 	t.Helper()
-	n, err := cluster.Open(t.Context(), cluster.Config{DataDir: filepath.Join(c.Dir(0), "data"), ClusterListen: c.ClusterAddr(0)}, nil)
+	n, err := node.Open(t.Context(), cluster.Config{
+		DataDir: filepath.Join(c.Dir(0), "data"), ClusterListen: c.ClusterAddr(0),
+	}, node.Options{}, nil)
 	must(t, err)
 	now := time.Now().UnixMilli()
 	e := watchlist.Entry{
@@ -125,21 +128,21 @@ func enrolStopped(t *testing.T, c *clustertest.Cluster, photos ...[]byte) string
 		Names: []watchlist.Name{{Kind: watchlist.NamePrimary, Full: "Aissatou SPECIMENPHOTO"}}, LegalBasis: "law", Offence: "offence", CaseReference: "case",
 		Issued: now, ReviewBy: now + 1e9, ExpiresAt: now + 1e10, ReleasableTo: []watchlist.Country{"MLI"}, Specimen: true,
 	}
-	setup, err := n.Registry().Cluster()
+	setup, err := n.Cluster.Registry().Cluster()
 	must(t, err)
 	e.Origin = setup.Origin
 	for i, photo := range photos {
-		id, err := n.Blobs().Put(t.Context(), photo)
+		id, err := n.Cluster.Blobs.Put(t.Context(), photo)
 		must(t, err)
 		v := make([]float32, 128)
 		v[i] = 1
 		e.Faces = append(e.Faces, watchlist.Face{ID: fmt.Sprintf("0192f0c1-0000-7000-8000-%012x", i), Template: watchlist.EncodeTemplate(v), Model: "another", Photo: id})
 	}
-	r, err := n.Propose(t.Context(), command.New("t", command.EntryPut{Op: command.OpCreate, Entry: e}))
+	r, err := n.Cluster.Propose(t.Context(), command.New("t", command.EntryPut{Op: command.OpCreate, Entry: e}))
 	if err != nil || r.Code != command.OK {
 		t.Fatalf("%+v %v", r, err)
 	}
-	must(t, n.Shutdown(t.Context()))
+	must(t, n.Cluster.Shutdown(t.Context()))
 	return string(e.ID)
 }
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/cluster"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/list/listfile"
 )
@@ -33,7 +33,7 @@ type backupReport struct {
 
 type recoverReport struct {
 	Done bool `json:"done"`
-	*cluster.RecoverPlan
+	*offline.RecoverPlan
 	Confirm string `json:"confirm"`
 }
 

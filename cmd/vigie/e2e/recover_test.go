@@ -14,10 +14,10 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/cluster"
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/cli/list"
 	"vigie/cmd/internal/specimen"
+	"vigie/node/upkeep/offline"
 )
 
 // TestE2ERecover kills two of four voters and never starts them again: one of the
@@ -73,7 +73,7 @@ func TestE2ERecover(t *testing.T) {
 			if err := json.Unmarshal([]byte(out), &rep); err != nil {
 				t.Fatal(err)
 			}
-			if slices.ContainsFunc(rep.Members, func(m cluster.RecoverMember) bool { return m.Name == c.Name(other) && m.Stays }) {
+			if slices.ContainsFunc(rep.Members, func(m offline.RecoverMember) bool { return m.Name == c.Name(other) && m.Stays }) {
 				break
 			}
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/google/uuid"
 
 	"vigie/cluster"
+	"vigie/node/audit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -21,6 +22,7 @@ const leaderTimeout = 20 * time.Second
 // reset is one request at work.
 type reset struct {
 	node   *cluster.Node
+	events *audit.Log
 	req    Request
 	user   watchlist.User
 	result Result
@@ -97,7 +99,7 @@ func (r *reset) audit(ctx context.Context, outcome string) error {
 	if r.req.RemovePasskeys {
 		event.Changes = append(event.Changes, "passkeys")
 	}
-	if _, err := r.node.Audit().Append(ctx, event); err != nil {
+	if _, err := r.events.Append(ctx, event); err != nil {
 		return fmt.Errorf("write the audit log: %w", err)
 	}
 	return nil

@@ -10,6 +10,8 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/store/seal"
+	"vigie/node"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -32,24 +34,24 @@ func newKey(t *testing.T) *seal.Key {
 // machine is a node that takes resets. Its first administrator is awa.
 type machine struct {
 	t    *testing.T
-	node *cluster.Node
+	node *node.Node
 	dir  string
 	key  *seal.Key
 }
 
 func startMachine(t *testing.T, others ...watchlist.User) *machine {
 	m := &machine{t: t, dir: filepath.Join(t.TempDir(), "node"), key: newKey(t)}
-	first := cluster.InitConfig{DataDir: m.dir, Origin: watchlist.Origin{Country: "SEN", Authority: "DPAF"}}
+	first := offline.InitConfig{DataDir: m.dir, Origin: watchlist.Origin{Country: "SEN", Authority: "DPAF"}}
 	for _, u := range append([]watchlist.User{{Login: "awa", Role: watchlist.RoleAdministrator}}, others...) {
 		u.ID, u.PasswordHash = watchlist.UserID(u.Login), oldHash
 		first.Commands = append(first.Commands, command.New("local", command.UserPut{User: u, Create: true}))
 	}
-	_, err := cluster.Init(t.Context(), first)
+	_, err := offline.Init(t.Context(), first)
 	must(t, err)
-	m.node, err = cluster.Open(t.Context(), cluster.Config{DataDir: m.dir, ClusterListen: "127.0.0.1:0"}, nil)
+	m.node, err = node.Open(t.Context(), cluster.Config{DataDir: m.dir, ClusterListen: "127.0.0.1:0"}, node.Options{}, nil)
 	must(t, err)
-	t.Cleanup(func() { _ = m.node.Shutdown(context.Background()) }) // One test closes the audit log early.
-	stop, err := Listen(t.Context(), m.node, m.dir, m.key)
+	t.Cleanup(func() { _ = m.node.Cluster.Shutdown(context.Background()) }) // One test closes the audit log early.
+	stop, err := Listen(t.Context(), m.node.Cluster, m.node.Audit, m.dir, m.key)
 	must(t, err)
 	t.Cleanup(stop)
 	return m
@@ -66,7 +68,7 @@ func (m *machine) checkRefused(login, want string) {
 	if _, err := m.send(Request{Login: login}); err == nil || !strings.Contains(err.Error(), want) {
 		m.t.Errorf("%s: %v, want %q", login, err, want)
 	}
-	users, err := m.node.Registry().Users()
+	users, err := m.node.Cluster.Registry().Users()
 	must(m.t, err)
 	if slices.ContainsFunc(users, func(u watchlist.User) bool { return u.PasswordHash != oldHash }) {
 		m.t.Errorf("%s: a password has changed", login)
@@ -80,17 +82,17 @@ func TestResetIsLoggedAndOpensAnIncident(t *testing.T) {
 	for login, watch := range map[string]string{"awa": "password_reset", "omar": "password_reset:omar"} {
 		result, err := m.send(Request{Login: login})
 		must(t, err)
-		user, err := m.node.Registry().User(watchlist.UserID(login))
+		user, err := m.node.Cluster.Registry().User(watchlist.UserID(login))
 		must(t, err)
 		if user.PasswordHash != newHash || !user.MustChange {
 			t.Errorf("no one-time password: %+v", user)
 		}
-		incident, err := m.node.Registry().Case(result.Incident)
+		incident, err := m.node.Cluster.Registry().Case(result.Incident)
 		must(t, err)
 		if incident.Watch != watch || result.Alone != (login == "awa") {
 			t.Errorf("%+v: the incident watches %q, want %q", result, incident.Watch, watch)
 		}
-		events, err := m.node.Audit().Read(1, 100)
+		events, err := m.node.Audit.Read(1, 100)
 		must(t, err)
 		var outcomes []string
 		for _, e := range events {
@@ -124,7 +126,7 @@ func TestRefusalsNameTheRemedy(t *testing.T) {
 func TestNoPasswordChangesWithoutTheAuditLog(t *testing.T) {
 	t.Parallel()
 	m := startMachine(t)
-	must(t, m.node.Audit().Close())
+	must(t, m.node.Audit.Close())
 	m.checkRefused("awa", "write the audit log")
 }
 

@@ -13,6 +13,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/store/seal"
 	"vigie/internal/localsocket"
+	"vigie/node/audit"
 	"vigie/watchlist"
 )
 
@@ -53,14 +54,14 @@ func socketFile(dir string) string {
 }
 
 // Listen serves resets for the node that runs on the data folder dir, until stop is called.
-func Listen(ctx context.Context, node *cluster.Node, dir string, nodeKey *seal.Key) (stop func(), err error) {
+func Listen(ctx context.Context, node *cluster.Node, events *audit.Log, dir string, nodeKey *seal.Key) (stop func(), err error) {
 	return localsocket.Listen(ctx, socketFile(dir), func(ctx context.Context, conn net.Conn) {
 		ctx, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()
 		var out reply
 		req, err := readRequest(conn, nodeKey)
 		if err == nil {
-			out.Result, err = (&reset{node: node, req: req}).run(ctx)
+			out.Result, err = (&reset{node: node, events: events, req: req}).run(ctx)
 		}
 		if err != nil {
 			out.Failure = err.Error()

@@ -52,9 +52,11 @@ type proposer interface {
 }
 
 // NewDetector returns a detector that passes events on to next, and registers its metric with reg.
-func NewDetector(n *cluster.Node, next backend.Auditor, c config.Watch, log *slog.Logger, reg prometheus.Registerer) *Detector {
+func NewDetector(
+	n *cluster.Node, events *audit.Log, next backend.Auditor, c config.Watch, log *slog.Logger, reg prometheus.Registerer,
+) *Detector {
 	d := &Detector{
-		auditor: next, audit: n.Audit(), lastBeforeStart: n.Audit().Count(), node: n, cluster: n, log: log, alerts: make(chan alert, 100),
+		auditor: next, audit: events, lastBeforeStart: events.Count(), node: n, cluster: n, log: log, alerts: make(chan alert, 100),
 		wake: make(chan struct{}, 1),
 		count: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "vigie_watch_alerts_total",

@@ -30,5 +30,5 @@ func (d *Detector) owns(service string, id watchlist.EntryID) bool {
 	}
 	host := setup.Origin
 	reader := watchlist.Origin{Country: host.Country, Authority: cmp.Or(service, host.Authority)}
-	return d.node.Between().SameOwner(owner, reader, host.Authority)
+	return d.node.Replica.FSM.Between().SameOwner(owner, reader, host.Authority)
 }

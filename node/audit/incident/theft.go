@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"vigie/cluster"
+	"vigie/node/audit"
+	"vigie/node/upkeep"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -32,6 +34,8 @@ type Federation interface {
 // TheftResponder takes the steps after a theft. Set the exported fields first; it is then safe for concurrent use.
 type TheftResponder struct {
 	Node       *cluster.Node
+	Rotation   *upkeep.Rotation
+	Audit      *audit.Log
 	Federation Federation
 	Log        *slog.Logger
 
@@ -132,23 +136,23 @@ func (r *TheftResponder) takeStep(ctx context.Context, t *watchlist.Theft, step 
 	case watchlist.TheftRemoval:
 		if t.Node == r.Node.ID() {
 			// New secrets must be drawn on another machine.
-			return errors.Join(r.Node.TransferLeadership(ctx, ""), watchlist.ErrNoLeader)
+			return errors.Join(r.Node.Members.TransferLeadership(ctx, ""), watchlist.ErrNoLeader)
 		} else if t.Node == "" {
 			return nil
 		}
-		if err := r.Node.Remove(ctx, t.Node); !errors.Is(err, watchlist.ErrNotFound) {
+		if err := r.Node.Members.Remove(ctx, t.Node); !errors.Is(err, watchlist.ErrNotFound) {
 			return err
 		}
 	case watchlist.TheftCountryKeys:
 		return r.Federation.ReplaceKeys(ctx, t.By)
 	case watchlist.TheftClusterKey:
-		return r.Node.RotateClusterKey(ctx)
+		return r.Rotation.RotateClusterKey(ctx)
 	case watchlist.TheftAuthority:
-		authority, err := r.Node.Authority()
+		authority, err := r.Rotation.Authority()
 		if err != nil || len(authority.Certificates) > 1 || command.AuthorityName(authority.Certificates[0].Raw) != t.Authority {
 			return err
 		}
-		return r.Node.RotateAuthority(ctx, nil)
+		return r.Rotation.RotateAuthority(ctx, nil)
 	}
 	return nil
 }
@@ -164,7 +168,7 @@ func (r *TheftResponder) recordStep(ctx context.Context, id watchlist.CaseID, st
 	} else if result.Code != command.OK {
 		return fmt.Errorf("%s: %s", step, result.Code)
 	}
-	_, err = r.Node.Audit().Append(ctx, watchlist.AuditEvent{
+	_, err = r.Audit.Append(ctx, watchlist.AuditEvent{
 		Kind: watchlist.AuditCluster, Operation: "reportTheft", Principal: string(watchlist.RoleNode), Outcome: "ok", Subject: string(id),
 		Changes: []string{"step=" + string(step)},
 	})

@@ -103,7 +103,7 @@ func (r *TheftResponder) ListTasks(c *watchlist.Case) ([]watchlist.Task, error) 
 // addSecretTasks adds what is needed before a stolen node's secrets are useless.
 func (r *TheftResponder) addSecretTasks(tasks *taskList, c *watchlist.Case) error {
 	t, reg := c.Theft, r.Node.Registry()
-	authority, errAuthority := r.Node.Authority()
+	authority, errAuthority := r.Rotation.Authority()
 	users, errUsers := reg.Users()
 	hooks, errHooks := reg.Webhooks()
 	keyTasks, errKeys := r.Federation.ListKeyTasks()

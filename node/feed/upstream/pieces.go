@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/cluster"
 	"vigie/cluster/member/rpc"
 	"vigie/cluster/store/blob"
 	"vigie/watchlist"
@@ -17,9 +18,6 @@ import (
 
 // pathBlob, followed by a blob's id, is the route on the control plane by which members exchange blobs.
 const pathBlob = "/v1/blobs/"
-
-// HomeSource stands for an edge post's home among the sources of a blob.
-const HomeSource watchlist.NodeID = "home"
 
 // Register adds the routes on which other members fetch and store blobs.
 func (s *Service) Register(control *http.ServeMux) {
@@ -39,7 +37,7 @@ const pieceHeader = 4
 
 // Piece fetches a piece of a blob from a member, the home or a partner, and returns the size of the whole blob too.
 func (s *Service) Piece(ctx context.Context, peer watchlist.NodeID, id watchlist.BlobID, offset int) ([]byte, int, error) {
-	if peer == HomeSource {
+	if peer == cluster.HomeSource {
 		return s.missing.fetch(id, time.Now(), func() ([]byte, int, error) { return s.homePiece(ctx, id, "", offset) })
 	}
 	if e, ok := strings.CutPrefix(string(peer), prefetchSource); ok {

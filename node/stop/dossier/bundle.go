@@ -13,8 +13,8 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster"
 	"vigie/models"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 	"vigie/watchlist/plaintext"
 )
@@ -43,9 +43,9 @@ type Disclosed struct {
 	Recipient string `json:"recipient"`
 	Reason    string `json:"reason"`
 
-	Logs []cluster.NodeEvidence `json:"logs"`
+	Logs []evidence.NodeEvidence `json:"logs"`
 	// Witnesses holds the signatures of the nodes that confirm the checkpoints in Logs.
-	Witnesses []cluster.Signature `json:"witnesses"`
+	Witnesses []evidence.Signature `json:"witnesses"`
 	// Accounts maps the account ids in the events to names, and Nodes does the same for nodes.
 	Accounts map[string]string           `json:"accounts"`
 	Nodes    map[watchlist.NodeID]string `json:"nodes"`
@@ -160,12 +160,12 @@ type signed struct {
 	Cluster string `json:"cluster"`
 	// Authority is the certificate (DER) that vouches for the nodes.
 	Authority []byte `json:"authority"`
-	cluster.Signature
+	evidence.Signature
 }
 
 // Signer signs on behalf of the node that makes a file.
 type Signer interface {
-	Sign(b []byte) (cluster.Signature, error)
+	Sign(b []byte) (evidence.Signature, error)
 }
 
 // Pack writes a hit and its accompanying files into a signed archive. authority is the cluster's CA certificate in DER

@@ -14,9 +14,9 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster"
 	"vigie/cluster/member/pki"
 	"vigie/node/audit"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 )
 
@@ -49,10 +49,10 @@ type office struct {
 	cert *x509.Certificate
 }
 
-func (o office) Sign(b []byte) (cluster.Signature, error) {
+func (o office) Sign(b []byte) (evidence.Signature, error) {
 	sum := sha256.Sum256(b)
 	sig, err := ecdsa.SignASN1(rand.Reader, o.key, sum[:])
-	return cluster.Signature{Node: "n1", Certificate: o.cert.Raw, Signature: sig}, err
+	return evidence.Signature{Node: "n1", Certificate: o.cert.Raw, Signature: sig}, err
 }
 
 // TestSignerCannotInventEvents: also who signs the file can't put an event into it that the
@@ -90,7 +90,7 @@ func TestSignerCannotInventEvents(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		h := &Hit{Disclosed: Disclosed{Cluster: "c1", MadeAt: now, Logs: []cluster.NodeEvidence{{
+		h := &Hit{Disclosed: Disclosed{Cluster: "c1", MadeAt: now, Logs: []evidence.NodeEvidence{{
 			Node: "n1", Events: []audit.Proved{{Event: b, Seq: 1, Checkpoint: 1}},
 			Checkpoints: []watchlist.AuditCheckpoint{{Node: "n1", Number: 1, First: 1, Last: 1, Head: page.Head, Root: root}},
 		}}}}
@@ -120,7 +120,7 @@ func TestSignerCannotInventEvents(t *testing.T) {
 		t.Helper()
 		j := &Journal{
 			Disclosed: Disclosed{
-				Cluster: "c1", MadeAt: now, Logs: []cluster.NodeEvidence{{Node: "n1", Read: &cluster.CheckpointSpan{First: 1, Last: 3}}},
+				Cluster: "c1", MadeAt: now, Logs: []evidence.NodeEvidence{{Node: "n1", Read: &evidence.CheckpointSpan{First: 1, Last: 3}}},
 			},
 		}
 		for i := range uint64(3) {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/cluster"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 	"vigie/watchlist/plaintext"
 )
@@ -21,7 +21,7 @@ const (
 // Journal is the content of the file about who did what in a period.
 type Journal struct {
 	Disclosed
-	Asked cluster.JournalQuery `json:"asked"`
+	Asked evidence.JournalQuery `json:"asked"`
 }
 
 // Part describes what was read of one node's log: the first and last event numbers (0 for none), the time of the last

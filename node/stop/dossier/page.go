@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"vigie/cluster"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 	"vigie/watchlist/plaintext"
 	"vigie/watchlist/stop/lifecycle"
@@ -160,7 +160,7 @@ func (d *Disclosed) lines() (out []line, gaps []gap, err error) {
 }
 
 // describeGaps says what a node's log lacks.
-func describeGaps(l *cluster.NodeEvidence, node string) (out []gap) {
+func describeGaps(l *evidence.NodeEvidence, node string) (out []gap) {
 	since := map[string]int64{"restored": l.LostFrom, "behind": l.Until}
 	for _, g := range []struct {
 		is           bool

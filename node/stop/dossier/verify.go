@@ -13,9 +13,9 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster"
 	"vigie/cluster/member/pki"
 	"vigie/node/audit"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 )
 
@@ -144,7 +144,7 @@ func (v *Verified) checkLogs(authority *x509.Certificate, clusterID string, make
 			}
 		}
 	}
-	witnessed, err := cluster.WitnessedBytes(d.Checkpoints())
+	witnessed, err := evidence.WitnessedBytes(d.Checkpoints())
 	if err != nil {
 		return err
 	}
@@ -162,7 +162,7 @@ func (v *Verified) checkLogs(authority *x509.Certificate, clusterID string, make
 }
 
 // checkLogSignature checks that a node signed what the file says about its log.
-func checkLogSignature(l *cluster.NodeEvidence, authority *x509.Certificate, clusterID string, at time.Time) error {
+func checkLogSignature(l *evidence.NodeEvidence, authority *x509.Certificate, clusterID string, at time.Time) error {
 	if l.Signature == nil || l.Signature.Node != cmp.Or(l.KeptBy, l.Node) {
 		return errors.New("the node has not signed it")
 	}
@@ -174,7 +174,7 @@ func checkLogSignature(l *cluster.NodeEvidence, authority *x509.Certificate, clu
 }
 
 // checkContiguous checks that each checkpoint of a span begins where the previous one ended.
-func checkContiguous(s *cluster.CheckpointSpan, known map[uint64]*watchlist.AuditCheckpoint) error {
+func checkContiguous(s *evidence.CheckpointSpan, known map[uint64]*watchlist.AuditCheckpoint) error {
 	if s == nil {
 		return nil
 	}

@@ -11,6 +11,8 @@ import (
 	"vigie/cluster"
 	"vigie/node/audit"
 	"vigie/node/feed/feedserve"
+	"vigie/node/feed/upstream"
+	"vigie/node/stop/localrecords"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -28,9 +30,11 @@ const (
 // Outbox is an audit log that forwards the findings in its events to the cluster. It is safe for concurrent use.
 type Outbox struct {
 	*audit.Log
-	node *cluster.Node
-	log  *slog.Logger
-	wake chan struct{}
+	node     *cluster.Node
+	records  *localrecords.View
+	upstream *upstream.Service
+	log      *slog.Logger
+	wake     chan struct{}
 	// isEdgePost reports that findings go to a home cluster.
 	isEdgePost bool
 	// resend is used by forwardToHome only.
@@ -57,9 +61,10 @@ type item struct {
 
 // New returns the outbox of a node, with the findings that earlier runs left. Call New before this run appends an event to the
 // audit log.
-func New(n *cluster.Node, log *slog.Logger) (*Outbox, error) {
+func New(n *cluster.Node, events *audit.Log, records *localrecords.View, upstream *upstream.Service) (*Outbox, error) {
 	o := &Outbox{
-		Log: n.Audit(), node: n, log: log, wake: make(chan struct{}, 1), writing: map[uint64]int{}, isEdgePost: n.Home() != nil,
+		Log: events, node: n, records: records, upstream: upstream, log: n.Log,
+		wake: make(chan struct{}, 1), writing: map[uint64]int{}, isEdgePost: n.Replica.FSM.Home() != nil,
 	}
 	return o, o.queueBacklog()
 }
@@ -81,7 +86,7 @@ func (o *Outbox) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, e
 	}
 	if len(ev.Findings) > 0 {
 		o.pending = append(o.pending, item{seq: seq, findings: ev.Findings})
-		o.node.LocalRecords().Backlog.Add(ev.Findings)
+		o.records.Backlog.Add(ev.Findings)
 	} else if ev.Kind != watchlist.AuditSearch {
 		return seq, nil
 	}
@@ -128,7 +133,7 @@ func (o *Outbox) queueBacklog() error {
 		o.log.Error("the registry does not tell what of the audit log the cluster has got, so all is sent again", "error", err)
 	}
 	if from > o.Count() {
-		o.node.Losses().Report(watchlist.Loss{Kind: watchlist.LostFindings, Place: fmt.Sprint("the audit log after event ", from)})
+		o.node.Losses.Report(watchlist.Loss{Kind: watchlist.LostFindings, Place: fmt.Sprint("the audit log after event ", from)})
 		from = 0 // The log was replaced. The cluster ignores duplicates.
 	}
 	backlog, read, err := o.readFindings(from+1, o.Count())
@@ -188,7 +193,7 @@ func (o *Outbox) nextProposal() (out item, n int, ok bool) {
 // deliver brings findings to the cluster, and retries until that succeeds. It reports false if ctx has ended first, or if a restored
 // home must get earlier findings first.
 func (o *Outbox) deliver(ctx context.Context, x item) bool {
-	backlog := o.node.LocalRecords().Backlog
+	backlog := o.records.Backlog
 	c := command.Adjudicate{Node: o.node.ID(), Seq: x.seq, Findings: backlog.AddExtracts(x.findings)}
 	wait := interval
 	for first := true; ctx.Err() == nil; first = false {
@@ -216,7 +221,7 @@ func (o *Outbox) deliver(ctx context.Context, x item) bool {
 		if n := countVerdicts(c.Findings); first && n > 0 {
 			o.log.Warn("verdicts that were given at this post wait for the cluster", "verdicts", n, "error", err)
 		}
-		if h := o.node.Home(); h != nil {
+		if h := o.node.Replica.FSM.Home(); h != nil {
 			wait = homeBackoff(wait, h.Removed, err)
 		}
 		if !sleep(ctx, wait) {
@@ -256,8 +261,8 @@ func countVerdicts(findings []watchlist.Finding) (n int) {
 // the findings, so that they are never missing from its view.
 func (o *Outbox) send(ctx context.Context, c command.Adjudicate) (command.Result, error) {
 	if o.isEdgePost && len(c.Findings) > 0 {
-		r, err := o.node.TellHome(ctx, c)
-		if local := o.node.LocalRecords(); err == nil && local.DecidesAlone() {
+		r, err := o.upstream.TellHome(ctx, c)
+		if local := o.records; err == nil && local.DecidesAlone() {
 			err = local.Follower.CatchUp(ctx, r.Index)
 		}
 		return r, err

@@ -33,7 +33,7 @@ func (o *Outbox) reportGaps(isUnsent func(audit.Gap) bool) {
 		if !isUnsent(g) {
 			continue
 		}
-		o.node.Losses().Report(watchlist.Loss{
+		o.node.Losses.Report(watchlist.Loss{
 			Kind: watchlist.LostFindings, Place: fmt.Sprint("audit event ", g.First), From: g.From, Until: g.Until,
 		})
 		o.mu.Lock()
@@ -75,7 +75,7 @@ func (o *Outbox) queue(items []item) {
 	}
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	o.node.LocalRecords().Backlog.Add(findings)
+	o.records.Backlog.Add(findings)
 	o.pending = append(o.pending, items...)
 	select {
 	case o.wake <- struct{}{}:

@@ -47,7 +47,7 @@ func (o *Outbox) resendNext(ctx context.Context) (hasMore bool) {
 			return true
 		}
 	}
-	if err := o.node.NoteToldHome(l.epoch); err != nil {
+	if err := o.upstream.NoteToldHome(l.epoch); err != nil {
 		o.log.Warn("what was found at this post is sent to its home again after the next start, too", "error", err)
 	}
 	// Always log this, and without a count, so that nobody learns whether there were discreet alerts.
@@ -60,17 +60,17 @@ func (o *Outbox) resendNext(ctx context.Context) (hasMore bool) {
 func (o *Outbox) isHomeRestored() bool {
 	l := &o.resend
 	if l.confirmed == 0 {
-		l.confirmed = o.node.ToldHome()
-		if l.confirmed == 0 || l.confirmed > o.node.HomeEpoch() {
+		l.confirmed = o.upstream.ToldHome()
+		if l.confirmed == 0 || l.confirmed > o.upstream.HomeEpoch() {
 			l.confirmed = 1 // The file is damaged. Sending a finding twice is harmless.
 		}
 	}
-	return o.node.HomeEpoch() > max(l.confirmed, l.epoch)
+	return o.upstream.HomeEpoch() > max(l.confirmed, l.epoch)
 }
 
 // beginResend loads the findings to resend from the audit log.
 func (o *Outbox) beginResend() error {
-	epoch := o.node.HomeEpoch()
+	epoch := o.upstream.HomeEpoch()
 	// Events after this point reach the restored home cluster in the ordinary way.
 	list, _, err := o.readFindings(1, o.Count())
 	if err != nil {

@@ -17,9 +17,13 @@ import (
 	"filippo.io/age"
 
 	"vigie/cluster"
+	"vigie/cluster/member/rpc"
 	"vigie/cluster/store/blob"
+	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
+	"vigie/node"
 	"vigie/node/upkeep/backup"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -31,16 +35,16 @@ var origin = watchlist.Origin{Country: "SEN", Authority: "DPAF"}
 func makeNode(t *testing.T) string {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "node")
-	_, err := cluster.Init(t.Context(), cluster.InitConfig{DataDir: dir, Origin: origin, Name: "n0"})
+	_, err := offline.Init(t.Context(), offline.InitConfig{DataDir: dir, Origin: origin, Name: "n0"})
 	must(t, err)
-	n, err := cluster.Open(t.Context(), cluster.Config{DataDir: dir, ClusterListen: "127.0.0.1:0"}, nil)
+	n, err := node.Open(t.Context(), cluster.Config{DataDir: dir, ClusterListen: "127.0.0.1:0"}, node.Options{}, nil)
 	must(t, err)
-	photo, err := n.Blobs().Put(t.Context(), bytes.Repeat([]byte{7}, 3000))
+	photo, err := n.Cluster.Blobs.Put(t.Context(), bytes.Repeat([]byte{7}, 3000))
 	must(t, err)
 	for i := range 20 {
 		v := make([]float32, 128)
 		v[0], v[1] = 1, float32(i)
-		res, err := n.Propose(t.Context(), command.New("t", command.EntryPut{Op: command.OpCreate, Entry: watchlist.Entry{
+		res, err := n.Cluster.Propose(t.Context(), command.New("t", command.EntryPut{Op: command.OpCreate, Entry: watchlist.Entry{
 			ID:     watchlist.NewEntryID("SEN", fmt.Sprintf("0192f0c1-0000-7000-8000-%012x", i)),
 			Origin: origin, Category: watchlist.CategorySmuggler, Action: watchlist.ActionArrest, Status: watchlist.StatusActive,
 			Names:      []watchlist.Name{{Kind: watchlist.NamePrimary, Full: "PLANTEDNAME"}},
@@ -50,10 +54,10 @@ func makeNode(t *testing.T) string {
 		if err != nil || res.Code != command.OK {
 			t.Fatalf("%+v %v", res, err)
 		}
-		_, err = n.Audit().Append(t.Context(), watchlist.AuditEvent{Kind: watchlist.AuditWrite})
+		_, err = n.Audit.Append(t.Context(), watchlist.AuditEvent{Kind: watchlist.AuditWrite})
 		must(t, err)
 	}
-	must(t, n.Shutdown(t.Context()))
+	must(t, n.Cluster.Shutdown(t.Context()))
 	return dir
 }
 
@@ -110,12 +114,12 @@ func TestBackup(t *testing.T) {
 			t.Errorf("cut unseen at %d of %d", off, b.Len())
 		}
 	}
-	n, err := cluster.Open(t.Context(), cluster.Config{DataDir: dir, ClusterListen: "127.0.0.1:0"}, nil)
+	n, err := node.Open(t.Context(), cluster.Config{DataDir: dir, ClusterListen: "127.0.0.1:0"}, node.Options{}, nil)
 	must(t, err)
-	if _, err := backup.Write(t.Context(), backup.Options{Dir: dir}, io.Discard, key.Recipient()); !errors.Is(err, cluster.ErrInUse) {
+	if _, err := backup.Write(t.Context(), backup.Options{Dir: dir}, io.Discard, key.Recipient()); !errors.Is(err, datadir.ErrInUse) {
 		t.Errorf("a node that runs: %v", err)
 	}
-	must(t, n.Shutdown(t.Context()))
+	must(t, n.Cluster.Shutdown(t.Context()))
 }
 
 // TestBackupWithoutAPhoto: one photo that is lost must not keep the rest of the list out of all
@@ -296,25 +300,25 @@ func TestRestoreLeavesTheOldCluster(t *testing.T) {
 	a, err := backup.Open(&b, key)
 	must(t, err)
 	to := filepath.Join(t.TempDir(), "new")
-	res, err := cluster.Restore(t.Context(), cluster.RestoreConfig{
-		Init: cluster.InitConfig{DataDir: to, Origin: m.Origin, Name: "phoenix"}, From: m.Cluster, FromNode: m.Node, Reason: "test", Taken: m.Taken,
+	res, err := offline.Restore(t.Context(), offline.RestoreConfig{
+		Init: offline.InitConfig{DataDir: to, Origin: m.Origin, Name: "phoenix"}, From: m.Cluster, FromNode: m.Node, Reason: "test", Taken: m.Taken,
 	}, a)
 	must(t, err)
-	n, err := cluster.Open(t.Context(), cluster.Config{DataDir: to, ClusterListen: "127.0.0.1:0"}, nil)
+	n, err := node.Open(t.Context(), cluster.Config{DataDir: to, ClusterListen: "127.0.0.1:0"}, node.Options{}, nil)
 	must(t, err)
-	members, err := n.Registry().Members()
+	members, err := n.Cluster.Registry().Members()
 	must(t, err)
-	setup, err := n.Registry().Cluster()
+	setup, err := n.Cluster.Registry().Cluster()
 	must(t, err)
-	if len(members) != 1 || members[0].ID != res.Node || setup.ClusterID != res.Cluster || setup.ClusterID == m.Cluster || n.Registry().Count() != 20 {
-		t.Errorf("%+v, cluster %s, %d entries", members, setup.ClusterID, n.Registry().Count())
+	if len(members) != 1 || members[0].ID != res.Node || setup.ClusterID != res.Cluster || setup.ClusterID == m.Cluster || n.Cluster.Registry().Count() != 20 {
+		t.Errorf("%+v, cluster %s, %d entries", members, setup.ClusterID, n.Cluster.Registry().Count())
 	}
-	events, err := n.Audit().Read(1, 10)
+	events, err := n.Audit.Read(1, 10)
 	if err != nil || len(events) != 1 || events[0].Operation != "restoreBackup" || events[0].Subject != m.Cluster {
 		t.Errorf("%+v %v", events, err)
 	}
-	must(t, n.Registry().Verify(t.Context()))
-	must(t, n.Shutdown(t.Context()))
+	must(t, n.Cluster.Registry().Verify(t.Context()))
+	must(t, n.Cluster.Shutdown(t.Context()))
 }
 
 // TestRestoreKeepsAnOlderKey: the key of an audit log that was taken over earlier is
@@ -329,8 +333,8 @@ func TestRestoreKeepsAnOlderKey(t *testing.T) {
 	restore := func(to string) error {
 		a, err := backup.Open(bytes.NewReader(sound.Bytes()), key)
 		must(t, err)
-		_, err = cluster.Restore(t.Context(), cluster.RestoreConfig{
-			Init: cluster.InitConfig{DataDir: to, NodeKeyFile: nodeKey, ClusterKeyFile: filepath.Join(keys, "cluster.key"), Origin: origin, Name: "phoenix"},
+		_, err = offline.Restore(t.Context(), offline.RestoreConfig{
+			Init: offline.InitConfig{DataDir: to, NodeKeyFile: nodeKey, ClusterKeyFile: filepath.Join(keys, "cluster.key"), Origin: origin, Name: "phoenix"},
 			From: a.Manifest().Cluster, Reason: "test",
 		}, a)
 		return err
@@ -359,14 +363,14 @@ func TestRestoreByAWrongClock(t *testing.T) {
 	restore := func(to string, now time.Time, jump time.Duration) error {
 		a, err := backup.Open(bytes.NewReader(sound.Bytes()), key)
 		must(t, err)
-		_, err = cluster.Restore(t.Context(), cluster.RestoreConfig{
-			Init: cluster.InitConfig{DataDir: to, Origin: origin, Name: "phoenix", Now: func() time.Time { return now }},
+		_, err = offline.Restore(t.Context(), offline.RestoreConfig{
+			Init: offline.InitConfig{DataDir: to, Origin: origin, Name: "phoenix", Now: func() time.Time { return now }},
 			From: m.Cluster, Reason: "test", Taken: m.Taken, MaxClockJump: jump,
 		}, a)
 		return err
 	}
 	to, ahead := filepath.Join(t.TempDir(), "new"), time.Now().AddDate(3, 0, 0)
-	if err := restore(to, ahead, 0); !errors.Is(err, cluster.ErrClock) || cluster.HasNode(to) {
+	if err := restore(to, ahead, 0); !errors.Is(err, rpc.ErrClock) || cluster.HasNode(to) {
 		t.Errorf("three years ahead: %v", err)
 	}
 	must(t, restore(to, ahead, 4*366*24*time.Hour)) // somebody says that it is right
@@ -376,7 +380,7 @@ func TestRestoreByAWrongClock(t *testing.T) {
 	must(t, err)
 	shared, err := seal.Load(filepath.Join(to, "keys/cluster.key"))
 	must(t, err)
-	id, err := cluster.ReadIdentity(to, node, shared)
+	id, err := offline.ReadIdentity(to, node, shared)
 	must(t, err)
 	ca, err := x509.ParseCertificate(id.Setup.CACert)
 	must(t, err)

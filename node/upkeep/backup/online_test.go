@@ -18,21 +18,26 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/store/seal"
+	"vigie/node"
 	"vigie/node/audit"
 	"vigie/node/upkeep/backup"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
 // serve runs the node in dir, with a backup server, until the test ends.
-func serve(t *testing.T, dir string) (*cluster.Node, *backup.Server) {
+func serve(t *testing.T, dir string) (*node.Node, *backup.Server) {
 	t.Helper()
 	key, err := seal.Load(filepath.Join(dir, "keys", "node.key"))
 	must(t, err)
-	n, err := cluster.Open(t.Context(), cluster.Config{DataDir: dir, ClusterListen: "127.0.0.1:0", NodeKey: key}, nil)
+	n, err := node.Open(t.Context(), cluster.Config{DataDir: dir, ClusterListen: "127.0.0.1:0", NodeKey: key}, node.Options{}, nil)
 	must(t, err)
-	s := backup.StartServer(t.Context(), backup.ServerConfig{Node: n, NodeKey: key, Dir: dir, Logger: slog.New(slog.DiscardHandler)})
-	t.Cleanup(func() { must(t, errors.Join(s.Close(), n.Shutdown(context.Background()))) })
+	s := backup.StartServer(t.Context(), backup.ServerConfig{
+		Node: n.Cluster, Audit: n.Audit, Trails: n.Trails, Travellers: n.Referrals.Export,
+		NodeKey: key, Dir: dir, Logger: slog.New(slog.DiscardHandler),
+	})
+	t.Cleanup(func() { must(t, errors.Join(s.Close(), n.Cluster.Shutdown(context.Background()))) })
 	return n, s
 }
 
@@ -48,22 +53,22 @@ func dial(t *testing.T, dir string) *backup.Client {
 func TestBackupOfARunningNode(t *testing.T) {
 	dir, key := makeNode(t), newKey(t)
 	n, s := serve(t, dir)
-	must(t, n.Linearizable(t.Context()))
+	must(t, n.Cluster.Linearizable(t.Context()))
 	var hashes sync.Map
-	note := func() { index, _, hash := n.Registry().Position(); hashes.Store(index, hash) }
+	note := func() { index, _, hash := n.Cluster.Registry().Position(); hashes.Store(index, hash) }
 	note()
 	ctx, stop := context.WithCancel(t.Context())
 	var writer sync.WaitGroup
 	writer.Go(func() {
 		for i := 100; ctx.Err() == nil; i++ {
-			res, err := n.Propose(t.Context(), command.New("t", command.EntryPut{Op: command.OpCreate, Entry: watchlist.Entry{
+			res, err := n.Cluster.Propose(t.Context(), command.New("t", command.EntryPut{Op: command.OpCreate, Entry: watchlist.Entry{
 				ID:     watchlist.NewEntryID("SEN", fmt.Sprintf("0192f0c1-0000-7000-8000-%012x", i)),
 				Origin: origin, Category: watchlist.CategorySmuggler, Action: watchlist.ActionArrest, Status: watchlist.StatusActive,
 				Names:      []watchlist.Name{{Kind: watchlist.NamePrimary, Full: "PLANTEDNAME"}},
 				LegalBasis: "law", Offence: "offence", CaseReference: "case", Issued: 1, ReviewBy: 2, ExpiresAt: 4e12, Specimen: true,
 			}}))
 			note()
-			_, errAudit := n.Audit().Append(t.Context(), watchlist.AuditEvent{Kind: watchlist.AuditWrite})
+			_, errAudit := n.Audit.Append(t.Context(), watchlist.AuditEvent{Kind: watchlist.AuditWrite})
 			if err != nil || errAudit != nil || res.Code != command.OK {
 				t.Errorf("%+v %v %v", res, err, errAudit)
 				return
@@ -74,7 +79,7 @@ func TestBackupOfARunningNode(t *testing.T) {
 	var made []backup.Manifest
 	for i := range 4 {
 		if i == 2 {
-			must(t, n.RotateNodeKey())
+			must(t, n.Rotation.RotateNodeKey())
 		}
 		var b bytes.Buffer
 		c := dial(t, dir)
@@ -148,8 +153,8 @@ func restoreFrom(t *testing.T, dir string, key *age.X25519Identity) string {
 	a, err := backup.Open(&b, key)
 	must(t, err)
 	to := filepath.Join(t.TempDir(), "new")
-	_, err = cluster.Restore(t.Context(), cluster.RestoreConfig{
-		Init: cluster.InitConfig{DataDir: to, Origin: origin, Name: "phoenix"}, From: m.Cluster, Reason: "test", Taken: m.Taken,
+	_, err = offline.Restore(t.Context(), offline.RestoreConfig{
+		Init: offline.InitConfig{DataDir: to, Origin: origin, Name: "phoenix"}, From: m.Cluster, Reason: "test", Taken: m.Taken,
 	}, a)
 	must(t, err)
 	return to

@@ -9,16 +9,16 @@ import (
 
 	"filippo.io/age"
 
-	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica/snapshot"
 	"vigie/cluster/store/blob"
 	"vigie/cluster/store/seal"
 	"vigie/node/audit/trail"
+	"vigie/node/upkeep/offline"
 )
 
 // Archive is a backup being read, from front to end: Records, then Rest, once. It
-// implements cluster.RestoreSource.
+// implements offline.RestoreSource.
 type Archive struct {
 	manifest Manifest
 	key      *seal.Key
@@ -154,7 +154,7 @@ func (a *Archive) Rest(onBlob func(plain []byte) error, onAudit func(name string
 			if !isAuditName(file) {
 				return fmt.Errorf("an audit file outside its folder: %w", ErrDamaged)
 			}
-			if file != cluster.AuditKeyName {
+			if file != offline.AuditKeyName {
 				audits++
 			}
 			err = onAudit(file, b)

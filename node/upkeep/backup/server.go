@@ -13,6 +13,9 @@ import (
 	"vigie/cluster/replica/snapshot"
 	"vigie/cluster/store/seal"
 	"vigie/internal/localsocket"
+	"vigie/node/audit"
+	"vigie/node/audit/trail"
+	"vigie/node/stop/referral"
 	"vigie/watchlist"
 )
 
@@ -25,8 +28,11 @@ const (
 
 // ServerConfig names the running node that a Server backs up.
 type ServerConfig struct {
-	Node    *cluster.Node
-	NodeKey *seal.Key
+	Node       *cluster.Node
+	Audit      *audit.Log
+	Trails     *trail.Service
+	Travellers referral.Exporter
+	NodeKey    *seal.Key
 	// Dir, NodeKeyFile and Version are as in Options.
 	Dir, NodeKeyFile, Version string
 	Logger                    *slog.Logger
@@ -98,26 +104,26 @@ func (s *Server) sendArchive(ctx context.Context, req request, out *sender) erro
 	event := watchlist.AuditEvent{
 		Kind: watchlist.AuditCluster, Operation: "takeBackup", Principal: "node", Outcome: "ok", Subject: string(node.ID()),
 	}
-	if _, err := node.Audit().Append(ctx, event); err != nil {
+	if _, err := s.cfg.Audit.Append(ctx, event); err != nil {
 		// A failing disk is when a backup matters most.
 		s.cfg.Logger.Warn("a backup is taken without its audit event", "error", err)
 	}
 	// While the log is held, a rotation cannot destroy the earlier node key, which the view of the registry may need.
-	files, release, err := node.Audit().Snapshot()
+	files, release, err := s.cfg.Audit.Snapshot()
 	if err != nil {
 		return err
 	}
 	defer release()
-	copies, releaseCopies, err := node.Trails().Snapshot()
+	copies, releaseCopies, err := s.cfg.Trails.Snapshot()
 	defer releaseCopies()
 	if err != nil {
 		return err
 	}
-	defer node.Blobs().Pin()()
+	defer node.Blobs.Pin()()
 	src := source{
 		node: node.ID(), name: node.Status().Name, current: now.Add(-time.Duration(stamp.AgeMillis) * time.Millisecond),
-		registry: node.Registry(), readBlob: node.Blobs().Get, audit: files, copies: copies, auditKey: s.cfg.NodeKey,
-		travellers: node.Travellers(),
+		registry: node.Registry(), readBlob: node.Blobs.Get, audit: files, copies: copies, auditKey: s.cfg.NodeKey,
+		travellers: s.cfg.Travellers,
 	}
 	opt := Options{Dir: s.cfg.Dir, NodeKeyFile: s.cfg.NodeKeyFile, Version: s.cfg.Version, Now: now}
 	if req.Incomplete {

@@ -6,12 +6,12 @@ import (
 	"os"
 	"path/filepath"
 
-	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/blob"
 	"vigie/cluster/store/seal"
 	"vigie/node/audit"
 	"vigie/node/audit/trail"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 )
 
@@ -53,7 +53,7 @@ func verifyFiles(a *Archive, reg *registry.Store, dir string) (events uint64, er
 		have[blob.Name(plain)] = struct{}{}
 		return nil
 	}, func(name string, b []byte) error {
-		if name == cluster.AuditKeyName {
+		if name == offline.AuditKeyName {
 			key = b
 			return nil
 		}

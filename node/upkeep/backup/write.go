@@ -23,6 +23,7 @@ import (
 	"vigie/node/audit"
 	"vigie/node/audit/trail"
 	"vigie/node/stop/referral"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 )
 
@@ -42,7 +43,7 @@ type Options struct {
 }
 
 // Write makes a backup of a stopped node for the recipients. It changes nothing in the folder and keeps
-// a node from starting on it meanwhile. The error wraps cluster.ErrInUse when the node
+// a node from starting on it meanwhile. The error wraps datadir.ErrInUse when the node
 // runs, and watchlist.ErrNotFound or blob.ErrCorrupt when a blob that the registry
 // refers to is not whole here, unless Options.Lacking is set.
 func Write(ctx context.Context, opt Options, w io.Writer, recipients ...age.Recipient) (m Manifest, err error) {
@@ -61,7 +62,7 @@ func Write(ctx context.Context, opt Options, w io.Writer, recipients ...age.Reci
 	if err != nil {
 		return m, fmt.Errorf("cluster key: %w", err)
 	}
-	id, err := cluster.ReadIdentity(opt.Dir, key, clusterKey)
+	id, err := offline.ReadIdentity(opt.Dir, key, clusterKey)
 	if err != nil {
 		return m, err
 	}
@@ -250,7 +251,7 @@ func (b *writer) files(ctx context.Context, blobs []watchlist.BlobID) error {
 	if err != nil {
 		return err
 	}
-	return b.file(prefixAudit+cluster.AuditKeyName, key)
+	return b.file(prefixAudit+offline.AuditKeyName, key)
 }
 
 func (b *writer) file(name string, content []byte) error {

@@ -11,8 +11,10 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/disk"
 	"vigie/cluster/store/seal"
+	"vigie/node/upkeep/offline"
 )
 
 // openWait is how long an open database of another process is waited for.
@@ -51,7 +53,7 @@ type checker struct {
 	nodeKey    *seal.Key
 	clusterKey *seal.Key
 
-	id    *cluster.Identity // nil when damaged
+	id    *offline.Identity // nil when damaged
 	store *registry.Store   // nil when it does not open
 	reg   *registry.Inspection
 	// others counts the members besides this node.
@@ -63,8 +65,8 @@ type checker struct {
 	snaps  []snapshotFile // sound ones, newest first
 }
 
-// Run checks the data folder. The error wraps ErrCannot, and cluster.ErrInUse or
-// cluster.ErrNoIdentity, when it could not be checked; damage is no error but in the
+// Run checks the data folder. The error wraps ErrCannot, and datadir.ErrInUse or
+// datadir.ErrNoIdentity, when it could not be checked; damage is no error but in the
 // report. Nothing in the folder is written; the state is computed anew in the
 // system's folder for temporary files, sealed with a key that is forgotten.
 func Run(ctx context.Context, opt Options) (rep *Report, err error) {
@@ -78,7 +80,7 @@ func Run(ctx context.Context, opt Options) (rep *Report, err error) {
 	}
 	defer func() { err = errors.Join(err, release()) }()
 	if !cluster.HasNode(opt.Dir) && !exists(c.paths.Registry) && !exists(c.paths.Raft) {
-		return nil, fmt.Errorf("%w: %w", ErrCannot, cluster.ErrNoIdentity)
+		return nil, fmt.Errorf("%w: %w", ErrCannot, datadir.ErrNoIdentity)
 	}
 	if opt.Before != nil {
 		opt.Before(c.rep)

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"time"
 
-	"vigie/cluster"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/disk"
 	"vigie/cluster/store/seal"
+	"vigie/node/upkeep/offline"
 )
 
 // keys reads both key files. ok is false when one is there but can't be used, which
@@ -91,7 +91,7 @@ func (c *checker) folder(context.Context) error {
 // identity checks the identity folder by itself.
 func (c *checker) identity(context.Context) error {
 	begin := time.Now()
-	id, err := cluster.ReadIdentity(c.opt.Dir, c.nodeKey, c.clusterKey)
+	id, err := offline.ReadIdentity(c.opt.Dir, c.nodeKey, c.clusterKey)
 	if err != nil {
 		c.rep.Add(IdentityDamaged, "identity", 0, "%v", err)
 		return nil

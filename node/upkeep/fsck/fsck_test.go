@@ -14,7 +14,10 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/datadir"
+	"vigie/node"
 	"vigie/node/upkeep/fsck"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 )
 
@@ -268,7 +271,7 @@ func alterEvent(t *testing.T, dir string) {
 // seals the registry anew with them.
 func foreignIdentity(t *testing.T, dir string) {
 	other := filepath.Join(t.TempDir(), "other")
-	_, err := cluster.Init(t.Context(), cluster.InitConfig{DataDir: other, Origin: watchlist.Origin{Country: "SEN", Authority: "DPAF"}})
+	_, err := offline.Init(t.Context(), offline.InitConfig{DataDir: other, Origin: watchlist.Origin{Country: "SEN", Authority: "DPAF"}})
 	must(t, err)
 	rewrite(t, dir, key(t, other, "node.key"), func(st registry.State, r registry.Record) (registry.State, registry.Record) { return st, r })
 	for _, part := range []string{"identity", "keys"} {
@@ -310,13 +313,13 @@ func TestCannotCheck(t *testing.T) {
 		want  error
 	}{
 		"no folder": {func(t *testing.T, d string) { must(t, os.RemoveAll(d)) }, fsck.ErrCannot},
-		"no node":   {func(t *testing.T, d string) { must(t, os.RemoveAll(d)); must(t, os.Mkdir(d, 0o700)) }, cluster.ErrNoIdentity},
+		"no node":   {func(t *testing.T, d string) { must(t, os.RemoveAll(d)); must(t, os.Mkdir(d, 0o700)) }, datadir.ErrNoIdentity},
 		"no key":    {func(t *testing.T, d string) { must(t, os.Remove(filepath.Join(d, "keys/node.key"))) }, os.ErrNotExist},
 		"it runs": {func(t *testing.T, d string) {
-			n, err := cluster.Open(t.Context(), cluster.Config{DataDir: d, ClusterListen: "127.0.0.1:0"}, nil)
+			n, err := node.Open(t.Context(), cluster.Config{DataDir: d, ClusterListen: "127.0.0.1:0"}, node.Options{}, nil)
 			must(t, err)
-			t.Cleanup(func() { must(t, n.Shutdown(context.Background())) })
-		}, cluster.ErrInUse},
+			t.Cleanup(func() { must(t, n.Cluster.Shutdown(context.Background())) })
+		}, datadir.ErrInUse},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := copyOf(t, dir)

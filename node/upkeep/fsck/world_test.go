@@ -11,7 +11,9 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/store/seal"
+	"vigie/node"
 	"vigie/node/upkeep/fsck"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -26,14 +28,14 @@ func makeNode(t *testing.T) string {
 	dir := filepath.Join(t.TempDir(), "node")
 	ctx := t.Context()
 	origin := watchlist.Origin{Country: "SEN", Authority: "DPAF"}
-	if _, err := cluster.Init(ctx, cluster.InitConfig{DataDir: dir, Origin: origin, Name: "n0"}); err != nil {
+	if _, err := offline.Init(ctx, offline.InitConfig{DataDir: dir, Origin: origin, Name: "n0"}); err != nil {
 		t.Fatal(err)
 	}
-	n, err := cluster.Open(ctx, cluster.Config{DataDir: dir, ClusterListen: "127.0.0.1:0", SnapshotThreshold: 20, SnapshotInterval: 20 * time.Millisecond, TrailingLogs: 10}, nil)
+	n, err := node.Open(ctx, cluster.Config{DataDir: dir, ClusterListen: "127.0.0.1:0", SnapshotThreshold: 20, SnapshotInterval: 20 * time.Millisecond, TrailingLogs: 10}, node.Options{}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	photo, err := n.Blobs().Put(ctx, bytes.Repeat([]byte{7}, 3000))
+	photo, err := n.Cluster.Blobs.Put(ctx, bytes.Repeat([]byte{7}, 3000))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -42,31 +44,31 @@ func makeNode(t *testing.T) string {
 		list, _ := filepath.Glob(filepath.Join(dir, "raft", "snapshots", "*", "state.bin"))
 		return len(list) > 0
 	})
-	if err := n.Shutdown(ctx); err != nil {
+	if err := n.Cluster.Shutdown(ctx); err != nil {
 		t.Fatal(err)
 	}
 	// What follows is in no snapshot.
-	if n, err = cluster.Open(ctx, cluster.Config{DataDir: dir, ClusterListen: "127.0.0.1:0"}, nil); err != nil {
+	if n, err = node.Open(ctx, cluster.Config{DataDir: dir, ClusterListen: "127.0.0.1:0"}, node.Options{}, nil); err != nil {
 		t.Fatal(err)
 	}
 	fill(t, n, photo, 40, 60)
-	if err := n.Shutdown(ctx); err != nil {
+	if err := n.Cluster.Shutdown(ctx); err != nil {
 		t.Fatal(err)
 	}
 	return dir
 }
 
 // fill writes entries, each with an audit event.
-func fill(t *testing.T, n *cluster.Node, photo watchlist.BlobID, from, to int) {
+func fill(t *testing.T, n *node.Node, photo watchlist.BlobID, from, to int) {
 	t.Helper()
 	for i := from; i < to; i++ {
 		e := entry(i)
 		e.Faces[0].Photo = photo
-		res, err := n.Propose(t.Context(), command.New("tester", command.EntryPut{Op: command.OpCreate, Entry: e}))
+		res, err := n.Cluster.Propose(t.Context(), command.New("tester", command.EntryPut{Op: command.OpCreate, Entry: e}))
 		if err != nil || res.Code != command.OK {
 			t.Fatalf("%+v %v", res, err)
 		}
-		if _, err := n.Audit().Append(t.Context(), watchlist.AuditEvent{Kind: watchlist.AuditWrite}); err != nil {
+		if _, err := n.Audit.Append(t.Context(), watchlist.AuditEvent{Kind: watchlist.AuditWrite}); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -30,8 +30,8 @@ type ClockPlan struct {
 	IsPost   bool     `json:"is_post"`
 }
 
-// PlanClockReset returns what setting the cluster's time back to now would do, as the node self sees it.
-func PlanClockReset(reg *registry.Store, self watchlist.NodeID, now time.Time) (*ClockPlan, error) {
+// planClockReset returns what setting the cluster's time back to now would do, as the node self sees it.
+func planClockReset(reg *registry.Store, self watchlist.NodeID, now time.Time) (*ClockPlan, error) {
 	last, clockErr := reg.Clock()
 	members, membersErr := reg.Members()
 	feeds, feedsErr := reg.Feeds()
@@ -67,7 +67,7 @@ func readClockPlan(dir datadir.Layout, id *datadir.Identity, now time.Time) (*Cl
 	if err != nil {
 		return nil, err
 	}
-	plan, err := PlanClockReset(reg, id.Node, now)
+	plan, err := planClockReset(reg, id.Node, now)
 	return plan, errors.Join(err, reg.Close())
 }
 

@@ -23,10 +23,10 @@ var (
 // firstYear is the year of the first release. A clock that shows an earlier one is wrong, whatever anybody types.
 const firstYear = 2026
 
-// ResetClock sets a cluster's time back to the clock of a stopped node's machine. today and reason are those of cluster.ClockResetConfig.
+// resetClock sets a cluster's time back to the clock of a stopped node's machine. today and reason are those of cluster.ClockResetConfig.
 // If the cluster has other members, withMembers must commit the reset; the data folder is not locked meanwhile. ResetClock may be
 // interrupted and called again. After datadir.ErrInUse, clock.ErrOtherDate and ErrBeforeAuthority, nothing has changed.
-func ResetClock(
+func resetClock(
 	ctx context.Context, cfg *Config, today, reason string, withMembers func(context.Context) (*ClockPlan, error),
 ) (plan *ClockPlan, err error) {
 	err = useStopped(cfg, func(dir datadir.Layout, id *datadir.Identity) (err error) {
@@ -86,7 +86,7 @@ func useStopped(cfg *Config, use func(datadir.Layout, *datadir.Identity) error) 
 	}
 	defer func() { err = errors.Join(err, release()) }()
 	if r, err := begunRecovery(dir); err != nil || r != nil {
-		return errors.Join(ErrRecovering, err)
+		return errors.Join(datadir.ErrRecovering, err)
 	}
 	id, err := datadir.LoadIdentity(dir, cfg.NodeKeyFile, cfg.ClusterKeyFile)
 	if err != nil {
@@ -115,21 +115,21 @@ func resetAlone(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadi
 	if err := rep.Await(ctx, rep.Raft.Barrier(0)); err != nil {
 		return nil, fmt.Errorf("committing what the log holds: %w", err)
 	}
-	if plan, err = PlanClockReset(rep.Registry, id.Node, cfg.Now()); err != nil || !plan.Leapt {
+	if plan, err = planClockReset(rep.Registry, id.Node, cfg.Now()); err != nil || !plan.Leapt {
 		return plan, err
 	}
 	reader, err := rep.Registry.Reader()
 	if err == nil && reader < command.OldestReader {
-		err = CheckResetResult(p.Apply(ctx, command.New(replica.NodeActor, command.ReaderPut{Version: command.OldestReader}), nil))
+		err = checkResetResult(p.Apply(ctx, command.New(replica.NodeActor, command.ReaderPut{Version: command.OldestReader}), nil))
 	}
 	if err != nil {
 		return nil, err
 	}
-	return plan, CheckResetResult(p.Apply(ctx, command.New(replica.NodeActor, command.ClockReset{To: cfg.Now().UnixMilli()}), nil))
+	return plan, checkResetResult(p.Apply(ctx, command.New(replica.NodeActor, command.ClockReset{To: cfg.Now().UnixMilli()}), nil))
 }
 
-// CheckResetResult turns the outcome of a reset's command into an error for the operator, or nil.
-func CheckResetResult(res command.Result, err error) error {
+// checkResetResult turns the outcome of a reset's command into an error for the operator, or nil.
+func checkResetResult(res command.Result, err error) error {
 	switch {
 	case err != nil || res.Code == command.OK:
 		return err

@@ -31,11 +31,11 @@ func TestResetClockOfALoneNode(t *testing.T) {
 		{founding, "2026-03-01", nil, founding},
 	} {
 		setClock(cfg, step.clock)
-		if _, err := ResetClock(t.Context(), cfg, step.today, "a wrong date", nil); !errors.Is(err, step.want) {
+		if _, err := resetClock(t.Context(), cfg, step.today, "a wrong date", nil); !errors.Is(err, step.want) {
 			t.Fatalf("%s: %v, want %v", step.today, err, step.want)
 		}
 		setClock(cfg, founding)
-		plan, err := ResetClock(t.Context(), cfg, "", "", nil)
+		plan, err := resetClock(t.Context(), cfg, "", "", nil)
 		if err != nil || !plan.From.Equal(step.after) {
 			t.Fatalf("after %s: %+v, %v", step.today, plan, err)
 		}
@@ -46,7 +46,7 @@ func TestResetClockOfALoneNode(t *testing.T) {
 func TestResetClockWithMembersUnlocksTheFolder(t *testing.T) {
 	t.Parallel()
 	cfg := initNode(t, admitLostMember()...)
-	_, err := ResetClock(t.Context(), cfg, "2026-03-01", "a wrong date", func(context.Context) (*ClockPlan, error) {
+	_, err := resetClock(t.Context(), cfg, "2026-03-01", "a wrong date", func(context.Context) (*ClockPlan, error) {
 		release, err := datadir.Lock(datadir.Layout(cfg.DataDir))
 		must(t, err)
 		must(t, release())

@@ -48,12 +48,12 @@ type InitResult struct {
 	AuthorityHash string
 }
 
-// Init makes a new cluster of one node in an empty data folder: authority, keys,
+// makeCluster makes a new cluster of one node in an empty data folder: authority, keys,
 // raft log and registry, with the first commands applied. The node does not run
 // afterwards; cluster.Open starts it. Everything is built aside and moved into place at
 // the end, so that after an error the folder is as it was. The error wraps
 // datadir.ErrNotEmpty when the folder holds anything.
-func Init(ctx context.Context, cfg *Config, ic InitConfig) (InitResult, error) {
+func makeCluster(ctx context.Context, cfg *Config, ic InitConfig) (InitResult, error) {
 	id, err := datadir.NewIdentity(ic.Name, ic.Origin, cfg.Now())
 	if err != nil {
 		return InitResult{}, err

@@ -58,7 +58,7 @@ func initNode(t *testing.T, first ...command.Body) *Config {
 	for _, body := range first {
 		ic.Commands = append(ic.Commands, command.New(replica.NodeActor, body))
 	}
-	_, err := Init(t.Context(), cfg, ic)
+	_, err := makeCluster(t.Context(), cfg, ic)
 	must(t, err)
 	return cfg
 }

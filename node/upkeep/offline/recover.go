@@ -32,8 +32,6 @@ var (
 	// ErrNotConfirmed: the words given do not confirm the plan as it is now. Nothing
 	// was changed.
 	ErrNotConfirmed = errors.New("the recovery is not confirmed by the words for it")
-	// ErrRecovering: a confirmed recovery was interrupted; Recover finishes it.
-	ErrRecovering = errors.New("a recovery of this node was interrupted")
 )
 
 // recoverTerms is how far a recovery raises raft's term: nodes that were given up
@@ -52,7 +50,7 @@ type recovery struct {
 	operator *watchlist.APIKey
 }
 
-// Recover makes a stopped node the only voter of its cluster. All that its log holds
+// recoverCluster makes a stopped node the only voter of its cluster. All that its log holds
 // becomes committed. Members that answer now and hold nothing else stay, and vote
 // again once the node runs; all others are forgotten and refused from then on. It
 // refuses with ErrQuorumLives while the cluster is alive as far as the node can tell,
@@ -63,7 +61,7 @@ type recovery struct {
 // A recovery that is interrupted once it has changed the log is finished by the next call,
 // whatever it confirms, unless the others have a leader again by then; until then Open refuses
 // the folder. Of one that was interrupted before, the next call leaves nothing.
-func Recover(
+func recoverCluster(
 	ctx context.Context, cfg *Config, reason, confirm string, operator *watchlist.APIKey,
 ) (plan *RecoverPlan, done bool, err error) {
 	dir := datadir.Layout(cfg.DataDir)
@@ -121,18 +119,9 @@ func Recover(
 	}
 	r.operator = operator
 	if err := r.run(ctx, dir, cfg, id); err != nil {
-		return r.Plan, false, fmt.Errorf("%w: %w", ErrRecovering, err)
+		return r.Plan, false, fmt.Errorf("%w: %w", datadir.ErrRecovering, err)
 	}
 	return r.Plan, true, nil
-}
-
-// CheckNoRecovery returns ErrRecovering if a recovery of the node in dir was interrupted.
-func CheckNoRecovery(dir datadir.Layout) error {
-	r, err := begunRecovery(dir)
-	if r != nil {
-		return ErrRecovering
-	}
-	return err
 }
 
 // begunRecovery reads the note of an interrupted recovery, nil for none.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster"
 	"vigie/cluster/replica"
 	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
@@ -34,10 +35,10 @@ func TestRecoverNeedsALoss(t *testing.T) {
 		}
 		var answers []surveyed
 		for _, id := range strings.Fields(tc.answer) {
-			end := LogEnd{Index: 7, Term: 2}
+			end := cluster.LogEnd{Index: 7, Term: 2}
 			id, more := strings.CutSuffix(id, "+")
 			if more {
-				end = LogEnd{Index: 12, Term: 3}
+				end = cluster.LogEnd{Index: 12, Term: 3}
 			}
 			answers = append(answers, surveyed{member: watchlist.Member{ID: watchlist.NodeID(id)}, end: end})
 		}
@@ -87,7 +88,7 @@ func TestRecoverDropsWhatASnapshotReplaced(t *testing.T) {
 	if err := sink.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if plan, _, err := Recover(t.Context(), cfg, "", "", nil); err != nil || plan.LogIndex != last || plan.LogTerm != 99 {
+	if plan, _, err := recoverCluster(t.Context(), cfg, "", "", nil); err != nil || plan.LogIndex != last || plan.LogTerm != 99 {
 		t.Errorf("%+v %v, want the snapshot's end, %d of term 99", plan, err, last)
 	}
 }
@@ -115,15 +116,15 @@ func TestRecoveryNeedsItsWordsAndAReason(t *testing.T) {
 	cfg := initSurvivor(t)
 	const words = "commit 0 changes and forget lost"
 	for reason, confirm := range map[string]string{"a fire": "yes", "": words} {
-		if _, done, err := Recover(t.Context(), cfg, reason, confirm, nil); done || !errors.Is(err, ErrNotConfirmed) {
+		if _, done, err := recoverCluster(t.Context(), cfg, reason, confirm, nil); done || !errors.Is(err, ErrNotConfirmed) {
 			t.Fatalf("%q, %q: done %v, %v", reason, confirm, done, err)
 		}
 	}
-	if _, done, err := Recover(t.Context(), cfg, "a fire", words, nil); !done || err != nil {
+	if _, done, err := recoverCluster(t.Context(), cfg, "a fire", words, nil); !done || err != nil {
 		t.Fatalf("confirmed: done %v, %v", done, err)
 	}
-	must(t, CheckNoRecovery(datadir.Layout(cfg.DataDir)))
-	if _, _, err := Recover(t.Context(), cfg, "", "", nil); !errors.Is(err, ErrQuorumLives) {
+	must(t, datadir.CheckNoRecovery(datadir.Layout(cfg.DataDir)))
+	if _, _, err := recoverCluster(t.Context(), cfg, "", "", nil); !errors.Is(err, ErrQuorumLives) {
 		t.Errorf("once more: %v", err)
 	}
 }

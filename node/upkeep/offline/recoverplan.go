@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster"
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica"
@@ -235,7 +236,7 @@ func (p *planner) judge(out *RecoverPlan, answers []surveyed) error {
 
 // agrees reports whether another log is the beginning of this one. What this node
 // knows to be committed is the same everywhere, as raft guarantees.
-func (p *planner) agrees(out *RecoverPlan, end LogEnd) bool {
+func (p *planner) agrees(out *RecoverPlan, end cluster.LogEnd) bool {
 	if end.Index <= out.Applied {
 		return true
 	}

@@ -77,7 +77,7 @@ type RestoreResult struct {
 	Admitted *registry.Admitted
 }
 
-// Restore makes a new cluster of one node with the state of a backup, in an empty
+// restoreCluster makes a new cluster of one node with the state of a backup, in an empty
 // data folder: new cluster id, authority, keys and node. Entries, accounts, API keys,
 // batches, reports and decisions are taken over; members, join tokens and sessions are
 // not, since they belong to the cluster that was lost. The audit log begins anew with
@@ -85,7 +85,7 @@ type RestoreResult struct {
 // audit-before.key beside the node's key, where none of an earlier restore may lie:
 // it may be the only one for a log that still exists. As with Init, nothing is left
 // after an error.
-func Restore(ctx context.Context, cfg *Config, rc RestoreConfig, src RestoreSource) (RestoreResult, error) {
+func restoreCluster(ctx context.Context, cfg *Config, rc RestoreConfig, src RestoreSource) (RestoreResult, error) {
 	now := cfg.Now()
 	if rc.Today != "" {
 		if err := checkToday(rc.Today, now); err != nil {

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"vigie/cluster"
 	"vigie/cluster/member"
 	"vigie/cluster/member/rpc"
 	"vigie/cluster/member/transport"
@@ -16,18 +17,6 @@ import (
 	"vigie/watchlist"
 )
 
-// PathLogEnd is the route on which a running node answers with its LogEnd.
-const PathLogEnd = "/v1/log-end"
-
-// LogEnd is where a node's raft log ends, and whom the node takes for the leader.
-type LogEnd struct {
-	Index  uint64           `cbor:"1,keyasint"`
-	Term   uint64           `cbor:"2,keyasint"`
-	Leader watchlist.NodeID `cbor:"3,keyasint,omitempty"`
-	// Repairing: the node has no log and no vote; Index and Term are those of its registry.
-	Repairing bool `cbor:"4,keyasint,omitempty"`
-}
-
 // surveyPatience is what a member has to answer in, on top of ten heartbeats: one that is
 // only busy must not be given up.
 const surveyPatience = 15 * time.Second
@@ -35,7 +24,7 @@ const surveyPatience = 15 * time.Second
 // surveyed is what a member said to a node that does not run.
 type surveyed struct {
 	member watchlist.Member
-	end    LogEnd
+	end    cluster.LogEnd
 	err    error // no answer
 }
 
@@ -80,7 +69,7 @@ func survey(
 			ctx, cancel := context.WithTimeout(ctx, 10*cfg.Heartbeat+surveyPatience)
 			defer cancel()
 			out[i].member = m
-			body, err := rpc.RoundTrip(ctx, t.Client(), http.MethodPost, m.ID, PathLogEnd, nil, rpc.MaxReply)
+			body, err := rpc.RoundTrip(ctx, t.Client(), http.MethodPost, m.ID, cluster.PathLogEnd, nil, rpc.MaxReply)
 			if err == nil {
 				err = rpc.Decode(body, &out[i].end)
 			}

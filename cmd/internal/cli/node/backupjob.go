@@ -11,8 +11,8 @@ import (
 
 	agefile "filippo.io/age"
 
-	"vigie/cluster"
 	"vigie/cluster/store/blob"
+	"vigie/cluster/store/datadir"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/durable"
 	"vigie/internal/hint"
@@ -79,7 +79,7 @@ func (j *backupJob) run(ctx context.Context) (rep backupReport, err error) {
 func (j *backupJob) write(ctx context.Context, w io.Writer, recipients []agefile.Recipient) error {
 	_, err := backup.Write(ctx, j.opt, w, recipients...)
 	otherwise := "'vigie fsck' tells what is wrong with the data folder."
-	if errors.Is(err, cluster.ErrInUse) {
+	if errors.Is(err, datadir.ErrInUse) {
 		if j.running, err = backup.Dial(ctx, j.opt.Dir); err != nil {
 			return hint.Wrap(fmt.Errorf("the data folder is in use, but no node offers a backup: %w", err),
 				"A node does once it is ready; its log says if it cannot.")

@@ -11,9 +11,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cluster"
+	"vigie/cluster/clock"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/datadir"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
+	"vigie/node"
+	"vigie/node/upkeep/offline"
 )
 
 const clockResetLong = `Use this command when the cluster's time is in the future, because a node ran with a wrong
@@ -57,7 +61,7 @@ func ClockResetCmd(env *cli.Env) *cobra.Command {
 // clockReport is what clock reset prints.
 type clockReport struct {
 	Done bool `json:"done"`
-	*cluster.ClockPlan
+	*offline.ClockPlan
 }
 
 func runClockReset(ctx context.Context, env *cli.Env, reason, today string) error {
@@ -66,7 +70,7 @@ func runClockReset(ctx context.Context, env *cli.Env, reason, today string) erro
 		return err
 	}
 	defer warnOfFullDisk(env, c.Node.DataDir)()
-	plan, err := cluster.ResetClock(ctx, cluster.ClockResetConfig{Reason: reason, Today: today, Config: cluster.Config{
+	plan, err := offline.ResetClock(ctx, offline.ClockResetConfig{Open: node.OpenWithoutIndexes, Reason: reason, Today: today, Config: cluster.Config{
 		Name: c.Node.Name, Version: env.Version,
 		DataDir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile,
 		ClusterListen: c.Listen.Cluster, ClusterAdvertise: c.Advertise.Cluster, APIAdvertise: c.Advertise.API,
@@ -74,11 +78,11 @@ func runClockReset(ctx context.Context, env *cli.Env, reason, today string) erro
 		MaxDowntime: c.Node.MaxDowntime.Std(), MaxClockJump: c.Node.MaxClockJump.Std(),
 	}})
 	switch {
-	case errors.Is(err, cluster.ErrInUse):
+	case errors.Is(err, datadir.ErrInUse):
 		return hint.Wrap(err, "Stop this node first (systemctl stop vigie). Leave the others running.")
-	case errors.Is(err, cluster.ErrOtherDate):
+	case errors.Is(err, clock.ErrOtherDate):
 		return explainOtherDate(err)
-	case errors.Is(err, cluster.ErrBeforeAuthority):
+	case errors.Is(err, offline.ErrBeforeAuthority):
 		return hint.Wrap(err, "Nothing was changed. It shows %s: set it right. If that is right, the authority was made under the wrong "+
 			"date: take a 'vigie backup', and restore it with --today, which makes a new one.", cli.FormatTime(time.Now()))
 	case err != nil:
@@ -123,7 +127,7 @@ var leapRemedies = []struct {
 // maxShownIDs is how many ids of one kind the table shows.
 const maxShownIDs = 50
 
-func writeClockPlan(w io.Writer, p *cluster.ClockPlan) {
+func writeClockPlan(w io.Writer, p *offline.ClockPlan) {
 	cli.Row(w, "cluster's time", cli.FormatTime(p.From))
 	cli.Row(w, "this machine", cli.FormatTime(p.To))
 	if !p.Leapt {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"vigie/cluster"
+	"vigie/cluster/store/datadir"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/server"
 	"vigie/internal/hint"
@@ -90,7 +90,7 @@ func runFsck(ctx context.Context, env *cli.Env, opt fsck.Options) error {
 	opt.Progress = fsckProgress(env)
 	rep, err := fsck.Run(ctx, opt)
 	switch {
-	case errors.Is(err, cluster.ErrInUse):
+	case errors.Is(err, datadir.ErrInUse):
 		return cli.WithExitCode(hint.Wrap(err, "Stop the node first: systemctl stop vigie. 'vigie doctor' checks a running one."), exitNotChecked)
 	case err != nil:
 		return cli.WithExitCode(err, exitNotChecked)

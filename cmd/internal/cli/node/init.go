@@ -17,9 +17,9 @@ import (
 	"github.com/google/uuid"
 	"github.com/spf13/cobra"
 
-	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/blob"
+	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/durable"
@@ -27,6 +27,7 @@ import (
 	"vigie/models"
 	"vigie/node/account/auth"
 	"vigie/node/config"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -181,8 +182,8 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, setup *set
 	commands = append(commands, command.New("local", shipped))
 	ic := initConfig(c, append(commands, more...)...)
 	ic.Calibration, ic.Now = models.ShippedCalibration(), env.Now
-	res, err := cluster.Init(ctx, ic)
-	if errors.Is(err, cluster.ErrNotEmpty) {
+	res, err := offline.Init(ctx, ic)
+	if errors.Is(err, datadir.ErrNotEmpty) {
 		return nil, hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err),
 			"Choose another node.data_dir, or move the old one away. To start the node that is in it: vigie serve.")
 	} else if err != nil {
@@ -198,8 +199,8 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, setup *set
 }
 
 // initConfig describes the first node of a new cluster, which begins with the given commands.
-func initConfig(c *config.Config, commands ...command.Envelope) cluster.InitConfig {
-	return cluster.InitConfig{
+func initConfig(c *config.Config, commands ...command.Envelope) offline.InitConfig {
+	return offline.InitConfig{
 		Name: c.Node.Name, Origin: c.Origin.Owner(), Commands: commands,
 		DataDir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile,
 		ClusterAdvertise: c.Advertise.Cluster, APIAdvertise: c.Advertise.API,

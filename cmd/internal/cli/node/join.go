@@ -13,6 +13,8 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/member/pki"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/store/datadir"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
 	"vigie/node/config"
@@ -143,10 +145,10 @@ func joinCluster(ctx context.Context, c *config.Config, token string) error {
 
 // explainJoinError adds a hint to an error of cluster.Join.
 func explainJoinError(c *config.Config, err error) error {
-	if errors.Is(err, cluster.ErrNotEmpty) {
+	if errors.Is(err, datadir.ErrNotEmpty) {
 		return hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err), "Choose another node.data_dir, or move the old one away.")
-	} else if errors.Is(err, cluster.ErrAddressTaken) {
-		return hint.Wrap(fmt.Errorf("%s: %w", c.Advertise.Cluster, cluster.ErrAddressTaken),
+	} else if errors.Is(err, rpc.ErrAddressTaken) {
+		return hint.Wrap(fmt.Errorf("%s: %w", c.Advertise.Cluster, rpc.ErrAddressTaken),
 			"If this machine was that member, first run 'vigie cluster remove NAME' on the cluster. The token still works.")
 	} else if errors.Is(err, os.ErrExist) {
 		return hint.Wrap(fmt.Errorf("join the cluster: %w", err),
@@ -183,7 +185,7 @@ func joinFeed(ctx context.Context, env *cli.Env, flags *nodeFlags, text string, 
 		return undo(hint.Wrap(fmt.Errorf("%s: origin.country is %s, and the invitation is of %s", c.Path(), own, home),
 			"A post belongs to the country of its home. The invitation still works."))
 	}
-	if err := cluster.Vacant(c.Node.DataDir, c.Node.NodeKeyFile, c.Node.ClusterKeyFile); err != nil {
+	if err := datadir.Vacant(c.Node.DataDir, c.Node.NodeKeyFile, c.Node.ClusterKeyFile); err != nil {
 		return undo(hint.Wrap(err, "Choose another node.data_dir, or move what the old one holds elsewhere, with its keys."))
 	}
 	if err := checkCreatable(filepath.Dir(c.Path())); err != nil {

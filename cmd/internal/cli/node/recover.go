@@ -12,10 +12,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cluster"
+	"vigie/cluster/store/datadir"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
 	"vigie/node/audit"
 	"vigie/node/config"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 )
 
@@ -70,7 +72,7 @@ func RecoverCmd(env *cli.Env) *cobra.Command {
 type recoverReport struct {
 	// Done reports that the cluster was recovered. Otherwise nothing was changed.
 	Done bool `json:"done"`
-	*cluster.RecoverPlan
+	*offline.RecoverPlan
 	Confirm string `json:"confirm"`
 	// ContextFile holds the new key while accounts and keys wait. AdminKey is given only if that file does not.
 	ContextFile string `json:"context_file,omitempty"`
@@ -95,7 +97,7 @@ func runRecover(ctx context.Context, env *cli.Env, reason, confirm string, keeps
 		operator = nil
 	}
 	var damaged *audit.CorruptError
-	plan, done, err := cluster.Recover(ctx, cluster.RecoverConfig{
+	plan, done, err := offline.Recover(ctx, offline.RecoverConfig{
 		Config: cluster.Config{
 			DataDir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile,
 			Profile: cluster.Profile(c.Link.Profile), Moved: c.Link.Moved, MaxClockJump: c.Node.MaxClockJump.Std(),
@@ -107,15 +109,15 @@ func runRecover(ctx context.Context, env *cli.Env, reason, confirm string, keeps
 		return hint.Wrap(err, "The recovery must be noted in the audit log. Recover another node, if one is left. If this is the last: "+
 			"move %s to a safe place, since it is evidence, and run this again. A new log then begins with the recovery.",
 			cli.ShellQuote(filepath.Join(c.Node.DataDir, "audit")))
-	case errors.Is(err, cluster.ErrInUse):
+	case errors.Is(err, datadir.ErrInUse):
 		return hint.Wrap(err, "Stop this node first (systemctl stop vigie). The others may go on: they are asked.")
-	case errors.Is(err, cluster.ErrNotConfirmed):
+	case errors.Is(err, offline.ErrNotConfirmed):
 		return hint.Wrap(err, "Nothing was changed. The words for the plan as it is now: %s", cli.ShellQuote(plan.Words()))
-	case errors.Is(err, cluster.ErrRecovering):
+	case errors.Is(err, datadir.ErrRecovering):
 		return hint.Wrap(err, "It is not finished, and the node will not start. Mend what is said above and run 'vigie recover' again.")
 	case errors.Is(err, watchlist.ErrDiskFull):
 		return hint.Wrap(err, "Nothing was changed. Make room on that disk, and run 'vigie recover' again.")
-	case errors.Is(err, cluster.ErrQuorumLives):
+	case errors.Is(err, offline.ErrQuorumLives):
 		return hint.Wrap(err, "Nothing was changed.")
 	case err != nil:
 		return hint.Wrap(fmt.Errorf("recover: %w", err), "Nothing was changed. 'vigie fsck' tells what is wrong with the data folder.")

@@ -11,12 +11,15 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"vigie/cluster"
+	"vigie/cluster/clock"
+	"vigie/cluster/member/rpc"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/datadir"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
 	"vigie/node/config"
 	"vigie/node/upkeep/backup"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist/command"
 )
 
@@ -57,7 +60,7 @@ type restoreOutput struct {
 	AdminKey    string `json:"admin_key,omitempty"`
 	HoldsAccess bool   `json:"holds_access"`
 
-	Clock *cluster.ClockPlan `json:"clock_reset,omitempty"`
+	Clock *offline.ClockPlan `json:"clock_reset,omitempty"`
 	// Admitted names everybody to whom the backup gives access.
 	Admitted *registry.Admitted `json:"brought_back"`
 
@@ -147,20 +150,20 @@ func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.
 	}
 	key.Label = "operator of " + c.Node.Name + " (vigie restore)"
 	defer warnOfFullDisk(env, c.Node.DataDir)()
-	res, err := cluster.Restore(ctx, cluster.RestoreConfig{
+	res, err := offline.Restore(ctx, offline.RestoreConfig{
 		Init: initConfig(c, command.New("local", command.APIKeyPut{Key: key})),
 		From: m.Cluster, FromNode: m.Node, Reason: flags.reason, Taken: m.Taken, MaxClockJump: c.Node.MaxClockJump.Std(),
 		Today: flags.today, KeepsAccess: flags.keepsAccess,
 	}, a)
-	if errors.Is(err, cluster.ErrNotEmpty) {
+	if errors.Is(err, datadir.ErrNotEmpty) {
 		return nil, hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err), "Choose another node.data_dir, or move the old one away.")
-	} else if errors.Is(err, cluster.ErrOtherDate) {
+	} else if errors.Is(err, clock.ErrOtherDate) {
 		return nil, explainOtherDate(err)
-	} else if errors.Is(err, cluster.ErrBackupAhead) {
+	} else if errors.Is(err, offline.ErrBackupAhead) {
 		return nil, hint.Wrap(err, "This machine says that it is %s, the backup is of %s. If the machine is wrong, set its clock. "+
 			"If it is right, prefer a backup from before the wrong date, or add --today YYYY-MM-DD to set this one's time back.",
 			cli.FormatTime(time.Now()), cli.FormatTime(m.Taken))
-	} else if errors.Is(err, cluster.ErrClock) {
+	} else if errors.Is(err, rpc.ErrClock) {
 		return nil, hint.Wrap(err, "This machine says that it is %s, the backup is of %s. "+
 			"Is that right? Then restore it with a longer node.max_clock_jump.", cli.FormatTime(time.Now()), cli.FormatTime(m.Taken))
 	} else if err != nil {

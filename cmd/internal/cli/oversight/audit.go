@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
-	"vigie/cluster"
+	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
@@ -161,7 +161,7 @@ cluster that the file must come from. For an encrypted file, give the private ke
 				}
 				dir, key = filepath.Join(c.Node.DataDir, "audit"), c.Node.NodeKeyFile
 				dataDir = c.Node.DataDir
-				before = cluster.OpenEarlierLogs(c.Node.DataDir, key)
+				before = audit.OpenEarlierLogs(datadir.Layout(c.Node.DataDir), key)
 			}
 			k, err := seal.Load(key)
 			if err != nil {

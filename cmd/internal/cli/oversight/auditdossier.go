@@ -13,9 +13,9 @@ import (
 
 	agefile "filippo.io/age"
 
-	"vigie/cluster"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
+	"vigie/node/audit/evidence"
 	"vigie/node/stop/dossier"
 )
 
@@ -119,7 +119,7 @@ func writeJournalScope(w io.Writer, j *dossier.Journal) {
 	cli.OptionalField(w, "account", j.Accounts[q.Account])
 	cli.OptionalField(w, "post", q.Post)
 	whole := ", without a gap"
-	if slices.ContainsFunc(j.Logs, func(l cluster.NodeEvidence) bool { return len(listGaps(&l)) > 0 }) {
+	if slices.ContainsFunc(j.Logs, func(l evidence.NodeEvidence) bool { return len(listGaps(&l)) > 0 }) {
 		whole = ""
 	}
 	for _, p := range j.Parts() {
@@ -132,7 +132,7 @@ func writeJournalScope(w io.Writer, j *dossier.Journal) {
 }
 
 // listGaps lists the parts of a node's audit log that an evidence file lacks.
-func listGaps(l *cluster.NodeEvidence) (out []string) {
+func listGaps(l *evidence.NodeEvidence) (out []string) {
 	for _, g := range []struct {
 		is   bool
 		text string

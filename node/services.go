@@ -1,0 +1,278 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"vigie/cluster"
+	"vigie/cluster/store/datadir"
+	"vigie/node/audit"
+	"vigie/node/audit/evidence"
+	"vigie/node/audit/trail"
+	"vigie/node/feed/upstream"
+	"vigie/node/list/provisional"
+	"vigie/node/stop/localrecords"
+	"vigie/node/stop/referral"
+	"vigie/node/upkeep"
+	"vigie/watchlist"
+	"vigie/watchlist/stop/lifecycle"
+)
+
+// This file wires the services on top of the cluster. Each service gets the parts that it uses, never the Node.
+
+func (n *Node) openLogs() (err error) {
+	c := n.Cluster
+	if n.Provisional, err = provisional.Open(c.Dir.Provisional(), c.Identity.NodeKey, c.Log); err != nil {
+		return err
+	}
+	for _, name := range n.Provisional.ListDamaged() {
+		c.Losses.Report(watchlist.Loss{Kind: watchlist.LostProvisional, Place: name})
+	}
+	n.Audit, err = audit.Open(c.Dir.Audit(), audit.Options{
+		Sealer: c.Identity.NodeKey, Node: c.ID(), Logger: c.Log, Now: c.Now, Behind: c.Clock.IsBehind,
+		Watch: c.Disk.Begin, Ready: c.Disk.Answers, OnHit: func() { n.Trails.NoteHit() }, PassesDamage: true,
+	})
+	return err
+}
+
+func (n *Node) wireEvidence() {
+	c := n.Cluster
+	n.Evidence = &evidence.Service{
+		Post:         n.options.Post,
+		Self:         c.Identity.Node,
+		Log:          c.Log,
+		Replica:      c.Replica,
+		Audit:        n.Audit,
+		Net:          c.Net,
+		Others:       c.Directory.Others,
+		Certificate:  c.CertificateInForce,
+		Propose:      c.Propose,
+		Linearizable: c.Linearizable,
+	}
+	n.Evidence.Earlier = audit.OpenEarlierLogs(c.Dir, c.Config.NodeKeyFile)
+	n.Trails = n.newTrails(n.Evidence.Earlier)
+	n.Evidence.Trails = n.Trails
+	n.Evidence.Register(c.MemberRoutes)
+}
+
+func (n *Node) wireUpstream() {
+	c := n.Cluster
+	n.Upstream = &upstream.Service{
+		BeforeHandIn: func(ctx context.Context) { n.Records.Follower.ReturnFirst(ctx) },
+		Self:         c.Identity.Node,
+		Country:      c.Identity.Setup.Origin.Country,
+		Log:          c.Log,
+		Dir:          c.Dir,
+		Replica:      c.Replica,
+		Blobs:        c.Blobs,
+		Net:          c.Net,
+		Cluster:      feedCluster{c},
+		Others:       c.Directory.Others,
+		Reachable:    n.isReachable,
+		Leads:        c.LeadsSettled,
+		Wall:         c.Clock.EstimateTime,
+		Now:          c.Now,
+		Uptime:       c.Config.DescribeMachine().Uptime,
+		OnHomeTime:   c.Clock.HearHome,
+		Clock:        c.Clock.Trusted(),
+	}
+	n.Upstream.KeepsCopies = !n.options.NoPhotoCopies
+	n.Upstream.PhotoCopies = &upstream.PhotoKeeper{
+		Store:      &upstream.PhotoStore{Dir: c.Dir.PhotoCopies(), Sealer: c.Identity.NodeKey},
+		Registry:   c.Replica.Registry,
+		Country:    c.Identity.Setup.Origin.Country,
+		MayFetch:   func() bool { return n.countSpareBytes() >= 0 && n.Upstream.MayFetchCopies() },
+		Connect:    n.Upstream.ConnectForCopies,
+		ListAtPost: n.listAtPost,
+	}
+	n.Upstream.Init()
+	n.Upstream.Register(c.MemberRoutes)
+}
+
+// countSpareBytes returns the free space beyond a gibibyte, or a quarter of a small disk. Copies leave that to the list and the logs.
+func (n *Node) countSpareBytes() int64 {
+	c := n.Cluster
+	st := c.Disk.Status()
+	return int64(st.Free) - int64(min(1<<30, st.Size/4))
+}
+
+// listAtPost returns the records whose travellers are still at this edge post, or false while they are not known. A stolen post
+// holds nobody.
+func (n *Node) listAtPost() ([]watchlist.Adjudication, bool) {
+	c := n.Cluster
+	if h := c.Replica.FSM.Home(); h == nil || h.Stolen {
+		return nil, true
+	}
+	isLoaded := n.Records.Backlog.IsLoaded()
+	records, err := n.Records.Adjudications(watchlist.AdjudicationQuery{Unfinished: true, Limit: math.MaxInt32})
+	return slices.DeleteFunc(records, func(a watchlist.Adjudication) bool { return !lifecycle.IsAtPost(&a) }), isLoaded && err == nil
+}
+
+func (n *Node) wireRetention() {
+	c := n.Cluster
+	n.Retention = &upkeep.Retention{
+		Self:        c.Identity.Node,
+		Country:     c.Identity.Setup.Origin.Country,
+		Log:         c.Log,
+		Dir:         c.Dir,
+		Replica:     c.Replica,
+		Blobs:       c.Blobs,
+		Audit:       n.Audit,
+		AuditCopies: n.Trails.Store,
+		Provisional: n.Provisional,
+		Propose:     c.Propose,
+		Stamp:       c.Stamp,
+		Now:         c.Now,
+		Retention:   n.options.Retention,
+		Traces:      cmp.Or(n.options.Traces, 30*24*time.Hour),
+		EraseEvery:  cmp.Or(n.options.EraseEvery, 24*time.Hour),
+		AuditKept:   n.options.AuditKept,
+		Forget:      n.options.Forget,
+	}
+}
+
+func (n *Node) wireReferrals() error {
+	c := n.Cluster
+	store, err := referral.OpenStore(c.Dir.Referrals(), c.Identity.NodeKey)
+	if err != nil {
+		return err
+	}
+	local := localrecords.Config{
+		Log: c.Log, Country: c.Identity.Setup.Origin.Country, Registry: c.Replica.Registry,
+		Copies:      localrecords.OpenCopies(filepath.Join(c.Dir.Referrals(), "records"), c.Identity.NodeKey, c.Log),
+		PlacesFile:  c.Dir.IdentityFile(datadir.LastPlaceFile),
+		Provisional: n.Provisional.All, Home: c.Replica.FSM.Home, Stamp: c.Stamp, Now: c.Now, Losses: c.Losses.List,
+	}
+	store.OnDamage = func(id watchlist.AdjudicationID) {
+		c.Losses.Report(watchlist.Loss{Kind: watchlist.LostTraveller, Place: "record " + string(id)})
+	}
+	if local.Copies.WereLost {
+		c.Losses.Report(watchlist.Loss{Kind: watchlist.LostRecords, Place: "the records on " + c.Now().UTC().Format(time.DateOnly)})
+	}
+	n.Records = localrecords.NewView(local)
+	n.Records.Follower = &localrecords.Follower{Config: local, Announced: n.Upstream.Puller().RecordsMark, Fetch: n.Upstream.AskRecords}
+	n.Records.Follower.Return = n.Upstream.ReturnCopies
+	n.Referrals = &referral.Service{
+		Log:        c.Log,
+		Store:      store,
+		Records:    n.Records,
+		Replicated: c.Replica.Registry,
+		OnLoss: func(id watchlist.AdjudicationID) {
+			c.Losses.Report(watchlist.Loss{Kind: watchlist.LostEvidence, Place: "record " + string(id)})
+		},
+		Leads:       c.Leads,
+		Copies:      local.Copies,
+		IsLoaded:    n.Records.Backlog.IsLoaded,
+		LastChange:  n.Records.FindLastChange,
+		Registry:    localrecords.NewList(local),
+		Net:         c.Net,
+		Others:      c.Directory.Others,
+		Reachable:   n.isReachable,
+		Provisional: n.Provisional.All,
+		Home:        n.Upstream,
+		Propose:     c.Propose,
+		IsEdgePost:  func() bool { return c.Replica.FSM.Home() != nil },
+		Stamp:       c.Stamp,
+		Now:         c.Now,
+	}
+	n.Referrals.Register(c.MemberRoutes)
+	return nil
+}
+
+func (n *Node) wireRemovals() {
+	c := n.Cluster
+	n.Removals = &referral.Removals{
+		Service:      n.Referrals,
+		Self:         c.Identity.Node,
+		FormerLogs:   c.Replica.Registry.FormerLogs,
+		Connected:    c.IsConnected,
+		Linearizable: c.Linearizable,
+		ElectionWait: c.ElectionWait(),
+	}
+	if c.TLS != nil {
+		n.Removals.PinnedClient = c.TLS.PinnedClient
+	}
+	n.Removals.Register(c.MemberRoutes, c.JoinRoutes)
+}
+
+func (n *Node) newRecordWatcher() *referral.Watcher {
+	c := n.Cluster
+	return &referral.Watcher{Log: c.Log, Registry: c.Replica.Registry, Leads: c.Leads, Propose: c.Propose, Now: c.Now}
+}
+
+func (n *Node) wireRotation() {
+	c := n.Cluster
+	n.Rotation = &upkeep.Rotation{
+		Log:            c.Log,
+		Dir:            c.Dir,
+		ID:             c.Identity,
+		Replica:        c.Replica,
+		Proposer:       c.Proposer,
+		Blobs:          c.Blobs,
+		Audit:          n.Audit,
+		AuditCopies:    n.Trails.Store,
+		Provisional:    n.Provisional,
+		Attachments:    n.Referrals.Store,
+		PhotoCopies:    n.Upstream.PhotoCopies.Store,
+		RecordCopies:   n.Records.Copies,
+		Net:            c.Net,
+		TLS:            c.TLS,
+		NodeKeyFile:    c.Config.NodeKeyFile,
+		ClusterKeyFile: c.Config.ClusterKeyFile,
+		Resealed:       n.options.Resealed,
+		Propose:        c.Propose,
+		Linearizable:   c.Linearizable,
+		Now:            c.Now,
+		ClockBad:       c.Clock.IsWrong,
+		CompactLog:     n.Retention.CompactLog,
+		Roster:         c.Directory.Members,
+		Others:         c.Directory.Others,
+		AdoptRoster:    c.Directory.Adopt,
+		Behind:         c.Directory.IsBehind,
+		Peer: func(id watchlist.NodeID) upkeep.Peer {
+			p := c.FindPeer(id)
+			return upkeep.Peer{Reachable: p.IsReachable, Applied: p.Applied, ClusterKey: p.ClusterKey, OldKey: p.HoldsOldKey}
+		},
+	}
+	n.Rotation.Register(c.MemberRoutes, c.JoinRoutes)
+}
+
+func (n *Node) newTrails(earlier []audit.Earlier) *trail.Service {
+	c := n.Cluster
+	s := &trail.Service{
+		Store:     &trail.Store{Dir: c.Dir.AuditCopies(), Key: c.Identity.NodeKey, Log: c.Log, ReportLoss: c.Losses.Report},
+		Self:      c.Identity.Node,
+		Own:       []trail.OwnLog{{Node: c.Identity.Node, Log: n.Audit}},
+		Uplink:    &n.Upstream.Trail,
+		Net:       c.Net,
+		Others:    c.Directory.Others,
+		Now:       c.Now,
+		Reachable: n.isReachable,
+		NameMember: func(id watchlist.NodeID) string {
+			m, _ := c.Replica.Registry.Member(id) // A former member goes by its id.
+			return cmp.Or(m.Name, string(id))
+		},
+		SpareBytes: n.countSpareBytes,
+		OpenCase:   c.Losses.OpenCase,
+		ScrubEvery: c.Config.ScrubEvery,
+	}
+	for _, e := range earlier {
+		if e.Log != nil {
+			s.Own = append(s.Own, trail.OwnLog{Node: e.Node, Log: e.Log})
+		}
+	}
+	s.Register(c.MemberRoutes)
+	return s
+}
+
+func (n *Node) isReachable(id watchlist.NodeID) bool { return n.Cluster.FindPeer(id).IsReachable }
+
+// feedCluster is the cluster as the puller of partners' feeds sees it.
+type feedCluster struct{ *cluster.Node }
+
+// Clock implements feedpull.Cluster.
+func (f feedCluster) Clock() (now int64, trusted bool) { return f.Node.Clock.TrustedTime() }
