@@ -5,8 +5,7 @@ import (
 	"path/filepath"
 
 	"vigie/api/client"
-	"vigie/cmd/internal/cli/admin"
-	"vigie/cmd/internal/cli/node"
+	"vigie/cmd/internal/cli/upkeep"
 )
 
 // Backup is a backup file with the key that opens it.
@@ -17,7 +16,7 @@ func (n *Node) BackUp() Backup {
 	n.t.Helper()
 	dir := n.t.TempDir()
 	backup := Backup{file: filepath.Join(dir, "backup.vigie"), keyFile: filepath.Join(dir, "backup.key")}
-	user := NewUser(n.t, node.BackupCmd)
+	user := NewUser(n.t, upkeep.BackupCmd)
 	var key struct{ Recipient string }
 	user.Decode(&key, "backup", "key", "--out", backup.keyFile)
 	user.OK("backup", "--config", n.configFile, "--to", backup.file, "--recipient", key.Recipient)
@@ -32,7 +31,7 @@ func (n *Node) Restore(backup Backup) {
 	for _, path := range []string{n.dataDir, n.ContextFile, n.CAFile} {
 		must(n.t, os.RemoveAll(path))
 	}
-	NewUser(n.t, node.RestoreCmd).Decode(&n.Admin, "restore", backup.file, "--identity", backup.keyFile,
+	NewUser(n.t, upkeep.RestoreCmd).Decode(&n.Admin, "restore", backup.file, "--identity", backup.keyFile,
 		"--config", n.configFile, "--context", n.ContextFile, "--reason", "fire", "--keep-access")
 	n.start()
 }
@@ -41,7 +40,7 @@ func (n *Node) Restore(backup Backup) {
 // the node stops for a copy of its folder, and the second voter is removed again. To the copy, that voter is lost.
 func (n *Node) CopyData() (dir string) {
 	n.t.Helper()
-	operator := NewUser(n.t, admin.TokenCmd, admin.ClusterCmd)
+	operator := NewUser(n.t, upkeep.TokenCmd, upkeep.ClusterCmd)
 	operator.Env["VIGIE_CONTEXT"] = n.ContextFile
 	stopVoter := n.addVoter(operator)
 	defer stopVoter()
@@ -66,7 +65,7 @@ func (n *Node) addVoter(operator *User) (stop func()) {
 	operator.Decode(&made, "token", "create", "--role", "voter")
 	dir := n.t.TempDir()
 	configFile := filepath.Join(dir, "vigie.yaml")
-	NewUser(n.t, node.JoinCmd).OK("join", "--token", made.Token, "--config", configFile, "--data-dir", filepath.Join(dir, "data"),
+	NewUser(n.t, upkeep.JoinCmd).OK("join", "--token", made.Token, "--config", configFile, "--data-dir", filepath.Join(dir, "data"),
 		"--name", secondVoter, "--api", reserveAddr(n.t), "--cluster", reserveAddr(n.t),
 		"--set", "faces.engine=off", "--set", "faces.second.recipe=", "--set", "log.level=error")
 	stop = n.serve(configFile)
@@ -106,7 +105,7 @@ func (n *Node) Recover(dir string) {
 	n.stop()
 	must(n.t, os.RemoveAll(n.dataDir))
 	must(n.t, os.Rename(dir, n.dataDir))
-	user := NewUser(n.t, node.RecoverCmd)
+	user := NewUser(n.t, upkeep.RecoverCmd)
 	var plan struct{ Confirm string }
 	user.Decode(&plan, "recover", "--config", n.configFile)
 	user.OK("recover", "--config", n.configFile, "--reason", "fire", "--confirm", plan.Confirm, "--keep-access")

@@ -12,7 +12,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/cli/node"
+	"vigie/cmd/internal/cli/upkeep"
 	"vigie/cmd/internal/server"
 	"vigie/node/account/auth"
 	"vigie/node/config"
@@ -83,7 +83,7 @@ func startNode(t testing.TB, args, settings []string) *Node {
 		}
 	}
 	n := &Node{URL: "https://" + apiAddr, t: t, configFile: configFile, dataDir: dataDir, stop: func() {}}
-	NewUser(t, node.InitCmd, node.JoinCmd).Decode(&n.Admin, args...)
+	NewUser(t, upkeep.InitCmd, upkeep.JoinCmd).Decode(&n.Admin, args...)
 	t.Cleanup(func() { n.stop() })
 	n.start()
 	return n

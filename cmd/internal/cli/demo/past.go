@@ -16,7 +16,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/cli/node"
+	"vigie/cmd/internal/cli/upkeep"
 	"vigie/cmd/internal/server"
 	"vigie/node/config"
 )
@@ -44,7 +44,7 @@ func (d *demo) foundCountry(ctx context.Context, flags []string) (admin clustert
 	clock := newPastClock(time.Now().AddDate(0, 0, -historyDays-1))
 	var printed bytes.Buffer
 	env := &cli.Env{Out: &printed, Err: io.Discard, Getenv: func(string) string { return "" }, Version: d.env.Version, Now: clock.now}
-	initialise := node.InitCmd(env)
+	initialise := upkeep.InitCmd(env)
 	env.JSON, initialise.SilenceErrors, initialise.SilenceUsage = true, true, true
 	initialise.SetArgs(flags)
 	if err := initialise.ExecuteContext(ctx); err != nil {

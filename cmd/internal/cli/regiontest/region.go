@@ -10,13 +10,14 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/cli/admin"
+	"vigie/cmd/internal/cli/account"
+	"vigie/cmd/internal/cli/audit"
 	"vigie/cmd/internal/cli/clitest"
+	"vigie/cmd/internal/cli/feed"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/cli/node"
-	"vigie/cmd/internal/cli/oversight"
-	"vigie/cmd/internal/cli/partner"
 	"vigie/cmd/internal/cli/search"
+	"vigie/cmd/internal/cli/stop"
+	"vigie/cmd/internal/cli/upkeep"
 )
 
 const (
@@ -82,15 +83,15 @@ func (r *Region) newSite(n *clitest.Node) *Site {
 }
 
 func (r *Region) newUser(contextFile string) *clitest.User {
-	user := clitest.NewUser(r.t, admin.ClusterCmd, admin.LoginCmd, admin.StatusCmd, newUserCommand, list.DocumentCmd, list.EntryCmd,
-		list.ExportCmd, list.ImportCmd, oversight.TodayCmd, partner.PartnerCmd, search.HitCmd, search.MatchCmd,
-		oversight.AuditCmd, partner.CountryCmd)
+	user := clitest.NewUser(r.t, upkeep.ClusterCmd, account.LoginCmd, upkeep.StatusCmd, newUserCommand, list.DocumentCmd, list.EntryCmd,
+		list.ExportCmd, list.ImportCmd, audit.TodayCmd, feed.PartnerCmd, stop.HitCmd, search.MatchCmd,
+		audit.AuditCmd, feed.CountryCmd)
 	user.Env["VIGIE_CONTEXT"] = contextFile
 	return user
 }
 
 func newUserCommand(env *cli.Env) *cobra.Command {
-	return admin.UserCmd(env, node.ResetPasswordCmd(env))
+	return account.UserCmd(env, upkeep.ResetPasswordCmd(env))
 }
 
 // makeCard sets a country up behind the partners' link, and returns the command with which the other country adds it.

@@ -9,14 +9,15 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/cli/admin"
+	"vigie/cmd/internal/cli/account"
+	"vigie/cmd/internal/cli/audit"
 	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/eval"
+	"vigie/cmd/internal/cli/feed"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/cli/node"
-	"vigie/cmd/internal/cli/oversight"
-	"vigie/cmd/internal/cli/partner"
 	"vigie/cmd/internal/cli/search"
+	"vigie/cmd/internal/cli/stop"
+	"vigie/cmd/internal/cli/upkeep"
 )
 
 // WatchSignals returns a context that the first Ctrl-C or SIGTERM ends. A second one ends the process at once.
@@ -69,25 +70,27 @@ func NewCommand(env *cli.Env) *cobra.Command {
 		}
 	}
 	add("Every day:",
-		cli.Translated(search.MatchCmd(env)), cli.Translated(search.HitCmd(env)), cli.Translated(list.EntryCmd(env)),
-		oversight.TodayCmd(env), admin.StatusCmd(env), admin.LoginCmd(env), admin.LogoutCmd(env))
-	add("Start:", demo.DemoCmd(env), node.InitCmd(env), node.JoinCmd(env), node.ServeCmd(env))
+		cli.Translated(search.MatchCmd(env)), cli.Translated(stop.HitCmd(env)), cli.Translated(list.EntryCmd(env)),
+		audit.TodayCmd(env), upkeep.StatusCmd(env), account.LoginCmd(env), account.LogoutCmd(env))
+	add("Start:", demo.DemoCmd(env), upkeep.InitCmd(env), upkeep.JoinCmd(env), upkeep.ServeCmd(env))
 	add("For the border post:",
 		cli.Translated(search.MRZCmd(env)), cli.Translated(search.PhotoCmd(env)), cli.Translated(list.ProvisionalCmd(env)))
 	add("For those who keep the list:",
 		list.DocumentCmd(env), list.ImportCmd(env), list.ExportCmd(env), list.NamesCmd(env), list.FacesCmd(env))
 	add("For administrators:",
-		admin.UserCmd(env, node.ResetPasswordCmd(env)), admin.KeyCmd(env), partner.CountryCmd(env), partner.PartnerCmd(env),
+		account.UserCmd(env, upkeep.ResetPasswordCmd(env)), account.KeyCmd(env), feed.CountryCmd(env), feed.PartnerCmd(env),
 		search.CalibrationCmd(env), search.SearchRulesCmd(env))
 	add("For auditors and data protection:",
-		oversight.AuditCmd(env), oversight.DossierCmd(env), oversight.StatisticsCmd(env), oversight.IncidentCmd(env),
-		oversight.RequestCmd(env))
+		audit.AuditCmd(env), audit.DossierCmd(env), audit.StatisticsCmd(env), audit.IncidentCmd(env),
+		audit.RequestCmd(env))
 	add("For those who run the nodes:",
-		admin.TokenCmd(env), admin.ClusterCmd(env),
-		node.ConfigCmd(env), node.DoctorCmd(env), node.FsckCmd(env), node.VersionCmd(env),
-		node.BackupCmd(env), node.RestoreCmd(env), node.RecoverCmd(env),
-		cli.Group("clock", "Confirm a node's date, or correct the cluster's time", "", admin.ClockConfirmCmd(env), node.ClockResetCmd(env)))
+		upkeep.TokenCmd(env), upkeep.ClusterCmd(env),
+		upkeep.ConfigCmd(env), upkeep.DoctorCmd(env), upkeep.FsckCmd(env), upkeep.VersionCmd(env),
+		upkeep.BackupCmd(env), upkeep.RestoreCmd(env), upkeep.RecoverCmd(env),
+		cli.Group(
+			"clock", "Confirm a node's date, or correct the cluster's time", "", upkeep.ClockConfirmCmd(env), upkeep.ClockResetCmd(env),
+		))
 	add("For those who measure accuracy:", eval.ModelsCmd(env), eval.EvaluateCmd(env), eval.CalibrateCmd(env), eval.PopulationCmd(env))
-	root.AddCommand(node.FaceWorkerCmd(env), node.TPMCmd(env))
+	root.AddCommand(upkeep.FaceWorkerCmd(env), upkeep.TPMCmd(env))
 	return root
 }

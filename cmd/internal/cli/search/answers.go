@@ -7,7 +7,7 @@ import (
 	"vigie/cmd/internal/cli"
 )
 
-const fromDocumentUsage = "the answers that you read in a document, and did not only hear: parents, birth_place"
+const FromDocumentUsage = "the answers that you read in a document, and did not only hear: parents, birth_place"
 
 // The values of --cannot-answer and --from-document.
 var (
@@ -20,8 +20,8 @@ func readQuestion(t *cli.Typed, flag, text string) string {
 	return cli.Choose(questions...).Read(t, flag, strings.TrimSuffix(strings.ToLower(text), cli.QuestionSuffix))
 }
 
-// readStatedFields reads fields between commas.
-func readStatedFields(t *cli.Typed, flag, text string) string {
+// ReadStatedFields reads fields between commas.
+func ReadStatedFields(t *cli.Typed, flag, text string) string {
 	fields := strings.Split(text, ",")
 	for i, field := range fields {
 		fields[i] = cli.Choose(statedFields...).Read(t, flag, field)
@@ -36,7 +36,7 @@ func toQuestions(values []string) (out []client.Question) {
 	return out
 }
 
-func toStatedFields(values []string) (out []client.StatedField) {
+func ToStatedFields(values []string) (out []client.StatedField) {
 	for _, value := range values {
 		out = append(out, client.StatedField(value))
 	}

@@ -1,4 +1,3 @@
-// Package search builds the commands that search the list and handle the results: match, mrz, photo, hit, calibration
-// and search-rules. Add the result of MatchCmd and its siblings to the root command. Every command talks to a node
-// over HTTPS.
+// Package search builds the commands that search the list and say how: match, mrz, photo, calibration and search-rules.
+// Add the result of MatchCmd and its siblings to the root command. Every command talks to a node over HTTPS.
 package search

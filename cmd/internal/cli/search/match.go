@@ -48,7 +48,7 @@ not an identification. A person decides. Every search is audited with purpose an
 	pf.StringVar(&f.birthPlace, "birth-place", "", "place of birth; goes with --birth")
 	pf.StringVar(&f.father, "father", "", "the father's name; the given name is enough")
 	pf.StringVar(&f.mother, "mother", "", "the mother's name")
-	pf.StringSliceVar(&f.fromDocument, "from-document", nil, fromDocumentUsage)
+	pf.StringSliceVar(&f.fromDocument, "from-document", nil, FromDocumentUsage)
 	pf.StringSliceVar(&f.cannotAnswer, "cannot-answer", nil, "what the traveller cannot give: "+strings.Join(questions, ", "))
 	pf.StringVar(&f.sex, "sex", "", "M, F or X")
 	pf.StringVar(&f.nationality, "nationality", "", "a country's code or name, or a word such as Senegalese")
@@ -180,7 +180,7 @@ func (f *probeFlags) request() (client.MatchRequest, error) {
 	typed := f.env.Typed()
 	req := client.MatchRequest{
 		Parents:      client.Parents{Father: f.father, Mother: f.mother},
-		CannotAnswer: toQuestions(f.cannotAnswer), FromDocument: toStatedFields(f.fromDocument),
+		CannotAnswer: toQuestions(f.cannotAnswer), FromDocument: ToStatedFields(f.fromDocument),
 		Purpose: client.Purpose(f.purpose), Reason: f.reason, Limit: f.limit, Explain: f.env.Explain, MinIndex: f.minIndex,
 		Sex: typed.Sex("--sex", f.sex), Nationality: typed.Country("--nationality", f.nationality),
 	}

@@ -4,15 +4,15 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cmd/internal/cli/admin"
 	"vigie/cmd/internal/cli/clitest"
 	"vigie/cmd/internal/cli/list"
+	"vigie/cmd/internal/cli/upkeep"
 	"vigie/internal/testkit"
 )
 
 // newAdministrator returns the administrator of a new node with the given settings.
 func newAdministrator(t *testing.T, settings ...string) *clitest.User {
-	u := clitest.NewUser(t, MatchCmd, list.ImportCmd, admin.StatusCmd)
+	u := clitest.NewUser(t, MatchCmd, list.ImportCmd, upkeep.StatusCmd)
 	u.Env["VIGIE_CONTEXT"] = clitest.StartNode(t, settings...).ContextFile
 	return u
 }

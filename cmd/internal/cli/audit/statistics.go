@@ -1,0 +1,138 @@
+package audit
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+)
+
+// StatisticsCmd returns the command 'vigie statistics'.
+func StatisticsCmd(env *cli.Env) *cobra.Command {
+	params, year := &client.GetStatisticsParams{}, false
+	month := ""
+	cmd := &cobra.Command{
+		Use: "statistics", Short: "Count searches, leads and verdicts per post and month", Args: cli.NoArgs,
+		Long: `Prints totals over all nodes, without personal data. Numbers are rounded to multiples of
+five, so that 2 reads "<3" and 6 "~5"; sums are rounded separately. Publish a period once it
+is over. With --exact a supervisor or administrator gets the counts as they are; do not
+publish those. The searches of a node that is cut off are added when its link returns. The
+last lines name such nodes.`,
+		Example: "  vigie statistics --since 2026-01\n  vigie statistics --since 2025-01 --by-year --json",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if month != "" {
+				params.Since = month
+				return printMonth(cmd.Context(), env, params)
+			}
+			if year {
+				params.Period = client.GetStatisticsParamsPeriodYear
+			}
+			return cli.Receive[client.Statistics](env.Client().GetStatistics(cmd.Context(), params)).Emit(env, writeStatistics)
+		},
+	}
+	cmd.Flags().StringVar(&params.Since, "since", "", "first month, such as 2026-01 (default: eleven months ago)")
+	cmd.Flags().StringVar(&month, "month", "", "count the travellers of one month by post: referred, cleared, hits and arrests")
+	cli.ReadFlags(cmd, cli.ReadMonth, "since", "month")
+	cmd.Flags().BoolVar(&year, "by-year", false, "count by year instead of by month")
+	cmd.Flags().BoolVar(&params.Exact, "exact", false, "do not round (supervisors and administrators; not for publication)")
+	cmd.MarkFlagsMutuallyExclusive("month", "since")
+	cmd.MarkFlagsMutuallyExclusive("month", "by-year")
+	return env.WithLinkFlags(cmd)
+}
+
+// printMonth prints the month params.Since by post.
+func printMonth(ctx context.Context, env *cli.Env, params *client.GetStatisticsParams) error {
+	st, err := cli.Answer[client.Statistics](env.Client().GetStatistics(ctx, params))
+	if err != nil {
+		return err
+	}
+	st.Rows = slices.DeleteFunc(st.Rows, func(r client.StatisticsRow) bool { return r.Period != params.Since })
+	if len(st.Rows) > 0 && st.Rows[0].TravellersUnknown {
+		return cli.Usagef("--month: travellers are counted for the last twelve months only; use --since for the other figures")
+	}
+	return env.Print(st, func(w *cli.Printer) {
+		cli.Head(w, "PERIOD", "POST", "SEARCHES", "REFERRED", "CLEARED", "HITS", "ARRESTS")
+		count := func(n int64) string { return formatRounded(n, st.RoundedTo) }
+		for _, r := range st.Rows {
+			period, post := nameRow(&r)
+			n := r.Travellers
+			cli.Row(w, period, post, count(r.Searches), count(n.Referred), count(n.Cleared), count(n.Hits), count(n.Arrests))
+		}
+		writeCaveats(w, st)
+	})
+}
+
+func nameRow(r *client.StatisticsRow) (period, post string) {
+	period, post = r.Period, cli.Dash(r.Post)
+	if r.AllPosts {
+		post = "all posts"
+	}
+	if r.Running {
+		period += " (running)"
+	}
+	return period, post
+}
+
+func writeStatistics(w io.Writer, st *client.Statistics) {
+	cli.Head(w, "PERIOD", "POST", "SEARCHES", "LEADS", "POSSIBLE", "CONFIRMED", "NOT THE SAME", "INCONCLUSIVE",
+		"HALF DECIDED WITHIN", "90 % WITHIN")
+	count := func(n int64) string { return formatRounded(n, st.RoundedTo) }
+	for _, r := range st.Rows {
+		period, post := nameRow(&r)
+		cli.Row(w, period, post, count(r.Searches), count(r.Leads), count(r.Possible), count(r.Confirmed), count(r.NotSamePerson),
+			count(r.Inconclusive), formatSeconds(r.HalfWithinS), formatSeconds(r.NineTenthsWithinS))
+	}
+	writeCaveats(w, st)
+}
+
+// writeCaveats says what the figures leave out, and whether they are rounded.
+func writeCaveats(w io.Writer, st *client.Statistics) {
+	for _, r := range st.Rows {
+		if r.AllPosts && r.Specimens > 0 {
+			cli.Rowf(w, "Candidates of exercises in %s, counted apart: %s.", r.Period, formatRounded(r.Specimens, st.RoundedTo))
+		}
+	}
+	if st.RoundedTo > 1 {
+		cli.Rowf(w, "Rounded to multiples of %d. Supervisors and administrators get exact counts with --exact.", st.RoundedTo)
+	} else {
+		cli.Row(w, "Exact counts: not for publication.")
+	}
+	for _, n := range st.Nodes {
+		switch {
+		case n.Complete:
+		case n.EdgePost && !n.CountedUntil.IsZero():
+			cli.Rowf(w, "MISSING: the searches at edge post %s after %s.", n.Name, cli.FormatTime(n.CountedUntil))
+		case n.EdgePost:
+			cli.Rowf(w, "MISSING: the searches at edge post %s, which 'vigie statistics' there counts; its verdicts are in.", n.Name)
+		case n.CountedUntil.IsZero():
+			cli.Rowf(w, "MISSING: %s could not be asked, and nothing of it is counted.", n.Name)
+		default:
+			cli.Rowf(w, "MISSING: %s could not be asked; its searches are counted until %s.", n.Name, cli.FormatTime(n.CountedUntil))
+		}
+	}
+}
+
+// formatRounded marks a count that was rounded to a multiple of step, so that it cannot pass for an exact one.
+func formatRounded(n int64, step int) string {
+	switch {
+	case step <= 1:
+		return fmt.Sprint(n)
+	case n == 0:
+		return fmt.Sprint("<", (step+1)/2)
+	}
+	return fmt.Sprint("~", n)
+}
+
+// formatSeconds shows a duration that may be missing.
+func formatSeconds(n int) string {
+	if n == 0 {
+		return "-"
+	}
+	return (time.Duration(n) * time.Second).String()
+}

@@ -1,0 +1,211 @@
+package upkeep
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/cluster"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/member/rpc"
+	"vigie/cluster/store/datadir"
+	"vigie/cmd/internal/cli"
+	"vigie/internal/hint"
+	"vigie/node/config"
+	"vigie/node/feed/feedpull"
+	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+)
+
+// JoinCmd returns the command 'vigie join'.
+func JoinCmd(env *cli.Env) *cobra.Command {
+	var token, invitation string
+	cmd := &cobra.Command{
+		Use: "join --token TOKEN | --feed INVITATION", Short: "Make this machine one more node of a cluster, or an edge post", Args: cli.NoArgs,
+		Long: `Gets the node's identity from the cluster, with a token from 'vigie token create'. The token
+identifies the cluster's certificate authority and works once. Writes the configuration when
+there is none yet. Country and authority come from the cluster: --country and --authority
+are not needed, and must agree with it if given.
+
+At its first start, the node downloads the list in pieces, even over a bad link, and then
+becomes a member. 'vigie status' on another node shows the progress. A new configuration
+turns the second face encoder on if it is installed, as it is with the package.
+
+On a satellite or 2G link, --feed takes an invitation of 'vigie cluster post add' instead.
+The machine becomes an edge post: it follows the cluster's list with little traffic,
+and gets the accounts of its staff ('vigie cluster post --help').`,
+		Example: `  vigie join --token vigie1.… --name dakar-2 --host 10.0.0.2
+  vigie join --token - < token.txt
+  vigie join --no-key --host 10.1.0.1 --feed vigie-post1.…`,
+	}
+	flags := addNodeFlags(env, cmd)
+	cmd.Flags().StringVar(&token, "token", "", "join token, or - to read it from standard input (required)")
+	cmd.Flags().StringVar(&invitation, "feed", "", "invitation of an edge post, or - to read it from standard input")
+	setup := addSetupFlags(cmd, "with --feed: login of the post's first administrator")
+	cmd.Flags().StringVar(&env.ContextFile, "context", "",
+		"with --feed: context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
+	cmd.MarkFlagsMutuallyExclusive("token", "feed")
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		if err := setup.check(); err != nil {
+			return err
+		}
+		if invitation != "" {
+			text, err := argOrStdin(env, invitation)
+			if err != nil {
+				return err
+			}
+			return joinFeed(cmd.Context(), env, flags, text, setup)
+		}
+		if token == "" {
+			return hint.Wrap(cli.Usagef("--token is missing"), "Get one on a node of the cluster: vigie token create")
+		}
+		token, err := argOrStdin(env, token)
+		if err != nil {
+			return err
+		}
+		c, created, err := joinByToken(cmd.Context(), env, flags, token)
+		if err != nil {
+			return err
+		}
+		if err := setup.saveRecipients(c); err != nil {
+			return err
+		}
+		return env.Emit(struct {
+			ConfigFile string `json:"config_file"`
+			DataDir    string `json:"data_dir"`
+		}{c.Path(), c.Node.DataDir}, func(w io.Writer) {
+			cli.Row(w, "owner", c.Origin.Country+", "+c.Origin.Authority)
+			writeEncoders(w, c.Faces)
+			cli.Row(w, "This machine holds a node's identity now. Next:")
+			if created {
+				cli.Row(w, "  "+adviceCompareConfig)
+			}
+			cli.Row(w, "  "+startCommand(env, c.Path()))
+		})
+	}
+	return cmd
+}
+
+// argOrStdin returns word, or the content of standard input if word is "-".
+func argOrStdin(env *cli.Env, word string) (string, error) {
+	if word != "-" {
+		return word, nil
+	}
+	b, err := io.ReadAll(io.LimitReader(env.In, 8192))
+	return strings.TrimSpace(string(b)), err
+}
+
+// joinByToken admits this machine to the token's cluster, and returns the configuration with the cluster's owner.
+func joinByToken(ctx context.Context, env *cli.Env, flags *nodeFlags, text string) (c *config.Config, created bool, err error) {
+	token, err := pki.ParseToken(text)
+	if err != nil {
+		return nil, false, hint.Wrap(fmt.Errorf("--token: %w", err), "Copy the whole word that 'vigie token create' printed.")
+	}
+	if token.Origin == nil {
+		return nil, false, hint.Wrap(cli.Usagef("--token is from a version before 1.5.0"), "Upgrade that cluster, and get a new token.")
+	}
+	owner := *token.Origin
+	flags.defaults = map[string]string{"origin.country": string(owner.Country), "origin.authority": owner.Authority}
+	if c, created, err = loadOrCreateConfig(env, flags); err != nil {
+		return nil, false, err
+	}
+	if said := c.Origin; said.Owner() != owner {
+		remedy := "Leave --country and --authority out."
+		if !created {
+			remedy = "Correct origin in " + c.Path() + "."
+		}
+		err = hint.Wrap(cli.Usagef("origin says %s, %q, but the cluster belongs to %s, %q",
+			said.Country, said.Authority, owner.Country, owner.Authority), "%s The token still works.", remedy)
+	} else {
+		err = joinCluster(ctx, c, text)
+	}
+	if err != nil {
+		if created {
+			os.Remove(c.Path()) // This run wrote the configuration, and no node uses it.
+		}
+		return nil, false, err
+	}
+	return c, created, nil
+}
+
+// joinCluster spends the token, and returns the cluster's owner.
+func joinCluster(ctx context.Context, c *config.Config, token string) error {
+	err := cluster.Join(ctx, cluster.JoinConfig{
+		Token: token, DataDir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile, Name: c.Node.Name,
+		ClusterAdvertise: c.Advertise.Cluster, APIAdvertise: c.Advertise.API,
+	})
+	return explainJoinError(c, err)
+}
+
+// explainJoinError adds a hint to an error of cluster.Join.
+func explainJoinError(c *config.Config, err error) error {
+	if errors.Is(err, datadir.ErrNotEmpty) {
+		return hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err), "Choose another node.data_dir, or move the old one away.")
+	} else if errors.Is(err, rpc.ErrAddressTaken) {
+		return hint.Wrap(fmt.Errorf("%s: %w", c.Advertise.Cluster, rpc.ErrAddressTaken),
+			"If this machine was that member, first run 'vigie cluster remove NAME' on the cluster. The token still works.")
+	} else if errors.Is(err, os.ErrExist) {
+		return hint.Wrap(fmt.Errorf("join the cluster: %w", err),
+			"Without it, data that it belongs to can't be read, such as an audit log: move it to where that is. The token still works.")
+	} else if err != nil {
+		return hint.Wrap(fmt.Errorf("join the cluster: %w", err),
+			"A token works once and for a limited time; its addresses must be reachable from here. A new one: vigie token create")
+	}
+	return nil
+}
+
+// joinFeed makes this machine an edge post: a cluster of its own that follows the list of the inviting cluster.
+func joinFeed(ctx context.Context, env *cli.Env, flags *nodeFlags, text string, setup *setupFlags) error {
+	inv, err := feed.ParseInvitation(text)
+	if err != nil {
+		return hint.Wrap(cli.AsUsage(err), "Copy the whole word that 'vigie cluster post add' printed.")
+	}
+	flags.isPost = true
+	flags.defaults = map[string]string{
+		"origin.country": string(inv.Feed.Origin()), "origin.authority": inv.Authority, "node.name": inv.Feed.Post(),
+	}
+	c, created, err := loadOrCreateConfig(env, flags)
+	if err != nil {
+		return err
+	}
+	undo := func(err error) error {
+		if created {
+			os.Remove(c.Path()) // This run wrote the configuration, and no node uses it.
+		}
+		return err
+	}
+	// The invitation works only once, so check the country and the data folder first.
+	if own, home := c.Origin.Country, string(inv.Feed.Origin()); own != home {
+		return undo(hint.Wrap(fmt.Errorf("%s: origin.country is %s, and the invitation is of %s", c.Path(), own, home),
+			"A post belongs to the country of its home. The invitation still works."))
+	}
+	if err := datadir.Vacant(c.Node.DataDir, c.Node.NodeKeyFile, c.Node.ClusterKeyFile); err != nil {
+		return undo(hint.Wrap(err, "Choose another node.data_dir, or move what the old one holds elsewhere, with its keys."))
+	}
+	if err := checkCreatable(filepath.Dir(c.Path())); err != nil {
+		return undo(refuseSetUp(err, "The tablets' ca.pem goes beside the configuration: give that folder to the node's user."))
+	}
+	home, err := feedpull.Join(ctx, inv, feedpull.Options{})
+	if err != nil {
+		return undo(hint.Wrap(fmt.Errorf("join the home cluster: %w", err),
+			"An invitation works once and for a week; its addresses must be reachable from here. "+
+				"A new one: vigie cluster post add, or 'replace' if the home shows this post as joined."))
+	}
+	out, err := initCluster(ctx, env, c, setup, command.New("local", command.HomePut{Home: home}))
+	if out == nil {
+		return undo(hint.Wrap(err, "The invitation is used up. Mend this, and get a new one: vigie cluster post replace %s", home.Post))
+	}
+	if setup.noKey {
+		out.AdminPassword = "" // Nobody has to keep it: the home runs the post.
+	}
+	return errors.Join(env.Emit(out, func(w io.Writer) {
+		cli.Row(w, "edge post", home.Post, "follows the list of "+string(inv.Feed.Origin())+", "+inv.Authority)
+		writeInit(w, out, created)
+	}), err)
+}

@@ -1,0 +1,61 @@
+package upkeep
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/cmd/internal/cli"
+	"vigie/internal/durable"
+	"vigie/internal/hint"
+	"vigie/node/config"
+)
+
+// setupFlags holds the flags of init and join that are not part of the configuration.
+type setupFlags struct {
+	login      string
+	noKey      bool
+	recipients []string
+	// isGiven reports whether a flag was typed.
+	isGiven func(name string) bool
+}
+
+func addSetupFlags(cmd *cobra.Command, adminHelp string) *setupFlags {
+	s := &setupFlags{isGiven: cmd.Flags().Changed}
+	cmd.Flags().StringVar(&s.login, "admin", "admin", adminHelp)
+	cmd.Flags().BoolVar(&s.noKey, "no-key", false,
+		"leave no administrator's API key on this machine; at an edge post, show no password either. "+
+			"A node with sealed keys beyond loopback leaves no key anyway, unless you give --no-key=false")
+	cmd.Flags().StringArrayVar(&s.recipients, "backup-recipient", nil,
+		"public key of 'vigie backup key', which turns the package's daily backups on; may be repeated")
+	return s
+}
+
+// storesKey reports whether the context file gets an administrator's API key.
+func (s *setupFlags) storesKey(c *config.Config) bool {
+	return !s.noKey && (mayStoreKey(c) || s.isGiven("no-key"))
+}
+
+// check refuses bad values before anything is written, and normalises the login.
+func (s *setupFlags) check() (err error) {
+	if _, err := cli.ParseRecipients("backup-recipient", s.recipients); err != nil {
+		return err
+	}
+	s.login, err = parseAdminLogin(s.login)
+	return err
+}
+
+// saveRecipients writes the file that the package's backup timer waits for.
+func (s *setupFlags) saveRecipients(c *config.Config) error {
+	if len(s.recipients) == 0 {
+		return nil
+	}
+	path := filepath.Join(filepath.Dir(c.Path()), "backup.recipients")
+	keys := strings.Fields(strings.Join(s.recipients, " "))
+	if err := durable.WriteFile(path, []byte(strings.Join(keys, "\n")+"\n"), 0o640); err != nil {
+		return hint.Wrap(fmt.Errorf("--backup-recipient: %w", err), "The node is set up. Write the key into %s, and start it.", path)
+	}
+	return nil
+}
