@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// TestFeatureLevelsStandInOneFile: a constant named …Reader is a feature level, and those stand in one file, in order.
+// TestFeatureLevelsStandInOneFile: a constant named …Level is a feature level, and those stand in one file, in order.
 func TestFeatureLevelsStandInOneFile(t *testing.T) {
 	const levelsFile = "watchlist/command/levels.go"
 	_, all := sources(t)
@@ -36,7 +36,7 @@ func TestFeatureLevelsStandInOneFile(t *testing.T) {
 	}
 }
 
-// listLevelConstants returns a file's constants of the form `NameReader uint16 = VALUE`.
+// listLevelConstants returns a file's constants of the form `NameLevel uint16 = VALUE`.
 func listLevelConstants(file *ast.File) []*ast.ValueSpec {
 	var levels []*ast.ValueSpec
 	for _, d := range file.Decls {
@@ -46,7 +46,7 @@ func listLevelConstants(file *ast.File) []*ast.ValueSpec {
 		}
 		for _, spec := range block.Specs {
 			constant := spec.(*ast.ValueSpec)
-			subject, hasSuffix := strings.CutSuffix(constant.Names[0].Name, "Reader")
+			subject, hasSuffix := strings.CutSuffix(constant.Names[0].Name, "Level")
 			if hasSuffix && subject != "" && types.ExprString(constant.Type) == "uint16" {
 				levels = append(levels, constant)
 			}

@@ -94,7 +94,7 @@ func postOf(t *testing.T, home *testNode) watchlist.Home {
 		t.Fatal(err)
 	}
 	// No keeper runs here, so the list is published in the version that the post will ask for.
-	propose(t, home, command.FeedBodies{Feed: place.Feed, Version: received.BodyVersion(command.Reader)})
+	propose(t, home, command.FeedBodies{Feed: place.Feed, Version: received.BodyVersion(command.Level)})
 	for more := true; more; { // the feed to the post begins
 		r, err := home.do("t", command.FeedTick{})
 		if err != nil {

@@ -98,7 +98,7 @@ func obtain(ctx context.Context, id *datadir.Identity, token pki.Token, jc JoinC
 	}
 	body, err := command.Marshal(member.JoinRequest{
 		Secret: token.Secret, Request: csr, Role: token.Role,
-		Name: jc.Name, ClusterAddr: jc.ClusterAdvertise, APIAddr: jc.APIAdvertise, Reader: command.Reader,
+		Name: jc.Name, ClusterAddr: jc.ClusterAdvertise, APIAddr: jc.APIAdvertise, Level: command.Level,
 	})
 	if err != nil {
 		return datadir.Roster{}, fmt.Errorf("encoding the join request: %w", err)

@@ -39,9 +39,9 @@ type progressReply struct {
 	CheckHash  string `cbor:"11,keyasint,omitempty"`
 	// Disk is the state of the node's disk, "" when it doesn't say.
 	Disk string `cbor:"12,keyasint,omitempty"`
-	// Reader is the newest reader version of the node's binary, 0 for the first, and
+	// Level is the newest feature level of the node's binary, 0 for the first, and
 	// Version its release.
-	Reader  uint16 `cbor:"13,keyasint,omitempty"`
+	Level   uint16 `cbor:"13,keyasint,omitempty"`
 	Version string `cbor:"14,keyasint,omitempty"`
 	// Provisional is how many entries it took without a quorum, and nobody has decided
 	// on yet.
@@ -72,7 +72,7 @@ func (n *Node) ownProgress() progressReply {
 		Applied: st.AppliedIndex, StateHash: st.StateHash, Received: n.Replica.Raft.LastIndex(),
 		AgeMs: st.AgeMillis, Connected: st.Connected, AuditCount: services.AuditCount, AuditHead: services.AuditHead,
 		Clock: clock.Now.UnixMilli(), ClockDistrusted: clock.InDoubt || clock.Behind, Doubt: st.Clock, Disk: n.Disk.State().String(),
-		Reader: command.Reader, Version: n.Config.Version, Provisional: services.Provisional, Horizon: services.PurgeWatermark,
+		Level: command.Level, Version: n.Config.Version, Provisional: services.Provisional, Horizon: services.PurgeWatermark,
 		Fetched: n.transfers.Progress().Percent(),
 	}
 	p.ClusterKey, p.OldKey, p.Repairing = n.Identity.ClusterKey.Name(), services.HoldsOldKey, n.quarantine.IsRepairing()
@@ -222,8 +222,8 @@ type Status struct {
 	// Divergence says which states of members differ and what to do, "" when all
 	// agree as far as is known.
 	Divergence string `json:"divergence,omitempty"`
-	// Reader is the reader version that commands may need now, which all members reached.
-	Reader uint16 `json:"reader"`
+	// Level is the feature level that commands may need now, which all members reached.
+	Level uint16 `json:"reader"`
 	// Quorum is how many voters the cluster can still lose.
 	Quorum Quorum `json:"quorum"`
 	// Disk is the disk under the data folder.
@@ -262,10 +262,10 @@ type MemberStatus struct {
 	Diverged bool `json:"diverged,omitempty"`
 	// Disk is the state of its disk as of then, "" when it did not say.
 	Disk string `json:"disk,omitempty"`
-	// Version is the release that it runs, as of then, and Reader the newest reader
+	// Version is the release that it runs, as of then, and Level the newest reader
 	// version of that; "" and 0 when it did not say.
 	Version string `json:"version,omitempty"`
-	Reader  uint16 `json:"reader,omitempty"`
+	Level   uint16 `json:"reader,omitempty"`
 	// Provisional is how many entries it took without a quorum, and nobody has decided
 	// on yet, as of then.
 	Provisional int `json:"provisional,omitempty"`
@@ -313,8 +313,8 @@ func (n *Node) Status() Status {
 			s.Role = m.Role // it may have been promoted
 		}
 	}
-	if s.Reader, err = n.Replica.Registry.Reader(); err != nil {
-		n.Log.Warn("the reader version in force could not be read", "error", err)
+	if s.Level, err = n.Replica.Registry.Level(); err != nil {
+		n.Log.Warn("the feature level in force could not be read", "error", err)
 	}
 	s.Quorum = quorumOf(s.Members, time.Since(processStart))
 	for _, advice := range []string{adviseOnNamesakes(s.Members), n.Members.AdviseOnCopies()} {
@@ -335,7 +335,7 @@ func (n *Node) memberStatus(m watchlist.Member, voting bool, commit uint64) Memb
 		out := MemberStatus{
 			Member: m, Voting: voting, Reachable: true, AppliedIndex: st.AppliedIndex, StateHash: st.StateHash,
 			Lag: n.lag(st.AppliedIndex, commit), ListAge: time.Duration(st.AgeMillis) * time.Millisecond, Disk: n.Disk.State().String(),
-			Version: n.Config.Version, Reader: command.Reader, Provisional: services.Provisional, Horizon: services.PurgeWatermark,
+			Version: n.Config.Version, Level: command.Level, Provisional: services.Provisional, Horizon: services.PurgeWatermark,
 			Fetched: n.transfers.Progress().Percent(),
 		}
 		if n.Config.Calibration != nil {
@@ -346,7 +346,7 @@ func (n *Node) memberStatus(m watchlist.Member, voting bool, commit uint64) Memb
 	p := n.progress.get(m.ID)
 	out := MemberStatus{
 		Member: m, Voting: voting, Reachable: p.ok, SeenMillis: -1, ListAge: -1, AppliedIndex: p.Applied, StateHash: p.StateHash,
-		Calibration: p.Calibration, Disk: p.Disk, Version: p.Version, Reader: p.Reader, Provisional: p.Provisional, Horizon: p.Horizon,
+		Calibration: p.Calibration, Disk: p.Disk, Version: p.Version, Level: p.Level, Provisional: p.Provisional, Horizon: p.Horizon,
 		Fetched: p.Fetched, Repairing: p.Repairing,
 	}
 	if !p.at.IsZero() {
@@ -395,7 +395,7 @@ func (n *Node) housekeeping(ctx context.Context) {
 			if err := n.Members.Reconcile(rctx); err != nil && !errors.Is(err, watchlist.ErrNoLeader) {
 				n.Log.Warn("the raft configuration could not be brought in line", "error", err)
 			}
-			if err := n.raiseReader(rctx); err != nil && !errors.Is(err, watchlist.ErrNoLeader) {
+			if err := n.raiseLevel(rctx); err != nil && !errors.Is(err, watchlist.ErrNoLeader) {
 				n.Log.Warn("new kinds of command could not be allowed", "error", err)
 			}
 			cancel()

@@ -10,27 +10,27 @@ import (
 )
 
 // CheckLevel refuses a command that some member may not be able to read yet: it would
-// stop that member. Below command.OldestReader that is nearly every command.
+// stop that member. Below command.OldestLevel that is nearly every command.
 func (n *Node) CheckLevel(env *command.Envelope) error {
-	if env.MinReader <= 1 {
+	if env.MinLevel <= 1 {
 		return nil
 	}
-	inForce, err := n.Replica.Registry.Reader()
+	inForce, err := n.Replica.Registry.Level()
 	if err != nil {
-		return fmt.Errorf("reading the reader version in force: %w", err)
+		return fmt.Errorf("reading the feature level in force: %w", err)
 	}
-	if env.MinReader > inForce {
-		return fmt.Errorf("the command needs reader %d, in force is %d: %w", env.MinReader, inForce, watchlist.ErrUpgrading)
+	if env.MinLevel > inForce {
+		return fmt.Errorf("the command needs reader %d, in force is %d: %w", env.MinLevel, inForce, watchlist.ErrUpgrading)
 	}
 	return nil
 }
 
-// hasOldestLevel reports whether the cluster has reached command.OldestReader. Until then it takes no writes, and this node works as
+// hasOldestLevel reports whether the cluster has reached command.OldestLevel. Until then it takes no writes, and this node works as
 // one that is cut off. The feature level never falls, so true is cached.
 func (n *Node) hasOldestLevel() bool {
 	if !n.reachedOldest.Load() {
-		inForce, err := n.Replica.Registry.Reader()
-		if err != nil || inForce < command.OldestReader {
+		inForce, err := n.Replica.Registry.Level()
+		if err != nil || inForce < command.OldestLevel {
 			return false
 		}
 		n.reachedOldest.Store(true)
@@ -48,26 +48,26 @@ func (n *Node) ensureReadable(ctx context.Context, env *command.Envelope) error 
 		return err
 	}
 	if n.Leads() && len(n.Directory.Others()) == 0 {
-		if err := n.raiseReader(ctx); err != nil {
+		if err := n.raiseLevel(ctx); err != nil {
 			return err
 		}
 	}
 	return n.CheckLevel(env)
 }
 
-// raiseReader allows newer commands once every member says now that it can read them.
+// raiseLevel allows newer commands once every member says now that it can read them.
 // A member that is away holds it up until it answers or is removed. Only the leader
 // calls it.
-func (n *Node) raiseReader(ctx context.Context) error {
-	inForce, err := n.Replica.Registry.Reader()
+func (n *Node) raiseLevel(ctx context.Context) error {
+	inForce, err := n.Replica.Registry.Level()
 	if err != nil {
-		return fmt.Errorf("reading the reader version in force: %w", err)
+		return fmt.Errorf("reading the feature level in force: %w", err)
 	}
 	roster, err := n.Directory.Members()
 	if err != nil {
 		return err
 	}
-	all := command.Reader
+	all := command.Level
 	for _, m := range roster.Members {
 		if m.ID == n.Identity.Node {
 			continue
@@ -76,12 +76,12 @@ func (n *Node) raiseReader(ctx context.Context) error {
 		if !p.ok {
 			return nil
 		}
-		all = min(all, max(1, p.Reader))
+		all = min(all, max(1, p.Level))
 	}
 	if all <= inForce {
 		return nil
 	}
-	res, err := n.Proposer.Apply(ctx, command.New(actorNode, command.ReaderPut{Version: all}), nil)
+	res, err := n.Proposer.Apply(ctx, command.New(actorNode, command.LevelPut{Version: all}), nil)
 	if err != nil {
 		return err
 	}

@@ -15,12 +15,12 @@ func TestNewerCommandsWait(t *testing.T) {
 	c := newCluster(t, 1, nil)
 	n := c.leader()
 	env := command.New("tester", command.EntryPut{Op: command.OpCreate, Entry: testEntry(1)})
-	env.MinReader = command.Reader + 1
+	env.MinLevel = command.Level + 1
 	if _, err := n.node.Cluster.Propose(ctxFor(t), env); err == nil || errors.Is(err, watchlist.ErrOutcomeUnknown) {
 		t.Errorf("%v", err)
 	}
 	n.mustPut(2)
-	c.eventually("this release's commands are not allowed", func() bool { return n.node.Cluster.Status().Reader == command.Reader })
+	c.eventually("this release's commands are not allowed", func() bool { return n.node.Cluster.Status().Level == command.Level })
 	if err := n.node.Cluster.CheckLevel(&env); !errors.Is(err, watchlist.ErrUpgrading) {
 		t.Errorf("%v", err)
 	}

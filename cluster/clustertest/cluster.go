@@ -427,11 +427,11 @@ type Status struct {
 // awaitsOthers reports whether an upgraded node counts as cut off only because another member is too old.
 func (c *Cluster) awaitsOthers(ctx context.Context, n *node) bool {
 	var s Status
-	if c.get(ctx, n, "/v1/cluster", poll, &s) != nil || s.Reader >= command.OldestReader {
+	if c.get(ctx, n, "/v1/cluster", poll, &s) != nil || s.Reader >= command.OldestLevel {
 		return false
 	}
 	for _, m := range s.Members {
-		if m.Name != n.name && m.Reader > 0 && m.Reader < command.OldestReader {
+		if m.Name != n.name && m.Reader > 0 && m.Reader < command.OldestLevel {
 			return true
 		}
 	}

@@ -60,7 +60,7 @@ func notLogin(r rune) bool { return frozen.IsSpace(r) || frozen.IsControl(r) }
 
 // guarded tells that changes of accounts and of what decisions rest on are held to what
 // people rely on: a log from before is applied as it was.
-func (s *step) guarded() bool { return s.reader >= command.GuardsReader }
+func (s *step) guarded() bool { return s.reader >= command.GuardsLevel }
 
 // userPut creates or replaces an account; one that is disabled, or has another password,
 // loses its sessions.

@@ -80,7 +80,7 @@ func TestSessions(t *testing.T) {
 func TestAccountChangesMeet(t *testing.T) {
 	o := newOne(t)
 	o.want(command.OK, command.UserPut{User: user("u1", "awa"), Create: true})
-	o.want(command.OK, command.ReaderPut{Version: command.GuardsReader})
+	o.want(command.OK, command.LevelPut{Version: command.GuardsLevel})
 	sess := command.SessionPut{Session: watchlist.Session{TokenHash: "s1", User: "u1", ExpiresAt: start + 1_000_000}}
 	o.want(command.OK, sess)
 	read, err := o.reg.User("u1")
@@ -136,7 +136,7 @@ func TestFormerAccountsAreDeleted(t *testing.T) {
 	o.want(command.OK, command.UserPut{User: off, Create: true})
 	o.want(command.OK, key("k1", 0, true))
 	o.want(command.OK, key("k2", start+watchlist.KeepAccount, false))
-	o.want(command.OK, command.ReaderPut{Version: command.GuardsReader})
+	o.want(command.OK, command.LevelPut{Version: command.GuardsLevel})
 	off = user("u2", "binta")
 	o.want(command.OK, command.UserPut{User: off, Create: true})
 	o.want(command.OK, command.PasskeyPut{User: "u2", Passkey: watchlist.Passkey{ID: []byte("a"), PublicKey: []byte("cose"), Name: "tablette"}})

@@ -76,7 +76,7 @@ func (s *step) finding(f *watchlist.Finding) (command.Result, error) {
 			return command.Result{Code: code}, err
 		}
 	}
-	if s.reader < command.StopsReader {
+	if s.reader < command.StopsLevel {
 		return s.takeFindingAtLevel10(&a, &signed)
 	}
 	if !found && f.Search != nil {
@@ -138,7 +138,7 @@ func (s *step) updateDependents(a *watchlist.Adjudication) error {
 		return err
 	}
 	arrest, isArrest := lifecycle.FindArrest(a)
-	if s.reader < command.StopsReader {
+	if s.reader < command.StopsLevel {
 		arrest, isArrest = level10.FindArrest(a)
 		// A record without an extract is new, or is from before feature level 10.
 		if old.Compared == nil && len(a.Siblings) == 0 {
@@ -173,13 +173,13 @@ func (s *step) adjudication(e *watchlist.Encounter) (a watchlist.Adjudication, f
 		return a, found, err
 	}
 	a, err = s.tx.OpenAdjudication(id, e, s.now)
-	if s.reader < command.CustodyReader {
+	if s.reader < command.CustodyLevel {
 		a.Specimen, a.BorrowsPhotos = false, false
 	}
-	if a.Document && s.reader < command.ReferralsReader {
+	if a.Document && s.reader < command.ReferralsLevel {
 		a.Document, a.Action = false, ""
 	}
-	if err == nil && s.reader >= command.StopsReader {
+	if err == nil && s.reader >= command.StopsLevel {
 		a.Service, err = s.findSearchingService(e.By)
 	}
 	if err == nil {
@@ -200,7 +200,7 @@ func (s *step) signs(v *watchlist.VerdictStep) (command.Code, error) {
 	if err != nil {
 		return "", err
 	}
-	if !found && s.reader >= command.StopsReader {
+	if !found && s.reader >= command.StopsLevel {
 		return s.signReferralOfKey(v)
 	}
 	isShutOut := u.Disabled && !planted.Alive(planted.DisabledDecides)
@@ -233,7 +233,7 @@ func (s *step) adjudicated(a *watchlist.Adjudication, replayed bool) command.Res
 // keepExhibit has the entry kept as it stood when it came up, if it still stands so. What
 // another country's looked like is its owner's to tell.
 func (s *step) keepExhibit(a *watchlist.Adjudication) error {
-	if s.reader < command.RecordsReader || a.Encounter.Entry.Origin() != s.setup.origin.Country {
+	if s.reader < command.RecordsLevel || a.Encounter.Entry.Origin() != s.setup.origin.Country {
 		return nil // by an old reader, some member would not
 	}
 	e, err := s.tx.Entry(a.Encounter.Entry)
@@ -278,7 +278,7 @@ func (s *step) expireAdjudication(id watchlist.AdjudicationID) error {
 		// It can be withdrawn, and explained, as long as it holds.
 		return errors.Join(err, s.queue(c.Until, registry.DueAdjudication, []byte(id)))
 	}
-	if s.reader >= command.RecordsReader {
+	if s.reader >= command.RecordsLevel {
 		if t, ok := watchlist.TallyVerdict(&a); ok {
 			if err := s.tx.AddTally(t); err != nil {
 				return err

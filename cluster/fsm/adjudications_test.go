@@ -70,7 +70,7 @@ func TestVerdictsAreOfPeople(t *testing.T) {
 // when it asked for less as its candidate came up, and a hit by one person says so.
 func TestHitFollowsTheEntrysAction(t *testing.T) {
 	o := newPost(t)
-	o.want(command.OK, command.ReaderPut{Version: command.GuardsReader})
+	o.want(command.OK, command.LevelPut{Version: command.GuardsLevel})
 	ask := func(a watchlist.Action) {
 		t.Helper()
 		old, err := o.reg.Entry(entryID(1))
@@ -112,9 +112,9 @@ func TestHitFollowsTheEntrysAction(t *testing.T) {
 // TestKeptFromBeforeItWasOpenedAgain: such a verdict is no fresh look (L7), once all members
 // see it so.
 func TestKeptFromBeforeItWasOpenedAgain(t *testing.T) {
-	for reader, want := range map[uint16]watchlist.Verdict{command.GuardsReader: watchlist.VerdictConfirmed, command.RoundsReader: watchlist.VerdictPossible} {
+	for reader, want := range map[uint16]watchlist.Verdict{command.GuardsLevel: watchlist.VerdictConfirmed, command.RoundsLevel: watchlist.VerdictPossible} {
 		o := newPost(t)
-		o.want(command.OK, command.ReaderPut{Version: reader})
+		o.want(command.OK, command.LevelPut{Version: reader})
 		o.verdict(1, "s1", watchlist.VerdictNotSamePerson)
 		kept := seen(1, "o1", watchlist.VerdictConfirmed)
 		kept.Step.Kept, kept.Step.Role, kept.Step.At = true, watchlist.RoleOfficer, start+1

@@ -10,7 +10,7 @@ import (
 	"vigie/watchlist/feed/feedtest"
 )
 
-// staff is a cluster at the newest reader version with one entry, the administrators u1 and u2,
+// staff is a cluster at the newest feature level with one entry, the administrators u1 and u2,
 // the supervisor u3, and u4, an administrator of another service.
 type staff struct {
 	one
@@ -21,7 +21,7 @@ type staff struct {
 func newStaff(t *testing.T) *staff {
 	e := feedtest.Person("SEN", 1)
 	s := &staff{newOne(t), t, e.ID}
-	s.want(command.OK, command.ReaderPut{Version: command.Reader})
+	s.want(command.OK, command.LevelPut{Version: command.Level})
 	for _, u := range []watchlist.User{
 		{ID: "u1", Role: watchlist.RoleAdministrator},
 		{ID: "u2", Role: watchlist.RoleAdministrator},

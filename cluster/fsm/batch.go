@@ -58,7 +58,7 @@ type batch struct {
 	publishing
 	// received tells that what is kept of a partner's feed changed.
 	received bool
-	// reader is the reader version in force.
+	// reader is the feature level in force.
 	reader uint16
 	// holders are as of the transaction before, written is what this one adds.
 	holders, written *holders
@@ -72,7 +72,7 @@ func newBatch(tx *registry.Tx, s setup, p publishing, h *holders) (*batch, error
 	if err != nil {
 		return nil, err
 	}
-	reader, err := tx.Reader()
+	reader, err := tx.Level()
 	if err != nil {
 		return nil, err
 	}

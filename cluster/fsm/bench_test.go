@@ -36,7 +36,7 @@ func BenchmarkApplyBatch64(b *testing.B) {
 // transaction, each with a document, before and after the rule on duplicates holds.
 func BenchmarkImport(b *testing.B) {
 	b.Run("plain", func(b *testing.B) { benchmarkImport(b, 1) })
-	b.Run("ruled", func(b *testing.B) { benchmarkImport(b, command.RulesReader) })
+	b.Run("ruled", func(b *testing.B) { benchmarkImport(b, command.RulesLevel) })
 }
 
 func benchmarkImport(b *testing.B, reader uint16) {
@@ -45,7 +45,7 @@ func benchmarkImport(b *testing.B, reader uint16) {
 	n := newNode(b, b.TempDir(), key)
 	defer n.close()
 	j := newJournal(b, key)
-	n.apply(j.add(setupBody()), j.add(command.ReaderPut{Version: reader}))
+	n.apply(j.add(setupBody()), j.add(command.LevelPut{Version: reader}))
 	var logs []*raft.Log
 	for i := 0; i < b.N; i += perCommand {
 		c := command.EntryBatch{Batch: "b1"}

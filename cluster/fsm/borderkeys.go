@@ -137,7 +137,7 @@ func (s *step) rekeyPartner(c *command.PartnerRekey) (command.Result, error) {
 // carryKeyHistory gives the record of a partner whose card is replaced what is known of its keys.
 func (s *step) carryKeyHistory(p, old *watchlist.Partner) {
 	p.Keys, p.LacksKeys = old.Keys, old.LacksKeys
-	if s.reader >= command.TheftsReader && p.Card.SPKI != old.Card.SPKI {
+	if s.reader >= command.TheftsLevel && p.Card.SPKI != old.Card.SPKI {
 		p.Keys.Serial, p.Keys.Digest, p.Keys.Retired = 0, "", append(slices.Clone(old.Keys.Retired), old.Card.SPKI)
 	}
 }

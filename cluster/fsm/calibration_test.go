@@ -174,7 +174,7 @@ func TestL11CalibrationIsReviewed(t *testing.T) {
 	o := newBureau(t)
 	shipped := calibrationPut("c1", "")
 	shipped.Shipped = true
-	o.want(command.OK, command.ReaderPut{Version: command.GuardsReader})
+	o.want(command.OK, command.LevelPut{Version: command.GuardsLevel})
 	o.want(command.OK, shipped)
 	if all, err := o.reg.Cases(); err != nil || len(all) != 0 {
 		t.Fatalf("the release's own waits for a review: %+v %v", all, err)

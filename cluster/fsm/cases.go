@@ -28,7 +28,7 @@ func (s *step) caseOpen(c *watchlist.Case) (command.Result, error) {
 		}
 	}
 	if c.Watch != "" {
-		if s.reader >= command.WitnessReader {
+		if s.reader >= command.WitnessLevel {
 			c.KnownAt = min(c.KnownAt, s.now)
 		}
 		if r, err := s.noticedAgain(c, all); err != nil || r.Code != "" {

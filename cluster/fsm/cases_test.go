@@ -120,7 +120,7 @@ func TestWhatANodeNoticed(t *testing.T) {
 	ahead := alert("ahead")
 	ahead.Case.Watch, ahead.Case.KnownAt = "searches:o1", o.now+60_000 // by the node's clock
 	o.want(command.Invalid, ahead)
-	o.want(command.OK, command.ReaderPut{Version: command.WitnessReader})
+	o.want(command.OK, command.LevelPut{Version: command.WitnessLevel})
 	at := o.now
 	if c, err := o.reg.Case(o.want(command.OK, ahead).Case); err != nil || c.KnownAt != at {
 		t.Errorf("noticed by a node whose clock is ahead: %+v %v", c, err)
@@ -156,7 +156,7 @@ func TestWhatANodeNoticed(t *testing.T) {
 // and what people made of a candidate stays counted when the record is deleted.
 func TestCheckpointsCountOnce(t *testing.T) {
 	o := newPost(t)
-	o.want(command.OK, command.ReaderPut{Version: command.RecordsReader})
+	o.want(command.OK, command.LevelPut{Version: command.RecordsLevel})
 	part := func(first, last uint64) command.Checkpoint {
 		return command.Checkpoint{
 			Checkpoint: watchlist.AuditCheckpoint{Node: "n1", First: first, Last: last, Head: []byte{byte(last)}},
@@ -199,13 +199,13 @@ func TestCheckpointsCountOnce(t *testing.T) {
 // dropped is witnessed again, from the oldest event that it has.
 func TestCheckpointsGoOnAfterABreak(t *testing.T) {
 	o := newPost(t)
-	o.want(command.OK, command.ReaderPut{Version: command.RecordsReader})
+	o.want(command.OK, command.LevelPut{Version: command.RecordsLevel})
 	part := func(first, last uint64, anew bool) command.Checkpoint {
 		return command.Checkpoint{Anew: anew, Checkpoint: watchlist.AuditCheckpoint{Node: "n1", First: first, Last: last, Head: []byte{byte(last), byte(first)}}}
 	}
 	o.want(command.OK, part(1, 500, false))
 	o.want(command.Conflict, part(100, 480, true)) // as a log of before the mend is applied
-	o.want(command.OK, command.ReaderPut{Version: command.WitnessReader})
+	o.want(command.OK, command.LevelPut{Version: command.WitnessLevel})
 	o.want(command.Conflict, part(100, 480, false))
 	o.want(command.OK, part(100, 480, true))
 	o.want(command.OK, part(481, 490, false))
@@ -218,7 +218,7 @@ func TestCheckpointsGoOnAfterABreak(t *testing.T) {
 // hit, and goes at once when the entry is erased.
 func TestExhibits(t *testing.T) {
 	o := newPost(t)
-	o.want(command.OK, command.ReaderPut{Version: command.RecordsReader})
+	o.want(command.OK, command.LevelPut{Version: command.RecordsLevel})
 	o.verdict(1, "o1", watchlist.VerdictConfirmed)
 	if open, err := o.reg.Undecided(entryID(1)); err != nil || !open {
 		t.Errorf("one of two has confirmed, and nobody has to decide: %v", err)

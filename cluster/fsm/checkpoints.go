@@ -22,7 +22,7 @@ func (s *step) checkpoint(c *command.Checkpoint) (command.Result, error) {
 		return command.Result{Code: command.OK, Replayed: true}, nil
 	case p.Node == "" || p.Last < p.First || len(c.Tallies) > watchlist.MaxTallies:
 		return invalid("/checkpoint", "malformed", "a node, and events in their order")
-	case p.First != last.Last+1 && !(c.Anew && (p.First == 1 || s.reader >= command.WitnessReader)):
+	case p.First != last.Last+1 && !(c.Anew && (p.First == 1 || s.reader >= command.WitnessLevel)):
 		return command.Result{Code: command.Conflict, Revision: last.Last}, nil
 	}
 	p.Number, p.At = last.Number+1, s.now

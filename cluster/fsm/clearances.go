@@ -127,7 +127,7 @@ func (s *step) reviewAfterRevocation(a *watchlist.Adjudication) error {
 // is a supervisor for that post's records. It never speaks for an entry's owner, since the post itself sets its role and service.
 func (s *step) findClearingRole(a *watchlist.Adjudication) (watchlist.Role, error) {
 	name, account := watchlist.SplitAccount(s.env.Actor)
-	if name == "" || s.reader < command.StopsReader {
+	if name == "" || s.reader < command.StopsLevel {
 		u, _, err := optional(s.tx.User(watchlist.UserID(s.env.Actor)))
 		if err != nil || u.Disabled {
 			return "", err

@@ -105,7 +105,7 @@ func TestClearanceKeepsItsRecord(t *testing.T) {
 // TestEdgePostClears: only an appointed account does, and only on its own post's records, which name the service that searched.
 func TestEdgePostClears(t *testing.T) {
 	o := newPost(t)
-	o.want(command.OK, command.ReaderPut{Version: command.StopsReader})
+	o.want(command.OK, command.LevelPut{Version: command.StopsLevel})
 	border := &watchlist.Border{TLSCert: []byte("cert")}
 	for _, name := range []string{"kidira", "diama"} {
 		in := invite(name, o.now+1000)

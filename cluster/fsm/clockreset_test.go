@@ -11,7 +11,7 @@ import (
 func TestClockResetTakesFutureStampsBack(t *testing.T) {
 	const day = 24 * 3600 * 1000
 	o := newPost(t)
-	o.want(command.OK, command.ReaderPut{Version: command.EndingsReader})
+	o.want(command.OK, command.LevelPut{Version: command.EndingsLevel})
 	right := o.now
 	o.now += 20 * day
 	o.want(command.OK, command.SessionPut{Session: watchlist.Session{TokenHash: "h", User: "o1", ExpiresAt: o.now + day}})

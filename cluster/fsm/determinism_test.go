@@ -88,9 +88,9 @@ func (j *journal) write(n int, seed uint64) {
 func TestReplicasAgree(t *testing.T) {
 	t.Run("first reader", func(t *testing.T) { pin(t, "state.golden", replicasAgree(t, 0)) })
 	t.Run("creations", func(t *testing.T) {
-		pin(t, "creations.golden", replicasAgree(t, command.CreationsReader))
+		pin(t, "creations.golden", replicasAgree(t, command.CreationsLevel))
 	})
-	for level := command.EndingsReader; level <= command.Reader; level++ {
+	for level := command.EndingsLevel; level <= command.Level; level++ {
 		t.Run(fmt.Sprint("level ", level), func(t *testing.T) { pin(t, fmt.Sprintf("level%d.golden", level), replicasAgree(t, level)) })
 	}
 }
@@ -100,10 +100,10 @@ func replicasAgree(t *testing.T, level uint16) string {
 	j := newJournal(t, key)
 	j.add(setupBody())
 	if level != 0 {
-		j.add(command.ReaderPut{Version: level})
+		j.add(command.LevelPut{Version: level})
 	}
 	var trail string
-	if level >= command.EndingsReader {
+	if level >= command.EndingsLevel {
 		t.Parallel()
 		writer := newNode(t, t.TempDir(), key)
 		defer writer.close()

@@ -42,7 +42,7 @@ func writeRecords(t *testing.T, j *journal, n *node, level uint16) string {
 			w.writeStep(first, step)
 		}
 	}
-	lacksMerges := level >= command.LifecycleReader && w.taken[command.KindEntryMerge] < 3
+	lacksMerges := level >= command.LifecycleLevel && w.taken[command.KindEntryMerge] < 3
 	if lacksMerges || w.taken[command.KindFollowUpAdd] < 20 || w.taken[command.KindAdjudicate] < 200 {
 		t.Errorf("the log is too tame: %v", w.taken)
 	}
@@ -77,7 +77,7 @@ func (w *recordWriter) writeStep(first, step int) {
 	f.Encounter.Revision = pick(w.r, 1, e.Revision, e.Revision)
 	record := watchlist.NewAdjudicationID(e.Origin.Country, f.Encounter.Query, e.ID)
 	measure := pick(w.r, watchlist.MeasureArrested, watchlist.MeasureHandedOver, watchlist.MeasureReleased)
-	hasLifecycle := w.level >= command.LifecycleReader
+	hasLifecycle := w.level >= command.LifecycleLevel
 	switch choice := w.r.IntN(20); {
 	case step < 4 || choice < 3:
 		w.send(by, command.Adjudicate{Findings: []watchlist.Finding{f}})
@@ -86,7 +86,7 @@ func (w *recordWriter) writeStep(first, step int) {
 		w.send(by, command.Adjudicate{Findings: []watchlist.Finding{f}})
 	case choice < 10:
 		add := command.FollowUpAdd{Adjudication: record, Measure: measure, OwnerAgreed: hasLifecycle && choice == 9}
-		if a, err := w.reg.Adjudication(record); err == nil && w.level >= command.CustodyReader {
+		if a, err := w.reg.Adjudication(record); err == nil && w.level >= command.CustodyLevel {
 			add.Measure, add.Details = drawDetails(w.r, &a, measure)
 		}
 		w.send("s1", add)
@@ -104,7 +104,7 @@ func (w *recordWriter) writeStep(first, step int) {
 func (w *recordWriter) writeKept(f watchlist.Finding, measure watchlist.Measure) {
 	f.Step.Kept, f.Step.At, f.Step.Role = true, w.now-int64(w.r.IntN(5)), findTestRole(f.Step.By)
 	f.Step.Verdict = pick(w.r, watchlist.VerdictConfirmed, watchlist.VerdictNotSamePerson)
-	if w.level >= command.LifecycleReader {
+	if w.level >= command.LifecycleLevel {
 		f.Basis = &watchlist.Basis{InForce: true, Action: watchlist.ActionArrest, Decided: w.r.IntN(2) == 0}
 		if w.r.IntN(3) == 0 {
 			f.Measure = &watchlist.FollowUp{ID: f.Step.ID, Measure: measure, By: "s1", At: f.Step.At}
@@ -125,7 +125,7 @@ func (w *recordWriter) writeChange(e *watchlist.Entry) {
 		e.Status = pick(w.r, watchlist.StatusSuspended, watchlist.StatusActive)
 	default:
 		e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, "ended"
-		if w.level >= command.LifecycleReader {
+		if w.level >= command.LifecycleLevel {
 			e.End.Kind = pick(w.r, "", watchlist.EndExecuted, watchlist.EndExecuted, watchlist.EndLifted, watchlist.EndMistaken)
 		}
 	}

@@ -103,7 +103,7 @@ func (s *step) receivedDisclosures(c *command.ReceivedDisclosures) (command.Resu
 	for _, d := range in.List {
 		// A member of an older release refuses parents, so all do until every member knows them.
 		part, err := d.Entry()
-		if err != nil || part.HasDetails() && s.reader < command.DetailsReader {
+		if err != nil || part.HasDetails() && s.reader < command.DetailsLevel {
 			return command.Result{Code: command.FeedRefused, Reason: string(feed.BadRecord)}, nil
 		}
 		list, err := s.tx.ReceivedBucket(c.Origin, feed.Bucket(d.Leaf.Record))

@@ -12,7 +12,7 @@ import (
 // entry's owner, and it ends with the partner.
 func TestDiscloseRules(t *testing.T) {
 	p := newOne(t)
-	p.want(command.OK, command.ReaderPut{Version: command.ServicesReader})
+	p.want(command.OK, command.LevelPut{Version: command.ServicesLevel})
 	p.want(command.OK, border(t))
 	p.want(command.OK, pair(t, "MLI", 1))
 	p.want(command.OK, command.SharingPut{Policy: policy(sharing.Identity, "MLI")})

@@ -12,7 +12,7 @@ import (
 // This file keeps out whoever was dismissed: it ends what he has left behind, and holds back what a restore has brought back.
 
 // hasDismissals reports whether the rules of this file hold.
-func (s *step) hasDismissals() bool { return s.reader >= command.DismissalsReader }
+func (s *step) hasDismissals() bool { return s.reader >= command.DismissalsLevel }
 
 // noteLostRole remembers the role that a change takes from an account, so that no old staff sheet gives it back.
 func (s *step) noteLostRole(u, old *watchlist.User) {

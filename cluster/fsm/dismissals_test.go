@@ -42,7 +42,7 @@ func TestKeysEndWithTheirMaker(t *testing.T) {
 	}
 	h.setDisabled("early", true)
 	expectEnded("before the upgrade", "early", false)
-	h.want(command.OK, command.ReaderPut{Version: command.DismissalsReader})
+	h.want(command.OK, command.LevelPut{Version: command.DismissalsLevel})
 	expectEnded("after the upgrade", "early", true)
 	expectEnded("after the upgrade", "late", false)
 	h.setDisabled("late", true)
@@ -53,7 +53,7 @@ func TestKeysEndWithTheirMaker(t *testing.T) {
 
 func TestWhoAPostSaysWasShutOutGoesOnWaiting(t *testing.T) {
 	h := newHomeWithPosts(t)
-	h.want(command.OK, command.ReaderPut{Version: command.DismissalsReader})
+	h.want(command.OK, command.LevelPut{Version: command.DismissalsLevel})
 	h.addAdministrator("chief")
 	h.now += 100
 	h.lostAt = h.now - 90
@@ -83,10 +83,10 @@ func TestASnapshotLeavesAWayIn(t *testing.T) {
 	for _, c := range []struct {
 		level           uint16
 		hasLocal, waits bool
-	}{{command.RestoresReader, true, false}, {command.DismissalsReader, true, true}, {command.DismissalsReader, false, false}} {
+	}{{command.RestoresLevel, true, false}, {command.DismissalsLevel, true, true}, {command.DismissalsLevel, false, false}} {
 		h := newHomeWithPosts(t)
-		if c.level > command.RestoresReader {
-			h.want(command.OK, command.ReaderPut{Version: c.level})
+		if c.level > command.RestoresLevel {
+			h.want(command.OK, command.LevelPut{Version: c.level})
 		}
 		if c.hasLocal {
 			h.addAdministrator("chief")

@@ -129,7 +129,7 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.rulesPropose(&body)
 	case command.RulesReview:
 		return s.rulesReview(&body)
-	case command.ReaderPut:
+	case command.LevelPut:
 		return s.readerPut(body.Version)
 	case command.EdgePostPut:
 		return s.edgePostPut(&body)

@@ -234,7 +234,7 @@ func (s *step) endFeeds(which func(*outFeed) bool) {
 // begin puts a new feed beside the others.
 func (s *step) begin(f *outFeed, k command.FeedKeys) error {
 	var err error
-	if common := registry.FindCommonLog(s.listRecords(), 0); common != nil && f.ID.Post() != "" && s.reader >= command.StopsReader {
+	if common := registry.FindCommonLog(s.listRecords(), 0); common != nil && f.ID.Post() != "" && s.reader >= command.StopsLevel {
 		err = s.enterLog(f, common, k)
 	} else {
 		s.open(f)

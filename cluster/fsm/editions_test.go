@@ -16,7 +16,7 @@ import (
 func newAtLevel(t *testing.T, level uint16) one {
 	o := newOne(t)
 	o.want(command.OK, command.MemberPut{Member: watchlist.Member{ID: "n1", Role: watchlist.NodeVoter, SPKI: "aa"}})
-	o.want(command.OK, command.ReaderPut{Version: level})
+	o.want(command.OK, command.LevelPut{Version: level})
 	return o
 }
 
@@ -27,7 +27,7 @@ func (o one) withdrawInBatch(n int) {
 }
 
 func TestUndoListsTheWithdrawnAgain(t *testing.T) {
-	o := newAtLevel(t, command.LifecycleReader)
+	o := newAtLevel(t, command.LifecycleLevel)
 	for n := 1; n <= 4; n++ {
 		put := create(n)
 		put.Entry.Faces[0].Photo = watchlist.BlobID(strings.Repeat("ab", 32))
@@ -61,7 +61,7 @@ func TestUndoListsTheWithdrawnAgain(t *testing.T) {
 }
 
 func TestUndoListsNobodyAgainBeforeTheUpgrade(t *testing.T) {
-	o := newAtLevel(t, command.ListsReader)
+	o := newAtLevel(t, command.ListsLevel)
 	o.want(command.OK, create(1))
 	o.withdrawInBatch(1)
 	item := o.want(command.OK, command.BatchUndo{Batch: "b", Reason: "cut"}).Items[0]
@@ -71,7 +71,7 @@ func TestUndoListsNobodyAgainBeforeTheUpgrade(t *testing.T) {
 }
 
 func TestSourceSettingsFollowTheirBatch(t *testing.T) {
-	o := newAtLevel(t, command.LifecycleReader)
+	o := newAtLevel(t, command.LifecycleLevel)
 	put := func(batch watchlist.BatchID, settings string) command.SourcePut {
 		return command.SourcePut{Owner: entry(1).Origin, Name: "mbour", Batch: batch, Settings: []byte(settings)}
 	}
@@ -109,7 +109,7 @@ func TestAnErasureTakesItsListsAnswers(t *testing.T) {
 	for _, c := range []struct {
 		level       uint16
 		actor, left string
-	}{{command.CasesReader, "awa", "earlier latest"}, {command.DismissalsReader, "node", "latest"}, {command.DismissalsReader, "awa", ""}} {
+	}{{command.CasesLevel, "awa", "earlier latest"}, {command.DismissalsLevel, "node", "latest"}, {command.DismissalsLevel, "awa", ""}} {
 		o := newAtLevel(t, c.level)
 		put := create(1)
 		put.Entry.Source = watchlist.Source{Format: watchlist.SourceOffice, ID: "mbour"}

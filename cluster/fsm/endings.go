@@ -5,7 +5,7 @@ import (
 )
 
 // hasLifecycle reports whether every member knows kinds of ending, merges and what a verdict has compared.
-func (s *step) hasLifecycle() bool { return s.reader >= command.LifecycleReader }
+func (s *step) hasLifecycle() bool { return s.reader >= command.LifecycleLevel }
 
 // recheck brings records up to date with their entries. Storing a record is what tells the queue, the officer and the webhooks.
 func (s *step) recheck(c command.Recheck) (command.Result, error) {
@@ -17,7 +17,7 @@ func (s *step) recheck(c command.Recheck) (command.Result, error) {
 		if !found {
 			continue
 		}
-		if s.reader >= command.StopsReader {
+		if s.reader >= command.StopsLevel {
 			err = s.recheckStop(&a)
 		} else {
 			err = s.recheckAtLevel10(&a)
@@ -30,4 +30,4 @@ func (s *step) recheck(c command.Recheck) (command.Result, error) {
 }
 
 // hasReversals reports whether every member knows the rules by which people take their mistakes back.
-func (s *step) hasReversals() bool { return s.reader >= command.ReversalsReader }
+func (s *step) hasReversals() bool { return s.reader >= command.ReversalsLevel }

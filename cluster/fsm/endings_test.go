@@ -20,10 +20,10 @@ func (o one) setStatus(t *testing.T, status watchlist.Status) {
 // TestEndedEntryMakesNoHit also shows that the log of an earlier release is applied as it was.
 func TestEndedEntryMakesNoHit(t *testing.T) {
 	for level, want := range map[uint16]watchlist.Verdict{
-		command.ReferralsReader: watchlist.VerdictConfirmed, command.EndingsReader: watchlist.VerdictInconclusive,
+		command.ReferralsLevel: watchlist.VerdictConfirmed, command.EndingsLevel: watchlist.VerdictInconclusive,
 	} {
 		o := newPost(t)
-		o.want(command.OK, command.ReaderPut{Version: level})
+		o.want(command.OK, command.LevelPut{Version: level})
 		o.verdict(1, "o1", watchlist.VerdictConfirmed)
 		o.setStatus(t, watchlist.StatusSuspended)
 		if r := o.verdict(1, "s1", watchlist.VerdictConfirmed); r.Status != want {
@@ -35,7 +35,7 @@ func TestEndedEntryMakesNoHit(t *testing.T) {
 // TestReleaseStandsUntilTheRecordIsReopened: an entry that is in force again does not by itself order a second arrest.
 func TestReleaseStandsUntilTheRecordIsReopened(t *testing.T) {
 	o := newPost(t)
-	o.want(command.OK, command.ReaderPut{Version: command.EndingsReader})
+	o.want(command.OK, command.LevelPut{Version: command.EndingsLevel})
 	o.verdict(1, "o1", watchlist.VerdictConfirmed)
 	id := o.verdict(1, "s1", watchlist.VerdictConfirmed).Adjudication
 	recheck := command.Recheck{Records: []watchlist.AdjudicationID{id}}
@@ -66,7 +66,7 @@ func TestReleaseStandsUntilTheRecordIsReopened(t *testing.T) {
 
 func TestMistakenHitIsCorrectedAfterTheEntryEnded(t *testing.T) {
 	o := newPost(t)
-	o.want(command.OK, command.ReaderPut{Version: command.EndingsReader})
+	o.want(command.OK, command.LevelPut{Version: command.EndingsLevel})
 	o.verdict(1, "o1", watchlist.VerdictConfirmed)
 	o.verdict(1, "s1", watchlist.VerdictConfirmed)
 	o.setStatus(t, watchlist.StatusSuspended)
@@ -80,10 +80,10 @@ func TestMistakenHitIsCorrectedAfterTheEntryEnded(t *testing.T) {
 
 func TestUpgradeAnnouncesNoHitAgain(t *testing.T) {
 	o := newPost(t)
-	o.want(command.OK, command.ReaderPut{Version: command.EndingsReader})
+	o.want(command.OK, command.LevelPut{Version: command.EndingsLevel})
 	o.verdict(1, "o1", watchlist.VerdictConfirmed)
 	hit := o.verdict(1, "s1", watchlist.VerdictConfirmed)
-	o.want(command.OK, command.ReaderPut{Version: command.LifecycleReader})
+	o.want(command.OK, command.LevelPut{Version: command.LifecycleLevel})
 	o.want(command.OK, command.Recheck{Records: []watchlist.AdjudicationID{hit.Adjudication}})
 	if a, err := o.reg.Adjudication(hit.Adjudication); err != nil || a.Compared == nil || a.Index != hit.Index {
 		t.Errorf("the hit of index %d is now %+v, %v", hit.Index, a, err)

@@ -27,7 +27,7 @@ func (s *step) entryPut(p *command.EntryPut, batch *watchlist.Batch) (command.Re
 	code := s.refuseEntry(p, old)
 	if theirs, err := s.foreign(p.Entry.Origin); err != nil {
 		return command.Result{}, err
-	} else if theirs || old != nil && old.Origin != p.Entry.Origin && s.reader >= command.ServicesReader {
+	} else if theirs || old != nil && old.Origin != p.Entry.Origin && s.reader >= command.ServicesLevel {
 		code = command.ForeignOrigin
 	}
 	if code == command.OK && old == nil {
@@ -124,7 +124,7 @@ func (s *step) refuseEntry(p *command.EntryPut, old *watchlist.Entry) command.Co
 
 // correctsEnding reports whether a write corrects the ending of old, which is nil for a new entry.
 func (s *step) correctsEnding(p *command.EntryPut, old *watchlist.Entry) bool {
-	return s.reader >= command.StopsReader && p.Op == command.OpWithdraw && old != nil && lifecycle.CorrectsEnding(&p.Entry, old)
+	return s.reader >= command.StopsLevel && p.Op == command.OpWithdraw && old != nil && lifecycle.CorrectsEnding(&p.Entry, old)
 }
 
 // validStatus leaves unknown statuses to the validation, which names the field.
@@ -201,7 +201,7 @@ func (s *step) write(r record) error {
 // noteUndo records the version before the batch. A second write of the same
 // batch keeps the first one's record, unless somebody else wrote in between.
 func (s *step) noteUndo(batch *watchlist.Batch, e, old *watchlist.Entry) error {
-	if old == nil && s.reader >= command.CreationsReader {
+	if old == nil && s.reader >= command.CreationsLevel {
 		return nil // entryBatch lists what it creates
 	}
 	u := registry.Undo{Entry: e.ID, Prior: old, Revision: e.Revision}

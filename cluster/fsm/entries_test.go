@@ -151,7 +151,7 @@ func eachReader(t *testing.T, test func(*testing.T, one)) {
 	t.Run("first reader", func(t *testing.T) { test(t, newOne(t)) })
 	t.Run("creations", func(t *testing.T) {
 		o := newOne(t)
-		o.want(command.OK, command.ReaderPut{Version: command.CreationsReader})
+		o.want(command.OK, command.LevelPut{Version: command.CreationsLevel})
 		test(t, o)
 	})
 }

@@ -12,7 +12,7 @@ import (
 // for a new entry, which tells that itself. A write that changes nothing, as most of a repeated import do, leaves
 // nothing. keepChange also stamps what the entry says of its own history.
 func (s *step) keepChange(op string, e, old *watchlist.Entry, reason string, batch watchlist.BatchID) error {
-	if s.reader < command.ChangesReader {
+	if s.reader < command.ChangesLevel {
 		return nil // some member would not
 	}
 	if err := s.forgetEnding(e, old); err != nil {
@@ -24,7 +24,7 @@ func (s *step) keepChange(op string, e, old *watchlist.Entry, reason string, bat
 			return err
 		}
 	}
-	if old == nil && s.reader >= command.CreationsReader {
+	if old == nil && s.reader >= command.CreationsLevel {
 		e.Creation = &watchlist.Creation{Op: op, By: s.env.Actor, Reason: reason, Batch: batch}
 		return nil
 	}

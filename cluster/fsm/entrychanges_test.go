@@ -13,7 +13,7 @@ import (
 // without templates and photos; it goes with the entry, and a write that changes nothing
 // leaves none.
 func TestEntryChangesAreKept(t *testing.T) {
-	for _, reader := range []uint16{command.ChangesReader, command.CreationsReader} {
+	for _, reader := range []uint16{command.ChangesLevel, command.CreationsLevel} {
 		t.Run(fmt.Sprint("reader ", reader), func(t *testing.T) { testEntryChanges(t, reader) })
 	}
 }
@@ -21,7 +21,7 @@ func TestEntryChangesAreKept(t *testing.T) {
 func testEntryChanges(t *testing.T, reader uint16) {
 	o := newOne(t)
 	o.want(command.OK, create(9))
-	o.want(command.OK, command.ReaderPut{Version: reader})
+	o.want(command.OK, command.LevelPut{Version: reader})
 	with := create(1)
 	with.Entry.Faces[0].Photo = watchlist.BlobID(strings.Repeat("ab", 32))
 	o.want(command.OK, with)

@@ -85,7 +85,7 @@ func (s *step) eraseEntry(id watchlist.EntryID, reason string) (command.Result, 
 			return r, err
 		}
 	}
-	if s.reader >= command.StopsReader {
+	if s.reader >= command.StopsLevel {
 		if err := s.tx.PutErasedOwner(e); err != nil {
 			return r, err
 		}

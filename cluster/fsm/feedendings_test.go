@@ -11,9 +11,9 @@ import (
 
 // TestCopyExpiresAndComesBack: a copy that runs out is noted as expired, until its owner extends it.
 func TestCopyExpiresAndComesBack(t *testing.T) {
-	for level, want := range map[uint16]watchlist.EndKind{command.LifecycleReader - 1: "", command.LifecycleReader: watchlist.EndExpired} {
+	for level, want := range map[uint16]watchlist.EndKind{command.LifecycleLevel - 1: "", command.LifecycleLevel: watchlist.EndExpired} {
 		p := newPartnered(t)
-		p.want(command.OK, command.ReaderPut{Version: level})
+		p.want(command.OK, command.LevelPut{Version: level})
 		e := feedtest.Person("MLI", 1)
 		e.ReviewBy, e.ExpiresAt = start+5000, start+5000
 		p.mali.Put(e, feedtest.Shown)
@@ -52,9 +52,9 @@ func TestArrestsAbroad(t *testing.T) {
 		p.mali.Hit(&report)
 		expect(want)
 	}
-	p.want(command.OK, command.ReaderPut{Version: command.LifecycleReader - 1})
+	p.want(command.OK, command.LevelPut{Version: command.LifecycleLevel - 1})
 	tell("confirmed", "arrested", 0)
-	p.want(command.OK, command.ReaderPut{Version: command.LifecycleReader})
+	p.want(command.OK, command.LevelPut{Version: command.LifecycleLevel})
 	tell("confirmed", "arrested", 1)
 	tell("confirmed", "released", 0)
 	tell("not_same_person", "arrested", 0)

@@ -92,7 +92,7 @@ func (f *outFeed) walkAgain() { f.Walk, f.WalkAfter, f.changed = registry.WalkEn
 // open begins the walk that publishes the whole list for the first time.
 func (s *step) open(f *outFeed) {
 	f.walkAgain()
-	f.Opening = s.reader >= command.FeedsReader
+	f.Opening = s.reader >= command.FeedsLevel
 }
 
 // walk looks at the next records of a feed's walk.

@@ -14,7 +14,7 @@ func (s *step) followUpAdd(c command.FollowUpAdd) (command.Result, error) {
 	}
 	a, err := s.tx.Adjudication(c.Adjudication)
 	found, err := exists(err)
-	byFirstLine := u.Role == watchlist.RoleOfficer && s.reader >= command.StopsReader
+	byFirstLine := u.Role == watchlist.RoleOfficer && s.reader >= command.StopsLevel
 	switch {
 	case err != nil:
 		return command.Result{}, err
@@ -33,7 +33,7 @@ func (s *step) followUpAdd(c command.FollowUpAdd) (command.Result, error) {
 	if !s.hasLifecycle() {
 		return s.takeMeasureAtLevel9(&a, f)
 	}
-	if s.reader < command.StopsReader {
+	if s.reader < command.StopsLevel {
 		return s.takeMeasureAtLevel10(&a, f)
 	}
 	return s.takeMeasure(&a, f)

@@ -10,7 +10,7 @@ import (
 // TestFollowUps: the second line records what followed a hit, and nothing that it recorded is lost.
 func TestFollowUps(t *testing.T) {
 	o := newPost(t)
-	o.want(command.OK, command.ReaderPut{Version: command.ReferralsReader})
+	o.want(command.OK, command.LevelPut{Version: command.ReferralsLevel})
 	id := o.verdict(1, "o1", watchlist.VerdictConfirmed).Adjudication
 	add := func(by string, m watchlist.Measure, want command.Code) {
 		t.Helper()
@@ -43,18 +43,18 @@ func TestFollowUps(t *testing.T) {
 	add("s1", watchlist.MeasureReleased, command.NotFound)
 }
 
-// TestDocumentReferral: a verdict on a reported document is taken under either reader version and needs two people. The
+// TestDocumentReferral: a verdict on a reported document is taken under either feature level and needs two people. The
 // record says that it is about a document only once every member would store that.
 func TestDocumentReferral(t *testing.T) {
-	for _, reader := range []uint16{command.ReferralsReader - 1, command.ReferralsReader} {
+	for _, reader := range []uint16{command.ReferralsLevel - 1, command.ReferralsLevel} {
 		o := newPost(t)
-		o.want(command.OK, command.ReaderPut{Version: reader})
+		o.want(command.OK, command.LevelPut{Version: reader})
 		o.want(command.OK, one1(reportItem(7, command.OpCreate, 0)))
 		if r := o.verdict(7, "s1", watchlist.VerdictConfirmed); !r.Awaits {
 			t.Errorf("reader %d, one person: %+v", reader, r)
 		}
 		a, err := o.reg.Adjudication(o.verdict(7, "o1", watchlist.VerdictConfirmed).Adjudication)
-		isNew := reader == command.ReferralsReader
+		isNew := reader == command.ReferralsLevel
 		if err != nil || a.Status != watchlist.VerdictConfirmed || a.Document != isNew || (a.Action != "") != isNew {
 			t.Errorf("reader %d: %+v, %v", reader, a, err)
 		}

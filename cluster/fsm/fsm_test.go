@@ -96,7 +96,7 @@ func TestStopsLoudly(t *testing.T) {
 		"another key":   func(o one) []byte { return newJournal(t, newKey(t)).add(create(1)).Data },
 		"unknown kind":  func(o one) []byte { return seal(o, []byte{0xa6, 1, 1, 2, 1, 3, 0x18, 200, 4, 0, 5, 0x60, 8, 0x40}) },
 		"newer reader": func(o one) []byte {
-			return seal(o, []byte{0xa6, 1, 2, 2, byte(command.Reader + 1), 3, 9, 4, 0, 5, 0x60, 8, 0x41, 0xa0})
+			return seal(o, []byte{0xa6, 1, 2, 2, byte(command.Level + 1), 3, 9, 4, 0, 5, 0x60, 8, 0x41, 0xa0})
 		},
 		"for another use":  func(o one) []byte { b, _ := o.node.cluster.Seal([]byte{0xa0}, nil); return b },
 		"empty log record": func(one) []byte { return nil },

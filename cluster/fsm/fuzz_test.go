@@ -132,7 +132,7 @@ func runScript(t *testing.T, samples map[command.Kind][]command.Body, seed uint6
 	z := &fuzzer{t: t, r: r, values: newMutator(r), kinds: listKinds(t), samples: samples, taken: map[command.Kind]int{}}
 	z.one = newOne(t)
 	// A log of the level before may still be replayed, and is then continued at the present one.
-	z.send("node", command.ReaderPut{Version: command.Reader - pick[uint16](r, 0, 0, 0, 1)})
+	z.send("node", command.LevelPut{Version: command.Level - pick[uint16](r, 0, 0, 0, 1)})
 	z.addAccounts()
 	if seed%4 == 0 {
 		z.setUpPost()
@@ -187,9 +187,9 @@ func TestEveryKindIsFuzzed(t *testing.T) {
 }
 
 func TestArrestsWithoutVerdictsAreReplayed(t *testing.T) {
-	for level := command.LifecycleReader; level <= command.Reader; level++ {
+	for level := command.LifecycleLevel; level <= command.Level; level++ {
 		o := newPost(t)
-		o.want(command.OK, command.ReaderPut{Version: level})
+		o.want(command.OK, command.LevelPut{Version: level})
 		o.want(command.OK, create(2))
 		arrests := []watchlist.Finding{seen(1, "", ""), seen(2, "", "")}
 		for i := range arrests {

@@ -15,7 +15,7 @@ const headsEvery = 10 * 60 * 1000
 
 // logHeads adds a leaf to the log of heads: at once when a feed begins or ends.
 func (s *step) logHeads() error {
-	if s.reader < command.FeedsReader {
+	if s.reader < command.FeedsLevel {
 		return nil
 	}
 	var now []registry.FeedHead

@@ -28,7 +28,7 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 	found, err := exists(err)
 	// What a post did while it was cut off is news to the owner, even if the alert has ended or the record is open again.
 	isNews := (a.DecidedAt != 0 && a.Ended == "") || a.Conflict != ""
-	if s.reader >= command.StopsReader {
+	if s.reader >= command.StopsLevel {
 		isWrongPerson := a.EndKind == watchlist.EndExecuted && lifecycle.IsRuledOut(a)
 		isNews = isNews || lifecycle.CallsOwner(a) || a.HadCustody() || isWrongPerson
 	}
@@ -189,7 +189,7 @@ func (s *step) takeHit(h *watchlist.HitReport) error {
 			return s.renewReportedHolds([]watchlist.AdjudicationID{old.ID})
 		}
 		h.To, h.CreatedAt = own, s.now
-		if s.reader >= command.ListsReader {
+		if s.reader >= command.ListsLevel {
 			s.placed++
 			h.Index, h.Place = s.index, s.placed
 		}

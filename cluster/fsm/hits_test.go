@@ -34,7 +34,7 @@ func TestReportsAmongPartners(t *testing.T) {
 		p.want(command.OK, command.UserPut{User: u, Create: true})
 	}
 	p.want(command.OK, create(1))
-	p.want(command.OK, command.ReaderPut{Version: command.RecordsReader})
+	p.want(command.OK, command.LevelPut{Version: command.RecordsLevel})
 	theirs := feedtest.Person("MLI", 1)
 	p.mali.Put(theirs, feedtest.Shown)
 	p.want(command.OK, p.parts(p.news()...))

@@ -29,7 +29,7 @@ func (s *step) addOutcome(h *watchlist.HitReport, a *watchlist.Adjudication) err
 			noteAct(last.At, last.By)
 		}
 	}
-	if s.reader >= command.StopsReader {
+	if s.reader >= command.StopsLevel {
 		h.Measure = lifecycle.FindOwnersMeasure(a, h.Measure)
 		h.Stop = watchlist.ReportedStop{
 			Ticket: a.Ticket(), Since: a.ReferredAt(), CallsOwner: lifecycle.CallsOwner(a), HadCustody: a.HadCustody(),

@@ -13,7 +13,7 @@ import (
 // somebody on an entry of this country is told by a notice when another is held too.
 
 // hasCases reports whether the rules of feature level 14 on a person's case hold.
-func (s *step) hasCases() bool { return s.reader >= command.CasesReader }
+func (s *step) hasCases() bool { return s.reader >= command.CasesLevel }
 
 // replaceHold keeps the hold of a record that is about to be stored, in place of that of old. Either record may be zero.
 func (s *step) replaceHold(old, a *watchlist.Adjudication) error {

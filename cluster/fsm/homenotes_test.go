@@ -14,7 +14,7 @@ import (
 // TestPostCopiesNotes: what a post has stored reads back as the home sent it, so that their marks agree.
 func TestPostCopiesNotes(t *testing.T) {
 	o := newOne(t)
-	o.want(command.OK, command.ReaderPut{Version: command.LifecycleReader})
+	o.want(command.OK, command.LevelPut{Version: command.LifecycleLevel})
 	entry := feedtest.Person("SEN", 1).ID
 	clearance := watchlist.PostNote{Clearance: &watchlist.Clearance{
 		Entry: entry, By: watchlist.ByHome, Until: o.now + 60_000, ByOwner: true,

@@ -21,7 +21,7 @@ func (s *step) entryBatch(c *command.EntryBatch) (command.Result, error) {
 			created = append(created, r.Entry)
 		}
 	}
-	if err != nil || len(created) == 0 || s.reader < command.CreationsReader {
+	if err != nil || len(created) == 0 || s.reader < command.CreationsLevel {
 		return out, err
 	}
 	return out, s.tx.PutUndo(c.Batch, registry.Undo{Entry: created[0], Created: created})
@@ -208,7 +208,7 @@ func (s *step) undoOne(u registry.Undo, c *command.BatchUndo, isSuperseded bool)
 	}
 	e.Revision, e.CreatedAt, e.UpdatedAt, e.Extensions, e.Creation = now.Revision+1, now.CreatedAt, s.now, now.Extensions, now.Creation
 	e.InheritOverride(now)
-	if s.reader >= command.UndoReader {
+	if s.reader >= command.UndoLevel {
 		if _, v, err := s.twice(e, now, true); len(v) > 0 || err != nil {
 			return command.Result{Code: command.Duplicate, Entry: e.ID, Revision: now.Revision, WasWithdrawn: wasWithdrawn}, err
 		}

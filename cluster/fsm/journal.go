@@ -17,7 +17,7 @@ const maxJournaledEndings = 2000
 const nodeActor = "node"
 
 // hasRestores reports whether the rules of feature level 14 hold.
-func (s *step) hasRestores() bool { return s.reader >= command.RestoresReader }
+func (s *step) hasRestores() bool { return s.reader >= command.RestoresLevel }
 
 // journal notes a decision, so that the edge posts can return it after a restore. Without posts nobody could. Unless the decision
 // names its author and time, they are this command's.

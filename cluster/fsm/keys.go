@@ -87,7 +87,7 @@ func (s *step) expireAccount(id watchlist.UserID) error {
 	return s.tx.DropUser(u)
 }
 
-// retire gives the accounts and keys that stopped working under an earlier reader version
+// retire gives the accounts and keys that stopped working under an earlier feature level
 // the lines by which they are deleted one day.
 func (s *step) retire() error {
 	users, err := s.tx.Users()

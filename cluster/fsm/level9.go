@@ -10,7 +10,7 @@ import (
 
 // findEnding returns why the record's entry supports no measure now, or "".
 func (s *step) findEnding(a *watchlist.Adjudication) (watchlist.Ending, error) {
-	if s.reader < command.EndingsReader {
+	if s.reader < command.EndingsLevel {
 		return "", nil
 	}
 	return s.tx.Ending(a.ID, a.Encounter.Entry, s.now)
@@ -29,7 +29,7 @@ func (s *step) takeVerdictAtLevel9(a *watchlist.Adjudication, v watchlist.Verdic
 	if err := s.asksMore(a, &v); err != nil {
 		return "", err
 	}
-	if s.reader >= command.RoundsReader && v.Kept && a.Overtaken(v.At) {
+	if s.reader >= command.RoundsLevel && v.Kept && a.Overtaken(v.At) {
 		v.Late = true
 	}
 	why, err := s.findEnding(a)
@@ -42,7 +42,7 @@ func (s *step) takeVerdictAtLevel9(a *watchlist.Adjudication, v watchlist.Verdic
 		a.End(why, s.now)
 	case why == "" && v.Verdict == watchlist.VerdictPossible && v.Role.SecondLine() && !v.Kept && !v.Late:
 		a.Ended, a.EndedAt = "", 0
-	case s.reader >= command.EndingsReader && a.DismissedAlone() && v.Verdict == a.Status && v.Role.SecondLine() &&
+	case s.reader >= command.EndingsLevel && a.DismissedAlone() && v.Verdict == a.Status && v.Role.SecondLine() &&
 		len(a.Steps) < watchlist.MaxVerdicts:
 		a.Steps = append(a.Steps, v) // The second line agrees with the officer.
 		return "", nil

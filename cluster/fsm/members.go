@@ -66,7 +66,7 @@ func (s *step) memberDrop(id watchlist.NodeID) (command.Result, error) {
 	if err != nil {
 		return refuseMissing(err)
 	}
-	if s.reader >= command.RecoveryReader {
+	if s.reader >= command.RecoveryLevel {
 		if err := s.tx.AddFormerLogs(command.FormerLog{Node: id, Name: m.Name, Until: s.now}); err != nil {
 			return command.Result{}, err
 		}
@@ -74,32 +74,32 @@ func (s *step) memberDrop(id watchlist.NodeID) (command.Result, error) {
 	return command.Result{Code: command.OK}, s.tx.DropMember(id)
 }
 
-// readerPut raises the reader version that commands may need.
+// readerPut raises the feature level that commands may need.
 func (s *step) readerPut(version uint16) (command.Result, error) {
-	old, err := s.tx.Reader()
+	old, err := s.tx.Level()
 	if err != nil {
 		return command.Result{}, err
 	}
 	if version <= old {
 		return refused(command.Conflict)
 	}
-	if old < command.GuardsReader && version >= command.GuardsReader {
+	if old < command.GuardsLevel && version >= command.GuardsLevel {
 		if err := s.retire(); err != nil {
 			return command.Result{}, err
 		}
 	}
 	s.reader = version
-	if old < command.CasesReader && s.hasCases() {
+	if old < command.CasesLevel && s.hasCases() {
 		if err := s.addEarlierHolds(); err != nil {
 			return command.Result{}, err
 		}
 	}
-	if old < command.DismissalsReader && s.hasDismissals() {
+	if old < command.DismissalsLevel && s.hasDismissals() {
 		if err := s.endGrantsOfDismissed(); err != nil {
 			return command.Result{}, err
 		}
 	}
-	return command.Result{Code: command.OK}, s.tx.PutReader(version)
+	return command.Result{Code: command.OK}, s.tx.PutLevel(version)
 }
 
 // tokenPut registers a join token.

@@ -178,7 +178,7 @@ func (s *step) keepsFork(f *outFeed) bool {
 	if s.hasRestores() {
 		return f.KeepsFork()
 	}
-	return s.reader >= command.RecoveryReader && f.IsHeldBack()
+	return s.reader >= command.RecoveryLevel && f.IsHeldBack()
 }
 
 // sharingPut puts a sharing policy in force and has every feed look at all records

@@ -11,8 +11,8 @@ import (
 	"vigie/watchlist/feed"
 )
 
-// hasRoutes reports whether every member knows the rules of command.RoutesReader.
-func (s *step) hasRoutes() bool { return s.reader >= command.RoutesReader }
+// hasRoutes reports whether every member knows the rules of command.RoutesLevel.
+func (s *step) hasRoutes() bool { return s.reader >= command.RoutesLevel }
 
 // findPartnerFeed returns the feed to a present or former partner, or nil.
 func (s *step) findPartnerFeed(c watchlist.Country) *outFeed {

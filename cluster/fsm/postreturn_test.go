@@ -19,7 +19,7 @@ var postFeeds = map[string]string{"kidira": string(toKidira), "diama": "SEN/post
 
 func newHomeWithPosts(t *testing.T) *restoredHome {
 	o := newPost(t)
-	o.want(command.OK, command.ReaderPut{Version: command.RestoresReader})
+	o.want(command.OK, command.LevelPut{Version: command.RestoresLevel})
 	kidira, diama := invite("kidira", o.now+1e6), invite("diama", o.now+1e6)
 	diama.Post.Feed = postFeeds["diama"]
 	kidira.Border = &watchlist.Border{TLSCert: []byte("cert")}

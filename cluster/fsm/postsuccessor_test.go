@@ -11,7 +11,7 @@ import (
 // inviteTwoMachines returns a home whose post has joined, and the open invitation of that post's next machine.
 func inviteTwoMachines(t *testing.T) (one, command.EdgePostPut) {
 	o := newOne(t)
-	o.want(command.OK, command.ReaderPut{Version: command.StopsReader})
+	o.want(command.OK, command.LevelPut{Version: command.StopsLevel})
 	first, next := invite("kidira", o.now+1000), invite("kidira", o.now+1000)
 	first.Border, first.Post.Phone = &watchlist.Border{TLSCert: []byte("cert")}, "33 000 00 01"
 	next.Replace, next.Post.Feed, next.Post.SPKI = true, "SEN/post/kidira/fedcba9876543210", fmt.Sprintf("%x", seeded("next"))

@@ -59,7 +59,7 @@ func (s *step) putReport(p *command.ReportItem, batch watchlist.BatchID) (comman
 	code := s.refuseReport(p, old)
 	if theirs, err := s.foreign(p.Report.Origin); err != nil {
 		return command.Result{}, err
-	} else if theirs || old != nil && old.Origin != p.Report.Origin && s.reader >= command.ServicesReader {
+	} else if theirs || old != nil && old.Origin != p.Report.Origin && s.reader >= command.ServicesLevel {
 		code = command.ForeignOrigin
 	}
 	if code == command.OK && old == nil {

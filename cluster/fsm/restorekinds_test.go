@@ -37,7 +37,7 @@ var afterRestore = map[string][]command.Kind{
 	"No person decides on a traveller, a listed person or an account with it: it is the upkeep of nodes, keys, sessions and feeds.": {
 		command.KindSessionPut, command.KindSessionDrop, command.KindMemberPut, command.KindMemberDrop, command.KindTokenPut,
 		command.KindTokenBurn, command.KindClusterSetup, command.KindFeedRekey, command.KindFeedTick, command.KindBorderEpoch,
-		command.KindReceivedParts, command.KindReceivedPiece, command.KindReceivedMark, command.KindReceivedPurge, command.KindReaderPut,
+		command.KindReceivedParts, command.KindReceivedPiece, command.KindReceivedMark, command.KindReceivedPurge, command.KindLevelPut,
 		command.KindGroup, command.KindCheckpoint, command.KindEdgePostJoin, command.KindHomePut, command.KindFeedsLost,
 		command.KindLogsLost, command.KindTakeBack, command.KindHeadsSeen, command.KindFeedCosigned, command.KindPhotosBack,
 		command.KindFeedTrim, command.KindReceivedDisclosures, command.KindFeedBodies, command.KindReencode, command.KindPasskeyUse,

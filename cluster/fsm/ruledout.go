@@ -10,10 +10,10 @@ import (
 
 // noteRuledOutHere keeps or drops the note of a record on an own entry, before the record is stored.
 func (s *step) noteRuledOutHere(a *watchlist.Adjudication) error {
-	if s.reader < command.StopsReader || a.Document {
+	if s.reader < command.StopsLevel || a.Document {
 		return nil
 	}
-	if s.reader >= command.CustodyReader && lifecycle.IsFreeAgain(a) {
+	if s.reader >= command.CustodyLevel && lifecycle.IsFreeAgain(a) {
 		return s.noteFreeHere(a)
 	}
 	if a.Status == watchlist.VerdictConfirmed {
@@ -34,9 +34,9 @@ func (s *step) noteRuledOutHere(a *watchlist.Adjudication) error {
 // noteRuledOutAbroad keeps or drops the note of a partner's report. old is the report before, or zero.
 func (s *step) noteRuledOutAbroad(old, h *watchlist.HitReport) error {
 	switch {
-	case s.reader < command.StopsReader, h.Stop.OnDocument:
+	case s.reader < command.StopsLevel, h.Stop.OnDocument:
 		return nil
-	case s.reader >= command.CustodyReader && reportsFreedom(h):
+	case s.reader >= command.CustodyLevel && reportsFreedom(h):
 		return s.noteFreeAbroad(old, h)
 	case h.Verdict == watchlist.VerdictConfirmed:
 		return s.tx.DropRuledOut(h.ID)
@@ -104,7 +104,7 @@ func (s *step) putRuledOut(note lifecycle.RuledOut, wasConfirmed bool) error {
 // settleRelistings ends the tasks that the write of an entry answers: the owner lists the person again, or states once more that the
 // alert was executed. old is nil for a new entry.
 func (s *step) settleRelistings(e, old *watchlist.Entry) error {
-	if s.reader < command.StopsReader {
+	if s.reader < command.StopsLevel {
 		return nil
 	}
 	if old != nil && old.End.Kind == watchlist.EndExecuted && e.End == old.End {

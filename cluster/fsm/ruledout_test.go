@@ -22,10 +22,10 @@ func (o one) endAs(t *testing.T, kind watchlist.EndKind, reason string, want com
 
 func TestEndingIsCorrectedFromLevel11(t *testing.T) {
 	o := newPost(t)
-	o.want(command.OK, command.ReaderPut{Version: command.LifecycleReader})
+	o.want(command.OK, command.LevelPut{Version: command.LifecycleLevel})
 	o.endAs(t, "", "first", command.OK)
 	o.endAs(t, watchlist.EndExecuted, "first", command.BadTransition)
-	o.want(command.OK, command.ReaderPut{Version: command.StopsReader})
+	o.want(command.OK, command.LevelPut{Version: command.StopsLevel})
 	o.endAs(t, watchlist.EndExecuted, "first", command.OK)
 	o.endAs(t, watchlist.EndExecuted, "first", command.BadTransition)
 	o.endAs(t, "", "second", command.BadTransition)
@@ -58,7 +58,7 @@ func TestWrongPrisonerGivesATask(t *testing.T) {
 	} {
 		t.Run(story, func(t *testing.T) {
 			o := newPost(t)
-			o.want(command.OK, command.ReaderPut{Version: command.StopsReader})
+			o.want(command.OK, command.LevelPut{Version: command.StopsLevel})
 			var record watchlist.AdjudicationID
 			measure := func(m watchlist.Measure) {
 				if r := o.node.apply(o.addAs("s1", "", nil, command.FollowUpAdd{Adjudication: record, Measure: m}))[0]; r.Code != command.OK {

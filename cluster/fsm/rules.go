@@ -12,12 +12,12 @@ import (
 
 // ruled tells that the rules on extensions and duplicates hold: from the command on that
 // let every member read what they need, so that a log from before is applied as it was.
-func (s *step) ruled() bool { return s.reader >= command.RulesReader }
+func (s *step) ruled() bool { return s.reader >= command.RulesLevel }
 
 // exceedsShort reports whether a short reason is too long. Older members count bytes, so that they refuse a reason with
 // accents that the API allows.
 func (s *step) exceedsShort(reason string) bool {
-	if s.reader < command.TermsReader {
+	if s.reader < command.TermsLevel {
 		return len(reason) > watchlist.MaxShort
 	}
 	return utf8.RuneCountInString(reason) > watchlist.MaxShort

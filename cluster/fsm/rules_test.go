@@ -33,7 +33,7 @@ func TestL14Extension(t *testing.T) {
 	// A log from before the rules is applied as it was then.
 	o.want(command.OK, change(1, longer))
 	o.want(command.OK, change(2, func(*watchlist.Entry) {})) // shorter again
-	o.want(command.OK, command.ReaderPut{Version: command.RulesReader})
+	o.want(command.OK, command.LevelPut{Version: command.RulesLevel})
 
 	for name, text := range map[string]string{"none": "", "blank": strings.Repeat(" ", 30), "no words": "needed", "too long": strings.Repeat("x", watchlist.MaxAssessment+1)} {
 		p := change(3, longer)
@@ -84,7 +84,7 @@ func TestL27SamePerson(t *testing.T) {
 	}
 	o.want(command.OK, with(1, "A0123456"))
 	o.want(command.OK, with(2, "A0123456")) // from before the rule
-	o.want(command.OK, command.ReaderPut{Version: command.RulesReader})
+	o.want(command.OK, command.LevelPut{Version: command.RulesLevel})
 	o.want(command.OK, with(3, "B7654321"))
 
 	r := o.want(command.Duplicate, with(4, "b 765-4321"))
@@ -140,9 +140,9 @@ func TestL27SamePerson(t *testing.T) {
 // TestL27UndoneImport: taking an import back puts nobody on the list twice; a log from before
 // that rule is applied as it was.
 func TestL27UndoneImport(t *testing.T) {
-	for reader, want := range map[uint16]command.Code{command.RulesReader: command.OK, command.UndoReader: command.Duplicate} {
+	for reader, want := range map[uint16]command.Code{command.RulesLevel: command.OK, command.UndoLevel: command.Duplicate} {
 		o := newOne(t)
-		o.want(command.OK, command.ReaderPut{Version: reader})
+		o.want(command.OK, command.LevelPut{Version: reader})
 		with := func(n int, number string, revision uint64) command.EntryPut {
 			p := create(n)
 			p.Entry.Documents = []watchlist.Document{{Type: "passport", Number: number, Issuer: "SEN"}}
@@ -169,7 +169,7 @@ func TestL27UndoneImport(t *testing.T) {
 func TestRulesAgree(t *testing.T) {
 	key := newKey(t)
 	j, r := newJournal(t, key), rand.New(rand.NewPCG(7, 27))
-	logs := []*raft.Log{j.add(setupBody()), j.add(command.ReaderPut{Version: command.RulesReader})}
+	logs := []*raft.Log{j.add(setupBody()), j.add(command.LevelPut{Version: command.RulesLevel})}
 	revisions := map[int]uint64{}
 	for range 400 {
 		n := r.IntN(40)

@@ -46,7 +46,7 @@ func (s *step) mayNoteSent(sent watchlist.SentVersion) (bool, error) {
 
 // noteUnsentReport notes that a person has made a report, so that no register takes its values for its own.
 func (s *step) noteUnsentReport(r *watchlist.ReportedDocument) error {
-	if s.reader < command.RegistersReader {
+	if s.reader < command.RegistersLevel {
 		return nil
 	}
 	first := r.Clone()

@@ -10,9 +10,9 @@ import (
 )
 
 func TestATheftRevokesTheKeysOfServedPosts(t *testing.T) {
-	for level, want := range map[uint16][]watchlist.KeyID{command.TheftsReader: nil, command.LifecycleReader: {"Podor", "Rosso"}} {
+	for level, want := range map[uint16][]watchlist.KeyID{command.TheftsLevel: nil, command.LifecycleLevel: {"Podor", "Rosso"}} {
 		o := newBureau(t)
-		o.want(command.OK, command.ReaderPut{Version: level})
+		o.want(command.OK, command.LevelPut{Version: level})
 		for _, post := range []string{"Diama", "Matam", "Podor", "Rosso"} {
 			key := watchlist.APIKey{ID: watchlist.KeyID(post), SecretHash: "hash", Role: watchlist.RoleOfficer, Post: post}
 			o.want(command.OK, command.APIKeyPut{Key: key})

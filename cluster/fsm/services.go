@@ -76,7 +76,7 @@ func (s *step) from() (sender, error) { return s.serviceOf(s.env.Actor) }
 // foreign reports whether a record of this country belongs to another service than the one
 // that the sender of the command works for: each writes its own.
 func (s *step) foreign(o watchlist.Origin) (bool, error) {
-	if s.reader < command.ServicesReader || o.Country != s.setup.origin.Country {
+	if s.reader < command.ServicesLevel || o.Country != s.setup.origin.Country {
 		return false, nil // copies of partners' records have a rule of their own
 	}
 	by, err := s.from()
@@ -97,7 +97,7 @@ func (s *step) guest() (bool, error) {
 
 // foreignBatch reports whether an import was begun by another service.
 func (s *step) foreignBatch(b watchlist.Batch) (bool, error) {
-	if s.reader < command.ServicesReader || b.Actor == s.env.Actor {
+	if s.reader < command.ServicesLevel || b.Actor == s.env.Actor {
 		return false, nil
 	}
 	by, err := s.serviceOf(b.Actor)

@@ -12,7 +12,7 @@ import (
 // records, whoever sends the command to whichever node.
 func TestServicesWriteTheirOwn(t *testing.T) {
 	o := newOne(t)
-	o.want(command.OK, command.ReaderPut{Version: command.ServicesReader})
+	o.want(command.OK, command.LevelPut{Version: command.ServicesLevel})
 	user := func(id, authority string) {
 		t.Helper()
 		o.want(command.OK, command.UserPut{Create: true, User: watchlist.User{ID: watchlist.UserID(id), Login: id, Role: watchlist.RoleAdministrator, PasswordHash: "x", Authority: authority}})

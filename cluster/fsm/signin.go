@@ -10,7 +10,7 @@ import (
 
 // noteSignIn stores an account's last sign-in. The session of a cut-off node arrives late, and says when it began.
 func (s *step) noteSignIn(u watchlist.User, session *watchlist.Session) error {
-	if s.reader < command.StopsReader {
+	if s.reader < command.StopsLevel {
 		return nil
 	}
 	began := cmp.Or(session.CreatedAt, s.now)

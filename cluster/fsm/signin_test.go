@@ -20,7 +20,7 @@ func TestAKeyOnlyRefers(t *testing.T) {
 		}
 	}
 	expect(command.PeopleOnly, "gate", watchlist.VerdictPossible)
-	o.want(command.OK, command.ReaderPut{Version: command.StopsReader})
+	o.want(command.OK, command.LevelPut{Version: command.StopsLevel})
 	expect(command.PeopleOnly, "revoked", watchlist.VerdictPossible)
 	expect(command.PeopleOnly, "gate", watchlist.VerdictConfirmed)
 	expect(command.OK, "gate", watchlist.VerdictPossible)
@@ -38,7 +38,7 @@ func TestSignInsAndUsesOnlyMoveForward(t *testing.T) {
 		}
 	}
 	signIn("before the upgrade", start, 0)
-	o.want(command.OK, command.ReaderPut{Version: command.StopsReader})
+	o.want(command.OK, command.LevelPut{Version: command.StopsLevel})
 	signIn("now", start, start)
 	signIn("of a cut-off node", start-5, start)
 

@@ -10,7 +10,7 @@ import (
 )
 
 // keepsStaff reports whether this cluster keeps the accounts of its edge posts.
-func (s *step) keepsStaff() bool { return s.reader >= command.StopsReader && !s.setup.home }
+func (s *step) keepsStaff() bool { return s.reader >= command.StopsLevel && !s.setup.home }
 
 // assignToPost decides which edge posts may have the password of an account that is created or changed.
 func (s *step) assignToPost(u, old *watchlist.User) error {

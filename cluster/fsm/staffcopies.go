@@ -164,7 +164,7 @@ func (s *step) putUserUnderOrders(c command.UserPut) (command.Result, error) {
 	}
 	result, err := s.userPut(c.User, c.Create)
 	isRenewed := !byOwner && c.User.PasswordHash != old.PasswordHash
-	if err != nil || result.Code != command.OK || !isRenewed || !order.MayDecide() || s.reader < command.StopsReader {
+	if err != nil || result.Code != command.OK || !isRenewed || !order.MayDecide() || s.reader < command.StopsLevel {
 		return result, err
 	}
 	return result, s.suspendAppointment(h, &old)

@@ -9,7 +9,7 @@ import (
 
 func TestDismissalAtAPostOutlivesAnAnswerThatWasUnderWay(t *testing.T) {
 	o := newOne(t)
-	o.want(command.OK, command.ReaderPut{Version: command.StopsReader})
+	o.want(command.OK, command.LevelPut{Version: command.StopsLevel})
 	o.want(command.OK, command.HomePut{Home: watchlist.Home{Feed: string(toKidira), Post: "kidira", Addresses: []string{"home.example:8445"}}})
 	u := watchlist.User{ID: "u1", Login: "first.line", Role: watchlist.RoleOfficer, Post: "kidira", PasswordHash: "hash"}
 	answer := command.HomeStaff{Staff: []watchlist.User{u}, Version: 1}

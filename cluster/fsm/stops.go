@@ -67,7 +67,7 @@ func (s *step) takeFinding(a *watchlist.Adjudication, f *watchlist.Finding) (com
 		return command.Result{}, err
 	}
 	take := stop.TakeInOrder
-	if s.reader < command.ChronologyReader {
+	if s.reader < command.ChronologyLevel {
 		take = stop.Take
 	}
 	if at, isPersons := dateFinding(f); isPersons {

@@ -18,7 +18,7 @@ import (
 // was cut last.
 func (s *step) feedsLost() (command.Result, error) {
 	for _, f := range s.feeds {
-		if s.reader >= command.RecoveryReader && f.IsHeldBack() {
+		if s.reader >= command.RecoveryLevel && f.IsHeldBack() {
 			lost := *f.Lost // The loss before this one is still open.
 			lost.Size, lost.At = 0, 0
 			f.Lost, f.changed = &lost, true
@@ -50,7 +50,7 @@ func (s *step) takeBack(c *command.TakeBack) (command.Result, error) {
 		return err
 	}
 	entryBack, reportBack, endedBack := s.entryBack, s.reportBack, s.endedBack
-	if s.reader >= command.RecoveryReader {
+	if s.reader >= command.RecoveryLevel {
 		entryBack, reportBack, endedBack = s.mergeEntry, s.mergeReport, s.mergeEnding
 	}
 	for i := range c.Entries {
@@ -97,7 +97,7 @@ func (s *step) takeBack(c *command.TakeBack) (command.Result, error) {
 
 // entryBack takes one entry back, as it was signed. Groups that the recipient never saw
 // stay as they were in the state that is left, or empty, until another recipient has them.
-// photos is command.TakeBack.Photos. From command.RecoveryReader on, mergeEntry takes its place.
+// photos is command.TakeBack.Photos. From command.RecoveryLevel on, mergeEntry takes its place.
 func (s *step) entryBack(f *outFeed, b *command.ReturnedEntry, photos bool) (command.Result, error) {
 	id := b.Entry.ID
 	r := command.Result{Code: command.OK, Entry: id, Revision: b.Entry.Revision}
@@ -134,7 +134,7 @@ func (s *step) entryBack(f *outFeed, b *command.ReturnedEntry, photos bool) (com
 	if !marked || mark.Revision < b.Entry.Revision {
 		mark = registry.Returned{Entry: id, Revision: b.Entry.Revision}
 	}
-	if found && s.reader >= command.ReencodeReader {
+	if found && s.reader >= command.ReencodeLevel {
 		old = withReturnedTemplates(old, b.Entry.Faces)
 	}
 	e := merged(old, b, mark.Groups)

@@ -219,5 +219,5 @@ func (s *step) resumeFeed(to string) (command.Result, error) {
 
 // isLeftOver reports whether a mark is about the revision that the feed had before this loss, so that it shows no later one.
 func (s *step) isLeftOver(mark *registry.Returned, last feed.Kept) bool {
-	return s.reader >= command.RecoveryReader && mark.Revision == last.Leaf.Revision
+	return s.reader >= command.RecoveryLevel && mark.Revision == last.Leaf.Revision
 }

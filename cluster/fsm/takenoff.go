@@ -30,7 +30,7 @@ func (s *step) keepDigests(e *watchlist.Entry) error {
 	if len(digests) == 0 {
 		return nil // Only an entry that came from a list leaves digests.
 	}
-	if s.reader >= command.StopsReader {
+	if s.reader >= command.StopsLevel {
 		digests = takenoff.Digest(key, e, history, parts)
 	}
 	return s.putDigests(e.ID, digests)
@@ -38,7 +38,7 @@ func (s *step) keepDigests(e *watchlist.Entry) error {
 
 // keepReportDigests is keepDigests for a reported document.
 func (s *step) keepReportDigests(r *watchlist.ReportedDocument) error {
-	if s.reader < command.RegistersReader {
+	if s.reader < command.RegistersLevel {
 		return nil
 	}
 	id := watchlist.EntryID(r.ID)

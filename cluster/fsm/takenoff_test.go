@@ -13,7 +13,7 @@ import (
 func TestDigestsOutlastUpgradeRotationAndSnapshot(t *testing.T) {
 	o, list := newOne(t), watchlist.Source{Format: "un"}
 	o.want(command.OK, command.MemberPut{Member: watchlist.Member{ID: "n1", Role: watchlist.NodeVoter, SPKI: "aa"}})
-	o.want(command.OK, command.ReaderPut{Version: command.ListsReader})
+	o.want(command.OK, command.LevelPut{Version: command.ListsLevel})
 	for n := 1; n <= 3; n++ {
 		put := create(n)
 		put.Entry.Source = watchlist.Source{Format: list.Format, ID: string(entryID(n))}
@@ -29,7 +29,7 @@ func TestDigestsOutlastUpgradeRotationAndSnapshot(t *testing.T) {
 	if all, key, err := o.reg.TakenOff(); len(all)+len(key) > 0 || err != nil {
 		t.Fatalf("stored below the feature level: %v, %v", all, err)
 	}
-	o.want(command.OK, command.ReaderPut{Version: command.LifecycleReader})
+	o.want(command.OK, command.LevelPut{Version: command.LifecycleLevel})
 	erase(2)
 	o.want(command.OK, command.KeySwitch{CAKey: []byte("sealed anew"), Holders: []watchlist.NodeID{"n1"}})
 	erase(3)

@@ -33,9 +33,9 @@ func TestTermsChangeAlone(t *testing.T) {
 func TestErasureReasonIsMeasuredInCharacters(t *testing.T) {
 	o := newOne(t)
 	erase := command.Erase{Entries: []watchlist.EntryID{entryID(1)}, Reason: strings.Repeat("é", watchlist.MaxShort)}
-	o.want(command.OK, command.ReaderPut{Version: command.TermsReader - 1})
+	o.want(command.OK, command.LevelPut{Version: command.TermsLevel - 1})
 	o.want(command.Invalid, erase) // as released members decide
-	o.want(command.OK, command.ReaderPut{Version: command.TermsReader})
+	o.want(command.OK, command.LevelPut{Version: command.TermsLevel})
 	o.want(command.OK, erase)
 	erase.Reason += "e"
 	o.want(command.Invalid, erase)

@@ -11,7 +11,7 @@ import (
 
 func TestATheftReplacesCredentialsOnce(t *testing.T) {
 	o := newBureau(t)
-	o.want(command.OK, command.ReaderPut{Version: command.TheftsReader})
+	o.want(command.OK, command.LevelPut{Version: command.TheftsLevel})
 	apply := func(b command.Body) command.Result {
 		t.Helper()
 		r := o.node.apply(o.addAs("b1", "", nil, b))[0]

@@ -7,7 +7,7 @@ import (
 )
 
 // chainsUndos reports whether batches can be undone one after the other, from the newest back.
-func (s *step) chainsUndos() bool { return s.reader >= command.StopsReader }
+func (s *step) chainsUndos() bool { return s.reader >= command.StopsLevel }
 
 // renewEarlierUndo lets the batch that wrote the restored revision of an entry take e, its copy, for its own work.
 func (s *step) renewEarlierUndo(e *watchlist.Entry, restored uint64) error {

@@ -28,12 +28,12 @@ func TestUndoInReverseOrder(t *testing.T) {
 		level       uint16
 		order, want string
 	}{
-		{command.StopsReader, "c", "active b b"},
-		{command.StopsReader, "c b", "active a a"},
-		{command.StopsReader, "c b a", "withdrawn a"},
-		{command.StopsReader, "c a", "active b b"},
-		{command.StopsReader, "a b c b a", "withdrawn a"},
-		{command.LifecycleReader, "c b a", "active b b"},
+		{command.StopsLevel, "c", "active b b"},
+		{command.StopsLevel, "c b", "active a a"},
+		{command.StopsLevel, "c b a", "withdrawn a"},
+		{command.StopsLevel, "c a", "active b b"},
+		{command.StopsLevel, "a b c b a", "withdrawn a"},
+		{command.LifecycleLevel, "c b a", "active b b"},
 	} {
 		o := writeEditions(t, c.level)
 		for batch := range strings.FieldsSeq(c.order) {
@@ -52,7 +52,7 @@ func TestUndoInReverseOrder(t *testing.T) {
 }
 
 func TestUndoStopsAtAnEditByHand(t *testing.T) {
-	o := writeEditions(t, command.StopsReader)
+	o := writeEditions(t, command.StopsLevel)
 	put := command.EntryPut{Op: command.OpReplace, IfRevision: 3, Entry: entry(1)}
 	put.Entry.Facts = "by hand"
 	o.want(command.OK, put)

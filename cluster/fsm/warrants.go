@@ -10,7 +10,7 @@ import (
 )
 
 // hasWarrants reports whether every member knows linked entries.
-func (s *step) hasWarrants() bool { return s.reader >= command.StopsReader }
+func (s *step) hasWarrants() bool { return s.reader >= command.StopsLevel }
 
 // linkImported links a new entry of an import with a listed entry that is surely of the same person. It happens here, because two
 // rows of one file may arrive in any order. Another service's discreet check is left alone.

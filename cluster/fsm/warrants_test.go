@@ -36,7 +36,7 @@ func TestImportLinksOnlyWhatIsSure(t *testing.T) {
 		"the same case":   {func(e *watchlist.Entry) { e.CaseReference = "d 1" }, command.Duplicate, ""},
 	} {
 		o := newOne(t)
-		o.want(command.OK, command.ReaderPut{Version: command.StopsReader})
+		o.want(command.OK, command.LevelPut{Version: command.StopsLevel})
 		items := []command.EntryPut{createWarrant(1, nil), createWarrant(2, c.change)}
 		r := o.want(command.OK, command.EntryBatch{Batch: "b", Items: items})
 		if e, err := o.reg.Entry(entryID(2)); r.Items[1].Code != c.code || err == nil && e.Person != c.person {
@@ -47,7 +47,7 @@ func TestImportLinksOnlyWhatIsSure(t *testing.T) {
 
 func TestLinkOutlivesAMerge(t *testing.T) {
 	o := newOne(t)
-	o.want(command.OK, command.ReaderPut{Version: command.StopsReader})
+	o.want(command.OK, command.LevelPut{Version: command.StopsLevel})
 	o.want(command.OK, createWarrant(1, nil))
 	o.want(command.Duplicate, createWarrant(2, nil))
 	o.want(command.OK, createWarrant(2, func(e *watchlist.Entry) { e.Person = entryID(1) }))

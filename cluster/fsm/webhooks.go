@@ -37,7 +37,7 @@ func (s *step) webhookPut(w watchlist.Webhook) (command.Result, error) {
 
 // retireSecret returns the secrets that go on signing when a webhook gets a new one.
 func (s *step) retireSecret(old *watchlist.Webhook) []watchlist.WebhookSecret {
-	if s.reader < command.WebhooksReader {
+	if s.reader < command.WebhooksLevel {
 		return nil
 	}
 	retired := watchlist.WebhookSecret{Secret: old.Secret, Until: s.now + watchlist.SecretOverlap}

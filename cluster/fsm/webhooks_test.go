@@ -74,7 +74,7 @@ func TestWebhookKeepsFormerSecretsAndRefusedMessages(t *testing.T) {
 	if w := stored(); len(w.FormerSecrets) != 0 {
 		t.Errorf("an older member would store another webhook than %+v", w)
 	}
-	o.want(command.OK, command.ReaderPut{Version: command.WebhooksReader})
+	o.want(command.OK, command.LevelPut{Version: command.WebhooksLevel})
 
 	report := &command.WebhookRefusals{}
 	for i := range uint64(watchlist.MaxSetAside + 2) {

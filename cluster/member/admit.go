@@ -26,7 +26,7 @@ type JoinRequest struct {
 	Name        string             `cbor:"4,keyasint"`
 	ClusterAddr string             `cbor:"5,keyasint"`
 	APIAddr     string             `cbor:"6,keyasint"`
-	Reader      uint16             `cbor:"7,keyasint,omitempty"` // command.Reader, 0 for 1
+	Level       uint16             `cbor:"7,keyasint,omitempty"` // command.Level, 0 for 1
 }
 
 // JoinReply makes the new node a member.
@@ -78,9 +78,9 @@ func (s *Service) admit(ctx context.Context, req JoinRequest) (JoinReply, error)
 	if _, err := s.admitAnnounced(ctx, s.ownAnnouncement()); err != nil {
 		return JoinReply{}, err
 	}
-	if inForce, err := s.Replica.Registry.Reader(); err != nil {
-		return JoinReply{}, fmt.Errorf("reading the reader version in force: %w", err)
-	} else if inForce > max(1, req.Reader) {
+	if inForce, err := s.Replica.Registry.Level(); err != nil {
+		return JoinReply{}, fmt.Errorf("reading the feature level in force: %w", err)
+	} else if inForce > max(1, req.Level) {
 		return JoinReply{}, rpc.ErrOlderRelease
 	}
 	authority, err := s.ID.Authority()

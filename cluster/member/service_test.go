@@ -47,7 +47,7 @@ func makeRequest(t *testing.T, tok pki.Token) JoinRequest {
 	must(t, err)
 	csr, err := pki.NewRequest(key)
 	must(t, err)
-	return JoinRequest{Secret: tok.Secret, Request: csr, Role: tok.Role, Name: "n1", Reader: command.Reader}
+	return JoinRequest{Secret: tok.Secret, Request: csr, Role: tok.Role, Name: "n1", Level: command.Level}
 }
 
 // TestLostAnswerToAJoin: a new node that asks again, since no answer came, is the same member; to
@@ -89,7 +89,7 @@ func TestRefusedJoinKeepsItsToken(t *testing.T) {
 	s, _ := startLeader(t)
 	good := makeRequest(t, makeToken(t, s, watchlist.NodeNonvoter))
 	for want, change := range map[error]func(*JoinRequest){
-		rpc.ErrOlderRelease: func(r *JoinRequest) { r.Reader-- },
+		rpc.ErrOlderRelease: func(r *JoinRequest) { r.Level-- },
 		rpc.ErrAddressTaken: func(r *JoinRequest) { r.ClusterAddr = s.ClusterAddr },
 		rpc.ErrTokenRefused: func(r *JoinRequest) { r.Role = watchlist.NodeVoter },
 	} {

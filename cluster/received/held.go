@@ -17,16 +17,16 @@ const homeQuota = 16 << 30
 // fails with watchlist.ErrNotFound for a country that is neither, and before this cluster
 // has keys for its partners.
 func PinsOf(v *registry.View, origin watchlist.Country) (Pins, error) {
-	reader, err := v.Reader()
+	reader, err := v.Level()
 	if err != nil {
 		return Pins{}, err
 	}
-	proofs, setBack := reader >= command.FeedsReader, reader >= command.ListsReader
+	proofs, setBack := reader >= command.FeedsLevel, reader >= command.ListsLevel
 	h, err := v.Home()
 	if err == nil && !h.Removed && feed.ID(h.Feed).Origin() == origin {
 		return Pins{
 			Proofs: proofs, Bodies: BodyVersion(reader), Origin: origin, Own: origin, Feed: h.Feed, Recipient: h.Recipient, Quota: homeQuota,
-			Country: feed.Country{Threshold: 1, Keys: []string{h.Key}}, setBack: setBack, beginsAgain: reader >= command.RestoresReader,
+			Country: feed.Country{Threshold: 1, Keys: []string{h.Key}}, setBack: setBack, beginsAgain: reader >= command.RestoresLevel,
 		}, nil
 	} else if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return Pins{}, err
@@ -44,34 +44,34 @@ func PinsOf(v *registry.View, origin watchlist.Country) (Pins, error) {
 		return Pins{}, err
 	}
 	return Pins{
-		Photos: reader >= command.ServicesReader, // every member makes the same copies
+		Photos: reader >= command.ServicesLevel, // every member makes the same copies
 		Proofs: proofs, Bodies: BodyVersion(reader), Origin: origin, Own: own.Origin.Country, Recipient: border.Recipient, Quota: p.Quota(),
 		Country: feed.Country{Threshold: p.Card.Threshold, Keys: p.Card.CountryKeys}, setBack: setBack,
 		digest: p.Keys.Digest, formerRecipient: border.FormerRecipient,
 	}, nil
 }
 
-// BodyVersion is the newest version of the bodies that a cluster reads at a reader version.
+// BodyVersion is the newest version of the bodies that a cluster reads at a feature level.
 func BodyVersion(reader uint16) uint8 {
-	if reader >= command.CasesReader {
+	if reader >= command.CasesLevel {
 		return feed.BodiesV8
 	}
-	if reader >= command.ReversalsReader {
+	if reader >= command.ReversalsLevel {
 		return feed.BodiesV7
 	}
-	if reader >= command.RoutesReader {
+	if reader >= command.RoutesLevel {
 		return feed.BodiesV6
 	}
-	if reader >= command.StopsReader {
+	if reader >= command.StopsLevel {
 		return feed.BodiesV5
 	}
-	if reader >= command.LifecycleReader {
+	if reader >= command.LifecycleLevel {
 		return feed.BodiesV4
 	}
-	if reader >= command.ListsReader {
+	if reader >= command.ListsLevel {
 		return feed.BodiesV3
 	}
-	if reader >= command.DetailsReader {
+	if reader >= command.DetailsLevel {
 		return feed.BodiesV2
 	}
 	return feed.BodiesV1

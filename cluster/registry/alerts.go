@@ -92,8 +92,8 @@ func (s *Store) IsEndUnconfirmed(id watchlist.EntryID) (bool, error) {
 }
 
 func (v *View) isEndUnconfirmed(id watchlist.EntryID) (bool, error) {
-	level, err := v.Reader()
-	if err != nil || level < command.RoutesReader {
+	level, err := v.Level()
+	if err != nil || level < command.RoutesLevel {
 		return false, err
 	}
 	if home, err := v.Home(); !errors.Is(err, watchlist.ErrNotFound) {

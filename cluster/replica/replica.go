@@ -399,12 +399,12 @@ func (r *Replica) AwaitLeader(ctx context.Context) error {
 
 // checkFeatureLevel refuses a registry whose cluster may write commands that this binary cannot read.
 func checkFeatureLevel(reg *registry.Store) error {
-	inForce, err := reg.Reader()
+	inForce, err := reg.Level()
 	if err != nil {
-		return fmt.Errorf("reading the reader version in force: %w", err)
+		return fmt.Errorf("reading the feature level in force: %w", err)
 	}
-	if inForce > command.Reader {
-		return fmt.Errorf("the cluster's commands need reader %d, this binary has %d: %w", inForce, command.Reader, rpc.ErrOlderRelease)
+	if inForce > command.Level {
+		return fmt.Errorf("the cluster's commands need reader %d, this binary has %d: %w", inForce, command.Level, rpc.ErrOlderRelease)
 	}
 	return nil
 }

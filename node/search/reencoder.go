@@ -28,7 +28,7 @@ type ReencodeList interface {
 	Outlines(after watchlist.EntryID, limit int) ([]*watchlist.Entry, watchlist.EntryID, error)
 	Position() (index, term uint64, stateHash string)
 	ChangedSince(index uint64) (changes iter.Seq2[watchlist.Change, error], known bool)
-	Reader() (uint16, error)
+	Level() (uint16, error)
 	FaceSearch() (watchlist.FaceSearch, error)
 }
 
@@ -167,7 +167,7 @@ func (w *Reencoder) decideState(ctx context.Context, s *survey) watchlist.Reenco
 	if w.Cluster.Linearizable(ctx) != nil {
 		return watchlist.ReencodingBlocked
 	}
-	if reader, err := w.List.Reader(); err != nil || reader < command.OldestReader {
+	if reader, err := w.List.Level(); err != nil || reader < command.OldestLevel {
 		return watchlist.ReencodingUpgrading
 	}
 	if search, err := w.List.FaceSearch(); err == nil && search.Off {

@@ -65,7 +65,7 @@ type fakeCluster struct {
 }
 
 func newFakeCluster() *fakeCluster {
-	return &fakeCluster{entries: map[watchlist.EntryID]*watchlist.Entry{}, reader: command.Reader}
+	return &fakeCluster{entries: map[watchlist.EntryID]*watchlist.Entry{}, reader: command.Level}
 }
 
 func (c *fakeCluster) change(f func()) {
@@ -283,7 +283,7 @@ func TestWorkWaitsAndSaysWhy(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newFakeCluster()
 		c.enrol("SEN", 'a', "a")
-		c.reader, c.off, c.cut = command.OldestReader-1, true, true
+		c.reader, c.off, c.cut = command.OldestLevel-1, true, true
 		engine := &fakeEngine{model: "dlib+a", busy: true}
 		w, _ := c.start(t, engine, true)
 		for _, step := range []struct {
@@ -292,7 +292,7 @@ func TestWorkWaitsAndSaysWhy(t *testing.T) {
 		}{
 			{watchlist.ReencodingOnRequest, w.Request},
 			{watchlist.ReencodingBlocked, func() { c.cut = false }},
-			{watchlist.ReencodingUpgrading, func() { c.reader = command.OldestReader }},
+			{watchlist.ReencodingUpgrading, func() { c.reader = command.OldestLevel }},
 			{watchlist.ReencodingSwitchedOff, func() { c.off = false }},
 		} {
 			if wantStatus(t, w, watchlist.Reencoding{State: step.state, Pending: 1}); engine.calls > 0 {

@@ -206,7 +206,7 @@ func (s *Rotation) retireClusterKey(ctx context.Context) error {
 	s.updateStatus(func(st *KeyStatus) { st.WaitsFor = waits })
 	if quiet && s.Replica.Leads() {
 		// Raft takes a snapshot only after a new command, so the leader proposes one without effect.
-		noop := command.New(replica.NodeActor, command.ReaderPut{Version: 1})
+		noop := command.New(replica.NodeActor, command.LevelPut{Version: 1})
 		if _, err := s.Proposer.Apply(ctx, noop, nil); err != nil {
 			return err
 		}

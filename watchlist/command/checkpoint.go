@@ -9,6 +9,6 @@ type Checkpoint struct {
 	Checkpoint watchlist.AuditCheckpoint `cbor:"1,keyasint"`
 	Tallies    []watchlist.Tally         `cbor:"2,keyasint,omitempty"`
 	Anew       bool                      `cbor:"3,keyasint,omitempty"`
-	// Post is the post in the node's configuration. It needs LifecycleReader.
+	// Post is the post in the node's configuration. It needs LifecycleLevel.
 	Post string `cbor:"4,keyasint,omitempty"`
 }

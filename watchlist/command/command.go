@@ -44,8 +44,8 @@ const (
 	KindAcknowledge   Kind = 38
 	KindFollowUpAdd   Kind = 39
 
-	KindReaderPut Kind = 40 // of the cluster itself, from here on
-	KindGroup     Kind = 41
+	KindLevelPut Kind = 40 // of the cluster itself, from here on
+	KindGroup    Kind = 41
 
 	KindRulesPropose Kind = 42
 	KindRulesReview  Kind = 43
@@ -137,11 +137,11 @@ const (
 
 // Envelope is one replicated command.
 type Envelope struct {
-	// Format is the version of the body's encoding, MinReader the oldest
-	// reader version that may apply it.
-	Format    uint16 `cbor:"1,keyasint"`
-	MinReader uint16 `cbor:"2,keyasint"`
-	Kind      Kind   `cbor:"3,keyasint"`
+	// Format is the version of the body's encoding, MinLevel the oldest
+	// feature level that may apply it.
+	Format   uint16 `cbor:"1,keyasint"`
+	MinLevel uint16 `cbor:"2,keyasint"`
+	Kind     Kind   `cbor:"3,keyasint"`
 	// Time is stamped by the leader: Unix milliseconds, never falling.
 	Time int64 `cbor:"4,keyasint"`
 	// Actor is the principal's id.

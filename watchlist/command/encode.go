@@ -27,7 +27,7 @@ var ErrUnknown = errors.New("unknown command, this binary is too old")
 // New wraps a body for the log. The caller may set IdemKey and IdemHash; the
 // leader sets Time.
 func New(actor string, body Body) Envelope {
-	return Envelope{Format: Format, MinReader: minReader(body), Kind: body.Kind(), Actor: actor, Body: body}
+	return Envelope{Format: Format, MinLevel: minLevel(body), Kind: body.Kind(), Actor: actor, Body: body}
 }
 
 // Encode gives the bytes of e for the log and sets Raw and Kind from Body. Equal
@@ -79,7 +79,7 @@ func (e Envelope) EncodeAt(ms int64) ([]byte, error) {
 
 // Decode reads the bytes of one command, strictly: unknown or double keys,
 // indefinite lengths, tags, bad UTF-8, NaN, trailing bytes and sizes past the
-// limits are errors. An unknown kind or a MinReader above Reader gives
+// limits are errors. An unknown kind or a MinLevel above Level gives
 // ErrUnknown. Errors never hold a value of the input.
 func Decode(b []byte) (Envelope, error) {
 	e, err := decodeEnvelope(b)
@@ -101,8 +101,8 @@ func decodeEnvelope(b []byte) (Envelope, error) {
 	if err := strict.Unmarshal(b, &e); err != nil {
 		return Envelope{}, fmt.Errorf("decode command: %w", scrub(err))
 	}
-	if e.MinReader > Reader {
-		return Envelope{}, fmt.Errorf("decode command: needs reader %d, this is %d: %w", e.MinReader, Reader, ErrUnknown)
+	if e.MinLevel > Level {
+		return Envelope{}, fmt.Errorf("decode command: needs reader %d, this is %d: %w", e.MinLevel, Level, ErrUnknown)
 	}
 	return e, nil
 }

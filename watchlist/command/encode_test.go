@@ -186,7 +186,7 @@ func samples() map[string]command.Envelope {
 	bodies["webhook_clear"] = command.WebhookClear{Name: hook.Name}
 	bodies["rules_propose"] = command.RulesPropose{Rules: watchlist.SearchRules{TargetFPIR: 0.02, MinorsFPIR: 0.001}, Reason: "few lanes"}
 	bodies["rules_review"] = command.RulesReview{Number: 3, Accept: true, Reason: "agreed"}
-	bodies["reader_put"] = command.ReaderPut{Version: 1}
+	bodies["reader_put"] = command.LevelPut{Version: 1}
 	bodies["user_put_provider"] = command.UserPut{User: watchlist.User{ID: "u1", Login: "awa", Role: watchlist.RoleOfficer, Provider: "https://id.example", Authority: "DPAF", ProvedAt: 7}}
 	bodies["passkey_put"] = command.PasskeyPut{User: "u1", Passkey: watchlist.Passkey{
 		ID: []byte{1}, PublicKey: []byte{2}, Name: "tablet", Counter: 3, Synced: true, Transports: []string{"usb"}, Model: []byte{4}, CreatedAt: 5, UsedAt: 6,
@@ -239,11 +239,11 @@ func TestGoldenBytes(t *testing.T) {
 	for name, env := range samples() {
 		kinds[env.Kind] = true
 		// A golden file names the level of the release that wrote it, which may be one that is only replayed now.
-		if written, err := command.Decode(readGolden(name)); err == nil && written.MinReader < command.OldestReader {
-			if env.MinReader > command.OldestReader {
-				t.Errorf("%s is of level %d, and now needs %d", name, written.MinReader, env.MinReader)
+		if written, err := command.Decode(readGolden(name)); err == nil && written.MinLevel < command.OldestLevel {
+			if env.MinLevel > command.OldestLevel {
+				t.Errorf("%s is of level %d, and now needs %d", name, written.MinLevel, env.MinLevel)
 			}
-			env.MinReader = written.MinReader
+			env.MinLevel = written.MinLevel
 		}
 		got, err := env.Encode()
 		if err != nil {
@@ -343,7 +343,7 @@ func TestDecodeRefusals(t *testing.T) {
 		unknown bool
 	}{
 		"unknown kind":      {envelope(t, with(3, 200)), true},
-		"newer reader":      {envelope(t, with(2, int(command.Reader)+1)), true},
+		"newer reader":      {envelope(t, with(2, int(command.Level)+1)), true},
 		"unknown field":     {envelope(t, with(99, 1)), false},
 		"unknown in body":   {envelope(t, with(8, []byte{0xa1, 9, 1})), false},
 		"double key":        {envelope(t, with(8, []byte{0xa2, 1, 0x61, 'a', 1, 0x61, 'b'})), false},

@@ -5,6 +5,6 @@ package command
 type FeedBodies struct {
 	Feed    string `cbor:"1,keyasint"`
 	Version uint8  `cbor:"2,keyasint"`
-	// IsNew tells that the recipient is an edge post that has fetched nothing yet. It needs StopsReader.
+	// IsNew tells that the recipient is an edge post that has fetched nothing yet. It needs StopsLevel.
 	IsNew bool `cbor:"3,keyasint,omitempty"`
 }

@@ -17,8 +17,8 @@ func TestEveryEntryFieldHasItsPlaceInTheLevels(t *testing.T) {
 	for field, e := range entrytest.EachField(t) {
 		put := EntryPut{Entry: *e}
 		for _, body := range []Body{put, EntryBatch{Items: []EntryPut{put}}, TakeBack{Entries: []ReturnedEntry{{Entry: *e}}}} {
-			if minReader(body) <= OldestReader && !slices.Contains(released, field) {
-				t.Errorf("%T writes Entry.%s at a level that does not know it: give it its level in minReader", body, field)
+			if minLevel(body) <= OldestLevel && !slices.Contains(released, field) {
+				t.Errorf("%T writes Entry.%s at a level that does not know it: give it its level in minLevel", body, field)
 			}
 		}
 	}
@@ -30,8 +30,8 @@ func TestOnlyWhatRaisesTheLevelIsWrittenBelowTheOldest(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		raises := kind == KindReaderPut || kind == KindMemberPut || kind == KindMemberDrop
-		if level := minReader(body); (level < OldestReader) != raises {
+		raises := kind == KindLevelPut || kind == KindMemberPut || kind == KindMemberDrop
+		if level := minLevel(body); (level < OldestLevel) != raises {
 			t.Errorf("%T needs level %d", body, level)
 		}
 	}

@@ -8,6 +8,6 @@ type FollowUpAdd struct {
 	Measure      watchlist.Measure        `cbor:"2,keyasint"`
 	// OwnerAgreed tells that the owner of the alert was called and asks for the measure.
 	OwnerAgreed bool `cbor:"3,keyasint,omitempty"`
-	// Details needs CustodyReader.
+	// Details needs CustodyLevel.
 	Details watchlist.MeasureDetails `cbor:"4,keyasint,omitzero"`
 }

@@ -43,7 +43,7 @@ func EncodeGroup(commands [][]byte, ms int64) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("encode a group of commands: %w", err)
 	}
-	return Envelope{Format: Format, MinReader: GroupReader, Kind: KindGroup, Raw: raw}.EncodeAt(ms)
+	return Envelope{Format: Format, MinLevel: GroupLevel, Kind: KindGroup, Raw: raw}.EncodeAt(ms)
 }
 
 // Each gives the commands of a decoded group, with its time, and any other command as it

@@ -19,7 +19,7 @@ func TestGroup(t *testing.T) {
 	for _, name := range []string{"entry_put", "session_put", "entry_put_measured"} {
 		env := all[name]
 		written, _ := command.Decode(readGolden(name))
-		env.MinReader = written.MinReader
+		env.MinLevel = written.MinLevel
 		if !env.Groupable() {
 			t.Errorf("%s does not go into a group", name)
 		}
@@ -41,8 +41,8 @@ func TestGroup(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if back.MinReader != 2 || back.Time != 1_700_000_000_000 {
-		t.Errorf("reader %d, time %d", back.MinReader, back.Time)
+	if back.MinLevel != 2 || back.Time != 1_700_000_000_000 {
+		t.Errorf("reader %d, time %d", back.MinLevel, back.Time)
 	}
 	if d := cmp.Diff(want, back.Each(), cmpopts.EquateEmpty()); d != "" {
 		t.Error(d)

@@ -45,7 +45,7 @@ var kinds = map[Kind]func(raw []byte) (Body, error){
 	KindAcknowledge:         decodeAs[Acknowledge],
 	KindRecheck:             decodeAs[Recheck],
 	KindFollowUpAdd:         decodeAs[FollowUpAdd],
-	KindReaderPut:           decodeAs[ReaderPut],
+	KindLevelPut:            decodeAs[LevelPut],
 	KindGroup:               decodeAs[Group],
 	KindRulesPropose:        decodeAs[RulesPropose],
 	KindRulesReview:         decodeAs[RulesReview],
@@ -147,7 +147,7 @@ func (Clear) Kind() Kind               { return KindClear }
 func (Acknowledge) Kind() Kind         { return KindAcknowledge }
 func (Recheck) Kind() Kind             { return KindRecheck }
 func (FollowUpAdd) Kind() Kind         { return KindFollowUpAdd }
-func (ReaderPut) Kind() Kind           { return KindReaderPut }
+func (LevelPut) Kind() Kind            { return KindLevelPut }
 func (Group) Kind() Kind               { return KindGroup }
 func (RulesPropose) Kind() Kind        { return KindRulesPropose }
 func (RulesReview) Kind() Kind         { return KindRulesReview }

@@ -10,7 +10,7 @@ type EntryMerge struct {
 	Duplicate watchlist.EntryID `cbor:"1,keyasint"`
 	Into      watchlist.EntryID `cbor:"2,keyasint"`
 	Reason    string            `cbor:"3,keyasint"`
-	// Undo takes that merge back instead. It needs ReversalsReader.
+	// Undo takes that merge back instead. It needs ReversalsLevel.
 	Undo MergeUndo `cbor:"4,keyasint,omitzero"`
 }
 

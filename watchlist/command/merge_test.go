@@ -5,7 +5,7 @@ import (
 	"vigie/watchlist/command"
 )
 
-// lifecycleSamples adds the commands and fields that need command.LifecycleReader or a later level.
+// lifecycleSamples adds the commands and fields that need command.LifecycleLevel or a later level.
 func lifecycleSamples(bodies map[string]command.Body) {
 	bodies["entry_merge"] = command.EntryMerge{Duplicate: "SEN-x", Into: "SEN-y", Reason: "r"}
 	bodies["entry_merge_undo"] = command.EntryMerge{Duplicate: "SEN-x", Into: "SEN-y", Undo: command.MergeUndo{ReviewBy: 1, ExpiresAt: 2}}

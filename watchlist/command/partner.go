@@ -24,7 +24,7 @@ type BorderCertify struct {
 // hold steps that this cluster has lost.
 type BorderEpoch struct {
 	IfEpoch uint64 `cbor:"1,keyasint"`
-	// To is the new epoch's number, 0 for the next one. It needs EpochsReader.
+	// To is the new epoch's number, 0 for the next one. It needs EpochsLevel.
 	To uint64 `cbor:"2,keyasint,omitempty"`
 }
 
@@ -77,7 +77,7 @@ type PartnerDrop struct {
 type FeedRekey struct {
 	Keys FeedKeys `cbor:"1,keyasint"`
 	// MoveAt, if it is the feed's size, moves an edge post to the log of the other posts. Keys are then those of the next epoch.
-	// It needs StopsReader.
+	// It needs StopsLevel.
 	MoveAt uint64 `cbor:"2,keyasint,omitempty"`
 }
 

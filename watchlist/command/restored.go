@@ -4,9 +4,9 @@ package command
 type StateRestored struct {
 	// Rollback is nil after the restore of a backup, whose feeds are in a new epoch already.
 	Rollback *Rollback `cbor:"1,keyasint,omitempty"`
-	// From is the stamped time of the state that is left, or 0 if that is not known. It needs RestoresReader.
+	// From is the stamped time of the state that is left, or 0 if that is not known. It needs RestoresLevel.
 	From int64 `cbor:"2,keyasint,omitempty"`
-	// HoldsAccess makes the accounts and API keys wait for a RestoreConfirm. It needs DismissalsReader.
+	// HoldsAccess makes the accounts and API keys wait for a RestoreConfirm. It needs DismissalsLevel.
 	HoldsAccess bool `cbor:"3,keyasint,omitempty"`
 }
 
@@ -31,8 +31,8 @@ type FeedFork struct {
 type RestoreConfirm struct {
 	// Post names an edge post. Without one, the accounts, API keys and partners are meant.
 	Post string `cbor:"1,keyasint,omitempty"`
-	// Clearances means the restored clearances instead, as far as no edge post disputes them. It needs RestoresReader.
+	// Clearances means the restored clearances instead, as far as no edge post disputes them. It needs RestoresLevel.
 	Clearances bool `cbor:"2,keyasint,omitempty"`
-	// Access means the accounts and API keys alone. It needs DismissalsReader.
+	// Access means the accounts and API keys alone. It needs DismissalsLevel.
 	Access bool `cbor:"3,keyasint,omitempty"`
 }

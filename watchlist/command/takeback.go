@@ -29,7 +29,7 @@ type TakeBack struct {
 	// have commands without it.
 	Photos bool `cbor:"8,keyasint,omitempty"`
 
-	// The fields below need RecoveryReader.
+	// The fields below need RecoveryLevel.
 
 	// Absent are records that were published again since the loss, and that the recipient does not hold.
 	Absent []watchlist.EntryID `cbor:"9,keyasint,omitempty"`

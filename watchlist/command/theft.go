@@ -9,7 +9,7 @@ type TheftReport struct {
 	Node    watchlist.NodeID `cbor:"2,keyasint,omitempty"`
 	IsPost  bool             `cbor:"3,keyasint,omitempty"`
 	Since   int64            `cbor:"4,keyasint,omitempty"`
-	// Posts names further posts whose keys are revoked. It needs LifecycleReader. The pointer keeps the struct comparable.
+	// Posts names further posts whose keys are revoked. It needs LifecycleLevel. The pointer keeps the struct comparable.
 	Posts *[]string `cbor:"5,keyasint,omitempty"`
 }
 

@@ -1,18 +1,18 @@
 package command
 
-// ReaderPut says that every member reads commands up to a reader version, so that
+// LevelPut says that every member reads commands up to a feature level, so that
 // they may be written from now on. The version never falls, and a binary that does
 // not reach it refuses the data. The command itself needs that version: a member that
 // can't read it stops here and not at some later command.
-type ReaderPut struct {
+type LevelPut struct {
 	Version uint16 `cbor:"1,keyasint"`
 }
 
-// minReader returns the feature level at which a body may be written. A new kind of command, or a new field, gets a case here.
-func minReader(b Body) uint16 {
+// minLevel returns the feature level at which a body may be written. A new kind of command, or a new field, gets a case here.
+func minLevel(b Body) uint16 {
 	isNew := false
 	switch v := b.(type) {
-	case ReaderPut:
+	case LevelPut:
 		return v.Version
 	case MemberPut, MemberDrop:
 		return 1 // The level rises only once each member has been reached or removed.
@@ -26,7 +26,7 @@ func minReader(b Body) uint16 {
 		isNew = v.Key.Unconfirmed
 	}
 	if isNew {
-		return DismissalsReader
+		return DismissalsLevel
 	}
-	return OldestReader
+	return OldestLevel
 }

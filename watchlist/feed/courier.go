@@ -70,11 +70,11 @@ func SignReader(id ID, bodies uint8, signer note.Signer) ([]byte, error) {
 // OpenReader returns the version in a note of SignReader. ok is false unless a certified key has signed such a note for this feed.
 func (r Ratchet) OpenReader(b []byte) (bodies uint8, ok bool) {
 	text, _, err := openNote(b, r.keyList())
-	rest, isReader := strings.CutPrefix(text, readerLine)
+	rest, isLevel := strings.CutPrefix(text, readerLine)
 	l := &lines{rest: rest}
 	id := ID(l.field("feed"))
 	version := l.number(l.field("bodies"))
-	return uint8(min(version, math.MaxUint8)), err == nil && isReader && !l.bad && l.rest == "" && id == r.Feed
+	return uint8(min(version, math.MaxUint8)), err == nil && isLevel && !l.bad && l.rest == "" && id == r.Feed
 }
 
 var enclosureBoxes = map[PartType]byte{PartDisclosures: boxDisclosures, PartPhoto: boxPhoto}

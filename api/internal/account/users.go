@@ -216,7 +216,7 @@ func (h *Handler) changeUser(
 		case err != nil:
 			return none, r, err
 		}
-		if before.Administers() && !u.Administers() && h.Cluster.Status().Reader < int(command.DismissalsReader) {
+		if before.Administers() && !u.Administers() && h.Cluster.Status().Reader < int(command.DismissalsLevel) {
 			// The keys do not end by themselves while the upgrade lasts.
 			makers, err := h.readKeyMakers()
 			if err != nil {

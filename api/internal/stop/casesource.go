@@ -27,7 +27,7 @@ type CaseSource struct {
 
 // personCase is the case of one person, with his warrants.
 type personCase struct {
-	*casefile.Case
+	*casefile.File
 	warrants []lifecycle.Alert
 	// isCut tells that older stops were left out.
 	isCut bool
@@ -57,7 +57,7 @@ func (s *CaseSource) beginReading() *reading {
 func (s *CaseSource) readPerson(id watchlist.EntryID) (personCase, error) {
 	r := s.beginReading()
 	first := r.findAlert(id)
-	found := personCase{Case: &casefile.Case{Person: first.FindPerson()}, warrants: []lifecycle.Alert{first}}
+	found := personCase{File: &casefile.File{Person: first.FindPerson()}, warrants: []lifecycle.Alert{first}}
 	for _, other := range s.Warrants.ListWarrants(found.Person) {
 		alert := r.findAlert(other)
 		if !slices.ContainsFunc(found.warrants, func(w lifecycle.Alert) bool { return w.ID == alert.ID }) {
@@ -72,7 +72,7 @@ func (s *CaseSource) readPerson(id watchlist.EntryID) (personCase, error) {
 	}
 
 	// The records of an entry that is gone may still know its link.
-	isHis := func(c *casefile.Case) bool {
+	isHis := func(c *casefile.File) bool {
 		return c.Person == found.Person || slices.ContainsFunc(c.Stops, func(x *casefile.Stop) bool { return x.Alert.ID == first.ID })
 	}
 	for _, c := range casefile.Assemble(&r.facts, r.now) {
@@ -85,7 +85,7 @@ func (s *CaseSource) readPerson(id watchlist.EntryID) (personCase, error) {
 }
 
 // readAll returns the cases in which somebody may be kept. With hasEnded it also has those in which a stop has ended lately.
-func (s *CaseSource) readAll(hasEnded bool) ([]*casefile.Case, error) {
+func (s *CaseSource) readAll(hasEnded bool) ([]*casefile.File, error) {
 	r := s.beginReading()
 	recent := watchlist.AdjudicationQuery{ChangedSince: r.now - watchlist.WatchHit, Limit: math.MaxInt32}
 	open := recent

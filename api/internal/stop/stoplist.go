@@ -93,13 +93,13 @@ func (h *StopLister) readOwn(c *request.Call, entry watchlist.EntryID) (own owne
 	if err != nil {
 		return own, err
 	}
-	var cases []*casefile.Case
+	var cases []*casefile.File
 	if entry == "" {
 		cases, err = h.Source.readAll(true)
 	} else {
 		var one personCase
 		one, err = h.Source.readPerson(entry)
-		cases = append(cases, one.Case)
+		cases = append(cases, one.File)
 	}
 	add := func(list *[]*casefile.Stop, s *casefile.Stop) {
 		isOwn := false

@@ -91,7 +91,7 @@ func (t *Transfers) takeState(ctx context.Context) error {
 // fence gives the raft index of a command that changes nothing, committed now and without this
 // node. It hears of no leader, so it asks everybody.
 func (t *Transfers) fence(ctx context.Context) (uint64, error) {
-	env := command.New(replica.NodeActor, command.ReaderPut{Version: 1})
+	env := command.New(replica.NodeActor, command.LevelPut{Version: 1})
 	encoded, err := env.Encode()
 	if err != nil {
 		return 0, err

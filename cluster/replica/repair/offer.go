@@ -59,7 +59,7 @@ func (o *Offerer) OfferState(id raft.ServerID, index uint64) (uint64, error) {
 		// covers entries behind the last one, such as a leader's first: the follower would
 		// wait for the next write. So there is one, which changes nothing.
 		ctx, cancel := context.WithTimeout(context.Background(), o.AskTimeout)
-		_, err := o.ApplyAsLeader(ctx, command.New(replica.NodeActor, command.ReaderPut{Version: 1}))
+		_, err := o.ApplyAsLeader(ctx, command.New(replica.NodeActor, command.LevelPut{Version: 1}))
 		cancel()
 		if err != nil {
 			// Perhaps for want of this very follower: raft's snapshot needs no majority.

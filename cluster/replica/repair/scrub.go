@@ -169,7 +169,7 @@ func (s *Scrubber) snapshotAnew(ctx context.Context) error {
 	if !errors.Is(err, raft.ErrNothingNewToSnapshot) {
 		return err
 	}
-	res, err := s.Propose(ctx, command.New(replica.NodeActor, command.ReaderPut{Version: 1}))
+	res, err := s.Propose(ctx, command.New(replica.NodeActor, command.LevelPut{Version: 1}))
 	if err == nil {
 		err = s.Replica.FSM.WaitApplied(ctx, res.Index)
 	}

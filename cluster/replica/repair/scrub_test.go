@@ -36,7 +36,7 @@ func TestDamagedSnapshotIsReplaced(t *testing.T) {
 	must(t, s.Replica.TakeSnapshot(t.Context()))
 	damaged := findSnapshot()
 	must(t, os.Truncate(damaged, 100))
-	_, err := s.Propose(t.Context(), command.New(replica.NodeActor, command.ReaderPut{Version: 1}))
+	_, err := s.Propose(t.Context(), command.New(replica.NodeActor, command.LevelPut{Version: 1}))
 	must(t, err)
 	must(t, s.scrubSnapshot(t.Context()))
 	if findSnapshot() == damaged || s.Disk.State() == disk.Corrupt {

@@ -49,7 +49,7 @@ func Start(t testing.TB) *Leader {
 	l.proposer = replica.NewProposer(l.Replica, id.ClusterKey, func(int64) (int64, error) { return time.Now().UnixMilli(), nil })
 	l.MustApply(t, id.Setup)
 	l.MustApply(t, command.MemberPut{Member: watchlist.Member{ID: id.Node, Name: id.Name, Role: id.Role, SPKI: pki.SPKI(id.Cert)}})
-	l.MustApply(t, command.ReaderPut{Version: command.Reader})
+	l.MustApply(t, command.LevelPut{Version: command.Level})
 	return l
 }
 

@@ -58,8 +58,8 @@ func (t *Typed) Read(read Reader, flag, text string) string {
 // rewriteFlag checks the characters of a flag that was given, and applies its reader if it has one.
 func (t *Typed) rewriteFlag(f *pflag.Flag) {
 	name := "--" + f.Name
-	v, hasReader := f.Value.(readValue)
-	if !hasReader {
+	v, hasLevel := f.Value.(readValue)
+	if !hasLevel {
 		v.Value = f.Value
 	}
 	texts := []string{v.String()}
@@ -68,7 +68,7 @@ func (t *Typed) rewriteFlag(f *pflag.Flag) {
 		texts = list.GetSlice()
 	}
 	t.fail(checkCharacters(name, strings.Join(texts, ",")))
-	if !hasReader || v.String() == "" {
+	if !hasLevel || v.String() == "" {
 		return
 	}
 	for i, text := range texts {

@@ -219,7 +219,7 @@ func (a partnerAdapter) SetUp(said watchlist.Border, newKey bool) (command.Borde
 		s, err = feedserve.NewSignerFor(own.Country, old)
 		b.Signers = []watchlist.FeedSigner{s}
 	}
-	level, errLevel := a.reg.Reader()
+	level, errLevel := a.reg.Level()
 	b.Name = watchlist.JoinCardName(said.Name, received.BodyVersion(level))
 	b.Addresses, b.CountryKeys, b.Threshold = said.Addresses, said.CountryKeys, said.Threshold
 	return command.BorderPut{Border: b}, errors.Join(err, errLevel)

@@ -30,7 +30,7 @@ func (a *statusAdapter) Status() backend.ClusterStatus {
 	st := a.node.Cluster.Status()
 	out := backend.ClusterStatus{
 		Node:    watchlist.Member{ID: st.ID, Name: st.Name, Role: st.Role},
-		Version: a.version, Reader: int(st.Reader), State: st.State, Divergence: st.Divergence, Clock: st.ClockProblem,
+		Version: a.version, Reader: int(st.Level), State: st.State, Divergence: st.Divergence, Clock: st.ClockProblem,
 		Leader: st.Leader, Term: st.Term, Committed: st.CommitIndex, Applied: st.Stamp.AppliedIndex,
 		Replication: replicationStatus(&st), Partners: st.Partners, Deadlines: a.deadlines.get(),
 		Gallery: a.galleryStatus(a.galleries.First), Second: a.secondStatus(), Text: textStatus(a.texts.Status()),
@@ -77,7 +77,7 @@ func (a *statusAdapter) Status() backend.ClusterStatus {
 			Member: m.Member, Voting: m.Voting, Known: m.SeenMillis >= 0, Reachable: m.Reachable, Lag: m.Lag,
 			LastContact: time.Duration(m.SeenMillis) * time.Millisecond, ListAge: m.ListAge, Calibration: m.Calibration,
 			Diverged: m.Diverged, Disk: m.Disk, Clock: m.Clock,
-			Version: m.Version, Reader: int(m.Reader), Fetched: m.Fetched, Provisional: m.Provisional, Horizon: m.Horizon,
+			Version: m.Version, Reader: int(m.Level), Fetched: m.Fetched, Provisional: m.Provisional, Horizon: m.Horizon,
 		})
 	}
 	return out

@@ -37,7 +37,7 @@ func TestE2EDoubtUntilConfirmed(t *testing.T) {
 	c := startNodes(t, clustertest.Options{Nodes: 1})
 	admin, config := newCLI(t, c), filepath.Join(c.Dir(0), "vigie.yaml")
 	enrolUntil(t, c, referredName, 30)
-	awaitReader(t, c)
+	awaitLevel(t, c)
 	restartShifted(t, c, 0, away)
 	date := time.Now().Add(away).UTC().Format(time.DateOnly)
 

@@ -19,7 +19,7 @@ func TestE2ECorrectionAtAnotherNode(t *testing.T) {
 	c := startNodes(t, clustertest.Options{Nodes: 2})
 	d := newDesk(t, c, newAccount(t, c, "first.line", "officer", 0), newAccount(t, c, "second.line", "supervisor", 1))
 	d.enrols(referredName, watchlist.ActionArrest)
-	awaitReader(t, c)
+	awaitLevel(t, c)
 	record := d.referName()
 	d.awaitTraveller(record)
 	d.second.ok("hit", "correct", record, "--name", "Corrected NAME")

@@ -167,7 +167,7 @@ func TestE2EEditionRemembersTheMostAnswers(t *testing.T) {
 func TestE2ENamedListOutlastsTheUpgrade(t *testing.T) {
 	t.Parallel()
 	c, rows := startRelease(t, fourthRelease, clustertest.Options{Nodes: 1}), makeRows(4)
-	awaitReader(t, c)
+	awaitLevel(t, c)
 	o := &listOffice{newCLI(t, c), t, c, filepath.Join(t.TempDir(), "list")}
 	o.ok(o.makeEdition("mbour", rows...)...)
 	// Without --set, the import works only if the list remembers its settings.

@@ -20,7 +20,7 @@ func TestE2EEvidenceOutlivesItsVoter(t *testing.T) {
 	admin, dir := newCLI(t, c), t.TempDir()
 	d := newDesk(t, c, newAccount(t, c, "first.line", "officer", 2), newAccount(t, c, "second.line", "supervisor", 0))
 	d.enrols(referredName, watchlist.ActionLocate)
-	awaitReader(t, c)
+	awaitLevel(t, c)
 	hit := d.referName()
 	d.awaitTraveller(hit)
 	awaitAttachments(t, c, 1)

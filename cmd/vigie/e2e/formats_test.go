@@ -89,7 +89,7 @@ func TestE2EFormats(t *testing.T) {
 	t.Run("Referral", func(t *testing.T) {
 		d := newDesk(t, c, newAccount(t, c, "first.line", "officer", 0), newAccount(t, c, "second.line", "supervisor", 0))
 		d.enrols(referredName, watchlist.ActionLocate)
-		awaitReader(t, c)
+		awaitLevel(t, c)
 		for _, d.photo = range []string{cards + "rotate-90.pdf", padHEIC(t, dir, 2<<20)} {
 			record := d.referName()
 			d.second.ok("hit", "traveller", record, "--photos", dir)

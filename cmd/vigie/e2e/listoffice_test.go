@@ -22,7 +22,7 @@ type listOffice struct {
 
 func newListOffice(t *testing.T) *listOffice {
 	c := startNodes(t, clustertest.Options{Nodes: 1})
-	awaitReader(t, c)
+	awaitLevel(t, c)
 	return &listOffice{newCLI(t, c), t, c, filepath.Join(t.TempDir(), "list")}
 }
 

@@ -92,7 +92,7 @@ func TestE2EOfficerFinishesACase(t *testing.T) {
 	stranger := newAccount(t, c, "far.away", "officer", 0, "--post", "Diama")
 	entry := d.enrols(referredName, watchlist.ActionArrest)
 	d.enrols("Pantaleone Wxoother", watchlist.ActionArrest)
-	awaitReader(t, c)
+	awaitLevel(t, c)
 	hit := d.finishAsOfficer(referredName)
 	stranger.fails(exitFailure, "404", "hit", "follow-up", hit, "--measure", "handed_over")
 	stranger.fails(exitFailure, "404", "hit", "handover", hit, "--to", filepath.Join(t.TempDir(), "page.html"), "--recipient", "Parquet")

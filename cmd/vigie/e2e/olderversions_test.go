@@ -39,7 +39,7 @@ func awaitUpgradeNotice(t *testing.T, old *clustertest.Cluster) {
 func upgradeListener(t *testing.T, c *clustertest.Cluster) {
 	keepPartnerPort(t, c)
 	upgradeNode(t, c, 0)
-	until(t, patience, "the upgraded node takes no writes", func() bool { return clusterStatus(t, c, 0).Reader == int(command.Reader) })
+	until(t, patience, "the upgraded node takes no writes", func() bool { return clusterStatus(t, c, 0).Reader == int(command.Level) })
 }
 
 // workApart has a post arrest somebody and its home list another man, of which neither learns. The returned function waits until both have.

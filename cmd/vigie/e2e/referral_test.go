@@ -99,7 +99,7 @@ func TestE2EReferral(t *testing.T) {
 	admin := newCLI(t, c)
 	d := newDesk(t, c, newAccount(t, c, "first.line", "officer", 0), newAccount(t, c, "second.line", "supervisor", 1))
 	entry, watched := d.enrols(referredName, watchlist.ActionLocate), d.enrols("Quirinella Wxowatch", watchlist.ActionDiscreetCheck)
-	awaitReader(t, c)
+	awaitLevel(t, c)
 
 	ruledOut := d.referName()
 	told := d.awaitInBackground(ruledOut)
@@ -149,11 +149,11 @@ func TestE2EReferral(t *testing.T) {
 	d.awaitTraveller(hit)
 }
 
-// awaitReader waits until every node knows that all run this release, as attachments need.
-func awaitReader(t *testing.T, c *clustertest.Cluster) {
+// awaitLevel waits until every node knows that all run this release, as attachments need.
+func awaitLevel(t *testing.T, c *clustertest.Cluster) {
 	t.Helper()
 	for i := range c.Len() {
-		until(t, patience, "the reader version is not raised", func() bool { return clusterStatus(t, c, i).Reader >= 8 })
+		until(t, patience, "the feature level is not raised", func() bool { return clusterStatus(t, c, i).Reader >= 8 })
 	}
 }
 
@@ -234,7 +234,7 @@ func TestE2EReferralAtEdgePost(t *testing.T) {
 	o.enrols(referredName, watchlist.ActionArrest)
 	o.join()
 	o.until("the list", func() bool { return o.finds(referredName) })
-	awaitReader(t, o.post)
+	awaitLevel(t, o.post)
 	d := newDesk(t, o.post, newAccount(t, o.post, "first.line", "officer", 0), newAccount(t, o.home, "second.line", "supervisor", 0))
 
 	o.link.Close()

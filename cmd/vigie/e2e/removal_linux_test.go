@@ -33,7 +33,7 @@ func newRemovalWorld(t *testing.T, c *clustertest.Cluster) *removalWorld {
 	const other = "Quirinella Wxowait"
 	w.enrols(referredName, watchlist.ActionLocate)
 	w.enrols(other, watchlist.ActionLocate)
-	awaitReader(t, c)
+	awaitLevel(t, c)
 	w.hit = w.referName()
 	taken, _ := w.refer(w.match(w.officer, other))
 	w.waiting = taken.Id

@@ -27,22 +27,22 @@ type changedRule struct {
 
 var changedRules = []changedRule{
 	// A clearance lets its holder pass. At first it only marked the candidate.
-	{command.EndingsReader, regexp.MustCompile(`\(cleared\) /v1/match `)},
+	{command.EndingsLevel, regexp.MustCompile(`\(cleared\) /v1/match `)},
 	// Nobody waits on an alert that has ended.
-	{command.EndingsReader, regexp.MustCompile(`ended while waiting\) .*\.(status|awaits|keep_until) `)},
+	{command.EndingsLevel, regexp.MustCompile(`ended while waiting\) .*\.(status|awaits|keep_until) `)},
 	// A corrected identity voids the confirmations.
-	{command.StopsReader, regexp.MustCompile(`\(corrected\) /v1/adjudications/.*\.(status|decided_at|keep_until) `)},
+	{command.StopsLevel, regexp.MustCompile(`\(corrected\) /v1/adjudications/.*\.(status|decided_at|keep_until) `)},
 	// An ending without a kind releases no prisoner.
-	{command.LifecycleReader, regexp.MustCompile(`\.attention is call_owner, and was release`)},
+	{command.LifecycleLevel, regexp.MustCompile(`\.attention is call_owner, and was release`)},
 	// The officer's list follows these rules too.
-	{command.LifecycleReader, regexp.MustCompile(`/referrals \.items\[\d+]\.(status|awaits) `)},
+	{command.LifecycleLevel, regexp.MustCompile(`/referrals \.items\[\d+]\.(status|awaits) `)},
 	// A post lists its referrals without a link. At first it had to ask its home.
-	{command.LifecycleReader, regexp.MustCompile(`^post \(\) /v1/me/referrals \.items is .*, and was \[]$`)},
+	{command.LifecycleLevel, regexp.MustCompile(`^post \(\) /v1/me/referrals \.items is .*, and was \[]$`)},
 	// An entry's history shows the kind of its ending.
-	{command.StopsReader, regexp.MustCompile(`/changes .*field:end_kind`)},
+	{command.StopsLevel, regexp.MustCompile(`/changes .*field:end_kind`)},
 	// A traveller's papers outlast the alert and a dismissal that was taken back. Those that a release has erased are missing.
-	{command.ReversalsReader, regexp.MustCompile(`ended.*/attachment \.state is \w+, and was erased`)},
-	{command.ReversalsReader, regexp.MustCompile(`reopened.*/attachment \.state is (absent|unreachable), and was erased`)},
+	{command.ReversalsLevel, regexp.MustCompile(`ended.*/attachment \.state is \w+, and was erased`)},
+	{command.ReversalsLevel, regexp.MustCompile(`reopened.*/attachment \.state is (absent|unreachable), and was erased`)},
 }
 
 // listDifferences compares two JSON values at a path. Fields may have been added, and items with an id may have changed places.

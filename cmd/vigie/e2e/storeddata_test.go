@@ -35,7 +35,7 @@ func TestReleasedData(t *testing.T) {
 			n.start()
 		}
 		a.checkAnswers(a.post, a.Post)
-		a.isHomeWaiting = a.Level < command.OldestReader
+		a.isHomeWaiting = a.Level < command.OldestLevel
 		a.checkAnswers(a.home, a.Home)
 		a.isHomeWaiting = false
 		a.checkAnswers(restored, slices.DeleteFunc(slices.Clone(a.Home), func(q storedAnswer) bool { return !isKeptByRestore(q) }))
@@ -44,7 +44,7 @@ func TestReleasedData(t *testing.T) {
 		// The feature level has waited for the follower. The answers stay the same when it rises.
 		a.follower.start()
 		until(t, patience, "the feature level does not rise", func() bool {
-			return a.home.send(a.home.admin, "GET", "/v1/cluster", nil)["reader"] == float64(command.Reader)
+			return a.home.send(a.home.admin, "GET", "/v1/cluster", nil)["reader"] == float64(command.Level)
 		})
 		a.checkAnswers(a.home, a.Home)
 		a.checkAccounts()

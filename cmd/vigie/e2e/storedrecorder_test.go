@@ -107,7 +107,7 @@ func (r *recorder) startHome() {
 	until(r.t, patience, "the release's features do not start", func() bool {
 		level, _ := r.home.send("admin", "GET", "/v1/cluster", nil)["reader"].(float64)
 		r.level = uint16(level)
-		return r.level >= command.EpochsReader
+		return r.level >= command.EpochsLevel
 	})
 	r.addAccount(r.home, "officer", "officer")
 	r.addAccount(r.home, "supervisor", "supervisor")
@@ -155,7 +155,7 @@ func (r *recorder) exportFeed(from, to *storedNode, file string) {
 		sender, recipient = recipient, sender
 	}
 	args := []string{"partner", "export", recipient, file}
-	if r.level < command.ReversalsReader {
+	if r.level < command.ReversalsLevel {
 		received, _ := to.run("partner", "show", sender)["receiving"].(object)
 		size, _ := received["size"].(float64)
 		args = append(args, "--from", fmt.Sprint(size))
@@ -182,7 +182,7 @@ func (r *recorder) startPost() {
 	r.post = r.setUpNode("post", "SEN", "post.admin", "join", "--feed", invited["invitation"].(string), withoutFaces)
 	r.addAccount(r.post, "post.officer", "officer")
 	r.addAccount(r.post, "post.supervisor", "supervisor")
-	if r.level >= command.LifecycleReader {
+	if r.level >= command.LifecycleLevel {
 		r.home.awaitShown("/v1/edge-posts", "post.supervisor")
 		r.home.run("cluster", "post", "account", "kidira", "post.supervisor", "--decides")
 		r.post.awaitShown("/v1/cluster", `"supervisors":1`)
@@ -227,7 +227,7 @@ func (r *recorder) writeFiles() {
 	r.exportFeed(r.mali, r.home, r.path("courier.feed"))
 
 	recipient := r.home.run("backup", "key", "--out", r.path("backup.key"))["recipient"].(string)
-	if r.level == command.EpochsReader { // The first release backs up only a stopped node.
+	if r.level == command.EpochsLevel { // The first release backs up only a stopped node.
 		r.home.kill()
 		defer r.home.awaitReady()
 		defer r.home.start()
@@ -239,7 +239,7 @@ func (r *recorder) askHome() []storedAnswer {
 	questions := listQuestions("admin", "", "/v1/users", "/v1/keys", "/v1/sharing-policy", "/v1/country", "/v1/partners/MLI",
 		"/v1/documents", "/v1/erasures", "/v1/incidents", "/v1/search-rules", "/v1/entries?limit=200", "/v1/hit-reports")
 	questions = append(questions, listQuestions("auditor", "", "/v1/audit?limit=40")...)
-	if r.level >= command.LifecycleReader {
+	if r.level >= command.LifecycleLevel {
 		questions = append(questions, listQuestions("admin", "", "/v1/clearances", "/v1/imports")...)
 	}
 	for _, p := range r.persons {
@@ -274,7 +274,7 @@ func listQuestions(login, story string, paths ...string) (questions []storedAnsw
 
 // askDesk adds what a desk's users read of each record and find of each person, and gets all the answers.
 func (r *recorder) askDesk(at *storedNode, officer, supervisor string, questions []storedAnswer) []storedAnswer {
-	if r.level >= command.ReferralsReader {
+	if r.level >= command.ReferralsLevel {
 		questions = append(questions, listQuestions(officer, "", "/v1/me/referrals")...)
 	}
 	for _, p := range r.persons {

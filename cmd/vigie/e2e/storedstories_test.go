@@ -94,7 +94,7 @@ func (r *recorder) edit(p *listedPerson, patch object) {
 
 func (r *recorder) end(p *listedPerson, kind string) {
 	body := object{"reason": "the court has written"}
-	if r.level >= command.LifecycleReader {
+	if r.level >= command.LifecycleLevel {
 		body["kind"] = kind
 	}
 	p.owner.send(p.owner.admin, "POST", "/v1/entries/"+p.id+"/withdraw", body)
@@ -134,7 +134,7 @@ func (r *recorder) refer(at *storedNode, p *listedPerson, verdict string) *recor
 
 // decide gives the second line's verdict. Early posts leave that to their home.
 func (s *recordedStop) decide(verdict string) *recordedStop {
-	if s.at == s.post && s.level < command.LifecycleReader {
+	if s.at == s.post && s.level < command.LifecycleLevel {
 		return s
 	}
 	body := object{"verdict": verdict, "grounds": []string{"interview"}, "note": "vu"}
@@ -149,7 +149,7 @@ func (s *recordedStop) tryVerdict(verdict string) *recordedStop {
 }
 
 func (s *recordedStop) measure(measure string) *recordedStop {
-	if s.level >= command.ReferralsReader && (s.at != s.post || s.level >= command.LifecycleReader) {
+	if s.level >= command.ReferralsLevel && (s.at != s.post || s.level >= command.LifecycleLevel) {
 		s.at.send(s.findLogin("supervisor"), "POST", s.path+"/follow-ups", object{"measure": measure})
 	}
 	return s
@@ -164,11 +164,11 @@ func (r *recorder) playFirstDay() {
 	details := object{
 		"sex": "M", "nationalities": []string{"GIN"}, "facts": "Condamné\nen 2024.", "assessments": "Armé", "caveats": []string{"police"},
 	}
-	if r.level >= command.DetailsReader {
+	if r.level >= command.DetailsLevel {
 		details["parents"] = object{"father": "Specimen Père"}
 		details["warnings"], details["contact"] = []string{"armed"}, "DPAF 800 00 00"
 	}
-	if r.level >= command.ListsReader {
+	if r.level >= command.ListsLevel {
 		details["objects"] = []object{{"kind": "boat", "value": "Specimen II"}}
 	}
 	p := r.list(r.home, "prisoner", "arrest", details)
@@ -183,7 +183,7 @@ func (r *recorder) playFirstDay() {
 
 	prisoner := r.arrest(r.home, p)
 	r.stored.Prisoner = prisoner.record
-	if r.level >= command.EndingsReader {
+	if r.level >= command.EndingsLevel {
 		page := r.home.try("supervisor", "GET", prisoner.path+"/handover?recipient=Parquet", nil)
 		r.stored.Digests = digestRE.FindAllString(string(page.body), 2)
 	}
@@ -232,7 +232,7 @@ func (r *recorder) playStops() {
 
 	bearer := r.drawPerson(r.home, "stolen passport")
 	bearer.id = r.reportDocument(bearer.passport)
-	if r.level >= command.ReferralsReader {
+	if r.level >= command.ReferralsLevel {
 		r.refer(r.home, bearer, "confirmed").tryVerdict("confirmed")
 	}
 
@@ -256,13 +256,13 @@ func (r *recorder) playStops() {
 	r.end(r.arrest(r.home, wanted("ended after the handover")).measure("handed_over").listedPerson, "executed")
 	r.edit(r.arrest(r.home, wanted("corrected")).listedPerson, object{"births": []object{{"date": "1941-01-20"}}, "reason": "a correction"})
 
-	if r.level >= command.LifecycleReader {
+	if r.level >= command.LifecycleLevel {
 		r.end(r.arrest(r.home, wanted("executed")).listedPerson, "executed")
 		merged := r.refer(r.home, wanted("merged"), "confirmed")
 		survivor := r.listAgain(merged.listedPerson, object{"distinct_from": []object{{"entry": merged.id, "reason": "not sure yet"}}})
 		r.home.send("admin", "POST", "/v1/entries/"+merged.id+"/merge", object{"into": survivor.id, "reason": "one person"})
 	}
-	if r.level >= command.StopsReader {
+	if r.level >= command.StopsLevel {
 		twice := r.arrest(r.home, wanted("two warrants"))
 		r.listAgain(twice.listedPerson, object{"same_person_as": twice.id, "case_reference": "RP 2"})
 		r.end(twice.listedPerson, "lifted")
@@ -287,7 +287,7 @@ func (r *recorder) playPartner() {
 	r.carryUntil(r.home, "/v1/hit-reports", abroad.record)
 	r.end(ours, "executed")
 	abroad.tryVerdict("possible").tryVerdict("not_same_person")
-	if r.level >= command.ReversalsReader {
+	if r.level >= command.ReversalsLevel {
 		refused := r.list(r.mali, "refused alert", "arrest")
 		r.carryUntil(r.home, "/v1/entries/"+refused.id)
 		r.home.run("partner", "decide", "refuse", refused.id, "--reference", "14/2027", "--yes")
@@ -301,12 +301,12 @@ func (r *recorder) playLinkedPost() (wanted []*listedPerson) {
 	}
 	r.post.awaitShown("/v1/entries/" + wanted[3].id)
 	prisoner := r.arrest(r.post, wanted[3])
-	if r.level >= command.LifecycleReader {
+	if r.level >= command.LifecycleLevel {
 		r.home.awaitShown(prisoner.path, `"measure":"arrested"`)
 	} else {
 		r.home.awaitShown(prisoner.path)
 	}
-	if r.level >= command.ReferralsReader {
+	if r.level >= command.ReferralsLevel {
 		r.home.as("supervisor").awaitShown(prisoner.path+"/attachment", prisoner.passport)
 	}
 	return wanted[:3]
@@ -319,10 +319,10 @@ func (r *recorder) playCutOffPost(wanted []*listedPerson) {
 	r.stored.Unsent = map[string][]string{
 		prisoner.path: {`"verdict":"confirmed"`}, waiting.path: {`"verdict":"possible"`}, dismissed.path: {`"verdict":"not_same_person"`},
 	}
-	if r.level >= command.ReferralsReader {
+	if r.level >= command.ReferralsLevel {
 		r.stored.Unsent[waiting.path+"/attachment"] = []string{waiting.passport}
 	}
-	if r.level >= command.LifecycleReader {
+	if r.level >= command.LifecycleLevel {
 		r.stored.Unsent[prisoner.path] = []string{`"status":"confirmed"`, `"measure":"arrested"`}
 	}
 	p := r.drawPerson(r.post, "provisional")

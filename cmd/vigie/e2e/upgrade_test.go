@@ -47,7 +47,7 @@ func TestE2EUpgrade(t *testing.T) {
 			if err := c.Restart(t.Context(), i); err != nil {
 				t.Fatal(err)
 			}
-			if st := clusterStatus(t, c, i); i < c.Len()-1 && st.Reader != int(command.Reader) {
+			if st := clusterStatus(t, c, i); i < c.Len()-1 && st.Reader != int(command.Level) {
 				t.Errorf("version %d is allowed while %d of 3 nodes read it", st.Reader, i+1)
 			}
 			if i == 0 {
@@ -61,7 +61,7 @@ func TestE2EUpgrade(t *testing.T) {
 	if failed > 0 || served == 0 {
 		t.Errorf("%d searches failed, %d were answered", failed, served)
 	}
-	for deadline := time.Now().Add(patience); clusterStatus(t, c, 0).Reader != int(command.Reader)+1; time.Sleep(50 * time.Millisecond) {
+	for deadline := time.Now().Add(patience); clusterStatus(t, c, 0).Reader != int(command.Level)+1; time.Sleep(50 * time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatal("all nodes run the next release, and what it brings is not allowed")
 		}

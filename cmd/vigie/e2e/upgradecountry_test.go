@@ -326,7 +326,7 @@ func (w *workingCountry) takeStep(step upgradeStep) {
 		admin.until([]string{"waits for " + strings.Join(waitsFor, ", ") + "."}, "cluster", "members")
 	} else {
 		until(w.t, patience, "the new features do not start", func() bool {
-			return clusterStatus(w.t, m.cluster, 0).Reader == int(command.Reader)
+			return clusterStatus(w.t, m.cluster, 0).Reader == int(command.Level)
 		})
 	}
 	if step.leader != "" {

@@ -64,7 +64,7 @@ func (x *loss) awaitCopy(what string, n int, ok func(*watchlist.Entry) bool) reg
 // TestDetailsBeforeTheUpgradeAreSetAside: an old log is replayed with the bodies that its release knew.
 func TestDetailsBeforeTheUpgradeAreSetAside(t *testing.T) {
 	t.Parallel()
-	sen := newCountryAt(t, "SEN", command.DetailsReader-1)
+	sen := newCountryAt(t, "SEN", command.DetailsLevel-1)
 	s := sen.pair()
 	s.Do(func(o *feedtest.Origin) {
 		e := feedtest.Person("MLI", 1)

@@ -239,7 +239,7 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 		f.sentState = 0
 	}
 	f.lost = err == nil && a.lost
-	if err == nil && f.home && feedserve.ParseRecordsMark(a.records).Level < command.OldestReader {
+	if err == nil && f.home && feedserve.ParseRecordsMark(a.records).Level < command.OldestLevel {
 		f.news.note(HomeNews{isOutdated: true})
 		return nil, "", errHomeOutdated
 	}

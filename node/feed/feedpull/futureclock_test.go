@@ -12,7 +12,7 @@ import (
 
 // TestFutureCheckpointBlocksNothing: an origin whose time falls back within an epoch is followed once every member knows that rule.
 func TestFutureCheckpointBlocksNothing(t *testing.T) {
-	l, ahead := newCountryAt(t, "SEN", command.ListsReader-1), (48 * time.Hour).Milliseconds()
+	l, ahead := newCountryAt(t, "SEN", command.ListsLevel-1), (48 * time.Hour).Milliseconds()
 	s := l.pair()
 	s.Do(func(o *feedtest.Origin) {
 		o.Now += ahead
@@ -25,7 +25,7 @@ func TestFutureCheckpointBlocksNothing(t *testing.T) {
 		o.Withdraw(feed.KindEntry, string(feedtest.Person("MLI", 1).ID), 2)
 	})
 	l.until("the rule of earlier releases", func(k registry.Received) bool { return k.Quarantine.Reason == string(feed.Replay) })
-	l.do(command.ReaderPut{Version: command.ListsReader})
+	l.do(command.LevelPut{Version: command.ListsLevel})
 	if k := l.holds(s, 0); k.Quarantine.Reason != "" {
 		t.Errorf("still in quarantine: %+v", k.Quarantine)
 	}

@@ -53,7 +53,7 @@ func newLone(t testing.TB) *lone { return newCountry(t, "SEN") }
 
 func newCountry(t testing.TB, country watchlist.Country) *lone {
 	t.Helper()
-	return newCountryAt(t, country, command.OldestReader)
+	return newCountryAt(t, country, command.OldestLevel)
 }
 
 func newCountryAt(t testing.TB, country watchlist.Country, level uint16) *lone {
@@ -68,7 +68,7 @@ func newCountryAt(t testing.TB, country watchlist.Country, level uint16) *lone {
 	t.Cleanup(func() { l.fsm.Close(); must(t, l.reg.Close()) })
 	_, err = l.Propose(t.Context(), command.New("a", command.ClusterSetup{ClusterID: "c", Origin: watchlist.Origin{Country: country, Authority: "DPAF"}, CACert: []byte("c"), CAKey: []byte("k")}))
 	must(t, err)
-	l.do(command.ReaderPut{Version: level})
+	l.do(command.LevelPut{Version: level})
 	return l
 }
 

@@ -59,7 +59,7 @@ func answered(err error) bool {
 // errHomeOutdated makes the link count as down, so that the post keeps its work until the home can take it.
 var errHomeOutdated = errors.New("the home runs a version older than 1.5.0: upgrade all its nodes. This post keeps its unsent work")
 
-// IsHomeOutdated reports whether this edge post's home was below command.OldestReader at its last answer.
+// IsHomeOutdated reports whether this edge post's home was below command.OldestLevel at its last answer.
 func (p *Puller) IsHomeOutdated() bool { return p.news.read().isOutdated }
 
 // Linked reports whether this edge post's home answered the last time that it was asked.

@@ -88,7 +88,7 @@ func (in *intake) kept() (k kept, err error) {
 
 // readBodyVersion returns the newest version of the bodies that every member reads.
 func (in *intake) readBodyVersion() (uint8, error) {
-	reader, err := in.c.Registry().Reader()
+	reader, err := in.c.Registry().Level()
 	return received.BodyVersion(reader), err
 }
 

@@ -123,7 +123,7 @@ func (n *moment) listSupplements(from uint64, signer note.Signer) ([][]byte, err
 	first := max(from, n.trim.Size, n.f.Size-min(n.f.Size, maxLeafHashes))
 	frontier, errFrontier := feed.Frontier(n.m.tree, first)
 	leaves, errLeaves := hashes(n.v, &n.f, first, n.f.Size-first)
-	level, errLevel := n.v.Reader()
+	level, errLevel := n.v.Level()
 	reader, errReader := feed.SignReader(n.f.ID, received.BodyVersion(level), signer)
 	parts := [][]byte{feed.LeafHashes{From: first, Frontier: frontier, Hashes: leaves}.Encode(), reader}
 	return parts, errors.Join(errFrontier, errLeaves, errLevel, errReader)

@@ -166,7 +166,7 @@ func (s *Server) noteKeysCarried(ctx context.Context, from watchlist.Country, ke
 func (s *Server) noteReader(ctx context.Context, from watchlist.Country, part []byte) error {
 	k, errKept := s.keptOf(from)
 	f, errFeed := s.head(string(from))
-	level, errLevel := s.cfg.Registry.Reader()
+	level, errLevel := s.cfg.Registry.Level()
 	if err := errors.Join(errKept, errFeed, errLevel); err != nil {
 		return err
 	}

@@ -110,7 +110,7 @@ func scanRecords(reg *registry.Store, post string, after *watchlist.Adjudication
 
 // markRecords returns the mark of an edge post's records.
 func (s *Server) markRecords(post *watchlist.EdgePost, epoch uint64) string {
-	level, errLevel := s.cfg.Registry.Reader()
+	level, errLevel := s.cfg.Registry.Level()
 	index, errIndex := s.tail.findLastChange(s.cfg.Registry, post.Name)
 	if err := errors.Join(errLevel, errIndex); err != nil {
 		s.cfg.Logger.Warn("the records of edge posts can't be read", "error", err)

@@ -85,7 +85,7 @@ func newWorld(t *testing.T) *world {
 		}
 	})
 	w.do(command.ClusterSetup{ClusterID: "c", Origin: watchlist.Origin{Country: "SEN", Authority: "DPAF"}, CACert: []byte("c"), CAKey: []byte("k")})
-	w.do(command.ReaderPut{Version: command.OldestReader})
+	w.do(command.LevelPut{Version: command.OldestLevel})
 	return w
 }
 

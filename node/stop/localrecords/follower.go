@@ -67,12 +67,12 @@ func (f *Follower) followMark(ctx context.Context) error {
 		return f.Copies.update(func(file *copiesFile) { *file = copiesFile{} })
 	case isRemoved || mark.Epoch == 0:
 		return nil
-	case mark.Level != have.HomeLevel || (have.Served && have.OwnLevel != command.Reader):
+	case mark.Level != have.HomeLevel || (have.Served && have.OwnLevel != command.Level):
 		// Copies that an earlier release has stored lack the fields that it did not know, so all are fetched again.
 		f.fetching.Lock()
 		defer f.fetching.Unlock()
 		return f.Copies.update(func(file *copiesFile) {
-			file.HomeLevel, file.OwnLevel = mark.Level, command.Reader
+			file.HomeLevel, file.OwnLevel = mark.Level, command.Level
 			file.After = watchlist.AdjudicationPlace{}
 		})
 	case mark.Epoch != have.Epoch || have.After.Compare(watchlist.AdjudicationPlace{Index: mark.Index, Place: math.MaxUint32}) < 0:
@@ -113,7 +113,7 @@ func (f *copiesFile) addPage(page *feedserve.RecordsPage, post string) {
 		}
 	}
 	if !f.Served {
-		f.OwnLevel = command.Reader
+		f.OwnLevel = command.Level
 	}
 	f.Served, f.Epoch, f.After = true, page.Epoch, page.Next
 	maps.Copy(f.Logins, page.Logins)

@@ -58,7 +58,7 @@ func TestPostFetchesEveryPageAndThenNothing(t *testing.T) {
 
 func TestUpgradedHomeIsAskedForEverythingAgain(t *testing.T) {
 	p := newTestPost(t)
-	p.mark.Level = command.StopsReader
+	p.mark.Level = command.StopsLevel
 	p.follow()
 	p.follow()
 	if copies := p.Copies.snapshot().Records; p.fetches != 4 || len(copies) != 2 {

@@ -118,9 +118,9 @@ func resetAlone(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadi
 	if plan, err = planClockReset(rep.Registry, id.Node, cfg.Now()); err != nil || !plan.Leapt {
 		return plan, err
 	}
-	reader, err := rep.Registry.Reader()
-	if err == nil && reader < command.OldestReader {
-		err = checkResetResult(p.Apply(ctx, command.New(replica.NodeActor, command.ReaderPut{Version: command.OldestReader}), nil))
+	reader, err := rep.Registry.Level()
+	if err == nil && reader < command.OldestLevel {
+		err = checkResetResult(p.Apply(ctx, command.New(replica.NodeActor, command.LevelPut{Version: command.OldestLevel}), nil))
 	}
 	if err != nil {
 		return nil, err

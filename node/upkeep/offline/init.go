@@ -98,7 +98,7 @@ func firstCommands(ctx context.Context, dir datadir.Layout, cfg *Config, id *dat
 		command.New(replica.NodeActor, id.Setup),
 		firstMember(id, ic),
 		// Nobody who runs an older release is there yet.
-		command.New(replica.NodeActor, command.ReaderPut{Version: command.Reader}),
+		command.New(replica.NodeActor, command.LevelPut{Version: command.Level}),
 	}
 	return applyAlone(ctx, dir, cfg, id, &boot, append(first, ic.Commands...))
 }

@@ -314,8 +314,8 @@ func (r *recovery) forget(ctx context.Context, dir datadir.Layout, cfg *Config, 
 	if err != nil {
 		return 0, "", err
 	}
-	// Members that are older than command.OldestReader stop at this command, until they are upgraded.
-	first := command.New(replica.NodeActor, command.ReaderPut{Version: command.OldestReader})
+	// Members that are older than command.OldestLevel stop at this command, until they are upgraded.
+	first := command.New(replica.NodeActor, command.LevelPut{Version: command.OldestLevel})
 	for _, env := range slices.Concat([]command.Envelope{first}, envs, restored) {
 		res, err := p.Apply(ctx, env, nil)
 		if err != nil {
@@ -336,16 +336,16 @@ func (r *recovery) listRestoreCommands(reg *registry.Store, left int64) (out []c
 	if _, err := reg.Home(); !errors.Is(err, watchlist.ErrNotFound) {
 		return nil, err // An edge post's decisions are kept at its home.
 	}
-	level, err := reg.Reader()
+	level, err := reg.Level()
 	if err != nil {
 		return nil, fmt.Errorf("reading what members understand: %w", err)
 	}
 	staying := slices.DeleteFunc(slices.Clone(r.Plan.Members), func(m RecoverMember) bool { return !m.Stays })
-	if level < command.DismissalsReader && len(staying) == 0 {
-		level = command.DismissalsReader
-		out = append(out, command.New(replica.NodeActor, command.ReaderPut{Version: level}))
+	if level < command.DismissalsLevel && len(staying) == 0 {
+		level = command.DismissalsLevel
+		out = append(out, command.New(replica.NodeActor, command.LevelPut{Version: level}))
 	}
-	r.Plan.HoldsAccess = r.operator != nil && level >= command.DismissalsReader
+	r.Plan.HoldsAccess = r.operator != nil && level >= command.DismissalsLevel
 	out = append(out, command.New(replica.NodeActor, command.StateRestored{From: left, HoldsAccess: r.Plan.HoldsAccess}))
 	if r.Plan.HoldsAccess {
 		out = append(out, command.New("local", command.APIKeyPut{Key: *r.operator}))

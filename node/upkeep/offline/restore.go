@@ -278,8 +278,8 @@ func (c *lostCluster) Records(add func(registry.Record) error) (registry.State, 
 // listCommands returns the commands that record the restore and the lost audit logs. They raise the feature level first, which the only
 // member would do soon anyway, so that no partner is served before by the rules of an older release.
 func (c *lostCluster) listCommands(backup, now time.Time, keepsAccess bool) (out []command.Envelope) {
-	if c.Reader < command.DismissalsReader {
-		out = append(out, command.New(replica.NodeActor, command.ReaderPut{Version: command.DismissalsReader}))
+	if c.Reader < command.DismissalsLevel {
+		out = append(out, command.New(replica.NodeActor, command.LevelPut{Version: command.DismissalsLevel}))
 	}
 	logs := []command.FormerLog{}
 	for _, m := range c.Members {

@@ -58,7 +58,7 @@ func Order(p *watchlist.EdgePost, account watchlist.PostAccount, now int64, leve
 	isOpened := wasShut && !account.Disabled && !account.Left
 	isAppointed := account.Decides && !before.Decides
 	switch {
-	case isOpened, isAppointed && level < command.ChronologyReader:
+	case isOpened, isAppointed && level < command.ChronologyLevel:
 		account.GrantedAt = p.AccountsVersion
 	case isAppointed:
 		account.AppointedAt = p.AccountsVersion

@@ -38,7 +38,7 @@ func (c *country) change(edit func(*watchlist.User)) {
 	edit(&c.user)
 	staff.Assign(&c.user, staff.Change{Old: old, Posts: c.posts, Now: c.now})
 	for i := range c.posts {
-		staff.Track(&c.posts[i], &old, &c.user, c.now, command.Reader)
+		staff.Track(&c.posts[i], &old, &c.user, c.now, command.Level)
 	}
 }
 
@@ -49,9 +49,9 @@ func (c *country) link() {
 		c.now++
 		staff.Acknowledge(p, c.heard[i])
 		for _, held := range staff.ListHeld(c.copies[i:i+1], nil, nil) {
-			staff.TakeReport(p, &c.user, held, c.now, command.Reader)
+			staff.TakeReport(p, &c.user, held, c.now, command.Level)
 		}
-		staff.Track(p, &old, &c.user, c.now, command.Reader)
+		staff.Track(p, &old, &c.user, c.now, command.Level)
 		if len(p.Accounts) > 0 {
 			c.copies[i] = staff.MergeCopy(c.copies[i], staff.MakeCopy(&c.user, p.Name))
 		}
@@ -157,9 +157,9 @@ func TestAReportGivesNoRights(t *testing.T) {
 	c.link()
 	before := c.user
 	claim := watchlist.HeldAccount{Account: watchlist.PostAccount{ID: "u1", Staff: true, Role: watchlist.RoleSupervisor, Decides: true}}
-	staff.TakeReport(&c.posts[kidira], &c.user, claim, c.now, command.Reader)
+	staff.TakeReport(&c.posts[kidira], &c.user, claim, c.now, command.Level)
 	claim.PasswordHash, claim.IssuedAt, claim.Account.Disabled = "planted", c.now, true
-	staff.TakeReport(&c.posts[rosso], &c.user, claim, c.now, command.Reader)
+	staff.TakeReport(&c.posts[rosso], &c.user, claim, c.now, command.Level)
 	if c.user != before || c.posts[kidira].Accounts[0].Decides || len(c.posts[rosso].Accounts) > 0 {
 		t.Errorf("the reports have changed %+v at %+v", c.user, c.posts)
 	}
@@ -201,7 +201,7 @@ func TestAProvidersAccountAtAPostStaysLocal(t *testing.T) {
 	u := watchlist.User{ID: "u1", Login: "chief", Role: watchlist.RoleSupervisor, Post: "kidira", Provider: "https://id.example"}
 	local := watchlist.PostAccount{ID: "u1", Login: "chief", Role: u.Role, Decides: true}
 	p := watchlist.EdgePost{Name: "kidira", Accounts: []watchlist.PostAccount{local}}
-	if staff.Track(&p, &u, &u, 5, command.Reader) || p.Accounts[0] != local {
+	if staff.Track(&p, &u, &u, 5, command.Level) || p.Accounts[0] != local {
 		t.Errorf("the home's account has changed the post's: %+v", p.Accounts)
 	}
 }

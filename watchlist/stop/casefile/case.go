@@ -20,8 +20,8 @@ type Facts struct {
 	FindAlert func(watchlist.EntryID) lifecycle.Alert
 }
 
-// Case is what has become of one wanted person or one reported document.
-type Case struct {
+// File is what has become of one wanted person or one reported document.
+type File struct {
 	// Person is as by Entry.PersonID.
 	Person watchlist.EntryID
 	// Stops has each stop once for each warrant, the newest first.
@@ -31,11 +31,11 @@ type Case struct {
 }
 
 // Assemble returns the case of each person of whom the facts say anything.
-func Assemble(f *Facts, now int64) (cases []*Case) {
-	byPerson := map[watchlist.EntryID]*Case{}
-	findCase := func(person watchlist.EntryID) *Case {
+func Assemble(f *Facts, now int64) (cases []*File) {
+	byPerson := map[watchlist.EntryID]*File{}
+	findCase := func(person watchlist.EntryID) *File {
 		if byPerson[person] == nil {
-			byPerson[person] = &Case{Person: person}
+			byPerson[person] = &File{Person: person}
 			cases = append(cases, byPerson[person])
 		}
 		return byPerson[person]
@@ -171,7 +171,7 @@ func joinResults(results, more watchlist.ComparisonResults) watchlist.Comparison
 }
 
 // markHeldTwice marks the stops whose traveller is held as the person while another is too.
-func (c *Case) markHeldTwice(now int64) {
+func (c *File) markHeldTwice(now int64) {
 	var holds []watchlist.Hold
 	for _, s := range c.Stops {
 		if s.hold != nil {
@@ -193,7 +193,7 @@ func (c *Case) markHeldTwice(now int64) {
 type Traveller []*Stop
 
 // ListTravellers returns each stop of the case once, the newest first.
-func (c *Case) ListTravellers() (travellers []Traveller) {
+func (c *File) ListTravellers() (travellers []Traveller) {
 	for _, s := range c.Stops {
 		at := slices.IndexFunc(travellers, func(t Traveller) bool { return t[0].IsSameTraveller(s) })
 		switch {

@@ -31,7 +31,7 @@ func makeReport(number int, ticket string, verdict watchlist.Verdict, measure wa
 	}
 }
 
-func assemble(t *testing.T, alert lifecycle.Alert, facts Facts) *Case {
+func assemble(t *testing.T, alert lifecycle.Alert, facts Facts) *File {
 	t.Helper()
 	facts.FindAlert = func(watchlist.EntryID) lifecycle.Alert { return alert }
 	cases := Assemble(&facts, now)
@@ -41,7 +41,7 @@ func assemble(t *testing.T, alert lifecycle.Alert, facts Facts) *Case {
 	return cases[0]
 }
 
-func listKinds(c *Case) (kinds []TaskKind) {
+func listKinds(c *File) (kinds []TaskKind) {
 	for _, task := range c.Tasks {
 		kinds = append(kinds, task.Kind)
 	}

@@ -55,7 +55,7 @@ func (s *Stop) ListTasks(now int64) (kinds []TaskKind) {
 	return kinds
 }
 
-func (c *Case) addTasks(now int64) {
+func (c *File) addTasks(now int64) {
 	for _, s := range c.Stops {
 		for _, kind := range s.ListTasks(now) {
 			c.Tasks = append(c.Tasks, Task{kind, s})

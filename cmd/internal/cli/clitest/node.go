@@ -104,7 +104,7 @@ func (n *Node) start() {
 			return false
 		}
 		status, err := client.Answer[struct{ Reader uint16 }](n.API.GetCluster(t.Context()))
-		return err == nil && status.Reader == command.Reader
+		return err == nil && status.Reader == command.Level
 	})
 }
 

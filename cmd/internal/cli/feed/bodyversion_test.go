@@ -14,7 +14,7 @@ import (
 func TestCourierGetsTheNewestBodies(t *testing.T) {
 	admin := clitest.NewUser(t, PartnerCmd)
 	admin.Env["VIGIE_CONTEXT"] = clitest.StartNode(t).ContextFile
-	newest := int(received.BodyVersion(command.Reader))
+	newest := int(received.BodyVersion(command.Level))
 	// The node looks for the partner only once the version has passed both checks.
 	admin.Fails(cli.ExitFailure, "404", "partner", "body-version", "MLI", strconv.Itoa(newest))
 	admin.Fails(cli.ExitUsage, "the version is 8", "partner", "body-version", "MLI", strconv.Itoa(newest+1))

@@ -23,7 +23,7 @@ const (
 func (d *doctor) checkVersions(ctx context.Context, c *client.Client, st *client.ClusterStatus) {
 	const check, ask = "versions", "ask it to upgrade first: nodes of this version send it nothing"
 	for _, m := range st.Members {
-		if st.Reader < int(command.OldestReader) && m.Reader < int(command.OldestReader) {
+		if st.Reader < int(command.OldestLevel) && m.Reader < int(command.OldestLevel) {
 			d.warn(check, "upgrade all members together: upgraded nodes take no writes until the last one is",
 				"the member %s is not known to run 1.5.0 or later", m.Name)
 		}

@@ -199,7 +199,7 @@ func upgradeLine(st *client.ClusterStatus) string {
 		return ""
 	}
 	slices.Sort(behind)
-	if st.Reader < int(command.OldestReader) {
+	if st.Reader < int(command.OldestLevel) {
 		return cli.Printable(fmt.Sprintf("UPGRADE UNDER WAY: upgraded nodes take NO WRITES until all run 1.5.0 or later. Searches go on. "+
 			"Upgrade or remove %s.", strings.Join(behind, ", ")))
 	}
