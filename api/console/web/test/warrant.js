@@ -107,7 +107,7 @@ test('an account gets a full name, under which the log sums up what it did', asy
 })
 
 test('older events are added to the summary', async () => {
-  const { joinPeople } = await importSource(resolve(import.meta.dirname, '../src/oversight/log/people.ts'))
+  const { joinPeople } = await importSource(resolve(import.meta.dirname, '../src/audit/log/people.ts'))
   const act = (count, refused = false) => ({ operation: 'getEntry', refused, count })
   const actor = (principal, first, last, ...acts) => ({ principal, first, last, acts })
   const joined = joinPeople([actor('a', 1, 2, act(2))], [actor('b', 3, 3, act(1)), actor('a', 4, 5, act(3), act(1, true))])

@@ -1,6 +1,6 @@
 <!-- The last two steps: the plan, and what came of writing it. -->
 <script lang="ts">
-  import Change from '../lists/alerts/Change.svelte'
+  import Change from '../list/alerts/Change.svelte'
   import { Card, Fault, Note, number, t } from '../office/kit'
   import { countLines, isHeld, isUnwanted, nameColumns } from './findings'
   import Findings from './Findings.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { documents } from '../lists/documents/kind'
+  import { documents } from '../list/documents/kind'
   import { Head, PageTabs, session, t, to } from '../office/kit'
   import PostsToCall from '../person/ending/PostsToCall.svelte'
   import { entries } from './entries'

@@ -1,4 +1,4 @@
-import { AlertWatch } from '../lists/alerts/watch.svelte'
+import { AlertWatch } from '../list/alerts/watch.svelte'
 import { answer, api, type Schemas, Sending, t } from '../office/kit'
 import { listFaces } from './faces'
 import { dropRejected, type Finding, listRejections } from './findings'

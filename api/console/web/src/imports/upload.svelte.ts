@@ -1,6 +1,6 @@
 import { base64 } from '../camera/photo'
 import { answer, api, Refused, refuseFields, type Schemas, Sending } from '../office/kit'
-import { save } from '../oversight/log/save'
+import { save } from '../audit/log/save'
 import { explain, type Finding, nameField } from './findings'
 import { nameBatch } from './ids'
 import type { Kind } from './kinds'

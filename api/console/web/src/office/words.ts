@@ -1,13 +1,13 @@
 import { date, extend, type Lang, lang } from '../lib/words.svelte'
 
 type Parts = typeof import('./words/fr').default & typeof import('../person/words/fr').default &
-  typeof import('../lists/words/fr').default & typeof import('../imports/words/fr').default &
-  typeof import('../today/words/fr').default & typeof import('../machines/words/fr').default &
-  typeof import('../partners/words/fr').default &
-  typeof import('../oversight/words/fr').default & typeof import('../settings/words/fr').default
+  typeof import('../list/words/fr').default & typeof import('../imports/words/fr').default &
+  typeof import('../today/words/fr').default & typeof import('../upkeep/words/fr').default &
+  typeof import('../feed/words/fr').default &
+  typeof import('../audit/words/fr').default & typeof import('../account/words/fr').default
 export type Key = keyof Parts
 
-const files = import.meta.glob<object>('../{office,person,lists,imports,today,machines,partners,oversight,settings}/words/*.ts', {
+const files = import.meta.glob<object>('../{office,person,list,imports,today,upkeep,feed,audit,account}/words/*.ts', {
   import: 'default',
 })
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { CircleOff, Eraser, Link, Merge as MergeIcon, Pause, PenLine, RotateCcw, Unlink } from 'lucide'
   import { ActionMenu, answer, api, Ask, Cost, type Schemas, Sending, session, t, to } from '../office/kit'
-  import Decide from '../partners/decisions/Decide.svelte'
+  import Decide from '../feed/decisions/Decide.svelte'
   import End from './ending/End.svelte'
   import Merge from './ending/Merge.svelte'
   import Relist from './ending/Relist.svelte'

@@ -1,6 +1,6 @@
 <!-- Whether the person will be found, by what the matcher and the feeds say of his warrants in force, and what would help. -->
 <script lang="ts">
-  import { conditions, missesNewPassport } from '../lists/alerts/counts'
+  import { conditions, missesNewPassport } from '../list/alerts/counts'
   import { advice, Card, country, listed, Row, t, to } from '../office/kit'
   import { mayChange, type Wanted } from './wanted.svelte'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import Candidate from '../lead/Candidate.svelte'
-  import Condition from '../lists/alerts/Condition.svelte'
+  import Condition from '../list/alerts/Condition.svelte'
   import { answer, api, Card, Fault, fields, Form, Input, Note, number, type Schemas, Sending, t, to, word } from '../office/kit'
   import { isSameOwner } from '../office/owner'
   import type Acts from './Acts.svelte'

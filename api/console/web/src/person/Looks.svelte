@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { Card, Fault, session, t } from '../office/kit'
-  import { findDay, spanDays } from '../oversight/log/days'
-  import Found from '../oversight/log/Found.svelte'
-  import { Trail } from '../oversight/log/trail.svelte'
+  import { findDay, spanDays } from '../audit/log/days'
+  import Found from '../audit/log/Found.svelte'
+  import { Trail } from '../audit/log/trail.svelte'
 
   /** Who read, found or changed an entry, by the logs of all nodes. */
   let { id }: { id: string } = $props()

@@ -1,7 +1,7 @@
 <!-- A wanted person's page. The address names one of his warrants, which the tabs and the acts are about. -->
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { awaitsActivation } from '../lists/alerts/counts'
+  import { awaitsActivation } from '../list/alerts/counts'
   import { Card, Head, PageTabs, type Schemas, session, Shown, t, to } from '../office/kit'
   import Acts from './Acts.svelte'
   import PostsToCall from './ending/PostsToCall.svelte'

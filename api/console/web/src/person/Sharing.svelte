@@ -1,7 +1,7 @@
 <!-- Which partners and posts have a warrant, and what others would see of it. -->
 <script lang="ts">
   import { answer, api, Card, country, listed, moment, Reading, Row, type Schemas, session, Shown, t } from '../office/kit'
-  import Preview from '../partners/Preview.svelte'
+  import Preview from '../feed/Preview.svelte'
 
   let { entry }: { entry: Schemas['Entry'] } = $props()
   const holders = new Reading((consistency) =>

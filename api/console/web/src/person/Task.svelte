@@ -1,7 +1,7 @@
 <!-- The page's one banner: the owner's most urgent task or, without any, why the open warrant stops nobody. -->
 <script lang="ts">
   import { CircleOff, Lock } from 'lucide'
-  import { awaitsActivation } from '../lists/alerts/counts'
+  import { awaitsActivation } from '../list/alerts/counts'
   import { advice, Banner, type Schemas, t, to } from '../office/kit'
   import type Acts from './Acts.svelte'
   import { describePlace, locateStop } from './stops'

@@ -1,6 +1,6 @@
 <!-- The first four figures that the reader's role has. -->
 <script lang="ts">
-  import { horizonDays } from '../lists/review/horizon'
+  import { horizonDays } from '../list/review/horizon'
   import { age, number, type Schemas, session, Stat, t, to } from '../office/kit'
   import { formatCount } from './counts'
   import { isTroubled, type Present, type Unit } from './units'

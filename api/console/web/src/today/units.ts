@@ -1,8 +1,8 @@
 // The servers, posts and partners of the country. Each has one state and at most one task.
 import { Building2, CircleQuestionMark, type IconNode, Lock, Server, UserRound, X } from 'lucide'
 import { join } from '../lib/join'
-import { maxListAge } from '../machines/limits'
-import { describeProblems } from '../machines/problems'
+import { maxListAge } from '../upkeep/limits'
+import { describeProblems } from '../upkeep/problems'
 import { isSameOffice } from '../office/services'
 import { t } from '../office/words'
 import { advice, age, country, type Schemas, session, to } from '../shell/kit'

@@ -1,7 +1,7 @@
 // What the country as a whole needs: after a theft or a restore, for partners, keys and backups, and for the list.
 import { List } from 'lucide'
-import { horizonDays } from '../lists/review/horizon'
-import { maxBackupAge } from '../machines/limits'
+import { horizonDays } from '../list/review/horizon'
+import { maxBackupAge } from '../upkeep/limits'
 import { advice, moment, type Schemas, session, t, to } from '../office/kit'
 import type { Task } from './task'
 

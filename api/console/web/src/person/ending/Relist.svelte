@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { proposeDates } from '../../lists/review/due'
+  import { proposeDates } from '../../list/review/due'
   import { answer, api, Ask, Input, type Schemas, Sending, t } from '../../office/kit'
   import { instant, through } from '../form/draft.svelte'
 

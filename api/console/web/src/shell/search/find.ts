@@ -92,14 +92,14 @@ async function findDocuments(words: string): Promise<Found[]> {
 /** Offers the searches that are audited with a reason, and so are made on screens of their own: in the list, or else in the log. */
 function offerSearches(words: string): Found[] {
   if (session.may('entries.read')) {
-    const prepare = async () => (await import('../../lists/list')).place.search(words)
+    const prepare = async () => (await import('../../list/list')).place.search(words)
     return [{ label: t('find.entries', { words }), address: to('entries'), prepare }]
   }
   const offerLog = (field: 'entry' | 'post'): Found => ({
     label: t(`find.log.${field}`, { words }),
     address: to('log'),
     async prepare() {
-      const { clearInquiry, form } = await import('../../oversight/log/inquiry.svelte')
+      const { clearInquiry, form } = await import('../../audit/log/inquiry.svelte')
       clearInquiry()
       form[field] = words
     },

@@ -1,7 +1,7 @@
 <!-- The nodes of the centre, and what the one that answers holds. -->
 <script lang="ts">
   import { advice, age, colon, country, moment, t as common } from '../lib/words.svelte'
-  import Notices from '../lists/export/Notices.svelte'
+  import Notices from '../list/export/Notices.svelte'
   import { Card, join, Note, number, Row, type Schemas, session, size, t, to } from '../office/kit'
   import Facts from './Facts.svelte'
   import Home from './Home.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
   import { answer, api, Form, Input, Note, type Schemas, Sending, t, Unreachable } from '../../office/kit'
-  import { save } from '../../oversight/log/save'
+  import { save } from '../../audit/log/save'
 
   type Request = Schemas['ListExport']
   type Props = { filters: Omit<Request, 'format' | 'reason'>; close: () => void; done: () => void }

@@ -10,7 +10,7 @@
   import { country, DataTable, date, day, Head, Input, Note, Reading, session, t, Tag, to, word } from '../../office/kit'
   import { isOwn } from '../../office/owner'
   import ActOnEach from '../../office/table/ActOnEach.svelte'
-  import Decide from '../../partners/decisions/Decide.svelte'
+  import Decide from '../../feed/decisions/Decide.svelte'
   import { statuses } from './kind'
   import Report from './Report.svelte'
   import { editing, ReportDraft } from './report.svelte'

@@ -1,7 +1,7 @@
 <!-- One partner: whether we are in step, its files, and the rare acts. A country that is none keeps its rules for a new pairing. -->
 <script lang="ts">
-  import Facts from '../machines/Facts.svelte'
-  import { shortenAge } from '../machines/posts'
+  import Facts from '../upkeep/Facts.svelte'
+  import { shortenAge } from '../upkeep/posts'
   import { Act, answer, api, Card, country, moment, Note, number, PageTabs, type Schemas, Stat, t } from '../office/kit'
   import Courier from './Courier.svelte'
   import Decisions from './decisions/Decisions.svelte'

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { country, t as common } from '../lib/words.svelte'
-  import { keepFresh } from '../machines/state'
+  import { keepFresh } from '../upkeep/state'
   import { answer, api, begin, Head, join, PageTabs, Reading, Shown, t, to } from '../office/kit'
   import PostsToCall from '../person/ending/PostsToCall.svelte'
   import Add from './Add.svelte'

@@ -1,6 +1,6 @@
 <!-- After how long a traveller at a post calls for attention. -->
 <script lang="ts">
-  import Facts from '../../machines/Facts.svelte'
+  import Facts from '../../upkeep/Facts.svelte'
   import { Act, Card, Input, t } from '../../office/kit'
   import { changePolicy, type Policy } from '../policy'
 

@@ -1,6 +1,6 @@
 <!-- How this country acts on the list that a partner gives it. -->
 <script lang="ts">
-  import Facts from '../../machines/Facts.svelte'
+  import Facts from '../../upkeep/Facts.svelte'
   import { Act, Card, country, listed, t } from '../../office/kit'
   import { changePolicy, findTerms, isRestricting, type Policy } from '../policy'
   import TermsFields from './TermsFields.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { answer, api, Note, Row, type Schemas, Sending, t } from '../office/kit'
-  import { save } from '../oversight/log/save'
+  import { save } from '../audit/log/save'
   import Problem from '../ui/Problem.svelte'
 
   // Downloads the courier's file for a partner, and says what it holds.

@@ -1,6 +1,6 @@
 <!-- What a partner is shown of single entries beyond the policy: of one entry, or of all. -->
 <script lang="ts">
-  import { readAdministrators } from '../machines/administrators'
+  import { readAdministrators } from '../upkeep/administrators'
   import { Act, answer, api, moment, Shown, startReading, t, Table, to } from '../office/kit'
   import { nameGroups } from './policy'
 

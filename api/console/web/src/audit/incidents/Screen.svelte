@@ -1,7 +1,7 @@
 <!-- What has a deadline by law: incidents, and what people ask about their own data. -->
 <script lang="ts">
   import { Head, PageTabs, session, t, to } from '../../office/kit'
-  import Decisions from '../../partners/decisions/Decisions.svelte'
+  import Decisions from '../../feed/decisions/Decisions.svelte'
   import Canaries from './Canaries.svelte'
   import Cases from './Cases.svelte'
 

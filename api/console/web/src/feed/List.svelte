@@ -2,7 +2,7 @@
 <script lang="ts">
   import { Globe } from 'lucide'
   import { age, colon, country, t as common } from '../lib/words.svelte'
-  import Displaced from '../lists/alerts/Displaced.svelte'
+  import Displaced from '../list/alerts/Displaced.svelte'
   import { answer, api, Card, Empty, join, Row, type Schemas, startReading, t, to } from '../office/kit'
   import Decisions from './decisions/Decisions.svelte'
   import { judgePartner, listTrouble } from './exchange'

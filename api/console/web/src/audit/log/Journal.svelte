@@ -1,7 +1,7 @@
 <!-- Writes what the logs of all nodes say of some days, signed for a court. It begins as the search that is on the screen. -->
 <script lang="ts">
   import { api, Input, session, t } from '../../office/kit'
-  import Post from '../../settings/accounts/Post.svelte'
+  import Post from '../../account/accounts/Post.svelte'
   import { findDay, spanDays } from './days'
   import Disclose from './Disclose.svelte'
   import { trail } from './inquiry.svelte'

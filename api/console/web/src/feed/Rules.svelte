@@ -1,9 +1,9 @@
 <!-- The sharing rules that hold for all partners, and those between this country's services. -->
 <script lang="ts">
-  import { readAdministrators } from '../machines/administrators'
+  import { readAdministrators } from '../upkeep/administrators'
   import { Card, colon, join, moment, Reading, Row, t } from '../office/kit'
   import { readOffices } from '../office/services'
-  import OfficeWarnings from '../settings/accounts/OfficeWarnings.svelte'
+  import OfficeWarnings from '../account/accounts/OfficeWarnings.svelte'
   import Caveat from './Caveat.svelte'
   import Grant from './Grant.svelte'
   import { describeRule, nameGroups, type Policy } from './policy'
