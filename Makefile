@@ -207,7 +207,7 @@ demo: build models demo-faces ## a made-up country on this machine, with a tour 
 
 generate: ## code made from api/openapi.yaml, the assembly of the face search, and the index of packages
 	$(GO) generate ./api/... ./index/face/kernel/...
-	$(GO) test . -run TestPackageIndex -write-reference
+	$(GO) test ./internal/repocheck -run TestPackageIndex -write-reference
 
 fmt: ## gofumpt
 	$(GOFUMPT) -w $$(git ls-files '*.go' | grep -v '\.gen\.go$$')

@@ -76,7 +76,7 @@ test-console: test-inputs $(if $(IS_LARGE),$(LAST_RELEASE))
 
 # Reads the results of the stages before it.
 test-invariants:
-	VIGIE_STAGES=$(CURDIR)/var/stages $(GO_TEST) -vet=off -count=1 -run '^TestInvariantsHaveRun$$' .
+	VIGIE_STAGES=$(CURDIR)/var/stages $(GO_TEST) -vet=off -count=1 -run '^TestInvariantsHaveRun$$' ./internal/repocheck
 
 # Below SIZE=large it takes the packages that do nothing but coordinate goroutines, and the tests named TestConcurrent….
 test-race: deps $(CONSOLE) models demo-faces ## the race detector on the main concurrent tests; on many more with SIZE=large
@@ -170,7 +170,7 @@ e2e: SIZE = large
 e2e: build bin/vigie-test test-models demo-faces ## every test that drives the running binary; RUN=PATTERN for some
 	$(E2E) -v -timeout 60m -run '$(RUN)'
 
-# Pins what this commit offers and stores in testdata/releases. Run it on the commit of a release, or give one of RELEASES as RELEASE.
+# Pins what this commit offers and stores in cmd/vigie/e2e/testdata/releases. Run it on the commit of a release, or give one of RELEASES as RELEASE.
 RECORDED = $(if $(RELEASE),var/bench/vigie-$(RELEASE),bin/vigie)
 record-release: PROGRAMS = VIGIE_BINARY=$(CURDIR)/$(RECORDED)
 record-release: $(if $(RELEASE),$(RECORDED),build) models demo-faces

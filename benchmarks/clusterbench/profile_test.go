@@ -22,7 +22,7 @@ const script = `
 	          500200 go.etcd.io/bbolt.(*DB).Update
 
 	          600100 crypto/internal/fips140/aes/gcm.seal
-	          600200 vigie/cluster/seal.(*Key).Seal
+	          600200 vigie/cluster/store/seal.(*Key).Seal
 	          600300 some.thing
 `
 
@@ -35,7 +35,7 @@ func TestProfileIsReadAndClassified(t *testing.T) {
 		{"runtime.mallocgc", "encoding/json.Unmarshal", "vigie/api.(*service).CreateEntry"},
 		{"runtime.scanobject", "runtime.gcBgMarkWorker"},
 		{"[unknown]", "ext4_sync_file", "syscall.Fdatasync", "go.etcd.io/bbolt.(*DB).Update"},
-		{"crypto/internal/fips140/aes/gcm.seal", "vigie/cluster/seal.(*Key).Seal", "some.thing"},
+		{"crypto/internal/fips140/aes/gcm.seal", "vigie/cluster/store/seal.(*Key).Seal", "some.thing"},
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Fatal(diff)

@@ -11,7 +11,7 @@ import (
 
 // Each folder in testdata/releases holds what one release offered and stored. Its files never change.
 // The keys in data.tar.gz belong to a throwaway cluster of specimens and protect nothing.
-const releasesDir = repoRoot + "/testdata/releases"
+const releasesDir = repoRoot + "/cmd/vigie/e2e/testdata/releases"
 
 func forEachRelease(t *testing.T, test func(t *testing.T, dir string)) {
 	dirs, err := filepath.Glob(releasesDir + "/*")

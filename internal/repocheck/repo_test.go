@@ -1,4 +1,4 @@
-package vigie_test
+package repocheck
 
 import (
 	"go/ast"
@@ -23,33 +23,20 @@ import (
 
 const module = "vigie"
 
-// arrows lists, per top-level folder, the top-level folders that it may import.
-var arrows = map[string][]string{
-	"watchlist":  {},
-	"internal":   {"watchlist"},
-	"models":     {"watchlist", "internal"},
-	"index":      {"watchlist", "internal", "models"},
-	"matcher":    {"watchlist", "internal", "models"},
-	"cluster":    {"watchlist", "internal"},
-	"api":        {"watchlist", "internal"},
-	"benchmarks": {"watchlist", "internal", "models", "index", "matcher", "cluster", "api"},
-	"cmd":        {"watchlist", "internal", "models", "index", "matcher", "cluster", "api", "benchmarks"},
+// floors lists the top-level folders from the lowest up. A folder imports only those on lower floors, and its own packages.
+var floors = [][]string{
+	{"internal"}, {"watchlist"}, {"cluster"}, {"index", "models"}, {"matcher"}, {"node"}, {"api"}, {"benchmarks"}, {"cmd"},
 }
 
-// apiArrows lists, per package of api/internal, the others that it may import. No area imports another area.
+// apiArrows lists, per package of api/internal, the others that it may import. No subject imports another subject.
 var apiArrows = map[string][]string{
-	"wire":      {},
-	"edition":   {},
-	"resend":    {},
-	"staff":     {},
-	"admission": {},
-	"request":   {"admission", "wire"},
-	"access":    {"wire", "request"},
-	"offices":   {"wire", "request"},
-	"accounts":  append([]string{"staff"}, apiShared...),
-	"search":    apiShared, "list": append([]string{"edition", "resend"}, apiShared...), "hits": apiShared,
-	"policy": apiShared, "partners": apiShared, "oversight": apiShared, "nodes": apiShared, "preview": apiShared,
-	"cases": apiShared,
+	"wire":    {},
+	"request": {"wire"},
+	"access":  {"wire", "request"},
+	"offices": {"wire", "request"},
+	"preview": apiShared,
+	"account": apiShared, "audit": apiShared, "feed": apiShared, "list": apiShared, "search": apiShared, "stop": apiShared,
+	"upkeep": apiShared,
 }
 
 var apiShared = []string{"wire", "request", "access", "offices"}
@@ -74,12 +61,13 @@ var soleImporters = []struct {
 	{"github.com/hashicorp/raft", []string{"cluster", "benchmarks/bareraft"}, "consensus stays in the cluster; a benchmark holds it against raft alone"},
 	{"github.com/spf13/cobra", []string{"cmd/internal/cli", "cmd/vigie"}, "server code has no command line"},
 	{"vigie/cmd/internal/cli", []string{"cmd/internal/cli", "cmd/vigie"}, "commands call the server, never the other way round"},
-	{"vigie/benchmarks", []string{"benchmarks", "cmd/internal/cli/eval"}, "a node runs no evaluation code"},
+	{"vigie/benchmarks", []string{"benchmarks"}, "benchmarks are not shipped"},
+	{"vigie/matcher/eval", []string{"matcher/eval", "benchmarks", "cmd/internal/cli/eval"}, "a node runs no evaluation code"},
 	{"log", []string{"cluster"}, "logs go through an injected slog.Logger; raft's own logger wants one"},
 	{"math/rand", nil, "math/rand/v2 draws better"},
 	{
 		"math/rand/v2",
-		[]string{"benchmarks", "index/indextest", "cmd/internal/specimen", "matcher/ocr/ocrtest"},
+		[]string{"benchmarks", "matcher/eval", "index/indextest", "cmd/internal/specimen", "matcher/ocr/ocrtest"},
 		"secrets need crypto/rand, and Apply must be deterministic",
 	},
 }
@@ -87,22 +75,21 @@ var soleImporters = []struct {
 // pureImports lists what the pure packages may import besides the standard
 // library and their own module's packages.
 var pureImports = map[string][]string{
-	"watchlist":          {},
-	"watchlist/chip":     {},
-	"watchlist/country":  {"golang.org/x/text/"},
-	"watchlist/docnum":   {},
-	"watchlist/mrz":      {"golang.org/x/text/"},
-	"watchlist/names":    {"golang.org/x/text/", "github.com/mozillazg/go-unidecode"},
-	"watchlist/command":  {"github.com/fxamacker/cbor/"},
-	"watchlist/sharing":  {"github.com/fxamacker/cbor/"},
-	"watchlist/sheet":    {"golang.org/x/text/", "github.com/xuri/excelize/", "github.com/richardlehane/mscfb", "golang.org/x/net/html"},
-	"watchlist/cell":     {"golang.org/x/text/"},
-	"watchlist/foreign":  {},
-	"watchlist/roster":   {},
-	"watchlist/object":   {"github.com/nyaruka/phonenumbers"},
-	"internal/lifecycle": {},
-	"internal/stopview":  {},
-	"cluster/feed":       {"github.com/fxamacker/cbor/", "github.com/klauspost/compress/", "github.com/transparency-dev/merkle/", "golang.org/x/mod/sumdb/note"},
+	"watchlist":                {},
+	"watchlist/country":        {"golang.org/x/text/"},
+	"watchlist/docnum":         {},
+	"watchlist/mrz":            {"golang.org/x/text/"},
+	"watchlist/names":          {"golang.org/x/text/", "github.com/mozillazg/go-unidecode"},
+	"watchlist/command":        {"github.com/fxamacker/cbor/"},
+	"watchlist/sharing":        {"github.com/fxamacker/cbor/"},
+	"watchlist/sheet":          {"golang.org/x/text/", "github.com/xuri/excelize/", "github.com/richardlehane/mscfb", "golang.org/x/net/html"},
+	"watchlist/cell":           {"golang.org/x/text/"},
+	"watchlist/list/foreign":   {},
+	"watchlist/roster":         {},
+	"watchlist/object":         {"github.com/nyaruka/phonenumbers"},
+	"watchlist/stop/lifecycle": {},
+	"watchlist/stop/stopview":  {},
+	"watchlist/feed":           {"github.com/fxamacker/cbor/", "github.com/klauspost/compress/", "github.com/transparency-dev/merkle/", "golang.org/x/mod/sumdb/note"},
 }
 
 var programs = []string{"cmd/vigie", "cmd/internal/cli/testbuild", "cmd/internal/testlog", "benchmarks/cmd"}
@@ -116,7 +103,7 @@ var bannedCalls = []struct {
 	why     string
 }{
 	{
-		[]string{"cluster/feed", "cluster/fsm", "internal/lifecycle", "internal/takenoff", "matcher/score", "watchlist"},
+		[]string{"cluster/fsm", "matcher/score", "watchlist"},
 		nil, "time",
 		[]string{"Now", "Since", "Until"},
 		"the clock would differ between nodes",
@@ -213,7 +200,7 @@ func TestSoleImporters(t *testing.T) {
 					continue
 				}
 				// Tests may take fixtures and result pages from the benchmarks.
-				if s.test && r.imported == "vigie/benchmarks" {
+				if s.test && (r.imported == "vigie/benchmarks" || r.imported == "vigie/matcher/eval") {
 					continue
 				}
 				if (p == r.imported || strings.Contains(r.imported, ".") && strings.HasPrefix(p, r.imported) ||
@@ -229,20 +216,23 @@ func TestSoleImporters(t *testing.T) {
 func checkArrow(t *testing.T, s source, p string) {
 	t.Helper()
 	rest, ours := strings.CutPrefix(p, module+"/")
-	if ours && rest == "cluster" && under(s.dir, "cluster/internal") {
-		t.Errorf("%s imports %s: the parts of a node never see the Node", s.file, p)
-	}
 	if !ours {
 		return
 	}
 	from, _, _ := strings.Cut(s.dir, "/")
 	to, _, _ := strings.Cut(rest, "/")
-	allowed, known := arrows[from]
-	if !known {
-		t.Errorf("%s lies in a folder without arrows", s.file)
-	} else if from != to && !slices.Contains(allowed, to) {
-		t.Errorf("%s imports %s: the arrow %s -> %s is not drawn", s.file, p, from, to)
+	switch floor := findFloor(from); {
+	case floor < 0:
+		t.Errorf("%s lies in a folder without a floor", s.file)
+	case from != to && findFloor(to) >= floor:
+		t.Errorf("%s imports %s, which lies on no lower floor", s.file, p)
+	case rest == from && s.dir != from && (from == "cluster" || from == "node") && !under(s.dir, "cluster/clustertest"):
+		t.Errorf("%s imports %s: the parts of a node never see the Node", s.file, p)
 	}
+}
+
+func findFloor(folder string) int {
+	return slices.IndexFunc(floors, func(floor []string) bool { return slices.Contains(floor, folder) })
 }
 
 func checkAPIArrow(t *testing.T, s source, p string) {
@@ -393,7 +383,7 @@ func TestSizes(t *testing.T) {
 	}
 }
 
-// TestMainAndNodeStaySmall: new code belongs in a package of cmd/internal or of cluster/internal.
+// TestMainAndNodeStaySmall: new code belongs in a package of its subject.
 func TestMainAndNodeStaySmall(t *testing.T) {
 	_, all := sources(t)
 	mainLines, clusterFiles := 0, 0
@@ -412,9 +402,9 @@ func TestMainAndNodeStaySmall(t *testing.T) {
 	if clusterFiles > 36 {
 		t.Errorf("the root of cluster has %d files outside tests, 36 are allowed", clusterFiles)
 	}
-	methods := countMethods(all, func(s source) bool { return s.dir == "cluster" })["cluster.Node"]
-	if methods == 0 || methods > 160 {
-		t.Errorf("cluster.Node has %d methods, those in tests included; 1 to 160 are allowed", methods)
+	methods := countMethods(all, func(s source) bool { return s.dir == "cluster" && !s.test })["cluster.Node"]
+	if methods == 0 || methods > 90 {
+		t.Errorf("cluster.Node has %d methods; 1 to 90 are allowed", methods)
 	}
 }
 

@@ -1,4 +1,4 @@
-package vigie_test
+package repocheck
 
 import (
 	"flag"
@@ -13,7 +13,7 @@ import (
 
 var writeReference = flag.Bool("write-reference", false, "write docs/reference/packages.md anew")
 
-const writeIndexCommand = "go test . -run TestPackageIndex -write-reference"
+const writeIndexCommand = "go test ./internal/repocheck -run TestPackageIndex -write-reference"
 
 // TestPackageIndexIsCurrent: the index has a row for every package, with the first sentence of its doc.go.
 func TestPackageIndexIsCurrent(t *testing.T) {

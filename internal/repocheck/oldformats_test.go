@@ -1,4 +1,4 @@
-package vigie_test
+package repocheck
 
 import (
 	"os"
