@@ -6,20 +6,20 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/internal/backend"
+	"vigie/node/search"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
 
 // fixedCounts is an AlertCounter with one census.
 type fixedCounts struct {
-	census         backend.AlertCensus
+	census         search.AlertCensus
 	unchangedSince int64
 }
 
-func (f *fixedCounts) Latest() backend.AlertCensus { return f.census }
+func (f *fixedCounts) Latest() search.AlertCensus { return f.census }
 
-func (f *fixedCounts) Count(_ context.Context, unchangedSince int64) (backend.AlertCensus, error) {
+func (f *fixedCounts) Count(_ context.Context, unchangedSince int64) (search.AlertCensus, error) {
 	f.unchangedSince = unchangedSince
 	return f.census, nil
 }
@@ -45,7 +45,7 @@ func TestAlertCountsFollowTheReadersRights(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	centif, customs := watchlist.Origin{Country: testOwner, Authority: "CENTIF"}, watchlist.Origin{Country: testOwner, Authority: "Douanes"}
-	counts := &fixedCounts{census: backend.AlertCensus{At: testNow.UnixMilli(), Groups: map[backend.AlertGroup]backend.AlertTally{
+	counts := &fixedCounts{census: search.AlertCensus{At: testNow.UnixMilli(), Groups: map[search.AlertGroup]search.AlertTally{
 		{Owner: centif}:                           {Always: 10, Never: 2, Displaced: 2, LastChange: 30},
 		{Owner: customs, Unchanged: true}:         {AfterQuestion: 3, WithDocument: 1, Displaced: 1, LastChange: 20},
 		{Owner: customs, Public: true}:            {Always: 7, LastChange: 40},

@@ -10,8 +10,9 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/api/internal/search"
-	"vigie/internal/backend"
+	apisearch "vigie/api/internal/search"
+	"vigie/node"
+	"vigie/node/search"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -37,25 +38,25 @@ func (f calibFake) inForce(model, otherwise string) (string, []watchlist.Calibra
 	return otherwise, nil
 }
 
-func (f calibFake) report(version string) backend.CalibrationReport {
+func (f calibFake) report(version string) search.CalibrationReport {
 	model := testModel
 	if strings.HasPrefix(version, "v2-") {
 		model = twoModel
 	}
-	return backend.CalibrationReport{
+	return search.CalibrationReport{
 		Version: version, Model: model,
 		Point: watchlist.OperatingPoint{TargetFPIR: 0.01, GallerySize: 7, FMR: 0.001, Threshold: 0.4, Calibration: version, Cohort: "two groups"},
-		Groups: []backend.CalibrationGroup{
+		Groups: []search.CalibrationGroup{
 			{Name: "west_african", Weight: 0.5, Persons: 800, Photos: 900, MatedPairs: 200, ImpostorPairs: 300_000},
 		},
-		Folds: []backend.CalibrationFold{{Fold: "A", Group: "west_african", Persons: 400, FNMR1e3: 0.07}},
+		Folds: []search.CalibrationFold{{Fold: "A", Group: "west_african", Persons: 400, FNMR1e3: 0.07}},
 	}
 }
 
-func (f calibFake) Status() backend.CalibrationStatus {
-	status := func(model, otherwise string) backend.CalibrationStatus {
+func (f calibFake) Status() search.CalibrationStatus {
+	status := func(model, otherwise string) search.CalibrationStatus {
 		v, line := f.inForce(model, otherwise)
-		return backend.CalibrationStatus{InForce: v, Used: v, Shipped: otherwise, State: "current", Templates: 9, Report: f.report(v), History: line}
+		return search.CalibrationStatus{InForce: v, Used: v, Shipped: otherwise, State: "current", Templates: 9, Report: f.report(v), History: line}
 	}
 	st := status(testModel, shippedFile)
 	f.w.mu.Lock()
@@ -69,14 +70,14 @@ func (f calibFake) Status() backend.CalibrationStatus {
 	return st
 }
 
-func (f calibFake) Inspect(file []byte) (backend.CalibrationReport, error) {
+func (f calibFake) Inspect(file []byte) (search.CalibrationReport, error) {
 	if !bytes.HasPrefix(file, []byte("v")) {
-		return backend.CalibrationReport{}, watchlist.ValidationError{{Pointer: "/file", Code: "format", Detail: "no calibration"}}
+		return search.CalibrationReport{}, watchlist.ValidationError{{Pointer: "/file", Code: "format", Detail: "no calibration"}}
 	}
 	return f.report(string(file)), nil
 }
 
-func (f calibFake) Shipped() ([]byte, backend.CalibrationReport) {
+func (f calibFake) Shipped() ([]byte, search.CalibrationReport) {
 	return []byte(shippedFile), f.report(shippedFile)
 }
 
@@ -153,7 +154,7 @@ func TestAdoptCalibration(t *testing.T) {
 		"no reason":      {map[string]any{"file": "djM=", "previous": "v2"}, 400, "invalid_request", "reason"},
 		"no previous":    {map[string]any{"file": "djM=", "reason": why}, 400, "invalid_request", "previous"},
 		"too large a file": {
-			adoptBody("v"+strings.Repeat("x", search.MaxCalibrationFile), "v2", why, false), 422, "invalid", `"too_large"`,
+			adoptBody("v"+strings.Repeat("x", apisearch.MaxCalibrationFile), "v2", why, false), 422, "invalid", `"too_large"`,
 		},
 	} {
 		code, _, text := adopt("", c.body)
@@ -210,7 +211,7 @@ func TestGetCalibration(t *testing.T) {
 		t.Errorf("without a decision: %+v", c)
 	}
 	r.w.decisions = []watchlist.CalibrationDecision{{Number: 1, Version: "v1", Shipped: true, Reason: "x"}, {Number: 2, Version: "v2", Previous: "v1", Reason: why}}
-	r.w.others = []backend.MemberStatus{{Member: watchlist.Member{ID: "b", Name: "b"}, Calibration: "v1"}, {Member: watchlist.Member{ID: "c", Name: "c"}, Calibration: "v2"}}
+	r.w.others = []node.MemberStatus{{Member: watchlist.Member{ID: "b", Name: "b"}, Calibration: "v1"}, {Member: watchlist.Member{ID: "c", Name: "c"}, Calibration: "v2"}}
 	c := get()
 	if !c.Recorded || c.Version != "v2" || len(c.History) != 2 || c.History[0].Number != 2 || c.History[1].Shipped != true {
 		t.Errorf("with decisions: %+v", c)
@@ -268,7 +269,7 @@ func TestAdoptForTwoEncoders(t *testing.T) {
 	if rec := r.do(ask{method: "GET", path: "/v1/calibration", role: admin}); strings.Contains(rec.Body.String(), `"second"`) {
 		t.Errorf("a node without a second encoder: %s", rec.Body)
 	}
-	r.w.second = &backend.SecondEncoder{Recipe: "second/1"}
+	r.w.second = &node.SecondEncoder{Recipe: "second/1"}
 	adopt := func(file, previous string) (int, string) {
 		rec := r.do(ask{method: "PUT", path: "/v1/calibration", role: admin, body: adoptBody(file, previous, why, false)})
 		return rec.Code, rec.Body.String()

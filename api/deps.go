@@ -5,9 +5,10 @@ import (
 	"fmt"
 	"reflect"
 
+	"vigie/api/internal/backend"
 	"vigie/cluster/registry"
-	"vigie/internal/backend"
 	"vigie/node/account/auth"
+	"vigie/node/audit"
 )
 
 // Deps is what the API needs of the rest of the node. Each part is required, and must be safe for concurrent use.
@@ -27,7 +28,7 @@ type Deps struct {
 	Blobs        backend.Blobs
 	Provisional  backend.Provisional
 	Eraser       backend.Eraser
-	Auditor      backend.Auditor
+	Auditor      audit.Appender
 	AuditReader  backend.AuditReader
 	FormerLogs   backend.FormerLogLister
 	Consistency  backend.Consistency

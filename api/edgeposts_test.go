@@ -7,14 +7,14 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/internal/backend"
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
-func (f *partnersFake) EdgePosts() ([]backend.EdgePostStatus, error) {
+func (f *partnersFake) EdgePosts() ([]region.EdgePostStatus, error) {
 	at := testNow.UnixMilli()
-	return []backend.EdgePostStatus{
+	return []region.EdgePostStatus{
 		{EdgePost: watchlist.EdgePost{Name: "kidira", SPKI: "plantedsecret", Recipient: []byte("plantedsecret"), AddedBy: "u1", AddedAt: at, EndsAt: at, JoinedAt: at}, Records: 3, Size: 5, Verified: 4, Asked: testNow},
 		{EdgePost: watchlist.EdgePost{Name: "podor", AddedBy: "u1", AddedAt: at, EndsAt: at}},
 		{EdgePost: watchlist.EdgePost{Name: "rosso", AddedBy: "u1", AddedAt: at, EndsAt: at, JoinedAt: at, RemovedAt: at}},

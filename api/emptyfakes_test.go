@@ -7,9 +7,12 @@ import (
 	"iter"
 	"slices"
 
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/cluster/registry"
-	"vigie/internal/backend"
+	"vigie/node/feed/region"
+	"vigie/node/stop/dossier"
+	"vigie/node/upkeep"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
 	"vigie/watchlist/stop/lifecycle"
@@ -70,7 +73,7 @@ func (nothing) ClearingReports() iter.Seq2[watchlist.HitReport, error]      { re
 func (nothing) NewestClearances() iter.Seq2[watchlist.Clearance, error]     { return listNothing }
 func (nothing) ListLosses() []watchlist.Loss                                { return nil }
 func (nothing) IsRemoved() bool                                             { return false }
-func (nothing) MakePage(context.Context, backend.Handover) ([]byte, error) {
+func (nothing) MakePage(context.Context, dossier.HandoverRequest) ([]byte, error) {
 	return nil, errors.ErrUnsupported
 }
 
@@ -82,15 +85,15 @@ func (nothing) Compare(*watchlist.Traveller, *watchlist.Entry) []watchlist.Field
 
 // Partners and edge posts.
 
-func (nothing) PartnerDecisions() ([]watchlist.PartnerDecision, error)      { return nil, nil }
-func (nothing) PartnerStates() ([]watchlist.PartnerState, error)            { return nil, nil }
-func (nothing) UnsentReports() ([]watchlist.UnsentReport, error)            { return nil, nil }
-func (nothing) PostTerms() (watchlist.PostTerms, error)                     { return watchlist.PostTerms{}, nil }
-func (nothing) ReplaceKeys(context.Context, string) (uint64, error)         { return 0, nil }
-func (nothing) Unsettled() ([]backend.UnsettledRecipient, error)            { return nil, nil }
-func (nothing) ListPostAddresses() ([]string, error)                        { return nil, nil }
-func (nothing) ListHolding(string) ([]backend.PostHolder, error)            { return nil, nil }
-func (nothing) ListLackingPartners(string) ([]backend.PartnerToCall, error) { return nil, nil }
+func (nothing) PartnerDecisions() ([]watchlist.PartnerDecision, error)     { return nil, nil }
+func (nothing) PartnerStates() ([]watchlist.PartnerState, error)           { return nil, nil }
+func (nothing) UnsentReports() ([]watchlist.UnsentReport, error)           { return nil, nil }
+func (nothing) PostTerms() (watchlist.PostTerms, error)                    { return watchlist.PostTerms{}, nil }
+func (nothing) ReplaceKeys(context.Context, string) (uint64, error)        { return 0, nil }
+func (nothing) Unsettled() ([]region.UnsettledRecipient, error)            { return nil, nil }
+func (nothing) ListPostAddresses() ([]string, error)                       { return nil, nil }
+func (nothing) ListHolding(string) ([]region.PostHolder, error)            { return nil, nil }
+func (nothing) ListLackingPartners(string) ([]region.PartnerToCall, error) { return nil, nil }
 
 func (nothing) PendingCopies(watchlist.Country, int) ([]watchlist.ScreenedCopy, error) {
 	return nil, nil
@@ -100,7 +103,7 @@ func (nothing) SentCopy(watchlist.EntryID) (watchlist.ScreenedCopy, error) {
 	return watchlist.ScreenedCopy{}, watchlist.ErrNotFound
 }
 
-func (nothing) Obstacles(context.Context, backend.PartnerStatus, watchlist.PartnerList) ([]backend.PartnerObstacle, error) {
+func (nothing) Obstacles(context.Context, region.PartnerStatus, watchlist.PartnerList) ([]region.PartnerObstacle, error) {
 	return nil, nil
 }
 
@@ -110,7 +113,7 @@ func (nothing) DescribeMissingAddress() watchlist.Advice                      { 
 func (nothing) DescribeCertificateProblem() string                            { return "" }
 func (nothing) ConfirmDate(watchlist.PartialDate) error                       { return nil }
 func (nothing) CountEnding(watchlist.ClockDoubt) (int, error)                 { return 0, nil }
-func (nothing) ListExpiries() []backend.Expiry                                { return nil }
+func (nothing) ListExpiries() []upkeep.Expiry                                 { return nil }
 func (nothing) ListThefts() ([]watchlist.Case, error)                         { return nil, nil }
 func (nothing) ListTasks(*watchlist.Case) ([]watchlist.Task, error)           { return nil, nil }
 func (nothing) FindStolenSender(*watchlist.Adjudication) string               { return "" }
@@ -118,7 +121,7 @@ func (nothing) IsExpelled() bool                                              { 
 func (nothing) ListNodePosts() ([]string, error)                              { return nil, nil }
 func (nothing) ListChanges(*watchlist.Case) ([]watchlist.RecordChange, error) { return nil, nil }
 func (nothing) FormerLogs() ([]backend.FormerLog, error)                      { return nil, nil }
-func (nothing) ReadGaps([]byte) ([]backend.TrailGap, error)                   { return nil, nil }
+func (nothing) ReadGaps([]byte) ([]dossier.TrailGap, error)                   { return nil, nil }
 func (nothing) IsShutOut(string) bool                                         { return false }
 
 func (nothing) ListTwoFactorRoles() (ofMembers, ofHome []watchlist.Role, err error) {
@@ -149,9 +152,9 @@ func (u notesFake) ReportsOn(entry watchlist.EntryID) iter.Seq2[watchlist.HitRep
 	}
 }
 
-func (nothing) RestoredAt() (int64, error)                     { return 0, nil }
-func (nothing) ListRecoveryTasks() ([]watchlist.Task, error)   { return nil, nil }
-func (nothing) ListDifferences() ([]backend.Difference, error) { return nil, nil }
+func (nothing) RestoredAt() (int64, error)                    { return 0, nil }
+func (nothing) ListRecoveryTasks() ([]watchlist.Task, error)  { return nil, nil }
+func (nothing) ListDifferences() ([]upkeep.Difference, error) { return nil, nil }
 
 func (nothing) AdviseOnRestore(watchlist.EntryID) (watchlist.Advice, error) {
 	return watchlist.Advice{}, nil
@@ -159,16 +162,12 @@ func (nothing) AdviseOnRestore(watchlist.EntryID) (watchlist.Advice, error) {
 
 func (nothing) NameActor(string) string { return "" }
 
-func (nothing) WritePrivacyReport(backend.Report) ([]byte, error) { return nil, errors.ErrUnsupported }
-
-func (nothing) WritePublicReport(backend.Report) ([]byte, error) { return nil, errors.ErrUnsupported }
-
-func (nothing) CheckFile(context.Context, []byte) (backend.FileCheck, error) {
-	return backend.FileCheck{}, errors.ErrUnsupported
+func (nothing) CheckFile(context.Context, []byte) (dossier.FileCheck, error) {
+	return dossier.FileCheck{}, errors.ErrUnsupported
 }
 
-func (nothing) ReadTrail(context.Context, backend.JournalDisclosure) (backend.Trail, error) {
-	return backend.Trail{}, errors.ErrUnsupported
+func (nothing) ReadTrail(context.Context, dossier.JournalDisclosure) (dossier.TrailPage, error) {
+	return dossier.TrailPage{}, errors.ErrUnsupported
 }
 
 // replicatedRecords stands in for Deps.Local: a node that is no edge post, and knows the records only as the cluster has them.

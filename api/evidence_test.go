@@ -5,36 +5,32 @@ import (
 	"testing"
 	"time"
 
-	"vigie/internal/backend"
+	"vigie/node/stop/dossier"
 	"vigie/watchlist"
 )
 
 type evidenceFake struct {
 	nothing
-	asked    []backend.Disclosure
-	journals []backend.JournalDisclosure
+	asked    []dossier.Disclosure
+	journals []dossier.JournalDisclosure
 }
 
-func (f *evidenceFake) Journal(_ context.Context, d backend.JournalDisclosure) ([]byte, error) {
+func (f *evidenceFake) Journal(_ context.Context, d dossier.JournalDisclosure) ([]byte, error) {
 	f.journals = append(f.journals, d)
 	return []byte("journal"), nil
 }
 
-func (f *evidenceFake) ReadTrail(context.Context, backend.JournalDisclosure) (backend.Trail, error) {
-	return backend.Trail{}, nil
+func (f *evidenceFake) ReadTrail(context.Context, dossier.JournalDisclosure) (dossier.TrailPage, error) {
+	return dossier.TrailPage{}, nil
 }
 
 func (f *evidenceFake) NameActor(string) string { return "" }
 
-func (f *evidenceFake) WritePrivacyReport(backend.Report) ([]byte, error) { return []byte("page"), nil }
-
-func (f *evidenceFake) WritePublicReport(backend.Report) ([]byte, error) { return []byte("page"), nil }
-
-func (f *evidenceFake) CheckFile(context.Context, []byte) (backend.FileCheck, error) {
-	return backend.FileCheck{Result: "other_kind"}, nil
+func (f *evidenceFake) CheckFile(context.Context, []byte) (dossier.FileCheck, error) {
+	return dossier.FileCheck{Result: "other_kind"}, nil
 }
 
-func (f *evidenceFake) Dossier(_ context.Context, d backend.Disclosure) ([]byte, error) {
+func (f *evidenceFake) Dossier(_ context.Context, d dossier.Disclosure) ([]byte, error) {
 	f.asked = append(f.asked, d)
 	return []byte("archive"), nil
 }

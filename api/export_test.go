@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/internal/backend"
+	"vigie/api/internal/backend"
 	"vigie/watchlist"
 )
 

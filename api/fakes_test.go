@@ -11,7 +11,9 @@ import (
 	"sync"
 	"time"
 
-	"vigie/internal/backend"
+	"vigie/api/internal/backend"
+	"vigie/node"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -27,7 +29,7 @@ type world struct {
 	nothing
 	stored storedFake
 
-	settings    backend.Settings
+	settings    node.Settings
 	apart       []int // the faces that Apart lists
 	mu          sync.Mutex
 	index       uint64
@@ -77,8 +79,8 @@ type world struct {
 	decisions  []watchlist.CalibrationDecision
 	rules      rulesFake
 	putErr     error // of the blob store
-	others     []backend.MemberStatus
-	second     *backend.SecondEncoder
+	others     []node.MemberStatus
+	second     *node.SecondEncoder
 	moved      int
 	textErr    error
 	textBehind bool
@@ -91,7 +93,7 @@ type idemRecord struct {
 
 func newWorld() *world {
 	return &world{
-		others: []backend.MemberStatus{{Member: watchlist.Member{ID: "b", Name: "b", Role: watchlist.NodeVoter}}},
+		others: []node.MemberStatus{{Member: watchlist.Member{ID: "b", Name: "b", Role: watchlist.NodeVoter}}},
 		index:  10, now: testNow.UnixMilli(),
 		entries: map[watchlist.EntryID]*watchlist.Entry{}, users: map[watchlist.UserID]watchlist.User{},
 		sessions: map[string]watchlist.Session{}, keys: map[watchlist.KeyID]watchlist.APIKey{},
@@ -507,13 +509,13 @@ func (w *world) Count() uint64 {
 	return uint64(len(w.events))
 }
 
-func (w *world) Verify() (backend.AuditProof, error) {
+func (w *world) Verify() (evidence.LogProof, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.auditDamage != "" {
-		return backend.AuditProof{Events: 1, Damage: w.auditDamage}, nil
+		return evidence.LogProof{Events: 1, Damage: w.auditDamage}, nil
 	}
-	return backend.AuditProof{Events: uint64(len(w.events)), LastTime: w.now, Head: "ab", Remembered: 1}, nil
+	return evidence.LogProof{Events: uint64(len(w.events)), LastTime: w.now, Head: "ab", Remembered: 1}, nil
 }
 
 func (w *world) WaitIndex(ctx context.Context, index uint64) error {
@@ -538,18 +540,18 @@ func (w *world) Stamp() watchlist.ListStamp {
 	}
 }
 
-func (w *world) Status() backend.ClusterStatus {
+func (w *world) Status() node.Status {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	n := watchlist.Member{ID: "7f0c1d52-0b7c-4b1e-9a55-0d5a3a1b2c3d", Name: "dakar-1", Role: watchlist.NodeVoter, ClusterAddr: "127.0.0.1:1", APIAddr: "127.0.0.1:2"}
-	return backend.ClusterStatus{
+	return node.Status{
 		Node: n, State: "leader", Leader: n.ID, Term: 1, Committed: w.index, Applied: w.index, Version: "test", Clock: "it is 3h0m0s off",
-		Members: append([]backend.MemberStatus{{Member: n, Known: true, Reachable: true}}, w.others...), Second: w.second,
-		Gallery: backend.GalleryStatus{
+		Members: append([]node.MemberStatus{{Member: n, Known: true, Reachable: true}}, w.others...), Second: w.second,
+		Gallery: node.GalleryStatus{
 			Kernel: "portable", Model: testModel, Templates: 50, Rows: 52, Skipped: 1, Segments: 2, HotBytes: 3400, Oldest: 3, Applied: w.index,
-			Files: &backend.GalleryFiles{Index: 9, Saves: 2, Failures: 1, Bytes: 4096},
+			Files: &node.GalleryFiles{Index: 9, Saves: 2, Failures: 1, Bytes: 4096},
 		},
-		Text: backend.TextStatus{Ready: true, Entries: 5, Applied: w.index, Done: 4, Total: 4}, Settings: w.settings,
+		Text: node.TextStatus{Ready: true, Entries: 5, Applied: w.index, Done: 4, Total: 4}, Settings: w.settings,
 	}
 }
 

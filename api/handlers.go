@@ -4,6 +4,7 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/account"
 	"vigie/api/internal/audit"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/feed"
 	"vigie/api/internal/list"
 	"vigie/api/internal/offices"
@@ -12,7 +13,6 @@ import (
 	"vigie/api/internal/search"
 	"vigie/api/internal/stop"
 	"vigie/api/internal/upkeep"
-	"vigie/internal/backend"
 	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
@@ -173,7 +173,7 @@ func (h *handlers) connectImports(d *Deps, filter *access.Filter) {
 func (h *handlers) connectSummaries(d *Deps, filter *access.Filter) {
 	h.Editor.AddRemains = h.partnersHandler.AddRemains
 	h.Inventory = &audit.Inventory{Access: filter, Accounts: d.AccountList, Partners: h.partnersHandler}
-	h.Reporter = &audit.Reporter{Operations: h, Writer: d.Evidence}
+	h.Reporter = &audit.Reporter{Operations: h, Now: filter.Now}
 	h.Estimator = &preview.Estimator{
 		Env: filter.Env, Operations: h, Drafter: d.Drafter, FindStops: h.ListAffectedStops, Drafts: make(chan struct{}, preview.MaxDrafts),
 		Sources: preview.Sources{Access: filter, Reports: d.Reports, Forecasts: d.Forecasts, Losses: d.Losses},

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/internal/backend"
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -16,7 +16,7 @@ func TestEntryHolders(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	e, erased := keptEntry(r.w, "b", watchlist.ActionArrest), watchlist.EntryID("SEN-0192f0c1-3333-7abc-8def-0123456789ac")
-	r.w.partners.holders = map[watchlist.EntryID][]backend.EntryHolder{
+	r.w.partners.holders = map[watchlist.EntryID][]region.EntryHolder{
 		e.ID:   {{Partner: "GMB", Revision: 2, ToldAt: 1, Confirmed: true}, {Partner: "MLI", Revision: 3, ToldAt: 2}},
 		erased: {{Partner: "GMB", Revision: 4, Gone: true, ToldAt: 3, Confirmed: true, SignedAt: 4}, {Partner: "MLI", Revision: 4, Gone: true, ToldAt: 3}},
 	}

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
-	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

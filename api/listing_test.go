@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/internal/backend"
+	"vigie/api/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/list/entryrow"
 	"vigie/watchlist/sharing"

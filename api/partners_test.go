@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/internal/backend"
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -24,35 +24,35 @@ type partnersFake struct {
 	export error
 	// write replaces the export's content, if set.
 	write func(io.Writer) error
-	told  []backend.PartnerDisclosure
-	heard []backend.DisclosedPart
+	told  []region.PartnerDisclosure
+	heard []region.DisclosedPart
 	// holders are by entry.
-	holders map[watchlist.EntryID][]backend.EntryHolder
+	holders map[watchlist.EntryID][]region.EntryHolder
 }
 
-func (f *partnersFake) Country() (backend.CountryStatus, error) {
-	return backend.CountryStatus{
+func (f *partnersFake) Country() (region.CountryStatus, error) {
+	return region.CountryStatus{
 		Country: "SEN", SetUp: true, Certified: true, Request: "request", Card: "card", Fingerprint: "ABCD",
 		Border: watchlist.Border{Name: "DPAF", Threshold: 1, Epoch: 1, Serial: 2, Signers: []watchlist.FeedSigner{{Verifier: "public", Secret: "plantedsecret"}}, TLSKey: []byte("plantedsecret")},
 	}, nil
 }
 
-func (f *partnersFake) Partners() ([]backend.PartnerStatus, error) {
-	return []backend.PartnerStatus{{Partner: watchlist.Partner{Card: watchlist.PartnerCard{Country: "MLI", Name: "Police"}}, Fingerprint: "EFGH", Sending: &backend.PartnerSending{Feed: "f", Size: 9, Verified: 7, Asked: testNow}}}, nil
+func (f *partnersFake) Partners() ([]region.PartnerStatus, error) {
+	return []region.PartnerStatus{{Partner: watchlist.Partner{Card: watchlist.PartnerCard{Country: "MLI", Name: "Police"}}, Fingerprint: "EFGH", Sending: &region.PartnerSending{Feed: "f", Size: 9, Verified: 7, Asked: testNow}}}, nil
 }
 
 func (f *partnersFake) Between() *sharing.Policy { return f.policy.Between() }
 
-func (f *partnersFake) Sharing(version uint64) (backend.SharingDecision, error) {
+func (f *partnersFake) Sharing(version uint64) (region.SharingDecision, error) {
 	if version > f.policy.Version {
-		return backend.SharingDecision{}, watchlist.ErrNotFound
+		return region.SharingDecision{}, watchlist.ErrNotFound
 	}
-	return backend.SharingDecision{Policy: f.policy, By: "awa", At: testNow.UnixMilli()}, nil
+	return region.SharingDecision{Policy: f.policy, By: "awa", At: testNow.UnixMilli()}, nil
 }
 
-func (f *partnersFake) Survey() ([]backend.EdgePostStatus, error) { return f.EdgePosts() }
+func (f *partnersFake) Survey() ([]region.EdgePostStatus, error) { return f.EdgePosts() }
 
-func (f *partnersFake) ListLacking(string) ([]backend.EdgePostStatus, error) { return nil, nil }
+func (f *partnersFake) ListLacking(string) ([]region.EdgePostStatus, error) { return nil, nil }
 
 func (f *partnersFake) WriteFile(
 	_ context.Context, _ watchlist.Country, _ watchlist.CourierOrder, _ func(watchlist.CourierContents), w io.Writer,
@@ -93,13 +93,13 @@ func (f *partnersFake) Copy(e *watchlist.Entry, g sharing.Groups) (*watchlist.En
 	return c, nil
 }
 
-func (f *partnersFake) Returned(after string, limit int) ([]backend.ReturnedRecord, string, error) {
+func (f *partnersFake) Returned(after string, limit int) ([]region.ReturnedRecord, string, error) {
 	if after != "" {
-		return []backend.ReturnedRecord{
+		return []region.ReturnedRecord{
 			{ID: "SEN-2", Report: true, Groups: sharing.Core | sharing.Documents, From: []string{"MLI"}},
 		}, "", nil
 	}
-	return []backend.ReturnedRecord{{ID: "SEN-1", Revision: 3, Groups: sharing.All &^ sharing.Case, LostPhotos: 2, From: []string{"MLI"}}}, "SEN-1", nil
+	return []region.ReturnedRecord{{ID: "SEN-1", Revision: 3, Groups: sharing.All &^ sharing.Case, LostPhotos: 2, From: []string{"MLI"}}}, "SEN-1", nil
 }
 
 // TestReturned: groups that did not come back are named, page after page.
@@ -230,13 +230,13 @@ func lastSharing(t *testing.T, r *rig) sharing.Policy {
 	return put.Policy
 }
 
-func (f *partnersFake) Disclosures() ([]backend.PartnerDisclosure, error) { return f.told, nil }
+func (f *partnersFake) Disclosures() ([]region.PartnerDisclosure, error) { return f.told, nil }
 
-func (f *partnersFake) Holders(e watchlist.EntryID) ([]backend.EntryHolder, error) {
+func (f *partnersFake) Holders(e watchlist.EntryID) ([]region.EntryHolder, error) {
 	return f.holders[e], nil
 }
 
-func (f *partnersFake) Disclosed(watchlist.EntryID) ([]backend.DisclosedPart, error) {
+func (f *partnersFake) Disclosed(watchlist.EntryID) ([]region.DisclosedPart, error) {
 	return f.heard, nil
 }
 
@@ -256,7 +256,7 @@ func TestDisclosures(t *testing.T) {
 	if e := r.lastEvent(); e.Kind != watchlist.AuditExport || e.Recipient != "MLI" || e.Reason != "confirmed at Kidira" || e.Changes[0] != "disclose=photo+case" || string(e.Entries[0]) != id {
 		t.Errorf("event %+v", e)
 	}
-	r.w.partners.told = []backend.PartnerDisclosure{{To: "GMB"}, {To: "MLI", Entry: watchlist.EntryID(id), Groups: sharing.Case, Reason: "hit", By: "awa", At: 1}}
+	r.w.partners.told = []region.PartnerDisclosure{{To: "GMB"}, {To: "MLI", Entry: watchlist.EntryID(id), Groups: sharing.Case, Reason: "hit", By: "awa", At: 1}}
 	if l := decode[client.PartnerDisclosureList](t, r.want(200, ask{path: "/v1/partners/MLI/disclosures", role: admin})); len(l.Items) != 1 || l.Items[0].Groups[0] != "case" {
 		t.Errorf("%+v", l)
 	}
@@ -264,7 +264,7 @@ func TestDisclosures(t *testing.T) {
 	e := r.w.entries[watchlist.EntryID(id)]
 	r.w.blobs["ab"] = []byte("jpeg")
 	const face = "0192f0c1-4444-7abc-8def-0123456789ab"
-	r.w.partners.heard = []backend.DisclosedPart{
+	r.w.partners.heard = []region.DisclosedPart{
 		{Group: sharing.Photo, At: 2, Entry: &watchlist.Entry{ID: e.ID, Revision: 1, Faces: []watchlist.Face{{ID: face, Photo: "ab"}}}},
 		{Group: sharing.Case, At: 2, Entry: &watchlist.Entry{ID: e.ID, Revision: 1, Facts: "seen before"}},
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/api/client"
-	"vigie/internal/backend"
+	"vigie/node"
 	"vigie/watchlist"
 )
 
@@ -32,9 +32,9 @@ func TestSecondEncoderInAnswers(t *testing.T) {
 		encoder := ""
 		if second != nil {
 			encoder = "two"
-			r.w.second = &backend.SecondEncoder{
+			r.w.second = &node.SecondEncoder{
 				Recipe: "two/1", Model: "one+two/1", Licence: "none stated", Use: "evaluation", Calibration: "v2", Cohort: "d",
-				Gallery: backend.GalleryStatus{Model: "one+two/1", Templates: 4},
+				Gallery: node.GalleryStatus{Model: "one+two/1", Templates: 4},
 			}
 		}
 		r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {

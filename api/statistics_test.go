@@ -8,19 +8,19 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/audit"
-	"vigie/internal/backend"
 	"vigie/node/account/auth"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 )
 
 // countedFake is what the nodes have counted.
 type countedFake struct {
-	nodes   []backend.CountedNode
+	nodes   []evidence.Counted
 	tallies []watchlist.Tally
-	recent  []backend.NodeActivity
+	recent  []evidence.NodeActivity
 }
 
-func (f *countedFake) Searches(context.Context) ([]watchlist.Tally, []backend.CountedNode, error) {
+func (f *countedFake) Searches(context.Context) ([]watchlist.Tally, []evidence.Counted, error) {
 	return f.tallies, f.nodes, nil
 }
 
@@ -30,7 +30,7 @@ func TestL29StatisticsNameNobody(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	r.w.counted = countedFake{
-		nodes: []backend.CountedNode{{ID: "a", Complete: true}, {ID: "b", Until: testNow.UnixMilli()}, {ID: "SEN/post/x", Post: "kidira"}},
+		nodes: []evidence.Counted{{Node: "a", Now: true}, {Node: "b", Until: testNow.UnixMilli()}, {Node: "SEN/post/x", Post: "kidira"}},
 		tallies: []watchlist.Tally{
 			{Month: "2026-10", Post: "Rosso", Searches: 1203, Leads: 12, NotSamePerson: 9},
 			{Month: "2026-11", Post: "Rosso", Searches: 40, Leads: 2, Confirmed: 1},

@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/internal/backend"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 )
 
-func (f *countedFake) CountActivity(context.Context, int64) ([]backend.NodeActivity, error) {
+func (f *countedFake) CountActivity(context.Context, int64) ([]evidence.NodeActivity, error) {
 	return f.recent, nil
 }
 
@@ -66,8 +66,8 @@ func TestTodayGivesNoZeroForWhatIsMissing(t *testing.T) {
 		"log_incomplete": `{"hits":0,"referrals":0,"searches":7}`,
 		"unreachable":    `{"searches":7}`,
 	} {
-		r.w.counted.recent = []backend.NodeActivity{
-			{Node: "a", Hours: []backend.HourCount{{Hour: testNow.UnixMilli(), Post: "Diama", Searches: 7}}}, {Node: "b", Missing: reason},
+		r.w.counted.recent = []evidence.NodeActivity{
+			{Node: "a", Hours: []evidence.HourCount{{Hour: testNow.UnixMilli(), Post: "Diama", Searches: 7}}}, {Node: "b", Missing: reason},
 		}
 		day, post := r.readToday(t, "Diama")
 		checkActivity(t, post.Hours[23], want)

@@ -27,9 +27,10 @@ import (
 )
 
 // TestMain lets net/http finish its bounded half-second wait before it closes a
-// refused connection; everything else that is left counts as a leak.
+// refused connection, and leaves alone what libraries start when they are loaded.
+// Everything else that is left counts as a leak.
 func TestMain(m *testing.M) {
-	goleak.VerifyTestMain(m, goleak.IgnoreAnyFunction("net/http.(*conn).closeWriteAndWait"))
+	goleak.VerifyTestMain(m, goleak.IgnoreCurrent(), goleak.IgnoreAnyFunction("net/http.(*conn).closeWriteAndWait"))
 }
 
 // testOrigin owns every test entry.

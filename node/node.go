@@ -2,26 +2,64 @@ package node
 
 import (
 	"context"
+	"log/slog"
 	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
 
 	"vigie/cluster"
 	"vigie/cluster/fsm"
+	"vigie/cluster/store/seal"
+	"vigie/index/biographic"
+	"vigie/index/document"
+	"vigie/index/listing"
+	"vigie/index/name"
+	"vigie/index/text"
+	"vigie/node/account/auth"
 	"vigie/node/audit"
 	"vigie/node/audit/evidence"
+	"vigie/node/audit/incident"
 	"vigie/node/audit/trail"
+	"vigie/node/config"
+	"vigie/node/feed/feedserve"
+	"vigie/node/feed/region"
 	"vigie/node/feed/upstream"
+	"vigie/node/list"
 	"vigie/node/list/provisional"
+	"vigie/node/search"
+	"vigie/node/search/engine"
+	"vigie/node/stop/dossier"
 	"vigie/node/stop/localrecords"
 	"vigie/node/stop/referral"
 	"vigie/node/upkeep"
+	"vigie/node/upkeep/backup"
+	"vigie/watchlist"
 )
 
-// Node is a running node: its member of the cluster, and its services. The fields never change after Open.
+// Node is a running node: its member of the cluster, and its services by subject. The fields never change after Start.
 type Node struct {
+	Config  *config.Config
+	Metrics *prometheus.Registry
 	Cluster *cluster.Node
 
+	Faces        engine.Engine
+	Galleries    search.Galleries
+	Calibrations search.Reports
+	Examiner     search.Examiner
+	Reencoder    *search.Reencoder // Reencoder is nil on a node that re-encodes nothing.
+	AlertCounts  *search.AlertCounter
+	Names        *name.Index
+	Documents    *document.Index
+
+	Listing listing.Index
+	Texts   *text.Index
 	// Provisional holds the entries that this node took while it had no quorum.
 	Provisional *provisional.Journal
+
+	Feeds    *feedserve.Server
+	Partners region.Partners
+	Posts    region.Posts
+	Couriers region.Couriers
 	// Upstream follows the lists of partners and, at an edge post, of its home.
 	Upstream *upstream.Service
 
@@ -29,15 +67,46 @@ type Node struct {
 	Records   *localrecords.View
 	Referrals *referral.Service
 	Removals  *referral.Removals
+	Papers    dossier.Writer
 
 	Audit    *audit.Log
 	Trails   *trail.Service
 	Evidence *evidence.Service
+	// Auditor takes the events of requests. It passes them through Detector and the outbox to Audit.
+	Auditor  audit.Appender
+	Detector *incident.Detector
+	Thefts   *incident.TheftResponder
+
+	Accounts auth.Directory
 
 	Retention *upkeep.Retention
 	Rotation  *upkeep.Rotation
+	Calendar  upkeep.Calendar
 
-	options Options
+	options        Options
+	version        string
+	log            *slog.Logger
+	clock          Clock
+	ownCertificate *upkeep.OwnCertificate
+	// closers stop what has started, and run in reverse order.
+	closers []func() error
+
+	key         *seal.Key      // key is the node key, which also seals the indexes' files.
+	second      *engine.Second // second is nil without a second encoder.
+	kernel      string
+	names       nameIndex
+	biographics *biographic.Index
+	policy      searchPolicy
+	deadlines   *list.DeadlineCounter
+	backups     *backup.Server
+	// keyFilesWarning and setupTasks are found once, because only a start changes them.
+	keyFilesWarning string
+	setupTasks      []watchlist.Advice
+}
+
+// New returns a node that has not started yet. own is the organisation's certificate for the API, whose end the node announces.
+func New(conf *config.Config, version string, log *slog.Logger, clock Clock, own *upkeep.OwnCertificate) *Node {
+	return &Node{Config: conf, Metrics: prometheus.NewRegistry(), version: version, log: log, clock: clock, ownCertificate: own}
 }
 
 // Options say how the services run. The zero value keeps everything for ever.
@@ -60,13 +129,20 @@ type Options struct {
 	Forget func(ctx context.Context, index uint64) error
 }
 
-// Open starts a node with the given derived indexes. Its errors are those of cluster.Open.
+// Open starts only the cluster and the services that run within it, as services.go wires them. It is for tests and
+// tools, which end with Cluster.Shutdown. Its errors are those of cluster.Open.
 func Open(ctx context.Context, cfg cluster.Config, options Options, indexes []fsm.Index) (*Node, error) {
-	n := &Node{options: options}
-	if _, err := cluster.Open(ctx, cfg, clusterServices{n}, indexes); err != nil {
+	n := new(Node)
+	if err := n.openCluster(ctx, cfg, options, indexes); err != nil {
 		return nil, err
 	}
 	return n, nil
+}
+
+func (n *Node) openCluster(ctx context.Context, cfg cluster.Config, options Options, indexes []fsm.Index) error {
+	n.options = options
+	_, err := cluster.Open(ctx, cfg, clusterServices{n}, indexes)
+	return err
 }
 
 // OpenWithoutIndexes starts a node that answers no searches, as a tool does that needs the other members for a moment.

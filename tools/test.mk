@@ -81,12 +81,12 @@ test-invariants:
 # Below SIZE=large it takes the packages that do nothing but coordinate goroutines, and the tests named TestConcurrent….
 test-race: deps $(CONSOLE) models demo-faces ## the race detector on the main concurrent tests; on many more with SIZE=large
 ifeq ($(SIZE),large)
-	$(GO_TEST) $(SIZED) -race $$($(GO) list ./cluster/... | grep -vx vigie/cluster/fsm)
+	$(GO_TEST) $(SIZED) -race $$($(GO) list ./cluster/... ./node/... | grep -vx vigie/cluster/fsm)
 	@# The state machine's long tests compute on one goroutine, and would take most of an hour here. test-unit runs them.
 	VIGIE_TEST_SIZE=medium $(GO_TEST) $(SIZED) -race -short ./cluster/fsm ./index/... ./api/...
 else
-	$(GO_TEST) -vet=off -race -short ./api/internal/request ./cluster/replica ./cluster/member/transport
-	$(GO_TEST) -vet=off -race -run '^TestConcurrent' ./cluster ./index/text
+	$(GO_TEST) -vet=off -race -tags nodlib -short ./api/internal/request ./cluster/replica ./cluster/member/transport
+	$(GO_TEST) -vet=off -race -tags nodlib -run '^TestConcurrent' ./cluster ./index/text
 endif
 
 # The ONNX Runtime, and the recommended models if the test data or var/models has them. They get a folder of their own, because a node

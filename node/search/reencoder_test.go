@@ -117,7 +117,7 @@ func (c *fakeCluster) ChangedSince(since uint64) (iter.Seq2[watchlist.Change, er
 	return func(yield func(watchlist.Change, error) bool) { _ = index > since && yield(watchlist.Change{}, nil) }, true
 }
 
-func (c *fakeCluster) Reader() (reader uint16, err error) {
+func (c *fakeCluster) Level() (reader uint16, err error) {
 	c.change(func() { reader = c.reader })
 	return reader, nil
 }

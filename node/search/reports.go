@@ -4,21 +4,20 @@ import (
 	"encoding/json"
 	"errors"
 
-	"vigie/internal/backend"
 	"vigie/matcher"
 	"vigie/models"
 	"vigie/watchlist"
 )
 
-// Reports implements backend.Calibrations for a Set. It is safe for concurrent use.
+// Reports describes the calibrations of the galleries. It is safe for concurrent use.
 type Reports struct {
 	Galleries
 	// TargetFPIR returns the target FPIR at which the node searches now.
 	TargetFPIR func() float64
 }
 
-// Status implements backend.Calibrations.
-func (r Reports) Status() backend.CalibrationStatus {
+// Status says how the node stands to the calibration in force.
+func (r Reports) Status() CalibrationStatus {
 	out := r.status(r.First)
 	if r.Second != nil {
 		second := r.status(r.Second)
@@ -27,24 +26,24 @@ func (r Reports) Status() backend.CalibrationStatus {
 	return out
 }
 
-func (r Reports) status(m *Manager) backend.CalibrationStatus {
+func (r Reports) status(m *Manager) CalibrationStatus {
 	st := m.Status()
-	return backend.CalibrationStatus{
+	return CalibrationStatus{
 		InForce: st.InForce, Used: st.Used, Shipped: st.Shipped, State: string(st.State), Projected: min(st.Done, st.Total), ToProject: st.Total,
 		Templates: m.Stats().Templates, Report: r.describe(m.Calibration()), History: st.History, All: st.All,
 	}
 }
 
-// Shipped implements backend.Calibrations.
-func (r Reports) Shipped() ([]byte, backend.CalibrationReport) {
+// Shipped is the file of this node's release.
+func (r Reports) Shipped() ([]byte, CalibrationReport) {
 	return r.First.opt.Shipped, r.describe(r.First.shipped)
 }
 
-// Inspect implements backend.Calibrations. Besides passing models.LoadCalibration, the calibration must fit this node's
-// engine and describe its cohort.
-func (r Reports) Inspect(file []byte) (backend.CalibrationReport, error) {
-	refuse := func(code, detail string) (backend.CalibrationReport, error) {
-		return backend.CalibrationReport{}, watchlist.ValidationError{{Pointer: "/file", Code: code, Detail: detail}}
+// Inspect reads a calibration file. What is wrong with it is a watchlist.ValidationError with pointers to "/file". Besides passing
+// models.LoadCalibration, the calibration must fit this node's engine and describe its cohort.
+func (r Reports) Inspect(file []byte) (CalibrationReport, error) {
+	refuse := func(code, detail string) (CalibrationReport, error) {
+		return CalibrationReport{}, watchlist.ValidationError{{Pointer: "/file", Code: code, Detail: detail}}
 	}
 	var head struct {
 		Format        string `json:"format"`
@@ -78,25 +77,25 @@ func (r Reports) Inspect(file []byte) (backend.CalibrationReport, error) {
 }
 
 // describe reports on a calibration at the current size of the list.
-func (r Reports) describe(c *models.Calibration) backend.CalibrationReport {
+func (r Reports) describe(c *models.Calibration) CalibrationReport {
 	d := c.Data()
 	op := watchlist.OperatingPoint{TargetFPIR: r.TargetFPIR(), GallerySize: r.Templates(), Calibration: c.Version(), Cohort: c.Cohort()}
 	op.FMR, op.Threshold = c.OperatingPoint(op.TargetFPIR, op.GallerySize)
 	op.LowQualityThreshold = c.ThresholdAtFMR(op.FMR * matcher.LowQualityFMR)
-	out := backend.CalibrationReport{Version: c.Version(), Model: c.Model(), Point: op}
+	out := CalibrationReport{Version: c.Version(), Model: c.Model(), Point: op}
 	for _, g := range d.Cohort.Groups {
-		out.Groups = append(out.Groups, backend.CalibrationGroup{
+		out.Groups = append(out.Groups, CalibrationGroup{
 			Name: g.Name, Weight: g.Weight, Persons: g.Persons, Photos: g.Photos, MatedPairs: g.MatedPairs, ImpostorPairs: g.ImpostorPairs,
 		})
 	}
 	for _, f := range d.Folds {
-		out.Folds = append(out.Folds, backend.CalibrationFold{
+		out.Folds = append(out.Folds, CalibrationFold{
 			Fold: f.Fold, Group: f.Group, Persons: f.Persons, MatedPairs: f.MatedPairs, ImpostorPairs: f.ImpostorPairs,
 			FNMR1e3: f.FNMR1e3, FNMR1e4: f.FNMR1e4, SharedFMR: f.SharedFMR, SharedFNMR: f.SharedFNMR,
 		})
 	}
 	for _, det := range c.DET() {
-		curve := backend.DETCurve{Group: det.Group, Persons: det.Persons, MatedPairs: det.MatedPairs, ImpostorPairs: det.ImpostorPairs}
+		curve := DETCurve{Group: det.Group, Persons: det.Persons, MatedPairs: det.MatedPairs, ImpostorPairs: det.ImpostorPairs}
 		for _, p := range det.Points {
 			curve.Points = append(curve.Points, [2]float64{p.FMR, p.FNMR})
 		}

@@ -83,8 +83,8 @@ func (s Galleries) holdSecond() (second *matcher.Second, release func(), err err
 	}, h.Release, nil
 }
 
-// Apart implements api.FaceComparer. It compares an entry's faces in the second encoder's space if that encoder has
-// seen all of them, and otherwise by dlib's part of each template.
+// Apart lists the places of faces that look like none of the others. It compares an entry's faces in the second encoder's space if that
+// encoder has seen all of them, and otherwise by dlib's part of each template.
 func (s Galleries) Apart(faces []watchlist.Face) []int {
 	lacksSecond := func(f watchlist.Face) bool { return !f.IsPictureOnly() && f.Model != s.Second.Model() }
 	if s.Second == nil || slices.ContainsFunc(faces, lacksSecond) {

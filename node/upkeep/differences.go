@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"vigie/cluster/registry"
-	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 	"vigie/watchlist/stop/lifecycle"
@@ -28,7 +27,7 @@ const (
 )
 
 type ranked struct {
-	backend.Difference
+	Difference
 	rank rank
 }
 
@@ -41,7 +40,7 @@ const (
 // Review is the state of the work after the last restore.
 type Review struct {
 	// Differences has the most urgent first. Those that are settled stay in it until the restore and all posts are confirmed.
-	Differences []backend.Difference
+	Differences []Difference
 	// IsOpen tells that the restore or an edge post is still to be confirmed.
 	IsOpen bool
 	// AgreedClearances counts the unconfirmed clearances that no post disputes.
@@ -89,7 +88,7 @@ func ReadReview(v *registry.View, now int64) (Review, error) {
 	return r.Review, nil
 }
 
-func (r *reviewer) add(d backend.Difference, urgency rank) {
+func (r *reviewer) add(d Difference, urgency rank) {
 	if urgency != rankSettled || r.IsOpen {
 		r.found = append(r.found, ranked{d, urgency})
 	}
@@ -124,7 +123,7 @@ func (r *reviewer) addStops() error {
 }
 
 func (r *reviewer) addStop(a *watchlist.Adjudication) {
-	d := backend.Difference{Topic: topicStop, Entry: a.EntryID(), Record: a.ID, Post: cmp.Or(a.Gap.Post, a.Encounter.Post)}
+	d := Difference{Topic: topicStop, Entry: a.EntryID(), Record: a.ID, Post: cmp.Or(a.Gap.Post, a.Encounter.Post)}
 	var last watchlist.Advice
 	last, d.By, d.At = describeLastStep(a)
 	isPresent := lifecycle.IsAtPost(a) && lifecycle.IsWatched(a, r.now)
@@ -185,7 +184,7 @@ func (r *reviewer) addDecisions() error {
 			continue
 		}
 		seen[d] = true
-		out := backend.Difference{Topic: string(d.Topic), State: string(x.Outcome), Entry: d.Entry, By: d.By, At: d.At}
+		out := Difference{Topic: string(d.Topic), State: string(x.Outcome), Entry: d.Entry, By: d.By, At: d.At}
 		out.Post, out.Text = feed.ID(x.Feed).Post(), describeReturned(&x)
 		if d.Entry == "" {
 			out.Account = d.Subject
@@ -246,9 +245,21 @@ func (r *reviewer) addClearances() error {
 			continue
 		}
 		r.AgreedClearances++
-		d := backend.Difference{Topic: string(watchlist.TopicClearance), State: stateUnconfirmed, Entry: c.Entry, Record: c.Adjudication}
+		d := Difference{Topic: string(watchlist.TopicClearance), State: stateUnconfirmed, Entry: c.Entry, Record: c.Adjudication}
 		d.By, d.At, d.Text = c.By, c.At, unconfirmedClearanceWords
 		r.add(d, rankClearance)
 	}
 	return nil
+}
+
+// Difference is as in the contract. It concerns an Entry, or else an Account, which may be an API key.
+type Difference struct {
+	Topic, State string
+	IsUrgent     bool
+	Entry        watchlist.EntryID
+	Account      string
+	Record       watchlist.AdjudicationID
+	Post, By     string
+	At           int64
+	Text         watchlist.Advice
 }

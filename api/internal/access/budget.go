@@ -9,8 +9,8 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"vigie/api/client"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
-	"vigie/internal/backend"
 	"vigie/node/account/auth"
 	"vigie/watchlist"
 )

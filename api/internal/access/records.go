@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"vigie/api/client"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
 	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"

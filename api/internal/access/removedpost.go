@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"vigie/api/client"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
-	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 

@@ -6,8 +6,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
-	"vigie/internal/backend"
 	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/command"

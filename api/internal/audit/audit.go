@@ -13,10 +13,11 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
 	"vigie/node/account/auth"
+	"vigie/node/stop/dossier"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 	"vigie/watchlist/stop/lifecycle"
@@ -147,7 +148,7 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 		return nil, err
 	}
 	file, err := request.RunJob(ctx, h.Scheduler, h.Evidence.Dossier,
-		backend.Disclosure{Record: a, By: c.Caller.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason, View: view})
+		dossier.Disclosure{Record: a, By: c.Caller.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason, View: view})
 	if err != nil {
 		return nil, err
 	}
@@ -167,7 +168,7 @@ func (h *Handler) ExportAudit(ctx context.Context, req gen.ExportAuditRequestObj
 	if c.Caller.Machine {
 		return nil, request.FailDetail("people_only", personalExportDetail)
 	}
-	d, err := h.checkJournal(c, backend.JournalDisclosure{
+	d, err := h.checkJournal(c, dossier.JournalDisclosure{
 		From: in.Since, Until: in.Until, Entry: watchlist.EntryID(in.EntryId), Account: in.Account,
 		Post: in.Post, By: c.Caller.ID, Recipient: in.Recipient, Reason: in.Reason,
 	})
@@ -186,7 +187,7 @@ func (h *Handler) ExportAudit(ctx context.Context, req gen.ExportAuditRequestObj
 
 // checkJournal checks what is asked of the logs, and notes it in the call's audit event. It returns the question with the period's
 // end and the account's id filled in.
-func (h *Handler) checkJournal(c *request.Call, d backend.JournalDisclosure) (backend.JournalDisclosure, error) {
+func (h *Handler) checkJournal(c *request.Call, d dossier.JournalDisclosure) (dossier.JournalDisclosure, error) {
 	if now := h.Now(); d.Until.IsZero() || d.Until.After(now) {
 		d.Until = now
 	}

@@ -9,9 +9,10 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 )
 
@@ -138,7 +139,7 @@ func (h *Handler) verifyFormerLogs(out *gen.VerifyAudit200JSONResponse) error {
 	}
 	out.MissingLogs = len(former)
 	for _, l := range former {
-		var p backend.AuditProof
+		var p evidence.LogProof
 		if l.Reader != nil {
 			p, err = l.Reader.Verify()
 			l.Damaged = err != nil

@@ -15,8 +15,8 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
 	"vigie/node/account/auth"
+	"vigie/node/stop/dossier"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -34,7 +34,7 @@ const (
 func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObject) (gen.SearchAuditResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	c.Event.Reason = strings.TrimSpace(in.Reason)
-	d := backend.JournalDisclosure{From: in.Since, Until: in.Until, Account: in.Account, Post: in.Post}
+	d := dossier.JournalDisclosure{From: in.Since, Until: in.Until, Account: in.Account, Post: in.Post}
 	sought := strings.TrimSpace(in.Entry)
 	if id := watchlist.EntryID(sought); id.Valid() {
 		d.Entry = id
@@ -76,7 +76,7 @@ func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObj
 }
 
 // summariseTrail says who did what, the earliest first.
-func summariseTrail(trail *backend.Trail) (people []client.AuditActor) {
+func summariseTrail(trail *dossier.TrailPage) (people []client.AuditActor) {
 	var summary watchlist.AuditSummary
 	for _, e := range slices.Backward(trail.Events) {
 		summary.Add(&e.AuditEvent, e.RefreshedAt)

@@ -9,8 +9,8 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
-	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )

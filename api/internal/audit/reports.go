@@ -5,11 +5,13 @@ import (
 	"context"
 	"encoding/json"
 	"strings"
+	"time"
 
 	"vigie/api/client"
+	"vigie/api/facts"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
-	"vigie/internal/backend"
+	"vigie/node/stop/dossier"
 )
 
 // reportPolicy lets a report have its own style, and nothing else.
@@ -24,10 +26,10 @@ type Reporter struct {
 		GetStatistics(context.Context, gen.GetStatisticsRequestObject) (gen.GetStatisticsResponseObject, error)
 		GetInventory(context.Context, gen.GetInventoryRequestObject) (gen.GetInventoryResponseObject, error)
 	}
-	Writer backend.Evidence
+	Now func() time.Time
 }
 
-// reportAnswers is the content of backend.Report.Answers.
+// reportAnswers are the answers of the operations on which a report rests.
 type reportAnswers struct {
 	Status      gen.GetClusterResponseObject
 	Calibration gen.GetCalibrationResponseObject
@@ -47,10 +49,16 @@ func (h *Reporter) GetPrivacyReport(
 		return nil, err
 	}
 	p := req.Params
-	page, err := writeReport(ctx, h.Writer.WritePrivacyReport, answers, backend.Report{
+	known, err := convertAnswers(ctx, answers)
+	if err != nil {
+		return nil, err
+	}
+	report := &dossier.Privacy{
 		Controller: strings.TrimSpace(p.Controller), Contact: strings.TrimSpace(p.Contact),
 		Authorisation: strings.TrimSpace(p.Authorisation), Processors: strings.TrimSpace(p.Processors),
-	})
+	}
+	known.FillPrivacy(report, request.CallOf(ctx).Caller.Name, h.Now())
+	page, err := dossier.PrivacyPage(report)
 	return gen.GetPrivacyReport200TexthtmlResponse{Body: bytes.NewReader(page), ContentLength: int64(len(page))}, err
 }
 
@@ -60,7 +68,13 @@ func (h *Reporter) GetPublicReport(ctx context.Context, req gen.GetPublicReportR
 	if err != nil {
 		return nil, err
 	}
-	page, err := writeReport(ctx, h.Writer.WritePublicReport, answers, backend.Report{Contact: strings.TrimSpace(req.Params.Contact)})
+	known, err := convertAnswers(ctx, answers)
+	if err != nil {
+		return nil, err
+	}
+	report := known.MakePublic(h.Now())
+	report.Contact = strings.TrimSpace(req.Params.Contact)
+	page, err := dossier.PublicPage(report)
 	return gen.GetPublicReport200TexthtmlResponse{Body: bytes.NewReader(page), ContentLength: int64(len(page))}, err
 }
 
@@ -76,12 +90,13 @@ func (h *Reporter) readFigures(ctx context.Context, period client.GetStatisticsP
 	return a, err
 }
 
-func writeReport(ctx context.Context, write func(backend.Report) ([]byte, error), a reportAnswers, r backend.Report) (_ []byte, err error) {
-	c := request.CallOf(ctx)
-	r.By = c.Caller.Name
-	if r.Answers, err = json.Marshal(a); err != nil {
-		return nil, err
+// convertAnswers reads the answers as a command does, so that both write the same page. It also sets the page's security policy.
+func convertAnswers(ctx context.Context, a reportAnswers) (known facts.Answers, _ error) {
+	request.CallOf(ctx).Headers["Content-Security-Policy"] = reportPolicy
+	encoded, err := json.Marshal(a)
+	if err != nil {
+		return known, err
 	}
-	c.Headers["Content-Security-Policy"] = reportPolicy
-	return write(r)
+	err = json.Unmarshal(encoded, &known)
+	return known, err
 }

@@ -55,8 +55,8 @@ func (h *Handler) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 		names[m.ID] = m.Name
 	}
 	for _, n := range counted {
-		row := client.CountedNode{Id: string(n.ID), Name: cmp.Or(n.Post, names[n.ID]), Complete: n.Complete, EdgePost: n.Post != ""}
-		if !n.Complete {
+		row := client.CountedNode{Id: string(n.Node), Name: cmp.Or(n.Post, names[n.Node]), Complete: n.Now, EdgePost: n.Post != ""}
+		if !n.Now {
 			out.Complete = false
 			row.CountedUntil = wire.OptionalTime(n.Until)
 		}

@@ -13,8 +13,8 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
-	"vigie/internal/backend"
 	"vigie/node/account/auth"
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -104,7 +104,7 @@ func (h *Handler) addSearches(ctx context.Context, day *dayCounts, members map[w
 }
 
 // listEdgeGaps names the edge posts. One whose audit log lags lacks searches, and a silent one may hold verdicts back too.
-func listEdgeGaps(posts []backend.EdgePostStatus, day *dayCounts) (gaps []client.MissingActivity) {
+func listEdgeGaps(posts []region.EdgePostStatus, day *dayCounts) (gaps []client.MissingActivity) {
 	for _, p := range posts {
 		wasGone := p.RemovedAt > 0 && p.RemovedAt < day.since.UnixMilli()
 		if p.JoinedAt == 0 || wasGone {

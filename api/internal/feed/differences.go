@@ -6,9 +6,10 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
+	"vigie/node/upkeep"
 	"vigie/watchlist"
 )
 
@@ -62,7 +63,7 @@ func (l *DifferenceLister) List(c *request.Call) (persons []client.DifferingPers
 }
 
 // findPerson returns a key that is the same for all warrants of one person.
-func (l *DifferenceLister) findPerson(d *backend.Difference) string {
+func (l *DifferenceLister) findPerson(d *upkeep.Difference) string {
 	if d.Entry == "" {
 		return d.Account
 	}
@@ -72,7 +73,7 @@ func (l *DifferenceLister) findPerson(d *backend.Difference) string {
 	return string(d.Entry)
 }
 
-func (l *DifferenceLister) findName(v access.Visibility, d *backend.Difference) string {
+func (l *DifferenceLister) findName(v access.Visibility, d *upkeep.Difference) string {
 	if d.Entry == "" {
 		return l.Records.FindLogin(d.Account)
 	}
@@ -88,7 +89,7 @@ func (l *DifferenceLister) findName(v access.Visibility, d *backend.Difference) 
 	return access.VisibleName(v, blocked.Entry)
 }
 
-func (l *DifferenceLister) describe(d *backend.Difference) client.Difference {
+func (l *DifferenceLister) describe(d *upkeep.Difference) client.Difference {
 	return client.Difference{
 		Topic: d.Topic, State: d.State, EntryId: string(d.Entry), Record: string(d.Record), Post: d.Post,
 		By: cmp.Or(l.Records.FindLogin(d.By), d.By), At: wire.OptionalTime(d.At), Text: wire.AdviceOut(d.Text),

@@ -11,8 +11,8 @@ import (
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
 	"vigie/node/account/auth"
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -27,7 +27,7 @@ func (h *Handler) ListEdgePosts(ctx context.Context, req gen.ListEdgePostsReques
 	return gen.ListEdgePosts200JSONResponse{Items: wire.Map(all, edgePostOut)}, err
 }
 
-func edgePostOut(p backend.EdgePostStatus) client.EdgePost {
+func edgePostOut(p region.EdgePostStatus) client.EdgePost {
 	out := offices.EdgePostOut(p)
 	out.Accounts = postAccountsOut(&p.EdgePost)
 	return out
@@ -95,7 +95,7 @@ func (h *Handler) ListReturned(ctx context.Context, req gen.ListReturnedRequestO
 		return nil, err
 	}
 	request.CallOf(ctx).SetStamp(h.Consistency.Stamp())
-	out := gen.ListReturned200JSONResponse{Items: wire.Map(all, func(r backend.ReturnedRecord) client.ReturnedRecord {
+	out := gen.ListReturned200JSONResponse{Items: wire.Map(all, func(r region.ReturnedRecord) client.ReturnedRecord {
 		x := client.ReturnedRecord{
 			Record: r.ID, Kind: client.ReturnedRecordKindEntry, Revision: int64(r.Revision), OffList: r.Groups == 0,
 			Missing: []client.FieldGroup{}, LostPhotos: r.LostPhotos, From: r.From, At: wire.TimeAt(r.At),

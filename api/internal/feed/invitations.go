@@ -5,7 +5,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/internal/backend"
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 )
 
@@ -35,7 +35,7 @@ func (h *Handler) prepareInvitation(ctx context.Context, in *client.EdgePostInpu
 }
 
 // refuseLookAlike refuses another spelling of a post's name, because both machines would get the passwords of the same staff.
-func refuseLookAlike(posts []backend.EdgePostStatus, name string) error {
+func refuseLookAlike(posts []region.EdgePostStatus, name string) error {
 	for _, p := range posts {
 		if p.RemovedAt == 0 && p.Name != name && watchlist.SameOffice(p.Name, name) {
 			return request.FailField("exists", "/name", "look_alike",

@@ -3,12 +3,12 @@ package feed
 import (
 	"testing"
 
-	"vigie/internal/backend"
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 )
 
 func TestNoTwoPostsShareTheirStaff(t *testing.T) {
-	posts := []backend.EdgePostStatus{
+	posts := []region.EdgePostStatus{
 		{EdgePost: watchlist.EdgePost{Name: "keur-ayib"}}, {EdgePost: watchlist.EdgePost{Name: "rosso", RemovedAt: 1}},
 	}
 	for name, isRefused := range map[string]bool{"Keur_Ayib": true, "keur-ayib": false, "keur-ayib-2": false, "Rosso": false} {

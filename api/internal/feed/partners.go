@@ -12,10 +12,11 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -154,19 +155,19 @@ func (h *Handler) GetPartner(ctx context.Context, req gen.GetPartnerRequestObjec
 	return gen.GetPartner200JSONResponse(items[0]), err
 }
 
-func (h *Handler) findPartner(c client.Country) (backend.PartnerStatus, error) {
+func (h *Handler) findPartner(c client.Country) (region.PartnerStatus, error) {
 	all, err := h.Partners.Partners()
 	if err != nil {
-		return backend.PartnerStatus{}, err
+		return region.PartnerStatus{}, err
 	}
-	i := slices.IndexFunc(all, func(p backend.PartnerStatus) bool { return string(p.Card.Country) == c })
+	i := slices.IndexFunc(all, func(p region.PartnerStatus) bool { return string(p.Card.Country) == c })
 	if i < 0 {
-		return backend.PartnerStatus{}, request.Fail("not_found")
+		return region.PartnerStatus{}, request.Fail("not_found")
 	}
 	return all[i], nil
 }
 
-func (h *Handler) partnerOut(p backend.PartnerStatus) client.Partner {
+func (h *Handler) partnerOut(p region.PartnerStatus) client.Partner {
 	out := client.Partner{
 		Country: string(p.Card.Country), Phone: p.Phone, Addresses: p.Card.Addresses, Fingerprint: p.Fingerprint, Follow: p.Follow,
 		AddedBy: p.AddedBy, AddedAt: wire.TimeAt(p.AddedAt), UpdatedAt: wire.TimeAt(p.UpdatedAt), QuotaMb: int(p.Quota() >> 20),
@@ -271,7 +272,7 @@ func (h *Handler) SetPartnerBodyVersion(
 }
 
 // describePartners returns partners with their obstacles. The partners are examined at the same time.
-func (h *Handler) describePartners(ctx context.Context, all ...backend.PartnerStatus) ([]client.Partner, error) {
+func (h *Handler) describePartners(ctx context.Context, all ...region.PartnerStatus) ([]client.Partner, error) {
 	out := wire.Map(all, h.partnerOut)
 	var searches errgroup.Group
 	for i, p := range all {
@@ -285,7 +286,7 @@ func (h *Handler) describePartners(ctx context.Context, all ...backend.PartnerSt
 	return out, searches.Wait()
 }
 
-func obstacleOut(o backend.PartnerObstacle) client.PartnerObstacle {
+func obstacleOut(o region.PartnerObstacle) client.PartnerObstacle {
 	direction := "sending"
 	if o.Receiving {
 		direction = "receiving"

@@ -7,13 +7,13 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
+	"vigie/node/feed/region"
 	"vigie/watchlist/command"
 )
 
 func (h *Handler) listUnsettled() ([]client.UnsettledRecipient, error) {
 	all, err := h.Losses.Unsettled()
-	return wire.MapOrNil(all, func(r backend.UnsettledRecipient) client.UnsettledRecipient {
+	return wire.MapOrNil(all, func(r region.UnsettledRecipient) client.UnsettledRecipient {
 		return client.UnsettledRecipient{
 			Recipient: r.Recipient, Cause: r.Cause, HeldBack: r.HeldBack, LostAfter: int64(r.LostAfter),
 			Unread: wire.CastAll[string](r.Unread),

@@ -11,7 +11,7 @@ import (
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -266,11 +266,11 @@ func (h *Handler) ListEntryHolders(ctx context.Context, req gen.ListEntryHolders
 		return out, nil
 	}
 	holding, err := h.EdgePosts.ListHolding(string(id))
-	out.EdgePosts = wire.MapOrNil(holding, func(p backend.PostHolder) client.PostHolder { return client.PostHolder(p) })
+	out.EdgePosts = wire.MapOrNil(holding, func(p region.PostHolder) client.PostHolder { return client.PostHolder(p) })
 	return out, err
 }
 
-func holderOut(h backend.EntryHolder) client.EntryHolder {
+func holderOut(h region.EntryHolder) client.EntryHolder {
 	out := client.EntryHolder{
 		Partner: string(h.Partner), State: client.EntryHolderStateMayHold, Revision: int64(h.Revision), ToldAt: wire.TimeAt(h.ToldAt),
 		BodyVersion: int(h.BodyVersion),

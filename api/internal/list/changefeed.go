@@ -8,9 +8,9 @@ import (
 	"sort"
 
 	"vigie/api/client"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
 	"vigie/node/account/auth"
 	"vigie/watchlist"
 	"vigie/watchlist/list/entryrow"

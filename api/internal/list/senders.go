@@ -9,9 +9,9 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -10,8 +10,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
-	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/list/entryrow"
 	"vigie/watchlist/sharing"

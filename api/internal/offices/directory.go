@@ -5,8 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
-	"vigie/internal/backend"
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -31,7 +32,7 @@ type Known struct {
 	guests []string
 	rules  *sharing.Policy
 	// edges are the edge posts that were not removed. local has their people's own accounts, by the OfficeKey of the login.
-	edges []backend.EdgePostStatus
+	edges []region.EdgePostStatus
 	local map[string][]localAccount
 }
 
@@ -41,7 +42,7 @@ func (d *Directory) Read() (*Known, error) {
 	users, errUsers := d.Accounts.Users()
 	keys, errKeys := d.Accounts.APIKeys()
 	edges, errEdges := d.EdgePosts.EdgePosts()
-	edges = slices.DeleteFunc(slices.Clone(edges), func(p backend.EdgePostStatus) bool { return p.RemovedAt > 0 })
+	edges = slices.DeleteFunc(slices.Clone(edges), func(p region.EdgePostStatus) bool { return p.RemovedAt > 0 })
 	posts, errPosts := d.listMachinesPosts(edges)
 	if err := errors.Join(errHost, errUsers, errKeys, errEdges, errPosts); err != nil {
 		return nil, err
@@ -67,7 +68,7 @@ func (d *Directory) Read() (*Known, error) {
 }
 
 // listMachinesPosts returns the posts of the nodes and of the edge posts.
-func (d *Directory) listMachinesPosts(edges []backend.EdgePostStatus) ([]string, error) {
+func (d *Directory) listMachinesPosts(edges []region.EdgePostStatus) ([]string, error) {
 	posts := []string{d.Post}
 	for _, edge := range edges {
 		posts = append(posts, edge.Name)

@@ -2,13 +2,14 @@ package offices
 
 import (
 	"vigie/api/client"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 )
 
 // EdgePostOut converts an edge post without its accounts.
-func EdgePostOut(p backend.EdgePostStatus) client.EdgePost {
+func EdgePostOut(p region.EdgePostStatus) client.EdgePost {
 	out := client.EdgePost{
 		Name: p.Name, Phone: p.Phone, State: client.EdgePostStateInvited, AddedBy: p.AddedBy, AddedAt: wire.TimeAt(p.AddedAt),
 		Records: int64(p.Records), Size: int64(p.Size), VerifiedSize: int64(p.Verified), AskedAt: p.Asked, ClockInDoubt: p.ClockInDoubt,
@@ -17,7 +18,7 @@ func EdgePostOut(p backend.EdgePostStatus) client.EdgePost {
 		Condition: string(p.Health), HomeAddresses: p.HomeAddresses, MissingAddresses: wire.OptionalList(p.MissingAddresses),
 	}
 	if len(p.Problems) > 0 {
-		out.Problems = new(wire.Map(p.Problems, func(problem backend.PostProblem) client.PostProblem {
+		out.Problems = new(wire.Map(p.Problems, func(problem region.PostProblem) client.PostProblem {
 			return client.PostProblem(problem)
 		}))
 	}
@@ -43,16 +44,16 @@ func EdgePostOut(p backend.EdgePostStatus) client.EdgePost {
 }
 
 // PostSummaryOut returns the zero value, which answers leave out, for a cluster without edge posts.
-func PostSummaryOut(posts []backend.EdgePostStatus) client.PostSummary {
+func PostSummaryOut(posts []region.EdgePostStatus) client.PostSummary {
 	out := client.PostSummary{Troubled: []client.EdgePost{}}
 	for _, p := range posts {
 		if p.RemovedAt == 0 {
 			out.Total++
 		}
-		if p.Health == backend.PostUnknown {
+		if p.Health == region.PostUnknown {
 			out.Unknown++
 		}
-		if p.Health == backend.PostTrouble {
+		if p.Health == region.PostTrouble {
 			out.Troubled = append(out.Troubled, EdgePostOut(p))
 		}
 	}
@@ -63,7 +64,7 @@ func PostSummaryOut(posts []backend.EdgePostStatus) client.PostSummary {
 }
 
 // ListToCall returns those of the posts that need a call, and the partners that lack the withdrawal of a record, or any for "".
-func ListToCall(from backend.EdgePosts, posts []backend.EdgePostStatus, record string) ([]client.PostToCall, error) {
+func ListToCall(from backend.EdgePosts, posts []region.EdgePostStatus, record string) ([]client.PostToCall, error) {
 	out := postsToCallOut(posts)
 	partners, err := from.ListLackingPartners(record)
 	for _, p := range partners {
@@ -76,7 +77,7 @@ func ListToCall(from backend.EdgePosts, posts []backend.EdgePostStatus, record s
 }
 
 // postsToCallOut converts those posts that lack a withdrawal or are cut off.
-func postsToCallOut(posts []backend.EdgePostStatus) (out []client.PostToCall) {
+func postsToCallOut(posts []region.EdgePostStatus) (out []client.PostToCall) {
 	for _, p := range posts {
 		if p.LacksSince > 0 || p.CutOff {
 			out = append(out, client.PostToCall{Name: p.Name, Phone: p.Phone, AskedAt: p.Asked, Lacks: p.LacksSince > 0, CutOff: p.CutOff})

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"vigie/api/client"
-	"vigie/internal/backend"
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 )
 
@@ -106,16 +106,16 @@ func (k *Known) WarnOfPosts(u *watchlist.User) (out []client.OfficeWarning) {
 // hasPasswordOfRemovedPost reports whether an account's password was chosen at a post that is gone, and so opens nothing.
 func (k *Known) hasPasswordOfRemovedPost(u *watchlist.User) bool {
 	post := u.Posting.ChosenAt
-	return post != "" && !slices.ContainsFunc(k.edges, func(p backend.EdgePostStatus) bool { return p.Name == post })
+	return post != "" && !slices.ContainsFunc(k.edges, func(p region.EdgePostStatus) bool { return p.Name == post })
 }
 
 // localAccount is a person's account that an edge post has made itself.
 type localAccount struct {
 	watchlist.PostAccount
-	post *backend.EdgePostStatus
+	post *region.EdgePostStatus
 }
 
-func indexLocalAccounts(edges []backend.EdgePostStatus) map[string][]localAccount {
+func indexLocalAccounts(edges []region.EdgePostStatus) map[string][]localAccount {
 	index := map[string][]localAccount{}
 	for i := range edges {
 		for _, a := range edges[i].Accounts {
@@ -129,7 +129,7 @@ func indexLocalAccounts(edges []backend.EdgePostStatus) map[string][]localAccoun
 }
 
 // findDoubt returns what keeps a post from holding an account as the home wants it.
-func findDoubt(p *backend.EdgePostStatus, u *watchlist.User) (doubt, bool) {
+func findDoubt(p *region.EdgePostStatus, u *watchlist.User) (doubt, bool) {
 	account := watchlist.FindPostAccount(p.Accounts, string(u.ID))
 	switch {
 	case account.Left && p.HasNotHeard(account):

@@ -3,7 +3,7 @@ package offices
 import (
 	"testing"
 
-	"vigie/internal/backend"
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 )
 
@@ -11,7 +11,7 @@ func TestTheStaffOfARemovedPostNeedPasswords(t *testing.T) {
 	u := watchlist.User{ID: "u1", Role: watchlist.RoleOfficer, Post: "kidira"}
 	u.Posting = watchlist.Posting{ChosenHash: "chosen", ChosenAt: "kidira"}
 	u.Posting.Add(u.Post)
-	known := Known{edges: []backend.EdgePostStatus{{EdgePost: watchlist.EdgePost{Name: "kidira", AccountsHeard: 1}}}}
+	known := Known{edges: []region.EdgePostStatus{{EdgePost: watchlist.EdgePost{Name: "kidira", AccountsHeard: 1}}}}
 	if got := known.WarnOfPosts(&u); len(got) > 0 {
 		t.Errorf("while the post works: %+v", got)
 	}

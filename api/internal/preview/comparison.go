@@ -6,8 +6,9 @@ import (
 	"slices"
 
 	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
 	"vigie/cluster/registry"
-	"vigie/internal/backend"
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -145,7 +146,7 @@ func (c *comparison) countResumptions(ctx context.Context) error {
 			continue
 		}
 		all, err := c.Losses.Unsettled()
-		i := slices.IndexFunc(all, func(r backend.UnsettledRecipient) bool { return r.Recipient == string(partner) })
+		i := slices.IndexFunc(all, func(r region.UnsettledRecipient) bool { return r.Recipient == string(partner) })
 		if i < 0 {
 			return err
 		}

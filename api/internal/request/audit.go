@@ -8,14 +8,14 @@ import (
 	"sync"
 	"time"
 
-	"vigie/internal/backend"
+	"vigie/node/audit"
 	"vigie/watchlist"
 )
 
 // Recorder appends the audit events of requests.
 type Recorder struct {
 	*Env
-	Auditor backend.Auditor
+	Auditor audit.Appender
 	pending backlog
 }
 

@@ -8,7 +8,7 @@ import (
 	"encoding/json"
 	"iter"
 
-	"vigie/internal/backend"
+	"vigie/api/internal/backend"
 	"vigie/watchlist"
 )
 

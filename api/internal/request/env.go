@@ -16,7 +16,7 @@ import (
 
 	"github.com/google/uuid"
 
-	"vigie/internal/backend"
+	"vigie/api/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

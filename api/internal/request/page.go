@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/internal/backend"
+	"vigie/api/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/list/entryrow"

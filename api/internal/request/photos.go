@@ -12,8 +12,8 @@ import (
 	"strconv"
 
 	"vigie/api/client"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 

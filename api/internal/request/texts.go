@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"vigie/internal/backend"
+	"vigie/api/internal/backend"
 	"vigie/watchlist"
 )
 

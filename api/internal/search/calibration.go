@@ -10,9 +10,11 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
+	"vigie/node"
+	"vigie/node/search"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -43,7 +45,7 @@ func (h *PolicyHandler) GetCalibration(ctx context.Context, _ gen.GetCalibration
 	out := client.Calibration{
 		Version: st.InForce, Recorded: len(st.History) > 0, Used: st.Used, State: client.CalibrationState(st.State), Shipped: st.Shipped,
 		Report: calibrationOut(st.Report), History: wire.Map(st.All, decisionOut), Second: secondCalibrationOut(st.Second),
-		Nodes: wire.Map(h.Cluster.Status().Members, func(m backend.MemberStatus) client.CalibrationNode {
+		Nodes: wire.Map(h.Cluster.Status().Members, func(m node.MemberStatus) client.CalibrationNode {
 			return client.CalibrationNode{Id: string(m.ID), Name: m.Name, Calibration: m.Calibration, Current: m.Calibration == st.InForce}
 		}),
 	}
@@ -115,7 +117,7 @@ type calibrationTarget struct {
 }
 
 // checkAdoption returns the refusal that a decision would get now, or nil.
-func (h *PolicyHandler) checkAdoption(st backend.CalibrationStatus, previous, version string) error {
+func (h *PolicyHandler) checkAdoption(st search.CalibrationStatus, previous, version string) error {
 	switch {
 	case st.InForce != previous:
 		return request.Fail("calibration_conflict")
@@ -164,7 +166,7 @@ func (h *PolicyHandler) proposeAdoption(
 }
 
 // secondCalibrationOut shows how the node stands to the calibration of both encoders.
-func secondCalibrationOut(st *backend.CalibrationStatus) client.SecondCalibration {
+func secondCalibrationOut(st *search.CalibrationStatus) client.SecondCalibration {
 	if st == nil {
 		return client.SecondCalibration{}
 	}
@@ -186,23 +188,23 @@ func decisionOut(d watchlist.CalibrationDecision) client.CalibrationDecision {
 	}
 }
 
-func calibrationOut(r backend.CalibrationReport) client.CalibrationReport {
+func calibrationOut(r search.CalibrationReport) client.CalibrationReport {
 	return client.CalibrationReport{
 		Version: r.Version, Model: r.Model, Cohort: r.Point.Cohort, OperatingPoint: wire.PointOut(r.Point),
-		Groups: wire.Map(r.Groups, func(g backend.CalibrationGroup) client.CalibrationGroup {
+		Groups: wire.Map(r.Groups, func(g search.CalibrationGroup) client.CalibrationGroup {
 			return client.CalibrationGroup{
 				Name: g.Name, Weight: wire.Finite(g.Weight), Persons: g.Persons,
 				Photos: g.Photos, MatedPairs: g.MatedPairs, ImpostorPairs: g.ImpostorPairs,
 			}
 		}),
-		Folds: wire.Map(r.Folds, func(f backend.CalibrationFold) client.CalibrationFold {
+		Folds: wire.Map(r.Folds, func(f search.CalibrationFold) client.CalibrationFold {
 			return client.CalibrationFold{
 				Fold: f.Fold, Group: f.Group, Persons: f.Persons, MatedPairs: f.MatedPairs, ImpostorPairs: f.ImpostorPairs,
 				FnmrAtFmr1e3: wire.Finite(f.FNMR1e3), FnmrAtFmr1e4: wire.Finite(f.FNMR1e4),
 				SharedFmr: wire.Finite(f.SharedFMR), SharedFnmr: wire.Finite(f.SharedFNMR),
 			}
 		}),
-		Det: wire.Map(r.DET, func(c backend.DETCurve) client.DetCurve {
+		Det: wire.Map(r.DET, func(c search.DETCurve) client.DetCurve {
 			return client.DetCurve{
 				Group: c.Group, Persons: c.Persons, MatedPairs: c.MatedPairs, ImpostorPairs: c.ImpostorPairs,
 				Points: wire.Map(c.Points, func(p [2]float64) client.DetPoint {
@@ -214,7 +216,7 @@ func calibrationOut(r backend.CalibrationReport) client.CalibrationReport {
 }
 
 // statusForModel returns the status of the calibration that one for the templates of a model would replace.
-func statusForModel(st backend.CalibrationStatus, model string) backend.CalibrationStatus {
+func statusForModel(st search.CalibrationStatus, model string) search.CalibrationStatus {
 	if st.Second != nil && st.Second.Report.Model == model {
 		return *st.Second
 	}

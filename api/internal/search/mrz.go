@@ -10,9 +10,9 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
 )

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"vigie/api/internal/access"
-	"vigie/internal/backend"
+	"vigie/api/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/casefile"
 	"vigie/watchlist/stop/lifecycle"

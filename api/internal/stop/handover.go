@@ -9,10 +9,9 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
+	"vigie/node/stop/dossier"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
-	"vigie/watchlist/stop/stopview"
 )
 
 // handoverPolicy lets the page have its own styles and embedded photos, and nothing else.
@@ -48,12 +47,9 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 		return nil, err
 	}
 	own := view.Warrants[0]
-	page, err := h.Handovers.MakePage(ctx, backend.Handover{
+	page, err := h.Handovers.MakePage(ctx, dossier.HandoverRequest{
 		Record: own.Record, Entry: own.Entry, By: c.Caller.ID, Recipient: req.Params.Recipient, Language: string(req.Params.Language),
 		Changed: alert.Ended == "" && alert.Entry != nil && alert.Entry.Revision != own.Entry.Revision, View: view,
-		Warrants: wire.Map(view.Warrants[1:], func(l stopview.Lead) backend.Warrant {
-			return backend.Warrant{Record: l.Record, Entry: l.Entry}
-		}),
 	})
 	c.Headers["Content-Security-Policy"] = handoverPolicy
 	return gen.GetHandover200TexthtmlResponse{Body: bytes.NewReader(page), ContentLength: int64(len(page))}, err

@@ -14,8 +14,8 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
-	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )

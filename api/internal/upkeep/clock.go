@@ -10,8 +10,9 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
+	"vigie/cluster/clock"
 	"vigie/node/account/auth"
+	"vigie/node/upkeep"
 	"vigie/watchlist"
 )
 
@@ -49,11 +50,11 @@ func (h *Handler) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestO
 		err = confirm(day)
 	}
 	switch doubt := h.Consistency.Stamp().Clock; {
-	case errors.Is(err, backend.ErrOtherDate):
+	case errors.Is(err, clock.ErrOtherDate):
 		return nil, request.Fail("other_date")
-	case errors.Is(err, backend.ErrClockJump):
+	case errors.Is(err, clock.ErrClockJump):
 		return nil, request.Fail("clock_jump")
-	case errors.Is(err, backend.ErrDateContradicted):
+	case errors.Is(err, upkeep.ErrDateContradicted):
 		return nil, request.FailDetail("clock_in_doubt", "The doubt stays: the other voters, or this post's home, go by another time. "+
 			"Set the clock that is wrong. If the home is in doubt too, confirm the date there.")
 	case err != nil:
@@ -69,7 +70,7 @@ func (h *Handler) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestO
 
 // listExpiries words what ends soon. Only those who manage keys learn their labels.
 func (h *Handler) listExpiries(who watchlist.Principal) []client.Expiry {
-	return wire.MapOrNil(h.Calendar.ListExpiries(), func(e backend.Expiry) client.Expiry {
+	return wire.MapOrNil(h.Calendar.ListExpiries(), func(e upkeep.Expiry) client.Expiry {
 		if e.Kind == "api_key" && !auth.Allowed(who, auth.AccountsManage) {
 			e.Name = ""
 		}

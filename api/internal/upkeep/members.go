@@ -13,9 +13,10 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
+	"vigie/node"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -190,7 +191,7 @@ func (h *Handler) TransferLeadership(
 
 // hasOtherVoter reports whether the cluster has a voter other than id.
 func (h *Handler) hasOtherVoter(id watchlist.NodeID) bool {
-	return slices.ContainsFunc(h.Cluster.Status().Members, func(m backend.MemberStatus) bool {
+	return slices.ContainsFunc(h.Cluster.Status().Members, func(m node.MemberStatus) bool {
 		return m.Role == watchlist.NodeVoter && m.ID != id
 	})
 }

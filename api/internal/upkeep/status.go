@@ -9,11 +9,14 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
+	"vigie/node"
 	"vigie/node/account/auth"
+	"vigie/node/list"
+	"vigie/node/search"
 	"vigie/watchlist"
 )
 
@@ -91,7 +94,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 	request.CallOf(ctx).SetStamp(stamp)
 	st := h.Cluster.Status()
 	if !auth.Allowed(request.CallOf(ctx).Caller.Principal, auth.WebhooksManage) {
-		st.Webhooks = backend.WebhookFaults{} // A count that moves could tell of a discreet alert.
+		st.Webhooks = node.WebhookFaults{} // A count that moves could tell of a discreet alert.
 	}
 	return gen.GetCluster200JSONResponse{
 		Node: client.Node{
@@ -146,7 +149,7 @@ func (h *Handler) listServiceFlags(c *request.Call) ([]client.OfficeWarning, err
 }
 
 // backupOut returns the zero value for no backup, which the answer leaves out.
-func backupOut(b *backend.LastBackup, now time.Time) client.LastBackup {
+func backupOut(b *node.LastBackup, now time.Time) client.LastBackup {
 	if b == nil {
 		return client.LastBackup{}
 	}
@@ -154,7 +157,7 @@ func backupOut(b *backend.LastBackup, now time.Time) client.LastBackup {
 }
 
 // deadlinesOut returns the zero value, which answers leave out, before the first count.
-func deadlinesOut(d backend.Deadlines) client.Deadlines {
+func deadlinesOut(d list.Deadlines) client.Deadlines {
 	if d.At == 0 {
 		return client.Deadlines{}
 	}
@@ -164,21 +167,21 @@ func deadlinesOut(d backend.Deadlines) client.Deadlines {
 	}
 }
 
-func quorumOut(q *backend.Quorum) client.Quorum {
+func quorumOut(q *node.Quorum) client.Quorum {
 	return client.Quorum{
 		Voters: q.Voters, Answering: q.Answering, Needed: q.Needed,
 		Silent: wire.CastAll[string](q.Silent), Dead: wire.CastAll[string](q.Dead), Advice: q.Advice,
 	}
 }
 
-func diskOut(d backend.DiskStatus) client.Disk {
+func diskOut(d node.DiskStatus) client.Disk {
 	return client.Disk{
 		State: client.DiskState(d.State), Problem: d.Problem, Since: d.Since.UTC(), FreeBytes: d.Free, SizeBytes: d.Size,
 		ReserveBytes: d.Reserve, SyncMs: float32(d.Sync.Seconds() * 1000), Errors: int64(d.Errors),
 	}
 }
 
-func replicationOut(r *backend.Replication) client.Replication {
+func replicationOut(r *node.Replication) client.Replication {
 	ms := func(d time.Duration) float32 { return float32(d.Seconds() * 1000) }
 	out := client.Replication{
 		Elections: int64(r.Elections), ElectionsWon: int64(r.Won),
@@ -199,7 +202,7 @@ func replicationOut(r *backend.Replication) client.Replication {
 	return out
 }
 
-func secondOut(e *backend.SecondEncoder, progress watchlist.Reencoding) client.SecondEncoder {
+func secondOut(e *node.SecondEncoder, progress watchlist.Reencoding) client.SecondEncoder {
 	if e == nil {
 		return client.SecondEncoder{}
 	}
@@ -210,7 +213,7 @@ func secondOut(e *backend.SecondEncoder, progress watchlist.Reencoding) client.S
 	}
 }
 
-func galleryOut(g backend.GalleryStatus) client.Gallery {
+func galleryOut(g node.GalleryStatus) client.Gallery {
 	out := client.Gallery{
 		Kernel: g.Kernel, Model: g.Model, Templates: g.Templates, Rows: g.Rows, Skipped: g.Skipped, Segments: g.Segments,
 		HotBytes: g.HotBytes, AppliedIndex: int64(g.Applied), OldestIndex: int64(g.Oldest),
@@ -223,7 +226,7 @@ func galleryOut(g backend.GalleryStatus) client.Gallery {
 	return out
 }
 
-func textOut(t backend.TextStatus) client.TextIndex {
+func textOut(t node.TextStatus) client.TextIndex {
 	state := client.TextIndexStateBuilding
 	switch {
 	case t.Ready && t.Building:
@@ -237,7 +240,7 @@ func textOut(t backend.TextStatus) client.TextIndex {
 	}
 }
 
-func memberOut(m backend.MemberStatus) client.Member {
+func memberOut(m node.MemberStatus) client.Member {
 	out := client.Member{
 		Id: string(m.ID), Name: m.Name, Role: client.NodeRole(m.Role), Voting: m.Voting, ClusterAddr: m.ClusterAddr, ApiAddr: m.APIAddr,
 		Calibration: m.Calibration, Diverged: m.Diverged, Disk: client.DiskState(m.Disk),
@@ -325,7 +328,7 @@ func (h *Handler) hasSearched(ctx context.Context) (bool, error) {
 	return h.searched.Load(), err
 }
 
-func addTally(sum *client.AlertTally, t backend.AlertTally) {
+func addTally(sum *client.AlertTally, t search.AlertTally) {
 	sum.Always += t.Always
 	sum.AfterQuestion += t.AfterQuestion
 	sum.WithDocument += t.WithDocument
@@ -333,7 +336,7 @@ func addTally(sum *client.AlertTally, t backend.AlertTally) {
 }
 
 // sumCensus adds up the groups that a reader may know of. It returns the zero value before the first count, which an answer leaves out.
-func sumCensus(c backend.AlertCensus, own watchlist.Country, reader access.Visibility) (out client.AlertCounts) {
+func sumCensus(c search.AlertCensus, own watchlist.Country, reader access.Visibility) (out client.AlertCounts) {
 	if c.At == 0 {
 		return out
 	}
@@ -395,7 +398,7 @@ func (h *Handler) listRecentExports(who watchlist.Principal) (out []client.Expor
 }
 
 // homeOut returns the zero value, which answers leave out, where this cluster is no edge post.
-func homeOut(h *backend.HomeStatus) client.Home {
+func homeOut(h *node.HomeStatus) client.Home {
 	if h == nil {
 		return client.Home{}
 	}

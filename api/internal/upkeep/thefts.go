@@ -13,8 +13,8 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/backend"
 	"vigie/node/account/auth"
+	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -131,7 +131,7 @@ func (h *Handler) findMachine(name string, isRemoved bool) (command.TheftReport,
 		}
 	}
 	// Former posts of a name come before the one that has it now.
-	posts = slices.DeleteFunc(posts, func(p backend.EdgePostStatus) bool { return p.Name != name })
+	posts = slices.DeleteFunc(posts, func(p region.EdgePostStatus) bool { return p.Name != name })
 	if n := len(posts); n > 0 && !posts[n-1].Stolen && (!isRemoved || posts[n-1].RemovedAt > 0) {
 		found = append(found, command.TheftReport{Machine: name, IsPost: true})
 	}

@@ -17,13 +17,10 @@ import (
 	"vigie/api"
 	"vigie/cluster"
 	"vigie/cluster/member/address"
-	"vigie/cluster/registry"
-	"vigie/index/document"
 	"vigie/internal/hint"
 	"vigie/node/account/auth"
 	"vigie/node/config"
 	"vigie/node/feed/feedserve"
-	"vigie/node/search"
 	"vigie/watchlist"
 )
 
@@ -41,9 +38,11 @@ func (s *server) openAPI(ctx context.Context) error {
 	if _, err := certs.get(nil); err != nil {
 		return fmt.Errorf("issue the API certificate: %w", err)
 	}
-	chooseCertificate := func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) { return s.ownCert.choose(hello, certs) }
-	s.api, err = api.New(s.apiDeps(), api.Options{
-		TLS:           &tls.Config{MinVersion: tls.VersionTLS13, GetCertificate: chooseCertificate},
+	getCertificate := func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
+		return chooseCertificate(hello, s.ownCert.Current(), certs)
+	}
+	s.api, err = api.New(api.DepsOf(s.node), api.Options{
+		TLS:           &tls.Config{MinVersion: tls.VersionTLS13, GetCertificate: getCertificate},
 		Contract:      s.contract,
 		SignIn:        signIn,
 		LogoutsFile:   filepath.Join(cluster.PathsOf(s.conf.Node.DataDir).Identity, "logouts.json"),
@@ -58,10 +57,10 @@ func (s *server) openAPI(ctx context.Context) error {
 		StopGrace:     s.conf.Node.StopGrace.Std(),
 		Now:           s.node.Cluster.Now,
 		ReceiptKeys:   func() ([][]byte, error) { return s.node.Rotation.DeriveKeys("vigie/receipt/1") },
-		Spent:         s.detector.Spent,
-		FacesSpent:    s.detector.FacesSpent,
+		Spent:         s.node.Detector.Spent,
+		FacesSpent:    s.node.Detector.FacesSpent,
 		Logger:        s.log,
-		Registry:      s.metrics,
+		Registry:      s.node.Metrics,
 
 		TrustedProxies: s.conf.API.ListProxyRanges(),
 		ConnState:      feedserve.NoteIdle,
@@ -77,98 +76,10 @@ func (s *server) openAPI(ctx context.Context) error {
 	if s.listener, err = address.Listen(ctx, s.conf.Listen.API); err != nil {
 		return hint.Wrap(fmt.Errorf("listen for the API: %w", err), "Is another vigie running? 'vigie doctor' tells.")
 	}
-	if advice := s.DescribeMissingAddress(); advice.English != "" {
+	if advice := s.node.DescribeMissingAddress(); advice.English != "" {
 		s.log.Error(advice.English, "event", "address_missing")
 	}
 	return nil
-}
-
-// DescribeMissingAddress says what to do if the machine lacks an address that the node listens at. Otherwise the advice is empty.
-func (s *server) DescribeMissingAddress() watchlist.Advice {
-	if host := s.conf.Listen.FindMissing(); host != "" {
-		return address.Advise(host, s.conf.Path())
-	}
-	return watchlist.Advice{}
-}
-
-// apiDeps connects the API to the node, the indexes and the adapters, and registers the adapters' metrics.
-func (s *server) apiDeps() api.Deps {
-	node, reg := s.node, s.node.Cluster.Registry()
-	calibrations := search.Reports{Galleries: s.galleries, TargetFPIR: s.policy.targetFPIR}
-	partners := partnerAdapter{reg, s.partners}
-	partners.registerMetrics(s.metrics, node.Cluster.Now)
-	deadlines := s.newDeadlines()
-	deadlines.registerMetrics(s.metrics)
-	alerts := s.newAlertCounter()
-	alerts.registerMetrics(s.metrics)
-	calendar := calendarAdapter{node, s.log, readBundleEnd(s.conf.SignIn.Provider.CAFile), s.ownCert}
-	calendar.registerMetrics(s.metrics)
-	evidence := evidenceAdapter{node, calibrations, s.names.index.Table}
-	ordered := postAdapter{reg, node.Cluster.Replica.FSM.Home}
-	return api.Deps{
-		Writer:       node.Cluster,
-		Drafter:      node.Cluster,
-		Consistency:  node.Cluster,
-		ClusterAdmin: node.Cluster.Members,
-		Removals:     node.Removals,
-		Services:     node.Cluster.Replica.FSM,
-		Holders:      node.Cluster.Replica.FSM,
-		Referrals:    node.Referrals,
-		Corrections:  node.Referrals,
-		Local:        node.Records,
-
-		Entries:       reg,
-		Warrants:      &s.listing,
-		Listing:       &s.listing,
-		Reports:       findableReports{reg, s.documents},
-		Accounts:      ordered,
-		Factors:       ordered,
-		Orders:        ordered,
-		AccountList:   ordered,
-		Passkeys:      reg,
-		Adjudications: reg,
-		Editions:      reg,
-		Decisions:     reg,
-		Notes:         reg,
-		Cases:         ordered,
-		SearchRules:   reg,
-
-		Matcher:      s.galleries.First,
-		Distinctness: s.galleries.First,
-		Forecasts:    s.galleries.First,
-		AlertCounts:  alerts,
-		Faces:        s.galleries,
-		Calibrations: calibrations,
-		Enroller:     s.faces,
-		Pages:        s.faces,
-		StoredPhotos: storedPhotosAdapter{&s.examiner, s.reencoder},
-		Names:        s.names.index,
-		Families:     familyAdapter{reg, s.names.index},
-		Texts:        s.texts,
-
-		Auditor:     s.auditor,
-		AuditReader: newAuditAdapter(node),
-		FormerLogs:  formerLogAdapter{node},
-		Evidence:    evidence,
-		Handovers:   handoverAdapter{evidence, s.faces},
-		Statistics:  statisticsAdapter{node},
-		Activity:    statisticsAdapter{node},
-		Blobs:       photoAdapter{node.Cluster.Blobs, node},
-		Provisional: provisionalAdapter{node.Provisional, node.Cluster.Blobs},
-		Eraser:      eraseAdapter{node},
-		Thefts:      s.thefts,
-		Calendar:    calendar,
-		Rotation:    rotationAdapter{node},
-		Webhooks:    webhookAdapter{reg},
-		Cluster:     s.newStatusAdapter(deadlines),
-
-		Partners:    partners,
-		PartnerKeys: partners,
-		Losses:      partners,
-		Disclosures: partners,
-		Feeds:       courierAdapter{node.Upstream, s.partners},
-		EdgePosts:   edgeAdapter{reg, s.partners, node.Upstream.Puller(), s.newSurveyor()},
-	}
 }
 
 // postName returns the post that is recorded for officers who have none of their own: the configured post, or else the
@@ -190,14 +101,14 @@ func (s *server) openMetrics(ctx context.Context) error {
 		return fmt.Errorf("listen for metrics: %w", err)
 	}
 	mux := http.NewServeMux()
-	mux.Handle("GET /metrics", promhttp.HandlerFor(s.metrics, promhttp.HandlerOpts{}))
+	mux.Handle("GET /metrics", promhttp.HandlerFor(s.node.Metrics, promhttp.HandlerOpts{}))
 	web := &http.Server{Handler: mux, ReadHeaderTimeout: 5 * time.Second}
 	go func() {
 		if err := web.Serve(l); !errors.Is(err, http.ErrServerClosed) {
 			s.log.Error("metrics are not served any more", "error", err)
 		}
 	}()
-	s.onStop(web.Close)
+	s.metrics = web
 	return nil
 }
 
@@ -244,20 +155,4 @@ func loadProvider(p *config.Provider) (*auth.ProviderConfig, error) {
 		}
 	}
 	return out, nil
-}
-
-// findableReports adds the index of documents to the stored reports.
-type findableReports struct {
-	*registry.Store
-	index *document.Index
-}
-
-// FindReports implements backend.ReportReader.
-func (r findableReports) FindReports(ctx context.Context, d watchlist.Document) ([]watchlist.ReportID, error) {
-	return r.index.FindReports(ctx, d)
-}
-
-// ListCorrectedReports implements backend.ReportReader.
-func (r findableReports) ListCorrectedReports() []watchlist.ReportID {
-	return r.index.ListCorrectedReports()
 }

@@ -9,7 +9,9 @@ import (
 	"sync"
 	"time"
 
+	"vigie/api/client"
 	"vigie/node"
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 
@@ -75,4 +77,17 @@ func apiHosts(advertise string, more []string) ([]string, error) {
 	hosts := append([]string{host, "localhost", "127.0.0.1", "::1"}, more...)
 	slices.Sort(hosts)
 	return slices.Compact(hosts), nil
+}
+
+// chooseCertificate returns the organisation's certificate for its host names, unless the client says that it trusts the cluster's authority.
+func chooseCertificate(hello *tls.ClientHelloInfo, own *config.Certificate, cluster *certSource) (*tls.Certificate, error) {
+	issued, err := cluster.get(hello)
+	if own == nil || !own.Covers(hello.ServerName) {
+		return issued, err
+	}
+	isWanted := err == nil && slices.Contains(hello.SupportedProtos, client.AuthorityProtocol(issued.Leaf.AuthorityKeyId))
+	if isWanted && issued.Leaf.VerifyHostname(hello.ServerName) == nil {
+		return issued, nil
+	}
+	return &own.TLS, nil
 }

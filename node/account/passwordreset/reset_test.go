@@ -1,4 +1,4 @@
-package passwordreset
+package passwordreset_test
 
 import (
 	"context"
@@ -11,6 +11,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/store/seal"
 	"vigie/node"
+	"vigie/node/account/passwordreset"
 	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -51,21 +52,21 @@ func startMachine(t *testing.T, others ...watchlist.User) *machine {
 	m.node, err = node.Open(t.Context(), cluster.Config{DataDir: m.dir, ClusterListen: "127.0.0.1:0"}, node.Options{}, nil)
 	must(t, err)
 	t.Cleanup(func() { _ = m.node.Cluster.Shutdown(context.Background()) }) // One test closes the audit log early.
-	stop, err := Listen(t.Context(), m.node.Cluster, m.node.Audit, m.dir, m.key)
+	stop, err := passwordreset.Listen(t.Context(), m.node.Cluster, m.node.Audit, m.dir, m.key)
 	must(t, err)
 	t.Cleanup(stop)
 	return m
 }
 
-func (m *machine) send(req Request) (Result, error) {
+func (m *machine) send(req passwordreset.Request) (passwordreset.Result, error) {
 	req.PasswordHash, req.Reason = newHash, "forgotten on leave"
-	return Send(m.t.Context(), m.dir, m.key, req)
+	return passwordreset.Send(m.t.Context(), m.dir, m.key, req)
 }
 
 // checkRefused sends a request that must fail with a text and change no password.
 func (m *machine) checkRefused(login, want string) {
 	m.t.Helper()
-	if _, err := m.send(Request{Login: login}); err == nil || !strings.Contains(err.Error(), want) {
+	if _, err := m.send(passwordreset.Request{Login: login}); err == nil || !strings.Contains(err.Error(), want) {
 		m.t.Errorf("%s: %v, want %q", login, err, want)
 	}
 	users, err := m.node.Cluster.Registry().Users()
@@ -80,7 +81,7 @@ func TestResetIsLoggedAndOpensAnIncident(t *testing.T) {
 	m := startMachine(t, watchlist.User{Login: "omar", Role: watchlist.RoleOfficer})
 	// The account after the colon can't close the incident. Only a sole administrator is spared that.
 	for login, watch := range map[string]string{"awa": "password_reset", "omar": "password_reset:omar"} {
-		result, err := m.send(Request{Login: login})
+		result, err := m.send(passwordreset.Request{Login: login})
 		must(t, err)
 		user, err := m.node.Cluster.Registry().User(watchlist.UserID(login))
 		must(t, err)
@@ -109,7 +110,7 @@ func TestResetIsLoggedAndOpensAnIncident(t *testing.T) {
 func TestOneOfTwoAdministratorsIsNotAlone(t *testing.T) {
 	t.Parallel()
 	m := startMachine(t, watchlist.User{Login: "binta", Role: watchlist.RoleAdministrator})
-	if result, err := m.send(Request{Login: "awa"}); err != nil || result.Alone {
+	if result, err := m.send(passwordreset.Request{Login: "awa"}); err != nil || result.Alone {
 		t.Errorf("%+v, %v", result, err)
 	}
 }
@@ -131,7 +132,9 @@ func TestNoPasswordChangesWithoutTheAuditLog(t *testing.T) {
 }
 
 func TestSendWithoutANode(t *testing.T) {
-	if _, err := Send(t.Context(), t.TempDir(), newKey(t), Request{Login: "awa"}); !errors.Is(err, ErrNoNode) {
+	if _, err := passwordreset.Send(
+		t.Context(), t.TempDir(), newKey(t), passwordreset.Request{Login: "awa"},
+	); !errors.Is(err, passwordreset.ErrNoNode) {
 		t.Error(err)
 	}
 }

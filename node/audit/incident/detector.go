@@ -11,7 +11,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"vigie/cluster"
-	"vigie/internal/backend"
 	"vigie/node/audit"
 	"vigie/node/config"
 	"vigie/watchlist"
@@ -25,7 +24,7 @@ const canaryCacheTTL = 5 * time.Second
 // counts a metric, and has the cluster open an incident, however long that takes. It is safe for concurrent use.
 type Detector struct {
 	// auditor stores events and audit reads them back. lastBeforeStart is the last event of earlier runs.
-	auditor         backend.Auditor
+	auditor         audit.Appender
 	audit           *audit.Log
 	lastBeforeStart uint64
 
@@ -53,7 +52,7 @@ type proposer interface {
 
 // NewDetector returns a detector that passes events on to next, and registers its metric with reg.
 func NewDetector(
-	n *cluster.Node, events *audit.Log, next backend.Auditor, c config.Watch, log *slog.Logger, reg prometheus.Registerer,
+	n *cluster.Node, events *audit.Log, next audit.Appender, c config.Watch, log *slog.Logger, reg prometheus.Registerer,
 ) *Detector {
 	d := &Detector{
 		auditor: next, audit: events, lastBeforeStart: events.Count(), node: n, cluster: n, log: log, alerts: make(chan alert, 100),
@@ -74,7 +73,7 @@ func NewDetector(
 	return d
 }
 
-// Append implements backend.Auditor.
+// Append implements audit.Appender.
 func (d *Detector) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, error) {
 	seq, err := d.auditor.Append(ctx, ev)
 	if err != nil {
@@ -92,7 +91,7 @@ func (d *Detector) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64,
 	return seq, nil
 }
 
-// Spent implements api.Options.Spent. A lifted stop is recorded in the replicated account and is looked up whenever
+// Spent reports whether an account has used up its searches. A lifted stop is recorded in the replicated account and is looked up whenever
 // the counts say stop, so it holds on every node and also for counts that a restart has restored.
 func (d *Detector) Spent(account string) bool {
 	now := d.node.Now().UnixMilli()
@@ -108,7 +107,7 @@ func (d *Detector) Spent(account string) bool {
 	return d.tracker.spent(account, now)
 }
 
-// FacesSpent implements api.Options.FacesSpent.
+// FacesSpent reports whether an account has used up its searches by face.
 func (d *Detector) FacesSpent(account string) bool {
 	return d.Spent(account) && d.tracker.facesSpent(account, d.node.Now().UnixMilli())
 }

@@ -26,7 +26,7 @@ const (
 // Federation holds the keys by which partners and edge posts know the country.
 type Federation interface {
 	// ReplaceKeys replaces all of them. It does nothing where there are none.
-	ReplaceKeys(ctx context.Context, actor string) error
+	ReplaceKeys(ctx context.Context, actor string) (index uint64, _ error)
 	// ListKeyTasks says what people must do before the old keys are useless.
 	ListKeyTasks() ([]watchlist.Task, error)
 }
@@ -144,7 +144,8 @@ func (r *TheftResponder) takeStep(ctx context.Context, t *watchlist.Theft, step 
 			return err
 		}
 	case watchlist.TheftCountryKeys:
-		return r.Federation.ReplaceKeys(ctx, t.By)
+		_, err := r.Federation.ReplaceKeys(ctx, t.By)
+		return err
 	case watchlist.TheftClusterKey:
 		return r.Rotation.RotateClusterKey(ctx)
 	case watchlist.TheftAuthority:

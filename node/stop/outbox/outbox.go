@@ -69,7 +69,7 @@ func New(n *cluster.Node, events *audit.Log, records *localrecords.View, upstrea
 	return o, o.queueBacklog()
 }
 
-// Append implements api.Auditor.
+// Append writes an event to the audit log, and queues its findings.
 func (o *Outbox) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, error) {
 	o.mu.Lock()
 	from := o.Count()

@@ -18,6 +18,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/cli/upkeep"
 	"vigie/cmd/internal/server"
+	"vigie/node"
 	"vigie/node/config"
 )
 
@@ -65,7 +66,7 @@ func (d *demo) foundCountry(ctx context.Context, flags []string) (admin clustert
 	go func() {
 		defer stop()
 		quiet := slog.New(slog.DiscardHandler)
-		stopped <- server.RunWithClock(running, conf, env.Build().Version, quiet, server.Clock{Now: clock.now, Uptime: clock.uptime})
+		stopped <- server.RunWithClock(running, conf, env.Build().Version, quiet, node.Clock{Now: clock.now, Uptime: clock.uptime})
 	}()
 	err = d.fillCountry(running, admin, "https://"+conf.Advertise.API, clock)
 	stop()

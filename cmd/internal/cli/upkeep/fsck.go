@@ -13,8 +13,8 @@ import (
 
 	"vigie/cluster/store/datadir"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/server"
 	"vigie/internal/hint"
+	"vigie/node"
 	"vigie/node/upkeep/fsck"
 )
 
@@ -49,7 +49,7 @@ func FsckCmd(env *cli.Env) *cobra.Command {
 				return printFsckCodes(env)
 			}
 			opt := fsck.Options{
-				NodeKeyFile: nodeKey, ClusterKeyFile: clusterKey, Known: []string{server.GalleryFolder, server.SecondGalleryFolder, server.NamesFolder},
+				NodeKeyFile: nodeKey, ClusterKeyFile: clusterKey, Known: []string{node.GalleryFolder, node.SecondGalleryFolder, node.NamesFolder},
 				Extra: []fsck.Extra{{Name: "gallery", Check: checkGalleries}},
 			}
 			if len(args) == 1 {

@@ -11,9 +11,9 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
-	"vigie/cmd/internal/server"
 	"vigie/index/face"
 	"vigie/index/face/file"
+	"vigie/node"
 	"vigie/node/upkeep/fsck"
 	"vigie/watchlist"
 )
@@ -23,7 +23,7 @@ import (
 func checkGalleries(
 	ctx context.Context, paths cluster.Paths, key *seal.Key, reg *registry.Store, rep *fsck.Report,
 ) (n int, unit string, err error) {
-	for _, name := range []string{server.GalleryFolder, server.SecondGalleryFolder} {
+	for _, name := range []string{node.GalleryFolder, node.SecondGalleryFolder} {
 		for _, dir := range findGalleries(filepath.Join(paths.Root, name)) {
 			where, err := filepath.Rel(paths.Root, dir)
 			if err != nil {

@@ -7,6 +7,7 @@ import (
 	"vigie/cmd/internal/server"
 	"vigie/node/config"
 	"vigie/node/search/engine"
+	"vigie/node/upkeep"
 )
 
 // ServeCmd returns the command 'vigie serve'.
@@ -24,7 +25,7 @@ lost.`,
 			if err != nil {
 				return err
 			}
-			if err := server.CheckWritable(c.Node.DataDir); err != nil {
+			if err := upkeep.CheckWritable(c.Node.DataDir); err != nil {
 				return err
 			}
 			return server.Run(cmd.Context(), c, env.Build().Version, c.Log.Logger(env.Err))

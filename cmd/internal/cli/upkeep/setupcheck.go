@@ -11,9 +11,9 @@ import (
 	"vigie/cluster/store/disk"
 	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/server"
 	"vigie/internal/hint"
 	"vigie/node/config"
+	"vigie/node/upkeep"
 )
 
 // checkPlaces refuses a set-up whose files could not be written. It runs before a token or an invitation is spent, and writes nothing.
@@ -111,7 +111,7 @@ func checkCreatable(dir string) error {
 	if free, err := freeSpace(dir); err == nil && free == 0 {
 		return fmt.Errorf("the disk of %s is full", dir)
 	}
-	return server.CheckWritable(dir)
+	return upkeep.CheckWritable(dir)
 }
 
 // findExisting returns path, or its nearest parent that exists.

@@ -1,0 +1,30 @@
+package region
+
+import (
+	"errors"
+	"slices"
+
+	"vigie/cluster/registry"
+)
+
+// ViewFeeds opens a view of the registry, and returns it with the feeds that it has. Unless that fails, the caller must close the view.
+func ViewFeeds(reg *registry.Store) (*registry.View, []registry.Feed, error) {
+	v, err := reg.View()
+	if err != nil {
+		return nil, nil, err
+	}
+	feeds, err := v.Feeds()
+	if err != nil {
+		return nil, nil, errors.Join(err, v.Close())
+	}
+	return v, feeds, nil
+}
+
+// findFeed returns the feed with an id, or nil if there is none or it has ended.
+func findFeed(feeds []registry.Feed, id string) *registry.Feed {
+	at := slices.IndexFunc(feeds, func(f registry.Feed) bool { return string(f.ID) == id && !f.Ended })
+	if at < 0 {
+		return nil
+	}
+	return &feeds[at]
+}

@@ -1,0 +1,51 @@
+package region
+
+import (
+	"errors"
+
+	"vigie/cluster/registry"
+	"vigie/node/feed/feedpull"
+	"vigie/node/feed/feedserve"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// Posts invites the edge posts that follow this cluster, and surveys them.
+type Posts struct {
+	Registry *registry.Store
+	Server   *feedserve.Server
+	*feedpull.Puller
+	*Surveyor
+}
+
+// Invite returns the command that invites a post, and the secret invitation with which its machine joins.
+func (a Posts) Invite(name string, addresses []string) (put command.EdgePostPut, invitation string, err error) {
+	own, err := a.Registry.Cluster()
+	if err != nil {
+		return put, "", err
+	}
+	if !watchlist.ValidAddresses(addresses) {
+		return put, "", fieldError("/addresses", "malformed", "at most 8 addresses of the form HOST:PORT")
+	}
+	if _, err := a.Registry.Home(); err != nil { // At a post, the command is refused with a better reason.
+		if err := a.checkListener(addresses); err != nil {
+			return put, "", err
+		}
+	}
+	now, _ := a.Server.Clock()
+	b, err := a.Registry.EdgeBorder()
+	if errors.Is(err, watchlist.ErrNotFound) {
+		b, err = feedserve.NewEdgeBorder(own.Origin.Country, now)
+		put.Border = &b
+	}
+	if err != nil {
+		return put, "", err
+	}
+	inv, post, err := feedserve.NewInvitation(own.Origin, b, name, addresses, now)
+	if err != nil {
+		return put, "", err
+	}
+	put.Post = post
+	invitation, err = inv.Text()
+	return put, invitation, err
+}

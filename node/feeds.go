@@ -1,0 +1,86 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"sync"
+
+	"vigie/cluster/member/address"
+
+	"vigie/internal/hint"
+	"vigie/node/feed/feedserve"
+	"vigie/node/feed/region"
+	"vigie/node/feed/upstream"
+	"vigie/node/search"
+)
+
+// openFeeds creates the server of the feeds to partner countries and edge posts. openPartners makes it listen.
+func (n *Node) openFeeds(context.Context) (err error) {
+	blobs, auditor := n.Cluster.Blobs, region.Auditor{Log: n.Audit, Stamp: n.Cluster.Stamp}
+	small := &search.SmallPhotoMaker{Photo: n.Upstream.PhotoOrCopy, Examiner: &n.Examiner}
+	n.Feeds, err = feedserve.New(feedserve.Config{
+		Registry:   n.Cluster.Registry(),
+		Wait:       n.Cluster.WaitIndex,
+		CatchUp:    n.Cluster.Linearizable,
+		Propose:    n.Cluster.Propose,
+		Clock:      n.Cluster.Clock.TrustedTime,
+		Fetch:      n.Upstream.Fetch,
+		Held:       n.Upstream.HeldPhoto,
+		File:       blobs.Piece,
+		Keep:       blobs.Put,
+		Lost:       blobs.Lost,
+		SmallPhoto: small.Make,
+		Attach:     n.Referrals.Attach,
+		Attachment: n.Referrals.Attachment,
+		Disclosed:  auditor.RecordFetch,
+		TakenBack:  auditor.RecordBackfill,
+		Refused:    auditor.RecordRefusal,
+		Trails:     n.Trails,
+		Logger:     n.log,
+	})
+	if err != nil {
+		return err
+	}
+	n.Upstream.WatchPosts(upstream.PostWatch{Describe: n.describePost, ListContacts: n.Feeds.ListContacts})
+	reg := n.Cluster.Registry()
+	n.Partners = region.Partners{Registry: reg, Server: n.Feeds}
+	n.Partners.RegisterMetrics(n.Metrics, n.Cluster.Now)
+	n.Couriers = region.Couriers{Service: n.Upstream, Server: n.Feeds}
+	n.Posts = region.Posts{Registry: reg, Server: n.Feeds, Puller: n.Upstream.Puller(), Surveyor: n.newSurveyor()}
+	n.Posts.RegisterMetrics(n.Metrics, n.log)
+	return nil
+}
+
+// openPartners renews the feeds while this node leads, and serves them if listen.partners is set.
+func (n *Node) openPartners(ctx context.Context) error {
+	renewer := &feedserve.Keeper{
+		Registry: n.Cluster.Registry(), Leads: n.Cluster.Leads, Propose: n.Cluster.Propose, Logger: n.log,
+		Clock:    n.Cluster.Clock.TrustedTime,
+		Contacts: n.Upstream.GatherContacts,
+	}
+	var wg sync.WaitGroup
+	life, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	wg.Go(func() { renewer.Run(life) })
+	wg.Go(func() { n.Feeds.RecordContacts(life) })
+	n.onStop(func() error {
+		cancel()
+		defer wg.Wait()
+		return n.Feeds.Close()
+	})
+	if n.Config.Listen.Partners == "" {
+		return nil
+	}
+	l, err := address.Listen(ctx, n.Config.Listen.Partners)
+	if err != nil {
+		return hint.Wrap(fmt.Errorf("listen for partners: %w", err), "Is the port of listen.partners free?")
+	}
+	n.log.Info("partners are served", "address", l.Addr().String())
+	wg.Go(func() {
+		if err := n.Feeds.Serve(l); err != nil && !errors.Is(err, net.ErrClosed) {
+			n.log.Error("partners are not served any more", "error", err)
+		}
+	})
+	return nil
+}

@@ -1,0 +1,103 @@
+package node
+
+import (
+	"context"
+	"log/slog"
+
+	"github.com/google/uuid"
+
+	"vigie/matcher"
+	"vigie/matcher/population"
+	"vigie/node/config"
+	"vigie/node/search/engine"
+	"vigie/watchlist"
+)
+
+// openMatcher starts the galleries, which build a matcher for each calibration from this configuration.
+func (n *Node) openMatcher(context.Context) error {
+	if setting, decided := n.Config.Match.TargetFPIR, n.policy.targetFPIR(); setting > decided {
+		n.log.Warn("match.target_fpir is laxer than the cluster has decided; what was decided counts: 'vigie search-rules show'",
+			"setting", setting, "counts", decided)
+	}
+	reg := n.Cluster.Registry()
+	return n.Galleries.Start(reg, matcher.Config{
+		Encoder:       n.Faces,
+		Names:         n.Names,
+		NameTable:     n.Names.Table,
+		Documents:     n.Documents,
+		ReportIndex:   n.Documents,
+		Biographics:   n.biographics,
+		Entries:       reg,
+		Reports:       reg,
+		Clearances:    reg,
+		List:          reg.Each,
+		Provisional:   n.Provisional.Matchable,
+		ListWarrants:  n.Listing.ListWarrants,
+		Stamper:       n.Cluster,
+		Clock:         n.policy.now,
+		Rules:         n.policy.rules,
+		FacesOff:      n.policy.facesOff,
+		NewQueryID:    newQueryID,
+		BaseRate:      n.Config.Match.BaseRate,
+		TargetFPIR:    n.Config.Match.TargetFPIR,
+		TargetAskRate: n.Config.Match.TargetAskRate,
+		Country:       n.Cluster.Origin().Country,
+		Travellers:    n.Config.Match.Travellers,
+		Population:    loadPopulation(n.Config, n.log),
+		Logger:        n.log,
+	})
+}
+
+// searchPolicy reads from the node what the cluster has decided about searches. It falls back to the defaults if the
+// registry can't be read, which makes the search fail anyway.
+type searchPolicy struct {
+	node           *Node
+	configuredFPIR float64
+}
+
+func (p searchPolicy) rules() watchlist.SearchRules {
+	changes, err := p.node.Cluster.Registry().RuleChanges()
+	if err != nil {
+		return watchlist.ShippedRules()
+	}
+	return watchlist.RulesInForce(changes)
+}
+
+// targetFPIR returns the configured target FPIR, capped by the rules.
+func (p searchPolicy) targetFPIR() float64 { return p.rules().Target(p.configuredFPIR) }
+
+func (p searchPolicy) facesOff() bool {
+	f, err := p.node.Upstream.FaceSearch()
+	return err == nil && f.Off
+}
+
+// now returns the time that expiry is measured against, in Unix milliseconds.
+func (p searchPolicy) now() int64 { return p.node.Cluster.Now().UnixMilli() }
+
+// loadPopulation loads the configured population, or returns nil if there is none. An unusable file does not stop the
+// node, which officers need; the entry impact test then says that nothing was replayed.
+func loadPopulation(c *config.Config, log *slog.Logger) matcher.Population {
+	if c.Match.Population == "" {
+		return nil
+	}
+	key, err := config.LoadClusterKey(c)
+	var held *population.Population
+	if err == nil {
+		held, err = engine.OpenPopulation(c.Match.Population, key)
+	}
+	if err != nil {
+		log.Error("the population can't be used: entries are not replayed against it", "key", "match.population", "error", err)
+		return population.Unusable()
+	}
+	about := held.About()
+	log.Info("a population is held to replay entries against", "digest", about.Digest, "persons", held.Persons(), "model", about.Model)
+	return held
+}
+
+func newQueryID() watchlist.QueryID {
+	id, err := uuid.NewV7()
+	if err != nil {
+		id = uuid.New()
+	}
+	return watchlist.QueryID(id.String())
+}

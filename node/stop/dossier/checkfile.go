@@ -1,0 +1,35 @@
+package dossier
+
+import (
+	"cmp"
+	"context"
+	"crypto/x509"
+
+	"vigie/cluster/member/pki"
+)
+
+// CheckFile keeps nothing of the file. A bad file is a result, and no error.
+func (a Writer) CheckFile(_ context.Context, file []byte) (FileCheck, error) {
+	finding, v := Inspect(file)
+	if finding != Intact {
+		return FileCheck{Result: string(finding)}, nil
+	}
+	setup, err := a.Cluster.Registry().Cluster()
+	if err != nil {
+		return FileCheck{}, err
+	}
+	own, err := x509.ParseCertificate(setup.CACert)
+	if err != nil {
+		return FileCheck{}, err
+	}
+	d := v.Disclosed()
+	out := FileCheck{
+		Result: string(finding), IsOwn: v.Authority == pki.SPKI(own), Fingerprint: v.Authority, IsExtract: v.Journal != nil,
+		Country: string(d.Origin.Country), Authority: d.Origin.Authority, Node: cmp.Or(d.Nodes[v.Node], string(v.Node)),
+		MadeBy: cmp.Or(d.Accounts[d.MadeBy], d.MadeBy), MadeAt: d.MadeAt.UTC(), Recipient: d.Recipient,
+	}
+	for _, g := range v.ListGaps().Gaps {
+		out.Gaps = append(out.Gaps, TrailGap{Node: g.Node, Reason: g.Reason, Since: g.Since})
+	}
+	return out, nil
+}

@@ -1,0 +1,60 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+func (n *Node) openTwoFactors(ctx context.Context) error {
+	ctx, cancel := context.WithCancel(ctx)
+	var running sync.WaitGroup
+	n.onStop(func() error { cancel(); running.Wait(); return nil })
+	running.Go(func() { n.shareTwoFactorRoles(ctx) })
+	return nil
+}
+
+// shareTwoFactorRoles tries to tell the cluster this node's sign_in.both until it has, or ctx ends. That may take until the link is
+// back, or every member is upgraded.
+func (n *Node) shareTwoFactorRoles(ctx context.Context) {
+	own := command.TwoFactorsPut{Node: n.Cluster.ID()}
+	for _, role := range n.Config.SignIn.Both {
+		own.Roles = append(own.Roles, watchlist.Role(role))
+	}
+	for pause := 100 * time.Millisecond; n.putTwoFactorRoles(ctx, own) != nil; pause = min(2*pause, 5*time.Second) {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(pause):
+		}
+	}
+}
+
+// putTwoFactorRoles writes a node's demand, unless the cluster has it already.
+func (n *Node) putTwoFactorRoles(ctx context.Context, own command.TwoFactorsPut) error {
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+	defer cancel()
+	if err := n.Cluster.Linearizable(ctx); err != nil {
+		return err
+	}
+	demands, err := n.Cluster.Registry().TwoFactorDemands()
+	var stored []watchlist.Role
+	for _, demand := range demands {
+		if demand.Node == own.Node {
+			stored = demand.Roles
+		}
+	}
+	if err != nil || slices.Equal(stored, own.Roles) {
+		return err
+	}
+	result, err := n.Cluster.Propose(ctx, command.New(string(own.Node), own))
+	if err == nil && result.Code != command.OK {
+		return errors.New(string(result.Code))
+	}
+	return err
+}

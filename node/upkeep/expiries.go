@@ -1,0 +1,123 @@
+package upkeep
+
+import (
+	"cmp"
+	"crypto/x509"
+	"encoding/pem"
+	"errors"
+	"os"
+	"slices"
+	"time"
+
+	"vigie/node/feed/feedserve"
+	"vigie/watchlist"
+	"vigie/watchlist/feed"
+)
+
+// expirySources finds, by kind, everything whose end stops work. Accounts and partners' cards have no end, and the cluster issues
+// its certificate for the API daily. The map is only read.
+var expirySources = map[string]func(Calendar) ([]Expiry, error){
+	"authority":           Calendar.findAuthorityEnd,
+	"node_certificate":    Calendar.findNodeEnd,
+	"country_certificate": Calendar.findCountryEnd,
+	"partner_certificate": Calendar.findPartnerEnds,
+	"api_key":             Calendar.findKeyEnds,
+	"provider_authority":  func(a Calendar) ([]Expiry, error) { return []Expiry{{At: a.ProviderEnd}}, nil },
+	"api_certificate": func(a Calendar) ([]Expiry, error) {
+		return []Expiry{{At: a.OwnCertificate.readEnd()}}, nil
+	},
+}
+
+// ListExpiries returns the ends that are due to be announced, the earliest first. A clock in doubt may be right, so what would end by it is
+// announced too.
+func (a Calendar) ListExpiries() (out []Expiry) {
+	horizon := time.UnixMilli(max(a.Cluster.Now().UnixMilli(), a.Cluster.Clock.ClockDoubt().Machine)).Add(watchlist.ExpiryNotice)
+	for kind, find := range expirySources {
+		found, err := find(a)
+		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+			a.Cluster.Log.Warn("the end of a certificate or key could not be read", "kind", kind, "error", err)
+		}
+		for _, e := range found {
+			if e.Kind = kind; e.At.UnixMilli() > 0 && !e.At.After(horizon) {
+				out = append(out, e)
+			}
+		}
+	}
+	slices.SortFunc(out, func(x, y Expiry) int {
+		return cmp.Or(x.At.Compare(y.At), cmp.Compare(x.Kind+x.Name, y.Kind+y.Name))
+	})
+	return out
+}
+
+func (a Calendar) findAuthorityEnd() ([]Expiry, error) {
+	authority, err := a.Rotation.Authority()
+	if len(authority.Certificates) == 0 {
+		return nil, err
+	}
+	return []Expiry{{At: authority.Certificates[0].NotAfter}}, err
+}
+
+// findNodeEnd leaves out a certificate that ends only because its authority does.
+func (a Calendar) findNodeEnd() ([]Expiry, error) {
+	st := a.Cluster.Status()
+	authority, err := a.findAuthorityEnd()
+	if len(authority) > 0 && authority[0].At.UnixMilli() == st.CertificateEnds {
+		return nil, err
+	}
+	return []Expiry{{Name: st.Name, At: time.UnixMilli(st.CertificateEnds)}}, err
+}
+
+func (a Calendar) findCountryEnd() ([]Expiry, error) {
+	border, err := a.Cluster.Registry().Border()
+	return []Expiry{{At: time.UnixMilli(feedserve.CertifiedUntil(border))}}, err
+}
+
+// findPartnerEnds returns when the last certified feed key of each partner ends.
+func (a Calendar) findPartnerEnds() (out []Expiry, _ error) {
+	all, failed := a.Cluster.Registry().ReceivedAll()
+	for _, list := range all {
+		if list.Removed != nil || len(list.Ratchet) == 0 {
+			continue
+		}
+		ratchet, err := feed.DecodeRatchet(list.Ratchet)
+		failed = errors.Join(failed, err)
+		var end int64
+		for _, key := range ratchet.Keys {
+			if key.To >= ratchet.Epoch {
+				end = max(end, key.Until)
+			}
+		}
+		out = append(out, Expiry{Name: string(list.Origin), At: time.UnixMilli(end)})
+	}
+	return out, failed
+}
+
+// findKeyEnds leaves out the keys that nobody misses: those that were revoked, or ended over a month ago.
+func (a Calendar) findKeyEnds() (out []Expiry, _ error) {
+	keys, err := a.Cluster.Registry().APIKeys()
+	since := a.Cluster.Now().Add(-watchlist.ExpiryNotice)
+	for _, key := range keys {
+		if end := time.UnixMilli(key.ExpiresAt); !key.Revoked && end.After(since) {
+			out = append(out, Expiry{Name: key.Label, At: end})
+		}
+	}
+	return out, err
+}
+
+// ReadBundleEnd returns when the last certificate of a PEM file ends, or zero.
+func ReadBundleEnd(path string) (end time.Time) {
+	text, _ := os.ReadFile(path) // loadProvider reports a file that is needed and can't be read.
+	for block, rest := pem.Decode(text); block != nil; block, rest = pem.Decode(rest) {
+		if cert, err := x509.ParseCertificate(block.Bytes); err == nil && cert.NotAfter.After(end) {
+			end = cert.NotAfter
+		}
+	}
+	return end
+}
+
+// Expiry is the end of a certificate or key.
+type Expiry struct {
+	// Kind is one of those that the contract lists for Expiry. Name tells several of a kind apart.
+	Kind, Name string
+	At         time.Time
+}
