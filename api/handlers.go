@@ -19,35 +19,35 @@ import (
 
 // Embedded fields need distinct names.
 type (
-	accountsHandler  = account.Handler
-	searchHandler    = search.Handler
-	hitsHandler      = stop.Handler
-	casesHandler     = stop.CaseHandler
-	policyHandler    = search.PolicyHandler
-	partnersHandler  = feed.Handler
-	oversightHandler = audit.Handler
-	nodesHandler     = upkeep.Handler
+	accountHandler = account.Handler
+	searchHandler  = search.Handler
+	stopHandler    = stop.Handler
+	casesHandler   = stop.CaseHandler
+	policyHandler  = search.PolicyHandler
+	feedHandler    = feed.Handler
+	auditHandler   = audit.Handler
+	upkeepHandler  = upkeep.Handler
 )
 
 // handlers implements gen.StrictServerInterface through the handlers of all areas.
 type handlers struct {
-	*accountsHandler
+	*accountHandler
 	*account.Activity
 	*searchHandler
 	*list.Reader
 	*list.Editor
 	*list.Importer
 	*list.Documents
-	*hitsHandler
+	*stopHandler
 	*casesHandler
 	*stop.StopLister
 	*stop.ClearanceLister
 	*stop.WebhookEditor
 	*policyHandler
-	*partnersHandler
+	*feedHandler
 	*feed.Decider
-	*oversightHandler
-	*nodesHandler
+	*auditHandler
+	*upkeepHandler
 	*preview.Estimator
 	*audit.Inventory
 	*audit.Reporter
@@ -78,7 +78,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	handover := &account.Handover{Env: env, Authenticator: authenticator, Accounts: d.Accounts}
 	handover.ResumeLogouts(opt.LogoutsFile)
 	h := &handlers{Activity: activity}
-	if h.accountsHandler, err = account.New(account.Config{
+	if h.accountHandler, err = account.New(account.Config{
 		Env: env, Access: filter, Budget: budget, Audit: recorder, Authenticator: authenticator, Accounts: d.Accounts,
 		AccountList: d.AccountList, Passkeys: d.Passkeys, Cluster: d.Cluster, SignIn: opt.SignIn, SessionLife: opt.SessionLife,
 		Purpose: opt.Purpose, Reason: opt.Reason, ReceiptKeys: opt.ReceiptKeys, Passwords: opt.Passwords, PasswordSlots: opt.PasswordSlots,
@@ -103,7 +103,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		FindLogin: records.FindLogin,
 	}
 	h.connectImports(d, filter)
-	h.hitsHandler = &stop.Handler{
+	h.stopHandler = &stop.Handler{
 		Env: env, Access: filter, Records: records, Receipts: receipts, Audit: recorder, Adjudications: adjudications,
 		Referrals: d.Referrals, AuditReader: d.AuditReader, Cluster: d.Cluster, StreamLife: opt.StreamLife,
 		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Handovers: d.Handovers, Corrections: d.Corrections,
@@ -117,30 +117,28 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Env: env, Calibrations: d.Calibrations, Families: d.Families, SearchRules: d.SearchRules, Blobs: d.Blobs, Cluster: d.Cluster,
 		TargetFPIR: opt.TargetFPIR,
 	}
-	h.partnersHandler = &feed.Handler{
+	h.feedHandler = &feed.Handler{
 		Env: env, Access: filter, Partners: d.Partners, PartnerKeys: d.PartnerKeys, Feeds: d.Feeds, Disclosures: d.Disclosures,
 		Offices: directory, Losses: d.Losses, EdgePosts: d.EdgePosts, Entries: d.Entries, Adjudications: d.Adjudications, Cluster: d.Cluster,
 		Differences: &feed.DifferenceLister{Records: records, Restores: d.Losses},
 	}
 	h.Decider = &feed.Decider{Env: env, Records: records, Decisions: d.Decisions}
-	h.oversightHandler = &audit.Handler{
+	h.auditHandler = &audit.Handler{
 		Env: env, Access: filter, Records: records, AuditReader: d.AuditReader, Evidence: d.Evidence, Cases: d.Cases,
 		Statistics: d.Statistics, Adjudications: d.Adjudications, Entries: d.Entries, Accounts: d.Accounts, AccountList: d.AccountList,
 		Cluster: d.Cluster, Activity: d.Activity, EdgePosts: d.EdgePosts, Texts: d.Texts, Tasks: h.ListTasks,
 		PartnerTasks: h.ListDecisionTasks, FormerLogs: d.FormerLogs, Listing: d.Listing,
 	}
-	h.nodesHandler = &upkeep.Handler{
+	h.upkeepHandler = &upkeep.Handler{
 		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Removals: d.Removals, Rotation: d.Rotation,
-		Calibrations: d.Calibrations,
 		StoredPhotos: d.StoredPhotos, AlertCounts: d.AlertCounts, Cases: d.Cases, Entries: d.Entries, AccountList: d.AccountList,
 		Statistics: d.Statistics, SessionLife: opt.SessionLife, Calendar: d.Calendar, Thefts: d.Thefts, EdgePosts: d.EdgePosts,
-		Offices: directory, Recovery: d.Losses, AccessWarnings: h.ListAccessWarnings,
-		Local: d.Local,
+		Offices: directory, Recovery: d.Losses, AccessWarnings: h.ListAccessWarnings, Local: d.Local, Calibrations: d.Calibrations,
 	}
 	h.connectSummaries(d, filter)
 	guard := &request.Guard{
 		Env: env, Authenticator: authenticator, Failures: request.NewFailureLimiter(),
-		SyncSession: handover.SyncSession, CheckBudget: budget.CheckRequest, NeedsPasskey: h.accountsHandler.NeedsPasskey,
+		SyncSession: handover.SyncSession, CheckBudget: budget.CheckRequest, NeedsPasskey: h.accountHandler.NeedsPasskey,
 		CheckSession: h.CheckSession, AdmitRequest: activity.AdmitRequest,
 		MetricsNeedKey: opt.MetricsNeedKey || len(opt.TrustedProxies) > 0,
 	}
@@ -171,8 +169,8 @@ func (h *handlers) connectImports(d *Deps, filter *access.Filter) {
 
 // connectSummaries adds what draws on the handlers of several areas.
 func (h *handlers) connectSummaries(d *Deps, filter *access.Filter) {
-	h.Editor.AddRemains = h.partnersHandler.AddRemains
-	h.Inventory = &audit.Inventory{Access: filter, Accounts: d.AccountList, Partners: h.partnersHandler}
+	h.Editor.AddRemains = h.feedHandler.AddRemains
+	h.Inventory = &audit.Inventory{Access: filter, Accounts: d.AccountList, Partners: h.feedHandler}
 	h.Reporter = &audit.Reporter{Operations: h, Now: filter.Now}
 	h.Estimator = &preview.Estimator{
 		Env: filter.Env, Operations: h, Drafter: d.Drafter, FindStops: h.ListAffectedStops, Drafts: make(chan struct{}, preview.MaxDrafts),

@@ -54,7 +54,7 @@ func New(deps Deps, options Options) (*Server, error) {
 		return nil, err
 	}
 	pipeline.Operations = request.FitPhoto(rules.operations, opt.MaxPhotoBytes)
-	s := &Server{opt: opt, pipeline: pipeline, releases: handlers.hitsHandler.Releases}
+	s := &Server{opt: opt, pipeline: pipeline, releases: handlers.stopHandler.Releases}
 	operations := preview.Answers{StrictServerInterface: handlers, Estimator: handlers.Estimator}
 	e := s.newRouter(operations)
 	if err := request.CheckRoutes(rules.operations, listRoutes(e)); err != nil {

@@ -6,6 +6,5 @@
 // Times are wall-clock times of one run on one machine; a ratio compares two
 // things measured in the same run.
 //
-// The code in binary.go, cluster.go, link.go and request.go holds what several benchmarks need: temporary clusters, requests to a node,
-// waiting, concurrent work, reading of data and small computations.
+// The code in binary.go, cluster.go, link.go and request.go holds what several benchmarks need: temporary clusters and requests to a node.
 package benchmarks

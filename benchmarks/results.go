@@ -8,11 +8,9 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-)
 
-// Details separates the summary of a report from its details. A run prints both;
-// WriteSection keeps the summary only.
-const Details = "\n<!-- details -->\n"
+	"vigie/matcher/eval"
+)
 
 // WriteJSON writes v, indented, to dir/area.json.
 func WriteJSON(dir, area string, v any) error {
@@ -39,7 +37,7 @@ func WriteSection(file, area, text string) error {
 			return fmt.Errorf("read the results: %w", err)
 		}
 	}
-	text, _, _ = strings.Cut(text, Details)
+	text, _, _ = strings.Cut(text, eval.Details)
 	old, err := os.ReadFile(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		old, err = []byte("# Measured results\n"), nil

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"vigie/matcher/eval"
 )
 
 func TestSectionsAreReplacedOneByOne(t *testing.T) {
@@ -33,7 +35,7 @@ func TestSummaryGoesToTheAreasPage(t *testing.T) {
 	if err := os.WriteFile(page, []byte("# Method\n"), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if err := WriteSection(dir, "faces-second", "summary\n"+Details+"bulk\n"); err != nil {
+	if err := WriteSection(dir, "faces-second", "summary\n"+eval.Details+"bulk\n"); err != nil {
 		t.Fatal(err)
 	}
 	got, err := os.ReadFile(page)

@@ -86,7 +86,8 @@ func TestKeysByWhichNodesKnowEachOther(t *testing.T) {
 	}
 	c.eventually("all know it", func() bool {
 		for _, x := range c.running() {
-			if st, err := x.node.Rotation.Authority(); err != nil || len(st.Certificates) != 1 || st.Certificates[0].Equal(old.Certificates[0]) {
+			st, err := x.node.Rotation.Authority()
+			if err != nil || len(st.Certificates) != 1 || st.Certificates[0].Equal(old.Certificates[0]) {
 				return false
 			}
 		}

@@ -53,7 +53,7 @@ func (n *Node) compareStates(ctx context.Context) {
 	}
 	if v.open && !before.open {
 		// Nobody has a majority: whoever is damaged may see it by itself.
-		n.RunInBackground("verifying", n.verifyOwn)
+		n.RunInBackground(ctx, "verifying", n.verifyOwn)
 	}
 }
 

@@ -50,6 +50,9 @@ type timing struct {
 	confirm time.Duration
 }
 
+// askTimeout bounds a short question to another member.
+func (t timing) askTimeout() time.Duration { return max(2*t.heartbeat, time.Second) }
+
 // ProfileFor is the quickest profile that suits links with such round trips between the
 // voters: a tenth of its election timeout at most (Ongaro, Ousterhout, "In Search of an
 // Understandable Consensus Algorithm", 2014, §5.6: an order of magnitude).

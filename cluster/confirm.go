@@ -203,7 +203,7 @@ func (n *Node) followLoop(ctx context.Context) {
 	tick := time.NewTicker(n.timing.confirm)
 	defer tick.Stop()
 	for {
-		if leader := n.leader(); leader != "" && leader != n.Identity.Node {
+		if leader := n.Replica.Leader(); leader != "" && leader != n.Identity.Node {
 			if _, err := n.askIndex(ctx, leader, indexRequest{Recent: true}); err != nil {
 				n.Log.Debug("the leader did not confirm the list", "error", err)
 			}

@@ -47,7 +47,7 @@ func (p blobPeers) Replicas() (peers []watchlist.NodeID, need int) {
 // Sources implements blob.Peers: nodes that answer first, the leader last, since
 // it has the most to do.
 func (p blobPeers) Sources() []watchlist.NodeID {
-	leader := p.n.leader()
+	leader := p.n.Replica.Leader()
 	var up, down, last []watchlist.NodeID
 	for _, m := range p.n.Directory.Others() {
 		switch {
@@ -107,5 +107,5 @@ func (n *Node) serveLogEnd(w http.ResponseWriter, _ *http.Request) {
 			return
 		}
 	}
-	rpc.Reply(w, LogEnd{Index: index, Term: last.Term, Leader: n.leader()}, nil)
+	rpc.Reply(w, LogEnd{Index: index, Term: last.Term, Leader: n.Replica.Leader()}, nil)
 }

@@ -37,7 +37,9 @@ func (n *Node) CountRestores() uint64                 { return n.tel.restores.Lo
 func (n *Node) CountRepairs() uint64                  { return n.tel.repairs.Load() }
 func (n *Node) CountAppliedEntries() uint64           { return n.tel.entries.Load() }
 
-func (n *Node) Survive(name string, f func(context.Context)) bool { return n.survive(name, f) }
+func (n *Node) Survive(name string, f func(context.Context)) bool {
+	return n.survive(context.Background(), name, f)
+}
 
 func (n *Node) ProveTerm(ctx context.Context, term uint64) error { return n.proveTerm(ctx, term) }
 

@@ -175,7 +175,7 @@ func (n *Node) IsConnected() bool {
 	case raft.Leader:
 		return true // without a quorum it steps down after the lease
 	case raft.Follower:
-		return n.leader() != "" && time.Since(n.Replica.Raft.LastContact()) < 2*n.timing.heartbeat
+		return n.Replica.Leader() != "" && time.Since(n.Replica.Raft.LastContact()) < 2*n.timing.heartbeat
 	default:
 		return false
 	}

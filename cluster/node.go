@@ -69,7 +69,6 @@ type Node struct {
 	pollNow       chan struct{} // asks for the others' progress now
 	barrier       atomic.Uint64 // the last term in which a Barrier succeeded
 
-	life     context.Context    // life ends with Shutdown, and all background work with it.
 	stopping <-chan struct{}    // closed by Shutdown
 	cancel   context.CancelFunc // ends background work
 	wg       sync.WaitGroup
@@ -101,8 +100,8 @@ func Open(ctx context.Context, cfg Config, services Services, indexes []fsm.Inde
 		pollNow: make(chan struct{}, 1), progress: newProgressTable(),
 		confirms: newConfirmer(), states: newDivergence(), tel: newTelemetry(),
 	}
-	n.life, n.cancel = context.WithCancel(context.WithoutCancel(ctx))
-	n.stopping = n.life.Done()
+	life, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	n.stopping, n.cancel = life.Done(), cancel
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, n.close())
@@ -160,25 +159,25 @@ func Open(ctx context.Context, cfg Config, services Services, indexes []fsm.Inde
 	if err := n.register(); err != nil {
 		return nil, err
 	}
-	n.startLoops()
+	n.startLoops(life)
 	return n, n.scrubber.AwaitRegistry(ctx)
 }
 
-// startLoops begins the background work, which ends with Shutdown.
-func (n *Node) startLoops() {
-	n.RunInBackground("observing", n.observeLoop)
-	n.RunInBackground("disk", n.diskLoop)
-	n.RunInBackground("scrub", n.scrubber.Run)
-	n.RunInBackground("long logs", n.Replica.SnapshotLongLogs)
-	n.RunInBackground("losses", n.Losses.Run)
-	n.RunInBackground("replaced log", func(ctx context.Context) { n.quarantine.DropReplacedLog(ctx, n.Losses) })
-	n.RunInBackground("receiving", n.transfers.Run)
-	n.RunInBackground("announce", func(ctx context.Context) { n.Members.Run(ctx, n.transfers.HasState()) })
-	n.RunInBackground("housekeeping", n.housekeeping)
-	n.RunInBackground("polling", n.pollLoop)
-	n.RunInBackground("confirming", n.confirmLoop)
-	n.RunInBackground("following", n.followLoop)
-	n.services.Start()
+// startLoops begins the background work, which ends with life.
+func (n *Node) startLoops(life context.Context) {
+	n.RunInBackground(life, "observing", n.observeLoop)
+	n.RunInBackground(life, "disk", n.diskLoop)
+	n.RunInBackground(life, "scrub", n.scrubber.Run)
+	n.RunInBackground(life, "long logs", n.Replica.SnapshotLongLogs)
+	n.RunInBackground(life, "losses", n.Losses.Run)
+	n.RunInBackground(life, "replaced log", func(ctx context.Context) { n.quarantine.DropReplacedLog(ctx, n.Losses) })
+	n.RunInBackground(life, "receiving", n.transfers.Run)
+	n.RunInBackground(life, "announce", func(ctx context.Context) { n.Members.Run(ctx, n.transfers.HasState()) })
+	n.RunInBackground(life, "housekeeping", n.housekeeping)
+	n.RunInBackground(life, "polling", n.pollLoop)
+	n.RunInBackground(life, "confirming", n.confirmLoop)
+	n.RunInBackground(life, "following", n.followLoop)
+	n.services.Start(life)
 }
 
 // openDir takes the lock and reads the identity.
@@ -280,7 +279,7 @@ func (n *Node) startRaft() error {
 		MaxPool: 3, Timeout: n.timing.rpc, Logger: replica.NewLogger(n.Log),
 	}))
 	offerer := &repair.Offerer{
-		Replica: n.Replica, Net: n.Net, Heartbeat: n.timing.heartbeat, AskTimeout: n.askTimeout(),
+		Replica: n.Replica, Net: n.Net, Heartbeat: n.timing.heartbeat, AskTimeout: n.timing.askTimeout(),
 		ApplyAsLeader: n.applyAsLeader, Stopping: n.stopping,
 	}
 	trans.OfferState = offerer.OfferState
@@ -319,9 +318,6 @@ func (n *Node) LeadsSettled() bool {
 
 // Addr is the bound address of the cluster port.
 func (n *Node) Addr() string { return n.Net.Addr().String() }
-
-// leader is the leader that this node knows of, "" for none.
-func (n *Node) leader() watchlist.NodeID { return n.Replica.Leader() }
 
 // Leads reports whether this node believes that it leads the cluster.
 func (n *Node) Leads() bool { return n.Replica.Leads() }

@@ -23,7 +23,7 @@ func (n *Node) watchRaft() {
 		}
 		return false
 	}))
-	n.tellLeader(n.leader())
+	n.tellLeader(n.Replica.Leader())
 }
 
 // observeLoop counts what raft tells and writes it down as events.

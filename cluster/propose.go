@@ -106,7 +106,7 @@ func (n *Node) proposeOnce(ctx context.Context, env command.Envelope, encoded []
 	if n.Leads() {
 		return n.lead(ctx, env, encoded)
 	}
-	leader := n.leader()
+	leader := n.Replica.Leader()
 	if leader == "" || leader == n.Identity.Node {
 		return command.Result{}, watchlist.ErrNoLeader
 	}

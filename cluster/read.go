@@ -73,7 +73,7 @@ func (n *Node) readIndex(ctx context.Context) (uint64, error) {
 		}
 		return c.index, err
 	}
-	leader := n.leader()
+	leader := n.Replica.Leader()
 	if leader == "" || leader == n.Identity.Node {
 		return 0, watchlist.ErrNoLeader
 	}

@@ -72,7 +72,8 @@ func TestJoinFetchesState(t *testing.T) {
 	n := c.join(watchlist.NodeNonvoter)
 	n.waitEntry(399)
 	c.sameState()
-	if got := n.node.Cluster.CountAppliedEntries(); got > 100 || n.fetched() == 0 || n.node.Cluster.CountRestores() != 1 || cuts.Load() != 5 {
+	got := n.node.Cluster.CountAppliedEntries()
+	if got > 100 || n.fetched() == 0 || n.node.Cluster.CountRestores() != 1 || cuts.Load() != 5 {
 		t.Errorf("%d log entries, %d bytes fetched, %d snapshots, %d cuts", got, n.fetched(), n.node.Cluster.CountRestores(), cuts.Load())
 	}
 	c.eventually("the transfer is cleared away", func() bool {

@@ -229,7 +229,8 @@ func TestRecoverInterrupted(t *testing.T) {
 	n.stop()
 	note()
 	confirmed := offline.RecoverConfig{Config: cluster.Config{DataDir: n.dir}, Reason: "test", Confirm: plan.Words()}
-	if plan, _, err = offline.Recover(ctx, confirmed); !errors.Is(err, datadir.ErrRecovering) { // the configuration is written, the members are not
+	// The configuration is written, and the members are not.
+	if plan, _, err = offline.Recover(ctx, confirmed); !errors.Is(err, datadir.ErrRecovering) {
 		t.Fatalf("a recovery without time: %v", err)
 	}
 	if err := n.tryStart(); !errors.Is(err, datadir.ErrRecovering) {

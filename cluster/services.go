@@ -11,8 +11,8 @@ import (
 type Services interface {
 	// Open is called once the state is loaded, and before raft starts. No later method but Close is called before Open has succeeded.
 	Open(*Node) error
-	// Start begins the services' background work, once the node serves the other members.
-	Start()
+	// Start begins the services' background work, once the node serves the other members. life ends with Shutdown.
+	Start(life context.Context)
 	// Close is called when nothing runs any more, and while the state can still be read. Open may have failed, or not been called.
 	Close() error
 

@@ -91,7 +91,7 @@ func (n *Node) serveProgress(w http.ResponseWriter, _ *http.Request) {
 // askProgress asks one member, briefly. One without its log counts for nothing, like one that
 // does not answer: ErrRepairing comes with what it said.
 func (n *Node) askProgress(ctx context.Context, id watchlist.NodeID) (progressReply, error) {
-	ctx, cancel := context.WithTimeout(ctx, n.askTimeout())
+	ctx, cancel := context.WithTimeout(ctx, n.timing.askTimeout())
 	defer cancel()
 	var p progressReply
 	err := n.post(ctx, id, pathProgress, struct{}{}, &p)
@@ -100,9 +100,6 @@ func (n *Node) askProgress(ctx context.Context, id watchlist.NodeID) (progressRe
 	}
 	return p, err
 }
-
-// askTimeout bounds a short question to another member.
-func (n *Node) askTimeout() time.Duration { return max(2*n.timing.heartbeat, time.Second) }
 
 // Peer is what another member last said of itself.
 type Peer struct {
@@ -288,7 +285,7 @@ func (n *Node) Status() Status {
 	n.Identity.Mu.RUnlock()
 	s := Status{
 		ID: n.Identity.Node, Name: n.Identity.Name, Role: n.Identity.Role, Cluster: n.Identity.Cluster,
-		State: strings.ToLower(n.Replica.Raft.State().String()), Leader: n.leader(), Term: n.Replica.Raft.CurrentTerm(),
+		State: strings.ToLower(n.Replica.Raft.State().String()), Leader: n.Replica.Leader(), Term: n.Replica.Raft.CurrentTerm(),
 		CommitIndex: n.Replica.Raft.CommitIndex(), LastIndex: n.Replica.Raft.LastIndex(),
 		Stamp: n.Stamp(), BlobsWanted: n.Blobs.Wanted(),
 		CertificateEnds: ends, Disk: n.Disk.Status(),

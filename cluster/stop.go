@@ -21,7 +21,9 @@ func (n *Node) Shutdown(ctx context.Context) error {
 			if err := n.handOver(ctx, "", nil); err != nil {
 				n.Log.Warn("leadership could not be handed over", "error", err)
 			} else {
-				n.linger(ctx)
+				// The others first hear of the successor. What they still forward is then refused in words, and not by a dead
+				// connection, which would leave the outcome in doubt.
+				rpc.Pause(ctx, n.timing.heartbeat/2)
 			}
 		}
 		n.Proposer.Drain(ctx)
@@ -30,13 +32,6 @@ func (n *Node) Shutdown(ctx context.Context) error {
 		n.stopErr = n.close()
 	})
 	return n.stopErr
-}
-
-// linger keeps a former leader up until the others have heard of its successor,
-// so that what they still forward is refused in words and not by a dead
-// connection, which would leave the outcome in doubt.
-func (n *Node) linger(ctx context.Context) {
-	rpc.Pause(ctx, n.timing.heartbeat/2)
 }
 
 // close stops what was started, in the opposite order. Fields that were not
@@ -95,27 +90,27 @@ func (n *Node) settle() {
 	n.Replica.DrainAwaits(ctx)
 }
 
-// RunInBackground runs f until Shutdown. If it panics it is
+// RunInBackground runs f until life ends, which Shutdown does. If it panics it is
 // started again after a pause: one loop must not take the node down, nor stop
 // for good.
-func (n *Node) RunInBackground(name string, f func(context.Context)) {
+func (n *Node) RunInBackground(life context.Context, name string, f func(context.Context)) {
 	n.wg.Go(func() {
-		for n.life.Err() == nil {
-			if n.survive(name, f) {
+		for life.Err() == nil {
+			if n.survive(life, name, f) {
 				return
 			}
-			rpc.Pause(n.life, time.Second)
+			rpc.Pause(life, time.Second)
 		}
 	})
 }
 
 // survive reports whether f ended by itself.
-func (n *Node) survive(name string, f func(context.Context)) (ended bool) {
+func (n *Node) survive(life context.Context, name string, f func(context.Context)) (ended bool) {
 	defer func() {
 		if v := recover(); v != nil {
 			n.Log.Error("background work panicked", "part", name, "stack", string(debug.Stack()))
 		}
 	}()
-	f(n.life)
+	f(life)
 	return true
 }

@@ -238,7 +238,8 @@ func (n *Node) tellLeader(id watchlist.NodeID) {
 		n.Log.Warn("no leader is known", "event", "leader_lost", "term", n.Replica.Raft.CurrentTerm())
 	default:
 		n.moved.tell()
-		n.Log.Info("a leader is known", "event", "leader", "leader", string(id), "own", id == n.Identity.Node, "term", n.Replica.Raft.CurrentTerm(),
+		n.Log.Info("a leader is known", "event", "leader", "leader", string(id), "own", id == n.Identity.Node,
+			"term", n.Replica.Raft.CurrentTerm(),
 			"without_ms", gap.Milliseconds())
 	}
 }

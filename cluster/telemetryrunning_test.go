@@ -95,7 +95,8 @@ func TestCountsOfACluster(t *testing.T) {
 	}
 	for _, n := range c.nodes {
 		r := n.node.Cluster.Status().Replication
-		if (r.Commits > 0) != (r.CommitP50 > 0) || r.CommitP99 < r.CommitP50 || r.ApplyP50 <= 0 || r.LeaderSince.IsZero() || r.NotWritten != 0 {
+		if (r.Commits > 0) != (r.CommitP50 > 0) || r.CommitP99 < r.CommitP50 || r.ApplyP50 <= 0 ||
+			r.LeaderSince.IsZero() || r.NotWritten != 0 {
 			t.Errorf("%+v", r)
 		}
 	}

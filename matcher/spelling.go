@@ -39,7 +39,8 @@ func (q *query) reachesBySpelling(c *scored) bool {
 // weighSameSpelling returns what the very spelling of an entry's name adds. It was fitted on neighbours, so it adds nothing beside a
 // passport of another area.
 func (q *query) weighSameSpelling(e *watchlist.Entry) float64 {
-	if shown := q.probe.Nationality; shown != "" && len(e.Nationalities) > 0 && watchlist.FindArea(shown) != watchlist.FindArea(q.nationalityOf(e)) {
+	shown := q.probe.Nationality
+	if shown != "" && len(e.Nationalities) > 0 && watchlist.FindArea(shown) != watchlist.FindArea(q.nationalityOf(e)) {
 		return 0
 	}
 	return score.Shipped().Listed().SameSpelling.LLR

@@ -3,8 +3,9 @@
 // calibration that turns a raw template into a comparable one and a comparison
 // score into evidence. It holds no domain type and runs no model itself.
 //
-// The code in openvinoconvert.go, openvinograph.go and openvinoonnx.go converts a network in OpenVINO's intermediate representation (an
-// XML graph and a file of weights) to ONNX, so that the ONNX Runtime can run an encoder that is published in no other form. Call Convert.
+// The code in openvinoconvert.go, openvinograph.go and openvinoonnx.go converts a network in OpenVINO's intermediate representation (an XML
+// graph and a file of weights) to ONNX, so that the ONNX Runtime can run an encoder that is published in no other form. Call
+// ConvertOpenVINO.
 //
 // It knows the layers of MobileNet-like networks with FP16 weights, and refuses all others. It does no arithmetic on
 // the weights, so the same files give the same bytes on every machine and a recipe can name the result by its digest.

@@ -29,19 +29,19 @@ func (s clusterServices) Open(c *cluster.Node) error {
 	return nil
 }
 
-func (s clusterServices) Start() {
+func (s clusterServices) Start(life context.Context) {
 	run := s.Cluster.RunInBackground
-	run("partners", s.Upstream.Run)
-	run("erasing", s.Retention.Run)
-	run("attachments", s.Referrals.Run)
-	run("removal", s.Removals.Run)
-	run("record copies", s.Records.Follower.Run)
-	run("ended entries", s.newRecordWatcher().Run)
-	run("audit copies", s.Trails.Run)
-	run("checkpoints", s.Evidence.Run)
-	run("node key", s.Rotation.RunNodeKey)
-	run("cluster key", s.Rotation.RunClusterKey)
-	run("certificate", s.Rotation.RunCertificate)
+	run(life, "partners", s.Upstream.Run)
+	run(life, "erasing", s.Retention.Run)
+	run(life, "attachments", s.Referrals.Run)
+	run(life, "removal", s.Removals.Run)
+	run(life, "record copies", s.Records.Follower.Run)
+	run(life, "ended entries", s.newRecordWatcher().Run)
+	run(life, "audit copies", s.Trails.Run)
+	run(life, "checkpoints", s.Evidence.Run)
+	run(life, "node key", s.Rotation.RunNodeKey)
+	run(life, "cluster key", s.Rotation.RunClusterKey)
+	run(life, "certificate", s.Rotation.RunCertificate)
 }
 
 func (s clusterServices) Close() (err error) {

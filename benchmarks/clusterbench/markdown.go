@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/benchmarks"
 	"vigie/matcher/eval"
 )
 
@@ -23,7 +22,7 @@ func (r *Report) Markdown() string {
 	r.faultTable(&b)
 	r.writeImport(&b)
 	r.idleTable(&b)
-	b.WriteString(benchmarks.Details + eval.GoalTable(r.Goals))
+	b.WriteString(eval.Details + eval.GoalTable(r.Goals))
 	r.writeStarts(&b)
 	if len(r.Profile) > 0 {
 		b.WriteString("\nWhere the processor time of a node goes while 64 clients write to the leader (entries with templates), sampled by perf, kernel included. A stack counts where the first of the rules of `benchmarks/clusterbench/profile.go` finds a function of it, so that syncs and TLS count as such wherever they are called from. Left, allocation counts apart, as it does with garbage collection; right, with whoever allocates:\n")

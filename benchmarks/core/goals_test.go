@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/benchmarks"
 	"vigie/matcher/eval"
 )
 
@@ -31,7 +30,7 @@ func TestGoals(t *testing.T) {
 		t.Errorf("goals reached: %s instead of %s", got, want)
 	}
 	r.Goals = goals(r)
-	page, details, _ := strings.Cut(r.Markdown(), benchmarks.Details)
+	page, details, _ := strings.Cut(r.Markdown(), eval.Details)
 	if !strings.Contains(page, "over one | 1.8 x |") || strings.Contains(page, " ms |") ||
 		!strings.Contains(details, "| small | 40.0 | 120.0 |") {
 		t.Errorf("the report lacks ratios or passes, or repeats a time:\n%s%s", page, details)

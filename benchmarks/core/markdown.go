@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/benchmarks"
 	"vigie/matcher/eval"
 )
 
@@ -26,7 +25,7 @@ func (r *Report) Markdown() string {
 		stages += fmt.Sprintf("- %s, %d entries, %d faces: %s\n", q.What, q.Entries, q.Gallery, stageText(q.Stages))
 	}
 	r.photoTables(&b)
-	b.WriteString(benchmarks.Details + "Stages, p50:\n\n" + stages + "\n")
+	b.WriteString(eval.Details + "Stages, p50:\n\n" + stages + "\n")
 	b.WriteString("| picture, pass by pass | p50 | p99 | go-face p50 | ratio |\n|---|---|---|---|---|\n")
 	for _, p := range r.PhotoPasses {
 		fmt.Fprintf(&b, "| %s | %.1f | %.1f | %.1f | %.2f |\n", p.What, p.Latency.P50, p.Latency.P99, p.GoFace.P50, p.Ratio)

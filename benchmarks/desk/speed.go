@@ -30,7 +30,7 @@ func (s Speed) format() string {
 	}
 	summary := fmt.Sprintf("Among %d entries, a supervisor's %d searches take %.1f ms (p50), %.1f ms (p95) and %.1f ms (p99). "+
 		"An officer's padded search takes %.1f ms on average.\n", s.Entries, s.Now.Count, s.Now.P50, s.Now.P95, s.Now.P99, s.OfficerNow)
-	return summary + benchmarks.Details +
+	return summary + eval.Details +
 		fmt.Sprintf("| among %d entries | this tree, ms | last release, ms | ratio |\n|---|---|---|---|\n", s.Entries) +
 		row(fmt.Sprintf("a supervisor's %d searches, p50", s.Now.Count), s.Now.P50, s.Release.P50) +
 		row("p95", s.Now.P95, s.Release.P95) + row("p99", s.Now.P99, s.Release.P99) +

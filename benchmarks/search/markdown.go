@@ -5,7 +5,6 @@ import (
 	"math"
 	"strings"
 
-	"vigie/benchmarks"
 	"vigie/matcher/eval"
 )
 
@@ -30,7 +29,7 @@ func (r *Report) Markdown() string {
 	b.WriteString(r.Machine.Heading("Results", "make bench-search"))
 	b.WriteString(eval.GoalTable(r.Goals))
 	r.writeSummary(&b)
-	b.WriteString(benchmarks.Details)
+	b.WriteString(eval.Details)
 	r.populationTable(&b)
 	r.rowTables(&b)
 	r.writeTables(&b)

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"vigie/benchmarks"
 	"vigie/matcher/eval"
 )
 
@@ -54,7 +53,7 @@ func (r *Report) Markdown() string {
 			}
 		}
 	}
-	b.WriteString(benchmarks.Details)
+	b.WriteString(eval.Details)
 	fmt.Fprintf(&b, "Audit events shared %d syncs:\n\n| | at once | | p50 ms | p95 | p99 | most |\n|---|---|---|---|---|---|---|\n",
 		a.Sync.Count)
 	for _, x := range []struct {

@@ -190,7 +190,7 @@ func (r *ImageReport) Markdown() string {
 	b.WriteString(r.Machine.Heading("Corrupted photos", "make bench-security"))
 	b.WriteString(eval.GoalTable(r.Goals[min(1, len(r.Goals)):])) // The second row has the exact number of photos.
 	fmt.Fprintf(&b, "\nAnswers by status: %s. The face worker ended %d times.\n", counts(r.Status), r.Workers)
-	b.WriteString(benchmarks.Details + "| another user's searches | count | p50 ms | p95 | p99 | most |\n|---|---|---|---|---|---|\n")
+	b.WriteString(eval.Details + "| another user's searches | count | p50 ms | p95 | p99 | most |\n|---|---|---|---|---|---|\n")
 	for _, x := range []struct {
 		what string
 		l    eval.Latency

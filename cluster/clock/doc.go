@@ -2,7 +2,7 @@
 //
 // Fill in a Service and call Open. Call HearTimeSources after each poll of the members, Check about every second, and Save now and then.
 // Now is the time for expiry and audit events, and Stamp the time for commands. ReadDoubt, StampAlone and ResetFiles work on the data
-// folder of a stopped node. The clocks themselves are in package wallclock.
+// folder of a stopped node.
 //
 // The code in steady.go, system_linux.go, system_other.go, trusted.go and wallclock.go copes with machines whose clock is wrong.
 //

@@ -5,5 +5,6 @@
 // RemoveFromRaft before it drops a member's record. "Membership" in cluster/DESIGN.md has the rules.
 //
 // The code in doublejoin.go and doublewatch.go finds members that exist twice: a copy of a running member's machine, and a machine that
-// joins again while its old membership stands. A node calls CheckJoin before it admits a member, and keeps one Watch for the copies.
+// joins again while its old membership stands. A node calls CheckDoubleJoin before it admits a member, and keeps one DoubleWatch for the
+// copies.
 package member

@@ -12,8 +12,8 @@
 // why the package is shaped like this.
 //
 // The code in changeset.go describes what some commands would change, as the state machine has worked it out in a draft. The cluster makes
-// a Set, and the API counts its cost.
+// a ChangeSet, and the API counts its cost.
 //
-// The code in pagewalk.go checks the pages of a bbolt file. Call Walk before bbolt opens a file that may be damaged: bbolt has no
+// The code in pagewalk.go checks the pages of a bbolt file. Call WalkPages before bbolt opens a file that may be damaged: bbolt has no
 // checksums, and a wrong number in a page ends the process or hides records.
 package registry

@@ -31,15 +31,16 @@ var floors = [][]string{
 // apiArrows lists, per package of api/internal, the others that it may import. No subject imports another subject.
 var apiArrows = map[string][]string{
 	"wire":    {},
-	"request": {"wire"},
-	"access":  {"wire", "request"},
-	"offices": {"wire", "request"},
+	"backend": {},
+	"request": {"wire", "backend"},
+	"access":  {"wire", "backend", "request"},
+	"offices": {"wire", "backend", "request"},
 	"preview": apiShared,
 	"account": apiShared, "audit": apiShared, "feed": apiShared, "list": apiShared, "search": apiShared, "stop": apiShared,
 	"upkeep": apiShared,
 }
 
-var apiShared = []string{"wire", "request", "access", "offices"}
+var apiShared = []string{"wire", "backend", "request", "access", "offices"}
 
 // soleImporters says which folders alone may import a package, and why.
 var soleImporters = []struct {
@@ -58,7 +59,11 @@ var soleImporters = []struct {
 		"everything else builds without cgo",
 	},
 	{"github.com/labstack/echo", []string{"api"}, "the move to echo v5 stays a one-package change"},
-	{"github.com/hashicorp/raft", []string{"cluster", "benchmarks/bareraft"}, "consensus stays in the cluster; a benchmark holds it against raft alone"},
+	{
+		"github.com/hashicorp/raft",
+		[]string{"cluster", "node/upkeep", "benchmarks/bareraft"},
+		"consensus stays in the cluster; upkeep checks and repairs its log, and a benchmark holds it against raft alone",
+	},
 	{"github.com/spf13/cobra", []string{"cmd/internal/cli", "cmd/vigie"}, "server code has no command line"},
 	{"vigie/cmd/internal/cli", []string{"cmd/internal/cli", "cmd/vigie"}, "commands call the server, never the other way round"},
 	{"vigie/benchmarks", []string{"benchmarks"}, "benchmarks are not shipped"},
@@ -193,6 +198,10 @@ func TestSoleImporters(t *testing.T) {
 			p := strings.Trim(im.Path.Value, `"`)
 			for _, r := range soleImporters {
 				if s.test && strings.HasPrefix(p, "math/rand") {
+					continue
+				}
+				// The tests of services put raft's log entries into a state machine, or simulate its disk and network.
+				if s.test && under(s.dir, "node") && (p == "log" || strings.HasPrefix(p, "github.com/hashicorp/raft")) {
 					continue
 				}
 				// There it is the oracle of the tests.

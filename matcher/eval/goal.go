@@ -100,3 +100,7 @@ func (g Goal) formatValue(v float64) string {
 	v, _ = strconv.ParseFloat(fmt.Sprintf("%.3g", v), 64) // rounded, then written without an exponent
 	return strings.TrimSpace(strconv.FormatFloat(v, 'f', -1, 64) + " " + g.Unit)
 }
+
+// Details separates the summary of a report from its details. A run prints both;
+// the manual keeps the summary only.
+const Details = "\n<!-- details -->\n"

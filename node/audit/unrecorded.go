@@ -35,6 +35,7 @@ type Buffer struct {
 	events  []watchlist.AuditEvent // guarded by mu
 }
 
+// NewBuffer returns a buffer before an audit log. Keep Run going.
 func NewBuffer(
 	to Appender, node watchlist.NodeID, now func() time.Time, log *slog.Logger, waiting prometheus.Gauge,
 ) *Buffer {

@@ -7,7 +7,7 @@
 // example.yaml, which `vigie config example` prints and `vigie init` writes, documents every key with its default and
 // the effect of changing it. A test keeps that file equal to Default.
 //
-// The code in owncert.go reads and checks the certificate that an organisation gives a node's API. Call Read.
+// The code in owncert.go reads and checks the certificate that an organisation gives a node's API. Call ReadCertificate.
 //
 // It cannot know which authorities the tablets trust, so it checks only what holds for all of them.
 //

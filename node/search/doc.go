@@ -1,6 +1,6 @@
-// Package search manages a node's face galleries across changes of calibration. Create a Manager for each encoder
-// with New, call SetFiles, give the managers to the state machine as indexes, and then call Set.Start. The API
-// searches through the Manager of the first encoder.
+// Package search keeps what a node searches faces with: its galleries across changes of calibration, and its stored photos. Create a
+// Manager for each encoder with NewManager, call SetFiles, give the managers to the state machine as indexes, and then call
+// Galleries.Start. The API searches through the Manager of the first encoder.
 //
 // A space is one calibration, the gallery that was projected with it, and the matcher over both. A search pins one
 // space at its start, so no answer mixes two calibrations. When the cluster decides on another calibration, the
@@ -13,17 +13,15 @@
 // The Manager of a second encoder follows the decisions on the calibration of both encoders and keeps no archives. The
 // first encoder's matcher pins the second encoder's space for each search too.
 //
-// The code in reencodeexaminer.go, reencodelocate.go, reencodepass.go, reencoderating.go, reencodesurvey.go, reencodetraffic.go,
-// reencodeturned.go and reencoder.go runs stored photos through the face engine again.
+// The code in reencode*.go runs stored photos through the face engine again.
 //
 // An Examiner says what the engine makes of one stored photo today, which also finds those that were enrolled upside
-// down. A Worker uses it to give the photos that were enrolled without the node's second encoder that encoder's values,
+// down. A Reencoder uses it to give the photos that were enrolled without the node's second encoder that encoder's values,
 // or to give those of earlier releases their unified quality score. Both let the photos of searches go first (Traffic).
 //
-// The Worker keeps nothing on disk: the model of each template says what is left to do, so any node with the encoder
+// The Reencoder keeps nothing on disk: the model of each template says what is left to do, so any node with the encoder
 // goes on where another stopped. docs/adr/0012-second-encoder.md has the reasons.
 //
-// The code in smallphotohead.go, smallphotomaker.go and smallphotoshrink.go makes the small copies of listed photos that edge posts hold.
-// Maker.Make cuts a photo down to the enrolled person's head, so that the few bytes go to what an officer compares. CutHead gives the
-// heads on a handover page one size.
+// The code in smallphoto*.go makes the small copies of listed photos that edge posts hold. SmallPhotoMaker.Make cuts a photo down to the
+// enrolled person's head, so that the few bytes go to what an officer compares. CutHead gives the heads on a handover page one size.
 package search

@@ -152,7 +152,7 @@ func report(m eval.Machine, s *total) error {
 	if len(g.Bugs) > 0 {
 		fmt.Fprintf(&b, "\nMutation gate (`make sim-bugs`, commit %s, %s): %d of %d planted bugs caught, each within %d seeds.\n",
 			g.Commit, g.Date, g.Caught, len(g.Bugs), gateSeeds)
-		b.WriteString(benchmarks.Details + g.table())
+		b.WriteString(eval.Details + g.table())
 	}
 	return benchmarks.WriteSection("../../docs/benchmarks", "sim", b.String())
 }

@@ -8,14 +8,10 @@
 // The word lists are model-written from common usage. The package is pure and safe for concurrent use.
 //
 // The code in columnaffix.go, columnguess.go and columnmention.go tells by a column's values whether it holds document numbers or dates of
-// birth. Call Guess for a column whose header was not understood: a list then asks about the column, and a manifest searches it.
+// birth. Call GuessColumn for a column whose header was not understood: a list then asks about the column, and a manifest searches it.
 // FindMentions finds such values in free text, so that every reader can report those that it has not used.
 //
-// The package is pure and safe for concurrent use.
-//
-// The code in items.go cuts a cell into the values that it lists. Call Split before reading each value.
-//
-// The package is pure and safe for concurrent use.
+// The code in items.go cuts a cell into the values that it lists. Call SplitItems before reading each value.
 //
 // The code in weblink.go finds web addresses in the cells of a list. Vigie never fetches one, and reads no number or status from it.
 package cell

@@ -20,6 +20,4 @@
 // nothing else. The caller persists the Ratchet and the changes together.
 //
 // Errors and reasons never hold a value of a record.
-//
-// The code in homeaddress.go lets a linked edge post follow the addresses of its home.
 package feed

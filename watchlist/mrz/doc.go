@@ -13,13 +13,13 @@
 // counts as unread.
 //
 // TestOracle compares the reader with npm's mrz; the reasons of all differences
-// are listed there. The package is pure. All functions are safe for concurrent
+// are listed there. All functions are safe for concurrent
 // use.
 //
 // The code in chipgroups.go and chiptlv.go reads the data groups that a desk reader takes from the chip of a travel document (ICAO Doc
 // 9303-10). Call ReadDG1 for the machine-readable zone and ReadDG2 for the portrait.
 //
 // The chip's signature (EF.SOD) is not verified, so nothing here shows that a document is genuine.
-// A file has at most MaxBytes. The readers follow a fixed path of tags without recursion, and
-// decode no pixels. Their errors never hold what was read. The package is pure.
+// A file has at most MaxChipBytes. The readers follow a fixed path of tags without recursion, and
+// decode no pixels. Their errors never hold what was read.
 package mrz

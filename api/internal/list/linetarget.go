@@ -95,7 +95,8 @@ func (w *lineWriter) findTarget(ctx context.Context, line *client.ImportLine, re
 	}
 	refusal := w.Editor.refuseEnded(ctx, t.id, l.isErased, result) // not "unchanged": nobody is found by it
 	// Another run lists anew what an undo has withdrawn. The undone run itself, sent again, does not.
-	if line.Reference != "" && !l.isErased && result.Successor == "" && edition.IsUndone(t.old, t.changes) && t.changes[0].Batch != w.batch {
+	isReferred := line.Reference != "" && !l.isErased && result.Successor == ""
+	if isReferred && edition.IsUndone(t.old, t.changes) && t.changes[0].Batch != w.batch {
 		return lineTarget{id: t.id, undone: t.old}, nil
 	}
 	return t, refusal

@@ -4,5 +4,5 @@
 // The code in case.go, clearancelist.go, removal.go, casesource.go and stoplist.go shows what has become of listed persons: the case of
 // one, the stops and tasks of an owner, and the clearances.
 //
-// Source gathers the facts, package casefile works the cases out, and the handlers cut them to the reader.
+// CaseSource gathers the facts, package casefile works the cases out, and the handlers cut them to the reader.
 package stop

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"vigie/benchmarks"
 	"vigie/benchmarks/desk"
 	"vigie/matcher/eval"
 	"vigie/models"
@@ -87,7 +86,7 @@ func measureDesk(ctx context.Context, f flags) error {
 	rates := *report
 	rates.Speed = desk.Speed{}
 	text := f.machine.Heading(title, "make bench-desk") + rates.Markdown() +
-		benchmarks.Details + eval.GoalTable(report.Goals())
+		eval.Details + eval.GoalTable(report.Goals())
 	return f.publish("desk", report, text, f.isWholeDesk())
 }
 
@@ -108,7 +107,7 @@ func measureDeskPair(ctx context.Context, f flags, o desk.Options) error {
 		return err
 	}
 	heading := f.machine.Heading("dlib and "+models.RecommendedRecipe+", as recommended", "make bench-desk")
-	text := heading + report.Markdown() + benchmarks.Details + eval.GoalTable(report.Goals())
+	text := heading + report.Markdown() + eval.Details + eval.GoalTable(report.Goals())
 	return f.publish("desk-second", report, text, f.isWholeDesk())
 }
 
@@ -142,7 +141,7 @@ func measureManifest(ctx context.Context, f flags) error {
 		return err
 	}
 	text := f.machine.Heading("Results", "make bench-manifest") + eval.GoalTable(report.Goals()) +
-		benchmarks.Details + report.Markdown()
+		eval.Details + report.Markdown()
 	return f.publish("manifest", report, text, !f.quick)
 }
 

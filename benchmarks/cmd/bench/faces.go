@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/benchmarks"
 	"vigie/matcher/eval"
 	"vigie/matcher/eval/evalfaces"
 	"vigie/matcher/face"
@@ -108,7 +107,7 @@ func (f flags) measure(ctx context.Context, second *onnx.Options, name, title st
 	// The summary has the other figures.
 	growth := slices.DeleteFunc(slices.Clone(measured.Goals), func(g eval.Goal) bool { return !strings.Contains(g.What, "its target") })
 	text := f.machine.Heading(title, "make bench-faces") + report.Summary() + "\n" + eval.GoalTable(growth) +
-		benchmarks.Details + "The calibration's own person-disjoint test:\n\n" + evalfaces.FoldsMarkdown(cal.Data())
+		eval.Details + "The calibration's own person-disjoint test:\n\n" + evalfaces.FoldsMarkdown(cal.Data())
 	return f.publish(name, measured, text, true)
 }
 

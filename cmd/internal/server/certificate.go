@@ -79,7 +79,8 @@ func apiHosts(advertise string, more []string) ([]string, error) {
 	return slices.Compact(hosts), nil
 }
 
-// chooseCertificate returns the organisation's certificate for its host names, unless the client says that it trusts the cluster's authority.
+// chooseCertificate returns the organisation's certificate for its host names, unless the client says that it trusts the cluster's
+// authority.
 func chooseCertificate(hello *tls.ClientHelloInfo, own *config.Certificate, cluster *certSource) (*tls.Certificate, error) {
 	issued, err := cluster.get(hello)
 	if own == nil || !own.Covers(hello.ServerName) {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/benchmarks"
+	"vigie/matcher/eval"
 )
 
 // Markdown is the result as tables.
@@ -23,7 +23,7 @@ func (b *Bench) Markdown() string {
 		"found %s; precision %s among them and %d strangers for each. What an omitted word costs, and how names in Han and Hangul are "+
 		"met, was chosen on the same strangers.\n",
 		a.ListRows, a.FalseAlerts, a.Strangers, a.Mated, a.Found, a.Precision, strangersPerMated)
-	s.WriteString(benchmarks.Details)
+	s.WriteString(eval.Details)
 	b.writeRecalls(&s, true)
 	s.WriteString("\n| strange name | candidates | slowest of 5, ms |\n|---|---|---|\n")
 	for _, r := range b.Strange {

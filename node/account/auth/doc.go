@@ -6,11 +6,11 @@
 // it declares. Every type is safe for concurrent use unless it says otherwise.
 //
 // The code in staffplan.go, staffproblem.go, staffsheet.go and staffwords.go reads a staff sheet and plans the changes of accounts that it
-// asks for. Call Read, then Sheet.Plan.
+// asks for. Call ReadStaffSheet, then StaffSheet.Plan.
 //
 // It writes nothing. Problems name a line and a column, and never repeat a cell.
 //
-// The code in passwordcost.go says what a password's hash costs in this program. Whoever makes a hasher calls Get.
+// The code in passwordcost.go says what a password's hash costs in this program. Whoever makes a hasher calls PasswordCost.
 //
-// The tests' builds call LowerForTests. No setting, flag or variable leads to that function, and the shipped program lacks it.
+// The tests' builds call LowerPasswordCostForTests. No setting, flag or variable leads to that function, and the shipped program lacks it.
 package auth

@@ -1,4 +1,2 @@
-// Package authtest is an authenticator in software, for tests.
-//
-// The code in provider.go is a small identity provider on loopback, for tests.
+// Package authtest has what tests of signing in need: an authenticator in software, and a small identity provider on loopback.
 package authtest

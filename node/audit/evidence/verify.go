@@ -10,8 +10,8 @@ import (
 	"vigie/watchlist"
 )
 
-// CheckedLog is an audit log that is verified against its checkpoint. last returns this log's latest checkpoint as the cluster has replicated it,
-// or watchlist.ErrNotFound.
+// CheckedLog is an audit log that is verified against its checkpoint. last returns this log's latest checkpoint as the cluster has
+// replicated it, or watchlist.ErrNotFound.
 type CheckedLog struct {
 	*audit.Log
 	last func() (watchlist.AuditCheckpoint, error)
@@ -46,7 +46,8 @@ func (a CheckedLog) Verify() (LogProof, error) {
 	}
 	if r.Events < last.Last || head != hex.EncodeToString(last.Head) {
 		return LogProof{
-			Damage: "whole in itself, but not the log that the other nodes remember: it was replaced by an older copy, begun anew, or made again",
+			Damage: "whole in itself, but not the log that the other nodes remember: it was replaced by an older copy, begun anew, " +
+				"or made again",
 		}, nil
 	}
 	out.Remembered = last.Last

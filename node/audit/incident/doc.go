@@ -1,4 +1,6 @@
-// Package incident detects accounts that browse the list or whose password is being guessed. Put a Detector in front of
+// Package incident finds and follows up what goes wrong: accounts that browse the list, guessed passwords and stolen machines.
+//
+// Put a Detector in front of
 // the audit log with NewDetector, keep Detector.Run running, and let the API ask Detector.Spent before it serves an
 // account.
 //
@@ -12,6 +14,6 @@
 //
 // The code in theftchanges.go, theftposts.go, theft.go and thefttasks.go follows up a stolen node or edge post.
 //
-// A command.TheftReport opens the incident. Keep Responder.Run going on every node: the leader then takes the steps that are not
+// A command.TheftReport opens the incident. Keep TheftResponder.Run going on every node: the leader then takes the steps that are not
 // done, so the work outlasts the request, a restart and a change of leader. ListTasks says what people must still do.
 package incident

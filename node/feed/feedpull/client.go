@@ -266,7 +266,7 @@ func headers(h http.Header) (a answer, err error) {
 	a.orders, a.lists = h.Get("Vigie-Orders"), h.Get("Vigie-Lists")
 	a.records = h.Get("Vigie-Records")
 	a.receipt = h.Get(trail.Header)
-	a.addresses = h.Get(feed.AddressHeader)
+	a.addresses = h.Get(feedserve.AddressHeader)
 	a.notes = h.Get("Vigie-Notes")
 	a.wantsState = h.Get(feedserve.StateWantedHeader) != ""
 	a.lost = h.Get("Vigie-Lost") != ""

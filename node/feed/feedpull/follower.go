@@ -232,7 +232,7 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 	path := fmt.Sprintf("checkpoint?epoch=%d&from=%d&wait=%d&bodies=%d", epoch, from, seconds, bodies)
 	if f.home {
 		path += "&records=" + f.records.Load().String() + "&notes=" + url.QueryEscape(f.news.read().Notes) + f.describeState()
-		path += "&homes=" + feed.DigestAddress(f.heardAddresses) + f.describeAddresses()
+		path += "&homes=" + feedserve.DigestAddress(f.heardAddresses) + f.describeAddresses()
 	}
 	a, err := f.askNews(ctx, path+verified+f.offers(&k)+f.orders()+f.describePost(&k), time.Duration(seconds)*time.Second)
 	if err != nil || a.wantsState {

@@ -6,9 +6,9 @@ import (
 	"slices"
 	mutex "sync" // a type of this package is called sync
 
+	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
-	"vigie/watchlist/feed"
 )
 
 // homeRecord is what an edge post has noted of its home. Each change writes all of it, so one is
@@ -51,7 +51,7 @@ func (f *follower) describeAddresses() string {
 	if err != nil {
 		return ""
 	}
-	return "&dials=" + feed.ListAddressDigests(home.Addresses)
+	return "&dials=" + feedserve.ListAddressDigests(home.Addresses)
 }
 
 // learnAddresses adds the addresses that the home announces. After a failure the next answer brings them again.
@@ -60,8 +60,8 @@ func (f *follower) learnAddresses(ctx context.Context, header string) {
 		return
 	}
 	home, err := f.in.c.Registry().Home()
-	if err == nil && !slices.Equal(feed.MergeAddresses(home.Addresses, header), home.Addresses) {
-		err = f.change(ctx, func(h *watchlist.Home) { h.Addresses = feed.MergeAddresses(h.Addresses, header) })
+	if err == nil && !slices.Equal(feedserve.MergeAddresses(home.Addresses, header), home.Addresses) {
+		err = f.change(ctx, func(h *watchlist.Home) { h.Addresses = feedserve.MergeAddresses(h.Addresses, header) })
 	}
 	if err == nil {
 		f.heardAddresses = header

@@ -68,7 +68,7 @@ func readContact(r *request, f *registry.Feed, last watchlist.PostContact, hasOt
 	if !c.Supersedes(last, c.At) {
 		c.At = last.At + 1 // The clock of the node that was asked before is a little ahead.
 	}
-	c.HomeAddresses = feed.ReadAddressDigests(r.q.Get("dials"))
+	c.HomeAddresses = ReadAddressDigests(r.q.Get("dials"))
 	c.RefusesFeed = r.q.Has("quarantine") || hasOtherHistory
 	switch {
 	case r.q.Has("held") && !c.RefusesFeed:
@@ -141,7 +141,7 @@ func (s *Server) LastContact(post *watchlist.EdgePost) watchlist.PostContact {
 
 // ListMissingAddresses returns those of a home's addresses that a post did not have at a contact.
 func ListMissingAddresses(addresses []string, c watchlist.PostContact) []string {
-	return feed.ListMissingAddresses(addresses, c.HomeAddresses)
+	return listUnheldAddresses(addresses, c.HomeAddresses)
 }
 
 // ListContacts returns this node's contacts that are not recorded yet.

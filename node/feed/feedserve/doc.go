@@ -10,4 +10,6 @@
 // A partner proves itself by a TLS key whose hash stands on its card. There is no
 // authority between countries, and a stranger does not get past the handshake. Trees are
 // built in memory when a partner first asks, and follow the registry from then on.
+//
+// The code in homeaddress.go lets a linked edge post follow the addresses of its home.
 package feedserve

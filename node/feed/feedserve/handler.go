@@ -134,7 +134,7 @@ func (s *Server) tellTime(h http.Header) {
 // tellAddresses tells an edge post where its home listens, unless heard is the digest of that.
 func (s *Server) tellAddresses(h http.Header, heard string) {
 	if header := s.findNewAddresses(heard); header != "" {
-		h.Set(feed.AddressHeader, header)
+		h.Set(AddressHeader, header)
 	}
 }
 
@@ -142,7 +142,7 @@ func (s *Server) tellAddresses(h http.Header, heard string) {
 func (s *Server) findNewAddresses(heard string) string {
 	border, err := s.cfg.Registry.Border()
 	header := strings.Join(border.Addresses, " ")
-	if err != nil || feed.DigestAddress(header) == heard {
+	if err != nil || DigestAddress(header) == heard {
 		return ""
 	}
 	return header

@@ -12,6 +12,7 @@ import (
 	"vigie/watchlist"
 )
 
+// PostAccountCmd builds the command for the accounts that an edge post has made itself.
 func PostAccountCmd(env *cli.Env) *cobra.Command {
 	var in client.PostAccountInput
 	cmd := &cobra.Command{

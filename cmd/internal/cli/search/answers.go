@@ -7,6 +7,7 @@ import (
 	"vigie/cmd/internal/cli"
 )
 
+// FromDocumentUsage is the help of the flag that says which answers were read from a document.
 const FromDocumentUsage = "the answers that you read in a document, and did not only hear: parents, birth_place"
 
 // The values of --cannot-answer and --from-document.
@@ -36,6 +37,7 @@ func toQuestions(values []string) (out []client.Question) {
 	return out
 }
 
+// ToStatedFields converts the names of answered fields to the type of a request.
 func ToStatedFields(values []string) (out []client.StatedField) {
 	for _, value := range values {
 		out = append(out, client.StatedField(value))

@@ -70,13 +70,16 @@ func runClockReset(ctx context.Context, env *cli.Env, reason, today string) erro
 		return err
 	}
 	defer warnOfFullDisk(env, c.Node.DataDir)()
-	plan, err := offline.ResetClock(ctx, offline.ClockResetConfig{Open: node.OpenWithoutIndexes, Reason: reason, Today: today, Config: cluster.Config{
+	settings := cluster.Config{
 		Name: c.Node.Name, Version: env.Version,
 		DataDir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile,
 		ClusterListen: c.Listen.Cluster, ClusterAdvertise: c.Advertise.Cluster, APIAdvertise: c.Advertise.API,
 		Profile: cluster.Profile(c.Link.Profile), Moved: c.Link.Moved,
 		MaxDowntime: c.Node.MaxDowntime.Std(), MaxClockJump: c.Node.MaxClockJump.Std(),
-	}})
+	}
+	plan, err := offline.ResetClock(ctx, offline.ClockResetConfig{
+		Config: settings, Open: node.OpenWithoutIndexes, Reason: reason, Today: today,
+	})
 	switch {
 	case errors.Is(err, datadir.ErrInUse):
 		return hint.Wrap(err, "Stop this node first (systemctl stop vigie). Leave the others running.")

@@ -1,4 +1,4 @@
-package feed
+package feedserve
 
 import (
 	"hash/crc32"
@@ -37,14 +37,14 @@ func ReadAddressDigests(text string) string {
 	return text
 }
 
-// ListMissingAddresses returns those of the home's addresses that are not among a post's digests.
-func ListMissingAddresses(addresses []string, digests string) []string {
+// listUnheldAddresses returns those of the home's addresses that are not among a post's digests.
+func listUnheldAddresses(addresses []string, digests string) []string {
 	known := strings.Split(digests, ".")
 	return slices.DeleteFunc(slices.Clone(addresses), func(address string) bool { return slices.Contains(known, DigestAddress(address)) })
 }
 
-// MergeAddresses returns a post's addresses with the new ones of a header after them. If they are too many, those go that the home no longer names.
-// A post that has none of the announced addresses reaches its home over another network, and takes nothing.
+// MergeAddresses returns a post's addresses with the new ones of a header after them. If they are too many, those go that the home no
+// longer names. A post that has none of the announced addresses reaches its home over another network, and takes nothing.
 func MergeAddresses(own []string, header string) []string {
 	announced := strings.Fields(header)
 	isAnnounced := func(address string) bool { return slices.Contains(announced, address) }
