@@ -14,7 +14,6 @@ var (
 	stored = must(decOptions(1 << 17).DecMode())
 )
 
-
 func decOptions(maxArray int) cbor.DecOptions {
 	return cbor.DecOptions{
 		DupMapKey:         cbor.DupMapKeyEnforcedAPF,

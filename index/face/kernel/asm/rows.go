@@ -42,7 +42,6 @@ func (r rower) write(name string, many int, several, one func(rower)) {
 	a.RET()
 }
 
-
 // foldRows adds the 16 lanes of each of registers 0 to 7 and stores the 8 sums.
 func (a *asm) foldRows(order, out operand.Mem) {
 	for k := range 8 {
