@@ -59,12 +59,6 @@ func (o *listOwner) withdraw(id, kind string) {
 	o.awaitGone(id)
 }
 
-func (o *listOwner) merge(duplicate, into string) {
-	o.t.Helper()
-	o.write("/v1/entries/"+duplicate+"/merge", map[string]string{"into": into, "reason": "one and the same person"})
-	o.awaitGone(duplicate)
-}
-
 func (o *listOwner) awaitGone(id string) {
 	o.t.Helper()
 	for _, c := range o.holders {

@@ -1,11 +1,8 @@
 package evidence
 
 import (
-	"net/http"
-	"net/http/httptest"
 	"testing"
 
-	"vigie/cluster/seam"
 	"vigie/node/audit"
 	"vigie/watchlist"
 )
@@ -62,15 +59,4 @@ func TestPollingReadsOnlyNewEvents(t *testing.T) {
 	check(976, 25, 1, 0)  // a member whose hour has not turned yet
 	check(9000, 0, 0, 40) // a member with a wrong clock
 	check(977, 24, 1, 40)
-}
-
-// olderMember answers as a release that lacks the route.
-type olderMember struct{ seam.Callers }
-
-func (m olderMember) Client() *http.Client { return &http.Client{Transport: m} }
-
-func (olderMember) RoundTrip(r *http.Request) (*http.Response, error) {
-	answer := httptest.NewRecorder()
-	http.NotFound(answer, r)
-	return answer.Result(), nil
 }
