@@ -84,6 +84,18 @@ func TestE2EOlderPostIsCutOffAndLosesNothing(t *testing.T) {
 	awaitExchange()
 }
 
+// TestE2EDoctorNamesAnOlderPostBeforeTheUpgrade: the home runs the last release, which does not judge versions itself.
+func TestE2EDoctorNamesAnOlderPostBeforeTheUpgrade(t *testing.T) {
+	t.Parallel()
+	o := newOutpostOf(t, clustertest.Options{Binary: findLastRelease(t)})
+	o.join()
+	startNodes(t, clustertest.Options{Nodes: 1, Binary: findSeventhRelease(t), Feed: o.homeV.invitePostAt("diama", o.served)})
+	o.homeV.until([]string{seventhRelease, eighthRelease}, "cluster", "post", "list")
+	said := askDoctor(t, o.home)
+	o.homeV.has(said, "the post diama is not known to run 1.5.0")
+	o.homeV.lacks(said, "the post kidira is not known", "the member")
+}
+
 func TestE2EPostKeepsItsWorkForAnOlderHome(t *testing.T) {
 	t.Parallel()
 	o := newOutpostOf(t, clustertest.Options{Binary: findSeventhRelease(t)})

@@ -83,7 +83,7 @@ func newWorkingCountry(t *testing.T) *workingCountry {
 }
 
 func (w *workingCountry) startMachines(opt clustertest.Options, names ...string) *clustertest.Cluster {
-	opt.Binary, opt.Nodes = findLastRelease(w.t), len(names)
+	opt.Binary, opt.Nodes = findRelease(w.t, eighthRelease), len(names)
 	opt.Set = map[string]string{"watch.stop_at": "0"} // One officer meets all the wanted men.
 	c := startNodes(w.t, opt)
 	for i, name := range names {
@@ -167,9 +167,7 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 // returned function delivers both, and then the home's next file.
 func (w *workingCountry) sendCouriers() (deliver func()) {
 	t := w.t
-	opt := describeCountry("GMB")
-	opt.Binary = findLastRelease(t)
-	abroad := startNodes(t, opt)
+	abroad := startLastRelease(t, describeCountry("GMB"))
 	sen := &courierOffice{cli: newCLI(t, w.home), list: &listOwner{t: t, c: w.home, partner: "GMB"}}
 	gambia := &courierOffice{cli: newCLI(t, abroad), list: &listOwner{t: t, c: abroad, partner: "SEN"}}
 	sen.ok(append(initCountry(gambia.cli, "--courier"), "--courier", "--share", guideShare)...)

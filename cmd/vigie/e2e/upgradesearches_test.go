@@ -50,6 +50,9 @@ func (m *busyMachine) searchPersons(persons []*modelAlert) error {
 		}
 		if a.ending != "" {
 			want = []string{"none"}
+			if lead.Stamp.Incomplete && m.isUpgraded { // A member says so until it has applied what it missed while it was down.
+				want = []string{"not_checked"}
+			}
 		}
 		if !slices.Equal(got, want) {
 			return fmt.Errorf("the lead is %v, want %v", got, want)

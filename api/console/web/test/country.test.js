@@ -114,7 +114,7 @@ test('the office of a whole country', { skip: missing && `missing ${missing}` },
       await keeper.getByText('2 mandats attendent').waitFor({ state: left === 2 ? 'visible' : 'detached' })
       await keeper.getByRole('button', { name: /^Clore le mandat/ }).click()
       await dialog.getByText('Une personne est retenue').waitFor()
-      assert.equal(await dialog.getByText('téléphonez d’abord').count(), 0, 'Mali reads how an entry ends')
+      assert.equal(await dialog.getByText('trop ancienne').count(), 0, 'Mali learns that the entry ends')
       await dialog.getByRole('button', { name: /^Personne interpellée/ }).click()
       await keeper.keyboard.type('Mandat exécuté')
       await keeper.keyboard.press('Enter')
