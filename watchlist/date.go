@@ -100,12 +100,3 @@ func (d *PartialDate) UnmarshalText(b []byte) error {
 	*d = v
 	return nil
 }
-
-// Birth is one recorded date of birth: a partial date, or the range From..To
-// when To is set ("about 1980 to 1984").
-type Birth struct {
-	From PartialDate `json:"date" cbor:"1,keyasint"`
-	To   PartialDate `json:"to,omitzero" cbor:"2,keyasint,omitzero"`
-	// Place is free text, "" when unknown.
-	Place string `json:"place,omitempty" cbor:"3,keyasint,omitempty"`
-}

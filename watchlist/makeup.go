@@ -80,13 +80,6 @@ func (b Birth) Precision() BirthPrecision {
 	return BirthByDay
 }
 
-// lastPlaceholderYear is the last year of the dates that programs write for none: spreadsheets count their days from 1899, 1900 or
-// 1904, and show a bare year as a day of 1905.
-const lastPlaceholderYear = 1905
-
-// IsTooOld reports whether nobody who was born then lives. An entry that is stored with such a birth has an unknown one.
-func (b Birth) IsTooOld() bool { return !b.From.IsZero() && b.From.Year <= lastPlaceholderYear }
-
 // IsRegisterDefault reports whether d is a day that registers write when only the year is known.
 func (d PartialDate) IsRegisterDefault() bool {
 	return d.Month == 1 && d.Day == 1 || d.Month == 12 && d.Day == 31

@@ -1,7 +1,6 @@
 package watchlist
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -97,24 +96,10 @@ func (e *Entry) MayBeAdult(now int64) bool {
 	return slices.ContainsFunc(e.Births, func(b Birth) bool { return !b.firstDay().After(findAdultsLastDay(now)) })
 }
 
-// MayBeMinor reports whether a date of birth may mean a minor at now, Unix milliseconds. An unknown date does not.
-func (b Birth) MayBeMinor(now int64) bool { return b.lastDay().After(findAdultsLastDay(now)) }
-
-// Overlaps reports whether two dates of birth may mean the same day.
-func (b Birth) Overlaps(other Birth) bool {
-	return !b.firstDay().After(other.lastDay()) && !other.firstDay().After(b.lastDay())
-}
-
 // findAdultsLastDay returns the latest birth of somebody who is an adult at now, Unix milliseconds.
 func findAdultsLastDay(now int64) time.Time {
 	return time.UnixMilli(now).UTC().AddDate(-MinorAge, 0, 0)
 }
-
-func (b Birth) firstDay() time.Time {
-	return time.Date(b.From.Year, time.Month(max(1, b.From.Month)), max(1, b.From.Day), 0, 0, 0, 0, time.UTC)
-}
-
-func (b Birth) lastDay() time.Time { return cmp.Or(b.To, b.From).latest() }
 
 // latest is the last day that a partial date may mean.
 func (d PartialDate) latest() time.Time {
