@@ -14,7 +14,6 @@ import (
 	"github.com/google/uuid"
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/api/internal/account"
 	"vigie/node/account/auth"
 	"vigie/watchlist"
 )
@@ -53,7 +52,7 @@ type Options struct {
 	ReceiptKeys func() ([][]byte, error)
 
 	// SignIn says how people sign in.
-	SignIn SignIn
+	SignIn auth.SignIn
 	// LogoutsFile keeps the logouts that the cluster has still to take over a restart; default: they are in memory alone.
 	LogoutsFile string
 
@@ -170,6 +169,3 @@ func newUUID() (string, error) {
 	}
 	return id.String(), nil
 }
-
-// SignIn says how people sign in, besides with a login and a password.
-type SignIn = account.SignIn

@@ -207,9 +207,6 @@ func (e *Engine) Pipeline() string {
 	return e.Model()
 }
 
-// Workers is the number of photos worked on at once.
-func (e *Engine) Workers() int { return e.count }
-
 // SelfTest encodes a drawn face on one worker and gives the time of one forward
 // pass. The warning is empty, or one sentence for the operator: the engine is
 // slow, broken, absent or busy.

@@ -29,21 +29,10 @@ const (
 	mostFrequent = 0.25
 )
 
-// WordCounter gives the share of a list's entries that hold a word in some spelling.
-type WordCounter func(word names.Raw) watchlist.Proportion
-
-// CompareListed is Compare, with pairs, for an entry of the list that count describes.
-func (n Names) CompareListed(entry []watchlist.Name, count WordCounter) (watchlist.Evidence, bool) {
-	if count == nil {
-		return n.CompareCounted(entry, nil)
-	}
-	return n.CompareCounted(entry, func(word names.Raw) watchlist.WordCount { return watchlist.WordCount{Listed: count(word)} })
-}
-
 // NationalCounter says how common a word is on a list, and among the entries of the nationality in question.
 type NationalCounter func(word names.Raw) watchlist.WordCount
 
-// CompareCounted is CompareListed that takes a word for as common as it is among the entry's compatriots.
+// CompareCounted is Compare, with pairs, for an entry of the list. It takes a word for as common as it is among the entry's compatriots.
 func (n Names) CompareCounted(entry []watchlist.Name, count NationalCounter) (watchlist.Evidence, bool) {
 	n.listed = count
 	return n.Compare(entry, true)

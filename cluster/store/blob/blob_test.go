@@ -173,8 +173,8 @@ func TestPutNeedsMajority(t *testing.T) {
 	}
 	n.cut("c")
 	id, err = s.Put(context.Background(), photo(2000))
-	if !errors.Is(err, ErrNotReplicated) || !s.Has(id) {
-		t.Errorf("no peer: %v, local copy %v; want ErrNotReplicated and a copy", err, s.Has(id))
+	if !errors.Is(err, watchlist.ErrNotReplicated) || !s.Has(id) {
+		t.Errorf("no peer: %v, local copy %v; want watchlist.ErrNotReplicated and a copy", err, s.Has(id))
 	}
 }
 

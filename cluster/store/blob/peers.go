@@ -29,7 +29,7 @@ const (
 func (s *Store) push(ctx context.Context, id watchlist.BlobID, plain []byte) error {
 	peers, need := s.opt.Peers.Replicas()
 	if len(peers) < need {
-		return fmt.Errorf("%w: only %d of the %d needed are known", ErrNotReplicated, len(peers), need)
+		return fmt.Errorf("%w: only %d of the %d needed are known", watchlist.ErrNotReplicated, len(peers), need)
 	}
 	results := make(chan error, len(peers))
 	waiting, done := context.WithCancel(ctx)
@@ -47,7 +47,7 @@ func (s *Store) push(ctx context.Context, id watchlist.BlobID, plain []byte) err
 	var failures []error
 	for open := len(peers); need > 0; open-- {
 		if open < need {
-			return fmt.Errorf("%w: %w", ErrNotReplicated, errors.Join(failures...))
+			return fmt.Errorf("%w: %w", watchlist.ErrNotReplicated, errors.Join(failures...))
 		}
 		select {
 		case err := <-results:
@@ -57,7 +57,7 @@ func (s *Store) push(ctx context.Context, id watchlist.BlobID, plain []byte) err
 				failures = append(failures, err)
 			}
 		case <-ctx.Done():
-			return fmt.Errorf("%w: %w", ErrNotReplicated, ctx.Err())
+			return fmt.Errorf("%w: %w", watchlist.ErrNotReplicated, ctx.Err())
 		}
 	}
 	return nil

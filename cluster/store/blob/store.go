@@ -32,8 +32,6 @@ const (
 var (
 	// ErrTooLarge: the blob exceeds MaxSize, or is empty.
 	ErrTooLarge = errors.New("blob is empty or larger than 4 MiB")
-	// ErrNotReplicated is what Put fails with on too few voters.
-	ErrNotReplicated = watchlist.ErrNotReplicated
 	// ErrCorrupt: the bytes don't match their name or their seal.
 	ErrCorrupt = errors.New("blob is damaged")
 	// ErrClosed: the store was closed.
@@ -188,7 +186,7 @@ func Name(plain []byte) watchlist.BlobID {
 }
 
 // Put stores a blob durably on this node and on enough other voters to make a
-// majority, and returns its id. On ErrNotReplicated the id is valid and the
+// majority, and returns its id. On watchlist.ErrNotReplicated the id is valid and the
 // local copy stays. watchlist.ErrDiskFull is wrapped when this node's disk is
 // full. Putting a blob twice is harmless.
 func (s *Store) Put(ctx context.Context, plain []byte) (watchlist.BlobID, error) {

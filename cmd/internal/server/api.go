@@ -113,8 +113,8 @@ func (s *server) openMetrics(ctx context.Context) error {
 }
 
 // signInOptions converts the sign_in section of the configuration for the API.
-func signInOptions(c *config.Config) (api.SignIn, error) {
-	in := api.SignIn{Domain: c.SignIn.Domain, Origins: c.SignIn.Origins, Name: "Vigie", Offline: c.SignIn.Offline.Std()}
+func signInOptions(c *config.Config) (auth.SignIn, error) {
+	in := auth.SignIn{Domain: c.SignIn.Domain, Origins: c.SignIn.Origins, Name: "Vigie", Offline: c.SignIn.Offline.Std()}
 	in.Idle, in.Trust = c.SignIn.Idle.Std(), c.SignIn.Provider.Trust.Std()
 	for _, r := range c.SignIn.Both {
 		in.Both = append(in.Both, watchlist.Role(r))

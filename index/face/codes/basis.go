@@ -73,10 +73,6 @@ type Basis struct {
 // Dim returns the dimension of the vectors, a multiple of 16.
 func (b *Basis) Dim() int { return b.dim }
 
-// Planes returns how many planes there are, 1 or 2: kernel.PlaneDims tells how many
-// dimensions they hold.
-func (b *Basis) Planes() int { return b.planes }
-
 // RowBytes is how many bytes a row's codes take: its words and its biases in the
 // planes, and its row for level 2.
 func (b *Basis) RowBytes() int { return b.planeBytes() + kernel.RowSize(b.planes) }

@@ -65,9 +65,6 @@ func New(b *Basis, capacity int, k *kernel.Set) *Codes {
 // codes are shared.
 func (c *Codes) Populate(stop func() bool) { c.region.Populate(true, stop) }
 
-// Basis returns the basis of the codes.
-func (c *Codes) Basis() *Basis { return c.b }
-
 // Capacity returns how many rows there is room for.
 func (c *Codes) Capacity() int { return c.capacity }
 

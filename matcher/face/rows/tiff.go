@@ -10,7 +10,7 @@ import (
 	"vigie/matcher/face/internal/decoder"
 )
 
-// MeasureTIFF returns the size of a TIFF's picture, and the memory that DecodeTIFF takes beside its Canvas. It refuses a
+// MeasureTIFF returns the size of a TIFF's picture, and the memory that decoding takes beside its Canvas. It refuses a
 // file of several pages.
 func MeasureTIFF(file []byte) (size image.Point, memory int64, err error) {
 	request, number := decoder.Request{Task: decoder.MeasureTIFF, RowBytes: 3 * 8, Rows: 1}, binary.NativeEndian.Uint64
@@ -20,13 +20,8 @@ func MeasureTIFF(file []byte) (size image.Point, memory int64, err error) {
 	return size, memory, explainTIFF(err)
 }
 
-// DecodeTIFF returns a TIFF in stored position as a Canvas gives it, with transparent pixels over white. The caller bounds
-// the memory by MeasureTIFF.
-func DecodeTIFF(ctx context.Context, file []byte) (*image.YCbCr, error) {
-	return DecodeStretchedTIFF(ctx, file, image.Point{})
-}
-
-// DecodeStretchedTIFF is DecodeTIFF, and repeats rows or columns until the picture has at least a size.
+// DecodeStretchedTIFF returns a TIFF in stored position as a Canvas gives it, with transparent pixels over white. It repeats rows or
+// columns until the picture has at least a size. The caller bounds the memory by MeasureTIFF.
 func DecodeStretchedTIFF(ctx context.Context, file []byte, least image.Point) (*image.YCbCr, error) {
 	stored, _, err := MeasureTIFF(file)
 	if err != nil {

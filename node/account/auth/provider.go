@@ -134,13 +134,6 @@ func draw() string {
 	return base64.RawURLEncoding.EncodeToString(b)
 }
 
-// Finish gives the account of a person whom the provider has sent back, as its claims say it
-// is. The error wraps one of those above.
-func (p *Provider) Finish(ctx context.Context, ticket, state, code string) (watchlist.User, error) {
-	person, err := p.Identify(ctx, ticket, state, code)
-	return person.User, err
-}
-
 // Vouched is a person whom the provider has identified.
 type Vouched struct {
 	User watchlist.User

@@ -34,7 +34,8 @@ func TestProviderClaims(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		u, err := p.Finish(t.Context(), ticket, back.Query().Get("state"), back.Query().Get("code"))
+		person, err := p.Identify(t.Context(), ticket, back.Query().Get("state"), back.Query().Get("code"))
+		u := person.User
 		if !errors.Is(err, want) || err == nil && (u.Login != "awa" || u.Role != watchlist.RoleOfficer) {
 			t.Errorf("auth_time %v: %+v, %v", asked, u, err)
 		}

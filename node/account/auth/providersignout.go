@@ -76,15 +76,6 @@ func (p *Provider) ReadLogout(ctx context.Context, token string) (Logout, error)
 	return out, nil
 }
 
-// Ended is like ReadLogout, for a caller that ends all sessions of the person.
-func (p *Provider) Ended(ctx context.Context, token string) (watchlist.UserID, error) {
-	logout, err := p.ReadLogout(ctx, token)
-	if err == nil && logout.User == "" {
-		err = fmt.Errorf("%w: it names a session and no person", ErrProviderRefused)
-	}
-	return logout.User, err
-}
-
 // hashSignIn gives the claim sid a bounded length. A missing claim stays "".
 func hashSignIn(sid string) string {
 	if sid == "" {
