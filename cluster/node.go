@@ -141,9 +141,6 @@ func Open(ctx context.Context, cfg Config, services Services, indexes []fsm.Inde
 	n.wireMembership()
 	n.wireProposer()
 	n.Losses = newLosses(n)
-	if err := n.Losses.Load(); err != nil {
-		return nil, err
-	}
 	if err := services.Open(n); err != nil {
 		return nil, err
 	}

@@ -149,3 +149,20 @@ func TestLoneNodeKeepsItsLog(t *testing.T) {
 		t.Fatalf("the only voter, with a damaged log: %v", err)
 	}
 }
+
+// TestRecordedLossIsShownAfterARestart: reading the losses back needs the node's time, and so the services.
+func TestRecordedLossIsShownAfterARestart(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t, 1, nil)
+	n := c.leader()
+	n.node.Cluster.Losses.Report(watchlist.Loss{Kind: watchlist.LostAuditEvents, Place: "event 7"})
+	c.eventually("the loss gets no incident", func() bool {
+		cases, err := n.node.Cluster.Registry().Cases()
+		return err == nil && len(cases) > 0
+	})
+	n.stop()
+	n.start()
+	if shown := n.node.Cluster.Losses.List(); len(shown) != 1 || shown[0].Place != "event 7" {
+		t.Errorf("after the restart: %+v", shown)
+	}
+}

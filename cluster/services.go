@@ -17,6 +17,7 @@ type Services interface {
 	Close() error
 
 	// LastStamp returns the time of the last command or, at an edge post, of its home's list, in Unix milliseconds.
+	// Node.Now calls it, also during Open.
 	LastStamp() (int64, error)
 	// CommandTime returns the time with which a command is stamped, given this node's own.
 	CommandTime(wall int64) int64

@@ -24,8 +24,12 @@ import (
 
 // This file wires the services on top of the cluster. Each service gets the parts that it uses, never the Node.
 
+// openLogs reads the node's time, so Upstream must be wired by now.
 func (n *Node) openLogs() (err error) {
 	c := n.Cluster
+	if err := c.Losses.Load(); err != nil {
+		return err
+	}
 	if n.Provisional, err = provisional.Open(c.Dir.Provisional(), c.Identity.NodeKey, c.Log); err != nil {
 		return err
 	}

@@ -374,6 +374,9 @@ func (c *Cluster) waitReady(ctx context.Context, n *node) error {
 
 func tail(dir string) string {
 	b, _ := os.ReadFile(filepath.Join(dir, "serve.log"))
+	if at := strings.LastIndex(string(b), "\npanic: "); at >= 0 {
+		return string(b[at+1:]) // The cause of a panic stands above its stack.
+	}
 	lines := strings.Split(strings.TrimSpace(string(b)), "\n")
 	return strings.Join(lines[max(0, len(lines)-8):], "\n")
 }
