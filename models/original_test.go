@@ -15,7 +15,7 @@ import (
 // specimenOriginal returns a recipe that is converted from a small network, and the files of that network.
 func specimenOriginal(t *testing.T) (r Recipe, graph, weights []byte) {
 	t.Helper()
-	graph, err := os.ReadFile("openvino/testdata/specimen.xml")
+	graph, err := os.ReadFile("testdata/specimen.xml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -22,7 +22,7 @@ import (
 // A network with every layer that can be converted, and with an input size and a dimension of its own, gives the values
 // that are worked out here, and then zeros.
 func TestConvertedModel(t *testing.T) {
-	graph, err := os.ReadFile(root + "/models/openvino/testdata/specimen.xml")
+	graph, err := os.ReadFile(root + "/models/testdata/specimen.xml")
 	if err != nil {
 		t.Fatal(err)
 	}
