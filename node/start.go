@@ -187,6 +187,7 @@ func (n *Node) openAuditor(ctx context.Context) error {
 	n.Auditor = n.Detector
 	loops.Go(func() { out.Run(ctx) })
 	loops.Go(func() { n.Detector.Run(ctx) })
+	loops.Go(func() { n.Detector.Follow(ctx, n.Trails.List) })
 
 	unrecorded := audit.NewUnrecordedGauge()
 	n.Metrics.MustRegister(unrecorded)

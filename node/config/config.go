@@ -230,7 +230,7 @@ type Retention struct {
 // Watch sets the limits at which the abuse detector opens an incident about an account and stops the account.
 type Watch struct {
 	// Entries is how many different entries an account may be shown within 24 hours at
-	// this node, default 1000; 0 is no limit.
+	// all members together, default 1000; 0 is no limit.
 	Entries int `yaml:"entries_per_day"`
 	// Searches is how often an account may search, default 5000; 0 is no limit. Border checks by a key or a manifest
 	// count only if they find something.
@@ -238,7 +238,7 @@ type Watch struct {
 	// Again is how many of an account's searches may show the same entry, default 100; 0 is no limit. Reconstructing a
 	// listed person's face takes more searches than that.
 	Again int `yaml:"same_entry_per_day"`
-	// Guesses is how many wrong passwords may be given for one account at this node, default
+	// Guesses is how many wrong passwords may be given for one account, default
 	// 30; 0 is no limit.
 	Guesses int `yaml:"wrong_passwords_per_day"`
 	// StopAt is the multiple of these limits beyond which a person's browsing is stopped, default 3; 0 is never. Border

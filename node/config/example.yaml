@@ -236,8 +236,9 @@ retention:
   audit: 43800h
 
 watch:
-  # Limits for one account in 24 hours: different entries seen, searches made, and searches
-  # that show the same entry. Going over a limit raises an alarm: see 'vigie incident list'.
+  # Limits for one account in 24 hours, at all members together: different entries seen,
+  # searches made, and searches that show the same entry. Going over a limit raises an alarm:
+  # see 'vigie incident list'.
   # 0 means no limit. Searches by an API key or from a manifest count only if they find
   # something, so an airport needs no higher limit.
   entries_per_day: 1000

@@ -53,7 +53,8 @@ func TestE2ELiftStop(t *testing.T) {
 		second.fails(exitFailure, "429", search("investigation", node)...)
 	}
 	browseUntilStopped(0)
-	browseUntilStopped(1)
+	boss.until([]string{"STOPPED at this node: lift.codou"}, "user", "list", "--server", c.URL(1))
+	second.fails(exitFailure, "429", search("investigation", 1)...)
 	second.fails(exitFailure, "429", "entry", "list")
 	second.fails(exitFailure, "429", "entry", "get", other.Id)
 	second.ok(search("border_check", 0)...)
@@ -73,4 +74,40 @@ func TestE2ELiftStop(t *testing.T) {
 	must(t, c.Stop(0))
 	must(t, c.Restart(t.Context(), 0))
 	browseUntilStopped(0) // the limits are as they were
+}
+
+// TestE2EBudgetOfTheCluster: searches that are spread over the members, and stay within the limit at each, open an incident and are
+// stopped everywhere, also at a nonvoter, until the ban is lifted.
+func TestE2EBudgetOfTheCluster(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 2, Set: map[string]string{"watch.searches_per_day": "2", "watch.stop_at": "2"}})
+	nonvoter, err := c.Admit(t.Context(), "nonvoter")
+	must(t, err)
+	must(t, c.Restart(t.Context(), nonvoter))
+	officer, other := newAccount(t, c, "spread.awa", "officer", 0), newAccount(t, c, "spread.codou", "officer", 0)
+	boss := newAccount(t, c, "spread.bineta", "administrator", 0)
+	search := func(node int) []string {
+		return []string{"match", "name", "Nobody", "Atall", "--purpose", "test", "--reason", "sold", "--server", c.URL(node)}
+	}
+	checkStopped := func(node int) {
+		boss.until([]string{"STOPPED at this node: spread.awa"}, "user", "list", "--server", c.URL(node))
+		officer.fails(exitFailure, "429", search(node)...)
+	}
+	for _, node := range []int{0, 1, nonvoter} {
+		officer.ok(search(node)...)
+	}
+	boss.until([]string{"an account looks through the list"}, "incident", "list")
+	officer.ok(search(0)...)
+	officer.ok(search(1)...)
+	for _, node := range []int{0, 1, nonvoter} {
+		checkStopped(node)
+	}
+	other.ok(search(nonvoter)...)
+
+	boss.ok("user", "lift-stop", "spread.awa", "--reason", "asked to review the list")
+	_, err = c.Converge(t.Context(), 0)
+	must(t, err)
+	for _, node := range []int{0, 1, nonvoter} {
+		officer.ok(search(node)...)
+	}
 }

@@ -2,9 +2,11 @@ package incident
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/google/uuid"
@@ -36,6 +38,9 @@ type Detector struct {
 	alerts  chan alert
 	count   *prometheus.CounterVec
 	wake    chan struct{} // wake is signalled when pending grows.
+	// restored is closed once the events of earlier runs are counted. heard is what the leader last sent, or nil.
+	restored chan struct{}
+	heard    atomic.Pointer[bans]
 
 	mu         sync.Mutex
 	canaries   map[watchlist.EntryID]bool // canaries is guarded by mu, as is canariesAt.
@@ -56,7 +61,7 @@ func NewDetector(
 ) *Detector {
 	d := &Detector{
 		auditor: next, audit: events, lastBeforeStart: events.Count(), node: n, cluster: n, log: log, alerts: make(chan alert, 100),
-		wake: make(chan struct{}, 1),
+		wake: make(chan struct{}, 1), restored: make(chan struct{}),
 		count: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "vigie_watch_alerts_total",
 			Help: "Accounts noticed looking through the list, or whose password somebody guesses at, by what was noticed.",
@@ -91,25 +96,40 @@ func (d *Detector) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64,
 	return seq, nil
 }
 
-// Spent reports whether an account has used up its searches. A lifted stop is recorded in the replicated account and is looked up whenever
-// the counts say stop, so it holds on every node and also for counts that a restart has restored.
+// Spent reports whether an account has used up its searches, by this node's counts or by the leader's.
 func (d *Detector) Spent(account string) bool {
-	now := d.node.Now().UnixMilli()
-	if !d.tracker.spent(account, now) {
-		return false
-	}
-	u, err := d.node.Registry().User(watchlist.UserID(account))
-	if err != nil {
-		d.log.Warn("whether the stop of an account was lifted could not be read", "account", account, "error", err)
-		return true
-	}
-	d.tracker.lift(account, u.StopLiftedAt)
-	return d.tracker.spent(account, now)
+	isBanned, _ := d.findBan(account)
+	return isBanned || d.isCountedOut(account)
 }
 
 // FacesSpent reports whether an account has used up its searches by face.
 func (d *Detector) FacesSpent(account string) bool {
-	return d.Spent(account) && d.tracker.facesSpent(account, d.node.Now().UnixMilli())
+	_, hasFaces := d.findBan(account)
+	return hasFaces || d.isCountedOut(account) && d.tracker.facesSpent(account, d.node.Now().UnixMilli())
+}
+
+// isCountedOut reports whether this node's counts stop an account. A lifted stop is recorded in the replicated account and is looked up
+// whenever the counts say stop, so it holds on every node and also for counts that a restart has restored.
+func (d *Detector) isCountedOut(account string) bool {
+	now := d.node.Now().UnixMilli()
+	if !d.tracker.spent(account, now) {
+		return false
+	}
+	d.applyLift(account)
+	return d.tracker.spent(account, now)
+}
+
+// applyLift forgets what an account did before its stop was last lifted, and returns that time, or 0.
+func (d *Detector) applyLift(account string) int64 {
+	u, err := d.node.Registry().User(watchlist.UserID(account))
+	if err != nil {
+		if !errors.Is(err, watchlist.ErrNotFound) { // An API key has no account.
+			d.log.Warn("whether the stop of an account was lifted could not be read", "account", account, "error", err)
+		}
+		return 0
+	}
+	d.tracker.lift(account, u.StopLiftedAt)
+	return u.StopLiftedAt
 }
 
 // isCanary reports whether the entry is a decoy.
@@ -147,6 +167,7 @@ func (d *Detector) Run(ctx context.Context) {
 	if err := d.restoreCounts(ctx); err != nil && ctx.Err() == nil {
 		d.log.Warn("who looked through the list before the start can't be told from the audit log", "error", err)
 	}
+	close(d.restored)
 	for {
 		select {
 		case a := <-d.alerts:

@@ -1,12 +1,12 @@
 // Package incident finds and follows up what goes wrong: accounts that browse the list, guessed passwords and stolen machines.
 //
 // Put a Detector in front of
-// the audit log with NewDetector, keep Detector.Run running, and let the API ask Detector.Spent before it serves an
+// the audit log with NewDetector, keep Detector.Run and Detector.Follow running, and let the API ask Detector.Spent before it serves an
 // account.
 //
 // The detector counts, per account and day, the entries shown, the searches and the wrong passwords, and it watches
 // for canaries, which are decoy entries. It counts audit events only, so it can restore its counts from the log after
-// a restart.
+// a restart, and add those of the other members from its copies of their logs.
 //
 // Border checks and the second line's queue are counted apart from browsing. Both raise an alert at the same limits.
 // What travellers bring is not held against an account: the size of a crowd, its namesakes, and the current cases.

@@ -2,6 +2,7 @@ package incident
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -77,9 +78,9 @@ func alertTitle(kind string) string {
 func alertAdvice(kind string) string {
 	if kind == kindGuesses {
 		return "Ask whose account it is. If it was not them, find out who: " +
-			"the network knows which machine reached this node. A passkey can't be guessed."
+			"the network knows which machine reached the node. A passkey can't be guessed."
 	}
-	return "Ask them why, and end their sessions if there is no good reason: 'vigie audit list' on this node shows each search. " +
+	return "Ask them why, and end their sessions if there is no good reason: 'vigie audit list' on each node shows its searches. " +
 		"If the account was stopped and there is a good reason: 'vigie user lift-stop'."
 }
 
@@ -141,8 +142,20 @@ func (w *tracker) findCanary(e *watchlist.AuditEvent) (watchlist.EntryID, bool) 
 // record counts an audit event and returns the alerts that it raises, each at most once within window. An event that
 // is itself an alert marks that alert as raised.
 func (w *tracker) record(e *watchlist.AuditEvent) []alert {
+	alerts, _ := w.take(e, true)
+	return alerts
+}
+
+// hear counts another member's event, and reports whether it counted against its principal. It leaves the alerts to review.
+func (w *tracker) hear(e *watchlist.AuditEvent) bool {
+	_, isCounted := w.take(e, false)
+	return isCounted
+}
+
+// take counts an event. Only this node's own events raise alerts.
+func (w *tracker) take(e *watchlist.AuditEvent, isOwn bool) (_ []alert, isCounted bool) {
 	if e.Operation == watchlist.SearchAgainOperation { // The node searches by itself, and shows nobody the result.
-		return nil
+		return nil, false
 	}
 	discloses := e.Outcome == "ok" && (e.Kind == watchlist.AuditSearch || e.Kind == watchlist.AuditRead || e.Kind == watchlist.AuditExport)
 	shown := e.Named
@@ -158,13 +171,17 @@ func (w *tracker) record(e *watchlist.AuditEvent) []alert {
 			alerted := w.account(e.Subject).alerted
 			alerted[e.Changes[0]] = max(alerted[e.Changes[0]], e.Time) // After a start, old events arrive after new events.
 		}
-		return nil
+		return nil, false
 	}
 	if e.Kind == watchlist.AuditLogin && e.Outcome == "invalid_credentials" && e.Role != "" { // An unknown login has no role.
-		return w.recordGuess(e)
+		a := w.account(e.Principal)
+		if a.guesses = append(a.guesses, e.Time); !isOwn {
+			return nil, true
+		}
+		return w.judgeGuesses(a, e), true
 	}
 	if !discloses && len(e.Named) == 0 {
-		return nil
+		return nil, false
 	}
 	a := w.account(e.Principal)
 	desk, counts := isDeskWork(e), &a.browsing
@@ -174,6 +191,9 @@ func (w *tracker) record(e *watchlist.AuditEvent) []alert {
 	// Namesakes come up again and again at a desk; only a face can be worked out that way.
 	repeats := e.Kind == watchlist.AuditSearch && (!desk || slices.Contains(e.Evidence, watchlist.EvidenceFace))
 	counts.add(e, shown, w.limits, repeats)
+	if !isOwn {
+		return nil, true
+	}
 
 	var out []alert
 	isNew := func(kind string) bool {
@@ -208,13 +228,42 @@ func (w *tracker) record(e *watchlist.AuditEvent) []alert {
 	if e.Kind == watchlist.AuditSearch && exceeds(kindSearches, w.limits.Searches, func() int { return len(counts.searches) }) {
 		raise(alert{Kind: kindSearches, Count: len(counts.searches)})
 	}
+	return out, true
+}
+
+// review returns the alerts that an account's counts call for, and that nobody has raised within window.
+func (w *tracker) review(name string, now int64) (out []alert) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	a := w.account(name)
+	expire(a, now)
+	judge := func(x alert, count, limit int) {
+		if _, isRaised := a.alerted[x.Kind]; !isRaised && limit > 0 && count > limit {
+			x.Account, x.At, a.alerted[x.Kind] = name, now, now
+			out = append(out, x)
+		}
+	}
+	for _, t := range []*tally{&a.browsing, &a.desk} {
+		desk := t == &a.desk
+		judge(alert{Kind: kindEntries, Count: len(t.shown), Desk: desk}, t.countUnexplained(w.limits.Entries), w.limits.Entries)
+		judge(alert{Kind: kindSearches, Count: len(t.searches), Desk: desk}, len(t.searches), w.limits.Searches)
+		for id, times := range t.again {
+			judge(alert{Kind: kindRepeats, Count: len(times), Entry: id, Desk: desk}, len(times), w.limits.Again)
+		}
+	}
+	judge(alert{Kind: kindGuesses, Count: len(a.guesses)}, len(a.guesses), w.limits.Guesses)
 	return out
 }
 
-// recordGuess counts a wrong password.
-func (w *tracker) recordGuess(e *watchlist.AuditEvent) []alert {
-	a := w.account(e.Principal)
-	a.guesses = append(a.guesses, e.Time)
+// listAccounts returns the accounts that have counts.
+func (w *tracker) listAccounts() []string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return slices.Collect(maps.Keys(w.accounts))
+}
+
+// judgeGuesses returns the alert that a wrong password raises.
+func (w *tracker) judgeGuesses(a *account, e *watchlist.AuditEvent) []alert {
 	if w.limits.Guesses == 0 || len(a.guesses) <= w.limits.Guesses {
 		return nil
 	}

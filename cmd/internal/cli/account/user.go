@@ -110,7 +110,7 @@ func userLiftStopCmd(env *cli.Env) *cobra.Command {
 		Args: cli.ExactArgs(1, "a login"),
 		Long: `A node bans a person from browsing the list when the person goes far beyond a daily limit of
 the 'watch' settings (429 budget_spent). First ask the person why. 'vigie audit list' on
-that node shows what the account did.
+each node shows what the account did there.
 
 After this command, all nodes count the account's activity from zero. Its limits do not
 change. You cannot lift your own ban. The incident stays open: see 'vigie incident list'.`,
