@@ -6739,6 +6739,7 @@ type ListMatch struct {
 	// Relation `edition` where the line may update the entry, else `listed`, `withdrawn` or `merged`. A line of another case makes a new
 	// entry. It is `other_warrant` if it has a document of the entry, `other_case` if not, and `new_case` if that was withdrawn.
 	// A line is `maybe_listed`, and must wait for an `answer`, if it may be the person of an entry that the file no longer has.
+	// A closed or held line of a named list is `unwritten`: the match only says whose line it is.
 	Relation string `json:"relation"`
 	Revision int64  `json:"revision"`
 }

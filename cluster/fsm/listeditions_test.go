@@ -2,6 +2,7 @@ package fsm_test
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"io"
 	"strings"
@@ -104,19 +105,29 @@ func TestSourceSettingsFollowTheirBatch(t *testing.T) {
 	}
 }
 
-// TestAnErasureTakesItsListsAnswers: an old log replays as it was, and the latest edition keeps its answers when the node erases.
-func TestAnErasureTakesItsListsAnswers(t *testing.T) {
+// TestAnErasureTakesThePersonsAnswers: whoever erases, and in whichever list and edition, the other persons' answers stay. An old log
+// replays as it was.
+func TestAnErasureTakesThePersonsAnswers(t *testing.T) {
 	for _, c := range []struct {
-		level       uint16
-		actor, left string
-	}{{command.CasesLevel, "awa", "earlier latest"}, {command.DismissalsLevel, "node", "latest"}, {command.DismissalsLevel, "awa", ""}} {
+		level uint16
+		actor string
+	}{{command.CasesLevel, "awa"}, {command.DismissalsLevel, "node"}, {command.DismissalsLevel, "awa"}} {
 		o := newAtLevel(t, c.level)
 		put := create(1)
-		put.Entry.Source = watchlist.Source{Format: watchlist.SourceOffice, ID: "mbour"}
+		put.Entry.Source = watchlist.Source{Format: "un", ID: "XXi.001"}
 		o.want(command.OK, put)
-		for _, list := range []string{"mbour", "thies"} {
+		const digest = "0123456789abcdef"
+		other := &watchlist.Entry{Names: []watchlist.Name{{Full: "Ibou XIT"}}}
+		kept := watchlist.MakeAnswerKey(digest, other, entryID(2))
+		keys := map[string]string{
+			"by name":      watchlist.MakeAnswerKey(digest, &watchlist.Entry{Names: put.Entry.Names, Births: put.Entry.Births}, ""),
+			"by entry":     watchlist.MakeAnswerKey(digest, other, entryID(1)),
+			"by source":    watchlist.MakeAnswerKey(digest, &watchlist.Entry{Names: other.Names, Source: put.Entry.Source}, ""),
+			"without tags": digest,
+		}
+		for list, key := range keys {
 			for _, edition := range []string{"earlier", "latest"} {
-				settings := fmt.Appendf(nil, `{"answers":{"%s-%s":true},"set":{"action":"locate"}}`, list, edition)
+				settings, _ := json.Marshal(map[string]any{"answers": map[string]bool{key: true, kept: false}, "only": []string{edition}})
 				o.want(command.OK, command.SourcePut{Owner: entry(1).Origin, Name: list, Batch: watchlist.BatchID(edition), Settings: settings})
 			}
 		}
@@ -124,13 +135,16 @@ func TestAnErasureTakesItsListsAnswers(t *testing.T) {
 		o.node.apply(o.addAs(c.actor, "", nil, command.Erase{Entries: []watchlist.EntryID{entryID(1)}, Reason: "acquitted"}))
 
 		sources, err := o.reg.ListSources()
-		stored := fmt.Sprintf("%s %s %s %s", sources[0].Settings, sources[0].Prior, sources[1].Settings, sources[1].Prior)
-		if err != nil || strings.Count(stored, `"action":"locate"`) != 4 || strings.Count(stored, "thies-") != 2 {
-			t.Errorf("%+v: flags or another list's answers are gone: %q, %v", c, stored, err)
+		if err != nil || len(sources) != len(keys) {
+			t.Fatalf("%d lists, %v", len(sources), err)
 		}
-		for _, edition := range []string{"earlier", "latest"} {
-			if strings.Contains(stored, "mbour-"+edition) != strings.Contains(c.left, edition) {
-				t.Errorf("%+v, the %s edition: %q", c, edition, stored)
+		for _, source := range sources {
+			stored, want := fmt.Sprintf("%s %s", source.Settings, source.Prior), 0
+			if c.level == command.CasesLevel {
+				want = 2
+			}
+			if strings.Count(stored, keys[source.Name]) != want || strings.Count(stored, kept) != 2 || strings.Count(stored, `"only"`) != 2 {
+				t.Errorf("%+v, %s: %q", c, source.Name, stored)
 			}
 		}
 	}

@@ -73,6 +73,9 @@ func (s *step) eraseEntry(id watchlist.EntryID, reason string) (command.Result, 
 	if err := s.publish(record{entry: e}); err != nil {
 		return r, err
 	}
+	if err := s.forgetAnswers(e); err != nil {
+		return r, err
+	}
 	if s.hasLifecycle() {
 		if err := s.keepDigests(e); err != nil {
 			return r, err
@@ -89,9 +92,6 @@ func (s *step) eraseEntry(id watchlist.EntryID, reason string) (command.Result, 
 		if err := s.tx.PutErasedOwner(e); err != nil {
 			return r, err
 		}
-	}
-	if err := s.forgetAnswers(e); err != nil {
-		return r, err
 	}
 	s.tx.At(s.index)
 	if err := s.tx.DropEntry(id); err != nil {

@@ -2,7 +2,9 @@ package fsm
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
+	"maps"
 	"slices"
 
 	"vigie/watchlist"
@@ -83,40 +85,89 @@ func (s *step) undoSource(source watchlist.ListSource, batch watchlist.BatchID) 
 	return s.tx.PutListSource(source)
 }
 
-// forgetAnswers removes the answers that may be about an erased entry's person from its list, since they are digests of names. Nothing
-// tells whose they are, so those of earlier editions all go. The latest edition's go when a person erases: an entry that the node erases
-// ended long ago, and the list would otherwise ask all its questions again with each edition.
+// forgetAnswers removes the answers that may be about an erased entry's person, since they are digests of names. It goes through all
+// editions of all the owner's lists. Call it while the entry's history and merged parts are there.
 func (s *step) forgetAnswers(e *watchlist.Entry) error {
-	if !s.hasDismissals() || e.Source.Format != watchlist.SourceOffice {
+	if !s.hasDismissals() {
 		return nil
 	}
 	all, err := s.tx.ListSources()
-	at := slices.IndexFunc(all, func(x watchlist.ListSource) bool { return x.Name == e.Source.ID && s.sameOwner(x.Owner, e.Origin) })
-	if err != nil || at < 0 {
+	all = slices.DeleteFunc(all, func(x watchlist.ListSource) bool { return !s.sameOwner(x.Owner, e.Origin) })
+	if err != nil || len(all) == 0 {
 		return err
 	}
-	source, versions := all[at], listSettings(all[at])
-	for i := range versions {
-		if i > 0 || s.env.Actor != nodeActor {
-			versions[i].Settings = dropAnswers(versions[i].Settings)
+	tags, err := s.listAnswerTags(e)
+	if err != nil {
+		return err
+	}
+	for _, source := range all {
+		versions, hasChanged := listSettings(source), false
+		for i := range versions {
+			if left := dropAnswers(versions[i].Settings, tags); left != nil {
+				versions[i].Settings, hasChanged = left, true
+			}
+		}
+		if !hasChanged {
+			continue
+		}
+		source.Settings = versions[0].Settings
+		if source.Prior, err = s.encodePrior(versions[1:]); err != nil {
+			return err
+		}
+		if err := s.tx.PutListSource(source); err != nil {
+			return err
 		}
 	}
-	source.Settings = versions[0].Settings
-	if source.Prior, err = s.encodePrior(versions[1:]); err != nil {
-		return err
-	}
-	return s.tx.PutListSource(source)
+	return nil
 }
 
-// dropAnswers returns a list's settings without their answers.
-func dropAnswers(settings []byte) []byte {
-	var members map[string]json.RawMessage
-	if json.Unmarshal(settings, &members) != nil || members["answers"] == nil {
-		return settings
+// listAnswerTags returns the tags of an entry in all its versions and merged parts.
+func (s *step) listAnswerTags(e *watchlist.Entry) (watchlist.AnswerTags, error) {
+	history, errHistory := s.tx.EntryChanges(e.ID)
+	parts, errParts := s.tx.MergedParts(e.ID)
+	versions := []*watchlist.Entry{e}
+	for i := range parts {
+		versions = append(versions, &parts[i].Entry)
 	}
-	delete(members, "answers")
-	left, _ := json.Marshal(members) // They have just been read as JSON. The keys come out sorted.
+	for _, c := range history {
+		if c.Before != nil {
+			versions = append(versions, c.Before)
+		}
+	}
+	return watchlist.ListAnswerTags(versions), cmp.Or(errHistory, errParts)
+}
+
+// dropAnswers returns a list's settings without the answers that the tags may fit, or nil if there are none.
+func dropAnswers(settings []byte, tags watchlist.AnswerTags) []byte {
+	var members map[string]json.RawMessage
+	var answers map[string]bool
+	if !mayHoldAnswers(settings, tags) || json.Unmarshal(settings, &members) != nil || json.Unmarshal(members["answers"], &answers) != nil {
+		return nil
+	}
+	count := len(answers)
+	if maps.DeleteFunc(answers, func(key string, _ bool) bool { return tags.MayFit(key) }); len(answers) == count {
+		return nil
+	}
+	members["answers"], _ = json.Marshal(answers) // All this has just been read as JSON. The keys come out sorted.
+	left, _ := json.Marshal(members)
 	return left
+}
+
+// mayHoldAnswers spares the erasure of many entries from parsing every list for each. The API writes compact JSON with sorted keys, so
+// answers without tags come first.
+func mayHoldAnswers(settings []byte, tags watchlist.AnswerTags) bool {
+	_, answers, found := bytes.Cut(settings, []byte(`"answers":{"`))
+	if !found {
+		return false
+	}
+	may := !bytes.HasPrefix(answers, []byte(watchlist.AnswerMark))
+	for start := range tags.Starts {
+		may = may || bytes.Contains(answers, []byte(start))
+	}
+	for end := range tags.Ends {
+		may = may || bytes.Contains(answers, []byte(end+`":`))
+	}
+	return may
 }
 
 // settingsVersion is the settings that one batch gave a list.

@@ -163,6 +163,37 @@ func TestE2EEditionRemembersTheMostAnswers(t *testing.T) {
 	o.fails(exitHeld, "1 held, 0 rejected, 2000 left out", "import", "file", o.path, "--source", "mbour")
 }
 
+// TestE2EAnErasureTakesOnlyThePersonsAnswer: the answers on a row that was added, and on one that was respelt, go with their entries.
+func TestE2EAnErasureTakesOnlyThePersonsAnswer(t *testing.T) {
+	t.Parallel()
+	o, rows := newListOffice(t), makeRows(3)
+	o.ok(o.makeEdition("mbour", rows[0])...)
+	edition := o.makeEdition("mbour", strings.Replace(rows[0], "XARR", "XAAR", 1)+"levé", rows[1]+"Arrêté le 3 juin", rows[2]+"levé")
+	o.ok(append(edition, "--not-wanted", "levé", "--wanted", "arrete-le-3-juin")...)
+	checkAnswers := func(want int) {
+		t.Helper()
+		var settings client.SourceSettings
+		call(t, o.nodes, 0, "GET", "/v1/imports/source?name=mbour", nil).decode(t, &settings)
+		if len(settings.Answers) != want {
+			t.Fatalf("the list remembers %v, want %d answers", settings.Answers, want)
+		}
+	}
+	checkAnswers(3)
+	for i, status := range []string{"withdrawn", "active"} {
+		var page client.EntryList
+		call(t, o.nodes, 0, "GET", "/v1/entries?status="+status, nil).decode(t, &page)
+		if len(page.Items) != 1 {
+			t.Fatalf("%d entries are %s", len(page.Items), status)
+		}
+		if status == "active" {
+			o.ok("entry", "withdraw", page.Items[0].Id, "--reason", "acquitted")
+		}
+		o.ok("entry", "erase", page.Items[0].Id, "--reason", "no longer needed")
+		checkAnswers(2 - i)
+	}
+	o.has(o.ok(o.makeEdition("mbour", stayingRow, rows[2]+"levé")...), "0 held, 0 rejected, 1 left out")
+}
+
 // Release 1.1.0 stored the name of a list as a key in the clear, which the upgrade hides.
 func TestE2ENamedListOutlastsTheUpgrade(t *testing.T) {
 	t.Parallel()

@@ -100,7 +100,9 @@ func Recognise(
 	for _, l := range lines {
 		// A rejected line is not written, but its entry counts for the size of the list.
 		if l.line.State != listfile.LineWanted && l.line.State != listfile.LineRejected {
-			markTakenOff(l, takenOff)
+			if markTakenOff(l, takenOff); l.partner != nil && name != "" {
+				matches = append(matches, listfile.Match{Line: l.line.Line, Entry: string(l.partner.entry.ID), Relation: "unwritten"})
+			}
 			continue
 		}
 		m := listfile.Match{Line: l.line.Line}

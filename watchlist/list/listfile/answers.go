@@ -58,15 +58,26 @@ func (l *List) findAnswer(s *Step, question *Hold, saysOver bool) (isWanted, isA
 	return isWanted, isAnswered
 }
 
-// listKeptAnswers returns the answers that this edition has used, so those about persons who have left the file are forgotten.
+// listKeptAnswers returns the answers that this edition has used, so those about persons who have left the file are forgotten. An
+// answer that several rows share is tagged for the first.
 func (l *List) listKeptAnswers() map[string]bool {
-	answers := map[string]bool{}
+	answers, isKept := map[string]bool{}, map[string]bool{}
 	for _, s := range l.Plan {
 		for _, answer := range s.answers {
-			if len(answers) < maxKeptAnswers {
-				answers[answer.digest] = answer.isWanted
+			if len(answers) < maxKeptAnswers && !isKept[answer.digest] {
+				isKept[answer.digest] = true
+				answers[watchlist.MakeAnswerKey(answer.digest, s.Person, s.match)] = answer.isWanted
 			}
 		}
+	}
+	return answers
+}
+
+// readKeptAnswers returns remembered answers by the digests of their questions.
+func readKeptAnswers(kept map[string]bool) map[string]bool {
+	answers := map[string]bool{}
+	for key, isWanted := range kept {
+		answers[watchlist.ReadAnswerDigest(key)] = isWanted
 	}
 	return answers
 }

@@ -98,7 +98,8 @@ type Match struct {
 	Name string
 	// Relation is "edition" where the line may update the entry, "listed" where it may not, "withdrawn", or "merged" where the match
 	// only brings MergedRows. A line of another case is "other_warrant" if it has a document of the entry, "other_case" if it has
-	// not, and "new_case" if the entry was withdrawn. See also MaybeListed.
+	// not, and "new_case" if the entry was withdrawn. A closed or held line of a named list is "unwritten", and its entry only tags
+	// the answers about it. See also MaybeListed.
 	Relation string
 	Revision int64
 }
@@ -146,6 +147,9 @@ func (l *List) ApplyMatches(matches []Match) {
 		isAboutLink := p.Code == codeLinkedLine || p.Code == codeOtherCaseLine
 		return isAboutLink && l.StepAt(p.Line).state != stateNew
 	})
+	for _, s := range l.Plan {
+		s.match = watchlist.EntryID(byLine[s.Line].Entry)
+	}
 	l.joinMergedRows(byLine)
 	l.settlePlan()
 }

@@ -65,6 +65,8 @@ type Step struct {
 	entryAnswer string
 	// answers are those about the row that its source may remember.
 	answers []keptAnswer
+	// match is the entry that a node has recognised for the row, or "".
+	match watchlist.EntryID
 }
 
 // Hold is a question that holds lines back until Options.Wanted answers it.

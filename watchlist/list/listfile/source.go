@@ -26,7 +26,7 @@ var passingKeys = []string{"issued", "review_by", "facts", "assessments", field.
 type SourceSettings struct {
 	All       bool
 	AllSheets bool
-	// Answers say who is wanted, by digests of the questions.
+	// Answers say who is wanted, by the keys of watchlist.MakeAnswerKey.
 	Answers   map[string]bool
 	Columns   map[string]string
 	DateOrder string
@@ -120,7 +120,8 @@ func joinMaps[V any](a, b map[string]V) map[string]V {
 }
 
 func addRecalled(opt Options, s *SourceSettings) Options {
-	opt.Set, opt.Values, opt.Wanted = joinMaps(s.Set, opt.Set), joinMaps(s.Values, opt.Values), joinMaps(s.Answers, opt.Wanted)
+	opt.Set, opt.Values = joinMaps(s.Set, opt.Set), joinMaps(s.Values, opt.Values)
+	opt.Wanted = joinMaps(readKeptAnswers(s.Answers), opt.Wanted)
 	opt.Columns = joinMaps(nil, opt.Columns)
 	for column, name := range s.Columns {
 		opt.Columns[column] = roster.Field(name)
