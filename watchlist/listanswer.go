@@ -15,6 +15,7 @@ const (
 	// AnswerMark begins every key that has tags. Earlier releases stored the bare digest, in hexadecimal.
 	AnswerMark   = "~"
 	answerTagLen = 2
+	// answerKeyLen is the length of a key whose digest is shortened. Other keys are longer.
 	answerKeyLen = 16
 )
 
@@ -43,18 +44,21 @@ func getPublicID(e *Entry) string {
 	return ""
 }
 
-// MakeAnswerKey returns the key of an answer about a row. digest has 16 hexadecimal digits, and entry is "" if the row has none yet.
+// MakeAnswerKey returns the key of an answer about a row. entry is "" if the row has none yet. A digest of 16 hexadecimal digits is
+// shortened, so that many answers fit one command. Any other stands as it is, and must be longer than 11 characters.
 func MakeAnswerKey(digest string, row *Entry, entry EntryID) string {
-	raw, _ := hex.DecodeString(digest)
+	if raw, err := hex.DecodeString(digest); err == nil && len(raw) == 8 {
+		digest = base64.RawURLEncoding.EncodeToString(raw)
+	}
 	second := tagPerson(row)
 	if id := cmp.Or(string(entry), getPublicID(row)); id != "" {
 		second = makeAnswerTag(id)
 	}
-	return AnswerMark + tagPerson(row) + base64.RawURLEncoding.EncodeToString(raw) + second
+	return AnswerMark + tagPerson(row) + digest + second
 }
 
 func hasAnswerTags(key string) bool {
-	return len(key) == answerKeyLen && strings.HasPrefix(key, AnswerMark)
+	return len(key) >= answerKeyLen && strings.HasPrefix(key, AnswerMark)
 }
 
 // ReadAnswerDigest returns the digest of the question that a key holds.
@@ -62,7 +66,11 @@ func ReadAnswerDigest(key string) string {
 	if !hasAnswerTags(key) {
 		return key
 	}
-	raw, _ := base64.RawURLEncoding.DecodeString(key[len(AnswerMark)+answerTagLen : answerKeyLen-answerTagLen]) // A bad key fits nothing.
+	digest := key[len(AnswerMark)+answerTagLen : len(key)-answerTagLen]
+	if len(key) > answerKeyLen {
+		return digest
+	}
+	raw, _ := base64.RawURLEncoding.DecodeString(digest) // A bad key fits nothing.
 	return hex.EncodeToString(raw)
 }
 
@@ -83,5 +91,5 @@ func ListAnswerTags(versions []*Entry) AnswerTags {
 
 // MayFit reports whether an answer may be about the person. One without tags may be about anybody.
 func (t AnswerTags) MayFit(key string) bool {
-	return !hasAnswerTags(key) || t.Starts[key[:len(AnswerMark)+answerTagLen]] || t.Ends[key[answerKeyLen-answerTagLen:]]
+	return !hasAnswerTags(key) || t.Starts[key[:len(AnswerMark)+answerTagLen]] || t.Ends[key[len(key)-answerTagLen:]]
 }
