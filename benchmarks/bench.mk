@@ -7,7 +7,8 @@
 help-bench:
 	@grep -hE '^[a-z0-9/-]+:.*##' benchmarks/bench.mk | sed -E 's/:.*## /\t/' | expand -t 18
 
-bench: bench-core bench-faces bench-search bench-morphs bench-mrz bench-names bench-desk bench-manifest bench-backup bench-lists bench-cluster bench-regional bench-security ## all benchmarks
+bench: bench-core bench-faces bench-search bench-morphs bench-mrz bench-names bench-desk ## all benchmarks
+bench: bench-manifest bench-backup bench-lists bench-cluster bench-regional bench-security
 
 bench-core: build bench-encoder demo-faces ## benchmarks/out/core.json and docs/benchmarks/speed.md
 	$(GO) run ./benchmarks/cmd/bench -binary bin/vigie -area core $(BENCH)
@@ -159,7 +160,8 @@ sim-short: ## simulated clusters under faults: 24 cluster-hours
 
 sim-bugs soak fuzz-search: SIZE = large
 sim-bugs: ## the simulation must find each planted bug within 300 seeds
-	CGO_ENABLED=0 $(GO) test -tags 'nodlib plantedbugs' -count=1 -timeout 30m -v -run '^(TestPlantedBugs|TestNothingPlantedInANormalBuild)$$' ./node/sim
+	CGO_ENABLED=0 $(GO) test -tags 'nodlib plantedbugs' -count=1 -timeout 30m -v \
+	  -run '^(TestPlantedBugs|TestNothingPlantedInANormalBuild)$$' ./node/sim
 
 fuzz-search: ## a million face searches against a float64 scan of every template
 	VIGIE_FUZZ_SEARCHES=1000000 $(GO) test -count=1 -timeout 60m -v -run '^TestExactMillion$$' ./index/face

@@ -55,7 +55,10 @@ func (n *Node) diskLoop(ctx context.Context) {
 		err := n.handOver(hctx, "", progressReply.healthy)
 		cancel()
 		if err != nil {
-			n.Log.Warn("leadership could not be given to a voter with a healthy disk", "event", "disk_handover_failed", "disk", state.String(), "error", err)
+			n.Log.Warn(
+				"leadership could not be given to a voter with a healthy disk", "event", "disk_handover_failed", "disk", state.String(),
+				"error", err,
+			)
 			continue
 		}
 		n.Log.Warn("leadership was given to a voter with a healthy disk", "event", "disk_handover", "disk", state.String())

@@ -65,7 +65,12 @@ var rules = []rule{
 	{"command encoding and state hash (CBOR, SHA-256)", []string{"fxamacker/cbor", "vigie/watchlist/command", "crypto/sha256", "crypto/internal/fips140/sha256"}},
 	{"state machine and registry, the rest", []string{"vigie/cluster/fsm", "vigie/cluster/registry"}},
 	{"API: JSON and validation", []string{"encoding/json", "kin-openapi", "vigie/api", "labstack/echo"}},
-	{"raft, its log and transport", []string{"hashicorp/raft", "raft-wal", "vigie/cluster/store/disk", "vigie/cluster.", "go-msgpack", "vigie/cluster/member/transport"}},
+	{
+		"raft, its log and transport",
+		[]string{
+			"hashicorp/raft", "raft-wal", "vigie/cluster/store/disk", "vigie/cluster.", "go-msgpack", "vigie/cluster/member/transport",
+		},
+	},
 	{"HTTP", []string{"net/http", "net/textproto", "bufio."}},
 	{"network system calls", []string{"internal/poll.(*FD).Read", "internal/poll.(*FD).Write", "net.(*netFD)", "runtime.netpoll"}},
 	{"Go's scheduler and timers", []string{"runtime.schedule", "runtime.findRunnable", "runtime.mcall", "runtime.futex", "runtime.sysmon", "runtime.park_m", "runtime.goexit0", "runtime.mstart", "runtime.gopreempt", "runtime.morestack", "runtime.checkTimers"}},

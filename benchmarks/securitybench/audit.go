@@ -123,7 +123,9 @@ func (b *bench) audit(ctx context.Context, dir string) error {
 
 // write appends events, and gives how long each waited, how long each sync took, and how long
 // events waited beyond the syncs.
-func (b *bench) write(ctx context.Context, dir string, key *seal.Key, writers, events int, pause time.Duration) (all, sync1, beyond eval.Latency, err error) {
+func (b *bench) write(
+	ctx context.Context, dir string, key *seal.Key, writers, events int, pause time.Duration,
+) (all, sync1, beyond eval.Latency, err error) {
 	disk := &syncs{since: time.Now()}
 	l, err := audit.Open(dir, audit.Options{Sealer: key, Node: "bench", Logger: slog.New(slog.DiscardHandler), Watch: disk.watch})
 	if err != nil {

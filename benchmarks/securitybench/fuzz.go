@@ -319,7 +319,10 @@ func (f *FuzzReport) goals() []eval.Goal {
 		ended = 1
 	}
 	return []eval.Goal{
-		eval.Goal{What: "requests sent at random", Want: 100_000, Rests: fmt.Sprintf("%d operations, each asked %d times or more", f.Operations, f.Least)}.Judge(float64(f.Strangers + f.Holders)),
+		eval.Goal{
+			What: "requests sent at random", Want: 100_000,
+			Rests: fmt.Sprintf("%d operations, each asked %d times or more", f.Operations, f.Least),
+		}.Judge(float64(f.Strangers + f.Holders)),
 		none("5xx other than a declared 503, missing answers, panics, ends of the node", "all requests",
 			f.Holders > 0 && f.Strangers > 0, len(f.Failures)+f.Panics+ended),
 		none("answers that gave a stranger what is not public", fmt.Sprintf("%d requests without a valid credential", f.Strangers),

@@ -19,7 +19,10 @@ func none(what, rests string, proved bool, found int) eval.Goal {
 // goals judges the report by what a court and an attacker will look at.
 func goals(r *Report) []eval.Goal {
 	d, a := r.Disk, r.Audit
-	verify := eval.Goal{What: "audit log: events verified per second", Want: 200_000, Rests: fmt.Sprintf("%d events, the median of %d passes", a.Events, len(a.PerSecond))}.Judge(a.PerSecond...)
+	verify := eval.Goal{
+		What: "audit log: events verified per second", Want: 200_000,
+		Rests: fmt.Sprintf("%d events, the median of %d passes", a.Events, len(a.PerSecond)),
+	}.Judge(a.PerSecond...)
 	verify.Best = nil // the others have one pass
 	control := d.Stored > 0 && d.ClearFound == d.Stored
 	searched := fmt.Sprintf("%d files, %.0f MB", d.Files, float64(d.Bytes)/1e6)
@@ -28,7 +31,10 @@ func goals(r *Report) []eval.Goal {
 		none("stolen disks: values of travellers found whom nobody decided on", fmt.Sprintf("%d values of %d probes in %s", d.ProbeValues, d.Probes, searched), control, len(d.ProbeFound)+d.ClearProbes),
 		verify,
 		none("audit log: falsifications that were not noticed", fmt.Sprintf("%d changes of files, %d flipped bytes", a.Changes, a.Flipped), a.Changes > 0 && a.Flipped > 0, len(a.Missed)),
-		eval.Goal{What: "an event's cost to a search beyond the sync, p99", Want: 1, AtMost: true, Unit: "ms", Rests: fmt.Sprintf("%d events, %d at once", a.Beyond.Count, a.Writers)}.Judge(a.Beyond.P99),
+		eval.Goal{
+			What: "an event's cost to a search beyond the sync, p99", Want: 1, AtMost: true, Unit: "ms",
+			Rests: fmt.Sprintf("%d events, %d at once", a.Beyond.Count, a.Writers),
+		}.Judge(a.Beyond.P99),
 	}
 }
 

@@ -84,7 +84,9 @@ func RunImages(ctx context.Context, opt Options, pictures [][]byte, count int) (
 
 // beside sends photos, changed, from several clients, and searches the portrait as another
 // user meanwhile. It gives the answers by status, and that user's times and failures.
-func (b *bench) beside(ctx context.Context, c *clustertest.Cluster, pictures [][]byte, count int, within time.Duration, change func([]byte) []byte) (map[int]int, eval.Latency, int, error) {
+func (b *bench) beside(
+	ctx context.Context, c *clustertest.Cluster, pictures [][]byte, count int, within time.Duration, change func([]byte) []byte,
+) (map[int]int, eval.Latency, int, error) {
 	end := time.Now().Add(within)
 	status := map[int]int{}
 	var mu sync.Mutex
@@ -172,14 +174,20 @@ func (r *ImageReport) goals() []eval.Goal {
 	if r.Ended {
 		ended = 1
 	}
-	slower := eval.Goal{What: "another user's search by photo, p99, beside spoilt photos over beside sound ones", Want: 2, AtMost: true, Unit: "x", Rests: fmt.Sprintf("%d and %d searches", r.Hostile.Count, r.Sound.Count)}
+	slower := eval.Goal{
+		What: "another user's search by photo, p99, beside spoilt photos over beside sound ones", Want: 2, AtMost: true, Unit: "x",
+		Rests: fmt.Sprintf("%d and %d searches", r.Hostile.Count, r.Sound.Count),
+	}
 	if r.Sound.P99 > 0 {
 		slower = slower.Judge(r.Hostile.P99 / r.Sound.P99)
 	}
 	return []eval.Goal{
 		eval.Goal{What: "spoilt photos sent", Want: 50_000}.Judge(float64(r.Sent)),
 		eval.Goal{What: "ends of the node", AtMost: true, Rests: fmt.Sprintf("%d spoilt photos", r.Sent)}.Judge(ended),
-		eval.Goal{What: "another user's searches that failed meanwhile", AtMost: true, Rests: fmt.Sprintf("%d searches", r.Hostile.Count+r.Sound.Count)}.Judge(float64(r.Failed)),
+		eval.Goal{
+			What: "another user's searches that failed meanwhile", AtMost: true,
+			Rests: fmt.Sprintf("%d searches", r.Hostile.Count+r.Sound.Count),
+		}.Judge(float64(r.Failed)),
 		slower,
 	}
 }

@@ -43,7 +43,9 @@ func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObj
 	if err != nil {
 		return nil, err
 	}
-	out := gen.SearchAudit200JSONResponse{Items: []client.AuditEvent{}, Entries: []client.AuditedEntry{}, Nodes: []string{}, Gaps: []client.AuditGap{}}
+	out := gen.SearchAudit200JSONResponse{
+		Items: []client.AuditEvent{}, Entries: []client.AuditedEntry{}, Nodes: []string{}, Gaps: []client.AuditGap{},
+	}
 	if sought != "" && d.Entry == "" {
 		if out.Entries, out.MoreEntries, err = h.offerEntries(ctx, sought, in.Names); err != nil {
 			return nil, err

@@ -118,7 +118,8 @@ func (h *Decider) listItems(maxPending int) (items []client.PartnerItem, _ error
 		}
 	}
 	rank := func(x client.PartnerItem) int {
-		return slices.Index([]client.PartnerItemState{"unsent", "unreviewed", "same_person", "action", "refused", "withheld", "accepted"}, x.State)
+		order := []client.PartnerItemState{"unsent", "unreviewed", "same_person", "action", "refused", "withheld", "accepted"}
+		return slices.Index(order, x.State)
 	}
 	slices.SortStableFunc(items, func(a, b client.PartnerItem) int { return rank(a) - rank(b) })
 	return items, err
@@ -142,7 +143,8 @@ func (h *Decider) convertDecision(d watchlist.PartnerDecision) client.PartnerIte
 	}
 	convertStep := func(s watchlist.DecisionStep) client.PartnerDecisionStep {
 		return client.PartnerDecisionStep{
-			Decision: client.PartnerDecisionKind(s.Kind), Reference: s.Reference, By: cmp.Or(h.Records.FindLogin(s.By), s.By), At: wire.TimeAt(s.At),
+			Decision: client.PartnerDecisionKind(s.Kind), Reference: s.Reference, By: cmp.Or(h.Records.FindLogin(s.By), s.By),
+			At: wire.TimeAt(s.At),
 		}
 	}
 	return client.PartnerItem{Id: string(d.Item), State: states[d.Last().Kind], Steps: wire.Map(d.Steps, convertStep)}

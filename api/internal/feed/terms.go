@@ -20,7 +20,9 @@ func termsOut(terms []sharing.Terms) *[]client.PartnerTerms {
 		return nil
 	}
 	return new(wire.Map(terms, func(t sharing.Terms) client.PartnerTerms {
-		return client.PartnerTerms{Partner: string(t.Partner), AskFirst: wire.CastAll[client.Action](t.AsksFirst), Bureau: t.Bureau, Paused: t.Paused}
+		return client.PartnerTerms{
+			Partner: string(t.Partner), AskFirst: wire.CastAll[client.Action](t.AsksFirst), Bureau: t.Bureau, Paused: t.Paused,
+		}
 	}))
 }
 

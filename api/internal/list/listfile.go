@@ -167,7 +167,9 @@ func holdOut(h *listfile.Hold) client.ListHold {
 
 func entryLineOut(r *listfile.Record) client.ListLine {
 	if r.Review != nil {
-		review := client.LineReview{Assessment: r.Assessment, End: client.EndKind(r.Review.End), ReviewBy: r.Review.Next, ExpiresAt: r.Review.Until}
+		review := client.LineReview{
+			Assessment: r.Assessment, End: client.EndKind(r.Review.End), ReviewBy: r.Review.Next, ExpiresAt: r.Review.Until,
+		}
 		review.Person = (*client.NamedPerson)(&r.Review.Person)
 		return client.ListLine{Line: r.Line, Id: string(r.Entry.ID), Revision: int64(r.Entry.Revision), Review: &review}
 	}

@@ -180,7 +180,9 @@ func (h *Handler) putClearance(
 	ctx context.Context, id string, i request.Idempotency, x watchlist.Clearance,
 ) (client.ClearanceWritten, error) {
 	if !h.awaitSent(ctx, x.Adjudication) {
-		return client.ClearanceWritten{}, request.FailDetail("no_leader", "The decision has not reached the centre yet: try again in a moment.")
+		return client.ClearanceWritten{}, request.FailDetail(
+			"no_leader", "The decision has not reached the centre yet: try again in a moment.",
+		)
 	}
 	r, err := h.Propose(ctx, i, command.Clear{Clearance: x})
 	if err != nil {

@@ -79,8 +79,9 @@ func (h *Handler) compareTraveller(c *request.Call, t *watchlist.Traveller, a *w
 	}
 	return wire.Map(h.Handovers.Compare(t, entry), func(f watchlist.FieldComparison) client.FieldComparison {
 		return client.FieldComparison{
-			Field: client.FieldComparisonField(f.Field), Traveller: f.Traveller, Entry: f.Entry, Agreement: client.FieldComparisonAgreement(f.Agreement),
-			Stated: f.Stated,
+			Field: client.FieldComparisonField(f.Field), Traveller: f.Traveller, Entry: f.Entry,
+			Agreement: client.FieldComparisonAgreement(f.Agreement),
+			Stated:    f.Stated,
 		}
 	}), nil
 }

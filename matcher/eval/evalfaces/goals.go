@@ -21,15 +21,27 @@ func Goals(r *Report) []eval.Goal {
 		encoders, low, lower, missed, ratio = "two encoders fused", 0.03, 0.05, 0.13, 2.5
 	}
 	out := []eval.Goal{
-		{What: who + ": FNMR at FMR 1e-3, " + encoders, Want: low, AtMost: true, Value: m.FNMRAtFMR["1e-3"], Interval: m.Intervals.FNMRAtFMR["1e-3"], Rests: pairs, Unit: eval.Share},
-		{What: who + ": FNMR at FMR 1e-4, " + encoders, Want: lower, AtMost: true, Value: m.FNMRAtFMR["1e-4"], Interval: m.Intervals.FNMRAtFMR["1e-4"], Rests: pairs, Unit: eval.Share},
+		{
+			What: who + ": FNMR at FMR 1e-3, " + encoders, Want: low, AtMost: true, Value: m.FNMRAtFMR["1e-3"],
+			Interval: m.Intervals.FNMRAtFMR["1e-3"], Rests: pairs, Unit: eval.Share,
+		},
+		{
+			What: who + ": FNMR at FMR 1e-4, " + encoders, Want: lower, AtMost: true, Value: m.FNMRAtFMR["1e-4"],
+			Interval: m.Intervals.FNMRAtFMR["1e-4"], Rests: pairs, Unit: eval.Share,
+		},
 		{
 			What: "worst over best group: FMR at the threshold for 1e-3", Want: ratio, AtMost: true,
 			Value: r.Pooled.FMRRatio, Interval: r.Pooled.Intervals.Ratio, Rests: all,
 		},
 		{What: "worst over best group: FMR at the threshold for 1e-2", Want: 2, AtMost: true, Value: r.Pooled.FMRRatioLow, Interval: r.Pooled.Intervals.RatioLow, Rests: all},
-		{What: who + ": FNIR at FPIR 1 %", Want: missed, AtMost: true, Value: m.FNIRAtFPIR["0.01"], Interval: m.Intervals.FNIRAtFPIR["0.01"], Rests: searches, Unit: eval.Share},
-		{What: who + ": true mate among the first 5", Want: 0.97, Value: m.Top5, Interval: m.Intervals.Top5, Rests: searches, Unit: eval.Share},
+		{
+			What: who + ": FNIR at FPIR 1 %", Want: missed, AtMost: true, Value: m.FNIRAtFPIR["0.01"],
+			Interval: m.Intervals.FNIRAtFPIR["0.01"], Rests: searches, Unit: eval.Share,
+		},
+		{
+			What: who + ": true mate among the first 5", Want: 0.97, Value: m.Top5, Interval: m.Intervals.Top5, Rests: searches,
+			Unit: eval.Share,
+		},
 	}
 	out = append(out, r.Growth.goals()...)
 	for i, g := range out {
@@ -42,7 +54,10 @@ func Goals(r *Report) []eval.Goal {
 func (g *Growth) goals() []eval.Goal {
 	var out []eval.Goal
 	for _, target := range growthTargets {
-		goal := eval.Goal{What: fmt.Sprintf("measured FPIR off its target of %g %%, furthest of all sizes", 100*target), Want: GrowthBand, AtMost: true, Unit: eval.Share}
+		goal := eval.Goal{
+			What: fmt.Sprintf("measured FPIR off its target of %g %%, furthest of all sizes", 100*target), Want: GrowthBand, AtMost: true,
+			Unit: eval.Share,
+		}
 		if g != nil {
 			off, rows := 0.0, 0
 			var worst GrowthRow

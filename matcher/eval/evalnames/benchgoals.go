@@ -47,7 +47,10 @@ func BenchGoals(b *Bench, large *Large) []eval.Goal {
 	}
 	links := most("different families linked, per pair", 0.007, eval.Share, b.Links.Linked)
 	links.Rests = fmt.Sprintf("%d pairs", b.Links.Pairs)
-	alerts := within(most("strangers against the OFAC rows: false alerts per query", 0.003, eval.Share, b.Alerts.FalseAlerts.Value), b.Alerts.FalseAlerts)
+	alerts := within(
+		most("strangers against the OFAC rows: false alerts per query", 0.003, eval.Share, b.Alerts.FalseAlerts.Value),
+		b.Alerts.FalseAlerts,
+	)
 	alerts.Rests = fmt.Sprintf("%d strangers", b.Alerts.Strangers)
 	goals = append(goals, links,
 		within(least("OFAC alias left out: recall at 10", 0.85, rests(ofac), ofac.At10.Value), ofac.At10),

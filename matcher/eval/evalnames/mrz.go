@@ -235,7 +235,9 @@ func zoneGoals(b *Bench) []eval.Goal {
 		want   float64
 	}{{0, 0.97}, {2, 0.90}} {
 		r := b.set(zoneErrors(g.errors))
-		goal := eval.Goal{What: zoneErrors(g.errors) + ": recall at 10", Want: g.want, Unit: eval.Share, Rests: fmt.Sprintf("%d searches", r.Queries)}.Judge(r.At10.Value)
+		goal := eval.Goal{
+			What: zoneErrors(g.errors) + ": recall at 10", Want: g.want, Unit: eval.Share, Rests: fmt.Sprintf("%d searches", r.Queries),
+		}.Judge(r.At10.Value)
 		goal.Interval = &[2]float64{r.At10.Low, r.At10.High}
 		out = append(out, goal)
 	}

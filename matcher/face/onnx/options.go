@@ -49,7 +49,9 @@ func (o Options) copyLibrary(w io.Writer) error {
 	if want == "" {
 		known, ok := models.LibraryFor(runtime.GOOS + "/" + runtime.GOARCH)
 		if !ok {
-			return fmt.Errorf("no build of the ONNX Runtime is known for %s/%s: give the digest of the library", runtime.GOOS, runtime.GOARCH)
+			return fmt.Errorf(
+				"no build of the ONNX Runtime is known for %s/%s: give the digest of the library", runtime.GOOS, runtime.GOARCH,
+			)
 		}
 		want = known.File.SHA256
 	}

@@ -28,7 +28,8 @@ know, and does not find that person.`,
 			if err != nil || version < 1 || version > 8 {
 				return cli.Usagef("the version is 8 for Vigie 1.5.0 or later, and 1 to 7 for older ones")
 			}
-			params, in := &client.SetPartnerBodyVersionParams{IdempotencyKey: cli.IdempotencyKey()}, client.BodyVersionInput{Version: version}
+			params := &client.SetPartnerBodyVersionParams{IdempotencyKey: cli.IdempotencyKey()}
+			in := client.BodyVersionInput{Version: version}
 			err = cli.Check(env.Client().SetPartnerBodyVersion(cmd.Context(), args[0], params, in))
 			return env.Confirm(err, "the feed to %s has version %d of the bodies", args[0], version)
 		},

@@ -49,7 +49,8 @@ func FsckCmd(env *cli.Env) *cobra.Command {
 				return printFsckCodes(env)
 			}
 			opt := fsck.Options{
-				NodeKeyFile: nodeKey, ClusterKeyFile: clusterKey, Known: []string{node.GalleryFolder, node.SecondGalleryFolder, node.NamesFolder},
+				NodeKeyFile: nodeKey, ClusterKeyFile: clusterKey,
+				Known: []string{node.GalleryFolder, node.SecondGalleryFolder, node.NamesFolder},
 				Extra: []fsck.Extra{{Name: "gallery", Check: checkGalleries}},
 			}
 			if len(args) == 1 {
