@@ -6,8 +6,8 @@
 // amd64, and the scan also for those of arm64. A Set names one implementation.
 // All Sets give the same results bit for bit, on every machine: the rotation and both levels are integer arithmetic, and the
 // order of every float32 operation of coding is part of its contract. Only Distances
-// may differ, and ScanAll by rounding up (Wanted.Over). Some Sets want small weights
-// (Set.Narrow).
+// may differ, and ScanAll by rounding up (Wanted.Over). All Sets want small weights
+// (MaxLoad).
 //
 // Functions read and write only the slices they are given, and panic if those
 // are too short for what is asked. A Set has no state: its methods may run

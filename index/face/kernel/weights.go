@@ -58,16 +58,12 @@ func (w *Weights) Set(all *[Dims]int8, whole *[Parts]uint32, bias uint32) {
 	}
 }
 
-// MaxLoad is the largest Load whose products with bytes fit int16.
+// MaxLoad is the largest Load whose products with bytes fit int16. Every Set sums products up in 16 bits, so its scans take no weights
+// of bytes whose Load is above it. ScanAll is quick for queries whose nibbles are shifted no less than the biases.
 const MaxLoad = 128
 
-// Narrow says that the Set sums products up in 16 bits, as all do. Its scans take no weights of bytes
-// whose Load is above MaxLoad, and its ScanAll is quick for queries whose nibbles are
-// shifted no less than the biases.
-func (s *Set) Narrow() bool { return true }
-
 // Load is the largest sum of the sizes of a part's weights that have one sign and whose
-// products a Narrow Set may add up: those for the first two bytes of all groups, for the
+// products a Set may add up: those for the first two bytes of all groups, for the
 // last two, for the even or for the odd ones. There are four weights for each group.
 func Load(weights []int8) int {
 	var up, down [4]int
