@@ -213,6 +213,6 @@ fmt: ## gofumpt
 	$(GOFUMPT) -w $$(git ls-files '*.go' | grep -v '\.gen\.go$$')
 
 clean: ## all that was built or installed under this folder
-	rm -rf bin var benchmarks/out api/console/pages/app cmd/internal/startpage/pages/app $(WEB)/node_modules
+	rm -rf bin var benchmarks/out api/console/pages/app cmd/internal/cli/demo/pages/app $(WEB)/node_modules
 
 include packaging/package.mk tools/test.mk tools/platforms.mk benchmarks/bench.mk

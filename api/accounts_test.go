@@ -7,7 +7,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/account"
-	"vigie/node/account/auth"
+	accounts "vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -126,7 +126,7 @@ func TestKeys(t *testing.T) {
 		body: map[string]any{"label": "kiosk", "role": "officer", "expires_at": testNow.Add(time.Hour)},
 	}
 	one := decode[client.KeyCreated](t, r.want(201, a))
-	tok, ok := auth.ParseAPIKeyToken(one.Secret)
+	tok, ok := accounts.ParseAPIKeyToken(one.Secret)
 	if !ok || string(tok.ID) != one.Key.Id || r.w.keys[tok.ID].SecretHash != tok.Hash() {
 		t.Fatalf("key %+v", one)
 	}

@@ -13,7 +13,7 @@ import (
 	"vigie/index/document"
 	"vigie/index/name"
 	"vigie/node"
-	"vigie/node/list/provisional"
+	"vigie/node/list"
 	"vigie/node/search"
 	"vigie/node/stop/webhook"
 	"vigie/watchlist"
@@ -54,7 +54,7 @@ func (n familyAdapter) Preview(ctx context.Context, now, then *names.Table, spel
 
 // provisionalAdapter implements backend.Provisional, for the entries that a node accepted without a quorum.
 type provisionalAdapter struct {
-	*provisional.Journal
+	*list.Provisional
 	blobs *blob.Store
 }
 

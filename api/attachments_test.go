@@ -28,7 +28,7 @@ func (j *judgedFake) Attachment(_ context.Context, a *watchlist.Adjudication) (*
 	return nil, watchlist.AttachmentAbsent, nil
 }
 
-func (j *judgedFake) Referrals(context.Context, watchlist.ReferralQuery) ([]watchlist.Referral, bool, error) {
+func (j *judgedFake) List(context.Context, watchlist.ReferralQuery) ([]watchlist.Referral, bool, error) {
 	return nil, true, nil
 }
 

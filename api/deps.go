@@ -7,7 +7,7 @@ import (
 
 	"vigie/api/internal/backend"
 	"vigie/cluster/registry"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/audit"
 )
 
@@ -17,9 +17,9 @@ type Deps struct {
 	Drafter      registry.Drafter
 	Entries      backend.EntryReader
 	Reports      backend.ReportReader
-	Accounts     auth.Accounts
+	Accounts     account.Accounts
 	Factors      backend.FactorRules
-	Orders       auth.HomeOrders
+	Orders       account.HomeOrders
 	AccountList  backend.AccountLister
 	Passkeys     backend.PasskeyReader
 	Matcher      backend.Matcher

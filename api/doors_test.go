@@ -8,7 +8,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -121,7 +121,7 @@ func TestLockedScreens(t *testing.T) {
 	minutes.Store(10)
 	for key, op := range r.s.pipeline.Operations {
 		method, path, _ := strings.Cut(key, " ")
-		goesOn := op.Permission == auth.Public || op.ServesLockedScreen || op.ID == "giveVerdict" || op.ID == "attachTraveller"
+		goesOn := op.Permission == account.Public || op.ServesLockedScreen || op.ID == "giveVerdict" || op.ID == "attachTraveller"
 		if !goesOn && !isLockedFor(method, samplePath.Replace(path), nil) {
 			t.Errorf("a locked screen may %s", op.ID)
 		}

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/names"
@@ -93,7 +93,7 @@ func (f *familiesFake) Preview(_ context.Context, now, then *names.Table, spelli
 // account signs in an account and gives the session's token.
 func (r *rig) account(id string, role watchlist.Role) string {
 	r.Helper()
-	tok, err := auth.NewSessionToken()
+	tok, err := account.NewSessionToken()
 	if err != nil {
 		r.Fatal(err)
 	}

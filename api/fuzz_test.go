@@ -10,7 +10,7 @@ import (
 
 	"vigie/api/apitest"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -28,7 +28,7 @@ func FuzzRequests(f *testing.F) {
 	}
 	slices.Sort(keys)
 	kinds := []string{request.MediaJSON, mediaPatch, "multipart/form-data; boundary=x", "text/plain"}
-	admin, err := auth.NewAPIKeyToken("00000000000000aa")
+	admin, err := account.NewAPIKeyToken("00000000000000aa")
 	if err != nil {
 		f.Fatal(err)
 	}

@@ -7,13 +7,12 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/feed"
 	"vigie/api/internal/list"
-	"vigie/api/internal/offices"
 	"vigie/api/internal/preview"
 	"vigie/api/internal/request"
 	"vigie/api/internal/search"
 	"vigie/api/internal/stop"
 	"vigie/api/internal/upkeep"
-	"vigie/node/account/auth"
+	accounts "vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -68,7 +67,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Env: env, Keys: opt.ReceiptKeys,
 	}
 	budget := newBudget(opt, receipts, adjudications)
-	authenticator := &auth.Authenticator{
+	authenticator := &accounts.Authenticator{
 		Accounts: d.Accounts, Wait: d.Consistency.WaitIndex, Patience: opt.ReadPatience,
 		Applied: func() uint64 { return d.Consistency.Stamp().AppliedIndex },
 	}
@@ -220,8 +219,8 @@ func newBudget(opt *Options, receipts *access.Receipts, adjudications backend.Ad
 	}
 }
 
-func newDirectory(d *Deps, env *request.Env) *offices.Directory {
-	return &offices.Directory{
+func newDirectory(d *Deps, env *request.Env) *access.Offices {
+	return &access.Offices{
 		Env: env, Accounts: d.AccountList, Cluster: d.Cluster, EdgePosts: d.EdgePosts, Services: d.Services, Served: d.Thefts,
 	}
 }

@@ -21,7 +21,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -34,7 +34,7 @@ const (
 var testNow = time.Date(2026, 11, 23, 10, 0, 0, 0, time.UTC)
 
 // cheap keeps password hashing fast in tests.
-var cheap = auth.Params{Memory: 64, Time: 1, Threads: 1}
+var cheap = account.Params{Memory: 64, Time: 1, Threads: 1}
 
 // sharedContract is parsed once for all rigs; parsing takes longer than most tests.
 var sharedContract = sync.OnceValue(ReadContract)
@@ -93,8 +93,8 @@ func newRig(t testing.TB, change ...func(*Options)) *rig {
 		t.Fatal(err)
 	}
 	r.s = s
-	for i, role := range auth.Roles() {
-		tok, err := auth.NewAPIKeyToken(watchlist.KeyID(fmt.Sprintf("%016x", i+1)))
+	for i, role := range account.Roles() {
+		tok, err := account.NewAPIKeyToken(watchlist.KeyID(fmt.Sprintf("%016x", i+1)))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -113,9 +113,9 @@ func (r *rig) restart() {
 	}
 }
 
-func (r *rig) newHasher() *auth.Hasher {
+func (r *rig) newHasher() *account.Hasher {
 	r.Helper()
-	h, err := auth.NewHasher(cheap, 1)
+	h, err := account.NewHasher(cheap, 1)
 	if err != nil {
 		r.Fatal(err)
 	}

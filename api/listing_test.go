@@ -7,8 +7,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/backend"
+	"vigie/index/listing"
 	"vigie/watchlist"
-	"vigie/watchlist/list/entryrow"
 	"vigie/watchlist/sharing"
 )
 
@@ -23,22 +23,22 @@ func (f finderFake) Find(after watchlist.EntryID, limit int, keep func(*watchlis
 	return ids[:min(len(ids), limit)]
 }
 
-func (f finderFake) ListRows(order entryrow.Order) (rows []*entryrow.Row) {
+func (f finderFake) ListRows(order listing.Order) (rows []*listing.Row) {
 	f.w.mu.Lock()
 	defer f.w.mu.Unlock()
 	for _, e := range f.w.entries {
-		rows = append(rows, entryrow.New(e))
+		rows = append(rows, listing.NewRow(e))
 	}
 	slices.SortFunc(rows, order.Compare)
 	return rows
 }
 
-func (f finderFake) FindRow(id watchlist.EntryID) *entryrow.Row {
+func (f finderFake) FindRow(id watchlist.EntryID) *listing.Row {
 	e, err := f.w.Entry(id)
 	if err != nil {
 		return nil
 	}
-	return entryrow.New(e)
+	return listing.NewRow(e)
 }
 
 // countingReader counts the entries that are read.

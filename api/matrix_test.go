@@ -8,7 +8,7 @@ import (
 
 	"vigie/api/apitest"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -23,7 +23,7 @@ var samplePath = strings.NewReplacer(
 func TestRoleMatrix(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	if d := len(auth.Roles()) - len(everyone); d != 0 {
+	if d := len(account.Roles()) - len(everyone); d != 0 {
 		t.Fatalf("the matrix lacks %d roles", d)
 	}
 	for key, op := range r.s.pipeline.Operations {
@@ -82,13 +82,13 @@ func TestPermissionsOfUnknownRoles(t *testing.T) {
 	t.Parallel()
 	own := watchlist.Principal{Role: admin}
 	for _, role := range []watchlist.Role{"", "king", "Administrator"} {
-		for _, p := range append(auth.Granted(own), auth.Own, "", "entries.peek") {
-			if auth.Allowed(watchlist.Principal{Role: role}, p) {
+		for _, p := range append(account.Granted(own), account.Own, "", "entries.peek") {
+			if account.Allowed(watchlist.Principal{Role: role}, p) {
 				t.Errorf("role %q may %q", role, p)
 			}
 		}
 	}
-	if auth.Allowed(own, "entries.peek") || auth.Permission("entries.peek").Known() {
+	if account.Allowed(own, "entries.peek") || account.Permission("entries.peek").Known() {
 		t.Error("an unknown permission is granted")
 	}
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/google/uuid"
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -52,17 +52,17 @@ type Options struct {
 	ReceiptKeys func() ([][]byte, error)
 
 	// SignIn says how people sign in.
-	SignIn auth.SignIn
+	SignIn account.SignIn
 	// LogoutsFile keeps the logouts that the cluster has still to take over a restart; default: they are in memory alone.
 	LogoutsFile string
 
 	// Spent tells whether a person's account has browsed all that it may in a day; default
 	// never. Border checks and a supervisor's queue go on. Administrators and API keys are not
 	// asked about.
-	Spent func(account string) bool
+	Spent func(login string) bool
 	// FacesSpent tells whether an account that is spent may not send faces with a border check
 	// either; default never.
-	FacesSpent func(account string) bool
+	FacesSpent func(login string) bool
 	// IsAccessInDoubt tells whether a snapshot may have brought dismissed supervisors back, so that none may browse; default never.
 	IsAccessInDoubt func() bool
 
@@ -71,8 +71,8 @@ type Options struct {
 
 	// SessionLife is how long a sign-in holds; default 12 hours.
 	SessionLife time.Duration
-	// Passwords are the costs of argon2id; default auth.DefaultParams.
-	Passwords auth.Params
+	// Passwords are the costs of argon2id; default account.DefaultParams.
+	Passwords account.Params
 	// PasswordSlots is how many password checks run at once; default 2. People who are
 	// signed in already have one more to themselves.
 	PasswordSlots int
@@ -142,7 +142,7 @@ func (o Options) withDefaults() Options {
 	}
 	def(&o.Purpose, watchlist.PurposeBorderCheck)
 	def(&o.SessionLife, 12*time.Hour)
-	def(&o.Passwords, auth.DefaultParams())
+	def(&o.Passwords, account.DefaultParams())
 	def(&o.PasswordSlots, 2)
 	def(&o.MaxPhotoBytes, 30<<20)
 	def(&o.MaxMatches, 16*runtime.GOMAXPROCS(0))

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/account/authtest"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -23,7 +23,7 @@ const (
 
 func withPasskeys(o *Options) {
 	o.ReceiptKeys = func() ([][]byte, error) { return [][]byte{bytes.Repeat([]byte{7}, 32)}, nil }
-	o.SignIn = auth.SignIn{Domain: testDomain, Name: "Vigie", Origins: []string{testOrigin}}
+	o.SignIn = account.SignIn{Domain: testDomain, Name: "Vigie", Origins: []string{testOrigin}}
 }
 
 func (w *world) Passkeys(user watchlist.UserID) ([]watchlist.Passkey, error) {

@@ -12,7 +12,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/account"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	accounts "vigie/node/account"
 	"vigie/node/account/authtest"
 	"vigie/watchlist"
 )
@@ -36,7 +36,7 @@ func newVisitor(t *testing.T) visitor {
 	r := newRig(t, withPasskeys, func(o *Options) {
 		o.Now = p.Now
 		o.SignIn.ProviderName, o.SignIn.Trust = "Police nationale", 7*24*time.Hour
-		o.SignIn.Provider = &auth.ProviderConfig{
+		o.SignIn.Provider = &accounts.ProviderConfig{
 			Issuer: p.URL, ClientID: authtest.ClientID, ClientSecret: "s", Redirect: "https://vigie.example/v1/sessions/provider/return", Scopes: []string{"openid"},
 			Login: "preferred_username", Role: "realm_access.roles", Post: "post", Authority: "service",
 			Roles:       map[string]watchlist.Role{"vigie-officer": officer, "vigie-chief": watchlist.RoleSupervisor},

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -15,7 +15,7 @@ import (
 // of makes a key for another service.
 func (r *rig) of(service string, role watchlist.Role) string {
 	r.Helper()
-	tok, err := auth.NewAPIKeyToken(watchlist.KeyID(strings.Repeat("f", 12) + string(service[0]|0x20) + string(role[:1]) + "00")[:16])
+	tok, err := account.NewAPIKeyToken(watchlist.KeyID(strings.Repeat("f", 12) + string(service[0]|0x20) + string(role[:1]) + "00")[:16])
 	if err != nil {
 		r.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/account"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	accounts "vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -185,7 +185,7 @@ func TestCredentialsThatDontHold(t *testing.T) {
 	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
 	id := r.person("awa", officer)
 	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
-	k, err := auth.NewAPIKeyToken("00000000000000aa")
+	k, err := accounts.NewAPIKeyToken("00000000000000aa")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -387,7 +387,7 @@ func TestForgedSessionsAreLimitedBeforeTheWait(t *testing.T) {
 	waits := 0
 	r.s.pipeline.Guard.Authenticator.Wait = func(context.Context, uint64) error { waits++; return context.DeadlineExceeded }
 	forged := func(ahead uint64) ask {
-		tok, err := auth.NewSessionToken()
+		tok, err := accounts.NewSessionToken()
 		if err != nil {
 			t.Fatal(err)
 		}

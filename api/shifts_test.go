@@ -8,7 +8,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/account"
-	"vigie/node/account/auth"
+	accounts "vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -51,7 +51,7 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 			now = now.Add(account.HandoverPause)
 			r.want(200, me(late))
 		}
-		token, _ := auth.ParseSessionToken(late.Token)
+		token, _ := accounts.ParseSessionToken(late.Token)
 		if _, ok := r.w.sessions[token.Hash()]; !ok || len(r.w.sessions) != 1 {
 			t.Errorf("%v: of %d sessions in the cluster is hers: %t", why, len(r.w.sessions), ok)
 		}

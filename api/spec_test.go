@@ -12,7 +12,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 )
 
 // wholeContract is parsed and checked once. Tests only read it.
@@ -72,7 +72,7 @@ func TestEveryOperationIsDescribed(t *testing.T) {
 func checkResponses(t *testing.T, where string, op *openapi3.Operation) {
 	t.Helper()
 	var ok, client, server int
-	public := op.Extensions["x-permission"] == string(auth.Public)
+	public := op.Extensions["x-permission"] == string(account.Public)
 	for status, ref := range op.Responses.Map() {
 		problem := ref.Value.Content.Get(request.MediaProblem)
 		switch status[0] {

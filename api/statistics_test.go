@@ -8,7 +8,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/audit"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 )
@@ -100,7 +100,7 @@ func TestExactStatisticsAreForSupervisorsAndAdministrators(t *testing.T) {
 	}
 	r.problem("forbidden", ask{method: "GET", path: "/v1/statistics?exact=true", role: watchlist.RoleAuditor})
 	for _, role := range everyone {
-		if auth.Allowed(watchlist.Principal{Role: role, Authority: "Douanes"}, auth.StatisticsExact) {
+		if account.Allowed(watchlist.Principal{Role: role, Authority: "Douanes"}, account.StatisticsExact) {
 			t.Errorf("a %s of another service gets exact counts", role)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/planted"
 	"vigie/cluster/replica/repair"
 	"vigie/internal/wait"
@@ -28,10 +28,10 @@ type termReply struct {
 
 func (n *Node) serveTerm(w http.ResponseWriter, _ *http.Request) {
 	if n.quarantine.IsRepairing() { // it has forgotten its term, and would confirm any leader
-		rpc.Reply(w, nil, fmt.Errorf("%w: %w", rpc.ErrRefused, repair.ErrRepairing))
+		transport.Reply(w, nil, fmt.Errorf("%w: %w", transport.ErrRefused, repair.ErrRepairing))
 		return
 	}
-	rpc.Reply(w, termReply{Term: n.Replica.Raft.CurrentTerm()}, nil)
+	transport.Reply(w, termReply{Term: n.Replica.Raft.CurrentTerm()}, nil)
 }
 
 // confirmer shares rounds between those who ask for one.
@@ -63,7 +63,7 @@ func (n *Node) confirmation(ctx context.Context) (confirmation, error) {
 	case <-ctx.Done():
 		return confirmation{}, fmt.Errorf("%w: %w", watchlist.ErrNoLeader, ctx.Err())
 	case <-n.stopping:
-		return confirmation{}, rpc.ErrClosing
+		return confirmation{}, transport.ErrClosing
 	}
 	select {
 	case c := <-done:
@@ -71,7 +71,7 @@ func (n *Node) confirmation(ctx context.Context) (confirmation, error) {
 	case <-ctx.Done():
 		return confirmation{}, fmt.Errorf("%w: %w", watchlist.ErrNoLeader, ctx.Err())
 	case <-n.stopping:
-		return confirmation{}, rpc.ErrClosing
+		return confirmation{}, transport.ErrClosing
 	}
 }
 
@@ -111,7 +111,7 @@ func (n *Node) confirmLoop(ctx context.Context) {
 // that no other node can have committed anything else by now.
 func (n *Node) confirmRound(ctx context.Context) (confirmation, error) {
 	if !n.Leads() {
-		return confirmation{}, rpc.ErrNotLeader
+		return confirmation{}, transport.ErrNotLeader
 	}
 	term := n.Replica.Raft.CurrentTerm()
 	sctx, cancel := context.WithTimeout(ctx, n.ElectionWait())

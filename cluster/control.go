@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/watchlist"
 )
 
@@ -25,7 +25,7 @@ const (
 func (n *Node) controlPlane() *http.ServeMux {
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST "+pathPropose, n.servePropose)
-	rpc.Handle(mux, pathIndex, n.serveIndex)
+	transport.Handle(mux, pathIndex, n.serveIndex)
 	mux.HandleFunc("POST "+pathTerm, n.serveTerm)
 	mux.HandleFunc("POST "+pathProgress, n.serveProgress)
 	mux.HandleFunc("POST "+PathLogEnd, n.serveLogEnd)
@@ -67,7 +67,7 @@ func (p blobPeers) Sources() []watchlist.NodeID {
 
 // post sends a request to a member and decodes the answer into out, which may be nil.
 func (n *Node) post(ctx context.Context, peer watchlist.NodeID, path string, in, out any) error {
-	return rpc.Post(ctx, n.Net.Client(), peer, path, in, out)
+	return transport.Post(ctx, n.Net.Client(), peer, path, in, out)
 }
 
 // Push implements blob.Peers.
@@ -96,16 +96,16 @@ type LogEnd struct {
 func (n *Node) serveLogEnd(w http.ResponseWriter, _ *http.Request) {
 	if n.quarantine.IsRepairing() {
 		index, term, _ := n.Replica.Registry.Position()
-		rpc.Reply(w, LogEnd{Index: index, Term: term, Repairing: true}, nil)
+		transport.Reply(w, LogEnd{Index: index, Term: term, Repairing: true}, nil)
 		return
 	}
 	var last raft.Log
 	index := n.Replica.Raft.LastIndex()
 	if index > 0 {
 		if err := n.Replica.Store.GetLog(index, &last); err != nil {
-			rpc.Reply(w, nil, fmt.Errorf("%w: reading the end of the log: %w", rpc.ErrRefused, err))
+			transport.Reply(w, nil, fmt.Errorf("%w: reading the end of the log: %w", transport.ErrRefused, err))
 			return
 		}
 	}
-	rpc.Reply(w, LogEnd{Index: index, Term: last.Term, Leader: n.Replica.Leader()}, nil)
+	transport.Reply(w, LogEnd{Index: index, Term: last.Term, Leader: n.Replica.Leader()}, nil)
 }

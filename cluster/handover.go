@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/watchlist"
 )
 
@@ -44,7 +44,7 @@ func (n *Node) handOver(ctx context.Context, to watchlist.NodeID, fit func(progr
 		if err = n.abdicate(ctx, h.server); err == nil {
 			return nil
 		}
-		if err = fmt.Errorf("%w: %w", rpc.ErrNotTaken, err); !n.Leads() || ctx.Err() != nil {
+		if err = fmt.Errorf("%w: %w", transport.ErrNotTaken, err); !n.Leads() || ctx.Err() != nil {
 			return err
 		}
 	}
@@ -80,7 +80,7 @@ func (n *Node) abdicate(ctx context.Context, heir raft.Server) error {
 		if p.Received >= n.Replica.Raft.LastIndex() {
 			break
 		}
-		if !rpc.Pause(ctx, time.Millisecond) {
+		if !transport.Pause(ctx, time.Millisecond) {
 			return fmt.Errorf("node %s lacks the end of the log: %w", heir.ID, ctx.Err())
 		}
 	}
@@ -93,7 +93,7 @@ func (n *Node) abdicate(ctx context.Context, heir raft.Server) error {
 		return fmt.Errorf("asking node %s to stand for election: %w", heir.ID, err)
 	}
 	for n.Leads() {
-		if !rpc.Pause(ctx, time.Millisecond) {
+		if !transport.Pause(ctx, time.Millisecond) {
 			return fmt.Errorf("node %s was not elected: %w", heir.ID, ctx.Err())
 		}
 	}

@@ -11,8 +11,8 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/received"
 	"vigie/internal/testkit"
-	"vigie/node/feed/feedpull"
 	"vigie/node/feed/feedserve"
+	"vigie/node/feed/upstream"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -89,7 +89,7 @@ func postOf(t *testing.T, home *testNode) watchlist.Home {
 		t.Fatal(err)
 	}
 	propose(t, home, command.EdgePostPut{Post: invited, Border: &border})
-	place, err := feedpull.Join(t.Context(), inv, feedpull.Options{})
+	place, err := upstream.Join(t.Context(), inv, upstream.PullOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}

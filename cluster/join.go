@@ -15,7 +15,6 @@ import (
 
 	"vigie/cluster/member"
 	"vigie/cluster/member/pki"
-	"vigie/cluster/member/rpc"
 	"vigie/cluster/member/transport"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
@@ -115,7 +114,7 @@ func obtain(ctx context.Context, id *datadir.Identity, token pki.Token, jc JoinC
 				return got.Roster, acceptJoin(id, token, got)
 			}
 			errs = append(errs, fmt.Errorf("%s: %w", addr, err))
-			if errors.Is(err, rpc.ErrTokenRefused) || errors.Is(err, rpc.ErrAddressTaken) || ctx.Err() != nil {
+			if errors.Is(err, transport.ErrTokenRefused) || errors.Is(err, transport.ErrAddressTaken) || ctx.Err() != nil {
 				elects = false
 				break
 			}
@@ -123,7 +122,7 @@ func obtain(ctx context.Context, id *datadir.Identity, token pki.Token, jc JoinC
 			doubt = doubt || errors.Is(err, watchlist.ErrOutcomeUnknown)
 			elects = elects || errors.Is(err, watchlist.ErrNoLeader) || errors.Is(err, watchlist.ErrOutcomeUnknown)
 		}
-		if !elects || time.Now().After(until) || !rpc.Pause(ctx, time.Second) {
+		if !elects || time.Now().After(until) || !transport.Pause(ctx, time.Second) {
 			if doubt { // of a release that does not know it again
 				errs = append(errs, watchlist.ErrOutcomeUnknown)
 			}
@@ -146,7 +145,7 @@ func askJoin(ctx context.Context, client *http.Client, addr string, body []byte)
 		return member.JoinReply{}, fmt.Errorf("asking to join: %w", err)
 	}
 	defer resp.Body.Close()
-	b, err := io.ReadAll(io.LimitReader(resp.Body, rpc.MaxReply))
+	b, err := io.ReadAll(io.LimitReader(resp.Body, transport.MaxReply))
 	if err != nil {
 		return member.JoinReply{}, fmt.Errorf("%w: reading the answer: %w", watchlist.ErrOutcomeUnknown, err)
 	}
@@ -154,10 +153,10 @@ func askJoin(ctx context.Context, client *http.Client, addr string, body []byte)
 		return member.JoinReply{}, fmt.Errorf("too many join requests: %w", watchlist.ErrOverloaded)
 	}
 	if resp.StatusCode != http.StatusOK {
-		return member.JoinReply{}, rpc.ReplyError(b)
+		return member.JoinReply{}, transport.ReplyError(b)
 	}
 	var out member.JoinReply
-	return out, rpc.Decode(b, &out)
+	return out, transport.Decode(b, &out)
 }
 
 // acceptJoin checks what the cluster sent and takes it over.

@@ -24,7 +24,6 @@ import (
 	"vigie/cluster/clustertest"
 	"vigie/cluster/member"
 	"vigie/cluster/member/pki"
-	"vigie/cluster/member/rpc"
 	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
 	"vigie/cluster/store/datadir"
@@ -196,10 +195,10 @@ func TestTokens(t *testing.T) {
 		token string
 		want  error
 	}{
-		"used":         {used, rpc.ErrTokenRefused},
-		"ended":        {ended, rpc.ErrTokenRefused},
-		"other secret": {text(t, secret), rpc.ErrTokenRefused},
-		"other role":   {text(t, otherRole), rpc.ErrTokenRefused},
+		"used":         {used, transport.ErrTokenRefused},
+		"ended":        {ended, transport.ErrTokenRefused},
+		"other secret": {text(t, secret), transport.ErrTokenRefused},
+		"other role":   {text(t, otherRole), transport.ErrTokenRefused},
 		"other CA":     {text(t, otherCA), nil},
 		"cut":          {used[:len(used)/2], pki.ErrBadToken},
 		"no token":     {"vigie1." + base64.RawURLEncoding.EncodeToString([]byte("x")), pki.ErrBadToken},

@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"time"
 
-	"vigie/cluster/fsm/draft"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/fsm"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica"
 	"vigie/watchlist"
@@ -46,7 +46,7 @@ func (n *Node) Propose(ctx context.Context, env command.Envelope) (command.Resul
 	if n.diverged() {
 		return command.Result{}, watchlist.ErrDiverged
 	}
-	if propose := draft.FindProposer(ctx); propose != nil {
+	if propose := fsm.FindDraftProposer(ctx); propose != nil {
 		return n.proposeInDraft(propose, encoded)
 	}
 	if c, ok := env.Body.(command.Clear); ok && n.Replica.FSM.Home() != nil {
@@ -80,7 +80,7 @@ func (n *Node) Propose(ctx context.Context, env command.Envelope) (command.Resul
 		case <-ctx.Done():
 			return command.Result{}, doubt(errors.Join(err, ctx.Err()), inDoubt)
 		case <-n.stopping:
-			return command.Result{}, doubt(rpc.ErrClosing, inDoubt)
+			return command.Result{}, doubt(transport.ErrClosing, inDoubt)
 		case <-moved:
 			pause = 5 * time.Millisecond
 		case <-time.After(pause):
@@ -115,9 +115,9 @@ func (n *Node) proposeOnce(ctx context.Context, env command.Envelope, encoded []
 
 // forward sends a command to the node that is taken for the leader.
 func (n *Node) forward(ctx context.Context, leader watchlist.NodeID, encoded []byte) (command.Result, error) {
-	body, err := rpc.RoundTrip(ctx, n.Net.Client(), http.MethodPost, leader, pathPropose, encoded, rpc.MaxReply)
+	body, err := transport.RoundTrip(ctx, n.Net.Client(), http.MethodPost, leader, pathPropose, encoded, transport.MaxReply)
 	if err != nil {
-		return command.Result{}, rpc.ClassifyLeaderError(err)
+		return command.Result{}, transport.ClassifyLeaderError(err)
 	}
 	res, err := command.DecodeResult(body)
 	if err != nil {
@@ -131,28 +131,28 @@ func (n *Node) forward(ctx context.Context, leader watchlist.NodeID, encoded []b
 func (n *Node) servePropose(w http.ResponseWriter, r *http.Request) {
 	res, err := n.forwarded(r)
 	if err != nil {
-		rpc.Reply(w, nil, err)
+		transport.Reply(w, nil, err)
 		return
 	}
 	b, err := res.Encode()
 	if err != nil {
-		rpc.Reply(w, nil, fmt.Errorf("%w: encoding a result: %w", watchlist.ErrOutcomeUnknown, err))
+		transport.Reply(w, nil, fmt.Errorf("%w: encoding a result: %w", watchlist.ErrOutcomeUnknown, err))
 		return
 	}
-	rpc.WriteBody(w, http.StatusOK, b)
+	transport.WriteBody(w, http.StatusOK, b)
 }
 
 func (n *Node) forwarded(r *http.Request) (command.Result, error) {
-	b, err := rpc.ReadBody(r)
+	b, err := transport.ReadBody(r)
 	if err != nil {
 		return command.Result{}, err
 	}
 	env, err := command.Decode(b)
 	if err != nil {
-		return command.Result{}, fmt.Errorf("%w: %w", rpc.ErrRefused, err)
+		return command.Result{}, fmt.Errorf("%w: %w", transport.ErrRefused, err)
 	}
 	if !n.Leads() {
-		return command.Result{}, rpc.ErrNotLeader
+		return command.Result{}, transport.ErrNotLeader
 	}
 	return n.lead(r.Context(), env, b)
 }
@@ -181,11 +181,11 @@ func (n *Node) applyAsLeader(ctx context.Context, env command.Envelope) (command
 // TryChange works out what a change would do, and commits nothing; see [registry.Drafter]. Only Propose and Remove, and what does no
 // more than call them, may be used within it.
 func (n *Node) TryChange(ctx context.Context, change func(context.Context) error, read func(*registry.ChangeSet) error) error {
-	return draft.Try(ctx, n.Replica.FSM, change, read)
+	return fsm.TryOnDraft(ctx, n.Replica.FSM, change, read)
 }
 
 // proposeInDraft decodes and stamps a command, as on its way through the log.
-func (n *Node) proposeInDraft(propose draft.Proposer, encoded []byte) (command.Result, error) {
+func (n *Node) proposeInDraft(propose fsm.DraftProposer, encoded []byte) (command.Result, error) {
 	env, err := command.Decode(encoded)
 	if err != nil {
 		return command.Result{}, err

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
 	"vigie/watchlist"
 )
@@ -56,7 +56,7 @@ func (n *Node) Linearizable(ctx context.Context) error {
 		case <-ctx.Done():
 			return fmt.Errorf("linearizable read: %w", errors.Join(err, ctx.Err()))
 		case <-n.stopping:
-			return fmt.Errorf("linearizable read: %w", rpc.ErrClosing)
+			return fmt.Errorf("linearizable read: %w", transport.ErrClosing)
 		case <-moved:
 			pause = 5 * time.Millisecond
 		case <-time.After(pause):
@@ -68,7 +68,7 @@ func (n *Node) Linearizable(ctx context.Context) error {
 func (n *Node) readIndex(ctx context.Context) (uint64, error) {
 	if n.Leads() {
 		c, err := n.confirmation(ctx)
-		if errors.Is(err, rpc.ErrNotLeader) {
+		if errors.Is(err, transport.ErrNotLeader) {
 			err = watchlist.ErrNoLeader
 		}
 		return c.index, err
@@ -89,7 +89,7 @@ func (n *Node) askIndex(ctx context.Context, leader watchlist.NodeID, in indexRe
 	begin, offset := n.Config.uptime(), n.fresh.ahead()
 	var out indexReply
 	if err := n.post(ctx, leader, pathIndex, in, &out); err != nil {
-		if errors.Is(err, rpc.ErrRefused) {
+		if errors.Is(err, transport.ErrRefused) {
 			return 0, err
 		}
 		return 0, fmt.Errorf("%w: %w", watchlist.ErrNoLeader, err)
@@ -117,7 +117,7 @@ func (n *Node) settleTerm(ctx context.Context, term uint64) error {
 // serveIndex is the leader's half of readIndex.
 func (n *Node) serveIndex(ctx context.Context, in indexRequest) (indexReply, error) {
 	if !n.Leads() {
-		return indexReply{}, rpc.ErrNotLeader
+		return indexReply{}, transport.ErrNotLeader
 	}
 	if !in.Recent {
 		c, err := n.confirmation(ctx)

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"vigie/cluster"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica/repair"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/disk"
@@ -87,7 +87,7 @@ func TestLostLogHasNoVote(t *testing.T) {
 	if d := loses.node.Cluster.Disk.Status(); d.State != disk.Corrupt || !strings.Contains(d.Problem, "set aside") {
 		t.Errorf("it says of its disk: %+v", d)
 	}
-	if err := lags.node.Cluster.AskForTerm(ctxFor(t), loses.node.Cluster.ID()); !errors.Is(err, rpc.ErrRefused) {
+	if err := lags.node.Cluster.AskForTerm(ctxFor(t), loses.node.Cluster.ID()); !errors.Is(err, transport.ErrRefused) {
 		t.Errorf("asked for the term that it has forgotten: %v", err)
 	}
 	c.eventually("it counts for the quorum", func() bool {

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"vigie/cluster/member"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica/repair"
 	"vigie/cluster/store/disk"
 	"vigie/internal/wait"
@@ -85,7 +85,7 @@ func (n *Node) ownProgress() progressReply {
 }
 
 func (n *Node) serveProgress(w http.ResponseWriter, _ *http.Request) {
-	rpc.Reply(w, n.ownProgress(), nil)
+	transport.Reply(w, n.ownProgress(), nil)
 }
 
 // askProgress asks one member, briefly. One without its log counts for nothing, like one that

@@ -8,7 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 )
 
 // Shutdown stops the node: leadership is handed over first, proposals under way
@@ -23,7 +23,7 @@ func (n *Node) Shutdown(ctx context.Context) error {
 			} else {
 				// The others first hear of the successor. What they still forward is then refused in words, and not by a dead
 				// connection, which would leave the outcome in doubt.
-				rpc.Pause(ctx, n.timing.heartbeat/2)
+				transport.Pause(ctx, n.timing.heartbeat/2)
 			}
 		}
 		n.Proposer.Drain(ctx)
@@ -99,7 +99,7 @@ func (n *Node) RunInBackground(life context.Context, name string, f func(context
 			if n.survive(life, name, f) {
 				return
 			}
-			rpc.Pause(life, time.Second)
+			transport.Pause(life, time.Second)
 		}
 	})
 }

@@ -9,4 +9,9 @@
 //
 // It knows the layers of MobileNet-like networks with FP16 weights, and refuses all others. It does no arithmetic on
 // the weights, so the same files give the same bytes on every machine and a recipe can name the result by its digest.
+//
+// The code in recipe*.go drafts the recipe of a face encoder from its ONNX file. What the file does not say is taken from the ArcFace
+// convention, and listed as assumed.
+//
+// The code in recipegraph.go and recipeweights.go reads the structure of an ONNX file without the runtime.
 package models

@@ -7,7 +7,7 @@ import (
 	"net"
 	"sync"
 
-	"vigie/cluster/member/address"
+	"vigie/cluster/member/transport"
 
 	"vigie/internal/hint"
 	"vigie/node/feed/feedserve"
@@ -72,7 +72,7 @@ func (n *Node) openPartners(ctx context.Context) error {
 	if n.Config.Listen.Partners == "" {
 		return nil
 	}
-	l, err := address.Listen(ctx, n.Config.Listen.Partners)
+	l, err := transport.ListenOnAddress(ctx, n.Config.Listen.Partners)
 	if err != nil {
 		return hint.Wrap(fmt.Errorf("listen for partners: %w", err), "Is the port of listen.partners free?")
 	}

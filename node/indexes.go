@@ -25,7 +25,6 @@ import (
 	"vigie/models"
 	"vigie/node/config"
 	"vigie/node/search"
-	"vigie/node/search/engine"
 	"vigie/node/upkeep"
 )
 
@@ -42,12 +41,12 @@ func (n *Node) openIndexes(context.Context) error {
 		return err
 	}
 	n.key, _ = seal.Load(n.Config.Node.NodeKeyFile) // openNode reports a missing key.
-	kernel, err := engine.Kernel(n.Config.Match.Kernel)
+	kernel, err := search.Kernel(n.Config.Match.Kernel)
 	if err != nil {
 		return err
 	}
 	n.kernel = kernel.Name()
-	n.log.Info("the search kernel is chosen", "kernel", n.kernel, "asked", n.Config.Match.Kernel, "this_cpu", engine.KernelNames())
+	n.log.Info("the search kernel is chosen", "kernel", n.kernel, "asked", n.Config.Match.Kernel, "this_cpu", search.KernelNames())
 	if err := n.openGalleries(kernel); err != nil {
 		return err
 	}

@@ -9,7 +9,7 @@ import (
 	"vigie/matcher"
 	"vigie/matcher/population"
 	"vigie/node/config"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 	"vigie/watchlist"
 )
 
@@ -83,7 +83,7 @@ func loadPopulation(c *config.Config, log *slog.Logger) matcher.Population {
 	key, err := config.LoadClusterKey(c)
 	var held *population.Population
 	if err == nil {
-		held, err = engine.OpenPopulation(c.Match.Population, key)
+		held, err = search.OpenPopulation(c.Match.Population, key)
 	}
 	if err != nil {
 		log.Error("the population can't be used: entries are not replayed against it", "key", "match.population", "error", err)

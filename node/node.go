@@ -15,22 +15,18 @@ import (
 	"vigie/index/listing"
 	"vigie/index/name"
 	"vigie/index/text"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/audit"
 	"vigie/node/audit/evidence"
 	"vigie/node/audit/incident"
-	"vigie/node/audit/trail"
 	"vigie/node/config"
 	"vigie/node/feed/feedserve"
 	"vigie/node/feed/region"
 	"vigie/node/feed/upstream"
 	"vigie/node/list"
-	"vigie/node/list/provisional"
 	"vigie/node/search"
-	"vigie/node/search/engine"
+	"vigie/node/stop"
 	"vigie/node/stop/dossier"
-	"vigie/node/stop/localrecords"
-	"vigie/node/stop/referral"
 	"vigie/node/upkeep"
 	"vigie/node/upkeep/backup"
 	"vigie/watchlist"
@@ -42,7 +38,7 @@ type Node struct {
 	Metrics *prometheus.Registry
 	Cluster *cluster.Node
 
-	Faces        engine.Engine
+	Faces        search.FaceEngine
 	Galleries    search.Galleries
 	Calibrations search.Reports
 	Examiner     search.Examiner
@@ -54,7 +50,7 @@ type Node struct {
 	Listing listing.Index
 	Texts   *text.Index
 	// Provisional holds the entries that this node took while it had no quorum.
-	Provisional *provisional.Journal
+	Provisional *list.Provisional
 
 	Feeds    *feedserve.Server
 	Partners region.Partners
@@ -64,20 +60,20 @@ type Node struct {
 	Upstream *upstream.Service
 
 	// Records are the second line's records as this node knows them, with what is still in its outbox.
-	Records   *localrecords.View
-	Referrals *referral.Service
-	Removals  *referral.Removals
+	Records   *stop.LocalRecords
+	Referrals *stop.Referrals
+	Removals  *stop.Removals
 	Papers    dossier.Writer
 
 	Audit    *audit.Log
-	Trails   *trail.Service
+	Trails   *evidence.Trails
 	Evidence *evidence.Service
 	// Auditor takes the events of requests. It passes them through Detector and the outbox to Audit.
 	Auditor  audit.Appender
 	Detector *incident.Detector
 	Thefts   *incident.TheftResponder
 
-	Accounts auth.Directory
+	Accounts account.Directory
 
 	Retention *upkeep.Retention
 	Rotation  *upkeep.Rotation
@@ -91,8 +87,8 @@ type Node struct {
 	// closers stop what has started, and run in reverse order.
 	closers []func() error
 
-	key         *seal.Key      // key is the node key, which also seals the indexes' files.
-	second      *engine.Second // second is nil without a second encoder.
+	key         *seal.Key             // key is the node key, which also seals the indexes' files.
+	second      *search.SecondEncoder // second is nil without a second encoder.
 	kernel      string
 	names       nameIndex
 	biographics *biographic.Index

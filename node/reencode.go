@@ -8,7 +8,6 @@ import (
 	"vigie/internal/metrics"
 	"vigie/models"
 	"vigie/node/search"
-	"vigie/node/search/engine"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
 )
@@ -61,30 +60,30 @@ func sampleReencoding(m metrics.Sampler, r watchlist.Reencoding) {
 
 // foregroundEngine is the engine as requests use it. It counts their photos, so that stored ones wait for them.
 type foregroundEngine struct {
-	engine.Engine
+	search.FaceEngine
 	traffic *search.Traffic
 }
 
-// Extract implements engine.Engine.
+// Extract implements search.FaceEngine.
 func (e foregroundEngine) Extract(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []watchlist.StageTime, error) {
 	defer e.traffic.Enter()()
-	return e.Engine.Extract(ctx, p)
+	return e.FaceEngine.Extract(ctx, p)
 }
 
-// Enrol implements engine.Engine.
+// Enrol implements search.FaceEngine.
 func (e foregroundEngine) Enrol(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []byte, error) {
 	defer e.traffic.Enter()()
-	return e.Engine.Enrol(ctx, p)
+	return e.FaceEngine.Enrol(ctx, p)
 }
 
-// Judge implements engine.Engine.
+// Judge implements search.FaceEngine.
 func (e foregroundEngine) Judge(ctx context.Context, p watchlist.Photo, reference bool) (watchlist.FaceSample, error) {
 	defer e.traffic.Enter()()
-	return e.Engine.Judge(ctx, p, reference)
+	return e.FaceEngine.Judge(ctx, p, reference)
 }
 
-// ScanPage implements engine.Engine.
+// ScanPage implements search.FaceEngine.
 func (e foregroundEngine) ScanPage(ctx context.Context, page []byte) (mrz.Scan, error) {
 	defer e.traffic.Enter()()
-	return e.Engine.ScanPage(ctx, page)
+	return e.FaceEngine.ScanPage(ctx, page)
 }

@@ -12,11 +12,9 @@ import (
 	"vigie/cluster/store/datadir"
 	"vigie/node/audit"
 	"vigie/node/audit/evidence"
-	"vigie/node/audit/trail"
 	"vigie/node/feed/upstream"
-	"vigie/node/list/provisional"
-	"vigie/node/stop/localrecords"
-	"vigie/node/stop/referral"
+	"vigie/node/list"
+	"vigie/node/stop"
 	"vigie/node/upkeep"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
@@ -30,7 +28,7 @@ func (n *Node) openLogs() (err error) {
 	if err := c.Losses.Load(); err != nil {
 		return err
 	}
-	if n.Provisional, err = provisional.Open(c.Dir.Provisional(), c.Identity.NodeKey, c.Log); err != nil {
+	if n.Provisional, err = list.OpenProvisional(c.Dir.Provisional(), c.Identity.NodeKey, c.Log); err != nil {
 		return err
 	}
 	for _, name := range n.Provisional.ListDamaged() {
@@ -126,7 +124,7 @@ func (n *Node) wireRetention() {
 		Replica:     c.Replica,
 		Blobs:       c.Blobs,
 		Audit:       n.Audit,
-		AuditCopies: n.Trails.Store,
+		AuditCopies: n.Trails.TrailStore,
 		Provisional: n.Provisional,
 		Propose:     c.Propose,
 		Stamp:       c.Stamp,
@@ -141,13 +139,13 @@ func (n *Node) wireRetention() {
 
 func (n *Node) wireReferrals() error {
 	c := n.Cluster
-	store, err := referral.OpenStore(c.Dir.Referrals(), c.Identity.NodeKey)
+	store, err := stop.OpenStore(c.Dir.Referrals(), c.Identity.NodeKey)
 	if err != nil {
 		return err
 	}
-	local := localrecords.Config{
+	local := stop.LocalConfig{
 		Log: c.Log, Country: c.Identity.Setup.Origin.Country, Registry: c.Replica.Registry,
-		Copies:      localrecords.OpenCopies(filepath.Join(c.Dir.Referrals(), "records"), c.Identity.NodeKey, c.Log),
+		Copies:      stop.OpenRecordCopies(filepath.Join(c.Dir.Referrals(), "records"), c.Identity.NodeKey, c.Log),
 		PlacesFile:  c.Dir.IdentityFile(datadir.LastPlaceFile),
 		Provisional: n.Provisional.All, Home: c.Replica.FSM.Home, Stamp: c.Stamp, Now: c.Now, Losses: c.Losses.List,
 	}
@@ -157,10 +155,10 @@ func (n *Node) wireReferrals() error {
 	if local.Copies.WereLost {
 		c.Losses.Report(watchlist.Loss{Kind: watchlist.LostRecords, Place: "the records on " + c.Now().UTC().Format(time.DateOnly)})
 	}
-	n.Records = localrecords.NewView(local)
-	n.Records.Follower = &localrecords.Follower{Config: local, Announced: n.Upstream.Puller().RecordsMark, Fetch: n.Upstream.AskRecords}
+	n.Records = stop.NewLocalRecords(local)
+	n.Records.Follower = &stop.Follower{LocalConfig: local, Announced: n.Upstream.Puller().RecordsMark, Fetch: n.Upstream.AskRecords}
 	n.Records.Follower.Return = n.Upstream.ReturnCopies
-	n.Referrals = &referral.Service{
+	n.Referrals = &stop.Referrals{
 		Log:        c.Log,
 		Store:      store,
 		Records:    n.Records,
@@ -172,7 +170,7 @@ func (n *Node) wireReferrals() error {
 		Copies:      local.Copies,
 		IsLoaded:    n.Records.Backlog.IsLoaded,
 		LastChange:  n.Records.FindLastChange,
-		Registry:    localrecords.NewList(local),
+		Registry:    stop.NewLocalList(local),
 		Net:         c.Net,
 		Others:      c.Directory.Others,
 		Reachable:   n.isReachable,
@@ -189,8 +187,8 @@ func (n *Node) wireReferrals() error {
 
 func (n *Node) wireRemovals() {
 	c := n.Cluster
-	n.Removals = &referral.Removals{
-		Service:      n.Referrals,
+	n.Removals = &stop.Removals{
+		Referrals:    n.Referrals,
 		Self:         c.Identity.Node,
 		FormerLogs:   c.Replica.Registry.FormerLogs,
 		Connected:    c.IsConnected,
@@ -203,9 +201,9 @@ func (n *Node) wireRemovals() {
 	n.Removals.Register(c.MemberRoutes, c.JoinRoutes)
 }
 
-func (n *Node) newRecordWatcher() *referral.Watcher {
+func (n *Node) newRecordWatcher() *stop.Watcher {
 	c := n.Cluster
-	return &referral.Watcher{Log: c.Log, Registry: c.Replica.Registry, Leads: c.Leads, Propose: c.Propose, Now: c.Now}
+	return &stop.Watcher{Log: c.Log, Registry: c.Replica.Registry, Leads: c.Leads, Propose: c.Propose, Now: c.Now}
 }
 
 func (n *Node) wireRotation() {
@@ -218,7 +216,7 @@ func (n *Node) wireRotation() {
 		Proposer:       c.Proposer,
 		Blobs:          c.Blobs,
 		Audit:          n.Audit,
-		AuditCopies:    n.Trails.Store,
+		AuditCopies:    n.Trails.TrailStore,
 		Provisional:    n.Provisional,
 		Attachments:    n.Referrals.Store,
 		PhotoCopies:    n.Upstream.PhotoCopies.Store,
@@ -245,17 +243,17 @@ func (n *Node) wireRotation() {
 	n.Rotation.Register(c.MemberRoutes, c.JoinRoutes)
 }
 
-func (n *Node) newTrails(earlier []audit.Earlier) *trail.Service {
+func (n *Node) newTrails(earlier []audit.Earlier) *evidence.Trails {
 	c := n.Cluster
-	s := &trail.Service{
-		Store:     &trail.Store{Dir: c.Dir.AuditCopies(), Key: c.Identity.NodeKey, Log: c.Log, ReportLoss: c.Losses.Report},
-		Self:      c.Identity.Node,
-		Own:       []trail.OwnLog{{Node: c.Identity.Node, Log: n.Audit}},
-		Uplink:    &n.Upstream.Trail,
-		Net:       c.Net,
-		Others:    c.Directory.Others,
-		Now:       c.Now,
-		Reachable: n.isReachable,
+	s := &evidence.Trails{
+		TrailStore: &evidence.TrailStore{Dir: c.Dir.AuditCopies(), Key: c.Identity.NodeKey, Log: c.Log, ReportLoss: c.Losses.Report},
+		Self:       c.Identity.Node,
+		Own:        []evidence.OwnLog{{Node: c.Identity.Node, Log: n.Audit}},
+		Uplink:     &n.Upstream.Trail,
+		Net:        c.Net,
+		Others:     c.Directory.Others,
+		Now:        c.Now,
+		Reachable:  n.isReachable,
 		NameMember: func(id watchlist.NodeID) string {
 			m, _ := c.Replica.Registry.Member(id) // A former member goes by its id.
 			return cmp.Or(m.Name, string(id))
@@ -266,7 +264,7 @@ func (n *Node) newTrails(earlier []audit.Earlier) *trail.Service {
 	}
 	for _, e := range earlier {
 		if e.Log != nil {
-			s.Own = append(s.Own, trail.OwnLog{Node: e.Node, Log: e.Log})
+			s.Own = append(s.Own, evidence.OwnLog{Node: e.Node, Log: e.Log})
 		}
 	}
 	s.Register(c.MemberRoutes)
@@ -278,5 +276,5 @@ func (n *Node) isReachable(id watchlist.NodeID) bool { return n.Cluster.FindPeer
 // feedCluster is the cluster as the puller of partners' feeds sees it.
 type feedCluster struct{ *cluster.Node }
 
-// Clock implements feedpull.Cluster.
+// Clock implements upstream.Cluster.
 func (f feedCluster) Clock() (now int64, trusted bool) { return f.Node.Clock.TrustedTime() }

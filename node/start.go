@@ -8,8 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/member/address"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica/repair"
 	"vigie/watchlist"
 
@@ -18,14 +17,13 @@ import (
 	"vigie/cluster/store/datadir"
 	"vigie/internal/hint"
 	"vigie/models"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/audit"
 	"vigie/node/audit/incident"
 	"vigie/node/list"
 	"vigie/node/search"
-	"vigie/node/search/engine"
+	"vigie/node/stop"
 	"vigie/node/stop/dossier"
-	"vigie/node/stop/outbox"
 	"vigie/node/stop/webhook"
 	"vigie/node/upkeep"
 )
@@ -65,7 +63,7 @@ func (n *Node) Stop() (err error) {
 // openReports makes the services that only read what the others hold.
 func (n *Node) openReports(context.Context) error {
 	c := n.Cluster
-	n.Accounts = auth.Directory{Store: c.Registry(), FindHome: c.Replica.FSM.Home}
+	n.Accounts = account.Directory{Store: c.Registry(), FindHome: c.Replica.FSM.Home}
 	n.Calibrations = search.Reports{Galleries: n.Galleries, TargetFPIR: n.policy.targetFPIR}
 	n.Papers = dossier.Writer{
 		Cluster: c, Evidence: n.Evidence, Records: n.Records, Referrals: n.Referrals, Upstream: n.Upstream,
@@ -92,14 +90,14 @@ func (n *Node) openEngine(context.Context) error {
 	if err != nil {
 		return fmt.Errorf("the built-in calibration: %w", err)
 	}
-	if n.second, err = engine.LoadSecond(n.Config.Faces.Second); err != nil {
+	if n.second, err = search.LoadSecond(n.Config.Faces.Second); err != nil {
 		return err
 	}
-	if n.Faces, err = engine.StartWorker(n.Config.Faces, n.Config.Log, shipped.Model(), n.log); err != nil {
+	if n.Faces, err = search.StartWorker(n.Config.Faces, n.Config.Log, shipped.Model(), n.log); err != nil {
 		return err
 	}
 	n.onStop(n.Faces.Close)
-	n.Metrics.MustRegister(engine.WorkerCollector(n.Faces))
+	n.Metrics.MustRegister(search.WorkerCollector(n.Faces))
 	n.Examiner = search.Examiner{Engine: n.Faces, Traffic: new(search.Traffic)}
 	n.Faces = foregroundEngine{n.Faces, n.Examiner.Traffic}
 	return nil
@@ -154,7 +152,7 @@ func explainOpenError(err error) error {
 		return err
 	case errors.Is(err, datadir.ErrNoIdentity):
 		return hint.Wrap(err, "Begin with 'vigie init' (new cluster) or 'vigie join' (one more node).")
-	case errors.Is(err, rpc.ErrOlderRelease):
+	case errors.Is(err, transport.ErrOlderRelease):
 		return hint.Wrap(err,
 			"'vigie cluster members' on another node shows the versions. There is no way back to an older one but a backup from before "+
 				"the upgrade.")
@@ -179,7 +177,7 @@ func (n *Node) openAuditor(ctx context.Context) error {
 	var loops sync.WaitGroup
 	n.onStop(func() error { cancel(); loops.Wait(); return nil })
 
-	out, err := outbox.New(n.Cluster, n.Audit, n.Records, n.Upstream)
+	out, err := stop.NewOutbox(n.Cluster, n.Audit, n.Records, n.Upstream)
 	if err != nil {
 		return err
 	}
@@ -217,7 +215,7 @@ func (n *Node) openThefts(ctx context.Context) error {
 // DescribeMissingAddress says what to do if the machine lacks an address that the node listens at. Otherwise the advice is empty.
 func (n *Node) DescribeMissingAddress() watchlist.Advice {
 	if host := n.Config.Listen.FindMissing(); host != "" {
-		return address.Advise(host, n.Config.Path())
+		return transport.AdviseOnAddress(host, n.Config.Path())
 	}
 	return watchlist.Advice{}
 }

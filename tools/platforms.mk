@@ -10,7 +10,7 @@ var/platforms/%/disk: tools/applianceimage.sh | deps
 	tools/applianceimage.sh $(@D) $*
 
 # This machine writes the templates, and the emulated ones compare theirs with them.
-COMPARE_TEMPLATES = test ./node/search/engine -count=1 -v -timeout 60m -run MachinesAgree
+COMPARE_TEMPLATES = test ./node/search -count=1 -v -timeout 60m -run MachinesAgree
 TEMPLATES = -templates $(CURDIR)/var/platforms/templates.json
 var/platforms/templates.json: test-models demo-faces
 	@mkdir -p $(@D) && rm -f $@

@@ -4,6 +4,6 @@
 //	roles, isListed := apisweep.FindRoles("getHandover")
 //	apisweep.CheckNotRepeated(t, "the log", log.String())
 //
-// Package api runs the sweeps on fakes, and cmd/internal/cli/sweeptest on real nodes. A real node calls the addresses that it is
+// Package api runs the sweeps on fakes, and cmd/internal/cli/regiontest on real nodes. A real node calls the addresses that it is
 // given, so no input here may hold an address.
 package apitest

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/chaos/internal/casework"
 	"vigie/internal/testkit"
 )
 
@@ -51,7 +50,7 @@ func TestACourtFileOutlivesTheVoterOfItsReferral(t *testing.T) {
 
 func TestFindingOnACaseFailsTheTotal(t *testing.T) {
 	one, total := NewResult(1), NewResult(1)
-	one.Casework.Findings = casework.Counts{"measures lost": 1}
+	one.Casework.Findings = CaseCounts{"measures lost": 1}
 	total.Add(one)
 	total.Add(one)
 	if !total.Failed() || !strings.Contains(total.Table(), "| measures lost | 2 |") {

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"time"
 
-	"vigie/benchmarks/chaos/internal/casework"
 	"vigie/cluster/store/seal"
 	"vigie/matcher/eval"
 	"vigie/node/audit"
@@ -103,7 +102,7 @@ func countCopiedEvents(dataDir string) (count int, _ error) {
 	if err != nil {
 		return 0, err
 	}
-	copies, err := filepath.Glob(filepath.Join(dataDir, "audit-copies", "*"+casework.PostName+"*"))
+	copies, err := filepath.Glob(filepath.Join(dataDir, "audit-copies", "*"+PostName+"*"))
 	if len(copies) == 0 {
 		return 0, err
 	}

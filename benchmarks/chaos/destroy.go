@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 
-	"vigie/benchmarks/chaos/internal/casework"
 	"vigie/cluster/clustertest"
 )
 
@@ -28,7 +27,7 @@ func DestroyVoter(ctx context.Context, opt Options) (_ *Result, err error) {
 	defer cancel()
 	res := NewResult(opt.Seed)
 	res.Runs, res.Kinds["voter_destroyed"] = 1, 1
-	country := casework.Options{Home: home, Binary: opt.Binary, Dir: opt.Dir, Seed: opt.Seed}
-	res.Casework, err = casework.DestroyVoter(ctx, country, casework.Photos{Listed: listed, Traveller: traveller})
+	country := CaseOptions{Home: home, Binary: opt.Binary, Dir: opt.Dir, Seed: opt.Seed}
+	res.Casework, err = DestroyVoterWithCases(ctx, country, Photos{Listed: listed, Traveller: traveller})
 	return res, err
 }

@@ -16,7 +16,7 @@
 // sound before the node starts again.
 //
 // Each cluster has an edge post, which is killed, loses power, disk space, syncs and its link too. Officers work on cases there and at
-// the voters all the time; package casework plays and checks these.
+// the voters all the time; case*.go plays and checks these.
 //
 // Searches of a node are not counted while its process is down, nor while its
 // syncs are made to fail: it can't record them then, and refuses.
@@ -28,4 +28,14 @@
 // strace for failing syncs, ip, tc and nsenter for broken links, and says what it leaves
 // out. It signals only processes
 // that it started.
+//
+// The code in case*.go plays the staff of a country whose machines are failing, and then checks what became of their cases.
+//
+// Call OpenCountry on a healthy cluster with one edge post, Start before the first fault, and Finish after the last.
+//
+// Each story is played again and again, at the voters and at the post. Its people repeat a request under one idempotency key until it is
+// acknowledged, and move to the next voter if theirs fails. They wait for an order before they act on it. So each story knows the orders in
+// which it must end, from docs/reference/lifecycle.md and without the product's code.
+//
+// The checks demand only what was acknowledged. A request without an answer may or may not have taken effect.
 package chaos

@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/chaos/internal/casework"
 	"vigie/cluster/clustertest"
 )
 
@@ -33,7 +32,7 @@ func (m machine) search(ctx context.Context) (status int, answer []byte, err err
 // locateData returns the folder in which clustertest will put the data of a machine.
 func (r *run) locateData(i int) string {
 	if i == r.opt.Nodes {
-		return filepath.Join(r.opt.Dir, casework.PostName, "node1", "data")
+		return filepath.Join(r.opt.Dir, PostName, "node1", "data")
 	}
 	return filepath.Join(r.opt.Dir, fmt.Sprintf("node%d", i+1), "data")
 }
@@ -74,14 +73,14 @@ func (r *run) startPost(ctx context.Context) (err error) {
 		}
 		addresses = append(addresses, address)
 	}
-	opt := r.makeOptions(filepath.Join(r.opt.Dir, casework.PostName), 1)
+	opt := r.makeOptions(filepath.Join(r.opt.Dir, PostName), 1)
 	opt.Host = r.opt.Nodes
-	if opt.Feed, err = casework.InvitePost(ctx, r.c, addresses); err != nil {
+	if opt.Feed, err = InvitePost(ctx, r.c, addresses); err != nil {
 		return err
 	}
 	if r.post, err = clustertest.Start(ctx, opt); err != nil {
 		return err
 	}
-	r.machines = append(r.machines, machine{r.post, 0, casework.PostName, r.locateData(r.opt.Nodes)})
+	r.machines = append(r.machines, machine{r.post, 0, PostName, r.locateData(r.opt.Nodes)})
 	return nil
 }

@@ -12,7 +12,6 @@ import (
 	"sync"
 	"time"
 
-	"vigie/benchmarks/chaos/internal/casework"
 	"vigie/cluster/clustertest"
 )
 
@@ -69,7 +68,7 @@ type Result struct {
 	Checked int `json:"fsck_checked"`
 	Damaged int `json:"fsck_damaged"`
 	// Casework is what became of the verdicts, measures, endings and disabled accounts.
-	Casework casework.Report `json:"casework"`
+	Casework CaseReport `json:"casework"`
 	// PlantedBugs and PlantedBugsCaught are those of Hunt.
 	PlantedBugs       int `json:"planted_bugs"`
 	PlantedBugsCaught int `json:"planted_bugs_caught"`
@@ -121,8 +120,8 @@ type run struct {
 	opt      Options
 	c        *clustertest.Cluster
 	post     *clustertest.Cluster
-	machines []machine         // the voters, then the post
-	staff    *casework.Country // nil if no cases are played
+	machines []machine // the voters, then the post
+	staff    *Country  // nil if no cases are played
 	rnd      *rand.Rand
 	res      Result
 	traffic  *traffic
@@ -190,8 +189,8 @@ func Run(ctx context.Context, opt Options) (_ *Result, err error) {
 func (r *run) signInStaff(ctx context.Context) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, settleTime)
 	defer cancel()
-	opt := casework.Options{Home: r.c, Post: r.post, Binary: r.opt.Binary, Dir: r.opt.Dir, Seed: r.opt.Seed, Pace: time.Second}
-	r.staff, err = casework.Open(ctx, opt)
+	opt := CaseOptions{Home: r.c, Post: r.post, Binary: r.opt.Binary, Dir: r.opt.Dir, Seed: r.opt.Seed, Pace: time.Second}
+	r.staff, err = OpenCountry(ctx, opt)
 	return err
 }
 
@@ -209,7 +208,7 @@ func (r *run) finishCases(ctx context.Context) error {
 		return nil
 	}
 	begin := time.Now()
-	var findings []casework.Finding
+	var findings []CaseFinding
 	r.res.Casework, findings = r.staff.Finish(ctx, settleTime)
 	r.opt.Say(fmt.Sprintf("cases finished and checked after %v", time.Since(begin).Round(time.Second)))
 	for _, f := range findings {

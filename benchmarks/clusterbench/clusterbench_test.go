@@ -11,7 +11,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/benchmarks/bareraft"
 	"vigie/internal/testkit"
 	"vigie/matcher/eval"
 )
@@ -19,7 +18,7 @@ import (
 // TestMain is one node of bare raft when the test binary is started as one.
 func TestMain(m *testing.M) {
 	if len(os.Args) == 4 && os.Args[1] == "node" {
-		if err := bareraft.Serve(os.Args[2], os.Args[3], os.Stdin, os.Stdout); err != nil {
+		if err := ServeBareRaft(os.Args[2], os.Args[3], os.Stdin, os.Stdout); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			os.Exit(1)
 		}

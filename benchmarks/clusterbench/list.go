@@ -10,7 +10,6 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/gen"
 )
 
 // Import is a bulk import: requests of batchLines entries with a name and a
@@ -77,7 +76,7 @@ func (b *bench) list(ctx context.Context) error {
 // fill imports the whole list.
 func (b *bench) fill(ctx context.Context) (*target, error) {
 	b.Progress(fmt.Sprintf("making %d entries", b.Entries))
-	names := gen.Names(7, b.Entries)
+	names := eval.Names(7, b.Entries)
 	names[b.Entries-1] = "Vigie Specimen Derniere"
 	templates, err := b.templates(7, b.Entries)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 )
 
 // Share is how much of one node's processor time went where.
@@ -160,7 +160,7 @@ func (b *bench) profile(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	requests := b.requests(gen.Names(98, bodies), templates)
+	requests := b.requests(eval.Names(98, bodies), templates)
 	series := 0
 	b.report.ImportProfile, err = b.sampleBoth(ctx, leader, "an import", func(ctx context.Context) (int, error) {
 		series++

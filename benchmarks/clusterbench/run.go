@@ -16,7 +16,7 @@ import (
 // Options say what to measure. Binary and Bare are required.
 type Options struct {
 	// Binary is the vigie program. Bare gives the program and arguments that run
-	// bareraft.Serve for a folder and an id.
+	// clusterbench.ServeBareRaft for a folder and an id.
 	Binary string
 	Bare   func(dir, id string) []string
 	// Passes is how often every number of clients writes, WriteTime how long, and

@@ -11,12 +11,10 @@ import (
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/bareraft"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/fsm"
 	"vigie/cluster/store/seal"
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/gen"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -64,7 +62,7 @@ func (b *bench) writes(ctx context.Context) (err error) {
 		return fmt.Errorf("make a folder: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	bare, err := bareraft.Start(ctx, dir, b.Bare)
+	bare, err := StartBareRaft(ctx, dir, b.Bare)
 	if err != nil {
 		return fmt.Errorf("start bare raft: %w", err)
 	}
@@ -106,7 +104,7 @@ func (b *bench) payload(face bool) (int, error) {
 	if err != nil {
 		return 0, fmt.Errorf("make a key: %w", err)
 	}
-	env := command.New("0192f0c1-0000-7000-8000-000000000000", command.EntryPut{Op: command.OpCreate, Entry: stored(gen.Names(1, 1)[0], template[0], b.cal.Model())})
+	env := command.New("0192f0c1-0000-7000-8000-000000000000", command.EntryPut{Op: command.OpCreate, Entry: stored(eval.Names(1, 1)[0], template[0], b.cal.Model())})
 	env.Time = time.Now().UnixMilli()
 	sealed, err := fsm.SealCommand(key, &env)
 	return len(sealed), err
@@ -114,7 +112,7 @@ func (b *bench) payload(face bool) (int, error) {
 
 // templates draws n made-up templates.
 func (b *bench) templates(seed uint64, n int) ([][]float32, error) {
-	draw, err := gen.NewTemplates(b.cal, seed)
+	draw, err := eval.NewTemplates(b.cal, seed)
 	if err != nil {
 		return nil, fmt.Errorf("draw templates: %w", err)
 	}
@@ -153,7 +151,7 @@ func (b *bench) ours(ctx context.Context, l load, seed uint64) (Rate, error) {
 
 // entries makes requests for made-up entries.
 func (b *bench) entries(seed uint64, n int, face bool) ([][]byte, error) {
-	names := gen.Names(seed, n)
+	names := eval.Names(seed, n)
 	templates := make([][]float32, n)
 	if face {
 		var err error
@@ -195,13 +193,13 @@ func (b *bench) hammer(ctx context.Context, node, clients int, list [][]byte, du
 }
 
 // bare writes to bare raft.
-func (b *bench) bare(ctx context.Context, c *bareraft.Cluster, clients, size int) (Rate, error) {
-	if _, err := c.Write(ctx, bareraft.Load{Clients: clients, Bytes: size, Millis: b.Warm.Milliseconds()}); err != nil {
+func (b *bench) bare(ctx context.Context, c *BareRaft, clients, size int) (Rate, error) {
+	if _, err := c.Write(ctx, BareLoad{Clients: clients, Bytes: size, Millis: b.Warm.Milliseconds()}); err != nil {
 		return Rate{}, fmt.Errorf("bare raft: %w", err)
 	}
-	var res bareraft.Result
+	var res BareResult
 	_, used, err := measureCPU(c.PIDs(), func() (err error) {
-		res, err = c.Write(ctx, bareraft.Load{Clients: clients, Bytes: size, Millis: b.WriteTime.Milliseconds()})
+		res, err = c.Write(ctx, BareLoad{Clients: clients, Bytes: size, Millis: b.WriteTime.Milliseconds()})
 		return err
 	})
 	if err != nil {

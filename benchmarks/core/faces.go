@@ -8,7 +8,6 @@ import (
 
 	"vigie/index/face"
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/gen"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -33,7 +32,7 @@ func faceSearch(ctx context.Context, opt Options) ([]FaceSearch, error) {
 }
 
 func oneGallery(ctx context.Context, cal *models.Calibration, n int) (FaceSearch, error) {
-	draw, err := gen.NewTemplates(cal, uint64(n))
+	draw, err := eval.NewTemplates(cal, uint64(n))
 	if err != nil {
 		return FaceSearch{}, err
 	}
@@ -70,7 +69,7 @@ func oneGallery(ctx context.Context, cal *models.Calibration, n int) (FaceSearch
 
 // entries gives n entries with one drawn template each; the first few templates
 // are kept for mated probes.
-func entries(draw *gen.Templates, model string, n int, keep *[][]float32) iter.Seq2[*watchlist.Entry, error] {
+func entries(draw *eval.Templates, model string, n int, keep *[][]float32) iter.Seq2[*watchlist.Entry, error] {
 	return func(yield func(*watchlist.Entry, error) bool) {
 		for i := range n {
 			t := draw.Draw()

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/gen"
 )
 
 // photosInFlight is how many searches the gate sends at once.
@@ -69,8 +68,8 @@ type officerTimes struct {
 
 func (n *measuredNode) timeOfficer(b *testing.B, searches int) officerTimes {
 	times := officerTimes{took: map[string][]time.Duration{}}
-	for i, name := range gen.Names(uint64(n.entries)+7, searches) {
-		byName := encodeSearch("names", "full", gen.Misspell(uint64(i), name))
+	for i, name := range eval.Names(uint64(n.entries)+7, searches) {
+		byName := encodeSearch("names", "full", eval.Misspell(uint64(i), name))
 		for kind, body := range map[string]json.RawMessage{"name": byName, "photo": n.portrait.body} {
 			took, err := n.timeRequest(b.Context(), n.officer, "/v1/match", body)
 			if err != nil {

@@ -7,7 +7,6 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/gen"
 	"vigie/watchlist"
 )
 
@@ -18,10 +17,10 @@ func (b *bench) names(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	listed := gen.Names(uint64(b.entries)+7, b.Queries)
+	listed := eval.Names(uint64(b.entries)+7, b.Queries)
 	encode := func(i int) json.RawMessage {
 		return benchmarks.EncodeJSON(map[string]any{
-			"names":   []map[string]any{{"full": gen.Misspell(uint64(i), listed[i])}},
+			"names":   []map[string]any{{"full": eval.Misspell(uint64(i), listed[i])}},
 			"purpose": "test", "reason": "benchmark", "limit": 10,
 		})
 	}

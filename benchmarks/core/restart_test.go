@@ -18,7 +18,6 @@ import (
 	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/gen"
 	"vigie/models"
 )
 
@@ -110,7 +109,7 @@ func fillCountry(b *testing.B, hasFaces bool) []*killedNode {
 	recipe, err := models.OpenRecipe(models.RecommendedRecipe)
 	must(b, err)
 	opt := clustertest.Options{Binary: os.Getenv("VIGIE_LAST_RELEASE"), Nodes: 1, Partners: true, Set: map[string]string{}}
-	voter := killedNode{B: b, names: gen.Names(7, *listSize), isVoter: true}
+	voter := killedNode{B: b, names: eval.Names(7, *listSize), isVoter: true}
 	draw := func() []float32 { return nil }
 	if hasFaces {
 		opt.Faces, opt.Workers, opt.ModelsDir = true, runtime.NumCPU(), os.Getenv("VIGIE_MODELS")

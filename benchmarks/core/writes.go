@@ -7,7 +7,6 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/gen"
 	"vigie/models"
 )
 
@@ -18,7 +17,7 @@ func (b *bench) writes(ctx context.Context, clients int) error {
 	if err != nil {
 		return err
 	}
-	names := gen.Names(uint64(clients), 20000)
+	names := eval.Names(uint64(clients), 20000)
 	start := time.Now()
 	all, failed, last := eval.TimeCalls(ctx, clients, time.Duration(b.WriteSeconds)*time.Second, func(_, i int) error {
 		return benchmarks.Call(ctx, b.cluster, leader, "POST", "/v1/entries", benchmarks.MakeEntry(names[i%len(names)], nil, ""), nil)
@@ -50,7 +49,7 @@ func (b *bench) fill(ctx context.Context, size int) error {
 	if err != nil {
 		return err
 	}
-	names := gen.Names(uint64(size)+7, n)
+	names := eval.Names(uint64(size)+7, n)
 	leader, err := b.cluster.Leader(ctx)
 	if err != nil {
 		return err
@@ -81,13 +80,13 @@ func prepareTemplates(model string, seed uint64) (func() []float32, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the calibration: %w", err)
 	}
-	parts := make([]*gen.Templates, len(cal.Data().Parts))
+	parts := make([]*eval.Templates, len(cal.Data().Parts))
 	if len(parts) == 0 {
-		whole, err := gen.NewTemplates(cal, seed)
+		whole, err := eval.NewTemplates(cal, seed)
 		return whole.Draw, err
 	}
 	for i, part := range cal.Data().Parts {
-		if parts[i], err = gen.NewPartTemplates(part, seed+uint64(i)); err != nil {
+		if parts[i], err = eval.NewPartTemplates(part, seed+uint64(i)); err != nil {
 			return nil, err
 		}
 	}

@@ -11,7 +11,7 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 )
 
 var (
@@ -115,7 +115,7 @@ func reportAtMost(b *testing.B, value, goal float64, unit string) {
 }
 
 func (c *country) importEntries(count int) {
-	c.names = gen.Names(1, count)
+	c.names = eval.Names(1, count)
 	for at := 0; at < count; at += benchmarks.ImportLines {
 		body := benchmarks.EncodeImport(at, count, func(i int) map[string]any { return benchmarks.MakeEntry(c.names[i], nil, "") })
 		must(c.b, c.importLines("/v1/imports/country/entries", body))

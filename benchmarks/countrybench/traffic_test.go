@@ -5,7 +5,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/gen"
 )
 
 const (
@@ -16,7 +15,7 @@ const (
 // measureSearches counts all bytes on the first post's link, from its first search until the home has the audit event of its last.
 func (f *fleet) measureSearches() {
 	// The first search takes along the events of the post's set-up.
-	names := gen.Names(2, searches+1)
+	names := eval.Names(2, searches+1)
 	f.searchAtPost(names[0])
 	f.awaitSearchesAtHome(1)
 	f.link.Store(0)

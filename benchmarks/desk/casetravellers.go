@@ -3,7 +3,7 @@ package desk
 import (
 	"strings"
 
-	"vigie/matcher/eval/fitnames"
+	"vigie/matcher/eval/evalnames"
 	"vigie/watchlist"
 )
 
@@ -30,7 +30,7 @@ func (s *stream) renameSome(p listedPerson) listedPerson {
 		p.twin = pair[1-listed]
 		p.sex = watchlist.SexUnknown
 	case x < 2*renamedShare:
-		p.name = fitnames.InventName(s.r)
+		p.name = evalnames.InventName(s.r)
 		p.father = s.drawFather(p.name, false)
 		p.isInvented = true
 	}
@@ -57,7 +57,7 @@ func (s *stream) drawOtherFamily(p person) person {
 }
 
 // drawFather draws a name with the child's surname.
-func (s *stream) drawFather(child fitnames.Written, minority bool) string {
+func (s *stream) drawFather(child evalnames.Written, minority bool) string {
 	return strings.Fields(s.drawName(minority).Recorded())[0] + " " + child.Surname()
 }
 

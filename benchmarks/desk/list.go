@@ -5,12 +5,12 @@ import (
 	"errors"
 	"math/rand/v2"
 
-	"vigie/matcher/eval/fitnames"
+	"vigie/matcher/eval/evalnames"
 )
 
 // drawList draws listed persons with the officials' names in the folder names. The stream goes on to draw travellers.
 func drawList(names string, seed uint64, entries int) (*stream, []listedPerson, error) {
-	officials, err := fitnames.ReadOfficials(names)
+	officials, err := evalnames.ReadOfficials(names)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/fitnames"
+	"vigie/matcher/eval/evalnames"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
@@ -16,7 +16,7 @@ type PairReport struct{ Report }
 // RunPair sends the travellers that Run draws from the officials' names to nodes with dlib and the recommended second
 // encoder. Faces must hold templates of both, and Binary must have the face engine.
 func RunPair(ctx context.Context, o Options) (*PairReport, error) {
-	officials, err := fitnames.ReadOfficials(o.Names)
+	officials, err := evalnames.ReadOfficials(o.Names)
 	if err != nil {
 		return nil, err
 	}

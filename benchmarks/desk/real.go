@@ -10,7 +10,7 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/fitnames"
+	"vigie/matcher/eval/evalnames"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 )
@@ -24,11 +24,11 @@ func RunReal(ctx context.Context, o Options) (*RealReport, error) {
 		rows, _, err := eval.ReadCSV(filepath.Join(o.Names, file), hasHeader)
 		return rows, err
 	}
-	corpus, err := fitnames.ReadCorpus(read)
+	corpus, err := evalnames.ReadCorpus(read)
 	if err != nil {
 		return nil, err
 	}
-	ofac, err := fitnames.ReadOFAC(read)
+	ofac, err := evalnames.ReadOFAC(read)
 	if err != nil {
 		return nil, err
 	}
@@ -44,7 +44,7 @@ func RunReal(ctx context.Context, o Options) (*RealReport, error) {
 			return nil, err
 		}
 		region := realRound{binary: o.Binary, fold: all.fold}
-		region.people = slices.DeleteFunc(slices.Clone(people), func(p fitnames.Person) bool { return !p.IsOfRegion() })
+		region.people = slices.DeleteFunc(slices.Clone(people), func(p evalnames.Person) bool { return !p.IsOfRegion() })
 		if err := region.measure(ctx, &report.Region, ofac, &report.WithOFAC); err != nil {
 			return nil, err
 		}
@@ -55,7 +55,7 @@ func RunReal(ctx context.Context, o Options) (*RealReport, error) {
 // realRound is one node that lists all folds of some public figures but one.
 type realRound struct {
 	binary string
-	people []fitnames.Person
+	people []evalnames.Person
 	fold   int
 
 	node *node
@@ -64,7 +64,7 @@ type realRound struct {
 }
 
 // measure counts into one row and then, with the foreign persons listed too, into another.
-func (r *realRound) measure(ctx context.Context, row *realRow, foreign []fitnames.Sanctioned, withForeign *realRow) (err error) {
+func (r *realRound) measure(ctx context.Context, row *realRow, foreign []evalnames.Sanctioned, withForeign *realRow) (err error) {
 	if r.node, err = startNode(ctx, r.binary, dlibAlone(), nil); err != nil {
 		return err
 	}
@@ -121,7 +121,7 @@ func (r *realRound) enrol(ctx context.Context) error {
 }
 
 // describeSanctioned returns the line that imports a person as part of a public list.
-func describeSanctioned(p fitnames.Sanctioned, number int) object {
+func describeSanctioned(p evalnames.Sanctioned, number int) object {
 	e := benchmarks.MakeEntry(p.Name, nil, "")
 	if code, problem := cell.Country(p.Nationality); problem == nil && code != "" {
 		e["nationalities"] = []any{code}
@@ -135,14 +135,14 @@ func describeSanctioned(p fitnames.Sanctioned, number int) object {
 // realVisit is a search for the person at a place, with the papers shown and the count that it goes into.
 type realVisit struct {
 	place  int
-	papers fitnames.Record
+	papers evalnames.Record
 	count  *Count
 }
 
 // listVisits sends the unlisted fold and one listed fold, so that each person comes once in each role.
 func (r *realRound) listVisits(row *realRow) (visits []realVisit) {
 	for place, p := range r.people {
-		send := func(papers fitnames.Record, count *Count) { visits = append(visits, realVisit{place, papers, count}) }
+		send := func(papers evalnames.Record, count *Count) { visits = append(visits, realVisit{place, papers, count}) }
 		if place%realFolds == r.fold {
 			send(p.Record, row.countInnocents(p.Nationality))
 		}
@@ -157,9 +157,9 @@ func (r *realRound) listVisits(row *realRow) (visits []realVisit) {
 		for _, variant := range p.ListVariants() {
 			send(variant, &row.Variants)
 		}
-		if at := slices.Index(fitnames.RegionCountries, p.Nationality); at >= 0 {
-			step := 1 + place%(len(fitnames.RegionCountries)-1)
-			p.Nationality = fitnames.RegionCountries[(at+step)%len(fitnames.RegionCountries)]
+		if at := slices.Index(evalnames.RegionCountries, p.Nationality); at >= 0 {
+			step := 1 + place%(len(evalnames.RegionCountries)-1)
+			p.Nationality = evalnames.RegionCountries[(at+step)%len(evalnames.RegionCountries)]
 			send(p.Record, &row.Neighbour)
 		}
 	}

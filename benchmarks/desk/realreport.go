@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/matcher/eval/fitnames"
+	"vigie/matcher/eval/evalnames"
 	"vigie/watchlist"
 )
 
@@ -31,7 +31,7 @@ type realRow struct {
 }
 
 func (r *realRow) countInnocents(nationality watchlist.Country) *Count {
-	if !slices.Contains(fitnames.RegionCountries, nationality) {
+	if !slices.Contains(evalnames.RegionCountries, nationality) {
 		nationality = ""
 	}
 	if r.Innocents == nil {
@@ -65,8 +65,8 @@ func (r *RealReport) Markdown() string {
 		}
 		b.WriteString("\n")
 	}
-	writeRow("the region's innocents referred", func(row *realRow) Count { return row.sumInnocents(fitnames.RegionCountries...) })
-	for _, nationality := range fitnames.RegionCountries {
+	writeRow("the region's innocents referred", func(row *realRow) Count { return row.sumInnocents(evalnames.RegionCountries...) })
+	for _, nationality := range evalnames.RegionCountries {
 		writeRow("– "+string(nationality), func(row *realRow) Count { return row.sumInnocents(nationality) })
 	}
 	writeRow("other innocents referred", func(row *realRow) Count { return row.sumInnocents("") })

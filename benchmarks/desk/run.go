@@ -9,7 +9,7 @@ import (
 	"strconv"
 
 	"vigie/matcher/eval/evalfaces"
-	"vigie/matcher/eval/fitnames"
+	"vigie/matcher/eval/evalnames"
 )
 
 // Options say what Run measures.
@@ -94,7 +94,7 @@ func (o Options) makeRandom(stream int) *rand.Rand {
 
 // Run measures with dlib alone, or on names alone.
 func Run(ctx context.Context, o Options) (*Report, error) {
-	officials, err := fitnames.ReadOfficials(o.Names)
+	officials, err := evalnames.ReadOfficials(o.Names)
 	if err != nil {
 		return nil, err
 	}
@@ -106,7 +106,7 @@ func Run(ctx context.Context, o Options) (*Report, error) {
 	for _, run := range []struct {
 		part   string
 		series series
-		names  *fitnames.Region
+		names  *evalnames.Region
 		sizes  []int
 	}{
 		{partShort, series{Names: namesOfficials}, officials, []int{shortSize}},
@@ -138,7 +138,7 @@ func Run(ctx context.Context, o Options) (*Report, error) {
 
 // measureSeries runs two rounds on every fold, and returns a row for each length of the list.
 func (o Options) measureSeries(
-	ctx context.Context, s series, names *fitnames.Region, sizes []int, faces encoders, folds []fold,
+	ctx context.Context, s series, names *evalnames.Region, sizes []int, faces encoders, folds []fold,
 ) ([]Row, error) {
 	settings := map[string]string{}
 	if s.Target > 0 {

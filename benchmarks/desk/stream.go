@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"vigie/matcher/eval/fitnames"
+	"vigie/matcher/eval/evalnames"
 	"vigie/watchlist"
 )
 
@@ -46,7 +46,7 @@ var places = strings.Fields(`Dakar Dakar Dakar Dakar Pikine Pikine Touba Thiès 
 // Vigie's tables mostly lack.
 const minorityCountry watchlist.Country = "ETH"
 
-var minorityNames = fitnames.NewRegion(
+var minorityNames = evalnames.NewRegion(
 	strings.Fields(`Abebe Tesfaye Girma Mulugeta Berhanu Getachew Yohannes Tadesse Dawit Fikru
 		Hailu Kassahun Mesfin Negash Tilahun Wondimu Zerihun Endale Sisay Biruk`),
 	strings.Fields(`Bekele Kebede Alemayehu Gebremariam Woldemichael Desta Assefa Mengistu Tsegaye Worku
@@ -59,14 +59,14 @@ var womensNames = strings.Fields(`Fatou Ndèye Ndeye Ndéye Aminata Marie Mariè
 
 // person is what is true of a made-up person.
 type person struct {
-	name        fitnames.Written
+	name        evalnames.Written
 	birth       watchlist.PartialDate
 	nationality watchlist.Country
 	passport    string
 	sex         watchlist.Sex
 	// father has the child's surname.
 	father string
-	mother fitnames.Written
+	mother evalnames.Written
 	place  string
 }
 
@@ -105,7 +105,7 @@ type papers struct {
 // stream draws lists and travellers.
 type stream struct {
 	r     *rand.Rand
-	names *fitnames.Region
+	names *evalnames.Region
 	// minority makes the list Senegalese but for minorityShare, and all strangers the minority's.
 	minority bool
 	// youngMen makes everybody a man of 18 to 40, as most are at a land crossing.
@@ -116,7 +116,7 @@ type stream struct {
 const firstYoungYear, youngYears = 1986, 23
 
 // drawName draws a name of the region, or a given name and a surname of the minority.
-func (s *stream) drawName(minority bool) fitnames.Written {
+func (s *stream) drawName(minority bool) evalnames.Written {
 	if !minority {
 		return s.names.Person(s.r)
 	}

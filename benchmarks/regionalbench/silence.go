@@ -11,7 +11,6 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/gen"
 )
 
 // Silence is what happens when the link comes back after a long time, seen on every node
@@ -161,8 +160,8 @@ func (b *bench) holds(ctx context.Context, entries int, signed time.Time) error 
 
 // write imports made-up entries with a name and a template each, as one batch.
 func (b *bench) write(ctx context.Context, batch string, n int) error {
-	names := gen.Names(uint64(len(batch)), n)
-	draw, err := gen.NewTemplates(b.cal, uint64(len(batch)))
+	names := eval.Names(uint64(len(batch)), n)
+	draw, err := eval.NewTemplates(b.cal, uint64(len(batch)))
 	if err != nil {
 		return fmt.Errorf("draw templates: %w", err)
 	}

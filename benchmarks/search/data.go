@@ -10,7 +10,6 @@ import (
 	"vigie/index/face"
 	"vigie/index/face/mem"
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/gen"
 	"vigie/watchlist"
 )
 
@@ -86,7 +85,7 @@ type queries struct {
 
 // draw makes a gallery of n templates, two of each person of the crowd, with as
 // many hit and miss queries.
-func draw(space face.Space, label string, p *gen.Population, seed uint64, n, ask int) (*data, error) {
+func draw(space face.Space, label string, p *eval.Population, seed uint64, n, ask int) (*data, error) {
 	if _, raw := space.(rawSpace); !raw {
 		space = apart{space}
 	}

@@ -7,7 +7,7 @@ import (
 
 	"vigie/index/face"
 	"vigie/index/face/kernel"
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 )
 
 // bestKernel names the kernels that this CPU runs best, kernels all that it runs,
@@ -124,7 +124,7 @@ func (a *galleries) sides(c *comparison) []side {
 }
 
 // drawGalleries draws templates as draw does, and builds their galleries as buildAll does.
-func drawGalleries(space face.Space, label string, p *gen.Population, seed uint64, n, ask int, two bool, kernels ...string) (
+func drawGalleries(space face.Space, label string, p *eval.Population, seed uint64, n, ask int, two bool, kernels ...string) (
 	*data, *galleries, error,
 ) {
 	d, err := draw(space, label, p, seed, n, ask)

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 )
 
 const (
@@ -35,11 +35,11 @@ func (b *bench) populations(context.Context) error {
 			people += len(g.Samples)
 		}
 		from = fmt.Sprintf("fitted to %d real templates of VIGIE_TESTDATA", people)
-		b.fitted, err = gen.FitPopulation(ofDlib)
+		b.fitted, err = eval.FitPopulation(ofDlib)
 	} else {
 		from = fmt.Sprintf("the calibration's cohort, %.0f %% of its variance within persons (an assumption)", 100*cohortWithin)
 		b.note("no real templates: the galleries are drawn from the calibration's cohort")
-		b.fitted, err = gen.CohortPopulation(b.cal, cohortWithin)
+		b.fitted, err = eval.CohortPopulation(b.cal, cohortWithin)
 	}
 	if err != nil {
 		return err
@@ -56,7 +56,7 @@ func (b *bench) populations(context.Context) error {
 }
 
 // points measures false match rates in the calibrated space, on random pairs.
-func (b *bench) points(p *gen.Population) ([]Point, error) {
+func (b *bench) points(p *eval.Population) ([]Point, error) {
 	const people = 4096
 	photos := make([]float32, people*p.Dim())
 	if err := p.Crowd(2).Enrol(0, 1, photos); err != nil {
@@ -79,7 +79,7 @@ func (b *bench) points(p *gen.Population) ([]Point, error) {
 		if j >= i {
 			j++
 		}
-		d := gen.Distance(z[i], z[j])
+		d := eval.Distance(z[i], z[j])
 		for k := range out {
 			if d <= out[k].Distance {
 				out[k].MeasuredFMR += 1.0 / spreadPairs

@@ -7,7 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/blas/blas32"
 
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
@@ -27,7 +27,7 @@ const recommendedLabel = "recommended"
 type composite struct {
 	calibration *models.Calibration
 	groups      []calibrate.Group
-	population  *gen.Population
+	population  *eval.Population
 }
 
 func openRecommendedCalibration() (*models.Calibration, error) {
@@ -54,7 +54,7 @@ func fitComposite(groups []calibrate.Group) (*composite, error) {
 	if err != nil {
 		return nil, err
 	}
-	population, err := gen.FitPopulation(projected)
+	population, err := eval.FitPopulation(projected)
 	return &composite{calibration: calibration, groups: projected, population: population}, err
 }
 

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/gen"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
@@ -57,10 +56,10 @@ type Report struct {
 
 // Population describes a model that galleries were drawn from.
 type Population struct {
-	Name  string     `json:"name"`
-	From  string     `json:"from"`
-	Raw   gen.Spread `json:"raw_distances"`
-	Calib []Point    `json:"calibrated"`
+	Name  string      `json:"name"`
+	From  string      `json:"from"`
+	Raw   eval.Spread `json:"raw_distances"`
+	Calib []Point     `json:"calibrated"`
 }
 
 // Point holds a false match rate that the calibration states for a distance in
@@ -78,7 +77,7 @@ type bench struct {
 	peers  *peers
 	report *Report
 	// fitted is drawn from for dlib's space. composite is nil without templates of the recommended models.
-	fitted    *gen.Population
+	fitted    *eval.Population
 	composite *composite
 }
 

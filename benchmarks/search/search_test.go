@@ -14,7 +14,6 @@ import (
 
 	"vigie/internal/testkit"
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/gen"
 	"vigie/models"
 	"vigie/models/calibrate"
 	"vigie/watchlist"
@@ -25,7 +24,7 @@ func f64(v float64) *float64 { return &v }
 // tiny draws a small gallery.
 func tiny(t *testing.T, n, ask int) *data {
 	t.Helper()
-	d, err := draw(rawSpace{rawModel}, "raw", gen.RandomPopulation(128, 1), 3, n, ask)
+	d, err := draw(rawSpace{rawModel}, "raw", eval.RandomPopulation(128, 1), 3, n, ask)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -211,7 +210,7 @@ func TestStepsOnSmallGalleries(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := gen.CohortPopulation(cal, cohortWithin)
+	p, err := eval.CohortPopulation(cal, cohortWithin)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -266,7 +265,7 @@ func twoPhotosEach(t *testing.T, people int) []calibrate.Group {
 	}
 	samples := make([]calibrate.Sample, 2*people)
 	for seed, part := range cal.Data().Parts {
-		draw, err := gen.NewPartTemplates(part, uint64(seed))
+		draw, err := eval.NewPartTemplates(part, uint64(seed))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/internal/wait"
 )
 
-// clockFault is an rpc.ErrClock with what is wrong and what to do.
+// clockFault is an transport.ErrClock with what is wrong and what to do.
 type clockFault struct{ why string }
 
 func faulty(format string, args ...any) error { return &clockFault{fmt.Sprintf(format, args...)} }
@@ -24,8 +24,8 @@ func FormatSpan(d time.Duration) string {
 	return d.Round(time.Second).String()
 }
 
-func (f *clockFault) Error() string { return rpc.ErrClock.Error() + ": " + f.why }
-func (f *clockFault) Unwrap() error { return rpc.ErrClock }
+func (f *clockFault) Error() string { return transport.ErrClock.Error() + ": " + f.why }
+func (f *clockFault) Unwrap() error { return transport.ErrClock }
 
 // clockGuard decides whether this node's wall clock may stamp commands. A stamp
 // can't be taken back: the cluster's time never falls, and entries, sessions and
@@ -38,7 +38,7 @@ type clockGuard struct {
 }
 
 // stamp returns the wall time for a command, Unix milliseconds, or an error that
-// wraps rpc.ErrClock. last is the time of the command before.
+// wraps transport.ErrClock. last is the time of the command before.
 func (g *clockGuard) stamp(last int64) (int64, error) {
 	_, err := g.judge(last)
 	return g.now().UnixMilli(), err
@@ -124,7 +124,7 @@ func (s *Service) LearnClocks(ctx context.Context) {
 	wait.Wake(s.PollNow)
 	ctx, cancel := context.WithTimeout(ctx, s.AskTimeout)
 	defer cancel()
-	_ = rpc.Poll(ctx, s.Stopping, enough) // stamp decides with what is known
+	_ = transport.Poll(ctx, s.Stopping, enough) // stamp decides with what is known
 }
 
 // Check tells the operator about a wrong clock, and as the leader gives way

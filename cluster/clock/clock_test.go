@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/watchlist"
 )
 
@@ -46,7 +46,7 @@ func TestClockGuard(t *testing.T) {
 				return out
 			}}
 			off, err := g.judge(at(c.last))
-			if errors.Is(err, rpc.ErrClock) != c.refused || errors.Is(err, watchlist.ErrNoLeader) != c.refused {
+			if errors.Is(err, transport.ErrClock) != c.refused || errors.Is(err, watchlist.ErrNoLeader) != c.refused {
 				t.Errorf("judge: %v, want refused %v", err, c.refused)
 			}
 			if off != c.offset {

@@ -88,5 +88,5 @@ func (s *Service) IsWrong() bool { return s.clockBad.Load() }
 // HasHeardHome reports whether this edge post's home has told its time since the start.
 func (s *Service) HasHeardHome() bool { return s.homeTime.Load() != 0 }
 
-// Stamp returns the time for the command after the one stamped last, in Unix milliseconds, or an error that wraps rpc.ErrClock.
+// Stamp returns the time for the command after the one stamped last, in Unix milliseconds, or an error that wraps transport.ErrClock.
 func (s *Service) Stamp(last int64) (int64, error) { return s.clock.stamp(last) }

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 )
@@ -64,7 +64,7 @@ func TestLeapCountsOnlyOnceConfirmed(t *testing.T) {
 	if err := v.confirm(v.wall); !errors.Is(err, ErrClockJump) {
 		t.Errorf("confirming a leap past the limit: %v", err)
 	}
-	if _, err := StampAlone(v.Dir, v.Machine, start.UnixMilli()); !errors.Is(err, rpc.ErrClock) {
+	if _, err := StampAlone(v.Dir, v.Machine, start.UnixMilli()); !errors.Is(err, transport.ErrClock) {
 		t.Errorf("stamping on the stopped node: %v", err)
 	}
 	v.wall = start.Add(100 * day)

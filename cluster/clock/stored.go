@@ -62,7 +62,7 @@ func ReadDoubt(dir datadir.Layout, m Machine) watchlist.ClockDoubt {
 }
 
 // StampAlone returns the time for a command of a stopped node, in Unix milliseconds. last is the time of the command before.
-// Nobody else's clock is known, so a clock that is further ahead than MaxClockJump is refused with rpc.ErrClock.
+// Nobody else's clock is known, so a clock that is further ahead than MaxClockJump is refused with transport.ErrClock.
 func StampAlone(dir datadir.Layout, m Machine, last int64) (int64, error) {
 	r := openTrustedTime(dir, m, last).Read()
 	if ahead := r.Wall.Sub(r.Now); ahead > m.MaxClockJump {

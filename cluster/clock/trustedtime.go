@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/watchlist"
 )
 
@@ -76,7 +76,7 @@ func (s *Service) askHome(ctx context.Context) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, askFor)
 	defer cancel()
-	_ = rpc.Poll(ctx, s.Stopping, s.HasHeardHome) // without the link the post's own trusted time counts
+	_ = transport.Poll(ctx, s.Stopping, s.HasHeardHome) // without the link the post's own trusted time counts
 }
 
 // ConfirmClock ends a doubt on an administrator's word that it is the given day, in UTC or in the machine's time zone. The error is

@@ -10,4 +10,7 @@
 // the replicas drift apart.
 //
 // DESIGN.md has the contract and what was rejected.
+//
+// The code in drafttry.go and draftoutline.go tries changes out: it leads the commands of one caller to a draft of the state machine, and
+// describes what they would change.
 package fsm

@@ -10,7 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"vigie/cluster/member/pki"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
 	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
@@ -42,8 +42,8 @@ type JoinReply struct {
 // on to the leader.
 func (s *Service) serveJoin(w http.ResponseWriter, r *http.Request) {
 	var req JoinRequest
-	if err := rpc.ReadRequest(r, &req); err != nil {
-		rpc.Reply(w, nil, err)
+	if err := transport.ReadRequest(r, &req); err != nil {
+		transport.Reply(w, nil, err)
 		return
 	}
 	var out JoinReply
@@ -51,20 +51,20 @@ func (s *Service) serveJoin(w http.ResponseWriter, r *http.Request) {
 	if s.Replica.Leads() {
 		out, err = s.admit(r.Context(), req)
 	} else if leader := s.Replica.Leader(); leader != "" && leader != s.ID.Node {
-		err = rpc.Post(r.Context(), s.Net.Client(), leader, pathAdmit, req, &out)
+		err = transport.Post(r.Context(), s.Net.Client(), leader, pathAdmit, req, &out)
 	} else {
 		err = watchlist.ErrNoLeader
 	}
 	if err != nil {
 		s.Log.Warn("a join request was refused", "remote", r.RemoteAddr, "error", err)
 	}
-	rpc.Reply(w, out, rpc.Redact(err))
+	transport.Reply(w, out, transport.Redact(err))
 }
 
 // serveAdmit is the leader's half of a join that another member took.
 func (s *Service) serveAdmit(ctx context.Context, req JoinRequest) (JoinReply, error) {
 	if !s.Replica.Leads() {
-		return JoinReply{}, rpc.ErrNotLeader
+		return JoinReply{}, transport.ErrNotLeader
 	}
 	return s.admit(ctx, req)
 }
@@ -81,7 +81,7 @@ func (s *Service) admit(ctx context.Context, req JoinRequest) (JoinReply, error)
 	if inForce, err := s.Replica.Registry.Level(); err != nil {
 		return JoinReply{}, fmt.Errorf("reading the feature level in force: %w", err)
 	} else if inForce > max(1, req.Level) {
-		return JoinReply{}, rpc.ErrOlderRelease
+		return JoinReply{}, transport.ErrOlderRelease
 	}
 	authority, err := s.ID.Authority()
 	if err != nil {
@@ -123,7 +123,7 @@ func (s *Service) admit(ctx context.Context, req JoinRequest) (JoinReply, error)
 		}
 	}
 	if res.Code != command.OK {
-		return JoinReply{}, fmt.Errorf("%w (%s)", rpc.ErrTokenRefused, res.Code)
+		return JoinReply{}, fmt.Errorf("%w (%s)", transport.ErrTokenRefused, res.Code)
 	}
 	s.Log.Info("a node was admitted", "admitted", string(node), "role", string(req.Role))
 	// The keys as they are now: whoever replaces them counts this member from here on.
@@ -164,5 +164,5 @@ func (s *Service) pinned(key string) (watchlist.NodeID, error) {
 			return m.ID, nil
 		}
 	}
-	return "", fmt.Errorf("%w (removed since)", rpc.ErrTokenRefused)
+	return "", fmt.Errorf("%w (removed since)", transport.ErrTokenRefused)
 }

@@ -11,7 +11,6 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/member/rpc"
 	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
 	"vigie/cluster/store/datadir"
@@ -55,7 +54,7 @@ func (s *Service) Run(ctx context.Context, hasState <-chan struct{}) {
 		if s.FindAuthority != nil && (unknown || halfway) {
 			if err := s.FindAuthority(ctx); err == nil {
 				pause, isRefused = s.Heartbeat/8, false
-			} else if errors.Is(err, rpc.ErrRefused) { // A member has answered, and knows no node with this key.
+			} else if errors.Is(err, transport.ErrRefused) { // A member has answered, and knows no node with this key.
 				isRefused = true
 			} else if unknown && ctx.Err() == nil {
 				pause = 10 * s.Heartbeat
@@ -79,7 +78,7 @@ func (s *Service) Run(ctx context.Context, hasState <-chan struct{}) {
 				return
 			}
 		}
-		if !rpc.Pause(ctx, pause) { // not faster than one per heartbeat
+		if !transport.Pause(ctx, pause) { // not faster than one per heartbeat
 			return
 		}
 	}
@@ -107,7 +106,7 @@ func (s *Service) tellShutOut(is bool) {
 // IsRefusal reports whether an error of a call is that the peer does not count this node among the
 // members.
 func IsRefusal(err error) bool {
-	if _, ok := errors.AsType[*rpc.CallError](err); !ok {
+	if _, ok := errors.AsType[*transport.CallError](err); !ok {
 		return errors.Is(err, transport.ErrNotMember)
 	}
 	var op *net.OpError
@@ -151,14 +150,14 @@ func (s *Service) announceOnce(ctx context.Context) error {
 	for _, id := range targets {
 		short, cancel := context.WithTimeout(ctx, s.ElectionWait)
 		var got datadir.Roster
-		err := rpc.Post(short, s.Net.Client(), id, pathAnnounce, a, &got)
+		err := transport.Post(short, s.Net.Client(), id, pathAnnounce, a, &got)
 		cancel()
 		if err == nil {
 			s.Directory.Adopt(got)
 			return nil
 		}
 		errs = append(errs, err)
-		var unheard *rpc.CallError
+		var unheard *transport.CallError
 		if IsRefusal(err) || ended(err) {
 			refused++
 		} else if !errors.As(err, &unheard) {
@@ -206,7 +205,7 @@ func (s *Service) serveAnnounce(ctx context.Context, a announcement) (got datadi
 		return got, watchlist.ErrNoLeader
 	}
 	a.Forwarded = true
-	err = rpc.Post(ctx, s.Net.Client(), leader, pathAnnounce, a, &got)
+	err = transport.Post(ctx, s.Net.Client(), leader, pathAnnounce, a, &got)
 	return got, err
 }
 

@@ -3,7 +3,7 @@ package member
 import (
 	"fmt"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/watchlist"
 )
 
@@ -12,7 +12,7 @@ import (
 func CheckDoubleJoin(members []watchlist.Member, joining watchlist.Member) error {
 	for _, m := range members {
 		if joining.ClusterAddr != "" && m.ClusterAddr == joining.ClusterAddr && !m.Pinned(joining.SPKI) {
-			return fmt.Errorf("member %s: %w", m.ID, rpc.ErrAddressTaken)
+			return fmt.Errorf("member %s: %w", m.ID, transport.ErrAddressTaken)
 		}
 	}
 	return nil

@@ -11,7 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/watchlist"
 )
 
@@ -42,7 +42,7 @@ func (w *DoubleWatch) CheckMove(ctx context.Context, m watchlist.Member, address
 		w.Log.Error(advice, "event", "member_copied")
 	}
 	w.last.Store(&sighting{advice, time.Now()})
-	return rpc.ErrCopy
+	return transport.ErrCopy
 }
 
 // NoteAnswer takes the result of this node's own announcement. Only an announcement that was accepted clears a copy.
@@ -50,15 +50,15 @@ func (w *DoubleWatch) NoteAnswer(err error) {
 	if err == nil {
 		w.isCopy.Store(false)
 	}
-	if errors.Is(err, rpc.ErrCopy) && !w.isCopy.Swap(true) {
-		w.Log.Error(rpc.ErrCopy.Error(), "event", "member_copied")
+	if errors.Is(err, transport.ErrCopy) && !w.isCopy.Swap(true) {
+		w.Log.Error(transport.ErrCopy.Error(), "event", "member_copied")
 	}
 }
 
 // Advise says what an operator must do about a copy, or "".
 func (w *DoubleWatch) Advise() string {
 	if w.isCopy.Load() {
-		return rpc.ErrCopy.Error()
+		return transport.ErrCopy.Error()
 	}
 	if last := w.last.Load(); last != nil && time.Since(last.at) < w.Memory {
 		return last.advice
@@ -79,7 +79,7 @@ type guardedStream struct {
 // Dial implements raft.StreamLayer.
 func (s guardedStream) Dial(address raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
 	if s.watch.isCopy.Load() {
-		return nil, rpc.ErrCopy
+		return nil, transport.ErrCopy
 	}
 	return s.StreamLayer.Dial(address, timeout)
 }

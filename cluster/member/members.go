@@ -9,8 +9,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/fsm/draft"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/fsm"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -105,7 +105,7 @@ func (s *Service) Remove(ctx context.Context, id watchlist.NodeID) error {
 	if err := s.quorumWithout(ctx, id); err != nil {
 		return err
 	}
-	isDraft := draft.FindProposer(ctx) != nil
+	isDraft := fsm.FindDraftProposer(ctx) != nil
 	if s.Replica.Leader() == id && !isDraft {
 		if err := s.TransferLeadership(ctx, ""); err != nil {
 			return fmt.Errorf("removing the leader: %w", err)
@@ -121,7 +121,7 @@ func (s *Service) Remove(ctx context.Context, id watchlist.NodeID) error {
 	if id == s.ID.Node || isDraft {
 		return nil // it won't hear of the rest
 	}
-	return rpc.Poll(ctx, s.Stopping, func() bool {
+	return transport.Poll(ctx, s.Stopping, func() bool {
 		return !slices.ContainsFunc(s.Replica.Servers(), func(server raft.Server) bool { return server.ID == raft.ServerID(id) })
 	})
 }
@@ -176,15 +176,15 @@ func (s *Service) TransferLeadership(ctx context.Context, to watchlist.NodeID) e
 		if s.Replica.Leads() {
 			err = s.HandOver(ctx, to)
 		} else {
-			err = rpc.ClassifyLeaderError(rpc.Post(ctx, s.Net.Client(), old, pathTransfer, heirAsked{to}, nil))
+			err = transport.ClassifyLeaderError(transport.Post(ctx, s.Net.Client(), old, pathTransfer, heirAsked{to}, nil))
 		}
-		again := errors.Is(err, rpc.ErrNotTaken) && rpc.Pause(ctx, s.Election)
+		again := errors.Is(err, transport.ErrNotTaken) && transport.Pause(ctx, s.Election)
 		// A node that does not lead any more has what was asked of it.
-		if err != nil && !again && !errors.Is(err, rpc.ErrNotLeader) {
+		if err != nil && !again && !errors.Is(err, transport.ErrNotLeader) {
 			return fmt.Errorf("transferring leadership: %w", err)
 		}
 		var now watchlist.NodeID
-		err = rpc.Poll(ctx, s.Stopping, func() bool {
+		err = transport.Poll(ctx, s.Stopping, func() bool {
 			// The term first: raft forgets the leader before it raises the term.
 			later := s.Replica.Raft.CurrentTerm() > before
 			now = s.Replica.Leader()
@@ -199,13 +199,13 @@ func (s *Service) TransferLeadership(ctx context.Context, to watchlist.NodeID) e
 
 func (s *Service) serveTransfer(w http.ResponseWriter, r *http.Request) {
 	if !s.Replica.Leads() {
-		rpc.Reply(w, nil, rpc.ErrNotLeader)
+		transport.Reply(w, nil, transport.ErrNotLeader)
 		return
 	}
 	var asked heirAsked
-	if err := rpc.ReadRequest(r, &asked); err != nil {
-		rpc.Reply(w, nil, err)
+	if err := transport.ReadRequest(r, &asked); err != nil {
+		transport.Reply(w, nil, err)
 		return
 	}
-	rpc.Reply(w, struct{}{}, s.HandOver(r.Context(), asked.To))
+	transport.Reply(w, struct{}{}, s.HandOver(r.Context(), asked.To))
 }

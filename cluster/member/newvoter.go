@@ -4,7 +4,7 @@ import (
 	"context"
 	"net/http"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 )
@@ -15,7 +15,7 @@ import (
 // serveMembers gives this node's member list, with or without a leader.
 func (s *Service) serveMembers(w http.ResponseWriter, _ *http.Request) {
 	list, err := s.Directory.Members()
-	rpc.Reply(w, list, err)
+	transport.Reply(w, list, err)
 }
 
 // learnMembers takes a member's list over if that is newer. One of a release that does not know
@@ -24,7 +24,7 @@ func (s *Service) learnMembers(ctx context.Context, from watchlist.NodeID) {
 	ctx, cancel := context.WithTimeout(ctx, s.AskTimeout)
 	defer cancel()
 	var got datadir.Roster
-	if rpc.Post(ctx, s.Net.Client(), from, pathMembers, struct{}{}, &got) == nil {
+	if transport.Post(ctx, s.Net.Client(), from, pathMembers, struct{}{}, &got) == nil {
 		s.Directory.Adopt(got)
 	}
 }

@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
 	"vigie/cluster/seam"
 	"vigie/cluster/store/datadir"
@@ -70,10 +70,10 @@ type Service struct {
 // Register adds the routes of members to control, and the route of new nodes to join.
 func (s *Service) Register(control, join *http.ServeMux) {
 	s.copies = DoubleWatch{AskAddress: s.askAddress, Memory: 100 * s.Heartbeat, Log: s.Log}
-	rpc.Handle(control, pathAnnounce, s.serveAnnounce)
+	transport.Handle(control, pathAnnounce, s.serveAnnounce)
 	control.HandleFunc("POST "+pathMembers, s.serveMembers)
 	control.HandleFunc("POST "+pathTransfer, s.serveTransfer)
-	rpc.Handle(control, pathAdmit, s.serveAdmit)
+	transport.Handle(control, pathAdmit, s.serveAdmit)
 	join.HandleFunc("POST "+PathJoin, s.serveJoin)
 }
 

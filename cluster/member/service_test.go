@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster/member/pki"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica/replicatest"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -73,13 +73,13 @@ func TestLostAnswerToAJoin(t *testing.T) {
 				who.Node, err)
 		}
 	}
-	if _, err := s.admit(t.Context(), makeRequest(t, tok)); !errors.Is(err, rpc.ErrTokenRefused) {
+	if _, err := s.admit(t.Context(), makeRequest(t, tok)); !errors.Is(err, transport.ErrTokenRefused) {
 		t.Errorf("another node with its token: %v", err)
 	}
 	if err := s.Remove(t.Context(), got[0].Node); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.admit(t.Context(), req); !errors.Is(err, rpc.ErrTokenRefused) {
+	if _, err := s.admit(t.Context(), req); !errors.Is(err, transport.ErrTokenRefused) {
 		t.Errorf("once it was removed: %v", err)
 	}
 }
@@ -89,9 +89,9 @@ func TestRefusedJoinKeepsItsToken(t *testing.T) {
 	s, _ := startLeader(t)
 	good := makeRequest(t, makeToken(t, s, watchlist.NodeNonvoter))
 	for want, change := range map[error]func(*JoinRequest){
-		rpc.ErrOlderRelease: func(r *JoinRequest) { r.Level-- },
-		rpc.ErrAddressTaken: func(r *JoinRequest) { r.ClusterAddr = s.ClusterAddr },
-		rpc.ErrTokenRefused: func(r *JoinRequest) { r.Role = watchlist.NodeVoter },
+		transport.ErrOlderRelease: func(r *JoinRequest) { r.Level-- },
+		transport.ErrAddressTaken: func(r *JoinRequest) { r.ClusterAddr = s.ClusterAddr },
+		transport.ErrTokenRefused: func(r *JoinRequest) { r.Role = watchlist.NodeVoter },
 	} {
 		bad := good
 		change(&bad)

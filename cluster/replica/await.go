@@ -6,13 +6,13 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 )
 
-// Await waits for a raft future or the end of ctx. After DrainAwaits it returns rpc.ErrClosing.
+// Await waits for a raft future or the end of ctx. After DrainAwaits it returns transport.ErrClosing.
 func (r *Replica) Await(ctx context.Context, f raft.Future) error {
 	if !r.pending.enter() {
-		return rpc.ErrClosing
+		return transport.ErrClosing
 	}
 	done := make(chan error, 1)
 	go func() {

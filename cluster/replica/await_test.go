@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 )
 
 // slowFuture is a request that raft answers when it likes.
@@ -31,7 +31,7 @@ func TestAwaitEndsBeforeRaftDoes(t *testing.T) {
 		if r.DrainAwaits(t.Context()); time.Since(begun) != time.Second {
 			t.Errorf("drained after %v, but raft answered after a second", time.Since(begun))
 		}
-		if err := r.Await(t.Context(), asked); !errors.Is(err, rpc.ErrClosing) {
+		if err := r.Await(t.Context(), asked); !errors.Is(err, transport.ErrClosing) {
 			t.Errorf("await of a closing node: %v", err)
 		}
 	})

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/watchlist/command"
 )
 
@@ -64,7 +64,7 @@ func TestGathering(t *testing.T) {
 		t.Fatalf("a client that stayed away held up %v", got)
 	}
 	p.shut = true
-	if err := p.enter(); !errors.Is(err, rpc.ErrClosing) {
+	if err := p.enter(); !errors.Is(err, transport.ErrClosing) {
 		t.Error(err)
 	}
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // IncomingSnapshot is a state that this node fetches and writes into raft's folder as it arrives. Raft later adopts
-// the file without copying it. IncomingSnapshot implements transfer.Sink and is not safe for concurrent use.
+// the file without copying it. IncomingSnapshot implements repair.Sink and is not safe for concurrent use.
 type IncomingSnapshot struct {
 	*snapshotSink
 	index, term uint64
@@ -39,7 +39,7 @@ func (s *SnapshotStore) BeginIncoming(
 	return &IncomingSnapshot{snapshotSink: sink, index: index, term: term}, nil
 }
 
-// Write implements transfer.Sink.
+// Write implements repair.Sink.
 func (a *IncomingSnapshot) Write(b []byte) (int, error) {
 	n, err := a.snapshotSink.Write(b)
 	if a.Size += int64(n); a.Size-a.synced >= syncEvery {
@@ -50,7 +50,7 @@ func (a *IncomingSnapshot) Write(b []byte) (int, error) {
 	return n, err
 }
 
-// Close implements transfer.Sink. It only syncs: the snapshot becomes visible when raft closes it.
+// Close implements repair.Sink. It only syncs: the snapshot becomes visible when raft closes it.
 func (a *IncomingSnapshot) Close() error {
 	a.syncing.Wait()
 	if err := errors.Join(a.syncErr, a.state.Sync()); err != nil { // the kernel reports a failure only once
@@ -59,7 +59,7 @@ func (a *IncomingSnapshot) Close() error {
 	return nil
 }
 
-// Cancel implements transfer.Sink.
+// Cancel implements repair.Sink.
 func (a *IncomingSnapshot) Cancel() error {
 	a.syncing.Wait()
 	if a.state != nil {

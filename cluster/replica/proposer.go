@@ -13,7 +13,7 @@ import (
 
 	"vigie/cluster/clock"
 	"vigie/cluster/fsm"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/store/disk"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -70,7 +70,7 @@ func (p *Proposer) enter() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.shut {
-		return rpc.ErrClosing
+		return transport.ErrClosing
 	}
 	select {
 	case p.slots <- struct{}{}:
@@ -113,7 +113,7 @@ func (p *Proposer) Hold(ctx context.Context, most time.Duration) (resume func(),
 	select {
 	case <-p.gate:
 	case <-p.ended:
-		return nil, rpc.ErrClosing
+		return nil, transport.ErrClosing
 	case <-ctx.Done():
 		return nil, fmt.Errorf("holding commands back: %w", ctx.Err())
 	}
@@ -125,7 +125,7 @@ func (p *Proposer) Hold(ctx context.Context, most time.Duration) (resume func(),
 
 // AwaitAnswers waits until raft has answered every command handed to it, or ctx ends.
 func (p *Proposer) AwaitAnswers(ctx context.Context) {
-	for p.open.Load() > 0 && rpc.Pause(ctx, time.Millisecond) {
+	for p.open.Load() > 0 && transport.Pause(ctx, time.Millisecond) {
 	}
 }
 
@@ -219,7 +219,7 @@ func (p *Proposer) enqueue(list []*proposal) []entry {
 	select {
 	case <-p.gate:
 	case <-p.ended:
-		return []entry{{list: list, err: rpc.ErrClosing}}
+		return []entry{{list: list, err: transport.ErrClosing}}
 	case <-ctx.Done():
 		return []entry{{list: list, err: fmt.Errorf("%w: queueing a command: %w", watchlist.ErrOverloaded, ctx.Err())}}
 	}
@@ -227,7 +227,7 @@ func (p *Proposer) enqueue(list []*proposal) []entry {
 	now, err := p.stamp(ctx)
 	select {
 	case <-p.ended: // raft may have stopped during a slow stamp
-		err = rpc.ErrClosing
+		err = transport.ErrClosing
 	default:
 	}
 	if err != nil {

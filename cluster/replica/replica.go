@@ -18,7 +18,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"vigie/cluster/fsm"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/planted"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica/snapshot"
@@ -404,7 +404,9 @@ func checkFeatureLevel(reg *registry.Store) error {
 		return fmt.Errorf("reading the feature level in force: %w", err)
 	}
 	if inForce > command.Level {
-		return fmt.Errorf("the cluster's commands need reader %d, this binary has %d: %w", inForce, command.Level, rpc.ErrOlderRelease)
+		return fmt.Errorf(
+			"the cluster's commands need reader %d, this binary has %d: %w", inForce, command.Level, transport.ErrOlderRelease,
+		)
 	}
 	return nil
 }

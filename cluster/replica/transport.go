@@ -11,7 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/seam"
 )
 
@@ -29,7 +29,7 @@ type Transport struct {
 	stale bool
 
 	// OfferState asks a follower to fetch the state at index or later, and returns the index reached. If OfferState is
-	// nil or fails with rpc.ErrUnknownRequest, raft sends its snapshot. Set it before Start.
+	// nil or fails with transport.ErrUnknownRequest, raft sends its snapshot. Set it before Start.
 	OfferState func(id raft.ServerID, index uint64) (uint64, error)
 	// ahead maps a raft.ServerID to the index, a uint64, that OfferState brought the follower to.
 	ahead sync.Map
@@ -258,11 +258,11 @@ func (t *Transport) maskCandidate(h raft.RPCHeader) raft.RPCHeader {
 func (t *Transport) InstallSnapshot(
 	id raft.ServerID, target raft.ServerAddress, args *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader,
 ) error {
-	have, err := uint64(0), error(rpc.ErrUnknownRequest)
+	have, err := uint64(0), error(transport.ErrUnknownRequest)
 	if t.OfferState != nil {
 		have, err = t.OfferState(id, args.LastLogIndex)
 	}
-	if errors.Is(err, rpc.ErrUnknownRequest) {
+	if errors.Is(err, transport.ErrUnknownRequest) {
 		return t.NetworkTransport.InstallSnapshot(id, target, args, resp, data)
 	}
 	if err != nil {

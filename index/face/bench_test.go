@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"vigie/index/face/codes"
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -26,7 +26,7 @@ func crowd(b *testing.B, seed uint64, n int) (space *models.Calibration, templat
 	if err != nil {
 		b.Fatal(err)
 	}
-	p, err := gen.CohortPopulation(space, 0.3)
+	p, err := eval.CohortPopulation(space, 0.3)
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -8,18 +8,17 @@ import (
 	"sync"
 
 	"vigie/watchlist"
-	"vigie/watchlist/list/entryrow"
 )
 
 // Index follows the registry. It is safe for concurrent use, and its zero value is empty.
 type Index struct {
 	mu      sync.RWMutex
-	rows    map[watchlist.EntryID]*entryrow.Row
+	rows    map[watchlist.EntryID]*Row
 	applied uint64
 	// linked has the entries by their Person, where that is set.
 	linked map[watchlist.EntryID][]watchlist.EntryID
 	// orders has the orders that were asked for. sorting lets one reader at a time bring them up to date, and is taken before mu.
-	orders  map[entryrow.Order]*sortedRows
+	orders  map[Order]*sortedRows
 	sorting sync.Mutex
 }
 
@@ -28,7 +27,7 @@ func (x *Index) Apply(changes []watchlist.Change, index uint64) error {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if x.rows == nil {
-		x.rows = map[watchlist.EntryID]*entryrow.Row{}
+		x.rows = map[watchlist.EntryID]*Row{}
 		x.linked = map[watchlist.EntryID][]watchlist.EntryID{}
 	}
 	for _, c := range changes {
@@ -37,7 +36,7 @@ func (x *Index) Apply(changes []watchlist.Change, index uint64) error {
 		if c.Entry == nil {
 			delete(x.rows, c.ID)
 		} else {
-			x.rows[c.ID] = entryrow.New(c.Entry)
+			x.rows[c.ID] = NewRow(c.Entry)
 			x.link(c.ID, c.Entry.Person)
 		}
 		x.noteChange(old, x.rows[c.ID])
@@ -48,12 +47,12 @@ func (x *Index) Apply(changes []watchlist.Change, index uint64) error {
 
 // Rebuild replaces the index by the entries of a registry, as of index.
 func (x *Index) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint64) error {
-	rows := map[watchlist.EntryID]*entryrow.Row{}
+	rows := map[watchlist.EntryID]*Row{}
 	for e, err := range entries {
 		if err != nil {
 			return fmt.Errorf("rebuild the listing index: %w", err)
 		}
-		rows[e.ID] = entryrow.New(e)
+		rows[e.ID] = NewRow(e)
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -116,7 +115,7 @@ func (x *Index) link(id, person watchlist.EntryID) {
 	}
 }
 
-func (x *Index) unlink(r *entryrow.Row) {
+func (x *Index) unlink(r *Row) {
 	if r == nil || r.Person == "" {
 		return
 	}

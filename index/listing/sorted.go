@@ -5,16 +5,15 @@ import (
 	"slices"
 
 	"vigie/watchlist"
-	"vigie/watchlist/list/entryrow"
 )
 
 // sortedRows is the list in one order, with the changes since it was sorted. A reader sorts them in, so that a write costs little.
 type sortedRows struct {
-	rows, gone, added []*entryrow.Row
+	rows, gone, added []*Row
 }
 
 // noteChange tells the orders that a row has replaced another. Either may be nil.
-func (x *Index) noteChange(old, now *entryrow.Row) {
+func (x *Index) noteChange(old, now *Row) {
 	for order, s := range x.orders {
 		// An order that nobody reads must neither keep an erased name nor grow without end.
 		if now == nil || len(s.added) > len(x.rows) {
@@ -27,7 +26,7 @@ func (x *Index) noteChange(old, now *entryrow.Row) {
 }
 
 // ListRows returns all rows in an order. The caller must not change the slice.
-func (x *Index) ListRows(order entryrow.Order) []*entryrow.Row {
+func (x *Index) ListRows(order Order) []*Row {
 	x.sorting.Lock()
 	defer x.sorting.Unlock()
 	s, gone, added := x.takeChanges(order)
@@ -38,11 +37,11 @@ func (x *Index) ListRows(order entryrow.Order) []*entryrow.Row {
 }
 
 // takeChanges returns an order and takes out the changes that it lacks.
-func (x *Index) takeChanges(order entryrow.Order) (s *sortedRows, gone, added []*entryrow.Row) {
+func (x *Index) takeChanges(order Order) (s *sortedRows, gone, added []*Row) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if x.orders == nil {
-		x.orders = map[entryrow.Order]*sortedRows{}
+		x.orders = map[Order]*sortedRows{}
 	}
 	if x.orders[order] == nil {
 		x.orders[order] = &sortedRows{added: slices.Collect(maps.Values(x.rows))}
@@ -54,7 +53,7 @@ func (x *Index) takeChanges(order entryrow.Order) (s *sortedRows, gone, added []
 }
 
 // FindRow returns the row of an entry, or nil.
-func (x *Index) FindRow(id watchlist.EntryID) *entryrow.Row {
+func (x *Index) FindRow(id watchlist.EntryID) *Row {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	return x.rows[id]

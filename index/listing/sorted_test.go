@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"vigie/watchlist"
-	"vigie/watchlist/list/entryrow"
 )
 
 func TestOrdersFollowEveryChange(t *testing.T) {
@@ -22,7 +21,7 @@ func TestOrdersFollowEveryChange(t *testing.T) {
 		if err := x.Apply([]watchlist.Change{c}, step); err != nil {
 			t.Fatal(err)
 		}
-		order := []entryrow.Order{entryrow.ByEnd, entryrow.ByCase}[random.IntN(2)]
+		order := []Order{ByEnd, ByCase}[random.IntN(2)]
 		if random.IntN(5) == 0 && !slices.Equal(x.ListRows(order), slices.SortedFunc(maps.Values(x.rows), order.Compare)) {
 			t.Fatalf("after %d changes the order by %s is wrong", step, order)
 		}

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 	"vigie/watchlist"
 )
 
@@ -39,7 +39,7 @@ func entriesOf(list []string) iter.Seq2[*watchlist.Entry, error] {
 // list, names with one mistake, and names that are not on it.
 func BenchmarkSearch(b *testing.B) {
 	for _, n := range []int{10_000, 100_000} {
-		list := gen.Names(1, n)
+		list := eval.Names(1, n)
 		x := newIndex(b)
 		start := time.Now()
 		if err := x.Rebuild(entriesOf(list), 1); err != nil {
@@ -50,10 +50,10 @@ func BenchmarkSearch(b *testing.B) {
 		var mem runtime.MemStats
 		runtime.ReadMemStats(&mem)
 		b.Logf("%d names: built in %v, heap %d MB, %d segments", n, build.Round(time.Millisecond), mem.HeapAlloc>>20, len(x.state.Load().segments))
-		strangers := gen.Names(99, 2000)
+		strangers := eval.Names(99, 2000)
 		sets := map[string]func(i int) string{
 			"exact":    func(i int) string { return list[i*7919%n] },
-			"misspelt": func(i int) string { return gen.Misspell(uint64(i), list[i*7919%n]) },
+			"misspelt": func(i int) string { return eval.Misspell(uint64(i), list[i*7919%n]) },
 			"upper":    func(i int) string { return strings.ToUpper(list[i*7919%n]) },
 			"stranger": func(i int) string { return strangers[i%len(strangers)] },
 		}

@@ -11,7 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/internal/testkit"
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 )
 
 // bleveDocument hands precomputed keywords to bleve. It takes the place of bleve's
@@ -127,7 +127,7 @@ type fuzzyReader interface {
 func TestAgainstBleve(t *testing.T) {
 	testkit.SkipInShortRace(t)
 	x := newIndex(t)
-	list := append(gen.Names(6, 4000), "Maria Da Silva", "محمد ولد الشيخ", "Müller Ly Ba", "M. Nd. Sy")
+	list := append(eval.Names(6, 4000), "Maria Da Silva", "محمد ولد الشيخ", "Müller Ly Ba", "M. Nd. Sy")
 	if err := x.Rebuild(entriesOf(list[:2600]), 1); err != nil {
 		t.Fatal(err)
 	}

@@ -3,7 +3,7 @@ package name
 import (
 	"testing"
 
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 	"vigie/watchlist"
 )
 
@@ -12,7 +12,7 @@ import (
 func TestCutWithinACompoundName(t *testing.T) {
 	wanted := []string{"Mamadou Abdoul Karim Diallo", "Nianta Aboubacar Barry", "Aboubacar Zigui", "Salah Eddine Kpatcha"}
 	l, x := plainList{}, newIndex(t)
-	list := append(gen.SkewedNames(7, 3000, plainCounts), wanted...)
+	list := append(eval.SkewedNames(7, 3000, plainCounts), wanted...)
 	if err := x.Rebuild(entriesOf(list), 1); err != nil {
 		t.Fatal(err)
 	}

@@ -11,13 +11,13 @@ import (
 	gocmp "github.com/google/go-cmp/cmp"
 
 	"vigie/internal/testkit"
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 	"vigie/watchlist"
 )
 
 // plainCounts have few names that very many bear, so that words are common by every
 // measure of a search.
-var plainCounts = []gen.Counted{
+var plainCounts = []eval.Counted{
 	{Name: "Mamadou", Count: 50},
 	{Name: "Cheikh", Count: 20},
 	{Name: "Fatou", Count: 12},
@@ -34,7 +34,7 @@ var plainCounts = []gen.Counted{
 // plainEntries draws entries of one to three names, some weak, some not active, some
 // with the same name twice.
 func plainEntries(r *rand.Rand, from, n int) []*watchlist.Entry {
-	full := gen.SkewedNames(r.Uint64(), 3*n, plainCounts)
+	full := eval.SkewedNames(r.Uint64(), 3*n, plainCounts)
 	list := make([]*watchlist.Entry, n)
 	for i := range list {
 		e := entryOf(from+i, full[3*i])
@@ -49,7 +49,7 @@ func plainEntries(r *rand.Rand, from, n int) []*watchlist.Entry {
 			e.Names = append(e.Names, a)
 		}
 		if r.IntN(12) == 0 {
-			e.Names[0].Full += " " + gen.SkewedNames(r.Uint64(), 1, plainCounts)[0] + " Ka Sy"
+			e.Names[0].Full += " " + eval.SkewedNames(r.Uint64(), 1, plainCounts)[0] + " Ka Sy"
 		}
 		if r.IntN(15) == 0 { // known by one rare word alone
 			e.Names[0].Full = []string{"Tchuto", "Ould Tchuto", "Tchuta"}[r.IntN(3)]
@@ -72,10 +72,10 @@ func plainQuery(r *rand.Rand, entries []*watchlist.Entry) watchlist.NameQuery {
 	for range 1 + r.IntN(5)/4 {
 		full := entries[r.IntN(len(entries))].Names[0].Full
 		if r.IntN(4) == 0 {
-			full = gen.SkewedNames(r.Uint64(), 1, plainCounts)[0]
+			full = eval.SkewedNames(r.Uint64(), 1, plainCounts)[0]
 		}
 		if r.IntN(3) == 0 {
-			full = gen.Misspell(r.Uint64(), full)
+			full = eval.Misspell(r.Uint64(), full)
 		}
 		w := strings.Fields(full)
 		switch r.IntN(9) {

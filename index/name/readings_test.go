@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 	"vigie/watchlist"
 )
 
@@ -23,7 +23,7 @@ func TestReadingsAndRelativesAreFound(t *testing.T) {
 		{"DIALLOMAMADOU", "Mamadou Diallo"},
 		{"PRUTKOVVADIMIGOR", "Vadim Igor Prutkov"},
 	}
-	crowd := gen.SkewedNames(1, 12_000, plainCounts)
+	crowd := eval.SkewedNames(1, 12_000, plainCounts)
 	for side := range 2 {
 		var list []string
 		for _, p := range pairs {

@@ -13,7 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"go.uber.org/goleak"
 
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 	"vigie/watchlist"
 )
 
@@ -45,7 +45,7 @@ func put(t testing.TB, x *Index, index uint64, entries ...*watchlist.Entry) {
 func settle(x *Index) { x.folds.Wait() }
 
 func TestFindsTheRegion(t *testing.T) {
-	list := append(gen.Names(3, 3000), "Momodou Jallow", "Ebrima Ceesay", "Awa Njie", "Sira Nyakasso", "محمد ولد الشيخ", "Abdourahmane Sarr Thioub", "Maria Dasilva", "Zénabou Kpatcha", "Chukwuemeka OKONKWO")
+	list := append(eval.Names(3, 3000), "Momodou Jallow", "Ebrima Ceesay", "Awa Njie", "Sira Nyakasso", "محمد ولد الشيخ", "Abdourahmane Sarr Thioub", "Maria Dasilva", "Zénabou Kpatcha", "Chukwuemeka OKONKWO")
 	x := newIndex(t)
 	if err := x.Rebuild(entriesOf(list), 1); err != nil {
 		t.Fatal(err)
@@ -72,7 +72,7 @@ func TestFindsTheRegion(t *testing.T) {
 // somebody else bears the very name.
 func TestMisspeltBesideTheVeryName(t *testing.T) {
 	x := newIndex(t)
-	if err := x.Rebuild(entriesOf(append(gen.Names(3, 3000), "Chukwuemeka Okonkwo", "Chukwumeeka Okonkow")), 1); err != nil {
+	if err := x.Rebuild(entriesOf(append(eval.Names(3, 3000), "Chukwuemeka Okonkwo", "Chukwumeeka Okonkow")), 1); err != nil {
 		t.Fatal(err)
 	}
 	got := search(t, x, 10, "Chukwuemeka Okonkwo")
@@ -85,7 +85,7 @@ func TestMisspeltBesideTheVeryName(t *testing.T) {
 // and dead names, against one built in a batch, and one that is all delta: the
 // answers are equal to the bit.
 func TestPlacementDoesNotMatter(t *testing.T) {
-	names := gen.Names(11, 4000)
+	names := eval.Names(11, 4000)
 	grown, built, delta := newIndex(t), newIndex(t), newIndex(t)
 	delta.folding = true // keeps everything in the delta
 	for i, n := range names {
@@ -111,9 +111,9 @@ func TestPlacementDoesNotMatter(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i := range 150 {
-		q := gen.Misspell(uint64(i), names[i*17%len(names)])
+		q := eval.Misspell(uint64(i), names[i*17%len(names)])
 		if i%5 == 0 {
-			q = gen.Names(uint64(i+900), 1)[0]
+			q = eval.Names(uint64(i+900), 1)[0]
 		}
 		want := search(t, built, 200, q)
 		if diff := cmp.Diff(want, search(t, grown, 200, q)); diff != "" {
@@ -128,7 +128,7 @@ func TestPlacementDoesNotMatter(t *testing.T) {
 // TestFoldsKeepLevels checks the shape of the levels and that dead names go.
 func TestFoldsKeepLevels(t *testing.T) {
 	x := newIndex(t)
-	names := gen.Names(2, 12_000)
+	names := eval.Names(2, 12_000)
 	for start := 0; start < len(names); start += 100 {
 		var list []*watchlist.Entry
 		for i := start; i < start+100; i++ {
@@ -174,7 +174,7 @@ func TestWeakAliasesScoreLower(t *testing.T) {
 
 func TestTruncatedName(t *testing.T) {
 	x := newIndex(t)
-	list := append(gen.Names(5, 500), "Kpatcha Souleymanou")
+	list := append(eval.Names(5, 500), "Kpatcha Souleymanou")
 	if err := x.Rebuild(entriesOf(list), 1); err != nil {
 		t.Fatal(err)
 	}
@@ -187,7 +187,7 @@ func TestTruncatedName(t *testing.T) {
 
 func TestBadQueries(t *testing.T) {
 	x := newIndex(t)
-	list := gen.Names(1, 2000)
+	list := eval.Names(1, 2000)
 	if err := x.Rebuild(entriesOf(list), 1); err != nil {
 		t.Fatal(err)
 	}
@@ -231,7 +231,7 @@ func TestNothingOnDisk(t *testing.T) {
 	t.Chdir(dir)
 	t.Setenv("TMPDIR", dir)
 	x := newIndex(t)
-	if err := x.Rebuild(entriesOf(gen.Names(1, 3000)), 1); err != nil {
+	if err := x.Rebuild(entriesOf(eval.Names(1, 3000)), 1); err != nil {
 		t.Fatal(err)
 	}
 	put(t, x, 2, entryOf(9000, "Zénabou Kpatcha"))
@@ -248,14 +248,14 @@ func TestCloseLeavesNoGoroutine(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, n := range gen.Names(8, 3000) {
+	for i, n := range eval.Names(8, 3000) {
 		put(t, x, uint64(i+1), entryOf(i, n))
 	}
 	if err := x.Close(); err != nil {
 		t.Fatal(err)
 	}
 	goleak.VerifyNone(t, before)
-	if m := search(t, x, 1, gen.Names(8, 1)[0]); len(m) != 1 {
+	if m := search(t, x, 1, eval.Names(8, 1)[0]); len(m) != 1 {
 		t.Error("a closed index no longer answers")
 	}
 }
@@ -265,7 +265,7 @@ func TestCloseLeavesNoGoroutine(t *testing.T) {
 func TestVisibleAtOnce(t *testing.T) {
 	x := newIndex(t)
 	for i := range 3000 {
-		full := fmt.Sprintf("Zenabou %s", gen.Names(uint64(i), 1)[0])
+		full := fmt.Sprintf("Zenabou %s", eval.Names(uint64(i), 1)[0])
 		put(t, x, uint64(i+1), entryOf(i, full))
 		if x.Applied() != uint64(i+1) {
 			t.Fatal("Applied lags behind")
@@ -280,7 +280,7 @@ func TestVisibleAtOnce(t *testing.T) {
 // and is the same again. FuzzAgainstPlainScan holds the order.
 func FuzzSearch(f *testing.F) {
 	x := newIndex(f)
-	if err := x.Rebuild(entriesOf(append(gen.Names(4, 1000), "محمد ولد الشيخ", "张伟", "Maria Dasilva")), 1); err != nil {
+	if err := x.Rebuild(entriesOf(append(eval.Names(4, 1000), "محمد ولد الشيخ", "张伟", "Maria Dasilva")), 1); err != nil {
 		f.Fatal(err)
 	}
 	for i, s := range []string{

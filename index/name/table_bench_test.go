@@ -3,7 +3,7 @@ package name
 import (
 	"testing"
 
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 	"vigie/watchlist/names"
 )
 
@@ -16,7 +16,7 @@ func BenchmarkTable(b *testing.B) {
 	}{{"100k", 100_000}, {"1M", 1_000_000}} {
 		b.Run(size.label, func(b *testing.B) {
 			x := newIndex(b)
-			if err := x.Rebuild(entriesOf(gen.Names(1, size.names)), 1); err != nil {
+			if err := x.Rebuild(entriesOf(eval.Names(1, size.names)), 1); err != nil {
 				b.Fatal(err)
 			}
 			changes := tableChanges()

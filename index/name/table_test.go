@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -22,7 +22,7 @@ func tableChanges() []watchlist.FamilyChange {
 
 // tableList is a list of names with some that the changes are about.
 func tableList(n int) []string {
-	list := gen.Names(21, n)
+	list := eval.Names(21, n)
 	for i, s := range []string{"Awa Grpflmuz", "Binta TENDENG", "Omar Tchallovic", "Fatou Vrxolmst-Sane", "Moussa Djaló"} {
 		list = slices.Insert(list, i*n/5, s)
 	}
@@ -62,7 +62,7 @@ func TestSetTable(t *testing.T) {
 	}
 	queries := []string{"Awa Vrxolmst", "Binta Grpflmuz", "Omar Diallo", "Mamadou Tchallovic", "Moussa Jallow", "Fatou Tandzeng"}
 	for i := range 60 {
-		queries = append(queries, gen.Misspell(uint64(i), list[i*17%len(list)]))
+		queries = append(queries, eval.Misspell(uint64(i), list[i*17%len(list)]))
 	}
 	for _, q := range queries {
 		answer := search(t, want, 200, q)

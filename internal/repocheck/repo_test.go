@@ -40,7 +40,7 @@ var apiArrows = map[string][]string{
 	"upkeep": apiShared,
 }
 
-var apiShared = []string{"wire", "backend", "request", "access", "offices"}
+var apiShared = []string{"wire", "backend", "request", "access"}
 
 // soleImporters says which folders alone may import a package, and why.
 var soleImporters = []struct {
@@ -61,7 +61,7 @@ var soleImporters = []struct {
 	{"github.com/labstack/echo", []string{"api"}, "the move to echo v5 stays a one-package change"},
 	{
 		"github.com/hashicorp/raft",
-		[]string{"cluster", "node/upkeep", "benchmarks/bareraft"},
+		[]string{"cluster", "node/upkeep", "benchmarks/clusterbench"},
 		"consensus stays in the cluster; upkeep checks and repairs its log, and a benchmark holds it against raft alone",
 	},
 	{"github.com/spf13/cobra", []string{"cmd/internal/cli", "cmd/vigie"}, "server code has no command line"},
@@ -72,7 +72,7 @@ var soleImporters = []struct {
 	{"math/rand", nil, "math/rand/v2 draws better"},
 	{
 		"math/rand/v2",
-		[]string{"benchmarks", "matcher/eval", "index/indextest", "cmd/internal/specimen", "matcher/ocr/ocrtest"},
+		[]string{"benchmarks", "matcher/eval", "index/indextest", "cmd/internal/cli/demo", "matcher/ocr/ocrtest"},
 		"secrets need crypto/rand, and Apply must be deterministic",
 	},
 }
@@ -89,7 +89,6 @@ var pureImports = map[string][]string{
 	"watchlist/sharing":        {"github.com/fxamacker/cbor/"},
 	"watchlist/sheet":          {"golang.org/x/text/", "github.com/xuri/excelize/", "github.com/richardlehane/mscfb", "golang.org/x/net/html"},
 	"watchlist/cell":           {"golang.org/x/text/"},
-	"watchlist/list/foreign":   {},
 	"watchlist/roster":         {},
 	"watchlist/object":         {"github.com/nyaruka/phonenumbers"},
 	"watchlist/stop/lifecycle": {},
@@ -479,7 +478,7 @@ func TestNothingBuiltIsTracked(t *testing.T) {
 		if !strings.HasPrefix(about, "100") {
 			t.Errorf("%s is tracked and no plain file (%s)", name, about)
 		}
-		for _, folder := range []string{"var", "bin", "benchmarks/out", "api/console/pages/app", "cmd/internal/startpage/pages/app"} {
+		for _, folder := range []string{"var", "bin", "benchmarks/out", "api/console/pages/app", "cmd/internal/cli/demo/pages/app"} {
 			if under(name, folder) {
 				t.Errorf("%s is tracked; .gitignore keeps %s out", name, folder)
 			}

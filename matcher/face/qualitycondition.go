@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
+	"vigie/matcher/face/condition"
 	"vigie/matcher/face/dlib"
-	"vigie/matcher/face/internal/condition"
 	"vigie/watchlist"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"vigie/cluster/member/address"
+	"vigie/cluster/member/transport"
 	"vigie/watchlist"
 )
 
@@ -102,7 +102,7 @@ type Listen struct {
 
 // FindMissing returns the first IP address among these that this machine does not have, or "".
 func (l Listen) FindMissing() string {
-	return address.FindMissing(l.API, l.Cluster, l.Partners, l.Metrics)
+	return transport.FindMissingAddress(l.API, l.Cluster, l.Partners, l.Metrics)
 }
 
 // IsBeyondLoopback reports whether other machines can reach the node, which is then taken to be for real use.

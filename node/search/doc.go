@@ -24,4 +24,10 @@
 //
 // The code in smallphoto*.go makes the small copies of listed photos that edge posts hold. SmallPhotoMaker.Make cuts a photo down to the
 // enrolled person's head, so that the few bytes go to what an officer compares. CutHead gives the heads on a handover page one size.
+//
+// The code in engine*.go starts the face engine that a configuration asks for. A node calls StartWorker and gets an FaceEngine that encodes
+// photos in a sandboxed child process; the child process calls RunWorker.
+//
+// LoadSecond, Kernel, ModelsDir, CalibrationFor and OpenPopulation load the other inputs of face matching. The server, 'vigie doctor' and
+// the measuring commands share these functions, so all of them report a missing file in the same words.
 package search

@@ -11,8 +11,8 @@ import (
 	"vigie/cluster/store/blob"
 	"vigie/cluster/store/datadir"
 	"vigie/node/audit"
-	"vigie/node/audit/trail"
-	"vigie/node/list/provisional"
+	"vigie/node/audit/evidence"
+	"vigie/node/list"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -26,8 +26,8 @@ type Retention struct {
 	Replica     *replica.Replica
 	Blobs       *blob.Store
 	Audit       *audit.Log
-	AuditCopies *trail.Store
-	Provisional *provisional.Journal
+	AuditCopies *evidence.TrailStore
+	Provisional *list.Provisional
 	// Propose, Stamp and Now are those of cluster.Node.
 	Propose func(context.Context, command.Envelope) (command.Result, error)
 	Stamp   func() watchlist.ListStamp

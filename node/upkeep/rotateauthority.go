@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"vigie/cluster/member/pki"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
 	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
@@ -67,7 +67,7 @@ func (s *Rotation) RotateAuthority(ctx context.Context, absent []watchlist.NodeI
 		return fmt.Errorf("reading the cluster setup: %w", err)
 	}
 	if s.ClockBad() {
-		return rpc.ErrClock
+		return transport.ErrClock
 	}
 	put := command.AuthorityPut{Cert: setup.NextCert, Key: setup.NextKey, Beside: setup.CAKey}
 	put.Absent = append(slices.Clone(setup.Absent), absent...)
@@ -216,12 +216,12 @@ type AuthorityReply struct {
 
 func (s *Rotation) serveAuthority(w http.ResponseWriter, r *http.Request) {
 	var req authorityRequest
-	err := rpc.ReadRequest(r, &req)
+	err := transport.ReadRequest(r, &req)
 	var out AuthorityReply
 	if err == nil {
 		out, err = s.answerAuthority(req)
 	}
-	rpc.Reply(w, out, rpc.Redact(err))
+	transport.Reply(w, out, transport.Redact(err))
 }
 
 func (s *Rotation) answerAuthority(req authorityRequest) (out AuthorityReply, err error) {
@@ -234,7 +234,7 @@ func (s *Rotation) answerAuthority(req authorityRequest) (out AuthorityReply, er
 	}
 	pin := pki.RequestSPKI(csr)
 	if !slices.ContainsFunc(out.Roster.Members, func(m watchlist.Member) bool { return m.Pinned(pin) }) {
-		return AuthorityReply{}, rpc.ErrRefused
+		return AuthorityReply{}, transport.ErrRefused
 	}
 	if err := s.learnAuthorities(); err != nil { // RunCertificate may not have seen the latest change yet
 		return AuthorityReply{}, err
@@ -257,7 +257,7 @@ func (s *Rotation) FindAuthority(ctx context.Context) error {
 	var errs []error
 	for _, m := range s.Others() {
 		var got AuthorityReply
-		err := rpc.Post(ctx, client, m.ID, PathAuthority, authorityRequest{csr}, &got)
+		err := transport.Post(ctx, client, m.ID, PathAuthority, authorityRequest{csr}, &got)
 		if err == nil {
 			err = s.AdoptAuthority(got)
 		}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
 	"vigie/cluster/replica/snapshot"
 	"vigie/cluster/store/datadir"
@@ -37,7 +37,7 @@ func (s *Rotation) RotateClusterKey(ctx context.Context) error {
 	if leader := s.Replica.Leader(); leader == "" {
 		return watchlist.ErrNoLeader
 	} else if leader != s.ID.Node {
-		return rpc.ClassifyLeaderError(rpc.Post(ctx, s.Net.Client(), leader, pathRotate, struct{}{}, nil))
+		return transport.ClassifyLeaderError(transport.Post(ctx, s.Net.Client(), leader, pathRotate, struct{}{}, nil))
 	}
 	s.busy.Lock()
 	defer s.busy.Unlock()
@@ -100,8 +100,8 @@ func (s *Rotation) shareKeys(ctx context.Context, next *seal.Key, present []byte
 	var holders []watchlist.NodeID
 	for _, m := range members {
 		if m.ID != s.ID.Node {
-			err := rpc.Post(ctx, s.Net.Client(), m.ID, pathKeys, keyOffer{raw}, nil)
-			if ce := (*rpc.CallError)(nil); errors.As(err, &ce) {
+			err := transport.Post(ctx, s.Net.Client(), m.ID, pathKeys, keyOffer{raw}, nil)
+			if ce := (*transport.CallError)(nil); errors.As(err, &ce) {
 				err = fmt.Errorf("%w: %w", watchlist.ErrMemberAway, err)
 			}
 			if err != nil {
@@ -124,10 +124,10 @@ func (s *Rotation) saveClusterKeys(k *seal.Key) error {
 
 func (s *Rotation) serveRotate(w http.ResponseWriter, r *http.Request) {
 	if !s.Replica.Leads() {
-		rpc.Reply(w, nil, rpc.ErrNotLeader)
+		transport.Reply(w, nil, transport.ErrNotLeader)
 		return
 	}
-	rpc.Reply(w, struct{}{}, s.RotateClusterKey(r.Context()))
+	transport.Reply(w, struct{}{}, s.RotateClusterKey(r.Context()))
 }
 
 func (s *Rotation) mergeKeys(raw []byte) error {
@@ -138,7 +138,7 @@ func (s *Rotation) mergeKeys(raw []byte) error {
 	s.busy.Lock()
 	defer s.busy.Unlock()
 	if !k.Covers(s.ID.ClusterKey) {
-		return fmt.Errorf("%w: the keys lack one that this node needs", rpc.ErrRefused)
+		return fmt.Errorf("%w: the keys lack one that this node needs", transport.ErrRefused)
 	}
 	return s.saveClusterKeys(k)
 }

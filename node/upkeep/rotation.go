@@ -8,18 +8,16 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/cluster/member/rpc"
 	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
 	"vigie/cluster/seam"
 	"vigie/cluster/store/blob"
 	"vigie/cluster/store/datadir"
 	"vigie/node/audit"
-	"vigie/node/audit/trail"
+	"vigie/node/audit/evidence"
 	"vigie/node/feed/upstream"
-	"vigie/node/list/provisional"
-	"vigie/node/stop/localrecords"
-	"vigie/node/stop/referral"
+	"vigie/node/list"
+	"vigie/node/stop"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -73,11 +71,11 @@ type Rotation struct {
 	Proposer     *replica.Proposer
 	Blobs        *blob.Store
 	Audit        *audit.Log
-	AuditCopies  *trail.Store
-	Provisional  *provisional.Journal
-	Attachments  *referral.Store
+	AuditCopies  *evidence.TrailStore
+	Provisional  *list.Provisional
+	Attachments  *stop.Store
 	PhotoCopies  *upstream.PhotoStore
-	RecordCopies *localrecords.Copies
+	RecordCopies *stop.RecordCopies
 	Net          seam.Callers
 	// TLS is nil in a simulation.
 	TLS *transport.Transport
@@ -112,7 +110,7 @@ type Rotation struct {
 // Register adds the routes on which other nodes take part in a rotation.
 func (s *Rotation) Register(control, join *http.ServeMux) {
 	control.HandleFunc("POST "+pathRotate, s.serveRotate)
-	rpc.Handle(control, pathKeys, func(_ context.Context, in keyOffer) (struct{}, error) { return struct{}{}, s.mergeKeys(in.Keys) })
+	transport.Handle(control, pathKeys, func(_ context.Context, in keyOffer) (struct{}, error) { return struct{}{}, s.mergeKeys(in.Keys) })
 	join.HandleFunc("POST "+PathAuthority, s.serveAuthority)
 }
 

@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
@@ -15,8 +15,8 @@ import (
 // a case of the length that cases have. Sizes are measured on them, nothing else.
 func crowd(t testing.TB, n int) []*watchlist.Entry {
 	t.Helper()
-	names, tpl := gen.Names(11, n), make([]float32, (n+255)/256*256*128)
-	if err := gen.RandomPopulation(128, 5).Crowd(3).Enrol(0, 1, tpl); err != nil {
+	names, tpl := eval.Names(11, n), make([]float32, (n+255)/256*256*128)
+	if err := eval.RandomPopulation(128, 5).Crowd(3).Enrol(0, 1, tpl); err != nil {
 		t.Fatal(err)
 	}
 	r := rand.New(rand.NewPCG(5, 6))

@@ -11,7 +11,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -97,9 +97,9 @@ func (b *Budget) isOfflineTooLong() bool {
 // show only counts, the audit log, or what this machine's own people have done.
 func opensList(op *request.Operation) bool {
 	switch op.Permission {
-	case auth.StatisticsRead, auth.StatisticsExact:
+	case account.StatisticsRead, account.StatisticsExact:
 		return false
-	case auth.AuditRead:
+	case account.AuditRead:
 		return op.ID == "searchAudit" // It finds entries by name.
 	}
 	return !slices.Contains([]string{"listProvisional", "listIncidents", "exportDossier"}, op.ID)

@@ -8,7 +8,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 	"vigie/watchlist/stop/lifecycle"
@@ -113,7 +113,7 @@ func (rs *Records) DescribeAlert(
 	}
 	isStillHeld := next.State == lifecycle.Unsettled || next.State == lifecycle.HandedOver || next.IsExecuted()
 	e := cmp.Or(alert.Entry, compared)
-	if e == nil || !auth.Allowed(c.Caller.Principal, auth.VerdictsGive) || (ended != "" && !isStillHeld && !next.HasEscaped) {
+	if e == nil || !account.Allowed(c.Caller.Principal, account.VerdictsGive) || (ended != "" && !isStillHeld && !next.HasEscaped) {
 		return out
 	}
 	out.Warnings, out.Contact, out.Caveats = wire.CastAll[client.SafetyWarning](e.Warnings), e.Contact, e.Caveats
@@ -145,7 +145,7 @@ func listChanges(c *request.Call, v Visibility, was, e *watchlist.Entry) []clien
 		return nil
 	}
 	changes, err := wire.DiffEntries(was, e)
-	if err != nil || auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+	if err != nil || account.Allowed(c.Caller.Principal, account.EntriesRead) {
 		return changes
 	}
 	changes = slices.DeleteFunc(changes, func(f client.FieldChange) bool { return !slices.Contains(fieldsOfLead, f.Field) })

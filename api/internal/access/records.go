@@ -10,7 +10,7 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 	"vigie/watchlist/stop/lifecycle"
@@ -22,7 +22,7 @@ type Records struct {
 	Access        *Filter
 	Adjudications backend.AdjudicationReader
 	Reports       backend.ReportReader
-	Accounts      auth.Accounts
+	Accounts      account.Accounts
 	Disclosures   backend.Disclosures
 	Thefts        backend.Thefts
 	Local         backend.LocalRecords
@@ -69,14 +69,14 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 	out.PredatesRestore, out.HistoryGap = rs.predatesRestore(&a), describeGap(a.Gap)
 	out.StolenMachine = rs.Thefts.FindStolenSender(&a)
 	switch {
-	case isDocument && auth.Allowed(c.Caller.Principal, auth.DocumentsRead):
+	case isDocument && account.Allowed(c.Caller.Principal, account.DocumentsRead):
 		out.Document = rs.DescribeDocument(a.Encounter.Entry)
 		if was := a.ComparedDocument.Number; was != out.Document.Number && alert.Report != nil {
 			out.Document.ComparedNumber = was
 		}
 	case isDocument:
 		out.Document.ReportId = out.EntryId
-	case auth.Allowed(c.Caller.Principal, auth.EntriesRead):
+	case account.Allowed(c.Caller.Principal, account.EntriesRead):
 		out.EntryName = NameAlert(v, alert, a.Compared)
 	}
 	out.SearchedByLogin = rs.FindLogin(a.Encounter.By)

@@ -7,7 +7,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -112,7 +112,7 @@ func describeLead(c *request.Call, v Visibility, l *lifecycle.Lead, next lifecyc
 		Title: wire.AdviceOut(next.Title),
 	}
 	isConcealed := c.Caller.Role == watchlist.RoleOfficer && a.IsConcealed()
-	if isConcealed || !auth.Allowed(c.Caller.Principal, auth.VerdictsGive) {
+	if isConcealed || !account.Allowed(c.Caller.Principal, account.VerdictsGive) {
 		return out
 	}
 	alert := HideDiscreet(c, l.Alert)

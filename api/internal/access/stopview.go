@@ -8,7 +8,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 	"vigie/watchlist/stop/lifecycle"
@@ -30,7 +30,7 @@ func (rs *Records) AssembleView(c *request.Call, v Visibility, stop lifecycle.St
 		}
 		if e := lead.Entry; e != nil {
 			groups := v.GroupsOf(e) | sharing.Core
-			if !auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+			if !account.Allowed(c.Caller.Principal, account.EntriesRead) {
 				groups &^= sharing.Case
 			}
 			if l.Alert.Entry == nil {
@@ -48,7 +48,7 @@ func findEntryOnScreen(c *request.Call, l *lifecycle.Lead) *watchlist.Entry {
 	a, alert := l.Record, HideDiscreet(c, l.Alert)
 	e := cmp.Or(alert.Entry, a.Compared)
 	if c.Caller.Role != watchlist.RoleOfficer {
-		if auth.Allowed(c.Caller.Principal, auth.VerdictsGive) || a.Document {
+		if account.Allowed(c.Caller.Principal, account.VerdictsGive) || a.Document {
 			return e
 		}
 		return &watchlist.Entry{ID: a.EntryID()} // An auditor reads nothing of the person, but sees what spoke against a confirmation.

@@ -10,7 +10,7 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 	"vigie/watchlist/stop/stopview"
@@ -26,7 +26,7 @@ type Filter struct {
 	// Records, Reports, Accounts and EdgePosts tell what a record is about, and which service has stopped its traveller.
 	Records   backend.RecordReader
 	Reports   backend.ReportReader
-	Accounts  auth.Accounts
+	Accounts  account.Accounts
 	EdgePosts backend.EdgePosts
 	Notes     backend.AlertNotes
 	Local     backend.LocalRecords

@@ -10,7 +10,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist/command"
 )
 
@@ -64,7 +64,7 @@ type sessionUse struct {
 }
 
 // IsIdle reports whether a session has gone unused for too long, here and as far as the cluster has told.
-func (a *Activity) IsIdle(who *auth.Identity) bool {
+func (a *Activity) IsIdle(who *account.Identity) bool {
 	if who.Terms.IdleLimit == 0 {
 		return false
 	}
@@ -109,7 +109,7 @@ func (a *Activity) AdmitRequest(ctx context.Context, c *request.Call, isActivity
 }
 
 // noteProof unlocks a session whose person has just proved who they are.
-func (a *Activity) noteProof(ctx context.Context, who *auth.Identity) {
+func (a *Activity) noteProof(ctx context.Context, who *account.Identity) {
 	a.changeUse(ctx, who, func(use *sessionUse, now int64) {
 		use.workedAt, use.attendedAt, use.provedAt, use.isLocked = now, now, now, false
 	})
@@ -126,7 +126,7 @@ func (a *Activity) LockScreen(ctx context.Context, _ gen.LockScreenRequestObject
 }
 
 // changeUse changes what this node knows of a session, and tells the cluster if that is due.
-func (a *Activity) changeUse(ctx context.Context, who *auth.Identity, change func(use *sessionUse, now int64)) {
+func (a *Activity) changeUse(ctx context.Context, who *account.Identity, change func(use *sessionUse, now int64)) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	now := a.Now().UnixMilli()
@@ -147,7 +147,7 @@ func (a *Activity) changeUse(ctx context.Context, who *auth.Identity, change fun
 }
 
 // findReportInterval returns how often the cluster hears of a busy session, in milliseconds, or 0 for never.
-func findReportInterval(who *auth.Identity) int64 {
+func findReportInterval(who *account.Identity) int64 {
 	interval := who.Terms.IdleLimit / reportsPerLimit
 	if who.Terms.IsScreen && (interval == 0 || interval > screenReports.Milliseconds()) {
 		return screenReports.Milliseconds()

@@ -8,7 +8,7 @@ import (
 
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -16,7 +16,7 @@ import (
 // touchedCluster replicates the uses of one session.
 type touchedCluster struct {
 	backend.Consistency
-	who      auth.Identity
+	who      account.Identity
 	isCutOff bool
 	writes   int
 }

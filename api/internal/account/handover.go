@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -16,8 +16,8 @@ import (
 // Handover tells the cluster of the sessions that began or ended at this node while it was cut off.
 type Handover struct {
 	*request.Env
-	Authenticator *auth.Authenticator
-	Accounts      auth.Accounts
+	Authenticator *account.Authenticator
+	Accounts      account.Accounts
 
 	mu       sync.Mutex // held while the cluster is told of a session
 	failedAt time.Time  // when the cluster last failed to take one; guarded by mu
@@ -30,7 +30,7 @@ type Handover struct {
 const HandoverPause = 15 * time.Second
 
 // SyncSession runs before every request of a known caller. It reports whether the caller's session is still valid.
-func (h *Handover) SyncSession(ctx context.Context, who *auth.Identity) bool {
+func (h *Handover) SyncSession(ctx context.Context, who *account.Identity) bool {
 	h.deliverLogout(ctx)
 	return !who.Local || h.handOver(ctx, who.TokenHash)
 }
@@ -54,7 +54,7 @@ func (h *Handover) ResumeLogouts(file string) {
 }
 
 // keepLogout ends sessions at this node, until the cluster has dropped them.
-func (h *Handover) keepLogout(logout auth.PendingLogout) {
+func (h *Handover) keepLogout(logout account.PendingLogout) {
 	h.logLogoutFault(h.Authenticator.Logouts.Add(logout))
 }
 

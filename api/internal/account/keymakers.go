@@ -9,7 +9,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -123,7 +123,7 @@ func (m *keyMakers) revokeKeysOf(ctx context.Context, env *request.Env, id watch
 
 // checkKeyMaker refuses a key that would end with its maker while the identity provider, which tells of no dismissal, has not vouched for
 // him lately. His next sign-in ends the key or lets it go on. An outage does not count, since the node would not hear of that sign-in.
-func (h *Handler) checkKeyMaker(who *auth.Identity) error {
+func (h *Handler) checkKeyMaker(who *account.Identity) error {
 	if key := (watchlist.APIKey{Role: who.Role}); !key.EndsWithMaker() {
 		return nil
 	}
@@ -135,7 +135,7 @@ func (h *Handler) checkKeyMaker(who *auth.Identity) error {
 	endsAt, now := person.ProvedAt+trust, h.Now().UnixMilli()
 	switch {
 	case now-h.Consistency.Stamp().AgeMillis >= endsAt:
-		return auth.ErrMakerUnproved
+		return account.ErrMakerUnproved
 	case now >= endsAt-trust/2 && endsLater(who.KeyExpiresAt, endsAt):
 		who.KeyExpiresAt = endsAt // Every answer warns the holder.
 	}

@@ -9,10 +9,10 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/offices"
+	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -61,7 +61,7 @@ func (h *Handler) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject)
 		// The idempotency key is long forgotten: it must not replace that key.
 		return nil, request.Fail("exists")
 	}
-	token, err := auth.NewAPIKeyToken(watchlist.KeyID(id))
+	token, err := account.NewAPIKeyToken(watchlist.KeyID(id))
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +93,7 @@ func (h *Handler) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject)
 		return nil, err
 	}
 	out := gen.CreateKey201JSONResponse{Key: keyOut(&k), Index: int64(r.Index), Secret: token.String()}
-	out.OfficeWarnings = offices.OmitEmpty(known.WarnOfAccount(k.Role, post, service))
+	out.OfficeWarnings = access.OmitEmpty(known.WarnOfAccount(k.Role, post, service))
 	if r.Replayed {
 		// The first answer's secret is gone: only its hash was kept.
 		if err := h.WaitIndex(ctx, r.Index); err != nil {

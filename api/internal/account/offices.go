@@ -6,7 +6,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -20,7 +20,7 @@ func (h *Handler) ListOffices(ctx context.Context, _ gen.ListOfficesRequestObjec
 		return nil, err
 	}
 	out := gen.ListOffices200JSONResponse{Posts: known.Posts, Services: []string{}, Warnings: []client.OfficeWarning{}}
-	if auth.Allowed(c.Caller.Principal, auth.AccountsManage) {
+	if account.Allowed(c.Caller.Principal, account.AccountsManage) {
 		out.Services, out.Warnings = known.Services, known.WarnOfRules()
 	}
 	return out, nil

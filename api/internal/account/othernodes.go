@@ -9,7 +9,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/node"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -44,7 +44,7 @@ func isUsableAddress(address, clientIP string) bool {
 	}
 	ip, _ := netip.ParseAddr(host) // A host name gives the zero address, which passes every test below.
 	if ip.IsLoopback() || strings.EqualFold(host, "localhost") {
-		return net.ParseIP(clientIP).IsLoopback() || clientIP == auth.AddressGroup("::1")
+		return net.ParseIP(clientIP).IsLoopback() || clientIP == account.AddressGroup("::1")
 	}
 	return !ip.Unmap().IsUnspecified() && !ip.IsMulticast() && ip.Zone() == ""
 }

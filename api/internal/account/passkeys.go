@@ -14,7 +14,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -85,13 +85,13 @@ func (h *Handler) signInByPasskey(ctx context.Context, proof *client.PasskeyProo
 }
 
 // checkPasskey checks a proof against the passkeys of the account that it names.
-func (h *Handler) checkPasskey(ctx context.Context, in *auth.PasskeyProof) (auth.Proved, error) {
+func (h *Handler) checkPasskey(ctx context.Context, in *account.PasskeyProof) (account.Proved, error) {
 	list, err := h.Passkeys.Passkeys(in.User())
 	if err != nil {
-		return auth.Proved{}, err
+		return account.Proved{}, err
 	}
 	got, err := h.passkeys.Check(in, list)
-	if errors.Is(err, auth.ErrPasskey) {
+	if errors.Is(err, account.ErrPasskey) {
 		h.logRefusedPasskey(ctx)
 		return got, request.Fail("invalid_credentials")
 	}
@@ -105,7 +105,7 @@ func (h *Handler) logRefusedPasskey(ctx context.Context) {
 }
 
 // decodeProof decodes the fields of a passkey's proof.
-func decodeProof(p *client.PasskeyProof) (out auth.PasskeyProof, err error) {
+func decodeProof(p *client.PasskeyProof) (out account.PasskeyProof, err error) {
 	out.Ticket = p.Ticket
 	return out, decodeFields([]base64Field{
 		{"/id", p.Id, &out.ID},
@@ -171,7 +171,7 @@ func (h *Handler) BeginMyPasskey(ctx context.Context, req gen.BeginMyPasskeyRequ
 	if home := h.Cluster.Status().Home; home != nil {
 		post = home.Post
 	}
-	handle := auth.UserHandle(u.ID, post)
+	handle := account.UserHandle(u.ID, post)
 	return gen.BeginMyPasskey200JSONResponse{
 		Ticket: o.Ticket, Challenge: o.Challenge, Domain: h.passkeys.Domain(), User: base64.RawURLEncoding.EncodeToString(handle),
 		Login: u.Login, Post: post, Algorithms: o.Algorithms, Known: o.Known,
@@ -187,7 +187,7 @@ func (h *Handler) AddMyPasskey(ctx context.Context, req gen.AddMyPasskeyRequestO
 	if h.passkeys == nil {
 		return nil, request.Fail("passkeys_off")
 	}
-	in := auth.PasskeyAnswer{Ticket: req.Body.Ticket, Transports: req.Body.Transports}
+	in := account.PasskeyAnswer{Ticket: req.Body.Ticket, Transports: req.Body.Transports}
 	if err := decodeFields([]base64Field{
 		{"/id", req.Body.Id, &in.ID},
 		{"/client_data", req.Body.ClientData, &in.ClientData},
@@ -196,7 +196,7 @@ func (h *Handler) AddMyPasskey(ctx context.Context, req gen.AddMyPasskeyRequestO
 		return nil, err
 	}
 	k, err := h.passkeys.Finish(&in, watchlist.UserID(c.Caller.ID))
-	if errors.Is(err, auth.ErrPasskey) {
+	if errors.Is(err, account.ErrPasskey) {
 		h.logRefusedPasskey(ctx)
 		return nil, request.FailField("invalid", "/attestation", "refused", "the answer does not fit the challenge; begin again")
 	} else if err != nil {

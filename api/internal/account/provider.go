@@ -11,7 +11,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -38,7 +38,7 @@ func (h *Handler) StartProviderSession(
 	}
 	c.Headers["Location"] = address
 	c.Cookies = append(c.Cookies, &http.Cookie{
-		Name: providerCookie, Value: ticket, Path: "/v1/sessions/provider", MaxAge: int(auth.ProviderLife.Seconds()),
+		Name: providerCookie, Value: ticket, Path: "/v1/sessions/provider", MaxAge: int(account.ProviderLife.Seconds()),
 		Secure: true, HttpOnly: true, SameSite: http.SameSiteLaxMode,
 	})
 	return gen.StartProviderSession303Response{}, nil
@@ -49,11 +49,11 @@ func (h *Handler) StartProviderSession(
 func (h *Handler) logProviderFault(ctx context.Context, err error) string {
 	code := request.AsError(err).Code
 	switch {
-	case errors.Is(err, auth.ErrProviderDown):
+	case errors.Is(err, account.ErrProviderDown):
 		code = "provider_down"
-	case errors.Is(err, auth.ErrUnmapped):
+	case errors.Is(err, account.ErrUnmapped):
 		code = "provider_unmapped"
-	case errors.Is(err, auth.ErrProviderRefused):
+	case errors.Is(err, account.ErrProviderRefused):
 		code = "provider_refused"
 	}
 	h.Logger.WarnContext(ctx, "a sign-in by the identity provider failed", slog.String("trace", request.CallOf(ctx).Trace),
@@ -70,7 +70,7 @@ func (h *Handler) FinishProviderSession(
 	if h.provider == nil {
 		return nil, request.Fail("provider_off")
 	}
-	if req.Params.State == auth.SignedOutState {
+	if req.Params.State == account.SignedOutState {
 		c.Event.Kind = "" // Nobody tries to sign in.
 		c.Headers["Location"] = "/"
 		return gen.FinishProviderSession303Response{}, nil
@@ -95,7 +95,7 @@ func (h *Handler) FinishProviderSession(
 func (h *Handler) signInByProvider(ctx context.Context, p client.FinishProviderSessionParams) error {
 	c := request.CallOf(ctx)
 	if p.Code == "" || p.Error != "" { // the person gave up, or the provider refused them
-		return fmt.Errorf("%w: it says %s: %s", auth.ErrProviderRefused, cmp.Or(p.Error, "nothing"), p.ErrorDescription)
+		return fmt.Errorf("%w: it says %s: %s", account.ErrProviderRefused, cmp.Or(p.Error, "nothing"), p.ErrorDescription)
 	}
 	person, err := h.provider.Identify(ctx, p.VigieProvider, p.State, p.Code)
 	if err != nil {
@@ -105,8 +105,8 @@ func (h *Handler) signInByProvider(ctx context.Context, p client.FinishProviderS
 	c.Caller.Principal = watchlist.Principal{
 		ID: string(told.ID), Name: told.Login, Role: told.Role, Post: told.Post, Authority: told.Authority,
 	}
-	if now := h.Now(); !h.usedChallenges.First("provider:"+p.State, now.Add(auth.ProviderLife), now) {
-		return auth.ErrProviderRefused
+	if now := h.Now(); !h.usedChallenges.First("provider:"+p.State, now.Add(account.ProviderLife), now) {
+		return account.ErrProviderRefused
 	}
 	u, err := h.syncProviderAccount(ctx, &told)
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist/command"
 )
 
@@ -75,7 +75,7 @@ func (h *Handler) EndProviderSessions(
 	}
 	logout, err := h.provider.ReadLogout(ctx, req.Body.LogoutToken)
 	if err == nil && logout.User == "" && logout.SignIn == "" {
-		err = fmt.Errorf("%w: it names no person", auth.ErrProviderRefused)
+		err = fmt.Errorf("%w: it names no person", account.ErrProviderRefused)
 	}
 	if err != nil {
 		h.forgedLimit.Allow(c.IP, h.Now())
@@ -89,7 +89,7 @@ func (h *Handler) EndProviderSessions(
 		return gen.EndProviderSessions204Response{}, nil // A token that is sent again must not end a later session.
 	}
 	c.Event.Kind, c.Event.Subject = kind, string(logout.User)
-	accepted := auth.PendingLogout{
+	accepted := account.PendingLogout{
 		Drop:  command.SessionDrop{User: logout.User, ProviderSignIn: logout.SignIn},
 		Actor: c.Caller.ID, Until: h.Now().Add(h.SessionLife).UnixMilli(),
 	}

@@ -7,7 +7,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -65,7 +65,7 @@ func (h *Handler) checkSecondFactor(ctx context.Context, u *signedInUser, proof 
 }
 
 // NeedsPasskey reports whether an account must add a passkey before anything else.
-func (h *Handler) NeedsPasskey(who *auth.Identity) (bool, error) {
+func (h *Handler) NeedsPasskey(who *account.Identity) (bool, error) {
 	if who.Machine || !h.needsTwoFactors(who.Role) {
 		return false, nil
 	}
@@ -75,25 +75,25 @@ func (h *Handler) NeedsPasskey(who *auth.Identity) (bool, error) {
 
 // CheckSession implements request.Guard.CheckSession. A session of one factor ends when a promotion or a new rule calls for two,
 // unless its account had no passkey to show at the sign-in.
-func (h *Handler) CheckSession(c *request.Call, who *auth.Identity) error {
+func (h *Handler) CheckSession(c *request.Call, who *account.Identity) error {
 	if who.Machine {
 		return h.checkKeyMaker(who)
 	}
 	isLockedScreen := who.Terms.IsScreen && c.IsBackground && c.Operation.ServesLockedScreen
 	if !isLockedScreen && h.Activity.IsIdle(who) {
-		return auth.ErrIdle
+		return account.ErrIdle
 	}
 	if !who.Terms.HasOneFactor || !h.needsTwoFactors(who.Role) {
 		return nil
 	}
 	passkeys, isOfProvider, err := h.readFactors(who)
 	if isOfProvider || slices.ContainsFunc(passkeys, func(k watchlist.Passkey) bool { return k.CreatedAt < who.SignedInAt }) {
-		return fmt.Errorf("the role needs two factors: %w", auth.ErrUnauthenticated)
+		return fmt.Errorf("the role needs two factors: %w", account.ErrUnauthenticated)
 	}
 	return err
 }
 
-func (h *Handler) readFactors(who *auth.Identity) (passkeys []watchlist.Passkey, isOfProvider bool, err error) {
+func (h *Handler) readFactors(who *account.Identity) (passkeys []watchlist.Passkey, isOfProvider bool, err error) {
 	u, err := h.Accounts.User(watchlist.UserID(who.ID))
 	if err != nil {
 		return nil, false, err

@@ -14,7 +14,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -65,7 +65,7 @@ func (h *Handler) countAttempt(ctx context.Context, login string) error {
 	}
 	from := login + "\n" + c.IP
 	for _, l := range []struct {
-		limit *auth.Limiter
+		limit *account.Limiter
 		key   string
 		none  bool
 	}{{h.addrLimit, c.IP, false}, {h.loginLimit, from, login == ""}, {h.guessLimit, login, login == "" || h.signInPlaces.has(from, now)}} {
@@ -108,7 +108,7 @@ func (h *Handler) checkPassword(ctx context.Context, login, password string) (wa
 		request.CallOf(ctx).Caller.Principal = watchlist.Principal{ID: string(u.ID), Name: u.Login, Role: u.Role, Post: u.Post}
 	}
 	err = h.Scheduler.Run(ctx, request.SignIns, func() error { return h.hasher.Verify(ctx, u.PasswordHash, password) })
-	if errors.Is(err, auth.ErrPassword) {
+	if errors.Is(err, account.ErrPassword) {
 		err = request.Fail("invalid_credentials")
 	}
 	return u, err
@@ -172,7 +172,7 @@ func (h *Handler) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 	if err != nil {
 		return nil, err
 	}
-	perms := wire.Map(auth.Granted(who.Principal), wire.Cast[string, auth.Permission])
+	perms := wire.Map(account.Granted(who.Principal), wire.Cast[string, account.Permission])
 	service, err := h.Access.Owner(request.CallOf(ctx))
 	if err != nil {
 		return nil, err
@@ -212,7 +212,7 @@ func (h *Handler) ChangeMyPassword(ctx context.Context, req gen.ChangeMyPassword
 	}
 	hctx, cancel := context.WithTimeout(ctx, hashTimeout)
 	defer cancel()
-	if err := h.unlockHasher.Verify(hctx, u.PasswordHash, req.Body.Old); errors.Is(err, auth.ErrPassword) {
+	if err := h.unlockHasher.Verify(hctx, u.PasswordHash, req.Body.Old); errors.Is(err, account.ErrPassword) {
 		return nil, request.FailField("invalid", "/old", "wrong_password", "the old password is wrong")
 	} else if err != nil {
 		return nil, err
@@ -246,7 +246,7 @@ func (h *Handler) putPassword(ctx context.Context, checked *watchlist.User, hash
 
 // hashNewPassword checks and hashes a password for a login.
 func (h *Handler) hashNewPassword(ctx context.Context, password, login, pointer string) (string, error) {
-	if err := auth.CheckNewPassword(password, login, pointer); err != nil {
+	if err := account.CheckNewPassword(password, login, pointer); err != nil {
 		return "", err
 	}
 	var hash string

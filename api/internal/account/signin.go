@@ -12,10 +12,9 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/backend"
-	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -24,65 +23,65 @@ import (
 type Config struct {
 	*request.Env
 	Access        *access.Filter
-	Offices       *offices.Directory
+	Offices       *access.Offices
 	Budget        *access.Budget
 	Audit         *request.Recorder
-	Authenticator *auth.Authenticator
+	Authenticator *account.Authenticator
 	Activity      *Activity
 	Handover      *Handover
-	Accounts      auth.Accounts
+	Accounts      account.Accounts
 	AccountList   backend.AccountLister
 	Passkeys      backend.PasskeyReader
 	Cluster       backend.ClusterInfo
 	Factors       backend.FactorRules
-	Orders        auth.HomeOrders
+	Orders        account.HomeOrders
 	Thefts        backend.Thefts
 
-	SignIn        auth.SignIn
+	SignIn        account.SignIn
 	SessionLife   time.Duration
 	Purpose       watchlist.Purpose
 	Reason        string
 	ReceiptKeys   func() ([][]byte, error)
-	Passwords     auth.Params
+	Passwords     account.Params
 	PasswordSlots int
 }
 
 // Handler serves sign-in, accounts and API keys.
 type Handler struct {
 	Config
-	hasher *auth.Hasher
+	hasher *account.Hasher
 	// unlockHasher checks the passwords of people who are signed in, so that a flood of sign-ins can't keep a screen locked.
-	unlockHasher *auth.Hasher
+	unlockHasher *account.Hasher
 	// forgedLimit bounds the forged notices of an identity provider. See countAttempt for the others.
-	loginLimit, addrLimit, guessLimit, forgedLimit *auth.Limiter
+	loginLimit, addrLimit, guessLimit, forgedLimit *account.Limiter
 
 	signInPlaces   knownPlaces
-	usedChallenges auth.Once
+	usedChallenges account.Once
 	changing       *semaphore.Weighted // held while an account is changed
-	passkeys       *auth.Passkeys      // nil unless configured
-	provider       *auth.Provider      // nil unless configured
+	passkeys       *account.Passkeys   // nil unless configured
+	provider       *account.Provider   // nil unless configured
 }
 
 // New returns a handler for the configured ways of signing in.
 func New(c Config) (h *Handler, err error) {
 	h = &Handler{
 		Config: c, changing: semaphore.NewWeighted(1), forgedLimit: request.NewFailureLimiter(),
-		loginLimit: auth.NewLimiter(LoginEvery, LoginBurst, loginKeys),
-		addrLimit:  auth.NewLimiter(addrEvery, AddrBurst, loginKeys),
-		guessLimit: auth.NewLimiter(GuessEvery, GuessBurst, guessKeys),
+		loginLimit: account.NewLimiter(LoginEvery, LoginBurst, loginKeys),
+		addrLimit:  account.NewLimiter(addrEvery, AddrBurst, loginKeys),
+		guessLimit: account.NewLimiter(GuessEvery, GuessBurst, guessKeys),
 	}
-	if h.hasher, err = auth.NewHasher(c.Passwords, c.PasswordSlots); err != nil {
+	if h.hasher, err = account.NewHasher(c.Passwords, c.PasswordSlots); err != nil {
 		return nil, err
 	}
-	if h.unlockHasher, err = auth.NewHasher(c.Passwords, 1); err != nil {
+	if h.unlockHasher, err = account.NewHasher(c.Passwords, 1); err != nil {
 		return nil, err
 	}
-	in, tickets := c.SignIn, auth.NewTickets(c.ReceiptKeys)
+	in, tickets := c.SignIn, account.NewTickets(c.ReceiptKeys)
 	if in.Provider != nil {
-		h.provider = auth.NewProvider(*in.Provider, tickets, c.Now)
+		h.provider = account.NewProvider(*in.Provider, tickets, c.Now)
 	}
 	if in.Domain != "" {
-		h.passkeys, err = auth.NewPasskeys(in.Domain, in.Name, in.Origins, tickets, c.Now)
+		h.passkeys, err = account.NewPasskeys(in.Domain, in.Name, in.Origins, tickets, c.Now)
 	}
 	return h, err
 }
@@ -100,12 +99,12 @@ func (h *Handler) GetSignIn(context.Context, gen.GetSignInRequestObject) (gen.Ge
 type signedInUser struct {
 	watchlist.User
 	// passkey is what they proved it with, beside their password or in its place.
-	passkey *auth.Proved
+	passkey *account.Proved
 	// password was asked for, or the provider has vouched for them.
 	password, provider bool
 	// hasTwoAtProvider tells that the provider asked for two factors.
 	hasTwoAtProvider bool
-	// providerSignIn is auth.Vouched.SignIn.
+	// providerSignIn is account.Vouched.SignIn.
 	providerSignIn string
 	// offline: the session holds at this node alone, which is cut off, or whose cluster has no room for it.
 	offline bool
@@ -120,7 +119,7 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (client.Ses
 	if u.Unconfirmed {
 		return client.Session{}, &request.Error{Code: "access_unconfirmed", Advice: request.AccessUnconfirmed}
 	}
-	token, err := auth.NewSessionToken()
+	token, err := account.NewSessionToken()
 	if err != nil {
 		return client.Session{}, err
 	}
@@ -223,7 +222,7 @@ func (h *Handler) endLocally(c *request.Call, untold error) bool {
 	if !request.IsRetryable(untold) || !h.allowsOffline(c.Caller.Role) && !request.HasCode(untold, "disk_full") {
 		return false
 	}
-	h.Handover.keepLogout(auth.PendingLogout{
+	h.Handover.keepLogout(account.PendingLogout{
 		Drop: command.SessionDrop{TokenHash: c.Caller.TokenHash}, Actor: c.Caller.ID, Until: c.Caller.ExpiresAt,
 	})
 	c.Event.Changes = append(c.Event.Changes, "offline")
@@ -232,12 +231,12 @@ func (h *Handler) endLocally(c *request.Call, untold error) bool {
 
 // startLocalSession starts a session that is valid at this node only.
 func (h *Handler) startLocalSession(u *signedInUser, session watchlist.Session, now time.Time) error {
-	l := auth.LocalSession{Session: session}
+	l := account.LocalSession{Session: session}
 	if u.password {
 		l.PasswordHash = u.PasswordHash
 	}
 	if u.passkey != nil {
-		if !h.usedChallenges.First(u.passkey.Challenge, now.Add(auth.ChallengeLife), now) {
+		if !h.usedChallenges.First(u.passkey.Challenge, now.Add(account.ChallengeLife), now) {
 			return request.Fail("invalid_credentials")
 		}
 		l.Passkey = u.passkey.Passkey
@@ -283,7 +282,7 @@ func (h *Handler) confirmByPasskey(ctx context.Context, proof *client.PasskeyPro
 		return request.Fail("invalid_credentials")
 	}
 	got, err := h.checkPasskey(ctx, &in)
-	if now := h.Now(); err == nil && !h.usedChallenges.First(got.Challenge, now.Add(auth.ChallengeLife), now) {
+	if now := h.Now(); err == nil && !h.usedChallenges.First(got.Challenge, now.Add(account.ChallengeLife), now) {
 		err = request.Fail("invalid_credentials")
 	}
 	return err
@@ -310,7 +309,7 @@ func (h *Handler) confirmByPassword(ctx context.Context, password string) (watch
 	}
 	hctx, cancel := context.WithTimeout(ctx, hashTimeout)
 	defer cancel()
-	if err := h.unlockHasher.Verify(hctx, u.PasswordHash, password); errors.Is(err, auth.ErrPassword) {
+	if err := h.unlockHasher.Verify(hctx, u.PasswordHash, password); errors.Is(err, account.ErrPassword) {
 		return u, request.Fail("invalid_credentials")
 	} else if err != nil {
 		return u, err
@@ -321,7 +320,7 @@ func (h *Handler) confirmByPassword(ctx context.Context, password string) (watch
 
 // providerSessionAge reports whether the caller's account comes from the identity provider, and if so how long ago the session
 // began. The age is 0 only if the session is not in the registry.
-func (h *Handler) providerSessionAge(who *auth.Identity) (age time.Duration, provider bool) {
+func (h *Handler) providerSessionAge(who *account.Identity) (age time.Duration, provider bool) {
 	if u, err := h.Accounts.User(watchlist.UserID(who.ID)); who.Machine || err != nil || u.Provider == "" {
 		return 0, false
 	}

@@ -5,16 +5,16 @@ import (
 	"errors"
 
 	"vigie/api/client"
-	"vigie/api/internal/offices"
+	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
 // describeUser returns an account with its state at the edge posts.
-func describeUser(known *offices.Known, u *watchlist.User) client.User {
+func describeUser(known *access.Known, u *watchlist.User) client.User {
 	out := userOut(u)
 	out.EdgePost = known.FindEdgePost(u)
-	out.PostWarnings = offices.OmitEmpty(known.WarnOfPosts(u))
+	out.PostWarnings = access.OmitEmpty(known.WarnOfPosts(u))
 	return out
 }
 

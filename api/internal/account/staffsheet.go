@@ -11,7 +11,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sheet"
@@ -29,9 +29,9 @@ func (h *Handler) ImportStaff(ctx context.Context, req gen.ImportStaffRequestObj
 	if in.DryRun {
 		request.CallOf(ctx).Event.Changes = []string{"dry_run"}
 	}
-	var read *auth.StaffSheet
+	var read *account.StaffSheet
 	err := h.Scheduler.Run(ctx, request.LongJobs, func() (err error) {
-		read, err = auth.ReadStaffSheet(ctx, in.File, in.Sheet)
+		read, err = account.ReadStaffSheet(ctx, in.File, in.Sheet)
 		if errors.As(err, new(sheet.TooLargeError)) {
 			return request.FailField("list_too_large", "/file", "too_long", err.Error())
 		} else if err != nil && !errors.Is(err, context.Canceled) {
@@ -57,7 +57,7 @@ func (h *Handler) ImportStaff(ctx context.Context, req gen.ImportStaffRequestObj
 	}
 	switch {
 	case len(read.Problems) > 0:
-		out.Problems = wire.Map(read.Problems, func(p auth.StaffProblem) client.StaffProblem {
+		out.Problems = wire.Map(read.Problems, func(p account.StaffProblem) client.StaffProblem {
 			return client.StaffProblem{Line: p.Line, Column: p.Column, Code: p.Code, Detail: p.Detail}
 		})
 	case in.DryRun:
@@ -72,7 +72,7 @@ func (h *Handler) ImportStaff(ctx context.Context, req gen.ImportStaffRequestObj
 type staffImporter struct{ *Handler }
 
 // readStaff returns the accounts, posts and services as the leader has them.
-func (h staffImporter) readStaff(ctx context.Context, newPosts []string) (c auth.StaffCluster, err error) {
+func (h staffImporter) readStaff(ctx context.Context, newPosts []string) (c account.StaffCluster, err error) {
 	if err := h.CatchUp(ctx); err != nil {
 		return c, err
 	}
@@ -82,7 +82,7 @@ func (h staffImporter) readStaff(ctx context.Context, newPosts []string) (c auth
 	if err := errors.Join(errUsers, errOffices, errEdges); err != nil {
 		return c, err
 	}
-	c = auth.StaffCluster{
+	c = account.StaffCluster{
 		Users: users, Posts: known.Posts, Services: known.Services, Caller: watchlist.UserID(request.CallOf(ctx).Caller.ID),
 	}
 	for _, u := range users {
@@ -96,7 +96,7 @@ func (h staffImporter) readStaff(ctx context.Context, newPosts []string) (c auth
 		}
 	}
 	for _, text := range newPosts {
-		post, err := auth.ParsePost(text)
+		post, err := account.ParsePost(text)
 		if err != nil {
 			return c, request.FailField("invalid_request", "/new_posts", "malformed", err.Error())
 		}
@@ -106,7 +106,7 @@ func (h staffImporter) readStaff(ctx context.Context, newPosts []string) (c auth
 }
 
 // writeStaff makes the first changes. Once one is made it returns no error, which would lose the passwords: the next request meets it.
-func (h staffImporter) writeStaff(ctx context.Context, changes []auth.StaffChange, out *client.StaffImport) error {
+func (h staffImporter) writeStaff(ctx context.Context, changes []account.StaffChange, out *client.StaffImport) error {
 	began := time.Now()
 	for i, change := range changes[:min(len(changes), maxStaffChanges)] {
 		password, err := h.writeStaffChange(ctx, &change)
@@ -133,7 +133,7 @@ func (h staffImporter) writeStaff(ctx context.Context, changes []auth.StaffChang
 }
 
 // writeStaffChange writes one account, and returns its new password, if any. The cluster refuses it if the account changed meanwhile.
-func (h staffImporter) writeStaffChange(ctx context.Context, change *auth.StaffChange) (password string, err error) {
+func (h staffImporter) writeStaffChange(ctx context.Context, change *account.StaffChange) (password string, err error) {
 	u, isNew := &change.After, change.Before.ID == ""
 	if isNew {
 		id, err := h.NewID()
@@ -143,7 +143,7 @@ func (h staffImporter) writeStaffChange(ctx context.Context, change *auth.StaffC
 		u.ID, u.CreatedAt = watchlist.UserID(id), h.Now().UnixMilli()
 	}
 	if change.NeedsPassword {
-		if password, u.PasswordHash, err = auth.DrawHashedPassword(); err != nil {
+		if password, u.PasswordHash, err = account.DrawHashedPassword(); err != nil {
 			return "", err
 		}
 		u.MustChange = true
@@ -153,7 +153,7 @@ func (h staffImporter) writeStaffChange(ctx context.Context, change *auth.StaffC
 }
 
 // auditStaffChange gives a change an audit event of its own. If that fails it returns false, and the request's event takes its place.
-func (h staffImporter) auditStaffChange(ctx context.Context, change *auth.StaffChange, outcome string) bool {
+func (h staffImporter) auditStaffChange(ctx context.Context, change *account.StaffChange, outcome string) bool {
 	c, u := request.CallOf(ctx), &change.After
 	event := c.Event
 	event.Subject = string(u.ID)
@@ -177,7 +177,7 @@ func (h staffImporter) auditStaffChange(ctx context.Context, change *auth.StaffC
 	return true
 }
 
-func staffChangeOut(c auth.StaffChange) client.StaffChange {
+func staffChangeOut(c account.StaffChange) client.StaffChange {
 	return client.StaffChange{
 		Line: c.Line, Login: c.After.Login, FullName: c.After.FullName, Actions: c.Actions, NewPassword: c.NeedsPassword,
 		Role: client.Role(c.After.Role), Post: c.After.Post, Authority: c.After.Authority,

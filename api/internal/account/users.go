@@ -9,10 +9,10 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/offices"
+	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/plaintext"
@@ -97,7 +97,7 @@ func (h *Handler) CreateUser(ctx context.Context, req gen.CreateUserRequestObjec
 		return nil, err
 	}
 	c.Headers["Location"] = "/v1/users/" + string(u.ID)
-	warnings := offices.OmitEmpty(known.WarnOfAccount(u.Role, u.Post, u.Authority))
+	warnings := access.OmitEmpty(known.WarnOfAccount(u.Role, u.Post, u.Authority))
 	written := h.describeWrittenUser(ctx, &u, r.Index)
 	return gen.CreateUser201JSONResponse{User: written, Index: int64(r.Index), OfficeWarnings: warnings}, nil
 }
@@ -173,7 +173,7 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 	if err != nil || c.IsPreview {
 		return nil, err
 	}
-	warnings := offices.OmitEmpty(known.WarnOfAccount(watchlist.Role(in.Role), decodePatchText(in.Post), service))
+	warnings := access.OmitEmpty(known.WarnOfAccount(watchlist.Role(in.Role), decodePatchText(in.Post), service))
 	written := h.describeWrittenUser(ctx, &u, r.Index)
 	makers, err := h.readKeyMakers()
 	if err != nil {
@@ -342,7 +342,7 @@ func userOut(u *watchlist.User) client.User {
 
 // parseLogin returns a request's login as it is stored.
 func parseLogin(text string) (string, error) {
-	login, err := auth.ParseLogin(text)
+	login, err := account.ParseLogin(text)
 	if err != nil {
 		return "", request.FailField("invalid_request", "/login", "malformed", err.Error())
 	}
@@ -351,7 +351,7 @@ func parseLogin(text string) (string, error) {
 
 // parsePost returns a request's post as it is stored.
 func parsePost(text string) (string, error) {
-	post, err := auth.ParsePost(text)
+	post, err := account.ParsePost(text)
 	if err != nil {
 		return "", request.FailField("invalid_request", "/post", "malformed", err.Error())
 	}
@@ -375,7 +375,7 @@ func (h *Handler) refuseLookAlike(u *watchlist.User) error {
 		return err
 	}
 	if slices.ContainsFunc(users, func(x watchlist.User) bool {
-		return x.ID != u.ID && x.Login != u.Login && auth.LookAlike(x.Login, u.Login)
+		return x.ID != u.ID && x.Login != u.Login && account.LookAlike(x.Login, u.Login)
 	}) {
 		return request.FailField("exists", "/login", "look_alike",
 			"another account has this login but for accents: add an initial or a digit")

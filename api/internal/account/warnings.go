@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"vigie/api/client"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -35,7 +35,7 @@ var (
 
 // ListAccessWarnings tells an administrator where the second factor is not set up, and of keys that have outlived their makers.
 func (h *Handler) ListAccessWarnings(reader watchlist.Principal) (warnings []client.Advice, err error) {
-	if !auth.Allowed(reader, auth.AccountsManage) {
+	if !account.Allowed(reader, account.AccountsManage) {
 		return nil, nil
 	}
 	warn := func(text client.Advice, value any) {

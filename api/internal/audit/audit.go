@@ -16,7 +16,7 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/stop/dossier"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -38,7 +38,7 @@ type Handler struct {
 	Adjudications backend.AdjudicationReader
 	Entries       backend.EntryReader
 	Listing       backend.EntryFinder
-	Accounts      auth.Accounts
+	Accounts      account.Accounts
 	AccountList   backend.AccountLister
 	Cluster       backend.ClusterInfo
 	FormerLogs    backend.FormerLogLister
@@ -214,16 +214,16 @@ var actorID = regexp.MustCompile(`^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0
 
 // resolveAccount returns the id of the account that a journal is about, or "" for any. An id passes, because its account may be
 // deleted by now. An unknown login is refused: for a mistyped login, a court would get a signed statement that nobody did anything.
-func (h *Handler) resolveAccount(account string) (string, error) {
-	if account == "" {
+func (h *Handler) resolveAccount(given string) (string, error) {
+	if given == "" {
 		return "", nil
 	}
-	if id := h.findPostAccount(account); id != "" {
+	if id := h.findPostAccount(given); id != "" {
 		return id, nil
 	}
-	login, err := auth.ParseLogin(account)
-	if err != nil || account != strings.ToLower(account) {
-		login = account // Only the forms of accents and apostrophes are forgiven.
+	login, err := account.ParseLogin(given)
+	if err != nil || given != strings.ToLower(given) {
+		login = given // Only the forms of accents and apostrophes are forgiven.
 	}
 	u, err := h.Accounts.UserByLogin(login)
 	switch {
@@ -231,8 +231,8 @@ func (h *Handler) resolveAccount(account string) (string, error) {
 		return string(u.ID), nil
 	case !errors.Is(err, watchlist.ErrNotFound):
 		return "", err
-	case actorID.MatchString(account):
-		return account, nil
+	case actorID.MatchString(given):
+		return given, nil
 	}
 	return "", request.FailField("invalid", "/account", "unknown_value",
 		"no account has this login; of one that is deleted, give the id that the audit log has")

@@ -15,7 +15,7 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/stop/dossier"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -145,7 +145,7 @@ func (h *Handler) offerEntries(ctx context.Context, sought string, wantsNames bo
 			Id: string(id), Origin: wire.OriginOut(e.Origin), Issued: wire.TimeAt(e.Issued),
 			Status: client.EntryStatus(e.EffectiveStatus(h.Now().UnixMilli())),
 		}
-		if wantsNames && auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+		if wantsNames && account.Allowed(c.Caller.Principal, account.EntriesRead) {
 			one.Name, one.CaseReference = access.VisibleName(v, e), e.CaseReference
 		}
 		offered = append(offered, one)

@@ -7,7 +7,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -18,7 +18,7 @@ const maxNamedEntries = 100
 // nameEntries tells a caller who may read entries whom the events are about. The call's own event gets the ids of the named entries.
 // Decoys stay unnamed, or looking into one's incident would open another.
 func (h *Handler) nameEntries(c *request.Call, events []client.AuditEvent) error {
-	if !auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+	if !account.Allowed(c.Caller.Principal, account.EntriesRead) {
 		return nil
 	}
 	v, errRules := h.Access.VisibilityOf(c)

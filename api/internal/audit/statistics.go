@@ -10,7 +10,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -21,7 +21,7 @@ const CountPage = 1000
 // exact ones.
 func (h *Handler) GetStatistics(ctx context.Context, req gen.GetStatisticsRequestObject) (gen.GetStatisticsResponseObject, error) {
 	c, exact := request.CallOf(ctx), req.Params.Exact
-	if exact && !auth.Allowed(c.Caller.Principal, auth.StatisticsExact) {
+	if exact && !account.Allowed(c.Caller.Principal, account.StatisticsExact) {
 		c.RecordDenial()
 		const detail = "Exact counts are for supervisors and administrators of the service that runs the cluster. Ask without exact."
 		return nil, request.FailDetail("forbidden", detail)

@@ -11,9 +11,8 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
@@ -65,8 +64,8 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 	for _, name := range slices.Sorted(maps.Keys(day.posts)) {
 		out.Posts = append(out.Posts, day.posts[name].convert(name, everywhere))
 	}
-	if auth.Allowed(request.CallOf(ctx).Caller.Principal, auth.ClusterManage) {
-		out.EdgePosts = offices.PostSummaryOut(posts)
+	if account.Allowed(request.CallOf(ctx).Caller.Principal, account.ClusterManage) {
+		out.EdgePosts = access.PostSummaryOut(posts)
 		if out.PartnerTasks, err = h.PartnerTasks(); err != nil {
 			return nil, err
 		}
@@ -74,8 +73,8 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 	if out.Overdue, err = h.listOverdue(v, now.UnixMilli()); err != nil {
 		return nil, err
 	}
-	if c := request.CallOf(ctx); auth.Allowed(c.Caller.Principal, auth.EntriesWrite) && status.Home == nil {
-		if out.PostsToCall, err = offices.ListToCall(h.EdgePosts, posts, ""); err != nil {
+	if c := request.CallOf(ctx); account.Allowed(c.Caller.Principal, account.EntriesWrite) && status.Home == nil {
+		if out.PostsToCall, err = access.ListToCall(h.EdgePosts, posts, ""); err != nil {
 			return nil, err
 		}
 		out.Tasks, err = h.Tasks(c)

@@ -4,8 +4,8 @@ import (
 	"context"
 	"iter"
 
+	"vigie/index/listing"
 	"vigie/watchlist"
-	"vigie/watchlist/list/entryrow"
 )
 
 // EntryReader reads this node's copy of the registry. Entries are shared: they are not changed.
@@ -46,9 +46,9 @@ type EntryFinder interface {
 	// status, category and the dates of review and end.
 	Find(after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool) []watchlist.EntryID
 	// ListRows returns all rows in an order. The slice is shared.
-	ListRows(order entryrow.Order) []*entryrow.Row
+	ListRows(order listing.Order) []*listing.Row
 	// FindRow returns nil for an unknown id.
-	FindRow(id watchlist.EntryID) *entryrow.Row
+	FindRow(id watchlist.EntryID) *listing.Row
 }
 
 // WarrantIndex finds the linked entries of a person.

@@ -49,7 +49,7 @@ type Referrals interface {
 	Attachment(ctx context.Context, record *watchlist.Adjudication) (*watchlist.Attachment, watchlist.AttachmentState, error)
 	// Referrals answers as soon as the list differs from the one seen, or when the wait or ctx ends. current is false
 	// while the link is down.
-	Referrals(ctx context.Context, q watchlist.ReferralQuery) (list []watchlist.Referral, current bool, err error)
+	List(ctx context.Context, q watchlist.ReferralQuery) (list []watchlist.Referral, current bool, err error)
 }
 
 // Webhooks knows the systems outside that are told of the second line's records.

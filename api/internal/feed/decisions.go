@@ -13,7 +13,7 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -77,7 +77,7 @@ func (h *Decider) ListPartnerDecisions(
 	}
 	end := p.Offset + cmp.Or(p.Limit, request.DefaultPage)
 	maxPending := end + 1
-	if !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
+	if !account.Allowed(c.Caller.Principal, account.ClusterManage) {
 		maxPending = 0 // An auditor's refusals must not lie behind a long list that waits.
 	}
 	items, err := h.listItems(maxPending)
@@ -155,7 +155,7 @@ func (h *Decider) describeItem(c *request.Call, item *client.PartnerItem) error 
 	id := watchlist.EntryID(cmp.Or(item.Report.EntryId, item.Id))
 	item.Partner = string(id.Origin())
 	sent, err := h.Decisions.SentCopy(id)
-	if err != nil || !auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+	if err != nil || !account.Allowed(c.Caller.Principal, account.EntriesRead) {
 		return err
 	}
 	v, err := h.Records.Access.VisibilityOf(c)

@@ -8,10 +8,10 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/offices"
+	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -28,7 +28,7 @@ func (h *Handler) ListEdgePosts(ctx context.Context, req gen.ListEdgePostsReques
 }
 
 func edgePostOut(p region.EdgePostStatus) client.EdgePost {
-	out := offices.EdgePostOut(p)
+	out := access.EdgePostOut(p)
 	out.Accounts = postAccountsOut(&p.EdgePost)
 	return out
 }
@@ -112,7 +112,7 @@ func (h *Handler) ListReturned(ctx context.Context, req gen.ListReturnedRequestO
 	if out.Unsettled, err = h.listUnsettled(); err != nil {
 		return nil, err
 	}
-	if c := request.CallOf(ctx); cur.After == "" && auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
+	if c := request.CallOf(ctx); cur.After == "" && account.Allowed(c.Caller.Principal, account.ClusterManage) {
 		out.Differences, out.MoreDifferences, err = h.Differences.List(c)
 	}
 	return out, err

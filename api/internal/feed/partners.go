@@ -13,7 +13,6 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/backend"
-	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/node/feed/region"
@@ -25,7 +24,7 @@ import (
 type Handler struct {
 	*request.Env
 	Access        *access.Filter
-	Offices       *offices.Directory
+	Offices       *access.Offices
 	Partners      backend.Partners
 	PartnerKeys   backend.PartnerKeys
 	Feeds         backend.PartnerFeeds

@@ -5,7 +5,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/offices"
+	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -29,7 +29,7 @@ func (h *Handler) ListPostsToCall(ctx context.Context, req gen.ListPostsToCallRe
 	if err != nil {
 		return nil, err
 	}
-	items, err := offices.ListToCall(h.EdgePosts, posts, "")
+	items, err := access.ListToCall(h.EdgePosts, posts, "")
 	return gen.ListPostsToCall200JSONResponse{Items: append([]client.PostToCall{}, items...)}, err
 }
 
@@ -39,5 +39,5 @@ func (h *Handler) listPostsLacking(id watchlist.EntryID) ([]client.PostToCall, e
 	if err != nil {
 		return nil, err
 	}
-	return offices.ListToCall(h.EdgePosts, posts, string(id))
+	return access.ListToCall(h.EdgePosts, posts, string(id))
 }

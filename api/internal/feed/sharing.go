@@ -8,7 +8,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/offices"
+	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/node/feed/region"
@@ -92,7 +92,7 @@ func (h *Handler) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicy
 	}
 	out := gen.SetSharingPolicy200JSONResponse(wire.WrittenOut(finishScreening(ctx, h.Env, r)))
 	if known, err := h.Offices.Read(); err == nil { // The policy is in force even if its names can't be checked.
-		out.OfficeWarnings = offices.OmitEmpty(known.WarnOfRules())
+		out.OfficeWarnings = access.OmitEmpty(known.WarnOfRules())
 	}
 	return out, nil
 }

@@ -11,9 +11,9 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/index/listing"
+	"vigie/node/account"
 	"vigie/watchlist"
-	"vigie/watchlist/list/entryrow"
 )
 
 // ChangeFeed tells a service what has become of its own entries since a cursor.
@@ -39,7 +39,7 @@ type changePage struct {
 
 func (f *ChangeFeed) checkRequest(c *request.Call, p *client.ListEntriesParams) error {
 	switch {
-	case !auth.Allowed(c.Caller.Principal, auth.EntriesWrite):
+	case !account.Allowed(c.Caller.Principal, account.EntriesWrite):
 		c.RecordDenial()
 		return request.FailDetail("forbidden", "The changes of a list are for those who write it. Use a key with the role keeper.")
 	case *p != client.ListEntriesParams{Since: p.Since, Limit: p.Limit, MinIndex: p.MinIndex, Consistency: p.Consistency}:
@@ -92,7 +92,7 @@ func (f *ChangeFeed) readState(ctx context.Context) (now listState, err error) {
 // listChanged returns, in order, the ids of all owners' entries that the reader may not have as they are.
 func (p *changePage) listChanged(ctx context.Context) ([]watchlist.EntryID, error) {
 	from, to := p.cursor.From, p.cursor.To
-	rows := p.Reader.Listing.ListRows(entryrow.ByEnd)
+	rows := p.Reader.Listing.ListRows(listing.ByEnd)
 	var ids []watchlist.EntryID
 	if from == (listState{}) {
 		erasures, _, err := p.Eraser.Erasures(string(p.cursor.After), math.MaxInt)

@@ -9,10 +9,10 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/index/listing"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/list/edition"
-	"vigie/watchlist/list/entryrow"
 	"vigie/watchlist/list/listfile"
 )
 
@@ -67,10 +67,10 @@ func identifyLine(line *client.ImportLine) listfile.Identity {
 
 // listRivals returns all versions of the owner's other entries that have a row's name or case.
 func (h *Importer) listRivals(row *listfile.Identity, own *watchlist.Entry) (rivals []*watchlist.Entry, _ error) {
-	byName, byCase := h.Reader.Listing.ListRows(entryrow.ByName), h.Reader.Listing.ListRows(entryrow.ByCase)
-	rows := entryrow.FindByName(byName, row.Name)
+	byName, byCase := h.Reader.Listing.ListRows(listing.ByName), h.Reader.Listing.ListRows(listing.ByCase)
+	rows := listing.FindByName(byName, row.Name)
 	rows = rows[:min(len(rows), maxRivalsByName)]
-	if ofCase := entryrow.FindByCase(byCase, row.CaseReference); len(ofCase) <= maxRivalsByCase {
+	if ofCase := listing.FindByCase(byCase, row.CaseReference); len(ofCase) <= maxRivalsByCase {
 		rows = slices.Concat(rows, ofCase)
 	}
 	for _, r := range rows {

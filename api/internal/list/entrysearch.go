@@ -12,9 +12,9 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
+	"vigie/index/listing"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/list/entryrow"
 	"vigie/watchlist/sharing"
 )
 
@@ -34,7 +34,7 @@ const (
 // entrySearch collects the entries that one search finds, the best first.
 type entrySearch struct {
 	*table
-	rows []*entryrow.Row
+	rows []*listing.Row
 	// matched has a key for each row, with the fields in which words were found.
 	matched      map[watchlist.EntryID][]string
 	isIncomplete bool
@@ -145,8 +145,8 @@ func (s *entrySearch) findWithoutIndex(ctx context.Context, words string) (hasAn
 
 // findInRows finds the entries of any status whose first name, or whose case reference, has all the words.
 func (s *entrySearch) findInRows(words string) {
-	query := entryrow.NewQuery(words)
-	for _, r := range s.Listing.ListRows(entryrow.ByID) {
+	query := listing.NewQuery(words)
+	for _, r := range s.Listing.ListRows(listing.ByID) {
 		if query.IsInName(r) {
 			s.add(r.ID, sharing.Identity, []string{"name"})
 		}

@@ -17,7 +17,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -142,7 +142,7 @@ func shrinkImage(source image.Image) image.Image {
 // maySeePhotos reports whether the caller may see an entry's photos: whoever reads entries may, and so may an officer whose own
 // lead showed the entry. A discreet alert is on no receipt, so it is refused like any other entry.
 func (h *Reader) maySeePhotos(c *request.Call, receipt string, entry watchlist.EntryID) bool {
-	return auth.Allowed(c.Caller.Principal, auth.PhotosRead) || h.Receipts.ShowedEntry(c, receipt, entry)
+	return account.Allowed(c.Caller.Principal, account.PhotosRead) || h.Receipts.ShowedEntry(c, receipt, entry)
 }
 
 // GetFacePhoto reads an enrolled photo.

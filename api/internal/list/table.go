@@ -12,8 +12,8 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
+	"vigie/index/listing"
 	"vigie/watchlist"
-	"vigie/watchlist/list/entryrow"
 	"vigie/watchlist/sharing"
 )
 
@@ -25,7 +25,7 @@ type table struct {
 	params     *client.ListEntriesParams
 	owner      watchlist.Origin
 	now        int64
-	kinds      map[unique.Handle[entryrow.Kind]]*kindView
+	kinds      map[unique.Handle[listing.Kind]]*kindView
 }
 
 // kindView is what one reader makes of all entries of a kind.
@@ -37,7 +37,7 @@ type kindView struct {
 }
 
 func (h *Reader) openTable(ctx context.Context, p *client.ListEntriesParams) (t *table, err error) {
-	t = &table{Reader: h, call: request.CallOf(ctx), params: p, kinds: map[unique.Handle[entryrow.Kind]]*kindView{}}
+	t = &table{Reader: h, call: request.CallOf(ctx), params: p, kinds: map[unique.Handle[listing.Kind]]*kindView{}}
 	if t.visibility, err = h.Access.BeginRead(ctx, p.Consistency != request.LocalRead, p.MinIndex); err != nil {
 		return nil, err
 	}
@@ -46,7 +46,7 @@ func (h *Reader) openTable(ctx context.Context, p *client.ListEntriesParams) (t 
 	return t, err
 }
 
-func (t *table) viewKind(r *entryrow.Row) *kindView {
+func (t *table) viewKind(r *listing.Row) *kindView {
 	view := t.kinds[r.Kind]
 	if view != nil {
 		return view
@@ -61,7 +61,7 @@ func (t *table) viewKind(r *entryrow.Row) *kindView {
 }
 
 // admits reports whether a row is visible and passes the filters that need no more of its entry.
-func (t *table) admits(r *entryrow.Row, view *kindView) bool {
+func (t *table) admits(r *listing.Row, view *kindView) bool {
 	p, e := t.params, view.sample
 	e.ReviewBy, e.ExpiresAt = r.ReviewBy, r.ExpiresAt
 	return view.isAsked && view.groups.Has(sharing.Core) &&
@@ -70,16 +70,16 @@ func (t *table) admits(r *entryrow.Row, view *kindView) bool {
 		(p.ReviewWithin == 0 || e.ReviewWithin(p.ReviewWithin, t.now))
 }
 
-func (t *table) getOrder() entryrow.Order {
-	return entryrow.Order(strings.TrimPrefix(t.params.Sort, "-"))
+func (t *table) getOrder() listing.Order {
+	return listing.Order(strings.TrimPrefix(t.params.Sort, "-"))
 }
 
 // arrange filters rows that are in ascending order, and puts them in the order asked for. The place of a row must not give away a
 // value that the reader may not see, so such rows come last, by id, together with those that have no value.
-func (t *table) arrange(rows []*entryrow.Row) []*entryrow.Row {
-	isByName, isByCase := t.getOrder() == entryrow.ByName, t.getOrder() == entryrow.ByCase
-	placed := make([]*entryrow.Row, 0, len(rows))
-	var last []*entryrow.Row
+func (t *table) arrange(rows []*listing.Row) []*listing.Row {
+	isByName, isByCase := t.getOrder() == listing.ByName, t.getOrder() == listing.ByCase
+	placed := make([]*listing.Row, 0, len(rows))
+	var last []*listing.Row
 	for _, r := range rows {
 		switch view := t.viewKind(r); {
 		case !t.admits(r, view):
@@ -93,12 +93,12 @@ func (t *table) arrange(rows []*entryrow.Row) []*entryrow.Row {
 	if strings.HasPrefix(t.params.Sort, "-") {
 		slices.Reverse(placed)
 	}
-	slices.SortFunc(last, entryrow.ByID.Compare)
+	slices.SortFunc(last, listing.ByID.Compare)
 	return append(placed, last...)
 }
 
 // filterByContent applies the filters that have to read each entry.
-func (t *table) filterByContent(ctx context.Context, rows []*entryrow.Row) (kept []*entryrow.Row, _ error) {
+func (t *table) filterByContent(ctx context.Context, rows []*listing.Row) (kept []*listing.Row, _ error) {
 	p := t.params
 	if !p.Indistinct && !p.Displaced && p.Source == "" {
 		return rows, nil
@@ -121,18 +121,18 @@ func (t *table) filterByContent(ctx context.Context, rows []*entryrow.Row) (kept
 }
 
 // cutPage returns the rows of the page asked for, and the total. Both count persons if that is asked for.
-func (t *table) cutPage(rows []*entryrow.Row) (page []*entryrow.Row, total int) {
+func (t *table) cutPage(rows []*listing.Row) (page []*listing.Row, total int) {
 	p := t.params
 	if !p.PerPerson {
 		return request.CutPage(rows, p.Offset, p.Limit), len(rows)
 	}
 	// A link says who an entry's person is, so it counts only where the reader may see that.
-	persons := entryrow.GroupByPerson(rows, func(r *entryrow.Row) bool { return t.viewKind(r).groups.Has(sharing.Identity) })
+	persons := listing.GroupByPerson(rows, func(r *listing.Row) bool { return t.viewKind(r).groups.Has(sharing.Identity) })
 	return slices.Concat(request.CutPage(persons, p.Offset, p.Limit)...), len(persons)
 }
 
 // makePage returns the page asked for, and the total.
-func (t *table) makePage(ctx context.Context, rows []*entryrow.Row) (client.EntryList, error) {
+func (t *table) makePage(ctx context.Context, rows []*listing.Row) (client.EntryList, error) {
 	rows, err := t.filterByContent(ctx, t.arrange(rows))
 	if err != nil {
 		return client.EntryList{}, err
@@ -160,7 +160,7 @@ func (h *Reader) listSorted(ctx context.Context, p *client.ListEntriesParams) (c
 	if err != nil {
 		return client.EntryList{}, err
 	}
-	return t.makePage(ctx, h.Listing.ListRows(cmp.Or(t.getOrder(), entryrow.ByID)))
+	return t.makePage(ctx, h.Listing.ListRows(cmp.Or(t.getOrder(), listing.ByID)))
 }
 
 // countCurrent counts the caller's own entries that have not ended.
@@ -170,7 +170,7 @@ func (h *Reader) countCurrent(ctx context.Context) (count int, _ error) {
 		return 0, err
 	}
 	now := h.Now().UnixMilli()
-	for _, r := range h.Listing.ListRows(entryrow.ByEnd) {
+	for _, r := range h.Listing.ListRows(listing.ByEnd) {
 		kind := r.Kind.Value()
 		if kind.Status != watchlist.StatusWithdrawn && r.ExpiresAt > now && h.Access.SameOwner(kind.Origin, owner) {
 			count++

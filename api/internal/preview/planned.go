@@ -10,7 +10,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 )
 
 // reason stands in for the one that the real request will give.
@@ -33,7 +33,7 @@ type plan func(context.Context, *tally) error
 // choice is one of the changes that a preview may name.
 type choice struct {
 	isGiven    bool
-	permission auth.Permission
+	permission account.Permission
 	plan       plan
 }
 
@@ -43,7 +43,7 @@ func (e *Estimator) findPlan(c *request.Call, in *client.PlannedChange) (plan, e
 	if len(choices) != 1 {
 		return nil, request.FailField("invalid", "", "conflict", "give exactly one change")
 	}
-	if !auth.Allowed(c.Caller.Principal, choices[0].permission) {
+	if !account.Allowed(c.Caller.Principal, choices[0].permission) {
 		c.RecordDenial()
 		return nil, request.Fail("forbidden")
 	}
@@ -64,14 +64,14 @@ func (e *Estimator) listEdits(in *client.PlannedChange) []choice {
 	decide.Reference = cmp.Or(decide.Reference, reason) // The cost is asked before the decision is written.
 	decision := gen.DecideOnPartnerItemRequestObject{Body: &decide}
 	return []choice{
-		{in.Policy != nil, auth.ClusterManage, e.draft(bind(ops.SetSharingPolicy, gen.SetSharingPolicyRequestObject{Body: in.Policy}))},
-		{in.SearchRules.TargetFpir > 0, auth.CalibrationDecide, e.draft(bind(ops.ProposeSearchRules, rules))},
-		{in.AcceptRules > 0, auth.CalibrationDecide, e.draft(bind(ops.ReviewSearchRules, review))},
-		{in.ChangeEntries != nil, auth.ImportsWrite, e.planSetChange(in.ChangeEntries)},
-		{in.UndoImport != "", auth.ImportsWrite, e.draft(bind(ops.UndoImport, undoImport))},
-		{in.UndoReports != "", auth.DocumentsWrite, e.draft(bind(ops.UndoReports, undoReports))},
-		{len(in.Erase) > 0 || in.EraseEnded, auth.EntriesDecide, e.draft(bind(ops.EraseRecords, erasure))},
-		{in.Decide.Id != "", auth.ClusterManage, e.draft(bind(ops.DecideOnPartnerItem, decision))},
+		{in.Policy != nil, account.ClusterManage, e.draft(bind(ops.SetSharingPolicy, gen.SetSharingPolicyRequestObject{Body: in.Policy}))},
+		{in.SearchRules.TargetFpir > 0, account.CalibrationDecide, e.draft(bind(ops.ProposeSearchRules, rules))},
+		{in.AcceptRules > 0, account.CalibrationDecide, e.draft(bind(ops.ReviewSearchRules, review))},
+		{in.ChangeEntries != nil, account.ImportsWrite, e.planSetChange(in.ChangeEntries)},
+		{in.UndoImport != "", account.ImportsWrite, e.draft(bind(ops.UndoImport, undoImport))},
+		{in.UndoReports != "", account.DocumentsWrite, e.draft(bind(ops.UndoReports, undoReports))},
+		{len(in.Erase) > 0 || in.EraseEnded, account.EntriesDecide, e.draft(bind(ops.EraseRecords, erasure))},
+		{in.Decide.Id != "", account.ClusterManage, e.draft(bind(ops.DecideOnPartnerItem, decision))},
 	}
 }
 
@@ -87,16 +87,16 @@ func (e *Estimator) listUpkeep(in *client.PlannedChange) []choice {
 	date := gen.ConfirmClockRequestObject{Body: &client.ClockConfirmation{Date: cmp.Or(in.ConfirmDate, e.readMachineDate())}}
 	webhook := gen.ClearWebhookRequestObject{Webhook: in.ClearWebhook}
 	return []choice{
-		{in.ChangeUser.Id != "", auth.AccountsManage, e.planUserChange(in.ChangeUser)},
-		{in.RemovePartner != "", auth.ClusterManage, e.draft(bind(ops.RemovePartner, partner))},
-		{in.RemovePost != "", auth.ClusterManage, e.draft(bind(ops.RemoveEdgePost, post))},
-		{in.RemoveMember != "", auth.ClusterManage, e.draft(bind(ops.RemoveMember, member))},
-		{in.Stolen != "", auth.ClusterManage, e.draft(bind(ops.ReportTheft, theft))},
-		{in.ReplaceKeys, auth.ClusterManage, e.draft(bind(ops.ReplaceCountryKeys, keys))},
-		{in.OpenEpoch, auth.ClusterManage, e.draft(e.openNextEpoch)},
-		{in.ResumeFeed != "", auth.ClusterManage, e.draft(bind(ops.ResumeFeed, resumption))},
-		{in.ConfirmClock || in.ConfirmDate != "", auth.ClusterManage, e.planClockConfirmation(date)},
-		{in.ClearWebhook != "", auth.WebhooksManage, e.draft(bind(ops.ClearWebhook, webhook))},
+		{in.ChangeUser.Id != "", account.AccountsManage, e.planUserChange(in.ChangeUser)},
+		{in.RemovePartner != "", account.ClusterManage, e.draft(bind(ops.RemovePartner, partner))},
+		{in.RemovePost != "", account.ClusterManage, e.draft(bind(ops.RemoveEdgePost, post))},
+		{in.RemoveMember != "", account.ClusterManage, e.draft(bind(ops.RemoveMember, member))},
+		{in.Stolen != "", account.ClusterManage, e.draft(bind(ops.ReportTheft, theft))},
+		{in.ReplaceKeys, account.ClusterManage, e.draft(bind(ops.ReplaceCountryKeys, keys))},
+		{in.OpenEpoch, account.ClusterManage, e.draft(e.openNextEpoch)},
+		{in.ResumeFeed != "", account.ClusterManage, e.draft(bind(ops.ResumeFeed, resumption))},
+		{in.ConfirmClock || in.ConfirmDate != "", account.ClusterManage, e.planClockConfirmation(date)},
+		{in.ClearWebhook != "", account.WebhooksManage, e.draft(bind(ops.ClearWebhook, webhook))},
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -42,7 +42,7 @@ type Call struct {
 	// Operation is nil for an address outside the contract.
 	Operation *Operation
 	// Caller is zero until the guard has let the request in.
-	Caller auth.Identity
+	Caller account.Identity
 	// guard has let Caller in with credential. It is nil for a public operation.
 	guard      *Guard
 	credential string
@@ -95,7 +95,7 @@ func newCall(op *Operation, address string) *Call {
 	// crypto/rand.Read never fails since Go 1.24.
 	_, _ = rand.Read(b[:])
 	c := &Call{Trace: hex.EncodeToString(b[:]), arrived: time.Now(), Operation: op, outcome: "ok", Headers: map[string]string{}}
-	c.address, c.IP = address, auth.AddressGroup(address)
+	c.address, c.IP = address, account.AddressGroup(address)
 	c.admitted = c.arrived
 	if op != nil {
 		c.Event = watchlist.AuditEvent{Kind: op.Audit, Operation: op.ID}

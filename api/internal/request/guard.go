@@ -12,28 +12,28 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 )
 
 // Guard identifies callers and checks their permissions.
 type Guard struct {
 	*Env
-	Authenticator *auth.Authenticator
+	Authenticator *account.Authenticator
 	// Failures limits the failed credentials per address; see NewFailureLimiter.
-	Failures *auth.Limiter
+	Failures *account.Limiter
 	// SyncSession reconciles the sessions that began or ended while the node was cut off, and reports whether the caller's is valid.
-	SyncSession func(ctx context.Context, who *auth.Identity) bool
-	// CheckSession returns auth.ErrUnauthenticated for a session that is idle, or that lacks a second factor which its role now needs,
+	SyncSession func(ctx context.Context, who *account.Identity) bool
+	// CheckSession returns account.ErrUnauthenticated for a session that is idle, or that lacks a second factor which its role now needs,
 	// and for a key whose maker may have been dismissed at the identity provider.
-	CheckSession func(c *Call, who *auth.Identity) error
+	CheckSession func(c *Call, who *account.Identity) error
 	// AdmitRequest is told of each permitted request, and whether it shows that somebody is at work. It refuses what a locked screen
 	// may not do, and what needs a fresh proof of who is there.
 	AdmitRequest func(ctx context.Context, c *Call, isActivity bool) error
 	// CheckBudget refuses to browse where that is stopped, for the account or for the machine.
 	CheckBudget func(ec echo.Context, c *Call) error
 	// NeedsPasskey reports whether an account must add a passkey before anything else.
-	NeedsPasskey func(who *auth.Identity) (bool, error)
+	NeedsPasskey func(who *account.Identity) (bool, error)
 	// MetricsNeedKey closes /metrics to clients on this machine that have no credential.
 	MetricsNeedKey bool
 
@@ -52,7 +52,9 @@ const (
 )
 
 // NewFailureLimiter returns a limiter of failed credentials per address.
-func NewFailureLimiter() *auth.Limiter { return auth.NewLimiter(DeniedEvery, DeniedBurst, deniedKeys) }
+func NewFailureLimiter() *account.Limiter {
+	return account.NewLimiter(DeniedEvery, DeniedBurst, deniedKeys)
+}
 
 // authorise is the middleware that identifies the caller and checks their permission. The default is to deny.
 func (g *Guard) authorise(next echo.HandlerFunc) echo.HandlerFunc {
@@ -73,8 +75,8 @@ func (g *Guard) authorise(next echo.HandlerFunc) echo.HandlerFunc {
 
 func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 	c.IsBackground = isBackground(ec.Request())
-	isLocalScrape := c.Operation.Permission == auth.MetricsRead && !g.MetricsNeedKey && isFromLoopback(ec.Request())
-	if c.Operation.Permission == auth.Public || isLocalScrape {
+	isLocalScrape := c.Operation.Permission == account.MetricsRead && !g.MetricsNeedKey && isFromLoopback(ec.Request())
+	if c.Operation.Permission == account.Public || isLocalScrape {
 		return nil
 	}
 	credential, cookie := readCredential(ec.Request())
@@ -103,14 +105,14 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 		err = g.CheckSession(c, &who)
 	}
 	switch {
-	case errors.Is(err, auth.ErrUnauthenticated):
+	case errors.Is(err, account.ErrUnauthenticated):
 		if !try() {
 			c.Event.Kind = ""
 			return &Error{Code: "too_many_attempts", Retry: wait}
 		}
 		c.RecordDenial()
 		return explainUnauthenticated(err, g.Consistency.Stamp().Clock)
-	case errors.Is(err, auth.ErrBehind):
+	case errors.Is(err, account.ErrBehind):
 		c.Event.Kind = "" // whoever has just signed in is not refused, and asks again
 		return &Error{Code: "index_not_reached", Cause: err}
 	case err != nil:
@@ -138,7 +140,7 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 // checkRights refuses what a known caller may not do, or not now.
 func (g *Guard) checkRights(ec echo.Context, c *Call) error {
 	who := &c.Caller
-	if !auth.Allowed(who.Principal, c.Operation.Permission) {
+	if !account.Allowed(who.Principal, c.Operation.Permission) {
 		c.RecordDenial()
 		return Fail("forbidden")
 	}
@@ -148,11 +150,11 @@ func (g *Guard) checkRights(ec echo.Context, c *Call) error {
 		c.RecordDenial()
 		return err
 	}
-	if who.MustChange && c.Operation.Permission != auth.Own {
+	if who.MustChange && c.Operation.Permission != account.Own {
 		c.RecordDenial()
 		return Fail("password_change_required")
 	}
-	if c.Operation.Permission == auth.Own {
+	if c.Operation.Permission == account.Own {
 		return nil
 	}
 	if err := g.CheckBudget(ec, c); err != nil {
@@ -178,7 +180,7 @@ func (c *Call) RecheckCaller(ctx context.Context) error {
 	g := c.guard
 	who, err := g.Authenticator.Authenticate(ctx, c.credential, g.Now(), func() bool { return false })
 	switch {
-	case errors.Is(err, auth.ErrUnauthenticated):
+	case errors.Is(err, account.ErrUnauthenticated):
 		return Fail("unauthenticated")
 	case err != nil:
 		return err
@@ -209,16 +211,16 @@ var makerUnproved = client.Advice{
 // explainUnauthenticated tells the holder of an expired key when it ended. The code stays the one that clients know.
 func explainUnauthenticated(err error, doubt watchlist.ClockDoubt) *Error {
 	out := Fail("unauthenticated")
-	if errors.Is(err, auth.ErrIdle) {
+	if errors.Is(err, account.ErrIdle) {
 		out.Detail = "This session has ended, because it was not used for too long. Sign in again; a program should use an API key."
 	}
-	if errors.Is(err, auth.ErrUnconfirmed) {
+	if errors.Is(err, account.ErrUnconfirmed) {
 		out.Detail, out.Advice = "This API key waits for a confirmation.", AccessUnconfirmed
 	}
-	if errors.Is(err, auth.ErrMakerUnproved) {
+	if errors.Is(err, account.ErrMakerUnproved) {
 		out.Detail, out.Advice = "This API key waits for a sign-in of its maker.", makerUnproved
 	}
-	if key, ok := errors.AsType[*auth.KeyExpiredError](err); ok {
+	if key, ok := errors.AsType[*account.KeyExpiredError](err); ok {
 		out.Detail, out.Advice = "This API key has expired.", wire.KeyExpiryOut(key.At, wire.TimeAt(key.At)).Advice
 		// A leap of the cluster's time may end every key, and then nobody can read in the status what has happened.
 		if !doubt.IsZero() && doubt.Machine < key.At {

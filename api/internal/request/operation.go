@@ -9,14 +9,14 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 )
 
 // Operation is what the contract declares for one operation.
 type Operation struct {
 	ID         string
-	Permission auth.Permission
+	Permission account.Permission
 	// Audit is the kind of event, "" for none.
 	Audit watchlist.AuditKind
 	// MaxBody and MaxMultipart cap the body in bytes; 0: no body is taken.
@@ -91,7 +91,7 @@ func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*Operation,
 	if err := readExtension(op, "x-permission", &perm); err != nil {
 		return nil, err
 	}
-	o.Permission = auth.Permission(perm)
+	o.Permission = account.Permission(perm)
 	if !o.Permission.Known() {
 		return nil, errors.New("x-permission is missing or unknown")
 	}

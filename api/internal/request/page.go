@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"vigie/api/internal/backend"
+	"vigie/index/listing"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
-	"vigie/watchlist/list/entryrow"
 )
 
 // CutPage returns one page of a list. A limit of 0 is DefaultPage.
@@ -60,7 +60,7 @@ func FindByShortNumber(entries backend.EntryFinder, text string) (ids []watchlis
 	if number == "" {
 		return nil
 	}
-	for _, r := range entries.ListRows(entryrow.ByID) {
+	for _, r := range entries.ListRows(listing.ByID) {
 		if strings.HasSuffix(string(r.ID), number) {
 			ids = append(ids, r.ID)
 		}

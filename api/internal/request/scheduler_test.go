@@ -10,7 +10,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -82,9 +82,9 @@ func TestLeavingHidesNoWrongPassword(t *testing.T) {
 	defer leave()
 	err := newTestScheduler(t).Run(ctx, SignIns, func() error {
 		leave()
-		return auth.ErrPassword
+		return account.ErrPassword
 	})
-	if !errors.Is(err, auth.ErrPassword) {
+	if !errors.Is(err, account.ErrPassword) {
 		t.Errorf("the attempt would be audited as %v", err)
 	}
 }

@@ -35,7 +35,7 @@ func (h *Handler) findOpenReferrals(ctx context.Context, lead *client.Lead) (out
 		entries = append(entries, watchlist.EntryID(x.ReportId))
 	}
 	slices.Sort(entries)
-	list, _, err := h.Referrals.Referrals(ctx, watchlist.ReferralQuery{
+	list, _, err := h.Referrals.List(ctx, watchlist.ReferralQuery{
 		By: c.Caller.ID, Post: h.PostOf(c), IsPerson: true, Within: openWithin, Open: true, Filter: h.Access.FilterRecords(v),
 		Entries: wire.OptionalList(slices.Compact(entries)),
 	})

@@ -11,7 +11,7 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 	"vigie/watchlist/stop/casefile"
@@ -116,13 +116,13 @@ func (h *CaseHandler) convertWarrant(c *request.Call, v access.Visibility, w lif
 	if w.Report != nil {
 		out.Owner, out.Action = describeOwner(w.Report.Origin), client.Action(watchlist.ActionSeizeDocument)
 		out.Document.ReportId = out.EntryId
-		if auth.Allowed(c.Caller.Principal, auth.DocumentsRead) {
+		if account.Allowed(c.Caller.Principal, account.DocumentsRead) {
 			out.Document = h.Source.Records.DescribeDocument(w.ID)
 		}
 	}
 	if e := w.Entry; e != nil {
 		out.Owner, out.Action, out.ExpiresAt = describeOwner(e.Origin), client.Action(e.Action), wire.TimeAt(e.ExpiresAt)
-		if !auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+		if !account.Allowed(c.Caller.Principal, account.EntriesRead) {
 			return out
 		}
 		out.Name = access.VisibleName(v, e)
@@ -185,7 +185,7 @@ func (h *CaseHandler) addIdentities(
 	ctx context.Context, v access.Visibility, travellers []casefile.Traveller, out []client.CaseStop,
 ) error {
 	c := request.CallOf(ctx)
-	if c.Caller.Machine || !auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+	if c.Caller.Machine || !account.Allowed(c.Caller.Principal, account.EntriesRead) {
 		return nil
 	}
 	reading, cancel := context.WithTimeout(ctx, identityTimeout)

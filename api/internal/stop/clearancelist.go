@@ -17,7 +17,7 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -67,7 +67,7 @@ func (h *ClearanceLister) list(c *request.Call, v access.Visibility, p *client.L
 	items := slices.Concat(own, reported)
 	slices.SortStableFunc(items, func(a, b client.ListedClearance) int { return b.At.Compare(a.At) })
 	for i := range items {
-		if !auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+		if !account.Allowed(c.Caller.Principal, account.EntriesRead) {
 			items[i].EntryName = ""
 		}
 	}

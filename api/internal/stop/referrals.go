@@ -31,7 +31,7 @@ func (h *Handler) ListMyReferrals(ctx context.Context, req gen.ListMyReferralsRe
 	}
 	waiting, cancel := h.untilStopping(ctx)
 	defer cancel()
-	found, current, err := h.Referrals.Referrals(waiting, watchlist.ReferralQuery{
+	found, current, err := h.Referrals.List(waiting, watchlist.ReferralQuery{
 		By: c.Caller.ID, Post: h.ColleaguesPost(c), Within: time.Duration(cmp.Or(p.Hours, shiftHours)) * time.Hour,
 		IsPerson: !c.Caller.Machine, Seen: p.Seen, Wait: time.Duration(p.Wait) * time.Second, Filter: h.Access.FilterRecords(v),
 	})

@@ -7,7 +7,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/casefile"
 	"vigie/watchlist/stop/lifecycle"
@@ -27,7 +27,7 @@ func findPlace(s *casefile.Stop) access.StopPlace {
 
 // listBeforeRemoval returns the stops that the removal of a partner or an edge post would cut off from their alerts.
 func (h *StopLister) listBeforeRemoval(c *request.Call, v access.Visibility, p client.ListStopsParams) (client.StopList, error) {
-	if !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
+	if !account.Allowed(c.Caller.Principal, account.ClusterManage) {
 		return client.StopList{}, request.Fail("forbidden")
 	}
 	list, err := h.ListAffectedStops(v, func(place access.StopPlace) bool {

@@ -12,7 +12,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -124,7 +124,7 @@ func (t *stopTable) findCase(a *watchlist.Adjudication) string {
 	if err != nil {
 		e = a.Compared
 	}
-	if e == nil || !auth.Allowed(t.call.Caller.Principal, auth.EntriesRead) || !t.visibility.GroupsOf(e).Has(sharing.Case) {
+	if e == nil || !account.Allowed(t.call.Caller.Principal, account.EntriesRead) || !t.visibility.GroupsOf(e).Has(sharing.Case) {
 		return ""
 	}
 	return e.CaseReference

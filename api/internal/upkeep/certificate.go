@@ -1,13 +1,13 @@
 package upkeep
 
 import (
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 )
 
 // describeCertificate tells administrators what is wrong with that certificate, or returns "".
 func (h *Handler) describeCertificate(who watchlist.Principal) string {
-	if auth.Allowed(who, auth.ClusterManage) {
+	if account.Allowed(who, account.ClusterManage) {
 		return h.Calendar.DescribeCertificateProblem()
 	}
 	return ""

@@ -11,7 +11,7 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/cluster/clock"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/upkeep"
 	"vigie/watchlist"
 )
@@ -71,7 +71,7 @@ func (h *Handler) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestO
 // listExpiries words what ends soon. Only those who manage keys learn their labels.
 func (h *Handler) listExpiries(who watchlist.Principal) []client.Expiry {
 	return wire.MapOrNil(h.Calendar.ListExpiries(), func(e upkeep.Expiry) client.Expiry {
-		if e.Kind == "api_key" && !auth.Allowed(who, auth.AccountsManage) {
+		if e.Kind == "api_key" && !account.Allowed(who, account.AccountsManage) {
 			e.Name = ""
 		}
 		return wire.ExpiryOut(client.Expiry{Kind: e.Kind, Name: e.Name, At: e.At}, h.Now())

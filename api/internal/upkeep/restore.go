@@ -8,7 +8,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -33,7 +33,7 @@ func (h *Handler) ConfirmRestore(ctx context.Context, req gen.ConfirmRestoreRequ
 
 // listRecoveryTasks returns, for an administrator, what a loss has left to do.
 func (h *Handler) listRecoveryTasks(c *request.Call) ([]client.TheftTask, error) {
-	if !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
+	if !account.Allowed(c.Caller.Principal, account.ClusterManage) {
 		return nil, nil
 	}
 	tasks, err := h.Recovery.ListRecoveryTasks()

@@ -10,11 +10,10 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/backend"
-	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/node"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/list"
 	"vigie/node/search"
 	"vigie/watchlist"
@@ -24,7 +23,7 @@ import (
 type Handler struct {
 	*request.Env
 	Access       *access.Filter
-	Offices      *offices.Directory
+	Offices      *access.Offices
 	Cluster      backend.ClusterInfo
 	ClusterAdmin backend.ClusterAdmin
 	Removals     backend.Removals
@@ -83,7 +82,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		return nil, err
 	}
 	var alerts client.AlertCounts
-	if c := request.CallOf(ctx); auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+	if c := request.CallOf(ctx); account.Allowed(c.Caller.Principal, account.EntriesRead) {
 		v, err := h.Access.VisibilityOf(c)
 		if err != nil {
 			return nil, err
@@ -93,7 +92,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 	stamp := h.Consistency.Stamp()
 	request.CallOf(ctx).SetStamp(stamp)
 	st := h.Cluster.Status()
-	if !auth.Allowed(request.CallOf(ctx).Caller.Principal, auth.WebhooksManage) {
+	if !account.Allowed(request.CallOf(ctx).Caller.Principal, account.WebhooksManage) {
 		st.Webhooks = node.WebhookFaults{} // A count that moves could tell of a discreet alert.
 	}
 	return gen.GetCluster200JSONResponse{
@@ -129,16 +128,16 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 
 // summarisePosts returns, for an administrator, the edge posts that are in trouble.
 func (h *Handler) summarisePosts(c *request.Call) (client.PostSummary, error) {
-	if !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
+	if !account.Allowed(c.Caller.Principal, account.ClusterManage) {
 		return client.PostSummary{}, nil
 	}
 	posts, err := h.EdgePosts.Survey()
-	return offices.PostSummaryOut(posts), err
+	return access.PostSummaryOut(posts), err
 }
 
 // listServiceFlags returns, for an administrator, the services on which somebody must decide.
 func (h *Handler) listServiceFlags(c *request.Call) ([]client.OfficeWarning, error) {
-	if !auth.Allowed(c.Caller.Principal, auth.AccountsManage) {
+	if !account.Allowed(c.Caller.Principal, account.AccountsManage) {
 		return nil, nil
 	}
 	known, err := h.Offices.Read()
@@ -380,8 +379,8 @@ func (h *Handler) CountAlerts(ctx context.Context, req gen.CountAlertsRequestObj
 // listRecentExports returns the announced exports, newest first. Who oversees the cluster sees all of them, and an
 // administrator of another service sees those of that service.
 func (h *Handler) listRecentExports(who watchlist.Principal) (out []client.ExportNotice, _ error) {
-	seesAll := auth.Allowed(who, auth.IncidentsRead)
-	if !seesAll && !auth.Allowed(who, auth.EntriesExport) {
+	seesAll := account.Allowed(who, account.IncidentsRead)
+	if !seesAll && !account.Allowed(who, account.EntriesExport) {
 		return nil, nil
 	}
 	all, err := h.Cases.Cases()

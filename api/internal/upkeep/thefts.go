@@ -13,7 +13,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -154,7 +154,7 @@ func (h *Handler) findMachine(name string, isRemoved bool) (command.TheftReport,
 
 // listOpenThefts returns, for an administrator, the thefts that still have tasks.
 func (h *Handler) listOpenThefts(c *request.Call) (open []client.Theft, _ error) {
-	if !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
+	if !account.Allowed(c.Caller.Principal, account.ClusterManage) {
 		return nil, nil
 	}
 	cases, err := h.Thefts.ListThefts()

@@ -7,7 +7,7 @@ import (
 	"log/slog"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/morphs"
+	"vigie/benchmarks/faces"
 	"vigie/matcher"
 	"vigie/matcher/face"
 	"vigie/matcher/face/dlib"
@@ -34,7 +34,7 @@ func measureMorphs(ctx context.Context, f flags) error {
 		return fmt.Errorf("start the face engine: %w", err)
 	}
 	defer finder.Close()
-	report, err := morphs.Run(ctx, engine, finder, cal, morphs.Options{
+	report, err := faces.MeasureMorphs(ctx, engine, finder, cal, faces.MorphOptions{
 		Portraits: f.portraits, Aged: f.faces, LLR: matcher.DocumentUnlike,
 		Progress: printProgress,
 	})

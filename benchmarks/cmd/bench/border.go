@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"vigie/benchmarks/internal/border"
+	"vigie/benchmarks/faces"
 	"vigie/models"
 )
 
@@ -66,12 +66,12 @@ func fitShipped(ctx context.Context, f flags) error {
 }
 
 // loadCohort takes the cohort from the folder of -templates, or encodes it and keeps it there.
-func (f flags) loadCohort(ctx context.Context) (*border.Cohort, error) {
+func (f flags) loadCohort(ctx context.Context) (*faces.Cohort, error) {
 	if f.templates == "" {
 		return f.encodeCohort(ctx)
 	}
 	path := filepath.Join(f.templates, "border.gob")
-	cohort := new(border.Cohort)
+	cohort := new(faces.Cohort)
 	if kept, err := os.ReadFile(path); err == nil && gob.NewDecoder(bytes.NewReader(kept)).Decode(cohort) == nil {
 		return cohort, nil
 	}
@@ -89,7 +89,7 @@ func (f flags) loadCohort(ctx context.Context) (*border.Cohort, error) {
 	return cohort, os.WriteFile(path, file.Bytes(), 0o600)
 }
 
-func (f flags) encodeCohort(ctx context.Context) (*border.Cohort, error) {
+func (f flags) encodeCohort(ctx context.Context) (*faces.Cohort, error) {
 	second, err := f.second()
 	if err != nil {
 		return nil, err
@@ -103,5 +103,5 @@ func (f flags) encodeCohort(ctx context.Context) (*border.Cohort, error) {
 	}
 	defer func() { _ = engine.Close() }()
 	printProgress("encoding some 9,000 photos")
-	return border.Load(ctx, newOnce(engine), f.faces, f.press)
+	return faces.Load(ctx, newOnce(engine), f.faces, f.press)
 }

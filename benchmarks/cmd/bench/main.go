@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"vigie/benchmarks"
-	"vigie/benchmarks/bareraft"
+	"vigie/benchmarks/clusterbench"
 	"vigie/benchmarks/desk"
 	"vigie/matcher/eval"
 )
@@ -97,7 +97,7 @@ func run(ctx context.Context) (err error) {
 	flag.BoolVar(&f.quick, "quick", false, "a short run that only shows that everything works")
 	flag.Parse()
 	if f.area == bareNode {
-		return bareraft.Serve(flag.Arg(0), flag.Arg(1), os.Stdin, os.Stdout)
+		return clusterbench.ServeBareRaft(flag.Arg(0), flag.Arg(1), os.Stdin, os.Stdout)
 	}
 	if areas[f.area] == nil {
 		return fmt.Errorf("no such area: %s", f.area)

@@ -9,8 +9,8 @@ import (
 	"os"
 	"slices"
 
-	"vigie/internal/logistic"
 	"vigie/matcher/eval/conditions"
+	"vigie/matcher/face/condition"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )
@@ -44,7 +44,7 @@ func fitModel(modelDir string, paths []string, out string) error {
 			return fmt.Errorf("%s: %w", path, err)
 		}
 	}
-	model := map[string]logistic.Classifier{}
+	model := map[string]condition.Classifier{}
 	for _, t := range tasks {
 		if !slices.ContainsFunc(c.examples, t.isPositive) {
 			return fmt.Errorf("no example of %s: give more photos", t.condition)
@@ -86,7 +86,7 @@ func (t task) selectExamples(all []example) []example {
 }
 
 // fitClassifier runs a stochastic gradient descent on centred features.
-func (t task) fitClassifier(examples []example) logistic.Classifier {
+func (t task) fitClassifier(examples []example) condition.Classifier {
 	const passes = 40
 	size := len(examples[0].features[t.component])
 	mean, centred := make([]float64, size), make([]float64, size)
@@ -95,7 +95,7 @@ func (t task) fitClassifier(examples []example) logistic.Classifier {
 			mean[i] += feature / float64(len(examples))
 		}
 	}
-	c := logistic.Classifier{Weights: make([]float64, size)}
+	c := condition.Classifier{Weights: make([]float64, size)}
 	random := rand.New(rand.NewPCG(1, 1))
 	for pass := range passes {
 		rate := t.rate * float64(passes-pass) / passes

@@ -25,4 +25,15 @@
 // Start order: Listen binds the port (so that its address is known), Serve
 // begins to accept. Close stops accepting, closes every connection and waits
 // for the goroutines.
+//
+// The code in address*.go lets a node run on a machine that has lost the IP address of its configuration, as after a new DHCP lease.
+//
+// The node keeps its ports at that address, so they work again as soon as it returns. It never moves to another address by itself, because
+// that may belong to another network.
+//
+// The code in rpc*.go carries requests between the nodes of a cluster, as CBOR over HTTP.
+//
+// A server registers a function with Handle, or calls ReadRequest and Reply. A client calls Post, or RoundTrip for a body that is not CBOR.
+// The host name in a request is a node id, which the transport resolves and authenticates. An error that has a wire code still matches
+// errors.Is on the client.
 package transport

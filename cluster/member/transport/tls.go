@@ -9,8 +9,6 @@ import (
 	"net"
 	"slices"
 
-	"vigie/cluster/member/address"
-
 	"vigie/cluster/member/pki"
 	"vigie/watchlist"
 )
@@ -103,7 +101,7 @@ func (t *Transport) dialChecked(ctx context.Context, id watchlist.NodeID, proto 
 		return nil, fmt.Errorf("finding the address of node %s: %w", id, err)
 	}
 	// A member that nobody can reach must not become the leader. It may also be a copy of a machine that still has the address.
-	if address.IsMissing(t.cfg.Listen) {
+	if IsAddressMissing(t.cfg.Listen) {
 		return nil, fmt.Errorf("dialling node %s: this machine does not have its address %s", id, t.cfg.Listen)
 	}
 	raw, err := t.cfg.Dial(ctx, "tcp", addr)

@@ -14,8 +14,6 @@ import (
 	"syscall"
 	"time"
 
-	"vigie/cluster/member/address"
-
 	"vigie/cluster/member/pki"
 )
 
@@ -44,7 +42,7 @@ func Listen(ctx context.Context, cfg Config) (*Transport, error) {
 	ln := cfg.Listener
 	if ln == nil {
 		lc := net.ListenConfig{KeepAliveConfig: keepAlive(), Control: func(network, at string, c syscall.RawConn) error {
-			return errors.Join(socketOptions(network, at, c), address.AllowMissing(network, at, c))
+			return errors.Join(socketOptions(network, at, c), AllowMissingAddress(network, at, c))
 		}}
 		l, err := lc.Listen(ctx, "tcp", cfg.Listen)
 		if err != nil {

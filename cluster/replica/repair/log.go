@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
 	"vigie/cluster/store/disk"
 	"vigie/watchlist"
@@ -62,7 +62,7 @@ func (t *Transfers) repair(ctx context.Context) {
 			return
 		}
 		t.Log.Debug("the raft log is not repaired yet", "error", err)
-		if !rpc.Pause(ctx, wait) {
+		if !transport.Pause(ctx, wait) {
 			return
 		}
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
 	"vigie/cluster/seam"
 	"vigie/internal/wait"
@@ -29,7 +29,7 @@ type offerReply struct {
 // serveOffer has this node fetch a state by itself, and says when it has it.
 func (t *Transfers) serveOffer(_ context.Context, o stateOffer) (offerReply, error) {
 	if t.Quarantine.IsRepairing() { // what its registry has, raft does not
-		return offerReply{}, fmt.Errorf("%w: %w", rpc.ErrRefused, ErrRepairing)
+		return offerReply{}, fmt.Errorf("%w: %w", transport.ErrRefused, ErrRepairing)
 	}
 	if have := t.Replica.FSM.Applied(); have >= o.Index {
 		return offerReply{have}, nil
@@ -52,7 +52,7 @@ type Offerer struct {
 }
 
 // OfferState waits while a follower fetches the state, and gives the index that it
-// reached. The error wraps rpc.ErrUnknownRequest when raft must send its snapshot.
+// reached. The error wraps transport.ErrUnknownRequest when raft must send its snapshot.
 func (o *Offerer) OfferState(id raft.ServerID, index uint64) (uint64, error) {
 	if o.Replica.FSM.Applied() < index {
 		// What members hand over is the state as of a command, and raft's snapshot also
@@ -63,13 +63,13 @@ func (o *Offerer) OfferState(id raft.ServerID, index uint64) (uint64, error) {
 		cancel()
 		if err != nil {
 			// Perhaps for want of this very follower: raft's snapshot needs no majority.
-			return 0, fmt.Errorf("%w: %w", rpc.ErrUnknownRequest, err)
+			return 0, fmt.Errorf("%w: %w", transport.ErrUnknownRequest, err)
 		}
 	}
 	for o.Replica.Leads() {
 		var got offerReply
 		ctx, cancel := context.WithTimeout(context.Background(), o.AskTimeout)
-		err := rpc.Post(ctx, o.Net.Client(), watchlist.NodeID(id), pathOffer, stateOffer{index}, &got)
+		err := transport.Post(ctx, o.Net.Client(), watchlist.NodeID(id), pathOffer, stateOffer{index}, &got)
 		cancel()
 		if err != nil || got.Have >= index {
 			return got.Have, err
@@ -77,8 +77,8 @@ func (o *Offerer) OfferState(id raft.ServerID, index uint64) (uint64, error) {
 		select {
 		case <-time.After(o.Heartbeat):
 		case <-o.Stopping:
-			return 0, rpc.ErrClosing
+			return 0, transport.ErrClosing
 		}
 	}
-	return 0, rpc.ErrNotLeader
+	return 0, transport.ErrNotLeader
 }

@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica"
 	"vigie/cluster/store/disk"
@@ -61,7 +61,7 @@ func (q *Quarantine) DropReplacedLog(ctx context.Context, losses *Losses) {
 	}
 	l := watchlist.Loss{Kind: watchlist.LostLastChanges, Place: "the raft log before " + losses.Now().UTC().Format(time.RFC3339)}
 	for losses.Report(l); !losses.isRecorded(l); {
-		if !rpc.Pause(ctx, reviewLossesEvery) {
+		if !transport.Pause(ctx, reviewLossesEvery) {
 			return
 		}
 	}

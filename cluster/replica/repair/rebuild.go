@@ -8,7 +8,7 @@ import (
 	"os"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/store/disk"
 )
 
@@ -56,7 +56,7 @@ func (s *Scrubber) AwaitRegistry(ctx context.Context) error {
 			s.Log.Error("the registry is being made anew; nobody is answered until a leader has confirmed it",
 				"event", "repair_waits", "index", s.Replica.FSM.Applied(), "error", err)
 		}
-		if !rpc.Pause(ctx, s.Heartbeat/4) {
+		if !transport.Pause(ctx, s.Heartbeat/4) {
 			return fmt.Errorf("making the registry anew: %w", errors.Join(ctx.Err(), err))
 		}
 	}

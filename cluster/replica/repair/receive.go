@@ -10,9 +10,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
-	"vigie/cluster/replica/transfer"
 	"vigie/watchlist"
 )
 
@@ -116,7 +115,7 @@ func (t *Transfers) receive(ctx context.Context) {
 			return
 		}
 		t.Log.Error("the state could not be taken over, trying again", "event", "transfer_failed", "error", err)
-		if !rpc.Pause(ctx, pause) {
+		if !transport.Pause(ctx, pause) {
 			return
 		}
 	}
@@ -132,7 +131,7 @@ func (t *Transfers) clearTransfer() {
 }
 
 // beginSnapshot begins the snapshot of a state that is being fetched.
-func (t *Transfers) beginSnapshot(m *transfer.Manifest) (transfer.Sink, error) {
+func (t *Transfers) beginSnapshot(m *Manifest) (Sink, error) {
 	conf := raft.DecodeConfiguration(m.Configuration)
 	a, err := t.Replica.Snapshots.BeginIncoming(m.State.Index, m.State.Term, conf, m.ConfigurationIndex, t.Transport)
 	if err != nil {
@@ -143,7 +142,7 @@ func (t *Transfers) beginSnapshot(m *transfer.Manifest) (transfer.Sink, error) {
 
 // install hands a state to raft as if the leader had sent it as a snapshot, which is written
 // already.
-func (t *Transfers) install(ctx context.Context, st transfer.State) (err error) {
+func (t *Transfers) install(ctx context.Context, st TransferState) (err error) {
 	t.Replica.FSM.Expect(st.Next)
 	defer t.Replica.FSM.Expect(nil)
 	whole := st.Snapshot.(*replica.IncomingSnapshot) // of beginSnapshot
@@ -158,14 +157,14 @@ func (t *Transfers) install(ctx context.Context, st transfer.State) (err error) 
 	}, http.NoBody)
 }
 
-// statePeers implements transfer.Peers over the control plane.
+// statePeers implements repair.Peers over the control plane.
 type statePeers struct{ t *Transfers }
 
-// Sources implements transfer.Peers: nobody whose state is known to be wrong.
+// Sources implements repair.Peers: nobody whose state is known to be wrong.
 func (p statePeers) Sources() []watchlist.NodeID { return p.t.Sources() }
 
-// Manifest implements transfer.Peers. A release that knows no open manifests gives a whole one.
-func (p statePeers) Manifest(ctx context.Context, peer watchlist.NodeID, image string, from int) (m transfer.Manifest, err error) {
+// Manifest implements repair.Peers. A release that knows no open manifests gives a whole one.
+func (p statePeers) Manifest(ctx context.Context, peer watchlist.NodeID, image string, from int) (m Manifest, err error) {
 	path := pathState + "?" + openParam + "=1"
 	if image != "" {
 		path = pathState + "/" + image + "?" + fromParam + "=" + strconv.Itoa(from)
@@ -174,8 +173,8 @@ func (p statePeers) Manifest(ctx context.Context, peer watchlist.NodeID, image s
 	if err != nil {
 		return m, err
 	}
-	if err := rpc.Decode(b, &m); err != nil || !soundConfiguration(m.Configuration) {
-		return m, transfer.ErrWrong
+	if err := transport.Decode(b, &m); err != nil || !soundConfiguration(m.Configuration) {
+		return m, ErrWrong
 	}
 	return m, nil
 }
@@ -186,16 +185,18 @@ func soundConfiguration(b []byte) (ok bool) {
 	return len(raft.DecodeConfiguration(b).Servers) > 0
 }
 
-// Chunk implements transfer.Peers.
+// Chunk implements repair.Peers.
 func (p statePeers) Chunk(ctx context.Context, peer watchlist.NodeID, image string, i int) ([]byte, error) {
-	return p.ask(ctx, chunkTimeout, peer, pathState+"/"+image+"/"+strconv.Itoa(i), rpc.MaxReply*5)
+	return p.ask(ctx, chunkTimeout, peer, pathState+"/"+image+"/"+strconv.Itoa(i), transport.MaxReply*5)
 }
 
-// Done implements transfer.Peers. A member that does not hear it finds out by itself.
+// Done implements repair.Peers. A member that does not hear it finds out by itself.
 func (p statePeers) Done(ctx context.Context, peer watchlist.NodeID, image string) {
 	ctx, cancel := context.WithTimeout(ctx, p.t.AskTimeout)
 	defer cancel()
-	if _, err := rpc.RoundTrip(ctx, p.t.Net.BulkClient(), http.MethodDelete, peer, pathState+"/"+image, nil, rpc.MaxReply); err != nil {
+	if _, err := transport.RoundTrip(
+		ctx, p.t.Net.BulkClient(), http.MethodDelete, peer, pathState+"/"+image, nil, transport.MaxReply,
+	); err != nil {
 		p.t.Log.Debug("a member was not told that its state is no longer needed", "source", string(peer), "error", err)
 	}
 }
@@ -203,20 +204,20 @@ func (p statePeers) Done(ctx context.Context, peer watchlist.NodeID, image strin
 func (p statePeers) ask(ctx context.Context, limit time.Duration, peer watchlist.NodeID, path string, size int64) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	b, err := rpc.RoundTrip(ctx, p.t.Net.BulkClient(), http.MethodGet, peer, path, nil, size)
+	b, err := transport.RoundTrip(ctx, p.t.Net.BulkClient(), http.MethodGet, peer, path, nil, size)
 	if errors.Is(err, watchlist.ErrNotFound) {
-		return nil, fmt.Errorf("%w: %w", transfer.ErrGone, err)
+		return nil, fmt.Errorf("%w: %w", ErrGone, err)
 	}
 	return b, err
 }
 
 func (t *Transfers) serveState(w http.ResponseWriter, r *http.Request) {
 	if wrong := t.CheckState(); wrong != nil {
-		rpc.Reply(w, nil, goneError(fmt.Errorf("%w: %w", transfer.ErrGone, wrong)))
+		transport.Reply(w, nil, goneError(fmt.Errorf("%w: %w", ErrGone, wrong)))
 		return
 	}
 	if t.Quarantine.IsRepairing() { // it knows no configuration to give with it
-		rpc.Reply(w, nil, goneError(fmt.Errorf("%w: %w", transfer.ErrGone, ErrRepairing)))
+		transport.Reply(w, nil, goneError(fmt.Errorf("%w: %w", ErrGone, ErrRepairing)))
 		return
 	}
 	manifest := t.source.Manifest
@@ -224,37 +225,37 @@ func (t *Transfers) serveState(w http.ResponseWriter, r *http.Request) {
 		manifest = t.source.Begin
 	}
 	m, err := manifest(r.Context())
-	rpc.Reply(w, m, goneError(err))
+	transport.Reply(w, m, goneError(err))
 }
 
 func (t *Transfers) serveNames(w http.ResponseWriter, r *http.Request) {
 	from, err := strconv.Atoi(r.FormValue(fromParam))
-	var m transfer.Manifest
+	var m Manifest
 	if err == nil {
 		m, err = t.source.More(r.Context(), r.PathValue("image"), from)
 	}
-	rpc.Reply(w, m, goneError(err))
+	transport.Reply(w, m, goneError(err))
 }
 
 func (t *Transfers) serveChunk(w http.ResponseWriter, r *http.Request) {
 	i, err := strconv.Atoi(r.PathValue("n"))
 	var b []byte
 	if wrong := t.CheckState(); wrong != nil {
-		err = fmt.Errorf("%w: %w", transfer.ErrGone, wrong)
+		err = fmt.Errorf("%w: %w", ErrGone, wrong)
 	}
 	if err == nil {
 		b, err = t.source.Chunk(r.PathValue("image"), i)
 	}
 	if err != nil {
-		rpc.Reply(w, nil, goneError(err))
+		transport.Reply(w, nil, goneError(err))
 		return
 	}
-	rpc.WriteBody(w, http.StatusOK, b)
+	transport.WriteBody(w, http.StatusOK, b)
 }
 
-// goneError gives transfer.ErrGone a code on the control plane.
+// goneError gives repair.ErrGone a code on the control plane.
 func goneError(err error) error {
-	if errors.Is(err, transfer.ErrGone) {
+	if errors.Is(err, ErrGone) {
 		return fmt.Errorf("%w: %w", watchlist.ErrNotFound, err)
 	}
 	return err

@@ -8,10 +8,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica"
-	"vigie/cluster/replica/transfer"
 	"vigie/cluster/seam"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/disk"
@@ -55,8 +54,8 @@ type Transfers struct {
 	// Forward sends an encoded command to a member, which commits the command if it leads.
 	Forward func(ctx context.Context, to watchlist.NodeID, encoded []byte) (command.Result, error)
 
-	source  *transfer.Source
-	fetcher *transfer.Fetcher
+	source  *Source
+	fetcher *Fetcher
 	// hasState is closed once this node may be announced; once does it.
 	hasState chan struct{}
 	once     sync.Once
@@ -71,13 +70,13 @@ type Transfers struct {
 func (t *Transfers) Open() error {
 	t.hasState, t.offered = make(chan struct{}), make(chan struct{}, 1)
 	var err error
-	t.source, err = transfer.NewSource(transfer.SourceOptions{
+	t.source, err = NewSource(SourceOptions{
 		Registry: t.Replica.Registry, Configuration: t.configuration, Tail: t.TrailingLogs * 3 / 4, Fast: t.Fast,
 	})
 	if err != nil {
 		return err
 	}
-	t.fetcher, err = transfer.NewFetcher(transfer.Options{
+	t.fetcher, err = NewFetcher(FetcherOptions{
 		Dir: t.Dir.Transfer(), Node: t.ID.NodeKey, Cluster: t.ID.ClusterKey, Peers: statePeers{t},
 		Registry: t.Replica.Registry, Logger: t.Log, Sink: t.beginSnapshot, Fast: t.Fast,
 		Begun: func(next *registry.Successor, index uint64) {
@@ -94,16 +93,16 @@ func (t *Transfers) Register(control *http.ServeMux) {
 	control.HandleFunc("GET "+pathState+"/{image}/{n}", t.serveChunk)
 	control.HandleFunc("DELETE "+pathState+"/{image}", func(w http.ResponseWriter, r *http.Request) {
 		t.source.Done(r.PathValue("image"))
-		rpc.WriteBody(w, http.StatusOK, nil)
+		transport.WriteBody(w, http.StatusOK, nil)
 	})
-	rpc.Handle(control, pathOffer, t.serveOffer)
+	transport.Handle(control, pathOffer, t.serveOffer)
 }
 
 // HasState is closed once this node may be announced: it has a state, or must get one in another way.
 func (t *Transfers) HasState() <-chan struct{} { return t.hasState }
 
 // Progress reports how much of a state this node has fetched.
-func (t *Transfers) Progress() transfer.Progress { return t.fetcher.Progress() }
+func (t *Transfers) Progress() TransferProgress { return t.fetcher.Progress() }
 
 // Sweep releases the states that members have stopped fetching. Call it now and then.
 func (t *Transfers) Sweep() { t.source.Sweep() }

@@ -8,9 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica/replicatest"
-	"vigie/cluster/replica/transfer"
 	"vigie/cluster/store/disk"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -45,12 +44,12 @@ func openTransfers(t *testing.T) *Transfers {
 
 func TestOnlyASoundStateIsGivenOut(t *testing.T) {
 	tr := openTransfers(t)
-	ask := func() (transfer.Manifest, error) { return statePeers{tr}.Manifest(t.Context(), "peer", "", 0) }
+	ask := func() (Manifest, error) { return statePeers{tr}.Manifest(t.Context(), "peer", "", 0) }
 	if m, err := ask(); err != nil || m.State.Index != tr.Replica.FSM.Applied() {
 		t.Errorf("a sound node: index %d, %v", m.State.Index, err)
 	}
 	tr.Quarantine.repairing.Store(true)
-	if _, err := ask(); !errors.Is(err, transfer.ErrGone) {
+	if _, err := ask(); !errors.Is(err, ErrGone) {
 		t.Errorf("a node without its log: %v", err)
 	}
 	tr.Quarantine.repairing.Store(false)
@@ -72,7 +71,7 @@ func TestOfferStartsAFetchOnlyForALaterState(t *testing.T) {
 		t.Errorf("a later state: %d, %v, %d fetches of index %d", got.Have, err, len(tr.offered), tr.least.Load())
 	}
 	tr.Quarantine.repairing.Store(true)
-	if _, err := leader.OfferState("peer", applied); !errors.Is(err, rpc.ErrRefused) {
+	if _, err := leader.OfferState("peer", applied); !errors.Is(err, transport.ErrRefused) {
 		t.Errorf("a node without its log: %v", err)
 	}
 }
@@ -84,7 +83,7 @@ func TestAnotherHistoryIsNotRepaired(t *testing.T) {
 	tr.Others = func() []watchlist.Member { return []watchlist.Member{{ID: "follower"}, {ID: "leader"}} }
 	tr.Forward = func(_ context.Context, to watchlist.NodeID, _ []byte) (command.Result, error) {
 		if to != "leader" {
-			return command.Result{}, rpc.ErrNotLeader
+			return command.Result{}, transport.ErrNotLeader
 		}
 		return command.Result{Index: tr.Replica.FSM.Applied()}, nil
 	}

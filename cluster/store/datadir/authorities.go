@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"vigie/cluster/member/pki"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/internal/durable"
 	"vigie/watchlist/command"
 )
@@ -104,7 +104,7 @@ func (id *Identity) Certify(dir Layout, key *ecdsa.PrivateKey, by *x509.Certific
 	if made := by.NotBefore.Add(pki.Backdate); now.Before(made) {
 		now = made
 	} else if now.After(by.NotAfter) {
-		return fmt.Errorf("%w: it is past the end of the certificate authority", rpc.ErrClock)
+		return fmt.Errorf("%w: it is past the end of the certificate authority", transport.ErrClock)
 	}
 	authority, err := id.openAuthority(by)
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"vigie/cluster/member/address"
+	"vigie/cluster/member/transport"
 	"vigie/internal/hint"
 	"vigie/node/config"
 )
@@ -39,7 +39,7 @@ func (env *Env) ContextPath() string {
 // returns where the node answers now.
 func (env *Env) followLocalNode(path string, link Link) string {
 	stored := strings.TrimPrefix(link.Server, "https://")
-	if !address.IsMissing(stored) {
+	if !transport.IsAddressMissing(stored) {
 		return link.Server
 	}
 	c, err := config.Load(config.Find(env.ConfigFile, env.Getenv))
@@ -56,9 +56,9 @@ func (env *Env) followLocalNode(path string, link Link) string {
 	}
 	host, _, _ := net.SplitHostPort(c.Listen.API)
 	switch {
-	case address.IsMissing(c.Listen.API), host == "", net.ParseIP(host).IsUnspecified():
-		return "https://" + address.Loopback(c.Listen.API)
-	case address.IsMissing(c.Advertise.API):
+	case transport.IsAddressMissing(c.Listen.API), host == "", net.ParseIP(host).IsUnspecified():
+		return "https://" + transport.Loopback(c.Listen.API)
+	case transport.IsAddressMissing(c.Advertise.API):
 		return link.Server // The node is behind a router.
 	}
 	return "https://" + c.Advertise.API
@@ -74,7 +74,7 @@ func (env *Env) SaveSession(link Link) error {
 	link.Key = kept.Key // Keep the API key: it was shown once and can't be recovered.
 	if link.Server == env.followLocalNode(path, kept) {
 		link.Server = kept.Server // The loopback port is open only while the address is missing.
-	} else if link.Server != kept.Server && address.IsMissing(strings.TrimPrefix(link.Server, "https://")) {
+	} else if link.Server != kept.Server && transport.IsAddressMissing(strings.TrimPrefix(link.Server, "https://")) {
 		link.ClusterID = "" // The file now leads to another machine than the one that was set up.
 	}
 	return WriteContext(path, link)

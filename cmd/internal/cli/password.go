@@ -9,11 +9,11 @@ import (
 
 	"golang.org/x/term"
 
-	"vigie/node/account/auth"
+	"vigie/node/account"
 )
 
 // OneTimePassword returns a random password that is easy to read aloud.
-func OneTimePassword() (string, error) { return auth.DrawPassword() }
+func OneTimePassword() (string, error) { return account.DrawPassword() }
 
 // ReadSecret asks for a secret without echo on a terminal, and otherwise reads one line of standard input.
 func (e *Env) ReadSecret(lines *bufio.Reader, prompt string) (string, error) {

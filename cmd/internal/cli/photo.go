@@ -16,7 +16,7 @@ import (
 	"vigie/matcher/face/heif"
 	"vigie/matcher/face/jp2"
 	"vigie/matcher/face/rows"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 	"vigie/watchlist"
 )
 
@@ -56,7 +56,7 @@ func FitPhotos(ctx context.Context, c *client.Client, photos [][]byte, room int)
 // else the node's. A file that is refused gives a *watchlist.FaceError.
 func ShrinkPhoto(ctx context.Context, c *client.Client, photo []byte, long int) ([]byte, error) {
 	if !face.NeedsLargeDecoder(photo) {
-		if decoder, err := engine.StartDecoder(); err == nil {
+		if decoder, err := search.StartDecoder(); err == nil {
 			defer decoder.Close()
 			return decoder.Shrink(ctx, photo, long)
 		}

@@ -16,9 +16,9 @@ import (
 
 	"vigie/api"
 	"vigie/cluster"
-	"vigie/cluster/member/address"
+	"vigie/cluster/member/transport"
 	"vigie/internal/hint"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/config"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
@@ -46,7 +46,7 @@ func (s *server) openAPI(ctx context.Context) error {
 		Contract:      s.contract,
 		SignIn:        signIn,
 		LogoutsFile:   filepath.Join(cluster.PathsOf(s.conf.Node.DataDir).Identity, "logouts.json"),
-		Passwords:     auth.PasswordCost(),
+		Passwords:     account.PasswordCost(),
 		Post:          postName(s.conf.Node.Post, s.node.Cluster.Replica.FSM.Home()),
 		Purpose:       watchlist.Purpose(s.conf.Node.Purpose),
 		Reason:        s.conf.Node.Reason,
@@ -73,7 +73,7 @@ func (s *server) openAPI(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if s.listener, err = address.Listen(ctx, s.conf.Listen.API); err != nil {
+	if s.listener, err = transport.ListenOnAddress(ctx, s.conf.Listen.API); err != nil {
 		return hint.Wrap(fmt.Errorf("listen for the API: %w", err), "Is another vigie running? 'vigie doctor' tells.")
 	}
 	if advice := s.node.DescribeMissingAddress(); advice.English != "" {
@@ -96,7 +96,7 @@ func (s *server) openMetrics(ctx context.Context) error {
 	if s.conf.Listen.Metrics == "" {
 		return nil
 	}
-	l, err := address.Listen(ctx, s.conf.Listen.Metrics)
+	l, err := transport.ListenOnAddress(ctx, s.conf.Listen.Metrics)
 	if err != nil {
 		return fmt.Errorf("listen for metrics: %w", err)
 	}
@@ -113,8 +113,8 @@ func (s *server) openMetrics(ctx context.Context) error {
 }
 
 // signInOptions converts the sign_in section of the configuration for the API.
-func signInOptions(c *config.Config) (auth.SignIn, error) {
-	in := auth.SignIn{Domain: c.SignIn.Domain, Origins: c.SignIn.Origins, Name: "Vigie", Offline: c.SignIn.Offline.Std()}
+func signInOptions(c *config.Config) (account.SignIn, error) {
+	in := account.SignIn{Domain: c.SignIn.Domain, Origins: c.SignIn.Origins, Name: "Vigie", Offline: c.SignIn.Offline.Std()}
 	in.Idle, in.Trust = c.SignIn.Idle.Std(), c.SignIn.Provider.Trust.Std()
 	for _, r := range c.SignIn.Both {
 		in.Both = append(in.Both, watchlist.Role(r))
@@ -129,8 +129,8 @@ func signInOptions(c *config.Config) (auth.SignIn, error) {
 }
 
 // loadProvider converts an identity provider's configuration and reads the files that it names.
-func loadProvider(p *config.Provider) (*auth.ProviderConfig, error) {
-	out := &auth.ProviderConfig{
+func loadProvider(p *config.Provider) (*account.ProviderConfig, error) {
+	out := &account.ProviderConfig{
 		Issuer: p.Issuer, ClientID: p.ClientID, Redirect: p.Console + "/v1/sessions/provider/return",
 		Scopes: append([]string{"openid"}, p.Scopes...), TwoFactorACR: p.TwoFactorACR,
 		Login: p.Login, Role: p.Role, Post: p.Post, Authority: p.Authority, Roles: map[string]watchlist.Role{}, Authorities: p.Authorities,

@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"time"
 
-	"vigie/cluster/member/address"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica/repair"
 
 	"github.com/prometheus/client_golang/prometheus/collectors"
@@ -101,7 +101,7 @@ func (s *server) run(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	listener := address.WithLoopback(s.listener)
+	listener := transport.WithLoopback(s.listener)
 	s.log.Info("ready", "api", s.listener.Addr().String(), "cluster", s.node.Cluster.Addr(), "node", string(s.node.Cluster.ID()),
 		"version", s.version, "console", "https://"+s.conf.Advertise.API+"/")
 	// Status takes every lock that the node's loops hold, so a stuck node stops feeding the watchdog.

@@ -18,8 +18,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 )
 
 // busy searches at some nodes and writes entries, until the function that it gives is called:
@@ -45,7 +45,7 @@ func busy(t *testing.T, c *clustertest.Cluster, nodes int, run string) (done fun
 		})
 	}
 	wg.Go(func() {
-		for i, e := range specimen.Entries(2000, time.Now()) {
+		for i, e := range demo.SpecimenEntries(2000, time.Now()) {
 			if load.Err() != nil {
 				return
 			}

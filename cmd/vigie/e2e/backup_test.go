@@ -15,8 +15,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 )
 
 // TestE2EBackup backs a follower up while the others take writes, destroys the
@@ -25,7 +25,7 @@ func TestE2EBackup(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 3})
 	v := newCLI(t, c)
-	entries := specimen.Entries(30, time.Now())
+	entries := demo.SpecimenEntries(30, time.Now())
 	var first, last client.EntryWritten
 	for i := range entries {
 		in := list.EntryInput(&entries[i])
@@ -225,7 +225,7 @@ func testRestore(t *testing.T, v *cli, c *clustertest.Cluster, file, key string,
 	n.ok("cluster", "confirm", "--access", "--reason", "nobody has left")
 	old.has(old.ok("status"), "administrator")
 	n.has(n.ok("token", "create"), "vigie1.")
-	in := list.EntryInput(&specimen.Entries(31, time.Now())[30])
+	in := list.EntryInput(&demo.SpecimenEntries(31, time.Now())[30])
 	in.CaseReference = "AFTER-RESTORE"
 	n.ok("entry", "add", writeFile(t, filepath.Join(dir, "e.json"), mustJSON(t, in)))
 }

@@ -25,8 +25,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/models"
 )
 
@@ -45,7 +45,7 @@ type badCase struct {
 // testE2EBadInput sends every kind of bad input to one node: each gets its own
 // 4xx, and the node goes on serving.
 func testE2EBadInput(t *testing.T, c *clustertest.Cluster, engine bool) {
-	entries := specimen.Entries(3, time.Now())
+	entries := demo.SpecimenEntries(3, time.Now())
 	good := list.EntryInput(&entries[2])
 	good.Documents = []client.Document{{Type: "passport", Number: "BI7351094", Issuer: "UTO"}}
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, good), "Idempotency-Key", "e2e-bad-base")
@@ -96,7 +96,7 @@ func requestCases(t *testing.T, good client.EntryInput, entry string) []badCase 
 	vector := func(n int, v string) []byte {
 		return match(`"templates":[{"model":"` + models.DlibModel + `","values":[` + strings.TrimSuffix(strings.Repeat(v+",", n), ",") + `]}]`)
 	}
-	badMRZ := specimen.MRZ()
+	badMRZ := demo.SpecimenMRZ()
 	badMRZ[1] = badMRZ[1][:9] + "9" + badMRZ[1][10:]
 	unknown := entry[:len(entry)-12] + "000000000000"
 	at := "/v1/entries/" + entry

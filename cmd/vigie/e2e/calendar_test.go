@@ -11,15 +11,15 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 )
 
 // enrolUntil lists a name for some days from now, and returns the node's answer.
 func enrolUntil(t *testing.T, c *clustertest.Cluster, name string, days int) string {
 	t.Helper()
-	e := specimen.Person(days+100, name, time.Now().AddDate(0, -1, 0))
+	e := demo.SpecimenPerson(days+100, name, time.Now().AddDate(0, -1, 0))
 	end := time.Now().AddDate(0, 0, days).UnixMilli()
 	e.Action, e.ReviewBy, e.ExpiresAt = watchlist.ActionRefuse, end, end
 	r, err := patiently(t, c, 0, "POST", "/v1/entries", mustJSON(t, list.EntryInput(&e)))

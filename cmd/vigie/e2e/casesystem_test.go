@@ -22,7 +22,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/internal/testkit"
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 )
 
 // caseSystem is a program that keeps its warrants in step, as the integrator's guide says.
@@ -186,7 +186,7 @@ func TestE2ECaseSystemStaysInStep(t *testing.T) {
 		return readFile(t, filepath.Join(portraits, fmt.Sprintf("profile-picture-%d.jpg", n)))
 	}
 	var all []string
-	for i, name := range gen.Names(1, 500) {
+	for i, name := range eval.Names(1, 500) {
 		all = append(all, s.file(name, nil))
 		if i%50 == 0 || os.Getenv("VIGIE_ALL_PHOTOS") != "" {
 			s.warrants[all[i]]["faces"] = makeFaces(readPortrait(1))
@@ -271,7 +271,7 @@ func TestE2EChangeCursor(t *testing.T) {
 	expectEqual(t, "another service's cursor", customs.try("GET", "/v1/entries?since="+s.cursor, nil).code(), "cursor_invalid")
 	expectEqual(t, "another service's changes", customs.poll(), 0)
 	var all []string
-	for _, name := range gen.Names(2, 256) {
+	for _, name := range eval.Names(2, 256) {
 		all = append(all, customs.file(name, nil))
 	}
 	for round := range 5 {
@@ -298,7 +298,7 @@ func TestE2EListKeeper(t *testing.T) {
 	c := startNodes(t, clustertest.Options{Nodes: 1, Set: map[string]string{"watch.entries_per_day": "5"}})
 	s, customs, admin := newCaseSystem(t, c), newCaseSystem(t, c, "--service", "Douanes"), newCLI(t, c)
 	var id string
-	for _, name := range gen.Names(3, 8) {
+	for _, name := range eval.Names(3, 8) {
 		id = s.send("created", s.file(name, nil)).Id
 	}
 	for _, path := range []string{"/v1/users", "/v1/keys", "/v1/edge-posts", "/v1/adjudications", "/v1/audit"} {

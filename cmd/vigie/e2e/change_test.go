@@ -18,8 +18,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/internal/testkit"
 	"vigie/models"
 	"vigie/watchlist"
@@ -53,7 +53,7 @@ func TestE2ERestartDuringChange(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 1})
 	const batches, each = 6, 100
-	entries := specimen.Entries(batches*each, time.Now())
+	entries := demo.SpecimenEntries(batches*each, time.Now())
 	for b := range batches {
 		var req client.ImportRequest
 		for i := range each {

@@ -17,8 +17,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 )
 
 // TestE2E drives three real processes over HTTPS. Its parts share the cluster
@@ -133,7 +133,7 @@ func testE2EFaces(t *testing.T, c *clustertest.Cluster) {
 		loudSkip(t, missing)
 	}
 	pairs := facePairs(t, dir)
-	names := specimen.Entries(len(pairs)+2, time.Now())[2:]
+	names := demo.SpecimenEntries(len(pairs)+2, time.Now())[2:]
 	score := map[string]*hits{}
 	var index int64
 	for i := range pairs {

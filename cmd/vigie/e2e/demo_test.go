@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/cmd/internal/specimen"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/internal/testkit"
 	"vigie/matcher/face/dlib"
 )
@@ -77,7 +77,7 @@ func TestDemoTakesOwnPortraits(t *testing.T) {
 	}
 	stock, _ := demoFaces()
 	portrait := readFile(t, filepath.Join(stock, "profile-picture-4.jpg"))
-	second, err := specimen.Probe(portrait)
+	second, err := demo.SpecimenProbe(portrait)
 	must(t, err)
 	var blank bytes.Buffer
 	must(t, png.Encode(&blank, image.NewGray(image.Rect(0, 0, 400, 400))))

@@ -18,8 +18,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/internal/testkit"
 )
 
@@ -83,7 +83,7 @@ type diskWriter struct {
 }
 
 func newDiskWriter(c *clustertest.Cluster) *diskWriter {
-	template := specimen.Entries(1, time.Now())
+	template := demo.SpecimenEntries(1, time.Now())
 	return &diskWriter{c: c, in: list.EntryInput(&template[0]), got: &acked{entries: map[string]string{}}}
 }
 
@@ -101,8 +101,8 @@ func (w *diskWriter) write(t *testing.T, node int) reply {
 	return r
 }
 
-// search asks a node for a name, as an officer does.
-func search(t *testing.T, c *clustertest.Cluster, node int) reply {
+// searchName asks a node for a name, as an officer does.
+func searchName(t *testing.T, c *clustertest.Cluster, node int) reply {
 	t.Helper()
 	return call(t, c, node, "POST", "/v1/match", []byte(`{"purpose":"test","reason":"disk test","names":[{"full":"Fanta Condé"}]}`))
 }
@@ -140,7 +140,7 @@ func TestE2EFullDisk(t *testing.T) {
 		if r := w.write(t, i); r.status != http.StatusCreated {
 			t.Errorf("write through %s while %s is full: %d %s", c.Name(i), c.Name(full), r.status, r.body)
 		}
-		if r := search(t, c, i); r.status != http.StatusOK {
+		if r := searchName(t, c, i); r.status != http.StatusOK {
 			t.Errorf("search on %s: %d %s", c.Name(i), r.status, r.body)
 		}
 	}
@@ -179,7 +179,7 @@ func allFull(t *testing.T, c *clustertest.Cluster, w *diskWriter) {
 			t.Errorf("write through %s on full disks: %d %s", c.Name(i), r.status, r.body)
 		}
 		for range 200 {
-			if r := search(t, c, i); r.status != http.StatusOK {
+			if r := searchName(t, c, i); r.status != http.StatusOK {
 				t.Fatalf("search on %s with a full disk: %d %s", c.Name(i), r.status, r.body)
 			}
 		}
@@ -226,7 +226,7 @@ func TestE2EHungDisk(t *testing.T) {
 	t.Logf("%s led %v after the disk of %s hung", c.Name(next), time.Since(begin).Round(time.Millisecond), c.Name(hung))
 	until(t, patience, "the others take no writes", func() bool { return w.write(t, other).status == http.StatusCreated })
 	for _, i := range []int{(hung + 1) % 3, (hung + 2) % 3} {
-		if r := search(t, c, i); r.status != http.StatusOK {
+		if r := searchName(t, c, i); r.status != http.StatusOK {
 			t.Errorf("search on %s: %d %s", c.Name(i), r.status, r.body)
 		}
 	}
@@ -237,7 +237,7 @@ func TestE2EHungDisk(t *testing.T) {
 	// Thirty that waited for the disk would take longer than the patience.
 	begin = time.Now()
 	for range 30 {
-		r := search(t, c, hung)
+		r := searchName(t, c, hung)
 		var p client.Problem
 		r.decode(t, &p)
 		if p.Code != "audit_unavailable" || !strings.Contains(p.Advice.Fr, "Utilisez un autre poste") || time.Since(begin) > patience {
@@ -245,7 +245,7 @@ func TestE2EHungDisk(t *testing.T) {
 		}
 	}
 	release()
-	until(t, patience, "searches on the node are not answered again", func() bool { return search(t, c, hung).status == http.StatusOK })
+	until(t, patience, "searches on the node are not answered again", func() bool { return searchName(t, c, hung).status == http.StatusOK })
 	if _, err := c.Converge(ctx, uint64(w.got.last)); err != nil {
 		t.Fatal(err)
 	}

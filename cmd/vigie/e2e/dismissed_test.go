@@ -18,7 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/account/authtest"
 	"vigie/watchlist"
 )
@@ -55,9 +55,11 @@ func listCredentialKinds(t *testing.T) []string {
 
 // readsNoList reports whether a role has only the rights of a gate or of monitoring.
 func readsNoList(role watchlist.Role) bool {
-	harmless := []auth.Permission{auth.MatchRun, auth.VerdictsGive, auth.ClusterRead, auth.MetricsRead, auth.CalibrationRead}
-	isOther := func(p auth.Permission) bool { return !slices.Contains(harmless, p) }
-	return !slices.ContainsFunc(auth.Granted(watchlist.Principal{Role: role}), isOther)
+	harmless := []account.Permission{
+		account.MatchRun, account.VerdictsGive, account.ClusterRead, account.MetricsRead, account.CalibrationRead,
+	}
+	isOther := func(p account.Permission) bool { return !slices.Contains(harmless, p) }
+	return !slices.ContainsFunc(account.Granted(watchlist.Principal{Role: role}), isOther)
 }
 
 // readRole returns the role that a header gives, or "" if it is refused.
@@ -144,7 +146,7 @@ func (h *holder) collect(isAtPost bool) *holder {
 	}
 	makers := map[string]string{"key": token, "key of a key": makeKey(token, watchlist.RoleAdministrator)}
 	for kind, maker := range makers {
-		for _, role := range auth.Roles() {
+		for _, role := range account.Roles() {
 			switch {
 			case role == watchlist.RoleKeeper && isAtPost:
 			case readsNoList(role):

@@ -15,9 +15,9 @@ import (
 	"vigie/cluster/clustertest"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
-	"vigie/node/upkeep/fsck"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -29,7 +29,7 @@ func TestE2EDivergedNode(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 3})
 	v := newCLI(t, c)
-	in := list.EntryInput(&specimen.Entries(2, time.Now())[0])
+	in := list.EntryInput(&demo.SpecimenEntries(2, time.Now())[0])
 	in.CaseReference = "DIVERGE-1"
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "diverge-1")
 	if r.status != http.StatusCreated {
@@ -74,7 +74,7 @@ func TestE2EDivergedNode(t *testing.T) {
 	if err := c.Stop(bad); err != nil {
 		t.Fatal(err)
 	}
-	if rep := v.fsck(exitFailure, data); !rep.Has(fsck.RegistryReplay) {
+	if rep := v.fsck(exitFailure, data); !rep.Has(offline.RegistryReplay) {
 		t.Errorf("fsck: %+v", rep.Findings)
 	}
 }

@@ -13,8 +13,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 )
 
 // TestE2EEdgePostPhoto: a post finds a traveller by their face, fetches the photo to compare
@@ -31,7 +31,7 @@ func TestE2EEdgePostPhoto(t *testing.T) {
 	photo := func(n string) []byte { return readFile(t, filepath.Join(portraits, "profile-picture-"+n+".jpg")) }
 	var ids []client.EntryWritten
 	for _, n := range []string{"1", "2"} {
-		in := list.EntryInput(&specimen.Entries(3, time.Now())[2])
+		in := list.EntryInput(&demo.SpecimenEntries(3, time.Now())[2])
 		in.Documents, in.Faces = nil, []client.FaceInput{{Photo: client.PhotoInput{Image: photo(n)}}}
 		r := call(t, o.home, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "edge-photo-"+n)
 		if r.status != http.StatusCreated {

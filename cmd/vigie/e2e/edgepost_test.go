@@ -13,8 +13,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 )
 
@@ -46,7 +46,7 @@ func newOutpostOf(t *testing.T, opt clustertest.Options) *outpost {
 // enrols adds an entry at home.
 func (o *outpost) enrols(name string, action watchlist.Action) {
 	o.t.Helper()
-	e := specimen.Entries(3, time.Now())[2]
+	e := demo.SpecimenEntries(3, time.Now())[2]
 	e.Names, e.Action = []watchlist.Name{{Kind: watchlist.NamePrimary, Script: watchlist.ScriptLatin, Full: name}}, action
 	e.Documents = []watchlist.Document{{Type: "passport", Number: "A" + strings.Repeat("7", len(name)-8), Issuer: "SEN", Status: watchlist.DocumentValid}}
 	r := call(o.t, o.home, 0, "POST", "/v1/entries", mustJSON(o.t, list.EntryInput(&e)))
@@ -61,7 +61,7 @@ func (o *outpost) enrols(name string, action watchlist.Action) {
 // matchPapers searches a name with the date of birth that enrols gives every entry, and returns the lead as JSON.
 func (o *outpost) matchPapers(v *cli, name string) string {
 	o.t.Helper()
-	birth := specimen.Entries(3, time.Now())[2].Births[0].From.String()
+	birth := demo.SpecimenEntries(3, time.Now())[2].Births[0].From.String()
 	return v.ok("match", "name", name, "--birth", birth, "--purpose", "test", "--reason", "end-to-end test", "--json")
 }
 

@@ -12,8 +12,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -34,7 +34,7 @@ type familyWorld struct {
 
 func newFamilyWorld(t *testing.T, c *clustertest.Cluster) *familyWorld {
 	t.Helper()
-	e := specimen.Entries(3, time.Now())[2]
+	e := demo.SpecimenEntries(3, time.Now())[2]
 	e.Names = []watchlist.Name{{Kind: watchlist.NamePrimary, Script: watchlist.ScriptLatin, Full: "Hadjaratou Quozzi"}}
 	in := list.EntryInput(&e)
 	in.Documents = nil // others enrol the same person

@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
-	"vigie/node/upkeep/fsck"
+	"vigie/node/upkeep/offline"
 )
 
 // TestE2EFsck kills the leader and then a follower in the midst of writes; their
@@ -49,7 +49,7 @@ func TestE2EFsck(t *testing.T) {
 	path := filepath.Join(data, "registry.db")
 	b := readFile(t, path)
 	writeFile(t, path, b[:8*os.Getpagesize()])
-	if rep := v.fsck(exitFailure, data); !rep.Has(fsck.RegistryPages) {
+	if rep := v.fsck(exitFailure, data); !rep.Has(offline.RegistryPages) {
 		t.Errorf("a cut registry: %+v", rep.Findings)
 	}
 	writeFile(t, path, b)
@@ -75,7 +75,7 @@ func writeWhile(t *testing.T, c *clustertest.Cluster, during func(*acked)) *acke
 	defer stop()
 	got := &acked{entries: map[string]string{}}
 	var writers sync.WaitGroup
-	template := specimen.Entries(3, time.Now())
+	template := demo.SpecimenEntries(3, time.Now())
 	for w := range 3 {
 		in := list.EntryInput(&template[w])
 		in.Documents = nil // nobody is entered twice with one
@@ -107,10 +107,10 @@ func writeWhile(t *testing.T, c *clustertest.Cluster, during func(*acked)) *acke
 }
 
 // fsck runs the command on a folder and reads its report.
-func (c *cli) fsck(code int, dir string) fsck.Report {
+func (c *cli) fsck(code int, dir string) offline.FsckReport {
 	c.t.Helper()
 	got, out, errs := c.run(c.t.Context(), "", "fsck", "--json", dir)
-	var rep fsck.Report
+	var rep offline.FsckReport
 	if err := json.Unmarshal([]byte(out), &rep); err != nil || got != code {
 		c.t.Fatalf("vigie fsck: exit %d, want %d, %v\n%s%s", got, code, err, out, errs)
 	}
@@ -134,20 +134,20 @@ func TestE2EFsckGallery(t *testing.T) {
 	if err != nil || len(files) == 0 { // more than one when the machine was slow
 		t.Fatalf("%v %v", files, err)
 	}
-	if rep := v.fsck(exitOK, data); rep.Has(fsck.GalleryUnused) || rep.Parts[len(rep.Parts)-1].Items != len(files) {
+	if rep := v.fsck(exitOK, data); rep.Has(offline.GalleryUnused) || rep.Parts[len(rep.Parts)-1].Items != len(files) {
 		t.Fatalf("a sound gallery of %d segments: %+v", len(files), rep)
 	}
 	sound := readFile(t, files[0])
 	bad := append([]byte(nil), sound...)
 	bad[len(bad)/2] ^= 1
 	writeFile(t, files[0], bad)
-	if rep := v.fsck(exitFailure, data); !rep.Has(fsck.GalleryDamaged) {
+	if rep := v.fsck(exitFailure, data); !rep.Has(offline.GalleryDamaged) {
 		t.Errorf("a flipped bit: %+v", rep.Findings)
 	}
 	if err := os.Remove(files[0]); err != nil {
 		t.Fatal(err)
 	}
-	if rep := v.fsck(exitOK, data); !rep.Has(fsck.GalleryUnused) {
+	if rep := v.fsck(exitOK, data); !rep.Has(offline.GalleryUnused) {
 		t.Errorf("a missing segment: %+v", rep.Findings)
 	}
 }

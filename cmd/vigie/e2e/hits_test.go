@@ -12,8 +12,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 )
 
@@ -50,7 +50,7 @@ type hitWorld struct {
 // enrols adds an entry and waits until all nodes have it.
 func (h *hitWorld) enrols(name string, action watchlist.Action) string {
 	h.t.Helper()
-	e := specimen.Entries(3, time.Now())[2]
+	e := demo.SpecimenEntries(3, time.Now())[2]
 	e.Names, e.Documents, e.Action = []watchlist.Name{{Kind: watchlist.NamePrimary, Script: watchlist.ScriptLatin, Full: name}}, nil, action
 	e.Births, e.Sex, e.Nationalities = nil, "", nil // they would rule the namesake of clears out
 	r := call(h.t, h.c, 0, "POST", "/v1/entries", mustJSON(h.t, list.EntryInput(&e)), "Idempotency-Key", "e2e-hits-"+strings.ReplaceAll(name, " ", "-"))

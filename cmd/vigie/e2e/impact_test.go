@@ -10,8 +10,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 )
 
 // testE2EImpact: a draft with the face of an active entry is looked at before it
@@ -20,7 +20,7 @@ import (
 func testE2EImpact(t *testing.T, c *clustertest.Cluster) {
 	face := madeUpTemplate(t, 77)
 	active := enrolTemplate(t, c, 0, "e2e-impact-1", face)
-	in := list.EntryInput(&specimen.Entries(3, time.Now())[2])
+	in := list.EntryInput(&demo.SpecimenEntries(3, time.Now())[2])
 	in.Documents = nil // others enrol the same person
 	in.Faces, in.Status = []client.FaceInput{{Template: face}}, "draft"
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "e2e-impact-2")

@@ -13,8 +13,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 )
 
 // acked is what the cluster acknowledged: case reference -> entry id.
@@ -82,7 +82,7 @@ func testE2EKillLeader(t *testing.T, c *clustertest.Cluster) {
 	defer stop()
 	got := &acked{entries: map[string]string{}}
 	var writers sync.WaitGroup
-	template := specimen.Entries(8, time.Now())
+	template := demo.SpecimenEntries(8, time.Now())
 	for w := range 8 {
 		in := list.EntryInput(&template[w])
 		in.Documents = nil // nobody is entered twice with one

@@ -11,8 +11,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
 )
@@ -21,7 +21,7 @@ import (
 // it and says what to do, reading it proposes what it may say, and the search with
 // the proposal that the officer picks finds the entry.
 func testE2EMrz(t *testing.T, c *clustertest.Cluster) {
-	e := specimen.Entries(4, time.Now())[3]
+	e := demo.SpecimenEntries(4, time.Now())[3]
 	e.Names = []watchlist.Name{{Kind: watchlist.NamePrimary, Full: "Zoumana KEBBEH", Surname: "KEBBEH", Given: "Zoumana"}}
 	e.Documents = []watchlist.Document{{Type: "passport", Number: "AZ0158826", Issuer: "UTO", Status: watchlist.DocumentValid}}
 	in := list.EntryInput(&e)

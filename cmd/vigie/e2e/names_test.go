@@ -16,14 +16,14 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 )
 
 // enrolName writes a specimen under a name.
 func enrolName(t *testing.T, c *clustertest.Cluster, key, full string) client.EntryWritten {
 	t.Helper()
-	in := list.EntryInput(&specimen.Entries(3, time.Now())[2])
+	in := list.EntryInput(&demo.SpecimenEntries(3, time.Now())[2])
 	in.Names, in.Documents = []client.Name{{Kind: "primary", Full: full}}, nil
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", key)
 	if r.status != http.StatusCreated {

@@ -21,8 +21,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 )
 
 const observability = repoRoot + "/docs/observability"
@@ -205,7 +205,7 @@ func TestE2EObservability(t *testing.T) {
 	// An edge post's metrics exist once there is one.
 	startNodes(t, clustertest.Options{Nodes: 1, Feed: v.invitePostAt("kidira", partnerAddr(t, c, 0))})
 	const planted = "PLANTEDNAME"
-	in := list.EntryInput(&specimen.Entries(1, time.Now())[0])
+	in := list.EntryInput(&demo.SpecimenEntries(1, time.Now())[0])
 	in.Names[0].Full = planted + " Quelquun"
 	r := call(t, c, 0, http.MethodPost, "/v1/entries", mustJSON(t, in))
 	if r.status != http.StatusCreated {

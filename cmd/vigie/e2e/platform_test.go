@@ -169,7 +169,7 @@ debootstrap --variant=minbase --include=make "$SUITE" "$root" $mirror
 cp -n /etc/apt/apt.conf.d/* "$root/etc/apt/apt.conf.d" || true
 cp /etc/hosts "$root/etc"
 mkdir -p "$root/src" var/debian-cache
-{ git ls-files; ls -d api/console/pages/app cmd/internal/startpage/pages/app var/npm var/demo-faces var/models/*.dat var/models/lib*; } |
+{ git ls-files; ls -d api/console/pages/app cmd/internal/cli/demo/pages/app var/npm var/demo-faces var/models/*.dat var/models/lib*; } |
   tar -cT - | tar -xC "$root/src"
 bind() { mkdir -p "$root$2"; mount --bind "$1" "$root$2"; }
 bind /dev /dev; bind "$(go env GOROOT)" /usr/local/go; bind "$(go env GOMODCACHE)" /root/go/pkg/mod

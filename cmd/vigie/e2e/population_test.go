@@ -17,8 +17,8 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/store/seal"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/index/face"
 	"vigie/internal/durable"
 	"vigie/internal/testkit"
@@ -119,7 +119,7 @@ func TestE2EPopulation(t *testing.T) {
 	path, v := filepath.Join(c.Dir(0), "people"), newCLI(t, c)
 	conf := filepath.Join(c.Dir(0), "vigie.yaml")
 	photos := []client.TemplateInput{personTemplate(t, 4, 1), personTemplate(t, 4, 2)}
-	in := list.EntryInput(&specimen.Entries(3, time.Now())[2])
+	in := list.EntryInput(&demo.SpecimenEntries(3, time.Now())[2])
 	in.Faces, in.Status = []client.FaceInput{{Template: photos[0]}, {Template: photos[1]}}, "draft"
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "e2e-population-1")
 	if r.status != 201 {
@@ -240,7 +240,7 @@ func TestE2EPopulationPhotos(t *testing.T) {
 	v.fails(exitFailure, "a count would point at somebody", append(build, path+"2")...)
 	restarted(t, c)
 
-	in := list.EntryInput(&specimen.Entries(3, time.Now())[1])
+	in := list.EntryInput(&demo.SpecimenEntries(3, time.Now())[1])
 	in.Faces, in.Status = []client.FaceInput{{Photo: client.PhotoInput{Image: readFile(t, filepath.Join(portraits, "profile-picture-1.jpg"))}}}, "draft"
 	file := writeFile(t, filepath.Join(t.TempDir(), "draft.json"), mustJSON(t, in))
 	out := v.ok("entry", "add", file)

@@ -15,8 +15,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
@@ -93,7 +93,7 @@ func TestE2EPostHoldsNotes(t *testing.T) {
 
 // enrolPortrait lists a person with a photo, and returns the entry's id.
 func enrolPortrait(t *testing.T, c *clustertest.Cluster, name, file string) string {
-	in := list.EntryInput(&specimen.Entries(3, time.Now())[2])
+	in := list.EntryInput(&demo.SpecimenEntries(3, time.Now())[2])
 	in.Names[0] = client.Name{Kind: "primary", Script: in.Names[0].Script, Full: name}
 	in.Action, in.Documents = "arrest", nil
 	in.Faces = []client.FaceInput{{Photo: client.PhotoInput{Image: readFile(t, file)}}}

@@ -12,15 +12,15 @@ import (
 	"sync"
 	"testing"
 
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/config"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 )
 
 func TestMain(m *testing.M) {
 	// A command in this process starts this program again to decode a photo.
-	if slices.Contains(os.Args, engine.WorkerCommand) {
-		if engine.RunWorker(1, config.Default().Faces.MaxBytes, os.Stderr) != nil {
+	if slices.Contains(os.Args, search.WorkerCommand) {
+		if search.RunWorker(1, config.Default().Faces.MaxBytes, os.Stderr) != nil {
 			os.Exit(1)
 		}
 		return
@@ -28,7 +28,7 @@ func TestMain(m *testing.M) {
 	// A command in this process finds vigie-decode on PATH.
 	bin, _ := filepath.Abs(repoRoot + "/bin")
 	os.Setenv("PATH", os.Getenv("PATH")+":"+bin)
-	auth.LowerPasswordCostForTests()
+	account.LowerPasswordCostForTests()
 	m.Run()
 }
 

@@ -14,8 +14,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
 )
@@ -44,7 +44,7 @@ func TestE2EQuestions(t *testing.T) {
 // enrol adds an armed person of whom only the name and what more sets are known.
 func (q questioning) enrol(name string, more func(*watchlist.Entry)) string {
 	q.t.Helper()
-	e := specimen.Entries(3, time.Now())[2]
+	e := demo.SpecimenEntries(3, time.Now())[2]
 	e.Names = []watchlist.Name{{Kind: watchlist.NamePrimary, Script: watchlist.ScriptLatin, Full: name}}
 	e.Births, e.Documents, e.Nationalities, e.Sex, e.Action = nil, nil, nil, "", watchlist.ActionArrest
 	e.Warnings, e.Contact = []watchlist.SafetyWarning{"armed"}, listedContact
@@ -210,7 +210,7 @@ func (q questioning) importing(name, content string, more ...string) []string {
 func (q questioning) publicListDisplacesOwnEntries() {
 	const ownEntries, publicEntries = 150, 1500
 	own, public := "Dossier;Nom complet\n", "<CONSOLIDATED_LIST><INDIVIDUALS>\n"
-	for i, e := range specimen.Entries(ownEntries+publicEntries, time.Now()) {
+	for i, e := range demo.SpecimenEntries(ownEntries+publicEntries, time.Now()) {
 		if i < ownEntries {
 			own += fmt.Sprintf("D-%d;%s\n", i, e.Names[0].Full)
 			continue

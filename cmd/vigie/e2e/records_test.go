@@ -13,8 +13,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 )
 
@@ -122,7 +122,7 @@ func testE2ESearchRules(t *testing.T, c *clustertest.Cluster) {
 	target(0.01) // the nodes' own setting
 	awa.has(awa.ok("search-rules", "show"), "0.02 at most; this node searches at 0.01", "not found by their faces", "second look at each traveller")
 
-	e := specimen.Entries(1, time.Now())[0]
+	e := demo.SpecimenEntries(1, time.Now())[0]
 	e.Names = []watchlist.Name{{Kind: watchlist.NamePrimary, Script: watchlist.ScriptLatin, Full: "Xanadou Mbirqa"}}
 	e.Births = []watchlist.Birth{{From: watchlist.PartialDate{Year: time.Now().Year() - 15}}}
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, list.EntryInput(&e)), "Idempotency-Key", "e2e-minor")

@@ -15,8 +15,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/node/upkeep/offline"
 )
 
@@ -27,7 +27,7 @@ func TestE2ERecover(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 4})
 	v := newCLI(t, c)
-	entries := specimen.Entries(20, time.Now())
+	entries := demo.SpecimenEntries(20, time.Now())
 	got := &acked{entries: map[string]string{}}
 	for i := range entries {
 		in := list.EntryInput(&entries[i])

@@ -18,8 +18,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/models"
 )
 
@@ -41,7 +41,7 @@ func madeUpTemplate(t *testing.T, seed uint64) client.TemplateInput {
 // enrolTemplate writes a specimen with one template and gives what was written.
 func enrolTemplate(t *testing.T, c *clustertest.Cluster, node int, key string, template client.TemplateInput) client.EntryWritten {
 	t.Helper()
-	in := list.EntryInput(&specimen.Entries(3, time.Now())[2])
+	in := list.EntryInput(&demo.SpecimenEntries(3, time.Now())[2])
 	in.Documents = nil // others enrol the same person
 	in.Faces = []client.FaceInput{{Template: template}}
 	r := call(t, c, node, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", key)

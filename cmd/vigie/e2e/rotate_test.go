@@ -16,8 +16,8 @@ import (
 	"vigie/cluster/clustertest"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 )
 
 // TestE2ERotateKeys replaces all keys that data is sealed with while officers search and an
@@ -37,7 +37,7 @@ func TestE2ERotateKeys(t *testing.T) {
 			stolen[keys(i, name)] = k
 		}
 	}
-	entries := specimen.Entries(400, time.Now())
+	entries := demo.SpecimenEntries(400, time.Now())
 	planted := map[string][]byte{}
 	write := func(i int) error {
 		e := entries[i]

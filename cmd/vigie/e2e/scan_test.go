@@ -15,8 +15,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/matcher/ocr/ocrtest"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
@@ -39,7 +39,7 @@ func composePassport(t *testing.T, surname, number string) []string {
 // enrolHolder lists a person with a passport number and a photo, and returns the entry's id.
 func enrolHolder(t *testing.T, c *clustertest.Cluster, number string, photo []byte) string {
 	t.Helper()
-	e := specimen.Entries(4, time.Now())[3]
+	e := demo.SpecimenEntries(4, time.Now())[3]
 	e.Names = []watchlist.Name{{Kind: watchlist.NamePrimary, Full: "Zoumana KEBBEH"}}
 	e.Documents = []watchlist.Document{{Type: "passport", Number: number, Issuer: "UTO", Status: watchlist.DocumentValid}}
 	e.Births, e.Sex, e.Faces = nil, "", nil

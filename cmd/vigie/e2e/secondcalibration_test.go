@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/cmd/internal/specimen"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/internal/durable"
 	"vigie/models"
 )
@@ -53,7 +53,7 @@ func testSecondCalibration(t *testing.T, s *secondCluster, fresh client.EntryWri
 	if n := len(s.match(0, 2).Candidates); n == 0 {
 		t.Error("a photo that dlib alone has seen is not found any more")
 	}
-	probe, err := specimen.Probe(s.portraits[1])
+	probe, err := demo.SpecimenProbe(s.portraits[1])
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,8 +17,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
 )
@@ -89,7 +89,7 @@ func (s *secondCluster) restart(node int, change func()) string {
 // enrol writes a specimen with a portrait on a node and waits for all nodes.
 func (s *secondCluster) enrol(node int, key string, portrait int) client.EntryWritten {
 	s.t.Helper()
-	in := list.EntryInput(&specimen.Entries(3, time.Now())[2])
+	in := list.EntryInput(&demo.SpecimenEntries(3, time.Now())[2])
 	in.Documents = nil // two entries with one document would be refused as duplicates
 	in.Faces = []client.FaceInput{{Photo: client.PhotoInput{Image: s.portraits[portrait]}}}
 	r := call(s.t, s.Cluster, node, "POST", "/v1/entries", mustJSON(s.t, in), "Idempotency-Key", key)
@@ -112,7 +112,7 @@ func (s *secondCluster) converge(index int64) {
 // match searches a changed copy of a portrait on a node.
 func (s *secondCluster) match(node, portrait int) client.Lead {
 	s.t.Helper()
-	probe, err := specimen.Probe(s.portraits[portrait])
+	probe, err := demo.SpecimenProbe(s.portraits[portrait])
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -274,7 +274,7 @@ func testSecondReplay(t *testing.T, s *secondCluster, other client.EntryWritten)
 	if l := faceLine(s.match(0, 3), gone.Id); l != nil {
 		t.Errorf("a withdrawn entry is found: %+v", l)
 	}
-	probe, err := specimen.Probe(s.portraits[3])
+	probe, err := demo.SpecimenProbe(s.portraits[3])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -302,7 +302,7 @@ func testSecondReplay(t *testing.T, s *secondCluster, other client.EntryWritten)
 // testSecondOfBothKinds: an entry of a photo from before gets another one. Both nodes
 // with the encoder find it by both, the third by dlib's mean of the two.
 func testSecondOfBothKinds(t *testing.T, s *secondCluster, old client.EntryWritten) {
-	again, err := specimen.Probe(s.portraits[0])
+	again, err := demo.SpecimenProbe(s.portraits[0])
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,15 +14,15 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 )
 
 // testE2EText: entries of any status are found by what is written in them, on every
 // node from the index of the write on, also after a node has started again; what is
 // searched for is in no log.
 func testE2EText(t *testing.T, c *clustertest.Cluster) {
-	entries := specimen.Entries(2, time.Now())
+	entries := demo.SpecimenEntries(2, time.Now())
 	in := list.EntryInput(&entries[0])
 	in.Status, in.CaseReference, in.Facts = "draft", "ZIG-2026-0012", "Vendait de faux passeports à Ziguinchor."
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "e2e-text")

@@ -12,15 +12,15 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/demo"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 )
 
 // testE2ENoTrace plants values in an entry, in probes and in refused requests,
 // and searches everything that the nodes have written since: neither the probe
 // nor, in clear, the entry may be found.
 func testE2ENoTrace(t *testing.T, c *clustertest.Cluster, engine bool) {
-	entries := specimen.Entries(3, time.Now())
+	entries := demo.SpecimenEntries(3, time.Now())
 	in := list.EntryInput(&entries[2])
 	in.Names = []client.Name{{Kind: "primary", Full: "Xaarkanam Entrywitness"}}
 	in.Documents = []client.Document{{Type: "passport", Number: "EW7351094", Issuer: "UTO"}}

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster/clustertest"
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 	"vigie/models"
 )
 
@@ -65,7 +65,7 @@ func importList(t *testing.T, c *clustertest.Cluster, n int) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	draw, err := gen.NewTemplates(cal, 1)
+	draw, err := eval.NewTemplates(cal, 1)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"vigie/index/face/kernel"
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 	"vigie/models"
 )
 
@@ -35,7 +35,7 @@ func (g *gallery) draw(tb testing.TB) {
 		if err != nil {
 			tb.Fatal(err)
 		}
-		people, err := gen.NewTemplates(c, 7)
+		people, err := eval.NewTemplates(c, 7)
 		if err != nil {
 			tb.Fatal(err)
 		}

@@ -9,7 +9,6 @@ import (
 	"vigie/index/name"
 	"vigie/matcher"
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/gen"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -183,7 +182,7 @@ func (b *bench) regionList(targets []person) ([]*watchlist.Entry, error) {
 	for _, p := range targets {
 		taken[names.Fold(p.String())] = true
 	}
-	for i, n := range append(others, gen.Names(b.Bench.Seed, 2*b.BenchOptions.ListSize)...) {
+	for i, n := range append(others, eval.Names(b.Bench.Seed, 2*b.BenchOptions.ListSize)...) {
 		if len(out) >= b.BenchOptions.ListSize {
 			break
 		}

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"vigie/internal/testkit"
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 )
 
 func labelledNames(t testing.TB) *Data {
@@ -133,7 +133,7 @@ func TestTwoTypos(t *testing.T) {
 func TestRunLarge(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "list.txt")
-	counts := []gen.Counted{{Name: "Awa", Count: 3}, {Name: "Issa", Count: 1}, {Name: "Ndiaye", Surname: true, Count: 2}, {Name: "Diop", Surname: true, Count: 1}}
+	counts := []eval.Counted{{Name: "Awa", Count: 3}, {Name: "Issa", Count: 1}, {Name: "Ndiaye", Surname: true, Count: 2}, {Name: "Diop", Surname: true, Count: 1}}
 	if err := WriteLarge(file, 1, 3000, counts); err != nil {
 		t.Fatal(err)
 	}

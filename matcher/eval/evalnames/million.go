@@ -20,7 +20,6 @@ import (
 	"vigie/index/face/file"
 	"vigie/index/name"
 	"vigie/matcher/eval"
-	"vigie/matcher/eval/gen"
 	"vigie/watchlist"
 )
 
@@ -31,7 +30,7 @@ type LargeOptions struct {
 	// Keep is a folder for the index's sealed file and its key.
 	Keep string
 	// Counts are the frequencies that the strangers are drawn by.
-	Counts  []gen.Counted
+	Counts  []eval.Counted
 	Seed    uint64
 	Queries int
 }
@@ -67,17 +66,17 @@ type Large struct {
 }
 
 // WriteLarge writes n names with the region's frequencies to a file.
-func WriteLarge(file string, seed uint64, n int, counts []gen.Counted) error {
-	return os.WriteFile(file, []byte(strings.Join(gen.SkewedNames(seed, n, counts), "\n")), 0o600)
+func WriteLarge(file string, seed uint64, n int, counts []eval.Counted) error {
+	return os.WriteFile(file, []byte(strings.Join(eval.SkewedNames(seed, n, counts), "\n")), 0o600)
 }
 
 // Counts reads the frequencies of given names and surnames.
-func (d *Data) Counts() ([]gen.Counted, error) {
+func (d *Data) Counts() ([]eval.Counted, error) {
 	rows, err := d.rows("senegal_name_token_counts.csv", false)
 	if err != nil {
 		return nil, err
 	}
-	var out []gen.Counted
+	var out []eval.Counted
 	for i, r := range rows {
 		if len(r) != 3 {
 			return nil, fmt.Errorf("senegal_name_token_counts.csv: row %d has %d fields", i+2, len(r))
@@ -86,7 +85,7 @@ func (d *Data) Counts() ([]gen.Counted, error) {
 		if err != nil {
 			return nil, fmt.Errorf("senegal_name_token_counts.csv: row %d: no count", i+2)
 		}
-		out = append(out, gen.Counted{Name: r[0], Surname: r[1] == "surname", Count: n})
+		out = append(out, eval.Counted{Name: r[0], Surname: r[1] == "surname", Count: n})
 	}
 	return out, nil
 }
@@ -247,11 +246,11 @@ func largeEntry(i int, full string) *watchlist.Entry {
 // mistake, in capitals with the last name first, and of people who are not on
 // the list. Common names come as often as they are borne.
 func largeSets(list []string, o LargeOptions) map[string][]string {
-	sets := map[string][]string{"stranger": gen.SkewedNames(o.Seed+1, o.Queries/4, o.Counts)}
+	sets := map[string][]string{"stranger": eval.SkewedNames(o.Seed+1, o.Queries/4, o.Counts)}
 	for i := range o.Queries / 4 {
 		full := list[i*7919%len(list)]
 		sets["exact"] = append(sets["exact"], full)
-		sets["misspelt"] = append(sets["misspelt"], gen.Misspell(uint64(i), full))
+		sets["misspelt"] = append(sets["misspelt"], eval.Misspell(uint64(i), full))
 		w := strings.Fields(strings.ToUpper(full))
 		sets["surname first"] = append(sets["surname first"], strings.Join(append([]string{w[len(w)-1]}, w[:len(w)-1]...), " "))
 	}

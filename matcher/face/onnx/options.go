@@ -12,7 +12,6 @@ import (
 	"runtime"
 
 	"vigie/models"
-	"vigie/models/recipe"
 )
 
 // ErrAbsent says that this build can't run ONNX models.
@@ -88,7 +87,7 @@ func readModel(path string, want models.File) ([]byte, error) {
 	if sum := sha256.Sum256(b); hex.EncodeToString(sum[:]) != want.SHA256 {
 		return nil, fmt.Errorf("%s has SHA-256 %x instead of %s", path, sum, want.SHA256)
 	}
-	if err := recipe.CheckWeights(b); err != nil {
+	if err := models.CheckWeights(b); err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	return b, nil

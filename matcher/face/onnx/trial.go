@@ -11,17 +11,16 @@ import (
 	ort "github.com/yalue/onnxruntime_go"
 
 	"vigie/models"
-	"vigie/models/recipe"
 )
 
 // RunOnce runs a model on a made-up picture, and returns the shapes of its outputs in the file's order.
 // The library must be the build that models.Libraries has for this platform.
 func RunOnce(library string, model []byte, in models.RecipeInput) ([][]int, error) {
-	inputs, outputs := recipe.ListTensors(model)
+	inputs, outputs := models.ListTensors(model)
 	if len(inputs) != 1 || len(outputs) == 0 {
 		return nil, errors.New("this is not a whole ONNX file that takes one picture")
 	}
-	if err := errors.Join(recipe.CheckWeights(model), load(Options{Library: library})); err != nil {
+	if err := errors.Join(models.CheckWeights(model), load(Options{Library: library})); err != nil {
 		return nil, err
 	}
 	var names []string

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/node/audit"
 	"vigie/watchlist"
 )
@@ -56,7 +56,7 @@ func (s *Service) CountActivity(ctx context.Context, since int64) ([]NodeActivit
 }
 
 func (s *Service) askActivity(ctx context.Context, member watchlist.NodeID, since int64) (out NodeActivity) {
-	if err := rpc.PostLimit(ctx, s.Net.Client(), member, pathActivity, since, &out, maxLongReply); err != nil {
+	if err := transport.PostLimit(ctx, s.Net.Client(), member, pathActivity, since, &out, maxLongReply); err != nil {
 		return NodeActivity{Node: member, Missing: "unreachable"}
 	}
 	return out

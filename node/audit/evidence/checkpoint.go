@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/node/audit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -59,7 +59,7 @@ func (s *Service) Run(ctx context.Context) {
 	defer tasks.Wait()
 	tasks.Go(func() { s.announcePost(ctx) })
 	tasks.Go(func() { s.keepIndexes(ctx) })
-	for wait := firstCheckpoint; rpc.Pause(ctx, wait); wait = checkpointEvery {
+	for wait := firstCheckpoint; transport.Pause(ctx, wait); wait = checkpointEvery {
 		for _, log := range s.listHeldLogs() {
 			isRestored := log.copy == nil && log.id != s.Self
 			if isRestored || !s.isInCharge(log) {
@@ -285,7 +285,7 @@ func (s *Service) CountSearches(ctx context.Context, all bool) ([]Counted, error
 	ask(0, s.Self, func() (CheckpointReply, error) { return s.Checkpoint(ctx, all) })
 	for i, m := range others {
 		ask(i+1, m.ID, func() (r CheckpointReply, err error) {
-			err = rpc.Post(ctx, s.Net.Client(), m.ID, pathCheckpoint, checkpointRequest{All: all}, &r)
+			err = transport.Post(ctx, s.Net.Client(), m.ID, pathCheckpoint, checkpointRequest{All: all}, &r)
 			return r, err
 		})
 	}

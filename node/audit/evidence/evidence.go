@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"vigie/cluster/member/pki"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/node/audit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -237,7 +237,7 @@ func (s *Service) Witnesses(ctx context.Context, list []watchlist.AuditCheckpoin
 	var wg sync.WaitGroup
 	for i, m := range others {
 		wg.Go(func() {
-			if err := rpc.Post(ctx, s.Net.Client(), m.ID, pathWitness, list, &all[i]); err != nil {
+			if err := transport.Post(ctx, s.Net.Client(), m.ID, pathWitness, list, &all[i]); err != nil {
 				s.Log.Warn("a member does not witness the checkpoints of audit logs", "member", string(m.ID), "error", err)
 				all[i] = Signature{}
 			}

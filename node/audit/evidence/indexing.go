@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/watchlist"
 )
 
@@ -18,7 +18,7 @@ const (
 // keepIndexes keeps the logs on this node indexed until ctx ends. It logs when they first are.
 func (s *Service) keepIndexes(ctx context.Context) {
 	isAnnounced := false
-	for pause := indexEvery; rpc.Pause(ctx, pause); {
+	for pause := indexEvery; transport.Pause(ctx, pause); {
 		pause = indexEvery
 		isReady := true
 		for _, log := range s.listHeldLogs() {

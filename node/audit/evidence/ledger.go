@@ -7,7 +7,6 @@ import (
 	"sync"
 
 	"vigie/node/audit"
-	"vigie/node/audit/trail"
 	"vigie/watchlist"
 )
 
@@ -17,7 +16,7 @@ type heldLog struct {
 	// id is the node under which the log's checkpoints are replicated.
 	id watchlist.NodeID
 	// copy is nil unless the log is another machine's, and post is "" unless that is an edge post.
-	copy *trail.Copy
+	copy *TrailCopy
 	post string
 }
 

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"vigie/node/audit/trail"
 	"vigie/watchlist"
 )
 
@@ -56,7 +55,7 @@ func (s *Service) groupCopies() (all []*machine) {
 }
 
 // continuesCheckpoints reports whether a member's own checkpoints prove a copy. Any other copy gets checkpoints under its own id.
-func (s *Service) continuesCheckpoints(c *trail.Copy) bool {
+func (s *Service) continuesCheckpoints(c *TrailCopy) bool {
 	last, err := s.Replica.Registry.LastCheckpoint(c.Source)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return c.First() == 1
@@ -114,7 +113,7 @@ func (s *Service) findEnd(m *machine, hasAll bool) (until int64, isCurrent bool)
 // isCounted reports whether the log's checkpoints tally its searches. Each search has one such log.
 func (l heldLog) isCounted() bool {
 	isPostsLog := l.post != "" && !l.copy.IsAdvance()
-	return !trail.IsCopyID(l.id) || isPostsLog
+	return !IsCopyID(l.id) || isPostsLog
 }
 
 // isInCharge reports whether this node makes a log's regular checkpoints. The leader does so for machines that are no members.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 )
 
 // announceInterval is how often a node tries to tell the cluster its post.
@@ -13,7 +13,7 @@ const announceInterval = 3 * time.Second
 // announcePost writes an early checkpoint if the cluster does not know this node's configured post, which it needs once the node is
 // stolen. It returns when the cluster knows the post, or ctx ends.
 func (s *Service) announcePost(ctx context.Context) {
-	for rpc.Pause(ctx, announceInterval) {
+	for transport.Pause(ctx, announceInterval) {
 		known, err := s.Replica.Registry.NodePosts(s.Self)
 		if err == nil && known.Post == s.Post {
 			return

@@ -6,8 +6,7 @@ import (
 	"slices"
 	"sync"
 
-	"vigie/cluster/member/rpc"
-	"vigie/node/audit/trail"
+	"vigie/cluster/member/transport"
 	"vigie/watchlist"
 )
 
@@ -29,7 +28,7 @@ func (s *Service) searchAll(ctx context.Context, path string, q any, own inquiry
 	wg.Go(func() { out[0], failed = s.searchHeld(ctx, own) })
 	for i, m := range others {
 		wg.Go(func() {
-			err := rpc.PostLimit(asking, s.Net.Client(), m.ID, path, q, &out[i+1], maxLongReply)
+			err := transport.PostLimit(asking, s.Net.Client(), m.ID, path, q, &out[i+1], maxLongReply)
 			if err != nil || out[i+1].Node != m.ID || out[i+1].Signature == nil {
 				s.Log.Warn("a member's audit log could not be searched for evidence", "member", string(m.ID), "error", err)
 				out[i+1] = NodeEvidence{Node: m.ID, Missing: true}
@@ -85,7 +84,7 @@ func (s *Service) absentLogs(since int64) (out []NodeEvidence, err error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, id := range slices.DeleteFunc(nodes, trail.IsCopyID) {
+	for _, id := range slices.DeleteFunc(nodes, IsCopyID) {
 		if _, err := s.Replica.Registry.Member(id); !errors.Is(err, watchlist.ErrNotFound) {
 			if err != nil {
 				return nil, err

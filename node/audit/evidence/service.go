@@ -7,11 +7,10 @@ import (
 	"net/http"
 	"sync"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
 	"vigie/cluster/seam"
 	"vigie/node/audit"
-	"vigie/node/audit/trail"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -37,7 +36,7 @@ type Service struct {
 	// Earlier holds the logs that restores have left on this node, the newest first.
 	Earlier []audit.Earlier
 	// Trails holds the copies of other machines' logs.
-	Trails *trail.Service
+	Trails *Trails
 	// Others lists the members except this node.
 	Others func() []watchlist.Member
 	// Certificate returns the node's key with a certificate of the authority in force.
@@ -51,13 +50,13 @@ type Service struct {
 
 // Register adds the routes on which other members ask about this node's log.
 func (s *Service) Register(control *http.ServeMux) {
-	rpc.Handle(control, pathCheckpoint, func(ctx context.Context, in checkpointRequest) (CheckpointReply, error) {
+	transport.Handle(control, pathCheckpoint, func(ctx context.Context, in checkpointRequest) (CheckpointReply, error) {
 		return s.Checkpoint(ctx, in.All)
 	})
-	rpc.Handle(control, pathEvidence, s.answerEvidence)
-	rpc.Handle(control, pathJournal, s.answerJournal)
-	rpc.Handle(control, pathWitness, s.witness)
-	rpc.Handle(control, pathActivity, func(ctx context.Context, since int64) (NodeActivity, error) {
+	transport.Handle(control, pathEvidence, s.answerEvidence)
+	transport.Handle(control, pathJournal, s.answerJournal)
+	transport.Handle(control, pathWitness, s.witness)
+	transport.Handle(control, pathActivity, func(ctx context.Context, since int64) (NodeActivity, error) {
 		return s.countOwnActivity(ctx, since), nil
 	})
 }

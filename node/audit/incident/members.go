@@ -8,10 +8,10 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/internal/wait"
 	"vigie/node/audit"
-	"vigie/node/audit/trail"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 )
 
@@ -42,8 +42,8 @@ type telling struct {
 }
 
 // Follow counts the events of the other members, and exchanges bans with them, until ctx ends. copies lists the copies of audit logs.
-func (d *Detector) Follow(ctx context.Context, copies func() []*trail.Copy) {
-	rpc.Handle(d.node.MemberRoutes, pathBans, func(_ context.Context, b bans) (bool, error) {
+func (d *Detector) Follow(ctx context.Context, copies func() []*evidence.TrailCopy) {
+	transport.Handle(d.node.MemberRoutes, pathBans, func(_ context.Context, b bans) (bool, error) {
 		d.heard.Store(&b)
 		return true, nil
 	})
@@ -52,7 +52,7 @@ func (d *Detector) Follow(ctx context.Context, copies func() []*trail.Copy) {
 	case <-ctx.Done():
 		return
 	}
-	next := map[*trail.Copy]uint64{}
+	next := map[*evidence.TrailCopy]uint64{}
 	unreviewed := map[string]time.Time{}
 	told := map[watchlist.NodeID]*telling{}
 	for wait.Sleep(ctx, followEvery) == nil {
@@ -61,7 +61,7 @@ func (d *Detector) Follow(ctx context.Context, copies func() []*trail.Copy) {
 			continue
 		}
 		held := copies()
-		maps.DeleteFunc(next, func(c *trail.Copy, _ uint64) bool { return !slices.Contains(held, c) })
+		maps.DeleteFunc(next, func(c *evidence.TrailCopy, _ uint64) bool { return !slices.Contains(held, c) })
 		for _, c := range held {
 			// An edge post is not trusted to stop anybody at home.
 			if c.Post() == "" && c.Source != d.node.ID() {
@@ -79,7 +79,7 @@ func (d *Detector) Follow(ctx context.Context, copies func() []*trail.Copy) {
 }
 
 // countCopy counts a copy's events from a number on, or the last day's if that is 0, and returns the number to go on with.
-func (d *Detector) countCopy(ctx context.Context, c *trail.Copy, from uint64, unreviewed map[string]time.Time) uint64 {
+func (d *Detector) countCopy(ctx context.Context, c *evidence.TrailCopy, from uint64, unreviewed map[string]time.Time) uint64 {
 	now := d.node.Now().UnixMilli()
 	if from == 0 {
 		from = 1 + uint64(sort.Search(int(c.Count()), func(i int) bool { return c.ReadTime(uint64(i)+1) > now-window.Milliseconds() }))
@@ -134,7 +134,7 @@ func (d *Detector) tellBans(ctx context.Context, told map[watchlist.NodeID]*tell
 		if isDue && d.node.FindPeer(m.ID).IsReachable {
 			t := &telling{accounts: b.Accounts, at: time.Now()}
 			told[m.ID] = t
-			calls.Go(func() { t.hasFailed = rpc.Post(ctx, d.node.Net.Client(), m.ID, pathBans, b, nil) != nil })
+			calls.Go(func() { t.hasFailed = transport.Post(ctx, d.node.Net.Client(), m.ID, pathBans, b, nil) != nil })
 		}
 	}
 	calls.Wait()

@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"strconv"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -38,7 +38,7 @@ func readPostState(query url.Values, last watchlist.PostContact) (state watchlis
 		return watchlist.PostState{}, 0
 	}
 	b, err := base64.RawURLEncoding.DecodeString(text)
-	if err != nil || rpc.Decode(b, &state) != nil || !state.Valid() {
+	if err != nil || transport.Decode(b, &state) != nil || !state.Valid() {
 		return watchlist.PostState{}, 0
 	}
 	return state, markState(text)

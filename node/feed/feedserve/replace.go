@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/cluster/fsm/draft"
+	"vigie/cluster/fsm"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
@@ -29,7 +29,7 @@ func (s *Server) ReplaceKeys(ctx context.Context, actor string) (uint64, error) 
 		if f.Ended {
 			continue
 		}
-		if f.Lost != nil && f.Lost.At == 0 && draft.FindProposer(ctx) == nil {
+		if f.Lost != nil && f.Lost.At == 0 && fsm.FindDraftProposer(ctx) == nil {
 			s.cfg.Logger.Warn("a recipient has given nothing back since the restore, and cannot under the new keys: "+
 				"check for entries and withdrawals made after the backup", "event", "take_back_ends", "recipient", f.ID.To())
 		}

@@ -17,7 +17,7 @@ import (
 
 	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
-	"vigie/node/audit/trail"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -94,7 +94,7 @@ type Config struct {
 	// Refused, if set, completes and writes the audit event for something that was not accepted from a recipient.
 	Refused func(ctx context.Context, to string, e watchlist.AuditEvent) error
 	// Trails, if set, keeps the audit logs of edge posts.
-	Trails *trail.Service
+	Trails *evidence.Trails
 	// CatchUp returns once this node has applied all that is committed. Without it, a rollback is not noticed.
 	CatchUp func(context.Context) error
 }

@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"vigie/node/audit/trail"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist/command"
 )
 
@@ -20,10 +20,10 @@ const (
 // serveTrail takes a batch of an edge post's audit events.
 func (s *Server) serveTrail(w http.ResponseWriter, req *http.Request, _ guest, _ *held) error {
 	// One large event may take a slow link longer than other requests are given.
-	patience := time.Minute + time.Duration(min(req.ContentLength, trail.MaxBatch)/slowest)*time.Second
+	patience := time.Minute + time.Duration(min(req.ContentLength, evidence.MaxTrailBatch)/slowest)*time.Second
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(patience))
-	var batch trail.Batch
-	g, ok := s.receivedUpTo(w, req, &batch, true, trail.MaxBatch)
+	var batch evidence.TrailBatch
+	g, ok := s.receivedUpTo(w, req, &batch, true, evidence.MaxTrailBatch)
 	if !ok {
 		return nil
 	}
@@ -42,8 +42,8 @@ func (s *Server) serveTrail(w http.ResponseWriter, req *http.Request, _ guest, _
 // takeCarriedTrail stores the audit events that came with a request for news, while that request waits. The result adds the receipt
 // to the answer.
 func (s *Server) takeCarriedTrail(req *http.Request, g guest) (addReceipt func(http.Header)) {
-	var batch trail.Batch
-	if g.post == nil || trail.DecodeHeader(req.Header.Get(trail.Header), &batch) != nil {
+	var batch evidence.TrailBatch
+	if g.post == nil || evidence.DecodeTrailHeader(req.Header.Get(evidence.TrailHeader), &batch) != nil {
 		return func(http.Header) {}
 	}
 	done, h := make(chan []string, 1), s.held(g.to)
@@ -56,27 +56,27 @@ func (s *Server) takeCarriedTrail(req *http.Request, g guest) (addReceipt func(h
 		receipt, err := s.takeTrail(ctx, g, batch)
 		h.carrying.Unlock()
 		if err == nil {
-			done <- []string{trail.EncodeHeader(receipt)}
+			done <- []string{evidence.EncodeTrailHeader(receipt)}
 		}
 		close(done)
 	}()
 	return func(header http.Header) {
 		select {
-		case header[trail.Header] = <-done:
+		case header[evidence.TrailHeader] = <-done:
 		case <-time.After(receiptWait):
 		}
 	}
 }
 
 // takeTrail takes nothing from a post that may have been stolen since the backup that was restored here.
-func (s *Server) takeTrail(ctx context.Context, g guest, batch trail.Batch) (trail.Receipt, error) {
+func (s *Server) takeTrail(ctx context.Context, g guest, batch evidence.TrailBatch) (evidence.TrailReceipt, error) {
 	f, errFeed := s.head(g.to)
 	if s.cfg.Trails == nil || errFeed != nil || f.UnconfirmedAt != 0 {
-		return trail.Receipt{}, errUnfinished
+		return evidence.TrailReceipt{}, errUnfinished
 	}
 	receipt, err := s.cfg.Trails.ReceiveFromPost(ctx, g.post, batch)
 	switch {
-	case errors.Is(err, trail.ErrMalformed):
+	case errors.Is(err, evidence.ErrMalformed):
 		return receipt, errBadRequest
 	case err != nil:
 		s.held(g.to).trailWarnings.Do(func() {

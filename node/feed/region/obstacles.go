@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"vigie/node/feed/feedpull"
+	"vigie/node/feed/upstream"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -337,26 +337,26 @@ func checkReceiving(ctx context.Context, o *obstacles, own watchlist.Border, p *
 		o.add("clock_dropped", fmt.Sprintf("missing: %d", held.Unusable))
 		empty = false // The cause is named.
 	}
-	reach := feedpull.Reached
+	reach := upstream.Reached
 	if p.Follow && len(p.Card.Addresses) > 0 {
 		ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 		defer cancel()
 		var err error
-		if reach, err = feedpull.Probe(ctx, p.Card, own, o.now); err != nil {
+		if reach, err = upstream.Probe(ctx, p.Card, own, o.now); err != nil {
 			return err
 		}
 	}
 	switch {
 	case held.Quarantine != "":
 		o.add("quarantine", held.Quarantine)
-		if reach == feedpull.Unreachable {
+		if reach == upstream.Unreachable {
 			o.add("unreachable", p.Card.Addresses...)
 		}
 	case !p.Follow && held.VerifiedAt == 0:
 		o.add("no_file")
-	case p.Follow && (held.VerifiedAt == 0 || held.Late || reach != feedpull.Reached && reach != feedpull.NotCertified):
+	case p.Follow && (held.VerifiedAt == 0 || held.Late || reach != upstream.Reached && reach != upstream.NotCertified):
 		switch {
-		case reach != feedpull.Reached || held.VerifiedAt == 0:
+		case reach != upstream.Reached || held.VerifiedAt == 0:
 			o.add(reachCodes[reach], p.Card.Addresses...)
 		case !o.isTrusted:
 			o.add("clock_here", dates...)
@@ -377,7 +377,7 @@ func checkReceiving(ctx context.Context, o *obstacles, own watchlist.Border, p *
 	return nil
 }
 
-var reachCodes = map[feedpull.Reach]string{
-	feedpull.Unreachable: "unreachable", feedpull.WrongKey: "wrong_key", feedpull.NotPaired: "not_paired",
-	feedpull.NotCertified: "partner_not_certified", feedpull.Reached: "waiting", feedpull.RetiredKey: "keys_retired",
+var reachCodes = map[upstream.Reach]string{
+	upstream.Unreachable: "unreachable", upstream.WrongKey: "wrong_key", upstream.NotPaired: "not_paired",
+	upstream.NotCertified: "partner_not_certified", upstream.Reached: "waiting", upstream.RetiredKey: "keys_retired",
 }

@@ -4,8 +4,8 @@ import (
 	"errors"
 
 	"vigie/cluster/registry"
-	"vigie/node/feed/feedpull"
 	"vigie/node/feed/feedserve"
+	"vigie/node/feed/upstream"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -14,7 +14,7 @@ import (
 type Posts struct {
 	Registry *registry.Store
 	Server   *feedserve.Server
-	*feedpull.Puller
+	*upstream.Puller
 	*Surveyor
 }
 

@@ -13,7 +13,6 @@ import (
 	"vigie/cluster/registry"
 	"vigie/cluster/store/datadir"
 	"vigie/internal/durable"
-	"vigie/node/feed/feedpull"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -40,7 +39,7 @@ func (s *Service) TellHome(ctx context.Context, a command.Adjudicate) (command.R
 	if !h.Removed && !s.puller.Linked() { // a removed post no longer pulls, so it is never linked
 		return command.Result{}, watchlist.ErrNoLeader // do not spend traffic on a link that is down
 	}
-	r, err := feedpull.Tell(ctx, h, a, feedpull.Options{Logger: s.Log})
+	r, err := Tell(ctx, h, a, PullOptions{Logger: s.Log})
 	return r, errors.Join(err, s.puller.NoteRemoval(ctx, err))
 }
 
@@ -51,7 +50,7 @@ func (s *Service) SendAttachment(ctx context.Context, a *watchlist.Attachment) e
 	if h == nil || h.Removed || !s.puller.Linked() {
 		return watchlist.ErrNoLeader
 	}
-	return feedpull.SendAttachment(ctx, h, a, feedpull.Options{Logger: s.Log})
+	return SendAttachment(ctx, h, a, PullOptions{Logger: s.Log})
 }
 
 // AskRecords asks this edge post's home for the post's records. The error is watchlist.ErrNoLeader while the link is down.
@@ -60,7 +59,7 @@ func (s *Service) AskRecords(ctx context.Context, q feedserve.RecordsQuery) (fee
 	if h == nil || h.Removed || !s.puller.Linked() {
 		return feedserve.RecordsPage{}, watchlist.ErrNoLeader
 	}
-	return feedpull.AskRecords(ctx, h, q, feedpull.Options{Logger: s.Log})
+	return AskRecords(ctx, h, q, PullOptions{Logger: s.Log})
 }
 
 // ReturnCopies hands one part of this edge post's copies to its restored home.
@@ -153,7 +152,7 @@ func (s *Service) homePiece(ctx context.Context, id watchlist.BlobID, of watchli
 	if h == nil || h.Removed || !s.puller.Linked() {
 		return nil, 0, watchlist.ErrNoLeader
 	}
-	return feedpull.File(ctx, h, id, of, offset, feedpull.Options{Logger: s.Log})
+	return File(ctx, h, id, of, offset, PullOptions{Logger: s.Log})
 }
 
 // AdjustStamp makes an edge post's stamp describe the home's list: its age, and whether the home answers. The post's

@@ -7,14 +7,13 @@ import (
 	"vigie/cluster/clock"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/blob"
-	"vigie/node/feed/feedpull"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 )
 
-// ImportFeed imports a courier's file of a partner's feed; see feedpull.Import. A refusal is a *watchlist.FeedError.
+// ImportFeed imports a courier's file of a partner's feed; see upstream.Import. A refusal is a *watchlist.FeedError.
 func (s *Service) ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error {
-	err := feedpull.ImportWithPhotos(ctx, s.Cluster, origin, actor, file, func(photo []byte) error {
+	err := ImportWithPhotos(ctx, s.Cluster, origin, actor, file, func(photo []byte) error {
 		if _, err := s.Blobs.Local(blob.Name(photo)); err == nil {
 			return nil
 		}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"strings"
 
-	"vigie/node/feed/feedpull"
 	"vigie/watchlist"
 )
 
@@ -70,7 +69,7 @@ func (s *Service) ownerPiece(ctx context.Context, e watchlist.EntryID, id watchl
 	if err != nil {
 		return nil, 0, errors.Join(append(failures, err)...)
 	}
-	piece, total, err := feedpull.Photo(ctx, p.Card, b, e, id, offset, feedpull.Options{Logger: s.Log})
+	piece, total, err := Photo(ctx, p.Card, b, e, id, offset, PullOptions{Logger: s.Log})
 	if err != nil {
 		return nil, 0, errors.Join(append(failures, err)...)
 	}

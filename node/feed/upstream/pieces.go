@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"vigie/cluster"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/store/blob"
 	"vigie/watchlist"
 )
@@ -23,12 +23,12 @@ const pathBlob = "/v1/blobs/"
 func (s *Service) Register(control *http.ServeMux) {
 	control.HandleFunc("GET "+pathBlob+"{id}", s.serveBlobPiece)
 	control.HandleFunc("PUT "+pathBlob+"{id}", s.serveBlobPut)
-	rpc.Handle(control, pathContacts, s.listOwnContacts)
+	transport.Handle(control, pathContacts, s.listOwnContacts)
 }
 
 // Push stores a blob on a member.
 func (s *Service) Push(ctx context.Context, peer watchlist.NodeID, id watchlist.BlobID, plain []byte) error {
-	_, err := rpc.RoundTrip(ctx, s.Net.BulkClient(), http.MethodPut, peer, pathBlob+string(id), plain, rpc.MaxReply)
+	_, err := transport.RoundTrip(ctx, s.Net.BulkClient(), http.MethodPut, peer, pathBlob+string(id), plain, transport.MaxReply)
 	return err
 }
 
@@ -62,24 +62,24 @@ func splitPiece(b []byte) ([]byte, int, error) {
 func (s *Service) serveBlobPiece(w http.ResponseWriter, r *http.Request) {
 	offset, err := strconv.Atoi(r.URL.Query().Get("offset"))
 	if err != nil {
-		rpc.Reply(w, nil, fmt.Errorf("%w: no offset", rpc.ErrRefused))
+		transport.Reply(w, nil, fmt.Errorf("%w: no offset", transport.ErrRefused))
 		return
 	}
 	s.Fetch(r.Context(), watchlist.EntryID(r.URL.Query().Get("entry")), blobID(r))
 	piece, total, err := s.Blobs.Piece(blobID(r), offset)
 	if err != nil {
-		rpc.Reply(w, nil, err)
+		transport.Reply(w, nil, err)
 		return
 	}
-	rpc.WriteBody(w, http.StatusOK, append(binary.LittleEndian.AppendUint32(nil, uint32(total)), piece...))
+	transport.WriteBody(w, http.StatusOK, append(binary.LittleEndian.AppendUint32(nil, uint32(total)), piece...))
 }
 
 func (s *Service) serveBlobPut(w http.ResponseWriter, r *http.Request) {
-	b, err := rpc.ReadBody(r)
+	b, err := transport.ReadBody(r)
 	if err == nil {
 		err = s.Blobs.Accept(blobID(r), b)
 	}
-	rpc.Reply(w, struct{}{}, err)
+	transport.Reply(w, struct{}{}, err)
 }
 
 func blobID(r *http.Request) watchlist.BlobID {
@@ -91,7 +91,7 @@ func (s *Service) memberPiece(
 	ctx context.Context, peer watchlist.NodeID, id watchlist.BlobID, offset int, more string,
 ) ([]byte, int, error) {
 	path := pathBlob + string(id) + "?offset=" + strconv.Itoa(offset) + more
-	b, err := rpc.RoundTrip(ctx, s.Net.BulkClient(), http.MethodGet, peer, path, nil, blob.PieceSize+pieceHeader)
+	b, err := transport.RoundTrip(ctx, s.Net.BulkClient(), http.MethodGet, peer, path, nil, blob.PieceSize+pieceHeader)
 	if err != nil {
 		return nil, 0, err
 	}

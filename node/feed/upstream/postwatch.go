@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/watchlist"
 )
 
@@ -70,7 +70,7 @@ func (s *Service) GatherContacts(ctx context.Context) []watchlist.PostContact {
 		}
 		asking.Go(func() {
 			var contacts []watchlist.PostContact
-			err := rpc.PostLimit(ctx, s.Net.Client(), m.ID, pathContacts, struct{}{}, &contacts, maxContactsReply)
+			err := transport.PostLimit(ctx, s.Net.Client(), m.ID, pathContacts, struct{}{}, &contacts, maxContactsReply)
 			add(contacts, err)
 		})
 	}

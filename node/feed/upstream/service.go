@@ -12,8 +12,7 @@ import (
 	"vigie/cluster/seam"
 	"vigie/cluster/store/blob"
 	"vigie/cluster/store/datadir"
-	"vigie/node/audit/trail"
-	"vigie/node/feed/feedpull"
+	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 )
 
@@ -28,7 +27,7 @@ type Service struct {
 	Blobs   *blob.Store
 	Net     seam.Callers
 	// Cluster takes the commands that bring feeds into the log.
-	Cluster feedpull.Cluster
+	Cluster Cluster
 	// Others lists the members except this node, and Reachable reports whether a member answered the last poll.
 	Others    func() []watchlist.Member
 	Reachable func(watchlist.NodeID) bool
@@ -44,12 +43,12 @@ type Service struct {
 	// PhotoCopies has an edge post's small copies of the listed photos, if KeepsCopies is set.
 	PhotoCopies *PhotoKeeper
 	KeepsCopies bool
-	// BeforeHandIn is as in feedpull.Options.
+	// BeforeHandIn is as in upstream.PullOptions.
 	BeforeHandIn func(context.Context)
 	// Trail sends an edge post's audit log home. It must be initialised before Run.
-	Trail trail.Uplink
+	Trail evidence.Uplink
 
-	puller  *feedpull.Puller
+	puller  *Puller
 	ages    listAges
 	missing missingFiles
 	watch   atomic.Pointer[PostWatch]
@@ -61,7 +60,7 @@ type Service struct {
 
 // Init completes s. It must be called once, before any other method.
 func (s *Service) Init() {
-	s.puller = feedpull.New(s.Cluster, feedpull.Options{
+	s.puller = New(s.Cluster, PullOptions{
 		Logger: s.Log, Actor: replica.NodeActor, Photo: s.HeldPhoto, HomeTime: s.hearHome, State: s.describePost, Trail: &s.Trail,
 		BeforeHandIn: s.BeforeHandIn,
 	})
@@ -83,7 +82,7 @@ func (s *Service) Run(ctx context.Context) {
 }
 
 // Puller returns the puller of the feeds, for its counters and for moving the home.
-func (s *Service) Puller() *feedpull.Puller { return s.puller }
+func (s *Service) Puller() *Puller { return s.puller }
 
 // home is the cluster that this cluster is an edge post of, or nil.
 func (s *Service) home() *watchlist.Home { return s.Replica.FSM.Home() }

@@ -12,8 +12,7 @@ import (
 	"vigie/node/audit/evidence"
 	"vigie/node/feed/upstream"
 	"vigie/node/search"
-	"vigie/node/stop/localrecords"
-	"vigie/node/stop/referral"
+	"vigie/node/stop"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/names"
@@ -24,8 +23,8 @@ import (
 type Writer struct {
 	Cluster      *cluster.Node
 	Evidence     *evidence.Service
-	Records      *localrecords.View
-	Referrals    *referral.Service
+	Records      *stop.LocalRecords
+	Referrals    *stop.Referrals
 	Upstream     *upstream.Service
 	Calibrations search.Reports
 	Faces        search.FaceFinder

@@ -17,7 +17,7 @@ import (
 	"filippo.io/age"
 
 	"vigie/cluster"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/store/blob"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
@@ -370,7 +370,7 @@ func TestRestoreByAWrongClock(t *testing.T) {
 		return err
 	}
 	to, ahead := filepath.Join(t.TempDir(), "new"), time.Now().AddDate(3, 0, 0)
-	if err := restore(to, ahead, 0); !errors.Is(err, rpc.ErrClock) || cluster.HasNode(to) {
+	if err := restore(to, ahead, 0); !errors.Is(err, transport.ErrClock) || cluster.HasNode(to) {
 		t.Errorf("three years ahead: %v", err)
 	}
 	must(t, restore(to, ahead, 4*366*24*time.Hour)) // somebody says that it is right

@@ -13,7 +13,7 @@ import (
 	"vigie/cluster/replica/snapshot"
 	"vigie/cluster/store/blob"
 	"vigie/cluster/store/seal"
-	"vigie/node/audit/trail"
+	"vigie/node/audit/evidence"
 	"vigie/node/upkeep/offline"
 )
 
@@ -183,7 +183,7 @@ func isAuditName(name string) bool {
 	if inner, ok := strings.CutPrefix(name, earlierLog+"/"); ok {
 		return isAuditName(inner)
 	}
-	if inner, ok := strings.CutPrefix(name, trail.BackupFolder+"/"); ok {
+	if inner, ok := strings.CutPrefix(name, evidence.BackupFolder+"/"); ok {
 		folder, file, _ := strings.Cut(inner, "/")
 		return isPlainName(folder) && isPlainName(strings.TrimPrefix(file, prefixIndex))
 	}

@@ -14,8 +14,8 @@ import (
 	"vigie/cluster/store/seal"
 	"vigie/internal/localsocket"
 	"vigie/node/audit"
-	"vigie/node/audit/trail"
-	"vigie/node/stop/referral"
+	"vigie/node/audit/evidence"
+	"vigie/node/stop"
 	"vigie/watchlist"
 )
 
@@ -30,8 +30,8 @@ const (
 type ServerConfig struct {
 	Node       *cluster.Node
 	Audit      *audit.Log
-	Trails     *trail.Service
-	Travellers referral.Exporter
+	Trails     *evidence.Trails
+	Travellers stop.Exporter
 	NodeKey    *seal.Key
 	// Dir, NodeKeyFile and Version are as in Options.
 	Dir, NodeKeyFile, Version string

@@ -12,7 +12,7 @@ import (
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
 	"vigie/node/audit"
-	"vigie/node/stop/referral"
+	"vigie/node/stop"
 	"vigie/watchlist"
 )
 
@@ -30,7 +30,7 @@ type source struct {
 	audit      []audit.File
 	copies     []audit.File
 	auditKey   *seal.Key
-	travellers referral.Exporter
+	travellers stop.Exporter
 }
 
 // addEarlierLogs adds the audit logs that restores have left in the data folder, and their key. Each lies inside the

@@ -6,19 +6,19 @@ import (
 	"strings"
 
 	"vigie/cluster/registry"
-	"vigie/node/stop/referral"
+	"vigie/node/stop"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
-// evidence names the travellers that belong in a backup.
-type evidence struct {
+// keptTravellers names the travellers that belong in a backup.
+type keptTravellers struct {
 	records []watchlist.AdjudicationID
 	// expected holds, for each hit on a person that is known to have a traveller, that record and the others that may carry its file.
 	expected [][]watchlist.AdjudicationID
 }
 
-func listEvidence(v *registry.View, now int64) (e evidence, _ error) {
+func listEvidence(v *registry.View, now int64) (e keptTravellers, _ error) {
 	for q := (watchlist.AdjudicationQuery{Limit: 1024}); ; {
 		records, err := v.Adjudications(q)
 		if err != nil || len(records) == 0 {
@@ -27,9 +27,9 @@ func listEvidence(v *registry.View, now int64) (e evidence, _ error) {
 			return e, err
 		}
 		for i := range records {
-			ids := referral.ListEvidence(&records[i], now)
+			ids := stop.ListEvidence(&records[i], now)
 			e.records = append(e.records, ids...)
-			if len(ids) > 0 && referral.WasAttached(&records[i]) && !records[i].Document {
+			if len(ids) > 0 && stop.WasAttached(&records[i]) && !records[i].Document {
 				e.expected = append(e.expected, ids)
 			}
 			q.From = watchlist.AdjudicationPlace{Index: records[i].Index, Place: records[i].Place}

@@ -10,7 +10,7 @@ import (
 	"vigie/cluster/store/blob"
 	"vigie/cluster/store/seal"
 	"vigie/node/audit"
-	"vigie/node/audit/trail"
+	"vigie/node/audit/evidence"
 	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 )
@@ -90,12 +90,12 @@ func verifyFiles(a *Archive, reg *registry.Store, dir string) (events uint64, er
 	if err != nil {
 		return 0, fmt.Errorf("the audit log's key: %w", ErrDamaged)
 	}
-	copies, err := trail.ListFolders(filepath.Join(dir, trail.BackupFolder))
+	copies, err := evidence.ListFolders(filepath.Join(dir, evidence.BackupFolder))
 	if err != nil {
 		return 0, err
 	}
 	for _, name := range copies {
-		if _, err := a.verifyLog(filepath.Join(dir, trail.BackupFolder, name), "audit-copies/"+name, k); err != nil {
+		if _, err := a.verifyLog(filepath.Join(dir, evidence.BackupFolder, name), "audit-copies/"+name, k); err != nil {
 			return 0, err
 		}
 	}

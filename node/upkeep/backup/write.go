@@ -21,8 +21,8 @@ import (
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
 	"vigie/node/audit"
-	"vigie/node/audit/trail"
-	"vigie/node/stop/referral"
+	"vigie/node/audit/evidence"
+	"vigie/node/stop"
 	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 )
@@ -78,7 +78,7 @@ func Write(ctx context.Context, opt Options, w io.Writer, recipients ...age.Reci
 	if src.audit, err = audit.ListFiles(paths.Audit); err != nil {
 		return m, err
 	}
-	if src.copies, err = trail.ListFiles(datadir.Layout(opt.Dir).AuditCopies()); err != nil {
+	if src.copies, err = evidence.ListFiles(datadir.Layout(opt.Dir).AuditCopies()); err != nil {
 		return m, err
 	}
 	members, err := reg.Members()
@@ -86,7 +86,7 @@ func Write(ctx context.Context, opt Options, w io.Writer, recipients ...age.Reci
 		return m, err
 	}
 	others := slices.DeleteFunc(members, func(m watchlist.Member) bool { return m.ID == id.Node })
-	if src.travellers, err = referral.NewStoppedExporter(datadir.Layout(opt.Dir).Referrals(), key, others); err != nil {
+	if src.travellers, err = stop.NewStoppedExporter(datadir.Layout(opt.Dir).Referrals(), key, others); err != nil {
 		return m, err
 	}
 	err = encrypt(w, recipients, func(plain io.Writer) (err error) {
@@ -117,7 +117,7 @@ type writer struct {
 	src source
 	tar *tar.Writer
 	// evidence is set by writeState: see listEvidence.
-	evidence evidence
+	evidence keptTravellers
 }
 
 // writeArchive writes the tar that is inside a backup.

@@ -21,8 +21,8 @@ import (
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
 	"vigie/internal/durable"
-	"vigie/node/audit/trail"
-	"vigie/node/stop/referral"
+	"vigie/node/audit/evidence"
+	"vigie/node/stop"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -219,7 +219,7 @@ func restoreFiles(tmp datadir.Layout, id *datadir.Identity, src RestoreSource, l
 		return nil, fmt.Errorf("making a folder: %w", err)
 	}
 	if source, ok := src.(travellerSource); ok {
-		travellers, err := referral.OpenStore(tmp.Referrals(), id.NodeKey)
+		travellers, err := stop.OpenStore(tmp.Referrals(), id.NodeKey)
 		if err != nil {
 			return nil, err
 		}
@@ -291,7 +291,7 @@ func (c *lostCluster) listCommands(backup, now time.Time, keepsAccess bool) (out
 
 // restoreCopies moves a backup's copies of other machines' logs to their place, under the new node's key.
 func restoreCopies(ctx context.Context, dir datadir.Layout, id *datadir.Identity, log *slog.Logger) error {
-	err := os.Rename(filepath.Join(dir.AuditBefore(), trail.BackupFolder), dir.AuditCopies())
+	err := os.Rename(filepath.Join(dir.AuditBefore(), evidence.BackupFolder), dir.AuditCopies())
 	if errors.Is(err, os.ErrNotExist) {
 		return nil
 	} else if err != nil {
@@ -301,6 +301,6 @@ func restoreCopies(ctx context.Context, dir datadir.Layout, id *datadir.Identity
 	if err != nil {
 		return err
 	}
-	store := &trail.Store{Dir: dir.AuditCopies(), Key: key, Log: log, ReportLoss: func(watchlist.Loss) {}} // The store logs it.
+	store := &evidence.TrailStore{Dir: dir.AuditCopies(), Key: key, Log: log, ReportLoss: func(watchlist.Loss) {}} // The store logs it.
 	return errors.Join(store.Reseal(ctx, key.Current), store.Close())
 }

@@ -10,7 +10,6 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/member"
-	"vigie/cluster/member/rpc"
 	"vigie/cluster/member/transport"
 	"vigie/cluster/store/datadir"
 	"vigie/node/upkeep"
@@ -31,7 +30,7 @@ type surveyed struct {
 // silent reports whether the member did not answer at all. One that answers and
 // refuses lives.
 func (s surveyed) silent() bool {
-	var ce *rpc.CallError
+	var ce *transport.CallError
 	return errors.As(s.err, &ce) && !s.refusedUs()
 }
 
@@ -69,9 +68,9 @@ func survey(
 			ctx, cancel := context.WithTimeout(ctx, 10*cfg.Heartbeat+surveyPatience)
 			defer cancel()
 			out[i].member = m
-			body, err := rpc.RoundTrip(ctx, t.Client(), http.MethodPost, m.ID, cluster.PathLogEnd, nil, rpc.MaxReply)
+			body, err := transport.RoundTrip(ctx, t.Client(), http.MethodPost, m.ID, cluster.PathLogEnd, nil, transport.MaxReply)
 			if err == nil {
-				err = rpc.Decode(body, &out[i].end)
+				err = transport.Decode(body, &out[i].end)
 			}
 			out[i].err = err
 			if out[i].silent() && proves(ctx, t, m.ID) {
@@ -89,7 +88,7 @@ func survey(
 func proves(ctx context.Context, t *transport.Transport, id watchlist.NodeID) bool {
 	client, done := t.PinnedClient()
 	defer done()
-	_, err := rpc.RoundTrip(ctx, client, http.MethodPost, id, upkeep.PathAuthority, nil, rpc.MaxReply)
-	var unheard *rpc.CallError
+	_, err := transport.RoundTrip(ctx, client, http.MethodPost, id, upkeep.PathAuthority, nil, transport.MaxReply)
+	var unheard *transport.CallError
 	return !errors.As(err, &unheard)
 }

@@ -8,7 +8,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/clock"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -105,7 +105,7 @@ func resetWithMembers(ctx context.Context, rc *ClockResetConfig, now func() time
 	defer func() { err = errors.Join(err, n.Shutdown(ctx)) }()
 	waiting, cancel := context.WithTimeout(ctx, time.Minute+n.ElectionWait())
 	defer cancel()
-	if err := rpc.Poll(waiting, nil, func() bool { return n.Linearizable(waiting) == nil }); err != nil {
+	if err := transport.Poll(waiting, nil, func() bool { return n.Linearizable(waiting) == nil }); err != nil {
 		return nil, fmt.Errorf("no majority of the voters answers: start the other nodes: %w", err)
 	}
 	if plan, err = planClockReset(n.Replica.Registry, n.Identity.Node, now()); err != nil || !plan.Leapt {
@@ -119,7 +119,7 @@ func resetWithMembers(ctx context.Context, rc *ClockResetConfig, now func() time
 	}
 	env := command.New(replica.NodeActor, command.ClockReset{To: now().UnixMilli()})
 	// Propose says so if a member still runs an older release.
-	_ = rpc.Poll(waiting, nil, func() bool { return n.CheckLevel(&env) == nil })
+	_ = transport.Poll(waiting, nil, func() bool { return n.CheckLevel(&env) == nil })
 	res, err := n.Propose(ctx, env)
 	if err := checkResetResult(res, err); err != nil {
 		return nil, err

@@ -8,16 +8,13 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/country"
-	"vigie/watchlist/list/foreign"
 )
 
 func makeAwkwardLine(c watchlist.Country) *Line {
@@ -77,7 +74,7 @@ func TestEarlierEntitiesStillOpen(t *testing.T) {
 	}), line)
 }
 
-func runProgram(t *testing.T, input []byte, program string, args ...string) []byte {
+func RunProgram(t *testing.T, input []byte, program string, args ...string) []byte {
 	t.Helper()
 	var problems bytes.Buffer
 	cmd := exec.CommandContext(t.Context(), program, args...)
@@ -89,9 +86,9 @@ func runProgram(t *testing.T, input []byte, program string, args ...string) []by
 	return out
 }
 
-// installLibrary installs followthemoney from PyPI and returns its Python. The library needs PyICU, which pip compiles
+// InstallLibrary installs followthemoney from PyPI and returns its Python. The library needs PyICU, which pip compiles
 // unless the system has it.
-func installLibrary(t *testing.T) string {
+func InstallLibrary(t *testing.T) string {
 	works := func(program string, args ...string) bool {
 		return exec.CommandContext(t.Context(), program, args...).Run() == nil
 	}
@@ -101,15 +98,15 @@ func installLibrary(t *testing.T) string {
 	}
 	dir := t.TempDir()
 	python := filepath.Join(dir, "bin", "python")
-	runProgram(t, nil, "python3", "-m", "venv", "--system-site-packages", dir)
-	runProgram(t, nil, python, "-m", "pip", "install", "--quiet", "followthemoney==4.11.0")
+	RunProgram(t, nil, "python3", "-m", "venv", "--system-site-packages", dir)
+	RunProgram(t, nil, python, "-m", "pip", "install", "--quiet", "followthemoney==4.11.0")
 	return python
 }
 
-// TestFollowTheMoneyLibrary checks both directions with the format's own library.
+// TestFollowTheMoneyLibrary checks that the format's own library accepts an export.
 func TestFollowTheMoneyLibrary(t *testing.T) {
 	testkit.MarkSize(t, testkit.Large)
-	python := installLibrary(t)
+	python := InstallLibrary(t)
 	var lines []*Line
 	var export []byte
 	for n := range 26 * 26 * 26 {
@@ -120,21 +117,6 @@ func TestFollowTheMoneyLibrary(t *testing.T) {
 	// The library drops what it does not accept, and the import refuses a person who has lost a value.
 	for _, command := range []string{"validate", "aggregate"} {
 		const ftm = "from importlib.metadata import entry_points; entry_points(group='console_scripts')['ftm'].load()()"
-		expectLines(t, runProgram(t, export, python, "-c", ftm, command), lines...)
-	}
-
-	opt := foreign.Options{Today: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), MaxPersons: 10}
-	f, err := foreign.Read(runProgram(t, nil, python, "testdata/make_entities.py"), opt)
-	if err != nil {
-		t.Fatal(err)
-	}
-	got := []string{f.Persons[0].Entry.Names[0].Surname, string(f.Persons[0].Entry.Documents[0].Issuer)}
-	for _, p := range f.Persons {
-		for _, doubt := range p.Doubts {
-			got = append(got, p.ID+":"+doubt.Code)
-		}
-	}
-	if strings.Join(got, " ") != "Specimen RKS wife:relative dead:dead delisted:listing_ended minister:not_target" {
-		t.Error(got)
+		expectLines(t, RunProgram(t, export, python, "-c", ftm, command), lines...)
 	}
 }

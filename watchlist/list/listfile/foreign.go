@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"vigie/watchlist"
-	"vigie/watchlist/list/foreign"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
@@ -20,12 +19,12 @@ import (
 const CodeChoosePersons = "persons_unchosen"
 
 // readForeign reads another service's file. It returns nil for any other file.
-func readForeign(file []byte, opt *Options) (*foreign.File, error) {
+func readForeign(file []byte, opt *Options) (*ForeignFile, error) {
 	fields := map[string]string{}
 	for tag, field := range opt.Columns {
 		fields[tag] = string(field)
 	}
-	f, err := foreign.Read(file, foreign.Options{
+	f, err := ReadForeign(file, ForeignOptions{
 		Today: opt.Today, MaxPersons: cmp.Or(opt.MaxRows, roster.DefaultMaxRows), Fields: fields, Done: opt.Done,
 	})
 	if bad := new(sheet.Error); errors.As(err, bad) {
@@ -55,17 +54,17 @@ func newSelection(opt *Options) func(id string) bool {
 }
 
 // choosePersons makes a record of each chosen person of another service's file, or sets the Question.
-func (l *List) choosePersons(f *foreign.File, opt *Options) iter.Seq2[*Record, error] {
+func (l *List) choosePersons(f *ForeignFile, opt *Options) iter.Seq2[*Record, error] {
 	l.Format, l.foreign, l.isChosen = f.Format, f, newSelection(opt)
-	if f.Format != foreign.NIST {
+	if f.Format != NIST {
 		opt.Source = "" // The ids find the entries, so a name only stands for the remembered settings.
 	}
-	chosen := slices.DeleteFunc(slices.Clone(f.Persons), func(p *foreign.Person) bool {
+	chosen := slices.DeleteFunc(slices.Clone(f.Persons), func(p *ForeignPerson) bool {
 		return !l.isChosen(p.ID) && !slices.ContainsFunc(p.FormerIDs, l.isChosen)
 	})
 	l.Unchosen, l.NoPersons = len(f.Persons)-len(chosen), f.Others
 	// A transaction of ANSI/NIST-ITL is about one person, so choosing the file is the choice.
-	if len(opt.Only) == 0 && !opt.All && f.Format != foreign.NIST && len(f.Persons) > 0 {
+	if len(opt.Only) == 0 && !opt.All && f.Format != NIST && len(f.Persons) > 0 {
 		l.Question = &Problem{Code: CodeChoosePersons, Detail: fmt.Sprintf(
 			"a public list holds many people who are no smugglers: choose among its %d persons by their ids, or take all", len(f.Persons))}
 		return nil
@@ -75,7 +74,7 @@ func (l *List) choosePersons(f *foreign.File, opt *Options) iter.Seq2[*Record, e
 	}
 	var lacking []string
 	lacks := func(field string, is func(*watchlist.Entry) bool) {
-		if slices.ContainsFunc(chosen, func(p *foreign.Person) bool { return p.Refusal == nil && is(&p.Entry) }) {
+		if slices.ContainsFunc(chosen, func(p *ForeignPerson) bool { return p.Refusal == nil && is(&p.Entry) }) {
 			lacking = append(lacking, field)
 		}
 	}
@@ -94,7 +93,7 @@ func (l *List) choosePersons(f *foreign.File, opt *Options) iter.Seq2[*Record, e
 	}
 }
 
-func (l *List) makeRecord(p *foreign.Person, opt *Options) (*Record, error) {
+func (l *List) makeRecord(p *ForeignPerson, opt *Options) (*Record, error) {
 	s := l.StepAt(p.Line)
 	if s.Person, s.Cells = &p.Entry, []string{p.ID}; p.Refusal != nil {
 		if p.Refusal.Code == errNeverListed.Code {

@@ -14,7 +14,6 @@ import (
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/list/exportfile"
-	"vigie/watchlist/list/foreign"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
@@ -67,7 +66,7 @@ type List struct {
 
 	// rows are the table's rows, for RejectedRows. foreign and isChosen are another service's file and the choice, for Link.
 	rows     []roster.Row
-	foreign  *foreign.File
+	foreign  *ForeignFile
 	isChosen func(id string) bool
 	// isExport tells that Vigie wrote the file, and isReview that it is a review sheet. exported is the table of any other export.
 	isExport, isReview bool

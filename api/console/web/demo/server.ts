@@ -1,4 +1,4 @@
-// The demonstration's own requests, which cmd/internal/startpage answers.
+// The demonstration's own requests, which cmd/internal/cli/demo answers.
 export const mainRoles = ['officer', 'supervisor', 'keeper', 'administrator', 'auditor'] as const
 export type Role = (typeof mainRoles)[number] | 'edge-officer' | 'edge-supervisor' | 'neighbour'
 export type Traveller = 'namesake' | 'smuggler' | 'foreigner'

@@ -12,7 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 )
 
 // KeyCmd returns the command 'vigie key'.
@@ -139,7 +139,7 @@ func runKeyForget(ctx context.Context, env *cli.Env, revoke bool) error {
 	if err != nil {
 		return err
 	}
-	key, ok := auth.ParseAPIKeyToken(file.Key)
+	key, ok := account.ParseAPIKeyToken(file.Key)
 	if !ok {
 		return fmt.Errorf("%s holds no API key; --context names another file", path)
 	}

@@ -12,7 +12,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 )
 
 // roles are the values of --role, as the API contract lists them.
@@ -134,7 +134,7 @@ func runForUser(env *cli.Env, run func(context.Context, *client.Client, *client.
 		if err != nil {
 			return err
 		}
-		stored, _ := auth.ParseLogin(login) // An earlier 'vigie init' took logins that are refused now.
+		stored, _ := account.ParseLogin(login) // An earlier 'vigie init' took logins that are refused now.
 		named := slices.DeleteFunc(list.Items, func(u client.User) bool { return u.Login != cmp.Or(stored, login) && u.Id != login })
 		if len(named) == 1 {
 			return run(cmd.Context(), c, &named[0], args)

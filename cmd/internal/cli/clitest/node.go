@@ -14,7 +14,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/cli/upkeep"
 	"vigie/cmd/internal/server"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/config"
 	"vigie/watchlist/command"
 )
@@ -69,7 +69,7 @@ func reserveAddr(t testing.TB) string {
 // startNode creates a node with the command that args begin, and runs it.
 func startNode(t testing.TB, args, settings []string) *Node {
 	t.Helper()
-	auth.LowerPasswordCostForTests()
+	account.LowerPasswordCostForTests()
 	dir, apiAddr := t.TempDir(), reserveAddr(t)
 	configFile, dataDir := filepath.Join(dir, "vigie.yaml"), filepath.Join(dir, "data")
 	args = append(args,

@@ -8,7 +8,6 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 )
 
@@ -44,10 +43,10 @@ type cast struct {
 }
 
 func newCast(now time.Time) *cast {
-	entries := specimen.Entries(listSize-2, now.AddDate(0, 0, -historyDays-1))
+	entries := SpecimenEntries(listSize-2, now.AddDate(0, 0, -historyDays-1))
 	number := len(entries)
 	newMan := func(name string, action watchlist.Action, born watchlist.PartialDate) person {
-		e := specimen.Person(number, name, now.AddDate(0, 0, -historyDays-1))
+		e := SpecimenPerson(number, name, now.AddDate(0, 0, -historyDays-1))
 		number++
 		e.Category, e.Action, e.Sex = watchlist.CategorySmuggler, action, watchlist.SexMale
 		if born.Year != 0 {
@@ -56,9 +55,9 @@ func newCast(now time.Time) *cast {
 		return person{entry: e}
 	}
 	c := &cast{
-		byName:     person{entry: entries[specimen.KnownName]},
-		byPassport: person{entry: entries[specimen.KnownDocument]},
-		crowd:      entries[specimen.KnownDocument+1:],
+		byName:     person{entry: entries[KnownName]},
+		byPassport: person{entry: entries[KnownDocument]},
+		crowd:      entries[KnownDocument+1:],
 		byFace:     newMan("Victor Almeran", watchlist.ActionArrest, watchlist.PartialDate{Year: 1993, Month: 2, Day: 11}),
 		namesake:   newMan("Mamadou Ndiaye", watchlist.ActionLocate, watchlist.PartialDate{}),
 		latecomer:  newMan("Ousmane Camara-Démo", watchlist.ActionLocate, watchlist.PartialDate{Year: 1976, Month: 7, Day: 4}),
@@ -78,7 +77,7 @@ func newCast(now time.Time) *cast {
 // newCaseReference returns a reference that no entry has yet.
 func (c *cast) newCaseReference() string {
 	c.cases++
-	return fmt.Sprintf("%s-%04d", specimen.Mark, c.cases)
+	return fmt.Sprintf("%s-%04d", SpecimenMark, c.cases)
 }
 
 // comeToDesk returns a traveller who gives the person's name and birth.
@@ -93,7 +92,7 @@ func (p *person) takePhoto() ([]byte, error) {
 	if p.second != nil || p.portrait == nil {
 		return p.second, nil
 	}
-	return specimen.Probe(p.portrait)
+	return SpecimenProbe(p.portrait)
 }
 
 // enrol writes the person's entry with the portrait, and returns the write's index.

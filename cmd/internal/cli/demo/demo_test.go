@@ -4,12 +4,11 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cmd/internal/specimen"
 	"vigie/watchlist/mrz"
 )
 
 func TestDemoPassportIsRead(t *testing.T) {
-	d, err := mrz.ParseAt(specimen.MRZ(), 2026)
+	d, err := mrz.ParseAt(SpecimenMRZ(), 2026)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -17,7 +16,7 @@ func TestDemoPassportIsRead(t *testing.T) {
 		d.Surname != "KOUROUMA SYLLA" || d.Given != "AISSATOU" {
 		t.Errorf("%+v", d)
 	}
-	known := specimen.Entries(2, time.Now())[specimen.KnownDocument]
+	known := SpecimenEntries(2, time.Now())[KnownDocument]
 	if got, ok := d.TravelDocument(); !ok || got.Number != known.Documents[0].Number || d.Birth.From != known.Births[0].From {
 		t.Errorf("the passport is not that of the entry: %+v", d)
 	}

@@ -7,7 +7,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/specimen"
 )
 
 // newSearch returns an officer's search that says nothing of the traveller yet.
@@ -22,7 +21,7 @@ func newNameSearch(name, birth string) client.MatchRequest {
 }
 
 func misspeltName() client.MatchRequest {
-	return newNameSearch(specimen.MisspeltName, specimen.MisspeltBirth)
+	return newNameSearch(MisspeltName, MisspeltBirth)
 }
 
 func (d *demo) passInnocent(ctx context.Context) error {
@@ -55,13 +54,13 @@ func (d *demo) findFace(ctx context.Context) error {
 }
 
 func (d *demo) findName(ctx context.Context) error {
-	d.beginScene("A misspelt name is found: %q, born in %s", specimen.MisspeltName, specimen.MisspeltBirth)
+	d.beginScene("A misspelt name is found: %q, born in %s", MisspeltName, MisspeltBirth)
 	return d.find(ctx, 1, &d.cast.byName, misspeltName())
 }
 
 func (d *demo) findPassport(ctx context.Context) error {
 	req := newSearch()
-	req.Mrz.Lines = specimen.MRZ()
+	req.Mrz.Lines = SpecimenMRZ()
 	d.beginScene("A passport is found by its machine-readable zone")
 	for _, line := range req.Mrz.Lines {
 		d.tell("%s", line)

@@ -10,18 +10,17 @@ import (
 	"time"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/specimen"
 	"vigie/internal/hint"
 	"vigie/models"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 	"vigie/watchlist"
 )
 
 // findPortraits reads the stock portraits, or those of --faces, if the program has a face engine.
 func (d *demo) findPortraits() (err error) {
-	d.modelsDir, err = engine.ModelsDir("")
+	d.modelsDir, err = search.ModelsDir("")
 	switch {
-	case errors.Is(err, engine.ErrNotBuilt):
+	case errors.Is(err, search.ErrNotBuilt):
 		d.say("WITHOUT FACES: this vigie was built without the face engine (tag nodlib). `make demo` builds one with it.")
 		return nil
 	case err != nil && d.flags.faces == "":
@@ -78,7 +77,7 @@ func readGuests(dir string) ([]*person, error) {
 			return nil, err
 		}
 		if p.portrait != nil {
-			p.entry = specimen.Person(firstGuestCase+len(guests), name, time.Now())
+			p.entry = SpecimenPerson(firstGuestCase+len(guests), name, time.Now())
 			p.entry.Action = watchlist.ActionInquiryCheck // An officer would not see a discreet check.
 			guests = append(guests, p)
 		}

@@ -11,7 +11,6 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/cli/list"
-	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 )
 
@@ -77,7 +76,7 @@ func importCrowd(ctx context.Context, admin *client.Client, crowd []watchlist.En
 func (d *demo) reportStolenPassport(ctx context.Context) error {
 	now := time.Now().UTC().Truncate(time.Second)
 	report := client.ReportInput{
-		Type: "passport", Issuer: homeCode, Number: "S61937204", Status: "stolen", Reference: specimen.Mark, Specimen: true,
+		Type: "passport", Issuer: homeCode, Number: "S61937204", Status: "stolen", Reference: SpecimenMark, Specimen: true,
 		Reported: now.AddDate(0, -1, 0).Format(time.DateOnly), KeepUntil: now.AddDate(1, 0, 0),
 	}
 	return cli.Check(d.home.admin[0].CreateReport(ctx, &client.CreateReportParams{IdempotencyKey: cli.IdempotencyKey()}, report))

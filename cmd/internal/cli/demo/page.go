@@ -11,7 +11,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/startpage"
 )
 
 // openStartPage serves the start page until the demonstration ends.
@@ -25,7 +24,7 @@ func (d *demo) openStartPage(ctx context.Context) error {
 		return err
 	}
 	backend := &pageBackend{tour: t, key: d.officerKey, hasFaces: d.machine.Faces}
-	page := &startpage.Server{Demo: backend, Secret: rand.Text(), Port: port}
+	page := &StartPage{Demo: backend, Secret: rand.Text(), Port: port}
 	if net.ParseIP(host).IsUnspecified() {
 		host = "localhost"
 	}
@@ -39,7 +38,7 @@ func (d *demo) openStartPage(ctx context.Context) error {
 	return nil
 }
 
-// pageBackend implements startpage.Demo.
+// pageBackend implements demo.Demo.
 type pageBackend struct {
 	tour     *tour
 	key      string
@@ -81,7 +80,7 @@ func (b *pageBackend) findAccount(role string) (*country, string) {
 func (b *pageBackend) SignIn(ctx context.Context, role string) (string, error) {
 	c, login := b.findAccount(role)
 	if c == nil {
-		return "", startpage.ErrUnknown
+		return "", ErrUnknown
 	}
 	api, err := c.staff.signIn(ctx, login)
 	if err != nil {
@@ -94,7 +93,7 @@ func (b *pageBackend) SignIn(ctx context.Context, role string) (string, error) {
 	return me.Id, nil
 }
 
-func (b *pageBackend) Route(role string) startpage.Route {
+func (b *pageBackend) Route(role string) Route {
 	c, login := b.findAccount(role)
 	if c == nil {
 		c = b.tour.home
@@ -102,7 +101,7 @@ func (b *pageBackend) Route(role string) startpage.Route {
 	if slices.Contains([]string{"administrator", "keeper", "neighbour"}, role) {
 		c.staff.keepProved(login)
 	}
-	return startpage.Route{Address: c.Addr(c.findRunning()), Transport: c.Client().Transport, Token: c.staff.findToken(login)}
+	return Route{Address: c.Addr(c.findRunning()), Transport: c.Client().Transport, Token: c.staff.findToken(login)}
 }
 
 func (b *pageBackend) Run(ctx context.Context, action string, photo []byte) (string, error) {
@@ -112,7 +111,7 @@ func (b *pageBackend) Run(ctx context.Context, action string, photo []byte) (str
 func (b *pageBackend) ReadPhoto(traveller string) ([]byte, error) {
 	s, err := b.tour.findScene(traveller)
 	if err == nil && s.photo == nil {
-		err = startpage.ErrUnknown
+		err = ErrUnknown
 	}
 	return s.photo, err
 }

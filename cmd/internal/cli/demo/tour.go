@@ -13,8 +13,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/specimen"
-	"vigie/cmd/internal/startpage"
 	"vigie/watchlist"
 )
 
@@ -55,7 +53,7 @@ func (t *tour) findScene(name string) (scene, error) {
 	case "foreigner":
 		return scene{centre, t.cast.foreigner.comeToDesk(nil)}, nil
 	}
-	return scene{}, startpage.ErrUnknown
+	return scene{}, ErrUnknown
 }
 
 // run runs an action, such as "cut" or "refer-namesake", and returns the id of what is to be shown next.
@@ -86,7 +84,7 @@ func (t *tour) run(ctx context.Context, action string, photo []byte) (string, er
 // play takes a scene as far as the verb says.
 func (t *tour) play(ctx context.Context, verb string, s scene) (string, error) {
 	if !slices.Contains([]string{"refer", "free", "confirm", "report"}, verb) {
-		return "", startpage.ErrUnknown
+		return "", ErrUnknown
 	}
 	record, err := t.findOrRefer(ctx, s, verb == "confirm" || verb == "report")
 	switch {
@@ -223,7 +221,7 @@ func (t *tour) listVisitor(ctx context.Context, photo []byte) error {
 	if err != nil {
 		return err
 	}
-	visitor := &person{entry: specimen.Person(0, "Visiteur Spécimen", time.Now()), portrait: photo}
+	visitor := &person{entry: SpecimenPerson(0, "Visiteur Spécimen", time.Now()), portrait: photo}
 	visitor.entry.CaseReference, visitor.entry.Action = t.cast.newCaseReference(), watchlist.ActionInquiryCheck
 	if _, err := visitor.enrol(ctx, admin); err != nil {
 		return err

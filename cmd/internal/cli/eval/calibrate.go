@@ -16,12 +16,12 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/internal/durable"
 	"vigie/matcher/eval/evalfaces"
-	"vigie/matcher/eval/fitnames"
+	"vigie/matcher/eval/evalnames"
 	"vigie/matcher/face/apart"
 	"vigie/matcher/face/onnx"
 	"vigie/matcher/score"
 	"vigie/models"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 )
 
 // calibrateFlags holds the flags of 'vigie calibrate'.
@@ -137,7 +137,7 @@ func emitCalibration(env *cli.Env, file string, c *models.Calibration, compared 
 
 // startEngine starts a face engine in a sandboxed process.
 func startEngine(env *cli.Env, modelsDir string, second secondFlags) (*apart.Engine, error) {
-	dir, err := engine.ModelsDir(modelsDir)
+	dir, err := search.ModelsDir(modelsDir)
 	if err != nil {
 		return nil, err
 	}
@@ -150,7 +150,7 @@ func startEngine(env *cli.Env, modelsDir string, second secondFlags) (*apart.Eng
 
 // openEngine starts and tests an engine with the models in dir, and with a second encoder unless o is nil.
 func openEngine(env *cli.Env, dir string, o *onnx.Options) (*apart.Engine, error) {
-	e, err := engine.StartEncoder(dir, o, runtime.GOMAXPROCS(0))
+	e, err := search.StartEncoder(dir, o, runtime.GOMAXPROCS(0))
 	if err != nil {
 		return nil, err
 	}
@@ -220,7 +220,7 @@ it. The test prints the bins of the posterior probability, and the expected cali
 error.`,
 		Example: "  vigie calibrate names data/names --out matcher/score/calibration.json",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := fitnames.Fit(cmd.Context(), args[0], fitnames.Options{Progress: func(step string) { env.Note("%s", step) }})
+			c, err := evalnames.Fit(cmd.Context(), args[0], evalnames.FitOptions{Progress: func(step string) { env.Note("%s", step) }})
 			if err != nil {
 				return err
 			}

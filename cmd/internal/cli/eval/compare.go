@@ -15,13 +15,13 @@ import (
 	"vigie/models"
 	"vigie/models/calibrate"
 	"vigie/node/config"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 )
 
 // side is the candidate or the models in force.
 type side struct {
 	Name string `json:"name"`
-	engine.Cost
+	search.EngineCost
 	engine              face.Options
 	evalfaces.Contender `json:"-"`
 }
@@ -51,7 +51,7 @@ func findInForce(env *cli.Env, modelsDir string) (config.Second, error) {
 
 // findDefaultSecond returns the second encoder that a new node would run, which may be none.
 func findDefaultSecond(modelsDir string) config.Second {
-	if dir, err := engine.FindRecommended(modelsDir); err == nil {
+	if dir, err := search.FindRecommended(modelsDir); err == nil {
 		return config.Second{Recipe: models.RecommendedRecipe, Dir: dir}
 	}
 	return config.Second{}
@@ -84,11 +84,11 @@ func loadInForce(env *cli.Env, modelsDir, library string) (*onnx.Options, *model
 	if err != nil {
 		return nil, nil, err
 	}
-	second, err := engine.LoadSecond(configured)
+	second, err := search.LoadSecond(configured)
 	if err != nil {
 		// A node that was given the candidate before it had a calibration has never run it.
 		env.Note("warning: the candidate is compared with the models of a new node, since the configured encoder can't run: %v", err)
-		second, err = engine.LoadSecond(findDefaultSecond(modelsDir))
+		second, err = search.LoadSecond(findDefaultSecond(modelsDir))
 	}
 	if err != nil {
 		return nil, nil, err
@@ -103,7 +103,7 @@ func loadInForce(env *cli.Env, modelsDir, library string) (*onnx.Options, *model
 
 // compareEncoders compares a recipe with the models in force, and writes its calibration if --out asks for it.
 func compareEncoders(ctx context.Context, env *cli.Env, dir string, f calibrateFlags) (err error) {
-	modelsDir, err := engine.ModelsDir(f.models)
+	modelsDir, err := search.ModelsDir(f.models)
 	if err != nil {
 		return err
 	}
@@ -162,7 +162,7 @@ func measureCosts(ctx context.Context, contest *evalfaces.Contest, sides ...*sid
 	photos, err := contest.ReadSamples(15)
 	for _, s := range sides {
 		if err == nil {
-			s.Cost, err = engine.MeasureCost(ctx, s.engine, photos)
+			s.EngineCost, err = search.MeasureCost(ctx, s.engine, photos)
 		}
 	}
 	return err

@@ -6,7 +6,7 @@ import (
 
 	"vigie/cmd/internal/cli"
 	"vigie/matcher/eval/evalfaces"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 )
 
 var verdicts = map[string]string{
@@ -22,7 +22,7 @@ func formatEstimate(e evalfaces.Estimate) string {
 }
 
 func (s *side) describe() string {
-	if s.Cost == (engine.Cost{}) {
+	if s.EngineCost == (search.EngineCost{}) {
 		return s.Name
 	}
 	return fmt.Sprintf("%s: %d ms a photo, %d MB of memory with one worker", s.Name, s.Millis, s.Megabytes)

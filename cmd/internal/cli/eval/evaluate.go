@@ -4,8 +4,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cmd/internal/cli"
-	"vigie/matcher/eval/evalquality"
-	"vigie/node/search/engine"
+	"vigie/matcher/eval/evalfaces"
+	"vigie/node/search"
 )
 
 // EvaluateCmd returns the command 'vigie evaluate'.
@@ -26,7 +26,7 @@ changes without the worst tenth of the probes. Every figure comes with counts an
 interval.`,
 		Example: "  vigie evaluate quality faces/",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := engine.LoadCalibration(calibration)
+			c, err := search.LoadCalibration(calibration)
 			if err != nil {
 				return err
 			}
@@ -35,7 +35,7 @@ interval.`,
 				return err
 			}
 			defer encoder.Close()
-			r, err := evalquality.Run(cmd.Context(), args[0], encoder, c, progressOptions(env))
+			r, err := evalfaces.RunQuality(cmd.Context(), args[0], encoder, c, progressOptions(env))
 			if err != nil {
 				return err
 			}

@@ -14,7 +14,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/matcher/eval"
 	"vigie/matcher/eval/evalfaces"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 )
 
 // evaluateFlags holds the flags of 'vigie evaluate faces'.
@@ -103,7 +103,7 @@ func evaluateFaces(ctx context.Context, env *cli.Env, dir string, f evaluateFlag
 		return err
 	}
 	defer encoder.Close()
-	c, err := engine.CalibrationFor(f.calibration, encoder.Model())
+	c, err := search.CalibrationFor(f.calibration, encoder.Model())
 	if err != nil {
 		return err
 	}

@@ -13,7 +13,7 @@ import (
 	"vigie/matcher/eval/evalfaces"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 )
 
 // The default folders of dlib's models, and of second encoders other than the recommended one.
@@ -41,7 +41,7 @@ func (f secondFlags) options(modelsDir string) (*onnx.Options, error) {
 	if err != nil {
 		return nil, err
 	}
-	library, err := engine.RuntimeLibrary()
+	library, err := search.RuntimeLibrary()
 	if err != nil {
 		return nil, err
 	}
@@ -56,11 +56,11 @@ func (f secondFlags) options(modelsDir string) (*onnx.Options, error) {
 		dir = modelsDir
 	} else if f.recipe == models.RecommendedRecipe && !holdsModel(dir) {
 		return nil, hint.Wrap(fmt.Errorf("%s is not installed: %s is missing", f.recipe, r.File.Name),
-			"Run %s; or name its folder with --recipe-dir.", engine.InstallRecommended)
+			"Run %s; or name its folder with --recipe-dir.", search.InstallRecommended)
 	}
 	o := &onnx.Options{Library: filepath.Join(dir, library.File.Name), Model: filepath.Join(dir, r.File.Name), Recipe: r}
-	if err := engine.VerifyRuntime(dir); err != nil {
-		if f.dir != secondDir || engine.VerifyRuntime(modelsDir) != nil {
+	if err := search.VerifyRuntime(dir); err != nil {
+		if f.dir != secondDir || search.VerifyRuntime(modelsDir) != nil {
 			return nil, err
 		}
 		o.Library = filepath.Join(modelsDir, library.File.Name)

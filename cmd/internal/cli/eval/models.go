@@ -9,7 +9,7 @@ import (
 
 	"vigie/cmd/internal/cli"
 	"vigie/models"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 )
 
 // ModelsCmd returns the command 'vigie models'.
@@ -65,7 +65,7 @@ func modelsVerifyCmd(env *cli.Env) *cobra.Command {
 			problems := append([]models.Problem{}, models.Verify(found)...) // JSON must show [], never null.
 			detector := models.Detector()
 			p := models.VerifyFile(detector, filepath.Join(found, detector.Name), "run 'vigie models add "+models.DetectorName+"'")
-			if p != nil && engine.IsDamaged(p) {
+			if p != nil && search.IsDamaged(p) {
 				problems = append(problems, *p)
 			}
 			err = env.Emit(struct {
@@ -143,7 +143,7 @@ func modelsAddRuntimeCmd(env *cli.Env) *cobra.Command {
 1.24.3, if it has the SHA-256 that is compiled in.`,
 		Example: "  vigie models add-runtime --from node_modules/onnxruntime-node --to /usr/share/vigie/models",
 		RunE: func(*cobra.Command, []string) error {
-			lib, err := engine.RuntimeLibrary()
+			lib, err := search.RuntimeLibrary()
 			if err != nil {
 				return err
 			}

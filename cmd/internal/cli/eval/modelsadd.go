@@ -15,7 +15,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
 	"vigie/models"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 )
 
 // addFlags holds the flags of 'vigie models add'.
@@ -165,7 +165,7 @@ func installPublished(
 
 // noteNextSteps says what else a node needs to run the recommended encoder from dir.
 func noteNextSteps(env *cli.Env, dir string) {
-	if err := engine.VerifyRuntime(dir); err != nil {
+	if err := search.VerifyRuntime(dir); err != nil {
 		env.Note("note: the encoder needs the ONNX Runtime: %v", err)
 	}
 	if abs, err := filepath.Abs(dir); err == nil {

@@ -16,8 +16,7 @@ import (
 	"vigie/internal/durable"
 	"vigie/internal/hint"
 	"vigie/models"
-	"vigie/models/recipe"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 )
 
 // maxModelBytes is the size of the largest model file that a recipe can name.
@@ -33,7 +32,7 @@ func (f addFlags) needsDraft() bool {
 }
 
 // draftRecipe returns the recipe of a model file as JSON, as it is read back, and what it assumes.
-func draftRecipe(name, file string, run recipe.Runner) (text []byte, r models.Recipe, assumed []string, err error) {
+func draftRecipe(name, file string, run models.RecipeRunner) (text []byte, r models.Recipe, assumed []string, err error) {
 	if st, err := os.Stat(file); err == nil && (!st.Mode().IsRegular() || st.Size() > maxModelBytes) {
 		return nil, r, nil, errors.New("it is not a file of at most 1 GiB")
 	}
@@ -41,7 +40,7 @@ func draftRecipe(name, file string, run recipe.Runner) (text []byte, r models.Re
 	if err != nil {
 		return nil, r, nil, err
 	}
-	if r, assumed, err = recipe.Draft(name, model, run); err != nil {
+	if r, assumed, err = models.DraftRecipe(name, model, run); err != nil {
 		return nil, r, nil, err
 	}
 	if text, err = json.MarshalIndent(r, "", "  "); err != nil {
@@ -69,7 +68,7 @@ func addWithDraft(env *cli.Env, f addFlags) (err error) {
 	earlier, err := models.OpenRecipe(path)
 	isNew := errors.Is(err, fs.ErrNotExist)
 	other := models.VerifyFile(r.File, filepath.Join(f.to, r.File.Name), "")
-	if isNew && other != nil && engine.IsDamaged(other) || !isNew && earlier.File.SHA256 != r.File.SHA256 {
+	if isNew && other != nil && search.IsDamaged(other) || !isNew && earlier.File.SHA256 != r.File.SHA256 {
 		return cli.Usagef("%s has another model or recipe called %s: choose a name with 'vigie models add NAME --file FILE'", f.to, name)
 	}
 	if !isNew {

@@ -16,7 +16,7 @@ import (
 	"vigie/matcher/eval/evalfaces"
 	"vigie/matcher/population"
 	"vigie/node/config"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 	"vigie/watchlist"
 )
 
@@ -170,7 +170,7 @@ the size of each group. Results that use the population quote these details.`,
 			if err != nil {
 				return err
 			}
-			held, err := engine.OpenPopulation(args[0], key)
+			held, err := search.OpenPopulation(args[0], key)
 			if err != nil {
 				return err
 			}

@@ -12,15 +12,15 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 	"vigie/watchlist"
 	"vigie/watchlist/list/listfile"
 )
 
 func TestMain(m *testing.M) {
 	// A command in this process starts this program again to decode a photo.
-	if slices.Contains(os.Args, engine.WorkerCommand) {
-		if engine.RunWorker(1, cli.MaxPhotoBytes, os.Stderr) != nil {
+	if slices.Contains(os.Args, search.WorkerCommand) {
+		if search.RunWorker(1, cli.MaxPhotoBytes, os.Stderr) != nil {
 			os.Exit(1)
 		}
 		return

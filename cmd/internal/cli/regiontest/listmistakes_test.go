@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"vigie/api/client"
-	"vigie/matcher/eval/gen"
+	"vigie/matcher/eval"
 	"vigie/models"
 )
 
@@ -141,7 +141,7 @@ func (p *player) drawFace() object {
 	if err != nil {
 		p.t.Fatal(err)
 	}
-	templates, err := gen.NewTemplates(calibration, p.random.Uint64())
+	templates, err := eval.NewTemplates(calibration, p.random.Uint64())
 	if err != nil {
 		p.t.Fatal(err)
 	}

@@ -15,7 +15,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 )
 
 func mrzScanCmd(env *cli.Env) *cobra.Command {
@@ -73,7 +73,7 @@ func scanLocally(ctx context.Context, _ *cli.Env, path string) (*client.MrzScan,
 	if err != nil {
 		return nil, err
 	}
-	decoder, err := engine.StartDecoder()
+	decoder, err := search.StartDecoder()
 	if err != nil {
 		return nil, err
 	}

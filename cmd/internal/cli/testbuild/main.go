@@ -9,14 +9,14 @@ import (
 
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/cli/root"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 )
 
 // version is set by the linker, as in the shipped program.
 var version = "test"
 
 func main() {
-	auth.LowerPasswordCostForTests()
+	account.LowerPasswordCostForTests()
 	if err := shiftClockByName(filepath.Base(os.Args[0])); err != nil {
 		fmt.Fprintln(os.Stderr, "shift the clock:", err)
 		os.Exit(cli.ExitFailure)

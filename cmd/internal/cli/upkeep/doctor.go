@@ -17,7 +17,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/sys/cpu"
 
-	"vigie/cluster/member/address"
+	"vigie/cluster/member/transport"
 	"vigie/cmd/internal/cli"
 	"vigie/index/face/kernel"
 	"vigie/internal/hint"
@@ -26,7 +26,7 @@ import (
 	"vigie/matcher/face/onnx"
 	"vigie/models"
 	"vigie/node/config"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 	"vigie/watchlist"
 )
 
@@ -167,7 +167,7 @@ func (d *doctor) checkDisk(c *config.Config) {
 // checkPorts finds out whether the addresses are free or already served.
 func (d *doctor) checkPorts(ctx context.Context, c *config.Config) {
 	if host := c.Listen.FindMissing(); host != "" {
-		d.fail("ports", "", "%s", address.Advise(host, c.Path()).English)
+		d.fail("ports", "", "%s", transport.AdviseOnAddress(host, c.Path()).English)
 		return
 	}
 	for _, a := range []struct{ name, addr string }{{"listen.api", c.Listen.API}, {"listen.cluster", c.Listen.Cluster}} {
@@ -243,8 +243,8 @@ func (d *doctor) checkDecoder(c *config.Config) {
 	if c.Faces.Engine == "off" || !dlib.Available() {
 		return
 	}
-	if err := engine.CheckConfinement(); err != nil {
-		d.warn("decoder", engine.ConfinementHint,
+	if err := search.CheckConfinement(); err != nil {
+		d.warn("decoder", search.ConfinementHint,
 			"NOT CONFINED: the node does not start, or a photo that takes the decoder over could reach the list (%v)", err)
 		return
 	}
@@ -282,7 +282,7 @@ func (d *doctor) checkClock() {
 
 // checkKernel reports which kernel searches faces on this CPU.
 func (d *doctor) checkKernel(name string) {
-	k, err := engine.Kernel(name)
+	k, err := search.Kernel(name)
 	switch best := kernel.Best().Name(); {
 	case err != nil:
 		d.fail("kernel", "set match.kernel to \"auto\"", "%v", err)
@@ -293,7 +293,7 @@ func (d *doctor) checkKernel(name string) {
 		d.warn("kernel", "a machine with AVX2 searches several times faster",
 			"faces are searched with portable, the only one that this CPU can run")
 	default:
-		d.ok("kernel", "faces are searched with %s; this CPU can run %s", best, engine.KernelNames())
+		d.ok("kernel", "faces are searched with %s; this CPU can run %s", best, search.KernelNames())
 	}
 }
 
@@ -306,7 +306,7 @@ func (d *doctor) checkPopulation(c *config.Config) {
 	if err != nil {
 		return // checkKeys reports this.
 	}
-	held, err := engine.OpenPopulation(c.Match.Population, key)
+	held, err := search.OpenPopulation(c.Match.Population, key)
 	if err != nil {
 		d.fail("population", "build it again with 'vigie population build', or empty match.population", "%v", err)
 		return
@@ -338,7 +338,7 @@ func (d *doctor) recommendSecond(check string, c config.Faces) {
 		return
 	}
 	const name, alone = models.RecommendedRecipe, "faces are compared by dlib alone, which misses about twice as many listed persons"
-	dir, err := engine.FindRecommended(c.ModelsDir)
+	dir, err := search.FindRecommended(c.ModelsDir)
 	if err != nil {
 		d.warn(check, fmt.Sprintf("%v; then run 'vigie doctor' again", err), "%s as with %s, which is not ready to run", alone, name)
 		return
@@ -359,7 +359,7 @@ func (d *doctor) checkSecond(c *config.Config) {
 		d.fail(check, "build with cgo: `make build`; or set faces.second.recipe to \"\"", "%v", onnx.ErrAbsent)
 		return
 	}
-	s, err := engine.LoadSecond(c.Faces.Second)
+	s, err := search.LoadSecond(c.Faces.Second)
 	if err != nil {
 		d.fail(check, cmp.Or(hint.Of(err), fix), "%v", err)
 		return
@@ -395,6 +395,6 @@ func (d *doctor) checkSecond(c *config.Config) {
 		}
 	}
 	if s.Recipe.Use == models.UseEvaluation {
-		d.warn(check, "use a model whose terms and training data are known: 'vigie models recipes'", "%s", engine.EvaluationOnly)
+		d.warn(check, "use a model whose terms and training data are known: 'vigie models recipes'", "%s", search.EvaluationOnly)
 	}
 }

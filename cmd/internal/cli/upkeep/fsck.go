@@ -15,7 +15,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
 	"vigie/node"
-	"vigie/node/upkeep/fsck"
+	"vigie/node/upkeep/offline"
 )
 
 // exitNotChecked is fsck's exit code when the folder could not be checked.
@@ -48,10 +48,10 @@ func FsckCmd(env *cli.Env) *cobra.Command {
 			if explain {
 				return printFsckCodes(env)
 			}
-			opt := fsck.Options{
+			opt := offline.FsckOptions{
 				NodeKeyFile: nodeKey, ClusterKeyFile: clusterKey,
 				Known: []string{node.GalleryFolder, node.SecondGalleryFolder, node.NamesFolder},
-				Extra: []fsck.Extra{{Name: "gallery", Check: checkGalleries}},
+				Extra: []offline.Extra{{Name: "gallery", Check: checkGalleries}},
 			}
 			if len(args) == 1 {
 				opt.Dir = args[0]
@@ -70,7 +70,7 @@ func FsckCmd(env *cli.Env) *cobra.Command {
 
 // applyFsckConfig takes the folder and the keys from the configuration, and adds a check that no other user can change
 // the configuration file.
-func applyFsckConfig(env *cli.Env, opt *fsck.Options) error {
+func applyFsckConfig(env *cli.Env, opt *offline.FsckOptions) error {
 	c, err := env.LoadConfig()
 	if err != nil {
 		return err
@@ -79,17 +79,17 @@ func applyFsckConfig(env *cli.Env, opt *fsck.Options) error {
 	opt.NodeKeyFile = cmp.Or(opt.NodeKeyFile, c.Node.NodeKeyFile)
 	opt.ClusterKeyFile = cmp.Or(opt.ClusterKeyFile, c.Node.ClusterKeyFile)
 	path := c.Path()
-	opt.Before = func(rep *fsck.Report) {
+	opt.Before = func(rep *offline.FsckReport) {
 		if st, err := os.Stat(path); err == nil && st.Mode().Perm()&0o022 != 0 {
-			rep.Add(fsck.ConfigRights, path, 0, "mode %04o", st.Mode().Perm())
+			rep.Add(offline.ConfigRights, path, 0, "mode %04o", st.Mode().Perm())
 		}
 	}
 	return nil
 }
 
-func runFsck(ctx context.Context, env *cli.Env, opt fsck.Options) error {
+func runFsck(ctx context.Context, env *cli.Env, opt offline.FsckOptions) error {
 	opt.Progress = fsckProgress(env)
-	rep, err := fsck.Run(ctx, opt)
+	rep, err := offline.Fsck(ctx, opt)
 	switch {
 	case errors.Is(err, datadir.ErrInUse):
 		return cli.WithExitCode(hint.Wrap(err, "Stop the node first: systemctl stop vigie. 'vigie doctor' checks a running one."), exitNotChecked)
@@ -116,7 +116,7 @@ func fsckProgress(env *cli.Env) func(part string, done, total int) {
 	}
 }
 
-func writeFsckReport(w io.Writer, rep *fsck.Report) {
+func writeFsckReport(w io.Writer, rep *offline.FsckReport) {
 	for _, part := range rep.Parts {
 		cli.Row(w, "read", part.Name, fmt.Sprintf("%d %s, %d ms", part.Items, part.Unit, part.Took))
 	}
@@ -129,7 +129,7 @@ func writeFsckReport(w io.Writer, rep *fsck.Report) {
 	}
 	damage := 0
 	for _, f := range rep.Findings {
-		if f.Level == fsck.Damage {
+		if f.Level == offline.Damage {
 			damage += f.Count
 		}
 		text := f.Meaning
@@ -157,16 +157,16 @@ func writeFsckReport(w io.Writer, rep *fsck.Report) {
 
 // fsckCode is one line of --explain.
 type fsckCode struct {
-	Code    fsck.Code  `json:"code"`
-	Level   fsck.Level `json:"level"`
-	Meaning string     `json:"meaning"`
-	Do      string     `json:"do,omitempty"`
+	Code    offline.FindingCode  `json:"code"`
+	Level   offline.FindingLevel `json:"level"`
+	Meaning string               `json:"meaning"`
+	Do      string               `json:"do,omitempty"`
 }
 
 func printFsckCodes(env *cli.Env) error {
 	var list []fsckCode
-	for _, c := range fsck.Codes() {
-		level, meaning, do := fsck.Explain(c)
+	for _, c := range offline.FindingCodes() {
+		level, meaning, do := offline.ExplainFinding(c)
 		list = append(list, fsckCode{c, level, meaning, do})
 	}
 	return env.Emit(list, func(w io.Writer) {

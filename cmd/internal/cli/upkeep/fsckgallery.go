@@ -14,14 +14,14 @@ import (
 	"vigie/index/face"
 	"vigie/index/face/file"
 	"vigie/node"
-	"vigie/node/upkeep/fsck"
+	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 )
 
 // checkGalleries checks the face galleries' files against the registry. The files are a cache that the node rebuilds
 // when it is outdated, so only changed bytes or wrong content count as damage.
 func checkGalleries(
-	ctx context.Context, paths cluster.Paths, key *seal.Key, reg *registry.Store, rep *fsck.Report,
+	ctx context.Context, paths cluster.Paths, key *seal.Key, reg *registry.Store, rep *offline.FsckReport,
 ) (n int, unit string, err error) {
 	for _, name := range []string{node.GalleryFolder, node.SecondGalleryFolder} {
 		for _, dir := range findGalleries(filepath.Join(paths.Root, name)) {
@@ -57,36 +57,36 @@ func findGalleries(root string) []string {
 	return out
 }
 
-func checkGallery(where string, d *file.Dir, reg *registry.Store, rep *fsck.Report) (segments int, err error) {
+func checkGallery(where string, d *file.Dir, reg *registry.Store, rep *offline.FsckReport) (segments int, err error) {
 	in, err := face.InspectFiles(d)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		rep.Add(fsck.GalleryUnused, where, 0, "the manifest or a file that it names is missing")
+		rep.Add(offline.GalleryUnused, where, 0, "the manifest or a file that it names is missing")
 		return 0, nil
 	case errors.Is(err, file.ErrVersion):
-		rep.Add(fsck.GalleryUnused, where, 0, "another version of the files")
+		rep.Add(offline.GalleryUnused, where, 0, "another version of the files")
 		return 0, nil
 	case errors.Is(err, file.ErrCorrupt):
-		rep.Add(fsck.GalleryDamaged, where, 0, "%v", err)
+		rep.Add(offline.GalleryDamaged, where, 0, "%v", err)
 		return 0, nil
 	case err != nil:
 		return 0, err
 	case reg == nil:
 		return in.Segments, nil
 	case in.Registry != reg.ID():
-		rep.Add(fsck.GalleryUnused, where, in.Applied, "derived from another registry file")
+		rep.Add(offline.GalleryUnused, where, in.Applied, "derived from another registry file")
 		return in.Segments, nil
 	}
 	index, _, _ := reg.Position()
 	if in.Applied > index {
-		rep.Add(fsck.GalleryDiffers, where, in.Applied, "the files lie ahead of the registry, which is at %d", index)
+		rep.Add(offline.GalleryDiffers, where, in.Applied, "the files lie ahead of the registry, which is at %d", index)
 	}
 	if in.Applied != index {
 		return in.Segments, nil // The gallery catches up with the registry at the next start.
 	}
 	missing, extra := compareGallery(&in, reg)
 	if missing+extra > 0 {
-		rep.AddCount(fsck.GalleryDiffers, where, in.Applied, missing+extra, "%d entries lack photos, %d should not be there", missing, extra)
+		rep.AddCount(offline.GalleryDiffers, where, in.Applied, missing+extra, "%d entries lack photos, %d should not be there", missing, extra)
 	}
 	return in.Segments, nil
 }

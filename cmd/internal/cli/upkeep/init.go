@@ -25,7 +25,7 @@ import (
 	"vigie/internal/durable"
 	"vigie/internal/hint"
 	"vigie/models"
-	"vigie/node/account/auth"
+	"vigie/node/account"
 	"vigie/node/config"
 	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
@@ -97,7 +97,7 @@ Beside sealed key files, such a node gets no API key: sign in with 'vigie login'
 
 // parseAdminLogin returns the value of --admin as it is stored. Nobody could sign in with a login that the API refuses.
 func parseAdminLogin(text string) (string, error) {
-	login, err := auth.ParseLogin(text)
+	login, err := account.ParseLogin(text)
 	if err != nil {
 		return "", cli.Usagef("--admin: %v", err)
 	}
@@ -332,7 +332,7 @@ func newFirstAdmin(ctx context.Context, login string, now time.Time) (watchlist.
 // newOperatorKey returns a new API key for the context file, and its token.
 func newOperatorKey(node string, now time.Time) (watchlist.APIKey, string, error) {
 	id := uuid.New()
-	tok, err := auth.NewAPIKeyToken(watchlist.KeyID(hex.EncodeToString(id[:8])))
+	tok, err := account.NewAPIKeyToken(watchlist.KeyID(hex.EncodeToString(id[:8])))
 	if err != nil {
 		return watchlist.APIKey{}, "", err
 	}

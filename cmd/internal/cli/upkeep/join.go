@@ -13,12 +13,12 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/member/pki"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/store/datadir"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
 	"vigie/node/config"
-	"vigie/node/feed/feedpull"
+	"vigie/node/feed/upstream"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
 )
@@ -147,8 +147,8 @@ func joinCluster(ctx context.Context, c *config.Config, token string) error {
 func explainJoinError(c *config.Config, err error) error {
 	if errors.Is(err, datadir.ErrNotEmpty) {
 		return hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err), "Choose another node.data_dir, or move the old one away.")
-	} else if errors.Is(err, rpc.ErrAddressTaken) {
-		return hint.Wrap(fmt.Errorf("%s: %w", c.Advertise.Cluster, rpc.ErrAddressTaken),
+	} else if errors.Is(err, transport.ErrAddressTaken) {
+		return hint.Wrap(fmt.Errorf("%s: %w", c.Advertise.Cluster, transport.ErrAddressTaken),
 			"If this machine was that member, first run 'vigie cluster remove NAME' on the cluster. The token still works.")
 	} else if errors.Is(err, os.ErrExist) {
 		return hint.Wrap(fmt.Errorf("join the cluster: %w", err),
@@ -191,7 +191,7 @@ func joinFeed(ctx context.Context, env *cli.Env, flags *nodeFlags, text string, 
 	if err := checkCreatable(filepath.Dir(c.Path())); err != nil {
 		return undo(refuseSetUp(err, "The tablets' ca.pem goes beside the configuration: give that folder to the node's user."))
 	}
-	home, err := feedpull.Join(ctx, inv, feedpull.Options{})
+	home, err := upstream.Join(ctx, inv, upstream.PullOptions{})
 	if err != nil {
 		return undo(hint.Wrap(fmt.Errorf("join the home cluster: %w", err),
 			"An invitation works once and for a week; its addresses must be reachable from here. "+

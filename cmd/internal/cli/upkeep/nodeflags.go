@@ -19,7 +19,7 @@ import (
 	"vigie/internal/hint"
 	"vigie/models"
 	"vigie/node/config"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 )
 
 // nodeFlags holds the flags of init, join and restore from which a configuration is written.
@@ -194,10 +194,10 @@ func chooseSecondEncoder(env *cli.Env, path string, given map[string]string) {
 	if place != "" && !filepath.IsAbs(place) {
 		place = filepath.Join(filepath.Dir(path), place)
 	}
-	dir, err := engine.FindRecommended(place)
+	dir, err := search.FindRecommended(place)
 	if err == nil {
 		given[recipeKey], given[dirKey] = models.RecommendedRecipe, dir
-	} else if engine.IsDamaged(err) {
+	} else if search.IsDamaged(err) {
 		env.Note("warning: the second face encoder %s is not used: %v", models.RecommendedRecipe, err)
 	}
 }

@@ -14,8 +14,7 @@ import (
 	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
-	"vigie/node/account/auth"
-	"vigie/node/account/passwordreset"
+	"vigie/node/account"
 	"vigie/watchlist"
 )
 
@@ -30,7 +29,7 @@ closes the incident. If there is no other administrator, the account's holder cl
 
 // ResetPasswordCmd returns the command 'vigie user reset-password'.
 func ResetPasswordCmd(env *cli.Env) *cobra.Command {
-	var req passwordreset.Request
+	var req account.ResetRequest
 	cmd := &cobra.Command{
 		Use: "reset-password LOGIN --reason TEXT", Short: "Reset a lost password on a node's own machine, without signing in",
 		Long: resetPasswordLong, Args: cli.ExactArgs(1, "a login"),
@@ -43,7 +42,7 @@ func ResetPasswordCmd(env *cli.Env) *cobra.Command {
 			if req.Reason == "" || utf8.RuneCountInString(req.Reason) > watchlist.MaxShort || cli.Printable(req.Reason) != req.Reason {
 				return cli.Usagef("--reason: give one line of at most %d characters; it is kept in the audit log", watchlist.MaxShort)
 			}
-			stored, _ := auth.ParseLogin(args[0]) // An earlier 'vigie init' took logins that are refused now.
+			stored, _ := account.ParseLogin(args[0]) // An earlier 'vigie init' took logins that are refused now.
 			req.Login = cmp.Or(stored, args[0])
 			return runResetPassword(cmd.Context(), env, req)
 		},
@@ -56,11 +55,11 @@ func ResetPasswordCmd(env *cli.Env) *cobra.Command {
 
 // resetReport is what reset-password prints.
 type resetReport struct {
-	passwordreset.Result
+	account.ResetResult
 	Password string `json:"one_time_password"`
 }
 
-func runResetPassword(ctx context.Context, env *cli.Env, req passwordreset.Request) error {
+func runResetPassword(ctx context.Context, env *cli.Env, req account.ResetRequest) error {
 	c, err := env.LoadConfig()
 	if err != nil {
 		return err
@@ -73,8 +72,8 @@ func runResetPassword(ctx context.Context, env *cli.Env, req passwordreset.Reque
 	if rep.Password, req.PasswordHash, err = drawPassword(ctx); err != nil {
 		return err
 	}
-	rep.Result, err = passwordreset.Send(ctx, c.Node.DataDir, key, req)
-	if errors.Is(err, passwordreset.ErrNoNode) {
+	rep.ResetResult, err = account.SendReset(ctx, c.Node.DataDir, key, req)
+	if errors.Is(err, account.ErrNoNode) {
 		return hint.Wrap(err, "Nothing was changed. Start the node with this version (systemctl restart vigie), and run this again.")
 	} else if err != nil {
 		return err
@@ -104,7 +103,7 @@ func drawPassword(ctx context.Context) (password, hash string, err error) {
 	if password, err = cli.OneTimePassword(); err != nil {
 		return "", "", err
 	}
-	h, err := auth.NewHasher(auth.PasswordCost(), 1)
+	h, err := account.NewHasher(account.PasswordCost(), 1)
 	if err != nil {
 		return "", "", err
 	}

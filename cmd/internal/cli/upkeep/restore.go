@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cluster/clock"
-	"vigie/cluster/member/rpc"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/datadir"
 	"vigie/cmd/internal/cli"
@@ -163,7 +163,7 @@ func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.
 		return nil, hint.Wrap(err, "This machine says that it is %s, the backup is of %s. If the machine is wrong, set its clock. "+
 			"If it is right, prefer a backup from before the wrong date, or add --today YYYY-MM-DD to set this one's time back.",
 			cli.FormatTime(time.Now()), cli.FormatTime(m.Taken))
-	} else if errors.Is(err, rpc.ErrClock) {
+	} else if errors.Is(err, transport.ErrClock) {
 		return nil, hint.Wrap(err, "This machine says that it is %s, the backup is of %s. "+
 			"Is that right? Then restore it with a longer node.max_clock_jump.", cli.FormatTime(time.Now()), cli.FormatTime(m.Taken))
 	} else if err != nil {

@@ -6,7 +6,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/server"
 	"vigie/node/config"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 	"vigie/node/upkeep"
 )
 
@@ -40,9 +40,9 @@ func FaceWorkerCmd(env *cli.Env) *cobra.Command {
 	var workers int
 	var maxBytes int64
 	cmd := &cobra.Command{
-		Use: engine.WorkerCommand, Short: "Read photos for a node (started by 'vigie serve')", Hidden: true, Args: cli.NoArgs,
+		Use: search.WorkerCommand, Short: "Read photos for a node (started by 'vigie serve')", Hidden: true, Args: cli.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
-			return engine.RunWorker(workers, maxBytes, env.Err)
+			return search.RunWorker(workers, maxBytes, env.Err)
 		},
 	}
 	cmd.Flags().IntVar(&workers, "workers", 0, "photos at once")

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"vigie/cluster/member/address"
+	"vigie/cluster/member/transport"
 	"vigie/cluster/store/disk"
 	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
@@ -36,7 +36,7 @@ func checkPlaces(env *cli.Env, c *config.Config) error {
 		return refuseSetUp(err, "Run it through vigie-run, which opens the secret of the key files.")
 	}
 	if host := c.Listen.FindMissing(); host != "" {
-		env.Note("warning: %s", address.Advise(host, c.Path()).English)
+		env.Note("warning: %s", transport.AdviseOnAddress(host, c.Path()).English)
 	}
 	return nil
 }

@@ -20,7 +20,7 @@ import (
 	"vigie/api/console"
 	"vigie/cmd/internal/cli"
 	"vigie/models"
-	"vigie/node/search/engine"
+	"vigie/node/search"
 )
 
 // VersionCmd returns the command 'vigie version'.
@@ -76,7 +76,7 @@ func writeSBOM(w io.Writer, version string) error {
 	for _, m := range append(models.Manifest(), recommended.File, models.Detector()) {
 		parts = append(parts, newComponent(cyclonedx.ComponentTypeMachineLearningModel, m.Name, "", "", cyclonedx.HashAlgoSHA256, m.SHA256))
 	}
-	if lib, err := engine.RuntimeLibrary(); err == nil { // Only the face worker loads it, so the memory map does not show it.
+	if lib, err := search.RuntimeLibrary(); err == nil { // Only the face worker loads it, so the memory map does not show it.
 		parts = append(parts, newComponent(cyclonedx.ComponentTypeLibrary, "onnxruntime", models.RuntimeVersion,
 			"pkg:npm/onnxruntime-node", cyclonedx.HashAlgoSHA256, lib.File.SHA256))
 	}

@@ -1,0 +1,71 @@
+package access
+
+import (
+	"slices"
+
+	"vigie/api/client"
+	"vigie/node/account"
+	"vigie/watchlist"
+)
+
+// WarnOfAccount returns the doubts about the role, post and service that an account or key is about to get. Each may be empty.
+func (k *Known) WarnOfAccount(role watchlist.Role, post, service string) (out []client.OfficeWarning) {
+	if role != "" && len(account.Granted(watchlist.Principal{Role: role})) == 0 {
+		out = append(out, newWarning(noRights, string(role), nil))
+	}
+	if post != "" && !watchlist.HasOffice(k.Posts, post) {
+		out = append(out, newWarning(newPost, post, k.Posts))
+	}
+	if service != "" && !watchlist.HasOffice(k.Services, service) {
+		out = append(out, newWarning(newService, service, k.Services))
+	}
+	return append(out, k.flagService(service)...)
+}
+
+// ListFlags returns the services on which an administrator must decide.
+func (k *Known) ListFlags() (out []client.OfficeWarning) {
+	for _, service := range k.guests {
+		out = append(out, k.flagService(service)...)
+	}
+	return out
+}
+
+// IsFlagged reports whether an administrator must decide on the service of an account or key.
+func (k *Known) IsFlagged(service string) bool {
+	return watchlist.HasOffice(k.guests, service) && len(k.flagService(service)) > 0
+}
+
+func (k *Known) flagService(service string) []client.OfficeWarning {
+	switch {
+	case service == "":
+		return nil
+	case watchlist.SameOffice(service, k.host):
+		return []client.OfficeWarning{newWarning(likeHost, service, nil)}
+	case k.rules.Overlooks(service):
+		return []client.OfficeWarning{newWarning(noRule, service, k.Services)}
+	}
+	return nil
+}
+
+// WarnOfRules returns the flags, and the doubts about the names in the sharing rules.
+func (k *Known) WarnOfRules() []client.OfficeWarning {
+	out := append([]client.OfficeWarning{}, k.ListFlags()...)
+	staffed := slices.Concat([]string{k.host}, k.guests)
+	for _, service := range k.Services {
+		if !watchlist.HasOffice(staffed, service) {
+			out = append(out, newWarning(unusedService, service, staffed))
+		}
+		if len(k.rules.ListSpellings(service)) > 1 {
+			out = append(out, newWarning(twoSpellings, service, nil))
+		}
+	}
+	return out
+}
+
+// OmitEmpty returns warnings as the answer to a write holds them, which is nil for none.
+func OmitEmpty(warnings []client.OfficeWarning) *[]client.OfficeWarning {
+	if len(warnings) == 0 {
+		return nil
+	}
+	return &warnings
+}

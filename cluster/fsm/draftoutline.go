@@ -1,0 +1,83 @@
+package fsm
+
+import (
+	"errors"
+	"slices"
+
+	"vigie/cluster/registry"
+	"vigie/watchlist"
+)
+
+func readOutline(v *registry.View) (registry.Outline, error) {
+	var o registry.Outline
+	policies, errPolicies := v.SharingDecisions()
+	if n := len(policies); n > 0 {
+		o.Policy = policies[n-1].Policy
+	}
+	rules, errRules := v.RuleChanges()
+	o.Rules = watchlist.RulesInForce(rules)
+	webhooks, errWebhooks := v.Webhooks()
+	for _, w := range webhooks {
+		o.SetAside += len(w.SetAside)
+	}
+	keys, errKeys := v.APIKeys()
+	o.APIKeys = slices.DeleteFunc(keys, func(k watchlist.APIKey) bool { return k.Revoked })
+	err := errors.Join(errPolicies, errRules, errWebhooks, errKeys, addPartners(&o, v), addMachines(&o, v), addKeys(&o, v))
+	return o, err
+}
+
+func addPartners(o *registry.Outline, v *registry.View) error {
+	partners, errPartners := v.Partners()
+	for _, p := range partners {
+		o.Partners = append(o.Partners, p.Card.Country)
+	}
+	feeds, errFeeds := v.Feeds()
+	for _, f := range feeds {
+		if f.Ended || f.ID.Post() != "" {
+			continue
+		}
+		o.Recipients = append(o.Recipients, f.Country)
+		if f.IsHeldBack() {
+			o.HeldBack = append(o.HeldBack, f.Country)
+		}
+	}
+	return errors.Join(errPartners, errFeeds)
+}
+
+// addMachines leaves out a member that is reported stolen, since the leader is about to remove it.
+func addMachines(o *registry.Outline, v *registry.View) error {
+	members, errMembers := v.Members()
+	cases, errCases := v.Cases()
+	for _, m := range members {
+		isStolen := slices.ContainsFunc(cases, func(c watchlist.Case) bool { return c.Theft != nil && c.Theft.Node == m.ID })
+		if !isStolen {
+			o.Machines = append(o.Machines, registry.OutlineMachine{Node: m.ID})
+		}
+	}
+	posts, errPosts := v.EdgePosts()
+	for _, p := range posts {
+		switch {
+		case p.RemovedAt != 0:
+		case p.JoinedAt == 0:
+			o.Invitations = append(o.Invitations, p)
+		default:
+			o.Machines = append(o.Machines, registry.OutlineMachine{Post: p.Name})
+		}
+	}
+	return errors.Join(errMembers, errCases, errPosts)
+}
+
+func addKeys(o *registry.Outline, v *registry.View) error {
+	for _, read := range []func() (watchlist.Border, error){v.Border, v.EdgeBorder} {
+		b, err := read()
+		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+			return err
+		}
+		o.Epoch = max(o.Epoch, b.Epoch)
+		o.Certificates += string(b.TLSCert)
+		if b.Next != nil {
+			o.Certificates += string(b.Next.TLSCert)
+		}
+	}
+	return nil
+}

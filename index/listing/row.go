@@ -1,0 +1,181 @@
+package listing
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+	"strings"
+	"sync"
+	"unique"
+
+	"vigie/watchlist"
+)
+
+// Kind is what decides who may see an entry. Many entries share one.
+type Kind struct {
+	Origin   watchlist.Origin
+	Status   watchlist.Status
+	Category watchlist.Category
+	// caveats has each caveat with a NUL after it.
+	caveats    string
+	hasObjects bool
+}
+
+// MakeSample returns an entry that the sharing rules treat like all of the kind.
+func (k Kind) MakeSample() *watchlist.Entry {
+	caveats := strings.Split(k.caveats, "\x00")
+	e := &watchlist.Entry{Origin: k.Origin, Status: k.Status, Category: k.Category, Caveats: caveats[:len(caveats)-1]}
+	if k.hasObjects {
+		e.Objects = make([]watchlist.Object, 1)
+	}
+	return e
+}
+
+// Row stands for one version of an entry, and never changes.
+type Row struct {
+	ID, Person                     watchlist.EntryID
+	Kind                           unique.Handle[Kind]
+	ReviewBy, ExpiresAt, UpdatedAt int64
+	Extensions                     int
+	// fullName, surname and caseReference are as in the entry until folding has made sort keys of the first and the last.
+	fullName, surname, caseReference string
+	folding                          sync.Once
+}
+
+// foldKeys waits for the first sorting, which most nodes never see.
+func (r *Row) foldKeys() {
+	r.fullName = foldSurnameFirst(watchlist.Name{Full: r.fullName, Surname: r.surname})
+	r.caseReference = foldNumbered(r.caseReference)
+}
+
+// Name returns the name, folded for sorting.
+func (r *Row) Name() string {
+	r.folding.Do(r.foldKeys)
+	return r.fullName
+}
+
+// Case returns the case reference, folded for sorting.
+func (r *Row) Case() string {
+	r.folding.Do(r.foldKeys)
+	return r.caseReference
+}
+
+// NewRow returns the row of an entry.
+func NewRow(e *watchlist.Entry) *Row {
+	var caveats strings.Builder
+	for _, caveat := range e.Caveats {
+		caveats.WriteString(caveat + "\x00")
+	}
+	r := &Row{
+		ID: e.ID, Person: e.Person, Kind: unique.Make(Kind{e.Origin, e.Status, e.Category, caveats.String(), len(e.Objects) > 0}),
+		caseReference: e.CaseReference, ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, UpdatedAt: e.UpdatedAt, Extensions: len(e.Extensions),
+	}
+	if len(e.Names) > 0 {
+		r.fullName, r.surname = e.Names[0].Full, e.Names[0].Surname
+	}
+	return r
+}
+
+// Order names the field by which rows are sorted. Any other value sorts them by id.
+type Order string
+
+// The orders, named as in the API.
+const (
+	ByID     Order = "id"
+	ByName   Order = "name"
+	ByCase   Order = "case_reference"
+	ByReview Order = "review_by"
+	ByEnd    Order = "expires_at"
+	ByUpdate Order = "updated_at"
+)
+
+// Compare orders two rows. Those with the same value go by their ids.
+func (o Order) Compare(a, b *Row) int {
+	order := 0
+	switch o {
+	case ByName:
+		order = strings.Compare(a.Name(), b.Name())
+	case ByCase:
+		order = strings.Compare(a.Case(), b.Case())
+	case ByReview:
+		order = cmp.Compare(a.ReviewBy, b.ReviewBy)
+	case ByEnd:
+		order = cmp.Compare(a.ExpiresAt, b.ExpiresAt)
+	case ByUpdate:
+		order = cmp.Compare(a.UpdatedAt, b.UpdatedAt)
+	}
+	return cmp.Or(order, cmp.Compare(a.ID, b.ID))
+}
+
+// Update returns a copy of sorted rows, without the rows gone and with the rows added. A row may be in both, and is then left out.
+func (o Order) Update(sorted, gone, added []*Row) []*Row {
+	isGone := map[*Row]bool{}
+	for _, r := range gone {
+		isGone[r] = true
+	}
+	out := make([]*Row, 0, len(sorted)+len(added))
+	for _, r := range slices.SortedFunc(slices.Values(added), o.Compare) {
+		at, _ := slices.BinarySearchFunc(sorted, r, o.Compare)
+		out = append(out, sorted[:at]...)
+		out = append(out, r)
+		sorted = sorted[at:]
+	}
+	return slices.DeleteFunc(append(out, sorted...), func(r *Row) bool { return isGone[r] })
+}
+
+// FindByName returns the rows of a full name, among rows in the order ByName.
+func FindByName(sorted []*Row, full string) (found []*Row) {
+	// The key begins with the surname, which may be any run of the name's words.
+	words := strings.Fields(full)
+	keys := []string{foldSurnameFirst(watchlist.Name{Full: full})}
+	for from := range words {
+		for to := from + 1; to <= len(words); to++ {
+			keys = append(keys, foldSurnameFirst(watchlist.Name{Full: full, Surname: strings.Join(words[from:to], " ")}))
+		}
+	}
+	for _, key := range slices.Compact(slices.Sorted(slices.Values(keys))) {
+		found = append(found, findByKey(sorted, key, (*Row).Name)...)
+	}
+	return found
+}
+
+// FindByCase returns the rows of a case, among rows in the order ByCase. The caller must not change the slice.
+func FindByCase(sorted []*Row, reference string) []*Row {
+	return findByKey(sorted, foldNumbered(reference), (*Row).Case)
+}
+
+func findByKey(sorted []*Row, key string, getKey func(*Row) string) []*Row {
+	if key == "" {
+		return nil
+	}
+	from := sort.Search(len(sorted), func(i int) bool { return getKey(sorted[i]) >= key })
+	to := sort.Search(len(sorted), func(i int) bool { return getKey(sorted[i]) > key })
+	return sorted[from:to]
+}
+
+// GroupByPerson puts each person's rows together, at the place of his first one. A row whose link does not count stands alone.
+func GroupByPerson(rows []*Row, countsLink func(*Row) bool) [][]*Row {
+	// Few entries are linked, so only their persons are looked up.
+	const unplaced = -1
+	places := map[watchlist.EntryID]int{}
+	for _, r := range rows {
+		if r.Person != "" && countsLink(r) {
+			places[r.Person] = unplaced
+		}
+	}
+	persons := make([][]*Row, 0, len(rows))
+	for i, r := range rows {
+		person := cmp.Or(r.Person, r.ID)
+		at, isLinked := places[person]
+		isLinked = isLinked && countsLink(r)
+		if isLinked && at != unplaced {
+			persons[at] = append(persons[at], r)
+			continue
+		}
+		if isLinked {
+			places[person] = len(persons)
+		}
+		persons = append(persons, rows[i:i+1:i+1])
+	}
+	return persons
+}

@@ -1,3 +1,0 @@
-// Package condition tells from an aligned face whether its eyes or mouth are covered, and whether it is blurred or photocopied.
-// Each answer is a logistic regression. benchmarks/cmd/photocues fits the weights, which must be done again when a feature changes.
-package condition

@@ -1,5 +1,0 @@
-// Package provisional keeps the entries that a node took while it had no quorum: one
-// sealed file each, beside the replicated state and never in it. They match on this
-// node alone, and every answer says so, until a person takes them into the list or
-// drops them, or their time is over.
-package provisional
