@@ -16,7 +16,7 @@ bench-core: build bench-encoder demo-faces ## benchmarks/out/core.json and docs/
 VIGIE_TESTDATA ?= ../shared/data
 # need-data fails unless a folder is there.
 need-data = @[ -d "$(1)" ] || { echo "$@ needs $(1): get it as CONTRIBUTING.md says (Test data), and set VIGIE_TESTDATA" >&2; exit 1; }
-LAY_OUT_FACES = rm -rf var/faces && $(GO) run ./benchmarks/cmd/facelayout "$(VIGIE_TESTDATA)/faces" var/faces
+LAY_OUT_FACES = rm -rf var/faces && $(GO) run ./benchmarks/cmd/bench -area face-layout -faces var/faces "$(VIGIE_TESTDATA)/faces"
 var/faces: ## VIGIE_TESTDATA's photos as var/faces/GROUP/PERSON/PHOTO, which `vigie evaluate faces` and `vigie calibrate` read
 	$(call need-data,$(VIGIE_TESTDATA)/faces)
 	$(LAY_OUT_FACES)
@@ -33,7 +33,7 @@ bench-faces: bench-encoder var/faces ## error rates on VIGIE_TESTDATA's photos: 
 	$(GO) run ./benchmarks/cmd/bench -area border $(BORDER) $(BENCH)
 
 bench-spoilt: build bench-encoder var/faces var/bench/vigie-2c46894a ## listed persons whose photos are spoilt, beside release 1.4.0
-	$(GO) run ./benchmarks/cmd/spoiltphotos $(BENCH) bin/vigie var/bench/vigie-2c46894a
+	$(GO) run ./benchmarks/cmd/bench -area spoilt -faces var/faces $(BENCH) bin/vigie var/bench/vigie-2c46894a
 
 calibrate-faces: bench-encoder var/faces ## the shipped calibrations, fitted to VIGIE_TESTDATA's photos
 	$(GO) run ./benchmarks/cmd/bench -area calibrations $(BORDER) $(BENCH)
@@ -148,7 +148,7 @@ bench-security: build models demo-faces ## stolen disks, falsified audit logs, r
 
 chaos: build models demo-faces ## break clusters of three and five real nodes with an edge post 1,616 times under load; benchmarks/out/chaos.json (root; CHAOS="-clusters 1" is shorter)
 	CGO_ENABLED=0 $(GO) build -trimpath -tags 'nodlib plantedbugs' -o var/bench/vigie-planted ./cmd/vigie
-	$(GO) run ./benchmarks/cmd/chaos -binary bin/vigie -planted var/bench/vigie-planted -results docs/benchmarks $(CHAOS)
+	$(GO) run ./benchmarks/cmd/bench -area chaos -binary bin/vigie -planted var/bench/vigie-planted -seed 1 $(CHAOS)
 
 SEEDS ?= 10000
 SIM := CGO_ENABLED=0 VIGIE_SIM_LOG=var/sim/seeds.jsonl VIGIE_SIM_SEED=$(SEED) VIGIE_SIM_TIMES=$(TIMES) $(GO) test -tags nodlib -count=1 -timeout 0 -v

@@ -5,7 +5,8 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
+
+	"vigie/matcher/eval"
 )
 
 // ErrRights: the rights or the system that the faults need are missing.
@@ -13,36 +14,34 @@ var ErrRights = errors.New("chaos needs Linux and the right to mount")
 
 // Table shows a Result for people.
 func (r *Result) Table() string {
-	var b strings.Builder
-	line := func(name, format string, args ...any) {
-		fmt.Fprintf(&b, "| %s | %s |\n", name, fmt.Sprintf(format, args...))
-	}
-	line("seed", "%d", r.Seed)
+	var b eval.Page
+	b.Head("what", "count")
+	b.Row("seed", r.Seed)
 	for _, n := range slices.Sorted(maps.Keys(r.Clusters)) {
-		line(fmt.Sprintf("clusters of %d nodes", n), "%d", r.Clusters[n])
+		b.Row(fmt.Sprintf("clusters of %d nodes", n), r.Clusters[n])
 	}
 	if r.Unfinished > 0 {
-		line("NOT FINISHED", "%d", r.Unfinished)
+		b.Row("NOT FINISHED", r.Unfinished)
 	}
-	line("faults", "%s", formatTotal(r.Runs, r.Kinds))
-	line("writes acknowledged", "%d", r.Acked)
-	line("of them lost, over all nodes", "%d", r.AckedLost)
-	line("stored twice or under another id", "%d", r.Violations)
-	line("state hashes that differed", "%d", r.HashMismatches)
-	line("searches answered", "%d", r.Searches)
-	line("not answered by a living node", "%s", formatTotal(r.MatchUnavailable, r.Unavailable))
-	line("answers without a stamp", "%d", r.Unstamped)
-	line("flipped bits repaired from peers", "%d", r.FlipsRepaired)
-	line("flipped bits without effect", "%d", r.FlipsHarmless)
-	line("nodes that ended under sync errors", "%d", r.Died)
-	line("folders that fsck found damaged", "%d of %d after a power cut", r.Damaged, r.Checked)
-	line("longest time until all agreed", "%d ms", r.RecoveryMillis)
+	b.Row("faults", formatTotal(r.Runs, r.Kinds))
+	b.Row("writes acknowledged", r.Acked)
+	b.Row("of them lost, over all nodes", r.AckedLost)
+	b.Row("stored twice or under another id", r.Violations)
+	b.Row("state hashes that differed", r.HashMismatches)
+	b.Row("searches answered", r.Searches)
+	b.Row("not answered by a living node", formatTotal(r.MatchUnavailable, r.Unavailable))
+	b.Row("answers without a stamp", r.Unstamped)
+	b.Row("flipped bits repaired from peers", r.FlipsRepaired)
+	b.Row("flipped bits without effect", r.FlipsHarmless)
+	b.Row("nodes that ended under sync errors", r.Died)
+	b.Rowf("folders that fsck found damaged | %d of %d after a power cut", r.Damaged, r.Checked)
+	b.Rowf("longest time until all agreed | %d ms", r.RecoveryMillis)
 	for _, row := range r.Casework.ListRows() {
-		line(row.Name, "%s", formatTotal(row.Total, row.Parts))
+		b.Row(row.Name, formatTotal(row.Total, row.Parts))
 	}
-	line("planted bugs caught", "%d of %d", r.PlantedBugsCaught, r.PlantedBugs)
+	b.Rowf("planted bugs caught | %d of %d", r.PlantedBugsCaught, r.PlantedBugs)
 	for _, s := range r.Skipped {
-		line("SKIPPED", "%s", s)
+		b.Row("SKIPPED", s)
 	}
 	return b.String()
 }

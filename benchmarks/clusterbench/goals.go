@@ -1,8 +1,6 @@
 package clusterbench
 
 import (
-	"slices"
-
 	"vigie/matcher/eval"
 )
 
@@ -25,12 +23,6 @@ func goals(r *Report) []eval.Goal {
 			edge = append(edge, t.GBPerMonth)
 		}
 	}
-	least := func(what string, want float64, unit string, values []float64) eval.Goal {
-		return eval.Goal{What: what, Want: want, Unit: unit}.Judge(values...)
-	}
-	most := func(what string, want float64, unit string, values []float64) eval.Goal {
-		return eval.Goal{What: what, Want: want, AtMost: true, Unit: unit}.Judge(values...)
-	}
 	var imported, killP50, killP99, moveP99, failed, lost []float64
 	if r.Import != nil {
 		imported = []float64{r.Import.PerSecond}
@@ -45,20 +37,19 @@ func goals(r *Report) []eval.Goal {
 	if r.Rolling != nil {
 		failed, lostRolling = []float64{float64(r.Rolling.ReadsFailed)}, []float64{float64(r.Rolling.Lost)}
 	}
-	out := []eval.Goal{
-		least("durable REST writes per second, 64 clients", 4000, "", rate),
-		least("the same over bare raft with the same payload", 0.4, "x", ratio),
-		most("the same, p99", 50, "ms", p99),
-		least("bulk import, entries per second", 20000, "", imported),
-		most("kill -9 of the leader: write gap, p50", 800, "ms", killP50),
-		most("kill -9 of the leader: write gap, p99", 1500, "ms", killP99),
-		most("kill -9 of the leader: acknowledged writes lost", 0, "", lost),
-		most("planned transfer: write gap, p99", 150, "ms", moveP99),
-		most("new node to its first correct match with the whole list", 3, "s", fresh),
-		most("restart to the first correct match with the whole list", 1, "s", restart),
-		most("rolling restart under load: failed reads", 0, "", failed),
-		most("rolling restart under load: acknowledged writes lost", 0, "", lostRolling),
-		most("edge post, idle and with 1,000 changes a day: GB in 30 days, extrapolated", 0.4, "GB", edge),
+	return []eval.Goal{
+		eval.AtLeast("durable REST writes per second, 64 clients", 4000, "", rate...),
+		eval.AtLeast("the same over bare raft with the same payload", 0.4, "x", ratio...),
+		eval.AtMost("the same, p99", 50, "ms", p99...),
+		eval.AtLeast("bulk import, entries per second", 20000, "", imported...),
+		eval.AtMost("kill -9 of the leader: write gap, p50", 800, "ms", killP50...),
+		eval.AtMost("kill -9 of the leader: write gap, p99", 1500, "ms", killP99...),
+		eval.AtMost("kill -9 of the leader: acknowledged writes lost", 0, "", lost...),
+		eval.AtMost("planned transfer: write gap, p99", 150, "ms", moveP99...),
+		eval.AtMost("new node to its first correct match with the whole list", 3, "s", fresh...),
+		eval.AtMost("restart to the first correct match with the whole list", 1, "s", restart...),
+		eval.AtMost("rolling restart under load: failed reads", 0, "", failed...),
+		eval.AtMost("rolling restart under load: acknowledged writes lost", 0, "", lostRolling...),
+		eval.AtMost("edge post, idle and with 1,000 changes a day: GB in 30 days, extrapolated", 0.4, "GB", edge...),
 	}
-	return slices.Clip(out)
 }

@@ -11,7 +11,7 @@ import (
 
 // Markdown gives the section of the area's page in docs/benchmarks.
 func (r *Report) Markdown() string {
-	var b strings.Builder
+	var b eval.Page
 	b.WriteString(r.Machine.Heading("Results", "make bench-cluster"))
 	// The tables below have the other figures.
 	b.WriteString(eval.GoalTable(slices.DeleteFunc(slices.Clone(r.Goals), func(g eval.Goal) bool { return g.Unit != "s" })))
@@ -38,13 +38,12 @@ func (r *Report) Markdown() string {
 // String is user and system time, rounded to whole units.
 func (c CPU) String() string { return fmt.Sprintf("%.0f + %.0f", c.User, c.System) }
 
-func (r *Report) writeTable(b *strings.Builder) {
+func (r *Report) writeTable(b *eval.Page) {
 	if len(r.Writes) == 0 {
 		return
 	}
 	fmt.Fprintf(b, "\n### Writes\n\nEach row is the pass with the median rate. A write takes %d bytes in the raft log.\n\n", r.PayloadBytes)
-	b.WriteString("| clients | template | writes/s | p50 | p99 | CPU µs a write | bare raft writes/s | ratio | failed in all passes |\n" +
-		"|---|---|---|---|---|---|---|---|---|\n")
+	b.Head("clients | template | writes/s | p50 | p99 | CPU µs a write | bare raft writes/s | ratio | failed in all passes")
 	for _, l := range loads {
 		passes := slices.DeleteFunc(slices.Clone(r.Writes), func(w WritePass) bool { return w.Clients != l.clients || w.Face != l.face })
 		if len(passes) == 0 {
@@ -58,12 +57,12 @@ func (r *Report) writeTable(b *strings.Builder) {
 		for _, p := range passes {
 			failed += p.Failed
 		}
-		fmt.Fprintf(b, "| %d | %s | %.0f | %.1f | %.1f | %s / %s | %.0f | %.2f | %d |\n", w.Clients, face,
+		b.Rowf("%d | %s | %.0f | %.1f | %.1f | %s / %s | %.0f | %.2f | %d", w.Clients, face,
 			w.PerSecond, w.Latency.P50, w.Latency.P99, w.Cost.Leader, w.Cost.Follower, w.Bare.PerSecond, w.Ratio, failed)
 	}
 }
 
-func (r *Report) faultTable(b *strings.Builder) {
+func (r *Report) faultTable(b *eval.Page) {
 	row := func(what string, g *Gaps) {
 		if g == nil {
 			return
@@ -75,11 +74,11 @@ func (r *Report) faultTable(b *strings.Builder) {
 		if g.Call != nil {
 			extra = fmt.Sprintf("the request itself: p50 %.0f, p99 %.0f", g.Call.P50, g.Call.P99)
 		}
-		fmt.Fprintf(b, "| %s | %d | %.0f | %.0f | %.0f | %d | %d | %s |\n", what, g.Runs, g.Gap.P50, g.Gap.P99, g.Gap.Max, g.Acked, g.Lost+g.Wrong, extra)
+		b.Rowf("%s | %d | %.0f | %.0f | %.0f | %d | %d | %s", what, g.Runs, g.Gap.P50, g.Gap.P99, g.Gap.Max, g.Acked, g.Lost+g.Wrong, extra)
 	}
 	if r.Kills != nil || r.Transfers != nil {
-		b.WriteString("\n### Failover\n\n| fault | runs | write gap p50 | p99 | max | acknowledged | lost or wrong | |\n" +
-			"|---|---|---|---|---|---|---|---|\n")
+		b.WriteString("\n### Failover\n\n")
+		b.Head("fault | runs | write gap p50 | p99 | max | acknowledged | lost or wrong", "")
 		row("kill -9 of the leader", r.Kills)
 		row("planned transfer", r.Transfers)
 	}
@@ -90,7 +89,7 @@ func (r *Report) faultTable(b *strings.Builder) {
 	}
 }
 
-func (r *Report) writeImport(b *strings.Builder) {
+func (r *Report) writeImport(b *eval.Page) {
 	if i := r.Import; i != nil {
 		fmt.Fprintf(b, "\n### Import\n\nImport of %d entries with a name and a template each, %d requests of %d at once: "+
 			"%.0f entries/s, CPU µs an entry %s / %s, the clients %s.\n",
@@ -98,41 +97,43 @@ func (r *Report) writeImport(b *strings.Builder) {
 	}
 }
 
-func (r *Report) writeStarts(b *strings.Builder) {
+func (r *Report) writeStarts(b *eval.Page) {
 	if len(r.Restarts)+len(r.Joins) == 0 {
 		return
 	}
-	b.WriteString("\nTime to the first correct match (in brackets: from the request for a join token):\n\n" +
-		"| start | ms | CPU s of it, user + system |\n|---|---|---|\n")
+	b.WriteString("\nTime to the first correct match (in brackets: from the request for a join token):\n\n")
+	b.Head("start | ms | CPU s of it, user + system")
 	for _, s := range slices.Concat(r.Restarts, r.Joins) {
 		total := ""
 		if s.TotalMillis > 0 {
 			total = fmt.Sprintf(" (%.0f)", s.TotalMillis)
 		}
-		fmt.Fprintf(b, "| %s | %.0f%s | %.2f + %.2f |\n", s.What, s.Millis, total, s.CPU.User, s.CPU.System)
+		b.Rowf("%s | %.0f%s | %.2f + %.2f", s.What, s.Millis, total, s.CPU.User, s.CPU.System)
 	}
 }
 
-func (r *Report) idleTable(b *strings.Builder) {
+func (r *Report) idleTable(b *eval.Page) {
 	if len(r.Idle) == 0 {
 		return
 	}
-	fmt.Fprintf(b, "\n### Idle traffic\n\nMeasured over %.0f s (an edge post over 300 s) and extrapolated:\n\n"+
-		"| profile | node | GB in 30 days | CPU s/h |\n|---|---|---|---|\n", r.Idle[0].Seconds)
+	fmt.Fprintf(b, "\n### Idle traffic\n\nMeasured over %.0f s (an edge post over 300 s) and extrapolated:\n\n", r.Idle[0].Seconds)
+	b.Head("profile | node | GB in 30 days | CPU s/h")
 	for _, t := range r.Idle {
-		fmt.Fprintf(b, "| %s | %s | %.3f | %s |\n", t.Profile, t.Node, t.GBPerMonth, t.CPUPerHour)
+		b.Rowf("%s | %s | %.3f | %s", t.Profile, t.Node, t.GBPerMonth, t.CPUPerHour)
 	}
 	if r.EdgeChange > 0 {
 		fmt.Fprintf(b, "\nOne change of the list (an entry with a template) costs the link of an edge post %.0f bytes.\n", r.EdgeChange)
 	}
 }
 
-func profileTable(b *strings.Builder, list []NodeProfile) {
-	b.WriteString("\n| what |")
+func profileTable(b *eval.Page, list []NodeProfile) {
+	headings := []string{"what"}
 	for _, p := range list {
-		fmt.Fprintf(b, " %s, %.2f cores, %.0f entries/s, %d samples | allocation with its caller |", p.Node, p.Cores, p.PerSecond, p.Samples)
+		node := fmt.Sprintf("%s, %.2f cores, %.0f entries/s, %d samples", p.Node, p.Cores, p.PerSecond, p.Samples)
+		headings = append(headings, node, "allocation with its caller")
 	}
-	b.WriteString("\n|---|" + strings.Repeat("---|---|", len(list)) + "\n")
+	b.WriteString("\n")
+	b.Head(headings...)
 	rows := slices.Clone(list[0].Shares)
 	for _, s := range list[0].Owners {
 		if !slices.ContainsFunc(rows, func(o Share) bool { return o.What == s.What }) {
@@ -140,11 +141,11 @@ func profileTable(b *strings.Builder, list []NodeProfile) {
 		}
 	}
 	for _, s := range rows {
-		fmt.Fprintf(b, "| %s |", s.What)
+		cells := []any{s.What}
 		for _, p := range list {
-			fmt.Fprintf(b, " %s | %s |", percent(p.Shares, s.What), percent(p.Owners, s.What))
+			cells = append(cells, percent(p.Shares, s.What), percent(p.Owners, s.What))
 		}
-		b.WriteString("\n")
+		b.Row(cells...)
 	}
 	var top []string
 	for _, s := range list[0].Top[:min(len(list[0].Top), 8)] {

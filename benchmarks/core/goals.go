@@ -8,12 +8,6 @@ func goals(r *Report) []eval.Goal {
 	p50 := func(p PhotoPass) float64 { return p.Latency.P50 }
 	ratio := func(p PhotoPass) float64 { return p.Ratio }
 	portrait, large := r.passes(0), r.passes(1)
-	most := func(what string, want float64, unit string, values []float64) eval.Goal {
-		return eval.Goal{What: what, Want: want, AtMost: true, Unit: unit}.Judge(values...)
-	}
-	least := func(what string, want float64, values []float64) eval.Goal {
-		return eval.Goal{What: what, Want: want, Unit: "x"}.Judge(values...)
-	}
 	var scaling, memory []float64
 	for _, rate := range r.Rates {
 		scaling = append(scaling, rate.Ratio)
@@ -22,13 +16,14 @@ func goals(r *Report) []eval.Goal {
 		memory = []float64{r.WorkersMB}
 	}
 	return append([]eval.Goal{
-		most("512 px portrait to answer, p50", 60, "ms", each(portrait, p50)),
-		most("512 px portrait to answer, p99", 110, "ms", each(portrait, func(p PhotoPass) float64 { return p.Latency.P99 })),
-		most("512 px portrait to answer over go-face alone on the same file, by p50", 0.7, "x", each(portrait, ratio)),
-		most("12-megapixel JPEG to answer, p50", 120, "ms", each(large, p50)),
-		least("12-megapixel JPEG: go-face alone on the same file over ours, by p50", 8, each(large, func(p PhotoPass) float64 { return 1 / p.Ratio })),
-		least("portraits per second, node on two cores over one", 1.7, scaling),
-		most("memory in RAM of a node with two face workers and an empty list, after photos", 300, "MB", memory),
+		eval.AtMost("512 px portrait to answer, p50", 60, "ms", each(portrait, p50)...),
+		eval.AtMost("512 px portrait to answer, p99", 110, "ms", each(portrait, func(p PhotoPass) float64 { return p.Latency.P99 })...),
+		eval.AtMost("512 px portrait to answer over go-face alone on the same file, by p50", 0.7, "x", each(portrait, ratio)...),
+		eval.AtMost("12-megapixel JPEG to answer, p50", 120, "ms", each(large, p50)...),
+		eval.AtLeast("12-megapixel JPEG: go-face alone on the same file over ours, by p50", 8, "x",
+			each(large, func(p PhotoPass) float64 { return 1 / p.Ratio })...),
+		eval.AtLeast("portraits per second, node on two cores over one", 1.7, "x", scaling...),
+		eval.AtMost("memory in RAM of a node with two face workers and an empty list, after photos", 300, "MB", memory...),
 	}, judgeRecommended(r, r.passes(2))...)
 }
 

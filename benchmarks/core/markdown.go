@@ -11,43 +11,46 @@ import (
 
 // Markdown gives the section of the area's page in docs/benchmarks.
 func (r *Report) Markdown() string {
-	var b strings.Builder
+	var b eval.Page
 	b.WriteString(r.Machine.Heading("Results", "make bench-core"))
-	b.WriteString("| query | entries | p50 | p99 | node p50 | node p99 | rank 1 |\n|---|---|---|---|---|---|---|\n")
+	b.Head("query | entries | p50 | p99 | node p50 | node p99 | rank 1")
 	stages := ""
 	for _, q := range slices.Concat(r.Names, r.Photos) {
 		found := ""
 		if q.Found > 0 {
 			found = fmt.Sprintf("%.2f", q.Found)
 		}
-		fmt.Fprintf(&b, "| %s | %d | %.1f | %.1f | %.1f | %.1f | %s |\n", q.What, q.Entries,
+		b.Rowf("%s | %d | %.1f | %.1f | %.1f | %.1f | %s", q.What, q.Entries,
 			q.Latency.P50, q.Latency.P99, q.Node.P50, q.Node.P99, found)
 		stages += fmt.Sprintf("- %s, %d entries, %d faces: %s\n", q.What, q.Entries, q.Gallery, stageText(q.Stages))
 	}
 	r.photoTables(&b)
 	b.WriteString(eval.Details + "Stages, p50:\n\n" + stages + "\n")
-	b.WriteString("| picture, pass by pass | p50 | p99 | go-face p50 | ratio |\n|---|---|---|---|---|\n")
+	b.Head("picture, pass by pass | p50 | p99 | go-face p50 | ratio")
 	for _, p := range r.PhotoPasses {
-		fmt.Fprintf(&b, "| %s | %.1f | %.1f | %.1f | %.2f |\n", p.What, p.Latency.P50, p.Latency.P99, p.GoFace.P50, p.Ratio)
+		b.Rowf("%s | %.1f | %.1f | %.1f | %.2f", p.What, p.Latency.P50, p.Latency.P99, p.GoFace.P50, p.Ratio)
 	}
-	b.WriteString("\nDurable REST writes (one entry each, acknowledged by the leader after a majority's fsync):\n\n" +
-		"| clients | writes/s | p50 | p99 | failed |\n|---|---|---|---|---|\n")
+	b.WriteString("\nDurable REST writes (one entry each, acknowledged by the leader after a majority's fsync):\n\n")
+	b.Head("clients | writes/s | p50 | p99 | failed")
 	for _, w := range r.Writes {
-		fmt.Fprintf(&b, "| %d | %.0f | %.1f | %.1f | %d |\n", w.Clients, w.PerSecond, w.Latency.P50, w.Latency.P99, w.Failed)
+		b.Rowf("%d | %.0f | %.1f | %.1f | %d", w.Clients, w.PerSecond, w.Latency.P50, w.Latency.P99, w.Failed)
 	}
-	b.WriteString("\nImport (batches of 256 over REST, each entry with a name and a template):\n\n| entries | entries/s |\n|---|---|\n")
+	b.WriteString("\nImport (batches of 256 over REST, each entry with a name and a template):\n\n")
+	b.Head("entries | entries/s")
 	for _, i := range r.Imports {
-		fmt.Fprintf(&b, "| %d | %.0f |\n", i.Entries, i.PerSecond)
+		b.Rowf("%d | %.0f", i.Entries, i.PerSecond)
 	}
-	b.WriteString("\nFace search alone, in one process, templates drawn from the cohort's mean and covariance, half of the probes mated:\n\n| templates | top 10 p50 | p99 | at FPIR 1 % p50 | p99 | build |\n|---|---|---|---|---|---|\n")
+	b.WriteString("\nFace search alone, in one process, templates drawn from the cohort's mean and covariance, half of the probes " +
+		"mated:\n\n")
+	b.Head("templates | top 10 p50 | p99 | at FPIR 1 % p50 | p99 | build")
 	for _, f := range r.Faces {
-		fmt.Fprintf(&b, "| %d | %.2f | %.2f | %.2f | %.2f | %.0f |\n", f.Templates, f.Top10.P50, f.Top10.P99, f.AtPoint.P50, f.AtPoint.P99, f.BuildMS)
+		b.Rowf("%d | %.2f | %.2f | %.2f | %.2f | %.0f", f.Templates, f.Top10.P50, f.Top10.P99, f.AtPoint.P50, f.AtPoint.P99, f.BuildMS)
 	}
 	return b.String()
 }
 
 // photoTables gives the ratios, memory and throughput of the photo path. Its times are in the table of queries.
-func (r *Report) photoTables(b *strings.Builder) {
+func (r *Report) photoTables(b *eval.Page) {
 	if len(r.PhotoPasses) == 0 {
 		return
 	}

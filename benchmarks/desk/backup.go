@@ -188,11 +188,12 @@ func (r *BackupReport) Goals() []eval.Goal {
 
 // Markdown lists the passes.
 func (r *BackupReport) Markdown() string {
-	out := "| usual p50, p99 (ms) | during a backup | searches during it | backup |\n|---|---|---|---|\n"
+	var b eval.Page
+	b.Head("usual p50, p99 (ms) | during a backup | searches during it | backup")
 	for _, p := range r.Passes {
-		out += fmt.Sprintf("| %.1f, %.1f | %.1f, %.1f | %d | %.0f s, %d MB |\n",
+		b.Rowf("%.1f, %.1f | %.1f, %.1f | %d | %.0f s, %d MB",
 			p.Usual.P50, p.Usual.P99, p.During.P50, p.During.P99, p.During.Count, p.Took.Seconds(), p.Bytes/1e6)
 	}
-	return out + fmt.Sprintf("\nThe text index was ready %.0f s after the import. Listing the drafts took %d ms.\n",
+	return b.String() + fmt.Sprintf("\nThe text index was ready %.0f s after the import. Listing the drafts took %d ms.\n",
 		r.TextIndex.Seconds(), r.Drafts.Milliseconds())
 }

@@ -161,9 +161,10 @@ func (r *ManifestReport) Goals() []eval.Goal {
 
 // Markdown lists the passes.
 func (r *ManifestReport) Markdown() string {
-	out := "| role | manifest, ms | single requests, ms | ratio | travellers with a lead |\n|---|---|---|---|---|\n"
+	var b eval.Page
+	b.Head("role | manifest, ms | single requests, ms | ratio | travellers with a lead")
 	for _, p := range r.Passes {
-		out += fmt.Sprintf("| %s | %d | %d | %.2f | %d |\n", p.Role, p.Manifest.Milliseconds(), p.Singles.Milliseconds(), p.ratio(), p.Alerts)
+		b.Rowf("%s | %d | %d | %.2f | %d", p.Role, p.Manifest.Milliseconds(), p.Singles.Milliseconds(), p.ratio(), p.Alerts)
 	}
-	return out
+	return b.String()
 }

@@ -3,8 +3,8 @@ package desk
 import (
 	"fmt"
 	"slices"
-	"strings"
 
+	"vigie/matcher/eval"
 	"vigie/matcher/eval/evalnames"
 	"vigie/watchlist"
 )
@@ -53,17 +53,13 @@ func (r *realRow) sumInnocents(nationalities ...watchlist.Country) (sum Count) {
 
 // Markdown returns the table. Its intervals count a traveller once, however often the folds were dealt.
 func (r *RealReport) Markdown() string {
-	var b strings.Builder
+	var b eval.Page
 	b.WriteString("Per cent, the 95 % interval, and the counts.\n\n")
-	b.WriteString("| the list | West Africans | the region alone | the region and OFAC |\n|---|---|---|---|\n")
-	fmt.Fprintf(&b, "| entries | %d | %d | %d |\n", r.WestAfrica.Entries, r.Region.Entries, r.WithOFAC.Entries)
+	b.Head("the list | West Africans | the region alone | the region and OFAC")
+	b.Rowf("entries | %d | %d | %d", r.WestAfrica.Entries, r.Region.Entries, r.WithOFAC.Entries)
 	writeRow := func(title string, pick func(*realRow) Count) {
-		fmt.Fprintf(&b, "| %s |", title)
-		for _, row := range []*realRow{&r.WestAfrica, &r.Region, &r.WithOFAC} {
-			count := pick(row)
-			fmt.Fprintf(&b, " %s |", count.cell(count.Of/r.Splits))
-		}
-		b.WriteString("\n")
+		format := func(c Count) string { return c.cell(c.Of / r.Splits) }
+		b.Row(title, format(pick(&r.WestAfrica)), format(pick(&r.Region)), format(pick(&r.WithOFAC)))
 	}
 	writeRow("the region's innocents referred", func(row *realRow) Count { return row.sumInnocents(evalnames.RegionCountries...) })
 	for _, nationality := range evalnames.RegionCountries {

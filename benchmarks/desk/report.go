@@ -132,12 +132,8 @@ func (r *Report) Goals() []eval.Goal {
 	withPhoto := func(row Row) (Count, int) { return row.InnocentWithPhoto, r.persons(row.StrangerFaces) }
 	byPhoto := func(row Row) (Count, int) { return row.ByPhoto, r.persons(row.ByPhoto.Of) }
 	dated := each(func(row Row) Count { return Count{row.FullDate.N + row.Year.N, row.FullDate.Of + row.Year.Of} })
-	atMost := func(what string, want float64) eval.Goal {
-		return eval.Goal{What: what, Want: want, AtMost: true, Unit: eval.Share}
-	}
-	atLeast := func(what string, want float64) eval.Goal {
-		return eval.Goal{What: what, Want: want, Unit: eval.Share}
-	}
+	atMost := func(what string, want float64) eval.Goal { return eval.AtMost(what, want, eval.Share) }
+	atLeast := func(what string, want float64) eval.Goal { return eval.AtLeast(what, want, eval.Share) }
 	slower := func(what string, now, release float64) eval.Goal {
 		g := eval.Goal{What: "time of a search by papers over the earlier release, " + what, Want: 1.2, AtMost: true}
 		if release == 0 {
@@ -190,11 +186,12 @@ func (r *Report) judge(g eval.Goal, keep func(Row) bool, pick func(Row) (Count, 
 
 // tables gives the counts of all rows. Without byPapers it leaves out the tables that do not depend on the face encoder.
 func (r *Report) tables(byPapers bool) string {
-	var b strings.Builder
+	var b eval.Page
 	table := func(headings []string, cells func(Row) []string) {
-		fmt.Fprintf(&b, "\n| names | entries | %s |\n|%s\n", strings.Join(headings, " | "), strings.Repeat("---|", 2+len(headings)))
+		b.WriteString("\n")
+		b.Head(append([]string{"names", "entries"}, headings...)...)
 		for _, row := range r.Rows {
-			fmt.Fprintf(&b, "| %s | %d | %s |\n", row.series, row.Entries, strings.Join(cells(row), " | "))
+			b.Row(row.series, row.Entries, strings.Join(cells(row), " | "))
 		}
 	}
 	each := func(c Count) string { return c.cell(c.Of) }
@@ -231,21 +228,21 @@ func (r *Report) formatCases() string {
 	if len(rows) == 0 {
 		return ""
 	}
-	var b strings.Builder
-	fmt.Fprintf(&b, "\n| traveller, at %d entries | end |", usualSize)
+	var b eval.Page
+	headings := []string{fmt.Sprintf("traveller, at %d entries", usualSize), "end"}
 	for _, row := range rows {
-		fmt.Fprintf(&b, " %s | asked, %% |", row.series)
+		headings = append(headings, row.series.String(), "asked, %")
 	}
-	fmt.Fprintf(&b, "\n|%s\n", strings.Repeat("---|", 2+2*len(rows)))
+	b.Head(headings...)
 	for i, c := range hardCases {
-		fmt.Fprintf(&b, "| %s | %s |", c.traveller, c.end.name)
+		cells := []any{c.traveller, c.end.name}
 		for _, row := range rows {
 			count := row.Cases[i]
-			fmt.Fprintf(&b, " %s | %.0f |", count.Ended.cell(count.Ended.Of), 100*count.Asked.rate())
+			cells = append(cells, count.Ended.cell(count.Ended.Of), fmt.Sprintf("%.0f", 100*count.Asked.rate()))
 		}
-		b.WriteString("\n")
+		b.Row(cells...)
 	}
-	return b.String()
+	return "\n" + b.String()
 }
 
 // Markdown gives the tables and the time of a search, as far as they were measured.

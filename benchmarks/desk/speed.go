@@ -25,16 +25,19 @@ type Speed struct {
 }
 
 func (s Speed) format() string {
-	row := func(what string, now, release float64) string {
-		return fmt.Sprintf("| %s | %.1f | %.1f | %.2f |\n", what, now, release, now/release)
-	}
-	summary := fmt.Sprintf("Among %d entries, a supervisor's %d searches take %.1f ms (p50), %.1f ms (p95) and %.1f ms (p99). "+
+	var b eval.Page
+	fmt.Fprintf(&b, "Among %d entries, a supervisor's %d searches take %.1f ms (p50), %.1f ms (p95) and %.1f ms (p99). "+
 		"An officer's padded search takes %.1f ms on average.\n", s.Entries, s.Now.Count, s.Now.P50, s.Now.P95, s.Now.P99, s.OfficerNow)
-	return summary + eval.Details +
-		fmt.Sprintf("| among %d entries | this tree, ms | last release, ms | ratio |\n|---|---|---|---|\n", s.Entries) +
-		row(fmt.Sprintf("a supervisor's %d searches, p50", s.Now.Count), s.Now.P50, s.Release.P50) +
-		row("p95", s.Now.P95, s.Release.P95) + row("p99", s.Now.P99, s.Release.P99) +
-		row("an officer's padded search, mean", s.OfficerNow, s.OfficerRelease)
+	b.WriteString(eval.Details)
+	b.Head(fmt.Sprintf("among %d entries", s.Entries), "this tree, ms | last release, ms | ratio")
+	row := func(what string, now, release float64) {
+		b.Rowf("%s | %.1f | %.1f | %.2f", what, now, release, now/release)
+	}
+	row(fmt.Sprintf("a supervisor's %d searches, p50", s.Now.Count), s.Now.P50, s.Release.P50)
+	row("p95", s.Now.P95, s.Release.P95)
+	row("p99", s.Now.P99, s.Release.P99)
+	row("an officer's padded search, mean", s.OfficerNow, s.OfficerRelease)
+	return b.String()
 }
 
 // searchesPerKey is the number of searches that a key makes. A node locks a key out that is shown too many entries.

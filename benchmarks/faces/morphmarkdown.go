@@ -5,11 +5,13 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"vigie/matcher/eval"
 )
 
 // Markdown gives the tables for the area's page in docs/benchmarks.
 func (r *MorphReport) Markdown() string {
-	var b strings.Builder
+	var b eval.Page
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
 	line("%d persons of the consented London set (studio, one sitting; %d refused by the face engine), %d morphs of look-alikes of "+
 		"one sex and group (%d refused), model `%s`, calibration `%s`.",
@@ -17,14 +19,13 @@ func (r *MorphReport) Markdown() string {
 	line("\nShare of morphs that match the live photos of both contributors (MMPMR): %s at FMR 1e-3, %s at 1e-4.",
 		percent(r.Both["1e-3"]), percent(r.Both["1e-4"]))
 	line("\nScore between document and live photo, quantiles 5 / 50 / 95 %%, and rates where the limit is set on all bona fide documents of this set, and at the product's limit (score %.3f), below which it says that the document does not look like its bearer:\n", r.Groups["all"].Product.Limit)
-	line("| group | persons | attacks | bona fide | morphs | APCER at BPCER 1 %% | at 10 %% | BPCER, product | APCER, product |")
-	line("|---|---|---|---|---|---|---|---|---|")
+	b.Head("group | persons | attacks | bona fide | morphs | APCER at BPCER 1 % | at 10 % | BPCER, product | APCER, product")
 	for _, name := range sorted(r.Groups) {
 		g := r.Groups[name]
 		if g.Attacks == 0 {
 			continue
 		}
-		line("| %s | %d | %d | %s | %s | %s | %s | %s | %s |", strings.ReplaceAll(name, "_", " "), g.Persons, g.Attacks, three(g.BonaFide), three(g.Morph),
+		b.Row(strings.ReplaceAll(name, "_", " "), g.Persons, g.Attacks, three(g.BonaFide), three(g.Morph),
 			percent(g.At["1%"].APCER), percent(g.At["10%"].APCER), percent(g.Product.BPCER), percent(g.Product.APCER))
 	}
 	l := r.Listed
@@ -34,11 +35,10 @@ func (r *MorphReport) Markdown() string {
 		return b.String()
 	}
 	line("\nBona fide photos of one person taken at other times, often years apart, called doubtful by the same limits.\n")
-	line("| group | pairs | score | BPCER at this set's 1 %% limit | at its 10 %% limit | at the product's |")
-	line("|---|---|---|---|---|---|")
+	b.Head("group | pairs | score | BPCER at this set's 1 % limit | at its 10 % limit | at the product's")
 	for _, name := range sorted(r.Aged) {
 		a := r.Aged[name]
-		line("| %s | %d | %s | %s | %s | %s |", name, a.Pairs, three(a.Quantiles), percent(a.BPCER["1%"]), percent(a.BPCER["10%"]), percent(a.Product))
+		b.Row(name, a.Pairs, three(a.Quantiles), percent(a.BPCER["1%"]), percent(a.BPCER["10%"]), percent(a.Product))
 	}
 	return b.String()
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/matcher/eval"
 	"vigie/matcher/eval/conditions"
 )
 
@@ -48,11 +49,10 @@ type Report struct {
 
 // Markdown gives the report as a table and a few sentences.
 func (r *Report) Markdown() string {
-	var b strings.Builder
-	b.WriteString("| listed photo / traveller | entries | enrolled | found | `none` without a cue | innocents referred |\n")
-	b.WriteString("|---|---|---|---|---|---|\n")
+	var b eval.Page
+	b.Head("listed photo / traveller | entries | enrolled | found | `none` without a cue | innocents referred")
 	for _, row := range r.Rows {
-		fmt.Fprintf(&b, "| %s | %d | %s | %s | %s | %s |\n", row.Name, row.Entries, row.Enrolled, row.Found, row.Silent, row.Innocents)
+		b.Row(row.Name, row.Entries, row.Enrolled, row.Found, row.Silent, row.Innocents)
 	}
 	fmt.Fprintf(&b, "\nCalibration `%s`. Of the press photos, %s showed several faces, and the middle one was picked. ",
 		r.Calibration, r.Picked)

@@ -25,7 +25,7 @@ func (r Row) line() string {
 
 // Markdown gives the section of the area's page in docs/benchmarks.
 func (r *Report) Markdown() string {
-	var b strings.Builder
+	var b eval.Page
 	b.WriteString(r.Machine.Heading("Results", "make bench-search"))
 	b.WriteString(eval.GoalTable(r.Goals))
 	r.writeSummary(&b)
@@ -40,7 +40,7 @@ func (r *Report) Markdown() string {
 }
 
 // writeSummary writes the times of non-mated queries, which most travellers make, and what the memory allows.
-func (r *Report) writeSummary(b *strings.Builder) {
+func (r *Report) writeSummary(b *eval.Page) {
 	var rows []Row
 	for _, row := range r.Rows {
 		if row.Kind == "miss" {
@@ -48,21 +48,24 @@ func (r *Report) writeSummary(b *strings.Builder) {
 		}
 	}
 	columns := eval.GroupBy(rows, func(row Row) string { return row.Contender })
-	b.WriteString("\nMedian milliseconds per non-mated face on one core:\n\n| templates |")
+	b.WriteString("\nMedian milliseconds per non-mated face on one core:\n\n")
+	headings := []string{"templates"}
 	for _, column := range columns {
-		fmt.Fprintf(b, " %s |", column[0].Contender)
+		headings = append(headings, column[0].Contender)
 	}
-	b.WriteString("\n|---|" + strings.Repeat("---|", len(columns)))
+	b.Head(headings...)
 	for _, line := range eval.GroupBy(rows, func(row Row) string { return row.Name }) {
-		fmt.Fprintf(b, "\n| %s |", line[0].Name)
+		cells := []any{line[0].Name}
 		for _, column := range columns {
+			median := ""
 			if cell := (judge{r}).row(line[0].Name, 1, "miss", column[0].Contender); cell != nil {
-				fmt.Fprintf(b, " %.2f", cell.MedianUS/1000)
+				median = fmt.Sprintf("%.2f", cell.MedianUS/1000)
 			}
-			b.WriteString(" |")
+			cells = append(cells, median)
 		}
+		b.Row(cells...)
 	}
-	b.WriteString("\n\n")
+	b.WriteString("\n")
 	for _, s := range r.Stream {
 		if s.Threads == 1 {
 			fmt.Fprintf(b, "- One core reads %.1f GB/s from the %s.\n", s.Median, s.Where)
@@ -73,7 +76,7 @@ func (r *Report) writeSummary(b *strings.Builder) {
 	}
 }
 
-func (r *Report) populationTable(b *strings.Builder) {
+func (r *Report) populationTable(b *eval.Page) {
 	for i, p := range r.Populations {
 		if i == 0 {
 			b.WriteString("Galleries of made-up people, two photos each, drawn from normal distributions (real faces have heavier tails: this measures speed, not accuracy); a query is another photo drawn like those, though the product makes probes of fewer crops than references:\n\n")
@@ -112,7 +115,7 @@ func (r *Report) noise() (worst, typical float64) {
 }
 
 // rowTables writes a table per space.
-func (r *Report) rowTables(b *strings.Builder) {
+func (r *Report) rowTables(b *eval.Page) {
 	for _, rows := range eval.GroupBy(r.Rows, func(row Row) string { return row.Space }) {
 		s := rows[0].Space
 		queries := rows[0].Queries
@@ -121,7 +124,7 @@ func (r *Report) rowTables(b *strings.Builder) {
 		}
 		fmt.Fprintf(b, "\n%s space, microseconds per query, least and median of %d passes of %d queries or more:\n\n",
 			strings.ToUpper(s[:1])+s[1:], rows[0].Passes, queries)
-		b.WriteString("| comparison | queries | threads | contender | least | median | x flat, least | x flat, median | recall at 10 / 1 |\n|---|---|---|---|---|---|---|---|---|\n")
+		b.Head("comparison | queries | threads | contender | least | median | x flat, least | x flat, median | recall at 10 / 1")
 		for _, row := range rows {
 			who := row.Contender
 			if row.Kernel != "" {
@@ -130,7 +133,7 @@ func (r *Report) rowTables(b *strings.Builder) {
 			if row.Note != "" {
 				who += ", " + row.Note
 			}
-			fmt.Fprintf(b, "| %s | %s | %d | %s | %.1f | %.1f | %s | %s | %s |\n", row.Name, row.Kind, row.Threads, who,
+			b.Rowf("%s | %s | %d | %s | %.1f | %.1f | %s | %s | %s", row.Name, row.Kind, row.Threads, who,
 				row.MinUS, row.MedianUS, times(row.RatioFlatMin), times(row.RatioFlatMedian), found(row))
 		}
 	}
@@ -156,11 +159,12 @@ func found(r Row) string {
 	return ""
 }
 
-func (r *Report) writeTables(b *strings.Builder) {
+func (r *Report) writeTables(b *eval.Page) {
 	if len(r.Inserts) > 0 {
-		b.WriteString("\nInserting, one entry with one photo at a time, on the writer's goroutine:\n\n| what | into | entries | microseconds, best round | median round | longest | not found at once |\n|---|---|---|---|---|---|---|\n")
+		b.WriteString("\nInserting, one entry with one photo at a time, on the writer's goroutine:\n\n")
+		b.Head("what | into | entries | microseconds, best round | median round | longest | not found at once")
 		for _, i := range r.Inserts {
-			fmt.Fprintf(b, "| %s | %d | %d | %.2f | %.2f | %.0f | %d |\n", i.What, i.Into, i.Entries, i.Mean, i.Median, i.Max, i.Unseen)
+			b.Rowf("%s | %d | %d | %.2f | %.2f | %.0f | %d", i.What, i.Into, i.Entries, i.Mean, i.Median, i.Max, i.Unseen)
 		}
 	}
 	if l := r.Load; l != nil {

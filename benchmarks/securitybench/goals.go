@@ -2,7 +2,6 @@ package securitybench
 
 import (
 	"fmt"
-	"strings"
 
 	"vigie/matcher/eval"
 )
@@ -40,7 +39,7 @@ func goals(r *Report) []eval.Goal {
 
 // Markdown gives the section of the area's page in docs/benchmarks.
 func (r *Report) Markdown() string {
-	var b strings.Builder
+	var b eval.Page
 	d, a := r.Disk, r.Audit
 	b.WriteString(r.Machine.Heading("Stolen disks and falsified logs", "make bench-security"))
 	b.WriteString(eval.GoalTable(r.Goals))
@@ -60,19 +59,14 @@ func (r *Report) Markdown() string {
 		}
 	}
 	b.WriteString(eval.Details)
-	fmt.Fprintf(&b, "Audit events shared %d syncs:\n\n| | at once | | p50 ms | p95 | p99 | most |\n|---|---|---|---|---|---|---|\n",
-		a.Sync.Count)
-	for _, x := range []struct {
-		writers int
-		what    string
-		l       eval.Latency
-	}{
-		{a.Writers, "events, in all", a.Append},
-		{a.Writers, "events, beyond the sync", a.Beyond},
-		{a.Writers, "syncs", a.Sync},
-		{1, "events, beyond the sync, with pauses", a.Alone},
-	} {
-		fmt.Fprintf(&b, "| %d | %d | %s | %.2f | %.2f | %.2f | %.1f |\n", x.l.Count, x.writers, x.what, x.l.P50, x.l.P95, x.l.P99, x.l.Max)
+	fmt.Fprintf(&b, "Audit events shared %d syncs:\n\n", a.Sync.Count)
+	b.Head("", "at once", "", "p50 ms | p95 | p99 | most")
+	row := func(writers int, what string, l eval.Latency) {
+		b.Rowf("%d | %d | %s | %.2f | %.2f | %.2f | %.1f", l.Count, writers, what, l.P50, l.P95, l.P99, l.Max)
 	}
+	row(a.Writers, "events, in all", a.Append)
+	row(a.Writers, "events, beyond the sync", a.Beyond)
+	row(a.Writers, "syncs", a.Sync)
+	row(1, "events, beyond the sync, with pauses", a.Alone)
 	return b.String()
 }

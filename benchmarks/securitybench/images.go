@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -194,16 +193,13 @@ func (r *ImageReport) goals() []eval.Goal {
 
 // Markdown gives the section of the area's page in docs/benchmarks.
 func (r *ImageReport) Markdown() string {
-	var b strings.Builder
+	var b eval.Page
 	b.WriteString(r.Machine.Heading("Corrupted photos", "make bench-security"))
 	b.WriteString(eval.GoalTable(r.Goals[min(1, len(r.Goals)):])) // The second row has the exact number of photos.
 	fmt.Fprintf(&b, "\nAnswers by status: %s. The face worker ended %d times.\n", counts(r.Status), r.Workers)
-	b.WriteString(eval.Details + "| another user's searches | count | p50 ms | p95 | p99 | most |\n|---|---|---|---|---|---|\n")
-	for _, x := range []struct {
-		what string
-		l    eval.Latency
-	}{{"beside sound photos", r.Sound}, {"beside spoilt photos", r.Hostile}} {
-		fmt.Fprintf(&b, "| %s | %d | %.0f | %.0f | %.0f | %.0f |\n", x.what, x.l.Count, x.l.P50, x.l.P95, x.l.P99, x.l.Max)
-	}
+	b.WriteString(eval.Details)
+	b.Head("another user's searches | count | p50 ms | p95 | p99 | most")
+	b.LatencyRow("beside sound photos", r.Sound)
+	b.LatencyRow("beside spoilt photos", r.Hostile)
 	return b.String()
 }

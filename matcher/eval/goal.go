@@ -30,6 +30,16 @@ type Goal struct {
 	Reached  bool        `json:"reached"`
 }
 
+// AtMost returns the goal that a value stays at or below want, judged by the values of the passes.
+func AtMost(what string, want float64, unit string, passes ...float64) Goal {
+	return Goal{What: what, Want: want, AtMost: true, Unit: unit}.Judge(passes...)
+}
+
+// AtLeast returns the goal that a value reaches want, judged by the values of the passes.
+func AtLeast(what string, want float64, unit string, passes ...float64) Goal {
+	return Goal{What: what, Want: want, Unit: unit}.Judge(passes...)
+}
+
 // Judge fills the goal with its values, one for each pass. Without any it stays
 // unmeasured and not reached. Of an even number the worse of the two in the
 // middle is the median.

@@ -48,6 +48,15 @@ func (f flags) startEngine(second *onnx.Options) (*face.Engine, error) {
 	return engine, nil
 }
 
+// startInstalledEngine starts a face engine, with the recommended second encoder if it is installed.
+func (f flags) startInstalledEngine() (*face.Engine, error) {
+	second, err := f.second()
+	if err != nil {
+		return nil, err
+	}
+	return f.startEngine(second)
+}
+
 // second says how to run the recommended second encoder; nil if it is not installed.
 func (f flags) second() (*onnx.Options, error) {
 	if f.only == "dlib" {
@@ -120,11 +129,7 @@ func busy(m eval.Machine) bool {
 
 // encodeWithInstalled gives the templates of the test photos by dlib and, if it is installed, the recommended encoder.
 func encodeWithInstalled(ctx context.Context, f flags) (*evalfaces.Set, error) {
-	second, err := f.second()
-	if err != nil {
-		return nil, err
-	}
-	engine, err := f.startEngine(second)
+	engine, err := f.startInstalledEngine()
 	if err != nil {
 		return nil, err
 	}

@@ -5,9 +5,11 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -28,15 +30,17 @@ func main() {
 
 // flags are the command's flags; run describes each.
 type flags struct {
-	area, only, out, results       string
-	binary, release, peers, cache  string
-	faces, portraits, portrait     string
-	names, list, templates, models string
-	loopback, quick                bool
-	parts, press                   string
-	clients, entries, rounds       int
-	within                         time.Duration
-	seed                           uint64
+	area, only, out, results         string
+	binary, release, peers, cache    string
+	faces, portraits, portrait       string
+	names, list, templates, models   string
+	loopback, quick                  bool
+	parts, press                     string
+	clients, entries, rounds         int
+	planted, fit, groups             string
+	clusters, nodes, atOnce, persons int
+	within                           time.Duration
+	seed                             uint64
 	// machine is read at the start, before the benchmark adds its own load.
 	machine eval.Machine
 }
@@ -61,14 +65,17 @@ var areas = map[string]func(context.Context, flags) error{
 	"security":          measureSecurity,
 	"security-requests": measureSecurity,
 	"security-images":   measureSecurity,
+	"chaos":             measureChaos,
+	"face-layout":       layOutFaces,
+	"cues":              measureCues,
+	"spoilt":            measureSpoilt,
 }
 
 func run(ctx context.Context) (err error) {
 	f := flags{machine: eval.ThisMachine(time.Now())}
 	flag.StringVar(&f.binary, "binary", "bin/vigie", "the program to measure")
-	flag.StringVar(&f.area, "area", "core", "what to measure: core, faces, search, morphs, names, desk, manifest, backup, "+
-		"real-names, cluster, regional, security, security-requests, security-images, border; calibrations fits the shipped ones")
-	flag.StringVar(&f.faces, "faces", "", "for -area faces, search, morphs and desk: DIR/<group>/<person>/<photo>.jpg")
+	flag.StringVar(&f.area, "area", "core", "what to do: "+strings.Join(slices.Sorted(maps.Keys(areas)), ", "))
+	flag.StringVar(&f.faces, "faces", "", "for -area faces, search, morphs, desk, spoilt and face-layout: DIR/<group>/<person>/<photo>.jpg")
 	flag.StringVar(&f.press, "press", "", "for -area border and calibrations: press photos, DIR/<person>/<photo>.jpg")
 	flag.StringVar(&f.portraits, "portraits", "", "for -area morphs: the folder of consented portraits")
 	flag.StringVar(&f.names, "names", "", "for -area names, desk and manifest: the folder of labelled names")
@@ -92,8 +99,17 @@ func run(ctx context.Context) (err error) {
 	flag.StringVar(&f.parts, "parts", "", "for -area desk: only these, with commas, nothing is written: "+
 		strings.Join(desk.ListParts(), ", "))
 	flag.IntVar(&f.entries, "entries", 0, "for -area desk: the one length of the officials' list and of the timed one, nothing is written")
-	flag.IntVar(&f.rounds, "rounds", 0, "for -area desk: so many rounds in place of 12, nothing is written")
-	flag.Uint64Var(&f.seed, "seed", 2026, "for -area desk and manifest: the seed of lists and travellers")
+	flag.IntVar(&f.rounds, "rounds", 0, "for -area desk: so many rounds in place of 12, nothing is written; "+
+		"for -area chaos: the least number of faults of a cluster in place of 101")
+	flag.Uint64Var(&f.seed, "seed", 2026, "for -area desk and manifest: the seed of lists and travellers; "+
+		"for -area chaos: that of the first cluster's faults, the next ones count on")
+	flag.StringVar(&f.planted, "planted", "", "for -area chaos: a program built with the tag plantedbugs, to see the checks fail")
+	flag.IntVar(&f.clusters, "clusters", 16, "for -area chaos: how many clusters are broken, each a new one")
+	flag.IntVar(&f.nodes, "nodes", 0, "for -area chaos: the voters of each, 3 to 9; 0: every fourth has five, the others three")
+	flag.IntVar(&f.atOnce, "at-once", 2, "for -area chaos: how many clusters run side by side")
+	flag.StringVar(&f.fit, "fit", "", "for -area cues: fit the weights, and write them to this file")
+	flag.StringVar(&f.groups, "groups", "west_african,us_black,us", "for -area spoilt: the groups to measure")
+	flag.IntVar(&f.persons, "persons", 120, "for -area spoilt: the most persons of a group")
 	flag.BoolVar(&f.quick, "quick", false, "a short run that only shows that everything works")
 	flag.Parse()
 	if f.area == bareNode {

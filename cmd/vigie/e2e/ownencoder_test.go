@@ -70,7 +70,7 @@ func (w *workshop) gatherPhotos(count int) {
 		loudSkip(w.t, missing)
 	}
 	all, photos := filepath.Join(w.t.TempDir(), "all"), filepath.Join(w.dir, "photos")
-	runOutside(w.t, repoRoot, "go", "run", "./benchmarks/cmd/facelayout", data, all)
+	runOutside(w.t, repoRoot, "go", "run", "./benchmarks/cmd/bench", "-area", "face-layout", "-faces", all, data)
 	must(w.t, os.RemoveAll(photos))
 	must(w.t, os.Mkdir(photos, 0o700))
 	persons, _ := filepath.Glob(all + "/west_african/*")

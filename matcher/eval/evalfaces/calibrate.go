@@ -3,7 +3,6 @@ package evalfaces
 import (
 	"context"
 	"fmt"
-	"strings"
 
 	"vigie/matcher/eval"
 	"vigie/models"
@@ -76,10 +75,11 @@ func CheckCohort(dir, anchor string) error {
 // FoldsMarkdown gives the person-disjoint report of a calibration as a table,
 // with a row per group over both halves before the test of all pairs.
 func FoldsMarkdown(d models.CalibrationData) string {
-	var b strings.Builder
-	b.WriteString("| tested fold | group | persons | mated pairs | impostor pairs | FNMR at FMR 1e-3 | at 1e-4 | raw distance at 1e-3 | FMR at the shared threshold | FNMR there |\n|---|---|---|---|---|---|---|---|---|---|\n")
+	var b eval.Page
+	b.Head("tested fold | group | persons | mated pairs | impostor pairs | FNMR at FMR 1e-3 | at 1e-4 | raw distance at 1e-3",
+		"FMR at the shared threshold | FNMR there")
 	row := func(f models.FoldResult) {
-		fmt.Fprintf(&b, "| %s | %s | %d | %d | %d | %s | %s | %s | %s | %s |\n", f.Fold, f.Group, f.Persons, f.MatedPairs, f.ImpostorPairs,
+		b.Row(f.Fold, f.Group, f.Persons, f.MatedPairs, f.ImpostorPairs,
 			percent(&f.FNMR1e3), percent(&f.FNMR1e4), percent(&f.RawFNMR1e3), percent(&f.SharedFMR), percent(&f.SharedFNMR))
 	}
 	var halves, all []models.FoldResult

@@ -40,17 +40,16 @@ func WriteCard(dir string, r *Report, on eval.Machine) error {
 // markdown writes the model card: what was measured, on whom, where; the plots;
 // the tables; what the figures don't say.
 func markdown(r *Report, on eval.Machine, shown []cardFigure) string {
-	var b strings.Builder
+	var b eval.Page
 	b.WriteString("# Model card: face recognition as measured here\n\n")
-	row := func(what, value string) { fmt.Fprintf(&b, "| %s | %s |\n", what, value) }
-	b.WriteString("| | |\n|---|---|\n")
-	row("Model and recipe", "`"+r.Model+"`")
-	row("Calibration", fmt.Sprintf("`%s`, %s", r.Calibration, r.Cohort))
-	row("Measured on", people(r))
-	row("Folder (SHA-256 of names and photos)", "`"+r.InputSHA256+"`")
-	row("Figures at the top", r.Basis.Text())
-	row("Machine", fmt.Sprintf("%s, %d cores, %d MiB, %s, %s", on.CPU, on.Cores, on.MemMiB, on.OS, on.Go))
-	row("Program, date", fmt.Sprintf("commit %s, %s UTC, load before %s", dash(on.Commit), on.Date, dash(on.LoadAvg)))
+	b.Head("", "")
+	b.Row("Model and recipe", "`"+r.Model+"`")
+	b.Row("Calibration", fmt.Sprintf("`%s`, %s", r.Calibration, r.Cohort))
+	b.Row("Measured on", people(r))
+	b.Row("Folder (SHA-256 of names and photos)", "`"+r.InputSHA256+"`")
+	b.Row("Figures at the top", r.Basis.Text())
+	b.Row("Machine", fmt.Sprintf("%s, %d cores, %d MiB, %s, %s", on.CPU, on.Cores, on.MemMiB, on.OS, on.Go))
+	b.Row("Program, date", fmt.Sprintf("commit %s, %s UTC, load before %s", dash(on.Commit), on.Date, dash(on.LoadAvg)))
 	b.WriteString("\nIntended use: leads for an officer who decides; never a decision. The rates hold for people and photos like those measured, and for nobody else. Groups are folders: what they mean is up to who made the folder.\n\n")
 	if len(shown) > 0 {
 		b.WriteString("## Plots\n\n")

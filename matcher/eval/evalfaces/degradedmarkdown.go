@@ -3,7 +3,6 @@ package evalfaces
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"vigie/matcher/eval"
 )
@@ -14,28 +13,30 @@ func (r *Report) degradedMarkdown() string {
 		return ""
 	}
 	groups := eval.GroupBy(r.Degraded, func(d Degraded) string { return d.Group })
-	var b strings.Builder
-	b.WriteString("\n**Worse probes.** The second photo of a person made worse and compared with the first at this calibration's threshold for FMR 1e-3: FNMR (of the probes with a template), failure to enrol, FMR. Blur in % of the distance of the eyes, noise in levels of 255, JPEG quality, exponent of gamma, pixels between the eyes, degrees of yaw (the picture turned as a plane).\n\n| step |")
+	var b eval.Page
+	b.WriteString("\n**Worse probes.** The second photo of a person made worse and compared with the first at this calibration's " +
+		"threshold for FMR 1e-3: FNMR (of the probes with a template), failure to enrol, FMR. Blur in % of the distance of " +
+		"the eyes, noise in levels of 255, JPEG quality, exponent of gamma, pixels between the eyes, degrees of yaw (the " +
+		"picture turned as a plane).\n\n")
+	headings := []string{"step"}
 	for _, g := range groups {
-		fmt.Fprintf(&b, " %s (%d): FNMR | FTE | FMR |", g[0].Group, g[len(g)-1].Probes)
+		headings = append(headings, fmt.Sprintf("%s (%d): FNMR", g[0].Group, g[len(g)-1].Probes), "FTE", "FMR")
 	}
-	b.WriteString("\n|---|" + strings.Repeat("---|---|---|", len(groups)) + "\n")
+	b.Head(headings...)
 	for _, d := range slices.CompactFunc(slices.Clone(r.Degraded), func(x, y Degraded) bool { return x.Step == y.Step }) {
 		name := d.Step.String()
 		if d.Kind == "" {
 			name = "as it is"
 		}
-		fmt.Fprintf(&b, "| %s |", name)
+		cells := []any{name}
 		for _, g := range groups {
-			i := slices.IndexFunc(g, func(x Degraded) bool { return x.Step == d.Step })
-			if i < 0 {
-				b.WriteString(" – | – | – |")
-				continue
+			var found Degraded
+			if i := slices.IndexFunc(g, func(x Degraded) bool { return x.Step == d.Step }); i >= 0 {
+				found = g[i]
 			}
-			x := g[i]
-			fmt.Fprintf(&b, " %s | %s | %s |", percent(x.FNMR), percent(x.FTE), percent(x.FMR))
+			cells = append(cells, percent(found.FNMR), percent(found.FTE), percent(found.FMR))
 		}
-		b.WriteString("\n")
+		b.Row(cells...)
 	}
 	return b.String()
 }

@@ -6,11 +6,13 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"vigie/matcher/eval"
 )
 
 // Markdown gives the report as tables.
 func (r *Report) Markdown() string {
-	var b strings.Builder
+	var b eval.Page
 	fmt.Fprintf(&b, "Model `%s`, calibration `%s` (%s).\n", r.Model, r.Calibration, r.Cohort)
 	fmt.Fprintf(&b, "\n**%s**\n\n%s", r.Basis.Text(), r.markdown())
 	b.WriteString(r.Demographics.markdown())
@@ -24,10 +26,11 @@ func (r *Report) Markdown() string {
 	if r.Several != nil {
 		b.WriteString("\n**Several photos of one person**\n\n" + r.Several.markdown())
 	}
-	b.WriteString("\n| stage | p50 ms | p99 ms | photos |\n|---|---|---|---|\n")
+	b.WriteString("\n")
+	b.Head("stage | p50 ms | p99 ms | photos")
 	for _, s := range slices.Sorted(maps.Keys(r.StagesMS)) {
 		t := r.StagesMS[s]
-		fmt.Fprintf(&b, "| %s | %.1f | %.1f | %d |\n", s, t.P50, t.P99, t.Photos)
+		b.Rowf("%s | %.1f | %.1f | %d", s, t.P50, t.P99, t.Photos)
 	}
 	for _, n := range r.Notes {
 		fmt.Fprintf(&b, "\n- %s", n)
@@ -52,11 +55,13 @@ func (d *Demographics) markdown() string {
 	if d == nil {
 		return ""
 	}
-	var b strings.Builder
-	b.WriteString("\nGroups held against each other at one threshold for all (summary forms of NIST IR 8429; a rate of no event counts as half an event):\n\n| rate | groups | without event | worst / best | log10 | worst / geometric mean | Gini |\n|---|---|---|---|---|---|---|\n")
+	var b eval.Page
+	b.WriteString("\nGroups held against each other at one threshold for all (summary forms of NIST IR 8429; a rate of no event counts " +
+		"as half an event):\n\n")
+	b.Head("rate | groups | without event | worst / best | log10 | worst / geometric mean | Gini")
 	for _, name := range slices.Sorted(maps.Keys(d.At)) {
 		x := d.At[name]
-		fmt.Fprintf(&b, "| %s | %d | %d | %.2f | %.2f | %.2f | %.2f |\n", name, x.Groups, x.Floored, x.WorstBest, x.Log10, x.WorstMean, x.Gini)
+		b.Rowf("%s | %d | %d | %.2f | %.2f | %.2f | %.2f", name, x.Groups, x.Floored, x.WorstBest, x.Log10, x.WorstMean, x.Gini)
 	}
 	if d.GARBE != nil {
 		fmt.Fprintf(&b, "\nGARBE (alpha %.1f) at the threshold for 1e-3: %.2f.\n", garbeWeight, *d.GARBE)
@@ -66,49 +71,50 @@ func (d *Demographics) markdown() string {
 
 // refusals writes why photos gave no template.
 func (r *Report) refusals() string {
-	var b strings.Builder
+	var b eval.Page
 	for _, name := range r.GroupNames() {
 		m := r.Groups[name]
 		for _, code := range slices.Sorted(maps.Keys(m.Refused)) {
-			share := float64(m.Refused[code]) / float64(m.Photos)
-			fmt.Fprintf(&b, "| %s | %s | %d | %s |\n", name, code, m.Refused[code], percent(&share))
+			if b.Len() == 0 {
+				b.WriteString("\nPhotos without a template:\n\n")
+				b.Head("group | code | photos | share")
+			}
+			b.Row(name, code, m.Refused[code], percent(new(float64(m.Refused[code])/float64(m.Photos))))
 		}
 	}
-	if b.Len() == 0 {
-		return ""
-	}
-	return "\nPhotos without a template:\n\n| group | code | photos | share |\n|---|---|---|---|\n" + b.String()
+	return b.String()
 }
 
 // discarded writes what leaving out the worst tenth does, where a group has mates
 // enough.
 func (r *Report) discarded() string {
-	var b strings.Builder
+	headings := []string{"group", "by"}
+	for k := range int(math.Round(discardMost/discardStep)) + 1 {
+		headings = append(headings, fmt.Sprintf("%.0f %%", 100*discardStep*float64(k)))
+	}
+	var b eval.Page
 	for _, name := range r.GroupNames() {
 		curves := r.Groups[name].Curves.Discard
 		for _, m := range slices.Sorted(maps.Keys(curves)) {
-			fmt.Fprintf(&b, "| %s | %s |", name, m)
-			for _, p := range curves[m] {
-				fmt.Fprintf(&b, " %s |", percent(&p.FNMR))
+			if b.Len() == 0 {
+				b.WriteString("\nError versus discard: FNMR at the threshold for FMR 1e-3 of all, " +
+					"when the mated comparisons whose worse photo is worst are left out.\n\n")
+				b.Head(headings...)
 			}
-			b.WriteString("\n")
+			cells := []any{name, m}
+			for _, p := range curves[m] {
+				cells = append(cells, percent(&p.FNMR))
+			}
+			b.Row(cells...)
 		}
 	}
-	if b.Len() == 0 {
-		return ""
-	}
-	head := "\nError versus discard: FNMR at the threshold for FMR 1e-3 of all, when the mated comparisons whose worse photo is worst are left out.\n\n| group | by |"
-	rule := "\n|---|---|"
-	for k := range int(math.Round(discardMost/discardStep)) + 1 {
-		head += fmt.Sprintf(" %.0f %% |", 100*discardStep*float64(k))
-		rule += "---|"
-	}
-	return head + rule + "\n" + b.String()
+	return b.String()
 }
 
 func (f *Figures) markdown() string {
-	var b strings.Builder
-	b.WriteString("| group | persons | photos | mated pairs | impostor pairs | FTE | FNMR at FMR 1e-3 | at 1e-4 | FMR at the shared 1e-3 | estimate | ratio | FMR at the shared 1e-2 | ratio | FNMR at the shared 1e-3 |\n|---|---|---|---|---|---|---|---|---|---|---|---|---|---|\n")
+	var b eval.Page
+	b.Head("group | persons | photos | mated pairs | impostor pairs | FTE | FNMR at FMR 1e-3 | at 1e-4 | FMR at the shared 1e-3",
+		"estimate | ratio | FMR at the shared 1e-2 | ratio | FNMR at the shared 1e-3")
 	names := append(f.GroupNames(), "")
 	metrics := func(name string) (string, Metrics) {
 		if name == "" {
@@ -119,18 +125,19 @@ func (f *Figures) markdown() string {
 	for _, n := range names {
 		name, m := metrics(n)
 		i := m.Intervals
-		fmt.Fprintf(&b, "| %s | %d | %d | %d | %d | %s | %s | %s | %s | %s | %s | %s | %s | %s |\n", name, m.Persons, m.Photos, m.MatedPairs, m.ImpostorPairs,
+		b.Row(name, m.Persons, m.Photos, m.MatedPairs, m.ImpostorPairs,
 			percent(m.FTE), within(m.FNMRAtFMR["1e-3"], i.FNMRAtFMR["1e-3"]), within(m.FNMRAtFMR["1e-4"], i.FNMRAtFMR["1e-4"]),
 			within(m.FMRAtThreshold, i.FMR), percent(m.FMREstimate), ratio(m.FMRRatio, i.Ratio), within(m.FMRAtLowThreshold, i.FMRLow), ratio(m.FMRRatioLow, i.RatioLow), percent(m.FNMRAtThreshold))
 	}
-	b.WriteString("\n| group | gallery | mated searches | rank 1 | top 5 | FNIR at FPIR 1 % | at 0.1 % | FPIR at target 1 % |\n|---|---|---|---|---|---|---|---|\n")
+	b.WriteString("\n")
+	b.Head("group | gallery | mated searches | rank 1 | top 5 | FNIR at FPIR 1 % | at 0.1 % | FPIR at target 1 %")
 	for _, n := range names {
 		name, m := metrics(n)
 		i := m.Intervals
 		if m.GallerySize == 0 {
 			continue // nothing is searched across groups
 		}
-		fmt.Fprintf(&b, "| %s | %d | %d | %s | %s | %s | %s | %s |\n", name, m.GallerySize, m.MatedSearches,
+		b.Row(name, m.GallerySize, m.MatedSearches,
 			within(m.Rank1, i.Rank1), within(m.Top5, i.Top5), within(m.FNIRAtFPIR["0.01"], i.FNIRAtFPIR["0.01"]),
 			within(m.FNIRAtFPIR["0.001"], i.FNIRAtFPIR["0.001"]), percent(m.FPIRAtTarget["0.01"]))
 	}

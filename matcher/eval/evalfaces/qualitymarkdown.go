@@ -5,26 +5,30 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"vigie/matcher/eval"
 )
 
 // Markdown gives the report as tables.
 func (r *QualityReport) Markdown() string {
-	var b strings.Builder
+	var b eval.Page
 	b.WriteString("Photos refused, and references flagged weak, per group; 95 % intervals in brackets.\n\n")
-	b.WriteString("| group | persons | photos | refused as a probe | refused as a reference | low_quality_reference | codes as a reference |\n|---|---|---|---|---|---|---|\n")
+	b.Head("group | persons | photos | refused as a probe | refused as a reference | low_quality_reference",
+		"codes as a reference")
 	for _, g := range r.Gates {
-		fmt.Fprintf(&b, "| %s | %d | %d | %s | %s | %s | %s |\n", g.Group, g.Persons, g.Probe.Refused.Of,
+		b.Row(g.Group, g.Persons, g.Probe.Refused.Of,
 			g.Probe.Refused, g.Reference.Refused, g.Reference.Flags["low_quality_reference"], counts(g.Reference.Codes))
 	}
 	fmt.Fprintf(&b, "\nLargest difference between groups: probes %s; references %s. The target is 2 points.\n", r.ProbeSpread, r.ReferenceSpread)
-	b.WriteString("\nFlags of photos taken, as probe / as reference (low_quality_reference: above).\n\n| group | flags |\n|---|---|\n")
+	b.WriteString("\nFlags of photos taken, as probe / as reference (low_quality_reference: above).\n\n")
+	b.Head("group | flags")
 	for _, g := range r.Gates {
-		fmt.Fprintf(&b, "| %s | %s |\n", g.Group, flags(g))
+		b.Row(g.Group, flags(g))
 	}
 	b.WriteString("\nError versus discard: FNMR at the group's own FMR 1e-3, before and after the tenth of the probes with the lowest score is left out.\n\n")
-	b.WriteString("| group | score | mated persons | probes | left out | FNMR before | FNMR after | relative cut |\n|---|---|---|---|---|---|---|---|\n")
+	b.Head("group | score | mated persons | probes | left out | FNMR before | FNMR after | relative cut")
 	for _, d := range r.Discards {
-		fmt.Fprintf(&b, "| %s | %s | %d | %d | %d | %s | %s | %.0f %% |\n", d.Group, d.Score, d.Persons, d.Probes, d.LeftOut, d.Before, d.After, 100*d.Cut)
+		b.Rowf("%s | %s | %d | %d | %d | %s | %s | %.0f %%", d.Group, d.Score, d.Persons, d.Probes, d.LeftOut, d.Before, d.After, 100*d.Cut)
 	}
 	return b.String()
 }

@@ -15,9 +15,6 @@ func BenchGoals(b *Bench, large *Large) []eval.Goal {
 	least := func(what string, want float64, rests string, v ...float64) eval.Goal {
 		return eval.Goal{What: what, Want: want, Unit: eval.Share, Rests: rests}.Judge(v...)
 	}
-	most := func(what string, want float64, unit string, v ...float64) eval.Goal {
-		return eval.Goal{What: what, Want: want, AtMost: true, Unit: unit}.Judge(v...)
-	}
 	within := func(g eval.Goal, i Interval) eval.Goal {
 		g.Interval = &[2]float64{i.Low, i.High}
 		return g
@@ -45,10 +42,10 @@ func BenchGoals(b *Bench, large *Large) []eval.Goal {
 	for _, s := range b.Strange {
 		slowest = max(slowest, s.Millis)
 	}
-	links := most("different families linked, per pair", 0.007, eval.Share, b.Links.Linked)
+	links := eval.AtMost("different families linked, per pair", 0.007, eval.Share, b.Links.Linked)
 	links.Rests = fmt.Sprintf("%d pairs", b.Links.Pairs)
 	alerts := within(
-		most("strangers against the OFAC rows: false alerts per query", 0.003, eval.Share, b.Alerts.FalseAlerts.Value),
+		eval.AtMost("strangers against the OFAC rows: false alerts per query", 0.003, eval.Share, b.Alerts.FalseAlerts.Value),
 		b.Alerts.FalseAlerts,
 	)
 	alerts.Rests = fmt.Sprintf("%d strangers", b.Alerts.Strangers)
@@ -58,7 +55,7 @@ func BenchGoals(b *Bench, large *Large) []eval.Goal {
 		within(least("name_bench Person pairs, 5 folds: F1", 0.85, fmt.Sprintf("%d pairs", b.Pairs.Pairs), b.Pairs.F1.Value), b.Pairs.F1),
 		alerts,
 		within(least("persons listed and four times as many strangers: precision", 0.95, fmt.Sprintf("%d persons", b.Alerts.Mated), b.Alerts.Precision.Value), b.Alerts.Precision),
-		most("strange names: slowest answer", 100, "ms", slowest),
+		eval.AtMost("strange names: slowest answer", 100, "ms", slowest),
 	)
 	goals = append(goals, zoneGoals(b)...)
 	if large == nil {
@@ -71,12 +68,12 @@ func BenchGoals(b *Bench, large *Large) []eval.Goal {
 		return []float64{v}
 	}
 	return append(goals,
-		most("1,000,000 names: p50", 3, "ms", speed(large.Latency.P50)...),
-		most("1,000,000 names: p99", 25, "ms", speed(large.Latency.P99)...),
+		eval.AtMost("1,000,000 names: p50", 3, "ms", speed(large.Latency.P50)...),
+		eval.AtMost("1,000,000 names: p99", 25, "ms", speed(large.Latency.P99)...),
 		eval.Goal{What: "1,000,000 names: queries per second on two cores", Want: 300}.Judge(speed(large.QPS)...),
-		most("1,000,000 names: memory in RAM", 1536, "MiB", speed(float64(large.RSSMiB))...),
-		most("1,000,000 names: from a local file to the first answer", 5, "s", speed(large.StartSeconds)...),
-		most("1,000,000 names: an update is seen after", 1000, "ms", speed(large.UpdateMillis)...),
+		eval.AtMost("1,000,000 names: memory in RAM", 1536, "MiB", speed(float64(large.RSSMiB))...),
+		eval.AtMost("1,000,000 names: from a local file to the first answer", 5, "s", speed(large.StartSeconds)...),
+		eval.AtMost("1,000,000 names: an update is seen after", 1000, "ms", speed(large.UpdateMillis)...),
 		eval.Goal{What: "1,000,000 names: equal answers after a rebuild (1 is yes)", Want: 1}.Judge(speed(float64(bit(large.Same)))...),
 	)
 }

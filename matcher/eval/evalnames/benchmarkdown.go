@@ -11,7 +11,7 @@ import (
 
 // Markdown is the result as tables.
 func (b *Bench) Markdown() string {
-	var s strings.Builder
+	var s eval.Page
 	fmt.Fprintf(&s, "Rules %s, threshold %.2f, seed %d. Intervals are the middle 95 %% of %d bootstrap samples of persons, or of families for the region's sets.\n\n", b.Version, b.Threshold, b.Seed, replicates)
 	fmt.Fprintf(&s, "The list of the region's sets has %d entries.\n\n", b.ListSize)
 	b.writeRecalls(&s, false)
@@ -25,9 +25,10 @@ func (b *Bench) Markdown() string {
 		a.ListRows, a.FalseAlerts, a.Strangers, a.Mated, a.Found, a.Precision, strangersPerMated)
 	s.WriteString(eval.Details)
 	b.writeRecalls(&s, true)
-	s.WriteString("\n| strange name | candidates | slowest of 5, ms |\n|---|---|---|\n")
+	s.WriteString("\n")
+	s.Head("strange name | candidates | slowest of 5, ms")
 	for _, r := range b.Strange {
-		fmt.Fprintf(&s, "| %s | %d | %.1f |\n", r.What, r.Found, r.Millis)
+		s.Rowf("%s | %d | %.1f", r.What, r.Found, r.Millis)
 	}
 	s.WriteString("\nData, SHA-256:")
 	for _, f := range slices.Sorted(maps.Keys(b.Hashes)) {
@@ -39,21 +40,20 @@ func (b *Bench) Markdown() string {
 
 // writeRecalls writes the table of recalls. The summary leaves out candidates, times, the rules without their table, and all subsets
 // of zones but the weakest.
-func (b *Bench) writeRecalls(s *strings.Builder, detailed bool) {
-	row := func(summary, details string) {
-		if s.WriteString(summary); detailed {
-			s.WriteString(details)
-		}
-		s.WriteString("\n")
+func (b *Bench) writeRecalls(s *eval.Page, detailed bool) {
+	headings := []string{"set | searches | persons or families | recall at 1 | at 10 | at the threshold"}
+	if detailed {
+		headings = append(headings, "candidates at 200 | p50 ms | p99 ms")
 	}
-	row("| set | searches | persons or families | recall at 1 | at 10 | at the threshold |", " candidates at 200 | p50 ms | p99 ms |")
-	row("|---|---|---|---|---|---|", "---|---|---|")
+	s.Head(headings...)
 	for _, r := range b.Recalls {
 		isMinorSubset := strings.Contains(r.Set, ": ") && !strings.Contains(r.Set, "Arabic")
 		isShipped := !strings.Contains(r.Set, "rules alone")
-		if detailed || isShipped && !isMinorSubset {
-			row(fmt.Sprintf("| %s | %d | %d | %s | %s | %s |", r.Set, r.Queries, r.Clusters, r.At1, r.At10, r.Reached),
-				fmt.Sprintf(" %s | %.2f | %.2f |", r.At200, r.Latency.P50, r.Latency.P99))
+		summary := fmt.Sprintf("%s | %d | %d | %s | %s | %s", r.Set, r.Queries, r.Clusters, r.At1, r.At10, r.Reached)
+		if detailed {
+			s.Rowf("%s | %s | %.2f | %.2f", summary, r.At200, r.Latency.P50, r.Latency.P99)
+		} else if isShipped && !isMinorSubset {
+			s.Row(summary)
 		}
 	}
 }

@@ -32,7 +32,7 @@ var tasks = []task{
 	{component: watchlist.ComponentPhotocopy, condition: conditions.Photocopy, penalty: 1e-4, rate: 0.05},
 }
 
-func fitModel(modelDir string, paths []string, out string) error {
+func fitCues(modelDir string, paths []string, out string) error {
 	recognizer, err := dlib.Open(modelDir)
 	if err != nil {
 		return err

@@ -1,25 +1,16 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"flag"
-	"fmt"
 	"hash/crc32"
-	"os"
 	"path/filepath"
 )
 
-func main() {
-	if err := run(); err != nil {
-		fmt.Fprintln(os.Stderr, "photocues:", err)
-		os.Exit(1)
-	}
-}
-
-func run() error {
-	modelDir := flag.String("models", "var/models", "folder of the models")
-	weights := flag.String("fit", "", "fit the weights, and write them to this file")
-	flag.Parse()
+// measureCues counts the photo cues on one half of the persons. With -fit it fits their weights on the other half.
+// Each argument is a folder that holds <group>/<person>/<photo>.jpg.
+func measureCues(ctx context.Context, f flags) error {
 	var fitting, testing []string
 	for _, dir := range flag.Args() {
 		paths, err := filepath.Glob(filepath.Join(dir, "*", "*", "*.jpg"))
@@ -38,8 +29,8 @@ func run() error {
 	if len(fitting) == 0 || len(testing) == 0 {
 		return errors.New("too few photos: name folders that hold <group>/<person>/<photo>.jpg")
 	}
-	if *weights != "" {
-		return fitModel(*modelDir, fitting, *weights)
+	if f.fit != "" {
+		return fitCues(f.models, fitting, f.fit)
 	}
-	return countCues(*modelDir, testing)
+	return countCues(ctx, f, testing)
 }

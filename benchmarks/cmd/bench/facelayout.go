@@ -3,25 +3,15 @@ package main
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"encoding/csv"
 	"errors"
-	"fmt"
+	"flag"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 )
-
-func main() {
-	if len(os.Args) != 3 {
-		fmt.Fprintln(os.Stderr, "usage: facelayout TESTDATA/faces OUT")
-		os.Exit(2)
-	}
-	if err := layOut(os.Args[1], os.Args[2]); err != nil {
-		fmt.Fprintln(os.Stderr, "facelayout:", err)
-		os.Exit(1)
-	}
-}
 
 var versionSuffix = regexp.MustCompile(`_[^_]*$`)
 
@@ -33,7 +23,13 @@ type layout struct {
 	err     error
 }
 
-func layOut(src, out string) error {
+// layOutFaces copies the face sets of the test data into the layout that the other areas read: -faces/GROUP/PERSON/PHOTO. It also writes
+// exclude.csv, with the pairs of persons who may be one and the same.
+func layOutFaces(_ context.Context, f flags) error {
+	src, out := flag.Arg(0), f.faces
+	if flag.NArg() != 1 || out == "" {
+		return errors.New("give -faces OUT and the folder TESTDATA/faces (make var/faces does)")
+	}
 	l := &layout{src: src, photos: map[string][]string{}, exclude: "person_1,person_2\n"}
 	l.addWestAfricans()
 	l.addAmericans()

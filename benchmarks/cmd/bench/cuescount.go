@@ -12,8 +12,6 @@ import (
 
 	"vigie/matcher/eval/conditions"
 	"vigie/matcher/face"
-	"vigie/matcher/face/onnx"
-	"vigie/models"
 	"vigie/watchlist"
 )
 
@@ -26,14 +24,14 @@ type counter struct {
 	rows   map[string]map[string]int
 }
 
-func countCues(modelDir string, paths []string) error {
-	engine, err := openEngine(modelDir)
+func countCues(ctx context.Context, f flags, paths []string) error {
+	engine, err := f.startInstalledEngine()
 	if err != nil {
 		return err
 	}
 	c := counter{engine: engine, rows: map[string]map[string]int{}}
 	for i, path := range paths {
-		if err := c.countPhoto(i, path); err != nil {
+		if err := c.countPhoto(ctx, i, path); err != nil {
 			return errors.Join(fmt.Errorf("%s: %w", path, err), engine.Close())
 		}
 	}
@@ -44,27 +42,13 @@ func countCues(modelDir string, paths []string) error {
 	return engine.Close()
 }
 
-// openEngine uses the recommended models if the folder has them.
-func openEngine(modelDir string) (*face.Engine, error) {
-	recipe, err := models.OpenRecipe(models.RecommendedRecipe)
-	if err != nil {
-		return nil, err
-	}
-	options := face.Options{ModelDir: modelDir, Workers: 1}
-	model := filepath.Join(modelDir, recipe.File.Name)
-	if _, err := os.Stat(model); err == nil {
-		options.Second = &onnx.Options{Library: filepath.Join(modelDir, "libonnxruntime.so.1"), Model: model, Recipe: recipe}
-	}
-	return face.NewEngine(options)
-}
-
-func (c counter) countPhoto(number int, path string) error {
+func (c counter) countPhoto(ctx context.Context, number int, path string) error {
 	photo, err := os.ReadFile(path)
 	if err != nil {
 		return err
 	}
 	group := filepath.Base(filepath.Dir(filepath.Dir(path)))
-	box, err := c.countOutcome("clean "+group, photo)
+	box, err := c.countOutcome(ctx, "clean "+group, photo)
 	if err != nil || box == (watchlist.Box{}) || number%drawEvery != 0 {
 		return err
 	}
@@ -72,18 +56,18 @@ func (c counter) countPhoto(number int, path string) error {
 	if photo, _, err = condition.Draw(photo, box, uint64(number)); err != nil {
 		return err
 	}
-	_, err = c.countOutcome(string(condition), photo)
+	_, err = c.countOutcome(ctx, string(condition), photo)
 	return err
 }
 
 // countOutcome judges a photo as a probe and as a reference. The box is empty if the probe is refused.
-func (c counter) countOutcome(row string, photo []byte) (watchlist.Box, error) {
+func (c counter) countOutcome(ctx context.Context, row string, photo []byte) (watchlist.Box, error) {
 	if c.rows[row] == nil {
 		c.rows[row] = map[string]int{}
 	}
 	counts := c.rows[row]
 	counts["all"]++
-	sample, err := c.engine.Judge(context.Background(), watchlist.Photo{Bytes: photo}, false)
+	sample, err := c.engine.Judge(ctx, watchlist.Photo{Bytes: photo}, false)
 	if refusal, refused := errors.AsType[*watchlist.FaceError](err); refused {
 		counts[refusal.Code]++
 		return watchlist.Box{}, nil
