@@ -2,6 +2,7 @@ package node
 
 import (
 	"vigie/cluster/store/seal"
+	"vigie/internal/texts"
 	"vigie/node/config"
 	"vigie/watchlist"
 )
@@ -22,23 +23,10 @@ func listSetupTasks(c *config.Config, keys seal.Protection) (tasks []watchlist.A
 		return nil
 	}
 	if keys == seal.ProtectionBare && c.Node.MasterKey != seal.Bare {
-		tasks = append(tasks, bareKeysTask)
+		tasks = append(tasks, texts.Get("setup.bare_keys_task"))
 	}
 	if c.Faces.HasWeakEncoderAlone() {
-		tasks = append(tasks, weakEncoderTask)
+		tasks = append(tasks, texts.Get("setup.weak_encoder_task"))
 	}
 	return tasks
 }
-
-var (
-	bareKeysTask = watchlist.Advice{
-		French:     "Qui obtient le disque de ce nœud lit la liste. Scellez ses clés, ou mettez node.master_key à none s'il est chiffré.",
-		English:    "Whoever gets this node's disk reads the list. Seal its key files, or set node.master_key to none if the disk is encrypted.",
-		Portuguese: "Quem obtiver o disco deste nó lê a lista. Sele as suas chaves, ou ponha node.master_key em none se o disco for cifrado.",
-	}
-	weakEncoderTask = watchlist.Advice{
-		French:     "Ce nœud compare les visages par dlib seul, et manque plus de personnes. Lancez « vigie models add reid-0095 ».",
-		English:    "This node compares faces by dlib alone, and misses more listed persons. Run 'vigie models add reid-0095'.",
-		Portuguese: "Este nó compara rostos só com dlib, e falha mais pessoas. Execute «vigie models add reid-0095».",
-	}
-)

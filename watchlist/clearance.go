@@ -9,6 +9,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"vigie/internal/texts"
 	"vigie/watchlist/docnum"
 )
 
@@ -96,22 +97,12 @@ func (c *Clearance) Validate(now int64) ValidationError {
 // Notice tells an officer that the traveller was found to be another person before.
 func (c *Clearance) Notice() Advice {
 	day := func(ms int64) string { return time.UnixMilli(ms).UTC().Format("02/01/2006") }
-	a := Advice{
-		fmt.Sprintf("Déjà écarté le %s : après vérification, le titulaire de ce document n'est pas cette personne. Comparez la photo du document au voyageur. Cela ne dit rien des autres pistes.", day(c.At)),
-		fmt.Sprintf("Ruled out before, on %s: checked, the holder of this document is not that person. Compare the document's photo with the traveller. It says nothing about other leads.", day(c.At)),
-		fmt.Sprintf("Já excluído em %s: verificado, o titular deste documento não é essa pessoa. Compare a foto do documento com o viajante. Nada diz das outras pistas.", day(c.At)),
-	}
+	a := texts.Get("clearance.ruled_out", day(c.At))
 	if c.Misused {
-		a = Advice{
-			fmt.Sprintf("Identité usurpée, constatée le %s : la personne recherchée se sert du nom ou du document de ce voyageur. Comparez le visage avec la photo de la fiche.", day(c.At)),
-			fmt.Sprintf("Misused identity, found on %s: the wanted person uses this traveller's name or document. Compare the face with the entry's photo.", day(c.At)),
-			fmt.Sprintf("Identidade usurpada, verificado em %s: a pessoa procurada usa o nome ou o documento deste viajante. Compare o rosto com a foto do registo.", day(c.At)),
-		}
+		a = texts.Get("clearance.misused", day(c.At))
 	}
 	if c.Unconfirmed {
-		a.French += " Le centre a été restauré depuis, et cette décision a pu être retirée : envoyez le voyageur en deuxième ligne."
-		a.English += " The centre was restored since, and this clearance may have been revoked: refer the traveller to the second line."
-		a.Portuguese += " O centro foi restaurado desde então, e esta decisão pode ter sido retirada: envie o viajante à segunda linha."
+		return texts.Join(a, texts.Get("clearance.unconfirmed"))
 	}
 	return a
 }
@@ -119,9 +110,5 @@ func (c *Clearance) Notice() Advice {
 // Line tells an officer, without a word about the entry, when the traveller was ruled out.
 func (c *Clearance) Line() Advice {
 	day := time.UnixMilli(c.At).UTC().Format("02/01/2006")
-	return Advice{
-		fmt.Sprintf("Voyageur déjà vérifié et écarté le %s.", day),
-		fmt.Sprintf("This traveller was checked and ruled out on %s.", day),
-		fmt.Sprintf("Viajante já verificado e excluído em %s.", day),
-	}
+	return texts.Get("clearance.line", day)
 }

@@ -3,6 +3,8 @@ package watchlist
 import (
 	"encoding/json"
 	"time"
+
+	"vigie/internal/texts"
 )
 
 // ExpiryNotice is how long before its end a certificate or key is announced.
@@ -42,18 +44,11 @@ func formatMinute(millis int64) string {
 // Notice says what the doubt means for whoever reads an answer.
 func (d ClockDoubt) Notice() Advice {
 	machine, trusted := formatMinute(d.Machine), formatMinute(d.Trusted)
-	times := Advice{
-		"L'horloge indique " + machine + ", mais le nœud s'en tient à " + trusted + ".",
-		"The clock shows " + machine + ", but the node goes by " + trusted + ".",
-		"O relógio indica " + machine + ", mas o nó guia-se por " + trusted + ".",
-	}
+	times := texts.Get("clock.times", machine, trusted)
 	if d.Machine < d.Trusted {
-		return times.and(Advice{"Des fiches valables peuvent manquer.", "Valid entries may be missing.", "Podem faltar fichas válidas."})
+		return texts.Join(times, texts.Get("clock.may_miss"))
 	}
-	return times.and(Advice{
-		"Cette horloge ne masque aucune fiche.", "That clock hides no entry.",
-		"Esse relógio não oculta nenhuma ficha.",
-	})
+	return texts.Join(times, texts.Get("clock.hides_nothing"))
 }
 
 // Remedy says how an administrator ends the doubt.
@@ -62,18 +57,10 @@ func (d ClockDoubt) Remedy() Advice {
 	if d.Machine < d.Trusted {
 		command = "vigie clock reset"
 	}
-	return Advice{
-		"Réglez l'horloge. Si elle est juste, un administrateur lance « " + command + " » sur ce nœud.",
-		"Set the clock. If it is right, an administrator runs '" + command + "' on that node.",
-		"Acerte o relógio. Se estiver certo, um administrador executa «" + command + "» nesse nó.",
-	}
+	return texts.Get("clock.remedy", command)
 }
 
 // MayHaveExpiredAdvice takes the place of the action of an entry or report for which ClockDoubt.MayHaveEnded holds.
 func MayHaveExpiredAdvice() Advice {
-	return Advice{
-		"La fiche a peut-être expiré : vérifiez avant d'agir. Demandez au service qui l'a émis s'il vaut encore.",
-		"The alert may have expired: check before acting. Ask the service that owns it whether it still holds.",
-		"A ficha pode ter expirado: verifique antes de agir. Pergunte ao serviço que a emitiu se ainda é válida.",
-	}
+	return texts.Get("clock.may_have_expired")
 }

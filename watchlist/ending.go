@@ -1,5 +1,7 @@
 package watchlist
 
+import "vigie/internal/texts"
+
 // Ending says why an entry or a reported document no longer supports a measure. It is "" while it does.
 type Ending string
 
@@ -71,25 +73,10 @@ func (a *Adjudication) TakeAfterEnd(s VerdictStep, now int64) VerdictRefusal {
 	return ""
 }
 
-var endingWords = map[Ending]Advice{
-	EndingWithdrawn: {"La fiche a été retirée.", "The alert was withdrawn.", "A ficha foi retirada."},
-	EndingSuspended: {"La fiche a été suspendue.", "The alert was suspended.", "A ficha foi suspensa."},
-	EndingExpired:   {"La fiche a expiré.", "The alert has expired.", "A ficha expirou."},
-	EndingErased:    {"La fiche a été effacée.", "The alert was erased.", "A ficha foi apagada."},
-	EndingRemoved:   {"La fiche n'est plus sur la liste.", "The alert is no longer on the list.", "A ficha já não está na lista."},
-}
-
 // Notice says in one sentence that an alert has ended, and nothing about what to do.
-func (why Ending) Notice() Advice { return endingWords[why] }
+func (why Ending) Notice() Advice { return texts.Find("ending", why) }
 
 // ReleaseAdvice orders the release of a traveller. Not every ending calls for that.
 func ReleaseAdvice(why Ending) Advice {
-	return endingWords[why].and(Advice{
-		"Sauf autre piste ou autre motif légal, relâchez le voyageur et rendez-lui ses documents. " +
-			"S'il a été remis à une autorité, prévenez-la.",
-		"Unless there is another lead or another legal ground, release the traveller and return their documents. " +
-			"If they were handed over, tell that authority.",
-		"Salvo outra pista ou outro fundamento legal, liberte o viajante e devolva-lhe os documentos. " +
-			"Se foi entregue a uma autoridade, avise-a.",
-	})
+	return texts.Join(why.Notice(), texts.Get("stop.release"))
 }

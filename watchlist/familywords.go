@@ -1,6 +1,6 @@
 package watchlist
 
-import "fmt"
+import "vigie/internal/texts"
 
 // FamilyImpact is what a change to the table does to the entries that can be found
 // by name on one node. An entry can be counted in more than one of its figures.
@@ -26,20 +26,13 @@ type SpellingBearers struct {
 
 // Notice says the figures in words.
 func (f *FamilyImpact) Notice() Advice {
-	a := Advice{
-		fmt.Sprintf("Fiches reliées à une orthographe qui ne les trouvait pas : %d sur %d.", f.Linked, f.Entries),
-		fmt.Sprintf("Entries linked to a spelling that did not find them: %d of %d.", f.Linked, f.Entries),
-		fmt.Sprintf("Registos ligados a uma grafia que não os encontrava: %d de %d.", f.Linked, f.Entries),
+	a := texts.Get("families.linked", f.Linked, f.Entries)
+	if f.Nearer > 0 {
+		a = texts.Join(a, texts.Get("families.nearer", f.Nearer))
 	}
-	join := func(n int, fr, en, pt string) {
-		if n > 0 {
-			a.French += fmt.Sprintf(fr, n)
-			a.English += fmt.Sprintf(en, n)
-			a.Portuguese += fmt.Sprintf(pt, n)
-		}
+	if f.Parted > 0 {
+		a = texts.Join(a, texts.Get("families.parted", f.Parted))
 	}
-	join(f.Nearer, " Rapprochées de ce qu'elles étaient : %d.", " Nearer than they were: %d.", " Mais próximos do que estavam: %d.")
-	join(f.Parted, " Éloignées, car la table y voit désormais deux noms ou ne les relie plus : %d.", " Further apart, since the table now knows two names or links them no more: %d.", " Afastados, porque a tabela passa a ver dois nomes ou deixa de os ligar: %d.")
 	return a
 }
 
@@ -52,46 +45,14 @@ type FamilyDrift struct {
 // Notice says it in words.
 func (d FamilyDrift) Notice() Advice {
 	if d.AsOf == d.Now {
-		return Advice{
-			"La table des familles d'orthographes est celle de l'époque.",
-			"The table of spelling families is that of the time.",
-			"A tabela das famílias de grafias é a da época.",
-		}
+		return texts.Get("families.unchanged")
 	}
-	return Advice{
-		fmt.Sprintf("La table des familles d'orthographes a changé depuis (de %d à %d modifications acceptées) : une recherche par nom peut donner un autre résultat qu'à l'époque.", d.AsOf, d.Now),
-		fmt.Sprintf("The table of spelling families has changed since (from %d to %d accepted changes): a search by name may give another result than at the time.", d.AsOf, d.Now),
-		fmt.Sprintf("A tabela das famílias de grafias mudou desde então (de %d para %d alterações aceites): uma procura por nome pode dar outro resultado do que na época.", d.AsOf, d.Now),
-	}
-}
-
-// familyAdvice says what to do about a refused change. It is only read.
-var familyAdvice = map[string]Advice{
-	"people_only": {
-		"Une modification des familles d'orthographes est proposée et décidée par des personnes : connectez-vous avec votre compte.",
-		"A change to the spelling families is proposed and decided by people: sign in with your account.",
-		"Uma alteração das famílias de grafias é proposta e decidida por pessoas: entre com a sua conta.",
-	},
-	"same_person": {
-		"Un autre administrateur doit accepter cette proposition. Vous pouvez la refuser, ce qui la retire.",
-		"Another administrator must accept this proposal. You may refuse it, which takes it back.",
-		"Outro administrador tem de aceitar esta proposta. Pode recusá-la, o que a retira.",
-	},
-	"family_conflict": {
-		"Une orthographe appartient déjà à une autre famille : retirez-la, complétez cette famille, ou confirmez qu'elle appartient aux deux.",
-		"A spelling already belongs to another family: leave it out, extend that family, or confirm that it belongs to both.",
-		"Uma grafia já pertence a outra família: retire-a, complete essa família, ou confirme que pertence às duas.",
-	},
-	"families_conflict": {
-		"La table a changé entre-temps : regardez de nouveau l'effet, puis décidez.",
-		"The table has changed meanwhile: look at the effect again, then decide.",
-		"A tabela mudou entretanto: veja de novo o efeito e depois decida.",
-	},
+	return texts.Get("families.changed", d.AsOf, d.Now)
 }
 
 // FamilyAdvice says what to do about a refused change to the table of spelling
 // families, by the code of the refusal; false when there is nothing to say.
 func FamilyAdvice(code string) (Advice, bool) {
-	a, ok := familyAdvice[code]
-	return a, ok
+	a := texts.Find("family_refused", code)
+	return a, !a.IsZero()
 }

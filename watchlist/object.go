@@ -1,5 +1,7 @@
 package watchlist
 
+import "vigie/internal/texts"
+
 // ObjectKind says what an object is.
 type ObjectKind string
 
@@ -32,14 +34,7 @@ type ObjectFinding struct {
 
 // ObjectNotice tells the officer what an ObjectFinding means.
 func ObjectNotice() Advice {
-	return Advice{
-		"Cet objet est lié à une personne signalée. Il n'identifie personne et ne justifie aucune arrestation. " +
-			"Contrôlez l'identité de son utilisateur et avisez le service signalant.",
-		"This object is linked to a listed person. It identifies nobody and is no ground for an arrest. " +
-			"Check the identity of whoever uses it, and tell the listing service.",
-		"Este objeto está ligado a uma pessoa assinalada. Não identifica ninguém nem justifica uma detenção. " +
-			"Verifique a identidade de quem o utiliza e avise o serviço que a assinalou.",
-	}
+	return texts.Get("lead.object")
 }
 
 func (c *checker) objects(list []Object) {

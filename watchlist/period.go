@@ -2,10 +2,11 @@ package watchlist
 
 import (
 	"errors"
-	"fmt"
 	"regexp"
 	"strconv"
 	"time"
+
+	"vigie/internal/texts"
 )
 
 const (
@@ -42,12 +43,5 @@ func WarnOfRetention(ended time.Duration) Advice {
 		return Advice{}
 	}
 	hours := int(ended.Hours())
-	return Advice{
-		French: fmt.Sprintf("retention.ended efface pour de bon chaque fiche, avec ses photos et son historique, dès %d h après sa fin. "+
-			"L'unité m désigne des minutes : écrivez 30d pour des jours, ou 5y pour des années.", hours),
-		English: fmt.Sprintf("retention.ended erases each entry for good, with its photos and history, as early as %d h after its end. "+
-			"The unit m means minutes: write 30d for days, or 5y for years.", hours),
-		Portuguese: fmt.Sprintf("retention.ended apaga de vez cada ficha, com as fotos e o histórico, logo %d h após o seu fim. "+
-			"A unidade m significa minutos: escreva 30d para dias, ou 5y para anos.", hours),
-	}
+	return texts.Get("setup.short_retention", hours)
 }

@@ -1,6 +1,10 @@
 package watchlist
 
-import "slices"
+import (
+	"slices"
+
+	"vigie/internal/texts"
+)
 
 // byPriority lists the actions in the order in which they go first when several owners ask
 // for something about one person: that of the SIRENE Manual, section 2.2.1 (Commission
@@ -30,18 +34,9 @@ type Links struct {
 // Notice tells an officer which of several entries to follow.
 func (l *Links) Notice() Advice {
 	if l.HasWarrants {
-		return Advice{
-			"Plusieurs fiches liées visent la même personne. Suivez d'abord la fiche " + string(l.First) +
-				" ; prévenez chaque propriétaire.",
-			"Several linked entries are about the same person. Follow entry " + string(l.First) + " first, and tell each owner.",
-			"Vários registos ligados visam a mesma pessoa. Siga primeiro o registo " + string(l.First) + "; avise cada proprietário.",
-		}
+		return texts.Get("lead.linked_entries", string(l.First))
 	}
-	return Advice{
-		"Plusieurs services recherchent cette personne. Suivez d'abord la fiche " + string(l.First) + " ; prévenez aussi les autres propriétaires.",
-		"Several services look for this person. Follow entry " + string(l.First) + " first, and tell the other owners too.",
-		"Vários serviços procuram esta pessoa. Siga primeiro o registo " + string(l.First) + "; avise também os outros proprietários.",
-	}
+	return texts.Get("lead.several_services", string(l.First))
 }
 
 // SamePerson reports whether two candidates of one lead are taken for one person: they have

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"vigie/internal/texts"
 )
 
 // MaxReferrals is the most referrals that an account is shown at once.
@@ -136,20 +138,9 @@ func ReferralsVersion(list []Referral) string {
 func DocumentNextStep(status Verdict, awaits bool) Advice {
 	switch {
 	case status == VerdictConfirmed:
-		return Advice{
-			"C'est bien le document signalé : retenez-le. Son porteur n'est pas recherché de ce fait et peut en être la victime. " +
-				"S'il en est le titulaire, remettez-lui un reçu et appelez le service signalant, qui seul peut lever le signalement.",
-			"It is the reported document: keep it. Its bearer is not wanted for that and may be its victim. " +
-				"If he is its rightful holder, give him a receipt and call the owner, who alone can withdraw the report.",
-			"É mesmo o documento assinalado: retenha-o. O portador não é procurado por isso e pode ser a vítima. " +
-				"Se for o titular, entregue-lhe um recibo e ligue ao serviço emissor, o único que pode retirar a indicação.",
-		}
+		return texts.Get("verdict.same_document")
 	case status == VerdictNotSamePerson:
-		return Advice{
-			"Ce n'est pas le document signalé. S'il reste une piste, voyez-la d'abord. Sinon, rendez-le et poursuivez le contrôle normal.",
-			"It is not the reported document. If there is a lead, see to it first. If not, give it back and go on with the normal check.",
-			"Não é o documento assinalado. Se houver uma pista, trate-a primeiro. Senão, devolva-o e prossiga o controlo normal.",
-		}
+		return texts.Get("verdict.other_document")
 	}
 	return NextStep(status, awaits, false)
 }

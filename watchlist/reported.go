@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"vigie/internal/texts"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/frozen"
 )
@@ -157,56 +158,27 @@ type DocumentFinding struct {
 	OtherType, IssuerUnknown bool
 }
 
-// reportWords names a status in three languages, as in "reported …".
-var reportWords = map[ReportStatus]Advice{
-	ReportLost:        {"perdu", "lost", "perdido"},
-	ReportStolen:      {"volé", "stolen", "roubado"},
-	ReportStolenBlank: {"volé vierge", "stolen blank", "roubado em branco"},
-	ReportRevoked:     {"invalidé par son émetteur", "revoked by its issuer", "anulado pelo emissor"},
-	ReportForged:      {"comme faisant partie d'une série de faux", "as part of a forged series", "como parte de uma série de falsificações"},
-}
-
 // Notice says in plain words what was found, who issued the reported document, and what the
 // finding does not say.
 func (f *DocumentFinding) Notice() Advice {
-	w := reportWords[f.Report.Status]
+	w := texts.Find("reported_as", f.Report.Status)
 	var a Advice
 	switch {
 	case f.Kind == ReportConfusable || f.Kind == ReportNear:
-		a = Advice{
-			"Un document de numéro voisin est signalé " + w.French + " : relisez le numéro.",
-			"A document with a number like this one is reported " + w.English + ": read the number again.",
-			"Um documento de número parecido está assinalado " + w.Portuguese + ": leia o número de novo.",
-		}
+		a = texts.Get("reported.near_number", w)
 	case f.OtherType || f.IssuerUnknown:
-		a = Advice{
-			"Un document de ce numéro est signalé " + w.French + " ; ce n'est peut-être pas celui-ci.",
-			"A document with this number is reported " + w.English + "; it may not be this one.",
-			"Um documento com este número está assinalado " + w.Portuguese + "; pode não ser este.",
-		}
+		a = texts.Get("reported.same_number", w)
 	default:
-		a = Advice{
-			"Ce document est signalé " + w.French + ".",
-			"This document is reported " + w.English + ".",
-			"Este documento está assinalado " + w.Portuguese + ".",
-		}
+		a = texts.Get("reported.this_document", w)
 	}
-	join := func(fr, en, pt string) {
-		a.French, a.English, a.Portuguese = a.French+" "+fr, a.English+" "+en, a.Portuguese+" "+pt
-	}
-	issuer := string(f.Report.Issuer)
-	join("Émetteur du document signalé : "+issuer+".", "Issuer of the reported document: "+issuer+".",
-		"Emissor do documento assinalado: "+issuer+".")
+	a = texts.Join(a, texts.Get("reported.issuer", f.Report.Issuer))
 	if f.OtherType {
-		join("Le signalement vise un autre type de document.", "The report is about another type of document.", "O assinalamento refere-se a outro tipo de documento.")
+		a = texts.Join(a, texts.Get("reported.other_type"))
 	}
 	if f.IssuerUnknown {
-		join("Le pays de délivrance n'a pas été donné : comparez-le.", "The issuing country was not given: compare it.", "O país emissor não foi indicado: compare-o.")
+		a = texts.Join(a, texts.Get("reported.issuer_unknown"))
 	}
-	join("Le signalement porte sur le document, pas sur la personne : son porteur n'est pas recherché de ce fait et peut en être la victime. Examinez le document.",
-		"The report is about the document, not the person: its bearer is not wanted for that and may be its victim. Examine the document.",
-		"O assinalamento refere-se ao documento, não à pessoa: o portador não é procurado por isso e pode ser a vítima. Examine o documento.")
-	return a
+	return texts.Join(a, texts.Get("reported.not_the_bearer"))
 }
 
 // String names the report without anything of the document.

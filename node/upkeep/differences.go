@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"vigie/cluster/registry"
+	"vigie/internal/texts"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 	"vigie/watchlist/stop/lifecycle"
@@ -134,13 +135,13 @@ func (r *reviewer) addStop(a *watchlist.Adjudication) {
 	}
 	switch {
 	case a.Gap.State == watchlist.GapUnconfirmed && isPresent:
-		d.State, d.Text = stateUnconfirmed, joinWords(last, compareAgainWords)
+		d.State, d.Text = stateUnconfirmed, texts.Join(last, texts.Get("difference.compare_again"))
 	case a.Gap.Post != "" && a.ConflictAt >= r.restoredAt && isPresent:
-		d.State, d.Text = string(watchlist.ReturnLeft), joinWords(last, conflictWords)
+		d.State, d.Text = string(watchlist.ReturnLeft), texts.Join(last, texts.Get("difference.conflict"))
 	case lifecycle.RestsOnPost(a) && isFromLostTime:
-		d.State, d.Text = string(watchlist.ReturnWaits), joinWords(last, outcomeWords[watchlist.ReturnWaits])
+		d.State, d.Text = string(watchlist.ReturnWaits), texts.Join(last, texts.Find("difference_outcome", watchlist.ReturnWaits))
 	case a.Gap.State == watchlist.GapConfirmed && isFromLostTime:
-		d.State, d.Text = string(watchlist.ReturnApplied), joinWords(last, outcomeWords[watchlist.ReturnApplied])
+		d.State, d.Text = string(watchlist.ReturnApplied), texts.Join(last, texts.Find("difference_outcome", watchlist.ReturnApplied))
 		urgency = rankSettled
 	default:
 		return
@@ -150,16 +151,16 @@ func (r *reviewer) addStop(a *watchlist.Adjudication) {
 
 // describeLastStep says what was last decided on a record, by whom and when.
 func describeLastStep(a *watchlist.Adjudication) (what watchlist.Advice, by string, at int64) {
-	what, by, at = verdictWords[watchlist.VerdictPossible], a.Encounter.By, a.Encounter.At
+	what, by, at = texts.Find("difference_verdict", watchlist.VerdictPossible), a.Encounter.By, a.Encounter.At
 	if n := len(a.Steps); n > 0 {
 		v := a.Steps[n-1]
-		what, by, at = verdictWords[v.Verdict], v.By, v.At
+		what, by, at = texts.Find("difference_verdict", v.Verdict), v.By, v.At
 	}
 	if n := len(a.FollowUps); n > 0 && a.FollowUps[n-1].At >= at {
 		m := a.FollowUps[n-1]
-		what, by, at = measureWords[m.Measure], m.By, m.At
+		what, by, at = texts.Find("difference_measure", m.Measure), m.By, m.At
 		if a.HasEscaped() {
-			what = escapeWords
+			what = texts.Get("difference.escape")
 		}
 	}
 	return what, by, at
@@ -246,7 +247,7 @@ func (r *reviewer) addClearances() error {
 		}
 		r.AgreedClearances++
 		d := Difference{Topic: string(watchlist.TopicClearance), State: stateUnconfirmed, Entry: c.Entry, Record: c.Adjudication}
-		d.By, d.At, d.Text = c.By, c.At, unconfirmedClearanceWords
+		d.By, d.At, d.Text = c.By, c.At, texts.Get("difference.unconfirmed_clearance")
 		r.add(d, rankClearance)
 	}
 	return nil

@@ -3,6 +3,7 @@ package manifest
 import (
 	"time"
 
+	"vigie/internal/texts"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 )
@@ -28,15 +29,9 @@ func (m *Manifest) dropImpossibleBirths(today time.Time) {
 }
 
 func warnPlaceholderBirth(line int) Warning {
-	return warnOfField(CodeUnreadableValue, FieldBirth, line,
-		"valeur impossible, ou mise par défaut par un logiciel, laissée hors de la recherche. Vérifiez-la sur le document.",
-		"impossible, or filled in by a program, and left out of the search. Check it on the document.",
-		"valor impossível, ou preenchido por um programa, excluído da pesquisa. Verifique-o no documento.")
+	return warnOfField(CodeUnreadableValue, FieldBirth, line, texts.Get("manifest.placeholder_birth"))
 }
 
 func warnBirthHour(line int) Warning {
-	return warnOfField(CodeUnreadableValue, FieldBirth, line,
-		"son heure tardive peut désigner le lendemain. Vérifiez le jour sur le document, ou demandez un fichier sans heures.",
-		"its late hour may stand for the next day. Check the day on the document, or ask for a file without hours.",
-		"a hora tardia pode indicar o dia seguinte. Verifique o dia no documento ou peça um ficheiro sem horas.")
+	return warnOfField(CodeUnreadableValue, FieldBirth, line, texts.Get("manifest.birth_hour"))
 }

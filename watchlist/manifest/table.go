@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"vigie/internal/lazyregexp"
+	"vigie/internal/texts"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/mrz"
@@ -286,22 +287,13 @@ func convertTableWarning(p roster.Problem) (Warning, bool) {
 	case "rows_hidden", "sex_mulher", "sex_ambiguous":
 		return w, false
 	case "names_single_word":
-		w.Advice = formatAdvice(
-			"Colonne « %s » : seule une partie des noms semble avoir été lue. Vérifiez les titres des colonnes Nom et Prénoms.",
-			"Column “%s”: only a part of each name seems to have been read. Check the headers Surname and Given names.",
-			"Coluna «%s»: parece ter sido lida só uma parte dos nomes. Verifique os cabeçalhos Apelido e Nomes próprios.", p.Column)
+		w.Advice = texts.Get("manifest.names_single_word", p.Column)
 	case "sheet_unread":
-		w.Advice = formatAdvice(
-			"La feuille « %s » n’a pas été lue. Si elle contient des voyageurs, ajoutez-y des titres de colonnes.",
-			"The sheet “%s” was not read. If it lists travellers, add column headers to it.",
-			"A folha «%s» não foi lida. Se tiver viajantes, acrescente-lhe cabeçalhos de coluna.", p.Sheet)
+		w.Advice = texts.Get("manifest.sheet_unread", p.Sheet)
 	case "dates_swapped":
-		w.Advice = formatAdvice(
-			"Colonne « %s » : un tableur a pu inverser le jour et le mois. Vérifiez ces dates sur les documents.",
-			"Column “%s”: a spreadsheet may have swapped day and month. Check these dates on the documents.",
-			"Coluna «%s»: uma folha de cálculo pode ter trocado o dia e o mês. Verifique estas datas nos documentos.", p.Column)
+		w.Advice = texts.Get("manifest.dates_swapped", p.Column)
 	default:
-		w.Advice = formatAdvice("Vérifiez le tableau (%s).", "Check the table (%s).", "Verifique a tabela (%s).", p.Error())
+		w.Advice = texts.Get("manifest.check_table", p.Error())
 	}
 	return w, true
 }
@@ -312,24 +304,14 @@ func convertTableError(err error) error {
 		return err
 	}
 	if large, ok := errors.AsType[sheet.TooLargeError](err); ok {
-		return &Error{"table_too_large", true, formatAdvice(
-			"Le tableau est trop grand, et personne n’a été recherché. Un fichier tient %d personnes au plus, sans texte démesuré (%s).",
-			"The table is too large, and nobody was searched. A file may hold at most %d persons, and no huge text (%s).",
-			"A tabela é demasiado grande e ninguém foi pesquisado. Um ficheiro leva %d pessoas no máximo, sem textos enormes (%s).",
-			MaxPersons, large.Detail)}
+		return &Error{"table_too_large", true, texts.Get("manifest.table_too_large", MaxPersons, large.Detail)}
 	}
 	problem, _ := errors.AsType[roster.Problem](err)
 	switch problem.Code {
 	case "file_empty":
 		return errNobody()
 	case "headers_missing":
-		return &Error{problem.Code, false, formatAdvice(
-			"Ce n’est pas un message PAXLST, et aucun titre de colonne n’est reconnu. Ajoutez une ligne : Nom, Prénoms, Date de naissance.",
-			"This is no PAXLST message, and no column header is recognised. Add a row such as: Surname, Given names, Date of birth.",
-			"Não é uma mensagem PAXLST e nenhum cabeçalho foi reconhecido. Acrescente uma linha: Apelido, Nomes próprios, Data de nascimento.")}
+		return &Error{problem.Code, false, texts.Get("manifest.headers_missing")}
 	}
-	return &Error{cmp.Or(problem.Code, "file_unreadable"), false, formatAdvice(
-		"Le fichier est illisible. Envoyez un message PAXLST ou un tableau CSV, xlsx ou ods (%v).",
-		"The file can’t be read. Send a PAXLST message, or a table as CSV, xlsx or ods (%v).",
-		"O ficheiro é ilegível. Envie uma mensagem PAXLST ou uma tabela CSV, xlsx ou ods (%v).", err)}
+	return &Error{cmp.Or(problem.Code, "file_unreadable"), false, texts.Get("manifest.unreadable_file", err)}
 }

@@ -10,7 +10,7 @@ import ts from 'typescript-eslint'
 const exempt = readFileSync(new URL('eslint-exempt.txt', import.meta.url), 'utf8').trim().split('\n')
 
 export default defineConfig(
-  globalIgnores([...exempt, 'src/schema.d.ts']),
+  globalIgnores([...exempt, 'src/schema.d.ts', 'src/shared']),
   js.configs.recommended,
   ts.configs.recommended,
   svelte.configs.recommended,

@@ -3,11 +3,11 @@ package transport
 import (
 	"context"
 	"errors"
-	"fmt"
 	"net"
 	"net/netip"
 	"syscall"
 
+	"vigie/internal/texts"
 	"vigie/watchlist"
 )
 
@@ -48,12 +48,5 @@ func ListenOnAddress(ctx context.Context, hostPort string) (net.Listener, error)
 
 // AdviseOnAddress says what to do about a missing address that the configuration in file names.
 func AdviseOnAddress(host, file string) watchlist.Advice {
-	return watchlist.Advice{
-		French: fmt.Sprintf("Cette machine n'a pas l'adresse %s : personne ne peut l'y joindre. Vérifiez le câble et rendez-lui cette adresse ; "+
-			"ou remplacez-la partout dans %s, lancez 'systemctl restart vigie' et donnez la nouvelle à ses utilisateurs.", host, file),
-		English: fmt.Sprintf("This machine does not have the address %s, so nobody reaches it there. Check the cable and give it that address; "+
-			"or replace it everywhere in %s, run 'systemctl restart vigie', and give its users the new one.", host, file),
-		Portuguese: fmt.Sprintf("Esta máquina não tem o endereço %s: ninguém a alcança aí. Verifique o cabo e devolva-lhe esse endereço; "+
-			"ou substitua-o em todo o %s, execute 'systemctl restart vigie' e dê o novo aos seus utilizadores.", host, file),
-	}
+	return texts.Get("setup.address_missing", host, file)
 }

@@ -2,16 +2,15 @@ package cli
 
 import (
 	"cmp"
-	_ "embed" // the translations
 	"fmt"
 	"regexp"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
+	"vigie/internal/texts"
 )
 
 // Language is the language of one output. Its methods take English texts and the contract's codes.
@@ -25,21 +24,6 @@ const (
 )
 
 var languages = []string{string(English), string(French), string(Portuguese)}
-
-// translationTable has one text on each line: in English, French and Portuguese, with tabs between.
-//
-//go:embed translations.tsv
-var translationTable string
-
-var translations = sync.OnceValue(func() map[string]map[Language]string {
-	all := map[string]map[Language]string{}
-	for line := range strings.Lines(translationTable) {
-		if texts := strings.Split(strings.TrimSuffix(line, "\n"), "\t"); len(texts) == len(languages) {
-			all[texts[0]] = map[Language]string{French: texts[1], Portuguese: texts[2]}
-		}
-	}
-	return all
-})
 
 // AddLanguageFlag adds --lang to a command and its subcommands.
 func (env *Env) AddLanguageFlag(cmd *cobra.Command) {
@@ -92,7 +76,7 @@ func (l Language) Word(word any) string {
 		return text
 	}
 	key := strings.TrimSpace(text)
-	return strings.Replace(text, key, cmp.Or(translations()[key][l], key), 1)
+	return strings.Replace(text, key, cmp.Or(l.Say(texts.Get(key)), l.Say(texts.Label(key)), key), 1)
 }
 
 // Words translates codes and joins them with commas.
@@ -119,10 +103,10 @@ func (l Language) Sentence(english string) (string, bool) {
 		return english, true
 	}
 	var values []any
-	format := translations()[sentenceValues.ReplaceAllStringFunc(english, func(value string) string {
+	format := l.Say(texts.Get(sentenceValues.ReplaceAllStringFunc(english, func(value string) string {
 		values = append(values, value)
 		return "%s"
-	})][l]
+	})))
 	if format == "" {
 		return english, false
 	}
@@ -137,15 +121,12 @@ func (l Language) SentenceOr(english string, code any) string {
 	return l.Word(code)
 }
 
+// Say picks from a text of the catalogue.
+func (l Language) Say(text texts.Text) string { return text.In(string(l)) }
+
 // Advice picks from a text that the node gives in all languages.
 func (l Language) Advice(a client.Advice) string {
-	switch l {
-	case French:
-		return a.Fr
-	case Portuguese:
-		return a.Pt
-	}
-	return a.En
+	return l.Say(texts.Text{French: a.Fr, English: a.En, Portuguese: a.Pt})
 }
 
 // Duration is FormatDuration in this language.

@@ -14,6 +14,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/internal/hint"
+	"vigie/internal/texts"
 )
 
 func TestLanguageFollowsFlagAndLocale(t *testing.T) {
@@ -36,22 +37,6 @@ func TestLanguageFollowsFlagAndLocale(t *testing.T) {
 }
 
 var verbs = regexp.MustCompile(`%[-+.0-9]*[a-zA-Z%]`)
-
-func TestTranslationsTakeTheSameValues(t *testing.T) {
-	seen := map[string]bool{}
-	for line := range strings.Lines(translationTable) {
-		texts := strings.Split(strings.TrimSuffix(line, "\n"), "\t")
-		if len(texts) != len(languages) || seen[texts[0]] {
-			t.Errorf("%q does not have three texts, or stands twice", line)
-		}
-		seen[texts[0]] = true
-		for _, text := range texts {
-			if text == "" || !slices.Equal(verbs.FindAllString(text, -1), verbs.FindAllString(texts[0], -1)) {
-				t.Errorf("%q does not fit %q", text, texts[0])
-			}
-		}
-	}
-}
 
 // joinLiteral returns the value of a string literal, or of a sum of them, and "" for any other expression.
 func joinLiteral(e ast.Expr) string {
@@ -101,15 +86,16 @@ func TestEveryPrintedTextIsTranslated(t *testing.T) {
 		}
 		name := types.ExprString(call.Fun)
 		method, isMethod := call.Fun.(*ast.SelectorExpr)
-		var texts []ast.Expr
+		var printed []ast.Expr
 		if strings.HasSuffix(name, "ChooseLabel") && !hasPlainWriter {
-			texts = call.Args
+			printed = call.Args
 		} else if isMethod && types.ExprString(method.X) != "cli" {
-			texts = call.Args[:min(len(call.Args), translated[method.Sel.Name])]
+			printed = call.Args[:min(len(call.Args), translated[method.Sel.Name])]
 		}
-		for _, arg := range texts {
-			if key := strings.TrimSpace(joinLiteral(arg)); word.MatchString(verbs.ReplaceAllString(key, "")) && translations()[key] == nil {
-				t.Errorf("translations.tsv lacks: %s", key)
+		for _, arg := range printed {
+			key := strings.TrimSpace(joinLiteral(arg))
+			if word.MatchString(verbs.ReplaceAllString(key, "")) && texts.Get(key).IsZero() && texts.Label(key).IsZero() {
+				t.Errorf("internal/texts/cli.tsv lacks: %s", key)
 			}
 		}
 	}, "*.go", "list/*.go", "search/*.go")
@@ -131,15 +117,15 @@ func TestEveryCodeIsWorded(t *testing.T) {
 	}
 	word := regexp.MustCompile(`^(Rule|Flag|Component|Face|Stage)[A-Z]`)
 	inspectSources(t, forConstants(func(name, kind, code string) {
-		if (slices.Contains(shown, kind) || word.MatchString(name)) && translations()[code] == nil {
-			t.Errorf("translations.tsv lacks: %s", code)
+		if (slices.Contains(shown, kind) || word.MatchString(name)) && texts.Get(code).IsZero() && texts.Label(code).IsZero() {
+			t.Errorf("internal/texts/cli.tsv lacks: %s", code)
 		}
 	}), "../../../api/client/client.gen.go", "../../../watchlist/names/similarity.go", "../../../watchlist/quality.go",
 		"../../../watchlist/probe.go", "../../../matcher/face/extract.go", "../../../matcher/face/second.go")
 	reason := regexp.MustCompile(`^(Code|Cue)[A-Z]`)
 	inspectSources(t, forConstants(func(name, _, code string) {
 		if reason.MatchString(name) && (English.wordReason(code) == "" || Portuguese.wordReason(code) == "") {
-			t.Errorf("reasons.tsv lacks: %s", code)
+			t.Errorf("internal/texts/reason.tsv lacks: %s", code)
 		}
 	}), "../../../matcher/*.go", "../../../matcher/score/*.go")
 }

@@ -2,34 +2,18 @@ package cli
 
 import (
 	"cmp"
-	_ "embed" // the reasons
 	"strings"
 
 	"vigie/api/client"
+	"vigie/internal/texts"
 	"vigie/watchlist"
 )
 
-// reasonTable words the codes of evidence, adjustments and cues, which the node words in French alone. Each line has a code,
-// its English and its Portuguese, with tabs between. The last lines are for the parameters of evidence.
-//
-//go:embed reasons.tsv
-var reasonTable string
-
-// wordReason returns the sentence for a code in English or Portuguese, or "".
+// wordReason returns the English or Portuguese for a code of evidence, of an adjustment or of a cue, which the node words in French
+// alone. It returns "" for an unknown code.
 func (l Language) wordReason(code string) string {
-	if advice, ok := watchlist.CueAdvice(code); ok {
-		return l.Advice(client.Advice{Fr: advice.French, En: advice.English, Pt: advice.Portuguese})
-	}
-	for line := range strings.Lines(reasonTable) {
-		if texts, ok := strings.CutPrefix(line, code+"\t"); ok {
-			english, portuguese, _ := strings.Cut(strings.TrimSpace(texts), "\t")
-			if l == Portuguese {
-				return portuguese
-			}
-			return english
-		}
-	}
-	return ""
+	cue, _ := watchlist.CueAdvice(code)
+	return l.Say(cmp.Or(cue, texts.Find("evidence", code), texts.Find("adjust", code), texts.Find("reason", code)))
 }
 
 // Reason gives the sentence for a code that came with a French one. The code of a newer node is shown as it is.

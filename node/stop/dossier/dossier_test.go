@@ -34,7 +34,7 @@ func TestPool(t *testing.T) {
 // TestWords: a court reads French, also of what the log says in codes.
 func TestWords(t *testing.T) {
 	for code, want := range map[string]string{
-		"passport": "passeport", "getFacePhoto": "photo regardée", "verdict=confirmed": "verdict : confirmé",
+		"passport": "passeport", "getFacePhoto": "vue d'une photo de la liste", "verdict=confirmed": "verdict : confirmé",
 		"until=2027-01-02": "jusqu'au : 2027-01-02", "unheard": "unheard",
 	} {
 		if got := Word(code); got != want {

@@ -9,6 +9,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"vigie/internal/texts"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 	"vigie/watchlist/stop/stopview"
@@ -64,19 +65,13 @@ func (h *Handover) Page(name func(string) string) ([]byte, error) {
 	return render("handover.tmpl", h, name)
 }
 
-func (h *Handover) chooseLanguage(texts [3]string) string {
-	return texts[max(0, slices.Index([]string{"fr", "en", "pt"}, h.Language))]
-}
-
 // Word returns a label or a code in the page's language.
 func (h *Handover) Word(code any) string {
-	return cmp.Or(h.chooseLanguage(handoverWords[fmt.Sprint(code)]), fmt.Sprint(code))
+	return cmp.Or(h.Say(texts.Find("paper", code)), h.Say(texts.Label(code)), fmt.Sprint(code))
 }
 
 // Say returns a text in the page's language.
-func (h *Handover) Say(a watchlist.Advice) string {
-	return h.chooseLanguage([3]string{a.French, a.English, a.Portuguese})
-}
+func (h *Handover) Say(a watchlist.Advice) string { return a.In(h.Language) }
 
 // Instruction returns what the post is told, or "" while the alert is in force and supports what was done.
 func (h *Handover) Instruction() string {

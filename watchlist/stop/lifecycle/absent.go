@@ -32,9 +32,3 @@ func (s Stop) shareAbsence(v watchlist.VerdictStep, now int64) {
 		}
 	}
 }
-
-var didNotComeAdvice = watchlist.Advice{
-	French:     "Le passager ne s'est pas présenté. Personne ne l'a vu, et ce n'est pas signalé comme un passage.",
-	English:    "The passenger did not come. Nobody has seen him, and this is not reported as a sighting.",
-	Portuguese: "O passageiro não compareceu. Ninguém o viu, e isto não é comunicado como passagem.",
-}

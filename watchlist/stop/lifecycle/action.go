@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"vigie/internal/texts"
 	"vigie/watchlist"
 )
 
@@ -113,32 +114,9 @@ func FindActionSince(a *watchlist.Adjudication) (action watchlist.Action, at int
 	return findAction(a), a.ActionAt
 }
 
-var (
-	raisedTitle = watchlist.Advice{
-		French:     "Fiche durcie : est-il encore là ?",
-		English:    "The alert was raised: is he still here?",
-		Portuguese: "Ficha agravada: ainda aí está?",
-	}
-	raisedToArrestAdvice = watchlist.Advice{
-		French:     "La fiche demande maintenant une interpellation.",
-		English:    "The entry now asks for an arrest.",
-		Portuguese: "A ficha pede agora uma detenção.",
-	}
-	raisedAdvice = watchlist.Advice{
-		French:     "La fiche demande maintenant une mesure qui exige deux confirmations.",
-		English:    "The entry now asks for a measure that takes two confirmations.",
-		Portuguese: "A ficha pede agora uma medida que exige duas confirmações.",
-	}
-	confirmIfHereAdvice = watchlist.Advice{
-		French:     "S'il est encore là, faites-le confirmer en deuxième ligne avant d'agir. Sinon, la deuxième ligne note « relâché ».",
-		English:    "If he is still here, have him confirmed at the second line before any measure. If not, it records a release.",
-		Portuguese: "Se ainda aí estiver, faça-o confirmar na segunda linha antes de agir. Se não, a segunda linha regista a libertação.",
-	}
-)
-
 func adviseOnRaised(a *watchlist.Adjudication) watchlist.Advice {
 	if findAction(a) == watchlist.ActionArrest {
-		return joinAdvice(raisedToArrestAdvice, confirmIfHereAdvice)
+		return texts.Join(texts.Get("stop.raised_to_arrest"), texts.Get("stop.confirm_if_here"))
 	}
-	return joinAdvice(raisedAdvice, confirmIfHereAdvice)
+	return texts.Join(texts.Get("stop.raised"), texts.Get("stop.confirm_if_here"))
 }

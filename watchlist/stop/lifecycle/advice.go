@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"vigie/internal/texts"
 	"vigie/watchlist"
 	"vigie/watchlist/frozen"
 )
@@ -14,31 +15,31 @@ func advise(state State, a *watchlist.Adjudication, alert Alert) watchlist.Advic
 	cause := findCause(a)
 	switch {
 	case DidNotCome(a):
-		return didNotComeAdvice
+		return texts.Get("stop.did_not_come")
 	case state == Voided && a.Conflict == watchlist.ConflictDecided:
-		return disputedAdvice
+		return texts.Get("stop.disputed")
 	case state == Voided && IsSuspended(a):
-		return suspendedAdvice
+		return texts.Get("gap.suspended")
 	case state == Voided && a.Document:
-		return voidedDocumentAdvice
+		return texts.Get("stop.voided_document")
 	case state == Voided:
-		return voidedAdvice
+		return texts.Get("stop.voided")
 	case state == Executed:
-		return joinAdvice(cause, handOverAdvice)
+		return texts.Join(cause, texts.Get("stop.hand_over"))
 	case state == Unsettled:
 		return adviseToCall(a)
 	case state == Ended:
-		return joinAdvice(cause, watchlist.ReleaseAdvice(""))
+		return texts.Join(cause, watchlist.ReleaseAdvice(""))
 	case isUnverifiedDocument(a):
-		return joinAdvice(cause, unverifiedAdvice)
+		return texts.Join(cause, texts.Get("stop.unverified"))
 	case state == HandedOver, state == Dismissed && isHandedOver(a):
-		return joinAdvice(cause, handedOverAdvice)
+		return texts.Join(cause, texts.Get("stop.handed_over"))
 	case state == Superseded, state == Dismissed && a.OtherLead && !a.Document:
-		return joinAdvice(cause, otherLeadAdvice)
+		return texts.Join(cause, texts.Get("stop.other_lead"))
 	case state == Closed && a.HasEscaped():
-		return joinAdvice(cause, escapedAdvice)
+		return texts.Join(cause, texts.Get("stop.escaped"))
 	case state == Closed:
-		return joinAdvice(cause, closedAdvice)
+		return texts.Join(cause, texts.Get("stop.closed"))
 	case state == Unreferred, state == Referred && findAction(a) == watchlist.ActionDiscreetCheck:
 		return adviseOnUnstopped(a, alert)
 	case a.Document:
@@ -51,15 +52,15 @@ func advise(state State, a *watchlist.Adjudication, alert Alert) watchlist.Advic
 func adviseOnUnstopped(a *watchlist.Adjudication, alert Alert) watchlist.Advice {
 	switch {
 	case findAction(a) == watchlist.ActionDiscreetCheck:
-		return discreetAdvice
+		return texts.Get("stop.discreet")
 	case a.Encounter.Discreet && alert.Entry != nil && alert.Entry.Minor(a.Encounter.At):
-		return fetchChildAdvice
+		return texts.Get("stop.fetch_child")
 	case a.Encounter.Discreet:
-		return withheldAdvice
+		return texts.Get("stop.withheld")
 	case a.Encounter.IsUnsettled():
-		return skippedQuestionAdvice
+		return texts.Get("stop.skipped_question")
 	}
-	return skippedAdvice
+	return texts.Get("stop.skipped")
 }
 
 // isUnverifiedDocument reports whether a traveller was handed over with a reported document on which nobody has decided.
@@ -70,76 +71,76 @@ func isUnverifiedDocument(a *watchlist.Adjudication) bool {
 // findCause says why a record no longer supports its action. It is zero while the record does.
 func findCause(a *watchlist.Adjudication) watchlist.Advice {
 	if isDismissed(a) {
-		return unconfirmedAdvice
+		return texts.Get("stop.unconfirmed")
 	}
 	if a.Local.IsBlockLifted {
 		return DescribeLiftedBlock(a)
 	}
-	return cmp.Or(blockWords[a.Block], kindWords[a.EndKind], a.Ended.Notice())
+	return cmp.Or(texts.Find("block", a.Block), texts.Find("end_kind", a.EndKind), a.Ended.Notice())
 }
 
 // adviseToCall says why the post must call the owner, and what it does meanwhile.
 func adviseToCall(a *watchlist.Adjudication) watchlist.Advice {
-	advice := cmp.Or(findCause(a), actionChangedAdvice)
+	advice := cmp.Or(findCause(a), texts.Get("stop.action_changed"))
 	if a.EndKind == watchlist.EndExecuted {
-		advice = joinAdvice(advice, otherArrestAdvice)
+		advice = texts.Join(advice, texts.Get("stop.other_arrest"))
 	}
 	if a.Status == watchlist.VerdictPossible && a.VoidedAt != 0 && a.Conflict != watchlist.ConflictDecided && !IsSuspended(a) {
-		advice = joinAdvice(advice, identityChangedAdvice)
+		advice = texts.Join(advice, texts.Get("stop.identity_changed"))
 	}
 	if a.Local.EndInDoubt {
-		advice = joinAdvice(advice, mayGoOnAdvice)
+		advice = texts.Join(advice, texts.Get("stop.may_go_on"))
 	}
-	call := callOwnerAdvice
+	call := texts.Get("stop.call_owner")
 	if a.Block != "" {
-		call = callHomeAdvice
+		call = texts.Get("stop.call_home")
 	} else if IsForeign(a) {
-		call = callAbroadAdvice
+		call = texts.Get("stop.call_abroad")
 	}
 	if a.Status == watchlist.VerdictPossible {
-		return joinAdvice(advice, call, compareOnAdvice)
+		return texts.Join(advice, call, texts.Get("stop.compare_on"))
 	}
-	return joinAdvice(advice, call)
+	return texts.Join(advice, call)
 }
 
 // findNotice returns what the reader must know beside the order.
 func findNotice(order Order, a *watchlist.Adjudication, alert Alert) (notice watchlist.Advice) {
 	if order == OrderRelease && a.Stop.LacksPapers {
-		return searchByHandAdvice
+		return texts.Get("stop.search_by_hand")
 	}
 	if a.Awaits && hasDissent(a) {
-		return dissentAdvice
+		return texts.Get("stop.dissent")
 	}
 	if a.OtherLead && IsJoined(a) && isDismissed(a) {
-		return joinedAdvice
+		return texts.Get("stop.joined")
 	}
 	if a.OverruledBy != "" {
-		return overruledAdvice
+		return texts.Get("stop.overruled")
 	}
 	if a.Local.HasNewLead && a.Status == watchlist.VerdictConfirmed {
-		return newLeadAdvice
+		return texts.Get("stop.new_lead")
 	}
 	if StateOf(a) != HandedOver {
 		return notice
 	}
 	if isInCustody(a) && (a.NoticeAt != 0 || alert.Contradicts(a.Compared)) {
-		notice = correctedSinceAdvice
+		notice = texts.Get("stop.corrected_since")
 	}
 	switch {
 	case !mustTellAuthority(a):
 		return notice
 	case findGround(a) == Ended:
-		return joinAdvice(notice, otherGroundAdvice)
+		return texts.Join(notice, texts.Get("stop.other_ground"))
 	case a.Status == watchlist.VerdictPossible:
-		return joinAdvice(notice, uncomparedAdvice)
+		return texts.Join(notice, texts.Get("stop.uncompared"))
 	}
-	return joinAdvice(notice, tellAuthorityAdvice)
+	return texts.Join(notice, texts.Get("stop.tell_authority"))
 }
 
 // adviseOnDoubt returns the advice for an alert of which the node can't say whether it holds. ok is false if there is no doubt.
 func adviseOnDoubt(alert Alert) (advice watchlist.Advice, ok bool) {
 	if alert.Unknown {
-		return unknownEntryAdvice, true
+		return texts.Get("stop.unknown_entry"), true
 	}
 	return watchlist.MayHaveExpiredAdvice(), alert.MayHaveExpired
 }
@@ -149,26 +150,9 @@ func adviseOnDoubt(alert Alert) (advice watchlist.Advice, ok bool) {
 func AdviseOnArrest(arrest watchlist.Arrest, isInForce bool) watchlist.Advice {
 	day := time.UnixMilli(arrest.At).UTC().Format("02/01/2006")
 	when := fmt.Sprintf("%s (%s)", day, frozen.TrimSpace(arrest.Post+" "+string(arrest.Record.Origin())))
-	fact := watchlist.Advice{
-		French:     "Personne déjà interpellée le " + when + ".",
-		English:    "This person was already arrested on " + when + ".",
-		Portuguese: "Pessoa já detida em " + when + ".",
-	}
+	fact := texts.Get("stop.already_arrested", when)
 	if !isInForce {
 		return fact
 	}
-	return joinAdvice(fact, stillHoldsAdvice)
-}
-
-func joinAdvice(parts ...watchlist.Advice) (out watchlist.Advice) {
-	join := func(a, b string) string { return frozen.TrimSpace(a + " " + frozen.TrimSpace(b)) }
-	for _, p := range parts {
-		if p == (watchlist.Advice{}) {
-			continue
-		}
-		out.French = join(out.French, p.French)
-		out.English = join(out.English, p.English)
-		out.Portuguese = join(out.Portuguese, p.Portuguese)
-	}
-	return out
+	return texts.Join(fact, texts.Get("stop.still_holds"))
 }

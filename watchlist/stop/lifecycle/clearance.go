@@ -1,11 +1,10 @@
 package lifecycle
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
+	"vigie/internal/texts"
 	"vigie/watchlist"
 )
 
@@ -57,43 +56,20 @@ func ListGrounds(a *watchlist.Adjudication) (grounds []watchlist.Ground) {
 	return grounds
 }
 
-var groundWords = map[watchlist.Ground]watchlist.Advice{
-	watchlist.GroundFace:         {French: "visages comparés", English: "faces compared", Portuguese: "rostos comparados"},
-	watchlist.GroundDocument:     {French: "document examiné", English: "document examined", Portuguese: "documento examinado"},
-	watchlist.GroundInterview:    {French: "entretien", English: "interview", Portuguese: "entrevista"},
-	watchlist.GroundFingerprints: {French: "empreintes digitales", English: "fingerprints", Portuguese: "impressões digitais"},
-	watchlist.GroundOwner:        {French: "service signalant consulté", English: "owner consulted", Portuguese: "emissor consultado"},
-}
-
 // DescribeGrounds words a list of grounds. It is zero for none.
 func DescribeGrounds(grounds []watchlist.Ground) watchlist.Advice {
-	var french, english, portuguese []string
+	var words []watchlist.Advice
 	for _, g := range grounds {
-		french = append(french, groundWords[g].French)
-		english = append(english, groundWords[g].English)
-		portuguese = append(portuguese, groundWords[g].Portuguese)
+		words = append(words, texts.Label(g))
 	}
-	return watchlist.Advice{
-		French: strings.Join(french, ", "), English: strings.Join(english, ", "), Portuguese: strings.Join(portuguese, ", "),
-	}
+	return texts.List(words...)
 }
 
 // DescribeDoubtedClearance says that a traveller has the listed face, although the holder of his document was ruled out before.
 func DescribeDoubtedClearance(c *watchlist.EarlierClearance) watchlist.Advice {
-	day := time.UnixMilli(c.At).UTC().Format("02/01/2006")
-	grounds := DescribeGrounds(c.Grounds)
-	fill := func(pattern, grounds string) string {
-		if grounds == "" {
-			return fmt.Sprintf(pattern, day)
-		}
-		return fmt.Sprintf(pattern, day+" ("+grounds+")")
+	when := texts.Same(time.UnixMilli(c.At).UTC().Format("02/01/2006"))
+	if len(c.Grounds) > 0 {
+		when = texts.Same("%s (%s)").Fill(when, DescribeGrounds(c.Grounds))
 	}
-	return watchlist.Advice{
-		French: fill("Le titulaire de ce document a été écarté le %s, mais ce visage ressemble à la fiche. Ce peut être lui, ou la "+
-			"personne recherchée avec ses papiers : la deuxième ligne refait cette vérification.", grounds.French),
-		English: fill("The holder of this document was ruled out on %s, but this face is like the entry's. It may be the holder, or "+
-			"the wanted person with his papers: the second line repeats that check.", grounds.English),
-		Portuguese: fill("O titular deste documento foi excluído em %s, mas este rosto parece o da ficha. Pode ser ele, ou a pessoa "+
-			"procurada com os seus papéis: a segunda linha repete essa verificação.", grounds.Portuguese),
-	}
+	return texts.Get("clearance.doubted", when)
 }

@@ -2,9 +2,9 @@ package lifecycle
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
+	"vigie/internal/texts"
 	"vigie/watchlist"
 	"vigie/watchlist/frozen"
 )
@@ -128,12 +128,12 @@ func mustTellOfOther(a *watchlist.Adjudication) bool {
 
 // DescribeOthersHeld says of each other traveller that he was held as the record's person, which speaks for this one.
 func DescribeOthersHeld(a *watchlist.Adjudication) (lines []watchlist.Advice) {
-	pattern := wasHeldTooAdvice
+	pattern := texts.Get("stop.was_held_too")
 	if IsHeldTwice(a) {
-		pattern = isHeldTooAdvice
+		pattern = texts.Get("stop.is_held_too")
 	}
 	for _, h := range a.OthersHeld {
-		lines = append(lines, joinAdvice(describeOther(pattern, h), otherFaceWords[h.Face]))
+		lines = append(lines, texts.Join(describeOther(pattern, h), describeOtherFace(h.Face)))
 	}
 	return lines
 }
@@ -141,56 +141,21 @@ func DescribeOthersHeld(a *watchlist.Adjudication) (lines []watchlist.Advice) {
 func describeOther(pattern watchlist.Advice, h watchlist.Hold) watchlist.Advice {
 	when := formatMoment(h.Since)
 	if h.Record == "" {
-		return watchlist.Advice{
-			French:     fmt.Sprintf(pattern.French, "à l'étranger selon le service signalant", when),
-			English:    fmt.Sprintf(pattern.English, "abroad according to the owner", when),
-			Portuguese: fmt.Sprintf(pattern.Portuguese, "no estrangeiro segundo o emissor", when),
-		}
+		return pattern.Fill(texts.Get("stop.held_abroad"), when)
 	}
 	place := frozen.TrimSpace(h.Post + " " + string(h.Record.Origin()))
 	if h.Ticket != "" {
 		place = "№ " + h.Ticket + " (" + place + ")"
 	}
-	return fillAdvice(pattern, place, when)
+	return pattern.Fill(place, when)
 }
 
-var (
-	isHeldTooAdvice = watchlist.Advice{
-		French:     "Un autre voyageur, %s, contrôlé le %s, est retenu comme cette personne.",
-		English:    "Another traveller, %s, stopped on %s, is held as this person.",
-		Portuguese: "Outro viajante, %s, controlado em %s, está retido como esta pessoa.",
+func describeOtherFace(result watchlist.ComparisonResult) (line watchlist.Advice) {
+	switch result {
+	case watchlist.ResultSame:
+		return texts.Get("stop.other_face_same")
+	case watchlist.ResultDifferent:
+		return texts.Get("stop.other_face_differs")
 	}
-	wasHeldTooAdvice = watchlist.Advice{
-		French:     "Un autre voyageur, %s, contrôlé le %s, était alors retenu comme cette personne.",
-		English:    "Another traveller, %s, stopped on %s, was then held as this person.",
-		Portuguese: "Outro viajante, %s, controlado em %s, estava então retido como esta pessoa.",
-	}
-	otherFaceWords = map[watchlist.ComparisonResult]watchlist.Advice{
-		watchlist.ResultSame: {
-			French:     "Le visage de cet autre voyageur est très proche de la fiche.",
-			English:    "That other traveller's face is very close to the entry.",
-			Portuguese: "O rosto desse outro viajante é muito próximo da ficha.",
-		},
-		watchlist.ResultDifferent: {
-			French:     "Le visage de cet autre voyageur diffère de la fiche.",
-			English:    "That other traveller's face differs from the entry.",
-			Portuguese: "O rosto desse outro viajante difere da ficha.",
-		},
-	}
-	heldTwiceTitle = watchlist.Advice{
-		French:     "Deux voyageurs pour une personne : appelez",
-		English:    "Two travellers held as one: call",
-		Portuguese: "Dois viajantes para uma pessoa: ligue",
-	}
-	heldTwiceAdvice = watchlist.Advice{
-		French: "Deux voyageurs sont retenus comme cette personne : l'un des deux n'est pas elle. " +
-			"Gardez le voyageur, appelez tout de suite le contact de la fiche et " +
-			"comparez de nouveau avant toute remise, par les empreintes si possible. Si c'est le même voyageur, joignez les deux tickets.",
-		English: "Two travellers are held as this person, and one of them is not. " +
-			"Keep the traveller, call the entry's contact at once, and compare again " +
-			"before any handover, by fingerprints if you can. If it is the same traveller, join the two tickets.",
-		Portuguese: "Dois viajantes estão retidos como esta pessoa: um deles não o é. " +
-			"Mantenha o viajante, ligue de imediato ao contacto da ficha e compare de " +
-			"novo antes de qualquer entrega, pelas impressões digitais se possível. Se for o mesmo viajante, junte as duas senhas.",
-	}
-)
+	return line
+}

@@ -3,6 +3,7 @@ package lifecycle
 import (
 	"cmp"
 
+	"vigie/internal/texts"
 	"vigie/watchlist"
 )
 
@@ -88,46 +89,46 @@ func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instructio
 	isOpen := a.Ended == "" && a.Status == watchlist.VerdictPossible && state != HandedOver
 	switch {
 	case RestsOnPost(a) && (state == Hit || state == Executed || state == Ended):
-		next.Order, next.Advice = OrderCheckValidity, callPostAdvice
+		next.Order, next.Advice = OrderCheckValidity, texts.Get("gap.call_post")
 	case state == Ended && AwaitsSearch(a):
-		next.Order, next.Advice = OrderCheckValidity, joinAdvice(findCause(a), searchAgainAdvice)
+		next.Order, next.Advice = OrderCheckValidity, texts.Join(findCause(a), texts.Get("stop.search_again"))
 	case state == Ended && isWantedAgain(a, alert):
-		next.Order, next.Advice = OrderNone, wantedAgainAdvice
+		next.Order, next.Advice = OrderNone, texts.Get("stop.wanted_again")
 	case state == Executed && a.Local.HasNewLead:
-		next.Order, next.Advice = OrderOtherLead, joinAdvice(findCause(a), otherLeadAdvice)
+		next.Order, next.Advice = OrderOtherLead, texts.Join(findCause(a), texts.Get("stop.other_lead"))
 	case state == Hit && alert.Contradicts(a.Compared): // The hit is too old to be opened again by itself.
-		next.Order, next.Advice = OrderNone, outdatedAdvice
+		next.Order, next.Advice = OrderNone, texts.Get("stop.outdated")
 	case state == Hit && isRaised(a):
 		next.Order, next.Advice = OrderConfirm, adviseOnRaised(a)
 	case state == Hit && IsHeldTwice(a):
-		next.Order, next.Advice = OrderCallOwner, heldTwiceAdvice
+		next.Order, next.Advice = OrderCallOwner, texts.Get("stop.held_twice")
 	case state == Hit && isInDoubt:
 		next.Order, next.Advice = OrderCheckValidity, doubt
 	case isOpen && isInDoubt:
-		next.Advice = joinAdvice(doubt, next.Advice)
+		next.Advice = texts.Join(doubt, next.Advice)
 	case state == Hit && a.Single() && findAction(a).NeedsTwo():
 		// One person's word orders no arrest, even if the entry has come to ask for one.
 	case state == Hit:
 		next.Action = findAction(a)
 	}
-	next.Title = titles[next.Order]
+	next.Title = texts.Find("order", next.Order)
 	switch {
 	case isUnverifiedDocument(a):
-		next.Title = unverifiedTitle
+		next.Title = texts.Get("stop.unverified_title")
 	case next.Order == OrderCallOwner && IsHeldTwice(a):
-		next.Title = heldTwiceTitle
+		next.Title = texts.Get("stop.held_twice_title")
 	case next.Order == OrderConfirm && isRaised(a):
-		next.Title = raisedTitle
+		next.Title = texts.Get("stop.raised_title")
 	}
 	if next.Advice == watchlist.NextStep(watchlist.VerdictPossible, false, false) && !mayBeDangerous(a, alert) {
-		next.Advice = noSuspectAdvice
+		next.Advice = texts.Get("stop.no_suspect") // It must never stand beside a warning of arms or violence.
 	}
-	next.Notice = joinAdvice(conflictWords[a.Conflict], findNotice(next.Order, a, alert), describeGapAtDesk(a))
+	next.Notice = texts.Join(texts.Find("conflict", a.Conflict), findNotice(next.Order, a, alert), describeGapAtDesk(a))
 	if next.Order == OrderCallOwner && a.Block != "" {
-		next.Title = callHomeTitle
+		next.Title = texts.Get("stop.call_home_title")
 	}
 	if IsForeign(a) && IsHeld(a) && IsAtPost(a) && keepsForArrest(a) {
-		next.Notice = joinAdvice(next.Notice, prosecutorAdvice)
+		next.Notice = texts.Join(next.Notice, texts.Get("stop.prosecutor"))
 	}
 	return next
 }
@@ -139,21 +140,21 @@ func isWantedAgain(a *watchlist.Adjudication, alert Alert) bool {
 
 // JoinWords returns advice, notice and any further words as one text, for programs that show nothing else.
 func (next *Instruction) JoinWords(more ...watchlist.Advice) watchlist.Advice {
-	return joinAdvice(next.Advice, next.Notice, joinAdvice(more...))
+	return texts.Join(next.Advice, next.Notice, texts.Join(more...))
 }
 
 // NoteCutOff adapts an instruction to a node whose list may lack the end of the alert.
 func (next *Instruction) NoteCutOff() {
 	next.CanClear = false
-	next.askToConfirm(cutOffAdvice)
+	next.askToConfirm(texts.Get("stop.cut_off"))
 }
 
 // NoteLateList adapts an instruction to an alert of a partner whose list may lack its end.
-func (next *Instruction) NoteLateList() { next.askToConfirm(lateListAdvice) }
+func (next *Instruction) NoteLateList() { next.askToConfirm(texts.Get("stop.late_list")) }
 
 func (next *Instruction) askToConfirm(why watchlist.Advice) {
 	if next.Ended == "" && next.Order != OrderNone && next.Order != OrderRelease {
-		next.Notice = joinAdvice(next.Notice, why)
+		next.Notice = texts.Join(next.Notice, why)
 	}
 }
 
@@ -166,7 +167,7 @@ func (next *Instruction) OfferUnordered(a *watchlist.Adjudication, isCutOff bool
 // NoteNotAppointed adapts an instruction to a supervisor of an edge post whom the home does not let decide.
 func (next *Instruction) NoteNotAppointed() {
 	next.Verdicts, next.Measures = nil, nil
-	next.Notice = joinAdvice(next.Notice, notAppointedAdvice)
+	next.Notice = texts.Join(next.Notice, texts.Get("stop.not_appointed"))
 }
 
 // IsExecuted reports whether the case goes on although its alert has ended, because it ended by this very arrest.

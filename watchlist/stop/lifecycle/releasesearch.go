@@ -149,9 +149,3 @@ func (l *Lead) ExtendsTo(e *watchlist.Entry) bool {
 	}
 	return e.PersonID() == l.FindPerson() && e.ID.Origin() == l.Record.EntryID().Origin()
 }
-
-var newLeadAdvice = watchlist.Advice{
-	French:     "Une autre fiche vise peut-être cette personne : comparez-la à cette fiche avant de la remettre.",
-	English:    "Another warrant may be for this person: compare them with it before the handover.",
-	Portuguese: "Outra ficha pode visar esta pessoa: compare-a com essa ficha antes da entrega.",
-}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"vigie/internal/texts"
 	"vigie/watchlist"
 )
 
@@ -251,7 +252,7 @@ func ChooseOrder(leads Stop, instruct func(*Lead) Instruction) (from *Lead, orde
 	}
 	if a := from.Record; a.OtherLead && !KeepsTraveller(a) && !isHandedOver(a) {
 		order.Order, order.Action = OrderOtherLead, ""
-		order.Title, order.Advice = titles[OrderOtherLead], otherLeadAdvice
+		order.Title, order.Advice = texts.Find("order", OrderOtherLead), texts.Get("stop.other_lead")
 	}
 	return from, order
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/internal/texts"
 	"vigie/watchlist"
 )
 
@@ -28,7 +29,7 @@ func TestContractNamesEveryKind(t *testing.T) {
 	}
 	for enum, isKnown := range map[string]func(string) bool{
 		"SafetyWarning": func(value string) bool { return slices.Contains(kinds, value) },
-		"ReportStatus":  func(value string) bool { return reportWords[watchlist.ReportStatus(value)].French != "" },
+		"ReportStatus":  func(value string) bool { return !texts.Find("report_status", value).IsZero() },
 	} {
 		values := regexp.MustCompile(`(?s)\n    ` + enum + `:.*?enum: \[(.*?)\]`).FindSubmatch(contract)[1]
 		for value := range strings.SplitSeq(string(values), ", ") {

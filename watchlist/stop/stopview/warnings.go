@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/internal/texts"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -25,9 +26,9 @@ type rule struct {
 // rules are in the order in which the warnings are shown.
 var rules = []rule{
 	{"specimen", warnOfSpecimen},
-	makeSafetyRule(watchlist.WarningArmed, "Peut être armé", "May be armed", "Pode estar armado"),
-	makeSafetyRule(watchlist.WarningViolent, "Peut être violent", "May be violent", "Pode ser violento"),
-	makeSafetyRule(watchlist.WarningEscapeRisk, "Risque de fuite", "Risk of escape", "Risco de fuga"),
+	makeSafetyRule(watchlist.WarningArmed),
+	makeSafetyRule(watchlist.WarningViolent),
+	makeSafetyRule(watchlist.WarningEscapeRisk),
 	{"minor", warnOfMinor},
 	{"stolen_document", warnOfStolenDocument},
 	{"reported_document", warnOfReportedDocument},
@@ -54,8 +55,8 @@ func listWarnings(leads []Lead) (warnings []Warning) {
 	return warnings
 }
 
-func say(french, english, portuguese string) []watchlist.Advice {
-	return []watchlist.Advice{makeText(french, english, portuguese)}
+func say(key string, values ...any) []watchlist.Advice {
+	return []watchlist.Advice{texts.Get(key, values...)}
 }
 
 // mayBeListed reports whether what a lead's entry says may be true of the traveller.
@@ -75,18 +76,17 @@ func warnOfSpecimen(l *Lead, leads []Lead) []watchlist.Advice {
 	case l.isReal():
 		return nil
 	case slices.ContainsFunc(leads, func(other Lead) bool { return other.isReal() }):
-		return say("Une piste est un SPÉCIMEN, une autre est réelle", "One lead is a SPECIMEN, another is real",
-			"Uma pista é um ESPÉCIME, outra é real")
+		return say("warning.specimen_and_real")
 	}
-	return say("SPÉCIMEN", "SPECIMEN", "ESPÉCIME")
+	return say("warning.specimen")
 }
 
-func makeSafetyRule(danger watchlist.SafetyWarning, french, english, portuguese string) rule {
+func makeSafetyRule(danger watchlist.SafetyWarning) rule {
 	return rule{string(danger), func(l *Lead, _ []Lead) []watchlist.Advice {
 		if !l.mayBeListed() || !slices.Contains(l.Entry.Warnings, danger) {
 			return nil
 		}
-		return say(french, english, portuguese)
+		return []watchlist.Advice{texts.Find("card.warning", danger)}
 	}}
 }
 
@@ -95,11 +95,9 @@ func warnOfMinor(l *Lead, _ []Lead) []watchlist.Advice {
 		return nil
 	}
 	if l.MayBeAdult {
-		return say("L’âge de la fiche est incertain : vérifiez sur les papiers si la personne est mineure",
-			"The entry’s age is uncertain: check on the papers whether the person is a minor",
-			"A idade da ficha é incerta: verifique nos documentos se a pessoa é menor")
+		return say("warning.age_uncertain")
 	}
-	return say("La personne fichée est mineure", "The listed person is a minor", "A pessoa listada é menor")
+	return say("warning.minor")
 }
 
 // warnOfStolenDocument is about a document of the entry. A record does not say which of them the traveller showed.
@@ -120,8 +118,7 @@ func warnOfStolenDocument(l *Lead, _ []Lead) []watchlist.Advice {
 	if len(numbers) < len(l.Entry.Documents) {
 		which = " (" + strings.Join(numbers, ", ") + ")"
 	}
-	return say("Document perdu ou volé selon la fiche"+which, "Lost or stolen document, says the entry"+which,
-		"Documento perdido ou roubado, segundo a ficha"+which)
+	return say("warning.stolen_document", which)
 }
 
 // shortenNumber returns enough of a document's number to tell it from the entry's others.
@@ -130,35 +127,26 @@ func shortenNumber(number string) string {
 	return string(characters[max(0, len(characters)-4):])
 }
 
-var reportWords = map[watchlist.ReportStatus]watchlist.Advice{
-	"lost":          makeText("perdu", "lost", "perdido"),
-	"stolen":        makeText("volé", "stolen", "roubado"),
-	"stolen_blank":  makeText("volé vierge", "stolen blank", "roubado em branco"),
-	"revoked":       makeText("invalidé", "revoked", "anulado"),
-	"forged_series": makeText("d'une série de faux", "of a forged series", "de uma série falsa"),
-}
-
 // warnOfReportedDocument calls a document stolen only once somebody has confirmed that it is the reported one.
 func warnOfReportedDocument(l *Lead, _ []Lead) []watchlist.Advice {
 	if l.Report == nil || lifecycle.StateOf(&l.Record) == lifecycle.Dismissed {
 		return nil
 	}
-	pattern := makeText("Document non vérifié (numéro signalé : %s)", "Document not verified (number reported: %s)",
-		"Documento não verificado (número assinalado: %s)")
+	pattern := texts.Get("warning.document_unverified")
 	if l.Record.Status == watchlist.VerdictConfirmed {
-		pattern = makeText("Document %s", "Document %s", "Documento %s")
+		pattern = texts.Get("warning.document_confirmed")
 	}
-	return []watchlist.Advice{fillText(pattern, reportWords[l.Report.Status])}
+	return []watchlist.Advice{pattern.Fill(texts.Find("report_status", l.Report.Status))}
 }
 
-func warnOfCaveats(l *Lead, _ []Lead) (texts []watchlist.Advice) {
+func warnOfCaveats(l *Lead, _ []Lead) (caveats []watchlist.Advice) {
 	if l.Entry == nil {
 		return nil
 	}
 	for _, caveat := range l.Entry.Caveats {
-		texts = append(texts, say(caveat, caveat, caveat)...)
+		caveats = append(caveats, texts.Same(caveat))
 	}
-	return texts
+	return caveats
 }
 
 // warnOfArrest tells of the last arrest in another stop. Once the traveller is free, a later one says nothing of this stop.
@@ -191,38 +179,26 @@ func warnOfClearedDocument(l *Lead, _ []Lead) []watchlist.Advice {
 	return nil
 }
 
-// actionWords lack the discreet check, which no paper names.
-var actionWords = map[watchlist.Action]watchlist.Advice{
-	watchlist.ActionArrest:        makeText("interpeller", "arrest", "deter"),
-	watchlist.ActionRefuse:        makeText("refuser l'entrée", "refuse entry", "recusar a entrada"),
-	watchlist.ActionLocate:        makeText("localiser", "locate", "localizar"),
-	watchlist.ActionInquiryCheck:  makeText("contrôle d'investigation", "inquiry check", "controlo de verificação"),
-	watchlist.ActionSpecificCheck: makeText("contrôle spécifique", "specific check", "controlo específico"),
-	watchlist.ActionSeizeDocument: makeText("saisir le document", "seize the document", "apreender o documento"),
-}
-
 // warnOfChangedAction follows up a paper's action, which is the one on which the post has acted.
 func warnOfChangedAction(l *Lead, _ []Lead) []watchlist.Advice {
 	action, at := lifecycle.FindActionSince(&l.Record)
 	if !l.IsOnPaper || l.Entry == nil || action == "" {
 		return nil
 	}
-	pattern := makeText("La mesure demandée a changé depuis le contrôle : %s", "The action requested has changed since the check: %s",
-		"A medida pedida mudou desde o controlo: %s")
-	words := []watchlist.Advice{cmp.Or(actionWords[action], makeText("aucune contrainte", "no coercion", "nenhuma coação"))}
+	// The group lacks the discreet check, which no paper names.
+	words := []watchlist.Advice{cmp.Or(texts.Find("paper_action", action), texts.Get("warning.no_coercion"))}
 	if at != 0 {
 		day := time.UnixMilli(at).UTC().Format("02/01/2006 15:04 UTC")
-		words = append(words, makeText("depuis le "+day, "since "+day, "desde "+day))
+		words = append(words, texts.Get("warning.since", day))
 	}
-	return []watchlist.Advice{fillText(pattern, words...)}
+	return say("warning.action_changed", texts.List(words...))
 }
 
 func warnOfUnreviewed(l *Lead, _ []Lead) []watchlist.Advice {
 	if !l.Record.NeedsReview() {
 		return nil
 	}
-	return say("Une suite reste à contrôler par un superviseur", "A measure awaits a supervisor's review",
-		"Uma medida aguarda a revisão de um supervisor")
+	return say("warning.awaits_review")
 }
 
 // warnOfNational points out that a partner wants one of this country's own, by its entry or by the traveller's papers.
@@ -231,15 +207,14 @@ func warnOfNational(l *Lead, _ []Lead) []watchlist.Advice {
 	if !l.mayBeListed() || !lifecycle.IsForeign(&l.Record) || (l.shownNationality != own && !slices.Contains(l.Entry.Nationalities, own)) {
 		return nil
 	}
-	return say("Ressortissant de notre pays, sur une fiche étrangère", "A national of our country, on a foreign alert",
-		"Nacional do nosso país, numa ficha estrangeira")
+	return say("warning.own_national")
 }
 
 func warnOfDelay(l *Lead, _ []Lead) []watchlist.Advice {
 	if !l.IsOverdue {
 		return nil
 	}
-	return say("Au poste au-delà du délai fixé", "At the post for longer than the set time", "No posto para além do prazo fixado")
+	return say("warning.overdue")
 }
 
 // warnOfGap says on paper what the instruction's notice says on a screen.

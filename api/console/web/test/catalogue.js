@@ -1,15 +1,18 @@
 // The words of the console, as its pages have them.
 import { readdir, readFile } from 'node:fs/promises'
-import { join, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import ts from 'typescript'
 
 const src = resolve(import.meta.dirname, '../src')
 
-/** Imports a TypeScript file that itself imports nothing but types. */
+const toAddress = (code) => `data:text/javascript;base64,${Buffer.from(code).toString('base64')}`
+
+/** Imports a TypeScript file that itself imports nothing but types and shared words. */
 export async function importSource(file) {
   const compilerOptions = { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2022 }
   const { outputText } = ts.transpileModule(await readFile(file, 'utf8'), { compilerOptions })
-  return import(`data:text/javascript;base64,${Buffer.from(outputText).toString('base64')}`)
+  const shared = /'([./]+shared\/.*)'/.exec(outputText)?.[1]
+  return import(toAddress(shared ? outputText.replace(shared, toAddress(await readFile(join(dirname(file), `${shared}.ts`)))) : outputText))
 }
 
 const words = async (dir, lang) => (await importSource(join(dir, `${lang}.ts`))).default

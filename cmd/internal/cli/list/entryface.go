@@ -68,7 +68,7 @@ func writeWarnings(w *cli.Printer, warnings []client.Warning) {
 	for _, x := range warnings {
 		text := w.SentenceOr(x.Detail, x.Code)
 		if a, ok := watchlist.PhotoAdvice(x.Code); ok {
-			text = w.Advice(client.Advice{Fr: a.French, En: a.English, Pt: a.Portuguese})
+			text = w.Say(a)
 		}
 		w.Fieldf("WARNING", "%s: %s", x.Pointer, text)
 	}

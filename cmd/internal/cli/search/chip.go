@@ -48,7 +48,7 @@ data does not prove that the document is genuine.`,
 				req.Chip.Dg2, photos = nil, append(photos, client.Picture{Source: client.PhotoInputSourceDocument, Bytes: portrait})
 			}
 			notice, _ := mrz.Advice(mrz.AdviceChipUnverified)
-			env.Note("%s", env.Language().Advice(client.Advice{Fr: notice.French, En: notice.English, Pt: notice.Portuguese}))
+			env.Note("%s", env.Language().Say(notice))
 			return runMatch(cmd.Context(), env, req, photos)
 		},
 	}
