@@ -67,7 +67,10 @@ var byKey = sync.OnceValue(func() map[string]Text {
 
 var labels = sync.OnceValue(func() map[string]Text {
 	all := map[string]Text{}
-	for _, r := range append(readRows("console/labels.tsv"), readRows("console/operations.tsv")...) {
+	for _, r := range readRows("console/*.tsv") {
+		if strings.HasSuffix(r.French, ".") {
+			continue // A sentence is no label.
+		}
 		code := r.key[strings.LastIndex(r.key, ".")+1:]
 		all[code] = Text{lowerFirst(r.French), lowerFirst(r.English), lowerFirst(r.Portuguese)}
 	}

@@ -148,8 +148,10 @@ func TestEveryRowIsWhole(t *testing.T) {
 		}
 		seen[r.key] = true
 	}
-	if rows := len(readRows("console/labels.tsv")) + len(readRows("console/operations.tsv")); len(labels()) != rows {
-		t.Errorf("%d labels have only %d codes", rows, len(labels()))
+	for _, r := range readRows("console/*.tsv") {
+		if label := Label(r.key[strings.LastIndex(r.key, ".")+1:]); !label.IsZero() && !strings.EqualFold(label.French, r.French) {
+			t.Errorf("%s has the code of another label", r.key)
+		}
 	}
 }
 

@@ -1,4 +1,7 @@
+import entry from '../../shared/entry.en'
+
 export default {
+  ...entry,
   'stops.reading': 'Looking for who is held…',
   'stops.wait': 'First read above who is held, then try again.',
   'stops.held': 'Somebody is held',

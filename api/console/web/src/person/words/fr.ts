@@ -1,4 +1,7 @@
+import entry from '../../shared/entry.fr'
+
 export default {
+  ...entry,
   'stops.reading': 'Recherche des personnes retenues…',
   'stops.wait': 'Lisez d’abord plus haut qui est retenu, puis recommencez.',
   'stops.held': 'Une personne est retenue',

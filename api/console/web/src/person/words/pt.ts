@@ -1,4 +1,7 @@
+import entry from '../../shared/entry.pt'
+
 export default {
+  ...entry,
   'stops.reading': 'A procurar quem está retido…',
   'stops.wait': 'Leia primeiro acima quem está retido e tente de novo.',
   'stops.held': 'Uma pessoa está retida',

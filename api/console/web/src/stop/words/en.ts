@@ -1,4 +1,7 @@
+import roles from '../../shared/roles.en'
+
 export default {
+  ...roles,
   'queue.waiting': '{n, plural, =0 {Nobody} one {# traveller} other {# travellers}} at the second line',
   'queue.live': 'This list updates itself.',
   'queue.lost': 'The list will resume where it was.',

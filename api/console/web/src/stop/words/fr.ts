@@ -1,4 +1,7 @@
+import roles from '../../shared/roles.fr'
+
 export default {
+  ...roles,
   'queue.waiting': '{n, plural, =0 {Aucun voyageur} one {# voyageur} other {# voyageurs}} en deuxième ligne',
   'queue.live': 'Cette liste se tient à jour.',
   'queue.lost': 'La liste reprendra où elle en était.',

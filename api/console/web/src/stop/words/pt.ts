@@ -1,4 +1,7 @@
+import roles from '../../shared/roles.pt'
+
 export default {
+  ...roles,
   'queue.waiting': '{n, plural, =0 {Ninguém} one {# viajante} other {# viajantes}} na segunda linha',
   'queue.live': 'Esta lista atualiza-se.',
   'queue.lost': 'A lista retomará onde estava.',
