@@ -6,8 +6,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
-
 	"vigie/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
@@ -35,15 +33,15 @@ const knownTags = "UNA UNB UNG UNH UNT UNE UNZ BGM RFF DTM NAD CTA COM TDT LOC A
 
 // findInterchange reports whether a file is EDIFACT, and returns its text and where the first segment starts.
 func findInterchange(file []byte) (text string, start int, ok bool) {
-	if bytes.HasPrefix(file, []byte("PK\x03\x04")) { // A workbook is a zip file.
-		return "", 0, false
-	}
 	decoded, err := sheet.Text(file)
 	if err != nil {
-		// Carriers send bytes outside the character set that they declare. Windows-1252 has a character for nearly every byte.
-		if decoded, err = charmap.Windows1252.NewDecoder().Bytes(bytes.TrimPrefix(file, []byte("\ufeff"))); err != nil {
-			return "", 0, false
-		}
+		// One stray byte must not keep a whole flight from being screened. No letter beyond ASCII is trusted then, and its name is refused.
+		decoded = bytes.Map(func(r rune) rune {
+			if r >= utf8.RuneSelf {
+				return utf8.RuneError
+			}
+			return r
+		}, decoded)
 	}
 	at := interchangeStart.FindSubmatchIndex(decoded[:min(len(decoded), maxPreamble)])
 	if at == nil {

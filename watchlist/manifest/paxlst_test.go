@@ -171,7 +171,7 @@ func TestFaultsWarnAndKeepEverybody(t *testing.T) {
 		"unborn":       {edit("050200", "20300101"), []string{"2 unreadable_value birth 21"}, "crew|LAMIN JALLOW|JALLOW|M| |GMB"},
 		"no such sex":  {edit("++M'", "++Q'"), []string{"2 unreadable_value sex 20"}, "crew|LAMIN JALLOW|JALLOW||2005-02 |GMB"},
 		"no country":   {edit("+GMB", "+QQQ"), []string{"2 unreadable_value nationality 22"}, "crew|LAMIN JALLOW|JALLOW|M|2005-02 |"},
-		"stray byte":   {edit("JALLOW", "JALL\x87OW"), []string{"2 damaged_name name 19"}, ""},
+		"stray byte":   {edit("JALLOW", "JALL\x87OW"), []string{"2 damaged_name name 19", "2 nothing_to_search 19"}, "crew|||M|2005-02 |GMB"},
 		"Latin-1":      {edit("LAMIN", "L\xc9ON"), nil, "crew|LÉON JALLOW|JALLOW|M|2005-02 |GMB"},
 		"one name":     {edit(":LAMIN", ":FNU"), nil, "crew|JALLOW||M|2005-02 |GMB"},
 		"no letters": {
@@ -285,7 +285,12 @@ func TestCarriersSamples(t *testing.T) {
 				t.Fatalf("%d persons on %q", len(m.Persons), m.Transport)
 			}
 			for i, p := range want.Persons {
-				p.Surname = strings.ReplaceAll(p.Surname, "\u0087", "") // One sample has a byte that is no letter.
+				if got := m.Persons[i]; strings.Contains(p.Surname, "\u0087") { // One sample has a letter in the Macintosh's encoding.
+					if len(got.Names) > 0 || !slices.Contains(got.Warnings, warnGarbledName(got.Line)) {
+						t.Errorf("the garbled name is searched, or not reported: %+v", got)
+					}
+					continue
+				}
 				// This sample gives all its ten passengers one birthday, which is then nobody's.
 				if name == "airline2.edi" {
 					p.Birth = "000000"

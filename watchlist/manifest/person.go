@@ -38,6 +38,10 @@ func (p *Person) dropControls(value, field string, line int) string {
 
 // addName adds a name that the matcher accepts, and warns of any other.
 func (p *Person) addName(name watchlist.Name, line int) {
+	if sheet.Misread(name.Full) {
+		p.warn(warnGarbledName(line))
+		return
+	}
 	var errs watchlist.ValidationError
 	if watchlist.CheckName(name, "", &errs); len(errs) > 0 {
 		p.warn(warnUnreadable(FieldName, line))
@@ -74,7 +78,7 @@ func (p *Person) setBirthPlace(place string, line int) {
 	birth := p.Birth
 	birth.Place = p.dropControls(place, FieldBirthPlace, line)
 	var errs watchlist.ValidationError
-	if watchlist.CheckBirth(birth, "", &errs); len(errs) > 0 {
+	if watchlist.CheckBirth(birth, "", &errs); len(errs) > 0 || sheet.Misread(place) {
 		p.warn(warnUnreadable(FieldBirthPlace, line))
 		return
 	}
@@ -92,9 +96,11 @@ func (p *Person) warnOfMissingName() {
 	}
 }
 
-// cleanName removes the characters that no name has, such as those that a wrong character set leaves behind, and reports
-// whether the name shows traces of one.
+// cleanName removes the characters that no name has, and reports whether there were any. A garbled text stays as it is, to be refused.
 func cleanName(text string) (clean string, damaged bool) {
+	if sheet.Misread(text) {
+		return text, false
+	}
 	clean = strings.Map(func(r rune) rune {
 		switch {
 		case r == '<' || unicode.IsSpace(r) && r != '\u0085': // Names that are copied from an MRZ keep its fillers.
@@ -105,5 +111,5 @@ func cleanName(text string) (clean string, damaged bool) {
 		damaged = true
 		return -1
 	}, text)
-	return strings.Join(strings.Fields(clean), " "), damaged || sheet.Misread(text)
+	return strings.Join(strings.Fields(clean), " "), damaged
 }

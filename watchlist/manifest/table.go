@@ -174,7 +174,7 @@ func convertRow(row *roster.Row, fields map[[2]string]string, year int) Person {
 		case problem.Code == "row_unidentified": // warnOfMissingName says so.
 		case hasZone && (problem.Code == "name_digits" || problem.Code == "name_alone"):
 		case problem.Code == "name_encoding":
-			p.warn(warnDamagedName(row.Line))
+			p.warn(warnGarbledName(row.Line))
 		case problem.Code == "date_ambiguous":
 			p.warn(warnDateOrder(field, row.Line))
 		case field == "":
@@ -310,6 +310,8 @@ func convertTableError(err error) error {
 	switch problem.Code {
 	case "file_empty":
 		return errNobody()
+	case sheet.CodeEncoding:
+		return &Error{problem.Code, false, texts.Get("manifest.garbled_file", problem.Line)}
 	case "headers_missing":
 		return &Error{problem.Code, false, texts.Get("manifest.headers_missing")}
 	}

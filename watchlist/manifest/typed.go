@@ -62,7 +62,7 @@ func lacksHeaders(list *roster.List) bool {
 
 // tabulateTyped turns a text with one traveller a line into a table, and lists its titles. The book is nil for any other text.
 func tabulateTyped(file []byte, today time.Time) (book *sheet.Book, titles []roster.Problem) {
-	text, _, err := sheet.Decode(file)
+	text, err := sheet.Text(file)
 	if err != nil {
 		return nil, nil
 	}

@@ -144,6 +144,10 @@ func warnDamagedName(line int) Warning {
 	return Warning{CodeDamagedName, FieldName, line, texts.Get("manifest.damaged_name")}
 }
 
+func warnGarbledName(line int) Warning {
+	return warnOfField(CodeDamagedName, FieldName, line, texts.Get("manifest.garbled_name"))
+}
+
 func warnTooManyDocuments(line int) Warning {
 	return Warning{CodeTooManyDocuments, FieldDocument, line, texts.Get("manifest.too_many_documents", MaxDocuments)}
 }

@@ -116,7 +116,7 @@ func Read(file []byte, opt Options) (*List, error) {
 func Load(file []byte, opt Options) (*sheet.Book, error) {
 	book, err := sheet.Load(file, sheet.Limits{Rows: cmp.Or(opt.MaxRows, DefaultMaxRows), Done: opt.Done})
 	if bad := new(sheet.Error); errors.As(err, bad) {
-		return nil, Problem{Line: bad.Line, Code: "file_unreadable", Detail: bad.Detail}
+		return nil, Problem{Line: bad.Line, Code: cmp.Or(bad.Code, "file_unreadable"), Detail: bad.Detail}
 	}
 	return book, err
 }

@@ -82,8 +82,8 @@ var officeRows = []string{
 
 func TestOfficeListInEveryEncodingAndSeparator(t *testing.T) {
 	for name, e := range map[string]encoding.Encoding{
-		"utf-8": unicode.UTF8BOM, "windows-1252": charmap.Windows1252, "ibm850": charmap.CodePage850, "macintosh": charmap.Macintosh,
-		"utf-16": unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM),
+		"utf-8": unicode.UTF8BOM, "windows-1252": charmap.Windows1252,
+		"utf-16": unicode.UTF16(unicode.LittleEndian, unicode.UseBOM),
 	} {
 		for _, separator := range []string{";", ",", "\t", "|"} {
 			file, err := e.NewEncoder().String(strings.ReplaceAll(office, ";", separator))
@@ -97,7 +97,9 @@ func TestOfficeListInEveryEncodingAndSeparator(t *testing.T) {
 		}
 	}
 	arabic, _ := charmap.Windows1256.NewEncoder().String("Nom;Prénom\nديالو;مامادو\n")
-	expect(t, read(t, []byte(arabic), Options{}), "2|مامادو ديالو")
+	if _, err := Load([]byte(arabic), Options{}); err == nil || !strings.Contains(err.Error(), "save it from its source as CSV UTF-8") {
+		t.Errorf("Windows-1256: %v", err)
+	}
 }
 
 func TestReportSaysHowColumnsWereRead(t *testing.T) {

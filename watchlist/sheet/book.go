@@ -91,7 +91,7 @@ type Row struct {
 }
 
 // IsWorkbook reports whether a file begins as a workbook does, and not as a text.
-func IsWorkbook(file []byte) bool { return begins(file, packed...) || isMarkup(file) }
+func IsWorkbook(file []byte) bool { return isPacked(file) || isMarkup(file) }
 
 // Load reads a file. The error is an Error, a TooLargeError, or context.Canceled.
 func Load(file []byte, limits Limits) (*Book, error) {

@@ -8,7 +8,7 @@ func TestLineEndsBesideABreakInACell(t *testing.T) {
 		"a,b\n1,\"x\ry\"\n": "a,b\n1,\"x\ry\"\n",
 		"a\",b\r\n1,2\r\n":  "a\",b\r\n1,2\r\n",
 	} {
-		if got := string(Lines([]byte(text))); got != want {
+		if got := string(endLines([]byte(text))); got != want {
 			t.Errorf("%q became %q", text, got)
 		}
 	}

@@ -11,7 +11,7 @@ import (
 
 // loadText reads a table of separated values.
 func loadText(file []byte, limits Limits) (*Book, error) {
-	text, encoding, err := Decode(file)
+	text, encoding, err := Decode(file, "")
 	if err != nil {
 		return nil, err
 	}
@@ -86,15 +86,8 @@ func CheckLines(text []byte, separator rune) error {
 
 var workbookTag = lazyregexp.New(`<(\w+:)?Workbook[\s>]`)
 
-// isMarkup reports whether a file begins as HTML and XML do, in UTF-8 or UTF-16.
-func isMarkup(file []byte) bool {
-	for _, c := range file {
-		if bytes.IndexByte([]byte("\xef\xbb\xbf\xfe\xff\x00 \t\r\n"), c) < 0 {
-			return c == '<'
-		}
-	}
-	return false
-}
+// isMarkup reports whether a file begins as HTML and XML do.
+func isMarkup(file []byte) bool { return bytes.HasPrefix(Peek(file, 4096), []byte("<")) }
 
 // quoteFormulas turns the cells that are written ="0123" into ordinary quoted ones.
 func quoteFormulas(text []byte, separator rune) []byte {

@@ -121,8 +121,6 @@ func TestText(t *testing.T) {
 		}
 	}
 	for in, want := range map[string]string{
-		"a\nb\nA\xefssata\n":    "line 3: " + OtherEncoding,
-		"a\x00b\x00":            "line 1: " + OtherEncoding,
 		"PK\x03\x04 and so on":  "line 1: this is a workbook",
 		"\xd0\xcf\x11\xe0\xa1 ": "line 1: this is a workbook",
 	} {

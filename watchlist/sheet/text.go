@@ -3,12 +3,7 @@ package sheet
 import (
 	"bytes"
 	"fmt"
-	"slices"
 	"strings"
-	"unicode/utf8"
-
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
 
 	"vigie/internal/lazyregexp"
 )
@@ -18,7 +13,9 @@ type Error struct {
 	// Line counts from 1.
 	Line int
 	// Field is the header of a column, "" for the whole row or file.
-	Field  string
+	Field string
+	// Code is CodeEncoding or "".
+	Code   string
 	Detail string
 }
 
@@ -30,58 +27,15 @@ func (e Error) Error() string {
 	return fmt.Sprintf("line %d: %s: %s", e.Line, e.Field, e.Detail)
 }
 
-// OtherEncoding is the detail of an Error of Text about a file that is no text in UTF-8.
-const OtherEncoding = "the text is not UTF-8: save the file as CSV UTF-8, or as a text in UTF-8"
+// packed begins workbooks: .xlsx and .ods, which are zip files, and .xls.
+var packed = [][]byte{[]byte("PK\x03\x04"), []byte("\xd0\xcf\x11\xe0")}
 
-var (
-	utf8Mark  = []byte("\xef\xbb\xbf")
-	wideMarks = [][]byte{[]byte("\xff\xfe"), []byte("\xfe\xff")}
-	// packed begins workbooks: .xlsx and .ods, which are zip files, and .xls.
-	packed = [][]byte{[]byte("PK\x03\x04"), []byte("\xd0\xcf\x11\xe0")}
-)
-
-// Marked reports whether a file says by its first bytes that it is Unicode.
-func Marked(b []byte) bool { return begins(b, utf8Mark) || begins(b, wideMarks...) }
-
-func begins(b []byte, with ...[]byte) bool {
-	return slices.ContainsFunc(with, func(w []byte) bool { return bytes.HasPrefix(b, w) })
+func isPacked(file []byte) bool {
+	return bytes.HasPrefix(file, packed[0]) || bytes.HasPrefix(file, packed[1])
 }
 
-// Text gives a file's text as UTF-8 without a byte order mark; its lines end with \n or
-// \r\n. The error is an Error: the file is none in UTF-8 or, with a byte order mark, UTF-16.
-func Text(b []byte) ([]byte, error) {
-	if begins(b, packed...) {
-		return nil, Error{Line: 1, Detail: "this is a workbook, not a text: save its sheet as CSV UTF-8"}
-	}
-	if begins(b, wideMarks...) {
-		var err error
-		if b, _, err = transform.Bytes(unicode.BOMOverride(transform.Nop), b); err != nil {
-			return nil, Error{Line: 1, Detail: "the file begins as UTF-16 and is not: save it as CSV UTF-8"}
-		}
-	}
-	b = bytes.TrimPrefix(b, utf8Mark)
-	if at := odd(b); at >= 0 {
-		return nil, Error{Line: 1 + bytes.Count(b[:at], []byte("\n")), Detail: OtherEncoding}
-	}
-	return Lines(b), nil
-}
-
-// odd finds the first byte that no text in UTF-8 has, -1 for none.
-func odd(b []byte) int {
-	if at := bytes.IndexByte(b, 0); at >= 0 || utf8.Valid(b) {
-		return at
-	}
-	for at := 0; ; {
-		r, n := utf8.DecodeRune(b[at:])
-		if r == utf8.RuneError && n < 2 {
-			return at
-		}
-		at += n
-	}
-}
-
-// Lines ends lines as others do where a program ended them as old Macs did.
-func Lines(b []byte) []byte {
+// endLines ends lines as others do where a program ended them as old Macs did.
+func endLines(b []byte) []byte {
 	if endsLinesWithLineFeed(b) {
 		return b
 	}
@@ -125,17 +79,3 @@ func IsNotAvailable(cell string) bool { return cell == "#N/A" || cell == "#N/D" 
 
 // NoValue says so.
 const NoValue = "a spreadsheet has no value here, or no room to show it: mend the formula or the width of the column, and save the list again"
-
-// misread finds the traces of an encoding taken for another in a name: letters that were
-// given up, UTF-8 read as Windows-1252 (KantÃ©, Ø§Ù„), files of MS-DOS and Macintosh read so
-// (Kant‚, KantŽ), and Arabic letters read so (ãÍãÏ).
-var misread = lazyregexp.New(`[\x{FFFD}\x{80}-\x{9F}‚ˆ‰‡]|` +
-	`ƒ([^aeiouɛɔ]|$)|` + // before a vowel it is a letter of Ewe
-	`[ÃÄÅØÙÚÛ][€¡-ª¬-º¼-¿]|Ã[‘’“”•–—…«»]\pL|Â[¡-¿]|â€|` +
-	`[a-zà-ÿ][ŠŽ]|[À-ÖØ-öø-ÿ]{3}`)
-
-// Misread reports whether a name shows such traces.
-func Misread(name string) bool {
-	// Every trace has a character beyond ASCII, and the pattern is slow.
-	return strings.ContainsFunc(name, func(r rune) bool { return r >= utf8.RuneSelf }) && misread.MatchString(name)
-}

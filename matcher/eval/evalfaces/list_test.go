@@ -34,8 +34,9 @@ func TestExcluded(t *testing.T) {
 
 func TestExcludedInAnotherEncoding(t *testing.T) {
 	dir := t.TempDir()
-	write(t, dir, "exclude.csv", "person_1,person_2\nA\xefda,c\n")
-	if _, err := readExcluded(filepath.Join(dir, "exclude.csv"), nil); err == nil || !strings.HasPrefix(err.Error(), "line 2: the text is not UTF-8") {
+	write(t, dir, "exclude.csv", "person_1,person_2\nA\x95da,c\n")
+	_, err := readExcluded(filepath.Join(dir, "exclude.csv"), nil)
+	if err == nil || !strings.HasPrefix(err.Error(), "line 2: the letters come out garbled") {
 		t.Error(err)
 	}
 }

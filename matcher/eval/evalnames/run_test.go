@@ -36,7 +36,7 @@ func TestRunRefusesBadFiles(t *testing.T) {
 		{"empty pairs", goodT, goodQ, "\n", "pairs: "},
 		{"no such column", goodT, goodQ, "a,b\n", "no column name1"},
 		{"bad label", goodT, goodQ, "name1,name2,is_match\nx,y,maybe\n", "pairs line 2"},
-		{"another encoding", goodT + "b\tAwa Kant\xe9\t\n", goodQ, "", "targets line 2: the text is not UTF-8"},
+		{"another encoding", goodT + "b\tAwa Kant\x8e\t\n", goodQ, "", "targets line 2: the letters come out garbled"},
 		{"ids behind commas", goodT, "Awa Diop,a1\nIssa Fall,\n", "", "queries: names and ids are separated by tabs"},
 		{"a comma in a name", goodT, goodQ, "name1,name2,is_match\nDiop, Awa,Awa Diop,true\n", "pairs line 2: 4 columns"},
 		{"targets alone", goodT, "-", "", "give targets and queries"},

@@ -1,7 +1,6 @@
 package listfile
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -11,9 +10,6 @@ import (
 	"strings"
 	"time"
 	"unicode/utf8"
-
-	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/charmap"
 
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
@@ -36,41 +32,31 @@ func (m *Mapping) delimiter() (rune, error) {
 	return r, nil
 }
 
-func (m *Mapping) decoder() (*encoding.Decoder, error) {
-	switch strings.ToLower(m.Encoding) {
+// readEncoding returns the code page that the mapping declares, or "" if the content tells.
+func (m *Mapping) readEncoding() (string, error) {
+	switch name := strings.ToLower(m.Encoding); name {
 	case "", "utf-8", "utf8":
-		return nil, nil
-	case "windows-1252":
-		return charmap.Windows1252.NewDecoder(), nil
-	case "windows-1256":
-		return charmap.Windows1256.NewDecoder(), nil
-	case "iso-8859-15":
-		return charmap.ISO8859_15.NewDecoder(), nil
+		return "", nil
+	case "windows-1252", "windows-1256", "iso-8859-15":
+		return name, nil
 	}
-	return nil, errors.New(" encoding: use utf-8, windows-1252, windows-1256 (Arabic) or iso-8859-15")
+	return "", errors.New(" encoding: use utf-8, windows-1252, windows-1256 (Arabic) or iso-8859-15")
 }
 
-// decodeText converts a file from the mapping's encoding to UTF-8. Without one, the encoding is told by content.
+// decodeText converts a file from the mapping's encoding to UTF-8.
 func (m *Mapping) decodeText(b []byte) ([]byte, error) {
-	dec, err := m.decoder()
+	declared, err := m.readEncoding()
 	if err != nil {
 		return nil, err
 	}
-	text, encoding, err := sheet.Decode(b)
-	var bad sheet.Error
-	switch {
-	case errors.As(err, &bad) && (dec == nil || sheet.Marked(b)):
-		return nil, fromSheet(bad)
-	case dec == nil:
-		return text, nil
-	case strings.HasPrefix(encoding, "utf") && (sheet.Marked(b) ||
-		bytes.ContainsFunc(text, func(r rune) bool { return r >= utf8.RuneSelf })):
+	text, encoding, err := sheet.Decode(b, declared)
+	if declared != "" && (encoding != declared || utf8.Valid(b) && utf8.RuneCount(b) < len(b)) {
 		return nil, Problem{Line: 1, Detail: "the file is Unicode, not " + m.Encoding + ": say encoding: utf-8 in the mapping"}
 	}
-	if text, err = dec.Bytes(b); err != nil {
-		return nil, fmt.Errorf("decode the file as %s: %w", m.Encoding, err)
+	if bad, ok := errors.AsType[sheet.Error](err); ok {
+		return nil, fromSheet(bad)
 	}
-	return sheet.Lines(text), nil
+	return text, err
 }
 
 // findHeaders opens a text, or the one sheet of a workbook, at the row that names the wanted columns.

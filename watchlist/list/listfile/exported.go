@@ -29,7 +29,7 @@ func (l *List) openExportedJSON(file []byte, opt *Options) (iter.Seq2[*Record, e
 	}
 	text, err := sheet.Text(file)
 	if err != nil {
-		return nil, nil // the other readers know more encodings
+		return nil, nil // The reader of JSON lines refuses it.
 	}
 	format := exportfile.DetectJSON(text)
 	if format == "" {

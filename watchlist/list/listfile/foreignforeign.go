@@ -47,8 +47,7 @@ func ReadForeign(file []byte, opt ForeignOptions) (*ForeignFile, error) {
 	if bytes.HasPrefix(file, []byte("1.001:")) || bytes.HasPrefix(file, []byte("1.01:")) {
 		return readNIST(file, &opt)
 	}
-	start := bytes.ReplaceAll(file[:min(len(file), 1<<16)], []byte{0}, nil) // so that UTF-16 is recognised too
-	start = bytes.TrimLeft(start, "\xef\xbb\xbf\xfe\xff \t\r\n")
+	start := sheet.Peek(file, 1<<16)
 	has := func(words ...string) bool {
 		return !slices.ContainsFunc(words, func(w string) bool { return !bytes.Contains(start, []byte(w)) })
 	}
@@ -65,7 +64,7 @@ func ReadForeign(file []byte, opt ForeignOptions) (*ForeignFile, error) {
 	default:
 		return nil, nil
 	}
-	text, _, err := sheet.Decode(file)
+	text, err := sheet.Text(file)
 	if err != nil {
 		return nil, err
 	}

@@ -53,7 +53,7 @@ func readNIST(file []byte, opt *ForeignOptions) (*ForeignFile, error) {
 		values := map[string][]string{}
 		for _, r := range records {
 			if r.kind == 2 {
-				collectValues(values, r, meanings)
+				collectValues(p, values, r, meanings)
 				if isInterpol { // An unknown numbering may hold what is never stored, such as a race.
 					keepOtherFields(p, r, meanings)
 				}
@@ -82,12 +82,23 @@ func readFieldMapping(fields map[string]string) (map[int]string, error) {
 	return assigned, nil
 }
 
+// decodeField returns a field's text, and refuses the person if it is garbled. A field of binary data has no text.
+func (p *ForeignPerson) decodeField(field []byte) string {
+	if bytes.Contains(field, []byte{0}) {
+		return ""
+	}
+	text, err := sheet.Text(field)
+	if err != nil {
+		p.Refusal = cmp.Or(p.Refusal, &cell.Error{Code: "name_encoding", Detail: wrongEncoding})
+	}
+	return string(text)
+}
+
 // collectValues adds the subfields of a Type-2 record to the values of their meaning. Slashes join their items.
-func collectValues(values map[string][]string, r nistRecord, meanings map[int]string) {
+func collectValues(p *ForeignPerson, values map[string][]string, r nistRecord, meanings map[int]string) {
 	for _, number := range slices.Sorted(maps.Keys(r.fields)) {
-		text, _, err := sheet.Decode(r.fields[number])
-		if meaning := meanings[number]; err == nil && meaning != "" {
-			subfields := strings.Split(strings.ReplaceAll(string(text), itemSeparator, "/"), subfieldSeparator)
+		if meaning := meanings[number]; meaning != "" {
+			subfields := strings.Split(strings.ReplaceAll(p.decodeField(r.fields[number]), itemSeparator, "/"), subfieldSeparator)
 			values[meaning] = append(values[meaning], subfields...)
 		}
 	}
@@ -96,9 +107,10 @@ func collectValues(values map[string][]string, r nistRecord, meanings map[int]st
 // keepOtherFields keeps the fields without a meaning among the facts. Those up to 2.005 describe the record itself.
 func keepOtherFields(p *ForeignPerson, r nistRecord, meanings map[int]string) {
 	for _, number := range slices.Sorted(maps.Keys(r.fields)) {
-		if text, _, err := sheet.Decode(r.fields[number]); err == nil && number > 5 && meanings[number] == "" {
-			p.addNamedFact(fmt.Sprintf("field 2.%03d", number), string(text))
-			p.judgeRemark(string(text))
+		if number > 5 && meanings[number] == "" {
+			text := p.decodeField(r.fields[number])
+			p.addNamedFact(fmt.Sprintf("field 2.%03d", number), text)
+			p.judgeRemark(text)
 		}
 	}
 }

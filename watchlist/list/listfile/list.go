@@ -263,10 +263,7 @@ func ReadReports(file []byte, opt Options, keepUntil time.Time) (*List, error) {
 	return list, nil
 }
 
-func isJSONLines(file []byte) bool {
-	start := bytes.TrimLeft(file[:min(len(file), 256)], "\x00\xef\xbb\xbf\xfe\xff \t\r\n")
-	return bytes.HasPrefix(start, []byte("{"))
-}
+func isJSONLines(file []byte) bool { return bytes.HasPrefix(sheet.Peek(file, 256), []byte("{")) }
 
 func loadBook(file []byte, opt *Options) (*sheet.Book, error) {
 	book, err := roster.Load(file, opt.Options)
@@ -311,7 +308,7 @@ func fromTable(problems ...roster.Problem) (out Problems) {
 }
 
 func fromSheet(err sheet.Error) Problem {
-	return Problem{Line: err.Line, Field: err.Field, Detail: err.Detail}
+	return Problem{Line: err.Line, Field: err.Field, Code: err.Code, Detail: err.Detail}
 }
 
 func (l *List) isPublished() bool { return len(l.rows) > 0 && l.rows[0].IsPublished() }

@@ -189,7 +189,7 @@ func (m *Mapping) check() error {
 	if _, err := m.delimiter(); err != nil {
 		return err
 	}
-	if _, err := m.decoder(); err != nil {
+	if _, err := m.readEncoding(); err != nil {
 		return err
 	}
 	if len(m.Names) == 0 && len(m.Documents) == 0 && !m.Photos.isSet() {

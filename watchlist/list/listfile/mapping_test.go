@@ -151,8 +151,8 @@ func TestCSVEncodingIsWrong(t *testing.T) {
 			t.Errorf("%d records, problems: %s", len(recs), bad)
 		}
 	}
-	if recs, bad := collect(t, JSONLines([]byte("{\"facts\":\"Fod\xe9\"}\n"), now)); len(recs) != 0 ||
-		!strings.Contains(bad, "line 1: the text is not UTF-8") {
+	if recs, bad := collect(t, JSONLines([]byte("{\"facts\":\"Fod\x8e\"}\n"), now)); len(recs) != 0 ||
+		!strings.Contains(bad, "line 1: the letters come out garbled") {
 		t.Errorf("JSON: %d records, problems: %s", len(recs), bad)
 	}
 }

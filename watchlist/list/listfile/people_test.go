@@ -83,6 +83,7 @@ func TestNothingIsMisread(t *testing.T) {
 			strings.Replace(people, "01234567", "1234567,00", 1), "line 2: PASSEPORT: a spreadsheet has given this number decimals",
 		},
 		"UTF-8 read as Windows": {twice, "line 2: /names/0/full: its letters were changed"},
+		"a garbled offence":     {strings.Replace(people, ";x;", ";aggravÃ©;", 1), "line 2: /offence: its letters were changed"},
 		"letters given up":      {strings.Replace(people, "É", "\ufffd", 1), "line 2: /names/0/full: its letters were changed"},
 		"a formula that failed": {strings.Replace(people, "KANTÉ", "#REF!", 1), "line 2: NOM: a spreadsheet has no value here"},
 		"a column too narrow": {strings.Replace(people, "17/05/1984", "########", 1), "line 2: NAISSANCE: " +
@@ -134,12 +135,12 @@ func TestOtherEncodings(t *testing.T) {
 		want string
 	}{
 		"Windows":   {charmap.Windows1252, people, windows, ""},
-		"MS-DOS":    {charmap.CodePage850, people, windows, "line 2: /names/0/full: its letters"},
-		"Macintosh": {charmap.Macintosh, people, windows, "line 2: /names/0/full: its letters"},
+		"MS-DOS":    {charmap.CodePage850, people, windows, "line 2: the letters come out garbled"},
+		"Macintosh": {charmap.Macintosh, people, windows, "line 2: the letters come out garbled"},
 		"Arabic":    {charmap.Windows1256, strings.NewReplacer("KANTÉ", "محمد", "Aïssata", "فاطمة").Replace(people), arabic, ""},
 		"Arabic as Western": {
 			charmap.Windows1256, strings.NewReplacer("KANTÉ", "محمد", "Aïssata", "فاطمة").Replace(people), windows,
-			"line 2: /names/0/full: its letters",
+			"line 2: the letters come out garbled",
 		},
 	} {
 		list, err := c.in.NewEncoder().String(c.list)

@@ -146,13 +146,18 @@ func (r *Record) findImplausible(now time.Time) (out []Problem) {
 			add(at, "a name is one line: put others into names of their own, in a mapping by split")
 		}
 	}
-	if sheet.Misread(e.Parents.Father) {
-		add("/parents/father", wrongEncoding)
-	}
-	if sheet.Misread(e.Parents.Mother) {
-		add("/parents/mother", wrongEncoding)
+	for _, text := range [][2]string{
+		{"/parents/father", e.Parents.Father}, {"/parents/mother", e.Parents.Mother}, {"/contact", e.Contact}, {"/facts", e.Facts},
+		{"/assessments", e.Assessments}, {"/offence", e.Offence}, {"/legal_basis", e.LegalBasis}, {"/case_reference", e.CaseReference},
+	} {
+		if sheet.Misread(text[1]) {
+			add(text[0], wrongEncoding)
+		}
 	}
 	for i, b := range e.Births {
+		if sheet.Misread(b.Place) {
+			add(fmt.Sprintf("/births/%d/place", i), wrongEncoding)
+		}
 		at := fmt.Sprintf("/births/%d/date", i)
 		if e.Issued > 0 && b.From.Year > issued {
 			add(at, "the date of birth lies after the date of issue: write years with four digits")

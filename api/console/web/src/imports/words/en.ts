@@ -168,6 +168,7 @@ export default {
   'rule.photo_unreadable': 'This file can’t be opened.',
   'rule.zip_unreadable': 'This zip can’t be opened: unpack it, and choose its folder.',
   'rule.file_empty': 'This file is empty.',
+  'rule.file_encoding': 'This file’s encoding garbles its letters. Save the original list as xlsx or as CSV UTF-8.',
   'rule.file_unreadable': 'This file can’t be read. Save it as xlsx, without a password.',
   'rule.list_too_large': 'This file is too large: at most 32 MB and 200,000 rows. Split it.',
   'rule.headers_missing': 'No column header is known. Add a row such as Surname, Given names, Date of birth, Number.',

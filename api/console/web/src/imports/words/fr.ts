@@ -168,6 +168,7 @@ export default {
   'rule.photo_unreadable': 'Ce fichier ne s’ouvre pas.',
   'rule.zip_unreadable': 'Ce zip ne s’ouvre pas : décompressez-le, et choisissez son dossier.',
   'rule.file_empty': 'Ce fichier est vide.',
+  'rule.file_encoding': 'L’encodage de ce fichier rend ses lettres illisibles. Enregistrez la liste d’origine en xlsx ou en CSV UTF-8.',
   'rule.file_unreadable': 'Ce fichier ne se lit pas. Enregistrez-le en xlsx, sans mot de passe.',
   'rule.list_too_large': 'Ce fichier est trop grand : au plus 32 Mo et 200 000 lignes. Partagez-le en plusieurs.',
   'rule.headers_missing': 'Aucun titre de colonne n’est reconnu. Ajoutez une ligne comme Nom, Prénom, Date de naissance, Numéro.',

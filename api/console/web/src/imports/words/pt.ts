@@ -168,6 +168,7 @@ export default {
   'rule.photo_unreadable': 'Este ficheiro não abre.',
   'rule.zip_unreadable': 'Este zip não abre: descompacte-o e escolha a pasta.',
   'rule.file_empty': 'Este ficheiro está vazio.',
+  'rule.file_encoding': 'A codificação deste ficheiro torna as letras ilegíveis. Guarde a lista original como xlsx ou CSV UTF-8.',
   'rule.file_unreadable': 'Este ficheiro não se lê. Guarde-o como xlsx, sem palavra-passe.',
   'rule.list_too_large': 'Este ficheiro é demasiado grande: no máximo 32 MB e 200 000 linhas. Divida-o.',
   'rule.headers_missing': 'Nenhum título de coluna é reconhecido. Junte uma linha como Apelido, Nome, Data de nascimento, Número.',
