@@ -11,6 +11,7 @@ import (
 	"vigie/cluster/member/transport"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -57,7 +58,8 @@ func (n *Node) Propose(ctx context.Context, env command.Envelope) (command.Resul
 	}
 	patience := time.Now().Add(n.ElectionWait())
 	inDoubt := false // an earlier try may have been committed
-	for pause := 10 * time.Millisecond; ; pause = min(2*pause, 200*time.Millisecond) {
+	pauses := wait.Doubling(10*time.Millisecond, 200*time.Millisecond)
+	for {
 		moved := n.moved.next()
 		res, err := n.proposeOnce(ctx, env, encoded)
 		if err == nil {
@@ -82,8 +84,8 @@ func (n *Node) Propose(ctx context.Context, env command.Envelope) (command.Resul
 		case <-n.stopping:
 			return command.Result{}, doubt(transport.ErrClosing, inDoubt)
 		case <-moved:
-			pause = 5 * time.Millisecond
-		case <-time.After(pause):
+			pauses.Reset()
+		case <-time.After(pauses.NextBackOff()):
 		}
 	}
 }

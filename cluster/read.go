@@ -8,6 +8,7 @@ import (
 
 	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -43,7 +44,8 @@ func (n *Node) Linearizable(ctx context.Context) error {
 		return fmt.Errorf("linearizable read: %w", watchlist.ErrDiverged)
 	}
 	deadline := time.Now().Add(n.ElectionWait())
-	for pause := 10 * time.Millisecond; ; pause = min(2*pause, 200*time.Millisecond) {
+	pauses := wait.Doubling(10*time.Millisecond, 200*time.Millisecond)
+	for {
 		moved := n.moved.next()
 		index, err := n.readIndex(ctx)
 		if err == nil {
@@ -58,8 +60,8 @@ func (n *Node) Linearizable(ctx context.Context) error {
 		case <-n.stopping:
 			return fmt.Errorf("linearizable read: %w", transport.ErrClosing)
 		case <-moved:
-			pause = 5 * time.Millisecond
-		case <-time.After(pause):
+			pauses.Reset()
+		case <-time.After(pauses.NextBackOff()):
 		}
 	}
 }

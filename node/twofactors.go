@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -26,13 +27,7 @@ func (n *Node) shareTwoFactorRoles(ctx context.Context) {
 	for _, role := range n.Config.SignIn.Both {
 		own.Roles = append(own.Roles, watchlist.Role(role))
 	}
-	for pause := 100 * time.Millisecond; n.putTwoFactorRoles(ctx, own) != nil; pause = min(2*pause, 5*time.Second) {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(pause):
-		}
-	}
+	_ = wait.Retry(ctx, 100*time.Millisecond, 5*time.Second, func() error { return n.putTwoFactorRoles(ctx, own) })
 }
 
 // putTwoFactorRoles writes a node's demand, unless the cluster has it already.

@@ -8,6 +8,7 @@ import (
 	"os"
 	"time"
 
+	"vigie/internal/wait"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -67,15 +68,15 @@ func (m *Manager) findBuiltIn(version string) *models.Calibration {
 
 // followDecisions switches to the calibration in force whenever that changes, and retries after a failure.
 func (m *Manager) followDecisions(ctx context.Context) {
-	pause := minRetry
-	retry := time.NewTimer(pause)
+	pauses := wait.Doubling(minRetry, maxRetry)
+	retry := time.NewTimer(minRetry)
 	defer retry.Stop()
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-m.wakeup:
-			pause = minRetry
+			pauses.Reset()
 		case <-retry.C:
 		}
 		m.archives.prune(m.Applied(), m.opt.Gallery.History, m.opt.Logger)
@@ -95,8 +96,7 @@ func (m *Manager) followDecisions(ctx context.Context) {
 				m.opt.Logger.Error("this node still compares faces by an earlier calibration than the one in force",
 					"used", m.cur.Load().calib.Version(), "in_force", to.version, "reason", err)
 			}
-			retry.Reset(pause)
-			pause = min(2*pause, maxRetry)
+			retry.Reset(pauses.NextBackOff())
 		}
 	}
 }

@@ -6,8 +6,8 @@ import (
 	"maps"
 	"time"
 
-	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -32,19 +32,15 @@ type correctionRelay struct {
 
 func (s *Referrals) runCorrections(ctx context.Context) {
 	r := &correctionRelay{Referrals: s, fetched: map[watchlist.AdjudicationID]int64{}, hasInherited: map[watchlist.AdjudicationID]bool{}}
-	for pause := relayEvery; transport.Pause(ctx, pause); {
+	wait.Repeat(ctx, relayEvery, maxRelayPause, func() error {
 		pass := r.announceAll
 		if s.IsEdgePost() {
 			pass = r.fetchAll
 		}
-		err := pass(ctx)
-		if err == nil || errors.Is(err, watchlist.ErrNoLeader) || ctx.Err() != nil {
-			pause = relayEvery
-			continue
-		}
-		pause = min(2*pause, maxRelayPause)
+		return wait.Ignore(pass(ctx), watchlist.ErrNoLeader)
+	}, func(err error) {
 		s.Log.Warn("the correction of a traveller has not reached the edge post; it is tried again", "error", err)
-	}
+	})
 }
 
 func (r *correctionRelay) announceAll(ctx context.Context) error {

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/member/transport"
+	"vigie/internal/wait"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -40,23 +40,19 @@ type Follower struct {
 // Run follows the home until ctx ends. On a node that is no edge post it does nothing.
 func (f *Follower) Run(ctx context.Context) {
 	var prunedAt time.Time
-	for pause := checkEvery; transport.Pause(ctx, pause); {
+	wait.Repeat(ctx, checkEvery, maxRetryPause, func() error {
 		if f.Home() == nil {
-			pause = time.Second
-			continue
+			return wait.Sleep(ctx, time.Second-checkEvery)
 		}
 		err := f.followMark(ctx)
 		if time.Since(prunedAt) > pruneEvery {
 			prunedAt = time.Now()
 			err = errors.Join(err, f.Copies.update(func(file *copiesFile) { file.prune(f.Now().UnixMilli()) }))
 		}
-		if err == nil || errors.Is(err, watchlist.ErrNoLeader) || ctx.Err() != nil {
-			pause = checkEvery
-			continue
-		}
-		pause = min(2*pause, maxRetryPause)
+		return wait.Ignore(err, watchlist.ErrNoLeader)
+	}, func(err error) {
 		f.Log.Warn("this post's copies of its records are not up to date; it is tried again", "error", err)
-	}
+	})
 }
 
 func (f *Follower) followMark(ctx context.Context) error {

@@ -6,25 +6,21 @@ import (
 	"fmt"
 	"os"
 
-	"vigie/cluster/member/transport"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
 // runHandOver sends an edge post's attachments home until ctx ends. It runs beside the outbox, so that no verdict waits
 // for a photo.
 func (s *Referrals) runHandOver(ctx context.Context) {
-	for pause := sweepEvery; transport.Pause(ctx, pause); {
+	wait.Repeat(ctx, sweepEvery, maxHandOverPause, func() error {
 		if !s.IsEdgePost() {
-			continue
+			return nil
 		}
-		err := s.handOver(ctx)
-		if err == nil || errors.Is(err, watchlist.ErrNoLeader) || ctx.Err() != nil {
-			pause = sweepEvery
-			continue
-		}
-		pause = min(2*pause, maxHandOverPause)
+		return wait.Ignore(s.handOver(ctx), watchlist.ErrNoLeader)
+	}, func(err error) {
 		s.Log.Warn("the attachment of a referral has not reached the home cluster; it is tried again", "error", err)
-	}
+	})
 }
 
 // handOver sends home each attachment that the home lacks. The files come in random order, so that one that always fails does not

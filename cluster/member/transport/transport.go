@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"vigie/cluster/member/pki"
+	"vigie/internal/wait"
 )
 
 // Transport is the one listener of a node and the dialler to its peers. All
@@ -75,7 +76,7 @@ func (t *Transport) Serve() {
 func (t *Transport) Addr() net.Addr { return t.listener.Addr() }
 
 func (t *Transport) accept() {
-	delay := time.Duration(0)
+	pauses := wait.Doubling(5*time.Millisecond, time.Second)
 	for {
 		conn, err := t.listener.Accept()
 		if errors.Is(err, net.ErrClosed) {
@@ -83,12 +84,11 @@ func (t *Transport) accept() {
 		}
 		if err != nil {
 			// Out of file descriptors, usually: wait a little and go on.
-			delay = min(max(2*delay, 5*time.Millisecond), time.Second)
 			t.log.Warn("cluster port: accept failed", "error", err)
-			time.Sleep(delay)
+			time.Sleep(pauses.NextBackOff())
 			continue
 		}
-		delay = 0
+		pauses.Reset()
 		instead, ok := t.handshakes.begin(conn)
 		if instead != nil {
 			t.drop(instead, "its address has the most handshakes")

@@ -10,9 +10,11 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"vigie/cluster/member/transport"
+	"github.com/cenkalti/backoff/v5"
+
 	"vigie/cluster/replica"
 	"vigie/cluster/store/disk"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -51,20 +53,20 @@ func (g gate) Accept() (net.Conn, error) {
 // repair tries until the node has its place in raft again, or ctx ends.
 func (t *Transfers) repair(ctx context.Context) {
 	begin := time.Now()
-	for wait := t.Heartbeat / 4; ; wait = min(2*wait, 10*t.Heartbeat) {
+	err := wait.Retry(ctx, t.Heartbeat/4, 10*t.Heartbeat, func() error {
 		err := t.takeState(ctx)
-		if err == nil {
-			break
-		}
 		if errors.Is(err, errAhead) {
 			t.Disk.Damage(partRepair, errAhead.Error()+": keep a 'vigie backup' of it, then "+RejoinSteps)
 			t.Log.Error("the raft log can't be repaired", "event", "repair_failed", "error", err)
-			return
+			return backoff.Permanent(err)
 		}
-		t.Log.Debug("the raft log is not repaired yet", "error", err)
-		if !transport.Pause(ctx, wait) {
-			return
+		if err != nil {
+			t.Log.Debug("the raft log is not repaired yet", "error", err)
 		}
+		return err
+	})
+	if err != nil {
+		return
 	}
 	t.Quarantine.releaseLog()
 	t.Quarantine.reportRepair("the raft log was repaired from the other nodes", disk.PartLog, t.Replica.FSM.Applied(), begin)

@@ -12,6 +12,7 @@ import (
 
 	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -100,7 +101,8 @@ func (t *Transfers) Run(ctx context.Context) {
 // tries until that is done.
 func (t *Transfers) receive(ctx context.Context) {
 	begin := time.Now()
-	for pause := t.Heartbeat; t.Replica.FSM.Applied() < t.least.Load(); pause = min(2*pause, time.Minute) {
+	pauses := wait.Doubling(t.Heartbeat, time.Minute)
+	for t.Replica.FSM.Applied() < t.least.Load() {
 		st, err := t.fetcher.Fetch(ctx, func() uint64 { return max(t.least.Load(), t.Replica.FSM.Applied()+1) })
 		fetched := time.Since(begin)
 		if err == nil {
@@ -115,7 +117,7 @@ func (t *Transfers) receive(ctx context.Context) {
 			return
 		}
 		t.Log.Error("the state could not be taken over, trying again", "event", "transfer_failed", "error", err)
-		if !transport.Pause(ctx, pause) {
+		if !transport.Pause(ctx, pauses.NextBackOff()) {
 			return
 		}
 	}

@@ -141,11 +141,13 @@ func (f *Fetcher) Fetch(ctx context.Context, least func() uint64) (TransferState
 		f.opt.Logger.Error("this node's own state can't be read; all of it is fetched", "event", "transfer_own_unread", "error", err)
 	}
 	defer t.release(ctx)
-	for pause, round := firstPause, 1; ; pause, round = min(2*pause, longestPause), round+1 {
+	pauses := wait.Doubling(firstPause, longestPause)
+	for round := 1; ; round++ {
 		before := f.bytes.Load()
 		st, err := t.round(ctx)
 		if f.bytes.Load() > before {
-			pause, round = firstPause, 1
+			pauses.Reset()
+			round = 1
 		}
 		if err == nil || ctx.Err() != nil {
 			return st, err
@@ -163,7 +165,7 @@ func (f *Fetcher) Fetch(ctx context.Context, least func() uint64) (TransferState
 		if round%tellAfter == 0 {
 			f.opt.Logger.Warn("the state can't be fetched now, trying on", "event", "transfer_waits", "error", err)
 		}
-		if err := wait.Sleep(ctx, pause); err != nil {
+		if err := wait.Sleep(ctx, pauses.NextBackOff()); err != nil {
 			return TransferState{}, err
 		}
 	}

@@ -296,8 +296,8 @@ func (s *Store) Wanted() int {
 // fetchWanted works through the wanted blobs, one at a time so that a slow link
 // stays usable, and pauses longer after each round without success.
 func (s *Store) fetchWanted(life context.Context) {
-	pause := s.opt.Retry / 60
-	timer := time.NewTimer(pause)
+	pauses := wait.Doubling(s.opt.Retry/60, s.opt.Retry)
+	timer := time.NewTimer(pauses.NextBackOff())
 	defer timer.Stop()
 	was := 0
 	for {
@@ -310,14 +310,11 @@ func (s *Store) fetchWanted(life context.Context) {
 		missing, fetched := s.fetchRound(life)
 		s.noteRound(was, missing, fetched)
 		was = missing
-		switch {
-		case fetched > 0 || missing == 0:
-			pause = s.opt.Retry / 60
-		default:
-			pause = min(2*pause, s.opt.Retry)
+		if fetched > 0 || missing == 0 {
+			pauses.Reset()
 		}
 		if missing > 0 {
-			timer.Reset(pause)
+			timer.Reset(pauses.NextBackOff())
 		}
 	}
 }

@@ -20,8 +20,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cenkalti/backoff/v5"
+
 	"vigie/api/client"
 	"vigie/internal/hint"
+	"vigie/internal/wait"
 )
 
 // linkFlags holds the flags that say how to reach a node.
@@ -300,20 +303,18 @@ func ProblemCode(err error) string {
 // Retry is Answer for a request that is sent again, for up to 30 s, while the node has no leader, is overloaded or does not know
 // the outcome. The request must carry an idempotency key or fixed ids, so that it can't take effect twice.
 func Retry[T any](ctx context.Context, send func() (*http.Response, error)) (*T, error) {
-	wait := 100 * time.Millisecond
-	for deadline := time.Now().Add(30 * time.Second); ; {
+	out, err := backoff.Retry(ctx, func() (*T, error) {
 		out, err := Answer[T](send())
 		pe, refused := errors.AsType[*ProblemError](err)
-		if !refused || pe.Status != 503 && pe.Status != 429 || pe.Code == "face_engine_absent" || time.Now().After(deadline) {
+		if refused && (pe.Status == 503 || pe.Status == 429) && pe.Code != "face_engine_absent" {
 			return out, err
 		}
-		select {
-		case <-ctx.Done():
-			return nil, errors.New("interrupted")
-		case <-time.After(wait):
-			wait = min(2*wait, 2*time.Second)
-		}
+		return out, backoff.Permanent(err)
+	}, backoff.WithBackOff(wait.Doubling(100*time.Millisecond, 2*time.Second)), backoff.WithMaxElapsedTime(30*time.Second))
+	if err != nil && err == context.Cause(ctx) {
+		return nil, errors.New("interrupted")
 	}
+	return out, err
 }
 
 // DialWith returns a client for the node and credential in f, with the timeout of --timeout.

@@ -2,7 +2,6 @@ package upstream
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -24,20 +23,15 @@ const (
 
 // repeatAtPost runs a task again and again while this node leads an edge post, until ctx ends.
 func (s *Service) repeatAtPost(ctx context.Context, name string, task func(context.Context, *watchlist.Home) error) {
-	for pause := taskEvery; wait.Sleep(ctx, pause) == nil; {
+	wait.Repeat(ctx, taskEvery, maxTaskPause, func() error {
 		h := s.home()
 		if h == nil || !s.Leads() {
-			pause = time.Second
-			continue
+			return wait.Sleep(ctx, time.Second-taskEvery)
 		}
-		err := task(ctx, h)
-		if err == nil || errors.Is(err, feedserve.ErrReturnDue) || ctx.Err() != nil {
-			pause = taskEvery
-			continue
-		}
-		pause = min(2*pause, maxTaskPause)
+		return wait.Ignore(task(ctx, h), feedserve.ErrReturnDue)
+	}, func(err error) {
 		s.Log.Warn("an exchange with this post's home failed; it is tried again", "task", name, "error", err)
-	}
+	})
 }
 
 // applyAtPost stores what this post's home has sent, and returns once this node has applied it.
