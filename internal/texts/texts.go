@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"strings"
 	"sync"
-	"unicode"
 	"unicode/utf8"
 )
 
@@ -77,9 +76,13 @@ var labels = sync.OnceValue(func() map[string]Text {
 	return all
 })
 
+// lowerFirst knows Latin-1 alone, because the state machine's packages may not use Go's Unicode tables.
 func lowerFirst(text string) string {
 	first, size := utf8.DecodeRuneInString(text)
-	return string(unicode.ToLower(first)) + text[size:]
+	if 'A' <= first && first <= 'Z' || 'À' <= first && first <= 'Þ' {
+		first += 'a' - 'A'
+	}
+	return string(first) + text[size:]
 }
 
 // Get returns the text of a key, filled in as by Fill. It is zero for an unknown key.
