@@ -8,8 +8,7 @@ import (
 )
 
 func auditExportCmd(env *cli.Env) *cobra.Command {
-	in, file, period := client.AuditExport{}, "", periodFlags{}
-	requiresComplete := false
+	in, file, period := client.AuditExport{}, cli.CourtFile{}, periodFlags{}
 	cmd := &cobra.Command{
 		Use: "export", Short: "Export audit events of all nodes as a signed file for a court", Args: cli.NoArgs,
 		Long: `Writes a ZIP archive with the audit events of all nodes for a period. You can select who
@@ -37,12 +36,9 @@ Days begin and end at midnight UTC. --until 2026-03-03 includes that whole day.`
 			if err != nil {
 				return err
 			}
-			n, err := cli.SaveBody(file, body)
-			if err == nil {
-				err = env.WarnOfGaps(res, requiresComplete)
-			}
+			n, err := file.Save(env, res, body)
 			return env.Confirm(err, "%s: %d bytes for %s. Hand it over whole; 'vigie audit verify %s' checks it and says what is missing.",
-				file, n, in.Recipient, file)
+				file.Path, n, in.Recipient, file.Path)
 		},
 	}
 	f := cmd.Flags()
@@ -50,11 +46,7 @@ Days begin and end at midnight UTC. --until 2026-03-03 includes that whole day.`
 	f.StringVar(&in.EntryId, "entry", "", "only events about this entry")
 	f.StringVar(&in.Account, "account", "", "only events of this login, or of the API key with this id")
 	f.StringVar(&in.Post, "post", "", "only events at this post")
-	f.StringVar(&file, "to", "", "file to write (required)")
-	f.StringVar(&in.Recipient, "recipient", "", "the office that gets the file; not a person (required)")
-	f.StringVar(&in.Reason, "reason", "", "why, such as the number of the requisition (required)")
-	f.BoolVar(&requiresComplete, "require-complete", false, cli.RequireCompleteHelp)
-	_ = cmd.MarkFlagFilename("to", "zip")
+	file.AddFlags(cmd, &in.Recipient, &in.Reason)
 	cli.RequireFlags(cmd, "say since when, where to write it, who gets it and why: --since DAY --to FILE --recipient OFFICE --reason TEXT",
 		"to", "since", "recipient", "reason")
 	return env.WithLinkFlags(cmd)

@@ -29,16 +29,12 @@ what the partner has received.`,
 			if partner == "" || len(groups) == 0 || reason == "" {
 				return cli.Usagef("give --partner, --group (identity, templates, documents, photo or case) and --reason")
 			}
-			c, err := env.Dial()
-			if err != nil {
-				return err
-			}
 			in := client.PartnerDisclosureInput{Reason: reason, End: end}
 			for _, g := range groups {
 				in.Groups = append(in.Groups, client.FieldGroup(g))
 			}
 			params := &client.DisclosePartnerEntryParams{IdempotencyKey: cli.IdempotencyKey()}
-			err = cli.Check(c.DisclosePartnerEntry(cmd.Context(), partner, args[0], params, in))
+			err := cli.Check(env.Client().DisclosePartnerEntry(cmd.Context(), partner, args[0], params, in))
 			if end {
 				return env.Confirm(err, "%s gets %s of later versions no more.", partner, cli.Join(in.Groups))
 			}

@@ -27,11 +27,8 @@ posts that wait for your answer, and persons to put back on the list.`,
 					return err
 				}
 			}
-			list, err := cli.Answer[client.StopList](env.Client().ListStops(cmd.Context(), &client.ListStopsParams{EntryId: id}))
-			if err != nil {
-				return err
-			}
-			return env.Print(list, func(w *cli.Printer) {
+			reply := cli.Receive[client.StopList](env.Client().ListStops(cmd.Context(), &client.ListStopsParams{EntryId: id}))
+			return reply.Print(env, func(w *cli.Printer, list *client.StopList) {
 				for _, stop := range list.Items {
 					cli.Row(w, w.DescribeStop(stop))
 				}

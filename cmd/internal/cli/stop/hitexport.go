@@ -19,8 +19,7 @@ type encryptedBody struct {
 }
 
 func hitExportCmd(env *cli.Env) *cobra.Command {
-	in, file, encrypt := client.Disclosure{}, "", []string(nil)
-	requiresComplete := false
+	in, file, encrypt := client.Disclosure{}, cli.CourtFile{}, []string(nil)
 	cmd := &cobra.Command{
 		Use: "export RECORD", Short: "Write the signed file on a hit for a court",
 		Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list --status confirmed' shows hits"),
@@ -53,22 +52,15 @@ opens the file with 'vigie audit verify FILE --identity KEY-FILE --open dossier.
 				}
 				body = encryptedBody{sealed, body}
 			}
-			n, err := cli.SaveBody(file, body)
-			if err == nil {
-				err = env.WarnOfGaps(res, requiresComplete)
-			}
+			n, err := file.Save(env, res, body)
 			return env.Confirm(err, "%s", env.Language().Text("%s: %d bytes for %s. Hand it over whole; 'vigie audit verify %s' checks it.",
-				file, n, in.Recipient, file))
+				file.Path, n, in.Recipient, file.Path))
 		},
 	}
-	cmd.Flags().StringVar(&file, "to", "", "file to write (required)")
-	cmd.Flags().StringVar(&in.Recipient, "recipient", "", "the office that gets the file; not a person (required)")
 	cmd.Flags().StringArrayVar(&encrypt, "encrypt", nil, "encrypt the file for this public key, age1…; may be repeated")
-	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, such as the number of the requisition (required)")
 	cmd.Flags().BoolVar(&in.Unconfirmed, "unconfirmed", false,
 		"allow a record that nobody has confirmed, for a court that examines a mistake")
-	cmd.Flags().BoolVar(&requiresComplete, "require-complete", false, cli.RequireCompleteHelp)
-	_ = cmd.MarkFlagFilename("to", "zip")
+	file.AddFlags(cmd, &in.Recipient, &in.Reason)
 	cli.RequireFlags(cmd, "say where to write it, who gets it and why: --to FILE --recipient OFFICE --reason TEXT",
 		"to", "recipient", "reason")
 	return cmd

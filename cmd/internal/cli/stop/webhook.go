@@ -64,11 +64,8 @@ func webhookRotateCmd(env *cli.Env) *cobra.Command {
 		Long: "Prints the new secret, once. For 24 hours messages are signed with the old one too, so\n" +
 			"the receiver can change over at any time in between.",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			out, err := cli.Answer[client.WebhookWritten](env.Client().RotateWebhookSecret(cmd.Context(), args[0]))
-			if err != nil {
-				return err
-			}
-			return env.Emit(out, func(w io.Writer) { writeWebhookSecret(w, out) })
+			reply := cli.Receive[client.WebhookWritten](env.Client().RotateWebhookSecret(cmd.Context(), args[0]))
+			return reply.Emit(env, writeWebhookSecret)
 		},
 	}
 }
