@@ -36,7 +36,7 @@ type blobWatch struct {
 // follow gives the registry, before the state machine rebuilds its indexes.
 func (b *blobWatch) follow(reg *registry.Store, own watchlist.Country) {
 	b.own = own
-	b.remote = func() bool { _, err := reg.Home(); return err == nil }
+	b.remote = func() bool { _, err := registry.Home.Get(reg); return err == nil }
 	b.exhibits = func() ([]watchlist.BlobID, error) { return reg.ExhibitPhotos(own) }
 }
 

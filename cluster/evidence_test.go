@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"vigie/cluster"
+	"vigie/cluster/registry"
 	"vigie/cluster/store/datadir"
 	"vigie/node/audit/evidence"
 	"vigie/watchlist"
@@ -118,7 +119,8 @@ func TestStatisticsWriteNothing(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if all, err := n.Cluster.Replica.Registry.Checkpoints(n.Cluster.ID()); err != nil || (len(all) > 0) != (want >= 3) || len(all) > 1 {
+		if all, err := registry.Checkpoints.ListOf(n.Cluster.Replica.Registry,
+			n.Cluster.ID()); err != nil || (len(all) > 0) != (want >= 3) || len(all) > 1 {
 			t.Errorf("after %d: %d checkpoints, %v", want, len(all), err)
 		}
 		if _, err := n.Audit.Append(ctxFor(t), watchlist.AuditEvent{Kind: watchlist.AuditSearch, Operation: "match", Outcome: "ok"}); err != nil {

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/mod/sumdb/note"
 
 	"vigie/cluster"
+	"vigie/cluster/registry"
 	"vigie/cluster/store/datadir"
 	"vigie/internal/durable"
 	"vigie/internal/testkit"
@@ -255,7 +256,7 @@ func TestRecoverInterrupted(t *testing.T) {
 		t.Errorf("%+v %v", got, err)
 	}
 	// Partners may hold what only the others had.
-	if b, err := n.node.Cluster.Registry().Border(); err != nil || b.Epoch < 2 || b.Epoch != plan.Epoch {
+	if b, err := registry.Border.Get(n.node.Cluster.Registry()); err != nil || b.Epoch < 2 || b.Epoch != plan.Epoch {
 		t.Errorf("epoch %d, planned %d, %v", b.Epoch, plan.Epoch, err)
 	}
 }

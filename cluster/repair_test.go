@@ -9,6 +9,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/member/transport"
+	"vigie/cluster/registry"
 	"vigie/cluster/replica/repair"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/disk"
@@ -157,7 +158,7 @@ func TestRecordedLossIsShownAfterARestart(t *testing.T) {
 	n := c.leader()
 	n.node.Cluster.Losses.Report(watchlist.Loss{Kind: watchlist.LostAuditEvents, Place: "event 7"})
 	c.eventually("the loss gets no incident", func() bool {
-		cases, err := n.node.Cluster.Registry().Cases()
+		cases, err := registry.Cases.List(n.node.Cluster.Registry())
 		return err == nil && len(cases) > 0
 	})
 	n.stop()

@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"vigie/cluster/registry"
 	"vigie/matcher"
 	"vigie/matcher/population"
 	"vigie/node/config"
@@ -56,7 +57,7 @@ type searchPolicy struct {
 }
 
 func (p searchPolicy) rules() watchlist.SearchRules {
-	changes, err := p.node.Cluster.Registry().RuleChanges()
+	changes, err := registry.RuleChanges.List(p.node.Cluster.Registry())
 	if err != nil {
 		return watchlist.ShippedRules()
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster"
+	"vigie/cluster/registry"
 	"vigie/cluster/store/datadir"
 	"vigie/node/audit"
 	"vigie/node/audit/evidence"
@@ -17,6 +18,7 @@ import (
 	"vigie/node/stop"
 	"vigie/node/upkeep"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 	"vigie/watchlist/stop/lifecycle"
 )
 
@@ -190,7 +192,7 @@ func (n *Node) wireRemovals() {
 	n.Removals = &stop.Removals{
 		Referrals:    n.Referrals,
 		Self:         c.Identity.Node,
-		FormerLogs:   c.Replica.Registry.FormerLogs,
+		FormerLogs:   func() ([]command.FormerLog, error) { return registry.FormerLogs.Get(c.Replica.Registry) },
 		Connected:    c.IsConnected,
 		Linearizable: c.Linearizable,
 		ElectionWait: c.ElectionWait(),

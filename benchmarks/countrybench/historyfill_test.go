@@ -163,7 +163,7 @@ func (h *history) putReferral(tx *registry.Tx, n int, node watchlist.NodeID) (er
 	switch {
 	case n%clearedEvery == 0:
 		salt := bytes.Repeat([]byte{1}, watchlist.ClearanceSalt)
-		err = tx.PutClearance(watchlist.Clearance{
+		err = registry.Clearances.Put(tx, watchlist.Clearance{
 			Adjudication: a.ID, Entry: a.EntryID(), Salt: salt,
 			Marks:  [][]byte{watchlist.MarkDocument(salt, a.EntryID(), fmt.Sprint("B", n))},
 			Reason: "stopped for the name alone", By: h.account, At: a.ChangedAt, Until: a.ChangedAt + watchlist.MaxClearance,
@@ -190,5 +190,5 @@ func (h *history) putHandover(tx *registry.Tx, a *watchlist.Adjudication) error 
 	a.Stop.Measure, a.ActionNow = watchlist.MeasureHandedOver, entry.Action
 	a.Ended, a.EndKind, a.EndedAt = watchlist.EndingWithdrawn, watchlist.EndExecuted, a.ChangedAt
 	arrest, _ := lifecycle.FindArrest(a)
-	return errors.Join(tx.PutEntry(entry), tx.PutArrest(arrest))
+	return errors.Join(tx.PutEntry(entry), registry.Arrests.Put(tx, arrest))
 }

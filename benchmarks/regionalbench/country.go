@@ -137,7 +137,7 @@ func (x *country) border() (b watchlist.Border, err error) {
 	if err != nil {
 		return b, err
 	}
-	b, err = reg.Border()
+	b, err = registry.Border.Get(reg)
 	return b, errors.Join(err, reg.Close())
 }
 

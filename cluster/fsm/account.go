@@ -24,7 +24,7 @@ func (s *step) refuseKeeperAtPost(role watchlist.Role) (command.Result, error) {
 	if role != watchlist.RoleKeeper {
 		return command.Result{Code: command.OK}, nil
 	}
-	_, isPost, err := optional(s.tx.Home())
+	_, isPost, err := optional(registry.Home.Get(s.tx))
 	if isPost {
 		return invalid("/role", "not_allowed", "an edge post keeps no list: give this role at its home")
 	}
@@ -71,7 +71,7 @@ func (s *step) userPut(u watchlist.User, create bool) (command.Result, error) {
 	if r, err := s.refuseKeeperAtPost(u.Role); err != nil || r.Code != command.OK {
 		return r, err
 	}
-	old, found, err := optional(s.tx.User(u.ID))
+	old, found, err := optional(registry.Users.Get(s.tx, u.ID))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -143,7 +143,7 @@ func (s *step) guardUser(u, old *watchlist.User) (command.Result, error) {
 		return command.Result{Code: command.Conflict, Revision: old.Revision}, nil
 	}
 	if old.Administers() && !u.Administers() {
-		all, err := s.tx.Users()
+		all, err := registry.Users.List(s.tx)
 		if err != nil {
 			return command.Result{}, err
 		}
@@ -169,7 +169,7 @@ func (s *step) dropSessions(user watchlist.UserID) error {
 
 // signIn starts a session for an account as it was when its password was checked.
 func (s *step) signIn(c *command.SessionPut) (command.Result, error) {
-	u, err := s.tx.User(c.Session.User)
+	u, err := registry.Users.Get(s.tx, c.Session.User)
 	if found, err := exists(err); err != nil {
 		return command.Result{}, err
 	} else if found && c.Account != 0 && c.Account != u.Revision {
@@ -186,11 +186,11 @@ func (s *step) sessionPut(n watchlist.Session) (command.Result, error) {
 	if n.ExpiresAt <= s.now {
 		return refused(command.Expired)
 	}
-	u, err := s.tx.User(n.User)
+	u, err := registry.Users.Get(s.tx, n.User)
 	if err != nil || u.Disabled {
 		return refuseMissing(err)
 	}
-	old, found, err := optional(s.tx.Session(n.TokenHash))
+	old, found, err := optional(registry.Sessions.Get(s.tx, n.TokenHash))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -208,7 +208,7 @@ func (s *step) sessionPut(n watchlist.Session) (command.Result, error) {
 	} else if err := s.queue(n.ExpiresAt, registry.DueSession, []byte(n.TokenHash)); err != nil {
 		return command.Result{}, err
 	}
-	return command.Result{Code: command.OK}, s.tx.PutSession(n)
+	return command.Result{Code: command.OK}, registry.Sessions.Put(s.tx, n)
 }
 
 // sessionDrop ends one session, or those of a sign-in at the provider or of a user, of which there may be none.
@@ -222,8 +222,8 @@ func (s *step) sessionDrop(c command.SessionDrop) (command.Result, error) {
 		}
 		return command.Result{Code: command.OK}, s.dropSessions(c.User)
 	}
-	if _, err := s.tx.Session(c.TokenHash); err != nil {
+	if _, err := registry.Sessions.Get(s.tx, c.TokenHash); err != nil {
 		return refuseMissing(err)
 	}
-	return command.Result{Code: command.OK}, s.tx.DropSession(c.TokenHash)
+	return command.Result{Code: command.OK}, registry.Sessions.Drop(s.tx, c.TokenHash)
 }

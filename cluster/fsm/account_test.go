@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"vigie/cluster/fsm"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -157,7 +158,7 @@ func TestFormerAccountsAreDeleted(t *testing.T) {
 		t.Helper()
 		got := ""
 		us, err := o.reg.Users()
-		ks, kerr := o.reg.APIKeys()
+		ks, kerr := registry.APIKeys.List(o.reg)
 		for _, u := range us {
 			got += string(u.ID) + " "
 		}
@@ -193,7 +194,7 @@ func TestAPIKeys(t *testing.T) {
 	if got, err := o.reg.APIKey("k1"); err != nil || !got.Revoked {
 		t.Errorf("key %+v, %v", got, err)
 	}
-	if ks, err := o.reg.APIKeys(); err != nil || len(ks) != 1 {
+	if ks, err := registry.APIKeys.List(o.reg); err != nil || len(ks) != 1 {
 		t.Errorf("keys %v, %v", ks, err)
 	}
 }

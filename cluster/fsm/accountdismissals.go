@@ -4,6 +4,7 @@ import (
 	"errors"
 	"strings"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -37,7 +38,7 @@ func (s *step) endAccessOfDismissed() error {
 
 // endGrantsOfDismissed is the part of endAccessOfDismissed that names its makers. It also catches up with earlier dismissals.
 func (s *step) endGrantsOfDismissed() error {
-	keys, err := s.tx.APIKeys()
+	keys, err := registry.APIKeys.List(s.tx)
 	if err != nil {
 		return err
 	}
@@ -85,8 +86,8 @@ func (s *step) isDismissed(principal string) (bool, error) {
 	if err != nil || person == "" {
 		return false, err
 	}
-	u, found, errUser := optional(s.tx.User(watchlist.UserID(person)))
-	home, _, errHome := optional(s.tx.Home())
+	u, found, errUser := optional(registry.Users.Get(s.tx, watchlist.UserID(person)))
+	home, _, errHome := optional(registry.Home.Get(s.tx))
 	if err := errors.Join(errUser, errHome); err != nil || !found {
 		return false, err
 	}

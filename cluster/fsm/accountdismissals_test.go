@@ -3,6 +3,7 @@ package fsm_test
 import (
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -73,7 +74,7 @@ func TestWhoAPostSaysWasShutOutGoesOnWaiting(t *testing.T) {
 			t.Errorf("%s waits: %t %v", id, key.Unconfirmed, err)
 		}
 	}
-	if restoration, _ := h.reg.Restoration(); restoration.Confirmed {
+	if restoration, _ := registry.LastRestoration.Get(h.reg); restoration.Confirmed {
 		t.Error("letting people in has ended the warnings on leads")
 	}
 }

@@ -20,7 +20,7 @@ func (s *step) apiKeyPut(k watchlist.APIKey) (command.Result, error) {
 	if r, err := s.refuseKeeperAtPost(k.Role); err != nil || r.Code != command.OK {
 		return r, err
 	}
-	old, found, err := optional(s.tx.APIKey(k.ID))
+	old, found, err := optional(registry.APIKeys.Get(s.tx, k.ID))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -49,7 +49,7 @@ func (s *step) apiKeyPut(k watchlist.APIKey) (command.Result, error) {
 			return command.Result{}, err
 		}
 	}
-	return command.Result{Code: command.OK}, s.tx.PutAPIKey(k)
+	return command.Result{Code: command.OK}, registry.APIKeys.Put(s.tx, k)
 }
 
 // endOfKey is when a key stopped working, or will, Unix milliseconds; 0 for never.
@@ -62,19 +62,19 @@ func endOfKey(k *watchlist.APIKey) int64 {
 
 // expireKey deletes a key that has not worked for long.
 func (s *step) expireKey(id watchlist.KeyID) error {
-	k, err := s.tx.APIKey(id)
+	k, err := registry.APIKeys.Get(s.tx, id)
 	if found, err := exists(err); err != nil || !found {
 		return err
 	}
 	if end := endOfKey(&k); end == 0 || end+watchlist.KeepAccount > s.now {
 		return nil // it ends later, with a line of its own
 	}
-	return s.tx.DropAPIKey(id)
+	return registry.APIKeys.Drop(s.tx, id)
 }
 
 // expireAccount deletes an account that has been disabled for long.
 func (s *step) expireAccount(id watchlist.UserID) error {
-	u, err := s.tx.User(id)
+	u, err := registry.Users.Get(s.tx, id)
 	if found, err := exists(err); err != nil || !found {
 		return err
 	}
@@ -90,7 +90,7 @@ func (s *step) expireAccount(id watchlist.UserID) error {
 // retire gives the accounts and keys that stopped working under an earlier feature level
 // the lines by which they are deleted one day.
 func (s *step) retire() error {
-	users, err := s.tx.Users()
+	users, err := registry.Users.List(s.tx)
 	if err != nil {
 		return err
 	}
@@ -106,14 +106,14 @@ func (s *step) retire() error {
 			return err
 		}
 	}
-	keys, err := s.tx.APIKeys()
+	keys, err := registry.APIKeys.List(s.tx)
 	if err != nil {
 		return err
 	}
 	for _, k := range keys {
 		if k.Revoked {
 			k.RevokedAt = s.now
-			if err := s.tx.PutAPIKey(k); err != nil {
+			if err := registry.APIKeys.Put(s.tx, k); err != nil {
 				return err
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -33,7 +34,7 @@ func (s *step) passkeyPut(c *command.PasskeyPut) (command.Result, error) {
 	if v := checkPasskey(&c.Passkey); len(v) > 0 {
 		return command.Result{Code: command.Invalid, Fields: v}, nil
 	}
-	u, err := s.tx.User(c.User)
+	u, err := registry.Users.Get(s.tx, c.User)
 	if err != nil || u.Disabled {
 		return refuseMissing(err)
 	}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -12,8 +13,8 @@ import (
 // After a snapshot nobody stands by with a new key, so those go on who keep a crossing open. An administrator gets in by a reset of his
 // password on the node's machine; if no administrator has a password, the identity provider's go on.
 func (s *step) holdAccess(isSnapshot bool) error {
-	users, errUsers := s.tx.Users()
-	keys, errKeys := s.tx.APIKeys()
+	users, errUsers := registry.Users.List(s.tx)
+	keys, errKeys := registry.APIKeys.List(s.tx)
 	if err := errors.Join(errUsers, errKeys); err != nil {
 		return err
 	}
@@ -35,7 +36,7 @@ func (s *step) holdAccess(isSnapshot bool) error {
 			continue
 		}
 		k.Unconfirmed = true
-		if err := s.tx.PutAPIKey(k); err != nil {
+		if err := registry.APIKeys.Put(s.tx, k); err != nil {
 			return err
 		}
 	}
@@ -44,8 +45,8 @@ func (s *step) holdAccess(isSnapshot bool) error {
 
 // confirmAccess lets the accounts and keys that wait work again, except those of which an edge post says that they were shut out.
 func (s *step) confirmAccess() error {
-	users, errUsers := s.tx.Users()
-	keys, errKeys := s.tx.APIKeys()
+	users, errUsers := registry.Users.List(s.tx)
+	keys, errKeys := registry.APIKeys.List(s.tx)
 	disputed, errDisputed := s.listDisputedAccess()
 	if err := errors.Join(errUsers, errKeys, errDisputed); err != nil {
 		return err
@@ -64,7 +65,7 @@ func (s *step) confirmAccess() error {
 			continue
 		}
 		k.Unconfirmed = false
-		if err := s.tx.PutAPIKey(k); err != nil {
+		if err := registry.APIKeys.Put(s.tx, k); err != nil {
 			return err
 		}
 	}
@@ -73,7 +74,7 @@ func (s *step) confirmAccess() error {
 
 // listDisputedAccess returns the ids of the accounts and keys whose end an edge post has returned, while that post is not confirmed.
 func (s *step) listDisputedAccess() (ids []string, _ error) {
-	returned, err := s.tx.ReturnedDecisions("")
+	returned, err := registry.ReturnedDecisions.List(s.tx)
 	for _, r := range returned {
 		d := r.Decision
 		isOnAccess := d.Topic == watchlist.TopicAccount || d.Topic == watchlist.TopicKey

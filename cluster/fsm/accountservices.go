@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -62,11 +63,11 @@ func (l *senders) keep(actor string, by sender, asOf int) {
 // readSender reads the record of an account; its service is "" where that is the one that
 // runs the cluster.
 func (s *step) readSender(actor string) (sender, error) {
-	u, err := s.tx.User(watchlist.UserID(actor))
+	u, err := registry.Users.Get(s.tx, watchlist.UserID(actor))
 	if known, err := exists(err); known || err != nil {
 		return sender{u.Authority, known}, err
 	}
-	k, known, err := optional(s.tx.APIKey(watchlist.KeyID(actor)))
+	k, known, err := optional(registry.APIKeys.Get(s.tx, watchlist.KeyID(actor)))
 	return sender{k.Authority, known}, err
 }
 

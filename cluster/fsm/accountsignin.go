@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -20,12 +21,12 @@ func (s *step) noteSignIn(u watchlist.User, session *watchlist.Session) error {
 
 // touchSession moves a session's last use forward, at most to the present.
 func (s *step) touchSession(c command.SessionTouch) (command.Result, error) {
-	session, err := s.tx.Session(c.TokenHash)
+	session, err := registry.Sessions.Get(s.tx, c.TokenHash)
 	if err != nil {
 		return refuseMissing(err)
 	}
 	session.Terms.ActiveAt = min(max(session.Terms.ActiveAt, c.At), s.now)
-	return command.Result{Code: command.OK}, s.tx.PutSession(session)
+	return command.Result{Code: command.OK}, registry.Sessions.Put(s.tx, session)
 }
 
 // putTwoFactors replaces what one member demands.
@@ -33,7 +34,7 @@ func (s *step) putTwoFactors(c command.TwoFactorsPut) (command.Result, error) {
 	if slices.ContainsFunc(c.Roles, func(r watchlist.Role) bool { return !knownRole(r) }) {
 		return invalid("/roles", "unknown_value", "not one of the allowed values")
 	}
-	if _, err := s.tx.Member(c.Node); err != nil {
+	if _, err := registry.Members.Get(s.tx, c.Node); err != nil {
 		return refuseMissing(err)
 	}
 	demands, err := s.tx.TwoFactorDemands()

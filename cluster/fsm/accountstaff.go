@@ -3,6 +3,7 @@ package fsm
 import (
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/account/staff"
 	"vigie/watchlist/command"
@@ -66,7 +67,7 @@ func (s *step) recordStaffReport(c command.StaffReport) (command.Result, error) 
 	staff.Acknowledge(&p, c.Heard)
 	var changed []watchlist.User
 	for _, held := range c.Held {
-		old, _, err := optional(s.tx.User(watchlist.UserID(held.Account.ID)))
+		old, _, err := optional(registry.Users.Get(s.tx, watchlist.UserID(held.Account.ID)))
 		if err != nil {
 			return command.Result{}, err
 		}
@@ -89,7 +90,7 @@ func (s *step) recordStaffReport(c command.StaffReport) (command.Result, error) 
 
 // storeReportedUser stores an account as its post's report has changed it. The post has the password already, so that is no news for it.
 func (s *step) storeReportedUser(u watchlist.User) error {
-	old, err := s.tx.User(u.ID)
+	old, err := registry.Users.Get(s.tx, u.ID)
 	if err != nil {
 		return err
 	}
@@ -104,7 +105,7 @@ func (s *step) storeReportedUser(u watchlist.User) error {
 
 // gatherStaff finds the accounts that were assigned to an edge post before its machine joined.
 func (s *step) gatherStaff(p *watchlist.EdgePost) error {
-	users, err := s.tx.Users()
+	users, err := registry.Users.List(s.tx)
 	for i := range users {
 		staff.Track(p, &users[i], &users[i], s.now, s.reader)
 	}
@@ -113,7 +114,7 @@ func (s *step) gatherStaff(p *watchlist.EdgePost) error {
 
 // resetStaff ends every password that a stolen edge post may hold.
 func (s *step) resetStaff(post string) error {
-	users, err := s.tx.Users()
+	users, err := registry.Users.List(s.tx)
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/account/staff"
 	"vigie/watchlist/command"
@@ -12,7 +13,7 @@ import (
 
 // copyHomeStaff stores at an edge post what its home says of its accounts.
 func (s *step) copyHomeStaff(c command.HomeStaff) (command.Result, error) {
-	h, err := s.tx.Home()
+	h, err := registry.Home.Get(s.tx)
 	if err != nil {
 		return refuseMissing(err)
 	}
@@ -39,7 +40,7 @@ func (s *step) copyHomeStaff(c command.HomeStaff) (command.Result, error) {
 // storeHome stores the record of this post's home, and has the copy in memory read again.
 func (s *step) storeHome(h watchlist.Home) error {
 	s.received = true
-	return s.tx.PutHome(h)
+	return registry.Home.Put(s.tx, h)
 }
 
 // takeOrders puts the home's orders about accounts into h, and ends the sessions and keys of those that it has newly disabled.
@@ -78,7 +79,7 @@ func (s *step) takeAnnouncedOrders(h, told *watchlist.Home) error {
 }
 
 func (s *step) putStaffCopy(sent watchlist.User, mayReopen bool) error {
-	old, found, err := optional(s.tx.User(sent.ID))
+	old, found, err := optional(registry.Users.Get(s.tx, sent.ID))
 	if err != nil || (!found && sent.Disabled) {
 		return err
 	}
@@ -111,7 +112,7 @@ func (s *step) freeLogin(u *watchlist.User) error {
 	if err != nil || !isTaken || owner == u.ID {
 		return err
 	}
-	earlier, err := s.tx.User(owner)
+	earlier, err := registry.Users.Get(s.tx, owner)
 	if err != nil {
 		return err
 	}
@@ -124,7 +125,7 @@ func (s *step) freeLogin(u *watchlist.User) error {
 // makeLocal turns the copy of an account that the home has lost into a local account, which the home sees and can disable.
 // If a local account has the login already, the copy is closed.
 func (s *step) makeLocal(id watchlist.UserID) error {
-	u, found, err := optional(s.tx.User(id))
+	u, found, err := optional(registry.Users.Get(s.tx, id))
 	if err != nil || !found || !u.Posting.FromHome {
 		return err
 	}
@@ -141,14 +142,14 @@ func (s *step) makeLocal(id watchlist.UserID) error {
 
 // putUserUnderOrders is userPut within what the home of an edge post allows.
 func (s *step) putUserUnderOrders(c command.UserPut) (command.Result, error) {
-	h, isPost, err := optional(s.tx.Home())
+	h, isPost, err := optional(registry.Home.Get(s.tx))
 	if err != nil {
 		return command.Result{}, err
 	}
 	if !isPost {
 		return s.userPut(c.User, c.Create)
 	}
-	old, _, err := optional(s.tx.User(c.User.ID))
+	old, _, err := optional(registry.Users.Get(s.tx, c.User.ID))
 	if err != nil {
 		return command.Result{}, err
 	}

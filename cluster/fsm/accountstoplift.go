@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -8,11 +9,11 @@ import (
 // stopLift records that what an account did until now counts towards no limit. The account's
 // revision stays, so that neither a sign-in nor a change that is under way fails for it.
 func (s *step) stopLift(id watchlist.UserID) (command.Result, error) {
-	u, err := s.tx.User(id)
+	u, err := registry.Users.Get(s.tx, id)
 	if err != nil {
 		return refuseMissing(err)
 	}
-	key, err := s.tx.APIKey(watchlist.KeyID(s.env.Actor))
+	key, err := registry.APIKeys.Get(s.tx, watchlist.KeyID(s.env.Actor))
 	if _, err := exists(err); err != nil {
 		return command.Result{}, err
 	}

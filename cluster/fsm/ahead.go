@@ -91,7 +91,7 @@ func (f *FSM) built() bool {
 	if a == nil {
 		return false
 	}
-	c, err := f.reg.Cluster()
+	c, err := registry.Cluster.Get(f.reg)
 	same := err == nil && a.registry == f.reg.ID() && a.country == c.Origin.Country
 	if !same {
 		a.Drop()

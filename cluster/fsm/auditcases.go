@@ -18,7 +18,7 @@ func (s *step) caseOpen(c *watchlist.Case) (command.Result, error) {
 			return command.Result{Code: command.PeopleOnly}, err
 		}
 	}
-	all, err := s.tx.Cases()
+	all, err := registry.Cases.List(s.tx)
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -56,7 +56,7 @@ func (s *step) caseOpen(c *watchlist.Case) (command.Result, error) {
 			return command.Result{Code: command.Invalid, Fields: v[:min(len(v), maxFields)]}, nil
 		}
 	}
-	return command.Result{Code: command.OK, Case: c.ID}, s.tx.PutCase(*c)
+	return command.Result{Code: command.OK, Case: c.ID}, registry.Cases.Put(s.tx, *c)
 }
 
 // remark adds what somebody, or a node, has to say on a case. A full one takes no more.
@@ -88,7 +88,7 @@ func (s *step) noticedAgain(c *watchlist.Case, all []watchlist.Case) (command.Re
 			return command.Result{Code: command.Invalid, Fields: v[:min(len(v), maxFields)]}, nil
 		}
 		again.Replayed = false
-		return again, s.tx.PutCase(*x)
+		return again, registry.Cases.Put(s.tx, *x)
 	}
 	return command.Result{}, nil
 }
@@ -98,7 +98,7 @@ func (s *step) caseAdd(a *command.CaseAdd) (command.Result, error) {
 	if ok, err := s.administrator(); err != nil || !ok {
 		return command.Result{Code: command.PeopleOnly}, err
 	}
-	c, err := s.tx.Case(a.ID)
+	c, err := registry.Cases.Get(s.tx, a.ID)
 	if err != nil {
 		return refuseMissing(err)
 	}
@@ -122,7 +122,7 @@ func (s *step) caseAdd(a *command.CaseAdd) (command.Result, error) {
 			return command.Result{}, err
 		}
 	}
-	return command.Result{Code: command.OK, Case: c.ID}, s.tx.PutCase(c)
+	return command.Result{Code: command.OK, Case: c.ID}, registry.Cases.Put(s.tx, c)
 }
 
 // maxMakers bounds how far back the maker of a key that a key has made is looked for.
@@ -136,7 +136,7 @@ func (s *step) accused(c *watchlist.Case) (bool, error) {
 		if who == "" || who == s.env.Actor {
 			return who != "", nil
 		}
-		k, err := s.tx.APIKey(watchlist.KeyID(who))
+		k, err := registry.APIKeys.Get(s.tx, watchlist.KeyID(who))
 		if found, err := exists(err); err != nil || !found {
 			return false, err
 		}
@@ -147,17 +147,17 @@ func (s *step) accused(c *watchlist.Case) (bool, error) {
 
 // expireCase deletes a closed case whose time is over.
 func (s *step) expireCase(id watchlist.CaseID) error {
-	_, err := s.tx.Case(id)
+	_, err := registry.Cases.Get(s.tx, id)
 	if found, err := exists(err); !found || err != nil {
 		return err
 	}
-	return s.tx.DropCase(id)
+	return registry.Cases.Drop(s.tx, id)
 }
 
 // canaryPut marks an entry of this country as one that nobody has business with, or no more.
 func (s *step) canaryPut(c *command.CanaryPut) (command.Result, error) {
 	x := c.Canary
-	known, _, err := optional(s.tx.Canary(x.Entry))
+	known, _, err := optional(registry.Canaries.Get(s.tx, x.Entry))
 	if err != nil || known.By == watchlist.ByHome {
 		return command.Result{Code: command.OK, Entry: x.Entry}, err // An edge post cannot change a decoy of its home.
 	}
@@ -166,7 +166,7 @@ func (s *step) canaryPut(c *command.CanaryPut) (command.Result, error) {
 	case err != nil:
 		return command.Result{}, err
 	case c.Drop:
-		return command.Result{Code: command.OK, Entry: x.Entry}, s.tx.DropCanary(x.Entry)
+		return command.Result{Code: command.OK, Entry: x.Entry}, registry.Canaries.Drop(s.tx, x.Entry)
 	case !found:
 		return refused(command.NotFound)
 	case e.Origin.Country != s.setup.origin.Country:
@@ -175,5 +175,5 @@ func (s *step) canaryPut(c *command.CanaryPut) (command.Result, error) {
 		return invalid("/reason", "required", "1 to 200 bytes")
 	}
 	x.By, x.At = s.env.Actor, s.now
-	return command.Result{Code: command.OK, Entry: x.Entry}, s.tx.PutCanary(x)
+	return command.Result{Code: command.OK, Entry: x.Entry}, registry.Canaries.Put(s.tx, x)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -36,7 +37,7 @@ func TestL30IncidentClock(t *testing.T) {
 		t.Errorf("an officer: %s", r.Code)
 	}
 	r := o.node.apply(o.addAs("b1", "", nil, body))[0]
-	c, err := o.reg.Case(r.Case)
+	c, err := registry.Cases.Get(o.reg, r.Case)
 	if err != nil || c.Due != known+72*3600_000 || c.ID != "I-2027-0001" {
 		t.Fatalf("%+v %+v %v", r, c, err)
 	}
@@ -59,12 +60,12 @@ func TestL30IncidentClock(t *testing.T) {
 			t.Errorf("%s: %s, want %s", x.act, r.Code, x.want)
 		}
 	}
-	if c, err = o.reg.Case(c.ID); err != nil || c.MetAt == 0 || c.Late(o.now) || len(c.Steps) != 3 || c.Steps[0].By != "b2" {
+	if c, err = registry.Cases.Get(o.reg, c.ID); err != nil || c.MetAt == 0 || c.Late(o.now) || len(c.Steps) != 3 || c.Steps[0].By != "b2" {
 		t.Errorf("%+v %v", c, err)
 	}
 	o.now = c.KeepUntil() + 1
 	o.want(command.OK, create(2))
-	if left, err := o.reg.Cases(); err != nil || len(left) != 1 {
+	if left, err := registry.Cases.List(o.reg); err != nil || len(left) != 1 {
 		t.Errorf("kept: %+v %v", left, err)
 	}
 }
@@ -84,7 +85,8 @@ func TestWhatANodeNoticed(t *testing.T) {
 		return next
 	}
 	more := o.want(command.OK, alert("y"))
-	if c, err := o.reg.Case(first.Case); err != nil || more.Case != first.Case || more.Replayed || len(c.Steps) != 2 || c.Steps[1].Text != "900 entries" {
+	if c, err := registry.Cases.Get(o.reg,
+		first.Case); err != nil || more.Case != first.Case || more.Replayed || len(c.Steps) != 2 || c.Steps[1].Text != "900 entries" {
 		t.Errorf("%+v, %+v %v", more, c, err)
 	}
 	o.addTo(first.Case, "b1", watchlist.CaseStep{Act: watchlist.CaseHarmless})
@@ -122,7 +124,7 @@ func TestWhatANodeNoticed(t *testing.T) {
 	o.want(command.Invalid, ahead)
 	o.want(command.OK, command.LevelPut{Version: command.WitnessLevel})
 	at := o.now
-	if c, err := o.reg.Case(o.want(command.OK, ahead).Case); err != nil || c.KnownAt != at {
+	if c, err := registry.Cases.Get(o.reg, o.want(command.OK, ahead).Case); err != nil || c.KnownAt != at {
 		t.Errorf("noticed by a node whose clock is ahead: %+v %v", c, err)
 	}
 
@@ -143,11 +145,11 @@ func TestWhatANodeNoticed(t *testing.T) {
 	}
 	o.want(command.NotFound, command.CanaryPut{Canary: watchlist.Canary{Entry: entryID(7), Reason: "nobody"}})
 	o.want(command.OK, command.CanaryPut{Canary: watchlist.Canary{Entry: entryID(1), Reason: "nobody"}})
-	if all, err := o.reg.Canaries(); err != nil || len(all) != 1 || all[0].By != "admin" {
+	if all, err := registry.Canaries.List(o.reg); err != nil || len(all) != 1 || all[0].By != "admin" {
 		t.Errorf("%+v %v", all, err)
 	}
 	o.want(command.OK, command.CanaryPut{Canary: watchlist.Canary{Entry: entryID(1)}, Drop: true})
-	if all, err := o.reg.Canaries(); err != nil || len(all) != 0 {
+	if all, err := registry.Canaries.List(o.reg); err != nil || len(all) != 0 {
 		t.Errorf("%+v %v", all, err)
 	}
 }
@@ -180,7 +182,8 @@ func TestCheckpointsCountOnce(t *testing.T) {
 	anew.Anew = true
 	o.want(command.OK, anew)
 	last, err := o.reg.LastCheckpoint("n1")
-	if all, aerr := o.reg.Checkpoints("n1"); err != nil || aerr != nil || len(all) != 3 || last.Number != 3 || last.Last != 5 {
+	if all, aerr := registry.Checkpoints.ListOf(o.reg,
+		"n1"); err != nil || aerr != nil || len(all) != 3 || last.Number != 3 || last.Last != 5 {
 		t.Errorf("%+v %v %v", all, err, aerr)
 	}
 	if _, err := o.reg.LastCheckpoint("n"); err == nil {
@@ -189,7 +192,7 @@ func TestCheckpointsCountOnce(t *testing.T) {
 	o.verdict(1, "o1", watchlist.VerdictNotSamePerson)
 	o.now = start + watchlist.KeepOpen + 1000
 	o.want(command.OK, create(3))
-	sums, err := o.reg.Tallies()
+	sums, err := registry.Tallies.List(o.reg)
 	if err != nil || len(sums) != 1 || sums[0].Searches != 40 || sums[0].Leads != 4 || sums[0].NotSamePerson != 1 || sums[0].Within[0] != 1 {
 		t.Errorf("%+v %v", sums, err)
 	}
@@ -241,21 +244,21 @@ func TestExhibits(t *testing.T) {
 		t.Errorf("two have confirmed, and somebody has to decide: %v", err)
 	}
 	change(watchlist.StatusActive)
-	x, err := o.reg.Exhibit(entryID(1), 1)
+	x, err := registry.Exhibits.Get(o.reg, registry.ExhibitKey(entryID(1), 1))
 	if err != nil || x.Entry == nil || x.Entry.Offence != "offence" || x.Until < start+watchlist.KeepHit {
 		t.Fatalf("%+v %v", x, err)
 	}
 	if len(x.Entry.Faces) == 0 || x.Entry.Faces[0].Template != nil {
 		t.Errorf("kept for a court: %+v", x.Entry.Faces)
 	}
-	if x, err := o.reg.Exhibit(entryID(1), 2); err == nil {
+	if x, err := registry.Exhibits.Get(o.reg, registry.ExhibitKey(entryID(1), 2)); err == nil {
 		t.Errorf("nobody saw revision 2: %+v", x)
 	}
 	change(watchlist.StatusWithdrawn)
 	if r := o.want(command.OK, command.Erase{Entries: []watchlist.EntryID{entryID(1)}, Reason: "by order"}); !slices.ContainsFunc(r.Items, func(r command.Result) bool { return r.Code == command.OK }) {
 		t.Errorf("%+v", r)
 	}
-	if x, err := o.reg.Exhibit(entryID(1), 1); err == nil {
+	if x, err := registry.Exhibits.Get(o.reg, registry.ExhibitKey(entryID(1), 1)); err == nil {
 		t.Errorf("erased, and here is %+v", x)
 	}
 	if err := o.reg.Verify(t.Context()); err != nil {

@@ -8,7 +8,7 @@ import (
 
 // noteExport stores the notice of an export as a case that is closed already, and queues its deletion.
 func (s *step) noteExport(in *watchlist.Case) (command.Result, error) {
-	_, err := s.tx.Case(in.ID)
+	_, err := registry.Cases.Get(s.tx, in.ID)
 	switch known, err := exists(err); {
 	case err != nil:
 		return command.Result{}, err
@@ -24,5 +24,5 @@ func (s *step) noteExport(in *watchlist.Case) (command.Result, error) {
 	if err := s.queue(c.KeepUntil(), registry.DueCase, []byte(c.ID)); err != nil {
 		return command.Result{}, err
 	}
-	return command.Result{Code: command.OK, Case: c.ID}, s.tx.PutCase(c)
+	return command.Result{Code: command.OK, Case: c.ID}, registry.Cases.Put(s.tx, c)
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -14,14 +15,14 @@ func TestExportNoticeIsClosedAndDeletedOnTime(t *testing.T) {
 	if o.want(command.OK, notice).Replayed || !o.want(command.OK, notice).Replayed {
 		t.Error("the notice does not count exactly once")
 	}
-	c, err := o.reg.Case("E-1")
+	c, err := registry.Cases.Get(o.reg, "E-1")
 	if err != nil || c.Kind != watchlist.CaseExport || c.ClosedAt == 0 || c.Export.Entries != 3 {
 		t.Fatalf("%+v %v", c, err)
 	}
 	o.now += watchlist.KeepExportNotice + 1
 	notice.Case.ID = "E-2"
 	o.want(command.OK, notice)
-	if _, err := o.reg.Case("E-1"); !errors.Is(err, watchlist.ErrNotFound) {
+	if _, err := registry.Cases.Get(o.reg, "E-1"); !errors.Is(err, watchlist.ErrNotFound) {
 		t.Errorf("after its time: %v", err)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/frozen"
@@ -25,7 +26,7 @@ func (s *step) openTheft(r command.TheftReport) (command.Result, error) {
 	if r.Since < 0 || r.Since > s.now {
 		return invalid("/since", "out_of_range", "when the machine was last in the right hands, which is not later than now")
 	}
-	cases, err := s.tx.Cases()
+	cases, err := registry.Cases.List(s.tx)
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -45,7 +46,7 @@ func (s *step) openTheft(r command.TheftReport) (command.Result, error) {
 					return command.Result{}, err
 				}
 			}
-			return command.Result{Code: command.OK, Case: c.ID}, s.tx.PutCase(c)
+			return command.Result{Code: command.OK, Case: c.ID}, registry.Cases.Put(s.tx, c)
 		}
 	}
 	result, err := s.caseOpen(&watchlist.Case{
@@ -70,7 +71,7 @@ func (s *step) openTheft(r command.TheftReport) (command.Result, error) {
 
 // advanceTheft notes a step of the follow-up.
 func (s *step) advanceTheft(a command.TheftAdvance) (command.Result, error) {
-	c, err := s.tx.Case(a.Case)
+	c, err := registry.Cases.Get(s.tx, a.Case)
 	if err != nil {
 		return refuseMissing(err)
 	}
@@ -87,7 +88,7 @@ func (s *step) advanceTheft(a command.TheftAdvance) (command.Result, error) {
 	case a.Step == watchlist.TheftClusterKey:
 		// No authority is being replaced while the cluster key changes, so this is the last one whose key the thief may have.
 		var setup command.ClusterSetup
-		setup, err = s.tx.Cluster()
+		setup, err = registry.Cluster.Get(s.tx)
 		t.Authority = command.AuthorityName(setup.CACert)
 	}
 	if err != nil {
@@ -97,7 +98,7 @@ func (s *step) advanceTheft(a command.TheftAdvance) (command.Result, error) {
 		t.Done = map[watchlist.TheftStep]int64{}
 	}
 	t.Done[a.Step] = s.now
-	return command.Result{Code: command.OK, Case: c.ID}, s.tx.PutCase(c)
+	return command.Result{Code: command.OK, Case: c.ID}, registry.Cases.Put(s.tx, c)
 }
 
 // exposeAccounts marks every password as one to change, ends the sessions that the machine may know, and disables the
@@ -124,7 +125,7 @@ func (s *step) exposeAccounts(t *watchlist.Theft) error {
 
 // listUsersByAge returns the accounts, the oldest first, and the place of the oldest administrator.
 func (s *step) listUsersByAge() (users []watchlist.User, oldest int, err error) {
-	users, err = s.tx.Users()
+	users, err = registry.Users.List(s.tx)
 	slices.SortStableFunc(users, func(a, b watchlist.User) int { return cmp.Compare(a.CreatedAt, b.CreatedAt) })
 	return users, slices.IndexFunc(users, func(u watchlist.User) bool { return u.Administers() }), err
 }
@@ -174,7 +175,7 @@ func (s *step) shutOutNewcomers(t *watchlist.Theft) error {
 
 // revokeKeysMadeBy revokes the keys that an account or a key has made, and those that were made with them.
 func (s *step) revokeKeysMadeBy(t *watchlist.Theft, maker string) error {
-	keys, err := s.tx.APIKeys()
+	keys, err := registry.APIKeys.List(s.tx)
 	if err != nil {
 		return err
 	}
@@ -206,16 +207,16 @@ func (s *step) endExposedSessions(t *watchlist.Theft, u *watchlist.User) error {
 	}
 	mayStay := u.Role == watchlist.RoleOfficer || u.Role == watchlist.RoleSupervisor || string(u.ID) == t.By
 	for _, hash := range hashes {
-		session, err := s.tx.Session(hash)
+		session, err := registry.Sessions.Get(s.tx, hash)
 		if err != nil {
 			return err
 		}
 		isElsewhere := false
 		if session.Node != "" {
-			_, isElsewhere, err = optional(s.tx.Member(session.Node))
+			_, isElsewhere, err = optional(registry.Members.Get(s.tx, session.Node))
 		}
 		if err == nil && !(mayStay && isElsewhere) {
-			err = s.tx.DropSession(hash)
+			err = registry.Sessions.Drop(s.tx, hash)
 		}
 		if err != nil {
 			return err
@@ -226,7 +227,7 @@ func (s *step) endExposedSessions(t *watchlist.Theft, u *watchlist.User) error {
 
 // revokeKeys revokes every API key but those by which other posts search. A node stores only their hashes.
 func (s *step) revokeKeys(t *watchlist.Theft) error {
-	keys, err := s.tx.APIKeys()
+	keys, err := registry.APIKeys.List(s.tx)
 	if err != nil {
 		return err
 	}
@@ -254,7 +255,7 @@ func (s *step) revokeKeys(t *watchlist.Theft) error {
 // replaceWebhookSecrets gives each webhook a secret that nobody has seen. The stolen one signs beside it for the usual overlap: the
 // thief gains nothing by that, and the receiver keeps getting alerts.
 func (s *step) replaceWebhookSecrets(seed []byte) error {
-	hooks, err := s.tx.Webhooks()
+	hooks, err := registry.Webhooks.List(s.tx)
 	if err != nil {
 		return err
 	}
@@ -263,7 +264,7 @@ func (s *step) replaceWebhookSecrets(seed []byte) error {
 		if w.Secret, err = hkdf.Key(sha256.New, seed, nil, w.Name, watchlist.WebhookSecretSize); err != nil {
 			return err
 		}
-		if err := s.tx.PutWebhook(w); err != nil {
+		if err := registry.Webhooks.Put(s.tx, w); err != nil {
 			return err
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -36,7 +37,7 @@ func TestATheftReplacesCredentialsOnce(t *testing.T) {
 	if apply(step); apply(command.TheftReport{Machine: "rosso", Since: 1}).Case != id {
 		t.Error("a second report opens a second incident")
 	}
-	keys, _ := o.reg.APIKeys()
+	keys, _ := registry.APIKeys.List(o.reg)
 	if keys = slices.DeleteFunc(keys, func(k watchlist.APIKey) bool { return k.Revoked }); len(keys) != 2 ||
 		keys[0].ID+keys[1].ID != "diamalater" {
 		t.Errorf("these keys work: %+v", keys)

@@ -60,7 +60,7 @@ func (s *step) expire(d registry.Due) (later int64, done bool, err error) {
 	case registry.DueClearance:
 		return 0, true, s.expireClearance(d.Key)
 	case registry.DueCheckpoint:
-		return 0, true, s.tx.DropCheckpoint(d.Key)
+		return 0, true, registry.Checkpoints.Drop(s.tx, d.Key)
 	case registry.DueCase:
 		return 0, true, s.expireCase(watchlist.CaseID(d.Key))
 	case registry.DueExhibit:
@@ -68,7 +68,7 @@ func (s *step) expire(d registry.Due) (later int64, done bool, err error) {
 	case registry.DueAccount:
 		return 0, true, s.expireAccount(watchlist.UserID(d.Key))
 	case registry.DueTakenOff:
-		return 0, true, s.tx.DropTakenOff(watchlist.EntryID(d.Key))
+		return 0, true, registry.TakenOff.Drop(s.tx, watchlist.EntryID(d.Key))
 	case registry.DueJournal:
 		return 0, true, s.expireJournaled(string(d.Key))
 	case registry.DueReturned:
@@ -90,24 +90,24 @@ func (s *step) expireIdem(key []byte) (int64, bool, error) {
 }
 
 func (s *step) expireSession(hash string) (int64, bool, error) {
-	r, found, err := optional(s.tx.Session(hash))
+	r, found, err := optional(registry.Sessions.Get(s.tx, hash))
 	if err != nil || !found || r.ExpiresAt > s.now {
 		return r.ExpiresAt, true, err
 	}
-	return 0, true, s.tx.DropSession(hash)
+	return 0, true, registry.Sessions.Drop(s.tx, hash)
 }
 
 func (s *step) expireToken(hash []byte) (int64, bool, error) {
-	r, found, err := optional(s.tx.Token(hash))
+	r, found, err := optional(registry.Tokens.Get(s.tx, hash))
 	if err != nil || !found || r.ExpiresAt > s.now {
 		return r.ExpiresAt, true, err
 	}
-	return 0, true, s.tx.DropToken(hash)
+	return 0, true, registry.Tokens.Drop(s.tx, hash)
 }
 
 // expireBatch forgets the earlier versions that a batch kept, then the batch.
 func (s *step) expireBatch(id watchlist.BatchID) (int64, bool, error) {
-	b, found, err := optional(s.tx.Batch(id))
+	b, found, err := optional(registry.Batches.Get(s.tx, id))
 	if err != nil || !found || b.UndoUntil > s.now {
 		return b.UndoUntil, true, err
 	}
@@ -132,5 +132,5 @@ func (s *step) expireBatch(id watchlist.BatchID) (int64, bool, error) {
 	if len(list) == maxCollect || len(reports) == maxCollect {
 		return 0, false, nil
 	}
-	return 0, true, s.tx.DropBatch(id)
+	return 0, true, registry.Batches.Drop(s.tx, id)
 }

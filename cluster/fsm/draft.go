@@ -35,7 +35,7 @@ func (f *FSM) BeginDraft() (*Draft, error) {
 }
 
 func (f *FSM) newDraftBatch(stored *registry.Draft) (*batch, error) {
-	cluster, err := stored.Before.Cluster()
+	cluster, err := registry.Cluster.Get(stored.Before)
 	if err != nil {
 		return nil, err
 	}
@@ -85,7 +85,7 @@ func (d *Draft) Finish(ctx context.Context) error {
 		}
 	}
 	for {
-		lists, err := d.Tx.ReceivedAll()
+		lists, err := registry.ReceivedFeeds.List(d.Tx)
 		i := slices.IndexFunc(lists, func(r registry.Received) bool { return r.Removed != nil })
 		if i < 0 {
 			return errors.Join(err, d.batch.finish())

@@ -10,28 +10,28 @@ import (
 
 func readOutline(v *registry.View) (registry.Outline, error) {
 	var o registry.Outline
-	policies, errPolicies := v.SharingDecisions()
+	policies, errPolicies := registry.SharingDecisions.List(v)
 	if n := len(policies); n > 0 {
 		o.Policy = policies[n-1].Policy
 	}
-	rules, errRules := v.RuleChanges()
+	rules, errRules := registry.RuleChanges.List(v)
 	o.Rules = watchlist.RulesInForce(rules)
-	webhooks, errWebhooks := v.Webhooks()
+	webhooks, errWebhooks := registry.Webhooks.List(v)
 	for _, w := range webhooks {
 		o.SetAside += len(w.SetAside)
 	}
-	keys, errKeys := v.APIKeys()
+	keys, errKeys := registry.APIKeys.List(v)
 	o.APIKeys = slices.DeleteFunc(keys, func(k watchlist.APIKey) bool { return k.Revoked })
 	err := errors.Join(errPolicies, errRules, errWebhooks, errKeys, addPartners(&o, v), addMachines(&o, v), addKeys(&o, v))
 	return o, err
 }
 
 func addPartners(o *registry.Outline, v *registry.View) error {
-	partners, errPartners := v.Partners()
+	partners, errPartners := registry.Partners.List(v)
 	for _, p := range partners {
 		o.Partners = append(o.Partners, p.Card.Country)
 	}
-	feeds, errFeeds := v.Feeds()
+	feeds, errFeeds := registry.Feeds.List(v)
 	for _, f := range feeds {
 		if f.Ended || f.ID.Post() != "" {
 			continue
@@ -46,8 +46,8 @@ func addPartners(o *registry.Outline, v *registry.View) error {
 
 // addMachines leaves out a member that is reported stolen, since the leader is about to remove it.
 func addMachines(o *registry.Outline, v *registry.View) error {
-	members, errMembers := v.Members()
-	cases, errCases := v.Cases()
+	members, errMembers := registry.Members.List(v)
+	cases, errCases := registry.Cases.List(v)
 	for _, m := range members {
 		isStolen := slices.ContainsFunc(cases, func(c watchlist.Case) bool { return c.Theft != nil && c.Theft.Node == m.ID })
 		if !isStolen {
@@ -68,8 +68,8 @@ func addMachines(o *registry.Outline, v *registry.View) error {
 }
 
 func addKeys(o *registry.Outline, v *registry.View) error {
-	for _, read := range []func() (watchlist.Border, error){v.Border, v.EdgeBorder} {
-		b, err := read()
+	for _, border := range []registry.Single[watchlist.Border]{registry.Border, registry.EdgeBorder} {
+		b, err := border.Get(v)
 		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 			return err
 		}

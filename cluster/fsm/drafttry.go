@@ -38,7 +38,7 @@ func TryOnDraft(ctx context.Context, machine *FSM, change func(context.Context) 
 	}
 	set := &registry.ChangeSet{
 		Entries: d.WrittenEntries(), Reports: d.WrittenReports(), HitReports: d.WrittenHitReports(), Clearances: d.WrittenClearances(),
-		ClearedAbroad: d.Before.EachHitReport(),
+		ClearedAbroad: registry.HitReports.Each(d.Before),
 	}
 	if set.Before, err = readOutline(d.Before); err != nil {
 		return err

@@ -34,7 +34,7 @@ func TestADraftReadsItsOwnWritesAndHoldsUpNoOther(t *testing.T) {
 		before, after = set.Before.Policy.Version, set.After.Policy.Version
 		return nil
 	}))
-	stored, err := leader.Registry.SharingDecisions()
+	stored, err := registry.SharingDecisions.List(leader.Registry)
 	if before != 0 || after != 3 || len(stored) != 1 || err != nil {
 		t.Errorf("the draft went from version %d to %d, and %d are stored: %v", before, after, len(stored), err)
 	}

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/list/takenoff"
@@ -55,7 +56,7 @@ func (s *step) admitAccepted(d watchlist.PartnerDecision) error {
 			return err
 		}
 	}
-	if err := s.tx.PutPartnerDecision(d); err != nil {
+	if err := registry.PartnerDecisions.Put(s.tx, d); err != nil {
 		return err
 	}
 	if isGone(&sent) {
@@ -88,7 +89,7 @@ func (s *step) checkAcceptance(sent *watchlist.ScreenedCopy) error {
 	} else {
 		d.Action, d.Digests, d.Identity, d.IsVoid = "", nil, 0, true
 	}
-	return s.tx.PutPartnerDecision(d)
+	return registry.PartnerDecisions.Put(s.tx, d)
 }
 
 func (s *step) digestIdentity(e *watchlist.Entry) (uint64, error) {

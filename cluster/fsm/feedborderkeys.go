@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"vigie/cluster/received"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -13,11 +14,11 @@ import (
 
 // replaceBorder stores new keys for partners and edge posts.
 func (s *step) replaceBorder(c *command.BorderReplace) (command.Result, error) {
-	b, _, err := optional(s.tx.Border())
+	b, _, err := optional(registry.Border.Get(s.tx))
 	if err != nil {
 		return command.Result{}, err
 	}
-	edge, _, err := optional(s.tx.EdgeBorder())
+	edge, _, err := optional(registry.EdgeBorder.Get(s.tx))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -25,7 +26,7 @@ func (s *step) replaceBorder(c *command.BorderReplace) (command.Result, error) {
 		return refused(command.Conflict)
 	}
 	if b.Next = c.Partners; b.Next != nil {
-		err = s.tx.PutBorder(b)
+		err = registry.Border.Put(s.tx, b)
 	}
 	if err == nil && c.Posts != nil {
 		err = s.switchPostKeys(c.Posts)
@@ -46,7 +47,7 @@ func (s *step) switchPostKeys(next *watchlist.Border) error {
 			err = s.tx.PutEdgePost(p)
 		}
 	}
-	return errors.Join(err, s.tx.PutEdgeBorder(*next), s.wakeRecipients())
+	return errors.Join(err, registry.EdgeBorder.Put(s.tx, *next), s.wakeRecipients())
 }
 
 // switchPartnerKeys puts the keys of b.Next in the place of those of b.
@@ -54,10 +55,10 @@ func (s *step) switchPartnerKeys(b *watchlist.Border) error {
 	next := b.Next
 	b.Next, b.FormerRecipient, b.Announcement = nil, b.Recipient, next.Announcement
 	b.TLSCert, b.TLSKey, b.Recipient, b.RecipientPublic = next.TLSCert, next.TLSKey, next.Recipient, next.RecipientPublic
-	partners, err := s.tx.Partners()
+	partners, err := registry.Partners.List(s.tx)
 	for _, p := range partners {
 		p.LacksKeys, p.UpdatedAt = true, s.now // The time makes the leader connect anew.
-		err = errors.Join(err, s.tx.PutPartner(p))
+		err = errors.Join(err, registry.Partners.Put(s.tx, p))
 	}
 	return errors.Join(err, s.wakeRecipients())
 }
@@ -77,11 +78,11 @@ func (s *step) wakeRecipients() error {
 
 // noteBorderTaken notes that a partner or a post has the keys in force.
 func (s *step) noteBorderTaken(c *command.BorderTaken) (command.Result, error) {
-	border := s.tx.Border
+	border := registry.Border
 	if c.Post != "" {
-		border = s.tx.EdgeBorder
+		border = registry.EdgeBorder
 	}
-	if b, err := border(); err != nil || !bytes.Equal(b.TLSCert, c.TLSCert) {
+	if b, err := border.Get(s.tx); err != nil || !bytes.Equal(b.TLSCert, c.TLSCert) {
 		return refuseMissing(err)
 	}
 	if c.Post != "" {
@@ -100,12 +101,12 @@ func (s *step) noteRetiredKeyUse(c *command.RetiredKeyUse) (command.Result, erro
 }
 
 func (s *step) changePartner(c watchlist.Country, change func(*watchlist.Partner)) (command.Result, error) {
-	p, err := s.tx.Partner(c)
+	p, err := registry.Partners.Get(s.tx, c)
 	if err != nil {
 		return refuseMissing(err)
 	}
 	change(&p)
-	return command.Result{Code: command.OK}, s.tx.PutPartner(p)
+	return command.Result{Code: command.OK}, registry.Partners.Put(s.tx, p)
 }
 
 // rekeyPartner takes a partner's new keys. Its old TLS key, content key and online keys all end in this one step.
@@ -123,7 +124,7 @@ func (s *step) rekeyPartner(c *command.PartnerRekey) (command.Result, error) {
 		return r, err
 	}
 	p.UpdatedAt = s.now
-	if err := s.tx.PutPartner(p); err != nil {
+	if err := registry.Partners.Put(s.tx, p); err != nil {
 		return command.Result{}, err
 	}
 	kept, _, err := optional(s.tx.Received(p.Card.Country))
@@ -145,7 +146,7 @@ func (s *step) carryKeyHistory(p, old *watchlist.Partner) {
 // rekeyHome has this post know its home by new keys. A thief may have signed with the old ones, so the feed's history is forgotten.
 // The list stays in use while it is compared with the home's, bucket by bucket.
 func (s *step) rekeyHome(c *command.HomeRekey) (command.Result, error) {
-	h, err := s.tx.Home()
+	h, err := registry.Home.Get(s.tx)
 	if err != nil || h.Removed || h.SPKI != c.IfSPKI {
 		return refuseMissing(err)
 	}
@@ -161,5 +162,5 @@ func (s *step) rekeyHome(c *command.HomeRekey) (command.Result, error) {
 		}
 	}
 	h.SPKI, h.Key, s.received = c.SPKI, c.Key, true
-	return command.Result{Code: command.OK}, errors.Join(err, s.tx.PutHome(h))
+	return command.Result{Code: command.OK}, errors.Join(err, registry.Home.Put(s.tx, h))
 }

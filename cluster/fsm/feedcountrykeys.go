@@ -3,6 +3,7 @@ package fsm
 import (
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 )
@@ -23,7 +24,7 @@ func (s *step) readCountryKeys(partner watchlist.Country) (watchlist.PartnerStat
 	if err != nil {
 		return state, err
 	}
-	p, isPaired, err := optional(s.tx.Partner(partner))
+	p, isPaired, err := optional(registry.Partners.Get(s.tx, partner))
 	if err != nil || !isPaired {
 		return state, err
 	}

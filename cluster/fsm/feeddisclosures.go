@@ -25,7 +25,7 @@ func (s *step) disclose(c *command.Disclose) (command.Result, error) {
 	if theirs, err := s.foreign(e.Origin); err != nil || theirs || e.Origin.Country != s.setup.origin.Country {
 		return command.Result{Code: command.ForeignOrigin}, err
 	}
-	d, there, err := optional(s.tx.Disclosure(c.To, c.Entry))
+	d, there, err := optional(registry.Disclosures.Get(s.tx, registry.DisclosureKey(c.To, c.Entry)))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -33,9 +33,9 @@ func (s *step) disclose(c *command.Disclose) (command.Result, error) {
 		if d.Groups &^= c.Groups; !there {
 			return refused(command.NotFound)
 		} else if d.Groups == 0 {
-			return command.Result{Code: command.OK}, s.tx.DropDisclosure(d)
+			return command.Result{Code: command.OK}, registry.Disclosures.Remove(s.tx, d)
 		}
-		return command.Result{Code: command.OK}, s.tx.PutDisclosure(d)
+		return command.Result{Code: command.OK}, registry.Disclosures.Put(s.tx, d)
 	}
 	k, _, _, err := s.lastLeaf(f, string(c.Entry))
 	if err != nil {
@@ -52,7 +52,7 @@ func (s *step) disclose(c *command.Disclose) (command.Result, error) {
 		return invalid("/entry", "not_allowed", "the partner is not shown this entry: see what the sharing policy and releasable_to say")
 	}
 	d = registry.Disclosure{To: c.To, Entry: c.Entry, Groups: d.Groups | c.Groups, By: s.env.Actor, At: s.now, Reason: c.Reason, Index: s.index}
-	if err := s.tx.PutDisclosure(d); err != nil {
+	if err := registry.Disclosures.Put(s.tx, d); err != nil {
 		return command.Result{}, err
 	}
 	f.Disclosed = s.index
@@ -73,19 +73,19 @@ func (s *step) discloseAgain(f *outFeed, entry string, last feed.Published) erro
 	if f.Disclosed == 0 {
 		return nil
 	}
-	d, err := s.tx.Disclosure(f.Country, watchlist.EntryID(entry))
+	d, err := registry.Disclosures.Get(s.tx, registry.DisclosureKey(f.Country, watchlist.EntryID(entry)))
 	if found, err := exists(err); !found || err != nil {
 		return err
 	}
 	if s.hasRoutes() && isExecutedEnd(last.End) && d.Groups.Has(sharing.Case) {
 		d.Groups = sharing.Case // The grounds travel with the ending, since the partner may not have fetched them yet.
-		return s.tx.PutDisclosure(d)
+		return registry.Disclosures.Put(s.tx, d)
 	}
 	if last.Leaf.Type == feed.Tombstone {
-		return s.tx.DropDisclosure(d)
+		return registry.Disclosures.Remove(s.tx, d)
 	}
 	d.Index, f.Disclosed = s.index, s.index
-	return s.tx.PutDisclosure(d)
+	return registry.Disclosures.Put(s.tx, d)
 }
 
 // receivedDisclosures takes over what a partner has disclosed: each must open the leaf of
@@ -134,7 +134,7 @@ func (s *step) receivedDisclosures(c *command.ReceivedDisclosures) (command.Resu
 // putDisclosed puts a group in the place of its earlier version.
 func (s *step) putDisclosed(d feed.Disclosure) error {
 	id := watchlist.EntryID(d.Leaf.Record)
-	all, err := s.tx.Disclosed(id)
+	all, err := registry.DisclosedEntries.Get(s.tx, id)
 	if _, err := exists(err); err != nil {
 		return err
 	}
@@ -146,16 +146,16 @@ func (s *step) putDisclosed(d feed.Disclosure) error {
 	all.Parts = slices.DeleteFunc(all.Parts, func(p registry.DisclosedPart) bool { return p.Group == d.Group })
 	all.Parts = append(all.Parts, registry.DisclosedPart{Group: d.Group, Disclosure: b, At: s.now})
 	slices.SortFunc(all.Parts, func(a, b registry.DisclosedPart) int { return int(a.Group) - int(b.Group) })
-	return s.tx.PutDisclosed(all)
+	return registry.DisclosedEntries.Put(s.tx, all)
 }
 
 // dropDisclosed deletes what was disclosed of an entry whose copy goes.
 func (s *step) dropDisclosed(id watchlist.EntryID) error {
-	_, err := s.tx.Disclosed(id)
+	_, err := registry.DisclosedEntries.Get(s.tx, id)
 	if found, err := exists(err); !found || err != nil {
 		return err
 	}
-	return s.tx.DropDisclosed(id)
+	return registry.DisclosedEntries.Drop(s.tx, id)
 }
 
 // dropDisclosures ends the disclosures that pass a test.
@@ -168,7 +168,7 @@ func (s *step) dropDisclosures(which func(registry.Disclosure) bool) error {
 		if !which(d) {
 			continue
 		}
-		if err := s.tx.DropDisclosure(d); err != nil {
+		if err := registry.Disclosures.Remove(s.tx, d); err != nil {
 			return err
 		}
 	}

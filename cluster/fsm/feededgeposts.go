@@ -79,14 +79,14 @@ func (s *step) edgePostPut(c *command.EdgePostPut) (command.Result, error) {
 	if there >= watchlist.MaxEdgePosts {
 		return invalid("/name", "too_many", "at most 64 edge posts")
 	}
-	_, found, err := optional(s.tx.EdgeBorder())
+	_, found, err := optional(registry.EdgeBorder.Get(s.tx))
 	switch {
 	case err != nil:
 		return command.Result{}, err
 	case !found && c.Border == nil:
 		return refused(command.NotFound)
 	case !found:
-		if err := s.tx.PutEdgeBorder(*c.Border); err != nil {
+		if err := registry.EdgeBorder.Put(s.tx, *c.Border); err != nil {
 			return command.Result{}, err
 		}
 	case c.Border != nil:
@@ -163,7 +163,7 @@ func (s *step) countLateFindings(c *command.EdgePostLate) (command.Result, error
 // homePut makes this cluster an edge post, or notes what became of that.
 func (s *step) homePut(c *command.HomePut) (command.Result, error) {
 	h, own := c.Home, s.setup.origin.Country
-	old, found, err := optional(s.tx.Home())
+	old, found, err := optional(registry.Home.Get(s.tx))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -205,17 +205,17 @@ func (s *step) homePut(c *command.HomePut) (command.Result, error) {
 		h = old
 	}
 	s.setup.home, s.received = true, true
-	return command.Result{Code: command.OK}, s.tx.PutHome(h)
+	return command.Result{Code: command.OK}, registry.Home.Put(s.tx, h)
 }
 
 // ruledAtHome puts the home's search rules in force here: two people have decided on them
 // there.
 func (s *step) ruledAtHome(r watchlist.SearchRules) error {
-	list, err := s.tx.RuleChanges()
+	list, err := registry.RuleChanges.List(s.tx)
 	if err != nil || r == (watchlist.SearchRules{}) || r == watchlist.RulesInForce(list) {
 		return err
 	}
-	return s.tx.PutRuleChange(watchlist.RuleChange{
+	return registry.RuleChanges.Put(s.tx, watchlist.RuleChange{
 		Number: uint64(len(list)) + 1, Rules: r, Reason: "in force at home", ProposedBy: s.env.Actor, ProposedAt: s.now, Status: watchlist.FamilyAccepted,
 	})
 }

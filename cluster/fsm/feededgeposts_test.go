@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -61,7 +62,7 @@ func TestEdgePostSeesTheWholeList(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer v.Close()
-		feeds, err := v.Feeds()
+		feeds, err := registry.Feeds.List(v)
 		if err != nil || len(feeds) != 1 || feeds[0].ID != toKidira {
 			t.Fatalf("%+v %v", feeds, err)
 		}
@@ -97,7 +98,7 @@ func TestEdgePostSeesTheWholeList(t *testing.T) {
 	o.want(command.NotFound, command.EdgePostDrop{Name: "kidira"})
 	for o.do(command.FeedTick{}).More {
 	}
-	if feeds, err := o.reg.Feeds(); err != nil || len(feeds) != 0 {
+	if feeds, err := registry.Feeds.List(o.reg); err != nil || len(feeds) != 0 {
 		t.Errorf("a removed post has a feed: %+v %v", feeds, err)
 	}
 	again := invite("kidira", o.now+1000)
@@ -162,14 +163,14 @@ func TestHomesList(t *testing.T) {
 	put.Home.Rules = watchlist.SearchRules{TargetFPIR: 0.002}
 	o.want(command.OK, put)
 	o.want(command.OK, put)
-	if list, err := o.reg.RuleChanges(); err != nil || len(list) != 1 || watchlist.RulesInForce(list) != put.Home.Rules {
+	if list, err := registry.RuleChanges.List(o.reg); err != nil || len(list) != 1 || watchlist.RulesInForce(list) != put.Home.Rules {
 		t.Errorf("search rules: %+v %v", list, err)
 	}
 	put.Home.FaceSearch = watchlist.FaceSearch{Off: true, By: "node", Reason: "at home"}
 	at := o.now
 	o.want(command.OK, put)
 	o.want(command.OK, put)
-	if h, err := o.reg.Home(); err != nil || !h.FaceSearch.Off || h.FaceSearch.At != at {
+	if h, err := registry.Home.Get(o.reg); err != nil || !h.FaceSearch.Off || h.FaceSearch.At != at {
 		t.Errorf("face search at home: %+v %v", h.FaceSearch, err)
 	}
 	o.want(command.AtHome, command.RulesPropose{Rules: watchlist.ShippedRules(), Reason: "too few alerts here"})
@@ -213,7 +214,7 @@ func TestPartnersRecordsReachEdgePosts(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer v.Close()
-		feeds, err := v.Feeds()
+		feeds, err := registry.Feeds.List(v)
 		if err != nil || len(feeds) != 1 {
 			t.Fatalf("%+v %v", feeds, err)
 		}

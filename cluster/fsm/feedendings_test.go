@@ -3,6 +3,7 @@ package fsm_test
 import (
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -42,7 +43,7 @@ func TestArrestsAbroad(t *testing.T) {
 	expect := func(want int) {
 		t.Helper()
 		p.want(command.OK, p.parts(p.news()...))
-		if arrests, err := p.reg.Arrests(entryID(1)); err != nil || len(arrests) != want {
+		if arrests, err := registry.Arrests.Select(p.reg, entryID(1)); err != nil || len(arrests) != want {
 			t.Errorf("%+v, %v; want %d", arrests, err, want)
 		}
 	}
@@ -75,7 +76,7 @@ func TestAnEntryThatIsErasedBeforeTheKeysOfAnEpochIsWithdrawn(t *testing.T) {
 	keys.Epoch, keys.Generation = 2, 2
 	s.as("node", command.OK, command.FeedRekey{Keys: keys})
 	s.as("node", command.OK, command.FeedTick{})
-	feeds, err := s.reg.Feeds()
+	feeds, err := registry.Feeds.List(s.reg)
 	if err != nil || feeds[0].Live != 0 || len(feeds[0].Unpublished) > 0 {
 		t.Errorf("the feed still shows %d records, %v", feeds[0].Live, err)
 	}

@@ -30,21 +30,21 @@ func (s *step) copyHomeNotes(c command.HomeNotes) (command.Result, error) {
 func (s *step) dropHomeNote(n watchlist.PostNote) error {
 	switch {
 	case n.Clearance != nil:
-		return s.tx.DropClearance(*n.Clearance)
+		return registry.Clearances.Remove(s.tx, *n.Clearance)
 	case n.Unconfirmed != nil:
-		return s.tx.DropClearance(*n.Unconfirmed)
+		return registry.Clearances.Remove(s.tx, *n.Unconfirmed)
 	case n.Decision != nil:
-		return s.tx.DropJournaled(n.Decision.Key())
+		return registry.Journal.Drop(s.tx, n.Decision.Key())
 	case n.Arrest != nil:
-		return s.tx.DropArrest(n.Arrest.Entry, n.Arrest.Record)
+		return registry.Arrests.Drop(s.tx, registry.StopKey(n.Arrest.Entry, n.Arrest.Record))
 	case n.Hold != nil:
-		return s.tx.DropHold(n.Hold.Person, n.Hold.Record)
+		return registry.Holds.Drop(s.tx, registry.StopKey(n.Hold.Person, n.Hold.Record))
 	case n.Terms != nil:
 		return s.putPostTerms(watchlist.PostTerms{})
 	case n.Family != nil:
 		return s.withdrawHomeFamily(n.Family.Number)
 	}
-	return s.tx.DropCanary(n.Decoy)
+	return registry.Canaries.Drop(s.tx, n.Decoy)
 }
 
 func (s *step) putHomeNote(n watchlist.PostNote) error {
@@ -52,24 +52,24 @@ func (s *step) putHomeNote(n watchlist.PostNote) error {
 	case len(n.Key()) > watchlist.MaxShort:
 		return nil // No ids are so long, and the registry bounds its keys.
 	case c != nil && c.Until > s.now:
-		if err := s.queue(c.Until, registry.DueClearance, registry.ClearanceKey(c.Entry, c.Adjudication)); err != nil {
+		if err := s.queue(c.Until, registry.DueClearance, registry.StopKey(c.Entry, c.Adjudication)); err != nil {
 			return err
 		}
-		return s.tx.PutClearance(*c)
+		return registry.Clearances.Put(s.tx, *c)
 	case c != nil:
-		return s.tx.DropClearance(*c)
+		return registry.Clearances.Remove(s.tx, *c)
 	case n.Decision != nil:
-		return s.tx.PutJournaled(*n.Decision)
+		return registry.Journal.Put(s.tx, *n.Decision)
 	case n.Arrest != nil:
-		return s.tx.PutArrest(*n.Arrest)
+		return registry.Arrests.Put(s.tx, *n.Arrest)
 	case n.Hold != nil:
-		return s.tx.PutHold(*n.Hold)
+		return registry.Holds.Put(s.tx, *n.Hold)
 	case n.Family != nil:
 		return s.repeatHomeFamily(*n.Family)
 	case n.Terms != nil:
 		return s.putPostTerms(*n.Terms)
 	case n.Decoy != "":
-		return s.tx.PutCanary(watchlist.Canary{Entry: n.Decoy, By: watchlist.ByHome, At: s.now})
+		return registry.Canaries.Put(s.tx, watchlist.Canary{Entry: n.Decoy, By: watchlist.ByHome, At: s.now})
 	}
 	return nil
 }
@@ -80,7 +80,7 @@ func (s *step) repeatHomeFamily(c watchlist.FamilyChange) error {
 	if err := s.withdrawHomeFamily(c.Number); err != nil {
 		return err
 	}
-	list, err := s.tx.FamilyChanges()
+	list, err := registry.FamilyChanges.List(s.tx)
 	if err != nil {
 		return err
 	}
@@ -91,12 +91,12 @@ func (s *step) repeatHomeFamily(c watchlist.FamilyChange) error {
 			return nil
 		}
 	}
-	return s.tx.PutFamilyChange(s.acceptFromHome(list, c))
+	return registry.FamilyChanges.Put(s.tx, s.acceptFromHome(list, c))
 }
 
 // withdrawHomeFamily withdraws the change that repeats one of the home, and the changes that rest on it.
 func (s *step) withdrawHomeFamily(homeNumber uint64) error {
-	list, err := s.tx.FamilyChanges()
+	list, err := registry.FamilyChanges.List(s.tx)
 	number := findHomeFamily(list, homeNumber)
 	if err != nil || number == 0 {
 		return err
@@ -110,7 +110,7 @@ func (s *step) withdrawHomeFamily(homeNumber uint64) error {
 		list = append(list, withdrawal)
 		gone.WithdrawnBy = withdrawal.Number
 		for _, c := range []watchlist.FamilyChange{gone, withdrawal} {
-			if err := s.tx.PutFamilyChange(c); err != nil {
+			if err := registry.FamilyChanges.Put(s.tx, c); err != nil {
 				return err
 			}
 		}

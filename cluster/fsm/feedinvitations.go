@@ -3,6 +3,7 @@ package fsm
 import (
 	"cmp"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -23,9 +24,9 @@ func (s *step) endInvitations() error {
 }
 
 func (s *step) endJoinTokens() error {
-	tokens, err := s.tx.Tokens()
+	tokens, err := registry.Tokens.List(s.tx)
 	for _, token := range tokens {
-		err = cmp.Or(err, s.tx.DropToken(token.Hash))
+		err = cmp.Or(err, registry.Tokens.Drop(s.tx, token.Hash))
 	}
 	return err
 }

@@ -3,6 +3,7 @@ package fsm_test
 import (
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -16,11 +17,11 @@ func TestKeySwitch(t *testing.T) {
 	}
 	o.want(command.Invalid, command.KeySwitch{Holders: []watchlist.NodeID{"n1"}})
 	o.want(command.Conflict, key("n2"))
-	if setup, err := o.reg.Cluster(); err != nil || string(setup.CAKey) == "sealed anew" {
+	if setup, err := registry.Cluster.Get(o.reg); err != nil || string(setup.CAKey) == "sealed anew" {
 		t.Errorf("%+v %v", setup, err)
 	}
 	o.want(command.OK, key("n2", "n1"))
-	if setup, err := o.reg.Cluster(); err != nil || string(setup.CAKey) != "sealed anew" || setup.ClusterID == "" {
+	if setup, err := registry.Cluster.Get(o.reg); err != nil || string(setup.CAKey) != "sealed anew" || setup.ClusterID == "" {
 		t.Errorf("%+v %v", setup, err)
 	}
 }
@@ -42,7 +43,7 @@ func TestKeySwitchOfAnEndedAuthority(t *testing.T) {
 	}
 	has := func(want string) {
 		t.Helper()
-		if setup, err := o.reg.Cluster(); err != nil || string(setup.CACert) != "next" || string(setup.CAKey) != want {
+		if setup, err := registry.Cluster.Get(o.reg); err != nil || string(setup.CACert) != "next" || string(setup.CAKey) != want {
 			t.Errorf("%+v %v", setup, err)
 		}
 	}

@@ -29,7 +29,7 @@ func (s *step) borderPut(c *command.BorderPut) (command.Result, error) {
 	case !watchlist.ValidAddresses(b.Addresses):
 		return invalid("/addresses", "malformed", "at most 8 addresses of the form HOST:PORT")
 	}
-	old, found, err := optional(s.tx.Border())
+	old, found, err := optional(registry.Border.Get(s.tx))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -63,7 +63,7 @@ func (s *step) borderPut(c *command.BorderPut) (command.Result, error) {
 	if v, ok := feed.CheckCard(card).(watchlist.ValidationError); ok {
 		return command.Result{Code: command.Invalid, Fields: v}, nil
 	}
-	return command.Result{Code: command.OK}, s.tx.PutBorder(old)
+	return command.Result{Code: command.OK}, registry.Border.Put(s.tx, old)
 }
 
 // keepSigners forgets the oldest online keys that wait for a certificate, where they are
@@ -100,7 +100,7 @@ const noSPKI = "0000000000000000000000000000000000000000000000000000000000000000
 // borderCertify puts a certificate in force. Online keys that it does not list are
 // revoked by it and forgotten here.
 func (s *step) borderCertify(c *command.BorderCertify) (command.Result, error) {
-	b, err := s.tx.Border()
+	b, err := registry.Border.Get(s.tx)
 	if err != nil {
 		return refuseMissing(err)
 	}
@@ -134,13 +134,13 @@ func (s *step) borderCertify(c *command.BorderCertify) (command.Result, error) {
 	}
 	b.Certificate, b.Serial, b.Signers = received.AttachSuccession(c.Certificate, announcement), cert.Serial, signers
 	b.CountryKeys, b.Threshold = cert.Country.Keys, cert.Country.Threshold
-	return command.Result{Code: command.OK, Revision: b.Serial}, s.tx.PutBorder(b)
+	return command.Result{Code: command.OK, Revision: b.Serial}, registry.Border.Put(s.tx, b)
 }
 
 // borderEpoch opens another epoch of all feeds. They publish again once they have new
 // keys, and are served once the offline keys have certified the epoch.
 func (s *step) borderEpoch(c command.BorderEpoch) (command.Result, error) {
-	b, found, err := optional(s.tx.Border())
+	b, found, err := optional(registry.Border.Get(s.tx))
 	if !found && err == nil {
 		// Without partners there may be edge posts, whose feeds count by themselves.
 		for _, f := range s.feeds {
@@ -168,7 +168,7 @@ func (s *step) borderEpoch(c command.BorderEpoch) (command.Result, error) {
 		f.publisher, f.changed = nil, true
 	}
 	if found {
-		err = s.tx.PutBorder(b)
+		err = registry.Border.Put(s.tx, b)
 	}
 	return command.Result{Code: command.OK, Revision: b.Epoch}, err
 }
@@ -213,7 +213,7 @@ func (s *step) sharingPut(c *command.SharingPut) (command.Result, error) {
 		f.walkAgain()
 	}
 	done := command.Result{Code: command.OK, Revision: p.Version, More: isLeft}
-	return done, s.tx.PutSharing(registry.SharingDecision{Policy: p, By: s.env.Actor, At: s.now, Index: s.index})
+	return done, registry.SharingDecisions.Put(s.tx, registry.SharingDecision{Policy: p, By: s.env.Actor, At: s.now, Index: s.index})
 }
 
 // partnerPut pairs with a country and begins the feed to it, or replaces its card.
@@ -239,7 +239,7 @@ func (s *step) partnerPut(c *command.PartnerPut) (command.Result, error) {
 	if busy, err := s.purging(c.Card.Country); err != nil || busy {
 		return command.Result{Code: command.Conflict}, err
 	}
-	old, found, err := optional(s.tx.Partner(c.Card.Country))
+	old, found, err := optional(registry.Partners.Get(s.tx, c.Card.Country))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -276,12 +276,12 @@ func (s *step) partnerPut(c *command.PartnerPut) (command.Result, error) {
 			return r, err
 		}
 	}
-	return r, s.tx.PutPartner(p)
+	return r, registry.Partners.Put(s.tx, p)
 }
 
 // keyTaken reports whether another partner proves itself by the key on a card.
 func (s *step) keyTaken(c watchlist.PartnerCard) (bool, error) {
-	list, err := s.tx.Partners()
+	list, err := registry.Partners.List(s.tx)
 	return slices.ContainsFunc(list, func(p watchlist.Partner) bool {
 		return p.Card.SPKI == c.SPKI && p.Card.Country != c.Country
 	}), err
@@ -302,7 +302,7 @@ func (s *step) partnerKeys(c *command.PartnerPut, old watchlist.Partner) (comman
 }
 
 func (s *step) beginFeed(c *command.PartnerPut) (command.Result, error) {
-	b, err := s.tx.Border()
+	b, err := registry.Border.Get(s.tx)
 	switch {
 	case err != nil:
 		return refuseMissing(err)

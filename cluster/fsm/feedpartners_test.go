@@ -113,11 +113,11 @@ func checkFeeds(t *testing.T, n *node, now int64) (shown int) {
 		t.Fatal(err)
 	}
 	defer v.Close()
-	feeds, err := v.Feeds()
+	feeds, err := registry.Feeds.List(v)
 	if err != nil {
 		t.Fatal(err)
 	}
-	decisions, err := v.SharingDecisions()
+	decisions, err := registry.SharingDecisions.List(v)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -344,12 +344,12 @@ func TestEpochOfANumber(t *testing.T) {
 	o.want(command.OK, pair(t, "MLI", 1))
 	o.want(command.Conflict, command.BorderEpoch{IfEpoch: 2, To: 500})
 	for _, x := range []struct{ to, want uint64 }{{500, 500}, {400, 501}, {0, 502}} {
-		b, err := o.reg.Border()
+		b, err := registry.Border.Get(o.reg)
 		if err != nil {
 			t.Fatal(err)
 		}
 		o.want(command.OK, command.BorderEpoch{IfEpoch: b.Epoch, To: x.to})
-		list, err := o.reg.Feeds()
+		list, err := registry.Feeds.List(o.reg)
 		if err != nil || list[0].Epoch != x.want || list[0].Fork.Epoch != b.Epoch {
 			t.Errorf("%+v: %+v %v", x, list[0], err)
 		}
@@ -362,7 +362,7 @@ func TestRestoredFeedsFork(t *testing.T) {
 	o := newOne(t)
 	o.want(command.OK, border(t))
 	o.want(command.OK, pair(t, "MLI", 1))
-	before, err := o.reg.Feeds()
+	before, err := registry.Feeds.List(o.reg)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -421,7 +421,7 @@ func BenchmarkPartners(b *testing.B) {
 			}
 			b.ReportMetric(float64((processorTime(b)-before).Microseconds())/float64(b.N), "cpu-us")
 			b.StopTimer()
-			feeds, err := n.reg.Feeds()
+			feeds, err := registry.Feeds.List(n.reg)
 			if err != nil || len(feeds) != partners || partners > 0 && feeds[0].Live != uint64(b.N) {
 				b.Fatalf("%d feeds: %v", len(feeds), err)
 			}

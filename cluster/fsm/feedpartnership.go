@@ -66,7 +66,7 @@ func (s *step) pinCountryKeys(card watchlist.PartnerCard) error {
 // partnerDrop ends a pairing, or gives up waiting for a former partner. What came from the partner is deleted, a long list by
 // the ReceivedPurges that follow; the result says what it was.
 func (s *step) partnerDrop(c command.PartnerDrop) (command.Result, error) {
-	p, isPartner, err := optional(s.tx.Partner(c.Country))
+	p, isPartner, err := optional(registry.Partners.Get(s.tx, c.Country))
 	f := s.findPartnerFeed(c.Country)
 	isForgotten := f != nil && f.Former != nil && !c.TakesBack
 	if err != nil || (!isPartner && !isForgotten) {
@@ -90,7 +90,7 @@ func (s *step) partnerDrop(c command.PartnerDrop) (command.Result, error) {
 	}
 	held, err := s.dropReceived(c.Country, false)
 	if err == nil && isPartner {
-		err = s.tx.DropPartner(c.Country)
+		err = registry.Partners.Drop(s.tx, c.Country)
 	}
 	return command.Result{Code: command.OK, More: true, Held: held}, err
 }

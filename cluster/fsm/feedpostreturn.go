@@ -71,19 +71,19 @@ func (s *step) putReturned(r watchlist.ReturnedDecision) error {
 	if err := s.queue(s.now+watchlist.KeepJournal, registry.DueReturned, registry.ReturnedKey(r)); err != nil {
 		return err
 	}
-	return s.tx.PutReturnedDecision(r)
+	return registry.ReturnedDecisions.Put(s.tx, r)
 }
 
 // expireReturned deletes a returned decision after its time. One whose post may still be confirmed stays.
 func (s *step) expireReturned(key []byte) (later int64, _ error) {
-	r, err := s.tx.ReturnedDecisionAt(key)
+	r, err := registry.ReturnedDecisions.GetOrZero(s.tx, key)
 	if err != nil || r.Feed == "" {
 		return 0, err
 	}
 	if r.Outcome == watchlist.ReturnWaits {
 		return s.now + watchlist.KeepJournal, nil
 	}
-	return 0, s.tx.DropReturnedDecision(r)
+	return 0, registry.ReturnedDecisions.Remove(s.tx, r)
 }
 
 // noteUnheldClearances lists the restored clearances that a post does not hold, although its journal does not say why.
@@ -91,7 +91,7 @@ func (s *step) noteUnheldClearances(f *outFeed, held *[]uint32) error {
 	if held == nil {
 		return nil
 	}
-	clearances, err := s.tx.Clearances("")
+	clearances, err := registry.Clearances.List(s.tx)
 	for _, c := range clearances {
 		isRestored := c.Unconfirmed && c.At <= f.OwesSince
 		if err != nil || !isRestored || c.Until <= s.now || slices.Contains(*held, command.DigestClearance(&c)) {
@@ -100,7 +100,7 @@ func (s *step) noteUnheldClearances(f *outFeed, held *[]uint32) error {
 		r := watchlist.ReturnedDecision{Feed: string(f.ID), Outcome: watchlist.ReturnLeft}
 		r.Decision = watchlist.Decision{Topic: watchlist.TopicClearance, Subject: string(c.Adjudication), Entry: c.Entry, Revokes: true}
 		var told watchlist.ReturnedDecision
-		if told, err = s.tx.ReturnedDecisionAt(registry.ReturnedKey(r)); err == nil && told.Feed == "" {
+		if told, err = registry.ReturnedDecisions.GetOrZero(s.tx, registry.ReturnedKey(r)); err == nil && told.Feed == "" {
 			err = s.putReturned(r)
 		}
 	}
@@ -111,7 +111,7 @@ func (s *step) noteUnheldClearances(f *outFeed, held *[]uint32) error {
 // items of the list come back, because a partner that was cut off may return an entry that had ended.
 func (s *step) repeatReturned() (command.Result, error) {
 	done := command.Result{Code: command.OK}
-	all, err := s.tx.ReturnedDecisions("")
+	all, err := registry.ReturnedDecisions.List(s.tx)
 	if err != nil || len(all) == 0 {
 		return done, err
 	}
@@ -137,7 +137,7 @@ func (s *step) repeatReturned() (command.Result, error) {
 
 // leaveReturned leaves to a person the decisions that still waited for an edge post which is removed.
 func (s *step) leaveReturned(feedID string) error {
-	all, err := s.tx.ReturnedDecisions("")
+	all, err := registry.ReturnedDecisions.List(s.tx)
 	for _, r := range all {
 		if err == nil && r.Feed == feedID && r.Outcome == watchlist.ReturnWaits {
 			err = s.settleReturned(r, watchlist.ReturnLeft)
@@ -150,7 +150,7 @@ func (s *step) leaveReturned(feedID string) error {
 func (s *step) settleReturned(r watchlist.ReturnedDecision, outcome watchlist.ReturnOutcome) error {
 	hasHeldReports := r.Outcome == watchlist.ReturnWaits && r.Decision.Kind == watchlist.DecisionRefuse
 	r.Outcome = outcome
-	if err := s.tx.PutReturnedDecision(r); err != nil || !hasHeldReports || outcome == watchlist.ReturnApplied {
+	if err := registry.ReturnedDecisions.Put(s.tx, r); err != nil || !hasHeldReports || outcome == watchlist.ReturnApplied {
 		return err
 	}
 	return s.resubmitReports(watchlist.EntryID(r.Decision.Subject))
@@ -159,7 +159,7 @@ func (s *step) settleReturned(r watchlist.ReturnedDecision, outcome watchlist.Re
 // repeatDecision takes a returned decision again, in its author's name.
 func (s *step) repeatDecision(r *watchlist.ReturnedDecision) (watchlist.ReturnOutcome, error) {
 	rule := decisionRules[r.Decision.Topic]
-	journaled, err := s.tx.Journaled(r.Decision.Key())
+	journaled, err := registry.Journal.GetOrZero(s.tx, r.Decision.Key())
 	if err != nil || journaled.At > r.Decision.At {
 		return watchlist.ReturnOvertaken, err
 	}
@@ -187,7 +187,7 @@ func (s *step) findWaitingRefusal(item watchlist.EntryID, feedID string) (bool, 
 		return false, nil
 	}
 	subject := watchlist.Decision{Topic: watchlist.TopicPartner, Subject: string(item)}
-	all, err := s.tx.ReturnedDecisions(subject.Key())
+	all, err := registry.ReturnedDecisions.Select(s.tx, subject.Key())
 	return slices.ContainsFunc(all, func(r watchlist.ReturnedDecision) bool {
 		return r.Decision.Kind == watchlist.DecisionRefuse && r.Outcome == watchlist.ReturnWaits && (feedID == "" || r.Feed == feedID)
 	}), err

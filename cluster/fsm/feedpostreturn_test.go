@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/stop/lifecycle"
@@ -47,7 +48,7 @@ func (h *restoredHome) takeReturn(post string, records []watchlist.Adjudication,
 }
 
 func (h *restoredHome) listOutcomes() (outcomes []watchlist.ReturnOutcome) {
-	all, _ := h.reg.ReturnedDecisions("")
+	all, _ := registry.ReturnedDecisions.List(h.reg)
 	for _, r := range all {
 		outcomes = append(outcomes, r.Outcome)
 	}

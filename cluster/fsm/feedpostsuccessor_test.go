@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -38,7 +39,7 @@ func TestAPostWorksUntilItsSuccessorJoins(t *testing.T) {
 	}
 	for o.do(command.FeedTick{}).More {
 	}
-	if feeds, err := o.reg.Feeds(); err != nil || len(feeds) != 1 || string(feeds[0].ID) != next.Post.Feed {
+	if feeds, err := registry.Feeds.List(o.reg); err != nil || len(feeds) != 1 || string(feeds[0].ID) != next.Post.Feed {
 		t.Errorf("%d feeds, %v", len(feeds), err)
 	}
 }

@@ -46,16 +46,10 @@ func newOutFeed(f registry.Feed) (*outFeed, error) {
 	return o, nil
 }
 
-// publishingReader is the registry or a view of it.
-type publishingReader interface {
-	Feeds() ([]registry.Feed, error)
-	SharingDecisions() ([]registry.SharingDecision, error)
-}
-
 // loadPublishing reads the registry's feeds and policy.
-func loadPublishing(reg publishingReader) (publishing, error) {
+func loadPublishing(reg registry.Reader) (publishing, error) {
 	var p publishing
-	list, err := reg.Feeds()
+	list, err := registry.Feeds.List(reg)
 	if err != nil {
 		return p, err
 	}
@@ -66,7 +60,7 @@ func loadPublishing(reg publishingReader) (publishing, error) {
 		}
 		p.feeds = append(p.feeds, o)
 	}
-	decisions, err := reg.SharingDecisions()
+	decisions, err := registry.SharingDecisions.List(reg)
 	if n := len(decisions); n > 0 {
 		p.policy = &decisions[n-1].Policy
 	}
@@ -327,7 +321,7 @@ func (s *step) recordOf(key string) (r record, found bool, err error) {
 		r.entry, err = s.tx.Entry(watchlist.EntryID(id))
 	} else if id, ok := strings.CutPrefix(key, registry.WalkHits+"/"); ok {
 		var h watchlist.HitReport
-		h, err = s.tx.HitReport(watchlist.AdjudicationID(id))
+		h, err = registry.HitReports.Get(s.tx, watchlist.AdjudicationID(id))
 		r.hit = &h
 	} else if id, ok := strings.CutPrefix(key, registry.WalkReports+"/"); ok {
 		r.report, err = s.tx.Report(watchlist.ReportID(id))

@@ -21,7 +21,7 @@ const maxPurge = 4096
 // readReceived keeps at hand what is kept of the partners' feeds: every answer says how
 // old their lists are.
 func (f *FSM) readReceived() error {
-	list, err := f.reg.ReceivedAll()
+	list, err := registry.ReceivedFeeds.List(f.reg)
 	if err != nil {
 		return fmt.Errorf("the lists of partners: %w", err)
 	}
@@ -31,7 +31,7 @@ func (f *FSM) readReceived() error {
 		return fmt.Errorf("the terms for partners: %w", err)
 	}
 	f.terms.Store(&terms)
-	h, found, err := optional(f.reg.Home())
+	h, found, err := optional(registry.Home.Get(f.reg))
 	if err != nil {
 		return fmt.Errorf("the home of this post: %w", err)
 	}
@@ -283,7 +283,7 @@ func (s *step) receivedPiece(c *command.ReceivedPiece) (command.Result, error) {
 func (s *step) receivedMark(c *command.ReceivedMark) (command.Result, error) {
 	kept, err := s.tx.Received(c.Origin)
 	if errors.Is(err, watchlist.ErrNotFound) {
-		_, err = s.tx.Partner(c.Origin)
+		_, err = registry.Partners.Get(s.tx, c.Origin)
 		kept.Origin = c.Origin
 	}
 	if err != nil || kept.Removed != nil {

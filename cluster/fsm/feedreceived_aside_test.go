@@ -4,6 +4,7 @@ import (
 	"errors"
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -68,7 +69,7 @@ func TestCertifiedKeyStays(t *testing.T) {
 		secret, public := noteKey(t, "SEN/feed/"+name)
 		o.want(command.OK, command.BorderPut{Border: watchlist.Border{Name: "DPAF", Signers: []watchlist.FeedSigner{{Verifier: public, Secret: secret}}}})
 	}
-	b, err := o.reg.Border()
+	b, err := registry.Border.Get(o.reg)
 	if err != nil || len(b.Signers) != 5 || b.Signers[0].Verifier != certified {
 		t.Errorf("%d keys, the first is %s: %v", len(b.Signers), b.Signers[0].Verifier, err)
 	}

@@ -37,7 +37,8 @@ func (p *partnered) pairWith(n *node, o *feedtest.Origin, private []byte) {
 	p.journal.last++
 	err := n.reg.Update(p.journal.last, 1, func(tx *registry.Tx) error {
 		card := watchlist.PartnerCard{Country: o.ID.Origin(), CountryKeys: o.Country.Keys, Threshold: o.Country.Threshold}
-		return errors.Join(tx.PutPartner(watchlist.Partner{Card: card}), tx.PutBorder(watchlist.Border{Recipient: private}))
+		return errors.Join(registry.Partners.Put(tx, watchlist.Partner{Card: card}),
+			registry.Border.Put(tx, watchlist.Border{Recipient: private}))
 	})
 	if err != nil {
 		p.node.t.Fatal(err)
@@ -51,7 +52,7 @@ func part(t feed.PartType, data, proof []byte) command.ReceivedPart {
 // ratchet is what the node has accepted.
 func (p *partnered) kept() (registry.Received, feed.Ratchet) {
 	p.node.t.Helper()
-	all, err := p.reg.ReceivedAll()
+	all, err := registry.ReceivedFeeds.List(p.reg)
 	if err != nil || len(all) > 1 {
 		p.node.t.Fatalf("%d feeds are kept: %v", len(all), err)
 	}

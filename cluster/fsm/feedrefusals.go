@@ -3,6 +3,7 @@ package fsm
 import (
 	"cmp"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/list/takenoff"
@@ -93,7 +94,7 @@ func (s *step) extendRefusal(d watchlist.PartnerDecision, e *watchlist.Entry) er
 // putRefusal stores a refusal that is new, wider or lifted, which may concern any other item of its partner.
 func (s *step) putRefusal(d watchlist.PartnerDecision) error {
 	s.refusedOf = ""
-	if err := s.tx.PutPartnerDecision(d); err != nil {
+	if err := registry.PartnerDecisions.Put(s.tx, d); err != nil {
 		return err
 	}
 	return s.scheduleScreening(d.Item.Origin())
@@ -102,7 +103,7 @@ func (s *step) putRefusal(d watchlist.PartnerDecision) error {
 // reviewRefusal takes a person other than whoever refused, by his account or by a key that he answers for.
 func (s *step) reviewRefusal(d watchlist.PartnerDecision, step watchlist.DecisionStep) (command.Result, error) {
 	done, last := command.Result{Code: command.OK, Entry: d.Item}, d.Last()
-	_, isPerson, err := optional(s.tx.User(watchlist.UserID(step.By)))
+	_, isPerson, err := optional(registry.Users.Get(s.tx, watchlist.UserID(step.By)))
 	if err != nil {
 		return done, err
 	}
@@ -119,7 +120,7 @@ func (s *step) reviewRefusal(d watchlist.PartnerDecision, step watchlist.Decisio
 	}
 	reviewed, err := s.addToWarrants(d, step)
 	for i := 0; err == nil && i < len(reviewed); i++ {
-		err = s.tx.PutPartnerDecision(reviewed[i])
+		err = registry.PartnerDecisions.Put(s.tx, reviewed[i])
 	}
 	return done, err
 }
@@ -128,7 +129,7 @@ func (s *step) reviewRefusal(d watchlist.PartnerDecision, step watchlist.Decisio
 func (s *step) findKeyMaker(principal string) (string, error) {
 	for seen := map[string]bool{"": true}; !seen[principal]; {
 		seen[principal] = true
-		key, isKey, err := optional(s.tx.APIKey(watchlist.KeyID(principal)))
+		key, isKey, err := optional(registry.APIKeys.Get(s.tx, watchlist.KeyID(principal)))
 		if err != nil || !isKey {
 			return principal, err
 		}

@@ -3,6 +3,7 @@ package fsm
 import (
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/list/takenoff"
 )
@@ -41,7 +42,7 @@ func findLastRefusal(d *watchlist.PartnerDecision) int {
 
 // addToWarrants adds a step to a decision, and to the refusals that were made with it. The caller stores them. d comes first.
 func (s *step) addToWarrants(d watchlist.PartnerDecision, step watchlist.DecisionStep) ([]watchlist.PartnerDecision, error) {
-	others, err := s.tx.PartnerDecisions(d.Item.Origin())
+	others, err := registry.PartnerDecisions.ListPrefix(s.tx, string(d.Item.Origin()))
 	if err != nil {
 		return nil, err
 	}

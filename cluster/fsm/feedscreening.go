@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"vigie/cluster/received"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 	"vigie/watchlist/list/takenoff"
@@ -44,7 +45,7 @@ func (s *step) loadRefusals(partner watchlist.Country) error {
 	if s.refusedOf == partner {
 		return nil
 	}
-	decisions, err := s.tx.PartnerDecisions(partner)
+	decisions, err := registry.PartnerDecisions.ListPrefix(s.tx, string(partner))
 	if err != nil {
 		return err
 	}
@@ -201,7 +202,7 @@ func (s *step) scheduleScreening(partner watchlist.Country) error {
 
 // continueScreening screens the next part of each list that is due, and reports whether anything is left.
 func (s *step) continueScreening() (isLeft bool, _ error) {
-	states, err := s.tx.PartnerStates()
+	states, err := registry.PartnerStates.List(s.tx)
 	for _, p := range states {
 		if p.BucketsLeft == 0 {
 			continue

@@ -23,11 +23,11 @@ func (s *step) noteServedPosts(c *command.Checkpoint) error {
 	if !s.hasLifecycle() {
 		return nil
 	}
-	node, err := s.tx.NodePosts(c.Checkpoint.Node)
+	node, err := registry.PostsOfNodes.GetOr(s.tx, c.Checkpoint.Node, registry.NodePosts{Node: c.Checkpoint.Node})
 	if err != nil {
 		return err
 	}
-	member, _, err := optional(s.tx.Member(node.Node))
+	member, _, err := optional(registry.Members.Get(s.tx, node.Node))
 	if err != nil {
 		return err
 	}
@@ -41,7 +41,7 @@ func (s *step) noteServedPosts(c *command.Checkpoint) error {
 		}
 	}
 	node.Searches = dropOldMonths(node.Searches)
-	return s.tx.PutNodePosts(node)
+	return registry.PostsOfNodes.Put(s.tx, node)
 }
 
 // findTally returns the index of the tally with t's month and post, or -1.
@@ -68,7 +68,7 @@ func (s *step) listServedPosts(t *watchlist.Theft, keys []watchlist.APIKey) (pos
 			posts = watchlist.AddOffices(posts, k.Post)
 		}
 	}
-	nodes, err := s.tx.AllNodePosts()
+	nodes, err := registry.PostsOfNodes.List(s.tx)
 	if err != nil {
 		return nil, err
 	}
@@ -100,11 +100,11 @@ func sumSearches(nodes []registry.NodePosts, t watchlist.Tally) (sum uint64) {
 // revokeNamedPosts revokes the keys of the posts that a report names. A post that the theft has already is skipped, so that repeating
 // the report spares the keys that have replaced the stolen ones.
 func (s *step) revokeNamedPosts(id watchlist.CaseID, posts []string) error {
-	c, err := s.tx.Case(id)
+	c, err := registry.Cases.Get(s.tx, id)
 	if err != nil {
 		return err
 	}
-	keys, err := s.tx.APIKeys()
+	keys, err := registry.APIKeys.List(s.tx)
 	if err != nil {
 		return err
 	}
@@ -119,5 +119,5 @@ func (s *step) revokeNamedPosts(id watchlist.CaseID, posts []string) error {
 		}
 	}
 	t.Posts = watchlist.AddOffices(t.Posts, posts...)
-	return s.tx.PutCase(c)
+	return registry.Cases.Put(s.tx, c)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -27,7 +28,7 @@ func TestATheftRevokesTheKeysOfServedPosts(t *testing.T) {
 
 		id := o.node.apply(o.addAs("b1", "", nil, command.TheftReport{Machine: "rosso-1", Node: "stolen"}))[0].Case
 		o.want(command.OK, command.TheftAdvance{Case: id, Step: watchlist.TheftCredentials, Seed: bytes.Repeat([]byte{7}, 32)})
-		incident, err := o.reg.Case(id)
+		incident, err := registry.Cases.Get(o.reg, id)
 		if err != nil || !slices.Equal(incident.Theft.Keys, want) {
 			t.Errorf("level %d: %+v, %v", level, incident.Theft, err)
 		}

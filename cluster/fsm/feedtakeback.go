@@ -105,7 +105,7 @@ func (s *step) entryBack(f *outFeed, b *command.ReturnedEntry, photos bool) (com
 	if err != nil {
 		return r, err
 	}
-	mark, marked, err := optional(s.tx.Returned(id))
+	mark, marked, err := optional(registry.ReturnedItems.Get(s.tx, id))
 	if err != nil {
 		return r, err
 	}
@@ -270,7 +270,7 @@ func (s *step) photosBack(c *command.PhotosBack) (command.Result, error) {
 
 func (s *step) photoBack(p command.PhotoBack) (command.Result, error) {
 	r := command.Result{Code: command.Exists, Entry: p.Entry}
-	mark, marked, err := optional(s.tx.Returned(p.Entry))
+	mark, marked, err := optional(registry.ReturnedItems.Get(s.tx, p.Entry))
 	if err != nil || !marked {
 		return r, err
 	}
@@ -307,7 +307,7 @@ func (s *step) reportBack(f *outFeed, b *watchlist.ReportedDocument) (command.Re
 	if err != nil {
 		return r, err
 	}
-	mark, marked, err := optional(s.tx.Returned(watchlist.EntryID(b.ID)))
+	mark, marked, err := optional(registry.ReturnedItems.Get(s.tx, watchlist.EntryID(b.ID)))
 	switch {
 	case err != nil:
 		return r, err
@@ -358,7 +358,7 @@ func (s *step) endedBack(f *outFeed, id watchlist.EntryID) (command.Result, erro
 	if err != nil {
 		return r, err
 	}
-	mark, marked, err := optional(s.tx.Returned(id))
+	mark, marked, err := optional(registry.ReturnedItems.Get(s.tx, id))
 	switch {
 	case err != nil:
 		return r, err
@@ -402,7 +402,7 @@ func (s *step) reportEnded(f *outFeed, id watchlist.ReportID, revision uint64) (
 
 // hitBack takes a report to the owner of an entry back, or an acknowledgment.
 func (s *step) hitBack(f *outFeed, h *watchlist.HitReport) error {
-	old, found, err := optional(s.tx.HitReport(h.ID))
+	old, found, err := optional(registry.HitReports.Get(s.tx, h.ID))
 	if err != nil || found && old.Revision >= h.Revision || h.ID.Origin() != s.setup.origin.Country || f.Country == "" {
 		return err
 	}

@@ -42,7 +42,7 @@ func (s *step) loadReturning(id watchlist.EntryID) (*returning, error) {
 	} else if found {
 		x.report = d.Clone()
 	}
-	mark, marked, err := optional(s.tx.Returned(id))
+	mark, marked, err := optional(registry.ReturnedItems.Get(s.tx, id))
 	if revision, _, _ := x.version(); !marked || mark.Revision != revision {
 		mark = registry.Returned{Entry: id, From: []string{}, Lacks: mark.Lacks, Own: true}
 	}

@@ -120,7 +120,7 @@ func (s *step) walk(f *outFeed, looked, leaves *int) error {
 	switch {
 	case f.Walk == registry.WalkEntries:
 		f.Walk = registry.WalkReports
-	case f.Walk == registry.WalkReports && s.tx.HasHitReports():
+	case f.Walk == registry.WalkReports && !registry.HitReports.IsEmpty(&s.tx.View):
 		f.Walk = registry.WalkHits
 	default:
 		f.Walk, f.Opening = "", false

@@ -10,7 +10,7 @@ import (
 
 // submitHit sends a report on a hit of this country, unless it needs an approval or its entry is not in force here.
 func (s *step) submitHit(h watchlist.HitReport) error {
-	unsent, err := s.tx.UnsentReport(h.ID)
+	unsent, err := registry.UnsentReports.GetOrZero(s.tx, h.ID)
 	if err != nil {
 		return err
 	}
@@ -38,18 +38,18 @@ func (s *step) submitHit(h watchlist.HitReport) error {
 			return err
 		}
 	}
-	return s.tx.PutUnsentReport(unsent)
+	return registry.UnsentReports.Put(s.tx, unsent)
 }
 
 func (s *step) sendHit(h watchlist.HitReport) error {
-	if err := s.tx.DropUnsentReport(h.ID); err != nil {
+	if err := registry.UnsentReports.Drop(s.tx, h.ID); err != nil {
 		return err
 	}
 	return s.putHit(h)
 }
 
 func (s *step) decideOnReport(c command.PartnerDecide) (command.Result, error) {
-	unsent, err := s.tx.UnsentReport(watchlist.AdjudicationID(c.Item))
+	unsent, err := registry.UnsentReports.GetOrZero(s.tx, watchlist.AdjudicationID(c.Item))
 	if err != nil || unsent.Version == 0 {
 		return refuseMissing(err)
 	}
@@ -61,7 +61,7 @@ func (s *step) decideOnReport(c command.PartnerDecide) (command.Result, error) {
 		return done, err
 	case c.Decision == watchlist.DecisionWithhold:
 		unsent.NeedsApproval, unsent.IsWithheld = true, true
-		return done, s.tx.PutUnsentReport(unsent)
+		return done, registry.UnsentReports.Put(s.tx, unsent)
 	case isAboutRefusal(end.Block):
 		return invalid("/decision", "not_allowed", "the report may be about a person who is refused: accept its entry first")
 	case c.Version != 0 && c.Version != unsent.Version:
@@ -104,7 +104,7 @@ func (s *step) recallReports(entry watchlist.EntryID) error {
 	for _, h := range unconfirmed {
 		// The revision stays, since the partner would refuse a later report that began again.
 		recalled := watchlist.HitReport{ID: h.ID, To: h.To, Revision: h.Revision, Entry: h.Entry, CreatedAt: h.CreatedAt}
-		if err := s.tx.PutHitReport(recalled); err != nil {
+		if err := registry.HitReports.Put(s.tx, recalled); err != nil {
 			return err
 		}
 		if err := s.publish(record{hit: &recalled}); err != nil {
@@ -131,9 +131,9 @@ func (s *step) resubmitReports(entry watchlist.EntryID) error {
 
 // expireUnsent deletes a report that has waited until its end.
 func (s *step) expireUnsent(id watchlist.AdjudicationID) error {
-	unsent, err := s.tx.UnsentReport(id)
+	unsent, err := registry.UnsentReports.GetOrZero(s.tx, id)
 	if err != nil || s.now < unsent.Report.KeepUntil {
 		return err
 	}
-	return s.tx.DropUnsentReport(id)
+	return registry.UnsentReports.Drop(s.tx, id)
 }

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
 	"vigie/watchlist/command"
 
@@ -134,7 +135,7 @@ func TestFormatBeforeFamilies(t *testing.T) {
 	proposal := j.addAs("boss1", "", nil, command.FamilyPropose{Change: familyAdd("Sagna", "Sanha")})
 	review := j.addAs("boss2", "", nil, command.FamilyReview{Number: 1, Accept: true, Reason: whyFamily})
 	for name, n := range nodes {
-		if list, err := n.reg.FamilyChanges(); err != nil || len(list) != 0 {
+		if list, err := registry.FamilyChanges.List(n.reg); err != nil || len(list) != 0 {
 			t.Errorf("%s: changes in a list without: %v %v", name, list, err)
 		}
 		for _, r := range n.apply(proposal, review) {
@@ -149,7 +150,7 @@ func TestFormatBeforeFamilies(t *testing.T) {
 	}
 	checkFormer(t, nodes, after, 4)
 	for name, n := range nodes {
-		if list, err := n.reg.FamilyChanges(); err != nil || len(list) != 1 || list[0].Version != 1 {
+		if list, err := registry.FamilyChanges.List(n.reg); err != nil || len(list) != 1 || list[0].Version != 1 {
 			t.Errorf("%s: %+v %v", name, list, err)
 		}
 		n.close()

@@ -356,7 +356,7 @@ func (f *FSM) decode(logs []*raft.Log, applied uint64) ([]*command.Envelope, err
 // adopt takes over the registry's present state: origin, calibration, indexes by
 // means of fill, position.
 func (f *FSM) adopt(fill func(index uint64) error) error {
-	switch c, err := f.reg.Cluster(); {
+	switch c, err := registry.Cluster.Get(f.reg); {
 	case err == nil:
 		f.about = setup{origin: c.Origin, done: true}
 	case errors.Is(err, watchlist.ErrNotFound):

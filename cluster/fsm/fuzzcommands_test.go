@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"vigie/cluster/received"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -212,7 +213,7 @@ func (z *fuzzer) fitSample(sample command.Body) command.Body {
 
 func (z *fuzzer) fitAccessSample(sample command.Body) command.Body {
 	session := watchlist.Session{TokenHash: "aa", User: "u1", CreatedAt: z.now, ExpiresAt: z.now + 1e10}
-	setup, _ := z.reg.Cluster()
+	setup, _ := registry.Cluster.Get(z.reg)
 	switch c := sample.(type) {
 	case command.SessionPut:
 		return command.SessionPut{Session: session}
@@ -242,8 +243,8 @@ func (z *fuzzer) fitAccessSample(sample command.Body) command.Body {
 }
 
 func (z *fuzzer) fitFeedSample(sample command.Body) command.Body {
-	own, _ := z.reg.Border()
-	edge, _ := z.reg.EdgeBorder()
+	own, _ := registry.Border.Get(z.reg)
+	edge, _ := registry.EdgeBorder.Get(z.reg)
 	switch c := sample.(type) {
 	case command.HomePut:
 		return command.HomePut{Home: watchlist.Home{
@@ -324,7 +325,7 @@ func (z *fuzzer) makeReturn(c command.PostReturn) command.PostReturn {
 
 func (z *fuzzer) makeNextKeys(id string) command.FeedKeys {
 	keys := *feedKeys("MLI", 1, 1)
-	feeds, _ := z.reg.Feeds()
+	feeds, _ := registry.Feeds.List(z.reg)
 	for _, f := range feeds {
 		if string(f.ID) == id {
 			keys.Feed, keys.Epoch, keys.Generation = id, f.Epoch, f.Keys.Generation+1
@@ -344,7 +345,7 @@ func (z *fuzzer) makeNews() command.Body {
 		})
 	}
 	news := command.ReceivedParts{Origin: origin, Feed: string(z.mali.ID)}
-	if all, _ := z.reg.ReceivedAll(); len(all) == 0 || len(all) == 1 && len(all[0].Ratchet) > 0 {
+	if all, _ := registry.ReceivedFeeds.List(z.reg); len(all) == 0 || len(all) == 1 && len(all[0].Ratchet) > 0 {
 		news.Parts = z.news()
 	}
 	return news

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed/feedtest"
@@ -31,7 +32,7 @@ func newStaff(t *testing.T) *staff {
 		u.Login, u.PasswordHash = string(u.ID), "$argon2id$x"
 		s.want(command.OK, command.UserPut{User: u, Create: true})
 	}
-	setup, err := s.reg.Cluster()
+	setup, err := registry.Cluster.Get(s.reg)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -72,7 +72,7 @@ func newBatch(tx *registry.Tx, s setup, p publishing, h *holders) (*batch, error
 	if err != nil {
 		return nil, err
 	}
-	reader, err := tx.Level()
+	reader, err := registry.Level.Get(tx)
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -94,7 +95,7 @@ func TestSourceSettingsFollowTheirBatch(t *testing.T) {
 		if err := restored.fsm.Restore(io.NopCloser(bytes.NewReader(o.persist()))); err != nil {
 			t.Fatal(err)
 		}
-		all, err := restored.reg.ListSources()
+		all, err := registry.ListSources.List(restored.reg)
 		got := ""
 		for _, source := range all {
 			got += string(source.Settings)
@@ -134,7 +135,7 @@ func TestAnErasureTakesThePersonsAnswers(t *testing.T) {
 		o.withdrawInBatch(1)
 		o.node.apply(o.addAs(c.actor, "", nil, command.Erase{Entries: []watchlist.EntryID{entryID(1)}, Reason: "acquitted"}))
 
-		sources, err := o.reg.ListSources()
+		sources, err := registry.ListSources.List(o.reg)
 		if err != nil || len(sources) != len(keys) {
 			t.Fatalf("%d lists, %v", len(sources), err)
 		}

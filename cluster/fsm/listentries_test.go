@@ -3,6 +3,7 @@ package fsm_test
 import (
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 
@@ -117,7 +118,7 @@ func TestEntryNeedsSetup(t *testing.T) {
 	if rs[0].Code != command.OK || rs[1].Code != command.OK || rs[2].Code != command.Exists {
 		t.Errorf("setup, create, setup: %s %s %s", rs[0].Code, rs[1].Code, rs[2].Code)
 	}
-	c, err := n.reg.Cluster()
+	c, err := registry.Cluster.Get(n.reg)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -138,7 +139,7 @@ func TestBatchItemsStandAlone(t *testing.T) {
 	if d := cmp.Diff([]command.Code{command.OK, command.Invalid, command.OK, command.Exists}, codes); d != "" {
 		t.Error(d)
 	}
-	b, err := o.reg.Batch("b1")
+	b, err := registry.Batches.Get(o.reg, "b1")
 	if err != nil || b.Created != 2 || b.Refused != 2 || b.Changed != 0 || b.Actor != "admin" || b.UndoUntil <= b.UpdatedAt {
 		t.Errorf("batch %+v, %v", b, err)
 	}
@@ -229,7 +230,7 @@ func testBatchUndo(t *testing.T, o one) {
 	if r := o.want(command.OK, command.BatchUndo{Batch: "b1", Reason: "again"}); len(r.Items) != 0 {
 		t.Errorf("a second undo did %d items", len(r.Items))
 	}
-	if b, err := o.reg.Batch("b1"); err != nil || b.Undone != 6 {
+	if b, err := registry.Batches.Get(o.reg, "b1"); err != nil || b.Undone != 6 {
 		t.Errorf("batch says %d undone, %v", b.Undone, err)
 	}
 }

@@ -143,13 +143,13 @@ func (s *step) note(e watchlist.Erasure) error {
 	if err := s.journalErasure(e.Record); err != nil {
 		return err
 	}
-	return s.tx.PutErasure(e)
+	return registry.Erasures.Put(s.tx, e)
 }
 
 // refuseErased refuses a record under the id of one that was erased: an import that is
 // repeated must not make somebody wanted again, and partners know the id's revisions.
 func (s *step) refuseErased(id string) (command.Code, error) {
-	erased, err := s.tx.Erased(id)
+	erased, err := registry.Erasures.Has(s.tx, id)
 	if err != nil || !erased {
 		return command.OK, err
 	}

@@ -62,7 +62,7 @@ func writeBatch[T any](
 		out.Items = append(out.Items, r)
 	}
 	b.UpdatedAt, b.UndoUntil = s.now, s.now+UndoWindow
-	return out, s.tx.PutBatch(b)
+	return out, registry.Batches.Put(s.tx, b)
 }
 
 // undoBatch checks that the sender may undo a batch, calls undo, and stores the batch with the count of what was undone.
@@ -70,7 +70,7 @@ func (s *step) undoBatch(id watchlist.BatchID, reason string, undo func() (comma
 	if frozen.TrimSpace(reason) == "" || utf8.RuneCountInString(reason) > watchlist.MaxText {
 		return invalid("/reason", "required", "undoing a batch needs a reason of at most 4000 characters")
 	}
-	b, err := s.tx.Batch(id)
+	b, err := registry.Batches.Get(s.tx, id)
 	if err != nil || s.now >= b.UndoUntil {
 		return refuseMissing(err)
 	}
@@ -86,7 +86,7 @@ func (s *step) undoBatch(id watchlist.BatchID, reason string, undo func() (comma
 			b.Undone++
 		}
 	}
-	return out, s.tx.PutBatch(b)
+	return out, registry.Batches.Put(s.tx, b)
 }
 
 // openBatch gives the batch that an import goes on with, or begins it. The code says whether the sender may write to it.
@@ -94,7 +94,7 @@ func (s *step) openBatch(id watchlist.BatchID, label string) (watchlist.Batch, c
 	if !s.setup.done {
 		return watchlist.Batch{}, command.ForeignOrigin, nil
 	}
-	b, found, err := optional(s.tx.Batch(id))
+	b, found, err := optional(registry.Batches.Get(s.tx, id))
 	if err != nil {
 		return b, "", err
 	}

@@ -3,6 +3,7 @@ package fsm
 import (
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/stop/lifecycle"
@@ -94,7 +95,7 @@ func (s *step) writeMerged(e, old *watchlist.Entry, reason string) error {
 
 // moveParts makes an entry a part of the entry into. An entry that was merged before passes on its own parts instead.
 func (s *step) moveParts(e *watchlist.Entry, into watchlist.EntryID) error {
-	parts, err := s.tx.MergedParts(e.ID)
+	parts, err := registry.MergedParts.Select(s.tx, e.ID)
 	if err != nil {
 		return err
 	}
@@ -114,7 +115,7 @@ func (s *step) moveParts(e *watchlist.Entry, into watchlist.EntryID) error {
 	}
 	for _, part := range parts {
 		part.Into = into
-		if err := s.tx.PutMergedPart(part); err != nil {
+		if err := registry.MergedParts.Put(s.tx, part); err != nil {
 			return err
 		}
 	}

@@ -11,7 +11,7 @@ func (s *step) putSent(c command.SentPut) (command.Result, error) {
 	for _, sent := range c.Versions {
 		isAllowed, err := s.mayNoteSent(sent)
 		if err == nil && isAllowed {
-			err = s.tx.PutSentVersion(sent)
+			err = registry.SentVersions.Put(s.tx, sent)
 		}
 		if err != nil {
 			return command.Result{}, err
@@ -51,7 +51,7 @@ func (s *step) noteUnsentReport(r *watchlist.ReportedDocument) error {
 	}
 	first := r.Clone()
 	first.ID = ""
-	return s.tx.PutSentVersion(watchlist.SentVersion{Item: watchlist.EntryID(r.ID), Revision: 1, Report: first})
+	return registry.SentVersions.Put(s.tx, watchlist.SentVersion{Item: watchlist.EntryID(r.ID), Revision: 1, Report: first})
 }
 
 // undoSentReport forgets what an undone batch has sent of a report. If the batch made the report, it notes that nobody has found the
@@ -62,7 +62,7 @@ func (s *step) undoSentReport(u registry.ReportUndo) error {
 	case !s.hasReversals():
 		return nil
 	case u.Prior == nil:
-		return s.tx.PutSentVersion(watchlist.SentVersion{Item: id, Revision: u.Revision + 1})
+		return registry.SentVersions.Put(s.tx, watchlist.SentVersion{Item: id, Revision: u.Revision + 1})
 	}
 	return s.tx.DropSentVersions(id, u.Prior.Revision+1)
 }

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -22,7 +23,7 @@ func (s *step) putSource(c *command.SourcePut) (command.Result, error) {
 	if theirs, err := s.foreign(c.Owner); err != nil || theirs || c.Owner.Country != s.setup.origin.Country {
 		return command.Result{Code: command.ForeignOrigin}, err
 	}
-	all, err := s.tx.ListSources()
+	all, err := registry.ListSources.List(s.tx)
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -33,7 +34,7 @@ func (s *step) putSource(c *command.SourcePut) (command.Result, error) {
 	}
 	switch {
 	case len(c.Settings) == 0:
-		return command.Result{Code: command.OK}, s.tx.DropListSource(source)
+		return command.Result{Code: command.OK}, registry.ListSources.Remove(s.tx, source)
 	case bytes.Equal(source.Settings, c.Settings):
 		return command.Result{Code: command.OK}, nil
 	case at < 0 && len(all) >= maxSources:
@@ -48,7 +49,7 @@ func (s *step) putSource(c *command.SourcePut) (command.Result, error) {
 		return r, err
 	}
 	source.Settings, source.Batch = c.Settings, c.Batch
-	return command.Result{Code: command.OK}, s.tx.PutListSource(source)
+	return command.Result{Code: command.OK}, registry.ListSources.Put(s.tx, source)
 }
 
 // undoSources takes back the settings that a batch has stored, so that a wrong answer does not outlast its import.
@@ -56,7 +57,7 @@ func (s *step) undoSources(batch watchlist.BatchID) error {
 	if !s.hasLifecycle() {
 		return nil
 	}
-	all, err := s.tx.ListSources()
+	all, err := registry.ListSources.List(s.tx)
 	if err != nil {
 		return err
 	}
@@ -75,14 +76,14 @@ func (s *step) undoSource(source watchlist.ListSource, batch watchlist.BatchID) 
 	case len(all):
 		return nil
 	case 0:
-		return s.tx.DropListSource(source)
+		return registry.ListSources.Remove(s.tx, source)
 	}
 	prior, err := s.encodePrior(left[1:])
 	if err != nil {
 		return err
 	}
 	source.Settings, source.Batch, source.Prior = left[0].Settings, left[0].Batch, prior
-	return s.tx.PutListSource(source)
+	return registry.ListSources.Put(s.tx, source)
 }
 
 // forgetAnswers removes the answers that may be about an erased entry's person, since they are digests of names. It goes through all
@@ -91,7 +92,7 @@ func (s *step) forgetAnswers(e *watchlist.Entry) error {
 	if !s.hasDismissals() {
 		return nil
 	}
-	all, err := s.tx.ListSources()
+	all, err := registry.ListSources.List(s.tx)
 	all = slices.DeleteFunc(all, func(x watchlist.ListSource) bool { return !s.sameOwner(x.Owner, e.Origin) })
 	if err != nil || len(all) == 0 {
 		return err
@@ -114,7 +115,7 @@ func (s *step) forgetAnswers(e *watchlist.Entry) error {
 		if source.Prior, err = s.encodePrior(versions[1:]); err != nil {
 			return err
 		}
-		if err := s.tx.PutListSource(source); err != nil {
+		if err := registry.ListSources.Put(s.tx, source); err != nil {
 			return err
 		}
 	}
@@ -124,7 +125,7 @@ func (s *step) forgetAnswers(e *watchlist.Entry) error {
 // listAnswerTags returns the tags of an entry in all its versions and merged parts.
 func (s *step) listAnswerTags(e *watchlist.Entry) (watchlist.AnswerTags, error) {
 	history, errHistory := s.tx.EntryChanges(e.ID)
-	parts, errParts := s.tx.MergedParts(e.ID)
+	parts, errParts := registry.MergedParts.Select(s.tx, e.ID)
 	versions := []*watchlist.Entry{e}
 	for i := range parts {
 		versions = append(versions, &parts[i].Entry)

@@ -15,7 +15,7 @@ func (s *step) keepDigests(e *watchlist.Entry) error {
 	if err != nil {
 		return err
 	}
-	parts, err := s.tx.MergedParts(e.ID)
+	parts, err := registry.MergedParts.Select(s.tx, e.ID)
 	if err != nil {
 		return err
 	}
@@ -42,7 +42,7 @@ func (s *step) keepReportDigests(r *watchlist.ReportedDocument) error {
 		return nil
 	}
 	id := watchlist.EntryID(r.ID)
-	sent, err := s.tx.SentVersions(id)
+	sent, err := registry.SentVersions.ListOf(s.tx, id)
 	if err != nil {
 		return err
 	}
@@ -54,7 +54,7 @@ func (s *step) keepReportDigests(r *watchlist.ReportedDocument) error {
 }
 
 func (s *step) putDigests(id watchlist.EntryID, digests []uint64) error {
-	if err := s.tx.PutTakenOff(watchlist.TakenOff{Entry: id, Digests: digests}); err != nil {
+	if err := registry.TakenOff.Put(s.tx, watchlist.TakenOff{Entry: id, Digests: digests}); err != nil {
 		return err
 	}
 	return s.queue(s.now+watchlist.KeepTakenOff, registry.DueTakenOff, []byte(id))
@@ -63,14 +63,14 @@ func (s *step) putDigests(id watchlist.EntryID, digests []uint64) error {
 // loadDigestKey returns the key of the digests, and makes it on first use. The state machine can't draw random bytes, so the key
 // comes from the sealed key of the cluster's authority. It is stored, because rotations replace that one.
 func (s *step) loadDigestKey() ([]byte, error) {
-	key, err := s.tx.DigestKey()
+	key, err := registry.DigestKey.Get(s.tx)
 	if err != nil || key != nil {
 		return key, err
 	}
-	setup, err := s.tx.Cluster()
+	setup, err := registry.Cluster.Get(s.tx)
 	if err != nil {
 		return nil, err
 	}
 	sum := sha256.Sum256(append([]byte("vigie/taken-off/1"), setup.CAKey...))
-	return sum[:], s.tx.PutDigestKey(sum[:])
+	return sum[:], registry.DigestKey.Put(s.tx, sum[:])
 }

@@ -36,7 +36,7 @@ func (s *step) renewEarlierUndo(e *watchlist.Entry, restored uint64) error {
 
 // findUndo returns the record with which the batch of a change can still take a revision back.
 func (s *step) findUndo(change watchlist.EntryChange, revision uint64) (u registry.Undo, found bool, _ error) {
-	b, found, err := optional(s.tx.Batch(change.Batch))
+	b, found, err := optional(registry.Batches.Get(s.tx, change.Batch))
 	// The id of a forgotten batch may have been used again.
 	if err != nil || !found || s.now >= b.UndoUntil || change.At < b.CreatedAt {
 		return u, false, err

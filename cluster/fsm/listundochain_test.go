@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -41,7 +42,7 @@ func TestUndoInReverseOrder(t *testing.T) {
 		}
 		e, _ := o.reg.Entry(entryID(1))
 		got := []string{string(e.Status), e.Facts}
-		sources, _ := o.reg.ListSources()
+		sources, _ := registry.ListSources.List(o.reg)
 		for _, source := range sources {
 			got = append(got, string(source.Settings))
 		}

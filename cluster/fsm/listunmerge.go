@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/stop/lifecycle"
@@ -74,7 +75,7 @@ func (s *step) findVersionBefore(id watchlist.EntryID, revision uint64) (*watchl
 
 // subtractDuplicate returns an entry without a duplicate, and its parts, of which the duplicate gets its own back.
 func (s *step) subtractDuplicate(into, duplicate *watchlist.Entry) (*watchlist.Entry, []watchlist.MergedPart, error) {
-	parts, err := s.tx.MergedParts(into.ID)
+	parts, err := registry.MergedParts.Select(s.tx, into.ID)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -123,7 +124,7 @@ func (s *step) writeUnmerged(e, old *watchlist.Entry, parts []watchlist.MergedPa
 		own = nil
 	}
 	for _, part := range own {
-		if err := s.tx.PutMergedPart(part); err != nil {
+		if err := registry.MergedParts.Put(s.tx, part); err != nil {
 			return err
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -23,7 +24,7 @@ func (s *step) calibrationPut(c command.CalibrationPut) (command.Result, error) 
 		Number: 1, Version: c.Version, Model: c.Model, File: c.File, Previous: c.IfVersion,
 		By: s.env.Actor, At: s.now, Index: s.index, Reason: c.Reason, Shipped: c.Shipped,
 	}
-	history, err := s.tx.Calibrations()
+	history, err := registry.Calibrations.List(s.tx)
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -43,7 +44,7 @@ func (s *step) calibrationPut(c command.CalibrationPut) (command.Result, error) 
 		return refused(command.Exists)
 	}
 	s.decided = true
-	if err := s.tx.PutCalibration(d); err != nil {
+	if err := registry.Calibrations.Put(s.tx, d); err != nil {
 		return command.Result{}, err
 	}
 	return command.Result{Code: command.OK}, s.reviewed(&d)
@@ -70,7 +71,7 @@ func (s *step) reviewed(d *watchlist.CalibrationDecision) error {
 // tellCalibrations hands the registry's decisions to the indexes that follow
 // them.
 func (f *FSM) tellCalibrations() error {
-	history, err := f.reg.Calibrations()
+	history, err := registry.Calibrations.List(f.reg)
 	if err != nil {
 		return fmt.Errorf("read the calibration decisions: %w", err)
 	}

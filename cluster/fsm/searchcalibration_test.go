@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"vigie/cluster/fsm"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 
@@ -66,7 +67,7 @@ func TestCalibrationRules(t *testing.T) {
 			t.Errorf("step %d: the state hash does not cover the decision", i)
 		}
 	}
-	got, err := o.reg.Calibrations()
+	got, err := registry.Calibrations.List(o.reg)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -108,7 +109,7 @@ func TestCalibrationLines(t *testing.T) {
 			t.Errorf("step %d: %s %v, want %s", i, r.Code, r.Fields, c.want)
 		}
 	}
-	history, err := o.reg.Calibrations()
+	history, err := registry.Calibrations.List(o.reg)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -135,7 +136,7 @@ func TestCalibrationReplicated(t *testing.T) {
 	o.do(create(1))
 	o.do(calibrationPut("c1", ""))
 	o.do(calibrationPut("c2", "c1"))
-	want, err := o.reg.Calibrations()
+	want, err := registry.Calibrations.List(o.reg)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -145,7 +146,7 @@ func TestCalibrationReplicated(t *testing.T) {
 	if err := restored.fsm.Restore(reader(data)); err != nil {
 		t.Fatal(err)
 	}
-	got, err := restored.reg.Calibrations()
+	got, err := registry.Calibrations.List(restored.reg)
 	if d := cmp.Diff(want, got); err != nil || d != "" {
 		t.Errorf("after a restore (-want +got): %v\n%s", err, d)
 	}
@@ -176,7 +177,7 @@ func TestL11CalibrationIsReviewed(t *testing.T) {
 	shipped.Shipped = true
 	o.want(command.OK, command.LevelPut{Version: command.GuardsLevel})
 	o.want(command.OK, shipped)
-	if all, err := o.reg.Cases(); err != nil || len(all) != 0 {
+	if all, err := registry.Cases.List(o.reg); err != nil || len(all) != 0 {
 		t.Fatalf("the release's own waits for a review: %+v %v", all, err)
 	}
 	made := command.APIKeyPut{Key: watchlist.APIKey{ID: "k1", SecretHash: "h", Role: watchlist.RoleAdministrator}}
@@ -188,7 +189,7 @@ func TestL11CalibrationIsReviewed(t *testing.T) {
 			t.Fatalf("%d: %+v", i, r)
 		}
 	}
-	all, err := o.reg.Cases()
+	all, err := registry.Cases.List(o.reg)
 	if err != nil || len(all) != 2 {
 		t.Fatalf("%+v %v", all, err)
 	}

@@ -3,6 +3,7 @@ package fsm
 import (
 	"fmt"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -19,7 +20,7 @@ type Spelled interface {
 // tellFamilies hands the registry's changes to the table of spelling families to
 // the indexes that follow them.
 func (f *FSM) tellFamilies() error {
-	list, err := f.reg.FamilyChanges()
+	list, err := registry.FamilyChanges.List(f.reg)
 	if err != nil {
 		return fmt.Errorf("read the changes to the spelling families: %w", err)
 	}
@@ -33,7 +34,7 @@ func (f *FSM) tellFamilies() error {
 
 // administrator reports whether the actor is the account of an administrator.
 func (s *step) administrator() (bool, error) {
-	u, found, err := optional(s.tx.User(watchlist.UserID(s.env.Actor)))
+	u, found, err := optional(registry.Users.Get(s.tx, watchlist.UserID(s.env.Actor)))
 	return found && !u.Disabled && u.Role == watchlist.RoleAdministrator, err
 }
 
@@ -47,7 +48,7 @@ func (s *step) familyPropose(p *command.FamilyPropose) (command.Result, error) {
 		AllowShared: in.AllowShared, Source: in.Source, Justification: in.Justification,
 		ProposedBy: s.env.Actor, ProposedAt: s.now, ProposedIndex: s.index, Status: watchlist.FamilyProposed,
 	}
-	list, err := s.tx.FamilyChanges()
+	list, err := registry.FamilyChanges.List(s.tx)
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -73,12 +74,12 @@ func (s *step) familyPropose(p *command.FamilyPropose) (command.Result, error) {
 		return r, nil
 	}
 	c.Number = uint64(len(list)) + 1
-	return command.Result{Code: command.OK, Change: c.Number, Revision: version}, s.tx.PutFamilyChange(c)
+	return command.Result{Code: command.OK, Change: c.Number, Revision: version}, registry.FamilyChanges.Put(s.tx, c)
 }
 
 // familyReview decides on a proposed change.
 func (s *step) familyReview(r *command.FamilyReview) (command.Result, error) {
-	list, err := s.tx.FamilyChanges()
+	list, err := registry.FamilyChanges.List(s.tx)
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -102,12 +103,12 @@ func (s *step) familyReview(r *command.FamilyReview) (command.Result, error) {
 		if c.Kind == watchlist.FamilyWithdraw {
 			gone := list[c.Change-1]
 			gone.WithdrawnBy = c.Number
-			if err := s.tx.PutFamilyChange(gone); err != nil {
+			if err := registry.FamilyChanges.Put(s.tx, gone); err != nil {
 				return command.Result{}, err
 			}
 		}
 	}
-	return command.Result{Code: command.OK, Change: c.Number, Revision: version}, s.tx.PutFamilyChange(c)
+	return command.Result{Code: command.OK, Change: c.Number, Revision: version}, registry.FamilyChanges.Put(s.tx, c)
 }
 
 // refuseReview checks what a decision on one of several proposals needs: an administrator

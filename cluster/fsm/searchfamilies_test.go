@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"vigie/cluster/fsm"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 
@@ -85,7 +86,7 @@ func TestFourEyes(t *testing.T) {
 	before := o.fsm.StateHash()
 	clock := func() { // a refusal moves the clock alone
 		t.Helper()
-		list, err := o.reg.FamilyChanges()
+		list, err := registry.FamilyChanges.List(o.reg)
 		if err != nil || len(list) != 1 || list[0].Status != watchlist.FamilyProposed {
 			t.Fatalf("changes %+v %v", list, err)
 		}
@@ -160,7 +161,7 @@ func TestFamilyHistory(t *testing.T) {
 	invalid("not_in_force", o.review("b2", 5, 3, true))
 	step(command.OK, o.propose("b1", 3, familyTo(watchlist.FamilyWithdraw, 1)))
 	step(command.OK, o.review("b2", 6, 3, true))
-	list, err := o.reg.FamilyChanges()
+	list, err := registry.FamilyChanges.List(o.reg)
 	if err != nil || watchlist.FamilyVersion(list) != 4 {
 		t.Fatalf("version %d, %v", watchlist.FamilyVersion(list), err)
 	}
@@ -261,7 +262,7 @@ func TestFamiliesReplicated(t *testing.T) {
 	o.do(create(1))
 	o.propose("b1", 0, familyAdd("Sagna", "Sanha"))
 	o.review("b2", 1, 0, true)
-	want, err := o.reg.FamilyChanges()
+	want, err := registry.FamilyChanges.List(o.reg)
 	if err != nil || len(want) != 1 {
 		t.Fatal(want, err)
 	}
@@ -270,7 +271,7 @@ func TestFamiliesReplicated(t *testing.T) {
 	if err := restored.fsm.Restore(reader(o.persist())); err != nil {
 		t.Fatal(err)
 	}
-	got, err := restored.reg.FamilyChanges()
+	got, err := registry.FamilyChanges.List(restored.reg)
 	if d := cmp.Diff(want, got); err != nil || d != "" || restored.fsm.StateHash() != o.fsm.StateHash() {
 		t.Errorf("after a restore (-want +got): %v\n%s", err, d)
 	}

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -8,7 +9,7 @@ import (
 // rulesPropose records proposed search rules. Those that show no more strangers than is in
 // force, or than the floor that anybody may go to, need no second person.
 func (s *step) rulesPropose(p *command.RulesPropose) (command.Result, error) {
-	list, err := s.tx.RuleChanges()
+	list, err := registry.RuleChanges.List(s.tx)
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -33,12 +34,12 @@ func (s *step) rulesPropose(p *command.RulesPropose) (command.Result, error) {
 	if !c.Rules.NeedTwo(inForce) {
 		c.Status = watchlist.FamilyAccepted
 	}
-	return command.Result{Code: command.OK, Change: c.Number}, s.tx.PutRuleChange(c)
+	return command.Result{Code: command.OK, Change: c.Number}, registry.RuleChanges.Put(s.tx, c)
 }
 
 // rulesReview decides on proposed search rules.
 func (s *step) rulesReview(r *command.RulesReview) (command.Result, error) {
-	list, err := s.tx.RuleChanges()
+	list, err := registry.RuleChanges.List(s.tx)
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -51,5 +52,5 @@ func (s *step) rulesReview(r *command.RulesReview) (command.Result, error) {
 	if r.Accept {
 		c.Status = watchlist.FamilyAccepted
 	}
-	return command.Result{Code: command.OK, Change: c.Number}, s.tx.PutRuleChange(c)
+	return command.Result{Code: command.OK, Change: c.Number}, registry.RuleChanges.Put(s.tx, c)
 }

@@ -3,6 +3,7 @@ package fsm_test
 import (
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -31,7 +32,7 @@ func TestL11ThresholdTakesTwo(t *testing.T) {
 	}
 	inForce := func(target, minors float64) {
 		t.Helper()
-		list, err := o.reg.RuleChanges()
+		list, err := registry.RuleChanges.List(o.reg)
 		if want := (watchlist.SearchRules{TargetFPIR: target, MinorsFPIR: minors}); err != nil || watchlist.RulesInForce(list) != want {
 			t.Errorf("%+v %v, want %+v", list, err, want)
 		}

@@ -130,7 +130,7 @@ func (s *step) updateDependents(a *watchlist.Adjudication) error {
 		return err
 	}
 	if found {
-		if err := s.tx.DropArrest(old.EntryID(), a.ID); err != nil {
+		if err := registry.Arrests.Drop(s.tx, registry.StopKey(old.EntryID(), a.ID)); err != nil {
 			return err
 		}
 	}
@@ -151,7 +151,7 @@ func (s *step) updateDependents(a *watchlist.Adjudication) error {
 		}
 	}
 	if isArrest {
-		if err := s.tx.PutArrest(arrest); err != nil {
+		if err := registry.Arrests.Put(s.tx, arrest); err != nil {
 			return err
 		}
 	}
@@ -195,7 +195,7 @@ func (s *step) signs(v *watchlist.VerdictStep) (command.Code, error) {
 		v.At = min(v.At, s.now)
 		return command.OK, nil
 	}
-	u, err := s.tx.User(watchlist.UserID(v.By))
+	u, err := registry.Users.Get(s.tx, watchlist.UserID(v.By))
 	found, err := exists(err)
 	if err != nil {
 		return "", err
@@ -213,7 +213,7 @@ func (s *step) signs(v *watchlist.VerdictStep) (command.Code, error) {
 
 // signReferralOfKey lets a key pass a traveller on. Whatever its role, it counts as an officer, so it opens no decided record.
 func (s *step) signReferralOfKey(v *watchlist.VerdictStep) (command.Code, error) {
-	key, _, err := optional(s.tx.APIKey(watchlist.KeyID(v.By)))
+	key, _, err := optional(registry.APIKeys.Get(s.tx, watchlist.KeyID(v.By)))
 	searches := key.Role == watchlist.RoleOfficer || key.Role.SecondLine()
 	if err != nil || !searches || key.Revoked || v.Verdict != watchlist.VerdictPossible || v.Corrected {
 		return command.PeopleOnly, err
@@ -240,7 +240,7 @@ func (s *step) keepExhibit(a *watchlist.Adjudication) error {
 	if found, err := exists(err); !found || err != nil {
 		return err
 	}
-	_, err = s.tx.ExhibitAt(registry.ExhibitKey(e.ID, a.Encounter.Revision))
+	_, err = registry.Exhibits.Get(s.tx, registry.ExhibitKey(e.ID, a.Encounter.Revision))
 	kept, err := exists(err)
 	if err != nil || !kept && e.Revision != a.Encounter.Revision {
 		return err
@@ -254,12 +254,12 @@ func (s *step) keepExhibit(a *watchlist.Adjudication) error {
 
 // expireExhibit deletes an earlier version whose time is over.
 func (s *step) expireExhibit(key []byte) error {
-	x, err := s.tx.ExhibitAt(key)
+	x, err := registry.Exhibits.Get(s.tx, key)
 	found, err := exists(err)
 	if err != nil || !found || x.Until > s.now {
 		return err // a longer one has a line of its own
 	}
-	return s.tx.DropExhibit(key)
+	return registry.Exhibits.Drop(s.tx, key)
 }
 
 // expireAdjudication deletes a record whose time is over; it stays counted. Each change
@@ -273,7 +273,7 @@ func (s *step) expireAdjudication(id watchlist.AdjudicationID) error {
 	if a.KeepUntil() > s.now {
 		return s.expireCompared(a)
 	}
-	c, err := s.tx.Clearance(a.EntryID(), id)
+	c, err := registry.Clearances.Get(s.tx, registry.StopKey(a.EntryID(), id))
 	if rests, err := exists(err); err != nil || rests && c.Until > s.now {
 		// It can be withdrawn, and explained, as long as it holds.
 		return errors.Join(err, s.queue(c.Until, registry.DueAdjudication, []byte(id)))
@@ -285,7 +285,8 @@ func (s *step) expireAdjudication(id watchlist.AdjudicationID) error {
 			}
 		}
 	}
-	if err := errors.Join(s.tx.DropArrest(a.EntryID(), id), s.replaceHold(&a, &watchlist.Adjudication{})); err != nil {
+	if err := errors.Join(registry.Arrests.Drop(s.tx, registry.StopKey(a.EntryID(), id)),
+		s.replaceHold(&a, &watchlist.Adjudication{})); err != nil {
 		return err
 	}
 	return s.tx.DropAdjudication(id)

@@ -34,7 +34,7 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 		if n := utf8.RuneCountInString(c.Reason); n < watchlist.MinFamilyReason || n > watchlist.MaxNote {
 			return invalid("/reason", "required", "say why, in 10 to 300 characters")
 		}
-		old, err := s.tx.Clearance(entry, a.ID)
+		old, err := registry.Clearances.Get(s.tx, registry.StopKey(entry, a.ID))
 		if found, err = exists(err); !found || err != nil {
 			return command.Result{Code: command.NotFound}, err
 		}
@@ -63,10 +63,10 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 	if err := s.reviewAfterRevocation(&a); err != nil {
 		return command.Result{}, err
 	}
-	if err := s.queue(c.Until, registry.DueClearance, registry.ClearanceKey(entry, a.ID)); err != nil {
+	if err := s.queue(c.Until, registry.DueClearance, registry.StopKey(entry, a.ID)); err != nil {
 		return command.Result{}, err
 	}
-	if err := s.tx.PutClearance(c); err != nil {
+	if err := registry.Clearances.Put(s.tx, c); err != nil {
 		return command.Result{}, err
 	}
 	if err := s.journalClearance(&c, false); err != nil {
@@ -88,7 +88,7 @@ func (s *step) revokeWithoutRecord(c watchlist.Clearance) (command.Result, error
 	if !c.Entry.Valid() {
 		return refused(command.NotFound)
 	}
-	old, err := s.tx.Clearance(c.Entry, c.Adjudication)
+	old, err := registry.Clearances.Get(s.tx, registry.StopKey(c.Entry, c.Adjudication))
 	if err != nil {
 		return refuseMissing(err)
 	}
@@ -128,7 +128,7 @@ func (s *step) reviewAfterRevocation(a *watchlist.Adjudication) error {
 func (s *step) findClearingRole(a *watchlist.Adjudication) (watchlist.Role, error) {
 	name, account := watchlist.SplitAccount(s.env.Actor)
 	if name == "" || s.reader < command.StopsLevel {
-		u, _, err := optional(s.tx.User(watchlist.UserID(s.env.Actor)))
+		u, _, err := optional(registry.Users.Get(s.tx, watchlist.UserID(s.env.Actor)))
 		if err != nil || u.Disabled {
 			return "", err
 		}
@@ -180,7 +180,7 @@ func (s *step) dropStaleClearances(e *watchlist.Entry) error {
 	if !s.hasLifecycle() {
 		return nil
 	}
-	clearances, err := s.tx.Clearances(e.ID)
+	clearances, err := registry.Clearances.Select(s.tx, e.ID)
 	if err != nil {
 		return err
 	}
@@ -203,7 +203,7 @@ func (s *step) dropStaleClearances(e *watchlist.Entry) error {
 }
 
 func (s *step) dropClearance(c watchlist.Clearance) error {
-	if err := s.tx.DropClearance(c); err != nil {
+	if err := registry.Clearances.Remove(s.tx, c); err != nil {
 		return err
 	}
 	return s.reportClearance(c.Adjudication)
@@ -224,21 +224,21 @@ func (s *step) unclear(a *watchlist.Adjudication, entry watchlist.EntryID) error
 	if a.Status == watchlist.VerdictNotSamePerson {
 		return nil
 	}
-	c, err := s.tx.Clearance(entry, a.ID)
+	c, err := registry.Clearances.Get(s.tx, registry.StopKey(entry, a.ID))
 	if found, err := exists(err); !found || err != nil {
 		return err
 	}
 	if err := s.journalClearance(&c, true); err != nil {
 		return err
 	}
-	return s.tx.DropClearance(c)
+	return registry.Clearances.Remove(s.tx, c)
 }
 
 // expireClearance deletes a clearance whose time is over.
 func (s *step) expireClearance(key []byte) error {
-	c, found, err := optional(s.tx.ClearanceAt(key))
+	c, found, err := optional(registry.Clearances.Get(s.tx, key))
 	if err != nil || !found || c.Until > s.now {
 		return err // a longer one has a line of its own
 	}
-	return s.tx.DropClearance(c)
+	return registry.Clearances.Remove(s.tx, c)
 }

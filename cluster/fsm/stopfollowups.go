@@ -1,13 +1,14 @@
 package fsm
 
 import (
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
 // followUpAdd records what was done after a hit. Repeating the last measure changes nothing.
 func (s *step) followUpAdd(c command.FollowUpAdd) (command.Result, error) {
-	u, err := s.tx.User(watchlist.UserID(s.env.Actor))
+	u, err := registry.Users.Get(s.tx, watchlist.UserID(s.env.Actor))
 	known, err := exists(err)
 	if err != nil {
 		return command.Result{}, err

@@ -24,7 +24,7 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 	if to == s.setup.origin.Country {
 		return s.noteRuledOutHere(a)
 	}
-	old, err := s.tx.HitReport(a.ID)
+	old, err := registry.HitReports.Get(s.tx, a.ID)
 	found, err := exists(err)
 	// What a post did while it was cut off is news to the owner, even if the alert has ended or the record is open again.
 	isNews := (a.DecidedAt != 0 && a.Ended == "") || a.Conflict != ""
@@ -35,11 +35,11 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 	if err != nil {
 		return err
 	}
-	if unsent, err := s.tx.UnsentReport(a.ID); err != nil || (!found && !isNews && unsent.Version == 0) {
+	if unsent, err := registry.UnsentReports.GetOrZero(s.tx, a.ID); err != nil || (!found && !isNews && unsent.Version == 0) {
 		return err
 	}
 	if isNeedless, err := s.isReportNeedless(a, found); err != nil || isNeedless {
-		return errors.Join(err, s.tx.DropUnsentReport(a.ID))
+		return errors.Join(err, registry.UnsentReports.Drop(s.tx, a.ID))
 	}
 	last := a.Steps[len(a.Steps)-1]
 	h := watchlist.HitReport{
@@ -57,7 +57,7 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 	case !found || old.Verdict != h.Verdict:
 		return s.submitHit(h)
 	case isSameOutcome && (old.Stop == h.Stop || old.Stop == h.Stop.WithoutCase()): // The latter is from before an upgrade.
-		return s.tx.DropUnsentReport(a.ID)
+		return registry.UnsentReports.Drop(s.tx, a.ID)
 	case isSameOutcome && old.Stop.WithoutCase() == h.Stop.WithoutCase() && !s.readsBodies(to, feed.BodiesV8):
 	case s.readsBodies(to, feed.BodiesV5), !isSameOutcome && s.readsBodies(to, feed.BodiesV4):
 		return s.submitHit(h)
@@ -81,8 +81,8 @@ func (s *step) isReportNeedless(a *watchlist.Adjudication, isReported bool) (boo
 
 	// A traveller who was searched twice has two records on the entry. The report of one of them stands for both.
 	for _, id := range a.Siblings {
-		sent, isSent, errSent := optional(s.tx.HitReport(id))
-		unsent, errUnsent := s.tx.UnsentReport(id)
+		sent, isSent, errSent := optional(registry.HitReports.Get(s.tx, id))
+		unsent, errUnsent := registry.UnsentReports.GetOrZero(s.tx, id)
 		other, _, errOther := optional(s.tx.Adjudication(id))
 		if err := errors.Join(errSent, errUnsent, errOther); err != nil {
 			return false, err
@@ -97,7 +97,7 @@ func (s *step) isReportNeedless(a *watchlist.Adjudication, isReported bool) (boo
 
 // putHit stores a report that is written here and publishes it to its recipient.
 func (s *step) putHit(h watchlist.HitReport) error {
-	if err := s.tx.PutHitReport(h); err != nil {
+	if err := registry.HitReports.Put(s.tx, h); err != nil {
 		return err
 	}
 	r := record{hit: &h, anew: h.Acknowledges != "" && h.ClearedUntil != 0} // A revocation may keep the revision.
@@ -110,7 +110,7 @@ func (s *step) putHit(h watchlist.HitReport) error {
 // acknowledge tells a partner that its report was read, and may revoke the clearance that the report tells of.
 func (s *step) acknowledge(c command.Acknowledge) (command.Result, error) {
 	id := c.Report
-	u, err := s.tx.User(watchlist.UserID(s.env.Actor))
+	u, err := registry.Users.Get(s.tx, watchlist.UserID(s.env.Actor))
 	known, err := exists(err)
 	if err != nil {
 		return command.Result{}, err
@@ -118,7 +118,7 @@ func (s *step) acknowledge(c command.Acknowledge) (command.Result, error) {
 	if !known || u.Disabled || !u.Role.SecondLine() {
 		return refused(command.PeopleOnly)
 	}
-	h, err := s.tx.HitReport(id)
+	h, err := registry.HitReports.Get(s.tx, id)
 	found, err := exists(err)
 	if err != nil {
 		return command.Result{}, err
@@ -144,13 +144,13 @@ func (s *step) acknowledge(c command.Acknowledge) (command.Result, error) {
 	if h.AnsweredAt == 0 {
 		h.AnsweredAt, h.AnsweredBy = s.now, s.env.Actor
 	}
-	if err := s.tx.PutHitReport(h); err != nil {
+	if err := registry.HitReports.Put(s.tx, h); err != nil {
 		return command.Result{}, err
 	}
 	done := command.Result{Code: command.OK, Entry: h.Entry, Adjudication: id}
 	// The partner may have been removed since, and have sent the report anew: what a feed
 	// shows at a revision changes only by a revocation.
-	before, err := s.tx.HitReport(id.In(own))
+	before, err := registry.HitReports.Get(s.tx, id.In(own))
 	if found, err := exists(err); err != nil || found && before.Revision >= h.Revision && !c.RevokesClearance {
 		return done, err
 	}
@@ -173,7 +173,7 @@ func (s *step) takeHit(h *watchlist.HitReport) error {
 		if h.Entry.Origin() != own {
 			return nil
 		}
-		old, err := s.tx.HitReport(h.ID)
+		old, err := registry.HitReports.Get(s.tx, h.ID)
 		if found, err := exists(err); err != nil {
 			return err
 		} else if found && old.Revision == h.Revision && old.Verdict == h.Verdict && old.At == h.At && old.Officer == h.Officer &&
@@ -183,7 +183,7 @@ func (s *step) takeHit(h *watchlist.HitReport) error {
 				return nil
 			}
 			old.Stop = h.Stop
-			if err := s.tx.PutHitReport(old); err != nil || !s.hasCases() {
+			if err := registry.HitReports.Put(s.tx, old); err != nil || !s.hasCases() {
 				return err
 			}
 			return s.renewReportedHolds([]watchlist.AdjudicationID{old.ID})
@@ -202,19 +202,19 @@ func (s *step) takeHit(h *watchlist.HitReport) error {
 		if err := s.noteRuledOutAbroad(&old, h); err != nil {
 			return err
 		}
-		return s.tx.PutHitReport(*h)
+		return registry.HitReports.Put(s.tx, *h)
 	}
 	if h.Stop.IsNotice {
 		return s.takeNotice(h)
 	}
-	r, err := s.tx.HitReport(h.Acknowledges)
+	r, err := registry.HitReports.Get(s.tx, h.Acknowledges)
 	found, err := exists(err)
 	if err != nil || !found || r.To != h.ID.Origin() || r.ID.Origin() != own {
 		return err
 	}
 	if r.Revision == h.Revision && r.AnsweredAt == 0 {
 		r.AnsweredAt, r.AnsweredBy = h.At, h.Officer
-		if err := s.tx.PutHitReport(r); err != nil {
+		if err := registry.HitReports.Put(s.tx, r); err != nil {
 			return err
 		}
 	}
@@ -237,5 +237,5 @@ func (s *step) endHit(h *watchlist.HitReport) error {
 			return s.queue(s.now+day, registry.DueFeedEnd, record{hit: h}.dueKey())
 		}
 	}
-	return s.tx.DropHitReport(h.ID)
+	return registry.HitReports.Drop(s.tx, h.ID)
 }

@@ -3,6 +3,7 @@ package fsm_test
 import (
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -46,7 +47,7 @@ func TestReportsAmongPartners(t *testing.T) {
 	if h.To != "MLI" || h.Entry != theirs.ID || h.Verdict != watchlist.VerdictNotSamePerson || h.Post != "Rosso" || h.Officer == "o1" || h.Officer != watchlist.Pseudonym("o1", "MLI") || h.Revision != 1 {
 		t.Errorf("told: %+v", h)
 	}
-	if x, err := p.reg.Exhibit(theirs.ID, f.Encounter.Revision); err == nil {
+	if x, err := registry.Exhibits.Get(p.reg, registry.ExhibitKey(theirs.ID, f.Encounter.Revision)); err == nil {
 		t.Errorf("a partner's entry is kept as it stood: %+v", x)
 	}
 	if r := p.verdict(1, "o1", watchlist.VerdictInconclusive); r.Code != command.OK || len(p.hits()) != 1 {

@@ -3,6 +3,7 @@ package fsm
 import (
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/stop/lifecycle"
@@ -42,7 +43,7 @@ func (s *step) addOutcome(h *watchlist.HitReport, a *watchlist.Adjudication) err
 			h.Stop.Results = lifecycle.FindResults(a)
 		}
 	}
-	c, found, err := optional(s.tx.Clearance(a.EntryID(), a.ID))
+	c, found, err := optional(registry.Clearances.Get(s.tx, registry.StopKey(a.EntryID(), a.ID)))
 	if found {
 		h.ClearedAt, h.ClearedUntil = c.At, c.Until
 		h.KeepUntil = max(h.KeepUntil, c.Until) // The owner sees the clearance for as long as it lasts.
@@ -69,7 +70,7 @@ func (s *step) revokeClearance(report *watchlist.HitReport) error {
 	if hasRecord {
 		entry = a.EntryID()
 	}
-	c, found, err := optional(s.tx.Clearance(entry, report.ID))
+	c, found, err := optional(registry.Clearances.Get(s.tx, registry.StopKey(entry, report.ID)))
 	if err == nil && found {
 		_, err = s.revoke(c)
 	}
@@ -89,19 +90,19 @@ func (s *step) revokeClearance(report *watchlist.HitReport) error {
 // replaceArrest keeps the arrest that a partner's report tells of, in place of that of the report before. Either may be zero.
 func (s *step) replaceArrest(old, h *watchlist.HitReport) error {
 	if lifecycle.IsCustody(old.Measure) {
-		if err := s.tx.DropArrest(old.Entry, old.ID); err != nil {
+		if err := registry.Arrests.Drop(s.tx, registry.StopKey(old.Entry, old.ID)); err != nil {
 			return err
 		}
 	}
 	if h.Verdict != watchlist.VerdictConfirmed || !lifecycle.IsCustody(h.Measure) || h.Stop.OnDocument {
 		return nil
 	}
-	return s.tx.PutArrest(watchlist.Arrest{Entry: h.Entry, Record: h.ID, Post: h.Post, Measure: h.Measure, At: h.At})
+	return registry.Arrests.Put(s.tx, watchlist.Arrest{Entry: h.Entry, Record: h.ID, Post: h.Post, Measure: h.Measure, At: h.At})
 }
 
 // dropReceivedHit deletes a partner's report and its arrest.
 func (s *step) dropReceivedHit(id watchlist.AdjudicationID) error {
-	old, _, err := optional(s.tx.HitReport(id))
+	old, _, err := optional(registry.HitReports.Get(s.tx, id))
 	if err != nil {
 		return err
 	}
@@ -113,5 +114,5 @@ func (s *step) dropReceivedHit(id watchlist.AdjudicationID) error {
 			return err
 		}
 	}
-	return s.tx.DropHitReport(id)
+	return registry.HitReports.Drop(s.tx, id)
 }

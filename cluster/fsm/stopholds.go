@@ -3,6 +3,7 @@ package fsm
 import (
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -59,7 +60,7 @@ func (s *step) replaceReportedHold(old, h *watchlist.HitReport) error {
 // renewReportedHolds makes the holds of stored reports anew.
 func (s *step) renewReportedHolds(ids []watchlist.AdjudicationID) error {
 	for _, id := range ids {
-		old, found, err := optional(s.tx.HitReport(id))
+		old, found, err := optional(registry.HitReports.Get(s.tx, id))
 		if err != nil {
 			return err
 		}
@@ -70,7 +71,7 @@ func (s *step) renewReportedHolds(ids []watchlist.AdjudicationID) error {
 		if err := s.replaceReportedHold(&old, &h); err != nil {
 			return err
 		}
-		if err := s.tx.PutHitReport(h); err != nil {
+		if err := registry.HitReports.Put(s.tx, h); err != nil {
 			return err
 		}
 	}
@@ -83,7 +84,7 @@ func (s *step) moveReportedHolds(e, old *watchlist.Entry) error {
 	if !s.hasCases() || old == nil || (e.PersonID() == old.PersonID() && e.Action == old.Action && e.End.Kind != watchlist.EndMerged) {
 		return nil
 	}
-	holds, err := s.tx.Holds(old.PersonID())
+	holds, err := registry.Holds.ListOf(s.tx, old.PersonID())
 	if err != nil {
 		return err
 	}
@@ -96,7 +97,7 @@ func (s *step) moveReportedHolds(e, old *watchlist.Entry) error {
 
 // addEarlierHolds makes holds of the arrests that partners reported before feature level 14.
 func (s *step) addEarlierHolds() error {
-	arrests, err := s.tx.Arrests("")
+	arrests, err := registry.Arrests.List(s.tx)
 	if err != nil {
 		return err
 	}
@@ -108,14 +109,14 @@ func (s *step) addEarlierHolds() error {
 }
 
 func (s *step) putHold(h watchlist.Hold) error {
-	if err := s.tx.PutHold(h); err != nil {
+	if err := registry.Holds.Put(s.tx, h); err != nil {
 		return err
 	}
 	return s.notifyPartners(h.Person)
 }
 
 func (s *step) dropHold(person watchlist.EntryID, record watchlist.AdjudicationID) error {
-	if err := s.tx.DropHold(person, record); err != nil {
+	if err := registry.Holds.Drop(s.tx, registry.StopKey(person, record)); err != nil {
 		return err
 	}
 	return s.notifyPartners(person)
@@ -124,7 +125,7 @@ func (s *step) dropHold(person watchlist.EntryID, record watchlist.AdjudicationI
 // notifyPartners tells each partner who holds somebody as a person of this country's list whether another country does too.
 func (s *step) notifyPartners(person watchlist.EntryID) error {
 	own := s.setup.origin.Country
-	holds, err := s.tx.Holds(person)
+	holds, err := registry.Holds.ListOf(s.tx, person)
 	if err != nil || person.Origin() != own {
 		return err
 	}
@@ -148,7 +149,7 @@ func (s *step) notifyPartners(person watchlist.EntryID) error {
 // notifyPartner answers the report of a hold, if there is news. The notice has the time of the other stop, or 0, and not its place.
 func (s *step) notifyPartner(h watchlist.Hold, since int64) error {
 	id := watchlist.NewAdjudicationID(s.setup.origin.Country, "notice", watchlist.EntryID(h.Record))
-	old, _, err := optional(s.tx.HitReport(id))
+	old, _, err := optional(registry.HitReports.Get(s.tx, id))
 	if err != nil || old.Stop.Since == since {
 		return err
 	}
@@ -181,11 +182,11 @@ func (s *step) noteMeantArrest(e, old *watchlist.Entry) error {
 	if e.Action != watchlist.ActionArrest {
 		return s.tx.PutAlertEnd(e.ID, watchlist.AlertEnd{})
 	}
-	arrests, err := s.tx.Arrests(e.ID)
+	arrests, err := registry.Arrests.Select(s.tx, e.ID)
 	if err != nil {
 		return err
 	}
-	holds, err := s.tx.Holds(e.PersonID())
+	holds, err := registry.Holds.ListOf(s.tx, e.PersonID())
 	if err != nil {
 		return err
 	}

@@ -3,6 +3,7 @@ package fsm
 import (
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/stop/lifecycle"
@@ -17,7 +18,7 @@ func (s *step) noteRuledOutHere(a *watchlist.Adjudication) error {
 		return s.noteFreeHere(a)
 	}
 	if a.Status == watchlist.VerdictConfirmed {
-		return s.tx.DropRuledOut(a.ID)
+		return registry.RuledOut.Drop(s.tx, a.ID)
 	}
 	if !lifecycle.IsRuledOut(a) {
 		return nil
@@ -39,7 +40,7 @@ func (s *step) noteRuledOutAbroad(old, h *watchlist.HitReport) error {
 	case s.reader >= command.CustodyLevel && reportsFreedom(h):
 		return s.noteFreeAbroad(old, h)
 	case h.Verdict == watchlist.VerdictConfirmed:
-		return s.tx.DropRuledOut(h.ID)
+		return registry.RuledOut.Drop(s.tx, h.ID)
 	case !lifecycle.IsNoHit(h.Verdict), lifecycle.IsNoHit(old.Verdict):
 		return nil
 	}
@@ -98,7 +99,7 @@ func (s *step) putRuledOut(note lifecycle.RuledOut, wasConfirmed bool) error {
 		return err
 	}
 	note.At = s.now
-	return s.tx.PutRuledOut(note)
+	return registry.RuledOut.Put(s.tx, note)
 }
 
 // settleRelistings ends the tasks that the write of an entry answers: the owner lists the person again, or states once more that the
@@ -132,14 +133,14 @@ func (s *step) settleRelistings(e, old *watchlist.Entry) error {
 
 // dropRuledOut drops the obsolete notes, and those on an entry unless it is "".
 func (s *step) dropRuledOut(entry watchlist.EntryID) error {
-	notes, err := s.tx.RuledOut()
+	notes, err := registry.RuledOut.List(s.tx)
 	if err != nil {
 		return err
 	}
 	for _, note := range notes {
 		alert, err := s.tx.AlertOfRuledOut(&note, s.now)
 		if err == nil && (alert.ID == entry || note.IsObsolete(alert, s.now)) {
-			err = s.tx.DropRuledOut(note.Record)
+			err = registry.RuledOut.Drop(s.tx, note.Record)
 		}
 		if err != nil {
 			return err

@@ -3,6 +3,7 @@ package fsm
 import (
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -13,7 +14,7 @@ func (s *step) webhookPut(w watchlist.Webhook) (command.Result, error) {
 	if admin, err := s.administrator(); err != nil || !admin {
 		return command.Result{Code: command.PeopleOnly}, err
 	}
-	all, err := s.tx.Webhooks()
+	all, err := registry.Webhooks.List(s.tx)
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -32,7 +33,7 @@ func (s *step) webhookPut(w watchlist.Webhook) (command.Result, error) {
 	case !found && len(all) >= watchlist.MaxWebhooks:
 		return invalid("/name", "too_many", "at most 8 receivers")
 	}
-	return command.Result{Code: command.OK}, s.tx.PutWebhook(w)
+	return command.Result{Code: command.OK}, registry.Webhooks.Put(s.tx, w)
 }
 
 // retireSecret returns the secrets that go on signing when a webhook gets a new one.
@@ -54,12 +55,12 @@ func (s *step) webhookClear(name string) (command.Result, error) {
 	if admin, err := s.administrator(); err != nil || !admin {
 		return command.Result{Code: command.PeopleOnly}, err
 	}
-	w, err := s.tx.Webhook(name)
+	w, err := registry.Webhooks.Get(s.tx, name)
 	if err != nil {
 		return refuseMissing(err)
 	}
 	w.SetAside, w.GivenUp = nil, 0
-	return command.Result{Code: command.OK}, s.tx.PutWebhook(w)
+	return command.Result{Code: command.OK}, registry.Webhooks.Put(s.tx, w)
 }
 
 // updateSetAside applies a report to a webhook's list of refused messages. A message that the webhook's position has
@@ -80,17 +81,17 @@ func (s *step) webhookDrop(name string) (command.Result, error) {
 	if admin, err := s.administrator(); err != nil || !admin {
 		return command.Result{Code: command.PeopleOnly}, err
 	}
-	if _, err := s.tx.Webhook(name); err != nil {
+	if _, err := registry.Webhooks.Get(s.tx, name); err != nil {
 		return refuseMissing(err)
 	}
-	return command.Result{Code: command.OK}, s.tx.DropWebhook(name)
+	return command.Result{Code: command.OK}, registry.Webhooks.Drop(s.tx, name)
 }
 
 // webhooksTaken notes how far receivers have been told. A node that led before may say less
 // than was noted since: that changes nothing.
 func (s *step) webhooksTaken(list []command.WebhookTaken) (command.Result, error) {
 	for _, x := range list {
-		w, found, err := optional(s.tx.Webhook(x.Name))
+		w, found, err := optional(registry.Webhooks.Get(s.tx, x.Name))
 		if err != nil {
 			return command.Result{}, err
 		}
@@ -102,7 +103,7 @@ func (s *step) webhooksTaken(list []command.WebhookTaken) (command.Result, error
 		}
 		w.FormerSecrets = s.dropEndedSecrets(w.FormerSecrets)
 		w.Index, w.Place, w.TakenAt, w.Fault = x.Index, x.Place, s.now, x.Fault
-		if err := s.tx.PutWebhook(w); err != nil {
+		if err := registry.Webhooks.Put(s.tx, w); err != nil {
 			return command.Result{}, err
 		}
 	}

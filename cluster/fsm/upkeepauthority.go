@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -11,7 +12,7 @@ import (
 // memberKeys takes over what a member says of its keys. The pinned key is replaced by one
 // alone that was pinned beside it before.
 func (s *step) memberKeys(c *command.MemberKeys) (command.Result, error) {
-	m, err := s.tx.Member(c.ID)
+	m, err := registry.Members.Get(s.tx, c.ID)
 	if err != nil {
 		return refuseMissing(err)
 	}
@@ -24,7 +25,7 @@ func (s *step) memberKeys(c *command.MemberKeys) (command.Result, error) {
 		}
 	}
 	m.SPKI, m.NextSPKI, m.Trusts, m.Issuer = c.SPKI, c.NextSPKI, c.Trusts, c.Issuer
-	return command.Result{Code: command.OK}, s.tx.PutMember(m)
+	return command.Result{Code: command.OK}, registry.Members.Put(s.tx, m)
 }
 
 // authorityPut puts a second authority beside the present one, or changes who is not
@@ -33,7 +34,7 @@ func (s *step) authorityPut(c *command.AuthorityPut) (command.Result, error) {
 	if len(c.Cert) == 0 || len(c.Key) == 0 {
 		return invalid("/cert", "required", "an authority has a certificate and a key")
 	}
-	setup, err := s.tx.Cluster()
+	setup, err := registry.Cluster.Get(s.tx)
 	if err != nil {
 		return refuseMissing(err)
 	}
@@ -45,16 +46,16 @@ func (s *step) authorityPut(c *command.AuthorityPut) (command.Result, error) {
 		setup.NextCert, setup.NextKey = c.Cert, c.Key
 	}
 	setup.Absent = slices.Compact(slices.Sorted(slices.Values(c.Absent)))
-	return command.Result{Code: command.OK}, s.tx.PutCluster(setup)
+	return command.Result{Code: command.OK}, registry.Cluster.Put(s.tx, setup)
 }
 
 // authorityDrop has the second authority take the place of the first.
 func (s *step) authorityDrop(c *command.AuthorityDrop) (command.Result, error) {
-	setup, err := s.tx.Cluster()
+	setup, err := registry.Cluster.Get(s.tx)
 	if err != nil {
 		return refuseMissing(err)
 	}
-	members, err := s.tx.Members()
+	members, err := registry.Members.List(s.tx)
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -67,5 +68,5 @@ func (s *step) authorityDrop(c *command.AuthorityDrop) (command.Result, error) {
 	setup.FormerKey, setup.ChangedAt = setup.CAKey, s.now
 	setup.CACert, setup.CAKey = setup.NextCert, setup.NextKey
 	setup.NextCert, setup.NextKey, setup.Absent = nil, nil, nil
-	return command.Result{Code: command.OK}, s.tx.PutCluster(setup)
+	return command.Result{Code: command.OK}, registry.Cluster.Put(s.tx, setup)
 }

@@ -3,6 +3,7 @@ package fsm_test
 import (
 	"testing"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -60,7 +61,7 @@ func TestAuthority(t *testing.T) {
 	o.want(command.OK, next)
 	o.want(command.Conflict, command.AuthorityDrop{Cert: next.Cert})
 	o.want(command.OK, command.AuthorityDrop{Cert: old.CACert})
-	setup, err := o.reg.Cluster()
+	setup, err := registry.Cluster.Get(o.reg)
 	if err != nil || string(setup.CACert) != "next" || string(setup.CAKey) != "next key" || setup.NextCert != nil || setup.Absent != nil || string(setup.FormerKey) != "key" || setup.ChangedAt == 0 {
 		t.Errorf("%+v %v", setup, err)
 	}

@@ -3,6 +3,7 @@ package fsm
 import (
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist/command"
 )
 
@@ -50,7 +51,7 @@ func (s *step) redateFeeds() (command.Result, error) {
 	if !slices.ContainsFunc(s.feeds, func(f *outFeed) bool { return f.publisher != nil }) {
 		return command.Result{Code: command.OK}, nil
 	}
-	if border, found, err := optional(s.tx.Border()); err != nil {
+	if border, found, err := optional(registry.Border.Get(s.tx)); err != nil {
 		return command.Result{}, err
 	} else if found {
 		epoch = border.Epoch

@@ -43,7 +43,7 @@ var decisionRules = map[watchlist.Topic]decisionRule{
 }
 
 func (s *step) findClearance(d *watchlist.Decision) (watchlist.Clearance, bool, error) {
-	return optional(s.tx.Clearance(d.Entry, watchlist.AdjudicationID(d.Subject)))
+	return optional(registry.Clearances.Get(s.tx, registry.StopKey(d.Entry, watchlist.AdjudicationID(d.Subject))))
 }
 
 func (s *step) judgeClearance(r *watchlist.ReturnedDecision) (standing, error) {
@@ -66,7 +66,7 @@ func (s *step) doubtClearance(_ *outFeed, r *watchlist.ReturnedDecision) error {
 		return err
 	}
 	c.Unconfirmed = true
-	return s.tx.PutClearance(c)
+	return registry.Clearances.Put(s.tx, c)
 }
 
 // repeatClearance brings a clearance back as unconfirmed, since its revocation may be lost without a copy.
@@ -89,10 +89,10 @@ func (s *step) repeatClearance(r *watchlist.ReturnedDecision) (bool, error) {
 	if err != nil || len(c.Validate(s.now)) > 0 || (isListed && lifecycle.IsBarred(&c, e, s.now)) {
 		return false, err
 	}
-	if err := s.queue(c.Until, registry.DueClearance, registry.ClearanceKey(c.Entry, c.Adjudication)); err != nil {
+	if err := s.queue(c.Until, registry.DueClearance, registry.StopKey(c.Entry, c.Adjudication)); err != nil {
 		return false, err
 	}
-	return true, s.tx.PutClearance(c)
+	return true, registry.Clearances.Put(s.tx, c)
 }
 
 // describeReturn stands in for the reason of a decision, which no post holds.
@@ -104,7 +104,7 @@ func describeReturn(r *watchlist.ReturnedDecision) string {
 func (s *step) judgePartnerDecision(r *watchlist.ReturnedDecision) (standing, error) {
 	d := &r.Decision
 	if d.Kind == watchlist.DecisionWithhold {
-		unsent, err := s.tx.UnsentReport(watchlist.AdjudicationID(d.Subject))
+		unsent, err := registry.UnsentReports.GetOrZero(s.tx, watchlist.AdjudicationID(d.Subject))
 		if unsent.IsWithheld {
 			return inForce, err
 		}
@@ -223,7 +223,7 @@ func (s *step) repeatEnding(r *watchlist.ReturnedDecision) (bool, error) {
 
 func (s *step) judgeErasure(r *watchlist.ReturnedDecision) (standing, error) {
 	d := &r.Decision
-	isErased, err := s.tx.Erased(d.Subject)
+	isErased, err := registry.Erasures.Has(s.tx, d.Subject)
 	if err != nil || isErased || watchlist.EntryID(d.Subject).Origin() != s.setup.origin.Country {
 		return inForce, err
 	}
@@ -251,7 +251,7 @@ func (s *step) repeatErasure(r *watchlist.ReturnedDecision) (bool, error) {
 }
 
 func (s *step) judgeAccount(r *watchlist.ReturnedDecision) (standing, error) {
-	u, found, err := optional(s.tx.User(watchlist.UserID(r.Decision.Subject)))
+	u, found, err := optional(registry.Users.Get(s.tx, watchlist.UserID(r.Decision.Subject)))
 	if !found || u.Disabled == r.Decision.Revokes {
 		return inForce, err
 	}
@@ -260,7 +260,7 @@ func (s *step) judgeAccount(r *watchlist.ReturnedDecision) (standing, error) {
 
 // repeatDisabling only takes access away. A post's word enables nobody.
 func (s *step) repeatDisabling(r *watchlist.ReturnedDecision) (bool, error) {
-	u, err := s.tx.User(watchlist.UserID(r.Decision.Subject))
+	u, err := registry.Users.Get(s.tx, watchlist.UserID(r.Decision.Subject))
 	if err != nil || !r.Decision.Revokes {
 		return false, err
 	}
@@ -270,7 +270,7 @@ func (s *step) repeatDisabling(r *watchlist.ReturnedDecision) (bool, error) {
 }
 
 func (s *step) judgeKey(r *watchlist.ReturnedDecision) (standing, error) {
-	key, found, err := optional(s.tx.APIKey(watchlist.KeyID(r.Decision.Subject)))
+	key, found, err := optional(registry.APIKeys.Get(s.tx, watchlist.KeyID(r.Decision.Subject)))
 	if !found || key.Revoked {
 		return inForce, err
 	}
@@ -278,7 +278,7 @@ func (s *step) judgeKey(r *watchlist.ReturnedDecision) (standing, error) {
 }
 
 func (s *step) repeatRevocation(r *watchlist.ReturnedDecision) (bool, error) {
-	key, err := s.tx.APIKey(watchlist.KeyID(r.Decision.Subject))
+	key, err := registry.APIKeys.Get(s.tx, watchlist.KeyID(r.Decision.Subject))
 	if err != nil {
 		return false, err
 	}

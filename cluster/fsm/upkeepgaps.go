@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 	"vigie/watchlist/stop/lifecycle"
@@ -86,7 +87,7 @@ func (s *step) findGapOf(e *watchlist.Encounter) (watchlist.HistoryGap, error) {
 	if f == nil || f.OwesSince == 0 {
 		return watchlist.HistoryGap{}, nil
 	}
-	restoration, err := s.tx.Restoration()
+	restoration, err := registry.LastRestoration.Get(s.tx)
 	if err != nil || e.At >= restoration.At {
 		return watchlist.HistoryGap{}, err
 	}

@@ -34,15 +34,15 @@ func (s *step) putJournaled(d watchlist.Decision) error {
 	if err := s.queue(d.At+watchlist.KeepJournal, registry.DueJournal, []byte(d.Key())); err != nil {
 		return err
 	}
-	return s.tx.PutJournaled(d)
+	return registry.Journal.Put(s.tx, d)
 }
 
 func (s *step) expireJournaled(key string) error {
-	d, err := s.tx.Journaled(key)
+	d, err := registry.Journal.GetOrZero(s.tx, key)
 	if err != nil || d.At+watchlist.KeepJournal > s.now {
 		return err // A later decision has a line of its own.
 	}
-	return s.tx.DropJournaled(key)
+	return registry.Journal.Drop(s.tx, key)
 }
 
 // journalEnding notes that an entry was withdrawn. batch is its import, or nil.
@@ -64,7 +64,7 @@ func (s *step) forgetEnding(e, old *watchlist.Entry) error {
 		return nil
 	}
 	d := watchlist.Decision{Topic: watchlist.TopicEnding, Subject: string(e.ID)}
-	return s.tx.DropJournaled(d.Key())
+	return registry.Journal.Drop(s.tx, d.Key())
 }
 
 func (s *step) journalClearance(c *watchlist.Clearance, revokes bool) error {

@@ -38,14 +38,14 @@ func (s *step) memberPut(m watchlist.Member) (command.Result, error) {
 	if v := checkMember(m, ""); len(v) > 0 {
 		return command.Result{Code: command.Invalid, Fields: v}, nil
 	}
-	old, found, err := optional(s.tx.Member(m.ID))
+	old, found, err := optional(registry.Members.Get(s.tx, m.ID))
 	if err != nil {
 		return command.Result{}, err
 	}
 	if found && old.SPKI != m.SPKI {
 		return refused(command.Exists)
 	}
-	if !found && s.tx.HasMembers() {
+	if !found && !registry.Members.IsEmpty(&s.tx.View) {
 		return refused(command.NotFound)
 	}
 	return s.putMember(m, old, found)
@@ -58,11 +58,11 @@ func (s *step) putMember(m, old watchlist.Member, found bool) (command.Result, e
 	if found {
 		m.JoinedAt, m.NextSPKI, m.Trusts, m.Issuer = old.JoinedAt, old.NextSPKI, old.Trusts, old.Issuer
 	}
-	return command.Result{Code: command.OK}, s.tx.PutMember(m)
+	return command.Result{Code: command.OK}, registry.Members.Put(s.tx, m)
 }
 
 func (s *step) memberDrop(id watchlist.NodeID) (command.Result, error) {
-	m, err := s.tx.Member(id)
+	m, err := registry.Members.Get(s.tx, id)
 	if err != nil {
 		return refuseMissing(err)
 	}
@@ -71,12 +71,12 @@ func (s *step) memberDrop(id watchlist.NodeID) (command.Result, error) {
 			return command.Result{}, err
 		}
 	}
-	return command.Result{Code: command.OK}, s.tx.DropMember(id)
+	return command.Result{Code: command.OK}, registry.Members.Drop(s.tx, id)
 }
 
 // readerPut raises the feature level that commands may need.
 func (s *step) readerPut(version uint16) (command.Result, error) {
-	old, err := s.tx.Level()
+	old, err := registry.Level.Get(s.tx)
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -99,7 +99,7 @@ func (s *step) readerPut(version uint16) (command.Result, error) {
 			return command.Result{}, err
 		}
 	}
-	return command.Result{Code: command.OK}, s.tx.PutLevel(version)
+	return command.Result{Code: command.OK}, registry.Level.Put(s.tx, version)
 }
 
 // tokenPut registers a join token.
@@ -112,7 +112,7 @@ func (s *step) tokenPut(t command.TokenPut) (command.Result, error) {
 	case t.ExpiresAt <= s.now:
 		return refused(command.Expired)
 	}
-	_, found, err := optional(s.tx.Token(t.Hash))
+	_, found, err := optional(registry.Tokens.Get(s.tx, t.Hash))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -122,13 +122,13 @@ func (s *step) tokenPut(t command.TokenPut) (command.Result, error) {
 	if err := s.queue(t.ExpiresAt, registry.DueToken, t.Hash); err != nil {
 		return command.Result{}, err
 	}
-	return command.Result{Code: command.OK}, s.tx.PutToken(t)
+	return command.Result{Code: command.OK}, registry.Tokens.Put(s.tx, t)
 }
 
 // tokenBurn uses a join token up and records the node, in one step. A token
 // can't be used to take over the id of a member with another key.
 func (s *step) tokenBurn(c command.TokenBurn) (command.Result, error) {
-	t, err := s.tx.Token(c.Hash)
+	t, err := registry.Tokens.Get(s.tx, c.Hash)
 	switch {
 	case err != nil:
 		return refuseMissing(err)
@@ -141,14 +141,14 @@ func (s *step) tokenBurn(c command.TokenBurn) (command.Result, error) {
 	if c.Member.Role != t.Role {
 		return invalid("/member/role", "not_allowed", "the token is for another role")
 	}
-	old, found, err := optional(s.tx.Member(c.Member.ID))
+	old, found, err := optional(registry.Members.Get(s.tx, c.Member.ID))
 	if err != nil {
 		return command.Result{}, err
 	}
 	if found && old.SPKI != c.Member.SPKI {
 		return refused(command.Exists)
 	}
-	if err := s.tx.DropToken(c.Hash); err != nil {
+	if err := registry.Tokens.Drop(s.tx, c.Hash); err != nil {
 		return command.Result{}, err
 	}
 	return s.putMember(c.Member, old, found)
@@ -168,7 +168,7 @@ func (s *step) clusterSetup(c command.ClusterSetup) (command.Result, error) {
 	}
 	s.setup = setup{origin: c.Origin, done: true}
 	s.holders.country, s.written.country = c.Origin.Country, c.Origin.Country
-	return command.Result{Code: command.OK}, s.tx.PutCluster(c)
+	return command.Result{Code: command.OK}, registry.Cluster.Put(s.tx, c)
 }
 
 // keySwitch puts the cluster key in force that sealed the authority's key.
@@ -176,11 +176,11 @@ func (s *step) keySwitch(c *command.KeySwitch) (command.Result, error) {
 	if len(c.CAKey) == 0 {
 		return invalid("/ca_key", "required", "this field is required")
 	}
-	setup, err := s.tx.Cluster()
+	setup, err := registry.Cluster.Get(s.tx)
 	if err != nil {
 		return refuseMissing(err)
 	}
-	members, err := s.tx.Members()
+	members, err := registry.Members.List(s.tx)
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -196,7 +196,7 @@ func (s *step) keySwitch(c *command.KeySwitch) (command.Result, error) {
 		return refused(command.Conflict) // c.CAKey is of an authority that has ended
 	}
 	setup.CAKey, setup.FormerKey = c.CAKey, nil
-	return command.Result{Code: command.OK}, s.tx.PutCluster(setup)
+	return command.Result{Code: command.OK}, registry.Cluster.Put(s.tx, setup)
 }
 
 // faceSearchPut switches face search for the whole cluster.
@@ -204,5 +204,6 @@ func (s *step) faceSearchPut(c *command.FaceSearchPut) (command.Result, error) {
 	if c.Reason == "" || s.exceedsShort(c.Reason) {
 		return invalid("/reason", "required", "1 to 200 bytes")
 	}
-	return command.Result{Code: command.OK}, s.tx.PutFaceSearch(watchlist.FaceSearch{Off: c.Off, By: s.env.Actor, At: s.now, Reason: c.Reason})
+	return command.Result{Code: command.OK}, registry.FaceSearch.Put(s.tx,
+		watchlist.FaceSearch{Off: c.Off, By: s.env.Actor, At: s.now, Reason: c.Reason})
 }

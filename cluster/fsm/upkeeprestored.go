@@ -40,7 +40,7 @@ func (s *step) noteRestored(c command.StateRestored) (command.Result, error) {
 			return command.Result{}, err
 		}
 	}
-	return command.Result{Code: command.OK}, s.tx.PutRestoration(restoration)
+	return command.Result{Code: command.OK}, registry.LastRestoration.Put(s.tx, restoration)
 }
 
 // doubtDecisions marks all that a person may have decided otherwise since a time, and asks the edge posts for what they know of it.
@@ -53,14 +53,14 @@ func (s *step) doubtDecisions(from int64) error {
 			f.OwesSince, f.changed = min(cmp.Or(f.OwesSince, from), from), true
 		}
 	}
-	clearances, errClearances := s.tx.Clearances("")
+	clearances, errClearances := registry.Clearances.List(s.tx)
 	terms, errTerms := s.tx.PostTerms()
 	if err := errors.Join(errClearances, errTerms); err != nil {
 		return err
 	}
 	for _, c := range clearances {
 		c.Unconfirmed = true
-		if err := s.tx.PutClearance(c); err != nil {
+		if err := registry.Clearances.Put(s.tx, c); err != nil {
 			return err
 		}
 	}
@@ -91,7 +91,7 @@ func (s *step) forkFeeds(c *command.Rollback) (command.Result, error) {
 	if f := s.findFeed(c.Feed); f == nil || f.Epoch != c.IfEpoch {
 		return refused(command.Conflict) // Another recipient's proof came first.
 	}
-	border, hasBorder, err := optional(s.tx.Border())
+	border, hasBorder, err := optional(registry.Border.Get(s.tx))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -115,7 +115,7 @@ func (s *step) forkFeeds(c *command.Rollback) (command.Result, error) {
 
 // confirmRestored takes a person's word on an edge post, on the clearances, on accounts and keys, or on all but the first two.
 func (s *step) confirmRestored(c command.RestoreConfirm) (command.Result, error) {
-	restoration, err := s.tx.Restoration()
+	restoration, err := registry.LastRestoration.Get(s.tx)
 	switch {
 	case err != nil:
 		return command.Result{}, err
@@ -134,7 +134,7 @@ func (s *step) confirmRestored(c command.RestoreConfirm) (command.Result, error)
 		return command.Result{}, err
 	}
 	if restoration.StopsBrowsing = false; c.Access {
-		return command.Result{Code: command.OK}, s.tx.PutRestoration(restoration)
+		return command.Result{Code: command.OK}, registry.LastRestoration.Put(s.tx, restoration)
 	}
 	terms, err := s.tx.PostTerms()
 	if err == nil && terms.RestoredTo != 0 {
@@ -145,7 +145,7 @@ func (s *step) confirmRestored(c command.RestoreConfirm) (command.Result, error)
 		return command.Result{}, err
 	}
 	restoration.Confirmed = true
-	return command.Result{Code: command.OK}, s.tx.PutRestoration(restoration)
+	return command.Result{Code: command.OK}, registry.LastRestoration.Put(s.tx, restoration)
 }
 
 // confirmPost gives an edge post the whole list again, and lets what it has returned count everywhere.
@@ -173,7 +173,7 @@ func (s *step) confirmPost(post string) (command.Result, error) {
 // confirmClearances confirms the restored clearances that no edge post disputes. The result's Revision counts them.
 func (s *step) confirmClearances() (command.Result, error) {
 	done := command.Result{Code: command.OK}
-	clearances, err := s.tx.Clearances("")
+	clearances, err := registry.Clearances.List(s.tx)
 	if err != nil {
 		return done, err
 	}
@@ -187,7 +187,7 @@ func (s *step) confirmClearances() (command.Result, error) {
 		}
 		c.Unconfirmed = false
 		done.Revision++
-		if err := s.tx.PutClearance(c); err != nil {
+		if err := registry.Clearances.Put(s.tx, c); err != nil {
 			return done, err
 		}
 	}
@@ -202,10 +202,10 @@ func (s *step) isWithheld(f *outFeed, r record) (bool, error) {
 	}
 	id := watchlist.EntryID(r.id())
 	if id.Origin() == s.setup.origin.Country {
-		mark, _, err := optional(s.tx.Returned(id))
+		mark, _, err := optional(registry.ReturnedItems.Get(s.tx, id))
 		return !slices.Contains(mark.From, f.ID.To()), err
 	}
-	partner, _, err := optional(s.tx.Partner(id.Origin()))
+	partner, _, err := optional(registry.Partners.Get(s.tx, id.Origin()))
 	_, _, changed := r.version()
 	return f.Lost == nil || max(changed, partner.AddedAt) > f.Lost.AsOf, err
 }

@@ -11,6 +11,7 @@ import (
 
 	"vigie/cluster/member/pki"
 	"vigie/cluster/member/transport"
+	"vigie/cluster/registry"
 	"vigie/cluster/replica"
 	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
@@ -132,7 +133,7 @@ func (s *Service) admit(ctx context.Context, req JoinRequest) (JoinReply, error)
 		return JoinReply{}, err
 	}
 	// After the keys, which open it.
-	setup, err := s.Replica.Registry.Cluster()
+	setup, err := registry.Cluster.Get(s.Replica.Registry)
 	if err != nil {
 		return JoinReply{}, fmt.Errorf("reading the cluster setup: %w", err)
 	}

@@ -17,12 +17,12 @@ const homeQuota = 16 << 30
 // fails with watchlist.ErrNotFound for a country that is neither, and before this cluster
 // has keys for its partners.
 func PinsOf(v *registry.View, origin watchlist.Country) (Pins, error) {
-	reader, err := v.Level()
+	reader, err := registry.Level.Get(v)
 	if err != nil {
 		return Pins{}, err
 	}
 	proofs, setBack := reader >= command.FeedsLevel, reader >= command.ListsLevel
-	h, err := v.Home()
+	h, err := registry.Home.Get(v)
 	if err == nil && !h.Removed && feed.ID(h.Feed).Origin() == origin {
 		return Pins{
 			Proofs: proofs, Bodies: BodyVersion(reader), Origin: origin, Own: origin, Feed: h.Feed, Recipient: h.Recipient, Quota: homeQuota,
@@ -31,15 +31,15 @@ func PinsOf(v *registry.View, origin watchlist.Country) (Pins, error) {
 	} else if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return Pins{}, err
 	}
-	p, err := v.Partner(origin)
+	p, err := registry.Partners.Get(v, origin)
 	if err != nil {
 		return Pins{}, err
 	}
-	border, err := v.Border()
+	border, err := registry.Border.Get(v)
 	if err != nil {
 		return Pins{}, err
 	}
-	own, err := v.Cluster()
+	own, err := registry.Cluster.Get(v)
 	if err != nil {
 		return Pins{}, err
 	}

@@ -86,7 +86,7 @@ func VerifySuccession(v *registry.View, certificate []byte) (p watchlist.Partner
 	if err != nil || !Vouches(c.Keys, DigestKeys(raw)) {
 		return p, ErrNoNews
 	}
-	if p, err = v.Partner(c.Origin); errors.Is(err, watchlist.ErrNotFound) {
+	if p, err = registry.Partners.Get(v, c.Origin); errors.Is(err, watchlist.ErrNotFound) {
 		return p, ErrNoNews
 	} else if err != nil {
 		return p, err

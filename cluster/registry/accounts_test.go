@@ -41,9 +41,9 @@ func TestAccountsAreNew(t *testing.T) {
 	for i := range uint64(300) {
 		err := s.Update(i+1, 1, func(tx *Tx) error {
 			if i%10 == 9 {
-				return tx.drop(bucketAPIKeys, []byte("k"))
+				return tx.drop(APIKeys.bucket, []byte("k"))
 			}
-			return tx.PutAPIKey(watchlist.APIKey{ID: "k", CreatedAt: int64(i)})
+			return APIKeys.Put(tx, watchlist.APIKey{ID: "k", CreatedAt: int64(i)})
 		})
 		if err != nil {
 			t.Fatal(err)

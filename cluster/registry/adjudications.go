@@ -204,7 +204,7 @@ func (v *View) Ending(record watchlist.AdjudicationID, entry watchlist.EntryID, 
 	if entry.Origin() != record.Origin() {
 		return watchlist.EndingRemoved, nil
 	}
-	if _, erased, err := v.get(bucketErasures, []byte(entry)); !erased {
+	if erased, err := Erasures.Has(v, string(entry)); !erased {
 		return "", err
 	}
 	return watchlist.EndingErased, nil

@@ -35,7 +35,7 @@ func (v *View) AlertEnd(id watchlist.EntryID) (watchlist.AlertEnd, error) {
 // PutAlertEnd notes how an entry ended that leaves the registry. The zero value deletes an earlier note.
 func (t *Tx) PutAlertEnd(id watchlist.EntryID, end watchlist.AlertEnd) error {
 	if end == (watchlist.AlertEnd{}) {
-		return t.dropAny(bucketEndNotes, []byte(id))
+		return t.drop(bucketEndNotes, []byte(id))
 	}
 	return t.putAs(bucketEndNotes, []byte(id), endNote{Entry: id, End: end})
 }
@@ -75,10 +75,10 @@ func (v *View) Alert(a *watchlist.Adjudication, now int64) (lifecycle.Alert, err
 		return alert, err
 	})
 	if err == nil && alert.End.Kind == watchlist.EndExecuted {
-		err = alert.ReadExecuted(v.Arrests, v.AlertEnd)
+		err = alert.ReadExecuted(func(id watchlist.EntryID) ([]watchlist.Arrest, error) { return Arrests.Select(v, id) }, v.AlertEnd)
 	}
 	if err == nil {
-		err = alert.ReadHolds(a, v.Holds)
+		err = alert.ReadHolds(a, func(id watchlist.EntryID) ([]watchlist.Hold, error) { return Holds.ListOf(v, id) })
 	}
 	if err == nil {
 		err = alert.DoubtExpiry(v.isEndUnconfirmed)
@@ -92,11 +92,11 @@ func (s *Store) IsEndUnconfirmed(id watchlist.EntryID) (bool, error) {
 }
 
 func (v *View) isEndUnconfirmed(id watchlist.EntryID) (bool, error) {
-	level, err := v.Level()
+	level, err := Level.Get(v)
 	if err != nil || level < command.RoutesLevel {
 		return false, err
 	}
-	if home, err := v.Home(); !errors.Is(err, watchlist.ErrNotFound) {
+	if home, err := Home.Get(v); !errors.Is(err, watchlist.ErrNotFound) {
 		return feed.ID(home.Feed).Origin() != id.Origin(), err
 	}
 	shown, err := v.ReceivedBucket(id.Origin(), feed.Bucket(string(id)))

@@ -33,71 +33,37 @@ type bucket struct {
 // BucketEntries names the bucket of the watchlist entries in a Record.
 const BucketEntries = "entries"
 
-// The buckets. Only ids of entries, reports, adjudications, cases, nodes and closed accounts, times, raft indexes and
-// numbers of decisions and of changes to the table of spelling families stand in the clear.
+// The buckets that are read and written by hand. tables.go declares the others. In all of them, only ids of entries, reports,
+// adjudications, cases, nodes and closed accounts, times, raft indexes and numbers of decisions and of changes to the table of spelling
+// families stand in the clear.
 var (
-	bucketEntries  = bucket{name: BucketEntries}
-	bucketUsers    = bucket{name: "users", hidden: true, account: true}
-	bucketLogins   = bucket{name: "logins", hidden: true, derived: true}
-	bucketSessions = bucket{name: "sessions", hidden: true, account: true}
-	bucketAPIKeys  = bucket{name: "apikeys", hidden: true, account: true}
-	bucketMembers  = bucket{name: "members", hidden: true}
-	bucketTokens   = bucket{name: "tokens", hidden: true}
-	bucketCluster  = bucket{name: "cluster", hidden: true}
-	bucketIdem     = bucket{name: "idem", hidden: true}
-	bucketBatches  = bucket{name: "batches", hidden: true}
-	bucketUndo     = bucket{name: "undo", hidden: true}
-	bucketExpiry   = bucket{name: "expiry"}
+	bucketEntries = bucket{name: BucketEntries}
+	bucketLogins  = bucket{name: "logins", hidden: true, derived: true}
+	bucketCluster = bucket{name: "cluster", hidden: true}
+	bucketIdem    = bucket{name: "idem", hidden: true}
+	bucketUndo    = bucket{name: "undo", hidden: true}
+	bucketExpiry  = bucket{name: "expiry"}
 
-	bucketCalibrations = bucket{name: "calibrations", since: 2}
-	bucketReports      = bucket{name: "reports", since: 3}
-	bucketReportUndo   = bucket{name: "report_undo", hidden: true, since: 3}
-	bucketFamilies     = bucket{name: "families", note: true, since: 4}
+	bucketReports    = bucket{name: "reports", since: 3}
+	bucketReportUndo = bucket{name: "report_undo", hidden: true, since: 3}
 
-	// What this country is to its partners, and the feeds to them. Ids of feeds are
-	// numbers drawn by chance.
+	// What this country is to its partners, and the leaves of the feeds to them and from them.
 	bucketBorder          = bucket{name: "border", hidden: true, since: 5}
-	bucketSharing         = bucket{name: "sharing", since: 5}
-	bucketPartners        = bucket{name: "partners", hidden: true, since: 5}
-	bucketFeeds           = bucket{name: "feeds", since: 5}
 	bucketFeedLeaves      = bucket{name: "feed_leaves", since: 5}
 	bucketFeedRecords     = bucket{name: "feed_records", since: 5}
-	bucketReceived        = bucket{name: "received", since: 6}
 	bucketReceivedRecords = bucket{name: "received_records", since: 6}
 	bucketReceivedTable   = bucket{name: "received_table", since: 6}
 	bucketReceivedPieces  = bucket{name: "received_pieces", since: 6}
-	bucketErasures        = bucket{name: "erasures", since: 7}
 
 	// What people made of candidates, in the order of the last change; where each record
 	// is; and how far the nodes' audit logs were looked at for findings.
 	bucketAdjudications   = bucket{name: "adjudications", since: 8}
 	bucketAdjudicationIDs = bucket{name: "adjudication_ids", since: 8}
 	bucketSentOn          = bucket{name: "sent_on", hidden: true, since: 8}
-	// Travellers who are known to be others than the person of an entry.
-	bucketClearances = bucket{name: "clearances", note: true, since: 9}
-	// Reports on encounters with a partner's entries, from here and from there.
-	bucketHitReports = bucket{name: WalkHits, since: 10}
-	// Decisions on the search rules.
-	bucketSearchRules = bucket{name: "search_rules", since: 13}
-
-	// How far the nodes' audit logs had come, what was counted per month and post, what
-	// must be dealt with by a deadline, entries that nobody has business with, and entries
-	// as they stood when they came up.
-	bucketCheckpoints = bucket{name: "checkpoints", since: 11}
-	bucketTallies     = bucket{name: "tallies", hidden: true, since: 11}
-	bucketCases       = bucket{name: "cases", since: 11}
-	bucketCanaries    = bucket{name: "canaries", note: true, hidden: true, since: 11}
-	bucketExhibits    = bucket{name: "exhibits", since: 11}
 	// Edge posts, and the home of a cluster that is one.
 	bucketEdge = bucket{name: "edge", hidden: true, since: 12}
-	// Receivers that are told of the second line's records.
-	bucketWebhooks = bucket{name: "webhooks", hidden: true, since: 14}
-
-	// What proves to partners that they signed what is held of them, and own records that
-	// came back after a loss.
+	// What proves to partners that they signed what is held of them.
 	bucketReceivedLeaves = bucket{name: "received_leaves", since: 14}
-	bucketReturned       = bucket{name: "returned", since: 14}
-
 	// The passkeys of accounts.
 	bucketPasskeys = bucket{name: "passkeys", hidden: true, since: 16}
 	// Changes of entries, with the values before.
@@ -106,75 +72,63 @@ var (
 	bucketHeads = bucket{name: "heads", since: 18}
 	// What of the feeds is forgotten, since their recipients have it.
 	bucketFeedTrims = bucket{name: "feed_trims", since: 19}
-	// What partners see of single entries beyond the sharing policy, and what they have
-	// shown of theirs.
-	bucketDisclosures = bucket{name: "disclosures", since: 15}
-	bucketDisclosed   = bucket{name: "disclosed", since: 15}
-	// How entries ended that have left the registry, and who is in custody on which entry.
-	bucketEndNotes = bucket{name: "end_notes", since: 20}
-	bucketArrests  = bucket{name: "arrests", note: true, since: 20}
-	// The travellers whom an owner may wrongly take for the wanted person.
-	bucketRuledOut = bucket{name: "ruled_out", since: 21}
-	// What later editions of a list must know: who was taken off, and what merged entries were made of.
-	bucketDigestKey   = bucket{name: "digest_key", since: 20}
-	bucketTakenOff    = bucket{name: "taken_off", since: 20}
-	bucketMergedParts = bucket{name: "merged_parts", since: 20}
-	// How the editions of each named list are read.
-	bucketListSources = bucket{name: "list_sources", hidden: true, since: 20, hiddenSince: 22}
-	// What this country makes of its partners' lists, and what it keeps from them.
-	bucketPartnerDecisions = bucket{name: "partner_decisions", since: 23}
-	bucketScreenedCopies   = bucket{name: "screened_copies", since: 23}
-	bucketUnsentReports    = bucket{name: "unsent_reports", since: 23}
-	bucketSentVersions     = bucket{name: "sent_versions", since: 23}
-	bucketPartnerStates    = bucket{name: "partner_states", since: 23}
-	bucketPostTerms        = bucket{name: "post_terms", note: true, since: 23}
-	// The last decisions of people, and those that edge posts have returned after a restore.
-	bucketJournal           = bucket{name: "journal", note: true, since: 24}
-	bucketReturnedDecisions = bucket{name: "returned_decisions", since: 24}
-	// Who is held as which listed person.
-	bucketHolds = bucket{name: "holds", note: true, since: 24}
-	// The posts that each node serves.
-	bucketNodePosts = bucket{name: "node_posts", since: 20}
+	// How entries ended that have left the registry.
+	bucketEndNotes  = bucket{name: "end_notes", since: 20}
+	bucketDigestKey = bucket{name: "digest_key", since: 20}
+	bucketPostTerms = bucket{name: "post_terms", note: true, since: 23}
 )
 
-// buckets lists all of them in the order of a snapshot.
-func buckets() []bucket {
-	return []bucket{
-		bucketCluster, bucketMembers, bucketTokens, bucketUsers, bucketLogins, bucketSessions,
-		bucketAPIKeys, bucketEntries, bucketBatches, bucketUndo, bucketIdem, bucketExpiry, bucketCalibrations,
-		bucketReports, bucketReportUndo, bucketFamilies,
-		bucketBorder, bucketSharing, bucketPartners, bucketFeeds, bucketFeedLeaves, bucketFeedRecords,
-		bucketReceived, bucketReceivedRecords, bucketReceivedTable, bucketReceivedPieces,
-		bucketErasures,
-		bucketAdjudications, bucketAdjudicationIDs, bucketSentOn, bucketClearances, bucketHitReports,
-		bucketCheckpoints, bucketTallies, bucketCases, bucketCanaries, bucketExhibits, bucketEdge,
-		bucketSearchRules, bucketWebhooks,
-		bucketReceivedLeaves, bucketReturned, bucketPasskeys, bucketEntryChanges, bucketHeads, bucketDisclosures, bucketDisclosed, bucketFeedTrims,
-		bucketEndNotes, bucketArrests, bucketDigestKey, bucketTakenOff, bucketMergedParts, bucketNodePosts, bucketListSources,
-		bucketRuledOut, bucketPartnerDecisions, bucketScreenedCopies, bucketUnsentReports, bucketPartnerStates, bucketPostTerms,
-		bucketSentVersions, bucketJournal, bucketReturnedDecisions, bucketHolds,
-	}
+// declared is a bucket, or a table with its bucket.
+type declared interface{ layout() bucket }
+
+func (b bucket) layout() bucket { return b }
+
+// keyedBucket is a table, which reads one of its records and returns the key that the record belongs under.
+type keyedBucket interface {
+	decode(Record) (key []byte, err error)
 }
 
-// named are the buckets by their names.
-var named = sync.OnceValue(func() map[string]bucket {
-	m := map[string]bucket{}
-	for _, b := range buckets() {
-		m[b.name] = b
+// schema lists all buckets and tables in the order of a snapshot. A new one goes to the end.
+var schema = []declared{
+	bucketCluster, Members, Tokens, Users, bucketLogins, Sessions, APIKeys, bucketEntries, Batches, bucketUndo, bucketIdem, bucketExpiry,
+	Calibrations, bucketReports, bucketReportUndo, FamilyChanges, bucketBorder, SharingDecisions, Partners, Feeds, bucketFeedLeaves,
+	bucketFeedRecords, ReceivedFeeds, bucketReceivedRecords, bucketReceivedTable, bucketReceivedPieces, Erasures, bucketAdjudications,
+	bucketAdjudicationIDs, bucketSentOn, Clearances, HitReports, Checkpoints, Tallies, Cases, Canaries, Exhibits, bucketEdge,
+	RuleChanges, Webhooks, bucketReceivedLeaves, ReturnedItems, bucketPasskeys, bucketEntryChanges, bucketHeads, Disclosures,
+	DisclosedEntries, bucketFeedTrims, bucketEndNotes, Arrests, bucketDigestKey, TakenOff, MergedParts, PostsOfNodes, ListSources,
+	RuledOut, PartnerDecisions, ScreenedCopies, UnsentReports, PartnerStates, bucketPostTerms, SentVersions, Journal, ReturnedDecisions,
+	Holds,
+}
+
+// buckets lists the buckets of the schema.
+func buckets() (all []bucket) {
+	for _, d := range schema {
+		all = append(all, d.layout())
+	}
+	return all
+}
+
+// named is the schema by the names of its buckets.
+var named = sync.OnceValue(func() map[string]declared {
+	m := map[string]declared{}
+	for _, d := range schema {
+		m[d.layout().name] = d
 	}
 	return m
 })
 
 func bucketByName(name string) (bucket, bool) {
-	b, ok := named()[name]
-	return b, ok
+	if d, ok := named()[name]; ok {
+		return d.layout(), true
+	}
+	return bucket{}, false
 }
 
 // BucketName is string(name), without memory of its own for the name of a bucket: there is
 // one in each record.
 func BucketName(name []byte) string {
-	if b, ok := named()[string(name)]; ok {
-		return b.name
+	if d, ok := named()[string(name)]; ok {
+		return d.layout().name
 	}
 	return string(name)
 }
@@ -187,12 +141,7 @@ var (
 	metaPosition = []byte("position")
 	metaChecksum = []byte("checksum")
 
-	keySetup = []byte("setup")
 	keyClock = []byte("clock")
-	// keyFaces is there once face search was switched.
-	keyFaces = []byte("faces")
-	// keyReader is there once commands may need a later reader than the first.
-	keyReader = []byte("reader")
 )
 
 // undoPrefix is how many bytes of the batch's hash begin a key of bucketUndo.

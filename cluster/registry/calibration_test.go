@@ -40,7 +40,7 @@ func TestCalibrationRaisesTheFormat(t *testing.T) {
 		return s
 	}
 	s := open()
-	if list, err := s.Calibrations(); err != nil || len(list) != 0 {
+	if list, err := registry.Calibrations.List(s); err != nil || len(list) != 0 {
 		t.Fatalf("a new file: %v %v", list, err)
 	}
 	if err := s.Close(); err != nil {
@@ -52,7 +52,7 @@ func TestCalibrationRaisesTheFormat(t *testing.T) {
 	s = open()
 	for i := range uint64(300) { // more than a byte: the order is that of the numbers
 		if err := s.Update(i+1, 1, func(tx *registry.Tx) error {
-			return tx.PutCalibration(watchlist.CalibrationDecision{Number: i + 1, Version: "c1", Reason: "test"})
+			return registry.Calibrations.Put(tx, watchlist.CalibrationDecision{Number: i + 1, Version: "c1", Reason: "test"})
 		}); err != nil {
 			t.Fatal(err)
 		}
@@ -65,7 +65,7 @@ func TestCalibrationRaisesTheFormat(t *testing.T) {
 	}
 	s = open()
 	defer s.Close()
-	list, err := s.Calibrations()
+	list, err := registry.Calibrations.List(s)
 	if err != nil || len(list) != 300 {
 		t.Fatalf("%d decisions, %v", len(list), err)
 	}

@@ -8,8 +8,8 @@ import (
 	"vigie/watchlist"
 )
 
-// checkpointKey names a checkpoint: those of one node lie together, in their order.
-func checkpointKey(node watchlist.NodeID, number uint64) []byte {
+// CheckpointKey names a checkpoint: those of one node lie together, in their order.
+func CheckpointKey(node watchlist.NodeID, number uint64) []byte {
 	return binary.BigEndian.AppendUint64([]byte(string(node)+"/"), number)
 }
 
@@ -22,19 +22,19 @@ func (s *Store) LastCheckpoint(node watchlist.NodeID) (watchlist.AuditCheckpoint
 // LastCheckpoint gives the newest checkpoint of a node's audit log, or
 // watchlist.ErrNotFound.
 func (v *View) LastCheckpoint(node watchlist.NodeID) (watchlist.AuditCheckpoint, error) {
-	none := notFound(bucketCheckpoints)
-	bb := v.table(bucketCheckpoints)
+	none := notFound(Checkpoints.bucket)
+	bb := v.table(Checkpoints.bucket)
 	if bb == nil {
 		return watchlist.AuditCheckpoint{}, none
 	}
 	var k, sealed []byte
-	for k, sealed = range bb.WalkBackward(checkpointKey(node, ^uint64(0))) {
+	for k, sealed = range bb.WalkBackward(CheckpointKey(node, ^uint64(0))) {
 		break
 	}
 	if k == nil {
 		return watchlist.AuditCheckpoint{}, none
 	}
-	p, err := openAs[watchlist.AuditCheckpoint](v, bucketCheckpoints, k, sealed)
+	p, err := openAs[watchlist.AuditCheckpoint](v, Checkpoints.bucket, k, sealed)
 	if err == nil && p.Node != node {
 		return watchlist.AuditCheckpoint{}, none
 	}
@@ -44,14 +44,14 @@ func (v *View) LastCheckpoint(node watchlist.NodeID) (watchlist.AuditCheckpoint,
 // Checkpoint gives one, or watchlist.ErrNotFound.
 func (s *Store) Checkpoint(node watchlist.NodeID, number uint64) (watchlist.AuditCheckpoint, error) {
 	return read(s, func(v *View) (watchlist.AuditCheckpoint, error) {
-		return getAs[watchlist.AuditCheckpoint](v, bucketCheckpoints, checkpointKey(node, number))
+		return getAs[watchlist.AuditCheckpoint](v, Checkpoints.bucket, CheckpointKey(node, number))
 	})
 }
 
 // Checkpoints gives those of a node's audit log, oldest first.
 func (s *Store) Checkpoints(node watchlist.NodeID) ([]watchlist.AuditCheckpoint, error) {
 	return read(s, func(v *View) ([]watchlist.AuditCheckpoint, error) {
-		return allWithPrefix[watchlist.AuditCheckpoint](v, bucketCheckpoints, []byte(string(node)+"/"))
+		return allWithPrefix[watchlist.AuditCheckpoint](v, Checkpoints.bucket, []byte(string(node)+"/"))
 	})
 }
 
@@ -59,7 +59,7 @@ func (s *Store) Checkpoints(node watchlist.NodeID) ([]watchlist.AuditCheckpoint,
 // from the cluster among them.
 func (s *Store) CheckpointedNodes() ([]watchlist.NodeID, error) {
 	return read(s, func(v *View) (out []watchlist.NodeID, err error) {
-		bb := v.table(bucketCheckpoints)
+		bb := v.table(Checkpoints.bucket)
 		if bb == nil {
 			return nil, nil
 		}
@@ -67,7 +67,7 @@ func (s *Store) CheckpointedNodes() ([]watchlist.NodeID, error) {
 		for k, _ := c.First(); k != nil; {
 			node := watchlist.NodeID(k[:bytes.LastIndexByte(k[:len(k)-8], '/')])
 			out = append(out, node)
-			k, _ = c.Seek(checkpointKey(node, ^uint64(0)))
+			k, _ = c.Seek(CheckpointKey(node, ^uint64(0)))
 		}
 		return out, nil
 	})
@@ -75,19 +75,13 @@ func (s *Store) CheckpointedNodes() ([]watchlist.NodeID, error) {
 
 // PutCheckpoint stores a checkpoint and gives its key for the expiry queue.
 func (t *Tx) PutCheckpoint(p watchlist.AuditCheckpoint) ([]byte, error) {
-	key := checkpointKey(p.Node, p.Number)
-	return key, t.putAs(bucketCheckpoints, key, p)
+	return Checkpoints.keyOf(p), Checkpoints.Put(t, p)
 }
-
-// DropCheckpoint deletes a checkpoint by the key of its queue line.
-func (t *Tx) DropCheckpoint(key []byte) error { return t.drop(bucketCheckpoints, key) }
-
-func tallyKey(month, post string) []byte { return []byte(month + "/" + post) }
 
 // Tallies gives the counts of searches, and of the candidates whose records are deleted,
 // per month and post.
 func (s *Store) Tallies() ([]watchlist.Tally, error) {
-	return read(s, func(v *View) ([]watchlist.Tally, error) { return allAs[watchlist.Tally](v, bucketTallies) })
+	return read(s, func(v *View) ([]watchlist.Tally, error) { return Tallies.List(v) })
 }
 
 // CountedUpTo gives Tallies with the numbers of some nodes' last checkpoints, whose searches
@@ -102,18 +96,17 @@ func (s *Store) CountedUpTo(nodes []watchlist.NodeID) (sums []watchlist.Tally, n
 			}
 			numbers[i] = c.Number
 		}
-		return allAs[watchlist.Tally](v, bucketTallies)
+		return Tallies.List(v)
 	})
 	return sums, numbers, err
 }
 
 // AddTally adds counts to those of their month and post.
 func (t *Tx) AddTally(n watchlist.Tally) error {
-	key := tallyKey(n.Month, n.Post)
-	sum, err := getOr(&t.View, bucketTallies, key, watchlist.Tally{Month: n.Month, Post: n.Post})
+	sum, err := Tallies.GetOr(t, Tallies.keyOf(n), watchlist.Tally{Month: n.Month, Post: n.Post})
 	if err != nil {
 		return err
 	}
 	sum.Add(n)
-	return t.putAs(bucketTallies, key, sum)
+	return Tallies.put(t, sum)
 }

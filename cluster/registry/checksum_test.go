@@ -37,7 +37,7 @@ func newCheckedFile(t *testing.T) checkedFile {
 	f := checkedFile{t, filepath.Join(t.TempDir(), "r.db"), &countingSealer{Sealer: newKey(t)}}
 	f.use(func(s *registry.Store) error { return s.Check(t.Context()) })
 	f.write(1, func(tx *registry.Tx) error {
-		errs := []error{tx.PutUser(watchlist.User{ID: "u1", Login: "first"}), tx.PutAPIKey(watchlist.APIKey{ID: "k1"})}
+		errs := []error{tx.PutUser(watchlist.User{ID: "u1", Login: "first"}), registry.APIKeys.Put(tx, watchlist.APIKey{ID: "k1"})}
 		for i := range checkedEntries {
 			errs = append(errs, tx.PutEntry(entry(i)))
 		}
@@ -95,7 +95,7 @@ func TestChecksumFollowsWrites(t *testing.T) {
 	f := newCheckedFile(t)
 	f.write(2, func(tx *registry.Tx) error {
 		renamed := watchlist.User{ID: "u1", Login: "second"}
-		return errors.Join(changeEntry(tx), tx.PutUser(renamed), tx.DropAPIKey("k1"), tx.DropAPIKey("none"))
+		return errors.Join(changeEntry(tx), tx.PutUser(renamed), registry.APIKeys.Drop(tx, "k1"), registry.APIKeys.Drop(tx, "none"))
 	})
 	if !f.isCheckQuick() {
 		t.Error("the records were opened after changes")

@@ -41,7 +41,7 @@ func writeListFile(t *testing.T, b bucket, count int) *listFile {
 	s, err := Open(f.path, key)
 	f.must(err)
 	f.must(s.Update(1, 1, func(tx *Tx) error {
-		f.must(tx.PutDigestKey([]byte("key")))
+		f.must(DigestKey.Put(tx, []byte("key")))
 		for i := range count {
 			list := watchlist.ListSource{Name: fmt.Sprintf("specimen-%02d", i)}
 			f.lists = append(f.lists, list)
@@ -60,7 +60,7 @@ func (f *listFile) check(open func(string, Sealer) (*Store, error), wantFormat u
 	f.must(err)
 	defer func() { f.must(s.Close()) }()
 	f.must(s.Verify(f.Context()))
-	lists, err := s.ListSources()
+	lists, err := ListSources.List(s)
 	f.must(err)
 	if !reflect.DeepEqual(lists, f.lists) {
 		f.Errorf("the lists are %v, want %v", lists, f.lists)
@@ -70,7 +70,7 @@ func (f *listFile) check(open func(string, Sealer) (*Store, error), wantFormat u
 		if format := binary.BigEndian.Uint16(tx.Bucket(metaBucket).Get(metaFormat)); format != wantFormat {
 			f.Errorf("the format is %d, want %d", format, wantFormat)
 		}
-		return tx.Bucket([]byte(bucketListSources.name)).ForEach(func(key, _ []byte) error {
+		return tx.Bucket([]byte(ListSources.name)).ForEach(func(key, _ []byte) error {
 			if bytes.Contains(key, []byte("specimen")) != (wantFormat == 20) {
 				f.Errorf("format %d has the key %q", wantFormat, key)
 			}
@@ -86,7 +86,7 @@ func TestNamesOfListsAreNotInTheFile(t *testing.T) {
 	hiddenInPlace.must(err)
 	hiddenInPlace.must(g.release())
 	for name, f := range map[string]*listFile{
-		"new": writeListFile(t, bucketListSources, 30), "of 1.1.0": writeListFile(t, listsOfFormat20, 30),
+		"new": writeListFile(t, ListSources.bucket, 30), "of 1.1.0": writeListFile(t, listsOfFormat20, 30),
 		"upgraded by 1.2.0": hiddenInPlace,
 	} {
 		f.check(Open, 22)
@@ -113,8 +113,8 @@ func TestOpenHidesClearKeys(t *testing.T) {
 	s, err := Open(f.path, f.key)
 	f.must(err)
 	f.must(s.Update(2, 1, func(tx *Tx) error {
-		f.must(tx.DropListSource(f.lists[0]))
-		return tx.PutListSource(f.lists[1])
+		f.must(ListSources.Remove(tx, f.lists[0]))
+		return ListSources.Put(tx, f.lists[1])
 	}))
 	f.must(s.Close())
 	f.lists = f.lists[1:]

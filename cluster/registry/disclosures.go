@@ -23,9 +23,8 @@ type Disclosure struct {
 	Index uint64 `cbor:"7,keyasint"`
 }
 
-func (d Disclosure) key() []byte { return disclosureKey(d.To, d.Entry) }
-
-func disclosureKey(to watchlist.Country, e watchlist.EntryID) []byte {
+// DisclosureKey names what is disclosed of an entry to a partner.
+func DisclosureKey(to watchlist.Country, e watchlist.EntryID) []byte {
 	return []byte(string(to) + "/" + string(e))
 }
 
@@ -58,39 +57,17 @@ type DisclosedPart struct {
 	At         int64  `cbor:"3,keyasint"`
 }
 
-// Disclosure gives what is disclosed of an entry to a partner, or watchlist.ErrNotFound.
-func (v *View) Disclosure(to watchlist.Country, e watchlist.EntryID) (Disclosure, error) {
-	return getAs[Disclosure](v, bucketDisclosures, disclosureKey(to, e))
-}
-
 // Disclosures lists what is disclosed to partners, in the order of Index.
 func (s *Store) Disclosures() ([]Disclosure, error) { return read(s, (*View).Disclosures) }
 
 // Disclosures lists what is disclosed to partners, in the order of Index.
 func (v *View) Disclosures() ([]Disclosure, error) {
-	list, err := allAs[Disclosure](v, bucketDisclosures)
+	list, err := Disclosures.List(v)
 	slices.SortStableFunc(list, func(a, b Disclosure) int { return int(min(max(int64(a.Index)-int64(b.Index), -1), 1)) })
 	return list, err
 }
 
-// PutDisclosure stores one.
-func (t *Tx) PutDisclosure(d Disclosure) error { return t.putAs(bucketDisclosures, d.key(), d) }
-
-// DropDisclosure deletes one; there must be one.
-func (t *Tx) DropDisclosure(d Disclosure) error { return t.drop(bucketDisclosures, d.key()) }
-
 // Disclosed gives what a partner has disclosed of its entry, or watchlist.ErrNotFound.
 func (s *Store) Disclosed(e watchlist.EntryID) (Disclosed, error) {
-	return read(s, func(v *View) (Disclosed, error) { return v.Disclosed(e) })
+	return DisclosedEntries.Get(s, e)
 }
-
-// Disclosed gives what a partner has disclosed of its entry, or watchlist.ErrNotFound.
-func (v *View) Disclosed(e watchlist.EntryID) (Disclosed, error) {
-	return getAs[Disclosed](v, bucketDisclosed, []byte(e))
-}
-
-// PutDisclosed stores it.
-func (t *Tx) PutDisclosed(d Disclosed) error { return t.putAs(bucketDisclosed, []byte(d.Entry), d) }
-
-// DropDisclosed deletes it; there must be one.
-func (t *Tx) DropDisclosed(e watchlist.EntryID) error { return t.drop(bucketDisclosed, []byte(e)) }

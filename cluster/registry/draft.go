@@ -45,12 +45,12 @@ func (d *Draft) WrittenReports() Written[watchlist.ReportedDocument] {
 
 // WrittenHitReports is WrittenEntries for hit reports.
 func (d *Draft) WrittenHitReports() Written[watchlist.HitReport] {
-	return walkWritten[watchlist.HitReport](d, bucketHitReports)
+	return walkWritten[watchlist.HitReport](d, HitReports.bucket)
 }
 
 // WrittenClearances is WrittenEntries for clearances.
 func (d *Draft) WrittenClearances() Written[watchlist.Clearance] {
-	return walkWritten[watchlist.Clearance](d, bucketClearances)
+	return walkWritten[watchlist.Clearance](d, Clearances.bucket)
 }
 
 func walkWritten[T any](d *Draft, b bucket) iter.Seq2[ChangePair[T], error] {

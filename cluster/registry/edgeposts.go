@@ -10,13 +10,8 @@ import (
 	"vigie/watchlist"
 )
 
-// The records of bucketEdge: what edge posts know this cluster by, the home that this
-// cluster is an edge post of, and behind a prefix the edge posts.
-var (
-	keyEdgeBorder  = []byte("border")
-	keyHome        = []byte("home")
-	prefixEdgePost = []byte("post/")
-)
+// prefixEdgePost tells the edge posts in bucketEdge from EdgeBorder and Home.
+var prefixEdgePost = []byte("post/")
 
 func edgePostKey(name string) []byte { return append(bytes.Clone(prefixEdgePost), name...) }
 
@@ -25,24 +20,10 @@ func edgePostKey(name string) []byte { return append(bytes.Clone(prefixEdgePost)
 func formerPostKey(p *watchlist.EdgePost) []byte { return edgePostKey(p.Name + "/" + p.Feed) }
 
 // EdgeBorder gives what edge posts know this cluster by, or watchlist.ErrNotFound.
-func (s *Store) EdgeBorder() (watchlist.Border, error) { return read(s, (*View).EdgeBorder) }
-
-// EdgeBorder gives what edge posts know this cluster by, or watchlist.ErrNotFound.
-func (v *View) EdgeBorder() (watchlist.Border, error) {
-	return getAs[watchlist.Border](v, bucketEdge, keyEdgeBorder)
-}
-
-// PutEdgeBorder stores what edge posts know this cluster by.
-func (t *Tx) PutEdgeBorder(b watchlist.Border) error { return t.putAs(bucketEdge, keyEdgeBorder, b) }
+func (s *Store) EdgeBorder() (watchlist.Border, error) { return EdgeBorder.Get(s) }
 
 // Home gives the cluster whose list this one follows, or watchlist.ErrNotFound.
-func (s *Store) Home() (watchlist.Home, error) { return read(s, (*View).Home) }
-
-// Home gives the cluster whose list this one follows, or watchlist.ErrNotFound.
-func (v *View) Home() (watchlist.Home, error) { return getAs[watchlist.Home](v, bucketEdge, keyHome) }
-
-// PutHome stores the cluster whose list this one follows.
-func (t *Tx) PutHome(h watchlist.Home) error { return t.putAs(bucketEdge, keyHome, h) }
+func (s *Store) Home() (watchlist.Home, error) { return Home.Get(s) }
 
 // EdgePost gives the record of an edge post, or watchlist.ErrNotFound.
 func (s *Store) EdgePost(name string) (watchlist.EdgePost, error) {
@@ -83,10 +64,10 @@ func (t *Tx) KeepFormerPost(p watchlist.EdgePost) error {
 // decodeEdge is inspector.decode for bucketEdge.
 func decodeEdge(b bucket, r Record) (key []byte, err error) {
 	switch {
-	case bytes.Equal(r.Key, keyEdgeBorder):
+	case bytes.Equal(r.Key, EdgeBorder.key):
 		_, err = decodeAs[watchlist.Border](b, r)
 		return r.Key, err
-	case bytes.Equal(r.Key, keyHome):
+	case bytes.Equal(r.Key, Home.key):
 		_, err = decodeAs[watchlist.Home](b, r)
 		return r.Key, err
 	case bytes.HasPrefix(r.Key, prefixEdgePost):

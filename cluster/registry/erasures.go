@@ -9,7 +9,7 @@ import (
 // Erasures gives at most limit erasures after the given record id, in the order of
 // ids, and the id to go on after, "" at the end.
 func (s *Store) Erasures(after string, limit int) (list []watchlist.Erasure, next string, err error) {
-	for e, err := range scanAfter[watchlist.Erasure](s, bucketErasures, after) {
+	for e, err := range scanAfter[watchlist.Erasure](s, Erasures.bucket, after) {
 		if err != nil {
 			return nil, "", err
 		}
@@ -22,22 +22,11 @@ func (s *Store) Erasures(after string, limit int) (list []watchlist.Erasure, nex
 }
 
 // Erased reports whether a record with that id was erased.
-func (t *Tx) Erased(id string) (bool, error) {
-	_, found, err := t.get(bucketErasures, []byte(id))
-	return found, err
-}
-
-// Erased reports whether a record with that id was erased.
 func (s *Store) Erased(id string) (bool, error) {
 	return read(s, func(v *View) (bool, error) {
-		_, found, err := v.get(bucketErasures, []byte(id))
+		_, found, err := v.get(Erasures.bucket, []byte(id))
 		return found, err
 	})
-}
-
-// PutErasure notes that a record was erased.
-func (t *Tx) PutErasure(e watchlist.Erasure) error {
-	return t.putAs(bucketErasures, []byte(e.Record), e)
 }
 
 // DropVersions deletes the earlier versions that batches keep of erased records. It

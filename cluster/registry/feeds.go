@@ -163,14 +163,11 @@ func (f *Feed) key() []byte {
 }
 
 // Feeds lists all feeds to partners, by their numbers.
-func (s *Store) Feeds() ([]Feed, error) { return read(s, (*View).Feeds) }
-
-// Feeds lists all feeds to partners, by their numbers.
-func (v *View) Feeds() ([]Feed, error) { return allAs[Feed](v, bucketFeeds) }
+func (s *Store) Feeds() ([]Feed, error) { return Feeds.List(s) }
 
 // Feed returns the feed with an id, or watchlist.ErrNotFound.
 func (v *View) Feed(id feed.ID) (Feed, error) {
-	return getAs[Feed](v, bucketFeeds, (&Feed{ID: id}).key())
+	return getAs[Feed](v, Feeds.bucket, (&Feed{ID: id}).key())
 }
 
 // PutFeed stores where a feed stands.
@@ -178,12 +175,12 @@ func (t *Tx) PutFeed(f Feed) error {
 	if !f.ID.Valid() {
 		return errors.New("registry bucket feeds: malformed id")
 	}
-	return t.putAs(bucketFeeds, f.key(), f)
+	return Feeds.put(t, f)
 }
 
 // DropFeed removes a feed whose leaves are gone.
 func (t *Tx) DropFeed(f *Feed) error {
-	return errors.Join(t.dropAny(bucketFeedTrims, f.key()), t.drop(bucketFeeds, f.key()))
+	return errors.Join(t.drop(bucketFeedTrims, f.key()), t.drop(Feeds.bucket, f.key()))
 }
 
 // FeedLeaf gives a leaf of a feed, or watchlist.ErrNotFound.

@@ -167,8 +167,8 @@ func TestIndexReadsOnlyTheAnswer(t *testing.T) {
 func TestStandingArrestsFollowTheEntry(t *testing.T) {
 	s := openIndexed(t)
 	s.write(func(tx *Tx) error {
-		first := tx.PutArrest(watchlist.Arrest{Entry: "SEN-a", Record: "SEN-1", At: 2})
-		return errors.Join(first, tx.PutArrest(watchlist.Arrest{Entry: "SEN-b", Record: "SEN-2", At: 1}))
+		first := Arrests.Put(tx, watchlist.Arrest{Entry: "SEN-a", Record: "SEN-1", At: 2})
+		return errors.Join(first, Arrests.Put(tx, watchlist.Arrest{Entry: "SEN-b", Record: "SEN-2", At: 1}))
 	})
 	check := func(status watchlist.Status, want ...watchlist.EntryID) {
 		s.write(func(tx *Tx) error { return tx.PutEntry(&watchlist.Entry{ID: "SEN-a", Status: status, ExpiresAt: 9}) })

@@ -43,7 +43,7 @@ type line struct {
 }
 
 func indexedBuckets() []bucket {
-	return []bucket{bucketAdjudications, bucketClearances, bucketHitReports, bucketArrests}
+	return []bucket{bucketAdjudications, Clearances.bucket, HitReports.bucket, Arrests.bucket}
 }
 
 // describe returns the lines of a record of one of indexedBuckets.
@@ -62,11 +62,11 @@ func (v *View) describe(b bucket, r Record) (lines []line, _ error) {
 		}
 		add(0, listRecordTerms(&a)...)
 		return lines, nil
-	case bucketClearances:
+	case Clearances.bucket:
 		c, err := decodeAs[watchlist.Clearance](b, r)
 		add(c.At, term{kind: allClearances})
 		return lines, err
-	case bucketHitReports:
+	case HitReports.bucket:
 		h, err := decodeAs[watchlist.HitReport](b, r)
 		if h.ID.Origin() != h.Entry.Origin() {
 			add(int64(h.Index), term{receivedReports, string(h.To)})

@@ -28,13 +28,13 @@ func (t *Tx) noteWrite(b bucket, key []byte) {
 		return // No index follows a draft.
 	}
 	switch b.name {
-	case bucketAdjudications.name, bucketClearances.name, bucketHitReports.name, bucketArrests.name:
+	case bucketAdjudications.name, Clearances.name, HitReports.name, Arrests.name:
 		t.noteLines(recordName{b, string(key)})
-	case bucketEntries.name, bucketEndNotes.name, bucketErasures.name:
+	case bucketEntries.name, bucketEndNotes.name, Erasures.name:
 		t.indexed.changesAlerts = true
-		for r, err := range t.scanPrefix(bucketArrests, arrestKey(watchlist.EntryID(key), "")) {
+		for r, err := range t.scanPrefix(Arrests.bucket, StopKey(watchlist.EntryID(key), "")) {
 			t.indexed.hasFailed = t.indexed.hasFailed || err != nil
-			t.noteLines(recordName{bucketArrests, string(r.Key)})
+			t.noteLines(recordName{Arrests.bucket, string(r.Key)})
 		}
 	case bucketReports.name:
 		t.indexed.changesAlerts = true

@@ -28,8 +28,8 @@ func (s *Store) ListLeapEffects(now int64) (map[LeapEffect][]string, error) {
 
 func (v *View) listLeapEffects(now int64) (map[LeapEffect][]string, error) {
 	leapt, clockErr := v.Clock()
-	setup, setupErr := v.Cluster()
-	_, isPost, homeErr := v.get(bucketEdge, keyHome)
+	setup, setupErr := Cluster.Get(v)
+	_, isPost, homeErr := v.get(bucketEdge, Home.key)
 	isOwn := func(id string) bool { return !isPost && watchlist.EntryID(id).Origin() == setup.Origin.Country }
 	endedEarly := func(end int64) bool { return now < end && end <= leapt }
 	out := map[LeapEffect][]string{}
@@ -39,7 +39,7 @@ func (v *View) listLeapEffects(now int64) (map[LeapEffect][]string, error) {
 		}
 	}
 	return out, errors.Join(clockErr, setupErr, homeErr,
-		visitBucket(v, bucketErasures, func(x watchlist.Erasure) {
+		visitBucket(v, Erasures.bucket, func(x watchlist.Erasure) {
 			add(LeapErasedEntry, x.Record, x.At > now && !isPost && !x.Report)
 			add(LeapErasedReport, x.Record, x.At > now && !isPost && x.Report)
 			add(LeapDroppedCopy, x.Record, x.At > now && isPost)

@@ -115,7 +115,7 @@ func (l *loader) add(r Record, summed bool) error {
 	}
 	run := l.gathering()
 	run.records = append(run.records, loaded{b: b, record: r, summed: summed})
-	if b.name == bucketUsers.name {
+	if b.name == Users.name {
 		u, err := decodeAs[watchlist.User](b, r)
 		if err != nil {
 			return err

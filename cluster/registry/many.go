@@ -36,17 +36,17 @@ func (s *Store) ReadEntries(ids []watchlist.EntryID) ([]*watchlist.Entry, error)
 func (s *Store) ReadClearances(ids []watchlist.EntryID) ([][]watchlist.Clearance, error) {
 	return read(s, func(v *View) (lists [][]watchlist.Clearance, err error) {
 		lists = make([][]watchlist.Clearance, len(ids))
-		stored := v.tx.Bucket([]byte(bucketClearances.name))
+		stored := v.tx.Bucket([]byte(Clearances.name))
 		if stored == nil {
 			return lists, nil
 		}
 		cursor := stored.Cursor()
 		for i, id := range ids {
-			prefix := ClearanceKey(id, "")
+			prefix := StopKey(id, "")
 			if key, _ := cursor.Seek(prefix); !bytes.HasPrefix(key, prefix) {
 				continue
 			}
-			if lists[i], err = v.Clearances(id); err != nil {
+			if lists[i], err = Clearances.Select(v, id); err != nil {
 				return nil, err
 			}
 		}

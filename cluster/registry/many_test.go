@@ -36,8 +36,8 @@ func TestReadingManyIsReadingEach(t *testing.T) {
 	update(t, s, 1, func(tx *registry.Tx) error {
 		return errors.Join(
 			tx.PutEntry(entry(1)), tx.PutEntry(entry(3)), tx.PutEntry(entry(5)),
-			tx.PutClearance(watchlist.Clearance{Entry: entry(3).ID, Adjudication: "a"}),
-			tx.PutClearance(watchlist.Clearance{Entry: entry(3).ID, Adjudication: "b"}),
+			registry.Clearances.Put(tx, watchlist.Clearance{Entry: entry(3).ID, Adjudication: "a"}),
+			registry.Clearances.Put(tx, watchlist.Clearance{Entry: entry(3).ID, Adjudication: "b"}),
 		)
 	})
 	check()

@@ -15,16 +15,5 @@ type NodePosts struct {
 
 // NodePosts returns the record of one node, which is empty if nothing is known.
 func (s *Store) NodePosts(id watchlist.NodeID) (NodePosts, error) {
-	return read(s, func(v *View) (NodePosts, error) { return v.NodePosts(id) })
+	return PostsOfNodes.GetOr(s, id, NodePosts{Node: id})
 }
-
-// NodePosts returns the record of one node, which is empty if nothing is known.
-func (v *View) NodePosts(id watchlist.NodeID) (NodePosts, error) {
-	return getOr(v, bucketNodePosts, []byte(id), NodePosts{Node: id})
-}
-
-// AllNodePosts returns the records of all present and former members.
-func (v *View) AllNodePosts() ([]NodePosts, error) { return allAs[NodePosts](v, bucketNodePosts) }
-
-// PutNodePosts stores the record of a node.
-func (t *Tx) PutNodePosts(p NodePosts) error { return t.putAs(bucketNodePosts, []byte(p.Node), p) }

@@ -10,7 +10,7 @@ import (
 )
 
 func TestHiddenRecordsComeInTheOrderOfTheirKeys(t *testing.T) {
-	f := writeListFile(t, bucketListSources, 0)
+	f := writeListFile(t, ListSources.bucket, 0)
 	s, err := Open(f.path, f.key)
 	f.must(err)
 	defer s.Close()
@@ -18,7 +18,7 @@ func TestHiddenRecordsComeInTheOrderOfTheirKeys(t *testing.T) {
 	f.must(s.Update(100, 1, func(tx *Tx) (err error) {
 		for i := range 30 {
 			want = append(want, fmt.Sprintf("hook-%02d", i))
-			err = errors.Join(err, tx.PutWebhook(watchlist.Webhook{Name: want[i]}))
+			err = errors.Join(err, Webhooks.Put(tx, watchlist.Webhook{Name: want[i]}))
 		}
 		return err
 	}))

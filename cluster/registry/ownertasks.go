@@ -7,21 +7,6 @@ import (
 	"vigie/watchlist/stop/lifecycle"
 )
 
-// RuledOut lists the notes of travellers who were ruled out.
-func (v *View) RuledOut() ([]lifecycle.RuledOut, error) {
-	return allAs[lifecycle.RuledOut](v, bucketRuledOut)
-}
-
-// PutRuledOut stores a note.
-func (t *Tx) PutRuledOut(note lifecycle.RuledOut) error {
-	return t.putAs(bucketRuledOut, []byte(note.Record), note)
-}
-
-// DropRuledOut deletes the note of a record or a hit report, if there is one.
-func (t *Tx) DropRuledOut(record watchlist.AdjudicationID) error {
-	return t.dropAny(bucketRuledOut, []byte(record))
-}
-
 // AlertOfRuledOut returns what is known at now of a note's entry, or of the entry into which it was merged.
 func (v *View) AlertOfRuledOut(note *lifecycle.RuledOut, now int64) (lifecycle.Alert, error) {
 	return v.Alert(&watchlist.Adjudication{ID: note.Record.In(note.Entry.Origin()), Encounter: watchlist.Encounter{Entry: note.Entry}}, now)
@@ -34,7 +19,7 @@ func (s *Store) Relistings(now int64) ([]lifecycle.RuledOut, error) {
 
 // Relistings returns one note for each entry whose person the owner must list again.
 func (v *View) Relistings(now int64) (tasks []lifecycle.RuledOut, _ error) {
-	notes, err := v.RuledOut()
+	notes, err := RuledOut.List(v)
 	if err != nil {
 		return nil, err
 	}
@@ -44,7 +29,7 @@ func (v *View) Relistings(now int64) (tasks []lifecycle.RuledOut, _ error) {
 			return nil, err
 		}
 		note.Entry = alert.ID
-		arrests, err := allWithPrefix[watchlist.Arrest](v, bucketArrests, arrestKey(note.Entry, ""))
+		arrests, err := Arrests.ListOf(v, note.Entry)
 		if err != nil {
 			return nil, err
 		}

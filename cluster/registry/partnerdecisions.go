@@ -10,27 +10,17 @@ var postTermsKey = []byte("terms")
 
 // PartnerDecision returns what was decided on a partner's item, which may be nothing.
 func (v *View) PartnerDecision(id watchlist.EntryID) (watchlist.PartnerDecision, error) {
-	return getOr(v, bucketPartnerDecisions, []byte(id), watchlist.PartnerDecision{Item: id})
-}
-
-// PartnerDecisions lists the decisions on one partner's items.
-func (v *View) PartnerDecisions(partner watchlist.Country) ([]watchlist.PartnerDecision, error) {
-	return allWithPrefix[watchlist.PartnerDecision](v, bucketPartnerDecisions, []byte(partner))
+	return PartnerDecisions.GetOr(v, id, watchlist.PartnerDecision{Item: id})
 }
 
 // PartnerDecisions lists the decisions on all partners' items.
 func (s *Store) PartnerDecisions() ([]watchlist.PartnerDecision, error) {
-	return read(s, func(v *View) ([]watchlist.PartnerDecision, error) { return v.PartnerDecisions("") })
-}
-
-// PutPartnerDecision stores a decision.
-func (t *Tx) PutPartnerDecision(d watchlist.PartnerDecision) error {
-	return t.putAs(bucketPartnerDecisions, []byte(d.Item), d)
+	return PartnerDecisions.ListPrefix(s, string(""))
 }
 
 // ScreenedCopy returns what is kept of a partner's item beside the list, which may be nothing.
 func (v *View) ScreenedCopy(id watchlist.EntryID) (watchlist.ScreenedCopy, error) {
-	return getOr(v, bucketScreenedCopies, []byte(id), watchlist.ScreenedCopy{ID: id})
+	return ScreenedCopies.GetOr(v, id, watchlist.ScreenedCopy{ID: id})
 }
 
 // SentCopy returns a partner's item as it was sent, in force or not. Entry and Report are both nil if it is gone.
@@ -65,11 +55,11 @@ func (s *Store) SentCopy(id watchlist.EntryID) (watchlist.ScreenedCopy, error) {
 // PendingCopies lists a partner's first n items that wait for a decision.
 func (s *Store) PendingCopies(partner watchlist.Country, n int) ([]watchlist.ScreenedCopy, error) {
 	return read(s, func(v *View) (list []watchlist.ScreenedCopy, _ error) {
-		for r, err := range v.scanPrefix(bucketScreenedCopies, []byte(partner)) {
+		for r, err := range v.scanPrefix(ScreenedCopies.bucket, []byte(partner)) {
 			if err != nil || len(list) >= n {
 				return list, err
 			}
-			c, err := decodeAs[watchlist.ScreenedCopy](bucketScreenedCopies, r)
+			c, err := decodeAs[watchlist.ScreenedCopy](ScreenedCopies.bucket, r)
 			if err != nil {
 				return nil, err
 			}
@@ -97,19 +87,14 @@ func (t *Tx) PutScreenedCopy(c watchlist.ScreenedCopy) error {
 		}
 	}
 	if c.Block == "" && c.Bureau == "" {
-		return t.dropAny(bucketScreenedCopies, []byte(c.ID))
+		return t.drop(ScreenedCopies.bucket, []byte(c.ID))
 	}
-	return t.putAs(bucketScreenedCopies, []byte(c.ID), c)
-}
-
-// UnsentReport returns a hit report that waits here. Its Version is 0 if there is none.
-func (v *View) UnsentReport(id watchlist.AdjudicationID) (watchlist.UnsentReport, error) {
-	return getOr(v, bucketUnsentReports, []byte(id), watchlist.UnsentReport{})
+	return ScreenedCopies.put(t, c)
 }
 
 // UnsentReports lists the hit reports that wait here. One on a refused entry counts as withheld.
 func (v *View) UnsentReports() ([]watchlist.UnsentReport, error) {
-	reports, err := allAs[watchlist.UnsentReport](v, bucketUnsentReports)
+	reports, err := UnsentReports.List(v)
 	for i, r := range reports {
 		d, err := v.PartnerDecision(r.Report.Entry)
 		if err != nil {
@@ -125,29 +110,14 @@ func (s *Store) UnsentReports() ([]watchlist.UnsentReport, error) {
 	return read(s, (*View).UnsentReports)
 }
 
-// PutUnsentReport stores a hit report that waits.
-func (t *Tx) PutUnsentReport(r watchlist.UnsentReport) error {
-	return t.putAs(bucketUnsentReports, []byte(r.Report.ID), r)
-}
-
-// DropUnsentReport deletes a hit report that waits; there may be none.
-func (t *Tx) DropUnsentReport(id watchlist.AdjudicationID) error {
-	return t.dropAny(bucketUnsentReports, []byte(id))
-}
-
 // PartnerState returns what is noted of a country, which may be nothing.
 func (v *View) PartnerState(c watchlist.Country) (watchlist.PartnerState, error) {
-	return getOr(v, bucketPartnerStates, []byte(c), watchlist.PartnerState{Country: c})
-}
-
-// PartnerStates lists what is noted of present and former partners.
-func (v *View) PartnerStates() ([]watchlist.PartnerState, error) {
-	return allAs[watchlist.PartnerState](v, bucketPartnerStates)
+	return PartnerStates.GetOr(v, c, watchlist.PartnerState{Country: c})
 }
 
 // PartnerStates is View.PartnerStates.
 func (s *Store) PartnerStates() ([]watchlist.PartnerState, error) {
-	return read(s, (*View).PartnerStates)
+	return PartnerStates.List(s)
 }
 
 // UpdatePartnerState changes what is noted of a country.
@@ -157,7 +127,7 @@ func (t *Tx) UpdatePartnerState(c watchlist.Country, change func(*watchlist.Part
 		return err
 	}
 	change(&state)
-	return t.putAs(bucketPartnerStates, []byte(c), state)
+	return t.putAs(PartnerStates.bucket, []byte(c), state)
 }
 
 // PostTerms returns the terms of this cluster's policy, or of its home's.
@@ -173,7 +143,7 @@ func (v *View) PostTerms() (watchlist.PostTerms, error) {
 // PutPostTerms stores the terms, or deletes them if they say nothing.
 func (t *Tx) PutPostTerms(terms watchlist.PostTerms) error {
 	if len(terms.Paused) == 0 && terms.Limits == (watchlist.CustodyLimits{}) && terms.RestoredTo == 0 {
-		return t.dropAny(bucketPostTerms, postTermsKey)
+		return t.drop(bucketPostTerms, postTermsKey)
 	}
 	return t.putAs(bucketPostTerms, postTermsKey, terms)
 }

@@ -22,7 +22,7 @@ func (v *View) Passkeys(user watchlist.UserID) ([]watchlist.Passkey, error) {
 // PutPasskeys stores all passkeys of an account; with none its record goes.
 func (t *Tx) PutPasskeys(user watchlist.UserID, list []watchlist.Passkey) error {
 	if len(list) == 0 {
-		return t.dropAny(bucketPasskeys, []byte(user))
+		return t.drop(bucketPasskeys, []byte(user))
 	}
 	return t.putAs(bucketPasskeys, []byte(user), keyring{User: user, List: list})
 }

@@ -72,18 +72,18 @@ func groupNotes(list []watchlist.PostNote) (*PostNotes, error) {
 
 // listPostNotes leaves out the reasons of decisions: a search does not need them, and a post may be stolen.
 func (v *View) listPostNotes() ([]watchlist.PostNote, error) {
-	_, err := v.Home()
+	_, err := Home.Get(v)
 	isPost := err == nil
 	if !isPost && !errors.Is(err, watchlist.ErrNotFound) {
 		return nil, err
 	}
-	families, familiesErr := v.FamilyChanges()
-	clearances, clearancesErr := v.Clearances("")
-	arrests, arrestsErr := allAs[watchlist.Arrest](v, bucketArrests)
-	decoys, decoysErr := allAs[watchlist.Canary](v, bucketCanaries)
+	families, familiesErr := FamilyChanges.List(v)
+	clearances, clearancesErr := Clearances.List(v)
+	arrests, arrestsErr := Arrests.List(v)
+	decoys, decoysErr := Canaries.List(v)
 	terms, termsErr := allAs[watchlist.PostTerms](v, bucketPostTerms)
-	journal, journalErr := allAs[watchlist.Decision](v, bucketJournal)
-	holds, holdsErr := allAs[watchlist.Hold](v, bucketHolds)
+	journal, journalErr := Journal.List(v)
+	holds, holdsErr := Holds.List(v)
 	if err := errors.Join(holdsErr, familiesErr, clearancesErr, arrestsErr, decoysErr, termsErr, journalErr); err != nil {
 		return nil, err
 	}

@@ -11,13 +11,17 @@ import (
 	"vigie/watchlist/command"
 )
 
-// read runs fn over a view that is closed afterwards.
-func read[T any](s *Store, fn func(*View) (T, error)) (out T, err error) {
-	v, err := s.begin()
+// read runs fn over the view of a reader.
+func read[T any](r Reader, fn func(*View) (T, error)) (out T, err error) {
+	v, err := r.enter()
 	if err != nil {
 		return out, err
 	}
-	defer func() { err = errors.Join(err, v.Close()) }()
+	defer func() {
+		if left := r.leave(v); left != nil {
+			err = errors.Join(err, left)
+		}
+	}()
 	return fn(v)
 }
 
@@ -121,12 +125,7 @@ func (v *View) Entry(id watchlist.EntryID) (*watchlist.Entry, error) {
 
 // User gives one account, or watchlist.ErrNotFound.
 func (s *Store) User(id watchlist.UserID) (watchlist.User, error) {
-	return remembered(s, bucketUsers, string(id), func(v *View) (watchlist.User, error) { return v.User(id) })
-}
-
-// User gives one account, or watchlist.ErrNotFound.
-func (v *View) User(id watchlist.UserID) (watchlist.User, error) {
-	return getAs[watchlist.User](v, bucketUsers, []byte(id))
+	return remembered(s, Users.bucket, string(id), func(v *View) (watchlist.User, error) { return Users.Get(v, id) })
 }
 
 // UserByLogin gives the account with that login (lower case), or
@@ -137,7 +136,7 @@ func (s *Store) UserByLogin(login string) (watchlist.User, error) {
 		if err != nil {
 			return watchlist.User{}, err
 		}
-		return v.User(id)
+		return Users.Get(v, id)
 	})
 }
 
@@ -155,29 +154,19 @@ func (v *View) LoginOwner(login string) (watchlist.UserID, error) {
 
 // Users lists the accounts by id.
 func (s *Store) Users() ([]watchlist.User, error) {
-	users, err := remembered(s, bucketUsers, "", (*View).Users)
+	users, err := remembered(s, Users.bucket, "", func(v *View) ([]watchlist.User, error) { return Users.List(v) })
 	return slices.Clone(users), err
-}
-
-// Users lists the accounts by id.
-func (v *View) Users() ([]watchlist.User, error) {
-	return allAs[watchlist.User](v, bucketUsers)
 }
 
 // Session gives the session with that token hash, also when it is past its end,
 // or watchlist.ErrNotFound.
 func (s *Store) Session(tokenHash string) (watchlist.Session, error) {
-	return remembered(s, bucketSessions, tokenHash, func(v *View) (watchlist.Session, error) { return v.Session(tokenHash) })
-}
-
-// Session gives the session with that token hash, or watchlist.ErrNotFound.
-func (v *View) Session(tokenHash string) (watchlist.Session, error) {
-	return getAs[watchlist.Session](v, bucketSessions, []byte(tokenHash))
+	return remembered(s, Sessions.bucket, tokenHash, func(v *View) (watchlist.Session, error) { return Sessions.Get(v, tokenHash) })
 }
 
 // SessionsOf gives the token hashes of a user's sessions, sorted.
 func (v *View) SessionsOf(user watchlist.UserID) ([]string, error) {
-	all, err := allAs[watchlist.Session](v, bucketSessions)
+	all, err := Sessions.List(v)
 	if err != nil {
 		return nil, err
 	}
@@ -193,82 +182,34 @@ func (v *View) SessionsOf(user watchlist.UserID) ([]string, error) {
 // APIKey gives one API key, also when it is revoked or past its end, or
 // watchlist.ErrNotFound.
 func (s *Store) APIKey(id watchlist.KeyID) (watchlist.APIKey, error) {
-	return remembered(s, bucketAPIKeys, string(id), func(v *View) (watchlist.APIKey, error) { return v.APIKey(id) })
-}
-
-// APIKey gives one API key, or watchlist.ErrNotFound.
-func (v *View) APIKey(id watchlist.KeyID) (watchlist.APIKey, error) {
-	return getAs[watchlist.APIKey](v, bucketAPIKeys, []byte(id))
+	return remembered(s, APIKeys.bucket, string(id), func(v *View) (watchlist.APIKey, error) { return APIKeys.Get(v, id) })
 }
 
 // APIKeys lists the API keys by id.
-func (s *Store) APIKeys() ([]watchlist.APIKey, error) { return read(s, (*View).APIKeys) }
-
-// APIKeys lists the API keys by id.
-func (v *View) APIKeys() ([]watchlist.APIKey, error) {
-	return allAs[watchlist.APIKey](v, bucketAPIKeys)
-}
+func (s *Store) APIKeys() ([]watchlist.APIKey, error) { return APIKeys.List(s) }
 
 // Member gives the record of one node, or watchlist.ErrNotFound.
 func (s *Store) Member(id watchlist.NodeID) (watchlist.Member, error) {
-	return read(s, func(v *View) (watchlist.Member, error) { return v.Member(id) })
-}
-
-// Member gives the record of one node, or watchlist.ErrNotFound.
-func (v *View) Member(id watchlist.NodeID) (watchlist.Member, error) {
-	return getAs[watchlist.Member](v, bucketMembers, []byte(id))
+	return Members.Get(s, id)
 }
 
 // Members lists the nodes by id.
 func (s *Store) Members() ([]watchlist.Member, error) {
-	return read(s, (*View).Members)
+	return Members.List(s)
 }
-
-// Members lists the nodes by id.
-func (v *View) Members() ([]watchlist.Member, error) {
-	return allAs[watchlist.Member](v, bucketMembers)
-}
-
-// HasMembers reports whether any node is recorded.
-func (v *View) HasMembers() bool {
-	k, _ := v.table(bucketMembers).Cursor().First()
-	return k != nil
-}
-
-// Token gives a join token by the hash of its secret, or watchlist.ErrNotFound.
-func (v *View) Token(hash []byte) (command.TokenPut, error) {
-	return getAs[command.TokenPut](v, bucketTokens, hash)
-}
-
-// Tokens lists the join tokens that are not used yet.
-func (v *View) Tokens() ([]command.TokenPut, error) { return allAs[command.TokenPut](v, bucketTokens) }
 
 // Cluster gives what the cluster was set up with, or watchlist.ErrNotFound.
 func (s *Store) Cluster() (command.ClusterSetup, error) {
-	return read(s, (*View).Cluster)
-}
-
-// Cluster gives what the cluster was set up with, or watchlist.ErrNotFound.
-func (v *View) Cluster() (command.ClusterSetup, error) {
-	return getAs[command.ClusterSetup](v, bucketCluster, keySetup)
+	return Cluster.Get(s)
 }
 
 // FaceSearch gives the switch for face search: on, unless somebody has decided.
-func (s *Store) FaceSearch() (watchlist.FaceSearch, error) {
-	return read(s, func(v *View) (watchlist.FaceSearch, error) {
-		return getOr(v, bucketCluster, keyFaces, watchlist.FaceSearch{})
-	})
-}
+func (s *Store) FaceSearch() (watchlist.FaceSearch, error) { return FaceSearch.Get(s) }
 
 // Calibrations lists the calibration decisions, oldest first; the last one is in
 // force.
 func (s *Store) Calibrations() ([]watchlist.CalibrationDecision, error) {
-	return read(s, (*View).Calibrations)
-}
-
-// Calibrations lists the calibration decisions, oldest first.
-func (v *View) Calibrations() ([]watchlist.CalibrationDecision, error) {
-	return allAs[watchlist.CalibrationDecision](v, bucketCalibrations)
+	return Calibrations.List(s)
 }
 
 // Clock gives the highest stamped time of the applied commands, Unix
@@ -293,17 +234,12 @@ func decodeClock(r Record) (int64, error) {
 
 // Batch gives the record of one import, or watchlist.ErrNotFound.
 func (s *Store) Batch(id watchlist.BatchID) (watchlist.Batch, error) {
-	return read(s, func(v *View) (watchlist.Batch, error) { return v.Batch(id) })
-}
-
-// Batch gives the record of one import, or watchlist.ErrNotFound.
-func (v *View) Batch(id watchlist.BatchID) (watchlist.Batch, error) {
-	return getAs[watchlist.Batch](v, bucketBatches, []byte(id))
+	return Batches.Get(s, id)
 }
 
 // Batches lists the imports that can still be undone, the newest first.
 func (s *Store) Batches() ([]watchlist.Batch, error) {
-	return sorted(s, bucketBatches, func(a, b watchlist.Batch) int {
+	return sorted(s, Batches.bucket, func(a, b watchlist.Batch) int {
 		return cmp.Or(cmp.Compare(b.CreatedAt, a.CreatedAt), cmp.Compare(a.ID, b.ID))
 	})
 }

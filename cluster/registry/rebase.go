@@ -16,17 +16,17 @@ import (
 // same for all records. keep is false for what stays behind.
 func Rebase(r Record, setup command.ClusterSetup, now int64) (out Record, keep bool, err error) {
 	switch r.Bucket {
-	case bucketMembers.name, bucketTokens.name, bucketSessions.name:
+	case Members.name, Tokens.name, Sessions.name:
 		return Record{}, false, nil
 	case bucketCluster.name:
-		if bytes.Equal(r.Key, keySetup) {
+		if bytes.Equal(r.Key, Cluster.key) {
 			if r.Value, err = command.Marshal(setup); err != nil {
 				return Record{}, false, fmt.Errorf("registry: new setup: %w", err)
 			}
 		}
 	case bucketBorder.name:
 		r.Value, err = again(r.Value, func(b *watchlist.Border) error { b.Epoch = feed.NextEpoch(b.Epoch, now); return nil })
-	case bucketFeeds.name:
+	case Feeds.name:
 		r.Value, err = again(r.Value, func(f *Feed) error {
 			if f.KeepsFork() {
 				f.Epoch = feed.NextEpoch(f.Epoch, now)
@@ -76,11 +76,11 @@ type Roll struct {
 // Note looks at one record.
 func (c *Roll) Note(r Record) (err error) {
 	switch {
-	case r.Bucket == bucketMembers.name:
+	case r.Bucket == Members.name:
 		var m watchlist.Member
-		m, err = decodeAs[watchlist.Member](bucketMembers, r)
+		m, err = decodeAs[watchlist.Member](Members.bucket, r)
 		c.Members = append(c.Members, m)
-	case r.Bucket == bucketCluster.name && bytes.Equal(r.Key, keyReader):
+	case r.Bucket == bucketCluster.name && bytes.Equal(r.Key, Level.key):
 		c.Reader, err = decodeAs[uint16](bucketCluster, r)
 	case r.Bucket == bucketCluster.name && bytes.Equal(r.Key, keyClock):
 		c.Clock, err = decodeClock(r)

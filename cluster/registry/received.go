@@ -109,16 +109,13 @@ type ReceivedRecord struct {
 // ReceivedChunk is how many bytes of the table of bucket hashes are one value.
 const ReceivedChunk = 2048
 
+// ReceivedAll lists what is kept of the partners' feeds, by country.
+func (s *Store) ReceivedAll() ([]Received, error) { return ReceivedFeeds.List(s) }
+
 // Received gives what is kept of a partner's feed, or watchlist.ErrNotFound.
 func (v *View) Received(origin watchlist.Country) (Received, error) {
-	return getAs[Received](v, bucketReceived, []byte(origin))
+	return ReceivedFeeds.Get(v, origin)
 }
-
-// ReceivedAll lists what is kept of the partners' feeds, by country.
-func (v *View) ReceivedAll() ([]Received, error) { return allAs[Received](v, bucketReceived) }
-
-// ReceivedAll lists what is kept of the partners' feeds, by country.
-func (s *Store) ReceivedAll() ([]Received, error) { return read(s, (*View).ReceivedAll) }
 
 // ReceivedBucket gives the live records of one bucket of a feed, in the order of
 // their ids.
@@ -166,21 +163,21 @@ func (v *View) ReceivedStaged(origin watchlist.Country) ([]byte, error) {
 }
 
 // PutReceived stores what is kept of a feed.
-func (t *Tx) PutReceived(r Received) error { return t.putAs(bucketReceived, []byte(r.Origin), r) }
+func (t *Tx) PutReceived(r Received) error { return ReceivedFeeds.put(t, r) }
 
 // DropReceived forgets a feed; its records must be gone.
 func (t *Tx) DropReceived(origin watchlist.Country) error {
 	if err := t.dropWithPrefix(bucketReceivedTable, receivedPrefix(origin)); err != nil {
 		return err
 	}
-	return t.drop(bucketReceived, []byte(origin))
+	return t.drop(ReceivedFeeds.bucket, []byte(origin))
 }
 
 // PutReceivedBucket stores the live records of a bucket; none removes it.
 func (t *Tx) PutReceivedBucket(origin watchlist.Country, bucket int, records []ReceivedRecord) error {
 	key := receivedKey(origin, bucket)
 	if len(records) == 0 {
-		return t.dropAny(bucketReceivedRecords, key)
+		return t.drop(bucketReceivedRecords, key)
 	}
 	if value, ok := encodeReceivedBucket(records); ok {
 		return t.put(bucketReceivedRecords, key, value)
@@ -227,18 +224,18 @@ func (t *Tx) PutReceivedLeaf(it feed.Item) error {
 
 // DropReceivedLeaf forgets the leaf of a copy; there may be none.
 func (t *Tx) DropReceivedLeaf(kind feed.Kind, id string) error {
-	return t.dropAny(bucketReceivedLeaves, receivedLeafKey(kind, id))
+	return t.drop(bucketReceivedLeaves, receivedLeafKey(kind, id))
 }
 
 // DropEntry removes an entry, with what is kept of its earlier versions; there may be none.
 func (t *Tx) DropEntry(id watchlist.EntryID) error {
 	prefix := []byte(string(id) + "/") // of the records about each of its revisions
-	err := errors.Join(t.dropWithPrefix(bucketExhibits, prefix), t.dropWithPrefix(bucketEntryChanges, prefix), t.DropReturned(id),
+	err := errors.Join(t.dropWithPrefix(Exhibits.bucket, prefix), t.dropWithPrefix(bucketEntryChanges, prefix), t.DropReturned(id),
 		t.DropSentVersions(id, 0))
 	if err != nil {
 		return err
 	}
-	if err := t.dropAny(bucketEntries, []byte(id)); err != nil {
+	if err := t.drop(bucketEntries, []byte(id)); err != nil {
 		return err
 	}
 	return t.touch(id)
@@ -247,15 +244,7 @@ func (t *Tx) DropEntry(id watchlist.EntryID) error {
 // DropReport removes the copy of a partner's reported document; there may be none.
 func (t *Tx) DropReport(id watchlist.ReportID) error {
 	item := watchlist.EntryID(id)
-	return errors.Join(t.dropAny(bucketReports, []byte(id)), t.DropReturned(item), t.DropSentVersions(item, 0))
-}
-
-// dropAny is drop for a bucket that the file may not have yet.
-func (t *Tx) dropAny(b bucket, key []byte) error {
-	if t.table(b) == nil {
-		return nil
-	}
-	return t.drop(b, key)
+	return errors.Join(t.drop(bucketReports, []byte(id)), t.DropReturned(item), t.DropSentVersions(item, 0))
 }
 
 // dropWithPrefix deletes the records whose keys begin with a prefix.

@@ -32,7 +32,7 @@ func (t *Tx) Redate(now, idemWindow int64) ([]Due, error) {
 	r.redatePosts()
 	redateBucket(r, bucketIdem, func(x *Idem) int64 { r.moveBack(&x.At); return x.At + idemWindow })
 	slices.SortFunc(r.ends, func(a, b Due) int { return cmp.Or(cmp.Compare(a.Bucket, b.Bucket), bytes.Compare(a.Key, b.Key)) })
-	return r.ends, errors.Join(r.err, t.dropWithPrefix(bucketSessions, nil), t.dropWithPrefix(bucketTokens, nil))
+	return r.ends, errors.Join(r.err, t.dropWithPrefix(Sessions.bucket, nil), t.dropWithPrefix(Tokens.bucket, nil))
 }
 
 func (r *redating) moveBack(stamps ...*int64) {
@@ -78,14 +78,14 @@ func redateBucket[T any](r *redating, b bucket, change func(*T) (end int64)) {
 func (r *redating) redateList() {
 	redateBucket(r, bucketEntries, func(x *watchlist.Entry) int64 { r.moveBack(&x.CreatedAt, &x.UpdatedAt); return 0 })
 	redateBucket(r, bucketReports, func(x *watchlist.ReportedDocument) int64 { r.moveBack(&x.CreatedAt, &x.UpdatedAt); return 0 })
-	redateBucket(r, bucketErasures, func(x *watchlist.Erasure) int64 { r.moveBack(&x.At); return 0 })
+	redateBucket(r, Erasures.bucket, func(x *watchlist.Erasure) int64 { r.moveBack(&x.At); return 0 })
 	redateBucket(r, bucketFeedTrims, func(x *FeedTrim) int64 { r.moveBack(&x.At); return 0 })
-	redateBucket(r, bucketBatches, func(x *watchlist.Batch) int64 {
+	redateBucket(r, Batches.bucket, func(x *watchlist.Batch) int64 {
 		r.moveTerm(&x.UpdatedAt, &x.UndoUntil)
 		r.moveBack(&x.CreatedAt)
 		return x.UndoUntil
 	})
-	redateBucket(r, bucketReceived, func(x *Received) int64 {
+	redateBucket(r, ReceivedFeeds.bucket, func(x *Received) int64 {
 		r.moveBack(&x.HeardAt, &x.Quarantine.At, &x.LastQuarantine.At)
 		if x.Heads != nil {
 			r.moveBack(&x.Heads.At)
@@ -104,11 +104,11 @@ func (r *redating) redateAccess() {
 		}
 		return end + watchlist.KeepAccount
 	}
-	redateBucket(r, bucketUsers, func(x *watchlist.User) int64 {
+	redateBucket(r, Users.bucket, func(x *watchlist.User) int64 {
 		r.moveBack(&x.CreatedAt, &x.ProvedAt, &x.DisabledAt, &x.StopLiftedAt, &x.LastSignInAt)
 		return keepAfter(x.DisabledAt)
 	})
-	redateBucket(r, bucketAPIKeys, func(x *watchlist.APIKey) int64 {
+	redateBucket(r, APIKeys.bucket, func(x *watchlist.APIKey) int64 {
 		r.moveTerm(&x.CreatedAt, &x.ExpiresAt)
 		r.moveBack(&x.RevokedAt)
 		return keepAfter(cmp.Or(x.RevokedAt, x.ExpiresAt))
@@ -116,12 +116,12 @@ func (r *redating) redateAccess() {
 }
 
 func (r *redating) redateDecisions() {
-	redateBucket(r, bucketArrests, func(x *watchlist.Arrest) int64 { r.moveBack(&x.At); return 0 })
-	redateBucket(r, bucketHolds, func(x *watchlist.Hold) int64 { r.moveBack(&x.Since); return 0 })
-	redateBucket(r, bucketRuledOut, func(x *lifecycle.RuledOut) int64 { r.moveBack(&x.At); return 0 })
-	redateBucket(r, bucketClearances, func(x *watchlist.Clearance) int64 { r.moveTerm(&x.At, &x.Until); return x.Until })
-	redateBucket(r, bucketJournal, func(x *watchlist.Decision) int64 { r.moveBack(&x.At); return x.At + watchlist.KeepJournal })
-	redateBucket(r, bucketCases, func(x *watchlist.Case) int64 {
+	redateBucket(r, Arrests.bucket, func(x *watchlist.Arrest) int64 { r.moveBack(&x.At); return 0 })
+	redateBucket(r, Holds.bucket, func(x *watchlist.Hold) int64 { r.moveBack(&x.Since); return 0 })
+	redateBucket(r, RuledOut.bucket, func(x *lifecycle.RuledOut) int64 { r.moveBack(&x.At); return 0 })
+	redateBucket(r, Clearances.bucket, func(x *watchlist.Clearance) int64 { r.moveTerm(&x.At, &x.Until); return x.Until })
+	redateBucket(r, Journal.bucket, func(x *watchlist.Decision) int64 { r.moveBack(&x.At); return x.At + watchlist.KeepJournal })
+	redateBucket(r, Cases.bucket, func(x *watchlist.Case) int64 {
 		r.moveTerm(&x.KnownAt, &x.Due)
 		r.moveBack(&x.MetAt, &x.ClosedAt, &x.ChangedAt)
 		return x.KeepUntil()

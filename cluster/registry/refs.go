@@ -10,7 +10,7 @@ import (
 // they came up.
 func (s *Store) ExhibitPhotos(own watchlist.Country) ([]watchlist.BlobID, error) {
 	return read(s, func(v *View) (out []watchlist.BlobID, err error) {
-		for x, err := range scanAs[watchlist.Exhibit](v, bucketExhibits, nil, nil) {
+		for x, err := range Exhibits.Each(v) {
 			if err != nil {
 				return nil, err
 			}
@@ -25,11 +25,11 @@ func (s *Store) ExhibitPhotos(own watchlist.Country) ([]watchlist.BlobID, error)
 // BlockedPhotos returns the photos of a partner's entries that are kept beside the list, each with its entry.
 func (v *View) BlockedPhotos(partner watchlist.Country) (map[watchlist.BlobID]watchlist.EntryID, error) {
 	photos := map[watchlist.BlobID]watchlist.EntryID{}
-	for r, err := range v.scanPrefix(bucketScreenedCopies, []byte(partner)) {
+	for r, err := range v.scanPrefix(ScreenedCopies.bucket, []byte(partner)) {
 		if err != nil {
 			return nil, err
 		}
-		c, err := decodeAs[watchlist.ScreenedCopy](bucketScreenedCopies, r)
+		c, err := decodeAs[watchlist.ScreenedCopy](ScreenedCopies.bucket, r)
 		if err != nil {
 			return nil, err
 		}
@@ -67,7 +67,7 @@ func Blobs(r Record, own watchlist.Country) (ids []watchlist.BlobID, absent bool
 		if command.Unmarshal(r.Value, &e) == nil {
 			photos(&e)
 		}
-	case bucketScreenedCopies.name:
+	case ScreenedCopies.name:
 		// A bureau would fetch a deleted photo again, and so show its owner which entry is blocked.
 		var c watchlist.ScreenedCopy
 		if command.Unmarshal(r.Value, &c) == nil {
@@ -80,7 +80,7 @@ func Blobs(r Record, own watchlist.Country) (ids []watchlist.BlobID, absent bool
 			photos(u.Prior)
 		}
 		return ids, true
-	case bucketExhibits.name:
+	case Exhibits.name:
 		var x watchlist.Exhibit
 		if command.Unmarshal(r.Value, &x) == nil {
 			photos(x.Entry)
@@ -92,13 +92,13 @@ func Blobs(r Record, own watchlist.Country) (ids []watchlist.BlobID, absent bool
 			photos(a.Compared)
 		}
 		return ids, true
-	case bucketDisclosed.name:
+	case DisclosedEntries.name:
 		var d Disclosed
 		if command.Unmarshal(r.Value, &d) == nil {
 			ids = d.ListPhotos()
 		}
 		return ids, true
-	case bucketCalibrations.name:
+	case Calibrations.name:
 		var d watchlist.CalibrationDecision
 		if command.Unmarshal(r.Value, &d) == nil && d.File != "" {
 			ids = append(ids, d.File)

@@ -363,16 +363,17 @@ func TestSum(t *testing.T) {
 
 func TestSetupAndBatches(t *testing.T) {
 	s := open(t, filepath.Join(t.TempDir(), "r.db"), newKey(t))
-	if _, err := s.Cluster(); !errors.Is(err, watchlist.ErrNotFound) {
+	if _, err := registry.Cluster.Get(s); !errors.Is(err, watchlist.ErrNotFound) {
 		t.Errorf("no setup: %v", err)
 	}
 	setup := command.ClusterSetup{ClusterID: "c"}
 	update(t, s, 1, func(tx *registry.Tx) error {
-		return errors.Join(tx.PutCluster(setup),
-			tx.PutBatch(watchlist.Batch{ID: "b1", CreatedAt: 1}), tx.PutBatch(watchlist.Batch{ID: "b2", CreatedAt: 2}),
+		return errors.Join(registry.Cluster.Put(tx, setup),
+			registry.Batches.Put(tx, watchlist.Batch{ID: "b1", CreatedAt: 1}), registry.Batches.Put(tx,
+				watchlist.Batch{ID: "b2", CreatedAt: 2}),
 			tx.PutUndo("b1", registry.Undo{Entry: "SEN-2"}), tx.PutUndo("b1", registry.Undo{Entry: "SEN-1"}), tx.PutUndo("b2", registry.Undo{Entry: "SEN-3"}))
 	})
-	if got, err := s.Cluster(); err != nil || got.ClusterID != "c" {
+	if got, err := registry.Cluster.Get(s); err != nil || got.ClusterID != "c" {
 		t.Errorf("setup %+v, %v", got, err)
 	}
 	bs, err := s.Batches()

@@ -120,7 +120,7 @@ func TestReplaceIsAllOrNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	s = open(t, path, key)
-	update(t, s, 22, func(tx *registry.Tx) error { return tx.DropMember("none") })
+	update(t, s, 22, func(tx *registry.Tx) error { return registry.Members.Drop(tx, "none") })
 	if i, _, _ := s.Position(); i != 22 || s.Count() != 5000 {
 		t.Errorf("reopened at %d with %d entries", i, s.Count())
 	}

@@ -51,7 +51,7 @@ func TestReportRaisesTheFormat(t *testing.T) {
 	}
 	s = open()
 	defer s.Close()
-	if list, err := s.Calibrations(); err != nil || len(list) != 0 {
+	if list, err := registry.Calibrations.List(s); err != nil || len(list) != 0 {
 		t.Errorf("decisions %v, %v", list, err)
 	}
 	var seen []watchlist.ReportID

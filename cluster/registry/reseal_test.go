@@ -25,7 +25,8 @@ func TestReseal(t *testing.T) {
 		t.Helper()
 		if err := s.Update(index, 1, func(tx *registry.Tx) error {
 			for i := range n {
-				if err := tx.PutSession(watchlist.Session{TokenHash: string(rune('a'+index)) + string(rune(1000+i)), User: "u"}); err != nil {
+				if err := registry.Sessions.Put(tx,
+					watchlist.Session{TokenHash: string(rune('a'+index)) + string(rune(1000+i)), User: "u"}); err != nil {
 					return err
 				}
 			}

@@ -5,8 +5,6 @@ import (
 	"slices"
 )
 
-var keyRestoration = []byte("restoration")
-
 // Restoration is the last time that the cluster went back to an earlier state.
 type Restoration struct {
 	// At is stamped time, and 0 if the cluster never went back.
@@ -21,15 +19,7 @@ type Restoration struct {
 }
 
 // Restoration returns the last one, or the zero value.
-func (s *Store) Restoration() (Restoration, error) { return read(s, (*View).Restoration) }
-
-// Restoration returns the last one, or the zero value.
-func (v *View) Restoration() (Restoration, error) {
-	return getOr(v, bucketCluster, keyRestoration, Restoration{})
-}
-
-// PutRestoration replaces what Restoration returns.
-func (t *Tx) PutRestoration(r Restoration) error { return t.putAs(bucketCluster, keyRestoration, r) }
+func (s *Store) Restoration() (Restoration, error) { return LastRestoration.Get(s) }
 
 // Admitted names who has access to the list: posts by name, partners by country, accounts by login and API keys by id.
 // An edge post's local accounts and keys are among the accounts, as POST/LOGIN.
@@ -43,7 +33,7 @@ type Admitted struct {
 // ListUnconfirmed returns the logins of the accounts and the labels of the API keys that wait since a restore.
 func (s *Store) ListUnconfirmed() (names []string, _ error) {
 	users, errUsers := s.Users()
-	keys, errKeys := s.APIKeys()
+	keys, errKeys := APIKeys.List(s)
 	for _, u := range users {
 		if u.Unconfirmed && !u.Disabled {
 			names = append(names, u.Login)
@@ -60,9 +50,9 @@ func (s *Store) ListUnconfirmed() (names []string, _ error) {
 
 // ListAdmitted returns those who were let in up to a time, in Unix milliseconds, and who are neither shut out nor wait.
 func (s *Store) ListAdmitted(until int64) (*Admitted, error) {
-	feeds, errFeeds := s.Feeds()
+	feeds, errFeeds := Feeds.List(s)
 	users, errUsers := s.Users()
-	keys, errKeys := s.APIKeys()
+	keys, errKeys := APIKeys.List(s)
 	posts, errPosts := s.EdgePosts()
 	out := &Admitted{}
 	for _, p := range posts {

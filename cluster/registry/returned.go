@@ -70,21 +70,16 @@ type LackedPhoto struct {
 	Photo watchlist.BlobID `cbor:"2,keyasint"`
 }
 
-// Returned gives what is noted of an entry, or watchlist.ErrNotFound.
-func (v *View) Returned(id watchlist.EntryID) (Returned, error) {
-	return getAs[Returned](v, bucketReturned, []byte(id))
-}
-
 // AllReturned lists what partners or posts told of own records after a loss, by id.
 func (s *Store) AllReturned() ([]Returned, error) {
-	return read(s, func(v *View) ([]Returned, error) { return allAs[Returned](v, bucketReturned) })
+	return read(s, func(v *View) ([]Returned, error) { return ReturnedItems.List(v) })
 }
 
 // ReturnedAfter gives at most limit of those that nobody has changed since, after the given
 // id, in the order of ids, and the id to go on after, "" at the end.
 func (s *Store) ReturnedAfter(after string, limit int) (list []Returned, next string, err error) {
 	next, err = read(s, func(v *View) (string, error) {
-		for x, err := range scanAs[Returned](v, bucketReturned, nil, keyAfter(after)) {
+		for x, err := range scanAs[Returned](v, ReturnedItems.bucket, nil, keyAfter(after)) {
 			if err != nil {
 				return "", err
 			}
@@ -131,14 +126,16 @@ func (t *Tx) PutReturned(r Returned) error {
 	if len(r.Lacks) > 0 {
 		// Releases that read an earlier format know of no missing photos.
 		if _, err := t.openTable(bucketFeedTrims); err != nil {
-			return fmt.Errorf("registry bucket %s: %w", bucketReturned.name, err)
+			return fmt.Errorf("registry bucket %s: %w", ReturnedItems.name, err)
 		}
 	}
-	return t.putAs(bucketReturned, []byte(r.Entry), r)
+	return ReturnedItems.put(t, r)
 }
 
 // DropReturned forgets what was told of a record; there may be nothing to forget.
-func (t *Tx) DropReturned(id watchlist.EntryID) error { return t.dropAny(bucketReturned, []byte(id)) }
+func (t *Tx) DropReturned(id watchlist.EntryID) error {
+	return t.drop(ReturnedItems.bucket, []byte(id))
+}
 
 // IsHeldBack reports whether the feed goes to a partner with which a loss is not settled. Such a partner has not seen the present epoch.
 func (f *Feed) IsHeldBack() bool { return f.ID.Post() == "" && f.Unsettled() != "" }

@@ -15,7 +15,7 @@ var keyTwoFactors = []byte("two-factors")
 func (v *View) TwoFactorDemands() (demands []command.TwoFactorsPut, err error) {
 	stored, err := getOr(v, bucketCluster, keyTwoFactors, []command.TwoFactorsPut(nil))
 	for _, demand := range stored {
-		if _, err := v.Member(demand.Node); err == nil {
+		if _, err := Members.Get(v, demand.Node); err == nil {
 			demands = append(demands, demand)
 		} else if !errors.Is(err, watchlist.ErrNotFound) {
 			return nil, err

@@ -161,6 +161,10 @@ func (g *generation) sealValue(b bucket, key, fileKey, value []byte) ([]byte, er
 
 // drop removes a record; there may be none.
 func (t *Tx) drop(b bucket, key []byte) error {
+	bb := t.table(b)
+	if bb == nil {
+		return nil // The file has not reached this bucket's format.
+	}
 	t.noteWrite(b, key)
 	if b.account {
 		t.accounts++
@@ -170,7 +174,6 @@ func (t *Tx) drop(b bucket, key []byte) error {
 	if err != nil {
 		return err
 	}
-	bb := t.table(b)
 	if err := t.forget(b, bb, fk); err != nil {
 		return err
 	}
@@ -231,7 +234,7 @@ func (t *Tx) Accounts() int { return t.accounts }
 // PutUser stores an account and moves its login. The caller has checked that no
 // other account holds the login.
 func (t *Tx) PutUser(u watchlist.User) error {
-	old, err := t.User(u.ID)
+	old, err := Users.Get(t, u.ID)
 	switch {
 	case err == nil && old.LoginKey() != u.LoginKey():
 		if err := t.drop(bucketLogins, []byte(old.LoginKey())); err != nil {
@@ -243,7 +246,7 @@ func (t *Tx) PutUser(u watchlist.User) error {
 	if err := t.put(bucketLogins, []byte(u.LoginKey()), []byte(u.ID)); err != nil {
 		return err
 	}
-	return t.putAs(bucketUsers, []byte(u.ID), u)
+	return Users.put(t, u)
 }
 
 // DropUser removes an account with its login and its passkeys.
@@ -254,56 +257,19 @@ func (t *Tx) DropUser(u watchlist.User) error {
 	if err := t.drop(bucketLogins, []byte(u.LoginKey())); err != nil {
 		return err
 	}
-	return t.drop(bucketUsers, []byte(u.ID))
-}
-
-// PutSession stores a session under its token hash.
-func (t *Tx) PutSession(s watchlist.Session) error {
-	return t.putAs(bucketSessions, []byte(s.TokenHash), s)
+	return t.drop(Users.bucket, []byte(u.ID))
 }
 
 // DropSessionsWhere removes the sessions for which ends is true.
 func (t *Tx) DropSessionsWhere(ends func(*watchlist.Session) bool) error {
-	all, err := allAs[watchlist.Session](&t.View, bucketSessions)
+	all, err := Sessions.List(t)
 	for i := 0; i < len(all) && err == nil; i++ {
 		if ends(&all[i]) {
-			err = t.DropSession(all[i].TokenHash)
+			err = Sessions.Drop(t, all[i].TokenHash)
 		}
 	}
 	return err
 }
-
-// DropSession removes a session; there may be none.
-func (t *Tx) DropSession(tokenHash string) error { return t.drop(bucketSessions, []byte(tokenHash)) }
-
-// PutAPIKey stores an API key under its id.
-func (t *Tx) PutAPIKey(k watchlist.APIKey) error { return t.putAs(bucketAPIKeys, []byte(k.ID), k) }
-
-// DropAPIKey removes an API key.
-func (t *Tx) DropAPIKey(id watchlist.KeyID) error { return t.drop(bucketAPIKeys, []byte(id)) }
-
-// PutMember stores a node's record.
-func (t *Tx) PutMember(m watchlist.Member) error { return t.putAs(bucketMembers, []byte(m.ID), m) }
-
-// DropMember removes a node's record; there may be none.
-func (t *Tx) DropMember(id watchlist.NodeID) error { return t.drop(bucketMembers, []byte(id)) }
-
-// PutToken stores a join token under its hash.
-func (t *Tx) PutToken(k command.TokenPut) error { return t.putAs(bucketTokens, k.Hash, k) }
-
-// DropToken removes a join token; there may be none.
-func (t *Tx) DropToken(hash []byte) error { return t.drop(bucketTokens, hash) }
-
-// PutCluster stores what the cluster was set up with.
-func (t *Tx) PutCluster(c command.ClusterSetup) error { return t.putAs(bucketCluster, keySetup, c) }
-
-// PutCalibration stores a calibration decision under its number.
-func (t *Tx) PutCalibration(d watchlist.CalibrationDecision) error {
-	return t.putAs(bucketCalibrations, binary.BigEndian.AppendUint64(nil, d.Number), d)
-}
-
-// PutFaceSearch stores the switch for face search.
-func (t *Tx) PutFaceSearch(f watchlist.FaceSearch) error { return t.putAs(bucketCluster, keyFaces, f) }
 
 // PutClock stores the highest stamped time.
 func (t *Tx) PutClock(ms int64) error {
@@ -319,12 +285,6 @@ func (t *Tx) PutIdem(actor, key string, r Idem) ([]byte, error) {
 
 // DropIdem removes an idempotency record by the key of its queue line.
 func (t *Tx) DropIdem(key []byte) error { return t.drop(bucketIdem, key) }
-
-// PutBatch stores the record of an import.
-func (t *Tx) PutBatch(b watchlist.Batch) error { return t.putAs(bucketBatches, []byte(b.ID), b) }
-
-// DropBatch removes the record of an import; its Undo records must be gone.
-func (t *Tx) DropBatch(id watchlist.BatchID) error { return t.drop(bucketBatches, []byte(id)) }
 
 // PutUndo stores what a batch remembers.
 func (t *Tx) PutUndo(batch watchlist.BatchID, u Undo) error {

@@ -52,7 +52,7 @@ func (a Directory) Users() ([]watchlist.User, error) {
 
 // Canaries lists the decoys without those of the home, which watch the post's administrators too.
 func (a Directory) Canaries() ([]watchlist.Canary, error) {
-	all, err := a.Store.Canaries()
+	all, err := registry.Canaries.List(a.Store)
 	return slices.DeleteFunc(all, func(c watchlist.Canary) bool { return c.By == watchlist.ByHome }), err
 }
 

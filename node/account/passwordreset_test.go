@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"vigie/cluster"
+	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
 	"vigie/node"
 	"vigie/node/account"
@@ -88,7 +89,7 @@ func TestResetIsLoggedAndOpensAnIncident(t *testing.T) {
 		if user.PasswordHash != newHash || !user.MustChange {
 			t.Errorf("no one-time password: %+v", user)
 		}
-		incident, err := m.node.Cluster.Registry().Case(result.Incident)
+		incident, err := registry.Cases.Get(m.node.Cluster.Registry(), result.Incident)
 		must(t, err)
 		if incident.Watch != watch || result.Alone != (login == "awa") {
 			t.Errorf("%+v: the incident watches %q, want %q", result, incident.Watch, watch)

@@ -157,7 +157,7 @@ func (w *world) open() {
 		w.t.Fatal(err)
 	}
 	w.manager.SetFiles(w.files)
-	history, err := w.reg.Calibrations()
+	history, err := registry.Calibrations.List(w.reg)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -205,7 +205,7 @@ func (w *world) put(entries ...*watchlist.Entry) {
 func (w *world) decide(file []byte, c *models.Calibration) {
 	w.t.Helper()
 	w.index++
-	history, err := w.reg.Calibrations()
+	history, err := registry.Calibrations.List(w.reg)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -218,7 +218,7 @@ func (w *world) decide(file []byte, c *models.Calibration) {
 	} else {
 		d.Previous = history[len(history)-1].Version
 	}
-	if err := w.reg.Update(w.index, 1, func(tx *registry.Tx) error { return tx.PutCalibration(d) }); err != nil {
+	if err := w.reg.Update(w.index, 1, func(tx *registry.Tx) error { return registry.Calibrations.Put(tx, d) }); err != nil {
 		w.t.Fatal(err)
 	}
 	w.manager.Decided(append(history, d))

@@ -55,9 +55,9 @@ type fact struct {
 const absent = "absent"
 
 // newFact returns a fact about the part that pick takes from the record under a key.
-func newFact[K, R any](part string, get func(*registry.View, K) (R, error), key K, want any, pick func(R) any) fact {
+func newFact[S registry.Reader, K, R any](part string, get func(S, K) (R, error), key K, want any, pick func(R) any) fact {
 	return fact{fmt.Sprint(part, " of ", key), want, func(v *registry.View) (any, error) {
-		record, err := get(v, key)
+		record, err := get(registry.Reader(v).(S), key)
 		if err != nil {
 			return nil, err
 		}

@@ -35,7 +35,7 @@ func playStaffCopies(s *script) {
 	home := watchlist.Home{Feed: nameFeed("kidira", 1), Post: "kidira", Addresses: []string{"127.0.0.1:0"}}
 	hasVersions := func(announced, heard int64) fact {
 		return fact{"versions of the accounts", []int64{announced, heard}, func(v *registry.View) (any, error) {
-			h, err := v.Home()
+			h, err := registry.Home.Get(v)
 			return []int64{h.AccountsVersion, h.AccountsHeard}, err
 		}}
 	}
@@ -84,7 +84,7 @@ func (s *script) addUser(role watchlist.Role, post string) string {
 }
 
 func (s *script) fetchUser(id string) watchlist.User {
-	return fetch(s, func(v *registry.View) (watchlist.User, error) { return v.User(watchlist.UserID(id)) })
+	return fetch(s, func(v *registry.View) (watchlist.User, error) { return registry.Users.Get(v, watchlist.UserID(id)) })
 }
 
 func (s *script) disableUser(id string, facts ...fact) {
@@ -94,7 +94,7 @@ func (s *script) disableUser(id string, facts ...fact) {
 }
 
 func userHas(part, id string, want any, pick func(watchlist.User) any) fact {
-	return newFact(part, (*registry.View).User, watchlist.UserID(id), want, pick)
+	return newFact(part, registry.Users.Get, watchlist.UserID(id), want, pick)
 }
 
 func isDisabled(id string, want bool) fact {
@@ -102,5 +102,5 @@ func isDisabled(id string, want bool) fact {
 }
 
 func hasLastUse(session watchlist.Session, want any) fact {
-	return newFact("last use", (*registry.View).Session, session.TokenHash, want, func(s watchlist.Session) any { return s.Terms.ActiveAt })
+	return newFact("last use", registry.Sessions.Get, session.TokenHash, want, func(s watchlist.Session) any { return s.Terms.ActiveAt })
 }

@@ -38,7 +38,7 @@ func playDismissal(s *script) {
 	l := t.leads[0]
 	t.sendFromOutbox(watchlist.Finding{Encounter: l.encounter}, l.hasVerdicts())
 	gate := watchlist.APIKey{ID: "gate", SecretHash: "hash", Role: watchlist.RoleOfficer}
-	hasRole := newFact("role", (*registry.View).APIKey, gate.ID, gate.Role, func(k watchlist.APIKey) any { return k.Role })
+	hasRole := newFact("role", registry.APIKeys.Get, gate.ID, gate.Role, func(k watchlist.APIKey) any { return k.Role })
 	s.send(admin, command.APIKeyPut{Key: gate}, hasRole)
 	t.judge(l, string(gate.ID), watchlist.VerdictPossible, lifecycle.OrderDecide)
 	t.judge(l, t.officer, watchlist.VerdictConfirmed, lifecycle.OrderConfirm)
@@ -63,7 +63,7 @@ func playDismissal(s *script) {
 		Reason: "another person", Until: s.now() + watchlist.MaxClearance/2,
 	}
 	s.send(t.supervisor, command.Clear{Clearance: clearance}, fact{"clearances", 1, func(v *registry.View) (any, error) {
-		all, err := v.Clearances(l.encounter.Entry)
+		all, err := registry.Clearances.Select(v, l.encounter.Entry)
 		return len(all), err
 	}})
 }

@@ -60,7 +60,7 @@ func hasStatus(id watchlist.EntryID, want watchlist.Status) fact {
 // hasSource says which batch has given the list its settings.
 func hasSource(want watchlist.BatchID) fact {
 	return fact{"settings of the list", want, func(v *registry.View) (any, error) {
-		sources, err := v.ListSources()
+		sources, err := registry.ListSources.List(v)
 		if len(sources) == 0 {
 			return absent, err
 		}

@@ -76,7 +76,7 @@ func (s *script) setBodies(c command.FeedBodies) { s.send(admin, c, hasBodies(c.
 func (s *script) uniteLogs() {
 	s.expect(command.FeedBodies{}, hasLogs(2))
 	for {
-		feeds := fetch(s, (*registry.View).Feeds)
+		feeds := fetch(s, func(v *registry.View) ([]registry.Feed, error) { return registry.Feeds.List(v) })
 		if s.ctx.Err() != nil {
 			s.fail("no feed could be moved to the common log")
 			return
@@ -122,7 +122,7 @@ func postHas(part string, post watchlist.EdgePost, want any, pick func(watchlist
 }
 
 func readFeed(v *registry.View, id string) (*registry.Feed, error) {
-	feeds, err := v.Feeds()
+	feeds, err := registry.Feeds.List(v)
 	for _, f := range feeds {
 		if string(f.ID) == id {
 			return &f, err
@@ -153,7 +153,7 @@ func isTrimNoted(id string, want any) fact {
 // hasLogs counts the logs that the feeds have between them.
 func hasLogs(want int) fact {
 	return fact{"logs of the feeds", want, func(v *registry.View) (any, error) {
-		feeds, err := v.Feeds()
+		feeds, err := registry.Feeds.List(v)
 		logs := map[uint64]bool{}
 		for _, f := range feeds {
 			logs[f.LogID()] = true

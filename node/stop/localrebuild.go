@@ -116,7 +116,7 @@ const unknownEpoch = math.MaxUint64
 
 // readListPlace returns how far an edge post has taken over its home's feed, which is the only one that it follows.
 func (v *LocalRecords) readListPlace() (place lifecycle.ListPlace, _ error) {
-	feeds, err := v.Registry.ReceivedAll()
+	feeds, err := registry.ReceivedFeeds.List(v.Registry)
 	i := slices.IndexFunc(feeds, func(r registry.Received) bool { return r.Origin == v.Country && len(r.Ratchet) > 0 })
 	if err != nil || i < 0 {
 		return place, err

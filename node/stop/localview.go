@@ -103,7 +103,7 @@ func (v *LocalRecords) Arrests(entry watchlist.EntryID) ([]watchlist.Arrest, err
 	localErr := v.rebuild()
 	local := v.local
 	v.mu.Unlock()
-	arrests, err := v.Registry.Arrests(entry)
+	arrests, err := registry.Arrests.Select(v.Registry, entry)
 	for _, a := range local {
 		if a.EntryID() != entry {
 			continue
@@ -122,7 +122,7 @@ func (v *LocalRecords) Holds(person watchlist.EntryID) ([]watchlist.Hold, error)
 	localErr := v.rebuild()
 	local := v.local
 	v.mu.Unlock()
-	holds, err := v.Registry.Holds(person)
+	holds, err := registry.Holds.ListOf(v.Registry, person)
 	return overlayHolds(holds, person, local), errors.Join(localErr, err)
 }
 

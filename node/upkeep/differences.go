@@ -61,11 +61,11 @@ type reviewer struct {
 
 // ReadReview returns the review at a time. It is zero for a cluster that was never restored.
 func ReadReview(v *registry.View, now int64) (Review, error) {
-	restoration, err := v.Restoration()
+	restoration, err := registry.LastRestoration.Get(v)
 	if err != nil || restoration.At == 0 {
 		return Review{}, err
 	}
-	feeds, err := v.Feeds()
+	feeds, err := registry.Feeds.List(v)
 	if err != nil {
 		return Review{}, err
 	}
@@ -168,7 +168,7 @@ func describeLastStep(a *watchlist.Adjudication) (what watchlist.Advice, by stri
 
 // addDecisions adds each returned decision once, however many posts have returned it.
 func (r *reviewer) addDecisions() error {
-	all, err := r.view.ReturnedDecisions("")
+	all, err := registry.ReturnedDecisions.List(r.view)
 	if err != nil {
 		return err
 	}
@@ -205,13 +205,13 @@ func (r *reviewer) isMoot(x *watchlist.ReturnedDecision) (bool, error) {
 		return false, nil
 	}
 	if d.Topic == watchlist.TopicClearance && d.Revokes {
-		c, err := r.view.Clearance(d.Entry, watchlist.AdjudicationID(d.Subject))
+		c, err := registry.Clearances.Get(r.view, registry.StopKey(d.Entry, watchlist.AdjudicationID(d.Subject)))
 		if errors.Is(err, watchlist.ErrNotFound) {
 			return true, nil
 		}
 		return c.At > r.restoredAt, err
 	}
-	later, err := r.view.Journaled(d.Key())
+	later, err := registry.Journal.GetOrZero(r.view, d.Key())
 	return later.At > r.restoredAt, err
 }
 
@@ -230,7 +230,7 @@ func rankDecision(x *watchlist.ReturnedDecision) rank {
 
 // addClearances adds the unconfirmed clearances that no post disputes. addDecisions has the others.
 func (r *reviewer) addClearances() error {
-	clearances, err := r.view.Clearances("")
+	clearances, err := registry.Clearances.List(r.view)
 	if err != nil {
 		return err
 	}

@@ -102,7 +102,7 @@ func (s *Retention) EraseEnded(ctx context.Context, actor, reason string, all bo
 // An end date that is typed in the past counts from the day on which it was typed.
 // Copies of partners' records are left out: their owners erase them.
 func listEnded(reg *registry.Store, by int64) (out command.Erase, own int, err error) {
-	setup, err := reg.Cluster()
+	setup, err := registry.Cluster.Get(reg)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return out, 0, nil // no list yet
 	}

@@ -41,7 +41,7 @@ func TestPartnersRaiseNoBound(t *testing.T) {
 				return err
 			}
 		}
-		return tx.PutCluster(command.ClusterSetup{ClusterID: "c", Origin: origin})
+		return registry.Cluster.Put(tx, command.ClusterSetup{ClusterID: "c", Origin: origin})
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
@@ -68,13 +69,13 @@ func (a Calendar) findNodeEnd() ([]Expiry, error) {
 }
 
 func (a Calendar) findCountryEnd() ([]Expiry, error) {
-	border, err := a.Cluster.Registry().Border()
+	border, err := registry.Border.Get(a.Cluster.Registry())
 	return []Expiry{{At: time.UnixMilli(feedserve.CertifiedUntil(border))}}, err
 }
 
 // findPartnerEnds returns when the last certified feed key of each partner ends.
 func (a Calendar) findPartnerEnds() (out []Expiry, _ error) {
-	all, failed := a.Cluster.Registry().ReceivedAll()
+	all, failed := registry.ReceivedFeeds.List(a.Cluster.Registry())
 	for _, list := range all {
 		if list.Removed != nil || len(list.Ratchet) == 0 {
 			continue
@@ -94,7 +95,7 @@ func (a Calendar) findPartnerEnds() (out []Expiry, _ error) {
 
 // findKeyEnds leaves out the keys that nobody misses: those that were revoked, or ended over a month ago.
 func (a Calendar) findKeyEnds() (out []Expiry, _ error) {
-	keys, err := a.Cluster.Registry().APIKeys()
+	keys, err := registry.APIKeys.List(a.Cluster.Registry())
 	since := a.Cluster.Now().Add(-watchlist.ExpiryNotice)
 	for _, key := range keys {
 		if end := time.UnixMilli(key.ExpiresAt); !key.Revoked && end.After(since) {

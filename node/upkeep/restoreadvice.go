@@ -11,7 +11,7 @@ import (
 func AdviseOnEntry(v *registry.View, entry watchlist.EntryID) (watchlist.Advice, error) {
 	for _, topic := range []watchlist.Topic{watchlist.TopicEnding, watchlist.TopicErasure, watchlist.TopicPartner} {
 		subject := watchlist.Decision{Topic: topic, Subject: string(entry)}
-		returned, err := v.ReturnedDecisions(subject.Key())
+		returned, err := registry.ReturnedDecisions.Select(v, subject.Key())
 		if err != nil {
 			return watchlist.Advice{}, err
 		}

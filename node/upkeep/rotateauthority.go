@@ -11,6 +11,7 @@ import (
 
 	"vigie/cluster/member/pki"
 	"vigie/cluster/member/transport"
+	"vigie/cluster/registry"
 	"vigie/cluster/replica"
 	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
@@ -36,7 +37,7 @@ func (s *Rotation) Authority() (AuthorityStatus, error) {
 	if known.Next == nil {
 		return out, nil
 	}
-	setup, err := s.Replica.Registry.Cluster()
+	setup, err := registry.Cluster.Get(s.Replica.Registry)
 	if err != nil {
 		return out, fmt.Errorf("reading the cluster setup: %w", err)
 	}
@@ -62,7 +63,7 @@ func (s *Rotation) RotateAuthority(ctx context.Context, absent []watchlist.NodeI
 	if err := s.Linearizable(ctx); err != nil {
 		return err
 	}
-	setup, err := s.Replica.Registry.Cluster()
+	setup, err := registry.Cluster.Get(s.Replica.Registry)
 	if err != nil {
 		return fmt.Errorf("reading the cluster setup: %w", err)
 	}
@@ -100,7 +101,7 @@ func (s *Rotation) DropAuthority(ctx context.Context) error {
 	if err := s.Linearizable(ctx); err != nil {
 		return err
 	}
-	setup, err := s.Replica.Registry.Cluster()
+	setup, err := registry.Cluster.Get(s.Replica.Registry)
 	if err != nil {
 		return fmt.Errorf("reading the cluster setup: %w", err)
 	}
@@ -132,7 +133,7 @@ func (s *Rotation) proposeRotationStep(ctx context.Context, step command.Body) e
 func (s *Rotation) learnAuthorities() error {
 	s.ID.Mu.Lock()
 	defer s.ID.Mu.Unlock()
-	setup, err := s.Replica.Registry.Cluster()
+	setup, err := registry.Cluster.Get(s.Replica.Registry)
 	if errors.Is(err, watchlist.ErrNotFound) || s.Behind() {
 		return nil // the setup that a member sent is newer than the registry
 	} else if err != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/member/transport"
+	"vigie/cluster/registry"
 	"vigie/cluster/replica"
 	"vigie/cluster/replica/snapshot"
 	"vigie/cluster/store/datadir"
@@ -45,7 +46,7 @@ func (s *Rotation) RotateClusterKey(ctx context.Context) error {
 	if s.ID.ClusterKey.Len() > 1 && s.ID.ClusterKey.Newest() {
 		return watchlist.ErrRotating
 	}
-	setup, err := s.Replica.Registry.Cluster()
+	setup, err := registry.Cluster.Get(s.Replica.Registry)
 	if err != nil {
 		return fmt.Errorf("reading the cluster setup: %w", err)
 	}
@@ -161,7 +162,7 @@ func (s *Rotation) RunClusterKey(ctx context.Context) {
 // followClusterKey switches to the cluster key in force, which is the key that seals the authority's key in the
 // registry.
 func (s *Rotation) followClusterKey() error {
-	setup, err := s.Replica.Registry.Cluster()
+	setup, err := registry.Cluster.Get(s.Replica.Registry)
 	if errors.Is(err, watchlist.ErrNotFound) || s.Behind() || err == nil && s.ID.ClusterKey.Current(setup.CAKey) {
 		return nil
 	} else if err != nil {

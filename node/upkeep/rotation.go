@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster/member/transport"
+	"vigie/cluster/registry"
 	"vigie/cluster/replica"
 	"vigie/cluster/seam"
 	"vigie/cluster/store/blob"
@@ -132,7 +133,8 @@ func (s *Rotation) Keys() KeyStatus {
 	defer s.ID.Mu.RUnlock()
 	st.Renaming = st.Renaming || s.ID.NextKey != nil
 	st.Resealing, st.Retiring = s.ID.NodeKey.Len() > 1, s.ID.ClusterKey.Len() > 1
-	if setup, err := s.Replica.Registry.Cluster(); err == nil && !s.ID.ClusterKey.Newest() && s.ID.ClusterKey.Current(setup.CAKey) {
+	key := s.ID.ClusterKey
+	if setup, err := registry.Cluster.Get(s.Replica.Registry); err == nil && !key.Newest() && key.Current(setup.CAKey) {
 		st.Retiring = false // the next key was shared but never used, because a member did not take it
 	}
 	return st

@@ -26,7 +26,7 @@ const replacedLog = "raft-replaced"
 
 // canReplaceLog reports whether the node is an edge post whose registry is known to be whole and its latest.
 func (q *Quarantine) canReplaceLog(reg *registry.Store) bool {
-	_, err := reg.Home()
+	_, err := registry.Home.Get(reg)
 	members, errMembers := reg.Members()
 	return err == nil && errMembers == nil && len(members) == 1 && !q.dir.Quarantined(q.dir.Registry())
 }

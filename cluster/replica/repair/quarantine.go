@@ -103,7 +103,7 @@ func (q *Quarantine) OpenReplica(rc replica.Config) (*replica.Replica, error) {
 	if err != nil {
 		return nil, err
 	}
-	if setup, err := rep.Registry.Cluster(); err == nil && setup.Origin.Country != rc.Identity.Setup.Origin.Country {
+	if setup, err := registry.Cluster.Get(rep.Registry); err == nil && setup.Origin.Country != rc.Identity.Setup.Origin.Country {
 		return rep, fmt.Errorf("%w: it names another country than the registry", datadir.ErrIdentityDamaged)
 	}
 	if !rc.Repairing || !q.canReplaceLog(rep.Registry) {

@@ -15,6 +15,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster"
 	"vigie/cluster/clustertest"
+	"vigie/cluster/registry"
 	"vigie/node"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -128,7 +129,7 @@ func enrolStopped(t *testing.T, c *clustertest.Cluster, photos ...[]byte) string
 		Names: []watchlist.Name{{Kind: watchlist.NamePrimary, Full: "Aissatou SPECIMENPHOTO"}}, LegalBasis: "law", Offence: "offence", CaseReference: "case",
 		Issued: now, ReviewBy: now + 1e9, ExpiresAt: now + 1e10, ReleasableTo: []watchlist.Country{"MLI"}, Specimen: true,
 	}
-	setup, err := n.Cluster.Registry().Cluster()
+	setup, err := registry.Cluster.Get(n.Cluster.Registry())
 	must(t, err)
 	e.Origin = setup.Origin
 	for i, photo := range photos {

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -48,7 +49,7 @@ func (s *Service) nextCopyCheckpoint(log heldLog, last watchlist.AuditCheckpoint
 	for i := range events {
 		p.Until = max(p.Until, events[i].Time) // One early date at the end must not hide the other events from a search.
 	}
-	known, err := s.Replica.Registry.NodePosts(log.id)
+	known, err := registry.PostsOfNodes.GetOr(s.Replica.Registry, log.id, registry.NodePosts{Node: log.id})
 	c.Post = known.Post
 	return c, err
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/node/audit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -24,7 +25,7 @@ type FormerLog struct {
 
 // FormerLogs lists the logs of former members. Those of which this node has a copy come first, from the newest to the oldest.
 func (s *Service) FormerLogs() ([]FormerLog, error) {
-	known, err := s.Replica.Registry.FormerLogs()
+	known, err := registry.FormerLogs.Get(s.Replica.Registry)
 	if err != nil {
 		return nil, err
 	}

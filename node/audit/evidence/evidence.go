@@ -17,6 +17,7 @@ import (
 
 	"vigie/cluster/member/pki"
 	"vigie/cluster/member/transport"
+	"vigie/cluster/registry"
 	"vigie/node/audit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -258,7 +259,7 @@ func (s *Service) witness(ctx context.Context, list []watchlist.AuditCheckpoint)
 	}
 	own := make([]watchlist.AuditCheckpoint, 0, len(list))
 	for _, c := range list {
-		x, err := s.Replica.Registry.Checkpoint(c.Node, c.Number)
+		x, err := registry.Checkpoints.Get(s.Replica.Registry, registry.CheckpointKey(c.Node, c.Number))
 		if err != nil {
 			return Signature{}, err
 		}

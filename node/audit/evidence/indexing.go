@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"vigie/cluster/member/transport"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -69,7 +70,7 @@ func (s *Service) prepareProofs(ctx context.Context, log heldLog) error {
 	state := s.findState(log.id)
 	for number := max(state.prepared+1, g.number); number < g.findNumber(log.Count()+1) && ctx.Err() == nil; number++ {
 		state.prepared = number
-		c, failed := s.Replica.Registry.Checkpoint(log.id, number)
+		c, failed := registry.Checkpoints.Get(s.Replica.Registry, registry.CheckpointKey(log.id, number))
 		if failed == nil && c.First >= log.First() {
 			failed = log.PrepareProofs(&c)
 		}

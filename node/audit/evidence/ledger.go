@@ -6,6 +6,7 @@ import (
 	"sort"
 	"sync"
 
+	"vigie/cluster/registry"
 	"vigie/node/audit"
 	"vigie/watchlist"
 )
@@ -100,7 +101,7 @@ func (s *Service) readLedger(id watchlist.NodeID) (ledger, error) {
 		return ledger{}, err
 	}
 	if len(g.ends) == 0 || last.Number+1 < g.nextNumber() {
-		all, err := reg.Checkpoints(id)
+		all, err := registry.Checkpoints.ListOf(reg, id)
 		*g = ledger{}
 		for _, c := range all {
 			g.add(c)
@@ -108,7 +109,7 @@ func (s *Service) readLedger(id watchlist.NodeID) (ledger, error) {
 		return *g, err
 	}
 	for g.nextNumber() <= last.Number {
-		c, err := reg.Checkpoint(id, g.nextNumber())
+		c, err := registry.Checkpoints.Get(reg, registry.CheckpointKey(id, g.nextNumber()))
 		if err != nil {
 			*g = ledger{}
 			return ledger{}, err

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -81,7 +82,7 @@ func (s *Service) listMachines() ([]*machine, error) {
 		m := all[find(id)]
 		m.name, m.post, m.goneAt = p.Name, &p, p.RemovedAt
 	}
-	former, errFormer := s.Replica.Registry.FormerLogs()
+	former, errFormer := registry.FormerLogs.Get(s.Replica.Registry)
 	for _, l := range former {
 		if i := find(l.Node); i >= 0 {
 			all[i].name, all[i].goneAt, all[i].isLost = l.Name, l.Until, l.Backup != 0

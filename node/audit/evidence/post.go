@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"vigie/cluster/member/transport"
+	"vigie/cluster/registry"
 )
 
 // announceInterval is how often a node tries to tell the cluster its post.
@@ -14,7 +15,7 @@ const announceInterval = 3 * time.Second
 // stolen. It returns when the cluster knows the post, or ctx ends.
 func (s *Service) announcePost(ctx context.Context) {
 	for transport.Pause(ctx, announceInterval) {
-		known, err := s.Replica.Registry.NodePosts(s.Self)
+		known, err := registry.PostsOfNodes.GetOr(s.Replica.Registry, s.Self, registry.NodePosts{Node: s.Self})
 		if err == nil && known.Post == s.Post {
 			return
 		}

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"vigie/cluster/member/transport"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -63,9 +64,9 @@ func (s *Service) addCheckpoints(ctx context.Context, e *NodeEvidence) error {
 	defer cancel()
 	e.Checkpoints = nil
 	for _, number := range e.listCheckpoints() {
-		c, err := s.Replica.Registry.Checkpoint(e.Node, number)
+		c, err := registry.Checkpoints.Get(s.Replica.Registry, registry.CheckpointKey(e.Node, number))
 		if errors.Is(err, watchlist.ErrNotFound) && s.Linearizable(ctx) == nil {
-			c, err = s.Replica.Registry.Checkpoint(e.Node, number)
+			c, err = registry.Checkpoints.Get(s.Replica.Registry, registry.CheckpointKey(e.Node, number))
 		}
 		if errors.Is(err, watchlist.ErrNotFound) {
 			*e = NodeEvidence{Node: e.Node, Missing: true}

@@ -46,7 +46,7 @@ func hasCurrentCase(reg *registry.Store, id watchlist.EntryID, now int64) bool {
 	if len(recent) > 0 {
 		return true
 	}
-	arrests, _ := reg.Arrests(id)
+	arrests, _ := registry.Arrests.Select(reg, id)
 	isUndecided, _ := reg.Undecided(id)
 	return isUndecided || len(arrests) > 0
 }

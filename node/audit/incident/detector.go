@@ -13,6 +13,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"vigie/cluster"
+	"vigie/cluster/registry"
 	"vigie/node/audit"
 	"vigie/node/config"
 	"vigie/watchlist"
@@ -137,7 +138,7 @@ func (d *Detector) isCanary(id watchlist.EntryID) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if time.Since(d.canariesAt) > canaryCacheTTL {
-		list, err := d.node.Registry().Canaries()
+		list, err := registry.Canaries.List(d.node.Registry())
 		if err != nil {
 			d.log.Warn("the entries that nobody has business with could not be read", "error", err)
 			return d.canaries[id]
@@ -183,7 +184,7 @@ func (d *Detector) Run(ctx context.Context) {
 func (d *Detector) restoreCounts(ctx context.Context) error {
 	now, from := d.node.Now(), uint64(1)
 	within := func(e *watchlist.AuditEvent) bool { return now.Sub(time.UnixMilli(e.Time)).Abs() <= window }
-	known, err := d.node.Registry().Checkpoints(d.node.ID())
+	known, err := registry.Checkpoints.ListOf(d.node.Registry(), d.node.ID())
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -18,7 +19,7 @@ func listOthers(e *watchlist.AuditEvent, shown []watchlist.EntryID, owns func(st
 
 // owns reports whether an entry belongs to a service of this country. "" is the service that runs the cluster.
 func (d *Detector) owns(service string, id watchlist.EntryID) bool {
-	setup, err := d.node.Registry().Cluster()
+	setup, err := registry.Cluster.Get(d.node.Registry())
 	if err != nil {
 		return false
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"vigie/cluster"
+	"vigie/cluster/registry"
 	"vigie/node/audit"
 	"vigie/node/upkeep"
 	"vigie/watchlist"
@@ -69,7 +70,7 @@ func (r *TheftResponder) Run(ctx context.Context) {
 
 // ListThefts returns the incidents of stolen machines, the oldest first.
 func (r *TheftResponder) ListThefts() ([]watchlist.Case, error) {
-	cases, err := r.Node.Registry().Cases()
+	cases, err := registry.Cases.List(r.Node.Registry())
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +99,7 @@ func (r *TheftResponder) advance(ctx context.Context, id watchlist.CaseID) error
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
 	for {
-		c, err := r.Node.Registry().Case(id)
+		c, err := registry.Cases.Get(r.Node.Registry(), id)
 		if err != nil {
 			return err
 		}

@@ -104,7 +104,7 @@ func findEntryChanges(reg *registry.Store, w theftWindow) (out []watchlist.Recor
 
 // findReportChanges goes by the first and the last change of each reported document, since no others are kept.
 func findReportChanges(reg *registry.Store, w theftWindow) (out []watchlist.RecordChange, _ error) {
-	setup, err := reg.Cluster()
+	setup, err := registry.Cluster.Get(reg)
 	if err != nil {
 		return nil, err
 	}

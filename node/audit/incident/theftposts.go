@@ -3,6 +3,7 @@ package incident
 import (
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -13,7 +14,7 @@ func (r *TheftResponder) ListNodePosts() (posts []string, _ error) {
 		return nil, err
 	}
 	for _, m := range members {
-		node, err := r.Node.Registry().NodePosts(m.ID)
+		node, err := registry.PostsOfNodes.GetOr(r.Node.Registry(), m.ID, registry.NodePosts{Node: m.ID})
 		if err != nil {
 			return nil, err
 		}
@@ -25,7 +26,7 @@ func (r *TheftResponder) ListNodePosts() (posts []string, _ error) {
 // addPostsTask asks about the posts whose keys have outlived a node's theft. The cluster can't know that the thief lacks them, because
 // the node's last searches are counted only on the node.
 func (r *TheftResponder) addPostsTask(tasks *taskList, t *watchlist.Theft) error {
-	keys, err := r.Node.Registry().APIKeys()
+	keys, err := registry.APIKeys.List(r.Node.Registry())
 	if err != nil {
 		return err
 	}

@@ -150,7 +150,7 @@ func (r *TheftResponder) addReviewTasks(tasks *taskList, t *watchlist.Theft) err
 		return err
 	}
 	users, errUsers := reg.Users()
-	keys, errKeys := reg.APIKeys()
+	keys, errKeys := registry.APIKeys.List(reg)
 	members, errMembers := reg.Members()
 	posts, errPosts := reg.EdgePosts()
 	exposed, errWindow := r.findWindow(t)

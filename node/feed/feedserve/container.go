@@ -38,7 +38,7 @@ func openExport(reg *registry.Store, to string, write func(*moment) error) (err 
 		return err
 	}
 	// A mirror of its own: a long file holds up no partner.
-	feeds, err := reg.Feeds()
+	feeds, err := registry.Feeds.List(reg)
 	if err != nil {
 		return err
 	}
@@ -123,7 +123,7 @@ func (n *moment) listSupplements(from uint64, signer note.Signer) ([][]byte, err
 	first := max(from, n.trim.Size, n.f.Size-min(n.f.Size, maxLeafHashes))
 	frontier, errFrontier := feed.Frontier(n.m.tree, first)
 	leaves, errLeaves := hashes(n.v, &n.f, first, n.f.Size-first)
-	level, errLevel := n.v.Level()
+	level, errLevel := registry.Level.Get(n.v)
 	reader, errReader := feed.SignReader(n.f.ID, received.BodyVersion(level), signer)
 	parts := [][]byte{feed.LeafHashes{From: first, Frontier: frontier, Hashes: leaves}.Encode(), reader}
 	return parts, errors.Join(errFrontier, errLeaves, errLevel, errReader)

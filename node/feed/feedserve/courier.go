@@ -41,7 +41,7 @@ func (n *moment) exportBack(out *feed.ContainerWriter, lost uint64) error {
 	if err != nil {
 		return err
 	}
-	own, err := n.v.Border()
+	own, err := registry.Border.Get(n.v)
 	if err != nil {
 		return err
 	}
@@ -139,11 +139,11 @@ func (s *Server) Courier(ctx context.Context, from watchlist.Country, file []byt
 
 // noteKeysCarried notes that a partner has this country's new keys if it wrapped its content key to them.
 func (s *Server) noteKeysCarried(ctx context.Context, from watchlist.Country, key []byte) error {
-	p, err := s.cfg.Registry.Partner(from)
+	p, err := registry.Partners.Get(s.cfg.Registry, from)
 	if err != nil || !p.LacksKeys || len(key) < 4 {
 		return err
 	}
-	b, err := s.cfg.Registry.Border()
+	b, err := registry.Border.Get(s.cfg.Registry)
 	if err != nil {
 		return err
 	}
@@ -208,7 +208,7 @@ func (s *Server) heldBy(ctx context.Context, from watchlist.Country, key, b []by
 	if err != nil {
 		return err
 	}
-	border, err := s.cfg.Registry.Border()
+	border, err := registry.Border.Get(s.cfg.Registry)
 	if err != nil {
 		return err
 	}

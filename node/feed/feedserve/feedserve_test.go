@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -198,7 +199,7 @@ func TestKeeper(t *testing.T) {
 	done := make(chan struct{})
 	go func() { w.keeper.Run(ctx); close(done) }()
 	for deadline := time.Now().Add(time.Minute); ; time.Sleep(20 * time.Millisecond) {
-		f, err := w.reg.Feeds()
+		f, err := registry.Feeds.List(w.reg)
 		if err != nil || time.Now().After(deadline) {
 			t.Fatalf("the keeper has not looked at all records: %v", err)
 		}
@@ -208,14 +209,14 @@ func TestKeeper(t *testing.T) {
 	}
 	cancel()
 	<-done
-	f, err := w.reg.Feeds()
+	f, err := registry.Feeds.List(w.reg)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if err := w.keeper.Rekey(t.Context(), "admin", f[0]); err != nil {
 		t.Fatal(err)
 	}
-	if f, err = w.reg.Feeds(); err != nil || f[0].Keys.Generation != 2 {
+	if f, err = registry.Feeds.List(w.reg); err != nil || f[0].Keys.Generation != 2 {
 		t.Errorf("%+v %v", f, err)
 	}
 }

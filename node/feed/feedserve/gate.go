@@ -13,6 +13,7 @@ import (
 
 	"vigie/cluster/member/pki"
 	"vigie/cluster/received"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -40,9 +41,9 @@ func connectionOf(ctx context.Context) *connection { return ctx.Value(connection
 // readBorder returns the keys that are shown under a TLS server name.
 func (s *Server) readBorder(serverName string) (watchlist.Border, error) {
 	if serverName == feed.EdgeName {
-		return s.cfg.Registry.EdgeBorder()
+		return registry.EdgeBorder.Get(s.cfg.Registry)
 	}
-	return s.cfg.Registry.Border()
+	return registry.Border.Get(s.cfg.Registry)
 }
 
 func (s *Server) showCertificate(h *tls.ClientHelloInfo) (*tls.Certificate, error) {
@@ -73,7 +74,7 @@ func (s *Server) verifyConnection(st tls.ConnectionState) error {
 
 // findFormerOwner returns the partner that has retired the other side's key, or "".
 func (s *Server) findFormerOwner(st *tls.ConnectionState) watchlist.Country {
-	partners, _ := s.cfg.Registry.Partners() // After an error the other side stays a stranger.
+	partners, _ := registry.Partners.List(s.cfg.Registry) // After an error the other side stays a stranger.
 	for _, p := range partners {
 		if slices.Contains(p.Keys.Retired, pki.SPKI(st.PeerCertificates[0])) {
 			return p.Card.Country

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -140,7 +141,7 @@ func (s *Server) tellAddresses(h http.Header, heard string) {
 
 // findNewAddresses returns the header with this cluster's addresses, or "" if it has none or heard is its digest.
 func (s *Server) findNewAddresses(heard string) string {
-	border, err := s.cfg.Registry.Border()
+	border, err := registry.Border.Get(s.cfg.Registry)
 	header := strings.Join(border.Addresses, " ")
 	if err != nil || DigestAddress(header) == heard {
 		return ""

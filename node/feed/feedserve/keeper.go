@@ -61,12 +61,12 @@ func (k *Keeper) Run(ctx context.Context) {
 
 // work does what is due now.
 func (k *Keeper) work(ctx context.Context) error {
-	feeds, err := k.Registry.Feeds()
+	feeds, err := registry.Feeds.List(k.Registry)
 	if err != nil || len(feeds) == 0 {
 		return err
 	}
 	now, _ := readClock(k.Clock)
-	states, err := k.Registry.PartnerStates()
+	states, err := registry.PartnerStates.List(k.Registry)
 	if err != nil {
 		return err
 	}
@@ -133,7 +133,7 @@ func (k *Keeper) recipient(f registry.Feed) ([]byte, error) {
 	}
 	name := f.ID.Post()
 	if name == "" {
-		p, err := k.Registry.Partner(f.Country)
+		p, err := registry.Partners.Get(k.Registry, f.Country)
 		return p.Card.Recipient, err
 	}
 	posts, err := k.Registry.EdgePosts()

@@ -50,7 +50,7 @@ func (s *Server) noteNothingHeld(ctx context.Context, f *registry.Feed, epoch, f
 // answerUnchanged returns the commands for a recipient that has nothing to give back. holds means that it has the records of the
 // state that is left, and so those that the answers of others have taken off the list since.
 func (s *Server) answerUnchanged(f *registry.Feed, holds bool) ([]command.TakeBack, error) {
-	marks, err := s.cfg.Registry.AllReturned()
+	marks, err := registry.ReturnedItems.List(s.cfg.Registry)
 	if err != nil {
 		return nil, err
 	}

@@ -113,7 +113,7 @@ func (m *mirror) begin(v *registry.View, f *registry.Feed) error {
 	if m.tree.Size() > 0 {
 		return nil
 	}
-	feeds, err := v.Feeds()
+	feeds, err := registry.Feeds.List(v)
 	if err != nil {
 		return err
 	}

@@ -120,7 +120,7 @@ func newMoment(reg *registry.Store, codec *feed.Codec, id feed.ID, m *mirror) (*
 
 // policyOf is the sharing policy in force; without one nothing is shared.
 func policyOf(v *registry.View) (*sharing.Policy, error) {
-	list, err := v.SharingDecisions()
+	list, err := registry.SharingDecisions.List(v)
 	if err != nil || len(list) == 0 {
 		return &sharing.Policy{}, err
 	}
@@ -131,7 +131,7 @@ func (n *moment) close() error { return n.v.Close() }
 
 // feedTo finds the feed to a recipient, named as by feed.ID.To.
 func feedTo(v *registry.View, to string) (registry.Feed, error) {
-	list, err := v.Feeds()
+	list, err := registry.Feeds.List(v)
 	if err != nil {
 		return registry.Feed{}, err
 	}
@@ -172,9 +172,9 @@ func (n *moment) signer() (note.Signer, []byte, error) {
 // border is what the recipient knows this cluster by.
 func (n *moment) border() (watchlist.Border, error) {
 	if n.f.ID.Post() != "" {
-		return n.v.EdgeBorder()
+		return registry.EdgeBorder.Get(n.v)
 	}
-	return n.v.Border()
+	return registry.Border.Get(n.v)
 }
 
 // certificate is the one in force, whatever it is still good for: partners learn from it
@@ -275,7 +275,7 @@ func (n *moment) item(k feed.Kept) (feed.Item, error) {
 		return k.Item(nil, nil)
 	}
 	if k.Leaf.Kind == feed.KindHit {
-		h, err := n.v.HitReport(watchlist.AdjudicationID(k.Leaf.Record))
+		h, err := registry.HitReports.Get(n.v, watchlist.AdjudicationID(k.Leaf.Record))
 		if err != nil {
 			return feed.Item{}, err
 		}

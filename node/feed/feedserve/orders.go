@@ -55,7 +55,7 @@ func OrdersOf(reg *registry.Store, by string) (Orders, error) {
 	if err != nil {
 		return Orders{}, err
 	}
-	h, err := reg.Home()
+	h, err := registry.Home.Get(reg)
 	switch {
 	case err == nil && !(f.Off && f.By == by):
 		f = h.FaceSearch
@@ -71,7 +71,7 @@ func OrdersOf(reg *registry.Store, by string) (Orders, error) {
 	if f.Off {
 		o.FacesOff, o.Reason = true, f.Reason
 	}
-	rules, err := reg.RuleChanges()
+	rules, err := registry.RuleChanges.List(reg)
 	if err != nil {
 		return o, err
 	}
@@ -79,7 +79,7 @@ func OrdersOf(reg *registry.Store, by string) (Orders, error) {
 	if o.Between, err = between(reg); err != nil {
 		return o, err
 	}
-	history, err := reg.Calibrations()
+	history, err := registry.Calibrations.List(reg)
 	last := map[string]int{}
 	for _, d := range history {
 		c, line := OrderedCalibration{d.Version, d.Model, d.File}, ""
@@ -98,14 +98,14 @@ func OrdersOf(reg *registry.Store, by string) (Orders, error) {
 
 // between encodes the rules between services that hold in a cluster, or at an edge post.
 func between(reg *registry.Store) ([]byte, error) {
-	h, err := reg.Home()
+	h, err := registry.Home.Get(reg)
 	if err == nil {
 		return h.Between, nil
 	}
 	if !errors.Is(err, watchlist.ErrNotFound) {
 		return nil, err
 	}
-	list, err := reg.SharingDecisions()
+	list, err := registry.SharingDecisions.List(reg)
 	if err != nil || len(list) == 0 {
 		return nil, err
 	}
@@ -154,7 +154,7 @@ func (s *Server) mark(f *registry.Feed) string {
 // lists says how new the lists of partner countries are here: COUNTRY:VERIFIED:DUE:REASON,
 // joined by commas, "none" without any. An edge post has their records and not their feeds.
 func (s *Server) lists(v *registry.View) string {
-	all, err := v.ReceivedAll()
+	all, err := registry.ReceivedFeeds.List(v)
 	if err != nil {
 		s.cfg.Logger.Warn("the lists of partners can't be read", "error", err)
 		return ""

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
@@ -55,7 +56,7 @@ func (n *moment) showsPhoto(id watchlist.EntryID, photo watchlist.BlobID) error 
 		return errNoFile
 	}
 	if !k.Leaf.Groups.Has(sharing.Photo) {
-		d, err := n.v.Disclosure(n.f.Country, id)
+		d, err := registry.Disclosures.Get(n.v, registry.DisclosureKey(n.f.Country, id))
 		if errors.Is(err, watchlist.ErrNotFound) || err == nil && !d.Groups.Has(sharing.Photo) {
 			return errNoFile
 		} else if err != nil {

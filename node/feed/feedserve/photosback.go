@@ -76,7 +76,7 @@ func (s *Server) lacking(id watchlist.EntryID) (lacks []registry.LackedPhoto, er
 	if err != nil {
 		return nil, err
 	}
-	r, err := v.Returned(id)
+	r, err := registry.ReturnedItems.Get(v, id)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		err = nil
 	}

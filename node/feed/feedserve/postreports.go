@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strings"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -48,7 +49,7 @@ func (s *Server) serveIncidents(w http.ResponseWriter, req *http.Request) {
 }
 
 func (s *Server) openIncidents(ctx context.Context, g guest, incidents []Incident) error {
-	cases, err := s.cfg.Registry.Cases()
+	cases, err := registry.Cases.List(s.cfg.Registry)
 	if err != nil {
 		return err
 	}

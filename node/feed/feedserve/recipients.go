@@ -34,7 +34,7 @@ func (c *stateCache[T]) get(reg *registry.Store, read func() ([]T, error)) ([]T,
 }
 
 func (s *Server) listFeeds() ([]registry.Feed, error) {
-	return s.feedCache.get(s.cfg.Registry, s.cfg.Registry.Feeds)
+	return s.feedCache.get(s.cfg.Registry, func() ([]registry.Feed, error) { return registry.Feeds.List(s.cfg.Registry) })
 }
 
 func (s *Server) listPosts() ([]watchlist.EdgePost, error) {

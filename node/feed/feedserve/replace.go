@@ -20,7 +20,7 @@ func (s *Server) ReplaceKeys(ctx context.Context, actor string) (uint64, error) 
 	if err != nil || c.Partners == nil && c.Posts == nil {
 		return 0, err
 	}
-	feeds, err := s.cfg.Registry.Feeds()
+	feeds, err := registry.Feeds.List(s.cfg.Registry)
 	if err != nil {
 		return 0, err
 	}
@@ -54,12 +54,12 @@ func (s *Server) apply(ctx context.Context, actor string, body command.Body) (co
 }
 
 func (s *Server) drawReplacement() (c command.BorderReplace, err error) {
-	setup, err := s.cfg.Registry.Cluster()
+	setup, err := registry.Cluster.Get(s.cfg.Registry)
 	if err != nil {
 		return c, err
 	}
 	now, _ := s.Clock()
-	old, err := s.cfg.Registry.Border()
+	old, err := registry.Border.Get(s.cfg.Registry)
 	if err == nil {
 		c.IfPartners = old.TLSCert
 		c.Partners, err = drawPartnerKeys(setup.Origin.Country, old, now)
@@ -67,7 +67,7 @@ func (s *Server) drawReplacement() (c command.BorderReplace, err error) {
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return c, err
 	}
-	if old, err = s.cfg.Registry.EdgeBorder(); errors.Is(err, watchlist.ErrNotFound) {
+	if old, err = registry.EdgeBorder.Get(s.cfg.Registry); errors.Is(err, watchlist.ErrNotFound) {
 		return c, nil
 	} else if err != nil {
 		return c, err

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"unique"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
@@ -51,7 +52,7 @@ func (n *moment) findGrounds(r feed.Revocation) (feed.Grounds, error) {
 	if r.End.Kind != watchlist.EndExecuted || n.f.Disclosed == 0 {
 		return feed.Grounds{}, nil
 	}
-	d, err := n.v.Disclosure(n.f.Country, watchlist.EntryID(r.Record))
+	d, err := registry.Disclosures.Get(n.v, registry.DisclosureKey(n.f.Country, watchlist.EntryID(r.Record)))
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return feed.Grounds{}, nil
 	}

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -74,8 +75,8 @@ func (s *Server) compareHistory(to string, c *feed.Checkpoint) (epoch uint64, is
 // the likelier author. So is a thief while the keys are being replaced.
 func (s *Server) mayHaveRolledBack() bool {
 	members, errMembers := s.cfg.Registry.Members()
-	cases, errCases := s.cfg.Registry.Cases()
-	border, errBorder := s.cfg.Registry.Border()
+	cases, errCases := registry.Cases.List(s.cfg.Registry)
+	border, errBorder := registry.Border.Get(s.cfg.Registry)
 	if errors.Is(errBorder, watchlist.ErrNotFound) {
 		errBorder = nil
 	}
@@ -125,7 +126,7 @@ func (s *Server) takeProof(ctx context.Context, to string, h feed.HandIn) error 
 // findForks returns, for each feed, the leaves that the snapshot had. They are those that are older than the lost checkpoint,
 // which was signed between the snapshot and the rollback.
 func (s *Server) findForks(lost *feed.Checkpoint) (forks []command.FeedFork, _ error) {
-	feeds, err := s.cfg.Registry.Feeds()
+	feeds, err := registry.Feeds.List(s.cfg.Registry)
 	if err != nil {
 		return nil, err
 	}

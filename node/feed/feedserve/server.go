@@ -259,7 +259,7 @@ func (s *Server) guest(st *tls.ConnectionState) (guest, error) {
 		return guest{}, errStranger
 	}
 	spki := pki.SPKI(st.PeerCertificates[0])
-	partners, err := s.cfg.Registry.Partners()
+	partners, err := registry.Partners.List(s.cfg.Registry)
 	if err != nil {
 		return guest{}, err
 	}

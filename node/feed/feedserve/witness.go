@@ -118,7 +118,7 @@ func (n *moment) witness(q *feed.WitnessRequest) (w feed.Witness, err error) {
 // others are the logs that third countries have shown here.
 func (n *moment) others() ([][]byte, error) {
 	out := [][]byte{}
-	all, err := n.v.ReceivedAll()
+	all, err := registry.ReceivedFeeds.List(n.v)
 	for _, r := range all {
 		if r.Removed == nil && r.Heads != nil && r.Origin != n.f.Country && len(r.Heads.Note) > 0 {
 			out = append(out, r.Heads.Note)
@@ -133,11 +133,11 @@ func (n *moment) cosigned(q *feed.WitnessRequest, every time.Duration) *command.
 	if len(q.Cosigned) == 0 {
 		return nil
 	}
-	b, err := n.v.Border()
+	b, err := registry.Border.Get(n.v)
 	if err != nil {
 		return nil
 	}
-	p, err := n.v.Partner(n.f.Country)
+	p, err := registry.Partners.Get(n.v, n.f.Country)
 	if err != nil {
 		return nil
 	}

@@ -146,7 +146,7 @@ func (w *world) setUp() {
 
 func (w *world) certify(serial, epoch uint64) {
 	w.t.Helper()
-	b, err := w.reg.Border()
+	b, err := registry.Border.Get(w.reg)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -233,7 +233,7 @@ func (w *world) withdraw(n int, revision uint64) {
 
 func (w *world) feeds() []registry.Feed {
 	w.t.Helper()
-	list, err := w.reg.Feeds()
+	list, err := registry.Feeds.List(w.reg)
 	if err != nil {
 		w.t.Fatal(err)
 	}

@@ -13,7 +13,7 @@ func ViewFeeds(reg *registry.Store) (*registry.View, []registry.Feed, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	feeds, err := v.Feeds()
+	feeds, err := registry.Feeds.List(v)
 	if err != nil {
 		return nil, nil, errors.Join(err, v.Close())
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/cluster/registry"
 	"vigie/node/feed/upstream"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -187,7 +188,7 @@ func (o *obstacles) add(code string, facts ...string) {
 func (a Partners) Obstacles(
 	ctx context.Context, p PartnerStatus, held watchlist.PartnerList,
 ) ([]PartnerObstacle, error) {
-	own, err := a.Registry.Border()
+	own, err := registry.Border.Get(a.Registry)
 	if err != nil {
 		return nil, err
 	}

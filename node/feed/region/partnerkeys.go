@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -31,7 +32,7 @@ func (a Partners) ReplaceKeys(ctx context.Context, actor string) (uint64, error)
 // ListKeyTasks says what must still happen before the replaced keys are useless.
 func (a Partners) ListKeyTasks() (tasks []watchlist.Task, err error) {
 	// The keys are read first: a certificate that is installed between the two reads then hides no partner.
-	own, err := a.Registry.Border()
+	own, err := registry.Border.Get(a.Registry)
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return nil, err
 	}
@@ -41,7 +42,7 @@ func (a Partners) ListKeyTasks() (tasks []watchlist.Task, err error) {
 			Detail: "Partners accept the old keys until the offline key signs the new ones: " + signKeysRemedy + ".",
 		})
 	}
-	partners, err := a.Registry.Partners()
+	partners, err := registry.Partners.List(a.Registry)
 	if err != nil {
 		return nil, err
 	}

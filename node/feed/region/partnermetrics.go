@@ -5,6 +5,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"vigie/cluster/registry"
 	"vigie/internal/metrics"
 	"vigie/node/feed/feedserve"
 )
@@ -15,11 +16,11 @@ const renewBefore = 30 * 24 * time.Hour
 // signatureDue returns 1 if partners get nothing new, or soon won't, until the offline keys sign. Otherwise it returns
 // 0.
 func (a Partners) signatureDue(now time.Time) float64 {
-	list, err := a.Registry.Partners()
+	list, err := registry.Partners.List(a.Registry)
 	if err != nil || len(list) == 0 {
 		return 0
 	}
-	b, err := a.Registry.Border()
+	b, err := registry.Border.Get(a.Registry)
 	if err != nil || b.Serial == 0 || b.Next != nil || feedserve.CertifiedUntil(b) < now.Add(renewBefore).UnixMilli() {
 		return 1
 	}
@@ -28,7 +29,7 @@ func (a Partners) signatureDue(now time.Time) float64 {
 
 // countForked counts the partners that have verified a history that this cluster never signed.
 func (a Partners) countForked() (n float64) {
-	list, err := a.Registry.Partners()
+	list, err := registry.Partners.List(a.Registry)
 	if err != nil {
 		return 0
 	}

@@ -30,7 +30,7 @@ type Partners struct {
 }
 
 func (a Partners) origin() (watchlist.Origin, error) {
-	setup, err := a.Registry.Cluster()
+	setup, err := registry.Cluster.Get(a.Registry)
 	return setup.Origin, err
 }
 
@@ -47,7 +47,7 @@ func (a Partners) Country() (CountryStatus, error) {
 		return CountryStatus{}, err
 	}
 	out := CountryStatus{Country: own.Country}
-	b, err := a.Registry.Border()
+	b, err := registry.Border.Get(a.Registry)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return out, nil
 	} else if err != nil {
@@ -101,15 +101,15 @@ func isCertified(b watchlist.Border, epoch, size uint64, at int64) bool {
 
 // Partners lists them by country.
 func (a Partners) Partners() ([]PartnerStatus, error) {
-	all, err := a.Registry.Partners()
+	all, err := registry.Partners.List(a.Registry)
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
-	feeds, err := a.Registry.Feeds()
+	feeds, err := registry.Feeds.List(a.Registry)
 	if err != nil {
 		return nil, err
 	}
-	b, err := a.Registry.Border()
+	b, err := registry.Border.Get(a.Registry)
 	if err != nil {
 		return nil, err
 	}
@@ -161,7 +161,7 @@ func (a Partners) Sharing(version uint64) (SharingDecision, error) {
 	if err != nil {
 		return SharingDecision{}, err
 	}
-	list, err := a.Registry.SharingDecisions()
+	list, err := registry.SharingDecisions.List(a.Registry)
 	switch {
 	case err != nil:
 		return SharingDecision{}, err
@@ -193,7 +193,7 @@ func (a Partners) SetUp(said watchlist.Border, newKey bool) (command.BorderPut, 
 	if err != nil {
 		return command.BorderPut{}, err
 	}
-	old, err := a.Registry.Border()
+	old, err := registry.Border.Get(a.Registry)
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return command.BorderPut{}, err
 	}
@@ -231,7 +231,7 @@ func (a Partners) Pair(text, fingerprint string, follow, replace bool) (command.
 	if err != nil {
 		return put, err
 	}
-	b, err := a.Registry.Border()
+	b, err := registry.Border.Get(a.Registry)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return put, fieldError("", "required", "set up this country first: 'vigie partner init', or 'vigie country setup'")
 	} else if err != nil {
@@ -252,7 +252,7 @@ func fieldError(pointer, code, detail string) error {
 
 // nextKeys generates the next keys of the feed to a country.
 func (a Partners) nextKeys(c watchlist.Country, recipient []byte) (command.FeedKeys, error) {
-	feeds, err := a.Registry.Feeds()
+	feeds, err := registry.Feeds.List(a.Registry)
 	if err != nil {
 		return command.FeedKeys{}, err
 	}
@@ -266,7 +266,7 @@ func (a Partners) nextKeys(c watchlist.Country, recipient []byte) (command.FeedK
 
 // Rekey fails with watchlist.ErrNotFound for a country without a feed.
 func (a Partners) Rekey(c watchlist.Country) (command.FeedRekey, error) {
-	p, err := a.Registry.Partner(c)
+	p, err := registry.Partners.Get(a.Registry, c)
 	if err != nil {
 		return command.FeedRekey{}, err
 	}
@@ -291,7 +291,7 @@ func (a Partners) Disclosures() ([]PartnerDisclosure, error) {
 
 // Disclosed returns what its owner has disclosed of a partner's entry, none for others.
 func (a Partners) Disclosed(id watchlist.EntryID) ([]DisclosedPart, error) {
-	all, err := a.Registry.Disclosed(id)
+	all, err := registry.DisclosedEntries.Get(a.Registry, id)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return nil, nil
 	} else if err != nil {

@@ -48,7 +48,7 @@ func describePartner(v *registry.View, f *registry.Feed, seen feedserve.Contact)
 	if p.IsFormer {
 		p.Partner = *f.Former
 	} else {
-		p.Partner, err = v.Partner(f.Country)
+		p.Partner, err = registry.Partners.Get(v, f.Country)
 	}
 	p.Heard = seen.At.UTC()
 	if f.Cosigned != nil && f.Cosigned.At > p.Heard.UnixMilli() {

@@ -7,6 +7,7 @@ import (
 	"net"
 
 	"vigie/cluster/member/pki"
+	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist/feed"
 )
@@ -44,7 +45,7 @@ func (a Posts) servesPosts(ctx context.Context, address string) bool {
 		MinVersion: tls.VersionTLS13, ServerName: feed.EdgeName,
 		InsecureSkipVerify: true, // Nothing is sent, and the key is compared below.
 	}}
-	own, missing := a.Registry.EdgeBorder()
+	own, missing := registry.EdgeBorder.Get(a.Registry)
 	conn, err := dialer.DialContext(ctx, "tcp", address)
 	if err != nil {
 		// Before the first invitation the listener has no key, and ends the handshake with an alert.

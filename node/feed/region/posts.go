@@ -20,20 +20,20 @@ type Posts struct {
 
 // Invite returns the command that invites a post, and the secret invitation with which its machine joins.
 func (a Posts) Invite(name string, addresses []string) (put command.EdgePostPut, invitation string, err error) {
-	own, err := a.Registry.Cluster()
+	own, err := registry.Cluster.Get(a.Registry)
 	if err != nil {
 		return put, "", err
 	}
 	if !watchlist.ValidAddresses(addresses) {
 		return put, "", fieldError("/addresses", "malformed", "at most 8 addresses of the form HOST:PORT")
 	}
-	if _, err := a.Registry.Home(); err != nil { // At a post, the command is refused with a better reason.
+	if _, err := registry.Home.Get(a.Registry); err != nil { // At a post, the command is refused with a better reason.
 		if err := a.checkListener(addresses); err != nil {
 			return put, "", err
 		}
 	}
 	now, _ := a.Server.Clock()
-	b, err := a.Registry.EdgeBorder()
+	b, err := registry.EdgeBorder.Get(a.Registry)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		b, err = feedserve.NewEdgeBorder(own.Origin.Country, now)
 		put.Border = &b

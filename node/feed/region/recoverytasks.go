@@ -48,7 +48,7 @@ func makeRecoveryTask(code string, subjects ...string) watchlist.Task {
 
 // RestoredAt returns when the cluster last went back to an earlier state, in Unix milliseconds, or 0.
 func (a Partners) RestoredAt() (int64, error) {
-	r, err := a.Registry.Restoration()
+	r, err := registry.LastRestoration.Get(a.Registry)
 	return r.At, err
 }
 
@@ -57,8 +57,8 @@ func (a Partners) ListRecoveryTasks() ([]watchlist.Task, error) {
 	urgent, clearances, errDifferences := a.listDifferenceTasks()
 	review, errReview := a.listReviewTasks()
 	waiting, errWaiting := a.Registry.ListUnconfirmed()
-	feeds, errFeeds := a.Registry.Feeds()
-	border, errBorder := a.Registry.Border()
+	feeds, errFeeds := registry.Feeds.List(a.Registry)
+	border, errBorder := registry.Border.Get(a.Registry)
 	if errors.Is(errBorder, watchlist.ErrNotFound) {
 		errBorder = nil
 	}
@@ -105,7 +105,7 @@ func (a Partners) listDifferenceTasks() (urgent, clearances []watchlist.Task, _ 
 
 // listReviewTasks names who has access by the earlier state, until somebody has confirmed them.
 func (a Partners) listReviewTasks() (tasks []watchlist.Task, _ error) {
-	r, err := a.Registry.Restoration()
+	r, err := registry.LastRestoration.Get(a.Registry)
 	if err != nil || r.At == 0 || r.Confirmed {
 		return nil, err
 	}

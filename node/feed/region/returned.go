@@ -58,7 +58,7 @@ func isPublished(v *registry.View, f *registry.Feed, id string) (bool, error) {
 
 // Unsettled lists the recipients that have not answered since a loss, or that wait for a decision.
 func (a Partners) Unsettled() (out []UnsettledRecipient, err error) {
-	feeds, err := a.Registry.Feeds()
+	feeds, err := registry.Feeds.List(a.Registry)
 	for _, f := range feeds {
 		if f.Unsettled() == "" || f.Fork == nil {
 			continue

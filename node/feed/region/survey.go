@@ -55,7 +55,7 @@ func (s *Surveyor) ListLacking(record string) ([]EdgePostStatus, error) {
 func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []EdgePostStatus, err error) {
 	posts, errPosts := s.Registry.EdgePosts()
 	roles, errRoles := s.Registry.TwoFactorRoles()
-	border, errBorder := s.Registry.Border()
+	border, errBorder := registry.Border.Get(s.Registry)
 	if errors.Is(errBorder, watchlist.ErrNotFound) {
 		errBorder = nil
 	}

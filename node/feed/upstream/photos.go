@@ -5,6 +5,7 @@ import (
 	"errors"
 	"strings"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -61,11 +62,11 @@ func (s *Service) ownerPiece(ctx context.Context, e watchlist.EntryID, id watchl
 		}
 		failures = append(failures, err)
 	}
-	p, err := s.Replica.Registry.Partner(e.Origin())
+	p, err := registry.Partners.Get(s.Replica.Registry, e.Origin())
 	if err != nil {
 		return nil, 0, errors.Join(append(failures, err)...)
 	}
-	b, err := s.Replica.Registry.Border()
+	b, err := registry.Border.Get(s.Replica.Registry)
 	if err != nil {
 		return nil, 0, errors.Join(append(failures, err)...)
 	}

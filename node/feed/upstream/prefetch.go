@@ -24,7 +24,7 @@ const prefetchSource = "prefetch/"
 const prefetchRetry = time.Minute
 
 func (s *Service) readPolicy() (*sharing.Policy, error) {
-	decisions, err := s.Replica.Registry.SharingDecisions()
+	decisions, err := registry.SharingDecisions.List(s.Replica.Registry)
 	if err != nil || len(decisions) == 0 {
 		return new(sharing.Policy), err
 	}
@@ -83,7 +83,7 @@ func (s *Service) listMissingPhotos(partner watchlist.Country) (map[watchlist.Bl
 		if err != nil || r.Entry.ID.Origin() != partner {
 			return missing, err
 		}
-		disclosed, err := v.Disclosed(r.Entry.ID)
+		disclosed, err := registry.DisclosedEntries.Get(v, r.Entry.ID)
 		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 			return missing, err
 		}

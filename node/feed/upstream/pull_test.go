@@ -245,9 +245,9 @@ func TestPullTurnsFromCutOffNode(t *testing.T) {
 	s := l.pair()
 	s.Do(func(o *feedtest.Origin) { o.Put(feedtest.Person("MLI", 1), feedtest.Shown) })
 	must(t, l.reg.Update(l.index+1, 1, func(tx *registry.Tx) error {
-		p, err := tx.Partner("MLI")
+		p, err := registry.Partners.Get(tx, "MLI")
 		p.Card.Addresses = append(p.Card.Addresses, "second.example:1")
-		return errors.Join(err, tx.PutPartner(p))
+		return errors.Join(err, registry.Partners.Put(tx, p))
 	}))
 	l.index++
 	l.now += 24 * time.Hour.Milliseconds()

@@ -26,7 +26,8 @@ func TestAwayPartnerIsToldOnce(t *testing.T) {
 	cert, key := feedtest.Identity(t)
 	must(t, l.reg.Update(l.index+1, 1, func(tx *registry.Tx) error {
 		card := watchlist.PartnerCard{Country: "MLI", Addresses: []string{"a.example:1", "b.example:1"}}
-		return errors.Join(tx.PutPartner(watchlist.Partner{Card: card, Follow: true}), tx.PutBorder(watchlist.Border{Recipient: private, TLSCert: cert, TLSKey: key}))
+		return errors.Join(registry.Partners.Put(tx, watchlist.Partner{Card: card, Follow: true}),
+			registry.Border.Put(tx, watchlist.Border{Recipient: private, TLSCert: cert, TLSKey: key}))
 	}))
 	synctest.Test(t, func(t *testing.T) {
 		var out bytes.Buffer
@@ -55,7 +56,8 @@ func TestFollowedOnceReadable(t *testing.T) {
 		must(t, l.reg.Update(l.index, 1, fn))
 	}
 	put(func(tx *registry.Tx) error {
-		return tx.PutPartner(watchlist.Partner{Card: watchlist.PartnerCard{Country: "MLI", Addresses: []string{"a.example:1"}}, Follow: true})
+		return registry.Partners.Put(tx,
+			watchlist.Partner{Card: watchlist.PartnerCard{Country: "MLI", Addresses: []string{"a.example:1"}}, Follow: true})
 	})
 	synctest.Test(t, func(t *testing.T) {
 		tries := 0
@@ -67,7 +69,7 @@ func TestFollowedOnceReadable(t *testing.T) {
 		defer cancel()
 		time.AfterFunc(time.Minute/2, func() {
 			put(func(tx *registry.Tx) error {
-				return tx.PutBorder(watchlist.Border{Recipient: private, TLSCert: cert, TLSKey: key})
+				return registry.Border.Put(tx, watchlist.Border{Recipient: private, TLSCert: cert, TLSKey: key})
 			})
 		})
 		p.Run(ctx, func() bool { return true })

@@ -44,7 +44,7 @@ func pairWithDetails(t *testing.T, shown sharing.Groups) *loss {
 
 func (x *loss) feed() registry.Feed {
 	x.mali.t.Helper()
-	feeds, err := x.mali.reg.Feeds()
+	feeds, err := registry.Feeds.List(x.mali.reg)
 	must(x.mali.t, err)
 	return feeds[0]
 }
@@ -88,7 +88,7 @@ func TestParentsAreDisclosedWithTheIdentity(t *testing.T) {
 	x.awaitCopy("the core", 1, func(e *watchlist.Entry) bool { return e.Parents.Father == "" && e.Contact != "" })
 	x.mali.do(command.Disclose{To: "SEN", Entry: id, Groups: sharing.Identity, Reason: "hit"})
 	x.sen.until("the disclosure", func(k registry.Received) bool { return k.Disclosed > 0 })
-	told, err := x.sen.reg.Disclosed(id)
+	told, err := registry.DisclosedEntries.Get(x.sen.reg, id)
 	must(t, err)
 	var d feed.Disclosure
 	must(t, command.Unmarshal(told.Parts[0].Disclosure, &d))

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
 	"vigie/node/feed/upstream"
 	"vigie/watchlist"
@@ -62,14 +63,14 @@ func TestCourierBack(t *testing.T) {
 	back := file(sen, "MLI", 0)
 	must(t, upstream.Import(t.Context(), mali, "SEN", "u1", back))
 	must(t, server.Courier(t.Context(), "SEN", back))
-	feeds, err := mali.reg.Feeds()
+	feeds, err := registry.Feeds.List(mali.reg)
 	must(t, err)
 	if c := feeds[0].Cosigned; c == nil || c.Size != feeds[0].Size {
 		t.Errorf("signed by both: %+v of %d steps", c, feeds[0].Size)
 	}
 
 	mali.restore(backup, true)
-	if feeds, err = mali.reg.Feeds(); err != nil || feeds[0].Lost == nil {
+	if feeds, err = registry.Feeds.List(mali.reg); err != nil || feeds[0].Lost == nil {
 		t.Fatal(err)
 	}
 	back = file(sen, "MLI", feeds[0].Fork.Size)
@@ -96,7 +97,7 @@ func TestCourierBack(t *testing.T) {
 	if err != nil || e.Status != watchlist.StatusActive {
 		t.Errorf("the lost entry: %v", err)
 	}
-	if feeds, err = mali.reg.Feeds(); err != nil || feeds[0].Lost.Back != 1 || feeds[0].Lost.At == 0 {
+	if feeds, err = registry.Feeds.List(mali.reg); err != nil || feeds[0].Lost.Back != 1 || feeds[0].Lost.At == 0 {
 		t.Errorf("came back: %+v %v", feeds[0].Lost, err)
 	}
 	must(t, mali.reg.Verify(t.Context()))

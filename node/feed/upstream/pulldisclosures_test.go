@@ -46,7 +46,7 @@ func TestDisclosures(t *testing.T) {
 
 	told := func(facts string) func(registry.Received) bool {
 		return func(registry.Received) bool {
-			d, err := sen.reg.Disclosed(e.ID)
+			d, err := registry.DisclosedEntries.Get(sen.reg, e.ID)
 			if err != nil || len(d.Parts) != 1 || d.Parts[0].Group != sharing.Case {
 				return false
 			}
@@ -64,7 +64,7 @@ func TestDisclosures(t *testing.T) {
 	if here, err := sen.reg.Entry(e.ID); err != nil || here.Facts != "" {
 		t.Errorf("the copy itself was changed: %v", err)
 	}
-	if _, err := sen.reg.Disclosed(other.ID); err == nil {
+	if _, err := registry.DisclosedEntries.Get(sen.reg, other.ID); err == nil {
 		t.Error("another entry is disclosed too")
 	}
 	e.Facts = "seen again"
@@ -73,7 +73,7 @@ func TestDisclosures(t *testing.T) {
 
 	forge := func(what string, change func(*feed.Disclosure)) {
 		t.Helper()
-		d, err := sen.reg.Disclosed(e.ID)
+		d, err := registry.DisclosedEntries.Get(sen.reg, e.ID)
 		must(t, err)
 		var x feed.Disclosure
 		must(t, command.Unmarshal(d.Parts[0].Disclosure, &x))
@@ -95,7 +95,7 @@ func TestDisclosures(t *testing.T) {
 	e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, "found"
 	mali.do(command.EntryPut{Op: command.OpWithdraw, Entry: *e, IfRevision: 2})
 	sen.until("the withdrawal", func(k registry.Received) bool { return k.Entries == 1 })
-	if _, err := sen.reg.Disclosed(e.ID); err == nil {
+	if _, err := registry.DisclosedEntries.Get(sen.reg, e.ID); err == nil {
 		t.Error("the case outlives the entry")
 	}
 	if list, err := mali.reg.Disclosures(); err != nil || len(list) != 0 {

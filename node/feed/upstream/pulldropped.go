@@ -54,7 +54,7 @@ func (d *droppedRecords) refresh(reg *registry.Store) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
-	all, err := v.ReceivedAll()
+	all, err := registry.ReceivedFeeds.List(v)
 	for _, k := range all {
 		last := d.lastScan(k.Origin)
 		scan := droppedScan{uncounted: k.Live - k.Entries - k.Reports - k.Aside - k.Revoked, verified: k.VerifiedAt}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	mutex "sync"
 
+	"vigie/cluster/registry"
 	"vigie/cluster/store/blob"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -57,7 +58,7 @@ func (im *importing) takePhoto(plain []byte) error {
 	} else if err != nil {
 		return err
 	}
-	disclosed, err := reg.Disclosed(id)
+	disclosed, err := registry.DisclosedEntries.Get(reg, id)
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return err
 	}

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/cluster/registry"
 	"vigie/internal/wait"
 	"vigie/node/audit/evidence"
 	"vigie/node/feed/feedserve"
@@ -141,7 +142,7 @@ func (p *Puller) Run(ctx context.Context, turn func() bool) {
 
 // wanted lists the partners to follow.
 func (p *Puller) wanted() (out []watchlist.Partner) {
-	list, err := p.c.Registry().Partners()
+	list, err := registry.Partners.List(p.c.Registry())
 	if err != nil {
 		p.opt.Logger.Warn("the partners could not be read", "error", err)
 	}
@@ -150,7 +151,7 @@ func (p *Puller) wanted() (out []watchlist.Partner) {
 			out = append(out, x)
 		}
 	}
-	if h, err := p.c.Registry().Home(); err == nil && !h.Removed {
+	if h, err := registry.Home.Get(p.c.Registry()); err == nil && !h.Removed {
 		out = append(out, homeCard(&h))
 	}
 	return out
@@ -186,7 +187,7 @@ func (p *Puller) match(ctx context.Context, all map[watchlist.Country]*running, 
 
 // purge goes on with the deletion of removed partners' lists.
 func (p *Puller) purge(ctx context.Context) {
-	list, err := p.c.Registry().ReceivedAll()
+	list, err := registry.ReceivedFeeds.List(p.c.Registry())
 	if err != nil {
 		return // Run's next turn tries again
 	}
@@ -273,7 +274,7 @@ func (p *Puller) follow(ctx context.Context, x watchlist.Partner) {
 func (p *Puller) follower(x watchlist.Partner, log *slog.Logger) (*follower, error) {
 	f := &follower{in: newIntake(p.c, x.Card.Country, p.opt.Actor), log: log, poll: longPoll, every: p.opt.Witness, heard: &p.heard, photo: p.opt.Photo}
 	f.dropped = &p.dropped
-	h, err := p.c.Registry().Home()
+	h, err := registry.Home.Get(p.c.Registry())
 	switch {
 	case err == nil && x.Card.SPKI == h.SPKI:
 		f.home, f.poll, f.linked, f.record, f.homeTime = true, homePoll, &p.linked, &p.record, p.opt.HomeTime
@@ -285,7 +286,7 @@ func (p *Puller) follower(x watchlist.Partner, log *slog.Logger) (*follower, err
 	case err != nil && !errors.Is(err, watchlist.ErrNotFound):
 		return nil, err
 	}
-	border, err := p.c.Registry().Border()
+	border, err := registry.Border.Get(p.c.Registry())
 	if err != nil {
 		return nil, fmt.Errorf("this country has no keys yet: %w", err)
 	}

@@ -38,7 +38,7 @@ func TestFeedForgets(t *testing.T) {
 	}
 	trim := func() (registry.Feed, registry.FeedTrim) {
 		t.Helper()
-		list, err := mali.reg.Feeds()
+		list, err := registry.Feeds.List(mali.reg)
 		must(t, err)
 		v, err := mali.reg.View()
 		must(t, err)
@@ -110,7 +110,7 @@ func TestFeedForgets(t *testing.T) {
 	}
 
 	// The partner's next cluster has its keys and nothing else; another one has an old state.
-	border, err := sen.reg.Border()
+	border, err := registry.Border.Get(sen.reg)
 	must(t, err)
 	for _, restored := range []bool{false, true} {
 		next := newLone(t)

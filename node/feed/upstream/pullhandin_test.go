@@ -35,7 +35,7 @@ func (l *lone) records() (out []registry.Record) {
 // it, else as a disk that was copied back.
 func (l *lone) restore(list []registry.Record, anew bool) {
 	l.t.Helper()
-	setup, err := l.reg.Cluster()
+	setup, err := registry.Cluster.Get(l.reg)
 	must(l.t, err)
 	l.restores++
 	now := time.Now().Add(time.Duration(l.restores) * time.Hour).UnixMilli()
@@ -154,7 +154,7 @@ func TestLostEndComesBack(t *testing.T) {
 	if e := entry(x.mali, 30); e.Status != watchlist.StatusActive || e.Revision != 1 || e.Facts != "" || len(e.Faces) != 1 || !slices.Contains(e.ReleasableTo, "SEN") {
 		t.Errorf("the new entry is not back: %+v", e)
 	}
-	marks, err := x.mali.reg.AllReturned()
+	marks, err := registry.ReturnedItems.List(x.mali.reg)
 	must(t, err)
 	if len(marks) != 5 || marks[0].Groups != feedtest.Shown || marks[1].Groups != 0 || !slices.Equal(marks[0].From, []string{"SEN"}) {
 		t.Errorf("noted: %+v", marks)
@@ -185,7 +185,7 @@ func (x *loss) handedIn() (f registry.Feed) {
 	t := x.mali.t
 	t.Helper()
 	for end := time.Now().Add(3 * time.Minute); f.Lost == nil || f.Lost.At == 0; time.Sleep(5 * time.Millisecond) {
-		list, err := x.mali.reg.Feeds()
+		list, err := registry.Feeds.List(x.mali.reg)
 		must(t, err)
 		if f = list[0]; time.Now().After(end) {
 			t.Fatalf("not asked within three minutes: %+v, quarantine %+v", f.Lost, x.sen.kept().Quarantine)
@@ -225,7 +225,7 @@ func TestDecisionsAfterTheLossStand(t *testing.T) {
 	x.mali.restore(x.backup, true)
 	x.put(1, 1, func(e *watchlist.Entry) { e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, "somebody else" })
 	for end := time.Now().Add(3 * time.Minute); ; time.Sleep(5 * time.Millisecond) {
-		list, err := x.mali.reg.Feeds()
+		list, err := registry.Feeds.List(x.mali.reg)
 		must(t, err)
 		if l := list[0].Lost; l != nil && l.At > 0 {
 			if l.Newer != 1 {
@@ -260,7 +260,7 @@ func TestEmptiedListIsHandedIn(t *testing.T) {
 	x.sen.until("an empty list", func(k registry.Received) bool { return k.Live == 0 && k.VerifiedAt > 0 && k.Quarantine.Reason == "" })
 	x.mali.restore(backup, true)
 	for end := time.Now().Add(3 * time.Minute); ; time.Sleep(5 * time.Millisecond) {
-		list, err := x.mali.reg.Feeds()
+		list, err := registry.Feeds.List(x.mali.reg)
 		must(t, err)
 		if l := list[0].Lost; l != nil && l.At > 0 {
 			if l.Unclear < all {
@@ -333,7 +333,7 @@ func TestPostGivesBack(t *testing.T) {
 	if got.Facts != was.Facts || got.CaseReference != was.CaseReference || got.Faces[0].Photo != "" || got.Names[0].Full != was.Names[0].Full {
 		t.Errorf("%+v", got)
 	}
-	marks, err := home.reg.AllReturned()
+	marks, err := registry.ReturnedItems.List(home.reg)
 	must(t, err)
 	if len(marks) != 1 || marks[0].Groups != sharing.All || marks[0].From[0] != "post/kidira" {
 		t.Errorf("%+v", marks)

@@ -127,7 +127,8 @@ func (l *lone) pair() *feedtest.Server {
 	l.index++
 	must(l.t, l.reg.Update(l.index, 1, func(tx *registry.Tx) error {
 		card := watchlist.PartnerCard{Country: "MLI", CountryKeys: o.Country.Keys, Threshold: o.Country.Threshold, SPKI: pki.SPKI(parsed), Addresses: []string{s.Addr}}
-		return errors.Join(tx.PutPartner(watchlist.Partner{Card: card, Follow: true}), tx.PutBorder(watchlist.Border{Recipient: private, TLSCert: own, TLSKey: ownKey}))
+		return errors.Join(registry.Partners.Put(tx, watchlist.Partner{Card: card, Follow: true}),
+			registry.Border.Put(tx, watchlist.Border{Recipient: private, TLSCert: own, TLSKey: ownKey}))
 	}))
 	return s
 }
@@ -163,7 +164,7 @@ var _ io.Writer = testWriter{}
 
 func (l *lone) kept() registry.Received {
 	l.t.Helper()
-	list, err := l.reg.ReceivedAll()
+	list, err := registry.ReceivedFeeds.List(l.reg)
 	must(l.t, err)
 	if len(list) == 0 {
 		return registry.Received{}

@@ -14,6 +14,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster/registry"
 	"vigie/internal/wait"
 
 	"vigie/node/feed/feedserve"
@@ -134,7 +135,7 @@ func (f *follower) obey(ctx context.Context, mark string) error {
 			return err
 		}
 	}
-	history, err := f.in.c.Registry().Calibrations()
+	history, err := registry.Calibrations.List(f.in.c.Registry())
 	if err != nil {
 		return err
 	}
@@ -188,7 +189,7 @@ func (f *follower) noteLists(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	h, err := f.in.c.Registry().Home()
+	h, err := registry.Home.Get(f.in.c.Registry())
 	if err != nil {
 		return err
 	}
@@ -264,7 +265,7 @@ func (p *Puller) NoteRemoval(ctx context.Context, answer error) error {
 	}
 	p.record.mu.Lock()
 	defer p.record.mu.Unlock()
-	h, err := p.c.Registry().Home()
+	h, err := registry.Home.Get(p.c.Registry())
 	if err != nil {
 		return err
 	}

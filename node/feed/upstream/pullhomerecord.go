@@ -6,6 +6,7 @@ import (
 	"slices"
 	mutex "sync" // a type of this package is called sync
 
+	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -21,7 +22,7 @@ type homeRecord struct{ mu mutex.Mutex }
 func (p *Puller) MoveHome(ctx context.Context, actor string, addresses []string) (command.Result, error) {
 	p.record.mu.Lock()
 	defer p.record.mu.Unlock()
-	h, err := p.c.Registry().Home()
+	h, err := registry.Home.Get(p.c.Registry())
 	if err == nil && h.Removed {
 		err = watchlist.ErrNotFound
 	}
@@ -36,7 +37,7 @@ func (p *Puller) MoveHome(ctx context.Context, actor string, addresses []string)
 func (f *follower) change(ctx context.Context, what func(*watchlist.Home)) error {
 	f.record.mu.Lock()
 	defer f.record.mu.Unlock()
-	h, err := f.in.c.Registry().Home()
+	h, err := registry.Home.Get(f.in.c.Registry())
 	if err != nil {
 		return fmt.Errorf("the home of this post: %w", err)
 	}
@@ -47,7 +48,7 @@ func (f *follower) change(ctx context.Context, what func(*watchlist.Home)) error
 
 // describeAddresses says in a request for news at which addresses this post looks for its home.
 func (f *follower) describeAddresses() string {
-	home, err := f.in.c.Registry().Home()
+	home, err := registry.Home.Get(f.in.c.Registry())
 	if err != nil {
 		return ""
 	}
@@ -59,7 +60,7 @@ func (f *follower) learnAddresses(ctx context.Context, header string) {
 	if header == "" {
 		return
 	}
-	home, err := f.in.c.Registry().Home()
+	home, err := registry.Home.Get(f.in.c.Registry())
 	if err == nil && !slices.Equal(feedserve.MergeAddresses(home.Addresses, header), home.Addresses) {
 		err = f.change(ctx, func(h *watchlist.Home) { h.Addresses = feedserve.MergeAddresses(h.Addresses, header) })
 	}

@@ -40,7 +40,7 @@ func newRecovered(t *testing.T) *loss {
 }
 
 func (x *loss) findFeed(to watchlist.Country) *registry.Feed {
-	list, err := x.mali.reg.Feeds()
+	list, err := registry.Feeds.List(x.mali.reg)
 	must(x.mali.t, err)
 	return &list[slices.IndexFunc(list, func(f registry.Feed) bool { return f.Country == to })]
 }

@@ -9,6 +9,7 @@ import (
 
 	"vigie/cluster/member/pki"
 	"vigie/cluster/received"
+	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist/command"
 )
@@ -46,7 +47,7 @@ func (f *follower) examineKey(ctx context.Context, failure error) (bool, error) 
 		_, err := f.in.propose(ctx, move)
 		return err == nil, err
 	}
-	p, err := f.in.c.Registry().Partner(f.in.origin)
+	p, err := registry.Partners.Get(f.in.c.Registry(), f.in.origin)
 	if err != nil {
 		return false, err
 	}
@@ -67,7 +68,7 @@ func (f *follower) settleKeys(ctx context.Context, certificate []byte) error {
 	if f.home {
 		return nil
 	}
-	p, err := f.in.c.Registry().Partner(f.in.origin)
+	p, err := registry.Partners.Get(f.in.c.Registry(), f.in.origin)
 	if err == nil && p.LacksKeys {
 		_, err = f.in.propose(ctx, command.BorderTaken{Partner: f.in.origin, TLSCert: f.shown})
 	}

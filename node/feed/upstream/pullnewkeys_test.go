@@ -10,6 +10,7 @@ import (
 	"golang.org/x/mod/sumdb/note"
 
 	"vigie/cluster/received"
+	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
 	"vigie/node/feed/upstream"
 	"vigie/watchlist"
@@ -28,7 +29,7 @@ func TestStolenPostIsTold(t *testing.T) {
 	}
 	post.pull()
 	for end := time.Now().Add(time.Minute); !h.Stolen || !h.Removed; time.Sleep(5 * time.Millisecond) {
-		if h, err = post.reg.Home(); err != nil || time.Now().After(end) {
+		if h, err = registry.Home.Get(post.reg); err != nil || time.Now().After(end) {
 			t.Fatalf("removed %v, stolen %v, %v", h.Removed, h.Stolen, err)
 		}
 	}
@@ -52,7 +53,7 @@ func TestOnlyOfflineKeysAnnounce(t *testing.T) {
 	_, pinned := drawKeys(t, "MLI")
 	pinned.CountryKeys = []string{public}
 	sen := newLone(t)
-	if _, err := sen.reg.Border(); err != nil {
+	if _, err := registry.Border.Get(sen.reg); err != nil {
 		own, _ := drawKeys(t, "SEN")
 		sen.do(command.BorderPut{Border: own})
 	}

@@ -54,7 +54,7 @@ func TestHomesSwitch(t *testing.T) {
 	switched := func(off bool) {
 		t.Helper()
 		for end := time.Now().Add(3 * time.Minute); ; time.Sleep(5 * time.Millisecond) {
-			h, err := post.reg.Home()
+			h, err := registry.Home.Get(post.reg)
 			must(t, err)
 			if h.FaceSearch.Off == off && (!off || h.FaceSearch.Reason == "faulty cameras") {
 				return
@@ -122,7 +122,7 @@ func TestOlderListOfPartner(t *testing.T) {
 		e.Issued, e.ReviewBy, e.ExpiresAt = now, now+1e9, now+1e10
 		home.do(command.EntryPut{Op: command.OpReplace, Entry: *e}) // the post hears of it at once
 		for end := time.Now().Add(30 * time.Second); ; time.Sleep(5 * time.Millisecond) {
-			h, err := post.reg.Home()
+			h, err := registry.Home.Get(post.reg)
 			must(t, err)
 			if len(h.Lists) == 1 && h.Lists[0].VerifiedAt == verified {
 				break

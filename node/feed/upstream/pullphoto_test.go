@@ -137,7 +137,7 @@ func TestPartnerPhotos(t *testing.T) {
 		t.Fatalf("a photo that is withheld is named: %v", err)
 	}
 
-	own, err := sen.reg.Border()
+	own, err := registry.Border.Get(sen.reg)
 	must(t, err)
 	fetch := func(of watchlist.EntryID, id watchlist.BlobID) (out []byte, err error) {
 		for size := 1; len(out) < size; {

@@ -35,7 +35,7 @@ type relay struct {
 func (r *relay) serve(t *testing.T, s *httptest.Server, mali, sen *lone) {
 	t.Helper()
 	shown := func(l *lone) []tls.Certificate {
-		b, err := l.reg.Border()
+		b, err := registry.Border.Get(l.reg)
 		must(t, err)
 		c, err := feedserve.Certificate(b)
 		must(t, err)
@@ -96,7 +96,7 @@ func (l *lone) handsIn(to *lone, country watchlist.Country) *registry.FeedLoss {
 	l.t.Helper()
 	defer l.pullUntil()()
 	for end := time.Now().Add(3 * time.Minute); time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
-		list, err := to.reg.Feeds()
+		list, err := registry.Feeds.List(to.reg)
 		must(l.t, err)
 		i := slices.IndexFunc(list, func(f registry.Feed) bool { return f.Country == country })
 		if lost := list[i].Lost; lost != nil && lost.At > 0 {
@@ -146,7 +146,7 @@ func TestPhotoIsNotNamedToAll(t *testing.T) {
 	}})
 	gambia.handsIn(mali, "GMB")
 	sen.handsIn(mali, "SEN")
-	marks, err := mali.reg.AllReturned()
+	marks, err := registry.ReturnedItems.List(mali.reg)
 	must(t, err)
 	if len(marks) != 1 || len(marks[0].Lacks) != 1 || answers.Load() == 0 {
 		t.Errorf("%d answers, noted: %+v", answers.Load(), marks)

@@ -82,7 +82,7 @@ func TestPhotosComeBack(t *testing.T) {
 	mali.restore(backup, true)
 
 	lost := func(country watchlist.Country) (registry.Feed, *registry.FeedLoss) {
-		list, err := mali.reg.Feeds()
+		list, err := registry.Feeds.List(mali.reg)
 		must(t, err)
 		i := slices.IndexFunc(list, func(f registry.Feed) bool { return f.Country == country })
 		return list[i], list[i].Lost
@@ -130,7 +130,7 @@ func TestPhotosComeBack(t *testing.T) {
 	if b, err := mali.photos.held(t.Context(), blob.Name(photo(2))); err != nil || !bytes.Equal(b, photo(2)) {
 		t.Errorf("the photo: %d bytes, %v", len(b), err)
 	}
-	marks, err := mali.reg.AllReturned()
+	marks, err := registry.ReturnedItems.List(mali.reg)
 	must(t, err)
 	if len(marks) != 4 || len(marks[0].Lacks)+len(marks[1].Lacks)+len(marks[2].Lacks) != 0 || len(marks[3].Lacks) != 1 || marks[3].Lacks[0].Photo != blob.Name(photo(4)) {
 		t.Errorf("noted: %+v", marks)
@@ -184,7 +184,7 @@ func TestAttackPhotoBack(t *testing.T) {
 	stop = sen.pullUntil()
 	id := feedtest.Person("MLI", 1).ID
 	for end := time.Now().Add(3 * time.Minute); ; time.Sleep(5 * time.Millisecond) {
-		if list, err := mali.reg.Feeds(); err == nil && list[0].Lost != nil && list[0].Lost.At > 0 {
+		if list, err := registry.Feeds.List(mali.reg); err == nil && list[0].Lost != nil && list[0].Lost.At > 0 {
 			break
 		}
 		if time.Now().After(end) {
@@ -193,7 +193,7 @@ func TestAttackPhotoBack(t *testing.T) {
 	}
 	stop()
 
-	border, err := sen.reg.Border()
+	border, err := registry.Border.Get(sen.reg)
 	must(t, err)
 	own, err := feedserve.Certificate(border)
 	must(t, err)

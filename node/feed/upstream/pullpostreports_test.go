@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
 	"vigie/node/feed/upstream"
 	"vigie/watchlist"
@@ -87,7 +88,7 @@ func TestOpenIncidentsOfAPostAreBounded(t *testing.T) {
 	}
 	refusal := post.ReportIncidents(t.Context(), h, incidents)
 	must(t, post.ReportIncidents(t.Context(), h, incidents[:100]))
-	if cases, err := home.reg.Cases(); refusal == nil || len(cases) != 100 {
+	if cases, err := registry.Cases.List(home.reg); refusal == nil || len(cases) != 100 {
 		t.Errorf("%d incidents, %v, %v", len(cases), refusal, err)
 	}
 }

@@ -53,7 +53,7 @@ func (l *lone) border(country watchlist.Country, addresses ...string) watchlist.
 // certify has the offline key of a country sign for an epoch.
 func (l *lone) certify(country watchlist.Country, epoch uint64) {
 	l.t.Helper()
-	b, err := l.reg.Border()
+	b, err := registry.Border.Get(l.reg)
 	must(l.t, err)
 	cert, err := feed.Certificate{
 		Origin: country, Serial: epoch, Country: feed.Country{Threshold: 1, Keys: b.CountryKeys},

@@ -85,7 +85,7 @@ func TestPostCatchesUp(t *testing.T) {
 	defer wg.Wait()
 	defer cancel()
 	lists := func() []watchlist.HomeList {
-		h, err := post.reg.Home()
+		h, err := registry.Home.Get(post.reg)
 		must(t, err)
 		return h.Lists
 	}

@@ -91,7 +91,7 @@ func (p *crossing) reconnect() {
 }
 
 func (c *crossings) listFeeds() []registry.Feed {
-	feeds, err := c.reg.Feeds()
+	feeds, err := registry.Feeds.List(c.reg)
 	must(c.t, err)
 	return feeds
 }
@@ -268,7 +268,7 @@ func TestAMovedPostGivesBack(t *testing.T) {
 	c.restoreBackup(backup, posts...)
 	moved.reconnect()
 	c.awaitList([]int{2, 3, 4}, moved)
-	if marks, err := c.reg.AllReturned(); err != nil || len(marks) != 2 {
+	if marks, err := registry.ReturnedItems.List(c.reg); err != nil || len(marks) != 2 {
 		t.Errorf("more than the two changes came back: %+v, %v", marks, err)
 	}
 }
@@ -297,7 +297,7 @@ func TestAMovedPostRaisesADoubt(t *testing.T) {
 	c.restoreBackup(backup, moved, stayed)
 	moved.reconnect()
 	c.awaitList([]int{1, 2}, moved)
-	if marks, err := c.reg.AllReturned(); err != nil || len(marks) != 1 {
+	if marks, err := registry.ReturnedItems.List(c.reg); err != nil || len(marks) != 1 {
 		t.Errorf("the entry that came back is not marked: %+v, %v", marks, err)
 	}
 	stayed.reconnect()

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
 	"vigie/node/feed/upstream"
 	"vigie/watchlist"
@@ -15,7 +16,7 @@ import (
 
 func TestASuccessorsInvitationOnlyJoins(t *testing.T) {
 	home, former := served(t)
-	border, err := home.reg.EdgeBorder()
+	border, err := registry.EdgeBorder.Get(home.reg)
 	must(t, err)
 	now := time.UnixMilli(max(home.now, time.Now().UnixMilli()))
 	inv, next, err := feedserve.NewInvitation(watchlist.Origin{Country: "SEN", Authority: "DPAF"}, border, "kidira", former.Addresses, now)

@@ -150,9 +150,9 @@ func (l *lone) quota(mb uint32) {
 	defer l.mu.Unlock()
 	l.index++
 	must(l.t, l.reg.Update(l.index, 1, func(tx *registry.Tx) error {
-		p, err := tx.Partner("MLI")
+		p, err := registry.Partners.Get(tx, "MLI")
 		p.QuotaMB, p.UpdatedAt = mb, p.UpdatedAt+1
-		return errors.Join(err, tx.PutPartner(p))
+		return errors.Join(err, registry.Partners.Put(tx, p))
 	}))
 }
 

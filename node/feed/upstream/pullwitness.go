@@ -59,7 +59,7 @@ func (f *follower) witness(ctx context.Context) error {
 	if h := k.Heads; h != nil {
 		last = feed.Heads{Epoch: h.Epoch, Size: h.Size, Root: h.Root}
 	}
-	own, err := f.in.c.Registry().Border()
+	own, err := registry.Border.Get(f.in.c.Registry())
 	if err != nil {
 		return err
 	}
@@ -152,7 +152,7 @@ func (f *follower) split(ctx context.Context, err error, by watchlist.Country, o
 func (f *follower) listen(others [][]byte) error {
 	var all []registry.Received
 	err := f.in.view(func(v *registry.View) (err error) {
-		all, err = v.ReceivedAll()
+		all, err = registry.ReceivedFeeds.List(v)
 		return err
 	})
 	for _, k := range all {

@@ -26,7 +26,7 @@ func (l *lone) watch() {
 // heads is what l knows of another country's log of heads.
 func (l *lone) heads(of watchlist.Country) registry.ReceivedHeads {
 	l.t.Helper()
-	list, err := l.reg.ReceivedAll()
+	list, err := registry.ReceivedFeeds.List(l.reg)
 	must(l.t, err)
 	for _, r := range list {
 		if r.Origin == of && r.Heads != nil {
@@ -92,7 +92,7 @@ func beat(t *testing.T, what string, ok func() bool, all ...*lone) {
 			t.Fatalf("%s: not within three minutes", what)
 		}
 		for _, l := range all {
-			list, err := l.reg.SharingDecisions()
+			list, err := registry.SharingDecisions.List(l.reg)
 			must(t, err)
 			again := command.SharingPut{IfVersion: uint64(len(list))}
 			if len(list) > 0 {
@@ -112,7 +112,7 @@ func TestWitnesses(t *testing.T) {
 		t.Errorf("Mali: %+v", h)
 	}
 	beat(t, "the signatures of both", func() bool {
-		list, err := sen.reg.Feeds()
+		list, err := registry.Feeds.List(sen.reg)
 		must(t, err)
 		return list[0].Cosigned != nil && list[1].Cosigned != nil
 	}, sen)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 )
@@ -36,7 +37,7 @@ func (r *accountReporter) report(ctx context.Context, h *watchlist.Home) error {
 	if err != nil {
 		return err
 	}
-	keys, err := r.s.Replica.Registry.APIKeys()
+	keys, err := registry.APIKeys.List(r.s.Replica.Registry)
 	if err != nil {
 		return err
 	}
@@ -98,7 +99,7 @@ func (r *incidentReporter) report(ctx context.Context, h *watchlist.Home) error 
 	if !isDue {
 		return nil
 	}
-	cases, err := r.s.Replica.Registry.Cases()
+	cases, err := registry.Cases.List(r.s.Replica.Registry)
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/account/staff"
@@ -37,7 +38,7 @@ func (c *staffCopier) update(ctx context.Context, h *watchlist.Home) error {
 		return nil
 	}
 	// The home's record is read after the index, so that no change of it is missed.
-	home, err := c.s.Replica.Registry.Home()
+	home, err := registry.Home.Get(c.s.Replica.Registry)
 	if err != nil || home.AccountsVersion == 0 {
 		return err
 	}
@@ -65,7 +66,7 @@ func (c *staffCopier) listHeld(h *watchlist.Home) ([]watchlist.HeldAccount, erro
 	if err != nil {
 		return nil, err
 	}
-	keys, err := c.s.Replica.Registry.APIKeys()
+	keys, err := registry.APIKeys.List(c.s.Replica.Registry)
 	return staff.ListHeld(users, listAccounts(users, keys, c.s.Now().UnixMilli()), h.Accounts), err
 }
 

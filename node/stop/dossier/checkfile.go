@@ -6,6 +6,7 @@ import (
 	"crypto/x509"
 
 	"vigie/cluster/member/pki"
+	"vigie/cluster/registry"
 )
 
 // CheckFile keeps nothing of the file. A bad file is a result, and no error.
@@ -14,7 +15,7 @@ func (a Writer) CheckFile(_ context.Context, file []byte) (FileCheck, error) {
 	if finding != Intact {
 		return FileCheck{Result: string(finding)}, nil
 	}
-	setup, err := a.Cluster.Registry().Cluster()
+	setup, err := registry.Cluster.Get(a.Cluster.Registry())
 	if err != nil {
 		return FileCheck{}, err
 	}

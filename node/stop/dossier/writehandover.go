@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster/registry"
 	"vigie/node/search"
 	"vigie/watchlist"
 )
@@ -20,7 +21,7 @@ func (a Writer) Compare(t *watchlist.Traveller, e *watchlist.Entry) []watchlist.
 
 // MakePage returns the handover page as HTML.
 func (a Writer) MakePage(ctx context.Context, q HandoverRequest) ([]byte, error) {
-	setup, err := a.Cluster.Registry().Cluster()
+	setup, err := registry.Cluster.Get(a.Cluster.Registry())
 	if err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster"
+	"vigie/cluster/registry"
 	"vigie/node/audit/evidence"
 	"vigie/node/feed/upstream"
 	"vigie/node/search"
@@ -35,7 +36,7 @@ type Writer struct {
 // Dossier is the file on a hit.
 func (a Writer) Dossier(ctx context.Context, q Disclosure) ([]byte, error) {
 	reg, e := a.Cluster.Registry(), &q.Record.Encounter
-	setup, err := reg.Cluster()
+	setup, err := registry.Cluster.Get(reg)
 	if err != nil {
 		return nil, err
 	}
@@ -145,7 +146,7 @@ func (a Writer) addNames(out *Disclosed, people []string) error {
 
 // Journal is what was done in a time, by the audit logs of all nodes.
 func (a Writer) Journal(ctx context.Context, q JournalDisclosure) ([]byte, error) {
-	setup, err := a.Cluster.Registry().Cluster()
+	setup, err := registry.Cluster.Get(a.Cluster.Registry())
 	if err != nil {
 		return nil, err
 	}
@@ -186,7 +187,7 @@ func (a Writer) gatherJournal(
 
 // ReadTrail gathers what Evidence.Journal would put into a file.
 func (a Writer) ReadTrail(ctx context.Context, q JournalDisclosure) (TrailPage, error) {
-	setup, err := a.Cluster.Registry().Cluster()
+	setup, err := registry.Cluster.Get(a.Cluster.Registry())
 	if err != nil {
 		return TrailPage{}, err
 	}
@@ -238,7 +239,7 @@ func (a Writer) addEntry(ctx context.Context, h *Hit, own watchlist.Country, fil
 		return err
 	}
 	if now.Revision != e.Revision {
-		x, err := a.Cluster.Registry().Exhibit(e.Entry, e.Revision)
+		x, err := registry.Exhibits.Get(a.Cluster.Registry(), registry.ExhibitKey(e.Entry, e.Revision))
 		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 			return err
 		}
@@ -310,7 +311,7 @@ func (a Writer) addCalibration(ctx context.Context, h *Hit, version string, file
 	}
 	c := &Calibration{Version: version}
 	file, report := a.Calibrations.Shipped()
-	decisions, err := a.Cluster.Registry().Calibrations()
+	decisions, err := registry.Calibrations.List(a.Cluster.Registry())
 	if err != nil {
 		return err
 	}

@@ -18,6 +18,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/member/transport"
+	"vigie/cluster/registry"
 	"vigie/cluster/store/blob"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
@@ -308,7 +309,7 @@ func TestRestoreLeavesTheOldCluster(t *testing.T) {
 	must(t, err)
 	members, err := n.Cluster.Registry().Members()
 	must(t, err)
-	setup, err := n.Cluster.Registry().Cluster()
+	setup, err := registry.Cluster.Get(n.Cluster.Registry())
 	must(t, err)
 	if len(members) != 1 || members[0].ID != res.Node || setup.ClusterID != res.Cluster || setup.ClusterID == m.Cluster || n.Cluster.Registry().Count() != 20 {
 		t.Errorf("%+v, cluster %s, %d entries", members, setup.ClusterID, n.Cluster.Registry().Count())

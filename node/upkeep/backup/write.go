@@ -177,7 +177,7 @@ func (b *writer) writeState(ctx context.Context, m *Manifest) (blobs []watchlist
 	if err != nil {
 		return nil, err
 	}
-	setup, err := v.Cluster()
+	setup, err := registry.Cluster.Get(v)
 	if err != nil {
 		return nil, err
 	}
@@ -301,12 +301,12 @@ func (p *pieces) flush() error {
 // few of its home's photos, and can fetch them again.
 func refs(v *registry.View) (map[watchlist.BlobID]string, error) {
 	out := map[watchlist.BlobID]string{}
-	_, err := v.Home()
+	_, err := registry.Home.Get(v)
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return nil, err
 	}
 	post := err == nil
-	own, err := v.Cluster()
+	own, err := registry.Cluster.Get(v)
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return nil, err
 	}

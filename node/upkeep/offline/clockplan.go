@@ -34,12 +34,12 @@ type ClockPlan struct {
 func planClockReset(reg *registry.Store, self watchlist.NodeID, now time.Time) (*ClockPlan, error) {
 	last, clockErr := reg.Clock()
 	members, membersErr := reg.Members()
-	feeds, feedsErr := reg.Feeds()
+	feeds, feedsErr := registry.Feeds.List(reg)
 	err := errors.Join(clockErr, membersErr, feedsErr)
 	if err != nil {
 		return nil, err
 	}
-	_, homeErr := reg.Home()
+	_, homeErr := registry.Home.Get(reg)
 	p := &ClockPlan{From: time.UnixMilli(last).UTC(), To: now.UTC(), IsPost: homeErr == nil}
 	for _, m := range members {
 		if m.ID != self {

@@ -38,7 +38,7 @@ func (c *checker) registry(ctx context.Context) error {
 		return nil
 	}
 	c.store = store
-	setup, err := store.Cluster() // none yet: what it has is its own
+	setup, err := registry.Cluster.Get(store) // none yet: what it has is its own
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		c.rep.Add(RegistryDamaged, "registry.db", 0, "%v", err)
 		return nil
@@ -94,7 +94,7 @@ func (c *checker) problem(p registry.Problem) {
 
 // reportUnlisted tells a node that has applied its own removal from one that holds another's registry.
 func (c *checker) reportUnlisted(store *registry.Store) {
-	former, _ := store.FormerLogs() // A value that does not open has a finding of its own.
+	former, _ := registry.FormerLogs.Get(store) // A value that does not open has a finding of its own.
 	if slices.ContainsFunc(former, func(log command.FormerLog) bool { return log.Node == c.id.Node }) {
 		c.rep.Add(IdentityRemoved, "identity", 0, "the registry lists this node as a former member")
 		return
@@ -108,7 +108,7 @@ func (c *checker) members(store *registry.Store) error {
 	if err != nil {
 		return nil // told as a value that does not open
 	}
-	if _, err := store.Home(); err == nil {
+	if _, err := registry.Home.Get(store); err == nil {
 		c.others++ // an edge post has photos fetched from there
 	}
 	if c.id == nil {
@@ -129,7 +129,7 @@ func (c *checker) members(store *registry.Store) error {
 	if len(list) > 0 && !known {
 		c.reportUnlisted(store)
 	}
-	setup, err := store.Cluster()
+	setup, err := registry.Cluster.Get(store)
 	switch {
 	case errors.Is(err, watchlist.ErrNotFound):
 	case err != nil:

@@ -27,7 +27,7 @@ func replaceMember(t *testing.T, dir string, isRecorded bool) {
 	state := view.State()
 	must(t, view.Close())
 	must(t, store.Update(state.Index+1, state.Term, func(tx *registry.Tx) error {
-		return errors.Join(tx.PutMember(other), tx.DropMember(own.ID), tx.AddFormerLogs(former...))
+		return errors.Join(registry.Members.Put(tx, other), registry.Members.Drop(tx, own.ID), tx.AddFormerLogs(former...))
 	}))
 	must(t, store.Close())
 }

@@ -333,7 +333,7 @@ func (r *recovery) forget(ctx context.Context, dir datadir.Layout, cfg *Config, 
 // listRestoreCommands returns the commands by which a recovery counts as a restore: the lost voters may have taken writes after the
 // time left. A member that stays may run an older release, so only a node that stays alone raises the feature level for them.
 func (r *recovery) listRestoreCommands(reg *registry.Store, left int64) (out []command.Envelope, _ error) {
-	if _, err := reg.Home(); !errors.Is(err, watchlist.ErrNotFound) {
+	if _, err := registry.Home.Get(reg); !errors.Is(err, watchlist.ErrNotFound) {
 		return nil, err // An edge post's decisions are kept at its home.
 	}
 	level, err := reg.Level()

@@ -120,7 +120,7 @@ func (p *planner) plan(ctx context.Context, dir datadir.Layout, cfg *Config) (*R
 	if out.Epoch, err = nextEpoch(p.Registry, cfg.Now()); err != nil {
 		return nil, fmt.Errorf("reading what partners are told: %w", err)
 	}
-	_, err = p.Registry.Home()
+	_, err = registry.Home.Get(p.Registry)
 	out.IsEdgePost = err == nil
 	return out, nil
 }
@@ -136,11 +136,11 @@ func nextEpoch(reg *registry.Store, now time.Time) (uint64, error) {
 
 // lastEpoch is that of the feeds, 0 where there are none.
 func lastEpoch(reg *registry.Store) (last uint64, err error) {
-	b, err := reg.Border()
+	b, err := registry.Border.Get(reg)
 	if err == nil || !errors.Is(err, watchlist.ErrNotFound) {
 		return b.Epoch, err
 	}
-	feeds, err := reg.Feeds()
+	feeds, err := registry.Feeds.List(reg)
 	for _, f := range feeds {
 		last = max(last, f.Epoch)
 	}

@@ -249,7 +249,7 @@ func readCA(c *config.Config) (der []byte, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, reg.Close()) }()
-	setup, err := reg.Cluster()
+	setup, err := registry.Cluster.Get(reg)
 	if err != nil {
 		return nil, fmt.Errorf("read the CA certificate: %w", err)
 	}
