@@ -52,12 +52,7 @@ func (n *testNode) falsify() {
 	must(n.c.t, errors.Join(v.Close(), old.Close(), fresh.Close(), os.Rename(l.Registry()+".false", l.Registry())))
 }
 
-func must(t testing.TB, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = testkit.Must
 
 // TestDivergedNodeStops: one node of three has a wrong state. It finds out, refuses
 // writes and linearizable reads, flags its answers and does not go on leading; the

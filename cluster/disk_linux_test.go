@@ -6,8 +6,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"golang.org/x/sys/unix"
-
 	"vigie/internal/testkit"
 	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
@@ -22,7 +20,7 @@ func TestDiskFull(t *testing.T) {
 	n := c.nodes[0]
 	n.mustPut(1)
 	ballast := filepath.Join(c.dir, "ballast")
-	fill(t, ballast)
+	testkit.FillDisk(t, ballast)
 	var failed error
 	for i := 2; !errors.Is(failed, watchlist.ErrDiskFull) && i < 200; i++ {
 		_, failed = n.node.Cluster.Blobs.Put(ctxFor(t), photo(byte(i), 500_000))
@@ -67,23 +65,4 @@ func onSmallDisk(t *testing.T) *testCluster {
 	n.start()
 	c.leader()
 	return c
-}
-
-// fill writes a file until the disk is full.
-func fill(t *testing.T, path string) {
-	t.Helper()
-	f, err := os.Create(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer f.Close()
-	for _, size := range []int{1 << 20, 4 << 10} {
-		for err == nil {
-			_, err = f.Write(make([]byte, size))
-		}
-		if !errors.Is(err, unix.ENOSPC) {
-			t.Fatal(err)
-		}
-		err = nil
-	}
 }

@@ -40,7 +40,7 @@ func TestStartWithoutRoomToRestore(t *testing.T) {
 		t.Fatal(err)
 	}
 	ballast := filepath.Join(c.dir, "ballast")
-	fill(t, ballast)
+	testkit.FillDisk(t, ballast)
 	n.start()
 	n.waitEntry(4)
 	if err := os.Remove(ballast); err != nil {
@@ -62,7 +62,7 @@ func TestCertificateIsDueOnAFullDisk(t *testing.T) {
 	if err := os.Remove(filepath.Join(n.dir, "reserve")); err != nil {
 		t.Fatal(err)
 	}
-	fill(t, filepath.Join(c.dir, "ballast"))
+	testkit.FillDisk(t, filepath.Join(c.dir, "ballast"))
 	c.tune = func(cfg *cluster.Config) { cfg.Now = func() time.Time { return time.Now().Add(150 * 24 * time.Hour) } }
 	n.start()
 	n.waitEntry(0)

@@ -22,12 +22,7 @@ import (
 
 const patience = 2 * time.Minute
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = testkit.Must
 
 // openCountry starts one voter and a post. Once link is closed, the post makes no new connection to its home.
 func openCountry(ctx context.Context, t *testing.T, binary string) (c *Country, link net.Listener) {

@@ -19,6 +19,7 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
+	"vigie/internal/testkit"
 	"vigie/matcher/eval"
 	"vigie/matcher/face/dlib"
 	"vigie/matcher/ocr/ocrtest"
@@ -62,12 +63,7 @@ func BenchmarkNode(b *testing.B) {
 	b.Run("Officer-released", func(b *testing.B) { measureOfficer(b, released, 6) })
 }
 
-func must(b *testing.B, err error) {
-	b.Helper()
-	if err != nil {
-		b.Fatal(err)
-	}
-}
+var must = testkit.Must
 
 func readPortrait(b *testing.B, number int) []byte {
 	file, err := os.ReadFile(fmt.Sprintf("../../var/demo-faces/profile-picture-%d.jpg", number))

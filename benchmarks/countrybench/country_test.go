@@ -11,6 +11,7 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
+	"vigie/internal/testkit"
 	"vigie/matcher/eval"
 )
 
@@ -20,12 +21,7 @@ var (
 	accountCount  = flag.Int("accounts", 1500, "the accounts")
 )
 
-func must(b *testing.B, err error) {
-	b.Helper()
-	if err != nil {
-		b.Fatal(err)
-	}
-}
+var must = testkit.Must
 
 // country is a home of three voters with a made-up list.
 type country struct {

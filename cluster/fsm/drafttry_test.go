@@ -8,6 +8,7 @@ import (
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica/replicatest"
+	"vigie/internal/testkit"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
 )
@@ -30,7 +31,7 @@ func TestADraftReadsItsOwnWritesAndHoldsUpNoOther(t *testing.T) {
 		return errors.Join(err, putPolicy(ctx, 1), putPolicy(ctx, 2))
 	}
 	var before, after uint64
-	replicatest.Must(t, fsm.TryOnDraft(t.Context(), leader.FSM, change, func(set *registry.ChangeSet) error {
+	testkit.Must(t, fsm.TryOnDraft(t.Context(), leader.FSM, change, func(set *registry.ChangeSet) error {
 		before, after = set.Before.Policy.Version, set.After.Policy.Version
 		return nil
 	}))
@@ -47,7 +48,7 @@ func TestADraftThatRunsOutOfTimeShowsItsPart(t *testing.T) {
 	leader := replicatest.Start(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	change := func(ctx context.Context) error {
-		replicatest.Must(t, putPolicy(ctx, 0))
+		testkit.Must(t, putPolicy(ctx, 0))
 		cancel()
 		return putPolicy(context.WithoutCancel(ctx), 1)
 	}

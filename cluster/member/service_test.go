@@ -11,11 +11,12 @@ import (
 	"vigie/cluster/member/pki"
 	"vigie/cluster/member/transport"
 	"vigie/cluster/replica/replicatest"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
-var must = replicatest.Must
+var must = testkit.Must
 
 // startLeader returns the Service of a cluster's only voter. No other member ever answers.
 func startLeader(t *testing.T) (*Service, *replicatest.Leader) {

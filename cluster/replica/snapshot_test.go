@@ -17,6 +17,7 @@ import (
 	"vigie/cluster/member/transport"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/datadir"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -50,19 +51,13 @@ func (s slowSink) Write(b []byte) (int, error) {
 // writes. Raft's own snapshots rest between writes, also after an awaited one.
 func TestAwaitedSnapshotDoesNotRest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		must := func(err error) {
-			t.Helper()
-			if err != nil {
-				t.Fatal(err)
-			}
-		}
 		origin := watchlist.Origin{Country: "SEN", Authority: "DPAF"}
 		id, err := datadir.NewIdentity("n", origin, time.Now())
-		must(err)
+		testkit.Must(t, err)
 		r, err := Open(Config{Dir: datadir.Layout(t.TempDir()), Identity: id, Logger: slog.New(slog.DiscardHandler)})
-		must(err)
-		defer func() { must(r.Stop()) }()
-		must(r.Registry.Update(1, 1, func(tx *registry.Tx) (err error) {
+		testkit.Must(t, err)
+		defer func() { testkit.Must(t, r.Stop()) }()
+		testkit.Must(t, r.Registry.Update(1, 1, func(tx *registry.Tx) (err error) {
 			for i := range 200 { // enough for several writes
 				e := watchlist.Entry{ID: watchlist.NewEntryID("SEN", fmt.Sprintf("0192f0c1-0000-7000-8000-%012x", i)), Origin: origin}
 				e.Offence = strings.Repeat(rand.Text(), 500)
@@ -75,15 +70,15 @@ func TestAwaitedSnapshotDoesNotRest(t *testing.T) {
 		conf.LocalID, conf.Logger = raft.ServerID(id.Node), hclog.NewNullLogger()
 		snaps := &slowSnapshots{SnapshotStore: raft.NewInmemSnapshotStore()}
 		_, trans := raft.NewInmemTransport(transport.RaftAddress(id.Node))
-		must(raft.BootstrapCluster(conf, store, store, snaps, trans, OnlyVoter(id)))
+		testkit.Must(t, raft.BootstrapCluster(conf, store, store, snaps, trans, OnlyVoter(id)))
 		r.Raft, err = raft.NewRaft(conf, r.FSM, store, store, snaps, trans)
-		must(err)
-		must(r.AwaitLeader(t.Context()))
-		must(r.Raft.Barrier(0).Error())
+		testkit.Must(t, err)
+		testkit.Must(t, r.AwaitLeader(t.Context()))
+		testkit.Must(t, r.Raft.Barrier(0).Error())
 
 		rested := func(snapshot func() error) time.Duration {
 			begin := time.Now()
-			must(snapshot())
+			testkit.Must(t, snapshot())
 			return time.Since(begin) - time.Duration(snaps.writes.Swap(0))*writeTime
 		}
 		if d := rested(func() error { return r.TakeSnapshot(t.Context()) }); d != 0 {

@@ -3,11 +3,11 @@ package main
 import (
 	"bytes"
 	"context"
-	"os"
 	"strings"
 	"testing"
 
 	"vigie/cmd/internal/cli"
+	"vigie/internal/testkit"
 )
 
 // runner runs vigie in-process.
@@ -51,12 +51,4 @@ func (c *runner) has(text string, words ...string) {
 	}
 }
 
-// readFile reads a file that must be there.
-func readFile(t *testing.T, path string) []byte {
-	t.Helper()
-	b, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
-}
+var readFile = testkit.ReadFile

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"vigie/index/face/codes"
+	"vigie/internal/testkit"
 	"vigie/matcher/eval"
 	"vigie/models"
 	"vigie/watchlist"
@@ -289,7 +290,7 @@ func BenchmarkRebuild(b *testing.B) {
 	}
 	for b.Loop() {
 		g := New(space, Options{})
-		if err := g.Rebuild(listed(entries), 1); err != nil {
+		if err := g.Rebuild(testkit.Yield(entries), 1); err != nil {
 			b.Fatal(err)
 		}
 		_ = g.Close() // never fails

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"vigie/index/indextest"
+	"vigie/internal/testkit"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -39,7 +40,7 @@ func TestExactInTheCalibratedSpace(t *testing.T) {
 		truth.apply(e.ID, e, 1)
 		list = append(list, e)
 	}
-	if err := g.Rebuild(listed(list), 1); err != nil {
+	if err := g.Rebuild(testkit.Yield(list), 1); err != nil {
 		t.Fatal(err)
 	}
 	if rows := g.Stats().Rows; g.Size() != 1200 || g.Skipped() != 0 || rows < 800 || rows > 1000 {

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"vigie/index/indextest"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -88,7 +89,7 @@ func TestPanickingFilter(t *testing.T) {
 	for n := range 20_000 {
 		batch = append(batch, entryOf(n, indextest.Template(rng, 128)))
 	}
-	if err := g.Rebuild(listed(batch), 1); err != nil {
+	if err := g.Rebuild(testkit.Yield(batch), 1); err != nil {
 		t.Fatal(err)
 	}
 	q := query(indextest.Template(rng, 128), 10, -1)

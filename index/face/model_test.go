@@ -249,14 +249,3 @@ func (m *model) scoreAt(pick int, q watchlist.FaceQuery) float64 {
 	}
 	return s
 }
-
-// listed yields entries without an error.
-func listed(entries []*watchlist.Entry) iter.Seq2[*watchlist.Entry, error] {
-	return func(yield func(*watchlist.Entry, error) bool) {
-		for _, e := range entries {
-			if !yield(e, nil) {
-				return
-			}
-		}
-	}
-}

@@ -8,6 +8,7 @@ import (
 
 	"vigie/index/face/file"
 	"vigie/index/indextest"
+	"vigie/internal/testkit"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -103,7 +104,7 @@ func TestPartsOfCompositeTemplates(t *testing.T) {
 	gallery := func(c *models.Calibration, elsewhere string) *Gallery {
 		g := New(c, Options{Elsewhere: elsewhere})
 		t.Cleanup(func() { _ = g.Close() })
-		if err := g.Rebuild(listed(list), 1); err != nil {
+		if err := g.Rebuild(testkit.Yield(list), 1); err != nil {
 			t.Fatal(err)
 		}
 		return g
@@ -161,7 +162,7 @@ func TestDividedFiles(t *testing.T) {
 			t.Errorf("beside %q: %d templates loaded, want %d", step.elsewhere, k.Size(), step.loaded)
 		}
 		if step.loaded == 0 {
-			if err := k.Rebuild(listed(list), 1); err != nil {
+			if err := k.Rebuild(testkit.Yield(list), 1); err != nil {
 				t.Fatal(err)
 			}
 		}

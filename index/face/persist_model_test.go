@@ -44,7 +44,7 @@ type lives struct {
 func (l *lives) live(t *testing.T, steps int) {
 	l.k = Keep(l.g, file.NewDir(l.dir, l.seal), KeepOptions{Calibration: "v1", Every: never})
 	l.k.Recall("r1")
-	if err := l.k.Rebuild(listed(nil), 1); err != nil {
+	if err := l.k.Rebuild(testkit.Yield[*watchlist.Entry](nil), 1); err != nil {
 		t.Fatal(err)
 	}
 	l.truth.index = 1
@@ -110,7 +110,7 @@ func (l *lives) die(t *testing.T) {
 	}
 	if from == 0 {
 		l.g.w.base = to
-		if err := l.k.Rebuild(listed(slices.Collect(maps.Values(l.entries))), to); err != nil {
+		if err := l.k.Rebuild(testkit.Yield(slices.Collect(maps.Values(l.entries))), to); err != nil {
 			t.Fatal(err)
 		}
 		return

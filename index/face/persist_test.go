@@ -80,7 +80,7 @@ func fill(t testing.TB, k *Keeper, n int) {
 	for i := range n {
 		list = append(list, indextest.Entry(i, 1))
 	}
-	if err := k.Rebuild(listed(list), 7); err != nil {
+	if err := k.Rebuild(testkit.Yield(list), 7); err != nil {
 		t.Fatal(err)
 	}
 	save(t, k)
@@ -163,41 +163,35 @@ func TestKeeperConformance(t *testing.T) {
 // and never mixed with what follows.
 func TestKeeperUnfit(t *testing.T) {
 	manifest := func(s *shelf) string { return filepath.Join(s.dir, "manifest") }
-	must := func(t *testing.T, err error) {
-		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
 	for name, spoil := range map[string]func(*testing.T, *shelf){
 		"another key":         func(t *testing.T, s *shelf) { s.seal = newKey(t) },
 		"another model":       func(_ *testing.T, s *shelf) { s.space = unitSpace{model: "other"} },
 		"another calibration": func(_ *testing.T, s *shelf) { s.tag = "v2" },
 		"another projection":  func(_ *testing.T, s *shelf) { s.space = rawSpace{model: indextest.Model, dim: 128} },
 		"another agreement":   func(_ *testing.T, s *shelf) { s.space = unitSpace{model: indextest.Model, agree: 0.3} },
-		"a segment is gone":   func(t *testing.T, s *shelf) { must(t, os.Remove(s.names(t)[0])) },
-		"no manifest":         func(t *testing.T, s *shelf) { must(t, os.Remove(manifest(s))) },
-		"an empty manifest":   func(t *testing.T, s *shelf) { must(t, os.WriteFile(manifest(s), nil, 0o600)) },
+		"a segment is gone":   func(t *testing.T, s *shelf) { testkit.Must(t, os.Remove(s.names(t)[0])) },
+		"no manifest":         func(t *testing.T, s *shelf) { testkit.Must(t, os.Remove(manifest(s))) },
+		"an empty manifest":   func(t *testing.T, s *shelf) { testkit.Must(t, os.WriteFile(manifest(s), nil, 0o600)) },
 		"a newer format": func(t *testing.T, s *shelf) {
 			b, err := os.ReadFile(manifest(s))
-			must(t, err)
+			testkit.Must(t, err)
 			b[8]++
-			must(t, os.WriteFile(manifest(s), b, 0o600))
+			testkit.Must(t, os.WriteFile(manifest(s), b, 0o600))
 		},
 		"a changed byte": func(t *testing.T, s *shelf) {
 			b, err := os.ReadFile(s.names(t)[0])
-			must(t, err)
+			testkit.Must(t, err)
 			b[len(b)/2]++
-			must(t, os.WriteFile(s.names(t)[0], b, 0o600))
+			testkit.Must(t, os.WriteFile(s.names(t)[0], b, 0o600))
 		},
 		"an older manifest": func(t *testing.T, s *shelf) {
 			b, err := os.ReadFile(manifest(s))
-			must(t, err)
+			testkit.Must(t, err)
 			k := s.open(t, "r1")
-			must(t, k.Apply([]watchlist.Change{{ID: indextest.Entry(500, 1).ID, Entry: indextest.Entry(500, 1)}}, 8))
+			testkit.Must(t, k.Apply([]watchlist.Change{{ID: indextest.Entry(500, 1).ID, Entry: indextest.Entry(500, 1)}}, 8))
 			fill(t, k, 50) // every file is another one now
 			drop(t, k)
-			must(t, os.WriteFile(manifest(s), b, 0o600))
+			testkit.Must(t, os.WriteFile(manifest(s), b, 0o600))
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

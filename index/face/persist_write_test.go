@@ -17,6 +17,7 @@ import (
 
 	"vigie/index/face/file"
 	"vigie/index/indextest"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -109,7 +110,7 @@ func TestSavesByItself(t *testing.T) {
 		s := newShelf(t)
 		k := Keep(New(s.space, Options{}), file.NewDir(s.dir, s.seal), KeepOptions{})
 		k.Recall("r1")
-		if err := k.Rebuild(listed(nil), 7); err != nil {
+		if err := k.Rebuild(testkit.Yield[*watchlist.Entry](nil), 7); err != nil {
 			t.Fatal(err)
 		}
 		apply := func(n int, index uint64) {
@@ -186,7 +187,7 @@ func TestRebuildEndsAWrite(t *testing.T) {
 	saved := make(chan error)
 	go func() { saved <- k.Save(context.Background()) }()
 	<-telling.told
-	if err := k.Rebuild(listed([]*watchlist.Entry{fresh}), 9); err != nil {
+	if err := k.Rebuild(testkit.Yield([]*watchlist.Entry{fresh}), 9); err != nil {
 		t.Fatal(err)
 	}
 	if err := <-saved; !errors.Is(err, context.Canceled) {

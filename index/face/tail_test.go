@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"vigie/index/indextest"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -83,7 +84,7 @@ func TestNoSegmentStaysUnfitted(t *testing.T) {
 	for i := range entries {
 		entries[i] = numberedEntry(i, indextest.Template(rng, 128))
 	}
-	if err := g.Rebuild(listed(entries), 1); err != nil {
+	if err := g.Rebuild(testkit.Yield(entries), 1); err != nil {
 		t.Fatal(err)
 	}
 	fitted := func(merges uint64) {

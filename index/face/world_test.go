@@ -13,6 +13,7 @@ import (
 
 	"vigie/index/face/kernel"
 	"vigie/index/indextest"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -200,7 +201,7 @@ func (w *world) rebuild(t testing.TB) {
 		list = append(list, e)
 	}
 	w.truth.index = w.g.Applied() + 1
-	if err := w.g.Rebuild(listed(list), w.truth.index); err != nil {
+	if err := w.g.Rebuild(testkit.Yield(list), w.truth.index); err != nil {
 		t.Fatal(err)
 	}
 	if o := w.g.Oldest(); o != w.truth.index {

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -112,7 +113,7 @@ func remove(e *watchlist.Entry) watchlist.Change { return watchlist.Change{ID: e
 
 func rebuild[T Index](t testing.TB, x T, index uint64, entries ...*watchlist.Entry) {
 	t.Helper()
-	if err := x.Rebuild(each(entries), index); err != nil {
+	if err := x.Rebuild(testkit.Yield(entries), index); err != nil {
 		t.Fatalf("Rebuild at %d: %v", index, err)
 	}
 	if got := x.Applied(); got != index {
@@ -120,20 +121,10 @@ func rebuild[T Index](t testing.TB, x T, index uint64, entries ...*watchlist.Ent
 	}
 }
 
-func each(entries []*watchlist.Entry) iter.Seq2[*watchlist.Entry, error] {
-	return func(yield func(*watchlist.Entry, error) bool) {
-		for _, e := range entries {
-			if !yield(e, nil) {
-				return
-			}
-		}
-	}
-}
-
 // failing yields the entries and then an error.
 func failing(entries []*watchlist.Entry, err error) iter.Seq2[*watchlist.Entry, error] {
 	return func(yield func(*watchlist.Entry, error) bool) {
-		for e := range each(entries) {
+		for e := range testkit.Yield(entries) {
 			if !yield(e, nil) {
 				return
 			}

@@ -60,7 +60,7 @@ func TestCompactionMissesNothing(t *testing.T) {
 	for _, e := range entries {
 		l.put(e)
 	}
-	if err := x.Rebuild(each(entries), 1); err != nil {
+	if err := x.Rebuild(testkit.Yield(entries), 1); err != nil {
 		t.Fatal(err)
 	}
 	done := make(chan struct{})
@@ -109,7 +109,7 @@ func TestDraftsAreEqual(t *testing.T) {
 		put(t, grown, uint64(2*i+1), entryOf(i, "Somebody Else"))
 		put(t, grown, uint64(2*i+2), e)
 	}
-	if err := built.Rebuild(each(entries), 1); err != nil {
+	if err := built.Rebuild(testkit.Yield(entries), 1); err != nil {
 		t.Fatal(err)
 	}
 	a, b := draftOf(grown.state.Load()), draftOf(built.state.Load())

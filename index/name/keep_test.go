@@ -16,6 +16,7 @@ import (
 	"vigie/cluster/store/seal"
 	"vigie/index/face/file"
 	"vigie/index/indextest"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -68,7 +69,7 @@ func keepEntries(t testing.TB, f *keeping, registry string) ([]*watchlist.Entry,
 	for _, e := range entries {
 		l.put(e)
 	}
-	if err := k.Rebuild(each(entries), 6); err != nil {
+	if err := k.Rebuild(testkit.Yield(entries), 6); err != nil {
 		t.Fatal(err)
 	}
 	entries[0] = entryOf(0, "Zénabou Kpatcha")
@@ -197,7 +198,7 @@ func TestAnotherRegistryGivesTheFileUp(t *testing.T) {
 	if err := k.Save(t.Context()); err != nil || k.KeptStats().Saves > 0 {
 		t.Fatalf("saved before the registry was read: %v", err)
 	}
-	if err := k.Rebuild(each(entries), 3); err != nil {
+	if err := k.Rebuild(testkit.Yield(entries), 3); err != nil {
 		t.Fatal(err)
 	}
 	closeKeeper(t, k)
@@ -228,7 +229,7 @@ func TestSavesInTheBackground(t *testing.T) {
 	log := make(told, 100)
 	k := Keep(x, file.NewDir(f.dir, f.key), KeepOptions{Every: time.Millisecond, Logger: slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelDebug}))})
 	k.Recall("registry")
-	if err := k.Rebuild(each(plainEntries(rand.New(rand.NewPCG(1, 1)), 0, 50)), 5); err != nil {
+	if err := k.Rebuild(testkit.Yield(plainEntries(rand.New(rand.NewPCG(1, 1)), 0, 50)), 5); err != nil {
 		t.Fatal(err)
 	}
 	for patience := time.After(time.Minute); ; {
@@ -256,7 +257,7 @@ func TestFullDisk(t *testing.T) {
 	}
 	k := f.open(t)
 	k.Recall("registry")
-	if err := k.Rebuild(each([]*watchlist.Entry{entryOf(1, "Zénabou Kpatcha")}), 5); err != nil {
+	if err := k.Rebuild(testkit.Yield([]*watchlist.Entry{entryOf(1, "Zénabou Kpatcha")}), 5); err != nil {
 		t.Fatal(err)
 	}
 	// The background tries once as well, before or after.
@@ -285,7 +286,7 @@ func TestKeeperConformance(t *testing.T) {
 // FuzzDecodeDraft: any bytes give a draft that encodes to themselves, or an error.
 func FuzzDecodeDraft(f *testing.F) {
 	x := newIndex(f)
-	if err := x.Rebuild(each(plainEntries(rand.New(rand.NewPCG(1, 2)), 0, 6)), 1); err != nil {
+	if err := x.Rebuild(testkit.Yield(plainEntries(rand.New(rand.NewPCG(1, 2)), 0, 6)), 1); err != nil {
 		f.Fatal(err)
 	}
 	whole := draftOf(x.state.Load()).encode(9)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -61,7 +62,7 @@ func TestEveryLeadIsFound(t *testing.T) {
 		entries[i] = entryOf(i, strings.Join(full, " "))
 		l.put(entries[i])
 	}
-	if err := x.Rebuild(each(entries), 1); err != nil {
+	if err := x.Rebuild(testkit.Yield(entries), 1); err != nil {
 		t.Fatal(err)
 	}
 	leads, missed := 0, 0

@@ -141,7 +141,7 @@ func TestAgainstPlainScan(t *testing.T) {
 		l.put(e)
 	}
 	x.slack = -3500 // compactions after a few hundred changes
-	if err := x.Rebuild(each(entries), 1); err != nil {
+	if err := x.Rebuild(testkit.Yield(entries), 1); err != nil {
 		t.Fatal(err)
 	}
 	index, most := uint64(1), 0
@@ -167,16 +167,6 @@ func TestAgainstPlainScan(t *testing.T) {
 	}
 }
 
-func each(entries []*watchlist.Entry) func(yield func(*watchlist.Entry, error) bool) {
-	return func(yield func(*watchlist.Entry, error) bool) {
-		for _, e := range entries {
-			if !yield(e, nil) {
-				return
-			}
-		}
-	}
-}
-
 // TestSearchesBesideUpdates searches from several goroutines while entries change
 // and segments fold: an entry that never changes keeps its place among those that
 // never change, and each answer is in order. The race detector watches.
@@ -187,7 +177,7 @@ func TestSearchesBesideUpdates(t *testing.T) {
 	for _, e := range fixed {
 		l.put(e)
 	}
-	if err := x.Rebuild(each(fixed), 1); err != nil {
+	if err := x.Rebuild(testkit.Yield(fixed), 1); err != nil {
 		t.Fatal(err)
 	}
 	var queries []watchlist.NameQuery
@@ -247,7 +237,7 @@ func FuzzAgainstPlainScan(f *testing.F) {
 	for _, e := range entries {
 		l.put(e)
 	}
-	if err := x.Rebuild(each(entries), 1); err != nil {
+	if err := x.Rebuild(testkit.Yield(entries), 1); err != nil {
 		f.Fatal(err)
 	}
 	for _, s := range []string{"Mamadou Ndiaye", "Da Silva", "M Ba", "الشيخ محمد", "Mueller", "Mamadou Mamadou Diallo Ba", "Ould", "x"} {

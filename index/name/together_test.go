@@ -6,6 +6,7 @@ import (
 
 	gocmp "github.com/google/go-cmp/cmp"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -39,7 +40,7 @@ func TestEverythingTogether(t *testing.T) {
 	}
 	table, index := tables[0], uint64(1)
 	k := open(table)
-	if err := k.Rebuild(each(entries), index); err != nil {
+	if err := k.Rebuild(testkit.Yield(entries), index); err != nil {
 		t.Fatal(err)
 	}
 	check := func() {
@@ -130,7 +131,7 @@ func checkContent(t *testing.T, x *Index, l plainList, entries []*watchlist.Entr
 		}
 	}
 	built := newIndex(t)
-	if err := built.Rebuild(each(living), 1); err != nil {
+	if err := built.Rebuild(testkit.Yield(living), 1); err != nil {
 		t.Fatal(err)
 	}
 	if diff := gocmp.Diff(draftOf(built.state.Load()), draftOf(x.state.Load()), gocmp.AllowUnexported(draft{})); diff != "" {

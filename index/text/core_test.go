@@ -139,7 +139,7 @@ func TestQueries(t *testing.T) {
 			}
 		}
 	}
-	if err := rebuilt.Rebuild(each(list), 10); err != nil {
+	if err := rebuilt.Rebuild(testkit.Yield(list), 10); err != nil {
 		t.Fatal(err)
 	}
 	for name, c := range map[string]*core{"applied": applied, "rebuilt": rebuilt} {
@@ -188,7 +188,7 @@ func TestFolds(t *testing.T) {
 		list = append(list, e)
 	}
 	rebuilt := testCore(t)
-	if err := rebuilt.Rebuild(each(list), index); err != nil {
+	if err := rebuilt.Rebuild(testkit.Yield(list), index); err != nil {
 		t.Fatal(err)
 	}
 	for i := range 10 {
@@ -213,7 +213,7 @@ func TestTooBroad(t *testing.T) {
 		}
 		list = append(list, e)
 	}
-	if err := c.Rebuild(each(list), 1); err != nil {
+	if err := c.Rebuild(testkit.Yield(list), 1); err != nil {
 		t.Fatal(err)
 	}
 	for _, text := range []string{"broad*", "-facts:broad* tes", "bro-ad*"} {

@@ -2,24 +2,14 @@ package text
 
 import (
 	"errors"
-	"iter"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
-
-func each(list []*watchlist.Entry) iter.Seq2[*watchlist.Entry, error] {
-	return func(yield func(*watchlist.Entry, error) bool) {
-		for _, e := range list {
-			if !yield(e, nil) {
-				return
-			}
-		}
-	}
-}
 
 func TestFold(t *testing.T) {
 	for in, want := range map[string]string{
@@ -102,7 +92,7 @@ func FuzzSearch(f *testing.F) {
 	}
 	f.Add(`"a" -b c* name:"d e`)
 	c := testCore(f)
-	if err := c.Rebuild(each(specimens()), 1); err != nil {
+	if err := c.Rebuild(testkit.Yield(specimens()), 1); err != nil {
 		f.Fatal(err)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

@@ -1,6 +1,7 @@
 package testkit
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -60,4 +61,21 @@ func ListHeld(dir string) (held []string) {
 		}
 	}
 	return held
+}
+
+// FillDisk writes a file until its disk is full.
+func FillDisk(t testing.TB, path string) {
+	t.Helper()
+	f, err := os.Create(path)
+	Must(t, err)
+	defer f.Close()
+	for _, size := range []int{1 << 20, 4 << 10} {
+		for err == nil {
+			_, err = f.Write(make([]byte, size))
+		}
+		if !errors.Is(err, unix.ENOSPC) {
+			t.Fatal(err)
+		}
+		err = nil
+	}
 }

@@ -11,4 +11,6 @@
 // missing.
 //
 // The code in disk_linux.go gives a test a small file system of its own, and takes it away again. It needs Linux and root.
+//
+// The code in must.go ends a test at an error that it does not expect, and reads and writes its files.
 package testkit

@@ -9,7 +9,6 @@ import (
 	"image/jpeg"
 	"log/slog"
 	"math"
-	"os"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -21,14 +20,7 @@ import (
 	"vigie/watchlist"
 )
 
-func readFile(t testing.TB, name string) []byte {
-	t.Helper()
-	b, err := os.ReadFile(name)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
-}
+var readFile = testkit.ReadFile
 
 // distance is the L2 distance of two raw templates.
 func distance(a, b []float32) float64 {

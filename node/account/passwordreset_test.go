@@ -11,6 +11,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
+	"vigie/internal/testkit"
 	"vigie/node"
 	"vigie/node/account"
 	"vigie/node/upkeep/offline"
@@ -20,12 +21,7 @@ import (
 
 const oldHash, newHash = "$argon2id$old", "$argon2id$new"
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = testkit.Must
 
 func newKey(t *testing.T) *seal.Key {
 	key, err := seal.NewKey()

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"testing"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -26,13 +27,6 @@ func (s *countingSealer) Open(sealed, ad []byte) ([]byte, error) {
 	return s.Sealer.Open(sealed, ad)
 }
 
-func checkOK(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 // appendRare appends events of which some name SEN-rare, alone or in a repeated long list, and returns their numbers.
 func appendRare(t *testing.T, l *Log, count int) (rare []uint64) {
 	for i := range count {
@@ -46,7 +40,7 @@ func appendRare(t *testing.T, l *Log, count int) (rare []uint64) {
 			e.Query = watchlist.QueryID(fmt.Sprint("q", i))
 		}
 		seq, err := l.Append(t.Context(), e)
-		checkOK(t, err)
+		testkit.Must(t, err)
 		if e.Query == "" {
 			rare = append(rare, seq)
 		}
@@ -58,7 +52,7 @@ func checkRare(t *testing.T, l *Log, want []uint64) {
 	t.Helper()
 	var got []uint64
 	for e, err := range l.Find(t.Context(), 1, l.Count(), ByEntry("SEN-rare")) {
-		checkOK(t, err)
+		testkit.Must(t, err)
 		got = slices.Insert(got, 0, e.Seq)
 	}
 	if !slices.Equal(got, want) {
@@ -75,19 +69,19 @@ func TestFindAndProveReadLittle(t *testing.T) {
 		checkRare(t, l, rare)
 	}
 	events, err := l.Read(3, 1400)
-	checkOK(t, err)
+	testkit.Must(t, err)
 	page, err := NewPage(events)
-	checkOK(t, err)
+	testkit.Must(t, err)
 	c := &watchlist.AuditCheckpoint{First: 3, Last: page.Last()}
 	c.Root, err = page.Root()
-	checkOK(t, errors.Join(err, l.PrepareProofs(c), l.UpdateIndex(t.Context()), l.Close()))
+	testkit.Must(t, errors.Join(err, l.PrepareProofs(c), l.UpdateIndex(t.Context()), l.Close()))
 
 	l = open(t, l.dir, key, 64<<10)
 	key.opened = 0
 	checkRare(t, l, rare)
 	proved, err := l.Prove(c, []uint64{8, c.Last}, func(*watchlist.AuditEvent) bool { return false })
-	checkOK(t, err)
-	checkOK(t, errors.Join(proved[0].Check(c), proved[1].Check(c)))
+	testkit.Must(t, err)
+	testkit.Must(t, errors.Join(proved[0].Check(c), proved[1].Check(c)))
 	if most := len(rare) + minRun + 2*tileLen; key.opened > most {
 		t.Errorf("%d events were opened, want at most %d", key.opened, most)
 	}
@@ -96,19 +90,19 @@ func TestFindAndProveReadLittle(t *testing.T) {
 func TestIndexIsSealedAndDerived(t *testing.T) {
 	l := open(t, t.TempDir(), newKey(t), 16<<10)
 	rare := appendRare(t, l, 500)
-	checkOK(t, l.UpdateIndex(t.Context()))
+	testkit.Must(t, l.UpdateIndex(t.Context()))
 	for _, path := range l.listIndexFiles(runSuffix) {
 		b, err := os.ReadFile(path)
-		checkOK(t, err)
+		testkit.Must(t, err)
 		if bytes.Contains(b, make([]byte, 16)) {
 			t.Errorf("%s shows its padding", path)
 		}
-		checkOK(t, os.Truncate(path, int64(len(b)/2)))
+		testkit.Must(t, os.Truncate(path, int64(len(b)/2)))
 	}
 	checkRare(t, l, rare)
-	checkOK(t, l.UpdateIndex(t.Context()))
+	testkit.Must(t, l.UpdateIndex(t.Context()))
 	first, err := l.Drop(1<<62, func(watchlist.AuditEvent) bool { return false })
-	checkOK(t, err)
+	testkit.Must(t, err)
 	if left := l.listIndexFiles(runSuffix); len(left) > 0 {
 		t.Errorf("the index of dropped events stays: %v", left)
 	}
@@ -134,12 +128,12 @@ func TestEntryEventsAreThoseOfAScan(t *testing.T) {
 	l := open(t, t.TempDir(), newKey(t), 16<<10)
 	appendRare(t, l, 400)
 	want, err := l.Read(1, 320)
-	checkOK(t, err)
+	testkit.Must(t, err)
 	want = slices.DeleteFunc(want, func(e watchlist.AuditEvent) bool { return !slices.Contains(e.Entries, "SEN-rare") })
 	slices.Reverse(want)
 	for _, limit := range []int{3, 100} {
 		got, err := l.ListEntryEvents(t.Context(), "SEN-rare", 320, limit)
-		checkOK(t, err)
+		testkit.Must(t, err)
 		if !reflect.DeepEqual(got, want[:min(limit, len(want))]) {
 			t.Errorf("with the limit %d: %+v", limit, got)
 		}
@@ -150,7 +144,7 @@ func TestFilterRulesOutOtherQueries(t *testing.T) {
 	l := open(t, t.TempDir(), newKey(t), 1<<20)
 	appendRare(t, l, 100)
 	r, err := l.buildRun(1, 100)
-	checkOK(t, err)
+	testkit.Must(t, err)
 	if !r.mayHave(ByQuery("q1")) || r.mayHave(ByQuery("another")) {
 		t.Error("the filter does not tell the queries apart")
 	}

@@ -23,12 +23,7 @@ var (
 	modelsFolder  = flag.String("models", "", "the folder with the recommended models and this machine's ONNX Runtime")
 )
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = testkit.Must
 
 // listPortraits returns the demo's portraits, and some of each folder of the test data that is there.
 func listPortraits(t *testing.T) []string {

@@ -15,6 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/cluster/store/seal"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -61,12 +62,7 @@ func newPost(t *testing.T) *post {
 	return p
 }
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = testkit.Must
 
 func (p *post) restart() {
 	var err error

@@ -11,14 +11,14 @@ import (
 
 	"vigie/cluster/registry"
 	"vigie/cluster/replica"
-	"vigie/cluster/replica/replicatest"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/disk"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
 var (
-	must  = replicatest.Must
+	must  = testkit.Must
 	noLog = slog.New(slog.DiscardHandler)
 )
 

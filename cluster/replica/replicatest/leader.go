@@ -12,6 +12,7 @@ import (
 	"vigie/cluster/member/transport"
 	"vigie/cluster/replica"
 	"vigie/cluster/store/datadir"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -38,14 +39,14 @@ func Configure(dir datadir.Layout, id *datadir.Identity, log *slog.Logger) repli
 func Start(t testing.TB) *Leader {
 	t.Helper()
 	id, err := datadir.NewIdentity("n0", watchlist.Origin{Country: "SEN", Authority: "DPAF"}, time.Now())
-	Must(t, err)
+	testkit.Must(t, err)
 	l := &Leader{Dir: datadir.Layout(t.TempDir()), ID: id}
 	l.Replica, err = replica.Open(Configure(l.Dir, id, slog.New(slog.DiscardHandler)))
-	Must(t, err)
-	t.Cleanup(func() { Must(t, l.Stop()) })
+	testkit.Must(t, err)
+	t.Cleanup(func() { testkit.Must(t, l.Stop()) })
 	_, trans := raft.NewInmemTransport(transport.RaftAddress(id.Node))
-	Must(t, l.Start(trans, new(replica.OnlyVoter(id))))
-	Must(t, l.AwaitLeader(t.Context()))
+	testkit.Must(t, l.Start(trans, new(replica.OnlyVoter(id))))
+	testkit.Must(t, l.AwaitLeader(t.Context()))
 	l.proposer = replica.NewProposer(l.Replica, id.ClusterKey, func(int64) (int64, error) { return time.Now().UnixMilli(), nil })
 	l.MustApply(t, id.Setup)
 	l.MustApply(t, command.MemberPut{Member: watchlist.Member{ID: id.Node, Name: id.Name, Role: id.Role, SPKI: pki.SPKI(id.Cert)}})
@@ -67,13 +68,5 @@ func (l *Leader) MustApply(t testing.TB, body command.Body) {
 	res, err := l.Propose(t.Context(), command.New(replica.NodeActor, body))
 	if err != nil || res.Code != command.OK {
 		t.Fatalf("%T: %s, %v, %v", body, res.Code, res.Fields, err)
-	}
-}
-
-// Must ends the test at an error.
-func Must(t testing.TB, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
 	}
 }

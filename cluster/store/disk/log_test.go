@@ -121,12 +121,7 @@ func holds(t *testing.T, l *Log, want []*raft.Log) {
 	}
 }
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = testkit.Must
 
 func eventually(t *testing.T, what string, ok func() bool) {
 	t.Helper()

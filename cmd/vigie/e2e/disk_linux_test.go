@@ -4,7 +4,6 @@ package e2e
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -13,8 +12,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"golang.org/x/sys/unix"
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
@@ -43,20 +40,7 @@ func smallDisks(t *testing.T, nodes int) string {
 // fillDisk fills a node's disk to the last page.
 func fillDisk(t *testing.T, c *clustertest.Cluster, i int) {
 	t.Helper()
-	f, err := os.Create(filepath.Join(c.Dir(i), "data", "ballast"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer f.Close()
-	for _, size := range []int{1 << 20, 4 << 10} {
-		for err == nil {
-			_, err = f.Write(make([]byte, size))
-		}
-		if !errors.Is(err, unix.ENOSPC) {
-			t.Fatal(err)
-		}
-		err = nil
-	}
+	testkit.FillDisk(t, filepath.Join(c.Dir(i), "data", "ballast"))
 }
 
 func emptyDisk(t *testing.T, c *clustertest.Cluster, i int) {

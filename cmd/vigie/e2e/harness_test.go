@@ -232,24 +232,9 @@ func until(t *testing.T, limit time.Duration, what string, ok func() bool) time.
 	return time.Since(begin)
 }
 
-// readFile reads a file that must be there.
-func readFile(t *testing.T, path string) []byte {
-	t.Helper()
-	b, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
-}
+var readFile = testkit.ReadFile
 
-// writeFile writes a private file and gives its path.
-func writeFile(t *testing.T, path string, b []byte) string {
-	t.Helper()
-	if err := os.WriteFile(path, b, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	return path
-}
+var writeFile = testkit.WriteFile
 
 // mustJSON encodes what can always be encoded.
 func mustJSON(t *testing.T, v any) []byte {

@@ -20,6 +20,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/testkit"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
@@ -55,12 +56,7 @@ func newAsPartner(t *testing.T, country watchlist.Country) (p *asPartner, cardFi
 	return p, writeFile(t, filepath.Join(t.TempDir(), "partner.card"), []byte(text)), feed.Fingerprint(card)
 }
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = testkit.Must
 
 func (p *asPartner) get(addr, path string) (*http.Response, []byte) {
 	p.t.Helper()

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"vigie/cluster/store/seal"
+	"vigie/internal/testkit"
 
 	"github.com/google/go-cmp/cmp"
 )
@@ -72,21 +73,9 @@ func writeManifest(t testing.TB, d *Dir, m *Manifest) {
 	}
 }
 
-func readFile(t testing.TB, path string) []byte {
-	t.Helper()
-	b, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b
-}
+var readFile = testkit.ReadFile
 
-func writeFile(t testing.TB, path string, b []byte) {
-	t.Helper()
-	if err := os.WriteFile(path, b, 0o600); err != nil {
-		t.Fatal(err)
-	}
-}
+var writeFile = testkit.WriteFile
 
 func newDir(t testing.TB, s Sealer) *Dir {
 	t.Helper()

@@ -18,6 +18,7 @@ import (
 	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
+	"vigie/internal/testkit"
 	"vigie/node/feed/upstream"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -72,12 +73,7 @@ func newCountryAt(t testing.TB, country watchlist.Country, level uint16) *lone {
 	return l
 }
 
-func must(t testing.TB, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = testkit.Must
 
 func (l *lone) Registry() *registry.Store                     { return l.reg }
 func (l *lone) WaitIndex(ctx context.Context, i uint64) error { return l.machine().WaitApplied(ctx, i) }

@@ -22,6 +22,7 @@ import (
 	"vigie/cluster/store/blob"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
+	"vigie/internal/testkit"
 	"vigie/node"
 	"vigie/node/upkeep/backup"
 	"vigie/node/upkeep/offline"
@@ -62,12 +63,7 @@ func makeNode(t *testing.T) string {
 	return dir
 }
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = testkit.Must
 
 func newKey(t *testing.T) *age.X25519Identity {
 	t.Helper()

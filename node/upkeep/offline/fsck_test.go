@@ -15,6 +15,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/datadir"
+	"vigie/internal/testkit"
 	"vigie/node"
 	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
@@ -158,12 +159,7 @@ var damages = map[string]damage{
 	"folder: stranger":             {offline.StrangeFile, func(t *testing.T, d string) { write(t, filepath.Join(d, "notes.txt"), nil) }},
 }
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = testkit.Must
 
 // lastByte is a byte of the last batch of the log: the last one that is not zero,
 // past the commit frame of 8 bytes behind it.

@@ -11,6 +11,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/store/seal"
+	"vigie/internal/testkit"
 	"vigie/node"
 	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
@@ -191,12 +192,7 @@ func read(t *testing.T, path string) []byte {
 	return b
 }
 
-func write(t *testing.T, path string, b []byte) {
-	t.Helper()
-	if err := os.WriteFile(path, b, 0o600); err != nil {
-		t.Fatal(err)
-	}
-}
+var write = testkit.WriteFile
 
 func key(t *testing.T, dir, name string) *seal.Key {
 	t.Helper()

@@ -14,12 +14,13 @@ import (
 	"vigie/cluster/replica"
 	"vigie/cluster/replica/replicatest"
 	"vigie/cluster/store/datadir"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
 var (
-	must       = replicatest.Must
+	must       = testkit.Must
 	origin     = watchlist.Origin{Country: "SEN", Authority: "DPAF"}
 	founding   = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 	lostMember = watchlist.Member{

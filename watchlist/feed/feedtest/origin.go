@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/mod/sumdb/note"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
@@ -36,12 +37,7 @@ func Key(t testing.TB, name, word string) (note.Signer, string) {
 	return s, fmt.Sprintf("%s+%08x+%s", name, h, base64.StdEncoding.EncodeToString(key))
 }
 
-func must(t testing.TB, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = testkit.Must
 
 // Recipient gives the key pair that a partner takes content keys with, the same on
 // every run.

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"iter"
 	"math/rand/v2"
 	"reflect"
 	"slices"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/list/exportfile"
 	"vigie/watchlist/roster"
@@ -105,16 +105,6 @@ func (m entryMaker) drawEntry(n int) *watchlist.Entry {
 	}
 }
 
-func yieldAll(entries []*watchlist.Entry) iter.Seq2[*watchlist.Entry, error] {
-	return func(yield func(*watchlist.Entry, error) bool) {
-		for _, e := range entries {
-			if !yield(e, nil) {
-				return
-			}
-		}
-	}
-}
-
 func export(t *testing.T, format exportfile.Format, withPhotos bool, entries ...*watchlist.Entry) string {
 	t.Helper()
 	opt := exportfile.Options{Format: format, Now: now}
@@ -122,7 +112,7 @@ func export(t *testing.T, format exportfile.Format, withPhotos bool, entries ...
 		opt.ReadPhoto = func(id watchlist.BlobID) ([]byte, error) { return []byte(id), nil }
 	}
 	var file bytes.Buffer
-	if err := exportfile.Write(&file, yieldAll(entries), opt); err != nil {
+	if err := exportfile.Write(&file, testkit.Yield(entries), opt); err != nil {
 		t.Fatal(err)
 	}
 	return file.String()
@@ -267,7 +257,7 @@ func TestBrokenOffAndEncryptedExportsAreRefused(t *testing.T) {
 		entries = append(entries, maker.drawEntry(n))
 	}
 	var file bytes.Buffer
-	err := exportfile.Write(&file, yieldAll(entries), exportfile.Options{
+	err := exportfile.Write(&file, testkit.Yield(entries), exportfile.Options{
 		Format: exportfile.CSV, Now: now, ReadPhoto: func(watchlist.BlobID) ([]byte, error) { return nil, failure },
 	})
 	if !errors.Is(err, failure) || file.Len() == 0 {
@@ -283,7 +273,7 @@ func TestBrokenOffAndEncryptedExportsAreRefused(t *testing.T) {
 func FuzzReadExport(f *testing.F) {
 	for _, format := range []exportfile.Format{exportfile.CSV, exportfile.JSONLines, exportfile.FollowTheMoney} {
 		var file bytes.Buffer
-		if err := exportfile.Write(&file, yieldAll([]*watchlist.Entry{makePlainEntry(1)}), exportfile.Options{Format: format}); err != nil {
+		if err := exportfile.Write(&file, testkit.Yield([]*watchlist.Entry{makePlainEntry(1)}), exportfile.Options{Format: format}); err != nil {
 			f.Fatal(err)
 		}
 		f.Add(file.Bytes())

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cmd/internal/cli"
+	"vigie/internal/testkit"
 )
 
 // Command makes a top-level command, as list.EntryCmd does.
@@ -91,9 +92,4 @@ func (u *User) WriteFile(name, content string) string {
 	return path
 }
 
-func must(t testing.TB, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = testkit.Must

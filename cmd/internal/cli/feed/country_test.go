@@ -7,6 +7,7 @@ import (
 
 	"golang.org/x/mod/sumdb/note"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist/feed"
 )
 
@@ -50,9 +51,4 @@ func TestNoCategoryIsNotAll(t *testing.T) {
 	}
 }
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = testkit.Must

@@ -8,6 +8,8 @@ import (
 	"sync"
 	"testing"
 
+	"vigie/internal/testkit"
+
 	"github.com/getkin/kin-openapi/openapi3"
 )
 
@@ -73,9 +75,4 @@ func findOperation(t *testing.T, id string) operation {
 	return all[i]
 }
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = testkit.Must

@@ -10,6 +10,7 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -51,11 +52,4 @@ func TestRefusedHere(t *testing.T) {
 	}
 }
 
-// writeFile writes a private file and gives its path.
-func writeFile(t *testing.T, path string, b []byte) string {
-	t.Helper()
-	if err := os.WriteFile(path, b, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	return path
-}
+var writeFile = testkit.WriteFile

@@ -9,16 +9,12 @@ import (
 	"os"
 	"testing"
 
+	"vigie/internal/testkit"
 	"vigie/matcher/face/dlib"
 	"vigie/matcher/face/dlib/internal/engine"
 )
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = testkit.Must
 
 // encodeSpecimen returns the drawn face as a worker with these kernels sees it.
 func encodeSpecimen(t *testing.T, modelDir string, kernels engine.Kernels) (engine.Face, [128]float32) {
