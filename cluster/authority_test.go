@@ -21,9 +21,7 @@ func TestKeysByWhichNodesKnowEachOther(t *testing.T) {
 	leader := c.leader()
 	leader.mustPut(1)
 	stolen := leader.node.Cluster.Identity.Certificate()
-	if err := leader.node.Rotation.RotateTLSKey(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, leader.node.Rotation.RotateTLSKey())
 	if err := leader.node.Rotation.RotateTLSKey(); !errors.Is(err, watchlist.ErrRotating) {
 		t.Errorf("two keys at once: %v", err)
 	}
@@ -46,9 +44,7 @@ func TestKeysByWhichNodesKnowEachOther(t *testing.T) {
 	away.stop()
 	n := c.leader().node
 	old, err := n.Rotation.Authority()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	c.eventually("the cluster key is replaced without a member, or nobody says why not", func() bool {
 		return errors.Is(n.Rotation.RotateClusterKey(ctxFor(t)), watchlist.ErrMemberAway)
 	})
@@ -58,9 +54,7 @@ func TestKeysByWhichNodesKnowEachOther(t *testing.T) {
 	if err := n.Rotation.DropAuthority(ctxFor(t)); !errors.Is(err, watchlist.ErrNotFound) {
 		t.Errorf("nothing to drop: %v", err)
 	}
-	if err := n.Rotation.RotateAuthority(ctxFor(t), nil); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.Rotation.RotateAuthority(ctxFor(t), nil))
 	if err := n.Rotation.RotateClusterKey(ctxFor(t)); !errors.Is(err, watchlist.ErrRotating) {
 		t.Errorf("the cluster key beside the authority: %v", err)
 	}
@@ -72,18 +66,14 @@ func TestKeysByWhichNodesKnowEachOther(t *testing.T) {
 		t.Errorf("dropped too early: %v", err)
 	}
 	stranger := n.Cluster.Identity.Certificate()
-	if err := n.Rotation.RotateAuthority(ctxFor(t), absent); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.Rotation.RotateAuthority(ctxFor(t), absent))
 	c.eventually("the others have new certificates", func() bool {
 		wrote++
 		c.leader().mustPut(wrote)
 		st, err := n.Rotation.Authority()
 		return err == nil && st.Issued && len(st.WaitsFor) == 0
 	})
-	if err := n.Rotation.DropAuthority(ctxFor(t)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.Rotation.DropAuthority(ctxFor(t)))
 	c.eventually("all know it", func() bool {
 		for _, x := range c.running() {
 			st, err := x.node.Rotation.Authority()
@@ -110,9 +100,7 @@ func (c *testCluster) replaced() {
 		st, err := c.leader().node.Rotation.Authority()
 		return err == nil && st.Issued && len(st.WaitsFor) == 0
 	})
-	if err := c.leader().node.Rotation.DropAuthority(ctxFor(c.t)); err != nil {
-		c.t.Fatal(err)
-	}
+	must(c.t, c.leader().node.Rotation.DropAuthority(ctxFor(c.t)))
 	c.eventually("all know the authority", func() bool {
 		for _, x := range c.running() {
 			if st, err := x.node.Rotation.Authority(); err != nil || len(st.Certificates) != 1 {
@@ -134,18 +122,14 @@ func TestAwayHalfway(t *testing.T) {
 	waits, away := others[0], others[1]
 	id := away.node.Cluster.ID()
 	waits.stop()
-	if err := leader.node.Rotation.RotateAuthority(ctxFor(t), nil); err != nil {
-		t.Fatal(err)
-	}
+	must(t, leader.node.Rotation.RotateAuthority(ctxFor(t), nil))
 	c.eventually("the node accepts the next authority", func() bool {
 		m, err := leader.node.Cluster.Replica.Registry.Member(id)
 		return err == nil && m.Trusts != ""
 	})
 	away.stop()
 	waits.start()
-	if err := c.leader().node.Rotation.RotateAuthority(ctxFor(t), []watchlist.NodeID{id}); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.leader().node.Rotation.RotateAuthority(ctxFor(t), []watchlist.NodeID{id}))
 	c.replaced()
 	c.leader().mustPut(1)
 	away.start()
@@ -159,14 +143,10 @@ func TestAuthorityThatHasEnded(t *testing.T) {
 	c := newCluster(t, 1, nil)
 	n := c.leader().node
 	old := n.Cluster.Identity.Authorities().Setup
-	if err := n.Rotation.RotateAuthority(ctxFor(t), nil); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.Rotation.RotateAuthority(ctxFor(t), nil))
 	c.replaced()
 	list, err := n.Cluster.Directory.Members()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if err := n.Rotation.AdoptAuthority(
 		upkeep.AuthorityReply{Setup: old, Roster: list},
 	); err == nil || n.Cluster.Identity.Authorities().Matches(&old) {
@@ -181,14 +161,10 @@ func TestCertificateOfANodeBehind(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader().node
-	if err := n.Rotation.RotateAuthority(ctxFor(t), nil); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.Rotation.RotateAuthority(ctxFor(t), nil))
 	c.eventually("it has a new certificate", func() bool { return !n.Rotation.Vouches(n.Cluster.Identity.Certificate().Leaf) })
 	list, err := n.Cluster.Directory.Members()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	list.Index += 1000 // as the leader's answer to an announcement gives it
 	n.Cluster.Directory.Adopt(list)
 	if err := n.Rotation.FollowAuthority(ctxFor(t)); err != nil || n.Rotation.Vouches(n.Cluster.Identity.Certificate().Leaf) {

@@ -127,9 +127,11 @@ func TestProvisionalByADeadClock(t *testing.T) {
 	skew.Store(int64(-56 * 365 * day))
 	e := testEntry(2)
 	now := n.node.Cluster.Now()
-	if err := n.node.Provisional.Add(watchlist.ProvisionalEntry{Entry: &e, By: "u", WrittenAt: now.UnixMilli(), EndsAt: now.Add(watchlist.ProvisionalLife).UnixMilli()}); err != nil {
-		t.Fatal(err)
-	}
+	must(t,
+		n.node.Provisional.Add(watchlist.ProvisionalEntry{
+			Entry: &e, By: "u", WrittenAt: now.UnixMilli(),
+			EndsAt: now.Add(watchlist.ProvisionalLife).UnixMilli(),
+		}))
 	if last, err := n.node.Cluster.Registry().Clock(); err != nil || len(n.node.Provisional.Matchable(last)) != 1 || n.node.Cluster.Stamp().Provisional != 1 {
 		t.Errorf("taken at %s, the last stamp is %s, %v", now, time.UnixMilli(last), err)
 	}
@@ -146,18 +148,14 @@ func TestCertificatesByADeadClock(t *testing.T) {
 	n := c.leader()
 	n.mustPut(1)
 	authority, err := n.node.Cluster.Identity.Authority()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	n.node.Cluster.Identity.Mu.Lock()
 	n.node.Cluster.Identity.Cert, err = authority.SignNode(
 		&n.node.Cluster.Identity.Key.PublicKey, n.node.Cluster.Identity.Cluster, n.node.Cluster.Identity.Node,
 		time.Now().Add(day-pki.NodeLife),
 	)
 	n.node.Cluster.Identity.Mu.Unlock()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	skew.Store(int64(-56 * 365 * day))
 	n.node.Cluster.RenewCertificate()
 	if ends := n.node.Cluster.Identity.Certificate().Leaf.NotAfter; time.Until(ends) < pki.RenewBefore {

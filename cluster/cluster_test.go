@@ -19,9 +19,7 @@ func TestConcurrentNodes(t *testing.T) {
 		for i, n := range c.nodes {
 			res := n.mustPut(i)
 			for _, other := range c.nodes {
-				if err := other.node.Cluster.WaitIndex(ctxFor(t), res.Index); err != nil {
-					t.Fatal(err)
-				}
+				must(t, other.node.Cluster.WaitIndex(ctxFor(t), res.Index))
 				if _, err := other.node.Cluster.Registry().Entry(testEntry(i).ID); err != nil {
 					t.Errorf("entry %d on node %s: %v", i, other.addr, err)
 				}
@@ -32,9 +30,7 @@ func TestConcurrentNodes(t *testing.T) {
 	t.Run("linearizable reads on every node", func(t *testing.T) {
 		for i, n := range c.nodes {
 			c.nodes[(i+1)%3].mustPut(10 + i)
-			if err := n.node.Cluster.Linearizable(ctxFor(t)); err != nil {
-				t.Fatal(err)
-			}
+			must(t, n.node.Cluster.Linearizable(ctxFor(t)))
 			if _, err := n.node.Cluster.Registry().Entry(testEntry(10 + i).ID); err != nil {
 				t.Errorf("a linearizable read on node %d misses an acknowledged write: %v", i, err)
 			}

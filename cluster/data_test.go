@@ -32,9 +32,7 @@ func TestBlobsReachAllNodes(t *testing.T) {
 	c := newCluster(t, 3, nil)
 	want := photo(1, 700_000)
 	id, err := c.followers()[0].node.Cluster.Blobs.Put(ctxFor(t), want)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	e := testEntry(1)
 	e.Faces[0].Photo = id
 	if res, err := c.leader().do("t", command.EntryPut{Op: command.OpCreate, Entry: e}); err != nil || res.Code != command.OK {
@@ -81,9 +79,7 @@ func TestExhibitPhotosReachNewNodes(t *testing.T) {
 	do(command.EntryPut{Op: command.OpReplace, Entry: e, IfRevision: 1})
 	late := c.join(watchlist.NodeNonvoter)
 	c.eventually("the photo that the hit rests on is not here", func() bool { return late.node.Cluster.Blobs.Has(ids[0]) })
-	if err := os.Remove(filepath.Join(late.dir, "blobs", string(ids[0][:2]), string(ids[0]))); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Remove(filepath.Join(late.dir, "blobs", string(ids[0][:2]), string(ids[0]))))
 	c.eventually("a lost photo does not come back", func() bool { return late.node.Cluster.Blobs.Has(ids[0]) })
 }
 
@@ -119,9 +115,7 @@ func TestNothingInClearOnDisk(t *testing.T) {
 	for i := range 12 {
 		e := testEntry(i)
 		id, err := n.Cluster.Blobs.Put(ctxFor(t), photo(byte(i), 5000))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		e.Faces[0].Photo = id
 		do(command.EntryPut{Op: command.OpCreate, Entry: e})
 	}
@@ -131,9 +125,7 @@ func TestNothingInClearOnDisk(t *testing.T) {
 	}
 	c.sameState()
 	for _, m := range c.running() {
-		if err := m.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
-			t.Fatal(err)
-		}
+		must(t, m.node.Cluster.Replica.Raft.Snapshot().Error())
 	}
 	c.stopAll()
 	needles := map[string][]byte{"text": []byte("PLANTED"), "lower-case text": []byte("planted")}
@@ -157,9 +149,7 @@ func TestNothingInClearOnDisk(t *testing.T) {
 			}
 			return err
 		})
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 	}
 	if files < 20 {
 		t.Errorf("only %d files were searched", files)
@@ -182,9 +172,7 @@ func TestAuditSurvivesRestart(t *testing.T) {
 	}
 	n.stop()
 	key, err := seal.Load(filepath.Join(n.dir, "keys", "node.key"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if rep, err := audit.Verify(filepath.Join(n.dir, "audit"), key); err != nil || rep.Events != 6 {
 		t.Errorf("%+v, %v", rep, err)
 	}

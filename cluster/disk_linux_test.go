@@ -37,9 +37,7 @@ func TestDiskFull(t *testing.T) {
 	if _, err := n.node.Cluster.Registry().Entry(testEntry(1).ID); err != nil {
 		t.Errorf("read on a full disk: %v", err)
 	}
-	if err := os.Remove(ballast); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Remove(ballast))
 	c.eventually("no writes after there is room", func() bool {
 		_, err := n.put(100)
 		return err == nil

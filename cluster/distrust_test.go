@@ -50,9 +50,7 @@ func TestRecoverAfterAnotherAuthority(t *testing.T) {
 	away := c.followers()[0]
 	id := away.node.Cluster.ID()
 	away.stop()
-	if err := c.leader().node.Rotation.RotateAuthority(ctxFor(t), []watchlist.NodeID{id}); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.leader().node.Rotation.RotateAuthority(ctxFor(t), []watchlist.NodeID{id}))
 	c.replaced()
 	away.refuses("with another authority", offline.ErrQuorumLives)
 }

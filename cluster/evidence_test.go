@@ -77,9 +77,7 @@ func TestEvidenceTellsWhatItLacks(t *testing.T) {
 	}
 	dir := datadir.Layout(n.dir).Audit()
 	n.stop()
-	if err := os.Rename(dir, filepath.Join(t.TempDir(), "aside")); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Rename(dir, filepath.Join(t.TempDir(), "aside")))
 	n.start()
 	c.leader()
 	add(n, verdict)

@@ -21,9 +21,7 @@ func TestFamiliesBySnapshot(t *testing.T) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs, cfg.SnapshotInterval = 20, 5, 20*time.Millisecond
 	}, func(n *testNode) []fsm.Index {
 		x, err := name.New()
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		t.Cleanup(func() {
 			if err := x.Close(); err != nil {
 				t.Error(err)
@@ -52,9 +50,7 @@ func TestFamiliesBySnapshot(t *testing.T) {
 	finds := func(n *testNode) bool {
 		t.Helper()
 		m, err := found[n].Search(ctxFor(t), watchlist.NameQuery{Names: []watchlist.Name{{Full: "Hadjaratou Wxotta"}}, K: 5})
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return len(m) > 0 && m[0].Entry == e.ID && m[0].Score > 0.9
 	}
 	if finds(n) {

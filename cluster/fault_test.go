@@ -33,18 +33,14 @@ func TestAgeBridgesRestart(t *testing.T) {
 	n.stop()
 	// A clock that went backwards must not make the age negative.
 	ahead := strconv.FormatInt(time.Now().Add(24*365*time.Hour).UnixMilli(), 10)
-	if err := os.WriteFile(datadir.Layout(n.dir).IdentityFile(datadir.CurrentFile), []byte(ahead), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(datadir.Layout(n.dir).IdentityFile(datadir.CurrentFile), []byte(ahead), 0o600))
 	n.start()
 	if got := n.node.Cluster.Stamp().AgeMillis; got < clock.UnknownAge.Milliseconds() {
 		t.Errorf("age %d ms with a note from the future; want unknown", got)
 	}
 	n.stop()
 	// Without a note the age is that of the last command at least.
-	if err := os.Remove(datadir.Layout(n.dir).IdentityFile(datadir.CurrentFile)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Remove(datadir.Layout(n.dir).IdentityFile(datadir.CurrentFile)))
 	n.start()
 	if got := n.node.Cluster.Stamp().AgeMillis; got < off.Milliseconds() {
 		t.Errorf("age %d ms without a note; want at least %d", got, off.Milliseconds())
@@ -59,18 +55,14 @@ func TestStampedTimeNeverFalls(t *testing.T) {
 	n := c.nodes[0]
 	n.mustPut(1)
 	first, err := n.node.Cluster.Registry().Entry(testEntry(1).ID)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	n.stop()
 	c.tune = func(cfg *cluster.Config) { cfg.Now = func() time.Time { return time.Unix(1000, 0) } }
 	n.start()
 	c.leader()
 	n.mustPut(2)
 	second, err := n.node.Cluster.Registry().Entry(testEntry(2).ID)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if second.CreatedAt < first.CreatedAt {
 		t.Errorf("stamped %d after %d", second.CreatedAt, first.CreatedAt)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"vigie/cluster/clock"
 	"vigie/cluster/store/datadir"
+	"vigie/internal/testkit"
 )
 
 func TestAgeAtStart(t *testing.T) {
@@ -27,13 +28,9 @@ func TestAgeAtStart(t *testing.T) {
 		"note before any calendar": {ago(day), strconv.FormatInt(-1<<62, 10), clock.UnknownAge},
 	} {
 		dir := datadir.Layout(t.TempDir())
-		if err := os.Mkdir(dir.Identity(), 0o700); err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, os.Mkdir(dir.Identity(), 0o700))
 		if c.note != "" {
-			if err := os.WriteFile(dir.IdentityFile(datadir.CurrentFile), []byte(c.note), 0o600); err != nil {
-				t.Fatal(err)
-			}
+			testkit.Must(t, os.WriteFile(dir.IdentityFile(datadir.CurrentFile), []byte(c.note), 0o600))
 		}
 		up := time.Minute
 		f := newFreshness(dir, func() time.Time { return now }, c.last, func() time.Duration { return up }, func() uint64 { return 0 })
@@ -101,9 +98,7 @@ func TestAgeAfterAPause(t *testing.T) {
 
 func TestAgeFollowsConfirmations(t *testing.T) {
 	dir := datadir.Layout(t.TempDir())
-	if err := os.Mkdir(dir.Identity(), 0o700); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, os.Mkdir(dir.Identity(), 0o700))
 	up, applied := time.Hour, uint64(5)
 	f := newFreshness(dir, time.Now, 0, func() time.Duration { return up }, func() uint64 { return applied })
 	want := func(step string, age time.Duration) {

@@ -74,9 +74,7 @@ func TestSlowAnswerIsOld(t *testing.T) {
 	}
 	slept.Store(int64(time.Hour))
 	leader.Cluster.ConfirmationLock().Unlock()
-	if err := <-done; err != nil {
-		t.Fatal(err)
-	}
+	must(t, <-done)
 	if age := f.Cluster.ConfirmedAge(); age < time.Hour {
 		t.Errorf("age %s after an answer that took an hour", age)
 	}

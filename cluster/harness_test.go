@@ -201,17 +201,13 @@ func (n *testNode) joins(token string) error {
 
 func (n *testNode) obtain(token string) {
 	n.c.t.Helper()
-	if err := n.joins(token); err != nil {
-		n.c.t.Fatal(err)
-	}
+	must(n.c.t, n.joins(token))
 }
 
 // start opens the node, on its old address if it had one.
 func (n *testNode) start() {
 	n.c.t.Helper()
-	if err := n.tryStart(); err != nil {
-		n.c.t.Fatal(err)
-	}
+	must(n.c.t, n.tryStart())
 }
 
 func (n *testNode) tryStart() error { return n.startWithin(context.Background()) }

@@ -65,13 +65,9 @@ func postOf(t *testing.T, home *testNode) watchlist.Home {
 	t.Helper()
 	n := home.node
 	server, err := feedserve.New(feedserve.Config{Registry: n.Cluster.Registry(), Wait: n.Cluster.WaitIndex, Propose: n.Cluster.Propose, Logger: slog.New(slog.DiscardHandler), Clock: n.Cluster.Clock.TrustedTime})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	done := make(chan error, 1)
 	go func() { done <- server.Serve(l) }()
 	t.Cleanup(func() {
@@ -81,25 +77,17 @@ func postOf(t *testing.T, home *testNode) watchlist.Home {
 		<-done
 	})
 	border, err := feedserve.NewEdgeBorder(testOrigin.Country, time.Now())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	inv, invited, err := feedserve.NewInvitation(testOrigin, border, "kidira", []string{l.Addr().String()}, time.Now())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	propose(t, home, command.EdgePostPut{Post: invited, Border: &border})
 	place, err := upstream.Join(t.Context(), inv, upstream.PullOptions{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	// No keeper runs here, so the list is published in the version that the post will ask for.
 	propose(t, home, command.FeedBodies{Feed: place.Feed, Version: received.BodyVersion(command.Level)})
 	for more := true; more; { // the feed to the post begins
 		r, err := home.do("t", command.FeedTick{})
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		more = r.More
 	}
 	return place

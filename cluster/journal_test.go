@@ -43,9 +43,7 @@ func TestJournalSaysWhoSawAnEntry(t *testing.T) {
 		})
 		for i := range own.Events {
 			ev, err := own.Events[i].Open()
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			told = append(told, ev)
 		}
 		return own, told

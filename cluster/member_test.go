@@ -39,9 +39,7 @@ func TestNonvoter(t *testing.T) {
 	c := newCluster(t, 1, nil)
 	edge := c.join(watchlist.NodeNonvoter)
 	res := edge.mustPut(1) // forwarded
-	if err := edge.node.Cluster.WaitIndex(ctxFor(t), res.Index); err != nil {
-		t.Fatal(err)
-	}
+	must(t, edge.node.Cluster.WaitIndex(ctxFor(t), res.Index))
 	if err := edge.node.Cluster.Linearizable(ctxFor(t)); err != nil {
 		t.Error(err)
 	}
@@ -175,18 +173,12 @@ func TestTokens(t *testing.T) {
 		return cluster.Join(ctxFor(t), cluster.JoinConfig{Token: token, DataDir: filepath.Join(t.TempDir(), "d")})
 	}
 	used := c.token(watchlist.NodeVoter)
-	if err := join(used); err != nil {
-		t.Fatal(err)
-	}
+	must(t, join(used))
 	ended, err := leader.Cluster.Members.NewToken(ctxFor(t), watchlist.NodeVoter, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	skip.Store(int64(pki.TokenDefaultLife))
 	good, err := pki.ParseToken(c.token(watchlist.NodeNonvoter))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	secret, otherRole, otherCA := good, good, good
 	secret.Secret = bytes.Repeat([]byte{7}, 32)
 	otherRole.Role = watchlist.NodeVoter
@@ -225,9 +217,7 @@ func TestTokens(t *testing.T) {
 func text(t *testing.T, tok pki.Token) string {
 	t.Helper()
 	s, err := tok.Text()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return s
 }
 
@@ -263,11 +253,9 @@ func TestJoinOverABreakingLink(t *testing.T) {
 		}
 		return conn, err
 	}
-	if err := cluster.Join(ctxFor(t), cluster.JoinConfig{
+	must(t, cluster.Join(ctxFor(t), cluster.JoinConfig{
 		Token: c.token(watchlist.NodeVoter), DataDir: t.TempDir(), Name: "n1", Dial: dial,
-	}); err != nil {
-		t.Fatal(err)
-	}
+	}))
 	if list, err := c.leader().node.Cluster.Registry().Members(); err != nil || len(list) != 2 || dials.Load() != 2 {
 		t.Errorf("%d members after %d connections, %v", len(list), dials.Load(), err)
 	}
@@ -278,18 +266,14 @@ func TestFailedJoinLeavesNothing(t *testing.T) {
 	c := newCluster(t, 1, nil)
 	good := c.token(watchlist.NodeVoter)
 	tok, err := pki.ParseToken(good)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	tok.Secret = make([]byte, 32)
 	dir := filepath.Join(t.TempDir(), "d")
 	if err := cluster.Join(ctxFor(t), cluster.JoinConfig{Token: text(t, tok), DataDir: dir}); err == nil {
 		t.Fatal("a wrong token was accepted")
 	}
 	list, err := os.ReadDir(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	for _, e := range list {
 		if e.Name() != "lock" {
 			t.Errorf("%s was left behind", e.Name())
@@ -307,9 +291,7 @@ func TestJoinThroughFollower(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	tok, err := pki.ParseToken(c.token(watchlist.NodeVoter))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	tok.Addresses = []string{"127.0.0.1:1", c.followers()[0].addr}
 	n := c.slot()
 	n.obtain(text(t, tok))
@@ -345,29 +327,19 @@ func TestForeignNodesAreRefused(t *testing.T) {
 		}
 		// The same names under another authority.
 		ca, err := pki.NewAuthority(target.node.Cluster.Identity.Cluster, time.Now())
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		key, err := pki.NewKey()
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		leaf, err := ca.SignNode(&key.PublicKey, target.node.Cluster.Identity.Cluster, target.node.Cluster.ID(), time.Now())
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if err := connect(target.addr, proto, tls.Certificate{Certificate: [][]byte{leaf.Raw}, PrivateKey: key}); err == nil {
 			t.Errorf("%s: a certificate of a foreign authority was let in", proto)
 		}
 		// The right authority, a member's id, another key: pinning.
 		own, err := target.node.Cluster.Identity.Authority()
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		leaf, err = own.SignNode(&key.PublicKey, target.node.Cluster.Identity.Cluster, target.node.Cluster.ID(), time.Now())
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if err := connect(target.addr, proto, tls.Certificate{Certificate: [][]byte{leaf.Raw}, PrivateKey: key}); err == nil {
 			t.Errorf("%s: a key that is not pinned was let in", proto)
 		}
@@ -444,12 +416,8 @@ func TestKeysOnAnotherMedium(t *testing.T) {
 	}
 	cfg := cluster.Config{DataDir: dir, ClusterListen: "127.0.0.1:0", NodeKeyFile: ic.NodeKeyFile, ClusterKeyFile: ic.ClusterKeyFile}
 	n, err := node.Open(context.Background(), cfg, node.Options{}, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := n.Cluster.Shutdown(ctxFor(t)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
+	must(t, n.Cluster.Shutdown(ctxFor(t)))
 	if _, err := os.Stat(filepath.Join(dir, "keys")); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("there is a key folder on the disk: %v", err)
 	}
@@ -469,9 +437,7 @@ func TestAllNodesMove(t *testing.T) {
 	c.leader().mustPut(1)
 	c.stopAll()
 	addrs, release, err := clustertest.Reserve(3)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	t.Cleanup(release)
 	for i, n := range c.nodes {
 		n.addr = addrs[i]
@@ -524,9 +490,7 @@ func TestAPICertificate(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	cert, ca, err := c.nodes[0].node.Cluster.APICertificate([]string{"localhost", "127.0.0.1"})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if err := cert.Leaf.VerifyHostname("127.0.0.1"); err != nil || !bytes.Contains(ca, []byte("BEGIN CERTIFICATE")) {
 		t.Errorf("certificate: %v; authority: %d bytes", err, len(ca))
 	}
@@ -540,15 +504,11 @@ func TestJoinSparesTheToken(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	jc := cluster.JoinConfig{Token: c.token(watchlist.NodeNonvoter), DataDir: filepath.Join(c.dir, "new"), NodeKeyFile: filepath.Join(c.dir, "node.key")}
-	if err := os.WriteFile(jc.NodeKeyFile, nil, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(jc.NodeKeyFile, nil, 0o600))
 	if err := cluster.Join(ctxFor(t), jc); !errors.Is(err, os.ErrExist) {
 		t.Errorf("%v, want os.ErrExist", err)
 	}
-	if err := os.Remove(jc.NodeKeyFile); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Remove(jc.NodeKeyFile))
 	if err := cluster.Join(ctxFor(t), jc); err != nil {
 		t.Error(err)
 	}

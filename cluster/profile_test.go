@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/store/datadir"
+	"vigie/internal/testkit"
 )
 
 func TestProfileFor(t *testing.T) {
@@ -28,9 +29,7 @@ func TestProfilesFitTheirLinks(t *testing.T) {
 	const entry, step = 64 << 10, 256 << 10
 	for profile, bits := range map[Profile]int{ProfileLAN: 4_000_000, ProfileRegional: 500_000, ProfileSatellite: 64_000} {
 		tm, err := profile.timing()
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, err)
 		carries := int(tm.rpc.Seconds() * float64(bits) / 8)
 		if need := tm.batch * entry; need > carries {
 			t.Errorf("%s: a batch has %d bytes, the link carries %d in %s", profile, need, carries, tm.rpc)

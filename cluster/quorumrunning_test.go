@@ -13,9 +13,7 @@ func TestPromote(t *testing.T) {
 	edge := c.join(watchlist.NodeNonvoter)
 	c.leader().mustPut(1)
 	for range 2 { // the second time it is one already
-		if err := edge.node.Cluster.Members.Promote(ctxFor(t), edge.node.Cluster.ID()); err != nil {
-			t.Fatal(err)
-		}
+		must(t, edge.node.Cluster.Members.Promote(ctxFor(t), edge.node.Cluster.ID()))
 	}
 	c.waitVoters(3)
 	c.eventually("the node does not know that it votes", func() bool {

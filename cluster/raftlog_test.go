@@ -58,9 +58,7 @@ func TestSnapshotOverALongerLog(t *testing.T) {
 	for i := 10; i < 20; i++ {
 		now.mustPut(i)
 	}
-	if err := now.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, now.node.Cluster.Replica.Raft.Snapshot().Error())
 	if at := now.node.Cluster.Replica.Raft.LastIndex(); at >= end {
 		t.Fatalf("the committed log ends at %d, the cut one at %d: nothing is tested", at, end)
 	}
@@ -97,9 +95,7 @@ func TestNothingIsInstalledTwice(t *testing.T) {
 	leader, rest := c.split()
 	f := rest[0]
 	leader.mustPut(1)
-	if err := leader.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, leader.node.Cluster.Replica.Raft.Snapshot().Error())
 	list, err := leader.node.Cluster.Replica.Snapshots.List()
 	if err != nil || len(list) == 0 {
 		t.Fatalf("no snapshot: %v", err)
@@ -107,13 +103,9 @@ func TestNothingIsInstalledTwice(t *testing.T) {
 	leader.mustPut(2)
 	f.waitEntry(2)
 	first, err := f.node.Cluster.Replica.Log.FirstIndex()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	meta, content, err := leader.node.Cluster.Replica.Snapshots.Open(list[0].ID)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer content.Close()
 	args := raft.InstallSnapshotRequest{
 		RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(leader.node.Cluster.ID()), Addr: []byte(leader.node.Cluster.ID())}, SnapshotVersion: meta.Version,
@@ -121,9 +113,7 @@ func TestNothingIsInstalledTwice(t *testing.T) {
 		Configuration: raft.EncodeConfiguration(meta.Configuration), ConfigurationIndex: meta.ConfigurationIndex, Size: meta.Size,
 	}
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	trans := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 		Stream: dialOnly{ln, leader.node.Cluster.Net.Raft()}, Timeout: 5 * time.Second, Logger: replica.NewLogger(testLogger()),
 	})

@@ -236,9 +236,7 @@ func tryLaggingNodeCatchesUpWithIdleLeader(t *testing.T) (keptLeader bool) {
 	}
 	for _, m := range []*testNode{first, next} { // a former leader goes on sending for a while, and may lead again
 		m.waitEntry(299)
-		if err := m.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
-			t.Fatal(err)
-		}
+		must(t, m.node.Cluster.Replica.Raft.Snapshot().Error())
 	}
 	n.start()
 	n.waitEntry(299)
@@ -271,9 +269,7 @@ func tryNodesThatFetchedLead(t *testing.T) (keptLeader bool) {
 		}
 		for _, m := range []*testNode{leader, others[1-i]} { // whoever sends to n has no log for it
 			m.waitEntry(100*i + 99)
-			if err := m.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
-				t.Fatal(err)
-			}
+			must(t, m.node.Cluster.Replica.Raft.Snapshot().Error())
 		}
 		n.start()
 		n.waitEntry(100*i + 99)

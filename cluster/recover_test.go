@@ -178,9 +178,7 @@ func TestRecoverKnowsWhomToAsk(t *testing.T) {
 	first.mustPut(1)
 	c.sameState()
 	first.stop()
-	if err := os.Remove(datadir.Layout(first.dir).Registry()); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Remove(datadir.Layout(first.dir).Registry()))
 	if plan, _, err := first.recover("", ""); err == nil {
 		t.Errorf("it would go on alone: %+v", plan)
 	}
@@ -204,20 +202,14 @@ func TestRecoverInterrupted(t *testing.T) {
 	n := c.followers()[0]
 	c.stopAll()
 	plan, _, err := n.recover("", "")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	dir := datadir.Layout(n.dir)
 	b, err := json.Marshal(map[string]any{"plan": plan, "reason": "test"})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	note := func() {
-		if err := durable.WriteFile(dir.IdentityFile(datadir.RecoverFile), b, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		must(t, durable.WriteFile(dir.IdentityFile(datadir.RecoverFile), b, 0o600))
 		if err := n.tryStart(); !errors.Is(err, datadir.ErrRecovering) {
 			t.Fatalf("%v", err)
 		}
@@ -265,17 +257,11 @@ func TestRecoverInterrupted(t *testing.T) {
 func testBorder(t *testing.T) command.BorderPut {
 	t.Helper()
 	secret, public, err := note.GenerateKey(rand.Reader, "SEN/feed/1")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	_, country, err := note.GenerateKey(rand.Reader, "SEN/country/1")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	box, err := hpke.MLKEM768X25519().GenerateKey()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return command.BorderPut{Border: watchlist.Border{
 		Name: "DPAF", CountryKeys: []string{country}, Threshold: 1, TLSCert: []byte("cert"), TLSKey: []byte("key"),
 		Recipient: []byte("private"), RecipientPublic: box.PublicKey().Bytes(), Signers: []watchlist.FeedSigner{{Verifier: public, Secret: secret}},

@@ -20,18 +20,14 @@ func TestRecoverNeedsTheAuditLog(t *testing.T) {
 	n := c.followers()[0]
 	c.stopAll()
 	plan, _, err := n.recover("", "")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	dir := datadir.Layout(n.dir).Audit()
 	segments, err := filepath.Glob(filepath.Join(dir, "*"))
 	if err != nil || len(segments) == 0 {
 		t.Fatal(segments, err)
 	}
 	for _, f := range segments {
-		if err := os.Truncate(f, 10); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.Truncate(f, 10))
 	}
 	for _, words := range []string{"", plan.Words()} {
 		var damaged *audit.CorruptError
@@ -39,9 +35,7 @@ func TestRecoverNeedsTheAuditLog(t *testing.T) {
 			t.Fatalf("%q: %v %v", words, done, err)
 		}
 	}
-	if err := os.Rename(dir, dir+".damaged"); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Rename(dir, dir+".damaged"))
 	if _, done, err := n.recover("test", plan.Words()); err != nil || !done {
 		t.Fatal(done, err)
 	}

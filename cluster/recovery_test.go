@@ -54,9 +54,7 @@ func TestLaggingLeaderKeepsNewMembers(t *testing.T) {
 	lags := c.slot()
 	lags.obtain(c.token(watchlist.NodeVoter))
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	lags.addr = ln.Addr().String()
 	h := &holdingIndex{held: make(chan struct{}, 1), open: make(chan struct{})}
 	cfg := cluster.Config{DataDir: lags.dir, Listener: ln, ClusterAdvertise: lags.addr, Dial: c.net.dialer(lags.addr), Logger: testLogger()}

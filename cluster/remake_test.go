@@ -20,14 +20,10 @@ import (
 func spoilRecords(t *testing.T, n *testNode) {
 	t.Helper()
 	f, err := os.OpenFile(datadir.Layout(n.dir).Registry(), os.O_RDWR, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer f.Close()
 	b, err := os.ReadFile(f.Name())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	key, hits := []byte(testEntry(3).ID), 0
 	for at := 0; ; hits++ {
 		next := bytes.Index(b[at:], key)
@@ -51,9 +47,7 @@ func TestRegistryIsMadeAnew(t *testing.T) {
 	c := newCluster(t, 1, func(cfg *cluster.Config) { cfg.TrailingLogs = 5 })
 	n := c.nodes[0]
 	n.putAll(0, 20)
-	if err := n.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.node.Cluster.Replica.Raft.Snapshot().Error())
 	n.putAll(20, 30)
 	whole := func() {
 		t.Helper()
@@ -68,9 +62,7 @@ func TestRegistryIsMadeAnew(t *testing.T) {
 		}
 	}
 	n.stop()
-	if err := os.Truncate(datadir.Layout(n.dir).Registry(), 64<<10); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Truncate(datadir.Layout(n.dir).Registry(), 64<<10))
 	n.startDamaged()
 	whole()
 
@@ -99,9 +91,7 @@ func TestRemadeRegistryWaits(t *testing.T) {
 	c.sameState()
 	c.stopAll()
 	n := c.nodes[0]
-	if err := os.Truncate(datadir.Layout(n.dir).Registry(), 64<<10); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Truncate(datadir.Layout(n.dir).Registry(), 64<<10))
 	if err := n.tryStart(); !errors.Is(err, repair.ErrSetAside) {
 		t.Fatal(err)
 	}
@@ -127,9 +117,7 @@ func TestLogAndRegistryAreRepaired(t *testing.T) {
 	n := c.followers()[0]
 	n.stop()
 	damage(t, one(t, n, "raft/*.wal"))
-	if err := os.Truncate(datadir.Layout(n.dir).Registry(), 64<<10); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Truncate(datadir.Layout(n.dir).Registry(), 64<<10))
 	if err := n.tryStart(); !errors.Is(err, repair.ErrSetAside) {
 		t.Fatal(err)
 	}

@@ -72,9 +72,7 @@ func TestLostLogHasNoVote(t *testing.T) {
 	loses.waitEntry(50)
 	leader.stop()
 	loses.stop()
-	if err := os.RemoveAll(datadir.Layout(loses.dir).Raft()); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.RemoveAll(datadir.Layout(loses.dir).Raft()))
 	loses.startDamaged()
 	lags.start()
 	for end := time.Now().Add(8 * lags.node.Cluster.ElectionTimeout()); time.Now().Before(end); time.Sleep(5 * time.Millisecond) {

@@ -23,29 +23,19 @@ func TestStartWithoutRoomToRestore(t *testing.T) {
 	n.stop()
 	path := datadir.Layout(n.dir).Registry()
 	former, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	n.start()
 	c.leader()
 	n.putAll(5, 10)
-	if err := n.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.node.Cluster.Replica.Raft.Snapshot().Error())
 	n.stop()
-	if err := os.WriteFile(path, former, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.Remove(filepath.Join(n.dir, "reserve")); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(path, former, 0o600))
+	must(t, os.Remove(filepath.Join(n.dir, "reserve")))
 	ballast := filepath.Join(c.dir, "ballast")
 	testkit.FillDisk(t, ballast)
 	n.start()
 	n.waitEntry(4)
-	if err := os.Remove(ballast); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Remove(ballast))
 	n.waitEntry(9)
 	c.leader()
 	c.eventually("the node notices the room", func() bool { return n.node.Cluster.Disk.Status().State != disk.Full })
@@ -59,9 +49,7 @@ func TestCertificateIsDueOnAFullDisk(t *testing.T) {
 	n := c.nodes[0]
 	n.mustPut(0)
 	n.stop()
-	if err := os.Remove(filepath.Join(n.dir, "reserve")); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Remove(filepath.Join(n.dir, "reserve")))
 	testkit.FillDisk(t, filepath.Join(c.dir, "ballast"))
 	c.tune = func(cfg *cluster.Config) { cfg.Now = func() time.Time { return time.Now().Add(150 * 24 * time.Hour) } }
 	n.start()

@@ -15,14 +15,10 @@ import (
 func damage(t *testing.T, path string) {
 	t.Helper()
 	b, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	at := len(bytes.TrimRight(b, "\x00")) / 2
 	f, err := os.OpenFile(path, os.O_WRONLY, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer f.Close()
 	// A log has padding and framing between its entries that nothing reads again. 32 bytes always reach into an entry.
 	changed := b[at:min(at+32, len(b))]
@@ -53,17 +49,13 @@ func TestScrubMendsPhotos(t *testing.T) {
 	// Each node is handed the photo. A copy that is still on its way from the leader would mend the damage before the scrub.
 	id := blob.Name(photo(7, 50_000))
 	for _, member := range c.nodes {
-		if err := member.node.Cluster.Blobs.Accept(id, photo(7, 50_000)); err != nil {
-			t.Fatal(err)
-		}
+		must(t, member.node.Cluster.Blobs.Accept(id, photo(7, 50_000)))
 	}
 	damage(t, one(t, n, "blobs/??/"+string(id)))
 	if _, err := n.node.Cluster.Blobs.Local(id); err == nil {
 		t.Fatal("the damage is not seen")
 	}
-	if err := n.node.Cluster.Scrubber().Scrub(ctxFor(t)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.node.Cluster.Scrubber().Scrub(ctxFor(t)))
 	if got, err := n.node.Cluster.Blobs.Local(id); err != nil || !bytes.Equal(got, photo(7, 50_000)) {
 		t.Errorf("after the scrub: %v", err)
 	}
@@ -80,12 +72,8 @@ func TestScrubReplacesASnapshot(t *testing.T) {
 	for i := range 5 {
 		n.mustPut(i)
 	}
-	if err := n.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
-		t.Fatal(err)
-	}
-	if err := n.node.Cluster.Scrubber().Scrub(ctxFor(t)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.node.Cluster.Replica.Raft.Snapshot().Error())
+	must(t, n.node.Cluster.Scrubber().Scrub(ctxFor(t)))
 	path := one(t, n, "raft/snapshots/*/state.bin")
 	damage(t, path)
 	if err := n.node.Cluster.Replica.VerifySnapshot(ctxFor(t)); err == nil {
@@ -97,9 +85,7 @@ func TestScrubReplacesASnapshot(t *testing.T) {
 		_, err := os.Stat(filepath.Dir(path))
 		return os.IsNotExist(err)
 	})
-	if err := n.node.Cluster.Scrubber().Scrub(ctxFor(t)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.node.Cluster.Scrubber().Scrub(ctxFor(t)))
 	if err := n.node.Cluster.Replica.VerifySnapshot(ctxFor(t)); err != nil || n.node.Cluster.Disk.Status().State != disk.Healthy {
 		t.Errorf("after the scrub: %v, %+v", err, n.node.Cluster.Disk.Status())
 	}
@@ -124,9 +110,7 @@ func TestSnapshotNotes(t *testing.T) {
 		if err == nil {
 			err = os.WriteFile(path, how(whole, bytes.Index(whole, []byte(`"Index":`))+len(`"Index":`)), 0o600)
 		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return path
 	}
 	anotherIndex := func(b []byte, at int) []byte { b[at] = '9'; return b }
@@ -139,12 +123,8 @@ func TestSnapshotNotes(t *testing.T) {
 		n.waitEntry(30 + i)
 	}
 	path := spoil(anotherIndex)
-	if err := n.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
-		t.Fatal(err)
-	}
-	if err := n.node.Cluster.Scrubber().Scrub(ctxFor(t)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.node.Cluster.Replica.Raft.Snapshot().Error())
+	must(t, n.node.Cluster.Scrubber().Scrub(ctxFor(t)))
 	if now := one(t, n, "raft/snapshots/*/meta.json"); now == path {
 		t.Error("the snapshot with wrong notes is kept")
 	}

@@ -50,9 +50,7 @@ func TestStandInIsNotSent(t *testing.T) {
 	leader.mustPut(2)
 	other.waitEntry(2)
 	for _, n := range []*testNode{leader, other} {
-		if err := n.node.Cluster.Replica.Raft.Snapshot().Error(); err != nil {
-			t.Fatal(err)
-		}
+		must(t, n.node.Cluster.Replica.Raft.Snapshot().Error())
 	}
 	c.stopAll()
 	leader.start()

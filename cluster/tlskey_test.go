@@ -19,31 +19,19 @@ func TestTLSKeyOnAFullDisk(t *testing.T) {
 	n := c.leader()
 	file := n.node.Cluster.Dir.IdentityFile(datadir.KeyFile)
 	old, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	first := pki.SPKI(n.node.Cluster.Identity.Certificate().Leaf)
-	if err := n.node.Rotation.RotateTLSKey(); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.Remove(file); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.node.Rotation.RotateTLSKey())
+	must(t, os.Remove(file))
 	if err := os.MkdirAll(filepath.Join(file, "full"), 0o700); err != nil { // no file can take its place
 		t.Fatal(err)
 	}
 	c.eventually("the key is in use", func() bool {
 		return !n.node.Rotation.Keys().Renaming && pki.SPKI(n.node.Cluster.Identity.Certificate().Leaf) != first
 	})
-	if err := os.RemoveAll(file); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(file, old, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if err := n.node.Rotation.RotateTLSKey(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.RemoveAll(file))
+	must(t, os.WriteFile(file, old, 0o600))
+	must(t, n.node.Rotation.RotateTLSKey())
 	n.node.Cluster.Identity.Mu.Lock() // what is on the disk now is what a crash leaves
 	defer n.node.Cluster.Identity.Mu.Unlock()
 	if _, err := datadir.LoadIdentity(

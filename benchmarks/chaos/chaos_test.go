@@ -15,18 +15,14 @@ import (
 func TestChaos(t *testing.T) {
 	testkit.MarkSize(t, testkit.Medium)
 	binary, err := benchmarks.ProvideBinary(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	say := func(s string) { t.Log(s) }
 	res, err := Run(t.Context(), Options{Binary: binary, Dir: t.TempDir(), Rounds: len(faults()), Seed: 1, Say: say})
 	if errors.Is(err, ErrRights) {
 		fmt.Fprintf(os.Stderr, "\n*** SKIPPED %s: %v\n\n", t.Name(), err)
 		t.Skip(err)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	t.Log("\n" + res.Table())
 	for _, s := range res.Skipped {
 		fmt.Fprintf(os.Stderr, "\n*** SKIPPED in %s: %s\n\n", t.Name(), s)

@@ -14,9 +14,7 @@ func TestFamily(t *testing.T) {
 		t.Fatalf("%.1f MB, %v", alone, err)
 	}
 	child := exec.Command("sleep", "60")
-	if err := child.Start(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, child.Start())
 	defer func() { _, _ = child.Process.Kill(), child.Wait() }()
 	pids, err := family(os.Getpid())
 	if err != nil || !slices.Contains(pids, child.Process.Pid) || pids[0] != os.Getpid() {

@@ -73,9 +73,7 @@ func copyBinary(b *testing.B, path string) string {
 func measurePlans(b *testing.B, binary, path string, costs runCosts) {
 	dir := b.TempDir()
 	c, err := clustertest.Start(b.Context(), clustertest.Options{Binary: binary, Dir: dir, Nodes: 1})
-	if err != nil {
-		b.Fatal(err)
-	}
+	must(b, err)
 	defer c.Close()
 	runImport := func(want string, flags ...string) *os.ProcessState {
 		cmd := exec.CommandContext(b.Context(), binary, append([]string{
@@ -121,9 +119,7 @@ type nodeProcess struct {
 }
 
 func (p nodeProcess) resetPeak() {
-	if err := os.WriteFile(p.dir+"/clear_refs", []byte("5"), 0); err != nil {
-		p.b.Fatal(err)
-	}
+	must(p.b, os.WriteFile(p.dir+"/clear_refs", []byte("5"), 0))
 }
 
 // readSeconds returns the user and system time, which proc(5) counts in hundredths of a second.
@@ -134,13 +130,9 @@ func (p nodeProcess) readSeconds() float64 {
 // readNumber returns the n-th word behind a mark in a file.
 func (p nodeProcess) readNumber(file, mark string, n int) float64 {
 	text, err := os.ReadFile(filepath.Join(p.dir, file))
-	if err != nil {
-		p.b.Fatal(err)
-	}
+	must(p.b, err)
 	_, rest, _ := strings.Cut(string(text), mark)
 	number, err := strconv.ParseFloat(strings.Fields(rest)[n], 64)
-	if err != nil {
-		p.b.Fatal(err)
-	}
+	must(p.b, err)
 	return number
 }

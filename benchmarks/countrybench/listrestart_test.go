@@ -46,13 +46,9 @@ func measureRestarts(b *testing.B, c *clustertest.Cluster) runCosts {
 	reference := fmt.Appendf(nil, `"PV %d"`, *restartDocuments-1)
 	costs := runCosts{}
 	for range 2 {
-		if err := c.Stop(0); err != nil {
-			b.Fatal(err)
-		}
+		must(b, c.Stop(0))
 		began := time.Now()
-		if err := c.Restart(b.Context(), 0); err != nil {
-			b.Fatal(err)
-		}
+		must(b, c.Restart(b.Context(), 0))
 		var lead []byte
 		err := benchmarks.CallPatiently(b.Context(), c, 0, http.MethodPost, "/v1/match", search, &lead)
 		if err != nil || !bytes.Contains(lead, reference) {

@@ -60,9 +60,7 @@ func writeExport(b *testing.B, w io.Writer, format exportfile.Format, count int)
 			}
 		}
 	}, exportfile.Options{Format: format, Now: today})
-	if err != nil {
-		b.Fatal(err)
-	}
+	must(b, err)
 	return peakBytes
 }
 
@@ -138,20 +136,14 @@ func reportReading(b *testing.B, opt listfile.Options, write func(w io.Writer, c
 		var file bytes.Buffer
 		write(&file, count)
 		paths[count] = filepath.Join(b.TempDir(), "list")
-		if err := os.WriteFile(paths[count], file.Bytes(), 0o600); err != nil {
-			b.Fatal(err)
-		}
+		must(b, os.WriteFile(paths[count], file.Bytes(), 0o600))
 		b.ReportMetric(float64(file.Len())/(1<<20), "file-MiB/100k") // the long list reports last
 	}
 	reportRatios(b, func(count int) {
 		file, err := os.ReadFile(paths[count])
-		if err != nil {
-			b.Fatal(err)
-		}
+		must(b, err)
 		list, err := listfile.ReadEntries(file, opt)
-		if err != nil {
-			b.Fatal(err)
-		}
+		must(b, err)
 		if len(list.Records) != count {
 			b.Fatalf("%d of %d lines were read", len(list.Records), count)
 		}

@@ -85,9 +85,7 @@ func TestAccountChangesMeet(t *testing.T) {
 	sess := command.SessionPut{Session: watchlist.Session{TokenHash: "s1", User: "u1", ExpiresAt: start + 1_000_000}}
 	o.want(command.OK, sess)
 	read, err := o.reg.User("u1")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	off, secret := read, read
 	off.Disabled, secret.PasswordHash = true, "$argon2id$new"
 	if r := o.want(command.OK, command.UserPut{User: secret}); r.Revision != 1 {
@@ -285,9 +283,7 @@ func TestForgetting(t *testing.T) {
 	records := func() uint64 {
 		t.Helper()
 		v, err := o.reg.View()
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		defer func() { _ = v.Close() }()
 		return v.State().Records
 	}

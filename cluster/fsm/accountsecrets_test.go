@@ -89,9 +89,7 @@ func TestL24NothingPlantedIsReadable(t *testing.T) {
 func file(t *testing.T, n *node) []byte {
 	t.Helper()
 	b, err := os.ReadFile(n.path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return b
 }
 
@@ -107,9 +105,7 @@ func logBytes(j *journal) []byte {
 func unpacked(t *testing.T, b []byte) []byte {
 	t.Helper()
 	dec, err := zstd.NewReader(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer dec.Close()
 	var out []byte
 	for b = b[74:]; len(b) >= 4; {

@@ -88,9 +88,7 @@ func TestBetween(t *testing.T) {
 	post := newOne(t)
 	p := &sharing.Policy{Format: sharing.Format, Owner: "SEN", Grants: []sharing.Grant{rule}}
 	b, err := p.Encode()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	home := watchlist.Home{Feed: string(toKidira), Post: "kidira", Addresses: []string{"sn.example:8445"}}
 	post.want(command.OK, command.HomePut{Home: home})
 	home.Between = []byte("anything")

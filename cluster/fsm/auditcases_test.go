@@ -228,9 +228,7 @@ func TestExhibits(t *testing.T) {
 	}
 	change := func(status watchlist.Status) {
 		old, err := o.reg.Entry(entryID(1))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		e := *old
 		e.Offence, e.Status = "another offence", status
 		if status == watchlist.StatusWithdrawn {

@@ -130,9 +130,7 @@ func replicasAgree(t *testing.T, level uint16) string {
 			data := b.persist()
 			b.close()
 			b = newNode(t, t.TempDir(), key)
-			if err := b.fsm.Restore(reader(data)); err != nil {
-				t.Fatal(err)
-			}
+			must(t, b.fsm.Restore(reader(data)))
 		}
 	}
 	if d := cmp.Diff(ra, rb); d != "" {
@@ -203,9 +201,7 @@ func TestModel(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		dirs++
 		dir := filepath.Join(base, fmt.Sprint(dirs))
-		if err := os.Mkdir(dir, 0o700); err != nil {
-			rt.Fatal(err)
-		}
+		must(rt, os.Mkdir(dir, 0o700))
 		n, j := newNode(rt, dir, key), newJournal(rt, key)
 		defer func() { n.close() }()
 		n.apply(j.add(setupBody()))
@@ -256,9 +252,7 @@ func TestModel(t *testing.T) {
 			"restart": func(*rapid.T) { flush(); n.close(); n.open() },
 			"restore": func(rt *rapid.T) {
 				flush()
-				if err := n.fsm.Restore(reader(n.persist())); err != nil {
-					rt.Fatal(err)
-				}
+				must(rt, n.fsm.Restore(reader(n.persist())))
 			},
 			"": func(rt *rapid.T) {
 				if len(pending) > 0 {
@@ -278,8 +272,6 @@ func TestModel(t *testing.T) {
 				}
 			},
 		})
-		if err := n.reg.Verify(t.Context()); err != nil {
-			rt.Fatal(err)
-		}
+		must(rt, n.reg.Verify(t.Context()))
 	})
 }

@@ -67,9 +67,7 @@ func (w *recordWriter) send(actor string, body command.Body) {
 func (w *recordWriter) writeStep(first, step int) {
 	n := first + pick(w.r, 0, 0, 1)
 	e, err := w.reg.Entry(entryID(n))
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	by := pick(w.r, "o1", "s1", "s2")
 	f := seen(n, by, watchlist.VerdictConfirmed)
 	f.Step.ID = fmt.Sprint("step", step)

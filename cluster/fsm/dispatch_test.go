@@ -5,15 +5,15 @@ import (
 	"go/parser"
 	"go/token"
 	"testing"
+
+	"vigie/internal/testkit"
 )
 
 // listNames returns the names that pick finds in a source file.
 func listNames(t *testing.T, file string, pick func(ast.Node) string) map[string]bool {
 	t.Helper()
 	f, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	names := map[string]bool{}
 	for n := range ast.Preorder(f) {
 		if name := pick(n); name != "" {

@@ -8,7 +8,6 @@ import (
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica/replicatest"
-	"vigie/internal/testkit"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
 )
@@ -31,7 +30,7 @@ func TestADraftReadsItsOwnWritesAndHoldsUpNoOther(t *testing.T) {
 		return errors.Join(err, putPolicy(ctx, 1), putPolicy(ctx, 2))
 	}
 	var before, after uint64
-	testkit.Must(t, fsm.TryOnDraft(t.Context(), leader.FSM, change, func(set *registry.ChangeSet) error {
+	must(t, fsm.TryOnDraft(t.Context(), leader.FSM, change, func(set *registry.ChangeSet) error {
 		before, after = set.Before.Policy.Version, set.After.Policy.Version
 		return nil
 	}))
@@ -48,7 +47,7 @@ func TestADraftThatRunsOutOfTimeShowsItsPart(t *testing.T) {
 	leader := replicatest.Start(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	change := func(ctx context.Context) error {
-		testkit.Must(t, putPolicy(ctx, 0))
+		must(t, putPolicy(ctx, 0))
 		cancel()
 		return putPolicy(context.WithoutCancel(ctx), 1)
 	}

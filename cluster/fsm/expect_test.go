@@ -22,33 +22,23 @@ func successor(t *testing.T, of, to *node, ahead bool) *registry.Successor {
 func successorIn(t *testing.T, of, to *node, ahead bool, order func([]registry.Record)) *registry.Successor {
 	t.Helper()
 	next, err := to.reg.Prepare()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if index, _, _ := of.reg.Position(); ahead {
 		to.fsm.BuildAhead(next, index, "SEN")
 	}
 	v, err := of.reg.View()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer func() { _ = v.Close() }()
 	var records []registry.Record
 	for r, err := range v.Records() {
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		records = append(records, r)
 	}
 	order(records)
 	for _, r := range records {
-		if err := next.Add(r); err != nil {
-			t.Fatal(err)
-		}
+		must(t, next.Add(r))
 	}
-	if err := next.Finish(v.State()); err != nil {
-		t.Fatal(err)
-	}
+	must(t, next.Finish(v.State()))
 	return next
 }
 
@@ -79,9 +69,7 @@ func TestExpectedState(t *testing.T) {
 	same(20)
 	b.fsm.Expect(successor(t, o.node, b, false))
 	o.want(command.OK, create(20))
-	if err := b.fsm.Restore(reader(o.persist())); err != nil {
-		t.Fatal(err)
-	}
+	must(t, b.fsm.Restore(reader(o.persist())))
 	same(21)
 	b.fsm.Expect(nil)
 	if files, err := os.ReadDir(filepath.Dir(b.path)); err != nil || len(files) != 1 {
@@ -132,12 +120,8 @@ func TestIndexesBuiltAhead(t *testing.T) {
 			b := newNode(t, t.TempDir(), o.node.cluster)
 			defer b.close()
 			before := b.index.rebuilds
-			if err := c.then(b, successorIn(t, o.node, b, true, c.order)); err != nil {
-				t.Fatal(err)
-			}
-			if err := b.fsm.Restore(reader(o.persist())); err != nil {
-				t.Fatal(err)
-			}
+			must(t, c.then(b, successorIn(t, o.node, b, true, c.order)))
+			must(t, b.fsm.Restore(reader(o.persist())))
 			b.fsm.Expect(nil)
 			index, hash := o.fsm.Stamp()
 			if i, h := b.fsm.Stamp(); i != index || h != hash || b.index.applied != index || !maps.Equal(b.index.revisions, o.index.revisions) {

@@ -58,9 +58,7 @@ func TestEdgePostSeesTheWholeList(t *testing.T) {
 	shown := func() (records map[string]sharing.Groups, size uint64) {
 		t.Helper()
 		v, err := o.reg.View()
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		defer v.Close()
 		feeds, err := registry.Feeds.List(v)
 		if err != nil || len(feeds) != 1 || feeds[0].ID != toKidira {
@@ -68,9 +66,7 @@ func TestEdgePostSeesTheWholeList(t *testing.T) {
 		}
 		records = map[string]sharing.Groups{}
 		for k, err := range v.FeedLeaves(&feeds[0], 0) {
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			if k.Live() {
 				records[k.Leaf.Record] = k.Leaf.Groups
 			}
@@ -210,9 +206,7 @@ func TestPartnersRecordsReachEdgePosts(t *testing.T) {
 	told := func(id string) (revision, at uint64, live bool) {
 		t.Helper()
 		v, err := p.reg.View()
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		defer v.Close()
 		feeds, err := registry.Feeds.List(v)
 		if err != nil || len(feeds) != 1 {
@@ -223,9 +217,7 @@ func TestPartnersRecordsReachEdgePosts(t *testing.T) {
 			return 0, 0, false
 		}
 		k, err := v.FeedLeaf(&feeds[0], at)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return k.Leaf.Revision, at, k.Live()
 	}
 	a, doc := feedtest.Person("MLI", 1), feedtest.Stolen("MLI", 1)

@@ -27,9 +27,7 @@ func TestPostCopiesNotes(t *testing.T) {
 		t.Helper()
 		o.want(command.OK, body)
 		notes, err := o.reg.PostNotes()
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		got := slices.Concat(notes.Groups[:]...)
 		slices.SortFunc(got, func(a, b watchlist.PostNote) int { return strings.Compare(a.Key(), b.Key()) })
 		if !reflect.DeepEqual(got, want) {

@@ -46,9 +46,7 @@ func noteKey(t tester, name string) (secret, public string) {
 func recipientKey(t tester, word string) []byte {
 	t.Helper()
 	k, err := hpke.MLKEM768X25519().NewPrivateKey(seeded(word))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return k.PublicKey().Bytes()
 }
 
@@ -67,16 +65,12 @@ func certify(t tester, serial uint64, by string) command.BorderCertify {
 	_, country := noteKey(t, "SEN/country/1")
 	secret, _ := noteKey(t, by)
 	signer, err := note.NewSigner(secret)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	b, err := feed.Certificate{
 		Origin: "SEN", Serial: serial, Country: feed.Country{Threshold: 1, Keys: []string{country}},
 		Keys: []feed.FeedKey{{Key: online, From: 1, To: 1, Until: start + 1e12}},
 	}.Sign(signer)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return command.BorderCertify{Certificate: b}
 }
 
@@ -109,18 +103,12 @@ func policy(groups sharing.Groups, to ...watchlist.Country) sharing.Policy {
 func checkFeeds(t *testing.T, n *node, now int64) (shown int) {
 	t.Helper()
 	v, err := n.reg.View()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer v.Close()
 	feeds, err := registry.Feeds.List(v)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	decisions, err := registry.SharingDecisions.List(v)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	for _, f := range feeds {
 		if f.Ended || f.Walk != "" {
 			t.Errorf("feed to %s is unfinished: %q, ended %v", f.Country, f.Walk, f.Ended)
@@ -128,12 +116,8 @@ func checkFeeds(t *testing.T, n *node, now int64) (shown int) {
 		}
 		tree, live := feed.NewTree(), map[string]feed.Kept{}
 		for k, err := range v.FeedLeaves(&f, 0) {
-			if err != nil {
-				t.Fatal(err)
-			}
-			if err := tree.Append(k.Hash); err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
+			must(t, tree.Append(k.Hash))
 			if k.Live() {
 				if _, twice := live[k.Leaf.Record]; twice {
 					t.Error("two leaves of one record are live")
@@ -142,9 +126,7 @@ func checkFeeds(t *testing.T, n *node, now int64) (shown int) {
 			}
 		}
 		root, err := feed.Root(tree, f.Size)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if got, err := feed.FrontierRoot(f.Size, f.Frontier); err != nil || !bytes.Equal(got, root) || tree.Size() != f.Size || f.Live != uint64(len(live)) {
 			t.Errorf("feed to %s: size %d, tree %d, live %d of %d, %v", f.Country, f.Size, tree.Size(), f.Live, len(live), err)
 		}
@@ -161,9 +143,7 @@ func checkFeeds(t *testing.T, n *node, now int64) (shown int) {
 			}
 		}
 		for e, err := range v.Each() {
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			want := sharing.Decide(pol, to, e).Groups
 			if e.ExpiresAt <= now {
 				want = 0
@@ -171,9 +151,7 @@ func checkFeeds(t *testing.T, n *node, now int64) (shown int) {
 			check(string(e.ID), e.Revision, want, e, nil)
 		}
 		for r, err := range n.reg.EachReport() {
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			want := sharing.DecideReport(pol, to, r).Groups
 			if r.KeepUntil <= now {
 				want = 0
@@ -188,14 +166,10 @@ func checkFeeds(t *testing.T, n *node, now int64) (shown int) {
 func checkItem(t *testing.T, id feed.ID, k feed.Kept, e *watchlist.Entry, r *watchlist.ReportedDocument) {
 	t.Helper()
 	it, err := k.Item(e, r)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	_, key := noteKey(t, "SEN/country/1")
 	ratchet, err := feed.Pair(id, feed.Country{Threshold: 1, Keys: []string{key}})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	c, err := ratchet.OpenItem(it)
 	if err != nil || !bytes.Equal(c.Hash, k.Hash) {
 		t.Errorf("an item made again is not what was published: %v", err)
@@ -284,9 +258,7 @@ func TestFeedsAgree(t *testing.T) {
 			data := b.persist()
 			b.close()
 			b = newNode(t, t.TempDir(), key)
-			if err := b.fsm.Restore(reader(data)); err != nil {
-				t.Fatal(err)
-			}
+			must(t, b.fsm.Restore(reader(data)))
 		}
 	}
 	if d := cmp.Diff(ra, rb); d != "" {
@@ -345,9 +317,7 @@ func TestEpochOfANumber(t *testing.T) {
 	o.want(command.Conflict, command.BorderEpoch{IfEpoch: 2, To: 500})
 	for _, x := range []struct{ to, want uint64 }{{500, 500}, {400, 501}, {0, 502}} {
 		b, err := registry.Border.Get(o.reg)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		o.want(command.OK, command.BorderEpoch{IfEpoch: b.Epoch, To: x.to})
 		list, err := registry.Feeds.List(o.reg)
 		if err != nil || list[0].Epoch != x.want || list[0].Fork.Epoch != b.Epoch {
@@ -363,18 +333,12 @@ func TestRestoredFeedsFork(t *testing.T) {
 	o.want(command.OK, border(t))
 	o.want(command.OK, pair(t, "MLI", 1))
 	before, err := registry.Feeds.List(o.reg)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	v, err := o.reg.View()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer v.Close()
 	for r, err := range v.Records() {
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if r.Bucket != "feeds" {
 			continue
 		}
@@ -383,9 +347,7 @@ func TestRestoredFeedsFork(t *testing.T) {
 			t.Fatal(err)
 		}
 		var f registry.Feed
-		if err := command.Unmarshal(r.Value, &f); err != nil {
-			t.Fatal(err)
-		}
+		must(t, command.Unmarshal(r.Value, &f))
 		root, err := feed.FrontierRoot(before[0].Size, before[0].Frontier)
 		if err != nil || f.Epoch != uint64(start/1000) || f.Fork == nil || f.Fork.Epoch != 1 || f.Fork.Size != before[0].Size || !bytes.Equal(f.Fork.Root, root) || f.Keys.Epoch != 1 {
 			t.Errorf("%+v %v", f, err)
@@ -432,9 +394,7 @@ func BenchmarkPartners(b *testing.B) {
 func processorTime(b *testing.B) time.Duration {
 	b.Helper()
 	var u syscall.Rusage
-	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
-		b.Fatal(err)
-	}
+	must(b, syscall.Getrusage(syscall.RUSAGE_SELF, &u))
 	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }
 
@@ -443,14 +403,10 @@ func pin(t *testing.T, name, got string) {
 	t.Helper()
 	path := filepath.Join("testdata", name)
 	if os.Getenv("UPDATE_GOLDEN") != "" {
-		if err := os.WriteFile(path, []byte(got+"\n"), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.WriteFile(path, []byte(got+"\n"), 0o644))
 	}
 	want, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if got+"\n" != string(want) {
 		t.Errorf("the pinned log leads to %s, and led to %s", got, want)
 	}

@@ -77,14 +77,10 @@ func TestReceivedRewritten(t *testing.T) {
 	lines := func() (n int) {
 		t.Helper()
 		v, err := p.reg.View()
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		defer v.Close()
 		for r, err := range v.Records() {
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			if r.Bucket == "expiry" {
 				n++
 			}

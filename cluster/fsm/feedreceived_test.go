@@ -40,9 +40,7 @@ func (p *partnered) pairWith(n *node, o *feedtest.Origin, private []byte) {
 		return errors.Join(registry.Partners.Put(tx, watchlist.Partner{Card: card}),
 			registry.Border.Put(tx, watchlist.Border{Recipient: private}))
 	})
-	if err != nil {
-		p.node.t.Fatal(err)
-	}
+	must(p.node.t, err)
 }
 
 func part(t feed.PartType, data, proof []byte) command.ReceivedPart {
@@ -60,9 +58,7 @@ func (p *partnered) kept() (registry.Received, feed.Ratchet) {
 		return registry.Received{}, feed.Ratchet{}
 	}
 	r, err := feed.DecodeRatchet(all[0].Ratchet)
-	if err != nil {
-		p.node.t.Fatal(err)
-	}
+	must(p.node.t, err)
 	return all[0], r
 }
 
@@ -217,9 +213,7 @@ func TestReceivedState(t *testing.T) {
 			continue
 		}
 		proof, err := feed.TableProof(table, n)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if some = append(some, part(feed.PartBucket, p.mali.Bucket(n), feed.JoinHashes(proof))); len(some) < 40 {
 			continue
 		}
@@ -449,9 +443,7 @@ func TestReceivedReplicasAgree(t *testing.T) {
 		data := b.persist()
 		b.close()
 		b = newNode(t, t.TempDir(), p.journal.key)
-		if err := b.fsm.Restore(reader(data)); err != nil {
-			t.Fatal(err)
-		}
+		must(t, b.fsm.Restore(reader(data)))
 	}
 	if p.fsm.StateHash() != b.fsm.StateHash() || p.journal.last == last {
 		t.Errorf("state %s and %s", p.fsm.StateHash(), b.fsm.StateHash())

@@ -35,17 +35,11 @@ type former struct {
 func readFormer(t *testing.T, name string) (f former, nodeKey, clusterKey *seal.Key) {
 	t.Helper()
 	file, err := os.Open(filepath.Join("testdata", name))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer file.Close()
 	z, err := gzip.NewReader(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := gob.NewDecoder(z).Decode(&f); err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
+	must(t, gob.NewDecoder(z).Decode(&f))
 	keys := make([]*seal.Key, 2)
 	for i, b := range [][]byte{f.NodeKey, f.ClusterKey} {
 		if keys[i], err = seal.Parse(b); err != nil {
@@ -60,14 +54,10 @@ func readFormer(t *testing.T, name string) (f former, nodeKey, clusterKey *seal.
 func (f former) takeOver(t *testing.T, nodeKey, clusterKey *seal.Key) map[string]*node {
 	t.Helper()
 	opened := &node{t: t, path: filepath.Join(t.TempDir(), "registry.db"), nodeKey: nodeKey, cluster: clusterKey}
-	if err := os.WriteFile(opened.path, f.Registry, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(opened.path, f.Registry, 0o600))
 	opened.open()
 	restored := newNode(t, t.TempDir(), clusterKey)
-	if err := restored.fsm.Restore(reader(f.Snapshot)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, restored.fsm.Restore(reader(f.Snapshot)))
 	replayed := newNode(t, t.TempDir(), clusterKey)
 	for _, l := range f.Logs {
 		replayed.apply(&raft.Log{Index: l.Index, Term: 1, Type: raft.LogCommand, Data: l.Data})
@@ -161,15 +151,11 @@ func TestFormatBeforeFamilies(t *testing.T) {
 func formatOf(t *testing.T, path string) (format uint16) {
 	t.Helper()
 	db, err := bolt.Open(path, 0o600, &bolt.Options{ReadOnly: true})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer db.Close()
-	if err := db.View(func(tx *bolt.Tx) error {
+	must(t, db.View(func(tx *bolt.Tx) error {
 		format = binary.BigEndian.Uint16(tx.Bucket([]byte("meta")).Get([]byte("format")))
 		return nil
-	}); err != nil {
-		t.Fatal(err)
-	}
+	}))
 	return format
 }

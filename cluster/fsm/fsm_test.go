@@ -85,9 +85,7 @@ func TestStopsLoudly(t *testing.T) {
 	const planted = "Planted Name"
 	seal := func(o one, b []byte) []byte {
 		s, err := o.node.cluster.Seal(b, []byte("vigie/log/1"))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return s
 	}
 	cases := map[string]func(o one) []byte{
@@ -151,9 +149,7 @@ func TestPublishedAfterIndexes(t *testing.T) {
 
 func TestWaitApplied(t *testing.T) {
 	o := newOne(t)
-	if err := o.fsm.WaitApplied(t.Context(), o.last); err != nil {
-		t.Fatal(err)
-	}
+	must(t, o.fsm.WaitApplied(t.Context(), o.last))
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	if err := o.fsm.WaitApplied(ctx, o.last+1); !errors.Is(err, context.Canceled) {
@@ -196,21 +192,15 @@ func TestSnapshotIsFrozen(t *testing.T) {
 	}
 	index, hash := o.fsm.Stamp()
 	snap, err := o.fsm.Snapshot()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	o.want(command.OK, create(100))
 	sink := &memSink{}
-	if err := snap.Persist(sink); err != nil {
-		t.Fatal(err)
-	}
+	must(t, snap.Persist(sink))
 	snap.Release()
 	b := newNode(t, t.TempDir(), o.node.cluster)
 	defer b.close()
 	b.apply(newJournal(t, o.node.cluster).add(setupBody()))
-	if err := b.fsm.Restore(reader(sink.data)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, b.fsm.Restore(reader(sink.data)))
 	if i, h := b.fsm.Stamp(); i != index || h != hash {
 		t.Errorf("restored %d %s, want %d %s", i, h, index, hash)
 	}
@@ -232,9 +222,7 @@ func TestPersistErrors(t *testing.T) {
 		o.want(command.OK, create(i))
 	}
 	snap, err := o.fsm.Snapshot()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer snap.Release()
 	sink := &memSink{failAt: 200}
 	if err := snap.Persist(sink); !errors.Is(err, io.ErrShortWrite) || !sink.cancelled || sink.closed {
@@ -267,9 +255,7 @@ func TestRestoreRefusalsKeepTheState(t *testing.T) {
 	if err := o.fsm.Restore(reader(older)); !errors.Is(err, fsm.ErrOlder) || o.reg.Count() != 2 {
 		t.Errorf("an older state: %v, %d entries", err, o.reg.Count())
 	}
-	if err := o.fsm.Restore(reader(data)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, o.fsm.Restore(reader(data)))
 	if o.reg.Count() != 3 {
 		t.Errorf("%d entries after restoring the newer state, want 3", o.reg.Count())
 	}
@@ -312,9 +298,7 @@ func TestReadersNeverStop(t *testing.T) {
 	}
 	for i := range 5 {
 		o.want(command.OK, create(1000+i))
-		if err := o.fsm.Restore(reader(o.persist())); err != nil {
-			t.Fatal(err)
-		}
+		must(t, o.fsm.Restore(reader(o.persist())))
 	}
 	stop.Store(true)
 	wg.Wait()

@@ -26,9 +26,7 @@ func readSamples(t testing.TB) map[command.Kind][]command.Body {
 	samples := map[command.Kind][]command.Body{}
 	for _, path := range paths {
 		text, err := os.ReadFile(path)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		raw, _ := hex.DecodeString(strings.Join(strings.Fields(string(text)), ""))
 		if env, err := command.Decode(raw); err == nil { // The folder holds results too.
 			samples[env.Kind] = append(samples[env.Kind], env.Body)
@@ -41,9 +39,7 @@ func readSamples(t testing.TB) map[command.Kind][]command.Body {
 func listKinds(t testing.TB) (kinds []command.Kind) {
 	for kind := range command.Kind(255) {
 		raw, err := command.Marshal(map[int]any{1: 1, 2: 1, 3: int(kind), 4: 0, 5: "a", 8: []byte{0xff}})
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if _, err := command.Decode(raw); !errors.Is(err, command.ErrUnknown) {
 			kinds = append(kinds, kind)
 		}
@@ -116,9 +112,7 @@ func (z *fuzzer) checkReplica() {
 		}
 		switch done = next; z.r.IntN(12) {
 		case 0:
-			if err := other.fsm.Restore(reader(other.persist())); err != nil {
-				z.t.Fatal(err)
-			}
+			must(z.t, other.fsm.Restore(reader(other.persist())))
 		case 1, 2:
 			other.close()
 			other.open()

@@ -34,9 +34,7 @@ func TestGroupLikeAlone(t *testing.T) {
 			env.IdemKey, env.IdemHash = fmt.Sprint("key", i%20), []byte{byte(i % 2)}
 		}
 		b, err := env.Encode()
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		commands = append(commands, b)
 		alone.now = together.now
 		alone.addAs(env.Actor, env.IdemKey, env.IdemHash, body)
@@ -44,9 +42,7 @@ func TestGroupLikeAlone(t *testing.T) {
 	for i := 0; i < len(commands); {
 		n := min(1+i%9, len(commands)-i)
 		data, err := fsm.SealGroup(key, commands[i:i+n], together.now)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		together.last++
 		together.logs = append(together.logs, &raft.Log{Index: together.last, Term: 1, Type: raft.LogCommand, Data: data})
 		i += n

@@ -92,9 +92,7 @@ func TestResultsStaySmall(t *testing.T) {
 	}
 	r := o.node.apply(o.addAs("admin", "key-1", []byte{1}, body))[0]
 	b, err := r.Encode()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if len(b) > 512<<10 {
 		t.Errorf("a result of %d bytes", len(b))
 	}

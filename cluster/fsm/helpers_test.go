@@ -12,11 +12,14 @@ import (
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 
 	"github.com/hashicorp/raft"
 )
+
+var must = testkit.Must
 
 // start is the stamped time of the first command, in milliseconds.
 const start int64 = 1_800_000_000_000
@@ -33,9 +36,7 @@ type tester interface {
 func newKey(t tester) *seal.Key {
 	t.Helper()
 	k, err := seal.NewKey()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return k
 }
 
@@ -60,9 +61,7 @@ func newNode(t tester, dir string, clusterKey fsm.Sealer) *node {
 func (n *node) open() {
 	n.t.Helper()
 	reg, err := registry.Open(n.path, n.nodeKey)
-	if err != nil {
-		n.t.Fatal(err)
-	}
+	must(n.t, err)
 	n.reg, n.index = reg, newShadow()
 	if n.fsm, err = fsm.New(reg, n.cluster, []fsm.Index{n.index}, quiet); err != nil {
 		n.t.Fatal(err)
@@ -72,9 +71,7 @@ func (n *node) open() {
 func (n *node) close() {
 	n.t.Helper()
 	n.fsm.Close()
-	if err := n.reg.Close(); err != nil {
-		n.t.Fatal(err)
-	}
+	must(n.t, n.reg.Close())
 }
 
 // apply applies logs in one batch and gives the results of the commands.
@@ -109,9 +106,7 @@ func (j *journal) addAs(actor, idem string, hash []byte, body command.Body) *raf
 	env := command.New(actor, body)
 	env.Time, env.IdemKey, env.IdemHash = j.now, idem, hash
 	data, err := fsm.SealCommand(j.key, &env)
-	if err != nil {
-		j.t.Fatal(err)
-	}
+	must(j.t, err)
 	j.last++
 	j.now++
 	l := &raft.Log{Index: j.last, Term: 1, Type: raft.LogCommand, Data: data}
@@ -268,9 +263,7 @@ func (s *memSink) Cancel() error { s.cancelled = true; return nil }
 func (n *node) persist() []byte {
 	n.t.Helper()
 	snap, err := n.fsm.Snapshot()
-	if err != nil {
-		n.t.Fatal(err)
-	}
+	must(n.t, err)
 	defer snap.Release()
 	sink := &memSink{}
 	if err := snap.Persist(sink); err != nil || !sink.closed {

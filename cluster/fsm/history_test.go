@@ -64,9 +64,7 @@ func TestCheckpoints(t *testing.T) {
 	data := single.persist()
 	late := newNode(t, t.TempDir(), key)
 	defer late.close()
-	if err := late.fsm.Restore(reader(data)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, late.fsm.Restore(reader(data)))
 	if _, ok := late.fsm.CheckAt(1024); ok {
 		t.Error("a node with a restored state claims what it never saw")
 	}

@@ -33,9 +33,7 @@ func newStaff(t *testing.T) *staff {
 		s.want(command.OK, command.UserPut{User: u, Create: true})
 	}
 	setup, err := registry.Cluster.Get(s.reg)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	e.Origin = setup.Origin
 	s.as("u1", command.OK, command.EntryPut{Op: command.OpCreate, Entry: *e})
 	return s
@@ -53,9 +51,7 @@ func (s *staff) as(who string, want command.Code, body command.Body) command.Res
 func (s *staff) listed() *watchlist.Entry {
 	s.t.Helper()
 	e, err := s.reg.Entry(s.id)
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	must(s.t, err)
 	return e.Clone()
 }
 
@@ -143,9 +139,7 @@ func TestAlertOverrideFollowsTheNames(t *testing.T) {
 func TestStopLift(t *testing.T) {
 	s := newStaff(t)
 	before, err := s.reg.User("u1")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	key := watchlist.APIKey{ID: "k1", Label: "script", Role: watchlist.RoleAdministrator, SecretHash: strings.Repeat("a", 64), By: "u1"}
 	s.as("u1", command.OK, command.APIKeyPut{Key: key})
 	s.as("u1", command.SamePerson, command.StopLift{User: "u1"})

@@ -92,9 +92,7 @@ func TestSourceSettingsFollowTheirBatch(t *testing.T) {
 	} {
 		o.want(command.OK, step.body)
 		restored := newNode(t, t.TempDir(), o.cluster)
-		if err := restored.fsm.Restore(io.NopCloser(bytes.NewReader(o.persist()))); err != nil {
-			t.Fatal(err)
-		}
+		must(t, restored.fsm.Restore(io.NopCloser(bytes.NewReader(o.persist()))))
 		all, err := registry.ListSources.List(restored.reg)
 		got := ""
 		for _, source := range all {

@@ -10,9 +10,7 @@ import (
 func (o one) setStatus(t *testing.T, status watchlist.Status) {
 	t.Helper()
 	e, err := o.reg.Entry(entryID(1))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	e.Status = status
 	o.want(command.OK, command.EntryPut{Op: command.OpReplace, Entry: *e, IfRevision: e.Revision})
 }

@@ -17,9 +17,7 @@ func TestEntryLife(t *testing.T) {
 		t.Fatalf("create gave %+v", r)
 	}
 	e, err := o.reg.Entry(entryID(1))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	created := o.now - 1
 	if e.CreatedAt != created || e.UpdatedAt != created || e.Faces[0].AddedAt != created {
 		t.Errorf("stamps %d %d %d, want %d", e.CreatedAt, e.UpdatedAt, e.Faces[0].AddedAt, created)
@@ -119,9 +117,7 @@ func TestEntryNeedsSetup(t *testing.T) {
 		t.Errorf("setup, create, setup: %s %s %s", rs[0].Code, rs[1].Code, rs[2].Code)
 	}
 	c, err := registry.Cluster.Get(n.reg)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if d := cmp.Diff(setupBody(), c); d != "" {
 		t.Error(d)
 	}
@@ -171,9 +167,7 @@ func testBatchUndo(t *testing.T, o one) {
 	before := map[int]*watchlist.Entry{}
 	for i := 1; i <= 4; i++ {
 		e, err := o.reg.Entry(entryID(i))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		before[i] = e
 	}
 	// 1 is changed once; 2 twice by the batch; 3 is changed by somebody else
@@ -212,9 +206,7 @@ func testBatchUndo(t *testing.T, o one) {
 		}
 	}
 	e, err := o.reg.Entry(entryID(1))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if e.Revision != 3 || e.UpdatedAt != o.now-1 {
 		t.Errorf("undone entry has revision %d and time %d", e.Revision, e.UpdatedAt)
 	}

@@ -28,9 +28,7 @@ func testEntryChanges(t *testing.T, reader uint16) {
 
 	change := func(revision uint64, reason string, edit func(*watchlist.Entry)) command.EntryPut {
 		e, err := o.reg.Entry(entryID(1))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		p := command.EntryPut{Op: command.OpPatch, Entry: *e, IfRevision: revision, Reason: reason}
 		p.Entry.Extensions = nil
 		edit(&p.Entry)

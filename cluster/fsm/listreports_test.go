@@ -129,9 +129,7 @@ func TestReportBatches(t *testing.T) {
 	}
 	for n, want := range map[int]string{1: "stolen false 3", 2: "stolen true 2", 3: "stolen false 2"} {
 		x, err := o.reg.Report(watchlist.ReportID(entryID(n)))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if got := fmt.Sprint(x.Status, " ", x.Withdrawn, " ", x.Revision); got != want {
 			t.Errorf("report %d: %s, want %s", n, got, want)
 		}
@@ -158,9 +156,7 @@ func TestReportsReplicated(t *testing.T) {
 	data := o.persist()
 	restored := newNode(t, t.TempDir(), o.cluster)
 	defer restored.close()
-	if err := restored.fsm.Restore(reader(data)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, restored.fsm.Restore(reader(data)))
 	if restored.fsm.StateHash() != o.fsm.StateHash() {
 		t.Error("the state hash differs after a restore")
 	}
@@ -169,9 +165,7 @@ func TestReportsReplicated(t *testing.T) {
 	}
 	follower := newFollowing()
 	f, err := fsm.New(restored.reg, o.cluster, []fsm.Index{follower}, quiet)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer f.Close()
 	one, two := watchlist.ReportID(entryID(1)), watchlist.ReportID(entryID(2))
 	if d := cmp.Diff(map[watchlist.ReportID]uint64{one: 1, two: 1}, follower.revisions); d != "" {
@@ -187,14 +181,10 @@ func TestReportsReplicated(t *testing.T) {
 	defer behind.close()
 	behind.apply(o.logs[0])
 	g, err := fsm.New(behind.reg, o.cluster, []fsm.Index{late}, quiet)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer g.Close()
 	late.revisions["of the old state"] = 9
-	if err := g.Restore(reader(data)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, g.Restore(reader(data)))
 	if d := cmp.Diff(map[watchlist.ReportID]uint64{one: 1, two: 1}, late.revisions); d != "" {
 		t.Errorf("after a restore (-want +got):\n%s", d)
 	}

@@ -54,9 +54,7 @@ func TestL14Extension(t *testing.T) {
 	p.Assessment = assessed + "!"
 	o.want(command.OK, p)
 	e, err := o.reg.Entry(entryID(1))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if x := e.Extensions; len(x) != 2 || x[0].Assessment != assessed || x[0].By != "admin" || x[0].ExpiresAt != first.ExpiresAt || x[0].At != o.now-3 ||
 		x[1].ReviewBy != first.ReviewBy || x[1].ExpiresAt != first.ExpiresAt-1 {
 		t.Errorf("%+v", x)
@@ -129,9 +127,7 @@ func TestL27SamePerson(t *testing.T) {
 
 	// The rule is the same after a start, and after a snapshot.
 	o.fsm.Close()
-	if err := o.reg.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, o.reg.Close())
 	o.open()
 	o.want(command.Duplicate, with(15, "A0123456"))
 	o.want(command.Duplicate, with(15, "D7654321"))

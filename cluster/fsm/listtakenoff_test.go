@@ -35,9 +35,7 @@ func TestDigestsOutlastUpgradeRotationAndSnapshot(t *testing.T) {
 	erase(3)
 
 	other := newNode(t, t.TempDir(), o.cluster)
-	if err := other.fsm.Restore(io.NopCloser(bytes.NewReader(o.persist()))); err != nil {
-		t.Fatal(err)
-	}
+	must(t, other.fsm.Restore(io.NopCloser(bytes.NewReader(o.persist()))))
 	all, key, err := other.reg.TakenOff()
 	if len(all) != 2 || len(key) != 32 || err != nil {
 		t.Fatalf("%d records, a key of %d bytes, %v", len(all), len(key), err)

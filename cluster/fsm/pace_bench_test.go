@@ -23,9 +23,7 @@ func benchEntries(b *testing.B) int {
 		return 20_000
 	}
 	n, err := strconv.Atoi(s)
-	if err != nil {
-		b.Fatal(err)
-	}
+	must(b, err)
 	return n
 }
 
@@ -53,9 +51,7 @@ func filled(b *testing.B, n int) *node {
 		}
 		return st, nil
 	})
-	if err != nil {
-		b.Fatal(err)
-	}
+	must(b, err)
 	return out
 }
 
@@ -176,21 +172,15 @@ func answers(b *testing.B, ctx context.Context, n *node, s *scan) []time.Duratio
 			b.Fatal("nothing found")
 		}
 		v, err := n.reg.View()
-		if err != nil {
-			b.Fatal(err)
-		}
+		must(b, err)
 		seen := 0
 		for _, err := range v.Records() {
-			if err != nil {
-				b.Fatal(err)
-			}
+			must(b, err)
 			if seen++; seen == 8 {
 				break
 			}
 		}
-		if err := v.Close(); err != nil {
-			b.Fatal(err)
-		}
+		must(b, v.Close())
 		out = append(out, time.Since(due))
 	}
 }

@@ -68,9 +68,7 @@ func TestCalibrationRules(t *testing.T) {
 		}
 	}
 	got, err := registry.Calibrations.List(o.reg)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	want := []watchlist.CalibrationDecision{
 		{Number: 1, Version: "c1", Model: "m1", File: first.File, By: "admin", At: start + 2, Index: 3, Reason: whyCalibrate, Shipped: true},
 		{Number: 2, Version: "c2", Model: "m1", File: calibrationPut("c2", "").File, Previous: "c1", By: "admin", At: start + 8, Index: 9, Reason: whyCalibrate},
@@ -110,9 +108,7 @@ func TestCalibrationLines(t *testing.T) {
 		}
 	}
 	history, err := registry.Calibrations.List(o.reg)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	versions := func(list []watchlist.CalibrationDecision) (out string) {
 		for _, d := range list {
 			out += fmt.Sprintf("%d:%s<%s ", d.Number, d.Version, d.Previous)
@@ -137,15 +133,11 @@ func TestCalibrationReplicated(t *testing.T) {
 	o.do(calibrationPut("c1", ""))
 	o.do(calibrationPut("c2", "c1"))
 	want, err := registry.Calibrations.List(o.reg)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	data := o.persist()
 	restored := newNode(t, t.TempDir(), o.cluster)
 	defer restored.close()
-	if err := restored.fsm.Restore(reader(data)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, restored.fsm.Restore(reader(data)))
 	got, err := registry.Calibrations.List(restored.reg)
 	if d := cmp.Diff(want, got); err != nil || d != "" {
 		t.Errorf("after a restore (-want +got): %v\n%s", err, d)
@@ -158,9 +150,7 @@ func TestCalibrationReplicated(t *testing.T) {
 	}
 	follower := &told{shadow: newShadow()}
 	f, err := fsm.New(restored.reg, o.cluster, []fsm.Index{follower}, quiet)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer f.Close()
 	l := o.add(calibrationPut("c3", "c2"))
 	f.ApplyBatch(o.logs[len(o.logs)-1:])

@@ -268,18 +268,14 @@ func TestFamiliesReplicated(t *testing.T) {
 	}
 	restored := newNode(t, t.TempDir(), o.cluster)
 	defer restored.close()
-	if err := restored.fsm.Restore(reader(o.persist())); err != nil {
-		t.Fatal(err)
-	}
+	must(t, restored.fsm.Restore(reader(o.persist())))
 	got, err := registry.FamilyChanges.List(restored.reg)
 	if d := cmp.Diff(want, got); err != nil || d != "" || restored.fsm.StateHash() != o.fsm.StateHash() {
 		t.Errorf("after a restore (-want +got): %v\n%s", err, d)
 	}
 	follower := &spelled{shadow: newShadow()}
 	f, err := fsm.New(restored.reg, o.cluster, []fsm.Index{follower}, quiet)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer f.Close()
 	o.propose("b1", 1, familyAdd("Other", "Others"))
 	o.review("b2", 2, 1, true)

@@ -60,9 +60,7 @@ func (k *keeper) save() *files {
 func (n *node) openKeeper(kept *files) *keeper {
 	n.t.Helper()
 	reg, err := registry.Open(n.path, n.nodeKey)
-	if err != nil {
-		n.t.Fatal(err)
-	}
+	must(n.t, err)
 	k := &keeper{shadow: newShadow(), kept: kept}
 	n.reg, n.index = reg, newShadow()
 	if n.fsm, err = fsm.New(reg, n.cluster, []fsm.Index{k, n.index}, quiet); err != nil {
@@ -137,9 +135,7 @@ func TestKeeperModel(t *testing.T) {
 				o.close()
 				k = o.openKeeper(kept[rng.IntN(len(kept))])
 			case 2:
-				if err := o.fsm.Restore(reader(o.persist())); err != nil {
-					t.Fatal(err)
-				}
+				must(t, o.fsm.Restore(reader(o.persist())))
 			default:
 				n := rng.IntN(6)
 				c := command.EntryPut{Op: command.OpReplace, IfRevision: revisions[n], Entry: entry(n)}

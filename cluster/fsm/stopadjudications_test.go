@@ -74,9 +74,7 @@ func TestHitFollowsTheEntrysAction(t *testing.T) {
 	ask := func(a watchlist.Action) {
 		t.Helper()
 		old, err := o.reg.Entry(entryID(1))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		e := *old
 		e.Action = a
 		o.want(command.OK, command.EntryPut{Op: command.OpReplace, Entry: e, IfRevision: old.Revision})

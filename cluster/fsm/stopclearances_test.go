@@ -47,9 +47,7 @@ func TestClearance(t *testing.T) {
 	}
 	known := func() []watchlist.Clearance {
 		list, err := o.reg.Clearances(entryID(1))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return list
 	}
 	if c := clear("s1", id, nil); c != command.OK || len(known()) != 1 {

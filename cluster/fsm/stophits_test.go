@@ -14,9 +14,7 @@ import (
 func (p *partnered) hits() map[watchlist.AdjudicationID]watchlist.HitReport {
 	p.node.t.Helper()
 	list, err := p.reg.HitReports()
-	if err != nil {
-		p.node.t.Fatal(err)
-	}
+	must(p.node.t, err)
 	out := map[watchlist.AdjudicationID]watchlist.HitReport{}
 	for _, h := range list {
 		out[h.ID] = h

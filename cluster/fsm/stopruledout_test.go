@@ -12,9 +12,7 @@ import (
 func (o one) endAs(t *testing.T, kind watchlist.EndKind, reason string, want command.Code) {
 	t.Helper()
 	stored, err := o.reg.Entry(entryID(1))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	e := stored.Clone()
 	e.Status, e.End.Kind, e.WithdrawnReason = watchlist.StatusWithdrawn, kind, reason
 	o.want(want, command.EntryPut{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision})
@@ -97,9 +95,7 @@ func TestWrongPrisonerGivesATask(t *testing.T) {
 				events[event]()
 			}
 			now, err := o.reg.Clock()
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			if tasks, err := o.reg.Relistings(now); err != nil || len(tasks) != want {
 				t.Errorf("%+v, %v; want %d tasks", tasks, err, want)
 			}

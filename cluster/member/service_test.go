@@ -65,9 +65,7 @@ func TestLostAnswerToAJoin(t *testing.T) {
 			t.Fatal(err)
 		}
 		leaf, err := x509.ParseCertificate(got[i].Certificate)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if who, err := pki.IdentityOf(leaf); err != nil || who.Node != got[0].Node || got[i].Node != got[0].Node ||
 			len(got[i].Roster.Members) != 2 {
 			t.Errorf("answer %d makes it %s of %d members, with a certificate of %s, %v", i, got[i].Node, len(got[i].Roster.Members),
@@ -77,9 +75,7 @@ func TestLostAnswerToAJoin(t *testing.T) {
 	if _, err := s.admit(t.Context(), makeRequest(t, tok)); !errors.Is(err, transport.ErrTokenRefused) {
 		t.Errorf("another node with its token: %v", err)
 	}
-	if err := s.Remove(t.Context(), got[0].Node); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Remove(t.Context(), got[0].Node))
 	if _, err := s.admit(t.Context(), req); !errors.Is(err, transport.ErrTokenRefused) {
 		t.Errorf("once it was removed: %v", err)
 	}

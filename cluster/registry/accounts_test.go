@@ -14,13 +14,9 @@ import (
 // from before it, also while others read all the time.
 func TestAccountsAreNew(t *testing.T) {
 	key, err := seal.NewKey()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	s, err := Open(filepath.Join(t.TempDir(), "registry.db"), key)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer s.Close()
 	var wg sync.WaitGroup
 	defer wg.Wait()
@@ -45,9 +41,7 @@ func TestAccountsAreNew(t *testing.T) {
 			}
 			return APIKeys.Put(tx, watchlist.APIKey{ID: "k", CreatedAt: int64(i)})
 		})
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		for range 2 {
 			k, err := s.APIKey("k")
 			if gone := errors.Is(err, watchlist.ErrNotFound); gone != (i%10 == 9) || !gone && k.CreatedAt != int64(i) {

@@ -15,16 +15,12 @@ import (
 func formatOf(t *testing.T, path string) (format uint16) {
 	t.Helper()
 	db, err := bolt.Open(path, 0o600, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer db.Close()
-	if err := db.View(func(tx *bolt.Tx) error {
+	must(t, db.View(func(tx *bolt.Tx) error {
 		format = binary.BigEndian.Uint16(tx.Bucket([]byte("meta")).Get([]byte("format")))
 		return nil
-	}); err != nil {
-		t.Fatal(err)
-	}
+	}))
 	return format
 }
 
@@ -34,32 +30,24 @@ func TestCalibrationRaisesTheFormat(t *testing.T) {
 	path, key := filepath.Join(t.TempDir(), "registry.db"), newKey(t)
 	open := func() *registry.Store {
 		s, err := registry.Open(path, key)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return s
 	}
 	s := open()
 	if list, err := registry.Calibrations.List(s); err != nil || len(list) != 0 {
 		t.Fatalf("a new file: %v %v", list, err)
 	}
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Close())
 	if f := formatOf(t, path); f != 1 {
 		t.Errorf("format %d of a file without decisions, want 1", f)
 	}
 	s = open()
 	for i := range uint64(300) { // more than a byte: the order is that of the numbers
-		if err := s.Update(i+1, 1, func(tx *registry.Tx) error {
+		must(t, s.Update(i+1, 1, func(tx *registry.Tx) error {
 			return registry.Calibrations.Put(tx, watchlist.CalibrationDecision{Number: i + 1, Version: "c1", Reason: "test"})
-		}); err != nil {
-			t.Fatal(err)
-		}
+		}))
 	}
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Close())
 	if f := formatOf(t, path); f != 2 {
 		t.Errorf("format %d of a file with decisions, want 2", f)
 	}

@@ -49,9 +49,7 @@ func newCheckedFile(t *testing.T) checkedFile {
 func (f checkedFile) use(fn func(*registry.Store) error) {
 	f.Helper()
 	s := open(f, f.path, f.key)
-	if err := errors.Join(fn(s), s.Close()); err != nil {
-		f.Fatal(err)
-	}
+	must(f, errors.Join(fn(s), s.Close()))
 }
 
 func (f checkedFile) write(index uint64, fn func(*registry.Tx) error) {

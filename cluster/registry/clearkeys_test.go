@@ -28,9 +28,7 @@ type listFile struct {
 
 func (f *listFile) must(err error) {
 	f.Helper()
-	if err != nil {
-		f.Fatal(err)
-	}
+	must(f, err)
 }
 
 // writeListFile makes a file of format 20, and then puts lists into a bucket.

@@ -19,9 +19,7 @@ func TestClosedStoreHoldsNoFile(t *testing.T) {
 		if _, err := s.Adjudications(watchlist.AdjudicationQuery{Ticket: "123-456", Limit: 1}); err != nil {
 			t.Fatal(err)
 		}
-		if err := s.Close(); err != nil {
-			t.Fatal(err)
-		}
+		must(t, s.Close())
 		if held := testkit.ListHeld(dir); len(held) > 0 {
 			t.Fatalf("a closed store holds %q", held)
 		}

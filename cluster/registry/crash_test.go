@@ -24,9 +24,7 @@ func TestKilledWriter(t *testing.T) {
 	}
 	dir := t.TempDir()
 	key := newKey(t)
-	if err := key.Save(filepath.Join(dir, "key")); err != nil {
-		t.Fatal(err)
-	}
+	must(t, key.Save(filepath.Join(dir, "key")))
 	for round := range 6 {
 		acked := runAndKill(t, dir, 5+17*round)
 		s := open(t, filepath.Join(dir, "r.db"), key)
@@ -40,9 +38,7 @@ func TestKilledWriter(t *testing.T) {
 		if s.Count() != int(index) {
 			t.Fatalf("round %d: %d entries at index %d: a mix of states", round, s.Count(), index)
 		}
-		if err := s.Close(); err != nil {
-			t.Fatal(err)
-		}
+		must(t, s.Close())
 	}
 }
 
@@ -53,12 +49,8 @@ func runAndKill(t *testing.T, dir string, lines int) uint64 {
 	cmd := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^TestKilledWriter$")
 	cmd.Env = append(os.Environ(), crashDir+"="+dir)
 	out, err := cmd.StdoutPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
+	must(t, cmd.Start())
 	var acked uint64
 	sc := bufio.NewScanner(out)
 	for n := 0; sc.Scan(); n++ {
@@ -68,9 +60,7 @@ func runAndKill(t *testing.T, dir string, lines int) uint64 {
 		}
 		if n == lines {
 			// The rest of the output still counts as acknowledged.
-			if err := cmd.Process.Kill(); err != nil {
-				t.Fatal(err)
-			}
+			must(t, cmd.Process.Kill())
 		}
 	}
 	_ = cmd.Wait() // it was killed
@@ -84,13 +74,9 @@ func runAndKill(t *testing.T, dir string, lines int) uint64 {
 // by a copy of itself, in which one more index is applied.
 func writeForEver(t *testing.T, dir string) {
 	key, err := seal.Load(filepath.Join(dir, "key"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	s, err := registry.Open(filepath.Join(dir, "r.db"), key)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	for {
 		index, _, _ := s.Position()
 		index++
@@ -99,9 +85,7 @@ func writeForEver(t *testing.T, dir string) {
 		} else {
 			err = s.Update(index, 1, func(tx *registry.Tx) error { return tx.PutEntry(entry(int(index))) })
 		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		fmt.Println("acked", index)
 	}
 }

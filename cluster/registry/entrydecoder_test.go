@@ -33,9 +33,7 @@ func TestEntryDecoderAgreesWithUnmarshal(t *testing.T) {
 	}
 	for _, e := range []*watchlist.Entry{full, {}, {Names: []watchlist.Name{}}, {Names: full.Names, Issued: -1}} {
 		record, err := command.Marshal(e)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		check(record)
 		if e == full && d.failed {
 			t.Error("an ordinary entry was left to reflection as a whole")

@@ -41,9 +41,7 @@ func openIndexed(t *testing.T) *indexedStore {
 
 func (s *indexedStore) must(err error) {
 	s.t.Helper()
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	must(s.t, err)
 }
 
 func (s *indexedStore) write(fn func(*Tx) error) {

@@ -56,15 +56,11 @@ func TestInspectFlaws(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, err := Open(filepath.Join(t.TempDir(), "registry.db"), plainSealer{})
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			err = s.Update(1, 1, func(tx *Tx) error {
 				return errors.Join(tx.PutUser(watchlist.User{ID: "u1", Login: "a"}), tx.PutEntry(&watchlist.Entry{ID: "SEN-1"}), c.plant(tx))
 			})
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			in, err := s.Inspect(t.Context(), nil)
 			if err != nil || !cmp.Equal(in.Problems, c.want) || in.Sum != in.State.Hash {
 				t.Errorf("%+v, %v; want %+v", in, err, c.want)

@@ -20,9 +20,7 @@ func TestReadingManyIsReadingEach(t *testing.T) {
 		t.Helper()
 		entries, err := s.ReadEntries(ids)
 		clearances, clearancesErr := s.ReadClearances(ids)
-		if err := errors.Join(err, clearancesErr); err != nil {
-			t.Fatal(err)
-		}
+		must(t, errors.Join(err, clearancesErr))
 		for i, id := range ids {
 			if want, _ := s.Entry(id); !reflect.DeepEqual(entries[i], want) {
 				t.Errorf("entry %d: got %+v, want %+v", i, entries[i], want)

@@ -31,9 +31,7 @@ func TestOutline(t *testing.T) {
 	})
 	var want, got []watchlist.Entry
 	for e, err := range s.Each() {
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		o := watchlist.Entry{ID: e.ID, Status: e.Status, Documents: e.Documents, ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, Extensions: e.Extensions}
 		o.Category, o.Names, o.Births, o.Nationalities = e.Category, e.Names, e.Births, e.Nationalities
 		o.Sex, o.Parents, o.Source = e.Sex, e.Parents, e.Source
@@ -43,9 +41,7 @@ func TestOutline(t *testing.T) {
 		want = append(want, o)
 	}
 	for e, err := range s.EachOutline() {
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		got = append(got, *e)
 	}
 	if d := cmp.Diff(want, got); d != "" || len(got) != 4 {

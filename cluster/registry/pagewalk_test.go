@@ -12,13 +12,15 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
+var must = testkit.Must
+
 // A flipped bit in a branch page leaves every record in its place, where no search may find it.
 func TestNoFlipHidesARecordFromSearches(t *testing.T) {
 	path, name := filepath.Join(t.TempDir(), "db"), []byte("b")
 	makeKey := func(i int) []byte { return fmt.Appendf(nil, "key%02d", i) }
 	db, err := bolt.Open(path, 0o600, nil)
-	testkit.Must(t, err)
-	testkit.Must(t, db.Update(func(tx *bolt.Tx) error {
+	must(t, err)
+	must(t, db.Update(func(tx *bolt.Tx) error {
 		b, err := tx.CreateBucket(name)
 		for i := range 30 {
 			err = errors.Join(err, b.Put(makeKey(i), make([]byte, 300)))
@@ -26,25 +28,25 @@ func TestNoFlipHidesARecordFromSearches(t *testing.T) {
 		return err
 	}))
 	var branch int
-	testkit.Must(t, db.View(func(tx *bolt.Tx) error {
+	must(t, db.View(func(tx *bolt.Tx) error {
 		branch = int(tx.Bucket(name).Root()) * os.Getpagesize()
 		return nil
 	}))
-	testkit.Must(t, db.Close())
+	must(t, db.Close())
 	_, _, err = WalkPages(path)
-	testkit.Must(t, err)
+	must(t, err)
 	data, err := os.ReadFile(path)
-	testkit.Must(t, err)
+	must(t, err)
 	for at := branch; at < branch+200; at++ {
 		data[at] ^= 4
-		testkit.Must(t, os.WriteFile(path, data, 0o600))
+		must(t, os.WriteFile(path, data, 0o600))
 		data[at] ^= 4
 		if _, _, err := WalkPages(path); errors.Is(err, ErrPages) {
 			continue
 		}
 		db, err := bolt.Open(path, 0, &bolt.Options{ReadOnly: true})
-		testkit.Must(t, err)
-		testkit.Must(t, db.View(func(tx *bolt.Tx) error {
+		must(t, err)
+		must(t, db.View(func(tx *bolt.Tx) error {
 			for i := range 30 {
 				if tx.Bucket(name).Get(makeKey(i)) == nil {
 					t.Errorf("byte %d hides record %d", at-branch, i)
@@ -52,6 +54,6 @@ func TestNoFlipHidesARecordFromSearches(t *testing.T) {
 			}
 			return nil
 		}))
-		testkit.Must(t, db.Close())
+		must(t, db.Close())
 	}
 }

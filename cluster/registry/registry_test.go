@@ -12,6 +12,7 @@ import (
 
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 
@@ -20,21 +21,19 @@ import (
 	"pgregory.net/rapid"
 )
 
+var must = testkit.Must
+
 func newKey(t testing.TB) *seal.Key {
 	t.Helper()
 	k, err := seal.NewKey()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return k
 }
 
 func open(t testing.TB, path string, s registry.Sealer) *registry.Store {
 	t.Helper()
 	st, err := registry.Open(path, s)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	t.Cleanup(func() {
 		if err := st.Close(); err != nil {
 			t.Error(err)
@@ -49,9 +48,7 @@ func entry(n int) *watchlist.Entry {
 
 func update(t testing.TB, s *registry.Store, index uint64, fn func(*registry.Tx) error) {
 	t.Helper()
-	if err := s.Update(index, 1, fn); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Update(index, 1, fn))
 }
 
 func TestUpdateIsAtomic(t *testing.T) {
@@ -94,9 +91,7 @@ func TestUpdateIsAtomic(t *testing.T) {
 	if _, err := s.Entry(entry(2).ID); !errors.Is(err, watchlist.ErrNotFound) {
 		t.Errorf("entry of a failed update: %v", err)
 	}
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Close())
 	if i, _, h := open(t, path, key).Position(); i != 5 || h != hash {
 		t.Errorf("reopened at %d %s", i, h)
 	}
@@ -104,9 +99,7 @@ func TestUpdateIsAtomic(t *testing.T) {
 
 func TestClosed(t *testing.T) {
 	s := open(t, filepath.Join(t.TempDir(), "r.db"), newKey(t))
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Close())
 	_, err := s.Entry("x")
 	if !errors.Is(err, registry.ErrClosed) {
 		t.Errorf("read: %v", err)
@@ -157,9 +150,7 @@ func TestPages(t *testing.T) {
 		"no limit":     {"SEN-00002", 0, nil, "", "SEN-00002"},
 	} {
 		list, next, err := s.Entries(c.after, c.limit, c.keep)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		var got strings.Builder
 		for _, e := range list {
 			got.WriteByte(e.ID[len(e.ID)-1])
@@ -174,9 +165,7 @@ func TestPages(t *testing.T) {
 func TestNewerFormat(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "r.db")
 	key := newKey(t)
-	if err := open(t, path, key).Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, open(t, path, key).Close())
 	edit(t, path, func(tx *bolt.Tx) error {
 		return tx.Bucket([]byte("meta")).Put([]byte("format"), binary.BigEndian.AppendUint16(nil, registry.Format+1))
 	})
@@ -188,12 +177,8 @@ func TestNewerFormat(t *testing.T) {
 func edit(t testing.TB, path string, fn func(*bolt.Tx) error) {
 	t.Helper()
 	db, err := bolt.Open(path, 0o600, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := errors.Join(db.Update(fn), db.Close()); err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
+	must(t, errors.Join(db.Update(fn), db.Close()))
 }
 
 func TestOpenRefusals(t *testing.T) {
@@ -205,9 +190,7 @@ func TestOpenRefusals(t *testing.T) {
 	if err != nil || st.Mode().Perm() != 0o600 {
 		t.Errorf("mode %v, %v", st.Mode(), err)
 	}
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Close())
 	if _, err := registry.Open(path, newKey(t)); !errors.Is(err, registry.ErrCorrupt) {
 		t.Errorf("another key: %v", err)
 	}
@@ -217,9 +200,7 @@ func TestOpenRefusals(t *testing.T) {
 		t.Error("opened another kind of database")
 	}
 	text := filepath.Join(dir, "text")
-	if err := os.WriteFile(text, bytes.Repeat([]byte("hello "), 5000), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(text, bytes.Repeat([]byte("hello "), 5000), 0o600))
 	if _, err := registry.Open(text, key); err == nil {
 		t.Error("opened a text file")
 	}
@@ -252,9 +233,7 @@ func TestCutFile(t *testing.T) {
 			}
 			return err
 		})
-		if err := errors.Join(s.Close(), spoil(path)); err != nil {
-			t.Fatal(err)
-		}
+		must(t, errors.Join(s.Close(), spoil(path)))
 		if _, err := registry.Open(path, key); !errors.Is(err, registry.ErrCorrupt) {
 			t.Errorf("%s: %v, want ErrCorrupt", name, err)
 		}
@@ -271,12 +250,8 @@ func TestDamagedValue(t *testing.T) {
 		return errors.Join(tx.PutEntry(entry(1)), tx.PutEntry(entry(2)), tx.PutEntry(entry(3)),
 			tx.PutUser(watchlist.User{ID: "u1", Login: "awa"}))
 	})
-	if err := s.Verify(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Verify(t.Context()))
+	must(t, s.Close())
 	edit(t, path, func(tx *bolt.Tx) error {
 		b := tx.Bucket([]byte("entries"))
 		v := bytes.Clone(b.Get([]byte("SEN-00001")))
@@ -309,9 +284,7 @@ func TestVerifyFindsMissing(t *testing.T) {
 	key := newKey(t)
 	s := open(t, path, key)
 	update(t, s, 1, func(tx *registry.Tx) error { return errors.Join(tx.PutEntry(entry(1)), tx.PutEntry(entry(2))) })
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Close())
 	edit(t, path, func(tx *bolt.Tx) error { return tx.Bucket([]byte("entries")).Delete([]byte("SEN-00001")) })
 	if err := open(t, path, key).Verify(t.Context()); !errors.Is(err, registry.ErrCorrupt) {
 		t.Errorf("verify: %v", err)
@@ -381,9 +354,7 @@ func TestSetupAndBatches(t *testing.T) {
 		t.Errorf("batches %v, %v", bs, err)
 	}
 	v, err := s.View()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer func() { _ = v.Close() }()
 	us, err := v.Undos("b1", 10)
 	if d := cmp.Diff([]registry.Undo{{Entry: "SEN-1"}, {Entry: "SEN-2"}}, us); d != "" || err != nil {

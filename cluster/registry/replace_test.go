@@ -28,15 +28,11 @@ func TestReplaceIsAllOrNothing(t *testing.T) {
 		return errors.Join(append(errs, tx.PutUser(watchlist.User{ID: "u1", Login: "awa"}), tx.PutClock(5))...)
 	})
 	view, err := src.View()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer func() { _ = view.Close() }()
 	var records []registry.Record
 	for r, err := range view.Records() {
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		records = append(records, r)
 	}
 	boom := errors.New("boom")
@@ -77,23 +73,15 @@ func TestReplaceIsAllOrNothing(t *testing.T) {
 		}
 	}
 	// A crash before the rename: the half-written file is swept away.
-	if err := os.WriteFile(path+".new", []byte("half"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(path+".new", []byte("half"), 0o600))
+	must(t, s.Close())
 	s = open(t, path, key)
 	if _, err := os.Stat(path + ".new"); !errors.Is(err, fs.ErrNotExist) || s.Count() != 1 {
 		t.Errorf("after a crash: %d entries, %v", s.Count(), err)
 	}
 	old, err := s.View()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := load(records, view.State(), nil); err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
+	must(t, load(records, view.State(), nil))
 	if _, err := old.Entry(entry(1).ID); err != nil || old.State().Index != 9 {
 		t.Errorf("the view of the old state: %v", err)
 	}
@@ -116,9 +104,7 @@ func TestReplaceIsAllOrNothing(t *testing.T) {
 	}
 	check(s)
 	update(t, s, 21, func(tx *registry.Tx) error { return tx.PutEntry(entry(0)) })
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Close())
 	s = open(t, path, key)
 	update(t, s, 22, func(tx *registry.Tx) error { return registry.Members.Drop(tx, "none") })
 	if i, _, _ := s.Position(); i != 22 || s.Count() != 5000 {
@@ -142,9 +128,7 @@ func TestPreparedStates(t *testing.T) {
 		if err == nil {
 			err = n.Add(value)
 		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return n
 	}
 	wrong := want
@@ -161,15 +145,11 @@ func TestPreparedStates(t *testing.T) {
 	}
 	n = prepare()
 	update(t, s, 10, func(tx *registry.Tx) error { return tx.PutEntry(entry(2)) })
-	if err := n.Finish(want); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.Finish(want))
 	if i, _, _ := s.Position(); i != 10 || s.Count() != 2 || n.State() != want {
 		t.Errorf("before it is adopted: index %d, %d entries", i, s.Count())
 	}
-	if err := s.Adopt(n); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Adopt(n))
 	if i, _, h := s.Position(); i != 20 || h != want.Hash.String() || s.Count() != 1 {
 		t.Errorf("adopted: index %d, %d entries", i, s.Count())
 	}

@@ -21,9 +21,7 @@ func TestReportRaisesTheFormat(t *testing.T) {
 	path, key := filepath.Join(t.TempDir(), "registry.db"), newKey(t)
 	open := func() *registry.Store {
 		s, err := registry.Open(path, key)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return s
 	}
 	s := open()
@@ -33,19 +31,15 @@ func TestReportRaisesTheFormat(t *testing.T) {
 	if _, err := s.Report(reportID(1)); !errors.Is(err, watchlist.ErrNotFound) {
 		t.Fatalf("a report of a new file: %v", err)
 	}
-	if err := s.Update(1, 1, func(tx *registry.Tx) error {
+	must(t, s.Update(1, 1, func(tx *registry.Tx) error {
 		for n := range 5 {
 			if err := tx.PutReport(&watchlist.ReportedDocument{ID: reportID(n), Number: "A1"}); err != nil {
 				return err
 			}
 		}
 		return tx.PutReportUndo("b1", registry.ReportUndo{Report: reportID(1), Revision: 1})
-	}); err != nil {
-		t.Fatal(err)
-	}
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
+	}))
+	must(t, s.Close())
 	if f := formatOf(t, path); f != 3 {
 		t.Errorf("format %d, want 3", f)
 	}
@@ -58,9 +52,7 @@ func TestReportRaisesTheFormat(t *testing.T) {
 	after := watchlist.ReportID("")
 	for {
 		list, next, err := s.Reports(after, 2, func(r *watchlist.ReportedDocument) bool { return r.ID != reportID(2) })
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		for _, r := range list {
 			seen = append(seen, r.ID)
 		}
@@ -73,9 +65,7 @@ func TestReportRaisesTheFormat(t *testing.T) {
 	}
 	n := 0
 	for _, err := range s.EachReport() {
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		n++
 	}
 	if n != 5 {

@@ -13,17 +13,13 @@ import (
 // key alone.
 func TestReseal(t *testing.T) {
 	key, err := seal.NewKey()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	path := filepath.Join(t.TempDir(), "registry.db")
 	s, err := registry.Open(path, key)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	put := func(index uint64, n int) {
 		t.Helper()
-		if err := s.Update(index, 1, func(tx *registry.Tx) error {
+		must(t, s.Update(index, 1, func(tx *registry.Tx) error {
 			for i := range n {
 				if err := registry.Sessions.Put(tx,
 					watchlist.Session{TokenHash: string(rune('a'+index)) + string(rune(1000+i)), User: "u"}); err != nil {
@@ -31,34 +27,24 @@ func TestReseal(t *testing.T) {
 				}
 			}
 			return nil
-		}); err != nil {
-			t.Fatal(err)
-		}
+		}))
 	}
 	put(1, 1300)
 	next, err := key.Renewed()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	key.Become(next)
 	put(2, 10)
 	_, _, hash := s.Position()
 	looked := 0
-	if err := s.Reseal(t.Context(), key.Current, func(n int) { looked += n }); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Reseal(t.Context(), key.Current, func(n int) { looked += n }))
 	if looked < 1310 {
 		t.Errorf("looked at %d values", looked)
 	}
 	alone, err := key.Alone()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	key.Become(alone)
 	put(3, 10)
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Close())
 	if s, err = registry.Open(path, alone); err != nil {
 		t.Fatal(err)
 	}

@@ -13,29 +13,21 @@ import (
 // TestSortedRun: records come in the order of their keys, whether they fit into memory or not.
 func TestSortedRun(t *testing.T) {
 	key, err := seal.NewKey()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	s, err := Open(filepath.Join(t.TempDir(), "registry.db"), key)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer func() { _ = s.Close() }()
 	const n = 300
-	if err := s.Update(3, 1, func(tx *Tx) error {
+	must(t, s.Update(3, 1, func(tx *Tx) error {
 		for i := range n {
 			if _, err := tx.PutIdem("key", fmt.Sprint(i), Idem{At: int64(i)}); err != nil {
 				return err
 			}
 		}
 		return nil
-	}); err != nil {
-		t.Fatal(err)
-	}
+	}))
 	v, err := s.View()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer func() { _ = v.Close() }()
 	var first []Record
 	for _, most := range []int{1 << 20, 5000, 0} {
@@ -45,9 +37,7 @@ func TestSortedRun(t *testing.T) {
 		}
 		var got []Record
 		for r, err := range runs[0].records {
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			got = append(got, r)
 		}
 		if first == nil {

@@ -26,9 +26,7 @@ func tellChanged(t testing.TB, s *registry.Store, since uint64) []string {
 	}
 	out := []string{}
 	for c, err := range changes {
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		out = append(out, fmt.Sprintf("%s at %d revision %d", c.ID, c.Index, c.Entry.Revision))
 	}
 	return out
@@ -72,9 +70,7 @@ func TestChangedSinceModel(t *testing.T) {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		path, key := filepath.Join(t.TempDir(), "r.db"), newKey(t)
 		s, err := registry.Open(path, key)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		h := &history{last: map[watchlist.EntryID]uint64{}, rev: map[watchlist.EntryID]uint64{}}
 		for step := range 40 {
 			switch rng.IntN(12) {
@@ -82,9 +78,7 @@ func TestChangedSinceModel(t *testing.T) {
 				s = reopen(t, s, path, key, nil)
 			case 1:
 				id := s.ID()
-				if err := restoreItself(s); err != nil {
-					t.Fatal(err)
-				}
+				must(t, restoreItself(s))
 				if s.ID() == id {
 					t.Fatal("the replaced file has the id of the old one")
 				}
@@ -101,9 +95,7 @@ func TestChangedSinceModel(t *testing.T) {
 				}
 			}
 		}
-		if err := s.Close(); err != nil {
-			t.Fatal(err)
-		}
+		must(t, s.Close())
 	}
 }
 
@@ -160,9 +152,7 @@ func (h *history) update(t *testing.T, rng *rand.Rand, s *registry.Store) {
 		}
 		return tx.PutClock(int64(at))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	h.index = at
 	// After an earlier release wrote, the list begins at the next transaction.
 	if h.since > from {
@@ -176,25 +166,15 @@ func (h *history) update(t *testing.T, rng *rand.Rand, s *registry.Store) {
 }
 
 func reopen(t *testing.T, s *registry.Store, path string, key registry.Sealer, change func(*bolt.Tx) error) *registry.Store {
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Close())
 	if change != nil {
 		db, err := bolt.Open(path, 0o600, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := db.Update(change); err != nil {
-			t.Fatal(err)
-		}
-		if err := db.Close(); err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
+		must(t, db.Update(change))
+		must(t, db.Close())
 	}
 	s, err := registry.Open(path, key)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return s
 }
 
@@ -234,9 +214,7 @@ func TestTouchedIsBounded(t *testing.T) {
 	if err := s.Verify(t.Context()); err != nil {
 		t.Error(err)
 	}
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Close())
 	if n := len(touchedLines(t, path)); n != entries {
 		t.Errorf("%d lines for %d entries", n, entries)
 	}
@@ -279,9 +257,7 @@ func TestTouchedDamage(t *testing.T) {
 			if got := tellChanged(t, s, 1); len(got) != 2 {
 				t.Fatalf("sound file: %v", got)
 			}
-			if err := s.Close(); err != nil {
-				t.Fatal(err)
-			}
+			must(t, s.Close())
 			edit(t, path, damage)
 			s = open(t, path, key)
 			if s.Count() != 3 {
@@ -306,9 +282,7 @@ func TestTouchedDamage(t *testing.T) {
 
 func TestChangedSinceClosed(t *testing.T) {
 	s := open(t, filepath.Join(t.TempDir(), "r.db"), newKey(t))
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Close())
 	if _, ok := s.ChangedSince(0); ok || s.ID() != "" {
 		t.Error("a closed store tells what changed")
 	}

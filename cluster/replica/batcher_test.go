@@ -15,9 +15,7 @@ func TestGathering(t *testing.T) {
 	p := &Proposer{slots: make(chan struct{}, 8)}
 	add := func(size int) *proposal {
 		q := &proposal{encoded: make([]byte, size)}
-		if err := p.enter(); err != nil {
-			t.Fatal(err)
-		}
+		must(t, p.enter())
 		g := &p.batch
 		if len(g.waiting) == 0 {
 			g.since = time.Now().Add(time.Hour) // however slow the machine is

@@ -12,43 +12,36 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/store/datadir"
+	"vigie/internal/testkit"
 )
+
+var must = testkit.Must
 
 // TestSnapshotAhead: raft takes a snapshot that was written before it asked, as it is, and
 // only for the state that it is of; one that it does not take leaves nothing.
 func TestSnapshotAhead(t *testing.T) {
 	rc := Config{Dir: datadir.Layout(t.TempDir())}
 	store, err := openSnapshots(rc, hclog.NewNullLogger())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	_, trans := raft.NewInmemTransport("")
 	conf := raft.Configuration{Servers: []raft.Server{{ID: "a", Address: "a"}}}
 	content := bytes.Repeat([]byte("state"), 100_000)
 	write := func(index uint64) *IncomingSnapshot {
 		t.Helper()
 		a, err := store.BeginIncoming(index, 2, conf, 1, trans)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if _, err := a.Write(content); err != nil {
 			t.Fatal(err)
 		}
-		if err := a.Close(); err != nil {
-			t.Fatal(err)
-		}
+		must(t, a.Close())
 		return a
 	}
 	create := func(index uint64, data io.Reader) (raft.SnapshotSink, int64) {
 		t.Helper()
 		sink, err := store.Create(1, index, 2, conf, 1, trans)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		n, err := io.Copy(sink, data)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return sink, n
 	}
 
@@ -63,9 +56,7 @@ func TestSnapshotAhead(t *testing.T) {
 	if err := sink.Close(); err != nil || n != int64(len(content)) {
 		t.Fatalf("%d bytes, %v", n, err)
 	}
-	if err := store.Withdraw(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, store.Withdraw())
 	for _, how := range []string{"taken", "checked by raft"} {
 		meta, rc, err := store.Open(sink.ID())
 		if err != nil {
@@ -78,9 +69,7 @@ func TestSnapshotAhead(t *testing.T) {
 	}
 
 	store.Offer(write(10))
-	if err := store.Withdraw(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, store.Withdraw())
 	if sink, n := create(10, nothing{}); n != 0 || sink.Cancel() != nil {
 		t.Errorf("a snapshot that was withdrawn gave %d bytes", n)
 	}
@@ -105,17 +94,13 @@ func TestConfigurationIsOfAnIndex(t *testing.T) {
 			t.Errorf("raft gets a configuration of index %d, want %d", req.ConfigurationIndex, want)
 		}
 		store, err := openSnapshots(Config{Dir: datadir.Layout(t.TempDir())}, hclog.NewNullLogger())
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		_, inmem := raft.NewInmemTransport("")
 		sink, err := store.create(raft.SnapshotVersionMax, 40, 2, raft.Configuration{}, from, inmem)
 		if err == nil {
 			err = sink.Close()
 		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		list, err := store.List()
 		if err != nil || len(list) != 1 || list[0].ConfigurationIndex != want {
 			t.Fatalf("%v, %v", list, err)
@@ -124,8 +109,6 @@ func TestConfigurationIsOfAnIndex(t *testing.T) {
 		if err != nil || meta.ConfigurationIndex != want {
 			t.Fatalf("%v, %v", meta, err)
 		}
-		if err := r.Close(); err != nil {
-			t.Fatal(err)
-		}
+		must(t, r.Close())
 	}
 }

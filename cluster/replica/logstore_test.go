@@ -10,9 +10,7 @@ import (
 func TestBehindBase(t *testing.T) {
 	t.Parallel()
 	l, err := newLogStore(raft.NewInmemStore())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	l.setBase(100, 5)
 	type sent struct{ prev, prevTerm, entries, commit uint64 }
 	for name, x := range map[string]struct {
@@ -91,13 +89,9 @@ func TestReplacedLogIsDropped(t *testing.T) {
 	} {
 		log := memoryLog{raft.NewInmemStore()}
 		for i := uint64(3); i <= 9; i++ {
-			if err := log.StoreLog(&raft.Log{Index: i, Term: 1}); err != nil {
-				t.Fatal(err)
-			}
+			must(t, log.StoreLog(&raft.Log{Index: i, Term: 1}))
 		}
-		if err := dropReplaced(log, &raft.SnapshotMeta{Index: tc.index, Term: tc.term}); err != nil {
-			t.Fatal(err)
-		}
+		must(t, dropReplaced(log, &raft.SnapshotMeta{Index: tc.index, Term: tc.term}))
 		var e raft.Log
 		err := log.GetLog(4, &e)
 		if kept := err == nil; kept != tc.kept || err != nil && !errors.Is(err, raft.ErrLogNotFound) {

@@ -15,9 +15,7 @@ func TestApplyingLeavesADamagedRegistry(t *testing.T) {
 	t.Parallel()
 	for why, aside := range map[error]bool{registry.ErrCorrupt: true, errors.New("another fault"): false} {
 		w := observedFSM{log: slog.New(slog.DiscardHandler), dir: datadir.Layout(t.TempDir())}
-		if err := os.WriteFile(w.dir.Registry(), nil, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.WriteFile(w.dir.Registry(), nil, 0o600))
 		func() {
 			defer func() {
 				if v := recover(); v != why {

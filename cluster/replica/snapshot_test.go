@@ -17,7 +17,6 @@ import (
 	"vigie/cluster/member/transport"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/datadir"
-	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -53,11 +52,11 @@ func TestAwaitedSnapshotDoesNotRest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		origin := watchlist.Origin{Country: "SEN", Authority: "DPAF"}
 		id, err := datadir.NewIdentity("n", origin, time.Now())
-		testkit.Must(t, err)
+		must(t, err)
 		r, err := Open(Config{Dir: datadir.Layout(t.TempDir()), Identity: id, Logger: slog.New(slog.DiscardHandler)})
-		testkit.Must(t, err)
-		defer func() { testkit.Must(t, r.Stop()) }()
-		testkit.Must(t, r.Registry.Update(1, 1, func(tx *registry.Tx) (err error) {
+		must(t, err)
+		defer func() { must(t, r.Stop()) }()
+		must(t, r.Registry.Update(1, 1, func(tx *registry.Tx) (err error) {
 			for i := range 200 { // enough for several writes
 				e := watchlist.Entry{ID: watchlist.NewEntryID("SEN", fmt.Sprintf("0192f0c1-0000-7000-8000-%012x", i)), Origin: origin}
 				e.Offence = strings.Repeat(rand.Text(), 500)
@@ -70,15 +69,15 @@ func TestAwaitedSnapshotDoesNotRest(t *testing.T) {
 		conf.LocalID, conf.Logger = raft.ServerID(id.Node), hclog.NewNullLogger()
 		snaps := &slowSnapshots{SnapshotStore: raft.NewInmemSnapshotStore()}
 		_, trans := raft.NewInmemTransport(transport.RaftAddress(id.Node))
-		testkit.Must(t, raft.BootstrapCluster(conf, store, store, snaps, trans, OnlyVoter(id)))
+		must(t, raft.BootstrapCluster(conf, store, store, snaps, trans, OnlyVoter(id)))
 		r.Raft, err = raft.NewRaft(conf, r.FSM, store, store, snaps, trans)
-		testkit.Must(t, err)
-		testkit.Must(t, r.AwaitLeader(t.Context()))
-		testkit.Must(t, r.Raft.Barrier(0).Error())
+		must(t, err)
+		must(t, r.AwaitLeader(t.Context()))
+		must(t, r.Raft.Barrier(0).Error())
 
 		rested := func(snapshot func() error) time.Duration {
 			begin := time.Now()
-			testkit.Must(t, snapshot())
+			must(t, snapshot())
 			return time.Since(begin) - time.Duration(snaps.writes.Swap(0))*writeTime
 		}
 		if d := rested(func() error { return r.TakeSnapshot(t.Context()) }); d != 0 {

@@ -24,28 +24,20 @@ func TestSnapshotGivesRoomBack(t *testing.T) {
 	mnt := testkit.NewDisk(t, "4m", 0)
 	free := func() uint64 {
 		var st unix.Statfs_t
-		if err := unix.Statfs(mnt, &st); err != nil {
-			t.Fatal(err)
-		}
+		must(t, unix.Statfs(mnt, &st))
 		return st.Bavail
 	}
 	rc := Config{Dir: datadir.Layout(mnt)}
 	crashed := filepath.Join(rc.Dir.Raft(), "snapshots", "1-2-3"+unfinished)
-	if err := os.MkdirAll(crashed, 0o700); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.MkdirAll(crashed, 0o700))
 	try := func(name string) error {
 		t.Helper()
 		store, err := openSnapshots(rc, hclog.NewNullLogger())
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		before := free()
 		_, trans := raft.NewInmemTransport("")
 		sink, err := store.Create(1, 9, 1, raft.Configuration{}, 1, trans)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		var failed error
 		for range 5 << 20 / 1000 {
 			if _, failed = sink.Write(make([]byte, 1000)); failed != nil {

@@ -24,9 +24,7 @@ func (tcpLayer) Dial(a raft.ServerAddress, timeout time.Duration) (net.Conn, err
 func tcpTransport(t *testing.T) *raft.NetworkTransport {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	out := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 		Stream: tcpLayer{ln}, MaxPool: 1, Timeout: 5 * time.Second, Logger: hclog.NewNullLogger(),
 	})
@@ -64,9 +62,7 @@ func TestCutBehindAFetchedState(t *testing.T) {
 		got <- rpc.Command
 		rpc.Respond(&raft.AppendEntriesResponse{Term: 1, Success: true}, nil)
 	}()
-	if err := wrapped.AppendEntries("f", follower.LocalAddr(), &args, new(raft.AppendEntriesResponse)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, wrapped.AppendEntries("f", follower.LocalAddr(), &args, new(raft.AppendEntriesResponse)))
 	if r := (<-got).(*raft.AppendEntriesRequest); r.PrevLogEntry != 6 || len(r.Entries) != 2 {
 		t.Errorf("it is sent %d entries behind %d, want 2 behind 6", len(r.Entries), r.PrevLogEntry)
 	}
@@ -96,9 +92,7 @@ func TestPipelineDoesNotLockUp(t *testing.T) {
 		}
 	}()
 	p, err := wrapped.AppendEntriesPipeline("f", follower.LocalAddr())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	sent := make(chan error, 1)
 	go func() {
 		for range 8 {
@@ -170,9 +164,7 @@ func (l brokenLog) StoreLogs([]*raft.Log) error { return l.err }
 func TestStandInIsNotPipelined(t *testing.T) {
 	follower, leader := tcpTransport(t), tcpTransport(t)
 	inner, err := leader.AppendEntriesPipeline("f", follower.LocalAddr())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	p := newPipeline(inner)
 	defer p.Close()
 	args := raft.AppendEntriesRequest{Term: 1, Entries: []*raft.Log{{Index: 4, Term: 1}, placeholder(5, 1)}}

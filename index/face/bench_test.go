@@ -24,17 +24,11 @@ import (
 func crowd(b *testing.B, seed uint64, n int) (space *models.Calibration, templates [][]float32) {
 	b.Helper()
 	space, err := models.DefaultCalibration()
-	if err != nil {
-		b.Fatal(err)
-	}
+	must(b, err)
 	p, err := eval.CohortPopulation(space, 0.3)
-	if err != nil {
-		b.Fatal(err)
-	}
+	must(b, err)
 	all := make([]float32, n*space.Dim())
-	if err := p.Crowd(seed).Enrol(0, 1, all); err != nil {
-		b.Fatal(err)
-	}
+	must(b, p.Crowd(seed).Enrol(0, 1, all))
 	return space, slices.Collect(slices.Chunk(all, space.Dim()))
 }
 
@@ -62,9 +56,7 @@ func built(b *testing.B, n int, o Options) (*Gallery, []watchlist.FaceQuery) {
 	space, templates := crowd(b, 1, n)
 	g := New(space, o)
 	b.Cleanup(func() { _ = g.Close() }) // never fails
-	if err := g.Rebuild(inOrder(space, templates), 1); err != nil {
-		b.Fatal(err)
-	}
+	must(b, g.Rebuild(inOrder(space, templates), 1))
 	g.work.Wait()
 	_, probes := crowd(b, 2, 64)
 	queries := make([]watchlist.FaceQuery, len(probes))
@@ -127,9 +119,7 @@ func benchCodes(b *testing.B, g *Gallery, queries []watchlist.FaceQuery, low flo
 	var out []codes.Survivor
 	for i := 0; b.Loop(); i++ {
 		x, err := g.project(queries[i%len(queries)])
-		if err != nil {
-			b.Fatal(err)
-		}
+		must(b, err)
 		parts := v.parts()
 		if i%2 == 1 {
 			for k := range parts {

@@ -17,9 +17,7 @@ var _ Space = (*models.Calibration)(nil)
 // space that the product runs.
 func TestExactInTheCalibratedSpace(t *testing.T) {
 	space, err := models.DefaultCalibration()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	rng := rand.New(rand.NewPCG(21, 1))
 	g := New(space, Options{})
 	defer g.Close()
@@ -40,9 +38,7 @@ func TestExactInTheCalibratedSpace(t *testing.T) {
 		truth.apply(e.ID, e, 1)
 		list = append(list, e)
 	}
-	if err := g.Rebuild(testkit.Yield(list), 1); err != nil {
-		t.Fatal(err)
-	}
+	must(t, g.Rebuild(testkit.Yield(list), 1))
 	if rows := g.Stats().Rows; g.Size() != 1200 || g.Skipped() != 0 || rows < 800 || rows > 1000 {
 		t.Fatalf("%d templates in %d rows, skipped %d", g.Size(), rows, g.Skipped())
 	}

@@ -89,9 +89,7 @@ func TestCodesGiveWay(t *testing.T) {
 	}
 	g := New(space, Options{Parallel: -1})
 	defer g.Close()
-	if err := g.Rebuild(testkit.Yield(list), 1); err != nil {
-		t.Fatal(err)
-	}
+	must(t, g.Rebuild(testkit.Yield(list), 1))
 	for g.Merging() { // codes are fitted in the background
 		time.Sleep(time.Millisecond)
 	}

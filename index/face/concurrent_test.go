@@ -67,9 +67,7 @@ func TestSearchIsASnapshot(t *testing.T) {
 	for i := range 600 {
 		n := 2 * rng.IntN(8)
 		if i%3 == 0 {
-			if err := g.Apply([]watchlist.Change{{ID: entryID(n)}, {ID: entryID(n + 1)}}, g.Applied()+1); err != nil {
-				t.Fatal(err)
-			}
+			must(t, g.Apply([]watchlist.Change{{ID: entryID(n)}, {ID: entryID(n + 1)}}, g.Applied()+1))
 			continue
 		}
 		a, b := entryOf(n, tpl), entryOf(n+1, tpl)
@@ -89,9 +87,7 @@ func TestPanickingFilter(t *testing.T) {
 	for n := range 20_000 {
 		batch = append(batch, entryOf(n, indextest.Template(rng, 128)))
 	}
-	if err := g.Rebuild(testkit.Yield(batch), 1); err != nil {
-		t.Fatal(err)
-	}
+	must(t, g.Rebuild(testkit.Yield(batch), 1))
 	q := query(indextest.Template(rng, 128), 10, -1)
 	for _, parallel := range []int{0, 1 << 30} {
 		g.parallel = parallel

@@ -105,9 +105,7 @@ func mustApply(t testing.TB, g *Gallery, entries ...*watchlist.Entry) {
 	for _, e := range entries {
 		changes = append(changes, watchlist.Change{ID: e.ID, Entry: e})
 	}
-	if err := g.Apply(changes, g.Applied()+1); err != nil {
-		t.Fatal(err)
-	}
+	must(t, g.Apply(changes, g.Applied()+1))
 }
 
 func query(template []float32, k int, low float64) watchlist.FaceQuery {
@@ -276,9 +274,7 @@ func TestCompactionKeepsTheLiving(t *testing.T) {
 			continue
 		}
 		delete(live, i)
-		if err := g.Apply([]watchlist.Change{{ID: entryID(i)}}, g.Applied()+1); err != nil {
-			t.Fatal(err)
-		}
+		must(t, g.Apply([]watchlist.Change{{ID: entryID(i)}}, g.Applied()+1))
 	}
 	g.work.Wait()
 	if s := g.Stats(); s.Live != 100 || s.Rows > 100+2*4096/3 {
@@ -286,17 +282,13 @@ func TestCompactionKeepsTheLiving(t *testing.T) {
 	}
 	for i, tpl := range templates {
 		found, _, err := g.Search(context.Background(), query(tpl, 1, 0.999), nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if (len(found) == 1) != live[i] {
 			t.Errorf("entry %d: found %v, live %v", i, found, live[i])
 		}
 	}
 	for i := range live {
-		if err := g.Apply([]watchlist.Change{{ID: entryID(i)}}, g.Applied()+1); err != nil {
-			t.Fatal(err)
-		}
+		must(t, g.Apply([]watchlist.Change{{ID: entryID(i)}}, g.Applied()+1))
 	}
 	if g.Size() != 0 {
 		t.Errorf("Size() = %d after removing all", g.Size())

@@ -105,15 +105,11 @@ func TestManyChangesAtOneIndex(t *testing.T) {
 		q := query(tpl, 10, -1)
 		q.AsOf = asOf
 		m, _, err := g.Search(context.Background(), q, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return m
 	}
 	apply := func(index uint64, c ...watchlist.Change) {
-		if err := g.Apply(c, index); err != nil {
-			t.Fatal(err)
-		}
+		must(t, g.Apply(c, index))
 	}
 	e := entryOf(1, tpl)
 	apply(4, watchlist.Change{ID: entryID(9), Entry: entryOf(9, tpl)})
@@ -159,9 +155,7 @@ func TestBatchOfSeveralIndexes(t *testing.T) {
 		{14, []watchlist.Change{put(4, 4), put(5, 12), put(6, 0)}},   // 4 is over: counts as 14
 		{20, []watchlist.Change{put(7, 18), put(8, 16), put(9, 99)}}, // 16 falls: counts as 18
 	} {
-		if err := g.Apply(b.changes, b.index); err != nil {
-			t.Fatal(err)
-		}
+		must(t, g.Apply(b.changes, b.index))
 	}
 	for asOf, want := range map[uint64]string{
 		2: "", 3: "1", 4: "1", 5: "2", 6: "2", 7: "23", 8: "3", 9: "3", 12: "3", 13: "3", 14: "3456", 17: "3456", 18: "345678", 19: "345678", 20: "3456789", 0: "3456789",
@@ -169,9 +163,7 @@ func TestBatchOfSeveralIndexes(t *testing.T) {
 		q := query(tpl, 20, -1)
 		q.AsOf = asOf
 		m, _, err := g.Search(context.Background(), q, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		got := ""
 		for _, f := range m {
 			got += string(f.Entry[len(f.Entry)-1:])
@@ -202,9 +194,7 @@ func TestRemovedThenPutAgain(t *testing.T) {
 			w.truth.apply(e.ID, e, i+1)
 		}
 		w.truth.index = i + 1
-		if err := w.g.Apply(c, i+1); err != nil {
-			t.Fatal(err)
-		}
+		must(t, w.g.Apply(c, i+1))
 		q := query(indextest.Template(rng, 128), 3, -1)
 		w.compare(t, q, nil)
 		q.AsOf = 1 + rng.Uint64N(i+1)
@@ -253,9 +243,7 @@ func TestForget(t *testing.T) {
 	late := entryOf(3, indextest.Template(rng, 128))
 	late.Status = watchlist.StatusWithdrawn
 	mustApply(t, g, late)
-	if err := g.Forget(t.Context(), at); err != nil {
-		t.Fatal(err)
-	}
+	must(t, g.Forget(t.Context(), at))
 	st := g.Stats()
 	if st.Rows != n-3 || st.Templates != n-4 || st.Oldest != at {
 		t.Errorf("%+v, want one dead row, and history from %d on", st, at)

@@ -24,17 +24,11 @@ type twoSpaces struct {
 func newTwoSpaces(t *testing.T) *twoSpaces {
 	t.Helper()
 	r, err := models.OpenRecipe("faceplugin-0.0.1")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	two, err := models.BuiltinCalibration(r.CompositeModel())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	dlib, err := models.DefaultCalibration()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return &twoSpaces{t, dlib, two, rand.New(rand.NewPCG(5, 8))}
 }
 
@@ -64,9 +58,7 @@ func (s *twoSpaces) entry(n int) *watchlist.Entry {
 func (s *twoSpaces) best(g *Gallery, e *watchlist.Entry, at int) string {
 	s.t.Helper()
 	template, err := watchlist.DecodeTemplate(e.Faces[at].Template)
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	must(s.t, err)
 	model, c := g.Model(), s.dlib
 	if model == s.two.Model() {
 		c = s.two
@@ -76,13 +68,9 @@ func (s *twoSpaces) best(g *Gallery, e *watchlist.Entry, at int) string {
 		s.t.Fatalf("%s has no part of %s", model, e.Faces[at].Model)
 	}
 	got, _, err := g.Search(context.Background(), watchlist.FaceQuery{Template: part, Model: model, K: 1, MinScore: 0.999}, nil)
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	must(s.t, err)
 	compared, err := g.Compare(context.Background(), watchlist.FaceQuery{Template: part, Model: model, MinScore: 0.999}, []*watchlist.Entry{e})
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	must(s.t, err)
 	if len(got) == 0 {
 		if len(compared) > 0 && compared[0].Score >= 0.999 {
 			s.t.Errorf("%s: compared with %s, which it does not hold", model, compared[0].Face)
@@ -104,9 +92,7 @@ func TestPartsOfCompositeTemplates(t *testing.T) {
 	gallery := func(c *models.Calibration, elsewhere string) *Gallery {
 		g := New(c, Options{Elsewhere: elsewhere})
 		t.Cleanup(func() { _ = g.Close() })
-		if err := g.Rebuild(testkit.Yield(list), 1); err != nil {
-			t.Fatal(err)
-		}
+		must(t, g.Rebuild(testkit.Yield(list), 1))
 		return g
 	}
 	alone, beside, fused := gallery(s.dlib, ""), gallery(s.dlib, s.two.Model()), gallery(s.two, s.dlib.Model())
@@ -162,15 +148,11 @@ func TestDividedFiles(t *testing.T) {
 			t.Errorf("beside %q: %d templates loaded, want %d", step.elsewhere, k.Size(), step.loaded)
 		}
 		if step.loaded == 0 {
-			if err := k.Rebuild(testkit.Yield(list), 1); err != nil {
-				t.Fatal(err)
-			}
+			must(t, k.Rebuild(testkit.Yield(list), 1))
 		}
 		if k.Size() != step.size {
 			t.Errorf("beside %q: %d templates, want %d", step.elsewhere, k.Size(), step.size)
 		}
-		if err := k.Close(); err != nil {
-			t.Fatal(err)
-		}
+		must(t, k.Close())
 	}
 }

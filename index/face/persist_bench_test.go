@@ -128,9 +128,7 @@ func BenchmarkLoad(b *testing.B) {
 // cpuTime is how long the process has been on a core so far.
 func cpuTime(b *testing.B) time.Duration {
 	var u syscall.Rusage
-	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
-		b.Fatal(err)
-	}
+	must(b, syscall.Getrusage(syscall.RUSAGE_SELF, &u))
 	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }
 
@@ -144,9 +142,7 @@ func chill(b *testing.B) {
 	if !*loadCold {
 		return
 	}
-	if err := exec.Command("sync").Run(); err != nil {
-		b.Fatal(err)
-	}
+	must(b, exec.Command("sync").Run())
 	if err := os.WriteFile("/proc/sys/vm/drop_caches", []byte("3"), 0o200); err != nil {
 		b.Skip(fmt.Sprint("the page cache can't be emptied: ", err))
 	}

@@ -44,9 +44,7 @@ type lives struct {
 func (l *lives) live(t *testing.T, steps int) {
 	l.k = Keep(l.g, file.NewDir(l.dir, l.seal), KeepOptions{Calibration: "v1", Every: never})
 	l.k.Recall("r1")
-	if err := l.k.Rebuild(testkit.Yield[*watchlist.Entry](nil), 1); err != nil {
-		t.Fatal(err)
-	}
+	must(t, l.k.Rebuild(testkit.Yield[*watchlist.Entry](nil), 1))
 	l.truth.index = 1
 	for range steps {
 		l.change(t)
@@ -70,9 +68,7 @@ func (l *lives) live(t *testing.T, steps int) {
 // change makes one step at a raft index of its own.
 func (l *lives) change(t *testing.T) {
 	t.Helper()
-	if err := l.k.Apply(nil, l.g.Applied()+1); err != nil {
-		t.Fatal(err)
-	}
+	must(t, l.k.Apply(nil, l.g.Applied()+1))
 	before := maps.Clone(l.entries)
 	l.step(t)
 	l.k.writes.Add(1)
@@ -110,9 +106,7 @@ func (l *lives) die(t *testing.T) {
 	}
 	if from == 0 {
 		l.g.w.base = to
-		if err := l.k.Rebuild(testkit.Yield(slices.Collect(maps.Values(l.entries))), to); err != nil {
-			t.Fatal(err)
-		}
+		must(t, l.k.Rebuild(testkit.Yield(slices.Collect(maps.Values(l.entries))), to))
 		return
 	}
 	l.loads++
@@ -138,9 +132,7 @@ func (l *lives) catchUp(t *testing.T, from, to uint64) {
 	}
 	if len(changes) > 1 && l.rng.IntN(2) == 0 {
 		half := len(changes) / 2
-		if err := l.k.CatchUp(changes[:half], from); err != nil {
-			t.Fatal(err)
-		}
+		must(t, l.k.CatchUp(changes[:half], from))
 		if l.rng.IntN(2) == 0 {
 			save(t, l.k) // what is written here claims nothing that is missing
 			if o := l.g.Oldest(); o <= from {
@@ -149,9 +141,7 @@ func (l *lives) catchUp(t *testing.T, from, to uint64) {
 		}
 		changes = changes[half:]
 	}
-	if err := l.k.CatchUp(changes, to); err != nil {
-		t.Fatal(err)
-	}
+	must(t, l.k.CatchUp(changes, to))
 	if o := l.g.Oldest(); len(changes) > 0 && o != to {
 		t.Errorf("caught up to %d, oldest is %d", to, o)
 	}

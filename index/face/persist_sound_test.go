@@ -35,23 +35,15 @@ func TestKeeperUnsoundRows(t *testing.T) {
 			v := k.view.Load()
 			p := v.parts()[0]
 			rows, err := p.record(v.stamp)
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			rows.Name, rows.Names = append([]uint32(nil), rows.Name...), bytes.Clone(rows.Names)
 			m, err := k.dir.ReadManifest()
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			spoil(rows, m)
 			ref, err := k.dir.WriteSegment(t.Context(), m.Tag, rows)
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			m.Segments = []file.Part{{Ref: ref, Stamp: m.Stamp}}
-			if err := k.dir.WriteManifest(t.Context(), m); err != nil {
-				t.Fatal(err)
-			}
+			must(t, k.dir.WriteManifest(t.Context(), m))
 			drop(t, k)
 			var log bytes.Buffer
 			s.log = &log

@@ -23,9 +23,7 @@ import (
 func newKey(t testing.TB) *seal.Key {
 	t.Helper()
 	k, err := seal.NewKey()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return k
 }
 
@@ -68,9 +66,7 @@ func drop(t testing.TB, k *Keeper) {
 
 func save(t testing.TB, k *Keeper) {
 	t.Helper()
-	if err := k.Save(t.Context()); err != nil {
-		t.Fatal(err)
-	}
+	must(t, k.Save(t.Context()))
 }
 
 // fill rebuilds a keeper from n entries of index 7 and writes it.
@@ -80,9 +76,7 @@ func fill(t testing.TB, k *Keeper, n int) {
 	for i := range n {
 		list = append(list, indextest.Entry(i, 1))
 	}
-	if err := k.Rebuild(testkit.Yield(list), 7); err != nil {
-		t.Fatal(err)
-	}
+	must(t, k.Rebuild(testkit.Yield(list), 7))
 	save(t, k)
 }
 
@@ -90,9 +84,7 @@ func fill(t testing.TB, k *Keeper, n int) {
 func (s *shelf) names(t testing.TB) []string {
 	t.Helper()
 	list, err := filepath.Glob(filepath.Join(s.dir, "*.segment"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return list
 }
 
@@ -100,15 +92,11 @@ func (s *shelf) names(t testing.TB) []string {
 func finds(t testing.TB, g *Gallery, e *watchlist.Entry, asOf uint64) bool {
 	t.Helper()
 	template, err := watchlist.DecodeTemplate(e.Faces[0].Template)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	q := query(template, 1, 0.99)
 	q.AsOf = asOf
 	got, _, err := g.Search(t.Context(), q, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return len(got) == 1 && got[0].Entry == e.ID
 }
 
@@ -169,29 +157,29 @@ func TestKeeperUnfit(t *testing.T) {
 		"another calibration": func(_ *testing.T, s *shelf) { s.tag = "v2" },
 		"another projection":  func(_ *testing.T, s *shelf) { s.space = rawSpace{model: indextest.Model, dim: 128} },
 		"another agreement":   func(_ *testing.T, s *shelf) { s.space = unitSpace{model: indextest.Model, agree: 0.3} },
-		"a segment is gone":   func(t *testing.T, s *shelf) { testkit.Must(t, os.Remove(s.names(t)[0])) },
-		"no manifest":         func(t *testing.T, s *shelf) { testkit.Must(t, os.Remove(manifest(s))) },
-		"an empty manifest":   func(t *testing.T, s *shelf) { testkit.Must(t, os.WriteFile(manifest(s), nil, 0o600)) },
+		"a segment is gone":   func(t *testing.T, s *shelf) { must(t, os.Remove(s.names(t)[0])) },
+		"no manifest":         func(t *testing.T, s *shelf) { must(t, os.Remove(manifest(s))) },
+		"an empty manifest":   func(t *testing.T, s *shelf) { must(t, os.WriteFile(manifest(s), nil, 0o600)) },
 		"a newer format": func(t *testing.T, s *shelf) {
 			b, err := os.ReadFile(manifest(s))
-			testkit.Must(t, err)
+			must(t, err)
 			b[8]++
-			testkit.Must(t, os.WriteFile(manifest(s), b, 0o600))
+			must(t, os.WriteFile(manifest(s), b, 0o600))
 		},
 		"a changed byte": func(t *testing.T, s *shelf) {
 			b, err := os.ReadFile(s.names(t)[0])
-			testkit.Must(t, err)
+			must(t, err)
 			b[len(b)/2]++
-			testkit.Must(t, os.WriteFile(s.names(t)[0], b, 0o600))
+			must(t, os.WriteFile(s.names(t)[0], b, 0o600))
 		},
 		"an older manifest": func(t *testing.T, s *shelf) {
 			b, err := os.ReadFile(manifest(s))
-			testkit.Must(t, err)
+			must(t, err)
 			k := s.open(t, "r1")
-			testkit.Must(t, k.Apply([]watchlist.Change{{ID: indextest.Entry(500, 1).ID, Entry: indextest.Entry(500, 1)}}, 8))
+			must(t, k.Apply([]watchlist.Change{{ID: indextest.Entry(500, 1).ID, Entry: indextest.Entry(500, 1)}}, 8))
 			fill(t, k, 50) // every file is another one now
 			drop(t, k)
-			testkit.Must(t, os.WriteFile(manifest(s), b, 0o600))
+			must(t, os.WriteFile(manifest(s), b, 0o600))
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -28,9 +28,7 @@ func TestDeathsDoNotRewrite(t *testing.T) {
 	fill(t, k, 3000)
 	before, written := s.names(t), k.KeptStats().Bytes
 	for i := range 5 {
-		if err := k.Apply([]watchlist.Change{{ID: indextest.Entry(i, 1).ID}}, uint64(8+i)); err != nil {
-			t.Fatal(err)
-		}
+		must(t, k.Apply([]watchlist.Change{{ID: indextest.Entry(i, 1).ID}}, uint64(8+i)))
 		save(t, k)
 	}
 	if after := s.names(t); !slices.Equal(before, after) || k.KeptStats().Bytes != written {
@@ -79,9 +77,7 @@ func TestFullDiskCostsNothingElse(t *testing.T) {
 	for n := range 4 { // id, segment, id, manifest
 		full.left = n
 		e := indextest.Entry(100+n, 1)
-		if err := k.Apply([]watchlist.Change{{ID: e.ID, Entry: e}}, uint64(8+n)); err != nil {
-			t.Fatal(err)
-		}
+		must(t, k.Apply([]watchlist.Change{{ID: e.ID, Entry: e}}, uint64(8+n)))
 		if err := k.Save(t.Context()); !errors.Is(err, syscall.ENOSPC) {
 			t.Fatalf("save %d: %v", n, err)
 		}
@@ -110,9 +106,7 @@ func TestSavesByItself(t *testing.T) {
 		s := newShelf(t)
 		k := Keep(New(s.space, Options{}), file.NewDir(s.dir, s.seal), KeepOptions{})
 		k.Recall("r1")
-		if err := k.Rebuild(testkit.Yield[*watchlist.Entry](nil), 7); err != nil {
-			t.Fatal(err)
-		}
+		must(t, k.Rebuild(testkit.Yield[*watchlist.Entry](nil), 7))
 		apply := func(n int, index uint64) {
 			t.Helper()
 			var changes []watchlist.Change
@@ -120,9 +114,7 @@ func TestSavesByItself(t *testing.T) {
 				e := indextest.Entry(i, index)
 				changes = append(changes, watchlist.Change{ID: e.ID, Entry: e})
 			}
-			if err := k.Apply(changes, index); err != nil {
-				t.Fatal(err)
-			}
+			must(t, k.Apply(changes, index))
 		}
 		wait := func(d time.Duration) uint64 {
 			time.Sleep(d) // the bubble's time
@@ -148,9 +140,7 @@ func TestSavesByItself(t *testing.T) {
 				t.Errorf("index %d: %d is written, want %d", c.index, got, c.want)
 			}
 		}
-		if err := k.Close(); err != nil {
-			t.Fatal(err)
-		}
+		must(t, k.Close())
 		if got := k.KeptStats().Applied; got != 14 {
 			t.Errorf("Close wrote up to %d", got)
 		}
@@ -180,16 +170,12 @@ func TestRebuildEndsAWrite(t *testing.T) {
 	fill(t, k, 3000) // more than a part
 	k.dir.Pace(time.Hour)
 	fresh := indextest.Entry(5000, 1)
-	if err := k.Apply([]watchlist.Change{{ID: fresh.ID, Entry: fresh}}, 8); err != nil {
-		t.Fatal(err)
-	}
+	must(t, k.Apply([]watchlist.Change{{ID: fresh.ID, Entry: fresh}}, 8))
 	telling.told = make(chan struct{}, 1) // kept for who comes late: the write may rest already
 	saved := make(chan error)
 	go func() { saved <- k.Save(context.Background()) }()
 	<-telling.told
-	if err := k.Rebuild(testkit.Yield([]*watchlist.Entry{fresh}), 9); err != nil {
-		t.Fatal(err)
-	}
+	must(t, k.Rebuild(testkit.Yield([]*watchlist.Entry{fresh}), 9))
 	if err := <-saved; !errors.Is(err, context.Canceled) {
 		t.Errorf("save: %v", err)
 	}
@@ -207,16 +193,12 @@ func TestNothingInClear(t *testing.T) {
 	k := s.open(t, "r1")
 	fill(t, k, 2000)
 	refusedEntry := entryOf(77, append([]float32{refused}, make([]float32, 127)...))
-	if err := k.Apply([]watchlist.Change{{ID: refusedEntry.ID, Entry: refusedEntry}}, 8); err != nil {
-		t.Fatal(err)
-	}
+	must(t, k.Apply([]watchlist.Change{{ID: refusedEntry.ID, Entry: refusedEntry}}, 8))
 	save(t, k)
 	rng := rand.New(rand.NewPCG(1, 1))
 	for _, name := range append(s.names(t), filepath.Join(s.dir, "manifest")) {
 		b, err := os.ReadFile(name)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		for _, n := range append([]int{77, 1999}, rng.Perm(2000)[:50]...) {
 			e := indextest.Entry(n, 1)
 			x, ok := projectFace(s.space, e.Faces[0])

@@ -191,9 +191,7 @@ func TestLowQualityNeedsMore(t *testing.T) {
 	q := query(probe, 10, 0.5)
 	search := func() []watchlist.FaceMatch {
 		found, _, err := g.Search(context.Background(), q, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return found
 	}
 	if found := search(); len(found) != 2 || !found[0].LowQuality || !found[1].LowQuality {

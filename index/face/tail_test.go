@@ -25,12 +25,8 @@ func TestNextTailIsMadeAhead(t *testing.T) {
 		for range rows {
 			n++
 			e := numberedEntry(n, indextest.Template(rng, 128))
-			if err := g.Apply([]watchlist.Change{{ID: e.ID, Entry: e}}, uint64(n)); err != nil {
-				t.Fatal(err)
-			}
-			if err := findsItself(g, e); err != nil {
-				t.Fatal(err)
-			}
+			must(t, g.Apply([]watchlist.Change{{ID: e.ID, Entry: e}}, uint64(n)))
+			must(t, findsItself(g, e))
 		}
 		g.work.Wait()
 	}
@@ -53,9 +49,7 @@ func TestNextTailIsMadeAhead(t *testing.T) {
 			add(1)
 		}
 		b, err := fit(segmentsOf(g.w.sealed)) // the next one is coded anew
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		g.w.basis = b
 	}
 }
@@ -84,9 +78,7 @@ func TestNoSegmentStaysUnfitted(t *testing.T) {
 	for i := range entries {
 		entries[i] = numberedEntry(i, indextest.Template(rng, 128))
 	}
-	if err := g.Rebuild(testkit.Yield(entries), 1); err != nil {
-		t.Fatal(err)
-	}
+	must(t, g.Rebuild(testkit.Yield(entries), 1))
 	fitted := func(merges uint64) {
 		t.Helper()
 		g.work.Wait()
@@ -94,9 +86,7 @@ func TestNoSegmentStaysUnfitted(t *testing.T) {
 		if s.Segments != 3 || s.Bases != 1 || s.Merges != merges || g.w.sealed[0].seg.basis.ID() == g.w.unfitted().ID() {
 			t.Fatalf("%d segments on %d bases after %d merges, want 3 on a fitted one after %d", s.Segments, s.Bases, s.Merges, merges)
 		}
-		if err := findsItself(g, entries[511]); err != nil {
-			t.Fatal(err)
-		}
+		must(t, findsItself(g, entries[511]))
 	}
 	fitted(0)
 	g.mu.Lock()

@@ -17,6 +17,8 @@ import (
 	"vigie/watchlist"
 )
 
+var must = testkit.Must
+
 // world is a random gallery with its truth beside it.
 type world struct {
 	rng     *rand.Rand
@@ -188,9 +190,7 @@ func (w *world) step(t testing.TB) {
 		w.truth.apply(c.ID, c.Entry, index)
 	}
 	w.truth.index = index
-	if err := w.g.Apply(changes, index); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.g.Apply(changes, index))
 }
 
 // rebuild makes the gallery anew from its entries.
@@ -201,9 +201,7 @@ func (w *world) rebuild(t testing.TB) {
 		list = append(list, e)
 	}
 	w.truth.index = w.g.Applied() + 1
-	if err := w.g.Rebuild(testkit.Yield(list), w.truth.index); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.g.Rebuild(testkit.Yield(list), w.truth.index))
 	if o := w.g.Oldest(); o != w.truth.index {
 		t.Errorf("after Rebuild at %d the oldest index is %d", w.truth.index, o)
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -16,9 +17,7 @@ func TestHasher(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	h, err := NewHasher(Params{Memory: 256, Time: 2, Threads: 2}, 1)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	a, err := h.Hash(ctx, "a long secret sentence")
 	if err != nil || !strings.HasPrefix(a, "$argon2id$v=19$m=256,t=2,p=2$") {
 		t.Fatalf("%q, %v", a, err)
@@ -55,9 +54,7 @@ func TestHasher(t *testing.T) {
 func TestHasherIsBounded(t *testing.T) {
 	t.Parallel()
 	h, err := NewHasher(cheap, 1)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	if !h.slots.TryAcquire(1) {
 		t.Fatal("no slot")
 	}
@@ -93,9 +90,7 @@ func TestNewPasswordRules(t *testing.T) {
 func TestTokens(t *testing.T) {
 	t.Parallel()
 	a, err := NewSessionToken()
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	a.Index = 42
 	b, ok := ParseSessionToken(a.String())
 	if !ok || b != a || len(a.Hash()) != 64 || strings.Contains(a.String(), a.Hash()) {
@@ -106,9 +101,7 @@ func TestTokens(t *testing.T) {
 		t.Error("the index changes the hash")
 	}
 	k, err := NewAPIKeyToken("00ff00ff00ff00ff")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	l, ok := ParseAPIKeyToken(k.String())
 	if !ok || l != k || !l.Matches(k.Hash()) || l.Matches("") || l.Matches(a.Hash()) {
 		t.Errorf("%v %v", k, l)

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -63,9 +64,7 @@ func TestForgedIndexIsNotAwaited(t *testing.T) {
 			},
 		}
 		token, err := NewSessionToken()
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, err)
 		token.Index = c.index
 		_, err = a.Authenticate(context.Background(), token.String(), now, func() bool { asked = true; return c.may })
 		if asked != c.asked || waited != c.waited || (err != nil) != c.wantErr || err != nil && !errors.Is(err, ErrUnauthenticated) {

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/internal/testkit"
 	"vigie/node/account/authtest"
 	"vigie/watchlist"
 )
@@ -12,9 +13,7 @@ import (
 // TestProviderClaims: names of claims may hold dots, and a token must say when the person was asked.
 func TestProviderClaims(t *testing.T) {
 	remote, err := authtest.NewProvider()
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	defer remote.Close()
 	p := NewProvider(ProviderConfig{
 		Issuer: remote.URL, ClientID: authtest.ClientID, Redirect: remote.URL + "/return",
@@ -27,13 +26,9 @@ func TestProviderClaims(t *testing.T) {
 			"resource_access": map[string]any{"vigie.example": map[string]any{"roles": []string{"agent"}}},
 		})
 		address, ticket, err := p.Begin(t.Context())
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, err)
 		back, err := remote.Visit(address)
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, err)
 		person, err := p.Identify(t.Context(), ticket, back.Query().Get("state"), back.Query().Get("code"))
 		u := person.User
 		if !errors.Is(err, want) || err == nil && (u.Login != "awa" || u.Role != watchlist.RoleOfficer) {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/sheet"
 )
@@ -78,9 +79,7 @@ func TestPlan(t *testing.T) {
 		"name,post\nAli Ba,rosso":                              "0 no_headers",
 	} {
 		s, err := ReadStaffSheet(t.Context(), []byte(table), "")
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, err)
 		c := newCluster()
 		plan := s.Plan(c)
 		if got := describe(s, plan); got != want {

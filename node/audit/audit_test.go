@@ -16,6 +16,7 @@ import (
 	"go.uber.org/goleak"
 
 	"vigie/cluster/store/seal"
+	"vigie/internal/testkit"
 	"vigie/node/audit/tamper"
 	"vigie/watchlist"
 )
@@ -37,18 +38,14 @@ func (plainSealer) Open(s, ad []byte) ([]byte, error) {
 func newKey(t testing.TB) *seal.Key {
 	t.Helper()
 	k, err := seal.NewKey()
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	return k
 }
 
 func open(t testing.TB, dir string, s Sealer, segment int64) *Log {
 	t.Helper()
 	l, err := Open(dir, Options{Sealer: s, Node: "n1", Logger: slog.New(slog.DiscardHandler), SegmentSize: segment})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	t.Cleanup(func() { l.Close() })
 	return l
 }
@@ -66,16 +63,12 @@ func fill(t testing.TB, dir string, s Sealer, segment int64, n int) {
 	l := open(t, dir, s, segment)
 	for i := 1; i <= n; i++ {
 		seq, err := l.Append(context.Background(), event(i))
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, err)
 		if seq == 0 {
 			t.Fatal("no number given")
 		}
 	}
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, l.Close())
 }
 
 func TestAppendReadVerify(t *testing.T) {
@@ -103,9 +96,7 @@ func TestAppendReadVerify(t *testing.T) {
 		}
 	}
 	rep, err := Verify(dir, key)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	if rep.Events != 50 || rep.Segments < 3 || rep.HeadCount != 50 || rep.TornBytes != 0 {
 		t.Errorf("report = %+v", rep)
 	}
@@ -141,9 +132,7 @@ func TestGroupCommitKeepsOrder(t *testing.T) {
 		})
 	}
 	wg.Wait()
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, l.Close())
 	if rep, err := Verify(dir, key); err != nil || rep.Events != 200 {
 		t.Errorf("report %+v, %v", rep, err)
 	}
@@ -178,9 +167,7 @@ func TestEveryFlippedByteIsFound(t *testing.T) {
 func records(t *testing.T, path string) (head []byte, recs [][]byte) {
 	t.Helper()
 	head, recs, err := tamper.Split(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	return head, recs
 }
 
@@ -189,9 +176,7 @@ func TestTampering(t *testing.T) {
 		t.Run(c.Name, func(t *testing.T) {
 			dir, key := t.TempDir(), newKey(t)
 			fill(t, dir, key, 1000, 20)
-			if err := c.Do(dir); err != nil {
-				t.Fatal(err)
-			}
+			testkit.Must(t, c.Do(dir))
 			_, err := Verify(dir, key)
 			var ce *CorruptError
 			if !errors.As(err, &ce) {
@@ -213,9 +198,7 @@ func TestForgedSealsDoNotHelp(t *testing.T) {
 	head, recs := records(t, path)
 	sealed := []byte(strings.Replace(string(recs[2][frameLen:]), "op-3", "op-9", 1))
 	recs[2] = frame(nil, sealed)
-	if err := tamper.Join(path, head, recs); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, tamper.Join(path, head, recs))
 	if _, err := Verify(dir, plainSealer{}); err == nil || !strings.Contains(err.Error(), "chain") {
 		t.Errorf("Verify: %v, want a broken chain", err)
 	}
@@ -229,9 +212,7 @@ func TestTornEndIsCutOff(t *testing.T) {
 	whole := recs[2]
 	for _, torn := range [][]byte{whole[:3], whole[:frameLen], whole[:len(whole)-1], append(slices.Clone(whole[:len(whole)-5]), make([]byte, 5)...)} {
 		f, err := os.OpenFile(path, os.O_APPEND|os.O_WRONLY, 0)
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, err)
 		f.Write(torn)
 		f.Close()
 		if rep, err := Verify(dir, key); err != nil || rep.TornBytes != int64(len(torn)) {
@@ -242,9 +223,7 @@ func TestTornEndIsCutOff(t *testing.T) {
 			t.Errorf("cut %d bytes, want %d", l.Cut(), len(torn))
 		}
 		seq, err := l.Append(context.Background(), event(9))
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, err)
 		l.Close()
 		if rep, err := Verify(dir, key); err != nil || rep.Events != seq || rep.TornBytes != 0 {
 			t.Errorf("after recovery: %+v, %v", rep, err)
@@ -257,12 +236,8 @@ func TestAcknowledgedEventIsNeverCutOff(t *testing.T) {
 	fill(t, dir, key, 0, 3)
 	path := segmentPath(dir, 1)
 	b, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(path, b[:len(b)-1], 0o600); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
+	testkit.Must(t, os.WriteFile(path, b[:len(b)-1], 0o600))
 	_, err = Open(dir, Options{Sealer: key, Logger: slog.New(slog.DiscardHandler)})
 	var ce *CorruptError
 	if !errors.As(err, &ce) {
@@ -273,9 +248,7 @@ func TestAcknowledgedEventIsNeverCutOff(t *testing.T) {
 func TestTornSegmentStart(t *testing.T) {
 	dir, key := t.TempDir(), newKey(t)
 	fill(t, dir, key, 0, 3)
-	if err := os.WriteFile(segmentPath(dir, 4), []byte(magic+"\x10\x00"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, os.WriteFile(segmentPath(dir, 4), []byte(magic+"\x10\x00"), 0o600))
 	l := open(t, dir, key, 0)
 	if seq, err := l.Append(context.Background(), event(1)); err != nil || seq != 4 {
 		t.Errorf("Append: %d, %v; want 4", seq, err)
@@ -285,9 +258,7 @@ func TestTornSegmentStart(t *testing.T) {
 func TestTimeNeverFalls(t *testing.T) {
 	now := time.UnixMilli(5000)
 	l, err := Open(t.TempDir(), Options{Sealer: newKey(t), Logger: slog.New(slog.DiscardHandler), Now: func() time.Time { return now }})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	defer l.Close()
 	l.Append(context.Background(), event(1))
 	now = time.UnixMilli(1000)

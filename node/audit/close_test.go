@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -61,9 +62,7 @@ func TestCloseWaitsForQueueing(t *testing.T) {
 	case <-time.After(30 * time.Millisecond): // it can only pass too easily
 	}
 	r, err := l.request(event(1))
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	l.reqs <- r
 	l.gate.RUnlock()
 	if resp := <-r.done; resp.err != nil || resp.seq != 1 {

@@ -18,9 +18,7 @@ func TestDiskFull(t *testing.T) {
 	dir, key := filepath.Join(mnt, "audit"), newKey(t)
 	ballast := filepath.Join(mnt, "ballast")
 	l := open(t, dir, key, 0)
-	if err := os.WriteFile(ballast, make([]byte, 64<<10), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, os.WriteFile(ballast, make([]byte, 64<<10), 0o600))
 	acked := uint64(0)
 	for {
 		seq, err := l.Append(context.Background(), event(1))
@@ -32,16 +30,12 @@ func TestDiskFull(t *testing.T) {
 		}
 		acked = seq
 	}
-	if err := os.Remove(ballast); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, os.Remove(ballast))
 	seq, err := l.Append(context.Background(), event(2))
 	if err != nil || seq != acked+1 {
 		t.Fatalf("after space returned: %d, %v; want %d", seq, err, acked+1)
 	}
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, l.Close())
 	if rep, err := Verify(dir, key); err != nil || rep.Events != seq {
 		t.Errorf("report %+v, %v", rep, err)
 	}

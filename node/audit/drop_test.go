@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -23,9 +24,7 @@ func TestL5Retention(t *testing.T) {
 	now := time.UnixMilli(1_000_000)
 	reopen := func() *Log {
 		l, err := Open(dir, Options{Sealer: key, Node: "n1", Logger: slog.New(slog.DiscardHandler), SegmentSize: 2000, Now: func() time.Time { return now }})
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, err)
 		t.Cleanup(func() { l.Close() })
 		return l
 	}
@@ -37,9 +36,7 @@ func TestL5Retention(t *testing.T) {
 		}
 	}
 	all, err := l.Read(0, 100)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	second := func(i int) int64 { return 1_000_000 + int64(i)*1000 }
 
 	if first, err := l.Drop(second(1), never); first != 1 || err != nil {
@@ -49,13 +46,9 @@ func TestL5Retention(t *testing.T) {
 		t.Errorf("an event is owed: %d %v", first, err)
 	}
 	before, err := segments(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	saved, err := os.ReadFile(segmentPath(dir, 1))
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	first, err := l.Drop(second(40), never)
 	if err != nil || first < 20 || first > 40 {
 		t.Fatalf("the first event kept is %d, %v", first, err)
@@ -71,13 +64,9 @@ func TestL5Retention(t *testing.T) {
 		}
 	}
 	check("while it runs")
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, l.Close())
 	// A power cut after the beginning was written and before all files were gone.
-	if err := os.WriteFile(segmentPath(dir, 1), saved, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, os.WriteFile(segmentPath(dir, 1), saved, 0o600))
 	check("a drop cut short")
 	l = reopen()
 	if _, err := os.Stat(segmentPath(dir, 1)); !errors.Is(err, os.ErrNotExist) {
@@ -86,36 +75,26 @@ func TestL5Retention(t *testing.T) {
 	if again, err := l.Drop(second(1000), never); err != nil || again <= first || again > 60 {
 		t.Errorf("the segment that is written stays: first is %d, %v", again, err)
 	}
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, l.Close())
 
 	// Who deletes a segment more, or the beginning, or changes it, is found out.
 	firsts, err := segments(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	path := filepath.Join(dir, startName)
 	good, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	for name, damage := range map[string]func() error{
 		"no beginning":      func() error { return os.Remove(path) },
 		"changed beginning": func() error { b := append([]byte(nil), good...); b[len(b)/2]++; return os.WriteFile(path, b, 0o600) },
 		"cut beginning":     func() error { return os.WriteFile(path, good[:5], 0o600) },
 		"no first segment":  func() error { return os.Rename(segmentPath(dir, firsts[0]), filepath.Join(dir, "away")) },
 	} {
-		if err := damage(); err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, damage())
 		var bad *CorruptError
 		if _, err := Verify(dir, key); !errors.As(err, &bad) {
 			t.Errorf("%s: %v", name, err)
 		}
-		if err := os.WriteFile(path, good, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, os.WriteFile(path, good, 0o600))
 		if err := os.Rename(filepath.Join(dir, "away"), segmentPath(dir, firsts[0])); err != nil && !errors.Is(err, os.ErrNotExist) {
 			t.Fatal(err)
 		}
@@ -131,9 +110,7 @@ func TestOneWrongClock(t *testing.T) {
 	right := time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 	now := right
 	l, err := Open(t.TempDir(), Options{Sealer: newKey(t), Node: "n1", Logger: slog.New(slog.DiscardHandler), SegmentSize: 400, Now: func() time.Time { return now }})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	t.Cleanup(func() { l.Close() })
 	l.opt.Behind = func() bool { return now.Before(right) }
 	for i, clock := range []time.Time{right, right.AddDate(10, 0, 0), right.Add(time.Minute), right.Add(time.Second), right.Add(time.Hour), right.AddDate(0, 1, 0), right.AddDate(0, 2, 0), right.AddDate(0, 2, 0)} {

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"testing"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -23,13 +24,9 @@ func TestExcerpt(t *testing.T) {
 		}
 	}
 	events, err := l.Read(2, 7)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	p, err := NewPage(events)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	root, _ := p.Root()
 	c := &watchlist.AuditCheckpoint{Number: 1, First: 2, Last: 8, Root: root}
 	got, err := l.Extract(c, func(e *watchlist.AuditEvent) bool { return e.Seq >= 3 && e.Seq <= 5 }, func(e *watchlist.AuditEvent) bool {

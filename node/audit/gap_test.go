@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"vigie/cluster/store/seal"
+	"vigie/internal/testkit"
 	"vigie/node/audit/tamper"
 	"vigie/watchlist"
 )
@@ -33,9 +34,7 @@ func newTwins(t *testing.T) twins {
 
 func (w twins) check(err error) {
 	w.Helper()
-	if err != nil {
-		w.Fatal(err)
-	}
+	testkit.Must(w, err)
 }
 
 func (w twins) openDamaged() *Log {

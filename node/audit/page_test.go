@@ -3,6 +3,7 @@ package audit
 import (
 	"testing"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -13,9 +14,7 @@ func chained(t testing.TB, n int) []watchlist.AuditEvent {
 	for i := range out {
 		out[i] = watchlist.AuditEvent{Seq: uint64(i + 1), Prev: prev, Time: int64(i), Kind: watchlist.AuditSearch, Operation: "match", Principal: "u1", Outcome: "ok", Reason: "lane 3", Entries: []watchlist.EntryID{"SEN-0192f0c1-0000-7000-8000-000000000001"}}
 		b, err := Canonical(out[i])
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, err)
 		prev = chain(prev, b)
 	}
 	return out
@@ -27,23 +26,15 @@ func TestOneEventIsProved(t *testing.T) {
 	for _, n := range []int{1, 2, 7, 8, 13} {
 		events := chained(t, n+3)[3:]
 		p, err := NewPage(events)
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, err)
 		root, err := p.Root()
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, err)
 		c := &watchlist.AuditCheckpoint{First: p.First, Last: p.Last(), Head: p.Head, Root: root}
 		for _, ev := range events {
 			b, err := Canonical(ev)
-			if err != nil {
-				t.Fatal(err)
-			}
+			testkit.Must(t, err)
 			proof, err := p.Proof(ev.Seq)
-			if err != nil {
-				t.Fatal(err)
-			}
+			testkit.Must(t, err)
 			x := Proved{Event: b, Seq: ev.Seq, Proof: proof}
 			if err := x.Check(c); err != nil {
 				t.Errorf("%d of %d: %v", ev.Seq, n, err)

@@ -6,6 +6,7 @@ import (
 	"os"
 	"testing"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -38,9 +39,7 @@ func TestEventsAreCanonical(t *testing.T) {
 		t.Fatalf("%d events, %v", len(events), err)
 	}
 	page, err := NewPage(events) // hashes what it encodes anew
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	if _, head := l.Head(); !bytes.Equal(head, page.Head) {
 		t.Error("the log's hash is not that of its events")
 	}
@@ -58,21 +57,15 @@ func TestForeignSegment(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if err := l.Close(); err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, l.Close())
 	}
 	firsts, err := segments(dirs[0])
 	if err != nil || len(firsts) < 3 {
 		t.Fatal(firsts, err)
 	}
 	b, err := os.ReadFile(segmentPath(dirs[1], firsts[1]))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(segmentPath(dirs[0], firsts[1]), b, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
+	testkit.Must(t, os.WriteFile(segmentPath(dirs[0], firsts[1]), b, 0o600))
 	if _, err := Verify(dirs[0], key); err == nil {
 		t.Error("Verify does not notice it")
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster/store/seal"
+	"vigie/internal/testkit"
 	"vigie/node/audit"
 	"vigie/watchlist"
 )
@@ -17,14 +18,10 @@ import (
 // alone, with the hashes that it had.
 func TestReseal(t *testing.T) {
 	key, err := seal.NewKey()
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	dir := filepath.Join(t.TempDir(), "audit")
 	l, err := audit.Open(dir, audit.Options{Sealer: key, Node: "n1", SegmentSize: 4096})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	event := watchlist.AuditEvent{Kind: watchlist.AuditSearch, Operation: "match", Principal: "u1", Role: watchlist.RoleOfficer, Outcome: "ok"}
 	for range 100 {
 		if _, err := l.Append(t.Context(), event); err != nil {
@@ -33,9 +30,7 @@ func TestReseal(t *testing.T) {
 	}
 	count, head := l.Head()
 	next, err := key.Renewed()
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	key.Become(next)
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
@@ -54,32 +49,22 @@ func TestReseal(t *testing.T) {
 	why := event
 	why.Operation = "sealAnew"
 	segments := 0
-	if err := l.Reseal(t.Context(), why, key.Current, func(n int) { segments += n }); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, l.Reseal(t.Context(), why, key.Current, func(n int) { segments += n }))
 	stop()
 	<-done
 	if segments < 3 {
 		t.Errorf("only %d segments", segments)
 	}
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, l.Close())
 	alone, err := key.Alone()
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	r, err := audit.Verify(dir, alone)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	if want := count + uint64(beside.Load()) + 1; r.Events < want || r.Events > want+2 {
 		t.Errorf("%d events, want %d", r.Events, want)
 	}
 	again, err := audit.Open(dir, audit.Options{Sealer: alone, Node: "n1"})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	defer again.Close()
 	list, err := again.Read(count+1, 1)
 	if err != nil || len(list) != 1 || string(list[0].Prev) != string(head) {
@@ -109,22 +94,16 @@ func TestResealWaitsForReaders(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			key, err := seal.NewKey()
-			if err != nil {
-				t.Fatal(err)
-			}
+			testkit.Must(t, err)
 			sealer := &pausingSealer{Key: key}
 			l, err := audit.Open(filepath.Join(t.TempDir(), "audit"), audit.Options{Sealer: sealer, Node: "n1"})
-			if err != nil {
-				t.Fatal(err)
-			}
+			testkit.Must(t, err)
 			defer l.Close()
 			event := watchlist.AuditEvent{Kind: watchlist.AuditSearch, Operation: "match", Principal: "u1", Outcome: "ok"}
 			_, appendErr := l.Append(t.Context(), event)
 			next, renewErr := key.Renewed()
 			alone, aloneErr := next.Alone()
-			if err := errors.Join(appendErr, renewErr, aloneErr); err != nil {
-				t.Fatal(err)
-			}
+			testkit.Must(t, errors.Join(appendErr, renewErr, aloneErr))
 			key.Become(next)
 			rotated := make(chan struct{})
 			sealer.pause.Store(new(func() {

@@ -103,9 +103,7 @@ func TestAlertMetricsHideDiscreetEntries(t *testing.T) {
 	reg := prometheus.NewRegistry()
 	mixedList().counter().RegisterMetrics(reg)
 	families, err := reg.Gather()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	got := map[string]float64{}
 	for _, family := range families {
 		for _, m := range family.GetMetric() {

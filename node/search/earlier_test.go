@@ -29,9 +29,7 @@ func TestUpgradeKeepsTheSecondCalibration(t *testing.T) {
 		m, err := NewManager(Options{
 			Shipped: fileOf(t, today.Data()), Earlier: models.EarlierCalibration(model), Model: model, Logger: slog.New(slog.DiscardHandler),
 		})
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		m.Decided(c.history)
 		if st := m.Status(); st.Used != c.want || st.InForce != c.want {
 			t.Errorf("%s: uses %s with %s in force, want %s", what, st.Used, st.InForce, c.want)

@@ -24,13 +24,9 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 func scoreIn(t testing.TB, c *models.Calibration, a, b []float32) float64 {
 	t.Helper()
 	x, err := c.Project(a)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	y, err := c.Project(b)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	d2 := 0.0
 	for i := range x {
 		d := float64(x[i]) - float64(y[i])
@@ -85,9 +81,7 @@ func TestChangeUnderSearches(t *testing.T) {
 			w.put(entryOf(n))
 		}
 	}
-	if err := a.files.Accept(blob.Name(file), file); err != nil {
-		t.Fatal(err)
-	}
+	must(t, a.files.Accept(blob.Name(file), file))
 
 	ctx, stop := context.WithCancel(t.Context())
 	var work sync.WaitGroup
@@ -125,9 +119,7 @@ func TestChangeUnderSearches(t *testing.T) {
 	if st := b.manager.Status(); st.Used != shipped.Version() || st.InForce != other.Version() || st.Failures == 0 {
 		t.Errorf("the node behind: %+v", st)
 	}
-	if err := b.files.Accept(blob.Name(file), file); err != nil {
-		t.Fatal(err)
-	}
+	must(t, b.files.Accept(blob.Name(file), file))
 	b.awaitUsed(other)
 	stop()
 	work.Wait()
@@ -160,9 +152,7 @@ func TestReplayInThePastSpace(t *testing.T) {
 	gone := entryOf(3)
 	gone.Status, gone.WithdrawnReason = watchlist.StatusWithdrawn, "test"
 	w.put(gone)
-	if err := w.files.Accept(blob.Name(file), file); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.files.Accept(blob.Name(file), file))
 	w.decide(file, other)
 	w.awaitUsed(other)
 	w.put(entryOf(30))
@@ -238,14 +228,10 @@ func TestRestartResumes(t *testing.T) {
 	w.decide(file, other)
 	w.await("a miss of the file", func() bool { return w.manager.Status().State == NoFile })
 	w.close()
-	if err := w.files.Accept(blob.Name(file), file); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.files.Accept(blob.Name(file), file))
 	// Files of an earlier release lie in the folder itself.
 	left := filepath.Join(w.dir, "gallery", "0123.segment")
-	if err := os.WriteFile(left, []byte("x"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(left, []byte("x"), 0o600))
 	w.open()
 	if _, err := os.Stat(left); err == nil {
 		t.Error("files of an earlier release stay for ever")
@@ -273,9 +259,7 @@ func TestOvertaken(t *testing.T) {
 	for n := range uint64(50) {
 		w.put(entryOf(n))
 	}
-	if err := w.files.Accept(blob.Name(file), file); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.files.Accept(blob.Name(file), file))
 	next := w.manager.newSpace(other, w.manager.folder("aside"))
 	defer next.close()
 	begun, resume, stamped := make(chan struct{}), make(chan struct{}), w.manager.stamped
@@ -290,9 +274,7 @@ func TestOvertaken(t *testing.T) {
 		done <- err
 	}()
 	<-begun
-	if err := w.manager.Rebuild(w.reg.Each(), w.index); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.manager.Rebuild(w.reg.Each(), w.index))
 	close(resume)
 	err := <-done
 	w.manager.stamped = stamped
@@ -336,9 +318,7 @@ func TestStatusWhileTheFileHasCome(t *testing.T) {
 	w.manager.reg = reg
 	w.decide(file, other)
 	w.await("a miss of the file", func() bool { return w.manager.Status().State == NoFile })
-	if err := w.files.Accept(blob.Name(file), file); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.files.Accept(blob.Name(file), file))
 	<-reg.begun
 	if st := w.manager.Status(); st.State != Changing || st.Failures == 0 {
 		t.Errorf("while it projects its gallery: %+v", st)
@@ -381,9 +361,7 @@ func TestSearchAcrossTheSwap(t *testing.T) {
 		answer <- lead
 	}()
 	<-m.begun
-	if err := w.files.Accept(blob.Name(file), file); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.files.Accept(blob.Name(file), file))
 	w.decide(file, other)
 	w.await("the swap", func() bool { return w.manager.Used() == other.Version() })
 	gone := entryOf(1)

@@ -19,18 +19,14 @@ func openEngines(t *testing.T) (hog, yunet *face.Engine) {
 	t.Helper()
 	dir := onnxtest.Recommended(t, "../..")
 	r, err := models.OpenRecipe(models.RecommendedRecipe)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	second := onnx.Options{Library: filepath.Join(dir, "libonnxruntime.so.1"), Model: filepath.Join(dir, r.File.Name), Recipe: r}
 	if !onnx.Available() {
 		t.Skip("SKIPPED: this build has no face engine")
 	}
 	open := func(second *onnx.Options) *face.Engine {
 		e, err := face.NewEngine(face.Options{ModelDir: dir, Workers: 1, Second: second})
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		t.Cleanup(func() { e.Close() })
 		return e
 	}

@@ -21,9 +21,7 @@ import (
 func encodeJPEG(t *testing.T, m image.Image) []byte {
 	t.Helper()
 	var b bytes.Buffer
-	if err := jpeg.Encode(&b, m, &jpeg.Options{Quality: 90}); err != nil {
-		t.Fatal(err)
-	}
+	must(t, jpeg.Encode(&b, m, &jpeg.Options{Quality: 90}))
 	return b.Bytes()
 }
 
@@ -31,9 +29,7 @@ func encodeJPEG(t *testing.T, m image.Image) []byte {
 func turnJPEG(t *testing.T, photo []byte, quarters int) []byte {
 	t.Helper()
 	m, err := jpeg.Decode(bytes.NewReader(photo))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	for range quarters {
 		size := m.Bounds().Size()
 		turned := image.NewRGBA(image.Rect(0, 0, size.Y, size.X))
@@ -62,9 +58,7 @@ func readPortraits(t *testing.T, set, pattern string, n int) (photos [][]byte) {
 	paths = slices.CompactFunc(paths, func(a, b string) bool { return person(a) == person(b) })
 	for part := range slices.Chunk(paths, max(1, len(paths)/n)) {
 		photo, err := os.ReadFile(part[0])
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		photos = append(photos, photo)
 	}
 	return photos
@@ -74,9 +68,7 @@ func readPortraits(t *testing.T, set, pattern string, n int) (photos [][]byte) {
 func placeInFrame(t *testing.T, photo []byte) []byte {
 	t.Helper()
 	portrait, err := jpeg.Decode(bytes.NewReader(photo))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	frame := image.NewRGBA(image.Rect(0, 0, 3000, 4000))
 	draw.ApproxBiLinear.Scale(frame, image.Rect(800, 900, 2200, 2300), portrait, portrait.Bounds(), draw.Src, nil)
 	return encodeJPEG(t, frame)

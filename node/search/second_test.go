@@ -28,13 +28,9 @@ func bothEntry(n uint64, c *models.Calibration) *watchlist.Entry {
 // what the configuration names.
 func TestSpacesOfTwoEncoders(t *testing.T) {
 	r, err := models.OpenRecipe("faceplugin-0.0.1")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	configured, err := models.BuiltinCalibration(r.CompositeModel())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	w := newWorldOf(t, configured)
 	w.put(bothEntry(1, configured), entryOf(2))
 	file, dlib := doctored(t, 0.5)
@@ -47,9 +43,7 @@ func TestSpacesOfTwoEncoders(t *testing.T) {
 	d.Parts = slices.Clone(d.Parts)
 	d.LLR.Slope *= 1.5
 	file, other := sealed(t, d)
-	if err := w.files.Accept(blob.Name(file), file); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.files.Accept(blob.Name(file), file))
 	before, err := w.manager.hold()
 	if err != nil || before.Calibration.Version() != configured.Version() || before.Since != 0 || before.Gallery.Size() != 1 {
 		t.Fatalf("%+v, %v", before, err)
@@ -81,13 +75,9 @@ func TestSpacesOfTwoEncoders(t *testing.T) {
 // encoder refuses one of two.
 func TestInspectOfTwoEncoders(t *testing.T) {
 	r, err := models.OpenRecipe("faceplugin-0.0.1")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	both, err := models.BuiltinCalibration(r.CompositeModel())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	file := fileOf(t, both.Data())
 	first, second := newWorld(t), newWorldOf(t, both)
 	second.put(bothEntry(1, both))

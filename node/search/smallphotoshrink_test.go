@@ -14,9 +14,7 @@ func encodeNoise(t *testing.T, width, height int) []byte {
 	noise := image.NewRGBA(image.Rect(0, 0, width, height))
 	noise.Pix = sha3.SumSHAKE128(nil, len(noise.Pix))
 	var out bytes.Buffer
-	if err := jpeg.Encode(&out, noise, nil); err != nil {
-		t.Fatal(err)
-	}
+	must(t, jpeg.Encode(&out, noise, nil))
 	return out.Bytes()
 }
 
@@ -26,9 +24,7 @@ func TestShrink(t *testing.T) {
 		{}: false, {Left: 480, Top: 100, Right: 620, Bottom: 240}: true, {Left: 900, Top: 900, Right: 950, Bottom: 950}: false,
 	} {
 		small, err := shrink(wide, face)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		size, err := jpeg.DecodeConfig(bytes.NewReader(small))
 		if err != nil || len(small) > maxBytes || (size.Height > size.Width) != isCut {
 			t.Errorf("%+v: %d bytes, %d by %d, %v", face, len(small), size.Width, size.Height, err)

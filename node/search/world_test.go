@@ -27,9 +27,7 @@ import (
 func doctored(t testing.TB, scale float64) ([]byte, *models.Calibration) {
 	t.Helper()
 	c, err := models.DefaultCalibration()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	d := c.Data()
 	d.Mean = append(models.Floats(nil), d.Mean...)
 	for i := range d.Mean {
@@ -41,23 +39,17 @@ func doctored(t testing.TB, scale float64) ([]byte, *models.Calibration) {
 // sealed gives changed data as a file.
 func sealed(t testing.TB, d models.CalibrationData) ([]byte, *models.Calibration) {
 	t.Helper()
-	if err := d.Seal(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, d.Seal())
 	b := fileOf(t, d)
 	c, err := models.LoadCalibration(bytes.NewReader(b))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return b, c
 }
 
 func fileOf(t testing.TB, d models.CalibrationData) []byte {
 	t.Helper()
 	var b bytes.Buffer
-	if err := d.Write(&b); err != nil {
-		t.Fatal(err)
-	}
+	must(t, d.Write(&b))
 	return b.Bytes()
 }
 
@@ -122,9 +114,7 @@ func newWorld(t testing.TB) *world { return newWorldOf(t, nil) }
 func newWorldOf(t testing.TB, second *models.Calibration) *world {
 	t.Helper()
 	key, err := seal.NewKey()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	w := &world{t: t, dir: t.TempDir(), key: key, files: newShelf(), second: second}
 	if w.reg, err = registry.Open(filepath.Join(w.dir, "registry.db"), key); err != nil {
 		t.Fatal(err)
@@ -153,25 +143,17 @@ func (w *world) open() {
 		start = func(*models.Calibration, *face.Gallery) (Matcher, error) { return nil, nil }
 	}
 	w.manager, err = NewManager(o)
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	w.manager.SetFiles(w.files)
 	history, err := registry.Calibrations.List(w.reg)
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	w.manager.Decided(history)
 	w.manager.Recall(w.reg.ID())
 	index, _, _ := w.reg.Position()
 	if w.manager.Applied() != index || index == 0 {
-		if err := w.manager.Rebuild(w.reg.Each(), index); err != nil {
-			w.t.Fatal(err)
-		}
+		must(w.t, w.manager.Rebuild(w.reg.Each(), index))
 	}
-	if err := w.manager.start(w.reg, w.manager.Applied, start); err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, w.manager.start(w.reg, w.manager.Applied, start))
 }
 
 func (w *world) close() {
@@ -206,9 +188,7 @@ func (w *world) decide(file []byte, c *models.Calibration) {
 	w.t.Helper()
 	w.index++
 	history, err := registry.Calibrations.List(w.reg)
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	d := watchlist.CalibrationDecision{
 		Number: uint64(len(history) + 1), Version: c.Version(), Model: c.Model(), File: blob.Name(file), Index: w.index,
 		Reason: "a test of the change",
@@ -218,13 +198,9 @@ func (w *world) decide(file []byte, c *models.Calibration) {
 	} else {
 		d.Previous = history[len(history)-1].Version
 	}
-	if err := w.reg.Update(w.index, 1, func(tx *registry.Tx) error { return registry.Calibrations.Put(tx, d) }); err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, w.reg.Update(w.index, 1, func(tx *registry.Tx) error { return registry.Calibrations.Put(tx, d) }))
 	w.manager.Decided(append(history, d))
-	if err := w.manager.Apply(nil, w.index); err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, w.manager.Apply(nil, w.index))
 }
 
 // await returns once the condition holds, looking whenever something may have

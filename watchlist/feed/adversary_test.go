@@ -144,9 +144,7 @@ func (o *origin) witness(t *testing.T, size uint64) feed.Witness {
 	leaf := feed.HeadsLeaf{Time: testTime + 300, Heads: [][]byte{head}}
 	hash, hashErr := leaf.Hash()
 	note, signErr := feed.Heads{Origin: testFeed.Origin(), Epoch: 1, Size: 1, Root: hash, Issued: leaf.Time}.Sign(o.online)
-	if err := errors.Join(rootErr, headErr, hashErr, signErr); err != nil {
-		t.Fatal(err)
-	}
+	must(t, errors.Join(rootErr, headErr, hashErr, signErr))
 	return feed.Witness{Note: note, Leaf: leaf, Size: o.size(), Root: root, FeedProof: o.proof(size, o.size())}
 }
 

@@ -12,9 +12,7 @@ import (
 
 func testCard(t testing.TB) watchlist.PartnerCard {
 	_, public, err := feed.NewRecipientKey()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	_, a := testKey(t, "MLI/country/1", "a")
 	_, b := testKey(t, "MLI/country/2", "b")
 	return watchlist.PartnerCard{
@@ -27,14 +25,10 @@ func testCard(t testing.TB) watchlist.PartnerCard {
 func TestCard(t *testing.T) {
 	c := testCard(t)
 	text, err := feed.FormatCard(c)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	for _, form := range []string{text, strings.ReplaceAll(text, "\n", "\r\n"), text + "\n\n"} {
 		got, err := feed.ParseCard(form)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if d := cmp.Diff(c, got); d != "" {
 			t.Error(d)
 		}

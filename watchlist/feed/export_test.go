@@ -3,6 +3,8 @@ package feed
 import (
 	"crypto/sha256"
 	"testing"
+
+	"vigie/internal/testkit"
 )
 
 // EncodeItemsForTest gives the plain bytes of a frame.
@@ -37,15 +39,11 @@ func (c *Codec) SealItemsForTest(feed ID, first uint64, count uint32, items []It
 // MarshalForTest gives the CBOR of v.
 func MarshalForTest(t testing.TB, v any) []byte {
 	b, err := marshal(v)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	return b
 }
 
 // UnmarshalForTest reads CBOR.
 func UnmarshalForTest(t testing.TB, b []byte, v any) {
-	if err := unmarshal(b, v); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, unmarshal(b, v))
 }

@@ -36,9 +36,7 @@ func TestFollow(t *testing.T) {
 
 func encode(t testing.TB, r feed.Ratchet) []byte {
 	b, err := r.Encode()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return b
 }
 
@@ -50,9 +48,7 @@ func TestWithheldGroupsAreNotInTheBytes(t *testing.T) {
 	o := newOrigin(t, testFeed)
 	p := o.put(e, sharing.Core|sharing.Identity)
 	plain, err := feed.EncodeItemsForTest([]feed.Item{p.Item})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	b, _ := o.frame(0)
 	for _, planted := range []string{"PLANTED", string(e.Faces[0].Template[:64]), string(e.Faces[0].Photo), "MLI"} {
 		if bytes.Contains(plain, []byte(planted)) || bytes.Contains(b, []byte(planted)) {
@@ -64,9 +60,7 @@ func TestWithheldGroupsAreNotInTheBytes(t *testing.T) {
 	}
 	r, _ := feed.Pair(testFeed, o.roots)
 	c, err := r.OpenItem(p.Item)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if c.Entry.Names[0].Full != e.Names[0].Full || len(c.Entry.Faces)+len(c.Entry.Documents) > 0 || c.Entry.Facts+c.Entry.LegalBasis+c.Entry.CaseReference != "" {
 		t.Error("the copy holds something else than what was shown")
 	}
@@ -79,9 +73,7 @@ func TestCopyHoldsEverythingShown(t *testing.T) {
 	p := o.put(e, sharing.All)
 	r, _ := feed.Pair(testFeed, o.roots)
 	c, err := r.OpenItem(p.Item)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	want := e.Clone()
 	want.ReleasableTo, want.CreatedAt, want.UpdatedAt = nil, p.Leaf.Time, p.Leaf.Time
 	want.Faces[0].ID, want.Faces[0].AddedAt = "1", p.Leaf.Time
@@ -102,14 +94,10 @@ func TestReportTravels(t *testing.T) {
 		Reference: "PV 12", KeepUntil: testTime + 1e9, ReleasableTo: []watchlist.Country{"MLI"},
 	}
 	p, err := feed.PublishReport(o.salts, rep, sharing.View{Groups: sharing.Core | sharing.Documents}, 1, testTime)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	r, _ := feed.Pair(testFeed, o.roots)
 	c, err := r.OpenItem(p.Item)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	want := rep.Clone()
 	want.ReleasableTo, want.CreatedAt, want.UpdatedAt = nil, testTime, testTime
 	if d := cmp.Diff(want, c.Report); d != "" {
@@ -123,12 +111,8 @@ func TestDisclosure(t *testing.T) {
 	o, e := newOrigin(t, testFeed), person(3)
 	p := o.put(e, toMali)
 	d, err := feed.Disclose(o.salts, p.Leaf, e, sharing.Case)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := d.Verify(p.Hash); err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
+	must(t, d.Verify(p.Hash))
 	bad := d
 	bad.Body = append(bytes.Clone(d.Body[:len(d.Body)-1]), d.Body[len(d.Body)-1]^1)
 	other := d
@@ -240,14 +224,10 @@ func TestRevocations(t *testing.T) {
 
 func TestWrappedKey(t *testing.T) {
 	private, public, err := feed.NewRecipientKey()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	key := testSecret("content")
 	w, err := feed.WrapKey(public, testFeed, 1, 2, key)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	got, err := feed.UnwrapKey(private, testFeed, 1, 2, w)
 	if err != nil || !bytes.Equal(got, key) {
 		t.Fatal("does not open", err)
@@ -265,9 +245,7 @@ func TestWrappedKey(t *testing.T) {
 		}
 	}
 	p, err := feed.PublishKey(testFeed, 2, w, 1, testTime)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	r, _ := feed.Pair(testFeed, newOrigin(t, testFeed).roots)
 	c, err := r.OpenItem(p.Item)
 	if err != nil || !bytes.Equal(c.Wrapped, w) || !bytes.Equal(c.Hash, p.Hash) {
@@ -298,9 +276,7 @@ func TestCosign(t *testing.T) {
 	o.fill(0, 20)
 	signer, vkey := testKey(t, "MLI/cosign/1", "mali")
 	both, err := feed.Cosign(o.checkpoint(1), []string{o.vkey}, signer)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if !strings.Contains(string(both), "MLI/cosign/1") || strings.Count(string(both), "\u2014 ") != 2 {
 		t.Fatalf("%s", both)
 	}

@@ -64,9 +64,7 @@ func TestEveryEntryFieldHasItsPlace(t *testing.T) {
 	} {
 		shown := sharing.Core | group
 		abroad, err := feed.CopyOf(e, shown)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		part := sharing.Part(e, shown)
 		for f := range reflect.TypeFor[watchlist.Entry]().Fields() {
 			p, placed := places[f.Name]
@@ -111,17 +109,13 @@ func TestOverrideStaysInTheCountry(t *testing.T) {
 		e := person(1)
 		e.AlertOverride = &watchlist.AlertOverride{Reason: "warrant", ProposedBy: "u1", ApprovedAt: c.approvedAt}
 		salts, err := feed.NewSalts(c.id, 1, make([]byte, feed.SecretSize))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		published, ok, err := feed.NewPublisher(c.to, salts).WithBodies(c.version).Entry(policy, e, nil, false, 1, testTime)
 		if err != nil || !ok {
 			t.Fatalf("%s: published %v, %v", name, ok, err)
 		}
 		served, err := published.Keep().Item(e, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		got, err := feed.Ratchet{Feed: c.id}.OpenItem(served)
 		if err != nil || !slices.Equal(got.Hash, published.Hash) {
 			t.Fatalf("%s: what is served is not what was published: %v", name, err)

@@ -5,6 +5,8 @@ import (
 	"io"
 	"os"
 	"testing"
+
+	"vigie/internal/testkit"
 )
 
 // seeds gives published vectors as a corpus.
@@ -12,9 +14,7 @@ func seeds(f *testing.F, names ...string) {
 	f.Helper()
 	for _, n := range names {
 		b, err := os.ReadFile("../../docs/feed-vectors/" + n)
-		if err != nil {
-			f.Fatal(err)
-		}
+		testkit.Must(f, err)
 		f.Add(b)
 	}
 }
@@ -67,9 +67,7 @@ func FuzzItems(f *testing.F) {
 func FuzzFrame(f *testing.F) {
 	seeds(f, "frame.bin", "bucket.bin")
 	c, err := NewCodec()
-	if err != nil {
-		f.Fatal(err)
-	}
+	testkit.Must(f, err)
 	r := Ratchet{Feed: "SEN/partner/MLI/0123456789abcdef", Country: Country{1, []string{"x"}}, Root: EmptyRoot()}
 	r.Head = Checkpoint{Feed: r.Feed, Size: 300, Root: EmptyRoot(), Epoch: 1, State: EmptyRoot()}.Text()
 	f.Fuzz(func(t *testing.T, b []byte) {
@@ -86,9 +84,7 @@ func FuzzFrame(f *testing.F) {
 func FuzzRevocations(f *testing.F) {
 	seeds(f, "revocations.bin")
 	c, err := NewCodec()
-	if err != nil {
-		f.Fatal(err)
-	}
+	testkit.Must(f, err)
 	f.Fuzz(func(t *testing.T, b []byte) {
 		if _, _, err := c.openRevocations(b, "SEN/partner/MLI/0123456789abcdef", nil, ContentKeys{1: bytes.Repeat([]byte{1}, 32)}); ReasonOf(err) == "" {
 			t.Fatal("accepted unsigned, or refused without a reason:", err)
@@ -105,9 +101,7 @@ func FuzzContainer(f *testing.F) {
 		}
 		var again bytes.Buffer
 		w, err := NewContainerWriter(&again)
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, err)
 		for {
 			typ, part, err := r.Next()
 			if err == io.EOF {

@@ -32,13 +32,9 @@ func TestAttackHandIn(t *testing.T) {
 	keys := []string{o.Verifier()}
 	good := handedIn(t, o, id)
 	b, err := good.Encode()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	again, err := feed.DecodeHandIn(b)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	c, got, err := again.Open(o.ID, keys, 1, 2)
 	if err != nil || c.Size != 1 || len(got) != 1 || got[0][0].Entry == nil || got[0][0].Entry.Names[0].Full != a.Names[0].Full {
 		t.Fatalf("what is true is refused: %v", err)

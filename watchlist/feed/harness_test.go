@@ -10,12 +10,15 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
 
 	"golang.org/x/mod/sumdb/note"
 )
+
+var must = testkit.Must
 
 const testFeed = feed.ID("SEN/partner/MLI/0123456789abcdef")
 
@@ -31,9 +34,7 @@ func testKey(t testing.TB, name, word string) (note.Signer, string) {
 	sum := sha256.Sum256(append([]byte(name+"\n"), key...))
 	h := binary.BigEndian.Uint32(sum[:])
 	s, err := note.NewSigner(fmt.Sprintf("PRIVATE+KEY+%s+%08x+%s", name, h, base64.StdEncoding.EncodeToString(append([]byte{1}, seed[:]...))))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return s, fmt.Sprintf("%s+%08x+%s", name, h, base64.StdEncoding.EncodeToString(key))
 }
 
@@ -102,20 +103,14 @@ func (o *origin) clone() *origin {
 // take appends an item that another origin has published.
 func (o *origin) take(it feed.Item) {
 	r, err := feed.Pair(o.id, o.roots)
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	must(o.t, err)
 	c, err := r.OpenItem(it)
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	must(o.t, err)
 	o.add(c.Leaf, c.Hash, it)
 }
 
 func (o *origin) add(l feed.Leaf, hash []byte, it feed.Item) {
-	if err := o.tree.Append(hash); err != nil {
-		o.t.Fatal(err)
-	}
+	must(o.t, o.tree.Append(hash))
 	o.items = append(o.items, it)
 	switch l.Type {
 	case feed.Put:
@@ -131,9 +126,7 @@ func (o *origin) add(l feed.Leaf, hash []byte, it feed.Item) {
 func (o *origin) put(e *watchlist.Entry, groups sharing.Groups) feed.Published {
 	o.index++
 	p, err := feed.PublishEntry(o.salts, e, sharing.View{Groups: groups}, o.index, testTime+int64(o.index))
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	must(o.t, err)
 	o.add(p.Leaf, p.Hash, p.Item)
 	return p
 }
@@ -142,9 +135,7 @@ func (o *origin) plain(l feed.Leaf) feed.Published {
 	o.index++
 	l.Index, l.Time = o.index, testTime+int64(o.index)
 	p, err := feed.PublishPlain(o.id, l)
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	must(o.t, err)
 	o.add(p.Leaf, p.Hash, p.Item)
 	return p
 }
@@ -160,18 +151,14 @@ func (o *origin) certificate(serial uint64, keys ...feed.FeedKey) []byte {
 		keys = []feed.FeedKey{{Key: o.vkey, From: 1, To: 9, Until: testTime + 1e12}}
 	}
 	b, err := feed.Certificate{Origin: o.id.Origin(), Serial: serial, Country: o.roots, Keys: keys}.Sign(o.country[0], o.country[2])
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	must(o.t, err)
 	return b
 }
 
 // statement is the checkpoint of now; at moves its time of issue.
 func (o *origin) statement(at int64) feed.Checkpoint {
 	root, err := feed.Root(o.tree, o.size())
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	must(o.t, err)
 	return feed.Checkpoint{
 		Feed: o.id, Size: o.size(), Root: root, Epoch: o.epoch, Fork: o.fork, State: o.live.Root(), Live: o.live.Len(),
 		Policy: o.policy, Index: o.index, Issued: testTime + at, Due: testTime + at + 60_000,
@@ -182,17 +169,13 @@ func (o *origin) checkpoint(at int64) []byte { return o.sign(o.statement(at)) }
 
 func (o *origin) sign(c feed.Checkpoint) []byte {
 	b, err := c.Sign(o.online)
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	must(o.t, err)
 	return b
 }
 
 func (o *origin) proof(from, to uint64) [][]byte {
 	p, err := feed.Consistency(o.tree, from, to)
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	must(o.t, err)
 	return p
 }
 
@@ -204,9 +187,7 @@ func (o *origin) frame(first uint64) ([]byte, uint64) {
 
 func (o *origin) box(first uint64, items []feed.Item) []byte {
 	b, err := o.codec.Frame(o.id, o.epoch, first, items, 1, o.content)
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	must(o.t, err)
 	return b
 }
 
@@ -216,9 +197,7 @@ func (o *origin) bucket(n int) []byte {
 		items = append(items, o.last[id])
 	}
 	b, err := o.codec.Bucket(o.id, o.epoch, o.size(), n, items, 1, o.content)
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	must(o.t, err)
 	return b
 }
 
@@ -230,9 +209,7 @@ func (o *origin) revocations(from uint64) []byte {
 		}
 	}
 	b, err := s.Sign(o.codec, 1, o.content, o.online)
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	must(o.t, err)
 	return b
 }
 
@@ -250,9 +227,7 @@ type receiver struct {
 
 func newReceiver(t testing.TB, o *origin) *receiver {
 	r, err := feed.Pair(o.id, o.roots)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	x := &receiver{t: t, r: r, live: feed.NewLive(), rev: map[string]uint64{}, codec: o.codec, keys: feed.ContentKeys{1: o.content}, lim: feed.DefaultLimits()}
 	x.clock = feed.Clock{Now: testTime, Trusted: true}
 	x.must(x.certificate(o.certificate(1)))
@@ -261,9 +236,7 @@ func newReceiver(t testing.TB, o *origin) *receiver {
 
 func (x *receiver) must(err error) {
 	x.t.Helper()
-	if err != nil {
-		x.t.Fatal(err)
-	}
+	must(x.t, err)
 }
 
 func (x *receiver) certificate(b []byte) error {
@@ -318,13 +291,9 @@ func (x *receiver) follow(o *origin, at int64) {
 
 func sameRatchet(t testing.TB, a, b feed.Ratchet) bool {
 	x, err := a.Encode()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	y, err := b.Encode()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return string(x) == string(y)
 }
 

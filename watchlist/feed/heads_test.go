@@ -25,17 +25,13 @@ func (l *headsLog) add(o *feedtest.Origin) {
 		l.t.Fatal(err)
 	}
 	head, err := feed.HeadHash(o.ID, 1, o.Tree.Size(), l.root)
-	if err != nil {
-		l.t.Fatal(err)
-	}
+	must(l.t, err)
 	l.leaf, l.size = feed.HeadsLeaf{Time: o.Now, Heads: [][]byte{feedtest.Secret("another partner"), head}}, o.Tree.Size()
 	h, err := l.leaf.Hash()
 	if err == nil {
 		err = l.tree.Append(h)
 	}
-	if err != nil {
-		l.t.Fatal(err)
-	}
+	must(l.t, err)
 }
 
 // witness is what the origin answers a partner that has the first size leaves of the feed
@@ -57,9 +53,7 @@ func (l *headsLog) witness(o *feedtest.Origin, from, size uint64) feed.Witness {
 	if err == nil {
 		w.FeedProof, err = feed.Consistency(o.Tree, min(size, l.size), max(size, l.size))
 	}
-	if err != nil {
-		l.t.Fatal(err)
-	}
+	must(l.t, err)
 	return w
 }
 
@@ -73,9 +67,7 @@ func TestAttackWitness(t *testing.T) {
 	if err == nil {
 		r, err = r.AcceptCertificate(o.Certificate(1))
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	var heads []feed.Heads
 	for n := range 5 {
 		o.Put(feedtest.Person("SEN", n), feedtest.Shown)

@@ -39,9 +39,7 @@ func (h *history) say(e *watchlist.Entry) {
 	}
 	h.index++
 	p, ok, err := h.pub.Entry(h.policy, e, last, false, h.index, testTime+int64(h.index))
-	if err != nil {
-		h.t.Fatal(err)
-	}
+	must(h.t, err)
 	if !ok {
 		return
 	}
@@ -95,9 +93,7 @@ func (h *history) elide() {
 		}
 		if seen[l.Record] {
 			hash, err := h.tree.Node(0, uint64(i))
-			if err != nil {
-				h.t.Fatal(err)
-			}
+			must(h.t, err)
 			h.items[i] = feed.Elide(hash)
 		}
 		seen[l.Record] = true
@@ -188,9 +184,7 @@ func TestPublisher(t *testing.T) {
 	h, e := newHistory(t, 1), person(1)
 	entry := func(last *feed.Last, ended bool) string {
 		p, ok, err := h.pub.Entry(h.policy, e, last, ended, 1, testTime)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		switch {
 		case !ok:
 			return "nothing"

@@ -31,15 +31,11 @@ func TestObjectsNeedGrantAndVersion(t *testing.T) {
 			Caveats: []sharing.CaveatRule{{Caveat: "police use", Withhold: c.withheld}},
 		}
 		salts, err := feed.NewSalts(c.id, 1, make([]byte, feed.SecretSize))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		e, publisher := fullEntry(), feed.NewPublisher(c.to, salts).WithBodies(c.version)
 		published, _, _ := publisher.Entry(policy, e, nil, false, 1, testTime)
 		served, err := published.Keep().Item(e, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		got, err := feed.Ratchet{Feed: c.id}.OpenItem(served)
 		if err != nil || !slices.Equal(got.Hash, published.Hash) || slices.Equal(got.Entry.Objects, e.Objects) != c.want {
 			t.Fatalf("%s got %+v, %v", name, got.Entry, err)

@@ -27,38 +27,24 @@ func returnedFile(t *testing.T, v returnedVector, files map[string][]byte) ([]by
 	mali := newOrigin(t, "MLI/partner/SEN/fedcba9876543210")
 	if v.WrappedKey == "" {
 		private, public, err := feed.NewRecipientKey()
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		wrapped, err := feed.WrapKey(public, mali.id, 1, 1, mali.content)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		v.RecipientPrivate, v.WrappedKey = hex.EncodeToString(private), hex.EncodeToString(wrapped)
 	}
 	v.Feed, v.CountryKeys, v.Threshold, v.ContentKey = string(mali.id), mali.roots.Keys, mali.roots.Threshold, hex.EncodeToString(mali.content)
 	wrapped := unhex(t, v.WrappedKey)
 	key, err := feed.PublishKey(mali.id, 1, wrapped, 0, testTime)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	mali.add(key.Leaf, key.Hash, key.Item)
 	r, err := feed.DecodeRatchet(files["ratchet.cbor"])
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	verified, err := feed.WitnessRequest{Epoch: r.Epoch, Size: r.Size, Cosigned: files["cosigned.txt"], Certificate: mali.certificate(1)}.Encode()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	h, err := feed.DecodeHandIn(files["handin.cbor"])
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	held, err := mali.codec.SealHandIn(h, mali.id, 1, 1, mali.content)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return container(t, map[string][]byte{
 		"certificate.txt": mali.certificate(1), "checkpoint.txt": mali.checkpoint(1), "revocations.bin": mali.revocations(0), "frame.bin": first(mali.frame(0)),
 	}, wrapped, filePart{feed.PartVerified, verified}, filePart{feed.PartHeld, held}), v
@@ -68,9 +54,7 @@ func returnedFile(t *testing.T, v returnedVector, files map[string][]byte) ([]by
 func TestReturnedVector(t *testing.T) {
 	v := readVectors(t)
 	b, err := os.ReadFile(vectorDir + "returned.bin")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	file := map[feed.PartType][]byte{}
 	cr, err := feed.NewContainerReader(bytes.NewReader(b))
 	for err == nil {

@@ -16,9 +16,7 @@ import (
 func crowd(t testing.TB, n int) []*watchlist.Entry {
 	t.Helper()
 	names, tpl := eval.Names(11, n), make([]float32, (n+255)/256*256*128)
-	if err := eval.RandomPopulation(128, 5).Crowd(3).Enrol(0, 1, tpl); err != nil {
-		t.Fatal(err)
-	}
+	must(t, eval.RandomPopulation(128, 5).Crowd(3).Enrol(0, 1, tpl))
 	r := rand.New(rand.NewPCG(5, 6))
 	cats := []watchlist.Category{watchlist.CategorySmuggler, watchlist.CategoryTrafficker, watchlist.CategoryDocumentFraud, watchlist.CategoryFacilitator}
 	places := []string{"Dakar", "Rosso", "Tambacounda", "Banjul", "Bamako", "Kayes", "Nouakchott", "Ziguinchor"}

@@ -24,9 +24,7 @@ func TestForgottenTree(t *testing.T) {
 	for i := range hashes {
 		sum := sha256.Sum256(binary.BigEndian.AppendUint32(nil, uint32(i)))
 		hashes[i] = sum[:]
-		if err := whole.Append(hashes[i]); err != nil {
-			t.Fatal(err)
-		}
+		must(t, whole.Append(hashes[i]))
 	}
 	for _, from := range []uint64{0, 256, 512, 768, 1280, 2048} {
 		frontier, err := feed.Frontier(whole, from)
@@ -35,9 +33,7 @@ func TestForgottenTree(t *testing.T) {
 		}
 		for _, reads := range []bool{false, true} {
 			cut, err := feed.NewTreeFrom(from, frontier)
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			if reads {
 				cut.Leaves = func(first, n uint64) ([][]byte, error) {
 					if first < from {
@@ -47,9 +43,7 @@ func TestForgottenTree(t *testing.T) {
 				}
 			}
 			for _, h := range hashes[from:] {
-				if err := cut.Append(h); err != nil {
-					t.Fatal(err)
-				}
+				must(t, cut.Append(h))
 			}
 			for a := from; a <= all; a += 37 {
 				want, err := feed.Frontier(whole, a)

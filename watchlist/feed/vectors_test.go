@@ -61,9 +61,7 @@ func hexes(list [][]byte) []string {
 
 func unhex(t *testing.T, s string) []byte {
 	b, err := hex.DecodeString(s)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return b
 }
 
@@ -80,22 +78,16 @@ func publish(t *testing.T, old vectors) (map[string][]byte, vectors) {
 	o := newOrigin(t, testFeed)
 	wrapped := unhex(t, old.WrappedKey)
 	key, err := feed.PublishKey(o.id, 1, wrapped, 0, testTime)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	o.add(key.Leaf, key.Hash, key.Item)
 	pubs := []feed.Published{
 		key, o.plain(feed.Leaf{Type: feed.Policy, Revision: 1}), o.put(person(1), toMali), o.put(vectorPerson(), sharing.All),
 		o.put(person(3), sharing.Core|sharing.Identity), o.withdraw(person(1)), o.plain(feed.Leaf{Type: feed.Heartbeat}),
 	}
 	root, err := feed.Root(o.tree, o.size())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	frontier, err := feed.Frontier(o.tree, o.size())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	bucket := feed.Bucket(string(vectorPerson().ID))
 	v := vectors{
 		Feed: string(o.id), Epoch: 1, SaltSecret: hex.EncodeToString(testSecret("salts")), ContentKey: hex.EncodeToString(o.content), CountryKeys: o.roots.Keys,
@@ -104,9 +96,7 @@ func publish(t *testing.T, old vectors) (map[string][]byte, vectors) {
 	}
 	for _, p := range pubs {
 		b, err := p.Leaf.Encode()
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		l := vectorLeaf{
 			Type: uint8(p.Leaf.Type), Kind: uint8(p.Leaf.Kind), Record: p.Leaf.Record, Revision: p.Leaf.Revision, Groups: p.Leaf.Groups.String(),
 			Encoded: hex.EncodeToString(b), Hash: hex.EncodeToString(p.Hash), Seed: hex.EncodeToString(p.Item.Seed), Withheld: hex.EncodeToString(p.Item.Withheld),
@@ -117,9 +107,7 @@ func publish(t *testing.T, old vectors) (map[string][]byte, vectors) {
 		v.Leaves = append(v.Leaves, l)
 	}
 	d, err := feed.Disclose(o.salts, pubs[4].Leaf, person(3), sharing.Case)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	x := newReceiver(t, o)
 	x.follow(o, 1)
 	files := map[string][]byte{
@@ -167,9 +155,7 @@ type filePart struct {
 func container(t *testing.T, files map[string][]byte, wrapped []byte, more ...filePart) []byte {
 	var out bytes.Buffer
 	w, err := feed.NewContainerWriter(&out)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	for _, p := range append([]filePart{
 		{feed.PartCertificate, files["certificate.txt"]},
 		{feed.PartKey, append([]byte{0, 0, 0, 1}, wrapped...)},
@@ -177,25 +163,17 @@ func container(t *testing.T, files map[string][]byte, wrapped []byte, more ...fi
 		{feed.PartRevocations, files["revocations.bin"]},
 		{feed.PartFrame, files["frame.bin"]},
 	}, more...) {
-		if err := w.Add(p.t, p.b); err != nil {
-			t.Fatal(err)
-		}
+		must(t, w.Add(p.t, p.b))
 	}
-	if err := w.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.Close())
 	return out.Bytes()
 }
 
 func readVectors(t *testing.T) vectors {
 	var v vectors
 	b, err := os.ReadFile(vectorDir + "vectors.json")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := json.Unmarshal(b, &v); err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
+	must(t, json.Unmarshal(b, &v))
 	return v
 }
 
@@ -208,15 +186,11 @@ func TestVectors(t *testing.T) {
 	old := readVectors(t)
 	files, v := publish(t, old)
 	text, err := json.MarshalIndent(v, "", " ")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	files["vectors.json"] = append(text, '\n')
 	for name, b := range files {
 		want, err := os.ReadFile(vectorDir + name)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if !bytes.Equal(b, want) {
 			t.Errorf("%s: other bytes than published", name)
 		}
@@ -227,14 +201,10 @@ func TestVectors(t *testing.T) {
 func writeVectors(t *testing.T) {
 	files, v := publish(t, readVectors(t))
 	text, err := json.MarshalIndent(v, "", " ")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	files["vectors.json"] = append(text, '\n')
 	for name, b := range files {
-		if err := os.WriteFile(vectorDir+name, b, 0o644); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.WriteFile(vectorDir+name, b, 0o644))
 	}
 }
 
@@ -244,9 +214,7 @@ func TestVectorsAreAccepted(t *testing.T) {
 	v := readVectors(t)
 	file := map[feed.PartType][]byte{}
 	b, err := os.ReadFile(vectorDir + "container.bin")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	cr, err := feed.NewContainerReader(bytes.NewReader(b))
 	for err == nil {
 		var typ feed.PartType
@@ -259,17 +227,13 @@ func TestVectorsAreAccepted(t *testing.T) {
 		t.Fatal(err)
 	}
 	r, err := feed.Pair(feed.ID(v.Feed), feed.Country{Threshold: v.Threshold, Keys: v.CountryKeys})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	key, err := feed.UnwrapKey(unhex(t, v.RecipientPrivate), r.Feed, v.Epoch, 1, file[feed.PartKey][4:])
 	if err != nil || hex.EncodeToString(key) != v.ContentKey {
 		t.Fatal("the content key does not open", err)
 	}
 	c, err := feed.NewCodec()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	keys := feed.ContentKeys{1: key}
 	if r, err = r.AcceptCertificate(file[feed.PartCertificate]); err != nil {
 		t.Fatal(err)
@@ -288,9 +252,7 @@ func TestVectorsAreAccepted(t *testing.T) {
 		}
 	}
 	next, changes, err := r.AcceptFrame(c, file[feed.PartFrame], keys, nil, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	checkVectorState(t, v, next, changes)
 }
 
@@ -311,9 +273,7 @@ func checkVectorState(t *testing.T, v vectors, r feed.Ratchet, changes []feed.Ch
 	}
 	var d feed.Disclosure
 	b, err := os.ReadFile(vectorDir + "disclosure.cbor")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	feed.UnmarshalForTest(t, b, &d)
 	if err := d.Verify(changes[4].Hash); err != nil {
 		t.Error(err)
@@ -324,9 +284,7 @@ func checkVectorState(t *testing.T, v vectors, r feed.Ratchet, changes []feed.Ch
 // end at the latest.
 func TestContainerRefusals(t *testing.T) {
 	whole, err := os.ReadFile(vectorDir + "container.bin")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	read := func(b []byte) error {
 		r, err := feed.NewContainerReader(bytes.NewReader(b))
 		for err == nil {
@@ -348,9 +306,7 @@ func TestContainerRefusals(t *testing.T) {
 		t.Error("bytes after the end")
 	}
 	w, err := feed.NewContainerWriter(io.Discard)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if w.Add(feed.PartFrame, nil) != nil || w.Add(feed.PartCertificate, nil) == nil {
 		t.Error("parts out of order")
 	}

@@ -13,9 +13,7 @@ func witnessFiles(t *testing.T, o *origin, r feed.Ratchet) map[string][]byte {
 	t.Helper()
 	ok := func(b []byte, err error) []byte {
 		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return b
 	}
 	cosigner, _ := testKey(t, "MLI/feed/1", "online MLI")
@@ -42,27 +40,19 @@ func TestWitnessVectors(t *testing.T) {
 	read := func(name string) []byte {
 		t.Helper()
 		b, err := os.ReadFile(vectorDir + name)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return b
 	}
 	v := readVectors(t)
 	r, err := feed.DecodeRatchet(read("ratchet.cbor"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	w, err := feed.DecodeWitness(read("witness.cbor"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if h, err := w.Check(r, feed.Heads{}); err != nil || h.Size != 1 {
 		t.Errorf("witness: %v", err)
 	}
 	h, err := feed.DecodeHandIn(read("handin.cbor"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if _, got, err := h.Open(r.Feed, []string{v.FeedKey}, 1, 2); err != nil || len(got[0]) != 1 || got[0][0].Entry == nil {
 		t.Errorf("what is handed in: %v", err)
 	}
@@ -70,9 +60,7 @@ func TestWitnessVectors(t *testing.T) {
 	offline, public := testKey(t, "MLI/country/1", "country MLI")
 	country := feed.Country{Threshold: 1, Keys: []string{public}}
 	cert, err := feed.Certificate{Origin: "MLI", Serial: 1, Country: country, Keys: []feed.FeedKey{{Key: theirs, From: 1, To: 1, Until: testTime}}}.Sign(offline)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if c, err := feed.Cosigned(read("cosigned.txt"), []string{v.FeedKey}, cert, "MLI", country); err != nil || c.Size != r.Size {
 		t.Errorf("cosigned: %v", err)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist/sheet"
 )
 
@@ -114,9 +115,7 @@ func TestSeveralSheets(t *testing.T) {
 // FuzzLayouts checks that no arrangement of cells makes the reader panic.
 func FuzzLayouts(f *testing.F) {
 	file, err := os.ReadFile("testdata/layouts.txt")
-	if err != nil {
-		f.Fatal(err)
-	}
+	testkit.Must(f, err)
 	for c := range strings.SplitSeq(string(file), "\n== ") {
 		text, _, _ := strings.Cut(c, "\n--\n")
 		f.Add(text)

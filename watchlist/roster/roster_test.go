@@ -18,6 +18,7 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/sheet"
 )
@@ -28,9 +29,7 @@ func read(t *testing.T, file []byte, opt Options) *List {
 	t.Helper()
 	opt.Today = today
 	list, err := Read(file, opt)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	return list
 }
 
@@ -87,9 +86,7 @@ func TestOfficeListInEveryEncodingAndSeparator(t *testing.T) {
 	} {
 		for _, separator := range []string{";", ",", "\t", "|"} {
 			file, err := e.NewEncoder().String(strings.ReplaceAll(office, ";", separator))
-			if err != nil {
-				t.Fatal(err)
-			}
+			testkit.Must(t, err)
 			list := read(t, []byte(file), Options{Kind: Entries})
 			if expect(t, list, officeRows...); list.Encoding != name || list.Separator != separator || len(list.Skipped) != 2 {
 				t.Errorf("%s %q: read as %s %q, skipped %v", name, separator, list.Encoding, list.Separator, list.Skipped)
@@ -208,9 +205,7 @@ func TestTables(t *testing.T) {
 
 func must(t *testing.T, errs ...error) {
 	t.Helper()
-	if err := errors.Join(errs...); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, errors.Join(errs...))
 }
 
 func TestWorkbookCellsAreReadByValue(t *testing.T) {
@@ -268,9 +263,7 @@ func pack(t testing.TB, parts ...string) []byte {
 	w := zip.NewWriter(&file)
 	for i := 0; i < len(parts); i += 2 {
 		part, err := w.Create(parts[i])
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Must(t, err)
 		fmt.Fprint(part, parts[i+1])
 	}
 	w.Close()

@@ -29,9 +29,7 @@ func TestSameChunksEverywhere(t *testing.T) {
 	b.write(7, all...)
 	ma, erra := a.src.Manifest(t.Context())
 	mb, errb := b.src.Manifest(t.Context())
-	if err := errors.Join(erra, errb); err != nil {
-		t.Fatal(err)
-	}
+	must(t, errors.Join(erra, errb))
 	if ma.Chunks() < 10 || !bytes.Equal(ma.Names, mb.Names) || ma.State != mb.State {
 		t.Errorf("%d and %d chunks, %v and %v", ma.Chunks(), mb.Chunks(), ma.State, mb.State)
 	}
@@ -109,9 +107,7 @@ func TestFullDisk(t *testing.T) {
 	whole := newLink(h)
 	newJoiner(t).mustFetch(t, whole, h)
 	state := filepath.Join(j.dir, stateFile)
-	if err := errors.Join(os.MkdirAll(j.dir, 0o700), os.Symlink("/dev/full", state)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, errors.Join(os.MkdirAll(j.dir, 0o700), os.Symlink("/dev/full", state)))
 	l := newLink(h)
 	l.fault = func(n int, _ watchlist.NodeID, b []byte) ([]byte, error) {
 		if n == whole.chunks-1 {
@@ -131,9 +127,7 @@ func TestFullDiskSparesTheLink(t *testing.T) {
 	h.write(7, upTo(1200)...)
 	other.write(7, upTo(1200)...)
 	j.patience = time.Hour
-	if err := errors.Join(os.MkdirAll(j.dir, 0o700), os.Symlink("/dev/full", filepath.Join(j.dir, chunksFile))); err != nil {
-		t.Fatal(err)
-	}
+	must(t, errors.Join(os.MkdirAll(j.dir, 0o700), os.Symlink("/dev/full", filepath.Join(j.dir, chunksFile))))
 	l := newLink(h, other)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 	defer cancel()
@@ -259,9 +253,7 @@ func newNodesRegistry(t *testing.T, fast bool) {
 	if st.Next == nil || !cut {
 		t.Fatal("there is no registry")
 	}
-	if err := errors.Join(j.reg.Adopt(st.Next), j.reg.Verify(t.Context())); err != nil {
-		t.Fatal(err)
-	}
+	must(t, errors.Join(j.reg.Adopt(st.Next), j.reg.Verify(t.Context())))
 	index, _, hash := h.reg.Position()
 	if i, _, got := j.reg.Position(); i != index || got != hash {
 		t.Errorf("adopted %d, %s; the source has %d, %s", i, got, index, hash)
@@ -284,9 +276,7 @@ func TestOpenManifest(t *testing.T) {
 	h.write(7, upTo(8000)...)
 	other.write(7, upTo(8000)...)
 	whole, err := h.src.Manifest(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	h.src.Done(whole.Image)
 	for _, how := range []string{"", "cut", "gone", "let go"} {
 		l, j := newLink(h, other), newJoiner(t)
@@ -356,16 +346,12 @@ func TestDamageOnDisk(t *testing.T) {
 	all := l.chunks
 	path := filepath.Join(j.dir, chunksFile)
 	b, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if bytes.Contains(b, []byte("PLANTED")) {
 		t.Error("names lie in the clear")
 	}
 	b[len(b)/2] ^= 1
-	if err := os.WriteFile(path, b[:len(b)-100], 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(path, b[:len(b)-100], 0o600))
 	j.mustFetch(t, l, h)
 	if more := l.chunks - all; more != 2 {
 		t.Errorf("%d chunks again, want 2", more)

@@ -27,9 +27,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 func newKey(t testing.TB) *seal.Key {
 	t.Helper()
 	k, err := seal.NewKey()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return k
 }
 
@@ -59,16 +57,12 @@ func (g *transferGate) Open(sealed, ad []byte) ([]byte, error) {
 func holderWith(t testing.TB, opt SourceOptions, key registry.Sealer) *holder {
 	t.Helper()
 	reg, err := registry.Open(filepath.Join(t.TempDir(), "registry.db"), key)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	h := &holder{t: t, reg: reg}
 	opt.Registry, opt.Tail = reg, 100
 	opt.Configuration = func() ([]byte, error) { return []byte("conf"), nil }
 	h.src, err = NewSource(opt)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	t.Cleanup(func() {
 		h.src.Close()
 		if err := reg.Close(); err != nil {
@@ -95,9 +89,7 @@ func (h *holder) write(index uint64, ids ...int) {
 		}
 		return nil
 	})
-	if err != nil {
-		h.t.Fatal(err)
-	}
+	must(h.t, err)
 }
 
 // entryOf is an entry with a template that does not compress.
@@ -211,9 +203,7 @@ func (j *joiner) fetch(t testing.TB, ctx context.Context, l *link, least uint64)
 func (j *joiner) fetchAt(t testing.TB, ctx context.Context, l *link, least func() uint64) (TransferState, error) {
 	t.Helper()
 	f, err := NewFetcher(FetcherOptions{Dir: j.dir, Node: j.node, Cluster: j.cluster, Peers: l, Registry: j.reg, Fast: j.fast, RoomWait: j.patience, Logger: slog.New(slog.DiscardHandler)})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return f.Fetch(ctx, least)
 }
 
@@ -223,9 +213,7 @@ func (j *joiner) mustFetch(t testing.TB, l *link, h *holder) TransferState {
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
 	st, err := j.fetch(t, ctx, l, 1)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	got := load(t, j.cluster, filepath.Join(j.dir, stateFile))
 	index, term, hash := h.reg.Position()
 	if i, tm, s := got.Position(); i != index || tm != term || s != hash {
@@ -241,27 +229,19 @@ func (j *joiner) mustFetch(t testing.TB, l *link, h *holder) TransferState {
 func load(t testing.TB, key *seal.Key, path string) *registry.Store {
 	t.Helper()
 	reg, err := registry.Open(filepath.Join(t.TempDir(), "registry.db"), newKey(t))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	t.Cleanup(func() { _ = reg.Close() })
-	if err := reg.Replace(fromSnapshot(t, key, path)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, reg.Replace(fromSnapshot(t, key, path)))
 	return reg
 }
 
 func fromSnapshot(t testing.TB, key *seal.Key, path string) func(func(registry.Record) error) (registry.State, error) {
 	t.Helper()
 	f, err := os.Open(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	t.Cleanup(func() { _ = f.Close() })
 	r, err := snapshot.NewReader(f, key)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return func(add func(registry.Record) error) (registry.State, error) {
 		for {
 			rec, err := r.Next()

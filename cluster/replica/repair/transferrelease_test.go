@@ -41,9 +41,7 @@ func TestEverySourceIsReleased(t *testing.T) {
 			// Another node fetches the same state, and must not lose it by a release that is sent twice.
 			source := l.holders["n0"].src
 			shared, err := source.Manifest(t.Context())
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 
 			if _, err := newJoiner(t).fetch(t, t.Context(), l, neededIndex); err != nil {
 				t.Fatal(err)

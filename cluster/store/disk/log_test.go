@@ -81,9 +81,7 @@ const testHung = 60 * time.Millisecond
 func openTest(t *testing.T, dir string, v *faults, segment int) *Log {
 	t.Helper()
 	l, err := tryOpen(dir, v, segment)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	t.Cleanup(func() { _ = l.Close() })
 	return l
 }

@@ -85,9 +85,7 @@ func TestE2ERotateAuthority(t *testing.T) {
 		if code != exitOK {
 			return st, errs
 		}
-		if err := json.Unmarshal([]byte(out), &st); err != nil {
-			t.Fatal(err)
-		}
+		must(t, json.Unmarshal([]byte(out), &st))
 		return st, ""
 	}
 	await := func(what string, nodes int, ok func(client.DataKeys) bool) {
@@ -114,9 +112,7 @@ func TestE2ERotateAuthority(t *testing.T) {
 	hand := func() { // the operator gives clients the certificates
 		t.Helper()
 		boss.ok("cluster", "keys", "--out", bundle)
-		if err := c.Trust(readFile(t, bundle)); err != nil {
-			t.Fatal(err)
-		}
+		must(t, c.Trust(readFile(t, bundle)))
 	}
 
 	done := busy(t, c, 3, "keys")
@@ -138,9 +134,7 @@ func TestE2ERotateAuthority(t *testing.T) {
 	hand()
 
 	// One node is away while it happens again.
-	if err := c.Stop(2); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(2))
 	done = busy(t, c, 2, "away")
 	boss.ok("cluster", "rotate", "authority", "--reason", "a test")
 	await("nobody is waited for", 2, func(st client.DataKeys) bool {
@@ -154,9 +148,7 @@ func TestE2ERotateAuthority(t *testing.T) {
 	boss.ok("cluster", "rotate", "authority", "--finish", "--reason", "all clients have it")
 	await("the old authority is still there", 2, step(client.DataKeysAuthorityStepSettled))
 	done()
-	if err := c.Restart(t.Context(), 2); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Restart(t.Context(), 2))
 	await("the node that was away has the old authority", 3, step(client.DataKeysAuthorityStepSettled))
 	done = busy(t, c, 3, "together")
 	if searches, writes := done(); searches == 0 || writes == 0 {
@@ -175,9 +167,7 @@ func checkNewAuthorityAlone(t *testing.T, bundle, field string) {
 	}
 	second, _ := pem.Decode(alone)
 	certs, err := x509.ParseCertificates(append(first.Bytes, second.Bytes...))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if name := certs[1].Subject.CommonName; name == certs[0].Subject.CommonName || len(name) > 64 {
 		t.Errorf("the new authority is called %q, the old one %q", name, certs[0].Subject.CommonName)
 	}

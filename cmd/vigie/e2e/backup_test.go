@@ -43,40 +43,30 @@ func TestE2EBackup(t *testing.T) {
 		t.Fatal(err)
 	}
 	leader, err := c.Leader(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	node := (leader + 1) % 3
 	conf, dir := filepath.Join(c.Dir(node), "vigie.yaml"), t.TempDir()
 	file, key := filepath.Join(dir, "b.vigie"), filepath.Join(dir, "key.txt")
 	var made struct {
 		Recipient string `json:"recipient"`
 	}
-	if err := json.Unmarshal([]byte(v.ok("backup", "key", "--out", key, "--json")), &made); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(v.ok("backup", "key", "--out", key, "--json")), &made))
 	args := []string{"backup", "--config", conf, "--to", file, "--recipient", made.Recipient}
 	testOnline(t, v, c, node, made.Recipient, key)
-	if err := c.Stop(node); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(node))
 	rep := v.backup(args...)
 	if !rep.Verified || rep.Entries != 30 || rep.Blobs == 0 {
 		t.Fatalf("%+v", rep)
 	}
 	v.fails(exitUsage, "never replaces", args...)
-	if err := c.Restart(t.Context(), node); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Restart(t.Context(), node))
 	v.until([]string{fmt.Sprintf("old, at index %d", rep.Index)}, "status", "--server", c.URL(node))
 	if left, _ := filepath.Glob(filepath.Join(dir, "*.partial")); len(left) > 0 {
 		t.Errorf("left: %v", left)
 	}
 	noPlainText(t, file)
 	verifyBackups(t, v, file, key, dir, rep)
-	if err := c.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Close())
 	testIncomplete(t, v, filepath.Join(c.Dir(node), "data"), append(args[:4:4], filepath.Join(dir, "i.vigie"), "--recipient", made.Recipient), rep.Blobs)
 	testRestore(t, v, c, file, key, rep, first.Id)
 }
@@ -112,9 +102,7 @@ func testIncomplete(t *testing.T, v *cli, data string, args []string, blobs int)
 		t.Fatal(photos, err)
 	}
 	for _, path := range photos {
-		if err := os.Truncate(path, 10); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.Truncate(path, 10))
 	}
 	v.fails(exitFailure, "--incomplete", args...)
 	if rep := v.backup(append(args, "--incomplete")...); !rep.Verified || rep.Lacks != blobs || len(rep.LackedBy) != blobs {
@@ -125,9 +113,7 @@ func testIncomplete(t *testing.T, v *cli, data string, args []string, blobs int)
 // backup runs a command that prints a backupReport.
 func (c *cli) backup(args ...string) (rep backupReport) {
 	c.t.Helper()
-	if err := json.Unmarshal([]byte(c.ok(append(args, "--json")...)), &rep); err != nil {
-		c.t.Fatal(err)
-	}
+	must(c.t, json.Unmarshal([]byte(c.ok(append(args, "--json")...)), &rep))
 	return rep
 }
 
@@ -176,9 +162,7 @@ func testRestore(t *testing.T, v *cli, c *clustertest.Cluster, file, key string,
 	args := []string{"restore", file, "--identity", key, "--config", conf, "--data-dir", filepath.Join(dir, "data"), "--name", "phoenix", "--api", api, "--cluster", peers, "--set", "faces.engine=off", "--context", context0}
 	v.fails(exitUsage, "--reason is required", args...)
 	var out restoreOutput
-	if err := json.Unmarshal([]byte(v.ok(append(args, "--reason", "the test burnt down", "--json")...)), &out); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(v.ok(append(args, "--reason", "the test burnt down", "--json")...)), &out))
 	if out.ClusterID == out.FromCluster || out.FromCluster != rep.Cluster || out.Entries != rep.Entries || out.Index != rep.Index {
 		t.Errorf("%+v", out)
 	}
@@ -235,9 +219,7 @@ func testRestore(t *testing.T, v *cli, c *clustertest.Cluster, file, key string,
 func freeAddr(t *testing.T) string {
 	t.Helper()
 	addrs, release, err := clustertest.Reserve(1)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	t.Cleanup(release)
 	return addrs[0]
 }

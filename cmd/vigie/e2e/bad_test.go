@@ -173,18 +173,14 @@ func photoCases(t *testing.T, engine bool) []badCase {
 func jpegBytes(t *testing.T, m image.Image) []byte {
 	t.Helper()
 	var b bytes.Buffer
-	if err := jpeg.Encode(&b, m, nil); err != nil {
-		t.Fatal(err)
-	}
+	must(t, jpeg.Encode(&b, m, nil))
 	return b.Bytes()
 }
 
 func pngBytes(t *testing.T, m image.Image) []byte {
 	t.Helper()
 	var b bytes.Buffer
-	if err := png.Encode(&b, m); err != nil {
-		t.Fatal(err)
-	}
+	must(t, png.Encode(&b, m))
 	return b.Bytes()
 }
 
@@ -192,9 +188,7 @@ func gifBytes(t *testing.T) []byte {
 	t.Helper()
 	frame := image.NewPaletted(image.Rect(0, 0, 200, 200), palette.WebSafe)
 	var b bytes.Buffer
-	if err := gif.EncodeAll(&b, &gif.GIF{Image: []*image.Paletted{frame, frame}, Delay: []int{1, 1}}); err != nil {
-		t.Fatal(err)
-	}
+	must(t, gif.EncodeAll(&b, &gif.GIF{Image: []*image.Paletted{frame, frame}, Delay: []int{1, 1}}))
 	return b.Bytes()
 }
 
@@ -261,13 +255,9 @@ func tenFaces(t *testing.T) []byte {
 	draw.Draw(sheet, sheet.Bounds(), image.NewUniform(color.White), image.Point{}, draw.Src)
 	for i, f := range files[:10] {
 		b, err := os.ReadFile(f)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		m, err := jpeg.Decode(bytes.NewReader(b))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		at := image.Pt(i%5*side, i/5*side)
 		draw.Draw(sheet, m.Bounds().Sub(m.Bounds().Min).Add(at), m, m.Bounds().Min, draw.Src)
 	}
@@ -287,9 +277,7 @@ func testSlowClients(t *testing.T, c *clustertest.Cluster) {
 	for _, text := range []string{"GET /v1/me HTTP/1.1\r\nHost: x\r\nX-Slow: ", "POST /v1/match HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer " + c.Admin.Key +
 		"\r\nContent-Type: application/json\r\nContent-Length: 100000\r\n\r\n{"} {
 		conn, err := (&tls.Dialer{Config: transport.TLSClientConfig}).DialContext(ctx, "tcp", c.Addr(0))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		defer conn.Close()
 		header := strings.HasPrefix(text, "GET")
 		slow.Go(func() {

@@ -26,22 +26,16 @@ import (
 func calibrationFile(t *testing.T, name string, seal bool, change func(*models.CalibrationData)) (path, version string) {
 	t.Helper()
 	c, err := models.DefaultCalibration()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	d := c.Data()
 	d.Mean = slices.Clone(d.Mean)
 	d.Cohort.Groups = slices.Clone(d.Cohort.Groups)
 	change(&d)
 	if seal {
-		if err := d.Seal(); err != nil {
-			t.Fatal(err)
-		}
+		must(t, d.Seal())
 	}
 	path = filepath.Join(t.TempDir(), name)
-	if err := durable.Write(path, 0o644, d.Write); err != nil {
-		t.Fatal(err)
-	}
+	must(t, durable.Write(path, 0o644, d.Write))
 	return path, d.Version
 }
 
@@ -83,9 +77,7 @@ func TestE2ECalibration(t *testing.T) {
 	c := startNodes(t, clustertest.Options{Nodes: 3})
 	v := newCLI(t, c)
 	shipped, err := models.DefaultCalibration()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	probe, near := madeUpTemplate(t, 1), madeUpTemplate(t, 1)
 	near.Values[0] += 0.01
 	first := enrolTemplate(t, c, 0, "e2e-calib-1", probe)
@@ -105,9 +97,7 @@ func TestE2ECalibration(t *testing.T) {
 	file, version := scaled(t, 0.5)
 	v.has(v.ok("calibration", "adopt", file, "--reason", "a test of the change", "--dry-run"), "Nothing was decided", version, shipped.Version(), "THRESHOLD", "west_african")
 	leader, err := c.Leader(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	out := v.ok("calibration", "adopt", file, "--reason", "a test of the change", "--previous", shipped.Version())
 	c.Kill9(leader)
 	v.has(out, "Decided at index", version, "Templates to project anew")
@@ -126,9 +116,7 @@ func TestE2ECalibration(t *testing.T) {
 			}
 		}
 	}
-	if err := c.Restart(t.Context(), leader); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Restart(t.Context(), leader))
 	awaitCalibration(t, c, leader, version)
 	gone := withdraw(t, c, leader, first)
 	for n := range c.Len() {
@@ -161,9 +149,7 @@ func TestE2ECalibration(t *testing.T) {
 func testPastReplay(t *testing.T, c *clustertest.Cluster, n int, event client.AuditEvent, probe client.TemplateInput, named string, before []faceKey, mayBeGone bool) {
 	t.Helper()
 	var req client.ReplayRequest
-	if err := json.Unmarshal(replayBody(t, probe, event.Index, event.Threshold), &req); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal(replayBody(t, probe, event.Index, event.Threshold), &req))
 	req.Calibration = named
 	body := mustJSON(t, req)
 	r := call(t, c, n, "POST", "/v1/audit/replays", body)
@@ -240,9 +226,7 @@ func testCalibrationBehind(t *testing.T, c *clustertest.Cluster, v *cli, now, en
 	for n := range down {
 		awaitCalibration(t, c, n, version)
 	}
-	if err := c.Restart(t.Context(), down); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Restart(t.Context(), down))
 	awaitCalibration(t, c, down, version)
 	lead, faces := matchFaces(t, c, down, probe, 0)
 	if lead.Models["calibration"] != version || len(faces) == 0 || faces[0].entry != entry {

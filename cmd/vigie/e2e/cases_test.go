@@ -21,9 +21,7 @@ func testE2EL22L30Cases(t *testing.T, c *clustertest.Cluster) {
 	boss, second := newAccount(t, c, "case.awa", "administrator", 0), newAccount(t, c, "case.binta", "supervisor", 1)
 	written := func(out string) string {
 		var w client.CaseWritten
-		if err := json.Unmarshal([]byte(out), &w); err != nil {
-			t.Fatal(err)
-		}
+		must(t, json.Unmarshal([]byte(out), &w))
 		if _, err := c.Converge(t.Context(), uint64(w.Index)); err != nil {
 			t.Fatal(err)
 		}
@@ -52,9 +50,7 @@ func testE2EL22L30Cases(t *testing.T, c *clustertest.Cluster) {
 		file := filepath.Join(t.TempDir(), "letter.html")
 		boss.has(boss.ok("request", "answer", id, "--to", file, "--office", "DPAF, Dakar"), "answered")
 		b, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		letters[i] = regexp.MustCompile(`\d\d/\d\d/\d{4}`).ReplaceAllString(strings.NewReplacer(name, "", id, "").Replace(string(b)), "") // days end
 		boss.ok("request", "close", id)
 		boss.has(boss.ok("request", "show", id), name, "answered, restricted", "met ")

@@ -86,9 +86,7 @@ func TestE2ERestartDuringChange(t *testing.T) {
 		seen := midChange(t, c, version)
 		end()
 		t.Logf("ended while: %s", seen)
-		if err := c.Restart(t.Context(), 0); err != nil {
-			t.Fatal(err)
-		}
+		must(t, c.Restart(t.Context(), 0))
 		awaitCalibration(t, c, 0, version)
 		lead, after := matchFaces(t, c, 0, probe, 0)
 		if lead.Models["calibration"] != version || lead.OperatingPoint.GallerySize != 2*batches*each || len(after) == 0 || nearest(after) != nearest(before) {
@@ -109,9 +107,7 @@ func TestE2ECalibrateAndAdopt(t *testing.T) {
 	folder := t.TempDir()
 	for i := range 6 {
 		person := filepath.Join(folder, []string{"west_african", "us"}[i%2], fmt.Sprint("portrait-", i))
-		if err := os.MkdirAll(person, 0o700); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.MkdirAll(person, 0o700))
 		writeFile(t, filepath.Join(person, "photo.jpg"), readFile(t, filepath.Join(portraits, fmt.Sprintf("profile-picture-%d.jpg", i+1))))
 	}
 	v := &cli{t: t}
@@ -151,16 +147,12 @@ func cachedCohort(t *testing.T, folder, cache string) {
 		Quality   watchlist.FaceQuality `cbor:"5,keyasint"`
 	}
 	f, err := os.OpenFile(filepath.Join(cache, "vigie-templates.cbor"), os.O_WRONLY|os.O_APPEND, 0o600)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer f.Close()
 	add := func(group string, person, photos int) {
 		t.Helper()
 		dir := filepath.Join(folder, group, fmt.Sprint(person))
-		if err := os.Mkdir(dir, 0o700); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.Mkdir(dir, 0o700))
 		for n := range photos {
 			photo := fmt.Appendf(nil, "%d %d, no photo: its template is in the cache", person, n)
 			writeFile(t, filepath.Join(dir, fmt.Sprintf("%d.jpg", n)), photo)
@@ -170,9 +162,7 @@ func cachedCohort(t *testing.T, folder, cache string) {
 			}
 			template := personTemplate(t, looks, uint64(n))
 			b, err := cbor.Marshal(record{Model: template.Model, Digest: sha256.Sum256(photo), Reference: template.Values, Probe: template.Values})
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			if _, err := f.Write(b); err != nil {
 				t.Fatal(err)
 			}
@@ -195,9 +185,7 @@ func cachedCohort(t *testing.T, folder, cache string) {
 func adoptFitted(t *testing.T, file, said string) {
 	t.Helper()
 	var fitted struct{ Version, Model, Cohort string }
-	if err := json.Unmarshal([]byte(said), &fitted); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(said), &fitted))
 	c := startNodes(t, clustertest.Options{Nodes: 1})
 	shipped, err := models.DefaultCalibration()
 	if err != nil || fitted.Version == "" || fitted.Version == shipped.Version() || fitted.Model != shipped.Model() {
@@ -227,25 +215,17 @@ func leastCohort(t *testing.T) string {
 	link := func(group, person string, photos ...string) {
 		t.Helper()
 		folder := filepath.Join(dir, group, person)
-		if err := os.MkdirAll(folder, 0o700); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.MkdirAll(folder, 0o700))
 		for i, photo := range photos {
 			from, err := filepath.Abs(filepath.Join(faces, photo))
-			if err != nil {
-				t.Fatal(err)
-			}
-			if err := os.Symlink(from, filepath.Join(folder, fmt.Sprintf("%d.jpg", i))); err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
+			must(t, os.Symlink(from, filepath.Join(folder, fmt.Sprintf("%d.jpg", i))))
 		}
 	}
 	list := func(folder string) []string {
 		t.Helper()
 		found, err := os.ReadDir(filepath.Join(faces, folder))
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		var names []string
 		for _, f := range found {
 			names = append(names, folder+"/"+f.Name())

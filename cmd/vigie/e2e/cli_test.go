@@ -57,13 +57,9 @@ func testE2ECommands(t *testing.T, c *clustertest.Cluster, engine bool) {
 func testEntryCommands(t *testing.T, c *clustertest.Cluster) {
 	v := newCLI(t, c)
 	file := filepath.Join(t.TempDir(), "e.json")
-	if err := os.WriteFile(file, []byte(strings.Replace(exampleEntry(t), "Mamadou", "Zéphirin", 2)), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(file, []byte(strings.Replace(exampleEntry(t), "Mamadou", "Zéphirin", 2)), 0o600))
 	var w client.EntryWritten
-	if err := json.Unmarshal([]byte(v.ok("entry", "add", file, "--json")), &w); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(v.ok("entry", "add", file, "--json")), &w))
 	v.has(v.ok("entry", "get", w.Id), "Zéphirin DIALLO", "active, revision 1", "SPECIMEN")
 	v.has(v.ok("entry", "list", "--name", "zefirin diallo", "--purpose", "test", "--reason", "end-to-end"), w.Id)
 	match := []string{"match", "name", "Zefirin", "Djallo", "--birth", "1984", "--purpose", "test", "--reason", "end-to-end", "--explain", "--min-index", fmt.Sprint(w.Index)}
@@ -97,9 +93,7 @@ func testAccountCommands(t *testing.T, c *clustertest.Cluster) {
 		Index    int64  `json:"index"`
 		Password string `json:"one_time_password"`
 	}
-	if err := json.Unmarshal([]byte(v.ok("user", "add", "e2e.officer", "--role", "officer", "--post", "rosso", "--json")), &u); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(v.ok("user", "add", "e2e.officer", "--role", "officer", "--post", "rosso", "--json")), &u))
 	settle := func(index int64) { // another node may be a heartbeat behind
 		if _, err := c.Converge(t.Context(), uint64(index)); err != nil {
 			t.Fatal(err)
@@ -147,9 +141,7 @@ func testAccountCommands(t *testing.T, c *clustertest.Cluster) {
 	}
 	// An API key in the context file outlasts the session.
 	var k client.KeyCreated
-	if err := json.Unmarshal([]byte(v.ok("key", "create", "e2e kiosk", "--json")), &k); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(v.ok("key", "create", "e2e kiosk", "--json")), &k))
 	settle(k.Index)
 	writeFile(t, officer.env["VIGIE_CONTEXT"], mustJSON(t, linkFile{Server: c.URL(1), CA: string(readFile(t, c.Admin.CAFile)), Key: k.Secret}))
 	if code, out, errs := officer.run(t.Context(), "the long sentence 1\n", login...); code != exitOK {
@@ -194,9 +186,7 @@ func testImportCommand(t *testing.T, c *clustertest.Cluster) {
 		fmt.Fprintf(&b, "IMP-%d;refus;x;%s;KANTÉ;Fodé %c;;%d;;h;MLI;;;\n", i, time.Now().UTC().Format("02/01/2006"), 'A'+i%26, 1950+i%50)
 	}
 	for path, text := range map[string]string{list: b.String(), mapping: v.ok("import", "mapping")} {
-		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.WriteFile(path, []byte(text), 0o600))
 	}
 	before := countEntries(t, c)
 	args := []string{"import", "csv", list, "--mapping", mapping, "--label", "end-to-end", "--json"}
@@ -230,12 +220,8 @@ func testImportCommand(t *testing.T, c *clustertest.Cluster) {
 	}
 	// Without the journal's steps everything is sent again, and nothing doubles.
 	j, err := os.ReadFile(journal)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(journal, j[:bytes.IndexByte(j, '\n')+1], 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
+	must(t, os.WriteFile(journal, j[:bytes.IndexByte(j, '\n')+1], 0o600))
 	v.ok(args...)
 	if n := countEntries(t, c) - before; n != importLines {
 		t.Errorf("%d entries of %d lines after the journal was lost", n, importLines)
@@ -261,13 +247,9 @@ func importResult(t *testing.T, out string) importReport {
 func countEntries(t *testing.T, c *clustertest.Cluster) int {
 	t.Helper()
 	leader, err := c.Leader(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	s, err := c.Status(t.Context(), leader)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return s.Stamp.Entries
 }
 
@@ -287,25 +269,17 @@ func testImportPhotos(t *testing.T, c *clustertest.Cluster) {
 	}
 	for name, from := range map[string]string{"a.jpg": london[18], "c.jpg": london[19]} {
 		b, err := os.ReadFile(from)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(filepath.Join(dir, name), b, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
+		must(t, os.WriteFile(filepath.Join(dir, name), b, 0o600))
 	}
-	if err := os.WriteFile(filepath.Join(dir, "b.jpg"), jpegBytes(t, image.NewGray(image.Rect(0, 0, 8, 8))), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(filepath.Join(dir, "b.jpg"), jpegBytes(t, image.NewGray(image.Rect(0, 0, 8, 8))), 0o600))
 	line := func(name, photo string) string {
 		return fmt.Sprintf(`{"category":"smuggler","action":"locate","legal_basis":"b","offence":"o","case_reference":"c","issued":%q,"expires_at":"2090-01-01",%s"photos":[%q]}`+"\n",
 			time.Now().UTC().Format(time.DateOnly), name, photo)
 	}
 	list := filepath.Join(dir, "list.jsonl")
 	text := line(`"names":[{"full":"Awa Sarr"}],`, "a.jpg") + line(`"names":[{"full":"Coumba Seck"}],`, "b.jpg") + line("", "c.jpg")
-	if err := os.WriteFile(list, []byte(text), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(list, []byte(text), 0o600))
 	code, out, errs := v.run(t.Context(), "", "import", "jsonl", list, "--photos", dir, "--json")
 	r := importResult(t, out)
 	if code != exitFailure || r.Written != 3 || r.Photos != 2 || len(r.Problems) != 1 || r.Problems[0].Line != 2 ||
@@ -325,15 +299,11 @@ func testImportPhotos(t *testing.T, c *clustertest.Cluster) {
 	if again := importResult(t, out); again.Written != 0 || again.Photos != 0 || len(again.Problems) != 1 {
 		t.Errorf("a second run: %s", out)
 	}
-	if err := os.WriteFile(list, []byte(text+"\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(list, []byte(text+"\n"), 0o600))
 	v.fails(exitFailure, "give --restart to begin a new batch", "import", "jsonl", list, "--photos", dir)
 	// Photos belong to the batch: an undo takes back the entries that have some.
 	var undo client.UndoReport
-	if err := json.Unmarshal([]byte(v.ok("import", "undo", string(r.Batch), "--reason", "end-to-end test", "--json")), &undo); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(v.ok("import", "undo", string(r.Batch), "--reason", "end-to-end test", "--json")), &undo))
 	if undo.Undone != 3 || undo.Kept != 0 {
 		t.Errorf("undo: %+v", undo)
 	}
@@ -360,9 +330,7 @@ func testCues(t *testing.T, v *cli, document, bearer, other string) {
 	} {
 		out := v.ok("match", "photo", c.live, "--document", document, "--purpose", "test", "--reason", "end-to-end", "--json")
 		var lead client.Lead
-		if err := json.Unmarshal([]byte(out), &lead); err != nil {
-			t.Fatal(err)
-		}
+		must(t, json.Unmarshal([]byte(out), &lead))
 		var got []string
 		for _, cue := range lead.Cues {
 			got = append(got, cue.Code)

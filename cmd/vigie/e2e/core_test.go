@@ -103,14 +103,10 @@ func facePairs(t *testing.T, dir string) []pair {
 func readCSV(t *testing.T, path string) []map[string]string {
 	t.Helper()
 	f, err := os.Open(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer f.Close()
 	rows, err := csv.NewReader(f).ReadAll()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	var out []map[string]string
 	for _, r := range rows[1:] {
 		m := map[string]string{}
@@ -143,9 +139,7 @@ func testE2EFaces(t *testing.T, c *clustertest.Cluster) {
 		}
 		in := list.EntryInput(&names[i])
 		photo, err := os.ReadFile(p.enrol)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		in.Faces = []client.FaceInput{{Photo: client.PhotoInput{Image: photo}}}
 		r := call(t, c, i%c.Len(), "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", fmt.Sprintf("e2e-face-%d", i))
 		if r.status == 422 {
@@ -188,9 +182,7 @@ func matchOnEveryNode(t *testing.T, c *clustertest.Cluster, pairs []pair, index 
 			continue
 		}
 		photo, err := os.ReadFile(p.probe)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		req := client.MatchRequest{Photos: []client.PhotoInput{{Image: photo}}, Purpose: "test", Reason: "end-to-end test", MinIndex: index}
 		var before []client.Candidate
 		for n := range c.Len() {

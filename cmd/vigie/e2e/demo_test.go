@@ -25,9 +25,7 @@ func demoCommand(t *testing.T, args ...string) (cmd *exec.Cmd, tmp string, faces
 	t.Helper()
 	exe := vigieBinary(t)
 	root, err := filepath.Abs(repoRoot)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if faces = dlib.Available(); faces {
 		if _, missing := testModels(); missing != "" {
 			loudSkip(t, missing)
@@ -56,9 +54,7 @@ func checkGone(t *testing.T, tmp string) {
 		t.Errorf("left behind: %v %v", left, err)
 	}
 	procs, err := filepath.Glob("/proc/[0-9]*/cmdline")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	for _, p := range procs {
 		if b, err := os.ReadFile(p); err == nil && strings.Contains(string(b), tmp) {
 			t.Errorf("a process was left behind: %q", b)
@@ -121,13 +117,9 @@ func TestDemoWaitsForCtrlC(t *testing.T) {
 	}
 	cmd, tmp, _ := demoCommand(t)
 	out, err := cmd.StdoutPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	cmd.Stderr = cmd.Stdout
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, cmd.Start())
 	story := ""
 	for sc := bufio.NewScanner(out); sc.Scan(); {
 		story += sc.Text() + "\n"

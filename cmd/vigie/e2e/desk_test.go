@@ -37,9 +37,7 @@ func TestE2EDesk(t *testing.T) {
 	}
 	check := func(name string, more ...string) (lead client.Lead) {
 		t.Helper()
-		if err := json.Unmarshal([]byte(v.ok(append(args(name, more...), "--json")...)), &lead); err != nil {
-			t.Fatal(err)
-		}
+		must(t, json.Unmarshal([]byte(v.ok(append(args(name, more...), "--json")...)), &lead))
 		return lead
 	}
 
@@ -58,9 +56,7 @@ func TestE2EDesk(t *testing.T) {
 		t.Errorf("a namesake: outcome %s, %d candidates, %+v", innocent.Outcome, len(innocent.Candidates), innocent.Decision)
 	}
 	var audit client.AuditPage
-	if err := json.Unmarshal([]byte(v.ok("audit", "list", "--newest", "--limit", "1", "--json")), &audit); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(v.ok("audit", "list", "--newest", "--limit", "1", "--json")), &audit))
 	if e := audit.Items[0]; e.Query != innocent.QueryId || e.Decision != innocent.Decision || e.LeadOutcome != innocent.Outcome {
 		t.Errorf("audit event %+v, lead's decision %+v", e, innocent.Decision)
 	}
@@ -68,9 +64,7 @@ func TestE2EDesk(t *testing.T) {
 	flagged := func() []client.EntrySummary {
 		t.Helper()
 		var entries client.EntryList
-		if err := json.Unmarshal([]byte(v.ok("entry", "list", "--indistinct", "--json")), &entries); err != nil {
-			t.Fatal(err)
-		}
+		must(t, json.Unmarshal([]byte(v.ok("entry", "list", "--indistinct", "--json")), &entries))
 		return entries.Items
 	}
 	common := flagged()

@@ -39,9 +39,7 @@ func TestE2EDetector(t *testing.T) {
 	run(true, "is right", "models", "add", "reid-0095", "--from", published, "--to", dir)
 	opt := clustertest.Options{Binary: vigieBinary(t), Dir: t.TempDir(), Nodes: 1, Faces: true, ModelsDir: dir}
 	c, err := clustertest.Start(t.Context(), opt)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer c.Close()
 	portrait := readFile(t, filepath.Join(data, "london_frll", "img_675", "neutral_front__064_03.jpg"))
 	s := &secondCluster{Cluster: c, t: t, portraits: [][]byte{portrait, coverFace(t, portrait)}}
@@ -71,17 +69,13 @@ func TestE2EDetector(t *testing.T) {
 func coverFace(t *testing.T, photo []byte) []byte {
 	t.Helper()
 	portrait, err := jpeg.Decode(bytes.NewReader(photo))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	m := image.NewRGBA(portrait.Bounds())
 	draw.Draw(m, m.Rect, portrait, image.Point{}, draw.Src)
 	for _, cloth := range []image.Rectangle{image.Rect(190, 90, 490, 250), image.Rect(190, 400, 490, 580)} {
 		draw.Draw(m, cloth, image.NewUniform(color.RGBA{50, 60, 120, 255}), image.Point{}, draw.Src)
 	}
 	var out bytes.Buffer
-	if err := jpeg.Encode(&out, m, nil); err != nil {
-		t.Fatal(err)
-	}
+	must(t, jpeg.Encode(&out, m, nil))
 	return out.Bytes()
 }

@@ -29,9 +29,7 @@ func smallDisks(t *testing.T, nodes int) string {
 	dir := t.TempDir()
 	for i := range nodes {
 		mnt := filepath.Join(dir, fmt.Sprintf("node%d", i+1), "data")
-		if err := os.MkdirAll(mnt, 0o700); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.MkdirAll(mnt, 0o700))
 		testkit.Mount(t, mnt, smallDisk, 0)
 	}
 	return dir
@@ -45,9 +43,7 @@ func fillDisk(t *testing.T, c *clustertest.Cluster, i int) {
 
 func emptyDisk(t *testing.T, c *clustertest.Cluster, i int) {
 	t.Helper()
-	if err := os.Remove(filepath.Join(c.Dir(i), "data", "ballast")); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Remove(filepath.Join(c.Dir(i), "data", "ballast")))
 }
 
 // diskState is what a node says of its disk.
@@ -108,9 +104,7 @@ func TestE2EFullDisk(t *testing.T) {
 		}
 	}
 	full, err := c.Leader(ctx)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	fillDisk(t, c, full)
 	gone := until(t, patience, "the leader with a full disk still leads", func() bool {
 		s, err := c.Status(ctx, full)
@@ -188,9 +182,7 @@ func TestE2EHungDisk(t *testing.T) {
 		t.Fatalf("write: %d %s", r.status, r.body)
 	}
 	hung, err := c.Leader(ctx)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	release := holdSyncs(t, strace, c.PID(hung))
 	begin := time.Now()
 	other := (hung + 1) % 3
@@ -244,9 +236,7 @@ func holdSyncs(t *testing.T, strace string, pid int) (release func()) {
 	cmd := exec.Command(strace, "-f", "-qq", "-p", fmt.Sprint(pid), "-e", "trace=fsync,fdatasync", "-e", "inject=fsync,fdatasync:delay_enter=600000000", "-o", filepath.Join(t.TempDir(), "strace"))
 	var said strings.Builder
 	cmd.Stderr = &said
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, cmd.Start())
 	ended := false
 	stop := func() {
 		if !ended {

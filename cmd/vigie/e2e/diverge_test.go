@@ -41,18 +41,12 @@ func TestE2EDivergedNode(t *testing.T) {
 		t.Fatal(err)
 	}
 	leader, err := c.Leader(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	bad, good := (leader+1)%3, leader
-	if err := c.Stop(bad); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(bad))
 	data := filepath.Join(c.Dir(bad), "data")
 	falsify(t, data)
-	if err := c.Restart(t.Context(), bad); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Restart(t.Context(), bad))
 	server := []string{"--server", c.URL(bad)}
 	v.until([]string{"THE NODES' STATES DIFFER", "DIVERGED", "remove it from the cluster and join it again"}, append([]string{"status"}, server...)...)
 	v.fails(exitFailure, "divergence", append([]string{"doctor", "--config", filepath.Join(c.Dir(bad), "vigie.yaml")}, server...)...)
@@ -71,9 +65,7 @@ func TestE2EDivergedNode(t *testing.T) {
 	if r := call(t, c, bad, "GET", "/metrics", nil); !strings.Contains(string(r.body), "vigie_cluster_diverged 1") {
 		t.Errorf("metrics: %d", r.status)
 	}
-	if err := c.Stop(bad); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(bad))
 	if rep := v.fsck(exitFailure, data); !rep.Has(offline.RegistryReplay) {
 		t.Errorf("fsck: %+v", rep.Findings)
 	}
@@ -85,21 +77,13 @@ func falsify(t *testing.T, data string) {
 	t.Helper()
 	path := filepath.Join(data, "registry.db")
 	key, err := seal.Load(filepath.Join(data, "keys", "node.key"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	old, err := registry.Open(path, key)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	view, err := old.View()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	fresh, err := registry.Open(path+".false", key)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	err = fresh.Replace(func(add func(registry.Record) error) (registry.State, error) {
 		st := view.State()
 		for r, err := range view.Records() {
@@ -124,7 +108,5 @@ func falsify(t *testing.T, data string) {
 		}
 		return st, nil
 	})
-	if err := errors.Join(err, view.Close(), old.Close(), fresh.Close(), os.Rename(path+".false", path)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, errors.Join(err, view.Close(), old.Close(), fresh.Close(), os.Rename(path+".false", path)))
 }

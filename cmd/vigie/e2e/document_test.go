@@ -21,16 +21,14 @@ import (
 func testE2EDocuments(t *testing.T, c *clustertest.Cluster) {
 	v := newCLI(t, c)
 	var w client.ReportWritten
-	if err := json.Unmarshal([]byte(v.ok("document", "add", "QX0158826", "--issuer", "UTO", "--status", "stolen", "--reported", "2026-03-01", "--reference", "PV 77", "--specimen", "--json")), &w); err != nil {
-		t.Fatal(err)
-	}
+	must(t,
+		json.Unmarshal([]byte(v.ok("document", "add", "QX0158826", "--issuer", "UTO", "--status", "stolen", "--reported", "2026-03-01",
+			"--reference", "PV 77", "--specimen", "--json")), &w))
 	v.has(v.ok("document", "show", w.Id), "UTO passport QX0158826", "stolen, reported 2026-03-01", "PV 77", "yes, until", "SPECIMEN")
 	zone, err := mrz.Compose(mrz.TD3, mrz.Fields{
 		Code: "P", Issuer: "UTO", Nationality: "UTO", Surname: "Wxyzt", Given: "Qqqvj", Number: "QX0158826", Birth: "900101", Expiry: "310808", Sex: "F",
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if _, err := c.Converge(t.Context(), uint64(w.Index)); err != nil {
 		t.Fatal(err)
 	}

@@ -23,13 +23,9 @@ func testE2EL28PrivacyDossier(t *testing.T, c *clustertest.Cluster) {
 	v.has(v.ok("dossier", "privacy", "--to", file, "--controller", "DPAF, Dakar", "--contact", "BP 12, Dakar"),
 		"number of the authorisation", "--processors")
 	b, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	shipped, err := models.DefaultCalibration()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	page := string(b)
 	for _, want := range []string{
 		"DPAF, Dakar", "BP 12, Dakar", "contrôle frontalier", "passeur", "effacée au bout de 30 jours", shipped.Version(),
@@ -40,9 +36,7 @@ func testE2EL28PrivacyDossier(t *testing.T, c *clustertest.Cluster) {
 		}
 	}
 	var facts dossier.Privacy
-	if err := json.Unmarshal([]byte(v.ok("dossier", "privacy", "--json", "--controller", "x")), &facts); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(v.ok("dossier", "privacy", "--json", "--controller", "x")), &facts))
 	if facts.TargetFPIR != 0.01 || len(facts.Calibration.Groups) == 0 || facts.Calibration.Groups[0].Persons == 0 || len(facts.Members) != c.Len() || len(facts.Todo) != 3 || facts.Roles[2].Accounts == 0 {
 		t.Errorf("%+v", facts)
 	}
@@ -56,9 +50,7 @@ func publicPage(t *testing.T, c *clustertest.Cluster, admin *cli) {
 	auditor.has(auditor.ok("dossier", "public", "--to", file), "is written", "--contact")
 	auditor.ok("dossier", "public", "--to", file, "--contact", "BP 12, Dakar", "--by-year", "--since", "2025-01")
 	b, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	for _, want := range []string{"BP 12, Dakar", "Afrique de l&#39;Ouest", "1,0 %", "au bout de 1825 jours", "ne peuvent pas être inscrits"} {
 		if !strings.Contains(string(b), want) {
 			t.Errorf("the page lacks %q", want)

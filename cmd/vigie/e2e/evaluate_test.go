@@ -40,12 +40,8 @@ func evaluationFolder(t *testing.T, faces string) string {
 				t.Fatal(err)
 			}
 		}
-		if err := os.MkdirAll(filepath.Dir(filepath.Join(dir, to)), 0o700); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(filepath.Join(dir, to), b, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.MkdirAll(filepath.Dir(filepath.Join(dir, to)), 0o700))
+		must(t, os.WriteFile(filepath.Join(dir, to), b, 0o600))
 	}
 	put("profile-picture-1.jpg", "east/Zwiebelkuchen/1.jpg")
 	put("profile-picture-1.jpg", "east/Zwiebelkuchen/2.jpg")
@@ -54,12 +50,8 @@ func evaluationFolder(t *testing.T, faces string) string {
 	put("profile-picture-3.jpg", "west/only/1.jpg")
 	put("", "west/notes.txt")
 	put("", "README.md")
-	if err := os.Mkdir(filepath.Join(dir, "nobody"), 0o700); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.Symlink(dir, filepath.Join(dir, "west", "circle")); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Mkdir(filepath.Join(dir, "nobody"), 0o700))
+	must(t, os.Symlink(dir, filepath.Join(dir, "west", "circle")))
 	return dir
 }
 
@@ -91,9 +83,7 @@ func TestE2EEvaluateFaces(t *testing.T) {
 	if list, err := os.ReadDir(cache); err != nil || len(list) != 0 {
 		t.Errorf("templates are left: %v, %v", list, err)
 	}
-	if err := os.Chmod(cache, 0o755); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Chmod(cache, 0o755))
 	if _, stderr, err := vigieRun(t, "evaluate", "faces", dir, "--models", models, "--cache", cache); err == nil || !strings.Contains(stderr, "open to other users") {
 		t.Errorf("an open cache folder: %v, %s", err, stderr)
 	}
@@ -106,9 +96,7 @@ func TestE2EEvaluateDoubles(t *testing.T) {
 	models, faces := needFaces(t)
 	dir := t.TempDir()
 	for person, picture := range map[string]int{"a": 1, "b": 2, "once": 3, "again": 3} {
-		if err := os.MkdirAll(filepath.Join(dir, "all", person), 0o700); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.MkdirAll(filepath.Join(dir, "all", person), 0o700))
 		writeFile(t, filepath.Join(dir, "all", person, "1.jpg"), readFile(t, filepath.Join(faces, fmt.Sprintf("profile-picture-%d.jpg", picture))))
 	}
 	stdout, stderr, err := vigieRun(t, "evaluate", "faces", dir, "--models", models, "--json", "--degrade", "0")
@@ -125,9 +113,7 @@ func TestE2EEvaluateDoubles(t *testing.T) {
 		Faults   int       `json:"label_faults"`
 		Variants []figures `json:"variants"`
 	}
-	if err := json.Unmarshal([]byte(stdout), &r); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(stdout), &r))
 	if r.Faults != 1 || r.Pooled.Pairs != 5 || len(r.Variants) != 1 || r.Variants[0].Pooled.Pairs != 6 || !strings.Contains(stdout, "1 by one and the same photograph") {
 		t.Errorf("%+v", r)
 	}
@@ -147,9 +133,7 @@ func checkEvaluation(t *testing.T, text []byte) {
 			FNMR        *float64
 		} `json:"degraded"`
 	}
-	if err := json.Unmarshal(text, &r); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal(text, &r))
 	east, west := r.Groups["east"], r.Groups["west"]
 	if len(r.Groups) != 2 || east["persons"] != 2.0 || east["photos"] != 4.0 || east["mated_pairs"] != 1.0 || east["fte"] != 0.25 || east["rank1"] != 1.0 || west["photos"] != 1.0 {
 		t.Errorf("groups %v", r.Groups)
@@ -190,9 +174,7 @@ func checkEvaluation(t *testing.T, text []byte) {
 func checkCard(t *testing.T, out, stdout string) {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(out, "card.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if report, err := os.ReadFile(filepath.Join(out, "report.json")); err != nil || string(report) != stdout {
 		t.Errorf("report.json is not what was printed (%v)", err)
 	}
@@ -233,12 +215,8 @@ func TestE2EEvaluateOddFolders(t *testing.T) {
 	made := func(change func(dir string) error) string {
 		t.Helper()
 		dir := t.TempDir()
-		if err := os.MkdirAll(filepath.Join(dir, "east", "Zwiebelkuchen"), 0o700); err != nil {
-			t.Fatal(err)
-		}
-		if err := change(dir); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.MkdirAll(filepath.Join(dir, "east", "Zwiebelkuchen"), 0o700))
+		must(t, change(dir))
 		return dir
 	}
 	photo := func(dir string) string { return filepath.Join(dir, "east", "Zwiebelkuchen", "1.jpg") }

@@ -31,9 +31,7 @@ func TestE2EEvaluateNames(t *testing.T) {
 	dir := t.TempDir()
 	file := func(name, text string) string {
 		path := filepath.Join(dir, name)
-		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.WriteFile(path, []byte(text), 0o600))
 		return path
 	}
 	targets := file("targets.tsv", "a\tMomodou Jallow\t\nb\tAwa Ndiaye\t1990\n")
@@ -45,9 +43,7 @@ func TestE2EEvaluateNames(t *testing.T) {
 		t.Fatalf("%v: %s", err, stderr)
 	}
 	var r evalnames.Report
-	if err := json.Unmarshal([]byte(stdout), &r); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(stdout), &r))
 	if r.RecallAt1 != 1 || r.FalseAlertRate != 0 || r.Against == nil || r.Against.RecallAt1 != 0.5 || r.Against.FalseAlertRate != 1 {
 		t.Errorf("report: %s", stdout)
 	}

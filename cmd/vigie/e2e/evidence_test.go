@@ -43,17 +43,13 @@ func testE2EEvidence(t *testing.T, c *clustertest.Cluster) {
 	}
 	admin.has(out, "whole and unchanged", "2 other nodes remember the same", "as given by --ca")
 	var v dossier.Verified
-	if err := json.Unmarshal([]byte(admin.ok("audit", "verify", file, "--json")), &v); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(admin.ok("audit", "verify", file, "--json")), &v))
 	if v.Hit.Entry == nil || v.Hit.Entry.Revision != 1 || strings.Contains(v.Hit.Entry.Offence, "changed") || v.Events < 3 || len(v.Missing) > 0 {
 		t.Errorf("entry %+v, %d events, missing %v", v.Hit.Entry, v.Events, v.Missing)
 	}
 	key, sealed, opened := filepath.Join(t.TempDir(), "key"), file+".age", file+".open"
 	var pair struct{ Recipient string }
-	if err := json.Unmarshal([]byte(admin.ok("backup", "key", "--out", key, "--json")), &pair); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(admin.ok("backup", "key", "--out", key, "--json")), &pair))
 	admin.ok("hit", "export", hit.Id, "--to", sealed, "--encrypt", pair.Recipient, "--recipient", "Tribunal de Dakar", "--reason", "requisition 112/2026")
 	if b := readFile(t, sealed); bytes.Contains(b, []byte("dossier.html")) {
 		t.Error("the encrypted file can be read")
@@ -81,16 +77,12 @@ func testE2EEvidence(t *testing.T, c *clustertest.Cluster) {
 		admin.fails(exitFailure, "does not hold", "audit", "verify", writeZip(t, changed))
 	}
 	journal := h.whoSaw(admin, entry)
-	if err := c.Stop(2); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(2))
 	admin.ok(export...)
 	admin.has(admin.ok("audit", "verify", file), "log of "+c.Name(2), "TAKEN FROM THE FILE")
 	admin.ok(journal...)
 	admin.has(admin.ok("audit", "verify", journal[3]), "MISSING", c.Name(2))
-	if err := c.Restart(t.Context(), 2); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Restart(t.Context(), 2))
 }
 
 // whoSaw asks who saw an entry today, on whichever node, and gives the command.
@@ -104,9 +96,7 @@ func (h *hitWorld) whoSaw(admin *cli, entry string) []string {
 	until(h.t, patience, "all nodes give their logs, and two sign that they remember them", func() bool { // busy ones are left out
 		admin.ok(export...)
 		v = dossier.Verified{}
-		if err := json.Unmarshal([]byte(admin.ok("audit", "verify", file, "--ca", h.c.Admin.CAFile, "--json")), &v); err != nil {
-			h.t.Fatal(err)
-		}
+		must(h.t, json.Unmarshal([]byte(admin.ok("audit", "verify", file, "--ca", h.c.Admin.CAFile, "--json")), &v))
 		late := slices.ContainsFunc(v.Journal.Logs, func(l evidence.NodeEvidence) bool { return l.Until > 0 })
 		return v.Witnesses == 2 && len(v.Missing) == 0 && !late
 	})
@@ -125,9 +115,7 @@ func (h *hitWorld) whoSaw(admin *cli, entry string) []string {
 	seen := map[string]bool{}
 	for line := range strings.Lines(string(files["events.jsonl"])) {
 		var e struct{ Who, Operation string }
-		if err := json.Unmarshal([]byte(line), &e); err != nil {
-			h.t.Fatal(err)
-		}
+		must(h.t, json.Unmarshal([]byte(line), &e))
 		seen[e.Who+" "+e.Operation] = true
 	}
 	for _, want := range []string{"court.awa match", "court.awa giveVerdict", "court.binta getEntry", "court.binta decideAdjudication", "court.greffe exportDossier"} {
@@ -143,16 +131,12 @@ func (h *hitWorld) whoSaw(admin *cli, entry string) []string {
 func readZip(t *testing.T, path string) map[string][]byte {
 	t.Helper()
 	z, err := zip.OpenReader(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer z.Close()
 	out := map[string][]byte{}
 	for _, f := range z.File {
 		r, err := f.Open()
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if out[f.Name], err = io.ReadAll(r); err != nil {
 			t.Fatal(err)
 		}
@@ -166,19 +150,13 @@ func writeZip(t *testing.T, files map[string][]byte) string {
 	z := zip.NewWriter(&b)
 	for name, text := range files {
 		w, err := z.Create(name)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if _, err := w.Write(text); err != nil {
 			t.Fatal(err)
 		}
 	}
 	path := filepath.Join(t.TempDir(), "changed.zip")
-	if err := z.Close(); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(path, b.Bytes(), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, z.Close())
+	must(t, os.WriteFile(path, b.Bytes(), 0o600))
 	return path
 }

@@ -33,9 +33,7 @@ func TestE2EExport(t *testing.T) {
 		entry := strings.NewReplacer("O00012345", "00"+name+"1", "DIALLO", "dit "+name).Replace(exampleEntry(t))
 		var added struct{ ID string }
 		out := operator.ok("entry", "add", writeFile(t, filepath.Join(dir, name), []byte(entry)), "--json")
-		if err := json.Unmarshal([]byte(out), &added); err != nil {
-			t.Fatal(err)
-		}
+		must(t, json.Unmarshal([]byte(out), &added))
 		ids = append(ids, added.ID)
 	}
 	photos := "0 photos"
@@ -44,17 +42,13 @@ func TestE2EExport(t *testing.T) {
 		photos = "1 photos"
 	}
 	key, err := age.GenerateX25519Identity()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	keyFile, sealed := writeFile(t, filepath.Join(dir, "key"), []byte(key.String())), filepath.Join(dir, "list.zip.age")
 	awa.has(awa.ok("export", "--format", "xlsx", "--photos", "--encrypt", key.Recipient().String(), "--to", sealed, "--reason", "the move"),
 		"2 entries as xlsx")
 	receiver.fails(exitUsage, "--identity", "import", "file", sealed)
 	receiver.has(receiver.ok("import", "file", sealed, "--identity", keyFile), "2 entries and "+photos+" written")
-	if err := os.Remove(sealed + ".vigie-journal"); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Remove(sealed+".vigie-journal"))
 	awa.has(awa.ok("import", "file", sealed, "--identity", keyFile), "0 have changed and 2 have not")
 
 	exportLines := func(v *cli, name string) string {

@@ -50,9 +50,7 @@ func testE2EFaceWorker(t *testing.T, c *clustertest.Cluster) {
 			if err == nil {
 				err = p.Kill()
 			}
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 		}
 	}
 	all.Wait()
@@ -65,16 +63,12 @@ func testE2EFaceWorker(t *testing.T, c *clustertest.Cluster) {
 func faceWorker(t *testing.T, node int) (pid int, status string) {
 	t.Helper()
 	files, err := filepath.Glob("/proc/[0-9]*/status")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	for _, f := range files {
 		b, err := os.ReadFile(f)
 		if err == nil && strings.Contains(string(b), "\nPPid:\t"+strconv.Itoa(node)+"\n") {
 			pid, err := strconv.Atoi(filepath.Base(filepath.Dir(f)))
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			return pid, string(b)
 		}
 	}

@@ -89,9 +89,7 @@ func testE2EFamilies(t *testing.T, c *clustertest.Cluster) {
 	key.fails(exitFailure, "403", review...)
 	binta.fails(exitFailure, "412", "names", "family", "review", "1", "--accept", "--revision", "7", "--reason", "seen in both registers")
 	var done client.FamilyReviewed
-	if err := json.Unmarshal([]byte(binta.ok(append(review, "--json")...)), &done); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(binta.ok(append(review, "--json")...)), &done))
 	table := names.Version + "+1"
 	f.finds(true, table, done.Index)
 	binta.fails(exitFailure, "409", review...)
@@ -104,9 +102,7 @@ func testE2EFamilies(t *testing.T, c *clustertest.Cluster) {
 		if err := c.Stop(node); err != nil {
 			t.Error(err)
 		}
-		if err := c.Restart(t.Context(), node); err != nil {
-			t.Fatal(err)
-		}
+		must(t, c.Restart(t.Context(), node))
 	}
 	f.finds(true, table, done.Index)
 	f.withdraws(awa, binta, grounds)
@@ -133,9 +129,9 @@ func (f *familyWorld) withdraws(awa, binta *cli, grounds []string) {
 	binta.has(binta.ok(append([]string{"names", "family", "withdraw", "1"}, grounds...)...), "review 2 --accept --revision 1", "family   change/1", "parted   1")
 	binta.fails(exitFailure, "403", "names", "family", "review", "2", "--accept", "--revision", "1", "--reason", "two families after all")
 	var done client.FamilyReviewed
-	if err := json.Unmarshal([]byte(awa.ok("names", "family", "review", "2", "--accept", "--revision", "1", "--reason", "two families after all", "--json")), &done); err != nil {
-		f.t.Fatal(err)
-	}
+	must(f.t,
+		json.Unmarshal([]byte(awa.ok("names", "family", "review", "2", "--accept", "--revision", "1", "--reason", "two families after all",
+			"--json")), &done))
 	f.finds(false, names.Version+"+2", done.Index)
 	awa.ok(append([]string{"names", "family", "propose", "Pendante", "Pendanty", "--part", "given"}, grounds...)...)
 	awa.ok("names", "family", "review", "3", "--refuse", "--reason", "proposed by mistake")

@@ -29,9 +29,7 @@ func TestE2EFsck(t *testing.T) {
 	v.has(v.ok("fsck", "--explain"), "registry-replay", "audit-damaged", "->")
 
 	leader, err := c.Leader(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	got := writeWhile(t, c, func(got *acked) {
 		got.waitFor(t, 200)
 		c.Kill9(leader)
@@ -53,15 +51,11 @@ func TestE2EFsck(t *testing.T) {
 		t.Errorf("a cut registry: %+v", rep.Findings)
 	}
 	writeFile(t, path, b)
-	if err := os.Chmod(filepath.Join(c.Dir(leader), "vigie.yaml"), 0o666); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Chmod(filepath.Join(c.Dir(leader), "vigie.yaml"), 0o666))
 	v.fails(exitFailure, "config-rights", "fsck", "--config", filepath.Join(c.Dir(leader), "vigie.yaml"))
 	// Both are whole again: they start and take up what they missed.
 	for _, i := range []int{leader, (leader + 1) % 3} {
-		if err := c.Restart(t.Context(), i); err != nil {
-			t.Fatal(err)
-		}
+		must(t, c.Restart(t.Context(), i))
 	}
 	if _, err := c.Converge(t.Context(), uint64(got.last)); err != nil {
 		t.Error(err)
@@ -126,9 +120,7 @@ func TestE2EFsckGallery(t *testing.T) {
 	for i := range 3 {
 		enrolTemplate(t, c, 0, fmt.Sprintf("fsck-gallery-%d", i), madeUpTemplate(t, uint64(i+1)))
 	}
-	if err := c.Stop(0); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(0))
 	data := filepath.Join(c.Dir(0), "data")
 	files, err := filepath.Glob(filepath.Join(data, "gallery", "*", "*.segment"))
 	if err != nil || len(files) == 0 { // more than one when the machine was slow
@@ -144,9 +136,7 @@ func TestE2EFsckGallery(t *testing.T) {
 	if rep := v.fsck(exitFailure, data); !rep.Has(offline.GalleryDamaged) {
 		t.Errorf("a flipped bit: %+v", rep.Findings)
 	}
-	if err := os.Remove(files[0]); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Remove(files[0]))
 	if rep := v.fsck(exitOK, data); !rep.Has(offline.GalleryUnused) {
 		t.Errorf("a missing segment: %+v", rep.Findings)
 	}

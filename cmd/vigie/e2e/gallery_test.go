@@ -18,9 +18,7 @@ import (
 func logSince(t *testing.T, c *clustertest.Cluster, node, n int) string {
 	t.Helper()
 	b, err := os.ReadFile(c.LogFile(node))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return string(b[n:])
 }
 
@@ -38,9 +36,7 @@ func TestE2EGalleryFiles(t *testing.T) {
 	gone := enrolTemplate(t, c, 0, "e2e-files-3", other)
 	index := gone.Index
 	cal, err := models.DefaultCalibration()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	manifest := filepath.Join(c.Dir(0), "data", "gallery", cal.Version(), "manifest")
 
 	// restart ends the node in some way and starts it again; its log must then
@@ -53,9 +49,7 @@ func TestE2EGalleryFiles(t *testing.T) {
 		}
 		before := len(logSince(t, c, 0, 0))
 		end()
-		if err := c.Restart(t.Context(), 0); err != nil {
-			t.Fatal(err)
-		}
+		must(t, c.Restart(t.Context(), 0))
 		log := logSince(t, c, 0, before)
 		for _, w := range words {
 			if !strings.Contains(log, w) {
@@ -72,9 +66,7 @@ func TestE2EGalleryFiles(t *testing.T) {
 		}
 	}
 	stop := func() {
-		if err := c.Stop(0); err != nil {
-			t.Fatal(err)
-		}
+		must(t, c.Stop(0))
 	}
 	kill := func() { c.Kill9(0) }
 	const loaded, built = "loaded from its files", "built from the registry"
@@ -89,19 +81,13 @@ func TestE2EGalleryFiles(t *testing.T) {
 	restart("damaged", func() {
 		kill()
 		b, err := os.ReadFile(manifest)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		b[len(b)-1] ^= 1
-		if err := os.WriteFile(manifest, b, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.WriteFile(manifest, b, 0o600))
 	}, []string{built, "do not fit"}, []string{loaded})
 	restart("removed", func() {
 		stop()
-		if err := os.RemoveAll(filepath.Dir(manifest)); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.RemoveAll(filepath.Dir(manifest)))
 	}, []string{built}, []string{loaded, "ERROR"})
 	restart("stopped again", stop, []string{loaded}, []string{built})
 }

@@ -112,9 +112,7 @@ func startNodes(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
 	}
 	begin := time.Now()
 	c, err := clustertest.Start(t.Context(), opt)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	t.Logf("%d nodes ready after %v", c.Len(), time.Since(begin).Round(time.Millisecond))
 	t.Cleanup(func() {
 		if err := c.Close(); err != nil {
@@ -198,9 +196,7 @@ func call(t *testing.T, c *clustertest.Cluster, i int, method, path string, body
 		headers = append(slices.Clip(headers), "Idempotency-Key", rand.Text())
 	}
 	r, err := patiently(t, c, i, method, path, body, headers...)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return r
 }
 
@@ -240,9 +236,7 @@ var writeFile = testkit.WriteFile
 func mustJSON(t *testing.T, v any) []byte {
 	t.Helper()
 	b, err := json.Marshal(v)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return b
 }
 
@@ -259,12 +253,8 @@ func multipartBody(t *testing.T, probe string, photo []byte) (contentType string
 		if err == nil {
 			_, err = pw.Write(x.content)
 		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 	}
-	if err := w.Close(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, w.Close())
 	return w.FormDataContentType(), b.Bytes()
 }

@@ -25,9 +25,7 @@ func newAccount(t *testing.T, c *clustertest.Cluster, login, role string, node i
 		Password string `json:"one_time_password"`
 	}
 	add := append([]string{"user", "add", login, "--role", role, "--json"}, flags...)
-	if err := json.Unmarshal([]byte(newCLI(t, c).ok(add...)), &u); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(newCLI(t, c).ok(add...)), &u))
 	if _, err := c.Converge(t.Context(), uint64(u.Index)); err != nil {
 		t.Fatal(err)
 	}

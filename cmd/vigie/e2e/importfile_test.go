@@ -54,9 +54,7 @@ func testImportFile(t *testing.T, c *clustertest.Cluster, engine bool) {
 		wantPhotos = 2 // The picture without a face is kept too.
 	}
 	workbook, err := sheet.WriteXLSX(rows)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	list := writeFile(t, filepath.Join(dir, "liste.xlsx"), workbook)
 	v.fails(exitUsage, "--set expires_at=", slices.Concat([]string{"import", "file", list}, args)...)
 	args = append(args, "--set", "expires_at="+end)

@@ -109,15 +109,11 @@ func TestInstallFromClone(t *testing.T) {
 	clone, prefix := filepath.Join(dir, "clone"), filepath.Join(dir, "stage/opt/a b")
 	runOutside(t, dir, "git", "clone", "--quiet", url, clone)
 	runOutside(t, clone, "make", "install", "DOWNLOAD=no", "DESTDIR="+filepath.Join(dir, "stage"), "PREFIX=/opt/a b")
-	if err := os.RemoveAll(clone); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.RemoveAll(clone))
 	checkManual(t, prefix)
 	checkNotices(t, prefix)
 	vigie := filepath.Join(elsewhere, "vigie")
-	if err := os.Symlink(filepath.Join(prefix, "bin/vigie"), vigie); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Symlink(filepath.Join(prefix, "bin/vigie"), vigie))
 	if out := runOutside(t, elsewhere, vigie, "models", "verify"); !strings.Contains(out, prefix) {
 		t.Errorf("the models are not the installed ones: %s", out)
 	}

@@ -105,9 +105,7 @@ func testE2EKillLeader(t *testing.T, c *clustertest.Cluster) {
 	}
 	got.waitFor(t, 150)
 	leader, err := c.Leader(ctx)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	before := got.count.Load()
 	c.Kill9(leader)
 	got.waitFor(t, before+150)
@@ -116,16 +114,12 @@ func testE2EKillLeader(t *testing.T, c *clustertest.Cluster) {
 	t.Logf("%s killed after %d writes; the longest pause between two acknowledgements was %v", c.Name(leader), before, got.gap.Round(time.Millisecond))
 
 	begin := time.Now()
-	if err := c.Restart(t.Context(), leader); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Restart(t.Context(), leader))
 	t.Logf("%s was ready %v after its restart", c.Name(leader), time.Since(begin).Round(time.Millisecond))
 	wait, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	stamps, err := c.Converge(wait, uint64(got.last))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	t.Logf("%d writes acknowledged; all nodes at index %d with state %.16s", got.count.Load(), stamps[0].AppliedIndex, stamps[0].StateHash)
 	for n := range c.Len() {
 		checkAcked(t, c, n, got)

@@ -49,9 +49,7 @@ func TestJourneyGoldenLeads(t *testing.T) {
 		t.Fatalf("only %d leads in %s", leads, file)
 	}
 	if *rewriteLeads {
-		if err := os.WriteFile(filepath.FromSlash(file), []byte(out.String()), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.WriteFile(filepath.FromSlash(file), []byte(out.String()), 0o644))
 		return
 	}
 	if diff := cmp.Diff(strings.Split(golden, "\n"), strings.Split(out.String(), "\n")); diff != "" {

@@ -27,21 +27,15 @@ func TestE2EMasterKey(t *testing.T) {
 	bare := map[string]string{}
 	for _, path := range files {
 		k, err := seal.Load(path)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		bare[path] = k.Name()
 	}
 	boss := newCLI(t, c)
 	conf := filepath.Join(c.Dir(0), "vigie.yaml")
 	again := func() {
 		t.Helper()
-		if err := c.Stop(0); err != nil {
-			t.Fatal(err)
-		}
-		if err := c.Restart(t.Context(), 0); err != nil {
-			t.Fatal(err)
-		}
+		must(t, c.Stop(0))
+		must(t, c.Restart(t.Context(), 0))
 	}
 	text := string(readFile(t, conf))
 	if !strings.Contains(text, `master_key: ""`) {
@@ -54,9 +48,7 @@ func TestE2EMasterKey(t *testing.T) {
 	}
 	for late := time.Now().Add(4 * time.Minute); ; time.Sleep(500 * time.Millisecond) {
 		var st client.DataKeys
-		if err := json.Unmarshal([]byte(boss.ok("cluster", "keys", "--json")), &st); err != nil {
-			t.Fatal(err)
-		}
+		must(t, json.Unmarshal([]byte(boss.ok("cluster", "keys", "--json")), &st))
 		if !st.Node.Resealing && !st.Cluster.Retiring {
 			break
 		}
@@ -72,9 +64,7 @@ func TestE2EMasterKey(t *testing.T) {
 			t.Errorf("%s opens without the credential", path)
 		}
 	}
-	if err := c.Stop(0); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(0))
 	boss.fails(exitFailure, "LoadCredentialEncrypted", "serve", "--config", conf)
 	t.Setenv("CREDENTIALS_DIRECTORY", secrets)
 	for _, path := range files {

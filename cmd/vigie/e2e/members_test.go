@@ -22,12 +22,8 @@ func TestE2EMembers(t *testing.T) {
 		v.until(words, "cluster", "members")
 	}
 	edge, err := c.Admit(t.Context(), "nonvoter")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := c.Restart(t.Context(), edge); err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
+	must(t, c.Restart(t.Context(), edge))
 	until("node3", "nonvoter", "2 voters, 2 answer, writes need 2.")
 	v.has(v.ok("cluster", "promote", "node3"), "votes as soon as")
 	until("3 voters, 3 answer, writes need 2.")
@@ -60,9 +56,7 @@ func provisionalEntries(t *testing.T, c *clustertest.Cluster, v *cli, other int)
 	c.Kill9(other)
 	v.until([]string{"CUT OFF"}, "status")
 	var made struct{ Entry struct{ ID string } }
-	if err := json.Unmarshal([]byte(v.ok("provisional", "add", file, "--json")), &made); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(v.ok("provisional", "add", file, "--json")), &made))
 	lead := []string{"match", "name", "Urgent Signalement", "--purpose", "border_check", "--reason", "test"}
 	v.has(v.ok(lead...), made.Entry.ID, "PROVISIONAL, known to this node alone", "with 1 provisional entries of this node")
 	v.fails(exitFailure, "no_leader", "provisional", "accept", made.Entry.ID)

@@ -34,9 +34,7 @@ func testE2EMrz(t *testing.T, c *clustertest.Cluster) {
 	zone, err := mrz.Compose(mrz.TD3, mrz.Fields{
 		Code: "P", Issuer: "UTO", Nationality: "UTO", Surname: "KEBBEH", Given: "Zoumana", Number: "AZ0158826", Birth: "840517", Expiry: "310808", Sex: "M",
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	bad := []string{zone[0], strings.Replace(zone[1], "AZ0158", "AZO158", 1)}
 	probe := []string{"--purpose", "test", "--reason", "end-to-end", "--min-index", fmt.Sprint(w.Index)}
 

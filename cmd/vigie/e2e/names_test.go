@@ -73,9 +73,7 @@ func TestE2ENameFile(t *testing.T) {
 		}
 		before := len(logSince(t, c, 0, 0))
 		end()
-		if err := c.Restart(t.Context(), 0); err != nil {
-			t.Fatal(err)
-		}
+		must(t, c.Restart(t.Context(), 0))
 		log := logSince(t, c, 0, before)
 		for _, w := range words {
 			if !strings.Contains(log, w) {
@@ -90,9 +88,7 @@ func TestE2ENameFile(t *testing.T) {
 		}
 	}
 	stop := func() {
-		if err := c.Stop(0); err != nil {
-			t.Fatal(err)
-		}
+		must(t, c.Stop(0))
 	}
 	kill := func() { c.Kill9(0) }
 	const loaded, built = `"the name index is loaded from its file"`, "it is built from the registry"
@@ -114,9 +110,7 @@ func TestE2ENameFile(t *testing.T) {
 			t.Fatal(err)
 		}
 		b[len(b)-1] ^= 1
-		if err := os.WriteFile(path, b, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.WriteFile(path, b, 0o600))
 	}, "file does not fit", built)
 	restart("stopped again", stop, loaded)
 }

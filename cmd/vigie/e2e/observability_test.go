@@ -40,9 +40,7 @@ type alertRule struct {
 func alertRules(t *testing.T) []alertRule {
 	t.Helper()
 	f, err := os.Open(filepath.Join(observability, "alerts.yaml"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer f.Close()
 	var file struct {
 		Groups []struct {
@@ -52,9 +50,7 @@ func alertRules(t *testing.T) []alertRule {
 	}
 	dec := yaml.NewDecoder(f)
 	dec.KnownFields(true)
-	if err := dec.Decode(&file); err != nil {
-		t.Fatal(err)
-	}
+	must(t, dec.Decode(&file))
 	var out []alertRule
 	names := map[string]bool{}
 	for _, g := range file.Groups {
@@ -84,17 +80,13 @@ type panel struct {
 func panels(t *testing.T) []panel {
 	t.Helper()
 	b, err := os.ReadFile(filepath.Join(observability, "dashboard.json"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	var board struct {
 		Title         string  `json:"title"`
 		SchemaVersion int     `json:"schemaVersion"`
 		Panels        []panel `json:"panels"`
 	}
-	if err := json.Unmarshal(b, &board); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal(b, &board))
 	if board.Title == "" || board.SchemaVersion < 30 || len(board.Panels) < 10 {
 		t.Errorf("%q, schema %d, %d panels", board.Title, board.SchemaVersion, len(board.Panels))
 	}
@@ -212,15 +204,11 @@ func TestE2EObservability(t *testing.T) {
 		t.Fatalf("%d %s", r.status, r.body)
 	}
 	first, err := c.Leader(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	v.ok("match", "name", planted, "--purpose", "test", "--reason", "end-to-end", "--server", c.URL(first))
 	v.ok("node", "transfer", "--server", c.URL(first))
 	leader, err := c.Leader(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	in.CaseReference = "OBSERVED-2"
 	if r := call(t, c, leader, http.MethodPost, "/v1/entries", mustJSON(t, in)); r.status != http.StatusCreated {
 		t.Fatalf("%d %s", r.status, r.body)
@@ -290,9 +278,7 @@ func tellsInWords(t *testing.T, c *clustertest.Cluster, v *cli) {
 		var rep client.Replication
 		for late := time.Now().Add(patience); ; time.Sleep(50 * time.Millisecond) { // a node hears of the change a moment later
 			var st client.ClusterStatus
-			if err := json.Unmarshal([]byte(v.ok("status", "--json", "--server", c.URL(i))), &st); err != nil {
-				t.Fatal(err)
-			}
+			must(t, json.Unmarshal([]byte(v.ok("status", "--json", "--server", c.URL(i))), &st))
 			if rep = st.Replication; rep.LeaderChanges >= 2 && rep.Applied >= 2 && rep.ApplyP99Ms > 0 && !rep.LeaderSince.IsZero() && rep.LeaderlessMs > 0 {
 				break
 			}

@@ -25,9 +25,7 @@ func TestServiceStaysEnabled(t *testing.T) {
 	dir := t.TempDir()
 	bin, wanted := filepath.Join(dir, "bin"), filepath.Join(dir, "etc/systemd/system/multi-user.target.wants/vigie.service")
 	for _, d := range []string{bin, filepath.Dir(wanted), filepath.Join(dir, "run/systemd/system"), dir + "/etc/vigie"} {
-		if err := os.MkdirAll(d, 0o700); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.MkdirAll(d, 0o700))
 	}
 	const idle = "#!/bin/sh\n"
 	standIns := map[string]string{

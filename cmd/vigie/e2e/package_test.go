@@ -31,9 +31,7 @@ func TestE2ENotify(t *testing.T) {
 		t.Helper()
 		buf := make([]byte, 100)
 		for deadline := time.Now().Add(patience); ; {
-			if err := l.SetReadDeadline(deadline); err != nil {
-				t.Fatal(err)
-			}
+			must(t, l.SetReadDeadline(deadline))
 			n, _, err := l.ReadFrom(buf)
 			if err != nil {
 				t.Fatalf("no %s: %v", state, err)
@@ -45,9 +43,7 @@ func TestE2ENotify(t *testing.T) {
 	}
 	want("READY=1")
 	want("WATCHDOG=1")
-	if err := c.Stop(0); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(0))
 	want("STOPPING=1")
 }
 
@@ -167,8 +163,6 @@ exec chroot %[1]s/root bash -c "$0"`, dir, deb), script)
 func freePort(t *testing.T) string {
 	t.Helper()
 	_, port, err := net.SplitHostPort(freeAddr(t))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return port
 }

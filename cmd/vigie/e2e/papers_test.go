@@ -79,9 +79,7 @@ func testZonesAndNumbers(t *testing.T, v *cli, id string) {
 			Code: "P", Issuer: "SEN", Nationality: "SEN", Surname: surname, Given: given, Number: "A04719025",
 			Birth: "790312", Expiry: expiry, Sex: "M", Optional: optional,
 		})
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return lines
 	}
 	v.has(match("", "document", "NIN 1 751 1979 04418", "--issuer", "SEN"), id, "document_same")

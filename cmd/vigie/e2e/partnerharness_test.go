@@ -46,9 +46,7 @@ func countrySetup(t *testing.T, c *clustertest.Cluster) (card, fingerprint strin
 	certifyCountry(t, v, key, request)
 	card = filepath.Join(dir, "country.card")
 	var out struct{ Fingerprint string }
-	if err := json.Unmarshal([]byte(v.ok("partner", "card", card, "--json")), &out); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(v.ok("partner", "card", card, "--json")), &out))
 	return card, out.Fingerprint
 }
 
@@ -71,9 +69,7 @@ func setPolicy(t *testing.T, c *clustertest.Cluster, rest string) {
 	t.Helper()
 	v := newCLI(t, c)
 	var now client.SharingPolicy
-	if err := json.Unmarshal([]byte(v.ok("partner", "policy", "show", "--json")), &now); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(v.ok("partner", "policy", "show", "--json")), &now))
 	v.ok("partner", "policy", "set", writeFile(t, filepath.Join(t.TempDir(), "policy.yaml"), fmt.Appendf(nil, "revision: %d\n%s", now.Revision, rest)))
 }
 
@@ -84,9 +80,7 @@ func partnerSettled(t *testing.T, v *cli, country string, records int64) client.
 	var p client.Partner
 	for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(100 * time.Millisecond) {
 		p = client.Partner{}
-		if err := json.Unmarshal([]byte(v.ok("partner", "show", country, "--json")), &p); err != nil {
-			t.Fatal(err)
-		}
+		must(t, json.Unmarshal([]byte(v.ok("partner", "show", country, "--json")), &p))
 		if !p.Sending.Unfinished && p.Sending.Records == records {
 			return p
 		}

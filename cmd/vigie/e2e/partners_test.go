@@ -253,9 +253,7 @@ func (n *neighbours) byCourier(t *testing.T) {
 // with the node's own key.
 func (n *neighbours) searchHeld(t *testing.T, entry string) {
 	t.Helper()
-	if err := n.mali.Stop(1); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.mali.Stop(1))
 	data := filepath.Join(n.mali.Dir(1), "data")
 	key, err := seal.Load(filepath.Join(data, "keys", "node.key"))
 	must(t, err)

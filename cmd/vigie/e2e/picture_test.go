@@ -26,9 +26,7 @@ func TestE2EPictureOnly(t *testing.T) {
 	commented := slices.Concat(blank[:2], []byte("\xff\xfe\x00\x0ainformer"), blank[2:])
 	picture := writeFile(t, filepath.Join(dir, "profile.jpg"), commented)
 	var in client.EntryInput
-	if err := json.Unmarshal([]byte(v.ok("entry", "example")), &in); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(v.ok("entry", "example")), &in))
 	var written client.EntryWritten
 	call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in)).decode(t, &written)
 	path := "/v1/entries/" + written.Id
@@ -89,9 +87,7 @@ func TestE2EPictureBesideEditions(t *testing.T) {
 	blank := jpegBytes(t, image.NewGray(image.Rect(0, 0, 300, 300)))
 	portrait := readFile(t, filepath.Join(faces, "profile-picture-1.jpg"))
 	var in client.EntryInput
-	if err := json.Unmarshal([]byte(v.ok("entry", "example")), &in); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(v.ok("entry", "example")), &in))
 	var written client.EntryWritten
 	call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in)).decode(t, &written)
 	for i, edition := range []struct {

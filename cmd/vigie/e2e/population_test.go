@@ -38,9 +38,7 @@ func madeUpPeople(t *testing.T, model string, groups map[string][]uint64) *popul
 		}
 	}
 	p, err := population.New(model, populationBasis, time.Now().UnixMilli(), persons)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return p
 }
 
@@ -48,23 +46,15 @@ func madeUpPeople(t *testing.T, model string, groups map[string][]uint64) *popul
 func hold(t *testing.T, c *clustertest.Cluster, path string, p *population.Population) {
 	t.Helper()
 	key, err := seal.Load(filepath.Join(c.Dir(0), "data", "keys", "cluster.key"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := durable.Write(path, 0o600, func(w io.Writer) error { return p.Write(w, key) }); err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
+	must(t, durable.Write(path, 0o600, func(w io.Writer) error { return p.Write(w, key) }))
 	restarted(t, c)
 }
 
 func restarted(t *testing.T, c *clustertest.Cluster) {
 	t.Helper()
-	if err := c.Stop(0); err != nil {
-		t.Fatal(err)
-	}
-	if err := c.Restart(t.Context(), 0); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(0))
+	must(t, c.Restart(t.Context(), 0))
 }
 
 func impactOf(t *testing.T, c *clustertest.Cluster, entry string) client.Impact {
@@ -82,14 +72,10 @@ func impactOf(t *testing.T, c *clustertest.Cluster, entry string) client.Impact 
 func counted(t *testing.T, list []uint64, threshold float64, photos ...client.TemplateInput) (shown int) {
 	t.Helper()
 	cal, err := models.DefaultCalibration()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	project := func(in client.TemplateInput) []float32 {
 		x, err := cal.Project(in.Values)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return x
 	}
 	reference := face.Mean([][]float32{project(photos[0]), project(photos[1])})
@@ -200,9 +186,7 @@ func TestE2EPopulationPhotos(t *testing.T) {
 	add := func(group, person string, m image.Image) {
 		t.Helper()
 		folder := filepath.Join(dir, group, person)
-		if err := os.MkdirAll(folder, 0o700); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.MkdirAll(folder, 0o700))
 		writeFile(t, filepath.Join(folder, "photo.jpg"), jpegBytes(t, m))
 	}
 	var all []image.Image
@@ -216,9 +200,7 @@ func TestE2EPopulationPhotos(t *testing.T) {
 	path := filepath.Join(c.Dir(0), "people")
 	build := []string{"population", "build", dir, "--models", models, "--config", conf, "--basis", populationBasis, "--out"}
 	var report populationReport
-	if err := json.Unmarshal([]byte(v.ok(append(build, path, "--json")...)), &report); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(v.ok(append(build, path, "--json")...)), &report))
 	refused := 0
 	for _, n := range report.Groups[0].Refused {
 		refused += n

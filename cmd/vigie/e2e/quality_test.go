@@ -108,14 +108,10 @@ func judge(t *testing.T, v *cli, exit int, path string, flags ...string) client.
 func readPicture(t *testing.T, path string) image.Image {
 	t.Helper()
 	f, err := os.Open(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer f.Close()
 	m, err := jpeg.Decode(f)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return m
 }
 

@@ -75,9 +75,7 @@ func linkPackagedModels(t *testing.T) (dir, portraits string) {
 		files = append(files, filepath.Join(installed, f.Name))
 	}
 	for _, path := range files {
-		if err := os.Symlink(path, filepath.Join(dir, filepath.Base(path))); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.Symlink(path, filepath.Join(dir, filepath.Base(path))))
 	}
 	return dir, portraits
 }
@@ -88,15 +86,11 @@ func checkNewClusterUsesRecommended(t *testing.T, dir, faces string) {
 	t.Helper()
 	opt := clustertest.Options{Binary: vigieBinary(t), Dir: t.TempDir(), Nodes: 2, Faces: true, ModelsDir: dir}
 	c, err := clustertest.Start(t.Context(), opt)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer c.Close()
 	model := models.DlibModel + "+reid-0095/1"
 	calibration, err := models.BuiltinCalibration(model)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	s := &secondCluster{Cluster: c, t: t}
 	for _, name := range []string{"profile-picture-1.jpg", "profile-picture-2.jpg"} {
 		s.portraits = append(s.portraits, readFile(t, filepath.Join(faces, name)))

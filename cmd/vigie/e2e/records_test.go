@@ -27,16 +27,12 @@ func testE2ERecords(t *testing.T, c *clustertest.Cluster) {
 	add := func(name, number string, change ...string) (file string) {
 		file = filepath.Join(dir, name+".json")
 		text := strings.NewReplacer(append([]string{"Mamadou", name, "O00012345", number}, change...)...).Replace(exampleEntry(t))
-		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.WriteFile(file, []byte(text), 0o600))
 		return file
 	}
 	written := func(out string) (w client.EntryWritten) {
 		t.Helper()
-		if err := json.Unmarshal([]byte(out), &w); err != nil {
-			t.Fatal(err)
-		}
+		must(t, json.Unmarshal([]byte(out), &w))
 		return w
 	}
 	ending := add("Yoro", "RX1029384", now.AddDate(1, 0, 0).Format(time.DateOnly), day(5), now.AddDate(2, 0, 0).Format(time.DateOnly), day(9))
@@ -71,9 +67,10 @@ func testE2ERecords(t *testing.T, c *clustertest.Cluster) {
 		return fmt.Sprintf(`{"category":"smuggler","action":"locate","legal_basis":"b","offence":"o","case_reference":"c","issued":%q,"expires_at":%q,"names":[{"full":%q}],"documents":[{"type":"passport","number":"RX1029384"}]%s}`+"\n",
 			day(0), day(900), name, more)
 	}
-	if err := os.WriteFile(list, []byte(line("Samba Ka", "")+line("Demba Ka", fmt.Sprintf(`,"distinct_from":[{"entry":%q,"reason":"his brother, who lent it to him"}]`, w.Id))), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t,
+		os.WriteFile(list,
+			[]byte(line("Samba Ka", "")+line("Demba Ka",
+				fmt.Sprintf(`,"distinct_from":[{"entry":%q,"reason":"his brother, who lent it to him"}]`, w.Id))), 0o600))
 	code, out, errs := v.run(t.Context(), "", "import", "jsonl", list, "--json")
 	if r := importResult(t, out); code != exitFailure || r.Written != 1 || len(r.Problems) != 1 || r.Problems[0].Line != 1 || !strings.Contains(r.Problems[0].Detail, w.Id) {
 		t.Errorf("exit %d %s\n%s", code, errs, out)
@@ -91,13 +88,9 @@ func testE2ESearchRules(t *testing.T, c *clustertest.Cluster) {
 	target := func(want float64) {
 		t.Helper()
 		leader, err := c.Leader(t.Context())
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		st, err := c.Status(t.Context(), leader)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		if _, err := c.Converge(t.Context(), st.Stamp.AppliedIndex); err != nil {
 			t.Fatal(err)
 		}

@@ -49,9 +49,7 @@ func TestE2ERecover(t *testing.T) {
 	}
 	args := command()
 	v.fails(exitFailure, "Stop this node first", args...)
-	if err := c.Stop(0); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(0))
 	v.fails(exitFailure, "the cluster is not lost", args...)
 	c.Kill9(2)
 	c.Kill9(3)
@@ -62,17 +60,13 @@ func TestE2ERecover(t *testing.T) {
 			soon, cancel := context.WithTimeout(t.Context(), time.Second)
 			_ = c.Restart(soon, self) // it runs, and is not ready without a leader
 			cancel()
-			if err := c.Stop(other); err != nil {
-				t.Fatal(err)
-			}
+			must(t, c.Stop(other))
 			self, other, deadline = other, self, time.Now().Add(patience)
 			continue
 		}
 		if code == exitOK {
 			rep = recoverReport{}
-			if err := json.Unmarshal([]byte(out), &rep); err != nil {
-				t.Fatal(err)
-			}
+			must(t, json.Unmarshal([]byte(out), &rep))
 			if slices.ContainsFunc(rep.Members, func(m offline.RecoverMember) bool { return m.Name == c.Name(other) && m.Stays }) {
 				break
 			}
@@ -99,9 +93,7 @@ func TestE2ERecover(t *testing.T) {
 	if f := v.fsck(exitOK, filepath.Join(c.Dir(self), "data")); !f.Replayed || f.Entries != uint64(len(entries)) {
 		t.Errorf("fsck after the recovery: %+v", f)
 	}
-	if err := c.Restart(t.Context(), self); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Restart(t.Context(), self))
 	v.fails(exitFailure, "waits for a confirmation", "status", "--server", c.URL(self))
 	until(t, patience, "the accounts and keys are not confirmed", func() bool { // The node may not lead yet.
 		code, _, _ := v.run(t.Context(), "", "cluster", "confirm", "--access", "--reason", "nobody has left", "--context", link)

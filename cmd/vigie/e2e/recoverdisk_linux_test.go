@@ -15,16 +15,10 @@ func TestE2ERecoverOnAFullDisk(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 1, Dir: smallDisks(t, 1)})
 	v := newCLI(t, c)
-	if err := c.Stop(0); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.RemoveAll(filepath.Join(c.Dir(0), "data", "reserve")); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(0))
+	must(t, os.RemoveAll(filepath.Join(c.Dir(0), "data", "reserve")))
 	fillDisk(t, c, 0)
 	v.fails(exitFailure, "Make room on that disk", "recover", "--config", filepath.Join(c.Dir(0), "vigie.yaml"))
 	emptyDisk(t, c, 0)
-	if err := c.Restart(t.Context(), 0); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Restart(t.Context(), 0))
 }

@@ -32,12 +32,8 @@ func TestE2ERepair(t *testing.T) {
 			}
 			writeFile(t, files[0], readFile(t, files[0])[:4*os.Getpagesize()])
 			v.fails(exitFailure, "Start the node", "fsck", data)
-			if err := c.Restart(t.Context(), node); err != nil {
-				t.Fatal(err)
-			}
-			if err := c.Repaired(t.Context(), node); err != nil {
-				t.Fatal(err)
-			}
+			must(t, c.Restart(t.Context(), node))
+			must(t, c.Repaired(t.Context(), node))
 			if n := bytes.Count(readFile(t, c.LogFile(node)), []byte("disk_set_aside")); n != round+1 {
 				t.Errorf("%s: the log tells of damage %d times", pattern, n)
 			}
@@ -60,9 +56,7 @@ func TestE2ERepair(t *testing.T) {
 	if n := bytes.Count(readFile(t, c.LogFile(node)), []byte("event=repaired")); n != 3 {
 		t.Errorf("the log tells of %d repairs", n)
 	}
-	if err := c.Stop(node); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(node))
 	if rep := v.fsck(exitOK, data); int(rep.Entries) < len(got.entries) {
 		t.Errorf("%d entries of %d acknowledged ones", rep.Entries, len(got.entries))
 	}
@@ -72,9 +66,7 @@ func TestE2ERepair(t *testing.T) {
 func spoilRecord(t *testing.T, path, key string) {
 	t.Helper()
 	f, err := os.OpenFile(path, os.O_WRONLY, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer f.Close()
 	b := readFile(t, path)
 	// Behind the key of an entry stands its sealed value, which begins with this byte; in a page

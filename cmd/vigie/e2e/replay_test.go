@@ -27,9 +27,7 @@ import (
 func madeUpTemplate(t *testing.T, seed uint64) client.TemplateInput {
 	t.Helper()
 	cal, err := models.DefaultCalibration()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	r := rand.New(rand.NewPCG(seed, 3))
 	in := client.TemplateInput{Model: cal.Model(), Values: make([]float32, cal.Dim())}
 	for i := range in.Values {
@@ -237,9 +235,7 @@ func testReplayRefusals(t *testing.T, c *clustertest.Cluster, body []byte, probe
 func testReplayCommands(t *testing.T, c *clustertest.Cluster, entry string, event client.AuditEvent, probe client.TemplateInput, engine bool) {
 	v := newCLI(t, c)
 	file := filepath.Join(t.TempDir(), "template.json")
-	if err := os.WriteFile(file, mustJSON(t, probe), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(file, mustJSON(t, probe), 0o600))
 	replay := []string{"audit", "replay", "--template", file, "--purpose", "investigation", "--reason", "end-to-end test"}
 	args := append(replay, "--as-of", fmt.Sprint(event.Index))
 	v.has(v.ok(append(args, "--min-score", fmt.Sprint(event.Threshold))...), entry, "withdrawn", "STATUS NOW", "as given", "List: ")

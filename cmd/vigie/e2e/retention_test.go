@@ -28,9 +28,7 @@ func TestE2ERetentionOfNewNodes(t *testing.T) {
 	args := append([]string{"join", "--data-dir", filepath.Join(dir, "data")}, strings.Fields(command)...)
 	v.has(v.ok(args...), "must be the same on all nodes")
 	conf, err := config.Load(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if r := conf.Retention; r.Ended != 0 || r.Audit.Std() != 87600*time.Hour || r.Traces != config.Default().Retention.Traces {
 		t.Errorf("the new node's retention is %+v", r)
 	}

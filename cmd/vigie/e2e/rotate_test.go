@@ -31,9 +31,7 @@ func TestE2ERotateKeys(t *testing.T) {
 	for i := range c.Len() {
 		for _, name := range []string{"node", "cluster"} {
 			k, err := seal.Load(keys(i, name))
-			if err != nil {
-				t.Fatal(err)
-			}
+			must(t, err)
 			stolen[keys(i, name)] = k
 		}
 	}
@@ -51,9 +49,7 @@ func TestE2ERotateKeys(t *testing.T) {
 	}
 	written := 0
 	for ; written < 40; written++ {
-		if err := write(written); err != nil {
-			t.Fatal(err)
-		}
+		must(t, write(written))
 	}
 
 	load, stop := context.WithCancel(t.Context())
@@ -93,9 +89,7 @@ func TestE2ERotateKeys(t *testing.T) {
 		waits := ""
 		for i := range c.Len() {
 			var st client.DataKeys
-			if err := json.Unmarshal([]byte(boss.ok("cluster", "keys", "--json", "--server", c.URL(i))), &st); err != nil {
-				t.Fatal(err)
-			}
+			must(t, json.Unmarshal([]byte(boss.ok("cluster", "keys", "--json", "--server", c.URL(i))), &st))
 			if st.Node.Resealing || st.Cluster.Retiring {
 				waits += fmt.Sprintf("%s: %+v\n", c.Name(i), st)
 			}
@@ -112,9 +106,7 @@ func TestE2ERotateKeys(t *testing.T) {
 	t.Logf("%d searches and %d writes meanwhile", searches.Load(), written-40)
 
 	for i := range c.Len() {
-		if err := c.Stop(i); err != nil {
-			t.Fatal(err)
-		}
+		must(t, c.Stop(i))
 		dir := filepath.Join(c.Dir(i), "data")
 		for _, name := range []string{"node", "cluster"} {
 			k, err := seal.Load(keys(i, name))
@@ -130,9 +122,7 @@ func TestE2ERotateKeys(t *testing.T) {
 			t.Errorf("%s: %v %v", c.Name(i), found.Found, err)
 		}
 		boss.ok("fsck", dir)
-		if err := c.Restart(t.Context(), i); err != nil {
-			t.Fatal(err)
-		}
+		must(t, c.Restart(t.Context(), i))
 	}
 	r := call(t, c, 0, "POST", "/v1/match", mustJSON(t, map[string]any{"names": []any{map[string]any{"full": "Wxoqrotate00007 Planted"}}, "purpose": "test", "reason": "rotation"}))
 	var lead client.Lead

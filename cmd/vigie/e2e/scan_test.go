@@ -30,9 +30,7 @@ func composePassport(t *testing.T, surname, number string) []string {
 		Code: "P", Issuer: "UTO", Nationality: "UTO", Surname: surname, Given: "Lamine", Number: number,
 		Birth: "840517", Expiry: "610808", Sex: "M",
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return lines
 }
 

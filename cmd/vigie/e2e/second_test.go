@@ -37,9 +37,7 @@ func TestE2ESecondEncoder(t *testing.T) {
 		}
 		Stages map[string]any `json:"stages_ms"`
 	}
-	if err := json.Unmarshal([]byte(stdout), &r); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(stdout), &r))
 	if !strings.HasSuffix(r.Model, "+faceplugin-0.0.1/1") || r.Stages["face_encode_second"] == nil || r.Groups["east"].Rank1 == nil || *r.Groups["east"].Rank1 != 1 {
 		t.Errorf("model %s, stages %v, groups %v", r.Model, r.Stages, r.Groups)
 	}
@@ -53,9 +51,7 @@ func TestE2ESecondEncoder(t *testing.T) {
 		t.Errorf("a calibration of five photos: %v, %s", err, stderr)
 	}
 	for _, name := range []string{"specimen.onnx", "libonnxruntime.so.1"} {
-		if err := os.Remove(filepath.Join(own, name)); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.Remove(filepath.Join(own, name)))
 		if _, stderr, err := evaluate("--recipe", recipe, "--recipe-dir", own); err == nil || !strings.Contains(stderr, name) || strings.Contains(stderr, "panic") {
 			t.Errorf("without %s: %v, %s", name, err, stderr)
 		}
@@ -68,9 +64,7 @@ func ownEncoder(t *testing.T, library string) (dir, recipe string) {
 	t.Helper()
 	dir = t.TempDir()
 	recipe = writeFile(t, filepath.Join(dir, "own.json"), mustJSON(t, onnxtest.Recipe(128, "nchw")))
-	if err := os.Symlink(library, filepath.Join(dir, filepath.Base(library))); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Symlink(library, filepath.Join(dir, filepath.Base(library))))
 	if stdout, stderr, err := vigieRun(t, "models", "add", "--recipe", recipe, "--file", onnxtest.Write(t, 128, "nchw"), "--to", dir); err != nil || !strings.Contains(stdout, "specimen.onnx is right") {
 		t.Fatalf("models add: %v, %s", err, stderr)
 	}

@@ -26,13 +26,9 @@ func testSecondCalibration(t *testing.T, s *secondCluster, fresh client.EntryWri
 	event := lastEvent(t, s.Cluster, 0, "match")
 	d := s.calib.Data()
 	d.LLR.Slope *= 1.25
-	if err := d.Seal(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, d.Seal())
 	file := filepath.Join(t.TempDir(), "both.json")
-	if err := durable.Write(file, 0o644, d.Write); err != nil {
-		t.Fatal(err)
-	}
+	must(t, durable.Write(file, 0o644, d.Write))
 	v := newCLI(t, s.Cluster)
 	v.has(v.ok("calibration", "show"), "both encoders", s.calib.Version(), "none: each node takes what its configuration names")
 	v.has(v.ok("calibration", "adopt", file, "--reason", "a test of both", "--dry-run"), "Nothing was decided. "+d.Version+" in place of "+s.calib.Version())
@@ -54,9 +50,7 @@ func testSecondCalibration(t *testing.T, s *secondCluster, fresh client.EntryWri
 		t.Error("a photo that dlib alone has seen is not found any more")
 	}
 	probe, err := demo.SpecimenProbe(s.portraits[1])
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	r := call(t, s.Cluster, 0, "POST", "/v1/audit/replays", mustJSON(t, client.ReplayRequest{
 		Photos: []client.PhotoInput{{Image: probe}}, AsOfIndex: event.Index, MinScore: &event.Threshold, Purpose: "investigation", Reason: "end-to-end test",
 	}))
@@ -71,9 +65,7 @@ func testSecondCalibration(t *testing.T, s *secondCluster, fresh client.EntryWri
 	again := writeFile(t, filepath.Join(t.TempDir(), "p.jpg"), probe)
 	v.has(v.ok("audit", "replay", "--photo", again, "--as-of", fmt.Sprint(lead.Stamp.AppliedIndex), "--purpose", "investigation", "--reason", "end-to-end test"), fresh.Id, d.Version)
 	back := filepath.Join(t.TempDir(), "back.json")
-	if err := durable.Write(back, 0o644, s.calib.Data().Write); err != nil {
-		t.Fatal(err)
-	}
+	must(t, durable.Write(back, 0o644, s.calib.Data().Write))
 	v.ok("calibration", "adopt", back, "--reason", "back to the first one")
 	for node := range 2 {
 		s.awaitBoth(node, s.calib.Version())

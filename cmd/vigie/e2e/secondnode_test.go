@@ -40,9 +40,7 @@ func newSecondCluster(t *testing.T) *secondCluster {
 	modelsDir, faces := needFaces(t)
 	s := &secondCluster{t: t, eval: filepath.Dir(onnxtest.Library(t, repoRoot))}
 	r, err := models.OpenRecipe(secondRecipe)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if s.calib, err = models.BuiltinCalibration(r.CompositeModel()); err != nil {
 		t.Fatal(err)
 	}
@@ -76,9 +74,7 @@ func (s *secondCluster) configure(node int, recipe, dir string) string {
 func (s *secondCluster) restart(node int, change func()) string {
 	s.t.Helper()
 	before := len(logSince(s.t, s.Cluster, node, 0))
-	if err := s.Stop(node); err != nil {
-		s.t.Fatal(err)
-	}
+	must(s.t, s.Stop(node))
 	change()
 	if err := s.Restart(s.t.Context(), node); err != nil {
 		s.t.Fatalf("%v\n%s", err, logSince(s.t, s.Cluster, node, before))
@@ -113,9 +109,7 @@ func (s *secondCluster) converge(index int64) {
 func (s *secondCluster) match(node, portrait int) client.Lead {
 	s.t.Helper()
 	probe, err := demo.SpecimenProbe(s.portraits[portrait])
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	must(s.t, err)
 	r := call(s.t, s.Cluster, node, "POST", "/v1/match", mustJSON(s.t, client.MatchRequest{
 		Photos: []client.PhotoInput{{Image: probe}}, Purpose: "test", Reason: "end-to-end test", Limit: 50,
 	}))
@@ -161,9 +155,7 @@ func TestE2ESecondEncoderNode(t *testing.T) {
 	s := newSecondCluster(t)
 	dlib, both := models.DlibModel, s.calib.Model()
 	shipped, err := models.DefaultCalibration()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	old := s.enrol(0, "e2e-second-old", 0)
 	before := s.finds(0, 0, old.Id, "", "")
 	if before.SecondOperatingPoint.Calibration != "" || before.Models["encoder_second"] != "" || s.status(0).SecondEncoder.Recipe != "" {
@@ -225,9 +217,7 @@ func TestE2ESecondEncoderNode(t *testing.T) {
 	t.Run("killed", func(t *testing.T) {
 		w := s.enrol(1, "e2e-second-last", 3)
 		s.Kill9(0)
-		if err := s.Restart(t.Context(), 0); err != nil {
-			t.Fatal(err)
-		}
+		must(t, s.Restart(t.Context(), 0))
 		s.converge(w.Index)
 		s.finds(0, 3, w.Id, both, s.calib.Version())
 		s.converge(withdraw(t, s.Cluster, 0, w))
@@ -275,9 +265,7 @@ func testSecondReplay(t *testing.T, s *secondCluster, other client.EntryWritten)
 		t.Errorf("a withdrawn entry is found: %+v", l)
 	}
 	probe, err := demo.SpecimenProbe(s.portraits[3])
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	req := client.ReplayRequest{
 		Photos: []client.PhotoInput{{Image: probe}}, AsOfIndex: event.Index, MinScore: &event.Threshold, SecondMinScore: &event.SecondThreshold, Purpose: "investigation", Reason: "end-to-end test",
 	}
@@ -303,9 +291,7 @@ func testSecondReplay(t *testing.T, s *secondCluster, other client.EntryWritten)
 // with the encoder find it by both, the third by dlib's mean of the two.
 func testSecondOfBothKinds(t *testing.T, s *secondCluster, old client.EntryWritten) {
 	again, err := demo.SpecimenProbe(s.portraits[0])
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	r := call(t, s.Cluster, 0, "POST", "/v1/entries/"+old.Id+"/faces", mustJSON(t, client.FaceInput{Photo: client.PhotoInput{Image: again}}))
 	if r.status != http.StatusCreated {
 		t.Fatalf("add a photo: %d %s", r.status, r.body)
@@ -329,13 +315,9 @@ func testSecondCommands(t *testing.T, s *secondCluster, fresh client.EntryWritte
 	conf := filepath.Join(s.Dir(0), "vigie.yaml")
 	v.has(v.ok("doctor", "--config", conf), "faceplugin-0.0.1/1: one face takes", "licence: ", "evaluation only")
 	open := t.TempDir()
-	if err := os.Chmod(open, 0o777); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Chmod(open, 0o777))
 	for _, name := range []string{"libonnxruntime.so.1", "fr_feature.onnx"} {
-		if err := os.Symlink(filepath.Join(s.eval, name), filepath.Join(open, name)); err != nil {
-			t.Fatal(err)
-		}
+		must(t, os.Symlink(filepath.Join(s.eval, name), filepath.Join(open, name)))
 	}
 	s.configure(0, secondRecipe, open)
 	// A process of its own: one can load the runtime from one path only.
@@ -381,12 +363,8 @@ func testSecondBroken(t *testing.T, s *secondCluster) {
 			writeFile(t, filepath.Join(dir, "libonnxruntime.so.1"), []byte("no library"))
 		}, "libonnxruntime.so.1 has SHA-256"},
 		{"no model", secondRecipe, func() {
-			if err := os.Remove(filepath.Join(dir, "libonnxruntime.so.1")); err != nil {
-				t.Fatal(err)
-			}
-			if err := os.Symlink(filepath.Join(s.eval, "libonnxruntime.so.1"), filepath.Join(dir, "libonnxruntime.so.1")); err != nil {
-				t.Fatal(err)
-			}
+			must(t, os.Remove(filepath.Join(dir, "libonnxruntime.so.1")))
+			must(t, os.Symlink(filepath.Join(s.eval, "libonnxruntime.so.1"), filepath.Join(dir, "libonnxruntime.so.1")))
 		}, "fr_feature.onnx"},
 		{"another model", secondRecipe, func() {
 			b := bytes.Clone(readFile(t, filepath.Join(s.eval, "fr_feature.onnx")))

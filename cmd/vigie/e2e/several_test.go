@@ -25,9 +25,7 @@ import (
 func personTemplate(t *testing.T, person, photo uint64) client.TemplateInput {
 	t.Helper()
 	cal, err := models.DefaultCalibration()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	own, noise := rand.New(rand.NewPCG(person, 7)), rand.New(rand.NewPCG(person, 100+photo))
 	in := client.TemplateInput{Model: cal.Model(), Values: make([]float32, cal.Dim())}
 	for i, m := range cal.Data().Mean {
@@ -116,9 +114,7 @@ func TestE2ESeveralPhotos(t *testing.T) {
 	}
 	checkSeveralReplay(t, c, w.Id, lead.Stamp.AppliedIndex, line, one, two)
 
-	if err := errors.Join(c.Stop(0), c.Restart(t.Context(), 0)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, errors.Join(c.Stop(0), c.Restart(t.Context(), 0)))
 	if l := faceLine(matchTemplates(t, c, bad.Index, one, two), w.Id); l == nil || l.Score != line.Score || l.Params["references"] != "3" {
 		t.Errorf("after a restart %+v, before %+v", l, line)
 	}
@@ -153,9 +149,7 @@ func TestE2ESeveralRealPhotos(t *testing.T) {
 	portrait := func(n int) string { return filepath.Join(dir, fmt.Sprintf("profile-picture-%d.jpg", n)) }
 	copied := copyOf(t, portrait(1))
 	var w client.EntryWritten
-	if err := json.Unmarshal([]byte(v.ok("entry", "add", file, "--photo", portrait(1), "--photo", copied, "--json")), &w); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(v.ok("entry", "add", file, "--photo", portrait(1), "--photo", copied, "--json")), &w))
 	if len(w.Warnings) > 0 {
 		t.Errorf("a portrait and its copy: %+v", w.Warnings)
 	}
@@ -182,8 +176,6 @@ func TestE2ESeveralRealPhotos(t *testing.T) {
 func copyOf(t *testing.T, path string) string {
 	t.Helper()
 	var out bytes.Buffer
-	if err := jpeg.Encode(&out, readPicture(t, path), &jpeg.Options{Quality: 60}); err != nil {
-		t.Fatal(err)
-	}
+	must(t, jpeg.Encode(&out, readPicture(t, path), &jpeg.Options{Quality: 60}))
 	return writeFile(t, filepath.Join(t.TempDir(), "copy.jpg"), out.Bytes())
 }

@@ -59,13 +59,9 @@ func (w *signInWorld) enrol(s client.Session, password string) {
 	handle, err := base64.RawURLEncoding.DecodeString(o.User)
 	must(w.T, err)
 	d, err := authtest.NewAuthenticator(handle)
-	if err != nil {
-		w.Fatal(err)
-	}
+	must(w, err)
 	made, attestation, err := d.Create(o.Challenge, o.Domain, w.origin(0))
-	if err != nil {
-		w.Fatal(err)
-	}
+	must(w, err)
 	if r := w.as(s.Token, 0, "POST", "/v1/me/passkeys", client.PasskeyCreate{
 		Ticket: o.Ticket, Id: authtest.Text(d.ID), Name: "tablette", ClientData: authtest.Text(made), Attestation: authtest.Text(attestation),
 	}); r.status != 201 {
@@ -80,9 +76,7 @@ func (w signInWorld) prove(from, at int) client.PasskeyProof {
 	var o client.PasskeyChallenge
 	w.as("", from, "POST", "/v1/passkeys/challenge", nil).decode(w.T, &o)
 	made, data, signature, err := w.d.Sign(o.Challenge, o.Domain, w.origin(at))
-	if err != nil {
-		w.Fatal(err)
-	}
+	must(w, err)
 	return client.PasskeyProof{
 		Ticket: o.Ticket, Id: authtest.Text(w.d.ID), User: authtest.Text(w.d.User),
 		ClientData: authtest.Text(made), AuthenticatorData: authtest.Text(data), Signature: authtest.Text(signature),
@@ -107,9 +101,7 @@ func TestE2ESignIn(t *testing.T) {
 	if err == nil {
 		_, err = c.Converge(t.Context(), st.Stamp.AppliedIndex) // the other node has it in a moment
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	s := w.session(1, "/v1/sessions/passkey", w.prove(0, 1))
 	for node := range 2 {
 		if r := w.as(s.Token, node, "GET", "/v1/me", nil); r.status != 200 {
@@ -127,9 +119,7 @@ func TestE2ESignIn(t *testing.T) {
 			t.Errorf("match at a node that is cut off: %d %s", r.status, r.body)
 		}
 	}
-	if err := c.Restart(t.Context(), 1); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Restart(t.Context(), 1))
 	for _, s := range alone {
 		for late := time.Now().Add(patience); ; time.Sleep(100 * time.Millisecond) {
 			here, there := w.as(s.Token, 0, "GET", "/v1/me", nil), w.as(s.Token, 1, "GET", "/v1/me", nil)

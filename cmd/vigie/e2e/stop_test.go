@@ -22,17 +22,13 @@ func testE2EStopLeader(t *testing.T, c *clustertest.Cluster) {
 	ctx, cancel := context.WithTimeout(t.Context(), 2*patience)
 	defer cancel()
 	leader, err := c.Leader(ctx)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	transport, ok := c.Client().Transport.(*http.Transport)
 	if !ok {
 		t.Fatalf("transport %T", c.Client().Transport)
 	}
 	conn, err := (&tls.Dialer{Config: transport.TLSClientConfig}).DialContext(ctx, "tcp", c.Addr(leader))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer conn.Close()
 	body := `{"purpose":"test","reason":"end-to-end test","names":[{"full":"Fanta Condé"}]}`
 	half := len(body) / 2
@@ -76,11 +72,7 @@ func testE2EStopLeader(t *testing.T, c *clustertest.Cluster) {
 	}
 	took := time.Since(begin)
 	next, err := c.Leader(ctx)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	t.Logf("%s stopped in %v; %s led %v after SIGTERM", c.Name(leader), took.Round(time.Millisecond), c.Name(next), time.Since(begin).Round(time.Millisecond))
-	if err := c.Restart(ctx, leader); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Restart(ctx, leader))
 }

@@ -20,9 +20,7 @@ func testE2EL25Sweeps(t *testing.T, c *clustertest.Cluster) {
 	boss := newAccount(t, c, "sweep.awa", "administrator", 0)
 	bait := h.enrols("Xzwolfgangus Qqyfantome", watchlist.ActionLocate)
 	var w client.CaseWritten
-	if err := json.Unmarshal([]byte(boss.ok("audit", "canary", bait, "--reason", "made up", "--json")), &w); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(boss.ok("audit", "canary", bait, "--reason", "made up", "--json")), &w))
 	if _, err := c.Converge(t.Context(), uint64(w.Index)); err != nil {
 		t.Fatal(err)
 	}
@@ -37,9 +35,7 @@ func testE2EL25Sweeps(t *testing.T, c *clustertest.Cluster) {
 	}
 	account := func(login string) string {
 		var list client.UserList
-		if err := json.Unmarshal([]byte(boss.ok("user", "list", "--json")), &list); err != nil {
-			t.Fatal(err)
-		}
+		must(t, json.Unmarshal([]byte(boss.ok("user", "list", "--json")), &list))
 		for _, u := range list.Items {
 			if u.Login == login {
 				return u.Id
@@ -56,9 +52,7 @@ func testE2EL25Sweeps(t *testing.T, c *clustertest.Cluster) {
 				t.Fatalf("nobody noticed %s", about)
 			}
 			var list client.CaseList
-			if err := json.Unmarshal([]byte(boss.ok("incident", "list", "--json")), &list); err != nil {
-				t.Fatal(err)
-			}
+			must(t, json.Unmarshal([]byte(boss.ok("incident", "list", "--json")), &list))
 			for _, x := range list.Items {
 				if strings.HasPrefix(x.Watch, "canary:") && strings.Contains(x.Steps[0].Text, about) {
 					found = append(found, x)
@@ -85,12 +79,8 @@ func testE2EL25Sweeps(t *testing.T, c *clustertest.Cluster) {
 	boss.has(boss.ok("status"), "INCIDENT "+found.Id)
 	boss.ok("incident", "add", found.Id, "harmless", "she was asked to try it")
 	boss.ok("incident", "add", found.Id, "closed", "a test")
-	if err := c.Stop(1); err != nil {
-		t.Fatal(err)
-	}
-	if err := c.Restart(t.Context(), 1); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(1))
+	must(t, c.Restart(t.Context(), 1))
 	newAccount(t, c, "sweep.dior", "supervisor", 1).ok("entry", "get", bait)
 	incident(account("sweep.dior"))
 	if all := incident(binta); len(all) != 1 || len(all[0].Steps) != len(found.Steps)+2 {

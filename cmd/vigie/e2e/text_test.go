@@ -58,16 +58,10 @@ func testE2EText(t *testing.T, c *clustertest.Cluster) {
 	}
 	r.decode(t, &w)
 	leader, err := c.Leader(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	again := (leader + 1) % c.Len()
-	if err := c.Stop(again); err != nil {
-		t.Fatal(err)
-	}
-	if err := c.Restart(t.Context(), again); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(again))
+	must(t, c.Restart(t.Context(), again))
 	for _, n := range []int{again, leader} {
 		if found := searchText(t, c, n, "zig-2026-0012", w.Index); len(found.Items) != 0 {
 			t.Errorf("node %d: found by what it had before: %+v", n, found)

@@ -64,9 +64,7 @@ func testE2ENoTrace(t *testing.T, c *clustertest.Cluster, engine bool) {
 	var files int
 	for n := range c.Len() {
 		traces, err := clustertest.Find(c.Dir(n), needles)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		for what, file := range traces.Found {
 			t.Errorf("%s is in %s", what, file)
 		}
@@ -81,9 +79,7 @@ func testE2ENoTrace(t *testing.T, c *clustertest.Cluster, engine bool) {
 	for _, v := range needles {
 		all = append(append(all, v...), '\n')
 	}
-	if err := os.WriteFile(filepath.Join(dir, "planted"), all, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(filepath.Join(dir, "planted"), all, 0o600))
 	if traces, err := clustertest.Find(dir, needles); err != nil || len(traces.Found) < len(needles) {
 		t.Errorf("the search finds only %v of %d planted values: %v", traces.Found, len(needles), err)
 	}

@@ -28,13 +28,9 @@ func TestE2ETransfer(t *testing.T) {
 	join := func() (bytes int, took time.Duration) {
 		t.Helper()
 		node, err := c.Admit(t.Context(), "nonvoter")
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		before, begin := l.CountDownward(), time.Now()
-		if err := c.Restart(t.Context(), node); err != nil {
-			t.Fatal(err)
-		}
+		must(t, c.Restart(t.Context(), node))
 		if _, err := c.Converge(t.Context(), 1); err != nil {
 			t.Fatal(err)
 		}
@@ -62,13 +58,9 @@ func TestE2ETransfer(t *testing.T) {
 func importList(t *testing.T, c *clustertest.Cluster, n int) {
 	t.Helper()
 	cal, err := models.DefaultCalibration()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	draw, err := eval.NewTemplates(cal, 1)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	now := time.Now().UTC()
 	for at := 0; at < n; at += 200 {
 		var lines []map[string]any

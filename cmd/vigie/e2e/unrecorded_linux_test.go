@@ -45,9 +45,7 @@ func TestE2EUnrecorded(t *testing.T) {
 		found, foundReads, late := 0, 0, false
 		for _, line := range strings.Split(strings.TrimSpace(v.ok("audit", "list", "--lines")), "\n") {
 			var ev client.AuditEvent
-			if err := json.Unmarshal([]byte(line), &ev); err != nil {
-				t.Fatal(err)
-			}
+			must(t, json.Unmarshal([]byte(line), &ev))
 			if ev.Operation == "listEntries" {
 				foundReads++
 			}

@@ -44,9 +44,7 @@ func TestE2EUpgrade(t *testing.T) {
 				t.Error(err)
 			}
 			c.Install(i, next)
-			if err := c.Restart(t.Context(), i); err != nil {
-				t.Fatal(err)
-			}
+			must(t, c.Restart(t.Context(), i))
 			if st := clusterStatus(t, c, i); i < c.Len()-1 && st.Reader != int(command.Level) {
 				t.Errorf("version %d is allowed while %d of 3 nodes read it", st.Reader, i+1)
 			}
@@ -73,9 +71,7 @@ func TestE2EUpgrade(t *testing.T) {
 		checkAcked(t, c, i, got)
 	}
 	// The older release can neither go on with the data nor join.
-	if err := c.Stop(1); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(1))
 	c.Install(1, "")
 	if err := c.Restart(t.Context(), 1); err == nil || !strings.Contains(err.Error(), "this release is older than what the cluster writes") {
 		t.Errorf("the older release on newer data: %v", err)

@@ -48,20 +48,14 @@ func testE2EWebhooks(t *testing.T, c *clustertest.Cluster) {
 	}))
 	defer room.Close()
 	file := filepath.Join(t.TempDir(), "room.pem")
-	if err := os.WriteFile(file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: room.Certificate().Raw}), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.WriteFile(file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: room.Certificate().Raw}), 0o600))
 	h.second.fails(exitFailure, "403", "hit", "webhook", "list")
 	boss.ok("hit", "webhook", "set", "room", room.URL)
 	boss.fails(exitFailure, "--certificates", "hit", "webhook", "test", "room")
 	var set client.WebhookWritten
-	if err := json.Unmarshal([]byte(boss.ok("hit", "webhook", "set", "room", room.URL, "--certificates", file, "--json")), &set); err != nil {
-		t.Fatal(err)
-	}
+	must(t, json.Unmarshal([]byte(boss.ok("hit", "webhook", "set", "room", room.URL, "--certificates", file, "--json")), &set))
 	verifier, err := standardwebhooks.NewWebhook(set.Secret)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	const name = "Ndeye Xoomuurtoo"
 	watched := h.enrols(name, watchlist.ActionDiscreetCheck)
 	if out := h.match(h.officer, name); strings.Contains(out, watched) {
@@ -84,9 +78,7 @@ func testE2EWebhooks(t *testing.T, c *clustertest.Cluster) {
 					Discreet bool
 				}
 			}
-			if err := json.Unmarshal(m.body, &alert); err != nil {
-				t.Fatal(err)
-			}
+			must(t, json.Unmarshal(m.body, &alert))
 			if !alert.Data.Discreet {
 				continue // of an earlier test
 			}
@@ -153,9 +145,7 @@ func TestE2EWebhookSetsAside(t *testing.T) {
 	writeFile(t, file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: room.Certificate().Raw}))
 	write := func(args ...string) (out client.WebhookWritten) {
 		t.Helper()
-		if err := json.Unmarshal([]byte(boss.ok(append([]string{"hit", "webhook", "--json"}, args...)...)), &out); err != nil {
-			t.Fatal(err)
-		}
+		must(t, json.Unmarshal([]byte(boss.ok(append([]string{"hit", "webhook", "--json"}, args...)...)), &out))
 		return out
 	}
 	alert := func(name string) {
@@ -174,15 +164,11 @@ func TestE2EWebhookSetsAside(t *testing.T) {
 	alert("Fatou Wexxiloppe")
 
 	leader, err := c.Leader(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	boss.env["VIGIE_SERVER"] = c.URL((leader + 1) % c.Len())
 	list := func() string { return boss.ok("hit", "webhook", "list") }
 	until(t, 2*patience, "the webhook is disabled", func() bool { return strings.Contains(list(), "DISABLED") })
-	if err := c.Stop(leader); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.Stop(leader))
 	if _, err := c.Leader(t.Context()); err != nil {
 		t.Fatal(err)
 	}

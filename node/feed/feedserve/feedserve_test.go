@@ -172,9 +172,7 @@ func TestAnswers(t *testing.T) {
 
 	// Who is on no card does not get past the handshake, nor does who was removed.
 	b, err := feedserve.NewBorder("GIN", time.Now())
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	stranger := newPartner(t, w, b)
 	if res, err := stranger.web.Get(stranger.base + "certificate"); err == nil {
 		_ = res.Body.Close()
@@ -210,12 +208,8 @@ func TestKeeper(t *testing.T) {
 	cancel()
 	<-done
 	f, err := registry.Feeds.List(w.reg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := w.keeper.Rekey(t.Context(), "admin", f[0]); err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
+	must(t, w.keeper.Rekey(t.Context(), "admin", f[0]))
 	if f, err = registry.Feeds.List(w.reg); err != nil || f[0].Keys.Generation != 2 {
 		t.Errorf("%+v %v", f, err)
 	}
@@ -344,9 +338,7 @@ func TestLostTail(t *testing.T) {
 	}
 	w.certify(2, 2)
 	for _, f := range w.feeds() {
-		if err := w.keeper.Rekey(t.Context(), "node", f); err != nil {
-			t.Fatal(err)
-		}
+		must(t, w.keeper.Rekey(t.Context(), "node", f))
 	}
 	w.finish()
 	for want, p := range map[feed.News]*partner{feed.Cut: ahead, feed.NewEpoch: level} {
@@ -380,9 +372,7 @@ func TestSilentStrangers(t *testing.T) {
 	closed := make(chan struct{}, 100)
 	for range 60 {
 		c, err := net.Dial("tcp", w.addr)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		defer c.Close()
 		go func() {
 			_, _ = c.Read(make([]byte, 1)) // ends when the server closes it

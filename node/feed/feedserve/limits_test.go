@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -12,9 +13,7 @@ import (
 // Without HTTP/2, a read timeout runs while the answer is waited for.
 func TestPatience(t *testing.T) {
 	s, err := New(Config{Logger: slog.New(slog.DiscardHandler)})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	if s.web.ReadTimeout <= maxWait || s.web.WriteTimeout != 0 {
 		t.Errorf("a wait may take %v, and the connection ends after %v", maxWait, s.web.ReadTimeout)
 	}
@@ -66,9 +65,7 @@ func TestPostsConfirmNoHit(t *testing.T) {
 // TestMirrorRests: the memory of a recipient that asks no more is given back.
 func TestMirrorRests(t *testing.T) {
 	s, err := New(Config{Logger: slog.New(slog.DiscardHandler)})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	h := s.held("post/kidira")
 	h.mu.Lock()
 	h.m = newMirror(1)

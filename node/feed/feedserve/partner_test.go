@@ -38,13 +38,9 @@ type partner struct {
 func newPartner(t *testing.T, w *world, b watchlist.Border) *partner {
 	t.Helper()
 	c, err := feedserve.Certificate(b)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	codec, err := feed.NewCodec()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	tr := &http.Transport{
 		ForceAttemptHTTP2: true,
 		TLSClientConfig:   &tls.Config{MinVersion: tls.VersionTLS13, InsecureSkipVerify: true, Certificates: []tls.Certificate{c}},
@@ -61,30 +57,20 @@ func (p *partner) get(path string, header ...string) (int, http.Header, []byte, 
 	p.t.Helper()
 	path = strings.Replace(path, "checkpoint?", "checkpoint?bodies=8&", 1)
 	req, err := http.NewRequestWithContext(p.t.Context(), http.MethodGet, p.base+path, nil)
-	if err != nil {
-		p.t.Fatal(err)
-	}
+	must(p.t, err)
 	for i := 0; i < len(header); i += 2 {
 		req.Header.Set(header[i], header[i+1])
 	}
 	res, err := p.web.Do(req)
-	if err != nil {
-		p.t.Fatal(err)
-	}
+	must(p.t, err)
 	defer res.Body.Close()
 	body, err := io.ReadAll(res.Body)
-	if err != nil {
-		p.t.Fatal(err)
-	}
+	must(p.t, err)
 	p.bytes += len(body)
 	raw, err := base64.StdEncoding.DecodeString(res.Header.Get("Vigie-Proof"))
-	if err != nil {
-		p.t.Fatal(err)
-	}
+	must(p.t, err)
 	proof, err := feed.SplitHashes(raw)
-	if err != nil {
-		p.t.Fatal(err)
-	}
+	must(p.t, err)
 	return res.StatusCode, res.Header, body, proof
 }
 
@@ -99,9 +85,7 @@ func (p *partner) ok(path string, a ...any) ([]byte, [][]byte) {
 
 func (p *partner) must(err error) {
 	p.t.Helper()
-	if err != nil {
-		p.t.Fatal(err)
-	}
+	must(p.t, err)
 }
 
 // meet pairs with the feed that the origin serves, and checks its certificate.

@@ -14,6 +14,7 @@ import (
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
+	"vigie/internal/testkit"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -23,6 +24,8 @@ import (
 	"github.com/hashicorp/raft"
 	"golang.org/x/mod/sumdb/note"
 )
+
+var must = testkit.Must
 
 // world is an origin of one node without raft: commands are applied as they come.
 type world struct {
@@ -70,9 +73,7 @@ func newWorld(t *testing.T) *world {
 		t.Fatal(err)
 	}
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	w.addr = l.Addr().String()
 	done := make(chan error, 1)
 	go func() { done <- w.server.Serve(l) }()
@@ -92,13 +93,9 @@ func newWorld(t *testing.T) *world {
 func offlineKey(t *testing.T, name string) (note.Signer, string) {
 	t.Helper()
 	secret, public, err := note.GenerateKey(rand.Reader, name)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	s, err := note.NewSigner(secret)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return s, public
 }
 
@@ -136,9 +133,7 @@ func (w *world) finish() {
 func (w *world) setUp() {
 	w.t.Helper()
 	b, err := feedserve.NewBorder("SEN", time.Now())
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	b.Name, b.CountryKeys, b.Threshold = "DPAF", []string{w.country}, 1
 	w.do(command.BorderPut{Border: b})
 	w.certify(1, 1)
@@ -147,16 +142,12 @@ func (w *world) setUp() {
 func (w *world) certify(serial, epoch uint64) {
 	w.t.Helper()
 	b, err := registry.Border.Get(w.reg)
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	cert, err := feed.Certificate{
 		Origin: "SEN", Serial: serial, Country: feed.Country{Threshold: 1, Keys: []string{w.country}},
 		Keys: []feed.FeedKey{{Key: b.Signers[0].Verifier, From: epoch, To: epoch, Until: time.Now().AddDate(1, 0, 0).UnixMilli()}},
 	}.Sign(w.offline)
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	w.do(command.BorderCertify{Certificate: cert})
 }
 
@@ -164,23 +155,15 @@ func (w *world) certify(serial, epoch uint64) {
 func (w *world) pair(c watchlist.Country) watchlist.Border {
 	w.t.Helper()
 	b, err := feedserve.NewBorder(c, time.Now())
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	_, key := offlineKey(w.t, string(c)+"/country/1")
 	b.Name, b.CountryKeys, b.Threshold = "Police", []string{key}, 1
 	card, err := feedserve.Card(c, b)
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	id, err := feedserve.NewFeedID("SEN", c)
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	keys, err := feedserve.NewKeys(id, 1, 1, b.RecipientPublic)
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	w.do(command.PartnerPut{Card: card, Create: true, Keys: &keys})
 	w.do(command.FeedBodies{Feed: keys.Feed, Version: feed.BodiesV8})
 	return b
@@ -234,9 +217,7 @@ func (w *world) withdraw(n int, revision uint64) {
 func (w *world) feeds() []registry.Feed {
 	w.t.Helper()
 	list, err := registry.Feeds.List(w.reg)
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	return list
 }
 
@@ -244,14 +225,10 @@ func (w *world) feeds() []registry.Feed {
 func (w *world) records() (out []registry.Record) {
 	w.t.Helper()
 	v, err := w.reg.View()
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	defer v.Close()
 	for r, err := range v.Records() {
-		if err != nil {
-			w.t.Fatal(err)
-		}
+		must(w.t, err)
 		out = append(out, r)
 	}
 	return out
@@ -277,9 +254,7 @@ func (w *world) takeBack(list []registry.Record) {
 		}
 		return st, nil
 	})
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	must(w.t, err)
 	w.fsm.Close()
 	if w.fsm, err = fsm.New(w.reg, w.key, nil, slog.New(slog.DiscardHandler)); err != nil {
 		w.t.Fatal(err)

@@ -5,15 +5,14 @@ import (
 	"testing"
 
 	"vigie/cluster/store/datadir"
+	"vigie/internal/testkit"
 )
 
 // TestToldHome: a post remembers over a restart in which epoch its home had all findings; without a
 // note, or with a damaged one, it sends them again after any loss.
 func TestToldHome(t *testing.T) {
 	n := &Service{Dir: datadir.Layout(t.TempDir())}
-	if err := os.Mkdir(n.Dir.Identity(), 0o700); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, os.Mkdir(n.Dir.Identity(), 0o700))
 	if got := n.ToldHome(); got != 1 {
 		t.Errorf("without a note: %d", got)
 	}

@@ -32,29 +32,21 @@ func makeNode(t *testing.T) string {
 		t.Fatal(err)
 	}
 	n, err := node.Open(ctx, cluster.Config{DataDir: dir, ClusterListen: "127.0.0.1:0", SnapshotThreshold: 20, SnapshotInterval: 20 * time.Millisecond, TrailingLogs: 10}, node.Options{}, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	photo, err := n.Cluster.Blobs.Put(ctx, bytes.Repeat([]byte{7}, 3000))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	fill(t, n, photo, 0, 40)
 	wait(t, "a snapshot", func() bool {
 		list, _ := filepath.Glob(filepath.Join(dir, "raft", "snapshots", "*", "state.bin"))
 		return len(list) > 0
 	})
-	if err := n.Cluster.Shutdown(ctx); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.Cluster.Shutdown(ctx))
 	// What follows is in no snapshot.
 	if n, err = node.Open(ctx, cluster.Config{DataDir: dir, ClusterListen: "127.0.0.1:0"}, node.Options{}, nil); err != nil {
 		t.Fatal(err)
 	}
 	fill(t, n, photo, 40, 60)
-	if err := n.Cluster.Shutdown(ctx); err != nil {
-		t.Fatal(err)
-	}
+	must(t, n.Cluster.Shutdown(ctx))
 	return dir
 }
 
@@ -105,9 +97,7 @@ func entry(i int) watchlist.Entry {
 func copyOf(t *testing.T, dir string) string {
 	t.Helper()
 	out := filepath.Join(t.TempDir(), "copy")
-	if err := os.CopyFS(out, os.DirFS(dir)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.CopyFS(out, os.DirFS(dir)))
 	// CopyFS gives 0666 and the umask.
 	err := filepath.WalkDir(out, func(p string, d os.DirEntry, err error) error {
 		if err != nil {
@@ -118,9 +108,7 @@ func copyOf(t *testing.T, dir string) string {
 		}
 		return os.Chmod(p, 0o600)
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return out
 }
 
@@ -129,9 +117,7 @@ func check(t *testing.T, dir string) *offline.FsckReport {
 	t.Helper()
 	before := fingerprint(t, dir)
 	rep, err := offline.Fsck(t.Context(), offline.FsckOptions{Dir: dir})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	if after := fingerprint(t, dir); after != before {
 		t.Errorf("fsck changed the folder:\n%s\n%s", before, after)
 	}
@@ -156,9 +142,7 @@ func fingerprint(t *testing.T, dir string) string {
 		fmt.Fprintf(&b, "%s %d %v %v\n", p, st.Size(), st.Mode(), st.ModTime().UnixNano())
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return b.String()
 }
 
@@ -186,9 +170,7 @@ func flip(t *testing.T, path string, off int) {
 func read(t *testing.T, path string) []byte {
 	t.Helper()
 	b, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return b
 }
 
@@ -197,8 +179,6 @@ var write = testkit.WriteFile
 func key(t *testing.T, dir, name string) *seal.Key {
 	t.Helper()
 	k, err := seal.Load(filepath.Join(dir, "keys", name))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return k
 }

@@ -10,6 +10,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/replica"
 	"vigie/cluster/store/datadir"
+	"vigie/internal/testkit"
 	"vigie/watchlist"
 )
 
@@ -57,37 +58,21 @@ func TestRecoverDropsWhatASnapshotReplaced(t *testing.T) {
 	cfg := initNode(t)
 	dir := datadir.Layout(cfg.DataDir)
 	id, err := datadir.LoadIdentity(dir, cfg.NodeKeyFile, cfg.ClusterKeyFile)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	p, err := openPlanner(dir, cfg, id)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	last, err := p.Log.LastIndex()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := p.Log.StoreLogs([]*raft.Log{{Index: last + 1, Term: 1, Type: raft.LogNoop}}); err != nil {
-		t.Fatal(err)
-	}
-	if err := p.Stop(); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
+	testkit.Must(t, p.Log.StoreLogs([]*raft.Log{{Index: last + 1, Term: 1, Type: raft.LogNoop}}))
+	testkit.Must(t, p.Stop())
 	snaps, err := raft.NewFileSnapshotStoreWithLogger(dir.Raft(), 2, replica.NewLogger(noLog))
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
 	_, trans := raft.NewInmemTransport("")
 	voters := replica.OnlyVoter(id)
 	voters.Servers = append(voters.Servers, raft.Server{ID: "b", Address: "b"}, raft.Server{ID: "c", Address: "c"})
 	sink, err := snaps.Create(1, last, 99, voters, 1, trans)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := sink.Close(); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Must(t, err)
+	testkit.Must(t, sink.Close())
 	if plan, _, err := recoverCluster(t.Context(), cfg, "", "", nil); err != nil || plan.LogIndex != last || plan.LogTerm != 99 {
 		t.Errorf("%+v %v, want the snapshot's end, %d of term 99", plan, err, last)
 	}

@@ -69,9 +69,7 @@ func (p *player) printHandover(record string) string {
 	file := filepath.Join(p.t.TempDir(), "handover.html")
 	p.supervisor.OK("hit", "handover", record, "--recipient", "Parquet", "--to", file)
 	page, err := os.ReadFile(file)
-	if err != nil {
-		p.t.Fatal(err)
-	}
+	must(p.t, err)
 	return html.UnescapeString(string(page))
 }
 
@@ -86,14 +84,10 @@ func (p *player) printFirstPage(administrator *Account, record string) string {
 	file := filepath.Join(p.t.TempDir(), "dossier.zip")
 	administrator.OK("hit", "export", record, "--to", file, "--recipient", "Parquet", "--reason", "requisition 1/2027")
 	archive, err := zip.OpenReader(file)
-	if err != nil {
-		p.t.Fatal(err)
-	}
+	must(p.t, err)
 	defer archive.Close()
 	page, err := fs.ReadFile(archive, "dossier.html")
-	if err != nil {
-		p.t.Fatal(err)
-	}
+	must(p.t, err)
 	first, _, _ := strings.Cut(html.UnescapeString(string(page)), "1. La personne")
 	return first
 }

@@ -138,13 +138,9 @@ func (p *player) confirmByWrongPhoto(person int) {
 
 func (p *player) drawFace() object {
 	calibration, err := models.DefaultCalibration()
-	if err != nil {
-		p.t.Fatal(err)
-	}
+	must(p.t, err)
 	templates, err := eval.NewTemplates(calibration, p.random.Uint64())
-	if err != nil {
-		p.t.Fatal(err)
-	}
+	must(p.t, err)
 	values := templates.Draw()
 	return object{"template": object{"model": "dlib-resnet-v1/hog5-150-0.25/jt1-ref4-probe2", "values": values, "quality": 90}}
 }

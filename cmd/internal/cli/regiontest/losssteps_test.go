@@ -188,9 +188,7 @@ func (d *desk) listTasks(t *testing.T) map[string]string {
 	status, err := client.Answer[struct {
 		Tasks []client.TheftTask `json:"recovery_tasks"`
 	}](d.sites[atHome].API.GetCluster(t.Context()))
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	tasks := map[string]string{}
 	for _, task := range status.Tasks {
 		tasks[string(task.Code)] = task.Subject

@@ -88,16 +88,12 @@ func (s sender) openEdition(number string) wayIn {
 func fillCells(t *testing.T, table string, row int, cells map[string]string) string {
 	t.Helper()
 	rows, err := csv.NewReader(strings.NewReader(table)).ReadAll()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	for column, value := range cells {
 		rows[row][slices.IndexFunc(rows[0], func(header string) bool { return strings.HasPrefix(header, column) })] = value
 	}
 	var out strings.Builder
-	if err := csv.NewWriter(&out).WriteAll(rows); err != nil {
-		t.Fatal(err)
-	}
+	must(t, csv.NewWriter(&out).WriteAll(rows))
 	return out.String()
 }
 

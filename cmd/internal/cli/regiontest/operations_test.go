@@ -37,9 +37,7 @@ type operationCounter struct {
 
 func newOperationCounter(t *testing.T) *operationCounter {
 	contract, err := openapi3.NewLoader().LoadFromFile("../../../../api/openapi.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	c := &operationCounter{isCalled: map[string]bool{}, ids: map[string]string{}}
 	for path, item := range contract.Paths.Map() {
 		for method, operation := range item.Operations() {

@@ -72,9 +72,7 @@ func TestEveryPreviewKeepsTheRules(t *testing.T) {
 	p.tryRemovals()
 
 	contract, err := openapi3.NewLoader().LoadFromFile("../../../../api/openapi.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	for _, item := range contract.Paths.Map() {
 		for _, operation := range item.Operations() {
 			for _, rule := range []string{costsNothing, countsRight, isRefused} {

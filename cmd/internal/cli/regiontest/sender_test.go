@@ -29,9 +29,7 @@ func decodeAnswer[T any](t *testing.T) func(*http.Response, error) *T {
 	return func(res *http.Response, err error) *T {
 		t.Helper()
 		answer, err := cli.Answer[T](res, err)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		return answer
 	}
 }
@@ -95,9 +93,7 @@ func (s sender) sendEdition(source, table string) client.ImportResult {
 func (s sender) exportTable(language string, ids ...string) string {
 	s.t.Helper()
 	res, err := s.API.ExportList(s.t.Context(), client.ListExport{Format: "csv", Reason: "review", ReviewSheet: language, Entries: &ids})
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	must(s.t, err)
 	defer res.Body.Close()
 	table, err := io.ReadAll(res.Body)
 	if err != nil || res.StatusCode != http.StatusOK {
