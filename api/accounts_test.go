@@ -7,6 +7,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/account"
+	"vigie/cluster/registry"
 	accounts "vigie/node/account"
 	"vigie/watchlist"
 )
@@ -20,7 +21,7 @@ func TestUsers(t *testing.T) {
 	if w.User.Login != "awa" || !w.User.MustChange || w.User.Post != "rosso" || w.Index == 0 || rec.Header().Get("Location") != "/v1/users/"+w.User.Id {
 		t.Errorf("created %+v", w)
 	}
-	stored := r.w.users[watchlist.UserID(w.User.Id)]
+	stored := r.user(watchlist.UserID(w.User.Id))
 	if !strings.HasPrefix(stored.PasswordHash, "$argon2id$v=19$") {
 		t.Errorf("hash %q", stored.PasswordHash)
 	}
@@ -40,7 +41,7 @@ func TestUsers(t *testing.T) {
 	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	r.want(200, patch(`{"password":"another long secret"}`))
 	r.problem("unauthenticated", ask{method: "GET", path: "/v1/me", token: s.Token})
-	if u := r.w.users[stored.ID]; !u.MustChange || u.Role != watchlist.RoleSupervisor {
+	if u := r.user(stored.ID); !u.MustChange || u.Role != watchlist.RoleSupervisor {
 		t.Errorf("after a reset %+v", u)
 	}
 	r.want(200, patch(`{"disabled":true}`))
@@ -80,14 +81,14 @@ func TestOwnPasswordNeedsTheOldOne(t *testing.T) {
 	patch := func(id watchlist.UserID) ask {
 		return ask{method: "PATCH", path: "/v1/users/" + string(id), token: s.Token, kind: mediaPatch, body: `{"password":"another long secret","post":"x"}`}
 	}
-	before := r.w.users[id]
+	before := r.user(id)
 	p := r.problem("self_change", patch(id))
-	if p.Errors[0].Pointer != "/password" || !strings.Contains(p.Detail, "/v1/me/password") || r.w.users[id] != before {
+	if p.Errors[0].Pointer != "/password" || !strings.Contains(p.Detail, "/v1/me/password") || r.user(id) != before {
 		t.Errorf("%+v", p)
 	}
 	r.want(200, ask{method: "GET", path: "/v1/me", token: s.Token})
 	r.want(200, patch(other))
-	if u := r.w.users[other]; !u.MustChange {
+	if u := r.user(other); !u.MustChange {
 		t.Errorf("another one's new password works for good: %+v", u)
 	}
 }
@@ -106,11 +107,11 @@ func TestUserReplay(t *testing.T) {
 	if two := decode[client.UserWritten](t, rec); two != one || rec.Header().Get("Idempotency-Replayed") != "true" {
 		t.Errorf("%+v, then %+v", one, two)
 	}
-	first := r.w.log[0].IdemHash
+	first := r.tap.commands[0].IdemHash
 	a.body = map[string]any{"login": "awa", "password": "another long secret", "role": "officer"}
 	a.header["Idempotency-Key"] = "user-0002"
 	r.problem("exists", a)
-	if string(r.w.log[len(r.w.log)-1].IdemHash) != string(first) {
+	if string(r.tap.commands[len(r.tap.commands)-1].IdemHash) != string(first) {
 		t.Error("the password is part of the remembered request")
 	}
 	a.body = map[string]any{"login": "other", "password": goodPassword, "role": "officer"}
@@ -123,11 +124,11 @@ func TestKeys(t *testing.T) {
 	r := newRig(t)
 	a := ask{
 		method: "POST", path: "/v1/keys", role: admin, header: map[string]string{"Idempotency-Key": "kiosk-001"},
-		body: map[string]any{"label": "kiosk", "role": "officer", "expires_at": testNow.Add(time.Hour)},
+		body: map[string]any{"label": "kiosk", "role": "officer", "expires_at": testNow.AddDate(0, 1, 0)},
 	}
 	one := decode[client.KeyCreated](t, r.want(201, a))
 	tok, ok := accounts.ParseAPIKeyToken(one.Secret)
-	if !ok || string(tok.ID) != one.Key.Id || r.w.keys[tok.ID].SecretHash != tok.Hash() {
+	if !ok || string(tok.ID) != one.Key.Id || r.key(tok.ID).SecretHash != tok.Hash() {
 		t.Fatalf("key %+v", one)
 	}
 	two := decode[client.KeyCreated](t, r.want(201, a))
@@ -141,9 +142,9 @@ func TestKeys(t *testing.T) {
 	}
 	r.want(204, ask{method: "DELETE", path: "/v1/keys/" + one.Key.Id, role: admin})
 	r.problem("unauthenticated", ask{method: "GET", path: "/v1/me", token: one.Secret})
-	writes := len(r.w.log)
+	writes := len(r.tap.commands)
 	r.want(204, ask{method: "DELETE", path: "/v1/keys/" + one.Key.Id, role: admin})
-	if len(r.w.log) != writes {
+	if len(r.tap.commands) != writes {
 		t.Error("revoking twice wrote twice")
 	}
 	r.problem("not_found", ask{method: "DELETE", path: "/v1/keys/ffffffffffffffff", role: admin})
@@ -151,9 +152,9 @@ func TestKeys(t *testing.T) {
 
 	// After the state machine has forgotten the key, the same one must not
 	// replace the old credential.
-	delete(r.w.idem, "0000000000000003|kiosk-001")
-	k := r.w.keys[tok.ID]
-	k.CreatedAt -= account.IdempotencyLife.Milliseconds() + 1
-	r.w.keys[tok.ID] = k
+	r.advance(account.IdempotencyLife + time.Millisecond)
+	r.plant(func(tx *registry.Tx) error {
+		return tx.DropIdem(mustRead(tx.PutIdem("0000000000000003", "kiosk-001", registry.Idem{})))
+	})
 	r.problem("exists", a)
 }

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -15,112 +14,25 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
-
-// judgedFake is the state machine's part on adjudications, as far as the API can see it.
-type judgedFake struct {
-	mu   sync.Mutex
-	list []watchlist.Adjudication // in the order of changes
-	// cleared are the travellers who are known to be others.
-	cleared []watchlist.Clearance
-	hits    []watchlist.HitReport
-	// attached are the attachments that were stored.
-	attached []*watchlist.Attachment
-}
-
-func (j *judgedFake) HitReports() ([]watchlist.HitReport, error) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	return slices.Clone(j.hits), nil
-}
-
-func (j *judgedFake) Clearances(entry watchlist.EntryID) (out []watchlist.Clearance, err error) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	for _, c := range j.cleared {
-		if c.Entry == entry {
-			out = append(out, c)
-		}
-	}
-	return out, nil
-}
-
-func (j *judgedFake) clear(c watchlist.Clearance) command.Result {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	j.cleared = slices.DeleteFunc(j.cleared, func(x watchlist.Clearance) bool { return x.Adjudication == c.Adjudication })
-	if len(c.Marks) > 0 {
-		if v := c.Validate(testNow.UnixMilli()); len(v) > 0 {
-			return command.Result{Code: command.Invalid, Fields: v}
-		}
-		j.cleared = append(j.cleared, c)
-	}
-	return command.Result{Code: command.OK}
-}
-
-func (j *judgedFake) add(c command.Adjudicate, index uint64, now int64) command.Result {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	f := c.Findings[0]
-	id := watchlist.NewAdjudicationID(testOwner, f.Encounter.Query, f.Encounter.Entry)
-	a := watchlist.Adjudication{ID: id, Encounter: f.Encounter, Action: watchlist.ActionArrest, Status: watchlist.VerdictPossible, OpenedAt: now}
-	at := slices.IndexFunc(j.list, func(x watchlist.Adjudication) bool { return x.ID == id })
-	if at >= 0 {
-		a = j.list[at]
-	}
-	f.Step.At = now
-	switch a.Take(*f.Step, now) {
-	case watchlist.VerdictSamePerson:
-		return command.Result{Code: command.SamePerson}
-	case watchlist.VerdictDecided:
-		return command.Result{Code: command.BadTransition}
-	}
-	if at >= 0 {
-		j.list = slices.Delete(j.list, at, at+1)
-	}
-	a.Index, a.Place = index, 1
-	j.list = append(j.list, a)
-	return command.Result{Code: command.OK, Adjudication: id, Status: a.Status, Awaits: a.Awaits}
-}
-
-func (j *judgedFake) Adjudication(id watchlist.AdjudicationID) (watchlist.Adjudication, error) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	for _, a := range j.list {
-		if a.ID == id {
-			return a, nil
-		}
-	}
-	return watchlist.Adjudication{}, watchlist.ErrNotFound
-}
-
-func (j *judgedFake) Adjudications(q watchlist.AdjudicationQuery) (out []watchlist.Adjudication, err error) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	list := slices.Clone(j.list)
-	if q.Newest {
-		slices.Reverse(list)
-	}
-	for _, a := range list {
-		if (a.Index > q.From.Index) != q.Newest && a.Index != q.From.Index && len(out) < q.Limit && q.Admits(&a) {
-			out = append(out, a)
-		}
-	}
-	return out, nil
-}
 
 const judgedPath = "/v1/adjudications"
 
-// leadFor gives an officer a lead with a candidate.
+// leadFor lists a person for arrest, and gives an officer a lead on him.
 func (r *rig) leadFor(token string) client.Lead {
 	r.Helper()
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return sampleLead(r.w), nil }
-	if e := sampleLead(r.w).Candidates[0].Entry; r.w.entries[e.ID] == nil {
-		r.w.entries[e.ID] = e // A verdict is checked against the list.
-	}
-	return decode[client.Lead](r, r.want(200, ask{method: "POST", path: "/v1/match", token: token, body: probeInput()}))
+	r.enrolled(withPassport, map[string]any{"action": "arrest"})
+	return decode[client.Lead](r, r.want(200, askForListed(token, "O00012345")))
+}
+
+// askForListed searches for the person of entryInput, who shows a passport.
+func askForListed(token, number string) ask {
+	return ask{method: "POST", path: "/v1/match", token: token, body: probeInput(map[string]any{
+		"birth":     map[string]any{"date": "1984-05-17"},
+		"documents": []any{map[string]any{"type": "passport", "number": number, "issuer": "GIN"}},
+	})}
 }
 
 func verdictOn(lead *client.Lead, verdict string, change ...func(map[string]any)) map[string]any {
@@ -135,7 +47,7 @@ func verdictOn(lead *client.Lead, verdict string, change ...func(map[string]any)
 // confirms, and whoever did not see the lead can report on nothing.
 func TestVerdicts(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, func(o *Options) { o.Post = "Rosso" })
+	r := newRig(t, func(o *setup) { o.Node.Post = "Rosso" })
 	awa, binta := r.account("awa", officer), r.account("binta", watchlist.RoleSupervisor)
 	lead := r.leadFor(awa)
 	got := decode[client.VerdictTaken](t, r.want(200, ask{
@@ -143,7 +55,8 @@ func TestVerdicts(t *testing.T) {
 	}))
 	e := r.lastEvent()
 	if !got.Awaits || got.Status != "possible" || got.Kept || !strings.Contains(got.Advice.Fr, "autre personne") || e.Kind != watchlist.AuditWrite ||
-		e.Subject != "adjudication:"+got.Id || e.Query != "q-1" || e.Post != "Rosso" || e.Entries[0] != "SEN-0192f0c1-3333-7abc-8def-0123456789ab" || len(e.Findings) > 0 {
+		e.Subject != "adjudication:"+got.Id || string(e.Query) != lead.QueryId || e.Post != "Rosso" ||
+		string(e.Entries[0]) != lead.Candidates[0].EntryId || len(e.Findings) > 0 {
 		t.Errorf("%+v, event %+v", got, e)
 	}
 	twice := r.problem("same_person", ask{method: "POST", path: judgedPath, token: awa, body: verdictOn(&lead, "confirmed")})
@@ -159,7 +72,7 @@ func TestVerdicts(t *testing.T) {
 	}
 	r.problem("bad_transition", ask{method: "POST", path: judgedPath, token: awa, body: verdictOn(&lead, "inconclusive")})
 	a := decode[client.Adjudication](t, r.want(200, ask{method: "GET", path: one, role: watchlist.RoleAuditor}))
-	if len(a.Steps) != 2 || a.Steps[0].By != "awa" || a.Steps[1].Role != "supervisor" || a.SearchedBy != "awa" || a.Post != "Rosso" || a.Revision != 3 || a.DecidedAt.IsZero() {
+	if len(a.Steps) != 2 || a.Steps[0].By != "awa" || a.Steps[1].Role != "supervisor" || a.SearchedBy != "awa" || a.Post != "Rosso" || a.Revision != 1 || a.DecidedAt.IsZero() {
 		t.Errorf("%+v", a)
 	}
 	for name, c := range map[string]struct {
@@ -175,7 +88,7 @@ func TestVerdicts(t *testing.T) {
 			t.Errorf("%s: %+v", name, p.Errors)
 		}
 	}
-	other := newRig(t)
+	other := newRig(t, func(o *setup) { o.makeData = func(dir string) error { return initCluster(dir, testNow) } })
 	other.problem("invalid", ask{method: "POST", path: judgedPath, token: other.account("awa", officer), body: verdictOn(&lead, "possible")})
 	r.problem("not_found", ask{method: "POST", path: judgedPath + "/SEN-0192f0c1-6666-8abc-8def-0123456789ab/verdicts", token: binta, body: decision})
 }
@@ -188,9 +101,10 @@ func TestVerdictIsKept(t *testing.T) {
 	awa := r.account("awa", officer)
 	lead := r.leadFor(awa)
 	give := ask{method: "POST", path: judgedPath, token: awa, body: verdictOn(&lead, "not_same_person"), header: map[string]string{"Idempotency-Key": "verdict-key-1"}}
+	r.tap.isAuditMuted = true // The outbox would deliver the first verdict.
 	var ids []string
 	for _, err := range []error{watchlist.ErrNoLeader, watchlist.ErrOutcomeUnknown, watchlist.ErrDiskFull, watchlist.ErrUpgrading} {
-		r.w.writeErr = err
+		r.tap.writeErr = err
 		got := decode[client.VerdictTaken](t, r.want(200, give))
 		e := r.lastEvent()
 		if !got.Kept || !strings.Contains(got.Advice.Fr, "gardé") || !strings.Contains(got.Advice.Fr, "poursuivez le contrôle") || len(e.Findings) != 1 || !e.Findings[0].Step.Kept || e.Findings[0].Step.Verdict != "not_same_person" || e.Findings[0].Step.By != "awa" {
@@ -201,11 +115,12 @@ func TestVerdictIsKept(t *testing.T) {
 	if slices.Sort(ids); len(slices.Compact(ids)) != 1 {
 		t.Errorf("a verdict that was sent again counts again: %v", ids)
 	}
-	r.w.writeErr = watchlist.ErrDiverged // what this node holds may be thrown away
+	r.tap.writeErr = watchlist.ErrDiverged // what this node holds may be thrown away
 	r.problem("node_diverged", give)
-	r.w.writeErr, r.w.auditErr = watchlist.ErrNoLeader, errors.New("disk")
+	r.tap.writeErr, r.tap.auditErr = watchlist.ErrNoLeader, errors.New("disk")
 	r.problem("audit_unavailable", give)
-	r.w.auditErr = nil
+	r.tap.auditErr, r.tap.isAuditMuted = nil, false
+	r.want(200, give)
 	page := decode[client.AuditPage](t, r.want(200, ask{method: "GET", path: "/v1/audit", role: admin}))
 	if !slices.ContainsFunc(page.Items, func(e client.AuditEvent) bool { return e.Kept }) {
 		t.Error("no event says that a verdict was kept")
@@ -217,13 +132,14 @@ func TestVerdictIsKept(t *testing.T) {
 // the entry. The second line sees the candidate.
 func TestDiscreetAlertShowsNothing(t *testing.T) {
 	t.Parallel()
+	r := newRig(t)
+	r.tap.isAuditMuted = true
 	synctest.Test(t, func(t *testing.T) {
-		r := newRig(t)
-		watched := sampleLead(r.w).Candidates
+		watched := r.sampleLead().Candidates
 		ask := ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()}
 		search := func(found bool) (body, headers string, took time.Duration) {
-			r.w.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
-				lead := sampleLead(r.w)
+			r.tap.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
+				lead := r.sampleLead()
 				lead.Candidates, lead.Stages[0].Micros = nil, 1900
 				time.Sleep(1900 * time.Microsecond)
 				if found {
@@ -250,11 +166,11 @@ func TestDiscreetAlertShowsNothing(t *testing.T) {
 		if len(f) != 1 || f[0].Step != nil || !f[0].Encounter.Discreet || f[0].Encounter.Entry != watched[0].Entry.ID || f[0].Encounter.Revision != 3 {
 			t.Errorf("findings %+v", f)
 		}
-		if p := r.w.probes[0]; !p.FirstLine {
+		if p := r.tap.probes[0]; !p.FirstLine {
 			t.Error("an officer is not of the first line")
 		}
 		r.want(200, askAs(ask, watchlist.RoleSupervisor))
-		if p := r.w.probes[2]; p.FirstLine {
+		if p := r.tap.probes[2]; p.FirstLine {
 			t.Error("a supervisor is of the first line")
 		}
 	})
@@ -265,10 +181,6 @@ func askAs(a ask, role watchlist.Role) ask { a.role = role; return a }
 // TestNews: whoever waits gets what changes, in order, and nothing twice.
 func TestNews(t *testing.T) {
 	t.Parallel()
-	synctest.Test(t, testNews)
-}
-
-func testNews(t *testing.T) {
 	r := newRig(t)
 	awa, binta := r.account("awa", officer), r.account("binta", watchlist.RoleSupervisor)
 	lead := r.leadFor(awa)
@@ -319,15 +231,16 @@ func TestClearTraveller(t *testing.T) {
 	if !slices.Equal(e.Changes, []string{"until=" + testNow.AddDate(0, 6, 0).Format(time.DateOnly), "documents=1", "misused_identity"}) || strings.Contains(fmt.Sprintf("%+v %s", e, r.log.String()), "PLANTED") {
 		t.Errorf("event %+v", e)
 	}
-	c := r.w.judged.cleared[0]
-	if !c.Covers([]watchlist.Document{{Number: "zz983planted"}}, testNow.UnixMilli()) || c.Entry != "SEN-0192f0c1-3333-7abc-8def-0123456789ab" {
+	entry := watchlist.EntryID(lead.Candidates[0].EntryId)
+	c := mustRead(r.node.Registry.Clearances(entry))[0]
+	if !c.Covers([]watchlist.Document{{Number: "zz983planted"}}, testNow.UnixMilli()) {
 		t.Errorf("%+v", c)
 	}
 	if a := decode[client.Adjudication](t, r.want(200, ask{method: "GET", path: one, token: binta})); a.Clearance.Documents != 1 || !a.Clearance.MisusedIdentity {
 		t.Errorf("%+v", a.Clearance)
 	}
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
-		l := sampleLead(r.w)
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+		l := r.sampleLead()
 		l.Candidates[0].Cleared, l.Suppressed = &c, []watchlist.EntryID{"SEN-0192f0c1-9999-7abc-8def-0123456789ab"}
 		return l, nil
 	}
@@ -344,7 +257,7 @@ func TestClearTraveller(t *testing.T) {
 		t.Errorf("a filling: %+v", p.Errors)
 	}
 	r.want(200, ask{method: "POST", path: one + "/clearance/withdraw", token: binta, body: map[string]any{"reason": "at the traveller's wish"}})
-	if len(r.w.judged.cleared) != 0 {
+	if len(mustRead(r.node.Registry.Clearances(entry))) != 0 {
 		t.Error("still known")
 	}
 }
@@ -358,12 +271,12 @@ func TestHitReports(t *testing.T) {
 	id := func(c string, n int) watchlist.AdjudicationID {
 		return watchlist.AdjudicationID(fmt.Sprintf("%s-0192f0c1-6666-8abc-8def-0123456789a%d", c, n))
 	}
-	r.w.judged.hits = []watchlist.HitReport{
+	plantEach(r, registry.HitReports.Put, []watchlist.HitReport{
 		{ID: id("MLI", 1), To: "SEN", Entry: entry, Verdict: "confirmed", CreatedAt: now - 1000},
 		{ID: id("MLI", 2), To: "SEN", Entry: entry, Verdict: "confirmed", CreatedAt: now - watchlist.AnswerWithin - 1},
 		{ID: id("SEN", 3), To: "GMB", Entry: entry, Verdict: "confirmed", CreatedAt: now - 500, AnsweredAt: now},
 		{ID: id("SEN", 1), To: "MLI", Entry: entry, Acknowledges: id("MLI", 1), CreatedAt: now},
-	}
+	}...)
 	got := decode[client.HitReportList](t, r.want(200, ask{method: "GET", path: "/v1/hit-reports", role: watchlist.RoleAuditor}))
 	var order []string
 	for _, h := range got.Items {

@@ -34,9 +34,9 @@ func (r *rig) expectRefusals(queue string, count int) {
 
 func TestPhotosShareOneQueueAndPapersPassIt(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, func(o *Options) { o.PhotoWorkers, o.PhotoQueue, o.MatchPatience = 1, 1, time.Millisecond })
+	r := newRig(t, func(o *setup) { o.Faces.Workers, o.Faces.MaxQueue, o.MatchPatience = 1, 1, time.Millisecond })
 	entered, release := make(chan struct{}, 3), make(chan struct{})
-	r.w.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
+	r.tap.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
 		if len(p.Photos) > 0 {
 			entered <- struct{}{}
 			<-release
@@ -75,7 +75,7 @@ func TestUploadsCountAsTheyArrive(t *testing.T) {
 		request.MediaMultipart + "; boundary=b": {head, "\r\n--b--\r\n"},
 	} {
 		for _, declared := range []int64{-1, 4 << 20} {
-			r := newRig(t, func(o *Options) { o.MaxUploadBytes = 1 << 20 })
+			r := newRig(t, func(o *setup) { o.MaxUploadBytes = 1 << 20 })
 			slow := r.request(ask{method: "POST", path: "/v1/match", role: officer, kind: kind})
 			body, sender := io.Pipe()
 			slow.Body, slow.ContentLength = body, declared
@@ -103,7 +103,7 @@ func TestUploadsCountAsTheyArrive(t *testing.T) {
 func TestRefusalOfTheFaceEngineIsCounted(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 		return nil, &watchlist.FaceError{Code: watchlist.FaceEngineOverload}
 	}
 	r.problem(watchlist.FaceEngineOverload, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()})

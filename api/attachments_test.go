@@ -1,36 +1,14 @@
 package api
 
 import (
-	"context"
 	"strings"
 	"testing"
+	"time"
 
 	"vigie/api/client"
 	"vigie/api/internal/stop"
 	"vigie/watchlist"
 )
-
-func (j *judgedFake) Attach(a *watchlist.Attachment) error {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	j.attached = append(j.attached, a)
-	return nil
-}
-
-func (j *judgedFake) Attachment(_ context.Context, a *watchlist.Adjudication) (*watchlist.Attachment, watchlist.AttachmentState, error) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	for _, x := range j.attached {
-		if x.Record == a.ID {
-			return x, watchlist.AttachmentPresent, nil
-		}
-	}
-	return nil, watchlist.AttachmentAbsent, nil
-}
-
-func (j *judgedFake) List(context.Context, watchlist.ReferralQuery) ([]watchlist.Referral, bool, error) {
-	return nil, true, nil
-}
 
 // TestOnlyAReferralTakesAnAttachment: nobody stores a traveller without having searched and referred them, only people of
 // their post or the second line see them, and no command, audit event or log holds anything of them.
@@ -49,11 +27,14 @@ func TestOnlyAReferralTakesAnAttachment(t *testing.T) {
 	taken := give(searcher, "possible")
 	path := judgedPath + "/" + taken.Id + "/attachment"
 	body := map[string]any{"token": taken.AttachToken, "traveller": map[string]any{"names": []string{"Plantedname"}}}
+	isAttached := func() bool {
+		return decode[client.Attachment](t, r.do(ask{path: path, token: second})).Traveller.Names != nil
+	}
 	for name, a := range map[string]ask{
 		"another account": {method: "PUT", path: path, token: colleague, body: body},
 		"another record":  {method: "PUT", path: samplePath.Replace(judgedPath + "/:adjudication/attachment"), token: searcher, body: body},
 	} {
-		if p := r.problem("invalid", a); p.Errors[0].Pointer != "/token" || len(r.w.judged.attached) > 0 {
+		if p := r.problem("invalid", a); p.Errors[0].Pointer != "/token" || isAttached() {
 			t.Errorf("%s: %+v", name, p.Errors)
 		}
 	}
@@ -67,7 +48,7 @@ func TestOnlyAReferralTakesAnAttachment(t *testing.T) {
 	if got.Traveller.Names[0] != "Plantedname" || e.Operation != "getAttachment" || e.Subject != "adjudication:"+taken.Id {
 		t.Errorf("%+v, event %+v", got, e)
 	}
-	if all := jsonText(t, r.w.log) + jsonText(t, r.w.events) + r.log.String(); strings.Contains(all, "Planted") {
+	if all := jsonText(t, r.tap.commands) + jsonText(t, r.tap.events) + r.log.String(); strings.Contains(all, "Planted") {
 		t.Error("the traveller is in a command, an audit event or the log")
 	}
 	if give(searcher, "not_same_person").AttachToken != "" {
@@ -81,14 +62,11 @@ func TestQueueNamesEntryAndOfficer(t *testing.T) {
 	r := newRig(t)
 	r.account("one", officer)
 	id := watchlist.EntryID(r.enrolled())
-	r.w.judged.list = []watchlist.Adjudication{{
+	r.plantRecords(watchlist.Adjudication{
 		ID: "SEN-0192f0c1-6666-8abc-8def-0123456789ab", Status: watchlist.VerdictPossible, Index: 1,
 		Encounter: watchlist.Encounter{Entry: id, By: "one", Band: watchlist.BandStrong},
-	}}
-	e, err := r.w.Entry(id)
-	if err != nil {
-		t.Fatal(err)
-	}
+	})
+	e := r.entry(string(id))
 	for role, want := range map[watchlist.Role]string{watchlist.RoleSupervisor: e.Names[0].Full, watchlist.RoleAuditor: ""} {
 		answer := r.want(200, ask{method: "GET", path: judgedPath + "?entry_id=" + string(id), role: role})
 		got := decode[client.AdjudicationList](t, answer).Items
@@ -102,19 +80,16 @@ func TestQueueNamesEntryAndOfficer(t *testing.T) {
 func TestShiftCountsOwnSearches(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	token := r.account("one", officer)
-	add := func(n int, by string, hoursAgo int64, outcome watchlist.LeadOutcome) {
-		for range n {
-			r.w.events = append(r.w.events, watchlist.AuditEvent{
-				Seq: uint64(len(r.w.events) + 1), Time: testNow.UnixMilli() - hoursAgo*3_600_000,
-				Kind: watchlist.AuditSearch, Principal: by, Outcome: "ok", LeadOutcome: outcome,
-			})
-		}
+	add := func(n int, by string, outcome watchlist.LeadOutcome) {
+		r.logEvents(n, watchlist.AuditEvent{Kind: watchlist.AuditSearch, Principal: by, Outcome: "ok", LeadOutcome: outcome})
 	}
-	add(5, "one", 13, watchlist.OutcomeRefer)
-	add(3, "one", 11, watchlist.OutcomeRefer)
-	add(7, "two", 2, watchlist.OutcomeRefer)
-	add(2*stop.ShiftPage, "one", 1, watchlist.OutcomeNone)
+	add(5, "one", watchlist.OutcomeRefer)
+	r.advance(2 * time.Hour)
+	add(3, "one", watchlist.OutcomeRefer)
+	add(7, "two", watchlist.OutcomeRefer)
+	add(2*stop.ShiftPage, "one", watchlist.OutcomeNone)
+	r.advance(11 * time.Hour)
+	token := r.account("one", officer)
 	got := decode[client.Shift](t, r.want(200, ask{method: "GET", path: "/v1/me/shift", token: token}))
 	if got.Searches != 2*stop.ShiftPage+3 || got.Alerts != 3 {
 		t.Errorf("%+v", got)

@@ -7,9 +7,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/cluster"
+	"vigie/node/audit/tamper"
 	"vigie/watchlist"
 )
 
@@ -63,9 +66,9 @@ func TestAuditGoesFirst(t *testing.T) {
 	} {
 		rec := &watchWriter{ResponseRecorder: httptest.NewRecorder()}
 		before, late := r.eventCount(), false
-		r.w.onAudit = func(watchlist.AuditEvent) { late = late || rec.sent }
+		r.tap.beforeAudit = func() { late = late || rec.sent }
 		r.s.Handler().ServeHTTP(rec, r.request(c.a))
-		r.w.onAudit = nil
+		r.tap.beforeAudit = nil
 		e := r.lastEvent()
 		if late || r.eventCount() != before+1 || e.Kind != c.kind || e.Operation != c.op || e.Outcome == "" || e.Principal == "" {
 			t.Errorf("%s: late %v, %d events, %+v", c.op, late, r.eventCount()-before, e)
@@ -73,12 +76,12 @@ func TestAuditGoesFirst(t *testing.T) {
 		if ok := e.Outcome == "ok"; ok != (rec.Code < 300) {
 			t.Errorf("%s: outcome %q and status %d", c.op, e.Outcome, rec.Code)
 		}
-		r.w.auditErr = errFake
+		r.tap.auditErr = errFake
 		p := r.problem("audit_unavailable", c.a)
 		if strings.Contains(jsonText(t, p), id) {
 			t.Errorf("%s discloses without audit", c.op)
 		}
-		r.w.auditErr = nil
+		r.tap.auditErr = nil
 		r.restart() // Drop the backlog, which TestBrokenAuditStopsChanges is about.
 	}
 	if !strings.Contains(r.log.String(), "append the audit event") {
@@ -89,7 +92,7 @@ func TestAuditGoesFirst(t *testing.T) {
 func TestUnauditedOperationsNeedNoAudit(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.auditErr = errFake
+	r.tap.auditErr = errFake
 	for _, path := range []string{"/health/live", "/health/ready", "/openapi.json", "/"} {
 		r.want(200, ask{method: "GET", path: path})
 	}
@@ -178,52 +181,91 @@ func TestVerifyAudit(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()})
+	mustRead(r.node.Evidence.Checkpoint(t.Context(), true))
+	r.addSilentMember("b") // Only another node can remember a log.
 	see := func() client.AuditVerification {
 		return decode[client.AuditVerification](t, r.want(200, ask{method: "GET", path: "/v1/audit/verification", role: watchlist.RoleAuditor}))
 	}
 	if v := see(); !v.Intact || v.Events != 1 || v.Remembered != 1 || v.Head == "" || v.LastAt.IsZero() || v.Damage != "" {
 		t.Errorf("a sound log: %+v", v)
 	}
-	r.w.auditDamage = "an event was changed"
+	segment := mustRead(tamper.Segments(r.node.Cluster.Dir.Audit()))[0]
+	head, events, err := tamper.Split(segment)
+	r.must(err)
+	events[0][len(events[0])/2] ^= 1
+	r.must(tamper.Join(segment, head, events))
 	if v := see(); v.Intact || v.Damage == "" || !v.LastAt.IsZero() {
 		t.Errorf("a damaged log: %+v", v)
 	}
 }
 
-func TestCluster(t *testing.T) {
+func TestClusterStatus(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	st := decode[client.ClusterStatus](t, r.want(200, ask{method: "GET", path: "/v1/cluster", role: watchlist.RoleNode}))
-	if st.State != "leader" || st.Origin.Country != "SEN" || *st.Members[0].Reachable != true || st.Members[1].Lag != nil || st.Clock != "it is 3h0m0s off" {
+	r.addSilentMember("b")
+	r.jump.Store(int64(-3 * time.Hour))
+	var st client.ClusterStatus
+	r.await("a doubt about the clock", func() bool {
+		st = decode[client.ClusterStatus](t, r.want(200, ask{method: "GET", path: "/v1/cluster", role: watchlist.RoleNode}))
+		return st.Clock != ""
+	})
+	slices.SortFunc(st.Members, func(a, b client.Member) int { return strings.Compare(b.Name, a.Name) })
+	if st.State != "leader" || st.Origin.Country != "SEN" || !*st.Members[0].Reachable || st.Members[1].Lag != nil {
 		t.Errorf("status %+v", st)
 	}
-	tok := decode[client.Token](t, r.want(201, ask{method: "POST", path: "/v1/cluster/tokens", role: admin, body: `{"role":"nonvoter","ttl_seconds":120}`}))
-	if tok.Token == "" || tok.Role != "nonvoter" || tok.ExpiresAt.Sub(testNow).Seconds() != 120 {
-		t.Errorf("token %+v", tok)
-	}
-	id := "0192f0c1-4444-7abc-8def-0123456789ab"
-	r.want(204, ask{method: "DELETE", path: "/v1/cluster/members/" + id, role: admin})
-	r.want(204, ask{method: "POST", path: "/v1/cluster/members/" + id + "/promote", role: admin})
-	if e := r.lastEvent(); e.Operation != "promoteMember" || e.Subject != id || len(r.w.promoted) != 1 {
-		t.Errorf("promoted %v, event %+v", r.w.promoted, e)
-	}
-	r.want(204, ask{method: "POST", path: "/v1/cluster/transfer", role: admin})
-	if len(r.w.removed) != 1 || string(r.w.removed[0]) != id || r.w.moved != 1 {
-		t.Errorf("removed %v, moved %d", r.w.removed, r.w.moved)
-	}
-	r.w.others[0].Role = watchlist.NodeNonvoter
-	r.problem("no_other_voter", ask{method: "DELETE", path: "/v1/cluster/members/7f0c1d52-0b7c-4b1e-9a55-0d5a3a1b2c3d", role: admin})
-	r.problem("no_other_voter", ask{method: "POST", path: "/v1/cluster/transfer", role: admin})
-	r.w.others[0].Role = watchlist.NodeVoter
-	r.w.adminErr = watchlist.ErrNotFound
-	r.problem("not_found", ask{method: "DELETE", path: "/v1/cluster/members/" + id, role: admin})
-	r.w.adminErr = watchlist.ErrNoLeader
-	r.problem("leader_stays", ask{method: "POST", path: "/v1/cluster/transfer", role: admin})
 }
+
+func TestMembership(t *testing.T) {
+	t.Parallel()
+	r := newRig(t, func(o *setup) {
+		o.isLive, o.makeData = true, func(dir string) error { return initCluster(dir, time.Now()) }
+	})
+	const members = "/v1/cluster/members/"
+	join := func(name string) *rig {
+		before := time.Now().Truncate(time.Millisecond)
+		invite := ask{method: "POST", path: "/v1/cluster/tokens", role: admin, body: `{"role":"nonvoter","ttl_seconds":120}`}
+		tok := decode[client.Token](t, r.want(201, invite))
+		if made := tok.ExpiresAt.Add(-2 * time.Minute); tok.Role != "nonvoter" || made.Before(before) || made.After(time.Now()) {
+			t.Errorf("token %+v", tok)
+		}
+		return newRig(t, func(o *setup) {
+			o.isLive, o.Node.Name = true, name
+			o.makeData = func(string) error {
+				return cluster.Join(t.Context(), cluster.JoinConfig{
+					Token: tok.Token, DataDir: o.Node.DataDir, NodeKeyFile: o.Node.NodeKeyFile, ClusterKeyFile: o.Node.ClusterKeyFile, Name: name,
+				})
+			}
+		})
+	}
+	second, failing := string(join("second").node.Cluster.ID()), join("third")
+	third := string(failing.node.Cluster.ID())
+	transfer := ask{method: "POST", path: "/v1/cluster/transfer", role: admin}
+	r.problem("no_other_voter", ask{method: "DELETE", path: members + string(r.node.Cluster.ID()), role: admin})
+	r.problem("no_other_voter", transfer)
+
+	for _, member := range []string{second, third} {
+		r.want(204, ask{method: "POST", path: members + member + "/promote", role: admin})
+		if e := r.lastEvent(); e.Operation != "promoteMember" || e.Subject != member {
+			t.Errorf("event %+v", e)
+		}
+	}
+	r.await("three voters", func() bool { return r.node.Cluster.Status().Quorum.Voters == 3 })
+	failing.stopNode()
+	r.problem("leader_stays", ask{method: "POST", path: transfer.path + "?to=" + third, role: admin})
+	r.want(204, ask{method: "DELETE", path: members + third, role: admin})
+	if e := r.lastEvent(); e.Subject != third || len(r.node.Cluster.Directory.Others()) != 1 {
+		t.Errorf("after the removal %+v", e)
+	}
+	r.problem("not_found", ask{method: "DELETE", path: members + "0192f0c1-4444-7abc-8def-0123456789ab", role: admin})
+	r.want(204, transfer)
+	r.await("the other leader", func() bool { return string(r.node.Cluster.Status().Leader) == second })
+}
+
+func hasNoList(s *watchlist.ListStamp) { s.AppliedIndex = 0 }
 
 func TestServicePages(t *testing.T) {
 	t.Parallel()
-	r := newRig(t)
+	r := newRig(t, func(o *setup) { o.API.MetricsNeedKey = false })
 	rec := r.want(200, ask{method: "GET", path: "/openapi.json"})
 	if !strings.Contains(rec.Body.String(), `"x-permission"`) {
 		t.Error("the contract is not whole")
@@ -256,7 +298,7 @@ func TestServicePages(t *testing.T) {
 	}
 
 	r.want(200, ask{method: "GET", path: "/health/ready"})
-	r.w.index = 0
+	r.tap.changeStamp = hasNoList
 	r.problem("not_ready", ask{method: "GET", path: "/health/ready"})
 	r.want(http.StatusOK, ask{method: "GET", path: "/health/live"})
 }
@@ -291,11 +333,10 @@ func TestAnswerThatBreaksOff(t *testing.T) {
 func TestNewNodeShutsNobodyOut(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	index := r.w.index
 	stranger := ask{method: "GET", path: "/v1/me", token: "vk_0000000000000001_" + strings.Repeat("A", 43)}
 	signIn := login("awa", "wrong password 1")
 	known := ask{method: "GET", path: "/v1/entries", role: admin}
-	r.w.index = 0
+	r.tap.changeStamp = hasNoList
 	before := r.eventCount()
 	for range request.DeniedBurst + 1 {
 		r.problem("not_ready", stranger)
@@ -305,7 +346,7 @@ func TestNewNodeShutsNobodyOut(t *testing.T) {
 	if r.eventCount() != before {
 		t.Error("asking a node that is not ready leaves audit events")
 	}
-	r.w.index = index
+	r.tap.changeStamp = nil
 	r.problem("unauthenticated", stranger)
 	r.problem("invalid_credentials", signIn)
 	r.want(200, known)

@@ -36,7 +36,7 @@ func BenchmarkMatchOverhead(b *testing.B) {
 
 func benchMatch(b *testing.B, kind string, body []byte) {
 	r := newRig(b)
-	r.w.match = nil
+	r.tap.match, r.tap.isAuditMuted = findNobody, true
 	b.ReportAllocs()
 	for b.Loop() {
 		req := r.request(ask{method: "POST", path: "/v1/match", role: officer, kind: kind, body: body})
@@ -45,12 +45,11 @@ func benchMatch(b *testing.B, kind string, body []byte) {
 		if rec.Code != 200 {
 			b.Fatal(rec.Body)
 		}
-		r.w.probes = nil
+		r.tap.probes, r.tap.events = nil, nil
 	}
 }
 
-// BenchmarkImport sends 256 entries with a name and a template each, through
-// everything but the network and the cluster.
+// BenchmarkImport sends 256 entries with a name and a template each, through everything but the network.
 func BenchmarkImport(b *testing.B) {
 	const lines = 256
 	r := newRig(b)
@@ -75,7 +74,7 @@ func BenchmarkImport(b *testing.B) {
 	b.ReportMetric(float64(b.Elapsed().Microseconds())/float64(b.N)/lines, "us/entry")
 }
 
-// BenchmarkCreate is what the API adds to the writing of an entry with a name.
+// BenchmarkCreate writes an entry with a name through everything but the network.
 func BenchmarkCreate(b *testing.B) {
 	r := newRig(b)
 	body, err := json.Marshal(entryInput())

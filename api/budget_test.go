@@ -14,7 +14,7 @@ import (
 func TestStoppedAccountKeepsItsDeskWork(t *testing.T) {
 	t.Parallel()
 	facesSpent := false
-	r := newRig(t, func(o *Options) {
+	r := newRig(t, func(o *setup) {
 		o.Spent, o.FacesSpent = func(string) bool { return true }, func(string) bool { return facesSpent }
 	})
 	const supervisor = watchlist.RoleSupervisor

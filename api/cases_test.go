@@ -1,94 +1,12 @@
 package api
 
 import (
-	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"vigie/api/client"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
-
-// casesFake is the state machine's part on cases, as far as the API can see it.
-type casesFake struct {
-	mu       sync.Mutex
-	list     []watchlist.Case
-	canaries []watchlist.Canary
-}
-
-func (f *casesFake) Canaries() ([]watchlist.Canary, error) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	return append([]watchlist.Canary(nil), f.canaries...), nil
-}
-
-func (f *casesFake) mark(c command.CanaryPut) command.Result {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	f.canaries = slices.DeleteFunc(f.canaries, func(x watchlist.Canary) bool { return x.Entry == c.Canary.Entry })
-	if !c.Drop {
-		f.canaries = append(f.canaries, c.Canary)
-	}
-	return command.Result{Code: command.OK, Entry: c.Canary.Entry}
-}
-
-func (f *casesFake) Cases() ([]watchlist.Case, error) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	return append([]watchlist.Case(nil), f.list...), nil
-}
-
-func (f *casesFake) Case(id watchlist.CaseID) (watchlist.Case, error) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	for _, c := range f.list {
-		if c.ID == id {
-			return c, nil
-		}
-	}
-	return watchlist.Case{}, watchlist.ErrNotFound
-}
-
-func (f *casesFake) open(c watchlist.Case, now int64) command.Result {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if c.Export != nil {
-		c.KnownAt, c.ClosedAt = now, now
-		f.list = append(f.list, c)
-		return command.Result{Code: command.OK, Case: c.ID}
-	}
-	c.ID = watchlist.NewCaseID(c.Kind, now, len(f.list)+1)
-	if !c.Kind.Request() {
-		c.Due = c.KnownAt + watchlist.IncidentTerm
-	}
-	if v := c.Validate(now); len(v) > 0 {
-		return command.Result{Code: command.Invalid, Fields: v}
-	}
-	f.list = append(f.list, c)
-	return command.Result{Code: command.OK, Case: c.ID}
-}
-
-func (f *casesFake) add(a command.CaseAdd, now int64) command.Result {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	for i := range f.list {
-		c := &f.list[i]
-		if c.ID != a.ID {
-			continue
-		}
-		if v := a.Step.Validate(c); len(v) > 0 {
-			return command.Result{Code: command.Invalid, Fields: v}
-		}
-		a.Step.At = now
-		if !c.Take(a.Step) {
-			return command.Result{Code: command.BadTransition}
-		}
-		return command.Result{Code: command.OK, Case: a.ID}
-	}
-	return command.Result{Code: command.NotFound}
-}
 
 func incidentInput() map[string]any {
 	return map[string]any{"title": "a tablet was stolen", "known_at": "2026-11-22T10:00:00Z", "text": "signed in as an officer"}
@@ -142,11 +60,10 @@ func TestL22SubjectRequests(t *testing.T) {
 	id := decode[client.CaseWritten](t, r.want(200, ask{
 		method: "POST", path: "/v1/subject-requests", token: boss, body: requestInput(),
 	})).Id
-	r.w.match = nil
 	suspended := r.enrolled()
-	r.w.entries[watchlist.EntryID(suspended)].Status = watchlist.StatusSuspended
+	r.alter(suspended, func(e *watchlist.Entry) { e.Status = watchlist.StatusSuspended })
 	r.want(200, ask{method: "POST", path: "/v1/subject-requests/" + id + "/search", token: boss, body: map[string]any{}})
-	p := r.w.probes[len(r.w.probes)-1]
+	p := r.tap.probes[len(r.tap.probes)-1]
 	if p.Names[0].Full != "Planted Claimant" || p.Documents[0].Number != "PLANTED77" || p.Birth.From.Year != 1984 || p.FirstLine {
 		t.Errorf("searched by %+v", p)
 	}
@@ -171,7 +88,7 @@ func TestL22SubjectRequests(t *testing.T) {
 	if c := list.Items[0]; len(list.Items) != 1 || c.Due.Format("2006-01-02") != "2027-01-20" || c.MetAt.IsZero() || c.Claimant.Birth.Date != "1984-05" || len(c.Steps) != 4 {
 		t.Errorf("%+v", list)
 	}
-	events := jsonText(t, r.w.events)
+	events := jsonText(t, r.tap.events)
 	for _, planted := range []string{"Planted", "PLANTED77", "BP 12"} {
 		if strings.Contains(events, planted) || strings.Contains(r.log.String(), planted) {
 			t.Errorf("%q is in the log or in an audit event", planted)
@@ -193,7 +110,7 @@ func TestL25CanariesAreSecret(t *testing.T) {
 		t.Errorf("the entry tells: %s", rec.Body)
 	}
 	r.want(200, ask{method: "POST", path: "/v1/canaries", role: admin, body: map[string]any{"entry_id": id, "reason": "no more", "drop": true}})
-	if list, _ := r.w.cases.Canaries(); len(list) != 0 {
+	if list, _ := r.node.Registry.Canaries(); len(list) != 0 {
 		t.Errorf("%+v", list)
 	}
 }

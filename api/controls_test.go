@@ -75,7 +75,7 @@ func TestStoredControlCharactersBlockNoChange(t *testing.T) {
 	r := newRig(t)
 	const role, stored = watchlist.RoleAdministrator, "as the release \u202etook it"
 	id := r.enrolled()
-	r.w.entries[watchlist.EntryID(id)].Facts = stored
+	r.alter(id, func(e *watchlist.Entry) { e.Facts = stored })
 	change := func(method, kind string, revision uint64, body any) ask {
 		header := map[string]string{"If-Match": request.FormatETag(revision)}
 		return ask{method: method, path: "/v1/entries/" + id, role: role, kind: kind, body: body, header: header}

@@ -2,14 +2,15 @@ package api
 
 import (
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/cluster/registry"
 	"vigie/node/account"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 func TestEveryOperationAcceptsJSON(t *testing.T) {
@@ -26,21 +27,14 @@ func TestEveryOperationAcceptsJSON(t *testing.T) {
 	}
 }
 
-// ruledWorld is a world at feature level 11, in which other machines demand two factors.
-type ruledWorld struct {
-	*world
-	ofMembers, ofHome []watchlist.Role
+// demandAtMember has another member demand two factors of some roles.
+func (r *rig) demandAtMember(roles []watchlist.Role) {
+	r.propose(command.TwoFactorsPut{Node: r.addSilentMember("b"), Roles: roles})
 }
 
-func (w *ruledWorld) ListTwoFactorRoles() (ofMembers, ofHome []watchlist.Role, err error) {
-	return w.ofMembers, w.ofHome, nil
-}
-
-func (r *rig) useRules() *ruledWorld {
-	w := &ruledWorld{world: r.w}
-	r.deps.Cluster, r.deps.Factors = w, w
-	r.restart()
-	return w
+// demandAtHome makes the accounts those of an edge post whose home demands two factors of some roles.
+func (r *rig) demandAtHome(roles []watchlist.Role) {
+	r.node.Accounts.FindHome = func() *watchlist.Home { return &watchlist.Home{TwoFactors: roles} }
 }
 
 func (r *rig) readAccessWarnings() string {
@@ -48,14 +42,10 @@ func (r *rig) readAccessWarnings() string {
 	return jsonText(r, status.AccessWarnings)
 }
 
-// TestIdleSessions runs on a world that stores no use of a session, as is the case for a node that is cut off.
+// TestIdleSessions runs on a node that can store no use of a session, as when it is cut off.
 func TestIdleSessions(t *testing.T) {
 	t.Parallel()
-	var minutes atomic.Int64
-	r := newRig(t, func(o *Options) {
-		o.SignIn.Idle = 30 * time.Minute
-		o.Now = func() time.Time { return testNow.Add(time.Duration(minutes.Load()) * time.Minute) }
-	})
+	r := newRig(t, func(o *setup) { o.SignIn.Idle = 30 * time.Minute })
 	r.person("awa", watchlist.RoleSupervisor)
 	signIn := func(a ask) string { return decode[client.Session](t, r.want(201, a)).Token }
 	get := func(token, path string) ask { return ask{method: "GET", path: path, token: token} }
@@ -64,18 +54,18 @@ func TestIdleSessions(t *testing.T) {
 		return a
 	}
 	awa := login("awa", goodPassword)
-	r.useRules()
 	busy, forgotten, screen := signIn(awa), signIn(awa), signIn(inBackground(awa))
 	stream := ask{method: "GET", path: judgedPath + "/stream?since=0.0", header: map[string]string{
 		"Cookie": request.SessionCookie + "=" + screen, "Accept": request.MediaEvents,
 	}}
 
-	minutes.Store(29)
+	r.tap.writeErr = watchlist.ErrNoLeader
+	r.advance(29 * time.Minute)
 	r.want(200, get(busy, "/v1/me"))
 	r.problem("screen_locked", inBackground(get(screen, "/v1/cluster")))
 	r.want(200, stream)
 
-	minutes.Store(30)
+	r.advance(time.Minute)
 	for _, token := range []string{busy, r.tokens[admin]} {
 		r.want(200, get(token, "/v1/cluster"))
 	}
@@ -96,11 +86,7 @@ func TestIdleSessions(t *testing.T) {
 // TestLockedScreens: neither polling, a wrong password nor writes that the screen sends by itself keep or make a session unlocked.
 func TestLockedScreens(t *testing.T) {
 	t.Parallel()
-	var minutes atomic.Int64
-	r := newRig(t, func(o *Options) {
-		o.Now = func() time.Time { return testNow.Add(time.Duration(minutes.Load()) * time.Minute) }
-	})
-	r.useRules()
+	r := newRig(t)
 	r.person("awa", admin)
 	background := map[string]string{"X-Vigie-Background": "1"}
 	signIn := login("awa", goodPassword)
@@ -112,13 +98,13 @@ func TestLockedScreens(t *testing.T) {
 	}
 	const importPart = "/v1/imports/batch-1/entries"
 	for minute := range int64(9) {
-		minutes.Store(minute)
 		if isLockedFor("POST", importPart, background) || isLockedFor("GET", "/v1/entries", background) != (minute >= 5) {
 			t.Errorf("after %d minutes the import stops, or the lock is wrong", minute)
 		}
+		r.advance(time.Minute)
 	}
 	r.problem("invalid_credentials", ask{method: "POST", path: "/v1/me/presence", token: screen, body: client.PresenceInput{Password: "wrong"}})
-	minutes.Store(10)
+	r.advance(time.Minute)
 	for key, op := range r.s.pipeline.Operations {
 		method, path, _ := strings.Cut(key, " ")
 		goesOn := op.Permission == account.Public || op.ServesLockedScreen || op.ID == "giveVerdict" || op.ID == "attachTraveller"
@@ -131,10 +117,12 @@ func TestLockedScreens(t *testing.T) {
 	}
 }
 
-// TestKeysEndDuringAnUpgrade runs on a world whose state machine does not end them.
+// TestKeysEndDuringAnUpgrade runs at a feature level whose state machine does not end them.
 func TestKeysEndDuringAnUpgrade(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
+	r.addSilentMember("older")
+	plantEach(r, registry.Level.Put, command.DismissalsLevel-1)
 	r.person("stayer", admin)
 	leaver := r.person("leaver", admin)
 	works := map[watchlist.Role]bool{admin: false, officer: true}
@@ -143,9 +131,8 @@ func TestKeysEndDuringAnUpgrade(t *testing.T) {
 		made := decode[client.KeyCreated](t, r.want(201, ask{
 			method: "POST", path: "/v1/keys", role: admin, body: client.KeyCreate{Label: "a program", Role: client.Role(role)},
 		}))
-		key := r.w.keys[watchlist.KeyID(made.Key.Id)]
-		key.By = string(leaver)
-		r.w.keys[key.ID], secrets[role] = key, made.Secret
+		r.editKey(watchlist.KeyID(made.Key.Id), func(k *watchlist.APIKey) { k.By = string(leaver) })
+		secrets[role] = made.Secret
 	}
 	r.want(200, ask{method: "PATCH", path: "/v1/users/" + string(leaver), role: admin, kind: mediaPatch, body: `{"role":"auditor"}`})
 	for role, want := range works {
@@ -153,33 +140,33 @@ func TestKeysEndDuringAnUpgrade(t *testing.T) {
 			t.Errorf("his key for %s works: %t", role, got)
 		}
 	}
+	if level := r.node.Cluster.Status().Level; level >= command.DismissalsLevel {
+		t.Errorf("the upgrade has ended, at level %d", level)
+	}
 }
 
 func TestTwoFactorsOfOtherMachines(t *testing.T) {
 	t.Parallel()
 	roles := []watchlist.Role{admin}
 	plain := newRig(t)
-	rules := plain.useRules()
 	plain.person("awa", admin)
-	rules.ofHome = roles
+	plain.demandAtHome(roles)
 	users := ask{method: "GET", path: "/v1/users", token: decode[client.Session](t, plain.want(201, login("awa", goodPassword))).Token}
 	plain.want(200, users)
 	if got := plain.readAccessWarnings(); !strings.Contains(got, "a password alone opens this post") {
 		t.Errorf("a post without passkeys warns %s", got)
 	}
-	rules.ofMembers = roles
+	plain.demandAtMember(roles)
 	plain.problem("passkey_due", users)
 	plain.problem("passkey_due", login("awa", goodPassword))
 
-	now := testNow
-	post := newRig(t, withPasskeys, func(o *Options) { o.Now = func() time.Time { return now } })
-	rules = post.useRules()
+	post := newRig(t, withPasskeys)
 	id := post.person("awa", admin)
 	post.enrolDevice(decode[client.Session](t, post.want(201, login("awa", goodPassword))).Token, id)
-	now = now.Add(time.Minute)
+	post.advance(time.Minute)
 	users.token = decode[client.Session](t, post.want(201, login("awa", goodPassword))).Token
 	post.want(200, users)
-	rules.ofHome = roles
+	post.demandAtHome(roles)
 	post.problem("unauthenticated", users)
 	post.problem("passkey_required", login("awa", goodPassword))
 }
@@ -187,8 +174,9 @@ func TestTwoFactorsOfOtherMachines(t *testing.T) {
 func TestTwoFactorsAtTheProvider(t *testing.T) {
 	t.Parallel()
 	v := newVisitor(t)
-	v.s.opt.SignIn.Provider.TwoFactorACR = []string{"gold"}
-	v.useRules().ofMembers = []watchlist.Role{officer}
+	v.node.SignIn.Provider.TwoFactorACR = []string{"gold"}
+	v.restart()
+	v.demandAtMember([]watchlist.Role{officer})
 	to := v.want(303, ask{method: "GET", path: "/v1/sessions/provider"}).Header().Get("Location")
 	if !strings.Contains(to, "acr_values=gold") {
 		t.Errorf("the provider is not asked for two factors: %s", to)

@@ -12,7 +12,7 @@ func TestOfficerDoesNotLearnThatAnEntryBecameDiscreet(t *testing.T) {
 	r := newRig(t)
 	token := r.account("one", officer)
 	lead := r.leadFor(token)
-	r.w.entries[watchlist.EntryID(lead.Candidates[0].EntryId)].Action = watchlist.ActionDiscreetCheck
+	r.alter(lead.Candidates[0].EntryId, func(e *watchlist.Entry) { e.Action = watchlist.ActionDiscreetCheck })
 	body := r.want(200, ask{method: "POST", path: judgedPath, token: token, body: verdictOn(&lead, "possible")}).Body.String()
 	if strings.Contains(body, "discreet") || !strings.Contains(body, `"ended":"removed"`) {
 		t.Error(body)

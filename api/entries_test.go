@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -17,13 +18,13 @@ const admin = watchlist.RoleAdministrator
 func TestEntryLife(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	rec := r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput()})
+	rec := r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(withPassport)})
 	w := decode[client.EntryWritten](t, rec)
 	path := "/v1/entries/" + w.Id
 	if w.Revision != 1 || w.Index == 0 || w.Replayed || rec.Header().Get("ETag") != `"1"` || rec.Header().Get("Location") != path {
 		t.Fatalf("created %+v, headers %v", w, rec.Header())
 	}
-	rec = r.want(200, ask{method: "GET", path: path + "?min_index=11", role: watchlist.RoleSupervisor})
+	rec = r.want(200, ask{method: "GET", path: path + fmt.Sprint("?min_index=", w.Index), role: watchlist.RoleSupervisor})
 	got := decode[client.Entry](t, rec)
 	if got.Names[0].Full != "Mamadou DIALLO" || got.Births[0].Date != "1984-05-17" || got.Status != "active" || got.Origin.Country != "SEN" ||
 		got.ExpiresAt.Format("2006-01-02") != "2028-11-01" || rec.Header().Get("ETag") != `"1"` {
@@ -42,20 +43,19 @@ func TestEntryLife(t *testing.T) {
 	if rec.Header().Get("ETag") != `"2"` {
 		t.Errorf("ETag after patch %q", rec.Header().Get("ETag"))
 	}
-	e := r.w.entries[watchlist.EntryID(w.Id)]
+	e := r.entry(w.Id)
 	if e.Status != watchlist.StatusSuspended || e.Sex != "" || len(e.Births) != 0 || len(e.Caveats) != 1 || len(e.Documents) != 1 {
 		t.Errorf("patched %+v", e)
 	}
 
 	in := entryInput(map[string]any{"offence": "document fraud", "status": "active"})
-	delete(in, "documents")
 	r.want(200, ask{method: "PUT", path: path, role: admin, header: map[string]string{"If-Match": `"2"`}, body: in})
-	if e = r.w.entries[watchlist.EntryID(w.Id)]; e.Revision != 3 || len(e.Documents) != 0 || e.Offence != "document fraud" {
+	if e = r.entry(w.Id); e.Revision != 3 || len(e.Documents) != 0 || e.Offence != "document fraud" {
 		t.Errorf("replaced %+v", e)
 	}
 
 	r.want(200, ask{method: "POST", path: path + "/withdraw", role: admin, body: map[string]string{"reason": "warrant lifted"}})
-	if e = r.w.entries[watchlist.EntryID(w.Id)]; e.Status != watchlist.StatusWithdrawn || e.WithdrawnReason != "warrant lifted" {
+	if e = r.entry(w.Id); e.Status != watchlist.StatusWithdrawn || e.WithdrawnReason != "warrant lifted" {
 		t.Errorf("withdrawn %+v", e)
 	}
 	r.problem("bad_transition", ask{method: "POST", path: path + "/withdraw", role: admin, body: map[string]string{"reason": "again"}})
@@ -63,7 +63,7 @@ func TestEntryLife(t *testing.T) {
 	r.problem("bad_transition", ask{method: "PUT", path: path, role: admin, header: map[string]string{"If-Match": `"4"`}, body: in})
 
 	var kinds []command.Op
-	for _, env := range r.w.log {
+	for _, env := range r.tap.commands {
 		if p, ok := env.Body.(command.EntryPut); ok && len(kinds) < 4 {
 			kinds = append(kinds, p.Op)
 		}
@@ -84,9 +84,9 @@ func TestNumbersInOtherDigits(t *testing.T) {
 	if got := decode[client.Entry](t, r.want(200, ask{method: "GET", path: "/v1/entries/" + w.Id, role: admin})); got.Documents[0].Number != "01234567" {
 		t.Errorf("%+v", got.Documents)
 	}
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return sampleLead(r.w), nil }
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return r.sampleLead(), nil }
 	r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput(map[string]any{"documents": []any{map[string]any{"number": "۰۱۲۳۴۵۶۷"}}})})
-	if got := r.w.probes[0].Documents[0].Number; got != "01234567" {
+	if got := r.tap.probes[0].Documents[0].Number; got != "01234567" {
 		t.Error("the search was for another number")
 	}
 }
@@ -121,10 +121,8 @@ func TestPreconditions(t *testing.T) {
 	}
 	a := ask{method: "POST", path: path + "/withdraw", role: admin, body: map[string]string{"reason": "lifted"}, header: map[string]string{"If-Match": `"7"`}}
 	r.problem("revision_conflict", a)
-	for _, e := range r.w.entries {
-		if e.Revision != 1 {
-			t.Errorf("a refused change was written: revision %d", e.Revision)
-		}
+	if e := r.entry(id); e.Revision != 1 {
+		t.Errorf("a refused change was written: revision %d", e.Revision)
 	}
 }
 
@@ -202,8 +200,9 @@ func TestConsistency(t *testing.T) {
 	r := newRig(t)
 	id := r.enrolled()
 	path := "/v1/entries/" + id
+	r.tap.waitIndex = func() error { return context.DeadlineExceeded }
 	r.problem("index_not_reached", ask{method: "GET", path: path + "?min_index=999999", role: admin})
-	r.w.leaderErr = watchlist.ErrNoLeader
+	r.tap.leaderErr = watchlist.ErrNoLeader
 	r.problem("no_leader", ask{method: "GET", path: path, role: admin})
 	r.problem("no_leader", ask{method: "GET", path: "/v1/entries", role: admin})
 	r.problem("no_leader", ask{method: "GET", path: "/v1/users", role: admin})
@@ -246,7 +245,7 @@ func TestEntryRules(t *testing.T) {
 			t.Errorf("want %s %s, got %+v", c.pointer, c.rule, p.Errors)
 		})
 	}
-	if len(r.w.entries) != 0 {
+	if r.node.Registry.Count() != 0 {
 		t.Error("something was written")
 	}
 }
@@ -265,8 +264,8 @@ func TestIdempotency(t *testing.T) {
 	// The order of the fields doesn't matter, their values do.
 	r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, header: key, body: reordered(t, entryInput())})
 	r.problem("idempotency_mismatch", ask{method: "POST", path: "/v1/entries", role: admin, header: key, body: entryInput(map[string]any{"offence": "other"})})
-	if len(r.w.entries) != 1 {
-		t.Errorf("%d entries", len(r.w.entries))
+	if r.node.Registry.Count() != 1 {
+		t.Errorf("%d entries", r.node.Registry.Count())
 	}
 	for _, bad := range []string{"short", "with space in it", strings.Repeat("k", 200)} {
 		r.problem("invalid_request", ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(), header: map[string]string{"Idempotency-Key": bad}})

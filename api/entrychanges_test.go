@@ -32,7 +32,7 @@ func TestEntryChanges(t *testing.T) {
 		t.Fatalf("%+v", all)
 	}
 	last, second, first := all.Items[0], all.Items[1], all.Items[2]
-	if last.Revision != 3 || second.Reason != "the court's letter" || second.By != "who" || first.Operation != "create" || len(first.Fields) != 0 {
+	if last.Revision != 3 || second.Reason != "the court's letter" || second.By != "0000000000000003" || first.Operation != "create" || len(first.Fields) != 0 {
 		t.Errorf("%+v", all)
 	}
 	birth := func(date string) []any { return []any{map[string]any{"date": date}} }

@@ -1,46 +1,16 @@
 package api
 
 import (
-	"context"
+	"slices"
 	"testing"
-	"time"
 
 	"vigie/api/client"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
-
-// eraserFake erases from a world.
-type eraserFake struct{ w *world }
-
-func (f eraserFake) EraseEnded(context.Context, string, string) (int, error) { return 7, nil }
-
-func (f eraserFake) Erasures(after string, limit int) ([]watchlist.Erasure, string, error) {
-	if after != "" {
-		return nil, "", nil
-	}
-	return f.w.erased, "x", nil
-}
-
-func (w *world) erase(c command.Erase) command.Result {
-	r := command.Result{Code: command.OK}
-	for _, id := range c.Entries {
-		it := command.Result{Entry: id, Code: command.NotFound}
-		if e := w.entries[id]; e != nil {
-			if it.Code = command.BadTransition; e.Status == watchlist.StatusWithdrawn {
-				it.Code = command.OK
-				delete(w.entries, id)
-				w.erased = append(w.erased, watchlist.Erasure{Record: string(id), At: 5, Index: w.index, By: "a", Reason: c.Reason, Revision: e.Revision})
-			}
-		}
-		r.Items = append(r.Items, it)
-	}
-	return r
-}
 
 func TestErase(t *testing.T) {
 	t.Parallel()
-	r := newRig(t)
+	r := newRig(t, func(o *setup) { o.Retention.Ended = 0 })
 	id := r.enrolled()
 	erase := func(body any) ask { return ask{method: "POST", path: "/v1/erasures", role: admin, body: body} }
 	for name, bad := range map[string]client.ErasureInput{
@@ -65,13 +35,24 @@ func TestErase(t *testing.T) {
 	if p := r.problem("invalid", all); len(p.Errors) != 1 || p.Errors[0].Pointer != "/ended" {
 		t.Errorf("where what has ended is kept for ever: %+v", p)
 	}
-	r.w.settings.Ended = 720 * time.Hour
-	if out := decode[client.ErasureReport](t, r.want(200, all)); out.Erased != 7 {
+	r.addSilentMember("b")
+	list := decode[client.ErasureList](t, r.want(200, ask{method: "GET", path: "/v1/erasures", role: watchlist.RoleAuditor}))
+	if len(list.Items) != 1 || list.Items[0].Record != id || !slices.Contains(list.Items[0].TracesOn, "b") {
+		t.Errorf("%+v", list)
+	}
+
+	r = newRig(t)
+	for range 2 {
+		r.alter(r.enrolled(), func(e *watchlist.Entry) {
+			e.ExpiresAt = testNow.AddDate(0, -2, 0).UnixMilli()
+			e.UpdatedAt = e.ExpiresAt
+		})
+	}
+	r.enrolled()
+	if out := decode[client.ErasureReport](t, r.want(200, all)); out.Erased != 2 {
 		t.Errorf("%+v", out)
 	}
-	r.w.others[0].Horizon = 1
-	list := decode[client.ErasureList](t, r.want(200, ask{method: "GET", path: "/v1/erasures", role: watchlist.RoleAuditor}))
-	if len(list.Items) != 1 || list.Items[0].Record != id || len(list.Items[0].TracesOn) == 0 || list.Next == "" {
+	if list = decode[client.ErasureList](t, r.want(200, ask{path: "/v1/erasures?limit=1", role: auditor})); list.Next == "" {
 		t.Errorf("%+v", list)
 	}
 }

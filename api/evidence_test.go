@@ -1,38 +1,27 @@
 package api
 
 import (
+	"archive/zip"
+	"bytes"
 	"context"
+	"io"
+	"net/http/httptest"
+	"strings"
 	"testing"
 	"time"
 
-	"vigie/node/stop/dossier"
+	"vigie/api/client"
 	"vigie/watchlist"
 )
 
-type evidenceFake struct {
-	nothing
-	asked    []dossier.Disclosure
-	journals []dossier.JournalDisclosure
-}
-
-func (f *evidenceFake) Journal(_ context.Context, d dossier.JournalDisclosure) ([]byte, error) {
-	f.journals = append(f.journals, d)
-	return []byte("journal"), nil
-}
-
-func (f *evidenceFake) ReadTrail(context.Context, dossier.JournalDisclosure) (dossier.TrailPage, error) {
-	return dossier.TrailPage{}, nil
-}
-
-func (f *evidenceFake) NameActor(string) string { return "" }
-
-func (f *evidenceFake) CheckFile(context.Context, []byte) (dossier.FileCheck, error) {
-	return dossier.FileCheck{Result: "other_kind"}, nil
-}
-
-func (f *evidenceFake) Dossier(_ context.Context, d dossier.Disclosure) ([]byte, error) {
-	f.asked = append(f.asked, d)
-	return []byte("archive"), nil
+// readArchive returns the texts of all files in a signed archive.
+func readArchive(r *rig, answer *httptest.ResponseRecorder) string {
+	var texts strings.Builder
+	for _, file := range mustRead(zip.NewReader(bytes.NewReader(answer.Body.Bytes()), int64(answer.Body.Len()))).File {
+		_, err := io.Copy(&texts, mustRead(file.Open()))
+		r.must(err)
+	}
+	return texts.String()
 }
 
 // TestL2DisclosureNamesItsRecipient: what leaves for an authority is audited with whom it
@@ -40,17 +29,25 @@ func (f *evidenceFake) Dossier(_ context.Context, d dossier.Disclosure) ([]byte,
 func TestL2DisclosureNamesItsRecipient(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	const id = "SEN-0192f0c1-6666-8abc-8def-0123456789ab"
-	r.w.judged.list = []watchlist.Adjudication{{ID: id, Status: watchlist.VerdictConfirmed, Encounter: watchlist.Encounter{Entry: "SEN-0192f0c1-3333-7abc-8def-0123456789ab", Query: "q1"}}}
+	awa := r.account("one", officer)
+	lead := r.leadFor(awa)
+	id := decode[client.VerdictTaken](t, r.want(200, ask{method: "POST", path: judgedPath, token: awa, body: verdictOn(&lead, "confirmed")})).Id
 	path, body := judgedPath+"/"+id+"/dossier", map[string]any{"recipient": "Tribunal de Dakar", "reason": "requisition 112/2026"}
 	r.problem("people_only", ask{method: "POST", path: path, role: admin, body: body})
 	r.person("awa", admin)
 	token := r.signedIn("awa")
-	if rec := r.want(200, ask{method: "POST", path: path, token: token, body: body}); rec.Body.String() != "archive" {
-		t.Errorf("%s", rec.Body)
+	r.problem("not_confirmed", ask{method: "POST", path: path, token: token, body: body})
+	unconfirmed := map[string]any{"recipient": "Tribunal de Dakar", "reason": "requisition 112/2026", "unconfirmed": true}
+	r.want(200, ask{method: "POST", path: path, token: token, body: unconfirmed})
+	r.want(200, ask{
+		method: "POST", path: judgedPath + "/" + id + "/verdicts", token: r.account("binta", watchlist.RoleSupervisor),
+		body: map[string]any{"verdict": "confirmed", "grounds": []string{"fingerprints"}},
+	})
+	if file := readArchive(r, r.want(200, ask{method: "POST", path: path, token: token, body: body})); !strings.Contains(file, id) {
+		t.Errorf("%s", file)
 	}
 	e := r.lastEvent()
-	if e.Kind != watchlist.AuditExport || e.Recipient != "Tribunal de Dakar" || e.Reason != "requisition 112/2026" || e.Query != "q1" || len(e.Entries) != 1 || e.Subject != "adjudication:"+id {
+	if e.Kind != watchlist.AuditExport || e.Recipient != "Tribunal de Dakar" || e.Reason != "requisition 112/2026" || string(e.Query) != lead.QueryId || len(e.Entries) != 1 || e.Subject != "adjudication:"+id {
 		t.Errorf("%+v", e)
 	}
 	for _, missing := range []string{"recipient", "reason"} {
@@ -59,11 +56,7 @@ func TestL2DisclosureNamesItsRecipient(t *testing.T) {
 		r.problem("invalid_request", ask{method: "POST", path: path, token: token, body: in})
 	}
 	r.problem("forbidden", ask{method: "POST", path: path, role: watchlist.RoleSupervisor, body: body})
-	r.w.judged.list[0].Status = watchlist.VerdictPossible
-	r.problem("not_confirmed", ask{method: "POST", path: path, token: token, body: body})
-	body["unconfirmed"] = true
-	r.want(200, ask{method: "POST", path: path, token: token, body: body})
-	r.w.auditErr = context.DeadlineExceeded
+	r.tap.auditErr = context.DeadlineExceeded
 	r.problem("audit_unavailable", ask{method: "POST", path: path, token: token, body: body})
 }
 
@@ -83,17 +76,17 @@ func TestL2AuditExport(t *testing.T) {
 	}
 	r.problem("people_only", ask{method: "POST", path: path, role: watchlist.RoleAuditor, body: body()})
 	r.problem("forbidden", ask{method: "POST", path: path, role: watchlist.RoleSupervisor, body: body()})
-	r.person("awa", watchlist.RoleAuditor)
+	awa := r.person("awa", watchlist.RoleAuditor)
 	token := r.signedIn("awa")
-	if rec := r.want(200, ask{method: "POST", path: path, token: token, body: body("account", "awa")}); rec.Body.String() != "journal" {
-		t.Errorf("%s", rec.Body)
-	}
-	e, q := r.lastEvent(), r.w.evidence.journals[0]
+	file := readArchive(r, r.want(200, ask{method: "POST", path: path, token: token, body: body("account", "awa")}))
+	e := r.lastEvent()
 	if e.Kind != watchlist.AuditExport || e.Recipient != "Tribunal de Dakar" || e.Reason != "requisition 112/2026" || len(e.Entries) != 1 || e.Entries[0] != entry || len(e.Changes) != 2 {
 		t.Errorf("%+v", e)
 	}
-	if !q.From.Equal(day) || !q.Until.Equal(day.AddDate(0, 0, 1)) || q.Entry != entry || q.Account == "" || q.Account == "awa" || q.Account != q.By {
-		t.Errorf("%+v", q)
+	for _, asked := range []string{"du 03/11/2026 00:00:00 UTC au 04/11/2026 00:00:00 UTC", entry, string(awa)} {
+		if !strings.Contains(file, asked) {
+			t.Errorf("the file does not say that it is about %s", asked)
+		}
 	}
 	for name, in := range map[string]map[string]any{
 		"after its end": body("until", day.AddDate(0, 0, -1).Format(time.RFC3339)), "in the future": body("since", testNow.AddDate(0, 0, 1).Format(time.RFC3339), "until", testNow.AddDate(0, 0, 2).Format(time.RFC3339)),
@@ -103,7 +96,7 @@ func TestL2AuditExport(t *testing.T) {
 			t.Errorf("%s: %+v", name, p.Errors)
 		}
 	}
-	r.w.auditErr = context.DeadlineExceeded
+	r.tap.auditErr = context.DeadlineExceeded
 	r.problem("audit_unavailable", ask{method: "POST", path: path, token: token, body: body()})
 }
 
@@ -124,9 +117,6 @@ func TestNoJournalOfNobody(t *testing.T) {
 		if p := r.problem("invalid", about(x[0], x[1])); len(p.Errors) != 1 || p.Errors[0].Pointer != "/"+x[0] {
 			t.Errorf("%v: %+v", x, p.Errors)
 		}
-	}
-	if len(r.w.evidence.journals) != 0 {
-		t.Errorf("%+v", r.w.evidence.journals)
 	}
 	for _, x := range [][2]string{{"account", "binta"}, {"account", "0192f0c1-1111-7abc-8def-0123456789ab"}, {"account", "9f8e7d6c5b4a3f2e"}, {"account", "partner:MLI"}, {"post", "rosso"}, {"post", "a post of before"}} {
 		r.want(200, about(x[0], x[1]))

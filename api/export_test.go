@@ -1,7 +1,6 @@
 package api
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -13,7 +12,7 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/api/internal/backend"
+	"vigie/cluster/store/blob"
 	"vigie/watchlist"
 )
 
@@ -30,10 +29,11 @@ func TestExportHoldsOwnEntriesThatFitTheFilters(t *testing.T) {
 	for i, name := range []string{"active", "draft", "withdrawn", "expired", "partner", "service"} {
 		ids[name] = r.enrolled(map[string]any{"documents": []any{}, "case_reference": fmt.Sprint("D-", i)})
 	}
-	entry := func(name string) *watchlist.Entry { return r.w.entries[watchlist.EntryID(ids[name])] }
-	entry("draft").Status, entry("draft").Category = watchlist.StatusDraft, watchlist.CategoryTrafficker
-	entry("withdrawn").Status, entry("expired").ExpiresAt = watchlist.StatusWithdrawn, testNow.UnixMilli()
-	entry("partner").Origin.Country, entry("service").Origin.Authority = "MLI", "Douanes"
+	r.alter(ids["draft"], func(e *watchlist.Entry) { e.Status, e.Category = watchlist.StatusDraft, watchlist.CategoryTrafficker })
+	r.alter(ids["withdrawn"], func(e *watchlist.Entry) { e.Status = watchlist.StatusWithdrawn })
+	r.alter(ids["expired"], func(e *watchlist.Entry) { e.ExpiresAt = testNow.UnixMilli() })
+	r.alter(ids["partner"], func(e *watchlist.Entry) { e.Origin.Country = "MLI" })
+	r.alter(ids["service"], func(e *watchlist.Entry) { e.Origin.Authority = "Douanes" })
 	asCustoms := askExport(nil)
 	asCustoms.role, asCustoms.token = "", r.of("Douanes", admin)
 	for want, a := range map[string]ask{
@@ -76,7 +76,7 @@ func TestExportIsAuditedAndAnnouncedFirst(t *testing.T) {
 		!slices.Equal(event.Changes, []string{"format=jsonl", "status=active", "entries=1"}) {
 		t.Errorf("%+v", event)
 	}
-	for name, fault := range map[string]*error{"audit": &r.w.auditErr, "announcement": &r.w.writeErr} {
+	for name, fault := range map[string]*error{"audit": &r.tap.auditErr, "announcement": &r.tap.writeErr} {
 		*fault = errors.New("broken")
 		if rec := r.do(askExport(nil)); rec.Code < 500 || strings.Contains(rec.Body.String(), id) {
 			t.Errorf("without the %s: %d %s", name, rec.Code, rec.Body)
@@ -88,8 +88,8 @@ func TestExportIsAuditedAndAnnouncedFirst(t *testing.T) {
 func TestExportThatFailsBreaksTheConnection(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.blobs["here"] = make([]byte, 1<<20)
-	r.w.entries[watchlist.EntryID(r.enrolled())].Faces = []watchlist.Face{{Photo: "here"}, {Photo: "lost"}}
+	here, lost := r.storePhoto(make([]byte, 1<<20)), blob.Name([]byte("lost"))
+	r.alter(r.enrolled(), func(e *watchlist.Entry) { e.Faces = []watchlist.Face{{Photo: here}, {Photo: lost}} })
 	node := httptest.NewServer(r.s.Handler())
 	defer node.Close()
 	if status, n, err := downloadWithPhotos(r, node); status != 200 || n == 0 || err == nil {
@@ -100,19 +100,11 @@ func TestExportThatFailsBreaksTheConnection(t *testing.T) {
 	}
 }
 
-// slowBlobs takes its time over each photo, as a slow disk or link would.
-type slowBlobs struct{ backend.Blobs }
-
-func (slowBlobs) Get(context.Context, watchlist.BlobID) ([]byte, error) {
-	time.Sleep(50 * time.Millisecond)
-	return make([]byte, 100<<10), nil
-}
-
 func TestExportOutlastsTheDeadlineOfAnAnswer(t *testing.T) {
 	r := newRig(t)
-	r.deps.Blobs = slowBlobs{r.deps.Blobs}
-	r.restart()
-	r.w.entries[watchlist.EntryID(r.enrolled())].Faces = []watchlist.Face{{Photo: "a"}, {Photo: "b"}}
+	r.tap.getPause = 50 * time.Millisecond
+	a, b := r.storePhoto(make([]byte, 100<<10)), r.storePhoto(make([]byte, 101<<10))
+	r.alter(r.enrolled(), func(e *watchlist.Entry) { e.Faces = []watchlist.Face{{Photo: a}, {Photo: b}} })
 	node := httptest.NewUnstartedServer(r.s.Handler())
 	node.Config.WriteTimeout = 20 * time.Millisecond
 	node.Start()
@@ -147,7 +139,7 @@ func TestExportedLineReplacesOnlyItsOwnRevision(t *testing.T) {
 		}
 		a := ask{method: "POST", path: "/v1/imports/b1/entries", role: admin, body: map[string]any{"lines": []any{line}}}
 		got := decode[client.ImportReport](t, r.want(200, a)).Results[0]
-		if string(got.Outcome) != step.want || r.w.entries[watchlist.EntryID(id)].Action != "arrest" {
+		if string(got.Outcome) != step.want || r.entry(id).Action != "arrest" {
 			t.Errorf("%+v: %+v", step, got)
 		}
 	}

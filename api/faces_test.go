@@ -12,6 +12,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
+	"vigie/cluster/store/blob"
 	"vigie/watchlist"
 )
 
@@ -40,12 +41,12 @@ func TestFaces(t *testing.T) {
 	r.want(201, ask{method: "POST", path: path, role: admin, body: map[string]any{"photo": map[string]any{"image": b64}}})
 	rec = r.want(201, ask{method: "POST", path: path, role: admin, body: map[string]any{"template": map[string]any{"model": testModel, "values": ramp(128)}}})
 	tpl := decode[client.FaceWritten](t, rec)
-	e := r.w.entries[watchlist.EntryID(id)]
+	e := r.entry(id)
 	if len(e.Faces) != 3 || len(e.Faces[2].Template) != 512 || e.Faces[2].Photo != "" || e.Revision != 4 {
 		t.Errorf("faces %d, revision %d", len(e.Faces), e.Revision)
 	}
 	r.problem("photo_absent", ask{method: "GET", path: path + "/" + tpl.Face.Id + "/photo", role: admin})
-	r.w.blobs = map[watchlist.BlobID][]byte{}
+	r.alter(id, func(e *watchlist.Entry) { e.Faces[0].Photo = blob.Name([]byte("lost")) })
 	r.problem("photo_not_here", ask{method: "GET", path: path + "/" + w.Face.Id + "/photo", role: admin})
 
 	got := r.want(200, ask{method: "GET", path: "/v1/entries/" + id, role: admin}).Body.String()
@@ -53,7 +54,7 @@ func TestFaces(t *testing.T) {
 		t.Error("an entry shows its templates")
 	}
 	r.want(200, ask{method: "DELETE", path: path + "/" + w.Face.Id, role: admin, header: map[string]string{"If-Match": `"4"`}})
-	if e = r.w.entries[watchlist.EntryID(id)]; len(e.Faces) != 2 ||
+	if e = r.entry(id); len(e.Faces) != 2 ||
 		slices.ContainsFunc(e.Faces, func(f watchlist.Face) bool { return f.ID == w.Face.Id }) {
 		t.Error("the face is still there")
 	}
@@ -83,7 +84,7 @@ func TestFacesRefused(t *testing.T) {
 	if p := r.problem("model_mismatch", ask{method: "POST", path: path, role: admin, body: map[string]any{"template": map[string]any{"model": "other", "values": ramp(128)}}}); p.Errors[0].Pointer != "/template/model" {
 		t.Errorf("errors %+v", p.Errors)
 	}
-	r.w.enrol = func(watchlist.Photo) (watchlist.FaceSample, []byte, error) {
+	r.tap.enrol = func(watchlist.Photo) (watchlist.FaceSample, []byte, error) {
 		return watchlist.FaceSample{}, nil, &watchlist.FaceError{Code: watchlist.FaceMultiple, Detail: "two faces", Boxes: []watchlist.Box{{Right: 5, Bottom: 5}, {Right: 3, Bottom: 3}}}
 	}
 	if p := r.problem("multiple_faces", send(photo)); len(p.Boxes) != 2 || p.Detail != "two faces" || p.Errors[0].Pointer != "/photo" {
@@ -94,7 +95,7 @@ func TestFacesRefused(t *testing.T) {
 		t.Errorf("errors %+v", p.Errors)
 	}
 	r.problem("not_found", ask{method: "POST", path: "/v1/entries/SEN-0192f0c1-3333-7abc-8def-0123456789ab/faces", role: admin, body: both["photo"], kind: ""}.with(map[string]any{"photo": both["photo"]}))
-	if e := r.w.entries[watchlist.EntryID(id)]; len(e.Faces) != 0 || e.Revision != 1 {
+	if e := r.entry(id); len(e.Faces) != 0 || e.Revision != 1 {
 		t.Error("a refused face was written")
 	}
 }
@@ -108,7 +109,7 @@ func TestEntryWithFaces(t *testing.T) {
 	id := r.enrolled(map[string]any{"names": []any{}, "documents": []any{}, "faces": []any{
 		map[string]any{"photo": map[string]any{"image": "AAAA"}}, map[string]any{"template": map[string]any{"model": testModel, "values": ramp(128)}},
 	}})
-	e := r.w.entries[watchlist.EntryID(id)]
+	e := r.entry(id)
 	if len(e.Faces) != 2 || e.Faces[0].Photo == "" || e.Faces[0].ID == e.Faces[1].ID || e.Faces[0].Quality.InterEye != 60 {
 		t.Errorf("faces %+v", e.Faces)
 	}
@@ -120,7 +121,7 @@ func TestEntryWithFaces(t *testing.T) {
 		t.Errorf("errors %+v", p.Errors)
 	}
 	r.want(200, ask{method: "PUT", path: "/v1/entries/" + id, role: admin, header: map[string]string{"If-Match": `"1"`}, body: entryInput()})
-	if e = r.w.entries[watchlist.EntryID(id)]; len(e.Faces) != 2 {
+	if e = r.entry(id); len(e.Faces) != 2 {
 		t.Error("a replacement took the faces away")
 	}
 }
@@ -135,7 +136,7 @@ func TestFaceReplay(t *testing.T) {
 	key := map[string]string{"Idempotency-Key": "face-0001"}
 	one := decode[client.FaceWritten](t, r.want(201, ask{method: "POST", path: path, role: admin, kind: kind1, body: body1, header: key}))
 	two := decode[client.FaceWritten](t, r.want(201, ask{method: "POST", path: path, role: admin, kind: kind2, body: body2, header: key}))
-	if !two.Replayed || two.Face.Id != one.Face.Id || len(r.w.entries[watchlist.EntryID(id)].Faces) != 1 {
+	if !two.Replayed || two.Face.Id != one.Face.Id || len(r.entry(id).Faces) != 1 {
 		t.Errorf("%+v, then %+v", one, two)
 	}
 	kind3, body3 := formBody(t, filePart{"photo", mediaJPEG, "other bytes"})
@@ -162,20 +163,13 @@ func TestRaceWithoutIfMatch(t *testing.T) {
 	} {
 		r := newRig(t)
 		id := r.enrolled()
-		e := watchlist.EntryID(id)
-		d := r.w.deps()
-		d.Writer = racing{r.w, e}
-		s, err := New(d, r.s.optWithout())
-		if err != nil {
-			t.Fatal(err)
-		}
-		r.s = s
+		r.tap.beforeWrite = atCall(1, func() { r.alter(id, func(e *watchlist.Entry) { e.Revision++ }) })
 		change := ask{method: "POST", path: "/v1/entries/" + id + "/" + tc.op, role: admin, body: tc.body}
 		if tc.key != "" {
 			change.header = map[string]string{"Idempotency-Key": tc.key}
 		}
 		r.want(tc.status, change)
-		if got := r.w.entries[e]; (got.Status == watchlist.StatusWithdrawn) != (tc.op == "withdraw") || got.Revision != 3 {
+		if got := r.entry(id); (got.Status == watchlist.StatusWithdrawn) != (tc.op == "withdraw") || got.Revision != 3 {
 			t.Errorf("%s: revision %d, %s", tc.op, got.Revision, got.Status)
 		}
 		if tc.op != "withdraw" {
@@ -210,7 +204,7 @@ func TestSameFaceTwice(t *testing.T) {
 	if w := decode[client.FaceWritten](t, r.want(201, photo("one", "photo-one"))); !w.Replayed {
 		t.Errorf("replay %+v", w)
 	}
-	kept := len(r.w.blobs)
+	kept := len(r.tap.blobs)
 	for pointer, asks := range map[string][]ask{"/photo": {photo("one", ""), photo("two", ""), photo("one", "another-key-1"), photo("two", "another-key-2")}, "/template": {template}} {
 		for _, a := range asks {
 			if p := r.problem("duplicate_face", a); p.Errors[0].Pointer != pointer {
@@ -219,14 +213,14 @@ func TestSameFaceTwice(t *testing.T) {
 		}
 	}
 	// The same picture after another camera's reading of it: only the photo is equal.
-	r.w.enrol = func(p watchlist.Photo) (watchlist.FaceSample, []byte, error) {
+	r.tap.enrol = func(p watchlist.Photo) (watchlist.FaceSample, []byte, error) {
 		return watchlist.FaceSample{Template: ramp(512), Model: testModel}, []byte("kept:" + string(p.Bytes)), nil
 	}
 	r.problem("duplicate_face", photo("one", ""))
-	if e := r.w.entries[watchlist.EntryID(id)]; len(e.Faces) != 3 || e.Revision != 4 || len(r.w.blobs) != kept {
-		t.Errorf("%d faces, revision %d, %d photos", len(e.Faces), e.Revision, len(r.w.blobs))
+	if e := r.entry(id); len(e.Faces) != 3 || e.Revision != 4 || len(r.tap.blobs) != kept {
+		t.Errorf("%d faces, revision %d, %d photos", len(e.Faces), e.Revision, len(r.tap.blobs))
 	}
-	r.w.enrol = nil
+	r.tap.enrol = nil
 	image := map[string]any{"photo": map[string]any{"image": []byte("one")}}
 	p := r.problem("duplicate_face", ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(map[string]any{"faces": []any{image, image}})})
 	if p.Errors[0].Pointer != "/faces/1/photo" {
@@ -241,10 +235,10 @@ func TestPhotoOnTooFewNodes(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
-	r.w.putErr = fmt.Errorf("%w: %w", watchlist.ErrNotReplicated, context.DeadlineExceeded)
+	r.tap.putErr = fmt.Errorf("%w: %w", watchlist.ErrNotReplicated, context.DeadlineExceeded)
 	body := map[string]any{"photo": map[string]any{"image": []byte("one")}}
 	p := r.problem("file_not_taken", ask{method: "POST", path: "/v1/entries/" + id + "/faces", role: admin, body: body})
-	if e := r.w.entries[watchlist.EntryID(id)]; p.Status != 503 || !strings.Contains(p.Detail, "again") || len(e.Faces) != 0 || e.Revision != 1 {
+	if e := r.entry(id); p.Status != 503 || !strings.Contains(p.Detail, "again") || len(e.Faces) != 0 || e.Revision != 1 {
 		t.Errorf("problem %+v, entry of revision %d with %d faces", p, e.Revision, len(e.Faces))
 	}
 	r.problem("file_not_taken", ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(map[string]any{"faces": []any{body}})})
@@ -254,8 +248,7 @@ func TestPhotoOnTooFewNodes(t *testing.T) {
 // as long as the traveller stands there, and no others.
 func TestOfficerComparesFaces(t *testing.T) {
 	t.Parallel()
-	now := testNow
-	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
+	r := newRig(t)
 	id, other := r.enrolled(), r.enrolled()
 	face := func(id string) string {
 		kind, body := formBody(t, filePart{"photo", mediaJPEG, "jpeg bytes"})
@@ -263,10 +256,10 @@ func TestOfficerComparesFaces(t *testing.T) {
 		return "/v1/entries/" + id + "/faces/" + w.Face.Id + "/photo?receipt="
 	}
 	photo, hidden := face(id), face(other)
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 		return &watchlist.Lead{
-			Candidates: []watchlist.Candidate{{Rank: 1, Entry: r.w.entries[watchlist.EntryID(id)], Band: watchlist.BandStrong}},
-			Withheld:   []watchlist.Candidate{{Rank: 1, Entry: r.w.entries[watchlist.EntryID(other)], Band: watchlist.BandStrong}},
+			Candidates: []watchlist.Candidate{{Rank: 1, Entry: r.entry(id), Band: watchlist.BandStrong}},
+			Withheld:   []watchlist.Candidate{{Rank: 1, Entry: r.entry(other), Band: watchlist.BandStrong}},
 		}, nil
 	}
 	r.person("awa", officer)
@@ -281,6 +274,6 @@ func TestOfficerComparesFaces(t *testing.T) {
 	r.problem("forbidden", ask{method: "GET", path: photo + receipt, token: moussa})
 	r.problem("forbidden", ask{method: "GET", path: photo + receipt, role: officer})
 	r.problem("forbidden", ask{method: "GET", path: hidden + receipt, token: awa})
-	now = now.Add(access.CompareWindow + time.Second)
+	r.advance(access.CompareWindow + time.Second)
 	r.problem("forbidden", ask{method: "GET", path: photo + receipt, token: awa})
 }

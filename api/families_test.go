@@ -1,109 +1,15 @@
 package api
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"vigie/api/client"
-	"vigie/node/account"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 	"vigie/watchlist/names"
 )
-
-// familiesFake is the state machine's part on spelling families and the name
-// index's, as far as the API can see them.
-type familiesFake struct {
-	mu    sync.Mutex
-	actor string
-	list  []watchlist.FamilyChange
-	asked []string // the spellings of the last preview
-}
-
-func (f *familiesFake) propose(c command.FamilyPropose, index uint64, now int64) command.Result {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if v := watchlist.FamilyVersion(f.list); v != c.IfVersion {
-		return command.Result{Code: command.Conflict, Revision: v}
-	}
-	x := c.Change
-	if v := x.Validate(); len(v) > 0 {
-		return command.Result{Code: command.Invalid, Fields: v}
-	}
-	x.Number, x.Status, x.ProposedBy, x.ProposedAt, x.ProposedIndex = uint64(len(f.list))+1, watchlist.FamilyProposed, f.actor, now, index
-	f.list = append(f.list, x)
-	return command.Result{Code: command.OK, Change: x.Number}
-}
-
-func (f *familiesFake) review(r command.FamilyReview, index uint64, now int64) command.Result {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	version := watchlist.FamilyVersion(f.list)
-	x := f.list[r.Number-1]
-	switch {
-	case x.Status != watchlist.FamilyProposed:
-		return command.Result{Code: command.BadTransition}
-	case r.Accept && x.ProposedBy == f.actor:
-		return command.Result{Code: command.SamePerson}
-	case r.IfVersion != version:
-		return command.Result{Code: command.Conflict, Revision: version}
-	}
-	x.Status, x.ReviewedBy, x.ReviewedAt, x.ReviewedIndex, x.Reason = watchlist.FamilyRefused, f.actor, now, index, r.Reason
-	if r.Accept {
-		version++
-		x.Status, x.Version = watchlist.FamilyAccepted, version
-		if x.Kind == watchlist.FamilyWithdraw {
-			f.list[x.Change-1].WithdrawnBy = x.Number
-		}
-	}
-	f.list[r.Number-1] = x
-	return command.Result{Code: command.OK, Change: x.Number, Revision: version}
-}
-
-func (f *familiesFake) FamilyChanges() ([]watchlist.FamilyChange, error) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	return slices.Clone(f.list), nil
-}
-
-func (f *familiesFake) Table() *names.Table {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if len(f.list) == 0 {
-		return names.Shipped()
-	}
-	return names.InForce(f.list)
-}
-
-func (f *familiesFake) Preview(_ context.Context, now, then *names.Table, spellings []string) (watchlist.FamilyImpact, error) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	f.asked = slices.Clone(spellings)
-	out := watchlist.FamilyImpact{Entries: 10, Linked: 3, Nearer: 1}
-	for _, s := range spellings {
-		out.Spellings = append(out.Spellings, watchlist.SpellingBearers{Spelling: s, Entries: len(now.FamiliesOf(s)) + len(then.FamiliesOf(s))})
-	}
-	return out, nil
-}
-
-// account signs in an account and gives the session's token.
-func (r *rig) account(id string, role watchlist.Role) string {
-	r.Helper()
-	tok, err := account.NewSessionToken()
-	if err != nil {
-		r.Fatal(err)
-	}
-	r.w.mu.Lock()
-	defer r.w.mu.Unlock()
-	u := watchlist.UserID(id)
-	r.w.users[u] = watchlist.User{ID: u, Login: id, Role: role, PasswordHash: "x"}
-	r.w.sessions[tok.Hash()] = watchlist.Session{TokenHash: tok.Hash(), User: u, CreatedAt: testNow.UnixMilli(), ExpiresAt: testNow.UnixMilli() + 1e6}
-	return tok.String()
-}
 
 const changesPath = "/v1/name-families/changes"
 
@@ -122,9 +28,12 @@ func TestFamilyLifecycle(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	awa, binta := r.account("awa", admin), r.account("binta", admin)
+	for _, name := range []string{"Mamadou DIALLO", "Awa JALLOW", "Omar FALL"} {
+		r.enrolled(map[string]any{"names": []any{map[string]any{"kind": "primary", "full": name}}})
+	}
 	dry := decode[client.FamilyProposal](t, r.want(200, ask{method: "POST", path: changesPath, role: admin, body: familyInput(func(m map[string]any) { m["dry_run"] = true })}))
-	if dry.Number != 0 || dry.Preview.Linked != 3 || dry.Preview.Family != "surname/Diallo" || dry.Preview.Version != names.Version || dry.Preview.Then != names.Version+"+1" ||
-		!dry.Preview.Spellings[0].New || dry.Preview.Spellings[1].New || !strings.Contains(dry.Preview.Notice.Fr, "3 sur 10") || len(r.w.families.list) != 0 {
+	if dry.Number != 0 || dry.Preview.Nearer != 2 || dry.Preview.Family != "surname/Diallo" || dry.Preview.Version != names.Version || dry.Preview.Then != names.Version+"+1" ||
+		!dry.Preview.Spellings[0].New || dry.Preview.Spellings[1].New || !strings.Contains(dry.Preview.Notice.Fr, "0 sur 3") || len(mustRead(r.node.Registry.FamilyChanges())) != 0 {
 		t.Errorf("dry run %+v", dry)
 	}
 	got := decode[client.FamilyProposal](t, r.want(200, ask{method: "POST", path: changesPath, token: awa, body: familyInput(nil), header: map[string]string{"Idempotency-Key": "family-key-1"}}))
@@ -133,7 +42,7 @@ func TestFamilyLifecycle(t *testing.T) {
 	}
 	one := changesPath + "/1"
 	detail := decode[client.FamilyChangeDetail](t, r.want(200, ask{method: "GET", path: one, role: watchlist.RoleAuditor}))
-	if detail.Change.Status != "proposed" || detail.Change.ProposedBy != "awa" || detail.Change.Family != "surname/Diallo" || detail.Preview.Entries != 10 {
+	if detail.Change.Status != "proposed" || detail.Change.ProposedBy != "awa" || detail.Change.Family != "surname/Diallo" || detail.Preview.Entries != 3 {
 		t.Errorf("detail %+v", detail)
 	}
 	verdict := map[string]any{"accept": true, "reason": "seen in the register", "revision": 0}
@@ -173,13 +82,13 @@ func TestFamilyHistoryPages(t *testing.T) {
 	}
 	more := map[string]any{"kind": "extend", "family": "change/1", "spellings": []string{"Zyppel"}, "source": "civil register", "justification": "both sides of the border"}
 	r.want(200, ask{method: "POST", path: changesPath, token: awa, body: more})
-	if got := r.w.families.list[3]; got.Change != 1 || got.Family != "" || got.Part != "given" {
+	if got := mustRead(r.node.Registry.FamilyChanges())[3]; got.Change != 1 || got.Family != "" || got.Part != "given" {
 		t.Errorf("extends %+v", got)
 	}
 	back := map[string]any{"kind": "withdraw", "change": 2, "source": "letter of the partner", "justification": "two names after all"}
 	w := decode[client.FamilyProposal](t, r.want(200, ask{method: "POST", path: changesPath, token: binta, body: back}))
-	if !slices.Contains(r.w.families.asked, "Wxobta") || w.Preview.Family != "change/2" {
-		t.Errorf("preview of a withdrawal %+v about %v", w.Preview, r.w.families.asked)
+	if !strings.Contains(jsonText(t, w.Preview.Spellings), "Wxobta") || w.Preview.Family != "change/2" {
+		t.Errorf("preview of a withdrawal %+v", w.Preview)
 	}
 	r.want(200, ask{method: "POST", path: changesPath + "/5/review", token: awa, body: map[string]any{"accept": true, "reason": "seen in the letter", "revision": 2}})
 	var numbers []int64
@@ -251,7 +160,7 @@ func TestFamilyProposalsRefused(t *testing.T) {
 			t.Errorf("%d %s", rec.Code, rec.Body)
 		}
 	}
-	if n := len(r.w.families.list); n != 0 {
+	if n := len(mustRead(r.node.Registry.FamilyChanges())); n != 0 {
 		t.Errorf("%d changes were proposed", n)
 	}
 }
@@ -292,16 +201,14 @@ func TestAnswersNameTheTable(t *testing.T) {
 	if got := find(); got.Names != names.Version || r.lastEvent().Models["names"] != names.Version {
 		t.Errorf("names %q, event %v", got.Names, r.lastEvent().Models)
 	}
-	r.w.families.list = []watchlist.FamilyChange{{
-		Number: 1, Kind: watchlist.FamilyAdd, Part: watchlist.FamilySurname, Spellings: []string{"Wxotta", "Quozzi"}, Status: watchlist.FamilyAccepted, Version: 1, ReviewedIndex: 8,
-	}}
+	r.want(200, ask{method: "POST", path: changesPath, token: r.account("awa", admin), body: familyInput(nil)})
+	verdict := map[string]any{"accept": true, "reason": "seen in the register", "revision": 0}
+	r.want(200, ask{method: "POST", path: changesPath + "/1/review", token: r.account("binta", admin), body: verdict})
+	reviewed := mustRead(r.node.Registry.FamilyChanges())[0].ReviewedIndex
 	if got := find(); got.Names != names.Version+"+1" {
 		t.Errorf("names %q", got.Names)
 	}
-	r.w.replay = func(q watchlist.ReplayQuery) (*watchlist.Replay, error) {
-		return &watchlist.Replay{AsOf: q.AsOf, Source: watchlist.ThresholdNow, Stamp: r.w.Stamp()}, nil
-	}
-	for index, differs := range map[int]bool{7: true, 8: false} {
+	for index, differs := range map[uint64]bool{reviewed - 1: true, reviewed: false} {
 		got := decode[client.Replay](t, r.want(200, replayAsk(admin, map[string]any{"as_of_index": index})))
 		if f := got.NameFamilies; f.Differs != differs || f.Now != 1 || f.Notice.Pt == "" || strings.Contains(f.Notice.Fr, "a changé") != differs {
 			t.Errorf("as of %d: %+v", index, f)

@@ -18,7 +18,7 @@ import (
 // the last event's id misses nothing and gets nothing twice.
 func TestFollow(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, func(o *Options) { o.StreamLife = time.Minute })
+	r := newRig(t, func(o *setup) { o.StreamLife = time.Minute })
 	awa, binta := r.account("awa", officer), r.account("binta", watchlist.RoleSupervisor)
 	lead := r.leadFor(awa)
 	node := httptest.NewServer(r.s.Handler())

@@ -2,37 +2,27 @@ package api
 
 import (
 	"io"
-	"log/slog"
 	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"vigie/api/apitest"
 	"vigie/api/internal/request"
-	"vigie/node/account"
-	"vigie/watchlist"
 )
 
 // FuzzRequests sends fuzzed bodies, ids and parameters to every operation: no
 // answer is a 5xx (but for 503), whoever asks.
 func FuzzRequests(f *testing.F) {
-	w := newWorld()
-	s, err := New(w.deps(), Options{Passwords: cheap, Logger: slog.New(slog.NewTextHandler(io.Discard, nil)), MaxMatches: 64})
-	if err != nil {
-		f.Fatal(err)
-	}
+	r := newRig(f, func(o *setup) { o.MaxMatches, o.ReadPatience = 64, 50*time.Millisecond })
+	s := r.s
 	var keys []string
 	for k := range s.pipeline.Operations {
 		keys = append(keys, k)
 	}
 	slices.Sort(keys)
 	kinds := []string{request.MediaJSON, mediaPatch, "multipart/form-data; boundary=x", "text/plain"}
-	admin, err := account.NewAPIKeyToken("00000000000000aa")
-	if err != nil {
-		f.Fatal(err)
-	}
-	w.keys[admin.ID] = watchlist.APIKey{ID: admin.ID, SecretHash: admin.Hash(), Role: watchlist.RoleAdministrator}
 	for i, seed := range apitest.ListSeeds() {
 		op := i
 		if seed.Operation != "" {
@@ -46,6 +36,9 @@ func FuzzRequests(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, op, kind int, id, query, body string) {
 		method, path, _ := strings.Cut(keys[uint(op)%uint(len(keys))], " ")
+		if method == "PUT" && strings.HasPrefix(path, "/v1/webhooks/") && strings.Contains(body, "/") {
+			t.Skip("the node would call an address that the fuzzer has made up")
+		}
 		req := httptest.NewRequest(method, samplePath.Replace(path), nil)
 		req.URL.Path = strings.NewReplacer(":entry", id, ":face", id, ":user", id, ":key", id, ":batch", id, ":member", id, ":change", id).Replace(path)
 		req.URL.RawQuery = query
@@ -53,7 +46,7 @@ func FuzzRequests(f *testing.F) {
 		req.ContentLength = int64(len(body))
 		req.Header.Set("Content-Type", kinds[uint(kind)%uint(len(kinds))])
 		req.Header.Set("If-Match", `"1"`)
-		req.Header.Set("Authorization", "Bearer "+admin.String())
+		req.Header.Set("Authorization", "Bearer "+r.tokens[admin])
 		rec := httptest.NewRecorder()
 		s.Handler().ServeHTTP(rec, req)
 		if apitest.IsFault(rec.Code) {

@@ -4,16 +4,13 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"fmt"
 	"io"
-	"log/slog"
 	"maps"
 	"net/http"
 	"net/http/httptest"
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/getkin/kin-openapi/openapi3filter"
 	"github.com/getkin/kin-openapi/routers"
@@ -23,18 +20,12 @@ import (
 	"vigie/api/internal/request"
 	"vigie/node/account"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 const (
 	mediaPatch = "application/merge-patch+json"
 	mediaJPEG  = "image/jpeg"
 )
-
-var testNow = time.Date(2026, 11, 23, 10, 0, 0, 0, time.UTC)
-
-// cheap keeps password hashing fast in tests.
-var cheap = account.Params{Memory: 64, Time: 1, Threads: 1}
 
 // sharedContract is parsed once for all rigs; parsing takes longer than most tests.
 var sharedContract = sync.OnceValue(ReadContract)
@@ -66,56 +57,9 @@ func (s *syncBuffer) String() string {
 	return s.b.String()
 }
 
-// rig is a server over a fake world, with one API key per role.
-type rig struct {
-	testing.TB
-	w      *world
-	s      *Server
-	deps   Deps
-	log    *syncBuffer
-	tokens map[watchlist.Role]string
-}
-
-func newRig(t testing.TB, change ...func(*Options)) *rig {
-	t.Helper()
-	r := &rig{TB: t, w: newWorld(), log: &syncBuffer{}, tokens: map[watchlist.Role]string{}}
-	opt := Options{
-		Logger: slog.New(slog.NewJSONHandler(r.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
-		Now:    func() time.Time { return testNow }, Passwords: cheap, ReadPatience: 50 * time.Millisecond, TargetFPIR: 0.03,
-		StreamLife: time.Millisecond, Contract: sharedContract(),
-	}
-	for _, f := range change {
-		f(&opt)
-	}
-	r.deps = r.w.deps()
-	s, err := New(r.deps, opt)
-	if err != nil {
-		t.Fatal(err)
-	}
-	r.s = s
-	for i, role := range account.Roles() {
-		tok, err := account.NewAPIKeyToken(watchlist.KeyID(fmt.Sprintf("%016x", i+1)))
-		if err != nil {
-			t.Fatal(err)
-		}
-		r.tokens[role] = tok.String()
-		r.w.keys[tok.ID] = watchlist.APIKey{ID: tok.ID, SecretHash: tok.Hash(), Role: role, Label: string(role)}
-	}
-	return r
-}
-
-// restart replaces the server by a new one with the same options, over r.deps.
-func (r *rig) restart() {
-	r.Helper()
-	var err error
-	if r.s, err = New(r.deps, r.s.optWithout()); err != nil {
-		r.Fatal(err)
-	}
-}
-
 func (r *rig) newHasher() *account.Hasher {
 	r.Helper()
-	h, err := account.NewHasher(cheap, 1)
+	h, err := account.NewHasher(account.PasswordCost(), 1)
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -245,19 +189,25 @@ func decode[T any](t testing.TB, rec *httptest.ResponseRecorder) T {
 // lastEvent gives the newest audit event.
 func (r *rig) lastEvent() watchlist.AuditEvent {
 	r.Helper()
-	r.w.mu.Lock()
-	defer r.w.mu.Unlock()
-	if len(r.w.events) == 0 {
+	r.tap.mu.Lock()
+	defer r.tap.mu.Unlock()
+	if len(r.tap.events) == 0 {
 		r.Fatal("no audit event")
 	}
-	return r.w.events[len(r.w.events)-1]
+	return r.tap.events[len(r.tap.events)-1]
 }
 
 func (r *rig) eventCount() int {
-	r.w.mu.Lock()
-	defer r.w.mu.Unlock()
-	return len(r.w.events)
+	r.tap.mu.Lock()
+	defer r.tap.mu.Unlock()
+	return len(r.tap.events)
 }
+
+// withPassport gives an entryInput a document, which no second entry may have.
+var withPassport = map[string]any{"documents": []any{map[string]any{"type": "passport", "number": "O00012345", "issuer": "GIN"}}}
+
+// withTemplate gives an entryInput the face that replayAsk looks for.
+var withTemplate = map[string]any{"faces": []any{map[string]any{"template": map[string]any{"model": testModel, "values": ramp(128)}}}}
 
 func entryInput(change ...map[string]any) map[string]any {
 	m := map[string]any{
@@ -265,7 +215,6 @@ func entryInput(change ...map[string]any) map[string]any {
 		"names":       []any{map[string]any{"kind": "primary", "full": "Mamadou DIALLO"}},
 		"births":      []any{map[string]any{"date": "1984-05-17", "place": "Labé"}},
 		"sex":         "M",
-		"documents":   []any{map[string]any{"type": "passport", "number": "O00012345", "issuer": "GIN"}},
 		"legal_basis": "warrant 12/2026", "offence": "smuggling of migrants", "case_reference": "DKR-1",
 		"issued": "2026-11-01T00:00:00Z", "review_by": "2027-11-01T00:00:00Z", "expires_at": "2028-11-01T00:00:00Z",
 	}
@@ -311,28 +260,3 @@ func jsonText(t testing.TB, v any) string {
 }
 
 func newRecorder() *httptest.ResponseRecorder { return httptest.NewRecorder() }
-
-// optWithout gives the options of a server for another one, with metrics of its
-// own.
-func (s *Server) optWithout() Options {
-	o := s.opt
-	o.Registry = nil
-	return o
-}
-
-// racing lets somebody else change the entry just before the first write.
-type racing struct {
-	*world
-	entry watchlist.EntryID
-}
-
-func (x racing) Propose(ctx context.Context, e command.Envelope) (command.Result, error) {
-	x.mu.Lock()
-	if cur := x.entries[x.entry]; cur.Revision == 1 {
-		cur = cur.Clone()
-		cur.Revision = 2
-		x.entries[x.entry] = cur
-	}
-	x.mu.Unlock()
-	return x.world.Propose(ctx, e)
-}

@@ -2,12 +2,14 @@ package api
 
 import (
 	"net/http"
+	"slices"
+	"strings"
 	"testing"
 
 	"vigie/api/client"
-	"vigie/node/feed/region"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
-	"vigie/watchlist/sharing"
+	"vigie/watchlist/command"
 )
 
 // TestEntryHolders: what a partner has not confirmed it may still hold, also when the entry is
@@ -15,23 +17,35 @@ import (
 func TestEntryHolders(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	e, erased := keptEntry(r.w, "b", watchlist.ActionArrest), watchlist.EntryID("SEN-0192f0c1-3333-7abc-8def-0123456789ac")
-	r.w.partners.holders = map[watchlist.EntryID][]region.EntryHolder{
-		e.ID:   {{Partner: "GMB", Revision: 2, ToldAt: 1, Confirmed: true}, {Partner: "MLI", Revision: 3, ToldAt: 2}},
-		erased: {{Partner: "GMB", Revision: 4, Gone: true, ToldAt: 3, Confirmed: true, SignedAt: 4}, {Partner: "MLI", Revision: 4, Gone: true, ToldAt: 3}},
-	}
+	r.certifyCountry()
+	r.pair("GMB")
+	r.pair("MLI")
+	grants := []any{map[string]any{"partner": "GMB", "groups": []string{"identity"}}, map[string]any{"partner": "MLI", "groups": []string{"identity"}}}
+	r.want(200, ask{method: "PUT", path: "/v1/sharing-policy", role: admin, body: map[string]any{"revision": 0, "grants": grants, "caveats": []any{}}})
+	shared := map[string]any{"releasable_to": []string{"GMB", "MLI"}}
+	e, erased := r.entry(r.enrolled(shared)), watchlist.EntryID(r.enrolled(shared))
+	r.want(200, ask{method: "POST", path: "/v1/entries/" + string(erased) + "/withdraw", role: admin, body: `{"reason":"lifted"}`})
+	r.propose(command.Erase{Entries: []watchlist.EntryID{erased}, Reason: "court order"})
+	r.plant(func(tx *registry.Tx) error { // The Gambia has signed that it has all this.
+		feeds := mustRead(registry.Feeds.List(tx))
+		f := feeds[slices.IndexFunc(feeds, func(f registry.Feed) bool { return f.Country == "GMB" })]
+		f.Cosigned = &registry.Cosigned{Size: f.Size, At: 4}
+		return tx.PutFeed(f)
+	})
 	look := func(id watchlist.EntryID) []client.EntryHolder {
-		return decode[client.EntryHolderList](t, r.want(http.StatusOK, ask{
+		holders := decode[client.EntryHolderList](t, r.want(http.StatusOK, ask{
 			path: "/v1/entries/" + string(id) + "/holders", role: admin,
 		})).Items
+		slices.SortFunc(holders, func(a, b client.EntryHolder) int { return strings.Compare(a.Partner, b.Partner) })
+		return holders
 	}
-	if l := look(e.ID); len(l) != 2 || l[0].State != "holds" || l[1].State != "may_hold" || !l[0].SignedAt.IsZero() {
+	if l := look(e.ID); len(l) != 2 || l[0].State != "holds" || l[1].State != "may_hold" || !l[1].SignedAt.IsZero() {
 		t.Errorf("%+v", l)
 	}
 	if l := look(erased); len(l) != 2 || l[0].State != "deleted" || l[0].SignedAt.UnixMilli() != 4 || l[1].State != "may_hold" {
 		t.Errorf("erased: %+v", l)
 	}
 	r.problem("not_found", ask{path: "/v1/entries/SEN-0192f0c1-3333-7abc-8def-0123456789ad/holders", role: admin})
-	r.w.partners.policy = sharing.Policy{Format: sharing.Format, Owner: testOwner, Grants: []sharing.Grant{{To: sharing.Recipient{Kind: sharing.Authority, Authority: "Douanes"}}}}
+	r.limitCustoms("", 0)
 	r.problem("not_shared", ask{path: "/v1/entries/" + string(e.ID) + "/holders", token: r.of("Douanes", admin)})
 }

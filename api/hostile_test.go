@@ -1,13 +1,14 @@
 package api
 
 import (
-	"context"
 	"crypto/tls"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
-	"vigie/api/internal/backend"
+	"github.com/google/uuid"
+
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -56,34 +57,10 @@ func TestBrokenQueryIsRefused(t *testing.T) {
 
 func TestOnlyTLS13(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, func(o *Options) { o.TLS = &tls.Config{MinVersion: tls.VersionTLS12} })
+	r := newRig(t, func(o *setup) { o.TLS = &tls.Config{MinVersion: tls.VersionTLS12} })
 	if got := r.s.http.TLSConfig.MinVersion; got != tls.VersionTLS13 {
 		t.Errorf("version %x is accepted", got)
 	}
-}
-
-// onLeaderRead runs a change the nth time that a request asks the leader.
-type onLeaderRead struct {
-	*world
-	calls *int
-	at    int
-	do    func()
-}
-
-func (o onLeaderRead) Linearizable(ctx context.Context) error {
-	if *o.calls++; *o.calls == o.at {
-		o.do()
-	}
-	return o.world.Linearizable(ctx)
-}
-
-func (r *rig) edit(id watchlist.UserID, f func(*watchlist.User)) {
-	r.w.mu.Lock()
-	defer r.w.mu.Unlock()
-	u := r.w.users[id]
-	f(&u)
-	u.Revision++
-	r.w.users[id] = u
 }
 
 // TestPasswordChangeKeepsWhatAnAdministratorDid: somebody who is disabled or
@@ -104,13 +81,11 @@ func TestPasswordChangeKeepsWhatAnAdministratorDid(t *testing.T) {
 			id := r.person("awa", admin)
 			r.person("other", admin)
 			tok := r.signedIn("awa")
-			calls := 0
-			r.deps.Consistency = onLeaderRead{r.w, &calls, 2, func() { r.edit(id, c.change) }}
-			r.restart()
+			r.tap.beforeRead = atCall(2, func() { r.edit(id, c.change) })
 			rec := r.do(ask{method: "PUT", path: "/v1/me/password", token: tok, body: map[string]string{"old": goodPassword, "new": "another long secret"}})
-			want := r.w.users[id]
+			want := r.user(id)
 			c.change(&want)
-			got := r.w.users[id]
+			got := r.user(id)
 			if got.Role != want.Role || got.Disabled != want.Disabled || got.Post != want.Post || c.code == "invalid" && got.PasswordHash != "other" {
 				t.Errorf("%d %s: the change was undone: %+v", rec.Code, rec.Body, got)
 			}
@@ -127,27 +102,11 @@ func TestUserUpdateKeepsAnotherOne(t *testing.T) {
 	r := newRig(t)
 	id := r.person("awa", admin)
 	r.person("other", admin)
-	calls := 0
-	r.deps.Consistency = onLeaderRead{r.w, &calls, 2, func() { r.edit(id, func(u *watchlist.User) { u.Disabled = true }) }}
-	r.restart()
+	r.tap.beforeRead = atCall(2, func() { r.edit(id, func(u *watchlist.User) { u.Disabled = true }) })
 	r.want(200, ask{method: "PATCH", path: "/v1/users/" + string(id), role: admin, kind: mediaPatch, body: `{"password":"another long secret"}`})
-	if u := r.w.users[id]; !u.Disabled {
+	if u := r.user(id); !u.Disabled {
 		t.Errorf("enabled again: %+v", u)
 	}
-}
-
-// overtaken is a writer before which another node changes an account once.
-type overtaken struct {
-	backend.Writer
-	first *func()
-}
-
-func (w overtaken) Propose(ctx context.Context, e command.Envelope) (command.Result, error) {
-	if f := *w.first; f != nil {
-		*w.first = nil
-		f()
-	}
-	return w.Writer.Propose(ctx, e)
 }
 
 // TestAccountChangeAtAnotherNode: what another node did between the read and the write
@@ -165,11 +124,9 @@ func TestAccountChangeAtAnotherNode(t *testing.T) {
 		r := newRig(t)
 		id := r.person("awa", admin)
 		tok := r.signedIn("awa")
-		race := func() { r.edit(id, c.change) }
-		r.deps.Writer = overtaken{r.w, &race}
-		r.restart()
+		r.tap.beforeWrite = atCall(1, func() { r.edit(id, c.change) })
 		r.want(c.want, ask{method: "PUT", path: "/v1/me/password", token: tok, body: map[string]string{"old": goodPassword, "new": "another long secret"}})
-		want, got := r.w.users[id], r.w.users[id]
+		want, got := r.user(id), r.user(id)
 		if c.change(&want); got.Role != want.Role || got.Disabled != want.Disabled || got.Post != want.Post {
 			t.Errorf("%s: undone: %+v", name, got)
 		}
@@ -177,11 +134,9 @@ func TestAccountChangeAtAnotherNode(t *testing.T) {
 	}
 	r := newRig(t)
 	id := r.person("awa", officer)
-	race := func() { r.edit(id, func(u *watchlist.User) { u.PasswordHash = "other" }) }
-	r.deps.Writer = overtaken{r.w, &race}
-	r.restart()
+	r.tap.beforeWrite = atCall(1, func() { r.edit(id, func(u *watchlist.User) { u.PasswordHash = "other" }) })
 	r.problem("invalid_credentials", login("awa", goodPassword))
-	race = func() { r.edit(id, func(u *watchlist.User) { u.Post = "rosso" }) }
+	r.tap.beforeWrite = atCall(1, func() { r.edit(id, func(u *watchlist.User) { u.Post = "rosso" }) })
 	r.edit(id, func(u *watchlist.User) { u.PasswordHash = r.hashed(goodPassword) })
 	r.want(201, login("awa", goodPassword))
 }
@@ -196,11 +151,9 @@ func TestSignInWithAnOldPassword(t *testing.T) {
 	} {
 		r := newRig(t)
 		id := r.person("awa", officer)
-		calls := 0
-		r.deps.Consistency = onLeaderRead{r.w, &calls, 1, func() { r.edit(id, change) }}
-		r.restart()
+		r.tap.beforeRead = atCall(1, func() { r.edit(id, change) })
 		r.problem("invalid_credentials", login("awa", goodPassword))
-		if len(r.w.sessions) != 0 {
+		if len(r.listSessions()) != 0 {
 			t.Errorf("%s: a session was made", name)
 		}
 	}
@@ -248,8 +201,9 @@ func TestAuditNamesTheSubject(t *testing.T) {
 	}
 	r.want(204, ask{method: "DELETE", path: "/v1/keys/0000000000000001", role: admin})
 	check("0000000000000001", "revoked")
-	r.want(204, ask{method: "DELETE", path: "/v1/cluster/members/0192f0c1-4444-7abc-8def-0123456789ab", role: admin})
-	check("0192f0c1-4444-7abc-8def-0123456789ab", "travellers=unconfirmed")
+	member := string(r.addSilentMember("b"))
+	r.want(204, ask{method: "DELETE", path: "/v1/cluster/members/" + member, role: admin})
+	check(member, "travellers=unconfirmed")
 	page := r.want(200, ask{method: "GET", path: "/v1/audit", role: watchlist.RoleAuditor}).Body.String()
 	if !strings.Contains(page, `"subject":"`+string(id)+`"`) || !strings.Contains(page, `"role=administrator"`) {
 		t.Errorf("the log doesn't show it: %s", page)
@@ -264,17 +218,17 @@ func TestBrokenAuditStopsChanges(t *testing.T) {
 	write := func(name string) ask {
 		return ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput(map[string]any{"case_reference": name})}
 	}
-	r.w.auditErr = watchlist.ErrDiskFull
+	r.tap.auditErr = watchlist.ErrDiskFull
 	r.problem("audit_unavailable", write("one"))
 	r.problem("audit_unavailable", write("two"))
 	r.problem("audit_unavailable", ask{method: "POST", path: "/v1/users", role: admin, body: map[string]any{"login": "eva", "password": goodPassword, "role": "officer"}})
-	if n := len(r.w.log); n != 1 {
+	if n := len(r.tap.commands); n != 1 {
 		t.Errorf("%d changes were made while nothing could be audited", n)
 	}
-	r.w.auditErr = nil
+	r.tap.auditErr = nil
 	r.want(201, write("three"))
 	var kinds []string
-	for _, e := range r.w.events {
+	for _, e := range r.tap.events {
 		kinds = append(kinds, string(e.Kind)+" "+e.Outcome)
 		if e.Kind == watchlist.AuditWrite && (len(e.Entries) != 1+len(e.Named) || e.Principal == "" || e.Role != admin) {
 			t.Errorf("event %+v", e)
@@ -290,9 +244,19 @@ func TestBrokenAuditStopsChanges(t *testing.T) {
 func TestUndoneBatchFitsItsEvent(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	id := watchlist.EntryID(r.enrolled())
+	sample := watchlist.Entry{
+		Origin: r.node.Cluster.Origin(), Category: watchlist.CategorySmuggler, Action: watchlist.ActionLocate,
+		Status: watchlist.StatusDraft,
+		Names:  []watchlist.Name{{Kind: watchlist.NamePrimary, Full: "Specimen"}}, LegalBasis: "a", Offence: "b", CaseReference: "c",
+		Issued: 1, ReviewBy: testNow.UnixMilli() + 1, ExpiresAt: testNow.UnixMilli() + 1,
+	}
+	var items []command.EntryPut
 	for range request.MaxAudited + 10 {
-		r.w.batches["big"] = append(r.w.batches["big"], id)
+		sample.ID = watchlist.NewEntryID(testOwner, uuid.NewString())
+		items = append(items, command.EntryPut{Op: command.OpCreate, Entry: sample})
+	}
+	for part := range slices.Chunk(items, 200) {
+		r.propose(command.EntryBatch{Batch: "big", Items: part})
 	}
 	r.want(200, ask{method: "POST", path: "/v1/imports/big/undo", role: admin, body: map[string]string{"reason": "wrong file"}})
 	if e := r.lastEvent(); len(e.Entries) != request.MaxAudited || e.Subject != "big" || e.Changes[0] != "undone=4106" {
@@ -308,13 +272,13 @@ func TestRefusedPhotoIsNotKept(t *testing.T) {
 	photo := map[string]any{"photo": map[string]any{"image": []byte("a photo")}}
 	id := r.enrolled()
 	add := ask{method: "POST", path: "/v1/entries/" + id + "/faces", role: admin, body: photo}
-	r.w.entries[watchlist.EntryID(id)].Faces = make([]watchlist.Face, watchlist.MaxFaces)
+	r.alter(id, func(e *watchlist.Entry) { e.Faces = make([]watchlist.Face, watchlist.MaxFaces) })
 	r.problem("invalid", add)
-	r.w.entries[watchlist.EntryID(id)].Faces = nil
+	r.alter(id, func(e *watchlist.Entry) { e.Faces = nil })
 	r.want(200, ask{method: "POST", path: "/v1/entries/" + id + "/withdraw", role: admin, body: `{"reason":"lifted"}`})
 	r.problem("bad_transition", add)
-	if len(r.w.blobs) != 0 {
-		t.Errorf("%d photos were kept", len(r.w.blobs))
+	if len(r.tap.blobs) != 0 {
+		t.Errorf("%d photos were kept", len(r.tap.blobs))
 	}
 }
 

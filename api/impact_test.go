@@ -16,9 +16,9 @@ func TestEntryImpact(t *testing.T) {
 	listed := func(id watchlist.EntryID) *watchlist.Entry {
 		return &watchlist.Entry{ID: id, Category: watchlist.CategorySmuggler, Action: watchlist.ActionLocate, Status: watchlist.StatusActive, ExpiresAt: testNow.AddDate(1, 0, 0).UnixMilli()}
 	}
-	r.w.impact = func(q watchlist.ImpactQuery) (*watchlist.Impact, error) {
+	r.tap.impact = func(q watchlist.ImpactQuery) (*watchlist.Impact, error) {
 		return &watchlist.Impact{
-			Query: "q-3", Entry: q.Entry, Revision: 2, Status: watchlist.StatusDraft, Stamp: r.w.Stamp(),
+			Query: "q-3", Entry: q.Entry, Revision: 2, Status: watchlist.StatusDraft, Stamp: r.stamp(),
 			Faces: []watchlist.FaceImpact{{Face: "f-1", Comparable: true, FMR: 2e-6, Typical: 1e-6}},
 			Population: watchlist.PopulationImpact{
 				Population: watchlist.Population{State: watchlist.PopulationReplayed, Digest: "d1", CreatedAt: testNow.UnixMilli(), Model: "m", Basis: "b"},
@@ -59,6 +59,6 @@ func TestEntryImpact(t *testing.T) {
 			t.Errorf("%s: %d", name, rec.Code)
 		}
 	}
-	r.w.impact = func(watchlist.ImpactQuery) (*watchlist.Impact, error) { return nil, watchlist.ErrNotFound }
+	r.tap.impact = func(watchlist.ImpactQuery) (*watchlist.Impact, error) { return nil, watchlist.ErrNotFound }
 	r.want(http.StatusNotFound, ask)
 }

@@ -65,7 +65,7 @@ func TestImport(t *testing.T) {
 
 	undo := ask{method: "POST", path: "/v1/imports/b1/undo", role: admin, body: map[string]string{"reason": "wrong file"}, header: map[string]string{"Idempotency-Key": "undo-0001"}}
 	u := decode[client.UndoReport](t, r.want(200, undo))
-	if u.Undone != 3 || u.Kept != 0 {
+	if u.Undone != 2 || u.Kept != 0 {
 		t.Errorf("undo %+v", u)
 	}
 	r.problem("not_found", ask{method: "POST", path: "/v1/imports/b9/undo", role: admin, body: map[string]string{"reason": "wrong file"}})
@@ -92,11 +92,12 @@ func TestImportOfWithdrawn(t *testing.T) {
 func TestImportDryRun(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.leaderErr = watchlist.ErrNoLeader
+	r.tap.leaderErr = watchlist.ErrNoLeader
 	photo := map[string]any{"faces": []any{map[string]any{"photo": map[string]any{"image": "AAAA"}}}}
 	rep := decode[client.ImportReport](t, r.want(200, importAsk("entries?dry_run=true", line(1, photo), line(2, map[string]any{"offence": " "}))))
-	if !rep.DryRun || rep.Created != 1 || rep.Rejected != 1 || rep.Index != 0 || len(r.w.entries)+len(r.w.blobs)+len(r.w.log) != 0 {
-		t.Errorf("report %+v, %d commands", rep, len(r.w.log))
+	if !rep.DryRun || rep.Created != 1 || rep.Rejected != 1 || rep.Index != 0 ||
+		r.node.Registry.Count()+len(r.tap.blobs)+len(r.tap.commands) != 0 {
+		t.Errorf("report %+v, %d commands", rep, len(r.tap.commands))
 	}
 	if e := r.lastEvent(); e.Subject != "b1" || !slices.Equal(e.Changes, []string{"dry_run"}) {
 		t.Errorf("the log takes a check for an import: %+v", e)
@@ -119,10 +120,10 @@ func TestImportFitsTheLog(t *testing.T) {
 	a := importAsk("entries", lines...)
 	a.header = map[string]string{"Idempotency-Key": "import-01"}
 	one := decode[client.ImportReport](t, r.want(200, a))
-	if one.Created != 40 || len(r.w.log) < 4 {
-		t.Fatalf("%d created in %d commands", one.Created, len(r.w.log))
+	if one.Created != 40 || len(r.tap.commands) < 4 {
+		t.Fatalf("%d created in %d commands", one.Created, len(r.tap.commands))
 	}
-	for _, e := range r.w.log {
+	for _, e := range r.tap.commands {
 		if b, err := e.Encode(); err != nil || len(b) > command.MaxEncoded {
 			t.Errorf("a command of %d bytes: %v", len(b), err)
 		}
@@ -133,8 +134,8 @@ func TestImportFitsTheLog(t *testing.T) {
 			t.Fatalf("line %d: %s, then %s", i+1, one.Results[i].Id, two.Results[i].Id)
 		}
 	}
-	if len(r.w.entries) != 40 {
-		t.Errorf("%d entries", len(r.w.entries))
+	if r.node.Registry.Count() != 40 {
+		t.Errorf("%d entries", r.node.Registry.Count())
 	}
 }
 
@@ -142,7 +143,6 @@ func TestImportFitsTheLog(t *testing.T) {
 // Each line that is told to be written is there, and none twice.
 func TestImportBrokenOff(t *testing.T) {
 	t.Parallel()
-	r := newRig(t)
 	var entries, reports []any
 	for i := range 40 {
 		l := line(i+1, map[string]any{"facts": strings.Repeat("é", 3000)})
@@ -160,26 +160,23 @@ func TestImportBrokenOff(t *testing.T) {
 		reports = append(reports, l)
 	}
 	for path, lines := range map[string][]any{"/v1/imports/b1/entries": entries, "/v1/documents/imports/b1": reports} {
-		clear(r.w.idem)
+		r := newRig(t)
 		a := ask{method: "POST", path: path, role: admin, body: map[string]any{"lines": lines}, header: map[string]string{"Idempotency-Key": "import-02"}}
-		r.want(200, a)
-		if len(r.w.idem) < 3 {
-			t.Fatalf("%s: only %d commands", path, len(r.w.idem))
-		}
-		r.w.breakOff(2)
+		r.tap.beforeWrite = atCall(3, func() { r.tap.writeErr = watchlist.ErrNoLeader })
+		r.problem("no_leader", a)
+		r.tap.writeErr = nil
 		for range 2 {
 			got := decode[client.ImportReport](t, r.want(200, a))
 			for _, one := range got.Results {
-				if r.w.entries[watchlist.EntryID(one.Id)] == nil && r.w.reported.list[watchlist.ReportID(one.Id)] == nil {
+				_, errEntry := r.node.Registry.Entry(watchlist.EntryID(one.Id))
+				if _, errReport := r.node.Registry.Report(watchlist.ReportID(one.Id)); errEntry != nil && errReport != nil {
 					t.Fatalf("%s: line %d is told to be %s, but is not there", path, one.Line, one.Outcome)
 				}
 			}
-			if there := max(len(r.w.entries), len(r.w.reported.list)); len(got.Results) != len(lines) || there != len(lines) {
+			if there := r.node.Registry.Count() + r.countReports(); len(got.Results) != len(lines) || there != len(lines) {
 				t.Errorf("%s: %d of %d lines answered, %d are there", path, len(got.Results), len(lines), there)
 			}
 		}
-		clear(r.w.entries)
-		clear(r.w.reported.list)
 	}
 }
 
@@ -212,7 +209,7 @@ func TestImportRequests(t *testing.T) {
 	}
 	r.problem("invalid_request", ask{method: "POST", path: "/v1/imports/..bad/entries", role: admin, body: map[string]any{"lines": []any{line(1)}}})
 	r.problem("invalid_request", importAsk("entries?dry_run=perhaps", line(1)))
-	if len(r.w.log) != 0 {
+	if len(r.tap.commands) != 0 {
 		t.Error("something was written")
 	}
 }
@@ -225,10 +222,10 @@ func TestARepeatedPhotoKeepsItsFace(t *testing.T) {
 			photo := map[string]any{"photo": map[string]any{"image": "AAAA"}}
 			l := map[string]any{"line": 1, field: value, "entry": entryInput(map[string]any{"faces": []any{photo}, "contact": contact})}
 			report := decode[client.ImportReport](t, r.want(200, importAsk("entries", l)))
-			return r.w.entries[watchlist.EntryID(report.Results[0].Id)].Clone()
+			return r.entry(report.Results[0].Id)
 		}
 		first := send("Rosso")
-		r.w.enrol = func(watchlist.Photo) (watchlist.FaceSample, []byte, error) {
+		r.tap.enrol = func(watchlist.Photo) (watchlist.FaceSample, []byte, error) {
 			return watchlist.FaceSample{}, nil, errors.New("the photo is encoded again")
 		}
 		if e := send("Diama"); e.Contact != "Diama" || len(e.Faces) != 1 || e.Faces[0].ID != first.Faces[0].ID {

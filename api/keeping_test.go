@@ -28,9 +28,9 @@ func TestL14EndingEntries(t *testing.T) {
 	r.enrolled(dates(-20, -1)) // over
 	withdrawn := r.enrolled(dates(1, 1))
 	r.want(200, ask{method: "POST", path: "/v1/entries/" + withdrawn + "/withdraw", role: admin, body: map[string]string{"reason": "lifted"}})
-	foreign := *r.w.entries[watchlist.EntryID(soon)]
+	foreign := r.entry(soon)
 	foreign.ID, foreign.Origin.Country = "MLI"+foreign.ID[3:], "MLI"
-	r.w.entries[foreign.ID] = &foreign
+	r.plantEntries(foreign)
 	for query, want := range map[string][]string{
 		"ending_within=15": {soon}, "ending_within=122": {soon, later}, "review_within=1": {reviewed}, "review_within=122&ending_within=3660": {soon, later, reviewed},
 	} {
@@ -53,11 +53,13 @@ func TestL14EndingEntries(t *testing.T) {
 	patch := func(revision, body string) command.EntryPut {
 		t.Helper()
 		r.want(200, ask{method: "PATCH", path: "/v1/entries/" + soon, role: admin, kind: mediaPatch, header: map[string]string{"If-Match": `"` + revision + `"`}, body: body})
-		return r.w.log[len(r.w.log)-1].Body.(command.EntryPut)
+		return r.tap.commands[len(r.tap.commands)-1].Body.(command.EntryPut)
 	}
-	listed := r.w.entries[watchlist.EntryID(soon)]
-	listed.Extensions = []watchlist.Extension{{Assessment: "an earlier one"}}
-	listed.Creation = &watchlist.Creation{Op: "create", By: "u1", Reason: strings.Repeat("why ", 900)} // a command has room for one reason
+	r.alter(soon, func(listed *watchlist.Entry) {
+		listed.Extensions = []watchlist.Extension{{Assessment: "an earlier one"}}
+		// A command has room for one reason.
+		listed.Creation = &watchlist.Creation{Op: "create", By: "u1", Reason: strings.Repeat("why ", 900)}
+	})
 	p := patch("1", `{"expires_at":"`+in(500)+`","extension_assessment":"seen in Rosso in April"}`)
 	if p.Assessment != "seen in Rosso in April" || len(p.Entry.Extensions) != 0 || p.Entry.Creation != nil {
 		t.Errorf("%+v", p)
@@ -123,11 +125,13 @@ func TestL27LikelyDuplicate(t *testing.T) {
 		t.Errorf("%+v", w)
 	}
 	// However many others of other dates of birth bear the name.
+	var namesakes []*watchlist.Entry
 	for i := range 2 * request.DefaultPage {
-		e := *r.w.entries[watchlist.EntryID(first)]
+		e := r.entry(first)
 		e.ID, e.Births = watchlist.NewEntryID(e.Origin.Country, fmt.Sprintf("00000000-0000-7000-8000-%012d", i)), []watchlist.Birth{{From: watchlist.PartialDate{Year: 1960, Month: 2, Day: 3}}}
-		r.w.entries[e.ID] = &e
+		namesakes = append(namesakes, e)
 	}
+	r.plantEntries(namesakes...)
 	if w := create(nil); len(w) != 2 {
 		t.Errorf("beside namesakes: %+v, want both", w)
 	}

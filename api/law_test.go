@@ -31,7 +31,7 @@ func TestL1SearchNeedsPurposeAndReason(t *testing.T) {
 			}
 		}
 	}
-	if len(r.w.probes) != 0 {
+	if len(r.tap.probes) != 0 {
 		t.Error("it was searched all the same")
 	}
 }
@@ -72,7 +72,7 @@ func TestL2EveryCallIsOneEvent(t *testing.T) {
 func TestL4SearchEventSaysWhatItSaw(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return sampleLead(r.w), nil }
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return r.sampleLead(), nil }
 	r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()})
 	e := r.lastEvent()
 	if e.Index == 0 || e.StateHash == "" || e.Threshold == 0 || len(e.Models) == 0 || e.Query == "" || len(e.Entries) == 0 || e.Time == 0 {
@@ -93,11 +93,8 @@ func TestL12EntryNeedsItsGrounds(t *testing.T) {
 			t.Errorf("without %s: %+v", missing, p.Errors)
 		}
 	}
-	r.enrolled()
-	for _, e := range r.w.entries {
-		if e.Origin.Country == "" || e.Origin.Authority == "" {
-			t.Errorf("%+v", e.Origin)
-		}
+	if e := r.entry(r.enrolled()); e.Origin.Country == "" || e.Origin.Authority == "" {
+		t.Errorf("%+v", e.Origin)
 	}
 }
 

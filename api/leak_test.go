@@ -24,7 +24,7 @@ func leaks(t *testing.T, what, text string) {
 func TestNothingSentIsRepeated(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 		return nil, &watchlist.FaceError{Code: watchlist.FaceNone, Detail: "no face"}
 	}
 	for key, op := range r.s.pipeline.Operations {
@@ -52,7 +52,7 @@ func TestNothingSentIsRepeated(t *testing.T) {
 	if !strings.Contains(r.log.String(), `"operation":"match"`) {
 		t.Error("the log was not written at all")
 	}
-	for _, e := range r.w.events {
+	for _, e := range r.tap.events {
 		leaks(t, "an audit event", fmt.Sprintf("%+v", e))
 	}
 	leaks(t, "the metrics", r.want(200, ask{method: "GET", path: "/metrics", role: admin}).Body.String())

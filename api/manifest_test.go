@@ -46,8 +46,8 @@ func listOutcomes(m client.ManifestResult) string {
 func TestManifestSearchesEachTravellerAsMatchDoes(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
-		lead := sampleLead(r.w)
+	r.tap.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
+		lead := r.sampleLead()
 		lead.Query, lead.Outcome, lead.Cues = "", watchlist.OutcomeRefer, nil
 		switch {
 		case len(p.Names) == 0:
@@ -73,21 +73,21 @@ func TestManifestSearchesEachTravellerAsMatchDoes(t *testing.T) {
 		t.Errorf("an officer is told too much: %+v, %+v", wanted, discreet)
 	}
 	entry := watchlist.EntryID(wanted.Candidates[0].EntryId)
-	if e, err := (&access.Receipts{Keys: r.s.opt.ReceiptKeys}).Open(wanted.Receipt, entry); err != nil ||
+	if e, err := (&access.Receipts{Env: r.s.pipeline.Env}).Open(wanted.Receipt, entry); err != nil ||
 		string(e.Query) != wanted.QueryId {
 		t.Errorf("the receipt gives %+v, %v", e, err)
 	}
 
 	events := map[string]watchlist.AuditEvent{}
-	for _, e := range r.w.events {
+	for _, e := range r.tap.events {
 		events[string(e.Query)] = e
 		leaks(t, "an audit event", fmt.Sprintf("%+v", e))
 		if e.Kind != watchlist.AuditSearch || e.Operation != "match" || e.Subject != m.Id || e.Reason != "ferry" || e.Role != officer {
 			t.Errorf("event %+v", e)
 		}
 	}
-	if len(r.w.events) != 5 || len(events[wanted.QueryId].Entries) != 1 || len(events[discreet.QueryId].Findings) != 1 {
-		t.Errorf("events: %+v", r.w.events)
+	if len(r.tap.events) != 5 || len(events[wanted.QueryId].Entries) != 1 || len(events[discreet.QueryId].Findings) != 1 {
+		t.Errorf("events: %+v", r.tap.events)
 	}
 	leaks(t, "the log", r.log.String())
 }
@@ -123,11 +123,11 @@ func TestManifestComesInParts(t *testing.T) {
 func TestManifestWithholdsWhatIsNotAudited(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return sampleLead(r.w), nil }
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return r.sampleLead(), nil }
 	const audited = search.PartSize + 7
-	r.w.onAudit = func(watchlist.AuditEvent) {
-		if len(r.w.events) == audited {
-			r.w.auditErr = errors.New("the disk is gone")
+	r.tap.beforeAudit = func() {
+		if len(r.tap.events) == audited {
+			r.tap.auditErr = errors.New("the disk is gone")
 		}
 	}
 	m := decode[client.ManifestResult](t, r.want(200, askManifest(officer, paxlst(crowd(3*search.PartSize)...))))
@@ -136,20 +136,20 @@ func TestManifestWithholdsWhatIsNotAudited(t *testing.T) {
 		shown += len(traveller.Candidates)
 	}
 	withheld := strings.Count(listOutcomes(m), "not_screened+audit_unavailable")
-	if shown != audited || withheld != 3*search.PartSize-audited || len(r.w.probes) != 2*search.PartSize {
-		t.Errorf("%d shown, %d withheld, %d searched", shown, withheld, len(r.w.probes))
+	if shown != audited || withheld != 3*search.PartSize-audited || len(r.tap.probes) != 2*search.PartSize {
+		t.Errorf("%d shown, %d withheld, %d searched", shown, withheld, len(r.tap.probes))
 	}
 	r.problem("audit_unavailable", askManifest(officer, paxlst(crowd(2)...)))
 }
 
 func TestStoppedAccountScreensManifestsAsBorderChecksOnly(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, func(o *Options) { o.Spent = func(string) bool { return true } })
+	r := newRig(t, func(o *setup) { o.Spent = func(string) bool { return true } })
 	r.tokens[officer] = r.account("0192f0c1-4444-7abc-8def-0123456789a0", officer)
 	file := paxlst(crowd(3)...)
 	r.problem("budget_spent", askManifest(officer, file, func(in *client.ManifestRequest) { in.Purpose = client.PurposeInvestigation }))
-	if len(r.w.probes) > 0 {
-		t.Errorf("%d searches of a stopped account", len(r.w.probes))
+	if len(r.tap.probes) > 0 {
+		t.Errorf("%d searches of a stopped account", len(r.tap.probes))
 	}
 	if got := listOutcomes(decode[client.ManifestResult](t, r.want(200, askManifest(officer, file)))); got != "none none none" {
 		t.Errorf("border checks: %s", got)
@@ -165,7 +165,7 @@ func TestRefusedManifestSearchesNobody(t *testing.T) {
 	} {
 		p := r.problem(code, askManifest(officer, file))
 		leaks(t, code, fmt.Sprintf("%+v", p))
-		if e := r.lastEvent(); p.Advice.Pt == "" || p.Errors[0].Pointer != "/file" || e.Outcome != code || len(r.w.probes) > 0 {
+		if e := r.lastEvent(); p.Advice.Pt == "" || p.Errors[0].Pointer != "/file" || e.Outcome != code || len(r.tap.probes) > 0 {
 			t.Errorf("%+v, event %+v", p, e)
 		}
 	}

@@ -25,7 +25,7 @@ import (
 const officer = watchlist.RoleOfficer
 
 // sampleLead is a lead with everything in it.
-func sampleLead(w *world) *watchlist.Lead {
+func (r *rig) sampleLead() *watchlist.Lead {
 	e := &watchlist.Entry{
 		ID: "SEN-0192f0c1-3333-7abc-8def-0123456789ab", Status: watchlist.StatusActive, ExpiresAt: testNow.UnixMilli() + 1, Revision: 3,
 		Category: watchlist.CategorySmuggler, Action: watchlist.ActionLocate, Caveats: []string{"armed"}, Specimen: true,
@@ -34,7 +34,7 @@ func sampleLead(w *world) *watchlist.Lead {
 		Facts: "SECRET-FACT", Assessments: "SECRET-OPINION", Offence: "smuggling", LegalBasis: "warrant",
 	}
 	return &watchlist.Lead{
-		Query: "q-1", Stamp: w.Stamp(), Truncated: true, Models: map[string]string{"face": testModel},
+		Query: "q-1", Stamp: r.stamp(), Truncated: true, Models: map[string]string{"face": testModel},
 		Candidates: []watchlist.Candidate{{
 			Rank: 1, Entry: e, Prior: -6.5, LogOdds: math.Inf(1), Band: watchlist.BandStrong,
 			Adjustments: []watchlist.Adjustment{{Code: "papers_may_be_borrowed", LLR: -0.5, Reason: "Même document."}},
@@ -53,8 +53,8 @@ func sampleLead(w *world) *watchlist.Lead {
 
 func TestMatch(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, func(o *Options) { o.Post = "rosso" })
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return sampleLead(r.w), nil }
+	r := newRig(t, func(o *setup) { o.Node.Post = "rosso" })
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return r.sampleLead(), nil }
 	r.allowTemplates()
 	body := probeInput(map[string]any{
 		"photos":    []any{map[string]any{"image": base64.StdEncoding.EncodeToString([]byte("jpeg bytes")), "face": map[string]any{"left": 1, "top": 2, "right": 3, "bottom": 4}}},
@@ -74,7 +74,7 @@ func TestMatch(t *testing.T) {
 			t.Errorf("the lead shows %q", secret)
 		}
 	}
-	p := r.w.probes[0]
+	p := r.tap.probes[0]
 	want := watchlist.Probe{
 		Photos: []watchlist.Photo{{Bytes: []byte("jpeg bytes"), Face: &watchlist.Box{Left: 1, Top: 2, Right: 3, Bottom: 4}}}, Templates: []watchlist.FaceSample{{Template: ramp(128), Model: testModel}},
 		Names: []watchlist.Name{{Kind: watchlist.NamePrimary, Full: "Mamadu Djallo"}}, Birth: watchlist.Birth{From: watchlist.PartialDate{Year: 1984}, To: watchlist.PartialDate{Year: 1986}},
@@ -86,9 +86,9 @@ func TestMatch(t *testing.T) {
 	}
 	e := r.lastEvent()
 	wantEvent := watchlist.AuditEvent{
-		Seq: 1, Time: testNow.UnixMilli(), Kind: watchlist.AuditSearch, Operation: "match", Principal: "0000000000000001", Role: officer, Post: "rosso",
+		Seq: e.Seq, Time: testNow.UnixMilli(), Kind: watchlist.AuditSearch, Operation: "match", Principal: "0000000000000001", Role: officer, Post: "rosso",
 		Purpose: "border_check", Reason: "lane 3", Outcome: "ok", Query: "q-1", Entries: []watchlist.EntryID{"SEN-0192f0c1-3333-7abc-8def-0123456789ab", "SEN-0192f0c1-9999-7abc-8def-0123456789ab"},
-		Evidence: []watchlist.EvidenceKind{"face", "name", "birth", "sex", "nationality", "document"}, Index: 10, StateHash: strings.Repeat("ab", 32),
+		Evidence: []watchlist.EvidenceKind{"face", "name", "birth", "sex", "nationality", "document"}, Index: uint64(lead.Stamp.AppliedIndex), StateHash: lead.Stamp.StateHash,
 		Models: map[string]string{"face": testModel}, Threshold: 0.4, Address: "192.0.2.7",
 		Changes: []string{"face_score:SEN-0192f0c1-3333-7abc-8def-0123456789ab=NaN"},
 	}
@@ -98,19 +98,14 @@ func TestMatch(t *testing.T) {
 	body["explain"] = true
 	lead = decode[client.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: body}))
 	pairs := lead.Candidates[0].Evidence[1].Pairs
-	if len(pairs) != 1 || pairs[0] != (client.TokenPair{Probe: "mamadu", Entry: "mamadou", Rule: "family", Score: 1, Frequency: 0.04, Llr: 1}) || !r.w.probes[1].Explain {
+	if len(pairs) != 1 || pairs[0] != (client.TokenPair{Probe: "mamadu", Entry: "mamadou", Rule: "family", Score: 1, Frequency: 0.04, Llr: 1}) || !r.tap.probes[1].Explain {
 		t.Errorf("explain gave the pairs %+v", pairs)
 	}
 }
 
 // allowTemplates lets the key of the role officer search by templates.
 func (r *rig) allowTemplates() {
-	for id, k := range r.w.keys {
-		if k.Role == officer {
-			k.Templates = true
-			r.w.keys[id] = k
-		}
-	}
+	r.editKey("0000000000000001", func(k *watchlist.APIKey) { k.Templates = true })
 }
 
 // TestFirstLineGetsWords: whoever collects scores for probes of their own choice works out the
@@ -120,8 +115,8 @@ func TestFirstLineGetsWords(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	planted := []float64{0.6312774893, 4.7180339887, -6.3247718216, 0.1415926535, 0.5772156649}
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
-		l := sampleLead(r.w)
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+		l := r.sampleLead()
 		c := &l.Candidates[0]
 		c.Evidence[0].Score, c.Evidence[0].LLR, c.Prior, c.LogOdds = planted[0], planted[1], planted[2], planted[1]+planted[2]
 		c.Adjustments[0].LLR, l.Cues[0].Score = planted[3], planted[4]
@@ -155,7 +150,7 @@ func TestFirstLineGetsWords(t *testing.T) {
 func TestMatchSaysHowItCameAbout(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return sampleLead(r.w), nil }
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return r.sampleLead(), nil }
 	lead := decode[client.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: watchlist.RoleSupervisor, body: probeInput()}))
 	c := lead.Candidates[0]
 	got := client.Candidate{Prior: c.Prior, Adjustments: c.Adjustments, CarriedBy: c.CarriedBy, ContradictedBy: c.ContradictedBy, WouldSettle: c.WouldSettle}
@@ -173,11 +168,11 @@ func TestMatchSaysHowItCameAbout(t *testing.T) {
 func TestMatchDefaults(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return &watchlist.Lead{}, nil }
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return &watchlist.Lead{}, nil }
 	lead := decode[client.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()}))
-	if r.w.probes[0].Limit != search.DefaultLimit || lead.QueryId == "" || string(r.lastEvent().Query) != lead.QueryId ||
+	if r.tap.probes[0].Limit != search.DefaultLimit || lead.QueryId == "" || string(r.lastEvent().Query) != lead.QueryId ||
 		lead.Candidates == nil {
-		t.Errorf("limit %d, lead %+v", r.w.probes[0].Limit, lead)
+		t.Errorf("limit %d, lead %+v", r.tap.probes[0].Limit, lead)
 	}
 }
 
@@ -214,10 +209,10 @@ func TestMatchForm(t *testing.T) {
 	}
 	r.want(200, send(probe, photo, filePart{"photo", "image/webp", "second"}))
 	r.want(200, send(probe, filePart{"live_photo", mediaJPEG, "a"}, filePart{"document_photo", mediaJPEG, "b"}))
-	if p := r.w.probes[len(r.w.probes)-1].Photos; p[0].Source != watchlist.SourceLive || p[1].Source != watchlist.SourceDocument {
+	if p := r.tap.probes[len(r.tap.probes)-1].Photos; p[0].Source != watchlist.SourceLive || p[1].Source != watchlist.SourceDocument {
 		t.Errorf("sources %q and %q", p[0].Source, p[1].Source)
 	}
-	p := r.w.probes[0]
+	p := r.tap.probes[0]
 	if len(p.Photos) != 2 || string(p.Photos[1].Bytes) != "second" || p.Names[0].Full != "Mamadu Djallo" || p.Reason != "lane 3" {
 		t.Errorf("probe %+v", p)
 	}
@@ -270,13 +265,13 @@ func TestMatchMRZ(t *testing.T) {
 	if m := lead.Mrz; m.Format != "TD3" || m.Surname != "ERIKSSON" || m.Number != "L898902C3" || m.Birth.Date != "1974-08-12" || m.Sex != "F" || len(m.Checks) < 4 {
 		t.Errorf("mrz %+v", m)
 	}
-	p := r.w.probes[0]
+	p := r.tap.probes[0]
 	if p.Names[0].Surname != "ERIKSSON" || p.Birth.From.String() != "1974-08-12" || p.Nationality != "UTO" || p.Documents[0].Number != "L898902C3" || p.Sex != "F" {
 		t.Errorf("probe %+v", p)
 	}
 	// What is given apart stays.
 	r.want(200, send(map[string]any{"lines": utopia}, map[string]any{"sex": "M", "names": []any{map[string]any{"full": "Anna E"}}}))
-	if p = r.w.probes[1]; p.Sex != "M" || len(p.Names) != 2 || p.Names[0].Full != "Anna E" {
+	if p = r.tap.probes[1]; p.Sex != "M" || len(p.Names) != 2 || p.Names[0].Full != "Anna E" {
 		t.Errorf("probe %+v", p)
 	}
 	wrong := []string{utopia[0], strings.Replace(utopia[1], "740812", "740813", 1)}
@@ -298,7 +293,7 @@ func TestMatchMRZ(t *testing.T) {
 	if !strings.HasPrefix(pr.Errors[0].Pointer, "/mrz/lines") {
 		t.Errorf("errors %+v", pr.Errors)
 	}
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 		return nil, watchlist.ValidationError{{Pointer: "/names/0/full", Code: "a"}, {Pointer: "/names/1/full", Code: "b"}, {Pointer: "/documents/0", Code: "c"}}
 	}
 	pr = r.problem("invalid", send(map[string]any{"lines": utopia}, map[string]any{"names": []any{map[string]any{"full": "X"}}}))
@@ -327,7 +322,7 @@ func TestFaceErrorsNameThePhoto(t *testing.T) {
 		"/photos/1": {probeErr{face}, []any{photo, photo}},
 		"":          {face, []any{photo, photo}},
 	} {
-		r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return nil, c.err }
+		r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return nil, c.err }
 		p := r.problem("no_face", ask{method: "POST", path: "/v1/match", role: officer, body: probeInput(map[string]any{"photos": c.photos})})
 		got := ""
 		if len(p.Errors) > 0 {
@@ -357,9 +352,9 @@ func TestTemplateOfAnotherModel(t *testing.T) {
 // back; the others are not disturbed.
 func TestMatchLimit(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, func(o *Options) { o.MaxMatches, o.MatchPatience = 2, 300*time.Millisecond })
+	r := newRig(t, func(o *setup) { o.MaxMatches, o.MatchPatience = 2, 300*time.Millisecond })
 	started, release := make(chan struct{}, 2), make(chan struct{})
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 		started <- struct{}{}
 		<-release
 		return &watchlist.Lead{}, nil
@@ -386,11 +381,11 @@ func TestMatchLimit(t *testing.T) {
 		t.Errorf("codes %v", codes)
 	}
 	// A match that panics gives its slot back.
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { panic("x") }
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { panic("x") }
 	for range 3 {
 		r.problem("internal", ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()})
 	}
-	r.w.match = nil
+	r.tap.match = nil
 	r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()})
 }
 
@@ -398,11 +393,11 @@ func TestMatchLimit(t *testing.T) {
 func TestPhotoPartsAreJudgedByTheirBytes(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
+	r.tap.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
 		if string(p.Photos[0].Bytes) != "a photo" {
 			return nil, &watchlist.FaceError{Code: watchlist.FaceUnsupported}
 		}
-		return sampleLead(r.w), nil
+		return r.sampleLead(), nil
 	}
 	send := func(media, content string) ask {
 		kind, body := formBody(t, filePart{"probe", request.MediaJSON, jsonText(t, probeInput())}, filePart{"photo", media, content})

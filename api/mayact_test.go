@@ -4,24 +4,22 @@ import (
 	"testing"
 
 	"vigie/watchlist"
-	"vigie/watchlist/sharing"
 )
 
 // TestWholeStopNeedsEveryRecord: the police hold a traveller on an entry of customs, and on one that customs may not read.
 func TestWholeStopNeedsEveryRecord(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	own, hidden := keptEntry(r.w, "b", watchlist.ActionArrest), keptEntry(r.w, "c", watchlist.ActionArrest)
+	own, hidden := r.keptEntry("b", watchlist.ActionArrest), r.keptEntry("c", watchlist.ActionArrest)
 	own.Origin.Authority, hidden.Person = "Douanes", own.ID
-	r.w.partners.policy = sharing.Policy{
-		Format: sharing.Format, Owner: testOwner, Grants: []sharing.Grant{{To: sharing.Recipient{Kind: sharing.Authority, Authority: "Douanes"}}},
-	}
+	r.plantEntries(own, hidden)
+	r.limitCustoms("", 0)
 	ids := []watchlist.AdjudicationID{
 		watchlist.NewAdjudicationID(testOwner, "q", own.ID), watchlist.NewAdjudicationID(testOwner, "q", hidden.ID),
 	}
-	r.w.judged.list = nil
+	var records []watchlist.Adjudication
 	for i, e := range []*watchlist.Entry{own, hidden} {
-		r.w.judged.list = append(r.w.judged.list, watchlist.Adjudication{
+		records = append(records, watchlist.Adjudication{
 			ID: ids[i], Siblings: []watchlist.AdjudicationID{ids[1-i]}, Action: e.Action, Status: watchlist.VerdictPossible, Service: "Police",
 			Encounter: watchlist.Encounter{
 				Query: "q", Entry: e.ID, Revision: e.Revision, Band: watchlist.BandStrong, Node: "n", By: "chief", At: testNow.UnixMilli(),
@@ -29,11 +27,10 @@ func TestWholeStopNeedsEveryRecord(t *testing.T) {
 			Steps: []watchlist.VerdictStep{{Verdict: watchlist.VerdictPossible, Role: officer}}, ChangedAt: testNow.UnixMilli(),
 		})
 	}
+	r.plantRecords(records...)
 	// The account that searched has moved to customs since, and the stop stays with the police.
 	customs := r.account("chief", watchlist.RoleSupervisor)
-	chief := r.w.users["chief"]
-	chief.Authority = "Douanes"
-	r.w.users["chief"] = chief
+	r.edit("chief", func(u *watchlist.User) { u.Authority = "Douanes" })
 
 	path, hiddenPath := judgedPath+"/"+string(ids[0]), judgedPath+"/"+string(ids[1])
 	r.want(200, ask{path: path, token: customs})
@@ -47,6 +44,7 @@ func TestWholeStopNeedsEveryRecord(t *testing.T) {
 		act.token = customs
 		r.problem("not_shared", act)
 	}
-	r.w.judged.list[1].Service = "douanes"
+	records[1].Service = "douanes"
+	r.plantRecords(records[1])
 	r.want(200, ask{path: hiddenPath, token: customs})
 }

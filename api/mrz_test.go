@@ -66,7 +66,7 @@ func TestManyReadings(t *testing.T) {
 	r.want(200, ask{method: "POST", path: "/v1/match", role: watchlist.RoleOfficer, body: map[string]any{
 		"purpose": "test", "reason": "mrz", "names": given, "mrz": map[string]any{"lines": []string{line, utopia[1]}},
 	}})
-	if n := len(r.w.probes[0].Names); n > 10 || n < 8 {
+	if n := len(r.tap.probes[0].Names); n > 10 || n < 8 {
 		t.Errorf("%d names", n)
 	}
 }

@@ -22,7 +22,7 @@ func findNobody(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 func TestZoneInANameFieldIsSearchedAsAZone(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.match = findNobody
+	r.tap.match = findNobody
 	zone := utopia[0] + "\r\n" + utopia[1]
 	for _, names := range [][]client.ProbeName{
 		{{Full: zone}},
@@ -36,7 +36,7 @@ func TestZoneInANameFieldIsSearchedAsAZone(t *testing.T) {
 		{{Full: utopia[0]}, {Full: utopia[1]}},
 	} {
 		lead := decode[client.Lead](t, r.want(200, askNames(names...)))
-		p := r.w.probes[len(r.w.probes)-1]
+		p := r.tap.probes[len(r.tap.probes)-1]
 		if p.Names[0].Full != "ERIKSSON ANNA MARIA" || p.Birth.From.Year != 1974 || len(p.Documents) == 0 ||
 			p.Documents[0].Number != "L898902C3" || lead.Outcome != "none" || (lead.Mrz.Format == "TD3") != (len(names) == 1) {
 			t.Errorf("%q: %+v, %+v", names, p, lead)
@@ -47,7 +47,7 @@ func TestZoneInANameFieldIsSearchedAsAZone(t *testing.T) {
 func TestDataLineAloneAsksForTheName(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.match = findNobody
+	r.tap.match = findNobody
 	lead := decode[client.Lead](t, r.want(200, askNames(client.ProbeName{Full: utopia[1]})))
 	if lead.Outcome != "need_more" || lead.AskFor[0].Code != watchlist.SettleNameOfTraveller || r.lastEvent().LeadOutcome != "need_more" {
 		t.Errorf("%+v", lead)
@@ -62,7 +62,7 @@ func TestUnreadableZoneInANameIsRefused(t *testing.T) {
 		"mrz_check_digit": utopia[0] + strings.Replace(utopia[1], "740812", "740813", 1),
 	} {
 		p := r.problem(code, askNames(client.ProbeName{Full: "Awa Sow"}, client.ProbeName{Full: text, Given: text}))
-		if p.Errors[0].Pointer != "/names/1/given" || p.Errors[0].Advice.Fr == "" || p.Advice.Pt == "" || len(r.w.probes) > 0 ||
+		if p.Errors[0].Pointer != "/names/1/given" || p.Errors[0].Advice.Fr == "" || p.Advice.Pt == "" || len(r.tap.probes) > 0 ||
 			strings.Contains(fmt.Sprint(p, r.log.String()), "ERIKSSON") {
 			t.Errorf("%+v", p)
 		}

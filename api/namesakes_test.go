@@ -17,8 +17,8 @@ func TestNamesakeOpensNothingOfTheEntry(t *testing.T) {
 	faces := "/v1/entries/" + id + "/faces"
 	written := decode[client.FaceWritten](t, r.want(201, ask{method: "POST", path: faces, role: admin, kind: kind, body: body}))
 	photo := faces + "/" + written.Face.Id + "/photo?receipt="
-	r.w.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
-		found := []watchlist.Candidate{{Rank: 1, Entry: r.w.entries[watchlist.EntryID(id)], Band: watchlist.BandWeak}}
+	r.tap.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
+		found := []watchlist.Candidate{{Rank: 1, Entry: r.entry(id), Band: watchlist.BandWeak}}
 		if len(p.CannotAnswer) == 0 {
 			return &watchlist.Lead{Outcome: watchlist.OutcomeNeedMore, Questioned: found}, nil
 		}
@@ -58,8 +58,8 @@ func TestReleasedProgramGetsNoUnknownAction(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
-	entry := r.w.entries[watchlist.EntryID(id)]
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+	entry := r.entry(id)
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 		found := []watchlist.Candidate{{Rank: 1, Entry: entry, Band: watchlist.BandWeak, Unsettled: true}}
 		return &watchlist.Lead{Outcome: watchlist.OutcomeRefer, Candidates: found}, nil
 	}

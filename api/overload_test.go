@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
+	"vigie/cluster/registry"
 	"vigie/index/face"
 	"vigie/matcher"
 	"vigie/watchlist"
@@ -56,16 +57,10 @@ func (plain) Extract(context.Context, watchlist.Photo) (watchlist.FaceSample, []
 	return watchlist.FaceSample{}, nil, errFake
 }
 
-type noDocuments struct{}
-
-func (noDocuments) Search(context.Context, []watchlist.Document) ([]watchlist.DocumentMatch, error) {
-	return nil, nil
-}
-
 // stuck is a registry that answers nobody before release; begun gets one for
 // each reader.
 type stuck struct {
-	*world
+	*registry.Store
 	begun, release chan struct{}
 }
 
@@ -75,7 +70,7 @@ func (s stuck) Entry(id watchlist.EntryID) (*watchlist.Entry, error) {
 	default:
 	}
 	<-s.release
-	return s.world.Entry(id)
+	return s.Store.Entry(id)
 }
 
 // fullNode serves over a gallery that lets nobody wait, and whose passes stand
@@ -83,31 +78,27 @@ func (s stuck) Entry(id watchlist.EntryID) (*watchlist.Entry, error) {
 func fullNode(t *testing.T) (*rig, stuck) {
 	t.Helper()
 	r := newRig(t)
-	reg := stuck{r.w, make(chan struct{}, runtime.GOMAXPROCS(0)), make(chan struct{})}
+	reg := stuck{r.node.Registry, make(chan struct{}, runtime.GOMAXPROCS(0)), make(chan struct{})}
 	gallery := face.New(plain{}, face.Options{MaxWaiting: -1, Parallel: -1})
 	t.Cleanup(func() {
 		if err := gallery.Close(); err != nil {
 			t.Error(err)
 		}
 	})
-	e := sampleLead(r.w).Candidates[0].Entry
-	r.w.entries[e.ID] = e
-	if err := gallery.Apply([]watchlist.Change{{ID: e.ID, Entry: e, Index: 9}}, 10); err != nil {
+	e := r.sampleLead().Candidates[0].Entry
+	r.plantEntries(e)
+	if err := gallery.Apply([]watchlist.Change{{ID: e.ID, Entry: e, Index: 1}}, r.stamp().AppliedIndex); err != nil {
 		t.Fatal(err)
 	}
 	m, err := matcher.New(matcher.Config{
-		Gallery: gallery, Names: nameFake{r.w}, Documents: noDocuments{}, Entries: reg, Encoder: plain{}, Calibration: plain{}, Strangers: plain{}, Stamper: r.w,
+		Gallery: gallery, Names: r.node.Names, Documents: r.node.Documents, Entries: reg, Encoder: plain{}, Calibration: plain{}, Strangers: plain{}, Stamper: r.node.Cluster,
 		Oldest: gallery.Oldest, Clock: testNow.UnixMilli, NewQueryID: func() watchlist.QueryID { return "q-1" },
 		BaseRate: 0.001, TargetFPIR: 0.01, Logger: slog.New(slog.DiscardHandler),
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	deps := r.w.deps()
-	deps.Matcher = m
-	if r.s, err = New(deps, r.s.optWithout()); err != nil {
-		t.Fatal(err)
-	}
+	r.tap.Matcher = m
 	return r, reg
 }
 
@@ -129,7 +120,7 @@ func TestGalleryQueueIsFull(t *testing.T) {
 	for range served {
 		<-reg.begun
 	}
-	for _, a := range []ask{match, replayAsk(auditor, map[string]any{"as_of_index": 10})} {
+	for _, a := range []ask{match, replayAsk(auditor, map[string]any{"as_of_index": 2})} {
 		rec := r.do(a)
 		if p := decode[client.Problem](t, rec); rec.Code != http.StatusServiceUnavailable || p.Code != "overloaded" || rec.Header().Get("Retry-After") != "1" {
 			t.Errorf("%s: %d %s", a.path, rec.Code, rec.Body)
@@ -151,7 +142,7 @@ func TestGalleryQueueIsFull(t *testing.T) {
 	}
 	// Afterwards there is room again, and the replay has the score of the match.
 	lead := decode[client.Lead](t, r.want(http.StatusOK, match))
-	again := decode[client.Replay](t, r.want(http.StatusOK, replayAsk(auditor, map[string]any{"as_of_index": 10})))
+	again := decode[client.Replay](t, r.want(http.StatusOK, replayAsk(auditor, map[string]any{"as_of_index": 2})))
 	if len(again.Candidates) != 1 || again.Candidates[0].Score != lead.Candidates[0].Evidence[0].Score || again.Candidates[0].Status != "active" {
 		t.Errorf("replay %+v", again)
 	}

@@ -30,7 +30,7 @@ type unsized struct{ io.Reader }
 // requests of the connection go on.
 func TestOversizeBodyGetsItsProblem(t *testing.T) {
 	conf, ca := testTLS(t)
-	r := serve(t, func(o *Options) { o.TLS = conf })
+	r := serve(t, func(o *setup) { o.TLS = conf })
 	pool := x509.NewCertPool()
 	pool.AppendCertsFromPEM(ca)
 	for major, h2 := range map[int]bool{1: false, 2: true} {
@@ -86,7 +86,7 @@ func TestOversizeBodyFromCurl(t *testing.T) {
 		t.Fatal(err)
 	}
 	conf, ca := testTLS(t)
-	r := serve(t, func(o *Options) { o.TLS = conf })
+	r := serve(t, func(o *setup) { o.TLS = conf })
 	dir := t.TempDir()
 	file, pem := filepath.Join(dir, "body"), filepath.Join(dir, "ca.pem")
 	if err := errors.Join(os.WriteFile(file, bytes.Repeat([]byte(" "), 20<<20), 0o600), os.WriteFile(pem, ca, 0o600)); err != nil {

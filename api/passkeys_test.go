@@ -1,7 +1,6 @@
 package api
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"fmt"
 	"slices"
@@ -21,46 +20,8 @@ const (
 	testOrigin = "https://rosso.vigie.example:8443"
 )
 
-func withPasskeys(o *Options) {
-	o.ReceiptKeys = func() ([][]byte, error) { return [][]byte{bytes.Repeat([]byte{7}, 32)}, nil }
+func withPasskeys(o *setup) {
 	o.SignIn = account.SignIn{Domain: testDomain, Name: "Vigie", Origins: []string{testOrigin}}
-}
-
-func (w *world) Passkeys(user watchlist.UserID) ([]watchlist.Passkey, error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return slices.Clone(w.passkeys[user]), w.readErr
-}
-
-// applyPasskey is the state machine's rule, which cluster/fsm tests.
-func (w *world) applyPasskey(b command.Body) command.Result {
-	if w.passkeys == nil {
-		w.passkeys = map[watchlist.UserID][]watchlist.Passkey{}
-	}
-	at := func(u watchlist.UserID, id []byte) int {
-		return slices.IndexFunc(w.passkeys[u], func(k watchlist.Passkey) bool { return bytes.Equal(k.ID, id) })
-	}
-	switch x := b.(type) {
-	case command.PasskeyPut:
-		w.passkeys[x.User] = append(w.passkeys[x.User], x.Passkey)
-	case command.PasskeyDrop:
-		i := at(x.User, x.ID)
-		if i < 0 {
-			return command.Result{Code: command.NotFound}
-		}
-		w.passkeys[x.User] = slices.Delete(w.passkeys[x.User], i, i+1)
-	case command.PasskeyUse:
-		i := at(x.Session.User, x.ID)
-		if i < 0 {
-			return command.Result{Code: command.NotFound}
-		}
-		if k := &w.passkeys[x.Session.User][i]; x.Counter <= k.Counter && x.Counter+k.Counter > 0 {
-			return command.Result{Code: command.Exists}
-		}
-		w.passkeys[x.Session.User][i].Counter = x.Counter
-		w.sessions[x.Session.TokenHash] = x.Session
-	}
-	return command.Result{Code: command.OK}
 }
 
 // device is an authenticator in the hands of somebody who is signed in.
@@ -115,8 +76,7 @@ func byPasskey(p client.PasskeyProof) ask {
 // TestPasskeySignIn: a passkey opens its own account, at any node, once per answer.
 func TestPasskeySignIn(t *testing.T) {
 	t.Parallel()
-	now := testNow
-	r := newRig(t, withPasskeys, func(o *Options) { o.Now = func() time.Time { return now } })
+	r := newRig(t, withPasskeys)
 	id := r.person("awa", officer)
 	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	r.problem("invalid_credentials", ask{method: "POST", path: "/v1/me/passkeys/challenge", token: s.Token, body: map[string]string{"password": "wrong password 1"}})
@@ -127,11 +87,7 @@ func TestPasskeySignIn(t *testing.T) {
 
 	proof := d.prove()
 	// The answer goes to another node of the cluster than the challenge came from.
-	other, err := New(r.w.deps(), r.s.optWithout())
-	if err != nil {
-		t.Fatal(err)
-	}
-	r.s = other
+	r.restart()
 	got := decode[client.Session](t, r.want(201, byPasskey(proof)))
 	if e := r.lastEvent(); e.Kind != watchlist.AuditLogin || e.Principal != string(id) || !slices.Equal(e.Changes, []string{"way=passkey"}) {
 		t.Errorf("event %+v", e)
@@ -143,7 +99,7 @@ func TestPasskeySignIn(t *testing.T) {
 	r.problem("invalid_credentials", byPasskey(proof)) // heard on the way
 
 	old := d.prove()
-	now = now.Add(5 * time.Minute)
+	r.advance(5 * time.Minute)
 	r.problem("invalid_credentials", byPasskey(old))
 	bad := d
 	bad.origin = "https://vigie.example.evil"
@@ -164,9 +120,7 @@ func TestPasskeySignIn(t *testing.T) {
 	if e := r.lastEvent(); !slices.Contains(e.Changes, "refused=exists") {
 		t.Errorf("event %+v", e)
 	}
-	u := r.w.users[id]
-	u.Disabled = true
-	r.w.users[id] = u
+	r.edit(id, func(u *watchlist.User) { u.Disabled = true })
 	d.Counter = 90
 	r.problem("invalid_credentials", byPasskey(d.prove()))
 }
@@ -209,7 +163,7 @@ func TestPasskeysAreManaged(t *testing.T) {
 // who has no passkey yet can do nothing but add one.
 func TestBothFactors(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, withPasskeys, func(o *Options) { o.SignIn.Both = []watchlist.Role{admin} })
+	r := newRig(t, withPasskeys, func(o *setup) { o.SignIn.Both = []watchlist.Role{admin} })
 	id := r.person("awa", admin)
 	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	r.problem("passkey_due", ask{method: "GET", path: "/v1/users", token: s.Token})
@@ -260,14 +214,11 @@ func TestPresenceByPasskey(t *testing.T) {
 // what it rests on does not hold any more.
 func TestCutOffSignIn(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, withPasskeys, func(o *Options) { o.SignIn.Offline = 72 * time.Hour })
+	r := newRig(t, withPasskeys, func(o *setup) { o.SignIn.Offline = 72 * time.Hour })
 	id, gone := r.person("awa", officer), r.person("binta", officer)
 	d := r.enrolDevice(decode[client.Session](t, r.want(201, login("awa", goodPassword))).Token, id)
-	r.w.mu.Lock()
-	r.w.sessions = map[string]watchlist.Session{}
-	r.w.mu.Unlock()
-	cut := func(err error) { r.w.leaderErr, r.w.writeErr, r.w.cutOff = err, err, err != nil }
-	cut(watchlist.ErrNoLeader)
+	r.propose(command.SessionDrop{User: id})
+	r.tap.cut(true)
 	r.problem("invalid_credentials", login("awa", "wrong password 1"))
 	proof := d.prove()
 	tokens := []string{}
@@ -280,27 +231,25 @@ func TestCutOffSignIn(t *testing.T) {
 		tokens = append(tokens, s.Token)
 	}
 	r.problem("invalid_credentials", byPasskey(proof))
-	if len(r.w.sessions) != 0 {
+	if len(r.listSessions()) != 0 {
 		t.Error("a session was written without a leader")
 	}
 
-	cut(nil)
-	u := r.w.users[gone]
-	u.PasswordHash = "$argon2id$v=19$m=64,t=1,p=1$c2FsdHNhbHQ$c3VtbXN1bW1zdW1tc3VtbQ"
-	r.w.users[gone] = u
+	r.tap.cut(false)
+	r.edit(gone, func(u *watchlist.User) { u.PasswordHash = r.hashed("another long secret") })
 	me := func(token string) ask { return ask{method: "GET", path: "/v1/me", token: token} }
 	r.want(200, me(tokens[0]))
 	r.want(200, me(tokens[1]))
 	r.problem("unauthenticated", me(tokens[2]))
-	if len(r.w.sessions) != 2 {
-		t.Errorf("%d sessions were taken over", len(r.w.sessions))
+	if len(r.listSessions()) != 2 {
+		t.Errorf("%d sessions were taken over", len(r.listSessions()))
 	}
 	r.want(204, ask{method: "DELETE", path: "/v1/sessions/current", token: tokens[0]})
 	r.problem("unauthenticated", me(tokens[0]))
 
 	strict := newRig(t)
 	strict.person("awa", officer)
-	strict.w.leaderErr = watchlist.ErrNoLeader
+	strict.tap.leaderErr = watchlist.ErrNoLeader
 	strict.problem("no_leader", login("awa", goodPassword))
 }
 
@@ -312,9 +261,7 @@ func TestRemovingAPasskeyTwice(t *testing.T) {
 	id := r.person("awa", officer)
 	d := r.enrolDevice(decode[client.Session](t, r.want(201, login("awa", goodPassword))).Token, id)
 	lost := decode[client.Session](t, r.want(201, byPasskey(d.prove())))
-	if _, err := r.w.Propose(t.Context(), command.New("root", command.PasskeyDrop{User: id, ID: d.ID})); err != nil {
-		t.Fatal(err)
-	}
+	r.propose(command.PasskeyDrop{User: id, ID: d.ID})
 	r.want(200, ask{method: "GET", path: "/v1/me", token: lost.Token})
 	r.problem("not_found",
 		ask{method: "DELETE", path: "/v1/users/" + string(id) + "/passkeys/" + fmt.Sprintf("%.8x", sha256.Sum256(d.ID)), role: admin})

@@ -19,7 +19,7 @@ func TestPresence(t *testing.T) {
 	try := func(password string) ask {
 		return ask{method: "POST", path: "/v1/me/presence", token: s.Token, body: map[string]string{"password": password}}
 	}
-	r.w.writeErr = watchlist.ErrNoLeader
+	r.tap.writeErr = watchlist.ErrNoLeader
 	r.want(204, try(goodPassword))
 	if e := r.lastEvent(); e.Kind != watchlist.AuditLogin || e.Outcome != "ok" {
 		t.Errorf("event %+v", e)

@@ -54,7 +54,7 @@ func TestEveryErrorHasItsProblem(t *testing.T) {
 		{&watchlist.FaceError{Code: "made_up", Err: errFake}, "internal", 500},
 	} {
 		t.Run(c.code, func(t *testing.T) {
-			r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return nil, c.err }
+			r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return nil, c.err }
 			match.body = probeInput(map[string]any{"photos": []any{map[string]any{"image": "/9j/4AAQ"}}})
 			p := r.problem(c.code, match)
 			if p.Status != c.status {
@@ -84,7 +84,7 @@ func TestSlowWrites(t *testing.T) {
 		{watchlist.ErrTooLarge, "entry_too_large"},
 		{watchlist.ErrDiskFull, "disk_full"},
 	} {
-		r.w.writeErr = c.err
+		r.tap.writeErr = c.err
 		r.problem(c.code, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput()})
 	}
 }
@@ -92,7 +92,7 @@ func TestSlowWrites(t *testing.T) {
 func TestRetryAfter(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.writeErr = watchlist.ErrNoLeader
+	r.tap.writeErr = watchlist.ErrNoLeader
 	rec := r.want(503, ask{method: "POST", path: "/v1/entries", role: admin, body: entryInput()})
 	if n, err := strconv.Atoi(rec.Header().Get("Retry-After")); err != nil || n < 1 {
 		t.Errorf("Retry-After %q", rec.Header().Get("Retry-After"))
@@ -209,7 +209,7 @@ func TestFieldProblems(t *testing.T) {
 	if !slices.Equal(got, []string{"/purpose required", "/reason required"}) {
 		t.Errorf("errors %v", got)
 	}
-	if len(r.w.probes) != 0 {
+	if len(r.tap.probes) != 0 {
 		t.Error("a bad probe reached the matcher")
 	}
 }
@@ -219,10 +219,10 @@ func TestPanicStaysInItsRequest(t *testing.T) {
 	const planted = "PLANTED-OUMOU-SANGARE"
 	r := newRig(t)
 	for _, v := range []any{planted, errors.New(planted), func() any { var m map[string]int; return m }()} {
-		r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { panic(v) }
+		r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { panic(v) }
 		r.problem("internal", ask{method: "POST", path: "/v1/match", role: watchlist.RoleOfficer, body: probeInput()})
 	}
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 		var p *watchlist.Lead
 		return &watchlist.Lead{Query: p.Query}, nil
 	}
@@ -234,6 +234,6 @@ func TestPanicStaysInItsRequest(t *testing.T) {
 	if strings.Contains(log, planted) || !strings.Contains(log, "nil pointer") || !strings.Contains(log, "problem_test.go") {
 		t.Error("the log repeats the panic's value, or doesn't say where it was")
 	}
-	r.w.match = nil
+	r.tap.match = nil
 	r.want(http.StatusOK, ask{method: "POST", path: "/v1/match", role: watchlist.RoleOfficer, body: probeInput()})
 }

@@ -20,8 +20,7 @@ import (
 // visitor signs in by a provider that a test started.
 type visitor struct {
 	*rig
-	p   *authtest.Provider
-	now *time.Time
+	p *authtest.Provider
 }
 
 func newVisitor(t *testing.T) visitor {
@@ -31,10 +30,7 @@ func newVisitor(t *testing.T) visitor {
 		t.Fatal(err)
 	}
 	t.Cleanup(p.Close)
-	now := testNow
-	p.Now = func() time.Time { return now }
-	r := newRig(t, withPasskeys, func(o *Options) {
-		o.Now = p.Now
+	r := newRig(t, withPasskeys, func(o *setup) {
 		o.SignIn.ProviderName, o.SignIn.Trust = "Police nationale", 7*24*time.Hour
 		o.SignIn.Provider = &accounts.ProviderConfig{
 			Issuer: p.URL, ClientID: authtest.ClientID, ClientSecret: "s", Redirect: "https://vigie.example/v1/sessions/provider/return", Scopes: []string{"openid"},
@@ -43,7 +39,8 @@ func newVisitor(t *testing.T) visitor {
 			Authorities: map[string]string{"police": "", "customs": "Douanes"},
 		}
 	})
-	return visitor{r, p, &now}
+	p.Now = r.now
+	return visitor{r, p}
 }
 
 func claims(change map[string]any) map[string]any {
@@ -103,7 +100,7 @@ func TestProviderSignIn(t *testing.T) {
 		t.Errorf("event %+v", e)
 	}
 	me := decode[client.Me](t, v.want(200, ask{method: "GET", path: "/v1/me", token: token}))
-	u := v.w.users[watchlist.UserID(me.Id)]
+	u := v.user(watchlist.UserID(me.Id))
 	if u.Login != "awa.diop" || u.Role != officer || u.Post != "rosso" || u.Authority != "Douanes" || u.Provider != v.p.URL || u.PasswordHash != "" {
 		t.Errorf("account %+v", u)
 	}
@@ -122,8 +119,8 @@ func TestProviderSignIn(t *testing.T) {
 	v.problem("of_provider", ask{method: "PATCH", path: "/v1/users/" + me.Id, role: admin, kind: mediaPatch, body: map[string]string{"role": "administrator"}})
 
 	v.p.Be(claims(map[string]any{"realm_access": map[string]any{"roles": []any{"vigie-officer", "vigie-chief"}}, "service": "police"}))
-	if _, told := v.enter(v.back()); told != "in" || v.w.users[u.ID].Role != watchlist.RoleSupervisor || v.w.users[u.ID].Authority != "" {
-		t.Errorf("%s %+v", told, v.w.users[u.ID])
+	if _, told := v.enter(v.back()); told != "in" || v.user(u.ID).Role != watchlist.RoleSupervisor || v.user(u.ID).Authority != "" {
+		t.Errorf("%s %+v", told, v.user(u.ID))
 	}
 	for name, c := range map[string]map[string]any{
 		"no role":    {"sub": "8", "preferred_username": "b", "realm_access": map[string]any{"roles": []any{"admin", "administrator"}}},
@@ -172,15 +169,11 @@ func TestProviderAccountsEnd(t *testing.T) {
 	v.want(201, byPasskey(d.prove()))
 	v.person("binta", officer)
 	v.want(201, login("binta", goodPassword))
-	*v.now = v.now.Add(8 * 24 * time.Hour)
+	v.advance(8 * 24 * time.Hour)
 	v.problem("provider_due", byPasskey(d.prove()))
 
 	// A node that starts without the provider says so, and goes on.
-	other, err := New(v.w.deps(), v.s.optWithout())
-	if err != nil {
-		t.Fatal(err)
-	}
-	v.s = other
+	v.restart()
 	rec := v.want(303, ask{method: "GET", path: "/v1/sessions/provider"})
 	if to := rec.Header().Get("Location"); to != "/?provider=provider_down" {
 		t.Errorf("leads to %s", to)
@@ -223,7 +216,7 @@ func TestProviderAccountHasNoPassword(t *testing.T) {
 	v.p.Be(claims(nil))
 	token, _ := v.enter(v.back())
 	v.want(403, ask{method: "POST", path: "/v1/me/presence", token: token, body: map[string]any{"password": "anything"}})
-	*v.now = v.now.Add(time.Minute)
+	v.advance(time.Minute)
 	if me := decode[client.Me](t, v.want(200, ask{path: "/v1/me", token: token})); !me.Provider || me.SessionAgeMs != 60_000 {
 		t.Errorf("provider %v, session of %d ms", me.Provider, me.SessionAgeMs)
 	}

@@ -1,90 +1,64 @@
 package api
 
 import (
-	"context"
-	"slices"
 	"testing"
+
+	"github.com/google/uuid"
 
 	"vigie/api/client"
 	"vigie/watchlist"
 )
 
-// provisionalFake keeps provisional entries, and photos that no other node has.
-type provisionalFake struct {
-	list   []watchlist.ProvisionalEntry
-	photos [][]byte
-	err    error
-}
-
-func (f *provisionalFake) All() []watchlist.ProvisionalEntry { return f.list }
-
-func (f *provisionalFake) Add(p watchlist.ProvisionalEntry) error {
-	if f.err == nil {
-		f.list = append(f.list, p)
-	}
-	return f.err
-}
-
-func (f *provisionalFake) Remove(id watchlist.EntryID) error {
-	n := len(f.list)
-	f.list = slices.DeleteFunc(f.list, func(p watchlist.ProvisionalEntry) bool { return p.Entry.ID == id })
-	if len(f.list) == n {
-		return watchlist.ErrNotFound
-	}
-	return nil
-}
-
-func (f *provisionalFake) KeepPhoto(_ context.Context, photo []byte) (watchlist.BlobID, error) {
-	f.photos = append(f.photos, photo)
-	return "", nil
-}
-
 func TestProvisional(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	add := ask{method: "POST", path: "/v1/provisional", role: watchlist.RoleSupervisor, body: entryInput()}
+	add := ask{method: "POST", path: "/v1/provisional", role: watchlist.RoleSupervisor, body: entryInput(withPassport)}
 	r.problem("still_connected", add)
 
-	r.w.cutOff = true
+	r.tap.cut(true)
 	made := decode[client.ProvisionalEntry](t, r.want(201, add))
-	if !made.Matches || made.EndsAt.Sub(made.WrittenAt) != watchlist.ProvisionalLife || len(r.w.entries) != 0 {
-		t.Errorf("%+v, %d in the list", made, len(r.w.entries))
+	if !made.Matches || made.EndsAt.Sub(made.WrittenAt) != watchlist.ProvisionalLife || r.node.Registry.Count() != 0 {
+		t.Errorf("%+v, %d in the list", made, r.node.Registry.Count())
 	}
 	list := decode[client.ProvisionalList](t, r.want(200, ask{method: "GET", path: "/v1/provisional", role: watchlist.RoleSupervisor}))
 	if len(list.Items) != 1 || list.Items[0].Entry.Id != made.Entry.Id {
 		t.Errorf("%+v", list)
 	}
-	r.w.provisional.err = watchlist.ErrProvisionalFull
-	r.problem("provisional_full", add)
-	r.w.provisional.err = nil
-
+	journal := r.node.Provisional
+	held := journal.All()[0]
 	accept := ask{method: "POST", path: "/v1/provisional/" + made.Entry.Id + "/accept", role: admin}
-	r.w.leaderErr = watchlist.ErrNoLeader
 	r.problem("no_leader", accept)
-	if len(r.w.provisional.list) != 1 {
+	if len(journal.All()) != 1 {
 		t.Fatal("it is gone though nobody has it")
 	}
-	r.w.leaderErr, r.w.cutOff = nil, false
-	r.w.twin = true
+	r.tap.cut(false)
+	twin := r.enrolled(withPassport)
 	r.problem("duplicate_person", accept)
-	r.w.twin = false // somebody has seen to it
-	held := slices.Clone(r.w.provisional.list)
+	r.want(200, ask{method: "POST", path: "/v1/entries/" + twin + "/withdraw", role: admin, body: `{"reason":"listed twice"}`})
 	for _, replayed := range []bool{false, true} {
-		w := decode[client.EntryWritten](t, r.want(201, accept))
-		e := r.w.entries[watchlist.EntryID(made.Entry.Id)]
-		if w.Replayed != replayed || w.Id != made.Entry.Id || e == nil || len(r.w.provisional.list) != 0 {
-			t.Errorf("%+v, list %v, here %d", w, r.w.entries, len(r.w.provisional.list))
+		if replayed {
+			r.must(journal.Add(held)) // as if the node had stopped before it dropped it
 		}
-		r.w.provisional.list = held // as if the node had stopped before it dropped it
+		w := decode[client.EntryWritten](t, r.want(201, accept))
+		if w.Replayed != replayed || r.entry(w.Id).ID != held.Entry.ID || len(journal.All()) != 0 {
+			t.Errorf("%+v, %d are here", w, len(journal.All()))
+		}
 	}
-	r.w.provisional.list = nil
 	r.problem("not_found", accept)
+
+	r.tap.cut(true)
+	for range watchlist.MaxProvisional {
+		held.Entry = held.Entry.Clone()
+		held.Entry.ID = watchlist.NewEntryID(testOwner, uuid.NewString())
+		r.must(journal.Add(held))
+	}
+	r.problem("provisional_full", add)
 }
 
 func TestProvisionalDiscard(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.cutOff = true
+	r.tap.cut(true)
 	made := decode[client.ProvisionalEntry](t, r.want(201, ask{method: "POST", path: "/v1/provisional", role: admin, body: entryInput()}))
 	drop := ask{method: "POST", path: "/v1/provisional/" + made.Entry.Id + "/discard", role: watchlist.RoleSupervisor, body: client.ReasonInput{Reason: "found"}}
 	r.problem("forbidden", drop) // an administrator looks out for that person

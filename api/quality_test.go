@@ -23,7 +23,7 @@ func TestJudgePhoto(t *testing.T) {
 		Components: []watchlist.QualityComponent{{Name: watchlist.ComponentYaw, Value: -12.5, Score: 95}},
 	}
 	var asked bool
-	r.w.judge = func(p watchlist.Photo, reference bool) (watchlist.FaceSample, error) {
+	r.tap.judge = func(p watchlist.Photo, reference bool) (watchlist.FaceSample, error) {
 		asked = reference
 		if p.Face == nil || string(p.Bytes) != "jpeg bytes" {
 			t.Errorf("judged %+v", p)
@@ -38,10 +38,10 @@ func TestJudgePhoto(t *testing.T) {
 	if n := r.eventCount(); n != before {
 		t.Errorf("%d audit events for a look at a photo", n-before)
 	}
-	if len(r.w.blobs) != 0 {
+	if len(r.tap.blobs) != 0 {
 		t.Error("a photo that was only judged is kept")
 	}
-	r.w.judge = func(watchlist.Photo, bool) (watchlist.FaceSample, error) {
+	r.tap.judge = func(watchlist.Photo, bool) (watchlist.FaceSample, error) {
 		return watchlist.FaceSample{Box: watchlist.Box{Right: 9, Bottom: 9}, Quality: quality}, &watchlist.FaceError{
 			Code: watchlist.FaceTurnedAway, Detail: "d", Measure: &watchlist.FaceMeasure{Component: watchlist.ComponentYaw, Value: 61, Limit: 45},
 		}
@@ -50,7 +50,7 @@ func TestJudgePhoto(t *testing.T) {
 	if v.Accepted || v.Code != "face_turned_away" || v.Use != "probe" || v.Measured.Value != 61 || v.Measured.Limit != 45 || v.Advice.Pt != "Olhe de frente para a objetiva." || v.Quality.Measures != "m/1" {
 		t.Errorf("verdict %+v", v)
 	}
-	r.w.judge = func(watchlist.Photo, bool) (watchlist.FaceSample, error) {
+	r.tap.judge = func(watchlist.Photo, bool) (watchlist.FaceSample, error) {
 		return watchlist.FaceSample{}, &watchlist.FaceError{Code: watchlist.FaceCorrupt, Detail: "d"}
 	}
 	if p := r.problem("image_corrupt", send("")); p.Errors[0].Pointer != "/photo" || p.Advice.Fr == "" {
@@ -61,7 +61,7 @@ func TestJudgePhoto(t *testing.T) {
 	if e := r.lastEvent(); e.Kind != watchlist.AuditDenied || e.Operation != "judgePhoto" {
 		t.Errorf("event of the refused %+v", e)
 	}
-	r.w.judge = nil
+	r.tap.judge = nil
 	r.want(200, ask{method: "POST", path: path, role: admin, body: map[string]any{"photo": map[string]any{"image": "AAAA"}}})
 }
 
@@ -69,7 +69,7 @@ func TestRefusalCarriesAdviceAndMeasure(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	id := r.enrolled()
-	r.w.enrol = func(watchlist.Photo) (watchlist.FaceSample, []byte, error) {
+	r.tap.enrol = func(watchlist.Photo) (watchlist.FaceSample, []byte, error) {
 		return watchlist.FaceSample{}, nil, &watchlist.FaceError{
 			Code: watchlist.FaceTooSmall, Detail: "d", Measure: &watchlist.FaceMeasure{Component: watchlist.ComponentInterEye, Value: 11.5, Limit: 20},
 		}

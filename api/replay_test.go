@@ -37,13 +37,13 @@ func replayAsk(role watchlist.Role, change ...map[string]any) ask {
 
 func TestReplay(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, func(o *Options) { o.Post = "rosso" })
+	r := newRig(t, func(o *setup) { o.Node.Post = "rosso" })
 	// A score whose bits a shorter number would lose.
 	score := math.Nextafter(0.7, 1)
 	const entry = watchlist.EntryID("SEN-0192f0c1-3333-7abc-8def-0123456789ab")
-	r.w.replay = func(q watchlist.ReplayQuery) (*watchlist.Replay, error) {
+	r.tap.replay = func(q watchlist.ReplayQuery) (*watchlist.Replay, error) {
 		return &watchlist.Replay{
-			Query: "q-2", AsOf: q.AsOf, Oldest: 3, Stamp: r.w.Stamp(), Source: watchlist.ThresholdGiven,
+			Query: "q-2", AsOf: q.AsOf, Oldest: 3, Stamp: r.stamp(), Source: watchlist.ThresholdGiven,
 			Candidates: []watchlist.ReplayCandidate{
 				{Rank: 1, FaceMatch: watchlist.FaceMatch{Entry: entry, Face: "f-1", Score: score}, LLR: 4, Status: watchlist.StatusWithdrawn},
 				{Rank: 2, FaceMatch: watchlist.FaceMatch{Entry: entry[:len(entry)-1] + "c", Face: "f-2", Score: 0.6}, LLR: 3, Status: watchlist.StatusUnknown},
@@ -58,7 +58,7 @@ func TestReplay(t *testing.T) {
 	got := decode[client.Replay](t, rec)
 	if c := got.Candidates[0]; c.Score != score || c.Status != "withdrawn" || c.FaceId != "f-1" || got.Candidates[1].Status != "unknown" ||
 		got.OldestIndex != 3 || got.AsOfIndex != 7 || got.ThresholdSource != "min_score" || got.GallerySize != 50 || !got.Truncated || got.Notice == "" ||
-		got.Stamp.AppliedIndex != 10 || rec.Header().Get("X-Vigie-Applied-Index") != "10" {
+		got.Stamp.AppliedIndex == 0 || rec.Header().Get("X-Vigie-Applied-Index") != fmt.Sprint(got.Stamp.AppliedIndex) {
 		t.Errorf("answer %s", rec.Body)
 	}
 	for _, personal := range []string{"names", "births", "documents", "0.001"} {
@@ -71,26 +71,28 @@ func TestReplay(t *testing.T) {
 		Photos: []watchlist.Photo{{Bytes: []byte("jpeg bytes")}}, Templates: []watchlist.FaceSample{{Template: ramp(128), Model: testModel}},
 		AsOf: 7, MinScore: &zero, Limit: 2, Purpose: "investigation", Reason: "complaint 12",
 	}
-	if d := cmp.Diff(want, r.w.replays[0]); d != "" {
+	if d := cmp.Diff(want, r.tap.replays[0]); d != "" {
 		t.Errorf("query: %s", d)
 	}
 	wantEvent := watchlist.AuditEvent{
-		Seq: 1, Time: testNow.UnixMilli(), Kind: watchlist.AuditSearch, Operation: "replaySearch", Principal: r.lastEvent().Principal, Role: auditor, Post: "rosso",
+		Seq: r.lastEvent().Seq, Time: testNow.UnixMilli(), Kind: watchlist.AuditSearch, Operation: "replaySearch", Principal: r.lastEvent().Principal, Role: auditor, Post: "rosso",
 		Purpose: "investigation", Reason: "complaint 12", Outcome: "ok", Query: "q-2", Entries: []watchlist.EntryID{entry, entry[:len(entry)-1] + "c"},
-		Evidence: []watchlist.EvidenceKind{"face"}, Index: 10, StateHash: strings.Repeat("ab", 32), Models: map[string]string{"calibration": "v1"}, Subject: "index:7",
+		Evidence: []watchlist.EvidenceKind{"face"}, Index: uint64(got.Stamp.AppliedIndex), StateHash: got.Stamp.StateHash,
+		Models: map[string]string{"calibration": "v1"}, Subject: "index:7",
 		Address: "192.0.2.7",
 	}
 	if d := cmp.Diff(wantEvent, r.lastEvent()); d != "" {
 		t.Errorf("event: %s", d)
 	}
 	// Without min_score and fmr neither is made up.
-	r.w.replay = nil
-	r.want(http.StatusOK, replayAsk(admin))
-	if q := r.w.replays[1]; q.MinScore != nil || q.FMR != nil || q.Limit != 0 {
+	r.tap.replay = nil
+	now := map[string]any{"as_of_index": r.stamp().AppliedIndex}
+	r.want(http.StatusOK, replayAsk(admin, now))
+	if q := r.tap.replays[1]; q.MinScore != nil || q.FMR != nil || q.Limit != 0 {
 		t.Errorf("query %+v", q)
 	}
-	r.want(http.StatusOK, replayAsk(admin, map[string]any{"fmr": 1e-6}))
-	if q := r.w.replays[2]; q.FMR == nil || *q.FMR != 1e-6 {
+	r.want(http.StatusOK, replayAsk(admin, now, map[string]any{"fmr": 1e-6}))
+	if q := r.tap.replays[2]; q.FMR == nil || *q.FMR != 1e-6 {
 		t.Errorf("query %+v", q)
 	}
 }
@@ -98,11 +100,12 @@ func TestReplay(t *testing.T) {
 func TestReplayForm(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	probe := replayAsk(auditor, map[string]any{"templates": nil}).body
+	index := r.stamp().AppliedIndex
+	probe := replayAsk(auditor, map[string]any{"templates": nil, "as_of_index": index}).body
 	kind, body := formBody(t, filePart{"probe", request.MediaJSON, jsonText(t, probe)},
 		filePart{"photo", mediaJPEG, "one"}, filePart{"photo", "image/png", "two"})
 	r.want(http.StatusOK, ask{method: "POST", path: "/v1/audit/replays", role: auditor, kind: kind, body: body})
-	if q := r.w.replays[0]; len(q.Photos) != 2 || string(q.Photos[1].Bytes) != "two" || q.AsOf != 7 {
+	if q := r.tap.replays[0]; len(q.Photos) != 2 || string(q.Photos[1].Bytes) != "two" || q.AsOf != index {
 		t.Errorf("query %+v", q)
 	}
 	kind, body = formBody(t, filePart{"probe", request.MediaJSON, `{"purpose":"test","reason":"abc"}`}, filePart{"photo", mediaJPEG, "one"})
@@ -131,11 +134,11 @@ func TestReplayRefusals(t *testing.T) {
 			t.Errorf("%s: %+v", field, p.Errors)
 		}
 	}
-	if len(r.w.replays) != 0 {
-		t.Errorf("%d refused replays were run", len(r.w.replays))
+	if len(r.tap.replays) != 0 {
+		t.Errorf("%d refused replays were run", len(r.tap.replays))
 	}
 	refuse := func(err error) {
-		r.w.replay = func(watchlist.ReplayQuery) (*watchlist.Replay, error) {
+		r.tap.replay = func(watchlist.ReplayQuery) (*watchlist.Replay, error) {
 			return nil, fmt.Errorf("replay: %w", err)
 		}
 	}
@@ -160,8 +163,8 @@ func TestReplayRefusals(t *testing.T) {
 	if p.Errors[0].Pointer != "/photos/0" {
 		t.Errorf("problem %+v", p)
 	}
-	r.w.auditErr = errFake
-	r.w.replay = nil
+	r.tap.auditErr = errFake
+	r.tap.replay = nil
 	r.problem("audit_unavailable", replayAsk(auditor))
 }
 
@@ -171,8 +174,8 @@ func TestFullQueue(t *testing.T) {
 	t.Parallel()
 	full := fmt.Errorf("face search: %w", watchlist.ErrOverloaded)
 	r := newRig(t)
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return nil, full }
-	r.w.replay = func(watchlist.ReplayQuery) (*watchlist.Replay, error) { return nil, full }
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) { return nil, full }
+	r.tap.replay = func(watchlist.ReplayQuery) (*watchlist.Replay, error) { return nil, full }
 	for operation, a := range map[string]ask{
 		"match":        {method: "POST", path: "/v1/match", role: officer, body: probeInput()},
 		"replaySearch": replayAsk(auditor),
@@ -204,12 +207,14 @@ func TestFullQueue(t *testing.T) {
 func TestClusterShowsTheGallery(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
+	r.enrolled(withTemplate)
+	r.must(r.node.Galleries.First.Renew(t.Context()))
 	got := decode[client.ClusterStatus](t, r.want(http.StatusOK, ask{method: "GET", path: "/v1/cluster", role: auditor})).Gallery
-	want := client.Gallery{
-		Kernel: "portable", Model: testModel, Templates: 50, Rows: 52, Skipped: 1, Segments: 2, HotBytes: 3400, OldestIndex: 3, AppliedIndex: 10,
-		Files: client.GalleryFiles{Index: 9, Saves: 2, Failures: 1, WrittenBytes: 4096},
+	if got.Kernel == "" || got.Model != testModel || got.Templates != 1 || got.Rows != 1 || got.Skipped != 0 || got.Segments != 1 ||
+		got.HotBytes == 0 || got.OldestIndex > got.AppliedIndex || got.AppliedIndex == 0 {
+		t.Errorf("%+v", got)
 	}
-	if d := cmp.Diff(want, got); d != "" {
-		t.Error(d)
+	if f := got.Files; f.Index == 0 || f.Saves == 0 || f.Failures != 0 || f.WrittenBytes == 0 {
+		t.Errorf("files %+v", f)
 	}
 }

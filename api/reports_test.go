@@ -9,84 +9,12 @@ import (
 
 	"vigie/api/client"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
-// reportsFake is the state machine's part on reported documents, as far as the API
-// can see it.
-type reportsFake struct {
-	list    map[watchlist.ReportID]*watchlist.ReportedDocument
-	batches map[watchlist.BatchID][]watchlist.ReportID
-}
-
-func (f *reportsFake) put(c command.ReportPut, now int64) command.Result {
-	if f.list == nil {
-		f.list, f.batches = map[watchlist.ReportID]*watchlist.ReportedDocument{}, map[watchlist.BatchID][]watchlist.ReportID{}
-	}
-	out := command.Result{Code: command.OK}
-	for _, it := range c.Items {
-		one := f.putOne(it, now)
-		out.Items = append(out.Items, one)
-		if one.Code == command.OK {
-			f.batches[c.Batch] = append(f.batches[c.Batch], one.Report)
-		}
-	}
-	if c.Batch == "" {
-		return out.Items[0]
-	}
-	return out
-}
-
-func (f *reportsFake) putOne(it command.ReportItem, now int64) command.Result {
-	old := f.list[it.Report.ID]
-	switch {
-	case old == nil && it.IfRevision != 0:
-		return command.Result{Code: command.NotFound}
-	case old != nil && old.Revision != it.IfRevision:
-		return command.Result{Code: command.Conflict, Revision: old.Revision}
-	}
-	r := it.Report
-	r.Revision, r.CreatedAt, r.UpdatedAt = it.IfRevision+1, now, now
-	f.list[r.ID] = &r
-	return command.Result{Code: command.OK, Report: r.ID, Revision: r.Revision}
-}
-
-func (f *reportsFake) undo(c command.ReportUndo) command.Result {
-	ids, ok := f.batches[c.Batch]
-	if !ok {
-		return command.Result{Code: command.NotFound}
-	}
-	// One at a time, so that the caller has to come back.
-	out := command.Result{Code: command.OK, More: len(ids) > 1}
-	if len(ids) > 0 {
-		f.list[ids[0]].Withdrawn = true
-		out.Items = []command.Result{{Code: command.OK, Report: ids[0]}}
-		f.batches[c.Batch] = ids[1:]
-	}
-	return out
-}
-
-func (w *world) Report(id watchlist.ReportID) (*watchlist.ReportedDocument, error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if r := w.reported.list[id]; r != nil {
-		return r.Clone(), nil
-	}
-	return nil, watchlist.ErrNotFound
-}
-
-func (w *world) Reports(after watchlist.ReportID, limit int, keep func(*watchlist.ReportedDocument) bool) (out []*watchlist.ReportedDocument, next watchlist.ReportID, err error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	for _, id := range slices.Sorted(maps.Keys(w.reported.list)) {
-		if r := w.reported.list[id]; id > after && keep(r) {
-			if len(out) == limit {
-				return out, out[limit-1].ID, nil
-			}
-			out = append(out, r.Clone())
-		}
-	}
-	return out, "", nil
+func (r *rig) countReports() int {
+	all, _, err := r.node.Registry.Reports("", 1000, nil)
+	r.must(err)
+	return len(all)
 }
 
 func reportInput(change ...map[string]any) map[string]any {
@@ -180,7 +108,7 @@ func TestReportImport(t *testing.T) {
 	foreign := map[string]any{"line": 4, "id": "MLI" + id[3:], "report": reportInput()}
 	other := map[string]any{"line": 5, "report": reportInput(map[string]any{"number": "B00000100", "number_to": "B00000199", "status": "stolen_blank"})}
 	out := send("?dry_run=true", good, bad, foreign, other)
-	if out.Created != 2 || out.Rejected != 2 || len(r.w.reported.list) != 0 {
+	if out.Created != 2 || out.Rejected != 2 || r.countReports() != 0 {
 		t.Errorf("dry run %+v", out)
 	}
 	if e := r.lastEvent(); !slices.Equal(e.Changes, []string{"dry_run"}) {
@@ -217,7 +145,7 @@ func TestFindingNamesNoPerson(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	report := &watchlist.ReportedDocument{ID: "SEN-0192f0c1-5555-7abc-8def-0123456789ab", Type: "passport", Number: "A00123456", Issuer: "SEN", Status: watchlist.ReportStolen, Reference: "PV 12", Reported: watchlist.PartialDate{Year: 2026}}
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 		return &watchlist.Lead{Documents: []watchlist.DocumentFinding{{Report: report, Kind: watchlist.ReportSame}, {Report: report, Kind: watchlist.ReportNear, OtherType: true, IssuerUnknown: true}}}, nil
 	}
 	lead := decode[client.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: watchlist.RoleOfficer, body: probeInput()}))
@@ -239,15 +167,4 @@ func TestFindingNamesNoPerson(t *testing.T) {
 	if e := r.lastEvent(); len(e.Reports) != 2 || len(e.Entries) != 0 {
 		t.Errorf("event %+v", e)
 	}
-}
-
-func (w *world) FindReports(_ context.Context, d watchlist.Document) (ids []watchlist.ReportID, _ error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	for id, r := range w.reported.list {
-		if r.Number == d.Number {
-			ids = append(ids, id)
-		}
-	}
-	return ids, nil
 }

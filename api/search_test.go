@@ -1,11 +1,16 @@
 package api
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"vigie/api/client"
+	"vigie/cluster"
+	"vigie/index/text"
 	"vigie/watchlist"
 )
 
@@ -14,11 +19,11 @@ import (
 func TestSearchNeedsAPurpose(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	for i, status := range []string{"active", "active", "suspended"} {
-		r.enrolled(map[string]any{"status": status, "names": []any{map[string]any{"kind": "primary", "full": "Person " + strings.Repeat("a", 5+i)}}})
+	for _, given := range []string{"Awa", "Binta", "Coumba"} {
+		r.enrolled(map[string]any{"names": []any{map[string]any{"kind": "primary", "full": given + " Zzbadiane"}}})
 	}
 	search := func(change ...map[string]any) ask {
-		return ask{method: "POST", path: "/v1/entries/search", role: watchlist.RoleSupervisor, body: searchInput(append([]map[string]any{{"q": "aaaaa"}}, change...)...)}
+		return ask{method: "POST", path: "/v1/entries/search", role: watchlist.RoleSupervisor, body: searchInput(append([]map[string]any{{"q": "zzbadiane"}}, change...)...)}
 	}
 	rec := r.want(200, search())
 	if found := decode[client.EntryList](t, rec); len(found.Items) != 3 || found.Next != "" {
@@ -26,10 +31,10 @@ func TestSearchNeedsAPurpose(t *testing.T) {
 	}
 	e := r.lastEvent()
 	if e.Kind != watchlist.AuditSearch || e.Purpose != "investigation" || e.Reason != "case review" || len(e.Entries) != 3 ||
-		len(e.Evidence) != 1 || e.Index == 0 || strings.Contains(fmt.Sprintf("%+v", e), "aaaaa") {
+		len(e.Evidence) != 1 || e.Index == 0 || strings.Contains(fmt.Sprintf("%+v", e), "zzbadiane") {
 		t.Errorf("event %+v", e)
 	}
-	if strings.Contains(r.log.String(), "aaaaa") || rec.Header().Get("X-Vigie-Age-Ms") == "" {
+	if strings.Contains(r.log.String(), "zzbadiane") || rec.Header().Get("X-Vigie-Age-Ms") == "" {
 		t.Errorf("log or headers %v", rec.Header())
 	}
 	found := decode[client.EntryList](t, r.want(200, search(map[string]any{"status": "active", "limit": 1, "category": "smuggler"})))
@@ -58,7 +63,7 @@ func TestSearchNeedsAPurpose(t *testing.T) {
 	if p := r.problem("invalid", search(map[string]any{"text": "faux"})); len(p.Errors) != 1 || p.Errors[0].Pointer != "/text" || p.Errors[0].Code != "conflict" {
 		t.Errorf("with both: %+v", p)
 	}
-	r.w.leaderErr = watchlist.ErrNoLeader
+	r.tap.leaderErr = watchlist.ErrNoLeader
 	r.problem("no_leader", search())
 	local := search()
 	local.path += "?consistency=local"
@@ -87,14 +92,15 @@ func TestTextSearch(t *testing.T) {
 		r.enrolled(map[string]any{"status": status, "facts": "zzfaux passeport"})
 	}
 	past := r.enrolled(map[string]any{"facts": "zzfaux visa"})
-	r.w.entries[watchlist.EntryID(past)].ExpiresAt = 1
+	r.alter(past, func(e *watchlist.Entry) { e.ExpiresAt = 1 })
 	search := func(text string, change ...map[string]any) ask {
 		in := searchInput(append([]map[string]any{{"text": text}}, change...)...)
 		delete(in, "q")
 		return ask{method: "POST", path: "/v1/entries/search", role: watchlist.RoleSupervisor, body: in}
 	}
+	written := r.stamp().AppliedIndex
 	found := decode[client.EntryList](t, r.want(200, search("zzfaux")))
-	if len(found.Items) != 4 || found.TextIndex != int64(r.w.index) || found.Truncated || strings.Join(found.Items[0].Matched, " ") != "facts" {
+	if len(found.Items) != 4 || found.TextIndex < int64(written) || found.Truncated || strings.Join(found.Items[0].Matched, " ") != "facts" {
 		t.Errorf("found %+v", found)
 	}
 	e := r.lastEvent()
@@ -121,7 +127,8 @@ func TestTextSearch(t *testing.T) {
 		}
 	}
 	r.problem("forbidden", func() ask { a := search("zzfaux"); a.role = watchlist.RoleOfficer; return a }())
-	r.w.textErr = watchlist.ErrTextBuilding
+	behind := r.node.Texts
+	r.stopTextIndex()
 	if rec := r.want(503, search("zzfaux")); rec.Header().Get("Retry-After") == "" || !strings.Contains(rec.Body.String(), "text_index_building") {
 		t.Errorf("%v %s", rec.Header(), rec.Body)
 	}
@@ -129,7 +136,8 @@ func TestTextSearch(t *testing.T) {
 	words := search("zzfaux")
 	words.body = map[string]any{"words": "zzfaux", "purpose": "investigation", "reason": "a request of the court"}
 	r.problem("text_index_building", words)
-	r.w.textErr, r.w.textBehind = nil, true
+	r.node.Texts = behind
+	r.tap.changeStamp = func(s *watchlist.ListStamp) { s.AppliedIndex += 100 }
 	// An index that lags behind the node's list says so, and never answers without the newest entries.
 	r.problem("text_index_building", search("zzfaux"))
 	local := search("zzfaux")
@@ -139,13 +147,28 @@ func TestTextSearch(t *testing.T) {
 	r.problem("text_index_building", local)
 }
 
+// upToDate is a node that need not ask its leader, which would take longer than the patience below.
+type upToDate struct{ cluster.Consensus }
+
+func (upToDate) Linearizable(context.Context) error { return nil }
+
+// stopTextIndex gives the API a text index that is never built, and little patience with it.
+func (r *rig) stopTextIndex() {
+	running := r.node.Texts
+	r.node.Texts = mustRead(text.New(r.node.Log))
+	r.Cleanup(func() { r.must(errors.Join(r.node.Texts.Close(), running.Close())) })
+	r.options.ReadPatience = time.Millisecond
+	r.tap.Consensus = upToDate{r.tap.Consensus}
+	r.restart()
+}
+
 // TestNamesAndCasesAreFoundBeforeTheTextIndex: an answer without the index is marked, and is never empty.
 func TestNamesAndCasesAreFoundBeforeTheTextIndex(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	names := []any{map[string]any{"kind": "primary", "full": "Zzmodou ZZBADIANE"}}
 	id := r.enrolled(map[string]any{"status": "suspended", "names": names, "case_reference": "ZZ 340/2026", "facts": "zzfaux"})
-	r.w.textErr = watchlist.ErrTextBuilding
+	r.stopTextIndex()
 	search := func(words, status string) ask {
 		body := map[string]any{"words": words, "status": status, "purpose": "investigation", "reason": "a request of the court"}
 		return ask{method: "POST", path: "/v1/entries/search", role: watchlist.RoleKeeper, body: body}

@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/api/client"
-	"vigie/node"
+	"vigie/models"
 	"vigie/watchlist"
 )
 
@@ -23,27 +23,23 @@ func TestSecondEncoderInAnswers(t *testing.T) {
 	want := client.OperatingPoint{TargetFpir: 0.01, GallerySize: 50, Fmr: 0.0002, Threshold: 0.3, LowQualityThreshold: 0.35, Calibration: "v2", Cohort: "d"}
 	asks := map[string]ask{
 		"match":   {method: "POST", path: "/v1/match", role: officer, body: probeInput()},
-		"replay":  replayAsk(auditor, map[string]any{"templates": []any{map[string]any{"model": testModel, "values": ramp(128)}}}),
+		"replay":  replayAsk(auditor, map[string]any{"templates": nil, "photos": []any{map[string]any{"image": "AAAA"}}}),
 		"impact":  {method: "POST", path: "/v1/entries/" + entry + "/impact", role: admin, body: map[string]any{"purpose": "investigation", "reason": "before activation"}},
 		"cluster": {method: "GET", path: "/v1/cluster", role: auditor},
 	}
 	for _, second := range []*watchlist.OperatingPoint{nil, point} {
-		r := newRig(t)
-		encoder := ""
+		encoder, configure := "", func(*setup) {}
 		if second != nil {
-			encoder = "two"
-			r.w.second = &node.SecondEncoder{
-				Recipe: "two/1", Model: "one+two/1", Licence: "none stated", Use: "evaluation", Calibration: "v2", Cohort: "d",
-				Gallery: node.GalleryStatus{Model: "one+two/1", Templates: 4},
-			}
+			encoder, configure = "two", withSecondEncoder
 		}
-		r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+		r := newRig(t, configure)
+		r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 			return &watchlist.Lead{SecondPoint: second}, nil
 		}
-		r.w.replay = func(watchlist.ReplayQuery) (*watchlist.Replay, error) {
+		r.tap.replay = func(watchlist.ReplayQuery) (*watchlist.Replay, error) {
 			return &watchlist.Replay{SecondPoint: second, Source: watchlist.ThresholdNow, Candidates: []watchlist.ReplayCandidate{{Rank: 1, FaceMatch: watchlist.FaceMatch{Entry: entry}, Encoder: encoder, Status: watchlist.StatusActive}}}, nil
 		}
-		r.w.impact = func(watchlist.ImpactQuery) (*watchlist.Impact, error) {
+		r.tap.impact = func(watchlist.ImpactQuery) (*watchlist.Impact, error) {
 			return &watchlist.Impact{Entry: entry, Status: watchlist.StatusActive, SecondPoint: second, Population: watchlist.PopulationImpact{Population: watchlist.Population{State: watchlist.PopulationNone}}}, nil
 		}
 		for name, a := range asks {
@@ -68,7 +64,9 @@ func TestSecondEncoderInAnswers(t *testing.T) {
 				got = decode[client.Impact](t, rec).SecondOperatingPoint
 			default:
 				e := decode[client.ClusterStatus](t, rec).SecondEncoder
-				if got = want; e.Recipe != "two/1" || e.Model != "one+two/1" || e.Licence != "none stated" || e.Use != "evaluation" || e.Calibration != "v2" || e.Cohort != "d" || e.Gallery.Templates != 4 {
+				used, recipe := r.node.Galleries.Second.Calibration(), mustRead(models.OpenRecipe("reid-0095"))
+				if got = want; e.Recipe != recipe.ID || e.Model != used.Model() || e.Licence != recipe.File.Licence || string(e.Use) != recipe.Use ||
+					e.Calibration != used.Version() || e.Cohort != used.Cohort() || e.Gallery.Model != used.Model() {
 					t.Errorf("status: %s", body)
 				}
 			}

@@ -55,7 +55,7 @@ type running struct {
 	stop func() error
 }
 
-func serve(t *testing.T, change ...func(*Options)) *running {
+func serve(t *testing.T, change ...func(*setup)) *running {
 	t.Helper()
 	r := newRig(t, change...)
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -83,14 +83,15 @@ func serve(t *testing.T, change ...func(*Options)) *running {
 }
 
 func TestShutdownFinishesMatches(t *testing.T) {
-	defer goleak.VerifyNone(t, goleak.IgnoreCurrent(), goleak.IgnoreAnyFunction("net/http.(*conn).closeWriteAndWait"))
+	running := goleak.IgnoreCurrent()
+	t.Cleanup(func() { goleak.VerifyNone(t, running, goleak.IgnoreAnyFunction("net/http.(*conn).closeWriteAndWait")) })
 	tlsConf, ca := testTLS(t)
-	r := serve(t, func(o *Options) { o.TLS = tlsConf })
+	r := serve(t, func(o *setup) { o.TLS = tlsConf })
 	started, release := make(chan struct{}), make(chan struct{})
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 		close(started)
 		<-release
-		return sampleLead(r.w), nil
+		return r.sampleLead(), nil
 	}
 	c, err := client.New(client.Config{Server: "https://" + r.addr, CA: ca, Credential: r.tokens[officer], Retries: -1})
 	if err != nil {
@@ -142,7 +143,7 @@ func TestShutdownIsBounded(t *testing.T) {
 		t.Fatal(err)
 	}
 	started := make(chan struct{})
-	r.w.match = func(ctx context.Context, _ watchlist.Probe) (*watchlist.Lead, error) {
+	r.tap.match = func(ctx context.Context, _ watchlist.Probe) (*watchlist.Lead, error) {
 		close(started)
 		<-ctx.Done() // until the connection is broken
 		return nil, ctx.Err()
@@ -177,7 +178,7 @@ func TestShutdownIsBounded(t *testing.T) {
 // don't disturb the others.
 func TestSlowClients(t *testing.T) {
 	t.Parallel()
-	r := serve(t, func(o *Options) { o.HeaderTimeout, o.BodyTimeout = 2*time.Second, 2*time.Second })
+	r := serve(t, func(o *setup) { o.HeaderTimeout, o.BodyTimeout = 2*time.Second, 2*time.Second })
 	slowHeader, err := net.Dial("tcp", r.addr)
 	if err != nil {
 		t.Fatal(err)
@@ -232,12 +233,12 @@ func TestHugeHeader(t *testing.T) {
 // body that is over it alone passes alone.
 func TestUploadsCountBytes(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, func(o *Options) { o.MaxUploadBytes = 1 << 20 })
+	r := newRig(t, func(o *setup) { o.MaxUploadBytes = 1 << 20 })
 	entered, release := make(chan struct{}), make(chan struct{})
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
 		entered <- struct{}{}
 		<-release
-		return sampleLead(r.w), nil
+		return r.sampleLead(), nil
 	}
 	awa, binta, omar := r.account("awa", officer), r.account("binta", officer), r.account("omar", officer)
 	photo := func(by string, n int) ask {

@@ -22,12 +22,15 @@ import (
 	"vigie/api/internal/preview"
 	"vigie/api/internal/request"
 	"vigie/api/internal/stop"
+	"vigie/node"
+	"vigie/node/feed/feedserve"
 )
 
 const minTLS = tls.VersionTLS13
 
 // Server serves the REST interface and the console. It is safe for concurrent use.
 type Server struct {
+	node     *node.Node
 	opt      Options
 	pipeline *request.Pipeline
 	handler  http.Handler
@@ -35,13 +38,10 @@ type Server struct {
 	releases *stop.ReleaseSearcher
 }
 
-// New builds a server. It fails when a dependency is missing or when an operation of the contract has no known permission, audit
-// kind or route.
-func New(deps Deps, options Options) (*Server, error) {
-	if err := deps.check(); err != nil {
-		return nil, err
-	}
-	opt := options.withDefaults()
+// New builds the server of a node that has started. It fails when an operation of the contract has no known permission, audit kind or
+// route.
+func New(n *node.Node, options Options) (*Server, error) {
+	opt := options.withDefaults(n)
 	if opt.Contract == nil {
 		opt.Contract = ReadContract()
 	}
@@ -49,12 +49,12 @@ func New(deps Deps, options Options) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	pipeline, handlers, err := connect(&deps, &opt, rules.validator)
+	pipeline, handlers, err := connect(n, &opt, rules.validator)
 	if err != nil {
 		return nil, err
 	}
-	pipeline.Operations = request.FitPhoto(rules.operations, opt.MaxPhotoBytes)
-	s := &Server{opt: opt, pipeline: pipeline, releases: handlers.stopHandler.Releases}
+	pipeline.Operations = request.FitPhoto(rules.operations, n.Config.Faces.MaxBytes)
+	s := &Server{node: n, opt: opt, pipeline: pipeline, releases: handlers.stopHandler.Releases}
 	operations := preview.Answers{StrictServerInterface: handlers, Estimator: handlers.Estimator}
 	e := s.newRouter(operations)
 	if err := request.CheckRoutes(rules.operations, listRoutes(e)); err != nil {
@@ -88,10 +88,10 @@ func chooseIPExtractor(proxies []netip.Prefix) echo.IPExtractor {
 func (s *Server) newRouter(operations gen.StrictServerInterface) *echo.Echo {
 	e := echo.New()
 	e.HideBanner, e.HidePort = true, true
-	e.IPExtractor = chooseIPExtractor(s.opt.TrustedProxies)
+	e.IPExtractor = chooseIPExtractor(s.node.Config.API.ListProxyRanges())
 	e.HTTPErrorHandler = func(err error, ec echo.Context) {
 		// The pipeline answers every error; nothing gets here but a broken connection.
-		s.opt.Logger.Debug("unanswered error", slog.String("type", fmt.Sprintf("%T", err)), slog.Bool("committed", ec.Response().Committed))
+		s.node.Log.Debug("unanswered error", slog.String("type", fmt.Sprintf("%T", err)), slog.Bool("committed", ec.Response().Committed))
 	}
 	s.pipeline.Install(e, operations)
 	e.GET("/metrics", echo.WrapHandler(promhttp.HandlerFor(s.opt.Registry, promhttp.HandlerOpts{})))
@@ -120,9 +120,9 @@ func (s *Server) httpServer() *http.Server {
 		ReadTimeout:       s.opt.BodyTimeout,
 		WriteTimeout:      s.opt.AnswerTimeout,
 		IdleTimeout:       s.opt.IdleTimeout,
-		ConnState:         s.opt.ConnState,
+		ConnState:         feedserve.NoteIdle,
 		MaxHeaderBytes:    s.opt.MaxHeaderBytes,
-		ErrorLog:          slog.NewLogLogger(s.opt.Logger.Handler(), slog.LevelDebug),
+		ErrorLog:          slog.NewLogLogger(s.node.Log.Handler(), slog.LevelDebug),
 	}
 	if s.opt.TLS != nil {
 		h.TLSConfig = s.opt.TLS.Clone()
@@ -135,7 +135,7 @@ func (s *Server) httpServer() *http.Server {
 func (s *Server) Handler() http.Handler { return s.handler }
 
 // Serve accepts connections on ln until Shutdown is called or ctx ends; it then finishes the requests in flight, for at most
-// Options.StopGrace, and returns nil. It closes ln. It may be called once.
+// node.stop_grace, and returns nil. It closes ln. It may be called once.
 func (s *Server) Serve(ctx context.Context, ln net.Listener) error {
 	watching, stopWatching := context.WithCancel(ctx)
 	var watcher sync.WaitGroup
@@ -158,7 +158,7 @@ func (s *Server) Serve(ctx context.Context, ln net.Listener) error {
 		return fmt.Errorf("serve the API: %w", err)
 	case <-ctx.Done():
 	}
-	sctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.opt.StopGrace)
+	sctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.node.Config.Node.StopGrace.Std())
 	defer cancel()
 	err := s.Shutdown(sctx)
 	<-failed

@@ -7,36 +7,25 @@ import (
 	"testing"
 
 	"vigie/api/client"
-	"vigie/node/account"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
 
-// of makes a key for another service.
-func (r *rig) of(service string, role watchlist.Role) string {
-	r.Helper()
-	tok, err := account.NewAPIKeyToken(watchlist.KeyID(strings.Repeat("f", 12) + string(service[0]|0x20) + string(role[:1]) + "00")[:16])
-	if err != nil {
-		r.Fatal(err)
-	}
-	r.w.keys[tok.ID] = watchlist.APIKey{ID: tok.ID, SecretHash: tok.Hash(), Role: role, Label: service, Authority: service}
-	return tok.String()
-}
-
 const kept = "KEPTBACK"
 
 // keptEntry has words to look for in all fields that are not in the core.
-func keptEntry(w *world, n string, action watchlist.Action) *watchlist.Entry {
+func (r *rig) keptEntry(n string, action watchlist.Action) *watchlist.Entry {
 	e := &watchlist.Entry{
 		ID: watchlist.EntryID("SEN-0192f0c1-3333-7abc-8def-0123456789a" + n), Origin: watchlist.Origin{Country: testOwner, Authority: "CENTIF"},
 		Status: watchlist.StatusActive, ExpiresAt: testNow.UnixMilli() + 1, Revision: 3, Category: watchlist.CategorySmuggler, Action: action, Caveats: []string{"armed"},
 		Names:     []watchlist.Name{{Kind: watchlist.NamePrimary, Full: kept + " name"}},
 		Births:    []watchlist.Birth{{From: watchlist.PartialDate{Year: 1984}, Place: kept}},
 		Documents: []watchlist.Document{{Type: "passport", Number: kept + "1"}},
-		Faces:     []watchlist.Face{{ID: "0192f0c1-4444-7abc-8def-0123456789ab", Model: testModel, Photo: "ab"}},
+		Faces:     []watchlist.Face{{ID: "0192f0c1-4444-7abc-8def-0123456789ab", Model: testModel, Photo: r.storePhoto([]byte("jpeg"))}},
 		Facts:     kept, Assessments: kept, LegalBasis: kept, Offence: kept, CaseReference: kept,
 	}
-	w.entries[e.ID] = e
+	r.plantEntries(e)
 	return e
 }
 
@@ -46,11 +35,10 @@ func keptEntry(w *world, n string, action watchlist.Action) *watchlist.Entry {
 func TestServicesSeeTheirPart(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	e := keptEntry(r.w, "b", watchlist.ActionArrest)
-	r.w.blobs["ab"] = []byte("jpeg")
-	r.w.judged.list = []watchlist.Adjudication{{ID: "SEN-0192f0c1-6666-8abc-8def-0123456789ab", Encounter: watchlist.Encounter{Entry: e.ID, Revision: 3}}}
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
-		return &watchlist.Lead{Query: "q-1", Stamp: r.w.Stamp(), Candidates: []watchlist.Candidate{{Rank: 1, Entry: e, Band: watchlist.BandStrong, Evidence: []watchlist.Evidence{
+	e := r.keptEntry("b", watchlist.ActionArrest)
+	r.plantRecords(watchlist.Adjudication{ID: "SEN-0192f0c1-6666-8abc-8def-0123456789ab", Encounter: watchlist.Encounter{Entry: e.ID, Revision: 3}})
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+		return &watchlist.Lead{Query: "q-1", Stamp: r.stamp(), Candidates: []watchlist.Candidate{{Rank: 1, Entry: e, Band: watchlist.BandStrong, Evidence: []watchlist.Evidence{
 			{Kind: watchlist.EvidenceName, LLR: 3, Code: "name_same", Reason: "Même nom.", Pairs: []watchlist.TokenPair{{Probe: "x", Entry: kept}}},
 			{Kind: watchlist.EvidenceDocument, LLR: 3, Code: "document_same", Reason: "Même numéro.", Params: map[string]string{"type": kept}},
 		}}}}, nil
@@ -81,15 +69,10 @@ func TestServicesSeeTheirPart(t *testing.T) {
 			t.Errorf("%s: without a rule another service sees less than the owner: %s", name, body)
 		}
 	}
-	rule := func(g sharing.Groups) {
-		r.w.partners.policy = sharing.Policy{Format: sharing.Format, Version: 1, Owner: testOwner, Grants: []sharing.Grant{
-			{To: sharing.Recipient{Kind: sharing.Authority, Authority: "Douanes"}, Of: "CENTIF", Groups: g},
-		}}
-	}
 	for _, g := range []sharing.Groups{0, sharing.Core} {
-		rule(g)
+		r.limitCustoms("CENTIF", g)
 		for name, body := range all(customs) {
-			if strings.Contains(body, kept) || strings.Contains(body, "jpeg") || strings.Contains(body, "archive") {
+			if strings.Contains(body, kept) || strings.Contains(body, "jpeg") || strings.Contains(body, "PK\x03\x04") {
 				t.Errorf("%v, %s: withheld and shown: %s", g, name, body)
 			}
 		}
@@ -106,7 +89,7 @@ func TestServicesSeeTheirPart(t *testing.T) {
 	if body := all(centif)["read"]; !strings.Contains(body, kept) {
 		t.Errorf("the owner sees %s", body)
 	}
-	rule(sharing.Identity | sharing.Photo)
+	r.limitCustoms("CENTIF", sharing.Identity|sharing.Photo)
 	got := all(customs)
 	read := decode[client.Entry](t, r.want(200, ask{path: path, token: customs}))
 	if read.Names[0].Full != kept+" name" || read.Facts+read.Offence != "" || len(read.Documents) != 0 || len(read.Limited.Groups) != 3 || got["photo"] != "jpeg" || !strings.Contains(got["by name"], kept) || strings.Contains(got["by text"], kept) {
@@ -119,10 +102,10 @@ func TestServicesSeeTheirPart(t *testing.T) {
 func TestDiscreetAmongServices(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	e := keptEntry(r.w, "b", watchlist.ActionDiscreetCheck)
-	r.w.partners.policy = sharing.Policy{Format: sharing.Format, Owner: testOwner, Grants: []sharing.Grant{{To: sharing.Recipient{Kind: sharing.Authority, Authority: "Douanes"}}}}
-	r.w.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
-		l := &watchlist.Lead{Query: "q-1", Stamp: r.w.Stamp()}
+	e := r.keptEntry("b", watchlist.ActionDiscreetCheck)
+	r.limitCustoms("", 0)
+	r.tap.match = func(_ context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
+		l := &watchlist.Lead{Query: "q-1", Stamp: r.stamp()}
 		if x := (watchlist.Candidate{Rank: 1, Entry: e, Band: watchlist.BandStrong}); p.Hidden != nil && p.Hidden(e) {
 			l.Withheld = []watchlist.Candidate{x}
 		} else {
@@ -143,8 +126,8 @@ func TestDiscreetAmongServices(t *testing.T) {
 	if l := search(r.of("CENTIF", watchlist.RoleSupervisor)); len(l.Candidates) != 1 {
 		t.Errorf("the owner is shown %+v", l)
 	}
-	const id = "SEN-0192f0c1-6666-8abc-8def-0123456789ab"
-	r.w.judged.list = []watchlist.Adjudication{{ID: id, Encounter: watchlist.Encounter{Entry: e.ID, Band: watchlist.BandStrong, Discreet: true}, Status: watchlist.VerdictPossible, Index: 3}}
+	id := string(watchlist.NewAdjudicationID(testOwner, "q-1", e.ID))
+	r.await("the record", func() bool { return r.do(ask{path: "/v1/adjudications/" + id, role: admin}).Code == 200 })
 	if l := decode[client.AdjudicationList](t, r.want(200, ask{path: "/v1/adjudications", token: customs})); len(l.Items) != 0 {
 		t.Errorf("the list tells: %+v", l)
 	}
@@ -163,9 +146,9 @@ func TestDiscreetAmongServices(t *testing.T) {
 func TestMinorsAmongServices(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	e := keptEntry(r.w, "b", watchlist.ActionLocate)
+	e := r.keptEntry("b", watchlist.ActionLocate)
 	e.Births = []watchlist.Birth{{From: watchlist.PartialDate{Year: testNow.Year() - 8}}}
-	r.w.partners.policy = sharing.Policy{Format: sharing.Format, Owner: testOwner, Grants: []sharing.Grant{{To: sharing.Recipient{Kind: sharing.Authority, Authority: "Douanes"}}}}
+	r.limitCustoms("", 0)
 	const id = "SEN-0192f0c1-6666-8abc-8def-0123456789ab"
 	customs := r.of("Douanes", watchlist.RoleSupervisor)
 	for _, x := range []struct {
@@ -177,16 +160,18 @@ func TestMinorsAmongServices(t *testing.T) {
 		{watchlist.ActionLocate, watchlist.ActionDiscreetCheck, 0},
 	} {
 		e.Action = x.now
-		r.w.judged.list = []watchlist.Adjudication{{
+		r.plantEntries(e)
+		r.plantRecords(watchlist.Adjudication{
 			ID: id, Service: "Douanes", Action: x.opened, Status: watchlist.VerdictPossible, Index: 3,
 			Encounter: watchlist.Encounter{Entry: e.ID, Band: watchlist.BandStrong, Discreet: true, At: testNow.UnixMilli()},
-		}}
+		})
 		if l := decode[client.AdjudicationList](t, r.want(200, ask{path: "/v1/adjudications", token: customs})); len(l.Items) != x.told {
 			t.Errorf("%s, now %s: another service is told of %d", x.opened, x.now, len(l.Items))
 		}
 	}
 	r.problem("not_found", ask{path: "/v1/adjudications/" + id, token: customs})
-	e.Action, r.w.judged.list[0].Action = watchlist.ActionLocate, watchlist.ActionLocate
+	e.Action = watchlist.ActionLocate
+	r.plantEntries(e)
 	if a := decode[client.Adjudication](t, r.want(200, ask{path: "/v1/adjudications/" + id, token: customs})); a.EntryId != string(e.ID) || a.Action != "locate" {
 		t.Errorf("%+v", a)
 	}
@@ -198,12 +183,13 @@ func TestMinorsAmongServices(t *testing.T) {
 func TestServicesLearnNoFigures(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	e := keptEntry(r.w, "b", watchlist.ActionArrest)
-	r.w.partners.policy = sharing.Policy{Format: sharing.Format, Owner: testOwner, Grants: []sharing.Grant{{To: sharing.Recipient{Kind: sharing.Authority, Authority: "Douanes"}, Groups: sharing.Core}}}
-	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
-		return &watchlist.Lead{Query: "q-1", Stamp: r.w.Stamp(), Cues: []watchlist.Cue{{Code: "document_photo_resembles_listed", Entry: e.ID, Score: 0.71}, {Code: "document_photo_unlike", Score: 0.2}}}, nil
+	e := r.keptEntry("b", watchlist.ActionArrest)
+	r.limitCustoms("", sharing.Core)
+	r.tap.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+		return &watchlist.Lead{Query: "q-1", Stamp: r.stamp(), Cues: []watchlist.Cue{{Code: "document_photo_resembles_listed", Entry: e.ID, Score: 0.71}, {Code: "document_photo_unlike", Score: 0.2}}}, nil
 	}
-	r.w.judged.hits = []watchlist.HitReport{{ID: "MLI-0192f0c1-6666-8abc-8def-0123456789ab", To: testOwner, Entry: e.ID, Verdict: "confirmed"}}
+	report := watchlist.HitReport{ID: "MLI-0192f0c1-6666-8abc-8def-0123456789ab", To: testOwner, Entry: e.ID, Verdict: "confirmed"}
+	plantEach(r, registry.HitReports.Put, report)
 	for _, x := range []struct {
 		service string
 		score   float64
@@ -217,11 +203,11 @@ func TestServicesLearnNoFigures(t *testing.T) {
 		if c := decode[client.Lead](t, r.want(200, a)).Cues; len(c) != 2 || c[0].Score != x.score || c[1].Score != 0.2 {
 			t.Errorf("%q is told %+v", x.service, c)
 		}
-		delete(r.w.entries, e.ID)
+		plantEach(r, (*registry.Tx).DropEntry, e.ID)
 		if l := decode[client.HitReportList](t, r.want(200, list)).Items; len(l) != x.reports {
 			t.Errorf("%q is told of %d encounters with an erased entry", x.service, len(l))
 		}
-		r.w.entries[e.ID] = e
+		r.plantEntries(e)
 	}
 }
 
@@ -232,7 +218,7 @@ func TestServicesKeepTheirOwnEntries(t *testing.T) {
 	r := newRig(t)
 	customs := r.of("Douanes", admin)
 	theirs := decode[client.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", token: customs, body: entryInput()})).Id
-	if o := r.w.entries[watchlist.EntryID(theirs)].Origin; o.Authority != "Douanes" || o.Country != testOwner {
+	if o := r.entry(theirs).Origin; o.Authority != "Douanes" || o.Country != testOwner {
 		t.Errorf("owner %+v", o)
 	}
 	withdraw := func(id string) ask {
@@ -270,18 +256,17 @@ func TestServicesKeepTheirOwnEntries(t *testing.T) {
 // TestServiceRules: rules are set, shown and previewed beside the grants to partners.
 func TestServiceRules(t *testing.T) {
 	t.Parallel()
-	r := newRig(t)
+	r, _ := newPartnerRig(t)
 	in := map[string]any{
 		"revision": 0, "grants": []any{map[string]any{"partner": "MLI", "groups": []string{"identity"}}}, "caveats": []any{map[string]any{"caveat": "sealed", "withhold": []string{"case"}, "services": true}},
 		"services": []any{map[string]any{"service": "Douanes", "of": "CENTIF", "groups": []string{"core", "documents"}}},
 	}
 	r.want(200, ask{method: "PUT", path: "/v1/sharing-policy", role: admin, body: in})
-	r.w.partners.policy = lastSharing(t, r)
 	got := decode[client.SharingPolicy](t, r.want(200, ask{path: "/v1/sharing-policy", role: admin}))
 	if len(got.Grants) != 1 || len(got.Services) != 1 || got.Services[0].Of != "CENTIF" || got.Services[0].Groups[1] != "documents" || !got.Caveats[0].Services {
 		t.Errorf("%+v", got)
 	}
-	e := keptEntry(r.w, "b", watchlist.ActionArrest)
+	e := r.keptEntry("b", watchlist.ActionArrest)
 	look := func(service string) client.PartnerPreview {
 		return decode[client.PartnerPreview](t, r.want(200, ask{path: "/v1/services/" + url.PathEscape(service) + "/entries/" + string(e.ID), role: admin}))
 	}

@@ -8,9 +8,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
+
 	"vigie/api/client"
 	"vigie/api/internal/account"
 	"vigie/api/internal/request"
+	"vigie/cluster/registry"
 	accounts "vigie/node/account"
 	"vigie/watchlist"
 )
@@ -31,15 +34,11 @@ func (r *rig) hashed(password string) string {
 func (r *rig) person(login string, role watchlist.Role, change ...func(*watchlist.User)) watchlist.UserID {
 	r.Helper()
 	h := r.hashed(goodPassword)
-	id, err := newUUID()
-	if err != nil {
-		r.Fatal(err)
-	}
-	u := watchlist.User{ID: watchlist.UserID(id), Login: login, Role: role, PasswordHash: h}
+	u := watchlist.User{ID: watchlist.UserID(uuid.NewString()), Login: login, Role: role, PasswordHash: h, Revision: 1}
 	for _, f := range change {
 		f(&u)
 	}
-	r.w.users[u.ID] = u
+	plantEach(r, (*registry.Tx).PutUser, u)
 	return u.ID
 }
 
@@ -59,7 +58,7 @@ func TestSignIn(t *testing.T) {
 	if s.User.Login != "awa" || !s.ExpiresAt.Equal(testNow.Add(12*time.Hour)) || strings.Contains(rec.Body.String(), "argon2") {
 		t.Errorf("session %+v", s)
 	}
-	for hash := range r.w.sessions {
+	for _, hash := range r.listSessions() {
 		if strings.Contains(s.Token, hash) || len(hash) != 64 {
 			t.Error("the token itself is stored")
 		}
@@ -102,10 +101,10 @@ func TestSignInRefused(t *testing.T) {
 	if jsonText(t, a) != jsonText(t, b) || jsonText(t, a) != jsonText(t, c) {
 		t.Error("the answer tells which logins exist")
 	}
-	if len(r.w.sessions) != 0 {
+	if len(r.listSessions()) != 0 {
 		t.Error("a session was made")
 	}
-	r.w.writeErr = watchlist.ErrNoLeader
+	r.tap.writeErr = watchlist.ErrNoLeader
 	r.problem("no_leader", login("awa", goodPassword))
 }
 
@@ -113,8 +112,7 @@ func TestSignInRefused(t *testing.T) {
 // stopped, and its owner is not, where they have signed in before.
 func TestAccountIsLimited(t *testing.T) {
 	t.Parallel()
-	now := testNow
-	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
+	r := newRig(t)
 	r.person("awa", officer)
 	r.person("binta", officer)
 	from := func(host int, who, password string) ask {
@@ -131,9 +129,9 @@ func TestAccountIsLimited(t *testing.T) {
 	}
 	r.want(201, from(1, "awa", goodPassword))
 	r.want(201, from(200, "binta", goodPassword)) // another account
-	now = now.Add(account.GuessEvery)
+	r.advance(account.GuessEvery)
 	r.want(201, from(200, "awa", goodPassword))
-	now = now.Add(account.PlaceKept + time.Minute)
+	r.advance(account.PlaceKept + time.Minute)
 	for i := range account.GuessBurst {
 		r.problem("invalid_credentials", from(100+i, "awa", "wrong password 1"))
 	}
@@ -142,8 +140,7 @@ func TestAccountIsLimited(t *testing.T) {
 
 func TestSignInIsLimited(t *testing.T) {
 	t.Parallel()
-	now := testNow
-	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
+	r := newRig(t)
 	r.person("awa", officer)
 	for range account.LoginBurst {
 		r.problem("invalid_credentials", login("awa", "wrong password 1"))
@@ -156,7 +153,7 @@ func TestSignInIsLimited(t *testing.T) {
 	other := login("awa", goodPassword)
 	other.remote = "192.0.2.99:1"
 	r.want(201, other) // another address is another limit
-	now = now.Add(account.LoginEvery)
+	r.advance(account.LoginEvery)
 	r.want(201, login("awa", goodPassword))
 	r.want(201, login("awa", goodPassword)) // a success gives the allowance back
 
@@ -181,8 +178,7 @@ func TestSignInIsLimited(t *testing.T) {
 
 func TestCredentialsThatDontHold(t *testing.T) {
 	t.Parallel()
-	now := testNow
-	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
+	r := newRig(t)
 	id := r.person("awa", officer)
 	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	k, err := accounts.NewAPIKeyToken("00000000000000aa")
@@ -192,14 +188,14 @@ func TestCredentialsThatDontHold(t *testing.T) {
 	put := func(change func(*watchlist.APIKey)) {
 		rec := watchlist.APIKey{ID: k.ID, SecretHash: k.Hash(), Role: officer}
 		change(&rec)
-		r.w.keys[k.ID] = rec
+		plantEach(r, registry.APIKeys.Put, rec)
 	}
 	me := func(token string) ask { return ask{method: "GET", path: "/v1/me", token: token} }
 	put(func(*watchlist.APIKey) {})
 	r.want(200, me(k.String()))
 	put(func(a *watchlist.APIKey) { a.Revoked = true })
 	r.problem("unauthenticated", me(k.String()))
-	put(func(a *watchlist.APIKey) { a.ExpiresAt = now.UnixMilli() })
+	put(func(a *watchlist.APIKey) { a.ExpiresAt = testNow.UnixMilli() })
 	r.problem("unauthenticated", me(k.String()))
 	put(func(a *watchlist.APIKey) { a.SecretHash = strings.Repeat("0", 64) })
 	r.problem("unauthenticated", me(k.String()))
@@ -208,63 +204,42 @@ func TestCredentialsThatDontHold(t *testing.T) {
 	}
 	r.problem("unauthenticated", ask{method: "GET", path: "/v1/me", header: map[string]string{"Authorization": "Basic YTpi"}})
 
-	u := r.w.users[id]
-	u.Disabled = true
-	r.w.users[id] = u
+	r.edit(id, func(u *watchlist.User) { u.Disabled = true })
 	r.problem("unauthenticated", me(s.Token))
-	u.Disabled, u.Role = false, watchlist.RoleAuditor
-	r.w.users[id] = u
+	r.edit(id, func(u *watchlist.User) { u.Disabled, u.Role = false, watchlist.RoleAuditor })
 	if got := decode[client.Me](t, r.want(200, me(s.Token))); got.Role != "auditor" {
 		t.Errorf("a changed role doesn't hold at once: %s", got.Role)
 	}
-	now = now.Add(12 * time.Hour)
+	r.advance(12 * time.Hour)
 	r.problem("unauthenticated", me(s.Token))
-	delete(r.w.users, id)
+	plantEach(r, (*registry.Tx).DropUser, r.user(id))
 	r.problem("unauthenticated", me(s.Token))
-	r.w.readErr = errFake
+	r.node.Accounts.Store = r.openUnreadable()
+	r.restart()
 	r.problem("internal", me(s.Token))
+}
+
+// lagBehind makes the node one that has not applied its only session yet, and returns that session.
+func (r *rig) lagBehind() watchlist.Session {
+	session := mustRead(r.node.Registry.Session(r.listSessions()[0]))
+	plantEach(r, registry.Sessions.Drop, session.TokenHash)
+	r.tap.changeStamp = func(s *watchlist.ListStamp) { s.AppliedIndex = 1 }
+	return session
 }
 
 // TestSessionOfAnotherNode: a node that hasn't received the session yet waits
 // for its index instead of refusing it.
 func TestSessionOfAnotherNode(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, func(o *Options) { o.ReadPatience = 5 * time.Second })
+	r := newRig(t)
 	r.person("awa", officer)
 	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
-	behind := &lagging{world: r.w, catchUp: make(chan struct{})}
-	d := r.w.deps()
-	d.Accounts, d.Consistency = behind, behind
-	srv, err := New(d, Options{Contract: sharedContract(), Now: r.s.opt.Now, Passwords: cheap, ReadPatience: 5 * time.Second})
-	if err != nil {
-		t.Fatal(err)
+	session := r.lagBehind()
+	r.tap.waitIndex = func() error {
+		plantEach(r, registry.Sessions.Put, session)
+		return nil
 	}
-	r.s = srv
 	r.want(200, ask{method: "GET", path: "/v1/me", token: s.Token})
-	if !behind.waited {
-		t.Error("the node didn't wait")
-	}
-}
-
-type lagging struct {
-	*world
-	catchUp chan struct{}
-	waited  bool
-}
-
-func (l *lagging) Session(h string) (watchlist.Session, error) {
-	if !l.waited {
-		return watchlist.Session{}, watchlist.ErrNotFound
-	}
-	return l.world.Session(h)
-}
-
-func (l *lagging) WaitIndex(context.Context, uint64) error { l.waited = true; return nil }
-
-func (l *lagging) Stamp() watchlist.ListStamp {
-	st := l.world.Stamp()
-	st.AppliedIndex = 1
-	return st
 }
 
 // TestSessionThatIsNotHereYet: a node that does not get so far in time says that it is
@@ -274,25 +249,14 @@ func TestSessionThatIsNotHereYet(t *testing.T) {
 	r := newRig(t)
 	r.person("awa", officer)
 	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
-	behind := &slow{lagging{world: r.w}}
-	d := r.w.deps()
-	d.Accounts, d.Consistency = behind, behind
-	srv, err := New(d, Options{Contract: sharedContract(), Now: r.s.opt.Now, Passwords: cheap})
-	if err != nil {
-		t.Fatal(err)
-	}
-	r.s = srv
+	r.lagBehind()
+	r.tap.waitIndex = func() error { return context.DeadlineExceeded }
 	events := r.eventCount()
 	r.problem("index_not_reached", ask{method: "GET", path: "/v1/me", token: s.Token})
 	if r.eventCount() != events {
 		t.Error("it is audited as a refusal")
 	}
 }
-
-// slow never gets further.
-type slow struct{ lagging }
-
-func (*slow) WaitIndex(context.Context, uint64) error { return context.DeadlineExceeded }
 
 // TestPasswordOfAnotherNode: a password that was changed at another node a moment ago opens
 // a session here, although this node has not heard of it.
@@ -301,9 +265,7 @@ func TestPasswordOfAnotherNode(t *testing.T) {
 	r := newRig(t)
 	id := r.person("awa", officer)
 	const next = "another long secret"
-	calls := 0
-	r.deps.Consistency = onLeaderRead{r.w, &calls, 1, func() { r.edit(id, func(u *watchlist.User) { u.PasswordHash = r.hashed(next) }) }}
-	r.restart()
+	r.tap.beforeRead = atCall(1, func() { r.edit(id, func(u *watchlist.User) { u.PasswordHash = r.hashed(next) }) })
 	r.want(201, login("awa", next))
 	r.problem("invalid_credentials", login("awa", goodPassword))
 }
@@ -371,7 +333,7 @@ func TestPasswordMustChange(t *testing.T) {
 		t.Errorf("event %+v", e)
 	}
 	r.problem("unauthenticated", ask{method: "GET", path: "/v1/me", token: s.Token})
-	if u := r.w.users[id]; u.MustChange || r.newHasher().Verify(context.Background(), u.PasswordHash, "another long secret") != nil {
+	if u := r.user(id); u.MustChange || r.newHasher().Verify(context.Background(), u.PasswordHash, "another long secret") != nil {
 		t.Errorf("account %+v", u)
 	}
 	r.problem("invalid_credentials", login("awa", goodPassword))
@@ -391,7 +353,7 @@ func TestForgedSessionsAreLimitedBeforeTheWait(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		tok.Index = r.w.index + ahead
+		tok.Index = r.stamp().AppliedIndex + ahead
 		return ask{method: "GET", path: "/v1/me", token: tok.String()}
 	}
 	r.problem("unauthenticated", forged(1<<40))

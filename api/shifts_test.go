@@ -18,9 +18,8 @@ import (
 func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 	t.Parallel()
 	for _, why := range []error{watchlist.ErrNoLeader, watchlist.ErrDiskFull} {
-		now, cut := testNow, errors.Is(why, watchlist.ErrNoLeader)
-		r := newRig(t, func(o *Options) {
-			o.Now = func() time.Time { return now }
+		cut := errors.Is(why, watchlist.ErrNoLeader)
+		r := newRig(t, func(o *setup) {
 			if cut {
 				o.SignIn.Offline = 72 * time.Hour
 			}
@@ -31,10 +30,8 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 		leave := func(s client.Session) ask { return ask{method: "DELETE", path: "/v1/sessions/current", token: s.Token} }
 		early := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 
-		r.w.writeErr, r.w.cutOff = why, cut
-		if cut {
-			r.w.leaderErr = why
-		}
+		r.tap.cut(cut)
+		r.tap.writeErr = why
 		r.want(204, leave(early))
 		if e := r.lastEvent(); e.Kind != watchlist.AuditLogout || !slices.Contains(e.Changes, "offline") {
 			t.Errorf("%v: event %+v", why, e)
@@ -42,18 +39,18 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 		r.problem("unauthenticated", me(early))
 		late := decode[client.Session](t, r.want(201, login("binta", goodPassword)))
 		r.want(200, ask{method: "POST", path: "/v1/match", token: late.Token, body: probeInput()})
-		if len(r.w.sessions) != 1 {
-			t.Errorf("%v: %d sessions are written", why, len(r.w.sessions))
+		if len(r.listSessions()) != 1 {
+			t.Errorf("%v: %d sessions are written", why, len(r.listSessions()))
 		}
 
-		r.w.writeErr, r.w.leaderErr, r.w.cutOff = nil, nil, false
+		r.tap.cut(false)
 		for range 2 { // one with each request
-			now = now.Add(account.HandoverPause)
+			r.advance(account.HandoverPause)
 			r.want(200, me(late))
 		}
 		token, _ := accounts.ParseSessionToken(late.Token)
-		if _, ok := r.w.sessions[token.Hash()]; !ok || len(r.w.sessions) != 1 {
-			t.Errorf("%v: of %d sessions in the cluster is hers: %t", why, len(r.w.sessions), ok)
+		if ok := slices.Contains(r.listSessions(), token.Hash()); !ok || len(r.listSessions()) != 1 {
+			t.Errorf("%v: of %d sessions in the cluster is hers: %t", why, len(r.listSessions()), ok)
 		}
 		r.problem("unauthenticated", me(early))
 		r.want(204, leave(late))
@@ -64,11 +61,11 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 // TestALongOutageClosesNoCrossingOnAMember: beyond the limit, the next shift still signs in, and nobody else does.
 func TestALongOutageClosesNoCrossingOnAMember(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, func(o *Options) { o.SignIn.Offline = time.Millisecond })
+	r := newRig(t, func(o *setup) { o.SignIn.Offline = time.Millisecond })
 	r.person("awa", officer)
 	r.person("binta", watchlist.RoleSupervisor)
 	r.person("coumba", watchlist.RoleAdministrator)
-	r.w.writeErr, r.w.leaderErr, r.w.cutOff = watchlist.ErrNoLeader, watchlist.ErrNoLeader, true
+	r.tap.cut(true)
 	for _, name := range []string{"awa", "binta"} {
 		s := decode[client.Session](t, r.want(201, login(name, goodPassword)))
 		r.want(200, ask{method: "POST", path: "/v1/match", token: s.Token, body: probeInput()})
@@ -84,7 +81,7 @@ func TestSignOutWaitsWhereNobodySignsIn(t *testing.T) {
 	r := newRig(t)
 	r.person("awa", officer)
 	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
-	r.w.writeErr, r.w.leaderErr, r.w.cutOff = watchlist.ErrNoLeader, watchlist.ErrNoLeader, true
+	r.tap.cut(true)
 	r.problem("no_leader", ask{method: "DELETE", path: "/v1/sessions/current", token: s.Token})
 	r.want(200, ask{method: "GET", path: "/v1/me", token: s.Token})
 }
@@ -93,21 +90,20 @@ func TestSignOutWaitsWhereNobodySignsIn(t *testing.T) {
 // every request of its officer, who would wait each time.
 func TestUntakenSessionHoldsNobodyUp(t *testing.T) {
 	t.Parallel()
-	now := testNow
-	r := newRig(t, func(o *Options) { o.Now = func() time.Time { return now } })
+	r := newRig(t)
 	r.person("awa", officer)
-	r.w.writeErr = watchlist.ErrDiskFull
+	r.tap.writeErr = watchlist.ErrDiskFull
 	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	me := ask{method: "GET", path: "/v1/me", token: s.Token}
 	r.want(200, me)
-	r.w.writeErr = nil
+	r.tap.writeErr = nil
 	r.want(200, me)
-	if len(r.w.sessions) != 0 {
+	if len(r.listSessions()) != 0 {
 		t.Error("it was asked at once")
 	}
-	now = now.Add(account.HandoverPause)
+	r.advance(account.HandoverPause)
 	r.want(200, me)
-	if len(r.w.sessions) != 1 {
+	if len(r.listSessions()) != 1 {
 		t.Error("the session was not taken over")
 	}
 }

@@ -227,13 +227,3 @@ func TestDefaultDenyAtStart(t *testing.T) {
 		t.Errorf("routes: %v", err)
 	}
 }
-
-func TestNewChecksDependencies(t *testing.T) {
-	t.Parallel()
-	d := newWorld().deps()
-	d.Auditor, d.Names = nil, nil
-	_, err := New(d, Options{Passwords: cheap})
-	if err == nil || !strings.Contains(err.Error(), "Auditor") || !strings.Contains(err.Error(), "Names") {
-		t.Errorf("%v", err)
-	}
-}

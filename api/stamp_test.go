@@ -15,13 +15,13 @@ import (
 
 // hasty lets a change be applied each time after a stamp was taken.
 type hasty struct {
-	*world
+	*rig
 	applied func() uint64
 	after   func()
 }
 
 func (h hasty) Stamp() watchlist.ListStamp {
-	s := h.world.Stamp()
+	s := h.stamp()
 	s.AppliedIndex = h.applied()
 	h.after()
 	return s
@@ -35,34 +35,30 @@ func TestReplayFindsWhatTheMatchFound(t *testing.T) {
 	r := newRig(t)
 	gallery := face.New(plain{}, face.Options{})
 	t.Cleanup(func() { _ = gallery.Close() }) // never fails
-	sample := sampleLead(r.w).Candidates[0].Entry
+	sample := r.sampleLead().Candidates[0].Entry
 	write := func(n byte) {
 		e := *sample
 		e.ID = sample.ID[:len(sample.ID)-1] + watchlist.EntryID('0'+n)
-		r.w.entries[e.ID] = &e
+		r.plantEntries(&e)
 		if err := gallery.Apply([]watchlist.Change{{ID: e.ID, Entry: &e}}, gallery.Applied()+1); err != nil {
 			t.Fatal(err)
 		}
 	}
 	write(0)
 	n := byte(0)
-	stamper := hasty{r.w, gallery.Applied, func() {
+	stamper := hasty{r, gallery.Applied, func() {
 		n++
 		write(n)
 	}}
 	m, err := matcher.New(matcher.Config{
-		Gallery: gallery, Names: nameFake{r.w}, Documents: noDocuments{}, Entries: r.w, Encoder: plain{}, Calibration: plain{}, Strangers: plain{}, Stamper: stamper,
+		Gallery: gallery, Names: r.node.Names, Documents: r.node.Documents, Entries: r.node.Registry, Encoder: plain{}, Calibration: plain{}, Strangers: plain{}, Stamper: stamper,
 		Oldest: gallery.Oldest, Clock: testNow.UnixMilli, NewQueryID: func() watchlist.QueryID { return "q-1" },
 		BaseRate: 0.001, TargetFPIR: 0.01, Logger: slog.New(slog.DiscardHandler),
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	deps := r.w.deps()
-	deps.Matcher = m
-	if r.s, err = New(deps, r.s.optWithout()); err != nil {
-		t.Fatal(err)
-	}
+	r.tap.Matcher = m
 	body := map[string]any{"templates": []any{map[string]any{"model": testModel, "values": ramp(128)}}, "purpose": "border_check", "reason": "lane 3"}
 	for round := range 3 {
 		// The replay takes a stamp too: each round adds two entries.

@@ -1,50 +1,40 @@
 package api
 
 import (
-	"context"
 	"strconv"
 	"strings"
 	"testing"
 
 	"vigie/api/client"
 	"vigie/api/internal/audit"
+	"vigie/cluster/registry"
 	"vigie/node/account"
-	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 )
-
-// countedFake is what the nodes have counted.
-type countedFake struct {
-	nodes   []evidence.Counted
-	tallies []watchlist.Tally
-	recent  []evidence.NodeActivity
-}
-
-func (f *countedFake) Searches(context.Context) ([]watchlist.Tally, []evidence.Counted, error) {
-	return f.tallies, f.nodes, nil
-}
 
 // TestL29StatisticsNameNobody: sums per post and period, those of deleted records among
 // them, with what is missing, and without a number by which a person could be told.
 func TestL29StatisticsNameNobody(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.counted = countedFake{
-		nodes: []evidence.Counted{{Node: "a", Now: true}, {Node: "b", Until: testNow.UnixMilli()}, {Node: "SEN/post/x", Post: "kidira"}},
-		tallies: []watchlist.Tally{
-			{Month: "2026-10", Post: "Rosso", Searches: 1203, Leads: 12, NotSamePerson: 9},
-			{Month: "2026-11", Post: "Rosso", Searches: 40, Leads: 2, Confirmed: 1},
-			{Month: "2026-11", Post: "Kidira", Searches: 31, Leads: 3, Confirmed: 2},
-			{Month: "2025-11", Post: "Kidira", Searches: 500},
-		},
+	r.addSilentMember("b")
+	plantEach(r, (*registry.Tx).PutEdgePost, watchlist.EdgePost{Name: "kidira", Feed: "SEN/post/x", JoinedAt: 1})
+	plantEach(r, (*registry.Tx).AddTally, []watchlist.Tally{
+		{Month: "2026-10", Post: "Rosso", Searches: 1203, Leads: 12, NotSamePerson: 9},
+		{Month: "2026-11", Post: "Rosso", Searches: 40, Leads: 2, Confirmed: 1},
+		{Month: "2026-11", Post: "Kidira", Searches: 31, Leads: 3, Confirmed: 2},
+		{Month: "2025-11", Post: "Kidira", Searches: 500},
+	}...)
+	records := make([]watchlist.Adjudication, audit.CountPage+1) // more than one page
+	for i := range records {
+		records[i] = watchlist.Adjudication{
+			Status: watchlist.VerdictNotSamePerson, DecidedAt: testNow.UnixMilli() + 90_000,
+			Encounter: watchlist.Encounter{
+				Query: watchlist.QueryID(strconv.Itoa(i)), At: testNow.UnixMilli(), Post: "Rosso", By: "planted-officer", Entry: "SEN-planted",
+			},
+		}
 	}
-	for i := range audit.CountPage + 1 { // more than one page of records
-		r.w.judged.list = append(r.w.judged.list, watchlist.Adjudication{
-			ID: watchlist.AdjudicationID(strings.Repeat("x", i)), Status: watchlist.VerdictNotSamePerson, Index: uint64(i + 1),
-			Encounter: watchlist.Encounter{At: testNow.UnixMilli(), Post: "Rosso", By: "planted-officer", Entry: "SEN-planted"}, DecidedAt: testNow.UnixMilli() + 90_000,
-		})
-		r.w.judged.list[i].Encounter.Query = watchlist.QueryID(strconv.Itoa(i))
-	}
+	r.plantRecords(records...)
 	rec := r.want(200, ask{method: "GET", path: "/v1/statistics?since=2026-10", role: watchlist.RoleAuditor})
 	if strings.Contains(rec.Body.String(), "planted") {
 		t.Errorf("somebody is named: %s", rec.Body)
@@ -76,11 +66,11 @@ func TestL29StatisticsNameNobody(t *testing.T) {
 func TestExactStatisticsAreForSupervisorsAndAdministrators(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.w.counted.tallies = []watchlist.Tally{{Month: "2026-11", Post: "Rosso", Searches: 41, Leads: 2}}
-	r.w.judged.list = []watchlist.Adjudication{{
-		ID: "x", Status: watchlist.VerdictConfirmed, Index: 1, DecidedAt: testNow.UnixMilli() + 90_000,
+	plantEach(r, (*registry.Tx).AddTally, watchlist.Tally{Month: "2026-11", Post: "Rosso", Searches: 41, Leads: 2})
+	r.plantRecords(watchlist.Adjudication{
+		Status: watchlist.VerdictConfirmed, DecidedAt: testNow.UnixMilli() + 90_000,
 		Encounter: watchlist.Encounter{At: testNow.UnixMilli(), Post: "Rosso"},
-	}}
+	})
 	exact := decode[client.Statistics](t, r.want(200, ask{method: "GET", path: "/v1/statistics?exact=true", role: admin}))
 	want := client.StatisticsRow{
 		Period: "2026-11", Post: "Rosso", Running: true, Searches: 41, Leads: 2, Confirmed: 1, HalfWithinS: 120, NineTenthsWithinS: 120,

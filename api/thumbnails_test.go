@@ -9,6 +9,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/list"
+	"vigie/cluster/store/blob"
 	"vigie/watchlist"
 )
 
@@ -19,17 +20,18 @@ func TestThumbnailsOfOwnEntriesInOneEvent(t *testing.T) {
 	if err := jpeg.Encode(&photo, image.NewGray(image.Rect(0, 0, 300, 400)), nil); err != nil {
 		t.Fatal(err)
 	}
-	r.w.blobs["good"], r.w.blobs["damaged"] = photo.Bytes(), photo.Bytes()[:200]
+	good, damaged, away := r.storePhoto(photo.Bytes()), r.storePhoto(photo.Bytes()[:200]), blob.Name([]byte("away"))
 	ids := []string{"SEN-0192f0c1-3333-7abc-8def-0123456789a9"} // No entry has this id.
 	for i, e := range []watchlist.Entry{
-		{Origin: watchlist.Origin{Country: testOwner}, Faces: []watchlist.Face{{}, {Photo: "good"}}},
-		{Origin: watchlist.Origin{Country: "MLI"}, Faces: []watchlist.Face{{Photo: "good"}}},
-		{Origin: watchlist.Origin{Country: testOwner}, Faces: []watchlist.Face{{Photo: "damaged"}}},
-		{Origin: watchlist.Origin{Country: testOwner}, Faces: []watchlist.Face{{Photo: "away"}}},
+		{Origin: watchlist.Origin{Country: testOwner}, Faces: []watchlist.Face{{}, {Photo: good}}},
+		{Origin: watchlist.Origin{Country: "MLI"}, Faces: []watchlist.Face{{Photo: good}}},
+		{Origin: watchlist.Origin{Country: testOwner}, Faces: []watchlist.Face{{Photo: damaged}}},
+		{Origin: watchlist.Origin{Country: testOwner}, Faces: []watchlist.Face{{Photo: away}}},
 		{Origin: watchlist.Origin{Country: testOwner}},
 	} {
 		e.ID = watchlist.EntryID("SEN-0192f0c1-3333-7abc-8def-0123456789a" + strconv.Itoa(i))
-		r.w.entries[e.ID], ids = &e, append(ids, string(e.ID))
+		r.plantEntries(&e)
+		ids = append(ids, string(e.ID))
 	}
 	rec := r.want(200, ask{method: "POST", path: "/v1/entries/thumbnails", role: admin, body: client.ThumbnailRequest{Entries: ids}})
 	items := decode[client.ThumbnailList](t, rec).Items

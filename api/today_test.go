@@ -1,21 +1,21 @@
 package api
 
 import (
-	"context"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strconv"
 	"testing"
 	"time"
 
 	"vigie/api/client"
-	"vigie/node/audit/evidence"
+	"vigie/cluster/registry"
+	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
+	"vigie/watchlist/feed/feedtest"
 )
-
-func (f *countedFake) CountActivity(context.Context, int64) ([]evidence.NodeActivity, error) {
-	return f.recent, nil
-}
 
 func (r *rig) readToday(t *testing.T, post string) (client.Today, client.PostActivity) {
 	day := decode[client.Today](t, r.want(200, ask{method: "GET", path: "/v1/today", role: watchlist.RoleSupervisor}))
@@ -45,13 +45,13 @@ func TestTodayCountsOnlyWhatWasReferred(t *testing.T) {
 		func(a *record) { a.Steps[0].Verdict = watchlist.VerdictNotSamePerson },
 	} {
 		a := record{
-			Status: watchlist.VerdictPossible, Index: uint64(i + 1),
+			Status: watchlist.VerdictPossible, ChangedAt: testNow.UnixMilli(),
 			Steps:     []watchlist.VerdictStep{{By: "officer", Verdict: watchlist.VerdictPossible}},
-			Encounter: watchlist.Encounter{At: testNow.UnixMilli(), Post: "Diama", By: "officer", Node: r.w.Stamp().Node},
+			Encounter: watchlist.Encounter{At: testNow.UnixMilli(), Post: "Diama", By: "officer", Node: r.stamp().Node},
 		}
 		a.Encounter.Query = watchlist.QueryID(strconv.Itoa(i))
 		change(&a)
-		r.w.judged.list = append(r.w.judged.list, a)
+		r.plantRecords(a)
 	}
 	_, post := r.readToday(t, "Diama")
 	checkActivity(t, post.Total, `{"hits":1,"leads":0,"referrals":3,"searches":0}`)
@@ -61,21 +61,37 @@ func TestTodayCountsOnlyWhatWasReferred(t *testing.T) {
 func TestTodayGivesNoZeroForWhatIsMissing(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	for reason, want := range map[string]string{
-		"":               `{"hits":0,"leads":0,"referrals":0,"searches":7}`,
-		"log_incomplete": `{"hits":0,"referrals":0,"searches":7}`,
-		"unreachable":    `{"searches":7}`,
-	} {
-		r.w.counted.recent = []evidence.NodeActivity{
-			{Node: "a", Hours: []evidence.HourCount{{Hour: testNow.UnixMilli(), Post: "Diama", Searches: 7}}}, {Node: "b", Missing: reason},
-		}
+	r.logEvents(7, watchlist.AuditEvent{Kind: watchlist.AuditSearch, Operation: "match", Outcome: "ok", Post: "Diama"})
+	check := func(want, missing string) {
+		t.Helper()
 		day, post := r.readToday(t, "Diama")
 		checkActivity(t, post.Hours[23], want)
-		if post.SearchesComplete != (reason == "") || (day.Missing[0].Name == "b") != (reason != "") {
-			t.Errorf("%q: complete: %v, missing: %+v", reason, post.SearchesComplete, day.Missing)
+		isNamed := slices.ContainsFunc(day.Missing, func(m client.MissingActivity) bool { return m.Name == missing })
+		if post.SearchesComplete != (missing == "") || isNamed != (missing != "") {
+			t.Errorf("without %q: complete: %v, missing: %+v", missing, post.SearchesComplete, day.Missing)
 		}
 	}
-	r.w.counted.recent = nil
+	check(`{"hits":0,"leads":0,"referrals":0,"searches":7}`, "")
+	r.plant(func(tx *registry.Tx) error {
+		_, err := tx.PutCheckpoint(watchlist.AuditCheckpoint{Node: "removed", Until: testNow.UnixMilli()})
+		return err
+	})
+	check(`{"hits":0,"referrals":0,"searches":7}`, "removed")
+	r.addSilentMember("b")
+	check(`{"searches":7}`, "b")
+
+	r = newRig(t, listenForPosts)
+	r.certifyCountry()
+	for name, heardAt := range map[string]int64{"kidira": testNow.UnixMilli(), "rosso": 0} {
+		r.want(201, askToInvite(name, "127.0.0.1:1"))
+		post := mustRead(r.node.Registry.EdgePost(name))
+		_, recipient := feedtest.Recipient(t)
+		keys := mustRead(feedserve.NewKeys(feed.ID(post.Feed), 1, 1, recipient))
+		r.propose(command.EdgePostJoin{Name: name, Invited: post.SPKI, SPKI: fmt.Sprintf("%064x", name), Recipient: recipient, Keys: keys})
+		post = mustRead(r.node.Registry.EdgePost(name))
+		post.Contact.At = heardAt
+		plantEach(r, (*registry.Tx).PutEdgePost, post)
+	}
 	day, edge := r.readToday(t, "kidira")
 	checkActivity(t, edge.Total, `{"hits":0,"referrals":0}`)
 	checkActivity(t, day.All.Total, `{}`) // Another edge post has never called.

@@ -35,17 +35,15 @@ func TestWarningsAboutUnlikeFaces(t *testing.T) {
 		}
 	}
 	want("the first face", add(photo("one")))
-	r.w.apart = []int{0} // another one than what is added
-	want("a face like the others", add(photo("two")))
-	r.w.apart = []int{2}
-	want("a photo unlike the others", add(photo("three")), "/photo")
-	r.w.apart = []int{3}
-	want("a template unlike the others", add(map[string]any{"template": map[string]any{"model": testModel, "values": ramp(128)}}), "/template")
+	want("a face like the other", add(photo("two")))
+	want("a photo unlike the others", add(photo("another: one")), "/photo")
+	want("a face like most others", add(photo("three")))
+	template := map[string]any{"model": testModel, "values": sampleFace([]byte("a third:")).Template}
+	want("a template unlike the others", add(map[string]any{"template": template}), "/template")
 
-	r.w.apart = []int{0, 2}
 	entry := entryInput()
 	delete(entry, "births") // the same person twice is a warning of its own
-	entry["faces"] = []any{photo("four"), photo("five"), photo("six")}
+	entry["faces"] = []any{photo("a:"), photo("four"), photo("b:"), photo("five")}
 	w := decode[client.EntryWritten](t, r.want(201, ask{method: "POST", path: "/v1/entries", role: admin, body: entry}))
 	want("a new entry", w.Warnings, "/faces/0", "/faces/2")
 

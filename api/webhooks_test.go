@@ -1,72 +1,28 @@
 package api
 
 import (
-	"context"
 	"encoding/base64"
+	"net/http/httptest"
 	"strings"
-	"sync"
 	"testing"
 
 	"vigie/api/client"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
-
-// hooksFake keeps webhooks like the state machine, and is a receiver that is down.
-type hooksFake struct {
-	mu    sync.Mutex
-	hooks map[string]watchlist.Webhook
-}
-
-func (f *hooksFake) put(w watchlist.Webhook, now int64) command.Result {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.hooks == nil {
-		f.hooks = map[string]watchlist.Webhook{}
-	}
-	w.At = now
-	f.hooks[w.Name] = w
-	return command.Result{Code: command.OK}
-}
-
-func (f *hooksFake) drop(name string) command.Result {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if _, ok := f.hooks[name]; !ok {
-		return command.Result{Code: command.NotFound}
-	}
-	delete(f.hooks, name)
-	return command.Result{Code: command.OK}
-}
-
-func (f *hooksFake) clear(name string) command.Result {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if _, ok := f.hooks[name]; !ok {
-		return command.Result{Code: command.NotFound}
-	}
-	return command.Result{Code: command.OK}
-}
-
-func (f *hooksFake) Webhooks() (out []watchlist.Webhook, _ error) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	for _, w := range f.hooks {
-		out = append(out, w)
-	}
-	return out, nil
-}
-
-func (f *hooksFake) TestWebhook(context.Context, *watchlist.Webhook) (string, error) {
-	return "unreachable", nil
-}
 
 // TestWebhooks: the secret is shown once, and drawn anew each time.
 func TestWebhooks(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
+	down := httptest.NewServer(nil)
+	down.Close()
+	r.person("awa", admin)
+	r.tokens[admin] = r.signedIn("awa")
 	const path = "/v1/webhooks/command-room"
-	set := ask{method: "PUT", path: path, role: admin, body: map[string]any{"url": "https://alerts.example/vigie?key=planted"}}
+	set := ask{
+		method: "PUT", path: path, role: admin,
+		body: map[string]any{"url": "https://" + down.Listener.Addr().String() + "/vigie?key=planted"},
+	}
 	first := decode[client.WebhookWritten](t, r.want(200, set))
 	second := decode[client.WebhookWritten](t, r.want(200, set))
 	secret, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(second.Secret, "whsec_"))
@@ -74,7 +30,7 @@ func TestWebhooks(t *testing.T) {
 		t.Fatalf("secrets %q and %q, %v", first.Secret, second.Secret, err)
 	}
 	res := r.want(200, ask{method: "GET", path: "/v1/webhooks", role: admin})
-	if body := res.Body.String(); strings.Contains(body, second.Secret) || !strings.Contains(body, "alerts.example") {
+	if body := res.Body.String(); strings.Contains(body, second.Secret) || !strings.Contains(body, "127.0.0.1") {
 		t.Errorf("%s", body)
 	}
 	if got := decode[client.WebhookTested](t, r.want(200, ask{method: "POST", path: path + "/test", role: admin})); got.Taken || got.Fault != "unreachable" {

@@ -180,8 +180,9 @@ func (n *Node) applyAsLeader(ctx context.Context, env command.Envelope) (command
 	return n.Proposer.Apply(ctx, env, nil)
 }
 
-// TryChange works out what a change would do, and commits nothing; see [registry.Drafter]. Only Propose and Remove, and what does no
-// more than call them, may be used within it.
+// TryChange works out what a change would do, and commits nothing. It calls change with a context in which each proposed command is
+// applied to a draft. It then calls read with what the draft holds, unless change has failed otherwise than with registry.ErrUnfinished.
+// No command is applied after ctx has ended. Only Propose and Remove, and what does no more than call them, may be used within change.
 func (n *Node) TryChange(ctx context.Context, change func(context.Context) error, read func(*registry.ChangeSet) error) error {
 	return fsm.TryOnDraft(ctx, n.Replica.FSM, change, read)
 }

@@ -10,6 +10,7 @@ import (
 	"vigie/cluster/replica"
 	"vigie/internal/wait"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 // indexRequest asks the leader for the index of the last command committed.
@@ -24,6 +25,15 @@ type indexReply struct {
 	Index uint64 `cbor:"1,keyasint"`
 	// AgeMicros is how long before the answer a recent confirmation began.
 	AgeMicros int64 `cbor:"2,keyasint,omitempty"`
+}
+
+// Consensus is how a request writes and reads through a Node, whose methods say what they do. Tests wrap it to cut the link, to fill the
+// disk, or to let another write come between.
+type Consensus interface {
+	Propose(ctx context.Context, env command.Envelope) (command.Result, error)
+	WaitIndex(ctx context.Context, index uint64) error
+	Linearizable(ctx context.Context) error
+	Stamp() watchlist.ListStamp
 }
 
 // WaitIndex returns once this node's registry and every derived index hold the

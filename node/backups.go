@@ -12,7 +12,7 @@ import (
 func (n *Node) openBackups(ctx context.Context) error {
 	n.backups = backup.StartServer(ctx, backup.ServerConfig{
 		Node: n.Cluster, Audit: n.Audit, Trails: n.Trails, Travellers: n.Referrals.Export,
-		NodeKey: n.key, Dir: n.Config.Node.DataDir, NodeKeyFile: n.Config.Node.NodeKeyFile, Version: n.version, Logger: n.log,
+		NodeKey: n.key, Dir: n.Config.Node.DataDir, NodeKeyFile: n.Config.Node.NodeKeyFile, Version: n.version, Logger: n.Log,
 	})
 	n.onStop(n.backups.Close)
 	n.Metrics.MustRegister(metrics.Collector(func(m metrics.Sampler) {

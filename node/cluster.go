@@ -14,7 +14,7 @@ import (
 type clusterServices struct{ *Node }
 
 func (s clusterServices) Open(c *cluster.Node) error {
-	s.Cluster = c
+	s.Cluster, s.Consensus, s.Blobs, s.Registry = c, c, c.Blobs, c.Registry()
 	s.wireUpstream()
 	if err := s.openLogs(); err != nil {
 		return err

@@ -21,7 +21,7 @@ func (n *Node) openFeeds(context.Context) (err error) {
 	blobs, auditor := n.Cluster.Blobs, region.Auditor{Log: n.Audit, Stamp: n.Cluster.Stamp}
 	small := &search.SmallPhotoMaker{Photo: n.Upstream.PhotoOrCopy, Examiner: &n.Examiner}
 	n.Feeds, err = feedserve.New(feedserve.Config{
-		Registry:   n.Cluster.Registry(),
+		Registry:   n.Registry,
 		Wait:       n.Cluster.WaitIndex,
 		CatchUp:    n.Cluster.Linearizable,
 		Propose:    n.Cluster.Propose,
@@ -38,25 +38,25 @@ func (n *Node) openFeeds(context.Context) (err error) {
 		TakenBack:  auditor.RecordBackfill,
 		Refused:    auditor.RecordRefusal,
 		Trails:     n.Trails,
-		Logger:     n.log,
+		Logger:     n.Log,
 	})
 	if err != nil {
 		return err
 	}
 	n.Upstream.WatchPosts(upstream.PostWatch{Describe: n.describePost, ListContacts: n.Feeds.ListContacts})
-	reg := n.Cluster.Registry()
+	reg := n.Registry
 	n.Partners = region.Partners{Registry: reg, Server: n.Feeds}
 	n.Partners.RegisterMetrics(n.Metrics, n.Cluster.Now)
 	n.Couriers = region.Couriers{Service: n.Upstream, Server: n.Feeds}
 	n.Posts = region.Posts{Registry: reg, Server: n.Feeds, Puller: n.Upstream.Puller(), Surveyor: n.newSurveyor()}
-	n.Posts.RegisterMetrics(n.Metrics, n.log)
+	n.Posts.RegisterMetrics(n.Metrics, n.Log)
 	return nil
 }
 
 // openPartners renews the feeds while this node leads, and serves them if listen.partners is set.
 func (n *Node) openPartners(ctx context.Context) error {
 	renewer := &feedserve.Keeper{
-		Registry: n.Cluster.Registry(), Leads: n.Cluster.Leads, Propose: n.Cluster.Propose, Logger: n.log,
+		Registry: n.Registry, Leads: n.Cluster.Leads, Propose: n.Cluster.Propose, Logger: n.Log,
 		Clock:    n.Cluster.Clock.TrustedTime,
 		Contacts: n.Upstream.GatherContacts,
 	}
@@ -76,10 +76,10 @@ func (n *Node) openPartners(ctx context.Context) error {
 	if err != nil {
 		return hint.Wrap(fmt.Errorf("listen for partners: %w", err), "Is the port of listen.partners free?")
 	}
-	n.log.Info("partners are served", "address", l.Addr().String())
+	n.Log.Info("partners are served", "address", l.Addr().String())
 	wg.Go(func() {
 		if err := n.Feeds.Serve(l); err != nil && !errors.Is(err, net.ErrClosed) {
-			n.log.Error("partners are not served any more", "error", err)
+			n.Log.Error("partners are not served any more", "error", err)
 		}
 	})
 	return nil

@@ -46,7 +46,7 @@ func (n *Node) openIndexes(context.Context) error {
 		return err
 	}
 	n.kernel = kernel.Name()
-	n.log.Info("the search kernel is chosen", "kernel", n.kernel, "asked", n.Config.Match.Kernel, "this_cpu", search.KernelNames())
+	n.Log.Info("the search kernel is chosen", "kernel", n.kernel, "asked", n.Config.Match.Kernel, "this_cpu", search.KernelNames())
 	if err := n.openGalleries(kernel); err != nil {
 		return err
 	}
@@ -56,9 +56,9 @@ func (n *Node) openIndexes(context.Context) error {
 	if err != nil {
 		return fmt.Errorf("make the name index: %w", err)
 	}
-	n.Names, n.names = names, persistNames(n.Config, n.key, names, n.log)
+	n.Names, n.names = names, persistNames(n.Config, n.key, names, n.Log)
 	n.onStop(n.names.Close)
-	if n.Texts, err = text.New(n.log); err != nil {
+	if n.Texts, err = text.New(n.Log); err != nil {
 		return fmt.Errorf("make the text index: %w", err)
 	}
 	n.onStop(n.Texts.Close)
@@ -75,9 +75,9 @@ func (n *Node) openGalleries(k *kernel.Set) (err error) {
 		Shipped: models.ShippedCalibration(),
 		Earlier: models.EarlierCalibration(models.DlibModel),
 		Model:   models.DlibModel,
-		Gallery: face.Options{Kernel: k, MaxWaiting: n.Config.Match.MaxWaiting, History: uint64(n.Config.Match.History), Logger: n.log},
+		Gallery: face.Options{Kernel: k, MaxWaiting: n.Config.Match.MaxWaiting, History: uint64(n.Config.Match.History), Logger: n.Log},
 		Dir:     filepath.Join(n.Config.Node.DataDir, GalleryFolder),
-		Logger:  n.log,
+		Logger:  n.Log,
 	}
 	if n.key != nil {
 		first.Key = n.key
@@ -96,7 +96,7 @@ func (n *Node) openGalleries(k *kernel.Set) (err error) {
 			second.Earlier = models.EarlierCalibration(second.Model)
 		}
 		second.NoArchive = true
-		second.Logger = n.log.With("gallery", "second")
+		second.Logger = n.Log.With("gallery", "second")
 		first.Gallery.Elsewhere, second.Gallery.Elsewhere = second.Model, first.Model
 		if n.Galleries.Second, err = search.NewManager(second); err != nil {
 			return fmt.Errorf("the second encoder's gallery: %w", err)
@@ -165,7 +165,7 @@ func (n *Node) protectKeys() error {
 	source, files := n.Config.Node.MasterKey, seal.Files(n.Config.Node.NodeKeyFile, n.Config.Node.ClusterKeyFile)
 	for _, dir := range slices.Compact([]string{filepath.Dir(files[0]), filepath.Dir(files[1])}) {
 		if err := upkeep.CheckWritable(dir); err != nil {
-			n.log.Warn("a key can't be replaced or sealed while the node may not write where its file is", "error", err, "do", hint.Of(err))
+			n.Log.Warn("a key can't be replaced or sealed while the node may not write where its file is", "error", err, "do", hint.Of(err))
 		}
 	}
 	if source == "" {
@@ -179,7 +179,7 @@ func (n *Node) protectKeys() error {
 			return fmt.Errorf("seal the key files as node.master_key says: %w", err)
 		}
 		if changed && source != seal.Bare {
-			n.log.Warn("a key file is sealed with the master key from now on; the disk has held it bare, so replace the key once: "+
+			n.Log.Warn("a key file is sealed with the master key from now on; the disk has held it bare, so replace the key once: "+
 				"'vigie cluster rotate node', 'vigie cluster rotate cluster'", "file", path, "master", source)
 		}
 	}

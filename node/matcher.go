@@ -17,10 +17,11 @@ import (
 // openMatcher starts the galleries, which build a matcher for each calibration from this configuration.
 func (n *Node) openMatcher(context.Context) error {
 	if setting, decided := n.Config.Match.TargetFPIR, n.policy.targetFPIR(); setting > decided {
-		n.log.Warn("match.target_fpir is laxer than the cluster has decided; what was decided counts: 'vigie search-rules show'",
+		n.Log.Warn("match.target_fpir is laxer than the cluster has decided; what was decided counts: 'vigie search-rules show'",
 			"setting", setting, "counts", decided)
 	}
-	reg := n.Cluster.Registry()
+	reg := n.Registry
+	n.Matcher = n.Galleries.First
 	return n.Galleries.Start(reg, matcher.Config{
 		Encoder:       n.Faces,
 		Names:         n.Names,
@@ -44,8 +45,8 @@ func (n *Node) openMatcher(context.Context) error {
 		TargetAskRate: n.Config.Match.TargetAskRate,
 		Country:       n.Cluster.Origin().Country,
 		Travellers:    n.Config.Match.Travellers,
-		Population:    loadPopulation(n.Config, n.log),
-		Logger:        n.log,
+		Population:    loadPopulation(n.Config, n.Log),
+		Logger:        n.Log,
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/fsm"
+	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
 	"vigie/index/biographic"
 	"vigie/index/document"
@@ -36,9 +37,16 @@ import (
 type Node struct {
 	Config  *config.Config
 	Metrics *prometheus.Registry
+	Log     *slog.Logger
 	Cluster *cluster.Node
+	// Consensus, Blobs and Registry are the Cluster as requests use it.
+	Consensus cluster.Consensus
+	Blobs     Blobs
+	Registry  *registry.Store
 
+	// Faces is the engine that the configuration asks for, unless it is set before Start.
 	Faces        search.FaceEngine
+	Matcher      search.Matcher
 	Galleries    search.Galleries
 	Calibrations search.Reports
 	Examiner     search.Examiner
@@ -74,6 +82,7 @@ type Node struct {
 	Thefts   *incident.TheftResponder
 
 	Accounts account.Directory
+	SignIn   account.SignIn
 
 	Retention *upkeep.Retention
 	Rotation  *upkeep.Rotation
@@ -81,7 +90,6 @@ type Node struct {
 
 	options        Options
 	version        string
-	log            *slog.Logger
 	clock          Clock
 	ownCertificate *upkeep.OwnCertificate
 	// closers stop what has started, and run in reverse order.
@@ -100,9 +108,15 @@ type Node struct {
 	setupTasks      []watchlist.Advice
 }
 
+// Blobs keeps photos and calibration files by their hash, as a blob.Store does. Tests wrap it to make it slow, or to let it fail.
+type Blobs interface {
+	Put(ctx context.Context, plain []byte) (watchlist.BlobID, error)
+	Get(ctx context.Context, id watchlist.BlobID) ([]byte, error)
+}
+
 // New returns a node that has not started yet. own is the organisation's certificate for the API, whose end the node announces.
 func New(conf *config.Config, version string, log *slog.Logger, clock Clock, own *upkeep.OwnCertificate) *Node {
-	return &Node{Config: conf, Metrics: prometheus.NewRegistry(), version: version, log: log, clock: clock, ownCertificate: own}
+	return &Node{Config: conf, Metrics: prometheus.NewRegistry(), version: version, Log: log, clock: clock, ownCertificate: own}
 }
 
 // Options say how the services run. The zero value keeps everything for ever.

@@ -11,7 +11,7 @@ import (
 func (n *Node) openPasswordReset(ctx context.Context) error {
 	stop, err := account.ListenForResets(ctx, n.Cluster, n.Audit, n.Config.Node.DataDir, n.key)
 	if err != nil {
-		n.log.Warn("until its next start, no password can be reset on this node's machine", "error", err)
+		n.Log.Warn("until its next start, no password can be reset on this node's machine", "error", err)
 		return nil
 	}
 	n.onStop(func() error { stop(); return nil })

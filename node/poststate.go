@@ -14,7 +14,7 @@ const freeStep = 5
 // newSurveyor goes by the time that the contacts are dated with.
 func (n *Node) newSurveyor() *region.Surveyor {
 	return &region.Surveyor{
-		Registry: n.Cluster.Registry(), LastContact: n.Feeds.LastContact, Seen: n.Feeds.Seen, DescribeHome: n.describeChecks,
+		Registry: n.Registry, LastContact: n.Feeds.LastContact, Seen: n.Feeds.Seen, DescribeHome: n.describeChecks,
 		Now: func() time.Time {
 			now, _ := n.Feeds.Clock()
 			return now

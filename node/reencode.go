@@ -20,15 +20,15 @@ func (n *Node) openReencoder(ctx context.Context) error {
 		return nil
 	}
 	config := search.ReencodeConfig{
-		List: n.Cluster.Registry(), Cluster: n.Cluster, Audit: n.Audit.Append, Examiner: &n.Examiner,
-		Country: n.Config.Origin.Owner().Country, Now: n.Cluster.Now, Log: n.log,
+		List: n.Registry, Cluster: n.Cluster, Audit: n.Audit.Append, Examiner: &n.Examiner,
+		Country: n.Config.Origin.Owner().Country, Now: n.Cluster.Now, Log: n.Log,
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup
 	n.onStop(func() error { cancel(); running.Wait(); return nil })
 
 	rating := config
-	rating.List, rating.Rates = wholeEntries{n.Cluster.Registry()}, true
+	rating.List, rating.Rates = wholeEntries{n.Registry}, true
 	running.Go(func() { search.NewReencoder(rating).Run(ctx) })
 	if n.second == nil || !watchlist.IsComposite(n.Faces.Model()) {
 		return nil

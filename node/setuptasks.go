@@ -12,7 +12,7 @@ func (n *Node) inspectSetup() {
 	protection, _ := seal.Inspect(n.Config.Node.NodeKeyFile, n.Config.Node.ClusterKeyFile) // warnOfKeyFiles tells of an error.
 	tasks := listSetupTasks(n.Config, protection)
 	for _, task := range tasks {
-		n.log.Warn(task.English, "event", "setup_unsafe")
+		n.Log.Warn(task.English, "event", "setup_unsafe")
 	}
 	n.keyFilesWarning, n.setupTasks = n.warnOfKeyFiles(), tasks
 }

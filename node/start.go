@@ -48,7 +48,7 @@ func (n *Node) Start(ctx context.Context) error {
 			return err
 		}
 	}
-	n.Texts.StartOnDemand(n.Cluster.Registry())
+	n.Texts.StartOnDemand(n.Registry)
 	return nil
 }
 
@@ -61,15 +61,18 @@ func (n *Node) Stop() (err error) {
 }
 
 // openReports makes the services that only read what the others hold.
-func (n *Node) openReports(context.Context) error {
+func (n *Node) openReports(context.Context) (err error) {
 	c := n.Cluster
+	if n.SignIn, err = account.ReadSignIn(n.Config); err != nil {
+		return err
+	}
 	n.Accounts = account.Directory{Store: c.Registry(), FindHome: c.Replica.FSM.Home}
 	n.Calibrations = search.Reports{Galleries: n.Galleries, TargetFPIR: n.policy.targetFPIR}
 	n.Papers = dossier.Writer{
 		Cluster: c, Evidence: n.Evidence, Records: n.Records, Referrals: n.Referrals, Upstream: n.Upstream,
 		Calibrations: n.Calibrations, Faces: n.Faces, Spellings: n.Names.Table,
 	}
-	n.deadlines = list.NewDeadlineCounter(&n.Listing, c.Origin().Country, n.policy.now, n.log)
+	n.deadlines = list.NewDeadlineCounter(&n.Listing, c.Origin().Country, n.policy.now, n.Log)
 	n.deadlines.RegisterMetrics(n.Metrics)
 	n.AlertCounts = search.NewAlertCounter(c, n.Galleries.First)
 	n.AlertCounts.RegisterMetrics(n.Metrics)
@@ -85,16 +88,14 @@ func (n *Node) openReports(context.Context) error {
 // onStop registers a function that stops a component.
 func (n *Node) onStop(stop func() error) { n.closers = append(n.closers, stop) }
 
-func (n *Node) openEngine(context.Context) error {
-	shipped, err := models.DefaultCalibration()
-	if err != nil {
-		return fmt.Errorf("the built-in calibration: %w", err)
-	}
+func (n *Node) openEngine(context.Context) (err error) {
 	if n.second, err = search.LoadSecond(n.Config.Faces.Second); err != nil {
 		return err
 	}
-	if n.Faces, err = search.StartWorker(n.Config.Faces, n.Config.Log, shipped.Model(), n.log); err != nil {
-		return err
+	if n.Faces == nil {
+		if n.Faces, err = search.StartWorker(n.Config.Faces, n.Config.Log, models.DlibModel, n.Log); err != nil {
+			return err
+		}
 	}
 	n.onStop(n.Faces.Close)
 	n.Metrics.MustRegister(search.WorkerCollector(n.Faces))
@@ -125,7 +126,7 @@ func (n *Node) openNode(ctx context.Context) error {
 		MaxClockJump:     c.Node.MaxClockJump.Std(),
 		Calibration:      n.Galleries.First.Used,
 		OnBlobs:          n.setCalibrationFiles,
-		Logger:           n.log,
+		Logger:           n.Log,
 		Registerer:       n.Metrics,
 		Now:              n.clock.Now,
 	}
@@ -140,7 +141,7 @@ func (n *Node) openNode(ctx context.Context) error {
 	n.onStop(n.stopNode)
 	n.policy = searchPolicy{n, c.Match.TargetFPIR}
 	n.adoptOrigin()
-	n.log.Info("state is loaded", "entries", n.Cluster.Registry().Count(), "templates", n.Galleries.Templates(),
+	n.Log.Info("state is loaded", "entries", n.Registry.Count(), "templates", n.Galleries.Templates(),
 		"took", time.Since(begin).Round(time.Millisecond).String())
 	return nil
 }
@@ -181,7 +182,7 @@ func (n *Node) openAuditor(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	n.Detector = incident.NewDetector(n.Cluster, n.Audit, out, n.Config.Watch, n.log, n.Metrics)
+	n.Detector = incident.NewDetector(n.Cluster, n.Audit, out, n.Config.Watch, n.Log, n.Metrics)
 	n.Auditor = n.Detector
 	loops.Go(func() { out.Run(ctx) })
 	loops.Go(func() { n.Detector.Run(ctx) })
@@ -190,12 +191,12 @@ func (n *Node) openAuditor(ctx context.Context) error {
 	unrecorded := audit.NewUnrecordedGauge()
 	n.Metrics.MustRegister(unrecorded)
 	if n.Config.Match.Unrecorded {
-		buffer := audit.NewBuffer(n.Detector, n.Cluster.ID(), n.Cluster.Now, n.log, unrecorded)
+		buffer := audit.NewBuffer(n.Detector, n.Cluster.ID(), n.Cluster.Now, n.Log, unrecorded)
 		n.Auditor = buffer
 		loops.Go(func() { buffer.Run(ctx) })
 	}
 
-	webhooks := webhook.NewDispatcher(n.Cluster.Registry(), n.Cluster, n.log, n.Metrics)
+	webhooks := webhook.NewDispatcher(n.Registry, n.Cluster, n.Log, n.Metrics)
 	loops.Go(func() { webhooks.Run(ctx) })
 	return nil
 }
@@ -206,7 +207,7 @@ func (n *Node) openThefts(ctx context.Context) error {
 	var running sync.WaitGroup
 	n.onStop(func() error { cancel(); running.Wait(); return nil })
 	n.Thefts = &incident.TheftResponder{
-		Node: n.Cluster, Rotation: n.Rotation, Audit: n.Audit, Federation: n.Partners, Log: n.log,
+		Node: n.Cluster, Rotation: n.Rotation, Audit: n.Audit, Federation: n.Partners, Log: n.Log,
 	}
 	running.Go(func() { n.Thefts.Run(ctx) })
 	return nil

@@ -2,83 +2,132 @@ package node
 
 import (
 	"fmt"
-	"time"
 
 	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/seal"
+	"vigie/index/face"
 	"vigie/index/text"
+	"vigie/models"
+	"vigie/node/list"
 	"vigie/node/search"
 	"vigie/node/stop/webhook"
+	"vigie/node/upkeep/backup"
 	"vigie/watchlist"
 )
 
+// Status is the cluster as this node sees it, and the state of the node's services.
+type Status struct {
+	cluster.Status
+	// Version is the program's version.
+	Version string
+
+	Gallery GalleryStatus
+	// Second is nil without a second encoder.
+	Second *SecondEncoder
+	Text   text.Status
+	// TargetFPIR is the share of searches for people who are not listed that may show a face, of 1.
+	TargetFPIR float64
+	// FaceSearch is the switch for face search.
+	FaceSearch watchlist.FaceSearch
+	// Deadlines counts the entries that their owner has to look at; At is 0 before the first count.
+	Deadlines list.Deadlines
+
+	// OutdatedPartners are the countries that get nothing until they run 1.5.0 or later.
+	OutdatedPartners []string
+	// Home is the cluster that this edge post follows, nil for none.
+	Home *HomeStatus
+	// Webhooks counts what the receivers of webhooks have not taken.
+	Webhooks webhook.Summary
+
+	// Losses are what damage on the node's disk may have cost lately.
+	Losses []watchlist.Loss
+	// LastBackup is the node's last verified backup, or zero.
+	LastBackup backup.Verified
+	// KeyFilesWarning says why a thief could read the node's disk, "" if nothing is known.
+	KeyFilesWarning string
+	// SetupTasks name what a new node for real use would be refused for.
+	SetupTasks []watchlist.Advice
+}
+
+// GalleryStatus is the state of a node's face index.
+type GalleryStatus struct {
+	face.Stats
+	// Kernel names the search kernel in use, Model the encoder whose templates are compared.
+	Kernel, Model string
+	// Files is nil when nothing is kept on disk.
+	Files *face.KeptStats
+}
+
+// SecondEncoder is a node's second face encoder.
+type SecondEncoder struct {
+	Recipe models.Recipe
+	// Used is the calibration that its scores go by, and InForce the version that the cluster has decided on.
+	Used    *models.Calibration
+	InForce string
+	// Gallery holds the templates of both encoders.
+	Gallery GalleryStatus
+	// Detector names what finds the faces.
+	Detector string
+}
+
+// HomeStatus is the cluster that an edge post follows.
+type HomeStatus struct {
+	Post      string
+	Addresses []string
+	// Linked is true if the home answered the last request.
+	Linked, Removed bool
+	// Outdated is true while the home runs a version older than 1.5.0.
+	Outdated bool
+	// Unconfirmed is true while a restored home withholds new records.
+	Unconfirmed bool
+	// Supervisors counts the accounts that may decide here.
+	Supervisors int
+	// PhotosHeld and PhotosMissing count the listed photos of which the post has, and still lacks, a small copy.
+	PhotosHeld, PhotosMissing int
+}
+
 // Status describes the node and its cluster from memory. It never waits for the network.
 func (n *Node) Status() Status {
-	st := n.Cluster.Status()
 	out := Status{
-		Node:    watchlist.Member{ID: st.ID, Name: st.Name, Role: st.Role},
-		Version: n.version, Reader: int(st.Level), State: st.State, Divergence: st.Divergence, Clock: st.ClockProblem,
-		Leader: st.Leader, Term: st.Term, Committed: st.CommitIndex, Applied: st.Stamp.AppliedIndex,
-		Replication: replicationStatus(&st), Partners: st.Partners, Deadlines: n.deadlines.Get(),
-		Gallery: n.galleryStatus(n.Galleries.First), Second: n.secondStatus(), Text: textStatus(n.Texts.Status()),
+		Status: n.Cluster.Status(), Version: n.version,
+		Gallery: n.galleryStatus(n.Galleries.First), Second: n.secondStatus(), Text: n.Texts.Status(),
+		TargetFPIR: n.policy.targetFPIR(), Deadlines: n.deadlines.Get(), OutdatedPartners: n.Feeds.ListOutdatedPartners(),
+		Losses: n.Cluster.Losses.List(), LastBackup: n.backups.Last(), KeyFilesWarning: n.keyFilesWarning, SetupTasks: n.setupTasks,
 	}
-	out.Settings = Settings{
-		TargetFPIR: n.policy.targetFPIR(), Unrecorded: n.Config.Match.Unrecorded,
-		Audit: n.Config.Retention.Audit.Std(), Ended: n.Config.Retention.Ended.Std(), Traces: n.Config.Retention.Traces.Std(),
+	if out.State == "shutdown" {
+		out.State = "stopped"
 	}
-	out.OutdatedPartners = n.Feeds.ListOutdatedPartners()
-	out.Losses = n.Cluster.Losses.List()
-	out.Disk = DiskStatus{
-		State: st.Disk.State.String(), Problem: st.Disk.Problem, Since: st.Disk.Since,
-		Free: st.Disk.Free, Size: st.Disk.Size, Reserve: st.Disk.Reserve, Sync: st.Disk.Worst, Errors: st.Disk.Errors,
-	}
-	out.KeyFilesWarning, out.SetupTasks = n.keyFilesWarning, n.setupTasks
-	if last := n.backups.Last(); !last.Taken.IsZero() {
-		out.LastBackup = &LastBackup{Taken: last.Taken, Index: last.Index}
-	}
-	if hooks, err := n.Cluster.Registry().Webhooks(); err == nil {
-		out.Webhooks = WebhookFaults(webhook.Summarize(hooks))
+	if hooks, err := n.Registry.Webhooks(); err == nil {
+		out.Webhooks = webhook.Summarize(hooks)
 	}
 	if h := n.Cluster.Replica.FSM.Home(); h != nil {
 		out.Home = &HomeStatus{Post: h.Post, Addresses: h.Addresses, Linked: n.Upstream.Puller().Linked(), Removed: h.Removed}
 		out.Home.Outdated = n.Upstream.Puller().IsHomeOutdated()
-		out.Home.Supervisors = countSupervisors(n.Cluster.Registry(), h)
+		out.Home.Supervisors = countSupervisors(n.Registry, h)
 		out.Home.Unconfirmed = h.UnconfirmedAt != 0
 		out.Home.PhotosHeld, out.Home.PhotosMissing = n.Upstream.PhotoCopies.Count()
 	}
 	if f, err := n.Upstream.FaceSearch(); err == nil {
 		out.FaceSearch = f
 	}
-	q := &st.Quorum
-	out.Quorum = Quorum{
-		Voters: q.Voters, Answering: q.Answering, Needed: q.Needed, Silent: q.Silent, Dead: q.Dead, Advice: q.Advice,
-	}
-	if st.State == "shutdown" {
-		out.State = "stopped"
-	}
-	for _, m := range st.Members {
-		if m.ID == st.ID {
-			out.Node = m.Member
-		}
-		out.Members = append(out.Members, MemberStatus{
-			Member: m.Member, Voting: m.Voting, Known: m.SeenMillis >= 0, Reachable: m.Reachable, Lag: m.Lag,
-			LastContact: time.Duration(m.SeenMillis) * time.Millisecond, ListAge: m.ListAge, Calibration: m.Calibration,
-			Diverged: m.Diverged, Disk: m.Disk, Clock: m.Clock,
-			Version: m.Version, Reader: int(m.Level), Fetched: m.Fetched, Provisional: m.Provisional, Horizon: m.Horizon,
-		})
-	}
 	return out
 }
 
-func (n *Node) galleryStatus(m *search.Manager) GalleryStatus {
-	st := m.Stats()
-	out := GalleryStatus{
-		Kernel: n.kernel, Model: m.Model(), Templates: st.Templates, Rows: st.Rows, Skipped: st.Skipped, Segments: st.Segments,
-		HotBytes: int64(st.Rows) * int64(st.HotBytes), Oldest: st.Oldest, Applied: st.Applied,
+// FindSelf returns the node's own record. That of a node that is still joining has no addresses.
+func (s *Status) FindSelf() watchlist.Member {
+	for _, m := range s.Members {
+		if m.ID == s.ID {
+			return m.Member
+		}
 	}
+	return watchlist.Member{ID: s.ID, Name: s.Name, Role: s.Role}
+}
+
+func (n *Node) galleryStatus(m *search.Manager) GalleryStatus {
+	out := GalleryStatus{Stats: m.Stats(), Kernel: n.kernel, Model: m.Model()}
 	if files, ok := m.KeptStats(); ok {
-		out.Files = &GalleryFiles{Index: files.Applied, Saves: files.Saves, Failures: files.Failures, Bytes: files.Bytes}
+		out.Files = &files
 	}
 	return out
 }
@@ -88,33 +137,12 @@ func (n *Node) secondStatus() *SecondEncoder {
 	if n.second == nil {
 		return nil
 	}
-	m, recipe := n.Galleries.Second, n.second.Recipe
-	used := m.Calibration()
+	m := n.Galleries.Second
 	return &SecondEncoder{
-		Recipe: recipe.ID, Model: used.Model(), Licence: recipe.File.Licence, Use: recipe.Use, Detector: n.Faces.Detector(),
-		Calibration: used.Version(), InForce: m.Status().InForce, Cohort: used.Cohort(), Gallery: n.galleryStatus(m),
+		Recipe: n.second.Recipe, Used: m.Calibration(), InForce: m.Status().InForce, Gallery: n.galleryStatus(m),
+		Detector: n.Faces.Detector(),
 	}
 }
-
-// replicationStatus converts the cluster's counters for the API.
-func replicationStatus(st *cluster.Status) Replication {
-	r := &st.Replication
-	out := Replication{
-		Elections: r.Elections, Won: r.Won, LeaderChanges: r.LeaderChanges, Leaderless: r.Leaderless,
-		Commits: r.Commits, Applied: r.Applied, Lag: r.Lag,
-		CommitP50: r.CommitP50, CommitP99: r.CommitP99, ApplyP50: r.ApplyP50, ApplyP99: r.ApplyP99,
-		Snapshots: r.Snapshots, SnapshotFailures: r.NotWritten, SnapshotsReceived: r.Restored,
-		SnapshotIndex: r.Last.Index, SnapshotAt: r.Last.At, SnapshotTook: r.Last.Took, SnapshotBytes: r.Last.Bytes,
-		BlobsWanted: r.Wanted, BlobsFetched: r.Fetched, BlobFetchFailures: r.FetchFailures,
-	}
-	if st.Leader != "" {
-		out.LeaderSince = r.LeaderSince
-	}
-	return out
-}
-
-// Origin returns the owner of the entries that are written here.
-func (n *Node) Origin() (watchlist.Origin, error) { return n.Cluster.Origin(), nil }
 
 // warnOfKeyFiles says why a thief could read the node's disk, or returns "" if a TPM seals the key files.
 func (n *Node) warnOfKeyFiles() string {
@@ -126,14 +154,6 @@ func (n *Node) warnOfKeyFiles() string {
 		return ""
 	}
 	return p.Advice()
-}
-
-// textStatus converts the text index's status for the API.
-func textStatus(s text.Status) TextStatus {
-	return TextStatus{
-		Ready: s.Ready, Building: s.Building, Deferred: s.Deferred, Done: s.Done, Total: s.Total,
-		Entries: s.Entries, Applied: s.Applied, Lag: s.Lag, Failures: s.Failures,
-	}
 }
 
 // countSupervisors counts the accounts that an edge post's home has appointed and that can decide now.

@@ -37,7 +37,7 @@ func (n *Node) putTwoFactorRoles(ctx context.Context, own command.TwoFactorsPut)
 	if err := n.Cluster.Linearizable(ctx); err != nil {
 		return err
 	}
-	demands, err := n.Cluster.Registry().TwoFactorDemands()
+	demands, err := n.Registry.TwoFactorDemands()
 	var stored []watchlist.Role
 	for _, demand := range demands {
 		if demand.Node == own.Node {

@@ -20,7 +20,7 @@ func FindDraftProposer(ctx context.Context) DraftProposer {
 	return propose
 }
 
-// TryOnDraft does what registry.Drafter describes.
+// TryOnDraft does what cluster.Node.TryChange describes.
 func TryOnDraft(ctx context.Context, machine *FSM, change func(context.Context) error, read func(*registry.ChangeSet) error) (err error) {
 	d, err := machine.BeginDraft()
 	if err != nil {

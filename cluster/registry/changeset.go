@@ -1,7 +1,6 @@
 package registry
 
 import (
-	"context"
 	"errors"
 	"iter"
 
@@ -11,14 +10,6 @@ import (
 
 // ErrUnfinished means that a draft has run out of time or memory. What it holds so far is a part of the change.
 var ErrUnfinished = errors.New("the draft is too large to be finished")
-
-// Drafter tries changes out.
-type Drafter interface {
-	// TryChange calls change with a context in which each proposed command is applied to a draft, and is never committed. It then
-	// calls read with what the draft holds, unless change has failed otherwise than with ErrUnfinished. No command is applied after ctx
-	// has ended.
-	TryChange(ctx context.Context, change func(context.Context) error, read func(*ChangeSet) error) error
-}
 
 // ChangePair is one record before and after a change. Either is nil where the record is absent.
 type ChangePair[T any] struct{ Before, After *T }

@@ -31,16 +31,14 @@ var floors = [][]string{
 // apiArrows lists, per package of api/internal, the others that it may import. No subject imports another subject.
 var apiArrows = map[string][]string{
 	"wire":    {},
-	"backend": {},
-	"request": {"wire", "backend"},
-	"access":  {"wire", "backend", "request"},
-	"offices": {"wire", "backend", "request"},
+	"request": {"wire"},
+	"access":  {"wire", "request"},
 	"preview": apiShared,
 	"account": apiShared, "audit": apiShared, "feed": apiShared, "list": apiShared, "search": apiShared, "stop": apiShared,
 	"upkeep": apiShared,
 }
 
-var apiShared = []string{"wire", "backend", "request", "access"}
+var apiShared = []string{"wire", "request", "access"}
 
 // soleImporters says which folders alone may import a package, and why.
 var soleImporters = []struct {

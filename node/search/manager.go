@@ -27,7 +27,7 @@ type Files interface {
 	Accept(id watchlist.BlobID, plain []byte) error
 }
 
-// Matcher answers probes and replays in one space.
+// Matcher answers probes and replays. Each space has one, a Manager follows the space in force, and the API wraps that to refuse searches.
 type Matcher interface {
 	Match(ctx context.Context, p watchlist.Probe) (*watchlist.Lead, error)
 	Replay(ctx context.Context, q watchlist.ReplayQuery) (*watchlist.Replay, error)

@@ -83,8 +83,11 @@ func NewReencoder(c ReencodeConfig) *Reencoder {
 	}
 }
 
-// Status returns the progress from memory. It is safe for concurrent use.
+// Status returns the progress from memory. It is safe for concurrent use. A nil Reencoder has none.
 func (w *Reencoder) Status() watchlist.Reencoding {
+	if w == nil {
+		return watchlist.Reencoding{}
+	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	status := w.status

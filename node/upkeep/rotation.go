@@ -139,3 +139,28 @@ func (s *Rotation) Keys() KeyStatus {
 	}
 	return st
 }
+
+// KeyChange is one step of replacing a key.
+type KeyChange struct {
+	// Key is "node", "cluster", "tls" or "authority".
+	Key string
+	// Finish ends the authority before, Absent are members not to wait for.
+	Finish bool
+	Absent []watchlist.NodeID
+}
+
+// Rotate takes one step. It fails with watchlist.ErrRotating while an earlier step is not done, and with watchlist.ErrNotFound when
+// there is nothing to finish.
+func (s *Rotation) Rotate(ctx context.Context, what KeyChange) error {
+	switch {
+	case what.Key == "node":
+		return s.RotateNodeKey()
+	case what.Key == "tls":
+		return s.RotateTLSKey()
+	case what.Key == "cluster":
+		return s.RotateClusterKey(ctx)
+	case what.Finish:
+		return s.DropAuthority(ctx)
+	}
+	return s.RotateAuthority(ctx, what.Absent)
+}

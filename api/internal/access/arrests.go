@@ -30,9 +30,9 @@ func (fl *Filter) markArrests(candidates []client.Candidate) {
 
 // listArrests returns the arrests on an entry of which a reader is warned. A child who was given into care was not arrested.
 func (fl *Filter) listArrests(entry watchlist.EntryID) ([]watchlist.Arrest, error) {
-	arrests, err := fl.Local.Arrests(entry)
+	arrests, err := fl.Node.Records.Arrests(entry)
 	return slices.DeleteFunc(slices.Clone(arrests), func(x watchlist.Arrest) bool {
-		e, err := fl.Entries.Entry(entry)
+		e, err := fl.Node.Registry.Entry(entry)
 		return err == nil && e.Minor(x.At) && e.Action != watchlist.ActionArrest
 	}), err
 }

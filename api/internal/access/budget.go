@@ -9,23 +9,19 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"vigie/api/client"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/node/account"
+	"vigie/node/search"
 	"vigie/watchlist"
 )
 
 // Budget refuses the reads and searches of people who have browsed too much in a day, and of everybody at a machine that has been cut
 // off for so long that it does not know who was dismissed. Border checks and the queue go on.
 type Budget struct {
-	Receipts      *Receipts
-	Adjudications backend.AdjudicationReader
+	*request.Env
+	Receipts *Receipts
 	// Spent and FacesSpent are those of api.Options.
 	Spent, FacesSpent func(account string) bool
-	// IsAccessInDoubt is that of api.Options.
-	IsAccessInDoubt func() bool
-	// Offline is how old the list of a machine that is cut off may be while it is browsed.
-	Offline time.Duration
 }
 
 // unknownAge is the age beyond which a stamp says that it does not know.
@@ -74,7 +70,7 @@ func (b *Budget) CheckRequest(ec echo.Context, c *request.Call) error {
 		refusal = &request.Error{Code: "budget_spent", Advice: browsingStopped}
 	case opensList(c.Operation) && b.isOfflineTooLong():
 		refusal = &request.Error{Code: "offline_too_long", Advice: offlineTooLong}
-	case opensList(c.Operation) && c.Caller.Role == watchlist.RoleSupervisor && b.IsAccessInDoubt != nil && b.IsAccessInDoubt():
+	case opensList(c.Operation) && c.Caller.Role == watchlist.RoleSupervisor && b.isAccessInDoubt():
 		refusal = &request.Error{Code: "access_unconfirmed", Advice: request.AccessUnconfirmed}
 	default:
 		return nil
@@ -88,9 +84,9 @@ func (b *Budget) CheckRequest(ec echo.Context, c *request.Call) error {
 
 // isOfflineTooLong reports whether this machine may have missed a dismissal for longer than it is allowed to.
 func (b *Budget) isOfflineTooLong() bool {
-	stamp := b.Receipts.Consistency.Stamp()
+	stamp := b.Receipts.Node.Consensus.Stamp()
 	hasNoList := stamp.Entries == 0 && stamp.AgeMillis > unknownAge.Milliseconds() // A post that is new, or was removed.
-	return !stamp.Connected && !hasNoList && stamp.AgeMillis > b.Offline.Milliseconds()
+	return !stamp.Connected && !hasNoList && stamp.AgeMillis > b.Node.SignIn.Offline.Milliseconds()
 }
 
 // opensList reports whether an operation that discloses something may show the list. That holds for all but those which are known to
@@ -124,23 +120,23 @@ func (b *Budget) isDeskWork(ec echo.Context, c *request.Call) (bool, error) {
 // isInQueue reports whether an entry came up for a traveller who was referred, here or abroad. It reads all hit reports, and so is
 // asked only where browsing is stopped.
 func (b *Budget) isInQueue(id watchlist.EntryID) (bool, error) {
-	records, err := b.Adjudications.Adjudications(watchlist.AdjudicationQuery{Entry: id, Limit: math.MaxInt})
+	records, err := b.Node.Records.Adjudications(watchlist.AdjudicationQuery{Entry: id, Limit: math.MaxInt})
 	if err != nil || slices.ContainsFunc(records, func(a watchlist.Adjudication) bool { return a.EntryID() == id }) {
 		return err == nil, err
 	}
-	reports, err := b.Adjudications.HitReports()
+	reports, err := b.Node.Registry.HitReports()
 	return slices.ContainsFunc(reports, func(r watchlist.HitReport) bool { return r.Entry == id }), err
 }
 
 // budgetedMatcher holds the searches of people to their budgets. A border check is refused only for its faces, and only to an
 // account that seems to be working out a listed person's face.
 type budgetedMatcher struct {
-	backend.Matcher
+	search.Matcher
 	budget *Budget
 }
 
 // LimitMatcher returns a matcher that refuses the searches of accounts whose browsing is stopped.
-func (b *Budget) LimitMatcher(m backend.Matcher) backend.Matcher { return budgetedMatcher{m, b} }
+func (b *Budget) LimitMatcher(m search.Matcher) search.Matcher { return budgetedMatcher{m, b} }
 
 // Match implements Matcher.
 func (m budgetedMatcher) Match(ctx context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
@@ -155,4 +151,10 @@ func (m budgetedMatcher) Match(ctx context.Context, p watchlist.Probe) (*watchli
 		return nil, &request.Error{Code: "budget_spent", Advice: facesStopped}
 	}
 	return m.Matcher.Match(ctx, p)
+}
+
+// isAccessInDoubt reports whether a snapshot may have brought dismissed supervisors back, so that none may browse.
+func (b *Budget) isAccessInDoubt() bool {
+	restoration, err := b.Node.Registry.Restoration()
+	return err != nil || restoration.StopsBrowsing
 }

@@ -27,16 +27,16 @@ func (rs *Records) FindAlert(a *watchlist.Adjudication) lifecycle.Alert {
 		return alert, err
 	})
 	if err == nil && alert.End.Kind == watchlist.EndExecuted {
-		err = alert.ReadExecuted(rs.Access.Notes.Arrests, rs.Access.Notes.AlertEnd)
+		err = alert.ReadExecuted(rs.Node.Registry.Arrests, rs.Node.Registry.AlertEnd)
 	}
 	if err == nil {
-		err = alert.ReadHolds(a, rs.Local.Holds)
+		err = alert.ReadHolds(a, rs.Node.Records.Holds)
 	}
 	if err == nil {
-		err = alert.DoubtExpiry(rs.Access.Notes.IsEndUnconfirmed)
+		err = alert.DoubtExpiry(rs.Node.Registry.IsEndUnconfirmed)
 	}
 	if alert.Ended != "" {
-		alert.DoubtEnd(a, !rs.Consistency.Stamp().Connected)
+		alert.DoubtEnd(a, !rs.Node.Consensus.Stamp().Connected)
 	}
 	if err != nil {
 		rs.Logger.Warn("the entry of a record could not be read", "error", err)
@@ -46,25 +46,25 @@ func (rs *Records) FindAlert(a *watchlist.Adjudication) lifecycle.Alert {
 }
 
 func (rs *Records) readAlert(id watchlist.EntryID) (lifecycle.Alert, error) {
-	now, doubt := rs.Now().UnixMilli(), rs.Consistency.Stamp().Clock
-	e, err := rs.Access.Entries.Entry(id)
+	now, doubt := rs.Now().UnixMilli(), rs.Node.Consensus.Stamp().Clock
+	e, err := rs.Node.Registry.Entry(id)
 	if err == nil {
 		alert := lifecycle.AlertOf(e, now)
 		alert.MayHaveExpired = doubt.MayHaveEnded(e.ExpiresAt)
-		alert.History, err = rs.Access.Entries.EntryChanges(id)
+		alert.History, err = rs.Node.Registry.EntryChanges(id)
 		return alert, err
 	}
 	if !errors.Is(err, watchlist.ErrNotFound) {
 		return lifecycle.Alert{}, err
 	}
-	for _, p := range rs.Access.Provisional.All() {
+	for _, p := range rs.Node.Provisional.All() {
 		if p.Entry.ID == id && p.Matchable(now) {
 			return lifecycle.Alert{ID: id, Entry: p.Entry, MayHaveExpired: doubt.MayHaveEnded(p.EndsAt)}, nil
 		} else if p.Entry.ID == id {
 			return lifecycle.Alert{ID: id, Entry: p.Entry, Ended: watchlist.EndingExpired}, nil
 		}
 	}
-	r, err := rs.Reports.Report(watchlist.ReportID(id))
+	r, err := rs.Node.Registry.Report(watchlist.ReportID(id))
 	if err != nil {
 		return lifecycle.Alert{}, err
 	}
@@ -74,13 +74,12 @@ func (rs *Records) readAlert(id watchlist.EntryID) (lifecycle.Alert, error) {
 // judgeMissing returns the alert of an entry that this node lacks.
 func (rs *Records) judgeMissing(id watchlist.EntryID, a *watchlist.Adjudication) (lifecycle.Alert, error) {
 	alert := lifecycle.Alert{ID: id, Ended: watchlist.EndingRemoved}
-	own, err := rs.Access.Cluster.Origin()
-	if err == nil {
-		alert.End, err = rs.Access.Notes.AlertEnd(id)
-	}
+	own := rs.Node.Cluster.Origin()
+	var err error
+	alert.End, err = rs.Node.Registry.AlertEnd(id)
 	// An own entry that another node showed may be a provisional one there.
 	wasListed := alert.End.Kind != "" || a.Ended != ""
-	if !wasListed && id.Origin() == own.Country && a.Encounter.Node != rs.Consistency.Stamp().Node {
+	if !wasListed && id.Origin() == own.Country && a.Encounter.Node != rs.Node.Consensus.Stamp().Node {
 		return lifecycle.Alert{ID: id, Unknown: true}, err
 	}
 	return alert, err
@@ -103,7 +102,7 @@ func (rs *Records) DescribeAlert(
 	out := &client.EntryNow{
 		Ended: client.EntryNowEnded(ended), EndKind: client.EndKind(cmp.Or(next.EndKind, alert.End.Kind)),
 		Unknown: alert.Unknown && ended == "", MayHaveExpired: alert.MayHaveExpired && ended == "",
-		Stamp: wire.StampOut(rs.Consistency.Stamp()),
+		Stamp: wire.StampOut(rs.Node.Consensus.Stamp()),
 	}
 	if ended != "" || out.Unknown || out.MayHaveExpired {
 		out.Advice = wire.AdviceOut(next.Advice)

@@ -1,21 +1,20 @@
 package access
 
 import (
-	"context"
 	"testing"
 
 	"vigie/api/internal/request"
+	"vigie/cluster"
+	"vigie/node"
 	"vigie/watchlist"
 	"vigie/watchlist/list/entrytest"
 	"vigie/watchlist/stop/lifecycle"
 )
 
 // currentList is a node whose list is up to date.
-type currentList struct{}
+type currentList struct{ cluster.Consensus }
 
-func (currentList) WaitIndex(context.Context, uint64) error { return nil }
-func (currentList) Linearizable(context.Context) error      { return nil }
-func (currentList) Stamp() watchlist.ListStamp              { return watchlist.ListStamp{Connected: true} }
+func (currentList) Stamp() watchlist.ListStamp { return watchlist.ListStamp{Connected: true} }
 
 func makeCallAs(role watchlist.Role) *request.Call {
 	c := &request.Call{}
@@ -24,7 +23,7 @@ func makeCallAs(role watchlist.Role) *request.Call {
 }
 
 func TestEveryEntryFieldHasItsPlaceAtTheSecondLine(t *testing.T) {
-	records := &Records{Env: &request.Env{Consistency: currentList{}}}
+	records := &Records{Env: &request.Env{Node: &node.Node{Consensus: currentList{}}}}
 	view := func(e *watchlist.Entry) any {
 		alert := lifecycle.AlertOf(e, entrytest.BeforeAll)
 		return records.DescribeAlert(makeCallAs(watchlist.RoleSupervisor), Visibility{}, alert, lifecycle.Instruction{}, nil, 0)

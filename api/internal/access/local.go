@@ -14,15 +14,15 @@ import (
 const maxSendDelay = 10 * time.Second
 
 // DecidesAlone reports whether verdicts and measures may take effect on this node before the cluster has them.
-func (rs *Records) DecidesAlone() bool { return rs.Local.DecidesAlone() }
+func (rs *Records) DecidesAlone() bool { return rs.Node.Records.DecidesAlone() }
 
 // IsEdgePost reports whether this node's records belong to a home cluster.
-func (rs *Records) IsEdgePost() bool { return rs.Local.IsEdgePost() }
+func (rs *Records) IsEdgePost() bool { return rs.Node.Records.IsEdgePost() }
 
 // IsCutOff reports whether the node has no link. A record that has been unsent since changedAt shows that before the stamp does.
 func (rs *Records) IsCutOff(isUnsent bool, changedAt int64) bool {
 	isOverdue := isUnsent && rs.Now().Sub(time.UnixMilli(changedAt)) > maxSendDelay
-	return isOverdue || !rs.Consistency.Stamp().Connected
+	return isOverdue || !rs.Node.Consensus.Stamp().Connected
 }
 
 // NoteDelay has an instruction say that the alert may have ended unheard: this node is cut off, its owner's list is late, or the
@@ -31,7 +31,7 @@ func (rs *Records) NoteDelay(next *lifecycle.Instruction, entry watchlist.EntryI
 	isLate := func(p watchlist.PartnerAge) bool { return p.Origin == entry.Origin() && (p.Late || p.Quarantine != "") }
 	if isCutOff {
 		next.NoteCutOff()
-	} else if slices.ContainsFunc(rs.Consistency.Stamp().Partners, isLate) {
+	} else if slices.ContainsFunc(rs.Node.Consensus.Stamp().Partners, isLate) {
 		next.NoteLateList()
 	}
 	next.NoteRestore(rs.Access.adviseOnRestore(entry))
@@ -39,7 +39,7 @@ func (rs *Records) NoteDelay(next *lifecycle.Instruction, entry watchlist.EntryI
 
 // RequireAppointed refuses an account of an edge post that the home does not let decide.
 func (rs *Records) RequireAppointed(c *request.Call) error {
-	if rs.Local.IsAppointed(c.Caller.ID) {
+	if rs.Node.Records.IsAppointed(c.Caller.ID) {
 		return nil
 	}
 	var next lifecycle.Instruction

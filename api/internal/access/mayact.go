@@ -43,7 +43,7 @@ func (rs *Records) RequireWholeStop(c *request.Call, a *watchlist.Adjudication) 
 // RequireVerdict refuses a verdict on a record that the caller may not read. A verdict counts for all warrants of the listed person,
 // so the caller must be allowed to read their records too. The record need not exist yet.
 func (rs *Records) RequireVerdict(c *request.Call, v Visibility, id watchlist.AdjudicationID, e *watchlist.Encounter) error {
-	a, err := rs.Adjudications.Adjudication(id)
+	a, err := rs.Node.Records.Adjudication(id)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		a = watchlist.Adjudication{Encounter: *e}
 	} else if err != nil {
@@ -60,12 +60,9 @@ func (rs *Records) RequireVerdict(c *request.Call, v Visibility, id watchlist.Ad
 
 // requireSiblings refuses an act if it concerns another referred record of the stop that the caller may not read.
 func (rs *Records) requireSiblings(c *request.Call, a *watchlist.Adjudication, concerns func(*watchlist.Adjudication) bool) error {
-	v, err := rs.Access.VisibilityOf(c)
-	if err != nil {
-		return err
-	}
+	v := rs.Access.VisibilityOf(c)
 	for _, id := range a.Siblings {
-		other, err := rs.Adjudications.Adjudication(id)
+		other, err := rs.Node.Records.Adjudication(id)
 		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 			return err
 		}
@@ -151,7 +148,7 @@ func (rs *Records) offerUnordered(next *lifecycle.Instruction, a *watchlist.Adju
 
 // RequireClearingLink refuses a clearance, or its revocation, that could not reach the cluster from here.
 func (rs *Records) RequireClearingLink(c *request.Call) error {
-	if !rs.Consistency.Stamp().Connected {
+	if !rs.Node.Consensus.Stamp().Connected {
 		return &request.Error{Code: "no_leader", Detail: clearingCutOffAdvice.En, Advice: clearingCutOffAdvice}
 	}
 	return rs.RequireAppointed(c)

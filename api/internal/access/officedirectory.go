@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/node/feed/region"
 	"vigie/watchlist"
@@ -15,11 +14,6 @@ import (
 // Offices collects the names from this node's state. It is safe for concurrent use.
 type Offices struct {
 	*request.Env
-	Accounts  backend.AccountLister
-	Cluster   backend.ClusterInfo
-	EdgePosts backend.EdgePosts
-	Services  backend.Services
-	Served    backend.Thefts
 }
 
 // Known holds the names that are in use at one moment.
@@ -38,13 +32,13 @@ type Known struct {
 
 // Read returns the names in use. Disabled accounts and ended keys don't count, so a mistyped name leaves with its last user.
 func (d *Offices) Read() (*Known, error) {
-	host, errHost := d.Cluster.Origin()
-	users, errUsers := d.Accounts.Users()
-	keys, errKeys := d.Accounts.APIKeys()
-	edges, errEdges := d.EdgePosts.EdgePosts()
+	host := d.Node.Cluster.Origin()
+	users, errUsers := d.Node.Accounts.Users()
+	keys, errKeys := d.Node.Accounts.APIKeys()
+	edges, errEdges := d.Node.Posts.EdgePosts()
 	edges = slices.DeleteFunc(slices.Clone(edges), func(p region.EdgePostStatus) bool { return p.RemovedAt > 0 })
 	posts, errPosts := d.listMachinesPosts(edges)
-	if err := errors.Join(errHost, errUsers, errKeys, errEdges, errPosts); err != nil {
+	if err := errors.Join(errUsers, errKeys, errEdges, errPosts); err != nil {
 		return nil, err
 	}
 	var guests []string
@@ -59,7 +53,7 @@ func (d *Offices) Read() (*Known, error) {
 			posts, guests = append(posts, key.Post), append(guests, key.Authority)
 		}
 	}
-	k := &Known{Posts: sortNames(posts), host: host.Authority, guests: sortNames(guests), rules: d.Services.Between()}
+	k := &Known{Posts: sortNames(posts), host: host.Authority, guests: sortNames(guests), rules: d.Node.Cluster.Replica.FSM.Between()}
 	k.edges, k.local = edges, indexLocalAccounts(edges)
 	// The rules' spelling wins, so that a new rule that is chosen from the list is spelled like the others.
 	services := watchlist.AddOffices(sortNames(k.rules.ListServices()), k.guests...)
@@ -73,7 +67,7 @@ func (d *Offices) listMachinesPosts(edges []region.EdgePostStatus) ([]string, er
 	for _, edge := range edges {
 		posts = append(posts, edge.Name)
 	}
-	served, err := d.Served.ListNodePosts()
+	served, err := d.Node.Thefts.ListNodePosts()
 	return append(posts, served...), err
 }
 

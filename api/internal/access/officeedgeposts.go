@@ -2,7 +2,6 @@ package access
 
 import (
 	"vigie/api/client"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/wire"
 	"vigie/node/feed/region"
 	"vigie/watchlist"
@@ -64,7 +63,7 @@ func PostSummaryOut(posts []region.EdgePostStatus) client.PostSummary {
 }
 
 // ListToCall returns those of the posts that need a call, and the partners that lack the withdrawal of a record, or any for "".
-func ListToCall(from backend.EdgePosts, posts []region.EdgePostStatus, record string) ([]client.PostToCall, error) {
+func ListToCall(from region.Posts, posts []region.EdgePostStatus, record string) ([]client.PostToCall, error) {
 	out := postsToCallOut(posts)
 	partners, err := from.ListLackingPartners(record)
 	for _, p := range partners {

@@ -17,8 +17,6 @@ import (
 // Receipts issues and checks the receipts of leads.
 type Receipts struct {
 	*request.Env
-	// Keys returns the cluster's keys for receipts, the newest first.
-	Keys func() ([][]byte, error)
 }
 
 // receipt lets the reader of a lead give verdicts on its candidates, at any node and after any restart, although leads are not
@@ -200,7 +198,7 @@ func makeItemEncounter(search watchlist.Encounter, item receiptItem) watchlist.E
 
 // Sign returns the MACs of b under all keys that count. The first is under the newest key.
 func (rc *Receipts) Sign(b []byte) (out [][]byte, err error) {
-	keys, err := rc.Keys()
+	keys, err := rc.Node.DeriveReceiptKeys()
 	for _, key := range keys {
 		m := hmac.New(sha256.New, key)
 		m.Write(b)

@@ -55,7 +55,7 @@ func (fl *Filter) seesSubject(v Visibility, a *watchlist.Adjudication) bool {
 		inForce.Status = watchlist.StatusActive
 		return v.GroupsOf(&inForce).Has(sharing.Identity)
 	}
-	report, err := fl.Reports.Report(watchlist.ReportID(a.EntryID()))
+	report, err := fl.Node.Registry.Report(watchlist.ReportID(a.EntryID()))
 	if err != nil {
 		return errors.Is(err, watchlist.ErrNotFound) && !fl.hidesErased(v)
 	}
@@ -74,7 +74,7 @@ func (fl *Filter) HasStopped(v Visibility, a *watchlist.Adjudication) bool {
 		return false
 	}
 	for _, id := range a.Siblings {
-		if first, err := fl.Records.Adjudication(id); err == nil && first.Encounter.Query == a.StopID() {
+		if first, err := fl.Node.Records.Adjudication(id); err == nil && first.Encounter.Query == a.StopID() {
 			return fl.hasSearched(v, &first)
 		}
 	}
@@ -98,7 +98,7 @@ func (fl *Filter) hasSearched(v Visibility, a *watchlist.Adjudication) bool {
 // findService returns the service of an account, a key or an edge post's account. It is "" for the one that runs the cluster.
 func (fl *Filter) findService(account string) (string, error) {
 	if name, id := watchlist.SplitAccount(account); name != "" {
-		posts, err := fl.EdgePosts.EdgePosts()
+		posts, err := fl.Node.Posts.EdgePosts()
 		for _, p := range posts {
 			if p.Name == name {
 				return watchlist.FindPostAccount(p.Accounts, id).Service, nil
@@ -106,11 +106,11 @@ func (fl *Filter) findService(account string) (string, error) {
 		}
 		return "", err
 	}
-	user, err := fl.Accounts.User(watchlist.UserID(account))
+	user, err := fl.Node.Accounts.User(watchlist.UserID(account))
 	if !errors.Is(err, watchlist.ErrNotFound) {
 		return user.Authority, err
 	}
-	key, err := fl.Accounts.APIKey(watchlist.KeyID(account))
+	key, err := fl.Node.Accounts.APIKey(watchlist.KeyID(account))
 	return key.Authority, err
 }
 

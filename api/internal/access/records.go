@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"vigie/api/client"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/node/account"
@@ -19,20 +18,12 @@ import (
 // Records reads adjudications as far as the caller may know of them. An adjudication holds only ids, so Records adds the names.
 type Records struct {
 	*request.Env
-	Access        *Filter
-	Adjudications backend.AdjudicationReader
-	Reports       backend.ReportReader
-	Accounts      account.Accounts
-	Disclosures   backend.Disclosures
-	Thefts        backend.Thefts
-	Local         backend.LocalRecords
-	Recovery      backend.Losses
-	Decisions     backend.PartnerDecisions
+	Access *Filter
 }
 
 // ReadLimits returns the country's limits on waiting and custody. A failure must not cost the reader his order.
 func (rs *Records) ReadLimits() watchlist.CustodyLimits {
-	terms, err := rs.Decisions.PostTerms()
+	terms, err := rs.Node.Registry.PostTerms()
 	if err != nil {
 		rs.Logger.Warn("the limits on waiting and custody could not be read", "error", err)
 	}
@@ -67,7 +58,7 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 		out.Block = ""
 	}
 	out.PredatesRestore, out.HistoryGap = rs.predatesRestore(&a), describeGap(a.Gap)
-	out.StolenMachine = rs.Thefts.FindStolenSender(&a)
+	out.StolenMachine = rs.Node.Thefts.FindStolenSender(&a)
 	switch {
 	case isDocument && account.Allowed(c.Caller.Principal, account.DocumentsRead):
 		out.Document = rs.DescribeDocument(a.Encounter.Entry)
@@ -111,7 +102,7 @@ func (rs *Records) instructSecondLine(
 
 // IsReport reports whether an id is that of a reported document.
 func (rs *Records) IsReport(id watchlist.EntryID) bool {
-	_, err := rs.Reports.Report(watchlist.ReportID(id))
+	_, err := rs.Node.Registry.Report(watchlist.ReportID(id))
 	return err == nil
 }
 
@@ -123,7 +114,7 @@ func (rs *Records) IsAboutDocument(a *watchlist.Adjudication) bool {
 
 // DescribeDocument returns what every lead shows of a reported document, or only the id once the report is gone.
 func (rs *Records) DescribeDocument(id watchlist.EntryID) client.ReferredDocument {
-	r, err := rs.Reports.Report(watchlist.ReportID(id))
+	r, err := rs.Node.Registry.Report(watchlist.ReportID(id))
 	if err != nil {
 		return client.ReferredDocument{ReportId: string(id), Withdrawn: true}
 	}
@@ -151,12 +142,12 @@ func VisibleName(v Visibility, e *watchlist.Entry) string {
 
 // FindLogin returns the login of an account, or the label of a key, of this cluster, of its home or of one of its edge posts, or "".
 func (rs *Records) FindLogin(account string) string {
-	if key, err := rs.Accounts.APIKey(watchlist.KeyID(account)); err == nil {
+	if key, err := rs.Node.Accounts.APIKey(watchlist.KeyID(account)); err == nil {
 		return key.Label
 	}
-	u, err := rs.Accounts.User(watchlist.UserID(account))
+	u, err := rs.Node.Accounts.User(watchlist.UserID(account))
 	if err != nil {
-		return rs.Local.FindLogin(account)
+		return rs.Node.Records.FindLogin(account)
 	}
 	return u.Login
 }
@@ -175,12 +166,11 @@ func (rs *Records) FindLatest(ctx context.Context, id string) (watchlist.Adjudic
 
 // Find reads a record. One that HidesRecord keeps from the caller is not found.
 func (rs *Records) Find(ctx context.Context, id string) (watchlist.Adjudication, error) {
-	a, err := rs.Adjudications.Adjudication(watchlist.AdjudicationID(id))
+	a, err := rs.Node.Records.Adjudication(watchlist.AdjudicationID(id))
 	if err != nil {
 		return a, rs.explainMissing(err)
 	}
-	v, err := rs.Access.VisibilityOf(request.CallOf(ctx))
-	if err == nil && rs.Access.HidesRecord(v, &a) {
+	if rs.Access.HidesRecord(rs.Access.VisibilityOf(request.CallOf(ctx)), &a) {
 		return watchlist.Adjudication{}, rs.explainMissing(watchlist.ErrNotFound)
 	}
 	return a, err

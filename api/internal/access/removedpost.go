@@ -4,8 +4,9 @@ import (
 	"context"
 
 	"vigie/api/client"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
+	"vigie/node/search"
+	"vigie/node/stop"
 	"vigie/watchlist"
 )
 
@@ -16,7 +17,7 @@ var removedAdvice = client.Advice{
 }
 
 // RequireList refuses at an edge post that its home has removed. Its list is empty, so it would let everybody pass.
-func RequireList(local backend.LocalRecords) error {
+func RequireList(local *stop.LocalRecords) error {
 	if local.IsRemoved() {
 		return &request.Error{Code: "post_removed", Advice: removedAdvice}
 	}
@@ -25,13 +26,13 @@ func RequireList(local backend.LocalRecords) error {
 
 // ListedMatcher is a matcher that searches only while RequireList allows.
 type ListedMatcher struct {
-	backend.Matcher
-	Local backend.LocalRecords
+	search.Matcher
+	Records *stop.LocalRecords
 }
 
 // Match implements Matcher.
 func (m ListedMatcher) Match(ctx context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
-	if err := RequireList(m.Local); err != nil {
+	if err := RequireList(m.Records); err != nil {
 		return nil, err
 	}
 	return m.Matcher.Match(ctx, p)

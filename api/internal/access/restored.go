@@ -13,7 +13,7 @@ import (
 
 // adviseOnRestore returns the zero value unless the alert may have ended in a lost time. A failure must not cost the reader his lead.
 func (fl *Filter) adviseOnRestore(entry watchlist.EntryID) watchlist.Advice {
-	advice, err := fl.Restores.AdviseOnRestore(entry)
+	advice, err := fl.Node.Partners.AdviseOnRestore(entry)
 	if err != nil {
 		fl.Logger.Warn("a lead or a record is shown without what a restore means for it", "error", err)
 	}
@@ -47,7 +47,7 @@ func (rs *Records) predatesRestore(a *watchlist.Adjudication) bool {
 	if a.DecidedAt != 0 {
 		return false
 	}
-	restored, err := rs.Recovery.RestoredAt()
+	restored, err := rs.Node.Partners.RestoredAt()
 	return err == nil && a.Encounter.At < restored
 }
 
@@ -56,7 +56,7 @@ func (rs *Records) explainMissing(err error) error {
 	if !errors.Is(err, watchlist.ErrNotFound) {
 		return err
 	}
-	restored, errRestored := rs.Recovery.RestoredAt()
+	restored, errRestored := rs.Node.Partners.RestoredAt()
 	if errRestored != nil || restored+watchlist.WatchHit < rs.Now().UnixMilli() {
 		return err
 	}

@@ -25,7 +25,7 @@ func (rs *Records) ReadStop(a *watchlist.Adjudication) lifecycle.Stop {
 
 // findAcceptance returns when this country last accepted a partner's item, or 0. An edge post does not know.
 func (rs *Records) findAcceptance(item watchlist.EntryID) int64 {
-	decisions, _ := rs.Decisions.PartnerDecisions() // The record then says that it was accepted, without the date.
+	decisions, _ := rs.Node.Registry.PartnerDecisions() // The record then says that it was accepted, without the date.
 	for _, d := range decisions {
 		if last := d.Last(); d.Item == item && last.Kind == watchlist.DecisionAccept {
 			return last.At
@@ -40,7 +40,7 @@ func (rs *Records) GatherStop(a *watchlist.Adjudication, sameAs ...watchlist.Adj
 		a.Document, a.Action = true, watchlist.ActionSeizeDocument
 	}
 	stop, err := lifecycle.ReadStop(a, lifecycle.Source{
-		Record: rs.Adjudications.Adjudication,
+		Record: rs.Node.Records.Adjudication,
 		Alert:  func(a *watchlist.Adjudication, _ int64) (lifecycle.Alert, error) { return rs.FindAlert(a), nil },
 	}, rs.Now().UnixMilli(), sameAs...)
 	if err != nil {

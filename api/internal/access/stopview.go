@@ -63,10 +63,7 @@ func findEntryOnScreen(c *request.Call, l *lifecycle.Lead) *watchlist.Entry {
 // ViewOnPaper returns the view of a refreshed stop with its entries as they were compared, and notes them in the audit event. It has
 // the other leads that admits accepts.
 func (rs *Records) ViewOnPaper(c *request.Call, stop lifecycle.Stop, admits func(*lifecycle.Lead) bool) (stopview.View, error) {
-	v, err := rs.Access.VisibilityOf(c)
-	if err != nil {
-		return stopview.View{}, err
-	}
+	v := rs.Access.VisibilityOf(c)
 	var leads, evidenceOnly []stopview.Lead
 	for i, l := range stop {
 		a := l.Record
@@ -108,7 +105,7 @@ func (rs *Records) makeLead(l, first *lifecycle.Lead, e *watchlist.Entry) (stopv
 	lead.IsOverdue = lifecycle.IsOverdue(a, rs.ReadLimits(), rs.Now().UnixMilli())
 	lead.IsCorrected = l.IsCorrectedSinceSearch()
 	if a.Document {
-		if report, err := rs.Reports.Report(watchlist.ReportID(a.EntryID())); err == nil && report.Counts(rs.Now().UnixMilli()) {
+		if report, err := rs.Node.Registry.Report(watchlist.ReportID(a.EntryID())); err == nil && report.Counts(rs.Now().UnixMilli()) {
 			lead.Report = report
 		}
 	}
@@ -124,7 +121,7 @@ func (rs *Records) makeLead(l, first *lifecycle.Lead, e *watchlist.Entry) (stopv
 
 // addDisclosed returns an entry with the photos that its owner has disclosed of that very revision.
 func (rs *Records) addDisclosed(e *watchlist.Entry) (*watchlist.Entry, error) {
-	parts, err := rs.Disclosures.Disclosed(e.ID)
+	parts, err := rs.Node.Partners.Disclosed(e.ID)
 	for _, p := range parts {
 		if p.Group == sharing.Photo && p.Entry.Revision == e.Revision {
 			e = e.Clone()

@@ -7,10 +7,9 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node/account"
+	"vigie/node/search"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 	"vigie/watchlist/stop/stopview"
@@ -19,25 +18,13 @@ import (
 // Filter applies the inter-service policy: it knows who owns a record and which service may see what of it.
 type Filter struct {
 	*request.Env
-	Services    backend.Services
-	Cluster     backend.ClusterInfo
-	Entries     backend.EntryReader
-	Provisional backend.Provisional
-	// Records, Reports, Accounts and EdgePosts tell what a record is about, and which service has stopped its traveller.
-	Records   backend.RecordReader
-	Reports   backend.ReportReader
-	Accounts  account.Accounts
-	EdgePosts backend.EdgePosts
-	Notes     backend.AlertNotes
-	Local     backend.LocalRecords
-	Restores  backend.Losses
 }
 
 // Owner returns the country and service that own the records which the caller writes.
-func (fl *Filter) Owner(c *request.Call) (watchlist.Origin, error) {
-	o, err := fl.Cluster.Origin()
+func (fl *Filter) Owner(c *request.Call) watchlist.Origin {
+	o := fl.Node.Cluster.Origin()
 	o.Authority = cmp.Or(c.Caller.Authority, o.Authority)
-	return o, err
+	return o
 }
 
 // Visibility is what one caller may see of the list. The zero value sees everything.
@@ -49,23 +36,22 @@ type Visibility struct {
 }
 
 // VisibilityOf returns what the caller's service may see.
-func (fl *Filter) VisibilityOf(c *request.Call) (Visibility, error) {
-	v := Visibility{rules: fl.Services.Between()}
+func (fl *Filter) VisibilityOf(c *request.Call) Visibility {
+	v := Visibility{rules: fl.Node.Cluster.Replica.FSM.Between()}
 	if c.Caller.Role == watchlist.RoleOfficer {
 		v.officer = c.Caller.ID
 	}
-	var err error
 	if v.rules != nil {
-		v.to, err = fl.RecipientOf(c.Caller.Authority)
+		v.to = fl.RecipientOf(c.Caller.Authority)
 	}
-	return v, err
+	return v
 }
 
 // RecipientOf returns a service of this country as the sharing rules take it. The empty name is the service that runs the cluster.
-func (fl *Filter) RecipientOf(service string) (sharing.Recipient, error) {
-	host, err := fl.Cluster.Origin()
+func (fl *Filter) RecipientOf(service string) sharing.Recipient {
+	host := fl.Node.Cluster.Origin()
 	service = cmp.Or(service, host.Authority)
-	return sharing.Recipient{Kind: sharing.Authority, Country: host.Country, Authority: service, Host: host.Authority}, err
+	return sharing.Recipient{Kind: sharing.Authority, Country: host.Country, Authority: service, Host: host.Authority}
 }
 
 // SameOwner reports whether two origins are one service, however each is spelled; see sharing.Policy.SameOwner.
@@ -73,8 +59,8 @@ func (fl *Filter) SameOwner(a, b watchlist.Origin) bool {
 	if a == b {
 		return true
 	}
-	host, err := fl.Cluster.Origin()
-	return err == nil && fl.Services.Between().SameOwner(a, b, host.Authority)
+	host := fl.Node.Cluster.Origin()
+	return fl.Node.Cluster.Replica.FSM.Between().SameOwner(a, b, host.Authority)
 }
 
 // GroupsOf returns the field groups of an entry that are visible, or 0 for none.
@@ -181,7 +167,7 @@ func (fl *Filter) limitCues(v Visibility, l []watchlist.Cue) {
 		if v.rules == nil || l[i].Entry == "" {
 			continue
 		}
-		if e, err := fl.Entries.Entry(l[i].Entry); err != nil || !v.GroupsOf(e).Has(sharing.All) {
+		if e, err := fl.Node.Registry.Entry(l[i].Entry); err != nil || !v.GroupsOf(e).Has(sharing.All) {
 			l[i].Score = 0
 		}
 	}
@@ -211,8 +197,8 @@ func groupOfEvidence(k watchlist.EvidenceKind) sharing.Groups {
 // hidesErased reports whether the reader's service must not see what remains of an erased entry. The owner is erased with the
 // entry, so only the service that runs the cluster sees the remains.
 func (fl *Filter) hidesErased(v Visibility) bool {
-	own, err := fl.Cluster.Origin()
-	return err != nil || !sharing.SameService(v.to.Authority, own.Authority)
+	own := fl.Node.Cluster.Origin()
+	return !sharing.SameService(v.to.Authority, own.Authority)
 }
 
 // BeginRead calls PrepareRead, and then returns what the caller's service may see.
@@ -220,15 +206,12 @@ func (fl *Filter) BeginRead(ctx context.Context, leader bool, minIndex int64) (V
 	if err := fl.PrepareRead(ctx, leader, minIndex); err != nil {
 		return Visibility{}, err
 	}
-	return fl.VisibilityOf(request.CallOf(ctx))
+	return fl.VisibilityOf(request.CallOf(ctx)), nil
 }
 
 // RequireVisible returns the caller's visibility, and refuses to go on if the caller sees less of an entry than the groups g.
 func (fl *Filter) RequireVisible(c *request.Call, e *watchlist.Entry, g sharing.Groups) (Visibility, error) {
-	v, err := fl.VisibilityOf(c)
-	if err != nil {
-		return v, err
-	}
+	v := fl.VisibilityOf(c)
 	return v, v.Require(c, e, g)
 }
 
@@ -264,7 +247,7 @@ func (fl *Filter) markMayHaveExpired(out *client.Lead, lead *watchlist.Lead) {
 		return
 	}
 	provisionalEnds := map[watchlist.EntryID]int64{}
-	for _, p := range fl.Provisional.All() {
+	for _, p := range fl.Node.Provisional.All() {
 		provisionalEnds[p.Entry.ID] = p.EndsAt
 	}
 	mayHaveEnded := func(e *watchlist.Entry) bool {
@@ -290,7 +273,7 @@ func (fl *Filter) HidesEntry(v Visibility, id watchlist.EntryID, own watchlist.C
 	if v.rules == nil {
 		return false
 	}
-	e, err := fl.Entries.Entry(id)
+	e, err := fl.Node.Registry.Entry(id)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return id.Origin() == own && fl.hidesErased(v)
 	}
@@ -302,7 +285,7 @@ func (v Visibility) SeesAll() bool { return v.rules == nil }
 
 // FindEntry returns an entry of the list or a provisional one. It fails with watchlist.ErrNotFound if there is neither.
 func (fl *Filter) FindEntry(id watchlist.EntryID) (*watchlist.Entry, error) {
-	e, err := fl.Entries.Entry(id)
+	e, err := fl.Node.Registry.Entry(id)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return fl.FindProvisional(string(id))
 	}
@@ -338,7 +321,7 @@ type forecasts struct {
 }
 
 // NewForecasts returns the forecasts for a reader.
-func NewForecasts(forecaster backend.AlertForecaster, reader Visibility, now time.Time) forecasts {
+func NewForecasts(forecaster search.Matcher, reader Visibility, now time.Time) forecasts {
 	return forecasts{forecast: forecaster.ForecastAlerts(), reader: reader, now: now.UnixMilli()}
 }
 
@@ -367,7 +350,7 @@ func (f forecasts) NarrowFilter(keep func(*watchlist.Entry) bool, indistinct, di
 
 // FindProvisional returns the provisional entry with an id, or watchlist.ErrNotFound.
 func (fl *Filter) FindProvisional(id string) (*watchlist.Entry, error) {
-	for _, p := range fl.Provisional.All() {
+	for _, p := range fl.Node.Provisional.All() {
 		if string(p.Entry.ID) == id {
 			return p.Entry, nil
 		}
@@ -377,10 +360,7 @@ func (fl *Filter) FindProvisional(id string) (*watchlist.Entry, error) {
 
 // CheckOwner refuses a change of a record that another country or service owns.
 func (fl *Filter) CheckOwner(c *request.Call, o watchlist.Origin) error {
-	own, err := fl.Owner(c)
-	if err != nil {
-		return err
-	}
+	own := fl.Owner(c)
 	if o.Country != own.Country {
 		return request.FailDetail("foreign_origin",
 			"This is a read-only copy of an entry of "+string(o.Country)+": only that country changes it.")

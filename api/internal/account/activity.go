@@ -139,7 +139,7 @@ func (a *Activity) changeUse(ctx context.Context, who *account.Identity, change 
 	interval := findReportInterval(who)
 	isNews := interval > 0 && use.attendedAt-who.Terms.ActiveAt >= interval
 	hasPaused := now-use.reportedAt >= min(interval, HandoverPause.Milliseconds())
-	if isNews && hasPaused && a.Consistency.Stamp().Connected {
+	if isNews && hasPaused && a.Node.Consensus.Stamp().Connected {
 		use.reportedAt = now
 		go a.report(context.WithoutCancel(ctx), command.New(who.ID, command.SessionTouch{TokenHash: who.TokenHash, At: use.attendedAt}))
 	}
@@ -167,5 +167,5 @@ func (a *Activity) forgetEnded(now int64) {
 func (a *Activity) report(ctx context.Context, touch command.Envelope) {
 	ctx, cancel := context.WithTimeout(ctx, a.WriteTimeout)
 	defer cancel()
-	_, _ = a.Writer.Propose(ctx, touch) // After a failure the use is still news, and a later request tries again.
+	_, _ = a.Node.Consensus.Propose(ctx, touch) // After a failure the use is still news, and a later request tries again.
 }

@@ -6,8 +6,9 @@ import (
 	"testing/synctest"
 	"time"
 
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
+	"vigie/cluster"
+	"vigie/node"
 	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -15,7 +16,7 @@ import (
 
 // touchedCluster replicates the uses of one session.
 type touchedCluster struct {
-	backend.Consistency
+	cluster.Consensus
 	who      account.Identity
 	isCutOff bool
 	writes   int
@@ -35,7 +36,7 @@ func TestActivityReachesOtherNodes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := new(touchedCluster)
 		c.who.Terms = watchlist.SessionTerms{IdleLimit: 30 * 60_000, ActiveAt: time.Now().UnixMilli()}
-		env := &request.Env{Writer: c, Consistency: c, Now: time.Now}
+		env := &request.Env{Node: &node.Node{Consensus: c}, Now: time.Now}
 		here, there := &Activity{Env: env}, &Activity{Env: env}
 		ask := func(minutes int, isActivity, wantIdleHere, wantIdleThere bool) {
 			t.Helper()

@@ -17,7 +17,6 @@ import (
 type Handover struct {
 	*request.Env
 	Authenticator *account.Authenticator
-	Accounts      account.Accounts
 
 	mu       sync.Mutex // held while the cluster is told of a session
 	failedAt time.Time  // when the cluster last failed to take one; guarded by mu
@@ -37,7 +36,7 @@ func (h *Handover) SyncSession(ctx context.Context, who *account.Identity) bool 
 
 // tryLock takes mu if the cluster can be told of a session now, and reports whether it did.
 func (h *Handover) tryLock() bool {
-	if !h.Consistency.Stamp().Connected || !h.mu.TryLock() {
+	if !h.Node.Consensus.Stamp().Connected || !h.mu.TryLock() {
 		return false
 	}
 	if h.Now().Sub(h.failedAt).Abs() < HandoverPause {
@@ -99,9 +98,9 @@ func (h *Handover) deliverLogout(ctx context.Context) bool {
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), h.ReadTimeout)
 	defer cancel()
-	r, err := h.Writer.Propose(ctx, command.New(logout.Actor, logout.Drop))
+	r, err := h.Node.Consensus.Propose(ctx, command.New(logout.Actor, logout.Drop))
 	if err == nil {
-		err = h.Consistency.WaitIndex(ctx, r.Index) // Until then the sessions would hold here again.
+		err = h.Node.Consensus.WaitIndex(ctx, r.Index) // Until then the sessions would hold here again.
 	}
 	if err != nil {
 		h.failedAt = h.Now()
@@ -120,7 +119,7 @@ func (h *Handover) handOver(ctx context.Context, hash string) bool {
 	defer h.mu.Unlock()
 	l, ok := h.Authenticator.Local.Get(hash)
 	if !ok {
-		_, err := h.Accounts.Session(hash)
+		_, err := h.Node.Accounts.Session(hash)
 		return err == nil // handed over by now, or refused
 	}
 	later := func() bool {
@@ -129,14 +128,14 @@ func (h *Handover) handOver(ctx context.Context, hash string) bool {
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), h.ReadTimeout)
 	defer cancel()
-	if h.Consistency.Linearizable(ctx) != nil {
+	if h.Node.Consensus.Linearizable(ctx) != nil {
 		return later()
 	}
-	if _, err := h.Accounts.Session(hash); err == nil {
+	if _, err := h.Node.Accounts.Session(hash); err == nil {
 		h.Authenticator.Local.Drop(hash) // an earlier try came further than its answer
 		return true
 	}
-	u, err := h.Accounts.User(l.User)
+	u, err := h.Node.Accounts.User(l.User)
 	if errors.Is(err, watchlist.ErrNotFound) || err == nil && (u.Disabled || l.PasswordHash != "" && l.PasswordHash != u.PasswordHash) {
 		h.Authenticator.Local.Drop(hash)
 		return false
@@ -148,8 +147,8 @@ func (h *Handover) handOver(ctx context.Context, hash string) bool {
 	if l.Passkey.ID != nil {
 		body = command.PasskeyUse{ID: l.Passkey.ID, Counter: l.Passkey.Counter, Session: l.Session, Account: u.Revision}
 	}
-	r, err := h.Writer.Propose(ctx, command.New(string(l.User), body))
-	if err != nil || r.Code == command.OK && h.Consistency.WaitIndex(ctx, r.Index) != nil {
+	r, err := h.Node.Consensus.Propose(ctx, command.New(string(l.User), body))
+	if err != nil || r.Code == command.OK && h.Node.Consensus.WaitIndex(ctx, r.Index) != nil {
 		return later()
 	}
 	h.Authenticator.Local.Drop(hash)

@@ -33,11 +33,11 @@ type maker struct {
 }
 
 func (h *Handler) readKeyMakers() (*keyMakers, error) {
-	keys, err := h.AccountList.APIKeys()
+	keys, err := h.Node.Accounts.APIKeys()
 	if err != nil {
 		return nil, err
 	}
-	users, err := h.AccountList.Users()
+	users, err := h.Node.Accounts.Users()
 	if err != nil {
 		return nil, err
 	}
@@ -48,7 +48,7 @@ func (h *Handler) readKeyMakers() (*keyMakers, error) {
 	}
 	for _, k := range keys {
 		hasExpired := k.ExpiresAt != 0 && k.ExpiresAt <= h.Now().UnixMilli()
-		isShutOut := h.Orders.IsShutOut(string(k.ID))
+		isShutOut := h.Node.Accounts.IsShutOut(string(k.ID))
 		m.byID[string(k.ID)] = maker{name: k.Label, isActive: !k.Revoked && !hasExpired && !isShutOut, madeBy: k.By, expiresAt: k.ExpiresAt}
 	}
 	return m, nil
@@ -131,10 +131,10 @@ func (h *Handler) checkKeyMaker(who *account.Identity) error {
 	if err != nil || person.Provider == "" {
 		return err
 	}
-	trust := max(h.SignIn.Trust, h.SessionLife).Milliseconds()
+	trust := max(h.Node.SignIn.Trust, h.SessionLife).Milliseconds()
 	endsAt, now := person.ProvedAt+trust, h.Now().UnixMilli()
 	switch {
-	case now-h.Consistency.Stamp().AgeMillis >= endsAt:
+	case now-h.Node.Consensus.Stamp().AgeMillis >= endsAt:
 		return account.ErrMakerUnproved
 	case now >= endsAt-trust/2 && endsLater(who.KeyExpiresAt, endsAt):
 		who.KeyExpiresAt = endsAt // Every answer warns the holder.
@@ -146,7 +146,7 @@ func (h *Handler) checkKeyMaker(who *account.Identity) error {
 func (h *Handler) findPersonBehind(id string) (watchlist.User, error) {
 	var seen []string
 	for !slices.Contains(seen, id) {
-		key, err := h.Accounts.APIKey(watchlist.KeyID(id))
+		key, err := h.Node.Accounts.APIKey(watchlist.KeyID(id))
 		if errors.Is(err, watchlist.ErrNotFound) {
 			break
 		} else if err != nil || key.By == "" {
@@ -154,7 +154,7 @@ func (h *Handler) findPersonBehind(id string) (watchlist.User, error) {
 		}
 		seen, id = append(seen, id), key.By
 	}
-	person, err := h.Accounts.User(watchlist.UserID(id))
+	person, err := h.Node.Accounts.User(watchlist.UserID(id))
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return watchlist.User{}, nil
 	}

@@ -56,7 +56,7 @@ func (h *Handler) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject)
 	if req.Body.Templates {
 		c.Event.Changes = append(c.Event.Changes, "templates")
 	}
-	if old, err := h.Accounts.APIKey(watchlist.KeyID(id)); err == nil &&
+	if old, err := h.Node.Accounts.APIKey(watchlist.KeyID(id)); err == nil &&
 		h.Now().UnixMilli()-old.CreatedAt > IdempotencyLife.Milliseconds() {
 		// The idempotency key is long forgotten: it must not replace that key.
 		return nil, request.Fail("exists")
@@ -99,7 +99,7 @@ func (h *Handler) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject)
 		if err := h.WaitIndex(ctx, r.Index); err != nil {
 			return nil, err
 		}
-		stored, err := h.Accounts.APIKey(k.ID)
+		stored, err := h.Node.Accounts.APIKey(k.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -116,7 +116,7 @@ func (h *Handler) RevokeKey(ctx context.Context, req gen.RevokeKeyRequestObject)
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
 	}
-	k, err := h.Accounts.APIKey(watchlist.KeyID(req.Key))
+	k, err := h.Node.Accounts.APIKey(watchlist.KeyID(req.Key))
 	if err != nil {
 		return nil, err
 	}

@@ -14,7 +14,7 @@ import (
 // ListOffices lists the known posts, and for whoever manages the accounts also the services.
 func (h *Handler) ListOffices(ctx context.Context, _ gen.ListOfficesRequestObject) (gen.ListOfficesResponseObject, error) {
 	c := request.CallOf(ctx)
-	c.SetStamp(h.Consistency.Stamp())
+	c.SetStamp(h.Node.Consensus.Stamp())
 	known, err := h.Offices.Read()
 	if err != nil {
 		return nil, err
@@ -29,10 +29,10 @@ func (h *Handler) ListOffices(ctx context.Context, _ gen.ListOfficesRequestObjec
 // normaliseService returns a service's name as accounts store it, which is "" for the service that runs the cluster. Another spelling of
 // that service is refused, because a guess could give its rights away.
 func (h *Handler) normaliseService(name string) (string, error) {
-	host, err := h.Cluster.Origin()
+	host := h.Node.Cluster.Origin()
 	switch {
-	case err != nil || name == "" || sharing.SameService(name, host.Authority):
-		return "", err
+	case name == "" || sharing.SameService(name, host.Authority):
+		return "", nil
 	case watchlist.SameOffice(name, host.Authority):
 		return "", request.FailField("invalid", "/authority", "like_host",
 			"this reads like "+host.Authority+", which runs the cluster: leave the service out to give its rights, or use another name")

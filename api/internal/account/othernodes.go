@@ -16,9 +16,9 @@ import (
 // listOtherNodes returns the other members that a client at clientIP can turn to, by name. A stolen node is left out from the report
 // on, even if its removal has to wait.
 func (h *Handler) listOtherNodes(status *node.Status, clientIP string) ([]client.OtherNode, error) {
-	excluded := []watchlist.NodeID{status.Node.ID}
+	excluded := []watchlist.NodeID{status.ID}
 	if len(status.Members) > 1 {
-		cases, err := h.Thefts.ListThefts()
+		cases, err := h.Node.Thefts.ListThefts()
 		if err != nil {
 			return nil, err
 		}

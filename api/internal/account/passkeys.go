@@ -60,7 +60,7 @@ func (h *Handler) signInByPasskey(ctx context.Context, proof *client.PasskeyProo
 	if err != nil {
 		return client.Session{}, err
 	}
-	u, err := h.Accounts.User(in.User())
+	u, err := h.Node.Accounts.User(in.User())
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return client.Session{}, request.Fail("invalid_credentials")
 	} else if err != nil {
@@ -75,7 +75,7 @@ func (h *Handler) signInByPasskey(ctx context.Context, proof *client.PasskeyProo
 	if err != nil {
 		return client.Session{}, err
 	}
-	if now.Provider != "" && h.Now().UnixMilli()-now.ProvedAt > h.SignIn.Trust.Milliseconds() {
+	if now.Provider != "" && h.Now().UnixMilli()-now.ProvedAt > h.Node.SignIn.Trust.Milliseconds() {
 		return client.Session{}, request.Fail("provider_due")
 	}
 	if now.Provider == "" && h.needsTwoFactors(now.Role) {
@@ -86,7 +86,7 @@ func (h *Handler) signInByPasskey(ctx context.Context, proof *client.PasskeyProo
 
 // checkPasskey checks a proof against the passkeys of the account that it names.
 func (h *Handler) checkPasskey(ctx context.Context, in *account.PasskeyProof) (account.Proved, error) {
-	list, err := h.Passkeys.Passkeys(in.User())
+	list, err := h.Node.Registry.Passkeys(in.User())
 	if err != nil {
 		return account.Proved{}, err
 	}
@@ -139,7 +139,7 @@ func (h *Handler) ListMyPasskeys(ctx context.Context, _ gen.ListMyPasskeysReques
 	if c.Caller.Machine {
 		return nil, request.Fail("people_only")
 	}
-	list, err := h.Passkeys.Passkeys(watchlist.UserID(c.Caller.ID))
+	list, err := h.Node.Registry.Passkeys(watchlist.UserID(c.Caller.ID))
 	if err != nil {
 		return nil, err
 	}
@@ -159,7 +159,7 @@ func (h *Handler) BeginMyPasskey(ctx context.Context, req gen.BeginMyPasskeyRequ
 	if err != nil {
 		return nil, err
 	}
-	list, err := h.Passkeys.Passkeys(u.ID)
+	list, err := h.Node.Registry.Passkeys(u.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -168,7 +168,7 @@ func (h *Handler) BeginMyPasskey(ctx context.Context, req gen.BeginMyPasskeyRequ
 		return nil, err
 	}
 	post := ""
-	if home := h.Cluster.Status().Home; home != nil {
+	if home := h.Node.Status().Home; home != nil {
 		post = home.Post
 	}
 	handle := account.UserHandle(u.ID, post)
@@ -225,10 +225,10 @@ func (h *Handler) ListUserPasskeys(ctx context.Context, req gen.ListUserPasskeys
 	if err := h.PrepareRead(ctx, true, 0); err != nil {
 		return nil, err
 	}
-	if _, err := h.Accounts.User(watchlist.UserID(req.User)); err != nil {
+	if _, err := h.Node.Accounts.User(watchlist.UserID(req.User)); err != nil {
 		return nil, err
 	}
-	list, err := h.Passkeys.Passkeys(watchlist.UserID(req.User))
+	list, err := h.Node.Registry.Passkeys(watchlist.UserID(req.User))
 	if err != nil {
 		return nil, err
 	}
@@ -259,7 +259,7 @@ func (h *Handler) dropPasskey(ctx context.Context, user watchlist.UserID, handle
 	if err := h.CatchUp(ctx); err != nil {
 		return err
 	}
-	list, err := h.Passkeys.Passkeys(user)
+	list, err := h.Node.Registry.Passkeys(user)
 	if err != nil {
 		return err
 	}

@@ -130,7 +130,7 @@ func (h *Handler) syncProviderAccount(ctx context.Context, told *watchlist.User)
 	if err := h.CatchUp(ctx); err != nil {
 		return *told, err
 	}
-	known, err := h.Accounts.User(told.ID)
+	known, err := h.Node.Accounts.User(told.ID)
 	if known.Login != told.Login {
 		if err := h.refuseLookAlike(told); err != nil {
 			return *told, err

@@ -20,11 +20,11 @@ var secondFactorElsewhere = client.Advice{
 // needsTwoFactors reports whether a role signs in with two factors, and says yes if the rule can't be read. An edge post without
 // passkeys does not follow its home, because its staff have no other node to turn to.
 func (h *Handler) needsTwoFactors(role watchlist.Role) bool {
-	ofMembers, ofHome, err := h.Factors.ListTwoFactorRoles()
+	ofMembers, ofHome, err := h.Node.Accounts.ListTwoFactorRoles()
 	if err != nil || slices.Contains(ofMembers, role) {
 		return true
 	}
-	return h.passkeys != nil && (slices.Contains(h.SignIn.Both, role) || slices.Contains(ofHome, role))
+	return h.passkeys != nil && (slices.Contains(h.Node.SignIn.Both, role) || slices.Contains(ofHome, role))
 }
 
 // hasTwoFactors reports whether the sign-in does for every role. A provider's account has no password, so there the PIN or the
@@ -46,7 +46,7 @@ func (h *Handler) checkSecondFactor(ctx context.Context, u *signedInUser, proof 
 		return &request.Error{Code: "passkey_due", Detail: detail, Advice: secondFactorElsewhere}
 	}
 	if proof.Ticket == "" {
-		list, err := h.Passkeys.Passkeys(u.ID)
+		list, err := h.Node.Registry.Passkeys(u.ID)
 		if err == nil && len(list) > 0 {
 			err = request.Fail("passkey_required")
 		}
@@ -94,11 +94,11 @@ func (h *Handler) CheckSession(c *request.Call, who *account.Identity) error {
 }
 
 func (h *Handler) readFactors(who *account.Identity) (passkeys []watchlist.Passkey, isOfProvider bool, err error) {
-	u, err := h.Accounts.User(watchlist.UserID(who.ID))
+	u, err := h.Node.Accounts.User(watchlist.UserID(who.ID))
 	if err != nil {
 		return nil, false, err
 	}
-	if passkeys, err = h.Passkeys.Passkeys(u.ID); err != nil {
+	if passkeys, err = h.Node.Registry.Passkeys(u.ID); err != nil {
 		return nil, false, fmt.Errorf("read the passkeys: %w", err)
 	}
 	return passkeys, u.Provider != "", nil

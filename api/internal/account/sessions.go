@@ -85,9 +85,9 @@ func (h *Handler) countAttempt(ctx context.Context, login string) error {
 // password wrong or the account disabled.
 func (h *Handler) checkLogin(ctx context.Context, login, password string) (*signedInUser, error) {
 	u, err := h.checkPasswordOfNamesakes(ctx, login, password)
-	if request.HasCode(err, "invalid_credentials") && h.Consistency.Stamp().Connected && h.CatchUp(ctx) == nil {
+	if request.HasCode(err, "invalid_credentials") && h.Node.Consensus.Stamp().Connected && h.CatchUp(ctx) == nil {
 		// The account may have been made, or its password changed, at another node a moment ago.
-		if now, rerr := h.Accounts.UserByLogin(cmp.Or(u.LoginKey(), login)); rerr == nil && now.PasswordHash != u.PasswordHash {
+		if now, rerr := h.Node.Accounts.UserByLogin(cmp.Or(u.LoginKey(), login)); rerr == nil && now.PasswordHash != u.PasswordHash {
 			u, err = h.checkPassword(ctx, login, password)
 		}
 	}
@@ -100,7 +100,7 @@ func (h *Handler) checkLogin(ctx context.Context, login, password string) (*sign
 
 // checkPassword checks a password against this node's copy of the account. It returns the account also if the password is wrong.
 func (h *Handler) checkPassword(ctx context.Context, login, password string) (watchlist.User, error) {
-	u, err := h.Accounts.UserByLogin(login)
+	u, err := h.Node.Accounts.UserByLogin(login)
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return u, err
 	}
@@ -125,7 +125,7 @@ func (h *Handler) recheckAccount(ctx context.Context, u *watchlist.User) (now wa
 	} else if err != nil {
 		return now, false, err
 	}
-	now, err = h.Accounts.User(u.ID)
+	now, err = h.Node.Accounts.User(u.ID)
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return now, false, err
 	}
@@ -173,11 +173,8 @@ func (h *Handler) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 		return nil, err
 	}
 	perms := wire.Map(account.Granted(who.Principal), wire.Cast[string, account.Permission])
-	service, err := h.Access.Owner(request.CallOf(ctx))
-	if err != nil {
-		return nil, err
-	}
-	status := h.Cluster.Status()
+	service := h.Access.Owner(request.CallOf(ctx))
+	status := h.Node.Status()
 	others, err := h.listOtherNodes(&status, request.CallOf(ctx).IP)
 	if err != nil {
 		return nil, err
@@ -186,9 +183,10 @@ func (h *Handler) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 	return gen.GetMe200JSONResponse{
 		Country: client.Country(service.Country),
 		Id:      who.ID, Name: who.Name, Kind: kind, Role: client.Role(who.Role), Post: who.Post, Authority: service.Authority,
-		MustChange: who.MustChange, MustEnrol: owes, NodeName: status.Node.Name, OtherNodes: others,
-		Permissions: perms, Stamp: wire.StampOut(h.Consistency.Stamp()), KeyExpiry: wire.KeyExpiryOut(who.KeyExpiresAt, h.Now()),
-		UsualPurpose: client.Purpose(h.Purpose), UsualReason: h.Reason, Provider: provider, SessionAgeMs: age.Milliseconds(),
+		MustChange: who.MustChange, MustEnrol: owes, NodeName: status.Name, OtherNodes: others,
+		Permissions: perms, Stamp: wire.StampOut(h.Node.Consensus.Stamp()), KeyExpiry: wire.KeyExpiryOut(who.KeyExpiresAt, h.Now()),
+		UsualPurpose: client.Purpose(cmp.Or(h.Node.Config.Node.Purpose, string(watchlist.PurposeBorderCheck))),
+		UsualReason:  h.Node.Config.Node.Reason, Provider: provider, SessionAgeMs: age.Milliseconds(),
 		Losses: wire.DeskLossesOut(status.Losses, who.Role), Console: console.Script(),
 	}, nil
 }
@@ -206,7 +204,7 @@ func (h *Handler) ChangeMyPassword(ctx context.Context, req gen.ChangeMyPassword
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
 	}
-	u, err := h.Accounts.User(watchlist.UserID(c.Caller.ID))
+	u, err := h.Node.Accounts.User(watchlist.UserID(c.Caller.ID))
 	if err != nil {
 		return nil, err
 	}

@@ -11,7 +11,6 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/node/account"
@@ -29,20 +28,8 @@ type Config struct {
 	Authenticator *account.Authenticator
 	Activity      *Activity
 	Handover      *Handover
-	Accounts      account.Accounts
-	AccountList   backend.AccountLister
-	Passkeys      backend.PasskeyReader
-	Cluster       backend.ClusterInfo
-	Factors       backend.FactorRules
-	Orders        account.HomeOrders
-	Thefts        backend.Thefts
 
-	SignIn        account.SignIn
 	SessionLife   time.Duration
-	Purpose       watchlist.Purpose
-	Reason        string
-	ReceiptKeys   func() ([][]byte, error)
-	Passwords     account.Params
 	PasswordSlots int
 }
 
@@ -70,13 +57,13 @@ func New(c Config) (h *Handler, err error) {
 		addrLimit:  account.NewLimiter(addrEvery, AddrBurst, loginKeys),
 		guessLimit: account.NewLimiter(GuessEvery, GuessBurst, guessKeys),
 	}
-	if h.hasher, err = account.NewHasher(c.Passwords, c.PasswordSlots); err != nil {
+	if h.hasher, err = account.NewHasher(account.PasswordCost(), c.PasswordSlots); err != nil {
 		return nil, err
 	}
-	if h.unlockHasher, err = account.NewHasher(c.Passwords, 1); err != nil {
+	if h.unlockHasher, err = account.NewHasher(account.PasswordCost(), 1); err != nil {
 		return nil, err
 	}
-	in, tickets := c.SignIn, account.NewTickets(c.ReceiptKeys)
+	in, tickets := c.Node.SignIn, account.NewTickets(c.Node.DeriveReceiptKeys)
 	if in.Provider != nil {
 		h.provider = account.NewProvider(*in.Provider, tickets, c.Now)
 	}
@@ -90,7 +77,7 @@ func New(c Config) (h *Handler, err error) {
 func (h *Handler) GetSignIn(context.Context, gen.GetSignInRequestObject) (gen.GetSignInResponseObject, error) {
 	out := gen.GetSignIn200JSONResponse{Passkeys: h.passkeys != nil}
 	if h.provider != nil {
-		out.Provider = h.SignIn.ProviderName
+		out.Provider = h.Node.SignIn.ProviderName
 	}
 	return out, nil
 }
@@ -113,7 +100,7 @@ type signedInUser struct {
 // startSession starts a session. At a node that is cut off, the session is valid at that node only.
 func (h *Handler) startSession(ctx context.Context, u *signedInUser) (client.Session, error) {
 	c := request.CallOf(ctx)
-	if h.Thefts.IsExpelled() {
+	if h.Node.Thefts.IsExpelled() {
 		return client.Session{}, request.Fail("machine_expelled")
 	}
 	if u.Unconfirmed {
@@ -126,9 +113,9 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (client.Ses
 	now := h.Now()
 	ends := now.Add(h.SessionLife)
 	session := watchlist.Session{TokenHash: token.Hash(), User: u.ID, CreatedAt: now.UnixMilli(), ExpiresAt: ends.UnixMilli()}
-	session.Node, session.ProviderSignIn = h.Cluster.Status().Node.ID, u.nameProviderSignIn()
+	session.Node, session.ProviderSignIn = h.Node.Cluster.ID(), u.nameProviderSignIn()
 	session.Terms = watchlist.SessionTerms{
-		IdleLimit: h.SignIn.Idle.Milliseconds(), ActiveAt: session.CreatedAt,
+		IdleLimit: h.Node.SignIn.Idle.Milliseconds(), ActiveAt: session.CreatedAt,
 		IsScreen: c.IsBackground || u.provider, HasOneFactor: !u.hasTwoFactors(),
 	}
 	c.Event.Changes = append(c.Event.Changes, u.describeMethods()...)
@@ -211,9 +198,9 @@ func (u *signedInUser) makeIdempotency(s watchlist.Session) request.Idempotency 
 // allowsOffline reports whether a role may sign in although the node is cut off. Beyond the limit only the staff of a crossing may, so
 // that none closes; they can't browse the list then.
 func (h *Handler) allowsOffline(role watchlist.Role) bool {
-	limit := h.SignIn.Offline
+	limit := h.Node.SignIn.Offline
 	worksAtCrossing := role == watchlist.RoleOfficer || role == watchlist.RoleSupervisor
-	return limit > 0 && (worksAtCrossing || h.Consistency.Stamp().AgeMillis <= limit.Milliseconds())
+	return limit > 0 && (worksAtCrossing || h.Node.Consensus.Stamp().AgeMillis <= limit.Milliseconds())
 }
 
 // endLocally ends a session at this node after the cluster could not be told, and reports whether it did. The next user of a tablet
@@ -297,7 +284,7 @@ func (h *Handler) confirmByPassword(ctx context.Context, password string) (watch
 		c.Event.Kind = "" // as with signing in
 		return watchlist.User{}, &request.Error{Code: "too_many_attempts", Retry: wait}
 	}
-	u, err := h.Accounts.User(watchlist.UserID(c.Caller.ID))
+	u, err := h.Node.Accounts.User(watchlist.UserID(c.Caller.ID))
 	if err != nil {
 		return u, err
 	}
@@ -321,10 +308,10 @@ func (h *Handler) confirmByPassword(ctx context.Context, password string) (watch
 // providerSessionAge reports whether the caller's account comes from the identity provider, and if so how long ago the session
 // began. The age is 0 only if the session is not in the registry.
 func (h *Handler) providerSessionAge(who *account.Identity) (age time.Duration, provider bool) {
-	if u, err := h.Accounts.User(watchlist.UserID(who.ID)); who.Machine || err != nil || u.Provider == "" {
+	if u, err := h.Node.Accounts.User(watchlist.UserID(who.ID)); who.Machine || err != nil || u.Provider == "" {
 		return 0, false
 	}
-	if session, err := h.Accounts.Session(who.TokenHash); err == nil {
+	if session, err := h.Node.Accounts.Session(who.TokenHash); err == nil {
 		age = max(time.Millisecond, h.Now().Sub(time.UnixMilli(session.CreatedAt)))
 	}
 	return age, true

@@ -22,7 +22,7 @@ func describeUser(known *access.Known, u *watchlist.User) client.User {
 // lags answers with what it knows.
 func (h *Handler) describeWrittenUser(ctx context.Context, written *watchlist.User, index uint64) client.User {
 	errWait := h.WaitIndex(ctx, index)
-	u, errUser := h.Accounts.User(written.ID)
+	u, errUser := h.Node.Accounts.User(written.ID)
 	known, errKnown := h.Offices.Read()
 	if errors.Join(errWait, errUser, errKnown) != nil {
 		return userOut(written)
@@ -37,7 +37,7 @@ func (h *Handler) checkPasswordOfNamesakes(ctx context.Context, login, password 
 	if !isRefused || u.Posting.FromHome {
 		return u, err
 	}
-	if _, missing := h.Accounts.UserByLogin(watchlist.StaffLogin(login)); missing != nil {
+	if _, missing := h.Node.Accounts.UserByLogin(watchlist.StaffLogin(login)); missing != nil {
 		return u, err
 	}
 	return h.checkPassword(ctx, watchlist.StaffLogin(login), password)

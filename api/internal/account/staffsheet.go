@@ -76,9 +76,9 @@ func (h staffImporter) readStaff(ctx context.Context, newPosts []string) (c acco
 	if err := h.CatchUp(ctx); err != nil {
 		return c, err
 	}
-	users, errUsers := h.AccountList.Users()
+	users, errUsers := h.Node.Accounts.Users()
 	known, errOffices := h.Offices.Read()
-	edges, errEdges := h.Offices.EdgePosts.EdgePosts()
+	edges, errEdges := h.Offices.Node.Posts.EdgePosts()
 	if err := errors.Join(errUsers, errOffices, errEdges); err != nil {
 		return c, err
 	}

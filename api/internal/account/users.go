@@ -23,7 +23,7 @@ func (h *Handler) ListUsers(ctx context.Context, req gen.ListUsersRequestObject)
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	users, err := h.AccountList.Users()
+	users, err := h.Node.Accounts.Users()
 	if err != nil {
 		return nil, err
 	}
@@ -110,7 +110,7 @@ func (h *Handler) loadReplayedUser(ctx context.Context, r command.Result, u *wat
 	if err := h.WaitIndex(ctx, r.Index); err != nil {
 		return err
 	}
-	stored, err := h.Accounts.User(u.ID)
+	stored, err := h.Node.Accounts.User(u.ID)
 	if err != nil {
 		return err
 	}
@@ -201,7 +201,7 @@ func (h *Handler) changeUser(
 		if err := h.CatchUp(ctx); err != nil {
 			return none, command.Result{}, err
 		}
-		u, err := h.Accounts.User(id)
+		u, err := h.Node.Accounts.User(id)
 		if err != nil {
 			return none, command.Result{}, err
 		}
@@ -216,7 +216,7 @@ func (h *Handler) changeUser(
 		case err != nil:
 			return none, r, err
 		}
-		if before.Administers() && !u.Administers() && h.Cluster.Status().Reader < int(command.DismissalsLevel) {
+		if before.Administers() && !u.Administers() && h.Node.Cluster.Status().Level < command.DismissalsLevel {
 			// The keys do not end by themselves while the upgrade lasts.
 			makers, err := h.readKeyMakers()
 			if err != nil {
@@ -240,7 +240,7 @@ func (h *Handler) resetPassword(ctx context.Context, id watchlist.UserID, in *cl
 	if err := h.CatchUp(ctx); err != nil {
 		return "", err
 	}
-	u, err := h.Accounts.User(id)
+	u, err := h.Node.Accounts.User(id)
 	if err != nil {
 		return "", err
 	}
@@ -258,7 +258,7 @@ func (h *Handler) checkUpdate(c *request.Call, before, after *watchlist.User) er
 	if !before.Administers() || after.Administers() {
 		return nil
 	}
-	users, err := h.AccountList.Users()
+	users, err := h.Node.Accounts.Users()
 	if err != nil {
 		return err
 	}
@@ -370,7 +370,7 @@ func parseFullName(text string) (string, error) {
 // refuseLookAlike refuses a login that a reader of the audit log could take for another account's. The state machine
 // refuses the very same login.
 func (h *Handler) refuseLookAlike(u *watchlist.User) error {
-	users, err := h.AccountList.Users()
+	users, err := h.Node.Accounts.Users()
 	if err != nil {
 		return err
 	}

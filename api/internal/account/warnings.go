@@ -42,7 +42,7 @@ func (h *Handler) ListAccessWarnings(reader watchlist.Principal) (warnings []cli
 		text.Fr, text.En, text.Pt = fmt.Sprintf(text.Fr, value), fmt.Sprintf(text.En, value), fmt.Sprintf(text.Pt, value)
 		warnings = append(warnings, text)
 	}
-	ofMembers, ofHome, err := h.Factors.ListTwoFactorRoles()
+	ofMembers, ofHome, err := h.Node.Accounts.ListTwoFactorRoles()
 	if err != nil {
 		return nil, err
 	}
@@ -51,7 +51,7 @@ func (h *Handler) ListAccessWarnings(reader watchlist.Principal) (warnings []cli
 		warn(nodeLacksPasskeys, ofMembers)
 	case h.passkeys == nil && len(ofHome) > 0:
 		warn(postLacksPasskeys, ofHome)
-	case slices.ContainsFunc(ofMembers, func(r watchlist.Role) bool { return !slices.Contains(h.SignIn.Both, r) }):
+	case slices.ContainsFunc(ofMembers, func(r watchlist.Role) bool { return !slices.Contains(h.Node.SignIn.Both, r) }):
 		warn(nodeLacksRule, ofMembers)
 	}
 	makers, err := h.readKeyMakers()

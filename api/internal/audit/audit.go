@@ -13,7 +13,6 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/node/account"
@@ -26,22 +25,8 @@ import (
 // Handler serves the audit log, evidence, cases and statistics.
 type Handler struct {
 	*request.Env
-	Access        *access.Filter
-	Records       *access.Records
-	AuditReader   backend.AuditReader
-	Evidence      backend.Evidence
-	Texts         backend.TextSearcher
-	Cases         backend.CaseReader
-	Statistics    backend.Statistician
-	Activity      backend.ActivityCounter
-	EdgePosts     backend.EdgePosts
-	Adjudications backend.AdjudicationReader
-	Entries       backend.EntryReader
-	Listing       backend.EntryFinder
-	Accounts      account.Accounts
-	AccountList   backend.AccountLister
-	Cluster       backend.ClusterInfo
-	FormerLogs    backend.FormerLogLister
+	Access  *access.Filter
+	Records *access.Records
 	// Tasks returns the stops that wait for the caller's service.
 	Tasks func(*request.Call) (client.StopList, error)
 	// PartnerTasks lists what waits for a decision on partners.
@@ -56,14 +41,14 @@ func (h *Handler) VerifyAudit(context.Context, gen.VerifyAuditRequestObject) (ge
 		return nil, request.Fail("overloaded")
 	}
 	defer h.verifying.Unlock()
-	p, err := h.AuditReader.Verify()
+	p, err := h.Node.Evidence.OwnLog().Verify()
 	if err != nil {
 		return nil, err
 	}
 	out := gen.VerifyAudit200JSONResponse{
 		Intact: p.Damage == "", Events: int64(p.Events), Head: p.Head, Remembered: int64(p.Remembered), Damage: p.Damage,
 	}
-	if len(h.Cluster.Status().Members) < 2 {
+	if len(h.Node.Cluster.Status().Members) < 2 {
 		out.Remembered = 0 // A lone node has only its own word.
 	}
 	out.LastAt = wire.OptionalTime(p.LastTime)
@@ -107,7 +92,7 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 	if c.Caller.Machine {
 		return nil, request.FailDetail("people_only", personalExportDetail)
 	}
-	if own, err := h.Cluster.Origin(); err == nil && watchlist.AdjudicationID(req.Adjudication).Origin() != own.Country {
+	if watchlist.AdjudicationID(req.Adjudication).Origin() != h.Node.Cluster.Origin().Country {
 		return nil, request.FailDetail("not_found", "That record is another country's, which has the evidence: ask it for its court file.")
 	}
 	a, err := h.Records.FindLatest(ctx, req.Adjudication)
@@ -122,11 +107,8 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 	} else if a.Status != watchlist.VerdictConfirmed && !req.Body.Unconfirmed {
 		return nil, request.Fail("not_confirmed")
 	}
-	v, err := h.Access.VisibilityOf(c)
-	if err != nil {
-		return nil, err
-	}
-	if e, err := h.Entries.Entry(a.Encounter.Entry); err == nil {
+	v := h.Access.VisibilityOf(c)
+	if e, err := h.Node.Registry.Entry(a.Encounter.Entry); err == nil {
 		if err := v.Require(c, e, sharing.Whole); err != nil { // the file has the entry as it stood
 			return nil, err
 		}
@@ -147,7 +129,7 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 	if err != nil {
 		return nil, err
 	}
-	file, err := request.RunJob(ctx, h.Scheduler, h.Evidence.Dossier,
+	file, err := request.RunJob(ctx, h.Scheduler, h.Node.Papers.Dossier,
 		dossier.Disclosure{Record: a, By: c.Caller.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason, View: view})
 	if err != nil {
 		return nil, err
@@ -175,7 +157,7 @@ func (h *Handler) ExportAudit(ctx context.Context, req gen.ExportAuditRequestObj
 	if err != nil {
 		return nil, err
 	}
-	file, err := request.RunJob(ctx, h.Scheduler, h.Evidence.Journal, d)
+	file, err := request.RunJob(ctx, h.Scheduler, h.Node.Papers.Journal, d)
 	if err != nil {
 		return nil, err
 	}
@@ -225,7 +207,7 @@ func (h *Handler) resolveAccount(given string) (string, error) {
 	if err != nil || given != strings.ToLower(given) {
 		login = given // Only the forms of accents and apostrophes are forgiven.
 	}
-	u, err := h.Accounts.UserByLogin(login)
+	u, err := h.Node.Accounts.UserByLogin(login)
 	switch {
 	case err == nil:
 		return string(u.ID), nil
@@ -244,7 +226,7 @@ func (h *Handler) findPostAccount(account string) string {
 	if name == "" {
 		return ""
 	}
-	posts, _ := h.EdgePosts.Survey() // Without the posts the account is refused as unknown.
+	posts, _ := h.Node.Posts.Survey() // Without the posts the account is refused as unknown.
 	for _, p := range posts {
 		for _, a := range p.Accounts {
 			isNamed := a.Login == login || a.ID == login

@@ -9,9 +9,9 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/node/audit"
 	"vigie/node/audit/evidence"
 	"vigie/watchlist"
 )
@@ -19,15 +19,15 @@ import (
 // ListAudit reads this node's audit log and those that it keeps from before a restore, oldest first unless the newest are asked for.
 // A cursor holds the number of the last event read and, after an @, the former node whose log has it.
 func (h *Handler) ListAudit(ctx context.Context, req gen.ListAuditRequestObject) (gen.ListAuditResponseObject, error) {
-	former, err := h.FormerLogs.FormerLogs()
+	former, err := h.Node.Evidence.FormerLogs()
 	if err != nil {
 		return nil, err
 	}
 	out := gen.ListAudit200JSONResponse{Items: []client.AuditEvent{}}
-	logs := []backend.FormerLog{{Reader: h.AuditReader}}
+	logs := []evidence.FormerLog{{Log: h.Node.Audit}} // The present log names no node.
 	for _, l := range former {
 		out.Missing = append(out.Missing, missingLogOut(l))
-		if l.Reader != nil {
+		if l.Log != nil {
 			logs = append(logs, l)
 		}
 	}
@@ -43,7 +43,7 @@ func (h *Handler) ListAudit(ctx context.Context, req gen.ListAuditRequestObject)
 	var last uint64
 	if cur.After != "" {
 		number, node, _ := strings.Cut(cur.After, "@")
-		i := slices.IndexFunc(logs, func(l backend.FormerLog) bool { return l.Node == node })
+		i := slices.IndexFunc(logs, func(l evidence.FormerLog) bool { return string(l.Node) == node })
 		if last, err = strconv.ParseUint(number, 10, 64); err != nil || i < 0 || newest && last == 0 {
 			return nil, request.Fail("cursor_invalid")
 		}
@@ -52,23 +52,23 @@ func (h *Handler) ListAudit(ctx context.Context, req gen.ListAuditRequestObject)
 	for _, l := range logs {
 		var events []watchlist.AuditEvent
 		if room := cmp.Or(req.Params.Limit, request.DefaultPage) - len(out.Items); newest {
-			events, last, err = h.readBackward(ctx, l.Reader, last, room, watchlist.EntryID(req.Params.Entry))
+			events, last, err = h.readBackward(ctx, l.Log, last, room, watchlist.EntryID(req.Params.Entry))
 		} else {
-			events, last, err = readForward(l.Reader, last, room)
+			events, last, err = readForward(l.Log, last, room)
 		}
 		if err != nil && l.Node == "" {
 			return nil, err
 		} else if err != nil { // Damage in an old log must not hide the present one.
-			l.Since = 0
+			l.Log = nil
 			out.Missing = append(out.Missing, missingLogOut(l))
 		}
 		for _, e := range events {
 			item := auditOut(e)
-			item.FormerNode = l.Node
+			item.FormerNode = string(l.Node)
 			out.Items = append(out.Items, item)
 		}
 		if last > 0 {
-			out.Next = cur.Next(strings.TrimSuffix(strconv.FormatUint(last, 10)+"@"+l.Node, "@"))
+			out.Next = cur.Next(strings.TrimSuffix(strconv.FormatUint(last, 10)+"@"+string(l.Node), "@"))
 			break
 		}
 	}
@@ -79,12 +79,16 @@ func (h *Handler) ListAudit(ctx context.Context, req gen.ListAuditRequestObject)
 	return out, err
 }
 
-func missingLogOut(l backend.FormerLog) client.MissingLog {
-	return client.MissingLog{Node: l.Node, Name: l.Name, Since: wire.OptionalTime(l.Since), Until: wire.TimeAt(l.Until)}
+func missingLogOut(l evidence.FormerLog) client.MissingLog {
+	out := client.MissingLog{Node: string(l.Node), Name: l.Name, Until: wire.TimeAt(l.Until)}
+	if l.Log != nil {
+		out.Since = wire.OptionalTime(l.Backup)
+	}
+	return out
 }
 
 // readForward returns at most limit events after the number after, and the number to go on after, or 0 at the end.
-func readForward(log backend.AuditReader, after uint64, limit int) ([]watchlist.AuditEvent, uint64, error) {
+func readForward(log *audit.Log, after uint64, limit int) ([]watchlist.AuditEvent, uint64, error) {
 	events, err := log.Read(after+1, limit)
 	if err != nil || len(events) < limit {
 		return events, 0, err
@@ -95,7 +99,7 @@ func readForward(log backend.AuditReader, after uint64, limit int) ([]watchlist.
 // readBackward returns at most limit events before the number before, or from the end if that is 0. With an entry it returns only
 // events about that entry. next is the number to go on before, or 0 at the beginning of the log.
 func (h *Handler) readBackward(
-	ctx context.Context, log backend.AuditReader, before uint64, limit int, about watchlist.EntryID,
+	ctx context.Context, log *audit.Log, before uint64, limit int, about watchlist.EntryID,
 ) (out []watchlist.AuditEvent, next uint64, err error) {
 	if next = log.Count() + 1; before > 0 {
 		next = min(next, before)
@@ -133,15 +137,15 @@ func (h *Handler) readBackward(
 
 // verifyFormerLogs adds the logs from before a restore to the verification of this node's own log.
 func (h *Handler) verifyFormerLogs(out *gen.VerifyAudit200JSONResponse) error {
-	former, err := h.FormerLogs.FormerLogs()
+	former, err := h.Node.Evidence.FormerLogs()
 	if err != nil {
 		return err
 	}
 	out.MissingLogs = len(former)
 	for _, l := range former {
 		var p evidence.LogProof
-		if l.Reader != nil {
-			p, err = l.Reader.Verify()
+		if l.Log != nil {
+			p, err = h.Node.Evidence.CheckLog(l.Log, l.Node).Verify()
 			l.Damaged = err != nil
 		}
 		if l.Damaged {

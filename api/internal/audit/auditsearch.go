@@ -55,7 +55,7 @@ func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObj
 		}
 		d.Entry = watchlist.EntryID(out.Entries[0].Id)
 	}
-	trail, err := request.RunJob(ctx, h.Scheduler, h.Evidence.ReadTrail, d)
+	trail, err := request.RunJob(ctx, h.Scheduler, h.Node.Papers.ReadTrail, d)
 	if err != nil {
 		return nil, err
 	}
@@ -101,7 +101,7 @@ func (h *Handler) nameActors(events []client.AuditEvent) {
 	known := map[string]string{"": ""}
 	findName := func(id string) string {
 		if _, ok := known[id]; !ok {
-			known[id] = h.Evidence.NameActor(id)
+			known[id] = h.Node.Papers.NameActor(id)
 		}
 		return known[id]
 	}
@@ -119,17 +119,14 @@ func (h *Handler) offerEntries(ctx context.Context, sought string, wantsNames bo
 		return nil, false, request.FailField("invalid", "/reason", "too_short", "say in a few words why this name or case is looked up")
 	}
 	c.Event.Kind = watchlist.AuditSearch
-	v, err := h.Access.VisibilityOf(c)
-	if err != nil {
-		return nil, false, err
-	}
+	v := h.Access.VisibilityOf(c)
 	ids, err := h.findEntries(ctx, v, sought)
 	if err != nil {
 		return nil, false, err
 	}
 	offered = []client.AuditedEntry{}
 	for _, id := range ids {
-		e, err := h.Entries.Entry(id)
+		e, err := h.Node.Registry.Entry(id)
 		switch {
 		case errors.Is(err, watchlist.ErrNotFound):
 			continue
@@ -155,12 +152,12 @@ func (h *Handler) offerEntries(ctx context.Context, sought string, wantsNames bo
 
 // findByNumber returns the entries with a short number, and those on which the traveller with that ticket was stopped.
 func (h *Handler) findByNumber(v access.Visibility, sought string) ([]watchlist.EntryID, error) {
-	ids := request.FindByShortNumber(h.Listing, sought)
+	ids := request.FindByShortNumber(&h.Node.Listing, sought)
 	number := request.ReadShortNumber(sought)
 	if number == "" {
 		return ids, nil
 	}
-	records, err := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{
+	records, err := h.Node.Registry.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, Ticket: number[:3] + "-" + number[3:], Limit: maxEntryHits,
 	})
 	for i := range records {
@@ -186,11 +183,11 @@ func (h *Handler) findEntries(ctx context.Context, v access.Visibility, sought s
 	if len(words) == 0 || len(words) > maxEntryWords {
 		return nil, unreadable
 	}
-	if err := h.AwaitTexts(ctx, h.Texts, request.FirstBuildPatience*h.ReadTimeout); err != nil {
+	if err := h.AwaitTexts(ctx, request.FirstBuildPatience*h.ReadTimeout); err != nil {
 		return nil, err
 	}
 	for _, text := range []string{`case:"` + sought + `"`, `name:"` + strings.Join(words, `" name:"`) + `"`} {
-		found, err := h.Texts.Search(ctx, watchlist.TextQuery{Text: text, K: maxEntryHits})
+		found, err := h.Node.Texts.Search(ctx, watchlist.TextQuery{Text: text, K: maxEntryHits})
 		if errors.As(err, new(watchlist.FieldError)) {
 			return nil, unreadable
 		} else if err != nil {

@@ -22,7 +22,7 @@ func (h *Handler) listCases(ctx context.Context, requests bool, minIndex int64) 
 	if err := h.PrepareRead(ctx, false, minIndex); err != nil {
 		return out, err
 	}
-	all, err := h.Cases.Cases()
+	all, err := h.Node.Accounts.Cases()
 	if err != nil {
 		return out, err
 	}
@@ -39,7 +39,7 @@ func (h *Handler) listCases(ctx context.Context, requests bool, minIndex int64) 
 	out.Items = wire.Map(all, func(c watchlist.Case) client.Case {
 		one := caseOut(&c, now)
 		for i := range one.Steps {
-			one.Steps[i].ByName = h.Evidence.NameActor(one.Steps[i].By)
+			one.Steps[i].ByName = h.Node.Papers.NameActor(one.Steps[i].By)
 		}
 		return one
 	})
@@ -200,10 +200,10 @@ func (h *Handler) ListCanaries(ctx context.Context, req gen.ListCanariesRequestO
 	if err := h.PrepareRead(ctx, false, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	all, err := h.Cases.Canaries()
+	all, err := h.Node.Accounts.Canaries()
 	return gen.ListCanaries200JSONResponse{Items: wire.Map(all, func(c watchlist.Canary) client.Canary {
 		return client.Canary{
-			EntryId: string(c.Entry), Reason: c.Reason, By: c.By, ByName: h.Evidence.NameActor(c.By), At: wire.TimeAt(c.At),
+			EntryId: string(c.Entry), Reason: c.Reason, By: c.By, ByName: h.Node.Papers.NameActor(c.By), At: wire.TimeAt(c.At),
 		}
 	})}, err
 }

@@ -21,9 +21,9 @@ func (h *Handler) nameEntries(c *request.Call, events []client.AuditEvent) error
 	if !account.Allowed(c.Caller.Principal, account.EntriesRead) {
 		return nil
 	}
-	v, errRules := h.Access.VisibilityOf(c)
-	decoys, errDecoys := h.Cases.Canaries()
-	if err := errors.Join(errRules, errDecoys); err != nil {
+	v := h.Access.VisibilityOf(c)
+	decoys, err := h.Node.Accounts.Canaries()
+	if err != nil {
 		return err
 	}
 	named := map[watchlist.EntryID]*watchlist.Entry{}
@@ -33,7 +33,7 @@ func (h *Handler) nameEntries(c *request.Call, events []client.AuditEvent) error
 			continue
 		}
 		if named[id] == nil && len(named) < maxNamedEntries {
-			e, err := h.Entries.Entry(id)
+			e, err := h.Node.Registry.Entry(id)
 			if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 				return err
 			}

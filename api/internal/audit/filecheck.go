@@ -11,7 +11,7 @@ import (
 
 // CheckCourtFile says whether a file for a court is intact, and who signed it. Its audit event holds nothing of the file.
 func (h *Handler) CheckCourtFile(ctx context.Context, req gen.CheckCourtFileRequestObject) (gen.CheckCourtFileResponseObject, error) {
-	found, err := request.RunJob(ctx, h.Scheduler, h.Evidence.CheckFile, []byte(req.Body.File))
+	found, err := request.RunJob(ctx, h.Scheduler, h.Node.Papers.CheckFile, []byte(req.Body.File))
 	if err != nil {
 		return nil, err
 	}

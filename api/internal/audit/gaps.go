@@ -9,7 +9,7 @@ import (
 
 // announceGaps tells the caller and the audit log what a file for a court lacks.
 func (h *Handler) announceGaps(c *request.Call, file []byte) error {
-	gaps, err := h.Evidence.ReadGaps(file)
+	gaps, err := h.Node.Papers.ReadGaps(file)
 	if err != nil || len(gaps) == 0 {
 		return err
 	}

@@ -9,7 +9,6 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -20,8 +19,8 @@ const leastOfBasis = 5
 
 // Inventory tells auditors what is held and who gets it, without the lists that only administrators may read.
 type Inventory struct {
+	*request.Env
 	Access   *access.Filter
-	Accounts backend.AccountLister
 	Partners interface {
 		ListPartners(context.Context, gen.ListPartnersRequestObject) (gen.ListPartnersResponseObject, error)
 		GetSharingPolicy(context.Context, gen.GetSharingPolicyRequestObject) (gen.GetSharingPolicyResponseObject, error)
@@ -41,12 +40,9 @@ func (h *Inventory) GetInventory(ctx context.Context, _ gen.GetInventoryRequestO
 
 func (h *Inventory) countEntries(ctx context.Context, v access.Visibility, out *client.Inventory) error {
 	const year = 365 * 24 * time.Hour
-	own, err := h.Access.Cluster.Origin()
-	if err != nil {
-		return err
-	}
+	own := h.Node.Cluster.Origin()
 	now, bases := h.Access.Now(), map[string]int{}
-	entries := request.WalkEntries(ctx, h.Access.Entries, func(e *watchlist.Entry) bool { return e.Origin.Country == own.Country })
+	entries := request.WalkEntries(ctx, h.Node.Registry, func(e *watchlist.Entry) bool { return e.Origin.Country == own.Country })
 	for e, err := range h.Access.Scheduler.NewStream().Pace(ctx, entries) {
 		if err != nil {
 			return err
@@ -73,19 +69,19 @@ func (h *Inventory) countEntries(ctx context.Context, v access.Visibility, out *
 
 // listUsers adds this country's accounts, programs and edge posts.
 func (h *Inventory) listUsers(out *client.Inventory) error {
-	users, errUsers := h.Accounts.Users()
+	users, errUsers := h.Node.Accounts.Users()
 	for _, u := range users {
 		if !u.Disabled {
 			out.Accounts[string(u.Role)]++
 		}
 	}
-	keys, errKeys := h.Accounts.APIKeys()
+	keys, errKeys := h.Node.Accounts.APIKeys()
 	for _, k := range keys {
 		if !k.Revoked && (k.ExpiresAt == 0 || k.ExpiresAt > h.Access.Now().UnixMilli()) {
 			out.Programs = append(out.Programs, client.InventoryRecipient{Name: k.Label, Place: k.Post, Role: string(k.Role)})
 		}
 	}
-	posts, errPosts := h.Access.EdgePosts.EdgePosts()
+	posts, errPosts := h.Node.Posts.EdgePosts()
 	for _, p := range posts {
 		if p.JoinedAt != 0 {
 			out.Posts = append(out.Posts, client.InventoryRecipient{Name: p.Name, Sent: int64(p.Records), Removed: p.RemovedAt != 0})

@@ -34,11 +34,11 @@ func (h *Handler) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 	if req.Params.Period == client.GetStatisticsParamsPeriodYear {
 		digits = len("2006")
 	}
-	searches, counted, err := h.Statistics.Searches(ctx)
+	searches, counted, err := h.Node.Evidence.Searches(ctx)
 	if err != nil {
 		return nil, err
 	}
-	c.SetStamp(h.Consistency.Stamp())
+	c.SetStamp(h.Node.Consensus.Stamp())
 	sums, err := h.sumTallies(searches, since[:digits], digits)
 	if err != nil {
 		return nil, err
@@ -51,7 +51,7 @@ func (h *Handler) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 		out.Rows = append(out.Rows, rowOut(&t, now, exact))
 	}
 	names := map[watchlist.NodeID]string{}
-	for _, m := range h.Cluster.Status().Members {
+	for _, m := range h.Node.Cluster.Status().Members {
 		names[m.ID] = m.Name
 	}
 	for _, n := range counted {
@@ -103,7 +103,7 @@ func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits in
 	stops, verdicts := stopOutcomes{}, stopTallies{}
 	seen := map[watchlist.AdjudicationID]bool{} // one that changes meanwhile comes again
 	for q := (watchlist.AdjudicationQuery{Limit: CountPage}); ; {
-		list, err := h.Adjudications.Adjudications(q)
+		list, err := h.Node.Registry.Adjudications(q)
 		if err != nil {
 			return nil, err
 		}

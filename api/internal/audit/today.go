@@ -22,7 +22,7 @@ const dayHours = 24
 
 // GetToday counts searches, leads, referrals and hits by post and hour, in the running hour and the 23 before it.
 func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (gen.GetTodayResponseObject, error) {
-	now, status := h.Now().UTC(), h.Cluster.Status()
+	now, status := h.Now().UTC(), h.Node.Status()
 	day := &dayCounts{since: now.Truncate(time.Hour).Add(-(dayHours - 1) * time.Hour), posts: map[string]*postCounts{}, names: postNames{}}
 	out := client.Today{Since: day.since, CountedAt: now, Posts: []client.PostActivity{}}
 	members := map[watchlist.NodeID]string{}
@@ -33,16 +33,16 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 	if out.Missing, err = h.addSearches(ctx, day, members); err != nil {
 		return nil, err
 	}
-	stamp := h.Consistency.Stamp()
+	stamp := h.Node.Consensus.Stamp()
 	request.CallOf(ctx).SetStamp(stamp)
 	if status.Home != nil {
 		out.Missing = append(out.Missing, client.MissingActivity{Name: status.Home.Post, Reason: "kept_at_home", Verdicts: true})
 	} else if !stamp.Connected {
-		out.Missing = append(out.Missing, client.MissingActivity{Name: status.Node.Name, Reason: "cut_off", Verdicts: true})
+		out.Missing = append(out.Missing, client.MissingActivity{Name: status.Name, Reason: "cut_off", Verdicts: true})
 	}
 	// An officer of any post can use any member, so what a member lacks may be missing from every post.
 	everywhere := slices.Clone(out.Missing)
-	posts, err := h.EdgePosts.Survey()
+	posts, err := h.Node.Posts.Survey()
 	if err != nil {
 		return nil, err
 	}
@@ -51,10 +51,7 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 		post := day.ensurePost(edge.Name)
 		post.missing = append(post.missing, edge)
 	}
-	v, err := h.Access.VisibilityOf(request.CallOf(ctx))
-	if err != nil {
-		return nil, err
-	}
+	v := h.Access.VisibilityOf(request.CallOf(ctx))
 	if err := h.addVerdicts(v, day, members, edges); err != nil {
 		return nil, err
 	}
@@ -74,7 +71,7 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 		return nil, err
 	}
 	if c := request.CallOf(ctx); account.Allowed(c.Caller.Principal, account.EntriesWrite) && status.Home == nil {
-		if out.PostsToCall, err = access.ListToCall(h.EdgePosts, posts, ""); err != nil {
+		if out.PostsToCall, err = access.ListToCall(h.Node.Posts, posts, ""); err != nil {
 			return nil, err
 		}
 		out.Tasks, err = h.Tasks(c)
@@ -84,7 +81,7 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 
 // addSearches adds the members' searches to day, and returns the nodes whose searches are missing.
 func (h *Handler) addSearches(ctx context.Context, day *dayCounts, members map[watchlist.NodeID]string) ([]client.MissingActivity, error) {
-	nodes, err := h.Activity.CountActivity(ctx, day.since.UnixMilli())
+	nodes, err := h.Node.Evidence.CountActivity(ctx, day.since.UnixMilli())
 	missing := []client.MissingActivity{}
 	for _, n := range nodes {
 		for _, c := range n.Hours {
@@ -126,7 +123,7 @@ func (h *Handler) addVerdicts(
 	v access.Visibility, day *dayCounts, members map[watchlist.NodeID]string, edges []client.MissingActivity,
 ) error {
 	// One read, because a record that changes between two pages would be missed.
-	records, err := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{
+	records, err := h.Node.Registry.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: day.since.UnixMilli(), Limit: math.MaxInt32,
 	})
 	travellers := stopTallies{}
@@ -158,7 +155,7 @@ func (h *Handler) listOverdue(v access.Visibility, now int64) (tickets []string,
 	if limits == (watchlist.CustodyLimits{}) {
 		return nil, nil
 	}
-	records, err := h.Records.Adjudications.Adjudications(watchlist.AdjudicationQuery{
+	records, err := h.Records.Node.Records.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: now - watchlist.WatchHit, Limit: math.MaxInt32,
 		Unfinished: true,
 	})

@@ -21,7 +21,7 @@ func (h *Handler) ExportPartnerFeed(
 ) (gen.ExportPartnerFeedResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Subject, c.Event.Recipient = "partner:"+req.Country, req.Country
-	if h.Consistency.Stamp().Connected {
+	if h.Node.Consensus.Stamp().Connected {
 		// The file is on the road for days, and must not lack a withdrawal that another node has just taken.
 		if err := h.CatchUp(ctx); err != nil {
 			return nil, err
@@ -51,7 +51,7 @@ func (h *Handler) writeFile(
 ) error {
 	to := watchlist.Country(req.Country)
 	order := watchlist.CourierOrder{From: uint64(req.Params.From), LostAfter: uint64(req.Params.LostAfter), IsFirst: req.Params.First}
-	return h.Partners.WriteFile(ctx, to, order, announce, w)
+	return h.Node.Partners.WriteFile(ctx, to, order, announce, w)
 }
 
 // announceContents tells the caller and the audit log what a courier's file holds.
@@ -72,11 +72,11 @@ func (h *Handler) ImportPartnerFile(
 	c := request.CallOf(ctx)
 	c.Event.Subject = "partner:" + req.Country
 	origin := watchlist.Country(req.Country)
-	if own, err := h.Cluster.Origin(); err == nil && own.Country == origin {
+	if h.Node.Cluster.Origin().Country == origin {
 		return nil, request.FailDetail("not_found",
 			"That file is this country's own: send it to the partner, and import the one that came back.")
 	}
-	if err := h.Feeds.ImportFeed(ctx, origin, c.Caller.ID, req.Body.File); err != nil {
+	if err := h.Node.Couriers.ImportFeed(ctx, origin, c.Caller.ID, req.Body.File); err != nil {
 		return nil, err
 	}
 	l, ok := h.findReceivedList(origin)

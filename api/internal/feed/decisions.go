@@ -10,7 +10,6 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/node/account"
@@ -22,8 +21,7 @@ import (
 // Decider serves this country's decisions on its partners' items and on hit reports.
 type Decider struct {
 	*request.Env
-	Records   *access.Records
-	Decisions backend.PartnerDecisions
+	Records *access.Records
 }
 
 // DecideOnPartnerItem records a decision, and returns once the partner's whole list follows it.
@@ -36,7 +34,7 @@ func (h *Decider) DecideOnPartnerItem(
 		Version: uint64(in.Version),
 	}
 	c.Event.Subject, c.Event.Reason, c.Event.Changes = in.Id, decide.Reference, []string{"decision=" + string(in.Decision)}
-	records, err := h.Records.Adjudications.Adjudications(watchlist.AdjudicationQuery{
+	records, err := h.Records.Node.Records.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, Entry: decide.Item, Limit: request.DefaultPage,
 	})
 	if err != nil {
@@ -96,20 +94,20 @@ func (h *Decider) ListPartnerDecisions(
 
 // listItems returns the unsent reports, the decisions, and up to maxPending waiting items of each partner, the most urgent first.
 func (h *Decider) listItems(maxPending int) (items []client.PartnerItem, _ error) {
-	decisions, err := h.Decisions.PartnerDecisions()
+	decisions, err := h.Node.Registry.PartnerDecisions()
 	if err != nil {
 		return nil, err
 	}
 	decisions = slices.DeleteFunc(decisions, func(d watchlist.PartnerDecision) bool { return d.IsVoid }) // They were about somebody else.
 	slices.SortStableFunc(decisions, func(a, b watchlist.PartnerDecision) int { return cmp.Compare(b.Last().At, a.Last().At) })
-	reports, err := h.Decisions.UnsentReports()
+	reports, err := h.Node.Registry.UnsentReports()
 	if err != nil {
 		return nil, err
 	}
 	items = append(wire.Map(reports, h.convertReport), wire.Map(decisions, h.convertDecision)...)
-	states, err := h.Decisions.PartnerStates()
+	states, err := h.Node.Registry.PartnerStates()
 	for _, state := range states {
-		pending, err := h.Decisions.PendingCopies(state.Country, min(maxPending, state.Pending))
+		pending, err := h.Node.Registry.PendingCopies(state.Country, min(maxPending, state.Pending))
 		if err != nil {
 			return nil, err
 		}
@@ -154,14 +152,11 @@ func (h *Decider) convertDecision(d watchlist.PartnerDecision) client.PartnerIte
 func (h *Decider) describeItem(c *request.Call, item *client.PartnerItem) error {
 	id := watchlist.EntryID(cmp.Or(item.Report.EntryId, item.Id))
 	item.Partner = string(id.Origin())
-	sent, err := h.Decisions.SentCopy(id)
+	sent, err := h.Node.Registry.SentCopy(id)
 	if err != nil || !account.Allowed(c.Caller.Principal, account.EntriesRead) {
 		return err
 	}
-	v, err := h.Records.Access.VisibilityOf(c)
-	if err != nil {
-		return err
-	}
+	v := h.Records.Access.VisibilityOf(c)
 	c.RecordSubject(id, sent.Report != nil)
 	if sent.Report != nil && v.SeesAll() {
 		item.Action, item.Documents = client.Action(watchlist.ActionSeizeDocument), []string{sent.Report.Number}

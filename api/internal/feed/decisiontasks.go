@@ -51,7 +51,7 @@ func (h *Decider) ListDecisionTasks() (tasks []client.PartnerTask, _ error) {
 	}
 	add("unsent", counts["unsent"])
 	add("unreviewed", counts["unreviewed"])
-	states, err := h.Decisions.PartnerStates()
+	states, err := h.Node.Registry.PartnerStates()
 	for _, p := range states {
 		add("pending", p.Pending, p.Country)
 		if h.Now().Sub(time.UnixMilli(p.GrownAt)) < growthShownFor {

@@ -6,7 +6,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/node/upkeep"
@@ -18,26 +17,20 @@ const maxDifferingPersons = 1000
 
 // DifferenceLister groups by person what people may have decided otherwise than a restored cluster has it.
 type DifferenceLister struct {
-	Records  *access.Records
-	Restores backend.Losses
+	*request.Env
+	Records *access.Records
 }
 
 // List returns the persons that the caller may know of, the most urgent first, and how many more there are. It notes their entries in
 // the audit event.
 func (l *DifferenceLister) List(c *request.Call) (persons []client.DifferingPerson, more int, _ error) {
-	all, err := l.Restores.ListDifferences()
+	all, err := l.Node.Partners.ListDifferences()
 	if err != nil || len(all) == 0 {
 		return nil, 0, err
 	}
 	filter := l.Records.Access
-	v, err := filter.VisibilityOf(c)
-	if err != nil {
-		return nil, 0, err
-	}
-	own, err := filter.Cluster.Origin()
-	if err != nil {
-		return nil, 0, err
-	}
+	v := filter.VisibilityOf(c)
+	own := filter.Node.Cluster.Origin()
 	places := map[string]int{}
 	for _, d := range all {
 		if d.Entry != "" && !l.Records.IsReport(d.Entry) && filter.HidesEntry(v, d.Entry, own.Country) {
@@ -78,14 +71,14 @@ func (l *DifferenceLister) findName(v access.Visibility, d *upkeep.Difference) s
 		return l.Records.FindLogin(d.Account)
 	}
 	// A record keeps the name of an entry that has left the list.
-	a, err := l.Records.Adjudications.Adjudication(d.Record)
+	a, err := l.Records.Node.Records.Adjudication(d.Record)
 	if err != nil {
 		a = watchlist.Adjudication{Encounter: watchlist.Encounter{Entry: d.Entry}}
 	}
 	if name := access.NameAlert(v, l.Records.FindAlert(&a), a.Compared); name != "" {
 		return name
 	}
-	blocked, _ := l.Records.Decisions.SentCopy(d.Entry) // Without a refused copy, the person has no name here.
+	blocked, _ := l.Records.Node.Registry.SentCopy(d.Entry) // Without a refused copy, the person has no name here.
 	return access.VisibleName(v, blocked.Entry)
 }
 

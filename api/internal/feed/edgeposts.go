@@ -23,7 +23,7 @@ func (h *Handler) ListEdgePosts(ctx context.Context, req gen.ListEdgePostsReques
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	all, err := h.EdgePosts.Survey()
+	all, err := h.Node.Posts.Survey()
 	return gen.ListEdgePosts200JSONResponse{Items: wire.Map(all, edgePostOut)}, err
 }
 
@@ -44,7 +44,7 @@ func (h *Handler) InviteEdgePost(ctx context.Context, req gen.InviteEdgePostRequ
 	if err != nil {
 		return nil, err
 	}
-	put, invitation, err := h.EdgePosts.Invite(in.Name, in.Addresses)
+	put, invitation, err := h.Node.Posts.Invite(in.Name, in.Addresses)
 	if err != nil {
 		return nil, err
 	}
@@ -70,7 +70,7 @@ func (h *Handler) MoveHome(ctx context.Context, req gen.MoveHomeRequestObject) (
 	c.Event.Subject, c.Event.Changes = "home", []string{"addresses=" + strings.Join(req.Body.Addresses, ",")}
 	wctx, cancel := h.WriteContext(ctx)
 	defer cancel()
-	r, err := h.EdgePosts.MoveHome(wctx, c.Caller.ID, req.Body.Addresses)
+	r, err := h.Node.Posts.MoveHome(wctx, c.Caller.ID, req.Body.Addresses)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return nil, &request.Error{Code: "no_edge_post", Cause: err}
 	} else if err != nil {
@@ -90,11 +90,11 @@ func (h *Handler) ListReturned(ctx context.Context, req gen.ListReturnedRequestO
 		return nil, err
 	}
 	limit := cmp.Or(req.Params.Limit, request.DefaultPage)
-	all, next, err := h.Losses.Returned(cur.After, limit)
+	all, next, err := h.Node.Partners.Returned(cur.After, limit)
 	if err != nil {
 		return nil, err
 	}
-	request.CallOf(ctx).SetStamp(h.Consistency.Stamp())
+	request.CallOf(ctx).SetStamp(h.Node.Consensus.Stamp())
 	out := gen.ListReturned200JSONResponse{Items: wire.Map(all, func(r region.ReturnedRecord) client.ReturnedRecord {
 		x := client.ReturnedRecord{
 			Record: r.ID, Kind: client.ReturnedRecordKindEntry, Revision: int64(r.Revision), OffList: r.Groups == 0,

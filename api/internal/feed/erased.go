@@ -12,7 +12,7 @@ import (
 const maxRemainingHits = 100
 
 func (h *Handler) isErased(id watchlist.EntryID) bool {
-	isErased, err := h.Entries.Erased(string(id))
+	isErased, err := h.Node.Registry.Erased(string(id))
 	return err == nil && isErased
 }
 
@@ -23,20 +23,20 @@ func (h *Handler) AddRemains(note *client.Erasure) error {
 	for _, post := range posts {
 		note.Posts = append(note.Posts, post.Name)
 	}
-	holders, errHolders := h.Disclosures.Holders(id)
+	holders, errHolders := h.Node.Partners.Holders(id)
 	for _, holder := range holders {
 		if !holder.Gone || !holder.Confirmed {
 			note.Partners = append(note.Partners, string(holder.Partner))
 		}
 	}
-	records, errRecords := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{Entry: id, Limit: math.MaxInt32})
+	records, errRecords := h.Node.Registry.Adjudications(watchlist.AdjudicationQuery{Entry: id, Limit: math.MaxInt32})
 	for _, a := range records {
 		isKept := a.HasExtract() || (a.Status == watchlist.VerdictConfirmed && !a.Document)
 		if isKept && len(note.Hits) < maxRemainingHits {
 			note.Hits = append(note.Hits, string(a.ID))
 		}
 	}
-	for r, err := range h.Access.Notes.ReportsOn(id) {
+	for r, err := range h.Access.Node.Registry.ReportsOn(id) {
 		if err != nil {
 			return err
 		}

@@ -20,29 +20,23 @@ func (h *Handler) ListHitReports(ctx context.Context, req gen.ListHitReportsRequ
 	if err := h.PrepareRead(ctx, false, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	own, err := h.Cluster.Origin()
+	own := h.Node.Cluster.Origin()
+	all, err := h.Node.Registry.HitReports()
 	if err != nil {
 		return nil, err
 	}
-	all, err := h.Adjudications.HitReports()
-	if err != nil {
-		return nil, err
-	}
-	v, err := h.Access.VisibilityOf(request.CallOf(ctx))
-	if err != nil {
-		return nil, err
-	}
+	v := h.Access.VisibilityOf(request.CallOf(ctx))
 	all = slices.DeleteFunc(all, func(hit watchlist.HitReport) bool {
 		isRecalled := hit.Verdict == ""
 		if isRecalled || (req.Params.EntryId != "" && req.Params.EntryId != string(hit.Entry)) {
 			return true
 		}
 		if !v.SeesAll() {
-			if a, err := h.Adjudications.Adjudication(hit.ID); err == nil && h.Access.HidesRecord(v, &a) {
+			if a, err := h.Node.Registry.Adjudication(hit.ID); err == nil && h.Access.HidesRecord(v, &a) {
 				return true
 			}
 		}
-		if document, err := h.Access.Reports.Report(watchlist.ReportID(hit.Entry)); err == nil {
+		if document, err := h.Access.Node.Registry.Report(watchlist.ReportID(hit.Entry)); err == nil {
 			return hit.Acknowledges != "" || !v.SeesReport(document)
 		}
 		return h.Access.HidesEntry(v, hit.Entry, own.Country) || hit.Acknowledges != ""
@@ -131,7 +125,7 @@ func (h *Handler) AcknowledgeHitReport(
 
 // listUnanswered returns those of a report and its twins that wait for an answer, or the report alone if none does.
 func (h *Handler) listUnanswered(id watchlist.AdjudicationID) (ids []watchlist.AdjudicationID, _ error) {
-	all, err := h.Adjudications.HitReports()
+	all, err := h.Node.Registry.HitReports()
 	at := slices.IndexFunc(all, func(r watchlist.HitReport) bool { return r.ID == id })
 	for i := range all {
 		if at >= 0 && all[i].AnsweredAt == 0 && (i == at || casefile.AreTwins(&all[at], &all[i])) {

@@ -12,12 +12,12 @@ import (
 // prepareInvitation fills in the default addresses, and returns the machine that the invitation replaces, if any.
 func (h *Handler) prepareInvitation(ctx context.Context, in *client.EdgePostInput) (former client.EdgePost, err error) {
 	if len(in.Addresses) == 0 {
-		in.Addresses, err = h.EdgePosts.ListPostAddresses()
+		in.Addresses, err = h.Node.Posts.ListPostAddresses()
 	}
 	if err != nil {
 		return former, err
 	}
-	posts, err := h.EdgePosts.EdgePosts()
+	posts, err := h.Node.Posts.EdgePosts()
 	if err != nil {
 		return former, err
 	}

@@ -12,7 +12,6 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/node/feed/region"
@@ -23,18 +22,9 @@ import (
 // Handler serves partner countries, the sharing policy and edge posts.
 type Handler struct {
 	*request.Env
-	Access        *access.Filter
-	Offices       *access.Offices
-	Partners      backend.Partners
-	PartnerKeys   backend.PartnerKeys
-	Feeds         backend.PartnerFeeds
-	Disclosures   backend.Disclosures
-	Losses        backend.Losses
-	EdgePosts     backend.EdgePosts
-	Entries       backend.EntryReader
-	Adjudications backend.AdjudicationReader
-	Cluster       backend.ClusterInfo
-	Differences   *DifferenceLister
+	Access      *access.Filter
+	Offices     *access.Offices
+	Differences *DifferenceLister
 }
 
 // GetCountry returns this country's federation identity.
@@ -42,7 +32,7 @@ func (h *Handler) GetCountry(ctx context.Context, req gen.GetCountryRequestObjec
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	st, err := h.Partners.Country()
+	st, err := h.Node.Partners.Country()
 	if err != nil {
 		return nil, err
 	}
@@ -69,7 +59,7 @@ func (h *Handler) SetUpCountry(ctx context.Context, req gen.SetUpCountryRequestO
 	if len(in.CountryKeys) > 0 {
 		threshold = cmp.Or(threshold, 1)
 	}
-	body, err := h.PartnerKeys.SetUp(watchlist.Border{
+	body, err := h.Node.Partners.SetUp(watchlist.Border{
 		Name: in.Name, Addresses: in.Addresses, CountryKeys: in.CountryKeys, Threshold: threshold,
 	}, in.NewKey)
 	if err != nil {
@@ -102,7 +92,7 @@ func (h *Handler) ReplaceCountryKeys(
 	}
 	wctx, cancel := h.WriteContext(ctx)
 	defer cancel()
-	index, err := h.PartnerKeys.ReplaceKeys(wctx, c.Caller.ID)
+	index, err := h.Node.Partners.ReplaceKeys(wctx, c.Caller.ID)
 	if err != nil || index == 0 {
 		return nil, cmp.Or(err, watchlist.ErrNotFound)
 	}
@@ -123,11 +113,11 @@ func (h *Handler) ListPartners(ctx context.Context, req gen.ListPartnersRequestO
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	all, err := h.Partners.Partners()
+	all, err := h.Node.Partners.Partners()
 	if err != nil {
 		return nil, err
 	}
-	lacking, err := h.EdgePosts.ListLackingPartners("")
+	lacking, err := h.Node.Posts.ListLackingPartners("")
 	if err != nil {
 		return nil, err
 	}
@@ -155,7 +145,7 @@ func (h *Handler) GetPartner(ctx context.Context, req gen.GetPartnerRequestObjec
 }
 
 func (h *Handler) findPartner(c client.Country) (region.PartnerStatus, error) {
-	all, err := h.Partners.Partners()
+	all, err := h.Node.Partners.Partners()
 	if err != nil {
 		return region.PartnerStatus{}, err
 	}
@@ -204,7 +194,7 @@ func (h *Handler) AddPartner(ctx context.Context, req gen.AddPartnerRequestObjec
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
 	}
-	body, err := h.PartnerKeys.Pair(in.Card, in.Fingerprint, in.Follow, in.Replace || in.Anew)
+	body, err := h.Node.Partners.Pair(in.Card, in.Fingerprint, in.Follow, in.Replace || in.Anew)
 	if err != nil {
 		return nil, err
 	}
@@ -244,7 +234,7 @@ func (h *Handler) RotatePartner(ctx context.Context, req gen.RotatePartnerReques
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
 	}
-	body, err := h.PartnerKeys.Rekey(watchlist.Country(req.Country))
+	body, err := h.Node.Partners.Rekey(watchlist.Country(req.Country))
 	if err != nil {
 		return nil, err
 	}
@@ -277,7 +267,7 @@ func (h *Handler) describePartners(ctx context.Context, all ...region.PartnerSta
 	for i, p := range all {
 		held, _ := h.findReceivedList(p.Card.Country)
 		searches.Go(func() error {
-			found, err := h.Partners.Obstacles(ctx, p, held)
+			found, err := h.Node.Partners.Obstacles(ctx, p, held)
 			out[i].Obstacles = wire.MapOrNil(found, obstacleOut)
 			return err
 		})
@@ -295,7 +285,7 @@ func obstacleOut(o region.PartnerObstacle) client.PartnerObstacle {
 
 // findReceivedList returns the state of the list that is received from a partner.
 func (h *Handler) findReceivedList(origin watchlist.Country) (l watchlist.PartnerList, ok bool) {
-	all := h.Feeds.PartnerLists()
+	all := h.Node.Couriers.PartnerLists()
 	i := slices.IndexFunc(all, func(l watchlist.PartnerList) bool { return l.Origin == origin })
 	if i < 0 {
 		return l, false

@@ -25,19 +25,19 @@ func (h *Handler) ListPostsToCall(ctx context.Context, req gen.ListPostsToCallRe
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	posts, err := h.EdgePosts.Survey()
+	posts, err := h.Node.Posts.Survey()
 	if err != nil {
 		return nil, err
 	}
-	items, err := access.ListToCall(h.EdgePosts, posts, "")
+	items, err := access.ListToCall(h.Node.Posts, posts, "")
 	return gen.ListPostsToCall200JSONResponse{Items: append([]client.PostToCall{}, items...)}, err
 }
 
 // listPostsLacking lists the edge posts and partners that have not confirmed that an entry is off the list.
 func (h *Handler) listPostsLacking(id watchlist.EntryID) ([]client.PostToCall, error) {
-	posts, err := h.EdgePosts.ListLacking(string(id))
+	posts, err := h.Node.Posts.ListLacking(string(id))
 	if err != nil {
 		return nil, err
 	}
-	return access.ListToCall(h.EdgePosts, posts, string(id))
+	return access.ListToCall(h.Node.Posts, posts, string(id))
 }

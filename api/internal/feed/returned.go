@@ -12,7 +12,7 @@ import (
 )
 
 func (h *Handler) listUnsettled() ([]client.UnsettledRecipient, error) {
-	all, err := h.Losses.Unsettled()
+	all, err := h.Node.Partners.Unsettled()
 	return wire.MapOrNil(all, func(r region.UnsettledRecipient) client.UnsettledRecipient {
 		return client.UnsettledRecipient{
 			Recipient: r.Recipient, Cause: r.Cause, HeldBack: r.HeldBack, LostAfter: int64(r.LostAfter),

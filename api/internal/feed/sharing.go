@@ -22,7 +22,7 @@ func (h *Handler) GetSharingPolicy(ctx context.Context, req gen.GetSharingPolicy
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	p, err := h.Partners.Sharing(uint64(req.Params.Revision))
+	p, err := h.Node.Partners.Sharing(uint64(req.Params.Revision))
 	if err != nil {
 		return nil, err
 	}
@@ -109,11 +109,11 @@ func (h *Handler) PreviewPartnerEntry(
 	if _, err := h.findPartner(req.Country); err != nil {
 		return nil, err
 	}
-	e, err := h.Entries.Entry(watchlist.EntryID(req.Entry))
+	e, err := h.Node.Registry.Entry(watchlist.EntryID(req.Entry))
 	if err != nil {
 		return nil, err
 	}
-	p, err := h.Partners.Sharing(0)
+	p, err := h.Node.Partners.Sharing(0)
 	if err != nil {
 		return nil, err
 	}
@@ -126,12 +126,9 @@ func (h *Handler) PreviewPartnerEntry(
 		}
 	}
 	out := previewOut(v, &p.Policy, explainSharing)
-	mine, err := h.Access.VisibilityOf(c)
-	if err != nil {
-		return nil, err
-	}
+	mine := h.Access.VisibilityOf(c)
 	if g := v.Groups & mine.GroupsOf(e); g != 0 {
-		c, err := h.PartnerKeys.Copy(e, g)
+		c, err := h.Node.Partners.Copy(e, g)
 		if err != nil {
 			return nil, err
 		}
@@ -199,7 +196,7 @@ func (h *Handler) ListDisclosures(ctx context.Context, req gen.ListDisclosuresRe
 	if _, err := h.findPartner(req.Country); err != nil {
 		return nil, err
 	}
-	all, err := h.Disclosures.Disclosures()
+	all, err := h.Node.Partners.Disclosures()
 	if err != nil {
 		return nil, err
 	}
@@ -244,7 +241,7 @@ func (h *Handler) ListEntryHolders(ctx context.Context, req gen.ListEntryHolders
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	all, err := h.Disclosures.Holders(id)
+	all, err := h.Node.Partners.Holders(id)
 	if err != nil {
 		return nil, err
 	}
@@ -252,7 +249,7 @@ func (h *Handler) ListEntryHolders(ctx context.Context, req gen.ListEntryHolders
 	if err != nil {
 		return nil, err
 	}
-	e, err := h.Entries.Entry(id)
+	e, err := h.Node.Registry.Entry(id)
 	switch {
 	case err == nil:
 		if _, err := h.Access.RequireVisible(c, e, sharing.Core); err != nil {
@@ -265,7 +262,7 @@ func (h *Handler) ListEntryHolders(ctx context.Context, req gen.ListEntryHolders
 	if e == nil || e.EffectiveStatus(h.Now().UnixMilli()) != watchlist.StatusActive {
 		return out, nil
 	}
-	holding, err := h.EdgePosts.ListHolding(string(id))
+	holding, err := h.Node.Posts.ListHolding(string(id))
 	out.EdgePosts = wire.MapOrNil(holding, func(p region.PostHolder) client.PostHolder { return client.PostHolder(p) })
 	return out, err
 }
@@ -293,23 +290,17 @@ func (h *Handler) PreviewServiceEntry(
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	e, err := h.Entries.Entry(watchlist.EntryID(req.Entry))
+	e, err := h.Node.Registry.Entry(watchlist.EntryID(req.Entry))
 	if err != nil {
 		return nil, err
 	}
-	p, err := h.Partners.Sharing(0)
+	p, err := h.Node.Partners.Sharing(0)
 	if err != nil {
 		return nil, err
 	}
-	to, err := h.Access.RecipientOf(req.Service)
-	if err != nil {
-		return nil, err
-	}
+	to := h.Access.RecipientOf(req.Service)
 	v := sharing.Decide(&p.Policy, to, e)
-	mine, err := h.Access.VisibilityOf(request.CallOf(ctx))
-	if err != nil {
-		return nil, err
-	}
+	mine := h.Access.VisibilityOf(request.CallOf(ctx))
 	out := previewOut(v, &p.Policy, explainServiceRule)
 	if g := v.Groups & mine.GroupsOf(e); g != 0 {
 		out.Entry = wire.EntryOut(sharing.Part(e, g), h.Now())

@@ -38,7 +38,7 @@ func (h *Handler) takeTerms(ctx context.Context, p *sharing.Policy, in *client.S
 	if err := h.PrepareRead(ctx, true, 0); err != nil {
 		return err
 	}
-	old, err := h.Partners.Sharing(0)
+	old, err := h.Node.Partners.Sharing(0)
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return err
 	}
@@ -70,7 +70,7 @@ func (h *Handler) setTermsBefore(ctx context.Context, put command.PartnerPut, in
 	if _, err := h.findPartner(in.Partner); err == nil && put.Create {
 		return nil // The pairing is refused, or is a repeated request.
 	}
-	old, err := h.Partners.Sharing(0)
+	old, err := h.Node.Partners.Sharing(0)
 	if err != nil {
 		return err
 	}

@@ -8,7 +8,6 @@ import (
 	"sort"
 
 	"vigie/api/client"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/index/listing"
@@ -18,12 +17,8 @@ import (
 
 // ChangeFeed tells a service what has become of its own entries since a cursor.
 type ChangeFeed struct {
-	Reader   *Reader
-	History  backend.EntryReader
-	Recovery backend.Losses
-	Eraser   backend.Eraser
-	// Adjudications has only what is replicated, so that a cursor means the same on every node.
-	Adjudications backend.AdjudicationReader
+	*request.Env
+	Reader *Reader
 }
 
 // changePage is one answer of the feed while it is put together.
@@ -44,7 +39,7 @@ func (f *ChangeFeed) checkRequest(c *request.Call, p *client.ListEntriesParams) 
 		return request.FailDetail("forbidden", "The changes of a list are for those who write it. Use a key with the role keeper.")
 	case *p != client.ListEntriesParams{Since: p.Since, Limit: p.Limit, MinIndex: p.MinIndex, Consistency: p.Consistency}:
 		return request.FailDetail("invalid_request", "since: the changes take no filter, order or other cursor. Leave these out.")
-	case f.Reader.Cluster.Status().Home != nil:
+	case f.Reader.Node.Records.IsEdgePost():
 		return request.Fail("at_home")
 	}
 	return nil
@@ -60,9 +55,7 @@ func (f *ChangeFeed) read(ctx context.Context, p *client.ListEntriesParams) (_ *
 	if err := f.Reader.PrepareRead(ctx, true, p.MinIndex); err != nil {
 		return nil, err
 	}
-	if page.owner, err = f.Reader.Access.Owner(page.call); err != nil {
-		return nil, err
-	}
+	page.owner = f.Reader.Access.Owner(page.call)
 	if page.now, err = f.readState(ctx); err != nil {
 		return nil, err
 	}
@@ -82,8 +75,8 @@ func (f *ChangeFeed) read(ctx context.Context, p *client.ListEntriesParams) (_ *
 // readState returns the present state of the list, once the indexes have it too.
 func (f *ChangeFeed) readState(ctx context.Context) (now listState, err error) {
 	now.At = f.Reader.Now().UnixMilli()
-	now.Index, _, _ = f.History.Position()
-	if now.LastWrite, err = f.History.FindLastWrite(now.Index); err != nil {
+	now.Index, _, _ = f.Node.Registry.Position()
+	if now.LastWrite, err = f.Node.Registry.FindLastWrite(now.Index); err != nil {
 		return now, err
 	}
 	return now, f.Reader.WaitIndex(ctx, now.Index)
@@ -92,10 +85,10 @@ func (f *ChangeFeed) readState(ctx context.Context) (now listState, err error) {
 // listChanged returns, in order, the ids of all owners' entries that the reader may not have as they are.
 func (p *changePage) listChanged(ctx context.Context) ([]watchlist.EntryID, error) {
 	from, to := p.cursor.From, p.cursor.To
-	rows := p.Reader.Listing.ListRows(listing.ByEnd)
+	rows := p.Reader.Node.Listing.ListRows(listing.ByEnd)
 	var ids []watchlist.EntryID
 	if from == (listState{}) {
-		erasures, _, err := p.Eraser.Erasures(string(p.cursor.After), math.MaxInt)
+		erasures, _, err := p.Node.Registry.Erasures(string(p.cursor.After), math.MaxInt)
 		if err != nil {
 			return nil, err
 		}
@@ -103,7 +96,7 @@ func (p *changePage) listChanged(ctx context.Context) ([]watchlist.EntryID, erro
 		ids = wire.Map(erasures, func(e watchlist.Erasure) watchlist.EntryID { return watchlist.EntryID(e.Record) })
 	} else {
 		var isKnown bool
-		if ids, isKnown = p.History.ListWritten(from.Index); !isKnown {
+		if ids, isKnown = p.Node.Registry.ListWritten(from.Index); !isKnown {
 			return nil, request.Fail("cursor_expired")
 		}
 		// An entry expires without being written.
@@ -150,14 +143,14 @@ func (p *changePage) addEntries(ctx context.Context) error {
 // findOwn returns an entry, or nil if it was erased, and whether it is or was the reader's. An entry that was erased without a note of
 // its owner counts for the service that runs the cluster.
 func (p *changePage) findOwn(id watchlist.EntryID) (_ *watchlist.Entry, isOwn bool, _ error) {
-	e, err := findEntry(p.Reader.Entries, id)
+	e, err := findEntry(p.Reader.Node.Registry, id)
 	if err != nil || e != nil {
 		return e, err == nil && p.Reader.Access.SameOwner(e.Origin, p.owner), err
 	}
-	if isErased, err := p.History.Erased(string(id)); !isErased {
+	if isErased, err := p.Node.Registry.Erased(string(id)); !isErased {
 		return nil, false, err
 	}
-	service, err := p.History.ErasedOwner(id)
+	service, err := p.Node.Registry.ErasedOwner(id)
 	if service == "" {
 		return nil, p.call.Caller.Authority == "", err
 	}

@@ -65,7 +65,7 @@ func (p *changePage) listRecords() (hits []placedHit, _ error) {
 		q.From = *p.cursor.Hit
 	}
 	for len(hits) <= p.limit {
-		records, err := p.Adjudications.Adjudications(q)
+		records, err := p.Node.Registry.Adjudications(q)
 		if err != nil || len(records) == 0 {
 			return hits, err
 		}
@@ -90,7 +90,7 @@ func (p *changePage) listRecords() (hits []placedHit, _ error) {
 // listReports returns the partners' reports on the reader's entries that have come since the cursor.
 func (p *changePage) listReports() (hits []placedHit, _ error) {
 	seen := p.cursor.Hit
-	for r, err := range p.History.ReportsTo(p.owner.Country) {
+	for r, err := range p.Node.Registry.ReportsTo(p.owner.Country) {
 		if err != nil || (seen != nil && r.Index < seen.Index) {
 			return hits, err
 		}
@@ -117,7 +117,7 @@ func (p *changePage) describeRecord(a *watchlist.Adjudication) (*casefile.Stop, 
 	now, alert := p.Reader.Now().UnixMilli(), lifecycle.Alert{ID: a.EntryID()}
 	stops := []*casefile.Stop{casefile.DescribeRecord(a, alert, now)}
 	for _, id := range a.Siblings {
-		twin, err := p.Adjudications.Adjudication(id)
+		twin, err := p.Node.Registry.Adjudication(id)
 		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 			return nil, err
 		}
@@ -133,7 +133,7 @@ func (p *changePage) describeReport(r watchlist.HitReport) (*casefile.Stop, erro
 	now, alert := p.Reader.Now().UnixMilli(), p.Reader.FindAlert(&watchlist.Adjudication{Encounter: watchlist.Encounter{Entry: r.Entry}})
 	alert.ID = r.Entry
 	stops := []*casefile.Stop{casefile.DescribeReport(&r, alert, nil, now)}
-	for twin, err := range p.Reader.Access.Notes.ReportsOn(r.Entry) {
+	for twin, err := range p.Reader.Access.Node.Registry.ReportsOn(r.Entry) {
 		if err != nil {
 			return nil, err
 		}

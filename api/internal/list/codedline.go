@@ -67,7 +67,7 @@ func identifyLine(line *client.ImportLine) listfile.Identity {
 
 // listRivals returns all versions of the owner's other entries that have a row's name or case.
 func (h *Importer) listRivals(row *listfile.Identity, own *watchlist.Entry) (rivals []*watchlist.Entry, _ error) {
-	byName, byCase := h.Reader.Listing.ListRows(listing.ByName), h.Reader.Listing.ListRows(listing.ByCase)
+	byName, byCase := h.Reader.Node.Listing.ListRows(listing.ByName), h.Reader.Node.Listing.ListRows(listing.ByCase)
 	rows := listing.FindByName(byName, row.Name)
 	rows = rows[:min(len(rows), maxRivalsByName)]
 	if ofCase := listing.FindByCase(byCase, row.CaseReference); len(ofCase) <= maxRivalsByCase {
@@ -77,14 +77,14 @@ func (h *Importer) listRivals(row *listfile.Identity, own *watchlist.Entry) (riv
 		if r.ID == own.ID || !h.Access.SameOwner(r.Kind.Value().Origin, own.Origin) {
 			continue
 		}
-		e, err := findEntry(h.Entries, r.ID)
+		e, err := findEntry(h.Node.Registry, r.ID)
 		if err != nil {
 			return nil, err
 		}
 		if e == nil || e.End.Into == own.ID {
 			continue
 		}
-		changes, err := h.Entries.EntryChanges(e.ID)
+		changes, err := h.Node.Registry.EntryChanges(e.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -105,7 +105,7 @@ func (h *Importer) nameStoredPersons(ctx context.Context, steps []*listfile.Step
 		if s.Person.Revision == 0 {
 			continue
 		}
-		e, err := findEntry(h.Entries, s.Person.ID)
+		e, err := findEntry(h.Node.Registry, s.Person.ID)
 		if err != nil {
 			return err
 		}

@@ -59,7 +59,7 @@ func (h *Editor) haveOtherFaces(a, b *watchlist.Entry) (differ bool) {
 			if x.IsPictureOnly() || y.IsPictureOnly() || len(y.Template) == 0 {
 				continue
 			}
-			if differ = len(h.Faces.Apart([]watchlist.Face{x, y})) > 0; !differ {
+			if differ = len(h.Node.Galleries.Apart([]watchlist.Face{x, y})) > 0; !differ {
 				return false
 			}
 		}

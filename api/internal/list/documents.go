@@ -8,7 +8,6 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -20,7 +19,6 @@ import (
 type Documents struct {
 	*request.Env
 	Access  *access.Filter
-	Reports backend.ReportReader
 	Senders *Senders
 }
 
@@ -74,7 +72,7 @@ func (h *Documents) ListReports(ctx context.Context, req gen.ListReportsRequestO
 		page, err := h.listSorted(ctx, &p, keep)
 		return gen.ListReports200JSONResponse(page), err
 	}
-	found, next, err := h.Reports.Reports(watchlist.ReportID(cur.After), cmp.Or(p.Limit, request.DefaultPage), keep)
+	found, next, err := h.Node.Registry.Reports(watchlist.ReportID(cur.After), cmp.Or(p.Limit, request.DefaultPage), keep)
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +93,7 @@ func (h *Documents) GetReport(ctx context.Context, req gen.GetReportRequestObjec
 	if err != nil {
 		return nil, err
 	}
-	r, err := h.Reports.Report(watchlist.ReportID(req.Report))
+	r, err := h.Node.Registry.Report(watchlist.ReportID(req.Report))
 	if err != nil {
 		return nil, err
 	}
@@ -128,10 +126,7 @@ func (h *Documents) CreateReport(ctx context.Context, req gen.CreateReportReques
 
 // newReport returns an empty report of the caller's service. It draws an id unless one is given.
 func (h *Documents) newReport(c *request.Call, given string) (*watchlist.ReportedDocument, error) {
-	origin, err := h.Access.Owner(c)
-	if err != nil {
-		return nil, err
-	}
+	origin := h.Access.Owner(c)
 	id, err := resolveID(h.Env, given, origin)
 	return &watchlist.ReportedDocument{ID: watchlist.ReportID(id), Origin: origin}, err
 }
@@ -161,7 +156,7 @@ func (h *Documents) loadReport(ctx context.Context, id, ifMatch string, required
 	if err != nil {
 		return nil, err
 	}
-	r, err := h.Reports.Report(watchlist.ReportID(id))
+	r, err := h.Node.Registry.Report(watchlist.ReportID(id))
 	if err == nil {
 		err = h.Access.CheckOwner(request.CallOf(ctx), r.Origin)
 	}

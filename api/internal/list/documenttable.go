@@ -22,7 +22,7 @@ func (h *Documents) listSorted(
 	}
 	var keys []request.SortKey
 	for after, more := watchlist.ReportID(""), true; more; more = after != "" {
-		page, next, err := h.Reports.Reports(after, findBatch, keep)
+		page, next, err := h.Node.Registry.Reports(after, findBatch, keep)
 		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return out, err
 		}
@@ -36,7 +36,7 @@ func (h *Documents) listSorted(
 	request.SortKeys(keys, p.Sort)
 	out = client.ReportList{Items: []client.Report{}, Total: new(len(keys))}
 	for _, key := range request.CutPage(keys, p.Offset, p.Limit) {
-		r, err := h.Reports.Report(watchlist.ReportID(key.ID))
+		r, err := h.Node.Registry.Report(watchlist.ReportID(key.ID))
 		if errors.Is(err, watchlist.ErrNotFound) {
 			continue
 		} else if err != nil {

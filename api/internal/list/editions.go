@@ -65,7 +65,7 @@ func (h *Importer) recognise(
 
 // markLostSources marks the entries that exist only as a post or a partner gave them back. No copy names an entry's list.
 func (h *Importer) markLostSources(live []*edition.Stored) error {
-	returned, _, err := h.Losses.Returned("", math.MaxInt)
+	returned, _, err := h.Node.Partners.Returned("", math.MaxInt)
 	isReturned := map[watchlist.EntryID]bool{}
 	for _, r := range returned {
 		isReturned[watchlist.EntryID(r.ID)] = true

@@ -9,7 +9,6 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -20,19 +19,10 @@ import (
 // Reader lists, finds and exports entries.
 type Reader struct {
 	*request.Env
-	Access      *access.Filter
-	Receipts    *access.Receipts
-	Entries     backend.EntryReader
-	Warrants    *Warrants
-	Listing     backend.EntryFinder
-	Names       backend.NameSearcher
-	Texts       backend.TextSearcher
-	Families    backend.NameFamilies
-	Forecasts   backend.AlertForecaster
-	Blobs       backend.Blobs
-	Disclosures backend.Disclosures
-	Cluster     backend.ClusterInfo
-	Changes     *ChangeFeed
+	Access   *access.Filter
+	Receipts *access.Receipts
+	Warrants *Warrants
+	Changes  *ChangeFeed
 	// FindLogin returns the login of an account, or "".
 	FindLogin func(string) string
 	// FindAlert is that of access.Records.
@@ -74,11 +64,9 @@ func (h *Reader) ListEntries(ctx context.Context, req gen.ListEntriesRequestObje
 	if err != nil {
 		return nil, err
 	}
-	if keep, err = h.filterBySource(request.CallOf(ctx), keep, string(p.Source)); err != nil {
-		return nil, err
-	}
+	keep = h.filterBySource(request.CallOf(ctx), keep, string(p.Source))
 	filter := listFilter{p.Status, p.Category, p.EndingWithin, p.ReviewWithin}
-	keep = access.NewForecasts(h.Forecasts, v, h.Now()).NarrowFilter(keep, p.Indistinct, p.Displaced)
+	keep = access.NewForecasts(h.Node.Matcher, v, h.Now()).NarrowFilter(keep, p.Indistinct, p.Displaced)
 	found, next, err := h.readPage(watchlist.EntryID(cur.After), limit, filter, keep)
 	if err != nil {
 		return nil, err
@@ -104,10 +92,7 @@ func (h *Reader) filterByDueDate(
 	if ending+review == 0 {
 		return keep, nil
 	}
-	origin, err := h.Access.Owner(c)
-	if err != nil {
-		return nil, err
-	}
+	origin := h.Access.Owner(c)
 	now := h.Now().UnixMilli()
 	return func(e *watchlist.Entry) bool {
 		return h.Access.SameOwner(e.Origin, origin) && keep(e) &&
@@ -117,7 +102,7 @@ func (h *Reader) filterByDueDate(
 
 // summarise converts entries for a list and names them in the audit event.
 func (h *Reader) summarise(ctx context.Context, v access.Visibility, found []*watchlist.Entry) []client.EntrySummary {
-	c, now, forecasts := request.CallOf(ctx), h.Now(), access.NewForecasts(h.Forecasts, v, h.Now())
+	c, now, forecasts := request.CallOf(ctx), h.Now(), access.NewForecasts(h.Node.Matcher, v, h.Now())
 	out := make([]client.EntrySummary, len(found))
 	for i, e := range found {
 		part, limited := v.LimitEntry(c, e)
@@ -141,7 +126,7 @@ func (h *Reader) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (g
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	e, err := h.Entries.Entry(watchlist.EntryID(req.Entry))
+	e, err := h.Node.Registry.Entry(watchlist.EntryID(req.Entry))
 	if err != nil {
 		return nil, err
 	}
@@ -152,7 +137,7 @@ func (h *Reader) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (g
 	part, limited := v.LimitEntry(c, e)
 	c.Headers["ETag"] = request.FormatETag(e.Revision)
 	out := wire.EntryOut(part, h.Now())
-	f := access.NewForecasts(h.Forecasts, v, h.Now()).ForEntry(e)
+	f := access.NewForecasts(h.Node.Matcher, v, h.Now()).ForEntry(e)
 	out.Limited, out.Alerts, out.Displaced = limited, client.AlertCondition(f.When), f.Displaced
 	out.ReliesOnWord, out.AsNamesake, out.ByFace = f.ReliesOnWord, f.AsNamesake, string(f.ByFace)
 	out.ToAdd = wire.MapOrNil(f.ToAdd, wire.SettleOut)
@@ -182,19 +167,19 @@ func (h *Reader) readPage(
 	after watchlist.EntryID, limit int, f listFilter, keep func(*watchlist.Entry) bool,
 ) (page []*watchlist.Entry, next watchlist.EntryID, err error) {
 	if f == (listFilter{}) {
-		return h.Entries.Entries(after, limit, keep)
+		return h.Node.Registry.Entries(after, limit, keep)
 	}
 	hasKind, now := h.filterByKind(f.status, f.category), h.Now().UnixMilli()
 	mayPass := func(e *watchlist.Entry) bool {
 		return hasKind(e) && (f.ending == 0 || e.EndsWithin(f.ending, now)) && (f.review == 0 || e.ReviewWithin(f.review, now))
 	}
 	for {
-		ids := h.Listing.Find(after, findBatch, mayPass)
+		ids := h.Node.Listing.Find(after, findBatch, mayPass)
 		for _, id := range ids {
 			if len(page) == limit {
 				return page, after, nil
 			}
-			e, err := h.Entries.Entry(id)
+			e, err := h.Node.Registry.Entry(id)
 			if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 				return nil, "", err
 			}
@@ -210,19 +195,19 @@ func (h *Reader) readPage(
 
 // filterBySource narrows a filter down to the caller's own entries that came from a format and are not withdrawn. An empty
 // format leaves it as it is.
-func (h *Reader) filterBySource(c *request.Call, keep func(*watchlist.Entry) bool, format string) (func(*watchlist.Entry) bool, error) {
+func (h *Reader) filterBySource(c *request.Call, keep func(*watchlist.Entry) bool, format string) func(*watchlist.Entry) bool {
 	if format == "" {
-		return keep, nil
+		return keep
 	}
-	origin, err := h.Access.Owner(c)
+	origin := h.Access.Owner(c)
 	return func(e *watchlist.Entry) bool {
 		return e.Source.Format == format && h.Access.SameOwner(e.Origin, origin) && e.Status != watchlist.StatusWithdrawn && keep(e)
-	}, err
+	}
 }
 
 // listDisclosed converts what the owner of a partner's entry has disclosed, as far as the reader may see those fields.
 func (h *Reader) listDisclosed(e *watchlist.Entry, seen sharing.Groups) ([]client.DisclosedPart, error) {
-	parts, err := h.Disclosures.Disclosed(e.ID)
+	parts, err := h.Node.Partners.Disclosed(e.ID)
 	if err != nil {
 		return nil, err
 	}

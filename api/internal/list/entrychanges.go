@@ -40,7 +40,7 @@ func (h *Reader) ListEntryChanges(ctx context.Context, req gen.ListEntryChangesR
 		return nil, err
 	}
 	limit := cmp.Or(p.Limit, request.DefaultPage)
-	now, err := h.Entries.Entry(id)
+	now, err := h.Node.Registry.Entry(id)
 	if err != nil {
 		return nil, err
 	}
@@ -48,7 +48,7 @@ func (h *Reader) ListEntryChanges(ctx context.Context, req gen.ListEntryChangesR
 	if err != nil {
 		return nil, err
 	}
-	all, err := h.Entries.EntryChanges(id)
+	all, err := h.Node.Registry.EntryChanges(id)
 	if err != nil {
 		return nil, err
 	}

@@ -89,14 +89,14 @@ func (s *entrySearch) find(ctx context.Context, name, text, words string) error 
 	if name != "" {
 		return s.Scheduler.Run(ctx, request.PaperSearches, func() error { return s.findNames(ctx, name, 0) })
 	}
-	if isPlain(words) && errors.Is(s.AwaitTexts(ctx, s.Texts, s.chooseShortWait()), watchlist.ErrTextBuilding) {
+	if isPlain(words) && errors.Is(s.AwaitTexts(ctx, s.chooseShortWait()), watchlist.ErrTextBuilding) {
 		// Names and cases need not wait. But an answer that the filters leave empty would be taken for "no entry".
 		hasAnswer, err := s.findWithoutIndex(ctx, words)
 		if err != nil || hasAnswer {
 			return err
 		}
 	}
-	if err := s.AwaitTexts(ctx, s.Texts, request.FirstBuildPatience*s.ReadTimeout); err != nil {
+	if err := s.AwaitTexts(ctx, request.FirstBuildPatience*s.ReadTimeout); err != nil {
 		return err
 	}
 	return s.Scheduler.Run(ctx, request.PaperSearches, func() error {
@@ -108,7 +108,7 @@ func (s *entrySearch) find(ctx context.Context, name, text, words string) error 
 }
 
 func (s *entrySearch) chooseShortWait() time.Duration {
-	if s.Consistency.Stamp().Entries >= longList {
+	if s.Node.Consensus.Stamp().Entries >= longList {
 		return s.ReadTimeout / longListWaitShare
 	}
 	return s.ReadTimeout / shortWaitShare
@@ -146,7 +146,7 @@ func (s *entrySearch) findWithoutIndex(ctx context.Context, words string) (hasAn
 // findInRows finds the entries of any status whose first name, or whose case reference, has all the words.
 func (s *entrySearch) findInRows(words string) {
 	query := listing.NewQuery(words)
-	for _, r := range s.Listing.ListRows(listing.ByID) {
+	for _, r := range s.Node.Listing.ListRows(listing.ByID) {
 		if query.IsInName(r) {
 			s.add(r.ID, sharing.Identity, []string{"name"})
 		}
@@ -161,7 +161,7 @@ func (s *entrySearch) add(id watchlist.EntryID, searched sharing.Groups, fields 
 	if _, isKnown := s.matched[id]; isKnown {
 		return
 	}
-	if r := s.Listing.FindRow(id); r != nil && s.viewKind(r).groups.Has(searched) {
+	if r := s.Node.Listing.FindRow(id); r != nil && s.viewKind(r).groups.Has(searched) {
 		s.rows = append(s.rows, r)
 		s.matched[id] = fields
 	}
@@ -175,7 +175,7 @@ func (s *entrySearch) findWords(ctx context.Context, words string) error {
 			err = s.findText(ctx, dated)
 		}
 	}
-	for _, id := range request.FindByShortNumber(s.Listing, words) {
+	for _, id := range request.FindByShortNumber(&s.Node.Listing, words) {
 		s.add(id, sharing.Core, []string{"id"})
 	}
 	if err != nil || !mayBeName(words) {
@@ -199,17 +199,17 @@ func writeDates(words string, dates cell.Dates) string {
 // findNames finds the entries with a name that scores at least so much beside q.
 func (s *entrySearch) findNames(ctx context.Context, q string, least float64) error {
 	query := watchlist.NameQuery{Names: []watchlist.Name{{Kind: watchlist.NamePrimary, Full: q}}, K: maxNameHits}
-	families := s.Families.Table()
-	hits, err := s.Names.Search(ctx, query)
-	if now := s.Families.Table(); err == nil && now != families {
+	families := s.Node.Names.Table()
+	hits, err := s.Node.Names.Search(ctx, query)
+	if now := s.Node.Names.Table(); err == nil && now != families {
 		// The table of spelling families changed meanwhile: say which one was used.
 		families = now
-		hits, err = s.Names.Search(ctx, query)
+		hits, err = s.Node.Names.Search(ctx, query)
 	}
 	hits = slices.DeleteFunc(hits, func(hit watchlist.NameMatch) bool { return hit.Score < least })
 	isCut := len(hits) == maxNameHits
 	if isCut && least > 0 {
-		hits, isCut, err = s.Names.Alike(ctx, query.Names, least)
+		hits, isCut, err = s.Node.Names.Alike(ctx, query.Names, least)
 	}
 	if err != nil {
 		return err
@@ -230,7 +230,7 @@ func (s *entrySearch) findText(ctx context.Context, text string) error {
 	if query.Status == watchlist.StatusExpired {
 		query.Status = watchlist.StatusActive // The index does not know the time.
 	}
-	found, err := s.Texts.Search(ctx, query)
+	found, err := s.Node.Texts.Search(ctx, query)
 	if err != nil {
 		return err
 	}

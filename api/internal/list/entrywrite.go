@@ -13,7 +13,6 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -25,23 +24,11 @@ import (
 // Editor creates, changes and erases entries and their faces.
 type Editor struct {
 	*request.Env
-	Access       *access.Filter
-	Warrants     *Warrants
-	Photos       *request.Photos
-	Validator    *request.Validator
-	Entries      backend.EntryReader
-	Reports      backend.ReportReader
-	Provisional  backend.Provisional
-	Eraser       backend.Eraser
-	Names        backend.NameSearcher
-	Matcher      backend.Matcher
-	Distinctness backend.Distinctness
-	Enroller     backend.Enroller
-	Faces        backend.FaceComparer
-	Blobs        backend.Blobs
-	StoredPhotos backend.StoredPhotos
-	Cluster      backend.ClusterInfo
-	Stopped      stoppedEntries
+	Access    *access.Filter
+	Warrants  *Warrants
+	Photos    *request.Photos
+	Validator *request.Validator
+	Stopped   stoppedEntries
 	// ConvertToJPEG makes an upright JPEG without metadata.
 	ConvertToJPEG func(ctx context.Context, photo []byte) ([]byte, error)
 	// AddRemains says in the note of an erasure what is left elsewhere.
@@ -55,17 +42,14 @@ func (h *Editor) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObje
 	c := request.CallOf(ctx)
 	c.KeepsPictures, c.RefusesConflicts = req.Params.XKeepPictures, req.Params.XRefuseConflicts
 	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: req.Body}
-	origin, err := h.Access.Owner(c)
-	if err != nil {
-		return nil, err
-	}
+	origin := h.Access.Owner(c)
 	id, err := h.NewID()
 	if err != nil {
 		return nil, err
 	}
 	c.Event.Reason = req.Body.Reason
 	e := &watchlist.Entry{ID: watchlist.NewEntryID(origin.Country, id), Origin: origin, Status: watchlist.StatusActive}
-	if err := h.fillEntry(ctx, e, req.Body, idem, h.Blobs.Put); err != nil {
+	if err := h.fillEntry(ctx, e, req.Body, idem, h.Node.Blobs.Put); err != nil {
 		return nil, err
 	}
 	conflicts, err := h.checkNewLink(c, e, e.ID)
@@ -158,7 +142,7 @@ func (h *Editor) loadEntry(ctx context.Context, id, ifMatch string, required, re
 	if err != nil {
 		return nil, err
 	}
-	e, err := h.Entries.Entry(watchlist.EntryID(id))
+	e, err := h.Node.Registry.Entry(watchlist.EntryID(id))
 	if err == nil {
 		err = h.Access.CheckOwner(c, e.Origin)
 	}

@@ -48,7 +48,7 @@ func (h *Reader) ExportList(ctx context.Context, req gen.ExportListRequestObject
 		return nil, err
 	}
 	stream := h.Scheduler.NewStream()
-	entries, count := stream.Pace(ctx, h.Warrants.hideLinks(v, request.WalkEntries(ctx, h.Entries, keep))), 0
+	entries, count := stream.Pace(ctx, h.Warrants.hideLinks(v, request.WalkEntries(ctx, h.Node.Registry, keep))), 0
 	for _, err := range entries {
 		if count++; err != nil {
 			return nil, err
@@ -111,16 +111,13 @@ func parseRecipients(keys []string) (recipients []age.Recipient, _ error) {
 
 // filterForExport returns the filter of an export. Withdrawn and expired entries pass only when their status is asked for.
 func (h *Reader) filterForExport(c *request.Call, in *client.ListExport) (func(*watchlist.Entry) bool, error) {
-	origin, err := h.Access.Owner(c)
-	if err != nil {
-		return nil, err
-	}
+	origin := h.Access.Owner(c)
 	keep, err := h.filterByDueDate(c, h.filterByKind(in.Status, in.Category), in.EndingWithin, in.ReviewWithin)
 	if err == nil {
-		keep, err = h.filterBySource(c, keep, string(in.Source))
+		keep = h.filterBySource(c, keep, string(in.Source))
 	}
 	now := h.Now().UnixMilli()
-	return access.NewForecasts(h.Forecasts, access.Visibility{}, h.Now()).NarrowFilter(func(e *watchlist.Entry) bool {
+	return access.NewForecasts(h.Node.Matcher, access.Visibility{}, h.Now()).NarrowFilter(func(e *watchlist.Entry) bool {
 		isSelected := in.Entries == nil || slices.Contains(*in.Entries, string(e.ID))
 		return isSelected && h.Access.SameOwner(e.Origin, origin) && (in.Status != "" || !e.Ended(now)) && keep(e)
 	}, in.Indistinct, in.Displaced), err
@@ -129,7 +126,7 @@ func (h *Reader) filterForExport(c *request.Call, in *client.ListExport) (func(*
 func (h *Reader) readExportedPhoto(ctx context.Context, id watchlist.BlobID) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, h.WriteTimeout)
 	defer cancel()
-	photo, err := h.Blobs.Get(ctx, id)
+	photo, err := h.Node.Blobs.Get(ctx, id)
 	if err != nil {
 		return nil, &request.Error{Code: "photo_not_here", Cause: err}
 	}

@@ -105,7 +105,7 @@ func (h *Editor) AddFace(ctx context.Context, req gen.AddFaceRequestObject) (gen
 	if idem.Key != "" {
 		others = nil
 	}
-	face, err := h.makeFace(ctx, in, idem, req.Entry, "", others, h.Blobs.Put)
+	face, err := h.makeFace(ctx, in, idem, req.Entry, "", others, h.Node.Blobs.Put)
 	if err != nil {
 		return nil, err
 	}
@@ -202,14 +202,14 @@ func (h *Editor) RequestReencoding(
 	ctx context.Context, req gen.RequestReencodingRequestObject,
 ) (gen.RequestReencodingResponseObject, error) {
 	request.CallOf(ctx).Event.Reason = req.Body.Reason
-	if h.Cluster.Status().Home != nil {
+	if h.Node.Records.IsEdgePost() {
 		return nil, request.Fail("at_home")
 	}
-	if h.StoredPhotos.Reencoding().State == "" {
+	if h.Node.Reencoder.Status().State == "" {
 		return nil, request.Fail("no_second_encoder")
 	}
-	h.StoredPhotos.RequestReencoding()
-	return gen.RequestReencoding202JSONResponse(wire.ReencodingOut(h.StoredPhotos.Reencoding())), nil
+	h.Node.Reencoder.Request()
+	return gen.RequestReencoding202JSONResponse(wire.ReencodingOut(h.Node.Reencoder.Status())), nil
 }
 
 // CheckFaces examines the next stored photos of the caller's service, and changes nothing.
@@ -219,17 +219,14 @@ func (h *Editor) CheckFaces(ctx context.Context, req gen.CheckFacesRequestObject
 	if err != nil {
 		return nil, err
 	}
-	if h.Cluster.Status().Home != nil {
+	if h.Node.Records.IsEdgePost() {
 		return nil, request.Fail("at_home")
 	}
-	own, err := h.Access.Owner(c)
-	if err != nil {
-		return nil, err
-	}
+	own := h.Access.Owner(c)
 	if err := h.PrepareRead(ctx, true, 0); err != nil {
 		return nil, err
 	}
-	entries, next, err := h.Entries.Entries(watchlist.EntryID(cur.After), CheckEntries, nil)
+	entries, next, err := h.Node.Registry.Entries(watchlist.EntryID(cur.After), CheckEntries, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -260,7 +257,7 @@ func (h *Editor) checkEntryFaces(ctx context.Context, e *watchlist.Entry, out *c
 			out.NoPhoto++
 			continue
 		}
-		found, err := h.StoredPhotos.Examine(ctx, f)
+		found, err := h.Node.Examiner.Examine(ctx, f)
 		if err != nil {
 			return err
 		}
@@ -277,7 +274,7 @@ func (h *Editor) checkEntryFaces(ctx context.Context, e *watchlist.Entry, out *c
 func (h *Editor) RepairFace(ctx context.Context, req gen.RepairFaceRequestObject) (gen.RepairFaceResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Reason, c.Event.Entries = req.Body.Reason, []watchlist.EntryID{watchlist.EntryID(req.Entry)}
-	if h.Cluster.Status().Home != nil {
+	if h.Node.Records.IsEdgePost() {
 		return nil, request.Fail("at_home")
 	}
 	e, i, err := h.findFace(ctx, &req)
@@ -330,7 +327,7 @@ func (h *Editor) makeUprightFace(ctx context.Context, old watchlist.Face) (face 
 	if old.IsPictureOnly() {
 		return face, request.Fail("not_repairable")
 	}
-	found, err := h.StoredPhotos.Examine(ctx, old)
+	found, err := h.Node.Examiner.Examine(ctx, old)
 	switch {
 	case err != nil:
 		return face, err
@@ -346,6 +343,6 @@ func (h *Editor) makeUprightFace(ctx context.Context, old watchlist.Face) (face 
 	if face.ID, err = h.DeriveID(request.CallOf(ctx), request.Idempotency{}, "face"); err != nil {
 		return face, err
 	}
-	face.Photo, err = h.Blobs.Put(ctx, found.Upright)
+	face.Photo, err = h.Node.Blobs.Put(ctx, found.Upright)
 	return face, err
 }

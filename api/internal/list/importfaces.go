@@ -69,7 +69,7 @@ func (w *lineWriter) findOrMakeFace(
 	if at := slices.IndexFunc(stored, func(f watchlist.Face) bool { return f.ID == id || (f.Photo == photo && !isChosen) }); at >= 0 {
 		return stored[at], refuseDuplicateFace(sent, &stored[at], pointer)
 	}
-	keep := w.Blobs.Put
+	keep := w.Node.Blobs.Put
 	if w.isDry {
 		keep = nil
 	}

@@ -10,7 +10,6 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -21,15 +20,10 @@ import (
 // Importer reads list files and writes entries in batches that can be undone.
 type Importer struct {
 	*request.Env
-	Access   *access.Filter
-	Reader   *Reader
-	Editor   *Editor
-	Entries  backend.EntryReader
-	Blobs    backend.Blobs
-	Holders  backend.DocumentHolders
-	Editions backend.EditionNotes
-	Losses   backend.Losses
-	Senders  *Senders
+	Access  *access.Filter
+	Reader  *Reader
+	Editor  *Editor
+	Senders *Senders
 }
 
 // ImportEntries writes the lines of one request of a batch.
@@ -41,10 +35,7 @@ func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesReque
 	if err := h.CatchUp(ctx); err != nil && !req.Params.DryRun {
 		return nil, err
 	}
-	origin, err := h.Access.Owner(c)
-	if err != nil {
-		return nil, err
-	}
+	origin := h.Access.Owner(c)
 	batch, err := h.Senders.resolveBatch(c, "", req.Batch, false)
 	if err != nil {
 		return nil, err
@@ -169,7 +160,7 @@ func (h *Importer) UndoImport(ctx context.Context, req gen.UndoImportRequestObje
 
 // hasSettingsOf reports whether a named list has its present settings from a batch.
 func (h *Importer) hasSettingsOf(batch watchlist.BatchID) (bool, error) {
-	all, err := h.Editions.ListSources()
+	all, err := h.Node.Registry.ListSources()
 	return slices.ContainsFunc(all, func(s watchlist.ListSource) bool { return s.Batch == batch }), err
 }
 
@@ -198,8 +189,8 @@ func (h *Importer) findDuplicate(c *request.Call, e, old *watchlist.Entry) error
 		if old != nil && !old.Ended(now) && slices.ContainsFunc(old.Documents, d.Same) {
 			continue
 		}
-		for _, id := range h.Holders.DocumentHolders(e.Origin.Country, docnum.Normalise(d.Number)) {
-			other, err := h.Entries.Entry(id)
+		for _, id := range h.Node.Cluster.Replica.FSM.DocumentHolders(e.Origin.Country, docnum.Normalise(d.Number)) {
+			other, err := h.Node.Registry.Entry(id)
 			if err != nil || id == e.ID || !h.Access.SameOwner(other.Origin, e.Origin) || other.Ended(now) ||
 				e.MayShareDocument(other, true) || !slices.ContainsFunc(other.Documents, d.Same) {
 				continue

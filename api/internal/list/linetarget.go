@@ -116,11 +116,11 @@ func (h *Importer) followHistory(t *lineTarget, l lineage) error {
 		}
 	}
 	for _, e := range l.entries {
-		sent, err := h.Senders.Notes.SentVersions(e.ID)
+		sent, err := h.Senders.Node.Registry.SentVersions(e.ID)
 		if err != nil {
 			return err
 		}
-		if t.changes, err = h.Entries.EntryChanges(e.ID); err != nil {
+		if t.changes, err = h.Node.Registry.EntryChanges(e.ID); err != nil {
 			return err
 		}
 		t.history.Add(e, t.changes, sent)

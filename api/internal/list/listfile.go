@@ -247,12 +247,9 @@ func (h *Importer) linkImported(ctx context.Context, read *listfile.List) ([]cli
 		return nil, err
 	}
 	c := request.CallOf(ctx)
-	keep, err := h.Reader.filterBySource(c, func(*watchlist.Entry) bool { return true }, read.SourceFormat())
-	if err != nil {
-		return nil, err
-	}
+	keep := h.Reader.filterBySource(c, func(*watchlist.Entry) bool { return true }, read.SourceFormat())
 	var earlier []listfile.Imported
-	for e, err := range request.WalkEntries(ctx, h.Entries, keep) {
+	for e, err := range request.WalkEntries(ctx, h.Node.Registry, keep) {
 		if err != nil {
 			return nil, err
 		}

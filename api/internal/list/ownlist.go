@@ -23,11 +23,8 @@ type ownList struct {
 
 // loadOwnList reads the caller's entries, and who was taken off, for the rows of the given list.
 func (h *Importer) loadOwnList(ctx context.Context, list watchlist.Source) (own ownList, _ error) {
-	origin, err := h.Access.Owner(request.CallOf(ctx))
-	if err != nil {
-		return own, err
-	}
-	allParts, err := h.Editions.MergedParts("")
+	origin := h.Access.Owner(request.CallOf(ctx))
+	allParts, err := h.Node.Registry.MergedParts("")
 	if err != nil {
 		return own, err
 	}
@@ -37,7 +34,9 @@ func (h *Importer) loadOwnList(ctx context.Context, list watchlist.Source) (own 
 	}
 	var withdrawn []*watchlist.Entry
 	now := h.Now().UnixMilli()
-	for e, err := range request.WalkEntries(ctx, h.Entries, func(e *watchlist.Entry) bool { return h.Access.SameOwner(e.Origin, origin) }) {
+	for e, err := range request.WalkEntries(ctx, h.Node.Registry, func(e *watchlist.Entry) bool {
+		return h.Access.SameOwner(e.Origin, origin)
+	}) {
 		switch {
 		case err != nil:
 			return own, err
@@ -52,7 +51,7 @@ func (h *Importer) loadOwnList(ctx context.Context, list watchlist.Source) (own 
 		}
 	}
 	// The digests are read after the entries, so that an erasure in between hides nobody.
-	erased, key, err := h.Editions.TakenOff()
+	erased, key, err := h.Node.Registry.TakenOff()
 	if err != nil {
 		return own, err
 	}
@@ -61,7 +60,7 @@ func (h *Importer) loadOwnList(ctx context.Context, list watchlist.Source) (own 
 		own.takenOff.Add(x.Entry, x.Digests)
 	}
 	for _, e := range withdrawn {
-		history, err := h.Entries.EntryChanges(e.ID)
+		history, err := h.Node.Registry.EntryChanges(e.ID)
 		if err != nil {
 			return own, err
 		}
@@ -75,7 +74,7 @@ func (h *Importer) listFormer(e *watchlist.Entry, list watchlist.Source) (former
 	if e.Corrected.Revision <= 1 || list.ID == "" || cmp.Or(e.Source, list) != list {
 		return nil, nil
 	}
-	changes, err := h.Entries.EntryChanges(e.ID)
+	changes, err := h.Node.Registry.EntryChanges(e.ID)
 	for _, c := range changes {
 		if c.Before != nil {
 			former = append(former, listfile.IdentityOf(c.Before))
@@ -133,7 +132,7 @@ func (h *Importer) keepMerged(line *client.ImportLine, old, e *watchlist.Entry) 
 	if old == nil || !isRow || line.Revision > 0 {
 		return e, nil, nil
 	}
-	parts, err := h.Editions.MergedParts(old.ID)
+	parts, err := h.Node.Registry.MergedParts(old.ID)
 	rows := 0
 	if line.Update != nil {
 		rows = line.Update.MergedRows

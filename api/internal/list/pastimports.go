@@ -23,7 +23,7 @@ const (
 func (h *Importer) ListMyImports(ctx context.Context, _ gen.ListMyImportsRequestObject) (gen.ListMyImportsResponseObject, error) {
 	out := gen.ListMyImports200JSONResponse{Items: []client.PastImport{}}
 	_ = h.CatchUp(ctx) // A node that is cut off lists the batches that it knows.
-	batches, err := h.Editions.Batches()
+	batches, err := h.Node.Registry.Batches()
 	if err != nil {
 		return nil, err
 	}

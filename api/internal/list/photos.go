@@ -35,7 +35,7 @@ const (
 // photo raises an alert if the entry is a decoy, and a page of the list must not.
 func (h *Reader) ListThumbnails(ctx context.Context, req gen.ListThumbnailsRequestObject) (gen.ListThumbnailsResponseObject, error) {
 	c := request.CallOf(ctx)
-	c.SetStamp(h.Consistency.Stamp())
+	c.SetStamp(h.Node.Consensus.Stamp())
 	entries, err := h.findOwnPortraits(c, req.Body.Entries)
 	if err != nil {
 		return nil, err
@@ -62,17 +62,11 @@ func (h *Reader) ListThumbnails(ctx context.Context, req gen.ListThumbnailsReque
 
 // findOwnPortraits returns those of the entries that belong to this country and have a photo that the caller may see.
 func (h *Reader) findOwnPortraits(c *request.Call, ids []client.EntryId) ([]*watchlist.Entry, error) {
-	v, err := h.Access.VisibilityOf(c)
-	if err != nil {
-		return nil, err
-	}
-	own, err := h.Cluster.Origin()
-	if err != nil {
-		return nil, err
-	}
+	v := h.Access.VisibilityOf(c)
+	own := h.Node.Cluster.Origin()
 	var found []*watchlist.Entry
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(ids))) {
-		e, err := h.Entries.Entry(watchlist.EntryID(id))
+		e, err := h.Node.Registry.Entry(watchlist.EntryID(id))
 		switch {
 		case errors.Is(err, watchlist.ErrNotFound):
 		case err != nil:
@@ -96,10 +90,10 @@ func firstPhoto(e *watchlist.Entry) watchlist.BlobID {
 
 // readFirstPhoto prefers an edge post's small copy, which costs its link nothing.
 func (h *Reader) readFirstPhoto(ctx context.Context, e *watchlist.Entry) ([]byte, error) {
-	if small := h.Blobs.ReadSmallCopy(e.ID, firstPhoto(e)); small != nil {
+	if small := h.Node.Upstream.PhotoCopies.Read(e.ID, firstPhoto(e)); small != nil {
 		return small, nil
 	}
-	return h.Blobs.Get(ctx, firstPhoto(e))
+	return h.Node.Blobs.Get(ctx, firstPhoto(e))
 }
 
 // readThumbnail returns an entry's first photo as a small JPEG, or nil if the photo is not at hand or can't be decoded.
@@ -176,12 +170,12 @@ func (h *Reader) GetFacePhoto(ctx context.Context, req gen.GetFacePhotoRequestOb
 		return nil, request.Fail("photo_absent")
 	}
 	patience := h.ReadTimeout
-	if own, err := h.Cluster.Origin(); err != nil || own.Country != e.Origin.Country {
+	if h.Node.Cluster.Origin().Country != e.Origin.Country {
 		patience = h.WriteTimeout // a partner may have to send it first
 	}
 	rctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	b, err := h.Blobs.Photo(rctx, e.ID, e.Faces[i].Photo)
+	b, err := h.Node.Upstream.PhotoOrCopy(rctx, e.ID, e.Faces[i].Photo)
 	if errors.Is(err, watchlist.ErrNotFound) || errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
 		return nil, &request.Error{Code: "photo_not_here", Cause: err}
 	} else if err != nil {
@@ -193,7 +187,7 @@ func (h *Reader) GetFacePhoto(ctx context.Context, req gen.GetFacePhotoRequestOb
 // findDisclosedFace looks for a face among those that the owner of a partner's entry has disclosed. It returns e and i if there is
 // none.
 func (h *Reader) findDisclosedFace(e *watchlist.Entry, i int, face string) (*watchlist.Entry, int, error) {
-	parts, err := h.Disclosures.Disclosed(e.ID)
+	parts, err := h.Node.Partners.Disclosed(e.ID)
 	for _, p := range parts {
 		if at := indexFace(p.Entry, face); p.Group == sharing.Photo && at >= 0 {
 			return p.Entry, at, nil

@@ -21,7 +21,7 @@ func (h *Editor) enrolPhoto(ctx context.Context, id string, in *client.PhotoInpu
 	var sample watchlist.FaceSample
 	var kept []byte
 	err := h.Scheduler.Run(ctx, request.PhotoReadings, func() (err error) {
-		sample, kept, err = h.Enroller.Enrol(ctx, watchlist.Photo{Bytes: in.Image, Face: wire.BoxIn(in.Face)})
+		sample, kept, err = h.Node.Faces.Enrol(ctx, watchlist.Photo{Bytes: in.Image, Face: wire.BoxIn(in.Face)})
 		return err
 	})
 	if h.shouldKeepPicture(request.CallOf(ctx), err) {

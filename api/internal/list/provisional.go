@@ -18,14 +18,11 @@ import (
 // ListProvisional lists the entries that this node took while it had no quorum.
 func (h *Editor) ListProvisional(ctx context.Context, _ gen.ListProvisionalRequestObject) (gen.ListProvisionalResponseObject, error) {
 	c := request.CallOf(ctx)
-	c.SetStamp(h.Consistency.Stamp())
-	v, err := h.Access.VisibilityOf(c)
-	if err != nil {
-		return nil, err
-	}
+	c.SetStamp(h.Node.Consensus.Stamp())
+	v := h.Access.VisibilityOf(c)
 	now := h.Now()
 	out := gen.ListProvisional200JSONResponse{Items: []client.ProvisionalEntry{}}
-	for _, p := range h.Provisional.All() {
+	for _, p := range h.Node.Provisional.All() {
 		if v.GroupsOf(p.Entry) == 0 {
 			continue
 		}
@@ -47,13 +44,10 @@ func (h *Editor) CreateProvisional(
 ) (gen.CreateProvisionalResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.KeepsPictures = req.Params.XKeepPictures
-	if h.Consistency.Stamp().Connected {
+	if h.Node.Consensus.Stamp().Connected {
 		return nil, request.Fail("still_connected")
 	}
-	origin, err := h.Access.Owner(c)
-	if err != nil {
-		return nil, err
-	}
+	origin := h.Access.Owner(c)
 	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: req.Body}
 	u, err := h.DeriveID(c, idem, "entry")
 	if err != nil {
@@ -64,13 +58,13 @@ func (h *Editor) CreateProvisional(
 		ID: watchlist.NewEntryID(origin.Country, u), Origin: origin, Status: watchlist.StatusActive, CreatedAt: now, UpdatedAt: now,
 	}
 	c.Event.Entries = []watchlist.EntryID{e.ID}
-	if err := h.fillEntry(ctx, e, req.Body, idem, h.Provisional.KeepPhoto); err != nil {
+	if err := h.fillEntry(ctx, e, req.Body, idem, h.Node.Cluster.Blobs.PutHere); err != nil {
 		return nil, err
 	}
 	p := watchlist.ProvisionalEntry{
 		Entry: e, By: c.Caller.ID, WrittenAt: now, EndsAt: min(now+watchlist.ProvisionalLife.Milliseconds(), e.ExpiresAt),
 	}
-	if err := h.Provisional.Add(p); err != nil {
+	if err := h.Node.Provisional.Add(p); err != nil {
 		return nil, err
 	}
 	return gen.CreateProvisional201JSONResponse{
@@ -93,14 +87,14 @@ func (h *Editor) AcceptProvisional(
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
 	}
-	if there, err := h.Entries.Entry(held.ID); err == nil {
+	if there, err := h.Node.Registry.Entry(held.ID); err == nil {
 		c.Headers["ETag"] = request.FormatETag(there.Revision)
 		out := client.EntryWritten{
-			Id: req.Entry, Revision: int64(there.Revision), Index: int64(h.Consistency.Stamp().AppliedIndex), Replayed: true,
+			Id: req.Entry, Revision: int64(there.Revision), Index: int64(h.Node.Consensus.Stamp().AppliedIndex), Replayed: true,
 		}
 		return gen.AcceptProvisional201JSONResponse{
 			EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(out),
-		}, h.Provisional.Remove(held.ID)
+		}, h.Node.Provisional.Remove(held.ID)
 	} else if !errors.Is(err, watchlist.ErrNotFound) {
 		return nil, err
 	}
@@ -115,14 +109,16 @@ func (h *Editor) AcceptProvisional(
 		}
 	}
 	// The key is for this request alone: a refusal may be mended, and the id lets no second entry come to be.
-	key := fmt.Sprintf("provisional %s %d", req.Entry, h.Consistency.Stamp().AppliedIndex)
+	key := fmt.Sprintf("provisional %s %d", req.Entry, h.Node.Consensus.Stamp().AppliedIndex)
 	w, err := h.putEntry(ctx, request.Idempotency{Key: key, Request: req.Entry}, command.EntryPut{Op: command.OpCreate, Entry: *e})
 	if err != nil {
 		return nil, err
 	}
 	w.Warnings = slices.Concat(h.warnOfFaces(e), warnOfWords(e, nil), h.warnOfMisses(e))
 	c.Headers["Location"] = "/v1/entries/" + w.Id
-	return gen.AcceptProvisional201JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, h.Provisional.Remove(held.ID)
+	return gen.AcceptProvisional201JSONResponse{
+		EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w),
+	}, h.Node.Provisional.Remove(held.ID)
 }
 
 // replicatePhoto copies a photo that only this node has to a majority. It does nothing for "".
@@ -130,11 +126,11 @@ func (h *Editor) replicatePhoto(ctx context.Context, photo watchlist.BlobID) err
 	if photo == "" {
 		return nil
 	}
-	b, err := h.Blobs.Get(ctx, photo)
+	b, err := h.Node.Blobs.Get(ctx, photo)
 	if err != nil {
 		return fmt.Errorf("read the photo of a provisional entry: %w", err)
 	}
-	_, err = h.Blobs.Put(ctx, b)
+	_, err = h.Node.Blobs.Put(ctx, b)
 	return err
 }
 
@@ -149,13 +145,15 @@ func (h *Editor) DiscardProvisional(
 			return nil, err
 		}
 	}
-	if c.Caller.Role != watchlist.RoleAdministrator && slices.ContainsFunc(h.Provisional.All(), func(p watchlist.ProvisionalEntry) bool {
+	if c.Caller.Role != watchlist.RoleAdministrator && slices.ContainsFunc(h.Node.Provisional.All(), func(
+		p watchlist.ProvisionalEntry,
+	) bool {
 		return string(p.Entry.ID) == req.Entry && p.By != c.Caller.ID
 	}) {
 		return nil, request.FailDetail("forbidden",
 			"Somebody else is looked out for by it: whoever wrote it drops it, or an administrator.")
 	}
-	return gen.DiscardProvisional204Response{}, h.Provisional.Remove(watchlist.EntryID(req.Entry))
+	return gen.DiscardProvisional204Response{}, h.Node.Provisional.Remove(watchlist.EntryID(req.Entry))
 }
 
 // EraseRecords deletes records that have ended.
@@ -166,20 +164,20 @@ func (h *Editor) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestOb
 		return nil, request.FailField("invalid", "/records", "conflict", "give records, or ended, and not both")
 	}
 	if in.Ended {
-		if h.Cluster.Status().Settings.Ended == 0 {
+		if h.Node.Retention.Retention == 0 {
 			// Nothing ended long ago where all is kept; taken as a time, 0 would be everything.
 			return nil, request.FailField("invalid", "/ended", "conflict",
 				"this node keeps what has ended for ever (retention.ended: 0s): name the items")
 		}
-		if doubt := h.Consistency.Stamp().Clock; !doubt.IsZero() {
+		if doubt := h.Node.Consensus.Stamp().Clock; !doubt.IsZero() {
 			return nil, &request.Error{Code: "clock_in_doubt", Advice: wire.AdviceOut(doubt.Remedy())}
 		}
-		n, err := h.Eraser.EraseEnded(ctx, c.Caller.ID, in.Reason)
+		n, err := h.Node.Retention.EraseEnded(ctx, c.Caller.ID, in.Reason, true)
 		return gen.EraseRecords200JSONResponse{Erased: n, Refused: []client.ErasureRefusal{}}, err
 	}
 	body := command.Erase{Reason: in.Reason}
 	for _, id := range in.Records {
-		switch _, err := h.Reports.Report(watchlist.ReportID(id)); {
+		switch _, err := h.Node.Registry.Report(watchlist.ReportID(id)); {
 		case err == nil:
 			body.Reports = append(body.Reports, watchlist.ReportID(id))
 			c.Event.Reports = append(c.Event.Reports, watchlist.ReportID(id))
@@ -219,12 +217,12 @@ func (h *Editor) ListErasures(ctx context.Context, req gen.ListErasuresRequestOb
 		return nil, err
 	}
 	limit := cmp.Or(req.Params.Limit, request.DefaultPage)
-	list, next, err := h.Eraser.Erasures(cur.After, limit)
+	list, next, err := h.Node.Registry.Erasures(cur.After, limit)
 	if err != nil {
 		return nil, err
 	}
-	request.CallOf(ctx).SetStamp(h.Consistency.Stamp())
-	members := h.Cluster.Status().Members
+	request.CallOf(ctx).SetStamp(h.Node.Consensus.Stamp())
+	members := h.Node.Cluster.Status().Members
 	out := gen.ListErasures200JSONResponse{Items: []client.Erasure{}}
 	for _, e := range list {
 		x := client.Erasure{

@@ -68,7 +68,7 @@ func (w *registerWriter) prepareReport(ctx context.Context, line *client.ReportI
 	if err != nil {
 		return it, err
 	}
-	old, err := w.Reports.Report(sent.ID)
+	old, err := w.Node.Registry.Report(sent.ID)
 	switch {
 	case err == nil && !w.Access.SameOwner(old.Origin, sent.Origin):
 		return it, w.Access.CheckOwner(request.CallOf(ctx), old.Origin)
@@ -144,7 +144,7 @@ func (w *registerWriter) recognise(ctx context.Context, sent *watchlist.Reported
 // findErased returns the erased report of a document that was found, or "".
 func (w *registerWriter) findErased(sent *watchlist.ReportedDocument) (watchlist.ReportID, error) {
 	if w.found == nil {
-		erased, key, err := w.Senders.Notes.TakenOff()
+		erased, key, err := w.Senders.Node.Registry.TakenOff()
 		if err != nil {
 			return "", err
 		}

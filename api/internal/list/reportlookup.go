@@ -16,12 +16,12 @@ import (
 func (h *Documents) findReports(
 	ctx context.Context, r *watchlist.ReportedDocument, more []watchlist.ReportID,
 ) (reports []*watchlist.ReportedDocument, _ error) {
-	ids, err := h.Reports.FindReports(ctx, watchlist.Document{Type: r.Type, Number: r.Number, Issuer: r.Issuer})
+	ids, err := h.Node.Documents.FindReports(ctx, watchlist.Document{Type: r.Type, Number: r.Number, Issuer: r.Issuer})
 	if err != nil {
 		return nil, err
 	}
 	for _, id := range slices.Concat(ids, more) {
-		other, err := h.Reports.Report(id)
+		other, err := h.Node.Registry.Report(id)
 		if err == nil {
 			reports = append(reports, other)
 		} else if !errors.Is(err, watchlist.ErrNotFound) {
@@ -36,7 +36,7 @@ func (h *Documents) findReports(
 
 // findLastSent returns what was last sent of a report, or the zero value.
 func (h *Documents) findLastSent(id watchlist.ReportID) (last watchlist.SentVersion, _ error) {
-	all, err := h.Senders.Notes.SentVersions(watchlist.EntryID(id))
+	all, err := h.Senders.Node.Registry.SentVersions(watchlist.EntryID(id))
 	if len(all) > 0 {
 		last = all[len(all)-1]
 	}
@@ -46,7 +46,7 @@ func (h *Documents) findLastSent(id watchlist.ReportID) (last watchlist.SentVers
 // indexCorrected returns the corrected reports by the document that was last sent for them.
 func (h *Documents) indexCorrected() (map[string][]watchlist.ReportID, error) {
 	corrected := map[string][]watchlist.ReportID{}
-	for _, id := range h.Reports.ListCorrectedReports() {
+	for _, id := range h.Node.Documents.ListCorrectedReports() {
 		last, err := h.findLastSent(id)
 		if err != nil {
 			return nil, err
@@ -61,7 +61,7 @@ func (h *Documents) indexCorrected() (map[string][]watchlist.ReportID, error) {
 
 // keepFirstVersion remembers a report as it is before a person first changes it, since a report has no history.
 func (h *Documents) keepFirstVersion(ctx context.Context, id watchlist.ReportID) error {
-	r, err := h.Reports.Report(id)
+	r, err := h.Node.Registry.Report(id)
 	if err != nil || r.Revision > 1 {
 		return err
 	}
@@ -74,8 +74,8 @@ func (h *Documents) keepFirstVersion(ctx context.Context, id watchlist.ReportID)
 // warnOfOthers adds to a write's answer the other reports by which its document is still found, as far as the caller sees them.
 func (h *Documents) warnOfOthers(ctx context.Context, r *watchlist.ReportedDocument, written *client.ReportWritten) {
 	c := request.CallOf(ctx)
-	reports, findErr := h.findReports(ctx, r, nil)
-	v, err := h.Access.VisibilityOf(c)
+	reports, err := h.findReports(ctx, r, nil)
+	v := h.Access.VisibilityOf(c)
 	var ids []string
 	for _, other := range reports {
 		if err == nil && string(other.ID) != written.Id && other.Counts(h.Now().UnixMilli()) && v.SeesReport(other) {
@@ -84,7 +84,7 @@ func (h *Documents) warnOfOthers(ctx context.Context, r *watchlist.ReportedDocum
 		}
 	}
 	detail := "the document is also reported as " + strings.Join(ids, ", ") + ": its holder is stopped until each report is withdrawn"
-	if cmp.Or(findErr, err) != nil {
+	if err != nil {
 		detail = "the node could not tell whether the document has other reports: search its number"
 	} else if len(ids) == 0 {
 		return

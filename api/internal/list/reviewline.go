@@ -21,7 +21,7 @@ func hasAssessment(e *watchlist.Entry, text string) bool {
 
 // prepareReview makes the write of a review sheet's row, which keeps its entry longer or ends it.
 func (w *lineWriter) prepareReview(ctx context.Context, line *client.ImportLine) (it entryItem, _ error) {
-	old, err := w.Entries.Entry(watchlist.EntryID(line.Id))
+	old, err := w.Node.Registry.Entry(watchlist.EntryID(line.Id))
 	if err != nil {
 		return it, err
 	}
@@ -30,7 +30,7 @@ func (w *lineWriter) prepareReview(ctx context.Context, line *client.ImportLine)
 	if err := cmp.Or(w.Access.CheckOwner(request.CallOf(ctx), old.Origin), request.CheckTexts("/review", written, nil)); err != nil {
 		return it, err
 	}
-	history, err := w.Entries.EntryChanges(old.ID)
+	history, err := w.Node.Registry.EntryChanges(old.ID)
 	if err != nil {
 		return it, err
 	}

@@ -9,7 +9,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -20,7 +19,6 @@ import (
 type Senders struct {
 	*request.Env
 	Access *access.Filter
-	Notes  backend.EditionNotes
 }
 
 // serviceMark stands between a batch's name and its service in the stored id. No client's name holds it.
@@ -36,12 +34,12 @@ func nameBatch(id watchlist.BatchID) string {
 // prefix is that of the kind of batch.
 func (s *Senders) resolveBatch(c *request.Call, prefix, name string, isUndo bool) (watchlist.BatchID, error) {
 	plain := watchlist.BatchID(name)
-	host, err := s.Access.Cluster.Origin()
-	if err != nil || c.Caller.Authority == "" || watchlist.SameOffice(c.Caller.Authority, host.Authority) {
-		return plain, err
+	host := s.Access.Node.Cluster.Origin()
+	if c.Caller.Authority == "" || watchlist.SameOffice(c.Caller.Authority, host.Authority) {
+		return plain, nil
 	}
 	scoped := watchlist.BatchID(fmt.Sprintf("%s%s%.8x", name, serviceMark, sha256.Sum256([]byte(watchlist.OfficeKey(c.Caller.Authority)))))
-	batches, err := s.Notes.Batches()
+	batches, err := s.Node.Registry.Batches()
 	find := func(id watchlist.BatchID) int {
 		return slices.IndexFunc(batches, func(b watchlist.Batch) bool { return string(b.ID) == prefix+string(id) })
 	}

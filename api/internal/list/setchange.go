@@ -91,7 +91,7 @@ func (h *Reader) readSelection(
 		if len(page) == setChangePage {
 			return page, page[len(page)-1].ID, nil
 		}
-		e, err := findEntry(h.Entries, watchlist.EntryID(id))
+		e, err := findEntry(h.Node.Registry, watchlist.EntryID(id))
 		if err != nil {
 			return nil, "", err
 		}
@@ -116,10 +116,7 @@ func checkSetChange(in *client.SetChange) error {
 
 // findSet returns the next page of the caller's own entries that pass the filter and have not ended.
 func (h *Importer) findSet(c *request.Call, in *client.SetChange) ([]*watchlist.Entry, watchlist.EntryID, error) {
-	origin, err := h.Access.Owner(c)
-	if err != nil {
-		return nil, "", err
-	}
+	origin := h.Access.Owner(c)
 	f, now := &in.Filter, h.Now().UnixMilli()
 	keep, err := h.Reader.filterByDueDate(c, h.Reader.filterByKind(f.Status, f.Category), f.EndingWithin, f.ReviewWithin)
 	if err != nil {

@@ -21,14 +21,11 @@ func (h *Importer) GetListSource(ctx context.Context, req gen.GetListSourceReque
 
 // loadSource returns the settings of one of the caller's lists, which may be empty, and the names of all that have settings.
 func (h *Importer) loadSource(ctx context.Context, name string) (settings listfile.SourceSettings, names []string, _ error) {
-	origin, err := h.Access.Owner(request.CallOf(ctx))
-	if err != nil {
-		return settings, nil, err
-	}
+	origin := h.Access.Owner(request.CallOf(ctx))
 	if name != "" {
 		_ = h.CatchUp(ctx) // A node that is cut off still makes a plan, which then says that it is stale.
 	}
-	all, err := h.Editions.ListSources()
+	all, err := h.Node.Registry.ListSources()
 	for _, source := range slices.DeleteFunc(all, func(x watchlist.ListSource) bool { return !h.Access.SameOwner(x.Owner, origin) }) {
 		names = append(names, source.Name)
 		if source.Name == listfile.NameList(name) {
@@ -44,10 +41,7 @@ func (h *Importer) RememberListSource(
 ) (gen.RememberListSourceResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.RecordBatch(req.Batch, false)
-	origin, err := h.Access.Owner(c)
-	if err != nil {
-		return nil, err
-	}
+	origin := h.Access.Owner(c)
 	batch, err := h.Senders.resolveBatch(c, "", req.Batch, false)
 	if err != nil {
 		return nil, err

@@ -35,7 +35,7 @@ func (l lineage) keepOnly(first watchlist.EntryID) lineage {
 func (w *Warrants) traceLineage(id watchlist.EntryID) (l lineage, _ error) {
 	for seen := map[watchlist.EntryID]bool{}; !seen[id]; {
 		seen[id] = true
-		e, err := findEntry(w.Entries, id)
+		e, err := findEntry(w.Node.Registry, id)
 		if err != nil {
 			return l, err
 		}
@@ -43,10 +43,10 @@ func (w *Warrants) traceLineage(id watchlist.EntryID) (l lineage, _ error) {
 		if e != nil {
 			l.entries, end = append(l.entries, e), e.End
 		} else {
-			if isErased, err := w.History.Erased(string(id)); !isErased {
+			if isErased, err := w.Node.Registry.Erased(string(id)); !isErased {
 				return l, err
 			}
-			end, err = w.History.AlertEnd(id)
+			end, err = w.Node.Registry.AlertEnd(id)
 		}
 		l.last, l.isErased = e, e == nil
 		if err != nil || (e != nil && !e.Ended(w.Now().UnixMilli())) {
@@ -67,7 +67,7 @@ func (h *Editor) findSuccessor(ctx context.Context, id watchlist.EntryID, byName
 	}
 	newest := l.entries[len(l.entries)-1]
 	candidates := []watchlist.EntryID{newest.ID}
-	candidates = append(candidates, h.Warrants.Index.ListWarrants(newest.PersonID())...)
+	candidates = append(candidates, h.Warrants.Node.Listing.ListWarrants(newest.PersonID())...)
 	candidates = append(candidates, h.listEnteredAnew(ctx, newest, byName)...)
 	others, err := h.Warrants.loadVisible(c, candidates)
 	for _, o := range others {
@@ -82,12 +82,12 @@ func (h *Editor) findSuccessor(ctx context.Context, id watchlist.EntryID, byName
 // listEnteredAnew returns the entries that somebody may have typed in for the person of an ended entry, without a link to it.
 func (h *Editor) listEnteredAnew(ctx context.Context, e *watchlist.Entry, byName bool) (ids []watchlist.EntryID) {
 	for _, d := range e.Documents {
-		ids = append(ids, h.Warrants.Holders.DocumentHolders(e.Origin.Country, docnum.Normalise(d.Number))...)
+		ids = append(ids, h.Warrants.Node.Cluster.Replica.FSM.DocumentHolders(e.Origin.Country, docnum.Normalise(d.Number))...)
 	}
 	if !byName || len(e.Names) == 0 {
 		return ids
 	}
-	namesakes, _, _ := h.Names.Alike(ctx, e.Names[:1], likelyName) // An ending must not wait for the name index.
+	namesakes, _, _ := h.Node.Names.Alike(ctx, e.Names[:1], likelyName) // An ending must not wait for the name index.
 	for _, hit := range namesakes {
 		ids = append(ids, hit.Entry)
 	}

@@ -10,8 +10,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
+	"vigie/cluster/registry"
 	"vigie/index/listing"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -42,8 +42,8 @@ func (h *Reader) openTable(ctx context.Context, p *client.ListEntriesParams) (t 
 		return nil, err
 	}
 	t.now = h.Now().UnixMilli()
-	t.owner, err = h.Access.Owner(t.call)
-	return t, err
+	t.owner = h.Access.Owner(t.call)
+	return t, nil
 }
 
 func (t *table) viewKind(r *listing.Row) *kindView {
@@ -103,13 +103,10 @@ func (t *table) filterByContent(ctx context.Context, rows []*listing.Row) (kept 
 	if !p.Indistinct && !p.Displaced && p.Source == "" {
 		return rows, nil
 	}
-	keep, err := t.filterBySource(t.call, func(*watchlist.Entry) bool { return true }, string(p.Source))
-	if err != nil {
-		return nil, err
-	}
-	keep = access.NewForecasts(t.Forecasts, t.visibility, t.Now()).NarrowFilter(keep, p.Indistinct, p.Displaced)
+	keep := t.filterBySource(t.call, func(*watchlist.Entry) bool { return true }, string(p.Source))
+	keep = access.NewForecasts(t.Node.Matcher, t.visibility, t.Now()).NarrowFilter(keep, p.Indistinct, p.Displaced)
 	for _, r := range rows {
-		e, err := findEntry(t.Entries, r.ID)
+		e, err := findEntry(t.Node.Registry, r.ID)
 		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return nil, err
 		}
@@ -140,7 +137,7 @@ func (t *table) makePage(ctx context.Context, rows []*listing.Row) (client.Entry
 	rows, total := t.cutPage(rows)
 	var page []*watchlist.Entry
 	for _, r := range rows {
-		e, err := findEntry(t.Entries, r.ID)
+		e, err := findEntry(t.Node.Registry, r.ID)
 		if err != nil {
 			return client.EntryList{}, err
 		}
@@ -160,17 +157,14 @@ func (h *Reader) listSorted(ctx context.Context, p *client.ListEntriesParams) (c
 	if err != nil {
 		return client.EntryList{}, err
 	}
-	return t.makePage(ctx, h.Listing.ListRows(cmp.Or(t.getOrder(), listing.ByID)))
+	return t.makePage(ctx, h.Node.Listing.ListRows(cmp.Or(t.getOrder(), listing.ByID)))
 }
 
 // countCurrent counts the caller's own entries that have not ended.
 func (h *Reader) countCurrent(ctx context.Context) (count int, _ error) {
-	owner, err := h.Access.Owner(request.CallOf(ctx))
-	if err != nil {
-		return 0, err
-	}
+	owner := h.Access.Owner(request.CallOf(ctx))
 	now := h.Now().UnixMilli()
-	for _, r := range h.Listing.ListRows(listing.ByEnd) {
+	for _, r := range h.Node.Listing.ListRows(listing.ByEnd) {
 		kind := r.Kind.Value()
 		if kind.Status != watchlist.StatusWithdrawn && r.ExpiresAt > now && h.Access.SameOwner(kind.Origin, owner) {
 			count++
@@ -180,7 +174,7 @@ func (h *Reader) countCurrent(ctx context.Context) (count int, _ error) {
 }
 
 // findEntry returns an entry, or nil if there is none.
-func findEntry(entries backend.EntryReader, id watchlist.EntryID) (*watchlist.Entry, error) {
+func findEntry(entries *registry.Store, id watchlist.EntryID) (*watchlist.Entry, error) {
 	e, err := entries.Entry(id)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return nil, nil

@@ -39,7 +39,7 @@ func (h *Editor) warnOfUnlikeFaces(
 	if len(faces) < 2 {
 		return nil
 	}
-	for _, i := range h.Faces.Apart(faces) {
+	for _, i := range h.Node.Galleries.Apart(faces) {
 		if about(i) {
 			out = append(out, client.Warning{
 				Pointer: pointer(i), Code: codeFaceUnlike,
@@ -120,7 +120,7 @@ func (h *Editor) warnOfPerson(ctx context.Context, e *watchlist.Entry) (out []cl
 	if len(e.Names) == 0 || !slices.ContainsFunc(e.Births, full) {
 		return nil
 	}
-	hits, _, err := h.Names.Alike(ctx, e.Names[:1], likelyName)
+	hits, _, err := h.Node.Names.Alike(ctx, e.Names[:1], likelyName)
 	if err != nil {
 		return nil
 	}
@@ -132,7 +132,7 @@ func (h *Editor) warnOfPerson(ctx context.Context, e *watchlist.Entry) (out []cl
 		if hit.Entry == e.ID {
 			continue
 		}
-		o, err := h.Entries.Entry(hit.Entry)
+		o, err := h.Node.Registry.Entry(hit.Entry)
 		if err != nil || !h.Access.SameOwner(o.Origin, e.Origin) || o.Ended(now) || e.DistinctFrom(o) ||
 			o.PersonID() == e.PersonID() || !slices.ContainsFunc(o.Births, shared) {
 			continue
@@ -162,7 +162,7 @@ func (h *Editor) warnOfIndistinct(e *watchlist.Entry) []client.Warning {
 	if e.Ended(h.Now().UnixMilli()) || e.AlertsAnyway() {
 		return nil
 	}
-	words := wire.Map(h.Distinctness.ToAdd(e), func(m watchlist.Settle) string { return additionWords[m.Code] })
+	words := wire.Map(h.Node.Matcher.ToAdd(e), func(m watchlist.Settle) string { return additionWords[m.Code] })
 	if words = slices.DeleteFunc(words, func(w string) bool { return w == "" }); len(words) == 0 {
 		return nil
 	}
@@ -217,7 +217,7 @@ func (h *Editor) estimateNameAlerts(ctx context.Context, id watchlist.EntryID, r
 	var impact *watchlist.Impact
 	q := watchlist.ImpactQuery{Entry: id, Purpose: watchlist.PurposeInvestigation, Reason: reason}
 	search := func() (err error) {
-		impact, err = h.Matcher.Impact(ctx, q)
+		impact, err = h.Node.Matcher.Impact(ctx, q)
 		return err
 	}
 	if err := h.Scheduler.Run(ctx, request.LongJobs, search); err != nil {
@@ -254,7 +254,7 @@ func warnOfEnd(env *request.Env, pointer string, end int64) []client.Warning {
 			Pointer: pointer, Code: "already_ended",
 			Detail: "the end date has already passed, so no search finds this: correct the date, or check the node's clock",
 		}}
-	case env.Consistency.Stamp().Clock.MayHaveEnded(end):
+	case env.Node.Consensus.Stamp().Clock.MayHaveEnded(end):
 		return []client.Warning{{
 			Pointer: pointer, Code: "may_have_expired",
 			Detail: "the end date has passed by the node's clock, which is in doubt: check the date and the clock",

@@ -8,7 +8,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -22,21 +21,14 @@ const noPerson = "none"
 // Warrants reads and sets the links between the entries of one person.
 type Warrants struct {
 	*request.Env
-	Access  *access.Filter
-	Entries backend.EntryReader
-	Index   backend.WarrantIndex
-	Holders backend.DocumentHolders
-	History backend.EntryReader
+	Access *access.Filter
 }
 
 // loadVisible returns those of some entries that have not ended and whose person the caller may know.
 func (w *Warrants) loadVisible(c *request.Call, ids []watchlist.EntryID) (entries []*watchlist.Entry, _ error) {
-	v, err := w.Access.VisibilityOf(c)
-	if err != nil {
-		return nil, err
-	}
+	v := w.Access.VisibilityOf(c)
 	for _, id := range ids {
-		e, err := w.Entries.Entry(id)
+		e, err := w.Node.Registry.Entry(id)
 		if errors.Is(err, watchlist.ErrNotFound) {
 			continue
 		} else if err != nil {
@@ -52,7 +44,9 @@ func (w *Warrants) loadVisible(c *request.Call, ids []watchlist.EntryID) (entrie
 
 // loadOthers returns the visible entries that are linked with an entry.
 func (w *Warrants) loadOthers(c *request.Call, e *watchlist.Entry) ([]*watchlist.Entry, error) {
-	return w.loadVisible(c, slices.DeleteFunc(w.Index.ListWarrants(e.PersonID()), func(id watchlist.EntryID) bool { return id == e.ID }))
+	return w.loadVisible(c, slices.DeleteFunc(w.Node.Listing.ListWarrants(e.PersonID()), func(id watchlist.EntryID) bool {
+		return id == e.ID
+	}))
 }
 
 // listOthers converts the other warrants for an entry's person, and names them in the audit event.
@@ -70,7 +64,7 @@ func (w *Warrants) listOthers(c *request.Call, e *watchlist.Entry) ([]client.Oth
 // addToGone gives each entry that has left its list the other warrants for its person.
 func (w *Warrants) addToGone(c *request.Call, gone []client.GoneEntry) error {
 	for i := range gone {
-		e, err := w.Entries.Entry(watchlist.EntryID(gone[i].EntryId))
+		e, err := w.Node.Registry.Entry(watchlist.EntryID(gone[i].EntryId))
 		if errors.Is(err, watchlist.ErrNotFound) {
 			continue
 		} else if err != nil {
@@ -135,7 +129,7 @@ func (w *Warrants) removeLink(e *watchlist.Entry) error {
 		return err
 	}
 	e.Person = ""
-	if !slices.ContainsFunc(w.Index.ListWarrants(e.ID), func(id watchlist.EntryID) bool { return id != e.ID }) {
+	if !slices.ContainsFunc(w.Node.Listing.ListWarrants(e.ID), func(id watchlist.EntryID) bool { return id != e.ID }) {
 		return nil
 	}
 	id, err := w.NewID()
@@ -146,7 +140,7 @@ func (w *Warrants) removeLink(e *watchlist.Entry) error {
 // findFormerPerson returns the link with which an entry was made, if the present one has replaced it and only ended entries share it,
 // as after a relisting. Travellers may still be held on those. Otherwise it returns "".
 func (w *Warrants) findFormerPerson(e *watchlist.Entry) (watchlist.EntryID, error) {
-	history, err := w.Entries.EntryChanges(e.ID)
+	history, err := w.Node.Registry.EntryChanges(e.ID)
 	var links []watchlist.EntryID
 	for _, c := range history {
 		if c.Before != nil {
@@ -160,8 +154,8 @@ func (w *Warrants) findFormerPerson(e *watchlist.Entry) (watchlist.EntryID, erro
 	if err != nil || !isPrevious || former == "" || e.Person == "" {
 		return "", err
 	}
-	for _, id := range w.Index.ListWarrants(former) {
-		if other, err := findEntry(w.Entries, id); err != nil || (other != nil && !other.Ended(w.Now().UnixMilli())) {
+	for _, id := range w.Node.Listing.ListWarrants(former) {
+		if other, err := findEntry(w.Node.Registry, id); err != nil || (other != nil && !other.Ended(w.Now().UnixMilli())) {
 			return "", err
 		}
 	}
@@ -181,10 +175,10 @@ func (w *Warrants) restoreLink(c *request.Call, e *watchlist.Entry, line *client
 	if line.Revision == 0 || e.Revision > 0 {
 		return nil // Somebody has written the link by hand, so applyLink checks it.
 	}
-	v, err := w.Access.VisibilityOf(c)
+	v := w.Access.VisibilityOf(c)
 	e.LinkTo(person)
 	e.Person, line.Entry.SamePersonAs = w.hideLink(v, e).Person, ""
-	return err
+	return nil
 }
 
 func failLink(code, detail string) error {
@@ -196,7 +190,7 @@ func (w *Warrants) hideLink(v access.Visibility, e *watchlist.Entry) *watchlist.
 	if e == nil || e.Person == "" || v.SeesAll() {
 		return e
 	}
-	first, err := w.Entries.Entry(e.Person)
+	first, err := w.Node.Registry.Entry(e.Person)
 	if errors.Is(err, watchlist.ErrNotFound) || err == nil && v.GroupsOf(first).Has(sharing.Identity) {
 		return e
 	}
@@ -221,7 +215,7 @@ func (w *Warrants) warnOfHolders(c *request.Call, e *watchlist.Entry, isImported
 	person, isLinked := e.PersonID(), e.Person != ""
 	seen := map[watchlist.EntryID]bool{e.ID: true}
 	for i, d := range e.Documents {
-		ids := w.Holders.DocumentHolders(e.Origin.Country, docnum.Normalise(d.Number))
+		ids := w.Node.Cluster.Replica.FSM.DocumentHolders(e.Origin.Country, docnum.Normalise(d.Number))
 		slices.Sort(ids)
 		holders, err := w.loadVisible(c, ids)
 		if err != nil {

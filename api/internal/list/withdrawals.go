@@ -71,15 +71,12 @@ func (h *Importer) requireConfirmation(ctx context.Context, in *client.Withdrawa
 // may be an old one that is sent again.
 func (h *Importer) prepareWithdrawal(
 	ctx context.Context, gone client.WithdrawnEntry, reason string, batch watchlist.BatchID,
-) (it entryItem, _ error) {
+) (it entryItem, err error) {
 	c, id := request.CallOf(ctx), watchlist.EntryID(gone.EntryId)
 	if (gone.EntryId == "") == (gone.Reference == "") {
 		return it, request.FailField("invalid", "/entry_id", "conflict", "give entry_id or reference, and not both")
 	}
-	owner, err := h.Access.Owner(c)
-	if err != nil {
-		return it, err
-	}
+	owner := h.Access.Owner(c)
 	var t lineTarget
 	if gone.Reference != "" {
 		if id, err = h.resolveSentEntry(owner, strings.TrimSpace(gone.Reference), &t); err != nil {
@@ -105,7 +102,7 @@ func (h *Importer) prepareWithdrawal(
 		return t.correctEnding(watchlist.EndKind(gone.Kind), reason, batch)
 	}
 	// A program that ends one of two duplicates still wants the person under the other.
-	if parts, err := h.Editions.MergedParts(id); err != nil || (gone.Reference != "" && len(parts) > 0) {
+	if parts, err := h.Node.Registry.MergedParts(id); err != nil || (gone.Reference != "" && len(parts) > 0) {
 		it.result.Successor = string(id)
 		return it, cmp.Or(err, refuseStillListed(id))
 	}
@@ -197,7 +194,7 @@ const maxSuperseded = 1000
 // newer entry stands, even an acquittal, so an undo leaves the older one withdrawn.
 func (h *Importer) listSuperseded(ctx context.Context, batch watchlist.BatchID) ([]watchlist.EntryID, error) {
 	var withdrawn, newer []*watchlist.Entry
-	for e, err := range request.WalkEntries(ctx, h.Entries, func(e *watchlist.Entry) bool { return e.Status == watchlist.StatusWithdrawn }) {
+	for e, err := range request.WalkEntries(ctx, h.Node.Registry, func(e *watchlist.Entry) bool { return e.Status == watchlist.StatusWithdrawn }) {
 		if err != nil {
 			return nil, err
 		}
@@ -216,7 +213,7 @@ func (h *Importer) listSuperseded(ctx context.Context, batch watchlist.BatchID) 
 	isNewer := func(e *watchlist.Entry) bool {
 		return e.CreatedAt > first.UpdatedAt && h.Access.SameOwner(e.Origin, first.Origin)
 	}
-	for e, err := range request.WalkEntries(ctx, h.Entries, isNewer) {
+	for e, err := range request.WalkEntries(ctx, h.Node.Registry, isNewer) {
 		if err != nil {
 			return nil, err
 		}
@@ -238,7 +235,7 @@ func (h *Importer) listSuperseded(ctx context.Context, batch watchlist.BatchID) 
 
 // findLastChange returns the change that made an entry what it is, or the zero value.
 func (h *Importer) findLastChange(e *watchlist.Entry) (last watchlist.EntryChange, _ error) {
-	history, err := h.Entries.EntryChanges(e.ID)
+	history, err := h.Node.Registry.EntryChanges(e.ID)
 	if len(history) > 0 {
 		last = history[len(history)-1]
 	}

@@ -161,7 +161,7 @@ func (a Answers) ClearWebhook(ctx context.Context, req gen.ClearWebhookRequestOb
 
 // UpdateUser adds the cost to the answer. Only an administrator leaves keys behind, so the change of another account needs no draft.
 func (a Answers) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObject) (gen.UpdateUserResponseObject, error) {
-	if u, err := a.Estimator.Sources.Access.Accounts.User(watchlist.UserID(req.User)); err != nil || !u.Administers() {
+	if u, err := a.Estimator.Node.Accounts.User(watchlist.UserID(req.User)); err != nil || !u.Administers() {
 		return a.StrictServerInterface.UpdateUser(ctx, req)
 	}
 	planned, patch := req, *req.Body

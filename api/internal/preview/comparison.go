@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/cluster/registry"
 	"vigie/node/feed/region"
 	"vigie/watchlist"
@@ -19,17 +18,9 @@ const itemsPerPage = 256
 // errUnanswered means that a partner has not said yet what it holds, so that nobody knows what it would lose.
 var errUnanswered = errors.New("the partner has not answered since the loss")
 
-// Sources tell what a draft has not written.
-type Sources struct {
-	Access    *access.Filter
-	Reports   backend.ReportReader
-	Forecasts backend.AlertForecaster
-	Losses    backend.Losses
-}
-
 // comparison counts how one draft differs from the state on which it rests. It does not know which operation has made the draft.
 type comparison struct {
-	*Sources
+	*Estimator
 	*tally
 	set *registry.ChangeSet
 }
@@ -145,7 +136,7 @@ func (c *comparison) countResumptions(ctx context.Context) error {
 		if !slices.Contains(c.set.After.Partners, partner) {
 			continue
 		}
-		all, err := c.Losses.Unsettled()
+		all, err := c.Node.Partners.Unsettled()
 		i := slices.IndexFunc(all, func(r region.UnsettledRecipient) bool { return r.Recipient == string(partner) })
 		if i < 0 {
 			return err
@@ -169,7 +160,7 @@ func (c *comparison) countResumptions(ctx context.Context) error {
 
 func (c *comparison) listLeaving(ctx context.Context, recipient string) (ids []watchlist.EntryID, _ error) {
 	for after := ""; ctx.Err() == nil; {
-		page, next, err := c.Losses.Returned(after, itemsPerPage)
+		page, next, err := c.Node.Partners.Returned(after, itemsPerPage)
 		for _, r := range page {
 			if slices.Contains(r.Leaves, recipient) {
 				ids = append(ids, watchlist.EntryID(r.ID))

@@ -27,8 +27,7 @@ type Estimator struct {
 	*request.Env
 	// Operations are the handlers that make the changes.
 	Operations gen.StrictServerInterface
-	Drafter    registry.Drafter
-	Sources    Sources
+	Access     *access.Filter
 	FindStops  func(access.Visibility, func(access.StopPlace) bool) (client.StopList, error)
 	// Drafts has room for MaxDrafts, and holds one value for each open draft.
 	Drafts chan struct{}
@@ -45,7 +44,7 @@ func (e *Estimator) PreviewChange(ctx context.Context, req gen.PreviewChangeRequ
 	if err != nil {
 		return nil, err
 	}
-	if err := e.PrepareRead(ctx, e.Consistency.Stamp().Connected, 0); err != nil {
+	if err := e.PrepareRead(ctx, e.Node.Consensus.Stamp().Connected, 0); err != nil {
 		return nil, err
 	}
 	cost, err := e.estimate(ctx, dryRunTimeout, count)
@@ -84,8 +83,8 @@ func (e *Estimator) draft(makeChange change) plan {
 			}
 			return refusal{err}
 		}
-		return e.Drafter.TryChange(drafting, tryChange, func(set *registry.ChangeSet) error {
-			return (&comparison{Sources: &e.Sources, tally: t, set: set}).countAll(ctx)
+		return e.Node.Cluster.TryChange(drafting, tryChange, func(set *registry.ChangeSet) error {
+			return (&comparison{Estimator: e, tally: t, set: set}).countAll(ctx)
 		})
 	}
 }
@@ -115,10 +114,7 @@ func (e *Estimator) estimate(ctx context.Context, timeout time.Duration, count p
 }
 
 func (e *Estimator) addStops(c *request.Call, cost *client.Cost, t *tally) error {
-	v, err := e.Sources.Access.VisibilityOf(c)
-	if err != nil {
-		return err
-	}
+	v := e.Access.VisibilityOf(c)
 	list, err := e.FindStops(v, t.affects)
 	for _, stop := range list.Items {
 		c.RecordDisclosed(watchlist.EntryID(stop.EntryId))

@@ -26,10 +26,7 @@ type itemComparison struct {
 
 func (c *comparison) newItemComparison() (*itemComparison, error) {
 	before, after := &c.set.Before, &c.set.After
-	origin, err := c.Access.Cluster.Origin()
-	if err != nil {
-		return nil, err
-	}
+	origin := c.Access.Node.Cluster.Origin()
 	items := &itemComparison{comparison: c, own: origin.Country}
 	for _, partner := range before.Partners {
 		if slices.Contains(after.Recipients, partner) { // Otherwise nothing more reaches it, and it keeps what it has.
@@ -40,10 +37,7 @@ func (c *comparison) newItemComparison() (*itemComparison, error) {
 		if grant.To.Kind != sharing.Authority {
 			continue
 		}
-		service, err := c.Access.RecipientOf(grant.To.Authority)
-		if err != nil {
-			return nil, err
-		}
+		service := c.Access.RecipientOf(grant.To.Authority)
 		if !slices.Contains(items.recipients, service) {
 			items.recipients = append(items.recipients, service)
 		}
@@ -51,8 +45,8 @@ func (c *comparison) newItemComparison() (*itemComparison, error) {
 	if before.Rules == after.Rules {
 		return items, nil
 	}
-	items.forecastBefore = c.Forecasts.ForecastAlertsUnder(before.Rules)
-	items.forecastAfter = c.Forecasts.ForecastAlertsUnder(after.Rules)
+	items.forecastBefore = c.Node.Matcher.ForecastAlertsUnder(before.Rules)
+	items.forecastAfter = c.Node.Matcher.ForecastAlertsUnder(after.Rules)
 	return items, nil
 }
 
@@ -82,7 +76,7 @@ func (c *itemComparison) countAll(ctx context.Context) error {
 }
 
 func (c *itemComparison) compareUnwritten(ctx context.Context, isWritten map[watchlist.EntryID]bool) error {
-	for e, err := range request.WalkEntries(ctx, c.Access.Entries, c.isActive) {
+	for e, err := range request.WalkEntries(ctx, c.Access.Node.Registry, c.isActive) {
 		if err != nil {
 			return err
 		}
@@ -91,7 +85,7 @@ func (c *itemComparison) compareUnwritten(ctx context.Context, isWritten map[wat
 		}
 	}
 	for after := watchlist.ReportID(""); ctx.Err() == nil; {
-		page, next, err := c.Reports.Reports(after, itemsPerPage, c.isInForce)
+		page, next, err := c.Node.Registry.Reports(after, itemsPerPage, c.isInForce)
 		for _, r := range page {
 			if !isWritten[watchlist.EntryID(r.ID)] {
 				c.compareReports(registry.ChangePair[watchlist.ReportedDocument]{Before: r, After: r})

@@ -164,7 +164,7 @@ func (e *Estimator) findMemberID(name string) string {
 	if name == "" {
 		return ""
 	}
-	for _, m := range e.Sources.Access.Cluster.Status().Members {
+	for _, m := range e.Node.Cluster.Status().Members {
 		if m.Name == name {
 			return string(m.ID)
 		}
@@ -175,7 +175,7 @@ func (e *Estimator) findMemberID(name string) string {
 // readMachineDate returns the date that this node's clock shows, also while that is in doubt.
 func (e *Estimator) readMachineDate() string {
 	now := e.Now()
-	if doubt := e.Consistency.Stamp().Clock; doubt.Machine != 0 {
+	if doubt := e.Node.Consensus.Stamp().Clock; doubt.Machine != 0 {
 		now = time.UnixMilli(doubt.Machine)
 	}
 	return now.UTC().Format(time.DateOnly)

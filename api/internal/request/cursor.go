@@ -8,7 +8,7 @@ import (
 	"encoding/json"
 	"iter"
 
-	"vigie/api/internal/backend"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -59,7 +59,7 @@ func HashStrings(filters []string) string {
 const walkPage = 256
 
 // WalkEntries yields the entries that keep accepts. It reads them page by page, so a slow reader holds no transaction open.
-func WalkEntries(ctx context.Context, entries backend.EntryReader, keep func(*watchlist.Entry) bool) iter.Seq2[*watchlist.Entry, error] {
+func WalkEntries(ctx context.Context, entries *registry.Store, keep func(*watchlist.Entry) bool) iter.Seq2[*watchlist.Entry, error] {
 	return func(yield func(*watchlist.Entry, error) bool) {
 		for after, more := watchlist.EntryID(""), true; more; more = after != "" {
 			page, next, err := entries.Entries(after, walkPage, keep)

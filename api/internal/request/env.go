@@ -16,22 +16,20 @@ import (
 
 	"github.com/google/uuid"
 
-	"vigie/api/internal/backend"
+	"vigie/node"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
-// Env is what every handler needs: the clock, ids, and reads and writes that are consistent with the cluster. Fields that
+// Env is what every handler needs: the node, the clock, ids, and reads and writes that are consistent with the cluster. Fields that
 // api.Options also has are described there. It is safe for concurrent use.
 type Env struct {
-	Writer      backend.Writer
-	Consistency backend.Consistency
-	Logger      *slog.Logger
-	Metrics     *Metrics
-	Scheduler   *Scheduler
-	Now         func() time.Time
-	NewID       func() (string, error)
-	Post        string
+	Node      *node.Node
+	Logger    *slog.Logger
+	Metrics   *Metrics
+	Scheduler *Scheduler
+	Now       func() time.Time
+	Post      string
 
 	ReadTimeout, WriteTimeout, AnswerTimeout time.Duration
 	// Stopping is set once the server begins to shut down.
@@ -83,6 +81,15 @@ func (i Idempotency) ForPart(n int) Idempotency {
 // idNamespace scopes the ids that are derived from idempotency keys.
 var idNamespace = uuid.MustParse("6d1f2f0e-5f0e-4b0e-9d38-8c9f3d0f5a11")
 
+// NewID draws the id of an entry or a request.
+func (env *Env) NewID() (string, error) {
+	id, err := uuid.NewV7()
+	if err != nil {
+		return "", fmt.Errorf("draw an id: %w", err)
+	}
+	return id.String(), nil
+}
+
 // DeriveID returns a new UUID. With an idempotency key every try gets the same id, so that a replayed answer names the record that
 // the first try made.
 func (env *Env) DeriveID(c *Call, i Idempotency, what string) (string, error) {
@@ -110,7 +117,7 @@ func (env *Env) ProposeWithin(ctx context.Context, patience time.Duration, i Ide
 	e.IdemKey, e.IdemHash = i.Key, hash
 	wctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), patience)
 	defer cancel()
-	r, err := env.Writer.Propose(wctx, e)
+	r, err := env.Node.Consensus.Propose(wctx, e)
 	switch {
 	case errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, watchlist.ErrNoLeader):
 		return r, &Error{Code: "outcome_unknown", Cause: err}
@@ -122,7 +129,7 @@ func (env *Env) ProposeWithin(ctx context.Context, patience time.Duration, i Ide
 	c.RecordWrite(r.Index, r.Replayed)
 	awaited, stop := context.WithTimeout(wctx, ownWriteTimeout)
 	defer stop()
-	if err := env.Consistency.WaitIndex(awaited, r.Index); err != nil {
+	if err := env.Node.Consensus.WaitIndex(awaited, r.Index); err != nil {
 		env.Logger.Warn("this node lags behind its own write", "index", r.Index, "error", err)
 	}
 	return r, nil
@@ -139,16 +146,16 @@ func (env *Env) PrepareRead(ctx context.Context, leader bool, minIndex int64) er
 	rctx, cancel := context.WithTimeout(ctx, env.ReadTimeout)
 	defer cancel()
 	if minIndex > 0 {
-		if err := env.Consistency.WaitIndex(rctx, uint64(minIndex)); err != nil {
+		if err := env.Node.Consensus.WaitIndex(rctx, uint64(minIndex)); err != nil {
 			return explainTimeout(ctx, err, "index_not_reached")
 		}
 	}
 	if leader {
-		if err := env.Consistency.Linearizable(rctx); err != nil {
+		if err := env.Node.Consensus.Linearizable(rctx); err != nil {
 			return explainTimeout(ctx, err, "no_leader")
 		}
 	}
-	CallOf(ctx).SetStamp(env.Consistency.Stamp())
+	CallOf(ctx).SetStamp(env.Node.Consensus.Stamp())
 	return nil
 }
 
@@ -164,14 +171,14 @@ func explainTimeout(ctx context.Context, err error, code string) error {
 func (env *Env) CatchUp(ctx context.Context) error {
 	rctx, cancel := context.WithTimeout(ctx, env.ReadTimeout)
 	defer cancel()
-	return explainTimeout(ctx, env.Consistency.Linearizable(rctx), "no_leader")
+	return explainTimeout(ctx, env.Node.Consensus.Linearizable(rctx), "no_leader")
 }
 
 // WaitIndex waits until this node has applied a raft index.
 func (env *Env) WaitIndex(ctx context.Context, index uint64) error {
 	rctx, cancel := context.WithTimeout(ctx, env.ReadTimeout)
 	defer cancel()
-	return explainTimeout(ctx, env.Consistency.WaitIndex(rctx, index), "index_not_reached")
+	return explainTimeout(ctx, env.Node.Consensus.WaitIndex(rctx, index), "index_not_reached")
 }
 
 // WriteContext returns the context of a write. It has its own timeout and outlasts the client, because the outcome is audited.
@@ -186,7 +193,7 @@ func NewIdempotency(key, id string, body any) Idempotency {
 
 // HasList reports whether the node has a state to answer from. A node never loses that state.
 func (env *Env) HasList() bool {
-	if !env.listed.Load() && env.Consistency.Stamp().AppliedIndex > 0 {
+	if !env.listed.Load() && env.Node.Consensus.Stamp().AppliedIndex > 0 {
 		env.listed.Store(true)
 	}
 	return env.listed.Load()
@@ -226,7 +233,7 @@ type Target struct {
 
 // LatestTime is the latest that it may be: Now, or a clock in doubt that is ahead of it. No date before it counts as a future one.
 func (env *Env) LatestTime() time.Time {
-	if doubt := env.Consistency.Stamp().Clock; doubt.Machine > doubt.Trusted {
+	if doubt := env.Node.Consensus.Stamp().Clock; doubt.Machine > doubt.Trusted {
 		return time.UnixMilli(doubt.Machine)
 	}
 	return env.Now()

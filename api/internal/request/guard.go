@@ -111,7 +111,7 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 			return &Error{Code: "too_many_attempts", Retry: wait}
 		}
 		c.RecordDenial()
-		return explainUnauthenticated(err, g.Consistency.Stamp().Clock)
+		return explainUnauthenticated(err, g.Node.Consensus.Stamp().Clock)
 	case errors.Is(err, account.ErrBehind):
 		c.Event.Kind = "" // whoever has just signed in is not refused, and asks again
 		return &Error{Code: "index_not_reached", Cause: err}

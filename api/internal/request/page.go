@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/api/internal/backend"
 	"vigie/index/listing"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
@@ -55,7 +54,7 @@ func ReadShortNumber(text string) string {
 }
 
 // FindByShortNumber returns the entries whose short number a text is.
-func FindByShortNumber(entries backend.EntryFinder, text string) (ids []watchlist.EntryID) {
+func FindByShortNumber(entries *listing.Index, text string) (ids []watchlist.EntryID) {
 	number := ReadShortNumber(text)
 	if number == "" {
 		return nil

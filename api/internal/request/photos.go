@@ -12,16 +12,15 @@ import (
 	"strconv"
 
 	"vigie/api/client"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/wire"
+	"vigie/node"
 	"vigie/watchlist"
 )
 
 // Photos reads and checks the photos and templates of requests, in JSON and in forms.
 type Photos struct {
-	Validator     *Validator
-	Enroller      backend.Enroller
-	MaxPhotoBytes int64
+	Node      *node.Node
+	Validator *Validator
 }
 
 const (
@@ -86,7 +85,7 @@ func (ps *Photos) readJSONPart(p *multipart.Part, schema, base string, dst any) 
 
 // readPhotoPart reads a photo. The part's media type is ignored, because the face engine finds the format in the bytes.
 func (ps *Photos) readPhotoPart(p *multipart.Part, pointer string) ([]byte, error) {
-	b, err := readPart(p, ps.MaxPhotoBytes, ps.failTooLarge(pointer))
+	b, err := readPart(p, ps.Node.Config.Faces.MaxBytes, ps.failTooLarge(pointer))
 	if err != nil {
 		return nil, err
 	}
@@ -175,14 +174,14 @@ func (ps *Photos) ReadFaceForm(r *multipart.Reader) (*client.FaceInput, error) {
 
 // CheckSize refuses a photo that is larger than this node takes. pointer is the photo's place in the request.
 func (ps *Photos) CheckSize(photo []byte, pointer string) error {
-	if int64(len(photo)) > ps.MaxPhotoBytes {
+	if int64(len(photo)) > ps.Node.Config.Faces.MaxBytes {
 		return ps.failTooLarge(pointer)
 	}
 	return nil
 }
 
 func (ps *Photos) failTooLarge(pointer string) error {
-	return FailField(watchlist.FaceImageTooLarge, pointer, "too_long", fmt.Sprintf("at most %d bytes", ps.MaxPhotoBytes))
+	return FailField(watchlist.FaceImageTooLarge, pointer, "too_long", fmt.Sprintf("at most %d bytes", ps.Node.Config.Faces.MaxBytes))
 }
 
 // ConvertFaces checks and converts the photos and templates of a probe.
@@ -234,7 +233,7 @@ func (ps *Photos) ConvertTemplate(in client.TemplateInput, pointer, poorFlag str
 		return watchlist.FaceSample{}, FailField(watchlist.FaceBadTemplate, pointer+"/values",
 			watchlist.FaceBadTemplate, watchlist.TemplateDims+" finite values, not all zero")
 	}
-	if m := ps.Enroller.Model(); m != "" && m != in.Model {
+	if m := ps.Node.Faces.Model(); m != "" && m != in.Model {
 		return watchlist.FaceSample{}, FailField(watchlist.FaceModelMismatch,
 			pointer+"/model", watchlist.FaceModelMismatch, "this node compares templates of "+m)
 	}

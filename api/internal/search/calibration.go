@@ -10,10 +10,9 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node"
+	"vigie/cluster"
 	"vigie/node/search"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -22,12 +21,6 @@ import (
 // PolicyHandler serves calibrations, spelling families and search rules.
 type PolicyHandler struct {
 	*request.Env
-	Calibrations backend.Calibrations
-	Families     backend.NameFamilies
-	SearchRules  backend.RuleReader
-	Blobs        backend.Blobs
-	Cluster      backend.ClusterInfo
-	TargetFPIR   float64
 }
 
 // MaxCalibrationFile is what a blob takes, in bytes.
@@ -39,13 +32,13 @@ const shippedReason = "in force until now, as shipped with the release"
 
 // GetCalibration returns the calibration in force, the one that this node uses, and all decisions.
 func (h *PolicyHandler) GetCalibration(ctx context.Context, _ gen.GetCalibrationRequestObject) (gen.GetCalibrationResponseObject, error) {
-	stamp := h.Consistency.Stamp()
+	stamp := h.Node.Consensus.Stamp()
 	request.CallOf(ctx).SetStamp(stamp)
-	st := h.Calibrations.Status()
+	st := h.Node.Calibrations.Status()
 	out := client.Calibration{
 		Version: st.InForce, Recorded: len(st.History) > 0, Used: st.Used, State: client.CalibrationState(st.State), Shipped: st.Shipped,
 		Report: calibrationOut(st.Report), History: wire.Map(st.All, decisionOut), Second: secondCalibrationOut(st.Second),
-		Nodes: wire.Map(h.Cluster.Status().Members, func(m node.MemberStatus) client.CalibrationNode {
+		Nodes: wire.Map(h.Node.Cluster.Status().Members, func(m cluster.MemberStatus) client.CalibrationNode {
 			return client.CalibrationNode{Id: string(m.ID), Name: m.Name, Calibration: m.Calibration, Current: m.Calibration == st.InForce}
 		}),
 	}
@@ -69,7 +62,7 @@ func (h *PolicyHandler) AdoptCalibration(
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
 	}
-	then, err := h.Calibrations.Inspect(in.File)
+	then, err := h.Node.Calibrations.Inspect(in.File)
 	if err != nil {
 		return nil, err
 	}
@@ -81,7 +74,7 @@ func (h *PolicyHandler) AdoptCalibration(
 	if errs := d.Validate(); len(errs) > 0 {
 		return nil, errs
 	}
-	st := statusForModel(h.Calibrations.Status(), then.Model)
+	st := statusForModel(h.Node.Calibrations.Status(), then.Model)
 	c.Event.Subject = then.Version
 	c.Event.Changes = []string{"calibration=" + string(in.Previous) + "->" + then.Version}
 	out := client.CalibrationChange{DryRun: in.DryRun, Templates: st.Templates, Now: calibrationOut(st.Report), Then: calibrationOut(then)}
@@ -134,7 +127,7 @@ func failAlreadyInForce() *request.Error {
 // recordShipped records the calibration that was in force without a decision as the first decision, so that searches made under it
 // can be replayed.
 func (h *PolicyHandler) recordShipped(ctx context.Context, idem request.Idempotency, previous string) error {
-	file, shipped := h.Calibrations.Shipped()
+	file, shipped := h.Node.Calibrations.Shipped()
 	if shipped.Version != previous {
 		return request.Fail("calibration_conflict")
 	}
@@ -150,7 +143,7 @@ func (h *PolicyHandler) proposeAdoption(
 	wctx, cancel := h.WriteContext(ctx)
 	defer cancel()
 	var err error
-	if put.File, err = h.Blobs.Put(wctx, file); err != nil {
+	if put.File, err = h.Node.Blobs.Put(wctx, file); err != nil {
 		return command.Result{}, err
 	}
 	r, err := h.Propose(ctx, idem, put)
@@ -225,14 +218,15 @@ func statusForModel(st search.CalibrationStatus, model string) search.Calibratio
 
 // GetSearchRules returns what is in force, and every decision, the newest first.
 func (h *PolicyHandler) GetSearchRules(context.Context, gen.GetSearchRulesRequestObject) (gen.GetSearchRulesResponseObject, error) {
-	changes, err := h.SearchRules.RuleChanges()
+	changes, err := h.Node.Registry.RuleChanges()
 	if err != nil {
 		return nil, err
 	}
 	now := watchlist.RulesInForce(changes)
 	out := gen.GetSearchRules200JSONResponse{
 		TargetFpir: now.TargetFPIR, MinorsFpir: now.MinorsFPIR, FloorFpir: watchlist.FloorTargetFPIR,
-		NodeFpir: now.Target(h.TargetFPIR), NodeSetting: h.TargetFPIR, History: wire.Map(changes, ruleChangeOut),
+		NodeFpir: now.Target(h.Node.Config.Match.TargetFPIR), NodeSetting: h.Node.Config.Match.TargetFPIR,
+		History: wire.Map(changes, ruleChangeOut),
 	}
 	slices.Reverse(out.History)
 	return out, nil
@@ -283,10 +277,10 @@ func (h *PolicyHandler) readRuleChange(ctx context.Context, r command.Result) (c
 	if request.CallOf(ctx).IsPreview {
 		return client.RuleChange{}, nil
 	}
-	if err := h.Consistency.WaitIndex(ctx, r.Index); err != nil {
+	if err := h.Node.Consensus.WaitIndex(ctx, r.Index); err != nil {
 		return client.RuleChange{}, err
 	}
-	changes, err := h.SearchRules.RuleChanges()
+	changes, err := h.Node.Registry.RuleChanges()
 	if err == nil && (r.Change == 0 || r.Change > uint64(len(changes))) {
 		err = watchlist.ErrNotFound
 	}

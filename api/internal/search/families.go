@@ -25,7 +25,7 @@ func (h *PolicyHandler) ListNameFamilies(
 	if err := h.PrepareRead(ctx, p.Consistency != request.LocalRead, p.MinIndex); err != nil {
 		return nil, err
 	}
-	changes, err := h.Families.FamilyChanges()
+	changes, err := h.Node.Registry.FamilyChanges()
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +57,7 @@ func (h *PolicyHandler) ListFamilyChanges(
 	if err := h.PrepareRead(ctx, p.Consistency != request.LocalRead, p.MinIndex); err != nil {
 		return nil, err
 	}
-	changes, err := h.Families.FamilyChanges()
+	changes, err := h.Node.Registry.FamilyChanges()
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,7 @@ func (h *PolicyHandler) GetFamilyChange(
 
 // findFamilyChange returns all changes and the one with a number.
 func (h *PolicyHandler) findFamilyChange(number int64) ([]watchlist.FamilyChange, watchlist.FamilyChange, error) {
-	changes, err := h.Families.FamilyChanges()
+	changes, err := h.Node.Registry.FamilyChanges()
 	if err != nil {
 		return nil, watchlist.FamilyChange{}, err
 	}
@@ -122,7 +122,7 @@ func (h *PolicyHandler) ProposeFamilyChange(
 	if err := h.PrepareRead(ctx, true, 0); err != nil {
 		return nil, err
 	}
-	changes, err := h.Families.FamilyChanges()
+	changes, err := h.Node.Registry.FamilyChanges()
 	if err != nil {
 		return nil, err
 	}
@@ -264,7 +264,7 @@ func (h *PolicyHandler) previewFamilies(
 			}
 		}
 	}
-	impact, err := h.Families.Preview(ctx, now, then, concerned)
+	impact, err := h.Node.Names.Preview(ctx, now, then, concerned)
 	if err != nil {
 		return out, err
 	}

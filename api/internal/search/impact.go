@@ -24,11 +24,11 @@ func (h *Handler) EntryImpact(ctx context.Context, req gen.EntryImpactRequestObj
 		return nil, err
 	}
 	var forecast watchlist.AlertForecast
-	if e, err := h.Entries.Entry(watchlist.EntryID(req.Entry)); err == nil {
+	if e, err := h.Node.Registry.Entry(watchlist.EntryID(req.Entry)); err == nil {
 		if err := v.Require(c, e, sharing.All); err != nil {
 			return nil, err
 		}
-		forecast = access.NewForecasts(h.Forecasts, v, h.Now()).ForEntry(e)
+		forecast = access.NewForecasts(h.Node.Matcher, v, h.Now()).ForEntry(e)
 	}
 	q := watchlist.ImpactQuery{
 		Entry: watchlist.EntryID(req.Entry), Travellers: in.TravellersPerDay,
@@ -161,7 +161,7 @@ func (h *Handler) ReplaySearch(ctx context.Context, req gen.ReplaySearchRequestO
 
 // describeFamilyDrift compares the table of spelling families with the one that was in force at an index.
 func (h *Handler) describeFamilyDrift(asOf uint64) (client.FamilyDrift, error) {
-	changes, err := h.Families.FamilyChanges()
+	changes, err := h.Node.Registry.FamilyChanges()
 	if err != nil {
 		return client.FamilyDrift{}, err
 	}

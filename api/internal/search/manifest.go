@@ -47,7 +47,7 @@ func (h *Handler) MatchManifest(ctx context.Context, req gen.MatchManifestReques
 	if err != nil {
 		return nil, err
 	}
-	stamp := h.Consistency.Stamp()
+	stamp := h.Node.Consensus.Stamp()
 	c.SetStamp(stamp)
 	out := manifestOut(m, "manifest-"+id, stamp)
 	run := &screening{handler: h, id: out.Id, request: in, persons: m.Persons}

@@ -8,10 +8,11 @@ import (
 	"strconv"
 	"strings"
 
+	searches "vigie/node/search"
+
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -22,18 +23,11 @@ import (
 // Handler serves searches and the reading of documents.
 type Handler struct {
 	*request.Env
-	Access    *access.Filter
-	Receipts  *access.Receipts
-	Audit     *request.Recorder
-	Photos    *request.Photos
-	Matcher   backend.Matcher
-	Enroller  backend.Enroller
-	Entries   backend.EntryReader
-	Families  backend.NameFamilies
-	Cases     backend.CaseReader
-	Pages     backend.PageReader
-	Forecasts backend.AlertForecaster
-	Referrals backend.Referrals
+	Access   *access.Filter
+	Receipts *access.Receipts
+	Audit    *request.Recorder
+	Photos   *request.Photos
+	Matcher  searches.Matcher
 }
 
 // DefaultLimit is how many candidates a lead has at most unless the request says otherwise.
@@ -87,10 +81,7 @@ func (h *Handler) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 // audit event of the call in ctx, which must be recorded before the lead leaves the node.
 func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, gap nameGap) (*client.Lead, error) {
 	c := request.CallOf(ctx)
-	v, err := h.Access.VisibilityOf(c)
-	if err != nil {
-		return nil, err
-	}
+	v := h.Access.VisibilityOf(c)
 	p.FirstLine, p.Hidden = c.Caller.Role == watchlist.RoleOfficer, v.HiddenEntries()
 	p.Program = c.Caller.Machine
 	var lead *watchlist.Lead
@@ -304,7 +295,7 @@ func (h *Handler) SearchForSubject(ctx context.Context, req gen.SearchForSubject
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
 	}
-	k, err := h.Cases.Case(watchlist.CaseID(req.Case))
+	k, err := h.Node.Accounts.Case(watchlist.CaseID(req.Case))
 	if err != nil {
 		return nil, err
 	}
@@ -313,7 +304,7 @@ func (h *Handler) SearchForSubject(ctx context.Context, req gen.SearchForSubject
 	}
 	// Drafts, suspended entries and those that have ended match no traveller, but are held all the same.
 	now := h.Now().UnixMilli()
-	unsearched := request.WalkEntries(ctx, h.Entries, func(e *watchlist.Entry) bool { return !e.Matchable(now) })
+	unsearched := request.WalkEntries(ctx, h.Node.Registry, func(e *watchlist.Entry) bool { return !e.Matchable(now) })
 	p := &watchlist.Probe{
 		Names: k.Claimant.Names, Birth: k.Claimant.Birth, Documents: k.Claimant.Documents,
 		Purpose: c.Event.Purpose, Reason: c.Event.Reason, Limit: subjectLimit, Besides: unsearched,
@@ -322,10 +313,7 @@ func (h *Handler) SearchForSubject(ctx context.Context, req gen.SearchForSubject
 		return nil, err
 	}
 	c.Event.Evidence = listEvidenceKinds(p)
-	v, err := h.Access.VisibilityOf(c)
-	if err != nil {
-		return nil, err
-	}
+	v := h.Access.VisibilityOf(c)
 	p.Hidden = v.HiddenEntries()
 	var lead *watchlist.Lead
 	search := func() (err error) {

@@ -10,7 +10,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -209,8 +208,8 @@ func (h *Handler) ReadChip(ctx context.Context, req gen.ReadChipRequestObject) (
 		out.Result = *mrzOut(&d, "", h.Now())
 	}
 	if portrait != nil {
-		err = h.usePageReader(ctx, func(pages backend.PageReader) (err error) {
-			out.Portrait, err = pages.ConvertToJPEG(ctx, portrait)
+		err = h.usePageReader(ctx, func() (err error) {
+			out.Portrait, err = h.Node.Faces.ConvertToJPEG(ctx, portrait)
 			return err
 		})
 		if err != nil {

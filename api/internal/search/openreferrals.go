@@ -23,10 +23,7 @@ func (h *Handler) findOpenReferrals(ctx context.Context, lead *client.Lead) (out
 	if lead.Receipt == "" || c.Caller.Machine {
 		return nil
 	}
-	v, err := h.Access.VisibilityOf(c)
-	if err != nil {
-		return nil
-	}
+	v := h.Access.VisibilityOf(c)
 	var entries []watchlist.EntryID
 	for _, x := range lead.Candidates {
 		entries = append(entries, watchlist.EntryID(x.EntryId))
@@ -35,7 +32,7 @@ func (h *Handler) findOpenReferrals(ctx context.Context, lead *client.Lead) (out
 		entries = append(entries, watchlist.EntryID(x.ReportId))
 	}
 	slices.Sort(entries)
-	list, _, err := h.Referrals.List(ctx, watchlist.ReferralQuery{
+	list, _, err := h.Node.Referrals.List(ctx, watchlist.ReferralQuery{
 		By: c.Caller.ID, Post: h.PostOf(c), IsPerson: true, Within: openWithin, Open: true, Filter: h.Access.FilterRecords(v),
 		Entries: wire.OptionalList(slices.Compact(entries)),
 	})

@@ -11,7 +11,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -25,8 +24,8 @@ func (h *Handler) ScanMrz(ctx context.Context, req gen.ScanMrzRequestObject) (ge
 		return nil, err
 	}
 	var scan mrz.Scan
-	err = h.usePageReader(ctx, func(pages backend.PageReader) (err error) {
-		scan, err = pages.ScanPage(ctx, picture)
+	err = h.usePageReader(ctx, func() (err error) {
+		scan, err = h.Node.Faces.ScanPage(ctx, picture)
 		return err
 	})
 	if err != nil {
@@ -44,8 +43,8 @@ func (h *Handler) ScanMrz(ctx context.Context, req gen.ScanMrzRequestObject) (ge
 }
 
 // usePageReader runs read when it is the caller's turn among the photos.
-func (h *Handler) usePageReader(ctx context.Context, read func(backend.PageReader) error) error {
-	return h.Scheduler.Run(ctx, request.PhotoReadings, func() error { return read(h.Pages) })
+func (h *Handler) usePageReader(ctx context.Context, read func() error) error {
+	return h.Scheduler.Run(ctx, request.PhotoReadings, func() error { return read() })
 }
 
 // readScanRequest returns the picture of a request, and its JSON pointer.
@@ -128,10 +127,12 @@ func (h *Handler) JudgePhoto(ctx context.Context, req gen.JudgePhotoRequestObjec
 	if err := h.Photos.CheckSize(in.Photo.Image, "/photo/image"); err != nil {
 		return nil, err
 	}
-	out := client.PhotoVerdict{Accepted: true, Code: "ok", Use: cmp.Or(req.Params.Use, "probe"), Detector: h.Enroller.Detector()}
+	out := client.PhotoVerdict{Accepted: true, Code: "ok", Use: cmp.Or(req.Params.Use, "probe"), Detector: h.Node.Faces.Detector()}
 	var sample watchlist.FaceSample
 	err := h.Scheduler.Run(ctx, request.PhotoReadings, func() (err error) {
-		sample, err = h.Enroller.Judge(ctx, watchlist.Photo{Bytes: in.Photo.Image, Face: wire.BoxIn(in.Photo.Face)}, out.Use == "reference")
+		sample, err = h.Node.Faces.Judge(ctx, watchlist.Photo{
+			Bytes: in.Photo.Image, Face: wire.BoxIn(in.Photo.Face),
+		}, out.Use == "reference")
 		return err
 	})
 	var refused *watchlist.FaceError
@@ -176,12 +177,12 @@ func (h *Handler) ConvertPhoto(ctx context.Context, req gen.ConvertPhotoRequestO
 
 // ConvertToJPEG has the photo process make an upright JPEG without metadata.
 func (h *Handler) ConvertToJPEG(ctx context.Context, photo []byte) (converted []byte, err error) {
-	if int64(len(photo)) > h.Photos.MaxPhotoBytes {
-		detail := "The file has more than " + strconv.Itoa(int(h.Photos.MaxPhotoBytes)) + " bytes: send a smaller photo."
+	if int64(len(photo)) > h.Node.Config.Faces.MaxBytes {
+		detail := "The file has more than " + strconv.Itoa(int(h.Node.Config.Faces.MaxBytes)) + " bytes: send a smaller photo."
 		return nil, &watchlist.FaceError{Code: watchlist.FaceImageTooLarge, Detail: detail}
 	}
-	err = h.usePageReader(ctx, func(pages backend.PageReader) (err error) {
-		converted, err = pages.ConvertToJPEG(ctx, photo)
+	err = h.usePageReader(ctx, func() (err error) {
+		converted, err = h.Node.Faces.ConvertToJPEG(ctx, photo)
 		return err
 	})
 	return converted, err

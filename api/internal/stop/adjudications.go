@@ -9,7 +9,6 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -19,18 +18,12 @@ import (
 // Handler serves verdicts and what follows them.
 type Handler struct {
 	*request.Env
-	Access        *access.Filter
-	Records       *access.Records
-	Receipts      *access.Receipts
-	Audit         *request.Recorder
-	Adjudications backend.AdjudicationReader
-	Referrals     backend.Referrals
-	AuditReader   backend.AuditReader
-	Cluster       backend.ClusterInfo
-	Handovers     backend.Handovers
-	Corrections   backend.Corrections
-	Releases      *ReleaseSearcher
-	StreamLife    time.Duration
+	Access     *access.Filter
+	Records    *access.Records
+	Receipts   *access.Receipts
+	Audit      *request.Recorder
+	Releases   *ReleaseSearcher
+	StreamLife time.Duration
 	// ConvertToJPEG makes a photo that a browser can show.
 	ConvertToJPEG func(ctx context.Context, photo []byte) ([]byte, error)
 }
@@ -54,10 +47,7 @@ func (h *Handler) GetAdjudication(ctx context.Context, req gen.GetAdjudicationRe
 	if err != nil {
 		return nil, err
 	}
-	v, err := h.Access.VisibilityOf(request.CallOf(ctx))
-	if err != nil {
-		return nil, err
-	}
+	v := h.Access.VisibilityOf(request.CallOf(ctx))
 	h.Releases.SearchIfDue(ctx, &a)
 	out := h.Records.Disclose(request.CallOf(ctx), v, a)
 	if h.requireClearance(request.CallOf(ctx), &a) != nil {
@@ -114,9 +104,9 @@ func (h *Handler) ListAdjudications(
 	if err != nil {
 		return nil, err
 	}
-	c.SetStamp(h.Consistency.Stamp())
+	c.SetStamp(h.Node.Consensus.Stamp())
 	out := client.AdjudicationList{Items: []client.Adjudication{}, Next: p.Since}
-	out.Losses = wire.DeskLossesOut(h.Records.Local.ListLosses(), c.Caller.Role)
+	out.Losses = wire.DeskLossesOut(h.Records.Node.Records.ListLosses(), c.Caller.Role)
 	for _, a := range found {
 		if q.Newest { // A reader who follows the changes gets the result of the search as the next one.
 			h.Releases.SearchIfDue(ctx, &a)
@@ -156,11 +146,8 @@ func (h *Handler) awaitRecords(
 ) ([]watchlist.Adjudication, access.Visibility, error) {
 	c := request.CallOf(ctx)
 	for until := time.Now().Add(wait); ; {
-		seen := h.Consistency.Stamp().AppliedIndex
-		v, err := h.Access.VisibilityOf(c)
-		if err != nil {
-			return nil, v, err
-		}
+		seen := h.Node.Consensus.Stamp().AppliedIndex
+		v := h.Access.VisibilityOf(c)
 		found, err := h.readVisibleRecords(v, q, filter)
 		if err != nil {
 			return nil, v, err
@@ -173,7 +160,7 @@ func (h *Handler) awaitRecords(
 			return found, v, nil
 		}
 		wctx, cancel := context.WithTimeout(ctx, min(left, pollInterval))
-		_ = h.Consistency.WaitIndex(wctx, seen+1) // looking for nothing does no harm
+		_ = h.Node.Consensus.WaitIndex(wctx, seen+1) // looking for nothing does no harm
 		cancel()
 		time.Sleep(min(left, pollPause))
 	}
@@ -185,7 +172,7 @@ func (h *Handler) readVisibleRecords(
 	v access.Visibility, q watchlist.AdjudicationQuery, filter recordFilter,
 ) (out []watchlist.Adjudication, err error) {
 	for {
-		page, err := h.Adjudications.Adjudications(q)
+		page, err := h.Node.Records.Adjudications(q)
 		if err != nil {
 			return nil, err
 		}

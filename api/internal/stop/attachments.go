@@ -55,7 +55,7 @@ func (h *Handler) AttachTraveller(ctx context.Context, req gen.AttachTravellerRe
 	if err := h.makeAttachable(ctx, traveller.Photos); err != nil {
 		return nil, err
 	}
-	err = h.Referrals.Attach(&watchlist.Attachment{Record: id, By: c.Caller.ID, At: h.Now().UnixMilli(), Traveller: traveller})
+	err = h.Node.Referrals.Attach(&watchlist.Attachment{Record: id, By: c.Caller.ID, At: h.Now().UnixMilli(), Traveller: traveller})
 	return gen.AttachTraveller204Response{}, explainAttachmentError(err)
 }
 
@@ -95,7 +95,7 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 		return nil, err
 	}
 	c.RecordSubject(record.EntryID(), h.Records.IsAboutDocument(&record))
-	a, state, err := h.Referrals.Attachment(ctx, &record)
+	a, state, err := h.Node.Referrals.Attachment(ctx, &record)
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +107,7 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 	if a == nil {
 		return out, nil
 	}
-	sharing, err := lifecycle.ListSharingTraveller(&record, h.Adjudications)
+	sharing, err := lifecycle.ListSharingTraveller(&record, h.Node.Records)
 	if err != nil {
 		return nil, err
 	}
@@ -133,13 +133,10 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 func (h *Handler) weighPapers(
 	c *request.Call, record watchlist.Adjudication, a *watchlist.Attachment, out *gen.GetAttachment200JSONResponse,
 ) error {
-	v, err := h.Access.VisibilityOf(c)
-	if err != nil {
-		return err
-	}
+	v := h.Access.VisibilityOf(c)
 	view := h.Records.AssembleView(c, v, h.Records.ReadStop(&record))
 	compare := func(t *watchlist.Traveller, e *watchlist.Entry) []watchlist.FieldComparison {
-		return slices.DeleteFunc(h.Handovers.Compare(t, e), func(f watchlist.FieldComparison) bool { return hidesField(c, &record, f.Field) })
+		return slices.DeleteFunc(h.Node.Papers.Compare(t, e), func(f watchlist.FieldComparison) bool { return hidesField(c, &record, f.Field) })
 	}
 	out.Evidence = wire.MapOrNil(view.Weigh(stopview.Papers{Attachment: a, Compare: compare}), wire.PersonEvidenceOut)
 	out.Warnings = wire.MapOrNil(view.ListWarningsWith(a), wire.StopWarningOut)
@@ -198,7 +195,7 @@ func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTraveller
 	if err := h.voidIfAnotherIdentity(ctx, record, &correction); err != nil {
 		return nil, explainAttachmentError(err)
 	}
-	if err := h.Corrections.Correct(ctx, &record, correction); err != nil || !correction.MarksError() {
+	if err := h.Node.Referrals.Correct(ctx, &record, correction); err != nil || !correction.MarksError() {
 		return gen.CorrectTraveller204Response{}, explainAttachmentError(err)
 	}
 	return gen.CorrectTraveller204Response{}, h.followSetAside(ctx, record.ID)
@@ -206,11 +203,11 @@ func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTraveller
 
 // followSetAside lets a stop's records know which search is set aside now, because lists and reports do not read the attachment.
 func (h *Handler) followSetAside(ctx context.Context, id watchlist.AdjudicationID) error {
-	record, err := h.Adjudications.Adjudication(id)
+	record, err := h.Node.Records.Adjudication(id)
 	if err != nil {
 		return err
 	}
-	attachment, _, err := h.Referrals.Attachment(ctx, &record)
+	attachment, _, err := h.Node.Referrals.Attachment(ctx, &record)
 	if err != nil || attachment == nil {
 		return err
 	}
@@ -226,7 +223,7 @@ func (h *Handler) refuseStaleCorrection(ctx context.Context, record *watchlist.A
 	if read.IsZero() {
 		return nil
 	}
-	a, state, err := h.Referrals.Attachment(ctx, record)
+	a, state, err := h.Node.Referrals.Attachment(ctx, record)
 	switch {
 	case err != nil:
 		return err

@@ -8,7 +8,6 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/node/account"
@@ -33,7 +32,6 @@ type CaseHandler struct {
 	Access     *access.Filter
 	Source     *CaseSource
 	Clearances *ClearanceLister
-	Referrals  backend.Referrals
 	Audit      *request.Recorder
 }
 
@@ -53,7 +51,7 @@ func (h *CaseHandler) GetCase(ctx context.Context, req gen.GetCaseRequestObject)
 	}
 
 	out := gen.GetCase200JSONResponse{
-		PersonId: string(found.Person), More: found.isCut, Partial: h.Source.Records.IsEdgePost() || !h.Consistency.Stamp().Connected,
+		PersonId: string(found.Person), More: found.isCut, Partial: h.Source.Records.IsEdgePost() || !h.Node.Consensus.Stamp().Connected,
 		Stops: []client.CaseStop{}, Tasks: []client.CaseTask{}, Clearances: []client.ListedClearance{},
 	}
 	for _, w := range found.warrants {
@@ -77,10 +75,7 @@ func (h *CaseHandler) GetCase(ctx context.Context, req gen.GetCaseRequestObject)
 // cutCase removes the warrants and stops that the caller may not see, and the tasks of other services. It fails with
 // watchlist.ErrNotFound if nothing is left of the warrant that was asked for.
 func (h *CaseHandler) cutCase(c *request.Call, v access.Visibility, found *personCase) error {
-	service, err := h.Access.Owner(c)
-	if err != nil {
-		return err
-	}
+	service := h.Access.Owner(c)
 	found.Stops = slices.DeleteFunc(found.Stops, func(s *casefile.Stop) bool { return hidesStop(h.Access, v, s, service.Country) })
 	isHidden := func(w lifecycle.Alert) bool {
 		switch {
@@ -101,6 +96,7 @@ func (h *CaseHandler) cutCase(c *request.Call, v access.Visibility, found *perso
 	found.Stops = slices.DeleteFunc(found.Stops, func(s *casefile.Stop) bool {
 		return !slices.ContainsFunc(found.warrants, func(w lifecycle.Alert) bool { return w.ID == s.Alert.ID })
 	})
+	var err error
 	found.Tasks = slices.DeleteFunc(found.Tasks, func(task casefile.Task) bool {
 		isOwn := false
 		if err == nil {
@@ -199,7 +195,7 @@ func (h *CaseHandler) addIdentities(
 			continue
 		}
 		left--
-		attachment, state, err := h.Referrals.Attachment(reading, s.Record)
+		attachment, state, err := h.Node.Referrals.Attachment(reading, s.Record)
 		out[i].ShownUnreachable = err != nil || state == watchlist.AttachmentUnreachable
 		if attachment == nil {
 			continue

@@ -1,13 +1,12 @@
 package stop
 
 import (
-	"errors"
 	"iter"
 	"math"
 	"slices"
 
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/casefile"
 	"vigie/watchlist/stop/lifecycle"
@@ -18,11 +17,8 @@ const maxOfKind = 200
 
 // CaseSource reads cases from a node's stores.
 type CaseSource struct {
-	Records  *access.Records
-	Notes    backend.AlertNotes
-	History  backend.EntryReader
-	Warrants backend.WarrantIndex
-	Parts    backend.EditionNotes
+	*request.Env
+	Records *access.Records
 }
 
 // personCase is the case of one person, with his warrants.
@@ -58,7 +54,7 @@ func (s *CaseSource) readPerson(id watchlist.EntryID) (personCase, error) {
 	r := s.beginReading()
 	first := r.findAlert(id)
 	found := personCase{File: &casefile.File{Person: first.FindPerson()}, warrants: []lifecycle.Alert{first}}
-	for _, other := range s.Warrants.ListWarrants(found.Person) {
+	for _, other := range s.Node.Listing.ListWarrants(found.Person) {
 		alert := r.findAlert(other)
 		if !slices.ContainsFunc(found.warrants, func(w lifecycle.Alert) bool { return w.ID == alert.ID }) {
 			found.warrants = append(found.warrants, alert)
@@ -91,17 +87,16 @@ func (s *CaseSource) readAll(hasEnded bool) ([]*casefile.File, error) {
 	open := recent
 	open.Unfinished = true
 	r.readRecords(open)
-	r.readReports(r.Notes.StoppingReports(), recent.ChangedSince, math.MaxInt)
+	r.readReports(r.Node.Registry.StoppingReports(), recent.ChangedSince, math.MaxInt)
 	if hasEnded {
-		own, err := s.Records.Access.Cluster.Origin()
-		r.keepError(err)
-		r.readReports(s.History.ReportsTo(own.Country), recent.ChangedSince, math.MaxInt)
+		own := s.Node.Cluster.Origin()
+		r.readReports(s.Node.Registry.ReportsTo(own.Country), recent.ChangedSince, math.MaxInt)
 		// Whoever has fled before a verdict is among the inconclusive ones.
 		for _, recent.Status = range []watchlist.Verdict{watchlist.VerdictConfirmed, watchlist.VerdictInconclusive} {
 			r.readRecords(recent)
 		}
 	}
-	for arrest, err := range s.Notes.StandingArrests() {
+	for arrest, err := range s.Node.Registry.StandingArrests() {
 		r.keepError(err)
 		r.facts.Arrests = append(r.facts.Arrests, arrest)
 	}
@@ -137,7 +132,7 @@ func (r *reading) findAlert(id watchlist.EntryID) lifecycle.Alert {
 func (r *reading) listEntries(asked watchlist.EntryID, warrants []lifecycle.Alert) []watchlist.EntryID {
 	ids := []watchlist.EntryID{asked}
 	for _, w := range warrants {
-		parts, err := r.Parts.MergedParts(w.ID)
+		parts, err := r.Node.Registry.MergedParts(w.ID)
 		r.keepError(err)
 		for i := range parts {
 			ids = append(ids, parts[i].Entry.ID)
@@ -153,14 +148,14 @@ func (r *reading) readEntry(id watchlist.EntryID) {
 	r.readRecords(watchlist.AdjudicationQuery{Entry: id, Limit: maxOfKind, Unfinished: true})
 	r.readRecords(watchlist.AdjudicationQuery{Entry: id, Limit: maxOfKind, Status: watchlist.VerdictConfirmed})
 	r.readRecords(watchlist.AdjudicationQuery{Entry: id, Limit: maxOfKind})
-	r.readReports(r.Notes.ReportsOn(id), 0, maxOfKind)
+	r.readReports(r.Node.Registry.ReportsOn(id), 0, maxOfKind)
 	r.readArrests(id)
 }
 
 // readRecords reads the newest records of a query.
 func (r *reading) readRecords(q watchlist.AdjudicationQuery) {
 	q.From, q.Newest = watchlist.AdjudicationPlace{Index: math.MaxUint64}, true
-	records, err := r.Records.Adjudications.Adjudications(q)
+	records, err := r.Node.Records.Adjudications(q)
 	r.keepError(err)
 	r.isCut = r.isCut || len(records) == q.Limit
 	for i := range records {
@@ -179,9 +174,9 @@ func (r *reading) readRecords(q watchlist.AdjudicationQuery) {
 
 // readReports reads partners' reports from the newest on, back to a time or up to a number.
 func (r *reading) readReports(reports iter.Seq2[watchlist.HitReport, error], since int64, limit int) {
-	own, errOrigin := r.Records.Access.Cluster.Origin()
+	own := r.Node.Cluster.Origin()
 	for report, err := range reports {
-		if r.keepError(errors.Join(err, errOrigin)); r.err != nil || report.CreatedAt <= since {
+		if r.keepError(err); r.err != nil || report.CreatedAt <= since {
 			return
 		}
 		if limit == 0 {
@@ -196,13 +191,13 @@ func (r *reading) readReports(reports iter.Seq2[watchlist.HitReport, error], sin
 }
 
 func (r *reading) readArrests(id watchlist.EntryID) {
-	arrests, err := r.Notes.Arrests(id)
+	arrests, err := r.Node.Registry.Arrests(id)
 	r.keepError(err)
 	r.facts.Arrests = append(r.facts.Arrests, arrests...)
 }
 
 func (r *reading) readRelistings() {
-	notes, err := r.Notes.Relistings(r.now)
+	notes, err := r.Node.Registry.Relistings(r.now)
 	r.keepError(err)
 	r.facts.Relistings = notes
 }
@@ -218,10 +213,10 @@ func (s *CaseSource) isOwnedBy(alert *lifecycle.Alert, service watchlist.Origin)
 	case alert.Report != nil:
 		return filter.SameOwner(alert.Report.Origin, service), nil
 	}
-	owner, errOrigin := filter.Cluster.Origin()
-	erasedOwner, err := s.Notes.ErasedOwner(alert.ID)
+	owner := filter.Node.Cluster.Origin()
+	erasedOwner, err := s.Node.Registry.ErasedOwner(alert.ID)
 	if erasedOwner != "" {
 		owner.Authority = erasedOwner
 	}
-	return filter.SameOwner(owner, service), errors.Join(errOrigin, err)
+	return filter.SameOwner(owner, service), err
 }

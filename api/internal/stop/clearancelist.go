@@ -14,7 +14,6 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/node/account"
@@ -25,11 +24,9 @@ import (
 // ClearanceLister lists the clearances of travellers, here and in partner countries.
 type ClearanceLister struct {
 	*request.Env
-	Access        *access.Filter
-	Records       *access.Records
-	Audit         *request.Recorder
-	Adjudications backend.AdjudicationReader
-	Notes         backend.AlertNotes
+	Access  *access.Filter
+	Records *access.Records
+	Audit   *request.Recorder
 }
 
 // ListClearances lists the clearances on the entries that the caller may read, the newest first.
@@ -101,10 +98,12 @@ type placedClearance struct {
 func (h *ClearanceLister) readOwnClearances(entry watchlist.EntryID) iter.Seq2[placedClearance, error] {
 	return func(yield func(placedClearance, error) bool) {
 		if entry == "" {
-			h.Notes.NewestClearances()(func(x watchlist.Clearance, err error) bool { return yield(placedClearance{Clearance: x}, err) })
+			h.Node.Registry.NewestClearances()(func(x watchlist.Clearance, err error) bool {
+				return yield(placedClearance{Clearance: x}, err)
+			})
 			return
 		}
-		list, err := h.Notes.Clearances(entry)
+		list, err := h.Node.Registry.Clearances(entry)
 		if err != nil {
 			yield(placedClearance{}, err)
 			return
@@ -120,14 +119,14 @@ func (h *ClearanceLister) readOwnClearances(entry watchlist.EntryID) iter.Seq2[p
 
 // readReportedClearances is readOwnClearances for those that partners have reported.
 func (h *ClearanceLister) readReportedClearances(entry watchlist.EntryID) iter.Seq2[placedClearance, error] {
-	reports := h.Notes.ClearingReports()
+	reports := h.Node.Registry.ClearingReports()
 	if entry != "" {
-		reports = h.Notes.ReportsOn(entry)
+		reports = h.Node.Registry.ReportsOn(entry)
 	}
 	return func(yield func(placedClearance, error) bool) {
-		own, errOrigin := h.Access.Cluster.Origin()
+		own := h.Node.Cluster.Origin()
 		for r, err := range reports {
-			if err = errors.Join(err, errOrigin); err == nil && r.ID.Origin() == own.Country {
+			if err == nil && r.ID.Origin() == own.Country {
 				continue
 			}
 			x := watchlist.Clearance{Adjudication: r.ID, Entry: r.Entry, By: r.Officer, At: r.At, Until: r.ClearedUntil}
@@ -178,7 +177,7 @@ func (h *ClearanceLister) describeClearance(v access.Visibility, x *placedCleara
 		item.Partner = string(x.Adjudication.Origin())
 		return item, nil
 	}
-	a, err := h.Adjudications.Adjudication(x.Adjudication)
+	a, err := h.Node.Records.Adjudication(x.Adjudication)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return item, nil
 	}

@@ -101,10 +101,10 @@ func (h *Handler) withdrawWithoutRecord(
 	ctx context.Context, i request.Idempotency, req gen.WithdrawClearanceRequestObject, notFound error,
 ) (gen.WithdrawClearanceResponseObject, error) {
 	c, id := request.CallOf(ctx), watchlist.AdjudicationID(req.Adjudication)
-	if _, err := h.Adjudications.Adjudication(id); err == nil {
+	if _, err := h.Node.Records.Adjudication(id); err == nil {
 		return nil, notFound // The record is hidden from the caller.
 	}
-	for x, err := range h.Access.Notes.NewestClearances() {
+	for x, err := range h.Access.Node.Registry.NewestClearances() {
 		if err != nil {
 			return nil, err
 		}
@@ -128,10 +128,9 @@ func (h *Handler) withdrawWithoutRecord(
 
 // requireClearance refuses a record's clearance to a service that has not stopped the traveller and could not have given it.
 func (h *Handler) requireClearance(c *request.Call, a *watchlist.Adjudication) error {
-	v, err := h.Access.VisibilityOf(c)
-	e := h.Records.FindAlert(a).Entry
-	if err != nil || e == nil || h.Access.HasStopped(v, a) {
-		return err
+	v, e := h.Access.VisibilityOf(c), h.Records.FindAlert(a).Entry
+	if e == nil || h.Access.HasStopped(v, a) {
+		return nil
 	}
 	if !v.GroupsOf(e).Has(access.GroupsToClear) {
 		return access.FailNotShared(e.Origin)
@@ -141,8 +140,7 @@ func (h *Handler) requireClearance(c *request.Call, a *watchlist.Adjudication) e
 
 // isPartners reports whether a record was made in another country.
 func (h *Handler) isPartners(record string) bool {
-	own, err := h.Cluster.Origin()
-	return err == nil && watchlist.AdjudicationID(record).Origin() != own.Country
+	return watchlist.AdjudicationID(record).Origin() != h.Node.Cluster.Origin().Country
 }
 
 // requireEntry refuses a clearance by somebody who can't read the entry.
@@ -197,7 +195,7 @@ func (h *Handler) putClearance(
 
 // findClearance returns the clearance of a record, or the zero value.
 func (h *Handler) findClearance(a *watchlist.Adjudication) (client.Clearance, error) {
-	all, err := h.Adjudications.Clearances(a.EntryID())
+	all, err := h.Node.Registry.Clearances(a.EntryID())
 	for _, c := range all {
 		if c.Adjudication == a.ID {
 			e := h.Records.FindAlert(a).Entry

@@ -39,7 +39,7 @@ func (h *Handler) FollowAdjudications(
 		return nil, err
 	}
 	q := watchlist.AdjudicationQuery{From: start, Limit: request.DefaultPage}
-	c.SetStamp(h.Consistency.Stamp())
+	c.SetStamp(h.Node.Consensus.Stamp())
 	c.Event.Kind = "" // nothing is disclosed yet; each part has an event of its own
 	return adjudicationStream(func(w http.ResponseWriter) error { return h.streamChanges(ctx, w, q) }), nil
 }
@@ -56,7 +56,7 @@ func (h *Handler) findStart(c *request.Call, from string) (watchlist.Adjudicatio
 	}
 	// A node puts the records of its outbox at its applied index. A later place, which another node or an earlier run of this one has
 	// given out, would hide them. Only a connected node that lags will still reach such a place.
-	stamp := h.Consistency.Stamp()
+	stamp := h.Node.Consensus.Stamp()
 	isCutOffBehind := place.Index > stamp.AppliedIndex && !stamp.Connected
 	isUnknownHere := place.Index == stamp.AppliedIndex && place.Compare(newest) > 0
 	if isCutOffBehind || isUnknownHere {
@@ -67,10 +67,7 @@ func (h *Handler) findStart(c *request.Call, from string) (watchlist.Adjudicatio
 
 // findNewestPlace returns the place of the last change that the caller may learn of, or the zero place.
 func (h *Handler) findNewestPlace(c *request.Call) (place watchlist.AdjudicationPlace, _ error) {
-	v, err := h.Access.VisibilityOf(c)
-	if err != nil {
-		return place, err
-	}
+	v := h.Access.VisibilityOf(c)
 	end := watchlist.AdjudicationPlace{Index: ^uint64(0)}
 	newest, err := h.readVisibleRecords(v, watchlist.AdjudicationQuery{Newest: true, From: end, Limit: 1}, nil)
 	if len(newest) > 0 {
@@ -117,13 +114,10 @@ func (h *Handler) writeEvents(
 ) error {
 	out := fmt.Appendf(nil, "event: still\ndata: {}\nid: %s\n\n", wire.PlaceOut(reached.Index, reached.Place))
 	if len(found) > 0 {
-		c, now := request.CallOf(ctx), h.Consistency.Stamp()
+		c, now := request.CallOf(ctx), h.Node.Consensus.Stamp()
 		c.Event.Index, c.Event.StateHash = now.AppliedIndex, now.StateHash
 		c.Event.Kind, c.Event.Entries, c.Event.Reports, c.Recorded = c.Operation.Audit, nil, nil, false
-		v, err := h.Access.VisibilityOf(c)
-		if err != nil {
-			return err
-		}
+		v := h.Access.VisibilityOf(c)
 		out = nil
 		for _, a := range found {
 			b, err := json.Marshal(h.Records.Disclose(c, v, a))

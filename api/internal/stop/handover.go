@@ -47,7 +47,7 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 		return nil, err
 	}
 	own := view.Warrants[0]
-	page, err := h.Handovers.MakePage(ctx, dossier.HandoverRequest{
+	page, err := h.Node.Papers.MakePage(ctx, dossier.HandoverRequest{
 		Record: own.Record, Entry: own.Entry, By: c.Caller.ID, Recipient: req.Params.Recipient, Language: string(req.Params.Language),
 		Changed: alert.Ended == "" && alert.Entry != nil && alert.Entry.Revision != own.Entry.Revision, View: view,
 	})
@@ -57,10 +57,10 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 
 // limitEntry returns what the caller's service may see of an entry, which may be nil. As in a lead, the core is always shown.
 func (h *Handler) limitEntry(c *request.Call, e *watchlist.Entry) (*watchlist.Entry, error) {
-	v, err := h.Access.VisibilityOf(c)
-	if err != nil || e == nil {
-		return nil, err
+	if e == nil {
+		return nil, nil
 	}
+	v := h.Access.VisibilityOf(c)
 	shown := []watchlist.Candidate{{Entry: e}}
 	v.LimitCandidates(c, shown)
 	return shown[0].Entry, nil
@@ -77,7 +77,7 @@ func (h *Handler) compareTraveller(c *request.Call, t *watchlist.Traveller, a *w
 	if entry == nil {
 		return nil, err
 	}
-	return wire.Map(h.Handovers.Compare(t, entry), func(f watchlist.FieldComparison) client.FieldComparison {
+	return wire.Map(h.Node.Papers.Compare(t, entry), func(f watchlist.FieldComparison) client.FieldComparison {
 		return client.FieldComparison{
 			Field: client.FieldComparisonField(f.Field), Traveller: f.Traveller, Entry: f.Entry,
 			Agreement: client.FieldComparisonAgreement(f.Agreement),

@@ -17,7 +17,7 @@ import (
 func (h *Handler) proposeInOrder(
 	ctx context.Context, id watchlist.AdjudicationID, i request.Idempotency, body command.Body,
 ) (command.Result, error) {
-	stamp := h.Consistency.Stamp()
+	stamp := h.Node.Consensus.Stamp()
 	if h.Records.DecidesAlone() && !stamp.Diverged && (h.Records.IsEdgePost() || !stamp.Connected || !h.awaitSent(ctx, id)) {
 		return command.Result{}, watchlist.ErrNoLeader
 	}
@@ -27,10 +27,10 @@ func (h *Handler) proposeInOrder(
 // awaitSent gives the outbox of a connected node a moment to send the findings on a record, and reports whether it has.
 func (h *Handler) awaitSent(ctx context.Context, id watchlist.AdjudicationID) bool {
 	for deadline := time.Now().Add(verdictTimeout); ; time.Sleep(pollPause) {
-		if a, err := h.Adjudications.Adjudication(id); err != nil || !a.Local.Unsent {
+		if a, err := h.Node.Records.Adjudication(id); err != nil || !a.Local.Unsent {
 			return true
 		}
-		if !h.Consistency.Stamp().Connected || ctx.Err() != nil || time.Now().After(deadline) {
+		if !h.Node.Consensus.Stamp().Connected || ctx.Err() != nil || time.Now().After(deadline) {
 			return false
 		}
 	}
@@ -40,7 +40,7 @@ func (h *Handler) awaitSent(ctx context.Context, id watchlist.AdjudicationID) bo
 // which the outbox sends them on.
 func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (out client.VerdictTaken, stop lifecycle.Stop, err error) {
 	f := &findings[0]
-	a, err := h.Records.Local.FindOrOpen(&f.Encounter)
+	a, err := h.Records.Node.Records.FindOrOpen(&f.Encounter)
 	if err != nil {
 		return out, nil, err
 	}
@@ -67,7 +67,7 @@ func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (ou
 	stop.Take(f, f.Step.At)
 	for i := 1; i < len(findings); i++ {
 		other := &findings[i]
-		record, err := h.Records.Local.FindOrOpen(&other.Encounter)
+		record, err := h.Records.Node.Records.FindOrOpen(&other.Encounter)
 		if err != nil {
 			return out, nil, err
 		}
@@ -82,7 +82,7 @@ func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (ou
 
 // numberNext returns the sequence of the next verdict or measure that this node keeps on a stop.
 func (h *Handler) numberNext(stop lifecycle.Stop) watchlist.Sequence {
-	return stop.NumberNext(h.Consistency.Stamp().Node, h.Now().UnixMilli())
+	return stop.NumberNext(h.Node.Consensus.Stamp().Node, h.Now().UnixMilli())
 }
 
 // keepMeasure is like keepVerdict, for a measure that a refreshed record allows.

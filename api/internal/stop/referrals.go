@@ -25,13 +25,10 @@ const (
 // ListMyReferrals lists what became of the caller's own leads, and can wait for a change.
 func (h *Handler) ListMyReferrals(ctx context.Context, req gen.ListMyReferralsRequestObject) (gen.ListMyReferralsResponseObject, error) {
 	c, p := request.CallOf(ctx), req.Params
-	v, err := h.Access.VisibilityOf(c)
-	if err != nil {
-		return nil, err
-	}
+	v := h.Access.VisibilityOf(c)
 	waiting, cancel := h.untilStopping(ctx)
 	defer cancel()
-	found, current, err := h.Referrals.List(waiting, watchlist.ReferralQuery{
+	found, current, err := h.Node.Referrals.List(waiting, watchlist.ReferralQuery{
 		By: c.Caller.ID, Post: h.ColleaguesPost(c), Within: time.Duration(cmp.Or(p.Hours, shiftHours)) * time.Hour,
 		IsPerson: !c.Caller.Machine, Seen: p.Seen, Wait: time.Duration(p.Wait) * time.Second, Filter: h.Access.FilterRecords(v),
 	})
@@ -41,9 +38,7 @@ func (h *Handler) ListMyReferrals(ctx context.Context, req gen.ListMyReferralsRe
 	if err := c.RecheckCaller(ctx); err != nil {
 		return nil, err
 	}
-	if v, err = h.Access.VisibilityOf(c); err != nil { // The rules may have changed during the wait.
-		return nil, err
-	}
+	v = h.Access.VisibilityOf(c) // The rules may have changed during the wait.
 	out := gen.ListMyReferrals200JSONResponse{
 		Items: make([]client.Referral, len(found)), Version: watchlist.ReferralsVersion(found), Current: current,
 	}
@@ -113,7 +108,7 @@ func (h *Handler) referralOut(ctx context.Context, v access.Visibility, r watchl
 
 // refreshReferral brings a referral up to date with its stop. A record that has just been deleted has no stop.
 func (h *Handler) refreshReferral(ctx context.Context, r *watchlist.Referral) (*lifecycle.Lead, lifecycle.Stop) {
-	a, err := h.Adjudications.Adjudication(r.ID)
+	a, err := h.Node.Records.Adjudication(r.ID)
 	if err != nil {
 		met := watchlist.Encounter{Entry: r.Entry, Node: r.Details.Node, Revision: max(r.Details.Revision, 1)}
 		return &lifecycle.Lead{Alert: h.Records.FindAlert(&watchlist.Adjudication{Encounter: met, Ended: r.Details.Ended})}, nil
@@ -134,9 +129,9 @@ func (h *Handler) GetMyShift(ctx context.Context, req gen.GetMyShiftRequestObjec
 	since := h.Now().Add(-time.Duration(cmp.Or(req.Params.Hours, shiftHours)) * time.Hour).UnixMilli()
 	out := gen.GetMyShift200JSONResponse{Since: wire.TimeAt(since)}
 	skipped := map[watchlist.QueryID]bool{} // A console may report one skip several times.
-	for last := h.AuditReader.Count(); last > 0 && ctx.Err() == nil; {
+	for last := h.Node.Audit.Count(); last > 0 && ctx.Err() == nil; {
 		first := last - min(last, ShiftPage) + 1
-		events, err := h.AuditReader.Read(first, int(last-first+1))
+		events, err := h.Node.Audit.Read(first, int(last-first+1))
 		if err != nil {
 			return nil, err
 		}

@@ -14,7 +14,6 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
@@ -30,12 +29,8 @@ const postSearchTimeout int64 = 15_000
 // What it finds goes through the audit log and the outbox, so it works alike with and without a link. It is safe for concurrent use.
 type ReleaseSearcher struct {
 	*request.Env
-	Records   *access.Records
-	Referrals backend.Referrals
-	Matcher   backend.Matcher
-	Audit     *request.Recorder
-	Registry  backend.EntryReader
-	Warrants  backend.WarrantIndex
+	Records *access.Records
+	Audit   *request.Recorder
 
 	running singleflight.Group
 	// searchedWith holds, by the id of a stop, the searchBasis with which this node last searched it.
@@ -62,7 +57,7 @@ func (r *ReleaseSearcher) SearchIfDue(ctx context.Context, a *watchlist.Adjudica
 	case <-ctx.Done():
 	case <-time.After(verdictTimeout):
 	}
-	if fresh, err := r.Records.Adjudications.Adjudication(id); err == nil {
+	if fresh, err := r.Records.Node.Records.Adjudication(id); err == nil {
 		*a = fresh
 	}
 }
@@ -80,10 +75,10 @@ type searchBasis struct {
 func (r *ReleaseSearcher) readBasis(stop lifecycle.Stop) searchBasis {
 	now := r.Now().UnixMilli()
 	basis := searchBasis{
-		entryWrites:        r.Records.Access.Entries.CountEntryWrites(),
+		entryWrites:        r.Records.Node.Registry.CountEntryWrites(),
 		isGroundInQuestion: stop.Has(func(a *watchlist.Adjudication) bool { return lifecycle.IsGroundInQuestion(a, now) }),
 	}
-	for _, p := range r.Records.Access.Provisional.All() {
+	for _, p := range r.Records.Node.Provisional.All() {
 		basis.provisionalAt = max(basis.provisionalAt, p.WrittenAt)
 	}
 	for _, l := range stop {
@@ -115,7 +110,7 @@ func (r *ReleaseSearcher) readIfDue(a watchlist.Adjudication) (stop lifecycle.St
 }
 
 func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.AdjudicationID) error {
-	a, err := r.Records.Adjudications.Adjudication(id)
+	a, err := r.Records.Node.Records.Adjudication(id)
 	if err != nil {
 		return err
 	}
@@ -132,11 +127,11 @@ func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.Adjudicat
 		return err
 	}
 	c := &request.Call{Headers: map[string]string{}, Event: watchlist.AuditEvent{
-		Kind: watchlist.AuditSearch, Operation: watchlist.SearchAgainOperation, Principal: string(r.Consistency.Stamp().Node),
+		Kind: watchlist.AuditSearch, Operation: watchlist.SearchAgainOperation, Principal: string(r.Node.Consensus.Stamp().Node),
 		Role: watchlist.RoleNode, Post: a.Encounter.Post, Subject: "adjudication:" + string(id), Purpose: watchlist.PurposeBorderCheck,
 		Reason: "the traveller of the stop " + a.Ticket() + " is searched again before a handover or a release",
 	}}
-	c.SetStamp(r.Consistency.Stamp())
+	c.SetStamp(r.Node.Consensus.Stamp())
 	found, err := r.findOtherWarrants(stop)
 	if err != nil {
 		return err
@@ -177,7 +172,7 @@ func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.Adjudicat
 func (r *ReleaseSearcher) readTraveller(
 	ctx context.Context, a *watchlist.Adjudication,
 ) (papers []*watchlist.Entry, photos []watchlist.Photo, _ error) {
-	attachment, _, err := r.Referrals.Attachment(ctx, a)
+	attachment, _, err := r.Node.Referrals.Attachment(ctx, a)
 	if err != nil || attachment == nil {
 		return nil, nil, err
 	}
@@ -201,8 +196,8 @@ func (r *ReleaseSearcher) isLeftToPost(stop lifecycle.Stop) bool {
 
 // awaitIndexes waits until the indexes have all that the registry has, since they follow it by a moment.
 func (r *ReleaseSearcher) awaitIndexes(ctx context.Context) error {
-	index, _, _ := r.Registry.Position()
-	return r.Consistency.WaitIndex(ctx, index)
+	index, _, _ := r.Node.Registry.Position()
+	return r.Node.Consensus.WaitIndex(ctx, index)
 }
 
 // foundLead is a candidate or, if its Entry is nil, a reported document.
@@ -234,8 +229,8 @@ func (r *ReleaseSearcher) findOtherWarrants(stop lifecycle.Stop) (candidateSet, 
 	found := candidateSet{}
 	for _, l := range stop.SortByAge().ListPursued() {
 		search := &l.Record.Encounter
-		for _, id := range r.Warrants.ListWarrants(l.FindPerson()) {
-			e, err := r.Records.Access.Entries.Entry(id)
+		for _, id := range r.Node.Listing.ListWarrants(l.FindPerson()) {
+			e, err := r.Records.Node.Registry.Entry(id)
 			if errors.Is(err, watchlist.ErrNotFound) {
 				continue
 			}
@@ -257,7 +252,7 @@ func (r *ReleaseSearcher) findLeads(
 ) (hasSearched bool, _ error) {
 	for _, probe := range probes {
 		probe.Purpose, probe.Reason, probe.Limit = c.Event.Purpose, c.Event.Reason, maxOtherLeads
-		lead, err := r.Matcher.Match(ctx, probe)
+		lead, err := r.Node.Matcher.Match(ctx, probe)
 		if _, isUnfit := errors.AsType[watchlist.ValidationError](err); isUnfit {
 			continue // The officer sent nothing that is a name.
 		}
@@ -359,7 +354,7 @@ func (r *ReleaseSearcher) referFound(c *request.Call, a *watchlist.Adjudication,
 	// A post and its home may both search. The id follows from what was found, so that both open the same records.
 	c.Event.Query = watchlist.QueryID(uuid.NewSHA1(uuid.NameSpaceOID, fmt.Append(nil, a.Stop.ID, len(a.Siblings), ids)).String())
 	search := a.Encounter
-	search.Query, search.At, search.Node = c.Event.Query, r.Now().UnixMilli(), r.Consistency.Stamp().Node
+	search.Query, search.At, search.Node = c.Event.Query, r.Now().UnixMilli(), r.Node.Consensus.Stamp().Node
 	for _, id := range ids {
 		e, action := found[id].makeEncounter(search)
 		c.RecordSubject(id, found[id].Entry == nil)

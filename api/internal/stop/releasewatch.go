@@ -51,7 +51,7 @@ func mayNeedSearch(a *watchlist.Adjudication, now int64) bool {
 
 func (w *releaseWatcher) readChanges() error {
 	now := w.searcher.Now().UnixMilli()
-	records, err := w.searcher.Records.Adjudications.Adjudications(watchlist.AdjudicationQuery{
+	records, err := w.searcher.Records.Node.Records.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, Limit: math.MaxInt32, Unfinished: true,
 		ChangedSince: max(min(w.readUntil, now)-changeSlack, now-watchlist.WatchHit),
 	})
@@ -63,7 +63,7 @@ func (w *releaseWatcher) readChanges() error {
 			w.lookedAt[records[i].ID] = 0
 		}
 	}
-	if w.searcher.Consistency.Stamp().Connected { // What changes during an outage arrives after it, with its own time.
+	if w.searcher.Node.Consensus.Stamp().Connected { // What changes during an outage arrives after it, with its own time.
 		w.readUntil = now
 	}
 	return nil
@@ -71,7 +71,7 @@ func (w *releaseWatcher) readChanges() error {
 
 func (w *releaseWatcher) lookAt(ctx context.Context, id watchlist.AdjudicationID) {
 	now := w.searcher.Now().UnixMilli()
-	a, err := w.searcher.Records.Adjudications.Adjudication(id)
+	a, err := w.searcher.Records.Node.Records.Adjudication(id)
 	if err != nil || !mayNeedSearch(&a, now) {
 		delete(w.lookedAt, id)
 		return
@@ -79,7 +79,7 @@ func (w *releaseWatcher) lookAt(ctx context.Context, id watchlist.AdjudicationID
 	// The older a case, the more seldom it is looked at, so that a release that nobody recorded does not fill the audit log.
 	age := now - a.ChangedAt
 	isResting := now-w.lookedAt[id] < age/20
-	isOwn := a.Encounter.Node == w.searcher.Consistency.Stamp().Node || w.searcher.Records.IsEdgePost() // or its former machine
+	isOwn := a.Encounter.Node == w.searcher.Node.Consensus.Stamp().Node || w.searcher.Records.IsEdgePost() // or its former machine
 	// The owner of a new warrant must hear of the prisoner even while his edge post is cut off.
 	post, _ := watchlist.SplitAccount(a.Encounter.By)
 	isAtHomeOfPost := post != "" && lifecycle.IsHeld(&a) && age > takeOverAfter

@@ -1,7 +1,6 @@
 package stop
 
 import (
-	"errors"
 	"slices"
 
 	"vigie/api/client"
@@ -44,7 +43,7 @@ func (h *StopLister) listBeforeRemoval(c *request.Call, v access.Visibility, p c
 
 // ListAffectedStops returns some of the open stops, as far as a reader may see them. The caller audits that.
 func (h *StopLister) ListAffectedStops(v access.Visibility, isAffected func(access.StopPlace) bool) (client.StopList, error) {
-	own, errOwn := h.Access.Cluster.Origin()
+	own := h.Node.Cluster.Origin()
 	cases, errCases := h.Source.readAll(false)
 	var stops []*casefile.Stop
 	for _, found := range cases {
@@ -67,7 +66,7 @@ func (h *StopLister) ListAffectedStops(v access.Visibility, isAffected func(acce
 		}
 		list.Items = append(list.Items, convertOpenStop(s, access.NameAlert(v, s.Alert, compared), h.Now().UnixMilli()))
 	}
-	return list, errors.Join(errOwn, errCases)
+	return list, errCases
 }
 
 // hidesStop reports whether a reader of this country must not learn of a stop.

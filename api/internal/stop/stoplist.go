@@ -88,11 +88,8 @@ func (h *StopLister) IsSomebodyStopped(entry watchlist.EntryID) (bool, error) {
 }
 
 // readOwn returns the stops on the entries of the caller's service, or on one of them unless entry is "".
-func (h *StopLister) readOwn(c *request.Call, entry watchlist.EntryID) (own ownersStops, _ error) {
-	service, err := h.Access.Owner(c)
-	if err != nil {
-		return own, err
-	}
+func (h *StopLister) readOwn(c *request.Call, entry watchlist.EntryID) (own ownersStops, err error) {
+	service := h.Access.Owner(c)
 	var cases []*casefile.File
 	if entry == "" {
 		cases, err = h.Source.readAll(true)

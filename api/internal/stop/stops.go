@@ -31,7 +31,7 @@ func (h *Handler) referOtherLeads(
 		return nil
 	}
 	for _, e := range leads {
-		record, err := h.Adjudications.Adjudication(watchlist.NewAdjudicationID(id.Origin(), e.Query, e.Entry))
+		record, err := h.Node.Records.Adjudication(watchlist.NewAdjudicationID(id.Origin(), e.Query, e.Entry))
 		hasVerdict := err == nil && len(record.Steps) > 0
 		if e.Entry == f.Encounter.Entry || hasVerdict || isDiscreet(e) || len(out) == maxOtherLeads {
 			continue
@@ -49,10 +49,7 @@ func (h *Handler) findSameTraveller(ctx context.Context, name string, e *watchli
 	if name == "" {
 		return "", nil
 	}
-	v, err := h.Access.VisibilityOf(request.CallOf(ctx))
-	if err != nil {
-		return "", err
-	}
+	v := h.Access.VisibilityOf(request.CallOf(ctx))
 	h.catchUp(ctx)
 	now := h.Now().UnixMilli()
 	records, err := h.readVisibleRecords(v, h.makeStopQuery(name, now), nil)
@@ -95,7 +92,7 @@ func (h *Handler) makeStopQuery(name string, now int64) watchlist.AdjudicationQu
 		Limit:  math.MaxInt32,
 		Ticket: formatTicket(name),
 	}
-	if a, err := h.Adjudications.Adjudication(watchlist.AdjudicationID(name)); err == nil {
+	if a, err := h.Node.Records.Adjudication(watchlist.AdjudicationID(name)); err == nil {
 		q.Ticket = a.Ticket()
 	}
 	return q
@@ -115,11 +112,11 @@ func (h *Handler) voidIfAnotherIdentity(ctx context.Context, record watchlist.Ad
 	if !isConfirmed || len(corrected.Validate()) > 0 {
 		return nil
 	}
-	attachment, state, err := h.Referrals.Attachment(ctx, &record)
+	attachment, state, err := h.Node.Referrals.Attachment(ctx, &record)
 	if err != nil || state == watchlist.AttachmentErased {
 		return err
 	}
-	if state == watchlist.AttachmentUnreachable && record.Encounter.Node != h.Consistency.Stamp().Node {
+	if state == watchlist.AttachmentUnreachable && record.Encounter.Node != h.Node.Consensus.Stamp().Node {
 		return watchlist.ErrMemberAway
 	}
 	var was watchlist.Traveller
@@ -151,7 +148,7 @@ func checkAbsence(records *access.Records, id watchlist.AdjudicationID, f *watch
 	if !f.Step.DidNotCome {
 		return nil
 	}
-	a, err := records.Adjudications.Adjudication(id)
+	a, err := records.Node.Records.Adjudication(id)
 	if f.SameAs != "" || (err == nil && records.ReadStop(&a).WasSeen()) {
 		return request.FailField("invalid", "/did_not_come", "not_allowed",
 			"somebody has seen this traveller, since the stop has a confirmation, a measure or a second search: decide who he is")

@@ -86,10 +86,7 @@ func (h *Handler) recordVerdict(
 	ctx context.Context, e watchlist.Encounter, in verdictInput, i request.Idempotency,
 ) (out client.VerdictTaken, err error) {
 	c := request.CallOf(ctx)
-	own, err := h.Cluster.Origin()
-	if err != nil {
-		return out, err
-	}
+	own := h.Node.Cluster.Origin()
 	id := watchlist.NewAdjudicationID(own.Country, e.Query, e.Entry)
 	c.Event.Query, c.Event.Subject = e.Query, "adjudication:"+string(id)
 	c.RecordSubject(e.Entry, h.Records.IsReport(e.Entry))
@@ -122,10 +119,7 @@ func (h *Handler) recordVerdict(
 	if v := f.Validate(); len(v) > 0 {
 		return out, v
 	}
-	v, err := h.Access.VisibilityOf(c)
-	if err != nil {
-		return out, err
-	}
+	v := h.Access.VisibilityOf(c)
 	h.catchUp(ctx)
 	if err := h.Records.RequireVerdict(c, v, id, &e); err != nil {
 		return out, err
@@ -162,7 +156,7 @@ func (h *Handler) checkNamesakeVerdict(id watchlist.AdjudicationID, f *watchlist
 	if f.Step.Role.SecondLine() || f.Step.Verdict == watchlist.VerdictPossible {
 		return nil
 	}
-	record, err := h.Adjudications.Adjudication(id)
+	record, err := h.Node.Records.Adjudication(id)
 	if err != nil {
 		record = watchlist.Adjudication{Encounter: f.Encounter} // Without the record, the receipt decides.
 	}
@@ -210,7 +204,7 @@ func (h *Handler) instructAfterVerdict(c *request.Call, v access.Visibility, out
 
 // catchUp lets a connected node catch up with the leader, so that it does not judge by a list that lags.
 func (h *Handler) catchUp(ctx context.Context) {
-	if h.Consistency.Stamp().Connected {
+	if h.Node.Consensus.Stamp().Connected {
 		ctx, cancel := context.WithTimeout(ctx, catchUpTimeout)
 		defer cancel()
 		_ = h.CatchUp(ctx) // Without the leader the local list decides, and the answer states its age.
@@ -243,7 +237,7 @@ func (h *Handler) replicateVerdict(
 	request.CallOf(ctx).Event.Findings = []watchlist.Finding{f}
 	out.Kept, out.Status = true, client.VerdictPossible
 	out.Advice = wire.AdviceOut(watchlist.KeptAdvice(step.Verdict, request.AsError(err).Code == "at_home"))
-	if stored, err := h.Adjudications.Adjudication(id); err == nil && lifecycle.IsHeld(&stored) {
+	if stored, err := h.Node.Records.Adjudication(id); err == nil && lifecycle.IsHeld(&stored) {
 		record = stored
 	} else if step.Verdict != watchlist.VerdictConfirmed {
 		record.Status = step.Verdict // Whoever is dismissed does not wait for the link.
@@ -256,8 +250,8 @@ func (h *Handler) replicateVerdict(
 func (h *Handler) readAfterVerdict(ctx context.Context, outline watchlist.Adjudication, r command.Result) watchlist.Adjudication {
 	ctx, cancel := context.WithTimeout(ctx, catchUpTimeout)
 	defer cancel()
-	_ = h.Consistency.WaitIndex(ctx, r.Index) // The record itself shows whether the wait was long enough.
-	if stored, err := h.Adjudications.Adjudication(outline.ID); err == nil && stored.Knows(outline.Steps[0].ID) {
+	_ = h.Node.Consensus.WaitIndex(ctx, r.Index) // The record itself shows whether the wait was long enough.
+	if stored, err := h.Node.Records.Adjudication(outline.ID); err == nil && stored.Knows(outline.Steps[0].ID) {
 		return stored
 	}
 	outline.Status, outline.Awaits, outline.Ended = r.Status, r.Awaits, watchlist.Ending(r.Reason)

@@ -9,9 +9,9 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/node/stop/webhook"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -19,7 +19,6 @@ import (
 // WebhookEditor serves the operations that list, set and test webhooks.
 type WebhookEditor struct {
 	*request.Env
-	Store backend.Webhooks
 }
 
 // ListWebhooks lists the outside systems that are notified of the second line's records.
@@ -27,7 +26,7 @@ func (h *WebhookEditor) ListWebhooks(ctx context.Context, req gen.ListWebhooksRe
 	if err := h.PrepareRead(ctx, false, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	all, err := h.Store.Webhooks()
+	all, err := h.Node.Registry.Webhooks()
 	return gen.ListWebhooks200JSONResponse{Items: wire.Map(all, func(w watchlist.Webhook) client.Webhook {
 		out := client.Webhook{
 			Name: w.Name, Url: w.URL, By: w.By, At: wire.TimeAt(w.At), Fault: w.Fault, Disabled: w.Disabled(), GivenUp: w.GivenUp,
@@ -97,7 +96,7 @@ func formerSecretUntil(w *watchlist.Webhook) (until time.Time) {
 }
 
 func (h *WebhookEditor) findWebhook(name string) (*watchlist.Webhook, error) {
-	all, err := h.Store.Webhooks()
+	all, err := h.Node.Registry.Webhooks()
 	if err != nil {
 		return nil, err
 	}
@@ -133,6 +132,6 @@ func (h *WebhookEditor) TestWebhook(ctx context.Context, req gen.TestWebhookRequ
 	if err != nil {
 		return nil, err
 	}
-	fault, err := h.Store.TestWebhook(ctx, w)
+	fault, err := webhook.SendTest(ctx, w)
 	return gen.TestWebhook200JSONResponse{Taken: fault == "", Fault: fault}, err
 }

@@ -7,5 +7,5 @@ import (
 
 // describeAddress says what to do about a missing address. Every role gets it, since a post may have no administrator.
 func (h *Handler) describeAddress() client.Advice {
-	return wire.AdviceOut(h.Cluster.DescribeMissingAddress())
+	return wire.AdviceOut(h.Node.DescribeMissingAddress())
 }

@@ -8,7 +8,7 @@ import (
 // describeCertificate tells administrators what is wrong with that certificate, or returns "".
 func (h *Handler) describeCertificate(who watchlist.Principal) string {
 	if account.Allowed(who, account.ClusterManage) {
-		return h.Calendar.DescribeCertificateProblem()
+		return h.Node.Calendar.DescribeCertificateProblem()
 	}
 	return ""
 }

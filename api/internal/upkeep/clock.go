@@ -18,14 +18,14 @@ import (
 
 // GetClock tells what confirming the date would do.
 func (h *Handler) GetClock(context.Context, gen.GetClockRequestObject) (gen.GetClockResponseObject, error) {
-	out, err := h.describeClock(h.Consistency.Stamp().Clock)
+	out, err := h.describeClock(h.Node.Consensus.Stamp().Clock)
 	return gen.GetClock200JSONResponse(out), err
 }
 
 func (h *Handler) describeClock(doubt watchlist.ClockDoubt) (out client.Clock, err error) {
-	out = client.Clock{NodeName: h.Cluster.Status().Node.Name, Now: h.Now().UTC(), ClockDoubt: wire.ClockDoubtOut(doubt)}
+	out = client.Clock{NodeName: h.Node.Cluster.Status().Name, Now: h.Now().UTC(), ClockDoubt: wire.ClockDoubtOut(doubt)}
 	if doubt.Machine > doubt.Trusted {
-		out.EntriesEnding, err = h.Calendar.CountEnding(doubt)
+		out.EntriesEnding, err = h.Node.Calendar.CountEnding(doubt)
 	}
 	return out, err
 }
@@ -37,19 +37,19 @@ func (h *Handler) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestO
 	if len(invalid) > 0 {
 		return nil, invalid
 	}
-	out, err := h.describeClock(h.Consistency.Stamp().Clock)
+	out, err := h.describeClock(h.Node.Consensus.Stamp().Clock)
 	request.CallOf(ctx).Event.Changes = []string{
 		"date=" + day.String(), "trusted_before=" + out.Now.Format(time.RFC3339), "entries_ending=" + strconv.Itoa(out.EntriesEnding),
 	}
-	confirm := h.Calendar.ConfirmDate
+	confirm := h.Node.Calendar.ConfirmDate
 	isPreview := request.CallOf(ctx).IsPreview
 	if isPreview {
-		confirm = h.Calendar.CheckDate
+		confirm = h.Node.Calendar.CheckDate
 	}
 	if err == nil {
 		err = confirm(day)
 	}
-	switch doubt := h.Consistency.Stamp().Clock; {
+	switch doubt := h.Node.Consensus.Stamp().Clock; {
 	case errors.Is(err, clock.ErrOtherDate):
 		return nil, request.Fail("other_date")
 	case errors.Is(err, clock.ErrClockJump):
@@ -70,7 +70,7 @@ func (h *Handler) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestO
 
 // listExpiries words what ends soon. Only those who manage keys learn their labels.
 func (h *Handler) listExpiries(who watchlist.Principal) []client.Expiry {
-	return wire.MapOrNil(h.Calendar.ListExpiries(), func(e upkeep.Expiry) client.Expiry {
+	return wire.MapOrNil(h.Node.Calendar.ListExpiries(), func(e upkeep.Expiry) client.Expiry {
 		if e.Kind == "api_key" && !account.Allowed(who, account.AccountsManage) {
 			e.Name = ""
 		}

@@ -11,12 +11,13 @@ import (
 	"strings"
 	"time"
 
+	"vigie/cluster"
+	"vigie/node/upkeep"
+
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/node"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -30,7 +31,7 @@ func (h *Handler) GetDataKeys(context.Context, gen.GetDataKeysRequestObject) (ge
 // RotateDataKey replaces a key.
 func (h *Handler) RotateDataKey(ctx context.Context, req gen.RotateDataKeyRequestObject) (gen.RotateDataKeyResponseObject, error) {
 	c := request.CallOf(ctx)
-	what := backend.KeyChange{Key: string(req.Body.Key), Finish: req.Body.Finish}
+	what := upkeep.KeyChange{Key: string(req.Body.Key), Finish: req.Body.Finish}
 	c.Event.Reason, c.Event.Changes = req.Body.Reason, []string{"key=" + what.Key}
 	if what.Finish {
 		c.Event.Changes = append(c.Event.Changes, "finish")
@@ -48,7 +49,7 @@ func (h *Handler) RotateDataKey(ctx context.Context, req gen.RotateDataKeyReques
 	}
 	wctx, cancel := h.WriteContext(ctx)
 	defer cancel()
-	err := h.Rotation.Rotate(wctx, what)
+	err := h.Node.Rotation.Rotate(wctx, what)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		err = request.Fail("not_rotating")
 	}
@@ -61,14 +62,15 @@ func (h *Handler) RotateDataKey(ctx context.Context, req gen.RotateDataKeyReques
 
 func (h *Handler) mapNodeNames() map[watchlist.NodeID]string {
 	names := map[watchlist.NodeID]string{}
-	for _, m := range h.Cluster.Status().Members {
+	for _, m := range h.Node.Cluster.Status().Members {
 		names[m.ID] = m.Name
 	}
 	return names
 }
 
 func (h *Handler) describeKeys() (out client.DataKeys, err error) {
-	st, err := h.Rotation.Keys()
+	st := h.Node.Rotation.Keys()
+	ca, err := h.Node.Rotation.Authority()
 	if err != nil {
 		return out, err
 	}
@@ -80,27 +82,27 @@ func (h *Handler) describeKeys() (out client.DataKeys, err error) {
 	out.Cluster.Retiring, out.Cluster.WaitsFor = st.Retiring, names(st.WaitsFor)
 	out.Tls.Replacing, out.Tls.WaitsFor = st.Renaming, names(st.Unaware)
 	a := &out.Authority
-	a.Step, a.WaitsFor, a.Absent = authorityStepOut(&st), names(st.Behind), names(st.Absent)
+	a.Step, a.WaitsFor, a.Absent = authorityStepOut(&ca), names(ca.WaitsFor), names(ca.Absent)
 	var text bytes.Buffer
-	for _, cert := range st.Authorities {
+	for _, cert := range ca.Certificates {
 		if err := pem.Encode(&text, &pem.Block{Type: "CERTIFICATE", Bytes: cert.Raw}); err != nil {
 			return out, err
 		}
 	}
 	a.Certificates = strings.TrimSpace(text.String())
-	if len(st.Authorities) > 1 {
-		out.NextAuthority = strings.TrimSpace(string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: st.Authorities[1].Raw})))
+	if len(ca.Certificates) > 1 {
+		out.NextAuthority = strings.TrimSpace(string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: ca.Certificates[1].Raw})))
 	}
 	return out, nil
 }
 
-func authorityStepOut(st *backend.KeyStatus) client.DataKeysAuthorityStep {
+func authorityStepOut(ca *upkeep.AuthorityStatus) client.DataKeysAuthorityStep {
 	switch {
-	case len(st.Authorities) < 2:
+	case len(ca.Certificates) < 2:
 		return client.DataKeysAuthorityStepSettled
-	case !st.Issued:
+	case !ca.Issued:
 		return client.DataKeysAuthorityStepAccepting
-	case len(st.Behind) > 0:
+	case len(ca.WaitsFor) > 0:
 		return client.DataKeysAuthorityStepCertifying
 	}
 	return client.DataKeysAuthorityStepReady
@@ -114,7 +116,7 @@ func (h *Handler) CreateJoinToken(ctx context.Context, req gen.CreateJoinTokenRe
 	ttl := cmp.Or(time.Duration(req.Body.TtlSeconds)*time.Second, defaultTokenLife)
 	wctx, cancel := h.WriteContext(ctx)
 	defer cancel()
-	token, err := h.ClusterAdmin.NewToken(wctx, watchlist.NodeRole(req.Body.Role), ttl)
+	token, err := h.Node.Cluster.Members.NewToken(wctx, watchlist.NodeRole(req.Body.Role), ttl)
 	if err != nil {
 		return nil, err
 	}
@@ -128,15 +130,15 @@ func (h *Handler) RemoveMember(ctx context.Context, req gen.RemoveMemberRequestO
 		return nil, request.Fail("no_other_voter")
 	}
 	if request.CallOf(ctx).IsPreview {
-		return gen.RemoveMember204Response{}, h.ClusterAdmin.Remove(ctx, watchlist.NodeID(req.Member))
+		return gen.RemoveMember204Response{}, h.Node.Cluster.Members.Remove(ctx, watchlist.NodeID(req.Member))
 	}
-	awaitErasure, err := h.Removals.Prepare(ctx, watchlist.NodeID(req.Member))
+	awaitErasure, err := h.Node.Removals.Prepare(ctx, watchlist.NodeID(req.Member))
 	if err != nil {
 		return nil, err
 	}
 	wctx, cancel := h.WriteContext(ctx)
 	defer cancel()
-	erasure, err := confirmRemoval(ctx, h.ClusterAdmin.Remove(wctx, watchlist.NodeID(req.Member)), awaitErasure)
+	erasure, err := confirmRemoval(ctx, h.Node.Cluster.Members.Remove(wctx, watchlist.NodeID(req.Member)), awaitErasure)
 	if err != nil {
 		return nil, err
 	}
@@ -167,7 +169,7 @@ func (h *Handler) PromoteMember(ctx context.Context, req gen.PromoteMemberReques
 	request.CallOf(ctx).Event.Subject = req.Member
 	wctx, cancel := h.WriteContext(ctx)
 	defer cancel()
-	return gen.PromoteMember204Response{}, h.ClusterAdmin.Promote(wctx, watchlist.NodeID(req.Member))
+	return gen.PromoteMember204Response{}, h.Node.Cluster.Members.Promote(wctx, watchlist.NodeID(req.Member))
 }
 
 // TransferLeadership hands leadership to another node.
@@ -175,13 +177,13 @@ func (h *Handler) TransferLeadership(
 	ctx context.Context, req gen.TransferLeadershipRequestObject,
 ) (gen.TransferLeadershipResponseObject, error) {
 	request.CallOf(ctx).Event.Subject = req.Params.To
-	if leader := h.Cluster.Status().Leader; leader != "" && !h.hasOtherVoter(leader) {
+	if leader := h.Node.Cluster.Status().Leader; leader != "" && !h.hasOtherVoter(leader) {
 		return nil, request.Fail("no_other_voter")
 	}
 	wctx, cancel := h.WriteContext(ctx)
 	defer cancel()
-	err := h.ClusterAdmin.TransferLeadership(wctx, watchlist.NodeID(req.Params.To))
-	if request.HasCode(err, "no_leader") && h.Cluster.Status().Leader != "" {
+	err := h.Node.Cluster.Members.TransferLeadership(wctx, watchlist.NodeID(req.Params.To))
+	if request.HasCode(err, "no_leader") && h.Node.Cluster.Status().Leader != "" {
 		return nil, &request.Error{Code: "leader_stays", Cause: err}
 	} else if err != nil {
 		return nil, err
@@ -191,7 +193,7 @@ func (h *Handler) TransferLeadership(
 
 // hasOtherVoter reports whether the cluster has a voter other than id.
 func (h *Handler) hasOtherVoter(id watchlist.NodeID) bool {
-	return slices.ContainsFunc(h.Cluster.Status().Members, func(m node.MemberStatus) bool {
+	return slices.ContainsFunc(h.Node.Cluster.Status().Members, func(m cluster.MemberStatus) bool {
 		return m.Role == watchlist.NodeVoter && m.ID != id
 	})
 }

@@ -36,6 +36,6 @@ func (h *Handler) listRecoveryTasks(c *request.Call) ([]client.TheftTask, error)
 	if !account.Allowed(c.Caller.Principal, account.ClusterManage) {
 		return nil, nil
 	}
-	tasks, err := h.Recovery.ListRecoveryTasks()
+	tasks, err := h.Node.Partners.ListRecoveryTasks()
 	return wire.MapOrNil(tasks, func(task watchlist.Task) client.TheftTask { return client.TheftTask(task) }), err
 }

@@ -9,50 +9,35 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/cluster"
+	"vigie/cluster/store/disk"
+	"vigie/index/text"
 	"vigie/node"
 	"vigie/node/account"
 	"vigie/node/list"
 	"vigie/node/search"
+	"vigie/node/stop/webhook"
+	"vigie/node/upkeep/backup"
 	"vigie/watchlist"
 )
 
 // Handler serves the status and the administration of the cluster.
 type Handler struct {
 	*request.Env
-	Access       *access.Filter
-	Offices      *access.Offices
-	Cluster      backend.ClusterInfo
-	ClusterAdmin backend.ClusterAdmin
-	Removals     backend.Removals
-	Rotation     backend.Rotation
-	Calibrations backend.Calibrations
-	StoredPhotos backend.StoredPhotos
-	AlertCounts  backend.AlertCounter
-	Calendar     backend.Calendar
-	Cases        backend.CaseReader
-	Entries      backend.EntryReader
-	AccountList  backend.AccountLister
-	Statistics   backend.Statistician
-	EdgePosts    backend.EdgePosts
-	Recovery     backend.Losses
-	Thefts       backend.Thefts
-	SessionLife  time.Duration
+	Access      *access.Filter
+	Offices     *access.Offices
+	SessionLife time.Duration
 	// AccessWarnings says what a reader should know of second factors and keys.
 	AccessWarnings func(reader watchlist.Principal) ([]client.Advice, error)
 
 	searched atomic.Bool // see hasSearched
-	Local    backend.LocalRecords
 }
 
 // GetCluster returns the state of the cluster as this node sees it.
 func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject) (gen.GetClusterResponseObject, error) {
-	origin, err := h.Cluster.Origin()
-	if err != nil {
-		return nil, err
-	}
+	origin := h.Node.Cluster.Origin()
 	running, err := h.listRunningIncidents()
 	if err != nil {
 		return nil, err
@@ -83,38 +68,35 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 	}
 	var alerts client.AlertCounts
 	if c := request.CallOf(ctx); account.Allowed(c.Caller.Principal, account.EntriesRead) {
-		v, err := h.Access.VisibilityOf(c)
-		if err != nil {
-			return nil, err
-		}
-		alerts = sumCensus(h.AlertCounts.Latest(), origin.Country, v)
+		v := h.Access.VisibilityOf(c)
+		alerts = sumCensus(h.Node.AlertCounts.Latest(), origin.Country, v)
 	}
-	stamp := h.Consistency.Stamp()
+	stamp := h.Node.Consensus.Stamp()
 	request.CallOf(ctx).SetStamp(stamp)
-	st := h.Cluster.Status()
+	st := h.Node.Status()
+	self, kept := st.FindSelf(), h.Node.Config.Retention
 	if !account.Allowed(request.CallOf(ctx).Caller.Principal, account.WebhooksManage) {
-		st.Webhooks = node.WebhookFaults{} // A count that moves could tell of a discreet alert.
+		st.Webhooks = webhook.Summary{} // A count that moves could tell of a discreet alert.
 	}
 	return gen.GetCluster200JSONResponse{
 		Node: client.Node{
-			Id: string(st.Node.ID), Name: st.Node.Name, Role: client.NodeRole(st.Node.Role),
-			ClusterAddr: st.Node.ClusterAddr, ApiAddr: st.Node.APIAddr,
+			Id: string(self.ID), Name: self.Name, Role: client.NodeRole(self.Role), ClusterAddr: self.ClusterAddr, ApiAddr: self.APIAddr,
 		},
 		State: st.State, Leader: string(st.Leader), Term: int64(st.Term),
-		CommitIndex: int64(st.Committed), AppliedIndex: int64(st.Applied), Version: st.Version,
+		CommitIndex: int64(st.CommitIndex), AppliedIndex: int64(st.Stamp.AppliedIndex), Version: st.Version,
 		Origin: wire.OriginOut(origin),
 		Stamp:  wire.StampOut(stamp), Members: wire.Map(st.Members, memberOut), Gallery: galleryOut(st.Gallery),
-		SecondEncoder: secondOut(st.Second, h.StoredPhotos.Reencoding()),
-		Text:          textOut(st.Text), Divergence: st.Divergence, Clock: st.Clock, Disk: diskOut(st.Disk),
+		SecondEncoder: secondOut(st.Second, h.Node.Reencoder.Status()),
+		Text:          textOut(st.Text), Divergence: st.Divergence, Clock: st.ClockProblem, Disk: diskOut(st.Disk),
 		Losses:      wire.Map(st.Losses, wire.LossOut),
-		Replication: replicationOut(&st.Replication),
+		Replication: replicationOut(&st.Replication, st.Leader != ""),
 		Partners:    wire.MapOrNil(st.Partners, wire.PartnerListOut), Incidents: running, Exports: exports, Alerts: alerts, Thefts: thefts,
 		Settings: client.Settings{
-			TargetFpir: st.Settings.TargetFPIR, EndedS: int64(st.Settings.Ended.Seconds()),
-			TracesS: int64(st.Settings.Traces.Seconds()), SessionS: int64(h.SessionLife.Seconds()),
-			AuditS: int64(st.Settings.Audit.Seconds()), Unrecorded: st.Settings.Unrecorded,
+			TargetFpir: st.TargetFPIR, EndedS: int64(kept.Ended.Std().Seconds()),
+			TracesS: int64(kept.Traces.Std().Seconds()), SessionS: int64(h.SessionLife.Seconds()),
+			AuditS: int64(kept.Audit.Std().Seconds()), Unrecorded: h.Node.Config.Match.Unrecorded,
 		},
-		Quorum: quorumOut(&st.Quorum), Reader: st.Reader, FaceSearch: faceSearchOut(st.FaceSearch), Home: homeOut(st.Home),
+		Quorum: quorumOut(&st.Quorum), Reader: int(st.Level), FaceSearch: faceSearchOut(st.FaceSearch), Home: homeOut(st.Home),
 		Deadlines: deadlinesOut(st.Deadlines), LastBackup: backupOut(st.LastBackup, h.Now()), KeyFilesWarning: st.KeyFilesWarning,
 		WebhooksSetAside: st.Webhooks.SetAside, WebhooksDisabled: st.Webhooks.Disabled, WebhooksFailing: st.Webhooks.Failing,
 		CertificateProblem: h.describeCertificate(request.CallOf(ctx).Caller.Principal),
@@ -122,7 +104,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		SetupTasks:     wire.MapOrNil(st.SetupTasks, wire.AdviceOut),
 		AccessWarnings: warnings, EdgePosts: posts, AddressProblem: h.describeAddress(),
 		OutdatedPartners: st.OutdatedPartners,
-		RetentionWarning: wire.AdviceOut(watchlist.WarnOfRetention(st.Settings.Ended)),
+		RetentionWarning: wire.AdviceOut(watchlist.WarnOfRetention(kept.Ended.Std())),
 	}, nil
 }
 
@@ -131,7 +113,7 @@ func (h *Handler) summarisePosts(c *request.Call) (client.PostSummary, error) {
 	if !account.Allowed(c.Caller.Principal, account.ClusterManage) {
 		return client.PostSummary{}, nil
 	}
-	posts, err := h.EdgePosts.Survey()
+	posts, err := h.Node.Posts.Survey()
 	return access.PostSummaryOut(posts), err
 }
 
@@ -148,8 +130,8 @@ func (h *Handler) listServiceFlags(c *request.Call) ([]client.OfficeWarning, err
 }
 
 // backupOut returns the zero value for no backup, which the answer leaves out.
-func backupOut(b *node.LastBackup, now time.Time) client.LastBackup {
-	if b == nil {
+func backupOut(b backup.Verified, now time.Time) client.LastBackup {
+	if b.Taken.IsZero() {
 		return client.LastBackup{}
 	}
 	return client.LastBackup{TakenAt: b.Taken.UTC(), AgeS: int64(now.Sub(b.Taken).Abs().Seconds()), Index: int64(b.Index)}
@@ -166,36 +148,36 @@ func deadlinesOut(d list.Deadlines) client.Deadlines {
 	}
 }
 
-func quorumOut(q *node.Quorum) client.Quorum {
+func quorumOut(q *cluster.Quorum) client.Quorum {
 	return client.Quorum{
 		Voters: q.Voters, Answering: q.Answering, Needed: q.Needed,
 		Silent: wire.CastAll[string](q.Silent), Dead: wire.CastAll[string](q.Dead), Advice: q.Advice,
 	}
 }
 
-func diskOut(d node.DiskStatus) client.Disk {
+func diskOut(d disk.Status) client.Disk {
 	return client.Disk{
-		State: client.DiskState(d.State), Problem: d.Problem, Since: d.Since.UTC(), FreeBytes: d.Free, SizeBytes: d.Size,
-		ReserveBytes: d.Reserve, SyncMs: float32(d.Sync.Seconds() * 1000), Errors: int64(d.Errors),
+		State: client.DiskState(d.State.String()), Problem: d.Problem, Since: d.Since.UTC(), FreeBytes: d.Free, SizeBytes: d.Size,
+		ReserveBytes: d.Reserve, SyncMs: float32(d.Worst.Seconds() * 1000), Errors: int64(d.Errors),
 	}
 }
 
-func replicationOut(r *node.Replication) client.Replication {
+func replicationOut(r *cluster.Replication, hasLeader bool) client.Replication {
 	ms := func(d time.Duration) float32 { return float32(d.Seconds() * 1000) }
 	out := client.Replication{
 		Elections: int64(r.Elections), ElectionsWon: int64(r.Won),
 		LeaderChanges: int64(r.LeaderChanges), LeaderlessMs: r.Leaderless.Milliseconds(),
 		Commits: int64(r.Commits), CommitP50Ms: ms(r.CommitP50), CommitP99Ms: ms(r.CommitP99),
 		Applied: int64(r.Applied), ApplyP50Ms: ms(r.ApplyP50), ApplyP99Ms: ms(r.ApplyP99), ApplyLag: int64(r.Lag),
-		Snapshots: int64(r.Snapshots), SnapshotFailures: int64(r.SnapshotFailures), SnapshotsReceived: int64(r.SnapshotsReceived),
-		BlobsWanted: int64(r.BlobsWanted), BlobsFetched: int64(r.BlobsFetched), BlobFetchFailures: int64(r.BlobFetchFailures),
+		Snapshots: int64(r.Snapshots), SnapshotFailures: int64(r.NotWritten), SnapshotsReceived: int64(r.Restored),
+		BlobsWanted: int64(r.Wanted), BlobsFetched: int64(r.Fetched), BlobFetchFailures: int64(r.FetchFailures),
 	}
-	if !r.LeaderSince.IsZero() {
+	if hasLeader && !r.LeaderSince.IsZero() {
 		out.LeaderSince = r.LeaderSince.UTC()
 	}
-	if !r.SnapshotAt.IsZero() {
+	if !r.Last.At.IsZero() {
 		out.LastSnapshot = client.Snapshot{
-			Index: int64(r.SnapshotIndex), At: r.SnapshotAt.UTC(), TookMs: r.SnapshotTook.Milliseconds(), Bytes: r.SnapshotBytes,
+			Index: int64(r.Last.Index), At: r.Last.At.UTC(), TookMs: r.Last.Took.Milliseconds(), Bytes: r.Last.Bytes,
 		}
 	}
 	return out
@@ -206,8 +188,9 @@ func secondOut(e *node.SecondEncoder, progress watchlist.Reencoding) client.Seco
 		return client.SecondEncoder{}
 	}
 	return client.SecondEncoder{
-		Recipe: e.Recipe, Model: e.Model, Licence: e.Licence, Use: client.SecondEncoderUse(e.Use), Detector: e.Detector,
-		Calibration: e.Calibration, CalibrationInForce: e.InForce, Cohort: e.Cohort, Gallery: galleryOut(e.Gallery),
+		Recipe: e.Recipe.ID, Model: e.Used.Model(), Licence: e.Recipe.File.Licence, Use: client.SecondEncoderUse(e.Recipe.Use),
+		Detector: e.Detector, Calibration: e.Used.Version(), CalibrationInForce: e.InForce, Cohort: e.Used.Cohort(),
+		Gallery:    galleryOut(e.Gallery),
 		Reencoding: wire.ReencodingOut(progress),
 	}
 }
@@ -215,17 +198,17 @@ func secondOut(e *node.SecondEncoder, progress watchlist.Reencoding) client.Seco
 func galleryOut(g node.GalleryStatus) client.Gallery {
 	out := client.Gallery{
 		Kernel: g.Kernel, Model: g.Model, Templates: g.Templates, Rows: g.Rows, Skipped: g.Skipped, Segments: g.Segments,
-		HotBytes: g.HotBytes, AppliedIndex: int64(g.Applied), OldestIndex: int64(g.Oldest),
+		HotBytes: int64(g.Rows) * int64(g.HotBytes), AppliedIndex: int64(g.Applied), OldestIndex: int64(g.Oldest),
 	}
 	if f := g.Files; f != nil {
 		out.Files = client.GalleryFiles{
-			Index: int64(f.Index), Saves: int64(f.Saves), Failures: int64(f.Failures), WrittenBytes: int64(f.Bytes),
+			Index: int64(f.Applied), Saves: int64(f.Saves), Failures: int64(f.Failures), WrittenBytes: int64(f.Bytes),
 		}
 	}
 	return out
 }
 
-func textOut(t node.TextStatus) client.TextIndex {
+func textOut(t text.Status) client.TextIndex {
 	state := client.TextIndexStateBuilding
 	switch {
 	case t.Ready && t.Building:
@@ -239,15 +222,15 @@ func textOut(t node.TextStatus) client.TextIndex {
 	}
 }
 
-func memberOut(m node.MemberStatus) client.Member {
+func memberOut(m cluster.MemberStatus) client.Member {
 	out := client.Member{
 		Id: string(m.ID), Name: m.Name, Role: client.NodeRole(m.Role), Voting: m.Voting, ClusterAddr: m.ClusterAddr, ApiAddr: m.APIAddr,
 		Calibration: m.Calibration, Diverged: m.Diverged, Disk: client.DiskState(m.Disk),
-		Version: m.Version, Reader: m.Reader, FetchedPercent: m.Fetched, Provisional: m.Provisional,
+		Version: m.Version, Reader: int(m.Level), FetchedPercent: m.Fetched, Provisional: m.Provisional,
 		ClockDoubt: wire.ClockDoubtOut(m.Clock),
 	}
-	if m.Known {
-		reachable, lag, contact := m.Reachable, int64(m.Lag), m.LastContact.Milliseconds()
+	if m.SeenMillis >= 0 {
+		reachable, lag, contact := m.Reachable, int64(m.Lag), m.SeenMillis
 		out.Reachable, out.Lag, out.LastContactMs = &reachable, &lag, &contact
 		if m.ListAge >= 0 {
 			age := m.ListAge.Milliseconds()
@@ -264,14 +247,14 @@ func (h *Handler) GetLive(context.Context, gen.GetLiveRequestObject) (gen.GetLiv
 
 // GetReady answers 200 while this node can match.
 func (h *Handler) GetReady(context.Context, gen.GetReadyRequestObject) (gen.GetReadyResponseObject, error) {
-	stamp := h.Consistency.Stamp()
+	stamp := h.Node.Consensus.Stamp()
 	if h.Stopping.Load() || stamp.AppliedIndex == 0 {
 		return nil, request.Fail("not_ready")
 	}
-	if err := access.RequireList(h.Local); err != nil {
+	if err := access.RequireList(h.Node.Records); err != nil {
 		return nil, err
 	}
-	cal := h.Calibrations.Status()
+	cal := h.Node.Calibrations.Status()
 	current := cal.Used == cal.InForce
 	return gen.GetReady200JSONResponse{
 		Status: client.HealthStatusReady, Connected: &stamp.Connected, Calibration: cal.Used, CalibrationCurrent: &current,
@@ -292,7 +275,7 @@ const firstEntries = 200
 // GetFirstSteps returns which of the first day's steps are done. Nothing is stored for it: the answer follows from the accounts, the
 // list and the counts of searches.
 func (h *Handler) GetFirstSteps(ctx context.Context, _ gen.GetFirstStepsRequestObject) (gen.GetFirstStepsResponseObject, error) {
-	users, err := h.AccountList.Users()
+	users, err := h.Node.Accounts.Users()
 	if err != nil {
 		return nil, err
 	}
@@ -302,7 +285,7 @@ func (h *Handler) GetFirstSteps(ctx context.Context, _ gen.GetFirstStepsRequestO
 			enabled++
 		}
 	}
-	entries, next, err := h.Entries.Entries("", firstEntries, nil)
+	entries, next, err := h.Node.Registry.Entries("", firstEntries, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -320,7 +303,7 @@ func (h *Handler) hasSearched(ctx context.Context) (bool, error) {
 	if h.searched.Load() {
 		return true, nil
 	}
-	tallies, _, err := h.Statistics.Searches(ctx)
+	tallies, _, err := h.Node.Evidence.Searches(ctx)
 	if slices.ContainsFunc(tallies, func(t watchlist.Tally) bool { return t.Searches > 0 }) {
 		h.searched.Store(true)
 	}
@@ -364,15 +347,9 @@ func (h *Handler) CountAlerts(ctx context.Context, req gen.CountAlertsRequestObj
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	own, err := h.Cluster.Origin()
-	if err != nil {
-		return nil, err
-	}
-	v, err := h.Access.VisibilityOf(request.CallOf(ctx))
-	if err != nil {
-		return nil, err
-	}
-	census, err := h.AlertCounts.Count(ctx, req.Params.UnchangedSince)
+	own := h.Node.Cluster.Origin()
+	v := h.Access.VisibilityOf(request.CallOf(ctx))
+	census, err := h.Node.AlertCounts.Count(ctx, req.Params.UnchangedSince)
 	return gen.CountAlerts200JSONResponse(sumCensus(census, own.Country, v)), err
 }
 
@@ -383,7 +360,7 @@ func (h *Handler) listRecentExports(who watchlist.Principal) (out []client.Expor
 	if !seesAll && !account.Allowed(who, account.EntriesExport) {
 		return nil, nil
 	}
-	all, err := h.Cases.Cases()
+	all, err := h.Node.Accounts.Cases()
 	for _, c := range all {
 		if n := c.Export; n != nil && c.KeepUntil() > h.Now().UnixMilli() && (seesAll || h.isOwnExport(n.Authority, who)) {
 			out = append(out, client.ExportNotice{
@@ -409,7 +386,7 @@ func homeOut(h *node.HomeStatus) client.Home {
 
 // listRunningIncidents returns the incidents of which the data protection authority must still be notified.
 func (h *Handler) listRunningIncidents() ([]client.RunningCase, error) {
-	all, err := h.Cases.Cases()
+	all, err := h.Node.Accounts.Cases()
 	if err != nil {
 		return nil, err
 	}

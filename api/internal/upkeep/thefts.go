@@ -60,8 +60,8 @@ func (h *Handler) ReportTheft(ctx context.Context, req gen.ReportTheftRequestObj
 
 // listChanges returns the changes that the thief may have made, with logins in place of the ids of accounts.
 func (h *Handler) listChanges(incident *watchlist.Case) ([]client.TheftChange, error) {
-	changes, errChanges := h.Thefts.ListChanges(incident)
-	users, errUsers := h.AccountList.Users()
+	changes, errChanges := h.Node.Thefts.ListChanges(incident)
+	users, errUsers := h.Node.Accounts.Users()
 	logins := map[string]string{}
 	for _, u := range users {
 		logins[string(u.ID)] = u.Login
@@ -73,7 +73,7 @@ func (h *Handler) listChanges(incident *watchlist.Case) ([]client.TheftChange, e
 
 // checkPosts refuses a post that has never had a key, because a mistyped name would revoke nothing.
 func (h *Handler) checkPosts(posts []string) error {
-	keys, err := h.AccountList.APIKeys()
+	keys, err := h.Node.Accounts.APIKeys()
 	if err != nil {
 		return err
 	}
@@ -91,9 +91,9 @@ func (h *Handler) checkPosts(posts []string) error {
 func (h *Handler) awaitSteps(ctx context.Context, result command.Result) (incident *watchlist.Case, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, stepsTimeout)
 	defer cancel()
-	for index := result.Index; h.Consistency.WaitIndex(ctx, index) == nil && ctx.Err() == nil; {
-		index = h.Consistency.Stamp().AppliedIndex + 1
-		cases, err := h.Thefts.ListThefts()
+	for index := result.Index; h.Node.Consensus.WaitIndex(ctx, index) == nil && ctx.Err() == nil; {
+		index = h.Node.Consensus.Stamp().AppliedIndex + 1
+		cases, err := h.Node.Thefts.ListThefts()
 		if err != nil {
 			return nil, err
 		}
@@ -112,8 +112,8 @@ func (h *Handler) awaitSteps(ctx context.Context, result command.Result) (incide
 // findMachine returns the report about the one machine that a name means. A replacement often takes the stolen machine's name, and
 // must not be taken for it.
 func (h *Handler) findMachine(name string, isRemoved bool) (command.TheftReport, error) {
-	cases, errCases := h.Thefts.ListThefts()
-	posts, errPosts := h.EdgePosts.EdgePosts()
+	cases, errCases := h.Node.Thefts.ListThefts()
+	posts, errPosts := h.Node.Posts.EdgePosts()
 	if err := errors.Join(errCases, errPosts); err != nil {
 		return command.TheftReport{}, err
 	}
@@ -123,7 +123,7 @@ func (h *Handler) findMachine(name string, isRemoved bool) (command.TheftReport,
 			found = append(found, command.TheftReport{Machine: t.Machine, Node: t.Node, IsPost: t.IsPost})
 		}
 	}
-	status := h.Cluster.Status()
+	status := h.Node.Status()
 	for _, m := range status.Members {
 		node := command.TheftReport{Machine: m.Name, Node: m.ID}
 		if (m.Name == name || string(m.ID) == name) && !isRemoved && !slices.Contains(found, node) {
@@ -146,7 +146,7 @@ func (h *Handler) findMachine(name string, isRemoved bool) (command.TheftReport,
 	case len(found) > 1:
 		return refuse("ambiguous", "several machines have or had this name: give the id of the node, or of the earlier report's incident; "+
 			"if a post's new machine is stolen too, remove the post, close that incident and report again")
-	case found[0].Node == status.Node.ID:
+	case found[0].Node == status.ID:
 		return refuse("not_allowed", "this is the node that you are asking: ask another one")
 	}
 	return found[0], nil
@@ -157,7 +157,7 @@ func (h *Handler) listOpenThefts(c *request.Call) (open []client.Theft, _ error)
 	if !account.Allowed(c.Caller.Principal, account.ClusterManage) {
 		return nil, nil
 	}
-	cases, err := h.Thefts.ListThefts()
+	cases, err := h.Node.Thefts.ListThefts()
 	for _, incident := range cases {
 		if incident.Theft.Done[watchlist.TheftFinished] > 0 {
 			continue
@@ -174,8 +174,8 @@ func (h *Handler) listOpenThefts(c *request.Call) (open []client.Theft, _ error)
 
 func (h *Handler) describeTheft(c *watchlist.Case) (client.Theft, error) {
 	t := c.Theft
-	tasks, errTasks := h.Thefts.ListTasks(c)
-	users, errUsers := h.AccountList.Users()
+	tasks, errTasks := h.Node.Thefts.ListTasks(c)
+	users, errUsers := h.Node.Accounts.Users()
 	out := client.Theft{
 		Incident: string(c.ID), Machine: t.Machine, Since: wire.OptionalTime(t.Since), RevokedKeys: wire.CastAll[string](t.Keys),
 		Posts: t.Posts, Done: []string{},

@@ -200,6 +200,12 @@ func (s *Store) Put(ctx context.Context, plain []byte) (watchlist.BlobID, error)
 	return id, s.push(ctx, id, plain)
 }
 
+// PutHere is Put for a node without a quorum: it stores the blob on this node only.
+func (s *Store) PutHere(_ context.Context, plain []byte) (watchlist.BlobID, error) {
+	id := Name(plain)
+	return id, s.Accept(id, plain)
+}
+
 // Accept stores a blob that a peer pushed, on this node only. It refuses bytes
 // that don't match the name.
 func (s *Store) Accept(id watchlist.BlobID, plain []byte) error {

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/google/uuid"
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
 	"vigie/watchlist"
@@ -213,3 +214,14 @@ func readRetryAfter(h http.Header) time.Duration {
 
 // Close closes idle connections.
 func (r *Receiver) Close() { r.client.CloseIdleConnections() }
+
+// SendTest sends a webhook a message of the type "test". fault is why the receiver did not take it, or "".
+func SendTest(ctx context.Context, w *watchlist.Webhook) (fault string, err error) {
+	r := NewReceiver(w)
+	defer r.Close()
+	err = r.Post(ctx, uuid.NewString(), Message{Type: "test", Timestamp: time.Now().UTC().Truncate(time.Millisecond)})
+	if refusal, ok := errors.AsType[*Fault](err); ok {
+		return refusal.Code, nil
+	}
+	return "", err
+}
