@@ -174,7 +174,7 @@ func TestTwoFactorsOfOtherMachines(t *testing.T) {
 func TestTwoFactorsAtTheProvider(t *testing.T) {
 	t.Parallel()
 	v := newVisitor(t)
-	v.node.SignIn.Provider.TwoFactorACR = []string{"gold"}
+	v.node.Sessions.SignIn.Provider.TwoFactorACR = []string{"gold"}
 	v.restart()
 	v.demandAtMember([]watchlist.Role{officer})
 	to := v.want(303, ask{method: "GET", path: "/v1/sessions/provider"}).Header().Get("Location")

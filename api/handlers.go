@@ -2,7 +2,6 @@ package api
 
 import (
 	"cmp"
-	"path/filepath"
 	"runtime"
 
 	"vigie/api/internal/access"
@@ -15,9 +14,7 @@ import (
 	"vigie/api/internal/search"
 	"vigie/api/internal/stop"
 	"vigie/api/internal/upkeep"
-	"vigie/cluster"
 	"vigie/node"
-	accounts "vigie/node/account"
 )
 
 // Embedded fields need distinct names.
@@ -35,7 +32,6 @@ type (
 // handlers implements gen.StrictServerInterface through the handlers of all areas.
 type handlers struct {
 	*accountHandler
-	*account.Activity
 	*searchHandler
 	*list.Reader
 	*list.Editor
@@ -67,17 +63,10 @@ func connect(n *node.Node, opt *Options, validator *request.Validator) (*request
 	filter, receipts, offices := &access.Filter{Env: env}, &access.Receipts{Env: env}, &access.Offices{Env: env}
 	records := &access.Records{Env: env, Access: filter}
 	budget := &access.Budget{Env: env, Receipts: receipts, Spent: opt.Spent, FacesSpent: opt.FacesSpent}
-	authenticator := &accounts.Authenticator{
-		Accounts: n.Accounts, Wait: n.Consensus.WaitIndex, Patience: opt.ReadPatience,
-		Applied: func() uint64 { return n.Consensus.Stamp().AppliedIndex },
-	}
 
-	h := &handlers{Activity: &account.Activity{Env: env}}
-	handover := &account.Handover{Env: env, Authenticator: authenticator}
-	handover.ResumeLogouts(filepath.Join(cluster.PathsOf(n.Config.Node.DataDir).Identity, "logouts.json"))
+	h := &handlers{}
 	if h.accountHandler, err = account.New(account.Config{
-		Env: env, Access: filter, Budget: budget, Audit: recorder, Authenticator: authenticator, SessionLife: opt.SessionLife,
-		PasswordSlots: opt.PasswordSlots, Offices: offices, Activity: h.Activity, Handover: handover,
+		Env: env, Access: filter, Budget: budget, Audit: recorder, PasswordSlots: opt.PasswordSlots, Offices: offices,
 	}); err != nil {
 		return nil, nil, err
 	}
@@ -94,15 +83,13 @@ func connect(n *node.Node, opt *Options, validator *request.Validator) (*request
 	h.Inventory = &audit.Inventory{Env: env, Access: filter, Partners: h.feedHandler}
 	h.Reporter = &audit.Reporter{Operations: h, Now: env.Now}
 	h.upkeepHandler = &upkeep.Handler{
-		Env: env, Access: filter, SessionLife: opt.SessionLife, Offices: offices, AccessWarnings: h.ListAccessWarnings,
+		Env: env, Access: filter, Offices: offices, AccessWarnings: h.ListAccessWarnings,
 	}
 	h.Estimator = &preview.Estimator{
 		Env: env, Operations: h, FindStops: h.ListAffectedStops, Drafts: make(chan struct{}, preview.MaxDrafts), Access: filter,
 	}
 	guard := &request.Guard{
-		Env: env, Authenticator: authenticator, Failures: request.NewFailureLimiter(),
-		SyncSession: handover.SyncSession, CheckBudget: budget.CheckRequest, NeedsPasskey: h.accountHandler.NeedsPasskey,
-		CheckSession: h.CheckSession, AdmitRequest: h.AdmitRequest,
+		Env: env, Failures: request.NewFailureLimiter(), CheckBudget: budget.CheckRequest, AdmitRequest: h.AdmitRequest,
 		MetricsNeedKey: n.Config.API.MetricsNeedKey || len(n.Config.API.ListProxyRanges()) > 0,
 	}
 	return &request.Pipeline{Env: env, Audit: recorder, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil
@@ -112,7 +99,7 @@ func (h *handlers) connectStops(records *access.Records, receipts *access.Receip
 	env, filter := records.Env, records.Access
 	h.stopHandler = &stop.Handler{
 		Env: env, Access: filter, Records: records, Receipts: receipts, Audit: recorder, StreamLife: opt.StreamLife,
-		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Releases: &stop.ReleaseSearcher{Env: env, Records: records, Audit: recorder},
+		ConvertToJPEG: h.searchHandler.ConvertToJPEG,
 	}
 	h.WebhookEditor = &stop.WebhookEditor{Env: env}
 	h.ClearanceLister = &stop.ClearanceLister{Env: env, Access: filter, Records: records, Audit: recorder}
@@ -125,7 +112,8 @@ func (h *handlers) connectList(records *access.Records, receipts *access.Receipt
 	env, filter := records.Env, records.Access
 	warrants, senders := &list.Warrants{Env: env, Access: filter}, &list.Senders{Env: env, Access: filter}
 	h.Reader = &list.Reader{
-		Env: env, Access: filter, Receipts: receipts, Warrants: warrants, FindLogin: records.FindLogin, FindAlert: records.FindAlert,
+		Env: env, Access: filter, Receipts: receipts, Warrants: warrants, FindLogin: records.FindLogin,
+		FindAlert: records.Node.Records.FindAlert,
 	}
 	h.Reader.Changes = &list.ChangeFeed{Env: env, Reader: h.Reader}
 	h.Editor = &list.Editor{

@@ -27,8 +27,6 @@ type Options struct {
 	// either; default: the node's detector.
 	FacesSpent func(login string) bool
 
-	// SessionLife is how long a sign-in holds; default 12 hours.
-	SessionLife time.Duration
 	// PasswordSlots is how many password checks run at once; default 2. People who are
 	// signed in already have one more to themselves.
 	PasswordSlots int
@@ -74,7 +72,6 @@ func (o Options) withDefaults(n *node.Node) Options {
 	if o.Spent == nil {
 		o.Spent = n.Detector.Spent
 	}
-	def(&o.SessionLife, 12*time.Hour)
 	def(&o.PasswordSlots, 2)
 	def(&o.MaxMatches, 16*runtime.GOMAXPROCS(0))
 	def(&o.MatchPatience, 2*time.Second)

@@ -152,11 +152,12 @@ func newRig(t testing.TB, change ...func(*setup)) *rig {
 	if conf.Faces.Second.On() {
 		r.node.Faces = faceEngine{tap: r.tap, model: mustRead(models.OpenRecipe(conf.Faces.Second.Recipe)).CompositeModel()}
 	}
+	r.tap.node, r.node.Consensus = r.node, r.tap
 	r.stopNode = sync.OnceFunc(func() { r.must(r.node.Stop()) })
 	t.Cleanup(r.stopNode)
 	r.must(r.node.Start(context.Background()))
-	r.node.SignIn = s.SignIn
-	r.tap.attach(r.node)
+	r.node.Sessions.SignIn = s.SignIn
+	r.tap.attach()
 
 	r.options = s.Options
 	r.s, err = New(r.node, r.options)

@@ -158,7 +158,7 @@ func (r *rig) stopTextIndex() {
 	r.node.Texts = mustRead(text.New(r.node.Log))
 	r.Cleanup(func() { r.must(errors.Join(r.node.Texts.Close(), running.Close())) })
 	r.options.ReadPatience = time.Millisecond
-	r.tap.Consensus = upToDate{r.tap.Consensus}
+	r.node.Consensus = upToDate{r.tap}
 	r.restart()
 }
 

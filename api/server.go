@@ -10,7 +10,6 @@ import (
 	"net/http"
 	"net/netip"
 	"slices"
-	"sync"
 
 	"github.com/klauspost/compress/gzhttp"
 	"github.com/klauspost/compress/zstd"
@@ -21,7 +20,6 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/preview"
 	"vigie/api/internal/request"
-	"vigie/api/internal/stop"
 	"vigie/node"
 	"vigie/node/feed/feedserve"
 )
@@ -35,7 +33,6 @@ type Server struct {
 	pipeline *request.Pipeline
 	handler  http.Handler
 	http     *http.Server
-	releases *stop.ReleaseSearcher
 }
 
 // New builds the server of a node that has started. It fails when an operation of the contract has no known permission, audit kind or
@@ -54,7 +51,7 @@ func New(n *node.Node, options Options) (*Server, error) {
 		return nil, err
 	}
 	pipeline.Operations = request.FitPhoto(rules.operations, n.Config.Faces.MaxBytes)
-	s := &Server{node: n, opt: opt, pipeline: pipeline, releases: handlers.stopHandler.Releases}
+	s := &Server{node: n, opt: opt, pipeline: pipeline}
 	operations := preview.Answers{StrictServerInterface: handlers, Estimator: handlers.Estimator}
 	e := s.newRouter(operations)
 	if err := request.CheckRoutes(rules.operations, listRoutes(e)); err != nil {
@@ -137,11 +134,6 @@ func (s *Server) Handler() http.Handler { return s.handler }
 // Serve accepts connections on ln until Shutdown is called or ctx ends; it then finishes the requests in flight, for at most
 // node.stop_grace, and returns nil. It closes ln. It may be called once.
 func (s *Server) Serve(ctx context.Context, ln net.Listener) error {
-	watching, stopWatching := context.WithCancel(ctx)
-	var watcher sync.WaitGroup
-	defer watcher.Wait()
-	defer stopWatching()
-	watcher.Go(func() { stop.WatchReleases(watching, s.releases) })
 	failed := make(chan error, 1)
 	go func() {
 		if s.http.TLSConfig != nil {

@@ -347,7 +347,7 @@ func TestForgedSessionsAreLimitedBeforeTheWait(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	waits := 0
-	r.s.pipeline.Guard.Authenticator.Wait = func(context.Context, uint64) error { waits++; return context.DeadlineExceeded }
+	r.s.node.Sessions.Authenticator.Wait = func(context.Context, uint64) error { waits++; return context.DeadlineExceeded }
 	forged := func(ahead uint64) ask {
 		tok, err := accounts.NewSessionToken()
 		if err != nil {

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/api/internal/account"
 	accounts "vigie/node/account"
 	"vigie/watchlist"
 )
@@ -45,7 +44,7 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 
 		r.tap.cut(false)
 		for range 2 { // one with each request
-			r.advance(account.HandoverPause)
+			r.advance(accounts.HandoverPause)
 			r.want(200, me(late))
 		}
 		token, _ := accounts.ParseSessionToken(late.Token)
@@ -101,7 +100,7 @@ func TestUntakenSessionHoldsNobodyUp(t *testing.T) {
 	if len(r.listSessions()) != 0 {
 		t.Error("it was asked at once")
 	}
-	r.advance(account.HandoverPause)
+	r.advance(accounts.HandoverPause)
 	r.want(200, me)
 	if len(r.listSessions()) != 1 {
 		t.Error("the session was not taken over")

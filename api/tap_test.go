@@ -8,7 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster"
 	"vigie/models"
 	"vigie/node"
 	"vigie/node/audit"
@@ -20,11 +19,10 @@ import (
 
 // tap stands between the API and its node. It notes what passes, and injects the faults that a test sets.
 type tap struct {
-	cluster.Consensus
+	node *node.Node
 	search.Matcher
 	node.Blobs
 	auditor audit.Appender
-	now     func() time.Time
 
 	mu       sync.Mutex
 	commands []command.Envelope
@@ -54,10 +52,12 @@ type tap struct {
 	judge    func(p watchlist.Photo, reference bool) (watchlist.FaceSample, error)
 }
 
-func (p *tap) attach(n *node.Node) {
-	p.Consensus, p.Matcher, p.Blobs, p.auditor, p.now = n.Consensus, n.Matcher, n.Blobs, n.Auditor, n.Cluster.Now
+// attach wraps the parts of a node that has started. Its Consensus is the tap from before.
+func (p *tap) attach() {
+	n := p.node
+	p.Matcher, p.Blobs, p.auditor = n.Matcher, n.Blobs, n.Auditor
 	p.blobs = map[watchlist.BlobID][]byte{}
-	n.Consensus, n.Matcher, n.Blobs, n.Auditor = p, p, p, p
+	n.Matcher, n.Blobs, n.Auditor = p, p, p
 }
 
 // cut makes the node seem to have lost its cluster, or to have it again.
@@ -96,7 +96,7 @@ func (p *tap) Propose(ctx context.Context, e command.Envelope) (command.Result, 
 		return command.Result{}, p.writeErr
 	}
 	note(p, &p.commands, e)
-	return p.Consensus.Propose(ctx, e)
+	return p.node.Cluster.Propose(ctx, e)
 }
 
 func (p *tap) Linearizable(ctx context.Context) error {
@@ -104,18 +104,18 @@ func (p *tap) Linearizable(ctx context.Context) error {
 	if p.leaderErr != nil {
 		return p.leaderErr
 	}
-	return p.Consensus.Linearizable(ctx)
+	return p.node.Cluster.Linearizable(ctx)
 }
 
 func (p *tap) WaitIndex(ctx context.Context, index uint64) error {
 	if p.waitIndex != nil {
 		return p.waitIndex()
 	}
-	return p.Consensus.WaitIndex(ctx, index)
+	return p.node.Cluster.WaitIndex(ctx, index)
 }
 
 func (p *tap) Stamp() watchlist.ListStamp {
-	stamp := p.Consensus.Stamp()
+	stamp := p.node.Cluster.Stamp()
 	if p.changeStamp != nil {
 		p.changeStamp(&stamp)
 	}
@@ -130,7 +130,7 @@ func (p *tap) Append(ctx context.Context, e watchlist.AuditEvent) (seq uint64, e
 		seq, err = p.auditor.Append(ctx, e)
 	}
 	if err == nil {
-		e.Seq, e.Time = seq, p.now().UnixMilli()
+		e.Seq, e.Time = seq, p.node.Cluster.Now().UnixMilli()
 		p.events = append(p.events, e)
 	}
 	return seq, err

@@ -14,7 +14,10 @@ import (
 type clusterServices struct{ *Node }
 
 func (s clusterServices) Open(c *cluster.Node) error {
-	s.Cluster, s.Consensus, s.Blobs, s.Registry = c, c, c.Blobs, c.Registry()
+	s.Cluster, s.Blobs, s.Registry = c, c.Blobs, c.Registry()
+	if s.Consensus == nil {
+		s.Consensus = c
+	}
 	s.wireUpstream()
 	if err := s.openLogs(); err != nil {
 		return err

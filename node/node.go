@@ -39,7 +39,7 @@ type Node struct {
 	Metrics *prometheus.Registry
 	Log     *slog.Logger
 	Cluster *cluster.Node
-	// Consensus, Blobs and Registry are the Cluster as requests use it.
+	// Consensus, Blobs and Registry are the Cluster as requests use it. A Consensus that is set before Start stays.
 	Consensus cluster.Consensus
 	Blobs     Blobs
 	Registry  *registry.Store
@@ -71,6 +71,7 @@ type Node struct {
 	Records   *stop.LocalRecords
 	Referrals *stop.Referrals
 	Removals  *stop.Removals
+	Releases  *stop.ReleaseSearcher
 	Papers    dossier.Writer
 
 	Audit    *audit.Log
@@ -82,7 +83,7 @@ type Node struct {
 	Thefts   *incident.TheftResponder
 
 	Accounts account.Directory
-	SignIn   account.SignIn
+	Sessions *account.Sessions
 
 	Retention *upkeep.Retention
 	Rotation  *upkeep.Rotation

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"sync"
 	"time"
@@ -42,7 +43,8 @@ type Clock struct {
 func (n *Node) Start(ctx context.Context) error {
 	for _, open := range []func(context.Context) error{
 		n.openEngine, n.openIndexes, n.openNode, n.openFeeds, n.openMatcher, n.openAuditor, n.openReencoder,
-		n.openBackups, n.openPasswordReset, n.openThefts, n.openTwoFactors, n.openReports, n.openPartners,
+		n.openBackups, n.openPasswordReset, n.openThefts, n.openTwoFactors, n.openReports, n.openReleases, n.openSessions,
+		n.openPartners,
 	} {
 		if err := open(ctx); err != nil {
 			return err
@@ -61,11 +63,8 @@ func (n *Node) Stop() (err error) {
 }
 
 // openReports makes the services that only read what the others hold.
-func (n *Node) openReports(context.Context) (err error) {
+func (n *Node) openReports(context.Context) error {
 	c := n.Cluster
-	if n.SignIn, err = account.ReadSignIn(n.Config); err != nil {
-		return err
-	}
 	n.Accounts = account.Directory{Store: c.Registry(), FindHome: c.Replica.FSM.Home}
 	n.Calibrations = search.Reports{Galleries: n.Galleries, TargetFPIR: n.policy.targetFPIR}
 	n.Papers = dossier.Writer{
@@ -203,14 +202,41 @@ func (n *Node) openAuditor(ctx context.Context) error {
 
 // openThefts starts the follow-up of stolen machines.
 func (n *Node) openThefts(ctx context.Context) error {
-	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	var running sync.WaitGroup
-	n.onStop(func() error { cancel(); running.Wait(); return nil })
 	n.Thefts = &incident.TheftResponder{
 		Node: n.Cluster, Rotation: n.Rotation, Audit: n.Audit, Federation: n.Partners, Log: n.Log,
 	}
-	running.Go(func() { n.Thefts.Run(ctx) })
+	n.runUntilStop(ctx, n.Thefts.Run)
 	return nil
+}
+
+// openReleases has the travellers who are held searched again.
+func (n *Node) openReleases(ctx context.Context) error {
+	n.Releases = &stop.ReleaseSearcher{
+		Records: n.Records, Referrals: n.Referrals, Audit: n.Auditor, Post: n.NamePost(), Match: n.Galleries.First.Match,
+		ListWarrants: n.Listing.ListWarrants, WaitIndex: n.Cluster.WaitIndex,
+	}
+	n.runUntilStop(ctx, n.Releases.Run)
+	return nil
+}
+
+// openSessions takes up the logouts that the node's last run could not tell the cluster of.
+func (n *Node) openSessions(ctx context.Context) error {
+	signIn, err := account.ReadSignIn(n.Config)
+	if err != nil {
+		return err
+	}
+	n.Sessions = account.NewSessions(signIn, &n.Accounts, n.Consensus, n.Cluster.Now, n.Log)
+	n.Sessions.Handover.ResumeLogouts(filepath.Join(cluster.PathsOf(n.Config.Node.DataDir).Identity, "logouts.json"))
+	n.runUntilStop(ctx, n.Sessions.Handover.Run)
+	return nil
+}
+
+// runUntilStop runs a loop in the background. It outlasts ctx, since the last requests may need it, and Stop waits for it.
+func (n *Node) runUntilStop(ctx context.Context, loop func(context.Context)) {
+	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	var running sync.WaitGroup
+	running.Go(func() { loop(ctx) })
+	n.onStop(func() error { cancel(); running.Wait(); return nil })
 }
 
 // DescribeMissingAddress says what to do if the machine lacks an address that the node listens at. Otherwise the advice is empty.

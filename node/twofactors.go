@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"sync"
 	"time"
 
 	"vigie/internal/wait"
@@ -13,10 +12,7 @@ import (
 )
 
 func (n *Node) openTwoFactors(ctx context.Context) error {
-	ctx, cancel := context.WithCancel(ctx)
-	var running sync.WaitGroup
-	n.onStop(func() error { cancel(); running.Wait(); return nil })
-	running.Go(func() { n.shareTwoFactorRoles(ctx) })
+	n.runUntilStop(ctx, n.shareTwoFactorRoles)
 	return nil
 }
 

@@ -2,7 +2,6 @@ package access
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 
 	"vigie/api/client"
@@ -16,74 +15,6 @@ import (
 
 // fieldsOfLead are the fields of an entry of whose changes an officer is told.
 var fieldsOfLead = []string{"action", "births", "category", "caveats", "contact", "documents", "faces", "names", "parents", "warnings"}
-
-// FindAlert returns what this node knows now of a record's entry or reported document.
-func (rs *Records) FindAlert(a *watchlist.Adjudication) lifecycle.Alert {
-	alert, err := lifecycle.FindAlert(a, func(id watchlist.EntryID) (lifecycle.Alert, error) {
-		alert, err := rs.readAlert(id)
-		if errors.Is(err, watchlist.ErrNotFound) {
-			return rs.judgeMissing(id, a)
-		}
-		return alert, err
-	})
-	if err == nil && alert.End.Kind == watchlist.EndExecuted {
-		err = alert.ReadExecuted(rs.Node.Registry.Arrests, rs.Node.Registry.AlertEnd)
-	}
-	if err == nil {
-		err = alert.ReadHolds(a, rs.Node.Records.Holds)
-	}
-	if err == nil {
-		err = alert.DoubtExpiry(rs.Node.Registry.IsEndUnconfirmed)
-	}
-	if alert.Ended != "" {
-		alert.DoubtEnd(a, !rs.Node.Consensus.Stamp().Connected)
-	}
-	if err != nil {
-		rs.Logger.Warn("the entry of a record could not be read", "error", err)
-		return lifecycle.Alert{ID: a.EntryID(), Unknown: true}
-	}
-	return alert
-}
-
-func (rs *Records) readAlert(id watchlist.EntryID) (lifecycle.Alert, error) {
-	now, doubt := rs.Now().UnixMilli(), rs.Node.Consensus.Stamp().Clock
-	e, err := rs.Node.Registry.Entry(id)
-	if err == nil {
-		alert := lifecycle.AlertOf(e, now)
-		alert.MayHaveExpired = doubt.MayHaveEnded(e.ExpiresAt)
-		alert.History, err = rs.Node.Registry.EntryChanges(id)
-		return alert, err
-	}
-	if !errors.Is(err, watchlist.ErrNotFound) {
-		return lifecycle.Alert{}, err
-	}
-	for _, p := range rs.Node.Provisional.All() {
-		if p.Entry.ID == id && p.Matchable(now) {
-			return lifecycle.Alert{ID: id, Entry: p.Entry, MayHaveExpired: doubt.MayHaveEnded(p.EndsAt)}, nil
-		} else if p.Entry.ID == id {
-			return lifecycle.Alert{ID: id, Entry: p.Entry, Ended: watchlist.EndingExpired}, nil
-		}
-	}
-	r, err := rs.Node.Registry.Report(watchlist.ReportID(id))
-	if err != nil {
-		return lifecycle.Alert{}, err
-	}
-	return lifecycle.Alert{ID: id, Report: r, Ended: r.Ending(now), MayHaveExpired: doubt.MayHaveEnded(r.KeepUntil)}, nil
-}
-
-// judgeMissing returns the alert of an entry that this node lacks.
-func (rs *Records) judgeMissing(id watchlist.EntryID, a *watchlist.Adjudication) (lifecycle.Alert, error) {
-	alert := lifecycle.Alert{ID: id, Ended: watchlist.EndingRemoved}
-	own := rs.Node.Cluster.Origin()
-	var err error
-	alert.End, err = rs.Node.Registry.AlertEnd(id)
-	// An own entry that another node showed may be a provisional one there.
-	wasListed := alert.End.Kind != "" || a.Ended != ""
-	if !wasListed && id.Origin() == own.Country && a.Encounter.Node != rs.Node.Consensus.Stamp().Node {
-		return lifecycle.Alert{ID: id, Unknown: true}, err
-	}
-	return alert, err
-}
 
 // HideDiscreet hides an entry that has become a discreet check from an officer, for whom it has left the list.
 func HideDiscreet(c *request.Call, alert lifecycle.Alert) lifecycle.Alert {

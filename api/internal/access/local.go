@@ -13,12 +13,6 @@ import (
 // maxSendDelay is how long the outbox may take on a link that works.
 const maxSendDelay = 10 * time.Second
 
-// DecidesAlone reports whether verdicts and measures may take effect on this node before the cluster has them.
-func (rs *Records) DecidesAlone() bool { return rs.Node.Records.DecidesAlone() }
-
-// IsEdgePost reports whether this node's records belong to a home cluster.
-func (rs *Records) IsEdgePost() bool { return rs.Node.Records.IsEdgePost() }
-
 // IsCutOff reports whether the node has no link. A record that has been unsent since changedAt shows that before the stamp does.
 func (rs *Records) IsCutOff(isUnsent bool, changedAt int64) bool {
 	isOverdue := isUnsent && rs.Now().Sub(time.UnixMilli(changedAt)) > maxSendDelay

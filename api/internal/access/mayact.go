@@ -35,7 +35,7 @@ var (
 // RequireWholeStop refuses an act that holds for the whole stop, unless the caller may read every record that keeps the traveller.
 func (rs *Records) RequireWholeStop(c *request.Call, a *watchlist.Adjudication) error {
 	return rs.requireSiblings(c, a, func(other *watchlist.Adjudication) bool {
-		rs.Refresh(other)
+		rs.Node.Records.Refresh(other)
 		return lifecycle.KeepsTraveller(other)
 	})
 }
@@ -53,7 +53,7 @@ func (rs *Records) RequireVerdict(c *request.Call, v Visibility, id watchlist.Ad
 		return watchlist.ErrNotFound
 	}
 	return rs.requireSiblings(c, &a, func(other *watchlist.Adjudication) bool {
-		own, linked := rs.FindAlert(&a).Entry, rs.FindAlert(other).Entry
+		own, linked := rs.Node.Records.FindAlert(&a).Entry, rs.Node.Records.FindAlert(other).Entry
 		return own != nil && linked != nil && own.PersonID() == linked.PersonID() && !rs.Access.HasStopped(v, other)
 	})
 }
@@ -88,7 +88,7 @@ func (rs *Records) RequireOwnPost(c *request.Call, a *watchlist.Adjudication, al
 	hasMoved := desk.Post != "" && a.Encounter.Post != "" && !watchlist.SameOffice(desk.Post, a.Encounter.Post)
 	isDiscreetNow := alert.Entry != nil && alert.Entry.Action == watchlist.ActionDiscreetCheck
 	isOld := rs.Now().UnixMilli() >= a.ChangedAt+watchlist.WatchHit
-	if hasMoved || isDiscreetNow || isOld || !lifecycle.ConcernsDesk(a, &desk, rs.IsEdgePost()) {
+	if hasMoved || isDiscreetNow || isOld || !lifecycle.ConcernsDesk(a, &desk, rs.Node.Records.IsEdgePost()) {
 		return watchlist.ErrNotFound
 	}
 	return nil
@@ -99,7 +99,7 @@ func (rs *Records) RequireTravellerAtDesk(c *request.Call, a watchlist.Adjudicat
 	if c.Caller.Role.SecondLine() {
 		return nil
 	}
-	stop := rs.ReadStop(&a)
+	stop := rs.Node.Records.ReadStop(&a)
 	if err := rs.RequireOwnPost(c, &a, stop[0].Alert); err != nil {
 		return err
 	}

@@ -7,11 +7,12 @@ import (
 	"slices"
 	"time"
 
+	"vigie/node/stop"
+
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
-	"vigie/watchlist/stop/stopview"
 )
 
 // Receipts issues and checks the receipts of leads.
@@ -63,27 +64,6 @@ func (r *receipt) makeEncounter(c receiptItem) watchlist.Encounter {
 	}
 }
 
-// makeCandidateItem returns what a record keeps of a candidate. It counts the place of birth as birth and the parents as name,
-// because the state machine refuses other kinds of evidence.
-func makeCandidateItem(c watchlist.Candidate) receiptItem {
-	var kinds []watchlist.EvidenceKind
-	for _, kind := range c.CarriedBy {
-		switch kind {
-		case watchlist.EvidenceBirthPlace:
-			kind = watchlist.EvidenceBirth
-		case watchlist.EvidenceParents:
-			kind = watchlist.EvidenceName
-		}
-		if !slices.Contains(kinds, kind) {
-			kinds = append(kinds, kind)
-		}
-	}
-	if c.Unsettled {
-		kinds = watchlist.MarkUnsettled(kinds)
-	}
-	return receiptItem{Entry: c.Entry.ID, Revision: c.Entry.Revision, Band: c.Band, CarriedBy: kinds, results: stopview.Summarise(c.Evidence)}
-}
-
 // newReceipt returns the receipt of a lead, still without items.
 func (rc *Receipts) newReceipt(c *request.Call, l *watchlist.Lead) *receipt {
 	return &receipt{Query: l.Query, At: rc.Now().UnixMilli(), Node: l.Stamp.Node, Post: rc.PostOf(c), By: c.Caller.ID}
@@ -101,7 +81,7 @@ func (rc *Receipts) Issue(c *request.Call, l *watchlist.Lead) (string, error) {
 	}
 	for _, f := range l.Documents {
 		if f.Kind != watchlist.ReportNear { // A near number only asks to be read again.
-			r.Shown = append(r.Shown, makeDocumentItem(f))
+			r.Shown = append(r.Shown, makeItem(stop.MakeDocumentEncounter(watchlist.Encounter{}, f)))
 		}
 	}
 	if len(r.Shown) == 0 {
@@ -144,18 +124,6 @@ func (rc *Receipts) Reissue(c *request.Call, r *watchlist.Referral, revision uin
 	return rc.sealReceipt(again)
 }
 
-// makeDocumentItem returns what a record keeps of a reported document. The report's id takes the place of the entry's.
-func makeDocumentItem(f watchlist.DocumentFinding) receiptItem {
-	band := watchlist.BandStrong
-	if f.Kind == watchlist.ReportConfusable || f.OtherType || f.IssuerUnknown {
-		band = watchlist.BandPossible
-	}
-	return receiptItem{
-		Entry: watchlist.EntryID(f.Report.ID), Revision: f.Report.Revision, Band: band,
-		CarriedBy: []watchlist.EvidenceKind{watchlist.EvidenceDocument},
-	}
-}
-
 // Open checks a receipt and returns what it says of one entry. The error points at the faulty field.
 func (rc *Receipts) Open(text string, entry watchlist.EntryID) (watchlist.Encounter, error) {
 	r, err := rc.readReceipt(text)
@@ -182,18 +150,6 @@ func (rc *Receipts) ListLeads(text string) (leads []watchlist.Encounter, err err
 		}
 	}
 	return leads, err
-}
-
-// MakeEncounter returns what is recorded of a candidate of a search, which is given as any other encounter of it.
-func MakeEncounter(search watchlist.Encounter, c watchlist.Candidate) watchlist.Encounter {
-	return makeItemEncounter(search, makeCandidateItem(c))
-}
-
-func makeItemEncounter(search watchlist.Encounter, item receiptItem) watchlist.Encounter {
-	r := receipt{Query: search.Query, At: search.At, Node: search.Node, Post: search.Post, By: search.By}
-	e := r.makeEncounter(item)
-	e.Restricted, e.ForDesk = search.Restricted, search.ForDesk
-	return e
 }
 
 // Sign returns the MACs of b under all keys that count. The first is under the newest key.
@@ -231,7 +187,10 @@ func (rc *Receipts) ShowedEntry(c *request.Call, receipt string, entry watchlist
 	return !c.Caller.Machine && e.By == c.Caller.ID && rc.Now().UnixMilli()-e.At <= CompareWindow.Milliseconds()
 }
 
-// MakeDocumentEncounter is MakeEncounter for a reported document.
-func MakeDocumentEncounter(search watchlist.Encounter, f watchlist.DocumentFinding) watchlist.Encounter {
-	return makeItemEncounter(search, makeDocumentItem(f))
+func makeCandidateItem(c watchlist.Candidate) receiptItem {
+	return makeItem(stop.MakeEncounter(watchlist.Encounter{}, c))
+}
+
+func makeItem(e watchlist.Encounter) receiptItem {
+	return receiptItem{Entry: e.Entry, Revision: e.Revision, Band: e.Band, CarriedBy: e.CarriedBy, results: e.Results}
 }

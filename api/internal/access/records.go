@@ -38,7 +38,7 @@ const GroupsToClear = sharing.Identity | sharing.Documents
 
 // Disclose converts a record for a reader, with the names that the reader may see, and notes it in the audit event.
 func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudication) client.Adjudication {
-	stop := rs.ReadStop(&a)
+	stop := rs.Node.Records.ReadStop(&a)
 	alert := stop[0].Alert
 	out, isDocument := wire.AdjudicationOut(a), a.Document
 	c.RecordSubject(a.EntryID(), isDocument)
@@ -98,18 +98,6 @@ func (rs *Records) instructSecondLine(
 		next.Measures = asOfficer
 	}
 	return next
-}
-
-// IsReport reports whether an id is that of a reported document.
-func (rs *Records) IsReport(id watchlist.EntryID) bool {
-	_, err := rs.Node.Registry.Report(watchlist.ReportID(id))
-	return err == nil
-}
-
-// IsAboutDocument reports whether a record is about a reported document. A record that was opened while some member ran
-// an earlier release does not say so itself, and has no action.
-func (rs *Records) IsAboutDocument(a *watchlist.Adjudication) bool {
-	return a.Document || a.Action == "" && rs.IsReport(a.Encounter.Entry)
 }
 
 // DescribeDocument returns what every lead shows of a reported document, or only the id once the report is gone.

@@ -12,46 +12,6 @@ import (
 	"vigie/watchlist/stop/lifecycle"
 )
 
-// ReadStop brings a copy of a record up to date with this node's list, and returns its stop. It does not wait for the cluster to
-// mark the record, so it also works while the node is cut off.
-func (rs *Records) ReadStop(a *watchlist.Adjudication) lifecycle.Stop {
-	stop := rs.GatherStop(a)
-	stop.Refresh(rs.Now().UnixMilli())
-	for _, l := range stop {
-		lifecycle.NoteLiftedBlock(l.Record, l.Alert, rs.findAcceptance)
-	}
-	return stop
-}
-
-// findAcceptance returns when this country last accepted a partner's item, or 0. An edge post does not know.
-func (rs *Records) findAcceptance(item watchlist.EntryID) int64 {
-	decisions, _ := rs.Node.Registry.PartnerDecisions() // The record then says that it was accepted, without the date.
-	for _, d := range decisions {
-		if last := d.Last(); d.Item == item && last.Kind == watchlist.DecisionAccept {
-			return last.At
-		}
-	}
-	return 0
-}
-
-// GatherStop returns the stop of a record with its records as they are stored, joined with the stops of the records sameAs.
-func (rs *Records) GatherStop(a *watchlist.Adjudication, sameAs ...watchlist.AdjudicationID) lifecycle.Stop {
-	if rs.IsAboutDocument(a) {
-		a.Document, a.Action = true, watchlist.ActionSeizeDocument
-	}
-	stop, err := lifecycle.ReadStop(a, lifecycle.Source{
-		Record: rs.Node.Records.Adjudication,
-		Alert:  func(a *watchlist.Adjudication, _ int64) (lifecycle.Alert, error) { return rs.FindAlert(a), nil },
-	}, rs.Now().UnixMilli(), sameAs...)
-	if err != nil {
-		rs.Logger.Warn("the other records of a stop could not be read", "error", err)
-	}
-	return stop
-}
-
-// Refresh is ReadStop for a caller that needs only the record and its alert.
-func (rs *Records) Refresh(a *watchlist.Adjudication) lifecycle.Alert { return rs.ReadStop(a)[0].Alert }
-
 // DescribeStop converts a refreshed stop for a reader of its first record. It returns nil if nobody was stopped.
 func (rs *Records) DescribeStop(c *request.Call, v Visibility, stop lifecycle.Stop) *client.TravellerStop {
 	a, now := stop[0].Record, rs.Now().UnixMilli()

@@ -25,7 +25,7 @@ func (h *Handler) ListKeys(ctx context.Context, req gen.ListKeysRequestObject) (
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	makers, err := h.readKeyMakers()
+	makers, err := h.Node.Sessions.ReadKeyMakers()
 	if err != nil {
 		return nil, err
 	}
@@ -33,12 +33,12 @@ func (h *Handler) ListKeys(ctx context.Context, req gen.ListKeysRequestObject) (
 	if err != nil {
 		return nil, err
 	}
-	keys := makers.keys
+	keys := makers.Keys
 	if req.Params.MadeBy != "" {
-		keys = makers.listMadeBy(req.Params.MadeBy)
+		keys = makers.ListMadeBy(req.Params.MadeBy)
 	}
 	return gen.ListKeys200JSONResponse{Items: wire.Map(keys, func(k watchlist.APIKey) client.APIKey {
-		out := makers.describeKey(k)
+		out := describeKey(makers, k)
 		out.ServiceFlagged = !k.Revoked && known.IsFlagged(k.Authority)
 		return out
 	})}, nil
@@ -105,7 +105,7 @@ func (h *Handler) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject)
 		}
 		out.Key, out.Secret = keyOut(&stored), ""
 	}
-	out.Key.OutlivesMaker = endsLater(k.ExpiresAt, c.Caller.KeyExpiresAt)
+	out.Key.OutlivesMaker = account.EndsLater(k.ExpiresAt, c.Caller.KeyExpiresAt)
 	return out, nil
 }
 
@@ -126,11 +126,11 @@ func (h *Handler) RevokeKey(ctx context.Context, req gen.RevokeKeyRequestObject)
 			return nil, err
 		}
 	}
-	makers, err := h.readKeyMakers()
+	makers, err := h.Node.Sessions.ReadKeyMakers()
 	if err != nil {
 		return nil, err
 	}
-	c.Headers["X-Vigie-Keys-Left"] = strconv.Itoa(len(makers.listMadeBy(req.Key)))
+	c.Headers["X-Vigie-Keys-Left"] = strconv.Itoa(len(makers.ListMadeBy(req.Key)))
 	return gen.RevokeKey204Response{}, nil
 }
 
@@ -150,4 +150,36 @@ func (h *Handler) deriveKeyID(c *request.Call, i request.Idempotency) (string, e
 	}
 	sum := sha256.Sum256([]byte(id))
 	return hex.EncodeToString(sum[:8]), nil
+}
+
+func describeKey(makers *account.KeyMakers, k watchlist.APIKey) client.APIKey {
+	out, maker := keyOut(&k), makers.Describe(&k)
+	out.MadeByName, out.MakerGone, out.OutlivesMaker = maker.Name, maker.IsGone, maker.EndsEarlier
+	return out
+}
+
+// describeKeysLeft returns the keys that go on although their account does not administer any more, or nil.
+func describeKeysLeft(makers *account.KeyMakers, u *watchlist.User) *[]client.APIKey {
+	if left := makers.ListKeysLeft(u); len(left) > 0 {
+		return new(wire.Map(left, func(k watchlist.APIKey) client.APIKey { return describeKey(makers, k) }))
+	}
+	return nil
+}
+
+// revokeKeysOf revokes the keys that end with an administrator's account.
+func (h *Handler) revokeKeysOf(ctx context.Context, id watchlist.UserID) error {
+	makers, err := h.Node.Sessions.ReadKeyMakers()
+	if err != nil {
+		return err
+	}
+	for _, k := range makers.ListMadeBy(string(id)) {
+		if !k.EndsWithMaker() {
+			continue
+		}
+		k.Revoked = true
+		if _, err := h.Propose(ctx, request.Idempotency{}, command.APIKeyPut{Key: k}); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -75,10 +75,10 @@ func (h *Handler) signInByPasskey(ctx context.Context, proof *client.PasskeyProo
 	if err != nil {
 		return client.Session{}, err
 	}
-	if now.Provider != "" && h.Now().UnixMilli()-now.ProvedAt > h.Node.SignIn.Trust.Milliseconds() {
+	if now.Provider != "" && h.Now().UnixMilli()-now.ProvedAt > h.Node.Sessions.SignIn.Trust.Milliseconds() {
 		return client.Session{}, request.Fail("provider_due")
 	}
-	if now.Provider == "" && h.needsTwoFactors(now.Role) {
+	if now.Provider == "" && h.Node.Sessions.NeedsTwoFactors(now.Role) {
 		return client.Session{}, request.Fail("password_required")
 	}
 	return h.startSession(ctx, &signedInUser{User: now, passkey: &got, offline: offline})

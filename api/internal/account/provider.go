@@ -112,7 +112,7 @@ func (h *Handler) signInByProvider(ctx context.Context, p client.FinishProviderS
 	if err != nil {
 		return err
 	}
-	if !person.HasTwoFactors && h.needsTwoFactors(u.Role) {
+	if !person.HasTwoFactors && h.Node.Sessions.NeedsTwoFactors(u.Role) {
 		return fmt.Errorf("claim amr names no two factors, and acr is not in sign_in.provider.two_factor_acr: %w",
 			request.Fail("provider_one_factor"))
 	}

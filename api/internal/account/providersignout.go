@@ -33,7 +33,7 @@ func (h *Handler) rememberProviderSignIn(c *request.Call, idToken string) {
 	if len(idToken) > maxIDToken {
 		idToken = noIDToken
 	}
-	c.Cookies = append(c.Cookies, makeSignOutCookie(idToken, int(h.SessionLife.Seconds())))
+	c.Cookies = append(c.Cookies, makeSignOutCookie(idToken, int(account.SessionLife.Seconds())))
 }
 
 // leadToProviderSignOut tells a browser that is signed in at the provider where to go next.
@@ -91,12 +91,11 @@ func (h *Handler) EndProviderSessions(
 	c.Event.Kind, c.Event.Subject = kind, string(logout.User)
 	accepted := account.PendingLogout{
 		Drop:  command.SessionDrop{User: logout.User, ProviderSignIn: logout.SignIn},
-		Actor: c.Caller.ID, Until: h.Now().Add(h.SessionLife).UnixMilli(),
+		Actor: c.Caller.ID, Until: h.Now().Add(account.SessionLife).UnixMilli(),
 	}
-	h.Authenticator.Local.DropLoggedOut(accepted)
+	h.Node.Sessions.Authenticator.Local.DropLoggedOut(accepted)
 	if _, err = h.Propose(ctx, request.Idempotency{}, accepted.Drop); err != nil {
-		h.Handover.keepLogout(accepted)
-		h.Handover.deliverSoon()
+		h.Node.Sessions.Handover.KeepLogout(accepted)
 		return nil, err
 	}
 	return gen.EndProviderSessions204Response{}, nil

@@ -120,7 +120,7 @@ func (h *Handler) recheckAccount(ctx context.Context, u *watchlist.User) (now wa
 	if u.Disabled {
 		return now, false, request.Fail("invalid_credentials")
 	}
-	if err := h.CatchUp(ctx); request.HasCode(err, "no_leader") && h.allowsOffline(u.Role) {
+	if err := h.CatchUp(ctx); request.HasCode(err, "no_leader") && h.Node.Sessions.AllowsOffline(u.Role) {
 		return *u, true, nil
 	} else if err != nil {
 		return now, false, err
@@ -148,7 +148,7 @@ func (h *Handler) EndSession(ctx context.Context, _ gen.EndSessionRequestObject)
 	if c.Caller.Machine {
 		return nil, request.Fail("people_only")
 	}
-	if !h.Authenticator.Local.Drop(c.Caller.TokenHash) {
+	if !h.Node.Sessions.Authenticator.Local.Drop(c.Caller.TokenHash) {
 		_, err := h.Propose(ctx, request.Idempotency{}, command.SessionDrop{TokenHash: c.Caller.TokenHash})
 		if err != nil && request.AsError(err).Code != "not_found" && !h.endLocally(c, err) {
 			return nil, err
@@ -168,7 +168,7 @@ func (h *Handler) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 	if who.Machine {
 		kind = client.MeKindKey
 	}
-	owes, err := h.NeedsPasskey(&who)
+	owes, err := h.Node.Sessions.NeedsPasskey(&who)
 	if err != nil {
 		return nil, err
 	}
@@ -179,7 +179,7 @@ func (h *Handler) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 	if err != nil {
 		return nil, err
 	}
-	age, provider := h.providerSessionAge(&who)
+	age, provider := h.Node.Sessions.ProviderSessionAge(&who)
 	return gen.GetMe200JSONResponse{
 		Country: client.Country(service.Country),
 		Id:      who.ID, Name: who.Name, Kind: kind, Role: client.Role(who.Role), Post: who.Post, Authority: service.Authority,

@@ -21,15 +21,11 @@ import (
 // Config is what a Handler is made of. Fields that api.Options also has are described there.
 type Config struct {
 	*request.Env
-	Access        *access.Filter
-	Offices       *access.Offices
-	Budget        *access.Budget
-	Audit         *request.Recorder
-	Authenticator *account.Authenticator
-	Activity      *Activity
-	Handover      *Handover
+	Access  *access.Filter
+	Offices *access.Offices
+	Budget  *access.Budget
+	Audit   *request.Recorder
 
-	SessionLife   time.Duration
 	PasswordSlots int
 }
 
@@ -63,7 +59,7 @@ func New(c Config) (h *Handler, err error) {
 	if h.unlockHasher, err = account.NewHasher(account.PasswordCost(), 1); err != nil {
 		return nil, err
 	}
-	in, tickets := c.Node.SignIn, account.NewTickets(c.Node.DeriveReceiptKeys)
+	in, tickets := c.Node.Sessions.SignIn, account.NewTickets(c.Node.DeriveReceiptKeys)
 	if in.Provider != nil {
 		h.provider = account.NewProvider(*in.Provider, tickets, c.Now)
 	}
@@ -77,7 +73,7 @@ func New(c Config) (h *Handler, err error) {
 func (h *Handler) GetSignIn(context.Context, gen.GetSignInRequestObject) (gen.GetSignInResponseObject, error) {
 	out := gen.GetSignIn200JSONResponse{Passkeys: h.passkeys != nil}
 	if h.provider != nil {
-		out.Provider = h.Node.SignIn.ProviderName
+		out.Provider = h.Node.Sessions.SignIn.ProviderName
 	}
 	return out, nil
 }
@@ -111,11 +107,11 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (client.Ses
 		return client.Session{}, err
 	}
 	now := h.Now()
-	ends := now.Add(h.SessionLife)
+	ends := now.Add(account.SessionLife)
 	session := watchlist.Session{TokenHash: token.Hash(), User: u.ID, CreatedAt: now.UnixMilli(), ExpiresAt: ends.UnixMilli()}
 	session.Node, session.ProviderSignIn = h.Node.Cluster.ID(), u.nameProviderSignIn()
 	session.Terms = watchlist.SessionTerms{
-		IdleLimit: h.Node.SignIn.Idle.Milliseconds(), ActiveAt: session.CreatedAt,
+		IdleLimit: h.Node.Sessions.SignIn.Idle.Milliseconds(), ActiveAt: session.CreatedAt,
 		IsScreen: c.IsBackground || u.provider, HasOneFactor: !u.hasTwoFactors(),
 	}
 	c.Event.Changes = append(c.Event.Changes, u.describeMethods()...)
@@ -131,7 +127,7 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (client.Ses
 		case err == nil && !u.offline:
 			token.Index = r.Index
 		case err == nil:
-		case request.HasCode(err, "no_leader") && h.allowsOffline(u.Role), request.HasCode(err, "disk_full"),
+		case request.HasCode(err, "no_leader") && h.Node.Sessions.AllowsOffline(u.Role), request.HasCode(err, "disk_full"),
 			request.HasCode(err, "upgrade_unfinished"):
 			u.offline = true // nothing was written
 		case u.passkey != nil && slices.Contains([]string{"exists", "idempotency_mismatch", "not_found"}, request.AsError(err).Code):
@@ -149,7 +145,7 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (client.Ses
 		c.Event.Changes = append(c.Event.Changes, "offline")
 	}
 	cookie := makeSessionCookie(token.String(), ends)
-	cookie.MaxAge = int(h.SessionLife.Seconds()) // A browser whose clock is ahead of the node's would drop the cookie by its date.
+	cookie.MaxAge = int(account.SessionLife.Seconds()) // A browser whose clock is ahead of the node's would drop the cookie by its date.
 	c.Cookies = append(c.Cookies, cookie)
 	h.Metrics.Logins.WithLabelValues("ok").Inc()
 	return client.Session{
@@ -195,21 +191,13 @@ func (u *signedInUser) makeIdempotency(s watchlist.Session) request.Idempotency 
 	return request.Idempotency{Key: "passkey:" + u.passkey.Challenge, Request: s.TokenHash}
 }
 
-// allowsOffline reports whether a role may sign in although the node is cut off. Beyond the limit only the staff of a crossing may, so
-// that none closes; they can't browse the list then.
-func (h *Handler) allowsOffline(role watchlist.Role) bool {
-	limit := h.Node.SignIn.Offline
-	worksAtCrossing := role == watchlist.RoleOfficer || role == watchlist.RoleSupervisor
-	return limit > 0 && (worksAtCrossing || h.Node.Consensus.Stamp().AgeMillis <= limit.Milliseconds())
-}
-
 // endLocally ends a session at this node after the cluster could not be told, and reports whether it did. The next user of a tablet
 // must not have to wait for the link.
 func (h *Handler) endLocally(c *request.Call, untold error) bool {
-	if !request.IsRetryable(untold) || !h.allowsOffline(c.Caller.Role) && !request.HasCode(untold, "disk_full") {
+	if !request.IsRetryable(untold) || !h.Node.Sessions.AllowsOffline(c.Caller.Role) && !request.HasCode(untold, "disk_full") {
 		return false
 	}
-	h.Handover.keepLogout(account.PendingLogout{
+	h.Node.Sessions.Handover.KeepLogout(account.PendingLogout{
 		Drop: command.SessionDrop{TokenHash: c.Caller.TokenHash}, Actor: c.Caller.ID, Until: c.Caller.ExpiresAt,
 	})
 	c.Event.Changes = append(c.Event.Changes, "offline")
@@ -228,7 +216,7 @@ func (h *Handler) startLocalSession(u *signedInUser, session watchlist.Session, 
 		}
 		l.Passkey = u.passkey.Passkey
 	}
-	if !h.Authenticator.Local.Put(l, now) {
+	if !h.Node.Sessions.Authenticator.Local.Put(l, now) {
 		return watchlist.ErrOverloaded
 	}
 	return nil
@@ -245,12 +233,12 @@ func (h *Handler) ConfirmPresence(ctx context.Context, req gen.ConfirmPresenceRe
 		if err := h.confirmByPasskey(ctx, &req.Body.Passkey); err != nil {
 			return nil, err
 		}
-	} else if _, provider := h.providerSessionAge(&c.Caller); provider {
+	} else if _, provider := h.Node.Sessions.ProviderSessionAge(&c.Caller); provider {
 		return nil, request.FailDetail("sign_in_again", "This account has no password here. Use a passkey or the identity provider.")
 	} else if _, err := h.confirmByPassword(ctx, req.Body.Password); err != nil {
 		return nil, err
 	}
-	h.Activity.noteProof(ctx, &c.Caller)
+	h.Node.Sessions.Activity.NoteProof(ctx, &c.Caller)
 	return gen.ConfirmPresence204Response{}, nil
 }
 
@@ -289,7 +277,7 @@ func (h *Handler) confirmByPassword(ctx context.Context, password string) (watch
 		return u, err
 	}
 	if u.Provider != "" {
-		if age, _ := h.providerSessionAge(&c.Caller); age == 0 || age > ProofLife {
+		if age, _ := h.Node.Sessions.ProviderSessionAge(&c.Caller); age == 0 || age > account.ProofLife {
 			return u, request.Fail("sign_in_again")
 		}
 		return u, nil
@@ -303,16 +291,4 @@ func (h *Handler) confirmByPassword(ctx context.Context, password string) (watch
 	}
 	h.loginLimit.Reset(limitKey)
 	return u, nil
-}
-
-// providerSessionAge reports whether the caller's account comes from the identity provider, and if so how long ago the session
-// began. The age is 0 only if the session is not in the registry.
-func (h *Handler) providerSessionAge(who *account.Identity) (age time.Duration, provider bool) {
-	if u, err := h.Node.Accounts.User(watchlist.UserID(who.ID)); who.Machine || err != nil || u.Provider == "" {
-		return 0, false
-	}
-	if session, err := h.Node.Accounts.Session(who.TokenHash); err == nil {
-		age = max(time.Millisecond, h.Now().Sub(time.UnixMilli(session.CreatedAt)))
-	}
-	return age, true
 }

@@ -175,11 +175,11 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 	}
 	warnings := access.OmitEmpty(known.WarnOfAccount(watchlist.Role(in.Role), decodePatchText(in.Post), service))
 	written := h.describeWrittenUser(ctx, &u, r.Index)
-	makers, err := h.readKeyMakers()
+	makers, err := h.Node.Sessions.ReadKeyMakers()
 	if err != nil {
 		return nil, err
 	}
-	left := makers.listKeysLeft(&u)
+	left := describeKeysLeft(makers, &u)
 	return gen.UpdateUser200JSONResponse{User: written, Index: int64(r.Index), OfficeWarnings: warnings, KeysLeft: left}, nil
 }
 
@@ -218,11 +218,7 @@ func (h *Handler) changeUser(
 		}
 		if before.Administers() && !u.Administers() && h.Node.Cluster.Status().Level < command.DismissalsLevel {
 			// The keys do not end by themselves while the upgrade lasts.
-			makers, err := h.readKeyMakers()
-			if err != nil {
-				return none, r, err
-			}
-			if err := makers.revokeKeysOf(ctx, h.Env, id); err != nil {
+			if err := h.revokeKeysOf(ctx, id); err != nil {
 				return none, r, err
 			}
 		}

@@ -51,14 +51,14 @@ func (h *Handler) ListAccessWarnings(reader watchlist.Principal) (warnings []cli
 		warn(nodeLacksPasskeys, ofMembers)
 	case h.passkeys == nil && len(ofHome) > 0:
 		warn(postLacksPasskeys, ofHome)
-	case slices.ContainsFunc(ofMembers, func(r watchlist.Role) bool { return !slices.Contains(h.Node.SignIn.Both, r) }):
+	case slices.ContainsFunc(ofMembers, func(r watchlist.Role) bool { return !slices.Contains(h.Node.Sessions.SignIn.Both, r) }):
 		warn(nodeLacksRule, ofMembers)
 	}
-	makers, err := h.readKeyMakers()
+	makers, err := h.Node.Sessions.ReadKeyMakers()
 	if err != nil {
 		return nil, err
 	}
-	if count := makers.countWorrying(); count > 0 {
+	if count := makers.CountWorrying(); count > 0 {
 		warn(keysLackMakers, count)
 	}
 	return warnings, nil

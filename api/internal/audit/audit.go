@@ -99,11 +99,11 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 	if err != nil {
 		return nil, err
 	}
-	if h.Records.IsAboutDocument(&a) {
+	if h.Node.Records.IsAboutDocument(&a) {
 		return nil, request.FailDetail("bad_transition", access.AboutDocumentDetail)
 	}
 	if a.HadCustody() {
-		h.Records.Refresh(&a)
+		h.Node.Records.Refresh(&a)
 	} else if a.Status != watchlist.VerdictConfirmed && !req.Body.Unconfirmed {
 		return nil, request.Fail("not_confirmed")
 	}
@@ -121,7 +121,7 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 		}
 	}
 	c.Event.Query, c.Event.Entries = a.Encounter.Query, []watchlist.EntryID{a.Encounter.Entry}
-	stop := h.Records.ReadStop(new(a))
+	stop := h.Node.Records.ReadStop(new(a))
 	lifecycle.NoteLastWord(&a, stop[0].Alert, h.Now().UnixMilli())
 	view, err := h.Records.ViewOnPaper(c, stop, func(l *lifecycle.Lead) bool {
 		return l.Record.Document || l.Record.Status == watchlist.VerdictConfirmed || l.DescribesPersonOf(stop[0])

@@ -155,7 +155,7 @@ func (h *Handler) listOverdue(v access.Visibility, now int64) (tickets []string,
 	if limits == (watchlist.CustodyLimits{}) {
 		return nil, nil
 	}
-	records, err := h.Records.Node.Records.Adjudications(watchlist.AdjudicationQuery{
+	records, err := h.Node.Records.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: now - watchlist.WatchHit, Limit: math.MaxInt32,
 		Unfinished: true,
 	})

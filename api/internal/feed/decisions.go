@@ -34,7 +34,7 @@ func (h *Decider) DecideOnPartnerItem(
 		Version: uint64(in.Version),
 	}
 	c.Event.Subject, c.Event.Reason, c.Event.Changes = in.Id, decide.Reference, []string{"decision=" + string(in.Decision)}
-	records, err := h.Records.Node.Records.Adjudications(watchlist.AdjudicationQuery{
+	records, err := h.Node.Records.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, Entry: decide.Item, Limit: request.DefaultPage,
 	})
 	if err != nil {

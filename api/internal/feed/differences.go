@@ -33,7 +33,7 @@ func (l *DifferenceLister) List(c *request.Call) (persons []client.DifferingPers
 	own := filter.Node.Cluster.Origin()
 	places := map[string]int{}
 	for _, d := range all {
-		if d.Entry != "" && !l.Records.IsReport(d.Entry) && filter.HidesEntry(v, d.Entry, own.Country) {
+		if d.Entry != "" && !l.Node.Records.IsReport(d.Entry) && filter.HidesEntry(v, d.Entry, own.Country) {
 			continue
 		}
 		key := l.findPerson(&d)
@@ -49,7 +49,7 @@ func (l *DifferenceLister) List(c *request.Call) (persons []client.DifferingPers
 		}
 		persons[at].Differences = append(persons[at].Differences, l.describe(&d))
 		if d.Entry != "" && len(c.Event.Entries) < request.MaxAudited && !slices.Contains(c.Event.Entries, d.Entry) {
-			c.RecordSubject(d.Entry, l.Records.IsReport(d.Entry))
+			c.RecordSubject(d.Entry, l.Node.Records.IsReport(d.Entry))
 		}
 	}
 	return persons, len(places) - len(persons), nil
@@ -71,14 +71,14 @@ func (l *DifferenceLister) findName(v access.Visibility, d *upkeep.Difference) s
 		return l.Records.FindLogin(d.Account)
 	}
 	// A record keeps the name of an entry that has left the list.
-	a, err := l.Records.Node.Records.Adjudication(d.Record)
+	a, err := l.Node.Records.Adjudication(d.Record)
 	if err != nil {
 		a = watchlist.Adjudication{Encounter: watchlist.Encounter{Entry: d.Entry}}
 	}
-	if name := access.NameAlert(v, l.Records.FindAlert(&a), a.Compared); name != "" {
+	if name := access.NameAlert(v, l.Node.Records.FindAlert(&a), a.Compared); name != "" {
 		return name
 	}
-	blocked, _ := l.Records.Node.Registry.SentCopy(d.Entry) // Without a refused copy, the person has no name here.
+	blocked, _ := l.Node.Registry.SentCopy(d.Entry) // Without a refused copy, the person has no name here.
 	return access.VisibleName(v, blocked.Entry)
 }
 

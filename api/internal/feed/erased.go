@@ -36,7 +36,7 @@ func (h *Handler) AddRemains(note *client.Erasure) error {
 			note.Hits = append(note.Hits, string(a.ID))
 		}
 	}
-	for r, err := range h.Access.Node.Registry.ReportsOn(id) {
+	for r, err := range h.Node.Registry.ReportsOn(id) {
 		if err != nil {
 			return err
 		}

@@ -36,7 +36,7 @@ func (h *Handler) ListHitReports(ctx context.Context, req gen.ListHitReportsRequ
 				return true
 			}
 		}
-		if document, err := h.Access.Node.Registry.Report(watchlist.ReportID(hit.Entry)); err == nil {
+		if document, err := h.Node.Registry.Report(watchlist.ReportID(hit.Entry)); err == nil {
 			return hit.Acknowledges != "" || !v.SeesReport(document)
 		}
 		return h.Access.HidesEntry(v, hit.Entry, own.Country) || hit.Acknowledges != ""

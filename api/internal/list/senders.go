@@ -34,7 +34,7 @@ func nameBatch(id watchlist.BatchID) string {
 // prefix is that of the kind of batch.
 func (s *Senders) resolveBatch(c *request.Call, prefix, name string, isUndo bool) (watchlist.BatchID, error) {
 	plain := watchlist.BatchID(name)
-	host := s.Access.Node.Cluster.Origin()
+	host := s.Node.Cluster.Origin()
 	if c.Caller.Authority == "" || watchlist.SameOffice(c.Caller.Authority, host.Authority) {
 		return plain, nil
 	}

@@ -19,21 +19,13 @@ import (
 // Guard identifies callers and checks their permissions.
 type Guard struct {
 	*Env
-	Authenticator *account.Authenticator
 	// Failures limits the failed credentials per address; see NewFailureLimiter.
 	Failures *account.Limiter
-	// SyncSession reconciles the sessions that began or ended while the node was cut off, and reports whether the caller's is valid.
-	SyncSession func(ctx context.Context, who *account.Identity) bool
-	// CheckSession returns account.ErrUnauthenticated for a session that is idle, or that lacks a second factor which its role now needs,
-	// and for a key whose maker may have been dismissed at the identity provider.
-	CheckSession func(c *Call, who *account.Identity) error
 	// AdmitRequest is told of each permitted request, and whether it shows that somebody is at work. It refuses what a locked screen
 	// may not do, and what needs a fresh proof of who is there.
 	AdmitRequest func(ctx context.Context, c *Call, isActivity bool) error
 	// CheckBudget refuses to browse where that is stopped, for the account or for the machine.
 	CheckBudget func(ec echo.Context, c *Call) error
-	// NeedsPasskey reports whether an account must add a passkey before anything else.
-	NeedsPasskey func(who *account.Identity) (bool, error)
 	// MetricsNeedKey closes /metrics to clients on this machine that have no credential.
 	MetricsNeedKey bool
 
@@ -100,9 +92,9 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 		}
 		return ok
 	}
-	who, err := g.Authenticator.Authenticate(ec.Request().Context(), credential, g.Now(), try)
+	who, err := g.Node.Sessions.Authenticator.Authenticate(ec.Request().Context(), credential, g.Now(), try)
 	if err == nil {
-		err = g.CheckSession(c, &who)
+		err = g.Node.Sessions.Check(&who, c.IsBackground && c.Operation.ServesLockedScreen)
 	}
 	switch {
 	case errors.Is(err, account.ErrUnauthenticated):
@@ -118,7 +110,7 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 	case err != nil:
 		return err
 	}
-	if !g.SyncSession(ec.Request().Context(), &who) {
+	if !g.Node.Sessions.Handover.SyncSession(ec.Request().Context(), &who) {
 		c.RecordDenial()
 		return Fail("unauthenticated")
 	}
@@ -160,7 +152,7 @@ func (g *Guard) checkRights(ec echo.Context, c *Call) error {
 	if err := g.CheckBudget(ec, c); err != nil {
 		return err
 	}
-	owes, err := g.NeedsPasskey(who)
+	owes, err := g.Node.Sessions.NeedsPasskey(who)
 	if err == nil && owes {
 		c.RecordDenial()
 		err = Fail("passkey_due")
@@ -178,13 +170,13 @@ func isBackground(r *http.Request) bool {
 // changed. A request that waits calls it after it has read what it is about to disclose.
 func (c *Call) RecheckCaller(ctx context.Context) error {
 	g := c.guard
-	who, err := g.Authenticator.Authenticate(ctx, c.credential, g.Now(), func() bool { return false })
+	who, err := g.Node.Sessions.Authenticator.Authenticate(ctx, c.credential, g.Now(), func() bool { return false })
 	switch {
 	case errors.Is(err, account.ErrUnauthenticated):
 		return Fail("unauthenticated")
 	case err != nil:
 		return err
-	case who.Local && !g.SyncSession(ctx, &who):
+	case who.Local && !g.Node.Sessions.Handover.SyncSession(ctx, &who):
 		return Fail("unauthenticated")
 	case who.Principal != c.Caller.Principal || who.MustChange:
 		return FailDetail("forbidden", "Your account was changed while this request waited. Ask again.")

@@ -22,7 +22,6 @@ type Handler struct {
 	Records    *access.Records
 	Receipts   *access.Receipts
 	Audit      *request.Recorder
-	Releases   *ReleaseSearcher
 	StreamLife time.Duration
 	// ConvertToJPEG makes a photo that a browser can show.
 	ConvertToJPEG func(ctx context.Context, photo []byte) ([]byte, error)
@@ -48,7 +47,7 @@ func (h *Handler) GetAdjudication(ctx context.Context, req gen.GetAdjudicationRe
 		return nil, err
 	}
 	v := h.Access.VisibilityOf(request.CallOf(ctx))
-	h.Releases.SearchIfDue(ctx, &a)
+	h.Node.Releases.SearchIfDue(ctx, &a)
 	out := h.Records.Disclose(request.CallOf(ctx), v, a)
 	if h.requireClearance(request.CallOf(ctx), &a) != nil {
 		return gen.GetAdjudication200JSONResponse(out), nil
@@ -106,10 +105,10 @@ func (h *Handler) ListAdjudications(
 	}
 	c.SetStamp(h.Node.Consensus.Stamp())
 	out := client.AdjudicationList{Items: []client.Adjudication{}, Next: p.Since}
-	out.Losses = wire.DeskLossesOut(h.Records.Node.Records.ListLosses(), c.Caller.Role)
+	out.Losses = wire.DeskLossesOut(h.Node.Records.ListLosses(), c.Caller.Role)
 	for _, a := range found {
 		if q.Newest { // A reader who follows the changes gets the result of the search as the next one.
-			h.Releases.SearchIfDue(ctx, &a)
+			h.Node.Releases.SearchIfDue(ctx, &a)
 		}
 		out.Items = append(out.Items, h.Records.Disclose(c, v, a))
 	}
@@ -128,7 +127,7 @@ type recordFilter func(watchlist.Adjudication) bool
 // isPresent reports whether a record still counts and its traveller is at the post, by this node's list as it is now.
 func (h *Handler) isPresent(a watchlist.Adjudication) bool {
 	now := h.Now().UnixMilli()
-	return lifecycle.IsWatched(&a, now) && h.Records.ReadStop(&a).IsAtPost(now)
+	return lifecycle.IsWatched(&a, now) && h.Node.Records.ReadStop(&a).IsAtPost(now)
 }
 
 func asksAgainstFace(parameter *bool) bool { return parameter != nil && *parameter }

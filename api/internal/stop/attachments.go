@@ -94,7 +94,7 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 	if err := h.Records.RequireTravellerAtDesk(c, record); err != nil {
 		return nil, err
 	}
-	c.RecordSubject(record.EntryID(), h.Records.IsAboutDocument(&record))
+	c.RecordSubject(record.EntryID(), h.Node.Records.IsAboutDocument(&record))
 	a, state, err := h.Node.Referrals.Attachment(ctx, &record)
 	if err != nil {
 		return nil, err
@@ -134,7 +134,7 @@ func (h *Handler) weighPapers(
 	c *request.Call, record watchlist.Adjudication, a *watchlist.Attachment, out *gen.GetAttachment200JSONResponse,
 ) error {
 	v := h.Access.VisibilityOf(c)
-	view := h.Records.AssembleView(c, v, h.Records.ReadStop(&record))
+	view := h.Records.AssembleView(c, v, h.Node.Records.ReadStop(&record))
 	compare := func(t *watchlist.Traveller, e *watchlist.Entry) []watchlist.FieldComparison {
 		return slices.DeleteFunc(h.Node.Papers.Compare(t, e), func(f watchlist.FieldComparison) bool { return hidesField(c, &record, f.Field) })
 	}
@@ -177,7 +177,7 @@ func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTraveller
 		return nil, err
 	}
 	c.Event.Query = record.Encounter.Query
-	c.RecordSubject(record.EntryID(), h.Records.IsAboutDocument(&record))
+	c.RecordSubject(record.EntryID(), h.Node.Records.IsAboutDocument(&record))
 	if err := checkTravellerBirth(req.Body.Traveller.Birth, h.Now()); err != nil {
 		return nil, err
 	}
@@ -212,7 +212,9 @@ func (h *Handler) followSetAside(ctx context.Context, id watchlist.AdjudicationI
 		return err
 	}
 	aside := findSetAside(attachment)
-	if !h.Records.ReadStop(&record).Has(func(a *watchlist.Adjudication) bool { return a.IsSearchAside != lifecycle.IsSetAside(a, aside) }) {
+	if !h.Node.Records.ReadStop(&record).Has(func(a *watchlist.Adjudication) bool {
+		return a.IsSearchAside != lifecycle.IsSetAside(a, aside)
+	}) {
 		return nil
 	}
 	return h.recordCorrection(ctx, &record, aside)

@@ -51,7 +51,7 @@ func (h *CaseHandler) GetCase(ctx context.Context, req gen.GetCaseRequestObject)
 	}
 
 	out := gen.GetCase200JSONResponse{
-		PersonId: string(found.Person), More: found.isCut, Partial: h.Source.Records.IsEdgePost() || !h.Node.Consensus.Stamp().Connected,
+		PersonId: string(found.Person), More: found.isCut, Partial: h.Node.Records.IsEdgePost() || !h.Node.Consensus.Stamp().Connected,
 		Stops: []client.CaseStop{}, Tasks: []client.CaseTask{}, Clearances: []client.ListedClearance{},
 	}
 	for _, w := range found.warrants {

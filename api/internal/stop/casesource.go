@@ -122,7 +122,7 @@ func (r *reading) keepError(err error) {
 func (r *reading) findAlert(id watchlist.EntryID) lifecycle.Alert {
 	alert, isKnown := r.alerts[id]
 	if !isKnown {
-		alert = r.Records.FindAlert(&watchlist.Adjudication{Encounter: watchlist.Encounter{Entry: id}, Ended: watchlist.EndingRemoved})
+		alert = r.Node.Records.FindAlert(&watchlist.Adjudication{Encounter: watchlist.Encounter{Entry: id}, Ended: watchlist.EndingRemoved})
 		r.alerts[id] = alert
 	}
 	return alert
@@ -166,7 +166,7 @@ func (r *reading) readRecords(q watchlist.AdjudicationQuery) {
 		r.isRead[a.ID] = true
 		lead := &lifecycle.Lead{Record: a, Alert: r.findAlert(a.EntryID())}
 		if !lifecycle.IsFinished(a) {
-			lead.Alert = r.Records.Refresh(a)
+			lead.Alert = r.Node.Records.Refresh(a)
 		}
 		r.facts.Records = append(r.facts.Records, lead)
 	}

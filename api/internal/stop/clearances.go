@@ -79,7 +79,7 @@ func (h *Handler) WithdrawClearance(
 		}
 		return gen.WithdrawClearance200JSONResponse{Id: req.Adjudication, Index: int64(r.Index), Replayed: r.Replayed}, err
 	}
-	if errors.Is(err, watchlist.ErrNotFound) && h.Records.IsEdgePost() {
+	if errors.Is(err, watchlist.ErrNotFound) && h.Node.Records.IsEdgePost() {
 		return nil, request.FailDetail("at_home", "This post has only its own records of the last 30 days: revoke other clearances at home.")
 	}
 	if errors.Is(err, watchlist.ErrNotFound) {
@@ -104,7 +104,7 @@ func (h *Handler) withdrawWithoutRecord(
 	if _, err := h.Node.Records.Adjudication(id); err == nil {
 		return nil, notFound // The record is hidden from the caller.
 	}
-	for x, err := range h.Access.Node.Registry.NewestClearances() {
+	for x, err := range h.Node.Registry.NewestClearances() {
 		if err != nil {
 			return nil, err
 		}
@@ -128,7 +128,7 @@ func (h *Handler) withdrawWithoutRecord(
 
 // requireClearance refuses a record's clearance to a service that has not stopped the traveller and could not have given it.
 func (h *Handler) requireClearance(c *request.Call, a *watchlist.Adjudication) error {
-	v, e := h.Access.VisibilityOf(c), h.Records.FindAlert(a).Entry
+	v, e := h.Access.VisibilityOf(c), h.Node.Records.FindAlert(a).Entry
 	if e == nil || h.Access.HasStopped(v, a) {
 		return nil
 	}
@@ -145,7 +145,7 @@ func (h *Handler) isPartners(record string) bool {
 
 // requireEntry refuses a clearance by somebody who can't read the entry.
 func (h *Handler) requireEntry(c *request.Call, a *watchlist.Adjudication) error {
-	e := h.Records.FindAlert(a).Entry
+	e := h.Node.Records.FindAlert(a).Entry
 	if e == nil {
 		return request.FailDetail("bad_transition", "This node does not have the entry, so nobody can be cleared of it here.")
 	}
@@ -159,13 +159,13 @@ func (h *Handler) beginClearance(ctx context.Context, c *request.Call, id, reaso
 	if c.Caller.Machine {
 		return watchlist.Adjudication{}, request.FailWithAdvice("people_only")
 	}
-	if h.Records.IsEdgePost() {
+	if h.Node.Records.IsEdgePost() {
 		if err := h.Records.RequireClearingLink(c); err != nil {
 			return watchlist.Adjudication{}, err
 		}
 	}
 	a, err := h.Records.FindLatest(ctx, id)
-	if err == nil && h.Records.IsAboutDocument(&a) {
+	if err == nil && h.Node.Records.IsAboutDocument(&a) {
 		return a, request.FailDetail("bad_transition", access.AboutDocumentDetail)
 	}
 	if err == nil {
@@ -198,7 +198,7 @@ func (h *Handler) findClearance(a *watchlist.Adjudication) (client.Clearance, er
 	all, err := h.Node.Registry.Clearances(a.EntryID())
 	for _, c := range all {
 		if c.Adjudication == a.ID {
-			e := h.Records.FindAlert(a).Entry
+			e := h.Node.Records.FindAlert(a).Entry
 			return client.Clearance{
 				At: wire.TimeAt(c.At), Until: wire.TimeAt(c.Until), By: c.By,
 				Reason: c.Reason, MisusedIdentity: c.Misused, Documents: len(c.Marks), Unconfirmed: c.Unconfirmed,

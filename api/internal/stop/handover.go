@@ -33,7 +33,7 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 	switch {
 	case err != nil:
 		return nil, err
-	case h.Records.IsAboutDocument(&a):
+	case h.Node.Records.IsAboutDocument(&a):
 		return nil, request.FailDetail("bad_transition", access.AboutDocumentDetail)
 	case a.Status != watchlist.VerdictConfirmed && !wasHandedOver, a.IsConcealed() && !c.Caller.Role.SecondLine():
 		return nil, request.FailDetail("not_confirmed", "Only a confirmed hit is handed over: decide first.")
@@ -42,7 +42,7 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 	if err := h.Records.RequireWholeStop(c, &a); err != nil { // The page must not lack an alert that keeps the traveller.
 		return nil, err
 	}
-	view, err := h.Records.ViewOnPaper(c, h.Records.ReadStop(&a), func(*lifecycle.Lead) bool { return true })
+	view, err := h.Records.ViewOnPaper(c, h.Node.Records.ReadStop(&a), func(*lifecycle.Lead) bool { return true })
 	if err != nil {
 		return nil, err
 	}
@@ -68,7 +68,7 @@ func (h *Handler) limitEntry(c *request.Call, e *watchlist.Entry) (*watchlist.En
 
 // compareTraveller sets a traveller beside the visible part of a record's entry: as it is now or, for a hit, as it was compared.
 func (h *Handler) compareTraveller(c *request.Call, t *watchlist.Traveller, a *watchlist.Adjudication) ([]client.FieldComparison, error) {
-	alert := h.Records.Refresh(a)
+	alert := h.Node.Records.Refresh(a)
 	entry := alert.Entry
 	if a.Status == watchlist.VerdictConfirmed || entry == nil {
 		entry = lifecycle.DescribeCompared(a, alert)

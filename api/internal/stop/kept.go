@@ -18,7 +18,7 @@ func (h *Handler) proposeInOrder(
 	ctx context.Context, id watchlist.AdjudicationID, i request.Idempotency, body command.Body,
 ) (command.Result, error) {
 	stamp := h.Node.Consensus.Stamp()
-	if h.Records.DecidesAlone() && !stamp.Diverged && (h.Records.IsEdgePost() || !stamp.Connected || !h.awaitSent(ctx, id)) {
+	if h.Node.Records.DecidesAlone() && !stamp.Diverged && (h.Node.Records.IsEdgePost() || !stamp.Connected || !h.awaitSent(ctx, id)) {
 		return command.Result{}, watchlist.ErrNoLeader
 	}
 	return h.ProposeWithin(ctx, verdictTimeout, i, body)
@@ -40,13 +40,13 @@ func (h *Handler) awaitSent(ctx context.Context, id watchlist.AdjudicationID) bo
 // which the outbox sends them on.
 func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (out client.VerdictTaken, stop lifecycle.Stop, err error) {
 	f := &findings[0]
-	a, err := h.Records.Node.Records.FindOrOpen(&f.Encounter)
+	a, err := h.Node.Records.FindOrOpen(&f.Encounter)
 	if err != nil {
 		return out, nil, err
 	}
 	a.Local.Unsent = true
 	out = client.VerdictTaken{Id: string(a.ID), Kept: true, Replayed: lifecycle.Knows(&a, f)}
-	stop = h.Records.GatherStop(&a, f.SameAs)
+	stop = h.Node.Records.GatherStop(&a, f.SameAs)
 	if out.Replayed {
 		return out, stop, nil
 	}
@@ -67,11 +67,11 @@ func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (ou
 	stop.Take(f, f.Step.At)
 	for i := 1; i < len(findings); i++ {
 		other := &findings[i]
-		record, err := h.Records.Node.Records.FindOrOpen(&other.Encounter)
+		record, err := h.Node.Records.FindOrOpen(&other.Encounter)
 		if err != nil {
 			return out, nil, err
 		}
-		lead := &lifecycle.Lead{Record: &record, Alert: h.Records.FindAlert(&record)}
+		lead := &lifecycle.Lead{Record: &record, Alert: h.Node.Records.FindAlert(&record)}
 		other.Step.At, other.Step.Sequence = f.Step.At, f.Step.Sequence
 		other.Step.Kept, other.Basis = true, lifecycle.NewBasis(&record, lead.Alert)
 		stop = stop.AddLead(lead, other, f.Step.At)
@@ -89,7 +89,7 @@ func (h *Handler) numberNext(stop lifecycle.Stop) watchlist.Sequence {
 func (h *Handler) keepMeasure(
 	c *request.Call, a watchlist.Adjudication, alert lifecycle.Alert, add command.FollowUpAdd, i request.Idempotency,
 ) (out gen.AddFollowUp200JSONResponse, err error) {
-	stop := h.Records.GatherStop(&a)
+	stop := h.Node.Records.GatherStop(&a)
 	m := watchlist.FollowUp{
 		Measure: add.Measure, OwnerAgreed: add.OwnerAgreed, By: c.Caller.ID, At: stop.DateNext(h.Now().UnixMilli()),
 		AfterSteps: len(a.Steps), ByFirstLine: h.Records.IsFirstLine(c), MeasureDetails: add.Details, Sequence: h.numberNext(stop),

@@ -52,7 +52,7 @@ func (h *Handler) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObj
 	add.Details = f.MeasureDetails
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, req.Body)
 	r, err := h.proposeInOrder(ctx, a.ID, idem, add)
-	if err != nil && request.IsRetryable(err) && h.Records.DecidesAlone() {
+	if err != nil && request.IsRetryable(err) && h.Node.Records.DecidesAlone() {
 		return h.keepMeasure(c, a, alert, add, idem)
 	}
 	if request.HasCode(err, "bad_transition") {
@@ -68,8 +68,8 @@ func (h *Handler) readRefreshed(ctx context.Context, id string) (watchlist.Adjud
 	if err != nil {
 		return a, lifecycle.Alert{}, err
 	}
-	h.Releases.SearchIfDue(ctx, &a)
-	alert := h.Records.Refresh(&a)
+	h.Node.Releases.SearchIfDue(ctx, &a)
+	alert := h.Node.Records.Refresh(&a)
 	return a, alert, nil
 }
 

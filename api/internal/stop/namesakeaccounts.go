@@ -11,7 +11,7 @@ func (h *Handler) refuseSecondAccount(c *request.Call, a *watchlist.Adjudication
 		return nil
 	}
 	for _, step := range a.Confirmations() {
-		first, err := h.Records.Node.Accounts.User(watchlist.UserID(step.By))
+		first, err := h.Node.Accounts.User(watchlist.UserID(step.By))
 		if err == nil && first.Login == c.Caller.Name && step.By != c.Caller.ID {
 			return request.FailWithAdvice("same_person")
 		}

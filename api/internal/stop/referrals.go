@@ -72,7 +72,7 @@ func (h *Handler) untilStopping(ctx context.Context) (context.Context, context.C
 // referralOut converts a referral, after checking it against this node's list.
 func (h *Handler) referralOut(ctx context.Context, v access.Visibility, r watchlist.Referral) (out client.Referral, err error) {
 	c := request.CallOf(ctx)
-	r.Document = r.Document || h.Records.IsReport(r.Entry)
+	r.Document = r.Document || h.Node.Records.IsReport(r.Entry)
 	lead, stop := h.refreshReferral(ctx, &r)
 	next := h.Records.InstructFirstLine(c, &r, lead.Record, lead.Alert)
 	out = client.Referral{
@@ -111,10 +111,10 @@ func (h *Handler) refreshReferral(ctx context.Context, r *watchlist.Referral) (*
 	a, err := h.Node.Records.Adjudication(r.ID)
 	if err != nil {
 		met := watchlist.Encounter{Entry: r.Entry, Node: r.Details.Node, Revision: max(r.Details.Revision, 1)}
-		return &lifecycle.Lead{Alert: h.Records.FindAlert(&watchlist.Adjudication{Encounter: met, Ended: r.Details.Ended})}, nil
+		return &lifecycle.Lead{Alert: h.Node.Records.FindAlert(&watchlist.Adjudication{Encounter: met, Ended: r.Details.Ended})}, nil
 	}
-	h.Releases.SearchIfDue(ctx, &a)
-	stop := h.Records.ReadStop(&a)
+	h.Node.Releases.SearchIfDue(ctx, &a)
+	stop := h.Node.Records.ReadStop(&a)
 	if fresh, ok := lifecycle.MakeReferral(&a); ok {
 		fresh.Details.Colleague = r.Details.Colleague
 		fresh.Details.Confirmable = lifecycle.AwaitsAccount(&a, request.CallOf(ctx).Caller.ID)

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	stops "vigie/node/stop"
+
 	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -14,16 +16,13 @@ import (
 	"vigie/watchlist/stop/lifecycle"
 )
 
-// maxOtherLeads is how many leads follow one verdict or one search, so that they fit one batch of the outbox.
-const maxOtherLeads = 49
-
 // referOtherLeads returns the findings that send the other leads of a search to the second line, if the verdict f on the record id
 // sends its traveller there.
 func (h *Handler) referOtherLeads(
 	id watchlist.AdjudicationID, f *watchlist.Finding, leads []watchlist.Encounter,
 ) (out []watchlist.Finding) {
 	isDiscreet := func(e watchlist.Encounter) bool {
-		entry := h.Records.FindAlert(&watchlist.Adjudication{Encounter: e}).Entry
+		entry := h.Node.Records.FindAlert(&watchlist.Adjudication{Encounter: e}).Entry
 		return entry != nil && entry.Action == watchlist.ActionDiscreetCheck
 	}
 	refers := f.Step.Verdict == watchlist.VerdictPossible || f.Step.Verdict == watchlist.VerdictConfirmed
@@ -33,7 +32,7 @@ func (h *Handler) referOtherLeads(
 	for _, e := range leads {
 		record, err := h.Node.Records.Adjudication(watchlist.NewAdjudicationID(id.Origin(), e.Query, e.Entry))
 		hasVerdict := err == nil && len(record.Steps) > 0
-		if e.Entry == f.Encounter.Entry || hasVerdict || isDiscreet(e) || len(out) == maxOtherLeads {
+		if e.Entry == f.Encounter.Entry || hasVerdict || isDiscreet(e) || len(out) == stops.MaxOtherLeads {
 			continue
 		}
 		step := watchlist.VerdictStep{
@@ -58,7 +57,7 @@ func (h *Handler) findSameTraveller(ctx context.Context, name string, e *watchli
 	}
 	records = slices.DeleteFunc(records, func(a watchlist.Adjudication) bool {
 		isNamed := string(a.ID) == name || a.Ticket() == formatTicket(name)
-		return !isNamed || a.Encounter.Discreet || !lifecycle.AreAtOnePost(&a.Encounter, e) || !h.Records.ReadStop(&a).IsAtPost(now)
+		return !isNamed || a.Encounter.Discreet || !lifecycle.AreAtOnePost(&a.Encounter, e) || !h.Node.Records.ReadStop(&a).IsAtPost(now)
 	})
 	switch {
 	case len(records) == 0:
@@ -107,7 +106,7 @@ func formatTicket(typed string) string {
 // voidIfAnotherIdentity takes back the confirmations of a stop whose traveller is about to be corrected to another identity. It goes
 // before the correction, so that no failure leaves an order on a person whom nobody has compared.
 func (h *Handler) voidIfAnotherIdentity(ctx context.Context, record watchlist.Adjudication, corrected *watchlist.Correction) error {
-	stop := h.Records.ReadStop(&record)
+	stop := h.Node.Records.ReadStop(&record)
 	isConfirmed := stop.Has(func(a *watchlist.Adjudication) bool { return len(a.Confirmations()) > 0 })
 	if !isConfirmed || len(corrected.Validate()) > 0 {
 		return nil
@@ -149,7 +148,7 @@ func checkAbsence(records *access.Records, id watchlist.AdjudicationID, f *watch
 		return nil
 	}
 	a, err := records.Node.Records.Adjudication(id)
-	if f.SameAs != "" || (err == nil && records.ReadStop(&a).WasSeen()) {
+	if f.SameAs != "" || (err == nil && records.Node.Records.ReadStop(&a).WasSeen()) {
 		return request.FailField("invalid", "/did_not_come", "not_allowed",
 			"somebody has seen this traveller, since the stop has a confirmation, a measure or a second search: decide who he is")
 	}

@@ -68,7 +68,7 @@ func (h *Handler) DecideAdjudication(
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, in)
 	// A finding names the revision that was compared in its encounter. The record keeps that of the lead.
 	compared := a.Encounter
-	shown := lifecycle.FindShownRevision(&a, h.Records.FindAlert(&a))
+	shown := lifecycle.FindShownRevision(&a, h.Node.Records.FindAlert(&a))
 	compared.Revision = cmp.Or(uint64(in.Revision), shown)
 	verdict := verdictInput{verdict: in.Verdict, grounds: in.Grounds, note: in.Note, splits: in.Split, didNotCome: in.DidNotCome}
 	if err := h.checkSplit(request.CallOf(ctx), &a, in); err != nil {
@@ -89,7 +89,7 @@ func (h *Handler) recordVerdict(
 	own := h.Node.Cluster.Origin()
 	id := watchlist.NewAdjudicationID(own.Country, e.Query, e.Entry)
 	c.Event.Query, c.Event.Subject = e.Query, "adjudication:"+string(id)
-	c.RecordSubject(e.Entry, h.Records.IsReport(e.Entry))
+	c.RecordSubject(e.Entry, h.Node.Records.IsReport(e.Entry))
 	c.Event.Changes = append(c.Event.Changes, "verdict="+string(in.verdict))
 	// To say that two searches met one traveller is a decision too: the verdicts on one then count for the other.
 	isOwnReferral := in.verdict == client.VerdictPossible && e.By == c.Caller.ID && in.sameAs == ""
@@ -181,7 +181,7 @@ func (h *Handler) instructAfterVerdict(c *request.Call, v access.Visibility, out
 	a.Encounter.Discreet = false // Whoever gives a verdict knows of the record.
 	r, _ := lifecycle.MakeReferral(a)
 	next := lifecycle.InstructReferral(&r, a, alert, h.Now().UnixMilli())
-	h.Records.NoteDelay(&next, alert.ID, h.Records.IsCutOff(false, 0) || (out.Kept && !h.Records.IsEdgePost()))
+	h.Records.NoteDelay(&next, alert.ID, h.Records.IsCutOff(false, 0) || (out.Kept && !h.Node.Records.IsEdgePost()))
 	out.Instruction, out.Stop = wire.InstructionOut(next), h.Records.DescribeStop(c, v, stop)
 	out.View = h.Records.ViewOnScreen(c, v, stop)
 	alert, compared := access.ConcealAlert(c, &r, alert)
@@ -192,7 +192,7 @@ func (h *Handler) instructAfterVerdict(c *request.Call, v access.Visibility, out
 	if !out.Kept || a.Local.Unsent || next.Ended != "" {
 		out.Status, out.Awaits, out.Advice = client.Verdict(r.Status), r.Awaits, wire.AdviceOut(next.JoinWords())
 		if out.Kept {
-			out.Advice = wire.AdviceOut(next.JoinWords(watchlist.KeptNotice(h.Records.IsEdgePost())))
+			out.Advice = wire.AdviceOut(next.JoinWords(watchlist.KeptNotice(h.Node.Records.IsEdgePost())))
 		}
 		return
 	}
@@ -225,13 +225,13 @@ func (h *Handler) replicateVerdict(
 	case err == nil:
 		out.Index, out.Replayed = int64(r.Index), r.Replayed
 		record = h.readAfterVerdict(ctx, record, r)
-		h.Releases.SearchIfDue(ctx, &record)
-		return out, h.Records.GatherStop(&record), nil
+		h.Node.Releases.SearchIfDue(ctx, &record)
+		return out, h.Node.Records.GatherStop(&record), nil
 	case !request.IsRetryable(err):
 		return out, nil, explainVerdictRefusal(err)
 	}
 	step.Kept = true
-	if h.Records.DecidesAlone() {
+	if h.Node.Records.DecidesAlone() {
 		return h.keepVerdict(request.CallOf(ctx), findings)
 	}
 	request.CallOf(ctx).Event.Findings = []watchlist.Finding{f}
@@ -242,7 +242,7 @@ func (h *Handler) replicateVerdict(
 	} else if step.Verdict != watchlist.VerdictConfirmed {
 		record.Status = step.Verdict // Whoever is dismissed does not wait for the link.
 	}
-	return out, h.Records.GatherStop(&record), nil
+	return out, h.Node.Records.GatherStop(&record), nil
 }
 
 // readAfterVerdict reads the record that has taken a verdict. If this node has not got so far, it returns outline, which holds
@@ -274,7 +274,7 @@ func (h *Handler) SkipLead(ctx context.Context, req gen.SkipLeadRequestObject) (
 			return nil, request.FailField("invalid", "/receipt", "not_genuine", "the lead of another account: only who searched skips it")
 		}
 		c.Event.Query = e.Query
-		c.RecordSubject(e.Entry, h.Records.IsReport(e.Entry))
+		c.RecordSubject(e.Entry, h.Node.Records.IsReport(e.Entry))
 		findings = append(findings, watchlist.Finding{Encounter: e})
 	}
 	c.Event.Findings = findings

@@ -26,9 +26,8 @@ import (
 // Handler serves the status and the administration of the cluster.
 type Handler struct {
 	*request.Env
-	Access      *access.Filter
-	Offices     *access.Offices
-	SessionLife time.Duration
+	Access  *access.Filter
+	Offices *access.Offices
 	// AccessWarnings says what a reader should know of second factors and keys.
 	AccessWarnings func(reader watchlist.Principal) ([]client.Advice, error)
 
@@ -93,7 +92,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		Partners:    wire.MapOrNil(st.Partners, wire.PartnerListOut), Incidents: running, Exports: exports, Alerts: alerts, Thefts: thefts,
 		Settings: client.Settings{
 			TargetFpir: st.TargetFPIR, EndedS: int64(kept.Ended.Std().Seconds()),
-			TracesS: int64(kept.Traces.Std().Seconds()), SessionS: int64(h.SessionLife.Seconds()),
+			TracesS: int64(kept.Traces.Std().Seconds()), SessionS: int64(account.SessionLife.Seconds()),
 			AuditS: int64(kept.Audit.Std().Seconds()), Unrecorded: h.Node.Config.Match.Unrecorded,
 		},
 		Quorum: quorumOut(&st.Quorum), Reader: int(st.Level), FaceSearch: faceSearchOut(st.FaceSearch), Home: homeOut(st.Home),

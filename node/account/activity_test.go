@@ -6,10 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"vigie/api/internal/request"
 	"vigie/cluster"
-	"vigie/node"
-	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -17,7 +14,7 @@ import (
 // touchedCluster replicates the uses of one session.
 type touchedCluster struct {
 	cluster.Consensus
-	who      account.Identity
+	who      Identity
 	isCutOff bool
 	writes   int
 }
@@ -36,13 +33,13 @@ func TestActivityReachesOtherNodes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := new(touchedCluster)
 		c.who.Terms = watchlist.SessionTerms{IdleLimit: 30 * 60_000, ActiveAt: time.Now().UnixMilli()}
-		env := &request.Env{Node: &node.Node{Consensus: c}, Now: time.Now}
-		here, there := &Activity{Env: env}, &Activity{Env: env}
+		node := &link{consensus: c, now: time.Now}
+		here, there := &Activity{link: node}, &Activity{link: node}
 		ask := func(minutes int, isActivity, wantIdleHere, wantIdleThere bool) {
 			t.Helper()
 			for range minutes {
 				time.Sleep(time.Minute)
-				if err := here.AdmitRequest(t.Context(), &request.Call{Caller: c.who, Operation: new(request.Operation)}, isActivity); err != nil {
+				if err := here.Admit(t.Context(), new(c.who), Use{IsActivity: isActivity}); err != nil {
 					t.Fatal(err)
 				}
 				synctest.Wait()

@@ -2,15 +2,11 @@ package account
 
 import (
 	"context"
+	"errors"
 	"maps"
-	"slices"
 	"sync"
 	"time"
 
-	"vigie/api/client"
-	"vigie/api/gen"
-	"vigie/api/internal/request"
-	"vigie/node/account"
 	"vigie/watchlist/command"
 )
 
@@ -29,22 +25,26 @@ const (
 )
 
 var (
-	// importSteps are the operations that a running import sends.
-	importSteps = []string{"importEntries", "importReports", "readList", "rememberListSource"}
-	// referralSteps are those by which a referral that waited for the link arrives. They need the receipt of an earlier search.
-	referralSteps = []string{"giveVerdict", "attachTraveller"}
-
-	screenLocked = client.Advice{
-		Fr: "L’écran était verrouillé. Déverrouillez-le, puis recommencez.",
-		En: "The screen was locked. Unlock it, and try again.",
-		Pt: "O ecrã estava bloqueado. Desbloqueie-o e tente de novo.",
-	}
+	// ErrScreenLocked refuses a request of a locked screen.
+	ErrScreenLocked = errors.New("the screen is locked")
+	// ErrProofRequired refuses a request for which the last sign-in or unlock is older than ProofLife.
+	ErrProofRequired = errors.New("a fresh proof is required")
 )
+
+// Use describes a request of a session.
+type Use struct {
+	// IsActivity tells that it keeps the session from ending, and IsBackground that a screen has sent it by itself.
+	IsActivity, IsBackground bool
+	// ServesLockedScreen and NeedsProof are those of its operation.
+	ServesLockedScreen, NeedsProof bool
+	// IsImport and IsReferral tell that it is a step of an import or of a referral, which go on behind the lock.
+	IsImport, IsReferral bool
+}
 
 // Activity knows when sessions were last used, and which are locked. It remembers each use at this node, which is all that a cut-off
 // node needs, and tells the cluster now and then. It is safe for concurrent use.
 type Activity struct {
-	*request.Env
+	*link
 
 	mu   sync.Mutex
 	uses map[string]sessionUse // by token hash; guarded by mu
@@ -64,72 +64,66 @@ type sessionUse struct {
 }
 
 // IsIdle reports whether a session has gone unused for too long, here and as far as the cluster has told.
-func (a *Activity) IsIdle(who *account.Identity) bool {
+func (a *Activity) IsIdle(who *Identity) bool {
 	if who.Terms.IdleLimit == 0 {
 		return false
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	last := max(who.Terms.ActiveAt, a.uses[who.TokenHash].workedAt)
-	return a.Now().UnixMilli()-last >= who.Terms.IdleLimit
+	return a.now().UnixMilli()-last >= who.Terms.IdleLimit
 }
 
-// AdmitRequest implements request.Guard.AdmitRequest. A request that is no activity still brings the cluster up to date after an outage.
-func (a *Activity) AdmitRequest(ctx context.Context, c *request.Call, isActivity bool) (err error) {
-	who, op := &c.Caller, c.Operation
+// Admit notes a request, or refuses it with ErrScreenLocked or ErrProofRequired.
+// A request that is no activity still brings the cluster up to date after an outage.
+func (a *Activity) Admit(ctx context.Context, who *Identity, request Use) (err error) {
 	if who.Machine {
 		return nil
 	}
 	a.changeUse(ctx, who, func(use *sessionUse, now int64) {
 		isUnattended := now-max(who.Terms.ActiveAt, use.attendedAt) >= LockAfter.Milliseconds()
 		isLocked := who.Terms.IsScreen && (use.isLocked || isUnattended)
-		isImport := slices.Contains(importSteps, op.ID)
-		wasBegun := slices.Contains(referralSteps, op.ID) || (isImport && now-use.importedAt < importPause.Milliseconds())
+		wasBegun := request.IsReferral || (request.IsImport && now-use.importedAt < importPause.Milliseconds())
 		switch {
-		case isLocked && op.ServesLockedScreen:
+		case isLocked && request.ServesLockedScreen:
 			return
 		case isLocked && !wasBegun:
-			err = &request.Error{Code: "screen_locked", Advice: screenLocked}
+			err = ErrScreenLocked
 			return
-		case op.NeedsProof && now-max(who.SignedInAt, use.provedAt) >= ProofLife.Milliseconds():
-			err = request.Fail("proof_required")
+		case request.NeedsProof && now-max(who.SignedInAt, use.provedAt) >= ProofLife.Milliseconds():
+			err = ErrProofRequired
 		}
-		if isImport {
+		if request.IsImport {
 			use.importedAt = now
 		}
-		if isActivity {
+		if request.IsActivity {
 			use.workedAt = now
 		}
-		isOfScreenAlone := who.Terms.IsScreen && c.IsBackground
-		if isActivity && !isLocked && !isOfScreenAlone {
+		isOfScreenAlone := who.Terms.IsScreen && request.IsBackground
+		if request.IsActivity && !isLocked && !isOfScreenAlone {
 			use.attendedAt = now
 		}
 	})
 	return err
 }
 
-// noteProof unlocks a session whose person has just proved who they are.
-func (a *Activity) noteProof(ctx context.Context, who *account.Identity) {
+// Lock locks a screen's session at this node, until its next proof. Other sessions have no lock.
+func (a *Activity) Lock(ctx context.Context, who *Identity) {
+	a.changeUse(ctx, who, func(use *sessionUse, _ int64) { use.isLocked = true })
+}
+
+// NoteProof unlocks a session whose person has just proved who they are.
+func (a *Activity) NoteProof(ctx context.Context, who *Identity) {
 	a.changeUse(ctx, who, func(use *sessionUse, now int64) {
 		use.workedAt, use.attendedAt, use.provedAt, use.isLocked = now, now, now, false
 	})
 }
 
-// LockScreen locks a screen's session at this node, until its next proof. Other sessions have no lock.
-func (a *Activity) LockScreen(ctx context.Context, _ gen.LockScreenRequestObject) (gen.LockScreenResponseObject, error) {
-	who := &request.CallOf(ctx).Caller
-	if who.Machine {
-		return nil, request.Fail("people_only")
-	}
-	a.changeUse(ctx, who, func(use *sessionUse, _ int64) { use.isLocked = true })
-	return gen.LockScreen204Response{}, nil
-}
-
 // changeUse changes what this node knows of a session, and tells the cluster if that is due.
-func (a *Activity) changeUse(ctx context.Context, who *account.Identity, change func(use *sessionUse, now int64)) {
+func (a *Activity) changeUse(ctx context.Context, who *Identity, change func(use *sessionUse, now int64)) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	now := a.Now().UnixMilli()
+	now := a.now().UnixMilli()
 	use, isKnown := a.uses[who.TokenHash]
 	if !isKnown {
 		a.forgetEnded(now)
@@ -139,7 +133,7 @@ func (a *Activity) changeUse(ctx context.Context, who *account.Identity, change 
 	interval := findReportInterval(who)
 	isNews := interval > 0 && use.attendedAt-who.Terms.ActiveAt >= interval
 	hasPaused := now-use.reportedAt >= min(interval, HandoverPause.Milliseconds())
-	if isNews && hasPaused && a.Node.Consensus.Stamp().Connected {
+	if isNews && hasPaused && a.consensus.Stamp().Connected {
 		use.reportedAt = now
 		go a.report(context.WithoutCancel(ctx), command.New(who.ID, command.SessionTouch{TokenHash: who.TokenHash, At: use.attendedAt}))
 	}
@@ -147,7 +141,7 @@ func (a *Activity) changeUse(ctx context.Context, who *account.Identity, change 
 }
 
 // findReportInterval returns how often the cluster hears of a busy session, in milliseconds, or 0 for never.
-func findReportInterval(who *account.Identity) int64 {
+func findReportInterval(who *Identity) int64 {
 	interval := who.Terms.IdleLimit / reportsPerLimit
 	if who.Terms.IsScreen && (interval == 0 || interval > screenReports.Milliseconds()) {
 		return screenReports.Milliseconds()
@@ -165,7 +159,7 @@ func (a *Activity) forgetEnded(now int64) {
 
 // report runs beside the request, because a search must not wait for the link.
 func (a *Activity) report(ctx context.Context, touch command.Envelope) {
-	ctx, cancel := context.WithTimeout(ctx, a.WriteTimeout)
+	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()
-	_, _ = a.Node.Consensus.Propose(ctx, touch) // After a failure the use is still news, and a later request tries again.
+	_, _ = a.consensus.Propose(ctx, touch) // After a failure the use is still news, and a later request tries again.
 }

@@ -18,10 +18,10 @@ const (
 	takeOverAfter int64 = 5000
 )
 
-// WatchReleases has held persons searched again while nobody reads their records, so that queues and webhooks get the result. It
+// Run has held persons searched again while nobody reads their records, so that queues and webhooks get the result. It
 // returns when ctx ends.
-func WatchReleases(ctx context.Context, searcher *ReleaseSearcher) {
-	w := releaseWatcher{searcher: searcher, lookedAt: map[watchlist.AdjudicationID]int64{}}
+func (r *ReleaseSearcher) Run(ctx context.Context) {
+	w := releaseWatcher{searcher: r, lookedAt: map[watchlist.AdjudicationID]int64{}}
 	for {
 		select {
 		case <-ctx.Done():
@@ -29,7 +29,7 @@ func WatchReleases(ctx context.Context, searcher *ReleaseSearcher) {
 		case <-time.After(releaseWatchEvery):
 		}
 		if err := w.readChanges(); err != nil {
-			searcher.Logger.Warn("the records of held persons could not be read; it is tried again", "error", err)
+			r.Records.Log.Warn("the records of held persons could not be read; it is tried again", "error", err)
 		}
 		for id := range w.lookedAt {
 			w.lookAt(ctx, id)
@@ -50,8 +50,8 @@ func mayNeedSearch(a *watchlist.Adjudication, now int64) bool {
 }
 
 func (w *releaseWatcher) readChanges() error {
-	now := w.searcher.Now().UnixMilli()
-	records, err := w.searcher.Records.Node.Records.Adjudications(watchlist.AdjudicationQuery{
+	now := w.searcher.Records.Now().UnixMilli()
+	records, err := w.searcher.Records.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, Limit: math.MaxInt32, Unfinished: true,
 		ChangedSince: max(min(w.readUntil, now)-changeSlack, now-watchlist.WatchHit),
 	})
@@ -63,15 +63,15 @@ func (w *releaseWatcher) readChanges() error {
 			w.lookedAt[records[i].ID] = 0
 		}
 	}
-	if w.searcher.Node.Consensus.Stamp().Connected { // What changes during an outage arrives after it, with its own time.
+	if w.searcher.Records.Stamp().Connected { // What changes during an outage arrives after it, with its own time.
 		w.readUntil = now
 	}
 	return nil
 }
 
 func (w *releaseWatcher) lookAt(ctx context.Context, id watchlist.AdjudicationID) {
-	now := w.searcher.Now().UnixMilli()
-	a, err := w.searcher.Records.Node.Records.Adjudication(id)
+	now := w.searcher.Records.Now().UnixMilli()
+	a, err := w.searcher.Records.Adjudication(id)
 	if err != nil || !mayNeedSearch(&a, now) {
 		delete(w.lookedAt, id)
 		return
@@ -79,7 +79,7 @@ func (w *releaseWatcher) lookAt(ctx context.Context, id watchlist.AdjudicationID
 	// The older a case, the more seldom it is looked at, so that a release that nobody recorded does not fill the audit log.
 	age := now - a.ChangedAt
 	isResting := now-w.lookedAt[id] < age/20
-	isOwn := a.Encounter.Node == w.searcher.Node.Consensus.Stamp().Node || w.searcher.Records.IsEdgePost() // or its former machine
+	isOwn := a.Encounter.Node == w.searcher.Records.Stamp().Node || w.searcher.Records.IsEdgePost() // or its former machine
 	// The owner of a new warrant must hear of the prisoner even while his edge post is cut off.
 	post, _ := watchlist.SplitAccount(a.Encounter.By)
 	isAtHomeOfPost := post != "" && lifecycle.IsHeld(&a) && age > takeOverAfter

@@ -1,6 +1,7 @@
 package stop
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,8 +14,7 @@ import (
 	"github.com/google/uuid"
 	"golang.org/x/sync/singleflight"
 
-	"vigie/api/internal/access"
-	"vigie/api/internal/request"
+	"vigie/node/audit"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -22,15 +22,23 @@ import (
 // releaseSearchTimeout bounds one search, with the fetching of the traveller's papers from another node.
 const releaseSearchTimeout = 30 * time.Second
 
+// searchPatience is how long a reader of a record waits for its search.
+const searchPatience = 3 * time.Second
+
 // postSearchTimeout is how long an edge post has to search before its home does without the papers, in milliseconds.
 const postSearchTimeout int64 = 15_000
 
 // ReleaseSearcher searches a traveller again once he is held or his release is due, and after each change of the list until he has left.
 // What it finds goes through the audit log and the outbox, so it works alike with and without a link. It is safe for concurrent use.
 type ReleaseSearcher struct {
-	*request.Env
-	Records *access.Records
-	Audit   *request.Recorder
+	Records   *LocalRecords
+	Referrals *Referrals
+	Audit     audit.Appender
+	// Post is written into the audit event of a stop that names none.
+	Post         string
+	Match        func(context.Context, watchlist.Probe) (*watchlist.Lead, error)
+	ListWarrants func(person watchlist.EntryID) []watchlist.EntryID
+	WaitIndex    func(context.Context, uint64) error
 
 	running singleflight.Group
 	// searchedWith holds, by the id of a stop, the searchBasis with which this node last searched it.
@@ -48,16 +56,16 @@ func (r *ReleaseSearcher) SearchIfDue(ctx context.Context, a *watchlist.Adjudica
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), releaseSearchTimeout)
 		defer cancel()
 		if err := r.searchStop(ctx, id); err != nil {
-			r.Logger.Warn("a held person's papers could not be searched again; it is tried again", "record", string(id), "error", err)
+			r.Records.Log.Warn("a held person's papers could not be searched again; it is tried again", "record", string(id), "error", err)
 		}
 		return nil, nil
 	})
 	select {
 	case <-done:
 	case <-ctx.Done():
-	case <-time.After(verdictTimeout):
+	case <-time.After(searchPatience):
 	}
-	if fresh, err := r.Records.Node.Records.Adjudication(id); err == nil {
+	if fresh, err := r.Records.Adjudication(id); err == nil {
 		*a = fresh
 	}
 }
@@ -73,12 +81,12 @@ type searchBasis struct {
 }
 
 func (r *ReleaseSearcher) readBasis(stop lifecycle.Stop) searchBasis {
-	now := r.Now().UnixMilli()
+	now := r.Records.Now().UnixMilli()
 	basis := searchBasis{
-		entryWrites:        r.Records.Node.Registry.CountEntryWrites(),
+		entryWrites:        r.Records.Registry.CountEntryWrites(),
 		isGroundInQuestion: stop.Has(func(a *watchlist.Adjudication) bool { return lifecycle.IsGroundInQuestion(a, now) }),
 	}
-	for _, p := range r.Records.Node.Provisional.All() {
+	for _, p := range r.Records.Provisional() {
 		basis.provisionalAt = max(basis.provisionalAt, p.WrittenAt)
 	}
 	for _, l := range stop {
@@ -93,7 +101,7 @@ func (r *ReleaseSearcher) readBasis(stop lifecycle.Stop) searchBasis {
 
 // readIfDue returns the refreshed stop of a record, and whether its traveller must be searched now.
 func (r *ReleaseSearcher) readIfDue(a watchlist.Adjudication) (stop lifecycle.Stop, isDue bool) {
-	now := r.Now().UnixMilli()
+	now := r.Records.Now().UnixMilli()
 	if a.Stop.ID == "" || (len(a.Siblings) == 0 && !lifecycle.IsWatched(&a, now) && !lifecycle.AwaitsSearch(&a)) {
 		return nil, false
 	}
@@ -110,7 +118,7 @@ func (r *ReleaseSearcher) readIfDue(a watchlist.Adjudication) (stop lifecycle.St
 }
 
 func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.AdjudicationID) error {
-	a, err := r.Records.Node.Records.Adjudication(id)
+	a, err := r.Records.Adjudication(id)
 	if err != nil {
 		return err
 	}
@@ -126,28 +134,29 @@ func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.Adjudicat
 	if err != nil || (len(papers) == 0 && r.isLeftToPost(stop)) {
 		return err
 	}
-	c := &request.Call{Headers: map[string]string{}, Event: watchlist.AuditEvent{
-		Kind: watchlist.AuditSearch, Operation: watchlist.SearchAgainOperation, Principal: string(r.Node.Consensus.Stamp().Node),
-		Role: watchlist.RoleNode, Post: a.Encounter.Post, Subject: "adjudication:" + string(id), Purpose: watchlist.PurposeBorderCheck,
+	stamp := r.Records.Stamp()
+	event := &watchlist.AuditEvent{
+		Kind: watchlist.AuditSearch, Operation: watchlist.SearchAgainOperation, Principal: string(stamp.Node), Role: watchlist.RoleNode,
+		Post: cmp.Or(a.Encounter.Post, r.Post), Subject: "adjudication:" + string(id), Purpose: watchlist.PurposeBorderCheck,
 		Reason: "the traveller of the stop " + a.Ticket() + " is searched again before a handover or a release",
-	}}
-	c.SetStamp(r.Node.Consensus.Stamp())
+		Index:  stamp.AppliedIndex, StateHash: stamp.StateHash, Outcome: "ok",
+	}
 	found, err := r.findOtherWarrants(stop)
 	if err != nil {
 		return err
 	}
-	if _, err := r.findLeads(ctx, c, stop, makeProbes(stop.ListIdentities()), found); err != nil {
+	if _, err := r.findLeads(ctx, event, stop, makeProbes(stop.ListIdentities()), found); err != nil {
 		return err
 	}
 	dropEvidence(found) // So far, listed identities were compared and not the traveller.
 	probes := makeProbes(papers)
-	hasSearched, err := r.findLeads(ctx, c, stop, probes, found)
+	hasSearched, err := r.findLeads(ctx, event, stop, probes, found)
 	if err != nil {
 		return err
 	}
-	if err := r.findLeadsByFace(ctx, c, stop, probes, photos, found); err != nil {
+	if err := r.findLeadsByFace(ctx, event, stop, probes, photos, found); err != nil {
 		// No release waits for the face engine. The papers' result counts, and the next look tries again.
-		r.Logger.Warn("a held person's photo could not be searched again; it is tried again", "record", string(id), "error", err)
+		r.Records.Log.Warn("a held person's photo could not be searched again; it is tried again", "record", string(id), "error", err)
 		basis = searchBasis{corrections: -1}
 	}
 	// An alert may have come back during the search, and its old lead with it.
@@ -155,12 +164,12 @@ func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.Adjudicat
 	maps.DeleteFunc(found, func(_ watchlist.EntryID, x foundLead) bool {
 		return x.Entry != nil && !present.LacksLead(x.Entry, x.CarriedBy...)
 	})
-	r.referFound(c, stop[0].Record, found)
+	r.referFound(event, stop[0].Record, found)
 	if stop.Has(lifecycle.AwaitsSearch) {
-		done := &watchlist.ReleaseSearch{At: r.Now().UnixMilli(), LacksPapers: !hasSearched}
-		c.Event.Findings = append(c.Event.Findings, watchlist.Finding{Encounter: a.Encounter, Search: done, Basis: &watchlist.Basis{}})
+		done := &watchlist.ReleaseSearch{At: r.Records.Now().UnixMilli(), LacksPapers: !hasSearched}
+		event.Findings = append(event.Findings, watchlist.Finding{Encounter: a.Encounter, Search: done, Basis: &watchlist.Basis{}})
 	}
-	if err := r.Audit.Record(ctx, c, "ok"); err != nil {
+	if _, err := r.Audit.Append(ctx, *event); err != nil {
 		return err
 	}
 	r.searchedWith.Store(a.Stop.ID, basis)
@@ -172,7 +181,7 @@ func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.Adjudicat
 func (r *ReleaseSearcher) readTraveller(
 	ctx context.Context, a *watchlist.Adjudication,
 ) (papers []*watchlist.Entry, photos []watchlist.Photo, _ error) {
-	attachment, _, err := r.Node.Referrals.Attachment(ctx, a)
+	attachment, _, err := r.Referrals.Attachment(ctx, a)
 	if err != nil || attachment == nil {
 		return nil, nil, err
 	}
@@ -190,14 +199,14 @@ func (r *ReleaseSearcher) readTraveller(
 func (r *ReleaseSearcher) isLeftToPost(stop lifecycle.Stop) bool {
 	return stop.Has(func(a *watchlist.Adjudication) bool {
 		post, _ := watchlist.SplitAccount(a.Encounter.By)
-		return post != "" && r.Now().UnixMilli() < max(a.ChangedAt, a.EndedAt)+postSearchTimeout
+		return post != "" && r.Records.Now().UnixMilli() < max(a.ChangedAt, a.EndedAt)+postSearchTimeout
 	})
 }
 
 // awaitIndexes waits until the indexes have all that the registry has, since they follow it by a moment.
 func (r *ReleaseSearcher) awaitIndexes(ctx context.Context) error {
-	index, _, _ := r.Node.Registry.Position()
-	return r.Node.Consensus.WaitIndex(ctx, index)
+	index, _, _ := r.Records.Registry.Position()
+	return r.WaitIndex(ctx, index)
 }
 
 // foundLead is a candidate or, if its Entry is nil, a reported document.
@@ -217,9 +226,9 @@ func dropEvidence(found candidateSet) {
 
 func (x foundLead) makeEncounter(search watchlist.Encounter) (watchlist.Encounter, watchlist.Action) {
 	if x.Entry == nil {
-		return access.MakeDocumentEncounter(search, x.document), watchlist.ActionSeizeDocument
+		return MakeDocumentEncounter(search, x.document), watchlist.ActionSeizeDocument
 	}
-	e := access.MakeEncounter(search, x.Candidate)
+	e := MakeEncounter(search, x.Candidate)
 	e.Discreet = x.Entry.Minor(search.At) // The first line is shown no minor.
 	return e, x.Entry.Action
 }
@@ -229,15 +238,15 @@ func (r *ReleaseSearcher) findOtherWarrants(stop lifecycle.Stop) (candidateSet, 
 	found := candidateSet{}
 	for _, l := range stop.SortByAge().ListPursued() {
 		search := &l.Record.Encounter
-		for _, id := range r.Node.Listing.ListWarrants(l.FindPerson()) {
-			e, err := r.Records.Node.Registry.Entry(id)
+		for _, id := range r.ListWarrants(l.FindPerson()) {
+			e, err := r.Records.Registry.Entry(id)
 			if errors.Is(err, watchlist.ErrNotFound) {
 				continue
 			}
 			if err != nil {
 				return nil, err
 			}
-			if e.Matchable(r.Now().UnixMilli()) && l.ExtendsTo(e) && stop.LacksLead(e) && len(found) < maxOtherLeads {
+			if e.Matchable(r.Records.Now().UnixMilli()) && l.ExtendsTo(e) && stop.LacksLead(e) && len(found) < MaxOtherLeads {
 				x := watchlist.Candidate{Entry: e, Band: search.Band, CarriedBy: search.Kinds(), Unsettled: search.IsUnsettled()}
 				found[id] = foundLead{Candidate: x}
 			}
@@ -248,11 +257,11 @@ func (r *ReleaseSearcher) findOtherWarrants(stop lifecycle.Stop) (candidateSet, 
 
 // findLeads runs each probe, and adds to found the candidates that the stop lacks. hasSearched is false if none could be searched.
 func (r *ReleaseSearcher) findLeads(
-	ctx context.Context, c *request.Call, stop lifecycle.Stop, probes []watchlist.Probe, found candidateSet,
+	ctx context.Context, event *watchlist.AuditEvent, stop lifecycle.Stop, probes []watchlist.Probe, found candidateSet,
 ) (hasSearched bool, _ error) {
 	for _, probe := range probes {
-		probe.Purpose, probe.Reason, probe.Limit = c.Event.Purpose, c.Event.Reason, maxOtherLeads
-		lead, err := r.Node.Matcher.Match(ctx, probe)
+		probe.Purpose, probe.Reason, probe.Limit = event.Purpose, event.Reason, MaxOtherLeads
+		lead, err := r.Match(ctx, probe)
 		if _, isUnfit := errors.AsType[watchlist.ValidationError](err); isUnfit {
 			continue // The officer sent nothing that is a name.
 		}
@@ -260,20 +269,20 @@ func (r *ReleaseSearcher) findLeads(
 			return false, err
 		}
 		hasSearched = true
-		c.SetStamp(lead.Stamp)
-		c.Event.Query, c.Event.Models = lead.Query, lead.Models
+		event.Index, event.StateHash = lead.Stamp.AppliedIndex, lead.Stamp.StateHash
+		event.Query, event.Models = lead.Query, lead.Models
 		for _, cleared := range lead.Suppressed {
 			if x, isFound := found[cleared]; isFound && !stop.IsConfirmedAs(x.Entry) {
 				delete(found, cleared)
 			}
 		}
 		for _, x := range lead.Candidates {
-			if isNewLead(stop, x, lead.Candidates) && len(found) < maxOtherLeads {
+			if isNewLead(stop, x, lead.Candidates) && len(found) < MaxOtherLeads {
 				found[x.Entry.ID] = foundLead{Candidate: x}
 			}
 		}
 		for _, d := range lead.Documents {
-			if stop.LacksReport(d) && len(found) < maxOtherLeads {
+			if stop.LacksReport(d) && len(found) < MaxOtherLeads {
 				found[watchlist.EntryID(d.Report.ID)] = foundLead{document: d}
 			}
 		}
@@ -283,7 +292,8 @@ func (r *ReleaseSearcher) findLeads(
 
 // findLeadsByFace searches the traveller's photos with the last of his papers, as the desk would. A photo that can't be used is no error.
 func (r *ReleaseSearcher) findLeadsByFace(
-	ctx context.Context, c *request.Call, stop lifecycle.Stop, papers []watchlist.Probe, photos []watchlist.Photo, found candidateSet,
+	ctx context.Context, event *watchlist.AuditEvent, stop lifecycle.Stop, papers []watchlist.Probe, photos []watchlist.Photo,
+	found candidateSet,
 ) error {
 	if len(photos) == 0 {
 		return nil
@@ -293,7 +303,7 @@ func (r *ReleaseSearcher) findLeadsByFace(
 		probe = papers[len(papers)-1]
 	}
 	probe.Photos = photos
-	_, err := r.findLeads(ctx, c, stop, []watchlist.Probe{probe}, found)
+	_, err := r.findLeads(ctx, event, stop, []watchlist.Probe{probe}, found)
 	if _, isRefused := errors.AsType[*watchlist.FaceError](err); isRefused || errors.Is(err, watchlist.ErrFaceSearchOff) {
 		return nil
 	}
@@ -346,23 +356,27 @@ func makeProbesOf(e *watchlist.Entry) (probes []watchlist.Probe) {
 }
 
 // referFound adds to the audit event the findings that make the candidates leads of a record's stop.
-func (r *ReleaseSearcher) referFound(c *request.Call, a *watchlist.Adjudication, found candidateSet) {
+func (r *ReleaseSearcher) referFound(event *watchlist.AuditEvent, a *watchlist.Adjudication, found candidateSet) {
 	if len(found) == 0 {
 		return
 	}
 	ids := slices.Sorted(maps.Keys(found))
 	// A post and its home may both search. The id follows from what was found, so that both open the same records.
-	c.Event.Query = watchlist.QueryID(uuid.NewSHA1(uuid.NameSpaceOID, fmt.Append(nil, a.Stop.ID, len(a.Siblings), ids)).String())
+	event.Query = watchlist.QueryID(uuid.NewSHA1(uuid.NameSpaceOID, fmt.Append(nil, a.Stop.ID, len(a.Siblings), ids)).String())
 	search := a.Encounter
-	search.Query, search.At, search.Node = c.Event.Query, r.Now().UnixMilli(), r.Node.Consensus.Stamp().Node
+	search.Query, search.At, search.Node = event.Query, r.Records.Now().UnixMilli(), r.Records.Stamp().Node
 	for _, id := range ids {
 		e, action := found[id].makeEncounter(search)
-		c.RecordSubject(id, found[id].Entry == nil)
+		if found[id].Entry == nil {
+			event.Reports = append(event.Reports, watchlist.ReportID(id))
+		} else {
+			event.Entries = append(event.Entries, id)
+		}
 		step := &watchlist.VerdictStep{
 			ID: string(search.Query), Verdict: watchlist.VerdictPossible, By: string(search.Node), Role: watchlist.RoleNode,
 			Post: search.Post, At: search.At, Kept: true,
 		}
 		basis := &watchlist.Basis{InForce: true, Action: action}
-		c.Event.Findings = append(c.Event.Findings, watchlist.Finding{Encounter: e, Step: step, Basis: basis, SameAs: a.ID, IsOtherLead: true})
+		event.Findings = append(event.Findings, watchlist.Finding{Encounter: e, Step: step, Basis: basis, SameAs: a.ID, IsOtherLead: true})
 	}
 }

@@ -4,24 +4,22 @@ import (
 	"context"
 	"errors"
 	"sync"
-	"sync/atomic"
 	"time"
 
-	"vigie/api/internal/request"
-	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
 // Handover tells the cluster of the sessions that began or ended at this node while it was cut off.
 type Handover struct {
-	*request.Env
-	Authenticator *account.Authenticator
+	*link
+	Authenticator *Authenticator
 
 	mu       sync.Mutex // held while the cluster is told of a session
 	failedAt time.Time  // when the cluster last failed to take one; guarded by mu
 
-	isDelivering atomic.Bool // whether deliverSoon is at work
+	// kept wakes Run.
+	kept chan struct{}
 }
 
 // HandoverPause is how long no session is handed over after the cluster failed to take one, because each try delays somebody's
@@ -29,17 +27,17 @@ type Handover struct {
 const HandoverPause = 15 * time.Second
 
 // SyncSession runs before every request of a known caller. It reports whether the caller's session is still valid.
-func (h *Handover) SyncSession(ctx context.Context, who *account.Identity) bool {
+func (h *Handover) SyncSession(ctx context.Context, who *Identity) bool {
 	h.deliverLogout(ctx)
 	return !who.Local || h.handOver(ctx, who.TokenHash)
 }
 
 // tryLock takes mu if the cluster can be told of a session now, and reports whether it did.
 func (h *Handover) tryLock() bool {
-	if !h.Node.Consensus.Stamp().Connected || !h.mu.TryLock() {
+	if !h.consensus.Stamp().Connected || !h.mu.TryLock() {
 		return false
 	}
-	if h.Now().Sub(h.failedAt).Abs() < HandoverPause {
+	if h.now().Sub(h.failedAt).Abs() < HandoverPause {
 		h.mu.Unlock()
 		return false
 	}
@@ -49,61 +47,64 @@ func (h *Handover) tryLock() bool {
 // ResumeLogouts takes up the logouts that the node's last run has left in a file.
 func (h *Handover) ResumeLogouts(file string) {
 	h.logLogoutFault(h.Authenticator.Logouts.Open(file))
-	h.deliverSoon()
 }
 
-// keepLogout ends sessions at this node, until the cluster has dropped them.
-func (h *Handover) keepLogout(logout account.PendingLogout) {
+// KeepLogout ends sessions at this node, until the cluster has dropped them.
+func (h *Handover) KeepLogout(logout PendingLogout) {
 	h.logLogoutFault(h.Authenticator.Logouts.Add(logout))
+	select {
+	case h.kept <- struct{}{}:
+	default:
+	}
 }
 
 // logLogoutFault only logs, because a bad disk must neither keep a person signed in nor stop the node.
 func (h *Handover) logLogoutFault(err error) {
 	if err != nil {
-		h.Logger.Error("logouts that the cluster has not taken may not outlast a restart", "event", "logouts_unsaved", "error", err)
+		h.log.Error("logouts that the cluster has not taken may not outlast a restart", "event", "logouts_unsaved", "error", err)
 	}
 }
 
 // logoutPause is the time between two tries to tell the cluster of a logout.
 const logoutPause = time.Second
 
-// deliverSoon tells the cluster of all logouts without waiting for requests, until none is left or the node stops.
-func (h *Handover) deliverSoon() {
-	hasWork := func() bool {
-		_, isPending := h.Authenticator.Logouts.FindNext(h.Now())
-		return isPending && !h.Stopping.Load()
-	}
-	if !hasWork() || !h.isDelivering.CompareAndSwap(false, true) {
-		return
-	}
-	go func() {
-		time.Sleep(logoutPause)
-		for hasWork() && h.deliverLogout(context.Background()) {
+// Run tells the cluster of all logouts without waiting for requests, until ctx ends.
+func (h *Handover) Run(ctx context.Context) {
+	for {
+		var again <-chan time.Time
+		if _, isPending := h.Authenticator.Logouts.FindNext(h.now()); isPending {
+			again = time.After(logoutPause)
 		}
-		h.isDelivering.Store(false)
-		h.deliverSoon()
-	}()
+		select {
+		case <-ctx.Done():
+			return
+		case <-h.kept:
+		case <-again:
+			for ctx.Err() == nil && h.deliverLogout(ctx) {
+			}
+		}
+	}
 }
 
 // deliverLogout has the cluster take one logout, and reports whether it did.
 func (h *Handover) deliverLogout(ctx context.Context) bool {
 	logouts := &h.Authenticator.Logouts
-	if _, isPending := logouts.FindNext(h.Now()); !isPending || !h.tryLock() {
+	if _, isPending := logouts.FindNext(h.now()); !isPending || !h.tryLock() {
 		return false
 	}
 	defer h.mu.Unlock()
-	logout, isPending := logouts.FindNext(h.Now()) // Whoever held mu may have delivered the first.
+	logout, isPending := logouts.FindNext(h.now()) // Whoever held mu may have delivered the first.
 	if !isPending {
 		return false
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), h.ReadTimeout)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), readTimeout)
 	defer cancel()
-	r, err := h.Node.Consensus.Propose(ctx, command.New(logout.Actor, logout.Drop))
+	r, err := h.consensus.Propose(ctx, command.New(logout.Actor, logout.Drop))
 	if err == nil {
-		err = h.Node.Consensus.WaitIndex(ctx, r.Index) // Until then the sessions would hold here again.
+		err = h.consensus.WaitIndex(ctx, r.Index) // Until then the sessions would hold here again.
 	}
 	if err != nil {
-		h.failedAt = h.Now()
+		h.failedAt = h.now()
 		return false
 	}
 	h.logLogoutFault(logouts.Remove(logout))
@@ -119,23 +120,23 @@ func (h *Handover) handOver(ctx context.Context, hash string) bool {
 	defer h.mu.Unlock()
 	l, ok := h.Authenticator.Local.Get(hash)
 	if !ok {
-		_, err := h.Node.Accounts.Session(hash)
+		_, err := h.accounts.Session(hash)
 		return err == nil // handed over by now, or refused
 	}
 	later := func() bool {
-		h.failedAt = h.Now()
+		h.failedAt = h.now()
 		return true // it is tried again with a later request
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), h.ReadTimeout)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), readTimeout)
 	defer cancel()
-	if h.Node.Consensus.Linearizable(ctx) != nil {
+	if h.consensus.Linearizable(ctx) != nil {
 		return later()
 	}
-	if _, err := h.Node.Accounts.Session(hash); err == nil {
+	if _, err := h.accounts.Session(hash); err == nil {
 		h.Authenticator.Local.Drop(hash) // an earlier try came further than its answer
 		return true
 	}
-	u, err := h.Node.Accounts.User(l.User)
+	u, err := h.accounts.User(l.User)
 	if errors.Is(err, watchlist.ErrNotFound) || err == nil && (u.Disabled || l.PasswordHash != "" && l.PasswordHash != u.PasswordHash) {
 		h.Authenticator.Local.Drop(hash)
 		return false
@@ -147,8 +148,8 @@ func (h *Handover) handOver(ctx context.Context, hash string) bool {
 	if l.Passkey.ID != nil {
 		body = command.PasskeyUse{ID: l.Passkey.ID, Counter: l.Passkey.Counter, Session: l.Session, Account: u.Revision}
 	}
-	r, err := h.Node.Consensus.Propose(ctx, command.New(string(l.User), body))
-	if err != nil || r.Code == command.OK && h.Node.Consensus.WaitIndex(ctx, r.Index) != nil {
+	r, err := h.consensus.Propose(ctx, command.New(string(l.User), body))
+	if err != nil || r.Code == command.OK && h.consensus.WaitIndex(ctx, r.Index) != nil {
 		return later()
 	}
 	h.Authenticator.Local.Drop(hash)
