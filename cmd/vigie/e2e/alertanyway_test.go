@@ -26,9 +26,7 @@ func TestE2EAlertAnyway(t *testing.T) {
 	}
 	mustPatch := func(body string) string {
 		r := patch(body)
-		if r.status != http.StatusOK {
-			t.Fatalf("change: %d %s", r.status, r.body)
-		}
+		r.expect(t, http.StatusOK)
 		return string(r.body)
 	}
 	mustPatch(`{"parents":null}`)

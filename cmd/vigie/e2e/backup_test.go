@@ -31,9 +31,7 @@ func TestE2EBackup(t *testing.T) {
 		in := list.EntryInput(&entries[i])
 		in.CaseReference = fmt.Sprintf("BACKUP-%d", i)
 		r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", in.CaseReference)
-		if r.status != http.StatusCreated {
-			t.Fatalf("%d %s", r.status, r.body)
-		}
+		r.expect(t, http.StatusCreated)
 		r.decode(t, &last)
 		if i == 0 {
 			first = last

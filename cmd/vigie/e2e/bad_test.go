@@ -49,9 +49,7 @@ func testE2EBadInput(t *testing.T, c *clustertest.Cluster, engine bool) {
 	good := list.EntryInput(&entries[2])
 	good.Documents = []client.Document{{Type: "passport", Number: "BI7351094", Issuer: "UTO"}}
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, good), "Idempotency-Key", "e2e-bad-base")
-	if r.status != http.StatusCreated {
-		t.Fatalf("base entry: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusCreated)
 	var base client.EntryWritten
 	r.decode(t, &base)
 	cases := append(requestCases(t, good, base.Id), photoCases(t, engine)...)

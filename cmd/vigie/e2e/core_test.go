@@ -147,9 +147,7 @@ func testE2EFaces(t *testing.T, c *clustertest.Cluster) {
 			t.Logf("a photo of group %s was refused: %s", p.group, r.code())
 			continue
 		}
-		if r.status != 201 {
-			t.Fatalf("enrol: %d %s", r.status, r.body)
-		}
+		r.expect(t, 201)
 		var w client.EntryWritten
 		r.decode(t, &w)
 		p.entry, index = w.Id, w.Index
@@ -191,9 +189,7 @@ func matchOnEveryNode(t *testing.T, c *clustertest.Cluster, pairs []pair, index 
 				t.Logf("a probe of group %s was refused: %s", p.group, r.code())
 				break
 			}
-			if r.status != 200 {
-				t.Fatalf("match: %d %s", r.status, r.body)
-			}
+			r.expect(t, 200)
 			var lead client.Lead
 			r.decode(t, &lead)
 			checkStamp(t, c, n, lead.Stamp, index)

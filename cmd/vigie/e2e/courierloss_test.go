@@ -35,9 +35,7 @@ func TestE2ECourierLoss(t *testing.T) {
 		t.Helper()
 		entry := strings.NewReplacer(`"specimen": true`, `"specimen": true, "releasable_to": ["MLI"]`, "DIALLO", name, "O00012345", "L"+name).Replace(exampleEntry(t))
 		r := call(t, n.sen, 0, "POST", "/v1/entries", []byte(entry), "Idempotency-Key", "courier-"+name)
-		if r.status != http.StatusCreated {
-			t.Fatalf("%d %s", r.status, r.body)
-		}
+		r.expect(t, http.StatusCreated)
 		var w client.EntryWritten
 		r.decode(t, &w)
 		return w.Id

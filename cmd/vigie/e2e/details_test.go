@@ -31,9 +31,7 @@ func detailedEntry() client.EntryInput {
 func enrolDetailed(t *testing.T, c *clustertest.Cluster) (w client.EntryWritten) {
 	t.Helper()
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, detailedEntry()), "Idempotency-Key", "detailed-entry")
-	if r.status != http.StatusCreated {
-		t.Fatalf("create: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusCreated)
 	r.decode(t, &w)
 	return w
 }
@@ -64,9 +62,7 @@ func TestE2EDetails(t *testing.T) {
 	awaitEntry(t, o.post, "the details at the post", id, hasDetails)
 	r := call(t, o.home, 0, "PATCH", "/v1/entries/"+id, []byte(`{"warnings":null}`),
 		"If-Match", `"1"`, "Content-Type", "application/merge-patch+json")
-	if r.status != http.StatusOK {
-		t.Fatalf("change: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusOK)
 	awaitEntry(t, o.post, "the change at the post", id, func(e *client.Entry) bool { return len(e.Warnings) == 0 && e.Contact != "" })
 	o.homeV.has(string(call(t, o.home, 0, "GET", "/v1/entries/"+id+"/changes", nil).body), `"field":"warnings"`, `"before":["armed"]`)
 }

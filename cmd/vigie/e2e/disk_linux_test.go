@@ -99,9 +99,7 @@ func TestE2EFullDisk(t *testing.T) {
 	defer cancel()
 	w := newDiskWriter(c)
 	for i := range 9 {
-		if r := w.write(t, i%3); r.status != http.StatusCreated {
-			t.Fatalf("write: %d %s", r.status, r.body)
-		}
+		w.write(t, i%3).expect(t, http.StatusCreated)
 	}
 	full, err := c.Leader(ctx)
 	must(t, err)
@@ -178,9 +176,7 @@ func TestE2EHungDisk(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 4*patience)
 	defer cancel()
 	w := newDiskWriter(c)
-	if r := w.write(t, 0); r.status != http.StatusCreated {
-		t.Fatalf("write: %d %s", r.status, r.body)
-	}
+	w.write(t, 0).expect(t, http.StatusCreated)
 	hung, err := c.Leader(ctx)
 	must(t, err)
 	release := holdSyncs(t, strace, c.PID(hung))

@@ -32,9 +32,7 @@ func TestE2EDivergedNode(t *testing.T) {
 	in := list.EntryInput(&demo.SpecimenEntries(2, time.Now())[0])
 	in.CaseReference = "DIVERGE-1"
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "diverge-1")
-	if r.status != http.StatusCreated {
-		t.Fatalf("%d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusCreated)
 	var w client.EntryWritten
 	r.decode(t, &w)
 	if _, err := c.Converge(t.Context(), uint64(w.Index)); err != nil {

@@ -34,9 +34,7 @@ func TestE2EEdgePostPhoto(t *testing.T) {
 		in := list.EntryInput(&demo.SpecimenEntries(3, time.Now())[2])
 		in.Documents, in.Faces = nil, []client.FaceInput{{Photo: client.PhotoInput{Image: photo(n)}}}
 		r := call(t, o.home, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "edge-photo-"+n)
-		if r.status != http.StatusCreated {
-			t.Fatalf("enrol: %d %s", r.status, r.body)
-		}
+		r.expect(t, http.StatusCreated)
 		var w client.EntryWritten
 		r.decode(t, &w)
 		ids = append(ids, w)

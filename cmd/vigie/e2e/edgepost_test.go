@@ -50,9 +50,7 @@ func (o *outpost) enrols(name string, action watchlist.Action) {
 	e.Names, e.Action = []watchlist.Name{{Kind: watchlist.NamePrimary, Script: watchlist.ScriptLatin, Full: name}}, action
 	e.Documents = []watchlist.Document{{Type: "passport", Number: "A" + strings.Repeat("7", len(name)-8), Issuer: "SEN", Status: watchlist.DocumentValid}}
 	r := call(o.t, o.home, 0, "POST", "/v1/entries", mustJSON(o.t, list.EntryInput(&e)))
-	if r.status != http.StatusCreated {
-		o.t.Fatalf("enrol: %d %s", r.status, r.body)
-	}
+	r.expect(o.t, http.StatusCreated)
 	var w client.EntryWritten
 	r.decode(o.t, &w)
 	o.entries[name] = w.Id
@@ -84,9 +82,7 @@ func (o *outpost) join() {
 func (o *outpost) finds(name string) bool {
 	o.t.Helper()
 	r := call(o.t, o.post, 0, "POST", "/v1/match", mustJSON(o.t, client.MatchRequest{Names: []client.ProbeName{{Full: name}}, Purpose: "test", Reason: "end-to-end test"}))
-	if r.status != http.StatusOK {
-		o.t.Fatalf("match: %d %s", r.status, r.body)
-	}
+	r.expect(o.t, http.StatusOK)
 	var l client.Lead
 	r.decode(o.t, &l)
 	for _, c := range l.Candidates {
@@ -236,9 +232,7 @@ func TestE2EEdgePostNeighbour(t *testing.T) {
 	setPolicy(t, mali, "grants:\n  - partner: SEN\n    groups: [identity]\ncaveats: []\n")
 	entry := strings.Replace(exampleEntry(t), `"specimen": true`, `"specimen": true, "releasable_to": ["SEN"]`, 1)
 	r := call(t, mali, 0, "POST", "/v1/entries", []byte(entry), "Idempotency-Key", "edge-neighbour")
-	if r.status != http.StatusCreated {
-		t.Fatalf("enrol: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusCreated)
 	var w client.EntryWritten
 	r.decode(t, &w)
 	o.entries["Mamadou Diallo"] = w.Id

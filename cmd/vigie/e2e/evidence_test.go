@@ -28,9 +28,8 @@ func testE2EEvidence(t *testing.T, c *clustertest.Cluster) {
 	hit := h.report(h.officer, h.match(h.officer, "Ysolde Wxocourt"), "confirmed")
 	h.waits(1, entry, 1)
 	h.second.ok("hit", "decide", hit.Id, "--verdict", "confirmed", "--ground", "fingerprints")
-	if r := call(t, c, 0, "PATCH", "/v1/entries/"+entry, []byte(`{"offence":"changed after the hit"}`), "If-Match", `"1"`, "Content-Type", "application/merge-patch+json"); r.status != 200 {
-		t.Fatalf("patch: %d %s", r.status, r.body)
-	}
+	call(t, c, 0, "PATCH", "/v1/entries/"+entry, []byte(`{"offence":"changed after the hit"}`), "If-Match", `"1"`, "Content-Type",
+		"application/merge-patch+json").expect(t, 200)
 	admin, file := newAccount(t, c, "court.greffe", "administrator", 0), filepath.Join(t.TempDir(), "dossier.zip")
 	export := []string{"hit", "export", hit.Id, "--to", file, "--recipient", "Tribunal de Dakar", "--reason", "requisition 112/2026"}
 	h.second.fails(exitFailure, "403", export...)

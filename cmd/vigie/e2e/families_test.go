@@ -40,9 +40,7 @@ func newFamilyWorld(t *testing.T, c *clustertest.Cluster) *familyWorld {
 	in.Documents = nil // others enrol the same person
 	in.Faces = []client.FaceInput{{Template: madeUpTemplate(t, 4242)}}
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "e2e-families-entry")
-	if r.status != 201 {
-		t.Fatalf("enrol: %d %s", r.status, r.body)
-	}
+	r.expect(t, 201)
 	var w client.EntryWritten
 	r.decode(t, &w)
 	return &familyWorld{t, c, w.Id, w.Index}

@@ -38,9 +38,7 @@ func newPostWithoutList(o *outpost, name, binary string) *outpost {
 // enrolFirstList adds the entries of the first list with the numbers from first up to end.
 func (o *outpost) enrolFirstList(first, end int) {
 	for _, e := range demo.SpecimenEntries(firstListSize, time.Now())[first:end] {
-		if r := call(o.t, o.home, 0, "POST", "/v1/entries", mustJSON(o.t, list.EntryInput(&e))); r.status != http.StatusCreated {
-			o.t.Fatalf("enrol: %d %s", r.status, r.body)
-		}
+		call(o.t, o.home, 0, "POST", "/v1/entries", mustJSON(o.t, list.EntryInput(&e))).expect(o.t, http.StatusCreated)
 	}
 }
 

@@ -154,6 +154,14 @@ func (r reply) decode(t *testing.T, into any) {
 	}
 }
 
+// expect ends the test unless the reply has a status.
+func (r reply) expect(t *testing.T, status int) {
+	t.Helper()
+	if r.status != status {
+		t.Fatalf("status %d, want %d: %s", r.status, status, r.body)
+	}
+}
+
 // code is the problem code of a refusal.
 func (r reply) code() string {
 	var p struct {

@@ -52,9 +52,7 @@ func (h *hitWorld) enrols(name string, action watchlist.Action) string {
 	e.Names, e.Documents, e.Action = []watchlist.Name{{Kind: watchlist.NamePrimary, Script: watchlist.ScriptLatin, Full: name}}, nil, action
 	e.Births, e.Sex, e.Nationalities = nil, "", nil // they would rule the namesake of clears out
 	r := call(h.t, h.c, 0, "POST", "/v1/entries", mustJSON(h.t, list.EntryInput(&e)), "Idempotency-Key", "e2e-hits-"+strings.ReplaceAll(name, " ", "-"))
-	if r.status != 201 {
-		h.t.Fatalf("enrol: %d %s", r.status, r.body)
-	}
+	r.expect(h.t, 201)
 	var w client.EntryWritten
 	r.decode(h.t, &w)
 	if _, err := h.c.Converge(h.t.Context(), uint64(w.Index)); err != nil {

@@ -32,9 +32,7 @@ func testE2EImpact(t *testing.T, c *clustertest.Cluster) {
 	ask := func(travellers float64) (out client.Impact) {
 		t.Helper()
 		r := call(t, c, 0, "POST", "/v1/entries/"+draft.Id+"/impact", mustJSON(t, client.ImpactRequest{Purpose: "investigation", Reason: "end-to-end test", TravellersPerDay: travellers}))
-		if r.status != 200 {
-			t.Fatalf("impact: %d %s", r.status, r.body)
-		}
+		r.expect(t, 200)
 		r.decode(t, &out)
 		return out
 	}

@@ -106,9 +106,7 @@ func newLifeWorld(t *testing.T) *lifeWorld {
 func (w *lifeWorld) signIn(user object) {
 	const password = "a long secret sentence"
 	user["password"], user["must_change"] = password, false
-	if r := call(w.t, w.desk, 0, "POST", "/v1/users", mustJSON(w.t, user)); r.status != http.StatusCreated {
-		w.t.Fatalf("%d %s", r.status, r.body)
-	}
+	call(w.t, w.desk, 0, "POST", "/v1/users", mustJSON(w.t, user)).expect(w.t, http.StatusCreated)
 	var session struct{ Token string }
 	login := mustJSON(w.t, object{"login": user["login"], "password": password})
 	call(w.t, w.desk, 0, "POST", "/v1/sessions", login, "Authorization", "").decode(w.t, &session)

@@ -67,9 +67,7 @@ func (d *disaster) addEntry(name, countries string) string {
 func (d *disaster) patchEntry(path, patch string) {
 	d.t.Helper()
 	r := call(d.t, d.home, 0, "PATCH", path, []byte(patch), "If-Match", `"1"`, "Content-Type", "application/merge-patch+json")
-	if r.status != http.StatusOK {
-		d.t.Fatalf("change: %d %s", r.status, r.body)
-	}
+	r.expect(d.t, http.StatusOK)
 }
 
 // waitHeld waits until a cluster holds the records at these paths.

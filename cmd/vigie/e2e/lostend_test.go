@@ -42,9 +42,7 @@ func TestE2ELostEnd(t *testing.T) {
 		t.Helper()
 		entry := strings.NewReplacer(`"specimen": true`, `"specimen": true, "releasable_to": ["MLI"]`, "DIALLO", strings.ToUpper(name), "O00012345", fmt.Sprintf("LOST%05d", number)).Replace(exampleEntry(t))
 		r := call(t, n.sen, 0, "POST", "/v1/entries", []byte(entry), "Idempotency-Key", "lost-"+name)
-		if r.status != http.StatusCreated {
-			t.Fatalf("%d %s", r.status, r.body)
-		}
+		r.expect(t, http.StatusCreated)
 		var w client.EntryWritten
 		r.decode(t, &w)
 		return w.Id
@@ -62,9 +60,8 @@ func TestE2ELostEnd(t *testing.T) {
 	photographed := enrolStopped(t, n.sen, looked, bytes.Repeat([]byte{0xff, 0xd8, 8}, 1000))
 	must(t, n.sen.Restart(t.Context(), 0))
 	later := write(3, "Ndiayexu")
-	if r := call(t, n.sen, 0, "PATCH", "/v1/entries/"+changed, []byte(`{"names":[{"kind":"primary","full":"Ousmane SPECIMENCHANGE"}]}`), "If-Match", `"1"`, "Content-Type", "application/merge-patch+json"); r.status != http.StatusOK {
-		t.Fatalf("change: %d %s", r.status, r.body)
-	}
+	call(t, n.sen, 0, "PATCH", "/v1/entries/"+changed, []byte(`{"names":[{"kind":"primary","full":"Ousmane SPECIMENCHANGE"}]}`), "If-Match",
+		`"1"`, "Content-Type", "application/merge-patch+json").expect(t, http.StatusOK)
 	n.senV.ok("entry", "withdraw", gone, "--reason", "found")
 	n.until(t, "a later entry", "Mamadou Ndiayexu", later, true)
 	n.until(t, "a change", "Ousmane Specimenchange", changed, true)

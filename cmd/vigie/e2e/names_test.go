@@ -26,9 +26,7 @@ func enrolName(t *testing.T, c *clustertest.Cluster, key, full string) client.En
 	in := list.EntryInput(&demo.SpecimenEntries(3, time.Now())[2])
 	in.Names, in.Documents = []client.Name{{Kind: "primary", Full: full}}, nil
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", key)
-	if r.status != http.StatusCreated {
-		t.Fatalf("enrol: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusCreated)
 	var w client.EntryWritten
 	r.decode(t, &w)
 	return w
@@ -40,9 +38,7 @@ func matchName(t *testing.T, c *clustertest.Cluster, full string, index int64) (
 	t.Helper()
 	req := client.MatchRequest{Names: []client.ProbeName{{Full: full}}, Purpose: "test", Reason: "end-to-end test", MinIndex: index, Limit: 50}
 	r := call(t, c, 0, "POST", "/v1/match", mustJSON(t, req))
-	if r.status != http.StatusOK {
-		t.Fatalf("match: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusOK)
 	var lead client.Lead
 	r.decode(t, &lead)
 	for _, x := range lead.Candidates {

@@ -200,9 +200,7 @@ func TestE2EObservability(t *testing.T) {
 	in := list.EntryInput(&demo.SpecimenEntries(1, time.Now())[0])
 	in.Names[0].Full = planted + " Quelquun"
 	r := call(t, c, 0, http.MethodPost, "/v1/entries", mustJSON(t, in))
-	if r.status != http.StatusCreated {
-		t.Fatalf("%d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusCreated)
 	first, err := c.Leader(t.Context())
 	must(t, err)
 	v.ok("match", "name", planted, "--purpose", "test", "--reason", "end-to-end", "--server", c.URL(first))
@@ -210,9 +208,7 @@ func TestE2EObservability(t *testing.T) {
 	leader, err := c.Leader(t.Context())
 	must(t, err)
 	in.CaseReference = "OBSERVED-2"
-	if r := call(t, c, leader, http.MethodPost, "/v1/entries", mustJSON(t, in)); r.status != http.StatusCreated {
-		t.Fatalf("%d %s", r.status, r.body)
-	}
+	call(t, c, leader, http.MethodPost, "/v1/entries", mustJSON(t, in)).expect(t, http.StatusCreated)
 	// A webhook's metrics exist once there is one.
 	receiver := httptest.NewTLSServer(http.NotFoundHandler())
 	defer receiver.Close()
@@ -301,9 +297,7 @@ func tellsInWords(t *testing.T, c *clustertest.Cluster, v *cli) {
 func exported(t *testing.T, c *clustertest.Cluster, node int) string {
 	t.Helper()
 	r := call(t, c, node, http.MethodGet, "/metrics", nil)
-	if r.status != http.StatusOK {
-		t.Fatalf("%d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusOK)
 	var b strings.Builder
 	for line := range strings.Lines(string(r.body)) {
 		if !strings.HasPrefix(line, "#") {

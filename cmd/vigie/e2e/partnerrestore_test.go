@@ -39,9 +39,7 @@ func TestE2EPartnerRestore(t *testing.T) {
 	v.ok("backup", "--config", filepath.Join(c.Dir(0), "vigie.yaml"), "--to", file, "--recipient", made.Recipient)
 	must(t, c.Restart(t.Context(), 0))
 	// What follows is not in the backup, but the partner has it.
-	if r := call(t, c, 0, "POST", "/v1/entries", entry, "Idempotency-Key", "after-backup"); r.status != http.StatusCreated {
-		t.Fatalf("%d %s", r.status, r.body)
-	}
+	call(t, c, 0, "POST", "/v1/entries", entry, "Idempotency-Key", "after-backup").expect(t, http.StatusCreated)
 	partnerSettled(t, v, "MLI", 1)
 	mali.follow(partnerAddr(t, c, 0), own)
 	must(t, c.Stop(0))

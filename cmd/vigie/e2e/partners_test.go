@@ -46,9 +46,7 @@ func newNeighbours(t *testing.T) *neighbours {
 func (n *neighbours) lead(t *testing.T, node int, name string) client.Lead {
 	t.Helper()
 	r := call(t, n.mali, node, "POST", "/v1/match", mustJSON(t, client.MatchRequest{Names: []client.ProbeName{{Full: name}}, Purpose: "test", Reason: "end-to-end test"}))
-	if r.status != http.StatusOK {
-		t.Fatalf("match: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusOK)
 	var l client.Lead
 	r.decode(t, &l)
 	return l
@@ -89,9 +87,7 @@ func TestE2EPartners(t *testing.T) {
 	n.reportDocuments(t)
 	entry := strings.NewReplacer(`"specimen": true`, `"specimen": true, "releasable_to": ["MLI"]`, "Convicted in 2024.", "plantedfacts", "O00012345", "PLANTEDDOC").Replace(exampleEntry(t))
 	r := call(t, n.sen, 0, "POST", "/v1/entries", []byte(entry), "Idempotency-Key", "neighbours-1")
-	if r.status != http.StatusCreated {
-		t.Fatalf("create: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusCreated)
 	var w client.EntryWritten
 	r.decode(t, &w)
 	n.until(t, "an entry", "Mamadou Diallo", w.Id, true)
@@ -111,9 +107,8 @@ func TestE2EPartners(t *testing.T) {
 	n.searchHeld(t, w.Id)
 
 	path := "/v1/entries/" + w.Id
-	if r := call(t, n.sen, 1, "PATCH", path, []byte(`{"names":[{"kind":"primary","full":"Ousmane SPECIMENCHANGE"}]}`), "If-Match", `"1"`, "Content-Type", "application/merge-patch+json"); r.status != http.StatusOK {
-		t.Fatalf("change: %d %s", r.status, r.body)
-	}
+	call(t, n.sen, 1, "PATCH", path, []byte(`{"names":[{"kind":"primary","full":"Ousmane SPECIMENCHANGE"}]}`), "If-Match", `"1"`,
+		"Content-Type", "application/merge-patch+json").expect(t, http.StatusOK)
 	n.until(t, "a change", "Ousmane Specimenchange", w.Id, true)
 	n.sameHistory(t)
 	if list := n.reported(t); len(list) != 1 || list[0].Issuer != "SEN" {
@@ -178,9 +173,7 @@ func (n *neighbours) reportDocuments(t *testing.T) {
 			"type": "passport", "number": "A7000001", "issuer": issuer, "status": "stolen", "reported": "2026", "reference": "PV 7", "specimen": true,
 			"keep_until": time.Now().AddDate(1, 0, 0).UTC().Format(time.RFC3339), "releasable_to": []string{"MLI"},
 		})
-		if r := call(t, n.sen, 0, "POST", "/v1/documents", body, "Idempotency-Key", "neighbours-document-"+issuer); r.status != http.StatusCreated {
-			t.Fatalf("report: %d %s", r.status, r.body)
-		}
+		call(t, n.sen, 0, "POST", "/v1/documents", body, "Idempotency-Key", "neighbours-document-"+issuer).expect(t, http.StatusCreated)
 	}
 }
 

@@ -60,9 +60,7 @@ func restarted(t *testing.T, c *clustertest.Cluster) {
 func impactOf(t *testing.T, c *clustertest.Cluster, entry string) client.Impact {
 	t.Helper()
 	r := call(t, c, 0, "POST", "/v1/entries/"+entry+"/impact", mustJSON(t, client.ImpactRequest{Purpose: "investigation", Reason: "end-to-end test", TravellersPerDay: 500}))
-	if r.status != 200 {
-		t.Fatalf("impact: %d %s", r.status, r.body)
-	}
+	r.expect(t, 200)
 	var out client.Impact
 	r.decode(t, &out)
 	return out

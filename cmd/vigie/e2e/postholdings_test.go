@@ -32,9 +32,7 @@ func searchClearedPassport(t *testing.T, c *clustertest.Cluster) (lead client.Le
 	probe := fmt.Appendf(nil, `{"names":[{"full":%q}],"documents":[{"type":"passport","number":%q}],"purpose":"test","reason":"a test"}`,
 		referredName, clearedPassport)
 	r := call(t, c, 0, "POST", "/v1/match", probe)
-	if r.status != http.StatusOK {
-		t.Fatalf("match: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusOK)
 	r.decode(t, &lead)
 	return lead
 }
@@ -98,9 +96,7 @@ func enrolPortrait(t *testing.T, c *clustertest.Cluster, name, file string) stri
 	in.Action, in.Documents = "arrest", nil
 	in.Faces = []client.FaceInput{{Photo: client.PhotoInput{Image: readFile(t, file)}}}
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", filepath.Base(file))
-	if r.status != http.StatusCreated {
-		t.Fatalf("enrol: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusCreated)
 	var written client.EntryWritten
 	r.decode(t, &written)
 	return written.Id

@@ -28,9 +28,7 @@ func TestE2EPostsCheckAsTheirHome(t *testing.T) {
 	o.link.LeadTo(partnerAddr(t, o.home, 0))
 	o.join()
 	account := map[string]any{"login": "awa", "password": password, "role": "supervisor", "post": "kidira", "must_change": false}
-	if r := call(t, o.home, 0, "POST", "/v1/users", mustJSON(t, account)); r.status != http.StatusCreated {
-		t.Fatalf("%d %s", r.status, r.body)
-	}
+	call(t, o.home, 0, "POST", "/v1/users", mustJSON(t, account)).expect(t, http.StatusCreated)
 	o.homeV.until([]string{"Detector: none there, hog here.", "a password alone opens"}, "cluster", "post", "list")
 	o.postV.has(o.postV.ok("status"), "no second face encoder")
 

@@ -50,9 +50,7 @@ func (q questioning) enrol(name string, more func(*watchlist.Entry)) string {
 	e.Warnings, e.Contact = []watchlist.SafetyWarning{"armed"}, listedContact
 	more(&e)
 	r := call(q.t, q.c, 0, "POST", "/v1/entries", mustJSON(q.t, list.EntryInput(&e)))
-	if r.status != http.StatusCreated {
-		q.t.Fatalf("enrol: %d %s", r.status, r.body)
-	}
+	r.expect(q.t, http.StatusCreated)
 	var w client.EntryWritten
 	r.decode(q.t, &w)
 	return w.Id

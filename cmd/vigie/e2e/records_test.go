@@ -119,9 +119,7 @@ func testE2ESearchRules(t *testing.T, c *clustertest.Cluster) {
 	e.Names = []watchlist.Name{{Kind: watchlist.NamePrimary, Script: watchlist.ScriptLatin, Full: "Xanadou Mbirqa"}}
 	e.Births = []watchlist.Birth{{From: watchlist.PartialDate{Year: time.Now().Year() - 15}}}
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, list.EntryInput(&e)), "Idempotency-Key", "e2e-minor")
-	if r.status != 201 {
-		t.Fatalf("%d %s", r.status, r.body)
-	}
+	r.expect(t, 201)
 	var w client.EntryWritten
 	r.decode(t, &w)
 	officer := newAccount(t, c, "rules.officer", "officer", 0)

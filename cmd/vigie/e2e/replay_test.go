@@ -43,9 +43,7 @@ func enrolTemplate(t *testing.T, c *clustertest.Cluster, node int, key string, t
 	in.Documents = nil // others enrol the same person
 	in.Faces = []client.FaceInput{{Template: template}}
 	r := call(t, c, node, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", key)
-	if r.status != http.StatusCreated {
-		t.Fatalf("enrol: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusCreated)
 	var w client.EntryWritten
 	r.decode(t, &w)
 	return w
@@ -55,9 +53,7 @@ func enrolTemplate(t *testing.T, c *clustertest.Cluster, node int, key string, t
 func withdraw(t *testing.T, c *clustertest.Cluster, node int, w client.EntryWritten) int64 {
 	t.Helper()
 	r := call(t, c, node, "POST", "/v1/entries/"+w.Id+"/withdraw", []byte(`{"reason":"end of the test"}`), "If-Match", fmt.Sprintf(`"%d"`, w.Revision))
-	if r.status != http.StatusOK {
-		t.Fatalf("withdraw: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusOK)
 	r.decode(t, &w)
 	return w.Index
 }
@@ -77,9 +73,7 @@ func matchFaces(t *testing.T, c *clustertest.Cluster, node int, probe client.Tem
 	t.Helper()
 	req := client.MatchRequest{Templates: []client.TemplateInput{probe}, Purpose: "test", Reason: "end-to-end test", MinIndex: index, Limit: 50}
 	r := call(t, c, node, "POST", "/v1/match", mustJSON(t, req))
-	if r.status != http.StatusOK {
-		t.Fatalf("match: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusOK)
 	var lead client.Lead
 	r.decode(t, &lead)
 	var out []faceKey
@@ -143,9 +137,7 @@ func roleKey(t *testing.T, c *clustertest.Cluster, role client.Role) string {
 	t.Helper()
 	var k client.KeyCreated
 	r := call(t, c, 0, "POST", "/v1/keys", mustJSON(t, client.KeyCreate{Label: "e2e " + string(role), Role: role}), "Idempotency-Key", "e2e-replay-"+string(role))
-	if r.status != http.StatusCreated {
-		t.Fatalf("key: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusCreated)
 	r.decode(t, &k)
 	if _, err := c.Converge(t.Context(), uint64(k.Index)); err != nil {
 		t.Fatal(err)
@@ -292,7 +284,5 @@ func TestE2EReplayBeyondHistory(t *testing.T) {
 func roleKeyNamed(t *testing.T, c *clustertest.Cluster, label string) {
 	t.Helper()
 	r := call(t, c, 0, "POST", "/v1/keys", mustJSON(t, client.KeyCreate{Label: label, Role: "officer"}))
-	if r.status != http.StatusCreated {
-		t.Fatalf("key: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusCreated)
 }

@@ -64,9 +64,7 @@ func (d *desk) patchEntry(id, patch string) {
 	call(d.t, d.c, 0, "GET", "/v1/entries/"+id, nil).decode(d.t, &e)
 	r := call(d.t, d.c, 0, "PATCH", "/v1/entries/"+id, []byte(patch),
 		"If-Match", fmt.Sprintf(`"%d"`, e.Revision), "Content-Type", "application/merge-patch+json")
-	if r.status != http.StatusOK {
-		d.t.Fatalf("patch: %d %s", r.status, r.body)
-	}
+	r.expect(d.t, http.StatusOK)
 }
 
 func newRosso(t *testing.T) (d *desk, colleague, admin *cli) {

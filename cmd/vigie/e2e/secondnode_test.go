@@ -89,9 +89,7 @@ func (s *secondCluster) enrol(node int, key string, portrait int) client.EntryWr
 	in.Documents = nil // two entries with one document would be refused as duplicates
 	in.Faces = []client.FaceInput{{Photo: client.PhotoInput{Image: s.portraits[portrait]}}}
 	r := call(s.t, s.Cluster, node, "POST", "/v1/entries", mustJSON(s.t, in), "Idempotency-Key", key)
-	if r.status != http.StatusCreated {
-		s.t.Fatalf("enrol: %d %s", r.status, r.body)
-	}
+	r.expect(s.t, http.StatusCreated)
 	var w client.EntryWritten
 	r.decode(s.t, &w)
 	s.converge(w.Index)

@@ -51,9 +51,7 @@ func matchTemplates(t *testing.T, c *clustertest.Cluster, index int64, probes ..
 	r := call(t, c, 0, "POST", "/v1/match", mustJSON(t, client.MatchRequest{
 		Templates: probes, Purpose: "test", Reason: "end-to-end test", MinIndex: index, Limit: 50,
 	}))
-	if r.status != http.StatusOK {
-		t.Fatalf("match: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusOK)
 	var lead client.Lead
 	r.decode(t, &lead)
 	return lead
@@ -126,9 +124,7 @@ func checkSeveralReplay(t *testing.T, c *clustertest.Cluster, entry string, asOf
 	r := call(t, c, 0, "POST", "/v1/audit/replays", mustJSON(t, client.ReplayRequest{
 		Templates: probes, AsOfIndex: asOf, Purpose: "investigation", Reason: "end-to-end test",
 	}))
-	if r.status != http.StatusOK {
-		t.Fatalf("replay: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusOK)
 	var out client.Replay
 	r.decode(t, &out)
 	i := slices.IndexFunc(out.Candidates, func(x client.ReplayCandidate) bool { return x.EntryId == entry })

@@ -91,9 +91,9 @@ func TestE2ESignIn(t *testing.T) {
 	c := startNodes(t, clustertest.Options{Nodes: 2, Set: map[string]string{"sign_in.domain": "localhost"}})
 	w := signInWorld{T: t, c: c}
 	const password = "une longue phrase de poste"
-	if r := call(t, c, 0, "POST", "/v1/users", mustJSON(t, map[string]any{"login": "awa", "password": password, "role": "officer", "must_change": false}), "Idempotency-Key", "e2e-signin-awa"); r.status != 201 {
-		t.Fatalf("%d %s", r.status, r.body)
-	}
+	call(t, c, 0, "POST", "/v1/users",
+		mustJSON(t, map[string]any{"login": "awa", "password": password, "role": "officer", "must_change": false}), "Idempotency-Key",
+		"e2e-signin-awa").expect(t, 201)
 	byPassword := map[string]string{"login": "awa", "password": password}
 	first := w.session(0, "/v1/sessions", byPassword)
 	w.enrol(first, password)

@@ -22,9 +22,7 @@ func TestE2EStatistics(t *testing.T) {
 		t.Helper()
 		for range count {
 			body := `{"names":[{"full":"Zerbinetta Wxohalt"}],"purpose":"test","reason":"end-to-end test"}`
-			if r := call(t, c, node, "POST", "/v1/match", []byte(body)); r.status != http.StatusOK {
-				t.Fatalf("match: %d %s", r.status, r.body)
-			}
+			call(t, c, node, "POST", "/v1/match", []byte(body)).expect(t, http.StatusOK)
 		}
 	}
 	checkCount := func(want int64, missing ...string) {

@@ -26,9 +26,7 @@ func testE2EText(t *testing.T, c *clustertest.Cluster) {
 	in := list.EntryInput(&entries[0])
 	in.Status, in.CaseReference, in.Facts = "draft", "ZIG-2026-0012", "Vendait de faux passeports à Ziguinchor."
 	r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "e2e-text")
-	if r.status != http.StatusCreated {
-		t.Fatalf("entry: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusCreated)
 	var w client.EntryWritten
 	r.decode(t, &w)
 	for n := range c.Len() {
@@ -53,9 +51,7 @@ func testE2EText(t *testing.T, c *clustertest.Cluster) {
 	// A changed entry, then a node that starts again.
 	in.CaseReference = "ZIG-2026-0099"
 	r = call(t, c, 0, "PUT", "/v1/entries/"+w.Id, mustJSON(t, in), "If-Match", `"1"`, "Idempotency-Key", "e2e-text-2")
-	if r.status != http.StatusOK {
-		t.Fatalf("replace: %d %s", r.status, r.body)
-	}
+	r.expect(t, http.StatusOK)
 	r.decode(t, &w)
 	leader, err := c.Leader(t.Context())
 	must(t, err)

@@ -39,13 +39,9 @@ func testE2ENoTrace(t *testing.T, c *clustertest.Cluster, engine bool) {
 		needles["probe photo"] = photo[len(photo)/2 : len(photo)/2+64]
 		probe.Photos = []client.PhotoInput{{Image: photo}}
 	}
-	if r := call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "e2e-trace"); r.status != http.StatusCreated {
-		t.Fatalf("entry: %d %s", r.status, r.body)
-	}
+	call(t, c, 0, "POST", "/v1/entries", mustJSON(t, in), "Idempotency-Key", "e2e-trace").expect(t, http.StatusCreated)
 	for n := range c.Len() {
-		if r := call(t, c, n, "POST", "/v1/match", mustJSON(t, probe)); r.status != http.StatusOK {
-			t.Fatalf("match: %d %s", r.status, r.body)
-		}
+		call(t, c, n, "POST", "/v1/match", mustJSON(t, probe)).expect(t, http.StatusOK)
 		refused := []byte(`{"names":[{"full":"Refusedwitness","nose":"Refusedwitness"}],"purpose":"Refusedwitness","reason":"x"}`)
 		if r := call(t, c, n, "POST", "/v1/match", refused); r.status/100 != 4 || bytes.Contains(r.body, []byte("Refusedwitness")) {
 			t.Errorf("a refused request: %d %s", r.status, r.body)
