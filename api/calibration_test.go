@@ -11,6 +11,7 @@ import (
 
 	"vigie/api/client"
 	apisearch "vigie/api/internal/search"
+	"vigie/cluster/registry"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -45,7 +46,7 @@ func adoptBody(file, previous calibrationFile, reason string, dry bool) client.C
 }
 
 func (r *rig) listDecisions() []watchlist.CalibrationDecision {
-	return mustRead(r.node.Registry.Calibrations())
+	return mustRead(registry.Calibrations.List(r.node.Registry))
 }
 
 // awaitCalibration waits until the node compares faces by what is in force, and returns what it then says.

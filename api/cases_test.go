@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -110,7 +111,7 @@ func TestL25CanariesAreSecret(t *testing.T) {
 		t.Errorf("the entry tells: %s", rec.Body)
 	}
 	r.want(200, ask{method: "POST", path: "/v1/canaries", role: admin, body: map[string]any{"entry_id": id, "reason": "no more", "drop": true}})
-	if list, _ := r.node.Registry.Canaries(); len(list) != 0 {
+	if list, _ := registry.Canaries.List(r.node.Registry); len(list) != 0 {
 		t.Errorf("%+v", list)
 	}
 }

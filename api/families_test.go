@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -33,7 +34,8 @@ func TestFamilyLifecycle(t *testing.T) {
 	}
 	dry := decode[client.FamilyProposal](t, r.want(200, ask{method: "POST", path: changesPath, role: admin, body: familyInput(func(m map[string]any) { m["dry_run"] = true })}))
 	if dry.Number != 0 || dry.Preview.Nearer != 2 || dry.Preview.Family != "surname/Diallo" || dry.Preview.Version != names.Version || dry.Preview.Then != names.Version+"+1" ||
-		!dry.Preview.Spellings[0].New || dry.Preview.Spellings[1].New || !strings.Contains(dry.Preview.Notice.Fr, "0 sur 3") || len(mustRead(r.node.Registry.FamilyChanges())) != 0 {
+		!dry.Preview.Spellings[0].New || dry.Preview.Spellings[1].New || !strings.Contains(dry.Preview.Notice.Fr,
+		"0 sur 3") || len(mustRead(registry.FamilyChanges.List(r.node.Registry))) != 0 {
 		t.Errorf("dry run %+v", dry)
 	}
 	got := decode[client.FamilyProposal](t, r.want(200, ask{method: "POST", path: changesPath, token: awa, body: familyInput(nil), header: map[string]string{"Idempotency-Key": "family-key-1"}}))
@@ -82,7 +84,7 @@ func TestFamilyHistoryPages(t *testing.T) {
 	}
 	more := map[string]any{"kind": "extend", "family": "change/1", "spellings": []string{"Zyppel"}, "source": "civil register", "justification": "both sides of the border"}
 	r.want(200, ask{method: "POST", path: changesPath, token: awa, body: more})
-	if got := mustRead(r.node.Registry.FamilyChanges())[3]; got.Change != 1 || got.Family != "" || got.Part != "given" {
+	if got := mustRead(registry.FamilyChanges.List(r.node.Registry))[3]; got.Change != 1 || got.Family != "" || got.Part != "given" {
 		t.Errorf("extends %+v", got)
 	}
 	back := map[string]any{"kind": "withdraw", "change": 2, "source": "letter of the partner", "justification": "two names after all"}
@@ -160,7 +162,7 @@ func TestFamilyProposalsRefused(t *testing.T) {
 			t.Errorf("%d %s", rec.Code, rec.Body)
 		}
 	}
-	if n := len(mustRead(r.node.Registry.FamilyChanges())); n != 0 {
+	if n := len(mustRead(registry.FamilyChanges.List(r.node.Registry))); n != 0 {
 		t.Errorf("%d changes were proposed", n)
 	}
 }
@@ -204,7 +206,7 @@ func TestAnswersNameTheTable(t *testing.T) {
 	r.want(200, ask{method: "POST", path: changesPath, token: r.account("awa", admin), body: familyInput(nil)})
 	verdict := map[string]any{"accept": true, "reason": "seen in the register", "revision": 0}
 	r.want(200, ask{method: "POST", path: changesPath + "/1/review", token: r.account("binta", admin), body: verdict})
-	reviewed := mustRead(r.node.Registry.FamilyChanges())[0].ReviewedIndex
+	reviewed := mustRead(registry.FamilyChanges.List(r.node.Registry))[0].ReviewedIndex
 	if got := find(); got.Names != names.Version+"+1" {
 		t.Errorf("names %q", got.Names)
 	}

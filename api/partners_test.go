@@ -32,7 +32,7 @@ func (r *rig) certifyCountry() {
 
 // askToPair makes a country that exchanges files by courier, and returns the request that pairs with it.
 func (r *rig) askToPair(country watchlist.Country) (pair map[string]any, partner *feedtest.Origin) {
-	own := mustRead(r.node.Registry.Border())
+	own := mustRead(registry.Border.Get(r.node.Registry))
 	partner = feedtest.New(r, mustRead(feedserve.NewFeedID(country, testOwner)), own.RecipientPublic)
 	partner.Now = testNow.UnixMilli()
 	border := mustRead(feedserve.NewBorder(country, testNow))
@@ -80,7 +80,7 @@ func TestPartnerOperations(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	r.certifyCountry()
-	signer := mustRead(r.node.Registry.Border()).Signers[0]
+	signer := mustRead(registry.Border.Get(r.node.Registry)).Signers[0]
 	country := decode[any](t, r.want(200, ask{path: "/v1/country", role: admin}))
 	if text := fmt.Sprint(country); strings.Contains(text, signer.Secret) || !strings.Contains(text, signer.Verifier) {
 		t.Errorf("the country: %s", text)

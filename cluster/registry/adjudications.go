@@ -183,11 +183,6 @@ type sentOn struct {
 	Seq  uint64           `cbor:"2,keyasint"`
 }
 
-// Ending returns why the entry or reported document of a record supports no measure at now, or "".
-func (s *Store) Ending(record watchlist.AdjudicationID, entry watchlist.EntryID, now int64) (watchlist.Ending, error) {
-	return read(s, func(v *View) (watchlist.Ending, error) { return v.Ending(record, entry, now) })
-}
-
 // Ending returns why the entry or reported document of a record supports no measure at now, or "". An own entry that is neither
 // listed nor erased is a provisional one, which only its node can judge.
 func (v *View) Ending(record watchlist.AdjudicationID, entry watchlist.EntryID, now int64) (watchlist.Ending, error) {

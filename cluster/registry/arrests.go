@@ -6,11 +6,6 @@ import (
 	"vigie/watchlist"
 )
 
-// Arrests lists the arrests on an entry, or on all entries if entry is "".
-func (s *Store) Arrests(entry watchlist.EntryID) ([]watchlist.Arrest, error) {
-	return Arrests.Select(s, entry)
-}
-
 // StandingArrests iterates over the arrests, the newest first. It may leave out those whose entry is withdrawn or gone.
 func (s *Store) StandingArrests() iter.Seq2[watchlist.Arrest, error] {
 	return listNewest[watchlist.Arrest](s, Arrests.bucket, term{kind: standingArrests})

@@ -8,29 +8,9 @@ import (
 	"vigie/watchlist"
 )
 
-// Cases lists all cases, by id.
-func (s *Store) Cases() ([]watchlist.Case, error) {
-	return Cases.List(s)
-}
-
-// Case gives one, or watchlist.ErrNotFound.
-func (s *Store) Case(id watchlist.CaseID) (watchlist.Case, error) {
-	return Cases.Get(s, id)
-}
-
-// Canaries lists the entries that nobody has business with.
-func (s *Store) Canaries() ([]watchlist.Canary, error) {
-	return read(s, func(v *View) ([]watchlist.Canary, error) { return Canaries.List(v) })
-}
-
 // ExhibitKey names what is kept of one revision of an entry.
 func ExhibitKey(id watchlist.EntryID, revision uint64) []byte {
 	return binary.BigEndian.AppendUint64([]byte(string(id)+"/"), revision)
-}
-
-// Exhibit gives what is kept of an earlier revision of an entry, or watchlist.ErrNotFound.
-func (s *Store) Exhibit(id watchlist.EntryID, revision uint64) (watchlist.Exhibit, error) {
-	return Exhibits.Get(s, ExhibitKey(id, revision))
 }
 
 // KeepExhibit has the present revision of an entry kept until a time at least, also when

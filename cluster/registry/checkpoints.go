@@ -41,20 +41,6 @@ func (v *View) LastCheckpoint(node watchlist.NodeID) (watchlist.AuditCheckpoint,
 	return p, err
 }
 
-// Checkpoint gives one, or watchlist.ErrNotFound.
-func (s *Store) Checkpoint(node watchlist.NodeID, number uint64) (watchlist.AuditCheckpoint, error) {
-	return read(s, func(v *View) (watchlist.AuditCheckpoint, error) {
-		return getAs[watchlist.AuditCheckpoint](v, Checkpoints.bucket, CheckpointKey(node, number))
-	})
-}
-
-// Checkpoints gives those of a node's audit log, oldest first.
-func (s *Store) Checkpoints(node watchlist.NodeID) ([]watchlist.AuditCheckpoint, error) {
-	return read(s, func(v *View) ([]watchlist.AuditCheckpoint, error) {
-		return allWithPrefix[watchlist.AuditCheckpoint](v, Checkpoints.bucket, []byte(string(node)+"/"))
-	})
-}
-
 // CheckpointedNodes lists the nodes whose audit logs are remembered, those that were removed
 // from the cluster among them.
 func (s *Store) CheckpointedNodes() ([]watchlist.NodeID, error) {
@@ -76,12 +62,6 @@ func (s *Store) CheckpointedNodes() ([]watchlist.NodeID, error) {
 // PutCheckpoint stores a checkpoint and gives its key for the expiry queue.
 func (t *Tx) PutCheckpoint(p watchlist.AuditCheckpoint) ([]byte, error) {
 	return Checkpoints.keyOf(p), Checkpoints.Put(t, p)
-}
-
-// Tallies gives the counts of searches, and of the candidates whose records are deleted,
-// per month and post.
-func (s *Store) Tallies() ([]watchlist.Tally, error) {
-	return read(s, func(v *View) ([]watchlist.Tally, error) { return Tallies.List(v) })
 }
 
 // CountedUpTo gives Tallies with the numbers of some nodes' last checkpoints, whose searches

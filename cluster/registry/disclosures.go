@@ -66,8 +66,3 @@ func (v *View) Disclosures() ([]Disclosure, error) {
 	slices.SortStableFunc(list, func(a, b Disclosure) int { return int(min(max(int64(a.Index)-int64(b.Index), -1), 1)) })
 	return list, err
 }
-
-// Disclosed gives what a partner has disclosed of its entry, or watchlist.ErrNotFound.
-func (s *Store) Disclosed(e watchlist.EntryID) (Disclosed, error) {
-	return DisclosedEntries.Get(s, e)
-}

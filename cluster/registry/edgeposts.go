@@ -19,12 +19,6 @@ func edgePostKey(name string) []byte { return append(bytes.Clone(prefixEdgePost)
 // slash.
 func formerPostKey(p *watchlist.EdgePost) []byte { return edgePostKey(p.Name + "/" + p.Feed) }
 
-// EdgeBorder gives what edge posts know this cluster by, or watchlist.ErrNotFound.
-func (s *Store) EdgeBorder() (watchlist.Border, error) { return EdgeBorder.Get(s) }
-
-// Home gives the cluster whose list this one follows, or watchlist.ErrNotFound.
-func (s *Store) Home() (watchlist.Home, error) { return Home.Get(s) }
-
 // EdgePost gives the record of an edge post, or watchlist.ErrNotFound.
 func (s *Store) EdgePost(name string) (watchlist.EdgePost, error) {
 	return read(s, func(v *View) (watchlist.EdgePost, error) { return v.EdgePost(name) })

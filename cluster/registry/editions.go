@@ -23,17 +23,9 @@ func (t *Tx) EntryChanges(id watchlist.EntryID) ([]watchlist.EntryChange, error)
 
 func mergedPartKey(x watchlist.MergedPart) []byte { return []byte(x.Into + "/" + x.Entry.ID) }
 
-// MergedParts lists the parts of a merged entry, or of all merged entries if into is "".
-func (s *Store) MergedParts(into watchlist.EntryID) ([]watchlist.MergedPart, error) {
-	return MergedParts.Select(s, into)
-}
-
 // DropMergedParts deletes the parts of an entry, if it has any.
 func (t *Tx) DropMergedParts(into watchlist.EntryID) error {
 	return t.dropWithPrefix(MergedParts.bucket, []byte(into+"/"))
 }
 
 func listSourceKey(x watchlist.ListSource) []byte { return []byte(x.Owner.Authority + "\x00" + x.Name) }
-
-// ListSources returns what the named lists of all owners remember.
-func (s *Store) ListSources() ([]watchlist.ListSource, error) { return ListSources.List(s) }

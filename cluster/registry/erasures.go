@@ -21,14 +21,6 @@ func (s *Store) Erasures(after string, limit int) (list []watchlist.Erasure, nex
 	return list, "", nil
 }
 
-// Erased reports whether a record with that id was erased.
-func (s *Store) Erased(id string) (bool, error) {
-	return read(s, func(v *View) (bool, error) {
-		_, found, err := v.get(Erasures.bucket, []byte(id))
-		return found, err
-	})
-}
-
 // DropVersions deletes the earlier versions that batches keep of erased records. It
 // looks at the ids of all that are kept, once for all of them. Lists of created entries hold
 // ids alone, as erasures do, and stay.

@@ -162,9 +162,6 @@ func (f *Feed) key() []byte {
 	return k
 }
 
-// Feeds lists all feeds to partners, by their numbers.
-func (s *Store) Feeds() ([]Feed, error) { return Feeds.List(s) }
-
 // Feed returns the feed with an id, or watchlist.ErrNotFound.
 func (v *View) Feed(id feed.ID) (Feed, error) {
 	return getAs[Feed](v, Feeds.bucket, (&Feed{ID: id}).key())

@@ -2,9 +2,6 @@ package registry
 
 import "vigie/watchlist/command"
 
-// FormerLogs lists the audit logs of the nodes that were removed or lost, in the order in which they left.
-func (s *Store) FormerLogs() ([]command.FormerLog, error) { return FormerLogs.Get(s) }
-
 // maxFormerLogs keeps the list within what the decoder reads. The oldest logs are forgotten first.
 const maxFormerLogs = 1000
 

@@ -10,11 +10,6 @@ func ReturnedKey(r watchlist.ReturnedDecision) []byte {
 	return append([]byte(r.Decision.Key()+"/"), (&Feed{ID: feed.ID(r.Feed)}).key()...)
 }
 
-// ReturnedDecisions lists what edge posts have returned under a watchlist.Decision.Key, or under all keys for "".
-func (s *Store) ReturnedDecisions(key string) ([]watchlist.ReturnedDecision, error) {
-	return ReturnedDecisions.Select(s, key)
-}
-
 // IsClearanceDisputed reports whether an edge post that is still served says that a clearance was revoked, or does not hold it.
 func (v *View) IsClearanceDisputed(c *watchlist.Clearance) (bool, error) {
 	subject := watchlist.Decision{Topic: watchlist.TopicClearance, Subject: string(c.Adjudication)}

@@ -13,11 +13,6 @@ func (v *View) PartnerDecision(id watchlist.EntryID) (watchlist.PartnerDecision,
 	return PartnerDecisions.GetOr(v, id, watchlist.PartnerDecision{Item: id})
 }
 
-// PartnerDecisions lists the decisions on all partners' items.
-func (s *Store) PartnerDecisions() ([]watchlist.PartnerDecision, error) {
-	return PartnerDecisions.ListPrefix(s, string(""))
-}
-
 // ScreenedCopy returns what is kept of a partner's item beside the list, which may be nothing.
 func (v *View) ScreenedCopy(id watchlist.EntryID) (watchlist.ScreenedCopy, error) {
 	return ScreenedCopies.GetOr(v, id, watchlist.ScreenedCopy{ID: id})
@@ -113,11 +108,6 @@ func (s *Store) UnsentReports() ([]watchlist.UnsentReport, error) {
 // PartnerState returns what is noted of a country, which may be nothing.
 func (v *View) PartnerState(c watchlist.Country) (watchlist.PartnerState, error) {
 	return PartnerStates.GetOr(v, c, watchlist.PartnerState{Country: c})
-}
-
-// PartnerStates is View.PartnerStates.
-func (s *Store) PartnerStates() ([]watchlist.PartnerState, error) {
-	return PartnerStates.List(s)
 }
 
 // UpdatePartnerState changes what is noted of a country.

@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // read runs fn over the view of a reader.
@@ -185,9 +184,6 @@ func (s *Store) APIKey(id watchlist.KeyID) (watchlist.APIKey, error) {
 	return remembered(s, APIKeys.bucket, string(id), func(v *View) (watchlist.APIKey, error) { return APIKeys.Get(v, id) })
 }
 
-// APIKeys lists the API keys by id.
-func (s *Store) APIKeys() ([]watchlist.APIKey, error) { return APIKeys.List(s) }
-
 // Member gives the record of one node, or watchlist.ErrNotFound.
 func (s *Store) Member(id watchlist.NodeID) (watchlist.Member, error) {
 	return Members.Get(s, id)
@@ -198,19 +194,8 @@ func (s *Store) Members() ([]watchlist.Member, error) {
 	return Members.List(s)
 }
 
-// Cluster gives what the cluster was set up with, or watchlist.ErrNotFound.
-func (s *Store) Cluster() (command.ClusterSetup, error) {
-	return Cluster.Get(s)
-}
-
 // FaceSearch gives the switch for face search: on, unless somebody has decided.
 func (s *Store) FaceSearch() (watchlist.FaceSearch, error) { return FaceSearch.Get(s) }
-
-// Calibrations lists the calibration decisions, oldest first; the last one is in
-// force.
-func (s *Store) Calibrations() ([]watchlist.CalibrationDecision, error) {
-	return Calibrations.List(s)
-}
 
 // Clock gives the highest stamped time of the applied commands, Unix
 // milliseconds; 0 before the first. A leader stamps no earlier time.
@@ -230,11 +215,6 @@ func decodeClock(r Record) (int64, error) {
 		return 0, corrupt(bucketCluster, errors.New("malformed clock"))
 	}
 	return int64(binary.BigEndian.Uint64(r.Value)), nil
-}
-
-// Batch gives the record of one import, or watchlist.ErrNotFound.
-func (s *Store) Batch(id watchlist.BatchID) (watchlist.Batch, error) {
-	return Batches.Get(s, id)
 }
 
 // Batches lists the imports that can still be undone, the newest first.
@@ -286,3 +266,9 @@ func sorted[T any](s *Store, b bucket, by func(a, b T) int) ([]T, error) {
 		return out, err
 	})
 }
+
+// Level is the feature level that commands of the cluster may need, 1 at first.
+func (s *Store) Level() (uint16, error) { return Level.Get(s) }
+
+// Webhooks lists the receivers that are told of the second line's records.
+func (s *Store) Webhooks() ([]watchlist.Webhook, error) { return Webhooks.List(s) }

@@ -109,9 +109,6 @@ type ReceivedRecord struct {
 // ReceivedChunk is how many bytes of the table of bucket hashes are one value.
 const ReceivedChunk = 2048
 
-// ReceivedAll lists what is kept of the partners' feeds, by country.
-func (s *Store) ReceivedAll() ([]Received, error) { return ReceivedFeeds.List(s) }
-
 // Received gives what is kept of a partner's feed, or watchlist.ErrNotFound.
 func (v *View) Received(origin watchlist.Country) (Received, error) {
 	return ReceivedFeeds.Get(v, origin)

@@ -6,6 +6,7 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/sharing"
 )
 
 // Idem is what an idempotency key remembers: the request's hash, the stamped
@@ -104,3 +105,23 @@ const (
 )
 
 func idemKey(actor, key string) []byte { return append(prefixed([]byte(actor)), key...) }
+
+// NodePosts is what a node's audit checkpoints have told of the posts that it serves. It outlasts the node's membership, because a theft
+// may be reported after a removal or a restore.
+type NodePosts struct {
+	Node watchlist.NodeID `cbor:"1,keyasint"`
+	Name string           `cbor:"2,keyasint,omitempty"`
+	// Post is the post in the node's configuration, or "".
+	Post string `cbor:"3,keyasint,omitempty"`
+	// Searches counts by month and post, for the last two months in which the node answered any.
+	Searches []watchlist.Tally `cbor:"4,keyasint,omitempty"`
+}
+
+// SharingDecision is a sharing policy that was put in force: by whom, when (stamped,
+// Unix milliseconds) and at which raft index.
+type SharingDecision struct {
+	Policy sharing.Policy `cbor:"1,keyasint"`
+	By     string         `cbor:"2,keyasint"`
+	At     int64          `cbor:"3,keyasint"`
+	Index  uint64         `cbor:"4,keyasint"`
+}

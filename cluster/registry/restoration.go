@@ -18,9 +18,6 @@ type Restoration struct {
 	StopsBrowsing bool `cbor:"4,keyasint,omitempty"`
 }
 
-// Restoration returns the last one, or the zero value.
-func (s *Store) Restoration() (Restoration, error) { return LastRestoration.Get(s) }
-
 // Admitted names who has access to the list: posts by name, partners by country, accounts by login and API keys by id.
 // An edge post's local accounts and keys are among the accounts, as POST/LOGIN.
 type Admitted struct {

@@ -70,11 +70,6 @@ type LackedPhoto struct {
 	Photo watchlist.BlobID `cbor:"2,keyasint"`
 }
 
-// AllReturned lists what partners or posts told of own records after a loss, by id.
-func (s *Store) AllReturned() ([]Returned, error) {
-	return read(s, func(v *View) ([]Returned, error) { return ReturnedItems.List(v) })
-}
-
 // ReturnedAfter gives at most limit of those that nobody has changed since, after the given
 // id, in the order of ids, and the id to go on after, "" at the end.
 func (s *Store) ReturnedAfter(after string, limit int) (list []Returned, next string, err error) {

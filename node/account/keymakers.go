@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -28,7 +29,7 @@ type maker struct {
 
 // ReadKeyMakers reads who has made which key.
 func (s *Sessions) ReadKeyMakers() (*KeyMakers, error) {
-	keys, err := s.accounts.APIKeys()
+	keys, err := registry.APIKeys.List(s.accounts)
 	if err != nil {
 		return nil, err
 	}

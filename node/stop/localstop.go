@@ -3,6 +3,7 @@ package stop
 import (
 	"errors"
 
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -20,7 +21,7 @@ func (v *LocalRecords) ReadStop(a *watchlist.Adjudication) lifecycle.Stop {
 
 // findAcceptance returns when this country last accepted a partner's item, or 0. An edge post does not know.
 func (v *LocalRecords) findAcceptance(item watchlist.EntryID) int64 {
-	decisions, _ := v.Registry.PartnerDecisions() // The record then says that it was accepted, without the date.
+	decisions, _ := registry.PartnerDecisions.List(v.Registry) // The record then says that it was accepted, without the date.
 	for _, d := range decisions {
 		if last := d.Last(); d.Item == item && last.Kind == watchlist.DecisionAccept {
 			return last.At
@@ -59,7 +60,8 @@ func (v *LocalRecords) FindAlert(a *watchlist.Adjudication) lifecycle.Alert {
 		return alert, err
 	})
 	if err == nil && alert.End.Kind == watchlist.EndExecuted {
-		err = alert.ReadExecuted(v.Registry.Arrests, v.Registry.AlertEnd)
+		listArrests := func(id watchlist.EntryID) ([]watchlist.Arrest, error) { return registry.Arrests.Select(v.Registry, id) }
+		err = alert.ReadExecuted(listArrests, v.Registry.AlertEnd)
 	}
 	if err == nil {
 		err = alert.ReadHolds(a, v.Holds)

@@ -10,6 +10,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/cluster/registry"
 	"vigie/node/account"
 	"vigie/node/search"
 	"vigie/watchlist"
@@ -155,6 +156,6 @@ func (m budgetedMatcher) Match(ctx context.Context, p watchlist.Probe) (*watchli
 
 // isAccessInDoubt reports whether a snapshot may have brought dismissed supervisors back, so that none may browse.
 func (b *Budget) isAccessInDoubt() bool {
-	restoration, err := b.Node.Registry.Restoration()
+	restoration, err := registry.LastRestoration.Get(b.Node.Registry)
 	return err != nil || restoration.StopsBrowsing
 }

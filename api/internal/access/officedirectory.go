@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"vigie/api/internal/request"
+	"vigie/cluster/registry"
 	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -34,7 +35,7 @@ type Known struct {
 func (d *Offices) Read() (*Known, error) {
 	host := d.Node.Cluster.Origin()
 	users, errUsers := d.Node.Accounts.Users()
-	keys, errKeys := d.Node.Accounts.APIKeys()
+	keys, errKeys := registry.APIKeys.List(d.Node.Accounts)
 	edges, errEdges := d.Node.Posts.EdgePosts()
 	edges = slices.DeleteFunc(slices.Clone(edges), func(p region.EdgePostStatus) bool { return p.RemovedAt > 0 })
 	posts, errPosts := d.listMachinesPosts(edges)

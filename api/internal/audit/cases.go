@@ -12,6 +12,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -22,7 +23,7 @@ func (h *Handler) listCases(ctx context.Context, requests bool, minIndex int64) 
 	if err := h.PrepareRead(ctx, false, minIndex); err != nil {
 		return out, err
 	}
-	all, err := h.Node.Accounts.Cases()
+	all, err := registry.Cases.List(h.Node.Accounts)
 	if err != nil {
 		return out, err
 	}

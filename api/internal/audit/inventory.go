@@ -10,6 +10,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -75,7 +76,7 @@ func (h *Inventory) listUsers(out *client.Inventory) error {
 			out.Accounts[string(u.Role)]++
 		}
 	}
-	keys, errKeys := h.Node.Accounts.APIKeys()
+	keys, errKeys := registry.APIKeys.List(h.Node.Accounts)
 	for _, k := range keys {
 		if !k.Revoked && (k.ExpiresAt == 0 || k.ExpiresAt > h.Access.Now().UnixMilli()) {
 			out.Programs = append(out.Programs, client.InventoryRecipient{Name: k.Label, Place: k.Post, Role: string(k.Role)})

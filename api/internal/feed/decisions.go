@@ -12,6 +12,7 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/cluster/registry"
 	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -94,7 +95,7 @@ func (h *Decider) ListPartnerDecisions(
 
 // listItems returns the unsent reports, the decisions, and up to maxPending waiting items of each partner, the most urgent first.
 func (h *Decider) listItems(maxPending int) (items []client.PartnerItem, _ error) {
-	decisions, err := h.Node.Registry.PartnerDecisions()
+	decisions, err := registry.PartnerDecisions.List(h.Node.Registry)
 	if err != nil {
 		return nil, err
 	}
@@ -105,7 +106,7 @@ func (h *Decider) listItems(maxPending int) (items []client.PartnerItem, _ error
 		return nil, err
 	}
 	items = append(wire.Map(reports, h.convertReport), wire.Map(decisions, h.convertDecision)...)
-	states, err := h.Node.Registry.PartnerStates()
+	states, err := registry.PartnerStates.List(h.Node.Registry)
 	for _, state := range states {
 		pending, err := h.Node.Registry.PendingCopies(state.Country, min(maxPending, state.Pending))
 		if err != nil {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"vigie/api/client"
+	"vigie/cluster/registry"
 )
 
 // growthShownFor is how long a sudden growth of a partner's list stays a task.
@@ -51,7 +52,7 @@ func (h *Decider) ListDecisionTasks() (tasks []client.PartnerTask, _ error) {
 	}
 	add("unsent", counts["unsent"])
 	add("unreviewed", counts["unreviewed"])
-	states, err := h.Node.Registry.PartnerStates()
+	states, err := registry.PartnerStates.List(h.Node.Registry)
 	for _, p := range states {
 		add("pending", p.Pending, p.Country)
 		if h.Now().Sub(time.UnixMilli(p.GrownAt)) < growthShownFor {

@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"vigie/api/client"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -12,7 +13,7 @@ import (
 const maxRemainingHits = 100
 
 func (h *Handler) isErased(id watchlist.EntryID) bool {
-	isErased, err := h.Node.Registry.Erased(string(id))
+	isErased, err := registry.Erasures.Has(h.Node.Registry, string(id))
 	return err == nil && isErased
 }
 

@@ -10,6 +10,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/cluster/registry"
 	"vigie/index/listing"
 	"vigie/node/account"
 	"vigie/watchlist"
@@ -147,7 +148,7 @@ func (p *changePage) findOwn(id watchlist.EntryID) (_ *watchlist.Entry, isOwn bo
 	if err != nil || e != nil {
 		return e, err == nil && p.Reader.Access.SameOwner(e.Origin, p.owner), err
 	}
-	if isErased, err := p.Node.Registry.Erased(string(id)); !isErased {
+	if isErased, err := registry.Erasures.Has(p.Node.Registry, string(id)); !isErased {
 		return nil, false, err
 	}
 	service, err := p.Node.Registry.ErasedOwner(id)

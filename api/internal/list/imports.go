@@ -12,6 +12,7 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/docnum"
@@ -160,7 +161,7 @@ func (h *Importer) UndoImport(ctx context.Context, req gen.UndoImportRequestObje
 
 // hasSettingsOf reports whether a named list has its present settings from a batch.
 func (h *Importer) hasSettingsOf(batch watchlist.BatchID) (bool, error) {
-	all, err := h.Node.Registry.ListSources()
+	all, err := registry.ListSources.List(h.Node.Registry)
 	return slices.ContainsFunc(all, func(s watchlist.ListSource) bool { return s.Batch == batch }), err
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/list/edition"
 )
@@ -116,7 +117,7 @@ func (h *Importer) followHistory(t *lineTarget, l lineage) error {
 		}
 	}
 	for _, e := range l.entries {
-		sent, err := h.Senders.Node.Registry.SentVersions(e.ID)
+		sent, err := registry.SentVersions.ListOf(h.Senders.Node.Registry, e.ID)
 		if err != nil {
 			return err
 		}

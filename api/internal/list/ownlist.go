@@ -8,6 +8,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/list/edition"
 	"vigie/watchlist/list/listfile"
@@ -24,7 +25,7 @@ type ownList struct {
 // loadOwnList reads the caller's entries, and who was taken off, for the rows of the given list.
 func (h *Importer) loadOwnList(ctx context.Context, list watchlist.Source) (own ownList, _ error) {
 	origin := h.Access.Owner(request.CallOf(ctx))
-	allParts, err := h.Node.Registry.MergedParts("")
+	allParts, err := registry.MergedParts.List(h.Node.Registry)
 	if err != nil {
 		return own, err
 	}
@@ -132,7 +133,7 @@ func (h *Importer) keepMerged(line *client.ImportLine, old, e *watchlist.Entry) 
 	if old == nil || !isRow || line.Revision > 0 {
 		return e, nil, nil
 	}
-	parts, err := h.Node.Registry.MergedParts(old.ID)
+	parts, err := registry.MergedParts.Select(h.Node.Registry, old.ID)
 	rows := 0
 	if line.Update != nil {
 		rows = line.Update.MergedRows

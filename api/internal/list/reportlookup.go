@@ -9,6 +9,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
@@ -36,7 +37,7 @@ func (h *Documents) findReports(
 
 // findLastSent returns what was last sent of a report, or the zero value.
 func (h *Documents) findLastSent(id watchlist.ReportID) (last watchlist.SentVersion, _ error) {
-	all, err := h.Senders.Node.Registry.SentVersions(watchlist.EntryID(id))
+	all, err := registry.SentVersions.ListOf(h.Senders.Node.Registry, watchlist.EntryID(id))
 	if len(all) > 0 {
 		last = all[len(all)-1]
 	}

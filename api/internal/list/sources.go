@@ -8,6 +8,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/list/listfile"
@@ -25,7 +26,7 @@ func (h *Importer) loadSource(ctx context.Context, name string) (settings listfi
 	if name != "" {
 		_ = h.CatchUp(ctx) // A node that is cut off still makes a plan, which then says that it is stale.
 	}
-	all, err := h.Node.Registry.ListSources()
+	all, err := registry.ListSources.List(h.Node.Registry)
 	for _, source := range slices.DeleteFunc(all, func(x watchlist.ListSource) bool { return !h.Access.SameOwner(x.Owner, origin) }) {
 		names = append(names, source.Name)
 		if source.Name == listfile.NameList(name) {

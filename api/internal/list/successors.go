@@ -6,6 +6,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/stop/lifecycle"
@@ -43,7 +44,7 @@ func (w *Warrants) traceLineage(id watchlist.EntryID) (l lineage, _ error) {
 		if e != nil {
 			l.entries, end = append(l.entries, e), e.End
 		} else {
-			if isErased, err := w.Node.Registry.Erased(string(id)); !isErased {
+			if isErased, err := registry.Erasures.Has(w.Node.Registry, string(id)); !isErased {
 				return l, err
 			}
 			end, err = w.Node.Registry.AlertEnd(id)

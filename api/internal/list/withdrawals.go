@@ -10,6 +10,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/list/edition"
@@ -102,7 +103,7 @@ func (h *Importer) prepareWithdrawal(
 		return t.correctEnding(watchlist.EndKind(gone.Kind), reason, batch)
 	}
 	// A program that ends one of two duplicates still wants the person under the other.
-	if parts, err := h.Node.Registry.MergedParts(id); err != nil || (gone.Reference != "" && len(parts) > 0) {
+	if parts, err := registry.MergedParts.Select(h.Node.Registry, id); err != nil || (gone.Reference != "" && len(parts) > 0) {
 		it.result.Successor = string(id)
 		return it, cmp.Or(err, refuseStillListed(id))
 	}

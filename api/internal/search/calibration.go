@@ -13,6 +13,7 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/cluster"
+	"vigie/cluster/registry"
 	"vigie/node/search"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -218,7 +219,7 @@ func statusForModel(st search.CalibrationStatus, model string) search.Calibratio
 
 // GetSearchRules returns what is in force, and every decision, the newest first.
 func (h *PolicyHandler) GetSearchRules(context.Context, gen.GetSearchRulesRequestObject) (gen.GetSearchRulesResponseObject, error) {
-	changes, err := h.Node.Registry.RuleChanges()
+	changes, err := registry.RuleChanges.List(h.Node.Registry)
 	if err != nil {
 		return nil, err
 	}
@@ -280,7 +281,7 @@ func (h *PolicyHandler) readRuleChange(ctx context.Context, r command.Result) (c
 	if err := h.Node.Consensus.WaitIndex(ctx, r.Index); err != nil {
 		return client.RuleChange{}, err
 	}
-	changes, err := h.Node.Registry.RuleChanges()
+	changes, err := registry.RuleChanges.List(h.Node.Registry)
 	if err == nil && (r.Change == 0 || r.Change > uint64(len(changes))) {
 		err = watchlist.ErrNotFound
 	}

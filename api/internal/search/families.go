@@ -12,6 +12,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/names"
@@ -25,7 +26,7 @@ func (h *PolicyHandler) ListNameFamilies(
 	if err := h.PrepareRead(ctx, p.Consistency != request.LocalRead, p.MinIndex); err != nil {
 		return nil, err
 	}
-	changes, err := h.Node.Registry.FamilyChanges()
+	changes, err := registry.FamilyChanges.List(h.Node.Registry)
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +58,7 @@ func (h *PolicyHandler) ListFamilyChanges(
 	if err := h.PrepareRead(ctx, p.Consistency != request.LocalRead, p.MinIndex); err != nil {
 		return nil, err
 	}
-	changes, err := h.Node.Registry.FamilyChanges()
+	changes, err := registry.FamilyChanges.List(h.Node.Registry)
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +101,7 @@ func (h *PolicyHandler) GetFamilyChange(
 
 // findFamilyChange returns all changes and the one with a number.
 func (h *PolicyHandler) findFamilyChange(number int64) ([]watchlist.FamilyChange, watchlist.FamilyChange, error) {
-	changes, err := h.Node.Registry.FamilyChanges()
+	changes, err := registry.FamilyChanges.List(h.Node.Registry)
 	if err != nil {
 		return nil, watchlist.FamilyChange{}, err
 	}
@@ -122,7 +123,7 @@ func (h *PolicyHandler) ProposeFamilyChange(
 	if err := h.PrepareRead(ctx, true, 0); err != nil {
 		return nil, err
 	}
-	changes, err := h.Node.Registry.FamilyChanges()
+	changes, err := registry.FamilyChanges.List(h.Node.Registry)
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -161,7 +162,7 @@ func (h *Handler) ReplaySearch(ctx context.Context, req gen.ReplaySearchRequestO
 
 // describeFamilyDrift compares the table of spelling families with the one that was in force at an index.
 func (h *Handler) describeFamilyDrift(asOf uint64) (client.FamilyDrift, error) {
-	changes, err := h.Node.Registry.FamilyChanges()
+	changes, err := registry.FamilyChanges.List(h.Node.Registry)
 	if err != nil {
 		return client.FamilyDrift{}, err
 	}

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"vigie/cluster/registry"
 	searches "vigie/node/search"
 
 	"vigie/api/client"
@@ -295,7 +296,7 @@ func (h *Handler) SearchForSubject(ctx context.Context, req gen.SearchForSubject
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
 	}
-	k, err := h.Node.Accounts.Case(watchlist.CaseID(req.Case))
+	k, err := registry.Cases.Get(h.Node.Accounts, watchlist.CaseID(req.Case))
 	if err != nil {
 		return nil, err
 	}

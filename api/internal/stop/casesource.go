@@ -7,6 +7,7 @@ import (
 
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/casefile"
 	"vigie/watchlist/stop/lifecycle"
@@ -132,7 +133,7 @@ func (r *reading) findAlert(id watchlist.EntryID) lifecycle.Alert {
 func (r *reading) listEntries(asked watchlist.EntryID, warrants []lifecycle.Alert) []watchlist.EntryID {
 	ids := []watchlist.EntryID{asked}
 	for _, w := range warrants {
-		parts, err := r.Node.Registry.MergedParts(w.ID)
+		parts, err := registry.MergedParts.Select(r.Node.Registry, w.ID)
 		r.keepError(err)
 		for i := range parts {
 			ids = append(ids, parts[i].Entry.ID)
@@ -191,7 +192,7 @@ func (r *reading) readReports(reports iter.Seq2[watchlist.HitReport, error], sin
 }
 
 func (r *reading) readArrests(id watchlist.EntryID) {
-	arrests, err := r.Node.Registry.Arrests(id)
+	arrests, err := registry.Arrests.Select(r.Node.Registry, id)
 	r.keepError(err)
 	r.facts.Arrests = append(r.facts.Arrests, arrests...)
 }

@@ -12,6 +12,7 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/cluster"
+	"vigie/cluster/registry"
 	"vigie/cluster/store/disk"
 	"vigie/index/text"
 	"vigie/node"
@@ -359,7 +360,7 @@ func (h *Handler) listRecentExports(who watchlist.Principal) (out []client.Expor
 	if !seesAll && !account.Allowed(who, account.EntriesExport) {
 		return nil, nil
 	}
-	all, err := h.Node.Accounts.Cases()
+	all, err := registry.Cases.List(h.Node.Accounts)
 	for _, c := range all {
 		if n := c.Export; n != nil && c.KeepUntil() > h.Now().UnixMilli() && (seesAll || h.isOwnExport(n.Authority, who)) {
 			out = append(out, client.ExportNotice{
@@ -385,7 +386,7 @@ func homeOut(h *node.HomeStatus) client.Home {
 
 // listRunningIncidents returns the incidents of which the data protection authority must still be notified.
 func (h *Handler) listRunningIncidents() ([]client.RunningCase, error) {
-	all, err := h.Node.Accounts.Cases()
+	all, err := registry.Cases.List(h.Node.Accounts)
 	if err != nil {
 		return nil, err
 	}

@@ -13,6 +13,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/cluster/registry"
 	"vigie/node/account"
 	"vigie/node/feed/region"
 	"vigie/watchlist"
@@ -73,7 +74,7 @@ func (h *Handler) listChanges(incident *watchlist.Case) ([]client.TheftChange, e
 
 // checkPosts refuses a post that has never had a key, because a mistyped name would revoke nothing.
 func (h *Handler) checkPosts(posts []string) error {
-	keys, err := h.Node.Accounts.APIKeys()
+	keys, err := registry.APIKeys.List(h.Node.Accounts)
 	if err != nil {
 		return err
 	}
