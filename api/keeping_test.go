@@ -25,14 +25,15 @@ func TestL14EndingEntries(t *testing.T) {
 		return map[string]any{"issued": in(-400), "review_by": in(review), "expires_at": in(end), "documents": []any{}}
 	}
 	soon, later, reviewed := r.enrolled(dates(10, 10)), r.enrolled(dates(100, 100)), r.enrolled(dates(-5, 900))
-	r.enrolled(dates(-20, -1)) // over
+	ranOut := r.enrolled(dates(-20, -1))
 	withdrawn := r.enrolled(dates(1, 1))
 	r.want(200, ask{method: "POST", path: "/v1/entries/" + withdrawn + "/withdraw", role: admin, body: map[string]string{"reason": "lifted"}})
 	foreign := r.entry(soon)
 	foreign.ID, foreign.Origin.Country = "MLI"+foreign.ID[3:], "MLI"
 	r.plantEntries(foreign)
 	for query, want := range map[string][]string{
-		"ending_within=15": {soon}, "ending_within=122": {soon, later}, "review_within=1": {reviewed}, "review_within=122&ending_within=3660": {soon, later, reviewed},
+		"ending_within=15": {soon}, "ending_within=122": {soon, later}, "review_within=1": {reviewed, ranOut},
+		"review_within=122&ending_within=3660": {soon, later, reviewed},
 	} {
 		got := decode[client.EntryList](t, r.want(200, ask{method: "GET", path: "/v1/entries?" + query, role: admin}))
 		ids := map[string]bool{}

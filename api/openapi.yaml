@@ -5898,6 +5898,74 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/stops/{adjudication}/freed:
+    post:
+      operationId: noteFreed
+      tags: [adjudications]
+      summary: Say that a person who was handed over on your entry is free again
+      description: |
+        Vigie knows nothing of a person after his handover. The owner of the entry can say that he is free, as on bail. His next stop
+        then raises no question. The id is that of a stop in the case, here or abroad. A stop without a handover gets 409.
+      x-permission: entries.write
+      x-audit: write
+      x-change: undone by noteFreed
+      x-max-body: 2048
+      parameters:
+        - {$ref: '#/components/parameters/AdjudicationId'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/FreedomInput'}
+            example: {reason: 'on bail, says the prosecutor'}
+      responses: &stopWritten
+        '200':
+          description: On a quorum, or kept on this node's disk.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+            Idempotency-Replayed: {$ref: '#/components/headers/Replayed'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ClearanceWritten'}
+              example: {id: SEN-0192f0c1-6666-8abc-8def-0123456789ab, index: 44, replayed: false}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/sightings:
+    post:
+      operationId: noteSighting
+      tags: [adjudications]
+      summary: Note that a listed boat, vehicle or phone was at the post
+      description: |
+        The sighting stands in the owner's case with the note and the traveller, both of which are optional. It identifies nobody and
+        supports no measure. It is kept for a year, and the traveller no longer than the entry. Another country's owner gets neither the
+        note nor the traveller. A post that is cut off keeps the sighting, and sends it later. Sending it again changes nothing.
+      x-permission: verdicts.give
+      x-audit: write
+      x-change: harmless
+      x-max-body: 16384
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SightingInput'}
+            example: {receipt: 3q2-7w, note: towards Kayes, traveller: {names: [Modou Fall]}}
+      responses: *stopWritten
+
   /v1/adjudications/{adjudication}/follow-ups:
     post:
       operationId: addFollowUp
@@ -8647,6 +8715,11 @@ components:
         did_not_come: *didNotCome
         split: {type: boolean, description: 'With `possible`: this search met another traveller than the rest of its stop.'}
         same_as: {type: string, maxLength: 64, description: 'The ticket or a record of a stop of the same traveller, which this one joins.'}
+        free_again:
+          type: boolean
+          description: |
+            With `possible`, on a hit: this is the traveller who was handed over as this person before, so he has been freed since.
+            `same_as` with the ticket of that handover says the same.
     VerdictTaken:
       type: object
       additionalProperties: false
@@ -8731,7 +8804,7 @@ components:
         original: {$ref: '#/components/schemas/Traveller'}
         corrected_at: {type: string, format: date-time, description: 'When the second line corrected `traveller`. `original` is the officer''s.'}
         corrected_by: {type: string, description: 'The login or id of that account.'}
-        lost: {type: boolean, description: 'With `absent`: this hit had a traveller, and no node has it any more.'}
+        lost: {type: boolean, description: 'With `absent`: this record had a traveller, and no node has it any more.'}
         original_in_error: {type: boolean, description: 'What the officer sent is marked as an error, and left out.'}
     Measure: {type: string, description: 'What was done after a hit.', enum: [arrested, refused, handed_over, released]}
     FollowUpInput:
@@ -8765,6 +8838,7 @@ components:
         recipient: {type: string, description: 'The authority that has taken the person over.'}
         escaped: {type: boolean, description: 'The measure reads `released`, but the person has escaped.'}
         ordered_by: {type: string, description: 'On whose word a post acted while it was cut off. That is no confirmation.'}
+        call: {type: string, description: '`made` or `not_recorded`, if the owner had to confirm the alert first.'}
     ReferredDocument:
       description: The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
       type: object
@@ -8841,6 +8915,7 @@ components:
         splits: {type: boolean, description: 'It has made a stop of its own of this search. `late` is set too.'}
         did_not_come: {type: boolean, description: 'Nobody has seen the passenger.'}
         dissents: {type: boolean, description: 'An officer denies another''s confirmation, and the second line decides. `late` is set too.'}
+        free_again: {type: boolean, description: 'It says that this is the traveller of an earlier handover. `late` is set too.'}
     Adjudication:
       description: |
         What people made of one candidate of one lead. It holds nothing of the traveller. Only the service that stopped the
@@ -8857,6 +8932,7 @@ components:
         revision: {type: integer, format: int64, description: 'The entry''s, as the lead showed it.'}
         action: {$ref: '#/components/schemas/Action'}
         status: {$ref: '#/components/schemas/Verdict'}
+        object: {$ref: '#/components/schemas/ObjectKind'}
         stolen_machine: {type: string, description: 'The thief of this machine may have made the record, or a verdict in it.'}
         predates_restore: {type: boolean, description: 'The record is undecided and of a search before the last restore, which may have lost its decision.'}
         history_gap: {$ref: '#/components/schemas/HistoryGap'}
@@ -8968,7 +9044,7 @@ components:
         warrants: {type: array, description: 'The alerts of the stop, if there are several.', items: {$ref: '#/components/schemas/StopWarrant'}}
         photos: {type: array, description: 'Of the listed person, from all his warrants.', items: {$ref: '#/components/schemas/ListedPhoto'}}
         custody: {type: array, description: 'The measures of the stop, oldest first.', items: {$ref: '#/components/schemas/CustodyStep'}}
-        held_by: {type: string, description: 'The authority that has the person now.'}
+        held_by: {type: string, description: 'The authority that took the person over last. Nobody here knows whether it still has him.'}
     PersonEvidence:
       description: How the traveller compares with one listed person, over all that person's warrants.
       type: object
@@ -9001,8 +9077,10 @@ components:
           description: |
             `specimen`, `armed`, `violent`, `escape_risk`, `minor`, `stolen_document`, `reported_document`, `caveat`, `already_arrested`,
             `cleared_document`, `action_changed`, `awaits_review`, `own_national` or `overdue`; papers also have `history_gap`.
-            Kinds may be added.
+            The marks of a stop are `stolen_machine`, `lost_machine`, `account_disabled`, `account_demoted`, `mistaken`, `no_call`,
+            `freed`, `other_alert` and `namesake_cleared`. Kinds may be added. A mark also has `brief`.
         text: {$ref: '#/components/schemas/Advice'}
+        brief: {$ref: '#/components/schemas/Advice'}
     StopWarrant:
       type: object
       additionalProperties: false
@@ -9072,6 +9150,8 @@ components:
         can_clear: {type: boolean, description: 'The reader can give the traveller a clearance.'}
         takes_escape: {type: boolean, description: 'An escape may be recorded.'}
         takes_word: {type: boolean, description: 'The node is cut off, and takes any measure with `ordered_by`.'}
+        can_say_free_again: {type: boolean, description: 'Somebody was handed over as this person before, and `free_again` is taken.'}
+        asks_call: {type: boolean, description: 'The owner must confirm the alert first. A measure without `validity_checked` is marked.'}
         can_split: {type: boolean, description: 'The search was joined with an earlier one, and `split` takes that back.'}
     RelistInput:
       description: The dates default to those of the ended entry. `expires_at` is required if that one has passed.
@@ -9119,7 +9199,9 @@ components:
         post: {type: string}
         notice: {$ref: '#/components/schemas/Advice'}
     Stop:
-      description: One stop on one entry, cut from the person's case. `id` is that of the record or, with `partner`, of the hit report.
+      description: |
+        One stop on one entry, cut from the person's case. `id` is that of the record or, with `partner`, of the hit report. `title` words
+        the `outcome`, and `to_check` is what the owner must find out before he ends or keeps the entry.
       type: object
       additionalProperties: false
       required: [id, entry_id, at, held, task]
@@ -9130,7 +9212,7 @@ components:
         partner: {$ref: '#/components/schemas/Country'}
         post: {type: string}
         at: {type: string, format: date-time, description: 'The time of the last verdict or measure.'}
-        held: {type: boolean, description: 'Held on a hit or in custody; otherwise waiting for a decision.'}
+        held: {type: boolean, description: 'Held at the post. It is false after a handover, since nobody here knows that of an authority.'}
         measure: {$ref: '#/components/schemas/Measure'}
         task: {type: boolean, description: 'The owner must act on this arrest: end the entry, or keep it by a later review date.'}
         calls_owner: {type: boolean, description: 'The post must call the owner, who says whether the traveller is to be kept.'}
@@ -9149,12 +9231,37 @@ components:
           description: What the search found against the lead, such as another face. Show it wherever the stop appears.
           items: {$ref: '#/components/schemas/Advice'}
         on_document: {type: boolean, description: '`entry_id` is that of a reported document.'}
+        title: {$ref: '#/components/schemas/Advice'}
+        to_check: {$ref: '#/components/schemas/Advice'}
+        warnings: &marks
+          type: array
+          description: The marks of the stop, such as a stolen machine. Show them wherever the stop appears.
+          items: {$ref: '#/components/schemas/StopWarning'}
+    FreedomInput:
+      type: object
+      additionalProperties: false
+      properties:
+        in_error: {type: boolean, description: 'Takes the word back: nobody knows that he is free.'}
+        reason: {type: string, maxLength: 200, description: 'How the owner knows. It goes into the audit log.'}
+
+    SightingInput:
+      type: object
+      additionalProperties: false
+      required: [receipt]
+      properties:
+        receipt: {type: string, minLength: 1, maxLength: 2000, description: 'That of the lead''s object.'}
+        note: {type: string, maxLength: 300, description: 'Such as the direction of travel. It must not say who anybody is.'}
+        traveller: {$ref: '#/components/schemas/Traveller'}
+
     StopOutcome:
       type: string
-      enum: [waiting, seen, turned_back, held, handed_over, released, escaped, ruled_out, not_identified, did_not_come]
+      enum: [waiting, seen, turned_back, held, handed_over, released, escaped, ruled_out, not_identified, did_not_come, freed, handed_over_before,
+        object_seen]
       description: |
         What has become of a traveller who came up as a listed person. `seen`: he was confirmed, and nothing asked to keep him.
         `released`: he was confirmed and held, and is free again. `not_identified`: nobody could tell, or he left before a decision.
+        `freed`: he was handed over, and is known to be free again. `handed_over_before`: he was handed over on another ground.
+        `object_seen`: the person's boat, vehicle or phone was seen, and nobody was compared.
     PersonCase:
       type: object
       additionalProperties: false
@@ -9210,6 +9317,10 @@ components:
           items: {$ref: '#/components/schemas/EvidenceLine'}
         shown: {$ref: '#/components/schemas/ShownIdentity'}
         shown_unreachable: {type: boolean, description: 'The node that may have his identity does not answer.'}
+        warnings: *marks
+        handed_over_at: {type: string, format: date-time, description: 'He had been handed over by then. Nobody here knows what followed.'}
+        can_be_freed: {type: boolean, description: 'The caller can say that he is free again.'}
+        note: {type: string, description: 'What the officer noted of a sighted object.'}
     ShownIdentity:
       description: The identity under which a confirmed traveller came, while it is kept. Nothing in it is verified.
       type: object
@@ -9224,7 +9335,7 @@ components:
       additionalProperties: false
       required: [kind, text, stop_ids, entry_ids]
       properties:
-        kind: {type: string, description: '`held_twice`, `call_post`, `list_again`, `escaped` or `end_or_keep`. Show `text` whatever it is.'}
+        kind: {type: string, description: '`held_twice`, `ask_authority`, `call_post`, `list_again`, `escaped`, `check_stop` or `end_or_keep`. Show `text` whatever it is.'}
         urgent: {type: boolean, description: 'Somebody who may be innocent is kept until it is done.'}
         text: {$ref: '#/components/schemas/Advice'}
         stop_ids: {type: array, items: {type: string}}
@@ -9716,6 +9827,8 @@ components:
         had_custody: {type: boolean, description: 'An arrest was made at some time.'}
         did_not_come: {type: boolean, description: 'Nobody has seen the passenger.'}
         on_document: {type: boolean, description: '`entry_id` is that of a reported document.'}
+        object: {$ref: '#/components/schemas/ObjectKind'}
+        warnings: {type: array, description: 'The marks that the report carries.', items: {$ref: '#/components/schemas/StopWarning'}}
     HitReportList:
       type: object
       additionalProperties: false
@@ -10032,7 +10145,7 @@ components:
     ObjectFinding:
       description: |
         An object of the probe is linked to a listed person. That identifies nobody, so the finding
-        has no action and takes no verdict. `object` is written as in the entry, or as in the probe
+        has no action and takes no verdict, but its `receipt` lets the reader note a sighting. `object` is written as in the entry, or as in the probe
         if the reader's service may not see the entry's objects.
       type: object
       additionalProperties: false
@@ -10051,6 +10164,7 @@ components:
         limited: {$ref: '#/components/schemas/Limited'}
         notice: {$ref: '#/components/schemas/Advice'}
         may_have_expired: {$ref: '#/components/schemas/MayHaveExpired'}
+        receipt: {type: string, description: 'Lets the account that searched note the sighting.'}
     DocumentFinding:
       description: |
         One of the probe's documents, or one with a number like it, is reported. This is
@@ -11040,13 +11154,13 @@ components:
         cosigned_size: {type: integer, format: int64, description: 'Up to which step the partner has signed beside this country that it has verified the feed; absent before it did.'}
         cosigned_at: {type: string, format: date-time, description: 'When that signature arrived.'}
         loss: {$ref: '#/components/schemas/FeedLoss'}
-        body_version: {type: integer, description: '7 when it learns which revisions were corrected; 6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.'}
+        body_version: {type: integer, description: '9 when it is told of handovers, thefts and sighted objects; 7 when it learns which revisions were corrected; 6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.'}
     BodyVersionInput:
       type: object
       additionalProperties: false
       required: [version]
       properties:
-        version: {type: integer, minimum: 1, maximum: 8}
+        version: {type: integer, minimum: 1, maximum: 9}
     FeedLoss:
       description: |
         Absent unless the end of the log was lost: a backup was restored, or a cluster recovered. The
@@ -11346,6 +11460,7 @@ components:
         review_due: {type: integer, description: 'Are to be reviewed within 122 days.'}
         review_due_soon: {type: integer, description: 'Are to be reviewed within 30 days.'}
         review_overdue: {type: integer, description: 'Should have been reviewed by now.'}
+        ran_out: {type: integer, description: 'Have run out, and nobody has extended or ended them since. `review_within` lists them.'}
         drafts: {type: integer, description: 'Are drafts, which no search finds.'}
         extended: {type: integer, description: 'Were extended once or more.'}
         extensions: {type: integer, description: 'How often, in all.'}

@@ -82,6 +82,8 @@ type Encounter struct {
 	Cleared *EarlierClearance `json:"-" cbor:"14,keyasint,omitempty"`
 	// Rule says why the candidate was referred. It is "" before feature level 14, and for the namesakes of a skipped question.
 	Rule ReferralRule `json:"-" cbor:"15,keyasint,omitempty"`
+	// Object is set if the entry's boat, vehicle or phone was seen, and nobody was compared. It needs feature level 15.
+	Object ObjectKind `json:"object,omitempty" cbor:"16,keyasint,omitempty"`
 }
 
 // VerdictStep is one verdict of one person.
@@ -121,6 +123,9 @@ type VerdictStep struct {
 	SetsAside QueryID `json:"-" cbor:"19,keyasint,omitempty"`
 	// DidNotCome marks the verdict inconclusive on a passenger who was referred in advance, and whom nobody has seen. It needs no ground.
 	DidNotCome bool `json:"did_not_come,omitempty" cbor:"18,keyasint,omitempty"`
+	// FreeAgain marks the verdict possible by which the second line says that its traveller is the one who was handed over as this
+	// person before. It is Late too, and needs feature level 15.
+	FreeAgain bool `json:"free_again,omitempty" cbor:"20,keyasint,omitempty"`
 }
 
 // Finding is what is added to the adjudication of a candidate: the encounter, which
@@ -146,6 +151,11 @@ func (f *Finding) NeedsStops() bool {
 	hasNewMeasure := f.Measure != nil && f.Measure.ByFirstLine
 	hasNewMark := f.Encounter.Restricted || f.Encounter.ForDesk
 	return hasNewStep || hasNewMeasure || hasNewMark || f.SameAs != "" || f.IsOtherLead || f.Search != nil
+}
+
+// NeedsFacts reports whether the finding has a field that nodes before feature level 15 refuse.
+func (f *Finding) NeedsFacts() bool {
+	return f.Encounter.Object != "" || (f.Step != nil && f.Step.FreeAgain) || (f.Measure != nil && f.Measure.Call != "")
 }
 
 // Adjudication is what people made of one candidate of one lead.
@@ -227,7 +237,7 @@ type Adjudication struct {
 	Splits int `json:"-" cbor:"49,keyasint,omitempty"`
 	// Block is that of the alert's ending.
 	Block Block `json:"block,omitempty" cbor:"50,keyasint,omitempty"`
-	// AttachedSteps is the number of Steps that the hit had when a node last vouched that it holds its traveller, or 0.
+	// AttachedSteps is the number of Steps that the record had when a node last vouched that it holds its traveller, or 0.
 	AttachedSteps int `json:"-" cbor:"51,keyasint,omitempty"`
 	// Gap is set if the cluster has gone back to a state in which the record may have lacked decisions.
 	Gap HistoryGap `json:"-" cbor:"52,keyasint,omitzero"`
@@ -245,6 +255,10 @@ type Adjudication struct {
 	IsPhotoGone bool `json:"-" cbor:"58,keyasint,omitempty"`
 	// IsSearchAside tells that the search was made with somebody else's photo or papers, so that none of its results says anything.
 	IsSearchAside bool `json:"-" cbor:"59,keyasint,omitempty"`
+	// Marks are those of the stop.
+	Marks []Mark `json:"-" cbor:"60,keyasint,omitempty"`
+	// HandedOverAbroadAt is when the traveller of HeldAbroadSince was handed over, or 0.
+	HandedOverAbroadAt int64 `json:"-" cbor:"61,keyasint,omitempty"`
 	// NoticeAt is when the listed identity or the traveller's was corrected after the handover, or 0. The authority must be told.
 	NoticeAt int64      `json:"notice_at,omitempty" cbor:"30,keyasint,omitempty"`
 	Local    LocalState `json:"-" cbor:"-"`

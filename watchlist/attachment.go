@@ -170,6 +170,8 @@ func (a *Adjudication) AttachmentUntil() int64 {
 		steps = steps[a.Round:]
 	}
 	switch {
+	case a.Encounter.Object != "":
+		return a.KeepUntil()
 	case a.OverruledBy != "": // The reviewer must see who was let go.
 		return a.DecidedAt + KeepAttachment
 	case slices.ContainsFunc(steps, ends):
@@ -201,7 +203,7 @@ const (
 	AttachmentAbsent AttachmentState = "absent"
 	// AttachmentUnreachable: a node that may have one does not answer.
 	AttachmentUnreachable AttachmentState = "unreachable"
-	// AttachmentLost: the hit had one, and no node has it any more.
+	// AttachmentLost: the record had one, and no node has it any more.
 	AttachmentLost AttachmentState = "lost"
 	// AttachmentErased: the record keeps none any more.
 	AttachmentErased AttachmentState = "erased"

@@ -15,7 +15,18 @@ type MeasureDetails struct {
 	OrderedBy string `json:"ordered_by,omitempty" cbor:"3,keyasint,omitempty"`
 	// Review is set if nothing new was done, and the follow-up reviews an earlier measure.
 	Review MeasureReview `json:"review,omitzero" cbor:"4,keyasint,omitzero"`
+	// Call is set if the post had to have the alert confirmed before the measure. It needs feature level 15.
+	Call Call `json:"call,omitempty" cbor:"5,keyasint,omitempty"`
 }
+
+// Call says whether a post has noted the owner's confirmation of an alert that its list could not vouch for.
+type Call string
+
+// The values of a call.
+const (
+	CallMade        Call = "made"
+	CallNotRecorded Call = "not_recorded"
+)
 
 // MeasureReview names a measure by its ID and At. With Error, which is the reason, that measure was recorded in error.
 type MeasureReview struct {
@@ -51,6 +62,9 @@ func (f FollowUp) ValidateDetails() ValidationError {
 	k.text("/ordered_by", f.OrderedBy, maxMeasureText, f.OrderedBy != "")
 	k.text("/in_error", f.Review.Error, maxMeasureText, f.Review.Error != "")
 	k.text("/id", f.Review.ID, MaxShort, false)
+	if f.Call != "" {
+		oneOf(k, "/call", f.Call, CallMade, CallNotRecorded)
+	}
 	if f.Recipient != "" && f.Measure != MeasureHandedOver {
 		k.add("/recipient", "not_allowed", "only a handover has a recipient: give the measure handed_over")
 	}

@@ -55,6 +55,8 @@ type HitReport struct {
 	Stop ReportedStop `json:"stop,omitzero" cbor:"19,keyasint,omitzero"`
 	// HeldAs is the Person of the Hold that a partner's report has made here, or "". It stays where it is.
 	HeldAs EntryID `json:"-" cbor:"20,keyasint,omitempty"`
+	// Freed is what the owner himself knows of the person since the reported handover. It stays where it is.
+	Freed Freedom `json:"-" cbor:"21,keyasint,omitzero"`
 }
 
 // ReportedStop is what the owner of an entry learns of a stop in another country.
@@ -80,9 +82,28 @@ type ReportedStop struct {
 	// IsNotice turns an acknowledgment into the owner's word on a report: another traveller, who was stopped at Since, is held as the
 	// same person. With Since 0 it takes that word back. No person has read the report by then.
 	IsNotice bool `json:"is_notice,omitempty" cbor:"10,keyasint,omitempty"`
+
+	// The remaining fields are zero before feature level 15.
+
+	// HandedOverAt is as in Hold. In a notice it is that of the other traveller.
+	HandedOverAt int64 `json:"-" cbor:"11,keyasint,omitempty"`
+	// FreedAt is when the writer learned that the person who was handed over is free again, or 0.
+	FreedAt int64 `json:"-" cbor:"12,keyasint,omitempty"`
+	// IsMetAgain tells that the post takes its traveller for the one who was handed over as this person before.
+	IsMetAgain bool `json:"-" cbor:"13,keyasint,omitempty"`
+	// Theft has the kind and the time of the stop's mark of a stolen machine.
+	Theft Mark `json:"-" cbor:"14,keyasint,omitzero"`
+	// Object is as in Encounter.
+	Object ObjectKind `json:"object,omitempty" cbor:"15,keyasint,omitempty"`
 }
 
-// WithoutCase returns the stop without the fields of feature level 14.
+// WithoutFacts returns the stop without the fields of feature level 15.
+func (s ReportedStop) WithoutFacts() ReportedStop {
+	s.HandedOverAt, s.FreedAt, s.IsMetAgain, s.Theft, s.Object = 0, 0, false, Mark{}, ""
+	return s
+}
+
+// WithoutCase returns the stop without the fields of feature levels 14 and 15.
 func (s ReportedStop) WithoutCase() ReportedStop {
 	return ReportedStop{Ticket: s.Ticket, Since: s.Since, CallsOwner: s.CallsOwner, HadCustody: s.HadCustody, Escaped: s.Escaped}
 }
@@ -133,8 +154,15 @@ func (h *HitReport) Validate() ValidationError {
 	if min(h.ClearedAt, h.ClearedUntil) < 0 || max(h.ClearedAt, h.ClearedUntil) > maxReportedTime {
 		k.add("/cleared_until", "out_of_range", "a time between the years 1970 and 9999")
 	}
-	if h.Stop.Since < 0 || h.Stop.Since > maxReportedTime {
+	times := []int64{h.Stop.Since, h.Stop.HandedOverAt, h.Stop.FreedAt, h.Stop.Theft.At}
+	if slices.Min(times) < 0 || slices.Max(times) > maxReportedTime {
 		k.add("/stop/since", "out_of_range", "a time between the years 1970 and 9999")
+	}
+	if theft := h.Stop.Theft; theft != (Mark{}) && (!theft.IsOfMachine() || theft != Mark{Kind: theft.Kind, At: theft.At}) {
+		k.add("/stop/theft", "malformed", "the mark of a stolen machine has its kind and its time")
+	}
+	if h.Stop.Object != "" {
+		oneOf(k, "/stop/object", h.Stop.Object, ObjectBoat, ObjectVehicle, ObjectPhone)
 	}
 	k.text("/stop/action", string(h.Stop.Action), MaxShort, false)
 	if slices.Max(h.Stop.Results[:]) > ResultSame {

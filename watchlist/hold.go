@@ -1,7 +1,7 @@
 package watchlist
 
 // Hold notes that a traveller is confirmed as a listed person, and is held for his arrest or in custody. Two holds on one person mean
-// that an innocent may be held. It has nothing of who the traveller is.
+// that an innocent may be held, or that the first was freed after his handover. It has nothing of who the traveller is.
 type Hold struct {
 	// Person is as by Entry.PersonID.
 	Person EntryID `json:"-" cbor:"1,keyasint"`
@@ -15,7 +15,27 @@ type Hold struct {
 	// Face says how his face compared with the entry's.
 	Face ComparisonResult `json:"-" cbor:"7,keyasint,omitempty"`
 	// IsDormant marks a partner's hit that two people have confirmed, while the entry asks for no arrest. It counts once the entry does.
+	// It also marks a person who is known to be free again.
 	IsDormant bool `json:"-" cbor:"8,keyasint,omitempty"`
+	// HandedOverAt is a time by which he had been handed over, or 0. Nobody here knows whether he is held since. It is stored from
+	// feature level 15 on.
+	HandedOverAt int64 `json:"handed_over_at,omitempty" cbor:"9,keyasint,omitempty"`
+}
+
+// Precedes reports whether the traveller was handed over before another was stopped, so that the two may be one.
+func (h Hold) Precedes(other Hold) bool { return h.HandedOverAt != 0 && h.HandedOverAt <= other.Since }
+
+// Overlaps reports whether two travellers are known to have been held at the same time.
+func (h Hold) Overlaps(other Hold) bool { return !h.Precedes(other) && !other.Precedes(h) }
+
+// WithHandoverOf returns the hold with the earliest time of handover that any hold of its stop has.
+func (h Hold) WithHandoverOf(holds []Hold) Hold {
+	for _, other := range holds {
+		if other.IsSameStop(h) && other.HandedOverAt != 0 && other.HandedOverAt < h.HandedOverAt {
+			h.HandedOverAt = other.HandedOverAt
+		}
+	}
+	return h
 }
 
 // IsSameStop reports whether two holds are on one traveller. A partner of an early release reports no ticket.

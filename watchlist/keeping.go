@@ -71,9 +71,12 @@ func (e *Entry) EndsWithin(days int, now int64) bool {
 	return e.counts(now) && e.ExpiresAt <= now+int64(days)*dayMillis
 }
 
-// ReviewWithin is the same of the date of review; an earlier one that has passed counts too.
+// HasRunOut reports whether the entry has ended by its date alone. Its owner has then still to extend it or to end it.
+func (e *Entry) HasRunOut(now int64) bool { return e.EffectiveStatus(now) == StatusExpired }
+
+// ReviewWithin is like EndsWithin for the date of review. An earlier one that has passed counts too, and so does an entry that has run out.
 func (e *Entry) ReviewWithin(days int, now int64) bool {
-	return e.counts(now) && e.ReviewBy <= now+int64(days)*dayMillis
+	return e.HasRunOut(now) || (e.counts(now) && e.ReviewBy <= now+int64(days)*dayMillis)
 }
 
 // Deadlines counts, of a country's own entries that count, those that their owner has to
@@ -83,6 +86,8 @@ type Deadlines struct {
 	Ending, Soon int
 	// Overdue should have been reviewed.
 	Overdue int
+	// RanOut have ended without anybody's decision.
+	RanOut int
 	// Extended entries were extended once or more, Extensions times in all.
 	Extended, Extensions int
 	// At is when that was counted, Unix milliseconds.
@@ -97,7 +102,9 @@ func (d *Deadlines) Count(e *Entry) {
 	if e.EndsWithin(HorizonDays, d.At) {
 		d.Soon++
 	}
-	if e.ReviewWithin(0, d.At) {
+	if e.HasRunOut(d.At) {
+		d.RanOut++
+	} else if e.ReviewWithin(0, d.At) {
 		d.Overdue++
 	}
 	if n := len(e.Extensions); n > 0 {

@@ -36,6 +36,17 @@ type PostAccount struct {
 
 	// AppointedAt takes the place of GrantedAt for an appointment, from feature level 12 on. GrantedAt then dates the opening alone.
 	AppointedAt int64 `cbor:"15,keyasint,omitempty"`
+
+	// DisabledAt and DemotedAt are when the home set Disabled and cleared Decides. They are 0 if that was before feature level 15.
+	DisabledAt int64 `cbor:"16,keyasint,omitempty"`
+	DemotedAt  int64 `cbor:"17,keyasint,omitempty"`
+}
+
+// AsOf returns the account with the rights that it had at a time, as far as it has lost some since.
+func (a PostAccount) AsOf(at int64) PostAccount {
+	a.Disabled = a.Disabled && at >= a.DisabledAt
+	a.Decides = a.Decides || (a.AppointedAt <= at && at < a.DemotedAt)
+	return a
 }
 
 // MaxPostAccounts bounds the accounts that a post reports, and also those that its home appoints or disables.

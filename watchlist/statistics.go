@@ -56,7 +56,7 @@ func TallySearch(e *AuditEvent) (Tally, bool) {
 // TallyVerdict counts a candidate by how its record stands; false for a discreet alert or a
 // reported document, which are not counted.
 func TallyVerdict(a *Adjudication) (Tally, bool) {
-	if a.Encounter.Discreet || a.Document {
+	if a.Encounter.Discreet || a.Document || a.Encounter.Object != "" {
 		return Tally{}, false
 	}
 	t := Tally{Month: MonthOf(a.Encounter.At), Post: a.Encounter.Post}

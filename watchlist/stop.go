@@ -23,6 +23,8 @@ type StopFacts struct {
 	LacksPapers bool `cbor:"5,keyasint,omitempty"`
 	// OtherArrest tells that another record of the stop keeps him for an arrest.
 	OtherArrest bool `cbor:"6,keyasint,omitempty"`
+	// Freed is set if he was handed over, and is known to be free again. It is zero before feature level 15.
+	Freed Freedom `cbor:"7,keyasint,omitzero"`
 }
 
 // SearchAgainOperation names in the audit log a node's own search of a held person.

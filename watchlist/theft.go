@@ -48,6 +48,14 @@ func (t *Theft) Steps() []TheftStep {
 	return []TheftStep{TheftRemoval, TheftCredentials, TheftCountryKeys, TheftClusterKey, TheftAuthority}
 }
 
+// HasServed reports whether a record's search was made on the stolen machine.
+func (t *Theft) HasServed(a *Adjudication) bool {
+	post, _ := SplitAccount(a.Encounter.By)
+	end := t.Done[TheftRemoval]
+	isOnMachine := (t.IsPost && post == t.Machine) || (t.Node != "" && a.Encounter.Node == t.Node)
+	return isOnMachine && (end == 0 || a.OpenedAt <= end)
+}
+
 // Taints reports whether the thief may have made a record or a verdict in it. It goes by the cluster's times, since the machine's own
 // can be forged.
 func (t *Theft) Taints(a *Adjudication) bool {

@@ -142,7 +142,13 @@ func (f *Finding) Validate() ValidationError {
 	k.text("/post", e.Post, MaxShort, false)
 	k.text("/by", e.By, MaxShort, true)
 	if s := f.Step; s != nil {
-		s.check(k)
+		s.check(k, e.Object == "")
+	}
+	if e.Object != "" {
+		oneOf(k, "/object", e.Object, ObjectBoat, ObjectVehicle, ObjectPhone)
+		if f.Measure != nil || f.SameAs != "" || (f.Step != nil && f.Step.Verdict != VerdictInconclusive) {
+			k.add("/verdict", "not_allowed", "the sighting of an object identifies nobody, and takes no verdict or measure")
+		}
 	}
 	if f.Search != nil && (f.Step != nil || f.Measure != nil) {
 		k.add("/search", "malformed", "a search comes without a verdict or a measure")
@@ -169,15 +175,18 @@ func checkGrounds(k *checker, grounds []Ground) {
 	}
 }
 
-func (s *VerdictStep) check(k *checker) {
+func (s *VerdictStep) check(k *checker, isComparison bool) {
 	k.text("/id", s.ID, MaxShort, true)
 	oneOf(k, "/verdict", s.Verdict, VerdictPossible, VerdictConfirmed, VerdictNotSamePerson, VerdictInconclusive)
 	checkGrounds(k, s.Grounds)
 	if s.DidNotCome && s.Verdict != VerdictInconclusive {
 		k.add("/did_not_come", "not_allowed", "nobody has compared a passenger who did not come: give the verdict inconclusive")
 	}
-	if len(s.Grounds) == 0 && s.Verdict != VerdictPossible && !s.DidNotCome {
+	if len(s.Grounds) == 0 && s.Verdict != VerdictPossible && !s.DidNotCome && isComparison {
 		k.add("/grounds", "required", "say what the verdict rests on")
+	}
+	if s.FreeAgain && (s.Verdict != VerdictPossible || s.Splits || s.Corrected) {
+		k.add("/free_again", "not_allowed", "this decides nothing else: give the verdict possible")
 	}
 	k.text("/note", s.Note, MaxNote, false)
 	k.text("/in_error", string(s.SetsAside), MaxShort, false)

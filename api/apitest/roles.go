@@ -34,7 +34,7 @@ var matrix = []struct {
 		checkFaces repairFace createEntry replaceEntry updateEntry withdrawEntry entryImpact listEntryChanges listEntryHolders
 		acceptProvisional addFace removeFace importEntries undoImport exportList readList changeEntries recognisePersons withdrawGone
 		getListSource listMyImports rememberListSource createReport replaceReport withdrawReport importReports undoReports listReturned
-		listPostsToCall listStops relistEntry mergeEntry previewChange`},
+		listPostsToCall listStops noteFreed relistEntry mergeEntry previewChange`},
 	{[]watchlist.Role{admin}, `
 		requestReencoding getDataKeys rotateDataKey listUserPasskeys removeUserPasskey listUsers createUser updateUser listKeys
 		createKey revokeKey eraseRecords importPartnerFile getClock confirmClock reportTheft createJoinToken removeMember promoteMember
@@ -65,7 +65,7 @@ var matrix = []struct {
 	{[]watchlist.Role{supervisor, admin, keeper, auditor}, `
 		listNameFamilies listFamilyChanges getFamilyChange`},
 	{[]watchlist.Role{officer, supervisor, admin}, `
-		giveVerdict attachTraveller listMyReferrals getMyShift getAttachment skipLead getHandover addFollowUp`},
+		giveVerdict attachTraveller listMyReferrals getMyShift getAttachment skipLead getHandover addFollowUp noteSighting`},
 	{[]watchlist.Role{supervisor, admin, auditor}, `
 		listHitReports followAdjudications listAdjudications getAdjudication listOffices getStatistics getPublicReport`},
 	{[]watchlist.Role{admin, auditor, node}, `

@@ -2144,16 +2144,19 @@ func (e StatedField) Valid() bool {
 
 // Defines values for StopOutcome.
 const (
-	StopOutcomeDidNotCome    StopOutcome = "did_not_come"
-	StopOutcomeEscaped       StopOutcome = "escaped"
-	StopOutcomeHandedOver    StopOutcome = "handed_over"
-	StopOutcomeHeld          StopOutcome = "held"
-	StopOutcomeNotIdentified StopOutcome = "not_identified"
-	StopOutcomeReleased      StopOutcome = "released"
-	StopOutcomeRuledOut      StopOutcome = "ruled_out"
-	StopOutcomeSeen          StopOutcome = "seen"
-	StopOutcomeTurnedBack    StopOutcome = "turned_back"
-	StopOutcomeWaiting       StopOutcome = "waiting"
+	StopOutcomeDidNotCome       StopOutcome = "did_not_come"
+	StopOutcomeEscaped          StopOutcome = "escaped"
+	StopOutcomeFreed            StopOutcome = "freed"
+	StopOutcomeHandedOver       StopOutcome = "handed_over"
+	StopOutcomeHandedOverBefore StopOutcome = "handed_over_before"
+	StopOutcomeHeld             StopOutcome = "held"
+	StopOutcomeNotIdentified    StopOutcome = "not_identified"
+	StopOutcomeObjectSeen       StopOutcome = "object_seen"
+	StopOutcomeReleased         StopOutcome = "released"
+	StopOutcomeRuledOut         StopOutcome = "ruled_out"
+	StopOutcomeSeen             StopOutcome = "seen"
+	StopOutcomeTurnedBack       StopOutcome = "turned_back"
+	StopOutcomeWaiting          StopOutcome = "waiting"
 )
 
 // Valid indicates whether the value is a known member of the StopOutcome enum.
@@ -2163,11 +2166,17 @@ func (e StopOutcome) Valid() bool {
 		return true
 	case StopOutcomeEscaped:
 		return true
+	case StopOutcomeFreed:
+		return true
 	case StopOutcomeHandedOver:
+		return true
+	case StopOutcomeHandedOverBefore:
 		return true
 	case StopOutcomeHeld:
 		return true
 	case StopOutcomeNotIdentified:
+		return true
+	case StopOutcomeObjectSeen:
 		return true
 	case StopOutcomeReleased:
 		return true
@@ -2909,9 +2918,10 @@ type Adjudication struct {
 	MergedFrom EntryId   `json:"merged_from,omitempty,omitzero"`
 
 	// Minor The record is `discreet` only because the listed person is a minor: fetch the child.
-	Minor    bool      `json:"minor,omitempty,omitzero"`
-	Node     string    `json:"node"`
-	OpenedAt time.Time `json:"opened_at"`
+	Minor    bool       `json:"minor,omitempty,omitzero"`
+	Node     string     `json:"node"`
+	Object   ObjectKind `json:"object,omitempty,omitzero"`
+	OpenedAt time.Time  `json:"opened_at"`
 
 	// Overdue The traveller is at the post for longer than `custody` of the policy says.
 	Overdue bool `json:"overdue,omitempty,omitzero"`
@@ -3118,7 +3128,7 @@ type Attachment struct {
 	// KeepUntil It is erased then at the latest, as the record stands now.
 	KeepUntil time.Time `json:"keep_until,omitempty,omitzero"`
 
-	// Lost With `absent`: this hit had a traveller, and no node has it any more.
+	// Lost With `absent`: this record had a traveller, and no node has it any more.
 	Lost bool `json:"lost,omitempty,omitzero"`
 
 	// Original What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
@@ -3765,6 +3775,9 @@ type CaseStop struct {
 	// CallsOwner The post waits for the owner's word.
 	CallsOwner bool `json:"calls_owner,omitempty,omitzero"`
 
+	// CanBeFreed The caller can say that he is free again.
+	CanBeFreed bool `json:"can_be_freed,omitempty,omitzero"`
+
 	// Country ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	Country Country `json:"country"`
 
@@ -3777,6 +3790,9 @@ type CaseStop struct {
 	// Grounds Those of the verdict. A partner reports none.
 	Grounds []Ground `json:"grounds,omitempty,omitzero"`
 
+	// HandedOverAt He had been handed over by then. Nobody here knows what followed.
+	HandedOverAt time.Time `json:"handed_over_at,omitempty,omitzero"`
+
 	// HeldTwice Another traveller is held as this person too.
 	HeldTwice bool    `json:"held_twice,omitempty,omitzero"`
 	Id        EntryId `json:"id"`
@@ -3784,8 +3800,13 @@ type CaseStop struct {
 	// InFavour What the search found against the lead, such as another face. Show it wherever the stop appears.
 	InFavour *[]Advice `json:"in_favour,omitempty"`
 
+	// Note What the officer noted of a sighted object.
+	Note string `json:"note,omitempty,omitzero"`
+
 	// Outcome What has become of a traveller who came up as a listed person. `seen`: he was confirmed, and nothing asked to keep him.
 	// `released`: he was confirmed and held, and is free again. `not_identified`: nobody could tell, or he left before a decision.
+	// `freed`: he was handed over, and is known to be free again. `handed_over_before`: he was handed over on another ground.
+	// `object_seen`: the person's boat, vehicle or phone was seen, and nobody was compared.
 	Outcome StopOutcome `json:"outcome"`
 	Post    string      `json:"post,omitempty,omitzero"`
 
@@ -3804,13 +3825,16 @@ type CaseStop struct {
 
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict,omitempty,omitzero"`
+
+	// Warnings The marks of the stop, such as a stolen machine. Show them wherever the stop appears.
+	Warnings []StopWarning `json:"warnings,omitempty,omitzero"`
 }
 
 // CaseTask defines model for CaseTask.
 type CaseTask struct {
 	EntryIds []string `json:"entry_ids"`
 
-	// Kind `held_twice`, `call_post`, `list_again`, `escaped` or `end_or_keep`. Show `text` whatever it is.
+	// Kind `held_twice`, `ask_authority`, `call_post`, `list_again`, `escaped`, `check_stop` or `end_or_keep`. Show `text` whatever it is.
 	Kind    string   `json:"kind"`
 	StopIds []string `json:"stop_ids"`
 
@@ -4468,6 +4492,9 @@ type Deadlines struct {
 	// Extensions How often, in all.
 	Extensions int `json:"extensions"`
 
+	// RanOut Have run out, and nobody has extended or ended them since. `review_within` lists them.
+	RanOut int `json:"ran_out,omitempty,omitzero"`
+
 	// ReviewDue Are to be reviewed within 122 days.
 	ReviewDue int `json:"review_due"`
 
@@ -4482,6 +4509,10 @@ type Deadlines struct {
 type DecisionInput struct {
 	// DidNotCome With `inconclusive`, a passenger who was referred in advance never came. It needs no ground, and closes all his leads.
 	DidNotCome bool `json:"did_not_come,omitempty,omitzero"`
+
+	// FreeAgain With `possible`, on a hit: this is the traveller who was handed over as this person before, so he has been freed since.
+	// `same_as` with the ticket of that handover says the same.
+	FreeAgain bool `json:"free_again,omitempty,omitzero"`
 
 	// Grounds Needed with every verdict but `possible`.
 	Grounds []Ground `json:"grounds,omitempty,omitzero"`
@@ -5821,6 +5852,9 @@ type FollowUp struct {
 	By      string `json:"by"`
 	ByLogin string `json:"by_login,omitempty,omitzero"`
 
+	// Call `made` or `not_recorded`, if the owner had to confirm the alert first.
+	Call string `json:"call,omitempty,omitzero"`
+
 	// Escaped The measure reads `released`, but the person has escaped.
 	Escaped bool `json:"escaped,omitempty,omitzero"`
 
@@ -5865,6 +5899,15 @@ type FollowUpInput struct {
 
 	// ValidityChecked The owner was called and asks for this measure; see `needs_owner` of the instruction. The audit event notes it also where it is not needed, as at a post that is cut off.
 	ValidityChecked bool `json:"validity_checked,omitempty,omitzero"`
+}
+
+// FreedomInput defines model for FreedomInput.
+type FreedomInput struct {
+	// InError Takes the word back: nobody knows that he is free.
+	InError bool `json:"in_error,omitempty,omitzero"`
+
+	// Reason How the owner knows. It goes into the audit log.
+	Reason string `json:"reason,omitempty,omitzero"`
 }
 
 // FullName How the handover page and the files for a court name the person, beside the login.
@@ -6036,7 +6079,8 @@ type HitReport struct {
 	Late     bool      `json:"late"`
 
 	// Measure What was done after a hit.
-	Measure Measure `json:"measure,omitempty,omitzero"`
+	Measure Measure    `json:"measure,omitempty,omitzero"`
+	Object  ObjectKind `json:"object,omitempty,omitzero"`
 
 	// Officer Who gave its last verdict, measure or clearance: a pseudonym, the same for one officer and one partner.
 	Officer string `json:"officer"`
@@ -6055,6 +6099,9 @@ type HitReport struct {
 
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict"`
+
+	// Warnings The marks that the report carries.
+	Warnings []StopWarning `json:"warnings,omitempty,omitzero"`
 }
 
 // HitReportDirection defines model for HitReport.Direction.
@@ -6270,11 +6317,17 @@ type Instruction struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
 	Advice Advice `json:"advice"`
 
+	// AsksCall The owner must confirm the alert first. A measure without `validity_checked` is marked.
+	AsksCall bool `json:"asks_call,omitempty,omitzero"`
+
 	// CanClear The reader can give the traveller a clearance.
 	CanClear bool `json:"can_clear,omitempty,omitzero"`
 
 	// CanPrint There is a handover page.
 	CanPrint bool `json:"can_print,omitempty,omitzero"`
+
+	// CanSayFreeAgain Somebody was handed over as this person before, and `free_again` is taken.
+	CanSayFreeAgain bool `json:"can_say_free_again,omitempty,omitzero"`
 
 	// CanSplit The search was joined with an earlier one, and `split` takes that back.
 	CanSplit bool `json:"can_split,omitempty,omitzero"`
@@ -6661,6 +6714,8 @@ type ListHit struct {
 
 	// Outcome What has become of a traveller who came up as a listed person. `seen`: he was confirmed, and nothing asked to keep him.
 	// `released`: he was confirmed and held, and is free again. `not_identified`: nobody could tell, or he left before a decision.
+	// `freed`: he was handed over, and is known to be free again. `handed_over_before`: he was handed over on another ground.
+	// `object_seen`: the person's boat, vehicle or phone was seen, and nobody was compared.
 	Outcome    StopOutcome `json:"outcome,omitempty,omitzero"`
 	Post       string      `json:"post,omitempty,omitzero"`
 	References []Reference `json:"references,omitempty,omitzero"`
@@ -7538,7 +7593,7 @@ type Node struct {
 type NodeRole string
 
 // ObjectFinding An object of the probe is linked to a listed person. That identifies nobody, so the finding
-// has no action and takes no verdict. `object` is written as in the entry, or as in the probe
+// has no action and takes no verdict, but its `receipt` lets the reader note a sighting. `object` is written as in the entry, or as in the probe
 // if the reader's service may not see the entry's objects.
 type ObjectFinding struct {
 	Births   []Birth  `json:"births"`
@@ -7561,8 +7616,11 @@ type ObjectFinding struct {
 	Notice Advice `json:"notice"`
 
 	// Object A boat, vehicle or phone. It is never evidence of who somebody is.
-	Object   LinkedObject    `json:"object"`
-	Origin   Origin          `json:"origin"`
+	Object LinkedObject `json:"object"`
+	Origin Origin       `json:"origin"`
+
+	// Receipt Lets the account that searched note the sighting.
+	Receipt  string          `json:"receipt,omitempty,omitzero"`
 	Specimen bool            `json:"specimen"`
 	Warnings []SafetyWarning `json:"warnings,omitempty,omitzero"`
 }
@@ -7981,7 +8039,7 @@ type PartnerSending struct {
 	// AskedAt When the partner last asked this node; absent if it did not since the node started.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
 
-	// BodyVersion 7 when it learns which revisions were corrected; 6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
+	// BodyVersion 9 when it is told of handovers, thefts and sighted objects; 7 when it learns which revisions were corrected; 6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
 	BodyVersion int  `json:"body_version,omitempty,omitzero"`
 	Certified   bool `json:"certified"`
 
@@ -9542,6 +9600,18 @@ type ShownIdentity struct {
 	Nationality string              `json:"nationality,omitempty,omitzero"`
 }
 
+// SightingInput defines model for SightingInput.
+type SightingInput struct {
+	// Note Such as the direction of travel. It must not say who anybody is.
+	Note string `json:"note,omitempty,omitzero"`
+
+	// Receipt That of the lead's object.
+	Receipt string `json:"receipt"`
+
+	// Traveller What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
+	Traveller Traveller `json:"traveller,omitempty,omitzero"`
+}
+
 // SignInWays defines model for SignInWays.
 type SignInWays struct {
 	Passkeys bool `json:"passkeys"`
@@ -9757,7 +9827,8 @@ type StatisticsRow struct {
 	TravellersUnknown bool `json:"travellers_unknown,omitempty,omitzero"`
 }
 
-// Stop One stop on one entry, cut from the person's case. `id` is that of the record or, with `partner`, of the hit report.
+// Stop One stop on one entry, cut from the person's case. `id` is that of the record or, with `partner`, of the hit report. `title` words
+// the `outcome`, and `to_check` is what the owner must find out before he ends or keeps the entry.
 type Stop struct {
 	// At The time of the last verdict or measure.
 	At time.Time `json:"at"`
@@ -9776,7 +9847,7 @@ type Stop struct {
 	// Free In `list_again` and `ended`: the person was confirmed, and is free again.
 	Free bool `json:"free,omitempty,omitzero"`
 
-	// Held Held on a hit or in custody; otherwise waiting for a decision.
+	// Held Held at the post. It is false after a handover, since nobody here knows that of an authority.
 	Held bool `json:"held"`
 
 	// HeldTwice Another traveller is held as this person too. `task` is set: call both posts.
@@ -9794,6 +9865,8 @@ type Stop struct {
 
 	// Outcome What has become of a traveller who came up as a listed person. `seen`: he was confirmed, and nothing asked to keep him.
 	// `released`: he was confirmed and held, and is free again. `not_identified`: nobody could tell, or he left before a decision.
+	// `freed`: he was handed over, and is known to be free again. `handed_over_before`: he was handed over on another ground.
+	// `object_seen`: the person's boat, vehicle or phone was seen, and nobody was compared.
 	Outcome StopOutcome `json:"outcome,omitempty,omitzero"`
 
 	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
@@ -9812,6 +9885,15 @@ type Stop struct {
 
 	// Ticket The number of the stop. A partner on an older version reports none.
 	Ticket string `json:"ticket,omitempty,omitzero"`
+
+	// Title One short instruction for whoever takes the photo or reads the document.
+	Title Advice `json:"title,omitempty,omitzero"`
+
+	// ToCheck One short instruction for whoever takes the photo or reads the document.
+	ToCheck Advice `json:"to_check,omitempty,omitzero"`
+
+	// Warnings The marks of the stop, such as a stolen machine. Show them wherever the stop appears.
+	Warnings []StopWarning `json:"warnings,omitempty,omitzero"`
 }
 
 // StopLead One record of a stop.
@@ -9854,6 +9936,8 @@ type StopList struct {
 
 // StopOutcome What has become of a traveller who came up as a listed person. `seen`: he was confirmed, and nothing asked to keep him.
 // `released`: he was confirmed and held, and is free again. `not_identified`: nobody could tell, or he left before a decision.
+// `freed`: he was handed over, and is known to be free again. `handed_over_before`: he was handed over on another ground.
+// `object_seen`: the person's boat, vehicle or phone was seen, and nobody was compared.
 type StopOutcome string
 
 // StopView What the reader may see of a record's whole stop. The handover page and the court file show the same.
@@ -9864,7 +9948,7 @@ type StopView struct {
 	// Evidence What the searches found for and against each listed person, the record's own first.
 	Evidence []PersonEvidence `json:"evidence,omitempty,omitzero"`
 
-	// HeldBy The authority that has the person now.
+	// HeldBy The authority that took the person over last. Nobody here knows whether it still has him.
 	HeldBy string `json:"held_by,omitempty,omitzero"`
 
 	// Photos Of the listed person, from all his warrants.
@@ -9879,9 +9963,13 @@ type StopView struct {
 
 // StopWarning defines model for StopWarning.
 type StopWarning struct {
+	// Brief One short instruction for whoever takes the photo or reads the document.
+	Brief Advice `json:"brief,omitempty,omitzero"`
+
 	// Kind `specimen`, `armed`, `violent`, `escape_risk`, `minor`, `stolen_document`, `reported_document`, `caveat`, `already_arrested`,
 	// `cleared_document`, `action_changed`, `awaits_review`, `own_national` or `overdue`; papers also have `history_gap`.
-	// Kinds may be added.
+	// The marks of a stop are `stolen_machine`, `lost_machine`, `account_disabled`, `account_demoted`, `mistaken`, `no_call`,
+	// `freed`, `other_alert` and `namesake_cleared`. Kinds may be added. A mark also has `brief`.
 	Kind string `json:"kind"`
 
 	// Text One short instruction for whoever takes the photo or reads the document.
@@ -10400,6 +10488,9 @@ type VerdictStep struct {
 
 	// Dissents An officer denies another's confirmation, and the second line decides. `late` is set too.
 	Dissents bool `json:"dissents,omitempty,omitzero"`
+
+	// FreeAgain It says that this is the traveller of an earlier handover. `late` is set too.
+	FreeAgain bool `json:"free_again,omitempty,omitzero"`
 
 	// GivenOn The record of the same stop and listed person on which the verdict was given, if not this one.
 	GivenOn string   `json:"given_on,omitempty,omitzero"`
@@ -11716,6 +11807,12 @@ type SetSharingPolicyParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// NoteSightingParams defines parameters for NoteSighting.
+type NoteSightingParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
 // GetStatisticsParams defines parameters for GetStatistics.
 type GetStatisticsParams struct {
 	// Since The first month, UTC; by default eleven months ago.
@@ -11755,6 +11852,12 @@ type ListStopsParams struct {
 
 	// EdgePost Before removing this edge post, list instead who waits or is held there, on anybody's entries.
 	EdgePost string `form:"edge_post,omitempty" json:"edge_post,omitempty,omitzero"`
+}
+
+// NoteFreedParams defines parameters for NoteFreed.
+type NoteFreedParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
 // ListSubjectRequestsParams defines parameters for ListSubjectRequests.
@@ -12087,11 +12190,17 @@ type EndProviderSessionsFormdataRequestBody EndProviderSessionsFormdataBody
 // SetSharingPolicyJSONRequestBody defines body for SetSharingPolicy for application/json ContentType.
 type SetSharingPolicyJSONRequestBody = SharingPolicy
 
+// NoteSightingJSONRequestBody defines body for NoteSighting for application/json ContentType.
+type NoteSightingJSONRequestBody = SightingInput
+
 // SkipLeadJSONRequestBody defines body for SkipLead for application/json ContentType.
 type SkipLeadJSONRequestBody = SkipInput
 
 // ImportStaffJSONRequestBody defines body for ImportStaff for application/json ContentType.
 type ImportStaffJSONRequestBody = StaffSheet
+
+// NoteFreedJSONRequestBody defines body for NoteFreed for application/json ContentType.
+type NoteFreedJSONRequestBody = FreedomInput
 
 // OpenSubjectRequestJSONRequestBody defines body for OpenSubjectRequest for application/json ContentType.
 type OpenSubjectRequestJSONRequestBody = SubjectRequestInput
@@ -15227,6 +15336,28 @@ type ClientInterface interface {
 	// Corresponds with PUT /v1/sharing-policy (the `SetSharingPolicy` operationId).
 	SetSharingPolicy(ctx context.Context, params *SetSharingPolicyParams, body SetSharingPolicyJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// NoteSightingWithBody Note that a listed boat, vehicle or phone was at the post
+	//
+	// The sighting stands in the owner's case with the note and the traveller, both of which are optional. It identifies nobody and
+	// supports no measure. It is kept for a year, and the traveller no longer than the entry. Another country's owner gets neither the
+	// note nor the traveller. A post that is cut off keeps the sighting, and sends it later. Sending it again changes nothing.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/sightings (the `NoteSighting` operationId).
+	NoteSightingWithBody(ctx context.Context, params *NoteSightingParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// NoteSighting Note that a listed boat, vehicle or phone was at the post
+	//
+	// The sighting stands in the owner's case with the note and the traveller, both of which are optional. It identifies nobody and
+	// supports no measure. It is kept for a year, and the traveller no longer than the entry. Another country's owner gets neither the
+	// note nor the traveller. A post that is cut off keeps the sighting, and sends it later. Sending it again changes nothing.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/sightings (the `NoteSighting` operationId).
+	NoteSighting(ctx context.Context, params *NoteSightingParams, body NoteSightingJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// GetSignIn List the ways to sign in
 	//
 	// Tells the sign-in page which methods this node offers besides a password.
@@ -15317,6 +15448,26 @@ type ClientInterface interface {
 	//
 	// Corresponds with GET /v1/stops (the `ListStops` operationId).
 	ListStops(ctx context.Context, params *ListStopsParams, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// NoteFreedWithBody Say that a person who was handed over on your entry is free again
+	//
+	// Vigie knows nothing of a person after his handover. The owner of the entry can say that he is free, as on bail. His next stop
+	// then raises no question. The id is that of a stop in the case, here or abroad. A stop without a handover gets 409.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/stops/{adjudication}/freed (the `NoteFreed` operationId).
+	NoteFreedWithBody(ctx context.Context, adjudication AdjudicationId, params *NoteFreedParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// NoteFreed Say that a person who was handed over on your entry is free again
+	//
+	// Vigie knows nothing of a person after his handover. The owner of the entry can say that he is free, as on bail. His next stop
+	// then raises no question. The id is that of a stop in the case, here or abroad. A stop without a handover gets 409.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/stops/{adjudication}/freed (the `NoteFreed` operationId).
+	NoteFreed(ctx context.Context, adjudication AdjudicationId, params *NoteFreedParams, body NoteFreedJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ListSubjectRequests List people's requests about their own data
 	//
@@ -21133,6 +21284,48 @@ func (c *Raw) SetSharingPolicy(ctx context.Context, params *SetSharingPolicyPara
 	return c.Client.Do(req)
 }
 
+// NoteSightingWithBody Note that a listed boat, vehicle or phone was at the post
+//
+// The sighting stands in the owner's case with the note and the traveller, both of which are optional. It identifies nobody and
+// supports no measure. It is kept for a year, and the traveller no longer than the entry. Another country's owner gets neither the
+// note nor the traveller. A post that is cut off keeps the sighting, and sends it later. Sending it again changes nothing.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/sightings (the `NoteSighting` operationId).
+func (c *Raw) NoteSightingWithBody(ctx context.Context, params *NoteSightingParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewNoteSightingRequestWithBody(c.Server, params, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// NoteSighting Note that a listed boat, vehicle or phone was at the post
+//
+// The sighting stands in the owner's case with the note and the traveller, both of which are optional. It identifies nobody and
+// supports no measure. It is kept for a year, and the traveller no longer than the entry. Another country's owner gets neither the
+// note nor the traveller. A post that is cut off keeps the sighting, and sends it later. Sending it again changes nothing.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/sightings (the `NoteSighting` operationId).
+func (c *Raw) NoteSighting(ctx context.Context, params *NoteSightingParams, body NoteSightingJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewNoteSightingRequest(c.Server, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // GetSignIn List the ways to sign in
 //
 // Tells the sign-in page which methods this node offers besides a password.
@@ -21294,6 +21487,46 @@ func (c *Raw) GetPublicReport(ctx context.Context, params *GetPublicReportParams
 // Corresponds with GET /v1/stops (the `ListStops` operationId).
 func (c *Raw) ListStops(ctx context.Context, params *ListStopsParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewListStopsRequest(c.Server, params)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// NoteFreedWithBody Say that a person who was handed over on your entry is free again
+//
+// Vigie knows nothing of a person after his handover. The owner of the entry can say that he is free, as on bail. His next stop
+// then raises no question. The id is that of a stop in the case, here or abroad. A stop without a handover gets 409.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/stops/{adjudication}/freed (the `NoteFreed` operationId).
+func (c *Raw) NoteFreedWithBody(ctx context.Context, adjudication AdjudicationId, params *NoteFreedParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewNoteFreedRequestWithBody(c.Server, adjudication, params, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// NoteFreed Say that a person who was handed over on your entry is free again
+//
+// Vigie knows nothing of a person after his handover. The owner of the entry can say that he is free, as on bail. His next stop
+// then raises no question. The id is that of a stop in the case, here or abroad. A stop without a handover gets 409.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/stops/{adjudication}/freed (the `NoteFreed` operationId).
+func (c *Raw) NoteFreed(ctx context.Context, adjudication AdjudicationId, params *NoteFreedParams, body NoteFreedJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewNoteFreedRequest(c.Server, adjudication, params, body)
 	if err != nil {
 		return nil, err
 	}
@@ -30424,6 +30657,59 @@ func NewSetSharingPolicyRequestWithBody(server string, params *SetSharingPolicyP
 	return req, nil
 }
 
+// NewNoteSightingRequest calls the generic NoteSighting builder with application/json body
+func NewNoteSightingRequest(server string, params *NoteSightingParams, body NoteSightingJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewNoteSightingRequestWithBody(server, params, "application/json", bodyReader)
+}
+
+// NewNoteSightingRequestWithBody constructs an http.Request for the NoteSighting method, with any body, and a specified content type
+func NewNoteSightingRequestWithBody(server string, params *NoteSightingParams, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/sightings")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	if params != nil {
+
+		var headerParam0 string
+
+		headerParam0, err = runtime.StyleParamWithOptions("simple", false, "Idempotency-Key", params.IdempotencyKey, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "string", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("Idempotency-Key", headerParam0)
+
+	}
+
+	return req, nil
+}
+
 // NewGetSignInRequest constructs an http.Request for the GetSignIn method
 func NewGetSignInRequest(server string) (*http.Request, error) {
 	var err error
@@ -30732,6 +31018,66 @@ func NewListStopsRequest(server string, params *ListStopsParams) (*http.Request,
 	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
 	if err != nil {
 		return nil, err
+	}
+
+	return req, nil
+}
+
+// NewNoteFreedRequest calls the generic NoteFreed builder with application/json body
+func NewNoteFreedRequest(server string, adjudication AdjudicationId, params *NoteFreedParams, body NoteFreedJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewNoteFreedRequestWithBody(server, adjudication, params, "application/json", bodyReader)
+}
+
+// NewNoteFreedRequestWithBody constructs an http.Request for the NoteFreed method, with any body, and a specified content type
+func NewNoteFreedRequestWithBody(server string, adjudication AdjudicationId, params *NoteFreedParams, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "adjudication", adjudication, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/stops/%s/freed", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	if params != nil {
+
+		var headerParam0 string
+
+		headerParam0, err = runtime.StyleParamWithOptions("simple", false, "Idempotency-Key", params.IdempotencyKey, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "string", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("Idempotency-Key", headerParam0)
+
 	}
 
 	return req, nil

@@ -495,6 +495,9 @@ type ServerInterface interface {
 	// SetSharingPolicy Replace the sharing policy
 	// (PUT /v1/sharing-policy)
 	SetSharingPolicy(ctx echo.Context, params SetSharingPolicyParams) error
+	// NoteSighting Note that a listed boat, vehicle or phone was at the post
+	// (POST /v1/sightings)
+	NoteSighting(ctx echo.Context, params NoteSightingParams) error
 	// GetSignIn List the ways to sign in
 	// (GET /v1/sign-in)
 	GetSignIn(ctx echo.Context) error
@@ -513,6 +516,9 @@ type ServerInterface interface {
 	// ListStops List the travellers who wait or are held because of your entries
 	// (GET /v1/stops)
 	ListStops(ctx echo.Context, params ListStopsParams) error
+	// NoteFreed Say that a person who was handed over on your entry is free again
+	// (POST /v1/stops/{adjudication}/freed)
+	NoteFreed(ctx echo.Context, adjudication AdjudicationId, params NoteFreedParams) error
 	// ListSubjectRequests List people's requests about their own data
 	// (GET /v1/subject-requests)
 	ListSubjectRequests(ctx echo.Context, params ListSubjectRequestsParams) error
@@ -4729,6 +4735,35 @@ func (w *ServerInterfaceWrapper) SetSharingPolicy(ctx echo.Context) error {
 	return err
 }
 
+// NoteSighting converts echo context to params.
+func (w *ServerInterfaceWrapper) NoteSighting(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params NoteSightingParams
+
+	headers := ctx.Request().Header
+	// ------------- Optional header parameter "Idempotency-Key" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Idempotency-Key")]; found {
+		var IdempotencyKey IdempotencyKey
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for Idempotency-Key, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Idempotency-Key", valueList[0], &IdempotencyKey, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter Idempotency-Key: %s", err))
+		}
+
+		params.IdempotencyKey = IdempotencyKey
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.NoteSighting(ctx, params)
+	return err
+}
+
 // GetSignIn converts echo context to params.
 func (w *ServerInterfaceWrapper) GetSignIn(ctx echo.Context) error {
 	var err error
@@ -4856,6 +4891,42 @@ func (w *ServerInterfaceWrapper) ListStops(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.ListStops(ctx, params)
+	return err
+}
+
+// NoteFreed converts echo context to params.
+func (w *ServerInterfaceWrapper) NoteFreed(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "adjudication" -------------
+	var adjudication AdjudicationId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "adjudication", ctx.Param("adjudication"), &adjudication, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter adjudication: %s", err))
+	}
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params NoteFreedParams
+
+	headers := ctx.Request().Header
+	// ------------- Optional header parameter "Idempotency-Key" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Idempotency-Key")]; found {
+		var IdempotencyKey IdempotencyKey
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for Idempotency-Key, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Idempotency-Key", valueList[0], &IdempotencyKey, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter Idempotency-Key: %s", err))
+		}
+
+		params.IdempotencyKey = IdempotencyKey
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.NoteFreed(ctx, adjudication, params)
 	return err
 }
 
@@ -5445,12 +5516,14 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/sessions/provider/return", wrapper.FinishProviderSession, options.OperationMiddlewares["finishProviderSession"]...)
 	router.GET(options.BaseURL+"/v1/sharing-policy", wrapper.GetSharingPolicy, options.OperationMiddlewares["getSharingPolicy"]...)
 	router.PUT(options.BaseURL+"/v1/sharing-policy", wrapper.SetSharingPolicy, options.OperationMiddlewares["setSharingPolicy"]...)
+	router.POST(options.BaseURL+"/v1/sightings", wrapper.NoteSighting, options.OperationMiddlewares["noteSighting"]...)
 	router.GET(options.BaseURL+"/v1/sign-in", wrapper.GetSignIn, options.OperationMiddlewares["getSignIn"]...)
 	router.POST(options.BaseURL+"/v1/skipped-leads", wrapper.SkipLead, options.OperationMiddlewares["skipLead"]...)
 	router.POST(options.BaseURL+"/v1/staff-imports", wrapper.ImportStaff, options.OperationMiddlewares["importStaff"]...)
 	router.GET(options.BaseURL+"/v1/statistics", wrapper.GetStatistics, options.OperationMiddlewares["getStatistics"]...)
 	router.GET(options.BaseURL+"/v1/statistics/report", wrapper.GetPublicReport, options.OperationMiddlewares["getPublicReport"]...)
 	router.GET(options.BaseURL+"/v1/stops", wrapper.ListStops, options.OperationMiddlewares["listStops"]...)
+	router.POST(options.BaseURL+"/v1/stops/:adjudication/freed", wrapper.NoteFreed, options.OperationMiddlewares["noteFreed"]...)
 	router.GET(options.BaseURL+"/v1/subject-requests", wrapper.ListSubjectRequests, options.OperationMiddlewares["listSubjectRequests"]...)
 	router.POST(options.BaseURL+"/v1/subject-requests", wrapper.OpenSubjectRequest, options.OperationMiddlewares["openSubjectRequest"]...)
 	router.POST(options.BaseURL+"/v1/subject-requests/:case/search", wrapper.SearchForSubject, options.OperationMiddlewares["searchForSubject"]...)
@@ -9066,6 +9139,29 @@ func (response SetSharingPolicy200JSONResponse) VisitSetSharingPolicyResponse(w 
 	return err
 }
 
+type NoteSightingRequestObject struct {
+	Params NoteSightingParams
+	Body   *NoteSightingJSONRequestBody
+}
+
+type NoteSightingResponseObject interface {
+	VisitNoteSightingResponse(w http.ResponseWriter) error
+}
+
+type NoteSighting200JSONResponse ClearanceWritten
+
+func (response NoteSighting200JSONResponse) VisitNoteSightingResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type GetSignInRequestObject struct {
 }
 
@@ -9186,6 +9282,30 @@ type ListStopsResponseObject interface {
 type ListStops200JSONResponse StopList
 
 func (response ListStops200JSONResponse) VisitListStopsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type NoteFreedRequestObject struct {
+	Adjudication AdjudicationId `json:"adjudication"`
+	Params       NoteFreedParams
+	Body         *NoteFreedJSONRequestBody
+}
+
+type NoteFreedResponseObject interface {
+	VisitNoteFreedResponse(w http.ResponseWriter) error
+}
+
+type NoteFreed200JSONResponse ClearanceWritten
+
+func (response NoteFreed200JSONResponse) VisitNoteFreedResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -10061,6 +10181,9 @@ type StrictServerInterface interface {
 	// SetSharingPolicy Replace the sharing policy
 	// (PUT /v1/sharing-policy)
 	SetSharingPolicy(ctx context.Context, request SetSharingPolicyRequestObject) (SetSharingPolicyResponseObject, error)
+	// NoteSighting Note that a listed boat, vehicle or phone was at the post
+	// (POST /v1/sightings)
+	NoteSighting(ctx context.Context, request NoteSightingRequestObject) (NoteSightingResponseObject, error)
 	// GetSignIn List the ways to sign in
 	// (GET /v1/sign-in)
 	GetSignIn(ctx context.Context, request GetSignInRequestObject) (GetSignInResponseObject, error)
@@ -10079,6 +10202,9 @@ type StrictServerInterface interface {
 	// ListStops List the travellers who wait or are held because of your entries
 	// (GET /v1/stops)
 	ListStops(ctx context.Context, request ListStopsRequestObject) (ListStopsResponseObject, error)
+	// NoteFreed Say that a person who was handed over on your entry is free again
+	// (POST /v1/stops/{adjudication}/freed)
+	NoteFreed(ctx context.Context, request NoteFreedRequestObject) (NoteFreedResponseObject, error)
 	// ListSubjectRequests List people's requests about their own data
 	// (GET /v1/subject-requests)
 	ListSubjectRequests(ctx context.Context, request ListSubjectRequestsRequestObject) (ListSubjectRequestsResponseObject, error)
@@ -16064,6 +16190,54 @@ func (sh *strictHandler) SetSharingPolicy(ctx echo.Context, params SetSharingPol
 	return nil
 }
 
+// NoteSighting operation middleware
+func (sh *strictHandler) NoteSighting(ctx echo.Context, params NoteSightingParams) error {
+	var request NoteSightingRequestObject
+
+	request.Params = params
+
+	var body NoteSightingJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.NoteSighting(ctx.Request().Context(), request.(NoteSightingRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "NoteSighting")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(NoteSightingResponseObject); ok {
+		return validResponse.VisitNoteSightingResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
 // GetSignIn operation middleware
 func (sh *strictHandler) GetSignIn(ctx echo.Context) error {
 	var request GetSignInRequestObject
@@ -16248,6 +16422,55 @@ func (sh *strictHandler) ListStops(ctx echo.Context, params ListStopsParams) err
 		return err
 	} else if validResponse, ok := response.(ListStopsResponseObject); ok {
 		return validResponse.VisitListStopsResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// NoteFreed operation middleware
+func (sh *strictHandler) NoteFreed(ctx echo.Context, adjudication AdjudicationId, params NoteFreedParams) error {
+	var request NoteFreedRequestObject
+
+	request.Adjudication = adjudication
+	request.Params = params
+
+	var body NoteFreedJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.NoteFreed(ctx.Request().Context(), request.(NoteFreedRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "NoteFreed")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(NoteFreedResponseObject); ok {
+		return validResponse.VisitNoteFreedResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -122,6 +122,11 @@ func (s *step) storeUser(u, old *watchlist.User) (command.Result, error) {
 	if err := s.tx.PutUser(*u); err != nil {
 		return command.Result{}, err
 	}
+	if old.ID != "" && u.Disabled != old.Disabled {
+		if err := s.markActsOf(string(u.ID), u.Disabled); err != nil {
+			return command.Result{}, err
+		}
+	}
 	if old.Administers() && !u.Administers() {
 		if err := s.endAccessOfDismissed(); err != nil {
 			return command.Result{}, err

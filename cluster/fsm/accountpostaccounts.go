@@ -31,6 +31,7 @@ func (s *step) putPostAccount(c command.PostAccountPut) (command.Result, error) 
 	if isAppointment && !account.Role.SecondLine() {
 		return invalid("/decides", "not_allowed", "only a supervisor or an administrator decides: change the account's role at the post first")
 	}
+	wasDisabled := account.Disabled
 	account.Decides, account.Disabled = c.Decides, c.Disabled
 	account.Renewed = false
 	if s.keepsStaff() {
@@ -41,7 +42,10 @@ func (s *step) putPostAccount(c command.PostAccountPut) (command.Result, error) 
 	if len(registry.ListAccountOrders(p.Accounts)) > watchlist.MaxPostAccounts {
 		return invalid("/account", "too_many", "at most 250 accounts of a post are appointed or disabled: take that back for closed ones")
 	}
-	return command.Result{Code: command.OK}, s.tx.PutEdgePost(p)
+	if err := s.tx.PutEdgePost(p); err != nil || c.Disabled == wasDisabled {
+		return command.Result{Code: command.OK}, err
+	}
+	return command.Result{Code: command.OK}, s.markActsOf(p.Name+"/"+account.ID, c.Disabled)
 }
 
 // recordPostAccounts replaces the local accounts of an edge post by those that it reports. An account that the home has appointed or
@@ -64,6 +68,7 @@ func (s *step) recordPostAccounts(c command.PostAccountsReport) (command.Result,
 		known := watchlist.FindPostAccount(p.Accounts, a.ID)
 		a.Decides, a.Disabled, a.Renewed = known.Decides, known.Disabled, known.Renewed
 		a.ChangedAt, a.GrantedAt, a.AppointedAt = known.ChangedAt, known.GrantedAt, known.AppointedAt
+		a.DisabledAt, a.DemotedAt = known.DisabledAt, known.DemotedAt
 		a.Staff, a.Left = false, false
 		if known.Staff {
 			a = known

@@ -15,10 +15,13 @@ import (
 // reportTheft records a theft, and revokes the keys of the posts that the report names.
 func (s *step) reportTheft(r command.TheftReport) (command.Result, error) {
 	result, err := s.openTheft(r)
-	if err != nil || result.Code != command.OK || r.Posts == nil {
+	if err == nil && result.Code == command.OK && r.Posts != nil {
+		err = s.revokeNamedPosts(result.Case, *r.Posts)
+	}
+	if err != nil || result.Code != command.OK {
 		return result, err
 	}
-	return result, s.revokeNamedPosts(result.Case, *r.Posts)
+	return result, s.markTheft(result.Case)
 }
 
 // openTheft opens the incident of a stolen machine, or corrects the time of one that is still followed up.
@@ -98,7 +101,10 @@ func (s *step) advanceTheft(a command.TheftAdvance) (command.Result, error) {
 		t.Done = map[watchlist.TheftStep]int64{}
 	}
 	t.Done[a.Step] = s.now
-	return command.Result{Code: command.OK, Case: c.ID}, registry.Cases.Put(s.tx, c)
+	if err = registry.Cases.Put(s.tx, c); err == nil && (a.Step == watchlist.TheftRemoval || a.Step == watchlist.TheftCredentials) {
+		err = s.markTheft(c.ID) // The thief could act until now.
+	}
+	return command.Result{Code: command.OK, Case: c.ID}, err
 }
 
 // exposeAccounts marks every password as one to change, ends the sessions that the machine may know, and disables the

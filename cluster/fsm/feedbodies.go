@@ -28,6 +28,9 @@ func (s *step) feedBodies(c command.FeedBodies) (command.Result, error) {
 	if s.hasCases() {
 		newest, known = feed.BodiesV8, "1 to 8"
 	}
+	if s.hasFacts() {
+		newest, known = feed.BodiesV9, "1 to 9"
+	}
 	if c.Version < feed.BodiesV1 || c.Version > newest {
 		return invalid("/version", "unknown_value", "the version of the bodies is "+known)
 	}

@@ -79,6 +79,9 @@ func (s *step) takeFinding(a *watchlist.Adjudication, f *watchlist.Finding) (com
 	if f.Search != nil {
 		return s.adjudicated(a, false), s.storeChanged(stop)
 	}
+	if err := s.markAuthor(stop, f); err != nil {
+		return command.Result{}, err
+	}
 	if err := s.unclear(a, clearedOn); err != nil {
 		return command.Result{}, err
 	}
@@ -86,7 +89,11 @@ func (s *step) takeFinding(a *watchlist.Adjudication, f *watchlist.Finding) (com
 	if err != nil {
 		return result, err
 	}
-	if err := s.storeChanged(stop[1:]); err != nil || a.Gap.State != watchlist.GapUnconfirmed {
+	err = s.storeChanged(stop[1:])
+	if err == nil && f.Step != nil && f.Step.FreeAgain { // The earlier holds have just fallen away.
+		err = s.refreshStop(a)
+	}
+	if err != nil || a.Gap.State != watchlist.GapUnconfirmed {
 		return result, err
 	}
 	// A finding from the lost time does not show that it was the last one.

@@ -12,7 +12,7 @@ func (s *step) applyRecheck(c command.Recheck) (command.Result, error) {
 	return s.recheck(c)
 }
 
-// noteAttachment notes in hits that their traveller is stored. That is no news for anybody, so the records keep their place and term.
+// noteAttachment notes in records that their traveller is stored. That is no news for anybody, so the records keep their place and term.
 func (s *step) noteAttachment(c command.Recheck) (command.Result, error) {
 	for _, id := range c.Records {
 		a, found, err := optional(s.tx.Adjudication(id))

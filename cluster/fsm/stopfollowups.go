@@ -8,6 +8,9 @@ import (
 
 // followUpAdd records what was done after a hit. Repeating the last measure changes nothing.
 func (s *step) followUpAdd(c command.FollowUpAdd) (command.Result, error) {
+	if c.OwnersWord != "" {
+		return s.takeOwnersWord(c)
+	}
 	u, err := registry.Users.Get(s.tx, watchlist.UserID(s.env.Actor))
 	known, err := exists(err)
 	if err != nil {

@@ -24,6 +24,9 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 	if to == s.setup.origin.Country {
 		return s.noteRuledOutHere(a)
 	}
+	if lifecycle.IsSighting(a) && !s.readsBodies(to, feed.BodiesV9) {
+		return nil
+	}
 	old, err := registry.HitReports.Get(s.tx, a.ID)
 	found, err := exists(err)
 	// What a post did while it was cut off is news to the owner, even if the alert has ended or the record is open again.
@@ -59,6 +62,7 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 	case isSameOutcome && (old.Stop == h.Stop || old.Stop == h.Stop.WithoutCase()): // The latter is from before an upgrade.
 		return registry.UnsentReports.Drop(s.tx, a.ID)
 	case isSameOutcome && old.Stop.WithoutCase() == h.Stop.WithoutCase() && !s.readsBodies(to, feed.BodiesV8):
+	case isSameOutcome && old.Stop.WithoutFacts() == h.Stop.WithoutFacts() && !s.readsBodies(to, feed.BodiesV9):
 	case s.readsBodies(to, feed.BodiesV5), !isSameOutcome && s.readsBodies(to, feed.BodiesV4):
 		return s.submitHit(h)
 	}
@@ -182,13 +186,12 @@ func (s *step) takeHit(h *watchlist.HitReport) error {
 			if old.Stop == h.Stop {
 				return nil
 			}
-			old.Stop = h.Stop
-			if err := registry.HitReports.Put(s.tx, old); err != nil || !s.hasCases() {
-				return err
-			}
-			return s.renewReportedHolds([]watchlist.AdjudicationID{old.ID})
+			return s.completeReport(old, h.Stop)
 		}
 		h.To, h.CreatedAt = own, s.now
+		if h.Measure == watchlist.MeasureHandedOver {
+			h.Freed = old.Freed
+		}
 		if s.reader >= command.ListsLevel {
 			s.placed++
 			h.Index, h.Place = s.index, s.placed
@@ -202,7 +205,10 @@ func (s *step) takeHit(h *watchlist.HitReport) error {
 		if err := s.noteRuledOutAbroad(&old, h); err != nil {
 			return err
 		}
-		return registry.HitReports.Put(s.tx, *h)
+		if err := registry.HitReports.Put(s.tx, *h); err != nil {
+			return err
+		}
+		return s.followReportedMeeting(&old, h)
 	}
 	if h.Stop.IsNotice {
 		return s.takeNotice(h)
@@ -222,6 +228,24 @@ func (s *step) takeHit(h *watchlist.HitReport) error {
 		return nil
 	}
 	return s.revokeClearance(&r)
+}
+
+// completeReport gives a partner's stored report what is known of its stop now.
+func (s *step) completeReport(old watchlist.HitReport, stop watchlist.ReportedStop) error {
+	h := old
+	h.Stop = stop
+	if err := registry.HitReports.Put(s.tx, h); err != nil || !s.hasCases() {
+		return err
+	}
+	if old.Stop.FreedAt != stop.FreedAt {
+		if err := s.replaceArrest(&old, &h); err != nil {
+			return err
+		}
+	}
+	if err := s.renewReportedHolds([]watchlist.AdjudicationID{h.ID}); err != nil {
+		return err
+	}
+	return s.followReportedMeeting(&old, &h)
 }
 
 // endHit deletes a report that was written here, once no feed shows it any more.

@@ -43,6 +43,13 @@ func (s *step) addOutcome(h *watchlist.HitReport, a *watchlist.Adjudication) err
 			h.Stop.Results = lifecycle.FindResults(a)
 		}
 	}
+	if s.hasFacts() {
+		h.Stop.HandedOverAt, h.Stop.IsMetAgain = lifecycle.FindHandoverTime(a), lifecycle.CountMeetings(a) > 0
+		h.Stop.Theft, h.Stop.Object = lifecycle.FindMarkToReport(a), a.Encounter.Object
+		if a.Stop.Freed.MetIn != "" { // An owner's word is not sent back to him, nor on to another.
+			h.Stop.FreedAt = a.Stop.Freed.At
+		}
+	}
 	c, found, err := optional(registry.Clearances.Get(s.tx, registry.StopKey(a.EntryID(), a.ID)))
 	if found {
 		h.ClearedAt, h.ClearedUntil = c.At, c.Until
@@ -94,7 +101,8 @@ func (s *step) replaceArrest(old, h *watchlist.HitReport) error {
 			return err
 		}
 	}
-	if h.Verdict != watchlist.VerdictConfirmed || !lifecycle.IsCustody(h.Measure) || h.Stop.OnDocument {
+	isFreed := lifecycle.FindReportedFreedom(h).At != 0
+	if h.Verdict != watchlist.VerdictConfirmed || !lifecycle.IsCustody(h.Measure) || h.Stop.OnDocument || isFreed {
 		return nil
 	}
 	return registry.Arrests.Put(s.tx, watchlist.Arrest{Entry: h.Entry, Record: h.ID, Post: h.Post, Measure: h.Measure, At: h.At})

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"errors"
 	"slices"
 
 	"vigie/cluster/registry"
@@ -18,8 +19,13 @@ func (s *step) hasCases() bool { return s.reader >= command.CasesLevel }
 
 // replaceHold keeps the hold of a record that is about to be stored, in place of that of old. Either record may be zero.
 func (s *step) replaceHold(old, a *watchlist.Adjudication) error {
-	was, wasHeld := lifecycle.FindHold(old)
-	hold, isHeld := lifecycle.FindHold(a)
+	was, wasHeld := findStoredHold(old)
+	hold, isHeld := findStoredHold(a)
+	if meetings := lifecycle.CountMeetings(a); a.ID != "" && meetings != lifecycle.CountMeetings(old) {
+		if err := s.followMeeting(hold, meetings > 0); err != nil {
+			return err
+		}
+	}
 	if old.FollowsCase && (!isHeld || was.Person != hold.Person) {
 		// An unconfirmed post's word may have changed the record without its hold, so wasHeld does not decide this.
 		if err := s.dropHold(was.Person, old.ID); err != nil {
@@ -30,6 +36,13 @@ func (s *step) replaceHold(old, a *watchlist.Adjudication) error {
 		return nil
 	}
 	return s.putHold(hold)
+}
+
+// findStoredHold is lifecycle.FindHold, except that a person who is free again keeps a dormant hold, by which that word can be taken back.
+func findStoredHold(a *watchlist.Adjudication) (hold watchlist.Hold, ok bool) {
+	hold, ok = lifecycle.FindHold(a)
+	hold.IsDormant = lifecycle.IsFreed(a) && a.Status == watchlist.VerdictConfirmed && !a.Document
+	return hold, ok || hold.IsDormant
 }
 
 // replaceReportedHold keeps the hold that a partner's report tells of, and notes that in the report. The caller stores the report.
@@ -54,7 +67,7 @@ func (s *step) replaceReportedHold(old, h *watchlist.HitReport) error {
 	if isHeld {
 		return s.putHold(hold)
 	}
-	return s.notifyPartner(hold, 0)
+	return s.notifyPartner(hold, watchlist.Hold{})
 }
 
 // renewReportedHolds makes the holds of stored reports anew.
@@ -109,6 +122,9 @@ func (s *step) addEarlierHolds() error {
 }
 
 func (s *step) putHold(h watchlist.Hold) error {
+	if !s.hasFacts() {
+		h.HandedOverAt = 0
+	}
 	if err := registry.Holds.Put(s.tx, h); err != nil {
 		return err
 	}
@@ -133,43 +149,58 @@ func (s *step) notifyPartners(person watchlist.EntryID) error {
 		if h.Record.Origin() == own {
 			continue
 		}
-		var since int64
+		var told watchlist.Hold
 		for _, other := range lifecycle.ListOthersHeld(h, holds) {
-			if other.Record.Origin() != h.Record.Origin() {
-				since = other.Since
+			hidesAlarm := told.Since != 0 && told.Overlaps(h) && !other.Overlaps(h)
+			if other.Record.Origin() != h.Record.Origin() && !hidesAlarm {
+				told = other
 			}
 		}
-		if err := s.notifyPartner(h, since); err != nil {
+		if err := s.notifyPartner(h, told); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// notifyPartner answers the report of a hold, if there is news. The notice has the time of the other stop, or 0, and not its place.
-func (s *step) notifyPartner(h watchlist.Hold, since int64) error {
+// notifyPartner answers the report of a hold, if there is news. The notice has the times of the other hold, which may be zero,
+// and not its place.
+func (s *step) notifyPartner(h, other watchlist.Hold) error {
 	id := watchlist.NewAdjudicationID(s.setup.origin.Country, "notice", watchlist.EntryID(h.Record))
-	old, _, err := optional(registry.HitReports.Get(s.tx, id))
-	if err != nil || old.Stop.Since == since {
+	old, _, errOld := optional(registry.HitReports.Get(s.tx, id))
+	report, _, errReport := optional(registry.HitReports.Get(s.tx, h.Record))
+	word := watchlist.ReportedStop{IsNotice: true, Since: other.Since, HandedOverAt: other.HandedOverAt, FreedAt: report.Freed.At}
+	old.Stop.IsNotice = true
+	if err := errors.Join(errOld, errReport); err != nil || old.Stop == word {
 		return err
 	}
 	return s.putHit(watchlist.HitReport{
 		ID: id, To: h.Record.Origin(), Entry: h.Entry, Acknowledges: h.Record, Officer: nodeActor,
 		Revision: max(old.Revision+1, uint64(s.now)), // The time keeps it rising across a restore.
 		At:       s.now, CreatedAt: s.now, KeepUntil: s.now + watchlist.KeepOpen,
-		Stop: watchlist.ReportedStop{IsNotice: true, Since: since},
+		Stop: word,
 	})
 }
 
 // takeNotice passes the owner's notice on to the record that it is about.
 func (s *step) takeNotice(notice *watchlist.HitReport) error {
 	a, found, err := optional(s.tx.Adjudication(notice.Acknowledges))
-	if err != nil || !found || a.EntryID().Origin() != notice.ID.Origin() || a.HeldAbroadSince == notice.Stop.Since {
+	if err != nil || !found || a.EntryID().Origin() != notice.ID.Origin() {
 		return err
 	}
-	a.HeldAbroadSince = notice.Stop.Since
+	word := notice.Stop
+	freed := watchlist.Freedom{At: word.FreedAt}
+	isOwnWord := a.Stop.Freed.By != "" || a.Stop.Freed.MetIn != ""
+	hasNewFreedom := s.hasFacts() && !isOwnWord && a.Stop.Freed != freed
+	if a.HeldAbroadSince == word.Since && a.HandedOverAbroadAt == word.HandedOverAt && !hasNewFreedom {
+		return nil
+	}
+	a.HeldAbroadSince, a.HandedOverAbroadAt = word.Since, word.HandedOverAt
 	if err := s.tx.PutAdjudication(a); err != nil {
 		return err
+	}
+	if hasNewFreedom {
+		return s.putFreedom(a.ID, freed)
 	}
 	return s.refreshStop(&a)
 }

@@ -35,7 +35,7 @@ func (s *step) noteRuledOutHere(a *watchlist.Adjudication) error {
 // noteRuledOutAbroad keeps or drops the note of a partner's report. old is the report before, or zero.
 func (s *step) noteRuledOutAbroad(old, h *watchlist.HitReport) error {
 	switch {
-	case s.reader < command.StopsLevel, h.Stop.OnDocument:
+	case s.reader < command.StopsLevel, h.Stop.OnDocument, h.Stop.Object != "":
 		return nil
 	case s.reader >= command.CustodyLevel && reportsFreedom(h):
 		return s.noteFreeAbroad(old, h)

@@ -99,6 +99,11 @@ func (s *step) readerPut(version uint16) (command.Result, error) {
 			return command.Result{}, err
 		}
 	}
+	if old < command.FactsLevel && s.hasFacts() {
+		if err := s.addEarlierFacts(); err != nil {
+			return command.Result{}, err
+		}
+	}
 	return command.Result{Code: command.OK}, registry.Level.Put(s.tx, version)
 }
 

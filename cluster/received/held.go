@@ -53,6 +53,9 @@ func PinsOf(v *registry.View, origin watchlist.Country) (Pins, error) {
 
 // BodyVersion is the newest version of the bodies that a cluster reads at a feature level.
 func BodyVersion(reader uint16) uint8 {
+	if reader >= command.FactsLevel {
+		return feed.BodiesV9
+	}
 	if reader >= command.CasesLevel {
 		return feed.BodiesV8
 	}

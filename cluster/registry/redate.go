@@ -117,7 +117,7 @@ func (r *redating) redateAccess() {
 
 func (r *redating) redateDecisions() {
 	redateBucket(r, Arrests.bucket, func(x *watchlist.Arrest) int64 { r.moveBack(&x.At); return 0 })
-	redateBucket(r, Holds.bucket, func(x *watchlist.Hold) int64 { r.moveBack(&x.Since); return 0 })
+	redateBucket(r, Holds.bucket, func(x *watchlist.Hold) int64 { r.moveBack(&x.Since, &x.HandedOverAt); return 0 })
 	redateBucket(r, RuledOut.bucket, func(x *lifecycle.RuledOut) int64 { r.moveBack(&x.At); return 0 })
 	redateBucket(r, Clearances.bucket, func(x *watchlist.Clearance) int64 { r.moveTerm(&x.At, &x.Until); return x.Until })
 	redateBucket(r, Journal.bucket, func(x *watchlist.Decision) int64 { r.moveBack(&x.At); return x.At + watchlist.KeepJournal })

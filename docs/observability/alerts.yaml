@@ -270,6 +270,15 @@ groups:
           resume: "{{ $value }} fiches de ce pays prennent fin sous 30 jours : les retirer ou les prolonger."
           description: >-
             Keep or end the entries with 'vigie entry review'.
+      - alert: VigieEntriesRanOut
+        expr: max by (job) (vigie_entries_ran_out) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} entries of this country have run out without a decision, and raise no lead."
+          resume: "{{ $value }} fiches de ce pays ont expiré sans décision, et ne donnent plus de piste."
+          description: >-
+            Keep or end the entries with 'vigie entry review'.
       - alert: VigieReviewsDue
         expr: max by (job) (vigie_entries_review_due_soon) > 0
         for: 1h

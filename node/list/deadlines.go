@@ -119,6 +119,7 @@ func (d *DeadlineCounter) RegisterMetrics(reg prometheus.Registerer) {
 		m.Gauge("vigie_entries_ending_soon", "Own entries that end within 30 days.", float64(n.Soon))
 		m.Gauge("vigie_entries_review_due_soon", "Own entries that are to be reviewed within 30 days.", float64(n.ReviewsSoon))
 		m.Gauge("vigie_entries_review_overdue", "Own entries that should have been reviewed.", float64(n.Overdue))
+		m.Gauge("vigie_entries_ran_out", "Own entries that have run out, and that nobody has extended or ended since.", float64(n.RanOut))
 		m.Gauge("vigie_entries_extensions", "How often own entries were extended.", float64(n.Extensions))
 	}))
 }

@@ -96,6 +96,7 @@ func (r *replicator) noteHits(ctx context.Context) (versions, error) {
 	var errs []error
 	for _, f := range r.Store.list() {
 		if !f.hit {
+			errs = append(errs, r.noteWaiting(ctx, f.record))
 			continue
 		}
 		st, errStop := r.readHit(f.record)
@@ -110,13 +111,30 @@ func (r *replicator) noteHits(ctx context.Context) (versions, error) {
 			if !(stop{a}).isHit() || WasAttached(a) || a.Local.Unsent || a.Encounter.Query != st[0].Encounter.Query || len(a.Steps) == 0 {
 				continue
 			}
-			note := command.Recheck{Records: []watchlist.AdjudicationID{a.ID}, AttachedSteps: len(a.Steps)}
-			if _, err := r.Propose(ctx, command.New(replica.NodeActor, note)); err != nil {
+			if err := r.noteAttached(ctx, a); err != nil {
 				return own, err
 			}
 		}
 	}
 	return own, errors.Join(errs...)
+}
+
+// noteWaiting has the record of a waiting traveller say that his papers were attached, so that their loss does not read as their absence.
+func (r *replicator) noteWaiting(ctx context.Context, id watchlist.AdjudicationID) error {
+	a, err := r.Replicated.Adjudication(id)
+	if errors.Is(err, watchlist.ErrNotFound) { // Its verdict may still be in an outbox.
+		return nil
+	}
+	if err != nil || a.Status != watchlist.VerdictPossible || len(a.Steps) == 0 || wasEverAttached(&a) {
+		return err
+	}
+	return r.noteAttached(ctx, &a)
+}
+
+func (r *replicator) noteAttached(ctx context.Context, a *watchlist.Adjudication) error {
+	note := command.Recheck{Records: []watchlist.AdjudicationID{a.ID}, AttachedSteps: len(a.Steps)}
+	_, err := r.Propose(ctx, command.New(replica.NodeActor, note))
+	return err
 }
 
 // copyToAll brings the members that answer up to date, side by side. Every voter keeps a copy. Beside a lone voter, one nonvoter does.

@@ -197,6 +197,15 @@ func (c *LocalConfig) findEntry(id watchlist.EntryID) *watchlist.Entry {
 // IsEdgePost reports whether this node's records belong to a home cluster.
 func (v *LocalRecords) IsEdgePost() bool { return v.Home() != nil }
 
+// Level returns the feature level of the cluster that stores this node's records.
+func (v *LocalRecords) Level() uint16 {
+	if v.IsEdgePost() {
+		return v.Copies.snapshot().HomeLevel
+	}
+	level, _ := registry.Level.Get(v.Registry) // A registry that can't be read takes nothing new.
+	return level
+}
+
 // IsRemoved reports whether this node is an edge post that its home has removed.
 func (v *LocalRecords) IsRemoved() bool {
 	h := v.Home()

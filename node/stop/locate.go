@@ -131,9 +131,11 @@ func (s *Referrals) locate(ctx context.Context, record *watchlist.Adjudication) 
 		found.state = watchlist.AttachmentPresent
 	}
 	// An edge post gives its copy up while the home keeps its own.
-	if found.state == watchlist.AttachmentAbsent && slices.ContainsFunc(st, WasAttached) && s.makesCopies() {
+	if found.state == watchlist.AttachmentAbsent && slices.ContainsFunc(st, wasEverAttached) && s.makesCopies() {
 		found.state = watchlist.AttachmentLost
-		s.OnLoss(record.ID)
+		if slices.ContainsFunc(st, WasAttached) {
+			s.OnLoss(record.ID)
+		}
 	}
 	return found, nil
 }

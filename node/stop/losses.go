@@ -12,6 +12,9 @@ func WasAttached(a *watchlist.Adjudication) bool {
 	return (stop{a}).isHit() && a.AttachedSteps > 0 && a.AttachedSteps == len(a.Steps)
 }
 
+// wasEverAttached is like WasAttached for any record, since it was last opened. A waiting traveller's papers are on one node alone.
+func wasEverAttached(a *watchlist.Adjudication) bool { return a.AttachedSteps > a.Round }
+
 // reportLosses looks for the traveller of each hit that had one, and that this node lacks. locate reports those that nobody has.
 func (s *Referrals) reportLosses(ctx context.Context) error {
 	isHeld := map[watchlist.AdjudicationID]bool{}

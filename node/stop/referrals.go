@@ -125,6 +125,7 @@ func (s *Referrals) makeReferral(q *watchlist.ReferralQuery, a *watchlist.Adjudi
 	}
 	r, ok = lifecycle.MakeReferral(a)
 	r.Details.Colleague, r.Details.Confirmable = isColleague, lifecycle.AwaitsAccount(a, q.By)
-	isOpen := r.Status == watchlist.VerdictPossible || lifecycle.IsPresent(a, now)
+	isWaiting := r.Status == watchlist.VerdictPossible && lifecycle.StateOf(a) != lifecycle.HandedOver
+	isOpen := isWaiting || lifecycle.IsPresent(a, now)
 	return r, ok && (!q.Open || isOpen), nil
 }

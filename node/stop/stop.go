@@ -15,9 +15,11 @@ func (s *Referrals) readStop(record *watchlist.Adjudication) (stop, error) {
 	return lifecycle.ListSharingTraveller(record, s.Records)
 }
 
-// isHit reports whether the traveller is confirmed or was arrested on any record.
+// isHit reports whether the traveller is confirmed or was arrested on any record, or was noted with a listed object.
 func (st stop) isHit() bool {
-	return slices.ContainsFunc(st, func(a *watchlist.Adjudication) bool { return a.Status == watchlist.VerdictConfirmed || a.HadCustody() })
+	return slices.ContainsFunc(st, func(a *watchlist.Adjudication) bool {
+		return a.Status == watchlist.VerdictConfirmed || a.HadCustody() || lifecycle.IsSighting(a)
+	})
 }
 
 func (st stop) isUnsent() bool {

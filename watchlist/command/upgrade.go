@@ -1,5 +1,11 @@
 package command
 
+import (
+	"slices"
+
+	"vigie/watchlist"
+)
+
 // LevelPut says that every member reads commands up to a feature level, so that
 // they may be written from now on. The version never falls, and a binary that does
 // not reach it refuses the data. The command itself needs that version: a member that
@@ -22,6 +28,10 @@ func minLevel(b Body) uint16 {
 		isNew = v.Access
 	case UserPut:
 		isNew = v.User.Unconfirmed || v.User.LostRoles != ""
+	case FollowUpAdd:
+		isNew = v.Details.Call != "" || v.OwnersWord != ""
+	case Adjudicate:
+		isNew = slices.ContainsFunc(v.Findings, func(f watchlist.Finding) bool { return f.NeedsFacts() })
 	case APIKeyPut:
 		isNew = v.Key.Unconfirmed
 	}

@@ -25,6 +25,8 @@ const (
 	BodiesV7 uint8 = 7
 	// BodiesV8 adds ExtraCase, ExtraQuality, and the arrest that an executed alert means in revocation sets.
 	BodiesV8 uint8 = 8
+	// BodiesV9 adds ExtraFacts.
+	BodiesV9 uint8 = 9
 )
 
 // Extras is a set of the fields that later versions of the bodies add. An entry without any has
@@ -54,6 +56,8 @@ const (
 	ExtraCase
 	// ExtraQuality is the unified quality score of a face.
 	ExtraQuality
+	// ExtraFacts is the time of a handover, the word that its person is free again, a theft, and the sighting of an object in a hit report.
+	ExtraFacts
 )
 
 // ExtrasFor gives the extras that a feed may carry in a version of the bodies.
@@ -61,7 +65,9 @@ func ExtrasFor(id ID, version uint8) Extras {
 	switch {
 	case version < BodiesV2:
 		return 0
-	case version >= BodiesV8:
+	case version >= BodiesV9:
+		return ExtrasFor(id, BodiesV8) | ExtraFacts
+	case version == BodiesV8:
 		return ExtrasFor(id, BodiesV7) | ExtraCase | ExtraQuality
 	case version == BodiesV7:
 		return ExtrasFor(id, BodiesV6) | ExtraCorrected
@@ -174,16 +180,19 @@ func ExtrasOfHit(h *watchlist.HitReport) Extras {
 	if h.Stop.Escaped {
 		x |= ExtraEscape
 	}
-	if h.Stop != h.Stop.WithoutCase() {
+	if h.Stop.WithoutFacts() != h.Stop.WithoutCase() {
 		x |= ExtraCase
+	}
+	if h.Stop != h.Stop.WithoutFacts() {
+		x |= ExtraFacts
 	}
 	return x
 }
 
-// carriesHit reports whether a reader would understand a report at all. An older one would take a notice for an acknowledgment, and
-// a document for an entry.
+// carriesHit reports whether a reader would understand a report at all. An older one would take a notice for an acknowledgment,
+// a document for an entry, and an object for a traveller.
 func (x Extras) carriesHit(h *watchlist.HitReport) bool {
-	return x.Has(ExtraCase) || !(h.Stop.IsNotice || h.Stop.OnDocument)
+	return (x.Has(ExtraCase) || !(h.Stop.IsNotice || h.Stop.OnDocument)) && (x.Has(ExtraFacts) || h.Stop.Object == "")
 }
 
 // LimitHit returns a copy of a hit report without the extras that are not in x.
@@ -194,6 +203,9 @@ func (x Extras) LimitHit(h *watchlist.HitReport) *watchlist.HitReport {
 	}
 	if !x.Has(ExtraCase) {
 		out.Stop = out.Stop.WithoutCase()
+	}
+	if !x.Has(ExtraFacts) {
+		out.Stop = out.Stop.WithoutFacts()
 	}
 	if !x.Has(ExtraEscape) {
 		out.Stop.Escaped = false

@@ -7,11 +7,23 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 	"vigie/watchlist/stop/lifecycle"
 )
 
 // maxSendDelay is how long the outbox may take on a link that works.
 const maxSendDelay = 10 * time.Second
+
+// HasFacts reports whether the cluster that stores this node's records has reached command.FactsLevel.
+func (rs *Records) HasFacts() bool { return rs.Node.Records.Level() >= command.FactsLevel }
+
+// RequireFacts refuses what needs command.FactsLevel while an upgrade lasts.
+func (rs *Records) RequireFacts() error {
+	if rs.HasFacts() {
+		return nil
+	}
+	return watchlist.ErrUpgrading
+}
 
 // IsCutOff reports whether the node has no link. A record that has been unsent since changedAt shows that before the stamp does.
 func (rs *Records) IsCutOff(isUnsent bool, changedAt int64) bool {

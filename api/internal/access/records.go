@@ -58,7 +58,6 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 		out.Block = ""
 	}
 	out.PredatesRestore, out.HistoryGap = rs.predatesRestore(&a), describeGap(a.Gap)
-	out.StolenMachine = rs.Node.Thefts.FindStolenSender(&a)
 	switch {
 	case isDocument && account.Allowed(c.Caller.Principal, account.DocumentsRead):
 		out.Document = rs.DescribeDocument(a.Encounter.Entry)
@@ -89,6 +88,7 @@ func (rs *Records) instructSecondLine(
 	rs.NoteDelay(&next, alert.ID, rs.IsCutOff(a.Local.Unsent, a.ChangedAt))
 	rs.offerUnordered(&next, a)
 	next.CanSplit = lifecycle.IsJoined(a) && !rs.IsFirstLine(c)
+	next.CanSayFreeAgain = next.CanSayFreeAgain && !rs.IsFirstLine(c) && rs.HasFacts()
 	if a.OverruledBy != "" && watchlist.SameAccount(a.OverruledBy, c.Caller.ID) {
 		next.Verdicts = slices.DeleteFunc(next.Verdicts, func(v watchlist.Verdict) bool { return v == a.Status })
 	}

@@ -11,6 +11,7 @@ import (
 	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
+	"vigie/watchlist/stop/casefile"
 	"vigie/watchlist/stop/lifecycle"
 	"vigie/watchlist/stop/stopview"
 )
@@ -27,6 +28,9 @@ func (rs *Records) AssembleView(c *request.Call, v Visibility, stop lifecycle.St
 		lead, err := rs.makeLead(l, stop[0], findEntryOnScreen(c, l))
 		if err != nil { // The reader must still get the order.
 			rs.Logger.Warn("a stop is shown without its earlier arrests or disclosed photos", "error", err)
+		}
+		if lead.Entry != nil {
+			lead.Surroundings = rs.readSurroundings(c, v, l.Record)
 		}
 		if e := lead.Entry; e != nil {
 			groups := v.GroupsOf(e) | sharing.Core
@@ -89,13 +93,36 @@ func (rs *Records) ViewOnPaper(c *request.Call, stop lifecycle.Stop, admits func
 			evidenceOnly = append(evidenceOnly, lead)
 			continue
 		}
-		lead.IsOnPaper = true
+		lead.IsOnPaper, lead.Surroundings = true, rs.readSurroundings(c, v, a)
 		lifecycle.NoteLastWord(&lead.Record, l.Alert, rs.Now().UnixMilli())
 		leads = append(leads, lead)
 	}
 	view := stopview.Assemble(leads, evidenceOnly...)
 	view.Check = stop.FindCheck()
 	return view, nil
+}
+
+// readSurroundings returns what bears on a record, as far as the reader may know it. A failure must not cost him the view.
+func (rs *Records) readSurroundings(c *request.Call, v Visibility, a *watchlist.Adjudication) stopview.Surroundings {
+	store := stopview.Store{
+		Records: rs.Node.Records, Clearances: rs.Node.Registry.Clearances,
+		MaySee: func(other *watchlist.Adjudication) bool { return !rs.hidesLead(c, v, &lifecycle.Lead{Record: other}) },
+	}
+	found, err := store.ReadSurroundings(a)
+	if err != nil {
+		rs.Logger.Warn("a stop is shown without some of its marks", "error", err)
+	}
+	return found
+}
+
+// ListMarks returns the marks of a stop in a case.
+func (rs *Records) ListMarks(c *request.Call, v Visibility, s *casefile.Stop) []client.StopWarning {
+	if s.Record == nil {
+		return wire.MapOrNil(stopview.ListReportedMarks(s.Marks, s.Freed, s.Alert.End.Kind), wire.StopWarningOut)
+	}
+	a := *s.Record
+	lifecycle.NoteLastWord(&a, s.Alert, rs.Now().UnixMilli())
+	return wire.MapOrNil(stopview.ListMarks(&a, rs.readSurroundings(c, v, &a)), wire.StopWarningOut)
 }
 
 // makeLead gathers what a view needs of a lead. e is the version of its entry to show, or nil. After an error the lead lacks a part.

@@ -22,7 +22,7 @@ type stopOutcome struct {
 type stopOutcomes map[watchlist.QueryID]stopOutcome
 
 func (all stopOutcomes) add(a *watchlist.Adjudication) {
-	if a.Encounter.Discreet || a.Skipped() || a.Specimen || (a.Compared != nil && a.Compared.Specimen) {
+	if a.Encounter.Discreet || a.Skipped() || a.Encounter.Object != "" || a.Specimen || (a.Compared != nil && a.Compared.Specimen) {
 		return
 	}
 	s, isKnown := all[a.StopID()]

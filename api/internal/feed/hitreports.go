@@ -13,6 +13,7 @@ import (
 	"vigie/watchlist/command"
 	"vigie/watchlist/stop/casefile"
 	"vigie/watchlist/stop/lifecycle"
+	"vigie/watchlist/stop/stopview"
 )
 
 // ListHitReports lists the hits reported to and by partners. Those that have waited longest for an answer come first.
@@ -94,6 +95,9 @@ func hitReportOut(hit watchlist.HitReport, own watchlist.Country, now int64) cli
 	out.DidNotCome, out.OnDocument, out.InFavour = hit.Stop.DidNotCome, hit.Stop.OnDocument, wire.InFavourOut(hit.Stop.Results)
 	out.OtherFindings, out.StoppedAt = wire.OtherFindingsOut(hit.Stop.Results), wire.OptionalTime(hit.Stop.Since)
 	out.CallsOwner, out.HadCustody = hit.Stop.CallsOwner, hit.Stop.HadCustody
+	stop := casefile.DescribeReport(&hit, lifecycle.Alert{}, nil, now)
+	out.Object = client.ObjectKind(stop.Object)
+	out.Warnings = wire.MapOrNil(stopview.ListReportedMarks(stop.Marks, stop.Freed, ""), wire.StopWarningOut)
 	out.AnsweredAt = wire.OptionalTime(hit.AnsweredAt)
 	return out
 }

@@ -199,6 +199,7 @@ func (h *Editor) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestOb
 			continue
 		}
 		why := request.AsError(request.ConvertRefusal(it))
+		c.NoteRefusal(cmp.Or(it.Entry, watchlist.EntryID(it.Report)), why.Code)
 		detail := why.Title()
 		if it.Code == command.BadTransition {
 			detail = "It still counts: withdraw it first."

@@ -3,6 +3,7 @@ package request
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -56,6 +57,29 @@ func (rec *Recorder) Record(ctx context.Context, c *Call, outcome string) error 
 	}
 	c.Recorded = true
 	return nil
+}
+
+// NoteRefusal notes that the request has not done to one of the event's entries or reports what it asked for.
+func (c *Call) NoteRefusal(id watchlist.EntryID, code string) {
+	c.refused, c.refusal = append(c.refused, id), cmp.Or(c.refusal, code)
+}
+
+// recordSuccess is Record for a call that has succeeded. What it has refused gets an event of its own, so that it never counts as done.
+func (rec *Recorder) recordSuccess(ctx context.Context, c *Call) error {
+	if len(c.refused) == 0 {
+		return rec.Record(ctx, c, "ok")
+	}
+	refusal := c.Fork(c.Event)
+	refusal.handled = c.handled
+	keep := func(e *watchlist.AuditEvent, isRefused bool) {
+		isOther := func(id watchlist.EntryID) bool { return slices.Contains(c.refused, id) != isRefused }
+		e.Entries = slices.DeleteFunc(slices.Clone(e.Entries), isOther)
+		e.Reports = slices.DeleteFunc(slices.Clone(e.Reports), func(id watchlist.ReportID) bool { return isOther(watchlist.EntryID(id)) })
+	}
+	keep(&refusal.Event, true)
+	keep(&c.Event, false)
+	c.Recorded = len(c.Event.Entries)+len(c.Event.Reports) == 0
+	return errors.Join(rec.Record(ctx, c, "ok"), rec.Record(ctx, refusal, c.refusal))
 }
 
 func (rec *Recorder) failAudit(err error) error {

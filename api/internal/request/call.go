@@ -55,6 +55,9 @@ type Call struct {
 	// Event is the audit event as far as it is known; the handler fills in what it alone knows.
 	Event    watchlist.AuditEvent
 	Recorded bool
+	// refused are the event's entries and reports that a request which succeeds has left as they were, and refusal the first cause.
+	refused []watchlist.EntryID
+	refusal string
 	// accepted is true if the fast-path validator has accepted the body.
 	accepted bool
 	// handled is true if the handler was called.

@@ -199,7 +199,7 @@ func (pl *Pipeline) auditAnswer(next gen.StrictHandlerFunc, _ string) gen.Strict
 		if err != nil {
 			return nil, err
 		}
-		if err := pl.Audit.Record(ctx.Request().Context(), c, "ok"); err != nil {
+		if err := pl.Audit.recordSuccess(ctx.Request().Context(), c); err != nil {
 			return nil, err
 		}
 		PadLatency(ctx.Request().Context(), c)

@@ -126,7 +126,7 @@ func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, gap nameG
 	if out.QuestionReceipt, err = h.Receipts.IssueQuestion(c, lead); err != nil {
 		return nil, err
 	}
-	return &out, nil
+	return &out, h.Receipts.IssueSightings(c, lead, out.Objects)
 }
 
 // auditLead adds to the audit event which list a lead saw and what it showed.

@@ -66,7 +66,7 @@ func (h *CaseHandler) GetCase(ctx context.Context, req gen.GetCaseRequestObject)
 	out.Name = out.Warrants[0].Name
 	travellers := found.ListTravellers()
 	for _, t := range travellers {
-		out.Stops = append(out.Stops, convertTraveller(t))
+		out.Stops = append(out.Stops, h.convertTraveller(c, v, t))
 	}
 	out.Tasks = append(out.Tasks, convertTasks(found.Tasks, travellers)...)
 	return out, h.addIdentities(ctx, v, travellers, out.Stops)
@@ -131,7 +131,7 @@ func (h *CaseHandler) convertWarrant(c *request.Call, v access.Visibility, w lif
 
 func describeOwner(o watchlist.Origin) string { return o.Authority + " (" + string(o.Country) + ")" }
 
-func convertTraveller(t casefile.Traveller) client.CaseStop {
+func (h *CaseHandler) convertTraveller(c *request.Call, v access.Visibility, t casefile.Traveller) client.CaseStop {
 	s := t[0]
 	out := client.CaseStop{
 		Id: string(s.ID), Country: string(s.ID.Origin()), Post: s.Post, Ticket: s.Ticket,
@@ -139,12 +139,24 @@ func convertTraveller(t casefile.Traveller) client.CaseStop {
 		Outcome: client.StopOutcome(s.Outcome), Title: wire.AdviceOut(s.Describe()), Verdict: client.Verdict(s.Verdict),
 		Grounds: wire.CastAll[client.Ground](s.Grounds), Action: client.Action(s.Action), InFavour: wire.InFavourOut(t.FindResults()),
 	}
+	out.HandedOverAt = wire.OptionalTime(s.HandedOverAt)
+	if s.Outcome == casefile.ObjectSeen && s.Record != nil {
+		out.Note = s.Record.Steps[0].Note
+	}
+	mayWrite := account.Allowed(c.Caller.Principal, account.EntriesWrite) && !h.Node.Records.IsEdgePost()
 	if results := t.FindResults(); !results.IsZero() && !s.IsOnDocument {
 		out.Evidence = wire.PersonEvidenceOut(stopview.WeighResults(results)).Lines
 	}
 	for _, line := range t {
 		out.EntryIds = append(out.EntryIds, string(line.Alert.ID))
 		out.CallsOwner, out.HeldTwice = out.CallsOwner || line.CallsOwner, out.HeldTwice || line.IsHeldTwice
+		isOwn := line.Alert.Entry != nil && h.Access.CheckOwner(c, line.Alert.Entry.Origin) == nil
+		out.CanBeFreed = out.CanBeFreed || (line == s && mayWrite && isOwn && s.CanBeFreed())
+		for _, mark := range h.Source.Records.ListMarks(c, v, line) {
+			if !slices.Contains(out.Warnings, mark) {
+				out.Warnings = append(out.Warnings, mark)
+			}
+		}
 	}
 	return out
 }
@@ -175,8 +187,8 @@ func addOnce(list []string, id string) []string {
 	return append(list, id)
 }
 
-// addIdentities adds the identity under which a confirmed traveller came, for a person who may read the listed one. Nobody else who
-// was stopped has a name in a case. Each look is audited on its record, as a look at the attachment is.
+// addIdentities adds the identity under which a confirmed traveller came, or that was noted with an object, for a person who may read
+// the listed one. Nobody else has a name in a case. Each look is audited on its record, as a look at the attachment is.
 func (h *CaseHandler) addIdentities(
 	ctx context.Context, v access.Visibility, travellers []casefile.Traveller, out []client.CaseStop,
 ) error {
@@ -191,7 +203,8 @@ func (h *CaseHandler) addIdentities(
 		s := t[0]
 		maySee := s.Alert.Entry == nil || v.GroupsOf(s.Alert.Entry).Has(sharing.Identity)
 		// The bearer of a reported document is not wanted, and may be its victim.
-		if s.Record == nil || s.Verdict != watchlist.VerdictConfirmed || s.IsOnDocument || !maySee || left == 0 {
+		isNamed := (s.Verdict == watchlist.VerdictConfirmed && !s.IsOnDocument) || s.Outcome == casefile.ObjectSeen
+		if s.Record == nil || !isNamed || !maySee || left == 0 {
 			continue
 		}
 		left--

@@ -11,6 +11,7 @@ import (
 	"vigie/watchlist"
 	"vigie/watchlist/stop/casefile"
 	"vigie/watchlist/stop/lifecycle"
+	"vigie/watchlist/stop/stopview"
 )
 
 // maxOfKind bounds each reading of one entry's records and reports, so that a case costs the same however often its name comes up.
@@ -161,7 +162,7 @@ func (r *reading) readRecords(q watchlist.AdjudicationQuery) {
 	r.isCut = r.isCut || len(records) == q.Limit
 	for i := range records {
 		a := &records[i]
-		if r.isRead[a.ID] || !casefile.IsStop(a) {
+		if r.isRead[a.ID] || !(casefile.IsStop(a) || (q.Entry != "" && r.wasStoppedOnOther(a))) {
 			continue
 		}
 		r.isRead[a.ID] = true
@@ -171,6 +172,16 @@ func (r *reading) readRecords(q watchlist.AdjudicationQuery) {
 		}
 		r.facts.Records = append(r.facts.Records, lead)
 	}
+}
+
+// wasStoppedOnOther reports whether the traveller of an undecided discreet check has had a measure on another alert.
+func (r *reading) wasStoppedOnOther(a *watchlist.Adjudication) bool {
+	if !lifecycle.IsDiscreet(a) {
+		return false
+	}
+	others, err := stopview.ListOthersOfSearch(a, r.Node.Records)
+	r.keepError(err)
+	return slices.ContainsFunc(others, func(other watchlist.Adjudication) bool { return len(other.FollowUps) > 0 })
 }
 
 // readReports reads partners' reports from the newest on, back to a time or up to a number.

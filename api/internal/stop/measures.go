@@ -37,6 +37,10 @@ func (h *Handler) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObj
 	if err := h.Records.RequireMeasure(c, &a, f); err != nil {
 		return nil, err
 	}
+	h.Records.NoteDelay(&next, alert.ID, h.Records.IsCutOff(a.Local.Unsent, a.ChangedAt))
+	if h.Records.HasFacts() {
+		f.Call = next.JudgeCall(f, hasOwnersWord)
+	}
 	if isReviewedAlready(&a, f) {
 		return gen.AddFollowUp200JSONResponse{Id: req.Adjudication, Index: int64(a.Index), Replayed: true}, nil
 	}

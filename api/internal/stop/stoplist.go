@@ -62,9 +62,9 @@ func (h *StopLister) ListStops(ctx context.Context, req gen.ListStopsRequestObje
 		listed++
 		return listed > maxEnded && !hasTask(s, casefile.TaskEscaped, now)
 	})
-	list := own.convert(now, func(s *casefile.Stop) string {
+	list := own.convert(now, func(s *casefile.Stop, out *client.Stop) {
 		c.RecordSubject(s.Alert.ID, s.IsOnDocument)
-		return access.VisibleName(v, s.Alert.Entry)
+		out.EntryName, out.Warnings = access.VisibleName(v, s.Alert.Entry), h.Source.Records.ListMarks(c, v, s)
 	})
 	return gen.ListStops200JSONResponse(list), nil
 }
@@ -75,10 +75,11 @@ func (h *StopLister) ListTasks(c *request.Call) (client.StopList, error) {
 	now := h.Now().UnixMilli()
 	own.open = slices.DeleteFunc(own.open, func(s *casefile.Stop) bool { return len(s.ListTasks(now)) == 0 })
 	own.ended = slices.DeleteFunc(own.ended, func(s *casefile.Stop) bool {
-		isNews := s.Outcome == casefile.Seen && s.IsRecent(sightingIsNews, now)
+		isNews := (s.Outcome == casefile.Seen || s.Outcome == casefile.ObjectSeen) && s.IsRecent(sightingIsNews, now)
 		return !isNews && !hasTask(s, casefile.TaskEscaped, now)
 	})
-	return own.convert(now, func(*casefile.Stop) string { return "" }), err
+	v := h.Access.VisibilityOf(c)
+	return own.convert(now, func(s *casefile.Stop, out *client.Stop) { out.Warnings = h.Source.Records.ListMarks(c, v, s) }), err
 }
 
 // IsSomebodyStopped reports whether somebody waits, is held or was handed over on an entry.
@@ -130,20 +131,24 @@ func (h *StopLister) readOwn(c *request.Call, entry watchlist.EntryID) (own owne
 	return own, err
 }
 
-// convert returns the list of the API. findName names the entry of a stop, or returns "".
-func (own *ownersStops) convert(now int64, findName func(*casefile.Stop) string) client.StopList {
+// convert returns the list of the API. complete adds what depends on the reader.
+func (own *ownersStops) convert(now int64, complete func(*casefile.Stop, *client.Stop)) client.StopList {
 	list := client.StopList{Items: []client.Stop{}, ListAgain: []client.Stop{}}
 	for _, s := range own.open {
-		list.Items = append(list.Items, convertOpenStop(s, findName(s), now))
+		out := convertOpenStop(s, "", now)
+		complete(s, &out)
+		list.Items = append(list.Items, out)
 	}
 	for _, s := range own.ended {
-		out := convertStop(s, findName(s))
+		out := convertStop(s, "")
+		complete(s, &out)
 		out.Measure, out.Task = client.Measure(s.Measure), hasTask(s, casefile.TaskEscaped, now)
 		out.Free, out.Escaped = s.Measure == watchlist.MeasureReleased, s.Outcome == casefile.Escaped
 		list.Ended = append(list.Ended, out)
 	}
 	for _, s := range own.listAgain {
-		out := convertStop(s, findName(s))
+		out := convertStop(s, "")
+		complete(s, &out)
 		out.Task, out.Free, out.Escaped = true, s.Outcome != casefile.RuledOut, s.Outcome == casefile.Escaped
 		list.ListAgain = append(list.ListAgain, out)
 	}
@@ -160,9 +165,9 @@ func convertOpenStop(s *casefile.Stop, name string, now int64) client.Stop {
 	if lifecycle.IsCustody(s.Measure) {
 		out.Measure = client.Measure(s.Measure)
 	}
-	out.Held = out.Measure != "" || s.Outcome == casefile.Held
+	out.Held, out.ToCheck = s.IsHeld(), wire.AdviceOut(s.DescribeCheck(now))
 	out.CallsOwner, out.HeldTwice = s.CallsOwner, s.IsHeldTwice
-	out.Task = s.IsHeldTwice || hasTask(s, casefile.TaskEndOrKeep, now)
+	out.Task = s.IsHeldTwice || out.ToCheck != client.Advice{} || hasTask(s, casefile.TaskEndOrKeep, now)
 	return out
 }
 
@@ -171,8 +176,8 @@ func convertStop(s *casefile.Stop, name string) client.Stop {
 	out := client.Stop{
 		Id: string(s.ID), EntryId: string(s.Alert.ID), EntryName: name, PersonId: string(s.FindPerson()),
 		Outcome: client.StopOutcome(s.Outcome), Post: s.Post, Ticket: s.Ticket, At: wire.TimeAt(s.At), Since: wire.TimeAt(s.Since),
-		InFavour: wire.InFavourOut(s.Results),
-		Erased:   e == nil && s.Alert.Report == nil, Specimen: e != nil && e.Specimen, OnDocument: s.IsOnDocument,
+		InFavour: wire.InFavourOut(s.Results), Title: wire.AdviceOut(s.Describe()),
+		Erased: e == nil && s.Alert.Report == nil, Specimen: e != nil && e.Specimen, OnDocument: s.IsOnDocument,
 	}
 	if country := s.ID.Origin(); country != s.Alert.ID.Origin() {
 		out.Partner = string(country)

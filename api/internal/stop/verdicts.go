@@ -32,6 +32,8 @@ type verdictInput struct {
 	splits bool
 	// didNotCome tells that nobody has seen the passenger.
 	didNotCome bool
+	// isFreeAgain tells that the traveller is the one of an earlier handover.
+	isFreeAgain bool
 }
 
 // GiveVerdict records the verdict of a lead's reader on one of its candidates.
@@ -74,8 +76,13 @@ func (h *Handler) DecideAdjudication(
 	if err := h.checkSplit(request.CallOf(ctx), &a, in); err != nil {
 		return nil, err
 	}
-	if verdict.sameAs, err = h.findSameTraveller(ctx, in.SameAs, &a.Encounter); err != nil {
+	if verdict.isFreeAgain, err = h.readFreeAgain(request.CallOf(ctx), a, in); err != nil {
 		return nil, err
+	}
+	if !verdict.isFreeAgain {
+		if verdict.sameAs, err = h.findSameTraveller(ctx, in.SameAs, &a.Encounter); err != nil {
+			return nil, err
+		}
 	}
 	out, err := h.recordVerdict(ctx, compared, verdict, idem)
 	return gen.DecideAdjudication200JSONResponse(out), err
@@ -101,10 +108,13 @@ func (h *Handler) recordVerdict(
 	step := watchlist.VerdictStep{
 		Verdict: watchlist.Verdict(in.verdict), Grounds: wire.CastAll[watchlist.Ground](in.grounds), Note: strings.TrimSpace(in.note),
 		By: c.Caller.ID, Role: c.Caller.Role, Post: h.PostOf(c), At: h.Now().UnixMilli(), Corrected: in.isCorrection, Splits: in.splits,
-		DidNotCome: in.didNotCome, SetsAside: in.setsAside,
+		DidNotCome: in.didNotCome, SetsAside: in.setsAside, FreeAgain: in.isFreeAgain,
 	}
 	if in.splits {
 		c.Event.Changes = append(c.Event.Changes, "split")
+	}
+	if in.isFreeAgain {
+		c.Event.Changes = append(c.Event.Changes, "free_again")
 	}
 	if in.didNotCome {
 		c.Event.Changes = append(c.Event.Changes, "did_not_come")

@@ -144,7 +144,7 @@ func deadlinesOut(d list.Deadlines) client.Deadlines {
 	}
 	return client.Deadlines{
 		Ending: d.Ending, EndingSoon: d.Soon, ReviewDue: d.Reviews, ReviewDueSoon: d.ReviewsSoon, Drafts: d.Drafts,
-		ReviewOverdue: d.Overdue, Extended: d.Extended, Extensions: d.Extensions, CountedAt: wire.TimeAt(d.At),
+		ReviewOverdue: d.Overdue, RanOut: d.RanOut, Extended: d.Extended, Extensions: d.Extensions, CountedAt: wire.TimeAt(d.At),
 	}
 }
 

@@ -208,6 +208,7 @@ func AdjudicationOut(a watchlist.Adjudication) client.Adjudication {
 		DecidedAt: OptionalTime(a.DecidedAt), Conflict: client.RecordConflict(a.Conflict), Unsent: a.Local.Unsent,
 		Overruled: a.OverruledBy != "", Rule: ruleOut(e.Rule),
 	}
+	out.Object, out.StolenMachine = client.ObjectKind(e.Object), a.FindMark(watchlist.MarkStolenMachine).Machine
 	if a.MergedInto != "" {
 		out.MergedFrom = string(e.Entry)
 	}
@@ -224,6 +225,7 @@ func InstructionOut(next lifecycle.Instruction) *client.Instruction {
 		Title: AdviceOut(next.Title), Advice: AdviceOut(next.Advice), Notice: AdviceOut(next.Notice), HasDissent: next.HasDissent,
 		Measures: CastAll[client.Measure](next.Measures), NeedsOwner: next.NeedsOwner, Verdicts: CastAll[client.Verdict](next.Verdicts),
 		CanPrint: next.CanPrint, CanClear: next.CanClear, TakesEscape: next.TakesEscape, TakesWord: next.TakesWord, CanSplit: next.CanSplit,
+		CanSayFreeAgain: next.CanSayFreeAgain, AsksCall: next.AsksCall,
 	}
 }
 
@@ -232,7 +234,7 @@ func stepOut(v watchlist.VerdictStep) client.VerdictStep {
 		Verdict: client.Verdict(v.Verdict), Grounds: CastAll[client.Ground](v.Grounds),
 		Note: v.Note, By: v.By, Role: client.Role(v.Role), Post: v.Post,
 		At: TimeAt(v.At), Kept: v.Kept, Late: v.Late, Revision: int64(v.Revision), Void: v.Void, GivenOn: string(v.GivenOn),
-		Splits: v.Splits, Dissents: v.Dissents, DidNotCome: v.DidNotCome,
+		Splits: v.Splits, Dissents: v.Dissents, DidNotCome: v.DidNotCome, FreeAgain: v.FreeAgain,
 	}
 }
 

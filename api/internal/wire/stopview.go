@@ -42,7 +42,7 @@ func FollowUpOut(f watchlist.FollowUp, findLogin func(string) string) client.Fol
 	return client.FollowUp{
 		Measure: client.Measure(f.Measure), By: f.By, ByLogin: findLogin(f.By), At: TimeAt(f.At), OwnerAgreed: f.OwnerAgreed,
 		Kept:      f.ID != "",
-		Recipient: f.Recipient, Escaped: f.Escaped, OrderedBy: f.OrderedBy,
+		Recipient: f.Recipient, Escaped: f.Escaped, OrderedBy: f.OrderedBy, Call: string(f.Call),
 	}
 }
 
@@ -58,7 +58,7 @@ func PersonEvidenceOut(e stopview.Evidence) client.PersonEvidence {
 
 // StopWarningOut converts a warning.
 func StopWarningOut(w stopview.Warning) client.StopWarning {
-	return client.StopWarning{Kind: w.Kind, Text: AdviceOut(w.Text)}
+	return client.StopWarning{Kind: w.Kind, Text: AdviceOut(w.Text), Brief: AdviceOut(w.Abridge())}
 }
 
 // InFavourOut says what the results of a search have in a traveller's favour, such as another face.

@@ -50,6 +50,10 @@ func (l Language) DescribeOwnerTasks(list *client.StopList, now time.Time) (line
 		lines = append(lines, l.Text("URGENT: two travellers are held as one person, so one is innocent. Call %s. See: vigie entry case %s",
 			strings.Join(places, ", "), stops[0].EntryId))
 	}
+	for _, stops := range GroupByPerson(list.Items, func(s client.Stop) bool { return s.ToCheck.En != "" }) {
+		s := stops[0]
+		lines = append(lines, l.Text("TO DO: %s. %s See: vigie entry case %s", l.DescribeStopPlace(s), l.Advice(s.ToCheck), s.EntryId))
+	}
 	for _, s := range list.Items {
 		if s.CallsOwner {
 			lines = append(lines, l.Text("TO DO: call %s and say whether to keep the traveller. Waited: %s. Entry %s",
@@ -76,16 +80,17 @@ func (l Language) DescribeOwnerTasks(list *client.StopList, now time.Time) (line
 // DescribeEndedStops says how the recent stops on the owner's entries have ended.
 func (l Language) DescribeEndedStops(list *client.StopList) (lines []string) {
 	for _, s := range list.Ended {
-		if s.Outcome == client.StopOutcomeSeen {
-			lines = append(lines, l.Text("Seen on %s at %s. Entry %s", FormatDate(s.At), l.DescribeStopPlace(s), s.EntryId))
-			continue
-		}
+		day, place, how := FormatDate(s.At), l.DescribeStopPlace(s), l.Word(s.Measure)
 		if s.Escaped {
-			s.Measure = "escaped"
-		} else if s.Measure == "" {
-			s.Measure = client.MeasureReleased // The alert has ended, and nobody has recorded the release that it ordered.
+			how = l.Word("escaped")
+		} else if s.Measure == "" || s.Outcome == client.StopOutcomeFreed || s.Outcome == client.StopOutcomeHandedOverBefore {
+			how = l.Advice(s.Title)
 		}
-		lines = append(lines, l.Text("Ended on %s at %s: %s. Entry %s", FormatDate(s.At), l.DescribeStopPlace(s), l.Word(s.Measure), s.EntryId))
+		line := l.Text("Ended on %s at %s: %s. Entry %s", day, place, how, s.EntryId)
+		if s.Outcome == client.StopOutcomeSeen {
+			line = l.Text("Seen on %s at %s. Entry %s", day, place, s.EntryId)
+		}
+		lines = append(lines, line+l.DescribeMarks(s.Warnings))
 	}
 	return lines
 }

@@ -51,7 +51,7 @@ func publicPage(t *testing.T, c *clustertest.Cluster, admin *cli) {
 	auditor.ok("dossier", "public", "--to", file, "--contact", "BP 12, Dakar", "--by-year", "--since", "2025-01")
 	b, err := os.ReadFile(file)
 	must(t, err)
-	for _, want := range []string{"BP 12, Dakar", "Afrique de l&#39;Ouest", "1,0 %", "au bout de 1825 jours", "ne peuvent pas être inscrits"} {
+	for _, want := range []string{"BP 12, Dakar", "Afrique de l&#39;Ouest", "1,0 %", "au bout de 1825 jours", "aucune catégorie pour les migrants"} {
 		if !strings.Contains(string(b), want) {
 			t.Errorf("the page lacks %q", want)
 		}

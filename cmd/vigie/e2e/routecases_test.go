@@ -42,6 +42,13 @@ var routeCases = []struct {
 	{"escape", playEscape},
 	{"error and second handover", playHandovers},
 	{"on somebody's word", playWord},
+	{"bail", playBail},
+	{"listed again", playListedAgain},
+	{"second service", playSecondService},
+	{"sighting", playSighting},
+	{"earlier clearance", playEarlierClearance},
+	{"listed in error", playListedInError},
+	{"refused erasure", playRefusedErasure},
 	{"refusal and lifting it", onlyAbroad(playRefusal)},
 	{"pause", onlyAbroad(playPause)},
 	{"approval", onlyAbroad(playApproval)},
@@ -54,8 +61,8 @@ func playWarnings(c *routeCase) {
 
 	// No news has to cross for a post to know of its own arrest.
 	recordMeasure(c.second, c.makeHit(c.search(p)), "handed_over")
-	c.officer.has(c.search(p), "already arrested")
-	c.second.has(c.second.ok("hit", "show", c.stop(p)), "already arrested")
+	c.officer.has(c.search(p), "already handed over")
+	c.second.has(c.second.ok("hit", "show", c.stop(p)), "already handed over")
 }
 
 // disclose shows the case of an entry to a partner, whose policy withholds it.

@@ -49,7 +49,7 @@ func playHandovers(c *routeCase) {
 	p := c.list(nil)
 	hit := c.arrest(p)
 	recordMeasure(c.second, hit, "handed_over", "--recipient", "Customs")
-	c.deliverWords(c.keeper, []string{"HELD (handed_over)"}, "entry", "stops", p.id)
+	c.deliverWords(c.keeper, []string{"HANDED OVER"}, "entry", "stops", p.id)
 	c.officer.fails(exitFailure, "only his own", "hit", "follow-up", hit, "--measure", "handed_over", "--in-error", "not mine")
 	for range 2 {
 		recordMeasure(c.second, hit, "handed_over", "--in-error", "the wrong record")

@@ -24,6 +24,9 @@ import (
 
 const guideShare = "identity,documents,templates,reports"
 
+// routeShare lets the partners of the routes find boats, vehicles and phones too.
+const routeShare = guideShare + ",objects"
+
 // route is one way from the owner of a list to a desk.
 type route struct {
 	name string
@@ -149,13 +152,13 @@ func openRoutes(t *testing.T) (w *routeWorld, groups [][]*route) {
 	mali, gambia := startNodes(t, describeCountry("MLI")), startNodes(t, describeCountry("GMB"))
 	partner := w.staff(&route{name: "linked partner", at: mali, centre: mali, recipient: "MLI", country: "MLI"})
 	partner.setLink = func(_ *testing.T, isUp bool) { set(isUp) }
-	w.keeper.ok(append(initCountry(partner.admin, "--address", partnerAddr(t, mali, 0)), "--share", guideShare, "--phone", routePhone)...)
+	w.keeper.ok(append(initCountry(partner.admin, "--address", partnerAddr(t, mali, 0)), "--share", routeShare, "--phone", routePhone)...)
 	partner.admin.ok(addOwner...)
 	itsPost := w.addPost("partner's post", "diboli", partner)
 	itsPost.recipient, itsPost.setLink = "MLI", partner.setLink
 
 	courier := w.staff(&route{name: "courier", at: gambia, centre: gambia, recipient: "GMB", country: "GMB", setLink: voter.setLink})
-	w.keeper.ok(append(initCountry(courier.admin, "--courier"), "--courier", "--share", guideShare, "--phone", routePhone)...)
+	w.keeper.ok(append(initCountry(courier.admin, "--courier"), "--courier", "--share", routeShare, "--phone", routePhone)...)
 	courier.admin.ok(append(addOwner, "--courier")...)
 	courier.carry = func(t *testing.T) {
 		carryFile(w.keeper.in(t), "GMB", courier.admin.in(t))

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster/member/transport"
+	"vigie/cluster/registry"
 	"vigie/node/audit"
 	"vigie/watchlist"
 )
@@ -52,7 +53,14 @@ func (s *Service) CountActivity(ctx context.Context, since int64) ([]NodeActivit
 			out = append(out, NodeActivity{Node: log.Node, Missing: "removed"})
 		}
 	}
-	return append(out, posts...), errors.Join(err, errPosts)
+	// A node that was removed before its first checkpoint is known only as a former member.
+	former, errFormer := registry.FormerLogs.Get(s.Replica.Registry)
+	for _, log := range former {
+		if log.Until >= since && !slices.ContainsFunc(out, func(a NodeActivity) bool { return a.Node == log.Node }) {
+			out = append(out, NodeActivity{Node: log.Node, Missing: "removed"})
+		}
+	}
+	return append(out, posts...), errors.Join(err, errPosts, errFormer)
 }
 
 func (s *Service) askActivity(ctx context.Context, member watchlist.NodeID, since int64) (out NodeActivity) {

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
-	"sync/atomic"
 	"time"
 
 	"vigie/cluster"
@@ -40,7 +39,6 @@ type TheftResponder struct {
 	Federation Federation
 	Log        *slog.Logger
 
-	known   atomic.Pointer[[]watchlist.Case]
 	changes changeCache
 }
 
@@ -75,20 +73,7 @@ func (r *TheftResponder) ListThefts() ([]watchlist.Case, error) {
 		return nil, err
 	}
 	cases = slices.DeleteFunc(cases, func(c watchlist.Case) bool { return c.Theft == nil })
-	r.known.Store(&cases)
 	return cases, nil
-}
-
-// FindStolenSender returns the name of the stolen machine that a record may come from, or "".
-func (r *TheftResponder) FindStolenSender(a *watchlist.Adjudication) string {
-	if cases := r.known.Load(); cases != nil {
-		for _, c := range *cases {
-			if c.Theft.Taints(a) {
-				return c.Theft.Machine
-			}
-		}
-	}
-	return ""
 }
 
 // IsExpelled reports whether this machine itself was taken out.

@@ -85,7 +85,7 @@ func (r *TheftResponder) ListTasks(c *watchlist.Case) ([]watchlist.Task, error) 
 	}
 	if t.Since == 0 {
 		tasks.add("since", t.Machine)
-	} else if err := r.addReviewTasks(&tasks, t); err != nil {
+	} else if err := r.addReviewTasks(&tasks, c.ID, t); err != nil {
 		return nil, err
 	}
 	if t.IsPost {
@@ -134,18 +134,20 @@ func (r *TheftResponder) addSecretTasks(tasks *taskList, c *watchlist.Case) erro
 const maxReviewed = 5000
 
 // addRecordsTask names the records that the thief may have made.
-func addRecordsTask(tasks *taskList, reg *registry.Store, t *watchlist.Theft) error {
+func addRecordsTask(tasks *taskList, reg *registry.Store, incident watchlist.CaseID, t *watchlist.Theft) error {
 	records, err := reg.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: t.Since, Limit: maxReviewed,
 	})
-	tasks.add("records", pick(records, func(a watchlist.Adjudication) (string, bool) { return string(a.ID), t.Taints(&a) })...)
+	tasks.add("records", pick(records, func(a watchlist.Adjudication) (string, bool) {
+		return string(a.ID), t.Taints(a.BeforeMarkOf(incident))
+	})...)
 	return err
 }
 
 // addReviewTasks adds what was made between the theft and the step that shut the thief out.
-func (r *TheftResponder) addReviewTasks(tasks *taskList, t *watchlist.Theft) error {
+func (r *TheftResponder) addReviewTasks(tasks *taskList, incident watchlist.CaseID, t *watchlist.Theft) error {
 	reg := r.Node.Registry()
-	err := addRecordsTask(tasks, reg, t)
+	err := addRecordsTask(tasks, reg, incident, t)
 	if err != nil || t.IsPost {
 		return err
 	}

@@ -36,7 +36,7 @@ func TestTaskNamesTheRecordsMadeSinceTheTheft(t *testing.T) {
 		t.Fatal(err)
 	}
 	var tasks taskList
-	err = addRecordsTask(&tasks, reg, &watchlist.Theft{Machine: "kidira", IsPost: true, Since: 20})
+	err = addRecordsTask(&tasks, reg, "I-2027-0001", &watchlist.Theft{Machine: "kidira", IsPost: true, Since: 20})
 	if err != nil || len(tasks) != 1 || tasks[0].Subject != "SEN-second, SEN-first" {
 		t.Errorf("got %+v, %v", tasks, err)
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -79,10 +80,16 @@ func (s *Server) noteVersion(r *request) bool {
 // recordBodyVersion tells all nodes when a recipient begins or ceases to read the current bodies, as its request for news says. After a
 // failure, the next request says so again.
 func (s *Server) recordBodyVersion(ctx context.Context, r *request) error {
-	want := uint8(min(max(r.number("bodies"), uint64(feed.BodiesV1)), uint64(feed.BodiesV8)))
+	newest := feed.BodiesV8 // A later version adds nothing that an edge post gets.
+	if level, err := registry.Level.Get(s.cfg.Registry); err != nil {
+		return nil
+	} else if r.post == nil {
+		newest = max(newest, received.BodyVersion(level))
+	}
+	want := uint8(min(max(r.number("bodies"), uint64(feed.BodiesV1)), uint64(newest)))
 	f, err := s.head(r.to)
 	switch {
-	case err != nil || r.bad || s.cfg.Propose == nil || (want == feed.BodiesV8) == (f.BodyVersion() == feed.BodiesV8):
+	case err != nil || r.bad || s.cfg.Propose == nil || max(want, feed.BodiesV7) == max(f.BodyVersion(), feed.BodiesV7):
 		return nil
 	case r.q.Get("held") != "" && lacks(&f, r.number("epoch"), r.number("from")):
 		return nil // what the recipient hands in first is read by the version that the feed had

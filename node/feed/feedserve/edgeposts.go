@@ -187,14 +187,15 @@ func (s *Server) setAside(w http.ResponseWriter, req *http.Request, g guest, fin
 }
 
 // ofPost marks findings as those of an edge post. None of its accounts can pass for one of this cluster. An account counts as the
-// second line only if this cluster has appointed it, and its decisions do not count at all if this cluster has disabled it.
+// second line only if this cluster has appointed it, and its decisions do not count at all if this cluster had disabled it.
+// An act is judged by the rights that held at its time, which only the post's clock can tell.
 func ofPost(post *watchlist.EdgePost, list []watchlist.Finding) {
 	for i := range list {
 		f := &list[i]
 		f.Encounter.By = accountAtPost(post.Name, f.Encounter.By)
 		isAuthorised := true
 		if step := f.Step; step != nil {
-			account := watchlist.FindPostAccount(post.Accounts, step.By)
+			account := watchlist.FindPostAccount(post.Accounts, step.By).AsOf(step.At)
 			isAuthorised = !account.Disabled && (account.MayHaveDecided() || !step.Role.SecondLine())
 			if f.Basis == nil || !account.MayHaveDecided() || !step.Role.SecondLine() {
 				step.Role = watchlist.RoleOfficer
@@ -205,7 +206,7 @@ func ofPost(post *watchlist.EdgePost, list []watchlist.Finding) {
 		}
 		if m := f.Measure; m != nil {
 			// An officer records what was ordered. The state machine notes a conflict if the record does not allow the measure.
-			account := watchlist.FindPostAccount(post.Accounts, m.By)
+			account := watchlist.FindPostAccount(post.Accounts, m.By).AsOf(m.At)
 			isAuthorised = account.MayHaveDecided() || (m.ByFirstLine && !account.Disabled)
 			m.By = accountAtPost(post.Name, m.By)
 		}

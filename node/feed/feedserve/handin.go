@@ -123,7 +123,7 @@ func (n *moment) back(h feed.HandIn, log *slog.Logger) ([]command.TakeBack, erro
 	if err != nil {
 		return nil, err
 	}
-	out := &taking{feed: string(n.f.ID), extras: feed.ExtrasFor(n.f.ID, feed.BodiesV8)}
+	out := &taking{feed: string(n.f.ID), extras: feed.ExtrasFor(n.f.ID, max(n.f.BodyVersion(), feed.BodiesV8))}
 	for i, list := range buckets {
 		if err := n.bucketBack(out, &c, h.Buckets[i].Number, list); err != nil {
 			return nil, err

@@ -94,7 +94,31 @@ func (h *Handover) LaterChanges() (sentences []string) {
 func (h *Handover) IsGroundless() bool {
 	a := &h.Record
 	isVoid := a.EndKind == watchlist.EndLifted || a.EndKind == watchlist.EndMistaken
-	return isVoid || a.Status != watchlist.VerdictConfirmed || (isReleased(a) && !a.HasEscaped())
+	return isVoid || a.Status != watchlist.VerdictConfirmed || (isReleased(a) && !a.HasEscaped()) || lifecycle.IsFreed(a)
+}
+
+// IsMistaken reports whether the owner has said that the entry was a mistake.
+func (h *Handover) IsMistaken() bool { return Warrant{Record: h.Record}.IsMistaken() }
+
+// ListedHeading returns the words under which the listed person stands.
+func (h *Handover) ListedHeading() string {
+	if h.IsMistaken() {
+		return h.Word("listed_in_error")
+	}
+	return h.Word("entry")
+}
+
+// DescribeRights says when an account that acted at a time has lost its right to, or returns "" if it has not.
+func (h *Handover) DescribeRights(account string, at int64) string {
+	m := lifecycle.FindAuthorsMark(&h.Record, account)
+	if m.At == 0 {
+		return ""
+	}
+	key := "paper.right_lost_before"
+	if at < m.At {
+		key = "paper.right_lost_since"
+	}
+	return h.Say(texts.Get(key, texts.Find("lost_right", m.Kind), formatTime(time.UnixMilli(m.At))))
 }
 
 // FindCheck returns when and by whom the traveller was stopped, or nil if that is no longer known.

@@ -23,6 +23,9 @@ func (w Warrant) State() []string {
 	return []string{alert, identity}
 }
 
+// IsMistaken reports whether the owner has said that the entry was a mistake.
+func (w Warrant) IsMistaken() bool { return w.Record.EndKind == watchlist.EndMistaken }
+
 // listLaterChanges returns the codes of the sentences that say what has changed since an arrest or a handover.
 func listLaterChanges(a *watchlist.Adjudication) (codes []string) {
 	if !a.HadCustody() {

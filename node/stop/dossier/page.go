@@ -93,11 +93,13 @@ func (v hitView) LiftedBlock() string { return lifecycle.DescribeLiftedBlock(&v.
 // Verdicts returns the verdicts as the console lists them.
 func (v hitView) Verdicts() []watchlist.VerdictStep { return stopview.ListVerdicts(&v.Record) }
 
-// Whereabouts says in French where the traveller is.
+// Whereabouts says in French what was last recorded of the traveller.
 func (v hitView) Whereabouts() string {
 	switch measure := lifecycle.FindMeasure(&v.Record); {
 	case v.Record.HasEscaped():
 		return "évadée"
+	case lifecycle.IsFreed(&v.Record):
+		return "remise à une autorité, puis libérée"
 	case measure == watchlist.MeasureHandedOver:
 		return "remise à : " + cmp.Or(v.Custody.FindRecipient(), "une autorité qui n'a pas été notée")
 	case measure == watchlist.MeasureArrested:
@@ -108,6 +110,25 @@ func (v hitView) Whereabouts() string {
 		return "entrée refusée"
 	}
 	return "aucune suite n'est encore notée"
+}
+
+// WhereaboutsSince dates Whereabouts, and says where Vigie's knowledge ends.
+func (v hitView) WhereaboutsSince() string {
+	var last int64
+	for _, m := range v.Custody {
+		if !m.IsError() {
+			last = m.At
+		}
+	}
+	switch measure := lifecycle.FindMeasure(&v.Record); {
+	case lifecycle.IsFreed(&v.Record):
+		return ". " + lifecycle.DescribeFreedom(v.Record.Stop.Freed).French
+	case measure == "" || last == 0:
+		return ""
+	case measure == watchlist.MeasureHandedOver:
+		return ", le " + formatTime(time.UnixMilli(last)) + ". Vigie ne sait pas ce qu'elle est devenue depuis."
+	}
+	return ", noté le " + formatTime(time.UnixMilli(last))
 }
 
 // PhotoFile returns the name of a photo within the archive.
@@ -200,6 +221,8 @@ func render(page string, v any, name func(string) string) ([]byte, error) {
 		"word":    Word,
 		"model":   nameModel,
 		"rate":    formatRate,
+		"rounded": formatRounded,
+		"periods": listPeriods,
 		"photo":   embedPhoto,
 		"shorten": shorten,
 		"values":  joinValues,
@@ -224,6 +247,14 @@ func formatTime(t time.Time) string {
 		return "—"
 	}
 	return t.UTC().Format("02/01/2006 15:04:05") + " UTC"
+}
+
+// formatRounded writes a count that was rounded to a step. A rounded 0 may stand for some.
+func formatRounded(step int, count int64) string {
+	if count == 0 && step > 1 {
+		return fmt.Sprint("moins de ", (step+1)/2)
+	}
+	return fmt.Sprint(count)
 }
 
 // formatRate formats a fraction in French: as "1 sur N" if it is small, and otherwise in per cent.

@@ -42,8 +42,8 @@ type Privacy struct {
 	Practice []Period
 }
 
-// ListPeriods returns, in French, the retention periods that the code fixes.
-func (*Privacy) ListPeriods() map[string]string {
+// listPeriods returns, in French, the retention periods that the code fixes.
+func listPeriods() map[string]string {
 	const hour = int64(time.Hour / time.Millisecond)
 	formatDays := func(ms int64) string { return fmt.Sprintf("%d jours", ms/(24*hour)) }
 	return map[string]string{

@@ -43,13 +43,13 @@ func (r *changeReader) readAfter(from place, limit int) ([]change, error) {
 }
 
 // readRecords returns at least limit records after a place, if there are so many. It leaves out those whose traveller is being
-// searched again before a release: they change again in a moment, and have no order until then.
+// searched again before a release: they change again in a moment, and have no order until then. A sighted object is no verdict.
 func (r *changeReader) readRecords(from place, limit int) (records []watchlist.Adjudication, err error) {
 	for {
 		page, err := r.list.Adjudications(watchlist.AdjudicationQuery{From: from, Limit: limit})
 		for _, a := range page {
 			from = place{Index: a.Index, Place: a.Place}
-			if !lifecycle.AwaitsSearch(&a) {
+			if !lifecycle.AwaitsSearch(&a) && !lifecycle.IsSighting(&a) {
 				records = append(records, a)
 			}
 		}
@@ -69,7 +69,7 @@ func (r *changeReader) refreshReports(applied uint64) error {
 	}
 	r.reports, r.readAt = nil, applied
 	for i := range reports {
-		if reports[i].Index > 0 {
+		if reports[i].Index > 0 && reports[i].Stop.Object == "" {
 			r.reports = append(r.reports, describeReport(&reports[i]))
 		}
 	}

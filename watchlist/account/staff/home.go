@@ -42,7 +42,7 @@ func Track(p *watchlist.EdgePost, old, u *watchlist.User, now int64, level uint1
 		account.Decides = u.Role.SecondLine()
 	}
 	if before.Staff && sent == MakeCopy(old, p.Name) && account.Left == before.Left && account.Role == before.Role {
-		putAccount(p, account) // The post has nothing to learn.
+		account = putAccount(p, account, now, level) // The post has nothing to learn.
 		return account != before
 	}
 	Order(p, account, now, level)
@@ -63,16 +63,33 @@ func Order(p *watchlist.EdgePost, account watchlist.PostAccount, now int64, leve
 	case isAppointed:
 		account.AppointedAt = p.AccountsVersion
 	}
-	putAccount(p, account)
+	putAccount(p, account, now, level)
 }
 
-func putAccount(p *watchlist.EdgePost, account watchlist.PostAccount) {
+// putAccount stores an account with the times at which it has lost its rights, and returns it.
+func putAccount(p *watchlist.EdgePost, account watchlist.PostAccount, now int64, level uint16) watchlist.PostAccount {
+	if before := watchlist.FindPostAccount(p.Accounts, account.ID); level >= command.FactsLevel {
+		account.DisabledAt = dateLoss(before.DisabledAt, before.ID == "" || before.Disabled, account.Disabled, now)
+		account.DemotedAt = dateLoss(before.DemotedAt, !before.Decides, !account.Decides, now)
+	}
 	i := slices.IndexFunc(p.Accounts, func(a watchlist.PostAccount) bool { return a.ID == account.ID })
 	if i < 0 {
 		p.Accounts = append(p.Accounts, account)
-		return
+	} else {
+		p.Accounts[i] = account
 	}
-	p.Accounts[i] = account
+	return account
+}
+
+// dateLoss returns when a right was lost, or 0 while it holds. since is what was noted before.
+func dateLoss(since int64, wasLost, isLost bool, now int64) int64 {
+	switch {
+	case !isLost:
+		return 0
+	case wasLost:
+		return since
+	}
+	return now
 }
 
 // Acknowledge notes which version of its accounts a post has taken over.

@@ -97,7 +97,7 @@ func (f *Facts) listStops(now int64) (stops []*Stop) {
 // IsStop reports whether a record belongs in a case. A lesser lead that its officer dismissed at once has stopped nobody.
 func IsStop(a *watchlist.Adjudication) bool {
 	isClosedByPerson := len(a.Steps) > 0 && (a.Encounter.Band == watchlist.BandStrong || a.Steps[len(a.Steps)-1].Role.SecondLine())
-	return lifecycle.WasPassedOn(a) || len(a.FollowUps) > 0 || isClosedByPerson
+	return lifecycle.WasPassedOn(a) || len(a.FollowUps) > 0 || isClosedByPerson || lifecycle.IsSighting(a)
 }
 
 // FindPerson returns the id that the warrants of the stop's listed person share.
@@ -170,7 +170,7 @@ func joinResults(results, more watchlist.ComparisonResults) watchlist.Comparison
 	return results
 }
 
-// markHeldTwice marks the stops whose traveller is held as the person while another is too.
+// markHeldTwice marks the stops whose traveller is held as the person while another is too, or may be.
 func (c *File) markHeldTwice(now int64) {
 	var holds []watchlist.Hold
 	for _, s := range c.Stops {
@@ -182,10 +182,17 @@ func (c *File) markHeldTwice(now int64) {
 		if s.hold == nil {
 			continue
 		}
-		isRecent := func(h watchlist.Hold) bool { return now < max(h.Since, s.Since)+watchlist.WatchHit }
-		// A record also knows of the travellers whom this reader's facts lack.
-		s.IsHeldTwice = slices.ContainsFunc(lifecycle.ListOthersHeld(*s.hold, holds), isRecent) ||
-			(s.Record != nil && lifecycle.IsHeldTwice(s.Record) && slices.ContainsFunc(s.Record.OthersHeld, isRecent))
+		own := s.hold.WithHandoverOf(holds)
+		others := lifecycle.ListOthersHeld(own, holds)
+		if s.Record != nil && lifecycle.MayBeHeldTwice(s.Record) { // A record also knows of the travellers whom this reader's facts lack.
+			for _, h := range s.Record.OthersHeld {
+				if !slices.ContainsFunc(others, h.IsSameStop) {
+					others = append(others, h)
+				}
+			}
+		}
+		others = slices.DeleteFunc(others, func(h watchlist.Hold) bool { return now >= max(h.Since, s.Since)+watchlist.WatchHit })
+		s.IsHeldTwice, s.IsFollowed = slices.ContainsFunc(others, own.Overlaps), slices.ContainsFunc(others, own.Precedes)
 	}
 }
 

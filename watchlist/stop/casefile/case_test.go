@@ -50,11 +50,16 @@ func listKinds(c *File) (kinds []TaskKind) {
 
 func TestEachOutcomeFollowsFromTheReport(t *testing.T) {
 	for want, change := range map[Outcome]func(*watchlist.HitReport){
-		Waiting:       func(r *watchlist.HitReport) { r.Verdict = watchlist.VerdictPossible },
-		Seen:          func(r *watchlist.HitReport) { r.Stop.Action = watchlist.ActionLocate },
-		TurnedBack:    func(r *watchlist.HitReport) { r.Measure = watchlist.MeasureRefused },
-		Held:          func(*watchlist.HitReport) {},
-		HandedOver:    func(r *watchlist.HitReport) { r.Measure = watchlist.MeasureHandedOver },
+		Waiting:          func(r *watchlist.HitReport) { r.Verdict = watchlist.VerdictPossible },
+		Seen:             func(r *watchlist.HitReport) { r.Stop.Action = watchlist.ActionLocate },
+		TurnedBack:       func(r *watchlist.HitReport) { r.Measure = watchlist.MeasureRefused },
+		Held:             func(*watchlist.HitReport) {},
+		HandedOver:       func(r *watchlist.HitReport) { r.Measure, r.Stop.HadCustody = watchlist.MeasureHandedOver, true },
+		HandedOverBefore: func(r *watchlist.HitReport) { r.Measure = watchlist.MeasureHandedOver },
+		Freed:            func(r *watchlist.HitReport) { r.Measure, r.Stop.FreedAt = watchlist.MeasureHandedOver, now },
+		ObjectSeen: func(r *watchlist.HitReport) {
+			r.Verdict, r.Stop.Object = watchlist.VerdictInconclusive, watchlist.ObjectBoat
+		},
 		Released:      func(r *watchlist.HitReport) { r.Measure = watchlist.MeasureReleased },
 		Escaped:       func(r *watchlist.HitReport) { r.Measure, r.Stop.Escaped = watchlist.MeasureReleased, true },
 		RuledOut:      func(r *watchlist.HitReport) { r.Verdict = watchlist.VerdictNotSamePerson },

@@ -23,6 +23,12 @@ const (
 	// NotIdentified means that nobody could tell, or that the traveller left before anybody had decided.
 	NotIdentified Outcome = "not_identified"
 	DidNotCome    Outcome = "did_not_come"
+	// Freed means that he was handed over, and that somebody has said since that he is free.
+	Freed Outcome = "freed"
+	// HandedOverBefore means that he was handed over on another ground. No authority is known to have him on this warrant.
+	HandedOverBefore Outcome = "handed_over_before"
+	// ObjectSeen means that the person's boat, vehicle or phone was at a post. Nobody was compared.
+	ObjectSeen Outcome = "object_seen"
 )
 
 // Stop is one traveller at one post, as seen from one warrant. It holds nothing of who he is.
@@ -47,12 +53,24 @@ type Stop struct {
 	Action  watchlist.Action
 	Results watchlist.ComparisonResults
 
-	// IsKept tells that a post or an authority has the traveller on this warrant, and CallsOwner that the post waits for the owner's word.
+	// Object is what was seen, if the outcome is ObjectSeen.
+	Object watchlist.ObjectKind
+	// HandedOverAt is a time by which he had been handed over, or 0. Recipient is to whom, if that is known here.
+	HandedOverAt int64
+	Recipient    string
+	// Freed and Marks are those of the stop. A partner reports only a theft.
+	Freed watchlist.Freedom
+	Marks []watchlist.Mark
+
+	// IsKept tells that a post has the traveller on this warrant, or has handed him over on it. CallsOwner tells that the post waits for
+	// the owner's word.
 	IsKept, CallsOwner bool
-	// IsArrest tells that he is in custody as the wanted person.
+	// IsArrest tells that he was taken into custody as the wanted person, and is not known to be free.
 	IsArrest bool
-	// IsHeldTwice tells that another traveller is held as that person too.
+	// IsHeldTwice tells that another traveller was held as that person at the same time, and that neither is known to be free.
 	IsHeldTwice bool
+	// IsFollowed tells that somebody has been confirmed as the person since this handover.
+	IsFollowed bool
 
 	hold *watchlist.Hold
 	// knownAt is when this cluster last had news of the stop.
@@ -65,16 +83,24 @@ func (s *Stop) IsAbroad() bool { return s.Record == nil && s.ID.Origin() != s.Al
 // IsOpen reports whether the owner must count with the traveller: he is kept on the warrant, or in custody as its person.
 func (s *Stop) IsOpen() bool { return s.IsKept || s.IsArrest || s.CallsOwner }
 
+// IsHeld reports whether a post has the traveller, by its last word. Nobody here knows that of an authority.
+func (s *Stop) IsHeld() bool { return s.Measure == watchlist.MeasureArrested || s.Outcome == Held }
+
+// CanBeFreed reports whether the owner can say that the traveller is free again.
+func (s *Stop) CanBeFreed() bool {
+	return s.Outcome == HandedOver && s.Verdict == watchlist.VerdictConfirmed && !s.IsOnDocument
+}
+
 // IsOver reports whether an open stop needs nothing more from anybody, because its warrant has ended.
 func (s *Stop) IsOver() bool {
 	isDone := !s.IsKept || (s.Alert.Ended != "" && s.Measure == watchlist.MeasureHandedOver)
-	return isDone && !s.CallsOwner && !s.IsHeldTwice
+	return isDone && !s.CallsOwner && !s.IsHeldTwice && !s.IsFollowed
 }
 
-// HasEnded reports whether the wanted person was at a post and has left it. So has somebody who fled before he could be ruled out.
+// HasEnded reports whether the wanted person was at a post and has left it. So has his object, or somebody who fled undecided.
 func (s *Stop) HasEnded() bool {
 	hasLeft := s.Outcome != Waiting && s.Outcome != Held && !(s.Outcome == Seen && s.CallsOwner)
-	return s.Outcome == Escaped || (s.Verdict == watchlist.VerdictConfirmed && hasLeft)
+	return s.Outcome == Escaped || s.Outcome == ObjectSeen || (s.Verdict == watchlist.VerdictConfirmed && hasLeft)
 }
 
 // IsRecent reports whether this cluster has had news of the stop within a number of milliseconds.
@@ -97,11 +123,16 @@ type findings struct {
 	hasEscaped, didNotCome bool
 	// isUncompared tells that a node has found the warrant for a prisoner of another, and that nobody has confirmed it yet.
 	isUncompared bool
+	// isOnOtherGround tells that a traveller who was handed over was never in custody on this warrant.
+	isOnOtherGround   bool
+	isFreed, isObject bool
 }
 
 func (f findings) judge() Outcome {
 	isConfirmed := f.verdict == watchlist.VerdictConfirmed
 	switch {
+	case f.isObject:
+		return ObjectSeen
 	case f.didNotCome:
 		return DidNotCome
 	case f.verdict == watchlist.VerdictNotSamePerson:
@@ -110,6 +141,10 @@ func (f findings) judge() Outcome {
 		return Escaped
 	case f.verdict == watchlist.VerdictInconclusive:
 		return NotIdentified
+	case f.isFreed:
+		return Freed
+	case f.measure == watchlist.MeasureHandedOver && f.isOnOtherGround:
+		return HandedOverBefore
 	case f.isUncompared:
 		return Waiting
 	case f.measure == watchlist.MeasureHandedOver:
@@ -132,6 +167,10 @@ func DescribeRecord(a *watchlist.Adjudication, alert lifecycle.Alert, now int64)
 		ID: a.ID, Alert: alert, Record: a, Post: a.Encounter.Post, Ticket: a.Ticket(), Since: a.ReferredAt(), At: findLastAct(a),
 		Verdict: a.Status, Grounds: lifecycle.ListGrounds(a), Measure: lifecycle.FindOwnersMeasure(a, lifecycle.FindMeasure(a)),
 		Action: lifecycle.FindActionThen(a), Results: lifecycle.FindResults(a), knownAt: a.ChangedAt, IsOnDocument: a.Document,
+		Object: a.Encounter.Object, HandedOverAt: lifecycle.FindHandoverTime(a), Freed: a.Stop.Freed, Marks: a.Marks,
+	}
+	for _, m := range a.FollowUps {
+		s.Recipient = cmp.Or(m.Recipient, s.Recipient)
 	}
 	isWatched := lifecycle.IsWatched(a, now)
 	s.CallsOwner = isWatched && lifecycle.CallsOwner(a)
@@ -148,8 +187,21 @@ func DescribeRecord(a *watchlist.Adjudication, alert lifecycle.Alert, now int64)
 		isUncompared: lifecycle.IsFoundByNode(a) && a.Status == watchlist.VerdictPossible && !a.HadCustody(),
 		isHeld:       lifecycle.IsHeld(a) && (isWatched || lifecycle.KeepsTraveller(a)),
 		wasHeld:      a.HadCustody() || (!a.Document && s.Action.NeedsTwo() && (s.Measure != "" || a.Ended != "")),
+		isFreed:      lifecycle.IsFreed(a), isObject: lifecycle.IsSighting(a),
+		isOnOtherGround: !a.HadCustody() && !a.Document,
 	}.judge()
+	s.endAtHandover()
 	return s
+}
+
+// endAtHandover drops what would say that an authority has the traveller, where nothing supports that.
+func (s *Stop) endAtHandover() {
+	if s.Outcome == Freed || s.Outcome == HandedOverBefore {
+		s.IsKept, s.IsArrest = false, false
+	}
+	if s.Outcome == HandedOverBefore {
+		s.HandedOverAt = 0 // The record has only the time of its own confirmation.
+	}
 }
 
 func findLastAct(a *watchlist.Adjudication) int64 {
@@ -169,13 +221,18 @@ func DescribeReport(r *watchlist.HitReport, alert lifecycle.Alert, arrests []wat
 		ID: r.ID, Alert: alert, Post: r.Post, Ticket: r.Stop.Ticket, Since: cmp.Or(r.Stop.Since, r.At), At: r.At,
 		Verdict: r.Verdict, Measure: r.Measure, Action: lifecycle.FindReportedAction(r, alert), Results: r.Stop.Results,
 		knownAt: r.CreatedAt, IsOnDocument: r.Stop.OnDocument,
+		Object: r.Stop.Object, HandedOverAt: lifecycle.FindReportedHandoverTime(r), Freed: lifecycle.FindReportedFreedom(r),
+	}
+	if r.Stop.Theft.Kind != "" {
+		s.Marks = []watchlist.Mark{r.Stop.Theft}
 	}
 	keeps := s.Action.NeedsTwo() && !r.Stop.OnDocument
 	isRecent := now < r.CreatedAt+watchlist.WatchHit
 	isFreed := alert.End.Kind == watchlist.EndLifted || alert.End.Kind == watchlist.EndMistaken
 	s.Outcome = findings{
 		verdict: r.Verdict, measure: r.Measure, hasEscaped: r.Stop.Escaped, didNotCome: r.Stop.DidNotCome,
-		isHeld: keeps, wasHeld: keeps || r.Stop.HadCustody,
+		isHeld: keeps, wasHeld: keeps || r.Stop.HadCustody, isFreed: s.Freed.At != 0, isObject: r.Stop.Object != "",
+		isOnOtherGround: r.Stop.Ticket != "" && !r.Stop.HadCustody && !r.Stop.OnDocument,
 	}.judge()
 
 	inCustody := lifecycle.IsCustody(r.Measure)
@@ -186,6 +243,7 @@ func DescribeReport(r *watchlist.HitReport, alert lifecycle.Alert, arrests []wat
 	if hold, ok := lifecycle.FindReportedHold(r, alert); ok && !isFreed {
 		s.hold = &hold
 	}
+	s.endAtHandover()
 	return s
 }
 

@@ -15,6 +15,10 @@ type TaskKind string
 const (
 	// TaskHeldTwice asks to have the posts find out which of two travellers is the wanted person.
 	TaskHeldTwice TaskKind = "held_twice"
+	// TaskAskAuthority asks to find out whether an authority still has a person, since somebody has been confirmed as him again.
+	TaskAskAuthority TaskKind = "ask_authority"
+	// TaskCheckStop asks to find out whether a stop that a thief may have made up has taken place.
+	TaskCheckStop TaskKind = "check_stop"
 	// TaskCallPost asks to tell a post whether to keep its traveller.
 	TaskCallPost TaskKind = "call_post"
 	// TaskListAgain asks to list somebody again whose alert was closed as executed on another, or on a man who is free again.
@@ -25,10 +29,12 @@ const (
 	TaskEndOrKeep TaskKind = "end_or_keep"
 )
 
-var urgency = []TaskKind{TaskHeldTwice, TaskCallPost, TaskListAgain, TaskEscaped, TaskEndOrKeep}
+var urgency = []TaskKind{TaskHeldTwice, TaskAskAuthority, TaskCallPost, TaskListAgain, TaskEscaped, TaskCheckStop, TaskEndOrKeep}
 
 // IsUrgent reports whether somebody who may be innocent is kept until the task is done.
-func (k TaskKind) IsUrgent() bool { return k == TaskHeldTwice || k == TaskCallPost }
+func (k TaskKind) IsUrgent() bool {
+	return k == TaskHeldTwice || k == TaskAskAuthority || k == TaskCallPost
+}
 
 // Task is one thing to do about one stop and one warrant.
 type Task struct {
@@ -42,6 +48,9 @@ func (s *Stop) ListTasks(now int64) (kinds []TaskKind) {
 	if s.IsHeldTwice {
 		kinds = append(kinds, TaskHeldTwice)
 	}
+	if s.IsFollowed {
+		kinds = append(kinds, TaskAskAuthority)
+	}
 	if s.CallsOwner {
 		kinds = append(kinds, TaskCallPost)
 	}
@@ -50,9 +59,28 @@ func (s *Stop) ListTasks(now int64) (kinds []TaskKind) {
 		kinds = append(kinds, TaskEscaped)
 	}
 	if s.IsArrest && e != nil && lifecycle.AwaitsOwner(s.At, e, now) {
-		kinds = append(kinds, TaskEndOrKeep)
+		kind := TaskEndOrKeep
+		if s.isInDoubt() {
+			kind = TaskCheckStop
+		}
+		kinds = append(kinds, kind)
 	}
 	return kinds
+}
+
+// DescribeCheck says what the owner must find out about a stop before he ends or keeps its entry. It may be zero.
+func (s *Stop) DescribeCheck(now int64) watchlist.Advice {
+	for _, kind := range s.ListTasks(now) {
+		if kind == TaskAskAuthority || kind == TaskCheckStop {
+			return kind.Describe()
+		}
+	}
+	return watchlist.Advice{}
+}
+
+// isInDoubt reports whether a thief may have made the stop up.
+func (s *Stop) isInDoubt() bool {
+	return slices.ContainsFunc(s.Marks, func(m watchlist.Mark) bool { return m.Kind == watchlist.MarkStolenMachine })
 }
 
 func (c *File) addTasks(now int64) {

@@ -3,7 +3,6 @@ package lifecycle
 import (
 	"cmp"
 	"fmt"
-	"time"
 
 	"vigie/internal/texts"
 	"vigie/watchlist"
@@ -14,6 +13,10 @@ import (
 func advise(state State, a *watchlist.Adjudication, alert Alert) watchlist.Advice {
 	cause := findCause(a)
 	switch {
+	case IsSighting(a):
+		return texts.Get("stop.object_seen")
+	case IsFreed(a):
+		return texts.Join(cause, DescribeFreedom(a.Stop.Freed))
 	case DidNotCome(a):
 		return texts.Get("stop.did_not_come")
 	case state == Voided && a.Conflict == watchlist.ConflictDecided:
@@ -129,6 +132,8 @@ func findNotice(order Order, a *watchlist.Adjudication, alert Alert) (notice wat
 	switch {
 	case !mustTellAuthority(a):
 		return notice
+	case mustTellOfOther(a) && !IsHeldTwice(a):
+		return texts.Join(notice, texts.Get("stop.ask_authority"))
 	case findGround(a) == Ended:
 		return texts.Join(notice, texts.Get("stop.other_ground"))
 	case a.Status == watchlist.VerdictPossible:
@@ -148,9 +153,11 @@ func adviseOnDoubt(alert Alert) (advice watchlist.Advice, ok bool) {
 // AdviseOnArrest tells the reader of a lead that the listed person was arrested before. He may be free again, so the lead stands
 // while the alert is in force.
 func AdviseOnArrest(arrest watchlist.Arrest, isInForce bool) watchlist.Advice {
-	day := time.UnixMilli(arrest.At).UTC().Format("02/01/2006")
-	when := fmt.Sprintf("%s (%s)", day, frozen.TrimSpace(arrest.Post+" "+string(arrest.Record.Origin())))
+	when := fmt.Sprintf("%s (%s)", FormatMoment(arrest.At), frozen.TrimSpace(arrest.Post+" "+string(arrest.Record.Origin())))
 	fact := texts.Get("stop.already_arrested", when)
+	if arrest.Measure == watchlist.MeasureHandedOver {
+		fact = texts.Get("stop.already_handed_over", when)
+	}
 	if !isInForce {
 		return fact
 	}

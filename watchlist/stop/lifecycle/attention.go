@@ -9,8 +9,11 @@ func FindAttention(a *watchlist.Adjudication, now int64) watchlist.Attention {
 	case state == Unreferred && a.Skipped():
 		return watchlist.AttentionSkipped
 	case len(a.Steps) == 0: // Nobody is stopped on a skipped lead or a discreet alert.
-	case isWatched && IsHeldTwice(a) && (IsAtPost(a) || mustTellOfOther(a)):
-		return watchlist.AttentionHeldTwice
+	case isWatched && MayBeHeldTwice(a) && (IsAtPost(a) || mustTellOfOther(a)):
+		if IsHeldTwice(a) {
+			return watchlist.AttentionHeldTwice
+		}
+		return watchlist.AttentionCallOwner
 	case state == Hit && callsBack(a) && now < a.ActionAt+releaseHitFor:
 		return watchlist.AttentionRaised
 	case isWatched && (state == Unsettled || AwaitsSearch(a)):

@@ -28,8 +28,8 @@ func (s Stop) DateNext(now int64) int64 {
 // TakeInOrder is Take, except that a finding from an outbox counts before the measures that were taken after it.
 func (s Stop) TakeInOrder(f *watchlist.Finding, now int64) watchlist.VerdictRefusal {
 	a := s[0].Record
-	isFact := (f.Step != nil && !f.Step.Splits) || (f.Measure != nil && !f.Measure.IsReview())
-	if f.Basis == nil || !isFact {
+	isFact := (f.Step != nil && !f.Step.Splits && !f.Step.FreeAgain) || (f.Measure != nil && !f.Measure.IsReview())
+	if f.Basis == nil || !isFact || IsSighting(a) {
 		return s.Take(f, now)
 	}
 	if f.Measure != nil && len(a.FollowUps) >= watchlist.MaxFollowUps {

@@ -11,7 +11,7 @@ import (
 func ConcernsDesk(a *watchlist.Adjudication, q *watchlist.ReferralQuery, isEdgePost bool) bool {
 	e := &a.Encounter
 	switch {
-	case e.Discreet || a.Skipped():
+	case e.Discreet || a.Skipped() || IsSighting(a):
 		return false
 	case a.IsConcealed() && len(a.Steps) > 0 && a.Steps[0].Role.SecondLine() && a.Steps[0].By != e.By:
 		return false // The second line's look at a skipped question must not tell the officer which entry it was about.

@@ -12,6 +12,9 @@ func (s Stop) Take(f *watchlist.Finding, now int64) watchlist.VerdictRefusal {
 	if f.Step != nil && len(first.Record.Steps) >= watchlist.MaxVerdicts {
 		return watchlist.VerdictTooMany
 	}
+	if IsSighting(first.Record) {
+		return takeSighting(first.Record, f, now)
+	}
 	// A verdict checks its own record's alert, because a traveller who is dismissed at the desk needs no release.
 	if f.Step == nil || f.Step.Corrected {
 		s.Refresh(now)
@@ -31,6 +34,10 @@ func (s Stop) Take(f *watchlist.Finding, now int64) watchlist.VerdictRefusal {
 	case f.Step.Splits:
 		s.takeSplit(f, now)
 		return ""
+	case f.Step.FreeAgain:
+		if refusal := s.takeMeeting(f, now); refusal != "" {
+			return refusal
+		}
 	case f.Step.Corrected:
 		s.takeCorrection(*f.Step, now)
 	case f.IsOtherLead:
@@ -83,6 +90,9 @@ func (s Stop) takeVerdict(f *watchlist.Finding, now int64) watchlist.VerdictRefu
 	}
 	if taken.Late || a.Stop.ID == "" {
 		return ""
+	}
+	if taken.Verdict == watchlist.VerdictPossible && a.Round == len(a.Steps)-1 {
+		s.NoteFreedom(watchlist.Freedom{}) // Whoever was freed may not have been the listed person.
 	}
 	for _, l := range s {
 		noteMeasure(l.Record, a.Stop.Measure) // The verdict may have brought the traveller back.

@@ -39,11 +39,11 @@ func NoteLiftedBlock(a *watchlist.Adjudication, alert Alert, findDate func(watch
 
 // DescribeLiftedBlock says when a record's alert had no effect in this country, and that it has one again.
 func DescribeLiftedBlock(a *watchlist.Adjudication) watchlist.Advice {
-	then := texts.Get("stop.was_blocked", formatMoment(a.EndedAt))
+	then := texts.Get("stop.was_blocked", FormatMoment(a.EndedAt))
 	if a.Local.BlockLiftedAt == 0 {
 		return texts.Join(then, texts.Get("stop.lifted_since"))
 	}
-	return texts.Join(then, texts.Get("stop.lifted_on", formatMoment(a.Local.BlockLiftedAt)))
+	return texts.Join(then, texts.Get("stop.lifted_on", FormatMoment(a.Local.BlockLiftedAt)))
 }
 
 // IsOverdue reports whether a record has kept its traveller at the post for longer than the country's limit, counted from the referral.

@@ -157,6 +157,7 @@ func adoptCopy(a *watchlist.Adjudication, held watchlist.Adjudication) {
 	}
 	held.Encounter, held.Service, held.Gap = a.Encounter, a.Service, a.Gap
 	held.FollowsCase = held.FollowsCase || a.FollowsCase
+	held.Marks = a.Marks
 	held.Index, held.Place = a.Index, a.Place
 	held.OpenedAt = min(held.OpenedAt, a.OpenedAt)
 	held.Compared = cmp.Or(held.Compared, a.Compared)

@@ -19,7 +19,7 @@ const maxOthersHeld = 3
 func FindHold(a *watchlist.Adjudication) (hold watchlist.Hold, ok bool) {
 	hold = watchlist.Hold{
 		Person: FindPersonOf(a), Record: a.ID, Entry: a.EntryID(), Post: a.Encounter.Post, Ticket: a.Ticket(), Since: a.ReferredAt(),
-		Face: FindResults(a)[0],
+		Face: FindResults(a)[0], HandedOverAt: FindHandoverTime(a),
 	}
 	isKept := allowsArrest(a) && IsHeld(a) && findGround(a) != Ended
 	isPrisoner := isInCustody(a) && !IsInCare(a)
@@ -30,11 +30,11 @@ func FindHold(a *watchlist.Adjudication) (hold watchlist.Hold, ok bool) {
 func FindReportedHold(r *watchlist.HitReport, alert Alert) (hold watchlist.Hold, ok bool) {
 	hold = watchlist.Hold{
 		Person: alert.FindPerson(), Record: r.ID, Entry: alert.ID, Post: r.Post, Ticket: r.Stop.Ticket, Since: cmp.Or(r.Stop.Since, r.At),
-		Face: r.Stop.Results[0],
+		Face: r.Stop.Results[0], HandedOverAt: FindReportedHandoverTime(r),
 	}
 	isByTwo := findConfirmedAction(r, alert).NeedsTwo()
 	isPrisoner := r.Measure == watchlist.MeasureArrested || (r.Measure == watchlist.MeasureHandedOver && isByTwo)
-	hold.IsDormant = !isPrisoner && FindReportedAction(r, alert) != watchlist.ActionArrest
+	hold.IsDormant = (!isPrisoner && FindReportedAction(r, alert) != watchlist.ActionArrest) || FindReportedFreedom(r).At != 0
 	return hold, r.Verdict == watchlist.VerdictConfirmed && !r.Stop.OnDocument && (isPrisoner || (isByTwo && r.Measure == ""))
 }
 
@@ -70,12 +70,12 @@ func (alert *Alert) findPersonFor(a *watchlist.Adjudication) watchlist.EntryID {
 	return alert.FindPerson()
 }
 
-// ListOthersHeld returns one hold of each other stop that overlaps with own, the earliest first.
+// ListOthersHeld returns one hold of each other stop whose traveller may be held while that of own is, the earliest first.
 func ListOthersHeld(own watchlist.Hold, holds []watchlist.Hold) (others []watchlist.Hold) {
 	for _, h := range holds {
 		isOther := !h.IsDormant && !own.IsDormant && !h.IsSameStop(own)
 		if isOther && h.IsConcurrent(own) && !slices.ContainsFunc(others, h.IsSameStop) {
-			others = append(others, h)
+			others = append(others, h.WithHandoverOf(holds))
 		}
 	}
 	slices.SortFunc(others, func(a, b watchlist.Hold) int {
@@ -90,30 +90,42 @@ func (s Stop) noteOthersHeld() {
 	for _, l := range s {
 		a := l.Record
 		own, isHeld := FindHold(a)
+		if IsFreed(a) { // Whoever was stopped after his handover was not held beside him.
+			a.OthersHeld = slices.DeleteFunc(slices.Clone(a.OthersHeld), func(h watchlist.Hold) bool { return !h.Overlaps(own) })
+		}
 		if !isHeld || l.Alert.Unknown {
 			continue
 		}
 		isOfStop := func(h watchlist.Hold) bool { return s.find(h.Record) != nil }
 		others := ListOthersHeld(own, slices.DeleteFunc(slices.Clone(l.Alert.Holds), isOfStop))
-		if since := s.findHeldAbroad(own.Person); since != 0 {
-			others = append(others, watchlist.Hold{Person: own.Person, Since: since})
+		if abroad := s.findHeldAbroad(own.Person); abroad.Since != 0 {
+			others = append(others, abroad)
+		}
+		if CountMeetings(a) > 0 { // The post's word holds here before it has reached whoever keeps the earlier hold.
+			others = slices.DeleteFunc(others, func(h watchlist.Hold) bool { return h.Precedes(own) && (a.Local.Unsent || h.Record == "") })
 		}
 		a.OthersHeld = others[:min(len(others), maxOthersHeld)]
 	}
 }
 
-// findHeldAbroad returns the HeldAbroadSince of any record on a person. The owner answers only the records that were reported.
-func (s Stop) findHeldAbroad(person watchlist.EntryID) (since int64) {
+// findHeldAbroad returns the hold of which any record on a person was told. The owner answers only the records that were reported.
+func (s Stop) findHeldAbroad(person watchlist.EntryID) (abroad watchlist.Hold) {
 	for _, l := range s {
-		if FindPersonOf(l.Record) == person {
-			since = max(since, l.Record.HeldAbroadSince)
+		if a := l.Record; FindPersonOf(a) == person && a.HeldAbroadSince > abroad.Since {
+			abroad = watchlist.Hold{Person: person, Since: a.HeldAbroadSince, HandedOverAt: a.HandedOverAbroadAt}
 		}
 	}
-	return since
+	return abroad
 }
 
-// IsHeldTwice reports whether a record's traveller and another are both held as its person now.
+// IsHeldTwice reports whether a record's traveller and another are known to have been held as its person at once, and neither to be free.
 func IsHeldTwice(a *watchlist.Adjudication) bool {
+	own, _ := FindHold(a)
+	return MayBeHeldTwice(a) && slices.ContainsFunc(a.OthersHeld, own.Overlaps)
+}
+
+// MayBeHeldTwice is IsHeldTwice, except that one of the two may have been handed over before the other was stopped.
+func MayBeHeldTwice(a *watchlist.Adjudication) bool {
 	if len(a.OthersHeld) == 0 {
 		return false
 	}
@@ -123,31 +135,37 @@ func IsHeldTwice(a *watchlist.Adjudication) bool {
 
 // mustTellOfOther reports whether the authority has taken the person over before anybody here knew of the other traveller.
 func mustTellOfOther(a *watchlist.Adjudication) bool {
-	return IsHeldTwice(a) && isHandedOver(a) && len(a.OthersHeld) > findLastFollowUp(a).OthersHeld
+	return MayBeHeldTwice(a) && isHandedOver(a) && len(a.OthersHeld) > findLastFollowUp(a).OthersHeld
 }
 
-// DescribeOthersHeld says of each other traveller that he was held as the record's person, which speaks for this one.
+// DescribeOthersHeld says what is known of each other stop as the record's person, which may speak for this traveller.
 func DescribeOthersHeld(a *watchlist.Adjudication) (lines []watchlist.Advice) {
-	pattern := texts.Get("stop.was_held_too")
-	if IsHeldTwice(a) {
-		pattern = texts.Get("stop.is_held_too")
-	}
+	own, _ := FindHold(a)
 	for _, h := range a.OthersHeld {
-		lines = append(lines, texts.Join(describeOther(pattern, h), describeOtherFace(h.Face)))
+		place, since := describePlace(h), FormatMoment(h.Since)
+		line := texts.Get("stop.was_held_too", place, since)
+		switch {
+		case h.Precedes(own):
+			line = texts.Get("stop.handed_over_before", place, FormatMoment(h.HandedOverAt))
+		case own.Precedes(h):
+			line = texts.Get("stop.stopped_since", place, since)
+		case IsHeldTwice(a) && h.HandedOverAt == 0:
+			line = texts.Get("stop.is_held_too", place, since)
+		}
+		lines = append(lines, texts.Join(line, describeOtherFace(h.Face)))
 	}
 	return lines
 }
 
-func describeOther(pattern watchlist.Advice, h watchlist.Hold) watchlist.Advice {
-	when := formatMoment(h.Since)
+func describePlace(h watchlist.Hold) watchlist.Advice {
 	if h.Record == "" {
-		return pattern.Fill(texts.Get("stop.held_abroad"), when)
+		return texts.Get("stop.held_abroad")
 	}
 	place := frozen.TrimSpace(h.Post + " " + string(h.Record.Origin()))
 	if h.Ticket != "" {
 		place = "№ " + h.Ticket + " (" + place + ")"
 	}
-	return pattern.Fill(place, when)
+	return texts.Same(place)
 }
 
 func describeOtherFace(result watchlist.ComparisonResult) (line watchlist.Advice) {

@@ -66,6 +66,10 @@ type Instruction struct {
 	TakesEscape, TakesWord bool
 	// CanSplit tells that the record's search can be made a stop of its own.
 	CanSplit bool
+	// CanSayFreeAgain tells that the second line can take the traveller for the one of an earlier handover.
+	CanSayFreeAgain bool
+	// AsksCall tells that the owner must confirm the alert before any measure, since this node's list may lack its end.
+	AsksCall bool
 }
 
 // Instruct returns the instruction for a refreshed record. A caller that has only a stored record passes the zero Alert.
@@ -77,6 +81,7 @@ func Instruct(a *watchlist.Adjudication, alert Alert) Instruction {
 	_, wasHandedOver := FindHandover(a)
 	next.CanPrint = (a.Status == watchlist.VerdictConfirmed || wasHandedOver) && !a.Document
 	next.CanClear = CanClear(a, alert)
+	next.CanSayFreeAgain = FollowsHandover(a)
 	return next
 }
 
@@ -102,6 +107,10 @@ func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instructio
 		next.Order, next.Advice = OrderConfirm, adviseOnRaised(a)
 	case state == Hit && IsHeldTwice(a):
 		next.Order, next.Advice = OrderCallOwner, texts.Get("stop.held_twice")
+	case state == Hit && MayBeHeldTwice(a):
+		next.Order, next.Advice = OrderCallOwner, texts.Get("stop.follows_handover")
+	case state == Hit && IsAtPost(a) && MayRestOnThief(a):
+		next.Order, next.Advice = OrderCheckValidity, texts.Get("stop.rests_on_thief")
 	case state == Hit && isInDoubt:
 		next.Order, next.Advice = OrderCheckValidity, doubt
 	case isOpen && isInDoubt:
@@ -117,6 +126,8 @@ func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instructio
 		next.Title = texts.Get("stop.unverified_title")
 	case next.Order == OrderCallOwner && IsHeldTwice(a):
 		next.Title = texts.Get("stop.held_twice_title")
+	case next.Order == OrderCallOwner && state == Hit && FollowsHandover(a):
+		next.Title = texts.Get("stop.follows_handover_title")
 	case next.Order == OrderConfirm && isRaised(a):
 		next.Title = texts.Get("stop.raised_title")
 	}
@@ -130,7 +141,16 @@ func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instructio
 	if IsForeign(a) && IsHeld(a) && IsAtPost(a) && keepsForArrest(a) {
 		next.Notice = texts.Join(next.Notice, texts.Get("stop.prosecutor"))
 	}
+	if IsAtPost(a) && mayHaveVictims(a, alert) {
+		next.Notice = texts.Join(next.Notice, texts.Get("stop.protect_companions"))
+	}
 	return next
+}
+
+// mayHaveVictims reports whether those who travel with a record's traveller may need protection from him.
+func mayHaveVictims(a *watchlist.Adjudication, alert Alert) bool {
+	e := cmp.Or(alert.Entry, a.Compared)
+	return e != nil && e.Category == watchlist.CategoryTrafficker && !a.IsConcealed() && !a.Encounter.Discreet
 }
 
 // isWantedAgain reports whether an alert has come back long after it ended for a record.
@@ -153,9 +173,20 @@ func (next *Instruction) NoteCutOff() {
 func (next *Instruction) NoteLateList() { next.askToConfirm(texts.Get("stop.late_list")) }
 
 func (next *Instruction) askToConfirm(why watchlist.Advice) {
-	if next.Ended == "" && next.Order != OrderNone && next.Order != OrderRelease {
-		next.Notice = texts.Join(next.Notice, why)
+	if why != (watchlist.Advice{}) && next.Ended == "" && next.Order != OrderNone && next.Order != OrderRelease {
+		next.Notice, next.AsksCall = texts.Join(next.Notice, why), true
 	}
+}
+
+// JudgeCall returns what a measure notes of the owner's confirmation. One on somebody's word names him instead.
+func (next *Instruction) JudgeCall(f watchlist.FollowUp, hasCalled bool) watchlist.Call {
+	switch {
+	case !next.AsksCall || f.Measure == watchlist.MeasureReleased || f.IsReview() || f.OrderedBy != "":
+		return ""
+	case hasCalled:
+		return watchlist.CallMade
+	}
+	return watchlist.CallNotRecorded
 }
 
 // OfferUnordered adds what a refreshed record takes without an order.
@@ -166,7 +197,7 @@ func (next *Instruction) OfferUnordered(a *watchlist.Adjudication, isCutOff bool
 
 // NoteNotAppointed adapts an instruction to a supervisor of an edge post whom the home does not let decide.
 func (next *Instruction) NoteNotAppointed() {
-	next.Verdicts, next.Measures = nil, nil
+	next.Verdicts, next.Measures, next.CanSayFreeAgain = nil, nil, false
 	next.Notice = texts.Join(next.Notice, texts.Get("stop.not_appointed"))
 }
 

@@ -22,7 +22,10 @@ func PrepareKeptVerdict(a watchlist.Adjudication, alert Alert, f *watchlist.Find
 	v.Kept, v.Revision = false, f.Encounter.Revision
 	refresh(&a, alert, v.At)
 	f.Basis = NewBasis(&a, alert)
-	if v.Splits && len(a.Steps) < watchlist.MaxVerdicts {
+	if IsSighting(&a) {
+		return takeSighting(&a, f, v.At)
+	}
+	if (v.Splits || v.FreeAgain) && len(a.Steps) < watchlist.MaxVerdicts {
 		return ""
 	}
 	if refusal := takeVerdict(&a, alert, v, v.At); refusal != "" {

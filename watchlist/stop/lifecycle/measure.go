@@ -85,7 +85,7 @@ func listMeasures(a *watchlist.Adjudication, alert Alert) []watchlist.Measure {
 // belongs on a record with the strongest ground to keep him. Each stop has such a record.
 func takesRelease(a *watchlist.Adjudication) bool {
 	switch {
-	case len(a.Steps) == 0 && a.Status != watchlist.VerdictConfirmed:
+	case len(a.Steps) == 0 && a.Status != watchlist.VerdictConfirmed, IsFreed(a), IsSighting(a):
 		return false
 	case a.Stop.OtherArrest:
 		return keepsForArrest(a)
@@ -99,7 +99,7 @@ func listOrderedMeasures(a *watchlist.Adjudication, alert Alert) (measures []wat
 	switch {
 	case ground == Hit && takesCare(a) && !a.OtherLead && !alert.Contradicts(a.Compared):
 		return []watchlist.Measure{watchlist.MeasureHandedOver}
-	case a.Status != watchlist.VerdictConfirmed, a.Single(), ground == Ended, ground == Closed && a.Ended != "":
+	case a.Status != watchlist.VerdictConfirmed, a.Single(), ground == Ended, ground == Closed && a.Ended != "", IsFreed(a):
 		return nil
 	case isHandedOver(a) && isInCustody(a):
 		return []watchlist.Measure{watchlist.MeasureHandedOver}
@@ -157,7 +157,7 @@ func IsCustody(m watchlist.Measure) bool {
 
 // isInCustody reports whether the traveller was arrested or handed over on this record, and is not free again.
 func isInCustody(a *watchlist.Adjudication) bool {
-	return IsCustody(a.LastMeasure()) && IsCustody(FindMeasure(a))
+	return IsCustody(a.LastMeasure()) && IsCustody(FindMeasure(a)) && !IsFreed(a)
 }
 
 func isHandedOver(a *watchlist.Adjudication) bool {
@@ -169,6 +169,9 @@ func hasLeft(a *watchlist.Adjudication) bool {
 	measure := FindMeasure(a)
 	return measure != "" && !IsCustody(measure)
 }
+
+// isGone reports whether the traveller has left the post freely, or the authority that took him over.
+func isGone(a *watchlist.Adjudication) bool { return hasLeft(a) || IsFreed(a) }
 
 // FindMeasure returns the measure that says where a record's traveller is, or "" while he waits.
 func FindMeasure(a *watchlist.Adjudication) watchlist.Measure {
@@ -201,7 +204,8 @@ func FindArrest(a *watchlist.Adjudication) (arrest watchlist.Arrest, ok bool) {
 	last := findLastFollowUp(a)
 	arrest = watchlist.Arrest{Entry: a.EntryID(), Record: a.ID, Post: a.Encounter.Post, Measure: last.Measure, At: last.At}
 	isLateHit := a.Reversible && a.Status == watchlist.VerdictConfirmed && len(a.FollowUps) == 0
-	if isLateHit && allowsArrest(a) && IsCustody(a.Stop.Measure) { // The prisoner was confirmed on this warrant after his arrest.
+	// The prisoner was confirmed on this warrant after his arrest.
+	if isLateHit && allowsArrest(a) && IsCustody(a.Stop.Measure) && !IsFreed(a) {
 		arrest.Measure, arrest.At = a.Stop.Measure, a.DecidedAt
 		return arrest, true
 	}
@@ -217,5 +221,6 @@ func AwaitsOwner(arrestedAt int64, e *watchlist.Entry, now int64) bool {
 
 // MayBeStopped reports whether a partner may be keeping the traveller of a hit report.
 func MayBeStopped(r *watchlist.HitReport) bool {
-	return IsCustody(r.Measure) || r.Verdict == watchlist.VerdictPossible || (r.Verdict == watchlist.VerdictConfirmed && r.Measure == "")
+	isPrisoner := IsCustody(r.Measure) && FindReportedFreedom(r).At == 0
+	return isPrisoner || r.Verdict == watchlist.VerdictPossible || (r.Verdict == watchlist.VerdictConfirmed && r.Measure == "")
 }

@@ -21,6 +21,8 @@ type Summary struct {
 	steps, measures int
 	reviews, splits int
 	othersHeld      int
+	marks           int
+	isFreed         bool
 	results         watchlist.ComparisonResults
 	isOverruled     bool
 	awaits          bool
@@ -44,6 +46,7 @@ func Summarise(a *watchlist.Adjudication) Summary {
 		awaitsSearch: AwaitsSearch(a), isVoided: a.VoidedAt != 0, hasNotice: a.NoticeAt > findLastFollowUp(a).At, ended: a.Ended,
 		kind: a.EndKind, action: a.ActionNow, entry: a.EntryID(), stop: a.StopID(), conflict: a.Conflict, local: a.Local,
 		splits: a.Splits, isOverruled: a.OverruledBy != "", block: a.Block, othersHeld: len(a.OthersHeld), results: FindResults(a),
+		marks: len(a.Marks), isFreed: IsFreed(a),
 	}
 }
 
@@ -180,7 +183,7 @@ func updateUndecided(a *watchlist.Adjudication, now int64) {
 	}
 	isOpen := a.Ended == ""
 	if len(a.Steps) > 0 {
-		isOpen = !hasLeft(a) && (isOpen || isEndOpen(a))
+		isOpen = !isGone(a) && (isOpen || isEndOpen(a))
 	}
 	if isOpen {
 		reopenReferral(a)

@@ -46,6 +46,9 @@ func (s Stop) ListIdentities() (identities []*watchlist.Entry) {
 // Another alert does if it would stop the same listed person, or asks for what a lead of the stop asked for. carriedBy are the
 // kinds of evidence by which the search found the entry.
 func (s Stop) LacksLead(e *watchlist.Entry, carriedBy ...watchlist.EvidenceKind) bool {
+	if s.Has(IsFreed) {
+		return false
+	}
 	// Once an authority was told that its ground is gone, nobody here knows whether it still has him. Only that ground can come back.
 	isOutOfSight := s.Has(isHandedOver) && !s.Has(AwaitsSearch)
 	if isOutOfSight && !s.Has(func(a *watchlist.Adjudication) bool { return e.ID == DeriveRelistedID(a.EntryID()) }) {

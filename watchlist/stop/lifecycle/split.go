@@ -52,6 +52,7 @@ func (s Stop) takeSplit(f *watchlist.Finding, now int64) {
 	own.dropCustodyOf(others, v)
 	others.dropCustodyOf(own, v)
 	for _, part := range []Stop{own, others} {
+		part.DropMarks(func(m watchlist.Mark) bool { return !m.IsOfMachine() && part.FindLastAct(m.Subject) == 0 })
 		part.LinkSiblings()
 		part.locateTraveller()
 		part.Refresh(now)

@@ -31,7 +31,8 @@ const (
 	Ended State = "ended"
 	// Superseded would let the traveller go, but another record of the stop keeps him.
 	Superseded State = "superseded"
-	// HandedOver means that another authority has the person. Closed means that the traveller was released, refused or never stopped.
+	// HandedOver means that another authority has taken the person over. Closed means that the traveller was released, refused or never
+	// stopped, or is free again.
 	HandedOver State = "handed_over"
 	Closed     State = "closed"
 )
@@ -67,7 +68,7 @@ func findGround(a *watchlist.Adjudication) State {
 		return Closed
 	case isDismissed(a) && len(a.FollowUps) == 0:
 		return Dismissed
-	case hasLeft(a):
+	case isGone(a):
 		return Closed
 	case isDismissed(a) && isInCustody(a):
 		return Ended
@@ -144,7 +145,7 @@ func isUndecided(a *watchlist.Adjudication) bool {
 
 // IsHeld reports whether somebody is in custody on the record, or is kept at the post on a hit that two people have confirmed.
 func IsHeld(a *watchlist.Adjudication) bool {
-	isStopped := a.Status == watchlist.VerdictConfirmed && !a.Document && !a.Single() && findAction(a).NeedsTwo() && !hasLeft(a)
+	isStopped := a.Status == watchlist.VerdictConfirmed && !a.Document && !a.Single() && findAction(a).NeedsTwo() && !isGone(a)
 	return isStopped || isInCustody(a)
 }
 

@@ -25,7 +25,7 @@ func (l *Lead) HasChanged() bool {
 	a, old := l.Record, &l.asRead
 	return l.IsNews() || a.Compared != old.Compared || a.Stop != old.Stop || a.OtherLead != old.OtherLead ||
 		a.ComparedDocument != old.ComparedDocument || a.Reversible != old.Reversible || a.Gap != old.Gap ||
-		a.FollowsCase != old.FollowsCase || !slices.Equal(a.OthersHeld, old.OthersHeld) ||
+		a.FollowsCase != old.FollowsCase || !slices.Equal(a.OthersHeld, old.OthersHeld) || !slices.Equal(a.Marks, old.Marks) ||
 		a.EndUnclear != old.EndUnclear || a.NoticeAt != old.NoticeAt || a.VoidedAt != old.VoidedAt || !slices.Equal(a.Siblings, old.Siblings)
 }
 
@@ -131,6 +131,8 @@ func (s Stop) Unite() {
 		l.Record.Stop.ID, l.Record.Stop.Measure = cmp.Or(id, sorted[0].Record.Encounter.Query), measure
 	}
 	s.LinkSiblings()
+	s.shareFreedom()
+	s.shareMarks()
 }
 
 // MakeReversible puts all records under the rules of feature level 13. Call it only if the cluster that stores them has reached it.
@@ -183,10 +185,11 @@ func (s Stop) findMeasure() watchlist.Measure {
 
 // Refresh brings the records up to date with their alerts and with each other.
 func (s Stop) Refresh(now int64) {
+	s.shareFreedom()
 	for _, l := range s {
 		refresh(l.Record, l.Alert, now)
 	}
-	if len(s) > 1 && s[0].Record.Stop.ID != "" && !hasLeft(s[0].Record) && s.isRecent(now) {
+	if len(s) > 1 && s[0].Record.Stop.ID != "" && !isGone(s[0].Record) && s.isRecent(now) {
 		sorted := s.SortByAge()
 		sorted.referSkipped(now)
 		sorted.voidShared(now)
@@ -242,7 +245,7 @@ func ChooseOrder(leads Stop, instruct func(*Lead) Instruction) (from *Lead, orde
 		if isNewLead(l.Record) { // He is arrested already, so the comparison comes next.
 			place = len(urgency)
 		}
-		if next.Order == OrderCallOwner && IsHeldTwice(l.Record) { // No other lead's order must hide that an innocent may be held.
+		if next.Order == OrderCallOwner && MayBeHeldTwice(l.Record) { // No other lead's order must hide that an innocent may be held.
 			place = len(urgency) + 1
 		}
 		rank := []int{rankGround(l.Record, next.State), place, len(l.Record.FollowUps), rankEvidence(l)}

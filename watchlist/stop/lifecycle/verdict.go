@@ -25,6 +25,9 @@ func takeVerdict(a *watchlist.Adjudication, alert Alert, v watchlist.VerdictStep
 	}
 	dismisses := v.Verdict == watchlist.VerdictNotSamePerson || v.Verdict == watchlist.VerdictInconclusive
 	reopens := v.Verdict == watchlist.VerdictPossible && v.Role.SecondLine() && !v.Kept && !v.Late
+	if reopens {
+		a.Stop.Freed = watchlist.Freedom{}
+	}
 	if reopens && alert.Ended == "" {
 		forgetEnding(a)
 	}
@@ -157,6 +160,9 @@ func findSeenVersion(a *watchlist.Adjudication, alert Alert, revision uint64) *w
 
 // listVerdicts returns the verdicts by which the second line can change a refreshed record.
 func listVerdicts(a *watchlist.Adjudication, alert Alert) (verdicts []watchlist.Verdict) {
+	if IsSighting(a) {
+		return nil
+	}
 	if a.Status == watchlist.VerdictPossible {
 		return []watchlist.Verdict{watchlist.VerdictConfirmed, watchlist.VerdictNotSamePerson, watchlist.VerdictInconclusive}
 	}

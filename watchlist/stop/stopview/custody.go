@@ -32,7 +32,7 @@ func (m Measure) Code() string {
 // Custody lists the measures of a whole stop, oldest first, with those that were recorded in error.
 type Custody []Measure
 
-// FindRecipient returns the authority that has the person, or "" if none has or none was named.
+// FindRecipient returns the authority that took the person over last, or "" if none did or none was named.
 func (c Custody) FindRecipient() string {
 	for _, m := range slices.Backward(c) {
 		if !m.IsError() && (m.Recipient != "" || !lifecycle.IsCustody(m.Measure)) {

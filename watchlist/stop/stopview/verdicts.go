@@ -14,7 +14,7 @@ func ListVerdicts(a *watchlist.Adjudication) []watchlist.VerdictStep {
 		return a.Steps
 	}
 	first, second := a.Steps[0], a.Steps[1]
-	saysMore := second.Note != "" || second.Splits || second.Corrected
+	saysMore := second.Note != "" || second.Splits || second.Corrected || second.FreeAgain
 	if second.Verdict != watchlist.VerdictPossible || second.By != first.By || saysMore {
 		return a.Steps
 	}

@@ -16,6 +16,8 @@ type Lead struct {
 	Report *watchlist.ReportedDocument
 	// Arrests are all that are known on the entry.
 	Arrests []watchlist.Arrest
+	// Surroundings is zero for a reader who may not know them.
+	Surroundings Surroundings
 	// IsSamePerson tells that the entry describes the listed person of the first lead.
 	IsSamePerson bool
 	// Person is the same for all leads on one listed person.

@@ -21,7 +21,7 @@ func TestContractNamesEveryKind(t *testing.T) {
 	described := regexp.MustCompile(`(?s) StopWarning:\n.*?Kinds may be added`).Find(contract)
 	named := strings.ReplaceAll(string(bytes.Join(regexp.MustCompile("`\\w+`").FindAll(described, -1), []byte(" "))), "`", "")
 	var kinds []string
-	for _, r := range rules {
+	for _, r := range slices.Concat(rules, markRules) {
 		kinds = append(kinds, r.kind)
 	}
 	if want := strings.Join(kinds, " "); named != want {
@@ -56,7 +56,7 @@ func TestWarningsSayNothingFalse(t *testing.T) {
 		"his own arrest": {func(l *Lead) { l.Arrests = []watchlist.Arrest{{Record: l.Record.ID}, {Record: "SEN-sibling"}} }, ""},
 		"an ended alert": {func(l *Lead) {
 			l.Arrests, l.Record.Ended = []watchlist.Arrest{{Record: "MLI-1"}}, watchlist.EndingWithdrawn
-		}, "This person was already arrested on 01/01/1970 (MLI)."},
+		}, "Somebody was already arrested under this identity on 01/01/1970 00:00 UTC (MLI)."},
 		"another person": {func(l *Lead) {
 			l.Entry.Warnings, l.Record.Status = []watchlist.SafetyWarning{watchlist.WarningArmed}, watchlist.VerdictNotSamePerson
 		}, ""},

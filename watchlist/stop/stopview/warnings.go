@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 
 	"vigie/internal/texts"
 	"vigie/watchlist"
@@ -23,7 +22,7 @@ type rule struct {
 	find func(l *Lead, leads []Lead) []watchlist.Advice
 }
 
-// rules are in the order in which the warnings are shown.
+// rules are in the order in which the warnings are shown. The marks follow them.
 var rules = []rule{
 	{"specimen", warnOfSpecimen},
 	makeSafetyRule(watchlist.WarningArmed),
@@ -42,7 +41,9 @@ var rules = []rule{
 	{"history_gap", warnOfGap},
 }
 
-func listWarnings(leads []Lead) (warnings []Warning) {
+func listWarnings(leads []Lead) []Warning { return applyRules(slices.Concat(rules, markRules), leads) }
+
+func applyRules(rules []rule, leads []Lead) (warnings []Warning) {
 	for _, r := range rules {
 		for i := range leads {
 			for _, text := range r.find(&leads[i], leads) {
@@ -188,8 +189,7 @@ func warnOfChangedAction(l *Lead, _ []Lead) []watchlist.Advice {
 	// The group lacks the discreet check, which no paper names.
 	words := []watchlist.Advice{cmp.Or(texts.Find("paper_action", action), texts.Get("warning.no_coercion"))}
 	if at != 0 {
-		day := time.UnixMilli(at).UTC().Format("02/01/2006 15:04 UTC")
-		words = append(words, texts.Get("warning.since", day))
+		words = append(words, texts.Get("warning.since", lifecycle.FormatMoment(at)))
 	}
 	return say("warning.action_changed", texts.List(words...))
 }

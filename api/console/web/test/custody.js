@@ -27,7 +27,7 @@ await office.evaluate(() => (window.print = () => {}))
 const warnings = {
   specimen: 'SPÉCIMEN', armed: 'Peut être armé', violent: 'Peut être violent', escape_risk: 'Risque de fuite', minor: 'est mineure',
   stolen_document: 'Document perdu ou volé', reported_document: 'Document non vérifié', caveat: 'Usage policier seulement',
-  already_arrested: 'Personne déjà interpellée', awaits_review: 'reste à contrôler',
+  already_arrested: 'déjà été interpellé sous cette identité', awaits_review: 'reste à contrôler',
 }
 const ofDesk = Object.keys(warnings).filter((kind) => kind !== 'minor' && kind !== 'awaits_review')
 
@@ -100,7 +100,8 @@ test('this test knows every kind of warning', async () => {
   const kinds = contract.match(/ StopWarning:\n([^]*?)Kinds may be added/)[1].match(/(?<=`)\w+(?=`)/g)
   // These need a clearance, a changed alert, a partner, a later clock or a restore: see case.test.js, decisions.test.js and the Go tests.
   const elsewhere = ['cleared_document', 'action_changed', 'own_national', 'overdue', 'history_gap']
-  assert.deepEqual(Object.keys(warnings), kinds.filter((kind) => !elsewhere.includes(kind)))
+  const marks = kinds.slice(kinds.indexOf('stolen_machine')) // TestEachMarkIsOnEachView brings those about.
+  assert.deepEqual(Object.keys(warnings), kinds.filter((kind) => !elsewhere.includes(kind) && !marks.includes(kind)))
 })
 
 test('the desk is shown who waits', async () => {

@@ -64,7 +64,7 @@ test('the silent post among 45 is found, and a withdrawal names it', { skip: mis
 
   await page.evaluate((entry) => (location.hash = `#/entries/${entry}`), id)
   await act(page, 'Suspendre')
-  await page.getByRole('dialog').getByText('Aucun voyageur en attente').waitFor()
+  await page.getByRole('dialog').getByText('Personne n’attend ni n’est retenu').waitFor()
   await page.getByRole('dialog').getByRole('textbox').fill('identité à vérifier')
   await press(page.getByRole('dialog'), 'Suspendre')
   const toCall = page.getByRole('status').filter({ hasText: phone })

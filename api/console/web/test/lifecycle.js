@@ -110,13 +110,13 @@ test('a scan leads to an arrest, the entry ends as executed, and the corrected t
   await desk.getByRole('heading', { name: 'Interpellation' }).waitFor()
   await press(desk, 'J’ai lu')
   await scan(desk, person.passport)
-  await desk.getByText('Personne déjà interpellée').waitFor()
+  await desk.getByText('déjà été interpellé sous cette identité').waitFor()
   await inspect(desk, 'lead-arrested')
   await desk.getByRole('link', { name: 'Manifeste', includeHidden: true }).dispatchEvent('click')
   const buffer = Buffer.from('Nom;Prénom;Date de naissance\nDRAZKOVEL;Philomena;1972-06-09')
   await desk.locator('.manifest input[type=file]').setInputFiles({ name: 'bus.csv', mimeType: 'text/csv', buffer })
   await desk.locator('.manifest button.main').click()
-  await desk.locator('.travellers li').getByText('Personne déjà interpellée').waitFor()
+  await desk.locator('.travellers li').getByText('déjà été interpellé sous cette identité').waitFor()
   await desk.goto(world.url)
 
   await visit(owner, 'today')
@@ -364,7 +364,7 @@ test('the review queue takes at most three taps an entry, and an assessment of e
   }
   async function end() {
     await press(owner, 'Retirer')
-    await dialog.getByText('Aucun voyageur en attente').waitFor()
+    await dialog.getByText('Personne n’attend ni n’est retenu').waitFor()
     await press(dialog, /^Levé/)
     await owner.keyboard.type('Non-lieu')
     await press(dialog, 'Retirer')

@@ -29,6 +29,9 @@ test('a phone that is added to an entry is found, identifies nobody, and can be 
   await shot(page, 'objects', { fullPage: true })
   await accessible(page, 'objects')
   await fits(page, 'objects')
+  await page.getByLabel('Nom de la personne qui l’a').fill('Modou Fall')
+  await press(page, 'Signaler ce passage')
+  await page.getByText('Le passage est noté').waitFor()
 
   await edit()
   await save('')

@@ -102,7 +102,7 @@ test('a referral stands without its attachment, and an innocent traveller is era
   await press(desk, 'Non : envoyer en deuxième ligne')
   await desk.getByText('sans les données du voyageur').waitFor()
   await openRow('Wxohalt', /^(?![^]*Interpellation)/)
-  await office.getByText('Rien n’est joint').waitFor()
+  await office.getByText('Aucun serveur n’a de pièce jointe').waitFor()
   await press(desk, 'Renvoyer ses données')
   await office.locator('.traveller').getByText('WXOHALT ZERBINETTA').waitFor()
 

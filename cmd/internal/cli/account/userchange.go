@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -131,12 +132,31 @@ a local account with this login.`,
 			if err != nil {
 				return err
 			}
+			defer tellOfConfirmations(ctx, env, u)
 			if done.User.PostWarnings != nil {
 				return done.confirm(env, u.Login+" is disabled here, but NOT EVERYWHERE.")
 			}
 			return done.confirm(env, u.Login+" can't sign in any more.")
 		}),
 	})
+}
+
+// tellOfConfirmations names the travellers at a post who stand confirmed by an account that has just been disabled.
+func tellOfConfirmations(ctx context.Context, env *cli.Env, u *client.User) {
+	params := &client.ListAdjudicationsParams{AtPost: true, Limit: 500}
+	list, err := cli.Answer[client.AdjudicationList](env.Client().ListAdjudications(ctx, params))
+	if err != nil {
+		return // The stops are marked all the same.
+	}
+	isOfAccount := func(v client.VerdictStep) bool {
+		return v.Verdict == client.VerdictConfirmed && !v.Late && !v.Void && watchlist.SameAccount(v.By, u.Id)
+	}
+	for _, a := range list.Items {
+		if a.Stop != nil && slices.ContainsFunc(a.Steps, isOfAccount) {
+			env.Note("The confirmation by %s still counts for ticket %s at %s. If you doubt it, reopen the record: vigie hit decide %s "+
+				"--verdict possible", u.Login, a.Stop.Ticket, cli.Dash(cli.Printable(a.Post)), a.Id)
+		}
+	}
 }
 
 func userEnableCmd(env *cli.Env) *cobra.Command {

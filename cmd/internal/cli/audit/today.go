@@ -120,7 +120,8 @@ func formatCount(n *int64, complete bool) string {
 
 func writeOwnerTasks(w io.Writer, stops *client.StopList) {
 	cli.Lines(w, cli.English.DescribeOwnerTasks(stops, time.Now())...)
-	for _, person := range cli.GroupByPerson(stops.Items, func(s client.Stop) bool { return s.Task && !s.HeldTwice }) {
+	isPlainTask := func(s client.Stop) bool { return s.Task && !s.HeldTwice && s.ToCheck.En == "" }
+	for _, person := range cli.GroupByPerson(stops.Items, isPlainTask) {
 		s := person[0]
 		cli.Rowf(w, "TO DO: the person of entry %s was arrested on %s (%s). End or keep it: vigie entry review",
 			s.EntryId, cli.FormatDate(s.At), cli.Dash(cmp.Or(s.Partner, s.Post)))
@@ -132,7 +133,8 @@ func writeDueReviews(ctx context.Context, w io.Writer, c *client.Client) {
 	const days = 30
 	due, err := cli.Answer[client.EntryList](c.ListEntries(ctx, &client.ListEntriesParams{ReviewWithin: days, Sort: "expires_at", Limit: 1}))
 	if err == nil && due.Total != nil && *due.Total > 0 {
-		cli.Rowf(w, "TO DO: entries that end or are due for review within %d days: %d. Go through them: vigie entry review", days, *due.Total)
+		cli.Rowf(w, "TO DO: entries that have run out, or that end or are due for review within %d days: %d. "+
+			"Go through them: vigie entry review", days, *due.Total)
 	}
 }
 

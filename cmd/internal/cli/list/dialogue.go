@@ -67,12 +67,13 @@ func (d *dialogue) askKind() (kind client.EndKind, ok bool) {
 	return client.EndKind(kinds[at]), true
 }
 
-// confirmEnding reports whether to go on. It asks only if somebody is held.
+// confirmEnding reports whether to go on. It asks only if somebody is held, or was handed over.
 func (d *dialogue) confirmEnding(stops []client.Stop, yes bool) bool {
-	if yes || !d.isAttended || !slices.ContainsFunc(stops, func(s client.Stop) bool { return s.Held }) {
+	mayBeHeld := func(s client.Stop) bool { return s.Held || s.Measure != "" }
+	if yes || !d.isAttended || !slices.ContainsFunc(stops, mayBeHeld) {
 		return true
 	}
-	d.env.Tell("Somebody is held. Type yes to withdraw for good:")
+	d.env.Tell("Somebody is held, or was handed over. Type yes to withdraw for good:")
 	return d.readYes()
 }
 

@@ -28,7 +28,8 @@ func EntryCmd(env *cli.Env) *cobra.Command {
 	return env.NodeGroup("entry", "Add, read, change and withdraw entries", "",
 		entryAddCmd(env), entryGetCmd(env), entryImpactCmd(env), alertAnywayCmd(env), entryListCmd(env), entryEditCmd(env),
 		entryExtendCmd(env),
-		entryEditManyCmd(env), entryMergeCmd(env), entryLinkCmd(env), entryStopsCmd(env), entryCaseCmd(env), entryRelistCmd(env),
+		entryEditManyCmd(env), entryMergeCmd(env), entryLinkCmd(env), entryStopsCmd(env), entryCaseCmd(env), entryFreedCmd(env),
+		entryRelistCmd(env),
 		entryReviewCmd(env),
 		entryWithdrawCmd(env), entryHistoryCmd(env), entryHoldersCmd(env), entryEraseCmd(env), faceAddCmd(env),
 		faceRemoveCmd(env), entryExampleCmd(env))

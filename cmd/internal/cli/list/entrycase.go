@@ -26,6 +26,32 @@ partner whose report has not come, may hold somebody who is not shown.`,
 	}
 }
 
+func entryFreedCmd(env *cli.Env) *cobra.Command {
+	var in client.FreedomInput
+	cmd := &cobra.Command{
+		Use: "freed RECORD", Short: "Say that a person who was handed over is free again",
+		Args: cli.ExactArgs(1, "the record of the handover; 'vigie entry case' shows it"),
+		Long: `Vigie knows nothing of a person after his handover. If somebody is confirmed as him within 30
+days, both posts and you are asked whether the authority still has him. Say here that he is
+free, as on bail, and his next stop raises no such question. The entry stays as it is.`,
+		Example: "  vigie entry freed SEN-0192f0c1-… --reason 'on bail, says the prosecutor'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			params := &client.NoteFreedParams{IdempotencyKey: cli.IdempotencyKey()}
+			reply := cli.Receive[client.ClearanceWritten](env.Client().NoteFreed(cmd.Context(), args[0], params, in))
+			return reply.Print(env, func(w *cli.Printer, _ *client.ClearanceWritten) {
+				if in.InError {
+					w.Rowf("Taken back: nobody is known to have freed him.")
+				} else {
+					w.Rowf("Noted: he is free again.")
+				}
+			})
+		},
+	}
+	cmd.Flags().StringVar(&in.Reason, "reason", "", "how you know; it goes into the audit log")
+	cmd.Flags().BoolVar(&in.InError, "in-error", false, "take that word back")
+	return cmd
+}
+
 func writeCase(w *cli.Printer, c *client.PersonCase) {
 	cli.Row(w, cmp.Or(c.Name, c.Warrants[0].Document.Number, c.PersonId))
 	for _, task := range c.Tasks {
@@ -72,6 +98,13 @@ func writeCaseStop(w *cli.Printer, stop client.CaseStop) {
 			cli.Row(w, "    "+text)
 		}
 	}
+	if stop.Outcome == client.StopOutcomeHandedOver && !stop.HandedOverAt.IsZero() {
+		writeDetail(w.Text("Handed over by %s. Vigie does not know what has become of him since.", cli.FormatTime(stop.HandedOverAt)))
+	}
+	for _, warning := range stop.Warnings {
+		writeDetail(w.Advice(warning.Text))
+	}
+	writeDetail(stop.Note)
 	if stop.HeldTwice {
 		writeDetail(w.Text("Another traveller is held as this person."))
 	}

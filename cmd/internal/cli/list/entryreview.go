@@ -18,7 +18,7 @@ import (
 type dueEntry struct {
 	ID   string `json:"id"`
 	Name string `json:"name"`
-	// Why is "arrest", "review" or "end", and At the date of that.
+	// Why is "arrest", "review", "end" or "expired", and At the date of that.
 	Why string    `json:"why"`
 	At  time.Time `json:"at"`
 }
@@ -27,6 +27,8 @@ func (e dueEntry) explain(l cli.Language) string {
 	switch e.Why {
 	case "arrest":
 		return l.Text("arrested on %s", cli.FormatDate(e.At))
+	case "expired":
+		return l.Text("RAN OUT on %s, and nobody has decided", cli.FormatDate(e.At))
 	case "review":
 		return l.Text("review due on %s", cli.FormatDate(e.At))
 	}
@@ -37,10 +39,10 @@ func entryReviewCmd(env *cli.Env) *cobra.Command {
 	days := 0
 	cmd := &cobra.Command{
 		Use: "review", Short: "Review the entries that are due, and keep or end each of them", Args: cli.NoArgs,
-		Long: `Shows each entry whose person was arrested, that ends soon, or whose review is due. To keep
-an entry, give an assessment of that person. The command then sets the next review, and
-extends the end date if it comes too soon. Without a terminal, or with --json, the command
-only lists the entries.`,
+		Long: `Shows each entry whose person was arrested, that ends soon or has run out, or whose review
+is due. To keep an entry, give an assessment of that person. The command then sets the next
+review, and extends the end date if it comes too soon. Without a terminal, or with --json,
+the command only lists the entries.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if days < 1 || days > 3660 {
 				return cli.Usagef("--within: give 1 to 3660 days")
@@ -67,7 +69,7 @@ only lists the entries.`,
 	return cmd
 }
 
-// listDue lists each due entry once: arrests, then ends, then reviews, each by date.
+// listDue lists each due entry once: arrests, then ends, those that have run out, and reviews, each by date.
 func listDue(ctx context.Context, env *cli.Env, days int) ([]dueEntry, error) {
 	due := []dueEntry{}
 	stops := lookForStops(ctx, env, "")
@@ -89,6 +91,8 @@ func listDue(ctx context.Context, env *cli.Env, days int) ([]dueEntry, error) {
 				}
 				if params.EndingWithin > 0 {
 					due = append(due, dueEntry{e.Id, name, "end", e.ExpiresAt})
+				} else if e.Status == client.EntryStatusExpired {
+					due = append(due, dueEntry{e.Id, name, "expired", e.ExpiresAt})
 				} else {
 					due = append(due, dueEntry{e.Id, name, "review", e.ReviewBy})
 				}

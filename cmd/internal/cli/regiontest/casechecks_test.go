@@ -56,7 +56,7 @@ func (p *player) listOutcomeFaults() (faults []string) {
 			}
 		}
 		if s := w.arrived[person]; s.isStopped {
-			want = append(want, string(w.findOutcome(s))+pickWord(w.ownerKnowsOfTwo(), " twice"))
+			want = append(want, string(w.findOutcome(s))+pickWord(w.ownerKnowsOfTwo() && !w.mayBeOne(), " twice"))
 		}
 		if w.arrived[person].hasStrayTicket {
 			want = append(want, string(outcomeWaiting))

@@ -43,6 +43,8 @@ type stopFacts struct {
 	hasStrayTicket, isJoined bool
 	// knowsOfEnd tells, in what has reached the owner, that the post of a sighting has heard of the warrant's end.
 	knowsOfEnd bool
+	// followsHandover tells that the other traveller had been handed over when this one was stopped.
+	followsHandover bool
 }
 
 // caseFacts is the part of the truth that only these stories use. Its arrays are by person.
@@ -134,6 +136,11 @@ func (w *truth) ownerKnowsOfTwo() bool {
 	return w.isKept(w.arrived[smuggler]) && w.isKept(w.arrived[namesake])
 }
 
+// mayBeOne reports whether one traveller was stopped after the other's handover. Nobody then knows that two are held.
+func (w *truth) mayBeOne() bool {
+	return w.stops[smuggler].followsHandover || w.stops[namesake].followsHandover
+}
+
 // postKnowsOfTwo reports whether a traveller is kept, and his post knows that the other is too. Two posts hear of it from the owner.
 func (w *truth) postKnowsOfTwo(person int) bool {
 	own, other := w.stops[person], w.stops[findOther(person)]
@@ -173,6 +180,9 @@ func (w *truth) findAttention(person int) (attention string, isKnown bool) {
 	isHandedOver := w.hasOutcome(person, outcomeHandedOver)
 	switch order := w.listCaseOrders(person)[0]; {
 	case w.postKnowsOfTwo(person) && !(isHandedOver && w.isAuthorityTold[person]):
+		if w.mayBeOne() {
+			return "call_owner", true
+		}
 		return "held_twice", true
 	case isHandedOver:
 		return "", !w.isExecuted
@@ -199,8 +209,8 @@ type line struct {
 func (w *truth) listOpenLines(person int) (lines []line) {
 	s := w.arrived[person]
 	if w.isKept(s) {
-		isTask := w.ownerKnowsOfTwo() || (s.isInCustody() && !w.isExecuted)
-		lines = append(lines, line{isHeld: true, measure: s.measure, isTask: isTask})
+		isTask := (w.ownerKnowsOfTwo() && !s.followsHandover) || (s.isInCustody() && !w.isExecuted)
+		lines = append(lines, line{isHeld: s.measure != "handed_over", measure: s.measure, isTask: isTask})
 	}
 	if w.findOutcome(s) == outcomeWaiting || s.hasStrayTicket || w.isSightingInDoubt(s) {
 		lines = append(lines, line{})
@@ -248,6 +258,7 @@ func (w *truth) stopTraveller(person int, isElsewhere bool) bool {
 		return false
 	}
 	w.stops[person] = stopFacts{isStopped: true, isElsewhere: isElsewhere, wasReferredToLocate: w.isToLocate}
+	w.stops[person].followsHandover = w.stops[findOther(person)].end == outcomeHandedOver
 	return true
 }
 

@@ -21,6 +21,7 @@ var unplayed = map[string]string{
 		rotatePartner`,
 	"It writes only notes, cases or subscriptions, which no order depends on.": `rememberListSource acknowledgeHitReport openIncident
 		addIncidentStep openSubjectRequest addSubjectRequestStep setWebhook removeWebhook rotateWebhookSecret clearWebhook testWebhook`,
+	"The stories of knownmodel_test.go play it, or it opens no stop.":                     `noteFreed noteSighting`,
 	"It only reads, and is audited as an export.":                                         `exportList exportDossier exportAudit`,
 	"Only some restores hold a partner's list back. The step that signs then resumes it.": `resumeFeed`,
 	// These two groups can touch a stop. The end-to-end tests have them.

@@ -150,7 +150,7 @@ func (c *caseCheck) holdTwoAsOne() {
 	c.arrest(wanted.Id)
 	for own, other := range map[*client.VerdictTaken]*client.VerdictTaken{namesake: wanted, wanted: namesake} {
 		c.awaitOrder(own.Id, "call_owner")
-		c.awaitPapers(own.Id, "décharge, selon la machine —\nUn autre voyageur, № "+other.Stop.Ticket, "!déjà interpellée")
+		c.awaitPapers(own.Id, "décharge, selon la machine —\nUn autre voyageur, № "+other.Stop.Ticket, "!déjà été interpellé")
 	}
 	c.awaitPapers(namesake.Id, "Visage différent", "Le visage de cet autre voyageur est très proche")
 	c.awaitCase(m.entry, "URGENT: Two travellers", namesake.Stop.Ticket, wanted.Stop.Ticket, "Face differs")

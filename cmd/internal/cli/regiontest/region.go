@@ -35,7 +35,8 @@ type Region struct {
 	// PostLink and PartnerLink connect those two sites with the home.
 	PostLink, PartnerLink Link
 
-	t testing.TB
+	t        testing.TB
+	settings []string
 	// homeAddress is where the post was told to find its home.
 	homeAddress string
 	// addHome and addPartner are the commands by which the other country adds that one.
@@ -64,7 +65,7 @@ type Account struct {
 // KEY=VALUE, and holds for all nodes.
 func Start(t testing.TB, share string, settings ...string) *Region {
 	t.Helper()
-	r := &Region{t: t}
+	r := &Region{t: t, settings: settings}
 	r.Home = r.newSite(clitest.StartCountry(t, "SEN", settings...))
 	r.Partner = r.newSite(clitest.StartCountry(t, "MLI", settings...))
 	r.addHome, r.addPartner = append(r.makeCard(r.Home), "--share", share), append(r.makeCard(r.Partner), "--share", share)
@@ -72,10 +73,17 @@ func Start(t testing.TB, share string, settings ...string) *Region {
 	r.Partner.Operator.OK(r.addHome...)
 
 	r.homeAddress = r.PostLink.addRelay(t, r.Home.PartnerAddr)
-	var invited client.EdgePostInvitation
-	r.Home.Operator.Decode(&invited, "cluster", "post", "add", PostName, "--address", r.homeAddress)
-	r.Post = r.newSite(clitest.StartPost(t, invited.Invitation, settings...))
+	r.startPost("add")
 	return r
+}
+
+// ReplacePost has a spare machine take the place of the edge post. Nobody is signed in at the spare.
+func (r *Region) ReplacePost() { r.startPost("replace") }
+
+func (r *Region) startPost(command string) {
+	var invited client.EdgePostInvitation
+	r.Home.Operator.Decode(&invited, "cluster", "post", command, PostName, "--address", r.homeAddress)
+	r.Post = r.newSite(clitest.StartPost(r.t, invited.Invitation, r.settings...))
 }
 
 func (r *Region) newSite(n *clitest.Node) *Site {

@@ -13,7 +13,7 @@ import (
 var peopleOnly = strings.Fields(`addFollowUp getHandover getAttachment correctTraveller decideAdjudication clearTraveller withdrawClearance
 	acknowledgeHitReport proposeSearchRules reviewSearchRules proposeFamilyChange reviewFamilyChange decideAlertOverride
 	openIncident addIncidentStep openSubjectRequest addSubjectRequestStep endSession changeMyPassword confirmPresence
-	lockScreen setWebhook rotateWebhookSecret clearWebhook removeWebhook`)
+	noteFreed noteSighting lockScreen setWebhook rotateWebhookSecret clearWebhook removeWebhook`)
 
 // condition is a request that the caller's role permits, and that the handler must refuse all the same.
 type condition struct {

@@ -112,6 +112,8 @@ var samples = map[string]sample{
 	"correctTraveller":     {target: "newWaiting", body: `{"traveller":$papers}`},
 	"decideAdjudication":   {target: "newWaiting", body: `{"verdict":"not_same_person","grounds":["fingerprints"]}`},
 	"addFollowUp":          {target: "newHit", body: `{"measure":"arrested"}`},
+	"noteFreed":            {target: "newHandedOver", body: `{}`, refusalAtPost: "at_home"},
+	"noteSighting":         {body: `{"receipt":"$objectReceipt","traveller":{"names":["$travellerName"]}}`},
 	"followAdjudications":  {query: "since=0.0"},
 	"getHandover":          {query: "recipient=Gendarmerie"},
 	"clearTraveller":       {target: "newRuledOut", body: "$clearance"},

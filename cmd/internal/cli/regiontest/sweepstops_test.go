@@ -88,6 +88,19 @@ func (c *caller) search(w warrant) (receipt string) {
 	return receipt
 }
 
+// searchObject lists a person with a vehicle, and returns the receipt of a search for it.
+func (c *caller) searchObject() (receipt string) {
+	r := c.site.region
+	w, body := r.draftWarrant("arrest", "MLI")
+	vehicle := fmt.Sprintf(`"objects":[{"kind":"vehicle","value":"DK-%d-AB"}]`, time.Now().UnixNano()%1e8)
+	w.id = r.home.key.do("POST", "entries", "{"+vehicle+","+body[1:]).read("id")
+	awaitDone(c.site.t, "a search finds the vehicle", func() bool {
+		receipt = c.do("POST", "match", "{"+vehicle+`,"purpose":"border_check","reason":"crossing"}`).read("objects.0.receipt")
+		return receipt != ""
+	})
+	return receipt
+}
+
 // refer searches for a warrant's identity, and refers the traveller.
 func (c *caller) refer(w warrant) referral {
 	receipt := c.search(w)

@@ -196,6 +196,12 @@ func (d *draft) makeStop(name string) string {
 		return d.makeHit(d.takeWarrant())
 	case "newPrisoner":
 		return d.makePrisoner(d.takeWarrant())
+	case "newHandedOver":
+		record := d.makePrisoner(d.takeWarrant())
+		d.staff[supervisor].do("POST", "adjudications/"+record+"/follow-ups", `{"measure":"handed_over"}`)
+		return record
+	case "objectReceipt":
+		return searcher.searchObject()
 	case "newRuledOut":
 		return d.makeRuledOut(d.takeWarrant())
 	case "newCleared":

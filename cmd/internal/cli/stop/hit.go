@@ -29,7 +29,7 @@ Officers do not see entries that ask for a discreet check: those leads wait here
 second line.`,
 		hitReportCmd(env), hitListCmd(env), hitWatchCmd(env), hitShowCmd(env), hitDecideCmd(env), hitClearCmd(env), hitExportCmd(env),
 		hitTravellerCmd(env), hitFollowUpCmd(env), hitAwaitCmd(env), hitShiftCmd(env), hitAnswerCmd(env), hitSkipCmd(env),
-		hitHandoverCmd(env), hitCorrectCmd(env), hitClearancesCmd(env),
+		hitHandoverCmd(env), hitCorrectCmd(env), hitClearancesCmd(env), hitSightingCmd(env),
 		hitReportsCmd(env), hitAcknowledgeCmd(env), cli.InEnglish(hitWebhookCmd(env)))
 }
 
@@ -178,6 +178,17 @@ type savedLead struct {
 
 // readLead reads a lead that 'vigie match --json' printed.
 func readLead(env *cli.Env, file string) (*savedLead, error) {
+	lead, err := readAnyLead(env, file)
+	switch {
+	case err != nil || lead.Receipt != "" || lead.QuestionReceipt != "":
+		return lead, err
+	case len(lead.Objects) > 0:
+		return nil, cli.Usagef("an object takes no verdict: note it with 'vigie hit sighting --lead %s'", file)
+	}
+	return nil, fmt.Errorf("the lead in %s has no candidate to report on", file)
+}
+
+func readAnyLead(env *cli.Env, file string) (*savedLead, error) {
 	if file == "" {
 		return nil, cli.Usagef("give the lead: --lead FILE, printed by 'vigie match … --json'")
 	}
@@ -188,9 +199,6 @@ func readLead(env *cli.Env, file string) (*savedLead, error) {
 	var lead savedLead
 	if json.Unmarshal(b, &lead) != nil || lead.QueryId == "" {
 		return nil, fmt.Errorf("%s is not a lead as 'vigie match … --json' prints it", file)
-	}
-	if lead.Receipt == "" && lead.QuestionReceipt == "" {
-		return nil, fmt.Errorf("the lead in %s has no candidate to report on", file)
 	}
 	return &lead, nil
 }
@@ -216,7 +224,7 @@ func hitDecideCmd(env *cli.Env) *cobra.Command {
 	f := &verdictFlags{}
 	var revision int64
 	var sameAs string
-	splits := false
+	splits, isFreeAgain := false, false
 	cmd := &cobra.Command{
 		Use:   "decide RECORD",
 		Short: "Give the second line's verdict on a record", Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
@@ -227,17 +235,18 @@ A decision erases the traveller's data unless it confirms the hit. To decide not
 and clear the traveller by the referral's document number, use 'vigie hit clear --decide'.
 
 If two travellers were taken for one, give --split on a record of the later search, and then
-decide on each. --same-as joins two stops of one traveller.`,
+decide on each. --same-as joins two stops of one traveller. If he was handed over at his
+earlier stop and has been freed since, confirm him and then give --free-again.`,
 		Example: "  vigie hit decide SEN-0192f0c1-… --verdict confirmed --ground fingerprints",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if f.verdict == "" && (splits || sameAs != "") {
+			if f.verdict == "" && (splits || isFreeAgain || sameAs != "") {
 				f.verdict = "possible"
 			}
 			in, err := f.input()
 			if err != nil {
 				return err
 			}
-			in.Revision, in.Split, in.SameAs = revision, splits, sameAs
+			in.Revision, in.Split, in.SameAs, in.FreeAgain = revision, splits, sameAs, isFreeAgain
 			if mayAskReason(env, &in) {
 				a, err := cli.Answer[client.Adjudication](env.Client().GetAdjudication(cmd.Context(), args[0], &client.GetAdjudicationParams{}))
 				if err == nil && a.View != nil { // The verdict itself reports what is wrong with the record.
@@ -252,6 +261,7 @@ decide on each. --same-as joins two stops of one traveller.`,
 	f.add(cmd)
 	cmd.Flags().BoolVar(&splits, "split", false, "this search met another traveller: give it a stop of its own")
 	cmd.Flags().StringVar(&sameAs, "same-as", "", "the ticket or a record of this traveller's other stop")
+	cmd.Flags().BoolVar(&isFreeAgain, "free-again", false, "this is the traveller who was handed over as this person before")
 	cmd.Flags().Int64Var(&revision, "revision", 0, "the revision of the entry that you compared (default: the present one)")
 	return cmd
 }

@@ -105,7 +105,7 @@ func (f *travellerFlags) attach(ctx context.Context, env *cli.Env, lead *savedLe
 
 // attachmentWords says why a referral shows no traveller.
 var attachmentWords = map[client.AttachmentState]string{
-	client.AttachmentStateAbsent:      "none: nothing was attached, or it is still on its way",
+	client.AttachmentStateAbsent:      "none: no node has one; it was not sent, is still on its way, or was lost with its machine",
 	client.AttachmentStateUnreachable: "the node that may hold it does not answer: ask again later",
 	client.AttachmentStateErased:      "none is kept: the referral is decided or older than 72 hours, or its entry was erased",
 }
@@ -163,7 +163,8 @@ func savePhotos(dir, record string, photos []client.TravellerPhoto) (paths []str
 
 func writeAttachment(w *cli.Printer, a *client.Attachment, files []string) {
 	if a.Lost {
-		w.Field("attachment", w.Text("LOST: it was attached, and no node has it any more; keep the older backups"))
+		w.Field("attachment",
+			w.Text("LOST: it was attached, and no node has it any more; enter it again with hit correct, and keep the older backups"))
 		return
 	}
 	if why, ok := attachmentWords[a.State]; ok {

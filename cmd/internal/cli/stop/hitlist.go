@@ -297,7 +297,10 @@ within 12 hours. After that, the report is marked LATE.`,
 					status := describeStatus(w.Language, h.Verdict, false, nameMeasure(h.Measure, h.Escaped))
 					if h.DidNotCome {
 						status = w.Text("did not come")
+					} else if h.Object != "" {
+						status = w.Text("object seen")
 					}
+					status += w.DescribeMarks(h.Warnings)
 					cli.Row(w, w.Word(h.Direction), h.Partner, status, h.EntryId, cli.Dash(h.Post), cli.FormatTime(h.At),
 						h.Officer, answered, h.Id, cli.Dash(h.Ticket))
 				}

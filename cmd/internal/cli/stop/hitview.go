@@ -37,13 +37,19 @@ func writeView(w *cli.Printer, view *client.StopView, now *client.EntryNow) {
 			w.Fieldf("", "reviewed by %s on %s", step.ReviewedBy, cli.FormatTime(step.ReviewedAt))
 		}
 	}
-	w.OptionalField("held by", view.HeldBy)
+	w.OptionalField("handed to", view.HeldBy)
 }
 
 func writeFollowUp(w *cli.Printer, f client.FollowUp) {
 	what := w.Word(nameMeasure(f.Measure, f.Escaped))
 	if f.Recipient != "" {
 		what += " (" + f.Recipient + ")"
+	}
+	switch f.Call {
+	case "made":
+		what += w.Text(", after a call to the owner")
+	case "not_recorded":
+		what += w.Text(", WITHOUT A RECORDED CALL to the owner")
 	}
 	if f.OrderedBy != "" {
 		what += w.Text(", on the word of %s", f.OrderedBy)
@@ -76,6 +82,8 @@ func markView(l cli.Language, view *client.StopView) (marks string) {
 	for _, warning := range cmp.Or(view, new(client.StopView)).Warnings {
 		if warning.Kind == "specimen" || warning.Kind == "awaits_review" {
 			marks += ", " + l.Advice(warning.Text)
+		} else if warning.Brief.En != "" && warning.Kind != "stolen_machine" { // The row has its own words for that.
+			marks += ", " + l.Advice(warning.Brief)
 		}
 	}
 	for _, evidence := range cmp.Or(view, new(client.StopView)).Evidence {

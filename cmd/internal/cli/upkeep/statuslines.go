@@ -69,11 +69,15 @@ func writesLine(r *client.Replication) string {
 }
 
 // deadlinesLine counts the entries that expire or are due for review, or returns "" if there are none.
-func deadlinesLine(d *client.Deadlines) string {
-	if d.Ending+d.ReviewDue+d.ReviewOverdue+d.Extensions == 0 {
-		return ""
+func deadlinesLine(d *client.Deadlines) (line string) {
+	if d.RanOut > 0 {
+		line = fmt.Sprintf("Entries that RAN OUT without a decision: %d. Extend or end them: 'vigie entry review'. ", d.RanOut)
 	}
-	return fmt.Sprintf("Your entries: %d end within four months, %d OF THEM WITHIN 30 DAYS ('vigie entry list --ending-within 122'). "+
+	if d.Ending+d.ReviewDue+d.ReviewOverdue+d.Extensions == 0 {
+		return strings.TrimSpace(line)
+	}
+	return line + fmt.Sprintf("Your entries: %d end within four months, %d OF THEM WITHIN 30 DAYS "+
+		"('vigie entry list --ending-within 122'). "+
 		"To be reviewed: %d within four months, %d within 30 days, %d OVERDUE (--review-within 122). %d were extended, %d times in all.",
 		d.Ending, d.EndingSoon, d.ReviewDue, d.ReviewDueSoon, d.ReviewOverdue, d.Extended, d.Extensions)
 }

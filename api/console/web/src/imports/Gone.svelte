@@ -54,7 +54,7 @@
   <OtherWarrants of={entry.other_warrants} />
   {#each findStops(entry) as stop (stop.id)}
     {@const place = [stop.partner, stop.post].filter(Boolean).join(' ') || '–'}
-    <Note>{t(stop.held ? 'leaving.held' : 'leaving.waiting', { place, day: day(stop.at) })}</Note>
+    <Note>{t(stop.held ? 'leaving.held' : stop.measure ? 'leaving.handed_over' : 'leaving.waiting', { place, day: day(stop.at) })}</Note>
   {/each}
 {/snippet}
 

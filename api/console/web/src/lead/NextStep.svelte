@@ -6,7 +6,7 @@
   import { chooseRequest, listQuestions } from '../desk/question'
   import { traveller } from '../desk/traveller.svelte'
   import type { Schemas } from '../lib/api'
-  import { moment, t } from '../lib/words.svelte'
+  import { t, timeOfDay } from '../lib/words.svelte'
   import { referrals } from '../referral/referrals.svelte'
   import { guardUnread } from '../ui/unread.svelte'
   import { readOutcome } from './outcome'
@@ -72,7 +72,7 @@
         {#each stops as stop (stop.id)}
           <button type="button" aria-disabled={unread.isActive} onclick={() => joinStop(nameStop(stop))}>
             {#await import('./Waiting.svelte').catch(() => null) then part}{#if part}<part.default referral={stop} />{/if}{/await}
-            {t('again.same', { time: moment(stop.searched_at).slice(-5) })}{#if stop.ticket}<strong>№ {stop.ticket}</strong>{/if}
+            {t('again.same', { time: timeOfDay(stop.searched_at) })}{#if stop.ticket}<strong>№ {stop.ticket}</strong>{/if}
           </button>
         {/each}
       </div>

@@ -83,12 +83,17 @@ export const date = (d: string) => d.split('-').reverse().join('/')
 export const wordBirths = (births: Schemas['Birth'][] = []) =>
   births.map((b) => [date(b.date) + (b.to ? `–${date(b.to)}` : ''), b.place].filter(Boolean).join(', '))
 
-/** Writes the day and time of something that happened, on the device's clock. */
+/** Writes the day and time of something that happened, on the device's clock. Papers are in UTC, so any other zone is named. */
 export function moment(at: string | number): string {
   const time = new Date(at)
-  const local = new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toISOString()
-  return `${date(local.slice(0, 10))} ${local.slice(11, 16)}`
+  const behind = time.getTimezoneOffset()
+  const local = new Date(time.getTime() - behind * 60_000).toISOString()
+  const offset = new Date(Math.abs(behind) * 60_000).toISOString().slice(11, 16).replace(/^0|:00$/g, '')
+  return `${date(local.slice(0, 10))} ${local.slice(11, 16)}${behind ? `\u00a0UTC${behind > 0 ? '−' : '+'}${offset}` : ''}`
 }
+
+/** Is like moment, without the day. */
+export const timeOfDay = (at: string | number) => moment(at).slice('31/12/2026 '.length)
 
 /** The countries of the region and its usual destinations: the code on documents, and the one that browsers know. */
 export const regions: Record<string, string> = {

@@ -2,6 +2,7 @@
   import { traveller } from '../desk/traveller.svelte'
   import Warnings from '../lead/Warnings.svelte'
   import { advice, Banner, country, date, type Schemas, session, Tag, to } from '../shell/kit'
+  import Sighting from './Sighting.svelte'
   import { t } from './words'
 
   let { found }: { found: Schemas['ObjectFinding'] } = $props()
@@ -32,4 +33,5 @@
     {#if found.limited}<p>{advice(found.limited.notice)}</p>{/if}
   </div>
   <p><button type="button" class="main" onclick={checkUser}>{t('objects.user')}</button></p>
+  {#if found.receipt && session.may('verdicts.give')}<Sighting receipt={found.receipt} />{/if}
 </section>

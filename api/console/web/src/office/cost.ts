@@ -1,5 +1,5 @@
 import { answer, api, Refused, type Schemas } from '../lib/api'
-import { describePlace } from '../person/stops'
+import { describePlace, nameWhereabouts } from '../person/stops'
 import { t } from './words'
 
 /** How long a change waits for its preview, in milliseconds. */
@@ -28,7 +28,7 @@ function describeEffect({ kind, count, recipient = '' }: Schemas['CostEffect']):
 export function describeCost({ effects = [], stops = [], hidden_stops, incomplete, irreversible }: Schemas['Cost']): string[] {
   const lines = effects.map(describeEffect)
   for (const stop of stops) {
-    lines.push([t(stop.held ? 'stops.held' : 'stops.waiting'), describePlace(stop), stop.entry_name ?? stop.entry_id].join(' · '))
+    lines.push([nameWhereabouts(stop), describePlace(stop), stop.entry_name ?? stop.entry_id].join(' · '))
   }
   if (hidden_stops) lines.push(t('stops.hidden', { n: hidden_stops }))
   if (incomplete) lines.push(t('cost.incomplete'))

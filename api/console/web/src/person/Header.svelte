@@ -41,6 +41,7 @@
       {#each whereabouts as stop (stop.id)}
         <Tag tone={looks[stop.outcome][1]} icon={stop.outcome === 'held' ? Lock : undefined}>{advice(stop.title)} · {namePlace(stop)}</Tag>
         {#each stop.in_favour ?? [] as line, i (i)}<Tag tone="favour" icon={EqualNot}>{advice(line)}</Tag>{/each}
+        {#each stop.warnings ?? [] as { brief, text }, i (i)}<Tag tone="warn">{advice(brief ?? text)}</Tag>{/each}
       {/each}
       {#each new Set(current.flatMap((e) => e.warnings ?? [])) as danger (danger)}
         <Tag tone="danger" icon={TriangleAlert}>{t(`entry.warning.${danger}`)}</Tag>

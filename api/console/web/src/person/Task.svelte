@@ -10,8 +10,9 @@
   let { wanted, entry, acts }: { wanted: Wanted; entry: Schemas['Entry']; acts: Acts } = $props()
   const task = $derived(wanted.story.value?.tasks[0])
   const stops = $derived(wanted.story.value?.stops.filter(({ id }) => task?.stop_ids.includes(id)) ?? [])
-  /** The warrants that wait to be closed or kept. They are offered in turn, but not while two travellers are held as this person. */
-  const closing = $derived(task?.kind === 'held_twice' ? undefined : wanted.story.value?.tasks.find(({ kind }) => kind === 'end_or_keep'))
+  /** The warrants that wait to be closed or kept. They are offered in turn, but not while two travellers may be held as this person. */
+  const isInDoubt = $derived(task?.kind === 'held_twice' || task?.kind === 'ask_authority')
+  const closing = $derived(isInDoubt ? undefined : wanted.story.value?.tasks.find(({ kind }) => kind === 'end_or_keep'))
   const pending = $derived(wanted.warrants.filter((e) => closing?.entry_ids.includes(e.id) && mayChange(e)))
   const hasEnded = $derived(entry.status === 'withdrawn' || entry.status === 'expired')
 </script>

@@ -5,6 +5,7 @@
     Act, advice, answer, api, Card, country, date, day, Icon, moment, Note, type Reading, type Schemas, session, Shown, t, Tag, to,
   } from '../office/kit'
   import InFavour from '../stop/InFavour.svelte'
+  import Marks from '../stop/Marks.svelte'
   import { t as second } from '../stop/words'
   import type { Tone } from '../ui/tone'
   import { describeCall, locateStop, looks, namePlace } from './stops'
@@ -32,6 +33,9 @@
   const isCurrent = ({ stop, clearance }: Happening): boolean =>
     !!clearance || stop?.outcome === 'held' || !!story.value?.tasks.some((task) => task.stop_ids.includes(stop?.id ?? ''))
 
+  /** The owner's word that a warrant is executed is no arrest. */
+  const nameEnding = ({ end_kind: kind }: Entry) => t(kind === 'executed' ? 'met.executed' : kind ? `end.${kind}` : 'status.withdrawn')
+
   function describeIdentity({ names = [], birth, nationality, documents = [] }: Schemas['ShownIdentity']): string {
     const parts = [...names, birth && date(birth), nationality && country(nationality), ...documents.map((d) => d.number)]
     return parts.filter(Boolean).join(' · ')
@@ -45,6 +49,9 @@
   {#if stop.calls_owner}<Tag tone="danger">{describeCall(stop)}</Tag>{/if}
   {#if stop.held_twice}<Tag tone="danger">{t('stops.twice')}</Tag>{/if}
   <InFavour lines={stop.in_favour} />
+  <Marks of={stop.warnings} />
+  {#if stop.note}<p><q><bdi>{stop.note}</bdi></q></p>{/if}
+  {#if stop.outcome === 'handed_over' && stop.handed_over_at}<p>{t('met.handed_over', { at: moment(stop.handed_over_at) })}</p>{/if}
   <p class="hint">
     {#if session.may('verdicts.read')}<a href={isAbroad ? to('reports') : to('second', stop.id)}>{ticket}</a>{:else}{ticket}{/if}
     {#if session.may('evidence.export') && session.may('audit.read') && stop.verdict === 'confirmed' && !isAbroad}
@@ -53,6 +60,14 @@
     {#if stop.shown}· {t('met.shown')} <bdi>{describeIdentity(stop.shown)}</bdi>
     {:else if stop.shown_unreachable}· {t('met.unreachable')}{/if}
   </p>
+  {#if stop.can_be_freed || (stop.outcome === 'freed' && session.may('entries.write'))}
+    {@const in_error = stop.outcome === 'freed'}
+    <Act label={t(in_error ? 'freed.undo' : 'freed.go')} help={t(in_error ? 'freed.undo.help' : 'freed.help')} asksReason
+      look={in_error ? 'quiet' : undefined} body={in_error} done={() => story.look()}
+      send={({ header, reason, signal }) => answer(api.POST('/v1/stops/{adjudication}/freed', {
+        params: { path: { adjudication: stop.id }, header }, body: { reason, in_error }, signal,
+      }))} />
+  {/if}
 {/snippet}
 
 {#snippet cleared(one: Clearance)}
@@ -87,7 +102,7 @@
             <div>
               {#if stop}{@render stopped(stop)}{:else if clearance}{@render cleared(clearance)}
               {:else}
-                <strong>{t(!ended ? 'met.listed' : ended.end_kind ? `end.${ended.end_kind}` : 'status.withdrawn')}</strong>
+                <strong>{ended ? nameEnding(ended) : t('met.listed')}</strong>
                 <p class="hint"><bdi>{(ended ?? warrant)?.case_reference}</bdi></p>
               {/if}
             </div>

@@ -3,7 +3,7 @@
   import { traveller } from '../desk/traveller.svelte'
   import Evidence from '../lead/Evidence.svelte'
   import { playOutcome } from '../lib/sound'
-  import { colon, moment, t } from '../lib/words.svelte'
+  import { colon, t, timeOfDay } from '../lib/words.svelte'
   import { Icon, route, to } from '../shell/kit'
   import Acknowledge from './Acknowledge.svelte'
   import EntryNow from './EntryNow.svelte'
@@ -73,7 +73,7 @@
         {#if isUnfolded || !isBusy}
           <div class="card">
             <div role="alert">
-              <Who {record} note="{from} · {moment(record.searched_at).slice(-5)}" />
+              <Who {record} note="{from} · {timeOfDay(record.searched_at)}" />
               <div class="order-box" data-order={findOverride(record)}><Instruction {record} ticket={false} /></div>
               <StopWarnings {record} brief={record.status !== 'confirmed'} />
               {#if record.stop?.at_post}<Evidence persons={record.view?.evidence} part="doubts" />{/if}

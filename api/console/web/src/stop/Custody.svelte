@@ -19,11 +19,12 @@
 {#if steps.length}
   <Events title={t('follow.title')}>
     {#each steps as step, i (i)}
-      {@const { measure, escaped, recipient, ordered_by, owner_agreed, by, by_login, at } = step.follow_up}
+      {@const { measure, escaped, recipient, ordered_by, owner_agreed, call, by, by_login, at } = step.follow_up}
       {@const isOwn = by === session.me?.id}
       <Event icon={choiceIcons[escaped ? 'escaped' : measure]} what={[nameMeasure(measure, escaped), recipient].filter(Boolean).join(' · ')}
         by="{nameAccount(by, by_login)}, {moment(at)}" isVoid={!!step.in_error}>
-        {#if owner_agreed}<Tag>{t('follow.agreed')}</Tag>{/if}
+        {#if owner_agreed || call === 'made'}<Tag>{t('follow.agreed')}</Tag>
+        {:else if call}<Tag tone="warn">{t('follow.no_call')}</Tag>{/if}
         {#if ordered_by}<Tag tone="warn">{t('custody.word', { name: ordered_by })}</Tag>{/if}
         {#if step.reviewed_by}
           <p>{t(step.in_error ? 'custody.in_error' : 'custody.reviewed', { name: step.reviewed_by })} <bdi>{step.in_error}</bdi></p>

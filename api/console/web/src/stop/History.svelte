@@ -23,7 +23,7 @@
   function explainEffect(step: Step): string {
     if (step.void) return t(step.given_on ? 'record.void.linked' : 'record.void')
     if (step.dissents) return t('record.dissents')
-    return step.late && !step.splits ? t('record.late') : ''
+    return step.late && !step.splits && !step.free_again ? t('record.late') : ''
   }
 </script>
 
@@ -35,8 +35,8 @@
 </Events>
 <Events title={t('record.steps')}>
   {#each record.steps as step, i (i)}
-    <Event icon={verdictIcons[step.verdict]} what={nameStep(step, !!record.document)} by={sign(nameAuthor(step), step.post, step.at)}
-      isVoid={step.void}>
+    <Event icon={verdictIcons[step.verdict]} what={record.object ? t('record.object') : nameStep(step, !!record.document)}
+      by={sign(nameAuthor(step), step.post, step.at)} isVoid={step.void}>
       {#if step.grounds?.length}<p>{step.grounds.map((ground) => t(`ground.${ground}`)).join(' · ')}</p>{/if}
       {#if step.note}<p><q><bdi>{step.note}</bdi></q></p>{/if}
       {#if step.kept}<Tag>{t('record.kept')}</Tag>{/if}

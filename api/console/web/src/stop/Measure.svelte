@@ -10,7 +10,7 @@
   let { record, form, choice }: { record: Standing; form: FollowUpForm; choice: Choice } = $props()
   const isPrint = $derived(choice === 'print')
   const isOnWord = $derived(form.isOnWord && record.instruction?.takes_word && choice !== 'escaped' && !isPrint)
-  const isInDoubt = $derived(record.instruction?.needs_owner || !session.me?.stamp.connected)
+  const isInDoubt = $derived(record.instruction?.needs_owner || record.instruction?.asks_call || !session.me?.stamp.connected)
   const label = $derived(isPrint ? 'handover.print' : form.savesAndPrints ? 'follow.print' : 'follow.save')
 </script>
 
@@ -34,6 +34,7 @@
     <p class="hint">{t('custody.alone.hint')}</p>
   {:else if isInDoubt && !isPrint && !isHarmless(choice)}
     <label class="check"><input type="checkbox" bind:checked={form.ownerAgreed} /> {t('follow.checked')}</label>
+    {#if record.instruction?.asks_call && !record.instruction.needs_owner && !form.ownerAgreed}<p class="hint">{t('follow.uncalled')}</p>{/if}
   {/if}
 </Act>
 

@@ -35,7 +35,7 @@
   function recordPrinted() {
     form.measure = 'handed_over'
     form.recipient = form.printedFor ?? ''
-    if (!record.instruction?.needs_owner && session.me?.stamp.connected) void form.save(record)
+    if (!record.instruction?.needs_owner && !record.instruction?.asks_call && session.me?.stamp.connected) void form.save(record)
   }
 </script>
 

@@ -1,6 +1,6 @@
 <!-- What the second line does next on a stop: the verdicts, the measure, or the form of the act that is under way. -->
 <script lang="ts">
-  import { Check, Split as Fork } from 'lucide'
+  import { Check, LockOpen, Split as Fork } from 'lucide'
   import { nameVerdict } from '../lead/verdict.svelte'
   import { isDismissal } from '../referral/standing'
   import { Icon, Line, type Schemas, session } from '../shell/kit'
@@ -42,8 +42,8 @@
 {#snippet denial()}<Verdicts {one} {record} />{/snippet}
 
 <Notices {one} {record} />
-{#if act === 'split' || act === 'join'}
-  <Split {one} {record} joins={act === 'join'} />
+{#if act === 'split' || act === 'join' || act === 'free'}
+  <Split {one} {record} {act} />
 {:else if act === 'wrong' && attachment}
   <WrongAttachment {one} {attachment} />
 {:else if act === 'absent'}
@@ -65,6 +65,9 @@
     {#if !(canClear && one.clearance.open)}
       <Measures {record} form={one.followUp} isStale={one.mustLookAgain} version={one.correction.saves}
         children={canDeny ? denial : undefined} />
+    {/if}
+    {#if decides && record.instruction?.can_say_free_again}
+      <Actions><button type="button" onclick={() => one.openAct('free')}><Icon of={LockOpen} />{t('free.title')}</button></Actions>
     {/if}
     {#if decides}<Review {one} {record} />{/if}
     {#if canClear}<Clearance {one} />{/if}

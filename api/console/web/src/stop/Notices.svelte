@@ -15,7 +15,6 @@
   const hasOwnOrder = $derived(!findOverride(record) && !isLedByOther(record))
   // The banner has the notice of a dissent.
   const notice = $derived(!(record.instruction?.has_dissent && hasOwnOrder) && record.instruction?.notice)
-  const alerts = $derived([notice && advice(notice), record.stolen_machine && t('record.stolen', { name: record.stolen_machine })])
   // On a node that is cut off, the notice already says to ask the owner.
   const remedy = $derived(!ending && now?.stamp.connected ? t('stale.check') : '')
   const doubts = $derived([
@@ -33,7 +32,7 @@
   <p>{t('changed.untold')}</p>
 {/snippet}
 
-{#each alerts.filter(Boolean) as text, i (i)}<div class="notice" role="alert"><Line tone="warn">{text}</Line></div>{/each}
+{#if notice}<div class="notice" role="alert"><Line tone="warn">{advice(notice)}</Line></div>{/if}
 {#each doubts.filter(Boolean) as text, i (i)}<div class="notice"><Line tone="warn">{text}</Line></div>{/each}
 {#if record.merged_from}<div class="notice"><Line icon={Info}>{t('record.merged')}</Line></div>{/if}
 {#if record.unsent}<div class="notice"><Line icon={WifiOff}>{t('queue.unsent')}</Line></div>{/if}

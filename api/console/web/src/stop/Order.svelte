@@ -45,7 +45,7 @@
     if (findOverride(record)) return wordInstruction(record)
     if (record.status === 'possible') return wordComparison()
     if (instruction?.order === 'act' && instruction.action) return wordHit(instruction.action)
-    return isAbsent(record) ? { heading: nameStatus(record), text: told } : wordInstruction(record)
+    return isAbsent(record) || record.object ? { heading: nameStatus(record), text: told } : wordInstruction(record)
   })
 </script>
 

@@ -5,6 +5,7 @@
   import Actions from '../ui/Actions.svelte'
   import Entry from './Entry.svelte'
   import InFavour from './InFavour.svelte'
+  import Marks from './Marks.svelte'
   import { describeReport, nameReport } from './reports'
   import { t } from './words'
 
@@ -78,6 +79,7 @@
       {#if r.cleared_until}<Tag tone="good" icon={ShieldCheck}>{t('reports.cleared', { time: moment(r.cleared_until) })}</Tag>{/if}
     </div>
     <InFavour lines={r.in_favour} />
+    <Marks of={r.warnings} />
   </div>
   {#if entry && isOpen}<Entry {entry} />{/if}
   <Problem of={problem} />

@@ -1,4 +1,4 @@
-<!-- Takes a wrong "same traveller" back or, with joins, a wrong split. -->
+<!-- Says which stops met one traveller: it splits a stop, joins two, or takes this traveller for the one of an earlier handover. -->
 <script lang="ts">
   import { Sending } from '../office/send.svelte'
   import { answer, api, moment, type Schemas, to } from '../shell/kit'
@@ -8,7 +8,7 @@
   import type { Opened } from './record.svelte'
   import { t } from './words'
 
-  let { one, record, joins }: { one: Opened; record: Schemas['Adjudication']; joins: boolean } = $props()
+  let { one, record, act }: { one: Opened; record: Schemas['Adjudication']; act: 'split' | 'join' | 'free' } = $props()
   const sending = new Sending()
   let ticket = $state('')
   const cancel = () => one.closeActs()
@@ -26,7 +26,10 @@
   }
 </script>
 
-{#if joins}
+{#if act === 'free'}
+  <Act title={t('free.title')} label={t('free.go')} isBusy={sending.busy} problem={sending.problem} {cancel}
+    save={() => send({ free_again: true })}><p>{t('free.help')}</p></Act>
+{:else if act === 'join'}
   <Act title={t('join.title')} label={t('join.go')} isBusy={sending.busy} problem={sending.problem} {cancel}
     save={() => send({ same_as: ticket.trim() })}>
     <label>{t('join.ticket')}<input bind:value={ticket} inputmode="numeric" minlength="6" maxlength="7" required /></label>

@@ -16,6 +16,7 @@ export const isAbsent = ({ status, steps }: Schemas['Adjudication']) =>
 /** Words one verdict of a record. */
 export function nameStep(step: Schemas['VerdictStep'], onDocument: boolean): string {
   if (step.splits) return t('split.step')
+  if (step.free_again) return t('free.title')
   return step.did_not_come ? t('absent.said') : nameVerdict(step.verdict, onDocument)
 }
 
@@ -23,6 +24,7 @@ export function nameStep(step: Schemas['VerdictStep'], onDocument: boolean): str
 export function nameStatus(record: Schemas['Adjudication']): string {
   if (record.attention === 'skipped') return t(record.unsettled ? 'attention.question' : 'attention.skipped')
   if (isAbsent(record)) return t('absent.said')
+  if (record.object) return t('record.object')
   const last = record.follow_ups?.at(-1)
   return nameVerdict(record.status, !!record.document) + (last ? ` · ${nameMeasure(last.measure, last.escaped)}` : '')
 }

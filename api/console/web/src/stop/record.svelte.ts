@@ -116,7 +116,7 @@ class CheckedVerdict extends VerdictForm {
 }
 
 export type Tab = 'warrants' | 'papers' | 'history'
-export type RareAct = 'split' | 'join' | 'wrong' | 'absent'
+export type RareAct = 'split' | 'join' | 'free' | 'wrong' | 'absent'
 
 /** One record of the queue, with what is typed about it. It outlives the lock. */
 export class Opened {

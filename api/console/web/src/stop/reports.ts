@@ -6,7 +6,8 @@ import { advice, moment, type Schemas } from '../shell/kit'
 import { t } from './words'
 
 /** Says what has become of a report's traveller. */
-export function nameReport({ verdict, did_not_come, on_document, measure, escaped }: Schemas['HitReport']): string {
+export function nameReport({ verdict, did_not_come, on_document, measure, escaped, object }: Schemas['HitReport']): string {
+  if (object) return t('record.object')
   return join(did_not_come ? t('absent.said') : nameVerdict(verdict, on_document), measure && nameMeasure(measure, escaped))
 }
 

@@ -49,12 +49,11 @@ export function listDoubts(a: Adjudication, records?: Adjudication[]): RowTag[] 
   const ending = a.block ? 'blocked' : readEnding(a)
   const conflict = listSameStop(a, records).find((other) => other.conflict)?.conflict
   return [
-    ...(group === 'decided' ? [] : listNotes(a).map(({ kind, text }) => word('queue.note', kind, advice(text)))),
+    ...listNotes(a).map(({ kind, text, brief }) => (brief ? advice(brief) : group !== 'decided' && word('queue.note', kind, advice(text)))),
     !findRowOrder(a) && ending && t(`ending.${ending}`),
     conflict && t(`conflict.${conflict}`),
     now?.may_have_expired && t('card.doubt'),
     a.discreet && !a.minor && t('queue.discreet'),
-    a.stolen_machine && t('record.stolen', { name: a.stolen_machine }),
     a.predates_restore ? t('record.restored') : a.history_gap && t('record.gap'),
     a.attention === 'dismissed' && t(a.overruled ? 'attention.overruled' : 'attention.dismissed'),
     a.instruction?.order === 'act' && group !== 'held' && !a.follow_ups?.length && t('follow.missing'),

@@ -5,7 +5,7 @@ import { readFacts } from '../referral/facts'
 import type { Standing } from '../referral/standing'
 
 type Warning = Schemas['StopWarning']
-const isNote = ({ kind }: Warning) => kind === 'already_arrested' || kind === 'cleared_document'
+const isNote = ({ kind, brief }: Warning) => !!brief || kind === 'already_arrested' || kind === 'cleared_document'
 
 /** Lists what one must know before approaching the traveller, from all his leads and from his papers. */
 export function listDangers(record: Standing, ofPapers: Warning[] = []): string[] {
@@ -16,7 +16,7 @@ export function listDangers(record: Standing, ofPapers: Warning[] = []): string[
   return [...new Set([...given, ...ofPapers].map(({ text }) => advice(text)))]
 }
 
-/** Lists an earlier arrest or clearance. These concern the comparison, and are no danger. */
+/** Lists an earlier arrest or clearance, and the marks of the stop. None of these is a danger. */
 export const listNotes = (record: Standing) => record.view?.warnings?.filter(isNote) ?? []
 
 export const isSpecimen = (record: Standing) => Boolean(record.view?.warnings?.some(({ kind }) => kind === 'specimen'))

@@ -1,7 +1,7 @@
 <!-- The first four figures that the reader's role has. -->
 <script lang="ts">
   import { horizonDays } from '../list/review/horizon'
-  import { age, number, type Schemas, session, Stat, t, to } from '../office/kit'
+  import { age, join, number, type Schemas, session, Stat, t, to } from '../office/kit'
   import { formatCount } from './counts'
   import { isTroubled, type Present, type Unit } from './units'
 
@@ -24,7 +24,9 @@
   const stats = $derived([
     session.may('statistics.exact') && {
       label: t('stat.searches'), figure: day ? formatCount(day.all, 'searches') : '–', href: to('today', 'activity'),
-      note: day && t('stat.referrals', { n: formatCount(day.all, 'referrals') }),
+      note: day && join(
+        t('stat.referrals', { n: formatCount(day.all, 'referrals') }), day.specimens && t('today.specimens', { n: day.specimens }),
+      ),
     },
     decides && { label: t('stat.waiting'), figure: format(waiting?.length), note: describeFirst(waiting), href: queueAddress },
     (decides || session.may('entries.write')) &&

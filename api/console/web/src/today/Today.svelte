@@ -14,7 +14,7 @@
   import { sortTasks } from './task'
   import Tasks from './Tasks.svelte'
   import { listPresent, listTravellerTasks } from './travellers'
-  import { arrangePosts, listEdgePosts, listPartners, listServers } from './units'
+  import { arrangePosts, doubtUnit, listEdgePosts, listPartners, listServers, type Unit } from './units'
   import { listUpkeep } from './upkeep'
   import { cluster, edgePosts, listSources, partners, readCountry, toCall } from './watch.svelte'
 
@@ -36,9 +36,10 @@
 
   const [status, day] = $derived([cluster.value?.data, counts.value?.data])
   const calls = $derived(toCall.value?.data.items)
-  const servers = $derived(status && !status.home ? listServers(status, day) : [])
-  const edges = $derived(listEdgePosts({ edges: edgePosts.value?.data.items, toCall: calls, day }))
-  const abroad = $derived(status ? listPartners(status, partners.value?.data.items, calls) : [])
+  const doubt = (units: Unit[]) => (cluster.problem ? units.map(doubtUnit) : units)
+  const servers = $derived(doubt(status && !status.home ? listServers(status, day) : []))
+  const edges = $derived(doubt(listEdgePosts({ edges: edgePosts.value?.data.items, toCall: calls, day })))
+  const abroad = $derived(doubt(status ? listPartners(status, partners.value?.data.items, calls) : []))
   const knowsPosts = $derived(!status?.home && !!(day ?? edgePosts.value))
   const present = $derived(listPresent(decides && queue.records ? queue.cards : undefined, stops.value?.data))
   const isLive = $derived(queue.live && session.me?.stamp.connected && status?.stamp.connected !== false)

@@ -1,4 +1,5 @@
-import { lang, moment, type Schemas, t } from '../office/kit'
+import { timeOfDay } from '../lib/words.svelte'
+import { lang, type Schemas, t } from '../office/kit'
 
 type Post = Schemas['PostActivity']
 
@@ -14,7 +15,7 @@ export function formatCount(post: Post, measure: Measure, counts = post.total): 
 }
 
 /** Writes when an hour of the day starts, on the device's clock. */
-export const formatHour = (day: Schemas['Today'], hour: number) => moment(Date.parse(day.since) + hour * 3_600_000).slice(-5)
+export const formatHour = (day: Schemas['Today'], hour: number) => timeOfDay(Date.parse(day.since) + hour * 3_600_000).slice(0, 5)
 
 /** Finds a post by its name. null stands for all posts together. */
 export const findPost = (day: Schemas['Today'], name: string | null) => day.posts.find((p) => (p.post ?? '') === name) ?? day.all

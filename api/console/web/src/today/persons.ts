@@ -30,8 +30,8 @@ function describeStops(stops: Stop[]): string {
     travellers.set(key, [...(travellers.get(key) ?? []), stop])
   }
   return [...travellers.values()].map((same) => {
-    const inFavour = [...new Set(same.flatMap((stop) => stop.in_favour ?? []).map(advice))].join(', ')
-    return describePlace(same[0]!) + (inFavour && ` (${inFavour})`)
+    const doubts = same.flatMap((stop) => [...(stop.in_favour ?? []), ...(stop.warnings ?? []).map((one) => one.brief ?? one.text)])
+    return describePlace(same[0]!) + (doubts.length ? ` (${[...new Set(doubts.map(advice))].join(', ')})` : '')
   }).join(' · ')
 }
 
@@ -55,6 +55,7 @@ export function listPersonTasks({ items, list_again = [], ended = [] }: StopList
   const name = (stop: Stop) => ({ name: nameEntry(stop) })
   return keepFirst([
     ...makeRows(items.filter((stop) => stop.held_twice), (stop) => urge(t('today.twice.task', name(stop)))),
+    ...makeRows(items.filter((stop) => stop.to_check), (stop) => urge(t('today.check.task', name(stop)), advice(stop.to_check!))),
     ...makeRows(items.filter((stop) => stop.calls_owner), (stop) => urge(`${nameEntry(stop)} · ${describeCall(stop)}`)),
     ...makeRows(ended.filter((stop) => stop.task), (stop) => urge(t('today.arrests.escape', name(stop)))),
     ...makeRows(list_again, (stop) => urge(t('today.arrests.relist', name(stop)), explainRelisting(stop))),
@@ -62,7 +63,8 @@ export function listPersonTasks({ items, list_again = [], ended = [] }: StopList
   ])
 }
 
-function describeEnding({ outcome, measure, escaped, partner, post, at }: Stop): string {
+function describeEnding({ outcome, measure, escaped, partner, post, at, title }: Stop): string {
+  if (title && (outcome === 'freed' || outcome === 'handed_over_before' || (!measure && outcome !== 'seen'))) return advice(title)
   if (measure && outcome !== 'seen') return nameMeasure(measure, escaped)
   const place = [post, partner && country(partner)].filter(Boolean).join(', ')
   return t('today.seen', { at: moment(at), place: place || t('status.nopost') })

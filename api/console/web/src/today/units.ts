@@ -14,6 +14,9 @@ export type Unit = { name: string; tone: Tone; state?: string; icon?: IconNode; 
 /** A traveller who is at a post. since is in Unix milliseconds. */
 export type Present = { post: string; isHeld: boolean; since: number }
 
+/** After so many milliseconds without contact, a post is no longer shown as in order. */
+const quietAfter = 120_000
+
 export const isTroubled = ({ tone }: Unit): boolean => tone === 'danger' || tone === 'warn'
 const since = (at: string): string => age(session.nodeNow - Date.parse(at))
 
@@ -65,8 +68,15 @@ function describeEdgePost(name: string, { edges, toCall, day }: PostNews): Unit 
     return report(tone, t(has('nobody_decides') ? 'unit.nobody' : 'unit.trouble'), problems[0].text, problems[0].note)
   }
   const isUnknown = post ? post.condition !== 'ok' : gap?.verdicts
-  return isUnknown ? { name, href, tone: 'plain', icon: CircleQuestionMark } : { name, href, tone: 'good' }
+  if (isUnknown) return { name, href, tone: 'plain', icon: CircleQuestionMark }
+  const isQuiet = heardAt && session.nodeNow - Date.parse(heardAt) > quietAfter
+  if (isQuiet) return { name, href, tone: 'plain', icon: CircleQuestionMark, state: t('unit.quiet', { age: since(heardAt) }) }
+  return { name, href, tone: 'good' }
 }
+
+/** Takes back the good state of a unit, for a page that could not be refreshed. */
+export const doubtUnit = (unit: Unit): Unit =>
+  unit.tone === 'good' ? { ...unit, tone: 'plain', icon: CircleQuestionMark, state: unit.state && t('today.unknown') } : unit
 
 export function listEdgePosts(news: PostNews): Unit[] {
   const names = [

@@ -15,6 +15,7 @@ function checkEntries({ deadlines, alerts, home }: Status): Task[] {
   if (home || !session.may('entries.read')) return []
   const mayWrite = session.may('entries.write')
   const counts = [
+    ['ran_out', deadlines?.ran_out, mayWrite ? 'due' : 'review'],
     ['drafts', deadlines?.drafts, 'drafts'],
     ['overdue', deadlines?.review_overdue, mayWrite ? 'due' : 'review'],
     ['review', deadlines?.review_due_soon, mayWrite ? 'due' : 'review'],
@@ -24,8 +25,10 @@ function checkEntries({ deadlines, alerts, home }: Status): Task[] {
     ['displaced', alerts?.displaced, 'displaced'],
   ] as const
   const note = mayWrite ? undefined : t('today.fix.admin')
-  const tasks = counts.flatMap(([kind, n = 0, page]) =>
-    only(n, { tone: 'calm', icon: List, title: t(`today.entries.${kind}`, { n, days: horizonDays }), note, href: to('entries', page) }))
+  const tasks = counts.flatMap(([kind, n = 0, page]) => only(n, {
+    tone: kind === 'ran_out' ? 'warn' : 'calm', icon: List, title: t(`today.entries.${kind}`, { n, days: horizonDays }), note,
+    href: to('entries', page),
+  }))
   return [...tasks, ...only(mayWrite && !(deadlines && alerts), { tone: 'calm', icon: List, title: t('today.entries.uncounted') })]
 }
 

@@ -44,7 +44,7 @@
             {#if tab === 'posts'}{@render posts(status.home)}
             {:else if tab === 'backup'}<Backup {status} />
             {:else if tab === 'faces'}<Faces {status} {changed} />
-            {:else}<Servers {status} {changed} />{/if}
+            {:else}<Servers {status} {changed} isStale={!!cluster.problem} />{/if}
           {/snippet}
         </PageTabs>
       {/if}

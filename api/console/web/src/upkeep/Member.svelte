@@ -6,17 +6,17 @@
   import Stolen from './Stolen.svelte'
 
   type Removed = (name: string, travellers: string | null) => void
-  type Props = { member: Schemas['Member']; status: Schemas['ClusterStatus']; changed: () => unknown; removed: Removed }
-  let { member, status, changed, removed }: Props = $props()
+  type Props = { member: Schemas['Member']; status: Schemas['ClusterStatus']; changed: () => unknown; removed: Removed; isStale: boolean }
+  let { member, status, changed, removed, isStale }: Props = $props()
   const { id, name, disk, lag, provisional, list_age_ms: listAge, fetched_percent: fetched } = $derived(member)
   const icons = { lead: Crown, promote: Vote, remove: Trash2, stolen: ShieldAlert }
   type Step = keyof typeof icons
   let step = $state<Step>()
   const close = () => (step = undefined)
   const isHere = $derived(id === status.node.id)
-  const answers = $derived(member.reachable ?? (isHere || undefined))
+  const answers = $derived(isStale ? undefined : (member.reachable ?? (isHere || undefined)))
   const isOld = $derived((listAge ?? 0) > maxListAge)
-  const role = $derived(id === status.leader ? 'leader' : member.voting ? 'voter' : member.role === 'voter' ? 'joining' : 'nonvoter')
+  const role = $derived(id === status.leader && !isStale ? 'leader' : member.voting ? 'voter' : member.role === 'voter' ? 'joining' : 'nonvoter')
   const tone = $derived(answers === false ? 'danger' : isOld || (disk && disk !== 'healthy') ? 'warn' : answers ? 'good' : 'plain')
   const note = $derived(join(
     t(`node.${role}`), listAge !== undefined && (isOld ? t('node.age') + colon() + age(listAge) : answers && t('node.fresh')),

@@ -17,6 +17,13 @@
   const describeAge = (at?: string) => (at ? shortenAge(session.now - Date.parse(at)) : '–')
   const toCall = startReading(() => answer(api.GET('/v1/posts-to-call')))
   let phone = $state('')
+
+  /** Only the post knows what waits there, so the figure is as of its last contact. */
+  function describeUnsent({ report, asked_at: at, problems }: Schemas['EdgePost']): string {
+    if (!report || !at) return t('fleet.unreported')
+    const isSilent = problems?.some(({ code }) => code === 'silent')
+    return t(isSilent ? 'fleet.unknown.since' : 'fleet.as_of', { n: number(report.unsent), at: moment(at) })
+  }
 </script>
 
 {#if post}
@@ -60,7 +67,7 @@
               ]} />
             </Card>
             <Card title={t('page.gives')}>
-              <Facts of={[[t('fleet.waiting'), report ? number(report.unsent) : t('fleet.unreported')]]} />
+              <Facts of={[[t('fleet.waiting'), describeUnsent(post)]]} />
               {#if report?.provisional}<p>{t('node.provisional', { n: report.provisional })}</p>{/if}
             </Card>
           </div>

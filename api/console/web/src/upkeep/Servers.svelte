@@ -8,7 +8,8 @@
   import Member from './Member.svelte'
   import Token from './Token.svelte'
 
-  let { status, changed }: { status: Schemas['ClusterStatus']; changed: () => Promise<void> } = $props()
+  // isStale tells that the status could not be read again.
+  let { status, changed, isStale }: { status: Schemas['ClusterStatus']; changed: () => Promise<void>; isStale: boolean } = $props()
   const mayManage = $derived(session.may('cluster.manage'))
   const { quorum, disk } = $derived(status)
   let removals = $state<{ name: string; erasure: 'erased' | 'kept' | 'unconfirmed' }[]>([])
@@ -22,7 +23,7 @@
   <div>
     <Card title={t('audit.kind.cluster')}>
       {#snippet aside()}{#if mayManage}<Token />{/if}{/snippet}
-      {#if quorum && !status.home}
+      {#if quorum && !status.home && !isStale}
         {@const { answering, needed, voters } = quorum}
         {@const state = answering < needed ? 'lost' : answering === needed ? 'edge' : 'good'}
         <Note tone={({ lost: 'danger', edge: 'warn', good: 'good' } as const)[state]}>{t(`quorum.${state}`, { answering, voters })}</Note>
@@ -32,7 +33,7 @@
         <Note role="status" tone={erasure === 'erased' ? 'good' : 'warn'}>{t(`removed.${erasure}`, { name })} {t('removed.disk')}</Note>
       {/each}
       <ul class="rows">
-        {#each status.members as member (member.id)}<Member {member} {status} {changed} {removed} />{/each}
+        {#each status.members as member (member.id)}<Member {member} {status} {changed} {removed} {isStale} />{/each}
       </ul>
     </Card>
     <Notices notices={status.exports} />

@@ -1,6 +1,6 @@
 <!-- The keys with which programs use the API. -->
 <script lang="ts">
-  import { answer, api, Ask, day, Input, type Reading, type Schemas, Secret, Sending, Shown, t, Table, Tag } from '../../office/kit'
+  import { answer, api, Ask, day, Input, type Reading, type Schemas, Secret, Sending, session, Shown, t, Table, Tag } from '../../office/kit'
   import { once } from '../../office/once.svelte'
   import { listRoles } from './list'
   import Post from './Post.svelte'
@@ -46,6 +46,7 @@
       <td>{t(`role.${k.role}`)}{#if k.post}<span class="note"><bdi>{k.post}</bdi></span>{/if}</td>
       <td>
         {#if k.unconfirmed}<Tag tone="warn">{t('account.unconfirmed')}</Tag>
+        {:else if !k.revoked && k.expires_at && Date.parse(k.expires_at) <= session.nodeNow}<Tag tone="plain">{t('key.expired')}</Tag>
         {:else}<Tag tone={k.revoked ? 'plain' : 'good'}>{t(k.revoked ? 'revoked' : 'account.active')}</Tag>{/if}
         {#if k.maker_gone}<Tag tone="warn">{t('key.maker_gone')}</Tag>
         {:else if k.outlives_maker}<span class="note">{t('key.outlives')}</span>{/if}

@@ -43,6 +43,7 @@ export default {
   'key.secret': 'New key',
   'key.secret.help': 'Copy it to the system now. It will not be shown again.',
   'key.lost': 'The key was created, but its secret did not arrive. Revoke it and create another.',
+  'key.expired': 'Expired',
   'keys.left': 'These keys still work, although their creator has lost access: {labels}. Replace or revoke them.',
   'keys.title': 'API keys',
   'keys.help': 'For programs that connect to Vigie, never for people.',

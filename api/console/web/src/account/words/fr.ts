@@ -43,6 +43,7 @@ export default {
   'key.secret': 'Nouvelle clé',
   'key.secret.help': 'À placer dans la machine maintenant : elle n’est montrée qu’ici.',
   'key.lost': 'La clé a été créée, mais son secret s’est perdu en route : révoquez-la et créez-en une autre.',
+  'key.expired': 'Expirée',
   'keys.left': 'Ces clés restent valables, alors que leur auteur n’a plus accès : {labels}. Remplacez-les ou révoquez-les.',
   'keys.title': 'Clés d’API',
   'keys.help': 'Pour un programme qui interroge Vigie, jamais pour une personne.',

@@ -43,6 +43,7 @@ export default {
   'key.secret': 'Nova chave',
   'key.secret.help': 'Copie-a agora para o sistema. Não voltará a ser mostrada.',
   'key.lost': 'A chave foi criada, mas o segredo perdeu-se no caminho: revogue-a e crie outra.',
+  'key.expired': 'Expirada',
   'keys.left': 'Estas chaves continuam válidas, mas o autor já não tem acesso: {labels}. Substitua-as ou revogue-as.',
   'keys.title': 'Chaves de API',
   'keys.help': 'Para programas que se ligam ao Vigie, nunca para pessoas.',

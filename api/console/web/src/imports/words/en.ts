@@ -14,6 +14,7 @@ export default {
   'leaving.reason': 'No longer wanted according to {file}',
   'leaving.undo': 'Undoing the import lists them again, but an order to release stands.',
   'leaving.refused': 'Not withdrawn: {n}. Check the file again.',
+  'leaving.handed_over': 'Somebody was handed over to an authority: {place}, {day}',
   'vanished.question': 'Is this {name}, whom the file no longer has, or somebody else, such as a twin? That entry stays for now.',
   'relisted.yes': 'Listed again: {n}.',
   'relisted.no': 'Not listed again, because erased or entered anew: {n}.',

@@ -14,6 +14,7 @@ export default {
   'leaving.reason': 'N’est plus recherché selon {file}',
   'leaving.undo': 'Annuler l’import les réinscrit, mais un ordre de libération reste valable.',
   'leaving.refused': 'Non retirées : {n}. Revérifiez le fichier.',
+  'leaving.handed_over': 'Une personne a été remise à une autorité : {place}, {day}',
   'vanished.question': 'Est-ce {name}, que le fichier ne contient plus, ou un autre, tel un jumeau ? Sa fiche reste en attendant.',
   'relisted.yes': 'Fiches réinscrites : {n}.',
   'relisted.no': 'Non réinscrites, car effacées ou saisies à nouveau : {n}.',

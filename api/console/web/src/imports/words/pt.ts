@@ -14,6 +14,7 @@ export default {
   'leaving.reason': 'Já não é procurado segundo {file}',
   'leaving.undo': 'Anular a importação volta a inscrevê-las, mas uma ordem de libertação mantém-se.',
   'leaving.refused': 'Não retiradas: {n}. Verifique de novo o ficheiro.',
+  'leaving.handed_over': 'Uma pessoa foi entregue a uma autoridade: {place}, {day}',
   'vanished.question': 'É {name}, que o ficheiro já não contém, ou outra pessoa, como um gémeo? A sua ficha mantém-se por agora.',
   'relisted.yes': 'Fichas reinscritas: {n}.',
   'relisted.no': 'Não reinscritas, por terem sido apagadas ou criadas de novo: {n}.',

@@ -1,11 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { answer, api, Form, Input, Note, Refused, type Schemas, Sending, t, to } from '../../office/kit'
+  import { advice, answer, api, Form, Input, Note, Refused, type Schemas, Sending, t, to } from '../../office/kit'
   import End from '../../person/ending/End.svelte'
   import Facts from '../../person/Facts.svelte'
   import { instant, through } from '../../person/form/draft.svelte'
   import { describePlace } from '../../person/stops'
   import InFavour from '../../stop/InFavour.svelte'
+  import Marks from '../../stop/Marks.svelte'
   import { type Due, proposeDates } from './due'
   import { horizonDays } from './horizon'
 
@@ -68,6 +69,8 @@
       <Note>
         <strong>{t(stop.measure ? 'due.why.arrest' : 'stops.held')}</strong> · {describePlace(stop)}
         <InFavour lines={stop.in_favour} />
+        <Marks of={stop.warnings} />
+        {#if stop.to_check}<p>{advice(stop.to_check)}</p>{/if}
       </Note>
     {:else}
       <Note><strong>{t(`due.why.${due.why}`, { days: horizonDays })}</strong></Note>

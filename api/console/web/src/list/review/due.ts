@@ -3,14 +3,15 @@ import { readStops } from '../../person/stops'
 import { horizonDays } from './horizon'
 
 /** An entry that its owner must assess, and why. */
-export type Due = { id: string; why: 'arrest' | 'ending' | 'review'; arrests?: Schemas['Stop'][] }
+export type Due = { id: string; why: 'arrest' | 'ran_out' | 'ending' | 'review'; arrests?: Schemas['Stop'][] }
 
 const dayMillis = 86_400_000
 
 /** How many due entries are read at a time. Reading them all would count as looking through the list. */
 const batchSize = 50
 
-export function explainDue({ id, expires_at }: Schemas['EntrySummary']): Due {
+export function explainDue({ id, expires_at, status }: Schemas['EntrySummary']): Due {
+  if (status === 'expired') return { id, why: 'ran_out' }
   return { id, why: Date.parse(expires_at) - session.nodeNow <= horizonDays * dayMillis ? 'ending' : 'review' }
 }
 

@@ -84,6 +84,7 @@ export default {
   'due.sheet': 'Review in a sheet',
   'due.sheet.help': 'For each person, write your decision and your assessment. Then import the sheet.',
   'due.twice': 'Two travellers are held as this person: one of them is innocent. Call the posts before you decide.',
+  'due.why.ran_out': 'Ran out without a decision: raises no lead any more',
   'many.title': 'Change several entries',
   'many.help': 'Only your own current entries change. Nothing is written until you confirm.',
   'many.which': 'Which entries',

@@ -93,6 +93,7 @@ export default {
   'due.sheet': 'Revoir dans un tableau',
   'due.sheet.help': 'Pour chaque personne, écrivez votre décision et votre appréciation. Importez ensuite le tableau.',
   'due.twice': 'Deux voyageurs sont retenus comme cette personne : l’un est innocent. Appelez les postes avant de décider.',
+  'due.why.ran_out': 'A expiré sans décision : ne donne plus de piste',
   'many.title': 'Modifier plusieurs fiches',
   'many.help': 'Seules vos fiches en cours changent. Rien n’est écrit avant votre accord.',
   'many.which': 'Quelles fiches',

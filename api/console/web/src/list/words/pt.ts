@@ -89,6 +89,7 @@ export default {
   'due.sheet': 'Rever numa folha',
   'due.sheet.help': 'Para cada pessoa, escreva a sua decisão e a sua avaliação. Depois importe a folha.',
   'due.twice': 'Dois viajantes estão retidos como esta pessoa: um é inocente. Ligue aos postos antes de decidir.',
+  'due.why.ran_out': 'Expirou sem decisão: já não dá pistas',
   'many.title': 'Alterar várias fichas',
   'many.help': 'Só mudam as suas fichas em curso. Nada é gravado antes da sua confirmação.',
   'many.which': 'Que fichas',

@@ -9,4 +9,10 @@ export default {
   'objects.user': 'Check whoever uses it',
   'objects.spelling': 'Spellings vary, and two boats may share a name: compare the registration too.',
   'objects.boat.hint': 'Give the whole name, with its number. Try the registration too.',
+  'sighting.name': 'Name of whoever has it (optional)',
+  'sighting.number': 'Number of their document (optional)',
+  'sighting.note': 'Note, without names (optional)',
+  'sighting.hint': 'Kept for a year at most. The name and the note do not leave the country.',
+  'sighting.go': 'Report this sighting',
+  'sighting.done': 'The sighting is noted for the owner.',
 }

@@ -9,4 +9,10 @@ export default {
   'objects.user': 'Contrôler son utilisateur',
   'objects.spelling': 'L’orthographe peut varier, et deux embarcations porter le même nom : comparez aussi l’immatriculation.',
   'objects.boat.hint': 'Donnez le nom entier, avec son numéro. Essayez aussi l’immatriculation.',
+  'sighting.name': 'Nom de la personne qui l’a (facultatif)',
+  'sighting.number': 'Numéro de son document (facultatif)',
+  'sighting.note': 'Remarque, sans nom (facultative)',
+  'sighting.hint': 'Gardé un an au plus. Le nom et la remarque ne quittent pas le pays.',
+  'sighting.go': 'Signaler ce passage',
+  'sighting.done': 'Le passage est noté pour le service signalant.',
 }

@@ -9,4 +9,10 @@ export default {
   'objects.user': 'Controlar quem o utiliza',
   'objects.spelling': 'A grafia pode variar, e duas embarcações ter o mesmo nome: compare também a matrícula.',
   'objects.boat.hint': 'Indique o nome inteiro, com o seu número. Tente também a matrícula.',
+  'sighting.name': 'Nome de quem o tem (facultativo)',
+  'sighting.number': 'Número do seu documento (facultativo)',
+  'sighting.note': 'Nota, sem nomes (facultativa)',
+  'sighting.hint': 'Guardado um ano no máximo. O nome e a nota não saem do país.',
+  'sighting.go': 'Comunicar esta passagem',
+  'sighting.done': 'A passagem fica registada para o serviço emissor.',
 }

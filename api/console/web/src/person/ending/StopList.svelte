@@ -1,7 +1,8 @@
 <script lang="ts">
   import { Note, type Schemas, t } from '../../office/kit'
   import InFavour from '../../stop/InFavour.svelte'
-  import { describeCall, describePlace } from '../stops'
+  import Marks from '../../stop/Marks.svelte'
+  import { describeCall, describePlace, nameWhereabouts } from '../stops'
 
   // Who waits or is held. With `named`, the stops are on several entries.
   let { stops, named = false }: { stops: Promise<Schemas['StopList']>; named?: boolean } = $props()
@@ -12,12 +13,13 @@
 {:then { items, hidden }}
   {#each items as stop (stop.id)}
     <Note>
-      <strong>{t(stop.held ? 'stops.held' : 'stops.waiting')}</strong> · {describePlace(stop)}
+      <strong>{nameWhereabouts(stop)}</strong> · {describePlace(stop)}
       {#if named}· <bdi>{stop.entry_name ?? stop.entry_id}</bdi>{/if}
-      {#if stop.measure}· {t(`measure.${stop.measure}`)}{/if}
+      {#if stop.measure && stop.held}· {t(`measure.${stop.measure}`)}{/if}
       {#if stop.calls_owner}· {describeCall(stop)}{/if}
       {#if stop.held_twice}<br /><strong>{t('stops.twice')}</strong>{/if}
       <InFavour lines={stop.in_favour} />
+    <Marks of={stop.warnings} />
     </Note>
   {/each}
   {#if hidden}<Note>{t('stops.hidden', { n: hidden })}</Note>

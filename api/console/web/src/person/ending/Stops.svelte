@@ -1,14 +1,14 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { country, listed, Note, t } from '../../office/kit'
-  import { listPartnersToCall, readStops } from '../stops'
+  import { describePlace, listHeldOnOthers, listPartnersToCall, locateStop, readStops } from '../stops'
   import PostsToCall from './PostsToCall.svelte'
   import StopList from './StopList.svelte'
 
   // Who waits or is held on an entry that is about to end, and which partners must be phoned.
   let { id }: { id: string } = $props()
   const stops = untrack(() => readStops(id))
-  const answers = untrack(() => Promise.allSettled([stops, listPartnersToCall(id)]))
+  const answers = untrack(() => Promise.allSettled([stops, listPartnersToCall(id), listHeldOnOthers(id)]))
   let isSettled = false
   void answers.then(() => (isSettled = true))
 
@@ -19,8 +19,11 @@
 <div role="status">
   {#await answers}
     <p>{t('stops.reading')}</p>
-  {:then [, partners]}
+  {:then [, partners, others]}
     <StopList {stops} />
+    {#each others.status === 'fulfilled' ? others.value : [] as stop (stop.id)}
+      <Note><strong>{t('stops.other_warrant')}</strong> · {describePlace(locateStop(stop))}</Note>
+    {/each}
     {#if partners.status === 'rejected'}
       <Note>{t('stops.partners')}</Note>
     {:else if partners.value.length}

@@ -104,6 +104,8 @@ export default {
   'today.faces.off': 'La recherche par visage est suspendue',
   'today.incident': 'Incident à traiter avant le {at}',
   'today.exports': '{n, plural, one {# export} other {# exports}} de la liste en 30 jours',
+  'today.entries.ran_out': '{n, plural, one {# fiche a expiré} other {# fiches ont expiré}} sans décision',
+  'today.check.task': '{name} : un contrôle est à vérifier',
   'clock.ask': 'Sommes-nous le {date} ?',
   'clock.ends':
     '{n, plural, =0 {Aucune fiche ne prendra} one {# fiche prendra} other {# fiches prendront}} fin. Il faudra peut-être vous reconnecter.',
@@ -126,6 +128,7 @@ export default {
   'unit.held': '{n, plural, one {# retenu} other {# retenus}} depuis {age}',
   'unit.waiting': '{n} en attente',
   'unit.heard': 'En contact',
+  'unit.quiet': 'Entendu il y a {age}',
   'stat.searches': 'Contrôles, 24 h',
   'stat.referrals': '{n} en 2e ligne',
   'stat.waiting': 'En deuxième ligne',

@@ -47,6 +47,8 @@ export default {
   'fleet.phone.change': 'Change the phone number',
   'fleet.homes': 'The home’s addresses',
   'fleet.calibration': 'Calibration',
+  'fleet.as_of': '{n}, as of {at}',
+  'fleet.unknown.since': 'Unknown since {at} (then {n})',
   'removed.erased': '{name} is removed, and has erased its copies of travellers.',
   'removed.kept':
     '{name} is removed, but still holds travellers that it could not hand over or erase. It shows them to nobody. Have the second ' +

@@ -47,6 +47,8 @@ export default {
   'fleet.phone.change': 'Changer le téléphone',
   'fleet.homes': 'Adresses du centre',
   'fleet.calibration': 'Étalonnage',
+  'fleet.as_of': '{n}, au {at}',
+  'fleet.unknown.since': 'Inconnu depuis le {at} (alors {n})',
   'removed.erased': '{name} est exclu et a effacé ses copies des voyageurs.',
   'removed.kept':
     '{name} est exclu, mais détient encore des voyageurs qu’il n’a pu remettre ou effacer. Il ne les montre à personne. Faites ' +

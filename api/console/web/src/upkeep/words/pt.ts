@@ -47,6 +47,8 @@ export default {
   'fleet.phone.change': 'Mudar o telefone',
   'fleet.homes': 'Endereços do centro',
   'fleet.calibration': 'Calibração',
+  'fleet.as_of': '{n}, em {at}',
+  'fleet.unknown.since': 'Desconhecido desde {at} (então {n})',
   'removed.erased': '{name} foi removido e apagou as suas cópias dos viajantes.',
   'removed.kept':
     '{name} foi removido, mas ainda tem viajantes que não conseguiu entregar ou apagar. Não os mostra a ninguém. Peça à segunda ' +

@@ -1,0 +1,5 @@
+// A man is met again after his handover.
+// size: medium
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./bail.js')
