@@ -11,7 +11,7 @@ import (
 // collect forgets what is past its time, at most maxCollect records per command,
 // in the order of the expiry queue, which is the same on every node.
 func (s *step) collect() error {
-	if s.env.Kind == command.KindClockReset {
+	if _, isReset := s.env.Body.(command.ClockReset); isReset {
 		return nil // Nothing more may end by the time that this command takes back.
 	}
 	for range maxCollect {

@@ -42,8 +42,8 @@ func writeRecords(t *testing.T, j *journal, n *node, level uint16) string {
 			w.writeStep(first, step)
 		}
 	}
-	lacksMerges := level >= command.LifecycleLevel && w.taken[command.KindEntryMerge] < 3
-	if lacksMerges || w.taken[command.KindFollowUpAdd] < 20 || w.taken[command.KindAdjudicate] < 200 {
+	lacksMerges := level >= command.LifecycleLevel && w.taken[command.KindOf(command.EntryMerge{})] < 3
+	if lacksMerges || w.taken[command.KindOf(command.FollowUpAdd{})] < 20 || w.taken[command.KindOf(command.Adjudicate{})] < 200 {
 		t.Errorf("the log is too tame: %v", w.taken)
 	}
 	return fmt.Sprintf("%x", w.trail)
@@ -59,7 +59,7 @@ func findTestRole(account string) watchlist.Role {
 func (w *recordWriter) send(actor string, body command.Body) {
 	result := w.node.apply(w.addAs(actor, "", nil, body))[0]
 	if result.Code == command.OK {
-		w.taken[body.Kind()]++
+		w.taken[command.KindOf(body)]++
 	}
 	w.trail = sha256.Sum256(fmt.Append(w.trail[:], result.Code, result.Status, w.fsm.StateHash()))
 }

@@ -2,213 +2,153 @@ package fsm
 
 import (
 	"fmt"
+	"reflect"
 
 	"vigie/watchlist/command"
 )
 
-// dispatch calls the handler of the command's kind. A group never gets here: apply takes it apart.
+// handlers has the handler of each command, by the type of its body. A group has none: apply takes it apart.
+var handlers = indexHandlers(
+	on(func(s *step, c command.EntryPut) (command.Result, error) { return s.entryPut(&c, nil) }),
+	onPointer((*step).entryBatch),
+	on((*step).mergeEntries),
+	on(func(s *step, c command.BatchUndo) (command.Result, error) { return s.batchUndo(&c, nil) }),
+	on(func(s *step, c command.EditionUndo) (command.Result, error) {
+		return s.batchUndo(&c.Undo, c.Superseded)
+	}),
+	onPointer((*step).putSource),
+	on((*step).putUserUnderOrders),
+	onPointer((*step).signIn),
+	on((*step).sessionDrop),
+	on(func(s *step, c command.APIKeyPut) (command.Result, error) { return s.apiKeyPut(c.Key) }),
+	on(func(s *step, c command.MemberPut) (command.Result, error) { return s.memberPut(c.Member) }),
+	on(func(s *step, c command.MemberDrop) (command.Result, error) { return s.memberDrop(c.ID) }),
+	on((*step).tokenPut),
+	on((*step).tokenBurn),
+	on((*step).clusterSetup),
+	on((*step).calibrationPut),
+	onPointer((*step).reportPut),
+	onPointer((*step).reportUndo),
+	onPointer((*step).familyPropose),
+	onPointer((*step).familyReview),
+	onPointer((*step).borderPut),
+	onPointer((*step).borderCertify),
+	onPointer((*step).replaceBorder),
+	onPointer((*step).noteBorderTaken),
+	onPointer((*step).rekeyPartner),
+	onPointer((*step).noteRetiredKeyUse),
+	onPointer((*step).rekeyHome),
+	onPointer((*step).setPostPhone),
+	onPointer((*step).countLateFindings),
+	on((*step).borderEpoch),
+	onPointer((*step).sharingPut),
+	onPointer((*step).partnerPut),
+	on((*step).putSent),
+	on((*step).applyPartnerDecide),
+	on((*step).partnerDrop),
+	on(func(s *step, c command.FeedRekey) (command.Result, error) {
+		if c.MoveAt > 0 {
+			return s.moveFeed(&c)
+		}
+		return s.feedRekey(&c.Keys)
+	}),
+	onPointer((*step).feedTick),
+	onPointer((*step).receivedParts),
+	onPointer((*step).receivedPiece),
+	onPointer((*step).receivedMark),
+	onPointer((*step).receivedPurge),
+	onPointer((*step).erase),
+	onPointer((*step).faceSearchPut),
+	onPointer((*step).adjudicate),
+	on(func(s *step, c command.Clear) (command.Result, error) { return s.clear(c.Clearance) }),
+	on((*step).acknowledge),
+	on((*step).reportTheft),
+	on((*step).advanceTheft),
+	on((*step).resetClock),
+	on((*step).applyRecheck),
+	on((*step).followUpAdd),
+	onPointer((*step).checkpoint),
+	on(func(s *step, c command.CaseOpen) (command.Result, error) { return s.caseOpen(&c.Case) }),
+	onPointer((*step).caseAdd),
+	onPointer((*step).canaryPut),
+	onPointer((*step).rulesPropose),
+	onPointer((*step).rulesReview),
+	on(func(s *step, c command.LevelPut) (command.Result, error) { return s.readerPut(c.Version) }),
+	onPointer((*step).edgePostPut),
+	onPointer((*step).edgePostJoin),
+	on(func(s *step, c command.EdgePostDrop) (command.Result, error) { return s.edgePostDrop(c.Name) }),
+	on((*step).putPostAccount),
+	on((*step).recordStaffReport),
+	on((*step).copyHomeStaff),
+	on((*step).recordPostAccounts),
+	on((*step).copyHomeNotes),
+	onPointer((*step).homePut),
+	on(func(s *step, _ command.FeedsLost) (command.Result, error) { return s.feedsLost() }),
+	on(func(s *step, c command.FeedResume) (command.Result, error) { return s.resumeFeed(c.To) }),
+	on((*step).noteRestored),
+	on((*step).confirmRestored),
+	onPointer((*step).takePostReturn),
+	on(func(s *step, c command.LogsLost) (command.Result, error) {
+		return command.Result{Code: command.OK}, s.tx.AddFormerLogs(c.Logs...)
+	}),
+	onPointer((*step).takeBack),
+	onPointer((*step).photosBack),
+	onPointer((*step).feedTrim),
+	on((*step).feedBodies),
+	onPointer((*step).reencode),
+	onPointer((*step).headsSeen),
+	onPointer((*step).feedCosigned),
+	on(func(s *step, c command.WebhookPut) (command.Result, error) { return s.webhookPut(c.Webhook) }),
+	on(func(s *step, c command.WebhookDrop) (command.Result, error) { return s.webhookDrop(c.Name) }),
+	on(func(s *step, c command.WebhookClear) (command.Result, error) { return s.webhookClear(c.Name) }),
+	on(func(s *step, c command.WebhooksTaken) (command.Result, error) { return s.webhooksTaken(c.Webhooks) }),
+	onPointer((*step).passkeyPut),
+	onPointer((*step).passkeyDrop),
+	onPointer((*step).passkeyUse),
+	on((*step).touchSession),
+	on((*step).putTwoFactors),
+	on(func(s *step, c command.StopLift) (command.Result, error) { return s.stopLift(c.User) }),
+	onPointer((*step).keySwitch),
+	onPointer((*step).memberKeys),
+	onPointer((*step).authorityPut),
+	onPointer((*step).authorityDrop),
+	onPointer((*step).alertOverridePut),
+	onPointer((*step).disclose),
+	onPointer((*step).receivedDisclosures),
+)
+
+// dispatch calls the handler of the command's kind.
 func (s *step) dispatch() (command.Result, error) {
 	if s.setup.home && atHome(s.env.Body) {
 		return refused(command.AtHome)
 	}
-	switch body := s.env.Body.(type) {
-	case command.EntryPut:
-		return s.entryPut(&body, nil)
-	case command.EntryBatch:
-		return s.entryBatch(&body)
-	case command.EntryMerge:
-		return s.mergeEntries(body)
-	case command.BatchUndo:
-		return s.batchUndo(&body, nil)
-	case command.EditionUndo:
-		return s.batchUndo(&body.Undo, body.Superseded)
-	case command.SourcePut:
-		return s.putSource(&body)
-	case command.UserPut:
-		return s.putUserUnderOrders(body)
-	case command.SessionPut:
-		return s.signIn(&body)
-	case command.SessionDrop:
-		return s.sessionDrop(body)
-	case command.APIKeyPut:
-		return s.apiKeyPut(body.Key)
-	case command.MemberPut:
-		return s.memberPut(body.Member)
-	case command.MemberDrop:
-		return s.memberDrop(body.ID)
-	case command.TokenPut:
-		return s.tokenPut(body)
-	case command.TokenBurn:
-		return s.tokenBurn(body)
-	case command.ClusterSetup:
-		return s.clusterSetup(body)
-	case command.CalibrationPut:
-		return s.calibrationPut(body)
-	case command.ReportPut:
-		return s.reportPut(&body)
-	case command.ReportUndo:
-		return s.reportUndo(&body)
-	case command.FamilyPropose:
-		return s.familyPropose(&body)
-	case command.FamilyReview:
-		return s.familyReview(&body)
-	case command.BorderPut:
-		return s.borderPut(&body)
-	case command.BorderCertify:
-		return s.borderCertify(&body)
-	case command.BorderReplace:
-		return s.replaceBorder(&body)
-	case command.BorderTaken:
-		return s.noteBorderTaken(&body)
-	case command.PartnerRekey:
-		return s.rekeyPartner(&body)
-	case command.RetiredKeyUse:
-		return s.noteRetiredKeyUse(&body)
-	case command.HomeRekey:
-		return s.rekeyHome(&body)
-	case command.EdgePostPhone:
-		return s.setPostPhone(&body)
-	case command.EdgePostLate:
-		return s.countLateFindings(&body)
-	case command.BorderEpoch:
-		return s.borderEpoch(body)
-	case command.SharingPut:
-		return s.sharingPut(&body)
-	case command.PartnerPut:
-		return s.partnerPut(&body)
-	case command.SentPut:
-		return s.putSent(body)
-	case command.PartnerDecide:
-		return s.applyPartnerDecide(body)
-	case command.PartnerDrop:
-		return s.partnerDrop(body)
-	case command.FeedRekey:
-		if body.MoveAt > 0 {
-			return s.moveFeed(&body)
-		}
-		return s.feedRekey(&body.Keys)
-	case command.FeedTick:
-		return s.feedTick(&body)
-	case command.ReceivedParts:
-		return s.receivedParts(&body)
-	case command.ReceivedPiece:
-		return s.receivedPiece(&body)
-	case command.ReceivedMark:
-		return s.receivedMark(&body)
-	case command.ReceivedPurge:
-		return s.receivedPurge(&body)
-	case command.Erase:
-		return s.erase(&body)
-	case command.FaceSearchPut:
-		return s.faceSearchPut(&body)
-	case command.Adjudicate:
-		return s.adjudicate(&body)
-	case command.Clear:
-		return s.clear(body.Clearance)
-	case command.Acknowledge:
-		return s.acknowledge(body)
-	case command.TheftReport:
-		return s.reportTheft(body)
-	case command.TheftAdvance:
-		return s.advanceTheft(body)
-	case command.ClockReset:
-		return s.resetClock(body)
-	case command.Recheck:
-		return s.applyRecheck(body)
-	case command.FollowUpAdd:
-		return s.followUpAdd(body)
-	case command.Checkpoint:
-		return s.checkpoint(&body)
-	case command.CaseOpen:
-		return s.caseOpen(&body.Case)
-	case command.CaseAdd:
-		return s.caseAdd(&body)
-	case command.CanaryPut:
-		return s.canaryPut(&body)
-	case command.RulesPropose:
-		return s.rulesPropose(&body)
-	case command.RulesReview:
-		return s.rulesReview(&body)
-	case command.LevelPut:
-		return s.readerPut(body.Version)
-	case command.EdgePostPut:
-		return s.edgePostPut(&body)
-	case command.EdgePostJoin:
-		return s.edgePostJoin(&body)
-	case command.EdgePostDrop:
-		return s.edgePostDrop(body.Name)
-	case command.PostAccountPut:
-		return s.putPostAccount(body)
-	case command.StaffReport:
-		return s.recordStaffReport(body)
-	case command.HomeStaff:
-		return s.copyHomeStaff(body)
-	case command.PostAccountsReport:
-		return s.recordPostAccounts(body)
-	case command.HomeNotes:
-		return s.copyHomeNotes(body)
-	case command.HomePut:
-		return s.homePut(&body)
-	case command.FeedsLost:
-		return s.feedsLost()
-	case command.FeedResume:
-		return s.resumeFeed(body.To)
-	case command.StateRestored:
-		return s.noteRestored(body)
-	case command.RestoreConfirm:
-		return s.confirmRestored(body)
-	case command.PostReturn:
-		return s.takePostReturn(&body)
-	case command.LogsLost:
-		return command.Result{Code: command.OK}, s.tx.AddFormerLogs(body.Logs...)
-	case command.TakeBack:
-		return s.takeBack(&body)
-	case command.PhotosBack:
-		return s.photosBack(&body)
-	case command.FeedTrim:
-		return s.feedTrim(&body)
-	case command.FeedBodies:
-		return s.feedBodies(body)
-	case command.Reencode:
-		return s.reencode(&body)
-	case command.HeadsSeen:
-		return s.headsSeen(&body)
-	case command.FeedCosigned:
-		return s.feedCosigned(&body)
-	case command.WebhookPut:
-		return s.webhookPut(body.Webhook)
-	case command.WebhookDrop:
-		return s.webhookDrop(body.Name)
-	case command.WebhookClear:
-		return s.webhookClear(body.Name)
-	case command.WebhooksTaken:
-		return s.webhooksTaken(body.Webhooks)
-	case command.PasskeyPut:
-		return s.passkeyPut(&body)
-	case command.PasskeyDrop:
-		return s.passkeyDrop(&body)
-	case command.PasskeyUse:
-		return s.passkeyUse(&body)
-	case command.SessionTouch:
-		return s.touchSession(body)
-	case command.TwoFactorsPut:
-		return s.putTwoFactors(body)
-	case command.StopLift:
-		return s.stopLift(body.User)
-	case command.KeySwitch:
-		return s.keySwitch(&body)
-	case command.MemberKeys:
-		return s.memberKeys(&body)
-	case command.AuthorityPut:
-		return s.authorityPut(&body)
-	case command.AuthorityDrop:
-		return s.authorityDrop(&body)
-	case command.AlertOverridePut:
-		return s.alertOverridePut(&body)
-	case command.Disclose:
-		return s.disclose(&body)
-	case command.ReceivedDisclosures:
-		return s.receivedDisclosures(&body)
+	h, ok := handlers[reflect.TypeOf(s.env.Body)]
+	if !ok {
+		return command.Result{}, fmt.Errorf("kind %d: %w", s.env.Kind, command.ErrUnknown)
 	}
-	return command.Result{}, fmt.Errorf("kind %d: %w", s.env.Kind, command.ErrUnknown)
+	return h.apply(s)
+}
+
+// handler applies the commands of one type.
+type handler struct {
+	body  reflect.Type
+	apply func(*step) (command.Result, error)
+}
+
+// on returns the handler of the command that apply takes.
+func on[T command.Body](apply func(*step, T) (command.Result, error)) handler {
+	return handler{reflect.TypeFor[T](), func(s *step) (command.Result, error) { return apply(s, s.env.Body.(T)) }}
+}
+
+// onPointer is on for a function that takes a pointer to its own copy of the command.
+func onPointer[T command.Body](apply func(*step, *T) (command.Result, error)) handler {
+	return on(func(s *step, body T) (command.Result, error) { return apply(s, &body) })
+}
+
+func indexHandlers(all ...handler) map[reflect.Type]handler {
+	byBody := map[reflect.Type]handler{}
+	for _, h := range all {
+		byBody[h.body] = h
+	}
+	return byBody
 }

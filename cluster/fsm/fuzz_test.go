@@ -77,7 +77,7 @@ func (z *fuzzer) send(actor string, body command.Body) {
 	result := z.apply(z.addAs(actor, pick(z.r, "", "", "", fmt.Sprint(z.r.IntN(500))), nil, body))[0]
 	z.results, z.hashes = append(z.results, result), append(z.hashes, z.fsm.StateHash())
 	if result.Code == command.OK {
-		z.taken[body.Kind()]++
+		z.taken[command.KindOf(body)]++
 		z.values.learn(body, result)
 	}
 }
@@ -164,7 +164,7 @@ func TestEveryKindIsFuzzed(t *testing.T) {
 	samples := readSamples(t)
 	// Each run begins with the only setup that can be taken, and a purge is due only after thousands of copies.
 	missing := slices.DeleteFunc(listKinds(t), func(kind command.Kind) bool {
-		return kind == command.KindClusterSetup || kind == command.KindReceivedPurge
+		return kind == command.KindOf(command.ClusterSetup{}) || kind == command.KindOf(command.ReceivedPurge{})
 	})
 	for seed := range uint64(allSeeds) {
 		if !testkit.RunsSize(testkit.Large) && seed >= shortSeeds && len(missing) == 0 {

@@ -24,7 +24,8 @@ func (z *fuzzer) addAccounts() {
 		z.send("admin", command.UserPut{User: u, Create: true})
 	}
 	z.send("node", command.MemberPut{Member: watchlist.Member{ID: "n1", Name: "dakar", Role: watchlist.NodeVoter, SPKI: "aa"}})
-	for _, kind := range []command.Kind{command.KindSessionPut, command.KindPasskeyPut, command.KindTokenPut, command.KindWebhookPut} {
+	for _, body := range []command.Body{command.SessionPut{}, command.PasskeyPut{}, command.TokenPut{}, command.WebhookPut{}} {
+		kind := command.KindOf(body)
 		z.send("u1", z.generate(kind))
 	}
 }
@@ -41,7 +42,7 @@ func (z *fuzzer) setUpHome() {
 		own, certify(z.t, 1, "SEN/country/1"), mali,
 		command.SharingPut{Policy: policy(sharing.Identity, "MLI")},
 		post, joins(post),
-		z.makeEntry(0), z.makeEntry(1), z.makeEntry(2), z.generate(command.KindReceivedParts),
+		z.makeEntry(0), z.makeEntry(1), z.makeEntry(2), z.generate(command.KindOf(command.ReceivedParts{})),
 		command.FeedTick{},
 	} {
 		z.send("admin", body)
@@ -56,8 +57,8 @@ const (
 // setUpPost makes an edge post, whose home stands in the partner's place.
 func (z *fuzzer) setUpPost() {
 	z.mali = feedtest.New(z.t, toPost, recipientKey(z.t, "SEN"))
-	z.send("node", z.generate(command.KindHomePut))
-	z.send("node", z.generate(command.KindReceivedParts))
+	z.send("node", z.generate(command.KindOf(command.HomePut{})))
+	z.send("node", z.generate(command.KindOf(command.ReceivedParts{})))
 }
 
 // makeEntry creates an entry, or changes or ends it.
@@ -152,7 +153,7 @@ func (z *fuzzer) pickMeasure() watchlist.Measure {
 
 // generate returns a command of a kind. A kind whose golden samples are refused for the state needs a case in fitSample.
 func (z *fuzzer) generate(kind command.Kind) command.Body {
-	if kind == command.KindGroup {
+	if kind == command.KindOf(command.Group{}) {
 		env := command.New("admin", z.makeEntry(z.r.IntN(8)))
 		raw, _ := env.Encode()
 		return command.Group{Commands: [][]byte{raw, raw}}

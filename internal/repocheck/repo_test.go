@@ -518,9 +518,7 @@ func TestExportedNamesAreDocumented(t *testing.T) {
 		for _, d := range s.ast.Decls {
 			switch x := d.(type) {
 			case *ast.FuncDecl:
-				// The Kind methods of the commands stand in one block, under one comment.
-				isKind := s.file == "watchlist/command/kinds.go" && x.Recv != nil && x.Name.Name == "Kind"
-				if x.Name.IsExported() && x.Doc == nil && exportedReceiver(x) && !isKind {
+				if x.Name.IsExported() && x.Doc == nil && exportedReceiver(x) {
 					t.Errorf("%s: %s has no doc comment", fset.Position(x.Pos()), x.Name.Name)
 				}
 			case *ast.GenDecl:

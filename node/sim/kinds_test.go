@@ -2,12 +2,13 @@ package sim
 
 import (
 	"maps"
-	"os"
-	"regexp"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"vigie/watchlist/command"
 )
 
 // unscripted lists the kinds of command that no script sends, under the reason.
@@ -32,14 +33,11 @@ func TestEveryKindIsScriptedOrListed(t *testing.T) {
 	for _, kinds := range unscripted {
 		covered = append(covered, strings.Fields(kinds)...)
 	}
-	table, err := os.ReadFile("../../watchlist/command/kinds.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, row := range regexp.MustCompile(`decodeAs\[(\w+)\]`).FindAllStringSubmatch(string(table), -1) {
-		i := slices.Index(covered, row[1])
+	for _, body := range command.ListBodies() {
+		name := reflect.TypeOf(body).Name()
+		i := slices.Index(covered, name)
 		if i < 0 {
-			t.Errorf("no script sends command.%s with effect: add it to one, or to unscripted", row[1])
+			t.Errorf("no script sends command.%s with effect: add it to one, or to unscripted", name)
 			continue
 		}
 		covered = slices.Delete(covered, i, i+1)

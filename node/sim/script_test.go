@@ -199,7 +199,7 @@ func (s *script) pause() {
 func (s *script) deliver(actor string, body command.Body) command.Result {
 	s.n++
 	env := command.New(actor, body)
-	if body.Kind() != command.KindAdjudicate { // A finding must count once by its own id.
+	if command.KindOf(body) != command.KindOf(command.Adjudicate{}) { // A finding must count once by its own id.
 		env.IdemKey = fmt.Sprint(s.i, "-", s.n)
 		hash := sha256.Sum256([]byte(env.IdemKey))
 		env.IdemHash = hash[:]

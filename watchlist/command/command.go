@@ -2,126 +2,6 @@ package command
 
 import "vigie/watchlist"
 
-// Kind is the type of a command's body. Values are never reused.
-type Kind uint8
-
-// The kinds of command.
-const (
-	KindEntryPut      Kind = 1
-	KindEntryBatch    Kind = 2
-	KindBatchUndo     Kind = 3
-	KindUserPut       Kind = 4
-	KindSessionPut    Kind = 5
-	KindSessionDrop   Kind = 6
-	KindAPIKeyPut     Kind = 7
-	KindMemberPut     Kind = 8
-	KindMemberDrop    Kind = 9
-	KindTokenPut      Kind = 10
-	KindTokenBurn     Kind = 11
-	KindClusterSetup  Kind = 12
-	KindCalibration   Kind = 13
-	KindReportPut     Kind = 14
-	KindReportUndo    Kind = 15
-	KindFamilyPropose Kind = 16
-	KindFamilyReview  Kind = 17
-	KindBorderPut     Kind = 18
-	KindSharingPut    Kind = 19
-	KindPartnerPut    Kind = 20
-	KindPartnerDrop   Kind = 21
-	KindFeedRekey     Kind = 22
-	KindFeedTick      Kind = 23
-	KindBorderCertify Kind = 24
-	KindBorderEpoch   Kind = 25
-
-	KindReceivedParts Kind = 30
-	KindReceivedPiece Kind = 31
-	KindReceivedMark  Kind = 32
-	KindReceivedPurge Kind = 33
-	KindErase         Kind = 34
-	KindFaceSearch    Kind = 35
-	KindAdjudicate    Kind = 36
-	KindClear         Kind = 37
-	KindAcknowledge   Kind = 38
-	KindFollowUpAdd   Kind = 39
-
-	KindLevelPut Kind = 40 // of the cluster itself, from here on
-	KindGroup    Kind = 41
-
-	KindRulesPropose Kind = 42
-	KindRulesReview  Kind = 43
-
-	KindAlertOverridePut Kind = 44
-	KindStopLift         Kind = 45
-
-	KindCheckpoint   Kind = 46
-	KindCaseOpen     Kind = 47
-	KindCaseAdd      Kind = 48
-	KindCanaryPut    Kind = 49
-	KindEdgePostPut  Kind = 50
-	KindEdgePostJoin Kind = 51
-	KindEdgePostDrop Kind = 52
-	KindHomePut      Kind = 53
-	KindFeedsLost    Kind = 54
-	KindFeedResume   Kind = 150
-	KindLogsLost     Kind = 151
-	KindTakeBack     Kind = 55
-	KindHeadsSeen    Kind = 56
-	KindFeedCosigned Kind = 57
-	KindPhotosBack   Kind = 58
-	KindFeedTrim     Kind = 59
-
-	KindDisclose            Kind = 60
-	KindReceivedDisclosures Kind = 61
-	KindFeedBodies          Kind = 62
-	KindReencode            Kind = 63
-
-	KindPasskeyPut  Kind = 70
-	KindPasskeyDrop Kind = 71
-	KindPasskeyUse  Kind = 72
-	KindKeySwitch   Kind = 73
-
-	KindMemberKeys    Kind = 74
-	KindAuthorityPut  Kind = 75
-	KindAuthorityDrop Kind = 76
-
-	KindWebhookPut    Kind = 100
-	KindWebhookDrop   Kind = 101
-	KindWebhooksTaken Kind = 102
-	KindWebhookClear  Kind = 103
-
-	KindRecheck     Kind = 110
-	KindEntryMerge  Kind = 111
-	KindSourcePut   Kind = 112
-	KindEditionUndo Kind = 113
-
-	KindClockReset Kind = 120
-
-	KindTheftReport  Kind = 130
-	KindTheftAdvance Kind = 131
-
-	KindBorderReplace Kind = 140
-	KindBorderTaken   Kind = 141
-	KindPartnerRekey  Kind = 142
-	KindRetiredKeyUse Kind = 143
-	KindHomeRekey     Kind = 144
-	KindEdgePostLate  Kind = 145
-	KindEdgePostPhone Kind = 146
-
-	KindStateRestored  Kind = 152
-	KindRestoreConfirm Kind = 153
-
-	KindPostAccountPut     Kind = 160
-	KindPostAccountsReport Kind = 165
-	KindHomeNotes          Kind = 166
-	KindSessionTouch       Kind = 167
-	KindTwoFactorsPut      Kind = 168
-	KindStaffReport        Kind = 180
-	KindHomeStaff          Kind = 181
-	KindPartnerDecide      Kind = 190
-	KindSentPut            Kind = 191
-	KindPostReturn         Kind = 192
-)
-
 // Op says what an EntryPut does, for the audit and for the precondition.
 type Op string
 
@@ -156,8 +36,8 @@ type Envelope struct {
 	Raw []byte `cbor:"8,keyasint"`
 }
 
-// Body is the payload of a command: one of the structs below.
-type Body interface{ Kind() Kind }
+// Body is the payload of a command: one of the structs that kinds.go lists. Encode refuses any other value.
+type Body any
 
 // EntryPut writes one whole entry if the stored revision is IfRevision (0: the
 // entry must not exist). Apply sets Revision, CreatedAt, UpdatedAt, Extensions

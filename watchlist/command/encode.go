@@ -27,7 +27,7 @@ var ErrUnknown = errors.New("unknown command, this binary is too old")
 // New wraps a body for the log. The caller may set IdemKey and IdemHash; the
 // leader sets Time.
 func New(actor string, body Body) Envelope {
-	return Envelope{Format: Format, MinLevel: minLevel(body), Kind: body.Kind(), Actor: actor, Body: body}
+	return Envelope{Format: Format, MinLevel: minLevel(body), Kind: KindOf(body), Actor: actor, Body: body}
 }
 
 // Encode gives the bytes of e for the log and sets Raw and Kind from Body. Equal
@@ -35,8 +35,8 @@ func New(actor string, body Body) Envelope {
 // Op, with watchlist.ErrTooLarge past MaxEncoded or MaxItems, and for whatever
 // else Decode would refuse: such bytes in the log would stop every node.
 func (e *Envelope) Encode() ([]byte, error) {
-	if e.Body == nil {
-		return nil, errors.New("encode command: no body")
+	if KindOf(e.Body) == 0 {
+		return nil, fmt.Errorf("encode command: the body is a %T, and no command", e.Body)
 	}
 	if err := checkBody(e.Body); err != nil {
 		return nil, fmt.Errorf("encode command: %w", err)
@@ -45,7 +45,7 @@ func (e *Envelope) Encode() ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("encode command body: %w", err)
 	}
-	e.Raw, e.Kind = raw, e.Body.Kind()
+	e.Raw, e.Kind = raw, KindOf(e.Body)
 	b, err := Marshal(*e)
 	if err != nil {
 		return nil, fmt.Errorf("encode command: %w", err)
@@ -109,13 +109,13 @@ func decodeEnvelope(b []byte) (Envelope, error) {
 
 // decodeBody reads the body from Raw.
 func (e *Envelope) decodeBody() error {
-	decode := kinds[e.Kind]
+	decode := kinds[e.Kind].decode
 	if decode == nil {
 		return fmt.Errorf("decode command: kind %d: %w", e.Kind, ErrUnknown)
 	}
 	body, err := decode(e.Raw)
 	if err != nil {
-		return err
+		return fmt.Errorf("decode command body of kind %d: %w", e.Kind, scrub(err))
 	}
 	if err := checkBody(body); err != nil {
 		return fmt.Errorf("decode command: %w", err)

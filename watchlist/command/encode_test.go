@@ -265,7 +265,7 @@ func TestGoldenBytes(t *testing.T) {
 	}
 	for k := range command.Kind(255) {
 		_, err := command.Decode(envelope(t, map[int]any{1: 1, 2: 1, 3: int(k), 4: 0, 5: "a", 8: []byte{0xff}}))
-		if known := !errors.Is(err, command.ErrUnknown); known && !kinds[k] && k != command.KindGroup {
+		if known := !errors.Is(err, command.ErrUnknown); known && !kinds[k] && k != command.KindOf(command.Group{}) {
 			t.Errorf("kind %d has no golden bytes", k)
 		}
 	}
@@ -329,7 +329,7 @@ func envelope(t *testing.T, m map[int]any) []byte {
 func TestDecodeRefusals(t *testing.T) {
 	body := []byte{0xa1, 1, 0x62, 'n', '1'} // MemberDrop{ID: "n1"}
 	with := func(k int, v any) map[int]any {
-		m := map[int]any{1: 1, 2: 1, 3: int(command.KindMemberDrop), 4: 0, 5: "a", 8: body}
+		m := map[int]any{1: 1, 2: 1, 3: int(command.KindOf(command.MemberDrop{})), 4: 0, 5: "a", 8: body}
 		m[k] = v
 		return m
 	}
@@ -353,11 +353,13 @@ func TestDecodeRefusals(t *testing.T) {
 		"trailing in body":  {envelope(t, with(8, append(bytes.Clone(body), 0))), false},
 		"trailing":          {append(envelope(t, with(4, 1)), 0), false},
 		"too deep":          {envelope(t, with(8, nested)), false},
-		"too many":          {envelope(t, map[int]any{1: 1, 2: 1, 3: int(command.KindEntryBatch), 4: 0, 5: "a", 8: many[:60000]}), false},
-		"unknown operation": {envelope(t, map[int]any{1: 1, 2: 1, 3: int(command.KindEntryPut), 4: 0, 5: "a", 8: []byte{0xa1, 1, 0x61, 'z'}}), true},
-		"empty body":        {envelope(t, with(8, []byte{})), false},
-		"empty":             {nil, false},
-		"NaN":               {envelope(t, with(4, float32(1.5))), false},
+		"too many": {envelope(t,
+			map[int]any{1: 1, 2: 1, 3: int(command.KindOf(command.EntryBatch{})), 4: 0, 5: "a", 8: many[:60000]}), false},
+		"unknown operation": {envelope(t,
+			map[int]any{1: 1, 2: 1, 3: int(command.KindOf(command.EntryPut{})), 4: 0, 5: "a", 8: []byte{0xa1, 1, 0x61, 'z'}}), true},
+		"empty body": {envelope(t, with(8, []byte{})), false},
+		"empty":      {nil, false},
+		"NaN":        {envelope(t, with(4, float32(1.5))), false},
 	}
 	for name, c := range cases {
 		_, err := command.Decode(c.in)
@@ -397,7 +399,7 @@ func TestErrorsTellNothing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for k := command.KindEntryPut; k <= command.KindPasskeyUse; k++ {
+	for k := command.KindOf(command.EntryPut{}); k <= command.KindOf(command.PasskeyUse{}); k++ {
 		_, err := command.Decode(envelope(t, map[int]any{1: 1, 2: 1, 3: int(k), 4: 0, 5: "a", 8: raw}))
 		if err != nil && strings.Contains(err.Error(), "Planted") {
 			t.Errorf("kind %d: the error quotes the input: %v", k, err)

@@ -25,14 +25,25 @@ func TestEveryEntryFieldHasItsPlaceInTheLevels(t *testing.T) {
 }
 
 func TestOnlyWhatRaisesTheLevelIsWrittenBelowTheOldest(t *testing.T) {
-	for kind, decode := range kinds {
-		body, err := decode([]byte{0xa0})
-		if err != nil {
-			t.Fatal(err)
-		}
-		raises := kind == KindLevelPut || kind == KindMemberPut || kind == KindMemberDrop
+	for _, body := range ListBodies() {
+		raises := slices.Contains([]Kind{KindOf(LevelPut{}), KindOf(MemberPut{}), KindOf(MemberDrop{})}, KindOf(body))
 		if level := minLevel(body); (level < OldestLevel) != raises {
 			t.Errorf("%T needs level %d", body, level)
+		}
+	}
+}
+
+func TestEachBodyHasOneKind(t *testing.T) {
+	for kind, d := range kinds {
+		if KindOf(d.zero) != kind {
+			t.Errorf("%T is of kinds %d and %d", d.zero, kind, KindOf(d.zero))
+		}
+	}
+	for _, body := range []Body{nil, "entry", Result{}} {
+		if e := New("admin", body); e.Kind != 0 {
+			t.Errorf("a %T is of kind %d", body, e.Kind)
+		} else if _, err := e.Encode(); err == nil {
+			t.Errorf("a %T was encoded as a command", body)
 		}
 	}
 }

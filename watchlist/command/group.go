@@ -43,7 +43,7 @@ func EncodeGroup(commands [][]byte, ms int64) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("encode a group of commands: %w", err)
 	}
-	return Envelope{Format: Format, MinLevel: GroupLevel, Kind: KindGroup, Raw: raw}.EncodeAt(ms)
+	return Envelope{Format: Format, MinLevel: GroupLevel, Kind: KindOf(Group{}), Raw: raw}.EncodeAt(ms)
 }
 
 // Each gives the commands of a decoded group, with its time, and any other command as it
@@ -69,7 +69,7 @@ func (g Group) decodeCommands() (Body, error) {
 	g.Decoded = make([]Envelope, len(g.Commands))
 	for i, b := range g.Commands {
 		e, err := decodeEnvelope(b)
-		if err == nil && e.Kind == KindGroup {
+		if err == nil && e.Kind == KindOf(Group{}) {
 			err = errors.New("a group within a group")
 		}
 		if err == nil {

@@ -47,7 +47,7 @@ func TestGroup(t *testing.T) {
 	if d := cmp.Diff(want, back.Each(), cmpopts.EquateEmpty()); d != "" {
 		t.Error(d)
 	}
-	if one := want[0].Each(); len(one) != 1 || one[0].Kind != command.KindEntryPut {
+	if one := want[0].Each(); len(one) != 1 || one[0].Kind != command.KindOf(command.EntryPut{}) {
 		t.Errorf("%d commands in one that is no group", len(one))
 	}
 }
@@ -62,7 +62,7 @@ func TestGroupRefusals(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	unknown := bytes.Replace(b, []byte{3, byte(command.KindMemberDrop)}, []byte{3, 0x18, 29}, 1) // a kind of no release
+	unknown := bytes.Replace(b, []byte{3, byte(command.KindOf(command.MemberDrop{}))}, []byte{3, 0x18, 29}, 1) // a kind of no release
 	for name, commands := range map[string][][]byte{
 		"empty": {}, "a group in a group": {inner}, "no command": {b, {0xa0}}, "an unknown kind": {b, unknown}, "cut off": {b[:len(b)-1]},
 	} {

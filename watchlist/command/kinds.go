@@ -1,213 +1,152 @@
 package command
 
-import "fmt"
+import (
+	"maps"
+	"reflect"
+	"slices"
+)
 
-// kinds has the decoder of every kind of command. The state machine's dispatch has a case for each row.
-var kinds = map[Kind]func(raw []byte) (Body, error){
-	KindEntryPut:            decodeAs[EntryPut],
-	KindEntryBatch:          decodeAs[EntryBatch],
-	KindSourcePut:           decodeAs[SourcePut],
-	KindEditionUndo:         decodeAs[EditionUndo],
-	KindEntryMerge:          decodeAs[EntryMerge],
-	KindBatchUndo:           decodeAs[BatchUndo],
-	KindUserPut:             decodeAs[UserPut],
-	KindSessionPut:          decodeAs[SessionPut],
-	KindSessionDrop:         decodeAs[SessionDrop],
-	KindSessionTouch:        decodeAs[SessionTouch],
-	KindTwoFactorsPut:       decodeAs[TwoFactorsPut],
-	KindAPIKeyPut:           decodeAs[APIKeyPut],
-	KindMemberPut:           decodeAs[MemberPut],
-	KindMemberDrop:          decodeAs[MemberDrop],
-	KindTokenPut:            decodeAs[TokenPut],
-	KindTokenBurn:           decodeAs[TokenBurn],
-	KindClusterSetup:        decodeAs[ClusterSetup],
-	KindCalibration:         decodeAs[CalibrationPut],
-	KindReportPut:           decodeAs[ReportPut],
-	KindReportUndo:          decodeAs[ReportUndo],
-	KindFamilyPropose:       decodeAs[FamilyPropose],
-	KindFamilyReview:        decodeAs[FamilyReview],
-	KindBorderPut:           decodeAs[BorderPut],
-	KindSharingPut:          decodeAs[SharingPut],
-	KindPartnerPut:          decodeAs[PartnerPut],
-	KindPartnerDrop:         decodeAs[PartnerDrop],
-	KindFeedRekey:           decodeAs[FeedRekey],
-	KindFeedTick:            decodeAs[FeedTick],
-	KindBorderCertify:       decodeAs[BorderCertify],
-	KindBorderEpoch:         decodeAs[BorderEpoch],
-	KindReceivedParts:       decodeAs[ReceivedParts],
-	KindReceivedPiece:       decodeAs[ReceivedPiece],
-	KindReceivedMark:        decodeAs[ReceivedMark],
-	KindReceivedPurge:       decodeAs[ReceivedPurge],
-	KindErase:               decodeAs[Erase],
-	KindFaceSearch:          decodeAs[FaceSearchPut],
-	KindAdjudicate:          decodeAs[Adjudicate],
-	KindClear:               decodeAs[Clear],
-	KindAcknowledge:         decodeAs[Acknowledge],
-	KindRecheck:             decodeAs[Recheck],
-	KindFollowUpAdd:         decodeAs[FollowUpAdd],
-	KindLevelPut:            decodeAs[LevelPut],
-	KindGroup:               decodeAs[Group],
-	KindRulesPropose:        decodeAs[RulesPropose],
-	KindRulesReview:         decodeAs[RulesReview],
-	KindAlertOverridePut:    decodeAs[AlertOverridePut],
-	KindStopLift:            decodeAs[StopLift],
-	KindCheckpoint:          decodeAs[Checkpoint],
-	KindCaseOpen:            decodeAs[CaseOpen],
-	KindCaseAdd:             decodeAs[CaseAdd],
-	KindCanaryPut:           decodeAs[CanaryPut],
-	KindEdgePostPut:         decodeAs[EdgePostPut],
-	KindEdgePostJoin:        decodeAs[EdgePostJoin],
-	KindEdgePostDrop:        decodeAs[EdgePostDrop],
-	KindHomePut:             decodeAs[HomePut],
-	KindFeedResume:          decodeAs[FeedResume],
-	KindLogsLost:            decodeAs[LogsLost],
-	KindStateRestored:       decodeAs[StateRestored],
-	KindRestoreConfirm:      decodeAs[RestoreConfirm],
-	KindFeedsLost:           decodeAs[FeedsLost],
-	KindTakeBack:            decodeAs[TakeBack],
-	KindHeadsSeen:           decodeAs[HeadsSeen],
-	KindFeedCosigned:        decodeAs[FeedCosigned],
-	KindPhotosBack:          decodeAs[PhotosBack],
-	KindFeedTrim:            decodeAs[FeedTrim],
-	KindDisclose:            decodeAs[Disclose],
-	KindReceivedDisclosures: decodeAs[ReceivedDisclosures],
-	KindFeedBodies:          decodeAs[FeedBodies],
-	KindReencode:            decodeAs[Reencode],
-	KindPasskeyPut:          decodeAs[PasskeyPut],
-	KindPasskeyDrop:         decodeAs[PasskeyDrop],
-	KindPasskeyUse:          decodeAs[PasskeyUse],
-	KindKeySwitch:           decodeAs[KeySwitch],
-	KindMemberKeys:          decodeAs[MemberKeys],
-	KindAuthorityPut:        decodeAs[AuthorityPut],
-	KindAuthorityDrop:       decodeAs[AuthorityDrop],
-	KindWebhookPut:          decodeAs[WebhookPut],
-	KindBorderReplace:       decodeAs[BorderReplace],
-	KindBorderTaken:         decodeAs[BorderTaken],
-	KindPartnerRekey:        decodeAs[PartnerRekey],
-	KindRetiredKeyUse:       decodeAs[RetiredKeyUse],
-	KindHomeRekey:           decodeAs[HomeRekey],
-	KindEdgePostPhone:       decodeAs[EdgePostPhone],
-	KindEdgePostLate:        decodeAs[EdgePostLate],
-	KindWebhookDrop:         decodeAs[WebhookDrop],
-	KindWebhooksTaken:       decodeAs[WebhooksTaken],
-	KindWebhookClear:        decodeAs[WebhookClear],
-	KindTheftReport:         decodeAs[TheftReport],
-	KindTheftAdvance:        decodeAs[TheftAdvance],
-	KindClockReset:          decodeAs[ClockReset],
-	KindPostAccountPut:      decodeAs[PostAccountPut],
-	KindStaffReport:         decodeAs[StaffReport],
-	KindHomeStaff:           decodeAs[HomeStaff],
-	KindPostAccountsReport:  decodeAs[PostAccountsReport],
-	KindHomeNotes:           decodeAs[HomeNotes],
-	KindSentPut:             decodeAs[SentPut],
-	KindPartnerDecide:       decodeAs[PartnerDecide],
-	KindPostReturn:          decodeAs[PostReturn],
+// Kind is the number by which the log names the type of a command's body. A number is never reused.
+type Kind uint8
+
+// membersLevel is that of the commands on members: the level rises only once each member has been reached or removed.
+const membersLevel = 1
+
+// kinds gives each command its number, its body and the feature level from which it may be written. minLevel asks more of a body that
+// has a newer field. The state machine has a handler for each row.
+var kinds = map[Kind]declaration{
+	1:   declare[EntryPut](OldestLevel),
+	2:   declare[EntryBatch](OldestLevel),
+	3:   declare[BatchUndo](OldestLevel),
+	4:   declare[UserPut](OldestLevel),
+	5:   declare[SessionPut](OldestLevel),
+	6:   declare[SessionDrop](OldestLevel),
+	7:   declare[APIKeyPut](OldestLevel),
+	8:   declare[MemberPut](membersLevel),
+	9:   declare[MemberDrop](membersLevel),
+	10:  declare[TokenPut](OldestLevel),
+	11:  declare[TokenBurn](OldestLevel),
+	12:  declare[ClusterSetup](OldestLevel),
+	13:  declare[CalibrationPut](OldestLevel),
+	14:  declare[ReportPut](OldestLevel),
+	15:  declare[ReportUndo](OldestLevel),
+	16:  declare[FamilyPropose](OldestLevel),
+	17:  declare[FamilyReview](OldestLevel),
+	18:  declare[BorderPut](OldestLevel),
+	19:  declare[SharingPut](OldestLevel),
+	20:  declare[PartnerPut](OldestLevel),
+	21:  declare[PartnerDrop](OldestLevel),
+	22:  declare[FeedRekey](OldestLevel),
+	23:  declare[FeedTick](OldestLevel),
+	24:  declare[BorderCertify](OldestLevel),
+	25:  declare[BorderEpoch](OldestLevel),
+	30:  declare[ReceivedParts](OldestLevel),
+	31:  declare[ReceivedPiece](OldestLevel),
+	32:  declare[ReceivedMark](OldestLevel),
+	33:  declare[ReceivedPurge](OldestLevel),
+	34:  declare[Erase](OldestLevel),
+	35:  declare[FaceSearchPut](OldestLevel),
+	36:  declare[Adjudicate](OldestLevel),
+	37:  declare[Clear](OldestLevel),
+	38:  declare[Acknowledge](OldestLevel),
+	39:  declare[FollowUpAdd](OldestLevel),
+	40:  declare[LevelPut](OldestLevel), // It needs the level that it brings, see minLevel.
+	41:  declare[Group](OldestLevel),
+	42:  declare[RulesPropose](OldestLevel),
+	43:  declare[RulesReview](OldestLevel),
+	44:  declare[AlertOverridePut](OldestLevel),
+	45:  declare[StopLift](OldestLevel),
+	46:  declare[Checkpoint](OldestLevel),
+	47:  declare[CaseOpen](OldestLevel),
+	48:  declare[CaseAdd](OldestLevel),
+	49:  declare[CanaryPut](OldestLevel),
+	50:  declare[EdgePostPut](OldestLevel),
+	51:  declare[EdgePostJoin](OldestLevel),
+	52:  declare[EdgePostDrop](OldestLevel),
+	53:  declare[HomePut](OldestLevel),
+	54:  declare[FeedsLost](OldestLevel),
+	55:  declare[TakeBack](OldestLevel),
+	56:  declare[HeadsSeen](OldestLevel),
+	57:  declare[FeedCosigned](OldestLevel),
+	58:  declare[PhotosBack](OldestLevel),
+	59:  declare[FeedTrim](OldestLevel),
+	60:  declare[Disclose](OldestLevel),
+	61:  declare[ReceivedDisclosures](OldestLevel),
+	62:  declare[FeedBodies](OldestLevel),
+	63:  declare[Reencode](OldestLevel),
+	70:  declare[PasskeyPut](OldestLevel),
+	71:  declare[PasskeyDrop](OldestLevel),
+	72:  declare[PasskeyUse](OldestLevel),
+	73:  declare[KeySwitch](OldestLevel),
+	74:  declare[MemberKeys](OldestLevel),
+	75:  declare[AuthorityPut](OldestLevel),
+	76:  declare[AuthorityDrop](OldestLevel),
+	100: declare[WebhookPut](OldestLevel),
+	101: declare[WebhookDrop](OldestLevel),
+	102: declare[WebhooksTaken](OldestLevel),
+	103: declare[WebhookClear](OldestLevel),
+	110: declare[Recheck](OldestLevel),
+	111: declare[EntryMerge](OldestLevel),
+	112: declare[SourcePut](OldestLevel),
+	113: declare[EditionUndo](OldestLevel),
+	120: declare[ClockReset](OldestLevel),
+	130: declare[TheftReport](OldestLevel),
+	131: declare[TheftAdvance](OldestLevel),
+	140: declare[BorderReplace](OldestLevel),
+	141: declare[BorderTaken](OldestLevel),
+	142: declare[PartnerRekey](OldestLevel),
+	143: declare[RetiredKeyUse](OldestLevel),
+	144: declare[HomeRekey](OldestLevel),
+	145: declare[EdgePostLate](OldestLevel),
+	146: declare[EdgePostPhone](OldestLevel),
+	150: declare[FeedResume](OldestLevel),
+	151: declare[LogsLost](OldestLevel),
+	152: declare[StateRestored](OldestLevel),
+	153: declare[RestoreConfirm](OldestLevel),
+	160: declare[PostAccountPut](OldestLevel),
+	165: declare[PostAccountsReport](OldestLevel),
+	166: declare[HomeNotes](OldestLevel),
+	167: declare[SessionTouch](OldestLevel),
+	168: declare[TwoFactorsPut](OldestLevel),
+	180: declare[StaffReport](OldestLevel),
+	181: declare[HomeStaff](OldestLevel),
+	190: declare[PartnerDecide](OldestLevel),
+	191: declare[SentPut](OldestLevel),
+	192: declare[PostReturn](OldestLevel),
 }
 
-// The Kind methods implement Body. They stand in the order of the table.
+// declaration is a row of kinds.
+type declaration struct {
+	zero   Body
+	level  uint16
+	decode func(raw []byte) (Body, error)
+}
 
-func (EntryPut) Kind() Kind            { return KindEntryPut }
-func (EntryBatch) Kind() Kind          { return KindEntryBatch }
-func (SourcePut) Kind() Kind           { return KindSourcePut }
-func (EditionUndo) Kind() Kind         { return KindEditionUndo }
-func (EntryMerge) Kind() Kind          { return KindEntryMerge }
-func (BatchUndo) Kind() Kind           { return KindBatchUndo }
-func (UserPut) Kind() Kind             { return KindUserPut }
-func (SessionPut) Kind() Kind          { return KindSessionPut }
-func (SessionDrop) Kind() Kind         { return KindSessionDrop }
-func (SessionTouch) Kind() Kind        { return KindSessionTouch }
-func (TwoFactorsPut) Kind() Kind       { return KindTwoFactorsPut }
-func (APIKeyPut) Kind() Kind           { return KindAPIKeyPut }
-func (MemberPut) Kind() Kind           { return KindMemberPut }
-func (MemberDrop) Kind() Kind          { return KindMemberDrop }
-func (TokenPut) Kind() Kind            { return KindTokenPut }
-func (TokenBurn) Kind() Kind           { return KindTokenBurn }
-func (ClusterSetup) Kind() Kind        { return KindClusterSetup }
-func (CalibrationPut) Kind() Kind      { return KindCalibration }
-func (ReportPut) Kind() Kind           { return KindReportPut }
-func (ReportUndo) Kind() Kind          { return KindReportUndo }
-func (FamilyPropose) Kind() Kind       { return KindFamilyPropose }
-func (FamilyReview) Kind() Kind        { return KindFamilyReview }
-func (BorderPut) Kind() Kind           { return KindBorderPut }
-func (SharingPut) Kind() Kind          { return KindSharingPut }
-func (PartnerPut) Kind() Kind          { return KindPartnerPut }
-func (PartnerDrop) Kind() Kind         { return KindPartnerDrop }
-func (FeedRekey) Kind() Kind           { return KindFeedRekey }
-func (FeedTick) Kind() Kind            { return KindFeedTick }
-func (BorderCertify) Kind() Kind       { return KindBorderCertify }
-func (BorderEpoch) Kind() Kind         { return KindBorderEpoch }
-func (ReceivedParts) Kind() Kind       { return KindReceivedParts }
-func (ReceivedPiece) Kind() Kind       { return KindReceivedPiece }
-func (ReceivedMark) Kind() Kind        { return KindReceivedMark }
-func (ReceivedPurge) Kind() Kind       { return KindReceivedPurge }
-func (Erase) Kind() Kind               { return KindErase }
-func (FaceSearchPut) Kind() Kind       { return KindFaceSearch }
-func (Adjudicate) Kind() Kind          { return KindAdjudicate }
-func (Clear) Kind() Kind               { return KindClear }
-func (Acknowledge) Kind() Kind         { return KindAcknowledge }
-func (Recheck) Kind() Kind             { return KindRecheck }
-func (FollowUpAdd) Kind() Kind         { return KindFollowUpAdd }
-func (LevelPut) Kind() Kind            { return KindLevelPut }
-func (Group) Kind() Kind               { return KindGroup }
-func (RulesPropose) Kind() Kind        { return KindRulesPropose }
-func (RulesReview) Kind() Kind         { return KindRulesReview }
-func (AlertOverridePut) Kind() Kind    { return KindAlertOverridePut }
-func (StopLift) Kind() Kind            { return KindStopLift }
-func (Checkpoint) Kind() Kind          { return KindCheckpoint }
-func (CaseOpen) Kind() Kind            { return KindCaseOpen }
-func (CaseAdd) Kind() Kind             { return KindCaseAdd }
-func (CanaryPut) Kind() Kind           { return KindCanaryPut }
-func (EdgePostPut) Kind() Kind         { return KindEdgePostPut }
-func (EdgePostJoin) Kind() Kind        { return KindEdgePostJoin }
-func (EdgePostDrop) Kind() Kind        { return KindEdgePostDrop }
-func (HomePut) Kind() Kind             { return KindHomePut }
-func (FeedResume) Kind() Kind          { return KindFeedResume }
-func (LogsLost) Kind() Kind            { return KindLogsLost }
-func (StateRestored) Kind() Kind       { return KindStateRestored }
-func (RestoreConfirm) Kind() Kind      { return KindRestoreConfirm }
-func (FeedsLost) Kind() Kind           { return KindFeedsLost }
-func (TakeBack) Kind() Kind            { return KindTakeBack }
-func (HeadsSeen) Kind() Kind           { return KindHeadsSeen }
-func (FeedCosigned) Kind() Kind        { return KindFeedCosigned }
-func (PhotosBack) Kind() Kind          { return KindPhotosBack }
-func (FeedTrim) Kind() Kind            { return KindFeedTrim }
-func (Disclose) Kind() Kind            { return KindDisclose }
-func (ReceivedDisclosures) Kind() Kind { return KindReceivedDisclosures }
-func (FeedBodies) Kind() Kind          { return KindFeedBodies }
-func (Reencode) Kind() Kind            { return KindReencode }
-func (PasskeyPut) Kind() Kind          { return KindPasskeyPut }
-func (PasskeyDrop) Kind() Kind         { return KindPasskeyDrop }
-func (PasskeyUse) Kind() Kind          { return KindPasskeyUse }
-func (KeySwitch) Kind() Kind           { return KindKeySwitch }
-func (MemberKeys) Kind() Kind          { return KindMemberKeys }
-func (AuthorityPut) Kind() Kind        { return KindAuthorityPut }
-func (AuthorityDrop) Kind() Kind       { return KindAuthorityDrop }
-func (BorderReplace) Kind() Kind       { return KindBorderReplace }
-func (BorderTaken) Kind() Kind         { return KindBorderTaken }
-func (PartnerRekey) Kind() Kind        { return KindPartnerRekey }
-func (RetiredKeyUse) Kind() Kind       { return KindRetiredKeyUse }
-func (HomeRekey) Kind() Kind           { return KindHomeRekey }
-func (EdgePostPhone) Kind() Kind       { return KindEdgePostPhone }
-func (EdgePostLate) Kind() Kind        { return KindEdgePostLate }
-func (WebhookPut) Kind() Kind          { return KindWebhookPut }
-func (WebhookDrop) Kind() Kind         { return KindWebhookDrop }
-func (WebhooksTaken) Kind() Kind       { return KindWebhooksTaken }
-func (WebhookClear) Kind() Kind        { return KindWebhookClear }
-func (TheftReport) Kind() Kind         { return KindTheftReport }
-func (TheftAdvance) Kind() Kind        { return KindTheftAdvance }
-func (ClockReset) Kind() Kind          { return KindClockReset }
+func declare[T Body](level uint16) declaration {
+	return declaration{zero: *new(T), level: level, decode: func(raw []byte) (Body, error) {
+		var body T
+		err := strict.Unmarshal(raw, &body)
+		return body, err
+	}}
+}
 
-func decodeAs[T Body](raw []byte) (Body, error) {
-	var v T
-	if err := strict.Unmarshal(raw, &v); err != nil {
-		return nil, fmt.Errorf("decode command body of kind %d: %w", v.Kind(), scrub(err))
+// kindsByType is kinds the other way round.
+var kindsByType = func() map[reflect.Type]Kind {
+	byType := map[reflect.Type]Kind{}
+	for kind, d := range kinds {
+		byType[reflect.TypeOf(d.zero)] = kind
+		byType[reflect.PointerTo(reflect.TypeOf(d.zero))] = kind
 	}
-	return v, nil
+	return byType
+}()
+
+// KindOf returns the kind of a body or of a pointer to one, or 0 for a value that is no command.
+func KindOf(body Body) Kind { return kindsByType[reflect.TypeOf(body)] }
+
+// ListBodies returns an empty body of each kind, in the order of their numbers.
+func ListBodies() (bodies []Body) {
+	for _, kind := range slices.Sorted(maps.Keys(kinds)) {
+		bodies = append(bodies, kinds[kind].zero)
+	}
+	return bodies
 }
-func (PostAccountPut) Kind() Kind { return KindPostAccountPut }
-
-// Kind implements Body.
-func (PostAccountsReport) Kind() Kind { return KindPostAccountsReport }
-
-// Kind implements Body.
-func (HomeNotes) Kind() Kind { return KindHomeNotes }

@@ -12,6 +12,3 @@ type PartnerDecide struct {
 	// Record names a record on the entry, whose extract says who is refused if the owner has ended the entry.
 	Record watchlist.AdjudicationID `cbor:"5,keyasint,omitempty"`
 }
-
-// Kind implements Body.
-func (PartnerDecide) Kind() Kind { return KindPartnerDecide }

@@ -38,9 +38,3 @@ type HomeStaff struct {
 	// Any other disabled copy stays so: it was disabled after the report, and the home has yet to hear of that.
 	Reopened []watchlist.UserID `cbor:"5,keyasint,omitempty"`
 }
-
-// Kind implements Body.
-func (StaffReport) Kind() Kind { return KindStaffReport }
-
-// Kind implements Body.
-func (HomeStaff) Kind() Kind { return KindHomeStaff }

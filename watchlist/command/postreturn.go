@@ -19,9 +19,6 @@ type PostReturn struct {
 	Clearances *[]uint32 `cbor:"5,keyasint,omitempty"`
 }
 
-// Kind implements Body.
-func (PostReturn) Kind() Kind { return KindPostReturn }
-
 // DigestClearance returns a short name of a clearance. A later clearance on the same record has another.
 func DigestClearance(c *watchlist.Clearance) uint32 {
 	sum := sha256.Sum256(append([]byte(c.Adjudication), c.Salt...))

@@ -6,6 +6,3 @@ import "vigie/watchlist"
 type SentPut struct {
 	Versions []watchlist.SentVersion `cbor:"1,keyasint"`
 }
-
-// Kind implements Body.
-func (SentPut) Kind() Kind { return KindSentPut }

@@ -14,14 +14,12 @@ type LevelPut struct {
 	Version uint16 `cbor:"1,keyasint"`
 }
 
-// minLevel returns the feature level at which a body may be written. A new kind of command, or a new field, gets a case here.
+// minLevel returns the feature level at which a body may be written. A new field of a released command gets a case here.
 func minLevel(b Body) uint16 {
 	isNew := false
 	switch v := b.(type) {
 	case LevelPut:
 		return v.Version
-	case MemberPut, MemberDrop:
-		return 1 // The level rises only once each member has been reached or removed.
 	case StateRestored:
 		isNew = v.HoldsAccess
 	case RestoreConfirm:
@@ -38,5 +36,5 @@ func minLevel(b Body) uint16 {
 	if isNew {
 		return DismissalsLevel
 	}
-	return OldestLevel
+	return kinds[KindOf(b)].level
 }

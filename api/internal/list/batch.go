@@ -93,7 +93,8 @@ func writeItems[T any](
 			}
 			// A replay names the record that the first try made.
 			result.Id, result.Revision = cmp.Or(string(one.Report), string(one.Entry)), int64(one.Revision)
-			c.RecordSubject(watchlist.EntryID(result.Id), body.Kind() == command.KindReportPut)
+			_, isReport := body.(command.ReportPut)
+			c.RecordSubject(watchlist.EntryID(result.Id), isReport)
 		}
 		index, items = int64(r.Index), items[len(puts):]
 	}
@@ -197,10 +198,10 @@ func undoBatch(
 				continue
 			}
 			out.Undone++
-			switch kind := undo.Kind(); {
-			case kind != command.KindReportUndo && len(c.Event.Entries) < request.MaxAudited:
+			switch _, isReport := undo.(command.ReportUndo); {
+			case !isReport && len(c.Event.Entries) < request.MaxAudited:
 				c.Event.Entries = append(c.Event.Entries, one.Entry)
-			case kind == command.KindReportUndo && len(c.Event.Reports) < request.MaxAudited:
+			case isReport && len(c.Event.Reports) < request.MaxAudited:
 				c.Event.Reports = append(c.Event.Reports, one.Report)
 			}
 		}
