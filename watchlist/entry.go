@@ -126,6 +126,9 @@ type Entry struct {
 	References []string `json:"references,omitempty" cbor:"38,keyasint,omitempty"`
 	// Corrected is set by the owner's state machine, from feature level 13 on.
 	Corrected Corrected `json:"-" cbor:"39,keyasint,omitzero"`
+
+	// Description has the keys from 40 on.
+	Description
 }
 
 // HasDetails reports whether the entry has parents, warnings or a contact. Older releases

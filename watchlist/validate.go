@@ -122,6 +122,7 @@ func (e *Entry) Validate() error {
 	e.checkPerson(c)
 	c.parents(e.Parents)
 	e.checkWarnings(c)
+	e.checkDetails(c, false)
 	c.source(e.Source)
 	for _, reference := range e.References {
 		c.text("/reference", reference, MaxShort, true)
@@ -153,8 +154,6 @@ func (e *Entry) checkWarnings(c *checker) {
 		}
 	}
 	c.out()
-	c.text("/contact", e.Contact, MaxShort, false)
-	c.visible("/contact", e.Contact)
 }
 
 func (e *Entry) checkIdentity(c *checker) {
@@ -212,11 +211,7 @@ func (e *Entry) checkFaces(c *checker) {
 }
 
 func (e *Entry) checkLegal(c *checker) {
-	c.text("/facts", e.Facts, MaxText, false)
-	c.text("/assessments", e.Assessments, MaxText, false)
-	c.text("/legal_basis", e.LegalBasis, MaxText, true)
-	c.text("/offence", e.Offence, MaxText, true)
-	c.text("/case_reference", e.CaseReference, MaxShort, true)
+	e.checkDetails(c, true)
 	c.text("/withdrawn_reason", e.WithdrawnReason, MaxText, false)
 	e.checkEnd(c)
 	if e.Issued <= 0 {

@@ -101,9 +101,9 @@ func (s *step) receivedDisclosures(c *command.ReceivedDisclosures) (command.Resu
 	}
 	grounds := map[watchlist.EntryID]feed.Grounds{}
 	for _, d := range in.List {
-		// A member of an older release refuses parents, so all do until every member knows them.
+		// A member of an older release refuses the fields that it does not know, so all do until every member knows them.
 		part, err := d.Entry()
-		if err != nil || part.HasDetails() && s.reader < command.DetailsLevel {
+		if err != nil || part.HasDetails() && s.reader < command.DetailsLevel || part.IsDescribed() && s.reader < command.DescriptionLevel {
 			return command.Result{Code: command.FeedRefused, Reason: string(feed.BadRecord)}, nil
 		}
 		list, err := s.tx.ReceivedBucket(c.Origin, feed.Bucket(d.Leaf.Record))

@@ -182,7 +182,7 @@ func merged(old *watchlist.Entry, b *command.ReturnedEntry, have sharing.Groups)
 		e.Documents = got.Documents
 	}
 	if fresh(sharing.Case) {
-		e.Facts, e.Assessments, e.LegalBasis, e.Offence, e.CaseReference = got.Facts, got.Assessments, got.LegalBasis, got.Offence, got.CaseReference
+		sharing.Case.CopyDetails(watchlist.FixedDetails, e, got)
 	}
 	if fresh(sharing.Templates) {
 		e.Faces = facesBack(e, got.Faces)

@@ -217,7 +217,11 @@ func (x *returning) fillEntry(b *command.ReturnedEntry, carried feed.Extras) (to
 	if take(partObjects, carried.Has(feed.ExtraObjects)) {
 		e.Objects = got.Objects
 	}
-	// The link has no place of its own in Parts, so only a copy of the newest revision gives it.
+	// The description and the link have no place of their own in Parts, so only a copy of the newest revision gives them.
+	if was := e.Description; carried.Has(feed.ExtraDescription) && got.Revision >= ours {
+		b.Groups.CopyDetails(watchlist.DescriptionDetails, e, got)
+		took = took || e.Description != was
+	}
 	if carried.Has(feed.ExtraPerson) && got.Revision >= ours && e.Person != got.Person {
 		e.Person, took = got.Person, true
 	}

@@ -12,14 +12,10 @@ import (
 	"vigie/watchlist/object"
 )
 
-// The fields of an entry, as queries and answers name them.
+// The fields of an entry, as queries and answers name them. watchlist.Details has more.
 const (
 	fieldName        = "name"
 	fieldCase        = "case"
-	fieldOffence     = "offence"
-	fieldBasis       = "basis"
-	fieldFacts       = "facts"
-	fieldAssessment  = "assessment"
 	fieldDocument    = "document"
 	fieldNationality = "nationality"
 	fieldBirth       = "birth"
@@ -28,7 +24,6 @@ const (
 	fieldCaveat      = "caveat"
 	fieldParent      = "parent"
 	fieldWarning     = "warning"
-	fieldContact     = "contact"
 	fieldObject      = "object"
 	fieldWithdrawn   = "withdrawn"
 	fieldID          = "id"
@@ -45,11 +40,20 @@ const (
 
 // weights of the fields in the order of answers: where a word is looked for most.
 // Chosen, not measured.
-var weights = map[string]int{
-	fieldName: 4, fieldCase: 4, fieldDocument: 4, fieldID: 4,
-	fieldOffence: 2, fieldBasis: 2, fieldNationality: 2, fieldBirth: 2, fieldCategory: 2, fieldAuthority: 2,
-	fieldFacts: 1, fieldAssessment: 1, fieldCaveat: 1, fieldWithdrawn: 1, fieldAction: 1, fieldStatus: 1,
-	fieldParent: 1, fieldWarning: 1, fieldContact: 1, fieldObject: 2,
+var weights = weighDetails(map[string]int{
+	fieldName: 4, fieldDocument: 4, fieldID: 4,
+	fieldNationality: 2, fieldBirth: 2, fieldCategory: 2, fieldAuthority: 2,
+	fieldCaveat: 1, fieldWithdrawn: 1, fieldAction: 1, fieldStatus: 1,
+	fieldParent: 1, fieldWarning: 1, fieldObject: 2,
+})
+
+func weighDetails(weights map[string]int) map[string]int {
+	for _, d := range watchlist.Details {
+		if d.SearchedAs != "" {
+			weights[d.SearchedAs] = d.Weight
+		}
+	}
+	return weights
 }
 
 // Fields lists the fields that a query may name, sorted.
@@ -83,7 +87,13 @@ func contentsOf(e *watchlist.Entry) contents {
 			add(fieldName, names.Fold(n.Full))
 		}
 	}
-	number(fieldCase, e.CaseReference)
+	for _, d := range watchlist.Details {
+		if d.SearchedAs == fieldCase {
+			number(fieldCase, *d.Of(e))
+		} else if d.SearchedAs != "" {
+			add(d.SearchedAs, *d.Of(e))
+		}
+	}
 	for _, reference := range e.References {
 		number(fieldCase, reference)
 	}
@@ -100,10 +110,6 @@ func contentsOf(e *watchlist.Entry) contents {
 	for _, b := range e.Births {
 		add(fieldBirth, b.From.String(), b.To.String(), b.Place)
 	}
-	add(fieldOffence, e.Offence)
-	add(fieldBasis, e.LegalBasis)
-	add(fieldFacts, e.Facts)
-	add(fieldAssessment, e.Assessments)
 	add(fieldCategory, string(e.Category))
 	add(fieldAuthority, e.Origin.Authority, string(e.Origin.Country))
 	add(fieldCaveat, e.Caveats...)
@@ -111,7 +117,6 @@ func contentsOf(e *watchlist.Entry) contents {
 	for _, w := range e.Warnings {
 		add(fieldWarning, string(w))
 	}
-	add(fieldContact, e.Contact)
 	for _, o := range e.Objects {
 		number(fieldObject, o.Value)
 		add(fieldObject, object.Keys(o)...)

@@ -43,6 +43,7 @@ func (b *Backlog) Add(findings []watchlist.Finding) {
 		if e := b.node.findEntry(f.Encounter.Entry); e != nil && e.Revision == f.Encounter.Revision {
 			f.Basis = new(*f.Basis)
 			f.Basis.Compared = lifecycle.Extract(e)
+			f.Basis.Compared.Description = watchlist.Description{} // A verdict must not wait for a feature level.
 		}
 	}
 	b.mu.Lock()

@@ -147,4 +147,6 @@ const (
 	// FactsLevel is the feature level from which a hold knows of its handover, a person can be known to be free again, stops carry marks,
 	// and an object can be sighted.
 	FactsLevel uint16 = 15
+	// DescriptionLevel is the feature level from which entries have a watchlist.Description.
+	DescriptionLevel uint16 = 15
 )

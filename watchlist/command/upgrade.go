@@ -32,6 +32,14 @@ func minLevel(b Body) uint16 {
 		isNew = slices.ContainsFunc(v.Findings, func(f watchlist.Finding) bool { return f.NeedsFacts() })
 	case APIKeyPut:
 		isNew = v.Key.Unconfirmed
+	case EntryPut:
+		isNew = v.Entry.IsDescribed()
+	case EntryBatch:
+		isNew = slices.ContainsFunc(v.Items, func(p EntryPut) bool { return p.Entry.IsDescribed() })
+	case TakeBack:
+		isNew = slices.ContainsFunc(v.Entries, func(r ReturnedEntry) bool { return r.Entry.IsDescribed() })
+	case SentPut:
+		isNew = slices.ContainsFunc(v.Versions, func(s watchlist.SentVersion) bool { return s.Entry != nil && s.Entry.IsDescribed() })
 	}
 	if isNew {
 		return DismissalsLevel

@@ -39,6 +39,8 @@ type (
 		Person watchlist.EntryID `cbor:"12,keyasint,omitempty"`
 		// From version 7 on.
 		Corrected watchlist.Corrected `cbor:"13,keyasint,omitzero"`
+		// From version 9 on.
+		Description descriptionBody `cbor:"14,keyasint,omitempty"`
 	}
 	identityBody struct {
 		Names         []watchlist.Name    `cbor:"1,keyasint,omitempty"`
@@ -48,6 +50,8 @@ type (
 
 		// From version 2 on.
 		Parents watchlist.Parents `cbor:"5,keyasint,omitzero"`
+		// From version 9 on.
+		Description descriptionBody `cbor:"6,keyasint,omitempty"`
 	}
 	faceBody struct {
 		Model string `cbor:"1,keyasint"`
@@ -77,8 +81,39 @@ type (
 		LegalBasis    string `cbor:"3,keyasint"`
 		Offence       string `cbor:"4,keyasint"`
 		CaseReference string `cbor:"5,keyasint"`
+
+		// From version 9 on.
+		Description descriptionBody `cbor:"6,keyasint,omitempty"`
 	}
 )
+
+// descriptionBody has the texts of an entry's Description that belong to one group, by their keys.
+type descriptionBody map[string]string
+
+func describe(e *watchlist.Entry, g sharing.Groups) (b descriptionBody) {
+	for _, d := range watchlist.DescriptionDetails {
+		if text := *d.Of(e); text != "" && g.Shows(&d) {
+			if b == nil {
+				b = descriptionBody{}
+			}
+			b[d.Key] = text
+		}
+	}
+	return b
+}
+
+// fill writes the texts into an entry. It fails if one is empty, unknown or of another group.
+func (b descriptionBody) fill(e *watchlist.Entry, g sharing.Groups) error {
+	for _, d := range watchlist.DescriptionDetails {
+		if g.Shows(&d) {
+			*d.Of(e) = b[d.Key]
+		}
+	}
+	if len(describe(e, g)) != len(b) {
+		return errMalformed
+	}
+	return nil
+}
 
 // EntryBodies gives the bodies of all groups of an entry, with all of its Extras.
 func EntryBodies(e *watchlist.Entry) (Bodies, error) {
@@ -100,13 +135,13 @@ func EntryBodies(e *watchlist.Entry) (Bodies, error) {
 	b, err := encodeBodies([6]any{
 		coreBody{
 			e.Origin.Authority, e.Category, e.Action, e.Issued, e.ReviewBy, e.Caveats, e.Specimen, e.Warnings, e.Contact, alertsSince,
-			e.Objects, e.Person, e.Corrected,
+			e.Objects, e.Person, e.Corrected, describe(e, sharing.Core),
 		},
-		identityBody{e.Names, e.Births, e.Sex, e.Nationalities, e.Parents},
+		identityBody{e.Names, e.Births, e.Sex, e.Nationalities, e.Parents, describe(e, sharing.Identity)},
 		faces,
 		documentsBody{Documents: e.Documents},
 		photos,
-		caseBody{e.Facts, e.Assessments, e.LegalBasis, e.Offence, e.CaseReference},
+		caseBody{e.Facts, e.Assessments, e.LegalBasis, e.Offence, e.CaseReference, describe(e, sharing.Case)},
 	})
 	b[templatesAt] = append(b[templatesAt], values...)
 	return b, err
@@ -194,7 +229,7 @@ func Entry(l Leaf, b Bodies) (*watchlist.Entry, error) {
 	if c.AlertsSince != 0 {
 		e.AlertOverride = &watchlist.AlertOverride{ApprovedAt: c.AlertsSince}
 	}
-	if err := fill(e, b); err != nil {
+	if err := errors.Join(c.Description.fill(e, sharing.Core), fill(e, b)); err != nil {
 		return nil, err
 	}
 	return e, checkCopy(e)
@@ -203,7 +238,7 @@ func Entry(l Leaf, b Bodies) (*watchlist.Entry, error) {
 // CopyOf is the copy that a partner that reads the newest bodies makes of an entry of which it
 // may see g.
 func CopyOf(e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, error) {
-	b, err := EntryBodies((ExtraDetails | ExtraObjects | ExtraPerson | ExtraCorrected).within(g).limit(e))
+	b, err := EntryBodies((ExtraDetails | ExtraObjects | ExtraPerson | ExtraCorrected | ExtraDescription).within(g).limit(e))
 	if err != nil {
 		return nil, err
 	}
@@ -255,7 +290,7 @@ func fill(e *watchlist.Entry, b Bodies) error {
 		}
 		e.Faces = append(e.Faces, face)
 	}
-	return nil
+	return errors.Join(identity.Description.fill(e, sharing.Identity), file.Description.fill(e, sharing.Case))
 }
 
 // checkCopy validates a copy, with what is withheld filled in for the check alone.
@@ -264,9 +299,9 @@ func checkCopy(e *watchlist.Entry) error {
 	if len(c.Names) == 0 && c.CountEncodedFaces() == 0 && len(c.Documents) == 0 {
 		c.Names = []watchlist.Name{{Kind: watchlist.NamePrimary, Full: "withheld"}}
 	}
-	for _, s := range []*string{&c.LegalBasis, &c.Offence, &c.CaseReference} {
-		if *s == "" {
-			*s = "withheld"
+	for _, d := range watchlist.Details {
+		if d.IsRequired && *d.Of(&c) == "" {
+			*d.Of(&c) = "withheld"
 		}
 	}
 	if err := c.Validate(); err != nil {
@@ -289,7 +324,7 @@ func Report(l Leaf, b Bodies) (*watchlist.ReportedDocument, error) {
 	}
 	hasExtras := len(c.Warnings) > 0 || c.Contact != "" || c.AlertsSince != 0 || len(c.Objects) > 0 || c.Person != ""
 	isMiscounted := c.Corrected.From != 0 || c.Corrected.Spared != 0 || c.Corrected.Revision > l.Revision
-	if d.Report == nil || len(d.Documents) > 0 || hasExtras || isMiscounted {
+	if d.Report == nil || len(d.Documents) > 0 || hasExtras || c.Description != nil || isMiscounted {
 		return nil, errMalformed
 	}
 	id, p := watchlist.ReportID(l.Record), d.Report

@@ -27,7 +27,7 @@ type Disclosure struct {
 // the salts of the leaf's epoch.
 func Disclose(s *Salts, l Leaf, e *watchlist.Entry, g sharing.Groups) (Disclosure, error) {
 	// The leaf does not say whether the entry was published with its objects and its link.
-	for _, version := range []uint8{BodiesV8, BodiesV7, BodiesV5} {
+	for _, version := range []uint8{BodiesV9, BodiesV8, BodiesV7, BodiesV5} {
 		for _, lacking := range []Extras{0, ExtraPerson, ExtraObjects} {
 			if d, err := disclose(s, l, (ExtrasFor(s.feed, version) &^ lacking).limit(e), g); err == nil {
 				return d, nil

@@ -25,7 +25,7 @@ const (
 	BodiesV7 uint8 = 7
 	// BodiesV8 adds ExtraCase, ExtraQuality, and the arrest that an executed alert means in revocation sets.
 	BodiesV8 uint8 = 8
-	// BodiesV9 adds ExtraFacts.
+	// BodiesV9 adds ExtraFacts and ExtraDescription.
 	BodiesV9 uint8 = 9
 )
 
@@ -58,6 +58,8 @@ const (
 	ExtraQuality
 	// ExtraFacts is the time of a handover, the word that its person is free again, a theft, and the sighting of an object in a hit report.
 	ExtraFacts
+	// ExtraDescription is an entry's watchlist.Description.
+	ExtraDescription
 )
 
 // ExtrasFor gives the extras that a feed may carry in a version of the bodies.
@@ -66,7 +68,7 @@ func ExtrasFor(id ID, version uint8) Extras {
 	case version < BodiesV2:
 		return 0
 	case version >= BodiesV9:
-		return ExtrasFor(id, BodiesV8) | ExtraFacts
+		return ExtrasFor(id, BodiesV8) | ExtraFacts | ExtraDescription
 	case version == BodiesV8:
 		return ExtrasFor(id, BodiesV7) | ExtraCase | ExtraQuality
 	case version == BodiesV7:
@@ -89,6 +91,9 @@ func ExtrasFor(id ID, version uint8) Extras {
 func ExtrasOf(e *watchlist.Entry) (x Extras) {
 	if e.HasDetails() {
 		x |= ExtraDetails
+	}
+	if e.IsDescribed() {
+		x |= ExtraDescription
 	}
 	if len(e.Objects) > 0 {
 		x |= ExtraObjects
@@ -128,6 +133,9 @@ func (x Extras) limit(e *watchlist.Entry) *watchlist.Entry {
 	out := *e
 	if !x.Has(ExtraDetails) {
 		out.Parents, out.Warnings, out.Contact = watchlist.Parents{}, nil, ""
+	}
+	if !x.Has(ExtraDescription) {
+		out.Description = watchlist.Description{}
 	}
 	if !x.Has(ExtraOverride) {
 		out.AlertOverride = nil

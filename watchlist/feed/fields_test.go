@@ -67,6 +67,9 @@ func TestEveryEntryFieldHasItsPlace(t *testing.T) {
 		must(t, err)
 		part := sharing.Part(e, shown)
 		for f := range reflect.TypeFor[watchlist.Entry]().Fields() {
+			if f.Type.Size() == 0 {
+				continue
+			}
 			p, placed := places[f.Name]
 			whole := field(e, f.Name)
 			if !placed || whole.IsZero() {

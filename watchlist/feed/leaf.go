@@ -131,7 +131,7 @@ type Published struct {
 // PublishEntry makes the Put of an entry as a recipient of the newest bodies may see it. index and
 // time are those of the command that the leaf comes from.
 func PublishEntry(s *Salts, e *watchlist.Entry, v sharing.View, index uint64, time int64) (Published, error) {
-	e = ExtrasFor(s.feed, BodiesV8).within(v.Groups).limit(e)
+	e = ExtrasFor(s.feed, BodiesV9).within(v.Groups).limit(e)
 	v.Groups &= sharing.All
 	b, err := EntryBodies(e)
 	if err != nil {

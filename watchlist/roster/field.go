@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/watchlist"
 	"vigie/watchlist/list/field"
 )
 
@@ -67,7 +68,6 @@ const (
 	Assessments   Field = "assessments"
 	Caveats       Field = "caveats"
 	Warnings      Field = "warnings"
-	Contact       Field = "contact"
 	Specimen      Field = "specimen"
 	NumberTo      Field = "number_to"
 	Reported      Field = "reported"
@@ -127,6 +127,14 @@ func joinFields(fields []Field) string {
 func listCaseFields() (fields []Field) {
 	for _, f := range field.Case {
 		fields = append(fields, Field(f.Key))
+	}
+	return fields
+}
+
+// ListDescriptionFields returns the fields of a watchlist.Description.
+func ListDescriptionFields() (fields []Field) {
+	for _, d := range watchlist.DescriptionDetails {
+		fields = append(fields, Field(d.Key))
 	}
 	return fields
 }

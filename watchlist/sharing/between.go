@@ -100,8 +100,9 @@ func Part(e *watchlist.Entry, g Groups) *watchlist.Entry {
 	out := &watchlist.Entry{
 		ID: e.ID, Origin: e.Origin, Category: e.Category, Action: e.Action, Status: e.Status, Revision: e.Revision,
 		Issued: e.Issued, ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, Caveats: e.Caveats, Specimen: e.Specimen,
-		CreatedAt: e.CreatedAt, UpdatedAt: e.UpdatedAt, Warnings: e.Warnings, Contact: e.Contact, Person: e.Person,
+		CreatedAt: e.CreatedAt, UpdatedAt: e.UpdatedAt, Warnings: e.Warnings, Person: e.Person,
 	}
+	(g | Core).CopyDetails(watchlist.Details, out, e)
 	if g.Has(Identity) {
 		out.Names, out.Births, out.Sex, out.Nationalities = e.Names, e.Births, e.Sex, e.Nationalities
 		out.Parents = e.Parents
@@ -125,7 +126,6 @@ func Part(e *watchlist.Entry, g Groups) *watchlist.Entry {
 		}
 	}
 	if g.Has(Case) {
-		out.Facts, out.Assessments, out.LegalBasis, out.Offence, out.CaseReference = e.Facts, e.Assessments, e.LegalBasis, e.Offence, e.CaseReference
 		out.ReleasableTo, out.WithdrawnReason, out.Extensions, out.Distinct = e.ReleasableTo, e.WithdrawnReason, e.Extensions, e.Distinct
 		out.End = e.End
 		out.Source = e.Source

@@ -109,6 +109,9 @@ func TestPartHasNothingElse(t *testing.T) {
 		case reflect.Pointer:
 			f.Set(reflect.New(f.Type().Elem()))
 		case reflect.Struct:
+			if f.NumField() == 0 {
+				continue
+			}
 			if first := f.Field(0); first.CanUint() {
 				first.SetUint(1)
 			} else {

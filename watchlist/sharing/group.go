@@ -1,12 +1,17 @@
 package sharing
 
-import "strings"
+import (
+	"strings"
+
+	"vigie/watchlist"
+)
 
 // Groups is a set of field groups.
 type Groups uint8
 
 // The groups. Every field of an entry is in one of them, but those that every
 // recipient needs to keep a copy at all: id, origin's country, revision, end date.
+// Each of watchlist.Details names its own.
 const (
 	// Core: authority, category, action, date of issue, review date, caveats, warnings,
 	// contact, whether it is a specimen. It goes with any other group.
@@ -35,6 +40,20 @@ func Each() [6]Groups { return [6]Groups{Core, Identity, Templates, Documents, P
 
 // Has reports whether g holds all of h.
 func (g Groups) Has(h Groups) bool { return g&h == h }
+
+var groupsOfDetails = map[string]Groups{"core": Core, "identity": Identity, "case": Case}
+
+// Shows reports whether g holds the group of a detail.
+func (g Groups) Shows(d *watchlist.Detail) bool { return g&groupsOfDetails[d.Group] != 0 }
+
+// CopyDetails copies those of some details that g shows from one entry into another.
+func (g Groups) CopyDetails(details []watchlist.Detail, into, from *watchlist.Entry) {
+	for i := range details {
+		if d := &details[i]; g.Shows(d) {
+			*d.Of(into) = *d.Of(from)
+		}
+	}
+}
 
 // Valid reports whether g holds no unknown group.
 func (g Groups) Valid() bool { return g&^All == 0 }

@@ -78,6 +78,11 @@ func listChanges(c *request.Call, v Visibility, was, e *watchlist.Entry) []clien
 	if err != nil || account.Allowed(c.Caller.Principal, account.EntriesRead) {
 		return changes
 	}
-	changes = slices.DeleteFunc(changes, func(f client.FieldChange) bool { return !slices.Contains(fieldsOfLead, f.Field) })
+	changes = slices.DeleteFunc(changes, func(f client.FieldChange) bool {
+		isDescription := slices.ContainsFunc(watchlist.DescriptionDetails, func(d watchlist.Detail) bool {
+			return d.Key == f.Field && (sharing.Core | sharing.Identity).Shows(&d)
+		})
+		return !isDescription && !slices.Contains(fieldsOfLead, f.Field)
+	})
 	return wire.MapOrNil(changes, func(f client.FieldChange) client.FieldChange { return client.FieldChange{Field: f.Field} })
 }

@@ -253,6 +253,7 @@ func (h *Editor) applyPatch(e *watchlist.Entry, patch map[string]any) (*client.E
 	if in.Objects == nil {
 		in.Objects = []client.LinkedObject{} // The entry had none, or the patch has cleared them.
 	}
+	watchlist.StateDescription(&in)
 	return &in, err
 }
 
@@ -326,8 +327,7 @@ func applyInput(e *watchlist.Entry, in *client.EntryInput) error {
 	for i, d := range in.Documents {
 		e.Documents = append(e.Documents, documentIn(d, "/documents/"+strconv.Itoa(i), &errs))
 	}
-	e.Facts, e.Assessments = in.Facts, in.Assessments
-	e.LegalBasis, e.Offence, e.CaseReference = in.LegalBasis, in.Offence, in.CaseReference
+	e.TakeDetails(in)
 	e.Issued, e.ReviewBy, e.ExpiresAt = in.Issued.UnixMilli(), in.ReviewBy.UnixMilli(), in.ExpiresAt.UnixMilli()
 	for i, b := range e.Births {
 		at := "/births/" + strconv.Itoa(i) + "/date"
@@ -342,7 +342,7 @@ func applyInput(e *watchlist.Entry, in *client.EntryInput) error {
 	e.Caveats = append([]string(nil), in.Caveats...)
 	e.Specimen = in.Specimen
 	e.Parents = wire.ParentsIn(in.Parents)
-	e.Warnings, e.Contact = wire.CastAll[watchlist.SafetyWarning](in.Warnings), strings.TrimSpace(in.Contact)
+	e.Warnings = wire.CastAll[watchlist.SafetyWarning](in.Warnings)
 	e.Distinct = wire.MapOrNil(in.DistinctFrom, distinctionIn)
 	if len(errs) > 0 {
 		return errs

@@ -30,6 +30,7 @@ func (t *lineTarget) mergeLine(line *client.ImportLine, now time.Time) (warnings
 	}
 	in, whole := line.Entry, wire.EditableOut(merged)
 	whole.Objects = append([]client.LinkedObject{}, whole.Objects...) // Nil would keep the stored objects.
+	watchlist.StateDescription(&whole)
 	whole.Faces, whole.ExtensionAssessment, whole.SamePersonAs = in.Faces, in.ExtensionAssessment, in.SamePersonAs
 	if isPartial(line) {
 		whole.SamePersonAs = "" // An edition keeps the link.
@@ -60,12 +61,12 @@ func isPartial(line *client.ImportLine) bool { return line.Update != nil || isFr
 // readLine returns a version of the entry with what a line states, and names the fields in which the line was damaged.
 func (t *lineTarget) readLine(line *client.ImportLine, onto *watchlist.Entry) (_ *watchlist.Entry, damaged []string, _ error) {
 	row := t.old.Clone()
-	row.Names, row.Objects, row.Status = onto.Names, slices.Clone(onto.Objects), onto.Status
+	row.Names, row.Objects, row.Status, row.Description = onto.Names, slices.Clone(onto.Objects), onto.Status, onto.Description
 	if line.Reference != "" {
 		row.Names = nil // A program states whole names, and corrects none of the stored ones.
 	}
 	if isPartial(line) {
-		row.Status, row.Objects = "", nil
+		row.Status, row.Objects, row.Description = "", nil, watchlist.Description{}
 	}
 	if err := applyInput(row, &line.Entry); err != nil {
 		return nil, nil, err

@@ -177,6 +177,9 @@ func entryLineOut(r *listfile.Record) client.ListLine {
 		Line: r.Line, Id: string(r.Entry.ID), Source: wire.SourceOut(r.Entry.Source), Entry: wire.EditableOut(&r.Entry),
 		PhotoFiles: r.Photos, Revision: int64(r.Entry.Revision), Update: (*client.LineUpdate)(r.Update),
 	}
+	if r.StatesDescription {
+		watchlist.StateDescription(&line.Entry)
+	}
 	line.Entry.ExtensionAssessment = r.Assessment
 	for _, picture := range r.Pictures {
 		line.Entry.Faces = append(line.Entry.Faces, client.FaceInput{Photo: client.PhotoInput{Image: picture}})

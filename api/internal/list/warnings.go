@@ -86,16 +86,13 @@ func warnOfWords(e, before *watchlist.Entry) (out []client.Warning) {
 			})
 		}
 	}
-	for _, f := range []struct{ pointer, now, was string }{
-		{"/facts", e.Facts, before.Facts},
-		{"/assessments", e.Assessments, before.Assessments},
-		{"/legal_basis", e.LegalBasis, before.LegalBasis},
-		{"/offence", e.Offence, before.Offence},
-		{"/reason", e.WithdrawnReason, before.WithdrawnReason},
-	} {
-		if f.now != f.was {
-			look(f.pointer, f.now)
+	for _, d := range watchlist.Details {
+		if text := *d.Of(e); text != *d.Of(before) && d.Limit > watchlist.MaxShort {
+			look("/"+d.Key, text)
 		}
+	}
+	if e.WithdrawnReason != before.WithdrawnReason {
+		look("/reason", e.WithdrawnReason)
 	}
 	for i, n := range e.Names {
 		if sheet.Misread(n.Full) && !slices.Contains(before.Names, n) {

@@ -138,23 +138,21 @@ func OriginOut(o watchlist.Origin) client.Origin {
 
 // EntryOut converts a whole entry, with the status that it has at now.
 func EntryOut(e *watchlist.Entry, now time.Time) client.Entry {
-	return client.Entry{
+	return watchlist.WithDetails(client.Entry{
 		Id: string(e.ID), Origin: OriginOut(e.Origin),
 		Category: client.Category(e.Category), Action: client.Action(e.Action),
 		Status: client.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Revision: int64(e.Revision),
 		Names: Map(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Sex: client.Sex(e.Sex),
 		Nationalities: CastAll[client.Country](e.Nationalities), Documents: MapOrNil(e.Documents, documentOut),
-		Faces: Map(e.Faces, func(f watchlist.Face) client.Face { return FaceOut(f, e.ReviewBy) }), Facts: e.Facts,
-		Assessments: e.Assessments,
-		LegalBasis:  e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
+		Faces:  Map(e.Faces, func(f watchlist.Face) client.Face { return FaceOut(f, e.ReviewBy) }),
 		Issued: TimeAt(e.Issued), ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt),
 		ReleasableTo: CastAll[client.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen, Minor: e.Minor(now.UnixMilli()),
 		CreatedAt: TimeAt(e.CreatedAt), UpdatedAt: TimeAt(e.UpdatedAt), WithdrawnReason: e.WithdrawnReason,
 		EndKind: client.EndKind(e.End.Kind), MergedInto: string(e.End.Into),
 		DistinctFrom: MapOrNil(e.Distinct, distinctionOut), Extensions: MapOrNil(e.Extensions, extensionOut), AlertOverride: OverrideOut(e),
-		Parents: ParentsOut(e.Parents), Warnings: CastAll[client.SafetyWarning](e.Warnings), Contact: e.Contact,
+		Parents: ParentsOut(e.Parents), Warnings: CastAll[client.SafetyWarning](e.Warnings),
 		Source: SourceOut(e.Source), Objects: MapOrNil(e.Objects, objectOut), References: e.References,
-	}
+	}, e)
 }
 
 func distinctionOut(d watchlist.Distinction) client.Distinction {
@@ -180,17 +178,15 @@ func SummaryOut(e *watchlist.Entry, now time.Time) client.EntrySummary {
 
 // EditableOut converts the part of an entry that a client can edit.
 func EditableOut(e *watchlist.Entry) client.EntryInput {
-	return client.EntryInput{
+	return watchlist.WithDetails(client.EntryInput{
 		Category: client.Category(e.Category), Action: client.Action(e.Action), Status: client.EntryInputStatus(e.Status),
 		Names: MapOrNil(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Sex: client.Sex(e.Sex),
 		Nationalities: CastAll[client.Country](e.Nationalities), Documents: MapOrNil(e.Documents, documentOut),
-		Facts: e.Facts, Assessments: e.Assessments,
-		LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
 		Issued: TimeAt(e.Issued), ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt),
 		ReleasableTo: CastAll[client.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen,
 		DistinctFrom: MapOrNil(e.Distinct, distinctionOut), Objects: editableObjectsOut(e.Objects), SamePersonAs: string(e.Person),
-		Parents: ParentsOut(e.Parents), Warnings: CastAll[client.SafetyWarning](e.Warnings), Contact: e.Contact,
-	}
+		Parents: ParentsOut(e.Parents), Warnings: CastAll[client.SafetyWarning](e.Warnings),
+	}, e)
 }
 
 // ParentsOut converts the names of a person's parents.

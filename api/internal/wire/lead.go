@@ -94,11 +94,11 @@ func ProbeFaceOut(f watchlist.FaceSample) client.ProbeFace {
 // CandidateOut converts a candidate with its evidence.
 func CandidateOut(c watchlist.Candidate, explain bool, now time.Time) client.Candidate {
 	e := c.Entry
-	return client.Candidate{
+	return watchlist.WithDetails(client.Candidate{
 		Rank: c.Rank, EntryId: string(e.ID), Provisional: c.Provisional, Origin: OriginOut(e.Origin), Revision: int64(e.Revision),
 		Status: client.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Category: client.Category(e.Category),
 		Action: client.Action(e.Action), Caveats: e.Caveats, Specimen: e.Specimen,
-		Parents: ParentsOut(e.Parents), Warnings: CastAll[client.SafetyWarning](e.Warnings), Contact: e.Contact,
+		Parents: ParentsOut(e.Parents), Warnings: CastAll[client.SafetyWarning](e.Warnings),
 		Names: Map(e.Names, nameOut), Births: Map(e.Births, BirthOut),
 		Faces:    Map(OrderFaces(e), func(f watchlist.Face) string { return f.ID }),
 		Evidence: Map(c.Evidence, func(v watchlist.Evidence) client.Evidence { return evidenceOut(v, explain) }),
@@ -106,7 +106,7 @@ func CandidateOut(c watchlist.Candidate, explain bool, now time.Time) client.Can
 		Adjustments: Map(c.Adjustments, adjustmentOut), Unsettled: c.Unsettled, Rule: ruleOut(c.Rule),
 		CarriedBy: Map(c.CarriedBy, kindOut), ContradictedBy: Map(c.ContradictedBy, kindOut),
 		WouldSettle: Map(c.Settles, SettleOut), Cleared: candidateClearedOut(&c), Links: linksOut(c.Links),
-	}
+	}, e)
 }
 
 func ruleOut(rule watchlist.ReferralRule) client.ReferralRule {

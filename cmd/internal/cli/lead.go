@@ -263,6 +263,11 @@ func (p *Printer) writeCandidateNotes(c client.Candidate) {
 			p.writeDetail("%s: %s", note[0], note[1])
 		}
 	}
+	for d, text := range watchlist.ListDetails(watchlist.DescriptionDetails, &c) {
+		if text != "" {
+			p.writeDetail("%s: %s", p.Word(d.Key), strings.ReplaceAll(text, "\n", "; "))
+		}
+	}
 	for _, caveat := range c.Caveats {
 		p.writeDetail("%s: %s", p.Word("caveat"), caveat)
 	}

@@ -49,7 +49,7 @@ func makeFullEntry(t *testing.T, number, otherID string) (entry map[string]any) 
 	}`), &entry))
 	for field := range reflect.TypeFor[watchlist.Entry]().Fields() {
 		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
-		if entry[name] == nil && !slices.Contains(untypedFields, field.Name) {
+		if entry[name] == nil && !field.Anonymous && !slices.Contains(untypedFields, field.Name) {
 			t.Errorf("Entry.%s is new: give it a value here, or add it to untypedFields", field.Name)
 		}
 	}

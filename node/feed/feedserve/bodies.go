@@ -77,20 +77,18 @@ func (s *Server) noteVersion(r *request) bool {
 	return c.readsCurrentBodies
 }
 
-// recordBodyVersion tells all nodes when a recipient begins or ceases to read the current bodies, as its request for news says. After a
+// recordBodyVersion tells all nodes which version of the bodies a recipient reads, as its request for news says. After a
 // failure, the next request says so again.
 func (s *Server) recordBodyVersion(ctx context.Context, r *request) error {
-	newest := feed.BodiesV8 // A later version adds nothing that an edge post gets.
-	if level, err := registry.Level.Get(s.cfg.Registry); err != nil {
-		return nil
-	} else if r.post == nil {
-		newest = max(newest, received.BodyVersion(level))
-	}
+	level, _ := registry.Level.Get(s.cfg.Registry) // If it can't be read, nor can the feed.
+	newest := max(received.BodyVersion(level), feed.BodiesV8)
 	want := uint8(min(max(r.number("bodies"), uint64(feed.BodiesV1)), uint64(newest)))
 	f, err := s.head(r.to)
 	switch {
-	case err != nil || r.bad || s.cfg.Propose == nil || max(want, feed.BodiesV7) == max(f.BodyVersion(), feed.BodiesV7):
+	case err != nil || r.bad || s.cfg.Propose == nil || want == f.BodyVersion():
 		return nil
+	case max(want, f.BodyVersion()) < feed.BodiesV8:
+		return nil // The recipient is not served either way.
 	case r.q.Get("held") != "" && lacks(&f, r.number("epoch"), r.number("from")):
 		return nil // what the recipient hands in first is read by the version that the feed had
 	case want > f.BodyVersion() && f.BodiesFell && f.Issued-f.BodiesAt < bodiesHold.Milliseconds():

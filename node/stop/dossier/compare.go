@@ -6,6 +6,7 @@ import (
 	"vigie/matcher/score"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
+	"vigie/watchlist/sharing"
 	"vigie/watchlist/stop/stopview"
 )
 
@@ -45,6 +46,12 @@ func Compare(table *names.Table, t *watchlist.Traveller, e *watchlist.Entry) (ou
 	})
 	add("document", mapAll(shown, formatDocument), mapAll(e.Documents, formatDocument),
 		stopview.Judge(score.CompareDocument(shown, e.Documents)))
+	// Only a person can compare these.
+	for _, d := range watchlist.DescriptionDetails {
+		if sharing.Identity.Shows(&d) {
+			add(d.Key, nil, []string{*d.Of(e)}, watchlist.AgreementUnknown)
+		}
+	}
 	return out
 }
 

@@ -215,21 +215,22 @@ func describeGaps(l *evidence.NodeEvidence, node string) (out []gap) {
 // render executes a page's template. name maps an account id to the account's name.
 func render(page string, v any, name func(string) string) ([]byte, error) {
 	t, err := template.New(page).Funcs(template.FuncMap{
-		"name":    name,
-		"when":    func(ms int64) string { return formatTime(time.UnixMilli(ms)) },
-		"day":     formatTime,
-		"word":    Word,
-		"model":   nameModel,
-		"rate":    formatRate,
-		"rounded": formatRounded,
-		"periods": listPeriods,
-		"photo":   embedPhoto,
-		"shorten": shorten,
-		"values":  joinValues,
-		"born":    func(b watchlist.Birth) string { return joinValues("birth", []string{formatBirth(b)}) },
-		"score":   func(x float64) string { return strings.Replace(fmt.Sprintf("%.2f", x), ".", ",", 1) },
-		"warning": shortenWarning,
-		"short":   func(s any) string { return fmt.Sprintf("%.13s", fmt.Sprint(s)) },
+		"name":     name,
+		"when":     func(ms int64) string { return formatTime(time.UnixMilli(ms)) },
+		"day":      formatTime,
+		"word":     Word,
+		"describe": describeEntry,
+		"model":    nameModel,
+		"rate":     formatRate,
+		"rounded":  formatRounded,
+		"periods":  listPeriods,
+		"photo":    embedPhoto,
+		"shorten":  shorten,
+		"values":   joinValues,
+		"born":     func(b watchlist.Birth) string { return joinValues("birth", []string{formatBirth(b)}) },
+		"score":    func(x float64) string { return strings.Replace(fmt.Sprintf("%.2f", x), ".", ",", 1) },
+		"warning":  shortenWarning,
+		"short":    func(s any) string { return fmt.Sprintf("%.13s", fmt.Sprint(s)) },
 	}).ParseFS(pages, page, "style.tmpl", "stop.tmpl")
 	if err != nil {
 		return nil, fmt.Errorf("read the page %s: %w", page, err)

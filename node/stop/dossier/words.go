@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"vigie/internal/texts"
+	"vigie/watchlist"
 )
 
 // nameModel returns the French for a key of a search's versions.
@@ -19,4 +20,15 @@ func Word(code any) string {
 		return Word(what) + " : " + Word(value)
 	}
 	return cmp.Or(texts.Find("court", s).French, texts.Label(s).French, s)
+}
+
+// describeEntry returns the texts of an entry's description by their French labels.
+func describeEntry(e *watchlist.Entry) map[string]string {
+	byLabel := map[string]string{}
+	for _, d := range watchlist.DescriptionDetails {
+		if text := *d.Of(e); text != "" {
+			byLabel[texts.Find("column", d.Key).French] = text
+		}
+	}
+	return byLabel
 }

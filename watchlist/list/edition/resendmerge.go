@@ -15,18 +15,24 @@ type Fields map[string]string
 
 // The fields that a sender states.
 var (
-	EntryFields = Fields{
+	EntryFields = addDetails(Fields{
 		"status": "Status", "review_by": "ReviewBy", "expires_at": "ExpiresAt", "releasable_to": "ReleasableTo",
 		"category": "Category", "action": "Action", "names": "Names", "births": "Births", "sex": "Sex", "nationalities": "Nationalities",
-		"documents": "Documents", "facts": "Facts", "assessments": "Assessments", "legal_basis": "LegalBasis", "offence": "Offence",
-		"case_reference": "CaseReference", "issued": "Issued", "caveats": "Caveats", "specimen": "Specimen", "distinct_from": "Distinct",
-		"parents": "Parents", "warnings": "Warnings", "contact": "Contact", "objects": "Objects", "end": "End",
-	}
+		"documents": "Documents", "issued": "Issued", "caveats": "Caveats", "specimen": "Specimen", "distinct_from": "Distinct",
+		"parents": "Parents", "warnings": "Warnings", "objects": "Objects", "end": "End",
+	})
 	ReportFields = Fields{
 		"type": "Type", "number": "Number", "number_to": "NumberTo", "issuer": "Issuer", "status": "Status", "reported": "Reported",
 		"expiry": "Expiry", "reference": "Reference", "keep_until": "KeepUntil", "releasable_to": "ReleasableTo", "specimen": "Specimen",
 	}
 )
+
+func addDetails(fields Fields) Fields {
+	for _, d := range watchlist.Details {
+		fields[d.Key] = d.Name
+	}
+	return fields
+}
 
 // requiredFields are never empty in an entry or a report.
 var requiredFields = []string{
@@ -82,7 +88,7 @@ func mergeFields[T any](blank merger, last, sent, stored *T, fields Fields) (mer
 			m.keepsStored = true // The sender has never stated the value, so the stored one is a person's.
 		}
 		merge := m.mergeValue
-		if name == "facts" || name == "assessments" {
+		if slices.ContainsFunc(watchlist.Details, func(d watchlist.Detail) bool { return d.Key == name && d.Merge == watchlist.AddLines }) {
 			merge = m.mergeLines
 		}
 		getField(merged, field).Set(merge(getField(last, field), getField(sent, field), getField(stored, field)))

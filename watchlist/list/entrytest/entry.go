@@ -29,8 +29,11 @@ func MakeFull(t testing.TB) *watchlist.Entry {
 		References: []string{"W-1"}, Corrected: watchlist.Corrected{From: 1, Revision: 2},
 		Source: watchlist.Source{Format: "un", ID: "XXi.001"}, Objects: []watchlist.Object{{Kind: watchlist.ObjectBoat, Value: "Specimen"}},
 	}
+	for _, d := range watchlist.DescriptionDetails {
+		*d.Of(e) = "some " + d.Key
+	}
 	for f, value := range reflect.ValueOf(*e).Fields() {
-		if value.IsZero() {
+		if value.IsZero() && f.Type.Size() > 0 {
 			t.Fatalf("Entry.%s: give it a value in entrytest.MakeFull", f.Name)
 		}
 	}

@@ -92,6 +92,9 @@ func describePerson(l *Line) properties {
 	// The model's fatherName and motherName are parts of the person's own name.
 	p.addDescription("father", l.Parents.Father)
 	p.addDescription("mother", l.Parents.Mother)
+	for d, text := range watchlist.ListDetails(watchlist.DescriptionDetails, l) {
+		p.addDescription(d.Key, text)
+	}
 	p.add("classification", string(l.Category))
 	p.add("status", string(l.Status))
 	p.add("program", l.LegalBasis)

@@ -46,6 +46,7 @@ type Line struct {
 	Source          watchlist.Source          `json:"source,omitzero"`
 	WithdrawnReason string                    `json:"withdrawn_reason,omitempty"`
 	End             watchlist.AlertEnd        `json:"end,omitzero"`
+	watchlist.Description
 	// ExtensionAssessment is empty in an export. Whoever postpones the review or the end gives the grounds here.
 	ExtensionAssessment string `json:"extension_assessment,omitempty"`
 	// Photos are the paths of the photos in the archive.
@@ -73,7 +74,7 @@ func toLine(e *field.Record) *Line {
 		ExtensionAssessment: e.ExtensionAssessment, Photos: e.Photos, Objects: e.Objects,
 		Facts: e.Facts, Assessments: e.Assessments, Warnings: e.Warnings, Contact: e.Contact, Caveats: e.Caveats,
 		ReleasableTo: e.ReleasableTo, Specimen: e.Specimen, Distinct: e.Distinct, Source: e.Source, WithdrawnReason: e.WithdrawnReason,
-		End: e.End, Person: e.Person,
+		End: e.End, Person: e.Person, Description: e.Description,
 	}
 }
 
@@ -87,7 +88,7 @@ func (l *Line) Entry() watchlist.Entry {
 		LegalBasis: l.LegalBasis, Offence: l.Offence, CaseReference: l.CaseReference, Objects: l.Objects,
 		Facts: l.Facts, Assessments: l.Assessments, Warnings: l.Warnings, Contact: l.Contact, Caveats: l.Caveats,
 		ReleasableTo: l.ReleasableTo, Specimen: l.Specimen, Distinct: l.Distinct, Source: l.Source, WithdrawnReason: l.WithdrawnReason,
-		End: l.End, Person: l.Person,
+		End: l.End, Person: l.Person, Description: l.Description,
 	}
 }
 

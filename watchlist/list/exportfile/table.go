@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/list/field"
 	"vigie/watchlist/sheet"
@@ -44,6 +45,9 @@ func ReadTable(s *sheet.Sheet) (*Table, error) {
 	optional := []string{
 		field.ID, field.Revision, field.Assessment, field.Photos, field.Objects, field.EndKind, field.MergedInto, field.SamePerson,
 	}
+	for _, d := range watchlist.DescriptionDetails {
+		optional = append(optional, d.Key)
+	}
 	for _, c := range field.Exported(true) {
 		names := func(header string) bool { return isHeader(header, c.Key) || isHeader(header, c.Header()) }
 		switch i := slices.IndexFunc(headers, names); {
@@ -59,6 +63,11 @@ func ReadTable(s *sheet.Sheet) (*Table, error) {
 }
 
 func isHeader(text, header string) bool { return strings.EqualFold(strings.TrimSpace(text), header) }
+
+// HasDescription reports whether the table has all columns of a watchlist.Description, which those of 1.5.0 lack.
+func (t *Table) HasDescription() bool {
+	return !slices.ContainsFunc(watchlist.DescriptionDetails, func(d watchlist.Detail) bool { return !slices.Contains(t.Fields, d.Key) })
+}
 
 // HasPhotos reports whether the table has a column of photos.
 func (t *Table) HasPhotos() bool { return slices.Contains(t.Fields, field.Photos) }

@@ -23,8 +23,7 @@ type Record struct {
 // Field says how one field is named, read and written.
 type Field struct {
 	Key string
-	// Headers lists the field's headers in French, English, Portuguese, Spanish and Arabic, separated by bars.
-	// The lists are model-written.
+	// Headers are as in watchlist.Detail.
 	Headers string
 	// Parse reads cells as people write them.
 	Parse func(*Record, Cells)
@@ -44,7 +43,7 @@ func (f Field) Header() string {
 }
 
 // Case lists the fields that describe the case. A person's identity spans several columns, which package roster puts together.
-var Case = []Field{
+var Case = append(listDetailFields(watchlist.Details), []Field{
 	termField("category", cell.Categories, func(r *Record) *watchlist.Category { return &r.Category },
 		`catégorie, rôle, qualité, fonction, rôle dans le réseau, fonction dans le réseau, fonction/rôle, fonction/rôle dans le réseau,
 		rôle dans l'affaire, rôle joué, implication, qualité dans la procédure | category, role, role in network, role in case,
@@ -67,33 +66,6 @@ var Case = []Field{
 		wanted status | estado, situação, estatuto, estado do mandado, situação do mandado, situação atual, situação processual |
 		estado, situación, situación actual, situación procesal, estado de la orden |
 		الحالة, الوضعية, الوضع, الوضعية القانونية`),
-	textField("legal_basis", func(r *Record) *string { return &r.LegalBasis },
-		`base légale, base juridique, fondement juridique, fondement légal, mandat, n° mandat, mandat d'arrêt, référence du mandat,
-		type de mandat, nature du mandat, n° mandat d'arrêt, mandat d'amener, titre de recherche, texte applicable, textes visés,
-		articles visés | legal basis, warrant, warrant no, arrest warrant, warrant type, warrant ref, section of law, statute |
-		base legal, fundamento legal, mandado, n° do mandado, mandado de captura, tipo de mandado, mandado de detenção | base legal,
-		fundamento jurídico, orden de detención, orden judicial, requisitoria |
-		السند القانوني, الأساس القانوني, مذكرة التوقيف, أمر القبض, رقم المذكرة`),
-	textField("offence", func(r *Record) *string { return &r.Offence },
-		`motif, infraction, délit, motif de recherche, motif de la recherche, chef d'accusation, chef d'inculpation, qualification,
-		nature de l'infraction, recherché pour, inculpation, prévention, chef de poursuite, chef de prévention, infraction reprochée,
-		qualification des faits, qualification pénale, poursuivi pour, motif de la mesure, motif d'inscription,
-		motif du signalement, lib infraction, libellé de l'infraction | offence, offense, charge, crime, reason, wanted for,
-		nature of offence, offence committed, reason wanted, reason for listing, allegation |
-		motivo, crime, infração, infracção, delito, tipo de crime, acusação |
-		delito, motivo, infracción, tipo de delito, buscado por |
-		التهمة, التهم, الجريمة, سبب البحث`),
-	textField("case_reference", func(r *Record) *string { return &r.CaseReference },
-		`dossier, n° dossier, référence, réf, n° réf, n° de référence, affaire, n° affaire, référence du dossier, réf dossier, n° pv, pv,
-		procès-verbal, n° de procédure, n° fiche, référence pv, n° parquet, réf parquet, registre du parquet, rp, r.p., n° rp, n° r.p.,
-		ri, n° ri, n° d'instruction, n° rg, procédure, réf procédure, n° procès-verbal, n° avis de recherche, réf pv,
-		référence de l'affaire |
-		case, case no,
-		case reference, case ref, case id, case file, reference, ref, ref no, reference no, file no, file ref, report no, cr no,
-		c.r. no, cr, crime no, crime ref, crime report no, ob no, docket no, case file no, police ref, court ref | processo,
-		n° do processo, referência, n° do auto, n° do inquérito, n° proc, nuipc | expediente, n° de expediente, referencia,
-		diligencias, n° de diligencias, diligencias previas, atestado, n° de atestado, n° de causa |
-		رقم الملف, الملف, رقم القضية, القضية, رقم المحضر, المرجع`),
 	dayField("issued", dayStart, func(r *Record) *int64 { return &r.Issued }, func(r *Record) *string { return &r.IssuedText },
 		`date du mandat, date de l'avis, date d'inscription, date de signalement, date de diffusion, inscrit le, recherché depuis,
 		date du mandat d'arrêt, date d'émission du mandat, date de délivrance du mandat, décerné le | issued, warrant date,
@@ -114,13 +86,6 @@ var Case = []Field{
 		`communicable à, diffusable à, partagé avec | releasable to, shared with | partilhável com, comunicável a | comunicable a,
 		compartido con |
 		يشارك مع`),
-	textField("facts", func(r *Record) *string { return &r.Facts },
-		`faits, résumé des faits, faits reprochés, exposé des faits, mode opératoire | facts, summary of facts, brief facts,
-		modus operandi | factos, fatos, resumo dos factos | hechos, resumen de los hechos |
-		الوقائع, ملخص الوقائع`),
-	textField("assessments", func(r *Record) *string { return &r.Assessments },
-		`appréciation, évaluation | assessment | avaliação, apreciação | valoración, evaluación |
-		التقييم`),
 	linesColumn("caveats", func(r *Record) *[]string { return &r.Caveats }).readBy(parseCaveats,
 		`restriction, mise en garde | caveat, handling | ressalva, restrição | restricción, restricciones |
 		القيود`),
@@ -128,12 +93,6 @@ var Case = []Field{
 		`danger, dangerosité, avertissement | warning, safety warning, danger, caution | perigo, aviso, perigosidade | peligro,
 		peligrosidad, advertencia |
 		تحذير, الخطورة`),
-	// A column "Contact" often holds the wanted person's own number.
-	textField("contact", func(r *Record) *string { return &r.Contact },
-		`service à contacter, service à appeler, à contacter, à prévenir, qui appeler, service à aviser, unité à aviser,
-		service à prévenir | whom to call, unit to notify, unit to contact | serviço a contactar, a quem ligar | unidad a contactar,
-		a quién llamar |
-		الجهة الواجب إبلاغها`),
 	{Key: "specimen", Headers: `spécimen | specimen | espécime`, Parse: parseSpecimen, Format: formatSpecimen, Restore: restoreSpecimen},
 	objectField(watchlist.ObjectBoat,
 		`pirogue, bateau, embarcation, navire, nom de la pirogue, nom du bateau, nom de l'embarcation, nom du navire, n° pirogue,
@@ -160,7 +119,7 @@ var Case = []Field{
 		telefone, tel, telemóvel, n° de telefone,
 		n° de telemóvel, celular, contacto telefónico | teléfono, tel, tfno, móvil, n° de teléfono, teléfono móvil, celular |
 		الهاتف, هاتف, رقم الهاتف, الجوال, رقم الجوال, واتساب`),
-}
+}...)
 
 // The keys of the columns that an exported table may lack.
 const (
@@ -203,7 +162,7 @@ func Exported(withPhotos bool) []Field {
 	if withPhotos {
 		columns = append(columns, linesColumn(Photos, func(r *Record) *[]string { return &r.Photos }))
 	}
-	return columns
+	return append(columns, listDetailFields(watchlist.DescriptionDetails)...)
 }
 
 // find returns the field of Case with a key.
@@ -217,8 +176,12 @@ func (f Field) readBy(parse func(*Record, Cells), headers string) Field {
 	return f
 }
 
-func textField(key string, value func(*Record) *string, headers string) Field {
-	return textColumn(key, value).readBy(func(r *Record, c Cells) { *value(r) = c.ReadText() }, headers)
+func listDetailFields(details []watchlist.Detail) (fields []Field) {
+	for _, d := range details {
+		value := func(r *Record) *string { return d.Of(&r.Entry) }
+		fields = append(fields, textColumn(d.Key, value).readBy(func(r *Record, c Cells) { *value(r) = c.ReadText() }, d.Headers))
+	}
+	return fields
 }
 
 func termField[T ~string](key string, terms cell.Terms[T], value func(*Record) *T, headers string) Field {

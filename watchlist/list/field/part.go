@@ -47,7 +47,7 @@ const (
 type entry = watchlist.Entry
 
 // Parts lists all that a list can change, in the order in which it is merged. A Set has room for 64 parts.
-var Parts = []Part{
+var Parts = append([]Part{
 	namesPart("names.primary", true).published(AlwaysPublished),
 	namesPart("names.alias", false).in("alias").published(AlwaysPublished),
 	Part{Key: "births.date", Columns: []string{"birth"}, Published: AlwaysPublished, IsSet: hasBirth, Merge: mergeBirthDates}.
@@ -83,6 +83,17 @@ var Parts = []Part{
 	listPart("releasable_to", func(e *entry) *[]watchlist.Country { return &e.ReleasableTo }).in("releasable_to").addedBy(nil),
 	listPart("caveats", func(e *entry) *[]string { return &e.Caveats }).in("caveats"),
 	listPart("warnings", func(e *entry) *[]watchlist.SafetyWarning { return &e.Warnings }).in("warnings"),
+}, listDescriptionParts()...)
+
+func listDescriptionParts() (parts []Part) {
+	for _, d := range watchlist.DescriptionDetails {
+		part := valuePart(d.Key, d.Of).in(d.Key).published(PublishedIfSet)
+		if d.Merge == watchlist.AddLines {
+			part.Add = func(e, row *entry) { *d.Of(e) = addLines(*d.Of(e), *d.Of(row)) }
+		}
+		parts = append(parts, part)
+	}
+	return parts
 }
 
 func (p Part) in(columns ...string) Part {

@@ -20,13 +20,15 @@ type mappedColumns map[roster.Field]*Source
 
 // compile returns the columns that an entry has once. Each birth and each document has columns of its own.
 func (m *Mapping) compile() mappedColumns {
-	return mappedColumns{
+	columns := mappedColumns{
 		roster.Sex: &m.Sex, roster.Nationality: &m.Nationalities, roster.Category: &m.Category, roster.Action: &m.Action,
-		roster.Status: &m.Status, roster.LegalBasis: &m.LegalBasis, roster.Offence: &m.Offence, roster.CaseReference: &m.CaseReference,
-		roster.Issued: &m.Issued, roster.ReviewBy: &m.ReviewBy, roster.ExpiresAt: &m.ExpiresAt, roster.ReleasableTo: &m.ReleasableTo,
-		roster.Facts: &m.Facts, roster.Assessments: &m.Assessments, roster.Caveats: &m.Caveats, roster.Warnings: &m.Warnings,
-		roster.Contact: &m.Contact, roster.Specimen: &m.Specimen,
+		roster.Status: &m.Status, roster.Issued: &m.Issued, roster.ReviewBy: &m.ReviewBy, roster.ExpiresAt: &m.ExpiresAt,
+		roster.ReleasableTo: &m.ReleasableTo, roster.Caveats: &m.Caveats, roster.Warnings: &m.Warnings, roster.Specimen: &m.Specimen,
 	}
+	for _, d := range watchlist.Details {
+		columns[roster.Field(d.Key)] = d.Field(m).Addr().Interface().(*Source)
+	}
+	return columns
 }
 
 func (d *DocumentMap) compile() mappedColumns {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -209,10 +210,10 @@ func (p Problems) Error() string {
 
 // sources lists every source of the mapping.
 func (m *Mapping) sources() []*Source {
-	all := []*Source{
-		&m.Category, &m.Action, &m.Status, &m.Sex, &m.Nationalities, &m.Facts, &m.Assessments, &m.LegalBasis, &m.Offence,
-		&m.CaseReference, &m.Issued, &m.ReviewBy, &m.ExpiresAt, &m.ReleasableTo, &m.Caveats, &m.Specimen, &m.Assessment, &m.Photos,
-		&m.Parents.Father, &m.Parents.Mother, &m.Warnings, &m.Contact,
+	all := []*Source{&m.Assessment, &m.Photos, &m.Parents.Father, &m.Parents.Mother}
+	columns := m.compile()
+	for _, f := range slices.Sorted(maps.Keys(columns)) {
+		all = append(all, columns[f])
 	}
 	for i := range m.Names {
 		n := &m.Names[i]

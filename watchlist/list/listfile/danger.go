@@ -11,10 +11,21 @@ import (
 	"vigie/watchlist/roster"
 )
 
-// dangerFields are the fields whose free text may say that the person is a danger.
-var dangerFields = []roster.Field{
-	roster.Facts, roster.Assessments, roster.Caveats, roster.Warnings, roster.Action, roster.Offence, roster.LegalBasis, roster.Alias,
+// remarkFields are the fields whose free text may say anything of a person.
+var remarkFields = append([]roster.Field{roster.Facts, roster.Assessments, roster.Caveats}, roster.ListDescriptionFields()...)
+
+// listRemarks returns a row's texts in remarkFields.
+func listRemarks(row *roster.Row) (texts []roster.Text) {
+	for _, f := range remarkFields {
+		texts = append(texts, row.Texts(f)...)
+	}
+	return texts
 }
+
+// dangerFields are the fields whose free text may say that the person is a danger.
+var dangerFields = slices.Concat(remarkFields, []roster.Field{
+	roster.Warnings, roster.Action, roster.Offence, roster.LegalBasis, roster.Alias,
+})
 
 // listDangerTexts returns all that a row, and what stands above it, says in free text about its person.
 func (v *reviewer) listDangerTexts(row *roster.Row) (texts []string) {

@@ -95,9 +95,9 @@ func orList[T any](list, fallback []T) []T {
 func (d *entryDefaults) apply(r *Record) {
 	e := &r.Entry
 	e.Category, e.Action, e.Status = cmp.Or(e.Category, d.Category), cmp.Or(e.Action, d.Action), cmp.Or(e.Status, d.Status)
-	e.LegalBasis, e.Offence = cmp.Or(e.LegalBasis, d.LegalBasis), cmp.Or(e.Offence, d.Offence)
-	e.CaseReference, e.Contact = cmp.Or(e.CaseReference, d.CaseReference), cmp.Or(e.Contact, d.Contact)
-	e.Facts, e.Assessments = cmp.Or(e.Facts, d.Facts), cmp.Or(e.Assessments, d.Assessments)
+	for _, detail := range watchlist.Details {
+		*detail.Of(e) = cmp.Or(*detail.Of(e), *detail.Of(&d.Entry))
+	}
 	e.Source, r.Assessment = cmp.Or(e.Source, d.Source), cmp.Or(r.Assessment, d.assessment)
 	e.Issued, e.ExpiresAt = cmp.Or(e.Issued, d.Issued, d.today.UnixMilli()), cmp.Or(e.ExpiresAt, d.ExpiresAt)
 	usual := max(d.today.AddDate(reviewYears, 0, 0).UnixMilli(), e.Issued)

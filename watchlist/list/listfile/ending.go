@@ -1,8 +1,6 @@
 package listfile
 
 import (
-	"slices"
-
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/list/wanted"
@@ -28,7 +26,7 @@ func (v *reviewer) readEnding(row *roster.Row) watchlist.EndKind {
 	if wanted.ReadEnding(texts...) == "" {
 		return ""
 	}
-	for _, text := range slices.Concat(row.Texts(roster.Facts), row.Texts(roster.Assessments), row.Texts(roster.Caveats)) {
+	for _, text := range listRemarks(row) {
 		if wanted.BearsOnEnding(text.Value) {
 			texts = append(texts, text.Value)
 		}

@@ -125,6 +125,8 @@ func (l *List) readExportedRows(rows iter.Seq[exportfile.Row], opt *Options) (it
 			if problem != nil {
 				problem.Line = row.Number
 				record, err = nil, Problems{*problem}
+			} else {
+				record.StatesDescription = record.Entry.ID != "" && (l.exported == nil || l.exported.HasDescription())
 			}
 			if !yield(record, err) {
 				return

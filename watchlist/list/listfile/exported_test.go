@@ -156,7 +156,7 @@ func TestEveryEntryFieldHasItsPlaceInExports(t *testing.T) {
 	notCarried := strings.Fields("Origin CreatedAt UpdatedAt WithdrawnReason End Extensions Creation AlertOverride References Corrected")
 	maker := entryMaker{rand.New(rand.NewPCG(1, 0))}
 	for _, field := range reflect.VisibleFields(reflect.TypeFor[watchlist.Entry]()) {
-		used := slices.Contains(notCarried, field.Name)
+		used := slices.Contains(notCarried, field.Name) || field.Type.Size() == 0
 		for n := 0; n < 50 && !used; n++ {
 			used = !reflect.ValueOf(*maker.drawEntry(n)).FieldByIndex(field.Index).IsZero()
 		}

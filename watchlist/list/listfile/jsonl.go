@@ -47,6 +47,7 @@ type jsonEntry struct {
 	Warnings []watchlist.SafetyWarning `json:"warnings"`
 	Contact  string                    `json:"contact"`
 	Objects  []watchlist.Object        `json:"objects"`
+	watchlist.Description
 
 	Distinct   []watchlist.Distinction `json:"distinct_from"`
 	Person     watchlist.EntryID       `json:"same_person_as"`
@@ -150,7 +151,7 @@ func decodeJSONRecord(line int, b []byte) (*Record, error) {
 		LegalBasis: in.LegalBasis, Offence: in.Offence, CaseReference: in.CaseReference, Issued: int64(in.Issued),
 		ReviewBy: int64(in.ReviewBy), ExpiresAt: int64(in.ExpiresAt), ReleasableTo: in.ReleasableTo, Caveats: in.Caveats,
 		Specimen: in.Specimen, Distinct: in.Distinct, Parents: in.Parents, Warnings: in.Warnings, Contact: in.Contact,
-		Objects: in.Objects, Person: in.Person,
+		Objects: in.Objects, Person: in.Person, Description: in.Description,
 	}}
 	return rec, nil
 }

@@ -67,6 +67,9 @@ func (l *List) moveOverflow(r *Record) {
 	}
 	o.cutText("/offence", &e.Offence, watchlist.MaxText)
 	o.cutText("/legal_basis", &e.LegalBasis, watchlist.MaxText)
+	for _, d := range watchlist.DescriptionDetails {
+		o.cutText("/"+d.Key, d.Of(e), d.Limit)
+	}
 	if o.texts != nil {
 		e.Facts = strings.TrimSpace(e.Facts + "\n" + strings.Join(slices.Compact(o.texts), "\n"))
 	}

@@ -28,6 +28,8 @@ type Record struct {
 	// Pictures are the photos that the file itself holds.
 	Pictures [][]byte
 
+	// StatesDescription is set for the row of an export in which an empty detail of Entry.Description clears the stored one.
+	StatesDescription bool
 	// FormerIDs are earlier ids of the entry's Source.
 	FormerIDs []string
 	// Warnings are about values that were read but are doubtful.
@@ -109,8 +111,11 @@ func (r *Record) deriveFields() {
 	e := &r.Entry
 	e.Status = cmp.Or(e.Status, watchlist.StatusActive)
 	deriveNames(e)
-	for _, text := range []*string{&e.Parents.Father, &e.Parents.Mother, &e.Contact} {
-		*text = watchlist.DropHidden(*text)
+	e.Parents.Father, e.Parents.Mother = watchlist.DropHidden(e.Parents.Father), watchlist.DropHidden(e.Parents.Mother)
+	for _, d := range watchlist.Details {
+		if d.IsLine {
+			*d.Of(e) = watchlist.DropHidden(*d.Of(e))
+		}
 	}
 	for i := range e.Documents {
 		e.Documents[i].Number = docnum.Digits(e.Documents[i].Number)
@@ -146,12 +151,15 @@ func (r *Record) findImplausible(now time.Time) (out []Problem) {
 			add(at, "a name is one line: put others into names of their own, in a mapping by split")
 		}
 	}
-	for _, text := range [][2]string{
-		{"/parents/father", e.Parents.Father}, {"/parents/mother", e.Parents.Mother}, {"/contact", e.Contact}, {"/facts", e.Facts},
-		{"/assessments", e.Assessments}, {"/offence", e.Offence}, {"/legal_basis", e.LegalBasis}, {"/case_reference", e.CaseReference},
-	} {
-		if sheet.Misread(text[1]) {
-			add(text[0], wrongEncoding)
+	if sheet.Misread(e.Parents.Father) {
+		add("/parents/father", wrongEncoding)
+	}
+	if sheet.Misread(e.Parents.Mother) {
+		add("/parents/mother", wrongEncoding)
+	}
+	for _, d := range watchlist.Details {
+		if sheet.Misread(*d.Of(e)) {
+			add("/"+d.Key, wrongEncoding)
 		}
 	}
 	for i, b := range e.Births {

@@ -258,7 +258,7 @@ func (v *reviewer) reviewTexts(s *Step, row *roster.Row, isVouched bool) {
 			v.ask(s, "remark", text, v.readAside(text.Value))
 		}
 	}
-	for _, text := range slices.Concat(row.Texts(roster.Facts), row.Texts(roster.Assessments), row.Texts(roster.Caveats)) {
+	for _, text := range listRemarks(row) {
 		v.ask(s, "remark", text, v.searchText(text.Value))
 	}
 	v.reviewReasons(s, row, isVouched)

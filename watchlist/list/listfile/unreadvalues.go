@@ -18,10 +18,9 @@ const (
 )
 
 // textFields are the fields in whose cells a document's number or a birth may stand unread.
-var textFields = []roster.Field{
-	roster.Facts, roster.Assessments, roster.Caveats, roster.Offence, roster.Warnings, roster.Action, roster.Status, roster.Category,
-	roster.BirthPlace, roster.DocumentType,
-}
+var textFields = slices.Concat(remarkFields, []roster.Field{
+	roster.Offence, roster.Warnings, roster.Action, roster.Status, roster.Category, roster.BirthPlace, roster.DocumentType,
+})
 
 // unreadValues counts what a file holds and no search compares.
 type unreadValues struct {

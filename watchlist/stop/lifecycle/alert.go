@@ -181,7 +181,7 @@ func (alert *Alert) Extract(version *watchlist.Entry) *watchlist.Entry {
 		ID: v.ID, Origin: v.Origin, Revision: v.Revision, Status: watchlist.StatusActive, Category: v.Category, Action: v.Action,
 		Names: v.Names, Births: v.Births, Sex: v.Sex, Nationalities: v.Nationalities, Parents: v.Parents, Documents: v.Documents,
 		LegalBasis: v.LegalBasis, Offence: v.Offence, CaseReference: v.CaseReference, Issued: v.Issued, ExpiresAt: v.ExpiresAt,
-		Contact: v.Contact, Warnings: v.Warnings, Caveats: v.Caveats, Specimen: v.Specimen, Person: v.Person,
+		Contact: v.Contact, Warnings: v.Warnings, Caveats: v.Caveats, Specimen: v.Specimen, Person: v.Person, Description: v.Description,
 	}
 	for _, f := range v.Faces {
 		// The history keeps only the ids of faces.

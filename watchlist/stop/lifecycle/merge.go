@@ -52,10 +52,15 @@ func addDetails(into, other *watchlist.Entry) *watchlist.Entry {
 	e.Sex = cmp.Or(e.Sex, d.Sex)
 	e.Parents.Father = pickFuller(e.Parents.Father, d.Parents.Father)
 	e.Parents.Mother = pickFuller(e.Parents.Mother, d.Parents.Mother)
-	e.Contact = cmp.Or(e.Contact, d.Contact)
 	e.Source = cmp.Or(e.Source, d.Source)
-	e.Assessments = addParagraph(e.Assessments, d.Assessments)
-	e.Facts = addParagraph(e.Facts, d.Facts)
+	for _, detail := range watchlist.Details {
+		switch own, more := detail.Of(e), *detail.Of(d); detail.Merge {
+		case watchlist.FillEmpty:
+			*own = cmp.Or(*own, more)
+		case watchlist.AddLines:
+			*own = addParagraph(*own, more)
+		}
+	}
 	if d.Status == watchlist.StatusActive {
 		e.ExpiresAt = max(e.ExpiresAt, d.ExpiresAt) // The person stays wanted as long as either alert said.
 	}

@@ -29,13 +29,19 @@ func Unmerge(now, before, duplicate *watchlist.Entry, later []*watchlist.Entry) 
 	restoreValue(&e.Sex, with.Sex, without.Sex)
 	restoreValue(&e.Parents.Father, with.Parents.Father, without.Parents.Father)
 	restoreValue(&e.Parents.Mother, with.Parents.Mother, without.Parents.Mother)
-	restoreValue(&e.Contact, with.Contact, without.Contact)
 	restoreValue(&e.Source, with.Source, without.Source)
 	restoreValue(&e.Person, duplicate.PersonID(), before.Person)
 	restoreValue(&e.ExpiresAt, with.ExpiresAt, without.ExpiresAt)
 	e.ReviewBy = min(e.ReviewBy, e.ExpiresAt)
-	e.Assessments = removeParagraphs(e.Assessments, with.Assessments, without.Assessments)
-	e.Facts = removeParagraphs(e.Facts, with.Facts+"\n"+describeCase(duplicate), without.Facts)
+	with.Facts += "\n" + describeCase(duplicate)
+	for _, d := range watchlist.Details {
+		switch d.Merge {
+		case watchlist.FillEmpty:
+			restoreValue(d.Of(e), *d.Of(with), *d.Of(without))
+		case watchlist.AddLines:
+			*d.Of(e) = removeParagraphs(*d.Of(e), *d.Of(with), *d.Of(without))
+		}
+	}
 	return e
 }
 

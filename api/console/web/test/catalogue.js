@@ -1,4 +1,5 @@
 // The words of the console, as its pages have them.
+import { readFileSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import ts from 'typescript'
@@ -11,8 +12,8 @@ const toAddress = (code) => `data:text/javascript;base64,${Buffer.from(code).toS
 export async function importSource(file) {
   const compilerOptions = { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2022 }
   const { outputText } = ts.transpileModule(await readFile(file, 'utf8'), { compilerOptions })
-  const shared = /'([./]+shared\/.*)'/.exec(outputText)?.[1]
-  return import(toAddress(shared ? outputText.replace(shared, toAddress(await readFile(join(dirname(file), `${shared}.ts`)))) : outputText))
+  const inline = (path) => toAddress(readFileSync(join(dirname(file), `${path}.ts`)))
+  return import(toAddress(outputText.replace(/(?<=from ')[./]+shared\/[^']*/g, inline)))
 }
 
 const words = async (dir, lang) => (await importSource(join(dir, `${lang}.ts`))).default

@@ -94,7 +94,7 @@ test('the officer’s screen takes at most 100 KB of scripts and styles, compres
     for (const [, other] of bytes.toString().matchAll(/(?:from|import)\s*["']\.\/([^"']+\.js)["']/g)) files.add(other)
     sum += gzipSync(bytes, { level: 6 }).length
   }
-  const readWords = (lang) => Promise.all([`src/words/${lang}.ts`, `src/shared/labels.${lang}.ts`].map((f) => readFile(join(web, f))))
+  const readWords = (lang) => Promise.all(['words/', 'shared/labels.', 'shared/details.'].map((f) => readFile(join(web, `src/${f}${lang}.ts`))))
   const others = await Promise.all(['en', 'pt'].map(async (lang) => gzipSync(Buffer.concat(await readWords(lang))).length))
   sum += Math.max(...others)
   console.log(`# scripts and styles of the officer's screen: ${(sum / 1000).toFixed(1)} KB compressed, in ${files.size} files and one of words`)

@@ -240,6 +240,7 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	}
 	w.OptionalField("father", e.Parents.Father)
 	w.OptionalField("mother", e.Parents.Mother)
+	writeDescription(w, "", e)
 	w.Field("sex, nationality", cli.Dash(string(e.Sex))+" "+strings.Join(e.Nationalities, " "))
 	for _, d := range e.Documents {
 		w.Field(string(d.Type), strings.TrimSpace(fmt.Sprintf("%s %s %s %s", d.Issuer, d.Number, w.Word(d.Status), d.Expiry)))
@@ -344,6 +345,12 @@ var faceConditionTexts = map[string]string{
 	"suspended": "not found: face search is suspended",
 }
 
+func writeDescription(w *cli.Printer, indent string, e *client.Entry) {
+	for d, text := range watchlist.ListDetails(watchlist.DescriptionDetails, e) {
+		w.OptionalField(indent+d.Key, text)
+	}
+}
+
 // writeDisclosed shows what a partner has disclosed of its entry.
 func writeDisclosed(w *cli.Printer, list []client.DisclosedPart) {
 	for _, d := range list {
@@ -363,6 +370,7 @@ func writeDisclosed(w *cli.Printer, list []client.DisclosedPart) {
 		}
 		w.OptionalField("  father", e.Parents.Father)
 		w.OptionalField("  mother", e.Parents.Mother)
+		writeDescription(w, "  ", &e)
 		w.OptionalField("  sex", string(e.Sex))
 		w.OptionalField("  nationality", strings.Join(e.Nationalities, " "))
 		w.OptionalField("  offence", e.Offence)

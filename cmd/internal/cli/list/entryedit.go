@@ -18,6 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/watchlist"
 	"vigie/watchlist/list/listfile"
 	"vigie/watchlist/plaintext"
 )
@@ -182,13 +183,16 @@ func makeMemoryDir(env *cli.Env) (string, error) {
 
 // marshalEditable returns as JSON the fields of an entry that its owner may change.
 func marshalEditable(e *client.Entry) ([]byte, error) {
-	return json.MarshalIndent(client.EntryInput{
+	in := client.EntryInput{
 		Category: e.Category, Action: e.Action, Status: client.EntryInputStatus(e.Status), Names: e.Names, Births: e.Births, Sex: e.Sex,
-		Nationalities: e.Nationalities, Documents: e.Documents, Facts: e.Facts, Assessments: e.Assessments, LegalBasis: e.LegalBasis,
-		Offence: e.Offence, CaseReference: e.CaseReference, Issued: e.Issued, ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt,
+		Nationalities: e.Nationalities, Documents: e.Documents, Issued: e.Issued, ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt,
 		ReleasableTo: e.ReleasableTo, Caveats: e.Caveats, Specimen: e.Specimen, DistinctFrom: e.DistinctFrom,
-		Parents: e.Parents, Warnings: e.Warnings, Contact: e.Contact, Objects: e.Objects,
-	}, "", "  ")
+		Parents: e.Parents, Warnings: e.Warnings, Objects: e.Objects,
+	}
+	for d, text := range watchlist.ListDetails(watchlist.Details, e) {
+		d.Set(&in, text)
+	}
+	return json.MarshalIndent(in, "", "  ")
 }
 
 // diffMergePatch returns the RFC 7396 patch that turns before into after. It compares top-level fields and the fields

@@ -11,6 +11,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/internal/texts"
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
 )
 
@@ -53,6 +55,12 @@ func (f *entryFlags) add(cmd *cobra.Command) {
 	fl.StringSliceVar(&f.nationalities, "nationality", nil, "a country's code or name, or a word such as Senegalese; may be repeated")
 	fl.StringVar(&in.Parents.Father, "father", "", "the father's name")
 	fl.StringVar(&in.Parents.Mother, "mother", "", "the mother's name")
+	for _, d := range watchlist.DescriptionDetails {
+		fl.Func(strings.ReplaceAll(d.Key, "_", "-"), texts.Label(d.Key).English, func(text string) error {
+			d.Set(in, text)
+			return nil
+		})
+	}
 	fl.StringArrayVar(&f.passports, "passport", nil, "number of a passport; may be repeated")
 	fl.StringArrayVar(&f.cards, "identity-card", nil, "number of an identity card; may be repeated")
 	fl.StringVar(&f.issuer, "issuer", "", "the country that issued these documents")

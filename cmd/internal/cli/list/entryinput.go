@@ -11,10 +11,9 @@ import (
 func EntryInput(e *watchlist.Entry) client.EntryInput {
 	in := client.EntryInput{
 		Category: client.Category(e.Category), Action: client.Action(e.Action), Status: client.EntryInputStatus(e.Status), Sex: client.Sex(e.Sex),
-		Facts: e.Facts, Assessments: e.Assessments, LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
 		Issued: time.UnixMilli(e.Issued).UTC(), ReviewBy: time.UnixMilli(e.ReviewBy).UTC(), ExpiresAt: time.UnixMilli(e.ExpiresAt).UTC(),
 		Caveats: e.Caveats, Specimen: e.Specimen, SamePersonAs: string(e.Person),
-		Parents: client.Parents{Father: e.Parents.Father, Mother: e.Parents.Mother}, Contact: e.Contact,
+		Parents: client.Parents{Father: e.Parents.Father, Mother: e.Parents.Mother},
 	}
 	if e.Objects != nil {
 		in.Objects = []client.LinkedObject{} // Unlike nil, an empty list removes those of a stored entry.
@@ -47,5 +46,5 @@ func EntryInput(e *watchlist.Entry) client.EntryInput {
 	for _, c := range e.ReleasableTo {
 		in.ReleasableTo = append(in.ReleasableTo, string(c))
 	}
-	return in
+	return watchlist.WithDetails(in, e)
 }

@@ -132,6 +132,9 @@ func (s *sender) post(ctx context.Context, open []pendingLine) (*http.Response, 
 		if id := pc.rec.Entry.ID; id != "" && string(id.Origin()) == s.origin {
 			line.Id, line.Revision = string(id), int64(pc.rec.Entry.Revision)
 		}
+		if pc.rec.StatesDescription {
+			watchlist.StateDescription(&line.Entry)
+		}
 		line.Entry.ExtensionAssessment = pc.rec.Assessment
 		for _, ph := range pc.photos {
 			line.Entry.Faces = append(line.Entry.Faces, client.FaceInput{Photo: client.PhotoInput{Image: ph.bytes}})

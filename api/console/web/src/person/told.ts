@@ -1,3 +1,4 @@
+import { descriptionKeys } from '../lib/description'
 import { day, t } from '../office/words'
 import { country, date, type Schemas } from '../shell/kit'
 
@@ -28,6 +29,7 @@ export function told(e: Said): Told[] {
     ['column.mother', some(e.parents?.mother)],
     ['papers.sex', e.sex ? [{ text: t(`sex.${e.sex}`) }] : []],
     ['column.nationalities', many(e.nationalities?.map(country))],
+    ...descriptionKeys.map((key): [Key, Line[]] => [`column.${key}`, some(e[key])]),
     ['nav.documents', (e.documents ?? []).map(paper)],
     ['entry.objects', (e.objects ?? []).map((o) => ({ text: o.value, note: t(`object.${o.kind}`) }))],
     ['group.photo', e.faces?.length ? [{ text: String(e.faces.length) }] : []],

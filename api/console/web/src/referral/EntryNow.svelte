@@ -18,7 +18,7 @@
       before && String(before.warnings ?? []) !== String(now.warnings ?? []) && 'warnings',
       ...(now.changes ?? []).map((change) => change.field),
     ]
-    const names = fields.map((field, i) => field && fields.indexOf(field) === i && word('now.field', field, '')).filter(Boolean)
+    const names = fields.map((field, i) => field && fields.indexOf(field) === i && word('now.field', field, word('column', field, ''))).filter(Boolean)
     return t('now.changed') + (names.length ? colon() + names.join(', ') : '')
   }
 

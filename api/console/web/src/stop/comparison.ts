@@ -1,4 +1,5 @@
 import type { ComparedRow } from '../lead/details/ComparisonTable.svelte'
+import { descriptionKeys } from '../lib/description'
 import type { Standing } from '../referral/standing'
 import { advice, country, date, listed, type Schemas, word } from '../shell/kit'
 import { isRemark } from './others'
@@ -10,6 +11,8 @@ const labels = {
   name: 'zone.name', birth: 'zone.birth', birth_place: 'person.place', sex: 'papers.sex', nationality: 'papers.nationality',
   father: 'person.father', mother: 'person.mother', document: 'zone.number',
 } as const
+
+const nameField = (field: Row['field']) => (field in labels ? t(labels[field as keyof typeof labels]) : word('column', field))
 
 const formatDocument = (d: { number: string; issuer?: string }) => d.number + (d.issuer ? ` (${d.issuer})` : '')
 
@@ -29,6 +32,7 @@ export function listRows(attachment: Schemas['Attachment'] | null, entry: Schema
     makeRow('father', [person?.parents?.father], [entry?.parents?.father]),
     makeRow('mother', [person?.parents?.mother], [entry?.parents?.mother]),
     makeRow('document', person?.documents?.map(formatDocument), entry?.documents?.map(formatDocument)),
+    ...descriptionKeys.map((key) => makeRow(key, [], [entry?.[key]])),
   ].filter((row) => row.traveller.length + row.entry.length)
 }
 
@@ -49,7 +53,8 @@ export function convertRows(rows: Row[]): ComparedRow[] {
   const ranks = { different: 0, similar: 1, same: 2, unknown: 3 }
   return [...rows].sort((a, b) => ranks[a.agreement] - ranks[b.agreement]).map(({ field, agreement, stated, traveller, entry }) => {
     const format = (values: string[] = []) => values.map((value) => formatValue(field, value))
-    return { label: t(labels[field]), agreement, stated, traveller: format(traveller), entry: format(entry) }
+    const isDescription = !(field in labels)
+    return { label: nameField(field), isDescription, agreement, stated, traveller: format(traveller), entry: format(entry) }
   })
 }
 
@@ -76,7 +81,7 @@ export function listUnshownEvidence(record: Standing, evidence: Schemas['PersonE
 
 /** Says what would settle the doubt: the faces, what only the entry tells, and what disagrees. */
 export function listChecks(rows: Row[], hasEntryPhoto: boolean, hasTravellerPhoto: boolean): string[] {
-  const nameColumns = (test: (row: Row) => boolean) => listed(rows.filter(test).map((row) => t(labels[row.field]).toLowerCase()))
+  const nameColumns = (test: (row: Row) => boolean) => listed(rows.filter(test).map((row) => nameField(row.field).toLowerCase()))
   const missing = nameColumns((row) => !row.traveller?.length && row.field !== 'sex')
   const differs = (row: Row) => row.agreement === 'different' || row.agreement === 'similar'
   const differing = nameColumns((row) => differs(row) && !row.stated)

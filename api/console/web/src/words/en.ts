@@ -1,7 +1,9 @@
 import type { Words } from './fr'
+import details from '../shared/details.en'
 import labels from '../shared/labels.en'
 
 const en: Words = {
+  ...details,
   ...labels,
   'app.title': 'Vigie',
   'app.starting': 'Opening…',

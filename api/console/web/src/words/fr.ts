@@ -1,8 +1,10 @@
+import details from '../shared/details.fr'
 import labels from '../shared/labels.fr'
 
 // The source of all words: en.ts and pt.ts must have the same keys. ICU message
 // format; spaces before : ; ? ! become narrow ones that don't break.
 const fr = {
+  ...details,
   ...labels,
   'app.title': 'Vigie',
   'app.starting': 'Ouverture…',

@@ -1,7 +1,9 @@
 import type { Words } from './fr'
+import details from '../shared/details.pt'
 import labels from '../shared/labels.pt'
 
 const pt: Words = {
+  ...details,
   ...labels,
   'app.title': 'Vigie',
   'app.starting': 'A abrir…',

@@ -8,11 +8,14 @@
     entry?: string[]
     remark?: string
     stated?: boolean
+    /** A long text of the entry, which only a person can compare. It takes the whole row. */
+    isDescription?: boolean
   }
 </script>
 
 <script lang="ts">
   import { CircleQuestionMark, Equal, EqualApproximately, EqualNot, Minus } from 'lucide'
+  import { colon } from '../../lib/words.svelte'
   import Icon from '../../ui/Icon.svelte'
   import { t } from './words'
 
@@ -35,7 +38,11 @@
     {#each rows as row (row.label)}
       <tr data-agreement={row.agreement}>
         <th scope="row">{row.label}</th>
-        {#if row.remark}
+        {#if row.isDescription}
+          <td colspan={sides.length + Number(hasResults)}>
+            {#each row.entry ?? [] as value, i (i)}<div class="long">{t('sides.entry')}{colon()}<bdi>{value}</bdi></div>{/each}
+          </td>
+        {:else if row.remark}
           <td colspan={sides.length || 1}>{row.remark}</td>
         {:else}
           {#each sides as side (side)}
@@ -45,7 +52,7 @@
             </td>
           {/each}
         {/if}
-        {#if hasResults}
+        {#if hasResults && !row.isDescription}
           <td class="result"><Icon of={icons[row.agreement]} /> <span>{t(`agreement.${row.agreement}`)}</span></td>
         {/if}
       </tr>
@@ -62,6 +69,8 @@
   tbody tr { border-top: 1px solid var(--rule); }
   tbody th { width: 1%; }
   tbody th::first-letter { text-transform: uppercase; }
+  /* It leaves the widths of the columns to the other rows. */
+  .long { width: 0; min-width: 100%; white-space: pre-line; }
   .result { width: 1%; white-space: nowrap; }
   [data-agreement='unknown'] .result { color: var(--soft); }
   [data-agreement='different'] > * { background: var(--yellow); color: #000; font-weight: 700; }

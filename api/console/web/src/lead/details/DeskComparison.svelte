@@ -1,6 +1,7 @@
 <!-- What was entered at the desk beside a listed person. It shows of the entry only what the lead does. -->
 <script lang="ts">
   import { traveller } from '../../desk/traveller.svelte'
+  import { descriptionKeys } from '../../lib/description'
   import { advice, country, date, type Schemas, word, wordBirths } from '../../shell/kit'
   import ComparisonTable, { type ComparedRow } from './ComparisonTable.svelte'
   import { t } from './words'
@@ -36,6 +37,11 @@
     if (agreement === 'unknown') return kind === 'name' || kind === 'birth' ? [row] : []
     return [kind === 'face' ? { ...row, remark: advice(line!.text) } : row]
   }
+
+  // Only a person can compare these.
+  const described = $derived(descriptionKeys.map((key): ComparedRow => ({
+    label: t(`column.${key}`), isDescription: true, agreement: 'unknown', entry: keep(warrants.map((one) => one[key])),
+  })).filter((row) => row.entry?.length))
 </script>
 
-<ComparisonTable rows={kinds.flatMap(makeRow)} />
+<ComparisonTable rows={[...kinds.flatMap(makeRow), ...described]} />

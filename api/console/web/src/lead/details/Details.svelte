@@ -1,6 +1,8 @@
 <!-- Each line of a candidate's evidence, and what else its entry says. -->
 <script lang="ts">
   import { CircleQuestionMark, Equal, EqualNot } from 'lucide'
+  import { descriptionKeys } from '../../lib/description'
+  import { colon } from '../../lib/words.svelte'
   import { advice, Line, type Schemas, word } from '../../shell/kit'
   import { findLanguage } from '../outcome'
   import { t } from './words'
@@ -38,6 +40,9 @@
 {/if}
 {#if c.parents?.father}<p>{t('card.father', { name: '' })}<bdi>{c.parents.father}</bdi></p>{/if}
 {#if c.parents?.mother}<p>{t('card.mother', { name: '' })}<bdi>{c.parents.mother}</bdi></p>{/if}
+{#each descriptionKeys as key (key)}
+  {#if c[key]}<p>{t(`column.${key}`)}{colon()}<bdi>{c[key]}</bdi></p>{/if}
+{/each}
 {#if c.would_settle.length}
   <h3>{t('card.settle')}</h3>
   <ul>{#each c.would_settle as s (s.code)}<li>{advice(s.advice)}</li>{/each}</ul>

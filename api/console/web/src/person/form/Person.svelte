@@ -1,5 +1,6 @@
 <script lang="ts">
   import { Plus } from 'lucide'
+  import { descriptionKeys } from '../../lib/description'
   import { Fold, Icon, Input, listDocumentTypes, listSexes, t } from '../../office/kit'
   import { type Draft, joinName } from './draft.svelte'
 
@@ -35,6 +36,9 @@
   <Input label={t('column.nationalities')} at="/nationalities" bind:value={draft.nationalities} maxlength={400}
     hint={draft.typed.nameCountries('countries', draft.nationalities)} />
 </div>
+{#each descriptionKeys as key (key)}
+  <Input label={t(`column.${key}`)} at="/{key}" rows={2} bind:value={draft.description[key]} />
+{/each}
 
 <Fold title={t('nav.documents')} filled={draft.documents.some((paper) => paper.number)}>
   {#each draft.documents as paper, i (i)}

@@ -1,3 +1,4 @@
+import { type DescriptionKey, descriptionKeys } from '../../lib/description'
 import type { Photo } from '../../camera/photo'
 import { date, type Schemas, Sending } from '../../office/kit'
 import { type TypedField, type TypedKind, TypedValues } from '../../office/typed'
@@ -27,6 +28,7 @@ const name = (n?: Schemas['Name']) => ({ kind: n?.kind ?? 'primary', full: n?.fu
 /** The full name of a person for whom only the parts were typed. */
 export const joinName = (n: { given: string; surname: string }) => `${n.given.trim()} ${n.surname.trim()}`.trim()
 const birth = () => ({ date: '', to: '', place: '' })
+const describe = (e?: Source) => Object.fromEntries(descriptionKeys.map((key) => [key, e?.[key] ?? ''])) as Record<DescriptionKey, string>
 const paper = () => ({
   type: 'passport' as Schemas['DocumentType'], number: '', issuer: '', expiry: '', status: 'valid' as Schemas['Document']['status'],
 })
@@ -43,6 +45,7 @@ export class Draft {
   mother = $state('')
   sex = $state('')
   nationalities = $state('')
+  description = $state(describe())
   documents = $state([paper()])
   objects = $state<Schemas['LinkedObject'][]>([])
   portraits = $state.raw<Portrait[]>([])
@@ -97,6 +100,7 @@ export class Draft {
     this.father = e.parents?.father ?? ''
     this.mother = e.parents?.mother ?? ''
     this.sex = e.sex ?? ''
+    this.description = describe(e)
     this.nationalities = this.writeCountries('countries', e.nationalities)
     this.documents = e.documents?.length ? e.documents.map((d) => this.writeDocument(d)) : [paper()]
     this.objects = (e.objects ?? []).map((o) => ({ ...o }))
@@ -218,6 +222,8 @@ export class Draft {
       review_by: instant(this.reviewDay, from?.review_by), expires_at: through(this.lastDay, from?.expires_at),
       releasable_to: typed.get('countries', this.releasable).countries ?? [], caveats: lines(this.caveats), specimen: this.specimen,
       ...(has(this, 'father', 'mother') && { parents: set({ father: this.father.trim(), mother: this.mother.trim() }) }),
+      // An absent detail stays as it is stored, so one that was emptied is sent.
+      ...Object.fromEntries(descriptionKeys.map((key) => [key, this.description[key].trim()] as const).filter(([, text]) => text || from)),
       ...(this.warnings.length && { warnings: [...this.warnings] }),
       ...(this.contact.trim() && { contact: this.contact.trim() }),
       ...(this.sex && { sex: this.sex as Schemas['Sex'] }),
