@@ -1657,7 +1657,7 @@ paths:
         digits must match exactly. `"some words"` finds a phrase, `word*` finds a prefix,
         `field:word` searches one field, and `-word` excludes a word. The fields are `name`, `case`,
         `offence`, `basis`, `facts`, `assessment`, `document`, `nationality`, `birth`, `category`,
-        `authority`, `caveat`, `parent`, `warning`, `contact`, `object`, `withdrawn`, `id`, `action`
+        `authority`, `caveat`, `parent`, `marks`, `warning`, `contact`, `object`, `withdrawn`, `id`, `action`
         and `status`; the last two are searched only when they are named. Case, accents and
         punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
         a prefix that has at least three letters and matches at most 1,000 words.
@@ -9450,7 +9450,7 @@ components:
       additionalProperties: false
       required: [field, agreement]
       properties:
-        field: {type: string, enum: [name, birth, birth_place, sex, nationality, father, mother, document]}
+        field: {type: string, enum: [name, birth, birth_place, sex, nationality, father, mother, document, marks]}
         traveller: {type: array, items: {type: string}}
         entry: {type: array, items: {type: string}}
         agreement: {type: string, enum: [same, similar, different, unknown], description: '`unknown`: one side has nothing to compare.'}
@@ -10340,6 +10340,7 @@ components:
         parents: {$ref: '#/components/schemas/Parents'}
         warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
         contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
+        marks: {type: string, description: 'Scars, tattoos and other distinguishing marks. People compare them; no search weighs them.'}
         threshold: {type: string, enum: [above, below], description: 'Where the candidate stands to the lead''s `decision`. `below` occurs
           only with `need_more`, `not_checked` or `unsettled`, and in the wide list of `second_line_check` and `investigation`.'}
         may_have_expired: {$ref: '#/components/schemas/MayHaveExpired'}
@@ -10777,6 +10778,11 @@ components:
         parents: {$ref: '#/components/schemas/Parents'}
         warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
         contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
+        marks:
+          description: Scars, tattoos and other distinguishing marks. If absent, an entry keeps its own; an empty text removes them.
+          type: string
+          maxLength: 500
+          x-go-type-skip-optional-pointer: false
     EntryPatch:
       description: Any of the fields of `EntryInput` but `faces`; null clears an optional one. The result must be a whole valid `EntryInput`.
       type: object
@@ -10816,6 +10822,7 @@ components:
             mother: {type: string, nullable: true, maxLength: 200}
         warnings: {type: array, nullable: true, maxItems: 3, items: {$ref: '#/components/schemas/SafetyWarning'}}
         contact: {type: string, nullable: true, maxLength: 200}
+        marks: {type: string, nullable: true, maxLength: 500}
     FaceInput:
       description: Exactly one of `photo` and `template`.
       type: object
@@ -11154,7 +11161,7 @@ components:
         cosigned_size: {type: integer, format: int64, description: 'Up to which step the partner has signed beside this country that it has verified the feed; absent before it did.'}
         cosigned_at: {type: string, format: date-time, description: 'When that signature arrived.'}
         loss: {$ref: '#/components/schemas/FeedLoss'}
-        body_version: {type: integer, description: '9 when it is told of handovers, thefts and sighted objects; 7 when it learns which revisions were corrected; 6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.'}
+        body_version: {type: integer, description: '9 when it gets distinguishing marks, and is told of handovers, thefts and sighted objects; 7 when it learns which revisions were corrected; 6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.'}
     BodyVersionInput:
       type: object
       additionalProperties: false
@@ -11404,6 +11411,7 @@ components:
         parents: {$ref: '#/components/schemas/Parents'}
         warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
         contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
+        marks: {type: string, description: 'Scars, tattoos and other distinguishing marks. People compare them; no search weighs them.'}
         end_kind: {$ref: '#/components/schemas/EndKind'}
         merged_into: {$ref: '#/components/schemas/EntryId'}
         minor: {type: boolean, description: 'Every date of birth says that the person is a minor.'}

@@ -9,7 +9,10 @@ import (
 )
 
 // Description holds the details that entries have from feature level 15 on. Whatever holds an entry's own form embeds it.
-type Description struct{}
+type Description struct {
+	// Marks are scars, tattoos and the like. People compare them, and the matcher does not.
+	Marks string `json:"marks,omitempty" cbor:"40,keyasint,omitempty"`
+}
 
 // Detail describes a field of an entry that holds free text.
 type Detail struct {
@@ -49,7 +52,20 @@ const (
 var Details = slices.Concat(FixedDetails, DescriptionDetails)
 
 // DescriptionDetails lists the fields of Description. They need no other code than their row.
-var DescriptionDetails = []Detail{}
+var DescriptionDetails = []Detail{
+	{
+		Key: "marks", Name: "Marks", Of: func(e *Entry) *string { return &e.Marks }, Limit: 500,
+		Group: "identity", Merge: AddLines, SearchedAs: "marks", Weight: 1,
+		Headers: `signes particuliers, signes distinctifs, marques particulières, marques distinctives, particularités physiques,
+			signalement physique, description physique, cicatrices, tatouages, cicatrices et tatouages, tatouages et cicatrices | marks,
+			distinguishing marks, distinguishing features, distinctive marks, identifying marks, identification marks, special marks,
+			special peculiarities, physical description, scars, tattoos, scars and marks, marks and scars, scars and tattoos,
+			scars/marks/tattoos | sinais particulares, sinais distintivos, marcas particulares, marcas distintivas, descrição física,
+			cicatrizes, tatuagens, cicatrizes e tatuagens | señas particulares, marcas distintivas, descripción física, cicatrices,
+			tatuajes |
+			العلامات المميزة, علامات مميزة, العلامات الفارقة, علامات فارقة, علامات خاصة`,
+	},
+}
 
 // FixedDetails lists the details that released feeds and exports have in places of their own.
 var FixedDetails = []Detail{

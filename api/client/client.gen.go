@@ -996,6 +996,7 @@ const (
 	FieldComparisonFieldBirthPlace  FieldComparisonField = "birth_place"
 	FieldComparisonFieldDocument    FieldComparisonField = "document"
 	FieldComparisonFieldFather      FieldComparisonField = "father"
+	FieldComparisonFieldMarks       FieldComparisonField = "marks"
 	FieldComparisonFieldMother      FieldComparisonField = "mother"
 	FieldComparisonFieldName        FieldComparisonField = "name"
 	FieldComparisonFieldNationality FieldComparisonField = "nationality"
@@ -1012,6 +1013,8 @@ func (e FieldComparisonField) Valid() bool {
 	case FieldComparisonFieldDocument:
 		return true
 	case FieldComparisonFieldFather:
+		return true
+	case FieldComparisonFieldMarks:
 		return true
 	case FieldComparisonFieldMother:
 		return true
@@ -3642,6 +3645,9 @@ type Candidate struct {
 	// LogOdds The posterior log10 odds: `prior`, the `llr` of each line of `evidence` and of each of `adjustments`, added up. Not for the first line.
 	LogOdds float64 `json:"log_odds,omitempty,omitzero"`
 
+	// Marks Scars, tattoos and other distinguishing marks. People compare them; no search weighs them.
+	Marks string `json:"marks,omitempty,omitzero"`
+
 	// MayHaveExpired The entry or report has ended by a clock that is in doubt (`clock_doubt` of the stamp). Take no measure
 	// before its owner has confirmed that it holds. `entry_now` then has no `action`.
 	MayHaveExpired MayHaveExpired `json:"may_have_expired,omitempty,omitzero"`
@@ -4875,7 +4881,10 @@ type Entry struct {
 	// Limited There when the entry belongs to another service of the country, and the sharing policy
 	// shows the reader's service a part of it. `notice` says whom to call. A search compares
 	// whole entries all the same: evidence may rest on what is not shown.
-	Limited    Limited `json:"limited,omitempty,omitzero"`
+	Limited Limited `json:"limited,omitempty,omitzero"`
+
+	// Marks Scars, tattoos and other distinguishing marks. People compare them; no search weighs them.
+	Marks      string  `json:"marks,omitempty,omitzero"`
 	MergedInto EntryId `json:"merged_into,omitempty,omitzero"`
 
 	// Minor Every date of birth says that the person is a minor.
@@ -5017,9 +5026,12 @@ type EntryInput struct {
 	Faces []FaceInput `json:"faces,omitempty,omitzero"`
 
 	// Facts What is established.
-	Facts         string    `json:"facts,omitempty,omitzero"`
-	Issued        time.Time `json:"issued"`
-	LegalBasis    string    `json:"legal_basis"`
+	Facts      string    `json:"facts,omitempty,omitzero"`
+	Issued     time.Time `json:"issued"`
+	LegalBasis string    `json:"legal_basis"`
+
+	// Marks Scars, tattoos and other distinguishing marks. If absent, an entry keeps its own; an empty text removes them.
+	Marks         *string   `json:"marks,omitempty"`
 	Names         []Name    `json:"names,omitempty,omitzero"`
 	Nationalities []Country `json:"nationalities,omitempty,omitzero"`
 
@@ -8039,7 +8051,7 @@ type PartnerSending struct {
 	// AskedAt When the partner last asked this node; absent if it did not since the node started.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
 
-	// BodyVersion 9 when it is told of handovers, thefts and sighted objects; 7 when it learns which revisions were corrected; 6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
+	// BodyVersion 9 when it gets distinguishing marks, and is told of handovers, thefts and sighted objects; 7 when it learns which revisions were corrected; 6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
 	BodyVersion int  `json:"body_version,omitempty,omitzero"`
 	Certified   bool `json:"certified"`
 
@@ -13531,7 +13543,7 @@ type ClientInterface interface {
 	// digits must match exactly. `"some words"` finds a phrase, `word*` finds a prefix,
 	// `field:word` searches one field, and `-word` excludes a word. The fields are `name`, `case`,
 	// `offence`, `basis`, `facts`, `assessment`, `document`, `nationality`, `birth`, `category`,
-	// `authority`, `caveat`, `parent`, `warning`, `contact`, `object`, `withdrawn`, `id`, `action`
+	// `authority`, `caveat`, `parent`, `marks`, `warning`, `contact`, `object`, `withdrawn`, `id`, `action`
 	// and `status`; the last two are searched only when they are named. Case, accents and
 	// punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 	// a prefix that has at least three letters and matches at most 1,000 words.
@@ -13560,7 +13572,7 @@ type ClientInterface interface {
 	// digits must match exactly. `"some words"` finds a phrase, `word*` finds a prefix,
 	// `field:word` searches one field, and `-word` excludes a word. The fields are `name`, `case`,
 	// `offence`, `basis`, `facts`, `assessment`, `document`, `nationality`, `birth`, `category`,
-	// `authority`, `caveat`, `parent`, `warning`, `contact`, `object`, `withdrawn`, `id`, `action`
+	// `authority`, `caveat`, `parent`, `marks`, `warning`, `contact`, `object`, `withdrawn`, `id`, `action`
 	// and `status`; the last two are searched only when they are named. Case, accents and
 	// punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 	// a prefix that has at least three letters and matches at most 1,000 words.
@@ -17999,7 +18011,7 @@ func (c *Raw) CreateEntry(ctx context.Context, params *CreateEntryParams, body C
 // digits must match exactly. `"some words"` finds a phrase, `word*` finds a prefix,
 // `field:word` searches one field, and `-word` excludes a word. The fields are `name`, `case`,
 // `offence`, `basis`, `facts`, `assessment`, `document`, `nationality`, `birth`, `category`,
-// `authority`, `caveat`, `parent`, `warning`, `contact`, `object`, `withdrawn`, `id`, `action`
+// `authority`, `caveat`, `parent`, `marks`, `warning`, `contact`, `object`, `withdrawn`, `id`, `action`
 // and `status`; the last two are searched only when they are named. Case, accents and
 // punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 // a prefix that has at least three letters and matches at most 1,000 words.
@@ -18038,7 +18050,7 @@ func (c *Raw) SearchEntriesWithBody(ctx context.Context, params *SearchEntriesPa
 // digits must match exactly. `"some words"` finds a phrase, `word*` finds a prefix,
 // `field:word` searches one field, and `-word` excludes a word. The fields are `name`, `case`,
 // `offence`, `basis`, `facts`, `assessment`, `document`, `nationality`, `birth`, `category`,
-// `authority`, `caveat`, `parent`, `warning`, `contact`, `object`, `withdrawn`, `id`, `action`
+// `authority`, `caveat`, `parent`, `marks`, `warning`, `contact`, `object`, `withdrawn`, `id`, `action`
 // and `status`; the last two are searched only when they are named. Case, accents and
 // punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 // a prefix that has at least three letters and matches at most 1,000 words.

@@ -24,7 +24,7 @@ func fullEntry() *watchlist.Entry {
 	e.Objects = []watchlist.Object{{Kind: watchlist.ObjectBoat, Value: "Specimen"}}
 	e.Person = person(2).ID
 	e.End.Kind = watchlist.EndLifted
-	e.References = []string{"W-1"}
+	e.References, e.Marks = []string{"W-1"}, "a scar"
 	e.Corrected = watchlist.Corrected{From: 1, Revision: 1}
 	return e
 }
@@ -45,7 +45,7 @@ func TestEveryEntryFieldHasItsPlace(t *testing.T) {
 			"ID", "Origin", "Category", "Action", "Status", "Revision", "Issued", "ReviewBy", "ExpiresAt", "Caveats", "Specimen",
 			"CreatedAt", "UpdatedAt", "Warnings", "Contact", "Person",
 		},
-		sharing.Identity:  {"Names", "Births", "Sex", "Nationalities", "Parents"},
+		sharing.Identity:  {"Names", "Births", "Sex", "Nationalities", "Parents", "Description"},
 		sharing.Templates: {"Faces"},
 		sharing.Documents: {"Documents"},
 		sharing.Objects:   {"Objects"},
@@ -67,9 +67,6 @@ func TestEveryEntryFieldHasItsPlace(t *testing.T) {
 		must(t, err)
 		part := sharing.Part(e, shown)
 		for f := range reflect.TypeFor[watchlist.Entry]().Fields() {
-			if f.Type.Size() == 0 {
-				continue
-			}
 			p, placed := places[f.Name]
 			whole := field(e, f.Name)
 			if !placed || whole.IsZero() {

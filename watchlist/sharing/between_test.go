@@ -82,7 +82,8 @@ func TestBetweenServices(t *testing.T) {
 func TestPartHasNothingElse(t *testing.T) {
 	groups := map[string]sharing.Groups{
 		"Names": sharing.Identity, "Births": sharing.Identity, "Sex": sharing.Identity, "Nationalities": sharing.Identity,
-		"Parents": sharing.Identity, "Documents": sharing.Documents, "Faces": sharing.Templates | sharing.Photo,
+		"Parents": sharing.Identity, "Description": sharing.Identity,
+		"Documents": sharing.Documents, "Faces": sharing.Templates | sharing.Photo,
 	}
 	for _, f := range strings.Fields(`ID Origin Category Action Status Revision Issued ReviewBy ExpiresAt Caveats Specimen
 		CreatedAt UpdatedAt Warnings Contact Person`) {
@@ -109,9 +110,6 @@ func TestPartHasNothingElse(t *testing.T) {
 		case reflect.Pointer:
 			f.Set(reflect.New(f.Type().Elem()))
 		case reflect.Struct:
-			if f.NumField() == 0 {
-				continue
-			}
 			if first := f.Field(0); first.CanUint() {
 				first.SetUint(1)
 			} else {

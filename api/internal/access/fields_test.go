@@ -31,7 +31,7 @@ func TestEveryEntryFieldHasItsPlaceAtTheSecondLine(t *testing.T) {
 	entrytest.CheckShown(t, "the second line's entry_now", view, entrytest.LeftOut{
 		"the record beside it names the entry":             "ID Names",
 		"the view of the stop warns of demonstration data": "Specimen",
-		"the comparison with the traveller shows them":     "Sex Nationalities Documents Parents",
+		"the comparison with the traveller shows them":     "Sex Nationalities Documents Parents Description",
 		"the view of the stop lists the warrants":          "LegalBasis Offence CaseReference Person",
 		"the second line opens the entry for them":         "Category Facts Assessments Objects Issued WithdrawnReason",
 		"it shows only once it has passed, as an ending":   "ExpiresAt",

@@ -29,7 +29,7 @@ func TestEveryEntryFieldHasItsPlaceInAnObjectFinding(t *testing.T) {
 	view := func(e *watchlist.Entry) any { return ObjectFindingOut(watchlist.Object{}, e, client.Limited{}) }
 	entrytest.CheckShown(t, "the finding of an object", view, entrytest.LeftOut{
 		"the action is not meant for whoever has the object": "Action",
-		"no person is compared":                              "Sex Nationalities Documents Faces Parents Person",
+		"no person is compared":                              "Sex Nationalities Documents Faces Parents Description Person",
 		"only the object that was found is shown":            "Objects",
 		"the desk does not learn the case":                   "Facts Assessments LegalBasis Offence CaseReference",
 		"only an alert in force gives a finding":             "Status Issued ReviewBy ExpiresAt WithdrawnReason End",
@@ -59,7 +59,7 @@ func TestEveryEntryFieldHasItsPlaceInASummary(t *testing.T) {
 	entrytest.CheckShown(t, "a row of the list", view, entrytest.LeftOut{
 		"a row only helps to find the entry, which is then opened": `Sex Nationalities Documents Parents Objects Facts Assessments
 			LegalBasis Offence Issued ReleasableTo Caveats Warnings Contact CreatedAt WithdrawnReason End Distinct AlertOverride
-			Source Person References`,
+			Source Person References Description`,
 		"only the state machine reads them": "Creation Corrected",
 	})
 }
@@ -93,7 +93,8 @@ func TestEveryEntryFieldHasItsPlaceInAStop(t *testing.T) {
 		"the record and its entry_now stand beside the view": "Origin Action Status Revision Contact ExpiresAt End",
 		"they show only in the evidence, or in a warning on what the traveller has shown": `Names Births Sex Nationalities Documents Parents
 			Person`,
-		"the second line opens the entry for them": "Category Facts Assessments Objects Issued WithdrawnReason",
+		"the comparison with the traveller shows it": "Description",
+		"the second line opens the entry for them":   "Category Facts Assessments Objects Issued WithdrawnReason",
 		"they serve the keeping of the list": `ReviewBy ReleasableTo CreatedAt UpdatedAt Extensions Distinct Creation AlertOverride Source
 			References Corrected`,
 	})

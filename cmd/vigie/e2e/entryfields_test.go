@@ -41,13 +41,13 @@ func makeFullEntry(t *testing.T, number, otherID string) (entry map[string]any) 
 		"names": [{"kind": "primary", "script": "Latn", "full": "Specimen `+number+`", "surname": "`+number+`", "given": "Specimen"}],
 		"births": [{"date": "1980", "to": "1982", "place": "Labé"}], "parents": {"father": "Specimen Père", "mother": "Specimen Mère"},
 		"documents": [{"type": "passport", "number": "`+number+`", "issuer": "GIN", "expiry": "2031-01-02", "status": "valid"}],
-		"objects": [{"kind": "vehicle", "value": "DK-1000-ZZ"}],
+		"objects": [{"kind": "vehicle", "value": "DK-1000-ZZ"}], "marks": "a scar",
 		"facts": "facts", "assessments": "assessments", "warnings": ["armed"], "contact": "contact", "caveats": ["police"],
 		"legal_basis": "basis", "offence": "offence", "case_reference": "case", "releasable_to": ["MLI"],
 		"issued": "`+day(0)+`", "review_by": "`+day(1)+`", "expires_at": "`+day(2)+`",
 		"distinct_from": [{"entry": "`+otherID+`", "reason": "a sister, by the civil register"}]
 	}`), &entry))
-	for field := range reflect.TypeFor[watchlist.Entry]().Fields() {
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[watchlist.Entry]()) {
 		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 		if entry[name] == nil && !field.Anonymous && !slices.Contains(untypedFields, field.Name) {
 			t.Errorf("Entry.%s is new: give it a value here, or add it to untypedFields", field.Name)

@@ -33,7 +33,7 @@ func MakeFull(t testing.TB) *watchlist.Entry {
 		*d.Of(e) = "some " + d.Key
 	}
 	for f, value := range reflect.ValueOf(*e).Fields() {
-		if value.IsZero() && f.Type.Size() > 0 {
+		if value.IsZero() {
 			t.Fatalf("Entry.%s: give it a value in entrytest.MakeFull", f.Name)
 		}
 	}

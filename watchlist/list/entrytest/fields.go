@@ -14,7 +14,7 @@ func EachField(t testing.TB) iter.Seq2[string, *watchlist.Entry] {
 		for f, value := range reflect.ValueOf(*MakeFull(t)).Fields() {
 			e := new(watchlist.Entry)
 			reflect.ValueOf(e).Elem().FieldByIndex(f.Index).Set(value)
-			if f.Type.Size() > 0 && !yield(f.Name, e) {
+			if !yield(f.Name, e) {
 				return
 			}
 		}

@@ -71,6 +71,8 @@ func (m entryMaker) drawEntry(n int) *watchlist.Entry {
 	}
 	serial := 0
 	return &watchlist.Entry{
+		Description: watchlist.Description{Marks: m.drawText()},
+
 		ID: makeID(n), Revision: 1 + m.Uint64N(9), Status: pick[watchlist.Status](m, "active", "draft", "suspended"),
 		Category: pick[watchlist.Category](m, "smuggler", "document_fraud"), Action: pick[watchlist.Action](m, "arrest", "discreet_check"),
 		Names: append(repeat(m, 5, drawName), drawName()), Sex: pick[watchlist.Sex](m, "", "M", "F", "X"),
@@ -156,7 +158,7 @@ func TestEveryEntryFieldHasItsPlaceInExports(t *testing.T) {
 	notCarried := strings.Fields("Origin CreatedAt UpdatedAt WithdrawnReason End Extensions Creation AlertOverride References Corrected")
 	maker := entryMaker{rand.New(rand.NewPCG(1, 0))}
 	for _, field := range reflect.VisibleFields(reflect.TypeFor[watchlist.Entry]()) {
-		used := slices.Contains(notCarried, field.Name) || field.Type.Size() == 0
+		used := slices.Contains(notCarried, field.Name)
 		for n := 0; n < 50 && !used; n++ {
 			used = !reflect.ValueOf(*maker.drawEntry(n)).FieldByIndex(field.Index).IsZero()
 		}
@@ -195,7 +197,8 @@ func TestEveryEditedCellChangesTheEntryOrIsReported(t *testing.T) {
 	headers, cells := before.exported.Headers, before.exported.Body[0].Cells
 	for i, header := range append(slices.Clone(headers), "beyond the headers") {
 		for _, text := range []string{"N/A", "2027-03-04", "4"} {
-			edited := append(slices.Clone(cells), "")
+			edited := make([]string, len(headers)+1)
+			copy(edited, cells)
 			edited[i] = text
 			workbook, err := sheet.WriteXLSX([]sheet.Row{{Cells: headers}, {Cells: edited}})
 			if err != nil {
@@ -217,7 +220,7 @@ func TestChangedExports(t *testing.T) {
 		{"csv", "1984 | Podor", "1984 | Podor | | x", "line 2: births: a line of the cell has more than 3 parts"},
 		{"csv", "000000000002,3", "000000000001,3", "line 3: vigie_id: line 2 has the same id"},
 		{"csv", "000000000002,3", "000000000002,", "line 3: vigie_id: it or vigie_revision was changed"},
-		{"csv", "000000000002,3\n", "0000", "line 3: the row has fewer cells"},
+		{"csv", "000000000002,3,\n", "0000", "line 3: the row has fewer cells"},
 		{"csv", ",active,", ",withdrawn,", "line 2: status: a withdrawn or expired entry is not imported"},
 		{"csv", ",facts,", ",notes,", "facts: the export has lost this column"},
 		{"csv", ",extension_assessment,", ",phone,", "phone: an export has no such column"},

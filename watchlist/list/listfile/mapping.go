@@ -43,6 +43,7 @@ type Mapping struct {
 	Caveats       Source        `yaml:"caveats"`
 	Warnings      Source        `yaml:"warnings"`
 	Contact       Source        `yaml:"contact"`
+	Marks         Source        `yaml:"marks"`
 	Specimen      Source        `yaml:"specimen"`
 	// Assessment is the justification for extending an entry that already exists.
 	Assessment Source `yaml:"extension_assessment"`

@@ -143,7 +143,7 @@ Creation AlertOverride Person References Corrected`)
 		update := PartialUpdate{Fields: field.Patch{Stated: field.FindSet(row)}.ListKeys()}
 		got, _ := update.Apply(&watchlist.Entry{}, row)
 		for f, value := range reflect.ValueOf(*got).Fields() {
-			patched[f.Name] = patched[f.Name] || !value.IsZero() || f.Type.Size() == 0
+			patched[f.Name] = patched[f.Name] || !value.IsZero()
 		}
 	}
 	for name, isPatched := range patched {

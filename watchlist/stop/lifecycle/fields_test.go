@@ -33,7 +33,7 @@ func TestEveryEntryFieldHasItsPlaceInTheIdentity(t *testing.T) {
 	// Taking one of these away voids no comparison.
 	unrelated := strings.Fields(`ID Origin Category Action Status Revision Facts Assessments LegalBasis Offence CaseReference Issued
 		ReviewBy ExpiresAt ReleasableTo Caveats Specimen CreatedAt UpdatedAt WithdrawnReason End Extensions Distinct Creation Warnings
-		Contact AlertOverride Source Objects Person References Corrected`)
+		Contact AlertOverride Source Objects Person References Corrected Description`)
 	for field, was := range entrytest.EachField(t) {
 		if counts := Contradicts(&watchlist.Entry{Revision: 9}, was); counts == slices.Contains(unrelated, field) {
 			t.Errorf("Contradicts compares Entry.%s: %v, want %v", field, counts, !counts)
@@ -81,7 +81,8 @@ func TestEveryEntryFieldHasItsPlaceInWhatWasCompared(t *testing.T) {
 		return DescribeCompared(&watchlist.Adjudication{Compared: e}, Alert{Entry: &watchlist.Entry{}})
 	}
 	entrytest.CheckShown(t, "DescribeCompared", view, entrytest.LeftOut{
-		"a court sees what the alert says now": "ID Origin Category Action Issued ExpiresAt Contact Warnings Caveats Specimen Person",
+		"a court sees what the alert says now":   "ID Origin Category Action Issued ExpiresAt Contact Warnings Caveats Specimen Person",
+		"the owner may add it to settle a doubt": "Description",
 		"no record keeps them": `Status Facts Assessments Objects WithdrawnReason End ReviewBy ReleasableTo CreatedAt UpdatedAt Extensions
 			Distinct Creation AlertOverride Source References Corrected`,
 	})
@@ -98,7 +99,7 @@ func TestEveryEntryFieldHasItsPlaceInAReferral(t *testing.T) {
 	}
 	entrytest.CheckShown(t, "MakeReferral", view, entrytest.LeftOut{
 		"the referral has them from its record":      "Action Revision",
-		"the first line has finished its comparison": "Births Sex Nationalities Documents Faces Parents Person",
+		"the first line has finished its comparison": "Births Sex Nationalities Documents Faces Parents Description Person",
 		"the first line does not learn the case":     "LegalBasis Offence CaseReference Issued ExpiresAt",
 		"the lead has marked demonstration data":     "Specimen",
 		"no record keeps them": `Facts Assessments Objects WithdrawnReason End ReviewBy ReleasableTo CreatedAt UpdatedAt Extensions Distinct

@@ -40,6 +40,19 @@ test('two tabs keep father and mother, and are asked about a field that both cha
   assert.deepEqual((await world.cluster.vigie('entry', 'get', id)).parents, { father: 'Sékou', mother: 'Awa BA' })
 })
 
+test('distinguishing marks are typed, shown and removed', async () => {
+  const id = await addEntry('Moussa Xaldine')
+  for (const marks of ['Cicatrice au menton', undefined]) {
+    await visit(first, `entries/${id}%2Fedit`)
+    await first.getByLabel('Signes particuliers').fill(marks ?? '')
+    if (marks) await shot(first, 'edits-marks', { fullPage: true })
+    await press(first, 'Enregistrer')
+    await first.getByRole('heading', { name: 'Ce que dit la fiche' }).waitFor()
+    await first.getByText('Cicatrice au menton').waitFor({ state: marks ? 'visible' : 'detached' })
+    assert.equal((await world.cluster.vigie('entry', 'get', id)).marks, marks)
+  }
+})
+
 test('a half-edited entry outlasts another form, and a reload asks first', async () => {
   const at = `entries/${await addEntry('Khady Xembrou')}%2Fedit`
   await visit(first, at)

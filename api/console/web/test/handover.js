@@ -10,7 +10,7 @@ import { seated, world } from './world.js'
 await world.cluster.entry({
   action: 'arrest', names: [{ kind: 'primary', full: 'Philomena Drazkovel' }], births: [{ date: '1981-06-14', place: 'Kayes' }],
   nationalities: ['MLI'], parents: { father: 'Sékou', mother: 'Awa SY' }, warnings: ['armed'], contact: 'Permanence, 800 00 17',
-  legal_basis: 'Mandat d’arrêt 12/2026',
+  legal_basis: 'Mandat d’arrêt 12/2026', marks: 'Cicatrice au menton ; ancre tatouée sur l’avant-bras gauche',
 }, portraits[3])
 const phone = { width: 360, height: 640 }
 const seats = [
@@ -80,6 +80,7 @@ test('a hit goes from the scan to one printed page while two officers work', asy
   await row.click()
   await office.getByRole('row', { name: 'Naissance 14/06/1981 14/06/1981 Concorde' }).waitFor()
   await office.getByRole('row', { name: 'Nationalité UTO Mali Diffère' }).waitFor()
+  await office.getByRole('row', { name: /Signes particuliers Fiche\s: Cicatrice au menton/ }).waitFor()
   assert.match(await findStop(office).innerText(), /Peut être armé[^]*Awa SY[^]*800 00 17[^]*Mandat d’arrêt 12\/2026/)
   await openTab(office, 'Papiers du voyageur')
   assert.match(await office.getByRole('tabpanel').innerText(), /Ce qui trancherait[^]*nom de la mère/)

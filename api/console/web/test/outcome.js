@@ -1,7 +1,7 @@
 // The outcomes of a border check, and the flag on entries that single nobody out.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accessible, shot } from './browser.js'
+import { accessible, shot, sizes } from './browser.js'
 import { admin } from './officeseat.js'
 import { fr, seated, wanted, world } from './world.js'
 
@@ -9,7 +9,10 @@ test('a common name asks for more, and parents then tell the namesakes apart', a
   const namesake = (father, more) => world.cluster.entry({
     names: [{ kind: 'primary', full: 'Ibrahima NDIAYE' }], births: [{ date: '1979', place: 'Kaolack' }], parents: { father }, ...more,
   })
-  const entries = [await namesake('Gorgui', { warnings: ['armed'], contact: 'Brigade de Rosso, 800 00 17' }), await namesake('Birame')]
+  const entries = [
+    await namesake('Gorgui', { warnings: ['armed'], contact: 'Brigade de Rosso, 800 00 17', marks: 'Cicatrice au menton' }),
+    await namesake('Birame'),
+  ]
   const { page, context, wrong } = await seated('awa.diop')
   await page.getByLabel('Nom et prénoms').fill('Ebrima Njie')
   await page.keyboard.press('Enter')
@@ -29,8 +32,12 @@ test('a common name asks for more, and parents then tell the namesakes apart', a
   await page.getByRole('heading', { name: fr.lead }).waitFor()
   await page.getByText('Indices et détails').first().click()
   assert.match(await page.locator('.lead').innerText(), /Peut être armé[^]*Brigade de Rosso[^]*Même nom du père[^]*Même lieu de naissance/)
+  await page.getByText('Cicatrice au menton').first().waitFor()
   await page.getByText('Orientez le voyageur vers la deuxième ligne.').waitFor()
   await shot(page, 'refer')
+  await page.setViewportSize(sizes.desktop)
+  await page.getByRole('row', { name: /Signes particuliers Fiche\s: Cicatrice au menton/ }).waitFor()
+  await shot(page, 'refer-desktop')
   assert.deepEqual(wrong, [])
   await context.close()
   for (const { id } of entries) await world.cluster.vigie('entry', 'withdraw', id, '--reason', 'end of the test')

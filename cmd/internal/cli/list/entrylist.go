@@ -34,7 +34,7 @@ and punctuation, and with a wrong letter or two unless they have digits:
   pass*                   words that start with these letters (three or more)
   case:DKR-2026-0012      in one field: name, case, offence, basis, facts, assessment,
                           document, nationality, birth, category, authority, caveat,
-                          parent, warning, contact, withdrawn, id, action, status
+                          parent, marks, warning, contact, withdrawn, id, action, status
   faux -status:withdrawn  a minus sign excludes entries`,
 		Example: `  vigie entry list --status active --limit 500
   vigie entry list --ending-within 122

@@ -84,6 +84,6 @@ func TestEveryEntryFieldHasItsPlaceInAnImportsPlan(t *testing.T) {
 	entrytest.CheckShown(t, "describePerson", view, entrytest.LeftOut{
 		"the line only says who the person is": `ID Origin Category Action Status Revision Faces Facts Assessments LegalBasis Offence
 			CaseReference Issued ReviewBy ExpiresAt ReleasableTo Caveats Specimen CreatedAt UpdatedAt WithdrawnReason End Extensions
-			Distinct Creation Warnings Contact AlertOverride Source Person References Corrected`,
+			Distinct Creation Warnings Contact AlertOverride Source Person References Corrected Description`,
 	})
 }
