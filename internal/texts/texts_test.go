@@ -16,7 +16,7 @@ import (
 	"testing"
 )
 
-var verbs = regexp.MustCompile(`%[-+.0-9]*[a-zA-Z%]`)
+var verbs = regexp.MustCompile(`%(\[\d\])?[-+.0-9]*[a-zA-Z%]`)
 
 // sources is what the program's files say, tests aside.
 type sources struct {

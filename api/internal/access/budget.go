@@ -8,9 +8,10 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
 	"vigie/cluster/registry"
+	"vigie/internal/texts"
 	"vigie/node/account"
 	"vigie/node/search"
 	"vigie/watchlist"
@@ -28,30 +29,6 @@ type Budget struct {
 // unknownAge is the age beyond which a stamp says that it does not know.
 const unknownAge = 50 * 365 * 24 * time.Hour
 
-var (
-	browsingStopped = client.Advice{
-		Fr: "Ce compte a consulté bien plus que le travail d’une journée : sa consultation de la liste est arrêtée. " +
-			"Les contrôles frontaliers et la file de deuxième ligne continuent. Un administrateur peut rétablir la consultation.",
-		En: "This account has looked up far more than a day’s work: its browsing of the list is stopped. Border checks and the second " +
-			"line’s queue go on. An administrator can lift the browsing ban.",
-		Pt: "Esta conta consultou muito mais do que o trabalho de um dia: a sua consulta da lista está parada. " +
-			"Os controlos de fronteira e a fila da segunda linha continuam. Um administrador pode levantar a paragem.",
-	}
-	offlineTooLong = client.Advice{
-		Fr: "Cette machine est coupée depuis trop longtemps pour savoir qui a encore accès : la liste ne peut être ni consultée ni " +
-			"exportée avant le retour de la liaison. Les contrôles frontaliers et la deuxième ligne continuent.",
-		En: "This machine has been cut off for too long to know who still has access: the list can’t be browsed or exported until the " +
-			"link returns. Border checks and the second line go on.",
-		Pt: "Esta máquina está isolada há demasiado tempo para saber quem ainda tem acesso: a lista não pode ser consultada nem " +
-			"exportada até a ligação voltar. Os controlos de fronteira e a segunda linha continuam.",
-	}
-	facesStopped = client.Advice{
-		Fr: "Les photos de ce compte ont fait sortir la même fiche des centaines de fois. Contrôlez sans photo, et voyez l’administrateur.",
-		En: "This account’s photos have brought up the same entry hundreds of times. Check without a photo, and see the administrator.",
-		Pt: "As fotos desta conta fizeram sair a mesma ficha centenas de vezes. Controle sem foto e fale com o administrador.",
-	}
-)
-
 // IsStopped reports whether an account's browsing is stopped at this node. An administrator's never is.
 func (b *Budget) IsStopped(account string, role watchlist.Role) bool {
 	return role != watchlist.RoleAdministrator && b.Spent(account)
@@ -68,11 +45,11 @@ func (b *Budget) CheckRequest(ec echo.Context, c *request.Call) error {
 	var refusal *request.Error
 	switch {
 	case !c.Caller.Machine && b.IsStopped(c.Caller.ID, c.Caller.Role):
-		refusal = &request.Error{Code: "budget_spent", Advice: browsingStopped}
+		refusal = &request.Error{Code: "budget_spent", Advice: wire.AdviceOut(texts.Get("access.browsing_stopped"))}
 	case opensList(c.Operation) && b.isOfflineTooLong():
-		refusal = &request.Error{Code: "offline_too_long", Advice: offlineTooLong}
+		refusal = &request.Error{Code: "offline_too_long", Advice: wire.AdviceOut(texts.Get("access.offline_too_long"))}
 	case opensList(c.Operation) && c.Caller.Role == watchlist.RoleSupervisor && b.isAccessInDoubt():
-		refusal = &request.Error{Code: "access_unconfirmed", Advice: request.AccessUnconfirmed}
+		refusal = &request.Error{Code: "access_unconfirmed", Advice: wire.AdviceOut(texts.Get("access.access_unconfirmed"))}
 	default:
 		return nil
 	}
@@ -146,10 +123,10 @@ func (m budgetedMatcher) Match(ctx context.Context, p watchlist.Probe) (*watchli
 	case c.Caller.Machine || !m.budget.IsStopped(c.Caller.ID, c.Caller.Role):
 	case p.Purpose != watchlist.PurposeBorderCheck:
 		c.RecordDenial()
-		return nil, &request.Error{Code: "budget_spent", Advice: browsingStopped}
+		return nil, &request.Error{Code: "budget_spent", Advice: wire.AdviceOut(texts.Get("access.browsing_stopped"))}
 	case len(p.Photos)+len(p.Templates) > 0 && m.budget.FacesSpent(c.Caller.ID):
 		c.RecordDenial()
-		return nil, &request.Error{Code: "budget_spent", Advice: facesStopped}
+		return nil, &request.Error{Code: "budget_spent", Advice: wire.AdviceOut(texts.Get("access.faces_stopped"))}
 	}
 	return m.Matcher.Match(ctx, p)
 }

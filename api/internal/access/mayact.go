@@ -5,31 +5,10 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/internal/texts"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
-)
-
-var (
-	otherServiceAdvice = client.Advice{
-		Fr: "Ce voyageur est aussi retenu pour une fiche que vous ne pouvez pas lire. Appelez la deuxième ligne du service qui l'a contrôlé.",
-		En: "The traveller is also kept on an alert that you may not read. Call the second line of the service that stopped him.",
-		Pt: "O viajante também está retido por um registo que não pode ler. Ligue à segunda linha do serviço que o controlou.",
-	}
-	unorderedAdvice = client.Advice{
-		Fr: "Un agent ne note une remise en liberté que si elle est ordonnée. Appelez la deuxième ligne.",
-		En: "An officer records a release only when it is ordered. Call the second line.",
-		Pt: "Um agente só regista uma libertação quando esta é ordenada. Ligue à segunda linha.",
-	}
-	linkedAdvice = client.Advice{
-		Fr: "La liaison fonctionne : demandez à la deuxième ligne de noter elle-même sa décision.",
-		En: "The link is up: ask the second line to record its decision itself.",
-		Pt: "A ligação funciona: peça à segunda linha que registe ela própria a decisão.",
-	}
-	clearingCutOffAdvice = client.Advice{
-		Fr: "Sans liaison avec le centre, on ne peut ni mémoriser ni oublier un voyageur écarté. Recommencez au retour de la liaison.",
-		En: "Without a link to the centre, no clearance can be given or revoked. Do that when the link is back.",
-		Pt: "Sem ligação ao centro, não se pode memorizar nem esquecer um viajante excluído. Repita quando a ligação voltar.",
-	}
 )
 
 // RequireWholeStop refuses an act that holds for the whole stop, unless the caller may read every record that keeps the traveller.
@@ -68,7 +47,7 @@ func (rs *Records) requireSiblings(c *request.Call, a *watchlist.Adjudication, c
 		}
 		isReferred := len(other.Steps) > 0 && other.Action != watchlist.ActionDiscreetCheck
 		if isReferred && rs.Access.HidesRecord(v, &other) && concerns(&other) {
-			return &request.Error{Code: "not_shared", Detail: otherServiceAdvice.En, Advice: otherServiceAdvice}
+			return refuseWith("not_shared", texts.Get("access.other_service"))
 		}
 	}
 	return nil
@@ -112,7 +91,7 @@ func (rs *Records) RequireTravellerAtDesk(c *request.Call, a watchlist.Adjudicat
 // RequireMeasure refuses a measure on a refreshed record if it is not the caller's to record. RequireOwnPost goes first.
 func (rs *Records) RequireMeasure(c *request.Call, a *watchlist.Adjudication, f watchlist.FollowUp) error {
 	if f.OrderedBy != "" && !rs.IsCutOff(a.Local.Unsent, a.ChangedAt) {
-		return &request.Error{Code: "measure_not_allowed", Detail: linkedAdvice.En, Advice: linkedAdvice}
+		return refuseWith("measure_not_allowed", texts.Get("access.linked"))
 	}
 	isUnordered := f.Measure == watchlist.MeasureReleased && !f.HasDetails() && (!lifecycle.IsFreeToGo(a) || lifecycle.AwaitsSearch(a))
 	switch {
@@ -120,7 +99,7 @@ func (rs *Records) RequireMeasure(c *request.Call, a *watchlist.Adjudication, f 
 	case c.Caller.Role.SecondLine():
 		return rs.RequireAppointed(c)
 	default:
-		return &request.Error{Code: "forbidden", Detail: unorderedAdvice.En, Advice: unorderedAdvice}
+		return refuseWith("forbidden", texts.Get("access.unordered"))
 	}
 	if f.Measure == watchlist.MeasureArrested && !f.IsReview() {
 		return nil // Every other measure ends the stop.
@@ -149,7 +128,7 @@ func (rs *Records) offerUnordered(next *lifecycle.Instruction, a *watchlist.Adju
 // RequireClearingLink refuses a clearance, or its revocation, that could not reach the cluster from here.
 func (rs *Records) RequireClearingLink(c *request.Call) error {
 	if !rs.Node.Consensus.Stamp().Connected {
-		return &request.Error{Code: "no_leader", Detail: clearingCutOffAdvice.En, Advice: clearingCutOffAdvice}
+		return refuseWith("no_leader", texts.Get("access.clearing_cut_off"))
 	}
 	return rs.RequireAppointed(c)
 }
@@ -164,4 +143,9 @@ func (rs *Records) explainNoClearing(c *request.Call, v Visibility, e *watchlist
 		return client.Advice{}
 	}
 	return request.AsError(err).Advice
+}
+
+// refuseWith returns a refusal whose detail is the English of its advice.
+func refuseWith(code string, advice texts.Text) *request.Error {
+	return &request.Error{Code: code, Detail: advice.English, Advice: wire.AdviceOut(advice)}
 }

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"vigie/api/client"
+	"vigie/api/internal/wire"
+	"vigie/internal/texts"
 	"vigie/node/account"
 	"vigie/watchlist"
 )
@@ -11,13 +13,13 @@ import (
 // WarnOfAccount returns the doubts about the role, post and service that an account or key is about to get. Each may be empty.
 func (k *Known) WarnOfAccount(role watchlist.Role, post, service string) (out []client.OfficeWarning) {
 	if role != "" && len(account.Granted(watchlist.Principal{Role: role})) == 0 {
-		out = append(out, newWarning(noRights, string(role), nil))
+		out = append(out, newWarning("no_rights", string(role), nil))
 	}
 	if post != "" && !watchlist.HasOffice(k.Posts, post) {
-		out = append(out, newWarning(newPost, post, k.Posts))
+		out = append(out, newWarning("new_post", post, k.Posts))
 	}
 	if service != "" && !watchlist.HasOffice(k.Services, service) {
-		out = append(out, newWarning(newService, service, k.Services))
+		out = append(out, newWarning("new_service", service, k.Services))
 	}
 	return append(out, k.flagService(service)...)
 }
@@ -40,9 +42,9 @@ func (k *Known) flagService(service string) []client.OfficeWarning {
 	case service == "":
 		return nil
 	case watchlist.SameOffice(service, k.host):
-		return []client.OfficeWarning{newWarning(likeHost, service, nil)}
+		return []client.OfficeWarning{newWarning("like_host", service, nil)}
 	case k.rules.Overlooks(service):
-		return []client.OfficeWarning{newWarning(noRule, service, k.Services)}
+		return []client.OfficeWarning{newWarning("no_rule", service, k.Services)}
 	}
 	return nil
 }
@@ -53,10 +55,10 @@ func (k *Known) WarnOfRules() []client.OfficeWarning {
 	staffed := slices.Concat([]string{k.host}, k.guests)
 	for _, service := range k.Services {
 		if !watchlist.HasOffice(staffed, service) {
-			out = append(out, newWarning(unusedService, service, staffed))
+			out = append(out, newWarning("unused_service", service, staffed))
 		}
 		if len(k.rules.ListSpellings(service)) > 1 {
-			out = append(out, newWarning(twoSpellings, service, nil))
+			out = append(out, newWarning("two_spellings", service, nil))
 		}
 	}
 	return out
@@ -68,4 +70,14 @@ func OmitEmpty(warnings []client.OfficeWarning) *[]client.OfficeWarning {
 		return nil
 	}
 	return &warnings
+}
+
+// newWarning words a doubt about a name, and suggests the nearest of the candidates.
+func newWarning(code, name string, candidates []string) client.OfficeWarning {
+	advice := texts.Find("office_warning", code).Fill(name)
+	nearest := findNearest(name, candidates)
+	if nearest != "" {
+		advice = texts.Join(advice, texts.Get("access.did_you_mean", nearest))
+	}
+	return client.OfficeWarning{Code: code, Name: name, Nearest: nearest, Advice: wire.AdviceOut(advice)}
 }

@@ -5,9 +5,10 @@ import (
 	"errors"
 	"slices"
 
-	"vigie/api/client"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/internal/texts"
 	"vigie/node/account"
 )
 
@@ -16,12 +17,6 @@ var (
 	importSteps = []string{"importEntries", "importReports", "readList", "rememberListSource"}
 	// referralSteps are those by which a referral that waited for the link arrives. They need the receipt of an earlier search.
 	referralSteps = []string{"giveVerdict", "attachTraveller"}
-
-	screenLocked = client.Advice{
-		Fr: "L’écran était verrouillé. Déverrouillez-le, puis recommencez.",
-		En: "The screen was locked. Unlock it, and try again.",
-		Pt: "O ecrã estava bloqueado. Desbloqueie-o e tente de novo.",
-	}
 )
 
 // AdmitRequest implements request.Guard.AdmitRequest.
@@ -33,7 +28,7 @@ func (h *Handler) AdmitRequest(ctx context.Context, c *request.Call, isActivity 
 	})
 	switch {
 	case errors.Is(err, account.ErrScreenLocked):
-		return &request.Error{Code: "screen_locked", Advice: screenLocked}
+		return &request.Error{Code: "screen_locked", Advice: wire.AdviceOut(texts.Get("access.screen_locked"))}
 	case errors.Is(err, account.ErrProofRequired):
 		return request.Fail("proof_required")
 	}

@@ -5,13 +5,9 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/internal/texts"
 )
-
-var secondFactorElsewhere = client.Advice{
-	Fr: "Votre rôle exige une clé d'accès, que ce nœud ne sait pas vérifier. Utilisez un autre nœud et prévenez l'administrateur.",
-	En: "Your role needs a passkey, which this node is not set up to check. Use another node, and tell the administrator.",
-	Pt: "A sua função exige uma chave de acesso, que este nó não consegue verificar. Use outro nó e avise o administrador.",
-}
 
 // hasTwoFactors reports whether the sign-in does for every role. A provider's account has no password, so there the PIN or the
 // fingerprint that unlocks a passkey is the second factor.
@@ -29,7 +25,7 @@ func (h *Handler) checkSecondFactor(ctx context.Context, u *signedInUser, proof 
 	}
 	if h.passkeys == nil {
 		const detail = "This role needs a passkey, and this node has no sign_in.domain. Set it, or sign in at another node."
-		return &request.Error{Code: "passkey_due", Detail: detail, Advice: secondFactorElsewhere}
+		return &request.Error{Code: "passkey_due", Detail: detail, Advice: wire.AdviceOut(texts.Get("access.second_factor_elsewhere"))}
 	}
 	if proof.Ticket == "" {
 		list, err := h.Node.Registry.Passkeys(u.ID)

@@ -13,6 +13,7 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/texts"
 	"vigie/node/account"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -100,7 +101,7 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (client.Ses
 		return client.Session{}, request.Fail("machine_expelled")
 	}
 	if u.Unconfirmed {
-		return client.Session{}, &request.Error{Code: "access_unconfirmed", Advice: request.AccessUnconfirmed}
+		return client.Session{}, &request.Error{Code: "access_unconfirmed", Advice: wire.AdviceOut(texts.Get("access.access_unconfirmed"))}
 	}
 	token, err := account.NewSessionToken()
 	if err != nil {

@@ -3,7 +3,8 @@ package request
 import (
 	"time"
 
-	"vigie/api/client"
+	"vigie/api/internal/wire"
+	"vigie/internal/texts"
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 )
@@ -15,10 +16,6 @@ func CheckBirth(b watchlist.Birth, pointer string, today time.Time) error {
 		return nil
 	}
 	refusal := FailField("invalid", pointer, fault.Code, fault.Detail)
-	refusal.Advice = client.Advice{
-		Fr: "Cette date de naissance est impossible ou trop récente. Corrigez-la, ou laissez-la vide.",
-		En: "This date of birth is impossible or too recent. Correct it, or leave it empty.",
-		Pt: "Esta data de nascimento é impossível ou demasiado recente. Corrija-a ou deixe-a vazia.",
-	}
+	refusal.Advice = wire.AdviceOut(texts.Get("lead.impossible_birth"))
 	return refusal
 }

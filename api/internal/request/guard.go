@@ -10,8 +10,8 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"vigie/api/client"
 	"vigie/api/internal/wire"
+	"vigie/internal/texts"
 	"vigie/node/account"
 	"vigie/watchlist"
 )
@@ -184,22 +184,6 @@ func (c *Call) RecheckCaller(ctx context.Context) error {
 	return nil
 }
 
-// AccessUnconfirmed is the advice to the holder of an account or a key that waits since a restore.
-var AccessUnconfirmed = client.Advice{
-	Fr: "Vigie est revenu à un état antérieur. Cet accès attend qu’un administrateur le confirme (vigie cluster confirm --access). " +
-		"Celui-ci peut entrer par la machine du nœud (vigie-run user reset-password).",
-	En: "Vigie has gone back to an earlier state. This access waits until an administrator confirms it (vigie cluster confirm --access). " +
-		"He can get in on the node’s machine (vigie-run user reset-password).",
-	Pt: "O Vigie voltou a um estado anterior. Este acesso aguarda que um administrador o confirme (vigie cluster confirm --access). " +
-		"Este pode entrar pela máquina do nó (vigie-run user reset-password).",
-}
-
-var makerUnproved = client.Advice{
-	Fr: "L’auteur de cette clé doit se reconnecter par le fournisseur d’identité. La clé d’un administrateur local n’en dépend pas.",
-	En: "Whoever made this key must sign in at the identity provider again. A local administrator’s key does not depend on that.",
-	Pt: "Quem criou esta chave tem de voltar a entrar pelo fornecedor de identidade. A de um administrador local não depende disso.",
-}
-
 // explainUnauthenticated tells the holder of an expired key when it ended. The code stays the one that clients know.
 func explainUnauthenticated(err error, doubt watchlist.ClockDoubt) *Error {
 	out := Fail("unauthenticated")
@@ -207,10 +191,10 @@ func explainUnauthenticated(err error, doubt watchlist.ClockDoubt) *Error {
 		out.Detail = "This session has ended, because it was not used for too long. Sign in again; a program should use an API key."
 	}
 	if errors.Is(err, account.ErrUnconfirmed) {
-		out.Detail, out.Advice = "This API key waits for a confirmation.", AccessUnconfirmed
+		out.Detail, out.Advice = "This API key waits for a confirmation.", wire.AdviceOut(texts.Get("access.access_unconfirmed"))
 	}
 	if errors.Is(err, account.ErrMakerUnproved) {
-		out.Detail, out.Advice = "This API key waits for a sign-in of its maker.", makerUnproved
+		out.Detail, out.Advice = "This API key waits for a sign-in of its maker.", wire.AdviceOut(texts.Get("access.maker_unproved"))
 	}
 	if key, ok := errors.AsType[*account.KeyExpiredError](err); ok {
 		out.Detail, out.Advice = "This API key has expired.", wire.KeyExpiryOut(key.At, wire.TimeAt(key.At)).Advice

@@ -21,6 +21,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/texts"
 	"vigie/watchlist"
 	"vigie/watchlist/manifest"
 )
@@ -172,12 +173,6 @@ func manifestPersonOut(p *manifest.Person) client.ManifestPerson {
 // PartSize is how many travellers of a manifest are searched, audited and sent together.
 const PartSize = 100
 
-var searchFailed = client.Advice{
-	Fr: "La recherche n’a pas abouti. Contrôlez ce voyageur au guichet, ou renvoyez le fichier.",
-	En: "The search did not complete. Check this traveller at the desk, or send the file again.",
-	Pt: "A pesquisa não foi concluída. Controle este viajante no balcão ou envie de novo o ficheiro.",
-}
-
 // screening searches the travellers of one manifest, a part at a time. Each traveller gets a call of their own, which passes
 // through the same code and leaves the same audit event as a request to /v1/match.
 type screening struct {
@@ -236,7 +231,8 @@ func (r *screening) screenPart(ctx context.Context) []client.ManifestTraveller {
 			c.PadLatency = c.PadLatency || search.call.PadLatency
 		}
 		if search.err != nil {
-			warning := client.ManifestWarning{Code: search.err.Code, Advice: cmp.Or(search.err.Advice, searchFailed)}
+			advice := cmp.Or(search.err.Advice, wire.AdviceOut(texts.Get("manifest.search_failed")))
+			warning := client.ManifestWarning{Code: search.err.Code, Advice: advice}
 			out[i].Warnings = append(out[i].Warnings, warning)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/texts"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/stop/lifecycle"
@@ -155,12 +156,6 @@ func (h *Handler) recordVerdict(
 	return out, nil
 }
 
-var secondLineDecides = client.Advice{
-	Fr: "Seule la deuxième ligne se prononce sur un homonyme non départagé : transmettez-le-lui.",
-	En: "Only the second line decides on an unsettled namesake: pass the traveller on.",
-	Pt: "Só a segunda linha decide sobre um homónimo por esclarecer: encaminhe o viajante.",
-}
-
 // checkNamesakeVerdict refuses an officer's decision on a lead that is the second line's, until that has confirmed.
 func (h *Handler) checkNamesakeVerdict(id watchlist.AdjudicationID, f *watchlist.Finding) error {
 	if f.Step.Role.SecondLine() || f.Step.Verdict == watchlist.VerdictPossible {
@@ -180,7 +175,7 @@ func (h *Handler) checkNamesakeVerdict(id watchlist.AdjudicationID, f *watchlist
 		return refusal
 	}
 	refusal := request.FailField("invalid", "/verdict", "not_allowed", "the second line decides on an unsettled namesake: give possible")
-	refusal.Advice = secondLineDecides
+	refusal.Advice = wire.AdviceOut(texts.Get("access.second_line_decides"))
 	return refusal
 }
 
