@@ -129,10 +129,15 @@ var misread = lazyregexp.New(`[\x{FFFD}\x{80}-\x{9F}‚ˆ‰‡]|` +
 	`[ÃÄÅÆØÙÚÛ][€¡-ª¬-º¼-¿‹›ŒœŠšŽžŸ™˜„†‘“•]|Ã[ƒ’”–—…«»]\pL|[ØÙ]…|É[“›]|É[”—]\p{Ll}|Â[¡-¿]|â€|` +
 	`[a-zà-ÿ][ŠŽ]|[À-ÖØ-öø-ÿ]{3}`)
 
+// isSign reports whether a character is neither ASCII nor among the letters of Latin-1.
+func isSign(r rune) bool { return !isASCII(r) && (r < 'À' || r > 'ÿ') }
+
 // Misread reports whether a text shows such traces.
 func Misread(text string) bool {
 	for word := range listAccentedWords(text) {
-		if misread.MatchString(word) {
+		// The pattern is slow, and finds nothing in a word that has one or two accents and no other sign.
+		isPlain := len(word)-utf8.RuneCountInString(word) <= 2 && !strings.ContainsFunc(word, isSign)
+		if !isPlain && misread.MatchString(word) {
 			return true
 		}
 	}
