@@ -51,6 +51,8 @@ type BiographicIndex interface {
 // DocumentIndex finds entries by document number, exact ones first.
 type DocumentIndex interface {
 	Search(ctx context.Context, docs []watchlist.Document) ([]watchlist.DocumentMatch, error)
+	// FindObject returns the entries that may hold a boat, a vehicle or a phone.
+	FindObject(watchlist.Object) []watchlist.EntryID
 }
 
 // ReportIndex finds reports of lost, stolen, revoked and forged documents, the most
@@ -168,7 +170,7 @@ type Config struct {
 	// NewQueryID makes a UUIDv7, another at each call.
 	NewQueryID func() watchlist.QueryID
 	// BaseRate is the share of searched travellers who are on the list, above 0
-	// and below 1; see SumFuser for its use.
+	// and below 1; see Fuse for its use.
 	BaseRate float64
 	// TargetFPIR is the share of searches for people who are not on the list
 	// who may be shown anybody, by all evidence together, above 0 and below 1.
@@ -188,8 +190,6 @@ type Config struct {
 	// NameTable is the table of spelling families that Names searches by now; nil
 	// means that of the release. Scores go by the same, and Lead.Models says which.
 	NameTable func() *names.Table
-	// Fuser weighs evidence; nil means SumFuser.
-	Fuser Fuser
 	// Logger gets internal faults, never anything of a probe or an entry.
 	Logger *slog.Logger
 }
@@ -240,9 +240,6 @@ func New(c Config) (*Matcher, error) {
 	c.Travellers = cmp.Or(c.Travellers, watchlist.DefaultTravellers)
 	if c.NameTable == nil {
 		c.NameTable = names.Shipped
-	}
-	if c.Fuser == nil {
-		c.Fuser = SumFuser{}
 	}
 	return &Matcher{c: c, spaces: spaces, compare: standard(), thresholds: &thresholdCache{}}, nil
 }

@@ -42,7 +42,7 @@ func (q *query) findRule(c *scored, face *faceHit) watchlist.ReferralRule {
 	}
 	odds := c.LogOdds
 	if len(c.deciding) < len(c.Evidence) {
-		odds = q.m.c.Fuser.Fuse(c.deciding, c.by, c.Prior).LogOdds
+		odds = Fuse(c.deciding, c.by, c.Prior).LogOdds
 	}
 	if odds >= leastLogOdds(c.Prior, q.limitsFor(c.Entry).refer) {
 		return watchlist.RuleAllEvidence
@@ -69,7 +69,7 @@ func (c *scored) makeCandidate() watchlist.Candidate {
 
 // reaches reports whether some lines on a candidate are together worth an LLR.
 func (q *query) reaches(c *scored, lines []watchlist.Evidence, llr float64) bool {
-	return q.m.c.Fuser.Fuse(lines, c.by, c.Prior).LogOdds >= leastLogOdds(c.Prior, llr)
+	return Fuse(lines, c.by, c.Prior).LogOdds >= leastLogOdds(c.Prior, llr)
 }
 
 // isSameDocument reports whether a line says that the numbers are one, but for characters that

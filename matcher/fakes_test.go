@@ -315,3 +315,5 @@ func mustMatch(t testing.TB, w *world, p watchlist.Probe) *watchlist.Lead {
 }
 
 var ratedGood = watchlist.MakeRatedQuality(90)
+
+func (fakeDocuments) FindObject(watchlist.Object) []watchlist.EntryID { return nil }

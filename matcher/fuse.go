@@ -16,13 +16,6 @@ type Fusion struct {
 	Band        watchlist.Band
 }
 
-// Fuser weighs the evidence on one entry. It must be a pure function.
-type Fuser interface {
-	// Fuse takes the log10 odds before any evidence (prior) and what brought the
-	// entry up (by).
-	Fuse(evidence []watchlist.Evidence, by Admission, prior float64) Fusion
-}
-
 const (
 	// corroborates is the least LLR with which a line counts as support.
 	corroborates = 1.0
@@ -35,7 +28,7 @@ const (
 	strongOdds = 0.0
 )
 
-// SumFuser adds up the lines of evidence and corrects for what they say twice (see
+// Fuse adds up the lines of evidence and corrects for what they say twice (see
 // dependence.go): the posterior log odds are the prior, the LLRs of the lines and
 // those of the adjustments.
 //
@@ -47,10 +40,9 @@ const (
 //     likelier for the listed person than for a stranger; or the document number is the same
 //     and the evidence as a whole speaks for the entry;
 //   - weak: all else.
-type SumFuser struct{}
-
-// Fuse implements Fuser.
-func (SumFuser) Fuse(evidence []watchlist.Evidence, by Admission, prior float64) Fusion {
+//
+// prior is the log10 odds before any evidence, and by is what brought the entry up.
+func Fuse(evidence []watchlist.Evidence, by Admission, prior float64) Fusion {
 	sum, face := 0.0, 0.0
 	for _, ev := range evidence {
 		sum += ev.LLR

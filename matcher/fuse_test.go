@@ -45,7 +45,7 @@ func TestBands(t *testing.T) {
 		{"near document, long list", []watchlist.Evidence{line(document, 1.5)}, Admission{Document: true}, -8, watchlist.BandWeak},
 		{"same document, long list", []watchlist.Evidence{line(document, 3)}, Admission{Document: true, Exact: true}, -8, watchlist.BandPossible},
 	} {
-		if f := (SumFuser{}).Fuse(c.evidence, c.by, c.prior); f.Band != c.want {
+		if f := Fuse(c.evidence, c.by, c.prior); f.Band != c.want {
 			t.Errorf("%s: band %s, want %s (odds %v)", c.name, f.Band, c.want, f.LogOdds)
 		}
 	}
@@ -53,7 +53,7 @@ func TestBands(t *testing.T) {
 
 // A line of rounding size has nothing to give back.
 func TestNextToNothingIsNotAdjusted(t *testing.T) {
-	f := SumFuser{}.Fuse([]watchlist.Evidence{line(watchlist.EvidenceSex, -5.551115123125783e-17)}, Admission{}, -1)
+	f := Fuse([]watchlist.Evidence{line(watchlist.EvidenceSex, -5.551115123125783e-17)}, Admission{}, -1)
 	for _, a := range f.Adjustments {
 		if a.Code == CodePapersMayBeAnothers {
 			t.Errorf("%+v", a)
@@ -61,7 +61,7 @@ func TestNextToNothingIsNotAdjusted(t *testing.T) {
 	}
 }
 
-func TestSumFuserProperties(t *testing.T) {
+func TestFuseProperties(t *testing.T) {
 	kinds := []watchlist.EvidenceKind{
 		watchlist.EvidenceFace, watchlist.EvidenceName, watchlist.EvidenceBirth,
 		watchlist.EvidenceSex, watchlist.EvidenceNationality, watchlist.EvidenceDocument,
@@ -76,7 +76,7 @@ func TestSumFuserProperties(t *testing.T) {
 		}
 		by := Admission{Face: rapid.Bool().Draw(t, "by face"), Name: rapid.Bool().Draw(t, "by name"), Exact: rapid.Bool().Draw(t, "exact")}
 		prior := rapid.Float64Range(-12, 0).Draw(t, "prior")
-		f := SumFuser{}.Fuse(ev, by, prior)
+		f := Fuse(ev, by, prior)
 		sum, face := prior, 0.0
 		for _, e := range ev {
 			sum += e.LLR
@@ -105,7 +105,7 @@ func TestSumFuserProperties(t *testing.T) {
 		// More support for what is there never lowers the band.
 		better := slices.Clone(ev)
 		better[rapid.IntRange(0, len(ev)-1).Draw(t, "which")].LLR += 2
-		up := SumFuser{}.Fuse(better, by, prior)
+		up := Fuse(better, by, prior)
 		if slices.Index(order, up.Band) < slices.Index(order, f.Band) || up.LogOdds < f.LogOdds-1e-9 {
 			t.Fatalf("more support lowers the lead from %s, %v, to %s, %v", f.Band, f.LogOdds, up.Band, up.LogOdds)
 		}

@@ -2,7 +2,6 @@ package matcher
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"vigie/watchlist"
@@ -12,24 +11,15 @@ import (
 // maxObjects is the most objects of a probe.
 const maxObjects = 5
 
-// objectIndex is a DocumentIndex that also finds the entries which may hold an object.
-type objectIndex interface {
-	FindObject(watchlist.Object) []watchlist.EntryID
-}
-
 // findObjects looks up the probe's boats, vehicles and phones. It runs after the candidates are decided, so that an object is
 // never evidence on the traveller. The first line is not shown a minor's object, and so leaves the whole check to the supervisor.
 func (q *query) findObjects(context.Context) error {
 	if len(q.probe.Objects) == 0 {
 		return nil
 	}
-	index, ok := q.m.c.Documents.(objectIndex)
-	if !ok {
-		return errors.New("match: the document index holds no objects")
-	}
 	for _, searched := range q.probe.Objects {
 		shown := 0
-		for _, e := range q.loadWithProvisional(index.FindObject(searched)) {
+		for _, e := range q.loadWithProvisional(q.m.c.Documents.FindObject(searched)) {
 			switch i := slices.IndexFunc(e.Objects, func(o watchlist.Object) bool { return object.Same(o, searched) }); {
 			case i < 0:
 			case q.isDiscreet(e):

@@ -103,7 +103,7 @@ func (q *query) weigh(s *suspect) (c *scored, ok bool) {
 		return nil, false
 	}
 	c = &scored{Candidate: watchlist.Candidate{Entry: s.entry, Provisional: s.provisional, Evidence: evidence, Prior: q.prior()}, by: by}
-	fused := q.m.c.Fuser.Fuse(evidence, by, c.Prior)
+	fused := Fuse(evidence, by, c.Prior)
 	c.LogOdds, c.Adjustments, c.Band = fused.LogOdds, fused.Adjustments, fused.Band
 	undenied := withoutDenials(evidence)
 	c.deciding = q.withoutDoubts(undenied, s.face)
@@ -116,7 +116,7 @@ func (q *query) weigh(s *suspect) (c *scored, ok bool) {
 		c.lacksOneParent = q.lacksOneParent(c)
 		c.hasRoom = q.hasRoomFor(c) && q.holdsWithNationality(s)
 	case len(undenied) < len(evidence):
-		c.Band = q.m.c.Fuser.Fuse(undenied, by, c.Prior).Band
+		c.Band = Fuse(undenied, by, c.Prior).Band
 	}
 	if c.Band == watchlist.BandWeak && q.meetsFloor(c) {
 		c.Band = watchlist.BandPossible

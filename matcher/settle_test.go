@@ -98,7 +98,7 @@ func TestAdjustments(t *testing.T) {
 		{"a stolen document", []watchlist.Evidence{stolen, line(name, 2), line(birth, 3)}, CodePapersMayBeBorrowed, lostOdds + unsaid},
 		{"a stolen document and the face", []watchlist.Evidence{stolen, line(name, 2), line(birth, 3), line(face, 2)}, CodePapersMayBeBorrowed, lostOdds + unsaid + 2},
 	} {
-		f := SumFuser{}.Fuse(c.evidence, Admission{Name: true}, -6)
+		f := Fuse(c.evidence, Admission{Name: true}, -6)
 		var got []string
 		for _, a := range f.Adjustments {
 			got = append(got, a.Code)

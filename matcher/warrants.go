@@ -51,7 +51,7 @@ func (q *query) addWarrant(ctx context.Context, e *watchlist.Entry, found watchl
 	}
 	q.heedAge(s)
 	evidence, by := q.compare(s)
-	fused := q.m.c.Fuser.Fuse(evidence, by, found.Prior)
+	fused := Fuse(evidence, by, found.Prior)
 	c := watchlist.Candidate{
 		Entry: e, Evidence: evidence, Prior: found.Prior, LogOdds: fused.LogOdds, Adjustments: fused.Adjustments,
 		Band: found.Band, AboveThreshold: found.AboveThreshold, Unsettled: found.Unsettled, CarriedBy: found.CarriedBy,

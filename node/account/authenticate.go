@@ -17,11 +17,7 @@ type Accounts interface {
 	UserByLogin(login string) (watchlist.User, error)
 	Session(tokenHash string) (watchlist.Session, error)
 	APIKey(id watchlist.KeyID) (watchlist.APIKey, error)
-}
-
-// HomeOrders is implemented by Accounts that may be those of an edge post.
-type HomeOrders interface {
-	// IsShutOut reports whether the post's home has disabled an account or a key. Unlike a revocation, that can be taken back.
+	// IsShutOut reports whether an edge post's home has disabled an account or a key. Unlike a revocation, that can be taken back.
 	IsShutOut(id string) bool
 }
 
@@ -115,9 +111,7 @@ func (a *Authenticator) key(k APIKeyToken, now time.Time) (Identity, error) {
 	} else if err != nil {
 		return Identity{}, fmt.Errorf("read the key: %w", err)
 	}
-	orders, hasHome := a.Accounts.(HomeOrders)
-	isShutOut := hasHome && orders.IsShutOut(string(rec.ID))
-	if !k.Matches(rec.SecretHash) || rec.Revoked || isShutOut {
+	if !k.Matches(rec.SecretHash) || rec.Revoked || a.Accounts.IsShutOut(string(rec.ID)) {
 		return Identity{}, fmt.Errorf("key refused: %w", ErrUnauthenticated)
 	}
 	if rec.ExpiresAt != 0 && now.UnixMilli() >= rec.ExpiresAt {

@@ -15,7 +15,7 @@ type Directory struct {
 	FindHome func() *watchlist.Home
 }
 
-// IsShutOut implements HomeOrders.
+// IsShutOut implements Accounts.
 func (a Directory) IsShutOut(id string) bool {
 	h := a.FindHome()
 	return h != nil && watchlist.FindPostAccount(h.Accounts, id).Disabled

@@ -261,7 +261,7 @@ func (noNames) Alike(context.Context, []watchlist.Name, float64) ([]watchlist.Na
 	return nil, false, nil
 }
 
-type noDocuments struct{}
+type noDocuments struct{ matcher.DocumentIndex }
 
 func (noDocuments) Search(context.Context, []watchlist.Document) ([]watchlist.DocumentMatch, error) {
 	return nil, nil

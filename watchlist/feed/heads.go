@@ -170,7 +170,7 @@ func (w Witness) Check(r Ratchet, last Heads) (Heads, error) {
 }
 
 // Inclusion proves that a leaf is the one with this number among the first size leaves.
-func Inclusion(n Nodes, index, size uint64) ([][]byte, error) {
+func Inclusion(n *Tree, index, size uint64) ([][]byte, error) {
 	ids, err := proof.Inclusion(index, size)
 	if err != nil {
 		return nil, fmt.Errorf("tree: %w", err)

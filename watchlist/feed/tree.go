@@ -20,12 +20,6 @@ func ranges() *compact.RangeFactory {
 // EmptyRoot is the root of a tree without leaves.
 func EmptyRoot() []byte { return rfc6962.DefaultHasher.EmptyRoot() }
 
-// Nodes reads the hashes of a tree: Node gives that of the perfect subtree at a level
-// (0: leaves) and index.
-type Nodes interface {
-	Node(level uint, index uint64) ([]byte, error)
-}
-
 // frameLevel is the level of the nodes that are over a frame each.
 const frameLevel = 8
 
@@ -101,7 +95,7 @@ func (t *Tree) Bytes() (n int) {
 	return n
 }
 
-// Node implements Nodes.
+// Node gives the hash of the perfect subtree at a level (0: leaves) and index.
 func (t *Tree) Node(level uint, index uint64) ([]byte, error) {
 	if t.Leaves != nil && level < frameLevel && index<<level >= t.from && (index+1)<<level <= t.Size() {
 		return t.below(index<<level, 1<<level)
@@ -132,7 +126,7 @@ func (t *Tree) below(first, n uint64) ([]byte, error) {
 }
 
 // Root is the root of the first size leaves of the tree that n reads.
-func Root(n Nodes, size uint64) ([]byte, error) {
+func Root(n *Tree, size uint64) ([]byte, error) {
 	f, err := Frontier(n, size)
 	if err != nil {
 		return nil, err
@@ -142,11 +136,11 @@ func Root(n Nodes, size uint64) ([]byte, error) {
 
 // Frontier gives the hashes of the perfect subtrees that make up the first size
 // leaves, largest first: all that is needed to append to them.
-func Frontier(n Nodes, size uint64) ([][]byte, error) {
+func Frontier(n *Tree, size uint64) ([][]byte, error) {
 	return read(n, compact.RangeNodes(0, size, nil))
 }
 
-func read(n Nodes, ids []compact.NodeID) ([][]byte, error) {
+func read(n *Tree, ids []compact.NodeID) ([][]byte, error) {
 	out := make([][]byte, 0, len(ids))
 	for _, id := range ids {
 		h, err := n.Node(id.Level, id.Index)
@@ -159,7 +153,7 @@ func read(n Nodes, ids []compact.NodeID) ([][]byte, error) {
 }
 
 // Consistency proves that the first to leaves begin with the first from leaves.
-func Consistency(n Nodes, from, to uint64) ([][]byte, error) {
+func Consistency(n *Tree, from, to uint64) ([][]byte, error) {
 	if from > to {
 		return nil, errors.New("tree: the larger size comes first")
 	}

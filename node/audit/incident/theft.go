@@ -12,6 +12,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/node/audit"
+	"vigie/node/feed/region"
 	"vigie/node/upkeep"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -23,20 +24,12 @@ const (
 	stepTimeout                 = 2 * time.Minute
 )
 
-// Federation holds the keys by which partners and edge posts know the country.
-type Federation interface {
-	// ReplaceKeys replaces all of them. It does nothing where there are none.
-	ReplaceKeys(ctx context.Context, actor string) (index uint64, _ error)
-	// ListKeyTasks says what people must do before the old keys are useless.
-	ListKeyTasks() ([]watchlist.Task, error)
-}
-
 // TheftResponder takes the steps after a theft. Set the exported fields first; it is then safe for concurrent use.
 type TheftResponder struct {
 	Node       *cluster.Node
 	Rotation   *upkeep.Rotation
 	Audit      *audit.Log
-	Federation Federation
+	Federation region.Partners
 	Log        *slog.Logger
 
 	changes changeCache

@@ -33,7 +33,7 @@ func (s *Service) MayFetchCopies() bool {
 }
 
 // ConnectForCopies returns the source of this edge post's small copies.
-func (s *Service) ConnectForCopies() (PhotoSource, error) {
+func (s *Service) ConnectForCopies() (SmallPhotos, error) {
 	return s.puller.OpenSmallPhotos(s.home())
 }
 

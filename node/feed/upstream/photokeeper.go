@@ -21,13 +21,6 @@ const (
 	photosPerUpdate = 200
 )
 
-// PhotoSource is a connection to the home.
-type PhotoSource interface {
-	// Fetch returns a small copy. The error wraps watchlist.ErrNotFound if the home has no such photo now.
-	Fetch(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) ([]byte, error)
-	Close()
-}
-
 // PhotoKeeper makes the copies follow the list. Set every exported field first. Update is for one goroutine, the rest for any.
 type PhotoKeeper struct {
 	Store    *PhotoStore
@@ -35,7 +28,7 @@ type PhotoKeeper struct {
 	Country  watchlist.Country
 	// MayFetch reports whether link and disk have nothing more important to do.
 	MayFetch func() bool
-	Connect  func() (PhotoSource, error)
+	Connect  func() (SmallPhotos, error)
 	// ListAtPost returns the records whose travellers are still at the post, or false while they are not known.
 	ListAtPost func() ([]watchlist.Adjudication, bool)
 
@@ -150,7 +143,7 @@ func (k *PhotoKeeper) listDue() []PhotoKey {
 	return due[:min(len(due), photosPerUpdate)]
 }
 
-func (k *PhotoKeeper) fetchCopy(ctx context.Context, source PhotoSource, key PhotoKey) error {
+func (k *PhotoKeeper) fetchCopy(ctx context.Context, source SmallPhotos, key PhotoKey) error {
 	last, isMissing := k.inventory.missing[key]
 	if !isMissing {
 		return nil
