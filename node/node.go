@@ -57,6 +57,7 @@ type Node struct {
 
 	Listing listing.Index
 	Texts   *text.Index
+	Imports *list.Imports
 	// Provisional holds the entries that this node took while it had no quorum.
 	Provisional *list.Provisional
 

@@ -44,7 +44,7 @@ func (n *Node) Start(ctx context.Context) error {
 	for _, open := range []func(context.Context) error{
 		n.openEngine, n.openIndexes, n.openNode, n.openFeeds, n.openMatcher, n.openAuditor, n.openReencoder,
 		n.openBackups, n.openPasswordReset, n.openThefts, n.openTwoFactors, n.openReports, n.openReleases, n.openSessions,
-		n.openPartners,
+		n.openImports, n.openPartners,
 	} {
 		if err := open(ctx); err != nil {
 			return err
@@ -206,6 +206,11 @@ func (n *Node) openThefts(ctx context.Context) error {
 		Node: n.Cluster, Rotation: n.Rotation, Audit: n.Audit, Federation: n.Partners, Log: n.Log,
 	}
 	n.runUntilStop(ctx, n.Thefts.Run)
+	return nil
+}
+
+func (n *Node) openImports(context.Context) error {
+	n.Imports = &list.Imports{Cluster: n.Cluster, Registry: n.Registry, Listing: &n.Listing}
 	return nil
 }
 

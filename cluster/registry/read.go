@@ -2,6 +2,7 @@ package registry
 
 import (
 	"cmp"
+	"context"
 	"encoding/binary"
 	"errors"
 	"iter"
@@ -69,6 +70,40 @@ func (v *View) Count() int { return int(v.state.Entries) }
 // Entry gives one entry, or watchlist.ErrNotFound.
 func (s *Store) Entry(id watchlist.EntryID) (*watchlist.Entry, error) {
 	return read(s, func(v *View) (*watchlist.Entry, error) { return v.Entry(id) })
+}
+
+// FindEntry returns an entry, or nil if there is none.
+func (s *Store) FindEntry(id watchlist.EntryID) (*watchlist.Entry, error) {
+	e, err := s.Entry(id)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return nil, nil
+	}
+	return e, err
+}
+
+// walkPage is how many entries EachEntry holds in memory at once.
+const walkPage = 256
+
+// EachEntry yields the entries that keep accepts. It reads them page by page, so a slow reader holds no transaction open.
+func (s *Store) EachEntry(ctx context.Context, keep func(*watchlist.Entry) bool) iter.Seq2[*watchlist.Entry, error] {
+	return func(yield func(*watchlist.Entry, error) bool) {
+		for after, more := watchlist.EntryID(""), true; more; more = after != "" {
+			page, next, err := s.Entries(after, walkPage, keep)
+			if err == nil {
+				err = ctx.Err()
+			}
+			if err != nil {
+				yield(nil, err)
+				return
+			}
+			for _, e := range page {
+				if !yield(e, nil) {
+					return
+				}
+			}
+			after = next
+		}
+	}
 }
 
 // Entries gives up to limit entries whose ids come after the given one, in the

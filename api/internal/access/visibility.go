@@ -9,6 +9,7 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/node/list"
 	"vigie/node/search"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -56,11 +57,7 @@ func (fl *Filter) RecipientOf(service string) sharing.Recipient {
 
 // SameOwner reports whether two origins are one service, however each is spelled; see sharing.Policy.SameOwner.
 func (fl *Filter) SameOwner(a, b watchlist.Origin) bool {
-	if a == b {
-		return true
-	}
-	host := fl.Node.Cluster.Origin()
-	return fl.Node.Cluster.Replica.FSM.Between().SameOwner(a, b, host.Authority)
+	return list.SameOwner(fl.Node.Cluster, a, b)
 }
 
 // GroupsOf returns the field groups of an entry that are visible, or 0 for none.

@@ -43,7 +43,7 @@ func (h *Inventory) countEntries(ctx context.Context, v access.Visibility, out *
 	const year = 365 * 24 * time.Hour
 	own := h.Node.Cluster.Origin()
 	now, bases := h.Access.Now(), map[string]int{}
-	entries := request.WalkEntries(ctx, h.Node.Registry, func(e *watchlist.Entry) bool { return e.Origin.Country == own.Country })
+	entries := h.Node.Registry.EachEntry(ctx, func(e *watchlist.Entry) bool { return e.Origin.Country == own.Country })
 	for e, err := range h.Access.Scheduler.NewStream().Pace(ctx, entries) {
 		if err != nil {
 			return err

@@ -144,7 +144,7 @@ func (p *changePage) addEntries(ctx context.Context) error {
 // findOwn returns an entry, or nil if it was erased, and whether it is or was the reader's. An entry that was erased without a note of
 // its owner counts for the service that runs the cluster.
 func (p *changePage) findOwn(id watchlist.EntryID) (_ *watchlist.Entry, isOwn bool, _ error) {
-	e, err := findEntry(p.Reader.Node.Registry, id)
+	e, err := p.Reader.Node.Registry.FindEntry(id)
 	if err != nil || e != nil {
 		return e, err == nil && p.Reader.Access.SameOwner(e.Origin, p.owner), err
 	}

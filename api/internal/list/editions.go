@@ -5,7 +5,6 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"time"
 
 	"vigie/api/client"
 	"vigie/api/gen"
@@ -37,20 +36,20 @@ func (h *Importer) recognise(
 	// A node that is cut off still shows a plan, as a dry run does, and says that it may be out of date.
 	out.Stale = h.CatchUp(ctx) != nil
 	name = listfile.NameList(name)
-	own, err := h.loadOwnList(ctx, watchlist.Source{Format: watchlist.SourceOffice, ID: name})
+	own, err := h.Node.Imports.LoadOwnList(ctx, h.Access.Owner(c), watchlist.Source{Format: watchlist.SourceOffice, ID: name})
 	if err != nil {
 		return out, err
 	}
-	if err := h.markLostSources(own.live); err != nil {
+	if err := h.markLostSources(own.Live); err != nil {
 		return out, err
 	}
 	names := map[string]bool{}
-	for _, s := range own.live {
+	for _, s := range own.Live {
 		if s.Source.Format == watchlist.SourceOffice {
 			names[s.Source.ID] = true
 		}
 	}
-	matches, gone := edition.Recognise(persons, own.live, own.takenOff, name, isExcerpt)
+	matches, gone := edition.Recognise(persons, own.Live, own.TakenOff, name, isExcerpt)
 	out.Sources = slices.Sorted(maps.Keys(names))
 	out.Gone = wire.Map(gone, func(g edition.Gone) client.GoneEntry {
 		c.RecordDisclosed(g.ID)
@@ -74,27 +73,6 @@ func (h *Importer) markLostSources(live []*edition.Stored) error {
 		s.HasLostSource = isReturned[s.ID] && s.LacksCreation && s.Source == watchlist.Source{}
 	}
 	return err
-}
-
-// warnOfKept says where an update leaves an entry otherwise than its line would have made it.
-func warnOfKept(kept, line *client.EntryInput, update *client.LineUpdate, now time.Time) (out []client.Warning) {
-	warn := func(pointer string, differs bool) {
-		if differs {
-			out = append(out, client.Warning{
-				Pointer: pointer, Code: "stored_value_kept", Detail: "the entry keeps what it has: to change that, edit the entry itself",
-			})
-		}
-	}
-	warn("/category", kept.Category != line.Category)
-	warn("/action", kept.Action != line.Action)
-	warn("/status", kept.Status != line.Status && watchlist.Status(line.Status) == watchlist.StatusActive)
-	warn("/expires_at", kept.ExpiresAt.Before(line.ExpiresAt) && kept.ExpiresAt.Before(now.Add(listfile.EndNotice)))
-	warn("/names", len(line.Names) > 0 && len(kept.Names) > len(line.Names))
-	if len(kept.Documents) > len(line.Documents) && !update.AddDocuments {
-		warn("/documents", slices.Contains((*listfile.PartialUpdate)(update).ListWholeFields(), "documents"))
-	}
-	warn("/faces", len(kept.Faces) < len(line.Faces))
-	return out
 }
 
 // refuseUpdate refuses a change that the plan does not cover.

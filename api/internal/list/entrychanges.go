@@ -11,6 +11,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/node/list"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -85,7 +86,7 @@ func (h *Reader) ListEntryChanges(ctx context.Context, req gen.ListEntryChangesR
 func changeOut(c *watchlist.EntryChange, after *watchlist.Entry) (client.EntryChange, error) {
 	out := client.EntryChange{
 		Revision: int64(c.Revision), Operation: client.EntryChangeOperation(c.Op), At: time.UnixMilli(c.At).UTC(),
-		By: c.By, Reason: c.Reason, Batch: nameBatch(c.Batch), Fields: []client.FieldChange{},
+		By: c.By, Reason: c.Reason, Batch: list.NameBatch(c.Batch), Fields: []client.FieldChange{},
 	}
 	if c.Before == nil {
 		return out, nil

@@ -16,9 +16,8 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
-	"vigie/watchlist/cell"
 	"vigie/watchlist/command"
-	"vigie/watchlist/object"
+	"vigie/watchlist/list/edition"
 )
 
 // Editor creates, changes and erases entries and their faces.
@@ -77,7 +76,10 @@ func (h *Editor) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObje
 func (h *Editor) fillEntry(
 	ctx context.Context, e *watchlist.Entry, in *client.EntryInput, idem request.Idempotency, keep photoStore,
 ) error {
-	if err := h.fillFields(request.CallOf(ctx), e, in); err != nil {
+	if err := applyInput(e, in); err != nil {
+		return err
+	}
+	if err := h.linkAndCheck(request.CallOf(ctx), e, in); err != nil {
 		return err
 	}
 	for i := range in.Faces {
@@ -90,11 +92,16 @@ func (h *Editor) fillEntry(
 	return validateWithFaces(e)
 }
 
-// fillFields writes and checks all of an input but its faces, which cost most and so come last.
-func (h *Editor) fillFields(c *request.Call, e *watchlist.Entry, in *client.EntryInput) error {
-	if err := applyInput(e, in); err != nil {
+// applyInput writes a client's fields over e, as edition.Statement.WriteOver does, and refuses new control characters.
+func applyInput(e *watchlist.Entry, in *client.EntryInput) error {
+	if err := request.CheckTexts("", in, e); err != nil {
 		return err
 	}
+	return new(wire.StatementIn(in)).WriteOver(e)
+}
+
+// linkAndCheck gives an entry the link of its input, and checks all but its faces, which cost most and so come last.
+func (h *Editor) linkAndCheck(c *request.Call, e *watchlist.Entry, in *client.EntryInput) error {
 	if err := h.Warrants.applyLink(c, e, in.SamePersonAs); err != nil {
 		return err
 	}
@@ -105,7 +112,7 @@ func (h *Editor) fillFields(c *request.Call, e *watchlist.Entry, in *client.Entr
 	return probe.Validate()
 }
 
-// validateWithFaces checks what fillFields has left open.
+// validateWithFaces checks what linkAndCheck has left open.
 func validateWithFaces(e *watchlist.Entry) error {
 	if len(e.Names)+len(e.Documents) == 0 {
 		return e.Validate() // Mere pictures find nobody.
@@ -280,81 +287,7 @@ func differsInTermsOnly(e, before *watchlist.Entry) bool {
 	// An input is normalised on its way in, so the stored entry takes the same way.
 	was := before.WithTerms(e)
 	in := wire.EditableOut(was)
-	return applyInput(was, &in) == nil && isSameEntry(was, e)
-}
-
-func nameIn(n client.Name) watchlist.Name {
-	return watchlist.Name{
-		Kind: watchlist.NameKind(n.Kind), Script: watchlist.Script(n.Script),
-		Full: strings.TrimSpace(n.Full), Surname: strings.TrimSpace(n.Surname), Given: strings.TrimSpace(n.Given),
-	}
-}
-
-func distinctionIn(d client.Distinction) watchlist.Distinction {
-	return watchlist.Distinction{Entry: watchlist.EntryID(d.Entry), Reason: d.Reason}
-}
-
-// applyInput writes a client's fields over e, and leaves id, origin, faces and stamps alone. It returns a watchlist.ValidationError
-// for dates that aren't in the calendar and for new control characters; the other rules are Entry.Validate's.
-func applyInput(e *watchlist.Entry, in *client.EntryInput) error {
-	if err := request.CheckTexts("", in, e); err != nil {
-		return err
-	}
-	var errs watchlist.ValidationError
-	e.Category, e.Action = watchlist.Category(in.Category), watchlist.Action(in.Action)
-	if in.Status != "" {
-		e.Status = watchlist.Status(in.Status)
-	}
-	names := wire.MapOrNil(in.Names, nameIn)
-	// Another service's list may well give parts that its full name lacks.
-	if unclear := correctNames(e.Names, names); !e.Source.IsPublic() {
-		errs = append(errs, unclear...)
-	}
-	e.Names = names
-	if in.Objects != nil { // A request that says nothing of them leaves them.
-		stored := e.Objects
-		e.Objects = wire.MapOrNil(in.Objects, wire.ObjectIn)
-		errs = append(errs, object.Check(e.Objects, stored...)...)
-	}
-	storedBirths := e.Births
-	e.Births = nil
-	for i, b := range in.Births {
-		e.Births = append(e.Births, wire.BirthIn(b.Date, b.To, b.Place, "/births/"+strconv.Itoa(i), &errs))
-	}
-	e.Sex = watchlist.Sex(in.Sex)
-	e.Nationalities = wire.CountriesIn(in.Nationalities, "/nationalities", &errs)
-	e.Documents = nil
-	for i, d := range in.Documents {
-		e.Documents = append(e.Documents, documentIn(d, "/documents/"+strconv.Itoa(i), &errs))
-	}
-	e.TakeDetails(in)
-	e.Issued, e.ReviewBy, e.ExpiresAt = in.Issued.UnixMilli(), in.ReviewBy.UnixMilli(), in.ExpiresAt.UnixMilli()
-	for i, b := range e.Births {
-		at := "/births/" + strconv.Itoa(i) + "/date"
-		if b.From.Year > in.Issued.UTC().Year() {
-			const detail = "the date of birth must not lie after the date of issue"
-			errs = append(errs, watchlist.FieldError{Pointer: at, Code: "out_of_range", Detail: detail})
-		} else if fault := cell.CheckBirth(b, in.Issued); fault != nil && !slices.Contains(storedBirths, b) {
-			errs = append(errs, watchlist.FieldError{Pointer: at, Code: fault.Code, Detail: fault.Detail})
-		}
-	}
-	e.ReleasableTo = wire.CountriesIn(in.ReleasableTo, "/releasable_to", &errs)
-	e.Caveats = append([]string(nil), in.Caveats...)
-	e.Specimen = in.Specimen
-	e.Parents = wire.ParentsIn(in.Parents)
-	e.Warnings = wire.CastAll[watchlist.SafetyWarning](in.Warnings)
-	e.Distinct = wire.MapOrNil(in.DistinctFrom, distinctionIn)
-	if len(errs) > 0 {
-		return errs
-	}
-	return nil
-}
-
-func documentIn(d client.Document, pointer string, errs *watchlist.ValidationError) watchlist.Document {
-	return watchlist.Document{
-		Type: string(d.Type), Number: wire.NumberIn(d.Number), Issuer: wire.CountryIn(d.Issuer, pointer+"/issuer", errs),
-		Expiry: wire.DateIn(d.Expiry, pointer+"/expiry", errs), Status: watchlist.DocumentStatus(d.Status),
-	}
+	return edition.IsSameEntry(was, e) || applyInput(was, &in) == nil && edition.IsSameEntry(was, e)
 }
 
 // beginChange catches up with the leader before a change of a record. It returns the revision in If-Match, or 0 if there is none.

@@ -48,7 +48,7 @@ func (h *Reader) ExportList(ctx context.Context, req gen.ExportListRequestObject
 		return nil, err
 	}
 	stream := h.Scheduler.NewStream()
-	entries, count := stream.Pace(ctx, h.Warrants.hideLinks(v, request.WalkEntries(ctx, h.Node.Registry, keep))), 0
+	entries, count := stream.Pace(ctx, h.Warrants.hideLinks(v, h.Node.Registry.EachEntry(ctx, keep))), 0
 	for _, err := range entries {
 		if count++; err != nil {
 			return nil, err

@@ -16,14 +16,14 @@ import (
 
 // setFaces gives an entry the faces of its line. A face that stays keeps its id and its place, since verdicts rest on it.
 func (w *lineWriter) setFaces(
-	ctx context.Context, e *watchlist.Entry, line *client.ImportLine, t *lineTarget,
+	ctx context.Context, e *watchlist.Entry, line *edition.Line, faces []client.FaceInput, t *edition.Target,
 ) (out []client.Warning, _ error) {
 	var sent []watchlist.Face
-	for i := range line.Entry.Faces {
-		in, field := &line.Entry.Faces[i], "faces/"+strconv.Itoa(i)
+	for i := range faces {
+		in, field := &faces[i], "faces/"+strconv.Itoa(i)
 		box := in.Photo.Face
-		id := edition.DeriveFaceID(t.id, fmt.Append(nil, hashPhoto(in), box.Left, box.Top, box.Right, box.Bottom, in.Template.Values))
-		if line.Revision == 0 && indexFace(e, id) < 0 && t.history.HasRemoved(id) {
+		id := edition.DeriveFaceID(t.ID, fmt.Append(nil, hashPhoto(in), box.Left, box.Top, box.Right, box.Bottom, in.Template.Values))
+		if line.Revision == 0 && indexFace(e, id) < 0 && t.History.HasRemoved(id) {
 			out = append(out, warnOfMerge(codeKept, field)...)
 			continue
 		}
@@ -33,17 +33,17 @@ func (w *lineWriter) setFaces(
 		}
 		sent = append(sent, f)
 	}
-	if line.Entry.Faces != nil && len(line.Entry.Faces) == 0 && len(e.Faces) > 0 && line.Reference == "" && line.Revision == 0 {
+	if faces != nil && len(faces) == 0 && len(e.Faces) > 0 && line.Reference == "" && line.Revision == 0 {
 		const detail = "an empty list removes photos only in a line with a reference: remove them in the entry itself"
 		out = append(out, client.Warning{Pointer: "/faces", Code: "stored_value_kept", Detail: detail})
 	}
-	isReplacing := len(sent) > 0 && len(out) == 0 && line.Update == nil && !isFromPublishedList(line)
+	isReplacing := len(sent) > 0 && len(out) == 0 && !line.IsPartial()
 	e.Faces = slices.DeleteFunc(e.Faces, func(f watchlist.Face) bool {
 		switch {
 		case slices.ContainsFunc(sent, func(s watchlist.Face) bool { return s.ID == f.ID }):
 			return false
 		case line.Reference != "":
-			return line.Entry.Faces != nil && edition.HasSent(t.id, f.ID) // The photos of people and of other references stay.
+			return faces != nil && edition.HasSent(t.ID, f.ID) // The photos of people and of other references stay.
 		}
 		return isReplacing && (line.Revision == 0 || f.Photo != "") // An export lacks the faces without a photo.
 	})

@@ -8,9 +8,11 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
-	"vigie/watchlist/stop/lifecycle"
+	"vigie/watchlist/list/edition"
+	"vigie/watchlist/list/listfile"
 )
 
 // lineWriter prepares the lines of one request of an import.
@@ -39,30 +41,31 @@ func (w *lineWriter) prepareEntry(ctx context.Context, line *client.ImportLine) 
 	if err != nil {
 		return it, err
 	}
-	old := t.old
+	old := t.Old
 	if old == nil && line.Update != nil {
 		return it, watchlist.ErrNotFound
 	}
-	e, kept, err := w.buildEntry(ctx, line, &t)
+	built, err := w.buildEntry(ctx, line, &t)
 	if err != nil {
 		return it, err
 	}
-	it.sent = t.findUntold(e)
+	e, kept := built.Entry, built.warnings
+	it.sent = t.FindUntold(e)
 	if text := line.Entry.ExtensionAssessment; old != nil && line.Revision > 0 && text != "" && !e.Extends(old) && !hasAssessment(old, text) {
 		const detail = "an assessment without a later date keeps nobody: move review_by, and expires_at if need be"
 		kept = append(kept, client.Warning{Pointer: "/extension_assessment", Code: "assessment_unused", Detail: detail})
 	}
-	if old != nil && isSameEntry(old, e) {
+	if old != nil && edition.IsSameEntry(old, e) {
 		it.result = unchangedResult(string(e.ID), old.Revision)
 		it.result.Warnings = kept
 		return it, nil
 	}
 	changes, err := checkChange(line, old, e)
-	if it.result.Changes = changes; t.stale != nil || err != nil {
-		return it, cmp.Or(t.stale, err)
+	if it.result.Changes = changes; built.refusal != nil || err != nil {
+		return it, cmp.Or(built.refusal, err)
 	}
 	if w.isDry {
-		if err := w.findDuplicate(request.CallOf(ctx), e, old); err != nil {
+		if err := w.refuseDuplicate(request.CallOf(ctx), e, old); err != nil {
 			return it, err
 		}
 	}
@@ -85,42 +88,71 @@ func (w *lineWriter) prepareEntry(ctx context.Context, line *client.ImportLine) 
 	return it, err
 }
 
-// buildEntry returns the entry as a line leaves it, and warns of what the line does not change.
-func (w *lineWriter) buildEntry(ctx context.Context, line *client.ImportLine, t *lineTarget) (*watchlist.Entry, []client.Warning, error) {
-	c := request.CallOf(ctx)
-	if err := request.CheckTexts("/source", &line.Source, t.old); err != nil {
-		return nil, nil, err
+var errStaleSheet = request.FailField("revision_conflict", "/revision", "changed_since_export",
+	"the entry was changed after this export: export it again, and correct that file")
+
+// lineIn converts a line, but for its photos and its link.
+func lineIn(line *client.ImportLine) *edition.Line {
+	return &edition.Line{
+		Statement: wire.StatementIn(&line.Entry), Reference: line.Reference, Revision: uint64(line.Revision),
+		Source: watchlist.Source{Format: string(line.Source.Format), List: line.Source.List, ID: line.Source.Id},
+		Update: (*listfile.PartialUpdate)(line.Update), HasPhotos: len(line.Entry.Faces) > 0,
 	}
-	kept, err := t.mergeLine(line, w.Now())
+}
+
+// builtEntry is an entry as a line leaves it.
+type builtEntry struct {
+	*watchlist.Entry
+	// warnings tell what the line does not change.
+	warnings []client.Warning
+	// refusal is that of a sheet's row that collides with a later change. It holds only if the row changes anything.
+	refusal error
+}
+
+// buildEntry converts a line, has it merged with its target, and adds its link and its faces.
+func (w *lineWriter) buildEntry(ctx context.Context, line *client.ImportLine, t *edition.Target) (built builtEntry, _ error) {
+	c, in := request.CallOf(ctx), &line.Entry
+	if err := cmp.Or(request.CheckTexts("/source", &line.Source, t.Old), request.CheckTexts("", in, t.Old)); err != nil {
+		return built, err
+	}
+	sent := lineIn(line)
+	e, outcome, err := t.ApplyLine(sent, w.origin, w.Now())
 	if err != nil {
-		return nil, nil, err
+		return built, err
 	}
-	e := &watchlist.Entry{ID: t.id, Origin: w.origin, Status: watchlist.StatusActive}
-	if t.undone != nil {
-		e.ID, e.Person = lifecycle.DeriveRelistedID(t.undone.ID), t.undone.PersonID()
+	if outcome.IsStale {
+		built.refusal = errStaleSheet
 	}
-	if t.old != nil {
-		e = t.old.Clone()
-	}
-	if line.Source.Id != "" || line.Revision > 0 {
-		e.Source = watchlist.Source{Format: string(line.Source.Format), List: line.Source.List, ID: line.Source.Id}
+	if t.Old != nil && sent.IsPartial() {
+		in.SamePersonAs = "" // An edition keeps the link, and the faces that there are.
+		if t.Old.CountEncodedFaces() > 0 {
+			in.Faces = nil
+		}
 	}
 	if err := w.Editor.Warrants.restoreLink(c, e, line); err != nil {
-		return nil, nil, err
+		return built, err
 	}
-	if err := w.Editor.fillFields(c, e, &line.Entry); err != nil {
-		return nil, nil, err
+	if err := w.Editor.linkAndCheck(c, e, in); err != nil {
+		return built, err
 	}
-	keptFaces, err := w.setFaces(ctx, e, line, t)
+	keptFaces, err := w.setFaces(ctx, e, sent, in.Faces, t)
 	if err != nil {
-		return nil, nil, err
+		return built, err
 	}
-	e, keptByMerge, err := w.keepMerged(line, t.old, e)
-	if err != nil {
-		return nil, nil, err
+	e, kept, held, err := w.Node.Imports.KeepMerged(sent, t.Old, e)
+	built.Entry, built.warnings = e, slices.Concat(warnOfOutcome(outcome), keptFaces, warnOfMergedRows(kept, held))
+	return built, err
+}
+
+// warnOfMergedRows warns of the fields that a merged entry keeps from its other rows, and of those that a row elsewhere may hold.
+func warnOfMergedRows(kept, held []string) (warnings []client.Warning) {
+	for _, name := range kept {
+		const detail = "the entry was merged, and keeps what its other rows have brought: to remove that, edit the entry itself"
+		warnings = append(warnings, client.Warning{Pointer: "/" + name, Code: codeUnreached, Detail: detail})
 	}
-	if line.Reference != "" && !slices.Contains(e.References, line.Reference) {
-		e.References = append(e.References, line.Reference)
+	for _, name := range held {
+		const detail = "the entry was merged, and a row outside this file may still state its value: edit the entry, or correct this row"
+		warnings = append(warnings, client.Warning{Pointer: "/" + name, Code: listfile.CodeRowsDiffer, Detail: detail})
 	}
-	return e, slices.Concat(kept, keptFaces, keptByMerge), nil
+	return warnings
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"reflect"
 	"slices"
 
 	"vigie/api/client"
@@ -12,10 +11,8 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
-	"vigie/watchlist/docnum"
 )
 
 // Importer reads list files and writes entries in batches that can be undone.
@@ -101,11 +98,6 @@ func (h *Importer) warnOfLine(
 	return append(out, others...), err
 }
 
-// isFromPublishedList reports whether a line comes from neither an export nor an office's own file.
-func isFromPublishedList(line *client.ImportLine) bool {
-	return line.Revision == 0 && line.Source.Id != "" && line.Source.Format != watchlist.SourceOffice
-}
-
 // checkChange returns how a line changes its stored entry, and refuses in a dry run too what the real run would.
 func checkChange(line *client.ImportLine, old, e *watchlist.Entry) ([]client.FieldChange, error) {
 	if old == nil {
@@ -121,13 +113,8 @@ func checkChange(line *client.ImportLine, old, e *watchlist.Entry) ([]client.Fie
 	return changes, nil
 }
 
-// isSameEntry compares two versions of an entry by what an import can set. Faces are compared by template and photo.
-func isSameEntry(a, b *watchlist.Entry) bool {
-	isSameFace := func(a, b watchlist.Face) bool { return slices.Equal(a.Template, b.Template) && a.Photo == b.Photo }
-	x, y := wire.EditableOut(a), wire.EditableOut(b)
-	return slices.EqualFunc(a.Faces, b.Faces, isSameFace) && reflect.DeepEqual(x, y) && a.Source == b.Source &&
-		slices.Equal(a.References, b.References)
-}
+// maxSuperseded is the most entries that one command can keep withdrawn.
+const maxSuperseded = 1000
 
 // UndoImport takes a batch back.
 func (h *Importer) UndoImport(ctx context.Context, req gen.UndoImportRequestObject) (gen.UndoImportResponseObject, error) {
@@ -140,11 +127,14 @@ func (h *Importer) UndoImport(ctx context.Context, req gen.UndoImportRequestObje
 	}
 	undo := command.BatchUndo{Batch: batch, Reason: req.Body.Reason}
 	request.CallOf(ctx).Event.Reason = undo.Reason
-	superseded, err := h.listSuperseded(ctx, undo.Batch)
+	superseded, err := h.Node.Imports.ListSuperseded(ctx, undo.Batch)
 	if err != nil {
 		return nil, err
 	}
-	hasSettings, err := h.hasSettingsOf(undo.Batch)
+	if len(superseded) > maxSuperseded {
+		return nil, request.FailDetail("bad_transition", "Over 1,000 persons of this batch were listed anew since: undo that import first.")
+	}
+	hasSettings, err := h.Node.Imports.HasSettingsOf(undo.Batch)
 	if err != nil {
 		return nil, err
 	}
@@ -157,12 +147,6 @@ func (h *Importer) UndoImport(ctx context.Context, req gen.UndoImportRequestObje
 		err = nil // The batch changed only the settings of its list, and these were taken back.
 	}
 	return gen.UndoImport200JSONResponse(out), err
-}
-
-// hasSettingsOf reports whether a named list has its present settings from a batch.
-func (h *Importer) hasSettingsOf(batch watchlist.BatchID) (bool, error) {
-	all, err := registry.ListSources.List(h.Node.Registry)
-	return slices.ContainsFunc(all, func(s watchlist.ListSource) bool { return s.Batch == batch }), err
 }
 
 // measurePut returns the size of a write in a batch, and refuses one that no batch can hold. It reduces a large
@@ -182,26 +166,14 @@ func measurePut(put *command.EntryPut, old *watchlist.Entry) (int, error) {
 	return len(b) + itemOverhead, nil
 }
 
-// findDuplicate returns, for a dry run, the refusal that the state machine would give an entry with the document of
-// another entry of its owner. old is the entry's stored version, or nil.
-func (h *Importer) findDuplicate(c *request.Call, e, old *watchlist.Entry) error {
-	now := h.Now().UnixMilli()
-	for i, d := range e.Documents {
-		if old != nil && !old.Ended(now) && slices.ContainsFunc(old.Documents, d.Same) {
-			continue
-		}
-		for _, id := range h.Node.Cluster.Replica.FSM.DocumentHolders(e.Origin.Country, docnum.Normalise(d.Number)) {
-			other, err := h.Node.Registry.Entry(id)
-			if err != nil || id == e.ID || !h.Access.SameOwner(other.Origin, e.Origin) || other.Ended(now) ||
-				e.MayShareDocument(other, true) || !slices.ContainsFunc(other.Documents, d.Same) {
-				continue
-			}
-			c.RecordDisclosed(id)
-			return request.ConvertRefusal(command.Result{Code: command.Duplicate, Fields: watchlist.ValidationError{{
-				Pointer: fmt.Sprintf("/documents/%d/number", i), Code: "duplicate",
-				Detail: watchlist.DescribeSharedDocument(id),
-			}}})
-		}
+// refuseDuplicate returns, for a dry run, the refusal that the state machine would give an entry with the document of another.
+func (h *Importer) refuseDuplicate(c *request.Call, e, old *watchlist.Entry) error {
+	document, holder := h.Node.Imports.FindDuplicate(e, old)
+	if holder == "" {
+		return nil
 	}
-	return nil
+	c.RecordDisclosed(holder)
+	return request.ConvertRefusal(command.Result{Code: command.Duplicate, Fields: watchlist.ValidationError{{
+		Pointer: fmt.Sprintf("/documents/%d/number", document), Code: "duplicate", Detail: watchlist.DescribeSharedDocument(holder),
+	}}})
 }

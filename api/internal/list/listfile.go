@@ -252,7 +252,7 @@ func (h *Importer) linkImported(ctx context.Context, read *listfile.List) ([]cli
 	c := request.CallOf(ctx)
 	keep := h.Reader.filterBySource(c, func(*watchlist.Entry) bool { return true }, read.SourceFormat())
 	var earlier []listfile.Imported
-	for e, err := range request.WalkEntries(ctx, h.Node.Registry, keep) {
+	for e, err := range h.Node.Registry.EachEntry(ctx, keep) {
 		if err != nil {
 			return nil, err
 		}

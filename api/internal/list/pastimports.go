@@ -10,6 +10,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/node/list"
 	"vigie/watchlist"
 )
 
@@ -31,7 +32,7 @@ func (h *Importer) ListMyImports(ctx context.Context, _ gen.ListMyImportsRequest
 	batches = slices.DeleteFunc(batches, func(b watchlist.Batch) bool { return b.Actor != caller || b.UndoUntil <= now })
 	slices.SortFunc(batches, func(a, b watchlist.Batch) int { return cmp.Compare(b.UpdatedAt, a.UpdatedAt) })
 	for _, b := range batches[:min(len(batches), maxPastImports)] {
-		id, isOfDocuments := strings.CutPrefix(nameBatch(b.ID), reportBatchPrefix)
+		id, isOfDocuments := strings.CutPrefix(list.NameBatch(b.ID), reportBatchPrefix)
 		out.Items = append(out.Items, client.PastImport{
 			Batch: id, Label: b.Label, Documents: isOfDocuments, At: wire.TimeAt(b.UpdatedAt),
 			Written: int(b.Created + b.Changed), Undone: int(b.Undone),

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"time"
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
@@ -38,10 +37,11 @@ func (w *lineWriter) prepareReview(ctx context.Context, line *client.ImportLine)
 		return it, err
 	}
 	exported, changed := edition.FindExported(old, history, uint64(line.Revision))
-	e, _ := edition.Merge(exported, applyReview(exported, review, w.Now()), old, edition.EntryFields)
+	decided := edition.Review{ReviewBy: review.ReviewBy, ExpiresAt: review.ExpiresAt, End: watchlist.EndKind(review.End)}
+	e, _ := edition.Merge(exported, decided.Apply(exported, w.Now()), old, edition.EntryFields)
 	// Dates that the row leaves open follow from the day, so the assessment shows that the row has come before.
 	isRepeated := slices.Contains(changed, "review_by") && review.ReviewBy.IsZero() && review.ExpiresAt.IsZero() && review.End == ""
-	if len(changed) > 0 && isSameEntry(old, e) && e.End == old.End || isRepeated && hasAssessment(old, review.Assessment) {
+	if len(changed) > 0 && edition.IsSameEntry(old, e) || isRepeated && hasAssessment(old, review.Assessment) {
 		it.result = unchangedResult(line.Id, old.Revision)
 		return it, nil
 	}
@@ -66,28 +66,6 @@ func (w *lineWriter) prepareReview(ctx context.Context, line *client.ImportLine)
 	}
 	it.result.Changes, err = wire.DiffEntries(old, e)
 	return it, err
-}
-
-// applyReview returns an entry as a review leaves it. Without dates, the next review is in a year, and the entry lasts until then.
-func applyReview(e *watchlist.Entry, review *client.LineReview, now time.Time) *watchlist.Entry {
-	const day = 24 * time.Hour
-	e = e.Clone()
-	if review.End != "" {
-		e.Status, e.End = watchlist.StatusWithdrawn, watchlist.AlertEnd{Kind: watchlist.EndKind(review.End)}
-		return e
-	}
-	e.ReviewBy = max(now.UTC().Truncate(day).AddDate(1, 0, 0).UnixMilli(), e.ReviewBy+day.Milliseconds())
-	if !review.ExpiresAt.IsZero() {
-		e.ExpiresAt = review.ExpiresAt.UnixMilli()
-		e.ReviewBy = min(e.ReviewBy, e.ExpiresAt)
-	}
-	if !review.ReviewBy.IsZero() {
-		e.ReviewBy = review.ReviewBy.UnixMilli()
-	}
-	if review.ExpiresAt.IsZero() {
-		e.ExpiresAt = max(e.ExpiresAt, e.ReviewBy)
-	}
-	return e
 }
 
 // checkReview holds a row to the rules of the review's screen.

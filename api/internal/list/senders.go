@@ -2,10 +2,7 @@ package list
 
 import (
 	"context"
-	"crypto/sha256"
-	"fmt"
 	"slices"
-	"strings"
 
 	"vigie/api/client"
 	"vigie/api/internal/access"
@@ -13,6 +10,7 @@ import (
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/list/edition"
 )
 
 // Senders keeps the batches of the services apart, and remembers what they have sent.
@@ -21,33 +19,9 @@ type Senders struct {
 	Access *access.Filter
 }
 
-// serviceMark stands between a batch's name and its service in the stored id. No client's name holds it.
-const serviceMark = "@"
-
-// nameBatch returns the name that the client gave a stored batch.
-func nameBatch(id watchlist.BatchID) string {
-	name, _, _ := strings.Cut(string(id), serviceMark)
-	return name
-}
-
-// resolveBatch returns the stored id of the caller's batch of a name. That is the name alone for the service that runs the cluster.
-// prefix is that of the kind of batch.
+// resolveBatch returns the stored id of the caller's batch of a name; see list.Imports.ResolveBatch.
 func (s *Senders) resolveBatch(c *request.Call, prefix, name string, isUndo bool) (watchlist.BatchID, error) {
-	plain := watchlist.BatchID(name)
-	host := s.Node.Cluster.Origin()
-	if c.Caller.Authority == "" || watchlist.SameOffice(c.Caller.Authority, host.Authority) {
-		return plain, nil
-	}
-	scoped := watchlist.BatchID(fmt.Sprintf("%s%s%.8x", name, serviceMark, sha256.Sum256([]byte(watchlist.OfficeKey(c.Caller.Authority)))))
-	batches, err := s.Node.Registry.Batches()
-	find := func(id watchlist.BatchID) int {
-		return slices.IndexFunc(batches, func(b watchlist.Batch) bool { return string(b.ID) == prefix+string(id) })
-	}
-	// Earlier releases stored every batch under its name alone.
-	if at := find(plain); at >= 0 && find(scoped) < 0 && (isUndo || batches[at].Actor == c.Caller.ID) {
-		return plain, err
-	}
-	return scoped, err
+	return s.Node.Imports.ResolveBatch(c.Caller.ID, c.Caller.Authority, prefix, name, isUndo)
 }
 
 // storeSent stores versions in commands that fit the log.
@@ -85,15 +59,31 @@ func collectSent[T any](items []*batchItem[T]) (versions []watchlist.SentVersion
 
 // The warnings of a merge.
 const (
-	codeKept     = "decision_kept"
-	codeReplaced = "decision_replaced"
-	codeDamaged  = "cell_damaged"
+	codeKept      = "decision_kept"
+	codeReplaced  = "decision_replaced"
+	codeDamaged   = "cell_damaged"
+	codeUnreached = "stored_value_kept"
 )
 
 var mergeDetails = map[string]string{
-	codeKept:     "a person has changed this value, and the line only repeats the old one: to go back to that, edit the entry itself",
-	codeReplaced: "a person had changed this value too, and the line's new one replaces it: check which is right",
-	codeDamaged:  "a spreadsheet has damaged this value, so the stored one stays: save the file as xlsx, with the column as text",
+	codeKept:      "a person has changed this value, and the line only repeats the old one: to go back to that, edit the entry itself",
+	codeReplaced:  "a person had changed this value too, and the line's new one replaces it: check which is right",
+	codeUnreached: "the entry keeps what it has: to change that, edit the entry itself",
+	codeDamaged:   "a spreadsheet has damaged this value, so the stored one stays: save the file as xlsx, with the column as text",
+}
+
+// warnOfOutcome warns wherever a line does not leave its entry as it says.
+func warnOfOutcome(o edition.Outcome) []client.Warning {
+	warnings := warnOfResent(o.Damaged, o.Replaced, slices.Clone(o.Kept))
+	if o.IsFirst {
+		warnings = warnOfEntered(o.Damaged, o.Kept)
+	}
+	for _, field := range o.Unreached {
+		if !slices.ContainsFunc(warnings, func(w client.Warning) bool { return w.Pointer == "/"+field }) {
+			warnings = append(warnings, warnOfMerge(codeUnreached, field)...)
+		}
+	}
+	return warnings
 }
 
 // warnOfResent warns of the fields in which a line was damaged, has replaced a person's value, or has left one. No field gets both of

@@ -91,7 +91,7 @@ func (h *Reader) readSelection(
 		if len(page) == setChangePage {
 			return page, page[len(page)-1].ID, nil
 		}
-		e, err := findEntry(h.Node.Registry, watchlist.EntryID(id))
+		e, err := h.Node.Registry.FindEntry(watchlist.EntryID(id))
 		if err != nil {
 			return nil, "", err
 		}

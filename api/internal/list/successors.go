@@ -1,12 +1,10 @@
 package list
 
 import (
-	"cmp"
 	"context"
 
 	"vigie/api/client"
 	"vigie/api/internal/request"
-	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/stop/lifecycle"
@@ -15,58 +13,15 @@ import (
 // codeStillListed says that an ending leaves the person listed in the same case.
 const codeStillListed = "still_listed"
 
-// lineage is an entry with those that have taken its place by merges and relistings.
-type lineage struct {
-	// entries has those that are stored, the oldest first.
-	entries []*watchlist.Entry
-	// last is the newest, or nil if that was erased or there never was one.
-	last     *watchlist.Entry
-	isErased bool
-}
-
-// keepOnly returns the lineage of its first entry, which has the given id, without the successors.
-func (l lineage) keepOnly(first watchlist.EntryID) lineage {
-	if len(l.entries) == 0 || l.entries[0].ID != first {
-		return lineage{isErased: true}
-	}
-	return lineage{entries: l.entries[:1], last: l.entries[0]}
-}
-
-// traceLineage follows an entry to its last successor, also through entries that were erased.
-func (w *Warrants) traceLineage(id watchlist.EntryID) (l lineage, _ error) {
-	for seen := map[watchlist.EntryID]bool{}; !seen[id]; {
-		seen[id] = true
-		e, err := findEntry(w.Node.Registry, id)
-		if err != nil {
-			return l, err
-		}
-		var end watchlist.AlertEnd
-		if e != nil {
-			l.entries, end = append(l.entries, e), e.End
-		} else {
-			if isErased, err := registry.Erasures.Has(w.Node.Registry, string(id)); !isErased {
-				return l, err
-			}
-			end, err = w.Node.Registry.AlertEnd(id)
-		}
-		l.last, l.isErased = e, e == nil
-		if err != nil || (e != nil && !e.Ended(w.Now().UnixMilli())) {
-			return l, err
-		}
-		id = cmp.Or(end.Into, lifecycle.DeriveRelistedID(id))
-	}
-	return l, nil
-}
-
 // findSuccessor returns another entry of the caller's that has not ended and has the person and the case of an entry, or "".
 // With byName it also finds one that shares neither a link nor a document with it.
 func (h *Editor) findSuccessor(ctx context.Context, id watchlist.EntryID, byName bool) (watchlist.EntryID, error) {
 	c := request.CallOf(ctx)
-	l, err := h.Warrants.traceLineage(id)
-	if err != nil || len(l.entries) == 0 {
+	l, err := h.Node.Imports.TraceLineage(id)
+	if err != nil || len(l.Entries) == 0 {
 		return "", err
 	}
-	newest := l.entries[len(l.entries)-1]
+	newest := l.Entries[len(l.Entries)-1]
 	candidates := []watchlist.EntryID{newest.ID}
 	candidates = append(candidates, h.Warrants.Node.Listing.ListWarrants(newest.PersonID())...)
 	candidates = append(candidates, h.listEnteredAnew(ctx, newest, byName)...)

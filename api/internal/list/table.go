@@ -3,7 +3,6 @@ package list
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strings"
 	"unique"
@@ -11,7 +10,6 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
-	"vigie/cluster/registry"
 	"vigie/index/listing"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -106,7 +104,7 @@ func (t *table) filterByContent(ctx context.Context, rows []*listing.Row) (kept 
 	keep := t.filterBySource(t.call, func(*watchlist.Entry) bool { return true }, string(p.Source))
 	keep = access.NewForecasts(t.Node.Matcher, t.visibility, t.Now()).NarrowFilter(keep, p.Indistinct, p.Displaced)
 	for _, r := range rows {
-		e, err := findEntry(t.Node.Registry, r.ID)
+		e, err := t.Node.Registry.FindEntry(r.ID)
 		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return nil, err
 		}
@@ -137,7 +135,7 @@ func (t *table) makePage(ctx context.Context, rows []*listing.Row) (client.Entry
 	rows, total := t.cutPage(rows)
 	var page []*watchlist.Entry
 	for _, r := range rows {
-		e, err := findEntry(t.Node.Registry, r.ID)
+		e, err := t.Node.Registry.FindEntry(r.ID)
 		if err != nil {
 			return client.EntryList{}, err
 		}
@@ -171,13 +169,4 @@ func (h *Reader) countCurrent(ctx context.Context) (count int, _ error) {
 		}
 	}
 	return count, nil
-}
-
-// findEntry returns an entry, or nil if there is none.
-func findEntry(entries *registry.Store, id watchlist.EntryID) (*watchlist.Entry, error) {
-	e, err := entries.Entry(id)
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return nil, nil
-	}
-	return e, err
 }

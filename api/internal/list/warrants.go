@@ -155,7 +155,7 @@ func (w *Warrants) findFormerPerson(e *watchlist.Entry) (watchlist.EntryID, erro
 		return "", err
 	}
 	for _, id := range w.Node.Listing.ListWarrants(former) {
-		if other, err := findEntry(w.Node.Registry, id); err != nil || (other != nil && !other.Ended(w.Now().UnixMilli())) {
+		if other, err := w.Node.Registry.FindEntry(id); err != nil || (other != nil && !other.Ended(w.Now().UnixMilli())) {
 			return "", err
 		}
 	}

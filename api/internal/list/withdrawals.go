@@ -15,7 +15,6 @@ import (
 	"vigie/watchlist/command"
 	"vigie/watchlist/list/edition"
 	"vigie/watchlist/list/listfile"
-	"vigie/watchlist/stop/lifecycle"
 )
 
 // WithdrawGone withdraws entries as part of a batch, so that its undo lists them again.
@@ -78,17 +77,17 @@ func (h *Importer) prepareWithdrawal(
 		return it, request.FailField("invalid", "/entry_id", "conflict", "give entry_id or reference, and not both")
 	}
 	owner := h.Access.Owner(c)
-	var t lineTarget
+	var t edition.Target
 	if gone.Reference != "" {
-		if id, err = h.resolveSentEntry(owner, strings.TrimSpace(gone.Reference), &t); err != nil {
+		if id, err = h.Node.Imports.ResolveSentEntry(owner, strings.TrimSpace(gone.Reference), &t); err != nil {
 			return it, err
 		}
 	}
-	l, err := h.Editor.Warrants.traceLineage(id)
-	if err != nil || (len(l.entries) == 0 && !l.isErased) {
+	l, err := h.Node.Imports.TraceLineage(id)
+	if err != nil || (len(l.Entries) == 0 && !l.IsErased) {
 		return it, cmp.Or(err, watchlist.ErrNotFound)
 	}
-	old := l.keepOnly(id).last
+	old := l.KeepOnly(id).Last
 	if old == nil {
 		return entryItem{result: unchangedResult(string(id), 0)}, nil
 	}
@@ -96,11 +95,11 @@ func (h *Importer) prepareWithdrawal(
 		return it, err
 	}
 	if old.Status == watchlist.StatusWithdrawn {
-		t.old = old
-		if err := h.followHistory(&t, l.keepOnly(id)); err != nil {
+		t.Old = old
+		if err := h.Node.Imports.FollowHistory(&t, l.KeepOnly(id)); err != nil {
 			return it, err
 		}
-		return t.correctEnding(watchlist.EndKind(gone.Kind), reason, batch)
+		return correctEnding(&t, watchlist.EndKind(gone.Kind), reason, batch)
 	}
 	// A program that ends one of two duplicates still wants the person under the other.
 	if parts, err := registry.MergedParts.Select(h.Node.Registry, id); err != nil || (gone.Reference != "" && len(parts) > 0) {
@@ -110,47 +109,27 @@ func (h *Importer) prepareWithdrawal(
 	return makeWithdrawal(old, watchlist.EndKind(gone.Kind), reason)
 }
 
-// resolveSentEntry returns the last entry that a program itself has made under a reference, and notes the sender in t.
-func (h *Importer) resolveSentEntry(owner watchlist.Origin, reference string, t *lineTarget) (watchlist.EntryID, error) {
-	id, err := h.resolveReference(owner, reference)
-	if err != nil {
-		return "", err
-	}
-	t.history.Sender = id
-	l, err := h.Editor.Warrants.traceLineage(id)
-	for _, e := range l.entries {
-		if e.ID == lifecycle.DeriveRelistedID(id) && e.Creation != nil && e.Creation.Batch != "" {
-			id = e.ID
-		}
-	}
-	return id, err
-}
-
-// correctEnding merges an ending into an entry that has ended already. Over a person's ending, it takes only a kind that releases.
-func (t *lineTarget) correctEnding(kind watchlist.EndKind, reason string, batch watchlist.BatchID) (it entryItem, err error) {
-	it.result = unchangedResult(string(t.old.ID), t.old.Revision)
-	stored, last := t.old.End.Kind, t.history.Last
+// correctEnding makes the write that corrects the ending of an entry that has ended already.
+func correctEnding(t *edition.Target, kind watchlist.EndKind, reason string, batch watchlist.BatchID) (it entryItem, err error) {
+	it.result = unchangedResult(string(t.Old.ID), t.Old.Revision)
+	stored := t.Old.End.Kind
 	if kind == "" || stored == watchlist.EndMerged {
 		return it, nil
 	}
-	t.sent = last.Clone()
-	if !t.history.HasEnded(batch, kind) { // Otherwise this is an old request.
-		t.sent.Status, t.sent.End = watchlist.StatusWithdrawn, watchlist.AlertEnd{Kind: kind}
-	}
-	merged, conflicts := edition.Merge(last, t.sent, t.old, edition.Fields{"kind": "End"})
+	merged, replaced, ok := t.MergeEnding(kind, batch)
 	switch {
 	case kind == stored:
 	case merged.End.Kind == stored:
 		it.result.Warnings = warnOfMerge(codeKept, "kind")
-	case len(conflicts) > 0 && kind != watchlist.EndLifted && kind != watchlist.EndMistaken:
+	case !ok:
 		return it, request.FailField("bad_transition", "/kind", "ending_differs",
 			"a person has ended the entry as "+string(stored)+": if that is wrong, correct it with 'vigie entry withdraw'")
 	default:
-		it, err = makeWithdrawal(t.old, kind, reason)
+		it, err = makeWithdrawal(t.Old, kind, reason)
 		it.isCorrection = true
-		it.result.Warnings = append(warnOfMerge(codeReplaced, conflicts...), endingCorrected)
+		it.result.Warnings = append(warnOfMerge(codeReplaced, replaced...), endingCorrected)
 	}
-	it.sent = t.findUntold(merged)
+	it.sent = t.FindUntold(merged)
 	return it, err
 }
 
@@ -187,58 +166,3 @@ func (h *Importer) nameSuccessors(ctx context.Context, items []*entryItem) error
 
 // maxNameChecks is the most withdrawals of one request whose successors are also looked for by name, which takes a search each.
 const maxNameChecks = 1000
-
-// maxSuperseded is the most entries that one command can keep withdrawn.
-const maxSuperseded = 1000
-
-// listSuperseded returns the entries that a batch has withdrawn and whose persons were entered anew since. What has become of the
-// newer entry stands, even an acquittal, so an undo leaves the older one withdrawn.
-func (h *Importer) listSuperseded(ctx context.Context, batch watchlist.BatchID) ([]watchlist.EntryID, error) {
-	var withdrawn, newer []*watchlist.Entry
-	for e, err := range request.WalkEntries(ctx, h.Node.Registry, func(e *watchlist.Entry) bool { return e.Status == watchlist.StatusWithdrawn }) {
-		if err != nil {
-			return nil, err
-		}
-		last, err := h.findLastChange(e)
-		if err != nil {
-			return nil, err
-		}
-		if last.Batch == batch && last.Op == string(command.OpWithdraw) {
-			withdrawn = append(withdrawn, e)
-		}
-	}
-	if len(withdrawn) == 0 {
-		return nil, nil
-	}
-	first := slices.MinFunc(withdrawn, func(a, b *watchlist.Entry) int { return cmp.Compare(a.UpdatedAt, b.UpdatedAt) })
-	isNewer := func(e *watchlist.Entry) bool {
-		return e.CreatedAt > first.UpdatedAt && h.Access.SameOwner(e.Origin, first.Origin)
-	}
-	for e, err := range request.WalkEntries(ctx, h.Node.Registry, isNewer) {
-		if err != nil {
-			return nil, err
-		}
-		last, err := h.findLastChange(e)
-		if err != nil {
-			return nil, err
-		}
-		isUndone := last.Op == watchlist.ChangeUndo && e.Status == watchlist.StatusWithdrawn
-		if !isUndone && last.Batch != batch {
-			newer = append(newer, e)
-		}
-	}
-	ids := edition.FindSuperseded(withdrawn, newer)
-	if len(ids) > maxSuperseded {
-		return nil, request.FailDetail("bad_transition", "Over 1,000 persons of this batch were listed anew since: undo that import first.")
-	}
-	return ids, nil
-}
-
-// findLastChange returns the change that made an entry what it is, or the zero value.
-func (h *Importer) findLastChange(e *watchlist.Entry) (last watchlist.EntryChange, _ error) {
-	history, err := h.Node.Registry.EntryChanges(e.ID)
-	if len(history) > 0 {
-		last = history[len(history)-1]
-	}
-	return last, err
-}

@@ -6,7 +6,6 @@ import (
 	"reflect"
 	"slices"
 
-	"vigie/api/internal/request"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -76,7 +75,7 @@ func (c *itemComparison) countAll(ctx context.Context) error {
 }
 
 func (c *itemComparison) compareUnwritten(ctx context.Context, isWritten map[watchlist.EntryID]bool) error {
-	for e, err := range request.WalkEntries(ctx, c.Access.Node.Registry, c.isActive) {
+	for e, err := range c.Access.Node.Registry.EachEntry(ctx, c.isActive) {
 		if err != nil {
 			return err
 		}

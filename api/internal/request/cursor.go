@@ -1,15 +1,10 @@
 package request
 
 import (
-	"context"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/hex"
 	"encoding/json"
-	"iter"
-
-	"vigie/cluster/registry"
-	"vigie/watchlist"
 )
 
 // DefaultPage is the number of items on a page unless the request says otherwise.
@@ -53,29 +48,4 @@ func HashStrings(filters []string) string {
 		h.Write([]byte(f + "\x00"))
 	}
 	return hex.EncodeToString(h.Sum(nil)[:8])
-}
-
-// walkPage is how many entries WalkEntries holds in memory at once.
-const walkPage = 256
-
-// WalkEntries yields the entries that keep accepts. It reads them page by page, so a slow reader holds no transaction open.
-func WalkEntries(ctx context.Context, entries *registry.Store, keep func(*watchlist.Entry) bool) iter.Seq2[*watchlist.Entry, error] {
-	return func(yield func(*watchlist.Entry, error) bool) {
-		for after, more := watchlist.EntryID(""), true; more; more = after != "" {
-			page, next, err := entries.Entries(after, walkPage, keep)
-			if err == nil {
-				err = ctx.Err()
-			}
-			if err != nil {
-				yield(nil, err)
-				return
-			}
-			for _, e := range page {
-				if !yield(e, nil) {
-					return
-				}
-			}
-			after = next
-		}
-	}
 }

@@ -305,7 +305,7 @@ func (h *Handler) SearchForSubject(ctx context.Context, req gen.SearchForSubject
 	}
 	// Drafts, suspended entries and those that have ended match no traveller, but are held all the same.
 	now := h.Now().UnixMilli()
-	unsearched := request.WalkEntries(ctx, h.Node.Registry, func(e *watchlist.Entry) bool { return !e.Matchable(now) })
+	unsearched := h.Node.Registry.EachEntry(ctx, func(e *watchlist.Entry) bool { return !e.Matchable(now) })
 	p := &watchlist.Probe{
 		Names: k.Claimant.Names, Birth: k.Claimant.Birth, Documents: k.Claimant.Documents,
 		Purpose: c.Event.Purpose, Reason: c.Event.Reason, Limit: subjectLimit, Besides: unsearched,
