@@ -85,19 +85,19 @@ bench-cutouts: build bench-encoder demo-faces ## persons found and cues raised b
 
 PLAN_ROWS ?= 100000
 bench-lists: build $(VIGIE_LAST_RELEASE) ## export and reading of 100,000 rows against 10,000; a plan and a restart beside the last release
-	$(GO) test -run '^$$' -bench 'Export|Read' -benchtime 1x -timeout 30m ./benchmarks/countrybench
+	$(GO) test -run '^$$' -bench 'Export|Read' -benchtime 1x -timeout 30m ./benchmarks/regionalbench
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) \
-	  $(GO) test -v -run '^$$' -bench 'Plan|Restart' -benchtime 1x -timeout 90m ./benchmarks/countrybench -plan-rows $(PLAN_ROWS)
+	  $(GO) test -v -run '^$$' -bench 'Plan|Restart' -benchtime 1x -timeout 90m ./benchmarks/regionalbench -plan-rows $(PLAN_ROWS)
 
 bench-post: build models $(VIGIE_LAST_RELEASE) ## bytes on an edge post's link: for a listed photo, and idle beside the last release
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) VIGIE_MODELS=$(abspath var/models) \
-	  VIGIE_TESTDATA=$(abspath $(VIGIE_TESTDATA)) $(GO) test -v -run '^$$' -bench 'Idle|Photos' -benchtime 1x -timeout 30m ./benchmarks/countrybench
+	  VIGIE_TESTDATA=$(abspath $(VIGIE_TESTDATA)) $(GO) test -v -run '^$$' -bench 'Idle|Photos' -benchtime 1x -timeout 30m ./benchmarks/regionalbench
 
 # COUNTRY=Posts, COUNTRY=History or COUNTRY=BusyDay runs one part.
 COUNTRY = Posts|History|BusyDay|List$$
 bench-country: build ## three voters with 45 edge posts against one; daily work after ten times the history
 	VIGIE_BINARY=$(abspath bin/vigie) $(GO) test -v -run '^$$' -bench '$(COUNTRY)' -benchtime 1x -timeout 120m \
-	  ./benchmarks/countrybench $(BENCH)
+	  ./benchmarks/regionalbench $(BENCH)
 
 # Without photos, or with DESK_PHOTOS= on the command line, bench-desk runs on names alone.
 DESK_PHOTOS = $(wildcard $(VIGIE_TESTDATA)/faces)

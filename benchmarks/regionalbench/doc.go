@@ -6,4 +6,10 @@
 // rights allow, each lives in a network namespace, and the links between them are virtual
 // cables with a rate; elsewhere a relay on the loopback stands for the slow link. All
 // share one machine. Entries are made up and marked as specimen.
+//
+// Its Go benchmarks measure what many edge posts and years of history cost a country. Run them with make bench-country.
+//
+// make bench-lists measures long lists: the time to export, read and plan one, and to start a node that holds one.
+//
+// make bench-post counts the bytes on an edge post's link.
 package regionalbench

@@ -1,4 +1,4 @@
-package countrybench
+package regionalbench
 
 import (
 	"flag"
@@ -33,7 +33,7 @@ const (
 
 // history is a country that grows old.
 type history struct {
-	*country
+	*homeCountry
 	token, account string
 	began          time.Time
 	// spare are the entries that the benchmark may end, and listed those on which the history is.
@@ -52,7 +52,7 @@ type hit struct{ record, entry string }
 
 // BenchmarkHistory compares daily work and an old hit's evidence before and after the history has grown tenfold.
 func BenchmarkHistory(b *testing.B) {
-	h := &history{country: startCountry(b), began: time.Now()}
+	h := &history{homeCountry: startCountry(b), began: time.Now()}
 	h.importStaff(*postCount)
 	h.signIn()
 	entries, err := benchmarks.ListEntries(b.Context(), h.home, 0, "")

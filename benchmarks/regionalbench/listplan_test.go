@@ -1,6 +1,6 @@
 //go:build linux
 
-package countrybench
+package regionalbench
 
 import (
 	"bytes"

@@ -1,4 +1,4 @@
-package countrybench
+package regionalbench
 
 import (
 	"fmt"
@@ -35,9 +35,9 @@ func BenchmarkList(b *testing.B) {
 
 // startList starts a node with so many entries, and returns tasks that give their time in milliseconds.
 func startList(b *testing.B, size int) map[string]func() float64 {
-	c := &country{b: b, home: startCluster(b, clustertest.Options{Nodes: 1})}
+	c := &homeCountry{b: b, home: startCluster(b, clustertest.Options{Nodes: 1})}
 	c.importEntries(size)
-	(&history{country: c}).awaitRest()
+	(&history{homeCountry: c}).awaitRest()
 	read := func(query string) (page client.EntryList, millis float64) {
 		began := time.Now()
 		c.call(c.home, "GET", "/v1/entries?"+query, nil, &page)

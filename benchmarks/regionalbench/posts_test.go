@@ -1,4 +1,4 @@
-package countrybench
+package regionalbench
 
 import (
 	"errors"
@@ -27,7 +27,7 @@ const (
 
 // fleet is a country with edge posts. All ask the first voter, which is the worst case for its memory.
 type fleet struct {
-	*country
+	*homeCountry
 	posts []*clustertest.Cluster
 	// link counts the bytes of the first post.
 	link benchmarks.LinkCounter
@@ -37,7 +37,7 @@ type fleet struct {
 
 // BenchmarkPosts compares a home with all its posts to the same home with one.
 func BenchmarkPosts(b *testing.B) {
-	f := &fleet{country: startCountry(b), listed: *entryCount}
+	f := &fleet{homeCountry: startCountry(b), listed: *entryCount}
 	f.importStaff(*postCount)
 	// The import's garbage would make the home with one post look larger than it is.
 	for voter := range f.home.Len() {

@@ -1,4 +1,4 @@
-package countrybench
+package regionalbench
 
 import (
 	"bytes"
@@ -23,8 +23,8 @@ var (
 
 var must = testkit.Must
 
-// country is a home of three voters with a made-up list.
-type country struct {
+// homeCountry is a home of three voters with a made-up list.
+type homeCountry struct {
 	b    *testing.B
 	home *clustertest.Cluster
 	// names are those of the entries.
@@ -44,22 +44,22 @@ func startCluster(b *testing.B, opt clustertest.Options) *clustertest.Cluster {
 }
 
 // startCountry starts the home, and imports the entries and documents.
-func startCountry(b *testing.B) *country {
+func startCountry(b *testing.B) *homeCountry {
 	// All machines share this one's cores, so the voters get the timeouts of a regional link.
 	settings := map[string]string{"link.profile": "regional"}
-	c := &country{b: b, home: startCluster(b, clustertest.Options{Nodes: 3, Partners: true, Set: settings})}
+	c := &homeCountry{b: b, home: startCluster(b, clustertest.Options{Nodes: 3, Partners: true, Set: settings})}
 	c.importEntries(*entryCount)
 	must(b, c.importDocuments(0, *documentCount))
 	b.ReportMetric(0, "ns/op")
 	return c
 }
 
-func (c *country) call(at *clustertest.Cluster, method, path string, in, out any) {
+func (c *homeCountry) call(at *clustertest.Cluster, method, path string, in, out any) {
 	c.b.Helper()
 	must(c.b, benchmarks.CallPatiently(c.b.Context(), at, 0, method, path, in, out))
 }
 
-func (c *country) importLines(path string, body any) error {
+func (c *homeCountry) importLines(path string, body any) error {
 	var out struct{ Rejected int }
 	if err := benchmarks.CallPatiently(c.b.Context(), c.home, 0, "POST", path, body, &out); err != nil {
 		return err
@@ -71,7 +71,7 @@ func (c *country) importLines(path string, body any) error {
 }
 
 // importDocuments reports the passports with the numbers from first up to end as stolen.
-func (c *country) importDocuments(first, end int) error {
+func (c *homeCountry) importDocuments(first, end int) error {
 	for at := first; at < end; at += benchmarks.DocumentLines {
 		if err := c.importLines("/v1/documents/imports/lost", benchmarks.EncodeStolenPassports(at, end)); err != nil {
 			return err
@@ -83,7 +83,7 @@ func (c *country) importDocuments(first, end int) error {
 func namePost(n int) string { return fmt.Sprintf("post%02d", n) }
 
 // importStaff spreads the accounts over so many posts. The first of each post is its supervisor.
-func (c *country) importStaff(posts int) {
+func (c *homeCountry) importStaff(posts int) {
 	sheet := bytes.NewBufferString("Login,Role,Post\n")
 	for n := range *accountCount {
 		role := "officer"
@@ -110,7 +110,7 @@ func reportAtMost(b *testing.B, value, goal float64, unit string) {
 	}
 }
 
-func (c *country) importEntries(count int) {
+func (c *homeCountry) importEntries(count int) {
 	c.names = eval.Names(1, count)
 	for at := 0; at < count; at += benchmarks.ImportLines {
 		body := benchmarks.EncodeImport(at, count, func(i int) map[string]any { return benchmarks.MakeEntry(c.names[i], nil, "") })

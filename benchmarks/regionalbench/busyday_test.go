@@ -1,4 +1,4 @@
-package countrybench
+package regionalbench
 
 import (
 	"maps"
@@ -18,7 +18,7 @@ const busyRepeats = 300
 
 // BenchmarkBusyDay compares the CPU time of a case, a lead and an ending after 1,000 and after 10,000 stops that were decided today.
 func BenchmarkBusyDay(b *testing.B) {
-	h := &history{country: startCountry(b), began: time.Now(), isOfToday: true}
+	h := &history{homeCountry: startCountry(b), began: time.Now(), isOfToday: true}
 	h.signIn()
 	entries, err := benchmarks.ListEntries(b.Context(), h.home, 0, "")
 	must(b, err)

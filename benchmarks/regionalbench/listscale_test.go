@@ -1,6 +1,6 @@
 //go:build unix
 
-package countrybench
+package regionalbench
 
 import (
 	"bytes"

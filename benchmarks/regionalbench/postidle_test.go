@@ -1,4 +1,4 @@
-package countrybench
+package regionalbench
 
 import (
 	"testing"
