@@ -9,7 +9,7 @@ import (
 )
 
 // The most work that one FeedTick does. These bounds are part of the replicated
-// behaviour, as those in listbatch.go.
+// behaviour, as those in transaction.go.
 const (
 	// maxLooked bounds the records that are looked at again, maxLeaves the leaves that
 	// this makes, maxTrimmed the records of ended feeds, and the leaves that are forgotten,
