@@ -27,7 +27,7 @@ await office.evaluate(() => (window.print = () => {}))
 const warnings = {
   specimen: 'SPÉCIMEN', armed: 'Peut être armé', violent: 'Peut être violent', escape_risk: 'Risque de fuite', minor: 'est mineure',
   stolen_document: 'Document perdu ou volé', reported_document: 'Document non vérifié', caveat: 'Usage policier seulement',
-  already_arrested: 'déjà été interpellé sous cette identité', awaits_review: 'reste à contrôler',
+  already_arrested: 'sous cette identité', awaits_review: 'reste à contrôler',
 }
 const ofDesk = Object.keys(warnings).filter((kind) => kind !== 'minor' && kind !== 'awaits_review')
 

@@ -207,7 +207,7 @@ export default {
   'queue.leads': '{n} leads',
   'queue.favour': 'A point in favour',
   'queue.releases.more': '{n} more to release',
-  'queue.note.already_arrested': 'Person already arrested',
+  'queue.note.already_arrested': 'Earlier arrest under this identity',
   'queue.note.cleared_document': 'Document’s holder already cleared',
   'step.label': 'Steps',
   'step.done': 'done',

@@ -208,7 +208,7 @@ export default {
   'queue.leads': '{n} pistes',
   'queue.favour': 'Élément à décharge',
   'queue.releases.more': 'Encore {n} à relâcher',
-  'queue.note.already_arrested': 'Personne déjà interpellée',
+  'queue.note.already_arrested': 'Déjà une interpellation sous cette identité',
   'queue.note.cleared_document': 'Titulaire du document déjà écarté',
   'step.label': 'Étapes',
   'step.done': 'fait',

@@ -208,7 +208,7 @@ export default {
   'queue.leads': '{n} pistas',
   'queue.favour': 'Elemento a favor',
   'queue.releases.more': 'Mais {n} a libertar',
-  'queue.note.already_arrested': 'Pessoa já detida',
+  'queue.note.already_arrested': 'Detenção anterior com esta identidade',
   'queue.note.cleared_document': 'Titular do documento já ilibado',
   'step.label': 'Etapas',
   'step.done': 'feito',
