@@ -315,7 +315,7 @@ func (p *knownPlayer) switchPostLink(int) {
 	p.liftWarrant(cousinsWarrant)
 }
 
-// awaitSent waits until the home has all acts of the post. A first confirmation changes no view that the checks wait for.
+// awaitSent waits until the home has all acts of the post. The checks wait for no first confirmation, and no referral abroad.
 func (p *knownPlayer) awaitSent() {
 	for _, s := range p.known.stops {
 		await(func() string {
@@ -330,6 +330,7 @@ func (p *knownPlayer) dismissLeaver(int) {
 }
 
 func (p *knownPlayer) stealPost(int) {
+	p.awaitSent()
 	r := p.knownWorld.region
 	r.Home.Operator.OK("cluster", "stolen", PostName, "--since", p.began.Format(time.RFC3339Nano))
 	r.ReplacePost()
