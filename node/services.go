@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cluster/store/datadir"
 	"vigie/node/audit"
@@ -22,7 +21,7 @@ import (
 	"vigie/watchlist/stop/lifecycle"
 )
 
-// This file wires the services on top of the cluster. Each service gets the parts that it uses, never the Node.
+// This file wires the services on top of the cluster. Each service gets the cluster and the services that it uses, never the Node.
 
 // openLogs reads the node's time, so Upstream must be wired by now.
 func (n *Node) openLogs() (err error) {
@@ -45,21 +44,9 @@ func (n *Node) openLogs() (err error) {
 
 func (n *Node) wireEvidence() {
 	c := n.Cluster
-	n.Evidence = &evidence.Service{
-		Post:         n.options.Post,
-		Self:         c.Identity.Node,
-		Log:          c.Log,
-		Replica:      c.Replica,
-		Audit:        n.Audit,
-		Net:          c.Net,
-		Others:       c.Directory.Others,
-		Certificate:  c.CertificateInForce,
-		Propose:      c.Propose,
-		Linearizable: c.Linearizable,
-	}
-	n.Evidence.Earlier = audit.OpenEarlierLogs(c.Dir, c.Config.NodeKeyFile)
-	n.Trails = n.newTrails(n.Evidence.Earlier)
-	n.Evidence.Trails = n.Trails
+	earlier := audit.OpenEarlierLogs(c.Dir, c.Config.NodeKeyFile)
+	n.Trails = n.newTrails(earlier)
+	n.Evidence = &evidence.Service{Cluster: c, Log: c.Log, Audit: n.Audit, Post: n.options.Post, Earlier: earlier, Trails: n.Trails}
 	n.Evidence.Register(c.MemberRoutes)
 }
 
@@ -67,24 +54,15 @@ func (n *Node) wireUpstream() {
 	c := n.Cluster
 	n.Upstream = &upstream.Service{
 		BeforeHandIn: func(ctx context.Context) { n.Records.Follower.ReturnFirst(ctx) },
-		Self:         c.Identity.Node,
+		Cluster:      c,
 		Country:      c.Identity.Setup.Origin.Country,
 		Log:          c.Log,
 		Dir:          c.Dir,
-		Replica:      c.Replica,
-		Blobs:        c.Blobs,
-		Net:          c.Net,
-		Cluster:      feedCluster{c},
-		Others:       c.Directory.Others,
-		Reachable:    n.isReachable,
-		Leads:        c.LeadsSettled,
 		Wall:         c.Clock.EstimateTime,
 		Now:          c.Now,
 		Uptime:       c.Config.DescribeMachine().Uptime,
-		OnHomeTime:   c.Clock.HearHome,
-		Clock:        c.Clock.Trusted(),
+		KeepsCopies:  !n.options.NoPhotoCopies,
 	}
-	n.Upstream.KeepsCopies = !n.options.NoPhotoCopies
 	n.Upstream.PhotoCopies = &upstream.PhotoKeeper{
 		Store:      &upstream.PhotoStore{Dir: c.Dir.PhotoCopies(), Sealer: c.Identity.NodeKey},
 		Registry:   c.Replica.Registry,
@@ -119,18 +97,11 @@ func (n *Node) listAtPost() ([]watchlist.Adjudication, bool) {
 func (n *Node) wireRetention() {
 	c := n.Cluster
 	n.Retention = &upkeep.Retention{
-		Self:        c.Identity.Node,
-		Country:     c.Identity.Setup.Origin.Country,
+		Cluster:     c,
 		Log:         c.Log,
-		Dir:         c.Dir,
-		Replica:     c.Replica,
-		Blobs:       c.Blobs,
 		Audit:       n.Audit,
 		AuditCopies: n.Trails.TrailStore,
 		Provisional: n.Provisional,
-		Propose:     c.Propose,
-		Stamp:       c.Stamp,
-		Now:         c.Now,
 		Retention:   n.options.Retention,
 		Traces:      cmp.Or(n.options.Traces, 30*24*time.Hour),
 		EraseEvery:  cmp.Or(n.options.EraseEvery, 24*time.Hour),
@@ -211,36 +182,17 @@ func (n *Node) newRecordWatcher() *stop.Watcher {
 func (n *Node) wireRotation() {
 	c := n.Cluster
 	n.Rotation = &upkeep.Rotation{
-		Log:            c.Log,
-		Dir:            c.Dir,
-		ID:             c.Identity,
-		Replica:        c.Replica,
-		Proposer:       c.Proposer,
-		Blobs:          c.Blobs,
-		Audit:          n.Audit,
-		AuditCopies:    n.Trails.TrailStore,
-		Provisional:    n.Provisional,
-		Attachments:    n.Referrals.Store,
-		PhotoCopies:    n.Upstream.PhotoCopies.Store,
-		RecordCopies:   n.Records.Copies,
-		Net:            c.Net,
-		TLS:            c.TLS,
-		NodeKeyFile:    c.Config.NodeKeyFile,
-		ClusterKeyFile: c.Config.ClusterKeyFile,
-		Resealed:       n.options.Resealed,
-		Propose:        c.Propose,
-		Linearizable:   c.Linearizable,
-		Now:            c.Now,
-		ClockBad:       c.Clock.IsWrong,
-		CompactLog:     n.Retention.CompactLog,
-		Roster:         c.Directory.Members,
-		Others:         c.Directory.Others,
-		AdoptRoster:    c.Directory.Adopt,
-		Behind:         c.Directory.IsBehind,
-		Peer: func(id watchlist.NodeID) upkeep.Peer {
-			p := c.FindPeer(id)
-			return upkeep.Peer{Reachable: p.IsReachable, Applied: p.Applied, ClusterKey: p.ClusterKey, OldKey: p.HoldsOldKey}
-		},
+		Cluster:      c,
+		Log:          c.Log,
+		ID:           c.Identity,
+		Retention:    n.Retention,
+		Audit:        n.Audit,
+		AuditCopies:  n.Trails.TrailStore,
+		Provisional:  n.Provisional,
+		Attachments:  n.Referrals.Store,
+		PhotoCopies:  n.Upstream.PhotoCopies.Store,
+		RecordCopies: n.Records.Copies,
+		Resealed:     n.options.Resealed,
 	}
 	n.Rotation.Register(c.MemberRoutes, c.JoinRoutes)
 }
@@ -274,9 +226,3 @@ func (n *Node) newTrails(earlier []audit.Earlier) *evidence.Trails {
 }
 
 func (n *Node) isReachable(id watchlist.NodeID) bool { return n.Cluster.FindPeer(id).IsReachable }
-
-// feedCluster is the cluster as the puller of partners' feeds sees it.
-type feedCluster struct{ *cluster.Node }
-
-// Clock implements upstream.Cluster.
-func (f feedCluster) Clock() (now int64, trusted bool) { return f.Node.Clock.TrustedTime() }

@@ -16,11 +16,11 @@ func (s *Retention) dropAudit(ctx context.Context) error {
 	if s.AuditKept <= 0 {
 		return nil
 	}
-	sent, err := s.Replica.Registry.SentOn(s.Self)
+	sent, err := s.Cluster.Registry().SentOn(s.Cluster.ID())
 	if err != nil {
 		return fmt.Errorf("reading how far the audit log was looked at: %w", err)
 	}
-	vouched, err := s.Replica.Registry.LastCheckpoint(s.Self)
+	vouched, err := s.Cluster.Registry().LastCheckpoint(s.Cluster.ID())
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return fmt.Errorf("reading the last checkpoint of the audit log: %w", err)
 	}
@@ -29,7 +29,7 @@ func (s *Retention) dropAudit(ctx context.Context) error {
 		return err
 	}
 	// Use the cluster's clock: a machine that starts years ahead would otherwise delete everything.
-	now, err := s.Replica.Registry.Clock()
+	now, err := s.Cluster.Registry().Clock()
 	if err != nil {
 		return fmt.Errorf("reading the cluster's clock: %w", err)
 	}
@@ -41,7 +41,7 @@ func (s *Retention) dropAudit(ctx context.Context) error {
 	}
 	s.Log.Info("old events of the audit log were dropped", "event", "audit_dropped", "from", begin[0].Seq, "to", first-1)
 	_, err = s.Audit.Append(ctx, watchlist.AuditEvent{
-		Kind: watchlist.AuditCluster, Operation: "dropAudit", Principal: replica.NodeActor, Outcome: "ok", Subject: string(s.Self),
+		Kind: watchlist.AuditCluster, Operation: "dropAudit", Principal: replica.NodeActor, Outcome: "ok", Subject: string(s.Cluster.ID()),
 		Reason:  fmt.Sprintf("older than %s", s.AuditKept),
 		Changes: []string{"from=" + strconv.FormatUint(begin[0].Seq, 10), "to=" + strconv.FormatUint(first-1, 10)},
 	})
@@ -50,7 +50,7 @@ func (s *Retention) dropAudit(ctx context.Context) error {
 
 // dropAuditCopies deletes the other machines' events that are older than AuditKept.
 func (s *Retention) dropAuditCopies() error {
-	now, err := s.Replica.Registry.Clock()
+	now, err := s.Cluster.Registry().Clock()
 	if err != nil || s.AuditKept <= 0 {
 		return err
 	}

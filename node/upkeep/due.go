@@ -14,7 +14,7 @@ import (
 
 // ListDue returns what EraseEnded would erase now, and the number of all of this country's entries and reports.
 func (s *Retention) ListDue() (due command.Erase, total int, _ error) {
-	reg := s.Replica.Registry
+	reg := s.Cluster.Registry()
 	now, err := reg.Clock()
 	if err != nil {
 		return due, 0, fmt.Errorf("reading the cluster's clock: %w", err)

@@ -43,8 +43,8 @@ func (s *Retention) Run(ctx context.Context) {
 		}
 		looked = time.Now()
 		// The cluster's time may itself be the wrong one, so a doubt stops all that goes by a date.
-		isSure := s.Stamp().Clock.IsZero()
-		if s.Replica.Leads() && s.Retention > 0 && isSure {
+		isSure := s.Cluster.Stamp().Clock.IsZero()
+		if s.Cluster.Leads() && s.Retention > 0 && isSure {
 			erased, err := s.EraseEnded(ctx, replica.NodeActor, fmt.Sprintf("ended more than %s ago", s.Retention), false)
 			switch {
 			case errors.Is(err, ErrManyEnded):
@@ -85,7 +85,7 @@ func (s *Retention) EraseEnded(ctx context.Context, actor, reason string, all bo
 		part.Entries, due.Entries = due.Entries[:k], due.Entries[k:]
 		k = min(len(due.Reports), watchlist.MaxErase-k)
 		part.Reports, due.Reports = due.Reports[:k], due.Reports[k:]
-		res, err := s.Propose(ctx, command.New(actor, part))
+		res, err := s.Cluster.Propose(ctx, command.New(actor, part))
 		if err != nil {
 			return erased, err
 		}

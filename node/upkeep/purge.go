@@ -16,15 +16,15 @@ import (
 // purge deletes the photos that no record names and stops fetching them, and requests the named photos that are
 // missing. It then removes records erased more than Traces ago from the indexes, the log and the snapshots.
 func (s *Retention) purge(ctx context.Context) error {
-	h := s.Replica.FSM.Home()
+	h := s.Cluster.Replica.FSM.Home()
 	removed := h != nil && h.Removed // a removed post's list never gets fresh again
-	if st := s.Stamp(); !removed && (!st.Connected || st.AgeMillis > maxListAge.Milliseconds() || st.Diverged) {
+	if st := s.Cluster.Stamp(); !removed && (!st.Connected || st.AgeMillis > maxListAge.Milliseconds() || st.Diverged) {
 		return nil // a stale list may not yet name every photo on this disk
 	}
 	wanted := map[watchlist.BlobID]bool{}
 	var missing []watchlist.BlobID
-	asked := s.Blobs.Missing() // read before the list, which may not name later requests
-	v, err := s.Replica.Registry.View()
+	asked := s.Cluster.Blobs.Missing() // read before the list, which may not name later requests
+	v, err := s.Cluster.Registry().View()
 	if err != nil {
 		return err
 	}
@@ -36,9 +36,9 @@ func (s *Retention) purge(ctx context.Context) error {
 		if read++; read%restEvery == 0 {
 			time.Sleep(time.Millisecond)
 		}
-		ids, absent := registry.Blobs(r, s.Country)
+		ids, absent := registry.Blobs(r, s.Cluster.Origin().Country)
 		for _, id := range ids {
-			if !wanted[id] && !absent && h == nil && !s.Blobs.Has(id) { // an edge post leaves photos at its home
+			if !wanted[id] && !absent && h == nil && !s.Cluster.Blobs.Has(id) { // an edge post leaves photos at its home
 				missing = append(missing, id)
 			}
 			wanted[id] = true
@@ -52,16 +52,16 @@ func (s *Retention) purge(ctx context.Context) error {
 			wanted[f.Photo] = true
 		}
 	}
-	s.Blobs.Want(missing...)
-	s.Blobs.Forgo(slices.DeleteFunc(asked, func(id watchlist.BlobID) bool { return wanted[id] })...)
-	dropped, err := s.Blobs.Keep(ctx, func(id watchlist.BlobID) bool { return wanted[id] })
+	s.Cluster.Blobs.Want(missing...)
+	s.Cluster.Blobs.Forgo(slices.DeleteFunc(asked, func(id watchlist.BlobID) bool { return wanted[id] })...)
+	dropped, err := s.Cluster.Blobs.Keep(ctx, func(id watchlist.BlobID) bool { return wanted[id] })
 	if dropped > 0 {
 		s.Log.Info("photos that no record names were deleted", "event", "photos_deleted", "count", dropped)
 	}
 	if err != nil {
 		return err
 	}
-	last, err := s.lastErasure(s.Now().Add(-s.Traces).UnixMilli())
+	last, err := s.lastErasure(s.Cluster.Now().Add(-s.Traces).UnixMilli())
 	if err != nil {
 		return err
 	}
@@ -83,23 +83,23 @@ func (s *Retention) purge(ctx context.Context) error {
 // mustPurge reports whether this is a removed edge post whose disk still holds part of the list. The machine may be in
 // other hands, so the purge does not wait for EraseEvery.
 func (s *Retention) mustPurge() bool {
-	h := s.Replica.FSM.Home()
+	h := s.Cluster.Replica.FSM.Home()
 	return h != nil && h.Removed && (s.emptied.Load() == 0 || s.computeWatermark() < s.emptied.Load())
 }
 
 // emptiedBy returns a raft index by which a removed edge post had deleted its list, or 0 while it is still deleting.
 func (s *Retention) emptiedBy() uint64 {
-	if len(s.Replica.FSM.Received()) > 0 {
+	if len(s.Cluster.Replica.FSM.Received()) > 0 {
 		return 0
 	}
-	s.emptied.CompareAndSwap(0, s.Replica.FSM.Applied())
+	s.emptied.CompareAndSwap(0, s.Cluster.Replica.FSM.Applied())
 	return s.emptied.Load()
 }
 
 // lastErasure returns the raft index of the newest erasure up to the given time, or 0.
 func (s *Retention) lastErasure(by int64) (last uint64, err error) {
 	for after := ""; ; {
-		list, next, err := s.Replica.Registry.Erasures(after, 1000)
+		list, next, err := s.Cluster.Registry().Erasures(after, 1000)
 		if err != nil {
 			return 0, err
 		}
@@ -119,34 +119,34 @@ func (s *Retention) lastErasure(by int64) (last uint64, err error) {
 func (s *Retention) CompactLog(ctx context.Context, erased uint64) error {
 	s.Compacting.Lock()
 	defer s.Compacting.Unlock()
-	usual := s.Replica.Raft.ReloadableConfig()
+	usual := s.Cluster.Replica.Raft.ReloadableConfig()
 	short := usual
 	// Keep no more entries than were written since: on a quiet cluster the usual number takes months.
-	since := s.Replica.Raft.LastIndex() - min(erased, s.Replica.Raft.LastIndex())
+	since := s.Cluster.Replica.Raft.LastIndex() - min(erased, s.Cluster.Replica.Raft.LastIndex())
 	short.TrailingLogs = min(usual.TrailingLogs, maxTrailingLogs, since)
-	if s.Replica.FSM.Home() != nil {
+	if s.Cluster.Replica.FSM.Home() != nil {
 		// An edge post has no followers, and writes so little that a log file with any entries left would stay for months.
 		short.TrailingLogs = 0
 	}
-	if err := s.Replica.Raft.ReloadConfig(short); err != nil {
+	if err := s.Cluster.Replica.Raft.ReloadConfig(short); err != nil {
 		return fmt.Errorf("shortening the log: %w", err)
 	}
-	err := s.Replica.TakeSnapshot(ctx)
+	err := s.Cluster.Replica.TakeSnapshot(ctx)
 	if errors.Is(err, raft.ErrNothingNewToSnapshot) {
 		err = nil
 	}
-	if err = errors.Join(err, s.Replica.Raft.ReloadConfig(usual)); err != nil {
+	if err = errors.Join(err, s.Cluster.Replica.Raft.ReloadConfig(usual)); err != nil {
 		return fmt.Errorf("shortening the log: %w", err)
 	}
-	if err := s.Replica.VerifySnapshot(ctx); err != nil {
+	if err := s.Cluster.Replica.VerifySnapshot(ctx); err != nil {
 		return err // the older snapshots are still needed
 	}
-	list, err := s.Replica.Snapshots.List()
+	list, err := s.Cluster.Replica.Snapshots.List()
 	if err != nil || len(list) == 0 || list[0].Index < erased { // nothing newer was written
 		return err // raft says what it was doing
 	}
 	for _, old := range list[1:] {
-		if err := s.Replica.Snapshots.Remove(old.ID); err != nil {
+		if err := s.Cluster.Replica.Snapshots.Remove(old.ID); err != nil {
 			return fmt.Errorf("dropping an old snapshot: %w", err)
 		}
 	}
@@ -174,15 +174,15 @@ type cachedWatermark struct {
 }
 
 func (s *Retention) computeWatermark() uint64 {
-	first, err := s.Replica.Log.Oldest()
-	if err != nil || s.Dir.Quarantined(s.Dir.Raft()) || s.Dir.Quarantined(s.Dir.Registry()) {
+	first, err := s.Cluster.Replica.Log.Oldest()
+	if err != nil || s.Cluster.Dir.Quarantined(s.Cluster.Dir.Raft()) || s.Cluster.Dir.Quarantined(s.Cluster.Dir.Registry()) {
 		return 0
 	}
-	at := s.Replica.FSM.Applied()
+	at := s.Cluster.Replica.FSM.Applied()
 	if first > 0 {
 		at = min(at, first-1)
 	}
-	if list, err := s.Replica.Snapshots.List(); err == nil && len(list) > 0 {
+	if list, err := s.Cluster.Replica.Snapshots.List(); err == nil && len(list) > 0 {
 		at = min(at, list[len(list)-1].Index)
 	}
 	if s.Forget != nil {

@@ -7,32 +7,20 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/cluster/replica"
-	"vigie/cluster/store/blob"
-	"vigie/cluster/store/datadir"
+	"vigie/cluster"
 	"vigie/node/audit"
 	"vigie/node/audit/evidence"
 	"vigie/node/list"
-	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // Retention erases records and purges their traces. Set every exported field first; it is then safe for concurrent use.
 type Retention struct {
-	Self        watchlist.NodeID
-	Country     watchlist.Country
+	Cluster     *cluster.Node
 	Log         *slog.Logger
-	Dir         datadir.Layout
-	Replica     *replica.Replica
-	Blobs       *blob.Store
 	Audit       *audit.Log
 	AuditCopies *evidence.TrailStore
 	Provisional *list.Provisional
-	// Propose, Stamp and Now are those of cluster.Node.
-	Propose func(context.Context, command.Envelope) (command.Result, error)
-	Stamp   func() watchlist.ListStamp
-	Now     func() time.Time
-	// The durations and Forget, which may be nil, are those of cluster.Config.
+	// The durations and Forget, which may be nil, are those of node.Options.
 	Retention, Traces, EraseEvery, AuditKept time.Duration
 	Forget                                   func(ctx context.Context, index uint64) error
 

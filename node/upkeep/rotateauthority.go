@@ -37,11 +37,11 @@ func (s *Rotation) Authority() (AuthorityStatus, error) {
 	if known.Next == nil {
 		return out, nil
 	}
-	setup, err := registry.Cluster.Get(s.Replica.Registry)
+	setup, err := registry.Cluster.Get(s.Cluster.Registry())
 	if err != nil {
 		return out, fmt.Errorf("reading the cluster setup: %w", err)
 	}
-	members, err := s.Replica.Registry.Members()
+	members, err := s.Cluster.Registry().Members()
 	if err != nil {
 		return out, fmt.Errorf("reading the member list: %w", err)
 	}
@@ -60,14 +60,14 @@ func (s *Rotation) Vouches(cert *x509.Certificate) bool {
 // for, and a later call can add more. It fails with watchlist.ErrRotating if the call would change nothing or the
 // cluster key is being rotated.
 func (s *Rotation) RotateAuthority(ctx context.Context, absent []watchlist.NodeID) error {
-	if err := s.Linearizable(ctx); err != nil {
+	if err := s.Cluster.Linearizable(ctx); err != nil {
 		return err
 	}
-	setup, err := registry.Cluster.Get(s.Replica.Registry)
+	setup, err := registry.Cluster.Get(s.Cluster.Registry())
 	if err != nil {
 		return fmt.Errorf("reading the cluster setup: %w", err)
 	}
-	if s.ClockBad() {
+	if s.Cluster.Clock.IsWrong() {
 		return transport.ErrClock
 	}
 	put := command.AuthorityPut{Cert: setup.NextCert, Key: setup.NextKey, Beside: setup.CAKey}
@@ -76,7 +76,7 @@ func (s *Rotation) RotateAuthority(ctx context.Context, absent []watchlist.NodeI
 		if !s.ID.ClusterKey.Current(setup.CAKey) {
 			return watchlist.ErrRotating
 		}
-		next, err := pki.NewAuthority(s.ID.Cluster, s.Now())
+		next, err := pki.NewAuthority(s.ID.Cluster, s.Cluster.Now())
 		if err != nil {
 			return err
 		}
@@ -98,10 +98,10 @@ func (s *Rotation) RotateAuthority(ctx context.Context, absent []watchlist.NodeI
 // watchlist.ErrRotating while an awaited member still has an old certificate, and with watchlist.ErrNotFound if no
 // rotation is under way.
 func (s *Rotation) DropAuthority(ctx context.Context) error {
-	if err := s.Linearizable(ctx); err != nil {
+	if err := s.Cluster.Linearizable(ctx); err != nil {
 		return err
 	}
-	setup, err := registry.Cluster.Get(s.Replica.Registry)
+	setup, err := registry.Cluster.Get(s.Cluster.Registry())
 	if err != nil {
 		return fmt.Errorf("reading the cluster setup: %w", err)
 	}
@@ -114,7 +114,7 @@ func (s *Rotation) DropAuthority(ctx context.Context) error {
 // proposeRotationStep proposes a step and waits until it is applied. A step is refused while an earlier step is
 // incomplete.
 func (s *Rotation) proposeRotationStep(ctx context.Context, step command.Body) error {
-	res, err := s.Propose(ctx, command.New(replica.NodeActor, step))
+	res, err := s.Cluster.Propose(ctx, command.New(replica.NodeActor, step))
 	if err == nil && res.Code == command.Conflict {
 		err = watchlist.ErrRotating
 	} else if err == nil && res.Code != command.OK {
@@ -123,7 +123,7 @@ func (s *Rotation) proposeRotationStep(ctx context.Context, step command.Body) e
 	if err != nil {
 		return err
 	}
-	if err := s.Replica.FSM.WaitApplied(ctx, res.Index); err != nil {
+	if err := s.Cluster.WaitIndex(ctx, res.Index); err != nil {
 		return err
 	}
 	return s.learnAuthorities()
@@ -133,8 +133,8 @@ func (s *Rotation) proposeRotationStep(ctx context.Context, step command.Body) e
 func (s *Rotation) learnAuthorities() error {
 	s.ID.Mu.Lock()
 	defer s.ID.Mu.Unlock()
-	setup, err := registry.Cluster.Get(s.Replica.Registry)
-	if errors.Is(err, watchlist.ErrNotFound) || s.Behind() {
+	setup, err := registry.Cluster.Get(s.Cluster.Registry())
+	if errors.Is(err, watchlist.ErrNotFound) || s.Cluster.Directory.IsBehind() {
 		return nil // the setup that a member sent is newer than the registry
 	} else if err != nil {
 		return fmt.Errorf("reading the cluster setup: %w", err)
@@ -145,7 +145,7 @@ func (s *Rotation) learnAuthorities() error {
 	}
 	s.Log.Info("the cluster's authorities have changed",
 		"event", "authority", "certificate", command.AuthorityName(setup.CACert), "next", len(setup.NextCert) > 0)
-	return s.ID.SaveSetup(s.Dir, setup)
+	return s.ID.SaveSetup(s.Cluster.Dir, setup)
 }
 
 // FollowAuthority takes this node's next step in a rotation of the authority.
@@ -154,10 +154,10 @@ func (s *Rotation) FollowAuthority(ctx context.Context) error {
 		return err
 	}
 	known := s.ID.Authorities()
-	if known.Next == nil || s.Behind() {
+	if known.Next == nil || s.Cluster.Directory.IsBehind() {
 		return s.ensureCertificate()
 	}
-	self, err := s.Replica.Registry.Member(s.ID.Node)
+	self, err := s.Cluster.Registry().Member(s.ID.Node)
 	if err != nil {
 		return fmt.Errorf("reading this node's record: %w", err)
 	}
@@ -195,10 +195,10 @@ func (s *Rotation) switchCertificate(by *x509.Certificate) error {
 		s.ID.Mu.Unlock()
 		return nil
 	}
-	err := s.ID.Certify(s.Dir, s.ID.Key, by, s.Now())
+	err := s.ID.Certify(s.Cluster.Dir, s.ID.Key, by, s.Cluster.Now())
 	s.ID.Mu.Unlock()
 	if err == nil {
-		s.TLS.Renew()
+		s.Cluster.TLS.Renew()
 	}
 	return err
 }
@@ -230,7 +230,7 @@ func (s *Rotation) answerAuthority(req authorityRequest) (out AuthorityReply, er
 	if err != nil {
 		return out, err
 	}
-	if out.Roster, err = s.Roster(); err != nil {
+	if out.Roster, err = s.Cluster.Directory.Members(); err != nil {
 		return out, err
 	}
 	pin := pki.RequestSPKI(csr)
@@ -253,10 +253,10 @@ func (s *Rotation) FindAuthority(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	client, done := s.TLS.PinnedClient()
+	client, done := s.Cluster.TLS.PinnedClient()
 	defer done()
 	var errs []error
-	for _, m := range s.Others() {
+	for _, m := range s.Cluster.Directory.Others() {
 		var got AuthorityReply
 		err := transport.Post(ctx, client, m.ID, PathAuthority, authorityRequest{csr}, &got)
 		if err == nil {
@@ -275,7 +275,7 @@ func (s *Rotation) FindAuthority(ctx context.Context) error {
 // AdoptAuthority adopts a member's answer if it is of this cluster and newer than this node's registry. A member that
 // was away itself may report an authority that has been dropped.
 func (s *Rotation) AdoptAuthority(got AuthorityReply) error {
-	if applied, _, _ := s.Replica.Registry.Position(); got.Roster.Index <= applied || s.ID.Authorities().Matches(&got.Setup) {
+	if applied, _, _ := s.Cluster.Registry().Position(); got.Roster.Index <= applied || s.ID.Authorities().Matches(&got.Setup) {
 		return errors.New("that member knows of no other authority than this node")
 	}
 	found := &datadir.Identity{NodeRecord: s.ID.NodeRecord, ClusterKey: s.ID.ClusterKey}
@@ -287,9 +287,9 @@ func (s *Rotation) AdoptAuthority(got AuthorityReply) error {
 	}
 	// The roster comes first. While the roster is newer than the registry, learnAuthorities does not go back to the
 	// registry's setup.
-	s.AdoptRoster(got.Roster)
+	s.Cluster.Directory.Adopt(got.Roster)
 	s.ID.Mu.Lock()
-	err := s.ID.SaveSetup(s.Dir, got.Setup)
+	err := s.ID.SaveSetup(s.Cluster.Dir, got.Setup)
 	s.ID.Mu.Unlock()
 	if err != nil {
 		return err

@@ -35,18 +35,18 @@ type keyOffer struct {
 // receives the new key before it is used, and the old key is destroyed once no member needs it. It fails with
 // watchlist.ErrRotating during another rotation, and with watchlist.ErrMemberAway if a member does not answer.
 func (s *Rotation) RotateClusterKey(ctx context.Context) error {
-	if leader := s.Replica.Leader(); leader == "" {
+	if leader := s.Cluster.Replica.Leader(); leader == "" {
 		return watchlist.ErrNoLeader
 	} else if leader != s.ID.Node {
-		return transport.ClassifyLeaderError(transport.Post(ctx, s.Net.Client(), leader, pathRotate, struct{}{}, nil))
+		return transport.ClassifyLeaderError(transport.Post(ctx, s.Cluster.Net.Client(), leader, pathRotate, struct{}{}, nil))
 	}
 	s.busy.Lock()
 	defer s.busy.Unlock()
-	term := s.Replica.Raft.CurrentTerm()
+	term := s.Cluster.Replica.Raft.CurrentTerm()
 	if s.ID.ClusterKey.Len() > 1 && s.ID.ClusterKey.Newest() {
 		return watchlist.ErrRotating
 	}
-	setup, err := registry.Cluster.Get(s.Replica.Registry)
+	setup, err := registry.Cluster.Get(s.Cluster.Registry())
 	if err != nil {
 		return fmt.Errorf("reading the cluster setup: %w", err)
 	}
@@ -69,11 +69,11 @@ func (s *Rotation) RotateClusterKey(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("sealing the authority key: %w", err)
 	}
-	if s.Replica.Raft.CurrentTerm() != term {
+	if s.Cluster.Replica.Raft.CurrentTerm() != term {
 		return watchlist.ErrNoLeader // another leader may have shared other keys
 	}
 	change := command.KeySwitch{CAKey: sealed, Holders: holders, Replaces: setup.CAKey}
-	res, err := s.Proposer.Apply(ctx, command.New(replica.NodeActor, change), nil)
+	res, err := s.Cluster.Proposer.Apply(ctx, command.New(replica.NodeActor, change), nil)
 	if err == nil && res.Code != command.OK {
 		err = fmt.Errorf("a node joined or the authority was replaced meanwhile; begin again (%s)", res.Code)
 	}
@@ -94,14 +94,14 @@ func (s *Rotation) shareKeys(ctx context.Context, next *seal.Key, present []byte
 	if err != nil {
 		return nil, err
 	}
-	members, err := s.Replica.Registry.Members()
+	members, err := s.Cluster.Registry().Members()
 	if err != nil {
 		return nil, fmt.Errorf("reading the member list: %w", err)
 	}
 	var holders []watchlist.NodeID
 	for _, m := range members {
 		if m.ID != s.ID.Node {
-			err := transport.Post(ctx, s.Net.Client(), m.ID, pathKeys, keyOffer{raw}, nil)
+			err := transport.Post(ctx, s.Cluster.Net.Client(), m.ID, pathKeys, keyOffer{raw}, nil)
 			if ce := (*transport.CallError)(nil); errors.As(err, &ce) {
 				err = fmt.Errorf("%w: %w", watchlist.ErrMemberAway, err)
 			}
@@ -116,7 +116,7 @@ func (s *Rotation) shareKeys(ctx context.Context, next *seal.Key, present []byte
 
 // saveClusterKeys stores a set of cluster keys and then uses it.
 func (s *Rotation) saveClusterKeys(k *seal.Key) error {
-	if err := k.Save(s.ClusterKeyFile); err != nil {
+	if err := k.Save(s.Cluster.Config.ClusterKeyFile); err != nil {
 		return err
 	}
 	s.ID.ClusterKey.Become(k)
@@ -124,7 +124,7 @@ func (s *Rotation) saveClusterKeys(k *seal.Key) error {
 }
 
 func (s *Rotation) serveRotate(w http.ResponseWriter, r *http.Request) {
-	if !s.Replica.Leads() {
+	if !s.Cluster.Leads() {
 		transport.Reply(w, nil, transport.ErrNotLeader)
 		return
 	}
@@ -162,8 +162,8 @@ func (s *Rotation) RunClusterKey(ctx context.Context) {
 // followClusterKey switches to the cluster key in force, which is the key that seals the authority's key in the
 // registry.
 func (s *Rotation) followClusterKey() error {
-	setup, err := registry.Cluster.Get(s.Replica.Registry)
-	if errors.Is(err, watchlist.ErrNotFound) || s.Behind() || err == nil && s.ID.ClusterKey.Current(setup.CAKey) {
+	setup, err := registry.Cluster.Get(s.Cluster.Registry())
+	if errors.Is(err, watchlist.ErrNotFound) || s.Cluster.Directory.IsBehind() || err == nil && s.ID.ClusterKey.Current(setup.CAKey) {
 		return nil
 	} else if err != nil {
 		return fmt.Errorf("reading the cluster setup: %w", err)
@@ -175,7 +175,7 @@ func (s *Rotation) followClusterKey() error {
 		return fmt.Errorf("the cluster's present key is not here: %w", err)
 	}
 	// The setup is saved first, because switching the key marks this step as done. The node's keys open both setups.
-	if err := s.ID.SaveSetup(s.Dir, setup); err != nil {
+	if err := s.ID.SaveSetup(s.Cluster.Dir, setup); err != nil {
 		return err
 	}
 	if err := s.saveClusterKeys(k); err != nil {
@@ -197,24 +197,24 @@ func (s *Rotation) retireClusterKey(ctx context.Context) error {
 		waits = append(waits, s.ID.Node)
 	}
 	quiet := last > 0
-	for _, m := range s.Others() {
-		p := s.Peer(m.ID)
-		if !p.Reachable || p.ClusterKey != s.ID.ClusterKey.Name() || p.OldKey {
+	for _, m := range s.Cluster.Directory.Others() {
+		p := s.Cluster.FindPeer(m.ID)
+		if !p.IsReachable || p.ClusterKey != s.ID.ClusterKey.Name() || p.HoldsOldKey {
 			waits = append(waits, m.ID)
 		}
-		quiet = quiet || p.Reachable && p.OldKey
+		quiet = quiet || p.IsReachable && p.HoldsOldKey
 	}
 	s.updateStatus(func(st *KeyStatus) { st.WaitsFor = waits })
-	if quiet && s.Replica.Leads() {
+	if quiet && s.Cluster.Leads() {
 		// Raft takes a snapshot only after a new command, so the leader proposes one without effect.
 		noop := command.New(replica.NodeActor, command.LevelPut{Version: 1})
-		if _, err := s.Proposer.Apply(ctx, noop, nil); err != nil {
+		if _, err := s.Cluster.Proposer.Apply(ctx, noop, nil); err != nil {
 			return err
 		}
 	}
 	if last > 0 {
 		s.cleanRuns = 0
-		return s.CompactLog(ctx, last)
+		return s.Retention.CompactLog(ctx, last)
 	}
 	if len(waits) > 0 {
 		s.cleanRuns = 0
@@ -239,17 +239,17 @@ func (s *Rotation) retireClusterKey(ctx context.Context) error {
 
 // lastUnderOldKey returns the highest raft index that this node's log or snapshots hold under an earlier key, or 0.
 func (s *Rotation) lastUnderOldKey() (last uint64, err error) {
-	from, err := s.Replica.Log.FirstIndex()
+	from, err := s.Cluster.Replica.Log.FirstIndex()
 	if err != nil {
 		return 0, fmt.Errorf("reading the raft log: %w", err)
 	}
-	to, err := s.Replica.Log.LastIndex()
+	to, err := s.Cluster.Replica.Log.LastIndex()
 	if err != nil {
 		return 0, fmt.Errorf("reading the raft log: %w", err)
 	}
 	for i := max(from, 1); i <= to; i++ {
 		var e raft.Log
-		if err := s.Replica.Log.GetLog(i, &e); errors.Is(err, raft.ErrLogNotFound) {
+		if err := s.Cluster.Replica.Log.GetLog(i, &e); errors.Is(err, raft.ErrLogNotFound) {
 			continue // compacted meanwhile
 		} else if err != nil {
 			return 0, fmt.Errorf("reading the raft log: %w", err)
@@ -262,12 +262,12 @@ func (s *Rotation) lastUnderOldKey() (last uint64, err error) {
 	if err != nil {
 		return 0, err
 	}
-	list, err := s.Replica.Snapshots.List()
+	list, err := s.Cluster.Replica.Snapshots.List()
 	if err != nil {
 		return 0, fmt.Errorf("listing snapshots: %w", err)
 	}
 	for _, meta := range slices.Backward(list) {
-		_, rc, err := s.Replica.Snapshots.Open(meta.ID)
+		_, rc, err := s.Cluster.Replica.Snapshots.Open(meta.ID)
 		if err != nil {
 			return 0, fmt.Errorf("opening a snapshot: %w", err)
 		}

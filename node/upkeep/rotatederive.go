@@ -19,7 +19,7 @@ func (s *Rotation) DeriveKeys(purpose string) ([][]byte, error) {
 	if len(setup.NextKey) > 0 {
 		sealed = append(sealed, setup.NextKey)
 	}
-	if len(setup.FormerKey) > 0 && s.Now().Sub(time.UnixMilli(setup.ChangedAt)) < formerKeyLife {
+	if len(setup.FormerKey) > 0 && s.Cluster.Now().Sub(time.UnixMilli(setup.ChangedAt)) < formerKeyLife {
 		sealed = append(sealed, setup.FormerKey)
 	}
 	var out [][]byte

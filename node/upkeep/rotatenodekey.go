@@ -22,7 +22,7 @@ func (s *Rotation) RotateNodeKey() error {
 		return err
 	}
 	// The file is written first, so that data under the new key can be opened after a crash.
-	if err := next.Save(s.NodeKeyFile); err != nil {
+	if err := next.Save(s.Cluster.Config.NodeKeyFile); err != nil {
 		return err
 	}
 	s.ID.NodeKey.Become(next)
@@ -59,7 +59,7 @@ func (s *Rotation) reseal(ctx context.Context) error {
 	if err := s.resealIdentity(); err != nil {
 		return err
 	}
-	if err := s.Replica.Registry.Reseal(ctx, key.Current, done); err != nil {
+	if err := s.Cluster.Registry().Reseal(ctx, key.Current, done); err != nil {
 		return err
 	}
 	if err := s.Provisional.Reseal(); err != nil {
@@ -74,7 +74,7 @@ func (s *Rotation) reseal(ctx context.Context) error {
 	if err := s.Attachments.Reseal(); err != nil {
 		return fmt.Errorf("sealing the attachments of referrals anew: %w", err)
 	}
-	if err := s.Blobs.Reseal(ctx, key.Current, done); err != nil {
+	if err := s.Cluster.Blobs.Reseal(ctx, key.Current, done); err != nil {
 		return err
 	}
 	if s.Resealed != nil {
@@ -96,7 +96,7 @@ func (s *Rotation) reseal(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := alone.Save(s.NodeKeyFile); err != nil {
+	if err := alone.Save(s.Cluster.Config.NodeKeyFile); err != nil {
 		return err
 	}
 	key.Become(alone)
@@ -108,5 +108,5 @@ func (s *Rotation) reseal(ctx context.Context) error {
 func (s *Rotation) resealIdentity() error {
 	s.ID.Mu.Lock()
 	defer s.ID.Mu.Unlock()
-	return s.ID.SaveTLSKeys(s.Dir)
+	return s.ID.SaveTLSKeys(s.Cluster.Dir)
 }

@@ -31,7 +31,7 @@ func (s *Rotation) RotateTLSKey() error {
 	s.ID.Mu.Lock()
 	defer s.ID.Mu.Unlock()
 	// The current key may be stored only in NextKeyFile, which is overwritten below; see useNextKey.
-	if err := s.ID.SaveTLSKeys(s.Dir); err != nil {
+	if err := s.ID.SaveTLSKeys(s.Cluster.Dir); err != nil {
 		return err
 	}
 	// The file is written first, because the members may know the key by the next start.
@@ -39,7 +39,7 @@ func (s *Rotation) RotateTLSKey() error {
 	if err != nil {
 		return err
 	}
-	if err := durable.WriteFile(s.Dir.IdentityFile(datadir.NextKeyFile), sealed, 0o600); err != nil {
+	if err := durable.WriteFile(s.Cluster.Dir.IdentityFile(datadir.NextKeyFile), sealed, 0o600); err != nil {
 		return err
 	}
 	s.ID.NextKey = key
@@ -48,7 +48,7 @@ func (s *Rotation) RotateTLSKey() error {
 
 // RunCertificate advances rotations of the authority and of this node's TLS key, until ctx ends.
 func (s *Rotation) RunCertificate(ctx context.Context) {
-	if s.TLS == nil {
+	if s.Cluster.TLS == nil {
 		return
 	}
 	tick := time.NewTicker(keysEvery)
@@ -66,7 +66,7 @@ func (s *Rotation) RunCertificate(ctx context.Context) {
 
 // followTLSKey takes the next step after RotateTLSKey: publish the new key, switch to it, and withdraw the old key.
 func (s *Rotation) followTLSKey(ctx context.Context) error {
-	self, err := s.Replica.Registry.Member(s.ID.Node)
+	self, err := s.Cluster.Registry().Member(s.ID.Node)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return nil // not yet a member, or removed
 	} else if err != nil {
@@ -82,7 +82,7 @@ func (s *Rotation) followTLSKey(ctx context.Context) error {
 		return nil
 	case next == "":
 		// The new key is in use. The old key stays pinned while connections that were opened with it remain.
-		if s.TLS.Stale() > 0 {
+		if s.Cluster.TLS.Stale() > 0 {
 			return nil
 		}
 		if err := s.publishKeys(ctx, func(k *command.MemberKeys) { k.SPKI, k.NextSPKI = present, "" }); err != nil {
@@ -95,11 +95,11 @@ func (s *Rotation) followTLSKey(ctx context.Context) error {
 		return s.publishKeys(ctx, func(k *command.MemberKeys) { k.NextSPKI = next })
 	}
 	if s.publishedAt == 0 {
-		s.publishedAt, _, _ = s.Replica.Registry.Position()
+		s.publishedAt, _, _ = s.Cluster.Registry().Position()
 	}
 	var waits []watchlist.NodeID
-	for _, m := range s.Others() {
-		if s.Peer(m.ID).Applied < s.publishedAt {
+	for _, m := range s.Cluster.Directory.Others() {
+		if s.Cluster.FindPeer(m.ID).Applied < s.publishedAt {
 			waits = append(waits, m.ID)
 		}
 	}
@@ -115,11 +115,11 @@ func (s *Rotation) useNextKey() error {
 	err := func() error {
 		s.ID.Mu.Lock()
 		defer s.ID.Mu.Unlock()
-		if err := s.ID.Certify(s.Dir, s.ID.NextKey, s.ID.Authorities().Issuer(s.ID.Cert), s.Now()); err != nil {
+		if err := s.ID.Certify(s.Cluster.Dir, s.ID.NextKey, s.ID.Authorities().Issuer(s.ID.Cert), s.Cluster.Now()); err != nil {
 			return err
 		}
 		s.ID.NextKey = nil
-		if err := s.ID.SaveTLSKeys(s.Dir); err != nil { // a start still finds the key in NextKeyFile
+		if err := s.ID.SaveTLSKeys(s.Cluster.Dir); err != nil { // a start still finds the key in NextKeyFile
 			s.Log.Warn("the node's TLS key could not be put in its place; it stays in the file of the next one", "error", err)
 		}
 		return nil
@@ -128,7 +128,7 @@ func (s *Rotation) useNextKey() error {
 		return err
 	}
 	s.publishedAt = 0
-	s.TLS.Renew()
+	s.Cluster.TLS.Renew()
 	s.Log.Info("this node's TLS key was replaced", "event", "tls_key")
 	return nil
 }
@@ -147,21 +147,21 @@ func (s *Rotation) ownPins() (present, next string, err error) {
 
 // publishKeys changes the keys in this node's member record and waits until the change is applied.
 func (s *Rotation) publishKeys(ctx context.Context, change func(*command.MemberKeys)) error {
-	if err := s.Linearizable(ctx); err != nil {
+	if err := s.Cluster.Linearizable(ctx); err != nil {
 		return err
 	}
-	m, err := s.Replica.Registry.Member(s.ID.Node)
+	m, err := s.Cluster.Registry().Member(s.ID.Node)
 	if err != nil {
 		return fmt.Errorf("reading this node's record: %w", err)
 	}
 	keys := command.MemberKeys{ID: m.ID, SPKI: m.SPKI, NextSPKI: m.NextSPKI, Trusts: m.Trusts, Issuer: m.Issuer}
 	change(&keys)
-	res, err := s.Propose(ctx, command.New(replica.NodeActor, keys))
+	res, err := s.Cluster.Propose(ctx, command.New(replica.NodeActor, keys))
 	if err == nil && res.Code != command.OK {
 		err = errors.New("recording this node's keys: " + string(res.Code))
 	}
 	if err != nil {
 		return err
 	}
-	return s.Replica.FSM.WaitApplied(ctx, res.Index)
+	return s.Cluster.WaitIndex(ctx, res.Index)
 }

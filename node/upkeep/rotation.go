@@ -8,11 +8,9 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/cluster"
 	"vigie/cluster/member/transport"
 	"vigie/cluster/registry"
-	"vigie/cluster/replica"
-	"vigie/cluster/seam"
-	"vigie/cluster/store/blob"
 	"vigie/cluster/store/datadir"
 	"vigie/node/audit"
 	"vigie/node/audit/evidence"
@@ -20,7 +18,6 @@ import (
 	"vigie/node/list"
 	"vigie/node/stop"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // The routes of this package. PathAuthority is on the join plane, because its callers have no valid certificate.
@@ -53,51 +50,22 @@ type KeyStatus struct {
 	Unaware  []watchlist.NodeID
 }
 
-// Peer is what a member last reported about itself.
-type Peer struct {
-	// Reachable is true if the member answered the last poll.
-	Reachable bool
-	Applied   uint64
-	// ClusterKey names the key that the member seals with, and OldKey is its Service.HoldsOldKey.
-	ClusterKey string
-	OldKey     bool
-}
-
 // Rotation rotates keys and the authority. Set every exported field first; it is then safe for concurrent use.
 type Rotation struct {
-	Log          *slog.Logger
-	Dir          datadir.Layout
-	ID           *datadir.Identity
-	Replica      *replica.Replica
-	Proposer     *replica.Proposer
-	Blobs        *blob.Store
+	Cluster *cluster.Node
+	// Log and ID are the Cluster's.
+	Log *slog.Logger
+	ID  *datadir.Identity
+	// Retention rids the raft log and the snapshots of an earlier cluster key.
+	Retention    *Retention
 	Audit        *audit.Log
 	AuditCopies  *evidence.TrailStore
 	Provisional  *list.Provisional
 	Attachments  *stop.Store
 	PhotoCopies  *upstream.PhotoStore
 	RecordCopies *stop.RecordCopies
-	Net          seam.Callers
-	// TLS is nil in a simulation.
-	TLS *transport.Transport
-	// The key files and Resealed, which may be nil, are those of cluster.Config.
-	NodeKeyFile, ClusterKeyFile string
-	Resealed                    func(context.Context) error
-	// Propose, Linearizable and Now are those of cluster.Node.
-	Propose      func(context.Context, command.Envelope) (command.Result, error)
-	Linearizable func(context.Context) error
-	Now          func() time.Time
-	// ClockBad reports whether this node's clock is known to be wrong.
-	ClockBad func() bool
-	// CompactLog removes everything up to a raft index from the log and the snapshots.
-	CompactLog func(ctx context.Context, index uint64) error
-	// Roster returns the newest known member list, and Others that list without this node. AdoptRoster offers a
-	// list from a peer. Behind reports whether such a list is newer than this node's registry.
-	Roster      func() (datadir.Roster, error)
-	Others      func() []watchlist.Member
-	AdoptRoster func(datadir.Roster)
-	Behind      func() bool
-	Peer        func(watchlist.NodeID) Peer
+	// Resealed, which may be nil, is that of node.Options.
+	Resealed func(context.Context) error
 
 	busy        sync.Mutex  // held while a key is made or replaced
 	oldKey      atomic.Bool // see HoldsOldKey
@@ -134,7 +102,7 @@ func (s *Rotation) Keys() KeyStatus {
 	st.Renaming = st.Renaming || s.ID.NextKey != nil
 	st.Resealing, st.Retiring = s.ID.NodeKey.Len() > 1, s.ID.ClusterKey.Len() > 1
 	key := s.ID.ClusterKey
-	if setup, err := registry.Cluster.Get(s.Replica.Registry); err == nil && !key.Newest() && key.Current(setup.CAKey) {
+	if setup, err := registry.Cluster.Get(s.Cluster.Registry()); err == nil && !key.Newest() && key.Current(setup.CAKey) {
 		st.Retiring = false // the next key was shared but never used, because a member did not take it
 	}
 	return st

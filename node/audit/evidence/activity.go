@@ -37,7 +37,7 @@ type NodeActivity struct {
 func (s *Service) CountActivity(ctx context.Context, since int64) ([]NodeActivity, error) {
 	ctx, cancel := context.WithTimeout(ctx, checkpointTimeout)
 	defer cancel()
-	others := s.Others()
+	others := s.Cluster.Directory.Others()
 	out := make([]NodeActivity, len(others)+1)
 	var wg sync.WaitGroup
 	for i, m := range others {
@@ -54,7 +54,7 @@ func (s *Service) CountActivity(ctx context.Context, since int64) ([]NodeActivit
 		}
 	}
 	// A node that was removed before its first checkpoint is known only as a former member.
-	former, errFormer := registry.FormerLogs.Get(s.Replica.Registry)
+	former, errFormer := registry.FormerLogs.Get(s.Cluster.Registry())
 	for _, log := range former {
 		if log.Until >= since && !slices.ContainsFunc(out, func(a NodeActivity) bool { return a.Node == log.Node }) {
 			out = append(out, NodeActivity{Node: log.Node, Missing: "removed"})
@@ -64,22 +64,22 @@ func (s *Service) CountActivity(ctx context.Context, since int64) ([]NodeActivit
 }
 
 func (s *Service) askActivity(ctx context.Context, member watchlist.NodeID, since int64) (out NodeActivity) {
-	if err := transport.PostLimit(ctx, s.Net.Client(), member, pathActivity, since, &out, maxLongReply); err != nil {
+	if err := transport.PostLimit(ctx, s.Cluster.Net.Client(), member, pathActivity, since, &out, maxLongReply); err != nil {
 		return NodeActivity{Node: member, Missing: "unreachable"}
 	}
 	return out
 }
 
 func (s *Service) countOwnActivity(ctx context.Context, since int64) NodeActivity {
-	hours, err := s.findState(s.Self).hours.countSince(ctx, s.Audit, since)
+	hours, err := s.findState(s.Cluster.ID()).hours.countSince(ctx, s.Audit, since)
 	if err == nil {
 		err = s.checkLogCovers(since)
 	}
 	if err != nil {
 		s.Log.Warn("the audit log's recent searches could not all be counted", "error", err)
-		return NodeActivity{Node: s.Self, Hours: hours, Missing: "log_incomplete"}
+		return NodeActivity{Node: s.Cluster.ID(), Hours: hours, Missing: "log_incomplete"}
 	}
-	return NodeActivity{Node: s.Self, Hours: hours}
+	return NodeActivity{Node: s.Cluster.ID(), Hours: hours}
 }
 
 // checkLogCovers fails if the log begins after since although this node had logged events shortly before, as after a lost disk.
@@ -88,7 +88,7 @@ func (s *Service) checkLogCovers(since int64) error {
 	if err != nil || len(first) > 0 && first[0].Time <= since {
 		return err
 	}
-	g, err := s.readLedger(s.Self)
+	g, err := s.readLedger(s.Cluster.ID())
 	for _, end := range slices.Concat(g.replaced, g.ends) {
 		precedesLog := len(first) == 0 || end.time < first[0].Time
 		if precedesLog && end.time >= since-checkpointEvery.Milliseconds() {

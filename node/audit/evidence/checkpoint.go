@@ -61,7 +61,7 @@ func (s *Service) Run(ctx context.Context) {
 	tasks.Go(func() { s.keepIndexes(ctx) })
 	for wait := firstCheckpoint; transport.Pause(ctx, wait); wait = checkpointEvery {
 		for _, log := range s.listHeldLogs() {
-			isRestored := log.copy == nil && log.id != s.Self
+			isRestored := log.copy == nil && log.id != s.Cluster.ID()
 			if isRestored || !s.isInCharge(log) {
 				continue
 			}
@@ -105,7 +105,7 @@ func (s *Service) advanceCheckpoints(ctx context.Context, log heldLog, upTo uint
 	state := s.findState(log.id)
 	state.checkpointing.Lock()
 	defer state.checkpointing.Unlock()
-	last, err := s.Replica.Registry.LastCheckpoint(log.id)
+	last, err := s.Cluster.Registry().LastCheckpoint(log.id)
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return nil, err
 	}
@@ -120,7 +120,7 @@ func (s *Service) advanceCheckpoints(ctx context.Context, log heldLog, upTo uint
 	p := &c.Checkpoint
 	canWait := p.Root == nil && !all && p.Last >= upTo && p.Last-p.First+1 < checkpointPage && len(c.Tallies) < watchlist.MaxTallies
 	if p.Last == 0 || canWait {
-		index, _ := s.Replica.FSM.Stamp()
+		index, _ := s.Cluster.Replica.FSM.Stamp()
 		return &CheckpointReply{Index: index, After: last.Number, Since: c.Tallies}, nil
 	}
 	s.Trails.Hurry() // A copy that ends within a checkpoint cannot use it.
@@ -128,13 +128,13 @@ func (s *Service) advanceCheckpoints(ctx context.Context, log heldLog, upTo uint
 		if p.Root, p.Head, err = log.HashRange(p.First, p.Last); err != nil {
 			return nil, err
 		}
-		if !s.Replica.HasOtherVoter() {
+		if !s.Cluster.Replica.HasOtherVoter() {
 			_ = log.KeepLeaves(p) // A full disk must not keep evidence back.
 		}
 	}
-	r, err := s.Propose(ctx, command.New(string(s.Self), c))
+	r, err := s.Cluster.Propose(ctx, command.New(string(s.Cluster.ID()), c))
 	if err == nil {
-		err = s.Replica.FSM.WaitApplied(ctx, r.Index)
+		err = s.Cluster.WaitIndex(ctx, r.Index)
 	}
 	switch {
 	case err != nil || r.Code == command.OK:
@@ -150,7 +150,7 @@ func (s *Service) nextCheckpoint(log heldLog, last watchlist.AuditCheckpoint, up
 	if log.copy != nil {
 		return s.nextCopyCheckpoint(log, last, upTo)
 	}
-	if log.id == s.Self {
+	if log.id == s.Cluster.ID() {
 		c.Post = s.Post
 	}
 	from := func(first uint64) ([]watchlist.AuditEvent, error) {
@@ -240,7 +240,7 @@ func (s *Service) Searches(ctx context.Context) ([]watchlist.Tally, []Counted, e
 		for i, t := range tails {
 			logs[i] = t.log
 		}
-		sums, numbers, err := s.Replica.Registry.CountedUpTo(logs)
+		sums, numbers, err := s.Cluster.Registry().CountedUpTo(logs)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -266,7 +266,7 @@ func (s *Service) Searches(ctx context.Context) ([]watchlist.Tally, []Counted, e
 func (s *Service) CountSearches(ctx context.Context, all bool) ([]Counted, error) {
 	ctx, cancel := context.WithTimeout(ctx, checkpointTimeout)
 	defer cancel()
-	others := s.Others()
+	others := s.Cluster.Directory.Others()
 	out := make([]Counted, len(others)+1)
 	var wg sync.WaitGroup
 	ask := func(i int, id watchlist.NodeID, count func() (CheckpointReply, error)) {
@@ -274,7 +274,7 @@ func (s *Service) CountSearches(ctx context.Context, all bool) ([]Counted, error
 		wg.Go(func() {
 			r, err := count()
 			if err == nil {
-				err = s.Replica.FSM.WaitApplied(ctx, r.Index)
+				err = s.Cluster.WaitIndex(ctx, r.Index)
 			}
 			out[i].Now, out[i].since, out[i].after = err == nil, r.Since, r.After
 			if err != nil && ctx.Err() == nil {
@@ -282,22 +282,22 @@ func (s *Service) CountSearches(ctx context.Context, all bool) ([]Counted, error
 			}
 		})
 	}
-	ask(0, s.Self, func() (CheckpointReply, error) { return s.Checkpoint(ctx, all) })
+	ask(0, s.Cluster.ID(), func() (CheckpointReply, error) { return s.Checkpoint(ctx, all) })
 	for i, m := range others {
 		ask(i+1, m.ID, func() (r CheckpointReply, err error) {
-			err = transport.Post(ctx, s.Net.Client(), m.ID, pathCheckpoint, checkpointRequest{All: all}, &r)
+			err = transport.Post(ctx, s.Cluster.Net.Client(), m.ID, pathCheckpoint, checkpointRequest{All: all}, &r)
 			return r, err
 		})
 	}
 	wg.Wait()
 	for i := range out {
-		p, err := s.Replica.Registry.LastCheckpoint(out[i].Node)
+		p, err := s.Cluster.Registry().LastCheckpoint(out[i].Node)
 		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 			return nil, err
 		}
 		out[i].Until = p.Until
 	}
-	posts, err := s.Replica.Registry.EdgePosts()
+	posts, err := s.Cluster.Registry().EdgePosts()
 	for _, p := range posts {
 		if p.JoinedAt > 0 && p.RemovedAt == 0 {
 			out = append(out, Counted{Node: watchlist.NodeID(p.Feed), Post: p.Name})

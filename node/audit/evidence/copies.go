@@ -41,7 +41,7 @@ func (s *Service) searchCopies(ctx context.Context, found []NodeEvidence, q inqu
 		if at >= 0 {
 			answer = &found[at]
 		}
-		isAnswered := answer != nil && !lacksEvents(*answer) && len(m.logs) == 1 && m.id != s.Self
+		isAnswered := answer != nil && !lacksEvents(*answer) && len(m.logs) == 1 && m.id != s.Cluster.ID()
 		if isAnswered || m.isGoneBefore(q.from) {
 			continue
 		}
@@ -83,7 +83,7 @@ func (s *Service) pickFromMachine(ctx context.Context, m *machine, answer *NodeE
 		if err != nil {
 			return nil, err
 		}
-		x.KeptBy, x.Name, x.Copy = s.Self, m.name, &CopyNote{Post: log.post}
+		x.KeptBy, x.Name, x.Copy = s.Cluster.ID(), m.name, &CopyNote{Post: log.post}
 		if i == len(m.logs)-1 {
 			x.Copy.LastEvent = log.copy.ReadTime(log.Count())
 		}
@@ -186,7 +186,7 @@ func (s *Service) proveCopies(ctx context.Context, excerpts []*excerpt) (out []N
 func (s *Service) hasQuorum(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, checkpointTimeout)
 	defer cancel()
-	return s.Linearizable(ctx) == nil
+	return s.Cluster.Linearizable(ctx) == nil
 }
 
 // coverPicks replicates checkpoints for the picked events, and ends the excerpt with the last event that this node can prove.

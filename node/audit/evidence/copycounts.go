@@ -49,14 +49,14 @@ func (s *Service) nextCopyCheckpoint(log heldLog, last watchlist.AuditCheckpoint
 	for i := range events {
 		p.Until = max(p.Until, events[i].Time) // One early date at the end must not hide the other events from a search.
 	}
-	known, err := registry.PostsOfNodes.GetOr(s.Replica.Registry, log.id, registry.NodePosts{Node: log.id})
+	known, err := registry.PostsOfNodes.GetOr(s.Cluster.Registry(), log.id, registry.NodePosts{Node: log.id})
 	c.Post = known.Post
 	return c, err
 }
 
 // countCopies adds the searches that only copies hold to what the members have counted, and says how far each edge post is counted.
 func (s *Service) countCopies(ctx context.Context, counted []Counted) (_ []Counted, tails []tail, _ error) {
-	posts, err := s.Replica.Registry.EdgePosts()
+	posts, err := s.Cluster.Registry().EdgePosts()
 	if err != nil {
 		return nil, nil, err
 	}
@@ -76,7 +76,7 @@ func (s *Service) countCopies(ctx context.Context, counted []Counted) (_ []Count
 			} else if r, err := s.checkpointLog(ctx, log, false); err == nil {
 				tails = append(tails, tail{machine: m.id, log: log.id, CheckpointReply: r})
 			} else {
-				last, _ := s.Replica.Registry.LastCheckpoint(log.id) // Without one, nothing is counted.
+				last, _ := s.Cluster.Registry().LastCheckpoint(log.id) // Without one, nothing is counted.
 				until, isCurrent = last.Until, false
 			}
 		}

@@ -25,7 +25,7 @@ type FormerLog struct {
 
 // FormerLogs lists the logs of former members. Those of which this node has a copy come first, from the newest to the oldest.
 func (s *Service) FormerLogs() ([]FormerLog, error) {
-	known, err := registry.FormerLogs.Get(s.Replica.Registry)
+	known, err := registry.FormerLogs.Get(s.Cluster.Registry())
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +75,7 @@ func (s *Service) searchHeld(ctx context.Context, q inquiry) (NodeEvidence, erro
 				found = got
 			}
 		}
-		found.KeptBy, found.Name = s.Self, l.Name
+		found.KeptBy, found.Name = s.Cluster.ID(), l.Name
 		if q.until == 0 || q.until > min(l.Backup, l.Until) {
 			found.LostFrom, found.LostUntil = l.Backup, l.Until
 		}
@@ -91,7 +91,7 @@ func (s *Service) searchHeld(ctx context.Context, q inquiry) (NodeEvidence, erro
 // node did not live to make it.
 func (s *Service) searchEarlier(ctx context.Context, l *FormerLog, q inquiry) (NodeEvidence, error) {
 	old := heldLog{Log: l.Log, id: l.Node}
-	if last, err := s.Replica.Registry.LastCheckpoint(l.Node); err != nil || last.Last < l.Log.Count() {
+	if last, err := s.Cluster.Registry().LastCheckpoint(l.Node); err != nil || last.Last < l.Log.Count() {
 		ctx, cancel := context.WithTimeout(ctx, checkpointTimeout)
 		defer cancel()
 		if _, err := s.checkpointLog(ctx, old, true); err != nil {

@@ -196,13 +196,13 @@ func (q *EvidenceQuery) makeInquiry() inquiry {
 
 // Sign signs b with this node's key, under a certificate of the authority in force.
 func (s *Service) Sign(b []byte) (Signature, error) {
-	c := s.Certificate()
+	c := s.Cluster.CertificateInForce()
 	sum := sha256.Sum256(b)
 	sig, err := c.PrivateKey.(*ecdsa.PrivateKey).Sign(rand.Reader, sum[:], crypto.SHA256)
 	if err != nil {
 		return Signature{}, fmt.Errorf("signing: %w", err)
 	}
-	return Signature{Node: s.Self, Certificate: c.Leaf.Raw, Signature: sig}, nil
+	return Signature{Node: s.Cluster.ID(), Certificate: c.Leaf.Raw, Signature: sig}, nil
 }
 
 // Check verifies a signature over b, and that authority had certified the named node at the time at.
@@ -233,12 +233,12 @@ func WitnessedBytes(list []watchlist.AuditCheckpoint) ([]byte, error) {
 func (s *Service) Witnesses(ctx context.Context, list []watchlist.AuditCheckpoint) []Signature {
 	ctx, cancel := context.WithTimeout(ctx, checkpointTimeout)
 	defer cancel()
-	others := s.Others()
+	others := s.Cluster.Directory.Others()
 	all := make([]Signature, len(others))
 	var wg sync.WaitGroup
 	for i, m := range others {
 		wg.Go(func() {
-			if err := transport.Post(ctx, s.Net.Client(), m.ID, pathWitness, list, &all[i]); err != nil {
+			if err := transport.Post(ctx, s.Cluster.Net.Client(), m.ID, pathWitness, list, &all[i]); err != nil {
 				s.Log.Warn("a member does not witness the checkpoints of audit logs", "member", string(m.ID), "error", err)
 				all[i] = Signature{}
 			}
@@ -250,7 +250,7 @@ func (s *Service) Witnesses(ctx context.Context, list []watchlist.AuditCheckpoin
 
 // witness signs a list of checkpoints if this node holds the same ones.
 func (s *Service) witness(ctx context.Context, list []watchlist.AuditCheckpoint) (Signature, error) {
-	if err := s.Linearizable(ctx); err != nil { // this node may be behind the caller
+	if err := s.Cluster.Linearizable(ctx); err != nil { // this node may be behind the caller
 		return Signature{}, err
 	}
 	signed, err := WitnessedBytes(list)
@@ -259,7 +259,7 @@ func (s *Service) witness(ctx context.Context, list []watchlist.AuditCheckpoint)
 	}
 	own := make([]watchlist.AuditCheckpoint, 0, len(list))
 	for _, c := range list {
-		x, err := registry.Checkpoints.Get(s.Replica.Registry, registry.CheckpointKey(c.Node, c.Number))
+		x, err := registry.Checkpoints.Get(s.Cluster.Registry(), registry.CheckpointKey(c.Node, c.Number))
 		if err != nil {
 			return Signature{}, err
 		}

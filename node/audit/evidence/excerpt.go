@@ -108,7 +108,7 @@ func (s *Service) proveExcerpt(ctx context.Context, x *excerpt, limit int) error
 	for len(seqs) > 0 && ctx.Err() == nil {
 		number := x.ledger.findNumber(seqs[0])
 		count, _ := slices.BinarySearch(seqs, x.ledger.ends[number-x.ledger.number].seq+1)
-		c, err := registry.Checkpoints.Get(s.Replica.Registry, registry.CheckpointKey(x.Node, number))
+		c, err := registry.Checkpoints.Get(s.Cluster.Registry(), registry.CheckpointKey(x.Node, number))
 		var proved []audit.Proved
 		if err == nil {
 			proved, err = x.log.Prove(&c, seqs[:count], x.trim)
@@ -141,14 +141,14 @@ func (x *excerpt) noteFailure(err error) {
 // checkSpan checks that the chain which was searched ends as the cluster remembers, and notes its checkpoints in a journal.
 func (s *Service) checkSpan(x *excerpt) error {
 	span := &CheckpointSpan{First: x.ledger.findNumber(x.first), Last: x.ledger.findNumber(x.last)}
-	last, err := registry.Checkpoints.Get(s.Replica.Registry, registry.CheckpointKey(x.Node, span.Last))
+	last, err := registry.Checkpoints.Get(s.Cluster.Registry(), registry.CheckpointKey(x.Node, span.Last))
 	if err != nil {
 		return err
 	}
 	if !x.log.Holds(last.Last, last.Head) {
 		return errOtherLog
 	}
-	if _, err := registry.Checkpoints.Get(s.Replica.Registry, registry.CheckpointKey(x.Node, span.First)); err != nil || !x.isJournal {
+	if _, err := registry.Checkpoints.Get(s.Cluster.Registry(), registry.CheckpointKey(x.Node, span.First)); err != nil || !x.isJournal {
 		return err
 	}
 	if span.Last-span.First < maxSpan {

@@ -50,7 +50,7 @@ func (s *Service) listHeldLogs() []heldLog {
 	return logs
 }
 
-func (s *Service) ownLog() heldLog { return heldLog{Log: s.Audit, id: s.Self} }
+func (s *Service) ownLog() heldLog { return heldLog{Log: s.Audit, id: s.Cluster.ID()} }
 
 // checkpointFullPages leaves a search at most one checkpoint to make. It reports whether that is so.
 func (s *Service) checkpointFullPages(ctx context.Context, log heldLog) bool {
@@ -58,7 +58,7 @@ func (s *Service) checkpointFullPages(ctx context.Context, log heldLog) bool {
 	if err != nil || log.Count() < g.lastEnd().seq+checkpointPage || !s.isInCharge(log) {
 		return err == nil
 	}
-	if s.Linearizable(ctx) != nil { // A node that is cut off must not read its log again and again.
+	if s.Cluster.Linearizable(ctx) != nil { // A node that is cut off must not read its log again and again.
 		return false
 	}
 	_, err = s.checkpointLog(ctx, log, false)
@@ -70,7 +70,7 @@ func (s *Service) prepareProofs(ctx context.Context, log heldLog) error {
 	state := s.findState(log.id)
 	for number := max(state.prepared+1, g.number); number < g.findNumber(log.Count()+1) && ctx.Err() == nil; number++ {
 		state.prepared = number
-		c, failed := registry.Checkpoints.Get(s.Replica.Registry, registry.CheckpointKey(log.id, number))
+		c, failed := registry.Checkpoints.Get(s.Cluster.Registry(), registry.CheckpointKey(log.id, number))
 		if failed == nil && c.First >= log.First() {
 			failed = log.PrepareProofs(&c)
 		}

@@ -70,7 +70,7 @@ func (q *JournalQuery) trim(e *watchlist.AuditEvent, discreet func(watchlist.Ent
 
 // isDiscreet reports whether an entry asks for a discreet check.
 func (s *Service) isDiscreet(id watchlist.EntryID) bool {
-	e, err := s.Replica.Registry.Entry(id)
+	e, err := s.Cluster.Registry().Entry(id)
 	return err == nil && e.Action == watchlist.ActionDiscreetCheck
 }
 

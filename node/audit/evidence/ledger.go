@@ -92,7 +92,7 @@ func (g *ledger) findRange(from, until int64) (first, last uint64) {
 
 // readLedger returns a log's ledger as the registry has it now.
 func (s *Service) readLedger(id watchlist.NodeID) (ledger, error) {
-	state, reg := s.findState(id), s.Replica.Registry
+	state, reg := s.findState(id), s.Cluster.Registry()
 	state.mu.Lock()
 	defer state.mu.Unlock()
 	g := &state.ledger

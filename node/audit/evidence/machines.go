@@ -48,7 +48,7 @@ func (s *Service) groupCopies() (all []*machine) {
 		}
 	}
 	for _, m := range all {
-		if m.name == "" && len(m.logs) == 1 && m.id != s.Self && s.continuesCheckpoints(m.logs[0].copy) {
+		if m.name == "" && len(m.logs) == 1 && m.id != s.Cluster.ID() && s.continuesCheckpoints(m.logs[0].copy) {
 			m.logs[0].id = m.id
 		}
 	}
@@ -57,7 +57,7 @@ func (s *Service) groupCopies() (all []*machine) {
 
 // continuesCheckpoints reports whether a member's own checkpoints prove a copy. Any other copy gets checkpoints under its own id.
 func (s *Service) continuesCheckpoints(c *TrailCopy) bool {
-	last, err := s.Replica.Registry.LastCheckpoint(c.Source)
+	last, err := s.Cluster.Registry().LastCheckpoint(c.Source)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return c.First() == 1
 	}
@@ -70,7 +70,7 @@ func (s *Service) listMachines() ([]*machine, error) {
 	find := func(id watchlist.NodeID) int {
 		return slices.IndexFunc(all, func(m *machine) bool { return m.id == id })
 	}
-	posts, errPosts := s.Replica.Registry.EdgePosts()
+	posts, errPosts := s.Cluster.Registry().EdgePosts()
 	for _, p := range posts {
 		id := watchlist.NodeID(p.Feed)
 		if p.JoinedAt == 0 {
@@ -82,7 +82,7 @@ func (s *Service) listMachines() ([]*machine, error) {
 		m := all[find(id)]
 		m.name, m.post, m.goneAt = p.Name, &p, p.RemovedAt
 	}
-	former, errFormer := registry.FormerLogs.Get(s.Replica.Registry)
+	former, errFormer := registry.FormerLogs.Get(s.Cluster.Registry())
 	for _, l := range former {
 		if i := find(l.Node); i >= 0 {
 			all[i].name, all[i].goneAt, all[i].isLost = l.Name, l.Until, l.Backup != 0
@@ -122,6 +122,6 @@ func (s *Service) isInCharge(log heldLog) bool {
 	if log.copy == nil {
 		return true
 	}
-	_, err := s.Replica.Registry.Member(log.id)
-	return s.Replica.Leads() && log.isCounted() && errors.Is(err, watchlist.ErrNotFound)
+	_, err := s.Cluster.Registry().Member(log.id)
+	return s.Cluster.Leads() && log.isCounted() && errors.Is(err, watchlist.ErrNotFound)
 }

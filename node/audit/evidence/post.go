@@ -15,12 +15,12 @@ const announceInterval = 3 * time.Second
 // stolen. It returns when the cluster knows the post, or ctx ends.
 func (s *Service) announcePost(ctx context.Context) {
 	for transport.Pause(ctx, announceInterval) {
-		known, err := registry.PostsOfNodes.GetOr(s.Replica.Registry, s.Self, registry.NodePosts{Node: s.Self})
+		known, err := registry.PostsOfNodes.GetOr(s.Cluster.Registry(), s.Cluster.ID(), registry.NodePosts{Node: s.Cluster.ID()})
 		if err == nil && known.Post == s.Post {
 			return
 		}
 		// A node that is cut off must not read its log again and again.
-		if s.Linearizable(ctx) != nil {
+		if s.Cluster.Linearizable(ctx) != nil {
 			continue
 		}
 		if _, err := s.Checkpoint(ctx, true); err != nil {

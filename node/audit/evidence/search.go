@@ -22,14 +22,14 @@ func (s *Service) searchAll(ctx context.Context, path string, q any, own inquiry
 	if err != nil {
 		return nil, err
 	}
-	others := s.Others()
+	others := s.Cluster.Directory.Others()
 	out := make([]NodeEvidence, len(others)+1)
 	var failed error
 	var wg sync.WaitGroup
 	wg.Go(func() { out[0], failed = s.searchHeld(ctx, own) })
 	for i, m := range others {
 		wg.Go(func() {
-			err := transport.PostLimit(asking, s.Net.Client(), m.ID, path, q, &out[i+1], maxLongReply)
+			err := transport.PostLimit(asking, s.Cluster.Net.Client(), m.ID, path, q, &out[i+1], maxLongReply)
 			if err != nil || out[i+1].Node != m.ID || out[i+1].Signature == nil {
 				s.Log.Warn("a member's audit log could not be searched for evidence", "member", string(m.ID), "error", err)
 				out[i+1] = NodeEvidence{Node: m.ID, Missing: true}
@@ -64,9 +64,9 @@ func (s *Service) addCheckpoints(ctx context.Context, e *NodeEvidence) error {
 	defer cancel()
 	e.Checkpoints = nil
 	for _, number := range e.listCheckpoints() {
-		c, err := registry.Checkpoints.Get(s.Replica.Registry, registry.CheckpointKey(e.Node, number))
-		if errors.Is(err, watchlist.ErrNotFound) && s.Linearizable(ctx) == nil {
-			c, err = registry.Checkpoints.Get(s.Replica.Registry, registry.CheckpointKey(e.Node, number))
+		c, err := registry.Checkpoints.Get(s.Cluster.Registry(), registry.CheckpointKey(e.Node, number))
+		if errors.Is(err, watchlist.ErrNotFound) && s.Cluster.Linearizable(ctx) == nil {
+			c, err = registry.Checkpoints.Get(s.Cluster.Registry(), registry.CheckpointKey(e.Node, number))
 		}
 		if errors.Is(err, watchlist.ErrNotFound) {
 			*e = NodeEvidence{Node: e.Node, Missing: true}
@@ -81,18 +81,18 @@ func (s *Service) addCheckpoints(ctx context.Context, e *NodeEvidence) error {
 
 // absentLogs lists the logs, from the time since on, that no member writes: those of removed nodes and of edge posts.
 func (s *Service) absentLogs(since int64) (out []NodeEvidence, err error) {
-	nodes, err := s.Replica.Registry.CheckpointedNodes()
+	nodes, err := s.Cluster.Registry().CheckpointedNodes()
 	if err != nil {
 		return nil, err
 	}
 	for _, id := range slices.DeleteFunc(nodes, IsCopyID) {
-		if _, err := s.Replica.Registry.Member(id); !errors.Is(err, watchlist.ErrNotFound) {
+		if _, err := s.Cluster.Registry().Member(id); !errors.Is(err, watchlist.ErrNotFound) {
 			if err != nil {
 				return nil, err
 			}
 			continue
 		}
-		last, err := s.Replica.Registry.LastCheckpoint(id)
+		last, err := s.Cluster.Registry().LastCheckpoint(id)
 		if err != nil {
 			return nil, err
 		}
@@ -100,7 +100,7 @@ func (s *Service) absentLogs(since int64) (out []NodeEvidence, err error) {
 			out = append(out, NodeEvidence{Node: id, Missing: true, Removed: true})
 		}
 	}
-	posts, err := s.Replica.Registry.EdgePosts()
+	posts, err := s.Cluster.Registry().EdgePosts()
 	for _, p := range posts {
 		if p.JoinedAt > 0 && (p.RemovedAt == 0 || p.RemovedAt >= since) {
 			out = append(out, NodeEvidence{Node: watchlist.NodeID(p.Feed), Missing: true, Post: p.Name})

@@ -2,17 +2,13 @@ package evidence
 
 import (
 	"context"
-	"crypto/tls"
 	"log/slog"
 	"net/http"
 	"sync"
 
+	"vigie/cluster"
 	"vigie/cluster/member/transport"
-	"vigie/cluster/replica"
-	"vigie/cluster/seam"
 	"vigie/node/audit"
-	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // The routes of this package on the control plane.
@@ -26,24 +22,15 @@ const (
 
 // Service checkpoints and searches the audit logs. Set every exported field first; it is then safe for concurrent use.
 type Service struct {
-	Self    watchlist.NodeID
+	Cluster *cluster.Node
 	Log     *slog.Logger
-	Replica *replica.Replica
 	Audit   *audit.Log
-	Net     seam.Callers
 	// Post is the post in the node's configuration, or "".
 	Post string
 	// Earlier holds the logs that restores have left on this node, the newest first.
 	Earlier []audit.Earlier
 	// Trails holds the copies of other machines' logs.
 	Trails *Trails
-	// Others lists the members except this node.
-	Others func() []watchlist.Member
-	// Certificate returns the node's key with a certificate of the authority in force.
-	Certificate func() tls.Certificate
-	// Propose and Linearizable are those of cluster.Node.
-	Propose      func(context.Context, command.Envelope) (command.Result, error)
-	Linearizable func(context.Context) error
 
 	states sync.Map // of *logState, by heldLog.id
 }

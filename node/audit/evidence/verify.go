@@ -77,9 +77,9 @@ type LogProof struct {
 }
 
 // OwnLog returns this node's audit log.
-func (s *Service) OwnLog() CheckedLog { return s.CheckLog(s.Audit, s.Self) }
+func (s *Service) OwnLog() CheckedLog { return s.CheckLog(s.Audit, s.Cluster.ID()) }
 
 // CheckLog returns a node's audit log together with the checkpoint that the cluster has of it.
 func (s *Service) CheckLog(log *audit.Log, node watchlist.NodeID) CheckedLog {
-	return CheckedLog{log, func() (watchlist.AuditCheckpoint, error) { return s.Replica.Registry.LastCheckpoint(node) }}
+	return CheckedLog{log, func() (watchlist.AuditCheckpoint, error) { return s.Cluster.Registry().LastCheckpoint(node) }}
 }

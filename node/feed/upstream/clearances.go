@@ -30,7 +30,7 @@ func (s *Service) ClearAtHome(ctx context.Context, e *command.Envelope, c watchl
 	if r.Code == command.OK && !r.Replayed {
 		s.awaitCopy(ctx, r.Entry, &c)
 	}
-	r.Index, _, _ = s.Replica.Registry.Position()
+	r.Index, _, _ = s.Cluster.Registry().Position()
 	return r, nil
 }
 
@@ -39,7 +39,7 @@ func (s *Service) awaitCopy(ctx context.Context, entry watchlist.EntryID, c *wat
 	ctx, cancel := context.WithTimeout(ctx, copyTimeout)
 	defer cancel()
 	for wait.Sleep(ctx, taskEvery/5) == nil {
-		copies, err := s.Replica.Registry.Clearances(entry)
+		copies, err := s.Cluster.Registry().Clearances(entry)
 		var salt []byte // A revocation has none.
 		if i := slices.IndexFunc(copies, func(x watchlist.Clearance) bool { return x.Adjudication == c.Adjudication }); i >= 0 {
 			salt = copies[i].Salt

@@ -21,10 +21,10 @@ func (s *Service) hearPartners(ctx context.Context) {
 	defer tick.Stop()
 	heard := map[watchlist.Country]int64{}
 	for wait.Until(ctx, tick.C) {
-		for _, r := range s.Replica.FSM.Received() {
+		for _, r := range s.Cluster.Replica.FSM.Received() {
 			if r.Origin != s.Country && r.Removed == nil && r.VerifiedAt != heard[r.Origin] {
 				heard[r.Origin] = r.VerifiedAt
-				s.Clock.Support(time.UnixMilli(r.VerifiedAt))
+				s.Cluster.Clock.Trusted().Support(time.UnixMilli(r.VerifiedAt))
 			}
 		}
 	}
@@ -32,7 +32,7 @@ func (s *Service) hearPartners(ctx context.Context) {
 
 // hearHome takes the time that this post's home tells, which it does only while it trusts its own clock.
 func (s *Service) hearHome(at time.Time) {
-	s.OnHomeTime(at)
+	s.Cluster.Clock.HearHome(at)
 	s.homeIsAhead.Store(clock.Contradicts(s.Wall().UnixMilli(), at.UnixMilli()))
 }
 
@@ -42,7 +42,7 @@ func (s *Service) followsHome() bool {
 	if s.home() == nil {
 		return false
 	}
-	r := s.Clock.Read()
+	r := s.Cluster.Clock.Trusted().Read()
 	return r.Behind || s.homeIsAhead.Load() && !r.Witnessed
 }
 

@@ -22,7 +22,7 @@ import (
 // FaceSearch returns the switch for face search that applies here. At an edge post, face search is off if either the
 // post or its home has turned it off.
 func (s *Service) FaceSearch() (watchlist.FaceSearch, error) {
-	own, err := s.Replica.Registry.FaceSearch()
+	own, err := s.Cluster.Registry().FaceSearch()
 	if h := s.home(); err == nil && !own.Off && h != nil && h.FaceSearch.Off {
 		return h.FaceSearch, nil
 	}
@@ -92,7 +92,7 @@ func (s *Service) AskTraveller(ctx context.Context, record watchlist.Adjudicatio
 // HomeEpoch returns the epoch of the feed from this edge post's home, or 0. The epoch rises when the home is restored
 // from a backup or loses the end of its log, and may thereby have lost findings.
 func (s *Service) HomeEpoch() uint64 {
-	for _, r := range s.Replica.FSM.Received() {
+	for _, r := range s.Cluster.Replica.FSM.Received() {
 		if r.Origin != s.Country {
 			continue
 		}
@@ -128,7 +128,7 @@ func (s *Service) relayedAges() []watchlist.PartnerAge {
 		return nil
 	}
 	now, known := s.Wall().UnixMilli(), true
-	for _, r := range s.Replica.FSM.Received() {
+	for _, r := range s.Cluster.Replica.FSM.Received() {
 		if r.Origin == s.Country {
 			now, known = s.listNow(&r) // the home's report is at least as old as the home's own list
 		}
@@ -175,7 +175,7 @@ func (s *Service) AdjustStamp(st *watchlist.ListStamp) {
 	if since := s.home().UnconfirmedAt; since != 0 {
 		st.AgeMillis = max(st.AgeMillis, s.Now().UnixMilli()-since) // Nobody who was listed since then is found here.
 	}
-	st.Connected = st.Connected && s.puller.Linked() && heardLately(s.Replica.FSM.Received(), own, s.Now())
+	st.Connected = st.Connected && s.puller.Linked() && heardLately(s.Cluster.Replica.FSM.Received(), own, s.Now())
 	st.Incomplete = s.lacksHomeList()
 }
 
@@ -188,7 +188,7 @@ type listJudgement struct {
 // lacksHomeList reports whether this edge post has not yet got its home's whole list. Every request asks, so the feed's ratchet
 // is decoded once for each state.
 func (s *Service) lacksHomeList() bool {
-	lists := s.Replica.FSM.Received()
+	lists := s.Cluster.Replica.FSM.Received()
 	at := slices.IndexFunc(lists, func(r registry.Received) bool { return r.Origin == s.Country })
 	if at < 0 {
 		return true
@@ -205,9 +205,9 @@ func (s *Service) lacksHomeList() bool {
 // LastStamp returns the time of the last command, in Unix milliseconds. At an edge post whose clock is behind, it
 // returns when the home signed its newest list, because no other clock is available.
 func (s *Service) LastStamp() (int64, error) {
-	last, err := s.Replica.Registry.Clock()
+	last, err := s.Cluster.Registry().Clock()
 	if err == nil && s.followsHome() {
-		last = stampOfHome(last, s.Wall().UnixMilli(), s.Replica.FSM.Received(), s.Country)
+		last = stampOfHome(last, s.Wall().UnixMilli(), s.Cluster.Replica.FSM.Received(), s.Country)
 	}
 	return last, err
 }
@@ -227,7 +227,7 @@ func (s *Service) CommandTime(wall int64) int64 {
 	if !s.followsHome() {
 		return wall
 	}
-	return stampAtPost(wall, s.Replica.FSM.Received(), s.Country, s.Now)
+	return stampAtPost(wall, s.Cluster.Replica.FSM.Received(), s.Country, s.Now)
 }
 
 // stampAtPost returns wall, or now if the home's list contradicts wall. What begins at the post then expires on time,

@@ -25,7 +25,7 @@ type noteCopier struct {
 }
 
 func (c *noteCopier) update(ctx context.Context, h *watchlist.Home) error {
-	held, err := c.s.Replica.Registry.PostNotes()
+	held, err := c.s.Cluster.Registry().PostNotes()
 	if err != nil {
 		return err
 	}
@@ -56,7 +56,7 @@ func (c *noteCopier) update(ctx context.Context, h *watchlist.Home) error {
 		return err
 	}
 	c.home, c.own = mark, own
-	if after, err := c.s.Replica.Registry.PostNotes(); err != nil || after.Sum != held.Sum {
+	if after, err := c.s.Cluster.Registry().PostNotes(); err != nil || after.Sum != held.Sum {
 		c.own = "" // The copies may fall back to the same mark before the next look.
 		return err
 	}

@@ -13,11 +13,11 @@ import (
 
 // ImportFeed imports a courier's file of a partner's feed; see upstream.Import. A refusal is a *watchlist.FeedError.
 func (s *Service) ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error {
-	err := ImportWithPhotos(ctx, s.Cluster, origin, actor, file, func(photo []byte) error {
-		if _, err := s.Blobs.Local(blob.Name(photo)); err == nil {
+	err := ImportWithPhotos(ctx, s.puller.c, origin, actor, file, func(photo []byte) error {
+		if _, err := s.Cluster.Blobs.Local(blob.Name(photo)); err == nil {
 			return nil
 		}
-		_, err := s.Blobs.Put(ctx, photo)
+		_, err := s.Cluster.Blobs.Put(ctx, photo)
 		return err
 	})
 	if r, ok := errors.AsType[*feed.Rejection](err); ok {
@@ -28,7 +28,7 @@ func (s *Service) ImportFeed(ctx context.Context, origin watchlist.Country, acto
 
 // PartnerAges returns the ages of the partners' lists. It reads only memory.
 func (s *Service) PartnerAges() (out []watchlist.PartnerAge) {
-	for _, r := range s.Replica.FSM.Received() {
+	for _, r := range s.Cluster.Replica.FSM.Received() {
 		if r.Removed == nil {
 			age := s.partnerAge(&r)
 			if dropped := s.countDropped(&r); dropped > 0 {
@@ -62,7 +62,7 @@ func ageAt(r *registry.Received, now int64, known bool) watchlist.PartnerAge {
 
 // PartnerLists describes the lists held of partners, by country. It reads only memory.
 func (s *Service) PartnerLists() (out []watchlist.PartnerList) {
-	for _, r := range s.Replica.FSM.Received() {
+	for _, r := range s.Cluster.Replica.FSM.Received() {
 		l := watchlist.PartnerList{
 			PartnerAge: s.partnerAge(&r), Feed: r.Feed, Entries: r.Entries, Reports: r.Reports, Bytes: r.Bytes,
 			VerifiedAt: r.VerifiedAt, HeardAt: r.HeardAt,

@@ -21,28 +21,28 @@ const partnerSource = "partner/"
 func (s *Service) Photo(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) ([]byte, error) {
 	s.missing.retryNow(id)
 	if e.Origin() == s.Country {
-		photo, err := s.Blobs.Get(ctx, id)
+		photo, err := s.Cluster.Blobs.Get(ctx, id)
 		if errors.Is(err, watchlist.ErrNotFound) {
-			s.Blobs.Want(id) // a partner or an edge post may have the photo
+			s.Cluster.Blobs.Want(id) // a partner or an edge post may have the photo
 		}
 		return photo, err
 	}
-	return s.Blobs.GetFrom(ctx, id, partnerSourceOf(e))
+	return s.Cluster.Blobs.GetFrom(ctx, id, partnerSourceOf(e))
 }
 
 // HeldPhoto returns a photo from this node or a reachable member, without asking outside the cluster. The error wraps
 // watchlist.ErrNotFound if none of them has the photo.
 func (s *Service) HeldPhoto(ctx context.Context, id watchlist.BlobID) ([]byte, error) {
-	photo, err := s.Blobs.Local(id)
+	photo, err := s.Cluster.Blobs.Local(id)
 	if err == nil {
 		return photo, nil
 	}
-	for _, m := range s.Others() {
-		if !s.Reachable(m.ID) {
+	for _, m := range s.Cluster.Directory.Others() {
+		if !s.Cluster.FindPeer(m.ID).IsReachable {
 			continue // a timeout per photo would stall a long list
 		}
 		if _, _, perr := s.memberPiece(ctx, m.ID, id, 0, ""); perr == nil {
-			return s.Blobs.Get(ctx, id)
+			return s.Cluster.Blobs.Get(ctx, id)
 		}
 	}
 	return nil, err
@@ -55,18 +55,18 @@ func (s *Service) ownerPiece(ctx context.Context, e watchlist.EntryID, id watchl
 		return s.homePiece(ctx, id, e, offset)
 	}
 	var failures []error
-	if leader := s.Replica.Leader(); leader != "" && leader != s.Self {
+	if leader := s.Cluster.Replica.Leader(); leader != "" && leader != s.Cluster.ID() {
 		piece, total, err := s.memberPiece(ctx, leader, id, offset, "&entry="+string(e))
 		if err == nil {
 			return piece, total, nil
 		}
 		failures = append(failures, err)
 	}
-	p, err := registry.Partners.Get(s.Replica.Registry, e.Origin())
+	p, err := registry.Partners.Get(s.Cluster.Registry(), e.Origin())
 	if err != nil {
 		return nil, 0, errors.Join(append(failures, err)...)
 	}
-	b, err := registry.Border.Get(s.Replica.Registry)
+	b, err := registry.Border.Get(s.Cluster.Registry())
 	if err != nil {
 		return nil, 0, errors.Join(append(failures, err)...)
 	}
@@ -80,7 +80,7 @@ func (s *Service) ownerPiece(ctx context.Context, e watchlist.EntryID, id watchl
 // Fetch tries to bring a photo of a partner's entry to this node, for a member or edge post that asks for it. It does
 // nothing for other entries.
 func (s *Service) Fetch(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) {
-	if !e.Valid() || e.Origin() == s.Country || s.Blobs.Has(id) {
+	if !e.Valid() || e.Origin() == s.Country || s.Cluster.Blobs.Has(id) {
 		return
 	}
 	if _, err := s.Photo(ctx, e, id); err != nil {

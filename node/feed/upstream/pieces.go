@@ -28,7 +28,7 @@ func (s *Service) Register(control *http.ServeMux) {
 
 // Push stores a blob on a member.
 func (s *Service) Push(ctx context.Context, peer watchlist.NodeID, id watchlist.BlobID, plain []byte) error {
-	_, err := transport.RoundTrip(ctx, s.Net.BulkClient(), http.MethodPut, peer, pathBlob+string(id), plain, transport.MaxReply)
+	_, err := transport.RoundTrip(ctx, s.Cluster.Net.BulkClient(), http.MethodPut, peer, pathBlob+string(id), plain, transport.MaxReply)
 	return err
 }
 
@@ -66,7 +66,7 @@ func (s *Service) serveBlobPiece(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	s.Fetch(r.Context(), watchlist.EntryID(r.URL.Query().Get("entry")), blobID(r))
-	piece, total, err := s.Blobs.Piece(blobID(r), offset)
+	piece, total, err := s.Cluster.Blobs.Piece(blobID(r), offset)
 	if err != nil {
 		transport.Reply(w, nil, err)
 		return
@@ -77,7 +77,7 @@ func (s *Service) serveBlobPiece(w http.ResponseWriter, r *http.Request) {
 func (s *Service) serveBlobPut(w http.ResponseWriter, r *http.Request) {
 	b, err := transport.ReadBody(r)
 	if err == nil {
-		err = s.Blobs.Accept(blobID(r), b)
+		err = s.Cluster.Blobs.Accept(blobID(r), b)
 	}
 	transport.Reply(w, struct{}{}, err)
 }
@@ -91,7 +91,7 @@ func (s *Service) memberPiece(
 	ctx context.Context, peer watchlist.NodeID, id watchlist.BlobID, offset int, more string,
 ) ([]byte, int, error) {
 	path := pathBlob + string(id) + "?offset=" + strconv.Itoa(offset) + more
-	b, err := transport.RoundTrip(ctx, s.Net.BulkClient(), http.MethodGet, peer, path, nil, blob.PieceSize+pieceHeader)
+	b, err := transport.RoundTrip(ctx, s.Cluster.Net.BulkClient(), http.MethodGet, peer, path, nil, blob.PieceSize+pieceHeader)
 	if err != nil {
 		return nil, 0, err
 	}

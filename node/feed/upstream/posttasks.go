@@ -25,7 +25,7 @@ const (
 func (s *Service) repeatAtPost(ctx context.Context, name string, task func(context.Context, *watchlist.Home) error) {
 	wait.Repeat(ctx, taskEvery, maxTaskPause, func() error {
 		h := s.home()
-		if h == nil || !s.Leads() {
+		if h == nil || !s.Cluster.LeadsSettled() {
 			return wait.Sleep(ctx, time.Second-taskEvery)
 		}
 		return wait.Ignore(task(ctx, h), feedserve.ErrReturnDue)

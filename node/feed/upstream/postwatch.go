@@ -64,13 +64,13 @@ func (s *Service) GatherContacts(ctx context.Context) []watchlist.PostContact {
 		}
 	}
 	var asking sync.WaitGroup
-	for _, m := range s.Others() {
-		if !s.Reachable(m.ID) {
+	for _, m := range s.Cluster.Directory.Others() {
+		if !s.Cluster.FindPeer(m.ID).IsReachable {
 			continue
 		}
 		asking.Go(func() {
 			var contacts []watchlist.PostContact
-			err := transport.PostLimit(ctx, s.Net.Client(), m.ID, pathContacts, struct{}{}, &contacts, maxContactsReply)
+			err := transport.PostLimit(ctx, s.Cluster.Net.Client(), m.ID, pathContacts, struct{}{}, &contacts, maxContactsReply)
 			add(contacts, err)
 		})
 	}

@@ -24,7 +24,7 @@ const prefetchSource = "prefetch/"
 const prefetchRetry = time.Minute
 
 func (s *Service) readPolicy() (*sharing.Policy, error) {
-	decisions, err := registry.SharingDecisions.List(s.Replica.Registry)
+	decisions, err := registry.SharingDecisions.List(s.Cluster.Registry())
 	if err != nil || len(decisions) == 0 {
 		return new(sharing.Policy), err
 	}
@@ -34,7 +34,7 @@ func (s *Service) readPolicy() (*sharing.Policy, error) {
 // checkMayAsk fails with watchlist.ErrNotFound if an entry's owner must not learn that somebody looks at its photo.
 func (s *Service) checkMayAsk(e watchlist.EntryID) error {
 	policy, policyErr := s.readPolicy()
-	end, endErr := s.Replica.Registry.AlertEnd(e)
+	end, endErr := s.Cluster.Registry().AlertEnd(e)
 	if terms := policy.FindTerms(e.Origin()); terms.Bureau != "" || terms.Paused || end.Block != "" {
 		return fmt.Errorf("the partner is not asked for this photo: %w", watchlist.ErrNotFound)
 	}
@@ -46,8 +46,8 @@ func (s *Service) prefetchPhotos(ctx context.Context) {
 	lookedAt := map[watchlist.Country]string{}
 	for pause := time.Second; wait.Sleep(ctx, pause) == nil; {
 		pause = time.Second
-		lists := s.Replica.FSM.Received()
-		if len(lists) == 0 || !s.Leads() {
+		lists := s.Cluster.Replica.FSM.Received()
+		if len(lists) == 0 || !s.Cluster.LeadsSettled() {
 			continue
 		}
 		policy, err := s.readPolicy()
@@ -69,7 +69,7 @@ func (s *Service) prefetchPhotos(ctx context.Context) {
 }
 
 func (s *Service) listMissingPhotos(partner watchlist.Country) (map[watchlist.BlobID]watchlist.EntryID, error) {
-	v, err := s.Replica.Registry.View()
+	v, err := s.Cluster.Registry().View()
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +78,7 @@ func (s *Service) listMissingPhotos(partner watchlist.Country) (map[watchlist.Bl
 	if err != nil {
 		return nil, err
 	}
-	maps.DeleteFunc(missing, func(photo watchlist.BlobID, _ watchlist.EntryID) bool { return s.Blobs.Has(photo) })
+	maps.DeleteFunc(missing, func(photo watchlist.BlobID, _ watchlist.EntryID) bool { return s.Cluster.Blobs.Has(photo) })
 	for r, err := range v.WalkFrom(registry.WalkEntries, string(partner)) {
 		if err != nil || r.Entry.ID.Origin() != partner {
 			return missing, err
@@ -92,7 +92,7 @@ func (s *Service) listMissingPhotos(partner watchlist.Country) (map[watchlist.Bl
 			photos = append(photos, f.Photo)
 		}
 		for _, photo := range photos {
-			if photo != "" && !s.Blobs.Has(photo) {
+			if photo != "" && !s.Cluster.Blobs.Has(photo) {
 				missing[photo] = r.Entry.ID
 			}
 		}
@@ -104,7 +104,7 @@ func (s *Service) listMissingPhotos(partner watchlist.Country) (map[watchlist.Bl
 func (s *Service) fetchPhotos(ctx context.Context, photos map[watchlist.BlobID]watchlist.EntryID) error {
 	var failures []error
 	for id, e := range photos {
-		if _, err := s.Blobs.GetFrom(ctx, id, prefetchSource+watchlist.NodeID(e)); err != nil {
+		if _, err := s.Cluster.Blobs.GetFrom(ctx, id, prefetchSource+watchlist.NodeID(e)); err != nil {
 			failures = append(failures, err)
 		}
 		if len(failures) == 10 {

@@ -16,7 +16,7 @@ type reportState struct{ index, epoch uint64 }
 
 // checkReportDue returns the present state, and whether it differs from last while the home is there to take a report.
 func (s *Service) checkReportDue(h *watchlist.Home, last reportState) (reportState, bool) {
-	index, _, _ := s.Replica.Registry.Position()
+	index, _, _ := s.Cluster.Registry().Position()
 	now := reportState{index, s.puller.RecordsMark().Epoch} // The epoch is 0 until the home has answered.
 	return now, now != last && now.epoch > 0 && !h.Removed && s.puller.Linked()
 }
@@ -33,11 +33,11 @@ func (r *accountReporter) report(ctx context.Context, h *watchlist.Home) error {
 	if !isDue {
 		return nil
 	}
-	users, err := r.s.Replica.Registry.Users()
+	users, err := r.s.Cluster.Registry().Users()
 	if err != nil {
 		return err
 	}
-	keys, err := registry.APIKeys.List(r.s.Replica.Registry)
+	keys, err := registry.APIKeys.List(r.s.Cluster.Registry())
 	if err != nil {
 		return err
 	}
@@ -99,7 +99,7 @@ func (r *incidentReporter) report(ctx context.Context, h *watchlist.Home) error 
 	if !isDue {
 		return nil
 	}
-	cases, err := registry.Cases.List(r.s.Replica.Registry)
+	cases, err := registry.Cases.List(r.s.Cluster.Registry())
 	if err != nil {
 		return err
 	}

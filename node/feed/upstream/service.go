@@ -7,10 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"vigie/cluster/clock"
+	"vigie/cluster"
 	"vigie/cluster/replica"
-	"vigie/cluster/seam"
-	"vigie/cluster/store/blob"
 	"vigie/cluster/store/datadir"
 	"vigie/node/audit/evidence"
 	"vigie/watchlist"
@@ -19,27 +17,13 @@ import (
 // Service follows the lists that come from outside the cluster. Set every exported field and call Init; it is then
 // safe for concurrent use.
 type Service struct {
-	Self    watchlist.NodeID
+	Cluster *cluster.Node
 	Country watchlist.Country
 	Log     *slog.Logger
 	Dir     datadir.Layout
-	Replica *replica.Replica
-	Blobs   *blob.Store
-	Net     seam.Callers
-	// Cluster takes the commands that bring feeds into the log.
-	Cluster Cluster
-	// Others lists the members except this node, and Reachable reports whether a member answered the last poll.
-	Others    func() []watchlist.Member
-	Reachable func(watchlist.NodeID) bool
-	// Leads reports whether this node leads and has committed an entry of its term.
-	Leads func() bool
 	// Wall is the machine's clock. Now is the same clock, but never behind LastStamp. Uptime never jumps.
 	Wall, Now func() time.Time
 	Uptime    func() time.Duration
-	// Clock is the node's trusted time, for which a partner's signed time is a witness.
-	Clock *clock.Trusted
-	// OnHomeTime gets the time that an edge post's home reports.
-	OnHomeTime func(time.Time)
 	// PhotoCopies has an edge post's small copies of the listed photos, if KeepsCopies is set.
 	PhotoCopies *PhotoKeeper
 	KeepsCopies bool
@@ -60,7 +44,7 @@ type Service struct {
 
 // Init completes s. It must be called once, before any other method.
 func (s *Service) Init() {
-	s.puller = New(s.Cluster, PullOptions{
+	s.puller = New(feedCluster{s.Cluster}, PullOptions{
 		Logger: s.Log, Actor: replica.NodeActor, Photo: s.HeldPhoto, HomeTime: s.hearHome, State: s.describePost, Trail: &s.Trail,
 		BeforeHandIn: s.BeforeHandIn,
 	})
@@ -78,11 +62,17 @@ func (s *Service) Run(ctx context.Context) {
 	tasks.Go(func() { s.repeatAtPost(ctx, "send audit events", s.puller.SendTrail) })
 	tasks.Go(func() { s.keepPhotoCopies(ctx) })
 	tasks.Go(func() { s.prefetchPhotos(ctx) })
-	s.puller.Run(ctx, s.Leads)
+	s.puller.Run(ctx, s.Cluster.LeadsSettled)
 }
 
 // Puller returns the puller of the feeds, for its counters and for moving the home.
 func (s *Service) Puller() *Puller { return s.puller }
 
 // home is the cluster that this cluster is an edge post of, or nil.
-func (s *Service) home() *watchlist.Home { return s.Replica.FSM.Home() }
+func (s *Service) home() *watchlist.Home { return s.Cluster.Replica.FSM.Home() }
+
+// feedCluster is the cluster as the puller of partners' feeds sees it.
+type feedCluster struct{ *cluster.Node }
+
+// Clock implements Cluster.
+func (f feedCluster) Clock() (now int64, trusted bool) { return f.Node.Clock.TrustedTime() }

@@ -38,7 +38,7 @@ func (c *staffCopier) update(ctx context.Context, h *watchlist.Home) error {
 		return nil
 	}
 	// The home's record is read after the index, so that no change of it is missed.
-	home, err := registry.Home.Get(c.s.Replica.Registry)
+	home, err := registry.Home.Get(c.s.Cluster.Registry())
 	if err != nil || home.AccountsVersion == 0 {
 		return err
 	}
@@ -62,11 +62,11 @@ func (c *staffCopier) update(ctx context.Context, h *watchlist.Home) error {
 }
 
 func (c *staffCopier) listHeld(h *watchlist.Home) ([]watchlist.HeldAccount, error) {
-	users, err := c.s.Replica.Registry.Users()
+	users, err := c.s.Cluster.Registry().Users()
 	if err != nil {
 		return nil, err
 	}
-	keys, err := registry.APIKeys.List(c.s.Replica.Registry)
+	keys, err := registry.APIKeys.List(c.s.Cluster.Registry())
 	return staff.ListHeld(users, listAccounts(users, keys, c.s.Now().UnixMilli()), h.Accounts), err
 }
 
@@ -132,7 +132,7 @@ func (c *staffCopier) closeAll(ctx context.Context) error {
 	if c.hasClosed {
 		return nil
 	}
-	users, err := c.s.Replica.Registry.Users()
+	users, err := c.s.Cluster.Registry().Users()
 	if err != nil {
 		return err
 	}
