@@ -18,7 +18,7 @@ import (
 func (n *testNode) falsify() {
 	n.c.t.Helper()
 	l := datadir.Layout(n.dir)
-	node, cl := cluster.PathsOf(n.dir).KeyFiles("", "")
+	node, cl := cluster.KeyFiles(n.dir, "", "")
 	id, err := datadir.LoadIdentity(l, node, cl)
 	must(n.c.t, err)
 	old, err := registry.Open(l.Registry(), id.NodeKey)

@@ -168,7 +168,7 @@ func (c *Config) SetDefaults() error {
 	if _, err := c.Profile.timing(); err != nil {
 		return err
 	}
-	c.NodeKeyFile, c.ClusterKeyFile = PathsOf(c.DataDir).KeyFiles(c.NodeKeyFile, c.ClusterKeyFile)
+	c.NodeKeyFile, c.ClusterKeyFile = KeyFiles(c.DataDir, c.NodeKeyFile, c.ClusterKeyFile)
 	if c.Logger == nil {
 		c.Logger = slog.New(slog.DiscardHandler)
 	}

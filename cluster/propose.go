@@ -10,7 +10,6 @@ import (
 	"vigie/cluster/fsm"
 	"vigie/cluster/member/transport"
 	"vigie/cluster/registry"
-	"vigie/cluster/replica"
 	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -168,9 +167,6 @@ func (n *Node) lead(ctx context.Context, env command.Envelope, encoded []byte) (
 	}
 	return n.Proposer.Apply(ctx, env, encoded)
 }
-
-// actorNode is the actor of commands that nodes propose by themselves.
-const actorNode = replica.NodeActor
 
 // applyAsLeader appends a command to this node's log without forwarding it. It is for services that are wired before raft starts.
 func (n *Node) applyAsLeader(ctx context.Context, env command.Envelope) (command.Result, error) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"vigie/cluster/replica"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -81,7 +82,7 @@ func (n *Node) raiseLevel(ctx context.Context) error {
 	if all <= inForce {
 		return nil
 	}
-	res, err := n.Proposer.Apply(ctx, command.New(actorNode, command.LevelPut{Version: all}), nil)
+	res, err := n.Proposer.Apply(ctx, command.New(replica.NodeActor, command.LevelPut{Version: all}), nil)
 	if err != nil {
 		return err
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"sync"
 	"time"
@@ -231,7 +230,7 @@ func (n *Node) openSessions(ctx context.Context) error {
 		return err
 	}
 	n.Sessions = account.NewSessions(signIn, &n.Accounts, n.Consensus, n.Cluster.Now, n.Log)
-	n.Sessions.Handover.ResumeLogouts(filepath.Join(cluster.PathsOf(n.Config.Node.DataDir).Identity, "logouts.json"))
+	n.Sessions.Handover.ResumeLogouts(datadir.Layout(n.Config.Node.DataDir).IdentityFile("logouts.json"))
 	n.runUntilStop(ctx, n.Sessions.Handover.Run)
 	return nil
 }

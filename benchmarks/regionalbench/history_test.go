@@ -341,7 +341,7 @@ func (h *history) measureSizes() map[string]int64 {
 		status := fmt.Sprintf("/proc/%d/status", h.home.PID(voter))
 		h.b.Logf("voter %d: %d MiB resident, of which %d are not files",
 			voter, eval.ReadKilobytes(status, "VmRSS")/1024, eval.ReadKilobytes(status, "RssAnon")/1024)
-		must(h.b, fs.WalkDir(os.DirFS(h.findPaths(voter).Root), ".", func(path string, file fs.DirEntry, err error) error {
+		must(h.b, fs.WalkDir(os.DirFS(string(h.findPaths(voter))), ".", func(path string, file fs.DirEntry, err error) error {
 			if err != nil || file.IsDir() || filepath.Dir(path) == "." {
 				return err
 			}

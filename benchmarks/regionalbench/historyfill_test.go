@@ -16,6 +16,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
 	"vigie/node/audit"
 	"vigie/node/upkeep/offline"
@@ -30,17 +31,17 @@ const (
 	appenders = 1024
 )
 
-func (h *history) findPaths(voter int) cluster.Paths {
-	return cluster.PathsOf(filepath.Join(h.home.Dir(voter), "data"))
+func (h *history) findPaths(voter int) datadir.Layout {
+	return datadir.Layout(filepath.Join(h.home.Dir(voter), "data"))
 }
 
 func (h *history) loadIdentity(voter int) (watchlist.NodeID, *seal.Key) {
 	paths := h.findPaths(voter)
-	nodeFile, clusterFile := paths.KeyFiles("", "")
+	nodeFile, clusterFile := cluster.KeyFiles(string(paths), "", "")
 	nodeKey, errNode := seal.Load(nodeFile)
 	clusterKey, errCluster := seal.Load(clusterFile)
 	must(h.b, errors.Join(errNode, errCluster))
-	identity, err := offline.ReadIdentity(paths.Root, nodeKey, clusterKey)
+	identity, err := offline.ReadIdentity(string(paths), nodeKey, clusterKey)
 	must(h.b, err)
 	return identity.Node, nodeKey
 }
@@ -53,7 +54,8 @@ func (h *history) pickEntry(n int) watchlist.EntryID {
 // and so are all of today.
 func (h *history) fillAudit(total int) {
 	node, key := h.loadIdentity(searchingVoter)
-	log, err := audit.Open(h.findPaths(searchingVoter).Audit, audit.Options{Sealer: key, Node: node, Logger: slog.New(slog.DiscardHandler)})
+	log, err := audit.Open(h.findPaths(searchingVoter).Audit(),
+		audit.Options{Sealer: key, Node: node, Logger: slog.New(slog.DiscardHandler)})
 	must(h.b, err)
 	model := h.findSearch(log)
 	var group errgroup.Group
@@ -89,7 +91,7 @@ func (h *history) findSearch(log *audit.Log) watchlist.AuditEvent {
 func (h *history) fillRegistry(voter, total int) {
 	_, key := h.loadIdentity(voter)
 	searchedAt, _ := h.loadIdentity(searchingVoter)
-	path := h.findPaths(voter).Registry
+	path := h.findPaths(voter).Registry()
 	before := h.measurePages(path)
 	store, err := registry.Open(path, key)
 	must(h.b, err)

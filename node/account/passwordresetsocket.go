@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"path/filepath"
 	"time"
 
 	"vigie/cluster"
+	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
 	"vigie/internal/localsocket"
 	"vigie/node/audit"
@@ -50,7 +50,7 @@ type reply struct {
 }
 
 func socketFile(dir string) string {
-	return filepath.Join(cluster.PathsOf(dir).Identity, "reset-socket.json")
+	return datadir.Layout(dir).IdentityFile("reset-socket.json")
 }
 
 // ListenForResets serves resets for the node that runs on the data folder dir, until stop is called.

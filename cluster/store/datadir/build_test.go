@@ -24,7 +24,7 @@ func TestInterruptedBuild(t *testing.T) {
 	if err := again(); err != nil {
 		t.Fatal(err)
 	}
-	nodeKey, clusterKey := cluster.PathsOf(string(dir)).KeyFiles("", "")
+	nodeKey, clusterKey := cluster.KeyFiles(string(dir), "", "")
 	id, err := datadir.LoadIdentity(dir, nodeKey, clusterKey)
 	if err != nil {
 		t.Fatal(err)

@@ -6,11 +6,10 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"syscall"
 	"time"
 
-	"vigie/cluster"
+	"vigie/cluster/store/datadir"
 	"vigie/internal/durable"
 )
 
@@ -24,7 +23,7 @@ type Verified struct {
 }
 
 func lastFile(dir string) string {
-	return filepath.Join(cluster.PathsOf(dir).Identity, "last-backup.json")
+	return datadir.Layout(dir).IdentityFile("last-backup.json")
 }
 
 // ReadLast returns the last verified backup of the node in the data folder dir.

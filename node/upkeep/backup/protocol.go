@@ -2,10 +2,9 @@ package backup
 
 import (
 	"errors"
-	"path/filepath"
 
-	"vigie/cluster"
 	"vigie/cluster/store/blob"
+	"vigie/cluster/store/datadir"
 	"vigie/watchlist"
 )
 
@@ -14,7 +13,7 @@ import (
 // has proved the backup, a Verified that the node answers with a last reply.
 
 func endpointFile(dir string) string {
-	return filepath.Join(cluster.PathsOf(dir).Identity, "backup-socket.json")
+	return datadir.Layout(dir).IdentityFile("backup-socket.json")
 }
 
 type request struct {

@@ -10,6 +10,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
 	"vigie/node/audit"
 	"vigie/node/stop"
@@ -36,8 +37,8 @@ type source struct {
 // addEarlierLogs adds the audit logs that restores have left in the data folder, and their key. Each lies inside the
 // folder of the log that followed it.
 func (s *source) addEarlierLogs(opt Options) (added bool, err error) {
-	paths := cluster.PathsOf(opt.Dir)
-	for dir, folder := paths.AuditBefore, earlierLog; ; dir, folder = filepath.Join(dir, earlierLog), path.Join(folder, earlierLog) {
+	paths := datadir.Layout(opt.Dir)
+	for dir, folder := paths.AuditBefore(), earlierLog; ; dir, folder = filepath.Join(dir, earlierLog), path.Join(folder, earlierLog) {
 		files, err := audit.ListFiles(dir)
 		if err != nil {
 			return false, err
@@ -53,7 +54,7 @@ func (s *source) addEarlierLogs(opt Options) (added bool, err error) {
 	if !added {
 		return false, nil
 	}
-	nodeFile, _ := paths.KeyFiles(opt.NodeKeyFile, opt.ClusterKeyFile)
+	nodeFile, _ := cluster.KeyFiles(opt.Dir, opt.NodeKeyFile, opt.ClusterKeyFile)
 	earlier, err := seal.Load(seal.AuditBeforeFile(nodeFile))
 	if err != nil {
 		return false, fmt.Errorf("%w: %w", ErrEarlierKey, err)

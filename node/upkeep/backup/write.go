@@ -47,13 +47,13 @@ type Options struct {
 // runs, and watchlist.ErrNotFound or blob.ErrCorrupt when a blob that the registry
 // refers to is not whole here, unless Options.Lacking is set.
 func Write(ctx context.Context, opt Options, w io.Writer, recipients ...age.Recipient) (m Manifest, err error) {
-	release, err := cluster.HoldStopped(opt.Dir)
+	release, err := datadir.Hold(datadir.Layout(opt.Dir))
 	if err != nil {
 		return m, fmt.Errorf("back up: %w", err)
 	}
 	defer func() { err = errors.Join(err, release()) }()
-	paths := cluster.PathsOf(opt.Dir)
-	nodeFile, clusterFile := paths.KeyFiles(opt.NodeKeyFile, opt.ClusterKeyFile)
+	paths := datadir.Layout(opt.Dir)
+	nodeFile, clusterFile := cluster.KeyFiles(opt.Dir, opt.NodeKeyFile, opt.ClusterKeyFile)
 	key, err := seal.Load(nodeFile)
 	if err != nil {
 		return m, fmt.Errorf("node key: %w", err)
@@ -66,16 +66,16 @@ func Write(ctx context.Context, opt Options, w io.Writer, recipients ...age.Reci
 	if err != nil {
 		return m, err
 	}
-	reg, err := registry.OpenReadOnly(paths.Registry, key)
+	reg, err := registry.OpenReadOnly(paths.Registry(), key)
 	if err != nil {
 		return m, err
 	}
 	defer func() { err = errors.Join(err, reg.Close()) }()
 	src := source{
 		node: id.Node, name: id.Name, current: id.Current, registry: reg, auditKey: key,
-		readBlob: func(_ context.Context, id watchlist.BlobID) ([]byte, error) { return blob.Read(paths.Blobs, key, id) },
+		readBlob: func(_ context.Context, id watchlist.BlobID) ([]byte, error) { return blob.Read(paths.Blobs(), key, id) },
 	}
-	if src.audit, err = audit.ListFiles(paths.Audit); err != nil {
+	if src.audit, err = audit.ListFiles(paths.Audit()); err != nil {
 		return m, err
 	}
 	if src.copies, err = evidence.ListFiles(datadir.Layout(opt.Dir).AuditCopies()); err != nil {

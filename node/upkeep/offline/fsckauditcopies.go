@@ -5,14 +5,13 @@ import (
 	"path/filepath"
 	"time"
 
-	"vigie/cluster/store/datadir"
 	"vigie/node/audit"
 	"vigie/node/audit/evidence"
 )
 
 // checkAuditCopies checks the chains of the other machines' audit logs.
 func (c *checker) checkAuditCopies(ctx context.Context) error {
-	begin, dir := time.Now(), datadir.Layout(c.paths.Root).AuditCopies()
+	begin, dir := time.Now(), c.paths.AuditCopies()
 	names, err := evidence.ListFolders(dir)
 	for _, name := range names {
 		if ctx.Err() != nil {

@@ -17,17 +17,17 @@ import (
 // against the blobs.
 func (c *checker) blobs(ctx context.Context) error {
 	begin := time.Now()
-	total, n := blob.Count(c.paths.Blobs), 0
-	in, err := blob.Inspect(ctx, c.paths.Blobs, c.nodeKey, func() {
+	total, n := blob.Count(c.paths.Blobs()), 0
+	in, err := blob.Inspect(ctx, c.paths.Blobs(), c.nodeKey, func() {
 		n++
 		c.step("blobs", n, total)
 	})
 	if err != nil {
 		return err
 	}
-	where := c.rel(c.paths.Blobs)
+	where := c.rel(c.paths.Blobs())
 	for id := range in.Damaged {
-		c.rep.Add(BlobDamaged, c.rel(filepath.Join(c.paths.Blobs, string(id[:2]), string(id))), 0, "")
+		c.rep.Add(BlobDamaged, c.rel(filepath.Join(c.paths.Blobs(), string(id[:2]), string(id))), 0, "")
 	}
 	if in.Left > 0 {
 		c.rep.AddCount(Leftover, where, 0, in.Left, "of an interrupted write or fetch")
@@ -70,22 +70,22 @@ func (c *checker) blobs(ctx context.Context) error {
 // auditLog checks the chain.
 func (c *checker) auditLog(context.Context) error {
 	begin := time.Now()
-	if !exists(c.paths.Audit) {
+	if !exists(c.paths.Audit()) {
 		// A node that never served may have none, but then it has no folder of blobs either.
-		if exists(c.paths.Blobs) {
+		if exists(c.paths.Blobs()) {
 			c.rep.Add(AuditMissing, "audit", 0, "")
 		}
 		return nil
 	}
 	c.step("audit", 0, 0)
-	written, sound, err := audit.HeadSlots(c.paths.Audit, c.nodeKey)
+	written, sound, err := audit.HeadSlots(c.paths.Audit(), c.nodeKey)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	if sound < written && sound > 0 {
 		c.rep.Add(AuditHead, "audit/head", 0, "")
 	}
-	r, err := audit.Verify(c.paths.Audit, c.nodeKey)
+	r, err := audit.Verify(c.paths.Audit(), c.nodeKey)
 	var bad *audit.CorruptError
 	switch {
 	case errors.As(err, &bad):
@@ -102,7 +102,7 @@ func (c *checker) auditLog(context.Context) error {
 // provisional reads the entries that the node took without a quorum.
 func (c *checker) provisional(context.Context) error {
 	begin, n := time.Now(), 0
-	err := list.EachProvisional(c.paths.Provisional, c.nodeKey, func(name string, _ *watchlist.ProvisionalEntry, err error) {
+	err := list.EachProvisional(c.paths.Provisional(), c.nodeKey, func(name string, _ *watchlist.ProvisionalEntry, err error) {
 		n++
 		if err != nil {
 			c.rep.Add(ProvisionalDamaged, filepath.Join("provisional", name), 0, "%v", err)

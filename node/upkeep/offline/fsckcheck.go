@@ -27,7 +27,7 @@ var ErrCannot = errors.New("can't check")
 // when the registry does not open.
 type Extra struct {
 	Name  string
-	Check func(ctx context.Context, paths cluster.Paths, node *seal.Key, reg *registry.Store, rep *FsckReport) (items int, unit string, err error)
+	Check func(ctx context.Context, dir datadir.Layout, node *seal.Key, reg *registry.Store, rep *FsckReport) (items int, unit string, err error)
 }
 
 // FsckOptions says what to check. Dir is required.
@@ -47,7 +47,7 @@ type FsckOptions struct {
 // checker is one run.
 type checker struct {
 	opt        FsckOptions
-	paths      cluster.Paths
+	paths      datadir.Layout
 	rep        *FsckReport
 	nodeKey    *seal.Key
 	clusterKey *seal.Key
@@ -69,16 +69,16 @@ type checker struct {
 // report. Nothing in the folder is written; the state is computed anew in the
 // system's folder for temporary files, sealed with a key that is forgotten.
 func Fsck(ctx context.Context, opt FsckOptions) (rep *FsckReport, err error) {
-	c := &checker{opt: opt, paths: cluster.PathsOf(opt.Dir), rep: &FsckReport{Dir: opt.Dir, Clean: true, Findings: []Finding{}}}
+	c := &checker{opt: opt, paths: datadir.Layout(opt.Dir), rep: &FsckReport{Dir: opt.Dir, Clean: true, Findings: []Finding{}}}
 	if st, err := os.Stat(opt.Dir); err != nil || !st.IsDir() {
 		return nil, fmt.Errorf("%w: %s is no folder", ErrCannot, opt.Dir)
 	}
-	release, err := cluster.HoldStopped(opt.Dir)
+	release, err := datadir.Hold(datadir.Layout(opt.Dir))
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrCannot, err)
 	}
 	defer func() { err = errors.Join(err, release()) }()
-	if !cluster.HasNode(opt.Dir) && !exists(c.paths.Registry) && !exists(c.paths.Raft) {
+	if !cluster.HasNode(opt.Dir) && !exists(c.paths.Registry()) && !exists(c.paths.Raft()) {
 		return nil, fmt.Errorf("%w: %w", ErrCannot, datadir.ErrNoIdentity)
 	}
 	if opt.Before != nil {
@@ -110,7 +110,7 @@ func (c *checker) log(ctx context.Context) error {
 	if cluster.LogSetAside(c.opt.Dir) {
 		return nil // the repair puts a snapshot in place of whatever is there
 	}
-	if !exists(c.paths.Raft) {
+	if !exists(c.paths.Raft()) {
 		if c.reg != nil && c.reg.State.Index > 0 {
 			c.rep.Add(LogShort, "raft", 0, "the folder is missing")
 		}
@@ -126,7 +126,7 @@ func (c *checker) log(ctx context.Context) error {
 	if !ok {
 		return nil
 	}
-	acked, err := disk.Acknowledged(c.paths.Raft)
+	acked, err := disk.Acknowledged(c.paths.Raft())
 	if err != nil {
 		return err
 	}

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"vigie/cluster/store/datadir"
+	"vigie/cluster"
 	"vigie/cluster/store/disk"
 	"vigie/cluster/store/seal"
 )
@@ -19,7 +19,7 @@ import (
 // keys reads both key files. ok is false when one is there but can't be used, which
 // is a finding; without a key file nothing can be checked.
 func (c *checker) keys() (ok bool, err error) {
-	node, cl := c.paths.KeyFiles(c.opt.NodeKeyFile, c.opt.ClusterKeyFile)
+	node, cl := cluster.KeyFiles(c.opt.Dir, c.opt.NodeKeyFile, c.opt.ClusterKeyFile)
 	ok = true
 	for _, k := range []struct {
 		path string
@@ -61,24 +61,25 @@ func (c *checker) folder(context.Context) error {
 	}
 	p := c.paths
 	known := []string{
-		p.Identity, p.Keys, p.Raft, p.Registry, p.Blobs, p.Audit, p.AuditBefore, p.Provisional, p.Referrals, p.Transfer, p.Damaged, p.Lock,
-		filepath.Join(p.Root, "lost+found"), datadir.Layout(p.Root).PhotoCopies(), datadir.Layout(p.Root).AuditCopies(),
+		p.Identity(), p.Keys(), p.Raft(), p.Registry(), p.Blobs(), p.Audit(), p.AuditBefore(), p.Provisional(), p.Referrals(),
+		p.Transfer(), p.Damaged(), p.LockFile(), p.PhotoCopies(), p.AuditCopies(), filepath.Join(c.opt.Dir, "lost+found"),
 	}
 	for _, name := range disk.Files() {
-		known = append(known, filepath.Join(p.Root, name))
+		known = append(known, filepath.Join(c.opt.Dir, name))
 	}
-	aside, err := os.ReadDir(p.Damaged)
+	aside, err := os.ReadDir(p.Damaged())
 	if err != nil && !errors.Is(err, fs.ErrNotExist) { // the log's check would be left out unsaid
 		return fmt.Errorf("list what was set aside: %w", err)
 	}
 	for _, e := range aside {
-		c.rep.Add(SetAside, c.rel(filepath.Join(p.Damaged, e.Name())), 0, "")
+		c.rep.Add(SetAside, c.rel(filepath.Join(p.Damaged(), e.Name())), 0, "")
 	}
 	for _, e := range list {
 		path := filepath.Join(c.opt.Dir, e.Name())
 		switch {
 		case slices.Contains(known, path) || slices.Contains(c.opt.Known, e.Name()):
-		case strings.HasPrefix(e.Name(), ".building-") || path == p.Registry+".new" || path == p.Registry+".next" || e.Name() == ".doctor":
+		case strings.HasPrefix(e.Name(), ".building-") || path == p.Registry()+".new" || path == p.Registry()+".next",
+			e.Name() == ".doctor":
 			c.rep.Add(Leftover, e.Name(), 0, "")
 		default:
 			c.rep.Add(StrangeFile, e.Name(), 0, "")

@@ -39,7 +39,7 @@ type raftLog struct {
 // openLog reads wal-meta.db without writing to it. Damage is a finding; ok is false
 // when the list of segments can't be known.
 func (c *checker) openLog() (l *raftLog, ok bool) {
-	l = &raftLog{dir: c.paths.Raft}
+	l = &raftLog{dir: c.paths.Raft()}
 	path := filepath.Join(l.dir, metadb.FileName)
 	if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {
 		c.rep.Add(LogMeta, c.rel(path), 0, "the file is missing")

@@ -4,14 +4,13 @@ import (
 	"context"
 	"time"
 
-	"vigie/cluster/store/datadir"
 	"vigie/node/feed/upstream"
 )
 
 // checkPhotoCopies opens an edge post's small copies of the listed photos.
 func (c *checker) checkPhotoCopies(ctx context.Context) error {
 	begin := time.Now()
-	store := &upstream.PhotoStore{Dir: datadir.Layout(c.paths.Root).PhotoCopies(), Sealer: c.nodeKey}
+	store := &upstream.PhotoStore{Dir: c.paths.PhotoCopies(), Sealer: c.nodeKey}
 	keys, others, err := store.List()
 	if err != nil || len(keys)+len(others) == 0 {
 		return err

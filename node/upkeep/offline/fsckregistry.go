@@ -16,12 +16,12 @@ import (
 // registry checks the registry by itself and against the identity.
 func (c *checker) registry(ctx context.Context) error {
 	begin := time.Now()
-	if _, err := os.Stat(c.paths.Registry); err != nil {
+	if _, err := os.Stat(c.paths.Registry()); err != nil {
 		c.rep.Add(RegistryMissing, "registry.db", 0, "")
 		return nil
 	}
 	c.step("registry", 0, 0)
-	_, bad, err := registry.WalkPages(c.paths.Registry)
+	_, bad, err := registry.WalkPages(c.paths.Registry())
 	if err != nil {
 		c.rep.Add(RegistryPages, "registry.db", 0, "%v", err)
 		return nil
@@ -29,7 +29,7 @@ func (c *checker) registry(ctx context.Context) error {
 	if bad > 0 {
 		c.rep.Add(RegistryMeta, "registry.db", 0, "")
 	}
-	store, err := registry.OpenReadOnly(c.paths.Registry, c.nodeKey)
+	store, err := registry.OpenReadOnly(c.paths.Registry(), c.nodeKey)
 	if errors.Is(err, registry.ErrFormat) {
 		c.rep.Add(RegistryNewer, "registry.db", 0, "%v", err)
 		return nil

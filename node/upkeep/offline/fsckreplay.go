@@ -140,7 +140,7 @@ func (c *checker) rebuild(ctx context.Context, reg *registry.Store, l *raftLog, 
 // room reports whether the temporary folder has room for a second registry: the
 // state machine waits for room rather than fail.
 func (c *checker) room(tmp string) bool {
-	st, err := os.Stat(c.paths.Registry)
+	st, err := os.Stat(c.paths.Registry())
 	var fs syscall.Statfs_t
 	if err != nil || syscall.Statfs(tmp, &fs) != nil {
 		return false

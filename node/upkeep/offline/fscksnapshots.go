@@ -37,7 +37,7 @@ type snapshotMeta struct {
 // records, and what they add up to.
 func (c *checker) snapshots(ctx context.Context) error {
 	begin := time.Now()
-	root := filepath.Join(c.paths.Raft, "snapshots")
+	root := filepath.Join(c.paths.Raft(), "snapshots")
 	list, err := os.ReadDir(root)
 	if err != nil && exists(root) {
 		return fmt.Errorf("list snapshots: %w", err)

@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"vigie/cluster"
 	"vigie/cluster/registry"
+	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
 	"vigie/index/face"
 	"vigie/index/face/file"
@@ -21,11 +21,11 @@ import (
 // checkGalleries checks the face galleries' files against the registry. The files are a cache that the node rebuilds
 // when it is outdated, so only changed bytes or wrong content count as damage.
 func checkGalleries(
-	ctx context.Context, paths cluster.Paths, key *seal.Key, reg *registry.Store, rep *offline.FsckReport,
+	ctx context.Context, paths datadir.Layout, key *seal.Key, reg *registry.Store, rep *offline.FsckReport,
 ) (n int, unit string, err error) {
 	for _, name := range []string{node.GalleryFolder, node.SecondGalleryFolder} {
-		for _, dir := range findGalleries(filepath.Join(paths.Root, name)) {
-			where, err := filepath.Rel(paths.Root, dir)
+		for _, dir := range findGalleries(filepath.Join(string(paths), name)) {
+			where, err := filepath.Rel(string(paths), dir)
 			if err != nil {
 				return n, "", err
 			}
