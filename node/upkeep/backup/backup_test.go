@@ -381,7 +381,7 @@ func TestRestoreByAWrongClock(t *testing.T) {
 	must(t, err)
 	ca, err := x509.ParseCertificate(id.Setup.CACert)
 	must(t, err)
-	if time.Until(ca.NotAfter) < 0 || time.Until(id.CertificateEnds) < 0 {
-		t.Errorf("the authority ends on %s, the node's certificate on %s", ca.NotAfter, id.CertificateEnds)
+	if time.Until(ca.NotAfter) < 0 || time.Until(id.Cert.NotAfter) < 0 {
+		t.Errorf("the authority ends on %s, the node's certificate on %s", ca.NotAfter, id.Cert.NotAfter)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster"
 	"vigie/cluster/clock"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica"
@@ -75,7 +76,9 @@ func readClockPlan(dir datadir.Layout, id *datadir.Identity, now time.Time) (*Cl
 const changesPerEvent = 1000
 
 // audit writes the plan into the audit log of a stopped node. step is "begun" or "done".
-func (p *ClockPlan) audit(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, reason, step string) (err error) {
+func (p *ClockPlan) audit(
+	ctx context.Context, dir datadir.Layout, cfg *cluster.Config, id *datadir.Identity, reason, step string,
+) (err error) {
 	log, err := openAudit(dir, cfg, id)
 	if err != nil {
 		return err

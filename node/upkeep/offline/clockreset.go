@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"vigie/cluster"
 	"vigie/cluster/clock"
 	"vigie/cluster/replica"
 	"vigie/cluster/store/datadir"
@@ -23,11 +24,11 @@ var (
 // firstYear is the year of the first release. A clock that shows an earlier one is wrong, whatever anybody types.
 const firstYear = 2026
 
-// resetClock sets a cluster's time back to the clock of a stopped node's machine. today and reason are those of cluster.ClockResetConfig.
+// resetClock sets a cluster's time back to the clock of a stopped node's machine. today and reason are those of ClockResetConfig.
 // If the cluster has other members, withMembers must commit the reset; the data folder is not locked meanwhile. ResetClock may be
 // interrupted and called again. After datadir.ErrInUse, clock.ErrOtherDate and ErrBeforeAuthority, nothing has changed.
 func resetClock(
-	ctx context.Context, cfg *Config, today, reason string, withMembers func(context.Context) (*ClockPlan, error),
+	ctx context.Context, cfg *cluster.Config, today, reason string, withMembers func(context.Context) (*ClockPlan, error),
 ) (plan *ClockPlan, err error) {
 	err = useStopped(cfg, func(dir datadir.Layout, id *datadir.Identity) (err error) {
 		if cfg.Now().Before(id.Authorities().Current.NotBefore) {
@@ -59,7 +60,7 @@ func resetClock(
 		return plan, err
 	}
 	return plan, useStopped(cfg, func(dir datadir.Layout, id *datadir.Identity) error {
-		if err := clock.ResetFiles(dir, cfg.Machine, plan.Leapt); err != nil {
+		if err := clock.ResetFiles(dir, cfg.DescribeMachine(), plan.Leapt); err != nil {
 			return err
 		}
 		return plan.audit(ctx, dir, cfg, id, reason, "done")
@@ -75,7 +76,7 @@ func checkToday(today string, now time.Time) error {
 }
 
 // useStopped calls use while it holds the lock of a stopped node's data folder.
-func useStopped(cfg *Config, use func(datadir.Layout, *datadir.Identity) error) (err error) {
+func useStopped(cfg *cluster.Config, use func(datadir.Layout, *datadir.Identity) error) (err error) {
 	dir := datadir.Layout(cfg.DataDir)
 	if _, err := datadir.LoadNodeRecord(dir); err != nil {
 		return err
@@ -106,7 +107,7 @@ func renewFutureCertificate(dir datadir.Layout, id *datadir.Identity, now time.T
 }
 
 // resetAlone sets back the time of a cluster that has no other member.
-func resetAlone(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity) (plan *ClockPlan, err error) {
+func resetAlone(ctx context.Context, dir datadir.Layout, cfg *cluster.Config, id *datadir.Identity) (plan *ClockPlan, err error) {
 	rep, p, err := aloneReplica(ctx, dir, cfg, id, nil)
 	if err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -122,7 +123,7 @@ func (c *checker) members(store *registry.Store) error {
 			continue
 		}
 		known = true
-		if !m.Pinned(c.id.SPKI) {
+		if !m.Pinned(pki.SPKI(c.id.Cert)) {
 			c.rep.Add(IdentityForeign, "identity", 0, "the registry pins another key for this node")
 		}
 	}

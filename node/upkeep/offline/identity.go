@@ -8,25 +8,14 @@ import (
 	"strconv"
 	"time"
 
-	"vigie/cluster/member/pki"
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
-	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
 // Identity is who a node is, as its identity folder tells.
 type Identity struct {
-	Cluster string
-	Node    watchlist.NodeID
-	Name    string
-	Role    watchlist.NodeRole
-	// SPKI is the hash of the node's public key, as Member.SPKI.
-	SPKI string
-	// Setup is what the cluster was set up with.
-	Setup command.ClusterSetup
-	// CertificateEnds is when the node's certificate ends.
-	CertificateEnds time.Time
+	*datadir.Identity
 	// Current is when the node last knew that its list was current, zero for never noted.
 	Current time.Time
 }
@@ -62,10 +51,7 @@ func ReadIdentity(dir string, node, cluster *seal.Key) (Identity, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return Identity{}, fmt.Errorf("the member list is damaged: %w", err)
 	}
-	out := Identity{
-		Cluster: id.Cluster, Node: id.Node, Name: id.Name, Role: id.Role, SPKI: pki.SPKI(id.Cert),
-		Setup: id.Setup, CertificateEnds: id.Cert.NotAfter,
-	}
+	out := Identity{Identity: id}
 	if b, err := os.ReadFile(l.IdentityFile(datadir.CurrentFile)); err == nil {
 		if ms, err := strconv.ParseInt(string(b), 10, 64); err == nil {
 			out.Current = time.UnixMilli(ms)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster"
 	"vigie/cluster/clock"
 	"vigie/cluster/member/pki"
 	"vigie/cluster/member/transport"
@@ -39,6 +40,12 @@ type InitConfig struct {
 	Now func() time.Time
 }
 
+func (ic *InitConfig) makeClusterConfig() *cluster.Config {
+	return &cluster.Config{
+		DataDir: ic.DataDir, NodeKeyFile: ic.NodeKeyFile, ClusterKeyFile: ic.ClusterKeyFile, Logger: ic.Logger, Now: ic.Now,
+	}
+}
+
 // InitResult names what Init made.
 type InitResult struct {
 	Cluster string
@@ -48,12 +55,17 @@ type InitResult struct {
 	AuthorityHash string
 }
 
-// makeCluster makes a new cluster of one node in an empty data folder: authority, keys,
+// Init makes a new cluster of one node in an empty data folder: authority, keys,
 // raft log and registry, with the first commands applied. The node does not run
-// afterwards; cluster.Open starts it. Everything is built aside and moved into place at
+// afterwards; node.Open starts it. Everything is built aside and moved into place at
 // the end, so that after an error the folder is as it was. The error wraps
 // datadir.ErrNotEmpty when the folder holds anything.
-func makeCluster(ctx context.Context, cfg *Config, ic InitConfig) (InitResult, error) {
+func Init(ctx context.Context, ic InitConfig) (InitResult, error) {
+	cfg := ic.makeClusterConfig()
+	cfg.SegmentSize = 256 << 10
+	if err := cfg.SetDefaults(); err != nil {
+		return InitResult{}, err
+	}
 	id, err := datadir.NewIdentity(ic.Name, ic.Origin, cfg.Now())
 	if err != nil {
 		return InitResult{}, err
@@ -74,7 +86,7 @@ func makeCluster(ctx context.Context, cfg *Config, ic InitConfig) (InitResult, e
 
 // storeCalibration puts a calibration file among the blobs of a new data folder. It also creates the empty audit log,
 // because fsck takes blobs without one for a sign that the log was removed.
-func storeCalibration(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, file []byte) error {
+func storeCalibration(ctx context.Context, dir datadir.Layout, cfg *cluster.Config, id *datadir.Identity, file []byte) error {
 	blobs, err := blob.Open(dir.Blobs(), blob.Options{Sealer: id.NodeKey, Logger: cfg.Logger})
 	if err != nil {
 		return err
@@ -92,7 +104,7 @@ func storeCalibration(ctx context.Context, dir datadir.Layout, cfg *Config, id *
 
 // firstCommands runs raft alone, without a network, for as long as it takes to
 // apply the first commands.
-func firstCommands(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, ic InitConfig) error {
+func firstCommands(ctx context.Context, dir datadir.Layout, cfg *cluster.Config, id *datadir.Identity, ic InitConfig) error {
 	boot := replica.OnlyVoter(id)
 	first := []command.Envelope{
 		command.New(replica.NodeActor, id.Setup),
@@ -114,9 +126,9 @@ func firstMember(id *datadir.Identity, ic InitConfig) command.Envelope {
 // aloneReplica starts the replica of the only voter without a network and waits until
 // it leads. The caller stops it.
 func aloneReplica(
-	ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, boot *raft.Configuration,
+	ctx context.Context, dir datadir.Layout, cfg *cluster.Config, id *datadir.Identity, boot *raft.Configuration,
 ) (rep *replica.Replica, p *replica.Proposer, err error) {
-	if rep, err = replica.Open(cfg.ConfigureReplica(dir, id, cfg.Logger)); err != nil {
+	if rep, err = replica.Open(cfg.ConfigureLoneReplica(dir, id, cfg.Logger)); err != nil {
 		return nil, nil, err
 	}
 	_, trans := raft.NewInmemTransport(transport.RaftAddress(id.Node))
@@ -127,13 +139,13 @@ func aloneReplica(
 		return nil, nil, errors.Join(err, rep.Stop())
 	}
 	return rep, replica.NewProposer(rep, id.ClusterKey, func(last int64) (int64, error) {
-		return clock.StampAlone(dir, cfg.Machine, last)
+		return clock.StampAlone(dir, cfg.DescribeMachine(), last)
 	}), nil
 }
 
 // applyAlone runs raft with this node alone, as aloneReplica does, and applies the commands in turn. A refusal is an error.
 func applyAlone(
-	ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, boot *raft.Configuration, envs []command.Envelope,
+	ctx context.Context, dir datadir.Layout, cfg *cluster.Config, id *datadir.Identity, boot *raft.Configuration, envs []command.Envelope,
 ) (err error) {
 	rep, p, err := aloneReplica(ctx, dir, cfg, id, boot)
 	if err != nil {

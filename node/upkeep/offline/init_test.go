@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/clock"
+	"vigie/cluster"
 	"vigie/cluster/member/pki"
 	"vigie/cluster/replica"
-	"vigie/cluster/replica/replicatest"
+	"vigie/cluster/seam"
 	"vigie/cluster/store/datadir"
 	"vigie/internal/testkit"
 	"vigie/watchlist"
@@ -29,19 +29,20 @@ var (
 )
 
 // newConfig configures an empty data folder on a machine that reaches nobody, and whose clock stands at founding.
-func newConfig(t *testing.T) *Config {
+func newConfig(t *testing.T) *cluster.Config {
 	keys := t.TempDir()
-	cfg := &Config{
+	cfg := &cluster.Config{
 		DataDir: t.TempDir(), NodeKeyFile: filepath.Join(keys, "node.key"), ClusterKeyFile: filepath.Join(keys, "cluster.key"),
-		Logger: noLog, ConfigureReplica: replicatest.Configure,
-		Machine: clock.Machine{Uptime: func() time.Duration { return 0 }, MaxDowntime: 24 * time.Hour, MaxClockJump: 48 * time.Hour},
-		Dial:    func(context.Context, string, string) (net.Conn, error) { return nil, net.ErrClosed },
+		Logger: noLog, MaxClockJump: 48 * time.Hour,
+		Seams: seam.Seams{Uptime: func() time.Duration { return 0 }},
+		Dial:  func(context.Context, string, string) (net.Conn, error) { return nil, net.ErrClosed },
 	}
 	setClock(cfg, founding)
+	must(t, cfg.SetDefaults())
 	return cfg
 }
 
-func setClock(cfg *Config, now time.Time) { cfg.Now = func() time.Time { return now } }
+func setClock(cfg *cluster.Config, now time.Time) { cfg.Now = func() time.Time { return now } }
 
 // admitLostMember returns the commands by which lostMember joins.
 func admitLostMember() []command.Body {
@@ -53,13 +54,16 @@ func admitLostMember() []command.Body {
 }
 
 // initNode makes a new cluster that has applied the given commands.
-func initNode(t *testing.T, first ...command.Body) *Config {
+func initNode(t *testing.T, first ...command.Body) *cluster.Config {
 	t.Helper()
-	cfg, ic := newConfig(t), InitConfig{Origin: origin, Name: "n0"}
+	cfg := newConfig(t)
+	ic := InitConfig{
+		DataDir: cfg.DataDir, NodeKeyFile: cfg.NodeKeyFile, ClusterKeyFile: cfg.ClusterKeyFile, Now: cfg.Now, Origin: origin, Name: "n0",
+	}
 	for _, body := range first {
 		ic.Commands = append(ic.Commands, command.New(replica.NodeActor, body))
 	}
-	_, err := makeCluster(t.Context(), cfg, ic)
+	_, err := Init(t.Context(), ic)
 	must(t, err)
 	return cfg
 }

@@ -16,6 +16,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cluster/replica"
 	"vigie/cluster/replica/repair"
@@ -50,20 +51,21 @@ type recovery struct {
 	operator *watchlist.APIKey
 }
 
-// recoverCluster makes a stopped node the only voter of its cluster. All that its log holds
+// Recover makes a stopped node the only voter of its cluster. All that its log holds
 // becomes committed. Members that answer now and hold nothing else stay, and vote
 // again once the node runs; all others are forgotten and refused from then on. It
 // refuses with ErrQuorumLives while the cluster is alive as far as the node can tell,
 // which is no proof: nodes behind a cut link may live, and go on as another cluster
 // under the same name. done is false when only the plan was made.
-// reason, confirm and operator are those of cluster.RecoverConfig.
 //
 // A recovery that is interrupted once it has changed the log is finished by the next call,
 // whatever it confirms, unless the others have a leader again by then; until then Open refuses
 // the folder. Of one that was interrupted before, the next call leaves nothing.
-func recoverCluster(
-	ctx context.Context, cfg *Config, reason, confirm string, operator *watchlist.APIKey,
-) (plan *RecoverPlan, done bool, err error) {
+func Recover(ctx context.Context, rc RecoverConfig) (plan *RecoverPlan, done bool, err error) {
+	cfg := &rc.Config
+	if err := cfg.SetDefaults(); err != nil {
+		return nil, false, err
+	}
 	dir := datadir.Layout(cfg.DataDir)
 	if _, err := datadir.LoadNodeRecord(dir); err != nil {
 		return nil, false, err
@@ -99,14 +101,14 @@ func recoverCluster(
 		}
 	}
 	if r == nil {
-		r = &recovery{Reason: reason}
-		if r.Plan, err = makePlan(ctx, dir, cfg, id); err != nil || confirm == "" {
+		r = &recovery{Reason: rc.Reason}
+		if r.Plan, err = makePlan(ctx, dir, cfg, id); err != nil || rc.Confirm == "" {
 			return r.Plan, false, err
 		}
-		if !slices.Equal(strings.Fields(confirm), strings.Fields(r.Plan.Words())) {
+		if !slices.Equal(strings.Fields(rc.Confirm), strings.Fields(r.Plan.Words())) {
 			return r.Plan, false, ErrNotConfirmed
 		}
-		if reason == "" {
+		if rc.Reason == "" {
 			return r.Plan, false, fmt.Errorf("%w: it has no reason for the audit log", ErrNotConfirmed)
 		}
 		b, err := json.Marshal(r)
@@ -117,7 +119,7 @@ func recoverCluster(
 			return r.Plan, false, err
 		}
 	}
-	r.operator = operator
+	r.operator = rc.Operator
 	if err := r.run(ctx, dir, cfg, id); err != nil {
 		return r.Plan, false, fmt.Errorf("%w: %w", datadir.ErrRecovering, err)
 	}
@@ -151,7 +153,7 @@ func forgetRecovery(dir datadir.Layout) error {
 // begun reports whether a confirmed recovery has come as far as the log, from where there is no way
 // back. It refuses with ErrQuorumLives when the others have gone on as a cluster since, or are about
 // to: the recovery would make a second list.
-func (r *recovery) begun(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity) (yes bool, err error) {
+func (r *recovery) begun(ctx context.Context, dir datadir.Layout, cfg *cluster.Config, id *datadir.Identity) (yes bool, err error) {
 	p, err := openPlanner(dir, cfg, id)
 	if err != nil {
 		return false, err
@@ -193,15 +195,15 @@ func (r *recovery) begun(ctx context.Context, dir datadir.Layout, cfg *Config, i
 }
 
 // openPlanner opens the state and the log of a stopped node, without raft.
-func openPlanner(dir datadir.Layout, cfg *Config, id *datadir.Identity) (p *planner, err error) {
-	rep, snap, err := replica.OpenOffline(cfg.ConfigureReplica(dir, id, noLog))
+func openPlanner(dir datadir.Layout, cfg *cluster.Config, id *datadir.Identity) (p *planner, err error) {
+	rep, snap, err := replica.OpenOffline(cfg.ConfigureLoneReplica(dir, id, noLog))
 	if err != nil {
 		return nil, err
 	}
 	return &planner{Replica: rep, id: id, snap: snap}, nil
 }
 
-func makePlan(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity) (plan *RecoverPlan, err error) {
+func makePlan(ctx context.Context, dir datadir.Layout, cfg *cluster.Config, id *datadir.Identity) (plan *RecoverPlan, err error) {
 	// What is done must be noted there at the end, when there is no way back.
 	log, err := openAudit(dir, cfg, id)
 	if err != nil {
@@ -219,7 +221,7 @@ func makePlan(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.
 }
 
 // run does what was confirmed. Each step may be done twice.
-func (r *recovery) run(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity) error {
+func (r *recovery) run(ctx context.Context, dir datadir.Layout, cfg *cluster.Config, id *datadir.Identity) error {
 	if err := r.standAlone(dir, cfg, id); err != nil {
 		return err
 	}
@@ -240,7 +242,7 @@ func (r *recovery) run(ctx context.Context, dir datadir.Layout, cfg *Config, id 
 // standAlone appends a raft configuration with this node as the only one. Raft goes
 // by the newest in its log, committed or not: with this one entry the node is a
 // majority, and commits all that comes before.
-func (r *recovery) standAlone(dir datadir.Layout, cfg *Config, id *datadir.Identity) (err error) {
+func (r *recovery) standAlone(dir datadir.Layout, cfg *cluster.Config, id *datadir.Identity) (err error) {
 	p, err := openPlanner(dir, cfg, id)
 	if err != nil {
 		return err
@@ -272,7 +274,9 @@ func (r *recovery) standAlone(dir datadir.Layout, cfg *Config, id *datadir.Ident
 
 // forget runs raft alone, drops the records of members that go, and makes this node
 // a voter if it was none.
-func (r *recovery) forget(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity) (index uint64, hash string, err error) {
+func (r *recovery) forget(
+	ctx context.Context, dir datadir.Layout, cfg *cluster.Config, id *datadir.Identity,
+) (index uint64, hash string, err error) {
 	rep, p, err := aloneReplica(ctx, dir, cfg, id, nil)
 	if err != nil {
 		return 0, "", err
@@ -353,12 +357,14 @@ func (r *recovery) listRestoreCommands(reg *registry.Store, left int64) (out []c
 	return out, nil
 }
 
-func openAudit(dir datadir.Layout, cfg *Config, id *datadir.Identity) (*audit.Log, error) {
+func openAudit(dir datadir.Layout, cfg *cluster.Config, id *datadir.Identity) (*audit.Log, error) {
 	return audit.Open(dir.Audit(), audit.Options{Sealer: id.NodeKey, Node: id.Node, Logger: cfg.Logger, Now: cfg.Now})
 }
 
 // audit tells what was done.
-func (r *recovery) audit(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, index uint64, hash string) (err error) {
+func (r *recovery) audit(
+	ctx context.Context, dir datadir.Layout, cfg *cluster.Config, id *datadir.Identity, index uint64, hash string,
+) (err error) {
 	log, err := openAudit(dir, cfg, id)
 	if err != nil {
 		return err

@@ -73,13 +73,13 @@ func TestRecoverDropsWhatASnapshotReplaced(t *testing.T) {
 	sink, err := snaps.Create(1, last, 99, voters, 1, trans)
 	testkit.Must(t, err)
 	testkit.Must(t, sink.Close())
-	if plan, _, err := recoverCluster(t.Context(), cfg, "", "", nil); err != nil || plan.LogIndex != last || plan.LogTerm != 99 {
+	if plan, _, err := Recover(t.Context(), RecoverConfig{Config: *cfg}); err != nil || plan.LogIndex != last || plan.LogTerm != 99 {
 		t.Errorf("%+v %v, want the snapshot's end, %d of term 99", plan, err, last)
 	}
 }
 
 // initSurvivor makes the stopped node of a cluster whose other voter, "lost", never answers.
-func initSurvivor(t *testing.T) *Config {
+func initSurvivor(t *testing.T) *cluster.Config {
 	t.Helper()
 	cfg := initNode(t, admitLostMember()...)
 	must(t, useStopped(cfg, func(dir datadir.Layout, id *datadir.Identity) error {
@@ -101,15 +101,16 @@ func TestRecoveryNeedsItsWordsAndAReason(t *testing.T) {
 	cfg := initSurvivor(t)
 	const words = "commit 0 changes and forget lost"
 	for reason, confirm := range map[string]string{"a fire": "yes", "": words} {
-		if _, done, err := recoverCluster(t.Context(), cfg, reason, confirm, nil); done || !errors.Is(err, ErrNotConfirmed) {
+		rc := RecoverConfig{Config: *cfg, Reason: reason, Confirm: confirm}
+		if _, done, err := Recover(t.Context(), rc); done || !errors.Is(err, ErrNotConfirmed) {
 			t.Fatalf("%q, %q: done %v, %v", reason, confirm, done, err)
 		}
 	}
-	if _, done, err := recoverCluster(t.Context(), cfg, "a fire", words, nil); !done || err != nil {
+	if _, done, err := Recover(t.Context(), RecoverConfig{Config: *cfg, Reason: "a fire", Confirm: words}); !done || err != nil {
 		t.Fatalf("confirmed: done %v, %v", done, err)
 	}
 	must(t, datadir.CheckNoRecovery(datadir.Layout(cfg.DataDir)))
-	if _, _, err := recoverCluster(t.Context(), cfg, "", "", nil); !errors.Is(err, ErrQuorumLives) {
+	if _, _, err := Recover(t.Context(), RecoverConfig{Config: *cfg}); !errors.Is(err, ErrQuorumLives) {
 		t.Errorf("once more: %v", err)
 	}
 }

@@ -94,7 +94,7 @@ type planner struct {
 }
 
 // plan refuses, with an error that wraps ErrQuorumLives, what must not be recovered.
-func (p *planner) plan(ctx context.Context, dir datadir.Layout, cfg *Config) (*RecoverPlan, error) {
+func (p *planner) plan(ctx context.Context, dir datadir.Layout, cfg *cluster.Config) (*RecoverPlan, error) {
 	out := &RecoverPlan{Cluster: p.id.Cluster, Node: p.id.Node, Name: p.id.Name}
 	if out.Applied, _, _ = p.Registry.Position(); out.Applied == 0 {
 		return nil, errors.New("this node's registry is empty, so it knows no member to ask: start it once, which makes the registry anew from its snapshot, or recover another node")

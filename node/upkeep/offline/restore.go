@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"time"
 
+	"vigie/cluster"
 	"vigie/cluster/clock"
 	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
@@ -34,10 +35,7 @@ type RestoreSource interface {
 	// Rest hands over the blobs, and the files of the audit log with the key that
 	// opens them (AuditKeyName). Files of the logs of earlier restores have a folder in their name.
 	Rest(blob func(plain []byte) error, auditFile func(name string, b []byte) error) error
-}
-
-// travellerSource is a RestoreSource whose Rest also hands over the travellers of hits.
-type travellerSource interface {
+	// OnTraveller has Rest also hand over the travellers of hits.
 	OnTraveller(take func(encoded []byte) error)
 }
 
@@ -59,7 +57,7 @@ type RestoreConfig struct {
 	// MaxClockJump is as in cluster.Config: ErrClock refuses a backup that is older by this machine's clock,
 	// since all in it that has ended by then would be over for good.
 	MaxClockJump time.Duration
-	// Today is as in cluster.ClockResetConfig. It says that this machine's clock is right, so that a later time in the backup is set back.
+	// Today is as in ClockResetConfig. It says that this machine's clock is right, so that a later time in the backup is set back.
 	// Without it, ErrBackupAhead refuses such a backup, unless the clock is from before the first release and so plainly wrong.
 	Today string
 	// KeepsAccess lets the backup's accounts and API keys work at once. Otherwise they wait for a command.RestoreConfirm.
@@ -77,7 +75,7 @@ type RestoreResult struct {
 	Admitted *registry.Admitted
 }
 
-// restoreCluster makes a new cluster of one node with the state of a backup, in an empty
+// Restore makes a new cluster of one node with the state of a backup, in an empty
 // data folder: new cluster id, authority, keys and node. Entries, accounts, API keys,
 // batches, reports and decisions are taken over; members, join tokens and sessions are
 // not, since they belong to the cluster that was lost. The audit log begins anew with
@@ -85,7 +83,12 @@ type RestoreResult struct {
 // audit-before.key beside the node's key, where none of an earlier restore may lie:
 // it may be the only one for a log that still exists. As with Init, nothing is left
 // after an error.
-func restoreCluster(ctx context.Context, cfg *Config, rc RestoreConfig, src RestoreSource) (RestoreResult, error) {
+func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreResult, error) {
+	cfg := rc.Init.makeClusterConfig()
+	cfg.MaxClockJump = rc.MaxClockJump
+	if err := cfg.SetDefaults(); err != nil {
+		return RestoreResult{}, err
+	}
 	now := cfg.Now()
 	if rc.Today != "" {
 		if err := checkToday(rc.Today, now); err != nil {
@@ -147,7 +150,9 @@ func restoreCluster(ctx context.Context, cfg *Config, rc RestoreConfig, src Rest
 }
 
 // restoreClock keeps a backup from bringing back a leap of the cluster's time. It returns nil if it has set nothing back.
-func restoreClock(ctx context.Context, tmp datadir.Layout, cfg *Config, id *datadir.Identity, rc RestoreConfig) (*ClockPlan, error) {
+func restoreClock(
+	ctx context.Context, tmp datadir.Layout, cfg *cluster.Config, id *datadir.Identity, rc RestoreConfig,
+) (*ClockPlan, error) {
 	now := cfg.Now()
 	if now.Year() < firstYear {
 		return nil, nil
@@ -218,13 +223,11 @@ func restoreFiles(tmp datadir.Layout, id *datadir.Identity, src RestoreSource, l
 	if err := os.MkdirAll(tmp.AuditBefore(), 0o700); err != nil {
 		return nil, fmt.Errorf("making a folder: %w", err)
 	}
-	if source, ok := src.(travellerSource); ok {
-		travellers, err := stop.OpenStore(tmp.Referrals(), id.NodeKey)
-		if err != nil {
-			return nil, err
-		}
-		source.OnTraveller(travellers.Restore)
+	travellers, err := stop.OpenStore(tmp.Referrals(), id.NodeKey)
+	if err != nil {
+		return nil, err
 	}
+	src.OnTraveller(travellers.Restore)
 	err = src.Rest(
 		func(plain []byte) error { return blobs.Accept(blob.Name(plain), plain) },
 		func(name string, b []byte) error {
@@ -246,7 +249,9 @@ func restoreFiles(tmp datadir.Layout, id *datadir.Identity, src RestoreSource, l
 }
 
 // auditRestore begins the new audit log.
-func auditRestore(ctx context.Context, tmp datadir.Layout, cfg *Config, id *datadir.Identity, rc RestoreConfig, st registry.State) (err error) {
+func auditRestore(
+	ctx context.Context, tmp datadir.Layout, cfg *cluster.Config, id *datadir.Identity, rc RestoreConfig, st registry.State,
+) (err error) {
 	log, err := openAudit(tmp, cfg, id)
 	if err != nil {
 		return err

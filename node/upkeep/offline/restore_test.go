@@ -14,6 +14,8 @@ type auditFileOnly struct {
 	name string
 }
 
+func (auditFileOnly) OnTraveller(func([]byte) error) {}
+
 func (b auditFileOnly) Rest(_ func([]byte) error, auditFile func(string, []byte) error) error {
 	return auditFile(b.name, []byte("content"))
 }

@@ -44,7 +44,7 @@ var errDistrusted = errors.New("this node does not take its certificate: look at
 
 // survey asks all other members, at once, in the name of a node that does not run.
 func survey(
-	ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, reg member.Registry,
+	ctx context.Context, dir datadir.Layout, cfg *cluster.Config, id *datadir.Identity, reg member.Registry,
 ) (out []surveyed, err error) {
 	b, err := member.LoadDirectory(dir, reg, id.Node, cfg.Moved)
 	if err != nil {
@@ -65,7 +65,7 @@ func survey(
 	var wg sync.WaitGroup
 	for i, m := range others {
 		wg.Go(func() {
-			ctx, cancel := context.WithTimeout(ctx, 10*cfg.Heartbeat+surveyPatience)
+			ctx, cancel := context.WithTimeout(ctx, 10*cfg.Profile.Heartbeat()+surveyPatience)
 			defer cancel()
 			out[i].member = m
 			body, err := transport.RoundTrip(ctx, t.Client(), http.MethodPost, m.ID, cluster.PathLogEnd, nil, transport.MaxReply)

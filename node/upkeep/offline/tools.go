@@ -14,42 +14,6 @@ import (
 	"vigie/watchlist/command"
 )
 
-// configure fills in the defaults of cfg, and returns what the tools need of it.
-func configure(cfg cluster.Config) (*Config, error) {
-	if err := cfg.SetDefaults(); err != nil {
-		return nil, err
-	}
-	return &Config{
-		DataDir: cfg.DataDir, NodeKeyFile: cfg.NodeKeyFile, ClusterKeyFile: cfg.ClusterKeyFile, Logger: cfg.Logger,
-		Machine: cfg.DescribeMachine(), Moved: cfg.Moved, Dial: cfg.Dial, Heartbeat: cfg.Profile.Heartbeat(),
-		ConfigureReplica: cfg.ConfigureLoneReplica,
-	}, nil
-}
-
-// Init makes a new cluster of one node in an empty data folder, which node.Open then starts.
-func Init(ctx context.Context, ic InitConfig) (InitResult, error) {
-	cfg, err := configure(cluster.Config{
-		DataDir: ic.DataDir, NodeKeyFile: ic.NodeKeyFile, ClusterKeyFile: ic.ClusterKeyFile,
-		Logger: ic.Logger, Now: ic.Now, SegmentSize: 256 << 10,
-	})
-	if err != nil {
-		return InitResult{}, err
-	}
-	return makeCluster(ctx, cfg, ic)
-}
-
-// Restore makes a new cluster of one node with the state of a backup, in an empty data folder.
-func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreResult, error) {
-	cfg, err := configure(cluster.Config{
-		DataDir: rc.Init.DataDir, NodeKeyFile: rc.Init.NodeKeyFile, ClusterKeyFile: rc.Init.ClusterKeyFile,
-		Logger: rc.Init.Logger, Now: rc.Init.Now, MaxClockJump: rc.MaxClockJump,
-	})
-	if err != nil {
-		return RestoreResult{}, err
-	}
-	return restoreCluster(ctx, cfg, rc, src)
-}
-
 // RecoverConfig says which stopped node is to carry a cluster on that has lost the
 // majority of its voters for good.
 type RecoverConfig struct {
@@ -61,15 +25,6 @@ type RecoverConfig struct {
 	Confirm string
 	// Operator is a new administrator's key for whoever recovers. With it, all other keys and accounts wait until they are confirmed.
 	Operator *watchlist.APIKey
-}
-
-// Recover makes a stopped node the only voter of its cluster. done is false when only the plan was made.
-func Recover(ctx context.Context, rc RecoverConfig) (plan *RecoverPlan, done bool, err error) {
-	cfg, err := configure(rc.Config)
-	if err != nil {
-		return nil, false, err
-	}
-	return recoverCluster(ctx, cfg, rc.Reason, rc.Confirm, rc.Operator)
 }
 
 // ClockResetConfig says on which stopped node the cluster's time is set back.
@@ -87,11 +42,11 @@ type ClockResetConfig struct {
 // ResetClock sets a cluster's time back to the clock of a stopped node's machine. If the cluster has other
 // members, the node takes part for a moment, and a majority must run.
 func ResetClock(ctx context.Context, rc ClockResetConfig) (plan *ClockPlan, err error) {
-	cfg, err := configure(rc.Config)
-	if err != nil {
+	cfg := rc.Config // rc.Open fills in the defaults for itself.
+	if err := cfg.SetDefaults(); err != nil {
 		return nil, err
 	}
-	return resetClock(ctx, cfg, rc.Today, rc.Reason, func(ctx context.Context) (*ClockPlan, error) {
+	return resetClock(ctx, &cfg, rc.Today, rc.Reason, func(ctx context.Context) (*ClockPlan, error) {
 		return resetWithMembers(ctx, &rc, cfg.Now)
 	})
 }
