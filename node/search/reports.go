@@ -27,11 +27,7 @@ func (r Reports) Status() CalibrationStatus {
 }
 
 func (r Reports) status(m *Manager) CalibrationStatus {
-	st := m.Status()
-	return CalibrationStatus{
-		InForce: st.InForce, Used: st.Used, Shipped: st.Shipped, State: string(st.State), Projected: min(st.Done, st.Total), ToProject: st.Total,
-		Templates: m.Stats().Templates, Report: r.describe(m.Calibration()), History: st.History, All: st.All,
-	}
+	return CalibrationStatus{Status: m.Status(), Templates: m.Stats().Templates, Report: r.describe(m.Calibration())}
 }
 
 // Shipped is the file of this node's release.
@@ -82,24 +78,5 @@ func (r Reports) describe(c *models.Calibration) CalibrationReport {
 	op := watchlist.OperatingPoint{TargetFPIR: r.TargetFPIR(), GallerySize: r.Templates(), Calibration: c.Version(), Cohort: c.Cohort()}
 	op.FMR, op.Threshold = c.OperatingPoint(op.TargetFPIR, op.GallerySize)
 	op.LowQualityThreshold = c.ThresholdAtFMR(op.FMR * matcher.LowQualityFMR)
-	out := CalibrationReport{Version: c.Version(), Model: c.Model(), Point: op}
-	for _, g := range d.Cohort.Groups {
-		out.Groups = append(out.Groups, CalibrationGroup{
-			Name: g.Name, Weight: g.Weight, Persons: g.Persons, Photos: g.Photos, MatedPairs: g.MatedPairs, ImpostorPairs: g.ImpostorPairs,
-		})
-	}
-	for _, f := range d.Folds {
-		out.Folds = append(out.Folds, CalibrationFold{
-			Fold: f.Fold, Group: f.Group, Persons: f.Persons, MatedPairs: f.MatedPairs, ImpostorPairs: f.ImpostorPairs,
-			FNMR1e3: f.FNMR1e3, FNMR1e4: f.FNMR1e4, SharedFMR: f.SharedFMR, SharedFNMR: f.SharedFNMR,
-		})
-	}
-	for _, det := range c.DET() {
-		curve := DETCurve{Group: det.Group, Persons: det.Persons, MatedPairs: det.MatedPairs, ImpostorPairs: det.ImpostorPairs}
-		for _, p := range det.Points {
-			curve.Points = append(curve.Points, [2]float64{p.FMR, p.FNMR})
-		}
-		out.DET = append(out.DET, curve)
-	}
-	return out
+	return CalibrationReport{Version: c.Version(), Model: c.Model(), Point: op, Groups: d.Cohort.Groups, Folds: d.Folds, DET: c.DET()}
 }

@@ -14,6 +14,7 @@ import (
 	"vigie/api/internal/wire"
 	"vigie/cluster"
 	"vigie/cluster/registry"
+	"vigie/models"
 	"vigie/node/search"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -44,8 +45,8 @@ func (h *PolicyHandler) GetCalibration(ctx context.Context, _ gen.GetCalibration
 		}),
 	}
 	slices.Reverse(out.History)
-	if st.State == "changing" {
-		out.Projected, out.ToProject = st.Projected, st.ToProject
+	if st.State == search.Changing {
+		out.Projected, out.ToProject = min(st.Done, st.Total), st.Total
 	}
 	return gen.GetCalibration200JSONResponse(out), nil
 }
@@ -169,8 +170,8 @@ func secondCalibrationOut(st *search.CalibrationStatus) client.SecondCalibration
 		State: client.SecondCalibrationState(st.State), Configured: st.Shipped,
 		Report: calibrationOut(st.Report),
 	}
-	if st.State == "changing" {
-		out.Projected, out.ToProject = st.Projected, st.ToProject
+	if st.State == search.Changing {
+		out.Projected, out.ToProject = min(st.Done, st.Total), st.Total
 	}
 	return out
 }
@@ -185,24 +186,24 @@ func decisionOut(d watchlist.CalibrationDecision) client.CalibrationDecision {
 func calibrationOut(r search.CalibrationReport) client.CalibrationReport {
 	return client.CalibrationReport{
 		Version: r.Version, Model: r.Model, Cohort: r.Point.Cohort, OperatingPoint: wire.PointOut(r.Point),
-		Groups: wire.Map(r.Groups, func(g search.CalibrationGroup) client.CalibrationGroup {
+		Groups: wire.Map(r.Groups, func(g models.CohortGroup) client.CalibrationGroup {
 			return client.CalibrationGroup{
 				Name: g.Name, Weight: wire.Finite(g.Weight), Persons: g.Persons,
 				Photos: g.Photos, MatedPairs: g.MatedPairs, ImpostorPairs: g.ImpostorPairs,
 			}
 		}),
-		Folds: wire.Map(r.Folds, func(f search.CalibrationFold) client.CalibrationFold {
+		Folds: wire.Map(r.Folds, func(f models.FoldResult) client.CalibrationFold {
 			return client.CalibrationFold{
 				Fold: f.Fold, Group: f.Group, Persons: f.Persons, MatedPairs: f.MatedPairs, ImpostorPairs: f.ImpostorPairs,
 				FnmrAtFmr1e3: wire.Finite(f.FNMR1e3), FnmrAtFmr1e4: wire.Finite(f.FNMR1e4),
 				SharedFmr: wire.Finite(f.SharedFMR), SharedFnmr: wire.Finite(f.SharedFNMR),
 			}
 		}),
-		Det: wire.Map(r.DET, func(c search.DETCurve) client.DetCurve {
+		Det: wire.Map(r.DET, func(c models.DETCurve) client.DetCurve {
 			return client.DetCurve{
 				Group: c.Group, Persons: c.Persons, MatedPairs: c.MatedPairs, ImpostorPairs: c.ImpostorPairs,
-				Points: wire.Map(c.Points, func(p [2]float64) client.DetPoint {
-					return client.DetPoint{Fmr: wire.Finite(p[0]), Fnmr: wire.Finite(p[1])}
+				Points: wire.Map(c.Points, func(p models.DETPoint) client.DetPoint {
+					return client.DetPoint{Fmr: wire.Finite(p.FMR), Fnmr: wire.Finite(p.FNMR)}
 				}),
 			}
 		}),
