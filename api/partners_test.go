@@ -118,8 +118,8 @@ func (r *rig) shareWithMali(groups ...string) {
 	r.Helper()
 	policy := map[string]any{"revision": 0, "grants": []any{map[string]any{"partner": "MLI", "groups": groups}}, "caveats": []any{}}
 	r.want(200, ask{method: "PUT", path: "/v1/sharing-policy", role: admin, body: policy})
-	sent := mustRead(r.node.Partners.Partners())[0].Sending.Feed
-	r.propose(command.FeedBodies{Feed: sent, Version: feed.BodiesV8}) // Mali has shown that it runs a present version.
+	sent := mustRead(r.node.Partners.Partners())[0].Sending.ID
+	r.propose(command.FeedBodies{Feed: string(sent), Version: feed.BodiesV8}) // Mali has shown that it runs a present version.
 }
 
 // TestExportStopsWithItsClient: once the client has hung up, nothing goes on writing a courier's file.

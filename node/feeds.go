@@ -44,11 +44,9 @@ func (n *Node) openFeeds(context.Context) (err error) {
 		return err
 	}
 	n.Upstream.WatchPosts(upstream.PostWatch{Describe: n.describePost, ListContacts: n.Feeds.ListContacts})
-	reg := n.Registry
-	n.Partners = region.Partners{Registry: reg, Server: n.Feeds}
+	n.Partners = region.Partners{Registry: n.Registry, Server: n.Feeds, Upstream: n.Upstream}
 	n.Partners.RegisterMetrics(n.Metrics, n.Cluster.Now)
-	n.Couriers = region.Couriers{Service: n.Upstream, Server: n.Feeds}
-	n.Posts = region.Posts{Registry: reg, Server: n.Feeds, Puller: n.Upstream.Puller(), Surveyor: n.newSurveyor()}
+	n.Posts = &region.Posts{Registry: n.Registry, Server: n.Feeds, DescribeHome: n.describeChecks}
 	n.Posts.RegisterMetrics(n.Metrics, n.Log)
 	return nil
 }

@@ -63,8 +63,7 @@ type Node struct {
 
 	Feeds    *feedserve.Server
 	Partners region.Partners
-	Posts    region.Posts
-	Couriers region.Couriers
+	Posts    *region.Posts
 	// Upstream follows the lists of partners and, at an edge post, of its home.
 	Upstream *upstream.Service
 

@@ -1,26 +1,12 @@
 package node
 
 import (
-	"time"
-
-	"vigie/node/feed/region"
 	"vigie/node/search"
 	"vigie/watchlist"
 )
 
 // freeStep is the step, in percent, to which a post rounds its free disk space down.
 const freeStep = 5
-
-// newSurveyor goes by the time that the contacts are dated with.
-func (n *Node) newSurveyor() *region.Surveyor {
-	return &region.Surveyor{
-		Registry: n.Registry, LastContact: n.Feeds.LastContact, Seen: n.Feeds.Seen, DescribeHome: n.describeChecks,
-		Now: func() time.Time {
-			now, _ := n.Feeds.Clock()
-			return now
-		},
-	}
-}
 
 // describeChecks returns the part of a state that a post and its home must have in common.
 func (n *Node) describeChecks() watchlist.PostState {

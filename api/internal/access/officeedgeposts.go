@@ -63,7 +63,7 @@ func PostSummaryOut(posts []region.EdgePostStatus) client.PostSummary {
 }
 
 // ListToCall returns those of the posts that need a call, and the partners that lack the withdrawal of a record, or any for "".
-func ListToCall(from region.Posts, posts []region.EdgePostStatus, record string) ([]client.PostToCall, error) {
+func ListToCall(from *region.Posts, posts []region.EdgePostStatus, record string) ([]client.PostToCall, error) {
 	out := postsToCallOut(posts)
 	partners, err := from.ListLackingPartners(record)
 	for _, p := range partners {

@@ -76,7 +76,7 @@ func (h *Handler) ImportPartnerFile(
 		return nil, request.FailDetail("not_found",
 			"That file is this country's own: send it to the partner, and import the one that came back.")
 	}
-	if err := h.Node.Couriers.ImportFeed(ctx, origin, c.Caller.ID, req.Body.File); err != nil {
+	if err := h.Node.Partners.ImportFeed(ctx, origin, c.Caller.ID, req.Body.File); err != nil {
 		return nil, err
 	}
 	l, ok := h.findReceivedList(origin)

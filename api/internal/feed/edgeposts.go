@@ -70,7 +70,7 @@ func (h *Handler) MoveHome(ctx context.Context, req gen.MoveHomeRequestObject) (
 	c.Event.Subject, c.Event.Changes = "home", []string{"addresses=" + strings.Join(req.Body.Addresses, ",")}
 	wctx, cancel := h.WriteContext(ctx)
 	defer cancel()
-	r, err := h.Node.Posts.MoveHome(wctx, c.Caller.ID, req.Body.Addresses)
+	r, err := h.Node.Upstream.Puller().MoveHome(wctx, c.Caller.ID, req.Body.Addresses)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return nil, &request.Error{Code: "no_edge_post", Cause: err}
 	} else if err != nil {

@@ -92,7 +92,7 @@ func (h *Handler) ReplaceCountryKeys(
 	}
 	wctx, cancel := h.WriteContext(ctx)
 	defer cancel()
-	index, err := h.Node.Partners.ReplaceKeys(wctx, c.Caller.ID)
+	index, err := h.Node.Feeds.ReplaceKeys(wctx, c.Caller.ID)
 	if err != nil || index == 0 {
 		return nil, cmp.Or(err, watchlist.ErrNotFound)
 	}
@@ -165,25 +165,31 @@ func (h *Handler) partnerOut(p region.PartnerStatus) client.Partner {
 	if l, ok := h.findReceivedList(p.Card.Country); ok {
 		out.Receiving = wire.PartnerListOut(l)
 	}
-	if f := p.Sending; f != nil {
-		out.Sending = client.PartnerSending{
-			Feed: f.Feed, Epoch: int64(f.Epoch), Size: int64(f.Size),
-			Records: int64(f.Records), Policy: int64(f.Policy), KeyGeneration: int64(f.KeyNo),
-			IssuedAt: wire.TimeAt(f.Issued), KeyedAt: wire.TimeAt(f.Keyed), Unfinished: f.Unfinished, Certified: f.Certified,
-			VerifiedSize: int64(f.Verified), AskedAt: f.Asked, Ahead: f.Ahead, AnotherHistory: f.Another, History: f.History,
-			BodyVersion: int(f.BodyVersion),
-		}
+	if p.Sending != nil {
+		out.Sending = sendingOut(p.Sending)
 	}
-	if f := p.Sending; f != nil && f.CosignedAt > 0 {
-		out.Sending.CosignedSize, out.Sending.CosignedAt = int64(f.Cosigned), wire.TimeAt(f.CosignedAt)
+	return out
+}
+
+func sendingOut(f *region.PartnerSending) client.PartnerSending {
+	out := client.PartnerSending{
+		Feed: string(f.ID), Epoch: int64(f.Epoch), Size: int64(f.Size),
+		Records: int64(f.Live), Policy: int64(f.Policy), KeyGeneration: int64(f.Keys.Generation),
+		IssuedAt: wire.TimeAt(f.Issued), KeyedAt: wire.TimeAt(f.KeyedAt), Unfinished: f.Walk != "", Certified: f.Certified,
+		VerifiedSize: int64(f.Seen.Size), AskedAt: f.Seen.At, Ahead: f.IsPartnerAhead(), AnotherHistory: f.Seen.Another,
+		History: f.History, BodyVersion: int(f.BodyVersion()),
 	}
-	if f := p.Sending; f != nil && f.Loss != nil {
-		l := f.Loss
-		out.Sending.Loss = client.FeedLoss{
-			Epoch: int64(l.Epoch), Asked: l.At > 0, Returned: int64(l.Returned), Ended: int64(l.Ended),
-			Unclear: int64(l.Unclear), Newer: int64(l.Newer), Photos: int64(l.Photos), Left: int64(l.Left),
+	if x := f.LastCosigned(); x.At > 0 {
+		out.CosignedSize, out.CosignedAt = int64(x.Size), wire.TimeAt(x.At)
+	}
+	if l := f.Lost; l != nil {
+		out.Loss = client.FeedLoss{
+			Epoch: int64(f.Epoch), Asked: l.At > 0, At: wire.OptionalTime(l.At), Returned: int64(l.Back), Ended: int64(l.Ended),
+			Unclear: int64(l.Unclear), Newer: int64(l.Newer), Photos: int64(l.Photos),
 		}
-		out.Sending.Loss.At = wire.OptionalTime(l.At)
+		if f.Fork != nil {
+			out.Loss.Left = int64(f.Fork.Size)
+		}
 	}
 	return out
 }
@@ -256,7 +262,7 @@ func (h *Handler) SetPartnerBodyVersion(
 		return nil, cmp.Or(err, watchlist.ErrNotFound)
 	}
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Country, req.Body)
-	r, err := h.Propose(ctx, idem, command.FeedBodies{Feed: p.Sending.Feed, Version: uint8(req.Body.Version)})
+	r, err := h.Propose(ctx, idem, command.FeedBodies{Feed: string(p.Sending.ID), Version: uint8(req.Body.Version)})
 	return gen.SetPartnerBodyVersion200JSONResponse(wire.WrittenOut(r)), err
 }
 
@@ -285,7 +291,7 @@ func obstacleOut(o region.PartnerObstacle) client.PartnerObstacle {
 
 // findReceivedList returns the state of the list that is received from a partner.
 func (h *Handler) findReceivedList(origin watchlist.Country) (l watchlist.PartnerList, ok bool) {
-	all := h.Node.Couriers.PartnerLists()
+	all := h.Node.Upstream.PartnerLists()
 	i := slices.IndexFunc(all, func(l watchlist.PartnerList) bool { return l.Origin == origin })
 	if i < 0 {
 		return l, false

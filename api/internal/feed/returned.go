@@ -7,16 +7,17 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/cluster/registry"
 	"vigie/node/feed/region"
 	"vigie/watchlist/command"
 )
 
 func (h *Handler) listUnsettled() ([]client.UnsettledRecipient, error) {
 	all, err := h.Node.Partners.Unsettled()
-	return wire.MapOrNil(all, func(r region.UnsettledRecipient) client.UnsettledRecipient {
+	return wire.MapOrNil(all, func(f registry.Feed) client.UnsettledRecipient {
 		return client.UnsettledRecipient{
-			Recipient: r.Recipient, Cause: r.Cause, HeldBack: r.HeldBack, LostAfter: int64(r.LostAfter),
-			Unread: wire.CastAll[string](r.Unread),
+			Recipient: f.ID.To(), Cause: f.Unsettled(), HeldBack: f.IsHeldBack(), LostAfter: int64(f.Fork.Size),
+			Unread: wire.CastAll[string](region.ListUnread(&f)),
 		}
 	}), err
 }

@@ -14,6 +14,7 @@ import (
 	"vigie/node/feed/region"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 	"vigie/watchlist/sharing"
 )
 
@@ -22,12 +23,13 @@ func (h *Handler) GetSharingPolicy(ctx context.Context, req gen.GetSharingPolicy
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	p, err := h.Node.Partners.Sharing(uint64(req.Params.Revision))
+	decision, err := h.Node.Partners.Sharing(uint64(req.Params.Revision))
 	if err != nil {
 		return nil, err
 	}
+	p := &decision.Policy
 	out := gen.GetSharingPolicy200JSONResponse{
-		Revision: int64(p.Version), DecidedBy: p.By, Terms: termsOut(p.Terms), Custody: limitsOut(p.Limits),
+		Revision: int64(p.Version), DecidedBy: decision.By, Terms: termsOut(p.Terms), Custody: limitsOut(p.Limits),
 		Grants: []client.SharingGrant{},
 		Caveats: wire.Map(p.Caveats, func(c sharing.CaveatRule) client.SharingCaveat {
 			return client.SharingCaveat{
@@ -45,7 +47,7 @@ func (h *Handler) GetSharingPolicy(ctx context.Context, req gen.GetSharingPolicy
 				client.SharingGrant{Partner: string(g.To.Country), Categories: categories, Groups: groups, Reports: g.Reports})
 		}
 	}
-	out.DecidedAt = wire.OptionalTime(p.At)
+	out.DecidedAt = wire.OptionalTime(decision.At)
 	return out, nil
 }
 
@@ -128,7 +130,7 @@ func (h *Handler) PreviewPartnerEntry(
 	out := previewOut(v, &p.Policy, explainSharing)
 	mine := h.Access.VisibilityOf(c)
 	if g := v.Groups & mine.GroupsOf(e); g != 0 {
-		c, err := h.Node.Partners.Copy(e, g)
+		c, err := feed.CopyOf(e, g)
 		if err != nil {
 			return nil, err
 		}
@@ -196,7 +198,7 @@ func (h *Handler) ListDisclosures(ctx context.Context, req gen.ListDisclosuresRe
 	if _, err := h.findPartner(req.Country); err != nil {
 		return nil, err
 	}
-	all, err := h.Node.Partners.Disclosures()
+	all, err := h.Node.Registry.Disclosures()
 	if err != nil {
 		return nil, err
 	}

@@ -42,7 +42,7 @@ func (h *Handler) takeTerms(ctx context.Context, p *sharing.Policy, in *client.S
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return err
 	}
-	p.Terms, p.Limits = old.Terms, old.Limits
+	p.Terms, p.Limits = old.Policy.Terms, old.Policy.Limits
 	if in.Terms != nil {
 		p.Terms = wire.MapOrNil(*in.Terms, termsIn)
 	}
@@ -75,9 +75,9 @@ func (h *Handler) setTermsBefore(ctx context.Context, put command.PartnerPut, in
 		return err
 	}
 	policy := old.Policy
-	policy.Terms = slices.DeleteFunc(slices.Clone(old.Terms), func(t sharing.Terms) bool { return t.Partner == put.Card.Country })
+	policy.Terms = slices.DeleteFunc(slices.Clone(policy.Terms), func(t sharing.Terms) bool { return t.Partner == put.Card.Country })
 	policy.Terms = append(policy.Terms, termsIn(in))
-	r, err := h.Propose(ctx, request.Idempotency{}, command.SharingPut{Policy: policy, IfVersion: old.Version})
+	r, err := h.Propose(ctx, request.Idempotency{}, command.SharingPut{Policy: policy, IfVersion: policy.Version})
 	if err != nil {
 		return err
 	}

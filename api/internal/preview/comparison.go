@@ -137,7 +137,7 @@ func (c *comparison) countResumptions(ctx context.Context) error {
 			continue
 		}
 		all, err := c.Node.Partners.Unsettled()
-		i := slices.IndexFunc(all, func(r region.UnsettledRecipient) bool { return r.Recipient == string(partner) })
+		i := slices.IndexFunc(all, func(f registry.Feed) bool { return f.ID.To() == string(partner) })
 		if i < 0 {
 			return err
 		}
@@ -145,12 +145,12 @@ func (c *comparison) countResumptions(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		for _, id := range slices.Compact(slices.Sorted(slices.Values(append(leaving, all[i].Unread...)))) {
+		for _, id := range slices.Compact(slices.Sorted(slices.Values(append(leaving, region.ListUnread(&all[i])...)))) {
 			c.countItem(unshared, id, partner)
 		}
 		// The partner may have the only copy of what it has not given back.
-		isUnanswered := all[i].Cause == "no_answer"
-		c.isIrreversible = c.isIrreversible || isUnanswered || len(all[i].Unread) > 0
+		isUnanswered := all[i].Unsettled() == "no_answer"
+		c.isIrreversible = c.isIrreversible || isUnanswered || len(region.ListUnread(&all[i])) > 0
 		if isUnanswered {
 			return errUnanswered
 		}

@@ -123,7 +123,7 @@ func (r *TheftResponder) takeStep(ctx context.Context, t *watchlist.Theft, step 
 			return err
 		}
 	case watchlist.TheftCountryKeys:
-		_, err := r.Federation.ReplaceKeys(ctx, t.By)
+		_, err := r.Federation.Server.ReplaceKeys(ctx, t.By)
 		return err
 	case watchlist.TheftClusterKey:
 		return r.Rotation.RotateClusterKey(ctx)

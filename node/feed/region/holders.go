@@ -7,12 +7,12 @@ import (
 )
 
 // ListHolding says of each post in service whether it has confirmed the last that its feed says of a record in force.
-func (s *Surveyor) ListHolding(record string) (out []PostHolder, err error) {
-	posts, err := s.Registry.EdgePosts()
+func (a *Posts) ListHolding(record string) (out []PostHolder, err error) {
+	posts, err := a.Registry.EdgePosts()
 	if err != nil {
 		return nil, err
 	}
-	v, feeds, err := ViewFeeds(s.Registry)
+	v, feeds, err := ViewFeeds(a.Registry)
 	if err != nil {
 		return nil, err
 	}
@@ -23,7 +23,7 @@ func (s *Surveyor) ListHolding(record string) (out []PostHolder, err error) {
 		if p.JoinedAt == 0 || p.RemovedAt > 0 || f == nil {
 			continue
 		}
-		contact := s.LastContact(p)
+		contact := a.Server.LastContact(p)
 		confirmed := countConfirmed(f, contact)
 		if contact.RefusesFeed {
 			confirmed = 0 // What it has verified says nothing of what it holds.

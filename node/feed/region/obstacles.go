@@ -208,13 +208,14 @@ func (a Partners) Obstacles(
 
 // checkDelivery finds what keeps the partner from getting this country's feed.
 func (a Partners) checkDelivery(o *obstacles, own watchlist.Border, f *PartnerSending) error {
-	if f.Outdated {
+	isOutdated := f.Seen.IsOutdated(&f.Feed)
+	if isOutdated {
 		o.add("older_version")
 	}
 	switch {
-	case f.Another:
+	case f.Seen.Another:
 		o.add("another_history")
-	case f.Ahead:
+	case f.IsPartnerAhead():
 		o.add("lost_history")
 	case !f.Certified:
 		o.add("not_certified")
@@ -228,10 +229,10 @@ func (a Partners) checkDelivery(o *obstacles, own watchlist.Border, f *PartnerSe
 		return err
 	}
 	// The partner may ask another node. Its signature is replicated, so it tells of all nodes and of couriers.
-	heard := !f.Asked.IsZero() || f.CosignedAt > 0
+	heard := !f.Seen.At.IsZero() || f.LastCosigned().At > 0
 	listener := a.Server.Addr()
 	switch {
-	case f.Outdated:
+	case isOutdated:
 	case len(own.Addresses) == 0 && !heard:
 		o.add("no_address")
 	case len(own.Addresses) > 0 && listener == "" && (len(members) == 1 || !heard):
@@ -250,7 +251,7 @@ func (a Partners) checkDelivery(o *obstacles, own watchlist.Border, f *PartnerSe
 
 // isOverdue reports whether the first step that the partner has not confirmed is older than fetchOverdue.
 func (a Partners) isOverdue(f *PartnerSending) (overdue bool, err error) {
-	confirmed := max(f.Verified, f.Cosigned)
+	confirmed := max(f.Seen.Size, f.LastCosigned().Size)
 	if confirmed >= f.Size {
 		return false, nil
 	}
@@ -260,7 +261,7 @@ func (a Partners) isOverdue(f *PartnerSending) (overdue bool, err error) {
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
 	for i := range feeds {
-		if string(feeds[i].ID) != f.Feed {
+		if feeds[i].ID != f.ID {
 			continue
 		}
 		// Steps that were trimmed away are skipped, and later ones are no older.
@@ -280,7 +281,7 @@ func (a Partners) checkSharing(o *obstacles, f *PartnerSending) error {
 		return err
 	}
 	entries, reports := false, false
-	for _, g := range policy.Grants {
+	for _, g := range policy.Policy.Grants {
 		if g.To.Kind == sharing.Partner && g.To.Country == o.partner {
 			entries, reports = entries || g.Groups != 0, reports || g.Reports
 		}
@@ -289,11 +290,11 @@ func (a Partners) checkSharing(o *obstacles, f *PartnerSending) error {
 	case !entries && !reports:
 		o.add("no_policy")
 	case !entries:
-		if f.Records == 0 && !f.Unfinished {
+		if f.Live == 0 && f.Walk == "" {
 			o.add("no_report")
 		}
 		return nil
-	case !reports && f.Records > 0:
+	case !reports && f.Live > 0:
 		return nil // The records are entries, so the list need not be read.
 	}
 	return a.checkEntries(o, &policy.Policy)

@@ -34,7 +34,8 @@ func TestOverdueSteps(t *testing.T) {
 		t.Fatal(err)
 	}
 	for confirmed, want := range []bool{true, false, false} {
-		sending := &PartnerSending{Feed: string(f.ID), Size: f.Size, Issued: now, Cosigned: uint64(confirmed)}
+		f.Issued, f.Cosigned = now, &registry.Cosigned{Size: uint64(confirmed)}
+		sending := &PartnerSending{Feed: f}
 		if got, err := (Partners{Registry: reg}).isOverdue(sending); got != want || err != nil {
 			t.Errorf("%d steps confirmed: %v, %v", confirmed, got, err)
 		}

@@ -1,7 +1,6 @@
 package region
 
 import (
-	"context"
 	"errors"
 	"strings"
 	"time"
@@ -23,11 +22,6 @@ const (
 		"a thief may have reached it first: run 'vigie cluster post remove " +
 		"NAME' and 'vigie cluster post add NAME', and set it up anew with 'vigie join --feed'."
 )
-
-// ReplaceKeys replaces the keys for the API, and returns the raft index of the change, or 0 if there are none.
-func (a Partners) ReplaceKeys(ctx context.Context, actor string) (uint64, error) {
-	return a.Server.ReplaceKeys(ctx, actor)
-}
 
 // ListKeyTasks says what must still happen before the replaced keys are useless.
 func (a Partners) ListKeyTasks() (tasks []watchlist.Task, err error) {

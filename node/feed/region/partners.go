@@ -13,6 +13,7 @@ import (
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
+	"vigie/node/feed/upstream"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -27,6 +28,7 @@ const certificateLife = 2 * 365 * 24 * time.Hour
 type Partners struct {
 	Registry *registry.Store
 	Server   *feedserve.Server
+	Upstream *upstream.Service
 }
 
 func (a Partners) origin() (watchlist.Origin, error) {
@@ -120,33 +122,14 @@ func (a Partners) Partners() ([]PartnerStatus, error) {
 			if f.Country != p.Card.Country || f.Ended {
 				continue
 			}
-			st.Sending = &PartnerSending{
-				Feed: string(f.ID), Epoch: f.Epoch, Size: f.Size, Records: f.Live, Policy: f.Policy, KeyNo: uint64(f.Keys.Generation),
-				Issued: f.Issued, Keyed: f.KeyedAt, Unfinished: f.Walk != "",
-				Certified:   f.Keys.Epoch == f.Epoch && isCertified(b, f.Epoch, f.Size, f.Issued),
-				BodyVersion: f.BodyVersion(),
-			}
-			if x := f.Cosigned; x != nil {
-				st.Sending.Cosigned, st.Sending.CosignedAt = x.Size, x.At
-			}
-			if l := f.Lost; l != nil {
-				st.Sending.Loss = &FeedLoss{
-					Epoch: f.Epoch, At: l.At, Returned: l.Back, Ended: l.Ended, Unclear: l.Unclear, Newer: l.Newer, Photos: l.Photos,
-				}
-				if f.Fork != nil {
-					st.Sending.Loss.Left = f.Fork.Size
-				}
-			}
 			root, err := feed.FrontierRoot(f.Size, f.Frontier)
 			if err != nil {
 				return nil, err
 			}
-			st.Sending.History = feed.History(f.ID, f.Epoch, f.Size, root)
-			c, ok := a.Server.Seen(f.ID.To())
-			st.Sending.Outdated = c.IsOutdated(&f)
-			if ok {
-				st.Sending.Asked, st.Sending.Verified, st.Sending.Ahead = c.At, c.Size, c.Epoch == f.Epoch && c.Size > f.Size
-				st.Sending.Another = c.Another
+			seen, _ := a.Server.Seen(f.ID.To())
+			st.Sending = &PartnerSending{
+				Feed: f, Seen: seen, History: feed.History(f.ID, f.Epoch, f.Size, root),
+				Certified: f.Keys.Epoch == f.Epoch && isCertified(b, f.Epoch, f.Size, f.Issued),
 			}
 		}
 		out = append(out, st)
@@ -156,24 +139,23 @@ func (a Partners) Partners() ([]PartnerStatus, error) {
 
 // Sharing is the policy in force, or an earlier one by its version; without any, the empty policy of this country. It fails with
 // watchlist.ErrNotFound for a version that there was not.
-func (a Partners) Sharing(version uint64) (SharingDecision, error) {
+func (a Partners) Sharing(version uint64) (registry.SharingDecision, error) {
 	own, err := a.origin()
 	if err != nil {
-		return SharingDecision{}, err
+		return registry.SharingDecision{}, err
 	}
 	list, err := registry.SharingDecisions.List(a.Registry)
 	switch {
 	case err != nil:
-		return SharingDecision{}, err
+		return registry.SharingDecision{}, err
 	case version > uint64(len(list)):
-		return SharingDecision{}, watchlist.ErrNotFound
+		return registry.SharingDecision{}, watchlist.ErrNotFound
 	case len(list) == 0:
-		return SharingDecision{Policy: sharing.Policy{Format: sharing.Format, Owner: own.Country}}, nil
+		return registry.SharingDecision{Policy: sharing.Policy{Format: sharing.Format, Owner: own.Country}}, nil
 	case version == 0:
 		version = uint64(len(list))
 	}
-	x := list[version-1]
-	return SharingDecision{Policy: x.Policy, By: x.By, At: x.At}, nil
+	return list[version-1], nil
 }
 
 // WriteFile is Export for a caller that wants to know what the file holds.
@@ -272,21 +254,6 @@ func (a Partners) Rekey(c watchlist.Country) (command.FeedRekey, error) {
 	}
 	keys, err := a.nextKeys(c, p.Card.Recipient)
 	return command.FeedRekey{Keys: keys}, err
-}
-
-// Copy is what a partner that may see these groups gets of an entry.
-func (a Partners) Copy(e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, error) {
-	return feed.CopyOf(e, g)
-}
-
-// Disclosures lists what partners are shown of ours, oldest decision first.
-func (a Partners) Disclosures() ([]PartnerDisclosure, error) {
-	all, err := a.Registry.Disclosures()
-	out := make([]PartnerDisclosure, len(all))
-	for i, x := range all {
-		out[i] = PartnerDisclosure{To: x.To, Entry: x.Entry, Groups: x.Groups, By: x.By, Reason: x.Reason, At: x.At}
-	}
-	return out, err
 }
 
 // Disclosed returns what its owner has disclosed of a partner's entry, none for others.

@@ -1,8 +1,11 @@
 package region
 
 import (
+	"cmp"
 	"time"
 
+	"vigie/cluster/registry"
+	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -20,13 +23,6 @@ type CountryStatus struct {
 	Request, Card, Fingerprint string
 }
 
-// SharingDecision is a sharing policy, who put it in force, and when.
-type SharingDecision struct {
-	sharing.Policy
-	By string
-	At int64
-}
-
 // PartnerStatus is a partner and where the feed to it stands.
 type PartnerStatus struct {
 	watchlist.Partner
@@ -34,39 +30,24 @@ type PartnerStatus struct {
 	Sending     *PartnerSending
 }
 
-// PartnerSending is where the feed to a partner stands. Issued and Keyed are stamped times.
+// PartnerSending is where the feed to a partner stands.
 type PartnerSending struct {
-	Feed                                string
-	Epoch, Size, Records, Policy, KeyNo uint64
-	Issued, Keyed                       int64
-	Unfinished, Certified               bool
-	// BodyVersion is the version of the bodies that the feed is published in.
-	BodyVersion uint8
-	// Outdated tells that the partner is not served, because it has not shown that it runs 1.5.0 or later.
-	Outdated bool
+	registry.Feed
+	// Seen is the partner's last request to this node, or zero.
+	Seen      feedserve.Contact
+	Certified bool
 	// History stands for all steps, to be compared with the partner's by voice.
 	History string
-	// Asked is when the partner last asked this node, zero for never; it had then verified the first Verified steps.
-	Asked    time.Time
-	Verified uint64
-	// Ahead: these are more than this cluster has, in the same epoch. Another: they are other steps than this cluster's.
-	Ahead, Another bool
-	// Cosigned is up to which step the partner has signed too, CosignedAt when, 0 for never.
-	Cosigned   uint64
-	CosignedAt int64
-	// Loss is nil unless the end of the feed was lost.
-	Loss *FeedLoss
 }
 
-// FeedLoss says what became of the end of a feed that this cluster lost.
-type FeedLoss struct {
-	Epoch uint64
-	// At is when the recipient backfilled what it holds, in Unix milliseconds, or 0.
-	At int64
-	// Returned, Ended, Unclear and Newer are as in the contract.
-	Returned, Ended, Unclear, Newer, Photos uint64
-	// Left is how many steps were left.
-	Left uint64
+// IsPartnerAhead reports whether the partner has verified more steps than this cluster has, in the same epoch.
+func (f *PartnerSending) IsPartnerAhead() bool {
+	return f.Seen.Epoch == f.Epoch && f.Seen.Size > f.Size
+}
+
+// LastCosigned returns up to which step the partner has signed too, and when. It is zero if the partner never has.
+func (f *PartnerSending) LastCosigned() registry.Cosigned {
+	return *cmp.Or(f.Cosigned, &registry.Cosigned{})
 }
 
 // PartnerObstacle is one reason why nothing reaches a partner, or nothing comes from it. The contract lists the codes.
@@ -74,16 +55,6 @@ type PartnerObstacle struct {
 	// Receiving is true if the obstacle is to the partner's list coming here.
 	Receiving            bool
 	Code, Detail, Remedy string
-}
-
-// PartnerDisclosure is a decision to show a partner more of one entry.
-type PartnerDisclosure struct {
-	To         watchlist.Country
-	Entry      watchlist.EntryID
-	Groups     sharing.Groups
-	By, Reason string
-	// At is a stamped time, Unix milliseconds.
-	At int64
 }
 
 // DisclosedPart is one group of fields of a partner's entry, as a revision had it.
@@ -123,14 +94,6 @@ type ReturnedRecord struct {
 	// NotHeldBy, Leaves, Conflict and ReleaseUnknown are as in the contract.
 	NotHeldBy, Leaves        []string
 	Conflict, ReleaseUnknown bool
-}
-
-// UnsettledRecipient is as in the contract.
-type UnsettledRecipient struct {
-	Recipient, Cause string
-	HeldBack         bool
-	LostAfter        uint64
-	Unread           []watchlist.EntryID
 }
 
 // PartnerToCall is a partner that has not confirmed a withdrawal.

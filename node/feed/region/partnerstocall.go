@@ -19,8 +19,8 @@ func CountHeldByPartner(f *registry.Feed, seen feedserve.Contact) uint64 {
 }
 
 // ListLackingPartners lists the partners that have not confirmed that a record is off the list, or any record for "".
-func (s *Surveyor) ListLackingPartners(record string) (out []PartnerToCall, err error) {
-	v, feeds, err := ViewFeeds(s.Registry)
+func (a *Posts) ListLackingPartners(record string) (out []PartnerToCall, err error) {
+	v, feeds, err := ViewFeeds(a.Registry)
 	if err != nil {
 		return nil, err
 	}
@@ -29,8 +29,8 @@ func (s *Surveyor) ListLackingPartners(record string) (out []PartnerToCall, err 
 		if f.Ended || f.ID.Post() != "" {
 			continue
 		}
-		seen, _ := s.Seen(f.ID.To())
-		since, errFind := s.chooseFinder(record)(v, &f, CountHeldByPartner(&f, seen))
+		seen, _ := a.Server.Seen(f.ID.To())
+		since, errFind := a.chooseFinder(record)(v, &f, CountHeldByPartner(&f, seen))
 		p, errPartner := describePartner(v, &f, seen)
 		if err := errors.Join(errFind, errPartner); err != nil {
 			return nil, err

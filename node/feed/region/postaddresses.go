@@ -14,7 +14,7 @@ const (
 )
 
 // ListPostAddresses returns the voters' hosts, each with the port on which this node listens for posts.
-func (a Posts) ListPostAddresses() (addresses []string, err error) {
+func (a *Posts) ListPostAddresses() (addresses []string, err error) {
 	members, err := a.Registry.Members()
 	_, port, _ := net.SplitHostPort(a.Server.Addr())
 	for _, m := range members {

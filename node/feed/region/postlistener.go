@@ -14,7 +14,7 @@ import (
 
 // checkListener refuses an invitation that no node would answer. A node does not know the others' configuration, so if it does not
 // listen itself, it tries the addresses.
-func (a Posts) checkListener(addresses []string) error {
+func (a *Posts) checkListener(addresses []string) error {
 	if a.Server.Addr() != "" {
 		return nil
 	}
@@ -40,7 +40,7 @@ func (a Posts) checkListener(addresses []string) error {
 }
 
 // servesPosts reports whether an address answers a handshake as this cluster's listener for posts does.
-func (a Posts) servesPosts(ctx context.Context, address string) bool {
+func (a *Posts) servesPosts(ctx context.Context, address string) bool {
 	dialer := tls.Dialer{Config: &tls.Config{
 		MinVersion: tls.VersionTLS13, ServerName: feed.EdgeName,
 		InsecureSkipVerify: true, // Nothing is sent, and the key is compared below.

@@ -11,19 +11,19 @@ import (
 )
 
 // RegisterMetrics exports the survey of the edge posts.
-func (a Posts) RegisterMetrics(reg prometheus.Registerer, log *slog.Logger) {
-	surveyor := a.Surveyor
+func (a *Posts) RegisterMetrics(reg prometheus.Registerer, log *slog.Logger) {
 	reg.MustRegister(metrics.Collector(func(m metrics.Sampler) {
-		posts, err := surveyor.Survey()
+		posts, err := a.Survey()
 		if err != nil {
 			log.Warn("the edge posts are missing from the metrics", "error", err)
 			return
 		}
+		now, _ := a.Server.Clock()
 		counts := map[PostHealth]float64{}
 		for i := range posts {
 			if p := &posts[i]; p.RemovedAt == 0 {
 				counts[p.Health]++
-				samplePost(m, p, surveyor.Now())
+				samplePost(m, p, now)
 			}
 		}
 		for _, health := range []PostHealth{PostOK, PostUnknown, PostTrouble} {

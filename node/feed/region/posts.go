@@ -5,21 +5,22 @@ import (
 
 	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
-	"vigie/node/feed/upstream"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
-// Posts invites the edge posts that follow this cluster, and surveys them.
+// Posts invites the edge posts that follow this cluster, and surveys them. It is safe for concurrent use.
 type Posts struct {
 	Registry *registry.Store
 	Server   *feedserve.Server
-	*upstream.Puller
-	*Surveyor
+	// DescribeHome returns this node's own models and calibrations.
+	DescribeHome func() watchlist.PostState
+
+	scanner withdrawalScanner
 }
 
 // Invite returns the command that invites a post, and the secret invitation with which its machine joins.
-func (a Posts) Invite(name string, addresses []string) (put command.EdgePostPut, invitation string, err error) {
+func (a *Posts) Invite(name string, addresses []string) (put command.EdgePostPut, invitation string, err error) {
 	own, err := registry.Cluster.Get(a.Registry)
 	if err != nil {
 		return put, "", err

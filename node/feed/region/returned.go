@@ -1,6 +1,7 @@
 package region
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -56,28 +57,21 @@ func isPublished(v *registry.View, f *registry.Feed, id string) (bool, error) {
 	return leaf.Live(), err
 }
 
-// Unsettled lists the recipients that have not answered since a loss, or that wait for a decision.
-func (a Partners) Unsettled() (out []UnsettledRecipient, err error) {
+// Unsettled lists the feeds whose recipients have not answered since a loss, or wait for a decision.
+func (a Partners) Unsettled() ([]registry.Feed, error) {
 	feeds, err := registry.Feeds.List(a.Registry)
-	for _, f := range feeds {
-		if f.Unsettled() == "" || f.Fork == nil {
-			continue
-		}
-		x := UnsettledRecipient{
-			Recipient: f.ID.To(), Cause: f.Unsettled(), LostAfter: f.Fork.Size, HeldBack: f.IsHeldBack(),
-		}
-		if f.Lost.Unread != nil {
-			x.Unread = *f.Lost.Unread
-		}
-		out = append(out, x)
-	}
-	return out, err
+	return slices.DeleteFunc(feeds, func(f registry.Feed) bool { return f.Unsettled() == "" || f.Fork == nil }), err
+}
+
+// ListUnread returns the entries of an unsettled feed that its recipient holds, and that could not be read back.
+func ListUnread(f *registry.Feed) []watchlist.EntryID {
+	return *cmp.Or(f.Lost.Unread, new([]watchlist.EntryID))
 }
 
 // checkHeldBack notes the obstacle of a feed that is held back since a loss.
 func (a Partners) checkHeldBack(o *obstacles) error {
 	all, err := a.Unsettled()
-	if slices.ContainsFunc(all, func(r UnsettledRecipient) bool { return r.HeldBack && r.Recipient == string(o.partner) }) {
+	if slices.ContainsFunc(all, func(f registry.Feed) bool { return f.IsHeldBack() && f.ID.To() == string(o.partner) }) {
 		o.add("held_back")
 	}
 	return err

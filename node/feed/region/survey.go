@@ -10,26 +10,13 @@ import (
 	"vigie/watchlist"
 )
 
-// Surveyor reads the posts from a node's registry. It is safe for concurrent use.
-type Surveyor struct {
-	Registry    *registry.Store
-	LastContact func(*watchlist.EdgePost) watchlist.PostContact
-	Now         func() time.Time
-	// DescribeHome returns this node's own models and calibrations.
-	DescribeHome func() watchlist.PostState
-	// Seen returns the last request of a partner to this node.
-	Seen func(to string) (feedserve.Contact, bool)
-
-	scanner withdrawalScanner
-}
-
 // withdrawalFinder returns the time of a withdrawal behind the leaves that a recipient has confirmed, or 0.
 type withdrawalFinder func(v feedReader, f *registry.Feed, confirmed uint64) (int64, error)
 
 // chooseFinder returns the finder for the withdrawal of a record, or of any record for "".
-func (s *Surveyor) chooseFinder(record string) withdrawalFinder {
+func (a *Posts) chooseFinder(record string) withdrawalFinder {
 	if record == "" {
-		return s.scanner.findFirst
+		return a.scanner.findFirst
 	}
 	return func(v feedReader, f *registry.Feed, confirmed uint64) (int64, error) {
 		return findWithdrawalOf(record, v, f, confirmed)
@@ -37,25 +24,25 @@ func (s *Surveyor) chooseFinder(record string) withdrawalFinder {
 }
 
 // EdgePosts lists the posts by name. It is quicker than Survey, because it does not look for withdrawals.
-func (s *Surveyor) EdgePosts() ([]EdgePostStatus, error) { return s.readPosts(nil) }
+func (a *Posts) EdgePosts() ([]EdgePostStatus, error) { return a.readPosts(nil) }
 
 // Survey lists the posts, the worst first.
-func (s *Surveyor) Survey() ([]EdgePostStatus, error) {
-	posts, err := s.readPosts(s.scanner.findFirst)
+func (a *Posts) Survey() ([]EdgePostStatus, error) {
+	posts, err := a.readPosts(a.scanner.findFirst)
 	slices.SortStableFunc(posts, compareUrgency)
 	return posts, err
 }
 
 // ListLacking lists the posts that have not confirmed that a record is off the list.
-func (s *Surveyor) ListLacking(record string) ([]EdgePostStatus, error) {
-	posts, err := s.readPosts(s.chooseFinder(record))
+func (a *Posts) ListLacking(record string) ([]EdgePostStatus, error) {
+	posts, err := a.readPosts(a.chooseFinder(record))
 	return slices.DeleteFunc(posts, func(p EdgePostStatus) bool { return p.LacksSince == 0 }), err
 }
 
-func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []EdgePostStatus, err error) {
-	posts, errPosts := s.Registry.EdgePosts()
-	roles, errRoles := s.Registry.TwoFactorRoles()
-	border, errBorder := registry.Border.Get(s.Registry)
+func (a *Posts) readPosts(findWithdrawal withdrawalFinder) (_ []EdgePostStatus, err error) {
+	posts, errPosts := a.Registry.EdgePosts()
+	roles, errRoles := a.Registry.TwoFactorRoles()
+	border, errBorder := registry.Border.Get(a.Registry)
 	if errors.Is(errBorder, watchlist.ErrNotFound) {
 		errBorder = nil
 	}
@@ -65,12 +52,12 @@ func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []EdgePostStatu
 	out := make([]EdgePostStatus, len(posts))
 	for i := range posts {
 		out[i].EdgePost = posts[i]
-		out[i].Contact = s.LastContact(&posts[i])
+		out[i].Contact = a.Server.LastContact(&posts[i])
 		compareAddresses(&out[i], border.Addresses)
 	}
-	now := s.Now()
-	home := standard{state: s.DescribeHome(), twoFactors: roles}
-	v, feeds, err := ViewFeeds(s.Registry)
+	now, _ := a.Server.Clock()
+	home := standard{state: a.DescribeHome(), twoFactors: roles}
+	v, feeds, err := ViewFeeds(a.Registry)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +67,7 @@ func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []EdgePostStatu
 		f := findFeed(feeds, p.Feed)
 		if f != nil {
 			addProgress(p, f)
-			seen, _ := s.Seen(f.ID.To())
+			seen, _ := a.Server.Seen(f.ID.To())
 			p.Outdated = p.Contact.At > 0 && seen.IsOutdated(f)
 		}
 		if f != nil && findWithdrawal != nil {
