@@ -45,8 +45,8 @@ func (n *Node) openIndexes(context.Context) error {
 	if err != nil {
 		return err
 	}
-	n.kernel = kernel.Name()
-	n.Log.Info("the search kernel is chosen", "kernel", n.kernel, "asked", n.Config.Match.Kernel, "this_cpu", search.KernelNames())
+	n.Kernel = kernel.Name()
+	n.Log.Info("the search kernel is chosen", "kernel", n.Kernel, "asked", n.Config.Match.Kernel, "this_cpu", search.KernelNames())
 	if err := n.openGalleries(kernel); err != nil {
 		return err
 	}
@@ -84,13 +84,13 @@ func (n *Node) openGalleries(k *kernel.Set) (err error) {
 	}
 	second := first
 	second.Dir = filepath.Join(n.Config.Node.DataDir, SecondGalleryFolder)
-	if n.second != nil {
+	if n.Second != nil {
 		var calibration bytes.Buffer
-		if err := n.second.Calibration.Data().Write(&calibration); err != nil {
+		if err := n.Second.Calibration.Data().Write(&calibration); err != nil {
 			return err
 		}
 		second.Shipped = calibration.Bytes()
-		second.Model = n.second.Calibration.Model()
+		second.Model = n.Second.Calibration.Model()
 		second.Earlier = nil
 		if n.Config.Faces.Second.Calibration == "" {
 			second.Earlier = models.EarlierCalibration(second.Model)

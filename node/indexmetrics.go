@@ -12,13 +12,13 @@ import (
 func (n *Node) registerIndexMetrics() {
 	n.Metrics.MustRegister(metrics.Collector(func(m metrics.Sampler) {
 		first, second := n.Galleries.First, n.Galleries.Second
-		sampleGallery(m, "vigie_gallery_", first.Stats(), n.kernel)
+		sampleGallery(m, "vigie_gallery_", first.Stats(), n.Kernel)
 		sampleGalleryFiles(m, "vigie_gallery_", first)
 		sampleCalibration(m, first.Status())
 		if second != nil {
-			sampleGallery(m, "vigie_second_gallery_", second.Stats(), n.kernel)
+			sampleGallery(m, "vigie_second_gallery_", second.Stats(), n.Kernel)
 			sampleGalleryFiles(m, "vigie_second_gallery_", second)
-			sampleSecondEncoder(m, &n.second.Recipe, second.Status())
+			sampleSecondEncoder(m, &n.Second.Recipe, second.Status())
 		}
 		if n.names.persistent != nil {
 			sampleNameFile(m, n.names.persistent.KeptStats())

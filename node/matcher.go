@@ -16,7 +16,7 @@ import (
 
 // openMatcher starts the galleries, which build a matcher for each calibration from this configuration.
 func (n *Node) openMatcher(context.Context) error {
-	if setting, decided := n.Config.Match.TargetFPIR, n.policy.targetFPIR(); setting > decided {
+	if setting, decided := n.Config.Match.TargetFPIR, n.TargetFPIR(); setting > decided {
 		n.Log.Warn("match.target_fpir is laxer than the cluster has decided; what was decided counts: 'vigie search-rules show'",
 			"setting", setting, "counts", decided)
 	}
@@ -36,9 +36,9 @@ func (n *Node) openMatcher(context.Context) error {
 		Provisional:   n.Provisional.Matchable,
 		ListWarrants:  n.Listing.ListWarrants,
 		Stamper:       n.Cluster,
-		Clock:         n.policy.now,
-		Rules:         n.policy.rules,
-		FacesOff:      n.policy.facesOff,
+		Clock:         n.nowMillis,
+		Rules:         n.readRules,
+		FacesOff:      n.areFacesOff,
 		NewQueryID:    newQueryID,
 		BaseRate:      n.Config.Match.BaseRate,
 		TargetFPIR:    n.Config.Match.TargetFPIR,
@@ -50,31 +50,26 @@ func (n *Node) openMatcher(context.Context) error {
 	})
 }
 
-// searchPolicy reads from the node what the cluster has decided about searches. It falls back to the defaults if the
-// registry can't be read, which makes the search fail anyway.
-type searchPolicy struct {
-	node           *Node
-	configuredFPIR float64
-}
-
-func (p searchPolicy) rules() watchlist.SearchRules {
-	changes, err := registry.RuleChanges.List(p.node.Cluster.Registry())
+// readRules returns what the cluster has decided about searches. It falls back to the defaults if the registry can't be read, which
+// makes the search fail anyway.
+func (n *Node) readRules() watchlist.SearchRules {
+	changes, err := registry.RuleChanges.List(n.Registry)
 	if err != nil {
 		return watchlist.ShippedRules()
 	}
 	return watchlist.RulesInForce(changes)
 }
 
-// targetFPIR returns the configured target FPIR, capped by the rules.
-func (p searchPolicy) targetFPIR() float64 { return p.rules().Target(p.configuredFPIR) }
+// TargetFPIR returns the configured target FPIR, capped by the rules.
+func (n *Node) TargetFPIR() float64 { return n.readRules().Target(n.Config.Match.TargetFPIR) }
 
-func (p searchPolicy) facesOff() bool {
-	f, err := p.node.Upstream.FaceSearch()
+func (n *Node) areFacesOff() bool {
+	f, err := n.Upstream.FaceSearch()
 	return err == nil && f.Off
 }
 
-// now returns the time that expiry is measured against, in Unix milliseconds.
-func (p searchPolicy) now() int64 { return p.node.Cluster.Now().UnixMilli() }
+// nowMillis returns the time that expiry is measured against, in Unix milliseconds.
+func (n *Node) nowMillis() int64 { return n.Cluster.Now().UnixMilli() }
 
 // loadPopulation loads the configured population, or returns nil if there is none. An unusable file does not stop the
 // node, which officers need; the entry impact test then says that nothing was replayed.

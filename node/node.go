@@ -36,6 +36,7 @@ import (
 // Node is a running node: its member of the cluster, and its services by subject. The fields never change after Start.
 type Node struct {
 	Config  *config.Config
+	Version string
 	Metrics *prometheus.Registry
 	Log     *slog.Logger
 	Cluster *cluster.Node
@@ -49,15 +50,18 @@ type Node struct {
 	Matcher      search.Matcher
 	Galleries    search.Galleries
 	Calibrations search.Reports
+	Second       *search.SecondEncoder // Second is nil without a second encoder.
+	Kernel       string                // Kernel names the search kernel in use.
 	Examiner     search.Examiner
 	Reencoder    *search.Reencoder // Reencoder is nil on a node that re-encodes nothing.
 	AlertCounts  *search.AlertCounter
 	Names        *name.Index
 	Documents    *document.Index
 
-	Listing listing.Index
-	Texts   *text.Index
-	Imports *list.Imports
+	Listing   listing.Index
+	Texts     *text.Index
+	Imports   *list.Imports
+	Deadlines *list.DeadlineCounter
 	// Provisional holds the entries that this node took while it had no quorum.
 	Provisional *list.Provisional
 
@@ -88,25 +92,21 @@ type Node struct {
 	Retention *upkeep.Retention
 	Rotation  *upkeep.Rotation
 	Calendar  upkeep.Calendar
+	Backups   *backup.Server
+	// KeyFilesWarning says why a thief could read the node's disk, or is "". SetupTasks name what a new node for real use would be
+	// refused for. Both are found once, because only a start changes them.
+	KeyFilesWarning string
+	SetupTasks      []watchlist.Advice
 
 	options        Options
-	version        string
 	clock          Clock
 	ownCertificate *upkeep.OwnCertificate
 	// closers stop what has started, and run in reverse order.
 	closers []func() error
 
-	key         *seal.Key             // key is the node key, which also seals the indexes' files.
-	second      *search.SecondEncoder // second is nil without a second encoder.
-	kernel      string
+	key         *seal.Key // key is the node key, which also seals the indexes' files.
 	names       nameIndex
 	biographics *biographic.Index
-	policy      searchPolicy
-	deadlines   *list.DeadlineCounter
-	backups     *backup.Server
-	// keyFilesWarning and setupTasks are found once, because only a start changes them.
-	keyFilesWarning string
-	setupTasks      []watchlist.Advice
 }
 
 // Blobs keeps photos and calibration files by their hash, as a blob.Store does. Tests wrap it to make it slow, or to let it fail.
@@ -117,7 +117,7 @@ type Blobs interface {
 
 // New returns a node that has not started yet. own is the organisation's certificate for the API, whose end the node announces.
 func New(conf *config.Config, version string, log *slog.Logger, clock Clock, own *upkeep.OwnCertificate) *Node {
-	return &Node{Config: conf, Metrics: prometheus.NewRegistry(), version: version, Log: log, clock: clock, ownCertificate: own}
+	return &Node{Config: conf, Metrics: prometheus.NewRegistry(), Version: version, Log: log, clock: clock, ownCertificate: own}
 }
 
 // Options say how the services run. The zero value keeps everything for ever.

@@ -27,7 +27,7 @@ func (n *Node) describePost() watchlist.PostState {
 	disk, first := n.Cluster.Disk.Status(), n.Galleries.First
 	free := uint8(min(100, 100*disk.Free/max(disk.Size, 1)))
 	state := n.describeChecks()
-	state.Release = n.version
+	state.Release = n.Version
 	state.Disk = disk.State.String()
 	state.DiskFreePercent = free - free%freeStep
 	state.Unsent = uint32(n.Records.Backlog.Count()) + uint32(n.Trails.Uplink.CountOverdue())

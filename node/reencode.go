@@ -30,10 +30,10 @@ func (n *Node) openReencoder(ctx context.Context) error {
 	rating := config
 	rating.List, rating.Rates = wholeEntries{n.Registry}, true
 	running.Go(func() { search.NewReencoder(rating).Run(ctx) })
-	if n.second == nil || !watchlist.IsComposite(n.Faces.Model()) {
+	if n.Second == nil || !watchlist.IsComposite(n.Faces.Model()) {
 		return nil
 	}
-	config.OnRequest = n.second.Recipe.Use == models.UseEvaluation
+	config.OnRequest = n.Second.Recipe.Use == models.UseEvaluation
 	n.Reencoder = search.NewReencoder(config)
 	n.Metrics.MustRegister(metrics.Collector(func(m metrics.Sampler) { sampleReencoding(m, n.Reencoder.Status()) }))
 	running.Go(func() { n.Reencoder.Run(ctx) })

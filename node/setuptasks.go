@@ -1,6 +1,8 @@
 package node
 
 import (
+	"fmt"
+
 	"vigie/cluster/store/seal"
 	"vigie/internal/texts"
 	"vigie/node/config"
@@ -14,7 +16,7 @@ func (n *Node) inspectSetup() {
 	for _, task := range tasks {
 		n.Log.Warn(task.English, "event", "setup_unsafe")
 	}
-	n.keyFilesWarning, n.setupTasks = n.warnOfKeyFiles(), tasks
+	n.KeyFilesWarning, n.SetupTasks = n.warnOfKeyFiles(), tasks
 }
 
 // listSetupTasks names what a node that others reach would not be set up with. A node that has it already keeps running.
@@ -29,4 +31,16 @@ func listSetupTasks(c *config.Config, keys seal.Protection) (tasks []watchlist.A
 		tasks = append(tasks, texts.Get("setup.weak_encoder_task"))
 	}
 	return tasks
+}
+
+// warnOfKeyFiles says why a thief could read the node's disk, or returns "" if a TPM seals the key files.
+func (n *Node) warnOfKeyFiles() string {
+	p, err := seal.Inspect(n.Config.Node.NodeKeyFile, n.Config.Node.ClusterKeyFile)
+	if err != nil {
+		return fmt.Sprintf("whether the key files are sealed is unknown: %v", err)
+	}
+	if p == seal.ProtectionTPM {
+		return ""
+	}
+	return p.Advice()
 }

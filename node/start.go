@@ -65,13 +65,13 @@ func (n *Node) Stop() (err error) {
 func (n *Node) openReports(context.Context) error {
 	c := n.Cluster
 	n.Accounts = account.Directory{Store: c.Registry(), FindHome: c.Replica.FSM.Home}
-	n.Calibrations = search.Reports{Galleries: n.Galleries, TargetFPIR: n.policy.targetFPIR}
+	n.Calibrations = search.Reports{Galleries: n.Galleries, TargetFPIR: n.TargetFPIR}
 	n.Papers = dossier.Writer{
 		Cluster: c, Evidence: n.Evidence, Records: n.Records, Referrals: n.Referrals, Upstream: n.Upstream,
 		Calibrations: n.Calibrations, Faces: n.Faces, Spellings: n.Names.Table,
 	}
-	n.deadlines = list.NewDeadlineCounter(&n.Listing, c.Origin().Country, n.policy.now, n.Log)
-	n.deadlines.RegisterMetrics(n.Metrics)
+	n.Deadlines = list.NewDeadlineCounter(&n.Listing, c.Origin().Country, n.nowMillis, n.Log)
+	n.Deadlines.RegisterMetrics(n.Metrics)
 	n.AlertCounts = search.NewAlertCounter(c, n.Galleries.First)
 	n.AlertCounts.RegisterMetrics(n.Metrics)
 	n.Calendar = upkeep.Calendar{
@@ -87,7 +87,7 @@ func (n *Node) openReports(context.Context) error {
 func (n *Node) onStop(stop func() error) { n.closers = append(n.closers, stop) }
 
 func (n *Node) openEngine(context.Context) (err error) {
-	if n.second, err = search.LoadSecond(n.Config.Faces.Second); err != nil {
+	if n.Second, err = search.LoadSecond(n.Config.Faces.Second); err != nil {
 		return err
 	}
 	if n.Faces == nil {
@@ -110,7 +110,7 @@ func (n *Node) openNode(ctx context.Context) error {
 	}
 	settings := cluster.Config{
 		Name:             c.Node.Name,
-		Version:          n.version,
+		Version:          n.Version,
 		DataDir:          c.Node.DataDir,
 		NodeKey:          n.key,
 		NodeKeyFile:      c.Node.NodeKeyFile,
@@ -137,7 +137,6 @@ func (n *Node) openNode(ctx context.Context) error {
 		return explainOpenError(err)
 	}
 	n.onStop(n.stopNode)
-	n.policy = searchPolicy{n, c.Match.TargetFPIR}
 	n.adoptOrigin()
 	n.Log.Info("state is loaded", "entries", n.Registry.Count(), "templates", n.Galleries.Templates(),
 		"took", time.Since(begin).Round(time.Millisecond).String())

@@ -8,14 +8,14 @@ import (
 	"strings"
 
 	"vigie/api/client"
-	"vigie/node"
+	"vigie/cluster"
 	"vigie/node/account"
 	"vigie/watchlist"
 )
 
 // listOtherNodes returns the other members that a client at clientIP can turn to, by name. A stolen node is left out from the report
 // on, even if its removal has to wait.
-func (h *Handler) listOtherNodes(status *node.Status, clientIP string) ([]client.OtherNode, error) {
+func (h *Handler) listOtherNodes(status *cluster.Status, clientIP string) ([]client.OtherNode, error) {
 	excluded := []watchlist.NodeID{status.ID}
 	if len(status.Members) > 1 {
 		cases, err := h.Node.Thefts.ListThefts()

@@ -168,7 +168,7 @@ func (h *Handler) BeginMyPasskey(ctx context.Context, req gen.BeginMyPasskeyRequ
 		return nil, err
 	}
 	post := ""
-	if home := h.Node.Status().Home; home != nil {
+	if home := h.Node.Cluster.Replica.FSM.Home(); home != nil {
 		post = home.Post
 	}
 	handle := account.UserHandle(u.ID, post)

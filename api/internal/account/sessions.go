@@ -174,7 +174,7 @@ func (h *Handler) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 	}
 	perms := wire.Map(account.Granted(who.Principal), wire.Cast[string, account.Permission])
 	service := h.Access.Owner(request.CallOf(ctx))
-	status := h.Node.Status()
+	status := h.Node.Cluster.Status()
 	others, err := h.listOtherNodes(&status, request.CallOf(ctx).IP)
 	if err != nil {
 		return nil, err
@@ -187,7 +187,7 @@ func (h *Handler) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 		Permissions: perms, Stamp: wire.StampOut(h.Node.Consensus.Stamp()), KeyExpiry: wire.KeyExpiryOut(who.KeyExpiresAt, h.Now()),
 		UsualPurpose: client.Purpose(cmp.Or(h.Node.Config.Node.Purpose, string(watchlist.PurposeBorderCheck))),
 		UsualReason:  h.Node.Config.Node.Reason, Provider: provider, SessionAgeMs: age.Milliseconds(),
-		Losses: wire.DeskLossesOut(status.Losses, who.Role), Console: console.Script(),
+		Losses: wire.DeskLossesOut(h.Node.Cluster.Losses.List(), who.Role), Console: console.Script(),
 	}, nil
 }
 

@@ -22,7 +22,7 @@ const dayHours = 24
 
 // GetToday counts searches, leads, referrals and hits by post and hour, in the running hour and the 23 before it.
 func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (gen.GetTodayResponseObject, error) {
-	now, status := h.Now().UTC(), h.Node.Status()
+	now, status, home := h.Now().UTC(), h.Node.Cluster.Status(), h.Node.Cluster.Replica.FSM.Home()
 	day := &dayCounts{since: now.Truncate(time.Hour).Add(-(dayHours - 1) * time.Hour), posts: map[string]*postCounts{}, names: postNames{}}
 	out := client.Today{Since: day.since, CountedAt: now, Posts: []client.PostActivity{}}
 	members := map[watchlist.NodeID]string{}
@@ -35,8 +35,8 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 	}
 	stamp := h.Node.Consensus.Stamp()
 	request.CallOf(ctx).SetStamp(stamp)
-	if status.Home != nil {
-		out.Missing = append(out.Missing, client.MissingActivity{Name: status.Home.Post, Reason: "kept_at_home", Verdicts: true})
+	if home != nil {
+		out.Missing = append(out.Missing, client.MissingActivity{Name: home.Post, Reason: "kept_at_home", Verdicts: true})
 	} else if !stamp.Connected {
 		out.Missing = append(out.Missing, client.MissingActivity{Name: status.Name, Reason: "cut_off", Verdicts: true})
 	}
@@ -70,7 +70,7 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 	if out.Overdue, err = h.listOverdue(v, now.UnixMilli()); err != nil {
 		return nil, err
 	}
-	if c := request.CallOf(ctx); account.Allowed(c.Caller.Principal, account.EntriesWrite) && status.Home == nil {
+	if c := request.CallOf(ctx); account.Allowed(c.Caller.Principal, account.EntriesWrite) && home == nil {
 		if out.PostsToCall, err = access.ListToCall(h.Node.Posts, posts, ""); err != nil {
 			return nil, err
 		}

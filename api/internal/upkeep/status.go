@@ -15,7 +15,6 @@ import (
 	"vigie/cluster/registry"
 	"vigie/cluster/store/disk"
 	"vigie/index/text"
-	"vigie/node"
 	"vigie/node/account"
 	"vigie/node/list"
 	"vigie/node/search"
@@ -73,39 +72,57 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 	}
 	stamp := h.Node.Consensus.Stamp()
 	request.CallOf(ctx).SetStamp(stamp)
-	st := h.Node.Status()
-	self, kept := st.FindSelf(), h.Node.Config.Retention
-	if !account.Allowed(request.CallOf(ctx).Caller.Principal, account.WebhooksManage) {
-		st.Webhooks = webhook.Summary{} // A count that moves could tell of a discreet alert.
+	st, kept := h.Node.Cluster.Status(), h.Node.Config.Retention
+	if st.State == "shutdown" {
+		st.State = "stopped"
 	}
+	hooks := h.summariseWebhooks(request.CallOf(ctx))
 	return gen.GetCluster200JSONResponse{
-		Node: client.Node{
-			Id: string(self.ID), Name: self.Name, Role: client.NodeRole(self.Role), ClusterAddr: self.ClusterAddr, ApiAddr: self.APIAddr,
-		},
+		Node:  selfOut(&st),
 		State: st.State, Leader: string(st.Leader), Term: int64(st.Term),
-		CommitIndex: int64(st.CommitIndex), AppliedIndex: int64(st.Stamp.AppliedIndex), Version: st.Version,
+		CommitIndex: int64(st.CommitIndex), AppliedIndex: int64(st.Stamp.AppliedIndex), Version: h.Node.Version,
 		Origin: wire.OriginOut(origin),
-		Stamp:  wire.StampOut(stamp), Members: wire.Map(st.Members, memberOut), Gallery: galleryOut(st.Gallery),
-		SecondEncoder: secondOut(st.Second, h.Node.Reencoder.Status()),
-		Text:          textOut(st.Text), Divergence: st.Divergence, Clock: st.ClockProblem, Disk: diskOut(st.Disk),
-		Losses:      wire.Map(st.Losses, wire.LossOut),
+		Stamp:  wire.StampOut(stamp), Members: wire.Map(st.Members, memberOut), Gallery: h.describeGallery(h.Node.Galleries.First),
+		SecondEncoder: h.describeSecond(),
+		Text:          textOut(h.Node.Texts.Status()), Divergence: st.Divergence, Clock: st.ClockProblem, Disk: diskOut(st.Disk),
+		Losses:      wire.Map(h.Node.Cluster.Losses.List(), wire.LossOut),
 		Replication: replicationOut(&st.Replication, st.Leader != ""),
 		Partners:    wire.MapOrNil(st.Partners, wire.PartnerListOut), Incidents: running, Exports: exports, Alerts: alerts, Thefts: thefts,
 		Settings: client.Settings{
-			TargetFpir: st.TargetFPIR, EndedS: int64(kept.Ended.Std().Seconds()),
+			TargetFpir: h.Node.TargetFPIR(), EndedS: int64(kept.Ended.Std().Seconds()),
 			TracesS: int64(kept.Traces.Std().Seconds()), SessionS: int64(account.SessionLife.Seconds()),
 			AuditS: int64(kept.Audit.Std().Seconds()), Unrecorded: h.Node.Config.Match.Unrecorded,
 		},
-		Quorum: quorumOut(&st.Quorum), Reader: int(st.Level), FaceSearch: faceSearchOut(st.FaceSearch), Home: homeOut(st.Home),
-		Deadlines: deadlinesOut(st.Deadlines), LastBackup: backupOut(st.LastBackup, h.Now()), KeyFilesWarning: st.KeyFilesWarning,
-		WebhooksSetAside: st.Webhooks.SetAside, WebhooksDisabled: st.Webhooks.Disabled, WebhooksFailing: st.Webhooks.Failing,
+		Quorum: quorumOut(&st.Quorum), Reader: int(st.Level), FaceSearch: h.describeFaceSearch(), Home: h.describeHome(),
+		Deadlines: deadlinesOut(h.Node.Deadlines.Get()), LastBackup: backupOut(h.Node.Backups.Last(), h.Now()),
+		WebhooksSetAside: hooks.SetAside, WebhooksDisabled: hooks.Disabled, WebhooksFailing: hooks.Failing,
 		CertificateProblem: h.describeCertificate(request.CallOf(ctx).Caller.Principal),
 		Expiries:           h.listExpiries(request.CallOf(ctx).Caller.Principal), ServiceFlags: flags, RecoveryTasks: recovery,
-		SetupTasks:     wire.MapOrNil(st.SetupTasks, wire.AdviceOut),
+		SetupTasks: wire.MapOrNil(h.Node.SetupTasks, wire.AdviceOut), KeyFilesWarning: h.Node.KeyFilesWarning,
 		AccessWarnings: warnings, EdgePosts: posts, AddressProblem: h.describeAddress(),
-		OutdatedPartners: st.OutdatedPartners,
+		OutdatedPartners: h.Node.Feeds.ListOutdatedPartners(),
 		RetentionWarning: wire.AdviceOut(watchlist.WarnOfRetention(kept.Ended.Std())),
 	}, nil
+}
+
+// selfOut converts the node's own record. That of a node that is still joining has no addresses.
+func selfOut(st *cluster.Status) client.Node {
+	self := watchlist.Member{ID: st.ID, Name: st.Name, Role: st.Role}
+	if at := slices.IndexFunc(st.Members, func(m cluster.MemberStatus) bool { return m.ID == st.ID }); at >= 0 {
+		self = st.Members[at].Member
+	}
+	return client.Node{
+		Id: string(self.ID), Name: self.Name, Role: client.NodeRole(self.Role), ClusterAddr: self.ClusterAddr, ApiAddr: self.APIAddr,
+	}
+}
+
+// summariseWebhooks counts, for their manager, what the receivers have not taken. A count that moves could tell of a discreet alert.
+func (h *Handler) summariseWebhooks(c *request.Call) webhook.Summary {
+	hooks, err := h.Node.Registry.Webhooks()
+	if err != nil || !account.Allowed(c.Caller.Principal, account.WebhooksManage) {
+		return webhook.Summary{}
+	}
+	return webhook.Summarize(hooks)
 }
 
 // summarisePosts returns, for an administrator, the edge posts that are in trouble.
@@ -183,24 +200,26 @@ func replicationOut(r *cluster.Replication, hasLeader bool) client.Replication {
 	return out
 }
 
-func secondOut(e *node.SecondEncoder, progress watchlist.Reencoding) client.SecondEncoder {
-	if e == nil {
+func (h *Handler) describeSecond() client.SecondEncoder {
+	if h.Node.Second == nil {
 		return client.SecondEncoder{}
 	}
+	recipe, m := h.Node.Second.Recipe, h.Node.Galleries.Second
+	used := m.Calibration()
 	return client.SecondEncoder{
-		Recipe: e.Recipe.ID, Model: e.Used.Model(), Licence: e.Recipe.File.Licence, Use: client.SecondEncoderUse(e.Recipe.Use),
-		Detector: e.Detector, Calibration: e.Used.Version(), CalibrationInForce: e.InForce, Cohort: e.Used.Cohort(),
-		Gallery:    galleryOut(e.Gallery),
-		Reencoding: wire.ReencodingOut(progress),
+		Recipe: recipe.ID, Model: used.Model(), Licence: recipe.File.Licence, Use: client.SecondEncoderUse(recipe.Use),
+		Detector: h.Node.Faces.Detector(), Calibration: used.Version(), CalibrationInForce: m.Status().InForce, Cohort: used.Cohort(),
+		Gallery: h.describeGallery(m), Reencoding: wire.ReencodingOut(h.Node.Reencoder.Status()),
 	}
 }
 
-func galleryOut(g node.GalleryStatus) client.Gallery {
+func (h *Handler) describeGallery(m *search.Manager) client.Gallery {
+	g := m.Stats()
 	out := client.Gallery{
-		Kernel: g.Kernel, Model: g.Model, Templates: g.Templates, Rows: g.Rows, Skipped: g.Skipped, Segments: g.Segments,
+		Kernel: h.Node.Kernel, Model: m.Model(), Templates: g.Templates, Rows: g.Rows, Skipped: g.Skipped, Segments: g.Segments,
 		HotBytes: int64(g.Rows) * int64(g.HotBytes), AppliedIndex: int64(g.Applied), OldestIndex: int64(g.Oldest),
 	}
-	if f := g.Files; f != nil {
+	if f, isKept := m.KeptStats(); isKept {
 		out.Files = client.GalleryFiles{
 			Index: int64(f.Applied), Saves: int64(f.Saves), Failures: int64(f.Failures), WrittenBytes: int64(f.Bytes),
 		}
@@ -261,9 +280,10 @@ func (h *Handler) GetReady(context.Context, gen.GetReadyRequestObject) (gen.GetR
 	}, nil
 }
 
-// faceSearchOut returns the zero value, which answers leave out, until somebody has decided.
-func faceSearchOut(f watchlist.FaceSearch) client.FaceSearch {
-	if f.By == "" {
+// describeFaceSearch returns the zero value, which answers leave out, until somebody has decided.
+func (h *Handler) describeFaceSearch() client.FaceSearch {
+	f, err := h.Node.Upstream.FaceSearch()
+	if err != nil || f.By == "" {
 		return client.FaceSearch{}
 	}
 	return client.FaceSearch{On: !f.Off, Since: wire.TimeAt(f.At), By: f.By, Reason: f.Reason}
@@ -373,15 +393,29 @@ func (h *Handler) listRecentExports(who watchlist.Principal) (out []client.Expor
 	return out, err
 }
 
-// homeOut returns the zero value, which answers leave out, where this cluster is no edge post.
-func homeOut(h *node.HomeStatus) client.Home {
-	if h == nil {
+// describeHome returns the zero value, which answers leave out, where this cluster is no edge post.
+func (h *Handler) describeHome() client.Home {
+	home, puller := h.Node.Cluster.Replica.FSM.Home(), h.Node.Upstream.Puller()
+	if home == nil {
 		return client.Home{}
 	}
-	return client.Home{
-		Post: h.Post, Addresses: h.Addresses, Linked: h.Linked, Removed: h.Removed, Unconfirmed: h.Unconfirmed, Outdated: h.Outdated,
-		Supervisors: h.Supervisors, PhotosHeld: h.PhotosHeld, PhotosMissing: h.PhotosMissing,
+	out := client.Home{
+		Post: home.Post, Addresses: home.Addresses, Linked: puller.Linked(), Removed: home.Removed, Unconfirmed: home.UnconfirmedAt != 0,
+		Outdated: puller.IsHomeOutdated(), Supervisors: countSupervisors(h.Node.Registry, home),
 	}
+	out.PhotosHeld, out.PhotosMissing = h.Node.Upstream.PhotoCopies.Count()
+	return out
+}
+
+// countSupervisors counts the accounts that an edge post's home has appointed and that can decide now.
+func countSupervisors(reg *registry.Store, h *watchlist.Home) (count int) {
+	for _, a := range h.Accounts {
+		u, err := reg.User(watchlist.UserID(a.ID))
+		if err == nil && a.MayDecide() && !u.Disabled && u.Role.SecondLine() {
+			count++
+		}
+	}
+	return count
 }
 
 // listRunningIncidents returns the incidents of which the data protection authority must still be notified.

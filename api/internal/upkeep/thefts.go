@@ -124,7 +124,7 @@ func (h *Handler) findMachine(name string, isRemoved bool) (command.TheftReport,
 			found = append(found, command.TheftReport{Machine: t.Machine, Node: t.Node, IsPost: t.IsPost})
 		}
 	}
-	status := h.Node.Status()
+	status := h.Node.Cluster.Status()
 	for _, m := range status.Members {
 		node := command.TheftReport{Machine: m.Name, Node: m.ID}
 		if (m.Name == name || string(m.ID) == name) && !isRemoved && !slices.Contains(found, node) {
