@@ -44,7 +44,6 @@ type handlers struct {
 	*stop.WebhookEditor
 	*policyHandler
 	*feedHandler
-	*feed.Decider
 	*auditHandler
 	*upkeepHandler
 	*preview.Estimator
@@ -75,8 +74,7 @@ func connect(n *node.Node, opt *Options, validator *request.Validator) (*request
 		Matcher: budget.LimitMatcher(access.ListedMatcher{Matcher: n.Matcher, Records: n.Records}),
 	}
 	h.policyHandler = &search.PolicyHandler{Env: env}
-	h.feedHandler = &feed.Handler{Env: env, Access: filter, Offices: offices, Differences: &feed.DifferenceLister{Env: env, Records: records}}
-	h.Decider = &feed.Decider{Env: env, Records: records}
+	h.feedHandler = &feed.Handler{Env: env, Access: filter, Offices: offices, Records: records}
 	h.connectStops(records, receipts, recorder, opt)
 	h.connectList(records, receipts, photos)
 	h.auditHandler = &audit.Handler{Env: env, Access: filter, Records: records, Tasks: h.ListTasks, PartnerTasks: h.ListDecisionTasks}
@@ -89,7 +87,7 @@ func connect(n *node.Node, opt *Options, validator *request.Validator) (*request
 		Env: env, Operations: h, FindStops: h.ListAffectedStops, Drafts: make(chan struct{}, preview.MaxDrafts), Access: filter,
 	}
 	guard := &request.Guard{
-		Env: env, Failures: request.NewFailureLimiter(), CheckBudget: budget.CheckRequest, AdmitRequest: h.AdmitRequest,
+		Env: env, Failures: request.NewFailureLimiter(), CheckBudget: budget.CheckRequest,
 		MetricsNeedKey: n.Config.API.MetricsNeedKey || len(n.Config.API.ListProxyRanges()) > 0,
 	}
 	return &request.Pipeline{Env: env, Audit: recorder, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil
@@ -99,7 +97,6 @@ func (h *handlers) connectStops(records *access.Records, receipts *access.Receip
 	env, filter := records.Env, records.Access
 	h.stopHandler = &stop.Handler{
 		Env: env, Access: filter, Records: records, Receipts: receipts, Audit: recorder, StreamLife: opt.StreamLife,
-		ConvertToJPEG: h.searchHandler.ConvertToJPEG,
 	}
 	h.WebhookEditor = &stop.WebhookEditor{Env: env}
 	h.ClearanceLister = &stop.ClearanceLister{Env: env, Access: filter, Records: records, Audit: recorder}
@@ -111,14 +108,10 @@ func (h *handlers) connectStops(records *access.Records, receipts *access.Receip
 func (h *handlers) connectList(records *access.Records, receipts *access.Receipts, photos *request.Photos) {
 	env, filter := records.Env, records.Access
 	warrants, senders := &list.Warrants{Env: env, Access: filter}, &list.Senders{Env: env, Access: filter}
-	h.Reader = &list.Reader{
-		Env: env, Access: filter, Receipts: receipts, Warrants: warrants, FindLogin: records.FindLogin,
-		FindAlert: records.Node.Records.FindAlert,
-	}
-	h.Reader.Changes = &list.ChangeFeed{Env: env, Reader: h.Reader}
+	h.Reader = &list.Reader{Env: env, Access: filter, Records: records, Receipts: receipts, Warrants: warrants}
 	h.Editor = &list.Editor{
-		Env: env, Access: filter, Photos: photos, Validator: photos.Validator, Warrants: warrants, FindLogin: records.FindLogin,
-		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Stopped: h.IsSomebodyStopped, AddRemains: h.feedHandler.AddRemains,
+		Env: env, Access: filter, Records: records, Photos: photos, Warrants: warrants,
+		Stopped: h.IsSomebodyStopped, AddRemains: h.feedHandler.AddRemains,
 	}
 	h.Importer = &list.Importer{Env: env, Access: filter, Reader: h.Reader, Editor: h.Editor, Senders: senders}
 	h.Documents = &list.Documents{Env: env, Access: filter, Senders: senders}

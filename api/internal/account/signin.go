@@ -97,7 +97,7 @@ type signedInUser struct {
 // startSession starts a session. At a node that is cut off, the session is valid at that node only.
 func (h *Handler) startSession(ctx context.Context, u *signedInUser) (client.Session, error) {
 	c := request.CallOf(ctx)
-	if h.Node.Thefts.IsExpelled() {
+	if h.Node.Cluster.IsExpelled() {
 		return client.Session{}, request.Fail("machine_expelled")
 	}
 	if u.Unconfirmed {

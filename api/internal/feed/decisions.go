@@ -9,7 +9,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/cluster/registry"
@@ -19,14 +18,8 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// Decider serves this country's decisions on its partners' items and on hit reports.
-type Decider struct {
-	*request.Env
-	Records *access.Records
-}
-
 // DecideOnPartnerItem records a decision, and returns once the partner's whole list follows it.
-func (h *Decider) DecideOnPartnerItem(
+func (h *Handler) DecideOnPartnerItem(
 	ctx context.Context, req gen.DecideOnPartnerItemRequestObject,
 ) (gen.DecideOnPartnerItemResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
@@ -67,7 +60,7 @@ func finishScreening(ctx context.Context, env *request.Env, r command.Result) co
 }
 
 // ListPartnerDecisions lists what waits for a decision or a review, and then what is decided.
-func (h *Decider) ListPartnerDecisions(
+func (h *Handler) ListPartnerDecisions(
 	ctx context.Context, req gen.ListPartnerDecisionsRequestObject,
 ) (gen.ListPartnerDecisionsResponseObject, error) {
 	c, p := request.CallOf(ctx), req.Params
@@ -94,7 +87,7 @@ func (h *Decider) ListPartnerDecisions(
 }
 
 // listItems returns the unsent reports, the decisions, and up to maxPending waiting items of each partner, the most urgent first.
-func (h *Decider) listItems(maxPending int) (items []client.PartnerItem, _ error) {
+func (h *Handler) listItems(maxPending int) (items []client.PartnerItem, _ error) {
 	decisions, err := registry.PartnerDecisions.List(h.Node.Registry)
 	if err != nil {
 		return nil, err
@@ -124,7 +117,7 @@ func (h *Decider) listItems(maxPending int) (items []client.PartnerItem, _ error
 	return items, err
 }
 
-func (h *Decider) convertReport(r watchlist.UnsentReport) client.PartnerItem {
+func (h *Handler) convertReport(r watchlist.UnsentReport) client.PartnerItem {
 	r.Report.CreatedAt = r.Since
 	item := client.PartnerItem{
 		Id: string(r.Report.ID), State: "unsent", Version: int64(r.Version),
@@ -136,7 +129,7 @@ func (h *Decider) convertReport(r watchlist.UnsentReport) client.PartnerItem {
 	return item
 }
 
-func (h *Decider) convertDecision(d watchlist.PartnerDecision) client.PartnerItem {
+func (h *Handler) convertDecision(d watchlist.PartnerDecision) client.PartnerItem {
 	states := map[watchlist.DecisionKind]client.PartnerItemState{
 		watchlist.DecisionRefuse: "unreviewed", watchlist.DecisionReview: "refused", watchlist.DecisionAccept: "accepted",
 	}
@@ -150,14 +143,14 @@ func (h *Decider) convertDecision(d watchlist.PartnerDecision) client.PartnerIte
 }
 
 // describeItem adds what the reader may see of an item's entry or document, which no other operation shows while it is blocked.
-func (h *Decider) describeItem(c *request.Call, item *client.PartnerItem) error {
+func (h *Handler) describeItem(c *request.Call, item *client.PartnerItem) error {
 	id := watchlist.EntryID(cmp.Or(item.Report.EntryId, item.Id))
 	item.Partner = string(id.Origin())
 	sent, err := h.Node.Registry.SentCopy(id)
 	if err != nil || !account.Allowed(c.Caller.Principal, account.EntriesRead) {
 		return err
 	}
-	v := h.Records.Access.VisibilityOf(c)
+	v := h.Access.VisibilityOf(c)
 	c.RecordSubject(id, sent.Report != nil)
 	if sent.Report != nil && v.SeesAll() {
 		item.Action, item.Documents = client.Action(watchlist.ActionSeizeDocument), []string{sent.Report.Number}

@@ -13,7 +13,7 @@ import (
 const growthShownFor = 7 * 24 * time.Hour
 
 // ListDecisionTasks returns what an administrator has to look at.
-func (h *Decider) ListDecisionTasks() (tasks []client.PartnerTask, _ error) {
+func (h *Handler) ListDecisionTasks() (tasks []client.PartnerTask, _ error) {
 	items, err := h.listItems(0)
 	if err != nil {
 		return nil, err

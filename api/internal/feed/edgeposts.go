@@ -113,7 +113,7 @@ func (h *Handler) ListReturned(ctx context.Context, req gen.ListReturnedRequestO
 		return nil, err
 	}
 	if c := request.CallOf(ctx); cur.After == "" && account.Allowed(c.Caller.Principal, account.ClusterManage) {
-		out.Differences, out.MoreDifferences, err = h.Differences.List(c)
+		out.Differences, out.MoreDifferences, err = h.listDifferences(c)
 	}
 	return out, err
 }

@@ -19,12 +19,12 @@ import (
 	"vigie/watchlist/command"
 )
 
-// Handler serves partner countries, the sharing policy and edge posts.
+// Handler serves partner countries, the sharing policy, the decisions on partners' items, and edge posts.
 type Handler struct {
 	*request.Env
-	Access      *access.Filter
-	Offices     *access.Offices
-	Differences *DifferenceLister
+	Access  *access.Filter
+	Offices *access.Offices
+	Records *access.Records
 }
 
 // GetCountry returns this country's federation identity.

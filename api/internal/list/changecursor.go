@@ -37,10 +37,10 @@ func (c *changeCursor) encode() string {
 	return base64.RawURLEncoding.EncodeToString(b)
 }
 
-// parseCursor reads the parameter since, and refuses a cursor after which something could be missed. now is the list's state.
-func (f *ChangeFeed) parseCursor(since string, owner watchlist.Origin, now listState) (c changeCursor, err error) {
+// parseChangeCursor reads the parameter since, and refuses a cursor after which something could be missed. now is the list's state.
+func (h *Reader) parseChangeCursor(since string, owner watchlist.Origin, now listState) (c changeCursor, err error) {
 	start := changeCursor{Owner: request.HashStrings([]string{string(owner.Country), watchlist.OfficeKey(owner.Authority)})}
-	start.RestoredAt, err = f.Node.Partners.RestoredAt()
+	start.RestoredAt, err = h.Node.Partners.RestoredAt()
 	if err != nil || since == "start" {
 		return start, err
 	}
@@ -49,7 +49,7 @@ func (f *ChangeFeed) parseCursor(since string, owner watchlist.Origin, now listS
 		return c, request.FailDetail("cursor_invalid", "since: pass start, or unchanged the cursor that your service got last.")
 	}
 	seen := cmp.Or(c.To, c.From)
-	lastWrite, err := f.Node.Registry.FindLastWrite(seen.Index)
+	lastWrite, err := h.Node.Registry.FindLastWrite(seen.Index)
 	hasForked := lastWrite != seen.LastWrite && min(lastWrite, seen.LastWrite) > 0
 	switch {
 	case err != nil:

@@ -16,15 +16,9 @@ import (
 	"vigie/watchlist"
 )
 
-// ChangeFeed tells a service what has become of its own entries since a cursor.
-type ChangeFeed struct {
-	*request.Env
-	Reader *Reader
-}
-
 // changePage is one answer of the feed while it is put together.
 type changePage struct {
-	*ChangeFeed
+	*Reader
 	call   *request.Call
 	owner  watchlist.Origin
 	now    listState
@@ -33,34 +27,35 @@ type changePage struct {
 	out    client.ListChanges
 }
 
-func (f *ChangeFeed) checkRequest(c *request.Call, p *client.ListEntriesParams) error {
+func (h *Reader) checkChangesRequest(c *request.Call, p *client.ListEntriesParams) error {
 	switch {
 	case !account.Allowed(c.Caller.Principal, account.EntriesWrite):
 		c.RecordDenial()
 		return request.FailDetail("forbidden", "The changes of a list are for those who write it. Use a key with the role keeper.")
 	case *p != client.ListEntriesParams{Since: p.Since, Limit: p.Limit, MinIndex: p.MinIndex, Consistency: p.Consistency}:
 		return request.FailDetail("invalid_request", "since: the changes take no filter, order or other cursor. Leave these out.")
-	case f.Reader.Node.Records.IsEdgePost():
+	case h.Node.Records.IsEdgePost():
 		return request.Fail("at_home")
 	}
 	return nil
 }
 
-// read returns the next changes. It always asks the leader, because a node that lags would take a good cursor for a lost one.
-func (f *ChangeFeed) read(ctx context.Context, p *client.ListEntriesParams) (_ *client.ListChanges, err error) {
-	page := changePage{ChangeFeed: f, call: request.CallOf(ctx), limit: cmp.Or(p.Limit, request.DefaultPage)}
+// readChanges tells a service what has become of its own entries since a cursor. It always asks the leader, because a node that lags
+// would take a good cursor for a lost one.
+func (h *Reader) readChanges(ctx context.Context, p *client.ListEntriesParams) (_ *client.ListChanges, err error) {
+	page := changePage{Reader: h, call: request.CallOf(ctx), limit: cmp.Or(p.Limit, request.DefaultPage)}
 	page.out = client.ListChanges{Entries: []client.Entry{}, Erased: []client.EntryId{}, Hits: []client.ListHit{}}
-	if err := f.checkRequest(page.call, p); err != nil {
+	if err := h.checkChangesRequest(page.call, p); err != nil {
 		return nil, err
 	}
-	if err := f.Reader.PrepareRead(ctx, true, p.MinIndex); err != nil {
+	if err := h.PrepareRead(ctx, true, p.MinIndex); err != nil {
 		return nil, err
 	}
-	page.owner = f.Reader.Access.Owner(page.call)
-	if page.now, err = f.readState(ctx); err != nil {
+	page.owner = h.Access.Owner(page.call)
+	if page.now, err = h.readState(ctx); err != nil {
 		return nil, err
 	}
-	if page.cursor, err = f.parseCursor(p.Since, page.owner, page.now); err != nil {
+	if page.cursor, err = h.parseChangeCursor(p.Since, page.owner, page.now); err != nil {
 		return nil, err
 	}
 	if err := page.addEntries(ctx); err != nil {
@@ -74,19 +69,19 @@ func (f *ChangeFeed) read(ctx context.Context, p *client.ListEntriesParams) (_ *
 }
 
 // readState returns the present state of the list, once the indexes have it too.
-func (f *ChangeFeed) readState(ctx context.Context) (now listState, err error) {
-	now.At = f.Reader.Now().UnixMilli()
-	now.Index, _, _ = f.Node.Registry.Position()
-	if now.LastWrite, err = f.Node.Registry.FindLastWrite(now.Index); err != nil {
+func (h *Reader) readState(ctx context.Context) (now listState, err error) {
+	now.At = h.Now().UnixMilli()
+	now.Index, _, _ = h.Node.Registry.Position()
+	if now.LastWrite, err = h.Node.Registry.FindLastWrite(now.Index); err != nil {
 		return now, err
 	}
-	return now, f.Reader.WaitIndex(ctx, now.Index)
+	return now, h.WaitIndex(ctx, now.Index)
 }
 
 // listChanged returns, in order, the ids of all owners' entries that the reader may not have as they are.
 func (p *changePage) listChanged(ctx context.Context) ([]watchlist.EntryID, error) {
 	from, to := p.cursor.From, p.cursor.To
-	rows := p.Reader.Node.Listing.ListRows(listing.ByEnd)
+	rows := p.Node.Listing.ListRows(listing.ByEnd)
 	var ids []watchlist.EntryID
 	if from == (listState{}) {
 		erasures, _, err := p.Node.Registry.Erasures(string(p.cursor.After), math.MaxInt)
@@ -144,9 +139,9 @@ func (p *changePage) addEntries(ctx context.Context) error {
 // findOwn returns an entry, or nil if it was erased, and whether it is or was the reader's. An entry that was erased without a note of
 // its owner counts for the service that runs the cluster.
 func (p *changePage) findOwn(id watchlist.EntryID) (_ *watchlist.Entry, isOwn bool, _ error) {
-	e, err := p.Reader.Node.Registry.FindEntry(id)
+	e, err := p.Node.Registry.FindEntry(id)
 	if err != nil || e != nil {
-		return e, err == nil && p.Reader.Access.SameOwner(e.Origin, p.owner), err
+		return e, err == nil && p.Access.SameOwner(e.Origin, p.owner), err
 	}
 	if isErased, err := registry.Erasures.Has(p.Node.Registry, string(id)); !isErased {
 		return nil, false, err
@@ -155,5 +150,5 @@ func (p *changePage) findOwn(id watchlist.EntryID) (_ *watchlist.Entry, isOwn bo
 	if service == "" {
 		return nil, p.call.Caller.Authority == "", err
 	}
-	return nil, p.Reader.Access.SameOwner(watchlist.Origin{Country: id.Origin(), Authority: service}, p.owner), err
+	return nil, p.Access.SameOwner(watchlist.Origin{Country: id.Origin(), Authority: service}, p.owner), err
 }

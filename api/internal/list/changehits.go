@@ -114,7 +114,7 @@ func (p *changePage) listReports() (hits []placedHit, _ error) {
 
 // describeRecord returns the stop of a record on its entry, with the records of any further search of that traveller.
 func (p *changePage) describeRecord(a *watchlist.Adjudication) (*casefile.Stop, error) {
-	now, alert := p.Reader.Now().UnixMilli(), lifecycle.Alert{ID: a.EntryID()}
+	now, alert := p.Now().UnixMilli(), lifecycle.Alert{ID: a.EntryID()}
 	stops := []*casefile.Stop{casefile.DescribeRecord(a, alert, now)}
 	for _, id := range a.Siblings {
 		twin, err := p.Node.Registry.Adjudication(id)
@@ -130,10 +130,10 @@ func (p *changePage) describeRecord(a *watchlist.Adjudication) (*casefile.Stop, 
 
 // describeReport is describeRecord for a partner's report.
 func (p *changePage) describeReport(r watchlist.HitReport) (*casefile.Stop, error) {
-	now, alert := p.Reader.Now().UnixMilli(), p.Reader.FindAlert(&watchlist.Adjudication{Encounter: watchlist.Encounter{Entry: r.Entry}})
+	now, alert := p.Now().UnixMilli(), p.Node.Records.FindAlert(&watchlist.Adjudication{Encounter: watchlist.Encounter{Entry: r.Entry}})
 	alert.ID = r.Entry
 	stops := []*casefile.Stop{casefile.DescribeReport(&r, alert, nil, now)}
-	for twin, err := range p.Reader.Access.Node.Registry.ReportsOn(r.Entry) {
+	for twin, err := range p.Node.Registry.ReportsOn(r.Entry) {
 		if err != nil {
 			return nil, err
 		}

@@ -13,7 +13,6 @@ import (
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
-	"vigie/watchlist/stop/lifecycle"
 )
 
 // Reader lists, finds and exports entries.
@@ -22,18 +21,14 @@ type Reader struct {
 	Access   *access.Filter
 	Receipts *access.Receipts
 	Warrants *Warrants
-	Changes  *ChangeFeed
-	// FindLogin returns the login of an account, or "".
-	FindLogin func(string) string
-	// FindAlert is that of access.Records.
-	FindAlert func(*watchlist.Adjudication) lifecycle.Alert
+	Records  *access.Records
 }
 
 // ListEntries lists entries page by page.
 func (h *Reader) ListEntries(ctx context.Context, req gen.ListEntriesRequestObject) (gen.ListEntriesResponseObject, error) {
 	p := req.Params
 	if p.Since != "" {
-		changes, err := h.Changes.read(ctx, &p)
+		changes, err := h.readChanges(ctx, &p)
 		return gen.ListEntries200JSONResponse{Items: []client.EntrySummary{}, Changes: changes}, err
 	}
 	if p.Sort != "" || p.Offset > 0 || p.Origin != "" || p.PerPerson {
@@ -59,11 +54,8 @@ func (h *Reader) ListEntries(ctx context.Context, req gen.ListEntriesRequestObje
 		return nil, err
 	}
 	limit := cmp.Or(p.Limit, request.DefaultPage)
-	keep, err := h.filterByDueDate(request.CallOf(ctx),
+	keep := h.filterByDueDate(request.CallOf(ctx),
 		v.NarrowFilter(h.filterByKind(p.Status, p.Category), sharing.Core), p.EndingWithin, p.ReviewWithin)
-	if err != nil {
-		return nil, err
-	}
 	keep = h.filterBySource(request.CallOf(ctx), keep, string(p.Source))
 	filter := listFilter{p.Status, p.Category, p.EndingWithin, p.ReviewWithin}
 	keep = access.NewForecasts(h.Node.Matcher, v, h.Now()).NarrowFilter(keep, p.Indistinct, p.Displaced)
@@ -86,18 +78,16 @@ func (h *Reader) filterByKind(status client.EntryStatus, category client.Categor
 }
 
 // filterByDueDate narrows a filter to the reader's own entries whose end or review is due within so many days. 0 is no bound.
-func (h *Reader) filterByDueDate(
-	c *request.Call, keep func(*watchlist.Entry) bool, ending, review int,
-) (func(*watchlist.Entry) bool, error) {
+func (h *Reader) filterByDueDate(c *request.Call, keep func(*watchlist.Entry) bool, ending, review int) func(*watchlist.Entry) bool {
 	if ending+review == 0 {
-		return keep, nil
+		return keep
 	}
 	origin := h.Access.Owner(c)
 	now := h.Now().UnixMilli()
 	return func(e *watchlist.Entry) bool {
 		return h.Access.SameOwner(e.Origin, origin) && keep(e) &&
 			(ending == 0 || e.EndsWithin(ending, now)) && (review == 0 || e.ReviewWithin(review, now))
-	}, nil
+	}
 }
 
 // summarise converts entries for a list and names them in the audit event.

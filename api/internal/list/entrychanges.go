@@ -74,7 +74,7 @@ func (h *Reader) ListEntryChanges(ctx context.Context, req gen.ListEntryChangesR
 			if err != nil {
 				return nil, err
 			}
-			item.ByLogin = h.FindLogin(c.By)
+			item.ByLogin = h.Records.FindLogin(c.By)
 			out.Items = append(out.Items, item)
 		}
 		now = c.Before

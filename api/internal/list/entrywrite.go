@@ -23,17 +23,13 @@ import (
 // Editor creates, changes and erases entries and their faces.
 type Editor struct {
 	*request.Env
-	Access    *access.Filter
-	Warrants  *Warrants
-	Photos    *request.Photos
-	Validator *request.Validator
-	Stopped   stoppedEntries
-	// ConvertToJPEG makes an upright JPEG without metadata.
-	ConvertToJPEG func(ctx context.Context, photo []byte) ([]byte, error)
+	Access   *access.Filter
+	Warrants *Warrants
+	Photos   *request.Photos
+	Records  *access.Records
+	Stopped  stoppedEntries
 	// AddRemains says in the note of an erasure what is left elsewhere.
 	AddRemains func(*client.Erasure) error
-	// FindLogin returns the login of an account, or "".
-	FindLogin func(account string) string
 }
 
 // CreateEntry enrols a person.
@@ -253,7 +249,7 @@ func (h *Editor) applyPatch(e *watchlist.Entry, patch map[string]any) (*client.E
 		return nil, fmt.Errorf("encode an entry to patch: %w", err)
 	}
 	var in client.EntryInput
-	err = h.Validator.BindPatch("EntryInput", b, patch, &in)
+	err = h.Photos.Validator.BindPatch("EntryInput", b, patch, &in)
 	if value, isNamed := patch["same_person_as"]; isNamed && value == nil {
 		in.SamePersonAs = noPerson
 	}

@@ -43,10 +43,7 @@ func (h *Reader) ExportList(ctx context.Context, req gen.ExportListRequestObject
 	if err != nil {
 		return nil, err
 	}
-	keep, err := h.filterForExport(c, in)
-	if err != nil {
-		return nil, err
-	}
+	keep := h.filterForExport(c, in)
 	stream := h.Scheduler.NewStream()
 	entries, count := stream.Pace(ctx, h.Warrants.hideLinks(v, h.Node.Registry.EachEntry(ctx, keep))), 0
 	for _, err := range entries {
@@ -110,17 +107,15 @@ func parseRecipients(keys []string) (recipients []age.Recipient, _ error) {
 }
 
 // filterForExport returns the filter of an export. Withdrawn and expired entries pass only when their status is asked for.
-func (h *Reader) filterForExport(c *request.Call, in *client.ListExport) (func(*watchlist.Entry) bool, error) {
+func (h *Reader) filterForExport(c *request.Call, in *client.ListExport) func(*watchlist.Entry) bool {
 	origin := h.Access.Owner(c)
-	keep, err := h.filterByDueDate(c, h.filterByKind(in.Status, in.Category), in.EndingWithin, in.ReviewWithin)
-	if err == nil {
-		keep = h.filterBySource(c, keep, string(in.Source))
-	}
+	keep := h.filterByDueDate(c, h.filterByKind(in.Status, in.Category), in.EndingWithin, in.ReviewWithin)
+	keep = h.filterBySource(c, keep, string(in.Source))
 	now := h.Now().UnixMilli()
 	return access.NewForecasts(h.Node.Matcher, access.Visibility{}, h.Now()).NarrowFilter(func(e *watchlist.Entry) bool {
 		isSelected := in.Entries == nil || slices.Contains(*in.Entries, string(e.ID))
 		return isSelected && h.Access.SameOwner(e.Origin, origin) && (in.Status != "" || !e.Ended(now)) && keep(e)
-	}, in.Indistinct, in.Displaced), err
+	}, in.Indistinct, in.Displaced)
 }
 
 func (h *Reader) readExportedPhoto(ctx context.Context, id watchlist.BlobID) ([]byte, error) {

@@ -227,8 +227,9 @@ func (h *Editor) ListErasures(ctx context.Context, req gen.ListErasuresRequestOb
 	out := gen.ListErasures200JSONResponse{Items: []client.Erasure{}}
 	for _, e := range list {
 		x := client.Erasure{
-			Record: e.Record, Kind: client.ErasureKindEntry, ErasedAt: wire.TimeAt(e.At), ErasedBy: e.By, ErasedByName: h.FindLogin(e.By),
-			Reason: e.Reason, Index: int64(e.Index), Revision: int64(e.Revision), TracesOn: []string{},
+			Record: e.Record, Kind: client.ErasureKindEntry, ErasedAt: wire.TimeAt(e.At), ErasedBy: e.By,
+			ErasedByName: h.Records.FindLogin(e.By),
+			Reason:       e.Reason, Index: int64(e.Index), Revision: int64(e.Revision), TracesOn: []string{},
 		}
 		if e.Report {
 			x.Kind = client.ErasureKindReport

@@ -118,10 +118,7 @@ func checkSetChange(in *client.SetChange) error {
 func (h *Importer) findSet(c *request.Call, in *client.SetChange) ([]*watchlist.Entry, watchlist.EntryID, error) {
 	origin := h.Access.Owner(c)
 	f, now := &in.Filter, h.Now().UnixMilli()
-	keep, err := h.Reader.filterByDueDate(c, h.Reader.filterByKind(f.Status, f.Category), f.EndingWithin, f.ReviewWithin)
-	if err != nil {
-		return nil, "", err
-	}
+	keep := h.Reader.filterByDueDate(c, h.Reader.filterByKind(f.Status, f.Category), f.EndingWithin, f.ReviewWithin)
 	isInSet := func(e *watchlist.Entry) bool {
 		return h.Access.SameOwner(e.Origin, origin) && !e.Ended(now) && strings.HasPrefix(e.CaseReference, f.CaseReference) && keep(e)
 	}

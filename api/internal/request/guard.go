@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -21,9 +22,6 @@ type Guard struct {
 	*Env
 	// Failures limits the failed credentials per address; see NewFailureLimiter.
 	Failures *account.Limiter
-	// AdmitRequest is told of each permitted request, and whether it shows that somebody is at work. It refuses what a locked screen
-	// may not do, and what needs a fresh proof of who is there.
-	AdmitRequest func(ctx context.Context, c *Call, isActivity bool) error
 	// CheckBudget refuses to browse where that is stopped, for the account or for the machine.
 	CheckBudget func(ec echo.Context, c *Call) error
 	// MetricsNeedKey closes /metrics to clients on this machine that have no credential.
@@ -138,7 +136,7 @@ func (g *Guard) checkRights(ec echo.Context, c *Call) error {
 	}
 	// An import that somebody has begun goes on behind a locked screen, so its writes count.
 	isPolling := c.IsBackground && (ec.Request().Method == http.MethodGet || c.Operation.ServesLockedScreen)
-	if err := g.AdmitRequest(ec.Request().Context(), c, !isPolling); err != nil {
+	if err := g.admitUse(ec.Request().Context(), c, !isPolling); err != nil {
 		c.RecordDenial()
 		return err
 	}
@@ -156,6 +154,30 @@ func (g *Guard) checkRights(ec echo.Context, c *Call) error {
 	if err == nil && owes {
 		c.RecordDenial()
 		err = Fail("passkey_due")
+	}
+	return err
+}
+
+var (
+	// importSteps are the operations that a running import sends.
+	importSteps = []string{"importEntries", "importReports", "readList", "rememberListSource"}
+	// referralSteps are those by which a referral that waited for the link arrives. They need the receipt of an earlier search.
+	referralSteps = []string{"giveVerdict", "attachTraveller"}
+)
+
+// admitUse notes a permitted request, and whether it shows that somebody is at work. It refuses what a locked screen may not do, and
+// what needs a fresh proof of who is there.
+func (g *Guard) admitUse(ctx context.Context, c *Call, isActivity bool) error {
+	op := c.Operation
+	err := g.Node.Sessions.Activity.Admit(ctx, &c.Caller, account.Use{
+		IsActivity: isActivity, IsBackground: c.IsBackground, ServesLockedScreen: op.ServesLockedScreen, NeedsProof: op.NeedsProof,
+		IsImport: slices.Contains(importSteps, op.ID), IsReferral: slices.Contains(referralSteps, op.ID),
+	})
+	switch {
+	case errors.Is(err, account.ErrScreenLocked):
+		return &Error{Code: "screen_locked", Advice: wire.AdviceOut(texts.Get("access.screen_locked"))}
+	case errors.Is(err, account.ErrProofRequired):
+		return Fail("proof_required")
 	}
 	return err
 }

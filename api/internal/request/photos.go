@@ -3,6 +3,7 @@ package request
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -242,4 +243,17 @@ func (ps *Photos) ConvertTemplate(in client.TemplateInput, pointer, poorFlag str
 		sample.Quality.Flags = []string{watchlist.FlagHardToRecognise, poorFlag}
 	}
 	return sample, nil
+}
+
+// ConvertToJPEG has the photo process make an upright JPEG without metadata.
+func (env *Env) ConvertToJPEG(ctx context.Context, photo []byte) (converted []byte, err error) {
+	if int64(len(photo)) > env.Node.Config.Faces.MaxBytes {
+		detail := "The file has more than " + strconv.Itoa(int(env.Node.Config.Faces.MaxBytes)) + " bytes: send a smaller photo."
+		return nil, &watchlist.FaceError{Code: watchlist.FaceImageTooLarge, Detail: detail}
+	}
+	err = env.Scheduler.Run(ctx, PhotoReadings, func() (err error) {
+		converted, err = env.Node.Faces.ConvertToJPEG(ctx, photo)
+		return err
+	})
+	return converted, err
 }

@@ -208,7 +208,7 @@ func (h *Handler) ReadChip(ctx context.Context, req gen.ReadChipRequestObject) (
 		out.Result = *mrzOut(&d, "", h.Now())
 	}
 	if portrait != nil {
-		err = h.usePageReader(ctx, func() (err error) {
+		err = h.Scheduler.Run(ctx, request.PhotoReadings, func() (err error) {
 			out.Portrait, err = h.Node.Faces.ConvertToJPEG(ctx, portrait)
 			return err
 		})

@@ -24,7 +24,7 @@ func (h *Handler) ScanMrz(ctx context.Context, req gen.ScanMrzRequestObject) (ge
 		return nil, err
 	}
 	var scan mrz.Scan
-	err = h.usePageReader(ctx, func() (err error) {
+	err = h.Scheduler.Run(ctx, request.PhotoReadings, func() (err error) {
 		scan, err = h.Node.Faces.ScanPage(ctx, picture)
 		return err
 	})
@@ -40,11 +40,6 @@ func (h *Handler) ScanMrz(ctx context.Context, req gen.ScanMrzRequestObject) (ge
 		return nil, convertMRZError(err, "")
 	}
 	return gen.ScanMrz200JSONResponse(out), nil
-}
-
-// usePageReader runs read when it is the caller's turn among the photos.
-func (h *Handler) usePageReader(ctx context.Context, read func() error) error {
-	return h.Scheduler.Run(ctx, request.PhotoReadings, func() error { return read() })
 }
 
 // readScanRequest returns the picture of a request, and its JSON pointer.
@@ -173,17 +168,4 @@ func (h *Handler) ConvertPhoto(ctx context.Context, req gen.ConvertPhotoRequestO
 		return nil, request.PointAtPhoto(err, pointer)
 	}
 	return gen.ConvertPhoto200JSONResponse{Image: converted}, nil
-}
-
-// ConvertToJPEG has the photo process make an upright JPEG without metadata.
-func (h *Handler) ConvertToJPEG(ctx context.Context, photo []byte) (converted []byte, err error) {
-	if int64(len(photo)) > h.Node.Config.Faces.MaxBytes {
-		detail := "The file has more than " + strconv.Itoa(int(h.Node.Config.Faces.MaxBytes)) + " bytes: send a smaller photo."
-		return nil, &watchlist.FaceError{Code: watchlist.FaceImageTooLarge, Detail: detail}
-	}
-	err = h.usePageReader(ctx, func() (err error) {
-		converted, err = h.Node.Faces.ConvertToJPEG(ctx, photo)
-		return err
-	})
-	return converted, err
 }

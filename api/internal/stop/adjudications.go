@@ -23,8 +23,6 @@ type Handler struct {
 	Receipts   *access.Receipts
 	Audit      *request.Recorder
 	StreamLife time.Duration
-	// ConvertToJPEG makes a photo that a browser can show.
-	ConvertToJPEG func(ctx context.Context, photo []byte) ([]byte, error)
 }
 
 const (

@@ -69,9 +69,6 @@ func (r *TheftResponder) ListThefts() ([]watchlist.Case, error) {
 	return cases, nil
 }
 
-// IsExpelled reports whether this machine itself was taken out.
-func (r *TheftResponder) IsExpelled() bool { return r.Node.IsExpelled() }
-
 // advance takes the open steps in their order. The removal comes first, because a member would receive the new secrets.
 func (r *TheftResponder) advance(ctx context.Context, id watchlist.CaseID) error {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
