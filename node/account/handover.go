@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -52,10 +53,7 @@ func (h *Handover) ResumeLogouts(file string) {
 // KeepLogout ends sessions at this node, until the cluster has dropped them.
 func (h *Handover) KeepLogout(logout PendingLogout) {
 	h.logLogoutFault(h.Authenticator.Logouts.Add(logout))
-	select {
-	case h.kept <- struct{}{}:
-	default:
-	}
+	wait.Wake(h.kept)
 }
 
 // logLogoutFault only logs, because a bad disk must neither keep a person signed in nor stop the node.

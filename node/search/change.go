@@ -88,7 +88,7 @@ func (m *Manager) followDecisions(ctx context.Context) {
 		err := m.switchTo(ctx, to)
 		switch {
 		case err == nil:
-			m.wake() // Another decision may have arrived meanwhile.
+			wait.Wake(m.wakeup) // Another decision may have arrived meanwhile.
 		case ctx.Err() != nil:
 			return
 		default:

@@ -14,6 +14,7 @@ import (
 	"vigie/cluster/store/blob"
 	"vigie/index/face"
 	"vigie/index/face/file"
+	"vigie/internal/wait"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -261,14 +262,7 @@ func (m *Manager) Decided(history []watchlist.CalibrationDecision) {
 	if m.cur.Load() == nil {
 		m.cur.Store(m.chooseInitial(own))
 	}
-	m.wake()
-}
-
-func (m *Manager) wake() {
-	select {
-	case m.wakeup <- struct{}{}:
-	default:
-	}
+	wait.Wake(m.wakeup)
 }
 
 // Recall implements fsm.Keeper.
@@ -304,7 +298,7 @@ func (m *Manager) Apply(changes []watchlist.Change, index uint64) error {
 		m.queue.add(changes, index)
 	}
 	if m.archives.overdue(index) {
-		m.wake()
+		wait.Wake(m.wakeup)
 	}
 	return nil
 }

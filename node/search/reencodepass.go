@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -74,7 +75,7 @@ func (w *Reencoder) encodeEntry(ctx context.Context, id watchlist.EntryID) (comm
 			change.Values = watchlist.EncodeTemplate(found.Sample.Template[watchlist.FirstValues:])
 			item.Faces = append(item.Faces, change)
 		}
-		pause(ctx, min(time.Since(began), maxYield))
+		_ = wait.Sleep(ctx, min(time.Since(began), maxYield))
 	}
 	return item, nil
 }

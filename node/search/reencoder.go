@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"vigie/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -120,7 +121,7 @@ func (w *Reencoder) Run(ctx context.Context) {
 		if last, err = w.advance(ctx, last); err != nil && ctx.Err() == nil {
 			w.Log.Warn("stored photos can't be re-encoded at present; it is tried again", "error", err)
 			w.publish(watchlist.ReencodingBlocked, w.Status())
-			pause(ctx, 15*poll)
+			_ = wait.Sleep(ctx, 15*poll)
 		}
 	}
 }
@@ -141,7 +142,7 @@ func (w *Reencoder) advance(ctx context.Context, last *survey) (_ *survey, err e
 	if state == watchlist.ReencodingWorking {
 		return nil, w.work(ctx, last)
 	}
-	pause(ctx, poll)
+	_ = wait.Sleep(ctx, poll)
 	return last, nil
 }
 

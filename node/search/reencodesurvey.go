@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/internal/wait"
 	"vigie/watchlist"
 )
 
@@ -50,7 +51,7 @@ func (w *Reencoder) surveyList(ctx context.Context) (*survey, error) {
 		if after = next; after == "" {
 			break
 		}
-		if !pause(ctx, time.Since(began)) {
+		if wait.Sleep(ctx, time.Since(began)) != nil {
 			return nil, ctx.Err()
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"sync/atomic"
 	"time"
+
+	"vigie/internal/wait"
 )
 
 const (
@@ -24,16 +26,6 @@ func (t *Traffic) Enter() (leave func()) {
 
 // yield returns when no such photo is in the engine, after maxYield, or when ctx ends.
 func (t *Traffic) yield(ctx context.Context) {
-	for end := time.Now().Add(maxYield); t.photos.Load() > 0 && time.Now().Before(end) && pause(ctx, yieldStep); {
-	}
-}
-
-// pause sleeps for d, and reports false if ctx ended first.
-func pause(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(d):
-		return true
+	for end := time.Now().Add(maxYield); t.photos.Load() > 0 && time.Now().Before(end) && wait.Sleep(ctx, yieldStep) == nil; {
 	}
 }

@@ -14,6 +14,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/registry"
+	"vigie/internal/wait"
 	"vigie/node/audit"
 	"vigie/node/config"
 	"vigie/watchlist"
@@ -244,10 +245,7 @@ func (d *Detector) enqueue(events ...watchlist.AuditEvent) {
 	d.mu.Lock()
 	d.pending = append(d.pending, events...)
 	d.mu.Unlock()
-	select {
-	case d.wake <- struct{}{}:
-	default:
-	}
+	wait.Wake(d.wake)
 }
 
 // deliverPending brings the queued alerts to the cluster in order, until ctx ends.

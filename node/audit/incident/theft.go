@@ -11,6 +11,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/registry"
+	"vigie/internal/wait"
 	"vigie/node/audit"
 	"vigie/node/feed/region"
 	"vigie/node/upkeep"
@@ -51,9 +52,7 @@ func (r *TheftResponder) Run(ctx context.Context) {
 			}
 			lastFault = err.Error()
 		}
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
+		if wait.Sleep(ctx, pause) != nil {
 			return
 		}
 	}
