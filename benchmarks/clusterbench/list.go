@@ -114,15 +114,6 @@ func (b *bench) requests(names []string, templates [][]float32) [][]byte {
 	return out
 }
 
-// importFor has the importers send requests over and over, each time for new entries, and
-// gives how many entries they wrote.
-func (b *bench) importFor(ctx context.Context, node int, requests [][]byte, series string, during time.Duration) (int, error) {
-	times, _, err := eval.TimeCalls(ctx, importers, during, func(_, i int) error {
-		return b.persist(ctx, node, requests[i%(len(requests)-1)], fmt.Sprintf("%s-%06d", series, i)) // the last has fewer lines
-	})
-	return len(times) * batchLines, err
-}
-
 // persist sends one request of the import until a node takes it, under one idempotency
 // key, as the command line does: on a busy machine the leader may change meanwhile.
 func (b *bench) persist(ctx context.Context, node int, body []byte, key string) error {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"vigie/matcher/eval"
 )
@@ -24,14 +23,6 @@ func (r *Report) Markdown() string {
 	r.idleTable(&b)
 	b.WriteString(eval.Details + eval.GoalTable(r.Goals))
 	r.writeStarts(&b)
-	if len(r.Profile) > 0 {
-		b.WriteString("\nWhere the processor time of a node goes while 64 clients write to the leader (entries with templates), sampled by perf, kernel included. A stack counts where the first of the rules of `benchmarks/clusterbench/profile.go` finds a function of it, so that syncs and TLS count as such wherever they are called from. Left, allocation counts apart, as it does with garbage collection; right, with whoever allocates:\n")
-		profileTable(&b, r.Profile)
-	}
-	if len(r.ImportProfile) > 0 {
-		fmt.Fprintf(&b, "\nThe same during an import, %d requests of %d entries at once:\n", importers, batchLines)
-		profileTable(&b, r.ImportProfile)
-	}
 	return b.String()
 }
 
@@ -124,42 +115,4 @@ func (r *Report) idleTable(b *eval.Page) {
 	if r.EdgeChange > 0 {
 		fmt.Fprintf(b, "\nOne change of the list (an entry with a template) costs the link of an edge post %.0f bytes.\n", r.EdgeChange)
 	}
-}
-
-func profileTable(b *eval.Page, list []NodeProfile) {
-	headings := []string{"what"}
-	for _, p := range list {
-		node := fmt.Sprintf("%s, %.2f cores, %.0f entries/s, %d samples", p.Node, p.Cores, p.PerSecond, p.Samples)
-		headings = append(headings, node, "allocation with its caller")
-	}
-	b.WriteString("\n")
-	b.Head(headings...)
-	rows := slices.Clone(list[0].Shares)
-	for _, s := range list[0].Owners {
-		if !slices.ContainsFunc(rows, func(o Share) bool { return o.What == s.What }) {
-			rows = append(rows, s)
-		}
-	}
-	for _, s := range rows {
-		cells := []any{s.What}
-		for _, p := range list {
-			cells = append(cells, percent(p.Shares, s.What), percent(p.Owners, s.What))
-		}
-		b.Row(cells...)
-	}
-	var top []string
-	for _, s := range list[0].Top[:min(len(list[0].Top), 8)] {
-		top = append(top, fmt.Sprintf("`%s` (%.1f %%)", s.What, s.Percent))
-	}
-	fmt.Fprintf(b, "\nMost samples of the leader end in %s.\n", strings.Join(top, ", "))
-}
-
-// percent is a share as text, "" where there is none.
-func percent(of []Share, what string) string {
-	for _, s := range of {
-		if s.What == what {
-			return fmt.Sprintf("%.1f %%", s.Percent)
-		}
-	}
-	return ""
 }

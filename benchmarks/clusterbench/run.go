@@ -54,10 +54,7 @@ type Report struct {
 	Joins        []Start       `json:"joins,omitempty"`
 	Idle         []IdleTraffic `json:"idle,omitempty"`
 	// EdgeChange is what one change of the list costs the link of an edge post, in bytes.
-	EdgeChange float64       `json:"edge_post_bytes_per_change,omitempty"`
-	Profile    []NodeProfile `json:"profile,omitempty"`
-	// ImportProfile is the same while a list is imported.
-	ImportProfile []NodeProfile `json:"import_profile,omitempty"`
+	EdgeChange float64 `json:"edge_post_bytes_per_change,omitempty"`
 	// Skipped says what could not be measured here.
 	Skipped []string `json:"skipped,omitempty"`
 	// LoadAfter is the load average at the end: others worked here meanwhile when it
@@ -91,12 +88,11 @@ func Run(ctx context.Context, opt Options) (*Report, error) {
 		{"list", b.on(b.list)},
 		{"idle", b.idle},
 		{"edge", b.edge},
-		{"profile", b.on(b.profile)},
 	} {
 		if opt.Only != "" && !strings.Contains(","+opt.Only+",", ","+step.name+",") {
 			continue
 		}
-		if err := step.run(ctx); errors.Is(err, ErrRights) || errors.Is(err, errNoPerf) {
+		if err := step.run(ctx); errors.Is(err, ErrRights) {
 			b.report.Skipped = append(b.report.Skipped, step.name+": "+err.Error())
 		} else if err != nil {
 			return nil, fmt.Errorf("%s: %w", step.name, err)

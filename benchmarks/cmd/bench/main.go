@@ -86,7 +86,7 @@ func run(ctx context.Context) (err error) {
 	flag.Bool("big", true, "ignored")
 	flag.StringVar(&f.only, "only", "", "for -area search: only the steps whose name contains this, nothing is written; "+
 		"for -area faces and desk: dlib or second; for -area names: accuracy or speed; for -area core: recommended; "+
-		"for -area cluster: of writes, faults, list, idle, edge and profile those, with commas, nothing is written")
+		"for -area cluster: of writes, faults, list, idle and edge those, with commas, nothing is written")
 	flag.StringVar(&f.models, "models", "var/models", "the face models; \"\" leaves photos out")
 	flag.StringVar(&f.portrait, "portrait", "var/demo-faces/profile-picture-1.jpg", "a JPEG of one face")
 	flag.StringVar(&f.out, "out", "benchmarks/out", "folder of the JSON results")
