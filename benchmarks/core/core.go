@@ -20,8 +20,6 @@ type Options struct {
 	// Portrait is a JPEG of one face, at least 512 px a side; "" leaves the
 	// photo measurements out.
 	Portrait []byte
-	// WriteSeconds is how long each number of clients writes.
-	WriteSeconds int
 	// Queries is the number of name queries per list size, Photos of photo
 	// queries per picture and pass, Passes of the passes. RateSeconds is how long
 	// portraits are asked for at full speed.
@@ -29,20 +27,8 @@ type Options struct {
 	RateSeconds             float64
 	// ListSizes are the numbers of entries at which names are measured, rising.
 	ListSizes []int
-	// GallerySizes are the numbers of templates of the face search alone.
-	GallerySizes []int
 	// Progress is told each step in one line.
 	Progress func(string)
-}
-
-// Writes is the rate of single durable writes with a number of clients.
-type Writes struct {
-	Clients   int          `json:"clients"`
-	Seconds   float64      `json:"seconds"`
-	PerSecond float64      `json:"writes_per_second"`
-	Failed    int          `json:"failed"`
-	LastError string       `json:"last_error,omitempty"`
-	Latency   eval.Latency `json:"latency"`
 }
 
 // Query is one kind of match query at one list size.
@@ -62,28 +48,9 @@ type Query struct {
 	stages     map[string][]time.Duration
 }
 
-// Import is the rate of a batched import.
-type Import struct {
-	Entries   int     `json:"entries"`
-	Seconds   float64 `json:"seconds"`
-	PerSecond float64 `json:"entries_per_second"`
-}
-
-// FaceSearch is the gallery alone, top 10 over all templates, no threshold and
-// at the product's operating point.
-type FaceSearch struct {
-	Templates int          `json:"templates"`
-	BuildMS   float64      `json:"build_ms"`
-	Top10     eval.Latency `json:"top10"`
-	AtPoint   eval.Latency `json:"at_operating_point"`
-	Threshold float64      `json:"threshold"`
-}
-
 // Report is the content of core.json.
 type Report struct {
 	Machine eval.Machine `json:"machine"`
-	Writes  []Writes     `json:"writes"`
-	Imports []Import     `json:"imports"`
 	Names   []Query      `json:"names"`
 	// Photos are the queries of all passes, PhotoPasses each pass alone.
 	Photos      []Query     `json:"photos"`
@@ -93,25 +60,17 @@ type Report struct {
 	// list after photos, 0 when the system doesn't tell.
 	WorkersMB float64 `json:"two_workers_rss_mb"`
 	// RecommendedMB is the same with the recommended models.
-	RecommendedMB float64      `json:"recommended_rss_mb"`
-	Goals         []eval.Goal  `json:"photo_goals"`
-	Faces         []FaceSearch `json:"face_search"`
+	RecommendedMB float64     `json:"recommended_rss_mb"`
+	Goals         []eval.Goal `json:"photo_goals"`
 }
 
 // Run measures everything. It takes some minutes, needs the binary, and leaves
 // nothing behind.
 func Run(ctx context.Context, opt Options) (*Report, error) {
 	r := &Report{Machine: eval.ThisMachine(time.Now())}
-	faces, err := faceSearch(ctx, opt)
-	if err != nil {
-		return nil, fmt.Errorf("face search: %w", err)
-	}
-	r.Faces = faces
 	b := &bench{Options: opt, report: r, model: models.DlibModel}
-	for _, phase := range []func(context.Context) error{b.singleWrites, b.queries} {
-		if err := b.onFreshCluster(ctx, 3, phase); err != nil {
-			return nil, err
-		}
+	if err := b.onFreshCluster(ctx, 3, b.queries); err != nil {
+		return nil, err
 	}
 	if opt.Portrait != nil {
 		if err := b.onFreshCluster(ctx, 1, b.photoPath); err != nil {
@@ -159,18 +118,7 @@ func (b *bench) onFreshCluster(ctx context.Context, nodes int, phase func(contex
 	return errors.Join(phase(ctx), benchmarks.RemoveCluster(b.cluster))
 }
 
-// singleWrites measures writes one by one.
-func (b *bench) singleWrites(ctx context.Context) error {
-	for _, clients := range []int{1, 16, 64} {
-		b.Progress(fmt.Sprintf("durable writes, %d clients", clients))
-		if err := b.writes(ctx, clients); err != nil {
-			return fmt.Errorf("writes with %d clients: %w", clients, err)
-		}
-	}
-	return nil
-}
-
-// queries measures imports and name queries.
+// queries measures name queries at each size of the list.
 func (b *bench) queries(ctx context.Context) error {
 	for _, size := range b.ListSizes {
 		b.Progress(fmt.Sprintf("import up to %d entries", size))

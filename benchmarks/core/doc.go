@@ -1,4 +1,3 @@
-// Package core measures the main job on real processes on this machine: durable
-// writes over REST, imports and name queries on three, photo to answer on one,
-// beside go-face and with its stages, and the face search alone.
+// Package core measures the time to an answer on real processes on this machine: name queries on three nodes, and photos on
+// one, beside go-face and with their stages.
 package core

@@ -30,22 +30,6 @@ func (r *Report) Markdown() string {
 	for _, p := range r.PhotoPasses {
 		b.Rowf("%s | %.1f | %.1f | %.1f | %.2f", p.What, p.Latency.P50, p.Latency.P99, p.GoFace.P50, p.Ratio)
 	}
-	b.WriteString("\nDurable REST writes (one entry each, acknowledged by the leader after a majority's fsync):\n\n")
-	b.Head("clients | writes/s | p50 | p99 | failed")
-	for _, w := range r.Writes {
-		b.Rowf("%d | %.0f | %.1f | %.1f | %d", w.Clients, w.PerSecond, w.Latency.P50, w.Latency.P99, w.Failed)
-	}
-	b.WriteString("\nImport (batches of 256 over REST, each entry with a name and a template):\n\n")
-	b.Head("entries | entries/s")
-	for _, i := range r.Imports {
-		b.Rowf("%d | %.0f", i.Entries, i.PerSecond)
-	}
-	b.WriteString("\nFace search alone, in one process, templates drawn from the cohort's mean and covariance, half of the probes " +
-		"mated:\n\n")
-	b.Head("templates | top 10 p50 | p99 | at FPIR 1 % p50 | p99 | build")
-	for _, f := range r.Faces {
-		b.Rowf("%d | %.2f | %.2f | %.2f | %.2f | %.0f", f.Templates, f.Top10.P50, f.Top10.P99, f.AtPoint.P50, f.AtPoint.P99, f.BuildMS)
-	}
 	return b.String()
 }
 

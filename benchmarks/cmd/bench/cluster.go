@@ -61,12 +61,12 @@ func measureRegional(ctx context.Context, f flags) error {
 // measureCore measures writes and queries through running nodes.
 func measureCore(ctx context.Context, f flags) (err error) {
 	opt := core.Options{
-		Binary: f.binary, ModelsDir: f.models, WriteSeconds: 8, Queries: 1000, Photos: 100, Passes: 3, RateSeconds: 5,
-		ListSizes: []int{10_000, 100_000}, GallerySizes: []int{10_000, 100_000, 1_000_000}, Progress: printProgress,
+		Binary: f.binary, ModelsDir: f.models, Queries: 1000, Photos: 100, Passes: 3, RateSeconds: 5,
+		ListSizes: []int{10_000, 100_000}, Progress: printProgress,
 	}
 	if f.quick {
-		opt.WriteSeconds, opt.Queries, opt.Photos, opt.Passes, opt.RateSeconds = 1, 20, 3, 1, 0.5
-		opt.ListSizes, opt.GallerySizes = []int{2000}, []int{2000}
+		opt.Queries, opt.Photos, opt.Passes, opt.RateSeconds = 20, 3, 1, 0.5
+		opt.ListSizes = []int{2000}
 	}
 	if opt.Portrait, err = f.readPortrait(); err != nil {
 		return err

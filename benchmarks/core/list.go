@@ -3,40 +3,11 @@ package core
 import (
 	"context"
 	"fmt"
-	"time"
 
 	"vigie/benchmarks"
 	"vigie/matcher/eval"
 	"vigie/models"
 )
-
-// writes creates entries one by one with a number of clients for WriteSeconds.
-// A write is counted when the API has acknowledged it.
-func (b *bench) writes(ctx context.Context, clients int) error {
-	leader, err := b.cluster.Leader(ctx)
-	if err != nil {
-		return err
-	}
-	names := eval.Names(uint64(clients), 20000)
-	start := time.Now()
-	all, failed, last := eval.TimeCalls(ctx, clients, time.Duration(b.WriteSeconds)*time.Second, func(_, i int) error {
-		return benchmarks.Call(ctx, b.cluster, leader, "POST", "/v1/entries", benchmarks.MakeEntry(names[i%len(names)], nil, ""), nil)
-	})
-	took := time.Since(start).Seconds()
-	if len(all) == 0 {
-		return fmt.Errorf("no write went through: %w", last)
-	}
-	b.entries += len(all)
-	w := Writes{
-		Clients: clients, Seconds: took, PerSecond: float64(len(all)) / took, Failed: failed,
-		Latency: eval.Summarise(all),
-	}
-	if last != nil {
-		w.LastError = last.Error()
-	}
-	b.report.Writes = append(b.report.Writes, w)
-	return nil
-}
 
 // fill imports made-up entries with a name and a template each until the list
 // holds size entries.
@@ -55,7 +26,6 @@ func (b *bench) fill(ctx context.Context, size int) error {
 		return err
 	}
 	path := fmt.Sprintf("/v1/imports/bench-%d/entries", size)
-	start := time.Now()
 	for at := 0; at < n; at += benchmarks.ImportLines {
 		body := benchmarks.EncodeImport(at, n, func(i int) map[string]any { return benchmarks.MakeEntry(names[i], draw(), b.model) })
 		var out struct {
@@ -68,9 +38,7 @@ func (b *bench) fill(ctx context.Context, size int) error {
 			return fmt.Errorf("%d lines were rejected", out.Rejected)
 		}
 	}
-	took := time.Since(start).Seconds()
 	b.entries = size
-	b.report.Imports = append(b.report.Imports, Import{Entries: n, Seconds: took, PerSecond: float64(n) / took})
 	return nil
 }
 
