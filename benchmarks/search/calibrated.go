@@ -8,29 +8,28 @@ import (
 // somebody.
 const targetFPIR = 0.01
 
-func (b *bench) calibratedMedium(ctx context.Context) error {
-	return b.calibratedAt(ctx, b.Medium)
-}
-
-func (b *bench) calibratedLarge(ctx context.Context) error {
-	return b.calibratedAt(ctx, b.Large)
-}
-
-// calibratedAt compares on drawn templates of dlib alone. The large gallery is also searched while entries come in.
-func (b *bench) calibratedAt(ctx context.Context, n int) error {
-	d, all, err := drawGalleries(b.cal, "dlib", b.fitted, 13, n, b.Queries, n == b.Large, bestKernel())
-	if err != nil {
-		return err
+// searchDlib returns the step that compares on n drawn templates of dlib alone. The large gallery is also searched while entries
+// come in.
+func (b *bench) searchDlib(n int) func(context.Context) error {
+	return func(ctx context.Context) error {
+		d, err := draw(b.cal, "dlib", b.fitted, 13, n, b.Queries)
+		if err != nil {
+			return err
+		}
+		all, err := d.buildAll(n == b.Large, bestKernel())
+		if err != nil {
+			return err
+		}
+		defer all.close()
+		c := comparison{name: "dlib " + count(n), data: d, truth: bruteForce(d), k: 10}
+		c.asked, err = recordSearches(ctx, all.on(1), b.cal, d)
+		if err != nil {
+			return err
+		}
+		if err := b.each(ctx, c, all.sides); err != nil || n != b.Large {
+			return err
+		}
+		b.memory(d, all)
+		return b.underLoad(ctx, d, all.on(2))
 	}
-	defer all.close()
-	c := comparison{name: "dlib " + count(n), data: d, truth: bruteForce(d), k: 10}
-	c.asked, err = recordSearches(ctx, all.on(1), b.cal, d)
-	if err != nil {
-		return err
-	}
-	if err := b.each(ctx, c, all.sides); err != nil || n != b.Large {
-		return err
-	}
-	b.memory(d, all)
-	return b.writing(ctx, d, all.on(2))
 }

@@ -16,9 +16,6 @@ import (
 // photosPerPerson is how many photos the drawn galleries hold of everybody.
 const photosPerPerson = 2
 
-// rawModel is the model of the templates in the raw space.
-const rawModel = "bench/raw-128"
-
 // rawSpace compares the templates themselves.
 type rawSpace struct{ model string }
 

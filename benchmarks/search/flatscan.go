@@ -63,26 +63,15 @@ func flatSearch(q, rows []float32, k int, limit float32) []near {
 	return n.list
 }
 
-// flatKernel names what the scans run on.
-func flatKernel() string { return flat.Best().Name() }
-
-// limit is the squared distance that rows must stay below.
-func (c *comparison) limit() float32 {
-	if c.tau == nil {
-		return math.MaxFloat32
-	}
-	return float32(*c.tau * *c.tau)
-}
-
 // flatSide is the flat scan as a contender.
 func (c *comparison) flatSide() side {
 	s := side{row: c.row(flatName)}
-	s.row.Kernel = flatKernel()
+	s.row.Kernel = flat.Best().Name()
 	s.pass = func(_ context.Context, from, to int) (time.Duration, error) {
 		qs := c.data.queries[c.kind].rows
 		start := time.Now()
 		for _, q := range qs[from:to] {
-			flatSearch(q, c.data.rows, c.k, c.limit())
+			flatSearch(q, c.data.rows, c.k, math.MaxFloat32)
 		}
 		return time.Since(start), nil
 	}

@@ -7,7 +7,6 @@ import (
 
 	"vigie/index/face"
 	"vigie/index/face/kernel"
-	"vigie/matcher/eval"
 )
 
 // bestKernel names the kernels that this CPU runs best, kernels all that it runs,
@@ -121,16 +120,4 @@ func (a *galleries) sides(c *comparison) []side {
 		sides = append(sides, c.ours(a.one[i+1], oursName+" "+k, k))
 	}
 	return sides
-}
-
-// drawGalleries draws templates as draw does, and builds their galleries as buildAll does.
-func drawGalleries(space face.Space, label string, p *eval.Population, seed uint64, n, ask int, two bool, kernels ...string) (
-	*data, *galleries, error,
-) {
-	d, err := draw(space, label, p, seed, n, ask)
-	if err != nil {
-		return nil, nil, err
-	}
-	all, err := d.buildAll(two, kernels...)
-	return d, all, err
 }

@@ -16,12 +16,12 @@ func goals(r *Report) []eval.Goal {
 		peer = faissName
 	}
 	out := []eval.Goal{
-		g.flat("recommended 100k", 1, 5),
-		g.flat("recommended 1M", 1, 5),
-		g.against("recommended 100k", 1, 1, peer, oursName),
-		g.against("recommended 1M", 1, 1, peer, oursName),
-		g.flat("dlib 100k", 1, 8),
-		g.flat("dlib 1M", 1, 8),
+		g.against("recommended 100k", 5, flatName),
+		g.against("recommended 1M", 5, flatName),
+		g.against("recommended 100k", 1, peer),
+		g.against("recommended 1M", 1, peer),
+		g.against("dlib 100k", 8, flatName),
+		g.against("dlib 1M", 8, flatName),
 		g.differences(),
 	}
 	return append(out, g.writing()...)
@@ -29,41 +29,24 @@ func goals(r *Report) []eval.Goal {
 
 type judge struct{ r *Report }
 
-func (j judge) flat(name string, threads int, want float64) eval.Goal {
-	return j.against(name, threads, want, flatName, oursName)
-}
-
-// against holds one contender against another of the same contest.
-func (j judge) against(name string, threads int, want float64, slow, fast string) eval.Goal {
-	g := eval.Goal{What: fmt.Sprintf("%s, %d thread%s: %s over %s", name, threads, plural(threads), slow, fast), Want: want, Unit: "x"}
-	return g.JudgeBoth(j.worst(name, threads, slow, fast, math.Min))
-}
-
-// worst gives the ratio of two contenders' times by least and by median passes,
-// of hit and miss the one that worse chooses.
-func (j judge) worst(name string, threads int, a, b string, worse func(x, y float64) float64) (byMin, byMedian *float64) {
+// against holds a contender against the gallery in the same contest, by least and by median passes. Of hit and miss, the worse counts.
+func (j judge) against(name string, want float64, contender string) eval.Goal {
+	g := eval.Goal{What: fmt.Sprintf("%s, 1 thread: %s over %s", name, contender, oursName), Want: want, Unit: "x"}
+	byMin, byMedian := math.Inf(1), math.Inf(1)
 	for _, kind := range kinds {
-		x, y := j.row(name, threads, kind, a), j.row(name, threads, kind, b)
-		if x == nil || y == nil {
-			return nil, nil
+		theirs, ours := j.row(name, kind, contender), j.row(name, kind, oursName)
+		if theirs == nil || ours == nil || ours.MinUS == 0 {
+			return g
 		}
-		byMin = combine(byMin, ratio(x.MinUS, y.MinUS), worse)
-		byMedian = combine(byMedian, ratio(x.MedianUS, y.MedianUS), worse)
+		byMin = min(byMin, theirs.MinUS/ours.MinUS)
+		byMedian = min(byMedian, theirs.MedianUS/ours.MedianUS)
 	}
-	return byMin, byMedian
+	return g.JudgeBoth(&byMin, &byMedian)
 }
 
-func combine(a, b *float64, worse func(x, y float64) float64) *float64 {
-	if a == nil || b == nil {
-		return b
-	}
-	v := worse(*a, *b)
-	return &v
-}
-
-func (j judge) row(name string, threads int, kind, contender string) *Row {
+func (j judge) row(name, kind, contender string) *Row {
 	for i, r := range j.r.Rows {
-		if r.Name == name && r.Threads == threads && r.Kind == kind && r.Contender == contender {
+		if r.Name == name && r.Kind == kind && r.Contender == contender {
 			return &j.r.Rows[i]
 		}
 	}
@@ -101,11 +84,4 @@ func (j judge) writing() []eval.Goal {
 		}
 	}
 	return []eval.Goal{p99, start}
-}
-
-func plural(n int) string {
-	if n == 1 {
-		return ""
-	}
-	return "s"
 }

@@ -21,6 +21,43 @@ const (
 	loadSlices = 16
 )
 
+// soughtAtOnce is how many new entries are searched for right after each is applied.
+const soughtAtOnce = 100
+
+// LoadRun is the latency of queries, alone and while entries come in, slice by
+// slice in turns; queries arrive at a fixed rate whether or not earlier ones are
+// answered, and their time counts from when they were due.
+type LoadRun struct {
+	Space     string       `json:"space"`
+	N         int          `json:"n"`
+	Tau       float64      `json:"tau"`
+	QueryRate int          `json:"queries_per_second"`
+	Inserts   int          `json:"inserts_per_second"`
+	Seconds   float64      `json:"slice_seconds"`
+	Slices    int          `json:"slices"`
+	Alone     eval.Latency `json:"alone"`
+	Under     eval.Latency `json:"under_inserts"`
+	// Ratios are the p99 under inserts over that alone of each two slices in turn,
+	// RatioP99 that of all their queries: the machine's own pauses fall on single slices.
+	Ratios   []float64 `json:"slice_ratios_p99"`
+	RatioP99 float64   `json:"ratio_p99"`
+	// Apply is the time of Apply with one entry: it is visible when Apply
+	// returns. Applied is how many there were, PerSecond the rate reached.
+	Apply     eval.Latency `json:"apply"`
+	Applied   int          `json:"applied"`
+	PerSecond float64      `json:"applied_per_second"`
+	// Unseen counts the new entries that a search begun right after did not find.
+	Unseen int `json:"unseen"`
+}
+
+// newcomer is an entry of a person beyond the drawn ones.
+func newcomer(d *data, number int, template []float32) *watchlist.Entry {
+	return &watchlist.Entry{
+		ID: entryID(1<<40 + number), Status: watchlist.StatusActive,
+		Faces: []watchlist.Face{{ID: "1", Model: d.space.Model(), Template: watchlist.EncodeTemplate(template)}},
+	}
+}
+
 // underLoad measures queries at the product's threshold alone and while entries
 // come in, by turns, in the calibrated space: inserting projects the template.
 func (b *bench) underLoad(ctx context.Context, d *data, g *face.Gallery) error {
@@ -30,7 +67,7 @@ func (b *bench) underLoad(ctx context.Context, d *data, g *face.Gallery) error {
 		Seconds: b.LoadSeconds, Slices: loadSlices,
 	}
 	perSlice := int(b.LoadSeconds * insertRate)
-	fresh, err := draw(d.space, "newcomers", b.fitted, 99, (loadSlices*perSlice+1)/2*2, 1)
+	fresh, err := draw(d.space, "newcomers", b.fitted, 99, (loadSlices*perSlice+soughtAtOnce+1)/2*2, 1)
 	if err != nil {
 		return err
 	}
@@ -47,7 +84,7 @@ func (b *bench) underLoad(ctx context.Context, d *data, g *face.Gallery) error {
 		quiet := eval.Summarise(took)
 		entries := make([]*watchlist.Entry, perSlice)
 		for i := range entries {
-			entries[i] = newcomer(d, 1<<20+s*perSlice+i, fresh.template(s*perSlice+i))
+			entries[i] = newcomer(d, s*perSlice+i, fresh.template(s*perSlice+i))
 		}
 		var wg sync.WaitGroup
 		var fail error
@@ -70,7 +107,8 @@ func (b *bench) underLoad(ctx context.Context, d *data, g *face.Gallery) error {
 	r.Alone, r.Under, r.Apply = eval.Summarise(alone), eval.Summarise(under), eval.Summarise(apply)
 	r.RatioP99 = r.Under.P99 / r.Alone.P99
 	b.report.Load = r
-	return nil
+	r.Unseen, err = l.countUnseen(ctx, fresh)
+	return err
 }
 
 // load drives one gallery at fixed rates.
@@ -119,6 +157,25 @@ func (l *load) insert(ctx context.Context, entries []*watchlist.Entry) ([]time.D
 		return nil, fmt.Errorf("apply at a fixed rate: %w", fail)
 	}
 	return took, ctx.Err()
+}
+
+// countUnseen applies the last templates of fresh one by one, and searches for each at once.
+func (l *load) countUnseen(ctx context.Context, fresh *data) (unseen int, _ error) {
+	for i := fresh.n - soughtAtOnce; i < fresh.n; i++ {
+		e := newcomer(l.d, i, fresh.template(i))
+		if err := l.g.Apply([]watchlist.Change{{ID: e.ID, Entry: e}}, l.g.Applied()+1); err != nil {
+			return 0, fmt.Errorf("apply: %w", err)
+		}
+		q := watchlist.FaceQuery{Template: fresh.template(i), Model: l.d.space.Model(), K: 1, MinScore: -1}
+		found, _, err := l.g.Search(ctx, q, nil)
+		if err != nil {
+			return 0, fmt.Errorf("search: %w", err)
+		}
+		if len(found) != 1 || found[0].Entry != e.ID || found[0].Score != 1 {
+			unseen++
+		}
+	}
+	return unseen, nil
 }
 
 // pace calls do n times, at a rate a second; a call that comes late is made at once,

@@ -10,7 +10,7 @@ import (
 
 // line is a row in one line, for the progress.
 func (r Row) line() string {
-	s := fmt.Sprintf("%-32s %-4s %dT %-36s %9.1f %9.1f us", r.Name, r.Kind, r.Threads, r.Contender, r.MinUS, r.MedianUS)
+	s := fmt.Sprintf("%-32s %-4s %-36s %9.1f %9.1f us", r.Name, r.Kind, r.Contender, r.MinUS, r.MedianUS)
 	if r.RatioFlatMedian != nil {
 		s += fmt.Sprintf("  flat x%.1f x%.1f", *r.RatioFlatMin, *r.RatioFlatMedian)
 	}
@@ -30,7 +30,8 @@ func (r *Report) Markdown() string {
 	b.WriteString(eval.GoalTable(r.Goals))
 	r.writeSummary(&b)
 	b.WriteString(eval.Details)
-	r.populationTable(&b)
+	worst, typical := r.noise()
+	fmt.Fprintf(&b, "Noise: the flat scan's median pass took %.2f times its best one typically, %.2f at worst.\n", typical, worst)
 	r.rowTables(&b)
 	r.writeTables(&b)
 	for _, n := range r.Notes {
@@ -58,7 +59,7 @@ func (r *Report) writeSummary(b *eval.Page) {
 		cells := []any{line[0].Name}
 		for _, column := range columns {
 			median := ""
-			if cell := (judge{r}).row(line[0].Name, 1, "miss", column[0].Contender); cell != nil {
+			if cell := (judge{r}).row(line[0].Name, "miss", column[0].Contender); cell != nil {
 				median = fmt.Sprintf("%.2f", cell.MedianUS/1000)
 			}
 			cells = append(cells, median)
@@ -67,37 +68,10 @@ func (r *Report) writeSummary(b *eval.Page) {
 	}
 	b.WriteString("\n")
 	for _, s := range r.Stream {
-		if s.Threads == 1 {
-			fmt.Fprintf(b, "- One core reads %.1f GB/s from the %s.\n", s.Median, s.Where)
-		}
+		fmt.Fprintf(b, "- One core reads %.1f GB/s from the %s.\n", s.Median, s.Where)
 	}
 	for _, m := range r.Memory {
 		fmt.Fprintf(b, "- A %s template takes %.0f bytes of memory, of which %d are codes.\n", m.Space, m.Resident, m.Hot)
-	}
-}
-
-func (r *Report) populationTable(b *eval.Page) {
-	for i, p := range r.Populations {
-		if i == 0 {
-			b.WriteString("Galleries of made-up people, two photos each, drawn from normal distributions (real faces have heavier tails: this measures speed, not accuracy); a query is another photo drawn like those, though the product makes probes of fewer crops than references:\n\n")
-		}
-		fmt.Fprintf(b, "- %s: %s. Raw distances: impostor median %.2f, one person's photos %.2f;", p.Name, p.From, p.Raw.Impostor, p.Raw.Mated)
-		for _, f := range p.Raw.FMR {
-			fmt.Fprintf(b, " FMR at %g %.2g;", f.Distance, f.FMR)
-		}
-		b.WriteString(" calibrated, stated FMR and measured:")
-		for _, c := range p.Calib {
-			fmt.Fprintf(b, " %.0e %.1e (distance %.3f);", c.StatedFMR, c.MeasuredFMR, c.Distance)
-		}
-		b.WriteByte('\n')
-	}
-	if len(r.Stream) > 0 {
-		b.WriteString("\nReading memory:")
-		for _, s := range r.Stream {
-			fmt.Fprintf(b, " %s (%d MB), %d thread%s, %.1f GB/s at best, %.1f median;", s.Where, s.Bytes/1_000_000, s.Threads, plural(s.Threads), s.Best, s.Median)
-		}
-		worst, typical := r.noise()
-		fmt.Fprintf(b, " the flat scan's median pass took %.2f times its best one typically, %.2f at worst: that is the noise of the machine.\n", typical, worst)
 	}
 }
 
@@ -124,16 +98,13 @@ func (r *Report) rowTables(b *eval.Page) {
 		}
 		fmt.Fprintf(b, "\n%s space, microseconds per query, least and median of %d passes of %d queries or more:\n\n",
 			strings.ToUpper(s[:1])+s[1:], rows[0].Passes, queries)
-		b.Head("comparison | queries | threads | contender | least | median | x flat, least | x flat, median | recall at 10 / 1")
+		b.Head("comparison | queries | contender | least | median | x flat, least | x flat, median | recall at 10 / 1")
 		for _, row := range rows {
 			who := row.Contender
 			if row.Kernel != "" {
 				who += " (" + row.Kernel + ")"
 			}
-			if row.Note != "" {
-				who += ", " + row.Note
-			}
-			b.Rowf("%s | %s | %d | %s | %.1f | %.1f | %s | %s | %s", row.Name, row.Kind, row.Threads, who,
+			b.Rowf("%s | %s | %s | %.1f | %.1f | %s | %s | %s", row.Name, row.Kind, who,
 				row.MinUS, row.MedianUS, times(row.RatioFlatMin), times(row.RatioFlatMedian), found(row))
 		}
 	}
@@ -160,24 +131,15 @@ func found(r Row) string {
 }
 
 func (r *Report) writeTables(b *eval.Page) {
-	if len(r.Inserts) > 0 {
-		b.WriteString("\nInserting, one entry with one photo at a time, on the writer's goroutine:\n\n")
-		b.Head("what | into | entries | microseconds, best round | median round | longest | not found at once")
-		for _, i := range r.Inserts {
-			b.Rowf("%s | %d | %d | %.2f | %.2f | %.0f | %d", i.What, i.Into, i.Entries, i.Mean, i.Median, i.Max, i.Unseen)
-		}
-	}
 	if l := r.Load; l != nil {
 		fmt.Fprintf(b, "\nQueries at %d a second on %d templates (%s, distance %.3f), alone and while %.0f entries a second are applied one by one, %d slices of %g s each by turns; from when a query was due to its answer: alone p50 %.2f, p99 %.2f, longest %.2f ms; with inserts p50 %.2f, p99 %.2f, longest %.2f ms (p99 x%.2f, slice by slice %s). Apply, after which an entry is visible: p50 %.3f, p99 %.3f, longest %.2f ms.\n",
 			l.QueryRate, l.N, l.Space, l.Tau, l.PerSecond, l.Slices, l.Seconds, l.Alone.P50, l.Alone.P99, l.Alone.Max,
 			l.Under.P50, l.Under.P99, l.Under.Max, l.RatioP99, ratios(l.Ratios), l.Apply.P50, l.Apply.P99, l.Apply.Max)
+		fmt.Fprintf(b, "Inserting: %d of %d new entries were not found at once.\n", l.Unseen, soughtAtOnce)
 	}
 	if l := r.Reload; l != nil {
 		fmt.Fprintf(b, "\nStarting with %d templates (%s): built from the entries in %.1f s; the sealed files (%d MB) written in %.1f s and loaded, from the system's cache, until the first answer in %.2f s at best, %.2f median of %d.\n",
 			l.N, l.Space, l.Rebuild, l.Bytes/1_000_000, l.Save, l.Load, l.LoadMedian, l.Loads)
-	}
-	for _, m := range r.Memory {
-		fmt.Fprintf(b, "\nMemory, %s space, %d templates: %d bytes of codes a template; %.0f bytes of process memory a template in all, its values and owner included; %d segments, %d bases, %d outliers.\n", m.Space, m.N, m.Hot, m.Resident, m.Segments, m.Bases, m.Outliers)
 	}
 	b.WriteByte('\n')
 }

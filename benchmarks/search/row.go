@@ -13,18 +13,15 @@ import (
 // query: the mean of a pass over all its queries, and of the passes the least
 // and the median.
 type Row struct {
-	// Name is the comparison that the row belongs to; Flat of the same name,
-	// kind and number of threads is what its ratios refer to.
+	// Name is the comparison that the row belongs to; Flat of the same name
+	// and kind is what its ratios refer to.
 	Name  string `json:"name"`
 	Space string `json:"space"`
 	N     int    `json:"n"`
 	K     int    `json:"k"`
-	// Tau is the largest distance that counts, nil for none.
-	Tau  *float64 `json:"tau"`
-	Kind string   `json:"kind"`
+	Kind  string `json:"kind"`
 
 	Contender string  `json:"contender"`
-	Threads   int     `json:"threads"`
 	Kernel    string  `json:"kernel,omitempty"`
 	MinUS     float64 `json:"min_us"`
 	MedianUS  float64 `json:"median_us"`
@@ -41,8 +38,6 @@ type Row struct {
 	// Differences counts the answers of all passes that are not the brute
 	// force's, bit for bit; nil where that isn't asked.
 	Differences *int `json:"differences,omitempty"`
-	// Note says what is special about the row.
-	Note string `json:"note,omitempty"`
 }
 
 // flatName is the contender that ratios refer to.
@@ -59,9 +54,9 @@ type side struct {
 
 // contest lets the sides take turns: one pass each that isn't counted, of a few
 // queries, then the given number of passes over all queries. It runs on one
-// processor when threads is 1.
-func contest(ctx context.Context, passes, queries, threads int, sides []side) ([]Row, error) {
-	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(threads))
+// processor.
+func contest(ctx context.Context, passes, queries int, sides []side) ([]Row, error) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	runtime.GC() // what earlier steps left is not this one's to pay
 	took := make([][]float64, len(sides))
 	for p := range passes + 1 {
@@ -82,7 +77,7 @@ func contest(ctx context.Context, passes, queries, threads int, sides []side) ([
 	rows := make([]Row, len(sides))
 	for i, s := range sides {
 		r := s.row
-		r.Threads, r.Passes, r.Queries = threads, passes, queries
+		r.Passes, r.Queries = passes, queries
 		r.MinUS, r.MedianUS = slices.Min(took[i]), median(took[i])
 		if s.done != nil {
 			s.done(&r)

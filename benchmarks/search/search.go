@@ -40,34 +40,15 @@ type Report struct {
 	Machine eval.Machine `json:"machine"`
 	// Stream is the bandwidth of reading memory.
 	Stream []Bandwidth `json:"stream"`
-	// Populations are what the galleries were drawn from.
-	Populations []Population `json:"populations"`
-	Rows        []Row        `json:"rows"`
-	Inserts     []Insert     `json:"inserts"`
-	Load        *LoadRun     `json:"load,omitempty"`
-	Memory      []Memory     `json:"memory"`
-	Reload      *Reload      `json:"reload,omitempty"`
-	Goals       []eval.Goal  `json:"goals"`
+	Rows   []Row       `json:"rows"`
+	Load   *LoadRun    `json:"load,omitempty"`
+	Memory []Memory    `json:"memory"`
+	Reload *Reload     `json:"reload,omitempty"`
+	Goals  []eval.Goal `json:"goals"`
 	// Notes say what was left out, and why.
 	Notes []string `json:"notes"`
 	// Seconds is how long the whole run took.
 	Seconds float64 `json:"seconds"`
-}
-
-// Population describes a model that galleries were drawn from.
-type Population struct {
-	Name  string      `json:"name"`
-	From  string      `json:"from"`
-	Raw   eval.Spread `json:"raw_distances"`
-	Calib []Point     `json:"calibrated"`
-}
-
-// Point holds a false match rate that the calibration states for a distance in
-// the calibrated space against the one that the population has there.
-type Point struct {
-	StatedFMR   float64 `json:"stated_fmr"`
-	Distance    float64 `json:"distance"`
-	MeasuredFMR float64 `json:"measured_fmr"`
 }
 
 // bench is one run.
@@ -108,8 +89,8 @@ func Run(ctx context.Context, opt Options) (r *Report, err error) {
 		{"recommended, real", b.searchReal},
 		{"recommended, medium", b.searchDrawn(opt.Medium)},
 		{"recommended, large", b.searchDrawn(opt.Large)},
-		{"dlib, medium", b.calibratedMedium},
-		{"dlib, large", b.calibratedLarge},
+		{"dlib, medium", b.searchDlib(opt.Medium)},
+		{"dlib, large", b.searchDlib(opt.Large)},
 	} {
 		if !strings.Contains(step.name, opt.Only) && step.name != "populations" {
 			continue
@@ -137,7 +118,7 @@ func (b *bench) note(text string) {
 func (b *bench) each(ctx context.Context, c comparison, sides func(*comparison) []side) error {
 	for _, c.kind = range kinds {
 		one := c
-		rows, err := contest(ctx, b.Passes, cmp.Or(c.queries, b.Queries), 1, sides(&one))
+		rows, err := contest(ctx, b.Passes, cmp.Or(c.queries, b.Queries), sides(&one))
 		if err != nil {
 			return err
 		}

@@ -24,7 +24,7 @@ func f64(v float64) *float64 { return &v }
 // tiny draws a small gallery.
 func tiny(t *testing.T, n, ask int) *data {
 	t.Helper()
-	d, err := draw(rawSpace{rawModel}, "raw", eval.RandomPopulation(128, 1), 3, n, ask)
+	d, err := draw(rawSpace{"bench/raw-128"}, "raw", eval.RandomPopulation(128, 1), 3, n, ask)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,15 +43,15 @@ func TestContestTakesTurnsAndCountsNoWarmUp(t *testing.T) {
 		}}
 	}
 	us := time.Microsecond
-	rows, err := contest(t.Context(), 4, 50, 1, []side{
+	rows, err := contest(t.Context(), 4, 50, []side{
 		fake("a", 1000*us, 2*us, 8*us, 4*us, 6*us), fake(flatName, 9000*us, 40*us, 30*us, 20*us, 90*us),
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := []Row{
-		{Name: "x", Contender: "a", Threads: 1, MinUS: 2, MedianUS: 5, Passes: 4, Queries: 50, RatioFlatMin: f64(10), RatioFlatMedian: f64(7)},
-		{Name: "x", Contender: flatName, Threads: 1, MinUS: 20, MedianUS: 35, Passes: 4, Queries: 50},
+		{Name: "x", Contender: "a", MinUS: 2, MedianUS: 5, Passes: 4, Queries: 50, RatioFlatMin: f64(10), RatioFlatMedian: f64(7)},
+		{Name: "x", Contender: flatName, MinUS: 20, MedianUS: 35, Passes: 4, Queries: 50},
 	}
 	if d := cmp.Diff(want, rows); d != "" {
 		t.Error(d)
@@ -173,15 +173,15 @@ func TestFlatSearchFindsTheNearestRows(t *testing.T) {
 }
 
 func TestGoalsTakeTheWorseKindAndMissNothing(t *testing.T) {
-	row := func(name, who, kind string, threads int, us float64, bad *int) Row {
-		return Row{Name: name, Contender: who, Kind: kind, Threads: threads, MinUS: us, MedianUS: 2 * us, Differences: bad, Passes: 1, Queries: 1}
+	row := func(name, who, kind string, us float64, bad *int) Row {
+		return Row{Name: name, Contender: who, Kind: kind, MinUS: us, MedianUS: 2 * us, Differences: bad, Passes: 1, Queries: 1}
 	}
 	zero, one := 0, 1
 	r := &Report{Rows: []Row{
-		row("recommended 1M", oursName, "hit", 1, 10, &zero), row("recommended 1M", flatName, "hit", 1, 300, nil),
-		row("recommended 1M", oursName, "miss", 1, 10, &zero), row("recommended 1M", flatName, "miss", 1, 40, nil),
-		row("recommended 1M", oursName+" avx2", "hit", 1, 11, &zero), row("recommended 1M", oursName+" avx2", "miss", 1, 12, &zero),
-		row("dlib 1M", oursName, "hit", 1, 10, &zero), row("dlib 1M", flatName, "hit", 1, 300, nil),
+		row("recommended 1M", oursName, "hit", 10, &zero), row("recommended 1M", flatName, "hit", 300, nil),
+		row("recommended 1M", oursName, "miss", 10, &zero), row("recommended 1M", flatName, "miss", 40, nil),
+		row("recommended 1M", oursName+" avx2", "hit", 11, &zero), row("recommended 1M", oursName+" avx2", "miss", 12, &zero),
+		row("dlib 1M", oursName, "hit", 10, &zero), row("dlib 1M", flatName, "hit", 300, nil),
 	}}
 	by := map[string]eval.Goal{}
 	for _, g := range goals(r) {
@@ -225,7 +225,7 @@ func TestStepsOnSmallGalleries(t *testing.T) {
 		},
 		cal: cal, fitted: p, composite: both, report: &Report{},
 	}
-	for _, step := range []func(context.Context) error{b.bandwidth, b.searchReal, b.searchDrawn(b.Large), b.calibratedLarge} {
+	for _, step := range []func(context.Context) error{b.bandwidth, b.searchReal, b.searchDrawn(b.Large), b.searchDlib(b.Large)} {
 		if err := step(t.Context()); err != nil {
 			t.Fatal(err)
 		}
@@ -234,12 +234,7 @@ func TestStepsOnSmallGalleries(t *testing.T) {
 	if g := (judge{b.report}).differences(); !g.Reached {
 		t.Errorf("%+v", g)
 	}
-	for _, i := range b.report.Inserts {
-		if i.Unseen != 0 {
-			t.Errorf("%s: %d new entries were not found at once", i.What, i.Unseen)
-		}
-	}
-	if l := b.report.Load; l == nil || l.Applied != loadSlices*100 || l.Alone.Count != loadSlices*4 {
+	if l := b.report.Load; l == nil || l.Applied != loadSlices*100 || l.Alone.Count != loadSlices*4 || l.Unseen != 0 {
 		t.Errorf("the run with inserts: %+v", l)
 	}
 	if r := b.report.Reload; r == nil || r.Differences != 0 || r.Bytes < 1000*512 {
