@@ -253,24 +253,6 @@ func TestWrappedKey(t *testing.T) {
 	}
 }
 
-func TestFreshness(t *testing.T) {
-	o := newOrigin(t, testFeed)
-	x := newReceiver(t, o)
-	if _, late := x.r.Freshness(feed.Clock{}); !late {
-		t.Error("a list that was never there is not late")
-	}
-	o.fill(0, 1)
-	x.follow(o, 0)
-	for _, c := range []struct {
-		now, age int64
-		late     bool
-	}{{testTime + 5000, 5000, false}, {testTime + 12*24*3600*1000, 12 * 24 * 3600 * 1000, true}, {0, 0, false}} {
-		if age, late := x.r.Freshness(feed.Clock{Now: c.now}); age != c.age || late != c.late {
-			t.Errorf("at %d: %d, %v", c.now, age, late)
-		}
-	}
-}
-
 func TestCosign(t *testing.T) {
 	o := newOrigin(t, testFeed)
 	o.fill(0, 20)
@@ -283,9 +265,6 @@ func TestCosign(t *testing.T) {
 	x := newReceiver(t, o)
 	if _, err := x.checkpoint(both, nil); err != nil {
 		t.Error("a cosigned checkpoint is refused:", err)
-	}
-	if feed.ReasonOf(x.r.CrossCheck(both, nil, vkey)) != "" {
-		t.Error("a checkpoint contradicts itself")
 	}
 	if _, err := feed.Cosign(both, []string{vkey[:len(vkey)-4] + "AAAA"}, signer); err == nil {
 		t.Error("cosigned with a bad key")

@@ -132,17 +132,6 @@ type Clock struct {
 	Trusted bool
 }
 
-// Freshness says how old the list is and whether the origin is late. The time is never
-// earlier than that of the last checkpoint: a dead battery makes no list fresh.
-func (r Ratchet) Freshness(c Clock) (ageMillis int64, late bool) {
-	h, ok := r.head()
-	if !ok {
-		return 0, true
-	}
-	now := max(c.Now, h.Issued)
-	return now - h.Issued, now > h.Due
-}
-
 // CheckState compares the state root of what the receiver holds with the signed one,
 // once all leaves of Head are taken over. Until then there is nothing to compare.
 func (r Ratchet) CheckState(root []byte) error {
