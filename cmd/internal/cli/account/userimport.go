@@ -94,7 +94,7 @@ func (s *staffImport) confirm() bool {
 	}
 	s.env.Note("Type yes to make these changes:")
 	answer, _ := bufio.NewReader(s.env.In).ReadString('\n')
-	return slices.Contains([]string{"yes", "oui", "sim"}, strings.ToLower(strings.TrimSpace(answer)))
+	return cli.IsYes(answer)
 }
 
 // apply sends the sheet until nothing remains. It returns what was done, also with an error.
