@@ -65,8 +65,7 @@ func CallPatiently(ctx context.Context, c *clustertest.Cluster, node int, method
 	}
 	for {
 		err := req.Call(ctx, c.Client(), in, out)
-		r, ok := errors.AsType[*Refusal](err)
-		if !ok || r.Status != http.StatusServiceUnavailable || eval.Sleep(ctx, 100*time.Millisecond) != nil {
+		if !HasStatus(err, http.StatusServiceUnavailable) || eval.Sleep(ctx, 100*time.Millisecond) != nil {
 			return err
 		}
 	}

@@ -4,9 +4,11 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"time"
 )
 
@@ -87,7 +89,9 @@ func (r Request) Call(ctx context.Context, client *http.Client, in, out any) (er
 	case err != nil:
 		return err
 	case status/100 != 2:
-		return &Refusal{fmt.Errorf("%s %s: %d: %.400s", r.Method, r.URL, status, answer), status}
+		var problem struct{ Code string }
+		_ = json.Unmarshal(answer, &problem) // The status is enough.
+		return &Refusal{fmt.Errorf("%s %s: %d: %.400s", r.Method, r.URL, status, answer), status, problem.Code}
 	case isRaw:
 		*raw = answer
 		return nil
@@ -101,6 +105,13 @@ func (r Request) Call(ctx context.Context, client *http.Client, in, out any) (er
 type Refusal struct {
 	error
 	Status int
+	Code   string
+}
+
+// HasStatus reports whether err is a refusal with one of the statuses.
+func HasStatus(err error, statuses ...int) bool {
+	refusal, ok := errors.AsType[*Refusal](err)
+	return ok && slices.Contains(statuses, refusal.Status)
 }
 
 // ImportLines is the number of entries in one request of an import.

@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"vigie/api/client"
+	"vigie/benchmarks"
 )
 
 // Kind is a check, named as in the table of results.
@@ -125,7 +126,7 @@ func (k *checker) verifyCourtFile(ctx context.Context, id string) error {
 	var archive []byte
 	at := k.centre.getSite()
 	err := at.send(ctx, r, &archive)
-	if refused, ok := errors.AsType[*refusal](err); ok && refused.Code == "proof_required" {
+	if refused, ok := errors.AsType[*benchmarks.Refusal](err); ok && refused.Code == "proof_required" {
 		proof := request{token: r.token, method: http.MethodPost, path: "/v1/me/presence", body: object{"password": password}}
 		err = errors.Join(at.send(ctx, proof, nil), at.send(ctx, r, &archive))
 	}
@@ -167,7 +168,7 @@ func (k *checker) checkDisabling(ctx context.Context, at *site, a account) {
 	case at.side == a.side:
 		err := at.send(ctx, request{token: a.token, method: http.MethodGet, path: "/v1/me"}, nil)
 		// After many invalid credentials from one address, a node refuses further ones with 429. Valid ones still work.
-		if !hasStatus(err, http.StatusUnauthorized) && !hasStatus(err, http.StatusTooManyRequests) {
+		if !benchmarks.HasStatus(err, http.StatusUnauthorized, http.StatusTooManyRequests) {
 			k.fail(disablingLost, "%s does not refuse the session of %s: %v", at.name, a.id, err)
 		}
 	}

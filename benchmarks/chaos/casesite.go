@@ -2,9 +2,7 @@ package chaos
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"net/http"
 
 	"vigie/api/client"
@@ -64,42 +62,13 @@ type request struct {
 	body                                object
 }
 
-// refusal is an answer that reports no success.
-type refusal struct {
-	Status       int
-	Code, Detail string
-}
-
-func (r *refusal) Error() string { return fmt.Sprintf("%d %s: %s", r.Status, r.Code, r.Detail) }
-
-func hasStatus(err error, status int) bool {
-	r, ok := errors.AsType[*refusal](err)
-	return ok && r.Status == status
-}
-
 // send makes one request, within the timeout of the client. out is nil, a *[]byte for the answer as it is, or a pointer to decode into.
 func (s *site) send(ctx context.Context, r request, out any) error {
 	req := benchmarks.Request{Method: r.method, URL: s.url + r.path, APIKey: r.token, IdempotencyKey: r.idempotencyKey}
-	if r.body != nil {
-		req.Body = benchmarks.EncodeJSON(r.body)
+	if r.body == nil {
+		return req.Call(ctx, s.client, nil, out)
 	}
-	status, answer, err := req.Send(ctx, s.client)
-	if err != nil {
-		return err
-	}
-	if status/100 != 2 {
-		refused := &refusal{Status: status}
-		_ = json.Unmarshal(answer, refused) // The status is enough.
-		return fmt.Errorf("%s %s: %w", r.method, r.path, refused)
-	}
-	switch out := out.(type) {
-	case nil:
-		return nil
-	case *[]byte:
-		*out = answer
-		return nil
-	}
-	return json.Unmarshal(answer, out)
+	return req.Call(ctx, s.client, r.body, out)
 }
 
 // record is what is read of a lead's record.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"vigie/api/client"
+	"vigie/benchmarks"
 	"vigie/matcher/eval"
 )
 
@@ -116,7 +117,7 @@ func (t *trial) writeUnlessRefused(ctx context.Context, d *desk, r request, out 
 	r.idempotencyKey = t.makeName()
 	t.repeat(ctx, d, func(at *site) error {
 		err := at.send(ctx, r, out)
-		if hasStatus(err, http.StatusConflict) {
+		if benchmarks.HasStatus(err, http.StatusConflict) {
 			return nil
 		}
 		isTaken, isInDoubt = err == nil, err != nil

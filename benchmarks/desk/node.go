@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"net/http"
 	"time"
@@ -131,8 +130,7 @@ func (n *node) detectCannotAnswer(ctx context.Context) error {
 	}
 	err := n.call(ctx, n.cluster.Admin.Key, "POST", "/v1/match", probe, nil)
 	n.takesCannotAnswer = err == nil
-	var refusal *benchmarks.Refusal
-	if errors.As(err, &refusal) && (refusal.Status == http.StatusBadRequest || refusal.Status == http.StatusUnprocessableEntity) {
+	if benchmarks.HasStatus(err, http.StatusBadRequest, http.StatusUnprocessableEntity) {
 		return nil
 	}
 	return err

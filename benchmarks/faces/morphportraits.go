@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"image"
+	"image/draw"
 	"image/jpeg"
 	"os"
 	"path/filepath"
@@ -105,7 +106,7 @@ func (r *run) landmarks(photo []byte) (dlib.Pixels, []point, error) {
 	if err != nil {
 		return dlib.Pixels{}, nil, err
 	}
-	p := toPixels(img)
+	p := ToPixels(img)
 	found, err := r.finder.Detect(p)
 	if err != nil || len(found) == 0 {
 		return p, nil, errors.Join(errors.New("no face in a portrait of the set"), err)
@@ -121,27 +122,31 @@ func (r *run) landmarks(photo []byte) (dlib.Pixels, []point, error) {
 	return p, points, nil
 }
 
-func toPixels(img image.Image) dlib.Pixels {
-	b := img.Bounds()
-	p := dlib.NewPixels(b.Dx(), b.Dy())
-	for y := range p.H {
-		for x := range p.W {
-			r, g, bl, _ := img.At(b.Min.X+x, b.Min.Y+y).RGBA()
-			copy(p.Pix[3*(y*p.W+x):], []byte{byte(r >> 8), byte(g >> 8), byte(bl >> 8)})
-		}
+// ToPixels converts a picture for the face engine.
+func ToPixels(picture image.Image) dlib.Pixels {
+	rgba := image.NewRGBA(picture.Bounds())
+	draw.Draw(rgba, rgba.Rect, picture, rgba.Rect.Min, draw.Src)
+	p := dlib.NewPixels(rgba.Rect.Dx(), rgba.Rect.Dy())
+	for i := range p.W * p.H {
+		copy(p.Pix[3*i:3*i+3], rgba.Pix[4*i:])
 	}
 	return p
 }
 
+// ToImage is the reverse of ToPixels.
+func ToImage(p dlib.Pixels) *image.RGBA {
+	rgba := image.NewRGBA(image.Rect(0, 0, p.W, p.H))
+	for i := range p.W * p.H {
+		copy(rgba.Pix[4*i:4*i+3], p.Pix[3*i:])
+		rgba.Pix[4*i+3] = 255
+	}
+	return rgba
+}
+
 // toJPEG is how a morph gets into a document: as a JPEG like any other.
 func toJPEG(p dlib.Pixels) ([]byte, error) {
-	img := image.NewRGBA(image.Rect(0, 0, p.W, p.H))
-	for i := range p.W * p.H {
-		copy(img.Pix[4*i:], p.Pix[3*i:3*i+3])
-		img.Pix[4*i+3] = 255
-	}
 	var b bytes.Buffer
-	err := jpeg.Encode(&b, img, &jpeg.Options{Quality: 92})
+	err := jpeg.Encode(&b, ToImage(p), &jpeg.Options{Quality: 92})
 	return b.Bytes(), err
 }
 

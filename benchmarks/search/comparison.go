@@ -29,8 +29,7 @@ func (c *comparison) row(contender string) Row {
 	return Row{Name: c.name, Space: c.data.label, N: c.data.n, K: c.k, Kind: c.kind, Contender: contender}
 }
 
-// recallDone completes a row with the recall of the last pass, whose rows found
-// holds.
+// recallDone completes a row with the recall of the last pass, whose rows found holds.
 func (c *comparison) recallDone(found *[][]int64) func(*Row) {
 	return func(r *Row) {
 		at, first := c.truth.recall(c.kind, c.k, *found)

@@ -53,8 +53,7 @@ type side struct {
 }
 
 // contest lets the sides take turns: one pass each that isn't counted, of a few
-// queries, then the given number of passes over all queries. It runs on one
-// processor.
+// queries, then the given number of passes over all queries. It runs on one processor.
 func contest(ctx context.Context, passes, queries int, sides []side) ([]Row, error) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	runtime.GC() // what earlier steps left is not this one's to pay

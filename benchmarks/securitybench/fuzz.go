@@ -21,6 +21,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
+	"vigie/benchmarks"
 	"vigie/cluster/clustertest"
 	"vigie/matcher/eval"
 )
@@ -185,20 +186,7 @@ func (f *fuzzer) run(ctx context.Context, requests int, within time.Duration) (p
 
 // checkKey fails if the node refuses the administrator's key. Requests with a refused key reach no handler, and so test nothing.
 func (f *fuzzer) checkKey(ctx context.Context) error {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, f.c.URL(0)+"/v1/cluster", nil)
-	if err != nil {
-		return err
-	}
-	req.Header.Set("Authorization", "Bearer "+f.c.Admin.Key)
-	res, err := f.http.Do(req)
-	if err != nil {
-		return err
-	}
-	defer res.Body.Close()
-	if res.StatusCode != http.StatusOK {
-		return fmt.Errorf("GET /v1/cluster answers %d", res.StatusCode)
-	}
-	return nil
+	return benchmarks.Request{Method: http.MethodGet, URL: f.c.URL(0) + "/v1/cluster", APIKey: f.c.Admin.Key}.Call(ctx, f.http, nil, nil)
 }
 
 // next picks an operation. One that is asked twice at the moment, or has taken more than its

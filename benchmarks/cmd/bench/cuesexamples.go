@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/image/draw"
 
+	"vigie/benchmarks/faces"
 	"vigie/matcher/eval/conditions"
 	"vigie/matcher/face"
 	"vigie/matcher/face/dlib"
@@ -47,7 +48,7 @@ func (c *collector) addPhoto(path string) error {
 	if err != nil {
 		return err
 	}
-	pixels := toPixels(photo)
+	pixels := faces.ToPixels(photo)
 	found, err := c.recognizer.Detect(pixels)
 	if err != nil || len(found) != 1 {
 		return err
@@ -61,7 +62,7 @@ func (c *collector) addPhoto(path string) error {
 	if err := c.addSpoiltPhoto(file, found[0].Box); err != nil {
 		return err
 	}
-	return c.addSpoiltChip(toImage(aligned.Chip), photo)
+	return c.addSpoiltChip(faces.ToImage(aligned.Chip), photo)
 }
 
 // addSpoiltPhoto draws before aligning, so that the landmarks slip as they do in use.
@@ -88,13 +89,13 @@ func (c *collector) addSpoiltChip(chip *image.RGBA, photo image.Image) error {
 		small := image.NewRGBA(image.Rect(0, 0, side, side))
 		draw.BiLinear.Scale(small, small.Rect, chip, chip.Rect, draw.Src, nil)
 		draw.CatmullRom.Scale(chip, chip.Rect, small, small.Rect, draw.Src, nil)
-		c.addChip(conditions.Shake, toPixels(chip))
+		c.addChip(conditions.Shake, faces.ToPixels(chip))
 	case 1, 2:
 		size := photo.Bounds().Size()
 		clothes := image.Rect(0, size.Y*7/8, size.X/4, size.Y).Add(image.Pt(c.random.IntN(size.X*3/4), 0))
 		lowerFace := image.Rect(0, 66+c.random.IntN(28), dlib.ChipSide, dlib.ChipSide)
 		draw.ApproxBiLinear.Scale(chip, lowerFace, photo, clothes, draw.Src, nil)
-		c.addChip(conditions.Cloth, toPixels(chip))
+		c.addChip(conditions.Cloth, faces.ToPixels(chip))
 	default:
 		var file bytes.Buffer
 		if err := jpeg.Encode(&file, chip, &jpeg.Options{Quality: 95}); err != nil {
@@ -118,7 +119,7 @@ func (c *collector) drawCondition(condition conditions.Condition, file []byte, b
 	if err != nil {
 		return dlib.Pixels{}, box, err
 	}
-	return toPixels(drawn), box, nil
+	return faces.ToPixels(drawn), box, nil
 }
 
 // addChip adds a chip and its mirror image.
@@ -131,7 +132,7 @@ func (c *collector) addChip(condition conditions.Condition, chip dlib.Pixels) {
 // printHard returns a chip in grey, with its tones stretched until a twentieth is black and a fiftieth white.
 func printHard(chip dlib.Pixels) dlib.Pixels {
 	grey := image.NewGray(image.Rect(0, 0, chip.W, chip.H))
-	draw.Draw(grey, grey.Rect, toImage(chip), image.Point{}, draw.Src)
+	draw.Draw(grey, grey.Rect, faces.ToImage(chip), image.Point{}, draw.Src)
 	middle := image.NewGray(grey.Rect.Inset(chip.W / 5))
 	draw.Draw(middle, middle.Rect, grey, middle.Rect.Min, draw.Src)
 	slices.Sort(middle.Pix)
@@ -139,24 +140,5 @@ func printHard(chip dlib.Pixels) dlib.Pixels {
 	for i, level := range grey.Pix {
 		grey.Pix[i] = uint8(min(max(255*(int(level)-black)/(white-black+1), 0), 255))
 	}
-	return toPixels(grey)
-}
-
-func toPixels(picture image.Image) dlib.Pixels {
-	rgba := image.NewRGBA(picture.Bounds())
-	draw.Draw(rgba, rgba.Rect, picture, image.Point{}, draw.Src)
-	p := dlib.NewPixels(rgba.Rect.Dx(), rgba.Rect.Dy())
-	for i := range p.W * p.H {
-		copy(p.Pix[3*i:3*i+3], rgba.Pix[4*i:])
-	}
-	return p
-}
-
-func toImage(p dlib.Pixels) *image.RGBA {
-	rgba := image.NewRGBA(image.Rect(0, 0, p.W, p.H))
-	for i := range p.W * p.H {
-		copy(rgba.Pix[4*i:4*i+3], p.Pix[3*i:])
-		rgba.Pix[4*i+3] = 255
-	}
-	return rgba
+	return faces.ToPixels(grey)
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"slices"
 	"strconv"
@@ -22,10 +21,7 @@ func (n *node) post(ctx context.Context, path string, in, out any) error {
 	return benchmarks.CallPatiently(ctx, n.cluster, 0, http.MethodPost, path, in, out)
 }
 
-func isPhotoRefused(err error) bool {
-	refusal, ok := errors.AsType[*benchmarks.Refusal](err)
-	return ok && refusal.Status == http.StatusUnprocessableEntity
-}
+func isPhotoRefused(err error) bool { return benchmarks.HasStatus(err, http.StatusUnprocessableEntity) }
 
 // findFace returns the box of the face in a photo, or the zero value if the node refuses the photo.
 func (n *node) findFace(ctx context.Context, image []byte) (watchlist.Box, error) {
