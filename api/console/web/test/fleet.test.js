@@ -50,6 +50,7 @@ test('the silent post among 45 is found, and a withdrawal names it', { skip: mis
   await page.getByRole('link', { name: 'salemata ne répond plus' }).click()
   await page.getByRole('heading', { name: 'salemata', level: 1 }).waitFor()
   assert.ok((await page.getByText(phone).first().boundingBox()).y < sizes.desktop.height, 'the phone is seen without scrolling')
+  await page.getByText(/^Inconnu depuis le/).waitFor()
   await page.evaluate(() => (location.hash = '#/nodes/posts'))
   const rows = page.getByRole('region', { name: 'Postes à liaison lente' }).getByRole('listitem')
   await rows.nth(44).waitFor()

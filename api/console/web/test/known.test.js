@@ -1,0 +1,5 @@
+// Pages say only what is known.
+// size: medium
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./known.js')
