@@ -146,7 +146,7 @@ func (e *Entry) checkDetails(c *checker, ofCase bool) {
 // a detail, and may hold it as a *string, whose nil says nothing.
 
 // Field returns the detail's field in a struct, or the zero Value.
-func (d *Detail) Field(in any) reflect.Value { return reflect.ValueOf(in).Elem().FieldByName(d.Name) }
+func (d *Detail) Field(in any) reflect.Value { return FindField(in, d.Name) }
 
 // Set writes the detail into a struct that has it.
 func (d *Detail) Set(into any, text string) {

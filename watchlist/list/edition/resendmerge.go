@@ -40,7 +40,7 @@ var requiredFields = []string{
 }
 
 func getField(of any, field string) reflect.Value {
-	return reflect.ValueOf(of).Elem().FieldByName(field)
+	return watchlist.FindField(of, field)
 }
 
 func agree(a, b reflect.Value) bool {
