@@ -104,7 +104,7 @@ MANUAL = $(wildcard *.md */*.md */*/DESIGN.md */*/*/DESIGN.md) LICENSE api/opena
   $(shell find docs -type f)
 install-manual:
 	@for f in $(sort $(filter-out var/% bin/%,$(MANUAL))); do install -D -m 0644 $$f "$(DOC)/$$f" || exit 1; done
-	install -m 0644 node/config/example.yaml "$(DOC)/vigie.yaml"
+	bin/vigie config example | install -m 0644 /dev/stdin "$(DOC)/vigie.yaml"
 
 # test-install: make install from a clone of the last commit, then the demo without that clone
 test-install:

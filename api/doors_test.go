@@ -9,6 +9,7 @@ import (
 	"vigie/api/internal/request"
 	"vigie/cluster/registry"
 	"vigie/node/account"
+	"vigie/node/config"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -45,7 +46,7 @@ func (r *rig) readAccessWarnings() string {
 // TestIdleSessions runs on a node that can store no use of a session, as when it is cut off.
 func TestIdleSessions(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, func(o *setup) { o.SignIn.Idle = 30 * time.Minute })
+	r := newRig(t, func(o *setup) { o.SignIn.Idle = config.Duration(30 * time.Minute) })
 	r.person("awa", watchlist.RoleSupervisor)
 	signIn := func(a ask) string { return decode[client.Session](t, r.want(201, a)).Token }
 	get := func(token, path string) ask { return ask{method: "GET", path: path, token: token} }
@@ -174,8 +175,7 @@ func TestTwoFactorsOfOtherMachines(t *testing.T) {
 func TestTwoFactorsAtTheProvider(t *testing.T) {
 	t.Parallel()
 	v := newVisitor(t)
-	v.node.Sessions.SignIn.Provider.TwoFactorACR = []string{"gold"}
-	v.restart()
+	v.set(map[string]string{"sign_in.provider.two_factor_acr": "gold"})
 	v.demandAtMember([]watchlist.Role{officer})
 	to := v.want(303, ask{method: "GET", path: "/v1/sessions/provider"}).Header().Get("Location")
 	if !strings.Contains(to, "acr_values=gold") {

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"vigie/api/client"
-	"vigie/node/account"
 	"vigie/node/account/authtest"
+	"vigie/node/config"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -21,7 +21,7 @@ const (
 )
 
 func withPasskeys(o *setup) {
-	o.SignIn = account.SignIn{Domain: testDomain, Name: "Vigie", Origins: []string{testOrigin}}
+	o.SignIn.Domain = testDomain
 }
 
 // device is an authenticator in the hands of somebody who is signed in.
@@ -163,7 +163,7 @@ func TestPasskeysAreManaged(t *testing.T) {
 // who has no passkey yet can do nothing but add one.
 func TestBothFactors(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, withPasskeys, func(o *setup) { o.SignIn.Both = []watchlist.Role{admin} })
+	r := newRig(t, withPasskeys, func(o *setup) { o.SignIn.Both = []string{"administrator"} })
 	id := r.person("awa", admin)
 	s := decode[client.Session](t, r.want(201, login("awa", goodPassword)))
 	r.problem("passkey_due", ask{method: "GET", path: "/v1/users", token: s.Token})
@@ -214,7 +214,7 @@ func TestPresenceByPasskey(t *testing.T) {
 // what it rests on does not hold any more.
 func TestCutOffSignIn(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, withPasskeys, func(o *setup) { o.SignIn.Offline = 72 * time.Hour })
+	r := newRig(t, withPasskeys, func(o *setup) { o.SignIn.Offline = config.Duration(72 * time.Hour) })
 	id, gone := r.person("awa", officer), r.person("binta", officer)
 	d := r.enrolDevice(decode[client.Session](t, r.want(201, login("awa", goodPassword))).Token, id)
 	r.propose(command.SessionDrop{User: id})

@@ -12,8 +12,8 @@ import (
 	"vigie/api/client"
 	"vigie/api/internal/account"
 	"vigie/api/internal/request"
-	accounts "vigie/node/account"
 	"vigie/node/account/authtest"
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 
@@ -31,11 +31,11 @@ func newVisitor(t *testing.T) visitor {
 	}
 	t.Cleanup(p.Close)
 	r := newRig(t, withPasskeys, func(o *setup) {
-		o.SignIn.ProviderName, o.SignIn.Trust = "Police nationale", 7*24*time.Hour
-		o.SignIn.Provider = &accounts.ProviderConfig{
-			Issuer: p.URL, ClientID: authtest.ClientID, ClientSecret: "s", Redirect: "https://vigie.example/v1/sessions/provider/return", Scopes: []string{"openid"},
+		o.SignIn.Provider = config.Provider{
+			Name: "Police nationale", Trust: config.Duration(7 * 24 * time.Hour),
+			Issuer: p.URL, ClientID: authtest.ClientID, ClientSecret: "s", Console: "https://vigie.example",
 			Login: "preferred_username", Role: "realm_access.roles", Post: "post", Authority: "service",
-			Roles:       map[string]watchlist.Role{"vigie-officer": officer, "vigie-chief": watchlist.RoleSupervisor},
+			Roles:       map[string]string{"vigie-officer": "officer", "vigie-chief": "supervisor"},
 			Authorities: map[string]string{"police": "", "customs": "Douanes"},
 		}
 	})

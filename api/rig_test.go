@@ -79,9 +79,10 @@ func drawRoleKeys() error {
 // configureNode returns the default configuration of a node in dir, on a free port of loopback.
 func configureNode(dir string) (*config.Config, error) {
 	c, err := config.Parse(filepath.Join(dir, "vigie.yaml"), []byte(
-		"node: {name: dakar-1, data_dir: data}\norigin: {country: SEN, authority: Direction nationale}\nmatch: {target_fpir: 0.03}"))
+		"node: {name: dakar-1, data_dir: data}\norigin: {country: SEN, authority: Direction nationale}\nsign_in: {origins: ['"+testOrigin+"']}"))
 	if err == nil {
 		c.Listen.Cluster, c.Advertise.Cluster = "127.0.0.1:0", ""
+		c.Match.TargetFPIR, c.SignIn.Idle, c.SignIn.Offline = 0.03, 0, 0
 	}
 	return c, err
 }
@@ -98,6 +99,7 @@ func initCluster(dir string, now time.Time) error {
 	for _, key := range newCluster.keys {
 		first.Commands = append(first.Commands, command.New("local", command.APIKeyPut{Key: key}))
 	}
+	first.Commands = append(first.Commands, command.New("local", config.PlanSetUp(c.ListValues())))
 	_, err = offline.Init(context.Background(), first)
 	return err
 }
@@ -106,7 +108,6 @@ func initCluster(dir string, now time.Time) error {
 type setup struct {
 	Options
 	*config.Config
-	SignIn account.SignIn
 	// makeData fills the data folder in dir. By default it copies newCluster.
 	makeData func(dir string) error
 	// isLive runs the node on the machine's clock. Otherwise it is testNow until the test calls advance.
@@ -156,14 +157,25 @@ func newRig(t testing.TB, change ...func(*setup)) *rig {
 	r.stopNode = sync.OnceFunc(func() { r.must(r.node.Stop()) })
 	t.Cleanup(r.stopNode)
 	r.must(r.node.Start(context.Background()))
-	r.node.Sessions.SignIn = s.SignIn
 	r.tap.attach()
 
 	r.options = s.Options
 	r.s, err = New(r.node, r.options)
 	r.must(err)
 	r.await("a leader", func() bool { return r.node.Cluster.Linearizable(context.Background()) == nil && r.stamp().Connected })
+	if values := conf.ListValues(); !maps.Equal(values, r.node.Settings().ListValues()) {
+		r.set(values)
+	}
 	return r
+}
+
+// set changes the cluster's settings, without any check.
+func (r *rig) set(values map[string]string) {
+	r.Helper()
+	r.await("the settings", func() bool { return r.node.ExplainSettings().Stored.Revision > 0 })
+	put := config.PlanSetUp(values)
+	put.IfRevision = r.node.ExplainSettings().Stored.Revision
+	r.propose(put)
 }
 
 // readNewCluster reads the files of newCluster once. Most of the registry's file is zeros, which a copy need not write.

@@ -8,6 +8,7 @@ import (
 
 	"vigie/api/client"
 	accounts "vigie/node/account"
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 
@@ -20,7 +21,7 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 		cut := errors.Is(why, watchlist.ErrNoLeader)
 		r := newRig(t, func(o *setup) {
 			if cut {
-				o.SignIn.Offline = 72 * time.Hour
+				o.SignIn.Offline = config.Duration(72 * time.Hour)
 			}
 		})
 		r.person("awa", officer)
@@ -60,7 +61,7 @@ func TestShiftsChangeWithoutTheCluster(t *testing.T) {
 // TestALongOutageClosesNoCrossingOnAMember: beyond the limit, the next shift still signs in, and nobody else does.
 func TestALongOutageClosesNoCrossingOnAMember(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, func(o *setup) { o.SignIn.Offline = time.Millisecond })
+	r := newRig(t, func(o *setup) { o.SignIn.Offline = config.Duration(time.Millisecond) })
 	r.person("awa", officer)
 	r.person("binta", watchlist.RoleSupervisor)
 	r.person("coumba", watchlist.RoleAdministrator)

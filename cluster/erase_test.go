@@ -12,6 +12,7 @@ import (
 	"vigie/cluster/store/blob"
 	"vigie/internal/testkit"
 	"vigie/node"
+	"vigie/node/config"
 	"vigie/node/upkeep"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -29,7 +30,7 @@ func TestErasedRecordsLeaveTheDisks(t *testing.T) {
 			cfg.Now = func() time.Time { return time.Now().Add(-56 * 365 * day) }
 		}
 		cfg.TrailingLogs, cfg.SegmentSize = behind, 64<<10
-	}, node.Options{Retention: time.Nanosecond, Traces: time.Nanosecond, EraseEvery: 50 * time.Millisecond}, nil)
+	}, node.Options{Retention: keepNothing, EraseEvery: 50 * time.Millisecond}, nil)
 	lead := c.leader()
 	lead.mustPut(1)
 	lead.mustPut(2)
@@ -115,7 +116,7 @@ func TestGonePhotosAreNotAskedFor(t *testing.T) {
 // TestManyEndedWaitForAPerson: a wrong clock or date must not empty the list overnight.
 func TestManyEndedWaitForAPerson(t *testing.T) {
 	t.Parallel()
-	c := newClusterWithOptions(t, 1, nil, node.Options{Retention: time.Nanosecond}, nil)
+	c := newClusterWithOptions(t, 1, nil, node.Options{}, nil)
 	n := c.leader().node
 	batch := command.EntryBatch{Batch: "b"}
 	for i := range upkeep.AlwaysErased + 1 {
@@ -129,10 +130,10 @@ func TestManyEndedWaitForAPerson(t *testing.T) {
 			batch.Items = nil
 		}
 	}
-	if count, err := n.Retention.EraseEnded(ctxFor(t), "tester", "retention", false); count != 0 || !errors.Is(err, upkeep.ErrManyEnded) {
+	if count, err := n.Retention.EraseEnded(ctxFor(t), time.Nanosecond, "tester", "retention", false); count != 0 || !errors.Is(err, upkeep.ErrManyEnded) {
 		t.Errorf("%d erased, %v", count, err)
 	}
-	if count, err := n.Retention.EraseEnded(ctxFor(t), "tester", "looked at", true); count != upkeep.AlwaysErased+1 || err != nil || n.Cluster.Registry().Count() != 0 {
+	if count, err := n.Retention.EraseEnded(ctxFor(t), time.Nanosecond, "tester", "looked at", true); count != upkeep.AlwaysErased+1 || err != nil || n.Cluster.Registry().Count() != 0 {
 		t.Errorf("%d erased, %d left, %v", count, n.Cluster.Registry().Count(), err)
 	}
 }
@@ -166,7 +167,7 @@ func TestLogIsShortenedForAMoment(t *testing.T) {
 // TestWrongPrisonersEntryWaitsForItsOwner: the owner needs the entry to list the wanted person again.
 func TestWrongPrisonersEntryWaitsForItsOwner(t *testing.T) {
 	t.Parallel()
-	n := newClusterWithOptions(t, 1, nil, node.Options{Retention: time.Nanosecond}, nil).leader().node
+	n := newClusterWithOptions(t, 1, nil, node.Options{}, nil).leader().node
 	do := func(b command.Body) {
 		t.Helper()
 		if res, err := n.Cluster.Propose(ctxFor(t), command.New("s1", b)); err != nil || res.Code != command.OK {
@@ -187,7 +188,7 @@ func TestWrongPrisonersEntryWaitsForItsOwner(t *testing.T) {
 		e.Status, e.WithdrawnReason, e.End.Kind = watchlist.StatusWithdrawn, "closed", kind
 		do(command.EntryPut{Op: command.OpWithdraw, Entry: e, IfRevision: uint64(1 + corrections)})
 		if count, err := n.Retention.EraseEnded(
-			ctxFor(t), "tester", "retention", true,
+			ctxFor(t), time.Nanosecond, "tester", "retention", true,
 		); (count == 1) != (kind == watchlist.EndLifted) || err != nil {
 			t.Errorf("%s: %d erased, %v", kind, count, err)
 		}
@@ -196,7 +197,7 @@ func TestWrongPrisonersEntryWaitsForItsOwner(t *testing.T) {
 
 func TestAnEntryOutlivesItsOpenStop(t *testing.T) {
 	t.Parallel()
-	n := newClusterWithOptions(t, 1, nil, node.Options{Retention: time.Nanosecond}, nil).leader().node
+	n := newClusterWithOptions(t, 1, nil, node.Options{}, nil).leader().node
 	actor := "s1"
 	do := func(b command.Body) {
 		t.Helper()
@@ -223,7 +224,9 @@ func TestAnEntryOutlivesItsOpenStop(t *testing.T) {
 		e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, "closed"
 		do(command.EntryPut{Op: command.OpWithdraw, Entry: e, IfRevision: 1})
 	}
-	if due, _, err := n.Retention.ListDue(); len(due.Entries) != 1 || due.Entries[0] != other.ID || err != nil {
+	if due, _, err := n.Retention.ListDue(time.Nanosecond); len(due.Entries) != 1 || due.Entries[0] != other.ID || err != nil {
 		t.Errorf("due: %v, %v", due.Entries, err)
 	}
 }
+
+func keepNothing() config.Retention { return config.Retention{Ended: 1, Traces: 1} }

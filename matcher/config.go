@@ -187,6 +187,8 @@ type Config struct {
 	// Travellers is the number of searches a day at all posts that Impact assumes;
 	// 0 means watchlist.DefaultTravellers.
 	Travellers float64
+	// Tune, unless nil, sets BaseRate, the two targets and Travellers anew for each call, in a copy of the configuration.
+	Tune func(*Config)
 	// NameTable is the table of spelling families that Names searches by now; nil
 	// means that of the release. Scores go by the same, and Lead.Models says which.
 	NameTable func() *names.Table

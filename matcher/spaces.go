@@ -21,18 +21,23 @@ type Second struct {
 	Oldest func() uint64
 }
 
-// held is the matcher for one call: over the second encoder's gallery and calibration
+// held is the matcher for one call: with the rates, and over the second encoder's gallery and calibration
 // of this moment, which stay as they are until release.
 func (m *Matcher) held() (now *Matcher, release func(), err error) {
-	if m.c.HoldSecond == nil || m.isHeld {
+	if m.isHeld {
 		return m, func() {}, nil
 	}
-	s, release, err := m.c.HoldSecond()
-	if err != nil {
+	copied := *m
+	copied.isHeld = true
+	if m.c.Tune != nil {
+		m.c.Tune(&copied.c)
+	}
+	if m.c.HoldSecond == nil {
+		return &copied, func() {}, nil
+	}
+	if copied.c.Second, release, err = m.c.HoldSecond(); err != nil {
 		return nil, nil, fmt.Errorf("take the second encoder's gallery: %w", err)
 	}
-	copied := *m
-	copied.c.Second, copied.isHeld = s, true
 	copied.spaces = spacesOf(&copied.c)
 	return &copied, release, nil
 }

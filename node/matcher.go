@@ -16,38 +16,42 @@ import (
 
 // openMatcher starts the galleries, which build a matcher for each calibration from this configuration.
 func (n *Node) openMatcher(context.Context) error {
-	if setting, decided := n.Config.Match.TargetFPIR, n.TargetFPIR(); setting > decided {
+	if setting, decided := n.Settings().Match.TargetFPIR, n.TargetFPIR(); setting > decided {
 		n.Log.Warn("match.target_fpir is laxer than the cluster has decided; what was decided counts: 'vigie search-rules show'",
 			"setting", setting, "counts", decided)
 	}
 	reg := n.Registry
 	n.Matcher = n.Galleries.First
-	return n.Galleries.Start(reg, matcher.Config{
-		Encoder:       n.Faces,
-		Names:         n.Names,
-		NameTable:     n.Names.Table,
-		Documents:     n.Documents,
-		ReportIndex:   n.Documents,
-		Biographics:   n.biographics,
-		Entries:       reg,
-		Reports:       reg,
-		Clearances:    reg,
-		List:          reg.Each,
-		Provisional:   n.Provisional.Matchable,
-		ListWarrants:  n.Listing.ListWarrants,
-		Stamper:       n.Cluster,
-		Clock:         n.nowMillis,
-		Rules:         n.readRules,
-		FacesOff:      n.areFacesOff,
-		NewQueryID:    newQueryID,
-		BaseRate:      n.Config.Match.BaseRate,
-		TargetFPIR:    n.Config.Match.TargetFPIR,
-		TargetAskRate: n.Config.Match.TargetAskRate,
-		Country:       n.Cluster.Origin().Country,
-		Travellers:    n.Config.Match.Travellers,
-		Population:    loadPopulation(n.Config, n.Log),
-		Logger:        n.Log,
-	})
+	c := matcher.Config{
+		Encoder:      n.Faces,
+		Names:        n.Names,
+		NameTable:    n.Names.Table,
+		Documents:    n.Documents,
+		ReportIndex:  n.Documents,
+		Biographics:  n.biographics,
+		Entries:      reg,
+		Reports:      reg,
+		Clearances:   reg,
+		List:         reg.Each,
+		Provisional:  n.Provisional.Matchable,
+		ListWarrants: n.Listing.ListWarrants,
+		Stamper:      n.Cluster,
+		Clock:        n.nowMillis,
+		Rules:        n.readRules,
+		FacesOff:     n.areFacesOff,
+		NewQueryID:   newQueryID,
+		Tune:         n.tuneMatcher,
+		Country:      n.Cluster.Origin().Country,
+		Population:   loadPopulation(n.Config, n.Log),
+		Logger:       n.Log,
+	}
+	n.tuneMatcher(&c)
+	return n.Galleries.Start(reg, c)
+}
+
+func (n *Node) tuneMatcher(c *matcher.Config) {
+	now := &n.Settings().Match
+	c.BaseRate, c.TargetFPIR, c.TargetAskRate, c.Travellers = now.BaseRate, now.TargetFPIR, now.TargetAskRate, now.Travellers
 }
 
 // readRules returns what the cluster has decided about searches. It falls back to the defaults if the registry can't be read, which
@@ -61,7 +65,7 @@ func (n *Node) readRules() watchlist.SearchRules {
 }
 
 // TargetFPIR returns the configured target FPIR, capped by the rules.
-func (n *Node) TargetFPIR() float64 { return n.readRules().Target(n.Config.Match.TargetFPIR) }
+func (n *Node) TargetFPIR() float64 { return n.readRules().Target(n.Settings().Match.TargetFPIR) }
 
 func (n *Node) areFacesOff() bool {
 	f, err := n.Upstream.FaceSearch()

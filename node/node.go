@@ -35,6 +35,7 @@ import (
 
 // Node is a running node: its member of the cluster, and its services by subject. The fields never change after Start.
 type Node struct {
+	// Config is the node's file. For a key that is the cluster's, ask Settings.
 	Config  *config.Config
 	Version string
 	Metrics *prometheus.Registry
@@ -99,6 +100,7 @@ type Node struct {
 	SetupTasks      []watchlist.Advice
 
 	options        Options
+	settings       settingsCache
 	clock          Clock
 	ownCertificate *upkeep.OwnCertificate
 	// closers stop what has started, and run in reverse order.
@@ -126,13 +128,11 @@ type Options struct {
 	Post string
 	// Resealed has the derived indexes write their files anew, after the node key was replaced.
 	Resealed func(ctx context.Context) error
-	// Retention is how long after its end the leader erases a record (0: never), and
-	// Traces how long after that log and snapshots may still hold it (0: 30 days).
-	// EraseEvery is how often that is looked at (0: 24 h).
-	Retention, Traces, EraseEvery time.Duration
-	// AuditKept is for how long the events of the audit log are kept at least (0: for
-	// ever).
-	AuditKept time.Duration
+	// Retention says how long things are kept now, and EraseEvery how often that is looked at (0: 24 h). While IsRetentionInDoubt says
+	// so, nothing goes by its age. Both functions may be nil.
+	Retention          func() config.Retention
+	IsRetentionInDoubt func() bool
+	EraseEvery         time.Duration
 	// NoPhotoCopies has an edge post hold no small copies of the listed photos, and delete those that it has.
 	NoPhotoCopies bool
 	// Forget has the derived indexes drop, from memory and files, what was gone by a raft

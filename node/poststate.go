@@ -13,7 +13,7 @@ func (n *Node) describeChecks() watchlist.PostState {
 	first := n.Galleries.First
 	state := watchlist.PostState{
 		Model: first.Model(), Calibration: first.Status().Used,
-		Setup: watchlist.PostSetup{Reported: true, Detector: n.Faces.Detector(), HasPasskeys: n.Config.SignIn.Domain != ""},
+		Setup: watchlist.PostSetup{Reported: true, Detector: n.Faces.Detector(), HasPasskeys: n.Settings().SignIn.HasPasskeys()},
 	}
 	if second := n.Galleries.Second; second != nil {
 		state.SecondModel = second.Model()

@@ -102,10 +102,9 @@ func (n *Node) wireRetention() {
 		Audit:       n.Audit,
 		AuditCopies: n.Trails.TrailStore,
 		Provisional: n.Provisional,
-		Retention:   n.options.Retention,
-		Traces:      cmp.Or(n.options.Traces, 30*24*time.Hour),
+		Periods:     n.options.Retention,
+		IsInDoubt:   n.options.IsRetentionInDoubt,
 		EraseEvery:  cmp.Or(n.options.EraseEvery, 24*time.Hour),
-		AuditKept:   n.options.AuditKept,
 		Forget:      n.options.Forget,
 	}
 }

@@ -20,6 +20,7 @@ import (
 	"vigie/node/account"
 	"vigie/node/audit"
 	"vigie/node/audit/incident"
+	"vigie/node/config"
 	"vigie/node/list"
 	"vigie/node/search"
 	"vigie/node/stop"
@@ -40,9 +41,12 @@ type Clock struct {
 // The face engine starts first, so that a missing model stops the node before anything is touched. The cluster then fills the
 // indexes from the registry, and starts raft. Partners and posts are served last.
 func (n *Node) Start(ctx context.Context) error {
+	if err := n.Config.ReadProviderFiles(); err != nil {
+		return err
+	}
 	for _, open := range []func(context.Context) error{
 		n.openEngine, n.openIndexes, n.openNode, n.openFeeds, n.openMatcher, n.openAuditor, n.openReencoder,
-		n.openBackups, n.openPasswordReset, n.openThefts, n.openTwoFactors, n.openReports, n.openReleases, n.openSessions,
+		n.openBackups, n.openPasswordReset, n.openThefts, n.openSettings, n.openReports, n.openReleases, n.openSessions,
 		n.openImports, n.openPartners,
 	} {
 		if err := open(ctx); err != nil {
@@ -76,7 +80,7 @@ func (n *Node) openReports(context.Context) error {
 	n.AlertCounts.RegisterMetrics(n.Metrics)
 	n.Calendar = upkeep.Calendar{
 		Cluster: c, Rotation: n.Rotation, Upstream: n.Upstream,
-		ProviderEnd: upkeep.ReadBundleEnd(n.Config.SignIn.Provider.CAFile), OwnCertificate: n.ownCertificate,
+		Settings: n.Settings, OwnCertificate: n.ownCertificate,
 	}
 	n.Calendar.RegisterMetrics(n.Metrics)
 	n.inspectSetup()
@@ -131,7 +135,7 @@ func (n *Node) openNode(ctx context.Context) error {
 	settings.Seams.Uptime = n.clock.Uptime
 	options := Options{
 		Post: c.Node.Post, NoPhotoCopies: !c.Faces.PostCopies, Forget: n.forgetFaces, Resealed: n.resealIndexes,
-		Retention: c.Retention.Ended.Std(), Traces: c.Retention.Traces.Std(), AuditKept: c.Retention.Audit.Std(),
+		Retention: func() config.Retention { return n.Settings().Retention }, IsRetentionInDoubt: n.isRetentionInDoubt,
 	}
 	if err := n.openCluster(ctx, settings, options, indexes); err != nil {
 		return explainOpenError(err)
@@ -168,7 +172,7 @@ func (n *Node) stopNode() error {
 	return errors.Join(err, n.Cluster.Shutdown(ctx))
 }
 
-// openAuditor builds the chain through which the API writes audit events: the optional buffer, the abuse detector, the
+// openAuditor builds the chain through which the API writes audit events: the buffer, the abuse detector, the
 // outbox and the audit log. Their loops and the webhook dispatcher run until the API has stopped.
 func (n *Node) openAuditor(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
@@ -179,19 +183,17 @@ func (n *Node) openAuditor(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	n.Detector = incident.NewDetector(n.Cluster, n.Audit, out, n.Config.Watch, n.Log, n.Metrics)
-	n.Auditor = n.Detector
+	n.Detector = incident.NewDetector(n.Cluster, n.Audit, out, n.Settings, n.Log, n.Metrics)
 	loops.Go(func() { out.Run(ctx) })
 	loops.Go(func() { n.Detector.Run(ctx) })
 	loops.Go(func() { n.Detector.Follow(ctx, n.Trails.List) })
 
 	unrecorded := audit.NewUnrecordedGauge()
 	n.Metrics.MustRegister(unrecorded)
-	if n.Config.Match.Unrecorded {
-		buffer := audit.NewBuffer(n.Detector, n.Cluster.ID(), n.Cluster.Now, n.Log, unrecorded)
-		n.Auditor = buffer
-		loops.Go(func() { buffer.Run(ctx) })
-	}
+	mayBuffer := func() bool { return n.Settings().Match.Unrecorded }
+	buffer := audit.NewBuffer(n.Detector, mayBuffer, n.Cluster.ID(), n.Cluster.Now, n.Log, unrecorded)
+	n.Auditor = buffer
+	loops.Go(func() { buffer.Run(ctx) })
 
 	webhooks := webhook.NewDispatcher(n.Registry, n.Cluster, n.Log, n.Metrics)
 	loops.Go(func() { webhooks.Run(ctx) })
@@ -224,11 +226,7 @@ func (n *Node) openReleases(ctx context.Context) error {
 
 // openSessions takes up the logouts that the node's last run could not tell the cluster of.
 func (n *Node) openSessions(ctx context.Context) error {
-	signIn, err := account.ReadSignIn(n.Config)
-	if err != nil {
-		return err
-	}
-	n.Sessions = account.NewSessions(signIn, &n.Accounts, n.Consensus, n.Cluster.Now, n.Log)
+	n.Sessions = account.NewSessions(n.Settings, &n.Accounts, n.Consensus, n.Cluster.Now, n.Log)
 	n.Sessions.Handover.ResumeLogouts(datadir.Layout(n.Config.Node.DataDir).IdentityFile("logouts.json"))
 	n.runUntilStop(ctx, n.Sessions.Handover.Run)
 	return nil

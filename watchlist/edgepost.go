@@ -102,6 +102,8 @@ type Home struct {
 	UnconfirmedAt int64 `cbor:"15,keyasint,omitempty"`
 	// TwoFactors lists the roles that need two factors at home. It needs feature level 11.
 	TwoFactors []Role `cbor:"30,keyasint,omitempty"`
+	// Settings are those of the home that concern a post, by key. They need feature level 15 at both.
+	Settings map[string]Setting `cbor:"31,keyasint,omitempty"`
 	// Stolen tells that the home has reported this post as stolen.
 	Stolen bool `cbor:"20,keyasint,omitempty"`
 }

@@ -37,6 +37,20 @@ func ParsePeriod(text string) (time.Duration, error) {
 	return time.Duration(count) * unit, nil
 }
 
+// FormatPeriod writes a period as ParsePeriod reads it, in the largest unit that it is a whole number of.
+func FormatPeriod(period time.Duration) string {
+	units := []struct {
+		length time.Duration
+		name   string
+	}{{year, "y"}, {day, "d"}, {time.Hour, "h"}, {time.Minute, "m"}}
+	for _, unit := range units {
+		if period > 0 && period <= longest && period%unit.length == 0 {
+			return strconv.FormatInt(int64(period/unit.length), 10) + unit.name
+		}
+	}
+	return period.String()
+}
+
 // WarnOfRetention says what an implausibly short retention.ended will erase. For any other, the advice is empty.
 func WarnOfRetention(ended time.Duration) Advice {
 	if ended == 0 || ended >= shortestPlausible {

@@ -107,6 +107,7 @@ var handlers = indexHandlers(
 	onPointer((*step).passkeyUse),
 	on((*step).touchSession),
 	on((*step).putTwoFactors),
+	on((*step).putSettings),
 	on(func(s *step, c command.StopLift) (command.Result, error) { return s.stopLift(c.User) }),
 	onPointer((*step).keySwitch),
 	onPointer((*step).memberKeys),

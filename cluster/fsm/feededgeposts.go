@@ -194,7 +194,7 @@ func (s *step) homePut(c *command.HomePut) (command.Result, error) {
 			return command.Result{}, err
 		}
 		old.UnconfirmedAt = h.UnconfirmedAt
-		old.TwoFactors = h.TwoFactors
+		old.TwoFactors, old.Settings = h.TwoFactors, h.Settings
 		old.Stolen = old.Stolen || h.Stolen
 		if h.Removed && !old.Removed {
 			old.Removed = true

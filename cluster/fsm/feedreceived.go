@@ -19,7 +19,7 @@ import (
 const maxPurge = 4096
 
 // readReceived keeps at hand what is kept of the partners' feeds: every answer says how
-// old their lists are.
+// old their lists are. It does the same for the home and the settings.
 func (f *FSM) readReceived() error {
 	list, err := registry.ReceivedFeeds.List(f.reg)
 	if err != nil {
@@ -31,6 +31,11 @@ func (f *FSM) readReceived() error {
 		return fmt.Errorf("the terms for partners: %w", err)
 	}
 	f.terms.Store(&terms)
+	settings, err := registry.Settings.Get(f.reg)
+	if err != nil {
+		return fmt.Errorf("the settings: %w", err)
+	}
+	f.settings.Store(&settings)
 	h, found, err := optional(registry.Home.Get(f.reg))
 	if err != nil {
 		return fmt.Errorf("the home of this post: %w", err)

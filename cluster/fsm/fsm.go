@@ -111,6 +111,8 @@ type FSM struct {
 	lists atomic.Pointer[[]registry.Received]
 	home  atomic.Pointer[watchlist.Home]
 	terms atomic.Pointer[watchlist.PostTerms]
+	// settings is never nil once the state machine has started.
+	settings atomic.Pointer[watchlist.Settings]
 	// between are the rules between the services of the country, nil for none.
 	between atomic.Pointer[sharing.Policy]
 

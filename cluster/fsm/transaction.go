@@ -56,7 +56,7 @@ type batch struct {
 	decided, families bool
 	// The feeds to partners follow what is written.
 	publishing
-	// received tells that what is kept of a partner's feed changed.
+	// received tells that something changed that readReceived keeps at hand.
 	received bool
 	// reader is the feature level in force.
 	reader uint16

@@ -62,6 +62,7 @@ var afterRestore = map[string][]command.Body{
 		command.PasskeyPut{},
 		command.PasskeyDrop{},
 		command.TwoFactorsPut{},
+		command.SettingsPut{},
 		command.EdgePostPhone{},
 		command.SourcePut{},
 		command.BorderPut{},

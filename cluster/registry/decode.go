@@ -103,6 +103,8 @@ func decodeCluster(b bucket, r Record) (key []byte, err error) {
 		_, err = decodeAs[command.ClusterSetup](b, r)
 	case bytes.Equal(r.Key, FaceSearch.key):
 		_, err = decodeAs[watchlist.FaceSearch](b, r)
+	case bytes.Equal(r.Key, Settings.key):
+		_, err = decodeAs[watchlist.Settings](b, r)
 	case bytes.Equal(r.Key, keyTwoFactors):
 		_, err = decodeAs[[]command.TwoFactorsPut](b, r)
 	case bytes.Equal(r.Key, FormerLogs.key):

@@ -132,6 +132,8 @@ var (
 	Level = Single[uint16]{bucketCluster, []byte("reader"), new(uint16(1))}
 	// FaceSearch is the switch for face search: on, unless somebody has decided.
 	FaceSearch = Single[watchlist.FaceSearch]{bucketCluster, []byte("faces"), new(watchlist.FaceSearch)}
+	// Settings are the cluster's settings, and the zero value while it has none.
+	Settings = Single[watchlist.Settings]{bucketCluster, []byte("settings"), new(watchlist.Settings)}
 	// LastRestoration is the zero value if the cluster never went back.
 	LastRestoration = Single[Restoration]{bucketCluster, []byte("restoration"), new(Restoration)}
 	// FormerLogs lists the audit logs of the nodes that were removed or lost, in the order in which they left. See Tx.AddFormerLogs.

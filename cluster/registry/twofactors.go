@@ -3,6 +3,7 @@ package registry
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -11,7 +12,8 @@ import (
 // keyTwoFactors is in bucketCluster once a member has demanded two factors of a role.
 var keyTwoFactors = []byte("two-factors")
 
-// TwoFactorDemands lists what the present members demand. A former member's demand is left out, since nobody could lift it.
+// TwoFactorDemands lists what the present members demand whose files are not among the settings yet. A former member's demand is
+// left out, since nobody could lift it.
 func (v *View) TwoFactorDemands() (demands []command.TwoFactorsPut, err error) {
 	stored, err := getOr(v, bucketCluster, keyTwoFactors, []command.TwoFactorsPut(nil))
 	for _, demand := range stored {
@@ -24,14 +26,19 @@ func (v *View) TwoFactorDemands() (demands []command.TwoFactorsPut, err error) {
 	return demands, err
 }
 
-// TwoFactorDemands is View.TwoFactorDemands on the present state.
-func (s *Store) TwoFactorDemands() ([]command.TwoFactorsPut, error) {
-	return read(s, (*View).TwoFactorDemands)
-}
-
-// TwoFactorRoles lists, in order, the roles of which any member demands two factors.
+// TwoFactorRoles lists, in order, the roles of which the settings or a member's file demand two factors.
 func (s *Store) TwoFactorRoles() (roles []watchlist.Role, err error) {
-	demands, err := s.TwoFactorDemands()
+	demands, err := read(s, (*View).TwoFactorDemands)
+	if err != nil {
+		return nil, err
+	}
+	// The settings are read last, since a demand ends when it moves there.
+	settings, err := Settings.Get(s)
+	for role := range strings.SplitSeq(settings.Values[watchlist.SettingTwoFactors].Value, ", ") {
+		if role != "" {
+			roles = append(roles, watchlist.Role(role))
+		}
+	}
 	for _, demand := range demands {
 		roles = append(roles, demand.Roles...)
 	}

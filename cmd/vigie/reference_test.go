@@ -17,6 +17,7 @@ import (
 
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/cli/root"
+	"vigie/node/config"
 )
 
 var writeReference = flag.Bool("write-reference", false, "write docs/reference/commands.md anew")
@@ -104,7 +105,7 @@ func TestReferenceListsEveryCommandAndSetting(t *testing.T) {
 	writeCommand(&page, program, doctor)
 
 	page.WriteString("\n## Settings\n\n`vigie config example` prints these as a file.\n\n| setting | value | meaning |\n|---|---|---|\n")
-	example, err := os.ReadFile("../../node/config/example.yaml")
+	example, err := config.Example(nil)
 	if err != nil {
 		t.Fatal(err)
 	}

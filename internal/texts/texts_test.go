@@ -89,6 +89,8 @@ func (s *sources) isUsed(r row) bool {
 		return true
 	case r.key == "weak name": // The command line puts it together from a name's kind.
 		return true
+	case group == "settings": // A setting has a label and a help, and its section a heading.
+		return s.quoted[strings.TrimSuffix(code, ".help")] || strings.Contains(s.prose.String(), "\n"+code+".")
 	case r.key == r.English:
 		// A node may put its sentence together from parts, so the longest run of plain words must do.
 		parts := regexp.MustCompile(verbs.String()+`|[:;,.] |\.$`).Split(r.key, -1)

@@ -117,7 +117,7 @@ func (s *Sessions) checkKeyMaker(who *Identity) error {
 	if err != nil || person.Provider == "" {
 		return err
 	}
-	trust := max(s.SignIn.Trust, SessionLife).Milliseconds()
+	trust := max(s.Settings().SignIn.Provider.Trust.Std(), SessionLife).Milliseconds()
 	endsAt, now := person.ProvedAt+trust, s.now().UnixMilli()
 	switch {
 	case now-s.consensus.Stamp().AgeMillis >= endsAt:

@@ -18,6 +18,7 @@ import (
 	"github.com/google/uuid"
 	"golang.org/x/oauth2"
 
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 
@@ -41,31 +42,11 @@ var (
 	ErrUnmapped = errors.New("the identity provider's claims give no role here")
 )
 
-// ProviderConfig describes an identity provider (OpenID Connect Core 1.0), with what its
-// claims mean here. What is not mapped is refused.
-type ProviderConfig struct {
-	Issuer, ClientID, ClientSecret string
-	// Redirect is where the provider sends people back to.
-	Redirect string
-	Scopes   []string
-	// CA are the authorities that may vouch for the provider; nil: the system's.
-	CA *x509.CertPool
-	// Login, Role, Post and Authority name claims, with dots for those within others; Post
-	// and Authority may be "".
-	Login, Role, Post, Authority string
-	// Roles and Authorities say what values of these claims mean here. Of several roles the
-	// one that may most counts.
-	Roles       map[string]watchlist.Role
-	Authorities map[string]string
-	// TwoFactorACR lists the values of the claim acr by which the provider says that it asked for two factors.
-	TwoFactorACR []string
-}
-
 // Provider signs people in by an identity provider, with the authorization code flow and
 // PKCE (RFC 7636). It asks the provider when it is needed and not before, so that a node
 // starts without it. Safe for concurrent use.
 type Provider struct {
-	cfg     ProviderConfig
+	cfg     config.Provider
 	client  *http.Client
 	tickets *Tickets
 	now     func() time.Time
@@ -75,10 +56,11 @@ type Provider struct {
 }
 
 // NewProvider prepares the use of a provider.
-func NewProvider(cfg ProviderConfig, tickets *Tickets, now func() time.Time) *Provider {
+func NewProvider(cfg config.Provider, tickets *Tickets, now func() time.Time) *Provider {
 	t := http.DefaultTransport.(*http.Transport).Clone()
-	if cfg.CA != nil {
-		t.TLSClientConfig.RootCAs = cfg.CA
+	if cfg.CA != "" {
+		t.TLSClientConfig.RootCAs = x509.NewCertPool()
+		t.TLSClientConfig.RootCAs.AppendCertsFromPEM([]byte(cfg.CA))
 	}
 	return &Provider{cfg: cfg, client: &http.Client{Timeout: providerPatience, Transport: t}, tickets: tickets, now: now}
 }
@@ -101,8 +83,14 @@ func (p *Provider) discover(ctx context.Context) (context.Context, *oidc.Provide
 }
 
 func (p *Provider) oauth(known *oidc.Provider) *oauth2.Config {
-	return &oauth2.Config{ClientID: p.cfg.ClientID, ClientSecret: p.cfg.ClientSecret, Endpoint: known.Endpoint(), RedirectURL: p.cfg.Redirect, Scopes: p.cfg.Scopes}
+	return &oauth2.Config{
+		ClientID: p.cfg.ClientID, ClientSecret: string(p.cfg.ClientSecret), Endpoint: known.Endpoint(), RedirectURL: p.nameReturn(),
+		Scopes: append([]string{"openid"}, p.cfg.Scopes...),
+	}
 }
+
+// nameReturn returns the address to which the provider sends people back.
+func (p *Provider) nameReturn() string { return p.cfg.Console + "/v1/sessions/provider/return" }
 
 // Begin gives the address of the provider's page to send a person to, and the ticket that
 // their browser keeps meanwhile. The provider asks for their password also when it knows
@@ -227,7 +215,7 @@ func (p *Provider) account(subject string, claims map[string]any) (watchlist.Use
 	}
 	held := map[watchlist.Role]bool{}
 	for _, v := range values(claims, p.cfg.Role) {
-		held[p.cfg.Roles[v]] = true
+		held[watchlist.Role(p.cfg.Roles[v])] = true
 	}
 	for _, r := range rank {
 		if held[r] && u.Role == "" {

@@ -7,6 +7,7 @@ import (
 
 	"vigie/internal/testkit"
 	"vigie/node/account/authtest"
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 
@@ -15,10 +16,10 @@ func TestProviderClaims(t *testing.T) {
 	remote, err := authtest.NewProvider()
 	testkit.Must(t, err)
 	defer remote.Close()
-	p := NewProvider(ProviderConfig{
-		Issuer: remote.URL, ClientID: authtest.ClientID, Redirect: remote.URL + "/return",
+	p := NewProvider(config.Provider{
+		Issuer: remote.URL, ClientID: authtest.ClientID, Console: remote.URL,
 		Login: "https://id.example/login", Role: "resource_access.vigie.example.roles",
-		Roles: map[string]watchlist.Role{"agent": watchlist.RoleOfficer},
+		Roles: map[string]string{"agent": "officer"},
 	}, NewTickets(func() ([][]byte, error) { return [][]byte{make([]byte, 32)}, nil }), time.Now)
 	for asked, want := range map[any]error{time.Now().Unix(): nil, nil: ErrProviderRefused, "now": ErrProviderRefused} {
 		remote.Be(map[string]any{

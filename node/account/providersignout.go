@@ -40,7 +40,7 @@ func (p *Provider) SignOutAddress(ctx context.Context, idToken string) (string, 
 	query := page.Query()
 	query.Set("client_id", p.cfg.ClientID)
 	// Every provider knows this address already, from the sign-in.
-	query.Set("post_logout_redirect_uri", p.cfg.Redirect)
+	query.Set("post_logout_redirect_uri", p.nameReturn())
 	query.Set("state", SignedOutState)
 	if idToken != "" {
 		query.Set("id_token_hint", idToken)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/cluster"
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 
@@ -29,21 +30,23 @@ type link struct {
 // Sessions decides at one node whether sessions and keys still hold. It is safe for concurrent use.
 type Sessions struct {
 	*link
-	SignIn        SignIn
+	Settings      func() *config.Settings
 	Authenticator *Authenticator
 	Activity      *Activity
 	Handover      *Handover
 }
 
 // NewSessions returns the Sessions of a node. The caller runs their Handover.
-func NewSessions(in SignIn, accounts *Directory, consensus cluster.Consensus, now func() time.Time, log *slog.Logger) *Sessions {
+func NewSessions(
+	settings func() *config.Settings, accounts *Directory, consensus cluster.Consensus, now func() time.Time, log *slog.Logger,
+) *Sessions {
 	node := &link{accounts: accounts, consensus: consensus, now: now, log: log}
 	authenticator := &Authenticator{
 		Accounts: accounts, Wait: consensus.WaitIndex, Patience: readTimeout,
 		Applied: func() uint64 { return consensus.Stamp().AppliedIndex },
 	}
 	return &Sessions{
-		link: node, SignIn: in, Authenticator: authenticator, Activity: &Activity{link: node},
+		link: node, Settings: settings, Authenticator: authenticator, Activity: &Activity{link: node},
 		Handover: &Handover{link: node, Authenticator: authenticator, kept: make(chan struct{}, 1)},
 	}
 }
@@ -55,7 +58,8 @@ func (s *Sessions) NeedsTwoFactors(role watchlist.Role) bool {
 	if err != nil || slices.Contains(ofMembers, role) {
 		return true
 	}
-	return s.SignIn.Domain != "" && (slices.Contains(s.SignIn.Both, role) || slices.Contains(ofHome, role))
+	in := &s.Settings().SignIn
+	return in.HasPasskeys() && (slices.Contains(in.Both, string(role)) || slices.Contains(ofHome, role))
 }
 
 // NeedsPasskey reports whether an account must add a passkey before anything else.
@@ -102,7 +106,7 @@ func (s *Sessions) readFactors(who *Identity) (passkeys []watchlist.Passkey, isO
 // AllowsOffline reports whether a role may sign in although the node is cut off. Beyond the limit only the staff of a crossing may, so
 // that none closes; they can't browse the list then.
 func (s *Sessions) AllowsOffline(role watchlist.Role) bool {
-	limit := s.SignIn.Offline
+	limit := s.Settings().SignIn.Offline.Std()
 	worksAtCrossing := role == watchlist.RoleOfficer || role == watchlist.RoleSupervisor
 	return limit > 0 && (worksAtCrossing || s.consensus.Stamp().AgeMillis <= limit.Milliseconds())
 }

@@ -25,6 +25,7 @@ const (
 // other requests are refused as on any node. Buffering begins only once the setting itself is recorded in the log.
 type Buffer struct {
 	Appender
+	isOn    func() bool
 	setting watchlist.AuditEvent
 	now     func() time.Time
 	log     *slog.Logger
@@ -35,20 +36,20 @@ type Buffer struct {
 	events  []watchlist.AuditEvent // guarded by mu
 }
 
-// NewBuffer returns a buffer before an audit log. Keep Run going.
+// NewBuffer returns a buffer before an audit log. isOn reads the setting. Keep Run going.
 func NewBuffer(
-	to Appender, node watchlist.NodeID, now func() time.Time, log *slog.Logger, waiting prometheus.Gauge,
+	to Appender, isOn func() bool, node watchlist.NodeID, now func() time.Time, log *slog.Logger, waiting prometheus.Gauge,
 ) *Buffer {
 	return &Buffer{
-		Appender: to, now: now, log: log, waiting: waiting,
+		Appender: to, isOn: isOn, now: now, log: log, waiting: waiting,
 		setting: watchlist.AuditEvent{
 			Kind: watchlist.AuditPolicy, Operation: "unrecorded", Principal: string(node), Role: watchlist.RoleNode, Outcome: "ok",
-			Reason: "match.unrecorded in the node's configuration",
+			Reason: "the setting match.unrecorded",
 		},
 	}
 }
 
-// NewUnrecordedGauge returns the metric of buffered searches. Nodes that don't buffer export it too.
+// NewUnrecordedGauge returns the metric of buffered searches.
 func NewUnrecordedGauge() prometheus.Gauge {
 	return prometheus.NewGauge(prometheus.GaugeOpts{
 		Name: "vigie_searches_unrecorded", Help: "Searches that were answered and are not in the audit log yet.",
@@ -63,7 +64,7 @@ func (u *Buffer) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, e
 	}
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	if !u.enabled || len(u.events) == maxUnrecorded {
+	if !u.enabled || !u.isOn() || len(u.events) == maxUnrecorded {
 		return seq, err
 	}
 	ev.Changes = append(ev.Changes, "searched_at="+u.now().UTC().Format(time.RFC3339))
@@ -93,12 +94,14 @@ func (u *Buffer) Run(ctx context.Context) {
 func (u *Buffer) flush() int {
 	for {
 		u.mu.Lock()
-		next, enabled, left := u.setting, u.enabled, len(u.events)
-		if enabled && left > 0 {
+		isOn, left := u.isOn(), len(u.events)
+		u.enabled = u.enabled && isOn
+		next, isSettingDue := u.setting, isOn && !u.enabled
+		if left > 0 {
 			next = u.events[0]
 		}
 		u.mu.Unlock()
-		if enabled && left == 0 {
+		if left == 0 && !isSettingDue {
 			return 0
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), appendTimeout)
@@ -108,7 +111,7 @@ func (u *Buffer) flush() int {
 			return left
 		}
 		u.mu.Lock()
-		if !enabled {
+		if left == 0 {
 			u.enabled = true
 		} else {
 			u.events = u.events[1:]

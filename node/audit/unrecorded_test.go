@@ -31,7 +31,7 @@ func (f *fullLog) Append(_ context.Context, ev watchlist.AuditEvent) (uint64, er
 func TestL2SearchesAreRecordedLater(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		to := &fullLog{full: true}
-		u := NewBuffer(to, "node", time.Now, slog.New(slog.DiscardHandler), NewUnrecordedGauge())
+		u := NewBuffer(to, func() bool { return true }, "node", time.Now, slog.New(slog.DiscardHandler), NewUnrecordedGauge())
 		ctx, cancel := context.WithCancel(t.Context())
 		done := make(chan struct{})
 		go func() { u.Run(ctx); close(done) }()

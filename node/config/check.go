@@ -3,6 +3,7 @@ package config
 import (
 	"net"
 	"net/netip"
+	"net/url"
 	"regexp"
 	"slices"
 	"strconv"
@@ -53,7 +54,7 @@ func (c *Config) check() []finding {
 	add(strings.TrimSpace(c.Origin.Authority) == "" || len(c.Origin.Authority) > 200, "origin.authority",
 		"name the authority that owns the entries, at most 200 bytes")
 	add(!slices.Contains([]string{"lan", "regional", "satellite"}, c.Link.Profile), "link.profile", "use lan, regional or satellite")
-	out = append(append(out, c.checkAddresses()...), c.SignIn.check()...)
+	out = slices.Concat(out, c.checkAddresses(), c.Settings.check())
 	if s := c.Faces.Second; s.On() {
 		add(c.Faces.Engine == "off", "faces.second.recipe", "a second encoder needs faces.engine on")
 		add(s.Dir == "", "faces.second.dir", "name the folder of the recipe's model file")
@@ -65,25 +66,30 @@ func (c *Config) check() []finding {
 	add(c.Faces.MaxQueue < 1 || c.Faces.MaxQueue > 10000, "faces.max_queue", "use 1 to 10000")
 	add(c.Faces.MaxBytes < 64<<10 || c.Faces.MaxBytes > 64<<20, "faces.max_bytes", "use 65536 (64 KiB) to 67108864 (64 MiB)")
 	add(c.Faces.MaxPixels < 1_000_000 || c.Faces.MaxPixels > 200_000_000, "faces.max_pixels", "use 1000000 to 200000000")
-	add(!(c.Match.TargetFPIR >= 1e-6 && c.Match.TargetFPIR <= 0.5), "match.target_fpir", "use 0.000001 to 0.5")
-	add(!(c.Match.TargetAskRate >= 0 && c.Match.TargetAskRate <= 0.5), "match.target_ask_rate", "use 0 to 0.5")
-	add(!(c.Match.BaseRate >= 1e-9 && c.Match.BaseRate <= 0.5), "match.base_rate", "use 0.000000001 to 0.5")
-	add(!(c.Match.Travellers >= 1 && c.Match.Travellers <= 1e9), "match.travellers_per_day", "use 1 to 1000000000")
 	add(!slices.Contains([]string{"auto", "avx512vnni", "avx2", "neon", "portable"}, c.Match.Kernel), "match.kernel",
 		"use auto, avx512vnni, avx2, neon or portable")
 	add(c.Match.MaxWaiting < 1 || c.Match.MaxWaiting > 10_000, "match.max_waiting", "use 1 to 10000")
 	add(c.Match.History < 1 || c.Match.History > 100_000_000, "match.history", "use 1 to 100000000")
-	add(c.Retention.Ended != 0 && c.Retention.Ended.Std() < time.Hour, "retention.ended", "use 1h or more, or 0s to keep everything")
-	add(c.Retention.Traces.Std() < time.Hour, "retention.traces", "use 1h or more")
-	add(c.Retention.Audit.Std() < 4392*time.Hour, "retention.audit", "use 4392h (six months) or more")
-	add(c.Watch.Entries < 0, "watch.entries_per_day", "use a number of entries, or 0 for no limit")
-	add(c.Watch.Again < 0, "watch.same_entry_per_day", "use a number of searches, or 0 for no limit")
-	add(c.Watch.Guesses < 0, "watch.wrong_passwords_per_day", "use a number of passwords, or 0 for no limit")
-	add(c.Watch.Searches < 0, "watch.searches_per_day", "use a number of searches, or 0 for no limit")
-	add(c.Watch.StopAt < 0, "watch.stop_at", "use how many times beyond a limit, or 0 for never")
+	for key, value := range c.stated {
+		add(FindRow(key).IsSecret() && value != "", key, "no secret belongs in this file: give it to 'vigie settings set --file'")
+	}
 	add(!slices.Contains([]string{"debug", "info", "warn", "error"}, c.Log.Level), "log.level", "use debug, info, warn or error")
 	add(c.Log.Format != "json" && c.Log.Format != "text", "log.format", "use json or text")
 	return out
+}
+
+// checkOrigins checks the addresses of the console that the file lists. The domain may be the cluster's alone.
+func (c *Config) checkOrigins() []finding {
+	for _, origin := range c.SignIn.Origins {
+		within := SignIn{Domain: c.SignIn.Domain}
+		if u, err := url.Parse(origin); err == nil && within.Domain == "" {
+			within.Domain = u.Hostname()
+		}
+		if !within.holdsOrigin(origin) {
+			return []finding{{"sign_in.origins", "list addresses in the domain as browsers show them, such as https://vigie.example:8443"}}
+		}
+	}
+	return nil
 }
 
 func (c *Config) checkAddresses() []finding {

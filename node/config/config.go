@@ -21,15 +21,16 @@ type Config struct {
 	Listen    Listen    `yaml:"listen"`
 	Advertise Advertise `yaml:"advertise"`
 	API       API       `yaml:"api"`
-	SignIn    SignIn    `yaml:"sign_in"`
 	Link      Link      `yaml:"link"`
 	Faces     Faces     `yaml:"faces"`
-	Match     Match     `yaml:"match"`
-	Retention Retention `yaml:"retention"`
-	Watch     Watch     `yaml:"watch"`
 	Log       Log       `yaml:"log"`
+	// Settings sets up a new cluster. A running node goes by what Apply makes of it.
+	Settings `yaml:",inline"`
 
 	path string
+	// stated has the cluster's settings that the file names, by key, and origins the addresses of the console in any domain.
+	stated  map[string]string
+	origins []string
 }
 
 // Node says who this node is and where it keeps its data.
@@ -174,78 +175,6 @@ type Faces struct {
 	Second Second `yaml:"second"`
 }
 
-// Match sets the operating point, and how faces are searched.
-type Match struct {
-	// TargetFPIR is the share of searches for people who are not listed that
-	// may still show anybody, by all evidence together; default 0.01, 0.000001 to 0.5.
-	// Lower means fewer false leads and more missed persons. Above 0.01 it counts only as far
-	// as two administrators have decided: 'vigie search-rules'.
-	TargetFPIR float64 `yaml:"target_fpir"`
-	// TargetAskRate is the share of unlisted travellers who may be asked for a photo, their parents or their
-	// place of birth; default 0.1, 0 to 0.5. The rarest names are asked about first; at 0 none is.
-	TargetAskRate float64 `yaml:"target_ask_rate"`
-	// BaseRate is the assumed share of travellers who are listed, default
-	// 0.0001, 0.000000001 to 0.5. It moves the bands of all leads, not their
-	// order.
-	BaseRate float64 `yaml:"base_rate"`
-	// Travellers is the number of searches a day at all posts together that the
-	// entry-impact test assumes, default 1000, 1 to 1000000000.
-	Travellers float64 `yaml:"travellers_per_day"`
-	// Population is a file from 'vigie population build', relative to the configuration's folder, or "" (the default) for
-	// none. The entry impact test compares entries with these people. An unusable file does not stop the node; the test
-	// reports it.
-	Population string `yaml:"population"`
-	// Kernel is the code that scans the faces: auto (default) for the fastest
-	// that this CPU can run, else avx2 (also called avx512vnni), neon or portable. All give the
-	// same answers; one that the CPU can't run stops the start.
-	Kernel string `yaml:"kernel"`
-	// MaxWaiting is how many face searches may wait while all cores search,
-	// default 64, 1 to 10000; beyond it the answer is 503 with Retry-After.
-	MaxWaiting int `yaml:"max_waiting"`
-	// History is for how many raft indexes back an audit can replay a search,
-	// default 100000, 1 to 100000000. A withdrawn face stays in memory for so
-	// long, hidden from every match.
-	History int64 `yaml:"history"`
-	// Unrecorded lets this node answer searches for travellers while its audit log can't be written; default false. Such
-	// searches are recorded as soon as possible, unless the node dies first. The setting is recorded at each start, before
-	// it takes effect.
-	Unrecorded bool `yaml:"unrecorded"`
-}
-
-// Retention says how long ended records and audit events are kept. The leader applies its own values, so write the
-// same on all nodes.
-type Retention struct {
-	// Ended is how long after its end date or its withdrawal a record is erased on all
-	// nodes, default 720h (30 days); 0s keeps it for ever, else 1h or more.
-	Ended Duration `yaml:"ended"`
-	// Traces is how long an erased record may remain in a node's log, snapshots and gallery history; default 720h, at
-	// least 1h. Once its traces are gone, searches from before the erasure can't be replayed.
-	Traces Duration `yaml:"traces"`
-	// Audit is how long the events of a node's audit log are kept, default 43800h (five
-	// years, as long as hits); 4392h (six months) or more. Files go as a whole, so that
-	// some events stay a little longer. 'vigie audit verify' proves the rest.
-	Audit Duration `yaml:"audit"`
-}
-
-// Watch sets the limits at which the abuse detector opens an incident about an account and stops the account.
-type Watch struct {
-	// Entries is how many different entries an account may be shown within 24 hours at
-	// all members together, default 1000; 0 is no limit.
-	Entries int `yaml:"entries_per_day"`
-	// Searches is how often an account may search, default 5000; 0 is no limit. Border checks by a key or a manifest
-	// count only if they find something.
-	Searches int `yaml:"searches_per_day"`
-	// Again is how many of an account's searches may show the same entry, default 100; 0 is no limit. Reconstructing a
-	// listed person's face takes more searches than that.
-	Again int `yaml:"same_entry_per_day"`
-	// Guesses is how many wrong passwords may be given for one account, default
-	// 30; 0 is no limit.
-	Guesses int `yaml:"wrong_passwords_per_day"`
-	// StopAt is the multiple of these limits beyond which a person's browsing is stopped, default 3; 0 is never. Border
-	// checks and a supervisor's queue are counted separately and go on. Administrators and API keys only raise alerts.
-	StopAt int `yaml:"stop_at"`
-}
-
 // Log sets what goes to standard error. Names, document numbers, photos and
 // templates are never logged, at any level.
 type Log struct {
@@ -257,28 +186,24 @@ type Log struct {
 
 // Default returns the documented defaults. Origin is empty and must be filled in.
 func Default() Config {
-	return Config{
+	c := Config{
 		Node: Node{
 			Name: "vigie", Purpose: "border_check", DataDir: "/var/lib/vigie", StopGrace: Duration(20 * time.Second),
 			MaxClockJump: Duration(9600 * time.Hour),
 			MaxDowntime:  Duration(24 * time.Hour),
 		},
-		Listen: Listen{API: "127.0.0.1:8443", Cluster: "127.0.0.1:8444"},
-		API:    API{MetricsNeedKey: true},
-		SignIn: SignIn{
-			Offline:  Duration(72 * time.Hour),
-			Idle:     Duration(30 * time.Minute),
-			Provider: Provider{Login: "preferred_username", Role: "roles", Scopes: []string{"profile"}, Trust: Duration(168 * time.Hour)},
-		},
-		Link:  Link{Profile: "lan"},
-		Faces: Faces{Engine: "on", MaxQueue: 32, MaxBytes: 30 << 20, MaxPixels: 110_000_000, PostCopies: true},
-		Match: Match{
-			TargetFPIR: 0.01, TargetAskRate: 0.1, BaseRate: 0.0001, Travellers: 1000, Kernel: "auto", MaxWaiting: 64, History: 100_000,
-		},
-		Log:       Log{Level: "info", Format: "json"},
-		Retention: Retention{Ended: Duration(720 * time.Hour), Traces: Duration(720 * time.Hour), Audit: Duration(43_800 * time.Hour)},
-		Watch:     Watch{Entries: 1000, Searches: 5000, Again: 100, Guesses: 30, StopAt: 3},
+		Listen:   Listen{API: "127.0.0.1:8443", Cluster: "127.0.0.1:8444"},
+		API:      API{MetricsNeedKey: true},
+		Link:     Link{Profile: "lan"},
+		Faces:    Faces{Engine: "on", MaxQueue: 32, MaxBytes: 30 << 20, MaxPixels: 110_000_000, PostCopies: true},
+		Log:      Log{Level: "info", Format: "json"},
+		Settings: Settings{Match: Match{Kernel: "auto", MaxWaiting: 64, History: 100_000}},
+		stated:   map[string]string{},
 	}
+	for _, r := range Rows {
+		_ = r.Parse(&c.Settings, r.Default) // A test reads each default.
+	}
+	return c
 }
 
 // Path returns the absolute path of the file that Load read.
@@ -314,10 +239,9 @@ func (c *Config) resolve() {
 	if c.Advertise.Cluster == "" {
 		c.Advertise.Cluster = c.Listen.Cluster
 	}
-	c.SignIn.resolve(&c.Advertise)
 	c.SignIn.Provider.SecretFile, c.SignIn.Provider.CAFile = abs(c.SignIn.Provider.SecretFile), abs(c.SignIn.Provider.CAFile)
-	if p := &c.SignIn.Provider; p.Issuer != "" && p.Console == "" {
-		p.Console = "https://" + strings.TrimSuffix(c.Advertise.API, ":443") // Providers compare the address letter by letter.
+	if c.origins = c.SignIn.Origins; len(c.origins) == 0 {
+		c.origins = listOrigins(&c.Advertise)
 	}
 }
 

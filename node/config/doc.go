@@ -4,8 +4,10 @@
 // The file is strict YAML: one document and no unknown key. Load reports all problems at once, each as FILE:LINE with
 // what to do, so that one edit can fix the file.
 //
-// example.yaml, which `vigie config example` prints and `vigie init` writes, documents every key with its default and
-// the effect of changing it. A test keeps that file equal to Default.
+// example.yaml documents every key of a machine with its default and the effect of changing it. A test keeps that file equal to Default.
+//
+// The other keys are the cluster's Settings, which Rows describes. The file only sets them up: Config.Apply says what is in force, and
+// InForce.PlanChange checks a change.
 //
 // The code in owncert.go reads and checks the certificate that an organisation gives a node's API. Call ReadCertificate.
 //

@@ -4,6 +4,9 @@
 # line, so a typing mistake can't go unnoticed. Relative paths are relative to
 # this file's folder. What is written here is the default, except origin, which
 # has none. Restart the node after a change: systemctl restart vigie
+#
+# What all nodes must agree on is stored in the cluster: see 'vigie settings show'. In this
+# file, a key that is the cluster's only sets up a new cluster.
 
 node:
   # What operators call this node. Shown in status and metrics; may change.
@@ -86,62 +89,19 @@ api:
 
 # How people sign in. The same on all nodes.
 sign_in:
-  # For passkeys: the console's host name, or a domain that contains the host names of all
-  # nodes, such as vigie.example for dakar.vigie.example and rosso.vigie.example. An IP
-  # address does not work, and browsers must trust the certificate. If you change the
-  # domain, everybody needs new passkeys. Empty: no passkeys.
-  domain: ""
-  # The console's addresses, such as https://dakar.vigie.example:8443. Empty: this node's
-  # addresses under advertise that are in the domain. If all nodes share one name, list it.
+  # For passkeys: the console's addresses, such as https://dakar.vigie.example:8443. Empty: this
+  # node's addresses under advertise that are in the domain. If all nodes share one name, list it.
   origins: []
-  # Roles that need both a password and a passkey, such as [administrator]. They can sign in
-  # only at the console; scripts use API keys. A role that one node lists needs both on all
-  # nodes.
-  both: []
   # An identity provider (OpenID Connect) at which people may sign in too.
   provider:
-    # The provider's issuer URL, such as https://id.police.example/realms/vigie. Empty: no
-    # provider.
-    issuer: ""
-    # The provider's name on the sign-in page: « Se connecter avec … ».
-    name: ""
-    # This cluster's client id at the provider, and the file with its secret, if any.
-    client_id: ""
+    # Files with the client's secret, and with the authority of the provider's certificate (PEM).
+    # On this machine they count in the place of client_secret and ca. A new cluster takes them in.
     client_secret_file: ""
-    # The authority of the provider's certificate (PEM). Empty: the system's authorities.
     ca_file: ""
     # The console's address, to which people return after signing in. Register it at the
     # provider, followed by /v1/sessions/provider/return. Empty: this node's address under
     # advertise.
     console: ""
-    # Scopes to request in addition to openid.
-    scopes: [profile]
-    # The claims of the ID token that identify a person. Use dots for nested claims.
-    # Keycloak sends realm_access.roles only if its "realm roles" mapper has "Add to ID
-    # token" on. The post and authority claims are optional.
-    login_claim: preferred_username
-    role_claim: roles
-    post_claim: ""
-    authority_claim: ""
-    # Maps values of the role claim to roles, such as {vigie-officer: officer}. A person
-    # with several roles gets the most powerful role. A person with no role is refused.
-    roles: {}
-    # Maps values of the authority claim to services, such as {douanes: Douanes}. "" means
-    # the service that runs the cluster.
-    authorities: {}
-    # How long a person's passkeys, and the API keys that he made, work after his last sign-in
-    # at the provider.
-    trust: 168h
-    # The roles of 'both' need two factors at the provider too. List the values of the claim
-    # acr that mean two factors, unless the provider reports them in amr.
-    two_factor_acr: []
-  # A machine that is cut off does not know who was dismissed. Once its list is this old, nobody
-  # can browse or export it there. The desk and the second line go on. At a member of the cluster,
-  # only officers and supervisors can still sign in. 0s: nobody browses, or signs in at a member,
-  # as soon as the link is down.
-  offline: 72h
-  # How long a session may go unused. 0s: no limit. API keys never end for being idle.
-  idle: 30m
 
 link:
   # lan, regional or satellite: sets the heartbeats and timeouts between nodes. If the
@@ -194,19 +154,6 @@ faces:
     calibration: ""
 
 match:
-  # Share of searches for people who are NOT listed that may still raise a lead, from all
-  # evidence together. Lower: fewer false leads, more missed persons.
-  target_fpir: 0.01
-  # Share of unlisted people who may be asked for a photo, their parents' names or their
-  # place of birth, to tell them from a listed namesake: 0 to 0.5. The rarest names come
-  # first. Lower: more entries cannot raise a lead ('vigie status' counts them).
-  target_ask_rate: 0.1
-  # Assumed share of travellers who are listed. Moves the bands of all leads,
-  # not their order.
-  base_rate: 0.0001
-  # Searches a day at all posts together. `vigie entry impact` uses this number to estimate
-  # an entry's false leads a day.
-  travellers_per_day: 1000
   # File from `vigie population build`, with volunteers on whom new entries are tested.
   # `vigie entry impact` then counts false leads instead of estimating them. Empty: none.
   population: ""
@@ -219,39 +166,6 @@ match:
   # How many raft indexes `vigie audit replay` can go back. A withdrawn face stays in memory
   # for that long, but searches do not find it.
   history: 100000
-  # true: keep searching while this node's audit log cannot be written (a full or broken
-  # disk). The searches are recorded as soon as possible, and are lost if the node stops
-  # first. This choice is recorded too. First ask the person responsible for the data.
-  unrecorded: false
-
-# How long old data is kept. Use the same values on all nodes. The units are h, d (days) and y (years).
-retention:
-  # An entry or a reported document is erased on all nodes this long after its end or its last
-  # change, whichever is later, unless it has an open stop. 0s keeps it for ever.
-  ended: 720h
-  # How long logs, snapshots and the history of galleries may still contain an erased item.
-  # Once these traces are deleted, earlier searches cannot be replayed.
-  traces: 720h
-  # How long this node keeps audit events: five years here, six months (4392h) at least.
-  audit: 43800h
-
-watch:
-  # Limits for one account in 24 hours, at all members together: different entries seen,
-  # searches made, and searches that show the same entry. Going over a limit raises an alarm:
-  # see 'vigie incident list'.
-  # 0 means no limit. Searches by an API key or from a manifest count only if they find
-  # something, so an airport needs no higher limit.
-  entries_per_day: 1000
-  searches_per_day: 5000
-  same_entry_per_day: 100
-  # An account that goes this many times over a limit gets a browsing ban, until its count
-  # for the last 24 hours falls again. It can still make border checks and work on its
-  # queue. 0 means never. Administrators and API keys only raise the alarm, because a whole
-  # post may depend on them.
-  stop_at: 3
-  # More wrong passwords than this for one account in 24 hours raise an alarm too. The
-  # account is not locked.
-  wrong_passwords_per_day: 30
 
 log:
   # debug, info, warn or error. No level logs personal data.

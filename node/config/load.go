@@ -110,11 +110,30 @@ func Parse(path string, b []byte) (*Config, error) {
 	if err := yaml.Unmarshal(b, &root); err != nil {
 		return nil, decodeProblems(path, err)
 	}
+	c.noteStated(b)
 	c.resolve()
-	if found := c.check(); len(found) > 0 {
+	found := c.checkOrigins()
+	c.completeSignIn(&c.SignIn)
+	if found = append(found, c.check()...); len(found) > 0 {
 		return nil, locate(path, &root, found)
 	}
 	return &c, nil
+}
+
+// noteStated finds out which of the cluster's settings a file names. Parse has read that file without an error.
+func (c *Config) noteStated(file []byte) {
+	var tree map[string]any
+	_ = yaml.Unmarshal(file, &tree)
+	for _, r := range Rows {
+		var value any = tree
+		for key := range strings.SplitSeq(r.Key, ".") {
+			section, _ := value.(map[string]any)
+			value = section[key]
+		}
+		if value != nil {
+			c.stated[r.Key] = r.Format(&c.Settings)
+		}
+	}
 }
 
 var (
@@ -157,8 +176,8 @@ func keysOf(typeName string) []string {
 		t = reflect.TypeFor[Config]()
 	}
 	var keys []string
-	for i := range t.NumField() {
-		if k := t.Field(i).Tag.Get("yaml"); k != "" {
+	for _, f := range reflect.VisibleFields(t) {
+		if k := f.Tag.Get("yaml"); k != "" && !f.Anonymous {
 			keys = append(keys, k)
 		}
 	}

@@ -8,17 +8,17 @@ import (
 
 	"vigie/cluster"
 	"vigie/internal/metrics"
+	"vigie/node/config"
 	"vigie/node/feed/upstream"
 	"vigie/watchlist"
 )
 
 // Calendar confirms the node's date, and knows which certificates and keys end when. It needs no quorum.
 type Calendar struct {
-	Cluster  *cluster.Node
-	Rotation *Rotation
-	Upstream *upstream.Service
-	// ProviderEnd is when the configured authority of the identity provider ends, or zero.
-	ProviderEnd    time.Time
+	Cluster        *cluster.Node
+	Rotation       *Rotation
+	Upstream       *upstream.Service
+	Settings       func() *config.Settings
 	OwnCertificate *OwnCertificate
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"time"
 
 	"vigie/cluster/registry"
 	"vigie/watchlist"
@@ -13,13 +14,13 @@ import (
 )
 
 // ListDue returns what EraseEnded would erase now, and the number of all of this country's entries and reports.
-func (s *Retention) ListDue() (due command.Erase, total int, _ error) {
+func (s *Retention) ListDue(period time.Duration) (due command.Erase, total int, _ error) {
 	reg := s.Cluster.Registry()
 	now, err := reg.Clock()
 	if err != nil {
 		return due, 0, fmt.Errorf("reading the cluster's clock: %w", err)
 	}
-	due, total, err = listEnded(reg, now-s.Retention.Milliseconds())
+	due, total, err = listEnded(reg, now-period.Milliseconds())
 	if err != nil {
 		return due, 0, err
 	}

@@ -44,8 +44,9 @@ func (s *Retention) Run(ctx context.Context) {
 		looked = time.Now()
 		// The cluster's time may itself be the wrong one, so a doubt stops all that goes by a date.
 		isSure := s.Cluster.Stamp().Clock.IsZero()
-		if s.Cluster.Leads() && s.Retention > 0 && isSure {
-			erased, err := s.EraseEnded(ctx, replica.NodeActor, fmt.Sprintf("ended more than %s ago", s.Retention), false)
+		periods := s.readPeriods()
+		if ended := periods.Ended.Std(); s.Cluster.Leads() && ended > 0 && isSure {
+			erased, err := s.EraseEnded(ctx, ended, replica.NodeActor, fmt.Sprintf("ended more than %s ago", ended), false)
 			switch {
 			case errors.Is(err, ErrManyEnded):
 				s.Log.Error("records that are due to be erased are kept until an administrator has looked at them: 'vigie entry erase --ended'",
@@ -59,19 +60,20 @@ func (s *Retention) Run(ctx context.Context) {
 		if err := s.purge(ctx); err != nil && ctx.Err() == nil {
 			s.Log.Warn("traces of erased records could not be dropped; it is tried again", "error", err)
 		}
-		if !isSure {
+		kept := periods.Audit.Std()
+		if !isSure || kept == 0 {
 			continue
 		}
-		if err := errors.Join(s.dropAudit(ctx), s.dropAuditCopies()); err != nil && ctx.Err() == nil {
+		if err := errors.Join(s.dropAudit(ctx, kept), s.dropAuditCopies(kept)); err != nil && ctx.Err() == nil {
 			s.Log.Warn("old events of the audit log could not be dropped; it is tried again", "error", err)
 		}
 	}
 }
 
-// EraseEnded erases the entries and reports that ended Retention ago or earlier, and returns their number. Unless all
+// EraseEnded erases the entries and reports that ended a period ago or earlier, and returns their number. Unless all
 // is true, it fails with ErrManyEnded if they are a large part of the list.
-func (s *Retention) EraseEnded(ctx context.Context, actor, reason string, all bool) (erased int, err error) {
-	due, total, err := s.ListDue()
+func (s *Retention) EraseEnded(ctx context.Context, period time.Duration, actor, reason string, all bool) (erased int, err error) {
+	due, total, err := s.ListDue(period)
 	if err != nil {
 		return 0, err
 	}

@@ -5,7 +5,6 @@ import (
 	"crypto/x509"
 	"encoding/pem"
 	"errors"
-	"os"
 	"slices"
 	"time"
 
@@ -23,7 +22,7 @@ var expirySources = map[string]func(Calendar) ([]Expiry, error){
 	"country_certificate": Calendar.findCountryEnd,
 	"partner_certificate": Calendar.findPartnerEnds,
 	"api_key":             Calendar.findKeyEnds,
-	"provider_authority":  func(a Calendar) ([]Expiry, error) { return []Expiry{{At: a.ProviderEnd}}, nil },
+	"provider_authority":  Calendar.findProviderEnd,
 	"api_certificate": func(a Calendar) ([]Expiry, error) {
 		return []Expiry{{At: a.OwnCertificate.readEnd()}}, nil
 	},
@@ -105,15 +104,15 @@ func (a Calendar) findKeyEnds() (out []Expiry, _ error) {
 	return out, err
 }
 
-// ReadBundleEnd returns when the last certificate of a PEM file ends, or zero.
-func ReadBundleEnd(path string) (end time.Time) {
-	text, _ := os.ReadFile(path) // loadProvider reports a file that is needed and can't be read.
-	for block, rest := pem.Decode(text); block != nil; block, rest = pem.Decode(rest) {
+// findProviderEnd finds when the last of the identity provider's authorities ends.
+func (a Calendar) findProviderEnd() ([]Expiry, error) {
+	var end time.Time
+	for block, rest := pem.Decode([]byte(a.Settings().SignIn.Provider.CA)); block != nil; block, rest = pem.Decode(rest) {
 		if cert, err := x509.ParseCertificate(block.Bytes); err == nil && cert.NotAfter.After(end) {
 			end = cert.NotAfter
 		}
 	}
-	return end
+	return []Expiry{{At: end}}, nil
 }
 
 // Expiry is the end of a certificate or key.

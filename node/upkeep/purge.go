@@ -61,9 +61,11 @@ func (s *Retention) purge(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	last, err := s.lastErasure(s.Cluster.Now().Add(-s.Traces).UnixMilli())
-	if err != nil {
-		return err
+	var last uint64
+	if traces := s.readPeriods().Traces.Std(); traces > 0 {
+		if last, err = s.lastErasure(s.Cluster.Now().Add(-traces).UnixMilli()); err != nil {
+			return err
+		}
 	}
 	if removed {
 		last = max(last, s.emptiedBy())

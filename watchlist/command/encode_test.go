@@ -117,6 +117,9 @@ func samples() map[string]command.Envelope {
 		Entry: e.ID, Faces: []command.ReencodeFace{{ID: "f1", Photo: e.Faces[0].Photo, IfModel: "a", Values: []byte{1, 2, 3, 4}}},
 	}}}
 	bodies["session_touch"] = command.SessionTouch{TokenHash: "aa", At: 7}
+	bodies["settings_put"] = command.SettingsPut{
+		Values: map[string]watchlist.Setting{"retention.ended": {Value: "1y", Original: "30d"}}, FileOf: "n1",
+	}
 	bodies["two_factors_put"] = command.TwoFactorsPut{Node: "n1", Roles: []watchlist.Role{watchlist.RoleAdministrator}}
 	bodies["staff_report"] = command.StaffReport{Feed: "f", Heard: 5, Held: []watchlist.HeldAccount{{
 		Account: watchlist.PostAccount{ID: "u1", Staff: true, Renewed: true}, PasswordHash: "h", IssuedAt: 3, LastSignInAt: 4,

@@ -108,6 +108,7 @@ var kinds = map[Kind]declaration{
 	166: declare[HomeNotes](OldestLevel),
 	167: declare[SessionTouch](OldestLevel),
 	168: declare[TwoFactorsPut](OldestLevel),
+	169: declare[SettingsPut](SettingsLevel),
 	180: declare[StaffReport](OldestLevel),
 	181: declare[HomeStaff](OldestLevel),
 	190: declare[PartnerDecide](OldestLevel),

@@ -149,4 +149,6 @@ const (
 	FactsLevel uint16 = 15
 	// DescriptionLevel is the feature level from which entries have a watchlist.Description.
 	DescriptionLevel uint16 = 15
+	// SettingsLevel is the feature level from which the cluster stores its settings, and edge posts follow them.
+	SettingsLevel uint16 = 15
 )

@@ -9,6 +9,7 @@ type SessionTouch struct {
 }
 
 // TwoFactorsPut records the roles of which a member's configuration demands two factors. All members then demand them.
+// Only release 1.5.0 and earlier ones write it.
 type TwoFactorsPut struct {
 	Node  watchlist.NodeID `cbor:"1,keyasint"`
 	Roles []watchlist.Role `cbor:"2,keyasint,omitempty"`

@@ -30,6 +30,8 @@ func minLevel(b Body) uint16 {
 		isNew = v.Details.Call != "" || v.OwnersWord != ""
 	case Adjudicate:
 		isNew = slices.ContainsFunc(v.Findings, func(f watchlist.Finding) bool { return f.NeedsFacts() })
+	case HomePut:
+		isNew = len(v.Home.Settings) > 0
 	case APIKeyPut:
 		isNew = v.Key.Unconfirmed
 	case EntryPut:

@@ -64,7 +64,7 @@ func (b *Budget) CheckRequest(ec echo.Context, c *request.Call) error {
 func (b *Budget) isOfflineTooLong() bool {
 	stamp := b.Receipts.Node.Consensus.Stamp()
 	hasNoList := stamp.Entries == 0 && stamp.AgeMillis > unknownAge.Milliseconds() // A post that is new, or was removed.
-	return !stamp.Connected && !hasNoList && stamp.AgeMillis > b.Node.Sessions.SignIn.Offline.Milliseconds()
+	return !stamp.Connected && !hasNoList && stamp.AgeMillis > b.Node.Settings().SignIn.Offline.Std().Milliseconds()
 }
 
 // opensList reports whether an operation that discloses something may show the list. That holds for all but those which are known to

@@ -23,24 +23,25 @@ import (
 func (h *Handler) CreatePasskeyChallenge(
 	ctx context.Context, _ gen.CreatePasskeyChallengeRequestObject,
 ) (gen.CreatePasskeyChallengeResponseObject, error) {
-	if h.passkeys == nil {
+	passkeys := h.readWays().passkeys
+	if passkeys == nil {
 		return nil, request.Fail("passkeys_off")
 	}
 	if ok, wait := h.addrLimit.Allow(request.CallOf(ctx).IP, h.Now()); !ok {
 		return nil, &request.Error{Code: "too_many_attempts", Retry: wait}
 	}
-	ticket, challenge, err := h.passkeys.Challenge()
+	ticket, challenge, err := passkeys.Challenge()
 	if err != nil {
 		return nil, err
 	}
-	return gen.CreatePasskeyChallenge200JSONResponse{Ticket: ticket, Challenge: challenge, Domain: h.passkeys.Domain()}, nil
+	return gen.CreatePasskeyChallenge200JSONResponse{Ticket: ticket, Challenge: challenge, Domain: passkeys.Domain()}, nil
 }
 
 // CreatePasskeySession signs a person in by their passkey.
 func (h *Handler) CreatePasskeySession(
 	ctx context.Context, req gen.CreatePasskeySessionRequestObject,
 ) (gen.CreatePasskeySessionResponseObject, error) {
-	if h.passkeys == nil {
+	if h.readWays().passkeys == nil {
 		return nil, request.Fail("passkeys_off")
 	}
 	if err := h.countAttempt(ctx, ""); err != nil {
@@ -75,7 +76,7 @@ func (h *Handler) signInByPasskey(ctx context.Context, proof *client.PasskeyProo
 	if err != nil {
 		return client.Session{}, err
 	}
-	if now.Provider != "" && h.Now().UnixMilli()-now.ProvedAt > h.Node.Sessions.SignIn.Trust.Milliseconds() {
+	if now.Provider != "" && h.Now().UnixMilli()-now.ProvedAt > h.Node.Settings().SignIn.Provider.Trust.Std().Milliseconds() {
 		return client.Session{}, request.Fail("provider_due")
 	}
 	if now.Provider == "" && h.Node.Sessions.NeedsTwoFactors(now.Role) {
@@ -90,7 +91,11 @@ func (h *Handler) checkPasskey(ctx context.Context, in *account.PasskeyProof) (a
 	if err != nil {
 		return account.Proved{}, err
 	}
-	got, err := h.passkeys.Check(in, list)
+	passkeys := h.readWays().passkeys
+	if passkeys == nil {
+		return account.Proved{}, request.Fail("passkeys_off")
+	}
+	got, err := passkeys.Check(in, list)
 	if errors.Is(err, account.ErrPasskey) {
 		h.logRefusedPasskey(ctx)
 		return got, request.Fail("invalid_credentials")
@@ -152,7 +157,8 @@ func (h *Handler) BeginMyPasskey(ctx context.Context, req gen.BeginMyPasskeyRequ
 	if c.Caller.Machine {
 		return nil, request.Fail("people_only")
 	}
-	if h.passkeys == nil {
+	passkeys := h.readWays().passkeys
+	if passkeys == nil {
 		return nil, request.Fail("passkeys_off")
 	}
 	u, err := h.confirmByPassword(ctx, req.Body.Password)
@@ -163,7 +169,7 @@ func (h *Handler) BeginMyPasskey(ctx context.Context, req gen.BeginMyPasskeyRequ
 	if err != nil {
 		return nil, err
 	}
-	o, err := h.passkeys.Begin(&u, list)
+	o, err := passkeys.Begin(&u, list)
 	if err != nil {
 		return nil, err
 	}
@@ -173,7 +179,7 @@ func (h *Handler) BeginMyPasskey(ctx context.Context, req gen.BeginMyPasskeyRequ
 	}
 	handle := account.UserHandle(u.ID, post)
 	return gen.BeginMyPasskey200JSONResponse{
-		Ticket: o.Ticket, Challenge: o.Challenge, Domain: h.passkeys.Domain(), User: base64.RawURLEncoding.EncodeToString(handle),
+		Ticket: o.Ticket, Challenge: o.Challenge, Domain: passkeys.Domain(), User: base64.RawURLEncoding.EncodeToString(handle),
 		Login: u.Login, Post: post, Algorithms: o.Algorithms, Known: o.Known,
 	}, nil
 }
@@ -184,7 +190,8 @@ func (h *Handler) AddMyPasskey(ctx context.Context, req gen.AddMyPasskeyRequestO
 	if c.Caller.Machine {
 		return nil, request.Fail("people_only")
 	}
-	if h.passkeys == nil {
+	passkeys := h.readWays().passkeys
+	if passkeys == nil {
 		return nil, request.Fail("passkeys_off")
 	}
 	in := account.PasskeyAnswer{Ticket: req.Body.Ticket, Transports: req.Body.Transports}
@@ -195,7 +202,7 @@ func (h *Handler) AddMyPasskey(ctx context.Context, req gen.AddMyPasskeyRequestO
 	}); err != nil {
 		return nil, err
 	}
-	k, err := h.passkeys.Finish(&in, watchlist.UserID(c.Caller.ID))
+	k, err := passkeys.Finish(&in, watchlist.UserID(c.Caller.ID))
 	if errors.Is(err, account.ErrPasskey) {
 		h.logRefusedPasskey(ctx)
 		return nil, request.FailField("invalid", "/attestation", "refused", "the answer does not fit the challenge; begin again")

@@ -25,13 +25,14 @@ func (h *Handler) StartProviderSession(
 	ctx context.Context, _ gen.StartProviderSessionRequestObject,
 ) (gen.StartProviderSessionResponseObject, error) {
 	c := request.CallOf(ctx)
-	if h.provider == nil {
+	provider := h.readWays().provider
+	if provider == nil {
 		return nil, request.Fail("provider_off")
 	}
 	if err := h.countAttempt(ctx, ""); err != nil {
 		return nil, err
 	}
-	address, ticket, err := h.provider.Begin(ctx)
+	address, ticket, err := provider.Begin(ctx)
 	if err != nil {
 		c.Headers["Location"] = "/?provider=" + h.logProviderFault(ctx, err)
 		return gen.StartProviderSession303Response{}, nil
@@ -67,7 +68,7 @@ func (h *Handler) FinishProviderSession(
 	ctx context.Context, req gen.FinishProviderSessionRequestObject,
 ) (gen.FinishProviderSessionResponseObject, error) {
 	c := request.CallOf(ctx)
-	if h.provider == nil {
+	if h.readWays().provider == nil {
 		return nil, request.Fail("provider_off")
 	}
 	if req.Params.State == account.SignedOutState {
@@ -97,7 +98,11 @@ func (h *Handler) signInByProvider(ctx context.Context, p client.FinishProviderS
 	if p.Code == "" || p.Error != "" { // the person gave up, or the provider refused them
 		return fmt.Errorf("%w: it says %s: %s", account.ErrProviderRefused, cmp.Or(p.Error, "nothing"), p.ErrorDescription)
 	}
-	person, err := h.provider.Identify(ctx, p.VigieProvider, p.State, p.Code)
+	provider := h.readWays().provider
+	if provider == nil {
+		return request.Fail("provider_off")
+	}
+	person, err := provider.Identify(ctx, p.VigieProvider, p.State, p.Code)
 	if err != nil {
 		return err
 	}

@@ -40,10 +40,11 @@ func (h *Handler) rememberProviderSignIn(c *request.Call, idToken string) {
 func (h *Handler) leadToProviderSignOut(ctx context.Context) {
 	c := request.CallOf(ctx)
 	cookie, err := c.ReadCookie(signOutCookie)
-	if err != nil || h.provider == nil {
+	provider := h.readWays().provider
+	if err != nil || provider == nil {
 		return
 	}
-	address, err := h.provider.SignOutAddress(ctx, strings.TrimPrefix(cookie.Value, noIDToken))
+	address, err := provider.SignOutAddress(ctx, strings.TrimPrefix(cookie.Value, noIDToken))
 	if err != nil {
 		h.logProviderFault(ctx, err)
 		c.Headers["X-Vigie-Next"] = "/?provider=still_in"
@@ -62,7 +63,8 @@ func (h *Handler) EndProviderSessions(
 	ctx context.Context, req gen.EndProviderSessionsRequestObject,
 ) (gen.EndProviderSessionsResponseObject, error) {
 	c := request.CallOf(ctx)
-	if h.provider == nil {
+	provider := h.readWays().provider
+	if provider == nil {
 		return nil, request.Fail("provider_off")
 	}
 	kind := c.Event.Kind
@@ -73,7 +75,7 @@ func (h *Handler) EndProviderSessions(
 	if h.forgedLimit.Spent(c.IP, h.Now()) {
 		return nil, &request.Error{Code: "too_many_attempts", Retry: request.DeniedEvery}
 	}
-	logout, err := h.provider.ReadLogout(ctx, req.Body.LogoutToken)
+	logout, err := provider.ReadLogout(ctx, req.Body.LogoutToken)
 	if err == nil && logout.User == "" && logout.SignIn == "" {
 		err = fmt.Errorf("%w: it names no person", account.ErrProviderRefused)
 	}

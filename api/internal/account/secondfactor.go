@@ -23,8 +23,8 @@ func (h *Handler) checkSecondFactor(ctx context.Context, u *signedInUser, proof 
 	if !h.Node.Sessions.NeedsTwoFactors(u.Role) {
 		return nil
 	}
-	if h.passkeys == nil {
-		const detail = "This role needs a passkey, and this node has no sign_in.domain. Set it, or sign in at another node."
+	if h.readWays().passkeys == nil {
+		const detail = "This role needs a passkey, and no address of this node lies in sign_in.domain. Sign in at another node."
 		return &request.Error{Code: "passkey_due", Detail: detail, Advice: wire.AdviceOut(texts.Get("access.second_factor_elsewhere"))}
 	}
 	if proof.Ticket == "" {

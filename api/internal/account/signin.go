@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/semaphore"
@@ -42,11 +43,10 @@ type Handler struct {
 	signInPlaces   knownPlaces
 	usedChallenges account.Once
 	changing       *semaphore.Weighted // held while an account is changed
-	passkeys       *account.Passkeys   // nil unless configured
-	provider       *account.Provider   // nil unless configured
+	ways           atomic.Pointer[ways]
 }
 
-// New returns a handler for the configured ways of signing in.
+// New returns a handler.
 func New(c Config) (h *Handler, err error) {
 	h = &Handler{
 		Config: c, changing: semaphore.NewWeighted(1), forgedLimit: request.NewFailureLimiter(),
@@ -60,21 +60,15 @@ func New(c Config) (h *Handler, err error) {
 	if h.unlockHasher, err = account.NewHasher(account.PasswordCost(), 1); err != nil {
 		return nil, err
 	}
-	in, tickets := c.Node.Sessions.SignIn, account.NewTickets(c.Node.DeriveReceiptKeys)
-	if in.Provider != nil {
-		h.provider = account.NewProvider(*in.Provider, tickets, c.Now)
-	}
-	if in.Domain != "" {
-		h.passkeys, err = account.NewPasskeys(in.Domain, in.Name, in.Origins, tickets, c.Now)
-	}
-	return h, err
+	return h, nil
 }
 
 // GetSignIn returns the ways of signing in that the sign-in page offers.
 func (h *Handler) GetSignIn(context.Context, gen.GetSignInRequestObject) (gen.GetSignInResponseObject, error) {
-	out := gen.GetSignIn200JSONResponse{Passkeys: h.passkeys != nil}
-	if h.provider != nil {
-		out.Provider = h.Node.Sessions.SignIn.ProviderName
+	now := h.readWays()
+	out := gen.GetSignIn200JSONResponse{Passkeys: now.passkeys != nil}
+	if now.provider != nil {
+		out.Provider = now.settings.SignIn.Provider.Name
 	}
 	return out, nil
 }
@@ -112,7 +106,7 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (client.Ses
 	session := watchlist.Session{TokenHash: token.Hash(), User: u.ID, CreatedAt: now.UnixMilli(), ExpiresAt: ends.UnixMilli()}
 	session.Node, session.ProviderSignIn = h.Node.Cluster.ID(), u.nameProviderSignIn()
 	session.Terms = watchlist.SessionTerms{
-		IdleLimit: h.Node.Sessions.SignIn.Idle.Milliseconds(), ActiveAt: session.CreatedAt,
+		IdleLimit: h.Node.Settings().SignIn.Idle.Std().Milliseconds(), ActiveAt: session.CreatedAt,
 		IsScreen: c.IsBackground || u.provider, HasOneFactor: !u.hasTwoFactors(),
 	}
 	c.Event.Changes = append(c.Event.Changes, u.describeMethods()...)
@@ -244,7 +238,7 @@ func (h *Handler) ConfirmPresence(ctx context.Context, req gen.ConfirmPresenceRe
 }
 
 func (h *Handler) confirmByPasskey(ctx context.Context, proof *client.PasskeyProof) error {
-	if h.passkeys == nil {
+	if h.readWays().passkeys == nil {
 		return request.Fail("passkeys_off")
 	}
 	if err := h.countAttempt(ctx, ""); err != nil {

@@ -1,8 +1,6 @@
 package account
 
 import (
-	"slices"
-
 	"vigie/api/client"
 	"vigie/api/internal/wire"
 	"vigie/internal/texts"
@@ -20,13 +18,12 @@ func (h *Handler) ListAccessWarnings(reader watchlist.Principal) (warnings []cli
 	if err != nil {
 		return nil, err
 	}
+	passkeys := h.readWays().passkeys
 	switch {
-	case h.passkeys == nil && len(ofMembers) > 0:
+	case passkeys == nil && len(ofMembers) > 0:
 		warn(texts.Get("access.node_lacks_passkeys", ofMembers))
-	case h.passkeys == nil && len(ofHome) > 0:
+	case passkeys == nil && len(ofHome) > 0:
 		warn(texts.Get("access.post_lacks_passkeys", ofHome))
-	case slices.ContainsFunc(ofMembers, func(r watchlist.Role) bool { return !slices.Contains(h.Node.Sessions.SignIn.Both, r) }):
-		warn(texts.Get("access.node_lacks_rule", ofMembers))
 	}
 	makers, err := h.Node.Sessions.ReadKeyMakers()
 	if err != nil {

@@ -164,15 +164,16 @@ func (h *Editor) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestOb
 		return nil, request.FailField("invalid", "/records", "conflict", "give records, or ended, and not both")
 	}
 	if in.Ended {
-		if h.Node.Retention.Retention == 0 {
+		period := h.Node.Settings().Retention.Ended.Std()
+		if period == 0 {
 			// Nothing ended long ago where all is kept; taken as a time, 0 would be everything.
 			return nil, request.FailField("invalid", "/ended", "conflict",
-				"this node keeps what has ended for ever (retention.ended: 0s): name the items")
+				"this cluster keeps what has ended for ever (retention.ended: 0s): name the items")
 		}
 		if doubt := h.Node.Consensus.Stamp().Clock; !doubt.IsZero() {
 			return nil, &request.Error{Code: "clock_in_doubt", Advice: wire.AdviceOut(doubt.Remedy())}
 		}
-		n, err := h.Node.Retention.EraseEnded(ctx, c.Caller.ID, in.Reason, true)
+		n, err := h.Node.Retention.EraseEnded(ctx, period, c.Caller.ID, in.Reason, true)
 		return gen.EraseRecords200JSONResponse{Erased: n, Refused: []client.ErasureRefusal{}}, err
 	}
 	body := command.Erase{Reason: in.Reason}

@@ -227,7 +227,7 @@ func (h *PolicyHandler) GetSearchRules(context.Context, gen.GetSearchRulesReques
 	now := watchlist.RulesInForce(changes)
 	out := gen.GetSearchRules200JSONResponse{
 		TargetFpir: now.TargetFPIR, MinorsFpir: now.MinorsFPIR, FloorFpir: watchlist.FloorTargetFPIR,
-		NodeFpir: now.Target(h.Node.Config.Match.TargetFPIR), NodeSetting: h.Node.Config.Match.TargetFPIR,
+		NodeFpir: now.Target(h.Node.Settings().Match.TargetFPIR), NodeSetting: h.Node.Settings().Match.TargetFPIR,
 		History: wire.Map(changes, ruleChangeOut),
 	}
 	slices.Reverse(out.History)

@@ -72,7 +72,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 	}
 	stamp := h.Node.Consensus.Stamp()
 	request.CallOf(ctx).SetStamp(stamp)
-	st, kept := h.Node.Cluster.Status(), h.Node.Config.Retention
+	st, kept := h.Node.Cluster.Status(), h.Node.Settings().Retention
 	if st.State == "shutdown" {
 		st.State = "stopped"
 	}
@@ -91,7 +91,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		Settings: client.Settings{
 			TargetFpir: h.Node.TargetFPIR(), EndedS: int64(kept.Ended.Std().Seconds()),
 			TracesS: int64(kept.Traces.Std().Seconds()), SessionS: int64(account.SessionLife.Seconds()),
-			AuditS: int64(kept.Audit.Std().Seconds()), Unrecorded: h.Node.Config.Match.Unrecorded,
+			AuditS: int64(kept.Audit.Std().Seconds()), Unrecorded: h.Node.Settings().Match.Unrecorded,
 		},
 		Quorum: quorumOut(&st.Quorum), Reader: int(st.Level), FaceSearch: h.describeFaceSearch(), Home: h.describeHome(),
 		Deadlines: deadlinesOut(h.Node.Deadlines.Get()), LastBackup: backupOut(h.Node.Backups.Last(), h.Now()),

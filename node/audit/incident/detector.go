@@ -59,7 +59,7 @@ type proposer interface {
 
 // NewDetector returns a detector that passes events on to next, and registers its metric with reg.
 func NewDetector(
-	n *cluster.Node, events *audit.Log, next audit.Appender, c config.Watch, log *slog.Logger, reg prometheus.Registerer,
+	n *cluster.Node, events *audit.Log, next audit.Appender, settings func() *config.Settings, log *slog.Logger, reg prometheus.Registerer,
 ) *Detector {
 	d := &Detector{
 		auditor: next, audit: events, lastBeforeStart: events.Count(), node: n, cluster: n, log: log, alerts: make(chan alert, 100),
@@ -73,8 +73,7 @@ func NewDetector(
 		d.count.WithLabelValues(kind)
 	}
 	reg.MustRegister(d.count)
-	d.tracker = newTracker(limits{Entries: c.Entries, Searches: c.Searches, Again: c.Again, Guesses: c.Guesses, Stop: c.StopAt},
-		d.isCanary, d.isUndecided)
+	d.tracker = newTracker(func() config.Watch { return settings().Watch }, d.isCanary, d.isUndecided)
 	d.tracker.owns = d.owns
 	d.cases.isCurrent = func(id watchlist.EntryID, now int64) bool { return hasCurrentCase(n.Registry(), id, now) }
 	return d

@@ -143,7 +143,7 @@ func (d *Detector) tellBans(ctx context.Context, told map[watchlist.NodeID]*tell
 // findBan reports whether the leader has stopped an account's browsing, and its faces too. A node that is cut off keeps a ban for a day.
 func (d *Detector) findBan(account string) (isBanned, hasFaces bool) {
 	b := d.heard.Load()
-	if b == nil || d.tracker.limits.Stop == 0 {
+	if b == nil || d.tracker.limits().StopAt == 0 {
 		return false, false
 	}
 	hasFaces, isBanned = b.Accounts[account]

@@ -5,11 +5,16 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 
 // shipped are the limits of a node that was not configured otherwise.
-var shipped = limits{Entries: 1000, Searches: 5000, Again: 100, Stop: 3}
+type limits = config.Watch
+
+func fix(l limits) func() limits { return func() limits { return l } }
+
+var shipped = limits{Entries: 1000, Searches: 5000, Again: 100, StopAt: 3}
 
 func borderCheck(at int64, evidence watchlist.EvidenceKind, entries ...watchlist.EntryID) *watchlist.AuditEvent {
 	e := search("officer", at, entries...)
@@ -28,7 +33,7 @@ func namesakes(n int64) (out []watchlist.EntryID) {
 // TestBorderChecksAreNoticedAndNeverStopped: a walk through the list by border checks is noticed
 // as soon as browsing would be. It stops nothing, and uses up nothing of the budget for browsing.
 func TestBorderChecksAreNoticedAndNeverStopped(t *testing.T) {
-	w := newTracker(shipped, none, none)
+	w := newTracker(fix(shipped), none, none)
 	var alerts []alert
 	for i := range int64(20_000) {
 		// Every other traveller has the same common name.
@@ -55,7 +60,7 @@ func TestBorderChecksAreNoticedAndNeverStopped(t *testing.T) {
 // auditor the same records are a way through the list.
 func TestQueueIsNotBrowsing(t *testing.T) {
 	for role, stopped := range map[watchlist.Role]bool{watchlist.RoleSupervisor: false, watchlist.RoleAuditor: true} {
-		w := newTracker(shipped, none, none)
+		w := newTracker(fix(shipped), none, none)
 		for i := range int64(400) {
 			e := search("reader", i, namesakes(i)...)
 			e.Kind, e.Operation, e.Role = watchlist.AuditRead, "listAdjudications", role
@@ -70,7 +75,7 @@ func TestQueueIsNotBrowsing(t *testing.T) {
 // TestWorkingOutAFaceIsStopped: calling it a border check does not help who sends faces until one
 // entry has come up hundreds of times.
 func TestWorkingOutAFaceIsStopped(t *testing.T) {
-	w := newTracker(shipped, none, none)
+	w := newTracker(fix(shipped), none, none)
 	var alerts []alert
 	for i := range int64(301) {
 		if w.facesSpent("officer", i) {
@@ -88,7 +93,7 @@ func TestWorkingOutAFaceIsStopped(t *testing.T) {
 
 // TestLift: a lift forgives what came before it and nothing after it, however often it is applied.
 func TestLift(t *testing.T) {
-	w := newTracker(limits{Entries: 20, Stop: 2}, none, none)
+	w := newTracker(fix(limits{Entries: 20, StopAt: 2}), none, none)
 	browse := func(from int64) (alerts int) {
 		for i := from; i < from+5; i++ {
 			alerts += len(w.record(search("clerk", i, namesakes(i)...)))

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 
@@ -34,7 +35,7 @@ func isDeskWork(e *watchlist.AuditEvent) bool {
 }
 
 // add counts an event that showed some entries. With repeats, the event also counts towards limits.Again.
-func (t *tally) add(e *watchlist.AuditEvent, shown []watchlist.EntryID, l limits, repeats bool) {
+func (t *tally) add(e *watchlist.AuditEvent, shown []watchlist.EntryID, l config.Watch, repeats bool) {
 	for _, id := range shown {
 		t.shown[id] = max(t.shown[id], e.Time) // After a start, old events arrive after new events.
 		if !showsNamesakes(e) {

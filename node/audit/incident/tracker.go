@@ -7,20 +7,12 @@ import (
 	"sync"
 	"time"
 
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 
 // window is how far back an account's activity is counted.
 const window = 24 * time.Hour
-
-// limits says what counts as unusual within window. A zero means no limit.
-type limits struct {
-	// Entries is how many different entries an account may be shown, Searches how often it may search, Again how many of
-	// its searches may show the same entry, and Guesses how many wrong passwords may be given for it.
-	Entries, Searches, Again, Guesses int
-	// Stop is the multiple of a limit other than Guesses beyond which an account's browsing is stopped; 0 means never.
-	Stop int
-}
 
 // The kinds of alert. The values are stored in audit events and used as metric labels.
 const (
@@ -96,7 +88,7 @@ type account struct {
 
 // tracker counts the activity of all accounts. It is safe for concurrent use.
 type tracker struct {
-	limits      limits
+	limits      func() config.Watch
 	isCanary    func(watchlist.EntryID) bool
 	isUndecided func(watchlist.EntryID) bool
 	owns        func(service string, id watchlist.EntryID) bool
@@ -108,7 +100,7 @@ type tracker struct {
 
 // newTracker returns a tracker. isCanary reports whether an entry is a decoy, and isUndecided whether an entry came up
 // for a traveller whose case is still open.
-func newTracker(l limits, isCanary, isUndecided func(watchlist.EntryID) bool) *tracker {
+func newTracker(l func() config.Watch, isCanary, isUndecided func(watchlist.EntryID) bool) *tracker {
 	return &tracker{limits: l, isCanary: isCanary, isUndecided: isUndecided, accounts: map[string]*account{}}
 }
 
@@ -190,7 +182,7 @@ func (w *tracker) take(e *watchlist.AuditEvent, isOwn bool) (_ []alert, isCounte
 	}
 	// Namesakes come up again and again at a desk; only a face can be worked out that way.
 	repeats := e.Kind == watchlist.AuditSearch && (!desk || slices.Contains(e.Evidence, watchlist.EvidenceFace))
-	counts.add(e, shown, w.limits, repeats)
+	counts.add(e, shown, w.limits(), repeats)
 	if !isOwn {
 		return nil, true
 	}
@@ -215,17 +207,17 @@ func (w *tracker) take(e *watchlist.AuditEvent, isOwn bool) (_ []alert, isCounte
 		return count() > limit
 	}
 	for _, id := range shown {
-		if repeats && exceeds(kindRepeats, w.limits.Again, func() int { return len(counts.again[id]) }) {
+		if repeats && exceeds(kindRepeats, w.limits().Again, func() int { return len(counts.again[id]) }) {
 			raise(alert{Kind: kindRepeats, Entry: id, Count: len(counts.again[id])})
 		}
 	}
 	if id, ok := w.findCanary(e); ok {
 		raise(alert{Kind: kindCanary, Entry: id})
 	}
-	if exceeds(kindEntries, w.limits.Entries, func() int { return counts.countUnexplained(w.limits.Entries) }) {
+	if exceeds(kindEntries, w.limits().Entries, func() int { return counts.countUnexplained(w.limits().Entries) }) {
 		raise(alert{Kind: kindEntries, Count: len(counts.shown)})
 	}
-	if e.Kind == watchlist.AuditSearch && exceeds(kindSearches, w.limits.Searches, func() int { return len(counts.searches) }) {
+	if e.Kind == watchlist.AuditSearch && exceeds(kindSearches, w.limits().Searches, func() int { return len(counts.searches) }) {
 		raise(alert{Kind: kindSearches, Count: len(counts.searches)})
 	}
 	return out, true
@@ -245,13 +237,13 @@ func (w *tracker) review(name string, now int64) (out []alert) {
 	}
 	for _, t := range []*tally{&a.browsing, &a.desk} {
 		desk := t == &a.desk
-		judge(alert{Kind: kindEntries, Count: len(t.shown), Desk: desk}, t.countUnexplained(w.limits.Entries), w.limits.Entries)
-		judge(alert{Kind: kindSearches, Count: len(t.searches), Desk: desk}, len(t.searches), w.limits.Searches)
+		judge(alert{Kind: kindEntries, Count: len(t.shown), Desk: desk}, t.countUnexplained(w.limits().Entries), w.limits().Entries)
+		judge(alert{Kind: kindSearches, Count: len(t.searches), Desk: desk}, len(t.searches), w.limits().Searches)
 		for id, times := range t.again {
-			judge(alert{Kind: kindRepeats, Count: len(times), Entry: id, Desk: desk}, len(times), w.limits.Again)
+			judge(alert{Kind: kindRepeats, Count: len(times), Entry: id, Desk: desk}, len(times), w.limits().Again)
 		}
 	}
-	judge(alert{Kind: kindGuesses, Count: len(a.guesses)}, len(a.guesses), w.limits.Guesses)
+	judge(alert{Kind: kindGuesses, Count: len(a.guesses)}, len(a.guesses), w.limits().Guesses)
 	return out
 }
 
@@ -264,11 +256,11 @@ func (w *tracker) listAccounts() []string {
 
 // judgeGuesses returns the alert that a wrong password raises.
 func (w *tracker) judgeGuesses(a *account, e *watchlist.AuditEvent) []alert {
-	if w.limits.Guesses == 0 || len(a.guesses) <= w.limits.Guesses {
+	if w.limits().Guesses == 0 || len(a.guesses) <= w.limits().Guesses {
 		return nil
 	}
 	expire(a, e.Time)
-	if _, alerted := a.alerted[kindGuesses]; alerted || len(a.guesses) <= w.limits.Guesses {
+	if _, alerted := a.alerted[kindGuesses]; alerted || len(a.guesses) <= w.limits().Guesses {
 		return nil
 	}
 	a.alerted[kindGuesses] = e.Time
@@ -329,15 +321,15 @@ func (w *tracker) prune(now int64) {
 func (w *tracker) spent(name string, now int64) bool {
 	return w.check(name, now, func(a *account) bool {
 		b := &a.browsing
-		return w.stops(len(b.shown), w.limits.Entries) || w.stops(len(b.searches), w.limits.Searches) ||
-			w.stops(max(b.mostRepeats(), a.desk.mostRepeats()), w.limits.Again)
+		return w.stops(len(b.shown), w.limits().Entries) || w.stops(len(b.searches), w.limits().Searches) ||
+			w.stops(max(b.mostRepeats(), a.desk.mostRepeats()), w.limits().Again)
 	})
 }
 
 // facesSpent reports whether the faces of an account's border checks have brought up one entry so often that the
 // account may send no more faces. Such an account is also spent.
 func (w *tracker) facesSpent(name string, now int64) bool {
-	return w.check(name, now, func(a *account) bool { return w.stops(a.desk.mostRepeats(), w.limits.Again) })
+	return w.check(name, now, func(a *account) bool { return w.stops(a.desk.mostRepeats(), w.limits().Again) })
 }
 
 // check reports whether beyond is true of the account's activity within window.
@@ -354,7 +346,7 @@ func (w *tracker) check(name string, now int64, beyond func(*account) bool) bool
 
 // stops reports whether a count is so far beyond its limit that the account is stopped.
 func (w *tracker) stops(count, limit int) bool {
-	return w.limits.Stop > 0 && limit > 0 && count > limit*w.limits.Stop
+	return w.limits().StopAt > 0 && limit > 0 && count > limit*w.limits().StopAt
 }
 
 // lift forgets an account's activity and alerts up to a time in Unix milliseconds. An account that goes on as before

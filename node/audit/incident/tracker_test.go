@@ -20,7 +20,7 @@ func none(watchlist.EntryID) bool { return false }
 // with is noticed, not the second line that works on what somebody else found.
 func TestCanariesAccuseWhoLooks(t *testing.T) {
 	open := false
-	w := newTracker(limits{}, func(id watchlist.EntryID) bool { return id == "SEN-nobody" }, func(watchlist.EntryID) bool { return open })
+	w := newTracker(fix(limits{}), func(id watchlist.EntryID) bool { return id == "SEN-nobody" }, func(watchlist.EntryID) bool { return open })
 	hidden := search("officer", 1)
 	hidden.Findings = []watchlist.Finding{{Encounter: watchlist.Encounter{Entry: "SEN-nobody"}}}
 	if got := w.record(hidden); len(got) != 1 || got[0].Entry != "SEN-nobody" {
@@ -49,11 +49,11 @@ func TestSpent(t *testing.T) {
 		limits limits
 		entry  func(i int64) watchlist.EntryID
 	}{
-		{limits{Entries: 5, Stop: 2}, func(i int64) watchlist.EntryID { return watchlist.EntryID(fmt.Sprint("SEN-", i)) }},
-		{limits{Searches: 5, Stop: 2}, func(int64) watchlist.EntryID { return "SEN-1" }},
-		{limits{Again: 5, Stop: 2}, func(int64) watchlist.EntryID { return "SEN-1" }},
+		{limits{Entries: 5, StopAt: 2}, func(i int64) watchlist.EntryID { return watchlist.EntryID(fmt.Sprint("SEN-", i)) }},
+		{limits{Searches: 5, StopAt: 2}, func(int64) watchlist.EntryID { return "SEN-1" }},
+		{limits{Again: 5, StopAt: 2}, func(int64) watchlist.EntryID { return "SEN-1" }},
 	} {
-		w := newTracker(kind.limits, none, none)
+		w := newTracker(fix(kind.limits), none, none)
 		for i := range int64(11) {
 			if w.spent("script", i) {
 				t.Errorf("%+v: stopped after %d searches", kind.limits, i)
@@ -67,8 +67,8 @@ func TestSpent(t *testing.T) {
 		if w.spent("script", 25*hour) {
 			t.Errorf("%+v: still stopped after a day", kind.limits)
 		}
-		kind.limits.Stop = 0
-		w = newTracker(kind.limits, none, none)
+		kind.limits.StopAt = 0
+		w = newTracker(fix(kind.limits), none, none)
 		for i := range int64(100) {
 			w.record(search("script", i, kind.entry(i)))
 		}
@@ -81,7 +81,7 @@ func TestSpent(t *testing.T) {
 // TestL25SweepsAreNoticed: whoever is shown many entries in a day, however slowly, is
 // noticed once; the same few entries, or many over a week, are a day's work.
 func TestL25SweepsAreNoticed(t *testing.T) {
-	w := newTracker(limits{Entries: 100, Searches: 1000}, func(id watchlist.EntryID) bool { return id == "SEN-nobody" }, none)
+	w := newTracker(fix(limits{Entries: 100, Searches: 1000}), func(id watchlist.EntryID) bool { return id == "SEN-nobody" }, none)
 	var alerts []alert
 	note := func(e *watchlist.AuditEvent) { alerts = append(alerts, w.record(e)...) }
 	for i := range int64(500) {
@@ -115,7 +115,7 @@ func TestL25SweepsAreNoticed(t *testing.T) {
 // TestProbingIsNoticed: whoever searches until one entry has come up often, and whoever tries
 // entries out in order to learn who is listed, is noticed.
 func TestProbingIsNoticed(t *testing.T) {
-	w := newTracker(limits{Entries: 100, Again: 50}, func(id watchlist.EntryID) bool { return id == "SEN-nobody" }, none)
+	w := newTracker(fix(limits{Entries: 100, Again: 50}), func(id watchlist.EntryID) bool { return id == "SEN-nobody" }, none)
 	var alerts []alert
 	for i := range int64(60) {
 		alerts = append(alerts, w.record(search("steady", i*hour, "SEN-1"))...)
@@ -152,7 +152,7 @@ func TestProbingIsNoticed(t *testing.T) {
 // TestGuessesAreNoticed: many wrong passwords for one account are told of once a day; a person
 // who mistypes each morning is not, nor are logins that nobody has.
 func TestGuessesAreNoticed(t *testing.T) {
-	w := newTracker(limits{Guesses: 30}, none, none)
+	w := newTracker(fix(limits{Guesses: 30}), none, none)
 	var alerts []alert
 	wrong := func(who string, role watchlist.Role, at int64) {
 		e := watchlist.AuditEvent{
@@ -182,7 +182,7 @@ func TestGuessesAreNoticed(t *testing.T) {
 // the process had no time to tell is.
 func TestAlertsSurviveARestart(t *testing.T) {
 	var log, told []watchlist.AuditEvent
-	w := newTracker(limits{Entries: 2}, none, none)
+	w := newTracker(fix(limits{Entries: 2}), none, none)
 	for i := range int64(4) {
 		e := search("sweeper", i, watchlist.EntryID(fmt.Sprint("SEN-", i)))
 		log = append(log, *e)
@@ -191,7 +191,7 @@ func TestAlertsSurviveARestart(t *testing.T) {
 			log = append(log, told...)
 		}
 	}
-	again := newTracker(limits{Entries: 2}, none, none)
+	again := newTracker(fix(limits{Entries: 2}), none, none)
 	var noticed []alert
 	for i := range log {
 		noticed = append(noticed, again.record(&log[i])...)
@@ -209,7 +209,7 @@ func TestAlertsSurviveARestart(t *testing.T) {
 
 // TestWrongClock: what was dated ten years ahead is not of today, and silences nobody.
 func TestWrongClock(t *testing.T) {
-	w := newTracker(limits{Searches: 10}, none, none)
+	w := newTracker(fix(limits{Searches: 10}), none, none)
 	ahead, alerts := 10*365*24*hour, 0
 	for i := range int64(25) {
 		at := i * 1000

@@ -24,7 +24,7 @@ func TestCrowdsAreNoHarvest(t *testing.T) {
 		"made-up papers alone":        {0, 1001, watchlist.OutcomeNeedMore, watchlist.EvidenceBirth},
 	} {
 		for principal, subject := range map[string]string{"0123456789abcdef": "", "officer": "manifest-1"} {
-			w, shown, alerts := newTracker(shipped, none, none), 0, 0
+			w, shown, alerts := newTracker(fix(shipped), none, none), 0, 0
 			check := func(outcome watchlist.LeadOutcome, evidence watchlist.EvidenceKind, entries int) {
 				e := borderCheck(1, evidence)
 				e.Principal, e.Subject, e.LeadOutcome = principal, subject, outcome
@@ -58,7 +58,7 @@ func TestCrowdsAreNoHarvest(t *testing.T) {
 
 // TestMadeUpTravellersExplainLittle pads a harvest with far more empty checks than it would need.
 func TestMadeUpTravellersExplainLittle(t *testing.T) {
-	w := newTracker(limits{Entries: 10}, none, none)
+	w := newTracker(fix(limits{Entries: 10}), none, none)
 	for range 10_000 {
 		w.record(borderCheck(1, watchlist.EvidenceBirth))
 	}

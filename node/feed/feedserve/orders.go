@@ -13,8 +13,10 @@ import (
 	"strings"
 
 	"vigie/cluster/registry"
+	"vigie/node/config"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/feed"
 )
 
 // Orders is what holds at an edge post as at its home, beside the list. It travels as
@@ -29,6 +31,8 @@ type Orders struct {
 	Rules watchlist.SearchRules `cbor:"4,keyasint"`
 	// TwoFactors is as in watchlist.Home. Only a post that reads feed.BodiesV5 gets it.
 	TwoFactors []watchlist.Role `cbor:"30,keyasint,omitempty"`
+	// Settings is as in watchlist.Home. Only a post that reads feed.BodiesV9 gets it.
+	Settings map[string]watchlist.Setting `cbor:"31,keyasint,omitempty"`
 	// Between is the encoded sharing policy that stands between the services of the country.
 	Between []byte `cbor:"5,keyasint,omitempty"`
 	// Accounts are those of the post's accounts that the home has appointed or disabled. A post that would refuse this field has
@@ -67,7 +71,7 @@ func OrdersOf(reg *registry.Store, by string) (Orders, error) {
 	if h.AccountsVersion == 0 {
 		o.Accounts = registry.ListAccountOrders(h.Accounts)
 	}
-	o.TwoFactors = h.TwoFactors
+	o.TwoFactors, o.Settings = h.TwoFactors, h.Settings
 	if f.Off {
 		o.FacesOff, o.Reason = true, f.Reason
 	}
@@ -138,7 +142,11 @@ func (s *Server) readOrders(f *registry.Feed) (Orders, error) {
 	o, errOrders := OrdersOf(s.cfg.Registry, "")
 	o.UnconfirmedAt, o.AccountsVersion = f.UnconfirmedAt, readAccountsVersion(&posts[i])
 	o.TwoFactors, err = s.cfg.Registry.TwoFactorRoles()
-	return o, errors.Join(errOrders, err)
+	settings, errSettings := registry.Settings.Get(s.cfg.Registry)
+	if f.BodyVersion() >= feed.BodiesV9 {
+		o.Settings = config.ListForPosts(&settings)
+	}
+	return o, errors.Join(errOrders, err, errSettings)
 }
 
 // mark is that of this cluster's orders, "" where they can't be read.

@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"slices"
 	"time"
@@ -94,7 +95,7 @@ func (f *follower) describePost(k *kept) (query string) {
 	return query
 }
 
-// obey makes hold here what holds at home: the switch for face search, the search rules, the
+// obey makes hold here what holds at home: the switch for face search, the search rules, the settings, the
 // rules between services, the orders about accounts, and the calibrations in force, whose files the node then fetches.
 func (f *follower) obey(ctx context.Context, mark string) error {
 	own, err := feedserve.OrdersOf(f.in.c.Registry(), f.in.actor)
@@ -121,12 +122,12 @@ func (f *follower) obey(ctx context.Context, mark string) error {
 	hasSameAccess := bytes.Equal(own.Between, want.Between) && slices.Equal(own.Accounts, want.Accounts) &&
 		own.AccountsVersion == want.AccountsVersion && own.UnconfirmedAt == want.UnconfirmedAt &&
 		slices.Equal(own.TwoFactors, want.TwoFactors)
-	if own.Rules != want.Rules || own.FacesOff != want.FacesOff || !hasSameAccess {
+	if own.Rules != want.Rules || own.FacesOff != want.FacesOff || !hasSameAccess || !maps.Equal(own.Settings, want.Settings) {
 		err := f.change(ctx, func(h *watchlist.Home) {
 			h.Accounts, h.UnconfirmedAt = want.Accounts, want.UnconfirmedAt
 			h.Rules, h.Between, h.FaceSearch = want.Rules, want.Between, watchlist.FaceSearch{}
 			h.AccountsVersion = want.AccountsVersion
-			h.TwoFactors = want.TwoFactors
+			h.TwoFactors, h.Settings = want.TwoFactors, want.Settings
 			if want.FacesOff {
 				h.FaceSearch = watchlist.FaceSearch{Off: true, By: f.in.actor, Reason: cmp.Or(want.Reason, "as at home")}
 			}

@@ -179,7 +179,9 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, setup *set
 	} else {
 		commands = append(commands, command.New(string(user.ID), command.APIKeyPut{Key: key})) // The administrator answers for the key.
 	}
-	commands = append(commands, command.New("local", shipped))
+	_ = c.ReadProviderFiles() // They may come later: the node does not start without them.
+	settings := c.ListStated()
+	commands = append(commands, command.New("local", shipped), command.New("local", config.PlanSetUp(settings)))
 	ic := initConfig(c, append(commands, more...)...)
 	ic.Calibration, ic.Now = models.ShippedCalibration(), env.Now
 	res, err := offline.Init(ctx, ic)

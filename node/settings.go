@@ -1,0 +1,129 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"reflect"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"vigie/cluster/replica"
+	"vigie/internal/wait"
+	"vigie/node/config"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// settingsCache keeps the settings in force until the state machine has others.
+type settingsCache struct {
+	renewing sync.Mutex
+	last     atomic.Pointer[cachedSettings]
+}
+
+type cachedSettings struct {
+	*config.InForce
+	home *watchlist.Home
+}
+
+// Settings returns the settings in force, which the caller must not change. Ask again at each use: it reads memory, and the pointer
+// changes only when a value does.
+func (n *Node) Settings() *config.Settings { return n.ExplainSettings().Settings }
+
+// ExplainSettings is Settings with where each value comes from.
+func (n *Node) ExplainSettings() *config.InForce {
+	state, cache := n.Cluster.Replica.FSM, &n.settings
+	if last := cache.last.Load(); last != nil && last.Stored == state.Settings() && last.home == state.Home() {
+		return last.InForce
+	}
+	cache.renewing.Lock()
+	defer cache.renewing.Unlock()
+	next := &cachedSettings{home: state.Home()}
+	var fromHome map[string]watchlist.Setting
+	if next.home != nil {
+		fromHome = next.home.Settings
+	}
+	next.InForce = n.Config.Apply(state.Settings(), fromHome)
+	if last := cache.last.Load(); last != nil && reflect.DeepEqual(last.Settings, next.Settings) {
+		next.Settings = last.Settings
+	} else {
+		n.warnOfOverruled(next.InForce)
+	}
+	cache.last.Store(next)
+	return next.InForce
+}
+
+func (n *Node) warnOfOverruled(in *config.InForce) {
+	for _, line := range in.ListOverruled() {
+		n.Log.Warn("a line of the file does not count, since the cluster has another value: delete it, or use 'vigie settings set'",
+			"event", "setting_overruled", "file", n.Config.Path(), "key", line.Key, "in_file", line.InFile, "in_force", line.InForce)
+	}
+}
+
+// PlanSettings checks a change of the cluster's settings, as config.InForce.PlanChange does. The caller proposes its command.
+func (n *Node) PlanSettings(values map[string]string) (*config.Plan, error) {
+	return n.ExplainSettings().PlanChange(values)
+}
+
+// ListAwaitedFiles returns the members that have yet to bring in the settings of their files after an upgrade.
+func (n *Node) ListAwaitedFiles() (members []watchlist.Member) {
+	for _, id := range n.Cluster.Replica.FSM.Settings().Awaited {
+		if m, err := n.Registry.Member(id); !errors.Is(err, watchlist.ErrNotFound) {
+			members = append(members, m)
+		}
+	}
+	return members
+}
+
+// isRetentionInDoubt reports whether some member's file may ask to keep things for longer than this node knows.
+func (n *Node) isRetentionInDoubt() bool {
+	return n.Cluster.Replica.FSM.Settings().Revision == 0 || len(n.ListAwaitedFiles()) > 0
+}
+
+// openSettings has the node bring in its file once all members are upgraded, if the cluster is from before it stored settings.
+func (n *Node) openSettings(ctx context.Context) error {
+	n.runUntilStop(ctx, func(ctx context.Context) {
+		_ = wait.Retry(ctx, 100*time.Millisecond, 2*time.Second, func() error { return n.adoptFile(ctx) }) // It ends only with ctx.
+	})
+	return nil
+}
+
+// adoptFile tries once to bring in the settings of this node's file, unless the cluster does not wait for them.
+func (n *Node) adoptFile(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+	defer cancel()
+	self, state := n.Cluster.ID(), n.Cluster.Replica.FSM
+	isDue := func(stored *watchlist.Settings) bool {
+		return stored.Revision == 0 || slices.Contains(stored.Awaited, self)
+	}
+	if !isDue(state.Settings()) {
+		return nil
+	}
+	if err := n.Cluster.CheckLevel(&command.Envelope{MinLevel: command.SettingsLevel}); err != nil {
+		return err
+	}
+	if err := n.Cluster.Linearizable(ctx); err != nil {
+		return err
+	}
+	stored := state.Settings()
+	if !isDue(stored) {
+		return nil
+	}
+	plan := n.Config.PlanUpgrade(stored, self)
+	result, err := n.Cluster.Propose(ctx, command.New(replica.NodeActor, plan.Command))
+	if err != nil {
+		return err
+	}
+	if result.Code != command.OK {
+		return errors.New(string(result.Code))
+	}
+	_, err = n.Audit.Append(ctx, watchlist.AuditEvent{
+		Kind: watchlist.AuditPolicy, Operation: "changeSettings", Principal: replica.NodeActor, Subject: string(self), Outcome: "ok",
+		Reason: "taken from this node's file at the upgrade", Changes: plan.DescribeChanges(),
+	})
+	if err != nil {
+		n.Log.Error("the settings that the cluster took from this node's file are not in the audit log", "error", err)
+	}
+	return nil
+}
