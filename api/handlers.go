@@ -86,6 +86,7 @@ func connect(n *node.Node, opt *Options, validator *request.Validator) (*request
 	h.Estimator = &preview.Estimator{
 		Env: env, Operations: h, FindStops: h.ListAffectedStops, Drafts: make(chan struct{}, preview.MaxDrafts), Access: filter,
 	}
+	h.addTaskSources(n.Tasks, offices)
 	guard := &request.Guard{
 		Env: env, Failures: request.NewFailureLimiter(), CheckBudget: budget.CheckRequest,
 		MetricsNeedKey: n.Config.API.MetricsNeedKey || len(n.Config.API.ListProxyRanges()) > 0,

@@ -606,8 +606,8 @@ paths:
       tags: [accounts]
       summary: Show which setup steps of a new cluster are done
       description: |
-        Says whether this node knows of accounts, a list and a first search. The console guides the user
-        through the missing steps.
+        Says whether this node knows of accounts, a list and a first search. The `tasks` of `getCluster` list all that
+        is left to set up.
       x-permission: accounts.manage
       x-audit: none
       responses:
@@ -11045,12 +11045,27 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/PartnerItem'}}
         truncated: {type: boolean}
 
+    Task:
+      description: One thing that the country needs a person for. It names no traveller and no listed person.
+      type: object
+      additionalProperties: false
+      required: [code, level, title]
+      properties:
+        code: {type: string, description: 'What is the case, such as `node_silent`. A task about a member, an edge post or a partner begins with `node_`, `post_` or `partner_`. More may be added.'}
+        subject: {type: string, description: 'The machine, partner or record that it concerns.'}
+        level: {type: string, description: '`danger`, `warning`, `setup` for what a new country has left to do, or `notice`.'}
+        title: {$ref: '#/components/schemas/Advice'}
+        remedy: {$ref: '#/components/schemas/Advice'}
+        detail: {$ref: '#/components/schemas/Advice'} # A cause or a free text, which no alarm carries.
+        page: {type: string, description: 'Where it is done in the console, after `#/`.'}
+
     PartnerTask:
       type: object
       additionalProperties: false
       required: [kind, count, text]
       properties:
         kind: {type: string, description: '`unsent`, `unreviewed`, `pending` or `growth`.'}
+        partner: {type: string, description: 'The country, for `pending` and `growth`.'}
         count: {type: integer}
         text: {$ref: '#/components/schemas/Advice'}
 
@@ -12614,6 +12629,7 @@ components:
       additionalProperties: false
       required: [node, state, term, commit_index, applied_index, version, origin, stamp, members, gallery, text]
       properties:
+        tasks: {type: array, description: 'What the country needs a person for, as far as the caller may see it; the most urgent first.', items: {$ref: '#/components/schemas/Task'}}
         losses: {$ref: '#/components/schemas/Losses'}
         node: {$ref: '#/components/schemas/Node'}
         state: {type: string, description: '`leader`, `follower`, `candidate` or `stopped`.'}
@@ -12722,6 +12738,8 @@ components:
             These are no trouble: `not_reported`, `late_findings`.
         detail: {type: string}
         remedy: {type: string}
+        title: {$ref: '#/components/schemas/Advice'}
+        advice: {$ref: '#/components/schemas/Advice'}
     PostReport:
       type: object
       description: What a post said of its machine at its last contact. Absent until it has reported.

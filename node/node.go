@@ -93,6 +93,7 @@ type Node struct {
 	Retention *upkeep.Retention
 	Rotation  *upkeep.Rotation
 	Calendar  upkeep.Calendar
+	Tasks     *upkeep.Tasks
 	Backups   *backup.Server
 	// KeyFilesWarning says why a thief could read the node's disk, or is "". SetupTasks name what a new node for real use would be
 	// refused for. Both are found once, because only a start changes them.

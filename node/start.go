@@ -47,7 +47,7 @@ func (n *Node) Start(ctx context.Context) error {
 	for _, open := range []func(context.Context) error{
 		n.openEngine, n.openIndexes, n.openNode, n.openFeeds, n.openMatcher, n.openAuditor, n.openReencoder,
 		n.openBackups, n.openPasswordReset, n.openThefts, n.openSettings, n.openReports, n.openReleases, n.openSessions,
-		n.openImports, n.openPartners,
+		n.openImports, n.openPartners, n.openTasks,
 	} {
 		if err := open(ctx); err != nil {
 			return err

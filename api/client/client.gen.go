@@ -4151,6 +4151,9 @@ type ClusterStatus struct {
 
 	// State `leader`, `follower`, `candidate` or `stopped`.
 	State string `json:"state"`
+
+	// Tasks What the country needs a person for, as far as the caller may see it; the most urgent first.
+	Tasks []Task `json:"tasks,omitempty,omitzero"`
 	Term  int64  `json:"term"`
 
 	// Text The text index of this node.
@@ -8099,6 +8102,9 @@ type PartnerTask struct {
 	// Kind `unsent`, `unreviewed`, `pending` or `growth`.
 	Kind string `json:"kind"`
 
+	// Partner The country, for `pending` and `growth`.
+	Partner string `json:"partner,omitempty,omitzero"`
+
 	// Text One short instruction for whoever takes the photo or reads the document.
 	Text Advice `json:"text"`
 }
@@ -8525,12 +8531,18 @@ type PostPhone = string
 
 // PostProblem defines model for PostProblem.
 type PostProblem struct {
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice,omitempty,omitzero"`
+
 	// Code The worst first: `lacks_withdrawal`, `older_version`, `silent`, `address`, `quarantine`, `unconfirmed`, `list_old`, `disk`, `clock`,
 	// `nobody_decides`, `unsent`, `provisional`, `models`, `one_factor`, `lacks_keys`, `invitation_ended`.
 	// These are no trouble: `not_reported`, `late_findings`.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 	Remedy string `json:"remedy"`
+
+	// Title One short instruction for whoever takes the photo or reads the document.
+	Title Advice `json:"title,omitempty,omitzero"`
 }
 
 // PostReport What a post said of its machine at its last contact. Absent until it has reported.
@@ -10020,6 +10032,30 @@ type SubjectRequestInputKind string
 // SubjectSearch defines model for SubjectSearch.
 type SubjectSearch struct {
 	Photos []PhotoInput `json:"photos,omitempty,omitzero"`
+}
+
+// Task One thing that the country needs a person for. It names no traveller and no listed person.
+type Task struct {
+	// Code What is the case, such as `node_silent`. A task about a member, an edge post or a partner begins with `node_`, `post_` or `partner_`. More may be added.
+	Code string `json:"code"`
+
+	// Detail One short instruction for whoever takes the photo or reads the document.
+	Detail Advice `json:"detail,omitempty,omitzero"`
+
+	// Level `danger`, `warning`, `setup` for what a new country has left to do, or `notice`.
+	Level string `json:"level"`
+
+	// Page Where it is done in the console, after `#/`.
+	Page string `json:"page,omitempty,omitzero"`
+
+	// Remedy One short instruction for whoever takes the photo or reads the document.
+	Remedy Advice `json:"remedy,omitempty,omitzero"`
+
+	// Subject The machine, partner or record that it concerns.
+	Subject string `json:"subject,omitempty,omitzero"`
+
+	// Title One short instruction for whoever takes the photo or reads the document.
+	Title Advice `json:"title"`
 }
 
 // TemplateInput A face template computed by a machine, 128, 256, 512 or 640 values of the model that the cluster runs.
@@ -14097,8 +14133,8 @@ type ClientInterface interface {
 
 	// GetFirstSteps Show which setup steps of a new cluster are done
 	//
-	// Says whether this node knows of accounts, a list and a first search. The console guides the user
-	// through the missing steps.
+	// Says whether this node knows of accounts, a list and a first search. The `tasks` of `getCluster` list all that
+	// is left to set up.
 	//
 	// Corresponds with GET /v1/first-steps (the `GetFirstSteps` operationId).
 	GetFirstSteps(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -18965,8 +19001,8 @@ func (c *Raw) RequestReencoding(ctx context.Context, body RequestReencodingJSONR
 
 // GetFirstSteps Show which setup steps of a new cluster are done
 //
-// Says whether this node knows of accounts, a list and a first search. The console guides the user
-// through the missing steps.
+// Says whether this node knows of accounts, a list and a first search. The `tasks` of `getCluster` list all that
+// is left to set up.
 //
 // Corresponds with GET /v1/first-steps (the `GetFirstSteps` operationId).
 func (c *Raw) GetFirstSteps(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {

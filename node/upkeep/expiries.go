@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"vigie/cluster/registry"
+	"vigie/internal/texts"
+	"vigie/node/account"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
 	"vigie/watchlist/feed"
@@ -120,4 +122,35 @@ type Expiry struct {
 	// Kind is one of those that the contract lists for Expiry. Name tells several of a kind apart.
 	Kind, Name string
 	At         time.Time
+}
+
+// Describe words the end as it stands at now, with what to do.
+func (e Expiry) Describe(now time.Time) texts.Text {
+	when := texts.Get("expiring.will")
+	if !now.Before(e.At) {
+		when = texts.Get("expiring.has")
+	}
+	if e.Name != "" {
+		when = texts.Join(texts.Same(`"`+e.Name+`"`), when)
+	}
+	return texts.Find("expiry", e.Kind).Fill(when, e.At.UTC().Format(time.DateOnly))
+}
+
+// ListTasks has a task for each end that is announced: either for those of this machine, or for those of the country.
+func (a Calendar) ListTasks(ofMachine bool) (tasks []Task) {
+	now := a.Cluster.Now()
+	for _, e := range a.ListExpiries() {
+		if slices.Contains([]string{"node_certificate", "api_certificate", "provider_authority"}, e.Kind) != ofMachine {
+			continue
+		}
+		task := NewAdvisedTask(Warning, "expiry_"+e.Kind, e.Name, e.Describe(now))
+		if !now.Before(e.At) {
+			task.Level = Danger
+		}
+		if e.Kind == "api_key" {
+			task = task.At("accounts/keys").For(account.AccountsManage)
+		}
+		tasks = append(tasks, task)
+	}
+	return tasks
 }

@@ -18,7 +18,10 @@ func EdgePostOut(p region.EdgePostStatus) client.EdgePost {
 	}
 	if len(p.Problems) > 0 {
 		out.Problems = new(wire.Map(p.Problems, func(problem region.PostProblem) client.PostProblem {
-			return client.PostProblem(problem)
+			return client.PostProblem{
+				Code: problem.Code, Detail: problem.Detail, Remedy: problem.Advice.English,
+				Title: wire.AdviceOut(problem.Title), Advice: wire.AdviceOut(problem.Advice),
+			}
 		}))
 	}
 	if len(p.Accounts) > 0 {

@@ -12,8 +12,10 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
 	"vigie/node/account"
 	"vigie/node/feed/region"
+	"vigie/node/upkeep"
 	"vigie/watchlist"
 	"vigie/watchlist/stop/lifecycle"
 )
@@ -67,7 +69,7 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 			return nil, err
 		}
 	}
-	if out.Overdue, err = h.listOverdue(v, now.UnixMilli()); err != nil {
+	if out.Overdue, err = h.listOverdue(func(a *watchlist.Adjudication) bool { return h.Access.HidesRecord(v, a) }); err != nil {
 		return nil, err
 	}
 	if c := request.CallOf(ctx); account.Allowed(c.Caller.Principal, account.EntriesWrite) && home == nil {
@@ -150,8 +152,8 @@ func (h *Handler) addVerdicts(
 }
 
 // listOverdue returns the tickets of the travellers who are at a post for longer than the country's limit.
-func (h *Handler) listOverdue(v access.Visibility, now int64) (tickets []string, _ error) {
-	limits := h.Records.ReadLimits()
+func (h *Handler) listOverdue(isHidden func(*watchlist.Adjudication) bool) (tickets []string, _ error) {
+	limits, now := h.Records.ReadLimits(), h.Now().UnixMilli()
 	if limits == (watchlist.CustodyLimits{}) {
 		return nil, nil
 	}
@@ -160,11 +162,17 @@ func (h *Handler) listOverdue(v access.Visibility, now int64) (tickets []string,
 		Unfinished: true,
 	})
 	for i := range records {
-		if a := &records[i]; lifecycle.IsOverdue(a, limits, now) && !h.Access.HidesRecord(v, a) && !slices.Contains(tickets, a.Ticket()) {
+		if a := &records[i]; lifecycle.IsOverdue(a, limits, now) && !isHidden(a) && !slices.Contains(tickets, a.Ticket()) {
 			tickets = append(tickets, a.Ticket())
 		}
 	}
 	return tickets, err
+}
+
+// ListOverdueTasks returns, for the alarm, a task for each traveller who is at a post for longer than the country's limit.
+func (h *Handler) ListOverdueTasks() ([]upkeep.Task, error) {
+	tickets, err := h.listOverdue(func(*watchlist.Adjudication) bool { return false })
+	return wire.Map(tickets, func(ticket string) upkeep.Task { return upkeep.NewTask(upkeep.Danger, "overdue", ticket, ticket) }), err
 }
 
 // isReferral reports whether the account that searched passed the candidate on, rather than dismissing or skipping it.

@@ -65,6 +65,10 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 	if err != nil {
 		return nil, err
 	}
+	tasks, err := h.listTasks(request.CallOf(ctx))
+	if err != nil {
+		return nil, err
+	}
 	var alerts client.AlertCounts
 	if c := request.CallOf(ctx); account.Allowed(c.Caller.Principal, account.EntriesRead) {
 		v := h.Access.VisibilityOf(c)
@@ -78,7 +82,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 	}
 	hooks := h.summariseWebhooks(request.CallOf(ctx))
 	return gen.GetCluster200JSONResponse{
-		Node:  selfOut(&st),
+		Node: selfOut(&st), Tasks: tasks,
 		State: st.State, Leader: string(st.Leader), Term: int64(st.Term),
 		CommitIndex: int64(st.CommitIndex), AppliedIndex: int64(st.Stamp.AppliedIndex), Version: h.Node.Version,
 		Origin: wire.OriginOut(origin),
@@ -289,30 +293,12 @@ func (h *Handler) describeFaceSearch() client.FaceSearch {
 	return client.FaceSearch{On: !f.Off, Since: wire.TimeAt(f.At), By: f.By, Reason: f.Reason}
 }
 
-// firstEntries is how many entries are read to find an active one. A longer list is not a new cluster's.
-const firstEntries = 200
-
 // GetFirstSteps returns which of the first day's steps are done. Nothing is stored for it: the answer follows from the accounts, the
 // list and the counts of searches.
 func (h *Handler) GetFirstSteps(ctx context.Context, _ gen.GetFirstStepsRequestObject) (gen.GetFirstStepsResponseObject, error) {
-	users, err := h.Node.Accounts.Users()
-	if err != nil {
-		return nil, err
-	}
-	enabled := 0
-	for i := range users {
-		if !users[i].Disabled {
-			enabled++
-		}
-	}
-	entries, next, err := h.Node.Registry.Entries("", firstEntries, nil)
-	if err != nil {
-		return nil, err
-	}
-	now := h.Now().UnixMilli()
-	isActive := func(e *watchlist.Entry) bool { return e.EffectiveStatus(now) == watchlist.StatusActive }
-	out := gen.GetFirstSteps200JSONResponse{Accounts: enabled > 1, List: next != "" || slices.ContainsFunc(entries, isActive)}
-	if out.List {
+	hasStaff, hasList, err := h.Node.FindFirstSteps()
+	out := gen.GetFirstSteps200JSONResponse{Accounts: hasStaff, List: hasList}
+	if err == nil && hasList {
 		out.Search, err = h.hasSearched(ctx)
 	}
 	return out, err
@@ -401,21 +387,10 @@ func (h *Handler) describeHome() client.Home {
 	}
 	out := client.Home{
 		Post: home.Post, Addresses: home.Addresses, Linked: puller.Linked(), Removed: home.Removed, Unconfirmed: home.UnconfirmedAt != 0,
-		Outdated: puller.IsHomeOutdated(), Supervisors: countSupervisors(h.Node.Registry, home),
+		Outdated: puller.IsHomeOutdated(), Supervisors: h.Node.CountSupervisors(home),
 	}
 	out.PhotosHeld, out.PhotosMissing = h.Node.Upstream.PhotoCopies.Count()
 	return out
-}
-
-// countSupervisors counts the accounts that an edge post's home has appointed and that can decide now.
-func countSupervisors(reg *registry.Store, h *watchlist.Home) (count int) {
-	for _, a := range h.Accounts {
-		u, err := reg.User(watchlist.UserID(a.ID))
-		if err == nil && a.MayDecide() && !u.Disabled && u.Role.SecondLine() {
-			count++
-		}
-	}
-	return count
 }
 
 // listRunningIncidents returns the incidents of which the data protection authority must still be notified.

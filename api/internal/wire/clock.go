@@ -5,6 +5,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/internal/texts"
+	"vigie/node/upkeep"
 	"vigie/watchlist"
 )
 
@@ -32,14 +33,7 @@ func PrefixAdvice(first watchlist.Advice, a client.Advice) client.Advice {
 // ExpiryOut words the end of a certificate or key as it stands at now.
 func ExpiryOut(e client.Expiry, now time.Time) client.Expiry {
 	out := client.Expiry{Kind: e.Kind, Name: e.Name, At: e.At.UTC(), Ended: !now.Before(e.At)}
-	when := texts.Get("expiring.will")
-	if out.Ended {
-		when = texts.Get("expiring.has")
-	}
-	if e.Name != "" {
-		when = texts.Join(texts.Same(`"`+e.Name+`"`), when)
-	}
-	out.Advice = AdviceOut(texts.Find("expiry", e.Kind).Fill(when, out.At.Format(time.DateOnly)))
+	out.Advice = AdviceOut(upkeep.Expiry{Kind: e.Kind, Name: e.Name, At: e.At}.Describe(now))
 	return out
 }
 

@@ -21,22 +21,6 @@ func (l Language) DescribeStampClock(s client.Stamp) string {
 	return l.DescribeClockDoubt(s.Node[:min(8, len(s.Node))], s.ClockDoubt)
 }
 
-// DescribeCalendar returns a line for each clock in doubt, and for each certificate or key that is bad or ends soon.
-func DescribeCalendar(st *client.ClusterStatus) (lines []string) {
-	for _, m := range st.Members {
-		if m.ClockDoubt != nil {
-			lines = append(lines, English.DescribeClockDoubt(m.Name, m.ClockDoubt))
-		}
-	}
-	for _, e := range st.Expiries {
-		lines = append(lines, Printable("RENEW: "+e.Advice.En))
-	}
-	if st.CertificateProblem != "" {
-		lines = append(lines, Printable("CERTIFICATE: "+st.CertificateProblem))
-	}
-	return lines
-}
-
 // keyWatcher passes requests on, and says once that the node has announced the end of the API key in use.
 type keyWatcher struct {
 	next client.HttpRequestDoer

@@ -8,19 +8,6 @@ import (
 	"vigie/api/client"
 )
 
-// DescribePosts counts the edge posts, and says what to do for each that is in trouble.
-func DescribePosts(posts client.PostSummary) []string {
-	if posts.Total == 0 {
-		return nil
-	}
-	lines := []string{fmt.Sprintf("Edge posts: %d, of which %d in trouble and %d not reported. See 'vigie cluster post list'.",
-		posts.Total, len(posts.Troubled), posts.Unknown)}
-	for _, p := range posts.Troubled {
-		lines = append(lines, DescribePostProblems(p)...)
-	}
-	return lines
-}
-
 // DescribePostProblems returns how to reach a post, and a line for each of its problems. Without problems it returns nothing.
 func DescribePostProblems(p client.EdgePost) []string {
 	if p.Problems == nil {

@@ -104,7 +104,7 @@ func TestAppliancePost(t *testing.T) {
 	t.Log("DHCP gives another address")
 	post.boot("10.1.0.7", byInstructions...)
 	post.run("echo '" + chosenPassword + "' | vigie login a.diop")
-	post.run("vigie status; vigie "+wantedByName, "ADDRESS: ", "KONATE")
+	post.run("vigie status; vigie "+wantedByName, "does not have the address", "KONATE")
 	post.run(`! ss -Hltn | awk '{ print $4 }' | grep -v '^127.0.0.1:\|^10.1.0.1:'`)
 	post.run("journalctl -b -u vigie -p err", "address_missing")
 	post.run("! journalctl -b -u vigie -p warning | grep INFO")

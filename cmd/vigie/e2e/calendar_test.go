@@ -42,8 +42,8 @@ func TestE2EDoubtUntilConfirmed(t *testing.T) {
 	date := time.Now().Add(away).UTC().Format(time.DateOnly)
 
 	admin.has(enrolUntil(t, c, "Quirinella Wxowatch", 40), "may_have_expired")
-	admin.has(admin.ok("status"), "CLOCK IN DOUBT at node "+c.Name(0), "vigie clock confirm "+date)
-	admin.has(admin.ok("today"), "CLOCK IN DOUBT")
+	admin.has(admin.ok("status"), "The clock of "+c.Name(0)+" is in doubt", "vigie clock confirm "+date)
+	admin.has(admin.ok("today"), "is in doubt")
 	admin.has(string(call(t, c, 0, "GET", "/metrics", nil).body), "vigie_clock_in_doubt 1")
 	admin.fails(exitFailure, "is in doubt", "doctor", "--config", config)
 	admin.fails(exitFailure, "clock_in_doubt", "entry", "erase", "--ended", "--reason", "retention")
@@ -78,7 +78,7 @@ func TestE2EWitnessOutranksConfirmation(t *testing.T) {
 	c := startNodes(t, clustertest.Options{Nodes: 3})
 	admin := newCLI(t, c)
 	restartShifted(t, c, 2, ahead)
-	admin.until([]string{"CLOCK IN DOUBT at node " + c.Name(2)}, "status")
+	admin.until([]string{"The clock of " + c.Name(2) + " is in doubt"}, "status")
 	until(t, patience, "the member hears the others", func() bool {
 		return strings.Count(string(call(t, c, 2, "GET", "/v1/cluster", nil).body), `"reachable":true`) == 3
 	})

@@ -28,11 +28,11 @@ func testE2EL22L30Cases(t *testing.T, c *clustertest.Cluster) {
 		return w.Id
 	}
 	id := written(boss.ok("incident", "open", "a tablet was stolen", "--text", "signed in as an officer", "--json"))
-	second.has(second.ok("status"), "INCIDENT "+id, "a tablet was stolen", "within 71 h ")
+	second.has(second.ok("status"), "TO DO: Incident "+id, "a tablet was stolen", "must be dealt with by")
 	second.fails(exitFailure, "403", "incident", "list")
 	boss.fails(exitFailure, "409", "incident", "add", id, "closed", "done")
 	written(boss.ok("incident", "add", id, "notified", "letter 12 to the CDP", "--json"))
-	if out := second.ok("status"); strings.Contains(out, "INCIDENT") {
+	if out := second.ok("status"); strings.Contains(out, "Incident") {
 		t.Errorf("told, and the clock still runs:\n%s", out)
 	}
 	boss.ok("incident", "add", id, "closed", "nothing more to do")

@@ -68,9 +68,9 @@ func testEntryCommands(t *testing.T, c *clustertest.Cluster) {
 	v.has(v.ok(append(match, "--json")...), `"would_settle"`, "Date de naissance complète du voyageur.", "Data de nascimento completa do viajante.", `"carried_by"`, `"prior"`, `"frequency"`)
 	v.fails(exitUsage, "--reason is required", "cluster", "face-search", "off")
 	v.has(v.ok("cluster", "face-search", "off", "--reason", "a test of the switch"), "is off")
-	v.has(v.ok("status"), "FACE SEARCH IS OFF", "a test of the switch")
+	v.has(v.ok("status"), "Face search is suspended", "a test of the switch")
 	v.ok("cluster", "face-search", "on", "--reason", "the test is over")
-	if out := v.ok("status"); strings.Contains(out, "FACE SEARCH") {
+	if out := v.ok("status"); strings.Contains(out, "Face search is") {
 		t.Errorf("it is on again:\n%s", out)
 	}
 	v.ok("entry", "edit", w.Id, "--set", "status=suspended", "--set", `births=[{"date":"1985"}]`)

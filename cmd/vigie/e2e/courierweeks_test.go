@@ -86,12 +86,12 @@ func TestE2ESixWeeksOfCouriers(t *testing.T) {
 		}
 		mali.checkListOf(sen)
 		sen.checkListOf(mali)
-		sen.has(sen.ok("today"), "CALL MLI")
+		sen.has(sen.ok("today"), "Call MLI")
 	}
 	carryFile(mali.cli, "SEN", sen.cli)
 	_, said := sen.send()
 	sen.has(said, "Entries: 6,", "new withdrawals: 0")
-	sen.lacks(said+sen.ok("today"), "WARNING", "CALL MLI")
+	sen.lacks(said+sen.ok("today"), "WARNING", "CALL MLI", "Call MLI")
 
 	sen.has(sen.tell("partner", "remove", "MLI", "--yes"), "CALL MLI", "partner export MLI")
 	sen.has(sen.ok("entry", "holders", sen.active[0]), "MLI")

@@ -34,7 +34,7 @@ func TestE2ETwoFactorsEverywhere(t *testing.T) {
 	passkeys := []string{`domain: ""`, "domain: localhost"}
 	restartReconfigured(t, o.home, append(passkeys, "both: []", "both: [auditor]", "127.0.0.1:0", o.served)...)
 
-	o.homeV.until([]string{"ACCESS: Another node demands two factors of [auditor]"}, "status", "--server", o.home.URL(1))
+	o.homeV.until([]string{"TO DO: Another node demands two factors of [auditor]"}, "status", "--server", o.home.URL(1))
 	atNode.fails(exitFailure, "passkey_due", "status")
 	o.postV.until([]string{"a password alone opens this post"}, "status")
 	atPost.ok("status")

@@ -213,7 +213,7 @@ func (o *outpost) ordered() {
 	for _, to := range []string{"off", "on"} {
 		o.homeV.ok("cluster", "face-search", to, "--reason", "end-to-end test")
 		o.until("face search "+to, func() bool {
-			return strings.Contains(o.postV.ok("status"), "FACE SEARCH IS OFF") == (to == "off")
+			return strings.Contains(o.postV.ok("status"), "Face search is suspended") == (to == "off")
 		})
 	}
 }

@@ -91,9 +91,11 @@ func TestE2EFleet(t *testing.T) {
 	v.has(notes, "CALL kidira ("+phone)
 	o.until("the linked post confirms", func() bool { return !strings.Contains(v.ok("entry", "holders", id), "diama") })
 	v.has(v.ok("entry", "holders", id), "CALL kidira ("+phone)
-	v.has(v.ok("today"), "CALL kidira ("+phone)
+	v.has(v.ok("today"), "DO NOW: Call kidira", phone)
 	o.link.LeadTo(partnerAddr(t, o.home, 1))
-	o.until("the other post confirms", func() bool { return !strings.Contains(v.ok("entry", "holders", id)+v.ok("today"), "CALL") })
+	o.until("the other post confirms", func() bool {
+		return !strings.Contains(v.ok("entry", "holders", id), "CALL") && !strings.Contains(v.ok("today"), "Call kidira")
+	})
 	if o.finds(wanted) {
 		t.Error("the post is no longer named, but still finds the entry")
 	}

@@ -92,7 +92,7 @@ func TestE2EOwnCertificate(t *testing.T) {
 		if status := fetchStatus(t, tablet, c.URL(0), ""); status != http.StatusOK {
 			t.Errorf("the console answers %d", status)
 		}
-		if out := admin.ok("status"); strings.Contains(out, "HTTPS certificate") != endsSoon {
+		if out := admin.ok("status"); strings.Contains(out, "node's HTTPS certificate") != endsSoon {
 			t.Errorf("the certificate ends soon: %v, but the status is:\n%s", endsSoon, out)
 		}
 	}
@@ -112,7 +112,7 @@ func TestE2EOwnCertificate(t *testing.T) {
 		spoil()
 		hangUp(t, c, "the old one stays in use")
 		check(true)
-		admin.has(admin.ok("status"), "CERTIFICATE: api.certificate_file")
+		admin.has(admin.ok("status"), "has a problem (api.certificate_file")
 		admin.fails(1, "api.certificate_file", "config", "check", "--config", filepath.Join(c.Dir(0), "vigie.yaml"))
 	}
 	restartWith(t, c, "", "")
@@ -124,7 +124,7 @@ func TestE2EOwnCertificate(t *testing.T) {
 	check(false)
 	// The command line trusts only the cluster's authority, also at a name that the own certificate covers.
 	byHostName := strings.Replace(c.URL(0), "127.0.0.1", "localhost", 1)
-	if out := admin.ok("status", "--server", byHostName); strings.Contains(out, "CERTIFICATE:") {
+	if out := admin.ok("status", "--server", byHostName); strings.Contains(out, "certificate has a problem") {
 		t.Errorf("the problem stays:\n%s", out)
 	}
 }

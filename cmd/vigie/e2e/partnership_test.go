@@ -44,7 +44,7 @@ func (p *prisonerAbroad) removeWhileAway() {
 	p.setLink(true)
 	p.owner.awaitGone(p.entry)
 	p.desk.awaitOrderOnBothLines(p.hit, "call_owner", referredName)
-	until(p.desk.t, patience, "the call stays", func() bool { return !strings.Contains(p.sen.ok("today"), "CALL MLI") })
+	until(p.desk.t, patience, "the call stays", func() bool { return !strings.Contains(p.sen.ok("today"), "Call MLI") })
 	p.mali.until([]string{"has removed it"}, "partner", "status")
 }
 

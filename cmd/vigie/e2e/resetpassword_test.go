@@ -52,7 +52,7 @@ func TestE2EResetPasswordAlone(t *testing.T) {
 		newCLI(t, c).ok("cluster", "rotate", "node", "--reason", "the key changes while the node runs")
 		r := resetAdmin(t, c, 0)
 		v := signInAfterReset(t, c, 0, r)
-		v.has(v.ok("status"), "INCIDENT "+r.Incident, "was reset")
+		v.has(v.ok("status"), "Incident "+r.Incident, "was reset")
 		v.has(v.ok("audit", "list", "--newest", "--json"), "resetPassword", "forgotten on leave")
 		for _, act := range []string{"harmless", "closed"} {
 			v.ok("incident", "add", r.Incident, act, "it was me")
@@ -77,7 +77,7 @@ func TestE2EResetPasswordAmongOthers(t *testing.T) {
 	other := newAccount(t, c, "awa", "administrator", leader)
 	r := resetAdmin(t, c, follower)
 	v := signInAfterReset(t, c, follower, r)
-	other.until([]string{"INCIDENT " + r.Incident}, "status")
+	other.until([]string{"Incident " + r.Incident}, "status")
 	v.fails(exitFailure, "same_person", "incident", "add", r.Incident, "harmless", "it was me")
 	other.ok("incident", "add", r.Incident, "harmless", "she has confirmed it")
 

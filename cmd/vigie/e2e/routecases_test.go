@@ -200,19 +200,19 @@ func playRaised(c *routeCase) {
 
 func playWithdrawal(c *routeCase) {
 	p := c.list(nil)
-	waiting, call := c.stop(p), "CALL "+c.route.recipient+" ("
+	waiting, call := c.stop(p), strings.ToUpper("call "+c.route.recipient)
 	c.apart(func() {
 		said := c.keeper.tell("entry", "withdraw", p.id, "--kind", "mistaken", "--reason", "listed by mistake")
 		if c.route.recipient == "" {
 			return
 		}
 		for _, text := range []string{said, c.keeper.ok("today"), c.keeper.ok("entry", "holders", p.id)} {
-			c.keeper.has(text, call, routePhone)
+			c.keeper.has(strings.ToUpper(text), call, routePhone)
 		}
 	})
 	c.expectOrder(waiting, "release")
 	c.deliver("the call stays", func() bool {
-		return !strings.Contains(c.keeper.ok("today")+c.keeper.ok("entry", "holders", p.id), call)
+		return !strings.Contains(strings.ToUpper(c.keeper.ok("today")+c.keeper.ok("entry", "holders", p.id)), call)
 	})
 }
 

@@ -175,15 +175,15 @@ func TestE2EEntryThatRanOutAwaitsADecision(t *testing.T) {
 	for _, p := range []wanted{kept, ended} {
 		c.change(p, object{"review_by": end, "expires_at": end})
 	}
-	c.keeper.until([]string{"RAN OUT without a decision: 2"}, "status")
+	c.keeper.until([]string{"ran out without a decision: 2"}, "status")
 	c.keeper.has(c.keeper.ok("entry", "review"), "RAN OUT on", kept.id, ended.id)
-	c.keeper.has(c.keeper.ok("today"), "entries that have run out")
+	c.keeper.has(c.keeper.ok("today"), "ran out without a decision: 2")
 
 	later := time.Now().AddDate(1, 0, 0)
 	c.change(kept, object{"review_by": later, "expires_at": later, "extension_assessment": "he is still at large"})
 	c.end(ended, "lifted")
 	c.keeper.has(c.keeper.ok("entry", "review"), "No entry is due")
-	c.keeper.lacks(c.keeper.ok("status"), "RAN OUT")
+	c.keeper.lacks(c.keeper.ok("status"), "ran out")
 }
 
 // TestE2EDeadDiskIsNotTakenForAQuietDay loses the only copy of a waiting traveller's papers, and the log of his search.

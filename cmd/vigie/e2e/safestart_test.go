@@ -111,8 +111,8 @@ cat serve.log`
 	cmd.Dir = t.TempDir()
 	cmd.Env = []string{"HOME=" + cmd.Dir, "PATH=" + os.Getenv("PATH")}
 	out, err := cmd.CombinedOutput()
-	shown := strings.Count(string(out), "SET-UP: Whoever gets this node's disk")
-	if err != nil || shown != 2 || !strings.Contains(string(out), "setup_unsafe") {
+	shown := strings.Count(string(out), "Whoever gets this node's disk reads the list.")
+	if err != nil || shown != 3 || !strings.Contains(string(out), "setup_unsafe") {
 		t.Errorf("today, status and the log must each have the task: %v\n%s", err, out)
 	}
 }

@@ -68,7 +68,7 @@ func TestE2ELostAddress(t *testing.T) {
 		// The commands find the context beside the configuration, and the node although that file names the lost address.
 		writeFile(t, c.Dir(0)+"/context.json", bytes.ReplaceAll(readFile(t, c.Admin.ContextFile), []byte("127.0.0.1"), []byte(lost)))
 		v := &cli{t: t, env: map[string]string{"HOME": t.TempDir(), "VIGIE_CONFIG": file}}
-		v.has(v.ok("status"), "ADDRESS: ", lost, file)
+		v.has(v.ok("status"), "does not have the address", lost, file)
 		v.has(o.matchPapers(v, wanted), o.entries[wanted])
 		if c == o.post {
 			o.untilSays(o.homeV, "kidira has lost its network address", "status")

@@ -76,7 +76,7 @@ func testE2EL25Sweeps(t *testing.T, c *clustertest.Cluster) {
 	if all := incident(binta); len(all) != 1 || len(all[0].Steps) != 1 {
 		t.Errorf("told more than once: %+v", all)
 	}
-	boss.has(boss.ok("status"), "INCIDENT "+found.Id)
+	boss.has(boss.ok("status"), "Incident "+found.Id)
 	boss.ok("incident", "add", found.Id, "harmless", "she was asked to try it")
 	boss.ok("incident", "add", found.Id, "closed", "a test")
 	must(t, c.Stop(1))

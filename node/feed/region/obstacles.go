@@ -206,6 +206,25 @@ func (a Partners) Obstacles(
 	return o.found, err
 }
 
+// ListBlocked lists the partners that get nothing of this country, or whose keys need a person. Unlike Obstacles, it is quick.
+func (a Partners) ListBlocked() (blocked []watchlist.Country, _ error) {
+	all, failed := a.Partners()
+	for _, p := range all {
+		own, err := registry.Border.Get(a.Registry)
+		o := &obstacles{partner: p.Card.Country, now: a.now()}
+		checkOwnKeys(o, own, &p.Partner)
+		checkRetiredKeys(o, &p.Keys)
+		if p.Sending != nil {
+			failed = errors.Join(failed, err, a.checkHeldBack(o), a.checkDelivery(o, own, p.Sending))
+		}
+		isEmpty := p.Sending != nil && p.Sending.Live == 0 && p.Sending.Walk == ""
+		if isEmpty || len(o.found) > 0 {
+			blocked = append(blocked, p.Card.Country)
+		}
+	}
+	return blocked, failed
+}
+
 // checkDelivery finds what keeps the partner from getting this country's feed.
 func (a Partners) checkDelivery(o *obstacles, own watchlist.Border, f *PartnerSending) error {
 	isOutdated := f.Seen.IsOutdated(&f.Feed)

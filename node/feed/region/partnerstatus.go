@@ -102,4 +102,6 @@ type PartnerToCall struct {
 	// Heard is its last contact, or zero. CutOff tells that waiting does not help, and IsFormer that it was removed.
 	Heard            time.Time
 	CutOff, IsFormer bool
+	// LacksSince is the time of the withdrawal, in Unix milliseconds, or 0.
+	LacksSince int64
 }

@@ -35,6 +35,7 @@ func (a *Posts) ListLackingPartners(record string) (out []PartnerToCall, err err
 		if err := errors.Join(errFind, errPartner); err != nil {
 			return nil, err
 		}
+		p.LacksSince = since
 		if since != 0 || (p.IsFormer && record == "") {
 			out = append(out, p)
 		}

@@ -37,7 +37,11 @@ type EdgePostStatus struct {
 type PostHealth string
 
 // PostProblem is one thing that is wrong with an edge post. The contract lists the codes.
-type PostProblem struct{ Code, Detail, Remedy string }
+type PostProblem struct {
+	// Detail is the title in English, with the particulars.
+	Code, Detail  string
+	Title, Advice watchlist.Advice
+}
 
 // PostHolder says whether an edge post has a record. State is as in the contract.
 type PostHolder struct{ Name, State string }

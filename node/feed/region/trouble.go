@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/cluster/store/disk"
+	"vigie/internal/texts"
 	"vigie/watchlist"
 )
 
@@ -20,72 +21,10 @@ const (
 	minFreePercent  = 10
 )
 
-// problemKind is one thing that can be wrong with a post. POST in its texts stands for the post's name.
-type problemKind struct {
-	code           string
-	health         PostHealth
-	detail, remedy string
-}
-
-// problemKinds are in the order of urgency.
-var problemKinds = []problemKind{
-	{
-		"lacks_withdrawal", PostTrouble, "POST may still stop somebody who is off the list.",
-		"Call it, and have it check every lead with the home before any measure.",
-	},
-	{
-		"older_version", PostTrouble, "POST runs a version older than 1.5.0, so ITS LIST NO LONGER MOVES and its work waits.",
-		"Upgrade it, which loses nothing. Until then, call it for each urgent entry, and ask whom it holds.",
-	},
-	{"silent", PostTrouble, "POST is silent.", "Call it, and have power, link and 'vigie status' checked there."},
-	{
-		"address", PostTrouble, "POST has lost its network address, so its tablets may not reach it.",
-		"Have its cable checked and its address given back, or do what 'vigie-run doctor' says there.",
-	},
-	{"quarantine", PostTrouble, "POST refuses the list, which is IN QUARANTINE there.", "Read 'vigie status' there, or set it up anew."},
-	{
-		"unconfirmed", PostTrouble, "POST gets NO NEW ENTRIES since the restore.",
-		"If it was not stolen: 'vigie cluster confirm --post POST --reason TEXT'.",
-	},
-	{"list_old", PostTrouble, "POST is linked, but lacks a part of the list.", "Check its link's speed, and 'vigie status' there."},
-	{
-		"disk", PostTrouble, "The disk of POST is nearly full, slow or failing.",
-		"Run 'vigie doctor' there; make room or replace it.",
-	},
-	{
-		"clock", PostTrouble, "The clock of POST is wrong or in doubt.",
-		"Set it as 'vigie status' there says, and check its battery.",
-	},
-	{
-		"nobody_decides", PostTrouble, "Nobody may decide at POST, so its referrals wait while it is cut off.",
-		"Give it a supervisor, or appoint one of its own: 'vigie cluster post account POST LOGIN --decides'.",
-	},
-	{
-		"unsent", PostTrouble,
-		"POST holds unsent verdicts, discreet leads or audit events.", "Ask it who is held there, and read its log.",
-	},
-	{
-		"provisional", PostTrouble, "POST has provisional entries that no other post finds.",
-		"Read 'vigie provisional list' there, and enter them at home.",
-	},
-	{
-		"models", PostTrouble, "POST lacks a face model or calibration of the home, or runs another.",
-		"Give both the same version, models and settings under faces: see 'vigie-run doctor' on each.",
-	},
-	{
-		"one_factor", PostTrouble, "At POST, a password alone opens accounts that need two factors.",
-		"Set sign_in.domain there, and restart it.",
-	},
-	{
-		"lacks_keys", PostTrouble, "POST has not taken the new keys.",
-		"It does when it next asks. If it has a link and this stays, set it up anew.",
-	},
-	{"invitation_ended", PostTrouble, "The invitation of POST has ended unused.", "Add the post again, or remove it."},
-	{"not_reported", PostUnknown, "POST has not reported its state.", "Start it, and check its link."},
-	{
-		"late_findings", "", "POST sent verdicts or discreet leads after its removal, which count for nothing.",
-		"Look for late_finding in 'vigie audit list --lines' on the nodes that it asks, and call its officers.",
-	},
+// problemCodes are the things that can be wrong with a post, in the order of urgency. The package texts has their words.
+var problemCodes = []string{
+	"lacks_withdrawal", "older_version", "silent", "address", "quarantine", "unconfirmed", "list_old", "disk", "clock", "nobody_decides",
+	"unsent", "provisional", "models", "one_factor", "lacks_keys", "invitation_ended", "not_reported", "late_findings",
 }
 
 // judgePost fills in a post's problems and health.
@@ -104,20 +43,23 @@ func judgePost(p *EdgePostStatus, home standard, now time.Time) {
 	}
 	p.Unheard = found["silent"]
 	p.CutOff = found["silent"] || found["quarantine"] || found["older_version"]
-	for _, kind := range problemKinds {
-		if !found[kind.code] {
+	for _, code := range problemCodes {
+		if !found[code] {
 			continue
 		}
-		if len(p.Problems) == 0 {
-			p.Health = kind.health
+		if code == "not_reported" && len(p.Problems) == 0 {
+			p.Health = PostUnknown
+		} else if code != "not_reported" && code != "late_findings" {
+			p.Health = PostTrouble
 		}
-		details := []string{strings.ReplaceAll(kind.detail, "POST", p.Name)}
-		if kind.code == "models" {
-			details = append(details, home.listDifferences(p.Contact)...)
+		problem := PostProblem{Code: code, Title: texts.Find("post_problem", code).Fill(p.Name), Advice: texts.Find("post_remedy", code)}
+		if strings.Contains(problem.Advice.English, "%s") {
+			problem.Advice = problem.Advice.Fill(p.Name)
 		}
-		p.Problems = append(p.Problems, PostProblem{
-			Code: kind.code, Detail: strings.Join(details, " "), Remedy: strings.ReplaceAll(kind.remedy, "POST", p.Name),
-		})
+		if problem.Detail = problem.Title.English + "."; code == "models" {
+			problem.Detail = strings.Join(append([]string{problem.Detail}, home.listDifferences(p.Contact)...), " ")
+		}
+		p.Problems = append(p.Problems, problem)
 	}
 }
 
@@ -167,9 +109,9 @@ func compareUrgency(a, b EdgePostStatus) int { return cmp.Compare(rankPost(&a), 
 func rankPost(p *EdgePostStatus) int {
 	switch {
 	case p.RemovedAt > 0:
-		return len(problemKinds) + 1
+		return len(problemCodes) + 1
 	case len(p.Problems) == 0:
-		return len(problemKinds)
+		return len(problemCodes)
 	}
-	return slices.IndexFunc(problemKinds, func(kind problemKind) bool { return kind.code == p.Problems[0].Code })
+	return slices.Index(problemCodes, p.Problems[0].Code)
 }

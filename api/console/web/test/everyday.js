@@ -43,7 +43,7 @@ test('a warrant needs no full name and no typed reason, and Today leads back to 
 
   await until(async () => (await world.cluster.vigie('status')).deadlines.drafts === 1, 'the draft is not counted')
   await open('#/today')
-  await page.getByRole('link', { name: '1 brouillon à activer' }).click()
+  await page.getByRole('link', { name: /Brouillons à activer.* 1/ }).click()
   await page.getByRole('link', { name: 'Ansou XOLBADJI' }).click()
   await page.getByRole('button', { name: 'Activer la fiche' }).waitFor()
 })

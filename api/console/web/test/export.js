@@ -48,7 +48,7 @@ test('an administrator exports the filtered list, and another one is told', asyn
 
   const other = await openEntries('omar.ba')
   await other.page.getByRole('navigation').getByRole('link', { name: 'Aujourd’hui' }).click()
-  await other.page.getByRole('link', { name: '1 export de la liste' }).click()
+  await other.page.getByRole('link', { name: 'Exports de la liste en 30 jours : 1' }).click()
   await other.page.getByText(/fatou\.sarr a exporté 1 fiche \(csv\)\. revue annuelle/).waitFor()
   assert.deepEqual(other.wrong, [])
   await other.context.close()

@@ -18,10 +18,12 @@ async function simulateFleet(page) {
   const [real] = (await read('/v1/edge-posts')).items
   const healthy = { ...real, deciders: 2, condition: 'ok', problems: [] }
   const at = new Date(Date.now() - 3.5 * 3_600_000).toISOString()
-  const silent = { ...healthy, asked_at: at, list_current_at: at, condition: 'trouble', problems: [{ code: 'silent' }] }
+  const title = { fr: 'salemata ne répond plus', en: '', pt: '' }
+  const silent = { ...healthy, asked_at: at, list_current_at: at, condition: 'trouble', problems: [{ code: 'silent', title }] }
   const others = Array.from({ length: 44 }, (_, i) => ({ ...healthy, name: `poste-${i + 1}`, phone: `+221 33 000 01 ${i + 10}` }))
-  Object.assign(others[0], { report: undefined, condition: 'unknown', problems: [{ code: 'not_reported' }] })
-  const status = { ...(await read('/v1/cluster')), edge_posts: { total: 45, unknown: 1, troubled: [silent] } }
+  Object.assign(others[0], { report: undefined, condition: 'unknown', problems: [{ code: 'not_reported', detail: '' }] })
+  const tasks = [{ code: 'post_silent', subject: real.name, level: 'danger', title, page: `nodes/post/${real.name}` }]
+  const status = { ...(await read('/v1/cluster')), tasks, edge_posts: { total: 45, unknown: 1, troubled: [silent] } }
   const headers = { 'cache-control': 'no-store' }
   await page.route('**/v1/edge-posts?*', (route) => route.fulfill({ headers, json: { items: [silent, ...others] } }))
   await page.route('**/v1/cluster', (route) => route.fulfill({ headers, json: status }))
@@ -71,6 +73,7 @@ test('the silent post among 45 is found, and a withdrawal names it', { skip: mis
   const toCall = page.getByRole('status').filter({ hasText: phone })
   await toCall.getByText('cette fiche').waitFor()
   await shot(page, 'fleet-withdrawal')
+  await page.unroute('**/v1/cluster')
   await openScreen(page, /Aujourd/)
   await findTasks(page).getByRole('link', { name: /Appelez salemata.*Un retrait.*000 00 45/ }).waitFor()
   assert.deepEqual(wrong, [])

@@ -1,12 +1,13 @@
-// The first day: from the password that init prints to a first lead, by the console's checklist alone.
+// The first day: from the password that init prints to a first lead, by the lines of Today alone.
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { test } from 'node:test'
-import { accessible, browse, fits, press, program, shot, sizes, tablet } from './browser.js'
+import { accessible, browse, fits, press, program, shot, sizes, tablet, visit } from './browser.js'
 import { fr } from './catalogue.js'
 import { binary, Cluster, portraits } from './cluster.js'
+import { findTasks } from './person.js'
 
 const missing = [program, binary, portraits[0]].find((file) => !existsSync(file))
 const password = 'une longue phrase de poste'
@@ -29,13 +30,14 @@ test('the console leads through accounts, a first list and a first search', { sk
   t.after(() => browser.close())
   const { page, wrong } = await tablet(browser, cluster.url(), { viewport: sizes.desktop })
   await enterFirstTime(page, 'admin', cluster.nodes[0].printed.admin_password, 'Aujourd’hui')
-  const steps = page.getByRole('complementary', { name: 'Premiers pas' })
-  await steps.waitFor()
+  const findStep = (name) => findTasks(page).getByRole('link', { name })
+  const pages = { 'trois serveurs': 'nodes', 'poste frontière': 'nodes/posts', 'pays partenaire': 'partners' }
+  for (const [name, address] of Object.entries(pages)) assert.equal(await findStep(name).getAttribute('href'), `#/${address}`)
   await accessible(page, 'first steps')
   await fits(page, 'first steps')
   await shot(page, 'first-steps')
 
-  await steps.getByRole('link', { name: fr['start.accounts.go'] }).click()
+  await findStep('comptes du personnel').click()
   await press(page, fr['account.add'])
   await page.getByRole('dialog').getByLabel('Identifiant').fill('Aïssatou.N’Diaye')
   await page.getByRole('dialog').getByLabel('Poste').fill('N’Djamena')
@@ -44,28 +46,30 @@ test('the console leads through accounts, a first list and a first search', { sk
   await press(page, fr['secret.noted'])
   await page.getByRole('row', { name: /aïssatou\.n'diaye.*N'Djamena/ }).waitFor()
 
-  await steps.getByRole('link', { name: fr['start.list.import'] }).click()
+  await visit(page, 'today')
+  await findStep('Importer la liste').click()
   await page.getByRole('heading', { name: fr['import.entries'] }).waitFor()
   await shot(page, 'first-steps-list')
-  await steps.getByRole('link', { name: fr['start.list.write'] }).click()
+  await visit(page, 'entries/new')
   await page.getByLabel('Nom de famille').fill('Zerbinetta Wxohalt')
   await page.getByLabel('Consigne').selectOption('locate')
   for (const label of ['Infraction', 'Base légale', 'Référence de l’affaire']) await page.getByLabel(label).fill('Spécimen')
   await press(page, 'Continuer')
   await press(page, 'Activer la fiche')
 
-  await steps.getByRole('link', { name: fr['start.search.go'] }).click()
+  await page.getByRole('heading', { name: 'Zerbinetta Wxohalt' }).waitFor()
+  await visit(page, 'search')
   await page.getByLabel(fr['person.name'], { exact: true }).fill('Zerbineta Wxohalt')
   await press(page, 'Chercher')
   await page.getByText('Zerbinetta Wxohalt').first().waitFor()
-  await steps.getByText('Vigie est prête').waitFor()
+  await visit(page, 'today')
+  for (const done of ['comptes du personnel', 'Importer la liste']) await findStep(done).waitFor({ state: 'detached' })
+  await findStep('trois serveurs').waitFor()
   await shot(page, 'first-steps-done')
   assert.deepEqual(wrong, [])
 
-  const loaded = []
-  const officer = await tablet(browser, cluster.url(), { first: (p) => p.on('request', (r) => loaded.push(r.url())) })
+  const officer = await tablet(browser, cluster.url())
   await enterFirstTime(officer.page, 'ai\u0308ssatou.n\'diaye', once)
-  assert.deepEqual(loaded.filter((url) => /FirstSteps|Checklist|first-steps/.test(url)), [])
 })
 
 test('whatever keeps a partner’s list from flowing has words here', async () => {

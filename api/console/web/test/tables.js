@@ -121,7 +121,6 @@ test('a person is found among 20,000, and going back keeps the place', async () 
   await until(() => findText().catch(() => false), 'the text index lags')
   await visit('entries')
   await see(/1–50 sur 20\s006/)
-  await press('Ne plus afficher')
   await look('entries')
   const inSight = await rows.evaluateAll((all) => all.filter((row) => row.getBoundingClientRect().bottom <= innerHeight).length)
   assert.ok(inSight >= 12, `${inSight} entries are in sight`)
@@ -212,7 +211,7 @@ test('a document is found within its run of numbers, and withdrawn by selection'
 test('ten entries are reviewed without the mouse, through a lock', async () => {
   await until(async () => (await cluster.vigie('status')).deadlines?.ending_soon === 300, 'the ends are not counted')
   await visit('today')
-  await page.getByRole('link', { name: /300 fiches expirent sous 30 jours/ }).press('Enter')
+  await page.getByRole('link', { name: /Fiches qui expirent sous 30 jours : 300/ }).press('Enter')
   const reach = (n) => see(`${n} / 300`).then(() => page.locator('textarea:focus').waitFor())
   for (const i of count(10)) {
     await reach(i + 1)

@@ -105,14 +105,17 @@ test('an administrator has four sections and links to the remedies, where a supe
   const { page: admin, context } = await seated('jour.admin', { role: 'administrator', viewport: sizes.desktop })
   // These states take days to arise, so they are put into the node's answer.
   const status = await world.cluster.vigie('status')
-  const json = {
-    ...status, partners: [{ origin: 'GMB', late: true, age_ms: 3 * 86_400_000 }],
-    deadlines: { ...status.deadlines, review_overdue: 2 }, alerts: { counted_at: new Date(), own: { never: 1, with_document: 0 } },
-  }
+  const makeTask = (code, subject, page, words) => ({ code, subject, page, level: 'warning', title: { fr: words, en: words, pt: words } })
+  const tasks = [
+    makeTask('partner_late', 'GMB', 'partners/GMB', 'GMB : liste en retard'),
+    makeTask('entries_overdue', '', 'entries/due', '2 fiches à revoir'),
+    makeTask('entries_never', '', 'entries/indistinct', '1 fiche ne peut pas donner de piste'),
+  ]
+  const json = { ...status, tasks }
   const headers = { 'Cache-Control': 'no-store' }
   for (const one of [admin, page]) await one.route('**/v1/cluster', (route) => route.fulfill({ json, headers }))
   await refresh()
-  await findTasks(page).getByText(/Gambie.*3 jours.*administrateur/).waitFor()
+  await findTasks(page).getByText(/Gambie.*en retard.*administrateur/).waitFor()
   assert.equal(await page.getByRole('link', { name: /Gambie/ }).count(), 0)
   await page.unrouteAll()
 

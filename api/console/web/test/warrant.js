@@ -36,7 +36,6 @@ async function typeWarrant(reference) {
 }
 
 test('a fault opens its fold, and saving runs the check on a draft that alerts nobody', async () => {
-  await findButton('Ne plus afficher').click()
   await typeWarrant('DKR-1')
   assert.equal(await page.locator('main details[open]').count(), 0)
   await inspectSizes('warrant-form')

@@ -33,17 +33,8 @@ unknown. Anybody else who keeps entries gets his tasks without the counts.`,
 				for _, ticket := range day.Overdue {
 					cli.Rowf(w, "OVERDUE: ticket %s is at a post for longer than the set time.", ticket)
 				}
-				for _, task := range day.PartnerTasks {
-					cli.Rowf(w, "%s. See 'vigie partner decisions'.", task.Text.En)
-				}
-				cli.Lines(w, cli.English.DescribePostsToCall(day.PostsToCall)...)
-				cli.Lines(w, cli.DescribePosts(day.EdgePosts)...)
 				writeTasks(cmd.Context(), w, env.Client())
-				if st, err := cli.Answer[client.ClusterStatus](env.Client().GetCluster(cmd.Context())); err == nil {
-					cli.Lines(w, cli.DescribeCalendar(st)...)
-					cli.Lines(w, cli.DescribeSetupTasks(st)...)
-					cli.WriteOfficeWarnings(w, &st.ServiceFlags)
-				}
+				writeCountryTasks(cmd.Context(), w, env.Client())
 			}
 			reply := cli.Receive[client.Today](env.Client().GetToday(cmd.Context()))
 			if cli.HasStatus(reply.Err, http.StatusForbidden) {
@@ -60,7 +51,6 @@ unknown. Anybody else who keeps entries gets his tasks without the counts.`,
 func writeTasks(ctx context.Context, w io.Writer, c *client.Client) {
 	if stops, err := cli.Answer[client.StopList](c.ListStops(ctx, &client.ListStopsParams{})); err == nil {
 		writeOwnerTasks(w, stops)
-		writeDueReviews(ctx, w, c)
 	}
 	cleared, err := cli.Answer[client.ClearanceList](c.ListClearances(ctx, &client.ListClearancesParams{Limit: 10}))
 	if err == nil && len(cleared.Items) > 0 {
@@ -129,13 +119,14 @@ func writeOwnerTasks(w io.Writer, stops *client.StopList) {
 	cli.Lines(w, cli.English.DescribeEndedStops(stops)...)
 }
 
-func writeDueReviews(ctx context.Context, w io.Writer, c *client.Client) {
-	const days = 30
-	due, err := cli.Answer[client.EntryList](c.ListEntries(ctx, &client.ListEntriesParams{ReviewWithin: days, Sort: "expires_at", Limit: 1}))
-	if err == nil && due.Total != nil && *due.Total > 0 {
-		cli.Rowf(w, "TO DO: entries that have run out, or that end or are due for review within %d days: %d. "+
-			"Go through them: vigie entry review", days, *due.Total)
+// writeCountryTasks lists what the machines, the partners and the list need.
+func writeCountryTasks(ctx context.Context, w io.Writer, c *client.Client) {
+	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
+	if err != nil {
+		cli.Rowf(w, "MISSING: the country's tasks could not be read: %v", err)
+		return
 	}
+	cli.Lines(w, cli.DescribeTasks(st.Tasks)...)
 }
 
 // printTasksOnly prints the tasks of an owner who may not read the counts. For anybody else it returns their refusal.
@@ -147,9 +138,6 @@ func printTasksOnly(ctx context.Context, env *cli.Env, refusal error) error {
 	return reply.Emit(env, func(w io.Writer, stops *client.StopList) {
 		cli.Rowf(w, "Stops on your entries: %d. List them: vigie entry stops", len(stops.Items))
 		writeOwnerTasks(w, stops)
-		writeDueReviews(ctx, w, env.Client())
-		if posts, err := cli.Answer[client.PostToCallList](env.Client().ListPostsToCall(ctx, &client.ListPostsToCallParams{})); err == nil {
-			cli.Lines(w, cli.English.DescribePostsToCall(posts.Items)...)
-		}
+		writeCountryTasks(ctx, w, env.Client())
 	})
 }

@@ -53,8 +53,7 @@ func StatusCmd(env *cli.Env) *cobra.Command {
 	return env.WithLinkFlags(cmd)
 }
 
-// WriteStatus writes the report of 'vigie status': a table of the nodes, then a line for each component and each
-// warning.
+// WriteStatus writes the report of 'vigie status': a table of the nodes, then a line for each component and each task.
 func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	cli.Head(w, "NODE", "ROLE", "STATE", "API", "CLUSTER", "LAG", "LIST AGE", "REACHABLE", "DISK", "CALIBRATION")
 	for _, m := range st.Members {
@@ -81,7 +80,10 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 		cli.Row(w, m.Name, role, cli.Dash(state), m.ApiAddr, m.ClusterAddr, lag, listAge(&m),
 			reach, cli.Dash(string(m.Disk)), cli.Dash(m.Calibration))
 	}
-	cli.Lines(w, cli.StampLine(st.Stamp), homeLine(st.Home), supervisorsLine(st.Home), heldPhotosLine(st.Home))
+	cli.Lines(w, cli.StampLine(st.Stamp), homeLine(st.Home), heldPhotosLine(st.Home))
+	if st.Home.Supervisors > 0 {
+		cli.Rowf(w, "Accounts that decide at this post: %d.", st.Home.Supervisors)
+	}
 	cli.Lines(w, galleryLine(st.Gallery), diskLine(st.Disk))
 	for _, l := range st.Losses {
 		cli.Rowf(w, "DAMAGE in %s. %s", l.Place, l.Notice.En)
@@ -93,20 +95,13 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 		cli.Rowf(w, "BY DLIB ALONE: %d of %d templates, which their owners have not encoded with %s. Those persons are missed more often.",
 			alone, alone+second.Gallery.Templates, second.Recipe)
 	}
-	cli.Lines(w, textLine(st.Text), describeBackup(st.LastBackup), describeWebhooks(st))
+	cli.Lines(w, textLine(st.Text), describeBackup(st.LastBackup))
 	if st.Home.Post != "" && st.SecondEncoder.Recipe == "" {
 		cli.Row(w, "This post runs no second face encoder. If its home does, it misses more listed persons: see 'vigie-run doctor'.")
-	}
-	if st.AddressProblem.En != "" {
-		cli.Rowf(w, "ADDRESS: %s", st.AddressProblem.En)
 	}
 	if st.RetentionWarning.En != "" {
 		cli.Rowf(w, "RETENTION: %s", st.RetentionWarning.En)
 	}
-	for _, warning := range st.AccessWarnings {
-		cli.Rowf(w, "ACCESS: %s", warning.En)
-	}
-	cli.Lines(w, cli.DescribeSetupTasks(st)...)
 	if st.KeyFilesWarning != "" {
 		cli.Rowf(w, "KEYS: %s.", st.KeyFilesWarning)
 	}
@@ -116,20 +111,18 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	if st.Divergence != "" {
 		cli.Rowf(w, "THE NODES' STATES DIFFER: %s.", st.Divergence)
 	}
-	cli.Lines(w, cli.DescribeCalendar(st)...)
-	cli.Lines(w, cli.DescribePosts(st.EdgePosts)...)
+	if posts := st.EdgePosts; posts.Total > 0 {
+		cli.Rowf(w, "Edge posts: %d, of which %d in trouble and %d not reported. See 'vigie cluster post list'.",
+			posts.Total, len(posts.Troubled), posts.Unknown)
+	}
 	if st.Clock != "" {
 		cli.Rowf(w, "THIS NODE'S CLOCK: %s.", st.Clock)
 	}
-	if f := st.FaceSearch; f.Reason != "" && !f.On {
-		cli.Rowf(w, "FACE SEARCH IS OFF since %s: %s. 'vigie cluster face-search on' ends that.", cli.FormatTime(f.Since), f.Reason)
-	}
+	cli.Lines(w, cli.DescribeTasks(st.Tasks)...)
 	writeRecoveryTasks(w, st)
 	for i := range st.Thefts {
 		writeTheftTasks(w, &st.Thefts[i])
 	}
-	cli.WriteOfficeWarnings(w, &st.ServiceFlags)
-	cli.Lines(w, incidentLines(st.Incidents, time.Now())...)
 	cli.Lines(w, describeExports(st.Exports)...)
 	cli.Lines(w, deadlinesLine(&st.Deadlines))
 	cli.Lines(w, cli.AlertLines(&st.Alerts)...)

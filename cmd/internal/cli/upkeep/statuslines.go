@@ -69,14 +69,11 @@ func writesLine(r *client.Replication) string {
 }
 
 // deadlinesLine counts the entries that expire or are due for review, or returns "" if there are none.
-func deadlinesLine(d *client.Deadlines) (line string) {
-	if d.RanOut > 0 {
-		line = fmt.Sprintf("Entries that RAN OUT without a decision: %d. Extend or end them: 'vigie entry review'. ", d.RanOut)
-	}
+func deadlinesLine(d *client.Deadlines) string {
 	if d.Ending+d.ReviewDue+d.ReviewOverdue+d.Extensions == 0 {
-		return strings.TrimSpace(line)
+		return ""
 	}
-	return line + fmt.Sprintf("Your entries: %d end within four months, %d OF THEM WITHIN 30 DAYS "+
+	return fmt.Sprintf("Your entries: %d end within four months, %d OF THEM WITHIN 30 DAYS "+
 		"('vigie entry list --ending-within 122'). "+
 		"To be reviewed: %d within four months, %d within 30 days, %d OVERDUE (--review-within 122). %d were extended, %d times in all.",
 		d.Ending, d.EndingSoon, d.ReviewDue, d.ReviewDueSoon, d.ReviewOverdue, d.Extended, d.Extensions)
@@ -105,17 +102,6 @@ func outdatedPartnersLine(countries []string) string {
 		return ""
 	}
 	return "NOTHING IS SENT TO " + strings.Join(countries, ", ") + ": not known to run Vigie 1.5.0 or later. See 'vigie partner status'."
-}
-
-// supervisorsLine says whether an edge post has a second line.
-func supervisorsLine(h client.Home) string {
-	switch {
-	case h.Post == "" || h.Removed:
-		return ""
-	case h.Supervisors == 0:
-		return fmt.Sprintf("Nobody may decide at this post. At the home cluster: 'vigie cluster post account %s LOGIN --decides'.", h.Post)
-	}
-	return fmt.Sprintf("Accounts that decide at this post: %d.", h.Supervisors)
 }
 
 // heldPhotosLine says how many listed photos an edge post can show without its link.
@@ -151,29 +137,6 @@ func describeBackup(b client.LastBackup) string {
 		mark = "OLD BACKUP"
 	}
 	return fmt.Sprintf("%s: the last verified one of this node is %s old, at index %d", mark, cli.FormatDuration(age), b.Index)
-}
-
-// describeWebhooks warns of alerts that have not reached their receivers, or returns "".
-func describeWebhooks(st *client.ClusterStatus) string {
-	if st.WebhooksSetAside+st.WebhooksDisabled+st.WebhooksFailing == 0 {
-		return ""
-	}
-	return fmt.Sprintf("WEBHOOKS: %d refused messages are set aside, %d receivers are gone, %d are retried. See 'vigie hit webhook list'.",
-		st.WebhooksSetAside, st.WebhooksDisabled, st.WebhooksFailing)
-}
-
-// incidentLines says by when the data protection authority must be told of each incident.
-func incidentLines(running []client.RunningCase, now time.Time) []string {
-	out := make([]string, len(running))
-	for i, c := range running {
-		left := c.Due.Sub(now)
-		todo := fmt.Sprintf("tell the data protection authority within %d h %d min", int(left.Hours()), int(left.Minutes())%60)
-		if c.Late {
-			todo = "THE DATA PROTECTION AUTHORITY SHOULD HAVE BEEN TOLD BY " + cli.FormatTime(c.Due)
-		}
-		out[i] = fmt.Sprintf("INCIDENT %s: %s; %s. 'vigie incident show %s'.", c.Id, c.Title, todo, c.Id)
-	}
-	return out
 }
 
 // provisionalLines names the nodes that hold provisional entries.

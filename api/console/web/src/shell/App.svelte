@@ -89,9 +89,6 @@
   {#if doubt && doubt.machine > doubt.trusted && session.may('cluster.manage')}
     {#await import('../today/ConfirmDate.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
   {/if}
-  {#if session.may('accounts.manage')}
-    {#await import('../today/start/FirstSteps.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
-  {/if}
   {#await recovered.then(listUnsent) then unsent}
     {#if unsent.length}
       {#await come(() => import('../shift/Stranded.svelte')) then part}<part.default />{/await}

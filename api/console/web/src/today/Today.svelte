@@ -7,6 +7,7 @@
   import { queue } from '../stop/queue.svelte'
   import Activity from './Activity.svelte'
   import Country from './Country.svelte'
+  import { listCountryTasks } from './country'
   import { listBars } from './counts'
   import { listClearances, listEnded, listPersonTasks } from './persons'
   import { makeClearanceSource, makeSource, readSources, type Source } from './source'
@@ -15,8 +16,7 @@
   import Tasks from './Tasks.svelte'
   import { listPresent, listTravellerTasks } from './travellers'
   import { arrangePosts, doubtUnit, listEdgePosts, listPartners, listServers, type Unit } from './units'
-  import { listUpkeep } from './upkeep'
-  import { cluster, edgePosts, listSources, partners, readCountry, toCall } from './watch.svelte'
+  import { cluster, edgePosts, listSources, readCountry } from './watch.svelte'
 
   let { id }: { id: string } = $props()
   const refreshEvery = 10_000
@@ -35,20 +35,18 @@
   let tab = $state('tasks')
 
   const [status, day] = $derived([cluster.value?.data, counts.value?.data])
-  const calls = $derived(toCall.value?.data.items)
   const doubt = (units: Unit[]) => (cluster.problem ? units.map(doubtUnit) : units)
-  const servers = $derived(doubt(status && !status.home ? listServers(status, day) : []))
-  const edges = $derived(doubt(listEdgePosts({ edges: edgePosts.value?.data.items, toCall: calls, day })))
-  const abroad = $derived(doubt(status ? listPartners(status, partners.value?.data.items, calls) : []))
+  const servers = $derived(doubt(status && !status.home ? listServers(status) : []))
+  const edges = $derived(doubt(listEdgePosts({ status, edges: edgePosts.value?.data.items, day })))
+  const abroad = $derived(doubt(status ? listPartners(status) : []))
   const knowsPosts = $derived(!status?.home && !!(day ?? edgePosts.value))
   const present = $derived(listPresent(decides && queue.records ? queue.cards : undefined, stops.value?.data))
   const isLive = $derived(queue.live && session.me?.stamp.connected && status?.stamp.connected !== false)
   const tasks = $derived.by(() => {
     const persons = listPersonTasks(stops.value?.data)
     const travellers = decides ? listTravellerTasks(queue.cards, day, persons.flatMap((task) => task.tickets)) : []
-    const machines = [...servers, ...edges, ...abroad].flatMap((unit) => unit.task ?? [])
     const news = listEnded(stops.value?.data, session.nodeNow - newsFor)
-    return sortTasks([...persons, ...travellers, ...machines, ...news, ...(status ? listUpkeep(status, day) : [])])
+    return sortTasks([...persons, ...travellers, ...(status ? listCountryTasks(status) : []), ...news])
   })
   const heading = $derived(`${t('today.tasks')} · ${tasks.length}`)
   const tabs = $derived([{ key: 'tasks', label: heading }, { key: 'recent', label: t('today.recent') }])

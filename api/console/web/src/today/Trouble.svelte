@@ -7,14 +7,13 @@
   import { listed, route, Tag, to } from '../shell/kit'
   import { troubles } from '../shell/troubles.svelte'
   import { isTroubled, listEdgePosts, listPartners, listServers } from './units'
-  import { cluster, readCountry, toCall } from './watch.svelte'
+  import { cluster, readCountry } from './watch.svelte'
 
   const refreshEvery = 30_000
   const found = $derived.by(() => {
-    const [status, calls] = [cluster.value?.data, toCall.value?.data.items]
+    const status = cluster.value?.data
     if (!status) return []
-    const posts = listEdgePosts({ edges: status.edge_posts?.troubled, toCall: calls })
-    return [status.home ? [] : listServers(status), posts, listPartners(status, [], calls)].map((units) => units.filter(isTroubled))
+    return [status.home ? [] : listServers(status), listEdgePosts({ status }), listPartners(status)].map((all) => all.filter(isTroubled))
   })
   const parts = $derived((['servers', 'posts', 'partners'] as const).flatMap((kind, i) =>
     found[i]?.length ? t(`trouble.${kind}`, { n: found[i].length }) : []))

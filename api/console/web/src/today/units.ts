@@ -1,16 +1,14 @@
-// The servers, posts and partners of the country. Each has one state and at most one task.
-import { Building2, CircleQuestionMark, type IconNode, Lock, Server, UserRound, X } from 'lucide'
+// The servers, posts and partners of the country, each with one state. The node's tasks say which are in trouble.
+import { Building2, CircleQuestionMark, type IconNode, Lock, UserRound, X } from 'lucide'
 import { join } from '../lib/join'
-import { maxListAge } from '../upkeep/limits'
-import { describeProblems } from '../upkeep/problems'
 import { isSameOffice } from '../office/services'
-import { t } from '../office/words'
-import { advice, age, country, type Schemas, session, to } from '../shell/kit'
+import { type Key, t } from '../office/words'
+import { age, country, type Schemas, session, to } from '../shell/kit'
 import type { Tone } from '../ui/tone'
-import type { Task } from './task'
+import { findTone, listTasksOf } from './country'
 
 type Status = Schemas['ClusterStatus']
-export type Unit = { name: string; tone: Tone; state?: string; icon?: IconNode; href?: string | undefined; task?: Task }
+export type Unit = { name: string; tone: Tone; state?: string; icon?: IconNode; href?: string | undefined }
 /** A traveller who is at a post. since is in Unix milliseconds. */
 export type Present = { post: string; isHeld: boolean; since: number }
 
@@ -20,53 +18,37 @@ const quietAfter = 120_000
 export const isTroubled = ({ tone }: Unit): boolean => tone === 'danger' || tone === 'warn'
 const since = (at: string): string => age(session.nodeNow - Date.parse(at))
 
-export function listServers(status: Status, day?: Schemas['Today']): Unit[] {
-  const { quorum, stamp } = status
-  const risk = quorum && quorum.answering <= quorum.needed && t(quorum.answering < quorum.needed ? 'today.blocked' : 'today.fragile')
-  return status.members.map(({ id, name, reachable, diverged, disk, clock_doubt: doubt, list_age_ms: listAge = 0 }): Unit => {
-    const href = to('nodes')
-    const report = (tone: 'danger' | 'warn', state: string, title: string, note = `${risk || ''} ${t('today.fix.link')}`): Unit =>
-      ({ name, tone, state, href, icon: tone === 'danger' ? X : undefined, task: { tone, title, note, href, icon: Server } })
-    const isThis = id === status.node.id
-    // The status says nothing of a member that this node has never heard, but the count has just tried it.
-    const isUncounted = day?.missing.some((gap) => gap.name === name && gap.reason === 'unreachable') && !reachable
-    if (isThis && !stamp.connected) return report('danger', t('unit.cut'), t('today.node.cut', { name, age: age(stamp.age_ms) }))
-    if (!isThis && (reachable === false || isUncounted || quorum?.silent?.includes(id))) {
-      return report('danger', t('unit.silent'), t('today.node.silent', { name }))
-    }
-    if (diverged) return report('danger', t('unit.trouble'), t('today.node.diverged', { name }))
-    if (doubt) return report('danger', t('unit.trouble'), t('status.clock', { name }), `${advice(doubt.advice)} ${advice(doubt.remedy)}`)
-    if (!isThis && listAge > maxListAge) return report('warn', t('unit.late'), t('today.list.old', { name, age: age(listAge) }))
-    if (disk && disk !== 'healthy') return report('warn', t('unit.trouble'), t('today.node.disk', { name }))
-    if (!isThis && !reachable) return { name, href, tone: 'plain', icon: CircleQuestionMark, state: t('today.unknown') }
+/** The word on a tile for a task's code. */
+const states: Record<string, Key> = {
+  cut_off: 'unit.cut', node_silent: 'unit.silent', node_late: 'unit.late', post_silent: 'unit.silent', post_call: 'unit.lacks',
+  post_nobody_decides: 'unit.nobody', partner_call: 'unit.lacks', partner_refused: 'unit.refused', partner_late: 'unit.late',
+}
+
+function showTrouble(task: Schemas['Task']): Pick<Unit, 'tone' | 'state' | 'icon'> {
+  const tone = findTone(task)
+  return { tone, state: t(states[task.code] ?? 'unit.trouble'), icon: tone === 'danger' ? X : undefined }
+}
+
+export function listServers(status: Status): Unit[] {
+  const href = to('nodes')
+  return status.members.map(({ id, name, reachable }): Unit => {
+    const [task] = listTasksOf(status, 'node', name)
+    if (task) return { name, href, ...showTrouble(task) }
+    if (id !== status.node.id && !reachable) return { name, href, tone: 'plain', icon: CircleQuestionMark, state: t('today.unknown') }
     return { name, href, tone: 'good', state: t(id === status.leader ? 'unit.leads' : 'unit.current') }
   }).sort((one, other) => one.name.localeCompare(other.name))
 }
 
 /** What the node tells of edge posts. Which of it a reader gets depends on the role. */
-export type PostNews = { edges?: Schemas['EdgePost'][]; toCall?: Schemas['PostToCall'][]; day?: Schemas['Today'] }
+export type PostNews = { status?: Status; edges?: Schemas['EdgePost'][]; day?: Schemas['Today'] }
 
-function describeEdgePost(name: string, { edges, toCall, day }: PostNews): Unit {
+function describeEdgePost(name: string, { status, edges, day }: PostNews): Unit {
   const post = edges?.find((one) => one.name === name)
-  const call = toCall?.find((one) => one.name === name)
   const gap = day?.missing.find((one) => one.name === name && one.reason === 'edge_post')
-  const problems = post ? describeProblems(post) : []
-  const has = (code: string) => post?.problems?.some((problem) => problem.code === code)
-  const href = to('nodes', `post/${name}`)
-  const [phone, heardAt] = [post?.phone ?? call?.phone, post?.asked_at ?? call?.asked_at ?? gap?.heard_at]
-  const report = (tone: 'danger' | 'warn', state: string, title: string, fix: string): Unit => {
-    const untold = problems.filter(({ text }) => text !== title).length
-    const others = untold > 0 && t('today.others', { n: untold })
-    return { name, tone, state, href, icon: tone === 'danger' ? X : undefined, task: { tone, title, note: join(fix, phone, others), href } }
-  }
-  const isSilent = post ? has('silent') : call?.cut_off || (gap?.verdicts && heardAt)
-  const silence = heardAt ? t('unit.silent.since', { age: since(heardAt) }) : t('unit.silent')
-  if (call?.lacks) return report('danger', isSilent ? silence : t('unit.lacks'), t('today.call', { name }), t('today.call.why'))
-  if (isSilent) return report('danger', silence, t('fleet.silent', { name }), t('today.fix.edge'))
-  if (post?.condition === 'trouble' && problems[0]) {
-    const tone = has('older_version') ? 'danger' : 'warn'
-    return report(tone, t(has('nobody_decides') ? 'unit.nobody' : 'unit.trouble'), problems[0].text, problems[0].note)
-  }
+  const [href, heardAt] = [to('nodes', `post/${name}`), post?.asked_at ?? gap?.heard_at]
+  const tasks = status ? listTasksOf(status, 'post', name) : []
+  const isSilent = heardAt && tasks.some((task) => task.code === 'post_silent')
+  if (tasks[0]) return { name, href, ...showTrouble(tasks[0]), ...(isSilent && { state: t('unit.silent.since', { age: since(heardAt) }) }) }
   const isUnknown = post ? post.condition !== 'ok' : gap?.verdicts
   if (isUnknown) return { name, href, tone: 'plain', icon: CircleQuestionMark }
   const isQuiet = heardAt && session.nodeNow - Date.parse(heardAt) > quietAfter
@@ -80,10 +62,10 @@ export const doubtUnit = (unit: Unit): Unit =>
 
 export function listEdgePosts(news: PostNews): Unit[] {
   const names = [
-    ...(news.edges ?? []).filter((post) => post.state !== 'removed'),
-    ...(news.toCall ?? []).filter((post) => !post.partner),
-    ...(news.day?.missing ?? []).filter((gap) => gap.reason === 'edge_post'),
-  ].map((post) => post.name)
+    ...(news.edges ?? []).filter((post) => post.state !== 'removed').map((post) => post.name),
+    ...(news.day?.missing ?? []).filter((gap) => gap.reason === 'edge_post').map((gap) => gap.name),
+    ...(news.status ? listTasksOf(news.status, 'post') : []).map((task) => task.subject ?? ''),
+  ]
   return [...new Set(names)].map((name) => describeEdgePost(name, news))
 }
 
@@ -106,21 +88,15 @@ export function arrangePosts(edges: Unit[], present: Present[], day?: Schemas['T
   return ranked.sort(([a, one], [b, other]) => a - b || one.name.localeCompare(other.name)).map(([, unit]) => unit)
 }
 
-export function listPartners(status: Status, known: Schemas['Partner'][] = [], toCall: Schemas['PostToCall'][] = []): Unit[] {
+export function listPartners(status: Status): Unit[] {
   const lists = status.partners?.filter((list) => list.origin !== status.origin.country) ?? []
-  const codes = [...lists.map((list) => list.origin), ...known.map((p) => p.country), ...toCall.filter((p) => p.partner).map((p) => p.name)]
+  const troubled = listTasksOf(status, 'partner').map((task) => task.subject ?? '')
   const mayManage = session.may('cluster.manage') && !status.home
-  return [...new Set(codes)].map((code): Unit => {
+  return [...new Set([...lists.map((list) => list.origin), ...troubled])].map((code): Unit => {
     const [name, href] = [country(code), mayManage ? to('partners', code) : undefined]
     const list = lists.find((one) => one.origin === code)
-    const call = toCall.find((one) => one.name === code && one.lacks)
-    const report = (tone: 'danger' | 'warn', state: string, title: string, note = t(mayManage ? 'today.fix.partner' : 'today.fix.admin')) =>
-      ({ name, tone, state, href, task: { tone, title, note, href } })
-    if (call) return report('danger', t('unit.lacks'), t('today.call', { name }), join(t('today.call.why'), call.phone))
-    if (list?.quarantine || list?.split_view) return report('danger', t('unit.refused'), t('today.partner.suspect', { name }))
-    if (list?.late) return report('warn', t('unit.late'), t('today.list.old', { name, age: age(list.age_ms) }))
-    const isStuck = known.some((p) => p.country === code && p.obstacles?.length)
-    if (isStuck) return report('warn', t('unit.trouble'), t('today.partner.stuck', { name }))
+    const [task] = listTasksOf(status, 'partner', code)
+    if (task) return { name, href, ...showTrouble(task) }
     const isByCourier = list && list.age_ms > 3_600_000
     return { name, href, tone: 'good', state: isByCourier ? t('unit.ago', { age: age(list.age_ms) }) : t('unit.current') }
   })

@@ -5,15 +5,12 @@ import { makeSource, readSources, type Source } from './source'
 const local = { query: { consistency: 'local' as const } }
 
 export const cluster = makeSource<Schemas['ClusterStatus']>((signal) => api.GET('/v1/cluster', { signal }))
-export const toCall = makeSource<Schemas['PostToCallList']>((signal) => api.GET('/v1/posts-to-call', { params: local, signal }))
 export const edgePosts = makeSource<Schemas['EdgePostList']>((signal) => api.GET('/v1/edge-posts', { params: local, signal }))
-export const partners = makeSource<Schemas['PartnerPage']>((signal) => api.GET('/v1/partners', { params: local, signal }))
 
 /** The sources that the reader may ask. Without `isWhole`, only those that the frame needs. An edge post knows nothing of the others. */
 export function listSources(isWhole: boolean): Source<unknown>[] {
   const isHome = !!cluster.value && !cluster.value.data.home
-  const isManager = isHome && isWhole && session.may('cluster.manage')
-  return [cluster, isHome && session.may('entries.write') && toCall, isManager && edgePosts, isManager && partners].filter((s) => !!s)
+  return isHome && isWhole && session.may('cluster.manage') ? [cluster, edgePosts] : [cluster]
 }
 
 export async function readCountry(isWhole: boolean): Promise<void> {
@@ -23,5 +20,5 @@ export async function readCountry(isWhole: boolean): Promise<void> {
 }
 
 session.onwipe.add(() => {
-  for (const source of [cluster, toCall, edgePosts, partners]) source.forget()
+  for (const source of [cluster, edgePosts]) source.forget()
 })

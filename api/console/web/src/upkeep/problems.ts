@@ -1,4 +1,5 @@
 import type { Schemas } from '../lib/api'
+import { advice } from '../lib/words.svelte'
 import { type Key, t } from '../office/words'
 
 /** Gives the words for a code of the node, or nothing for one that this console does not know. */
@@ -7,7 +8,6 @@ export function translate(key: string, values?: Record<string, string>): string 
   return text === key ? undefined : text
 }
 
-/** Translates the problems of an edge post, each with what to do. One that this console does not know stays in English. */
-export const describeProblems = ({ name, problems = [] }: Schemas['EdgePost']): { text: string; note: string }[] =>
-  problems.map(({ code, detail, remedy }) =>
-    ({ text: translate(`fleet.${code}`, { name }) ?? detail, note: translate(`fleet.${code}.fix`) ?? remedy }))
+/** Words the problems of an edge post, each with what to do. */
+export const describeProblems = ({ problems = [] }: Schemas['EdgePost']): { text: string; note: string }[] =>
+  problems.map((one) => ({ text: one.title ? advice(one.title) : one.detail, note: one.advice ? advice(one.advice) : one.remedy }))
