@@ -4160,13 +4160,75 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/settings:
+    get:
+      operationId: listSettings
+      tags: [cluster]
+      summary: Read the settings that are in force at this node
+      x-permission: cluster.manage
+      x-audit: none
+      responses:
+        '200':
+          description: The settings, in the order in which people read them.
+          headers: *stampHeaders
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SettingList'}
+              example: {items: []}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+    patch:
+      operationId: changeSettings
+      tags: [cluster]
+      summary: Change settings on all nodes and edge posts
+      description: |
+        All values take effect, without a restart, or none does. A refused value has the pointer `/values/KEY`. A secret must be given
+        again when its server changes. An edge post refuses every change, and so does a cluster with a member of release 1.5.0
+        (503 `upgrade_unfinished`).
+      x-permission: cluster.manage
+      x-audit: policy
+      x-change: previewed
+      x-fresh-proof: true
+      x-max-body: 49152
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SettingsInput'}
+            example: {values: {retention.ended: 90d}, reason: order 14/2027}
+      responses:
+        '200':
+          description: Changed.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SettingChanges'}
+              example: {changes: [{key: retention.ended, from: 30d, to: 90d}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/search-rules:
     get:
       operationId: getSearchRules
       tags: [calibration]
       summary: Read the limits on face search, and their history
       description: |
-        `target_fpir` is the maximum for each node's own setting (`match.target_fpir`). A value
+        `target_fpir` is the maximum for the setting `match.target_fpir`. A value
         above `floor_fpir` needs two administrators. `minors_fpir` is the target for entries about
         minors; at 0 they are found by names and documents alone. Either way only the second line is
         shown them.
@@ -11508,6 +11570,59 @@ components:
         node_fpir: {type: number, format: double, description: 'At what the node that was asked searches.'}
         node_setting: {type: number, format: double, description: 'What its configuration says.'}
         history: {type: array, description: 'Every decision, the newest first.', items: {$ref: '#/components/schemas/RuleChange'}}
+    SettingList:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Setting'}}
+        upgrading: {type: boolean, description: 'Not all members are upgraded yet, so each goes by its own file.'}
+        edge_post: {type: boolean, description: 'This is an edge post. It takes from its file what it does not take from its home.'}
+    Setting:
+      type: object
+      additionalProperties: false
+      required: [key, section, kind, value, default, heading, label, help]
+      properties:
+        key: {type: string}
+        section: {type: string, description: 'The key without its last part.'}
+        kind: {type: string, description: '`text`, `secret`, `switch`, `number`, `period`, `list` or `map`.'}
+        long: {type: boolean, description: 'The text may have several lines.'}
+        value: {type: string, description: 'A secret that is set reads `(secret)`.'}
+        default: {type: string}
+        heading: {$ref: '#/components/schemas/Advice'}
+        label: {$ref: '#/components/schemas/Advice'}
+        help: {$ref: '#/components/schemas/Advice'}
+        changed_by: {type: string, description: 'Who has chosen the value: a login or an id.'}
+        changed_at: {type: string, format: date-time}
+        from_home: {type: boolean}
+        in_file: {type: string, x-go-type-skip-optional-pointer: false, description: 'What this node''s file says instead, which does not count.'}
+    SettingValues:
+      description: 'By key. Values are text, such as `true`, `0.01`, `30d`, `first, second` or `key: value, other: value`.'
+      type: object
+      maxProperties: 100
+      additionalProperties: {type: string, maxLength: 20000}
+    SettingsInput:
+      type: object
+      additionalProperties: false
+      required: [values]
+      properties:
+        values: {$ref: '#/components/schemas/SettingValues'}
+        reason: {type: string, maxLength: 500}
+    SettingChanges:
+      type: object
+      additionalProperties: false
+      required: [changes]
+      properties:
+        changes: {type: array, items: {$ref: '#/components/schemas/SettingChange'}}
+        cost: {allOf: [{$ref: '#/components/schemas/Cost'}], x-go-type-skip-optional-pointer: false}
+    SettingChange:
+      type: object
+      additionalProperties: false
+      required: [key, from, to]
+      properties:
+        key: {type: string}
+        from: {type: string}
+        to: {type: string}
     SearchRulesInput:
       type: object
       additionalProperties: false
@@ -11664,6 +11779,7 @@ components:
         resume_feed: {type: string, maxLength: 100, description: 'A country, or `post/NAME`.'}
         confirm_clock: {type: boolean, description: 'Confirm the date that the node''s clock shows.'}
         confirm_date: {type: string, pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$', description: 'Confirm this date.'}
+        settings: {$ref: '#/components/schemas/SettingValues'}
         clear_webhook: {type: string, maxLength: 128}
         change_user: {$ref: '#/components/schemas/PlannedUserChange'}
 
@@ -11715,9 +11831,10 @@ components:
             nothing new until the offline key has signed. `keys`: the country's keys, which earlier backups then lack. `uncleared`:
             clearances that end, here or at a partner. `no_bureau`: a partner's hit reports need no more approval. `unasked`: actions of a
             partner that no longer wait for a decision. `no_partner`: new terms for a country that is no partner.
-            `program`: API keys that are revoked.
+            `program`: API keys that are revoked. `less_safe`: a setting that leaves its safer value. `no_passkeys`: all passkeys stop
+            working. `capped`: the search rules allow less than the new `match.target_fpir`.
         count: {type: integer}
-        recipient: {type: string, description: 'That partner or service, or the label of those keys.'}
+        recipient: {type: string, description: 'That partner, service or setting, or the label of those keys.'}
 
     Inventory:
       type: object
@@ -12680,7 +12797,7 @@ components:
         certificate_problem: {type: string, description: 'For administrators: what is wrong with the files of this node''s `api.certificate_file`, and the remedy.'}
         expiries: {type: array, description: 'The earliest first.', items: {$ref: '#/components/schemas/Expiry'}}
     Settings:
-      description: What the configuration of the node that is asked means for people. Durations are seconds.
+      description: What the settings in force mean for people. Durations are seconds.
       type: object
       additionalProperties: false
       required: [target_fpir, ended_s, traces_s, session_s, audit_s, unrecorded]

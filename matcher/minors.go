@@ -14,10 +14,14 @@ func (m *Matcher) rules() watchlist.SearchRules {
 	return m.c.Rules()
 }
 
-// ForecastAlertsUnder is ForecastAlerts as if other search rules were in force.
-func (m *Matcher) ForecastAlertsUnder(rules watchlist.SearchRules) func(*watchlist.Entry) watchlist.AlertForecast {
+// ForecastAlertsUnder is ForecastAlerts as if other search rules or rates were in force, which change sets.
+func (m *Matcher) ForecastAlertsUnder(change func(*Config)) func(*watchlist.Entry) watchlist.AlertForecast {
 	other := *m
-	other.c.Rules = func() watchlist.SearchRules { return rules }
+	if m.c.Tune != nil {
+		m.c.Tune(&other.c)
+	}
+	other.c.Tune = nil
+	change(&other.c)
 	other.thresholds = &thresholdCache{}
 	return other.ForecastAlerts()
 }

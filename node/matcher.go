@@ -37,26 +37,26 @@ func (n *Node) openMatcher(context.Context) error {
 		ListWarrants: n.Listing.ListWarrants,
 		Stamper:      n.Cluster,
 		Clock:        n.nowMillis,
-		Rules:        n.readRules,
+		Rules:        n.ReadRules,
 		FacesOff:     n.areFacesOff,
 		NewQueryID:   newQueryID,
-		Tune:         n.tuneMatcher,
+		Tune:         func(c *matcher.Config) { SetRates(c, &n.Settings().Match) },
 		Country:      n.Cluster.Origin().Country,
 		Population:   loadPopulation(n.Config, n.Log),
 		Logger:       n.Log,
 	}
-	n.tuneMatcher(&c)
+	c.Tune(&c)
 	return n.Galleries.Start(reg, c)
 }
 
-func (n *Node) tuneMatcher(c *matcher.Config) {
-	now := &n.Settings().Match
+// SetRates gives a matcher the rates of the settings.
+func SetRates(c *matcher.Config, now *config.Match) {
 	c.BaseRate, c.TargetFPIR, c.TargetAskRate, c.Travellers = now.BaseRate, now.TargetFPIR, now.TargetAskRate, now.Travellers
 }
 
-// readRules returns what the cluster has decided about searches. It falls back to the defaults if the registry can't be read, which
+// ReadRules returns what the cluster has decided about searches. It falls back to the defaults if the registry can't be read, which
 // makes the search fail anyway.
-func (n *Node) readRules() watchlist.SearchRules {
+func (n *Node) ReadRules() watchlist.SearchRules {
 	changes, err := registry.RuleChanges.List(n.Registry)
 	if err != nil {
 		return watchlist.ShippedRules()
@@ -65,7 +65,7 @@ func (n *Node) readRules() watchlist.SearchRules {
 }
 
 // TargetFPIR returns the configured target FPIR, capped by the rules.
-func (n *Node) TargetFPIR() float64 { return n.readRules().Target(n.Settings().Match.TargetFPIR) }
+func (n *Node) TargetFPIR() float64 { return n.ReadRules().Target(n.Settings().Match.TargetFPIR) }
 
 func (n *Node) areFacesOff() bool {
 	f, err := n.Upstream.FaceSearch()

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"reflect"
@@ -11,7 +12,9 @@ import (
 
 	"vigie/cluster/replica"
 	"vigie/internal/wait"
+	"vigie/node/account"
 	"vigie/node/config"
+	"vigie/node/upkeep"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -19,12 +22,7 @@ import (
 // settingsCache keeps the settings in force until the state machine has others.
 type settingsCache struct {
 	renewing sync.Mutex
-	last     atomic.Pointer[cachedSettings]
-}
-
-type cachedSettings struct {
-	*config.InForce
-	home *watchlist.Home
+	last     atomic.Pointer[config.InForce]
 }
 
 // Settings returns the settings in force, which the caller must not change. Ask again at each use: it reads memory, and the pointer
@@ -34,24 +32,19 @@ func (n *Node) Settings() *config.Settings { return n.ExplainSettings().Settings
 // ExplainSettings is Settings with where each value comes from.
 func (n *Node) ExplainSettings() *config.InForce {
 	state, cache := n.Cluster.Replica.FSM, &n.settings
-	if last := cache.last.Load(); last != nil && last.Stored == state.Settings() && last.home == state.Home() {
-		return last.InForce
+	if last := cache.last.Load(); last != nil && last.Stored == state.Settings() && last.Home == state.Home() {
+		return last
 	}
 	cache.renewing.Lock()
 	defer cache.renewing.Unlock()
-	next := &cachedSettings{home: state.Home()}
-	var fromHome map[string]watchlist.Setting
-	if next.home != nil {
-		fromHome = next.home.Settings
-	}
-	next.InForce = n.Config.Apply(state.Settings(), fromHome)
+	next := n.Config.Apply(state.Settings(), state.Home())
 	if last := cache.last.Load(); last != nil && reflect.DeepEqual(last.Settings, next.Settings) {
 		next.Settings = last.Settings
 	} else {
-		n.warnOfOverruled(next.InForce)
+		n.warnOfOverruled(next)
 	}
 	cache.last.Store(next)
-	return next.InForce
+	return next
 }
 
 func (n *Node) warnOfOverruled(in *config.InForce) {
@@ -61,13 +54,31 @@ func (n *Node) warnOfOverruled(in *config.InForce) {
 	}
 }
 
+// listOverruledTasks has a task for each line of this node's file that asks for something which is not in force.
+func (n *Node) listOverruledTasks() (tasks []upkeep.Task, _ error) {
+	for _, line := range n.ExplainSettings().ListOverruled() {
+		if !line.IsOutdated {
+			task := upkeep.NewTask(upkeep.Warning, "setting_overruled", line.Key, line.Key, cmp.Or(line.InFile, `""`), cmp.Or(line.InForce, `""`))
+			tasks = append(tasks, task.At("accounts/settings/"+config.FindRow(line.Key).Section()).For(account.ClusterManage))
+		}
+	}
+	return tasks, nil
+}
+
+func (n *Node) listAwaitedTasks() (tasks []upkeep.Task, _ error) {
+	for _, m := range n.listAwaitedFiles() {
+		tasks = append(tasks, upkeep.NewTask(upkeep.Warning, "settings_awaited", m.Name, m.Name).At("nodes").For(account.ClusterManage))
+	}
+	return tasks, nil
+}
+
 // PlanSettings checks a change of the cluster's settings, as config.InForce.PlanChange does. The caller proposes its command.
 func (n *Node) PlanSettings(values map[string]string) (*config.Plan, error) {
 	return n.ExplainSettings().PlanChange(values)
 }
 
-// ListAwaitedFiles returns the members that have yet to bring in the settings of their files after an upgrade.
-func (n *Node) ListAwaitedFiles() (members []watchlist.Member) {
+// listAwaitedFiles returns the members that have yet to bring in the settings of their files after an upgrade.
+func (n *Node) listAwaitedFiles() (members []watchlist.Member) {
 	for _, id := range n.Cluster.Replica.FSM.Settings().Awaited {
 		if m, err := n.Registry.Member(id); !errors.Is(err, watchlist.ErrNotFound) {
 			members = append(members, m)
@@ -78,7 +89,8 @@ func (n *Node) ListAwaitedFiles() (members []watchlist.Member) {
 
 // isRetentionInDoubt reports whether some member's file may ask to keep things for longer than this node knows.
 func (n *Node) isRetentionInDoubt() bool {
-	return n.Cluster.Replica.FSM.Settings().Revision == 0 || len(n.ListAwaitedFiles()) > 0
+	hasNoSettings := n.Cluster.Replica.FSM.Settings().Revision == 0 && !n.isEdgePost()
+	return hasNoSettings || len(n.listAwaitedFiles()) > 0
 }
 
 // openSettings has the node bring in its file once all members are upgraded, if the cluster is from before it stored settings.
@@ -97,7 +109,7 @@ func (n *Node) adoptFile(ctx context.Context) error {
 	isDue := func(stored *watchlist.Settings) bool {
 		return stored.Revision == 0 || slices.Contains(stored.Awaited, self)
 	}
-	if !isDue(state.Settings()) {
+	if !isDue(state.Settings()) || n.isEdgePost() {
 		return nil
 	}
 	if err := n.Cluster.CheckLevel(&command.Envelope{MinLevel: command.SettingsLevel}); err != nil {
@@ -107,7 +119,7 @@ func (n *Node) adoptFile(ctx context.Context) error {
 		return err
 	}
 	stored := state.Settings()
-	if !isDue(stored) {
+	if !isDue(stored) || n.isEdgePost() { // A member that was behind may only now have learnt of its home.
 		return nil
 	}
 	plan := n.Config.PlanUpgrade(stored, self)

@@ -24,11 +24,12 @@ func (n *Node) openTasks(ctx context.Context) error {
 	n.Tasks = &upkeep.Tasks{Cluster: n.Cluster}
 	for _, source := range []upkeep.TaskSource{
 		n.listMemberTasks, n.listPostTasks, n.listPartnerTasks, n.listLossTasks, n.listIncidentTasks, n.listFaceTasks, n.listWebhookTasks,
-		n.listEntryTasks, n.listStepsLeft, func() ([]upkeep.Task, error) { return n.Calendar.ListTasks(false), nil },
+		n.listAwaitedTasks, n.listEntryTasks, n.listStepsLeft, func() ([]upkeep.Task, error) { return n.Calendar.ListTasks(false), nil },
 	} {
 		n.Tasks.Add(source)
 	}
 	n.Tasks.AddOwn(n.listMachineTasks)
+	n.Tasks.AddOwn(n.listOverruledTasks)
 	n.Tasks.AddOwn(n.listBackupTasks)
 	n.runUntilStop(ctx, n.Tasks.Run)
 	return nil

@@ -44,7 +44,7 @@ var matrix = []struct {
 		removeEdgePost moveHome listPartners getPartner addPartner removePartner rotatePartner exportPartnerFeed previewPartnerEntry
 		previewServiceEntry listDisclosures disclosePartnerEntry setPostAccount listWebhooks setWebhook removeWebhook testWebhook
 		rotateWebhookSecret clearWebhook exportDossier decideOnPartnerItem openIncident addIncidentStep listSubjectRequests
-		openSubjectRequest addSubjectRequestStep searchForSubject getFirstSteps`},
+		openSubjectRequest addSubjectRequestStep searchForSubject getFirstSteps listSettings changeSettings`},
 	{ListRoles(), `
 		listMyPasskeys beginMyPasskey addMyPasskey removeMyPasskey endSession getMe changeMyPassword confirmPresence lockScreen readValues`},
 	{[]watchlist.Role{officer, supervisor, admin, keeper}, `

@@ -4142,7 +4142,7 @@ type ClusterStatus struct {
 	// ServiceFlags For administrators: the services on which somebody must decide.
 	ServiceFlags []OfficeWarning `json:"service_flags,omitempty,omitzero"`
 
-	// Settings What the configuration of the node that is asked means for people. Durations are seconds.
+	// Settings What the settings in force mean for people. Durations are seconds.
 	Settings Settings `json:"settings,omitempty,omitzero"`
 
 	// SetupTasks What this node would not be set up with today, since others reach it: bare key files that nobody chose, or the weak face encoder alone.
@@ -4224,10 +4224,11 @@ type CostEffect struct {
 	// nothing new until the offline key has signed. `keys`: the country's keys, which earlier backups then lack. `uncleared`:
 	// clearances that end, here or at a partner. `no_bureau`: a partner's hit reports need no more approval. `unasked`: actions of a
 	// partner that no longer wait for a decision. `no_partner`: new terms for a country that is no partner.
-	// `program`: API keys that are revoked.
+	// `program`: API keys that are revoked. `less_safe`: a setting that leaves its safer value. `no_passkeys`: all passkeys stop
+	// working. `capped`: the search rules allow less than the new `match.target_fpir`.
 	Kind string `json:"kind"`
 
-	// Recipient That partner or service, or the label of those keys.
+	// Recipient That partner, service or setting, or the label of those keys.
 	Recipient string `json:"recipient,omitempty,omitzero"`
 }
 
@@ -8407,6 +8408,9 @@ type PlannedChange struct {
 	ResumeFeed  string       `json:"resume_feed,omitempty,omitzero"`
 	SearchRules PlannedRules `json:"search_rules,omitempty,omitzero"`
 
+	// Settings By key. Values are text, such as `true`, `0.01`, `30d`, `first, second` or `key: value, other: value`.
+	Settings SettingValues `json:"settings,omitempty,omitzero"`
+
 	// Stolen The name of a node or post, or the id of a node.
 	Stolen      string  `json:"stolen,omitempty,omitzero"`
 	UndoImport  BatchId `json:"undo_import,omitempty,omitzero"`
@@ -9523,7 +9527,68 @@ type SetFilter struct {
 	Status        EntryStatus `json:"status,omitempty,omitzero"`
 }
 
-// Settings What the configuration of the node that is asked means for people. Durations are seconds.
+// Setting defines model for Setting.
+type Setting struct {
+	ChangedAt time.Time `json:"changed_at,omitempty,omitzero"`
+
+	// ChangedBy Who has chosen the value: a login or an id.
+	ChangedBy string `json:"changed_by,omitempty,omitzero"`
+	Default   string `json:"default"`
+	FromHome  bool   `json:"from_home,omitempty,omitzero"`
+
+	// Heading One short instruction for whoever takes the photo or reads the document.
+	Heading Advice `json:"heading"`
+
+	// Help One short instruction for whoever takes the photo or reads the document.
+	Help Advice `json:"help"`
+
+	// InFile What this node's file says instead, which does not count.
+	InFile *string `json:"in_file,omitempty"`
+	Key    string  `json:"key"`
+
+	// Kind `text`, `secret`, `switch`, `number`, `period`, `list` or `map`.
+	Kind string `json:"kind"`
+
+	// Label One short instruction for whoever takes the photo or reads the document.
+	Label Advice `json:"label"`
+
+	// Long The text may have several lines.
+	Long bool `json:"long,omitempty,omitzero"`
+
+	// Section The key without its last part.
+	Section string `json:"section"`
+
+	// Value A secret that is set reads `(secret)`.
+	Value string `json:"value"`
+}
+
+// SettingChange defines model for SettingChange.
+type SettingChange struct {
+	From string `json:"from"`
+	Key  string `json:"key"`
+	To   string `json:"to"`
+}
+
+// SettingChanges defines model for SettingChanges.
+type SettingChanges struct {
+	Changes []SettingChange `json:"changes"`
+	Cost    *Cost           `json:"cost,omitempty"`
+}
+
+// SettingList defines model for SettingList.
+type SettingList struct {
+	// EdgePost This is an edge post. It takes from its file what it does not take from its home.
+	EdgePost bool      `json:"edge_post,omitempty,omitzero"`
+	Items    []Setting `json:"items"`
+
+	// Upgrading Not all members are upgraded yet, so each goes by its own file.
+	Upgrading bool `json:"upgrading,omitempty,omitzero"`
+}
+
+// SettingValues By key. Values are text, such as `true`, `0.01`, `30d`, `first, second` or `key: value, other: value`.
+type SettingValues map[string]string
+
+// Settings What the settings in force mean for people. Durations are seconds.
 type Settings struct {
 	// AuditS How long audit events are kept.
 	AuditS int64 `json:"audit_s"`
@@ -9542,6 +9607,14 @@ type Settings struct {
 
 	// Unrecorded Travellers are searched for also while the audit log can't be written, and the searches recorded afterwards.
 	Unrecorded bool `json:"unrecorded"`
+}
+
+// SettingsInput defines model for SettingsInput.
+type SettingsInput struct {
+	Reason string `json:"reason,omitempty,omitzero"`
+
+	// Values By key. Values are text, such as `true`, `0.01`, `30d`, `first, second` or `key: value, other: value`.
+	Values SettingValues `json:"values"`
 }
 
 // Settle defines model for Settle.
@@ -12234,6 +12307,9 @@ type CreatePasskeySessionJSONRequestBody = PasskeyProof
 
 // EndProviderSessionsFormdataRequestBody defines body for EndProviderSessions for application/x-www-form-urlencoded ContentType.
 type EndProviderSessionsFormdataRequestBody EndProviderSessionsFormdataBody
+
+// ChangeSettingsJSONRequestBody defines body for ChangeSettings for application/json ContentType.
+type ChangeSettingsJSONRequestBody = SettingsInput
 
 // SetSharingPolicyJSONRequestBody defines body for SetSharingPolicy for application/json ContentType.
 type SetSharingPolicyJSONRequestBody = SharingPolicy
@@ -15200,7 +15276,7 @@ type ClientInterface interface {
 
 	// GetSearchRules Read the limits on face search, and their history
 	//
-	// `target_fpir` is the maximum for each node's own setting (`match.target_fpir`). A value
+	// `target_fpir` is the maximum for the setting `match.target_fpir`. A value
 	// above `floor_fpir` needs two administrators. `minors_fpir` is the target for entries about
 	// minors; at 0 they are found by names and documents alone. Either way only the second line is
 	// shown them.
@@ -15351,6 +15427,33 @@ type ClientInterface interface {
 	//
 	// Corresponds with GET /v1/sessions/provider/return (the `FinishProviderSession` operationId).
 	FinishProviderSession(ctx context.Context, params *FinishProviderSessionParams, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ListSettings Read the settings that are in force at this node
+	//
+	// Corresponds with GET /v1/settings (the `ListSettings` operationId).
+	ListSettings(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ChangeSettingsWithBody Change settings on all nodes and edge posts
+	//
+	// All values take effect, without a restart, or none does. A refused value has the pointer `/values/KEY`. A secret must be given
+	// again when its server changes. An edge post refuses every change, and so does a cluster with a member of release 1.5.0
+	// (503 `upgrade_unfinished`).
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with PATCH /v1/settings (the `ChangeSettings` operationId).
+	ChangeSettingsWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ChangeSettings Change settings on all nodes and edge posts
+	//
+	// All values take effect, without a restart, or none does. A refused value has the pointer `/values/KEY`. A secret must be given
+	// again when its server changes. An edge post refuses every change, and so does a cluster with a member of release 1.5.0
+	// (503 `upgrade_unfinished`).
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with PATCH /v1/settings (the `ChangeSettings` operationId).
+	ChangeSettings(ctx context.Context, body ChangeSettingsJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// GetSharingPolicy Read the sharing policy
 	//
@@ -20968,7 +21071,7 @@ func (c *Raw) DiscardProvisional(ctx context.Context, entry EntryId, body Discar
 
 // GetSearchRules Read the limits on face search, and their history
 //
-// `target_fpir` is the maximum for each node's own setting (`match.target_fpir`). A value
+// `target_fpir` is the maximum for the setting `match.target_fpir`. A value
 // above `floor_fpir` needs two administrators. `minors_fpir` is the target for entries about
 // minors; at 0 they are found by names and documents alone. Either way only the second line is
 // shown them.
@@ -21260,6 +21363,63 @@ func (c *Raw) EndProviderSessionsWithFormdataBody(ctx context.Context, body EndP
 // Corresponds with GET /v1/sessions/provider/return (the `FinishProviderSession` operationId).
 func (c *Raw) FinishProviderSession(ctx context.Context, params *FinishProviderSessionParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewFinishProviderSessionRequest(c.Server, params)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ListSettings Read the settings that are in force at this node
+//
+// Corresponds with GET /v1/settings (the `ListSettings` operationId).
+func (c *Raw) ListSettings(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewListSettingsRequest(c.Server)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ChangeSettingsWithBody Change settings on all nodes and edge posts
+//
+// All values take effect, without a restart, or none does. A refused value has the pointer `/values/KEY`. A secret must be given
+// again when its server changes. An edge post refuses every change, and so does a cluster with a member of release 1.5.0
+// (503 `upgrade_unfinished`).
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with PATCH /v1/settings (the `ChangeSettings` operationId).
+func (c *Raw) ChangeSettingsWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewChangeSettingsRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ChangeSettings Change settings on all nodes and edge posts
+//
+// All values take effect, without a restart, or none does. A refused value has the pointer `/values/KEY`. A secret must be given
+// again when its server changes. An edge post refuses every change, and so does a cluster with a member of release 1.5.0
+// (503 `upgrade_unfinished`).
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with PATCH /v1/settings (the `ChangeSettings` operationId).
+func (c *Raw) ChangeSettings(ctx context.Context, body ChangeSettingsJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewChangeSettingsRequest(c.Server, body)
 	if err != nil {
 		return nil, err
 	}
@@ -30583,6 +30743,73 @@ func NewFinishProviderSessionRequest(server string, params *FinishProviderSessio
 		req.AddCookie(cookie0)
 
 	}
+	return req, nil
+}
+
+// NewListSettingsRequest constructs an http.Request for the ListSettings method
+func NewListSettingsRequest(server string) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/settings")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
+// NewChangeSettingsRequest calls the generic ChangeSettings builder with application/json body
+func NewChangeSettingsRequest(server string, body ChangeSettingsJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewChangeSettingsRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewChangeSettingsRequestWithBody constructs an http.Request for the ChangeSettings method, with any body, and a specified content type
+func NewChangeSettingsRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/settings")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPatch, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
 	return req, nil
 }
 

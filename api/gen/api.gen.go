@@ -489,6 +489,12 @@ type ServerInterface interface {
 	// FinishProviderSession Finish a sign-in at the identity provider
 	// (GET /v1/sessions/provider/return)
 	FinishProviderSession(ctx echo.Context, params FinishProviderSessionParams) error
+	// ListSettings Read the settings that are in force at this node
+	// (GET /v1/settings)
+	ListSettings(ctx echo.Context) error
+	// ChangeSettings Change settings on all nodes and edge posts
+	// (PATCH /v1/settings)
+	ChangeSettings(ctx echo.Context) error
 	// GetSharingPolicy Read the sharing policy
 	// (GET /v1/sharing-policy)
 	GetSharingPolicy(ctx echo.Context, params GetSharingPolicyParams) error
@@ -4674,6 +4680,24 @@ func (w *ServerInterfaceWrapper) FinishProviderSession(ctx echo.Context) error {
 	return err
 }
 
+// ListSettings converts echo context to params.
+func (w *ServerInterfaceWrapper) ListSettings(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ListSettings(ctx)
+	return err
+}
+
+// ChangeSettings converts echo context to params.
+func (w *ServerInterfaceWrapper) ChangeSettings(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ChangeSettings(ctx)
+	return err
+}
+
 // GetSharingPolicy converts echo context to params.
 func (w *ServerInterfaceWrapper) GetSharingPolicy(ctx echo.Context) error {
 	var err error
@@ -5514,6 +5538,8 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/sessions/provider", wrapper.StartProviderSession, options.OperationMiddlewares["startProviderSession"]...)
 	router.POST(options.BaseURL+"/v1/sessions/provider/logout", wrapper.EndProviderSessions, options.OperationMiddlewares["endProviderSessions"]...)
 	router.GET(options.BaseURL+"/v1/sessions/provider/return", wrapper.FinishProviderSession, options.OperationMiddlewares["finishProviderSession"]...)
+	router.GET(options.BaseURL+"/v1/settings", wrapper.ListSettings, options.OperationMiddlewares["listSettings"]...)
+	router.PATCH(options.BaseURL+"/v1/settings", wrapper.ChangeSettings, options.OperationMiddlewares["changeSettings"]...)
 	router.GET(options.BaseURL+"/v1/sharing-policy", wrapper.GetSharingPolicy, options.OperationMiddlewares["getSharingPolicy"]...)
 	router.PUT(options.BaseURL+"/v1/sharing-policy", wrapper.SetSharingPolicy, options.OperationMiddlewares["setSharingPolicy"]...)
 	router.POST(options.BaseURL+"/v1/sightings", wrapper.NoteSighting, options.OperationMiddlewares["noteSighting"]...)
@@ -9094,6 +9120,49 @@ func (response FinishProviderSession303Response) VisitFinishProviderSessionRespo
 	return nil
 }
 
+type ListSettingsRequestObject struct {
+}
+
+type ListSettingsResponseObject interface {
+	VisitListSettingsResponse(w http.ResponseWriter) error
+}
+
+type ListSettings200JSONResponse SettingList
+
+func (response ListSettings200JSONResponse) VisitListSettingsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ChangeSettingsRequestObject struct {
+	Body *ChangeSettingsJSONRequestBody
+}
+
+type ChangeSettingsResponseObject interface {
+	VisitChangeSettingsResponse(w http.ResponseWriter) error
+}
+
+type ChangeSettings200JSONResponse SettingChanges
+
+func (response ChangeSettings200JSONResponse) VisitChangeSettingsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type GetSharingPolicyRequestObject struct {
 	Params GetSharingPolicyParams
 }
@@ -10175,6 +10244,12 @@ type StrictServerInterface interface {
 	// FinishProviderSession Finish a sign-in at the identity provider
 	// (GET /v1/sessions/provider/return)
 	FinishProviderSession(ctx context.Context, request FinishProviderSessionRequestObject) (FinishProviderSessionResponseObject, error)
+	// ListSettings Read the settings that are in force at this node
+	// (GET /v1/settings)
+	ListSettings(ctx context.Context, request ListSettingsRequestObject) (ListSettingsResponseObject, error)
+	// ChangeSettings Change settings on all nodes and edge posts
+	// (PATCH /v1/settings)
+	ChangeSettings(ctx context.Context, request ChangeSettingsRequestObject) (ChangeSettingsResponseObject, error)
 	// GetSharingPolicy Read the sharing policy
 	// (GET /v1/sharing-policy)
 	GetSharingPolicy(ctx context.Context, request GetSharingPolicyRequestObject) (GetSharingPolicyResponseObject, error)
@@ -16111,6 +16186,75 @@ func (sh *strictHandler) FinishProviderSession(ctx echo.Context, params FinishPr
 		return err
 	} else if validResponse, ok := response.(FinishProviderSessionResponseObject); ok {
 		return validResponse.VisitFinishProviderSessionResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ListSettings operation middleware
+func (sh *strictHandler) ListSettings(ctx echo.Context) error {
+	var request ListSettingsRequestObject
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListSettings(ctx.Request().Context(), request.(ListSettingsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListSettings")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ListSettingsResponseObject); ok {
+		return validResponse.VisitListSettingsResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ChangeSettings operation middleware
+func (sh *strictHandler) ChangeSettings(ctx echo.Context) error {
+	var request ChangeSettingsRequestObject
+
+	var body ChangeSettingsJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ChangeSettings(ctx.Request().Context(), request.(ChangeSettingsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ChangeSettings")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ChangeSettingsResponseObject); ok {
+		return validResponse.VisitChangeSettingsResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -56,11 +56,11 @@ func (a Directory) Canaries() ([]watchlist.Canary, error) {
 	return slices.DeleteFunc(all, func(c watchlist.Canary) bool { return c.By == watchlist.ByHome }), err
 }
 
-// ListTwoFactorRoles returns the roles of which the members demand two factors, and those of which an edge post's home does.
+// ListTwoFactorRoles returns the roles of which the cluster demands two factors, or those of which an edge post's home does.
 func (a Directory) ListTwoFactorRoles() (ofMembers, ofHome []watchlist.Role, err error) {
 	if h := a.FindHome(); h != nil {
-		ofHome = h.TwoFactors
+		return nil, h.TwoFactors, nil
 	}
 	ofMembers, err = a.TwoFactorRoles()
-	return ofMembers, ofHome, err
+	return ofMembers, nil, err
 }

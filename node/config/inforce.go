@@ -12,37 +12,48 @@ type InForce struct {
 	// Sources has the value of each row, and who chose it.
 	Sources map[string]watchlist.Setting
 	Stored  *watchlist.Settings
-	// FollowsHome tells that this is an edge post whose home decides the rows for posts.
-	FollowsHome bool
+	// Home is nil unless the node is an edge post.
+	Home *watchlist.Home
 
 	file *Config
 }
 
-// Apply lays the cluster's settings over those of the file, which counts alone while the cluster has none. fromHome is what an edge
-// post's home has sent. A value that nobody at home has chosen gives way to a safer one that the post has of its own.
-func (c *Config) Apply(stored *watchlist.Settings, fromHome map[string]watchlist.Setting) *InForce {
-	in := &InForce{
-		Settings: new(c.Settings), Sources: map[string]watchlist.Setting{}, Stored: stored, FollowsHome: len(fromHome) > 0, file: c,
-	}
+// Apply returns the settings in force at the node of this file. A member goes by those that its cluster has stored, and by its file
+// only while there are none. An edge post, which may have no administrator, goes by its home and otherwise by its file.
+func (c *Config) Apply(stored *watchlist.Settings, home *watchlist.Home) *InForce {
+	in := &InForce{Settings: new(c.Settings), Sources: map[string]watchlist.Setting{}, Stored: stored, Home: home, file: c}
 	for _, r := range Rows {
-		source, isOwn := stored.Values[r.Key]
-		if stored.Revision == 0 {
-			source, isOwn = watchlist.Setting{Value: r.Format(&c.Settings)}, true
-		} else if !isOwn {
-			source.Value = r.Default
-		}
-		if home, isSent := fromHome[r.Key]; isSent && r.ForPosts {
-			if home.By == "" && isOwn {
-				home.Value = r.chooseSafer(home.Value, source.Value)
-			}
-			home.Original = source.Original
-			source = home
-		}
+		source := in.findSource(r)
 		_ = r.Parse(in.Settings, source.Value) // Only a later release writes what this one can't read. The file's value then stays.
 		in.Sources[r.Key] = source
 	}
 	c.completeSignIn(&in.SignIn)
 	return in
+}
+
+func (in *InForce) findSource(r *Row) watchlist.Setting {
+	inFile := r.Format(&in.file.Settings)
+	isUpgraded := in.Stored.Revision == 0
+	if in.FollowsHome(r) {
+		// Until somebody at home chooses a value, a safer one stays that the post states, or had before its upgrade.
+		source := in.Home.Settings[r.Key]
+		if _, isStated := in.file.stated[r.Key]; source.By == "" && (isStated || isUpgraded) {
+			source.Value = r.chooseSafer(source.Value, inFile)
+		}
+		return source
+	}
+	if in.Home != nil || isUpgraded {
+		return watchlist.Setting{Value: inFile}
+	}
+	if source, isStored := in.Stored.Values[r.Key]; isStored {
+		return source
+	}
+	return watchlist.Setting{Value: r.Default}
+}
+
+// FollowsHome reports whether the node is an edge post whose home has sent a value for the row. A home of release 1.5.0 sends none.
+func (in *InForce) FollowsHome(r *Row) bool {
+	return r.ForPosts && in.Home != nil && in.Home.Settings[r.Key].Value != ""
 }
 
 // ListForPosts returns what a home sends its edge posts, or nil while it has no settings. No name of a person goes with it.
@@ -77,7 +88,7 @@ func (c *Config) ListStated() map[string]string {
 // Overruled is a line of a node's file that does not count, because the cluster has another value.
 type Overruled struct {
 	Key, InFile, InForce string
-	// IsOutdated tells that the line only repeats the default or the original value, in whose place somebody has chosen another.
+	// IsOutdated tells that the line only repeats the default or the original value, in whose place a person or the home has put another.
 	// Any other line may be a wish that nobody has heard.
 	IsOutdated bool
 }
@@ -90,7 +101,8 @@ func (in *InForce) ListOverruled() (lines []Overruled) {
 		if !isStated || inFile == inForce {
 			continue
 		}
-		isOutdated := source.By != "" && (inFile == r.Default || inFile == source.Original)
+		isDecided := source.By != "" || in.Home != nil
+		isOutdated := isDecided && (inFile == r.Default || inFile == source.Original)
 		lines = append(lines, Overruled{Key: r.Key, InFile: r.Show(inFile), InForce: r.Show(inForce), IsOutdated: isOutdated})
 	}
 	return lines

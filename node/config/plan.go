@@ -1,21 +1,26 @@
 package config
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"reflect"
 	"slices"
 
+	"vigie/internal/texts"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
+
+// maxAudited is the length in bytes beyond which an audit event names a setting without its values.
+const maxAudited = 1000
 
 // Plan is a change of the cluster's settings that has been checked.
 type Plan struct {
 	Command command.SettingsPut
 	// After is what will be in force at this node. It is nil in the plan of an upgrade.
 	After *Settings
-	// Changes lists the values that will differ.
+	// Changes lists the values that were given, or that an upgrade alters.
 	Changes []Change
 }
 
@@ -25,7 +30,7 @@ type Change struct{ Key, From, To string }
 // DescribeChanges returns the changes for an audit event.
 func (p *Plan) DescribeChanges() (lines []string) {
 	for _, c := range p.Changes {
-		if FindRow(c.Key).IsLong {
+		if len(c.From)+len(c.To) > maxAudited {
 			lines = append(lines, c.Key)
 		} else {
 			lines = append(lines, c.Key+"="+c.To, "was:"+c.Key+"="+c.From)
@@ -39,7 +44,7 @@ func (p *Plan) put(r *Row, before, after watchlist.Setting) {
 		after.Original = ""
 	}
 	p.Command.Values[r.Key] = after
-	if before.Value != after.Value {
+	if before.Value != after.Value || p.Command.FileOf == "" {
 		p.Changes = append(p.Changes, Change{r.Key, r.Show(before.Value), r.Show(after.Value)})
 	}
 }
@@ -87,7 +92,7 @@ func (c *Config) PlanUpgrade(stored *watchlist.Settings, member watchlist.NodeID
 
 // PlanChange checks new values, by key. The error is a watchlist.ValidationError, or wraps watchlist.ErrUpgrading.
 func (in *InForce) PlanChange(values map[string]string) (*Plan, error) {
-	if in.Stored.Revision == 0 {
+	if in.Stored.Revision == 0 && in.Home == nil {
 		return nil, fmt.Errorf("each node still goes by its own file: %w", watchlist.ErrUpgrading)
 	}
 	plan := newPlan(in.Stored.Revision)
@@ -123,8 +128,11 @@ func (in *InForce) parseValue(s *Settings, key, text string) (remedy string) {
 		}
 		return "no such setting: 'vigie settings show' lists them"
 	}
-	if r.ForPosts && in.FollowsHome {
+	if in.FollowsHome(r) {
 		return "this edge post follows its home: change it there"
+	}
+	if in.Home != nil {
+		return "at an edge post, write it in vigie.yaml and restart the post"
 	}
 	if err := r.Parse(s, text); err != nil {
 		return err.Error()
@@ -140,12 +148,13 @@ func (in *InForce) checkChange(plan *Plan) []finding {
 		return !isGiven && slices.Contains(known, f)
 	})
 	isChanged := func(key string) bool {
-		return slices.ContainsFunc(plan.Changes, func(c Change) bool { return c.Key == key })
+		after, isGiven := plan.Command.Values[key]
+		return isGiven && after.Value != in.Sources[key].Value
 	}
 	for _, r := range Rows {
 		_, isGiven := plan.Command.Values[r.Key]
 		if r.IsSecret() && isChanged(r.For) && !isGiven && in.Sources[r.Key].Value != "" {
-			found = append(found, finding{r.Key, "it was given for another " + r.For + ": give it again, or empty it"})
+			found = append(found, finding{r.Key, "this secret was given for another server: give it again, or empty it"})
 		}
 	}
 	if isChanged(keyDomain) && in.SignIn.Domain != "" && len(plan.After.SignIn.Both) > 0 {
@@ -159,4 +168,12 @@ func refuseValues(found []finding) (refusal watchlist.ValidationError) {
 		refusal = append(refusal, watchlist.FieldError{Pointer: "/values/" + f.path, Code: "malformed", Detail: f.detail})
 	}
 	return refusal
+}
+
+// TranslateRemedy returns the detail of a refused value in all languages, or in English if no table has it.
+func TranslateRemedy(key, detail string) texts.Text {
+	if r := FindRow(key); r != nil && r.describeRange().English == detail {
+		return r.describeRange()
+	}
+	return cmp.Or(texts.Get(detail), texts.Same(detail))
 }

@@ -19,7 +19,7 @@ type Row struct {
 	// For is the key of an earlier row that names the server which this row is about. The row's value is never taken to another
 	// server unasked.
 	For string
-	// ForPosts has edge posts follow their home.
+	// ForPosts has edge posts follow their home. Such a row has no empty value.
 	ForPosts bool
 }
 
@@ -63,7 +63,7 @@ var Rows = []*Row{
 	{Key: "match.target_fpir", Default: "0.01", Min: "0.000001", Max: "0.5", Safer: chooseNearerDefault, ForPosts: true},
 	{Key: "match.target_ask_rate", Default: "0.1", Min: "0", Max: "0.5", Safer: chooseNearerDefault, ForPosts: true},
 	{Key: "match.base_rate", Default: "0.0001", Min: "0.000000001", Max: "0.5", Safer: chooseNearerDefault, ForPosts: true},
-	{Key: "match.travellers_per_day", Default: "1000", Min: "1", Max: "1000000000", Safer: chooseHigher, ForPosts: true},
+	{Key: "match.travellers_per_day", Default: "1000", Min: "1", Max: "1000000000", ForPosts: true},
 	{Key: "match.unrecorded", Default: "false", Safer: chooseLower, ForPosts: true},
 
 	{Key: "watch.entries_per_day", Default: "1000", Min: "1", ZeroIsNone: true, Safer: chooseLower, ForPosts: true},

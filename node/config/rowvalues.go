@@ -26,12 +26,12 @@ const (
 var kinds = map[reflect.Type]struct{ name, form string }{
 	reflect.TypeFor[string]():            {"text", ""},
 	reflect.TypeFor[Secret]():            {"secret", ""},
-	reflect.TypeFor[bool]():              {"switch", "true or false"},
-	reflect.TypeFor[int]():               {"number", "a whole number"},
-	reflect.TypeFor[float64]():           {"number", "a number, with a point before its decimals"},
-	reflect.TypeFor[Duration]():          {"period", "a number and a unit, such as 30m, 12h, 30d or 5y"},
-	reflect.TypeFor[[]string]():          {"list", "a list, such as first, second"},
-	reflect.TypeFor[map[string]string](): {"map", "pairs, such as key: value, other: value"},
+	reflect.TypeFor[bool]():              {"switch", "give true or false"},
+	reflect.TypeFor[int]():               {"number", "give a whole number"},
+	reflect.TypeFor[float64]():           {"number", "give a number, with a point before its decimals"},
+	reflect.TypeFor[Duration]():          {"period", "give a number and a unit, such as 30m, 12h, 30d or 5y"},
+	reflect.TypeFor[[]string]():          {"list", "give a list, such as first, second"},
+	reflect.TypeFor[map[string]string](): {"map", "give pairs, such as key: value, other: value"},
 }
 
 // findField returns the field of a struct at a path of yaml tags. It is not valid if there is none.
@@ -61,6 +61,9 @@ func (r *Row) Kind() string { return kinds[r.findField(new(Settings)).Type()].na
 
 // IsSecret reports whether the row's values are never shown.
 func (r *Row) IsSecret() bool { return r.Kind() == "secret" }
+
+// Section is the key without its last part.
+func (r *Row) Section() string { return r.Key[:strings.LastIndex(r.Key, ".")] }
 
 // Label is what people call the setting.
 func (r *Row) Label() texts.Text { return texts.Find("settings", r.Key) }
@@ -96,7 +99,7 @@ func (r *Row) Parse(s *Settings, text string) error {
 	field := r.findField(s)
 	value, err := parseValue(field.Interface(), text)
 	if err != nil {
-		return errors.New("give " + kinds[field.Type()].form)
+		return errors.New(kinds[field.Type()].form)
 	}
 	field.Set(reflect.ValueOf(value).Convert(field.Type()))
 	return nil
@@ -180,7 +183,7 @@ func (r *Row) findRemedy(s *Settings) string {
 		number := r.measure(r.Format(s))
 		isTooHigh := r.Max != "" && number > r.measure(r.Max)
 		if !(number >= r.measure(r.Min)) || isTooHigh {
-			return "use " + r.describeRange()
+			return r.describeRange().English
 		}
 	}
 	if r.Check != nil {
@@ -189,15 +192,16 @@ func (r *Row) findRemedy(s *Settings) string {
 	return ""
 }
 
-func (r *Row) describeRange() string {
-	words := r.Min + " or more"
-	if r.Max != "" {
-		words = r.Min + " to " + r.Max
+func (r *Row) describeRange() texts.Text {
+	switch {
+	case r.Max != "" && r.ZeroIsNone:
+		return texts.Get("use %s to %s, or 0 for no limit", r.Min, r.Max)
+	case r.Max != "":
+		return texts.Get("use %s to %s", r.Min, r.Max)
+	case r.ZeroIsNone:
+		return texts.Get("use %s or more, or 0 for no limit", r.Min)
 	}
-	if r.ZeroIsNone {
-		words += ", or 0 for no limit"
-	}
-	return words
+	return texts.Get("use %s or more", r.Min)
 }
 
 // ListValues returns the text of each row, secrets included.

@@ -53,6 +53,9 @@ func keepCommon(r *Row, first, second string) string {
 	return formatValue(a)
 }
 
+// IsLessSafe reports whether a change gives up the value that would win at an upgrade.
+func (r *Row) IsLessSafe(from, to string) bool { return r.Safer != nil && r.Safer(r, from, to) != to }
+
 // chooseSafer returns the value that counts where two machines had different ones.
 func (r *Row) chooseSafer(first, second string) string {
 	switch {

@@ -67,11 +67,11 @@ func TestEveryRowIsWhole(t *testing.T) {
 				t.Errorf("%s: %q is written as %q: %v", r.Key, text, r.Format(&s), err)
 			}
 		}
-		heading := texts.Find("settings", r.Key[:strings.LastIndex(r.Key, ".")])
+		heading := texts.Find("settings", r.Section())
 		if r.Label().IsZero() || r.Help().IsZero() || heading.IsZero() {
 			t.Errorf("%s lacks its label, its help or its heading", r.Key)
 		}
-		if !seen[r.For] || seen[r.Key] || r.IsSecret() && (r.ForPosts || r.For == "") {
+		if !seen[r.For] || seen[r.Key] || r.ForPosts && r.Default == "" || r.IsSecret() && (r.ForPosts || r.For == "") {
 			t.Errorf("%s stands twice or before its server, or is a secret that could leave", r.Key)
 		}
 		seen[r.Key] = true
@@ -135,8 +135,15 @@ func TestAFileThatDisagreesIsListed(t *testing.T) {
 
 func TestAPostKeepsItsSaferValueUntilItsHomeChooses(t *testing.T) {
 	home, post := parseFile(t, "retention: {audit: 1y}\nsign_in: {idle: 5m, domain: localhost}"), parseFile(t, "retention: {audit: 10y}")
-	atHome, atPost := upgrade(home), upgrade(post)
-	in := post.Apply(atPost, ListForPosts(atHome))
+	atHome, atPost := upgrade(home), new(watchlist.Settings)
+	link := &watchlist.Home{Settings: ListForPosts(atHome)}
+	silent := parseFile(t, "")
+	for stored, want := range map[*watchlist.Settings]string{atPost: "5y", {Revision: 1}: "1y"} {
+		if got := silent.Apply(stored, link).ListValues()["retention.audit"]; got != want {
+			t.Errorf("a post that states nothing, at revision %d: %s, want %s", stored.Revision, got, want)
+		}
+	}
+	in := post.Apply(atPost, link)
 	if got := in.ListValues(); got["retention.audit"] != "10y" || got["sign_in.idle"] != "5m" || got["sign_in.domain"] != "" {
 		t.Errorf("after the upgrade: %v", got)
 	}
@@ -144,7 +151,8 @@ func TestAPostKeepsItsSaferValueUntilItsHomeChooses(t *testing.T) {
 		t.Errorf("a change at the post: %v", err)
 	}
 	sent := ListForPosts(change(t, home, atHome, map[string]string{"retention.audit": "1y"}))
-	if got := post.Apply(atPost, sent).ListValues()["retention.audit"]; got != "1y" || strings.Contains(fmt.Sprint(sent), "awa") {
+	got := post.Apply(atPost, &watchlist.Home{Settings: sent}).ListValues()["retention.audit"]
+	if got != "1y" || strings.Contains(fmt.Sprint(sent), "awa") {
 		t.Errorf("the post has %s of %v", got, sent)
 	}
 }

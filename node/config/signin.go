@@ -179,7 +179,7 @@ func checkProviderCA(s *Settings) string {
 func checkProviderRoles(s *Settings) string {
 	for _, role := range s.SignIn.Provider.Roles {
 		if !slices.Contains(peopleRoles, role) {
-			return s.adviseOnProvider(true, "use officer, supervisor, administrator, keeper or auditor")
+			return s.adviseOnProvider(true, "list officer, supervisor, administrator, keeper or auditor")
 		}
 	}
 	return s.adviseOnProvider(len(s.SignIn.Provider.Roles) == 0,

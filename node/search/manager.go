@@ -15,6 +15,7 @@ import (
 	"vigie/index/face"
 	"vigie/index/face/file"
 	"vigie/internal/wait"
+	"vigie/matcher"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -35,7 +36,7 @@ type Matcher interface {
 	Impact(ctx context.Context, q watchlist.ImpactQuery) (*watchlist.Impact, error)
 	ToAdd(e *watchlist.Entry) []watchlist.Settle
 	ForecastAlerts() func(e *watchlist.Entry) watchlist.AlertForecast
-	ForecastAlertsUnder(watchlist.SearchRules) func(*watchlist.Entry) watchlist.AlertForecast
+	ForecastAlertsUnder(change func(*matcher.Config)) func(*watchlist.Entry) watchlist.AlertForecast
 }
 
 // Registry is the list that a new space is built from.
@@ -197,9 +198,9 @@ func (m *Manager) ForecastAlerts() func(e *watchlist.Entry) watchlist.AlertForec
 
 type forecastFunc = func(*watchlist.Entry) watchlist.AlertForecast
 
-// ForecastAlertsUnder is ForecastAlerts as if other search rules were in force.
-func (m *Manager) ForecastAlertsUnder(rules watchlist.SearchRules) func(*watchlist.Entry) watchlist.AlertForecast {
-	return m.followSpace(func(match Matcher) forecastFunc { return match.ForecastAlertsUnder(rules) })
+// ForecastAlertsUnder is ForecastAlerts as if other search rules or rates were in force.
+func (m *Manager) ForecastAlertsUnder(change func(*matcher.Config)) func(*watchlist.Entry) watchlist.AlertForecast {
+	return m.followSpace(func(match Matcher) forecastFunc { return match.ForecastAlertsUnder(change) })
 }
 
 // followSpace returns a forecast that is begun anew whenever the gallery is replaced.

@@ -153,6 +153,12 @@ func (a Answers) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestOb
 		func(out *gen.ConfirmClock200JSONResponse, cost *client.Cost) { out.Cost = cost })
 }
 
+// ChangeSettings adds the cost to the answer.
+func (a Answers) ChangeSettings(ctx context.Context, req gen.ChangeSettingsRequestObject) (gen.ChangeSettingsResponseObject, error) {
+	return addPlannedCost(ctx, a.Estimator, a.Estimator.planSettings(req.Body.Values), a.StrictServerInterface.ChangeSettings, req,
+		func(out *gen.ChangeSettings200JSONResponse, cost *client.Cost) { out.Cost = cost })
+}
+
 // ClearWebhook adds the cost to the answer.
 func (a Answers) ClearWebhook(ctx context.Context, req gen.ClearWebhookRequestObject) (gen.ClearWebhookResponseObject, error) {
 	return addCost(ctx, a.Estimator, a.StrictServerInterface.ClearWebhook, req,

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"vigie/cluster/registry"
+	"vigie/matcher"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 	"vigie/watchlist/stop/lifecycle"
@@ -44,8 +45,10 @@ func (c *comparison) newItemComparison() (*itemComparison, error) {
 	if before.Rules == after.Rules {
 		return items, nil
 	}
-	items.forecastBefore = c.Node.Matcher.ForecastAlertsUnder(before.Rules)
-	items.forecastAfter = c.Node.Matcher.ForecastAlertsUnder(after.Rules)
+	forecastUnder := func(rules watchlist.SearchRules) func(*watchlist.Entry) watchlist.AlertForecast {
+		return c.Node.Matcher.ForecastAlertsUnder(func(m *matcher.Config) { m.Rules = func() watchlist.SearchRules { return rules } })
+	}
+	items.forecastBefore, items.forecastAfter = forecastUnder(before.Rules), forecastUnder(after.Rules)
 	return items, nil
 }
 
@@ -164,15 +167,20 @@ func (c *itemComparison) compareViews(id watchlist.EntryID, to sharing.Recipient
 }
 
 func (c *itemComparison) compareForecasts(e *watchlist.Entry) {
-	switch wasSilent, isSilent := isSilent(c.forecastBefore(e)), isSilent(c.forecastAfter(e)); {
-	case isSilent && !wasSilent:
-		c.count(silenced, "", 1)
-	case wasSilent && !isSilent:
-		c.count(alerting, "", 1)
-	}
+	c.countForecast(c.forecastBefore(e), c.forecastAfter(e))
 	endsMinors := c.set.Before.Rules.MinorsFPIR > 0 && c.set.After.Rules.MinorsFPIR == 0
 	if endsMinors && e.Minor(c.now) && len(e.Faces) > 0 {
 		c.count(faceless, "", 1)
+	}
+}
+
+// countForecast counts an entry that ceases or begins to raise a lead by its name and birth.
+func (t *tally) countForecast(before, after watchlist.AlertForecast) {
+	switch wasSilent, isSilent := isSilent(before), isSilent(after); {
+	case isSilent && !wasSilent:
+		t.count(silenced, "", 1)
+	case wasSilent && !isSilent:
+		t.count(alerting, "", 1)
 	}
 }
 

@@ -75,7 +75,7 @@ func (e *Estimator) listEdits(in *client.PlannedChange) []choice {
 	}
 }
 
-// listUpkeep has the changes to a cluster's accounts, partners, machines, keys, feeds, clock and outboxes.
+// listUpkeep has the changes to a cluster's settings, accounts, partners, machines, keys, feeds, clock and outboxes.
 func (e *Estimator) listUpkeep(in *client.PlannedChange) []choice {
 	ops := e.Operations
 	partner := gen.RemovePartnerRequestObject{Country: in.RemovePartner}
@@ -96,6 +96,7 @@ func (e *Estimator) listUpkeep(in *client.PlannedChange) []choice {
 		{in.OpenEpoch, account.ClusterManage, e.draft(e.openNextEpoch)},
 		{in.ResumeFeed != "", account.ClusterManage, e.draft(bind(ops.ResumeFeed, resumption))},
 		{in.ConfirmClock || in.ConfirmDate != "", account.ClusterManage, e.planClockConfirmation(date)},
+		{len(in.Settings) > 0, account.ClusterManage, e.planSettings(in.Settings)},
 		{in.ClearWebhook != "", account.WebhooksManage, e.draft(bind(ops.ClearWebhook, webhook))},
 	}
 }

@@ -35,6 +35,9 @@ const (
 	halted      = "halted"
 	keys        = "keys"
 	program     = "program"
+	lessSafe    = "less_safe"
+	noPasskeys  = "no_passkeys"
+	capped      = "capped"
 )
 
 type effect struct{ kind, recipient string }
@@ -58,7 +61,7 @@ func newTally(now int64) *tally {
 	return &tally{now: now, counts: map[effect]int{}, items: map[access.StopPlace]bool{}}
 }
 
-// count counts n things. recipient is a partner, a service, the label of an API key or "".
+// count counts n things. recipient is a partner, a service, the label of an API key, a setting or "".
 func (t *tally) count(kind, recipient string, n int) {
 	if n > 0 {
 		t.counts[effect{kind, recipient}] += n

@@ -77,8 +77,8 @@ var problemKinds = map[string]problemKind{
 
 	"not_found":     {404, "Not found", "This node has nothing with that id.", 0},
 	"unknown_route": {404, "No such address", "The contract at /openapi.json lists all addresses.", 0},
-	"provider_off":  {404, "No identity provider here", "This node is not set up for one: sign_in.provider in its configuration.", 0},
-	"passkeys_off":  {404, "No passkeys here", "This node is not set up for passkeys: sign_in.domain in its configuration.", 0},
+	"provider_off":  {404, "No identity provider here", "None is set up: see the settings sign_in.provider.", 0},
+	"passkeys_off":  {404, "No passkeys here", "No address of this node lies in the setting sign_in.domain.", 0},
 	"photo_absent":  {404, "No photo", "Only a template was enrolled.", 0},
 
 	"method_not_allowed": {405, "Method not allowed", "The Allow header lists the methods of this address.", 0},

@@ -152,6 +152,12 @@ func describeEffect(l Language, e client.CostEffect) string {
 		return l.Text("%s will get nothing new, not even withdrawals, until the offline key has signed.", e.Recipient)
 	case "program":
 		return l.Text("The program %s will stop: its API key ends.", e.Recipient)
+	case "less_safe":
+		return l.Text("The new %s is less safe than the present one.", e.Recipient)
+	case "no_passkeys":
+		return l.Text("All passkeys will stop working.")
+	case "capped":
+		return l.Text("The search rules allow less: two administrators must raise them first.")
 	case "keys":
 		return l.Text("Earlier backups will lack the new keys.")
 	}

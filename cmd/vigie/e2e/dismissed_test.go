@@ -225,8 +225,15 @@ func newWorkplace(t *testing.T, isPost bool) *workplace {
 		w.join()
 		w.c, w.v = w.post, w.postV
 	}
-	restartReconfigured(t, w.c, `domain: ""`, "domain: localhost", `issuer: ""`, "issuer: "+provider.URL, `    name: ""`, "    name: Police",
-		`client_id: ""`, "client_id: "+authtest.ClientID, "roles: {}", "roles: {chiefs: administrator, desks: officer}")
+	settings := []string{
+		"sign_in.domain=localhost", "sign_in.provider.issuer=" + provider.URL, "sign_in.provider.name=Police",
+		"sign_in.provider.client_id=" + authtest.ClientID, "sign_in.provider.roles={chiefs: administrator, desks: officer}",
+	}
+	if isPost {
+		restartStating(t, w.c, 0, settings...)
+	} else {
+		w.v.set(settings...)
+	}
 	return w
 }
 
@@ -407,7 +414,7 @@ func TestE2ELongOutageOpensNoList(t *testing.T) {
 	restoreLink := o.dropLink()
 	o.postV.has(o.postV.ok("entry", "list"), "Quirinella")
 
-	restartReconfigured(t, o.post, "offline: 72h", "offline: 1ms")
+	restartStating(t, o.post, 0, "sign_in.offline=1ms")
 	d := newDesk(t, o.post, mustSignIn(t, o.post, "first.line", forOfficer), mustSignIn(t, o.post, "post.chief", forChief))
 	hit := d.makeHit(o.matchPapers(d.officer, referredName))
 	d.second.ok("hit", "list")
@@ -477,7 +484,7 @@ func TestE2EAnOpenSessionGivesNoAccess(t *testing.T) {
 	for _, request := range []string{
 		"POST /v1/keys", "POST /v1/users", "PATCH /v1/users/" + found.User.Id, "POST /v1/staff-imports", "POST /v1/cluster/tokens",
 		"POST /v1/edge-posts", "PUT /v1/edge-posts/kidira/accounts/a", "POST /v1/partners", "PUT /v1/sharing-policy",
-		"POST /v1/cluster/confirmations", "POST /v1/adjudications/a/dossier",
+		"POST /v1/cluster/confirmations", "POST /v1/adjudications/a/dossier", "PATCH /v1/settings",
 	} {
 		method, path, _ := strings.Cut(request, " ")
 		expectEqual(t, request, w.as(found.Token, 0, method, path, struct{}{}).code(), "proof_required")

@@ -22,7 +22,7 @@ func restartReconfigured(t *testing.T, c *clustertest.Cluster, pairs ...string) 
 	must(t, c.Restart(t.Context(), 0))
 }
 
-// TestE2ETwoFactorsEverywhere sets the rule on one node only.
+// TestE2ETwoFactorsEverywhere sets the rule at one node, and never restarts a member.
 func TestE2ETwoFactorsEverywhere(t *testing.T) {
 	t.Parallel()
 	o := newOutpost(t)
@@ -31,17 +31,15 @@ func TestE2ETwoFactorsEverywhere(t *testing.T) {
 	must(t, err)
 	must(t, o.home.Restart(t.Context(), 1))
 	atNode, atPost := newAccount(t, o.home, "awa", "auditor", 1), newAccount(t, o.post, "binta", "auditor", 0)
-	passkeys := []string{`domain: ""`, "domain: localhost"}
-	restartReconfigured(t, o.home, append(passkeys, "both: []", "both: [auditor]", "127.0.0.1:0", o.served)...)
-
-	o.homeV.until([]string{"TO DO: Another node demands two factors of [auditor]"}, "status", "--server", o.home.URL(1))
+	o.homeV.set("sign_in.domain=localhost", "sign_in.both=auditor")
+	o.homeV.awaitSetting("sign_in.both", "auditor", "--server", o.home.URL(1))
 	atNode.fails(exitFailure, "passkey_due", "status")
 	o.postV.until([]string{"a password alone opens this post"}, "status")
 	atPost.ok("status")
-	restartReconfigured(t, o.post, passkeys...)
+	restartStating(t, o.post, 0, "sign_in.domain=localhost")
 	atPost.fails(exitFailure, "passkey_due", "status")
 
-	restartReconfigured(t, o.home, "both: [auditor]", "both: []")
+	o.homeV.set("sign_in.both=")
 	for _, person := range []*cli{atNode, atPost} {
 		o.until("the rule is lifted", func() bool {
 			code, _, _ := person.run(t.Context(), "", "status")

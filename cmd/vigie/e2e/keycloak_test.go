@@ -108,8 +108,7 @@ func TestKeycloakSharedTablet(t *testing.T) {
 		"sign_in.provider.name": "Police", "sign_in.provider.client_id": "vigie",
 	}})
 	issuer := startKeycloak(t, c)
-	restartWith(t, c, "roles: {}", "roles: {agents: officer}")
-	restartWith(t, c, `issuer: ""`, "issuer: "+issuer)
+	newCLI(t, c).set("sign_in.provider.issuer="+issuer, "sign_in.provider.roles=agents: officer")
 	shared, own := newSharedTablet(t, c), newSharedTablet(t, c)
 	shared.signIn("first")
 	own.signIn("first")

@@ -3,9 +3,7 @@
 package e2e
 
 import (
-	"bytes"
 	"net/http"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -32,10 +30,7 @@ func TestE2EPostsCheckAsTheirHome(t *testing.T) {
 	o.homeV.until([]string{"Detector: none there, hog here.", "a password alone opens"}, "cluster", "post", "list")
 	o.postV.has(o.postV.ok("status"), "no second face encoder")
 
-	must(t, o.post.Stop(0))
-	file := filepath.Join(o.post.Dir(0), "vigie.yaml")
-	writeFile(t, file, bytes.Replace(readFile(t, file), []byte(`domain: ""`), []byte("domain: localhost"), 1))
-	must(t, o.post.Restart(t.Context(), 0))
+	restartStating(t, o.post, 0, "sign_in.domain=localhost")
 	o.until("the second factor", func() bool { return !strings.Contains(o.homeV.ok("cluster", "post", "list"), "a password alone") })
 
 	places := []*signInWorld{{T: t, c: o.home}, {T: t, c: o.post}}

@@ -5,7 +5,6 @@ package e2e
 import (
 	"net/http"
 	"net/url"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -30,19 +29,8 @@ func startWithProvider(t *testing.T, nodes int) providerVisitor {
 	t.Cleanup(p.Close)
 	c := startNodes(t, clustertest.Options{Nodes: nodes, Set: map[string]string{
 		"sign_in.provider.name": "Police nationale", "sign_in.provider.client_id": authtest.ClientID,
+		"sign_in.provider.issuer": p.URL, "sign_in.provider.roles": "{chiefs: supervisor, heads: administrator}",
 	}})
-	must(t, c.Stop(0))
-	path := filepath.Join(c.Dir(0), "vigie.yaml")
-	conf := string(readFile(t, path))
-	const roles = "roles: {chiefs: supervisor, heads: administrator}"
-	for old, fresh := range map[string]string{`issuer: ""`: "issuer: " + p.URL, "roles: {}": roles} {
-		if strings.Count(conf, old) != 1 {
-			t.Fatalf("the configuration has no %q", old)
-		}
-		conf = strings.Replace(conf, old, fresh, 1)
-	}
-	writeFile(t, path, []byte(conf))
-	must(t, c.Restart(t.Context(), 0))
 	return providerVisitor{t, c, p}
 }
 
@@ -175,7 +163,7 @@ func TestE2EKeysWaitForTheProvidersWord(t *testing.T) {
 	expectStatus("at first", http.StatusOK, own, gate, handedOn)
 
 	// An hour past the twelve of a session, which is the least trust.
-	restartWith(t, v.c, "trust: 168h", "trust: 1h")
+	newCLI(t, v.c).set("sign_in.provider.trust=1h")
 	restartShifted(t, v.c, 0, 13*time.Hour)
 	newCLI(t, v.c).ok("clock", "confirm", time.Now().Add(13*time.Hour).UTC().Format(time.DateOnly))
 	until(t, patience, "the key goes on", func() bool {
@@ -185,7 +173,7 @@ func TestE2EKeysWaitForTheProvidersWord(t *testing.T) {
 	expectStatus("a gate", http.StatusOK, gate)
 	newCLI(t, v.c).ok("user", "list")
 
-	restartWith(t, v.c, "trust: 1h", "trust: 14h")
+	newCLI(t, v.c).set("sign_in.provider.trust=14h")
 	expectStatus("within the trust", http.StatusOK, own, handedOn)
 	program := newCLI(t, v.c)
 	program.env["VIGIE_KEY"] = own

@@ -30,6 +30,46 @@ test('disabling an administrator names the programs that stop, and the keys that
   await context.close()
 })
 
+test('an administrator changes a setting, after its cost, and never sees a secret again', async (t) => {
+  const at = await Cluster.make('SEN', (c) => c.add('settings-1', ['init'], ['faces.engine=off', 'retention.ended=90d']))
+  t.after(() => at.close())
+  const { page, context } = await seated('n.ba', { role: 'administrator', viewport: sizes.desktop, hasTouch: false, at })
+  const read = async (key) => (await at.vigie('settings', 'show', key)).items[0].value
+  const asked = []
+  page.on('dialog', (question) => (asked.push(question.message()), question.accept()))
+  async function save() {
+    await press(page, 'Enregistrer')
+    await page.getByText('Enregistré. Cela vaut').waitFor()
+  }
+  await page.getByRole('navigation').getByRole('link', { name: 'Réglages', exact: true }).click()
+  await page.getByRole('tab', { name: 'Pays' }).click()
+  await page.getByText(/Modifié.*Fiches terminées/).waitFor()
+  await shot(page, 'office-settings')
+  await page.getByRole('link', { name: /Conservation/ }).click()
+  await page.getByLabel('Journal d\'audit').fill('6m')
+  await press(page, 'Enregistrer')
+  await page.getByText('indiquez 183d ou plus').first().waitFor()
+  await accessible(page, 'a refused setting')
+  await page.getByLabel('Journal d\'audit').fill('1y')
+  await save()
+  assert.match(asked.join(), /retention.audit est moins sûre/)
+  assert.deepEqual([await read('retention.audit'), await read('retention.ended')], ['1y', '90d'])
+  await shot(page, 'office-settings-saved')
+
+  await page.setViewportSize(sizes.phone)
+  await page.getByRole('link', { name: 'Tous les réglages' }).click()
+  await page.getByRole('link', { name: /Fournisseur/ }).click()
+  await page.getByLabel('Secret du client').fill('sésame')
+  await save()
+  assert.equal(await page.getByLabel('Secret du client').inputValue(), '')
+  assert.equal(await read('sign_in.provider.client_secret'), '(secret)')
+  await page.getByLabel('Un secret est enregistré').check()
+  await shot(page, 'office-settings-secret')
+  await save()
+  assert.equal(await read('sign_in.provider.client_secret'), '')
+  await context.close()
+})
+
 test('the node refuses what a locked screen asks for, and the screen follows a lock of another tab', async () => {
   const { page, context } = await seated('a.sy', { role: 'administrator', viewport: sizes.desktop, hasTouch: false })
   const readList = () => page.evaluate(async () => (await (await fetch('/v1/entries')).json()).code)

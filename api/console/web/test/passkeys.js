@@ -1,7 +1,6 @@
 // Passkeys, with Chromium's own virtual authenticator. Browsers take none at an IP address:
 // the console is opened at localhost.
 import assert from 'node:assert/strict'
-import { readFile, writeFile } from 'node:fs/promises'
 import { after, test } from 'node:test'
 import { accessible, browse, shot, sizes, tablet } from './browser.js'
 import { Cluster, portraits } from './cluster.js'
@@ -13,11 +12,7 @@ after(async () => {
   await browser?.close()
   await cluster.close()
 })
-// A list can't be set by a flag.
-await cluster.stop(0)
-const { config } = cluster.nodes[0]
-await writeFile(config, (await readFile(config, 'utf8')).replace('both: []', 'both: [supervisor]'))
-await cluster.run(0)
+await cluster.vigie('settings', 'set', 'sign_in.both=supervisor')
 browser = await browse(portraits[0], cluster.dir)
 const url = cluster.url().replace('127.0.0.1', 'localhost')
 

@@ -4,7 +4,6 @@ import assert from 'node:assert/strict'
 import { generateKeyPairSync, sign } from 'node:crypto'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
-import { readFile, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { test } from 'node:test'
@@ -47,13 +46,8 @@ async function startProvider() {
 
 async function startNode(issuer) {
   const settings = ['faces.engine=off', 'sign_in.provider.name=Police', 'sign_in.provider.client_id=vigie']
-  const cluster = await Cluster.make('SEN', (c) => c.add('rosso-1', ['init'], settings))
-  await cluster.stop(0) // A flag can't set the roles.
-  const { config } = cluster.nodes[0]
-  const before = await readFile(config, 'utf8')
-  await writeFile(config, before.replace('issuer: ""', `issuer: ${issuer}`).replace('roles: {}', 'roles: {agents: officer}'))
-  await cluster.run(0)
-  return cluster
+  settings.push(`sign_in.provider.issuer=${issuer}`, 'sign_in.provider.roles={agents: officer}')
+  return Cluster.make('SEN', (c) => c.add('rosso-1', ['init'], settings))
 }
 
 const missing = [program, binary, portraits[0]].find((file) => !existsSync(file))

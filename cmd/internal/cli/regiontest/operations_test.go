@@ -15,7 +15,7 @@ var unplayed = map[string]string{
 		changeMyPassword confirmPresence addMyPasskey beginMyPasskey removeMyPasskey createUser importStaff updateUser liftStop
 		removeUserPasskey createKey revokeKey setPostAccount`,
 	"It changes what later searches find, and no lead that a stop has.": `decideAlertOverride requestReencoding switchFaceSearch
-		proposeSearchRules reviewSearchRules adoptCalibration proposeFamilyChange reviewFamilyChange markCanary`,
+		proposeSearchRules reviewSearchRules adoptCalibration proposeFamilyChange reviewFamilyChange markCanary changeSettings`,
 	"It changes keys, addresses, versions or members, and no entry or record.": `createJoinToken promoteMember rotateDataKey
 		transferLeadership moveHome inviteEdgePost updateEdgePost setUpCountry replaceCountryKeys setPartnerBodyVersion
 		rotatePartner`,

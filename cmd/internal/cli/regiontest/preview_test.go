@@ -145,6 +145,13 @@ func TestAPreviewCountsWhatStricterRulesSilence(t *testing.T) {
 		send[object](p, p.keeper, "POST", "search-rules", object{"target_fpir": target, "minors_fpir": minors, "reason": "another try"})
 	}
 	propose(0.01, 0)
+	values := object{"match.target_fpir": "0.000001"}
+	ofSettings := send[client.Cost](p, p.keeper, "POST", "previews", object{"settings": values})
+	send[object](p, p.keeper, "PATCH", "settings", object{"values": values})
+	if want := fmt.Sprint("less_safematch.target_fpir=1 silenced=", countMissed()-before); summariseCost(ofSettings) != want {
+		t.Errorf("previewed %q of the setting, want %q", summariseCost(ofSettings), want)
+	}
+	p.keeper.OK("settings", "set", "match.target_fpir=0.01")
 	propose(0.000001, 0.00000001)
 	p.keeper = p.region.AddAccount(p.region.Home, "other.keeper", "administrator")
 	review := object{"accept": true, "reason": "read and agreed"}

@@ -49,6 +49,7 @@ var untried = map[string]string{
 	"clearWebhook, " + countsRight:        "It needs a receiver that refuses messages, as in the end-to-end tests of webhooks.",
 	"proposeSearchRules, " + countsRight:  "TestAPreviewCountsWhatStricterRulesSilence compares it with searches.",
 	"reviewSearchRules, " + countsRight:   "TestAPreviewCountsWhatStricterRulesSilence compares it with searches.",
+	"changeSettings, " + countsRight:      "TestAPreviewCountsWhatStricterRulesSilence and TestAShorterRetentionSaysWhatItErases do.",
 	"updateUser, " + countsRight:          "TestE2EKeysAndTheirMakers compares it with the keys that then work.",
 	"replaceCountryKeys, " + isRefused:    "Only a cluster without partners and posts refuses it.",
 	"openEpoch, " + isRefused:             "A preview names no epoch, and only a wrong one is refused.",
@@ -296,6 +297,11 @@ func (p *previewTester) tryUpkeep() {
 	}
 	confirm(costsNothing, time.Now())
 	confirm(isRefused, time.Now().AddDate(0, 0, 3))
+
+	for rule, ended := range map[string]string{costsNothing: "90d", isRefused: "90"} {
+		values := object{"retention.ended": ended}
+		p.run("changeSettings", trial{rule, object{"settings": values}, "PATCH settings", object{"values": values}, "", false})
+	}
 
 	clearRoom := trial{rule: isRefused, planned: object{"clear_webhook": "room"}, request: "DELETE webhooks/room/set-aside"}
 	p.run("clearWebhook", clearRoom)

@@ -122,6 +122,7 @@ var samples = map[string]sample{
 	"acknowledgeHitReport": {target: "newHitReport", refusalAtPost: "at_home"},
 
 	// Rules that two administrators decide.
+	"changeSettings":     {body: `{"values":{"match.travellers_per_day":"2000"}}`},
 	"proposeSearchRules": {body: `{"target_fpir":0.001,"minors_fpir":0.0001,"reason":"fewer false alarms"}`},
 	"reviewSearchRules":  {target: "rulesChange", body: `{"accept":false,"reason":"not measured"}`},
 	"proposeFamilyChange": {body: `{"kind":"extend","family":"Diallo","spellings":["$spelling"],"source":"civil register",

@@ -79,7 +79,7 @@ func NewCommand(env *cli.Env) *cobra.Command {
 		list.DocumentCmd(env), list.ImportCmd(env), list.ExportCmd(env), list.NamesCmd(env), list.FacesCmd(env))
 	add("For administrators:",
 		account.UserCmd(env, upkeep.ResetPasswordCmd(env)), account.KeyCmd(env), feed.CountryCmd(env), feed.PartnerCmd(env),
-		search.CalibrationCmd(env), search.SearchRulesCmd(env))
+		search.CalibrationCmd(env), search.SearchRulesCmd(env), upkeep.SettingsCmd(env))
 	add("For auditors and data protection:",
 		audit.AuditCmd(env), audit.DossierCmd(env), audit.StatisticsCmd(env), audit.IncidentCmd(env),
 		audit.RequestCmd(env))

@@ -14,7 +14,7 @@ import (
 // SearchRulesCmd returns the command 'vigie search-rules'.
 func SearchRulesCmd(env *cli.Env) *cobra.Command {
 	return env.NodeGroup("search-rules", "Show or change the limits on face search, for the whole cluster",
-		`Each node has a setting match.target_fpir: the share of unlisted travellers who may get a
+		`The setting match.target_fpir is the share of unlisted travellers who may get a
 false lead. The search rules set the maximum for that setting. A higher share means a lower
 threshold, so more innocent people are stopped. A share above 0.01 needs two administrators
 and a reason.
@@ -83,7 +83,7 @@ func searchRulesProposeCmd(env *cli.Env) *cobra.Command {
 			return cli.Receive[client.RuleChange](c.ProposeSearchRules(cmd.Context(), in)).Emit(env, writeRuleChange)
 		},
 	}
-	cmd.Flags().Float64Var(&in.TargetFpir, "target-fpir", 0, "the maximum for each node's match.target_fpir (default: unchanged)")
+	cmd.Flags().Float64Var(&in.TargetFpir, "target-fpir", 0, "the maximum for match.target_fpir (default: unchanged)")
 	cmd.Flags().Float64Var(&in.MinorsFpir, "minors-fpir", 0,
 		"the target for entries about minors, at most a tenth of --target-fpir; 0 turns their face search off (default: unchanged)")
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, 10 characters at least (required)")

@@ -11,7 +11,6 @@ import (
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/hint"
-	"vigie/node/config"
 	"vigie/watchlist"
 )
 
@@ -187,7 +186,7 @@ so the new node cannot join another cluster by mistake or by fraud. Treat it as 
 				cli.Row(w, "role", tok.Role)
 				cli.Row(w, "works until", cli.FormatTime(tok.ExpiresAt))
 				cli.Fieldf(w, "on the new node", "vigie join --config /etc/vigie/vigie.yaml --token TOKEN --name NAME --api HOST:8443 --cluster "+
-					"HOST:8444 --country %s --authority %s%s", st.Origin.Country, cli.ShellQuote(st.Origin.Authority), retentionFlags(&st.Settings))
+					"HOST:8444 --country %s --authority %s", st.Origin.Country, cli.ShellQuote(st.Origin.Authority))
 			})
 		},
 	}
@@ -195,25 +194,6 @@ so the new node cannot join another cluster by mistake or by fraud. Treat it as 
 	create.Flags().DurationVar(&ttl, "ttl", ttl, "how long the token works, 1m to 24h")
 	cli.RestrictFlag(create, "role", cli.Choose("voter", "nonvoter"))
 	return cli.Group("token", "Admit new nodes", "", env.WithLinkFlags(create))
-}
-
-// retentionFlags returns the flags of 'vigie join' that give a new node the same retention periods as the node that
-// was asked. Default values need no flag.
-func retentionFlags(s *client.Settings) string {
-	if s.AuditS == 0 {
-		return "" // The node runs a release that reports no settings.
-	}
-	def, text := config.Default().Retention, ""
-	for _, k := range []struct {
-		key     string
-		seconds int64
-		unless  config.Duration
-	}{{"ended", s.EndedS, def.Ended}, {"traces", s.TracesS, def.Traces}, {"audit", s.AuditS, def.Audit}} {
-		if d := time.Duration(k.seconds) * time.Second; d != k.unless.Std() {
-			text += fmt.Sprintf(" --set retention.%s=%s", k.key, d)
-		}
-	}
-	return text
 }
 
 // describeErasure says what became of a removed node's copies of travellers, and what to do with the machine.

@@ -29,7 +29,7 @@ func ConfigCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	check := &cobra.Command{
-		Use: "check", Short: "Check a configuration file and show the resulting settings", Args: cli.NoArgs,
+		Use: "check", Short: "Check a configuration file and show what it says", Args: cli.NoArgs,
 		Example: "  vigie config check --config /etc/vigie/vigie.yaml",
 		RunE: func(*cobra.Command, []string) error {
 			c, err := env.LoadConfig()

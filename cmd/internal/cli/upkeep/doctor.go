@@ -114,7 +114,7 @@ func (d *doctor) run(ctx context.Context) {
 // checkConfig warns if other users may change the file, which names the keys and ports.
 func (d *doctor) checkConfig(c *config.Config) {
 	if warning := watchlist.WarnOfRetention(c.Retention.Ended.Std()).English; warning != "" {
-		d.warn("retention", "correct it on all nodes, and restart them", "%s", warning)
+		d.warn("retention", "correct the file, and the cluster with 'vigie settings set'", "%s", warning)
 	}
 	st, err := os.Stat(c.Path())
 	if err == nil && st.Mode().Perm()&0o022 != 0 {

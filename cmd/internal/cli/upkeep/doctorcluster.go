@@ -52,6 +52,7 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 	for _, warning := range st.AccessWarnings {
 		d.warn("access", "'vigie status' lists this until it is done", "%s", warning.En)
 	}
+	d.checkSettings(ctx, c, conf)
 	d.checkVersions(ctx, c, st)
 	d.checkRecovery(st)
 	d.checkEdgePosts(st.EdgePosts)
@@ -69,9 +70,6 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 			}
 			conn.Close()
 			d.ok("reach", "%s at %s", m.Name, addr)
-			if addr == m.ApiAddr {
-				d.checkRetention(ctx, conf, &m)
-			}
 		}
 	}
 }
@@ -197,28 +195,6 @@ func measureRoundTrip(ctx context.Context, addr string) (least time.Duration, ok
 		}
 	}
 	return least, ok
-}
-
-// checkRetention compares this node's retention.ended with another member's.
-func (d *doctor) checkRetention(ctx context.Context, conf *config.Config, m *client.Member) {
-	link, err := d.env.ResolveLink()
-	if err != nil || conf.Path() == "" {
-		return // Other checks report this.
-	}
-	link.Server = "https://" + m.ApiAddr
-	c, err := cli.NewClient(link, 5*time.Second, 0)
-	if err != nil {
-		return
-	}
-	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
-	if err != nil || st.Settings.AuditS == 0 {
-		return // The member is starting.
-	}
-	if own, its := conf.Retention.Ended.Std(), time.Duration(st.Settings.EndedS)*time.Second; own != its {
-		d.fail("retention",
-			"write the same retention into all nodes' configurations, and restart them: the one that leads erases on all, for good",
-			"retention.ended is %s here and %s on %s (0s: for ever)", own, its, m.Name)
-	}
 }
 
 // diskAdvice says what to do about a disk in each state. It is only read.

@@ -69,7 +69,7 @@ and gets the accounts of its staff ('vigie cluster post --help').`,
 		if err != nil {
 			return err
 		}
-		c, created, err := joinByToken(cmd.Context(), env, flags, token)
+		c, err := joinByToken(cmd.Context(), env, flags, token)
 		if err != nil {
 			return err
 		}
@@ -83,9 +83,6 @@ and gets the accounts of its staff ('vigie cluster post --help').`,
 			cli.Row(w, "owner", c.Origin.Country+", "+c.Origin.Authority)
 			writeEncoders(w, c.Faces)
 			cli.Row(w, "This machine holds a node's identity now. Next:")
-			if created {
-				cli.Row(w, "  "+adviceCompareConfig)
-			}
 			cli.Row(w, "  "+startCommand(env, c.Path()))
 		})
 	}
@@ -102,18 +99,19 @@ func argOrStdin(env *cli.Env, word string) (string, error) {
 }
 
 // joinByToken admits this machine to the token's cluster, and returns the configuration with the cluster's owner.
-func joinByToken(ctx context.Context, env *cli.Env, flags *nodeFlags, text string) (c *config.Config, created bool, err error) {
+func joinByToken(ctx context.Context, env *cli.Env, flags *nodeFlags, text string) (*config.Config, error) {
 	token, err := pki.ParseToken(text)
 	if err != nil {
-		return nil, false, hint.Wrap(fmt.Errorf("--token: %w", err), "Copy the whole word that 'vigie token create' printed.")
+		return nil, hint.Wrap(fmt.Errorf("--token: %w", err), "Copy the whole word that 'vigie token create' printed.")
 	}
 	if token.Origin == nil {
-		return nil, false, hint.Wrap(cli.Usagef("--token is from a version before 1.5.0"), "Upgrade that cluster, and get a new token.")
+		return nil, hint.Wrap(cli.Usagef("--token is from a version before 1.5.0"), "Upgrade that cluster, and get a new token.")
 	}
 	owner := *token.Origin
 	flags.defaults = map[string]string{"origin.country": string(owner.Country), "origin.authority": owner.Authority}
-	if c, created, err = loadOrCreateConfig(env, flags); err != nil {
-		return nil, false, err
+	c, created, err := loadOrCreateConfig(env, flags)
+	if err != nil {
+		return nil, err
 	}
 	if said := c.Origin; said.Owner() != owner {
 		remedy := "Leave --country and --authority out."
@@ -129,9 +127,9 @@ func joinByToken(ctx context.Context, env *cli.Env, flags *nodeFlags, text strin
 		if created {
 			os.Remove(c.Path()) // This run wrote the configuration, and no node uses it.
 		}
-		return nil, false, err
+		return nil, err
 	}
-	return c, created, nil
+	return c, nil
 }
 
 // joinCluster spends the token, and returns the cluster's owner.

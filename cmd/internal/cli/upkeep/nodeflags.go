@@ -215,7 +215,6 @@ func writeEncoders(w io.Writer, faces config.Faces) {
 // Advice about a configuration that was written with default values. The leader erases ended records on all nodes,
 // irreversibly, by its own retention.ended.
 const (
-	adviceCompareConfig = "compare sign_in, retention, match and watch with another node's configuration: they must be the same on all nodes"
 	adviceRestoreConfig = "the configuration is new: set sign_in, retention, match and watch as they were, before items are erased by " +
 		"the defaults"
 )

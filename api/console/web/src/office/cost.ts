@@ -7,6 +7,7 @@ const timeout = 30_000
 const kinds = [
   'unlisted', 'unshared', 'narrowed', 'silenced', 'faceless', 'erased', 'machine', 'reported', 'discarded', 'invitations', 'halted', 'keys',
   'listed', 'other_action', 'corrected', 'alerting', 'uncleared', 'no_bureau', 'unasked', 'no_partner', 'program',
+  'less_safe', 'no_passkeys', 'capped',
 ] as const
 
 /** Reads what a change would cost. A change that the node refuses costs nothing. */

@@ -1,4 +1,4 @@
-<!-- The settings: accounts, keys and systems to notify. What is left open or in doubt stands above every tab. -->
+<!-- The settings: accounts, keys, systems to notify, and the country’s own. What is left open or in doubt stands above every tab. -->
 <script lang="ts">
   import { onMount } from 'svelte'
   import { answer, api, Head, Note, PageTabs, Reading, type Schemas, t, to } from '../../office/kit'
@@ -6,10 +6,15 @@
   import StaffSheet from '../staff/StaffSheet.svelte'
   import Keys from './Keys.svelte'
   import OfficeWarnings from './OfficeWarnings.svelte'
+  import Settings from './Settings.svelte'
   import Users from './Users.svelte'
   import Webhooks from './Webhooks.svelte'
 
   let { id }: { id: string } = $props()
+  const [asked = '', section = ''] = $derived(id.split('/'))
+  const tabs: [string, string][] = $derived([
+    ['', t('accounts.title')], ['keys', t('keys.title')], ['systems', t('webhooks.title')], ['settings', t('settings.title')],
+  ])
   const keys = new Reading((consistency) => answer(api.GET('/v1/keys', { params: { query: { consistency } } })))
   const offices = new Reading(readOffices)
   const keysLeft = $derived(keys.value?.items.filter((key) => key.maker_gone).map((key) => key.label) ?? [])
@@ -31,10 +36,12 @@
   <OfficeWarnings warnings={[...newNames, ...(offices.value?.warnings ?? [])]} />
   {#if id === 'staff'}<StaffSheet changed={refresh} />
   {:else}
-    <PageTabs label={t('nav.accounts')} tabs={[['', t('accounts.title')], ['keys', t('keys.title')], ['systems', t('webhooks.title')]]}
-      asked={id} address={(key) => to('accounts', key)}>
+    <PageTabs label={t('nav.accounts')} {tabs} {asked} address={(key) => to('accounts', key)}>
       {#snippet children(tab)}
-        {#if tab === 'keys'}<Keys {keys} changed={refresh} />{:else if tab}<Webhooks />{:else}<Users changed={refresh} />{/if}
+        {#if tab === 'keys'}<Keys {keys} changed={refresh} />
+        {:else if tab === 'settings'}<Settings {section} />
+        {:else if tab}<Webhooks />
+        {:else}<Users changed={refresh} />{/if}
       {/snippet}
     </PageTabs>
   {/if}
