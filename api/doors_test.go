@@ -157,6 +157,7 @@ func TestTwoFactorsOfOtherMachines(t *testing.T) {
 	if got := plain.readAccessWarnings(); !strings.Contains(got, "a password alone opens this post") {
 		t.Errorf("a post without passkeys warns %s", got)
 	}
+	plain.node.Accounts.FindHome = func() *watchlist.Home { return nil }
 	plain.demandAtMember(roles)
 	plain.problem("passkey_due", users)
 	plain.problem("passkey_due", login("awa", goodPassword))

@@ -4165,6 +4165,7 @@ paths:
       operationId: listSettings
       tags: [cluster]
       summary: Read the settings that are in force at this node
+      description: Each comes with its words and its default. The value of a secret is never given.
       x-permission: cluster.manage
       x-audit: none
       responses:

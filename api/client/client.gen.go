@@ -15430,6 +15430,8 @@ type ClientInterface interface {
 
 	// ListSettings Read the settings that are in force at this node
 	//
+	// Each comes with its words and its default. The value of a secret is never given.
+	//
 	// Corresponds with GET /v1/settings (the `ListSettings` operationId).
 	ListSettings(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
 
@@ -21374,6 +21376,8 @@ func (c *Raw) FinishProviderSession(ctx context.Context, params *FinishProviderS
 }
 
 // ListSettings Read the settings that are in force at this node
+//
+// Each comes with its words and its default. The value of a secret is never given.
 //
 // Corresponds with GET /v1/settings (the `ListSettings` operationId).
 func (c *Raw) ListSettings(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {

@@ -30,7 +30,7 @@ func Example(set map[string]string) ([]byte, error) {
 		return nil, fmt.Errorf("embedded example: %w", err)
 	}
 	for _, r := range Rows {
-		if _, isSet := set[r.Key]; isSet || len(set) == 0 && !r.IsSecret() {
+		if _, isSet := set[r.Key]; isSet || len(set) == 0 {
 			r.addToExample(root.Content[0])
 		}
 	}
@@ -65,7 +65,12 @@ func (r *Row) addToExample(n *yaml.Node) {
 		}
 		n = child(n, name)
 	}
-	key.HeadComment = strings.TrimSpace(commentLine.ReplaceAllString("The cluster's. "+r.Help().English, "$1\n"))
+	owner := "the cluster's"
+	if r.IsSecret() {
+		owner += "; only 'vigie settings set --file' sets it"
+	}
+	help := fmt.Sprintf("%s (%s). %s", r.Label().English, owner, r.Help().English)
+	key.HeadComment = strings.TrimSpace(commentLine.ReplaceAllString(help, "$1\n"))
 	switch n.Style = yaml.FlowStyle; r.Kind() {
 	case "map":
 	case "list":
