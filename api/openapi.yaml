@@ -6853,6 +6853,10 @@ paths:
         its time (`at`); `void` marks a verdict that does not count. The last state of each record comes at least once, and a
         repeated message has the same `webhook-id`. Messages come in order, with one exception. If a message keeps failing
         while the receiver accepts a later message, the failing message is set aside and retried from time to time.
+
+        Only a webhook that the setting `alarm.webhooks` names also gets the alarm, with the types `task.begun`, `task.ended`
+        and, once a day, `alive`. `data` has the `code`, `subject` and `level` of the `Task`, its `title` and `remedy` in
+        `alarm.language`, and an `id` that its beginning and its end share. These are retried every minute, in their order.
       x-permission: webhooks.manage
       x-audit: policy
       x-change: undone by setWebhook
@@ -6987,6 +6991,31 @@ paths:
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/alarm/test:
+    post:
+      operationId: testAlarm
+      tags: [cluster]
+      summary: Send a test to everybody who gets the alarm
+      description: The node that answers sends it to each address in the setting `alarm.to`, and to each webhook in `alarm.webhooks`.
+      x-permission: cluster.manage
+      x-audit: policy
+      x-change: harmless
+      responses:
+        '200':
+          description: It was tried.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AlarmTrials'}
+              example: {items: [{receiver: chef@police.example}, {receiver: webhook command-room, fault: unreachable}]}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooMany'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -9593,6 +9622,19 @@ components:
       properties:
         taken: {type: boolean}
         fault: {$ref: '#/components/schemas/WebhookFault'}
+    AlarmTrials:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/AlarmTrial'}}
+    AlarmTrial:
+      type: object
+      additionalProperties: false
+      required: [receiver]
+      properties:
+        receiver: {type: string, description: 'A mail address, or `webhook` and its name.'}
+        fault: {type: string, description: 'Why it did not take the test; absent if it did.'}
     CanaryInput:
       type: object
       additionalProperties: false

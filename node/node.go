@@ -94,6 +94,7 @@ type Node struct {
 	Rotation  *upkeep.Rotation
 	Calendar  upkeep.Calendar
 	Tasks     *upkeep.Tasks
+	Alarm     *upkeep.Alarm
 	Backups   *backup.Server
 	// KeyFilesWarning says why a thief could read the node's disk, or is "". SetupTasks name what a new node for real use would be
 	// refused for. Both are found once, because only a start changes them.

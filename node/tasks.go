@@ -19,9 +19,10 @@ import (
 // maxListAge is how old a member's list may be.
 const maxListAge = time.Minute
 
-// openTasks names the sources of the country's tasks. Within a level, tasks keep this order.
+// openTasks names the sources of the country's tasks, and starts the alarm. Within a level, tasks keep this order.
 func (n *Node) openTasks(ctx context.Context) error {
-	n.Tasks = &upkeep.Tasks{Cluster: n.Cluster}
+	n.Tasks = &upkeep.Tasks{Cluster: n.Cluster, Settings: n.Settings}
+	n.Alarm = &upkeep.Alarm{Cluster: n.Cluster, Tasks: n.Tasks, Settings: n.Settings}
 	for _, source := range []upkeep.TaskSource{
 		n.listMemberTasks, n.listPostTasks, n.listPartnerTasks, n.listLossTasks, n.listIncidentTasks, n.listFaceTasks, n.listWebhookTasks,
 		n.listAwaitedTasks, n.listEntryTasks, n.listStepsLeft, func() ([]upkeep.Task, error) { return n.Calendar.ListTasks(false), nil },
@@ -31,7 +32,9 @@ func (n *Node) openTasks(ctx context.Context) error {
 	n.Tasks.AddOwn(n.listMachineTasks)
 	n.Tasks.AddOwn(n.listOverruledTasks)
 	n.Tasks.AddOwn(n.listBackupTasks)
+	n.Tasks.AddOwn(n.Alarm.ListTasks)
 	n.runUntilStop(ctx, n.Tasks.Run)
+	n.runUntilStop(ctx, n.Alarm.Run)
 	return nil
 }
 
@@ -40,7 +43,7 @@ func (n *Node) isEdgePost() bool { return n.Cluster.Replica.FSM.Home() != nil }
 // listMemberTasks finds what is wrong with the nodes of this cluster.
 func (n *Node) listMemberTasks() (tasks []upkeep.Task, _ error) {
 	st := n.Cluster.Status()
-	if !st.Stamp.Connected && !n.isEdgePost() {
+	if upkeep.IsCutOff(n.Cluster, &st) {
 		tasks = append(tasks, upkeep.NewCutOffTask(&st))
 	}
 	for i := range st.Members {
@@ -190,6 +193,7 @@ func (n *Node) listStepsLeft() (tasks []upkeep.Task, _ error) {
 	hasStaff, hasList, errFirst := n.FindFirstSteps()
 	posts, errPosts := n.Registry.EdgePosts()
 	partners, errPartners := registry.Partners.List(n.Registry)
+	alarm := &n.Settings().Alarm
 	isInService := func(p watchlist.EdgePost) bool { return p.JoinedAt > 0 && p.RemovedAt == 0 }
 	for _, step := range []struct {
 		code, page string
@@ -200,6 +204,7 @@ func (n *Node) listStepsLeft() (tasks []upkeep.Task, _ error) {
 		{"setup_staff", "accounts", hasStaff},
 		{"setup_partner", "partners", len(partners) > 0},
 		{"setup_list", "imports", hasList},
+		{"setup_alarm", "accounts/settings/alarm", len(alarm.To)+len(alarm.Webhooks) > 0},
 	} {
 		if !step.isDone {
 			tasks = append(tasks, upkeep.NewTask(upkeep.Setup, step.code, "").At(step.page).For(account.ClusterManage))

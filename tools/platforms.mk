@@ -39,3 +39,13 @@ test-keycloak: APT += default-jre-headless
 test-keycloak: build
 	@[ -x "$(KEYCLOAK)/bin/kc.sh" ] || { echo "$@ needs Keycloak 26: unpack it into var/keycloak, or give KEYCLOAK=DIR" >&2; exit 1; }
 	VIGIE_KEYCLOAK=$(abspath $(KEYCLOAK)) $(E2E) -vet=off -v -timeout 30m -run '^TestKeycloak'
+
+# Exim is unpacked and never installed, so that no service starts and the machine's own mail server stays. These are its libraries.
+.PHONY: test-mail
+test-mail: APT += libnss-wrapper libidn12 libnsl2 $(shell apt-cache depends exim4-daemon-light | grep -o 'libgnutls-dane[0-9a-z]*')
+test-mail: deps bin/vigie-test var/exim/usr/sbin/exim4
+	VIGIE_TEST_SIZE=large VIGIE_EXIM=$(CURDIR)/var/exim/usr/sbin/exim4 $(E2E) -vet=off -v -run '^TestExim'
+
+var/exim/usr/sbin/exim4: | deps
+	rm -rf var/exim && mkdir -p var/exim
+	cd var/exim && apt-get download -qq exim4-daemon-light && dpkg-deb -x *.deb .

@@ -101,7 +101,7 @@ $(TEST_DETECTOR): | build $(MODELS) $(RUNTIME)
 
 # `make test-long LONG='test-race test-deb'` runs some of the stages.
 LONG ?= test-unit test-race test-e2e test-console test-nodlib test-fuzz sim-short test-install test-deb test-appliance test-debian \
-  test-image test-atom test-arm64 test-keycloak
+  test-image test-atom test-arm64 test-keycloak test-mail
 test-long: RAPID_SEED = 0
 test-long: ## before a release: every test, in stages; it leaves out those that have passed on this commit
 	@SIZE=large $(STAGES) --resume $(LONG)

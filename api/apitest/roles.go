@@ -43,6 +43,7 @@ var matrix = []struct {
 		setUpCountry certifyCountry openEpoch getSharingPolicy setSharingPolicy updateEdgePost listEdgePosts inviteEdgePost
 		removeEdgePost moveHome listPartners getPartner addPartner removePartner rotatePartner exportPartnerFeed previewPartnerEntry
 		previewServiceEntry listDisclosures disclosePartnerEntry setPostAccount listWebhooks setWebhook removeWebhook testWebhook
+		testAlarm
 		rotateWebhookSecret clearWebhook exportDossier decideOnPartnerItem openIncident addIncidentStep listSubjectRequests
 		openSubjectRequest addSubjectRequestStep searchForSubject getFirstSteps listSettings changeSettings`},
 	{ListRoles(), `

@@ -3024,6 +3024,20 @@ type Advice struct {
 	Pt string `json:"pt"`
 }
 
+// AlarmTrial defines model for AlarmTrial.
+type AlarmTrial struct {
+	// Fault Why it did not take the test; absent if it did.
+	Fault string `json:"fault,omitempty,omitzero"`
+
+	// Receiver A mail address, or `webhook` and its name.
+	Receiver string `json:"receiver"`
+}
+
+// AlarmTrials defines model for AlarmTrials.
+type AlarmTrials struct {
+	Items []AlarmTrial `json:"items"`
+}
+
 // AlertCondition When the entry raises a lead for its own person, whose papers agree with it. `always`: by the papers, also
 // with a new passport. `after_question`: once the officer has added the photo, parents or place of birth that
 // Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
@@ -12775,6 +12789,13 @@ type ClientInterface interface {
 	// Corresponds with POST /v1/adjudications/{adjudication}/verdicts (the `DecideAdjudication` operationId).
 	DecideAdjudication(ctx context.Context, adjudication AdjudicationId, params *DecideAdjudicationParams, body DecideAdjudicationJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// TestAlarm Send a test to everybody who gets the alarm
+	//
+	// The node that answers sends it to each address in the setting `alarm.to`, and to each webhook in `alarm.webhooks`.
+	//
+	// Corresponds with POST /v1/alarm/test (the `TestAlarm` operationId).
+	TestAlarm(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// CountAlerts Count the active entries by when they raise a lead
 	//
 	// Reads every entry to make a new count. For a quick answer, `alerts` in `GET /v1/cluster` has the last count. To
@@ -15878,6 +15899,10 @@ type ClientInterface interface {
 	// repeated message has the same `webhook-id`. Messages come in order, with one exception. If a message keeps failing
 	// while the receiver accepts a later message, the failing message is set aside and retried from time to time.
 	//
+	// Only a webhook that the setting `alarm.webhooks` names also gets the alarm, with the types `task.begun`, `task.ended`
+	// and, once a day, `alive`. `data` has the `code`, `subject` and `level` of the `Task`, its `title` and `remedy` in
+	// `alarm.language`, and an `id` that its beginning and its end share. These are retried every minute, in their order.
+	//
 	// Takes any type of body and a specified content type.
 	//
 	// Corresponds with PUT /v1/webhooks/{webhook} (the `SetWebhook` operationId).
@@ -15913,6 +15938,10 @@ type ClientInterface interface {
 	// its time (`at`); `void` marks a verdict that does not count. The last state of each record comes at least once, and a
 	// repeated message has the same `webhook-id`. Messages come in order, with one exception. If a message keeps failing
 	// while the receiver accepts a later message, the failing message is set aside and retried from time to time.
+	//
+	// Only a webhook that the setting `alarm.webhooks` names also gets the alarm, with the types `task.begun`, `task.ended`
+	// and, once a day, `alive`. `data` has the `code`, `subject` and `level` of the `Task`, its `title` and `remedy` in
+	// `alarm.language`, and an `id` that its beginning and its end share. These are retried every minute, in their order.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -16532,6 +16561,23 @@ func (c *Raw) DecideAdjudicationWithBody(ctx context.Context, adjudication Adjud
 // Corresponds with POST /v1/adjudications/{adjudication}/verdicts (the `DecideAdjudication` operationId).
 func (c *Raw) DecideAdjudication(ctx context.Context, adjudication AdjudicationId, params *DecideAdjudicationParams, body DecideAdjudicationJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewDecideAdjudicationRequest(c.Server, adjudication, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// TestAlarm Send a test to everybody who gets the alarm
+//
+// The node that answers sends it to each address in the setting `alarm.to`, and to each webhook in `alarm.webhooks`.
+//
+// Corresponds with POST /v1/alarm/test (the `TestAlarm` operationId).
+func (c *Raw) TestAlarm(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewTestAlarmRequest(c.Server)
 	if err != nil {
 		return nil, err
 	}
@@ -22215,6 +22261,10 @@ func (c *Raw) RemoveWebhook(ctx context.Context, webhook WebhookName, reqEditors
 // repeated message has the same `webhook-id`. Messages come in order, with one exception. If a message keeps failing
 // while the receiver accepts a later message, the failing message is set aside and retried from time to time.
 //
+// Only a webhook that the setting `alarm.webhooks` names also gets the alarm, with the types `task.begun`, `task.ended`
+// and, once a day, `alive`. `data` has the `code`, `subject` and `level` of the `Task`, its `title` and `remedy` in
+// `alarm.language`, and an `id` that its beginning and its end share. These are retried every minute, in their order.
+//
 // Takes any type of body and a specified content type.
 //
 // Corresponds with PUT /v1/webhooks/{webhook} (the `SetWebhook` operationId).
@@ -22260,6 +22310,10 @@ func (c *Raw) SetWebhookWithBody(ctx context.Context, webhook WebhookName, conte
 // its time (`at`); `void` marks a verdict that does not count. The last state of each record comes at least once, and a
 // repeated message has the same `webhook-id`. Messages come in order, with one exception. If a message keeps failing
 // while the receiver accepts a later message, the failing message is set aside and retried from time to time.
+//
+// Only a webhook that the setting `alarm.webhooks` names also gets the alarm, with the types `task.begun`, `task.ended`
+// and, once a day, `alive`. `data` has the `code`, `subject` and `level` of the `Task`, its `title` and `remedy` in
+// `alarm.language`, and an `id` that its beginning and its end share. These are retried every minute, in their order.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -23262,6 +23316,33 @@ func NewDecideAdjudicationRequestWithBody(server string, adjudication Adjudicati
 
 		req.Header.Set("Idempotency-Key", headerParam0)
 
+	}
+
+	return req, nil
+}
+
+// NewTestAlarmRequest constructs an http.Request for the TestAlarm method
+func NewTestAlarmRequest(server string) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/alarm/test")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
 	}
 
 	return req, nil

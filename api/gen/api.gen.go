@@ -66,6 +66,9 @@ type ServerInterface interface {
 	// DecideAdjudication Give the second line's verdict on a record
 	// (POST /v1/adjudications/{adjudication}/verdicts)
 	DecideAdjudication(ctx echo.Context, adjudication AdjudicationId, params DecideAdjudicationParams) error
+	// TestAlarm Send a test to everybody who gets the alarm
+	// (POST /v1/alarm/test)
+	TestAlarm(ctx echo.Context) error
 	// CountAlerts Count the active entries by when they raise a lead
 	// (GET /v1/alert-counts)
 	CountAlerts(ctx echo.Context, params CountAlertsParams) error
@@ -1063,6 +1066,15 @@ func (w *ServerInterfaceWrapper) DecideAdjudication(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.DecideAdjudication(ctx, adjudication, params)
+	return err
+}
+
+// TestAlarm converts echo context to params.
+func (w *ServerInterfaceWrapper) TestAlarm(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.TestAlarm(ctx)
 	return err
 }
 
@@ -5397,6 +5409,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/adjudications/:adjudication/handover", wrapper.GetHandover, options.OperationMiddlewares["getHandover"]...)
 	router.POST(options.BaseURL+"/v1/adjudications/:adjudication/verdicts", wrapper.DecideAdjudication, options.OperationMiddlewares["decideAdjudication"]...)
 	router.GET(options.BaseURL+"/v1/adjudications/stream", wrapper.FollowAdjudications, options.OperationMiddlewares["followAdjudications"]...)
+	router.POST(options.BaseURL+"/v1/alarm/test", wrapper.TestAlarm, options.OperationMiddlewares["testAlarm"]...)
 	router.GET(options.BaseURL+"/v1/alert-counts", wrapper.CountAlerts, options.OperationMiddlewares["countAlerts"]...)
 	router.GET(options.BaseURL+"/v1/audit", wrapper.ListAudit, options.OperationMiddlewares["listAudit"]...)
 	router.POST(options.BaseURL+"/v1/audit/checks", wrapper.CheckCourtFile, options.OperationMiddlewares["checkCourtFile"]...)
@@ -5967,6 +5980,27 @@ type DecideAdjudicationResponseObject interface {
 type DecideAdjudication200JSONResponse VerdictTaken
 
 func (response DecideAdjudication200JSONResponse) VisitDecideAdjudicationResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type TestAlarmRequestObject struct {
+}
+
+type TestAlarmResponseObject interface {
+	VisitTestAlarmResponse(w http.ResponseWriter) error
+}
+
+type TestAlarm200JSONResponse AlarmTrials
+
+func (response TestAlarm200JSONResponse) VisitTestAlarmResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -9821,6 +9855,9 @@ type StrictServerInterface interface {
 	// DecideAdjudication Give the second line's verdict on a record
 	// (POST /v1/adjudications/{adjudication}/verdicts)
 	DecideAdjudication(ctx context.Context, request DecideAdjudicationRequestObject) (DecideAdjudicationResponseObject, error)
+	// TestAlarm Send a test to everybody who gets the alarm
+	// (POST /v1/alarm/test)
+	TestAlarm(ctx context.Context, request TestAlarmRequestObject) (TestAlarmResponseObject, error)
 	// CountAlerts Count the active entries by when they raise a lead
 	// (GET /v1/alert-counts)
 	CountAlerts(ctx context.Context, request CountAlertsRequestObject) (CountAlertsResponseObject, error)
@@ -10903,6 +10940,29 @@ func (sh *strictHandler) DecideAdjudication(ctx echo.Context, adjudication Adjud
 		return err
 	} else if validResponse, ok := response.(DecideAdjudicationResponseObject); ok {
 		return validResponse.VisitDecideAdjudicationResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// TestAlarm operation middleware
+func (sh *strictHandler) TestAlarm(ctx echo.Context) error {
+	var request TestAlarmRequestObject
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.TestAlarm(ctx.Request().Context(), request.(TestAlarmRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "TestAlarm")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(TestAlarmResponseObject); ok {
+		return validResponse.VisitTestAlarmResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -102,6 +102,7 @@ var handlers = indexHandlers(
 	on(func(s *step, c command.WebhookDrop) (command.Result, error) { return s.webhookDrop(c.Name) }),
 	on(func(s *step, c command.WebhookClear) (command.Result, error) { return s.webhookClear(c.Name) }),
 	on(func(s *step, c command.WebhooksTaken) (command.Result, error) { return s.webhooksTaken(c.Webhooks) }),
+	on((*step).putTroubles),
 	onPointer((*step).passkeyPut),
 	onPointer((*step).passkeyDrop),
 	onPointer((*step).passkeyUse),

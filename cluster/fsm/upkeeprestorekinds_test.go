@@ -105,6 +105,7 @@ var afterRestore = map[string][]command.Body{
 		command.AuthorityPut{},
 		command.AuthorityDrop{},
 		command.WebhooksTaken{},
+		command.TroublesPut{},
 		command.TheftAdvance{},
 		command.BorderTaken{},
 		command.PartnerRekey{},

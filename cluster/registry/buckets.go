@@ -97,7 +97,7 @@ var schema = []declared{
 	RuleChanges, Webhooks, bucketReceivedLeaves, ReturnedItems, bucketPasskeys, bucketEntryChanges, bucketHeads, Disclosures,
 	DisclosedEntries, bucketFeedTrims, bucketEndNotes, Arrests, bucketDigestKey, TakenOff, MergedParts, PostsOfNodes, ListSources,
 	RuledOut, PartnerDecisions, ScreenedCopies, UnsentReports, PartnerStates, bucketPostTerms, SentVersions, Journal, ReturnedDecisions,
-	Holds,
+	Holds, Troubles,
 }
 
 // buckets lists the buckets of the schema.

@@ -71,6 +71,18 @@ var Rows = []*Row{
 	{Key: "watch.same_entry_per_day", Default: "100", Min: "1", ZeroIsNone: true, Safer: chooseLower, ForPosts: true},
 	{Key: "watch.stop_at", Default: "3", Min: "1", ZeroIsNone: true, Safer: chooseLower, ForPosts: true},
 	{Key: "watch.wrong_passwords_per_day", Default: "30", Min: "1", ZeroIsNone: true, Safer: chooseLower, ForPosts: true},
+
+	{Key: "alarm.to", Check: checkRecipients},
+	{Key: "alarm.server", Check: checkMailServer},
+	{Key: "alarm.user", Check: checkMailUser},
+	{Key: "alarm.password", For: "alarm.server"},
+	{Key: "alarm.from", Check: checkSender},
+	{Key: "alarm.certificates", IsLong: true, Check: checkMailCertificates},
+	{Key: "alarm.plain", Default: "false", Check: checkPlainMail},
+	{Key: "alarm.language", Default: "fr", Check: checkAlarmLanguage},
+	{Key: "alarm.webhooks"},
+
+	{Key: "setup.skip", Check: checkSkippedSteps},
 }
 
 // FindRow returns the row of a key, or nil.

@@ -7,6 +7,8 @@ type Settings struct {
 	Match     Match     `yaml:"match"`
 	Retention Retention `yaml:"retention"`
 	Watch     Watch     `yaml:"watch"`
+	Alarm     Alarm     `yaml:"alarm"`
+	Setup     Setup     `yaml:"setup"`
 }
 
 // Match sets the operating point, and how faces are searched.

@@ -24,7 +24,7 @@ var unscripted = map[string]string{
 	"it feeds a matcher, and the simulated index holds entries alone": `CalibrationPut FaceSearchPut Reencode FamilyPropose
 		FamilyReview RulesPropose RulesReview ReportPut ReportUndo AlertOverridePut`,
 	"it stores a record for the API, which does not run here": `PasskeyDrop CaseOpen CaseAdd CanaryPut WebhookPut WebhookDrop
-		WebhookClear WebhooksTaken SettingsPut`,
+		WebhookClear WebhooksTaken TroublesPut SettingsPut`,
 }
 
 // TestEveryKindIsScriptedOrListed fails for a new kind of command until a script sends it with effect, or unscripted says why not.

@@ -44,7 +44,8 @@ type Task struct {
 
 // NewTask returns a task with the words of its code in internal/texts/tasks.tsv. The values fill in the title.
 func NewTask(level TaskLevel, code, subject string, values ...any) Task {
-	return Task{Code: code, Subject: subject, Level: level, Title: texts.Find("task", code).Fill(values...), Remedy: texts.Find("remedy", code)}
+	title := texts.Find("task", code).Fill(values...)
+	return Task{Code: code, Subject: subject, Level: level, Title: title, Remedy: texts.Find("remedy", code)}
 }
 
 // NewAdvisedTask returns a task whose words are an advice: its first sentence is the title, and the rest the remedy.
@@ -56,9 +57,17 @@ func NewAdvisedTask(level TaskLevel, code, subject string, advice texts.Text) Ta
 	return t
 }
 
+// codeCutOff is the code of the one task that is sent without a leader.
+const codeCutOff = "cut_off"
+
+// IsCutOff reports whether a member has lost the majority of its voters. An edge post's link is its home's to watch.
+func IsCutOff(c *cluster.Node, st *cluster.Status) bool {
+	return !st.Stamp.Connected && c.Replica.FSM.Home() == nil
+}
+
 // NewCutOffTask returns the task of a node that has no contact with a majority of the voters.
 func NewCutOffTask(st *cluster.Status) Task {
-	return NewTask(Danger, "cut_off", st.Name, st.Name, st.Quorum.Answering, st.Quorum.Voters).At("nodes")
+	return NewTask(Danger, codeCutOff, st.Name, st.Name, st.Quorum.Answering, st.Quorum.Voters).At("nodes")
 }
 
 func cutSentence(text string) (first, rest string) {
@@ -82,6 +91,3 @@ func (t Task) For(readers ...account.Permission) Task {
 func (t *Task) IsFor(who watchlist.Principal) bool {
 	return len(t.Readers) == 0 || slices.ContainsFunc(t.Readers, func(p account.Permission) bool { return account.Allowed(who, p) })
 }
-
-// key tells the task from all others.
-func (t *Task) key() string { return t.Code + "/" + t.Subject + "/" + string(t.Node) }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	"vigie/cluster/member/transport"
 	"vigie/internal/texts"
 	"vigie/internal/wait"
+	"vigie/node/config"
 	"vigie/watchlist"
 )
 
@@ -26,7 +28,8 @@ type TaskSource func() ([]Task, error)
 
 // Tasks is the country's one list of tasks, which the console, the command line and the alarm read. It is safe for concurrent use.
 type Tasks struct {
-	Cluster *cluster.Node
+	Cluster  *cluster.Node
+	Settings func() *config.Settings
 
 	mu                   sync.Mutex
 	shared, own, ofStops []TaskSource
@@ -53,7 +56,10 @@ func (l *Tasks) add(to *[]TaskSource, source TaskSource) {
 func (l *Tasks) List() ([]Task, error) {
 	tasks, errShared := l.collect(&l.shared)
 	own, errOwn := l.listOwn()
-	tasks = append(tasks, own...)
+	skipped := l.Settings().Setup.Skip
+	tasks = slices.DeleteFunc(append(tasks, own...), func(t Task) bool {
+		return t.Level == Setup && slices.Contains(skipped, strings.TrimPrefix(t.Code, "setup_"))
+	})
 	others := l.Cluster.Directory.Others()
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -101,6 +107,14 @@ func (l *Tasks) Run(ctx context.Context) {
 		l.heard = heard
 		l.mu.Unlock()
 	}
+}
+
+// hasHeard reports whether List has another member's own tasks.
+func (l *Tasks) hasHeard(id watchlist.NodeID) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	_, isHeard := l.heard[id]
+	return isHeard
 }
 
 func (l *Tasks) fetch(ctx context.Context, id watchlist.NodeID) (tasks []Task, isHeard bool) {

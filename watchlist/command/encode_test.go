@@ -186,6 +186,10 @@ func samples() map[string]command.Envelope {
 	bodies["webhooks_taken_aside"] = command.WebhooksTaken{
 		Webhooks: []command.WebhookTaken{{Name: hook.Name, Index: 8, Refusals: &command.WebhookRefusals{SetAside: aside, Settled: aside}}},
 	}
+	bodies["troubles_put"] = command.TroublesPut{Drop: []string{"t0"}, Put: []watchlist.Trouble{{
+		ID: "t1", Code: "node_silent", Subject: "dakar", Node: "n1", Level: "danger", Title: "dakar ne répond pas", Remedy: "Vérifiez.",
+		BegunAt: 1, EndedAt: 2, ToldOfBegin: []string{"chef@police.example"}, ToldOfEnd: []string{"webhook room"},
+	}}}
 	bodies["webhook_clear"] = command.WebhookClear{Name: hook.Name}
 	bodies["rules_propose"] = command.RulesPropose{Rules: watchlist.SearchRules{TargetFPIR: 0.02, MinorsFPIR: 0.001}, Reason: "few lanes"}
 	bodies["rules_review"] = command.RulesReview{Number: 3, Accept: true, Reason: "agreed"}

@@ -114,6 +114,7 @@ var kinds = map[Kind]declaration{
 	190: declare[PartnerDecide](OldestLevel),
 	191: declare[SentPut](OldestLevel),
 	192: declare[PostReturn](OldestLevel),
+	210: declare[TroublesPut](SettingsLevel),
 }
 
 // declaration is a row of kinds.

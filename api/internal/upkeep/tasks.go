@@ -1,9 +1,13 @@
 package upkeep
 
 import (
+	"context"
+
 	"vigie/api/client"
+	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/node/upkeep"
 )
 
 // listTasks returns the country's tasks, as far as the caller may see them.
@@ -20,4 +24,12 @@ func (h *Handler) listTasks(c *request.Call) (out []client.Task, _ error) {
 		}
 	}
 	return out, err
+}
+
+// TestAlarm sends a test to everybody who gets the alarm, from this node.
+func (h *Handler) TestAlarm(ctx context.Context, _ gen.TestAlarmRequestObject) (gen.TestAlarmResponseObject, error) {
+	trials := h.Node.Alarm.SendTest(ctx)
+	return gen.TestAlarm200JSONResponse{Items: wire.Map(trials, func(t upkeep.Trial) client.AlarmTrial {
+		return client.AlarmTrial{Receiver: t.Receiver, Fault: t.Fault}
+	})}, nil
 }

@@ -138,6 +138,11 @@ func NewReceiver(w *watchlist.Webhook) *Receiver {
 
 // Post sends a message. It fails with a *Fault.
 func (r *Receiver) Post(ctx context.Context, id string, m Message) error {
+	return r.PostJSON(ctx, id, m)
+}
+
+// PostJSON is Post for a message of any form.
+func (r *Receiver) PostJSON(ctx context.Context, id string, m any) error {
 	body, err := json.Marshal(m)
 	if err != nil {
 		return err

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
+import { createServer } from 'node:net'
 import { resolve } from 'node:path'
 import { test } from 'node:test'
 import { accessible, browse, fits, press, program, shot, sizes, tablet, visit } from './browser.js'
@@ -21,6 +22,27 @@ async function enterFirstTime(page, login, once, landing = 'Voyageur') {
   await page.getByLabel('Le nouveau, encore une fois', { exact: true }).fill(password)
   await page.getByRole('button', { name: 'Enregistrer' }).click()
   await page.getByRole('heading', { name: landing }).waitFor()
+}
+
+/** Names a mail server that refuses everybody, and sends it a test. */
+async function tryAlarm(t, page, findStep) {
+  const server = createServer((socket) => socket.on('error', () => {}).end('554 closed today\r\n'))
+  await new Promise((ok) => server.listen(0, '127.0.0.1', ok))
+  t.after(() => server.close())
+  page.on('dialog', (question) => question.accept())
+  await findStep('Régler l\'alarme').click()
+  await press(page, fr['alarm.test'])
+  await page.getByText(fr['alarm.nobody']).waitFor()
+  await page.getByLabel('Destinataires').fill('chef@police.example')
+  await page.getByLabel('Serveur de courrier', { exact: true }).fill(`127.0.0.1:${server.address().port}`)
+  await press(page, fr['settings.save'])
+  await page.getByText(fr['settings.saved']).waitFor()
+  await press(page, fr['alarm.test'])
+  await page.getByText(/chef@police.example n’a pas reçu.*closed today/).waitFor()
+  await accessible(page, 'the alarm')
+  await shot(page, 'alarm-phone')
+  await page.setViewportSize(sizes.desktop)
+  await shot(page, 'alarm')
 }
 
 test('the console leads through accounts, a first list and a first search', { skip: missing && `missing ${missing}` }, async (t) => {
@@ -66,6 +88,17 @@ test('the console leads through accounts, a first list and a first search', { sk
   for (const done of ['comptes du personnel', 'Importer la liste']) await findStep(done).waitFor({ state: 'detached' })
   await findStep('trois serveurs').waitFor()
   await shot(page, 'first-steps-done')
+
+  for (const unwanted of ['pays partenaire', 'poste frontière']) {
+    await findTasks(page).getByRole('listitem').filter({ hasText: unwanted }).getByRole('button').click()
+    await press(page.getByRole('dialog'), fr['today.skip'])
+    await findStep(unwanted).waitFor({ state: 'detached' })
+  }
+  assert.equal((await cluster.vigie('settings', 'show', 'setup.skip')).items[0].value, 'partner, post')
+  await page.setViewportSize({ width: 360, height: 640 })
+  await fits(page, 'first steps on a phone')
+  await shot(page, 'first-steps-phone', { fullPage: true })
+  await tryAlarm(t, page, findStep)
   assert.deepEqual(wrong, [])
 
   const officer = await tablet(browser, cluster.url())

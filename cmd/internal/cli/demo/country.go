@@ -48,6 +48,7 @@ func (d *demo) startCountries(ctx context.Context) error {
 	}
 	home, neighbour := d.machine, d.machine
 	home.Dir, home.Nodes, home.Partners, home.Init = d.dir, 3, true, d.foundCountry
+	home.Set = map[string]string{"setup.skip": "alarm, backup"} // Nothing of the demo leaves its machine.
 	// The neighbour lists a man without a photo, so it needs no face engine.
 	neighbour.Dir, neighbour.Partners, neighbour.Faces = filepath.Join(d.dir, "neighbour"), true, false
 	neighbour.Country, neighbour.Authority = neighbourCode, "DEMO Mali"

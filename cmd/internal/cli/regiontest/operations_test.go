@@ -20,7 +20,8 @@ var unplayed = map[string]string{
 		transferLeadership moveHome inviteEdgePost updateEdgePost setUpCountry replaceCountryKeys setPartnerBodyVersion
 		rotatePartner`,
 	"It writes only notes, cases or subscriptions, which no order depends on.": `rememberListSource acknowledgeHitReport openIncident
-		addIncidentStep openSubjectRequest addSubjectRequestStep setWebhook removeWebhook rotateWebhookSecret clearWebhook testWebhook`,
+		addIncidentStep openSubjectRequest addSubjectRequestStep setWebhook removeWebhook rotateWebhookSecret clearWebhook testWebhook
+		testAlarm`,
 	"The stories of knownmodel_test.go play it, or it opens no stop.":                     `noteFreed noteSighting`,
 	"It only reads, and is audited as an export.":                                         `exportList exportDossier exportAudit`,
 	"Only some restores hold a partner's list back. The step that signs then resumes it.": `resumeFeed`,

@@ -84,7 +84,7 @@ func NewCommand(env *cli.Env) *cobra.Command {
 		audit.AuditCmd(env), audit.DossierCmd(env), audit.StatisticsCmd(env), audit.IncidentCmd(env),
 		audit.RequestCmd(env))
 	add("For those who run the nodes:",
-		upkeep.TokenCmd(env), upkeep.ClusterCmd(env),
+		upkeep.TokenCmd(env), upkeep.ClusterCmd(env), upkeep.AlarmCmd(env),
 		upkeep.ConfigCmd(env), upkeep.DoctorCmd(env), upkeep.FsckCmd(env), upkeep.VersionCmd(env),
 		upkeep.BackupCmd(env), upkeep.RestoreCmd(env), upkeep.RecoverCmd(env),
 		cli.Group(

@@ -6,10 +6,12 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"time"
 
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/cli/root"
 	"vigie/node/account"
+	"vigie/node/upkeep"
 )
 
 // version is set by the linker, as in the shipped program.
@@ -17,6 +19,9 @@ var version = "test"
 
 func main() {
 	account.LowerPasswordCostForTests()
+	if round, err := time.ParseDuration(os.Getenv("TEST_ALARM_ROUND")); err == nil {
+		upkeep.Round = round
+	}
 	if err := shiftClockByName(filepath.Base(os.Args[0])); err != nil {
 		fmt.Fprintln(os.Stderr, "shift the clock:", err)
 		os.Exit(cli.ExitFailure)

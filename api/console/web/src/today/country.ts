@@ -36,6 +36,7 @@ export function listCountryTasks(status: Schemas['ClusterStatus']): Task[] {
     const title = kind === 'partner' ? advice(task.title).replace(subject, country(subject)) : advice(task.title)
     const words = [task.detail, task.remedy].map((text) => text && advice(text))
     const note = join(...words, task.page && !href && t('today.fix.admin'), others.length > 0 && t('today.others', { n: others.length }))
-    return [{ tone: findTone(task), title, note, href, icon: icons[kind] }]
+    const step = kind === 'setup' ? task.code.split('_')[1] : undefined
+    return [{ tone: findTone(task), title, note, href, icon: icons[kind], step }]
   })
 }

@@ -9,6 +9,8 @@ export type Task = {
   href?: string | undefined
   icon?: IconNode
   record?: Schemas['Adjudication']
+  /** The step of the set-up, which a country can do without. */
+  step?: string
 }
 
 const urgency = ['danger', 'warn', 'calm', 'good']

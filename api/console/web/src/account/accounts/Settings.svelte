@@ -1,6 +1,7 @@
 <!-- The cluster's settings: its sections, or the form of one. The node describes each setting, so none is named here. -->
 <script lang="ts">
   import { advice, answer, api, Note, Row, type Schemas, Shown, startReading, t, to } from '../../office/kit'
+  import AlarmTest from '../../upkeep/AlarmTest.svelte'
   import SettingsForm from './SettingsForm.svelte'
 
   let { section }: { section: string } = $props()
@@ -17,6 +18,7 @@
     {@const chosen = items.filter((one) => one.section === section)}
     {#if upgrading || edge_post}<Note tone="calm">{t(upgrading ? 'settings.upgrading' : 'settings.edge_post')}</Note>{/if}
     {#if chosen.length}
+      {#if section === 'alarm'}<AlarmTest />{/if}
       {#key section}<SettingsForm settings={chosen} isFixed={!!(upgrading || edge_post)} changed={() => settings.look()} />{/key}
     {:else}
       <section class="panel">

@@ -1,4 +1,8 @@
 export default {
+  'today.skip': 'Not needed',
+  'today.skip.help': 'The line goes for everybody. The setting “Set-up” brings it back.',
+  'alarm.test': 'Send a test',
+  'alarm.nobody': 'Nobody gets the alarm. Save a recipient first.',
   'today.refresh': 'Refresh',
   'today.failed': 'This could not be loaded, so its state is unknown. Refresh.',
   'today.stale': 'This could not be refreshed, and dates from {at}.',

@@ -1,4 +1,8 @@
 export default {
+  'today.skip': 'Inutile ici',
+  'today.skip.help': 'Cette ligne disparaît pour tous. Le réglage « Mise en place » la rétablit.',
+  'alarm.test': 'Envoyer un essai',
+  'alarm.nobody': 'Personne ne reçoit l’alarme. Enregistrez d’abord un destinataire.',
   'today.refresh': 'Actualiser',
   'today.failed': 'Chargement impossible : l’état est inconnu. Actualisez.',
   'today.stale': 'Actualisation impossible : ceci date du {at}.',

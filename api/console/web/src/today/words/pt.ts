@@ -1,4 +1,8 @@
 export default {
+  'today.skip': 'Desnecessário',
+  'today.skip.help': 'A linha desaparece para todos. A definição «Instalação» repõe-na.',
+  'alarm.test': 'Enviar um teste',
+  'alarm.nobody': 'Ninguém recebe o alarme. Guarde primeiro um destinatário.',
   'today.refresh': 'Atualizar',
   'today.failed': 'Não foi possível carregar: o estado é desconhecido. Atualize.',
   'today.stale': 'Não foi possível atualizar: isto data de {at}.',
