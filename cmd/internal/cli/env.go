@@ -38,6 +38,7 @@ type Env struct {
 	lang        string
 	// clients are those that DialWith has made.
 	clients []*client.Client
+	voters  *voters
 }
 
 // AddConfigFlag adds --config to a command that reads the configuration file.

@@ -42,6 +42,11 @@ type Link struct {
 	Key       string `json:"key,omitempty"`
 	Token     string `json:"token,omitempty"`
 	ClusterID string `json:"cluster_id,omitempty"`
+	// Others are the addresses of the cluster's other members, between spaces. A command turns to them if Server does not answer.
+	Others string `json:"others,omitempty"`
+
+	// isOfFile tells that Server is the context file's. Whoever names a server means that one alone.
+	isOfFile bool
 }
 
 // WithLinkFlags adds the flags that say how to reach a node to a command and its subcommands, and returns the command.
@@ -139,6 +144,9 @@ func (env *Env) ResolveLink() (Link, error) {
 		if strings.ContainsFunc(variables[name], unicode.IsControl) {
 			return f, Usagef("$%s holds a line end or another control character: set it to one value on one line", name)
 		}
+	}
+	if f.isOfFile = env.link.server+variables["VIGIE_SERVER"] == ""; !f.isOfFile {
+		f.Others = ""
 	}
 	f.Server = cmp.Or(env.link.server, variables["VIGIE_SERVER"], env.followLocalNode(env.ContextPath(), f))
 	if key := cmp.Or(strings.TrimSpace(env.link.key), variables["VIGIE_KEY"], f.Key); key != f.Key {
@@ -323,6 +331,10 @@ func (env *Env) DialWith(f Link) (*client.Client, error) { return env.DialWithin
 // DialWithin is DialWith for a command that needs another timeout.
 func (env *Env) DialWithin(f Link, timeout time.Duration) (*client.Client, error) {
 	c, err := NewClient(f, timeout, 0)
+	if err == nil && f.isOfFile {
+		env.voters = cmp.Or(env.voters, new(voters))
+		c.Client = &failover{next: c.Client, env: env, link: f}
+	}
 	if err == nil {
 		c.Client = &prover{next: &keyWatcher{next: c.Client, env: env}, node: c, env: env}
 		env.clients = append(env.clients, c)

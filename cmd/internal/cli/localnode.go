@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"io/fs"
 	"net"
@@ -77,7 +78,10 @@ func (env *Env) SaveSession(link Link) error {
 	} else if link.Server != kept.Server && transport.IsAddressMissing(strings.TrimPrefix(link.Server, "https://")) {
 		link.ClusterID = "" // The file now leads to another machine than the one that was set up.
 	}
-	return WriteContext(path, link)
+	if err = WriteContext(path, link); err == nil && link.Others == "" {
+		env.learnOthers(context.Background(), link)
+	}
+	return err
 }
 
 // explainNoNode says how to name a node.
