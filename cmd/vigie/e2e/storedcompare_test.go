@@ -43,6 +43,8 @@ var changedRules = []changedRule{
 	// A traveller's papers outlast the alert and a dismissal that was taken back. Those that a release has erased are missing.
 	{command.ReversalsLevel, regexp.MustCompile(`ended.*/attachment \.state is \w+, and was erased`)},
 	{command.ReversalsLevel, regexp.MustCompile(`reopened.*/attachment \.state is (absent|unreachable), and was erased`)},
+	// A stop on an entry that was a mistake is marked so. Its one earlier warning stays.
+	{command.FactsLevel, regexp.MustCompile(`\.warnings is \[map\[kind:specimen .*kind:mistaken .*, and was \[map\[kind:specimen [^]]*]]]$`)},
 }
 
 // listDifferences compares two JSON values at a path. Fields may have been added, and items with an id may have changed places.
