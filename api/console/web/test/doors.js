@@ -39,7 +39,7 @@ test('an administrator changes a setting, after its cost, and never sees a secre
   page.on('dialog', (question) => (asked.push(question.message()), question.accept()))
   async function save() {
     await press(page, 'Enregistrer')
-    await page.getByText('Enregistré. Cela vaut').waitFor()
+    await page.getByText('Enregistré. Aucun').waitFor()
   }
   await page.getByRole('navigation').getByRole('link', { name: 'Réglages', exact: true }).click()
   await page.getByRole('tab', { name: 'Pays' }).click()

@@ -103,7 +103,7 @@ func try[T any](p *player, who *Account, method, path string, body any) (*T, err
 		return nil, err
 	}
 	req.Header.Set("Content-Type", "application/json")
-	if method == http.MethodPatch {
+	if method == http.MethodPatch && path != "settings" {
 		req.Header.Set("Content-Type", "application/merge-patch+json")
 	}
 	if parts := strings.Split(path, "/"); method != "GET" && len(parts) > 1 && isRecordID(parts[1]) {

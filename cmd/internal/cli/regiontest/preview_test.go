@@ -151,7 +151,7 @@ func TestAPreviewCountsWhatStricterRulesSilence(t *testing.T) {
 	if want := fmt.Sprint("less_safematch.target_fpir=1 silenced=", countMissed()-before); summariseCost(ofSettings) != want {
 		t.Errorf("previewed %q of the setting, want %q", summariseCost(ofSettings), want)
 	}
-	p.keeper.OK("settings", "set", "match.target_fpir=0.01")
+	send[object](p, p.keeper, "PATCH", "settings", object{"values": object{"match.target_fpir": "0.01"}})
 	propose(0.000001, 0.00000001)
 	p.keeper = p.region.AddAccount(p.region.Home, "other.keeper", "administrator")
 	review := object{"accept": true, "reason": "read and agreed"}

@@ -65,7 +65,7 @@
         {/if}
       </fieldset>
     {/each}
-    <Input label={t('reason')} at="/reason" bind:value={reason} maxlength={500} />
+    <fieldset disabled={isFixed}><Input label={t('reason')} at="/reason" bind:value={reason} maxlength={500} /></fieldset>
     {#if outcome}<Note role="status" tone={outcome === 'saved' ? 'good' : 'warn'}>{t(`settings.${outcome}`)}</Note>{/if}
   </Form>
 </Card>

@@ -119,7 +119,7 @@ export default {
   'settings.off': 'No',
   'settings.on': 'Yes',
   'settings.save': 'Save',
-  'settings.saved': 'Saved. It holds on all connected machines.',
+  'settings.saved': 'Saved. No restart is needed.',
   'settings.same': 'Nothing was changed.',
   'settings.upgrading': 'Until all servers are upgraded, each goes by its own vigie.yaml, and nothing can be changed here.',
   'settings.edge_post': 'This post follows its home, and otherwise its vigie.yaml. Nothing can be changed here.',

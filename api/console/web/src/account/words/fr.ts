@@ -119,7 +119,7 @@ export default {
   'settings.off': 'Non',
   'settings.on': 'Oui',
   'settings.save': 'Enregistrer',
-  'settings.saved': 'Enregistré. Cela vaut sur toutes les machines reliées.',
+  'settings.saved': 'Enregistré. Aucun redémarrage n’est nécessaire.',
   'settings.same': 'Rien n’a été modifié.',
   'settings.upgrading': 'Tant que tous les serveurs ne sont pas à jour, chacun suit son vigie.yaml, et rien ne se modifie ici.',
   'settings.edge_post': 'Ce poste suit son centre, et pour le reste son vigie.yaml. Rien ne se modifie ici.',

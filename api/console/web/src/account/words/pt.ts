@@ -119,7 +119,7 @@ export default {
   'settings.off': 'Não',
   'settings.on': 'Sim',
   'settings.save': 'Guardar',
-  'settings.saved': 'Guardado. Vale em todas as máquinas ligadas.',
+  'settings.saved': 'Guardado. Não é preciso reiniciar.',
   'settings.same': 'Nada foi alterado.',
   'settings.upgrading': 'Até todos os servidores estarem atualizados, cada um segue o seu vigie.yaml, e nada se altera aqui.',
   'settings.edge_post': 'Este posto segue o seu centro e, no resto, o seu vigie.yaml. Nada se altera aqui.',
