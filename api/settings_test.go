@@ -23,7 +23,8 @@ func TestAShorterRetentionSaysWhatItErases(t *testing.T) {
 		})
 	}
 	values := client.SettingValues{"retention.ended": "168h"}
-	cost := decode[client.Cost](t, r.want(200, ask{method: "POST", path: "/v1/previews", role: admin, body: map[string]any{"settings": values}}))
+	preview := ask{method: "POST", path: "/v1/previews", role: admin, body: map[string]any{"settings": values}}
+	cost := decode[client.Cost](t, r.want(200, preview))
 	want := []client.CostEffect{{Kind: "erased", Count: 2}, {Kind: "less_safe", Count: 1, Recipient: "retention.ended"}}
 	if !slices.Equal(cost.Effects, want) || !cost.Irreversible || r.node.ExplainSettings().Sources["retention.ended"].Value != "30d" {
 		t.Errorf("the preview: %+v", cost)
