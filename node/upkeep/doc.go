@@ -15,6 +15,8 @@
 //
 // Calendar confirms the node's date, and announces the certificates and keys that end.
 //
+// Tasks is the one list of what the country needs a person for, and Alarm sends it by mail and webhooks. Keep the Run of both going.
+//
 // ReadReview finds what people may have decided otherwise than a restored or
 // recovered cluster has it. It reads the gaps of records, the unconfirmed clearances and the decisions that edge posts have returned, and
 // says for each what to do.

@@ -91,7 +91,7 @@ test('the console leads through accounts, a first list and a first search', { sk
 
   for (const unwanted of ['pays partenaire', 'poste frontière']) {
     await findTasks(page).getByRole('listitem').filter({ hasText: unwanted }).getByRole('button').click()
-    await press(page.getByRole('dialog'), fr['today.skip'])
+    await page.getByRole('menuitem', { name: fr['today.skip'] }).click()
     await findStep(unwanted).waitFor({ state: 'detached' })
   }
   assert.equal((await cluster.vigie('settings', 'show', 'setup.skip')).items[0].value, 'partner, post')

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { Act, answer, api, Row, t, Tag } from '../office/kit'
+  import { EyeOff } from 'lucide'
+  import { ActionMenu, answer, api, Fault, Row, Sending, t, Tag } from '../office/kit'
   import StopRow from '../stop/Row.svelte'
   import type { Task } from './task'
   import { cluster } from './watch.svelte'
@@ -8,21 +9,25 @@
   /** A row is known by where it leads, so that it does not turn into another task under the finger when more arrive. */
   const findKey = (i: number): string => `${tasks[i]?.href} ${tasks.slice(0, i).filter((task) => task.href === tasks[i]?.href).length}`
 
-  async function skipStep(step: string, signal: AbortSignal) {
-    const { items } = await answer(api.GET('/v1/settings', { signal }))
-    const skipped = [items.find((one) => one.key === 'setup.skip')?.value, step].filter(Boolean).join(', ')
-    return answer(api.PATCH('/v1/settings', { body: { values: { 'setup.skip': skipped } }, signal }))
+  const sending = new Sending()
+
+  async function skipStep(step: string) {
+    await sending.run(step, async (_, signal) => {
+      const { items } = await answer(api.GET('/v1/settings', { signal }))
+      const skipped = [items.find((one) => one.key === 'setup.skip')?.value, step].filter(Boolean).join(', ')
+      await answer(api.PATCH('/v1/settings', { body: { values: { 'setup.skip': skipped } }, signal }))
+    })
+    await cluster.look()
   }
 </script>
 
+<Fault of={sending.problem} />
 <ul class="rows">
   {#each tasks as { record, step, ...task }, i (record?.id ?? findKey(i))}
     {#if record}<li class="traveller"><div><StopRow of={record} />{#if task.title}<Tag tone="danger">{task.title}</Tag>{/if}</div></li>
     {:else if step}
-      <Row {...task}>
-        <Act label={t('today.skip')} title="{t('today.skip')} · {task.title}" look="quiet" help={t('today.skip.help')}
-          send={({ signal }) => skipStep(step, signal)} done={() => cluster.look()} />
-      </Row>
+      {@const skip = { label: t('today.skip'), icon: EyeOff, cost: t('today.skip.help'), run: () => void skipStep(step) }}
+      <Row {...task} note=""><ActionMenu label="{t('actions')} · {task.title}" items={[skip]} /></Row>
     {:else}<Row {...task} />{/if}
   {/each}
 </ul>

@@ -38,6 +38,6 @@
   [role='tabpanel'] { padding-top: var(--gap); }
   @media (max-width: 30rem) {
     [role='tablist'] { justify-content: space-between; gap: var(--gap); overflow-x: auto; }
-    button { min-width: min-content; font-size: .8rem; outline-offset: -3px; }
+    button { min-width: min-content; padding-inline: 2px; font-size: .8rem; outline-offset: -3px; }
   }
 </style>

@@ -11,9 +11,7 @@
   }
 </script>
 
-<div class="top">
-  <button type="button" aria-disabled={sending.busy} onclick={sendTest}>{t('alarm.test')}</button>
-</div>
+<p><button type="button" aria-disabled={sending.busy} onclick={sendTest}>{t('alarm.test')}</button></p>
 <Fault of={sending.problem} />
 {#each trials ?? [] as { receiver: name, fault } (name)}
   <Note tone={fault ? 'warn' : 'good'} role="alert">{fault ? t('webhook.refused', { name, fault }) : t('webhook.taken', { name })}</Note>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { Crown, ShieldAlert, Trash2, Vote } from 'lucide'
   import { Act, ActionMenu, age, answer, api, colon, join, Row, type Schemas, session, t } from '../office/kit'
-  import { maxListAge } from './limits'
+  import { findTone, listTasksOf } from '../today/country'
   import Stolen from './Stolen.svelte'
 
   type Removed = (name: string, travellers: string | null) => void
@@ -15,9 +15,10 @@
   const close = () => (step = undefined)
   const isHere = $derived(id === status.node.id)
   const answers = $derived(isStale ? undefined : (member.reachable ?? (isHere || undefined)))
-  const isOld = $derived((listAge ?? 0) > maxListAge)
+  const tasks = $derived(listTasksOf(status, 'node', name))
+  const isOld = $derived(answers === false || tasks.some(({ code }) => code === 'node_late' || code === 'cut_off'))
   const role = $derived(id === status.leader && !isStale ? 'leader' : member.voting ? 'voter' : member.role === 'voter' ? 'joining' : 'nonvoter')
-  const tone = $derived(answers === false ? 'danger' : isOld || (disk && disk !== 'healthy') ? 'warn' : answers ? 'good' : 'plain')
+  const tone = $derived(answers === false ? 'danger' : tasks[0] ? findTone(tasks[0]) : answers ? 'good' : 'plain')
   const note = $derived(join(
     t(`node.${role}`), listAge !== undefined && (isOld ? t('node.age') + colon() + age(listAge) : answers && t('node.fresh')),
     lag && t('node.lag', { n: lag }), fetched && t('node.fetching', { n: fetched }),
