@@ -25,10 +25,11 @@
   $effect(() => void (name && begin()))
 </script>
 
-{#snippet posts(home: Schemas['Home'] | undefined)}
+{#snippet posts(status: Schemas['ClusterStatus'])}
+  {@const { home } = status}
   {#if home && (!name || name === home.post)}<Home {home} />
   {:else if session.may('cluster.manage') && !home}<Posts {name} tab={postTab} {changed} />
-  {:else}<PostsSeen {name} />{/if}
+  {:else}<PostsSeen {name} {status} />{/if}
 {/snippet}
 
 <main id="content" class="wide office">
@@ -37,11 +38,11 @@
     {#snippet children(status)}
       <Tasks {status} {name} {changed} />
       {#if name}
-        {@render posts(status.home)}
+        {@render posts(status)}
       {:else}
         <PageTabs label={common('nav.nodes')} {tabs} {asked} address={(tab) => to('nodes', tab)}>
           {#snippet children(tab)}
-            {#if tab === 'posts'}{@render posts(status.home)}
+            {#if tab === 'posts'}{@render posts(status)}
             {:else if tab === 'backup'}<Backup {status} />
             {:else if tab === 'faces'}<Faces {status} {changed} />
             {:else}<Servers {status} {changed} isStale={!!cluster.problem} />{/if}
