@@ -3673,6 +3673,151 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/backups:
+    get:
+      operationId: getBackups
+      tags: [cluster]
+      summary: Read the state of the cluster's own backups, and list them
+      x-permission: cluster.manage
+      x-audit: none
+      parameters:
+        - name: places
+          in: query
+          description: Also asks every node and the destination for its files, which takes up to 8 seconds.
+          x-go-type-skip-optional-pointer: true
+          schema: {type: boolean}
+      responses:
+        '200':
+          description: The state.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Backups'}
+              example: {keep_s: 1209600, recipients: [age1example], holds_key: false, sent: false, pending: false}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+    post:
+      operationId: makeBackup
+      tags: [cluster]
+      summary: Make a backup now
+      description: The leader makes one and sends it. When `pending` is false again, `failure` says whether that went wrong.
+      x-permission: cluster.manage
+      x-audit: cluster
+      x-change: harmless
+      responses:
+        '202':
+          description: The leader will begin.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Backups'}
+              example: {keep_s: 1209600, recipients: [age1example], holds_key: false, sent: false, pending: true}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/backups/{backup}:
+    get:
+      operationId: fetchBackup
+      tags: [cluster]
+      summary: Download a backup
+      description: It comes from this node, the destination or another node, and stays encrypted.
+      x-permission: cluster.manage
+      x-audit: cluster
+      parameters:
+        - {name: backup, in: path, required: true, description: 'Its name.', schema: {type: string, minLength: 1, maxLength: 255}}
+      responses:
+        '200':
+          description: The file.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/octet-stream:
+              schema: {type: string, format: binary}
+              example: (a file)
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/backup-key:
+    get:
+      operationId: getBackupKey
+      tags: [cluster]
+      summary: Take the private key that the cluster has drawn for its backups
+      description: The cluster keeps it, sealed like the list, until `confirmBackupKey`. From then on the answer is 404.
+      x-permission: cluster.manage
+      x-fresh-proof: true
+      x-audit: cluster
+      responses:
+        '200':
+          description: The key.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupKey'}
+              example: {recipient: age1example, file: AGE-SECRET-KEY-1EXAMPLE}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+    post:
+      operationId: confirmBackupKey
+      tags: [cluster]
+      summary: Confirm that the office keeps a key of the backups
+      description: |
+        The cluster forgets its own copy of that private key for good. If the office's is lost too, only
+        another key in the setting `backup.recipients` makes new backups readable.
+      x-permission: cluster.manage
+      x-audit: cluster
+      x-change: undone by changeSettings
+      x-max-body: 4096
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BackupKeyConfirmation'}
+            example: {recipient: age1example, opened: true}
+      responses:
+        '200':
+          description: The state.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Backups'}
+              example: {keep_s: 1209600, recipients: [age1example], holds_key: false, sent: false, pending: false}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/cluster/tokens:
     post:
       operationId: createJoinToken
@@ -13146,8 +13291,55 @@ components:
             `missing`: no node that answers has the photo. `refused`: the stored copy would not be enrolled.
             `other_face`: no face on the photo gives the template.
           enum: [upside_down, upside_down_group, missing, refused, other_face]
+    Backups:
+      type: object
+      additionalProperties: false
+      required: [keep_s, recipients, holds_key, sent, pending]
+      properties:
+        to: {type: string, description: 'The setting `backup.to`; absent without a destination.'}
+        keep_s: {type: integer, format: int64, description: 'How long backups stay: `backup.keep`, or `retention.traces` if that is shorter.'}
+        recipients: {type: array, description: 'The public keys that the next backup is encrypted for.', items: {type: string}}
+        holds_key: {type: boolean, description: 'The private key is still on the nodes: take it with `getBackupKey`.'}
+        opened_at: {type: string, format: date-time, description: 'When somebody last opened a backup with a present key.'}
+        last: {$ref: '#/components/schemas/BackupFile'}
+        sent: {type: boolean, description: 'The destination has taken the last backup.'}
+        pending: {type: boolean, description: 'Somebody has asked for a backup, and the attempt has not ended.'}
+        failure: {type: string, description: 'Why the last attempt failed, in English; absent after a success.'}
+        places: {type: array, items: {$ref: '#/components/schemas/BackupPlace'}}
+    BackupPlace:
+      type: object
+      additionalProperties: false
+      required: [files]
+      properties:
+        node: {type: string, description: 'The name of a node; absent for the destination.'}
+        files: {type: array, description: 'The newest first.', items: {$ref: '#/components/schemas/BackupFile'}}
+        problem: {type: string, description: 'Why its files are unknown, in English.'}
+    BackupFile:
+      type: object
+      additionalProperties: false
+      required: [name, taken_at, bytes, incomplete]
+      properties:
+        name: {type: string}
+        taken_at: {type: string, format: date-time}
+        bytes: {type: integer, format: int64}
+        incomplete: {type: boolean, description: 'It lacks a photo, a traveller or audit events that its node lacked too.'}
+        sha256: {type: string, description: 'Only of `last`.'}
+    BackupKey:
+      type: object
+      additionalProperties: false
+      required: [recipient, file]
+      properties:
+        recipient: {type: string, description: 'The public key.'}
+        file: {type: string, description: 'The content of the private key''s file, as `--identity` takes it.'}
+    BackupKeyConfirmation:
+      type: object
+      additionalProperties: false
+      required: [recipient, opened]
+      properties:
+        recipient: {type: string, maxLength: 200, description: 'The public key.'}
+        opened: {type: boolean, description: 'A backup was just opened with the private key, which is due every 90 days.'}
     LastBackup:
-      description: The last backup of this node that was verified by a trial restore; absent when there is none.
+      description: The last verified backup that this node knows of, the cluster's own or one made of it by hand; absent when there is none.
       type: object
       additionalProperties: false
       required: [taken_at, age_s, index]

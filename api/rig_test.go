@@ -26,6 +26,7 @@ import (
 	"vigie/node/account"
 	"vigie/node/config"
 	"vigie/node/upkeep"
+	"vigie/node/upkeep/backup"
 	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -50,6 +51,7 @@ var newCluster struct {
 
 func TestMain(m *testing.M) {
 	account.LowerPasswordCostForTests()
+	backup.WaitToBeAskedForTests()
 	dir, err := os.MkdirTemp("", "vigie-api-")
 	if err == nil {
 		newCluster.dir = dir

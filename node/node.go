@@ -95,7 +95,7 @@ type Node struct {
 	Calendar  upkeep.Calendar
 	Tasks     *upkeep.Tasks
 	Alarm     *upkeep.Alarm
-	Backups   *backup.Server
+	Backups   *backup.Service
 	// KeyFilesWarning says why a thief could read the node's disk, or is "". SetupTasks name what a new node for real use would be
 	// refused for. Both are found once, because only a start changes them.
 	KeyFilesWarning string

@@ -122,7 +122,11 @@ func (n *Node) adoptFile(ctx context.Context) error {
 	if !isDue(stored) || n.isEdgePost() { // A member that was behind may only now have learnt of its home.
 		return nil
 	}
-	plan := n.Config.PlanUpgrade(stored, self)
+	return n.applyFileSettings(ctx, n.Config.PlanUpgrade(stored, self), "taken from this node's file at the upgrade")
+}
+
+// applyFileSettings proposes and audits a change of the settings that a file of this node asks for.
+func (n *Node) applyFileSettings(ctx context.Context, plan *config.Plan, reason string) error {
 	result, err := n.Cluster.Propose(ctx, command.New(replica.NodeActor, plan.Command))
 	if err != nil {
 		return err
@@ -131,8 +135,8 @@ func (n *Node) adoptFile(ctx context.Context) error {
 		return errors.New(string(result.Code))
 	}
 	_, err = n.Audit.Append(ctx, watchlist.AuditEvent{
-		Kind: watchlist.AuditPolicy, Operation: "changeSettings", Principal: replica.NodeActor, Subject: string(self), Outcome: "ok",
-		Reason: "taken from this node's file at the upgrade", Changes: plan.DescribeChanges(),
+		Kind: watchlist.AuditPolicy, Operation: "changeSettings", Principal: replica.NodeActor, Subject: string(n.Cluster.ID()), Outcome: "ok",
+		Reason: reason, Changes: plan.DescribeChanges(),
 	})
 	if err != nil {
 		n.Log.Error("the settings that the cluster took from this node's file are not in the audit log", "error", err)

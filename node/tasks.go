@@ -12,7 +12,6 @@ import (
 	"vigie/internal/texts"
 	"vigie/node/account"
 	"vigie/node/upkeep"
-	"vigie/node/upkeep/backup"
 	"vigie/watchlist"
 )
 
@@ -31,7 +30,7 @@ func (n *Node) openTasks(ctx context.Context) error {
 	}
 	n.Tasks.AddOwn(n.listMachineTasks)
 	n.Tasks.AddOwn(n.listOverruledTasks)
-	n.Tasks.AddOwn(n.listBackupTasks)
+	n.Tasks.Add(n.listBackupTasks)
 	n.Tasks.AddOwn(n.Alarm.ListTasks)
 	n.runUntilStop(ctx, n.Tasks.Run)
 	n.runUntilStop(ctx, n.Alarm.Run)
@@ -102,13 +101,6 @@ func (n *Node) listMachineTasks() ([]upkeep.Task, error) {
 		tasks = append(tasks, task)
 	}
 	return tasks, nil
-}
-
-func (n *Node) listBackupTasks() ([]upkeep.Task, error) {
-	if n.isEdgePost() || n.Cluster.Now().Sub(n.Backups.Last().Taken).Abs() <= backup.MaxAge {
-		return nil, nil
-	}
-	return []upkeep.Task{upkeep.NewTask(upkeep.Warning, "backup_old", "").At("nodes/backup").For(account.ClusterManage)}, nil
 }
 
 // listLossTasks has one task for each theft that is not dealt with, and one for all that a restore has left to do.

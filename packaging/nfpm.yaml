@@ -28,8 +28,6 @@ contents:
   - {src: vigie.1.gz, dst: /usr/share/man/man1/vigie-decode.1.gz, type: symlink}
   - {src: bin/vigie.cdx.json, dst: /usr/share/doc/vigie/vigie.cdx.json, file_info: {mode: 0644}}
   - {src: packaging/vigie.service, dst: /lib/systemd/system/vigie.service, file_info: {mode: 0644}}
-  - {src: packaging/vigie-backup.service, dst: /lib/systemd/system/vigie-backup.service, file_info: {mode: 0644}}
-  - {src: packaging/vigie-backup.timer, dst: /lib/systemd/system/vigie-backup.timer, file_info: {mode: 0644}}
   - {src: packaging/vigie-unseal.socket, dst: /lib/systemd/system/vigie-unseal.socket, file_info: {mode: 0644}}
   - {src: packaging/vigie-unseal@.service, dst: /lib/systemd/system/vigie-unseal@.service, file_info: {mode: 0644}}
 scripts:

@@ -45,7 +45,8 @@ var matrix = []struct {
 		previewServiceEntry listDisclosures disclosePartnerEntry setPostAccount listWebhooks setWebhook removeWebhook testWebhook
 		testAlarm
 		rotateWebhookSecret clearWebhook exportDossier decideOnPartnerItem openIncident addIncidentStep listSubjectRequests
-		openSubjectRequest addSubjectRequestStep searchForSubject getFirstSteps listSettings changeSettings`},
+		openSubjectRequest addSubjectRequestStep searchForSubject getFirstSteps
+		getBackups makeBackup fetchBackup getBackupKey confirmBackupKey listSettings changeSettings`},
 	{ListRoles(), `
 		listMyPasskeys beginMyPasskey addMyPasskey removeMyPasskey endSession getMe changeMyPassword confirmPresence lockScreen readValues`},
 	{[]watchlist.Role{officer, supervisor, admin, keeper}, `

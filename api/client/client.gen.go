@@ -3416,6 +3416,78 @@ type AuditedEntry struct {
 	Status EntryStatus `json:"status"`
 }
 
+// BackupFile defines model for BackupFile.
+type BackupFile struct {
+	Bytes int64 `json:"bytes"`
+
+	// Incomplete It lacks a photo, a traveller or audit events that its node lacked too.
+	Incomplete bool   `json:"incomplete"`
+	Name       string `json:"name"`
+
+	// Sha256 Only of `last`.
+	Sha256  string    `json:"sha256,omitempty,omitzero"`
+	TakenAt time.Time `json:"taken_at"`
+}
+
+// BackupKey defines model for BackupKey.
+type BackupKey struct {
+	// File The content of the private key's file, as `--identity` takes it.
+	File string `json:"file"`
+
+	// Recipient The public key.
+	Recipient string `json:"recipient"`
+}
+
+// BackupKeyConfirmation defines model for BackupKeyConfirmation.
+type BackupKeyConfirmation struct {
+	// Opened A backup was just opened with the private key, which is due every 90 days.
+	Opened bool `json:"opened"`
+
+	// Recipient The public key.
+	Recipient string `json:"recipient"`
+}
+
+// BackupPlace defines model for BackupPlace.
+type BackupPlace struct {
+	// Files The newest first.
+	Files []BackupFile `json:"files"`
+
+	// Node The name of a node; absent for the destination.
+	Node string `json:"node,omitempty,omitzero"`
+
+	// Problem Why its files are unknown, in English.
+	Problem string `json:"problem,omitempty,omitzero"`
+}
+
+// Backups defines model for Backups.
+type Backups struct {
+	// Failure Why the last attempt failed, in English; absent after a success.
+	Failure string `json:"failure,omitempty,omitzero"`
+
+	// HoldsKey The private key is still on the nodes: take it with `getBackupKey`.
+	HoldsKey bool `json:"holds_key"`
+
+	// KeepS How long backups stay: `backup.keep`, or `retention.traces` if that is shorter.
+	KeepS int64      `json:"keep_s"`
+	Last  BackupFile `json:"last,omitempty,omitzero"`
+
+	// OpenedAt When somebody last opened a backup with a present key.
+	OpenedAt time.Time `json:"opened_at,omitempty,omitzero"`
+
+	// Pending Somebody has asked for a backup, and the attempt has not ended.
+	Pending bool          `json:"pending"`
+	Places  []BackupPlace `json:"places,omitempty,omitzero"`
+
+	// Recipients The public keys that the next backup is encrypted for.
+	Recipients []string `json:"recipients"`
+
+	// Sent The destination has taken the last backup.
+	Sent bool `json:"sent"`
+
+	// To The setting `backup.to`; absent without a destination.
+	To string `json:"to,omitempty,omitzero"`
+}
+
 // Base64Url Base64url without padding.
 type Base64Url = string
 
@@ -4116,7 +4188,7 @@ type ClusterStatus struct {
 	// KeyFilesWarning Why whoever steals this machine or its disk can read the data, and what to do; absent when nothing is known against the key files.
 	KeyFilesWarning string `json:"key_files_warning,omitempty,omitzero"`
 
-	// LastBackup The last backup of this node that was verified by a trial restore; absent when there is none.
+	// LastBackup The last verified backup that this node knows of, the cluster's own or one made of it by hand; absent when there is none.
 	LastBackup LastBackup `json:"last_backup,omitempty,omitzero"`
 
 	// Leader The id of the leader; absent when there is none.
@@ -6476,7 +6548,7 @@ type KeyRotation struct {
 // KeyRotationKey defines model for KeyRotation.Key.
 type KeyRotationKey string
 
-// LastBackup The last backup of this node that was verified by a trial restore; absent when there is none.
+// LastBackup The last verified backup that this node knows of, the cluster's own or one made of it by hand; absent when there is none.
 type LastBackup struct {
 	AgeS int64 `json:"age_s"`
 
@@ -11075,6 +11147,12 @@ type ReplaySearchMultipartBody struct {
 	Probe ReplayRequest `json:"probe"`
 }
 
+// GetBackupsParams defines parameters for GetBackups.
+type GetBackupsParams struct {
+	// Places Also asks every node and the destination for its files, which takes up to 8 seconds.
+	Places bool `form:"places,omitempty" json:"places,omitempty,omitzero"`
+}
+
 // AdoptCalibrationParams defines parameters for AdoptCalibration.
 type AdoptCalibrationParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
@@ -12088,6 +12166,9 @@ type ReplaySearchMultipartRequestBody ReplaySearchMultipartBody
 // SearchAuditJSONRequestBody defines body for SearchAudit for application/json ContentType.
 type SearchAuditJSONRequestBody = AuditSearch
 
+// ConfirmBackupKeyJSONRequestBody defines body for ConfirmBackupKey for application/json ContentType.
+type ConfirmBackupKeyJSONRequestBody = BackupKeyConfirmation
+
 // AdoptCalibrationJSONRequestBody defines body for AdoptCalibration for application/json ContentType.
 type AdoptCalibrationJSONRequestBody = CalibrationAdopt
 
@@ -12993,6 +13074,52 @@ type ClientInterface interface {
 	//
 	// Corresponds with GET /v1/audit/verification (the `VerifyAudit` operationId).
 	VerifyAudit(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// GetBackupKey Take the private key that the cluster has drawn for its backups
+	//
+	// The cluster keeps it, sealed like the list, until `confirmBackupKey`. From then on the answer is 404.
+	//
+	// Corresponds with GET /v1/backup-key (the `GetBackupKey` operationId).
+	GetBackupKey(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ConfirmBackupKeyWithBody Confirm that the office keeps a key of the backups
+	//
+	// The cluster forgets its own copy of that private key for good. If the office's is lost too, only
+	// another key in the setting `backup.recipients` makes new backups readable.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/backup-key (the `ConfirmBackupKey` operationId).
+	ConfirmBackupKeyWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ConfirmBackupKey Confirm that the office keeps a key of the backups
+	//
+	// The cluster forgets its own copy of that private key for good. If the office's is lost too, only
+	// another key in the setting `backup.recipients` makes new backups readable.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/backup-key (the `ConfirmBackupKey` operationId).
+	ConfirmBackupKey(ctx context.Context, body ConfirmBackupKeyJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// GetBackups Read the state of the cluster's own backups, and list them
+	//
+	// Corresponds with GET /v1/backups (the `GetBackups` operationId).
+	GetBackups(ctx context.Context, params *GetBackupsParams, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// MakeBackup Make a backup now
+	//
+	// The leader makes one and sends it. When `pending` is false again, `failure` says whether that went wrong.
+	//
+	// Corresponds with POST /v1/backups (the `MakeBackup` operationId).
+	MakeBackup(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// FetchBackup Download a backup
+	//
+	// It comes from this node, the destination or another node, and stays encrypted.
+	//
+	// Corresponds with GET /v1/backups/{backup} (the `FetchBackup` operationId).
+	FetchBackup(ctx context.Context, backup string, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// GetCalibration Read the current calibration and its history
 	//
@@ -16886,6 +17013,112 @@ func (c *Raw) SearchAudit(ctx context.Context, body SearchAuditJSONRequestBody, 
 // Corresponds with GET /v1/audit/verification (the `VerifyAudit` operationId).
 func (c *Raw) VerifyAudit(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewVerifyAuditRequest(c.Server)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// GetBackupKey Take the private key that the cluster has drawn for its backups
+//
+// The cluster keeps it, sealed like the list, until `confirmBackupKey`. From then on the answer is 404.
+//
+// Corresponds with GET /v1/backup-key (the `GetBackupKey` operationId).
+func (c *Raw) GetBackupKey(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewGetBackupKeyRequest(c.Server)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ConfirmBackupKeyWithBody Confirm that the office keeps a key of the backups
+//
+// The cluster forgets its own copy of that private key for good. If the office's is lost too, only
+// another key in the setting `backup.recipients` makes new backups readable.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/backup-key (the `ConfirmBackupKey` operationId).
+func (c *Raw) ConfirmBackupKeyWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewConfirmBackupKeyRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ConfirmBackupKey Confirm that the office keeps a key of the backups
+//
+// The cluster forgets its own copy of that private key for good. If the office's is lost too, only
+// another key in the setting `backup.recipients` makes new backups readable.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/backup-key (the `ConfirmBackupKey` operationId).
+func (c *Raw) ConfirmBackupKey(ctx context.Context, body ConfirmBackupKeyJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewConfirmBackupKeyRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// GetBackups Read the state of the cluster's own backups, and list them
+//
+// Corresponds with GET /v1/backups (the `GetBackups` operationId).
+func (c *Raw) GetBackups(ctx context.Context, params *GetBackupsParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewGetBackupsRequest(c.Server, params)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// MakeBackup Make a backup now
+//
+// The leader makes one and sends it. When `pending` is false again, `failure` says whether that went wrong.
+//
+// Corresponds with POST /v1/backups (the `MakeBackup` operationId).
+func (c *Raw) MakeBackup(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewMakeBackupRequest(c.Server)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// FetchBackup Download a backup
+//
+// It comes from this node, the destination or another node, and stays encrypted.
+//
+// Corresponds with GET /v1/backups/{backup} (the `FetchBackup` operationId).
+func (c *Raw) FetchBackup(ctx context.Context, backup string, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewFetchBackupRequest(c.Server, backup)
 	if err != nil {
 		return nil, err
 	}
@@ -23666,6 +23899,184 @@ func NewVerifyAuditRequest(server string) (*http.Request, error) {
 	}
 
 	operationPath := fmt.Sprintf("/v1/audit/verification")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
+// NewGetBackupKeyRequest constructs an http.Request for the GetBackupKey method
+func NewGetBackupKeyRequest(server string) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/backup-key")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
+// NewConfirmBackupKeyRequest calls the generic ConfirmBackupKey builder with application/json body
+func NewConfirmBackupKeyRequest(server string, body ConfirmBackupKeyJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewConfirmBackupKeyRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewConfirmBackupKeyRequestWithBody constructs an http.Request for the ConfirmBackupKey method, with any body, and a specified content type
+func NewConfirmBackupKeyRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/backup-key")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
+// NewGetBackupsRequest constructs an http.Request for the GetBackups method
+func NewGetBackupsRequest(server string, params *GetBackupsParams) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/backups")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	if params != nil {
+		// queryValues collects non-styled parameters (passthrough, JSON)
+		// that are safe to round-trip through url.Values.Encode().
+		queryValues := queryURL.Query()
+		// rawQueryFragments collects pre-encoded query fragments from
+		// styled parameters, preserving literal commas as delimiters
+		// per the OpenAPI spec (e.g. "color=blue,black,brown").
+		var rawQueryFragments []string
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "places", params.Places, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if encoded := queryValues.Encode(); encoded != "" {
+			rawQueryFragments = append(rawQueryFragments, encoded)
+		}
+		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
+// NewMakeBackupRequest constructs an http.Request for the MakeBackup method
+func NewMakeBackupRequest(server string) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/backups")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
+// NewFetchBackupRequest constructs an http.Request for the FetchBackup method
+func NewFetchBackupRequest(server string, backup string) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "backup", backup, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/backups/%s", pathParam0)
 	if operationPath[0] == '/' {
 		operationPath = "." + operationPath
 	}

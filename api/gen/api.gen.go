@@ -90,6 +90,21 @@ type ServerInterface interface {
 	// VerifyAudit Verify this node's audit log
 	// (GET /v1/audit/verification)
 	VerifyAudit(ctx echo.Context) error
+	// GetBackupKey Take the private key that the cluster has drawn for its backups
+	// (GET /v1/backup-key)
+	GetBackupKey(ctx echo.Context) error
+	// ConfirmBackupKey Confirm that the office keeps a key of the backups
+	// (POST /v1/backup-key)
+	ConfirmBackupKey(ctx echo.Context) error
+	// GetBackups Read the state of the cluster's own backups, and list them
+	// (GET /v1/backups)
+	GetBackups(ctx echo.Context, params GetBackupsParams) error
+	// MakeBackup Make a backup now
+	// (POST /v1/backups)
+	MakeBackup(ctx echo.Context) error
+	// FetchBackup Download a backup
+	// (GET /v1/backups/{backup})
+	FetchBackup(ctx echo.Context, backup string) error
 	// GetCalibration Read the current calibration and its history
 	// (GET /v1/calibration)
 	GetCalibration(ctx echo.Context) error
@@ -1198,6 +1213,67 @@ func (w *ServerInterfaceWrapper) VerifyAudit(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.VerifyAudit(ctx)
+	return err
+}
+
+// GetBackupKey converts echo context to params.
+func (w *ServerInterfaceWrapper) GetBackupKey(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.GetBackupKey(ctx)
+	return err
+}
+
+// ConfirmBackupKey converts echo context to params.
+func (w *ServerInterfaceWrapper) ConfirmBackupKey(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ConfirmBackupKey(ctx)
+	return err
+}
+
+// GetBackups converts echo context to params.
+func (w *ServerInterfaceWrapper) GetBackups(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params GetBackupsParams
+	// ------------- Optional query parameter "places" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "places", ctx.QueryParams(), &params.Places, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter places: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.GetBackups(ctx, params)
+	return err
+}
+
+// MakeBackup converts echo context to params.
+func (w *ServerInterfaceWrapper) MakeBackup(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.MakeBackup(ctx)
+	return err
+}
+
+// FetchBackup converts echo context to params.
+func (w *ServerInterfaceWrapper) FetchBackup(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "backup" -------------
+	var backup string
+
+	err = runtime.BindStyledParameterWithOptions("simple", "backup", ctx.Param("backup"), &backup, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter backup: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.FetchBackup(ctx, backup)
 	return err
 }
 
@@ -5417,6 +5493,11 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/audit/replays", wrapper.ReplaySearch, options.OperationMiddlewares["replaySearch"]...)
 	router.POST(options.BaseURL+"/v1/audit/searches", wrapper.SearchAudit, options.OperationMiddlewares["searchAudit"]...)
 	router.GET(options.BaseURL+"/v1/audit/verification", wrapper.VerifyAudit, options.OperationMiddlewares["verifyAudit"]...)
+	router.GET(options.BaseURL+"/v1/backup-key", wrapper.GetBackupKey, options.OperationMiddlewares["getBackupKey"]...)
+	router.POST(options.BaseURL+"/v1/backup-key", wrapper.ConfirmBackupKey, options.OperationMiddlewares["confirmBackupKey"]...)
+	router.GET(options.BaseURL+"/v1/backups", wrapper.GetBackups, options.OperationMiddlewares["getBackups"]...)
+	router.POST(options.BaseURL+"/v1/backups", wrapper.MakeBackup, options.OperationMiddlewares["makeBackup"]...)
+	router.GET(options.BaseURL+"/v1/backups/:backup", wrapper.FetchBackup, options.OperationMiddlewares["fetchBackup"]...)
 	router.GET(options.BaseURL+"/v1/calibration", wrapper.GetCalibration, options.OperationMiddlewares["getCalibration"]...)
 	router.PUT(options.BaseURL+"/v1/calibration", wrapper.AdoptCalibration, options.OperationMiddlewares["adoptCalibration"]...)
 	router.GET(options.BaseURL+"/v1/canaries", wrapper.ListCanaries, options.OperationMiddlewares["listCanaries"]...)
@@ -6169,6 +6250,120 @@ func (response VerifyAudit200JSONResponse) VisitVerifyAuditResponse(w http.Respo
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(200)
 	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetBackupKeyRequestObject struct {
+}
+
+type GetBackupKeyResponseObject interface {
+	VisitGetBackupKeyResponse(w http.ResponseWriter) error
+}
+
+type GetBackupKey200JSONResponse BackupKey
+
+func (response GetBackupKey200JSONResponse) VisitGetBackupKeyResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ConfirmBackupKeyRequestObject struct {
+	Body *ConfirmBackupKeyJSONRequestBody
+}
+
+type ConfirmBackupKeyResponseObject interface {
+	VisitConfirmBackupKeyResponse(w http.ResponseWriter) error
+}
+
+type ConfirmBackupKey200JSONResponse Backups
+
+func (response ConfirmBackupKey200JSONResponse) VisitConfirmBackupKeyResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetBackupsRequestObject struct {
+	Params GetBackupsParams
+}
+
+type GetBackupsResponseObject interface {
+	VisitGetBackupsResponse(w http.ResponseWriter) error
+}
+
+type GetBackups200JSONResponse Backups
+
+func (response GetBackups200JSONResponse) VisitGetBackupsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type MakeBackupRequestObject struct {
+}
+
+type MakeBackupResponseObject interface {
+	VisitMakeBackupResponse(w http.ResponseWriter) error
+}
+
+type MakeBackup202JSONResponse Backups
+
+func (response MakeBackup202JSONResponse) VisitMakeBackupResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(202)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type FetchBackupRequestObject struct {
+	Backup string `json:"backup"`
+}
+
+type FetchBackupResponseObject interface {
+	VisitFetchBackupResponse(w http.ResponseWriter) error
+}
+
+type FetchBackup200ApplicationoctetStreamResponse struct {
+	Body          io.Reader
+	ContentLength int64
+}
+
+func (response FetchBackup200ApplicationoctetStreamResponse) VisitFetchBackupResponse(w http.ResponseWriter) error {
+
+	w.Header().Set("Content-Type", "application/octet-stream")
+	if response.ContentLength != 0 {
+		w.Header().Set("Content-Length", fmt.Sprint(response.ContentLength))
+	}
+	w.WriteHeader(200)
+
+	if closer, ok := response.Body.(io.ReadCloser); ok {
+		defer closer.Close()
+	}
+	_, err := io.Copy(w, response.Body)
 	return err
 }
 
@@ -9879,6 +10074,21 @@ type StrictServerInterface interface {
 	// VerifyAudit Verify this node's audit log
 	// (GET /v1/audit/verification)
 	VerifyAudit(ctx context.Context, request VerifyAuditRequestObject) (VerifyAuditResponseObject, error)
+	// GetBackupKey Take the private key that the cluster has drawn for its backups
+	// (GET /v1/backup-key)
+	GetBackupKey(ctx context.Context, request GetBackupKeyRequestObject) (GetBackupKeyResponseObject, error)
+	// ConfirmBackupKey Confirm that the office keeps a key of the backups
+	// (POST /v1/backup-key)
+	ConfirmBackupKey(ctx context.Context, request ConfirmBackupKeyRequestObject) (ConfirmBackupKeyResponseObject, error)
+	// GetBackups Read the state of the cluster's own backups, and list them
+	// (GET /v1/backups)
+	GetBackups(ctx context.Context, request GetBackupsRequestObject) (GetBackupsResponseObject, error)
+	// MakeBackup Make a backup now
+	// (POST /v1/backups)
+	MakeBackup(ctx context.Context, request MakeBackupRequestObject) (MakeBackupResponseObject, error)
+	// FetchBackup Download a backup
+	// (GET /v1/backups/{backup})
+	FetchBackup(ctx context.Context, request FetchBackupRequestObject) (FetchBackupResponseObject, error)
 	// GetCalibration Read the current calibration and its history
 	// (GET /v1/calibration)
 	GetCalibration(ctx context.Context, request GetCalibrationRequestObject) (GetCalibrationResponseObject, error)
@@ -11230,6 +11440,148 @@ func (sh *strictHandler) VerifyAudit(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(VerifyAuditResponseObject); ok {
 		return validResponse.VisitVerifyAuditResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// GetBackupKey operation middleware
+func (sh *strictHandler) GetBackupKey(ctx echo.Context) error {
+	var request GetBackupKeyRequestObject
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetBackupKey(ctx.Request().Context(), request.(GetBackupKeyRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetBackupKey")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(GetBackupKeyResponseObject); ok {
+		return validResponse.VisitGetBackupKeyResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ConfirmBackupKey operation middleware
+func (sh *strictHandler) ConfirmBackupKey(ctx echo.Context) error {
+	var request ConfirmBackupKeyRequestObject
+
+	var body ConfirmBackupKeyJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ConfirmBackupKey(ctx.Request().Context(), request.(ConfirmBackupKeyRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ConfirmBackupKey")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ConfirmBackupKeyResponseObject); ok {
+		return validResponse.VisitConfirmBackupKeyResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// GetBackups operation middleware
+func (sh *strictHandler) GetBackups(ctx echo.Context, params GetBackupsParams) error {
+	var request GetBackupsRequestObject
+
+	request.Params = params
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetBackups(ctx.Request().Context(), request.(GetBackupsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetBackups")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(GetBackupsResponseObject); ok {
+		return validResponse.VisitGetBackupsResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// MakeBackup operation middleware
+func (sh *strictHandler) MakeBackup(ctx echo.Context) error {
+	var request MakeBackupRequestObject
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.MakeBackup(ctx.Request().Context(), request.(MakeBackupRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "MakeBackup")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(MakeBackupResponseObject); ok {
+		return validResponse.VisitMakeBackupResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// FetchBackup operation middleware
+func (sh *strictHandler) FetchBackup(ctx echo.Context, backup string) error {
+	var request FetchBackupRequestObject
+
+	request.Backup = backup
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.FetchBackup(ctx.Request().Context(), request.(FetchBackupRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "FetchBackup")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(FetchBackupResponseObject); ok {
+		return validResponse.VisitFetchBackupResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -59,6 +59,7 @@ var handlers = indexHandlers(
 	onPointer((*step).receivedPurge),
 	onPointer((*step).erase),
 	onPointer((*step).faceSearchPut),
+	on((*step).putBackups),
 	onPointer((*step).adjudicate),
 	on(func(s *step, c command.Clear) (command.Result, error) { return s.clear(c.Clearance) }),
 	on((*step).acknowledge),

@@ -77,6 +77,7 @@ var afterRestore = map[string][]command.Body{
 		command.TokenPut{},
 		command.TokenBurn{},
 		command.ClusterSetup{},
+		command.BackupsPut{},
 		command.FeedRekey{},
 		command.FeedTick{},
 		command.BorderEpoch{},

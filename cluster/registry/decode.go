@@ -107,6 +107,8 @@ func decodeCluster(b bucket, r Record) (key []byte, err error) {
 		_, err = decodeAs[watchlist.Settings](b, r)
 	case bytes.Equal(r.Key, keyTwoFactors):
 		_, err = decodeAs[[]command.TwoFactorsPut](b, r)
+	case bytes.Equal(r.Key, Backups.key):
+		_, err = decodeAs[command.BackupState](b, r)
 	case bytes.Equal(r.Key, FormerLogs.key):
 		_, err = decodeAs[[]command.FormerLog](b, r)
 	case bytes.Equal(r.Key, LastRestoration.key):

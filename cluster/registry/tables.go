@@ -138,6 +138,8 @@ var (
 	Settings = Single[watchlist.Settings]{bucketCluster, []byte("settings"), new(watchlist.Settings)}
 	// LastRestoration is the zero value if the cluster never went back.
 	LastRestoration = Single[Restoration]{bucketCluster, []byte("restoration"), new(Restoration)}
+	// Backups is the state of the cluster's own backups.
+	Backups = Single[command.BackupState]{bucketCluster, []byte("backups"), new(command.BackupState)}
 	// FormerLogs lists the audit logs of the nodes that were removed or lost, in the order in which they left. See Tx.AddFormerLogs.
 	FormerLogs = Single[[]command.FormerLog]{bucketCluster, []byte("former_logs"), new([]command.FormerLog)}
 	// Border is what this country is to its partners.

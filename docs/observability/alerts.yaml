@@ -243,7 +243,7 @@ groups:
           summary: "No node has a verified backup of the last two days."
           resume: "Aucun nœud n’a de sauvegarde vérifiée de moins de deux jours."
           description: >-
-            Read 'journalctl -u vigie-backup', or schedule backups (docs/guide/operations.md#back-up).
+            Run 'vigie backup now', which says what fails (docs/guide/operations.md#back-up).
       - alert: VigieWebhookRefused
         expr: max by (job, webhook) (vigie_webhook_set_aside) > 0 or max by (job, webhook) (vigie_webhook_disabled) > 0
         labels: {severity: critical}

@@ -47,6 +47,7 @@ var soleImporters = []struct {
 	why      string
 }{
 	{"github.com/blevesearch/", []string{"index/text"}, "bleve serves the search by text, and nothing on the way of a match (ADR 0013)"},
+	{"github.com/minio/", []string{"node/upkeep/backup", "cmd/vigie/e2e"}, "S3 is used with given keys alone, in one place"},
 	{"github.com/Kagami/go-face", []string{"matcher/face/dlib"}, "the only C++ on untrusted pixels"},
 	{"github.com/yalue/onnxruntime_go", []string{"matcher/face/onnx"}, "the runtime's library is loaded in one place"},
 	{

@@ -50,6 +50,8 @@ type Node struct {
 	// Only the gallery's files may be deleted, while the node is stopped. Losing the folder loses only this node's copy;
 	// moving it while the node runs corrupts it.
 	DataDir string `yaml:"data_dir"`
+	// BackupDir holds the backups that this node makes; see FindBackupDir for the default.
+	BackupDir string `yaml:"backup_dir"`
 	// ClusterKeyFile seals what all nodes share; default DATA_DIR/keys/cluster.key.
 	// A stolen data disk yields nothing only if both key files lie on another medium, or a TPM seals them.
 	ClusterKeyFile string `yaml:"cluster_key_file"`
@@ -219,7 +221,7 @@ func (c *Config) resolve() {
 		}
 		return filepath.Join(dir, p)
 	}
-	c.Node.DataDir = abs(c.Node.DataDir)
+	c.Node.DataDir, c.Node.BackupDir = abs(c.Node.DataDir), abs(c.Node.BackupDir)
 	if c.Node.ClusterKeyFile == "" {
 		c.Node.ClusterKeyFile = filepath.Join(c.Node.DataDir, "keys", "cluster.key")
 	}

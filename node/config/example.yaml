@@ -26,6 +26,9 @@ node:
   # /var/lib/vigie. Any other folder, even for key files, needs ReadWritePaths= in the unit
   # ('systemctl edit vigie').
   data_dir: /var/lib/vigie
+  # Folder for the backups that this node makes while it leads; best on another disk. Empty:
+  # /var/backups/vigie with the package, else DATA_DIR/backups.
+  backup_dir: ""
   # Key that encrypts the data that all nodes share. Empty: DATA_DIR/keys/cluster.key. A
   # thief can read a stolen data disk, unless both key files are on another medium or a TPM
   # seals them.

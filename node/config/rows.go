@@ -72,6 +72,11 @@ var Rows = []*Row{
 	{Key: "watch.stop_at", Default: "3", Min: "1", ZeroIsNone: true, Safer: chooseLower, ForPosts: true},
 	{Key: "watch.wrong_passwords_per_day", Default: "30", Min: "1", ZeroIsNone: true, Safer: chooseLower, ForPosts: true},
 
+	{Key: "backup.to", Check: checkBackupDestination},
+	{Key: "backup.secret", IsLong: true, For: "backup.to"},
+	{Key: "backup.keep", Default: "14d", Min: "1d", Safer: chooseHigher},
+	{Key: "backup.recipients", Check: checkBackupRecipients, Safer: uniteLists},
+
 	{Key: "alarm.to", Check: checkRecipients},
 	{Key: "alarm.server", Check: checkMailServer},
 	{Key: "alarm.user", Check: checkMailUser},

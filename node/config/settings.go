@@ -7,6 +7,7 @@ type Settings struct {
 	Match     Match     `yaml:"match"`
 	Retention Retention `yaml:"retention"`
 	Watch     Watch     `yaml:"watch"`
+	Backup    Backup    `yaml:"backup"`
 	Alarm     Alarm     `yaml:"alarm"`
 	Setup     Setup     `yaml:"setup"`
 }

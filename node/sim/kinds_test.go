@@ -13,7 +13,7 @@ import (
 
 // unscripted lists the kinds of command that no script sends, under the reason.
 var unscripted = map[string]string{
-	"the nodes send it themselves": `Group ClusterSetup MemberPut MemberDrop TokenPut TokenBurn LevelPut Checkpoint`,
+	"the nodes send it themselves": `Group ClusterSetup MemberPut MemberDrop TokenPut TokenBurn LevelPut Checkpoint BackupsPut`,
 	"it changes the keys or certificates of nodes, and the simulated network has no TLS": `KeySwitch MemberKeys AuthorityPut
 		AuthorityDrop TheftAdvance`,
 	"it belongs to an exchange with a second cluster, which is not simulated": `BorderPut BorderCertify BorderEpoch BorderReplace

@@ -109,6 +109,7 @@ var kinds = map[Kind]declaration{
 	167: declare[SessionTouch](OldestLevel),
 	168: declare[TwoFactorsPut](OldestLevel),
 	169: declare[SettingsPut](SettingsLevel),
+	170: declare[BackupsPut](BackupsLevel),
 	180: declare[StaffReport](OldestLevel),
 	181: declare[HomeStaff](OldestLevel),
 	190: declare[PartnerDecide](OldestLevel),

@@ -144,6 +144,8 @@ const (
 	// DismissalsLevel is the feature level from which keys and invitations end with their maker's rights, an account remembers the roles
 	// that it has lost, and accounts and keys wait after a restore.
 	DismissalsLevel uint16 = 15
+	// BackupsLevel is the feature level from which the cluster backs itself up.
+	BackupsLevel uint16 = 15
 	// FactsLevel is the feature level from which a hold knows of its handover, a person can be known to be free again, stops carry marks,
 	// and an object can be sighted.
 	FactsLevel uint16 = 15

@@ -69,7 +69,8 @@ func TestE2EAlarmAcrossLeaders(t *testing.T) {
 	must(t, err)
 
 	v.changeSettings("alarm.to=chef@police.example", "alarm.server="+box.addr, "alarm.language=en")
-	const post, backup = "kidira is silent", "node1: No recent backup"
+	v.changeSettings("backup.to=" + t.TempDir() + "/unmounted")
+	const post, backup = "kidira is silent", "A backup has failed"
 	box.await(post)
 	box.await(backup)
 	// Once a later task is mailed, its sender has replicated what it sent before.

@@ -139,13 +139,14 @@ func TestApplianceUpgrade(t *testing.T) {
 	te.shell("office").has(te.runVigie("office", "status"), "version "+version)
 	te.findWanted("office")
 	home.run("vigie-run doctor || true", "the service starts at boot", "the node answers", "reid-0095, which is installed")
-	home.run("systemctl start vigie-backup")
+	te.runVigie("office", "backup now")
 	before := strings.TrimSpace(home.run("sync; ls /var/backups/vigie"))
 
 	t.Log("the power fails, and the clock starts in the past")
 	home.boot("10.0.0.1", append([]string{"-rtc", "base=2010-01-01"}, byInstructions...)...)
 	te.findWanted("office")
-	after := strings.TrimSpace(home.run("systemctl start vigie-backup && ls /var/backups/vigie"))
+	te.runVigie("office", "backup now")
+	after := strings.TrimSpace(home.run("ls /var/backups/vigie"))
 	if !strings.HasPrefix(after, before+"\n") {
 		t.Errorf("the new backup does not sort after %s:\n%s", before, after)
 	}

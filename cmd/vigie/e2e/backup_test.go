@@ -69,7 +69,7 @@ func TestE2EBackup(t *testing.T) {
 	testRestore(t, v, c, file, key, rep, first.Id)
 }
 
-// testOnline backs a running node up twice as the timer does, keeping one file.
+// testOnline backs a running node up twice into a folder, keeping one file.
 func testOnline(t *testing.T, v *cli, c *clustertest.Cluster, node int, recipient, key string) {
 	conf, dir := filepath.Join(c.Dir(node), "vigie.yaml"), t.TempDir()
 	v.has(v.ok("status", "--server", c.URL(node)), "Backup: NONE", "KEYS: the key files are not sealed")
@@ -87,7 +87,7 @@ func testOnline(t *testing.T, v *cli, c *clustertest.Cluster, node int, recipien
 	v.has(v.ok("status", "--server", c.URL(node)), fmt.Sprintf("old, at index %d", rep.Index))
 	v.has(v.ok("audit", "list", "--newest", "--json", "--server", c.URL(node)), "takeBackup")
 	_, said, _ := v.run(t.Context(), "", "doctor", "--config", conf)
-	v.has(said, "the last verified backup of this node is")
+	v.has(said, "the last verified backup is")
 	if strings.Contains(exported(t, c, node), "vigie_backup_age_seconds +Inf") {
 		t.Error("the metric knows of no backup")
 	}

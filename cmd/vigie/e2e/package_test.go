@@ -54,7 +54,7 @@ func TestUnit(t *testing.T) {
 	}
 	dir, args := t.TempDir(), []string{"verify", "--man=no"}
 	for _, name := range []string{
-		"vigie.service", "vigie-backup.service", "vigie-backup.timer", "vigie-unseal.socket", "vigie-unseal@.service",
+		"vigie.service", "vigie-unseal.socket", "vigie-unseal@.service",
 	} {
 		unit := string(readFile(t, repoRoot+"/packaging/"+name))
 		unit = strings.NewReplacer("/usr/bin/vigie", "/bin/true", "/usr/sbin/vigie-run", "/bin/true").Replace(unit)
@@ -82,7 +82,6 @@ cd /tmp
 dpkg -i /package.deb
 vigie demo --once >demo.log 2>&1 || { cat demo.log; false; }
 grep -q 'A face is found' demo.log
-test -L /etc/systemd/system/timers.target.wants/vigie-backup.timer
 test -L /etc/systemd/system/multi-user.target.wants/vigie.service
 test -s /usr/share/bash-completion/completions/vigie
 vigie-run --start init 2>&1 | grep 'nothing was set up'
@@ -91,7 +90,9 @@ test "$(stat -c %U:%a /var/lib/vigie)" = vigie:700
 test -s /usr/share/vigie/models/libonnxruntime.so.1
 as env VIGIE_CONTEXT=/etc/vigie/context.json vigie init --config /etc/vigie/vigie.yaml --name n1 --country SEN --authority Test --api 127.0.0.1:PORT1 --cluster 127.0.0.1:PORT2 >/dev/null
 run
-rm /etc/systemd/system/timers.target.wants/vigie-backup.timer /etc/systemd/system/multi-user.target.wants/vigie.service
+rm /etc/systemd/system/multi-user.target.wants/vigie.service
+# An upgrade removes the timer of 1.5.0.
+mkdir -p /etc/systemd/system/timers.target.wants; ln -s /lib/systemd/system/vigie-backup.timer /etc/systemd/system/timers.target.wants/
 # A model that the former package brought outlasts a package without it.
 echo weights >/usr/share/vigie/models/former.onnx; echo /usr/share/vigie/models/former.onnx >>/var/lib/dpkg/info/vigie.list
 dpkg -i /package.deb
@@ -110,7 +111,7 @@ clean; vigie-run init $flags 2>&1 | grep 'NOT SEALED'; sealed 0; test -z "$(ls -
 # systemd-creds is the real one; only the service manager is a stand-in.
 ln -sf /bin/true /usr/local/bin/systemd-run
 clean; vigie-run --start init ${flags#--config * } >/dev/null; sealed 2
-grep LoadCredentialEncrypted=vigie-master /etc/systemd/system/vigie{,-backup}.service.d/credential.conf
+grep LoadCredentialEncrypted=vigie-master /etc/systemd/system/vigie.service.d/credential.conf
 run vigie-run
 vigie-run fsck --config /etc/vigie/vigie.yaml
 if as vigie fsck --config /etc/vigie/vigie.yaml; then false; fi

@@ -15,6 +15,7 @@ import (
 	"vigie/node/account"
 	"vigie/node/config"
 	"vigie/node/search"
+	"vigie/node/upkeep/backup"
 )
 
 func TestMain(m *testing.M) {
@@ -29,6 +30,7 @@ func TestMain(m *testing.M) {
 	bin, _ := filepath.Abs(repoRoot + "/bin")
 	os.Setenv("PATH", os.Getenv("PATH")+":"+bin)
 	account.LowerPasswordCostForTests()
+	backup.WaitToBeAskedForTests()
 	m.Run()
 }
 

@@ -24,7 +24,7 @@ type operator struct {
 }
 
 var (
-	placeholder   = regexp.MustCompile(`\b(LOGIN|URL|NAME|SINCE|INCIDENT|PHRASE|TODAY|KEYFILE|ADDRESS|FINGERPRINT|KEY|DAY|ID)\b`)
+	placeholder   = regexp.MustCompile(`\b(LOGIN|URL|NAME|SINCE|INCIDENT|PHRASE|TODAY|KEYFILE|ADDRESS|FINGERPRINT|KEY|DAY|ID|RECIPIENT)\b`)
 	printedPhrase = regexp.MustCompile(`--confirm ['"]([^'"]+)['"]`)
 	printedCase   = regexp.MustCompile(`I-\d{4}-\d{4}`)
 )
@@ -135,6 +135,9 @@ func TestE2ERunbook(t *testing.T) {
 	if o.follow("Wrong date", 2); strings.Contains(o.ok("status"), "vigie clock reset") {
 		t.Error("the time is still ahead")
 	}
+
+	o.words["RECIPIENT"] = regexp.MustCompile(`age1\w+`).FindString(o.follow("Lost backup key", 1))
+	o.has(o.follow("Lost backup key", 2), "the cluster has noted")
 
 	recipient := regexp.MustCompile(`age1\w+`).FindString(o.typeLine("vigie backup key --out backup.key"))
 	o.typeLine("vigie backup --config /etc/vigie/vigie.yaml --to vigie.backup --recipient " + recipient)

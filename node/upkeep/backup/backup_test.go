@@ -77,7 +77,7 @@ func verify(b []byte, key age.Identity) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
-	return backup.Verify(a)
+	return backup.Verify(a, "")
 }
 
 // TestBackup: what was written verifies, for whom it is meant alone, and the folder
@@ -213,7 +213,7 @@ func TestForgedArchive(t *testing.T) {
 	t.Run("changed audit", func(t *testing.T) {
 		a, err := backup.Open(bytes.NewReader(forge(t, sound.Bytes(), key, change("audit/00"))), key)
 		must(t, err)
-		if _, err := backup.Verify(a); err != nil || len(a.ListGaps()) != 1 {
+		if _, err := backup.Verify(a, ""); err != nil || len(a.ListGaps()) != 1 {
 			t.Errorf("%v, with the gaps %q", err, a.ListGaps())
 		}
 	})

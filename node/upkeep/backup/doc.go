@@ -1,6 +1,9 @@
 // Package backup writes the whole state of a cluster into one encrypted file, reads it
 // back, and proves that it can be restored.
 //
+// Service does that by itself. The leader makes a backup each night, in its own folder, and sends it to a Destination: a folder, SFTP
+// or S3. The replicated command.BackupState tells the next leader what is done. Every node deletes the old files of its own folder.
+//
 // A backup is made of one node, running (Server) or stopped: the registry of one
 // moment, the blobs that it refers to, and the node's audit logs. The file is an age
 // file (age-encryption.org/v1, X25519 recipients), so that the machine that makes

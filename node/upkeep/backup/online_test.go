@@ -86,7 +86,7 @@ func TestBackupOfARunningNode(t *testing.T) {
 		must(t, c.Write(&b, nil, key.Recipient()))
 		a, err := backup.Open(&b, key)
 		must(t, err)
-		if events, err := backup.Verify(a); err != nil || events <= 20 || a.Manifest().Blobs != 1 {
+		if events, err := backup.Verify(a, ""); err != nil || events <= 20 || a.Manifest().Blobs != 1 {
 			t.Fatalf("%d events, %v", events, err)
 		}
 		made = append(made, a.Manifest())

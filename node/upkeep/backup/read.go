@@ -13,6 +13,7 @@ import (
 	"vigie/cluster/replica/snapshot"
 	"vigie/cluster/store/blob"
 	"vigie/cluster/store/seal"
+	"vigie/internal/hint"
 	"vigie/node/audit/evidence"
 	"vigie/node/upkeep/offline"
 )
@@ -34,7 +35,9 @@ type Archive struct {
 // that wraps *age.NoIdentityMatchError means that none of them fits.
 func Open(r io.Reader, identities ...age.Identity) (*Archive, error) {
 	plain, err := age.Decrypt(r, identities...)
-	if err != nil {
+	if _, ok := errors.AsType[*age.NoIdentityMatchError](err); ok {
+		return nil, hint.Wrap(fmt.Errorf("open backup: %w", err), "The backup was made for other keys than those in the file of --identity.")
+	} else if err != nil {
 		return nil, fmt.Errorf("open backup: %w", err)
 	}
 	a := &Archive{plain: plain, tar: tar.NewReader(plain)}

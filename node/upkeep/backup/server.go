@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/gob"
 	"errors"
+	"io"
 	"log/slog"
 	"net"
 	"sync/atomic"
@@ -60,7 +61,7 @@ func StartServer(ctx context.Context, cfg ServerConfig) *Server {
 	return s
 }
 
-// Last returns the node's last verified backup.
+// Last returns the last verified backup that the node knows of: the cluster's own, or one that was made of this node by hand.
 func (s *Server) Last() Verified { return *s.last.Load() }
 
 // Close ends the backups under way.
@@ -78,7 +79,12 @@ func (s *Server) serve(ctx context.Context, conn net.Conn) {
 	if in.Decode(&req) != nil {
 		return
 	}
-	err := s.sendArchive(ctx, req, out)
+	var lacking func(record string, id watchlist.BlobID)
+	if req.Incomplete {
+		// A broken connection also fails the archive's next write.
+		lacking = func(record string, id watchlist.BlobID) { _ = out.send(reply{LackedBy: record, Lacked: id}) }
+	}
+	err := snapshot.AtLowPriority(func() error { return s.writeArchive(ctx, out, lacking) })
 	if err != nil {
 		s.cfg.Logger.Warn("a backup failed", "error", err)
 	}
@@ -86,13 +92,17 @@ func (s *Server) serve(ctx context.Context, conn net.Conn) {
 	if out.send(newLastReply(err)) != nil || err != nil || in.Decode(&proved) != nil {
 		return
 	}
-	s.last.Store(&proved)
 	s.cfg.Logger.Info("a backup was verified", "event", "backup", "index", proved.Index)
-	_ = out.send(newLastReply(WriteLast(s.cfg.Dir, proved))) // The client reports a missing answer.
+	_ = out.send(newLastReply(s.noteLast(proved))) // The client reports a missing answer.
 }
 
-// sendArchive writes the node's archive at low priority.
-func (s *Server) sendArchive(ctx context.Context, req request, out *sender) error {
+func (s *Server) noteLast(last Verified) error {
+	s.last.Store(&last)
+	return WriteLast(s.cfg.Dir, last)
+}
+
+// writeArchive writes the running node's archive. lacking is as Options.Lacking.
+func (s *Server) writeArchive(ctx context.Context, out io.Writer, lacking func(record string, id watchlist.BlobID)) error {
 	node := s.cfg.Node
 	confirm, cancel := context.WithTimeout(ctx, confirmTimeout)
 	_ = node.Linearizable(confirm) // A node that is cut off is backed up too; the manifest says how old its list is.
@@ -125,15 +135,9 @@ func (s *Server) sendArchive(ctx context.Context, req request, out *sender) erro
 		registry: node.Registry(), readBlob: node.Blobs.Get, audit: files, copies: copies, auditKey: s.cfg.NodeKey,
 		travellers: s.cfg.Travellers,
 	}
-	opt := Options{Dir: s.cfg.Dir, NodeKeyFile: s.cfg.NodeKeyFile, Version: s.cfg.Version, Now: now}
-	if req.Incomplete {
-		// A broken connection also fails the archive's next write.
-		opt.Lacking = func(record string, id watchlist.BlobID) { _ = out.send(reply{LackedBy: record, Lacked: id}) }
-	}
-	return snapshot.AtLowPriority(func() error {
-		_, err := writeArchive(ctx, opt, src, out)
-		return err
-	})
+	opt := Options{Dir: s.cfg.Dir, NodeKeyFile: s.cfg.NodeKeyFile, Version: s.cfg.Version, Now: now, Lacking: lacking}
+	_, err = writeArchive(ctx, opt, src, out)
+	return err
 }
 
 // sender writes replies.

@@ -15,12 +15,12 @@ import (
 	"vigie/watchlist"
 )
 
-// Verify restores a whole backup into a temporary folder, sealed with a key that is
+// Verify restores a whole backup into a folder in tempDir ("" for the system's), sealed with a key that is
 // forgotten, and checks that the state hash is the manifest's, that every blob is
 // there that the state refers to, but for Manifest.Lacks, and that the audit log opens. events is the
 // number of audit events. Damage that the node's logs had is no fault of the backup: ListGaps names it.
-func Verify(a *Archive) (events uint64, err error) {
-	tmp, err := os.MkdirTemp("", "vigie-verify-")
+func Verify(a *Archive, tempDir string) (events uint64, err error) {
+	tmp, err := os.MkdirTemp(tempDir, "vigie-verify-")
 	if err != nil {
 		return 0, fmt.Errorf("make a temporary folder: %w", err)
 	}

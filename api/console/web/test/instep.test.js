@@ -2,11 +2,11 @@
 // size: large
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
-import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { post } from './border.js'
-import { accessible, fits, program, shot, tablet } from './browser.js'
+import { accessible, fits, press, program, shot, tablet } from './browser.js'
 import { binary, portraits } from './cluster.js'
 import { openCountry } from './country.js'
 import { signIn } from './firstsignin.js'
@@ -53,13 +53,15 @@ async function checkReaders({ pages }) {
   await pages.supervisor.getByRole('listitem').filter({ hasText: 'kidira' }).waitFor()
 }
 
-/** Runs the page's commands as they are written, with this test's files in place of a real machine's. */
-async function checkCommands({ home, pages: { administrator: page } }) {
+/** Takes the key and a backup by the page, and runs its commands as they are written, with this test's files. */
+async function checkBackups({ home, pages: { administrator: page } }) {
   await visit(page, 'nodes/backup', 'Données communes')
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
-  const [key, backups, recipients, fresh] = ['backup.key', 'backups', 'recipients', 'fresh.yaml'].map((name) => join(home.dir, name))
-  const files = {
-    'backup.key': key, '/var/backups/vigie': backups, '/etc/vigie/backup.recipients': recipients, '/etc/vigie/vigie.yaml': fresh,
+  const [key, backup, fresh] = ['backup.key', 'vigie.backup', 'fresh.yaml'].map((name) => join(home.dir, name))
+  const files = { 'backup.key': key, 'vigie.backup': backup, '/etc/vigie/vigie.yaml': fresh }
+  async function download(control, file) {
+    const [saved] = await Promise.all([page.waitForEvent('download'), control.click()])
+    await saved.saveAs(file)
   }
   async function copy(title) {
     await page.getByRole('button', { name: `Copier · ${title}` }).click()
@@ -70,19 +72,28 @@ async function checkCommands({ home, pages: { administrator: page } }) {
     const [, ...words] = (await copy(title)).match(/'[^']*'|\S+/g)
     return home.vigie(...words.map((word) => files[word] ?? word.replaceAll("'", '')), ...more)
   }
-  await writeFile(recipients, /age1\w+/.exec(JSON.stringify(await run('Créer la clé')))[0])
-  await mkdir(backups)
-  await run('Faire une sauvegarde', '--config', home.nodes[0].config)
-  await page.getByText('Dernière sauvegarde vérifiée de ce serveur').waitFor()
-  files['vigie.backup'] = join(backups, (await readdir(backups)).find((name) => !name.endsWith('.missing')))
+  await download(page.getByRole('button', { name: 'Télécharger la clé' }), key)
+  await page.getByLabel('Choisir backup.key').setInputFiles(home.nodes[0].config)
+  await page.getByText('Ce fichier n’est pas la clé').waitFor()
+  await shot(page, 'backup-key', { fullPage: true })
+  await page.getByLabel('Choisir backup.key').setInputFiles(key)
+  await page.getByText('La clé est encore sur les serveurs').waitFor({ state: 'detached' })
+  await press(page, 'Sauvegarder maintenant')
+  await press(page, 'Sauvegarder')
+  await download(page.getByRole('link', { name: /^Télécharger · SEN-/ }).first(), backup)
   await run('Vérifier une sauvegarde')
+  await page.getByText('Pas encore', { exact: true }).waitFor({ state: 'detached' })
+  await home.vigie('settings', 'set', `backup.to=${join(home.dir, 'unmounted')}`, '--yes')
+  await page.getByText('La dernière tentative a échoué').waitFor()
+  await page.getByText('Destination : ses fichiers sont inconnus').waitFor()
+  await accessible(page, 'backups')
+  await fits(page, 'backups')
+  await shot(page, 'backups', { fullPage: true })
+  await page.setViewportSize({ width: 360, height: 640 })
+  await shot(page, 'backups-phone', { fullPage: true })
   await run('Remplacer la clé des données communes')
   const config = await readFile(home.nodes[1].config, 'utf8')
-  const moved = config.replaceAll(join(home.dir, home.nodes[1].name), join(home.dir, 'fresh'))
-  const edited = moved.replace(/^retention:\n( .*\n|\n)+/m, `${await copy('Changer ces durées')}\n`)
-  assert.notEqual(edited, moved)
-  await writeFile(fresh, edited)
-  await home.vigie('config', 'check', '--config', fresh)
+  await writeFile(fresh, config.replaceAll(join(home.dir, home.nodes[1].name), join(home.dir, 'fresh')))
   await run('Restaurer une sauvegarde', '--context', join(home.dir, 'fresh.json'))
 }
 
@@ -117,6 +128,6 @@ test('machines and partners say whether they are in step', { skip: missing && `m
   await t.test('an administrator has a page for each post and partner', () => checkAdministrator(country))
   await t.test('other roles see states, and no act', () => checkReaders(country))
   await t.test('a partner’s notice names its person', () => checkNotice(country))
-  await t.test('the commands on the page of backups work', () => checkCommands(country))
+  await t.test('the page of backups hands over their key and files, and its commands work', () => checkBackups(country))
   assert.deepEqual(Object.values(country.seats).flatMap(({ wrong }) => wrong), [])
 })

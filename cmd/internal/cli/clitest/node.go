@@ -16,6 +16,7 @@ import (
 	"vigie/cmd/internal/server"
 	"vigie/node/account"
 	"vigie/node/config"
+	"vigie/node/upkeep/backup"
 	"vigie/watchlist/command"
 )
 
@@ -70,6 +71,7 @@ func reserveAddr(t testing.TB) string {
 func startNode(t testing.TB, args, settings []string) *Node {
 	t.Helper()
 	account.LowerPasswordCostForTests()
+	backup.WaitToBeAskedForTests()
 	dir, apiAddr := t.TempDir(), reserveAddr(t)
 	configFile, dataDir := filepath.Join(dir, "vigie.yaml"), filepath.Join(dir, "data")
 	args = append(args,

@@ -82,12 +82,10 @@ func (d *demo) reportStolenPassport(ctx context.Context) error {
 	return cli.Check(d.home.admin[0].CreateReport(ctx, &client.CreateReportParams{IdempotencyKey: cli.IdempotencyKey()}, report))
 }
 
-// backUpList makes the verified backup that the console's Today asks for.
+// backUpList does what the console's Today asks for: it takes the key of the backups, and has the first one made.
 func (d *demo) backUpList(ctx context.Context) error {
-	var key struct{ Recipient string }
-	if err := d.home.Run(ctx, &key, "backup", "key", "--out", filepath.Join(d.dir, "demo-backup.key")); err != nil {
+	if err := d.home.Run(ctx, nil, "backup", "key", "--take", "--out", filepath.Join(d.dir, "demo-backup.key")); err != nil {
 		return err
 	}
-	config := filepath.Join(d.home.Dir(0), "vigie.yaml")
-	return d.home.Run(ctx, nil, "backup", "--config", config, "--to", filepath.Join(d.dir, "demo.vigie"), "--recipient", key.Recipient)
+	return cli.Check(d.home.admin[0].MakeBackup(ctx))
 }

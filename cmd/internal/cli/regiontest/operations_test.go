@@ -18,7 +18,7 @@ var unplayed = map[string]string{
 		proposeSearchRules reviewSearchRules adoptCalibration proposeFamilyChange reviewFamilyChange markCanary changeSettings`,
 	"It changes keys, addresses, versions or members, and no entry or record.": `createJoinToken promoteMember rotateDataKey
 		transferLeadership moveHome inviteEdgePost updateEdgePost setUpCountry replaceCountryKeys setPartnerBodyVersion
-		rotatePartner`,
+		rotatePartner makeBackup confirmBackupKey`,
 	"It writes only notes, cases or subscriptions, which no order depends on.": `rememberListSource acknowledgeHitReport openIncident
 		addIncidentStep openSubjectRequest addSubjectRequestStep setWebhook removeWebhook rotateWebhookSecret clearWebhook testWebhook
 		testAlarm`,

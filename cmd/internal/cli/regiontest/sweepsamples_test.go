@@ -135,6 +135,8 @@ var samples = map[string]sample{
 	"removeMember":       {refusal: "no_other_voter"},
 	"transferLeadership": {refusal: "no_other_voter"},
 	"rotateDataKey":      {body: `{"key":"node","reason":"it is due"}`},
+	"fetchBackup":        {target: "unique", refusal: "not_found"},
+	"confirmBackupKey":   {body: `{"recipient":"age1other","opened":true}`, refusal: "invalid"},
 	"confirmClock":       {body: `{"date":"$today"}`},
 	"confirmRestore":     {body: reason, refusal: "invalid"},
 	"reportTheft":        {body: `{"machine":"$newPost"}`},

@@ -12,6 +12,7 @@ import (
 	"vigie/cmd/internal/cli/root"
 	"vigie/node/account"
 	"vigie/node/upkeep"
+	"vigie/node/upkeep/backup"
 )
 
 // version is set by the linker, as in the shipped program.
@@ -21,6 +22,9 @@ func main() {
 	account.LowerPasswordCostForTests()
 	if round, err := time.ParseDuration(os.Getenv("TEST_ALARM_ROUND")); err == nil {
 		upkeep.Round = round
+	}
+	if os.Getenv("TEST_BACKUPS_UNASKED") == "" {
+		backup.WaitToBeAskedForTests()
 	}
 	if err := shiftClockByName(filepath.Base(os.Args[0])); err != nil {
 		fmt.Fprintln(os.Stderr, "shift the clock:", err)

@@ -2,13 +2,12 @@ package upkeep
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
-	"syscall"
+	"path/filepath"
 	"time"
 
 	agefile "filippo.io/age"
@@ -19,16 +18,17 @@ import (
 	"vigie/node/upkeep/backup"
 )
 
-const backupLong = `Writes the whole state of the cluster into one encrypted file: the registry as it is at one
-moment, the photos and calibration files that it refers to, and all audit logs that this
-node stores. Run it on the node's machine, as the node's user or root. The node can be
-running or stopped; a running node keeps answering. The file is encrypted for the recipients
-(age, X25519). This machine cannot read the file, and you must keep the private key
-elsewhere.
+const backupLong = `The cluster backs itself up every night, and sends the file to the destination in the
+setting backup.to. The commands below take its key, and list, fetch and test those backups.
+
+This command makes one by hand: the registry as it is at one moment, the photos and
+calibration files that it refers to, and all audit logs that this node stores. Run it on the
+node's machine, as the node's user or root. The node can be running or stopped. The file is
+encrypted for the recipients (age, X25519), whose private keys belong on other machines.
 
 With --dir the file is named by node and time, and --keep deletes this node's older files of
-such names there, once the new backup is verified. The package's timer does that daily. While
-new backups lack a hit's traveller, the last backup that did not lack it stays too.
+such names there, once the new backup is verified. While new backups lack a hit's
+traveller, the last backup that did not lack it stays too.
 
 Trust a backup only if the command reports success. The command reads the file back,
 restores it into a temporary folder, and compares the state hash. For this test, the file is
@@ -54,6 +54,9 @@ type backupReport struct {
 	LackedBy    []string `json:"lacked_by,omitempty"`
 	AuditEvents uint64   `json:"audit_events"`
 	Bytes       int64    `json:"bytes"`
+	SHA256      string   `json:"sha256"`
+	// Noted reports that the cluster knows now that its key has opened a backup.
+	Noted bool `json:"noted,omitempty"`
 	// Deleted names the older backups that --keep removed.
 	Deleted []string `json:"deleted,omitempty"`
 	// Gaps names the evidence that the node could not give.
@@ -73,16 +76,16 @@ type backupFlags struct {
 func BackupCmd(env *cli.Env) *cobra.Command {
 	var f backupFlags
 	cmd := &cobra.Command{
-		Use: "backup --to FILE --recipient age1…", Short: "Write an encrypted backup of the cluster, and test that it can be restored",
+		Use: "backup --to FILE --recipient age1…", Short: "List, fetch and test the cluster's backups, or write one by hand",
 		Long: backupLong, Args: cli.NoSubcommand,
-		Example: "  vigie backup key --out backup-key.txt           # once, on a machine that is not this one\n" +
-			"  vigie backup --config /etc/vigie/vigie.yaml --to 2026-11-24.vigie --recipient age1…\n" +
-			"  vigie backup --dir /var/backups/vigie --keep 14 --recipients-file /etc/vigie/backup.recipients",
+		Example: "  vigie backup list\n" +
+			"  vigie backup --config /etc/vigie/vigie.yaml --to 2026-11-24.vigie --recipient age1…",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			switch {
 			case f.to == "" && f.dir == "" || len(f.recipients) == 0 && f.recipientsFile == "":
 				return hint.Wrap(cli.Usagef("--to and --recipient are required"),
-					"A recipient is what 'vigie backup key' prints. --dir and --recipients-file can take their place.")
+					"At the office, use 'vigie backup now' or 'list'. On a node, a recipient is what 'vigie backup key' prints; "+
+						"--dir and --recipients-file can take their place.")
 			case f.to != "" && f.dir != "":
 				return cli.Usagef("--to and --dir do not go together; give one of them")
 			case cmd.Flags().Changed("keep") && (f.keep < 1 || f.dir == ""):
@@ -98,7 +101,7 @@ func BackupCmd(env *cli.Env) *cobra.Command {
 	cmd.Flags().StringArrayVar(&f.recipients, "recipient", nil, "public key to encrypt for, age1…; may be repeated")
 	cmd.Flags().StringVar(&f.recipientsFile, "recipients-file", "", "file of public keys, one per line")
 	cmd.Flags().BoolVar(&f.incomplete, "incomplete", false, "leave out photos that are missing or damaged here, and name their entries")
-	cmd.AddCommand(backupKeyCmd(env), backupVerifyCmd(env))
+	cmd.AddCommand(backupNowCmd(env), backupListCmd(env), backupFetchCmd(env), backupKeyCmd(env), backupVerifyCmd(env))
 	return cmd
 }
 
@@ -112,18 +115,18 @@ func runBackup(ctx context.Context, env *cli.Env, f backupFlags) error {
 		return err
 	}
 	clock := readBackupClock(c)
-	folder := backupFolder{dir: f.dir, node: c.Node.Name, now: clock.trusted}
+	folder := backup.Folder{Dir: f.dir, Node: c.Node.Name, Now: clock.trusted}
 	if f.dir != "" {
-		f.to = folder.nameNext()
+		f.to = filepath.Join(f.dir, folder.NameNext(ctx))
 	}
 	job := &backupJob{path: f.to, recipients: recipients, incomplete: f.incomplete, opt: backup.Options{
 		Dir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile, Version: env.Build().Version, Now: clock.now,
 	}}
 	defer job.close()
 	rep, err := job.run(ctx)
-	if isNoRoom(err) && f.keep > 0 {
+	if backup.IsNoRoom(err) && f.keep > 0 {
 		// As many as --keep stay until the new backup is verified.
-		freed, undeleted := folder.deleteOld(f.keep, "")
+		freed, undeleted := folder.DeleteOld(ctx, f.keep, "")
 		if undeleted != nil {
 			env.Note("warning: the disk is full, and old backups could not be deleted: %v", undeleted)
 		}
@@ -141,12 +144,12 @@ func runBackup(ctx context.Context, env *cli.Env, f backupFlags) error {
 		env.Note("warning: the backup is good, but 'vigie status' may not show it: %v", err)
 	}
 	if f.dir != "" {
-		if err := writeGaps(f.to, rep.Gaps); err != nil {
+		if err := folder.NoteGaps(ctx, filepath.Base(f.to), rep.Gaps); err != nil {
 			return fmt.Errorf("%s lacks evidence, and that could not be noted: copy the older backups elsewhere: %w", f.to, err)
 		}
 	}
 	if f.keep > 0 {
-		deleted, err := folder.deleteOld(f.keep-1, f.to)
+		deleted, err := folder.DeleteOld(ctx, f.keep, filepath.Base(f.to))
 		rep.Deleted = append(rep.Deleted, deleted...)
 		if err != nil {
 			return fmt.Errorf("%s is good, but older backups could not be deleted: %w", f.to, err)
@@ -174,50 +177,21 @@ func readRecipients(f backupFlags) ([]agefile.Recipient, error) {
 	return append(keys, more...), nil
 }
 
-// verifyBackup reads a backup to its end and restores it into a temporary folder.
-func verifyBackup(path string, keys ...agefile.Identity) (rep backupReport, err error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return rep, fmt.Errorf("open the backup: %w", err)
-	}
-	defer func() { err = errors.Join(err, f.Close()) }()
-	st, err := f.Stat()
-	if err != nil {
-		return rep, fmt.Errorf("open the backup: %w", err)
-	}
-	a, err := openBackup(f, keys)
-	if err != nil {
-		return rep, err
-	}
-	events, err := backup.Verify(a)
-	m := a.Manifest()
+func makeReport(path string, p backup.Proof) backupReport {
 	return backupReport{
-		File: path, Verified: err == nil, Cluster: m.Cluster, Node: string(m.Node), Taken: m.Taken, Current: m.Current,
-		Index: m.Index, StateHash: m.StateHash,
-		Entries: m.Entries, Blobs: m.Blobs, Lacks: m.Lacks, AuditEvents: events, Bytes: st.Size(), Gaps: a.ListGaps(),
-	}, err
+		File: path, Verified: true, Cluster: p.Cluster, Node: string(p.Node), Taken: p.Taken, Current: p.Current, Index: p.Index,
+		StateHash: p.StateHash, Entries: p.Entries, Blobs: p.Blobs, Lacks: p.Lacks, AuditEvents: p.AuditEvents, Bytes: p.Bytes,
+		SHA256: p.SHA256, Gaps: p.Gaps,
+	}
 }
 
-// explainNoRoom returns the error to show if a backup, which may well be good, could not be verified for lack of disk
-// space. It returns nil for any other err.
+// explainNoRoom adds a hint to the error of a backup that could not be verified for lack of disk space.
 func explainNoRoom(err error) error {
-	if !isNoRoom(err) {
-		return nil
+	if !errors.Is(err, backup.ErrNotTried) {
+		return err
 	}
-	return hint.Wrap(fmt.Errorf("the backup could not be tried: %w", err), "That takes room for the whole list in the folder for temporary "+
-		"files, %s. Name another one: TMPDIR=/var/tmp vigie backup …", os.TempDir())
-}
-
-func isNoRoom(err error) bool {
-	return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT)
-}
-
-func openBackup(r io.Reader, keys []agefile.Identity) (*backup.Archive, error) {
-	a, err := backup.Open(r, keys...)
-	if _, ok := errors.AsType[*agefile.NoIdentityMatchError](err); ok {
-		return nil, hint.Wrap(err, "The backup was made for other keys than those in the file of --identity.")
-	}
-	return a, err
+	return hint.Wrap(err, "That takes room for the whole list in the folder for temporary files, %s. "+
+		"Name another one: TMPDIR=/var/tmp vigie backup …", os.TempDir())
 }
 
 // staleListAge is how long a node may have been stopped or cut off before its backup gets a warning.
@@ -237,6 +211,10 @@ func emitBackup(env *cli.Env, rep backupReport) error {
 		}
 		cli.Fieldf(w, "holds", "%d entries at index %d, %d photos and files, %d audit events", rep.Entries, rep.Index, rep.Blobs, rep.AuditEvents)
 		cli.Row(w, "state", rep.StateHash)
+		cli.Row(w, "SHA-256", rep.SHA256)
+		if rep.Noted {
+			cli.Row(w, "key", "the cluster has noted that it opens a backup")
+		}
 		if rep.Lacks > 0 {
 			cli.Row(w, "INCOMPLETE", fmt.Sprintf("%d photos or files that the list refers to are not in it", rep.Lacks), "enrol the photos again")
 		}
@@ -244,61 +222,4 @@ func emitBackup(env *cli.Env, rep backupReport) error {
 		cli.FieldEach(w, "MISSING", rep.Gaps)
 		cli.FieldEach(w, "deleted", rep.Deleted)
 	})
-}
-
-func backupKeyCmd(env *cli.Env) *cobra.Command {
-	var out string
-	cmd := &cobra.Command{
-		Use: "key --out FILE", Short: "Make a key pair for backups", Args: cli.NoArgs,
-		Long: `Writes a private key (age, X25519) with mode 0600, and prints the public key for
---recipient. Run the command on a machine that is not a node, and keep two copies of the
-file in safes. Nobody can read a backup without this file, and anybody who has it can read
-every backup.`,
-		RunE: func(*cobra.Command, []string) error {
-			k, err := agefile.GenerateX25519Identity()
-			if err != nil {
-				return fmt.Errorf("draw a key: %w", err)
-			}
-			f, err := os.OpenFile(out, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-			if err != nil {
-				return fmt.Errorf("write the key: %w", err)
-			}
-			_, err = fmt.Fprintf(f, "# vigie backup key, made %s\n# public key: %s\n%s\n", cli.FormatTime(time.Now()), k.Recipient(), k)
-			if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
-				return fmt.Errorf("write the key: %w", err)
-			}
-			return env.Emit(struct {
-				Recipient string `json:"recipient"`
-				File      string `json:"file"`
-			}{k.Recipient().String(), out}, func(w io.Writer) {
-				cli.Row(w, "recipient", k.Recipient())
-				cli.Row(w, "private key", out, "keep two copies in safes, none on a node")
-			})
-		},
-	}
-	cmd.Flags().StringVar(&out, "out", "", "file to write; it must not exist")
-	cli.RequireFlags(cmd, "--out is required", "out")
-	return cmd
-}
-
-func backupVerifyCmd(env *cli.Env) *cobra.Command {
-	var identity string
-	cmd := &cobra.Command{
-		Use: "verify FILE --identity KEY-FILE", Short: "Test that a backup can still be restored", Args: cli.ExactArgs(1, "one backup"),
-		Long: `Reads the whole file, restores it into a temporary folder, and compares the state hash,
-the photos and the audit chain. Works anywhere; no node is touched.`,
-		RunE: func(_ *cobra.Command, args []string) error {
-			keys, err := cli.ReadIdentities(identity)
-			if err != nil {
-				return err
-			}
-			rep, err := verifyBackup(args[0], keys...)
-			if err != nil {
-				return cmp.Or(explainNoRoom(err), fmt.Errorf("this backup is NOT good: %w", err))
-			}
-			return emitBackup(env, rep)
-		},
-	}
-	cmd.Flags().StringVar(&identity, "identity", "", "file of the private key, as 'vigie backup key' writes it (required)")
-	return cmd
 }

@@ -11,10 +11,10 @@ import (
 )
 
 func TestBackupThatWasNotTried(t *testing.T) {
-	if err := explainNoRoom(fmt.Errorf("restoring: %w", syscall.ENOSPC)); !strings.Contains(hint.Of(err), "TMPDIR") {
+	if err := explainNoRoom(fmt.Errorf("%w: %w", backup.ErrNotTried, syscall.ENOSPC)); !strings.Contains(hint.Of(err), "TMPDIR") {
 		t.Errorf("without room: %v", err)
 	}
-	if err := explainNoRoom(backup.ErrDamaged); err != nil {
+	if err := explainNoRoom(backup.ErrDamaged); hint.Of(err) != "" {
 		t.Errorf("damaged: %v", err)
 	}
 }

@@ -35,18 +35,18 @@ func (d *doctor) checkKeys(c *config.Config) {
 	}
 }
 
-// checkBackup reports the age of the node's last verified backup.
+// checkBackup reports the age of the last verified backup that the node knows of.
 func (d *doctor) checkBackup(c *config.Config) {
-	const do = "run 'vigie backup' daily, as the package's vigie-backup.timer does once /etc/vigie/backup.recipients exists"
+	const do = "the cluster makes one each night once it has an entry; 'vigie backup list' says what stands in the way"
 	last, err := backup.ReadLast(c.Node.DataDir)
 	switch age := readBackupClock(c).now.Sub(last.Taken).Abs(); {
 	case err != nil:
 		d.warn("backup", do, "%v", err)
 	case last.Taken.IsZero():
-		d.warn("backup", do, "no verified backup of this node is known")
+		d.warn("backup", do, "no verified backup is known")
 	case age > backup.MaxAge:
-		d.warn("backup", do, "the last verified backup of this node is %s old", cli.FormatDuration(age))
+		d.warn("backup", do, "the last verified backup is %s old", cli.FormatDuration(age))
 	default:
-		d.ok("backup", "the last verified backup of this node is %s old", cli.FormatDuration(age))
+		d.ok("backup", "the last verified backup is %s old", cli.FormatDuration(age))
 	}
 }

@@ -27,6 +27,7 @@ import (
 	"vigie/models"
 	"vigie/node/account"
 	"vigie/node/config"
+	"vigie/node/upkeep/backup"
 	"vigie/node/upkeep/offline"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -47,6 +48,8 @@ type initOutput struct {
 	AdminLogin    string           `json:"admin_login"`
 	AdminPassword string           `json:"admin_password"`
 	AdminKey      string           `json:"admin_key"`
+	// BackupRecipient is the public key of the backups, if the cluster has drawn one.
+	BackupRecipient string `json:"backup_recipient,omitempty"`
 
 	contextFlag string // contextFlag is the flag that other commands need to find the context file, or "".
 	start       string // start is the command that starts the node.
@@ -59,7 +62,8 @@ func InitCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "init", Short: "Make a new cluster with this machine as its first node", Args: cli.NoArgs,
 		Long: `Makes the cluster's certificate authority and keys, the first node's data folder, and
-an administrator with a one-time password. Writes the configuration when there is none
+an administrator with a one-time password. Draws the key of the daily backups, unless
+--backup-recipient gives one. Writes the configuration when there is none
 yet, the CA certificate beside it, and a context file (mode 0600) with an API key, so
 that the other commands find the cluster. Refuses a data folder that isn't empty.
 A new configuration turns the second face encoder reid-0095 on if it is installed
@@ -122,6 +126,9 @@ func writeInit(w io.Writer, out *initOutput, created bool) {
 	} else {
 		cli.Row(w, "administrator", out.AdminLogin, "one-time password "+out.AdminPassword)
 	}
+	if out.BackupRecipient != "" {
+		cli.Row(w, "backups", "daily, from the first entry on", "take their key to the office: "+takeKeyCommand)
+	}
 	cli.Row(w, "")
 	cli.Row(w, "Next:")
 	cli.Row(w, "  "+out.start)
@@ -182,6 +189,13 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, setup *set
 	_ = c.ReadProviderFiles() // They may come later: the node does not start without them.
 	settings := c.ListStated()
 	commands = append(commands, command.New("local", shipped), command.New("local", config.PlanSetUp(settings)))
+	var backups command.BackupState
+	if isHome := len(more) == 0; isHome && len(setup.recipients) == 0 && settings["backup.recipients"] == "" {
+		if err := backup.DrawKey(&backups); err != nil {
+			return nil, err
+		}
+		commands = append(commands, command.New("local", command.BackupsPut{State: backups}))
+	}
 	ic := initConfig(c, append(commands, more...)...)
 	ic.Calibration, ic.Now = models.ShippedCalibration(), env.Now
 	res, err := offline.Init(ctx, ic)
@@ -194,6 +208,7 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, setup *set
 	out := &initOutput{
 		ClusterID: res.Cluster, NodeID: res.Node, ConfigFile: c.Path(), DataDir: c.Node.DataDir,
 		AdminLogin: user.Login, AdminPassword: password, AdminKey: token, faces: c.Faces, console: "https://" + c.Advertise.API + "/",
+		BackupRecipient: backups.Recipient,
 	}
 	out.CAFile, out.CAFingerprint, out.ContextFile, err = saveAccessFiles(env, c, res.Cluster, token)
 	out.contextFlag, out.start = contextFlag(env, out.ContextFile), startCommand(env, c.Path())

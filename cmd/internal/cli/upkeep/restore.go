@@ -29,6 +29,9 @@ new cluster has a new id, certificate authority and keys. Nodes of the old clust
 join it or talk to it. Never run both clusters as if they had the same list. Join new nodes
 with 'vigie token create'. Members, join tokens and sessions are not restored.
 
+A DESTINATION is written like the setting backup.to, and gives its newest backup. To take
+another, add its name to the path.
+
 What was written after the backup is lost. The new audit log begins with the restore. The
 old log is in DATA_DIR/audit-before, with the logs of earlier restores, and its key is
 beside the node's key ('vigie audit verify --dir').
@@ -72,8 +75,8 @@ type restoreOutput struct {
 
 // restoreFlags are the flags that only 'vigie restore' has.
 type restoreFlags struct {
-	identity, reason, today string
-	keepsAccess             bool
+	identity, secretFile, reason, today string
+	keepsAccess                         bool
 }
 
 const keepAccessUsage = "for a drill: let all accounts and API keys work at once, even those that were shut out since"
@@ -82,14 +85,15 @@ const keepAccessUsage = "for a drill: let all accounts and API keys work at once
 func RestoreCmd(env *cli.Env) *cobra.Command {
 	var own restoreFlags
 	cmd := &cobra.Command{
-		Use: "restore FILE --identity KEY-FILE --reason TEXT", Short: "Make a new cluster of one node from a backup", Long: restoreLong,
-		Args: cli.ExactArgs(1, "one backup"),
+		Use: "restore FILE|DESTINATION --identity KEY-FILE --reason TEXT", Short: "Make a new cluster of one node from a backup",
+		Long: restoreLong, Args: cli.ExactArgs(1, "one backup"),
 		Example: `  vigie restore 2026-11-24.vigie --identity backup-key.txt --reason 'fire in Dakar, ticket 71' --name dakar-1 --config ` +
 			`/etc/vigie/vigie.yaml
   vigie serve --config /etc/vigie/vigie.yaml`,
 	}
 	flags := addNodeFlags(env, cmd)
 	cmd.Flags().StringVar(&own.identity, "identity", "", "file of the private key (required)")
+	cmd.Flags().StringVar(&own.secretFile, "secret-file", "", "file with the destination's password or key, or - for standard input")
 	cmd.Flags().StringVar(&own.reason, "reason", "", "why, for the audit log (required)")
 	cmd.Flags().StringVar(&own.today, "today", "", todayUsage)
 	cmd.Flags().BoolVar(&own.keepsAccess, "keep-access", false, keepAccessUsage)
@@ -107,17 +111,17 @@ func RestoreCmd(env *cli.Env) *cobra.Command {
 }
 
 // runRestore opens the backup, writes a configuration if there is none, and restores the backup.
-func runRestore(ctx context.Context, env *cli.Env, file string, own restoreFlags, flags *nodeFlags) (out *restoreOutput, err error) {
+func runRestore(ctx context.Context, env *cli.Env, source string, own restoreFlags, flags *nodeFlags) (out *restoreOutput, err error) {
 	keys, err := cli.ReadIdentities(own.identity)
 	if err != nil {
 		return nil, err
 	}
-	f, err := os.Open(file)
+	f, err := openSource(ctx, env, source, own.secretFile)
 	if err != nil {
 		return nil, fmt.Errorf("open the backup: %w", err)
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
-	a, err := openBackup(f, keys)
+	a, err := backup.Open(f, keys...)
 	if err != nil {
 		return nil, err
 	}

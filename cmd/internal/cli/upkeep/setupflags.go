@@ -2,7 +2,6 @@ package upkeep
 
 import (
 	"fmt"
-	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -29,7 +28,7 @@ func addSetupFlags(cmd *cobra.Command, adminHelp string) *setupFlags {
 		"leave no administrator's API key on this machine; at an edge post, show no password either. "+
 			"A node with sealed keys beyond loopback leaves no key anyway, unless you give --no-key=false")
 	cmd.Flags().StringArrayVar(&s.recipients, "backup-recipient", nil,
-		"public key of 'vigie backup key', which turns the package's daily backups on; may be repeated")
+		"public key of 'vigie backup key' to encrypt the daily backups for; may be repeated (default: the cluster's own key)")
 	return s
 }
 
@@ -47,12 +46,12 @@ func (s *setupFlags) check() (err error) {
 	return err
 }
 
-// saveRecipients writes the file that the package's backup timer waits for.
+// saveRecipients writes the file whose keys the node adds to the cluster's settings once it runs.
 func (s *setupFlags) saveRecipients(c *config.Config) error {
 	if len(s.recipients) == 0 {
 		return nil
 	}
-	path := filepath.Join(filepath.Dir(c.Path()), "backup.recipients")
+	path := c.RecipientsFile()
 	keys := strings.Fields(strings.Join(s.recipients, " "))
 	if err := durable.WriteFile(path, []byte(strings.Join(keys, "\n")+"\n"), 0o640); err != nil {
 		return hint.Wrap(fmt.Errorf("--backup-recipient: %w", err), "The node is set up. Write the key into %s, and start it.", path)

@@ -127,16 +127,16 @@ func textLine(t client.TextIndex) string {
 	return line
 }
 
-// describeBackup gives the age of the node's last verified backup.
+// describeBackup gives the age of the last verified backup.
 func describeBackup(b client.LastBackup) string {
 	if b.TakenAt.IsZero() {
-		return "Backup: NONE of this node is known. See 'vigie backup --help'."
+		return "Backup: NONE is known. See 'vigie backup list'."
 	}
 	age, mark := time.Duration(b.AgeS)*time.Second, "Backup"
 	if age > backup.MaxAge {
 		mark = "OLD BACKUP"
 	}
-	return fmt.Sprintf("%s: the last verified one of this node is %s old, at index %d", mark, cli.FormatDuration(age), b.Index)
+	return fmt.Sprintf("%s: the last verified one is %s old, at index %d", mark, cli.FormatDuration(age), b.Index)
 }
 
 // provisionalLines names the nodes that hold provisional entries.

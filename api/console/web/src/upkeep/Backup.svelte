@@ -1,6 +1,7 @@
-<!-- The state of this node's backups, keys and retention. No request can change them, so administrators get the commands. -->
+<!-- The state of the cluster's backups, keys and retention. -->
 <script lang="ts">
-  import { advice, age, answer, api, Card, join, moment, Note, Reading, type Schemas, session, Shown, t } from '../office/kit'
+  import { advice, age, answer, api, Card, join, moment, Note, Reading, Row, type Schemas, session, Shown, t, to } from '../office/kit'
+  import Backups from './Backups.svelte'
   import Command from './Command.svelte'
   import Facts from './Facts.svelte'
   import { maxBackupAge } from './limits'
@@ -16,21 +17,12 @@
 
   const describeKey = (isChanging: boolean, late: string[] = []) =>
     isChanging ? join(t('keys.changing'), late.length && t('keys.waits', { names: late.join(', ') })) : t('post.joined')
-  const writeDuration = (seconds: number) => (seconds && seconds % 3600 === 0 ? `${seconds / 3600}h` : `${seconds}s`)
 </script>
 
 <div class="halves">
   <Card title={t('backup.title')}>
     <Note tone={verdict === 'backup' ? 'good' : 'warn'}>{t(`safety.${verdict}`, { at: backup ? moment(backup.taken_at) : '' })}</Note>
-    {#if mayManage}
-      <ul class="rows">
-        <Command of="key" text="vigie backup key --out backup.key" />
-        <Command of="make" text="vigie-run backup --dir /var/backups/vigie --recipients-file /etc/vigie/backup.recipients" />
-        <Command of="verify" text="vigie backup verify vigie.backup --identity backup.key" />
-        <Command of="restore"
-          text="vigie-run restore vigie.backup --config /etc/vigie/vigie.yaml --identity backup.key --reason '{t('command.restore')}'" />
-      </ul>
-    {/if}
+    {#if mayManage && !status.home}<Backups />{/if}
   </Card>
   <div>
     <Card title={t('keys.state')}>
@@ -53,10 +45,7 @@
       <Card title={t('keep.title')}>
         {#if status.retention_warning}<Note>{advice(status.retention_warning)}</Note>{/if}
         <Facts of={periods.map((key) => [t(`keep.${key}`), settings[`${key}_s`] ? age(settings[`${key}_s`] * 1000) : t('limit.none')])} />
-        {#if mayManage}
-          {@const lines = periods.map((key) => `  ${key}: ${writeDuration(settings[`${key}_s`])}`)}
-          <ul class="rows"><Command of="keep" text={['retention:', ...lines].join('\n')} /></ul>
-        {/if}
+        {#if mayManage}<ul class="rows"><Row title={t('keep.change')} href={to('accounts', 'settings/retention')} /></ul>{/if}
       </Card>
     {/if}
   </div>

@@ -1,8 +1,8 @@
-<!-- Something that only the machine itself can do, with the text to type there. -->
+<!-- Something that only a command can do, with the text to type there. -->
 <script lang="ts">
   import { Row, t } from '../office/kit'
 
-  let { of, text }: { of: 'key' | 'make' | 'verify' | 'restore' | 'rotate' | 'keep'; text: string } = $props()
+  let { of, text }: { of: 'verify' | 'restore' | 'rotate'; text: string } = $props()
   let isCopied = $state(false)
   const label = $derived(t(isCopied ? 'secret.copied' : 'secret.copy'))
 
