@@ -20,11 +20,13 @@ var writtenKnown = map[string]string{
 		meet him again elsewhere; arrest elsewhere; hand over elsewhere; hear of bail elsewhere; stop somebody; confirm; confirm`,
 	"two men": `stop somebody elsewhere; confirm elsewhere; confirm elsewhere; arrest elsewhere; stop somebody; confirm; confirm;
 		hand over elsewhere; release`,
-	"listed again":    `stop somebody; confirm; confirm; arrest; hand over; list again and acquit; stop somebody; confirm; confirm`,
-	"relisted":        `stop somebody; confirm; confirm; arrest; hand over; lift and relist`,
-	"second service":  `list for customs; stop somebody; confirm; confirm; arrest; confirm for customs; hand over; acquit and list again`,
-	"dismissal":       `switch the link; stop somebody; confirm; dismiss; switch the link; confirm; arrest`,
-	"late act":        `stop somebody; switch the link; dismiss; confirm; switch the link`,
+	"listed again":   `stop somebody; confirm; confirm; arrest; hand over; list again and acquit; stop somebody; confirm; confirm`,
+	"relisted":       `stop somebody; confirm; confirm; arrest; hand over; lift and relist`,
+	"second service": `list for customs; stop somebody; confirm; confirm; arrest; confirm for customs; hand over; acquit and list again`,
+	"dismissal":      `switch the link; stop somebody; confirm; dismiss; switch the link; confirm; arrest`,
+	"late act":       `stop somebody; switch the link; dismiss; confirm; switch the link`,
+	"handover abroad": `stop somebody elsewhere; confirm elsewhere; confirm elsewhere; stop somebody; confirm; confirm; arrest; hand over;
+		arrest elsewhere; hand over elsewhere; switch the link; stop somebody; confirm; confirm; switch the link`,
 	"theft of a post": `stop somebody; confirm; confirm; arrest; steal`,
 }
 
@@ -303,15 +305,29 @@ func (p *knownPlayer) confirmForCustoms(desk int) {
 func (p *knownPlayer) switchPostLink(int) {
 	if p.known.isCut {
 		p.awaitSent()
+		p.awaitFeed()
 		p.link.Cut()
 		return
 	}
 	p.link.Mend()
+	p.awaitFeed()
+}
+
+// awaitFeed waits until the post has all that its home knows. Entries and notes, such as who is held, travel apart, so it sends one more
+// of each behind them: an entry, and the note that this is a decoy.
+func (p *knownPlayer) awaitFeed() {
 	p.identities[cousinsWarrant] = drawIdentity(p.knownWorld.random)
 	entry := p.describeWarrant(cousinsWarrant)
 	entry["releasable_to"] = []string{p.partner}
 	p.noteEntry(cousinsWarrant, send[client.EntryWritten](p.player, p.keeper, "POST", "entries", entry))
 	p.awaitList()
+	r, decoy := p.knownWorld.region, p.entries[cousinsWarrant]
+	send[object](p.player, r.Home.Operator, "POST", "canaries", object{"entry_id": decoy, "reason": "a marker"})
+	await(func() string {
+		held := send[client.CanaryList](p.player, r.Post.Operator, "GET", "canaries", nil)
+		return pickWord(!slices.ContainsFunc(held.Items, func(c client.Canary) bool { return c.EntryId == decoy }), "a note is on its way")
+	})
+	send[object](p.player, r.Home.Operator, "POST", "canaries", object{"entry_id": decoy, "reason": "it is over", "drop": true})
 	p.liftWarrant(cousinsWarrant)
 }
 
