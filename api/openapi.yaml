@@ -4088,8 +4088,8 @@ paths:
       tags: [cluster]
       summary: Invite a post on a poor link
       description: |
-        Returns the invitation for `vigie join --feed` on the post's machine. The invitation is a secret,
-        and works once, within a week. If the post has not joined yet, inviting it again cancels the earlier
+        Returns the invitation and its code, for `vigie join --feed` on the post's machine. Both are secret,
+        and work once, within a week. If the post has not joined yet, inviting it again cancels the earlier
         invitation.
       x-permission: cluster.manage
       x-fresh-proof: true
@@ -4110,7 +4110,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EdgePostInvitation'}
-              example: {name: kidira, invitation: vigie-post1.AAAA, ends_at: '2026-12-30T10:00:00Z', index: 43}
+              example: {name: kidira, code: AAAA-AAAA-AAAA-AAAA-AAAA-AAAA-AAAA@10.0.0.1, invitation: vigie-post1.AAAA, ends_at: '2026-12-30T10:00:00Z', index: 43}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -4206,12 +4206,15 @@ paths:
     patch:
       operationId: updateEdgePost
       tags: [cluster]
-      summary: Set the phone numbers of an edge post
-      description: The numbers are shown wherever somebody should call the post. An empty text removes them.
+      summary: Set the phone numbers or the hosts of an edge post
+      description: |
+        The numbers are shown wherever somebody should call the post. An empty text removes them. At its hosts, tablets trust the
+        post with the home's certificate authority. A host of another machine is refused.
       x-permission: cluster.manage
+      x-fresh-proof: true
       x-audit: cluster
       x-change: undone by updateEdgePost
-      x-max-body: 1024
+      x-max-body: 8192
       parameters:
         - name: post
           in: path
@@ -13010,9 +13013,10 @@ components:
     EdgePostUpdate:
       type: object
       additionalProperties: false
-      required: [phone]
+      description: Give one of the two.
       properties:
-        phone: {$ref: '#/components/schemas/PostPhone'}
+        phone: {type: string, maxLength: 64, x-go-type-skip-optional-pointer: false, description: 'As in `EdgePostInput`.'}
+        hosts: {type: array, maxItems: 16, description: 'IP addresses and host names.', items: {type: string, maxLength: 253}}
     PostToCallList:
       type: object
       additionalProperties: false
@@ -13039,7 +13043,7 @@ components:
           type: string
           description: |
             The worst first: `lacks_withdrawal`, `older_version`, `silent`, `address`, `quarantine`, `unconfirmed`, `list_old`, `disk`, `clock`,
-            `nobody_decides`, `unsent`, `provisional`, `models`, `one_factor`, `lacks_keys`, `invitation_ended`.
+            `nobody_decides`, `unsent`, `provisional`, `models`, `one_factor`, `lacks_keys`, `host_refused`, `invitation_ended`.
             These are no trouble: `not_reported`, `late_findings`.
         detail: {type: string}
         remedy: {type: string}
@@ -13076,6 +13080,7 @@ components:
       properties:
         name: {type: string}
         invitation: {type: string, description: 'A credential: whoever has it first becomes the post.'}
+        code: {$ref: '#/components/schemas/JoinCode'}
         addresses: {type: array, x-go-type-skip-optional-pointer: false, description: 'Where the post will call.', items: {type: string}}
         replaces: {$ref: '#/components/schemas/EdgePost'}
         ends_at: {type: string, format: date-time}
@@ -13119,6 +13124,8 @@ components:
         added_by: {type: string}
         added_at: {type: string, format: date-time}
         invitation_ends_at: {type: string, format: date-time, description: 'Of an invited post.'}
+        hosts: {type: array, x-go-type-skip-optional-pointer: false, description: "Where tablets trust it with the home's certificate authority.", items: {type: string}}
+        refused_hosts: {type: array, x-go-type-skip-optional-pointer: false, description: "Its other hosts, at which they need the post's own.", items: {type: string}}
         joined_at: {type: string, format: date-time}
         removed_at: {type: string, format: date-time}
         records: {type: integer, format: int64, description: 'Entries and reported documents that it is shown, less those that it says it lacks.'}
@@ -13688,12 +13695,17 @@ components:
       properties:
         role: {$ref: '#/components/schemas/NodeRole'}
         ttl_seconds: {type: integer, minimum: 60, maximum: 86400, description: 'The default is 3600.'}
+    JoinCode:
+      type: string
+      description: |
+        Stands for a token or an invitation in `vigie join`: 34 characters, `@` and a voter's address. Absent while a member runs 1.5.0.
     Token:
       type: object
       additionalProperties: false
       required: [token, role, expires_at]
       properties:
         token: {type: string}
+        code: {$ref: '#/components/schemas/JoinCode'}
         role: {$ref: '#/components/schemas/NodeRole'}
         expires_at: {type: string, format: date-time}
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/cluster"
+	"vigie/cluster/member/pki"
 	"vigie/cluster/received"
 	"vigie/internal/testkit"
 	"vigie/node/feed/feedserve"
@@ -78,7 +79,8 @@ func postOf(t *testing.T, home *testNode) watchlist.Home {
 	})
 	border, err := feedserve.NewEdgeBorder(testOrigin.Country, time.Now())
 	must(t, err)
-	inv, invited, err := feedserve.NewInvitation(testOrigin, border, "kidira", []string{l.Addr().String()}, time.Now())
+	inv, invited, err := feedserve.NewInvitation(testOrigin, border, "kidira", []string{l.Addr().String()},
+		pki.NewCode(), time.Now())
 	must(t, err)
 	propose(t, home, command.EdgePostPut{Post: invited, Border: &border})
 	place, err := upstream.Join(t.Context(), inv, upstream.PullOptions{})

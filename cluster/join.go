@@ -3,6 +3,7 @@ package cluster
 import (
 	"bytes"
 	"context"
+	"crypto/tls"
 	"crypto/x509"
 	"errors"
 	"fmt"
@@ -76,6 +77,21 @@ func Join(ctx context.Context, jc JoinConfig) error {
 		}
 		return durable.WriteFile(tmp.IdentityFile(datadir.RosterFile), b, 0o600)
 	})
+}
+
+// FetchToken returns the join token that a code stands for, from a member's cluster address.
+func FetchToken(ctx context.Context, code pki.Code, address string) (string, error) {
+	ctx, cancel := context.WithTimeout(ctx, joinTimeout)
+	defer cancel()
+	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true, TLSClientConfig: &tls.Config{
+		MinVersion: tls.VersionTLS13, NextProtos: []string{transport.ProtoJoin},
+		InsecureSkipVerify: true, // Nothing secret is sent, and the code tells whether the answer is the cluster's.
+	}}}
+	var file []byte
+	if err := transport.Post(ctx, client, watchlist.NodeID(address), member.PathCode, code.Name(), &file); err != nil {
+		return "", err
+	}
+	return code.Open(file)
 }
 
 // Origin returns the country and authority that own the cluster. A node knows them from the moment it is admitted.

@@ -54,6 +54,7 @@ func (n *Node) wireMembership() {
 		Net:           n.Net,
 		ClusterAddr:   n.Config.ClusterAdvertise,
 		APIAddr:       n.Config.APIAdvertise,
+		Profile:       string(n.Config.Profile),
 		Heartbeat:     n.timing.heartbeat,
 		Election:      n.timing.election,
 		ElectionWait:  n.ElectionWait(),

@@ -5,11 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"slices"
 	"sync"
 
 	"vigie/cluster/member/transport"
+	"vigie/watchlist"
 
 	"vigie/internal/hint"
+	"vigie/node/config"
 	"vigie/node/feed/feedserve"
 	"vigie/node/feed/region"
 	"vigie/node/feed/upstream"
@@ -39,6 +42,9 @@ func (n *Node) openFeeds(context.Context) (err error) {
 		Refused:    auditor.RecordRefusal,
 		Trails:     n.Trails,
 		Logger:     n.Log,
+
+		Authorities: n.Cluster.Identity.OpenAuthorities,
+		LatestTime:  n.Cluster.Members.LatestTime,
 	})
 	if err != nil {
 		return err
@@ -81,4 +87,15 @@ func (n *Node) openPartners(ctx context.Context) error {
 		}
 	})
 	return nil
+}
+
+// listOwnHosts returns the host names and addresses at which tablets reach this node. One name of the machine itself stands for all.
+func listOwnHosts(advertise config.Advertise) []string {
+	first, _, _ := net.SplitHostPort(advertise.API)
+	hosts := append([]string{first}, advertise.Hosts...)
+	if slices.Contains(watchlist.LoopbackHosts, first) {
+		hosts = append(hosts, watchlist.LoopbackHosts...)
+	}
+	hosts = watchlist.NormaliseHosts(hosts)
+	return hosts[:min(len(hosts), watchlist.MaxPostHosts)]
 }

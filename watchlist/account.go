@@ -137,6 +137,13 @@ type APIKey struct {
 	Templates bool `json:"templates,omitempty" cbor:"14,keyasint,omitempty"`
 	// Unconfirmed is as in User, except that no change clears it.
 	Unconfirmed bool `json:"unconfirmed,omitempty" cbor:"15,keyasint,omitempty"`
+	// FromHome marks an edge post's copy of a key that its home keeps. It needs feature level 15.
+	FromHome bool `json:"-" cbor:"16,keyasint,omitempty"`
+}
+
+// IsKeyOf reports whether the key travels to an edge post. Like staff, only those of the first and the second line do.
+func (k *APIKey) IsKeyOf(post string) bool {
+	return (k.Role == RoleOfficer || k.Role == RoleSupervisor) && k.Post != "" && SameOffice(k.Post, post)
 }
 
 // EndsWithMaker reports whether the key is revoked once the person behind it no longer administers. Only the keys go on that can

@@ -42,6 +42,10 @@ type EdgePost struct {
 	Contact PostContact `cbor:"31,keyasint,omitzero"`
 	// Successor is the invitation of a machine that replaces this one when it joins, or nil. Apply sets it.
 	Successor *PostSuccessor `cbor:"47,keyasint,omitempty"`
+	// Hosts are the host names and addresses under which the home vouches for the post, and WantedHosts those at which it serves its
+	// tablets. Both need feature level 15.
+	Hosts       []string `cbor:"60,keyasint,omitempty"`
+	WantedHosts []string `cbor:"61,keyasint,omitempty"`
 	// Stolen tells that nothing more is accepted from the post, which is removed. Apply sets it.
 	Stolen bool `cbor:"20,keyasint,omitempty"`
 }
@@ -104,6 +108,8 @@ type Home struct {
 	TwoFactors []Role `cbor:"30,keyasint,omitempty"`
 	// Settings are those of the home that concern a post, by key. They need feature level 15 at both.
 	Settings map[string]Setting `cbor:"31,keyasint,omitempty"`
+	// Vouchers are the certificates, in DER, by which the home vouches for this post's authority. They need feature level 15.
+	Vouchers [][]byte `cbor:"70,keyasint,omitempty"`
 	// Stolen tells that the home has reported this post as stolen.
 	Stolen bool `cbor:"20,keyasint,omitempty"`
 }

@@ -4830,6 +4830,9 @@ type EdgePost struct {
 	// not said. Absent if the card has no addresses, or the post is not in service.
 	HomeAddresses string `json:"home_addresses,omitempty,omitzero"`
 
+	// Hosts Where tablets trust it with the home's certificate authority.
+	Hosts *[]string `json:"hosts,omitempty"`
+
 	// InQuarantine It refused the list at its last contact, so `records` and `verified_size` do not say what it holds.
 	InQuarantine bool `json:"in_quarantine,omitempty,omitzero"`
 
@@ -4853,8 +4856,11 @@ type EdgePost struct {
 	Problems         *[]PostProblem `json:"problems,omitempty"`
 
 	// Records Entries and reported documents that it is shown, less those that it says it lacks.
-	Records   int64     `json:"records"`
-	RemovedAt time.Time `json:"removed_at,omitempty,omitzero"`
+	Records int64 `json:"records"`
+
+	// RefusedHosts Its other hosts, at which they need the post's own.
+	RefusedHosts *[]string `json:"refused_hosts,omitempty"`
+	RemovedAt    time.Time `json:"removed_at,omitempty,omitzero"`
 
 	// Report What a post said of its machine at its last contact. Absent until it has reported.
 	Report PostReport `json:"report,omitempty,omitzero"`
@@ -4890,8 +4896,11 @@ type EdgePostInput struct {
 type EdgePostInvitation struct {
 	// Addresses Where the post will call.
 	Addresses *[]string `json:"addresses,omitempty"`
-	EndsAt    time.Time `json:"ends_at"`
-	Index     int64     `json:"index"`
+
+	// Code Stands for a token or an invitation in `vigie join`: 34 characters, `@` and a voter's address. Absent while a member runs 1.5.0.
+	Code   JoinCode  `json:"code,omitempty,omitzero"`
+	EndsAt time.Time `json:"ends_at"`
+	Index  int64     `json:"index"`
 
 	// Invitation A credential: whoever has it first becomes the post.
 	Invitation string   `json:"invitation"`
@@ -4907,10 +4916,13 @@ type EdgePostList struct {
 // EdgePostName defines model for EdgePostName.
 type EdgePostName = string
 
-// EdgePostUpdate defines model for EdgePostUpdate.
+// EdgePostUpdate Give one of the two.
 type EdgePostUpdate struct {
-	// Phone One or more phone numbers: digits, spaces and `+ ( ) . , / -`.
-	Phone PostPhone `json:"phone"`
+	// Hosts IP addresses and host names.
+	Hosts []string `json:"hosts,omitempty,omitzero"`
+
+	// Phone As in `EdgePostInput`.
+	Phone *string `json:"phone,omitempty"`
 }
 
 // EndKind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
@@ -6500,6 +6512,9 @@ type InventoryRecipient struct {
 	// Sent The items that it gets.
 	Sent int64 `json:"sent,omitempty,omitzero"`
 }
+
+// JoinCode Stands for a token or an invitation in `vigie join`: 34 characters, `@` and a voter's address. Absent while a member runs 1.5.0.
+type JoinCode = string
 
 // KeyCreate defines model for KeyCreate.
 type KeyCreate struct {
@@ -8625,7 +8640,7 @@ type PostProblem struct {
 	Advice Advice `json:"advice,omitempty,omitzero"`
 
 	// Code The worst first: `lacks_withdrawal`, `older_version`, `silent`, `address`, `quarantine`, `unconfirmed`, `list_old`, `disk`, `clock`,
-	// `nobody_decides`, `unsent`, `provisional`, `models`, `one_factor`, `lacks_keys`, `invitation_ended`.
+	// `nobody_decides`, `unsent`, `provisional`, `models`, `one_factor`, `lacks_keys`, `host_refused`, `invitation_ended`.
 	// These are no trouble: `not_reported`, `late_findings`.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
@@ -10368,6 +10383,8 @@ type Today struct {
 
 // Token defines model for Token.
 type Token struct {
+	// Code Stands for a token or an invitation in `vigie join`: 34 characters, `@` and a voter's address. Absent while a member runs 1.5.0.
+	Code      JoinCode  `json:"code,omitempty,omitzero"`
 	ExpiresAt time.Time `json:"expires_at"`
 	Role      NodeRole  `json:"role"`
 	Token     string    `json:"token"`
@@ -13692,8 +13709,8 @@ type ClientInterface interface {
 
 	// InviteEdgePostWithBody Invite a post on a poor link
 	//
-	// Returns the invitation for `vigie join --feed` on the post's machine. The invitation is a secret,
-	// and works once, within a week. If the post has not joined yet, inviting it again cancels the earlier
+	// Returns the invitation and its code, for `vigie join --feed` on the post's machine. Both are secret,
+	// and work once, within a week. If the post has not joined yet, inviting it again cancels the earlier
 	// invitation.
 	//
 	// Takes any type of body and a specified content type.
@@ -13703,8 +13720,8 @@ type ClientInterface interface {
 
 	// InviteEdgePost Invite a post on a poor link
 	//
-	// Returns the invitation for `vigie join --feed` on the post's machine. The invitation is a secret,
-	// and works once, within a week. If the post has not joined yet, inviting it again cancels the earlier
+	// Returns the invitation and its code, for `vigie join --feed` on the post's machine. Both are secret,
+	// and work once, within a week. If the post has not joined yet, inviting it again cancels the earlier
 	// invitation.
 	//
 	// Takes a body of the `application/json` content type.
@@ -13720,18 +13737,20 @@ type ClientInterface interface {
 	// Corresponds with DELETE /v1/edge-posts/{post} (the `RemoveEdgePost` operationId).
 	RemoveEdgePost(ctx context.Context, post EdgePostName, reqEditors ...RequestEditorFn) (*http.Response, error)
 
-	// UpdateEdgePostWithBody Set the phone numbers of an edge post
+	// UpdateEdgePostWithBody Set the phone numbers or the hosts of an edge post
 	//
-	// The numbers are shown wherever somebody should call the post. An empty text removes them.
+	// The numbers are shown wherever somebody should call the post. An empty text removes them. At its hosts, tablets trust the
+	// post with the home's certificate authority. A host of another machine is refused.
 	//
 	// Takes any type of body and a specified content type.
 	//
 	// Corresponds with PATCH /v1/edge-posts/{post} (the `UpdateEdgePost` operationId).
 	UpdateEdgePostWithBody(ctx context.Context, post EdgePostName, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
 
-	// UpdateEdgePost Set the phone numbers of an edge post
+	// UpdateEdgePost Set the phone numbers or the hosts of an edge post
 	//
-	// The numbers are shown wherever somebody should call the post. An empty text removes them.
+	// The numbers are shown wherever somebody should call the post. An empty text removes them. At its hosts, tablets trust the
+	// post with the home's certificate authority. A host of another machine is refused.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -18220,8 +18239,8 @@ func (c *Raw) ListEdgePosts(ctx context.Context, params *ListEdgePostsParams, re
 
 // InviteEdgePostWithBody Invite a post on a poor link
 //
-// Returns the invitation for `vigie join --feed` on the post's machine. The invitation is a secret,
-// and works once, within a week. If the post has not joined yet, inviting it again cancels the earlier
+// Returns the invitation and its code, for `vigie join --feed` on the post's machine. Both are secret,
+// and work once, within a week. If the post has not joined yet, inviting it again cancels the earlier
 // invitation.
 //
 // Takes any type of body and a specified content type.
@@ -18241,8 +18260,8 @@ func (c *Raw) InviteEdgePostWithBody(ctx context.Context, contentType string, bo
 
 // InviteEdgePost Invite a post on a poor link
 //
-// Returns the invitation for `vigie join --feed` on the post's machine. The invitation is a secret,
-// and works once, within a week. If the post has not joined yet, inviting it again cancels the earlier
+// Returns the invitation and its code, for `vigie join --feed` on the post's machine. Both are secret,
+// and work once, within a week. If the post has not joined yet, inviting it again cancels the earlier
 // invitation.
 //
 // Takes a body of the `application/json` content type.
@@ -18278,9 +18297,10 @@ func (c *Raw) RemoveEdgePost(ctx context.Context, post EdgePostName, reqEditors 
 	return c.Client.Do(req)
 }
 
-// UpdateEdgePostWithBody Set the phone numbers of an edge post
+// UpdateEdgePostWithBody Set the phone numbers or the hosts of an edge post
 //
-// The numbers are shown wherever somebody should call the post. An empty text removes them.
+// The numbers are shown wherever somebody should call the post. An empty text removes them. At its hosts, tablets trust the
+// post with the home's certificate authority. A host of another machine is refused.
 //
 // Takes any type of body and a specified content type.
 //
@@ -18297,9 +18317,10 @@ func (c *Raw) UpdateEdgePostWithBody(ctx context.Context, post EdgePostName, con
 	return c.Client.Do(req)
 }
 
-// UpdateEdgePost Set the phone numbers of an edge post
+// UpdateEdgePost Set the phone numbers or the hosts of an edge post
 //
-// The numbers are shown wherever somebody should call the post. An empty text removes them.
+// The numbers are shown wherever somebody should call the post. An empty text removes them. At its hosts, tablets trust the
+// post with the home's certificate authority. A host of another machine is refused.
 //
 // Takes a body of the `application/json` content type.
 //

@@ -210,7 +210,7 @@ type ServerInterface interface {
 	// RemoveEdgePost Remove an edge post
 	// (DELETE /v1/edge-posts/{post})
 	RemoveEdgePost(ctx echo.Context, post EdgePostName) error
-	// UpdateEdgePost Set the phone numbers of an edge post
+	// UpdateEdgePost Set the phone numbers or the hosts of an edge post
 	// (PATCH /v1/edge-posts/{post})
 	UpdateEdgePost(ctx echo.Context, post EdgePostName) error
 	// SetPostAccount Appoint or disable an account of an edge post
@@ -10194,7 +10194,7 @@ type StrictServerInterface interface {
 	// RemoveEdgePost Remove an edge post
 	// (DELETE /v1/edge-posts/{post})
 	RemoveEdgePost(ctx context.Context, request RemoveEdgePostRequestObject) (RemoveEdgePostResponseObject, error)
-	// UpdateEdgePost Set the phone numbers of an edge post
+	// UpdateEdgePost Set the phone numbers or the hosts of an edge post
 	// (PATCH /v1/edge-posts/{post})
 	UpdateEdgePost(ctx context.Context, request UpdateEdgePostRequestObject) (UpdateEdgePostResponseObject, error)
 	// SetPostAccount Appoint or disable an account of an edge post

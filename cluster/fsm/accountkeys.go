@@ -1,6 +1,8 @@
 package fsm
 
 import (
+	"cmp"
+
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -49,7 +51,7 @@ func (s *step) apiKeyPut(k watchlist.APIKey) (command.Result, error) {
 			return command.Result{}, err
 		}
 	}
-	return command.Result{Code: command.OK}, registry.APIKeys.Put(s.tx, k)
+	return command.Result{Code: command.OK}, cmp.Or(registry.APIKeys.Put(s.tx, k), s.trackPostKeys())
 }
 
 // endOfKey is when a key stopped working, or will, Unix milliseconds; 0 for never.

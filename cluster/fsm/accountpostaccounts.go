@@ -22,7 +22,8 @@ func (s *step) putPostAccount(c command.PostAccountPut) (command.Result, error) 
 		return command.Result{Code: command.OK}, nil
 	}
 	if account.Staff {
-		return invalid("/account", "not_allowed", "this cluster keeps the account: use 'vigie user disable', 'enable' or 'edit --role'")
+		return invalid("/account", "not_allowed", "this cluster keeps the account: use 'vigie user disable', 'enable' or 'edit --role', "+
+			"or 'vigie key revoke'")
 	}
 	isAppointment := c.Decides && !account.Decides
 	if isAppointment && account.Key {

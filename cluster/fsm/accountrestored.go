@@ -32,7 +32,7 @@ func (s *step) holdAccess(isSnapshot bool) error {
 		}
 	}
 	for _, k := range keys {
-		if k.Revoked || goesOn(k.Role) {
+		if k.Revoked || k.FromHome || goesOn(k.Role) {
 			continue
 		}
 		k.Unconfirmed = true
@@ -69,7 +69,7 @@ func (s *step) confirmAccess() error {
 			return err
 		}
 	}
-	return nil
+	return s.trackPostKeys()
 }
 
 // listDisputedAccess returns the ids of the accounts and keys whose end an edge post has returned, while that post is not confirmed.

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"slices"
 
 	"vigie/cluster/registry"
@@ -85,7 +86,7 @@ func (s *step) recordStaffReport(c command.StaffReport) (command.Result, error) 
 			return command.Result{}, err
 		}
 	}
-	return command.Result{Code: command.OK}, nil
+	return command.Result{Code: command.OK}, cmp.Or(s.revokeReportedKeys(p.Name, c.Held), s.trackPostKeys())
 }
 
 // storeReportedUser stores an account as its post's report has changed it. The post has the password already, so that is no news for it.

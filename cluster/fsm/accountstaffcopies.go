@@ -31,7 +31,7 @@ func (s *step) copyHomeStaff(c command.HomeStaff) (command.Result, error) {
 		return command.Result{Code: command.OK}, nil
 	}
 	h.AccountsHeard = c.Version
-	if err := s.takeOrders(&h, c.Orders); err != nil {
+	if err := cmp.Or(s.copyHomeKeys(c.Keys), s.takeOrders(&h, c.Orders)); err != nil {
 		return command.Result{}, err
 	}
 	return command.Result{Code: command.OK}, s.storeHome(h)

@@ -15,6 +15,9 @@ import (
 // reportTheft records a theft, and revokes the keys of the posts that the report names.
 func (s *step) reportTheft(r command.TheftReport) (command.Result, error) {
 	result, err := s.openTheft(r)
+	if err == nil && result.Code == command.OK && r.IsPost && s.reader >= command.CountryLevel {
+		err = s.revokeNamedPosts(result.Case, []string{r.Machine}) // The thief has seen the keys that its gates showed.
+	}
 	if err == nil && result.Code == command.OK && r.Posts != nil {
 		err = s.revokeNamedPosts(result.Case, *r.Posts)
 	}

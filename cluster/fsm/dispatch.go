@@ -38,7 +38,7 @@ var handlers = indexHandlers(
 	onPointer((*step).rekeyPartner),
 	onPointer((*step).noteRetiredKeyUse),
 	onPointer((*step).rekeyHome),
-	onPointer((*step).setPostPhone),
+	onPointer((*step).updateEdgePost),
 	onPointer((*step).countLateFindings),
 	on((*step).borderEpoch),
 	onPointer((*step).sharingPut),

@@ -93,6 +93,7 @@ func (s *step) edgePostPut(c *command.EdgePostPut) (command.Result, error) {
 		// Somebody else was first, and the invitation names the wrong keys.
 		return refused(command.Conflict)
 	}
+	p.Hosts, p.WantedHosts = nil, nil
 	p.Recipient, p.AddedBy, p.AddedAt, p.JoinedAt, p.RemovedAt = nil, s.env.Actor, s.now, 0, 0
 	return command.Result{Code: command.OK}, s.tx.PutEdgePost(p)
 }
@@ -193,8 +194,8 @@ func (s *step) homePut(c *command.HomePut) (command.Result, error) {
 		if err := s.takeAnnouncedOrders(&old, &h); err != nil {
 			return command.Result{}, err
 		}
-		old.UnconfirmedAt = h.UnconfirmedAt
 		old.TwoFactors, old.Settings = h.TwoFactors, h.Settings
+		old.UnconfirmedAt, old.Vouchers = h.UnconfirmedAt, h.Vouchers
 		old.Stolen = old.Stolen || h.Stolen
 		if h.Removed && !old.Removed {
 			old.Removed = true

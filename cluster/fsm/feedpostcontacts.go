@@ -2,7 +2,6 @@ package fsm
 
 import (
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
 )
 
@@ -25,21 +24,4 @@ func (s *step) recordContacts(contacts []watchlist.PostContact) error {
 		}
 	}
 	return nil
-}
-
-// setPostPhone stores the phone numbers of an edge post.
-func (s *step) setPostPhone(c *command.EdgePostPhone) (command.Result, error) {
-	if !watchlist.ValidPostPhone(c.Phone) {
-		return refusePhone()
-	}
-	post, err := s.tx.EdgePost(c.Name)
-	if err != nil || post.RemovedAt > 0 {
-		return refuseMissing(err)
-	}
-	post.Phone = c.Phone
-	return command.Result{Code: command.OK}, s.tx.PutEdgePost(post)
-}
-
-func refusePhone() (command.Result, error) {
-	return invalid("/phone", "malformed", "write up to 64 digits and signs, such as +221 33 000 00 00")
 }

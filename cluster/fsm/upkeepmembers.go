@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"slices"
 
@@ -95,7 +96,7 @@ func (s *step) readerPut(version uint16) (command.Result, error) {
 		}
 	}
 	if old < command.DismissalsLevel && s.hasDismissals() {
-		if err := s.endGrantsOfDismissed(); err != nil {
+		if err := cmp.Or(s.endGrantsOfDismissed(), s.trackPostKeys()); err != nil {
 			return command.Result{}, err
 		}
 	}
@@ -112,7 +113,9 @@ func (s *step) tokenPut(t command.TokenPut) (command.Result, error) {
 	switch {
 	case len(t.Hash) != sha256.Size:
 		return invalid("/hash", "malformed", "a token is named by its SHA-256")
-	case !knownNodeRole(t.Role):
+	case len(t.Sealed) > 0 && t.Role != "":
+		return invalid("/role", "not_allowed", "a code has no role")
+	case len(t.Sealed) == 0 && !knownNodeRole(t.Role):
 		return invalid("/role", "unknown_value", "a node is a voter or a nonvoter")
 	case t.ExpiresAt <= s.now:
 		return refused(command.Expired)

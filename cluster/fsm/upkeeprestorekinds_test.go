@@ -63,7 +63,7 @@ var afterRestore = map[string][]command.Body{
 		command.PasskeyDrop{},
 		command.TwoFactorsPut{},
 		command.SettingsPut{},
-		command.EdgePostPhone{},
+		command.EdgePostUpdate{},
 		command.SourcePut{},
 		command.BorderPut{},
 		command.BorderCertify{},

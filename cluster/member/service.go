@@ -17,13 +17,14 @@ import (
 	"vigie/watchlist/command"
 )
 
-// The routes of this package. PathJoin is on the join plane.
+// The routes of this package. PathJoin and PathCode are on the join plane.
 const (
 	pathAnnounce = "/v1/announce"
 	pathMembers  = "/v1/members"
 	pathTransfer = "/v1/transfer"
 	pathAdmit    = "/v1/admit"
 	PathJoin     = "/v1/join"
+	PathCode     = "/v1/code"
 )
 
 // Progress is what a member says of itself.
@@ -43,6 +44,8 @@ type Service struct {
 	Net       seam.Callers
 	// ClusterAddr and APIAddr are the addresses that this node advertises.
 	ClusterAddr, APIAddr string
+	// Profile is the link profile that new nodes inherit.
+	Profile string
 	// Heartbeat and Election are raft's timeouts. ElectionWait bounds the wait for a leader, and AskTimeout a short question to a member.
 	Heartbeat, Election, ElectionWait, AskTimeout time.Duration
 	// Now is the trusted time, and LatestTime the time that a certificate must outlast.
@@ -75,6 +78,7 @@ func (s *Service) Register(control, join *http.ServeMux) {
 	control.HandleFunc("POST "+pathTransfer, s.serveTransfer)
 	transport.Handle(control, pathAdmit, s.serveAdmit)
 	join.HandleFunc("POST "+PathJoin, s.serveJoin)
+	transport.Handle(join, PathCode, s.serveCode)
 }
 
 // Guard keeps this node from opening raft connections while it is a copy of a running member.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/cluster/member/pki"
+	"vigie/cluster/registry"
 	"vigie/cluster/replica"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -48,7 +49,7 @@ func (s *Service) NewToken(ctx context.Context, role watchlist.NodeRole, ttl tim
 	if err != nil {
 		return "", err
 	}
-	tok.Origin = new(s.ID.Setup.Origin)
+	tok.Origin, tok.Profile = new(s.ID.Setup.Origin), s.Profile
 	put := command.TokenPut{Hash: pki.SecretHash(tok.Secret), Role: role, ExpiresAt: ends}
 	res, err := s.Propose(ctx, command.New(replica.NodeActor, put))
 	if err != nil {
@@ -58,4 +59,31 @@ func (s *Service) NewToken(ctx context.Context, role watchlist.NodeRole, ttl tim
 		return "", fmt.Errorf("registering a join token: %s", res.Code)
 	}
 	return tok.Text()
+}
+
+// PutCode has the cluster keep a token or an invitation under a code until its end, in Unix milliseconds. It reports whether the code
+// works, which it does not while a member runs 1.5.0. The long form works in any case.
+func (s *Service) PutCode(ctx context.Context, code pki.Code, longForm string, endsAt int64) bool {
+	if level, err := s.Replica.Registry.Level(); err != nil || level < command.CountryLevel {
+		return false
+	}
+	var res command.Result
+	sealed, err := code.Seal(longForm)
+	if err == nil {
+		res, err = s.Propose(ctx, command.New(replica.NodeActor, command.TokenPut{Hash: code.Name(), ExpiresAt: endsAt, Sealed: sealed}))
+	}
+	if err != nil {
+		s.Log.Warn("a join code could not be stored", "error", err)
+	}
+	return err == nil && res.Code == command.OK
+}
+
+// serveCode sends a new node the file that its code opens.
+func (s *Service) serveCode(ctx context.Context, name []byte) ([]byte, error) {
+	// Another member may have made the code a moment ago.
+	if err := s.Linearizable(ctx); err != nil {
+		return nil, watchlist.ErrNoLeader
+	}
+	code, _ := registry.Tokens.Get(s.Replica.Registry, name) // The node says of an empty file that its code is unknown.
+	return code.Sealed, nil
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/member/pki"
 	"vigie/cmd/internal/cli"
 	"vigie/node/config"
 	"vigie/node/feed/feedserve"
@@ -45,7 +46,8 @@ func TestJoinFeedKeepsTheConfiguration(t *testing.T) {
 		t.Fatal(err)
 	}
 	inv, _, err := feedserve.NewInvitation(watchlist.Origin{Country: "SEN", Authority: "A"}, border, "kidira",
-		[]string{"127.0.0.1:1"}, time.Now())
+		[]string{"127.0.0.1:1"},
+		pki.NewCode(), time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -32,7 +32,7 @@ func playPosts(s *script, awaitStops func()) {
 	delete(s.facts, owesCopies.name) // The feed ends later.
 	s.send(admin, command.RestoreConfirm{Post: kidira.Name}, isWithheld(kidira.Feed, false))
 
-	phone := command.EdgePostPhone{Name: diama.Name, Phone: "+221 33 000 00 00"}
+	phone := command.EdgePostUpdate{Name: diama.Name, Phone: "+221 33 000 00 00"}
 	s.send(admin, phone, postHas("phone", diama, phone.Phone, func(p watchlist.EdgePost) any { return p.Phone }))
 	s.admitPost(command.EdgePostPut{Post: newPost(diama.Name, 3), Replace: true})
 	user := s.staffPost(kidira)

@@ -121,6 +121,9 @@ type TokenPut struct {
 	Hash      []byte             `cbor:"1,keyasint"`
 	Role      watchlist.NodeRole `cbor:"2,keyasint"`
 	ExpiresAt int64              `cbor:"3,keyasint"`
+	// Sealed makes this the record of a join code instead: the file that the code opens, under the code's name in Hash. Such a record has
+	// no Role, and so admits nobody. It needs feature level 15.
+	Sealed []byte `cbor:"4,keyasint,omitempty"`
 }
 
 // TokenBurn uses a join token and records the node that it admits, in one step.

@@ -22,10 +22,13 @@ type EdgePostJoin struct {
 	Keys      FeedKeys `cbor:"5,keyasint"`
 }
 
-// EdgePostPhone sets the phone numbers of an edge post.
-type EdgePostPhone struct {
-	Name  string `cbor:"1,keyasint"`
-	Phone string `cbor:"2,keyasint"`
+// EdgePostUpdate sets the hosts of an edge post if it has Hosts, which needs feature level 15, and otherwise its phone numbers.
+type EdgePostUpdate struct {
+	Name  string   `cbor:"1,keyasint"`
+	Phone string   `cbor:"2,keyasint"`
+	Hosts []string `cbor:"3,keyasint,omitempty"`
+	// WantedBy is the post's feed if the post itself asks for Hosts, and "" if an administrator gives them.
+	WantedBy string `cbor:"4,keyasint,omitempty"`
 }
 
 // EdgePostDrop removes an edge post. It gets nothing more of the feed.

@@ -97,7 +97,7 @@ func samples() map[string]command.Envelope {
 		{Item: "SEN-1", Revision: 1, Sender: "SEN-2", Entry: &watchlist.Entry{Contact: "desk"}, Report: &watchlist.ReportedDocument{Number: "1"}},
 	}}
 	bodies["partner_decide"] = command.PartnerDecide{Item: "MLI-1", Decision: "refuse", Reference: "14/2027", Version: 7, Record: "SEN-1"}
-	bodies["edge_post_phone"] = command.EdgePostPhone{Name: "kidira", Phone: "+221 33 000 00 00"}
+	bodies["edge_post_phone"] = command.EdgePostUpdate{Name: "kidira", Phone: "+221 33 000 00 00"}
 	bodies["feed_tick_contacts"] = command.FeedTick{Contacts: &[]watchlist.PostContact{{
 		Feed: "SEN/post/kidira/0123456789abcdef", At: 9, Epoch: 1, Size: 4, Held: 3, CurrentAt: 8, StateMark: 7, ClockAhead: -2,
 		State: watchlist.PostState{Release: "1.2.0", Model: "m", Calibration: "c", Disk: "ok", DiskFreePercent: 40, Unsent: 1},

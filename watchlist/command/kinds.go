@@ -98,7 +98,7 @@ var kinds = map[Kind]declaration{
 	143: declare[RetiredKeyUse](OldestLevel),
 	144: declare[HomeRekey](OldestLevel),
 	145: declare[EdgePostLate](OldestLevel),
-	146: declare[EdgePostPhone](OldestLevel),
+	146: declare[EdgePostUpdate](OldestLevel),
 	150: declare[FeedResume](OldestLevel),
 	151: declare[LogsLost](OldestLevel),
 	152: declare[StateRestored](OldestLevel),

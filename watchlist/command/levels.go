@@ -153,4 +153,7 @@ const (
 	DescriptionLevel uint16 = 15
 	// SettingsLevel is the feature level from which the cluster stores its settings, and edge posts follow them.
 	SettingsLevel uint16 = 15
+	// CountryLevel is the feature level from which machines join with a code, a home vouches for its posts, and a gate's key travels to its
+	// post.
+	CountryLevel uint16 = 15
 )

@@ -37,4 +37,6 @@ type HomeStaff struct {
 	// Reopened are the Staff that the home sends as working although the post has reported them as disabled. The post fills it in.
 	// Any other disabled copy stays so: it was disabled after the report, and the home has yet to hear of that.
 	Reopened []watchlist.UserID `cbor:"5,keyasint,omitempty"`
+	// Keys are copies of all the home's keys for this post. They count only with Version, and need feature level 15.
+	Keys []watchlist.APIKey `cbor:"6,keyasint,omitempty"`
 }

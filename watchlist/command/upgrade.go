@@ -31,9 +31,15 @@ func minLevel(b Body) uint16 {
 	case Adjudicate:
 		isNew = slices.ContainsFunc(v.Findings, func(f watchlist.Finding) bool { return f.NeedsFacts() })
 	case HomePut:
-		isNew = len(v.Home.Settings) > 0
+		isNew = len(v.Home.Settings) > 0 || len(v.Home.Vouchers) > 0
 	case APIKeyPut:
-		isNew = v.Key.Unconfirmed
+		isNew = v.Key.Unconfirmed || v.Key.FromHome
+	case TokenPut:
+		isNew = len(v.Sealed) > 0
+	case EdgePostUpdate:
+		isNew = len(v.Hosts) > 0 || v.WantedBy != ""
+	case HomeStaff:
+		isNew = len(v.Keys) > 0
 	case EntryPut:
 		isNew = v.Entry.IsDescribed()
 	case EntryBatch:

@@ -2,7 +2,6 @@ package feed
 
 import (
 	"crypto/ed25519"
-	"crypto/rand"
 	"crypto/sha256"
 	"crypto/x509"
 	"encoding/base64"
@@ -40,15 +39,6 @@ type Invitation struct {
 	Seed []byte `cbor:"6,keyasint"`
 	// EndsAt is told for display; the home holds its own.
 	EndsAt int64 `cbor:"7,keyasint"`
-}
-
-// Draw draws the key of the invitation.
-func (i *Invitation) Draw() error {
-	i.Seed = make([]byte, ed25519.SeedSize)
-	if _, err := rand.Read(i.Seed); err != nil {
-		return fmt.Errorf("invitation: %w", err)
-	}
-	return nil
 }
 
 // Secret is the key of the invitation, and the SHA-256 of its SubjectPublicKeyInfo.

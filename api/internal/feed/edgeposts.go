@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"strings"
 
 	"vigie/api/client"
@@ -11,6 +12,7 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/cluster/member/pki"
 	"vigie/node/account"
 	"vigie/node/feed/region"
 	"vigie/watchlist"
@@ -30,6 +32,8 @@ func (h *Handler) ListEdgePosts(ctx context.Context, req gen.ListEdgePostsReques
 func edgePostOut(p region.EdgePostStatus) client.EdgePost {
 	out := access.EdgePostOut(p)
 	out.Accounts = postAccountsOut(&p.EdgePost)
+	granted, refused := p.SplitHosts()
+	out.Hosts, out.RefusedHosts = wire.OptionalList(granted), wire.OptionalList(refused)
 	return out
 }
 
@@ -44,17 +48,47 @@ func (h *Handler) InviteEdgePost(ctx context.Context, req gen.InviteEdgePostRequ
 	if err != nil {
 		return nil, err
 	}
-	put, invitation, err := h.Node.Posts.Invite(in.Name, in.Addresses)
+	code := pki.NewCode()
+	put, invitation, err := h.Node.Posts.Invite(in.Name, in.Addresses, code)
 	if err != nil {
 		return nil, err
 	}
 	put.Replace = in.Replace
 	put.Post.Phone = in.Phone
 	r, err := h.Propose(ctx, request.Idempotency{}, put)
-	return gen.InviteEdgePost201JSONResponse{
+	if err != nil {
+		return nil, err
+	}
+	out := gen.InviteEdgePost201JSONResponse{
 		Name: in.Name, Invitation: invitation, EndsAt: wire.TimeAt(put.Post.EndsAt), Index: int64(r.Index),
 		Addresses: &in.Addresses, Replaces: former,
-	}, err
+	}
+	wctx, cancel := h.WriteContext(ctx)
+	defer cancel()
+	if h.Node.Cluster.Members.PutCode(wctx, code, invitation, put.Post.EndsAt) {
+		out.Code = code.Format(in.Addresses[0], pki.PartnersPort)
+	}
+	return out, nil
+}
+
+// UpdateEdgePost sets the phone numbers or the hosts of an edge post.
+func (h *Handler) UpdateEdgePost(ctx context.Context, req gen.UpdateEdgePostRequestObject) (gen.UpdateEdgePostResponseObject, error) {
+	c, in := request.CallOf(ctx), req.Body
+	c.Event.Subject = "edge-post:" + req.Post
+	update := command.EdgePostUpdate{Name: req.Post, Hosts: watchlist.NormaliseHosts(in.Hosts)}
+	isMalformed := func(host string) bool { return len(watchlist.NormaliseHosts([]string{host})) == 0 }
+	switch {
+	case (in.Phone == nil) == (len(in.Hosts) == 0):
+		return nil, request.FailField("invalid", "/phone", "required", "give either phone or hosts")
+	case slices.ContainsFunc(in.Hosts, isMalformed):
+		return nil, request.FailField("invalid", "/hosts", "malformed", "give host names or IP addresses, without a port")
+	case in.Phone != nil:
+		c.Event.Changes, update.Phone = []string{"phone"}, *in.Phone
+	default:
+		c.Event.Changes = []string{"hosts=" + strings.Join(update.Hosts, ",")}
+	}
+	_, err := h.Propose(ctx, request.Idempotency{}, update)
+	return gen.UpdateEdgePost204Response{}, err
 }
 
 // RemoveEdgePost removes an edge post.

@@ -8,17 +8,7 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
-
-// UpdateEdgePost sets the phone numbers of an edge post.
-func (h *Handler) UpdateEdgePost(ctx context.Context, req gen.UpdateEdgePostRequestObject) (gen.UpdateEdgePostResponseObject, error) {
-	c := request.CallOf(ctx)
-	c.Event.Subject = "edge-post:" + req.Post
-	c.Event.Changes = []string{"phone"}
-	_, err := h.Propose(ctx, request.Idempotency{}, command.EdgePostPhone{Name: req.Post, Phone: req.Body.Phone})
-	return gen.UpdateEdgePost204Response{}, err
-}
 
 // ListPostsToCall lists the edge posts and partners that lack a withdrawal, or would not get one now.
 func (h *Handler) ListPostsToCall(ctx context.Context, req gen.ListPostsToCallRequestObject) (gen.ListPostsToCallResponseObject, error) {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"vigie/cluster"
+	"vigie/cluster/member/pki"
 	"vigie/node/upkeep"
 
 	"vigie/api/client"
@@ -120,7 +121,12 @@ func (h *Handler) CreateJoinToken(ctx context.Context, req gen.CreateJoinTokenRe
 	if err != nil {
 		return nil, err
 	}
-	return gen.CreateJoinToken201JSONResponse{Token: token, Role: req.Body.Role, ExpiresAt: wire.TimeAt(h.Now().Add(ttl).UnixMilli())}, nil
+	members, endsAt := h.Node.Cluster.Members, h.Now().Add(ttl).UnixMilli()
+	out := gen.CreateJoinToken201JSONResponse{Token: token, Role: req.Body.Role, ExpiresAt: wire.TimeAt(endsAt)}
+	if code := pki.NewCode(); members.PutCode(wctx, code, token, endsAt) {
+		out.Code = code.Format(members.ClusterAddr, pki.ClusterPort)
+	}
+	return out, nil
 }
 
 // RemoveMember takes a node out of the cluster, and says whether it has erased its copies of travellers.

@@ -58,7 +58,7 @@ func NewAuthority(clusterID string, now time.Time) (*Authority, error) {
 		NotAfter:              now.Add(AuthorityLife),
 		IsCA:                  true,
 		BasicConstraintsValid: true,
-		MaxPathLenZero:        true,
+		MaxPathLen:            1, // The authorities of edge posts lie below it.
 		KeyUsage:              x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature,
 	}
 	der, err := x509.CreateCertificate(rand.Reader, tmpl, tmpl, key.Public(), key)

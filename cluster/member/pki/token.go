@@ -58,6 +58,8 @@ type Token struct {
 	Pins [][]byte `cbor:"6,keyasint"`
 	// Origin is the cluster's owner, so that a new node knows it before the token is spent.
 	Origin *watchlist.Origin `cbor:"7,keyasint,omitempty"`
+	// Profile is the cluster's link profile, which the new node inherits.
+	Profile string `cbor:"8,keyasint,omitempty"`
 }
 
 // NewToken draws a token for a cluster. members holds the SPKI hash (see SPKI) of

@@ -84,6 +84,18 @@ func (id *Identity) Authority() (*pki.Authority, error) {
 	return id.openAuthority(id.Authorities().Current)
 }
 
+// OpenAuthorities opens the authority in force, and its successor during a rotation.
+func (id *Identity) OpenAuthorities() (opened []*pki.Authority, _ error) {
+	for _, cert := range id.Authorities().Certificates() {
+		authority, err := id.openAuthority(cert)
+		if err != nil {
+			return nil, err
+		}
+		opened = append(opened, authority)
+	}
+	return opened, nil
+}
+
 // openAuthority opens the current or the next authority for signing.
 func (id *Identity) openAuthority(cert *x509.Certificate) (*pki.Authority, error) {
 	a := id.Authorities()

@@ -13,6 +13,7 @@ import (
 	"vigie/api"
 	"vigie/cluster/member/transport"
 	"vigie/internal/hint"
+	"vigie/watchlist"
 )
 
 // openAPI creates the REST server and its listener. run serves on them once all else has started.
@@ -21,12 +22,12 @@ func (s *server) openAPI(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	certs := newCertSource(s.node, hosts)
-	if _, err := certs.get(nil); err != nil {
+	certs := &certChooser{node: s.node, plain: newCertSource(s.node, hosts, nil), hosts: watchlist.NormaliseHosts(hosts)}
+	if _, err := certs.plain.get(nil); err != nil {
 		return fmt.Errorf("issue the API certificate: %w", err)
 	}
 	getCertificate := func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
-		return chooseCertificate(hello, s.ownCert.Current(), certs)
+		return chooseCertificate(hello, s.ownCert.Current(), certs.choose(hello))
 	}
 	s.api, err = api.New(s.node, api.Options{
 		TLS: &tls.Config{MinVersion: tls.VersionTLS13, GetCertificate: getCertificate}, Contract: s.contract,

@@ -31,11 +31,16 @@ type certSource struct {
 	issuedAt time.Time
 }
 
-func newCertSource(n *node.Node, hosts []string) *certSource {
+// newCertSource issues certificates for hosts. An edge post shows its vouchers with them.
+func newCertSource(n *node.Node, hosts []string, vouchers [][]byte) *certSource {
 	var issuedIn watchlist.ClockDoubt
 	issue := func() (tls.Certificate, error) {
 		issuedIn = n.Cluster.Clock.ClockDoubt()
 		cert, _, err := n.Cluster.APICertificate(hosts)
+		if err == nil {
+			// OpenSSL follows the first issuer that it finds, so the post's own authority comes last.
+			cert.Certificate = slices.Insert(cert.Certificate, 1, vouchers...)
+		}
 		return cert, err
 	}
 	valid := func(cert *x509.Certificate) bool {
@@ -74,7 +79,7 @@ func apiHosts(advertise string, more []string) ([]string, error) {
 	if host == "" {
 		return nil, errors.New("the advertised API address has no host")
 	}
-	hosts := append([]string{host, "localhost", "127.0.0.1", "::1"}, more...)
+	hosts := append([]string{host}, slices.Concat(watchlist.LoopbackHosts, more)...)
 	slices.Sort(hosts)
 	return slices.Compact(hosts), nil
 }

@@ -23,7 +23,7 @@ import (
 func testE2ECommands(t *testing.T, c *clustertest.Cluster, engine bool) {
 	v := newCLI(t, c)
 	v.until([]string{"node1", "node2", "node3", "connected", "administrator"}, "status")
-	v.has(v.ok("token", "create", "--role", "nonvoter"), "vigie1.", "vigie join --config /etc/vigie/vigie.yaml --token", "--country SEN --authority Clustertest")
+	v.has(v.ok("token", "create", "--role", "nonvoter"), "vigie1.", "vigie-run --start join --token ")
 	v.fails(exitFailure, `0 nodes are called "nobody"`, "node", "remove", "nobody")
 	v.has(v.ok("node", "transfer"), "Another node leads now")
 	v.ok("match", "name", "Nobody", "Atall", "--purpose", "test", "--reason", "end-to-end")

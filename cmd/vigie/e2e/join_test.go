@@ -6,11 +6,13 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
 	"vigie/cluster/clustertest"
 	"vigie/cluster/member/pki"
+	"vigie/node/config"
 )
 
 func createToken(t *testing.T, v *cli) string {
@@ -53,4 +55,51 @@ func TestE2EJoinTakesTheOrigin(t *testing.T) {
 	token, err = parsed.Text()
 	must(t, err)
 	v.fails(exitUsage, "before 1.5.0", join(t.TempDir(), token, freeAddr(t))...)
+}
+
+// TestE2EJoinByCode: a mistyped code, another cluster or a wrong flag uses nothing up, and the machine inherits the link profile.
+func TestE2EJoinByCode(t *testing.T) {
+	t.Parallel()
+	options := clustertest.Options{Nodes: 1, Partners: true, Set: map[string]string{"link.profile": "regional"}}
+	v, stranger := newCLI(t, startNodes(t, options)), newCLI(t, startNodes(t, options))
+	findWord := regexp.MustCompile(`vigie-run --start join --\w+ (\S+)\n`)
+	commands := map[string][]string{"--token": {"token", "create", "--role", "nonvoter"}, "--feed": {"cluster", "post", "add", "kidira"}}
+	for flag, create := range commands {
+		word := findWord.FindStringSubmatch(v.ok(create...))[1]
+		code, address, _ := strings.Cut(word, "@")
+		_, elsewhere, _ := strings.Cut(findWord.FindStringSubmatch(stranger.ok(create...))[1], "@")
+		join := func(dir, word string) []string {
+			args := []string{"join", flag, word, "--config", filepath.Join(dir, "vigie.yaml"), "--data-dir", filepath.Join(dir, "data")}
+			return append(args, strings.Fields(nodeFlags(t, freeAddr(t)))...)
+		}
+		dir := t.TempDir()
+		v.fails(exitUsage, "seven groups of four", join(dir, word[1:])...)
+		v.fails(exitUsage, "followed by @", join(dir, code)...)
+		v.fails(exitFailure, "does not know the code", join(dir, code[5:]+"-"+code[:4]+"@"+address)...)
+		v.fails(exitFailure, "does not know the code", join(dir, code+"@"+elsewhere)...)
+		v.fails(exitFailure, "The code still works", join(dir, code+"@"+freeAddr(t))...)
+		if left, _ := os.ReadDir(dir); len(left) > 0 {
+			t.Errorf("%s left %v", flag, left)
+		}
+		v.has(v.ok(join(dir, strings.ToLower(word))...), "SEN, Clustertest")
+		v.fails(exitFailure, "works once", join(t.TempDir(), word)...)
+		if c, err := config.Load(filepath.Join(dir, "vigie.yaml")); err != nil || (flag == "--token" && c.Link.Profile != "regional") {
+			t.Errorf("the node has not inherited the link profile: %v", err)
+		}
+	}
+}
+
+// TestE2EFirstSignInByFingerprint: no password goes to a node whose authority has another fingerprint.
+func TestE2EFirstSignInByFingerprint(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 1})
+	office, admin := &cli{t: t, env: map[string]string{"HOME": t.TempDir()}}, c.Admin
+	login := []string{"login", admin.Login, "--server", c.URL(0), "--fingerprint"}
+	office.fails(exitUsage, "first 32 digits", append(login, admin.CAFingerprint[:31])...)
+	office.fails(exitFailure, "no password was sent", append(login, admin.CAFingerprint[1:])...)
+	typed := admin.Password + "\n" + chosenPassword + "\n"
+	if code, _, errs := office.run(t.Context(), typed, append(login, strings.ToUpper(admin.CAFingerprint[:32]))...); code != 0 {
+		t.Fatal(errs)
+	}
+	office.has(office.ok("status"), admin.Login)
 }

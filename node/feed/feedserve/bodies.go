@@ -45,7 +45,7 @@ func (s *Server) ListOutdatedPartners() (countries []string) {
 // comes before the first one passes. A removed post must still learn that it is.
 func (s *Server) refuseOutdated(w http.ResponseWriter, req *http.Request, g guest) bool {
 	switch part := strings.TrimPrefix(req.URL.Path, "/feed/1/"); {
-	case part == "certificate", part == "join", g.post != nil && g.post.RemovedAt > 0:
+	case part == "certificate", part == "code", part == "join", g.post != nil && g.post.RemovedAt > 0:
 		return false
 	case part == "checkpoint":
 		r := &request{guest: g, q: req.URL.Query()}

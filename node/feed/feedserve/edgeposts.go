@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"vigie/cluster/clock"
+	"vigie/cluster/member/pki"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/feed"
@@ -52,8 +54,10 @@ func NewEdgeBorder(c watchlist.Country, now time.Time) (watchlist.Border, error)
 }
 
 // NewInvitation makes the invitation of an edge post, and what records it. b is what edge
-// posts know this cluster by; addresses are those that the post reaches.
-func NewInvitation(own watchlist.Origin, b watchlist.Border, name string, addresses []string, now time.Time) (feed.Invitation, watchlist.EdgePost, error) {
+// posts know this cluster by; addresses are those that the post reaches. The invitation's key follows from its code.
+func NewInvitation(
+	own watchlist.Origin, b watchlist.Border, name string, addresses []string, code pki.Code, now time.Time,
+) (feed.Invitation, watchlist.EdgePost, error) {
 	inv := feed.Invitation{Authority: own.Authority, Addresses: addresses, Key: b.CountryKeys[0], EndsAt: now.Add(EdgeLife).UnixMilli()}
 	var err error
 	if inv.Feed, err = newFeedID(own.Country, "post", name); err != nil {
@@ -66,9 +70,7 @@ func NewInvitation(own watchlist.Origin, b watchlist.Border, name string, addres
 	if inv.SPKI, err = hex.DecodeString(shown.SPKI); err != nil {
 		return inv, watchlist.EdgePost{}, fmt.Errorf("key for edge posts: %w", err)
 	}
-	if err := inv.Draw(); err != nil {
-		return inv, watchlist.EdgePost{}, err
-	}
+	inv.Seed = code.Seed()
 	_, spki, err := inv.Secret()
 	return inv, watchlist.EdgePost{Name: name, Feed: string(inv.Feed), SPKI: spki, EndsAt: inv.EndsAt}, err
 }
@@ -98,6 +100,19 @@ func (s *Server) receivedUpTo(w http.ResponseWriter, req *http.Request, body any
 		return g, true
 	}
 	return g, false
+}
+
+// serveCode sends an invited post the file that its code opens.
+func (s *Server) serveCode(w http.ResponseWriter, req *http.Request) {
+	var name []byte
+	g, ok := s.received(w, req, &name, false)
+	if !ok {
+		return
+	}
+	code, _ := registry.Tokens.Get(s.cfg.Registry, name) // The post says of an empty file that its code is unknown.
+	if _, err := w.Write(code.Sealed); err != nil {
+		s.cfg.Logger.Debug("an edge post got no answer", "post", g.post.Name, "error", err)
+	}
 }
 
 // serveJoin takes the keys of an invited post and begins the feed to it.

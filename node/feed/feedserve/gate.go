@@ -94,7 +94,7 @@ func (s *Server) guard(next http.Handler) http.Handler {
 		}
 		g, err := s.guest(req.TLS)
 		switch {
-		case err != nil, g.isSuccessor && req.URL.Path != "/feed/1/join":
+		case err != nil, g.isSuccessor && req.URL.Path != "/feed/1/join" && req.URL.Path != "/feed/1/code":
 			s.refuseStranger(w, req)
 		case g.post != nil && g.post.Stolen:
 			s.recordAttempt(req, g.to, "stolen_post")

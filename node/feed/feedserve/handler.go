@@ -91,6 +91,7 @@ func (s *Server) handler() http.Handler {
 	mux.HandleFunc("GET /feed/1/small/{entry}/{photo}", s.serveSmallPhoto)
 	mux.HandleFunc("GET /feed/1/photos/{entry}/{photo}", s.admitted(false, s.servePhoto))
 	mux.HandleFunc("POST /feed/1/photos/{entry}/{photo}", s.admitted(true, s.servePhotoBack))
+	mux.HandleFunc("POST /feed/1/code", s.serveCode)
 	mux.HandleFunc("POST /feed/1/join", s.serveJoin)
 	mux.HandleFunc("POST /feed/1/findings", s.serveFindings)
 	mux.HandleFunc("POST /feed/1/records", s.serveRecords)
@@ -105,6 +106,9 @@ func (s *Server) handler() http.Handler {
 	mux.HandleFunc("POST /feed/1/clearance", s.serveClearance)
 	if s.cfg.Attachment != nil {
 		mux.HandleFunc("POST /feed/1/correction", s.serveCorrection)
+	}
+	if s.cfg.Authorities != nil {
+		mux.HandleFunc("POST /feed/1/vouchers", s.serveVouchers)
 	}
 	if s.cfg.Attach != nil {
 		mux.HandleFunc("POST /feed/1/attachment", s.serveAttachment)

@@ -97,6 +97,9 @@ type Config struct {
 	Trails *evidence.Trails
 	// CatchUp returns once this node has applied all that is committed. Without it, a rollback is not noticed.
 	CatchUp func(context.Context) error
+	// Authorities opens those that vouch for edge posts, and LatestTime is the time that a voucher must outlast. Both need CatchUp.
+	Authorities func() ([]*pki.Authority, error)
+	LatestTime  func() time.Time
 }
 
 // Server answers partners and edge posts. It is safe for concurrent use.

@@ -57,6 +57,16 @@ func (s *Server) exchangeStaff(ctx context.Context, g guest, q StaffQuery) (none
 		if !account.Staff {
 			continue
 		}
+		if account.Key {
+			k, err := s.cfg.Registry.APIKey(watchlist.KeyID(account.ID))
+			if errors.Is(err, watchlist.ErrNotFound) {
+				k = watchlist.APIKey{ID: watchlist.KeyID(account.ID), Revoked: true} // It was deleted long after its end.
+			} else if err != nil {
+				return none, err
+			}
+			answer.Keys = append(answer.Keys, staff.MakeKeyCopy(&k))
+			continue
+		}
 		u, err := s.cfg.Registry.User(watchlist.UserID(account.ID))
 		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 			return none, err

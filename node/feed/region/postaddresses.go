@@ -5,13 +5,11 @@ import (
 	"net"
 	"slices"
 
+	"vigie/cluster/member/pki"
 	"vigie/watchlist"
 )
 
-const (
-	defaultPartnersPort = "8445"
-	maxPostAddresses    = 8
-)
+const maxPostAddresses = 8
 
 // ListPostAddresses returns the voters' hosts, each with the port on which this node listens for posts.
 func (a *Posts) ListPostAddresses() (addresses []string, err error) {
@@ -19,7 +17,7 @@ func (a *Posts) ListPostAddresses() (addresses []string, err error) {
 	_, port, _ := net.SplitHostPort(a.Server.Addr())
 	for _, m := range members {
 		if host, _, err := net.SplitHostPort(m.APIAddr); err == nil && m.Role == watchlist.NodeVoter {
-			addresses = append(addresses, net.JoinHostPort(host, cmp.Or(port, defaultPartnersPort)))
+			addresses = append(addresses, net.JoinHostPort(host, cmp.Or(port, pki.PartnersPort)))
 		}
 	}
 	slices.Sort(addresses)

@@ -3,6 +3,7 @@ package region
 import (
 	"errors"
 
+	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
 	"vigie/watchlist"
@@ -20,7 +21,7 @@ type Posts struct {
 }
 
 // Invite returns the command that invites a post, and the secret invitation with which its machine joins.
-func (a *Posts) Invite(name string, addresses []string) (put command.EdgePostPut, invitation string, err error) {
+func (a *Posts) Invite(name string, addresses []string, code pki.Code) (put command.EdgePostPut, invitation string, err error) {
 	own, err := registry.Cluster.Get(a.Registry)
 	if err != nil {
 		return put, "", err
@@ -42,7 +43,7 @@ func (a *Posts) Invite(name string, addresses []string) (put command.EdgePostPut
 	if err != nil {
 		return put, "", err
 	}
-	inv, post, err := feedserve.NewInvitation(own.Origin, b, name, addresses, now)
+	inv, post, err := feedserve.NewInvitation(own.Origin, b, name, addresses, code, now)
 	if err != nil {
 		return put, "", err
 	}

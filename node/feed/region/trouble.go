@@ -24,7 +24,7 @@ const (
 // problemCodes are the things that can be wrong with a post, in the order of urgency. The package texts has their words.
 var problemCodes = []string{
 	"lacks_withdrawal", "older_version", "silent", "address", "quarantine", "unconfirmed", "list_old", "disk", "clock", "nobody_decides",
-	"unsent", "provisional", "models", "one_factor", "lacks_keys", "invitation_ended", "not_reported", "late_findings",
+	"unsent", "provisional", "models", "one_factor", "lacks_keys", "host_refused", "invitation_ended", "not_reported", "late_findings",
 }
 
 // judgePost fills in a post's problems and health.
@@ -71,6 +71,7 @@ func findProblems(p *EdgePostStatus, home standard, now time.Time) map[string]bo
 	isCutOff := isUnheard || p.InQuarantine || p.Outdated
 	isWithdrawalLate := isCutOff || isOlder(p.LacksSince, maxSilence)
 	isDiskBad := state.Disk != disk.Healthy.String() || state.DiskFreePercent < minFreePercent
+	_, refusedHosts := p.SplitHosts()
 	return map[string]bool{
 		"lacks_withdrawal": p.LacksSince > 0 && isWithdrawalLate,
 		"older_version":    p.Outdated,
@@ -87,6 +88,7 @@ func findProblems(p *EdgePostStatus, home standard, now time.Time) map[string]bo
 		"one_factor":       state.Setup.Reported && !state.Setup.HasPasskeys && home.demandsTwoFactors(&p.EdgePost),
 		"address":          state.Setup.LacksAddress,
 		"lacks_keys":       p.LacksKeys,
+		"host_refused":     len(refusedHosts) > 0,
 		"not_reported":     !c.HasState(),
 	}
 }

@@ -102,6 +102,8 @@ type client struct {
 	// spki is the pinned key. With acceptsSuccessor, a key that it has endorsed will do too.
 	spki             string
 	acceptsSuccessor bool
+	// acceptsAnyKey is for fetching the file of a join code. Nothing secret is sent then, and the code tells whose the answer is.
+	acceptsAnyKey bool
 }
 
 // newClient shows this cluster's border certificate and accepts no other key than the
@@ -142,7 +144,7 @@ func (c *client) verifyKey(s tls.ConnectionState) error {
 		return errWrongKey
 	}
 	leaf := s.PeerCertificates[0]
-	if pki.SPKI(leaf) == c.spki {
+	if pki.SPKI(leaf) == c.spki || c.acceptsAnyKey {
 		return nil
 	}
 	if _, follows := received.FollowKeyChain(c.spki, leaf); follows && c.acceptsSuccessor {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/cluster/fsm"
+	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
 	"vigie/internal/testkit"
 	"vigie/node/feed/feedserve"
@@ -302,7 +303,8 @@ func TestPostGivesBack(t *testing.T) {
 	now := time.UnixMilli(max(home.now, time.Now().UnixMilli()))
 	border, err := feedserve.NewEdgeBorder("SEN", now)
 	must(t, err)
-	inv, invited, err := feedserve.NewInvitation(watchlist.Origin{Country: "SEN", Authority: "DPAF"}, border, "kidira", []string{addr}, now)
+	inv, invited, err := feedserve.NewInvitation(watchlist.Origin{Country: "SEN", Authority: "DPAF"}, border, "kidira", []string{addr},
+		pki.NewCode(), now)
 	must(t, err)
 	home.do(command.EdgePostPut{Post: invited, Border: &border})
 	put := func(n int) {

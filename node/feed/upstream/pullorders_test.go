@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
 	"vigie/node/feed/upstream"
@@ -31,7 +32,8 @@ func served(t *testing.T) (home *lone, place watchlist.Home) {
 	now := time.UnixMilli(max(home.now, time.Now().UnixMilli()))
 	border, err := feedserve.NewEdgeBorder("SEN", now)
 	must(t, err)
-	inv, invited, err := feedserve.NewInvitation(watchlist.Origin{Country: "SEN", Authority: "DPAF"}, border, "kidira", []string{l.Addr().String()}, now)
+	inv, invited, err := feedserve.NewInvitation(watchlist.Origin{Country: "SEN", Authority: "DPAF"}, border, "kidira",
+		[]string{l.Addr().String()}, pki.NewCode(), now)
 	must(t, err)
 	home.do(command.EdgePostPut{Post: invited, Border: &border})
 	place, err = upstream.Join(t.Context(), inv, upstream.PullOptions{})

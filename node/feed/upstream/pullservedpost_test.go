@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
 	"vigie/node/feed/upstream"
@@ -59,7 +60,8 @@ func TestPostCatchesUp(t *testing.T) {
 	now := time.UnixMilli(max(home.now, time.Now().UnixMilli()))
 	border, err := feedserve.NewEdgeBorder("SEN", now)
 	must(t, err)
-	inv, invited, err := feedserve.NewInvitation(watchlist.Origin{Country: "SEN", Authority: "DPAF"}, border, "kidira", []string{addr}, now)
+	inv, invited, err := feedserve.NewInvitation(watchlist.Origin{Country: "SEN", Authority: "DPAF"}, border, "kidira", []string{addr},
+		pki.NewCode(), now)
 	must(t, err)
 	home.do(command.EdgePostPut{Post: invited, Border: &border})
 	for n := range 600 {

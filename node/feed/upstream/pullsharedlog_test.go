@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/member/pki"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/internal/testkit"
@@ -69,7 +70,8 @@ func (c *crossings) admit() *crossing {
 	c.joined++
 	now, _ := c.Clock()
 	own, name := watchlist.Origin{Country: "SEN", Authority: "DPAF"}, fmt.Sprint("post", c.joined)
-	inv, invited, err := feedserve.NewInvitation(own, c.keys, name, []string{c.addr}, time.UnixMilli(max(now, c.began.UnixMilli())))
+	inv, invited, err := feedserve.NewInvitation(own, c.keys, name, []string{c.addr},
+		pki.NewCode(), time.UnixMilli(max(now, c.began.UnixMilli())))
 	must(c.t, err)
 	put := command.EdgePostPut{Post: invited}
 	if c.joined == 1 {

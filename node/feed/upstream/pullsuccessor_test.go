@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/member/pki"
 	"vigie/cluster/registry"
 	"vigie/node/feed/feedserve"
 	"vigie/node/feed/upstream"
@@ -19,7 +20,8 @@ func TestASuccessorsInvitationOnlyJoins(t *testing.T) {
 	border, err := registry.EdgeBorder.Get(home.reg)
 	must(t, err)
 	now := time.UnixMilli(max(home.now, time.Now().UnixMilli()))
-	inv, next, err := feedserve.NewInvitation(watchlist.Origin{Country: "SEN", Authority: "DPAF"}, border, "kidira", former.Addresses, now)
+	inv, next, err := feedserve.NewInvitation(watchlist.Origin{Country: "SEN", Authority: "DPAF"}, border, "kidira", former.Addresses,
+		pki.NewCode(), now)
 	must(t, err)
 	home.do(command.EdgePostPut{Post: next, Replace: true})
 

@@ -68,6 +68,9 @@ func listAccounts(users []watchlist.User, keys []watchlist.APIKey, now int64) (a
 		})
 	}
 	for _, k := range keys {
+		if k.FromHome {
+			continue
+		}
 		hasExpired := k.ExpiresAt > 0 && k.ExpiresAt <= now
 		add(watchlist.PostAccount{
 			ID: string(k.ID), Login: k.Label, Role: k.Role, Key: true, Closed: k.Revoked || hasExpired, Service: k.Authority,

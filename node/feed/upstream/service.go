@@ -27,6 +27,8 @@ type Service struct {
 	// PhotoCopies has an edge post's small copies of the listed photos, if KeepsCopies is set.
 	PhotoCopies *PhotoKeeper
 	KeepsCopies bool
+	// Hosts are the host names and addresses at which an edge post serves its tablets, as by watchlist.NormaliseHosts.
+	Hosts []string
 	// BeforeHandIn is as in upstream.PullOptions.
 	BeforeHandIn func(context.Context)
 	// Trail sends an edge post's audit log home. It must be initialised before Run.
@@ -57,6 +59,7 @@ func (s *Service) Run(ctx context.Context) {
 	tasks.Go(func() { s.hearPartners(ctx) })
 	tasks.Go(func() { s.repeatAtPost(ctx, "report accounts", (&accountReporter{s: s}).report) })
 	tasks.Go(func() { s.repeatAtPost(ctx, "copy staff", (&staffCopier{s: s}).update) })
+	tasks.Go(func() { s.repeatAtPost(ctx, "renew vouchers", (&voucherKeeper{s: s}).update) })
 	tasks.Go(func() { s.repeatAtPost(ctx, "report incidents", (&incidentReporter{s: s}).report) })
 	tasks.Go(func() { s.repeatAtPost(ctx, "copy notes", (&noteCopier{s: s}).update) })
 	tasks.Go(func() { s.repeatAtPost(ctx, "send audit events", s.puller.SendTrail) })
@@ -70,6 +73,12 @@ func (s *Service) Puller() *Puller { return s.puller }
 
 // home is the cluster that this cluster is an edge post of, or nil.
 func (s *Service) home() *watchlist.Home { return s.Cluster.Replica.FSM.Home() }
+
+// hasLevel reports whether this cluster has reached a feature level.
+func (s *Service) hasLevel(level uint16) bool {
+	inForce, _ := s.Cluster.Registry().Level() // After an error the level counts as not reached.
+	return inForce >= level
+}
 
 // feedCluster is the cluster as the puller of partners' feeds sees it.
 type feedCluster struct{ *cluster.Node }

@@ -15,6 +15,8 @@ import (
 type staffNews struct {
 	epoch                  uint64
 	version, unconfirmedAt int64
+	// takesKeys tells that this post's feature level has copies of keys.
+	takesKeys bool
 }
 
 // staffCopier keeps this post's copies of its staff's accounts up to date, and tells the home what became of them.
@@ -46,7 +48,7 @@ func (c *staffCopier) update(ctx context.Context, h *watchlist.Home) error {
 	if err != nil {
 		return err
 	}
-	news := staffNews{now.epoch, home.AccountsVersion, home.UnconfirmedAt}
+	news := staffNews{now.epoch, home.AccountsVersion, home.UnconfirmedAt, c.s.hasLevel(command.CountryLevel)}
 	q := feedserve.StaffQuery{Epoch: now.epoch, Heard: home.AccountsHeard, Held: held, WantsStaff: news != c.fetched}
 	if !q.WantsStaff {
 		q.Held = slices.DeleteFunc(slices.Clone(held), func(a watchlist.HeldAccount) bool { return slices.Contains(c.sent, a) })
@@ -67,7 +69,8 @@ func (c *staffCopier) listHeld(h *watchlist.Home) ([]watchlist.HeldAccount, erro
 		return nil, err
 	}
 	keys, err := registry.APIKeys.List(c.s.Cluster.Registry())
-	return staff.ListHeld(users, listAccounts(users, keys, c.s.Now().UnixMilli()), h.Accounts), err
+	held := staff.ListHeld(users, listAccounts(users, keys, c.s.Now().UnixMilli()), h.Accounts)
+	return append(held, staff.ListHeldKeys(keys)...), err
 }
 
 // exchange sends a report in as many requests as it takes, and stores the answer to the last.
@@ -83,6 +86,9 @@ func (c *staffCopier) exchange(ctx context.Context, h *watchlist.Home, q feedser
 	answer, err := c.s.puller.ExchangeStaff(ctx, h, q)
 	if err != nil || !q.WantsStaff {
 		return err
+	}
+	if !c.s.hasLevel(command.CountryLevel) {
+		answer.Keys = nil
 	}
 	for unknown := range slices.Chunk(staff.ListUnknown(held, answer.Staff), command.MaxItems) {
 		if err := c.s.applyAtPost(ctx, command.HomeStaff{Unknown: unknown}); err != nil {

@@ -97,7 +97,7 @@ func Acknowledge(p *watchlist.EdgePost, heard int64) {
 	p.AccountsHeard = heard
 	for i := range p.Accounts {
 		account := &p.Accounts[i]
-		if account.Staff && account.ChangedAt <= heard {
+		if account.Staff && !account.Key && account.ChangedAt <= heard { // A post of 1.5.0 takes no keys, so only its report tells.
 			account.Closed = account.Left
 		}
 	}
@@ -107,6 +107,11 @@ func Acknowledge(p *watchlist.EdgePost, heard int64) {
 // A right that the post has heard of and no longer holds was taken away, at the post or before a restore of the home, and ends here too.
 func TakeReport(p *watchlist.EdgePost, u *watchlist.User, held watchlist.HeldAccount, now int64, level uint16) {
 	account := watchlist.FindPostAccount(p.Accounts, held.Account.ID)
+	if account.Staff && account.Key {
+		account.Closed = held.Account.Disabled
+		putAccount(p, account, now, level)
+		return
+	}
 	isDismissed := u.Disabled && u.Provider == ""
 	if isDismissed && !account.Staff {
 		// A restore has lost the transfer to this post, where the account would otherwise live on as a local one.

@@ -95,7 +95,7 @@ func ListUnknown(held []watchlist.HeldAccount, sent []watchlist.User) (unknown [
 	for _, h := range held {
 		id := watchlist.UserID(h.Account.ID)
 		isSent := slices.ContainsFunc(sent, func(u watchlist.User) bool { return u.ID == id })
-		if h.Account.Staff && !h.Account.Disabled && !isSent {
+		if h.Account.Staff && !h.Account.Key && !h.Account.Disabled && !isSent {
 			unknown = append(unknown, id)
 		}
 	}

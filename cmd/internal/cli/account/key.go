@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -61,7 +62,7 @@ func keyCreateCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar(&role, "role", "officer", roleHelp)
-	cmd.Flags().StringVar(&post, "post", "", "border post of the machine")
+	cmd.Flags().StringVar(&post, "post", "", "border post of the machine; an edge post gets the key with its staff")
 	cmd.Flags().BoolVar(&templates, "templates", false,
 		"let an officer's machine, such as a gate with its own encoder, search with face templates that it computes")
 	cmd.Flags().StringVar(&service, "service", "", "the service that the machine works for, if not the service that runs the cluster")
@@ -110,9 +111,27 @@ func keyRevokeCmd(env *cli.Env) *cobra.Command {
 		Use: "revoke ID", Short: "Revoke a key", Args: cli.ExactArgs(1, "the id of a key"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			left, err := revokeKey(cmd.Context(), env.Client(), args[0])
-			return env.Confirm(err, "Key %s is revoked.%s", args[0], left)
+			if err != nil {
+				return err
+			}
+			return env.Confirm(nil, "Key %s is revoked.%s%s", args[0], describeKeyCopy(cmd.Context(), env, args[0]), left)
 		},
 	}
+}
+
+// describeKeyCopy names the edge post that still accepts a revoked key. A key that has revoked itself cannot ask.
+func describeKeyCopy(ctx context.Context, env *cli.Env, id string) string {
+	posts, err := cli.Answer[client.EdgePostList](env.Client().ListEdgePosts(ctx, &client.ListEdgePostsParams{}))
+	if err != nil {
+		return ""
+	}
+	for _, p := range posts.Items {
+		isAccepted := func(a client.PostAccount) bool { return a.Id == id && !a.Closed }
+		if p.State == client.EdgePostStateJoined && slices.ContainsFunc(listAccounts(p.Accounts), isAccepted) {
+			return fmt.Sprintf(" %s accepts it until its next contact: see 'vigie cluster post list %[1]s'.", p.Name)
+		}
+	}
+	return ""
 }
 
 func keyForgetCmd(env *cli.Env) *cobra.Command {

@@ -14,15 +14,18 @@ import (
 
 // LoginCmd returns the command 'vigie login'.
 func LoginCmd(env *cli.Env) *cobra.Command {
-	logout, change := false, false
+	logout, change, fingerprint := false, false, ""
 	cmd := &cobra.Command{
 		Use: "login [LOGIN]", Short: "Sign in and remember the session in the context file",
 		Long: `Asks for the password (or reads it as one line from standard input) and keeps the session's
 token in the context file, mode 0600. If you have a one-time password, you are asked to
 change it. 'vigie logout' ends the session. If the file has an API key, commands then use
-that key again.`,
-		Example: "  vigie login a.diop --server https://10.0.0.1:8443 --ca ca.pem",
-		Args:    cli.Args(cobra.MaximumNArgs(1), "at most one login"),
+that key again.
+
+The first time, say with --fingerprint or --ca by which authority the cluster is known.`,
+		Example: `  vigie login admin --server 10.0.0.1:8443 --fingerprint 3f9a-07c2-…
+  vigie login a.diop --server https://10.0.0.1:8443 --ca ca.pem`,
+		Args: cli.Args(cobra.MaximumNArgs(1), "at most one login"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			f, err := env.ResolveLink()
 			if err != nil {
@@ -34,10 +37,16 @@ that key again.`,
 			if len(args) == 0 {
 				return cli.Usagef("vigie login needs a login")
 			}
+			if fingerprint != "" {
+				if f.CA, err = fetchAuthority(cmd.Context(), f.Server, fingerprint); err != nil {
+					return err
+				}
+			}
 			return runLogin(cmd.Context(), env, f, args[0], change)
 		},
 	}
 	cmd.Flags().BoolVar(&logout, "out", false, "end the session, as 'vigie logout' does")
+	cmd.Flags().StringVar(&fingerprint, "fingerprint", "", "the CA fingerprint that 'vigie init' printed, in place of --ca")
 	cmd.Flags().BoolVar(&change, "new-password", false, "also change the password, which ends your other sessions")
 	return env.WithLinkFlags(cmd)
 }

@@ -93,7 +93,7 @@ func (r *Region) newSite(n *clitest.Node) *Site {
 func (r *Region) newUser(contextFile string) *clitest.User {
 	user := clitest.NewUser(r.t, upkeep.ClusterCmd, account.LoginCmd, upkeep.StatusCmd, newUserCommand, list.DocumentCmd, list.EntryCmd,
 		list.ExportCmd, list.ImportCmd, audit.TodayCmd, feed.PartnerCmd, stop.HitCmd, search.MatchCmd,
-		audit.AuditCmd, feed.CountryCmd)
+		audit.AuditCmd, feed.CountryCmd, account.KeyCmd)
 	user.Env["VIGIE_CONTEXT"] = contextFile
 	return user
 }

@@ -1,6 +1,7 @@
 package upkeep
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -163,37 +164,32 @@ link returns.`,
 func TokenCmd(env *cli.Env) *cobra.Command {
 	role, ttl := "voter", time.Hour
 	create := &cobra.Command{
-		Use: "create", Short: "Make a token that admits one new node", Args: cli.NoArgs,
-		Long: `The token is shown once and works once. It identifies the cluster's certificate authority,
-so the new node cannot join another cluster by mistake or by fraud. Treat it as a password.`,
+		Use: "create", Short: "Make the code that admits one new node", Args: cli.NoArgs,
+		Long: `Prints the line to type on the new machine. Its code is shown once, works once, and can be read
+over the telephone. The machine cannot join another cluster with it, by mistake or by fraud.
+Treat it as a password, like the long token that it stands for.`,
 		Example: "  vigie token create --role voter\n  vigie token create --role nonvoter --ttl 10m",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if ttl < time.Minute || ttl > 24*time.Hour {
 				return cli.Usagef("--ttl: use 1m to 24h")
 			}
-			c := env.Client()
-			tok, err := cli.Answer[client.Token](c.CreateJoinToken(cmd.Context(),
-				client.TokenCreate{Role: client.NodeRole(role), TtlSeconds: int(ttl.Seconds())}))
-			if err != nil {
-				return err
-			}
-			st, err := cli.Answer[client.ClusterStatus](c.GetCluster(cmd.Context()))
-			if err != nil {
-				return err
-			}
-			return env.Emit(tok, func(w io.Writer) {
-				cli.Row(w, "token", tok.Token)
-				cli.Row(w, "role", tok.Role)
-				cli.Row(w, "works until", cli.FormatTime(tok.ExpiresAt))
-				cli.Fieldf(w, "on the new node", "vigie join --config /etc/vigie/vigie.yaml --token TOKEN --name NAME --api HOST:8443 --cluster "+
-					"HOST:8444 --country %s --authority %s", st.Origin.Country, cli.ShellQuote(st.Origin.Authority))
-			})
+			in := client.TokenCreate{Role: client.NodeRole(role), TtlSeconds: int(ttl.Seconds())}
+			return cli.Receive[client.Token](env.Client().CreateJoinToken(cmd.Context(), in)).Emit(env, writeToken)
 		},
 	}
 	create.Flags().StringVar(&role, "role", role, "voter (counts for the majority) or nonvoter (only receives the list)")
 	create.Flags().DurationVar(&ttl, "ttl", ttl, "how long the token works, 1m to 24h")
 	cli.RestrictFlag(create, "role", cli.Choose("voter", "nonvoter"))
 	return cli.Group("token", "Admit new nodes", "", env.WithLinkFlags(create))
+}
+
+func writeToken(w io.Writer, token *client.Token) {
+	cli.Row(w, "role", token.Role)
+	cli.Row(w, "works until", cli.FormatTime(token.ExpiresAt))
+	cli.Row(w, "on the new node", "vigie-run --start join --token "+cmp.Or(token.Code, token.Token))
+	if token.Code != "" {
+		cli.Row(w, "token", token.Token)
+	}
 }
 
 // describeErasure says what became of a removed node's copies of travellers, and what to do with the machine.

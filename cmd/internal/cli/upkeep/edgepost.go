@@ -20,23 +20,24 @@ sends verdicts and discreet leads back. The accounts of its staff are managed he
 home cluster.
 
   here, once for each post:   vigie cluster post add kidira
-  on the post's machine:      vigie-run --start join --no-key --host 10.1.0.1 --feed vigie-post1.…
+  on the post's machine:      vigie-run --start join --feed P4TZ-H6RA-…@10.0.0.1
 
 The post calls the voters at the port of 'listen.partners'.`
 
 func edgePostCmd(env *cli.Env) *cobra.Command {
 	return cli.Group("post", "Manage edge posts, which follow the list over poor links", edgePostLong,
 		edgePostAddCmd(env), edgePostReplaceCmd(env),
-		edgePostListCmd(env), edgePostPhoneCmd(env), account.PostAccountCmd(env), edgePostRemoveCmd(env), edgePostHomeCmd(env))
+		edgePostListCmd(env), edgePostPhoneCmd(env), edgePostHostCmd(env),
+		account.PostAccountCmd(env), edgePostRemoveCmd(env), edgePostHomeCmd(env))
 }
 
 func edgePostAddCmd(env *cli.Env) *cobra.Command {
 	in := client.EdgePostInput{}
 	cmd := &cobra.Command{
 		Use: "add NAME", Short: "Invite a post", Args: cli.ExactArgs(1, "a name for the post, such as kidira"),
-		Long: `Prints the invitation with which the post's machine joins. The invitation works once, within
-a week. The first machine that uses it becomes the post, so keep it as secret as a key. If
-the post has not joined yet, running the command again cancels the earlier invitation.`,
+		Long: `Prints the line with which the post's machine joins. Its code stands for an invitation, which
+works once, within a week. The first machine that uses it becomes the post, so keep both as secret
+as a key. If the post has not joined yet, running the command again cancels the earlier invitation.`,
 		Example: "  vigie cluster post add kidira --address sn1.example:8445 --address sn2.example:8445",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in.Name = args[0]
@@ -50,6 +51,22 @@ the post has not joined yet, running the command again cancels the earlier invit
 	cmd.Flags().StringArrayVar(&in.Addresses, "address", nil, postAddressHelp)
 	cmd.Flags().StringVar(&in.Phone, "phone", "", "the number to call when the post is silent or has not received a withdrawal")
 	return cmd
+}
+
+func edgePostHostCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "host NAME HOST...", Short: "Say at which addresses tablets trust a post with the home's ca.pem",
+		Args: cli.Args(cobra.MinimumNArgs(2), "the name of a post, and its IP addresses or host names"),
+		Long: `A post gets the addresses that it has when it first calls, unless another machine has them.
+If it moves, name the new ones here. Make sure first that it is your post that has moved:
+a thief who gets another machine's address can pose as that machine.`,
+		Example: "  vigie cluster post host kidira 10.1.0.7",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			hosts := args[1:]
+			err := cli.Check(env.Client().UpdateEdgePost(cmd.Context(), args[0], client.EdgePostUpdate{Hosts: hosts}))
+			return env.Confirm(err, "From its next contact on, the home vouches for %s at %s.", args[0], strings.Join(hosts, ", "))
+		},
+	}
 }
 
 func edgePostRemoveCmd(env *cli.Env) *cobra.Command {

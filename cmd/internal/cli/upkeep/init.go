@@ -22,6 +22,7 @@ import (
 	"vigie/cluster/store/datadir"
 	"vigie/cluster/store/seal"
 	"vigie/cmd/internal/cli"
+	accountcmd "vigie/cmd/internal/cli/account"
 	"vigie/internal/durable"
 	"vigie/internal/hint"
 	"vigie/models"
@@ -55,6 +56,7 @@ type initOutput struct {
 	start       string // start is the command that starts the node.
 	console     string // console is the address of the web console.
 	faces       config.Faces
+	isPost      bool
 }
 
 // InitCmd returns the command 'vigie init'.
@@ -115,11 +117,15 @@ func writeInit(w io.Writer, out *initOutput, created bool) {
 	}
 	cli.Row(w, "data", out.DataDir)
 	writeEncoders(w, out.faces)
+	use := "give it to clients"
+	if out.isPost {
+		use = "this post's own; tablets can use the home's instead"
+	}
 	if out.AdminKey == "" {
-		writeAccessFiles(w, out.CAFile, "give it to clients", out.CAFingerprint, "")
+		writeAccessFiles(w, out.CAFile, use, out.CAFingerprint, "")
 		cli.Row(w, "context", out.ContextFile, "holds no key")
 	} else {
-		writeAccessFiles(w, out.CAFile, "give it to clients", out.CAFingerprint, out.ContextFile)
+		writeAccessFiles(w, out.CAFile, use, out.CAFingerprint, out.ContextFile)
 	}
 	if out.AdminPassword == "" {
 		cli.Row(w, "administrator", out.AdminLogin, "has no known password; in an emergency: vigie-run user reset-password --help")
@@ -137,9 +143,16 @@ func writeInit(w io.Writer, out *initOutput, created bool) {
 		return
 	}
 	cli.Row(w, "  open "+out.console, "sign in there: the console leads through accounts, a first list and a first search")
-	cli.Row(w, "  vigie login "+cli.ShellQuote(out.AdminLogin)+out.contextFlag, "to choose a password of your own")
+	login := "  vigie login " + cli.ShellQuote(out.AdminLogin)
+	cli.Row(w, login+out.contextFlag, "to choose a password of your own")
 	cli.Row(w, "  vigie status"+out.contextFlag, "in another terminal")
-	cli.Row(w, "  vigie token create"+out.contextFlag, "to add the second and third node: vigie join --token …")
+	cli.Row(w, "  vigie token create"+out.contextFlag, "to add the second and third node")
+	if out.CAFingerprint != "" {
+		server := strings.Trim(strings.TrimPrefix(out.console, "https:"), "/")
+		cli.Row(w, "")
+		cli.Row(w, "Or from the office, without copying a file:")
+		cli.Row(w, login+" --server "+server+" --fingerprint "+accountcmd.ShortenFingerprint(out.CAFingerprint))
+	}
 }
 
 // startCommand returns the command that starts a new node. Only the service can open keys that the package's set-up sealed.

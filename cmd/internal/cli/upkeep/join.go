@@ -27,26 +27,25 @@ import (
 func JoinCmd(env *cli.Env) *cobra.Command {
 	var token, invitation string
 	cmd := &cobra.Command{
-		Use: "join --token TOKEN | --feed INVITATION", Short: "Make this machine one more node of a cluster, or an edge post", Args: cli.NoArgs,
-		Long: `Gets the node's identity from the cluster, with a token from 'vigie token create'. The token
-identifies the cluster's certificate authority and works once. Writes the configuration when
-there is none yet. Country and authority come from the cluster: --country and --authority
-are not needed, and must agree with it if given.
+		Use: "join --token CODE | --feed CODE", Short: "Make this machine one more node of a cluster, or an edge post", Args: cli.NoArgs,
+		Long: `--token takes the code of 'vigie token create', and makes this machine a node. --feed takes that
+of 'vigie cluster post add', and makes it an edge post, for a satellite or 2G link. A code works
+once. It proves the machine to the cluster, and the cluster to the machine. Both flags also take
+the long token or invitation that the code stands for.
 
-At its first start, the node downloads the list in pieces, even over a bad link, and then
-becomes a member. 'vigie status' on another node shows the progress. A new configuration
+The machine inherits the owner, the link profile and the settings. It takes its own address if it
+has only one, and a node takes its host name; --host and --name say otherwise. A new configuration
 turns the second face encoder on if it is installed, as it is with the package.
 
-On a satellite or 2G link, --feed takes an invitation of 'vigie cluster post add' instead.
-The machine becomes an edge post: it follows the cluster's list with little traffic,
-and gets the accounts of its staff ('vigie cluster post --help').`,
-		Example: `  vigie join --token vigie1.… --name dakar-2 --host 10.0.0.2
-  vigie join --token - < token.txt
-  vigie join --no-key --host 10.1.0.1 --feed vigie-post1.…`,
+At its first start, a node downloads the list in pieces, even over a bad link, and then becomes
+a member. A post follows the list with little traffic, and gets its staff and its gates' keys.`,
+		Example: `  vigie join --token K7QM-2XWD-…@10.0.0.1
+  vigie join --feed P4TZ-H6RA-…@10.0.0.1 --host 10.1.0.1
+  vigie join --token - < token.txt`,
 	}
 	flags := addNodeFlags(env, cmd)
-	cmd.Flags().StringVar(&token, "token", "", "join token, or - to read it from standard input (required)")
-	cmd.Flags().StringVar(&invitation, "feed", "", "invitation of an edge post, or - to read it from standard input")
+	cmd.Flags().StringVar(&token, "token", "", "code or token of a node, or - to read it from standard input")
+	cmd.Flags().StringVar(&invitation, "feed", "", "code or invitation of an edge post, or - to read it from standard input")
 	setup := addSetupFlags(cmd, "with --feed: login of the post's first administrator")
 	cmd.Flags().StringVar(&env.ContextFile, "context", "",
 		"with --feed: context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
@@ -99,7 +98,15 @@ func argOrStdin(env *cli.Env, word string) (string, error) {
 }
 
 // joinByToken admits this machine to the token's cluster, and returns the configuration with the cluster's owner.
-func joinByToken(ctx context.Context, env *cli.Env, flags *nodeFlags, text string) (*config.Config, error) {
+func joinByToken(ctx context.Context, env *cli.Env, flags *nodeFlags, text string) (_ *config.Config, err error) {
+	name := ""
+	if pki.IsCode(text) {
+		kind := codeKind{"--token", "a join token", pki.ClusterPort, "vigie token create", cluster.FetchToken}
+		if text, err = exchangeCode(ctx, env, flags, kind, text); err != nil {
+			return nil, err
+		}
+		name = findMachineName()
+	}
 	token, err := pki.ParseToken(text)
 	if err != nil {
 		return nil, hint.Wrap(fmt.Errorf("--token: %w", err), "Copy the whole word that 'vigie token create' printed.")
@@ -108,7 +115,9 @@ func joinByToken(ctx context.Context, env *cli.Env, flags *nodeFlags, text strin
 		return nil, hint.Wrap(cli.Usagef("--token is from a version before 1.5.0"), "Upgrade that cluster, and get a new token.")
 	}
 	owner := *token.Origin
-	flags.defaults = map[string]string{"origin.country": string(owner.Country), "origin.authority": owner.Authority}
+	flags.defaults = map[string]string{
+		"origin.country": string(owner.Country), "origin.authority": owner.Authority, "link.profile": token.Profile, "node.name": name,
+	}
 	c, created, err := loadOrCreateConfig(env, flags)
 	if err != nil {
 		return nil, err
@@ -159,12 +168,19 @@ func explainJoinError(c *config.Config, err error) error {
 }
 
 // joinFeed makes this machine an edge post: a cluster of its own that follows the list of the inviting cluster.
-func joinFeed(ctx context.Context, env *cli.Env, flags *nodeFlags, text string, setup *setupFlags) error {
+func joinFeed(ctx context.Context, env *cli.Env, flags *nodeFlags, text string, setup *setupFlags) (err error) {
+	flags.isPost = true
+	if pki.IsCode(text) {
+		kind := codeKind{"--feed", "an invitation", pki.PartnersPort, "vigie cluster post add", upstream.FetchInvitation}
+		if text, err = exchangeCode(ctx, env, flags, kind, text); err != nil {
+			return err
+		}
+		setup.noKey = setup.noKey || !setup.isGiven("no-key")
+	}
 	inv, err := feed.ParseInvitation(text)
 	if err != nil {
 		return hint.Wrap(cli.AsUsage(err), "Copy the whole word that 'vigie cluster post add' printed.")
 	}
-	flags.isPost = true
 	flags.defaults = map[string]string{
 		"origin.country": string(inv.Feed.Origin()), "origin.authority": inv.Authority, "node.name": inv.Feed.Post(),
 	}
@@ -199,6 +215,7 @@ func joinFeed(ctx context.Context, env *cli.Env, flags *nodeFlags, text string, 
 	if out == nil {
 		return undo(hint.Wrap(err, "The invitation is used up. Mend this, and get a new one: vigie cluster post replace %s", home.Post))
 	}
+	out.isPost = true
 	if setup.noKey {
 		out.AdminPassword = "" // Nobody has to keep it: the home runs the post.
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"vigie/cluster/member/pki"
 	"vigie/cmd/internal/cli"
 	"vigie/internal/durable"
 	"vigie/internal/hint"
@@ -94,7 +95,7 @@ func (n *nodeFlags) addHost(given map[string]string) error {
 		}
 		l.Close()
 	}
-	for service, port := range map[string]string{"api": "8443", "cluster": "8444", "partners": "8445"} {
+	for service, port := range map[string]string{"api": "8443", "cluster": pki.ClusterPort, "partners": pki.PartnersPort} {
 		listen, advertise := "listen."+service, "advertise."+service
 		isUnused := n.isPost && service == "partners"
 		if _, isGiven := given[listen]; isGiven || isUnused {
@@ -143,7 +144,9 @@ func loadOrCreateConfig(env *cli.Env, n *nodeFlags) (c *config.Config, created b
 		return nil, false, err
 	}
 	for k, v := range n.defaults {
-		given[k] = cmp.Or(given[k], v)
+		if given[k] == "" && v != "" {
+			given[k] = v
+		}
 	}
 	if given["origin.country"] == "" || given["origin.authority"] == "" {
 		return nil, false, hint.Wrap(cli.Usagef("%s does not exist yet: say who owns the entries with --country and --authority", path),

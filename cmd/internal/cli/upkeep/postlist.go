@@ -58,7 +58,20 @@ func writePosts(w io.Writer, posts []client.EdgePost) {
 	isRemoved := func(p client.EdgePost) bool { return p.State == "removed" }
 	present := slices.DeleteFunc(slices.Clone(posts), isRemoved)
 	if len(present) <= maxPostsInFull || cli.IsPiped(w) {
+		writePostHosts(w, present)
 		account.WritePostAccounts(w, posts)
+	}
+}
+
+// writePostHosts says with which file tablets trust each post.
+func writePostHosts(w io.Writer, posts []client.EdgePost) {
+	for _, p := range posts {
+		if p.Hosts != nil {
+			cli.Rowf(w, "The home's ca.pem serves for %s at %s.", p.Name, strings.Join(*p.Hosts, ", "))
+		}
+		if p.RefusedHosts != nil {
+			cli.Rowf(w, "At %s, tablets need the ca.pem of %s itself.", strings.Join(*p.RefusedHosts, ", "), p.Name)
+		}
 	}
 }
 
@@ -164,7 +177,7 @@ func edgePostPhoneCmd(env *cli.Env) *cobra.Command {
 		Args:    cli.ExactArgs(2, "the name of a post and its phone number, in quotes"),
 		Example: "  vigie cluster post phone kidira '+221 33 000 00 00, +221 70 000 00 00'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			err := cli.Check(env.Client().UpdateEdgePost(cmd.Context(), args[0], client.EdgePostUpdate{Phone: args[1]}))
+			err := cli.Check(env.Client().UpdateEdgePost(cmd.Context(), args[0], client.EdgePostUpdate{Phone: &args[1]}))
 			return env.Confirm(err, "The phone number of %s is now %s.", args[0], cli.Dash(args[1]))
 		},
 	}

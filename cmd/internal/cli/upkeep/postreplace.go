@@ -44,7 +44,12 @@ func writeInvitation(w io.Writer, out *client.EdgePostInvitation) {
 	if out.Replaces.Name != "" {
 		writeFormerMachine(w, &out.Replaces)
 	}
-	cli.Row(w, "on its machine", "vigie-run --start join --no-key --host HOST --feed "+out.Invitation)
+	if out.Code == "" {
+		cli.Row(w, "on its machine", "vigie-run --start join --no-key --host HOST --feed "+out.Invitation)
+		return
+	}
+	cli.Row(w, "on its machine", "vigie-run --start join --feed "+out.Code)
+	cli.Row(w, "invitation", out.Invitation)
 }
 
 // writeFormerMachine says what a replacement loses.

@@ -26,7 +26,7 @@ func addSetupFlags(cmd *cobra.Command, adminHelp string) *setupFlags {
 	cmd.Flags().StringVar(&s.login, "admin", "admin", adminHelp)
 	cmd.Flags().BoolVar(&s.noKey, "no-key", false,
 		"leave no administrator's API key on this machine; at an edge post, show no password either. "+
-			"A node with sealed keys beyond loopback leaves no key anyway, unless you give --no-key=false")
+			"A post that joins with a code, and a node with sealed keys beyond loopback, leave no key unless you give --no-key=false")
 	cmd.Flags().StringArrayVar(&s.recipients, "backup-recipient", nil,
 		"public key of 'vigie backup key' to encrypt the daily backups for; may be repeated (default: the cluster's own key)")
 	return s

@@ -17,6 +17,7 @@
   const describeAge = (at?: string) => (at ? shortenAge(session.now - Date.parse(at)) : '–')
   const toCall = startReading(() => answer(api.GET('/v1/posts-to-call')))
   let phone = $state('')
+  let hosts = $state('')
 
   /** Only the post knows what waits there, so the figure is as of its last contact. */
   function describeUnsent({ report, asked_at: at, problems }: Schemas['EdgePost']): string {
@@ -38,6 +39,12 @@
         <Card title={t('page.acts')}>
           <ul class="rows">
             {#if post.state !== 'removed'}
+              <Act look="row" label={t('fleet.hosts.change')} help={t('fleet.hosts.help')} go={t('edit.save')} done={changed}
+                prepare={() => (hosts = [...post.hosts ?? [], ...post.refused_hosts ?? []].join(', '))}
+                send={({ signal }) =>
+                  answer(api.PATCH('/v1/edge-posts/{post}', { params, body: { hosts: hosts.split(/[\s,;]+/).filter(Boolean) }, signal }))}>
+                <Input label={t('country.addresses')} at="/hosts" bind:value={hosts} spellcheck="false" />
+              </Act>
               <Invite {post} {changed} />
               <Act look="row" label={t('node.remove.of', { name })} help={t('post.remove.help')} done={changed}
                 cost={{ remove_post: name }} send={({ signal }) => answer(api.DELETE('/v1/edge-posts/{post}', { params, signal }))} />
@@ -82,6 +89,8 @@
             {/snippet}
             <Facts of={[
               [t('object.phone'), post.phone ?? t('tocall.no_phone')],
+              [t('fleet.hosts'), post.hosts?.join(', ')],
+              [t('fleet.hosts.refused'), post.refused_hosts?.join(', ')],
               [t('cluster.version'), report?.release ?? t('fleet.unreported')],
               [t('fleet.free'), report && (report.disk_free_percent / 100).toLocaleString(lang(), { style: 'percent' })],
               [t('fleet.offset'), report && `${report.clock_ahead_s > 0 ? '+' : ''}${report.clock_ahead_s}\u00a0s`],

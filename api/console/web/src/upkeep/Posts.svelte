@@ -38,5 +38,6 @@
 {#if once.invitation}
   <Secret title={t('post.word', { name: once.invitation.name })}
     help="{t('post.word.help', { at: moment(once.invitation.ends_at) })} {t('successor.host')}"
-    secret="vigie-run --start join --no-key --host HOST --feed {once.invitation.invitation}" close={() => (once.invitation = null)} />
+    secret="vigie-run --start join --feed {once.invitation.code ?? `${once.invitation.invitation} --no-key --host HOST`}"
+    close={() => (once.invitation = null)} />
 {/if}

@@ -12,6 +12,6 @@
     hint={t('node.add.hint')} />
 </Act>
 {#if once.token}
-  <Secret title={t('node.token')} help={t('node.token.help', { at: moment(once.token.expires_at) })}
-    secret="vigie join --token {once.token.token}" close={() => (once.token = null)} />
+  <Secret title={t('node.token')} help="{t('node.token.help', { at: moment(once.token.expires_at) })} {t('successor.host')}"
+    secret="vigie-run --start join --token {once.token.code ?? once.token.token}" close={() => (once.token = null)} />
 {/if}

@@ -1,0 +1,84 @@
+package feedserve
+
+import (
+	"context"
+	"crypto/x509"
+	"errors"
+	"net/http"
+	"slices"
+
+	"vigie/cluster/member/pki"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// VoucherQuery asks a home to vouch for an edge post's authority, whose certificate is in DER, under the post's host names and addresses.
+type VoucherQuery struct {
+	Authority []byte   `cbor:"1,keyasint"`
+	Hosts     []string `cbor:"2,keyasint"`
+}
+
+// serveVouchers sends a post one voucher of each authority of this cluster that can vouch.
+func (s *Server) serveVouchers(w http.ResponseWriter, req *http.Request) {
+	var q VoucherQuery
+	g, ok := s.received(w, req, &q, true)
+	if !ok {
+		return
+	}
+	s.toPost(w, req, func() ([]byte, error) {
+		vouchers, err := s.vouchFor(req.Context(), g, q)
+		if err != nil {
+			return nil, err
+		}
+		return command.Marshal(vouchers)
+	})
+}
+
+func (s *Server) vouchFor(ctx context.Context, g guest, q VoucherQuery) (vouchers [][]byte, _ error) {
+	ofPost, err := x509.ParseCertificate(q.Authority)
+	if err != nil || len(q.Hosts) == 0 || !watchlist.ValidPostHosts(q.Hosts) {
+		return nil, errBadRequest
+	}
+	level, errLevel := s.cfg.Registry.Level()
+	authorities, errKeys := s.cfg.Authorities()
+	authorities = slices.DeleteFunc(authorities, func(a *pki.Authority) bool { return !pki.CanVouch(a.Certificate()) })
+	if err := errors.Join(errLevel, errKeys); err != nil || level < command.CountryLevel || len(authorities) == 0 {
+		return nil, err
+	}
+	// After a restore, nobody knows yet whether the post was stolen since the backup.
+	if f, err := s.head(g.to); err != nil || f.UnconfirmedAt != 0 {
+		return nil, err
+	}
+	hosts, err := s.grantHosts(ctx, g, q.Hosts)
+	if err != nil {
+		return nil, err
+	}
+	for _, authority := range authorities {
+		voucher, err := authority.Vouch(ofPost, hosts, s.cfg.LatestTime())
+		if err != nil {
+			return nil, err
+		}
+		vouchers = append(vouchers, voucher)
+	}
+	return vouchers, nil
+}
+
+// grantHosts notes which hosts a post wants, and returns those that it has. One that a node has taken since is no longer the post's.
+func (s *Server) grantHosts(ctx context.Context, g guest, wanted []string) ([]string, error) {
+	if !slices.Equal(wanted, g.post.WantedHosts) {
+		if err := s.recordReport(ctx, g, command.EdgePostUpdate{Name: g.post.Name, Hosts: wanted, WantedBy: g.post.Feed}); err != nil {
+			return nil, err
+		}
+	}
+	// A node that is cut off must not vouch for a post whose theft it has not heard of.
+	if err := s.cfg.CatchUp(ctx); err != nil {
+		return nil, errUnfinished
+	}
+	post, errPost := s.cfg.Registry.EdgePost(g.post.Name)
+	members, errMembers := s.cfg.Registry.Members()
+	if post.Feed != g.post.Feed || post.RemovedAt > 0 {
+		return nil, errors.Join(errPost, errUnfinished)
+	}
+	isNodes := func(host string) bool { return post.FindHostOwner(host, members, nil) != "" }
+	return slices.DeleteFunc(post.Hosts, isNodes), errMembers
+}
