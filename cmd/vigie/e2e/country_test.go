@@ -28,8 +28,8 @@ const (
 	installCommand = "sh /media/usb/vigie-usb/install.sh"
 )
 
-// technician types the commands of the country guide. A machine is a folder and a loopback address. He stands in for apt, scp,
-// the editor and systemd, and counts these commands too.
+// technician types the commands of the country guide. A machine is a folder and a loopback address. He stands in for apt, the
+// editor and systemd, and counts these commands too.
 type technician struct {
 	t       *testing.T
 	dir     string
@@ -39,6 +39,7 @@ type technician struct {
 	sheet    string
 	nodes    map[string]*os.Process
 	commands int
+	mailbox  *mailbox
 	// booted are the machines that run the package, where he stands in for nothing.
 	booted map[string]*virtualMachine
 }
@@ -46,8 +47,13 @@ type technician struct {
 var (
 	guideAddress = regexp.MustCompile(`\b10\.(\d)\.0\.(\d)\b`)
 	guideWords   = map[string]*regexp.Regexp{
-		"RECIPIENT": regexp.MustCompile(`(age1\w+)`), "TOKEN": regexp.MustCompile(`(vigie1\.\S+)`),
-		"INVITATION": regexp.MustCompile(`(vigie-post1\.\S+)`), "PASSWORD": regexp.MustCompile(`one-time password (\S+)`),
+		"CODE":           regexp.MustCompile(`join --\w+ (\S+@\S+)`),
+		"CA_FINGERPRINT": regexp.MustCompile(`(?:CA fingerprint|--fingerprint)\s+([0-9a-f-]{32,})`),
+		"PASSWORD":       regexp.MustCompile(`one-time password (\S+)`), "RECIPIENT": regexp.MustCompile(`(age1\w+)`),
+	}
+	// guideHosts are the addresses that the machines of the guides have.
+	guideHosts = map[string]string{
+		"dakar-2": "10.0.0.2", "dakar-3": "10.0.0.3", "kidira": "10.1.0.1", "spare": "10.1.0.2", "rosso": "10.2.0.1",
 	}
 	cardFingerprint = regexp.MustCompile(`\b[A-Z0-9]{4}(-[A-Z0-9]{4}){4,}\b`)
 )
@@ -88,11 +94,15 @@ func (te *technician) typeLine(machine, line string) (printed string) {
 		te.noteWords(printed)
 	case strings.HasSuffix(line, installCommand):
 		must(te.t, os.MkdirAll(te.path(machine, ""), 0o700))
-	case line == "scp root@10.0.0.1:/etc/vigie/ca.pem .":
-		writeFile(te.t, te.path(machine, "ca.pem"), te.readCA("dakar-1"))
 	case line == "editor staff.csv":
 		writeFile(te.t, te.path(machine, "staff.csv"), []byte(te.sheet))
 	case starts:
+		// On loopback, a machine has no address or name of its own, and nothing seals its keys.
+		if strings.HasPrefix(rest, "join") {
+			rest += " --name " + machine + " --host " + guideHosts[machine]
+		} else if !strings.Contains(rest, "--no-key") {
+			rest += " --no-key"
+		}
 		printed = te.runVigie(machine, rest+" --data-dir data --set faces.engine=off")
 		te.startNode(machine, te.localise(guideAddress.FindString(rest))+":8443")
 	default:
@@ -101,16 +111,9 @@ func (te *technician) typeLine(machine, line string) (printed string) {
 	return printed
 }
 
-func (te *technician) readCA(machine string) []byte {
-	if m := te.booted[machine]; m != nil {
-		return []byte(m.run("cat /etc/vigie/ca.pem"))
-	}
-	return readFile(te.t, te.path(machine, "ca.pem"))
-}
-
 func (te *technician) fillWords(line string) string {
 	for word, value := range te.words {
-		line = strings.ReplaceAll(line, " "+word, " "+value)
+		line = strings.NewReplacer(" "+word, " "+value, "="+word, "="+value).Replace(line)
 	}
 	return line
 }
@@ -218,9 +221,28 @@ func (te *technician) pairWithMali() {
 	te.typeLine("bamako", installCommand)
 	te.typeLine("bamako", "vigie-run --start init --no-key=false --host 10.9.0.1 --country MLI --authority Police")
 	card := te.runVigie("bamako", "partner init ../office/mali.card --name Police --key mali.key --address 10.9.0.1:8445")
-	te.words["FINGERPRINT"] = cardFingerprint.FindString(card)
-	te.words["FINGERPRINT"] = cardFingerprint.FindString(te.follow(countryGuide, "A partner"))
-	te.runVigie("bamako", "partner add ../office/senegal.card --fingerprint FINGERPRINT --share identity")
+	te.words["PARTNER_FINGERPRINT"] = cardFingerprint.FindString(card)
+	te.words["PARTNER_FINGERPRINT"] = cardFingerprint.FindString(te.follow(countryGuide, "A partner"))
+	te.runVigie("bamako", "partner add ../office/senegal.card --fingerprint PARTNER_FINGERPRINT --share identity")
+}
+
+// setUpBackupsAndAlarm follows the guide's last section, with a folder in memory as the destination.
+func (te *technician) setUpBackupsAndAlarm() {
+	destination, err := os.MkdirTemp("/dev/shm", "vigie")
+	must(te.t, err)
+	te.t.Cleanup(func() { _ = os.RemoveAll(destination) })
+	te.mailbox = startMailbox(te.t)
+	te.words["DESTINATION"], te.words["MAIL_SERVER"] = destination, te.mailbox.addr
+	writeFile(te.t, te.path("office", "secret.txt"), []byte("a secret\n"))
+	te.follow(countryGuide, "Backups and the alarm")
+}
+
+// askAsTablet returns what curl reads at a machine with the country's certificate. OpenSSL follows a chain otherwise than Go does.
+func (te *technician) askAsTablet(machine, secret, path string) string {
+	address := "https://" + te.localise(guideHosts[machine]) + ":8443" + path
+	out, _ := exec.CommandContext(te.t.Context(), "curl", "-sS", "--noproxy", "*", "--cacert", te.path("office", "ca.pem"),
+		"-H", "Authorization: Bearer "+secret, address).CombinedOutput()
+	return string(out)
 }
 
 // setUpCountry follows the guide, and returns the one-time passwords by login.
@@ -230,19 +252,18 @@ func (te *technician) setUpCountry() map[string]string {
 	until(t, patience, "there are not three voters", func() bool {
 		return len(regexp.MustCompile(`dakar-\d .*\bvoter\b`).FindAllString(office.ok("cluster", "members"), -1)) == 3
 	})
-	crossing := readSection(t, postsGuide, "Add a crossing")
-	office.has(te.typeText(crossing), te.localise("10.0.0.3:8445"), "no known password")
-	te.typeText(strings.NewReplacer("kidira", "rosso", "10.1.0.1", "10.2.0.1", "00 01", "00 02").Replace(crossing))
+	office.has(te.follow(countryGuide, "A post"), te.localise("10.0.0.3:8445"), "no known password")
 	te.sheet = readCodeBlock(t, countryGuide, "csv")
 	for i := range 38 {
 		te.sheet += fmt.Sprintf("agent%d,,officer,%s\n", i, []string{"Kidira", "ROSSO"}[i%2])
 	}
 	office.has(te.follow(countryGuide, "The staff"), "Accounts changed: 42.")
 	te.pairWithMali()
-	if t.Logf("%d commands", te.commands); te.commands > 35 {
-		t.Error("the guide takes more than 35 commands")
+	te.setUpBackupsAndAlarm()
+	if t.Logf("%d commands", te.commands); te.commands > 20 {
+		t.Error("the guide takes more than 20 commands")
 	}
-	office.has(string(readFile(t, te.path("dakar-3", "backup.recipients"))), te.words["RECIPIENT"])
+	te.typeText(strings.NewReplacer("kidira", "rosso", "00 01", "00 02").Replace(readSection(t, postsGuide, "Add a crossing")))
 	for _, machine := range []string{"dakar-1", "kidira"} {
 		te.shell(machine).fails(1, "unauthenticated", "user", "list")
 	}
@@ -274,6 +295,13 @@ func TestE2ECountryGuide(t *testing.T) {
 		"--json",
 	}
 	te.awaitWord(te.shell("bamako"), "KONATE", search...)
+	gate := regexp.MustCompile(`vk_\S+`).FindString(te.runVigie("office", "key create gate --post kidira"))
+	for _, machine := range []string{"kidira", "dakar-3"} {
+		until(t, patience, machine+" does not know the gate", func() bool {
+			return strings.Contains(te.askAsTablet(machine, gate, "/v1/me"), `"gate"`)
+		})
+	}
+	te.mailbox.await("Vigie fonctionne")
 	supervisor := te.signIn("kidira", "a.diop", passwords["a.diop"])
 
 	moussa := te.signIn("kidira", "m.fall", passwords["m.fall"])
@@ -312,9 +340,23 @@ func TestE2ECountryGuide(t *testing.T) {
 	})
 
 	// Without a key, root at the post can still back it up and make an emergency account.
+	te.runVigie("spare", "backup key --out post.key")
 	te.runVigie("spare", "backup --to post.backup --recipient RECIPIENT")
 	reset := te.runVigie("spare", "user reset-password admin --reason outage")
 	te.words["PASSWORD"] = regexp.MustCompile(`\w{5}(-\w{5}){3}`).FindString(reset)
 	te.runVigie("spare", "login admin")
 	te.runVigie("spare", "user add stand.in")
+	te.burnAndRestore(search)
+}
+
+// burnAndRestore destroys the voters, and restores the country from the destination and the key alone.
+func (te *technician) burnAndRestore(search []string) {
+	te.runVigie("office", "backup now")
+	for _, voter := range []string{"dakar-1", "dakar-2", "dakar-3"} {
+		must(te.t, te.nodes[voter].Kill())
+	}
+	phoenix := restoreOnEmptyMachine(te.t, te.words["DESTINATION"], "--identity", te.path("office", "backup.key"))
+	phoenix.has(phoenix.ok(search...), "KONATE")
+	phoenix.has(phoenix.ok("settings", "show"), te.words["DESTINATION"], "office@police.example")
+	phoenix.has(phoenix.ok("cluster", "post", "list"), "kidira", "rosso")
 }
