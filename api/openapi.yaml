@@ -3678,6 +3678,7 @@ paths:
       operationId: getBackups
       tags: [cluster]
       summary: Read the state of the cluster's own backups, and list them
+      description: The leader makes one a minute after the first entry, and then each night. Any node answers, also without a quorum.
       x-permission: cluster.manage
       x-audit: none
       parameters:

@@ -13121,6 +13121,8 @@ type ClientInterface interface {
 
 	// GetBackups Read the state of the cluster's own backups, and list them
 	//
+	// The leader makes one a minute after the first entry, and then each night. Any node answers, also without a quorum.
+	//
 	// Corresponds with GET /v1/backups (the `GetBackups` operationId).
 	GetBackups(ctx context.Context, params *GetBackupsParams, reqEditors ...RequestEditorFn) (*http.Response, error)
 
@@ -17100,6 +17102,8 @@ func (c *Raw) ConfirmBackupKey(ctx context.Context, body ConfirmBackupKeyJSONReq
 }
 
 // GetBackups Read the state of the cluster's own backups, and list them
+//
+// The leader makes one a minute after the first entry, and then each night. Any node answers, also without a quorum.
 //
 // Corresponds with GET /v1/backups (the `GetBackups` operationId).
 func (c *Raw) GetBackups(ctx context.Context, params *GetBackupsParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
