@@ -103,6 +103,23 @@ func TestE2EAlarmAcrossLeaders(t *testing.T) {
 	}
 }
 
+// TestE2EAlarmAfterARestore: a restored country tells the same people of its recovery, and not again of what they have heard.
+func TestE2EAlarmAfterARestore(t *testing.T) {
+	t.Parallel()
+	c, box := startBriskNodes(t, 1), startMailbox(t)
+	boss := newAccount(t, c, "alarm.awa", "administrator", 0)
+	boss.changeSettings("alarm.to=chef@police.example", "alarm.server="+box.addr, "alarm.language=en")
+	incident := boss.openIncident()
+	box.await(incident)
+	box.await(boss.openIncident()) // By now the cluster knows that the first was sent.
+	file, key := backUpNode(newCLI(t, c), c)
+	restoreInPlace(t, c, file, key)
+	box.await("Recovery: still to do")
+	if got := countNews(box.read(), incident); got != 1 {
+		t.Errorf("%s was mailed %d times:\n%s", incident, got, box.read())
+	}
+}
+
 // startRoom starts a receiver of webhooks, and has an administrator add it. It returns what reads all its messages so far.
 func startRoom(boss *cli, name string) (read func() string) {
 	var mu sync.Mutex
