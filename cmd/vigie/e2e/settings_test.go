@@ -96,7 +96,7 @@ func TestE2ESettingsAreTheCountrys(t *testing.T) {
 	restored.awaitSetting("sign_in.provider.client_secret", "(secret)")
 }
 
-// TestE2ESettingsAtTheUpgrade upgrades voters and a post whose files differ.
+// TestE2ESettingsAtTheUpgrade upgrades voters and a post whose files differ, and restores a backup from before.
 func TestE2ESettingsAtTheUpgrade(t *testing.T) {
 	t.Parallel()
 	old := findLastRelease(t)
@@ -118,6 +118,7 @@ func TestE2ESettingsAtTheUpgrade(t *testing.T) {
 	}
 
 	upgrade(o.home, 0)
+	file, key := backUpNode(v, o.home) // It holds no settings yet.
 	v.awaitSetting("retention.ended", "30d")
 	v.fails(exitFailure, "upgrade_unfinished", "settings", "set", "sign_in.idle=1h")
 	upgrade(o.home, 1)
@@ -141,4 +142,8 @@ func TestE2ESettingsAtTheUpgrade(t *testing.T) {
 	o.postV.awaitSetting("retention.audit", "10y")
 	v.set("retention.audit=5y")
 	o.postV.awaitSetting("retention.audit", "5y")
+
+	restored := serveRestored(t, v, file, key, freeAddr(t))
+	restored.awaitSetting("retention.ended", "0s")
+	restored.awaitSetting("retention.audit", "200y")
 }

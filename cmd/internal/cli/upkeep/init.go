@@ -201,7 +201,7 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, setup *set
 	}
 	_ = c.ReadProviderFiles() // They may come later: the node does not start without them.
 	settings := c.ListStated()
-	commands = append(commands, command.New("local", shipped), command.New("local", config.PlanSetUp(settings)))
+	commands = append(commands, command.New("local", shipped), command.New("vigie init", config.PlanSetUp(settings)))
 	var backups command.BackupState
 	if isHome := len(more) == 0; isHome && len(setup.recipients) == 0 && settings["backup.recipients"] == "" {
 		if err := backup.DrawKey(&backups); err != nil {
@@ -268,18 +268,23 @@ func shippedDecision() (command.CalibrationPut, error) {
 	}, nil
 }
 
-// readCA returns the CA certificate, in DER form, of the configured node. The node must be stopped.
-func readCA(c *config.Config) (der []byte, err error) {
+// readStopped reads from the registry of the configured node, which must be stopped.
+func readStopped[T any](c *config.Config, read func(registry.Reader) (T, error)) (value T, err error) {
 	key, err := seal.Load(c.Node.NodeKeyFile)
 	if err != nil {
-		return nil, fmt.Errorf("load the node key: %w", err)
+		return value, fmt.Errorf("load the node key: %w", err)
 	}
 	reg, err := registry.Open(filepath.Join(c.Node.DataDir, "registry.db"), key)
 	if err != nil {
-		return nil, err
+		return value, err
 	}
 	defer func() { err = errors.Join(err, reg.Close()) }()
-	setup, err := registry.Cluster.Get(reg)
+	return read(reg)
+}
+
+// readCA returns the CA certificate, in DER form, of the configured node. The node must be stopped.
+func readCA(c *config.Config) (der []byte, err error) {
+	setup, err := readStopped(c, registry.Cluster.Get)
 	if err != nil {
 		return nil, fmt.Errorf("read the CA certificate: %w", err)
 	}

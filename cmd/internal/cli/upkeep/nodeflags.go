@@ -214,10 +214,3 @@ func writeEncoders(w io.Writer, faces config.Faces) {
 		cli.Row(w, "face encoders", "dlib alone", "a second one misses fewer persons: see 'vigie doctor'")
 	}
 }
-
-// Advice about a configuration that was written with default values. The leader erases ended records on all nodes,
-// irreversibly, by its own retention.ended.
-const (
-	adviceRestoreConfig = "the configuration is new: set sign_in, retention, match and watch as they were, before items are erased by " +
-		"the defaults"
-)

@@ -67,7 +67,6 @@ type restoreOutput struct {
 	// Admitted names everybody to whom the backup gives access.
 	Admitted *registry.Admitted `json:"brought_back"`
 
-	created     bool // created reports that a configuration with default values was written.
 	contextFlag string
 	start       string
 	faces       config.Faces
@@ -134,7 +133,10 @@ func runRestore(ctx context.Context, env *cli.Env, source string, own restoreFla
 		return nil, err
 	}
 	if out, err = restoreInto(ctx, env, c, a, own); out != nil {
-		out.created, out.faces = created, c.Faces
+		out.faces = c.Faces
+		if created {
+			err = errors.Join(err, guardRetention(env, c))
+		}
 	} else if created {
 		os.Remove(c.Path()) // This run wrote the configuration, and no node uses it.
 	}
@@ -207,9 +209,6 @@ func writeRestore(w io.Writer, out *restoreOutput) {
 	writeLostDecisions(w)
 	cli.Row(w, "")
 	cli.Row(w, "Next:")
-	if out.created {
-		cli.Row(w, "  "+adviceRestoreConfig)
-	}
 	cli.Row(w, "  "+out.start)
 	if out.HoldsAccess {
 		writeAccessStep(w, out.contextFlag)
