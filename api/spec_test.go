@@ -113,7 +113,7 @@ func TestObjectsAreClosed(t *testing.T) {
 	t.Parallel()
 	doc := contractDoc(t)
 	open := []string{
-		"StringMap", "ListSettings", "ListRequest.wanted", "Inventory.accounts", "Inventory.by_legal_basis",
+		"StringMap", "SettingValues", "ListSettings", "ListRequest.wanted", "Inventory.accounts", "Inventory.by_legal_basis",
 		"SourceSettings.set", "SourceSettings.columns", "SourceSettings.values", "SourceSettings.answers",
 	}
 	for name, ref := range doc.Components.Schemas {

@@ -90,7 +90,7 @@ api:
   # may be a proxy.
   metrics_need_key: true
 
-# How people sign in. The same on all nodes.
+# How people sign in.
 sign_in:
   # For passkeys: the console's addresses, such as https://dakar.vigie.example:8443. Empty: this
   # node's addresses under advertise that are in the domain. If all nodes share one name, list it.
