@@ -253,6 +253,9 @@ func (te *technician) setUpCountry() map[string]string {
 		return len(regexp.MustCompile(`dakar-\d .*\bvoter\b`).FindAllString(office.ok("cluster", "members"), -1)) == 3
 	})
 	office.has(te.follow(countryGuide, "A post"), te.localise("10.0.0.3:8445"), "no known password")
+	counted := te.commands // A second post is no part of the page.
+	te.typeText(strings.NewReplacer("kidira", "rosso", "00 01", "00 02").Replace(readSection(t, postsGuide, "Add a crossing")))
+	te.commands = counted
 	te.sheet = readCodeBlock(t, countryGuide, "csv")
 	for i := range 38 {
 		te.sheet += fmt.Sprintf("agent%d,,officer,%s\n", i, []string{"Kidira", "ROSSO"}[i%2])
@@ -263,7 +266,6 @@ func (te *technician) setUpCountry() map[string]string {
 	if t.Logf("%d commands", te.commands); te.commands > 20 {
 		t.Error("the guide takes more than 20 commands")
 	}
-	te.typeText(strings.NewReplacer("kidira", "rosso", "00 01", "00 02").Replace(readSection(t, postsGuide, "Add a crossing")))
 	for _, machine := range []string{"dakar-1", "kidira"} {
 		te.shell(machine).fails(1, "unauthenticated", "user", "list")
 	}

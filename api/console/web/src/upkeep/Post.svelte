@@ -43,7 +43,7 @@
                 prepare={() => (hosts = [...post.hosts ?? [], ...post.refused_hosts ?? []].join(', '))}
                 send={({ signal }) =>
                   answer(api.PATCH('/v1/edge-posts/{post}', { params, body: { hosts: hosts.split(/[\s,;]+/).filter(Boolean) }, signal }))}>
-                <Input label={t('country.addresses')} at="/hosts" bind:value={hosts} spellcheck="false" />
+                <Input label={t('fleet.hosts')} at="/hosts" bind:value={hosts} spellcheck="false" />
               </Act>
               <Invite {post} {changed} />
               <Act look="row" label={t('node.remove.of', { name })} help={t('post.remove.help')} done={changed}
