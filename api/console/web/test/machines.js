@@ -17,7 +17,7 @@ test('nodes: who leads and how old each list is; face search stops and resumes e
   await page.getByRole('listitem').filter({ hasText: 'dakar-1' }).getByText('Répond').waitFor()
   await pictures(page, 'nodes')
   await openTab(page, 'Sauvegardes')
-  await page.getByText('Ce serveur n’a aucune sauvegarde vérifiée.').waitFor()
+  await page.getByText('Il n’y a encore aucune sauvegarde vérifiée.').waitFor()
   await page.getByText('qui vole la machine peut lire la liste').waitFor()
   await openTab(page, 'Visages')
   await press(page, 'Suspendre partout')
