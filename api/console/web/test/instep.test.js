@@ -80,7 +80,7 @@ async function checkBackups({ home, pages: { administrator: page } }) {
   await page.getByText('La clé est encore sur les serveurs').waitFor({ state: 'detached' })
   await press(page, 'Sauvegarder maintenant')
   await press(page, 'Sauvegarder')
-  await download(page.getByRole('link', { name: /^Télécharger · SEN-/ }).first(), backup)
+  await download(page.getByRole('button', { name: /^Télécharger · SEN-/ }).first(), backup)
   await run('Vérifier une sauvegarde')
   await page.getByText('Pas encore', { exact: true }).waitFor({ state: 'detached' })
   await home.vigie('settings', 'set', `backup.to=${join(home.dir, 'unmounted')}`, '--yes')

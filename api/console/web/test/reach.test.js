@@ -42,7 +42,6 @@ test('every operation that is open to people is reached in the console', async (
     const text = await readFile(join(web, 'src', file), 'utf8')
     for (const [, method, path] of text.matchAll(/api\.(GET|POST|PUT|PATCH|DELETE)\(\s*'([^']+)'/g)) called.add(operations.get(`${method} ${path}`) ?? `${method} ${path}, which is not in the contract`)
     if (/src="\/v1\/entries\/\{[^}]+\}\/faces\/\{[^}]+\}\/photo/.test(text)) called.add('getFacePhoto')
-    if (/href="\/v1\/backups\/\{/.test(text)) called.add('fetchBackup')
     if (/new EventSource\(`\/v1\/adjudications\/stream\?/.test(text)) called.add('followAdjudications')
     if (/'\/openapi\.json'/.test(text)) called.add('getOpenAPI')
   }

@@ -1,7 +1,8 @@
 <!-- The cluster's own backups, for an administrator: the last one, its key, and the files that each place has now. -->
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { Act, age, answer, api, join, moment, Note, Reading, Row, type Schemas, Shown, size, t, to } from '../office/kit'
+  import { Act, age, answer, api, join, moment, Note, Reading, Row, type Schemas, Shown, t, to } from '../office/kit'
+  import BackupFile from './BackupFile.svelte'
   import BackupKey from './BackupKey.svelte'
   import Command from './Command.svelte'
   import Facts from './Facts.svelte'
@@ -25,7 +26,7 @@
     const findHolders = (name: string) => places.filter((place) => place.files.some((file) => file.name === name)).map(namePlace)
     return files.filter(({ name }, at) => files.findIndex((file) => file.name === name) === at)
       .sort((a, b) => b.taken_at.localeCompare(a.taken_at))
-      .map((file) => ({ ...file, holders: findHolders(file.name).join(', ') }))
+      .map((file) => ({ file, holders: findHolders(file.name).join(', ') }))
   }
 </script>
 
@@ -60,12 +61,8 @@
       {#each places.filter(({ problem }) => problem) as place (place.node)}
         <Row tone="warn" title={t('backup.unknown', { place: namePlace(place) })} note={place.problem} />
       {/each}
-      {#each listFiles(places) as { name, taken_at: taken, bytes, incomplete, holders } (name)}
-        <Row title={moment(taken)} note={join(size(bytes), holders, incomplete && t('backup.incomplete'))}>
-          <a class="button quiet" href="/v1/backups/{encodeURIComponent(name)}" download={name} aria-label="{t('backup.fetch')} · {name}">
-            {t('backup.fetch')}
-          </a>
-        </Row>
+      {#each listFiles(places) as { file, holders } (file.name)}
+        <BackupFile {file} {holders} />
       {:else}
         <Row title={t('backup.none')} />
       {/each}

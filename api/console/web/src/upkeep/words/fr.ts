@@ -254,7 +254,7 @@ export default {
   'backup.now': 'Sauvegarder maintenant',
   'backup.now.go': 'Sauvegarder',
   'backup.now.help': 'Il s’en fait déjà une chaque nuit. Les recherches continuent.',
-  'backup.tried': 'La clé …{key} a ouvert une sauvegarde',
+  'backup.tried': 'Confirmer que la clé …{key} a ouvert une sauvegarde',
   'backup.tried.go': 'Confirmer',
   'backup.tried.help': 'Seulement si cette vérification a réussi sur une machine sans liaison.',
   'backup.files': 'Fichiers',
