@@ -17,6 +17,7 @@ const elsewhere = {
   recognisePersons: 'for the command line; the node does it itself when it reads a file for the console',
   getInventory: 'the privacy report shows all of it',
   getPartner: 'the list of partners shows all of each',
+  getFirstSteps: 'for programs; the tasks of Today say the same and more',
 }
 
 /** The operations of the contract, by method and path. */
