@@ -49,11 +49,19 @@ var errRebuild = errors.New("the registry is made anew")
 // Run runs a node until ctx ends. When the node repairs its registry, Run starts all components again, because the
 // indexes must keep nothing of the damaged state.
 func Run(ctx context.Context, conf *config.Config, version string, log *slog.Logger) error {
-	return RunWithClock(ctx, conf, version, log, node.Clock{})
+	return RunWith(ctx, conf, version, log, Options{})
 }
 
-// RunWithClock is Run with another clock.
-func RunWithClock(ctx context.Context, conf *config.Config, version string, log *slog.Logger, clock node.Clock) error {
+// Options are for the demo and for tests. The zero value changes nothing.
+type Options struct {
+	// Clock replaces the machine's.
+	Clock node.Clock
+	// Observe is given each node before it starts.
+	Observe func(*node.Node)
+}
+
+// RunWith is Run with options.
+func RunWith(ctx context.Context, conf *config.Config, version string, log *slog.Logger, options Options) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	hangups := make(chan os.Signal, 1)
@@ -65,7 +73,10 @@ func RunWithClock(ctx context.Context, conf *config.Config, version string, log 
 	}
 	go own.ReloadOn(ctx, hangups, log)
 	for {
-		s := &server{conf: conf, version: version, log: log, ownCert: own, node: node.New(conf, version, log, clock, own)}
+		s := &server{conf: conf, version: version, log: log, ownCert: own, node: node.New(conf, version, log, options.Clock, own)}
+		if options.Observe != nil {
+			options.Observe(s.node)
+		}
 		err := s.run(ctx)
 		if !errors.Is(err, repair.ErrSetAside) && err != errRebuild { // A failed stop ends the node.
 			return err

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -14,6 +15,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/cli/upkeep"
 	"vigie/cmd/internal/server"
+	"vigie/node"
 	"vigie/node/account"
 	"vigie/node/config"
 	"vigie/node/upkeep/backup"
@@ -36,7 +38,8 @@ type Node struct {
 	t                   testing.TB
 	configFile, dataDir string
 	// stop ends the running node and waits for that.
-	stop func()
+	stop    func()
+	running atomic.Pointer[node.Node]
 }
 
 // StartNode runs a node on loopback until the test ends, and waits until it has all features. Each setting is KEY=VALUE.
@@ -123,7 +126,7 @@ func (n *Node) serve(configFile string) (stop func()) {
 	ctx, cancel := context.WithCancel(t.Context())
 	go func() {
 		defer close(stopped)
-		if err := server.Run(ctx, conf, "test", logger); err != nil {
+		if err := server.RunWith(ctx, conf, "test", logger, server.Options{Observe: n.running.Store}); err != nil {
 			t.Errorf("the node has ended: %v", err)
 		}
 	}()
@@ -131,6 +134,13 @@ func (n *Node) serve(configFile string) (stop func()) {
 		cancel()
 		<-stopped
 	}
+}
+
+// SumNotes returns the checksum of the notes that a home has for its posts, or of a post's copies. No request shows it.
+func (n *Node) SumNotes() uint64 {
+	notes, err := n.running.Load().Registry.PostNotes()
+	must(n.t, err)
+	return notes.Sum
 }
 
 // Await waits until isDone reports true. It gives up if the test has failed.

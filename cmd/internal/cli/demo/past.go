@@ -66,7 +66,8 @@ func (d *demo) foundCountry(ctx context.Context, flags []string) (admin clustert
 	go func() {
 		defer stop()
 		quiet := slog.New(slog.DiscardHandler)
-		stopped <- server.RunWithClock(running, conf, env.Build().Version, quiet, node.Clock{Now: clock.now, Uptime: clock.uptime})
+		options := server.Options{Clock: node.Clock{Now: clock.now, Uptime: clock.uptime}}
+		stopped <- server.RunWith(running, conf, env.Build().Version, quiet, options)
 	}()
 	err = d.fillCountry(running, admin, "https://"+conf.Advertise.API, clock)
 	stop()

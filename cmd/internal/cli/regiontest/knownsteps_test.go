@@ -313,21 +313,15 @@ func (p *knownPlayer) switchPostLink(int) {
 	p.awaitFeed()
 }
 
-// awaitFeed waits until the post has all that its home knows. Entries and notes, such as who is held, travel apart, so it sends one more
-// of each behind them: an entry, and the note that this is a decoy.
+// awaitFeed waits until the post has all that its home knows: a further entry, and the notes, such as who is held, which travel apart.
 func (p *knownPlayer) awaitFeed() {
 	p.identities[cousinsWarrant] = drawIdentity(p.knownWorld.random)
 	entry := p.describeWarrant(cousinsWarrant)
 	entry["releasable_to"] = []string{p.partner}
 	p.noteEntry(cousinsWarrant, send[client.EntryWritten](p.player, p.keeper, "POST", "entries", entry))
 	p.awaitList()
-	r, decoy := p.knownWorld.region, p.entries[cousinsWarrant]
-	send[object](p.player, r.Home.Operator, "POST", "canaries", object{"entry_id": decoy, "reason": "a marker"})
-	await(func() string {
-		held := send[client.CanaryList](p.player, r.Post.Operator, "GET", "canaries", nil)
-		return pickWord(!slices.ContainsFunc(held.Items, func(c client.Canary) bool { return c.EntryId == decoy }), "a note is on its way")
-	})
-	send[object](p.player, r.Home.Operator, "POST", "canaries", object{"entry_id": decoy, "reason": "it is over", "drop": true})
+	r := p.knownWorld.region
+	await(func() string { return pickWord(r.Post.SumNotes() != r.Home.SumNotes(), "a note is on its way") })
 	p.liftWarrant(cousinsWarrant)
 }
 
