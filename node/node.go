@@ -137,6 +137,8 @@ type Options struct {
 	EraseEvery         time.Duration
 	// NoPhotoCopies has an edge post hold no small copies of the listed photos, and delete those that it has.
 	NoPhotoCopies bool
+	// Hosts are the host names and addresses at which an edge post serves its tablets.
+	Hosts []string
 	// Forget has the derived indexes drop, from memory and files, what was gone by a raft
 	// index; nil when they keep nothing of the past.
 	Forget func(ctx context.Context, index uint64) error

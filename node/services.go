@@ -62,7 +62,7 @@ func (n *Node) wireUpstream() {
 		Now:          c.Now,
 		Uptime:       c.Config.DescribeMachine().Uptime,
 		KeepsCopies:  !n.options.NoPhotoCopies,
-		Hosts:        listOwnHosts(n.Config.Advertise),
+		Hosts:        n.options.Hosts,
 	}
 	n.Upstream.PhotoCopies = &upstream.PhotoKeeper{
 		Store:      &upstream.PhotoStore{Dir: c.Dir.PhotoCopies(), Sealer: c.Identity.NodeKey},

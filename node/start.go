@@ -135,6 +135,7 @@ func (n *Node) openNode(ctx context.Context) error {
 	settings.Seams.Uptime = n.clock.Uptime
 	options := Options{
 		Post: c.Node.Post, NoPhotoCopies: !c.Faces.PostCopies, Forget: n.forgetFaces, Resealed: n.resealIndexes,
+		Hosts:     listOwnHosts(c.Advertise),
 		Retention: func() config.Retention { return n.Settings().Retention }, IsRetentionInDoubt: n.isRetentionInDoubt,
 	}
 	if err := n.openCluster(ctx, settings, options, indexes); err != nil {
