@@ -142,7 +142,7 @@ func obtain(ctx context.Context, id *datadir.Identity, token pki.Token, jc JoinC
 			if doubt { // of a release that does not know it again
 				errs = append(errs, watchlist.ErrOutcomeUnknown)
 			}
-			return datadir.Roster{}, fmt.Errorf("joining the cluster: %w", errors.Join(errs...))
+			return datadir.Roster{}, errors.Join(errs...)
 		}
 	}
 }

@@ -82,9 +82,15 @@ func (n *Node) listPartnerTasks() (tasks []upkeep.Task, _ error) {
 			tasks = append(tasks, newTask(upkeep.Warning, "partner_late", held.Origin))
 		}
 	}
-	blocked, errBlocked := n.Partners.ListBlocked()
+	blocked, empty, errBlocked := n.Partners.ListBlocked()
 	for _, c := range blocked {
 		tasks = append(tasks, newTask(upkeep.Warning, "partner_blocked", c).For(account.ClusterManage))
+	}
+	// A country may have nothing for a partner, so that is no alarm. Without a list, it is not even news.
+	for _, c := range empty {
+		if n.Registry.Count() > 0 {
+			tasks = append(tasks, newTask(upkeep.Notice, "partner_empty", c).For(account.ClusterManage))
+		}
 	}
 	return tasks, errors.Join(errLacking, errBlocked)
 }

@@ -154,7 +154,8 @@ func (in *InForce) checkChange(plan *Plan) []finding {
 	for _, r := range Rows {
 		_, isGiven := plan.Command.Values[r.Key]
 		if r.IsSecret() && isChanged(r.For) && !isGiven && in.Sources[r.Key].Value != "" {
-			found = append(found, finding{r.Key, "this secret was given for another server: give it again, or empty it"})
+			const remedy = "a secret goes only to the address for which it was given: give it again with the new one, or empty it"
+			found = append(found, finding{r.Key, remedy})
 		}
 	}
 	if isChanged(keyDomain) && in.SignIn.Domain != "" && len(plan.After.SignIn.Both) > 0 {

@@ -64,8 +64,13 @@ func TestE2EJoinByCode(t *testing.T) {
 	v, stranger := newCLI(t, startNodes(t, options)), newCLI(t, startNodes(t, options))
 	findWord := regexp.MustCompile(`vigie-run --start join --\w+ (\S+)\n`)
 	commands := map[string][]string{"--token": {"token", "create", "--role", "nonvoter"}, "--feed": {"cluster", "post", "add", "kidira"}}
+	words, addresses, otherFlag := map[string]string{}, map[string]string{}, map[string]string{"--token": "--feed", "--feed": "--token"}
 	for flag, create := range commands {
-		word := findWord.FindStringSubmatch(v.ok(create...))[1]
+		words[flag] = findWord.FindStringSubmatch(v.ok(create...))[1]
+		_, addresses[flag], _ = strings.Cut(words[flag], "@")
+	}
+	for flag, create := range commands {
+		word := words[flag]
 		code, address, _ := strings.Cut(word, "@")
 		_, elsewhere, _ := strings.Cut(findWord.FindStringSubmatch(stranger.ok(create...))[1], "@")
 		join := func(dir, word string) []string {
@@ -78,6 +83,11 @@ func TestE2EJoinByCode(t *testing.T) {
 		v.fails(exitFailure, "does not know the code", join(dir, code[5:]+"-"+code[:4]+"@"+address)...)
 		v.fails(exitFailure, "does not know the code", join(dir, code+"@"+elsewhere)...)
 		v.fails(exitFailure, "The code still works", join(dir, code+"@"+freeAddr(t))...)
+		swapped := join(dir, code+"@"+addresses[otherFlag[flag]])
+		swapped[1] = otherFlag[flag]
+		if status, _, errs := v.run(t.Context(), "", swapped...); status == 0 || !strings.Contains(errs, "with --feed") {
+			t.Errorf("the code of %s with the other flag: %s", flag, errs)
+		}
 		if left, _ := os.ReadDir(dir); len(left) > 0 {
 			t.Errorf("%s left %v", flag, left)
 		}

@@ -206,8 +206,9 @@ func (a Partners) Obstacles(
 	return o.found, err
 }
 
-// ListBlocked lists the partners that get nothing of this country, or whose keys need a person. Unlike Obstacles, it is quick.
-func (a Partners) ListBlocked() (blocked []watchlist.Country, _ error) {
+// ListBlocked lists the partners whose feed does not reach them or whose keys need a person, and the others whose feed is empty.
+// Unlike Obstacles, it is quick.
+func (a Partners) ListBlocked() (blocked, empty []watchlist.Country, _ error) {
 	all, failed := a.Partners()
 	for _, p := range all {
 		own, err := registry.Border.Get(a.Registry)
@@ -217,12 +218,13 @@ func (a Partners) ListBlocked() (blocked []watchlist.Country, _ error) {
 		if p.Sending != nil {
 			failed = errors.Join(failed, err, a.checkHeldBack(o), a.checkDelivery(o, own, p.Sending))
 		}
-		isEmpty := p.Sending != nil && p.Sending.Live == 0 && p.Sending.Walk == ""
-		if isEmpty || len(o.found) > 0 {
+		if len(o.found) > 0 {
 			blocked = append(blocked, p.Card.Country)
+		} else if p.Sending != nil && p.Sending.Live == 0 && p.Sending.Walk == "" {
+			empty = append(empty, p.Card.Country)
 		}
 	}
-	return blocked, failed
+	return blocked, empty, failed
 }
 
 // checkDelivery finds what keeps the partner from getting this country's feed.

@@ -75,7 +75,7 @@ func (s sftpStore) put(_ context.Context, name string, r io.Reader, _ int64) err
 	final := path.Join(s.dir, name)
 	f, err := s.client.Create(final + partialSuffix)
 	if err != nil {
-		return fmt.Errorf("create a file in %s: %w", s.dir, err)
+		return fmt.Errorf("create a file in the folder %s, which must exist: %w", s.dir, err)
 	}
 	_, err = f.ReadFromWithConcurrency(r, 0)
 	if _, canSync := s.client.HasExtension("fsync@openssh.com"); canSync && err == nil {

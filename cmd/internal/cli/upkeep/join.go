@@ -108,7 +108,9 @@ func joinByToken(ctx context.Context, env *cli.Env, flags *nodeFlags, text strin
 		name = findMachineName()
 	}
 	token, err := pki.ParseToken(text)
-	if err != nil {
+	if _, errPost := feed.ParseInvitation(text); errPost == nil {
+		return nil, hint.Wrap(cli.Usagef("--token: this admits an edge post"), "Give it with --feed. It still works.")
+	} else if err != nil {
 		return nil, hint.Wrap(fmt.Errorf("--token: %w", err), "Copy the whole word that 'vigie token create' printed.")
 	}
 	if token.Origin == nil {

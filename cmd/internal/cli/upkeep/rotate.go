@@ -37,6 +37,7 @@ the first certificate of a file.`,
 				if err := writeCertificates(env, out, st.Authority.Certificates); err != nil {
 					return err
 				}
+				env.Note("wrote %s", out)
 			}
 			return env.Emit(st, func(w io.Writer) { writeKeys(w, st) })
 		},

@@ -106,16 +106,31 @@ secret. A secret is given with --file, so that no history and no list of process
 				return err
 			}
 			reply := cli.Receive[client.SettingChanges](env.Client().ChangeSettings(cmd.Context(), in))
-			return reply.Emit(env, func(w io.Writer, made *client.SettingChanges) {
-				for _, change := range made.Changes {
-					cli.Row(w, change.Key, abridge(change.To), "was "+abridge(change.From))
-				}
-			})
+			return reply.Emit(env, writeSettingChanges)
 		},
 	}
 	cmd.Flags().StringArrayVar(&files, "file", nil, "KEY=FILE reads a value from a file, and KEY=- from standard input; may be repeated")
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, for the audit log")
 	return preview.AddFlags(cmd)
+}
+
+// writeSettingChanges also names the commands that try a destination or a mail server, which no check of a value can do.
+func writeSettingChanges(w io.Writer, made *client.SettingChanges) {
+	trialOf := map[string]string{"backup": "vigie backup now", "alarm": "vigie alarm test"}
+	var trials []string
+	for _, change := range made.Changes {
+		to := cli.Dash(change.To)
+		if strings.Contains(to, "\n") {
+			to = abridge(to)
+		}
+		cli.Row(w, change.Key, to, "was "+abridge(change.From))
+		if section, _, _ := strings.Cut(change.Key, "."); trialOf[section] != "" && !slices.Contains(trials, trialOf[section]) {
+			trials = append(trials, trialOf[section])
+		}
+	}
+	for _, trial := range trials {
+		cli.Rowf(w, "Try it: %s", trial)
+	}
 }
 
 // readSettingValues returns the values of the arguments and of --file, by key. No error repeats an argument, which may be a secret.
