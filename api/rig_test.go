@@ -81,7 +81,8 @@ func drawRoleKeys() error {
 // configureNode returns the default configuration of a node in dir, on a free port of loopback.
 func configureNode(dir string) (*config.Config, error) {
 	c, err := config.Parse(filepath.Join(dir, "vigie.yaml"), []byte(
-		"node: {name: dakar-1, data_dir: data}\norigin: {country: SEN, authority: Direction nationale}\nsign_in: {origins: ['"+testOrigin+"']}"))
+		"node: {name: dakar-1, data_dir: data}\norigin: {country: SEN, authority: Direction nationale}\n"+
+			"sign_in: {origins: ['"+testOrigin+"']}"))
 	if err == nil {
 		c.Listen.Cluster, c.Advertise.Cluster = "127.0.0.1:0", ""
 		c.Match.TargetFPIR, c.SignIn.Idle, c.SignIn.Offline = 0.03, 0, 0

@@ -130,10 +130,12 @@ func TestManyEndedWaitForAPerson(t *testing.T) {
 			batch.Items = nil
 		}
 	}
-	if count, err := n.Retention.EraseEnded(ctxFor(t), time.Nanosecond, "tester", "retention", false); count != 0 || !errors.Is(err, upkeep.ErrManyEnded) {
+	if count, err := n.Retention.EraseEnded(ctxFor(t), time.Nanosecond, "tester", "retention", false); count != 0 ||
+		!errors.Is(err, upkeep.ErrManyEnded) {
 		t.Errorf("%d erased, %v", count, err)
 	}
-	if count, err := n.Retention.EraseEnded(ctxFor(t), time.Nanosecond, "tester", "looked at", true); count != upkeep.AlwaysErased+1 || err != nil || n.Cluster.Registry().Count() != 0 {
+	if count, err := n.Retention.EraseEnded(ctxFor(t), time.Nanosecond, "tester", "looked at", true); count != upkeep.AlwaysErased+1 ||
+		err != nil || n.Cluster.Registry().Count() != 0 {
 		t.Errorf("%d erased, %d left, %v", count, n.Cluster.Registry().Count(), err)
 	}
 }

@@ -37,7 +37,9 @@ func judgePost(p *region.EdgePostStatus) (tasks []upkeep.Task) {
 		tasks = append(tasks, call)
 	}
 	for _, problem := range p.Problems {
-		task := upkeep.Task{Code: "post_" + problem.Code, Subject: p.Name, Level: upkeep.Warning, Title: problem.Title, Remedy: problem.Advice}
+		task := upkeep.Task{
+			Code: "post_" + problem.Code, Subject: p.Name, Level: upkeep.Warning, Title: problem.Title, Remedy: problem.Advice,
+		}
 		switch problem.Code {
 		case "lacks_withdrawal", "not_reported", "late_findings": // The first is the call, and the others are no trouble.
 		case "silent", "older_version", "quarantine":

@@ -58,7 +58,8 @@ func (n *Node) warnOfOverruled(in *config.InForce) {
 func (n *Node) listOverruledTasks() (tasks []upkeep.Task, _ error) {
 	for _, line := range n.ExplainSettings().ListOverruled() {
 		if !line.IsOutdated {
-			task := upkeep.NewTask(upkeep.Warning, "setting_overruled", line.Key, line.Key, cmp.Or(line.InFile, `""`), cmp.Or(line.InForce, `""`))
+			inFile, inForce := cmp.Or(line.InFile, `""`), cmp.Or(line.InForce, `""`)
+			task := upkeep.NewTask(upkeep.Warning, "setting_overruled", line.Key, line.Key, inFile, inForce)
 			tasks = append(tasks, task.At("accounts/settings/"+config.FindRow(line.Key).Section()).For(account.ClusterManage))
 		}
 	}
@@ -135,8 +136,8 @@ func (n *Node) applyFileSettings(ctx context.Context, plan *config.Plan, reason 
 		return errors.New(string(result.Code))
 	}
 	_, err = n.Audit.Append(ctx, watchlist.AuditEvent{
-		Kind: watchlist.AuditPolicy, Operation: "changeSettings", Principal: replica.NodeActor, Subject: string(n.Cluster.ID()), Outcome: "ok",
-		Reason: reason, Changes: plan.DescribeChanges(),
+		Kind: watchlist.AuditPolicy, Operation: "changeSettings", Principal: replica.NodeActor, Subject: string(n.Cluster.ID()),
+		Outcome: "ok", Reason: reason, Changes: plan.DescribeChanges(),
 	})
 	if err != nil {
 		n.Log.Error("the settings that the cluster took from this node's file are not in the audit log", "error", err)

@@ -112,7 +112,8 @@ func (n *Node) listLossTasks() (tasks []upkeep.Task, _ error) {
 		}
 		steps, err := n.Thefts.ListTasks(&c)
 		if len(steps) > 0 {
-			tasks = append(tasks, upkeep.NewTask(upkeep.Danger, "theft", string(c.ID), c.Theft.Machine).At("nodes").For(account.ClusterManage))
+			task := upkeep.NewTask(upkeep.Danger, "theft", string(c.ID), c.Theft.Machine)
+			tasks = append(tasks, task.At("nodes").For(account.ClusterManage))
 		}
 		failed = errors.Join(failed, err)
 	}
@@ -156,7 +157,8 @@ func (n *Node) listWebhookTasks() (tasks []upkeep.Task, _ error) {
 	hooks, err := n.Registry.Webhooks()
 	for _, w := range hooks {
 		if w.Fault != "" || len(w.SetAside)+w.GivenUp > 0 {
-			tasks = append(tasks, upkeep.NewTask(upkeep.Warning, "webhook", w.Name, w.Name).At("accounts/systems").For(account.WebhooksManage))
+			task := upkeep.NewTask(upkeep.Warning, "webhook", w.Name, w.Name)
+			tasks = append(tasks, task.At("accounts/systems").For(account.WebhooksManage))
 		}
 	}
 	return tasks, err

@@ -31,7 +31,8 @@ func TestParseDestination(t *testing.T) {
 		"s3://AK@s3.example/b?timeout=0":  "a second or more",
 		"s3://AK@s3.example/b?hunter2=1":  "region=NAME",
 	} {
-		if _, err := ParseDestination(text); err == nil || !strings.Contains(err.Error(), remedy) || strings.Contains(err.Error(), "hunter2") {
+		if _, err := ParseDestination(text); err == nil || !strings.Contains(err.Error(), remedy) ||
+			strings.Contains(err.Error(), "hunter2") {
 			t.Errorf("%s: %v", text, err)
 		}
 	}

@@ -147,7 +147,8 @@ func TestAPostKeepsItsSaferValueUntilItsHomeChooses(t *testing.T) {
 	if got := in.ListValues(); got["retention.audit"] != "10y" || got["sign_in.idle"] != "5m" || got["sign_in.domain"] != "" {
 		t.Errorf("after the upgrade: %v", got)
 	}
-	if _, err := in.PlanChange(map[string]string{"sign_in.idle": "0"}); err == nil || !strings.Contains(fmt.Sprintf("%#v", err), "its home") {
+	if _, err := in.PlanChange(map[string]string{"sign_in.idle": "0"}); err == nil ||
+		!strings.Contains(fmt.Sprintf("%#v", err), "its home") {
 		t.Errorf("a change at the post: %v", err)
 	}
 	sent := ListForPosts(change(t, home, atHome, map[string]string{"retention.audit": "1y"}))

@@ -113,7 +113,9 @@ func samples() map[string]command.Envelope {
 	bodies["theft_advance"] = command.TheftAdvance{Case: "I-2026-0001", Step: watchlist.TheftCredentials, Seed: []byte{1}}
 	bodies["backups_put"] = command.BackupsPut{State: command.BackupState{
 		Prefixes: []string{"SEN-0123abcd-"}, Recipient: "age1", Asked: 2, Times: []int64{1798416000000}, Failure: "dakar-1: no room",
-		Last: command.BackupFile{Name: "SEN-0123abcd-20261228T000000Z.vigie", Node: "n1", Taken: 1798416000000, Recipients: []string{"age1"}},
+		Last: command.BackupFile{
+			Name: "SEN-0123abcd-20261228T000000Z.vigie", Node: "n1", Taken: 1798416000000, Recipients: []string{"age1"},
+		},
 	}}
 	bodies["clock_reset"] = command.ClockReset{To: 1798416000000}
 	bodies["recheck"] = command.Recheck{Records: []watchlist.AdjudicationID{"SEN-0192f0c1-6666-8abc-8def-0123456789ab"}}

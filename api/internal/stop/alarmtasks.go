@@ -17,7 +17,8 @@ func (h *StopLister) ListOwnersTasks() (tasks []upkeep.Task, _ error) {
 			if t.Stop.Alert.ID.Origin() != own {
 				continue
 			}
-			task := upkeep.NewTask(upkeep.Warning, "stop", string(t.Stop.ID), cmp.Or(t.Stop.Post, string(own)), texts.Find("stop_task", t.Kind))
+			post := cmp.Or(t.Stop.Post, string(own))
+			task := upkeep.NewTask(upkeep.Warning, "stop", string(t.Stop.ID), post, texts.Find("stop_task", t.Kind))
 			if task.Code += "_" + string(t.Kind); t.Kind.IsUrgent() {
 				task.Level = upkeep.Danger
 			}

@@ -166,7 +166,8 @@ func TestExim(t *testing.T) {
 		x.spoil()
 		incident := v.openIncident()
 		until(t, patience, "no task says "+x.cause, func() bool {
-			v.has(v.ok("match", "name", "Nobody Atall", "--purpose", "test", "--reason", "end-to-end test", "--timeout", "15s"), "No candidate")
+			v.has(v.ok("match", "name", "Nobody Atall", "--purpose", "test", "--reason", "end-to-end test", "--timeout", "15s"),
+				"No candidate")
 			_, task, _ := strings.Cut(v.ok("status"), "The alarm does not reach")
 			task, _, _ = strings.Cut(task, "The messages wait")
 			return strings.Contains(task, x.cause)

@@ -44,7 +44,7 @@ var changedRules = []changedRule{
 	{command.ReversalsLevel, regexp.MustCompile(`ended.*/attachment \.state is \w+, and was erased`)},
 	{command.ReversalsLevel, regexp.MustCompile(`reopened.*/attachment \.state is (absent|unreachable), and was erased`)},
 	// A stop on an entry that was a mistake is marked so. Its one earlier warning stays.
-	{command.FactsLevel, regexp.MustCompile(`\.warnings is \[map\[kind:specimen .*kind:mistaken .*, and was \[map\[kind:specimen [^]]*]]]$`)},
+	{command.FactsLevel, regexp.MustCompile(`warnings is \[map\[kind:specimen .*kind:mistaken .* was \[map\[kind:specimen [^]]*]]]$`)},
 }
 
 // listDifferences compares two JSON values at a path. Fields may have been added, and items with an id may have changed places.

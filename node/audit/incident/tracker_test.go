@@ -20,7 +20,8 @@ func none(watchlist.EntryID) bool { return false }
 // with is noticed, not the second line that works on what somebody else found.
 func TestCanariesAccuseWhoLooks(t *testing.T) {
 	open := false
-	w := newTracker(fix(limits{}), func(id watchlist.EntryID) bool { return id == "SEN-nobody" }, func(watchlist.EntryID) bool { return open })
+	w := newTracker(fix(limits{}), func(id watchlist.EntryID) bool { return id == "SEN-nobody" },
+		func(watchlist.EntryID) bool { return open })
 	hidden := search("officer", 1)
 	hidden.Findings = []watchlist.Finding{{Encounter: watchlist.Encounter{Entry: "SEN-nobody"}}}
 	if got := w.record(hidden); len(got) != 1 || got[0].Entry != "SEN-nobody" {

@@ -36,7 +36,8 @@ type Archive struct {
 func Open(r io.Reader, identities ...age.Identity) (*Archive, error) {
 	plain, err := age.Decrypt(r, identities...)
 	if _, ok := errors.AsType[*age.NoIdentityMatchError](err); ok {
-		return nil, hint.Wrap(fmt.Errorf("open backup: %w", err), "The backup was made for other keys than those in the file of --identity.")
+		return nil, hint.Wrap(fmt.Errorf("open backup: %w", err),
+			"The backup was made for other keys than those in the file of --identity.")
 	} else if err != nil {
 		return nil, fmt.Errorf("open backup: %w", err)
 	}

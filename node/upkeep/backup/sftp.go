@@ -47,7 +47,8 @@ func connectSFTP(ctx context.Context, d Destination) (store, error) {
 		},
 		HostKeyCallback: func(_ string, _ net.Addr, key ssh.PublicKey) error {
 			if shown := ssh.FingerprintSHA256(key); shown != d.HostKey {
-				return fmt.Errorf("the server shows the %s key %s, not that of the address: ask its operator which is right", key.Type(), shown)
+				return fmt.Errorf("the server shows the %s key %s, not that of the address: ask its operator which is right",
+					key.Type(), shown)
 			}
 			return nil
 		},

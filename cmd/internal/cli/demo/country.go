@@ -85,7 +85,7 @@ func startNeighbourCountry(ctx context.Context, opt clustertest.Options, passwor
 	if err := c.staff.addAccount(ctx, c.admin[0], neighbourAccount); err != nil {
 		return c, err
 	}
-	// Until a country's first search, its console leads through the first steps.
+	// One search gives Today its first figures.
 	_, err = cli.SendMatch(ctx, c.admin[0], newNameSearch(passers[0], "1996"), nil)
 	return c, err
 }

@@ -35,7 +35,9 @@ func (j *backupJob) run(ctx context.Context) (rep backupReport, err error) {
 	if j.incomplete {
 		j.opt.Lacking = func(record string, _ watchlist.BlobID) { lackedBy = append(lackedBy, record) }
 	}
-	proof, err := backup.Job{Path: j.path}.Make(j.recipients, func(w io.Writer, to []agefile.Recipient) error { return j.write(ctx, w, to) })
+	proof, err := backup.Job{Path: j.path}.Make(j.recipients, func(w io.Writer, to []agefile.Recipient) error {
+		return j.write(ctx, w, to)
+	})
 	rep = makeReport(j.path, proof)
 	rep.LackedBy = lackedBy
 	return rep, explainNoRoom(err)

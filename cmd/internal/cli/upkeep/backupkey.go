@@ -75,7 +75,8 @@ func takeKey(ctx context.Context, env *cli.Env, path string) (recipient string, 
 		return "", err
 	}
 	if err := cli.Check(c.ConfirmBackupKey(ctx, client.BackupKeyConfirmation{Recipient: key.Recipient})); err != nil {
-		return "", hint.Wrap(err, "Keep %s: it is the key. The cluster may still hold it too, until 'vigie backup verify' has used it.", path)
+		return "", hint.Wrap(err,
+			"Keep %s: it is the key. The cluster may still hold it too, until 'vigie backup verify' has used it.", path)
 	}
 	return key.Recipient, nil
 }

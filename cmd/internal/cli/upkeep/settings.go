@@ -42,7 +42,8 @@ func showSettingsCmd(env *cli.Env) *cobra.Command {
 				return err
 			}
 			if len(args) == 1 {
-				list.Items = slices.DeleteFunc(list.Items, func(s client.Setting) bool { return !strings.HasPrefix(s.Key+".", args[0]+".") })
+				isOther := func(s client.Setting) bool { return !strings.HasPrefix(s.Key+".", args[0]+".") }
+				list.Items = slices.DeleteFunc(list.Items, isOther)
 				if len(list.Items) == 0 {
 					return cli.Usagef("%q is no setting of the cluster: 'vigie settings show' lists them", args[0])
 				}
