@@ -12,7 +12,7 @@
 </script>
 
 {#each switches as [action, icon], i (i)}
-  <button type="button" class:broken={action === 'mend' || action === 'revive'} aria-disabled={visit.isBusy}
+  <button type="button" class={{ broken: action === 'mend' || action === 'revive' }} aria-disabled={visit.isBusy}
     onclick={() => visit.run(action)}><Icon of={icon} /> {t(`demo.${action}`)}</button>
 {/each}
 

@@ -150,11 +150,11 @@
 {/snippet}
 
 {#if stream || (isFrozen && !trouble)}
-  <div class="viewfinder" class:docked={isDocked} bind:offsetHeight={height}>
+  <div class={['viewfinder', { docked: isDocked }]} bind:offsetHeight={height}>
     <div class="finder">
       <!-- svelte-ignore a11y_media_has_caption -->
-      <video bind:this={video} class:mirror={facing === 'user'} autoplay playsinline muted onloadeddata={() => (ready = true)}></video>
-      <svg class="oval" class:good={guidance === null} viewBox="0 0 100 100" aria-hidden="true">
+      <video bind:this={video} class={{ mirror: facing === 'user' }} autoplay playsinline muted onloadeddata={() => (ready = true)}></video>
+      <svg class={['oval', { good: guidance === null }]} viewBox="0 0 100 100" aria-hidden="true">
         <ellipse cx="50" cy="48" rx="24" ry="33" />
       </svg>
       <p role="status">

@@ -59,7 +59,7 @@
 
 <svelte:window onkeydown={typed} />
 
-<main id="content" class="desk" class:answered={traveller.state === 'answered'} class:reading={desk.reading}>
+<main id="content" class={['desk', { answered: traveller.state === 'answered', reading: desk.reading }]}>
   {#if desk.reading}<p class="scanning" role="status">{t('scan.reading')}</p>{/if}
   <form class="probe" onsubmit={search} oninput={noteInput} autocomplete="off" aria-labelledby="form-title">
     {#if traveller.answering && traveller.lead}
@@ -68,7 +68,7 @@
     {:else}
       <h1 id="form-title" tabindex="-1">{t('nav.search')}</h1>
       {#if traveller.photo}
-        <section class:thumbnail={!traveller.boxes.length} aria-label={t('photo.title')}><Picture onface={() => search()} /></section>
+        <section class={{ thumbnail: !traveller.boxes.length }} aria-label={t('photo.title')}><Picture onface={() => search()} /></section>
       {:else if !filming}
         <Camera bind:this={desk.camera} hasShutter={false} isDocked taken={(photo) => traveller.take(photo)} />
       {/if}
@@ -89,7 +89,7 @@
       {:else if !session.reachable}
         <OtherNodes withRadio />
       {:else if busy && traveller.upload}
-        {@const seconds = Math.max(0, Math.round((session.now - traveller.upload.since) / 1000))}
+        {const seconds = $derived(Math.max(0, Math.round((session.now - traveller.upload.since) / 1000)))}
         <label class="upload">{t('form.upload', { size: Math.ceil(traveller.upload.bytes / 1000), seconds })}<progress></progress></label>
       {/if}
       {#if desk.obstacle && (desk.obstacle !== 'empty' || traveller.empty)}
@@ -97,7 +97,7 @@
       {/if}
       {#if traveller.portraitRefused}<Problem of={traveller.problem} about={t('papers.photo')} />
       {:else if !traveller.boxes.length}<Problem of={traveller.problem} />{/if}
-      <div class="row" class:answers={traveller.answering}>
+      <div class={['row', { answers: traveller.answering }]}>
         {#if busy}
           <button type="button" onclick={() => traveller.cancel()}>{t('form.cancel')}</button>
         {:else if traveller.answering}

@@ -79,7 +79,7 @@
 <div aria-live="polite">
   {#if refused}<p class="problem"><Icon /> {advice(refused)}</p>{/if}
   {#if reading}
-    {@const r = reading.result}
+    {const r = $derived(reading.result)}
     <dl class="read">
       {#if person(r)}<div><dt>{t('zone.name')}</dt><dd>{person(r)}</dd></div>{/if}
       {#if r.birth?.date}<div><dt>{t('zone.birth')}</dt><dd>{date(r.birth.date)}</dd></div>{/if}

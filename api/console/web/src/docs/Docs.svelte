@@ -24,7 +24,7 @@
     <p><a class="link" href="/openapi.json">The contract as JSON</a></p>
     <div class="field"><label for="find">Find an operation</label><input id="find" type="search" bind:value={wanted} autocomplete="off" /></div>
     {#each c.tags as tag (tag.name)}
-      {@const found = calls(c, tag.name)}
+      {const found = $derived(calls(c, tag.name))}
       {#if found.length}
         <section>
           <h2>{tag.name}</h2>

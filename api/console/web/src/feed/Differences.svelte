@@ -10,7 +10,7 @@
 </script>
 
 {#each persons as person, i (i)}
-  {@const entry = person.differences[0]?.entry_id}
+  {const entry = $derived(person.differences[0]?.entry_id)}
   <article>
     <h3>
       {#if entry && person.name}<a href={to('entries', entry)}><bdi>{person.name}</bdi></a>{:else}<bdi>{person.name ?? entry}</bdi>{/if}

@@ -24,12 +24,12 @@
   {/if}
   <ul class="rows">
     {#each page.items as partner (partner.country)}
-      {@const { tone, state } = judgePartner(partner, findTerms(partner.country, policy).paused)}
+      {const { tone, state } = $derived(judgePartner(partner, findTerms(partner.country, policy).paused))}
       <Row title={join(country(partner.country), state)} {tone} note={listTrouble(partner)[0] ?? describeFlow(partner)}
         href={to('partners', partner.country)} />
     {/each}
     {#each [...named].filter((code) => !page.items.some((partner) => partner.country === code)) as code (code)}
-      {@const isFormer = page.former?.includes(code)}
+      {const isFormer = $derived(page.former?.includes(code))}
       <Row title={country(code)} tone={isFormer ? 'warn' : 'plain'} note={t(isFormer ? 'former.lacks' : 'partner.absent')}
         href={to('partners', code)} />
     {/each}

@@ -60,10 +60,10 @@
           </ul>
         </Card>
       {:else}
-        {@const { receiving } = partner}
-        {@const askedAt = sending?.asked_at}
-        {@const { tone, state: figure } = judgePartner(partner, findTerms(code, policy).paused)}
-        {@const unconfirmed = countUnconfirmed(partner)}
+        {const { receiving } = $derived(partner)}
+        {const askedAt = $derived(sending?.asked_at)}
+        {const { tone, state: figure } = $derived(judgePartner(partner, findTerms(code, policy).paused))}
+        {const unconfirmed = $derived(countUnconfirmed(partner))}
         <div class="stats">
           <Stat label={t('column.status')} {figure} {tone} note={askedAt && t('partner.asked', { at: moment(askedAt) })} />
           <Stat label={t('partner.sees')} figure={number(sending?.records ?? 0)}

@@ -35,7 +35,7 @@
     {#snippet children(list)}
       <Differences persons={list.differences} more={list.more_differences} />
       {#each list.unsettled ?? [] as { recipient, cause, unread, held_back: isHeldBack, lost_after: lostAfter } (recipient)}
-        {@const name = nameOf(recipient)}
+        {const name = $derived(nameOf(recipient))}
         <Note>
           {#if cause === 'no_answer' || cause === 'policy_lost' || cause === 'would_lose'}<p>{t(`returned.${cause}`, { name })}</p>{/if}
           {#if unread}<p>{t('returned.unread', { name })} {unread.join(' ')}</p>{/if}
@@ -49,8 +49,8 @@
       <Table label={t('returned.record')} {heads} rows={list.items} key={(r) => r.record}
         none={list.differences || list.unsettled ? '' : t('returned.none')}>
         {#snippet row(r)}
-          {@const address = to(r.kind === 'entry' ? 'entries' : 'documents', r.record)}
-          {@const known = list.differences?.find((person) => person.differences.some((one) => one.entry_id === r.record))}
+          {const address = $derived(to(r.kind === 'entry' ? 'entries' : 'documents', r.record))}
+          {const known = $derived(list.differences?.find((person) => person.differences.some((one) => one.entry_id === r.record)))}
           <th scope="row"><a href={address}><bdi>{known?.name ?? t('entry.open')}</bdi></a><span class="note">{r.record}</span></th>
           <td>{joinNames(r.from) || '–'}</td>
           <td>{listTasks(r)}</td>

@@ -12,8 +12,8 @@
   {#if unused.length}<Note>{t('import.unused', { n: unused.length, names: unused.join(', ') })}</Note>{/if}
   <ul class="rows">
     {#each reading.columns as column, i (i)}
-      {@const chosen = upload.columns[upload.findKey(column)]}
-      {@const found = findField(column)}
+      {const chosen = $derived(upload.columns[upload.findKey(column)])}
+      {const found = $derived(findField(column))}
       <Row title={nameColumn(column)} note={listSamples(reading, column)}>
         <select aria-label={t('import.column.of', { name: nameColumn(column) })}
           bind:value={() => chosen ?? found, (field) => (upload.assign(column, field), upload.read())}>

@@ -23,7 +23,7 @@
 <Form sending={upload.sending} go={t(isBlocked ? 'continue' : 'import.check')} submit={() => upload.check()} stick>
   {#snippet buttons()}<button type="button" class="quiet" onclick={forgetFile}>{t('import.other')}</button>{/snippet}
   {#if upload.refusal}<Note role="alert">{explain(upload.refusal)}</Note>{/if}
-  <div class:halves={isTable}>
+  <div class={{ halves: isTable }}>
     {#if isTable}<div><Columns {upload} {reading} /><Meanings {upload} /></div>{/if}
     <div>
       {#if sheets.length > 1 || hasIds || asksOrder}

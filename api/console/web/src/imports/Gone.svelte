@@ -53,7 +53,7 @@
   {#if findState(entry) !== 'unsure'}<p class="note">{t(`leaving.${entry.kind ?? 'unstated'}`)}</p>{/if}
   <OtherWarrants of={entry.other_warrants} />
   {#each findStops(entry) as stop (stop.id)}
-    {@const place = [stop.partner, stop.post].filter(Boolean).join(' ') || '–'}
+    {const place = $derived([stop.partner, stop.post].filter(Boolean).join(' ') || '–')}
     <Note>{t(stop.held ? 'leaving.held' : stop.measure ? 'leaving.handed_over' : 'leaving.waiting', { place, day: day(stop.at) })}</Note>
   {/each}
 {/snippet}

@@ -53,7 +53,7 @@
       {#if answered}<button class="quiet" onclick={() => upload.answerHolds({})}>{t('hold.forget', { n: answered })}</button>{/if}
     {/snippet}
     {#each holds.slice(0, limit) as hold (hold.id)}
-      {@const column = findColumn(hold)}
+      {const column = $derived(findColumn(hold))}
       <fieldset class="item id" disabled={upload.sending.busy}>
         <legend><bdi>{hold.text ?? listPersons(hold.lines)}</bdi> {t('import.lines', { n: hold.lines.length })}</legend>
         <p>{explain(hold)}</p>

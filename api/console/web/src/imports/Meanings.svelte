@@ -14,7 +14,7 @@
   <Card title={t('import.meanings')}>
     <div {@attach (note) => note.scrollIntoView({ block: 'center' })}><Note role="alert">{t('import.meanings.help')}</Note></div>
     {#each upload.meanings.slice(0, limit) as one, i (one)}
-      {@const options = listOptions(upload.kind, one)}
+      {const options = $derived(listOptions(upload.kind, one))}
       <fieldset class="item">
         {#if one.problem}
           <legend>{nameField(one.problem.field)} · {t('run.line')} {listLines(one.lines)}</legend>

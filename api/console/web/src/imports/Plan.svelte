@@ -57,9 +57,9 @@
     {/snippet}
     <Table label={t('run.line')} {heads} rows={shown.slice(offset, offset + pageSize)} key={({ line }) => line} none="">
       {#snippet row(step)}
-        {@const changes = listChanges(step.line)}
-        {@const cells = step.cells?.filter(Boolean).join(' | ')}
-        {@const [name, ...values] = kind.describeRow(step, records.get(step.line))}
+        {const changes = $derived(listChanges(step.line))}
+        {const cells = $derived(step.cells?.filter(Boolean).join(' | '))}
+        {const [name, ...values] = $derived(kind.describeRow(step, records.get(step.line)))}
         <th scope="row"><bdi>{step.sheet}</bdi> {step.row}</th>
         <td class="short"><Tag tone={tones[step.outcome]}>{word('plan', step.outcome)}</Tag></td>
         <td>

@@ -45,7 +45,7 @@
         {#if faults.length}<li class="wrong">{t('run.bad', { n: countLines(faults) })}</li>{/if}
         {#if leftOut.length}<li>{t('run.unwanted', { n: leftOutLines.size })}</li>{/if}
         {#if held.length}<li class="wrong">{t('run.held', { n: countLines(held) })}</li>{/if}
-        {#if run.memory}<li class:wrong={run.memory === 'lost'}>{t(`source.${run.memory}`)}</li>{/if}
+        {#if run.memory}<li class={{ wrong: run.memory === 'lost' }}>{t(`source.${run.memory}`)}</li>{/if}
         {#if run.refusedPhotos.length}<li class="wrong">{t('run.photos', { n: run.refusedPhotos.length })}</li>{/if}
         {#if reading.unchosen}<li>{t('run.unchosen', { n: reading.unchosen })}</li>{/if}
         {#if unused.length}<li>{t('import.unused', { n: unused.length, names: unused.join(', ') })}</li>{/if}
@@ -63,7 +63,7 @@
     {:else if run.phase === 'stopped'}<Note>{t('run.partly')}</Note>{/if}
     <div class="does">
       {#if run.phase === 'checked' && (run.good || run.stated.length) && isCurrent}
-        <button class:main={!reading.holds?.length} onclick={() => run.write()}>
+        <button class={{ main: !reading.holds?.length }} onclick={() => run.write()}>
           {run.good ? t(`run.write.${kind.name}`, { n: run.good }) : t('gone.withdraw', { n: run.stated.length })}
         </button>
       {:else if run.phase === 'stopped'}<button class="main" onclick={() => run.write()}>{t('run.resume')}</button>

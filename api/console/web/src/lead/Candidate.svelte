@@ -62,7 +62,7 @@
   }
 </script>
 
-<article class="card listed" class:faceless={!hasPhotos} aria-labelledby="c{rank}">
+<article class={['card listed', { faceless: !hasPhotos }]} aria-labelledby="c{rank}">
   <header>
     <div class="tags">
       <h2 id="c{rank}"><bdi lang={findLanguage(first)}>{first?.full ?? word('category', c.category)}</bdi></h2>

@@ -16,8 +16,8 @@
 </script>
 
 {#each persons as person, i (i)}
-  {@const open = person.filter((one) => one.threshold !== 'below' && forms[one.entry_id]?.status !== 'not_same_person')}
-  {@const warrants = open.map((candidate) => ({ candidate, record: forms[candidate.entry_id]?.record }))}
+  {const open = $derived(person.filter((one) => one.threshold !== 'below' && forms[one.entry_id]?.status !== 'not_same_person'))}
+  {const warrants = $derived(open.map((candidate) => ({ candidate, record: forms[candidate.entry_id]?.record })))}
   <Warnings {warrants} label={persons.length > 1 ? t('card.rank', { n: i + 1 }) + colon() : ''} part="dangers" />
 {/each}
 {#if persons.length && hasUnverified}<DangerTags dangers={[t('finding.unverified')]} />{/if}

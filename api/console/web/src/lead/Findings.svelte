@@ -11,8 +11,8 @@
 </script>
 
 {#each documents as found, i (i)}
-  {@const isFirst = documents.find((d) => d.report_id === found.report_id && d.kind !== 'near') === found}
-  {@const form = forms[found.report_id]}
+  {const isFirst = $derived(documents.find((d) => d.report_id === found.report_id && d.kind !== 'near') === found)}
+  {const form = $derived(forms[found.report_id])}
   <div class="finding">
     <strong>
       {titled ? t('lead.title.document') + colon() : ''}{found.number}{found.number_to ? `–${found.number_to}` : ''}

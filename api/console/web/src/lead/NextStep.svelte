@@ -63,7 +63,7 @@
   }
 </script>
 
-<div class="go" onclickcapture={unread.stopTap}>
+<div class="go" role="presentation" onclickcapture={unread.stopTap}>
   <HeldScan />
   {#if stops.length}
     <fieldset class="same-traveller">
@@ -79,10 +79,10 @@
     </fieldset>
   {/if}
   <div class="row steps-on">
-    <button type="button" class:main={done} class:quiet={asksMore || traveller.undecided.length > 0} aria-disabled={unread.isActive}
+    <button type="button" class={{ main: done, quiet: asksMore || traveller.undecided.length > 0 }} aria-disabled={unread.isActive}
       onclick={() => desk.requestStep('next')}>{t('lead.next')}</button>
     {#if sending || traveller.undecided.length}
-      <button type="button" class:main={desk.unfinished !== 'verdict'} aria-disabled={sending || unread.isActive} onclick={refer}>
+      <button type="button" class={{ main: desk.unfinished !== 'verdict' }} aria-disabled={sending || unread.isActive} onclick={refer}>
         {t(sending ? 'verdict.sending' : stops.length ? 'again.other' : referLabel)}
       </button>
     {:else if asksMore && question && !photoFailed}

@@ -90,7 +90,7 @@
 </script>
 
 {#snippet frame(src: string, words: string, failed?: () => void)}
-  <button type="button" class="frame" class:enlarged={scale > 1} aria-label="{words}{colon()}{t('photo.touch')}" onclick={touch}
+  <button type="button" class={['frame', { enlarged: scale > 1 }]} aria-label="{words}{colon()}{t('photo.touch')}" onclick={touch}
     onpointerdown={down} onpointermove={drag} onpointerup={up} onpointercancel={up} onpointerleave={up}>
     <span class="zoom" style:transform="scale({scale}) translate({-100 * x}%, {-100 * y}%)">
       {#key src}
@@ -116,7 +116,7 @@
           <button type="button" class="quiet" onclick={() => (absent = absent.filter((f) => f !== face))}>{t('problem.again')}</button>
         </div>
       {:else}
-        {@const src = `/v1/entries/${entry}/faces/${face}/photo?consistency=local${receipt ? `&receipt=${receipt}` : ''}`}
+        {const src = $derived(`/v1/entries/${entry}/faces/${face}/photo?consistency=local${receipt ? `&receipt=${receipt}` : ''}`)}
         {@render frame(src, t('lead.reference'), () => absent.push(face))}
       {/if}
       {#if faces.length > 1}

@@ -7,6 +7,7 @@
   import { wordInstruction, wordOutlook } from '../referral/instruction'
   import { isDue } from '../referral/referral'
   import { findOverride } from '../referral/standing'
+  import Ticks from '../ui/Ticks.svelte'
   import { toComparison } from '../shell/route.svelte'
   import Icon from '../ui/Icon.svelte'
   import Problem from '../ui/Problem.svelte'
@@ -86,7 +87,7 @@
   {:else if answer && (form.isOutdated || concealed)}
     <div class="offer"><a class="button" href={toComparison(answer.id)} onclick={compare}>{t('notice.current')}</a></div>
   {:else if form.taken && !offering}
-    {@const taken = form.taken}
+    {const taken = $derived(form.taken)}
     <div class="taken" tabindex="-1" bind:this={result}>
       <p class="fine">
         <Icon of={Check} /> {t('verdict.taken', { verdict: nameVerdict(form.said || 'possible', onDocument) })}
@@ -135,9 +136,7 @@
       <form onsubmit={give}>
         <fieldset class="grounds" bind:this={why} aria-describedby={form.lacking ? `${id}-lacking` : undefined}>
           <legend>{t('verdict.grounds')}</legend>
-          {#each form.offeredGrounds as g (g)}
-            <label class="check"><input type="checkbox" value={g} bind:group={form.grounds} /> {t(`ground.${g}`)}</label>
-          {/each}
+          <Ticks all={form.offeredGrounds} name={(ground) => t(`ground.${ground}`)} bind:ticked={form.grounds} />
         </fieldset>
         {#if form.verdict === 'not_same_person' && form.open.length}
           <label class="check"><input type="checkbox" bind:checked={form.them} /> {t('verdict.others', { n: form.open.length })}</label>

@@ -85,14 +85,14 @@
 
 {#snippet lines(first: string, second: string, isWarning = false)}
   <div class="lines" title="{first} {second}">
-    <span class:warn={isWarning}>{#if isWarning}<Icon /> {/if}<bdi>{first}</bdi></span> <span class="note"><bdi>{second}</bdi></span>
+    <span class={{ warn: isWarning }}>{#if isWarning}<Icon /> {/if}<bdi>{first}</bdi></span> <span class="note"><bdi>{second}</bdi></span>
   </div>
 {/snippet}
 
 {#snippet deadline(current: Entry[], field: 'review_by' | 'expires_at')}
-  {@const [e] = [...current].sort((a, b) => Date.parse(a[field]) - Date.parse(b[field])) as [Entry]}
-  {@const isDue = !hasEnded(e) && e.status !== 'draft' && Date.parse(e[field]) - session.nodeNow <= horizonDays * 86_400_000}
-  <td class="short" class:warn={isDue}>{#if isDue}<Icon /> {/if}{day(e[field])}</td>
+  {const [e] = $derived([...current].sort((a, b) => Date.parse(a[field]) - Date.parse(b[field])) as [Entry])}
+  {const isDue = $derived(!hasEnded(e) && e.status !== 'draft' && Date.parse(e[field]) - session.nodeNow <= horizonDays * 86_400_000)}
+  <td class={['short', { warn: isDue }]}>{#if isDue}<Icon /> {/if}{day(e[field])}</td>
 {/snippet}
 
 <Head title={t('nav.entries')}>
@@ -113,7 +113,7 @@
   <ActionMenu items={menu} label={t('person.acts')} />
 </Head>
 {#if isExporting}
-  {@const filters = place.selected.length ? { entries: listSelected().filter(isKept).map(({ id }) => id) } : readFilters()}
+  {const filters = $derived(place.selected.length ? { entries: listSelected().filter(isKept).map(({ id }) => id) } : readFilters())}
   <Export {filters} close={() => (isExporting = false)} done={() => cluster.look()} />
 {/if}
 <DataTable {place} {columns} {load} label={t('nav.entries')} searchLabel={t('entries.words')} none={t('entries.none')}
@@ -138,11 +138,11 @@
   {/snippet}
   {#snippet links()}{#if place.typed.trim()}<span class="note">{t('entries.reason.hint')}</span>{/if}{/snippet}
   {#snippet row(person)}
-    {@const { lead, warrants } = person}
-    {@const current = hasEnded(lead) ? warrants : warrants.filter((e) => !hasEnded(e))}
-    {@const best = conditions.flatMap((when) => current.filter((e) => e.alerts === when && !awaitsActivation(e)))[0]}
-    {@const photo = warrants.map((e) => thumbnails.urls[e.id]).find(Boolean)}
-    {@const asked = [...new Set(current.flatMap((e) => [nameOwner(e), t(`action.${e.action}`)]))].filter(Boolean)}
+    {const { lead, warrants } = $derived(person)}
+    {const current = $derived(hasEnded(lead) ? warrants : warrants.filter((e) => !hasEnded(e)))}
+    {const best = $derived(conditions.flatMap((when) => current.filter((e) => e.alerts === when && !awaitsActivation(e)))[0])}
+    {const photo = $derived(warrants.map((e) => thumbnails.urls[e.id]).find(Boolean))}
+    {const asked = $derived([...new Set(current.flatMap((e) => [nameOwner(e), t(`action.${e.action}`)]))].filter(Boolean))}
     <th scope="row">
       <div class="person">
         {#if photo}<img class="thumbnail" src={photo} alt="" />{:else}<span class="thumbnail"><Icon of={UserRound} /></span>{/if}

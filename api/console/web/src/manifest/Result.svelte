@@ -72,7 +72,7 @@
 {#each result.warnings as warning, i (i)}<p class="problem"><Icon /> {advice(warning.advice)}</p>{/each}
 
 {#each groups.filter((group) => group !== 'none') as group (group)}
-  {@const travellers = listGroup(group)}
+  {const travellers = $derived(listGroup(group))}
   {#if travellers.length}
     <h2>{t(`manifest.group.${group}`)} ({travellers.length})</h2>
     <ul class="cards travellers {group}">{#each travellers as traveller (traveller.position)}<Row {traveller} />{/each}</ul>
@@ -106,7 +106,7 @@
 {/if}
 
 {#if pending}
-  {@const step = pending}
+  {const step = $derived(pending)}
   <dialog class="question" aria-labelledby="manifest-loss" onclose={() => (pending = null)} {@attach (element) => element.showModal()}>
     <h2 id="manifest-loss">{t('manifest.loss', { n: screening.undecided.length })}</h2>
     <p>{t('manifest.loss.more')} {t('loss.skipped')}</p>

@@ -30,7 +30,7 @@
 </script>
 
 {#snippet decision(id: string)}
-  {@const answer = forms[id]?.answer}
+  {const answer = $derived(forms[id]?.answer)}
   {#if answer}
     <div class="order-box" data-order={findOverride(answer)}><Instruction record={answer} name="" /></div>
   {/if}
@@ -55,8 +55,8 @@
   </p>
   {#if traveller.outcome === 'refer'}
     {#each groupByPerson(traveller.candidates) as person (person[0].entry_id)}
-      {@const [candidate] = person}
-      {@const warrants = person.map((one) => ({ candidate: one, record: forms[one.entry_id]?.record }))}
+      {const [candidate] = $derived(person)}
+      {const warrants = $derived(person.map((one) => ({ candidate: one, record: forms[one.entry_id]?.record })))}
       <p>{t('manifest.lead')}{colon()}<bdi>{candidate.names[0]?.full ?? word('category', candidate.category)}</bdi></p>
       <Evidence persons={[candidate.person]} part="doubts" />
       {#each warrants as warrant (warrant.candidate.entry_id)}

@@ -15,7 +15,7 @@
   $effect(() => addRootClass('shows-manifest'))
 </script>
 
-<main id="content" class="manifest" class:desk={open} class:column={!open}>
+<main id="content" class={['manifest', { desk: open, column: !open }]}>
   {#if open}
     {#key open.position}<Alert traveller={open} />{/key}
   {:else}

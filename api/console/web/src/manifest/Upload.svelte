@@ -23,7 +23,7 @@
       <input type="file" class="unseen" onchange={choose} disabled={screening.running} aria-describedby="manifest-file" />
       {t('manifest.choose')}
     </label>
-    <p id="manifest-file" class:hint={!screening.file}>
+    <p id="manifest-file" class={{ hint: !screening.file }}>
       {#if screening.file}<strong><bdi>{screening.file.name}</bdi></strong>{:else}{t('manifest.formats')}{/if}
     </p>
   </div>

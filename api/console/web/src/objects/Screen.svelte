@@ -35,7 +35,7 @@
       {#if kind === 'boat'}<p class="hint">{t('objects.boat.hint')}</p>{/if}
     </div>
     <Why usual={usualReason()} />
-    <button class:main={!search}>{t('form.search')}</button>
+    <button class={{ main: !search }}>{t('form.search')}</button>
   </form>
   <div aria-live="polite">
     {#if search}

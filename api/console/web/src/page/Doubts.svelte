@@ -20,9 +20,9 @@
 <div class="problem doubts" role="alert">
   <strong><Icon /> {t('page.doubts')}</strong>
   {#each reading.doubts as doubt (doubt)}
-    {@const line = lines[doubt.line] ?? ''}
-    {@const before = line.slice(Math.max(doubt.position - context, 0), doubt.position)}
-    {@const after = line.slice(doubt.position + 1, doubt.position + 1 + context)}
+    {const line = $derived(lines[doubt.line] ?? '')}
+    {const before = $derived(line.slice(Math.max(doubt.position - context, 0), doubt.position))}
+    {const after = $derived(line.slice(doubt.position + 1, doubt.position + 1 + context))}
     <fieldset>
       <legend>
         {t('page.place', { line: doubt.line + 1, place: doubt.position + 1 })}

@@ -40,7 +40,7 @@
   <Card title={t('findable.title')}>
     <ul class="rows">
       {#if byName}
-        {@const isSure = !missesNewPassport(byName.alerts) && !byName.relies_on_word}
+        {const isSure = $derived(!missesNewPassport(byName.alerts) && !byName.relies_on_word)}
         <Row tone={isSure ? 'good' : 'warn'} title={t('findable.name')} note={nameNote} href={isSure ? undefined : findTab('edit')} />
       {:else}
         <Row tone="plain" title={t('no')} note={t('findable.never')} />

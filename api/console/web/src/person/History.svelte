@@ -34,7 +34,7 @@
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <ol tabindex="0">
         {#each page.items as c (c.revision)}
-          {@const different = told(c)}
+          {const different = $derived(told(c))}
           <li>
             <p><strong>{t(`change.${c.operation}`)}</strong> · {moment(c.at)} · <bdi>{c.by_login ?? who(c.by)}</bdi></p>
             {#if c.reason}<p>{t('history.reason')} <bdi>{c.reason}</bdi></p>{/if}

@@ -16,7 +16,7 @@
     <p class="hint">
       {#if entry.references}<span class="line">{t('entry.references')} <bdi>{entry.references.join(', ')}</bdi></span>{/if}
       {#if entry.source}
-        {@const row = [entry.source.list, entry.source.id].filter(Boolean).join(', ')}
+        {const row = $derived([entry.source.list, entry.source.id].filter(Boolean).join(', '))}
         <span class="line">{t('entry.source', { format: t(`entry.source.${entry.source.format}`) })} <bdi>{row}</bdi></span>
       {/if}
       <span class="line">{t('entry.origin', { owner: `${country(entry.origin.country)}, ${entry.origin.authority}` })}</span>

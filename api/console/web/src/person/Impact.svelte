@@ -49,11 +49,11 @@
       {/if}
     </Form>
   {:else}
-    {@const duplicates = current.duplicates.filter((id) => !isLinked(id))}
-    {@const alike = current.alike.filter((c) => !isLinked(c.entry_id))}
+    {const duplicates = $derived(current.duplicates.filter((id) => !isLinked(id)))}
+    {const alike = $derived(current.alike.filter((c) => !isLinked(c.entry_id)))}
     {#if current.indistinct}<NameAlerts impact={current} />{:else}<Condition entry={current} />{/if}
     {#if current.faces.length}
-      {@const expected = t('impact.alerts', { often: often(current.alerts_per_day), n: number(current.travellers_per_day) })}
+      {const expected = $derived(t('impact.alerts', { often: often(current.alerts_per_day), n: number(current.travellers_per_day) }))}
       {#if common(current)}<Note>{expected} {t('impact.common')}</Note>{:else}<p>{expected}</p>{/if}
       {#if !common(current) && current.alerts_per_day >= 1}<p class="hint">{t('impact.shared')}</p>{/if}
     {/if}
@@ -62,7 +62,7 @@
     {:else if current.population.state !== 'none' && current.population.state !== 'no_face'}<p class="hint">{word('population', current.population.state, current.population.detail)}</p>{/if}
     {#if duplicates.length}<Note><strong>{t('impact.duplicates', { n: duplicates.length })}</strong></Note>{/if}
     {#if alike.length}
-      <h3 class:unseen={duplicates.length === alike.length}>{t('impact.alike', { n: alike.length })}</h3>
+      <h3 class={{ unseen: duplicates.length === alike.length }}>{t('impact.alike', { n: alike.length })}</h3>
       <ol class="cards">
         {#each alike as c (c.entry_id)}
           <li>
@@ -84,7 +84,7 @@
   {#if current || fails}
     {#if fails}<p>{t('impact.without')}</p>{/if}
     <div class="does">
-      <button type="button" class:main={!fails} disabled={isUnread} aria-disabled={sending.busy}
+      <button type="button" class={{ main: !fails }} disabled={isUnread} aria-disabled={sending.busy}
         onclick={() => acts.become('active', reason.trim())}>
         {sending.busy ? t('verdict.sending') : t('entry.activate')}
       </button>

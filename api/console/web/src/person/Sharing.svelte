@@ -23,7 +23,7 @@
               note={t(`holders.${state}`, { revision, at: moment(at) })} />
           {:else}<Row tone="plain" title={t('holders.none')} />{/each}
           {#each ['may_hold', 'not_shown', 'holds'] as const as state (state)}
-            {@const note = posts.filter((post) => post.state === state).map((post) => post.name).join(', ')}
+            {const note = $derived(posts.filter((post) => post.state === state).map((post) => post.name).join(', '))}
             {#if note}<Row tone={state === 'holds' ? 'good' : 'warn'} title={t(`holders.posts.${state}`)} {note} />{/if}
           {/each}
         </ul>

@@ -25,7 +25,7 @@
         <p>{advice(task.text)} {#if pending.length > 1}{t('person.pending', { n: pending.length })}{/if}</p>
       </div>
       {#if pending[0]}
-        {@const { id, case_reference: reference } = pending[0]}
+        {const { id, case_reference: reference } = $derived(pending[0])}
         <button type="button" onclick={() => acts.ask('end', id)}>{t('person.close', { reference })}</button>
         <a class="button quiet" href={to('entries', `due/${id}`)}>{t('person.keep')}</a>
       {:else if task.kind === 'list_again' && task.entry_ids.includes(entry.id) && mayChange(entry)}

@@ -43,8 +43,8 @@
 </script>
 
 {#snippet stopped(stop: Stop)}
-  {@const isAbroad = !!locateStop(stop).partner}
-  {@const ticket = stop.ticket ? t('stops.ticket', { ticket: stop.ticket }) : t('decided.unticketed')}
+  {const isAbroad = $derived(!!locateStop(stop).partner)}
+  {const ticket = $derived(stop.ticket ? t('stops.ticket', { ticket: stop.ticket }) : t('decided.unticketed'))}
   <strong>{advice(stop.title)} · {namePlace(stop)}</strong>
   {#if stop.calls_owner}<Tag tone="danger">{describeCall(stop)}</Tag>{/if}
   {#if stop.held_twice}<Tag tone="danger">{t('stops.twice')}</Tag>{/if}
@@ -61,7 +61,7 @@
     {:else if stop.shown_unreachable}· {t('met.unreachable')}{/if}
   </p>
   {#if stop.can_be_freed || (stop.outcome === 'freed' && session.may('entries.write'))}
-    {@const in_error = stop.outcome === 'freed'}
+    {const in_error = $derived(stop.outcome === 'freed')}
     <Act label={t(in_error ? 'freed.undo' : 'freed.go')} help={t(in_error ? 'freed.undo.help' : 'freed.help')} asksReason
       look={in_error ? 'quiet' : undefined} body={in_error} done={() => story.look()}
       send={({ header, reason, signal }) => answer(api.POST('/v1/stops/{adjudication}/freed', {
@@ -88,8 +88,8 @@
 <Card title={t('met.title')}>
   <Shown of={story}>
     {#snippet children(found)}
-      {@const all = listHappenings(found)}
-      {@const shown = all.filter((one, i) => showsAll || i < newest || isCurrent(one))}
+      {const all = $derived(listHappenings(found))}
+      {const shown = $derived(all.filter((one, i) => showsAll || i < newest || isCurrent(one)))}
       {#each found.tasks.slice(warrants.length ? 1 : 0) as { kind, urgent, text } (kind)}
         <Note tone={urgent ? 'danger' : 'warn'} role={urgent ? 'alert' : undefined}>{advice(text)}</Note>
       {/each}

@@ -10,8 +10,8 @@
 
 <ul class="rows">
   {#each wanted.warrants as e (e.id)}
-    {@const isActive = e.status === 'active'}
-    {@const dates = t('person.dates', { review: day(e.review_by), end: day(e.expires_at) })}
+    {const isActive = $derived(e.status === 'active')}
+    {const dates = $derived(t('person.dates', { review: day(e.review_by), end: day(e.expires_at) }))}
     <Row title={join(e.case_reference, e.offence) || t(`category.${e.category}`)} note={join(e.origin.authority, isActive && dates)}
       href={e.id === wanted.id ? undefined : to('entries', e.id)}>
       {#if isActive}<Tag tone={e.action === 'arrest' ? 'danger' : 'calm'}>{t(`action.${e.action}`)}</Tag>

@@ -50,7 +50,7 @@
 <svelte:window bind:innerHeight />
 
 {#if record && isShown}
-  {@const stage = readStage(record)}
+  {const stage = $derived(readStage(record))}
   <aside class="referral-notice" data-tone={locked ? 'warn' : (looks[stage]?.[1] ?? 'warn')} aria-label={t('decision.from')}
     bind:offsetHeight={height} style:position={sticks ? undefined : 'static'}>
     {#if locked}
@@ -58,7 +58,7 @@
     {:else if isOnShift}
       <a class="gist" href={to('shift')}>{t('notice.others', { n: waiting.length })}</a>
     {:else}
-      {@const from = t(record.colleague ? 'notice.colleague' : isAtDesk ? 'notice.present' : 'notice.earlier')}
+      {const from = $derived(t(record.colleague ? 'notice.colleague' : isAtDesk ? 'notice.present' : 'notice.earlier'))}
       {#key news}
         {#if isBusy}
           <div role="alert">

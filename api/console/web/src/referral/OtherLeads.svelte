@@ -20,8 +20,8 @@
 </script>
 
 {#each leads as lead (lead.id)}
-  {@const full = records?.find((other) => other.id === lead.id)}
-  {@const warrant = record.view?.warrants?.find((other) => other.record_id === lead.id)}
+  {const full = $derived(records?.find((other) => other.id === lead.id))}
+  {const warrant = $derived(record.view?.warrants?.find((other) => other.record_id === lead.id))}
   <svelte:element this={linked ? 'a' : 'span'} class="other-lead" href={linked ? toComparison(lead.id) : undefined}>
     + {warrant?.same_person ? t('stop.warrant') : nameSubject(full ?? lead)} <bdi>{warrant?.case_reference}</bdi> · {wordState(lead, full)}
   </svelte:element>

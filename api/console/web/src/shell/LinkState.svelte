@@ -20,9 +20,9 @@
 </script>
 
 <div class="tags">
-  <p class:unseen={isLinkWell()} role="status" aria-label={t('status.label')}>
+  <p class={{ unseen: isLinkWell() }} role="status" aria-label={t('status.label')}>
     {#if !session.reachable}
-      {@const unsent = session.unsent ? colon() + t('status.unsent', { n: session.unsent }) : ''}
+      {const unsent = $derived(session.unsent ? colon() + t('status.unsent', { n: session.unsent }) : '')}
       <Tag tone="danger" icon={WifiOff}>{t('status.lost', { age: age(session.now - session.heard) })}{unsent}</Tag>
     {:else if isLinkWell()}
       {t('status.connected')}
@@ -33,7 +33,7 @@
   {#each warnings as warning, i (i)}<p><Tag tone="warn" icon={TriangleAlert}>{warning}</Tag></p>{/each}
   {#if stamp.diverged}<p><Tag tone="danger" icon={TriangleAlert}>{t('status.diverged')}</Tag></p>{/if}
   {#if stamp.clock_doubt}
-    {@const doubt = stamp.clock_doubt}
+    {const doubt = $derived(stamp.clock_doubt)}
     <!-- A clock that is behind may hide entries, so its advice is not folded away. -->
     <details class="mark" open={doubt.machine < doubt.trusted}>
       <summary>{t('status.clock', { name: session.me!.node_name ?? '' })}</summary>

@@ -45,7 +45,7 @@
 </script>
 
 {#snippet tab(s: Screen)}
-  {@const count = s.waiting?.() ?? troubles[s.at]}
+  {const count = $derived(s.waiting?.() ?? troubles[s.at])}
   <a href={to(s.at)} aria-current={s === current ? 'page' : undefined} onclick={() => (unfolded = false)}>
     {#if long}<Icon of={icons[s.at] ?? []} />{/if}{t(s.title)}
     {#if count}<span class="count" aria-hidden="true">{count}</span>{/if}
@@ -53,12 +53,12 @@
 {/snippet}
 
 {#if all.length > 1}
-  <nav class="screens" class:long class:crowded={all.length > 12} class:unfolded aria-label={t('nav.label')}>
+  <nav class={['screens', { long, crowded: all.length > 12, unfolded }]} aria-label={t('nav.label')}>
     {#if long}<p class="brand"><img src="/icon.svg" alt="" width="28" height="28" />{t('app.title')}</p>{/if}
     <div bind:this={nav} bind:clientWidth={width}>
       {#each sections as section (section)}
-        {@const inside = all.filter((s) => s.in === section)}
-        {@const name = t(`nav.${section}`)}
+        {const inside = $derived(all.filter((s) => s.in === section))}
+        {const name = $derived(t(`nav.${section}`))}
         {#if long && inside.length}
           <div class="section" role="group" aria-label={name}>
             {#if section !== 'today'}<div class="section-name" aria-hidden="true">{name}</div>{/if}

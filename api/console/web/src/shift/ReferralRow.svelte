@@ -30,7 +30,7 @@
   <div class="actions">
     {#if request}<a class="button main" href={to('shift', request.id)}>{t('notice.compare')}</a>
     {:else if r.instruction?.measures?.length || r.instruction?.can_print}
-      <a class="button" class:main={r.stop?.at_post} href={to('shift', r.id)}>{t('shift.measure')}</a>
+      <a class={['button', { main: r.stop?.at_post }]} href={to('shift', r.id)}>{t('shift.measure')}</a>
     {:else if r.instruction?.takes_escape || r.view?.custody}<a class="button quiet" href={to('shift', r.id)}>{t('shift.measure')}</a>
     {/if}
     <Acknowledge record={r} />

@@ -53,7 +53,7 @@
 </script>
 
 {#if stranded[0]}
-  {@const referral = stranded[0]}
+  {const referral = $derived(stranded[0])}
   <aside class="problem stranded" aria-labelledby="stranded-title">
     <strong id="stranded-title">{t('stranded.title', { name: referral.login, time: moment(referral.at) })}</strong>
     <p role="alert">{t(`stranded.${outcome ?? 'waits'}`)}</p>

@@ -9,7 +9,7 @@
 
 <div>
   {#each changes as { field, before, after } (field)}
-    {@const found = differences({ [field]: before } as unknown as Said, { [field]: after } as unknown as Said)}
+    {const found = $derived(differences({ [field]: before } as unknown as Said, { [field]: after } as unknown as Said))}
     {#if field === 'faces'}<p>{t('changed.faces')}</p>
     {:else if found.length}<Differences of={found} />
     {:else}<p>{word('column', field)}</p>{/if}

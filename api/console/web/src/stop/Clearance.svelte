@@ -28,7 +28,7 @@
 {/if}
 {#if session.may('verdicts.decide') && !form.open}
   <Actions>
-    <button type="button" class:quiet={known} onclick={open}>
+    <button type="button" class={{ quiet: known }} onclick={open}>
       {#if known}{t('clear.forget')}{:else}<Icon of={ShieldCheck} />{t('clear.remember')}{/if}
     </button>
   </Actions>

@@ -42,7 +42,7 @@
   const contact = $derived(record.instruction?.order !== 'call_owner' && record.status !== 'not_same_person' && now?.contact)
 </script>
 
-<section class="card traveller" class:faceless={!faces.length && !photos.length} class:decided={isDecided} aria-label={t('record.sides')}>
+<section class={['card traveller', { faceless: !faces.length && !photos.length, decided: isDecided }]} aria-label={t('record.sides')}>
   <header>
     <svelte:element this={screen === 'second' ? 'h3' : 'h2'} class="subject"><bdi>{subject}</bdi></svelte:element>
     {#if origin}<span class="hint">{origin}</span>{/if}

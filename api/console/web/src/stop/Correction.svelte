@@ -17,7 +17,7 @@
 </script>
 
 {#if form.typed}
-  {@const typed = form.typed}
+  {const typed = $derived(form.typed)}
   <Act title={t('correct.open')} label={t('correct.save')} isBusy={form.busy} problem={form.problem} save={() => save(typed)}
     cancel={() => (form.typed = form.problem = null)}>
     <p class="hint">{t('correct.help')}</p>

@@ -19,8 +19,8 @@
 {#if steps.length}
   <Events title={t('follow.title')}>
     {#each steps as step, i (i)}
-      {@const { measure, escaped, recipient, ordered_by, owner_agreed, call, by, by_login, at } = step.follow_up}
-      {@const isOwn = by === session.me?.id}
+      {const { measure, escaped, recipient, ordered_by, owner_agreed, call, by, by_login, at } = $derived(step.follow_up)}
+      {const isOwn = $derived(by === session.me?.id)}
       <Event icon={choiceIcons[escaped ? 'escaped' : measure]} what={[nameMeasure(measure, escaped), recipient].filter(Boolean).join(' · ')}
         by="{nameAccount(by, by_login)}, {moment(at)}" isVoid={!!step.in_error}>
         {#if owner_agreed || call === 'made'}<Tag>{t('follow.agreed')}</Tag>
@@ -42,7 +42,7 @@
   </Events>
 {/if}
 {#if doubted}
-  {@const step = doubted}
+  {const step = $derived(doubted)}
   <Act title={t('custody.error.title', { measure: nameMeasure(step.follow_up.measure, step.follow_up.escaped) })} ignoresEnter
     label={t('custody.error.save')} isBusy={form.busy} problem={form.problem} save={() => form.review(step, true)}
     cancel={() => (form.doubted = '')}>

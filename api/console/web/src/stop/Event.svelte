@@ -11,7 +11,7 @@
 <li>
   <Icon of={icon} />
   <div>
-    <strong class:void={isVoid}><bdi>{what}</bdi></strong> <span class="hint">{by}</span>
+    <strong class={{ void: isVoid }}><bdi>{what}</bdi></strong> <span class="hint">{by}</span>
     {@render children?.()}
   </div>
   {@render action?.()}

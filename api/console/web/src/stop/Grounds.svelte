@@ -2,6 +2,7 @@
 <script lang="ts">
   import { WifiOff } from 'lucide'
   import { advice, Line, type Schemas, session } from '../shell/kit'
+  import Ticks from '../ui/Ticks.svelte'
   import Act from './Act.svelte'
   import { nameAnswer } from './names'
   import { needsReopening } from './offers'
@@ -38,9 +39,7 @@
     {#if verdict === 'not_same_person' && needsReopening(record)}<p>{t('deny.cost')}</p>{/if}
     <fieldset class="grounds" aria-describedby={form.lacking ? `${id}-lacking` : undefined}>
       <legend>{t('record.grounds')}</legend>
-      {#each form.offeredGrounds as ground (ground)}
-        <label class="check"><input type="checkbox" value={ground} bind:group={form.grounds} /> {t(`ground.${ground}`)}</label>
-      {/each}
+      <Ticks all={form.offeredGrounds} name={(ground) => t(`ground.${ground}`)} bind:ticked={form.grounds} />
     </fieldset>
     {#if form.lacking && !form.grounds.length}<p class="wrong" id="{id}-lacking" role="alert">{t('verdict.lacking')}</p>{/if}
   {/if}

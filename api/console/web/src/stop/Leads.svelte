@@ -16,7 +16,7 @@
 </script>
 
 {#each leads as lead (lead.id)}
-  {@const full = records.find((other) => other.id === lead.id)}
+  {const full = $derived(records.find((other) => other.id === lead.id))}
   <a href={to('second', lead.id)}>
     <Icon of={CornerDownRight} />
     <span>

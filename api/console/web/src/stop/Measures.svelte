@@ -47,7 +47,7 @@
     <Actions>
       {#if isUnrecorded}<button type="button" class="main" onclick={recordPrinted}>{t('handover.record')}</button>{/if}
       {#each next as choice, i (choice)}
-        <button type="button" class:main={hasMain && !i} onclick={() => form.choose(choice, record)}>
+        <button type="button" class={{ main: hasMain && !i }} onclick={() => form.choose(choice, record)}>
           <Icon of={choiceIcons[choice]} />{nameChoice(choice, record)}
         </button>
       {/each}

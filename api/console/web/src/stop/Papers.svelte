@@ -44,7 +44,7 @@
   {:else if canPhotograph}
     <Actions>
       {#if one.photo}
-        {@const photo = one.photo}
+        {const photo = $derived(one.photo)}
         {#if canCorrect}
           <button type="button" aria-disabled={one.correction.busy} onclick={() => addPhoto(photo)}>{t('correct.photo')}</button>
         {/if}

@@ -39,7 +39,7 @@
   {#if queue.records && !first}<Empty icon={Inbox}><p>{t('queue.empty')}</p></Empty>{/if}
 {/snippet}
 
-<main id="content" class="queue" class:opened={id}>
+<main id="content" class={['queue', { opened: id }]}>
   <section class="list" aria-labelledby="queue-title">
     <List opened={stop}>{#if !hasTwoColumns()}{@render empty()}{/if}</List>
   </section>

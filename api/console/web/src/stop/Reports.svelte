@@ -34,7 +34,7 @@
   <Problem of={problem} />
   <div class="sides">
     {#each ['received', 'sent'] as const as side (side)}
-      {@const shown = reports?.filter((report) => report.direction === side)}
+      {const shown = $derived(reports?.filter((report) => report.direction === side))}
       <section aria-labelledby="reports-{side}">
         <h2 id="reports-{side}">{t(`reports.${side}`)}{shown?.length ? ` · ${shown.length}` : ''}</h2>
         {#if shown?.length}

@@ -22,7 +22,7 @@
 <svelte:window onkeydown={chooseByKey} />
 
 {#each offered as verdict (verdict)}
-  {@const key = `Alt+${verdicts.indexOf(verdict) + 1}`}
+  {const key = $derived(`Alt+${verdicts.indexOf(verdict) + 1}`)}
   <button type="button" aria-pressed={one.verdict.verdict === verdict} aria-disabled={one.verdict.sending} aria-keyshortcuts={key}
     title={key} onclick={() => one.chooseVerdict(verdict)}>
     <Icon of={icons[verdict]} />{nameAnswer(verdict, record, one.entry?.sex)}

@@ -24,9 +24,9 @@
 
 <ul>
   {#each warrants as warrant (warrant.record_id)}
-    {@const isShown = warrant.record_id === record.id}
-    {@const title = t('record.case') + colon() + (warrant.case_reference || t('record.unshared'))}
-    {@const state = warrants.length > 1 && wordState(warrant.record_id)}
+    {const isShown = $derived(warrant.record_id === record.id)}
+    {const title = $derived(t('record.case') + colon() + (warrant.case_reference || t('record.unshared')))}
+    {const state = $derived(warrants.length > 1 && wordState(warrant.record_id))}
     <li>
       <div class="tags">
         {#if isShown}<strong>{title}</strong>{:else}<a href={to('second', warrant.record_id)}>{title}</a>{/if}

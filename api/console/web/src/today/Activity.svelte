@@ -17,13 +17,13 @@
   </select>
 </Head>
 {#if day}
-  {@const shown = findPost(day, post)}
-  {@const byHour = t('today.hours', { post: namePost(day, shown) })}
+  {const shown = $derived(findPost(day, post))}
+  {const byHour = $derived(t('today.hours', { post: namePost(day, shown) }))}
   {#if gaps.length}
     <Note>
       {t('today.incomplete')}
       {#each new Set(gaps.map((gap) => gap.reason)) as reason (reason)}
-        {@const names = gaps.filter((gap) => gap.reason === reason).map((gap) => gap.name).join(', ')}
+        {const names = $derived(gaps.filter((gap) => gap.reason === reason).map((gap) => gap.name).join(', '))}
         <span class="line">{t(`today.missing.${reason}`, { names })}</span>
       {/each}
     </Note>

@@ -24,7 +24,7 @@
 </script>
 
 {#if clock.value?.clock_doubt}
-  {@const { machine } = clock.value.clock_doubt}
+  {const { machine } = $derived(clock.value.clock_doubt)}
   <section class="problem" aria-labelledby="confirm-date">
     <p id="confirm-date"><strong>{t('clock.ask', { date: spell(machine) })}</strong></p>
     <p>{t('clock.ends', { n: clock.value.entries_ending })}</p>

@@ -26,7 +26,7 @@
   {#each tasks as { record, step, ...task }, i (record?.id ?? findKey(i))}
     {#if record}<li class="traveller"><div><StopRow of={record} />{#if task.title}<Tag tone="danger">{task.title}</Tag>{/if}</div></li>
     {:else if step}
-      {@const skip = { label: t('today.skip'), icon: EyeOff, cost: t('today.skip.help'), run: () => void skipStep(step) }}
+      {const skip = $derived({ label: t('today.skip'), icon: EyeOff, cost: t('today.skip.help'), run: () => void skipStep(step) })}
       <Row {...task} note=""><ActionMenu label="{t('actions')} · {task.title}" items={[skip]} /></Row>
     {:else}<Row {...task} />{/if}
   {/each}

@@ -88,7 +88,7 @@
 
 {#snippet panel()}
   {#if tab === 'recent'}
-    {@const recent = [...listEnded(stops.value?.data), ...listClearances(clearances.value?.data)]}
+    {const recent = $derived([...listEnded(stops.value?.data), ...listClearances(clearances.value?.data)])}
     <Tasks tasks={recent} />
     {#if clearances.value?.data.more}<button type="button" onclick={showOlderClearances}>{t('met.older')}</button>{/if}
     {#if !recent.length}<p class="hint">{t('today.recent.none')}</p>{/if}

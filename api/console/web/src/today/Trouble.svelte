@@ -33,7 +33,7 @@
 </script>
 
 {#if parts.length}
-  {@const text = t('trouble.all', { what: listed(parts) })}
+  {const text = $derived(t('trouble.all', { what: listed(parts) }))}
   <a href={to('today')} aria-label={text}>
     <Tag tone={found.flat().some((unit) => unit.tone === 'danger') ? 'danger' : 'warn'} icon={TriangleAlert}>{text}</Tag>
   </a>

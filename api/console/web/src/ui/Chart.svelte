@@ -24,9 +24,9 @@
       <text x={left - 6} y={findY(tick) + 4} text-anchor="end">{tick.toLocaleString(lang())}</text>
     {/each}
     {#each bars as { label, value }, i (i)}
-      {@const y = findY(value ?? most)}
-      {@const fromEnd = bars.length - 1 - i}
-      <rect class:unknown={value === undefined} class:last={!fromEnd}
+      {const y = $derived(findY(value ?? most))}
+      {const fromEnd = $derived(bars.length - 1 - i)}
+      <rect class={{ unknown: value === undefined, last: !fromEnd }}
         x={left + step * (i + 0.1)} {y} width={step * 0.8} height={findY(0) - y}>
         <title>{label} · {value?.toLocaleString(lang()) ?? unknown}</title>
       </rect>

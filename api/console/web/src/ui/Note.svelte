@@ -9,7 +9,7 @@
   const icons = { warn: TriangleAlert, danger: TriangleAlert, good: Check, calm: Info }
 </script>
 
-<div class="notice" class:problem={tone === 'warn'} class:fine={tone === 'good'} data-tone={tone} {role}>
+<div class={['notice', { problem: tone === 'warn', fine: tone === 'good' }]} data-tone={tone} {role}>
   <Icon of={icons[tone]} />
   <div>{@render children()}</div>
 </div>

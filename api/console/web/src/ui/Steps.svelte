@@ -9,7 +9,7 @@
 
 <ol aria-label={label}>
   {#each steps as step, i (i)}
-    <li class:done={i < reached} class:named={i === Math.min(reached, steps.length - 1)} aria-current={i === reached ? 'step' : undefined}>
+    <li class={{ done: i < reached, named: i === Math.min(reached, steps.length - 1) }} aria-current={i === reached ? 'step' : undefined}>
       <b aria-hidden="true">{#if i < reached}<Icon of={Check} />{:else}{i + 1}{/if}</b>
       <span>{step}{#if i < reached}<span class="unseen">, {done}</span>{/if}</span>
     </li>

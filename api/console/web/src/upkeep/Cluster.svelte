@@ -26,7 +26,7 @@
 </script>
 
 {#snippet posts(status: Schemas['ClusterStatus'])}
-  {@const { home } = status}
+  {const { home } = $derived(status)}
   {#if home && (!name || name === home.post)}<Home {home} />
   {:else if session.may('cluster.manage') && !home}<Posts {name} tab={postTab} {changed} />
   {:else}<PostsSeen {name} {status} />{/if}

@@ -28,9 +28,9 @@
 </script>
 
 {#if post}
-  {@const { name, report, asked_at: askedAt, home_addresses: homes } = post}
-  {@const params = { path: { post: name } }}
-  {@const { tone, state: figure } = judgePost(post)}
+  {const { name, report, asked_at: askedAt, home_addresses: homes } = $derived(post)}
+  {const params = $derived({ path: { post: name } })}
+  {const { tone, state: figure } = $derived(judgePost(post))}
   <PageTabs label={name} {tabs} asked={tab} address={(key) => toPost(name, key)}>
     {#snippet children(shown)}
       {#if shown === 'accounts'}

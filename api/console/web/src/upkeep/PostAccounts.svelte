@@ -33,10 +33,10 @@
 <Card title={t('accounts.title')}>
   <Table label={t('edge.account')} {heads} rows={accounts} key={(account) => account.id} none={t('edge.accounts.none')}>
     {#snippet row(account)}
-      {@const notes = [
+      {const notes = $derived([
         word('role', account.role), account.key && t('edge.key'), account.staff ? t('edge.staff') : account.closed && t('edge.closed'),
         account.renewed && t('edge.renewed'), account.not_heard && t('edge.not_heard'),
-      ]}
+      ])}
       <th scope="row"><bdi>{account.login}</bdi><span class="note">{notes.filter(Boolean).join(' · ')}</span></th>
       <td>{#if canBeAppointed(account) || account.decides}{@render box(account, 'decides')}{:else}–{/if}</td>
       <td>{@render box(account, 'disabled')}</td>

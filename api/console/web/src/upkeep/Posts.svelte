@@ -26,8 +26,8 @@
         <ul class="rows halves">
           <!-- A removed machine may have the name of its successor. -->
           {#each items as post (post.name + post.added_at)}
-            {@const { tone, state } = judgePost(post)}
-            {@const note = join(describeProblems(post)[0]?.text, describeContact(post.asked_at), tone === 'danger' && post.phone)}
+            {const { tone, state } = $derived(judgePost(post))}
+            {const note = $derived(join(describeProblems(post)[0]?.text, describeContact(post.asked_at), tone === 'danger' && post.phone))}
             <Row title={join(post.name, state)} {tone} {note} href={toPost(post.name)} />
           {/each}
         </ul>

@@ -26,7 +26,7 @@
     {#snippet children(all)}
       <ul class="rows halves">
         {#each all.filter((post) => !name || post.name === name) as post (post.name)}
-          {@const task = findTask(post)}
+          {const task = $derived(findTask(post))}
           <Row title={task ? advice(task.title) : post.name} tone={task ? findTone(task) : 'plain'}
             note={join(describeContact(post.at) ?? t('fleet.unknown'), post.phone)} href={name ? undefined : toPost(post.name)} />
         {/each}

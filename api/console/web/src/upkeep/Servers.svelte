@@ -24,8 +24,8 @@
     <Card title={t('audit.kind.cluster')}>
       {#snippet aside()}{#if mayManage}<Token />{/if}{/snippet}
       {#if quorum && !status.home && !isStale}
-        {@const { answering, needed, voters } = quorum}
-        {@const state = answering < needed ? 'lost' : answering === needed ? 'edge' : 'good'}
+        {const { answering, needed, voters } = $derived(quorum)}
+        {const state = $derived(answering < needed ? 'lost' : answering === needed ? 'edge' : 'good')}
         <Note tone={({ lost: 'danger', edge: 'warn', good: 'good' } as const)[state]}>{t(`quorum.${state}`, { answering, voters })}</Note>
       {/if}
       {#if status.divergence}<Note tone="danger">{t('cluster.diverged')}</Note>{/if}
@@ -55,8 +55,8 @@
       <Card title={t('cluster.partners')}>
         <ul class="rows">
           {#each status.partners as { origin, entries, age_ms, verified_at, quarantine, late } (origin)}
-            {@const trouble = quarantine ? common('lead.quarantine') : late && common('lead.late')}
-            {@const signed = verified_at && t('partner.signed', { at: moment(verified_at) })}
+            {const trouble = $derived(quarantine ? common('lead.quarantine') : late && common('lead.late'))}
+            {const signed = $derived(verified_at && t('partner.signed', { at: moment(verified_at) }))}
             <Row title={join(country(origin), trouble)} tone={trouble ? 'warn' : 'good'}
               href={mayManage && !status.home ? to('partners', origin) : undefined}
               note={join(t('audit.entries', { n: entries }), t('node.age') + colon() + age(age_ms), signed)} />

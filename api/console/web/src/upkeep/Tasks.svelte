@@ -21,8 +21,8 @@
 {#snippet list(tasks: Task[], theft?: Schemas['Theft'])}
   <ul class="rows">
     {#each tasks as task, i (task.code + (task.subject ?? i))}
-      {@const text = translate(`${theft ? 'theft' : 'recovery'}.${task.code}`, { subject: task.subject ?? '' }) ?? task.detail}
-      {@const confirmation = findConfirmation(task)}
+      {const text = $derived(translate(`${theft ? 'theft' : 'recovery'}.${task.code}`, { subject: task.subject ?? '' }) ?? task.detail)}
+      {const confirmation = $derived(findConfirmation(task))}
       <li data-tone="warn">
         <div><Icon /><span>{text}</span></div>
         {#if session.may('cluster.manage')}

@@ -15,7 +15,7 @@
 
 <Shown of={settings}>
   {#snippet children({ items, upgrading, edge_post })}
-    {@const chosen = items.filter((one) => one.section === section)}
+    {const chosen = $derived(items.filter((one) => one.section === section))}
     {#if upgrading || edge_post}<Note tone="calm">{t(upgrading ? 'settings.upgrading' : 'settings.edge_post')}</Note>{/if}
     {#if chosen.length}
       {#if section === 'alarm'}<AlarmTest />{/if}

@@ -51,7 +51,7 @@
   {#snippet aside()}<a href={to('accounts', 'settings')}>{t('settings.all')}</a>{/snippet}
   <Form {sending} go={t('settings.save')} submit={save}>
     {#each settings as one (one.key)}
-      {@const isSecret = one.kind === 'secret'}
+      {const isSecret = $derived(one.kind === 'secret')}
       <fieldset disabled={isFixed}>
         <Input label={advice(one.label)} at="/values/{one.key}" bind:value={() => read(one), (value) => write(one, value)}
           hint={describe(one)} rows={one.long ? 3 : undefined} options={one.kind === 'switch' ? switches : undefined}

@@ -126,7 +126,7 @@
     {/each}
   </ActOnEach>
 {:else if lifting}
-  {@const { id: user, login } = lifting}
+  {const { id: user, login } = $derived(lifting)}
   <Act label={t('account.lift')} title={t('account.lift.of', { login })} help={t('account.lift.help')} asksReason
     close={() => (lifting = null)} done={() => users.look()} send={({ header, reason, signal }) =>
       answer(api.POST('/v1/users/{user}/lift-stop', { params: { path: { user }, header }, body: { reason }, signal }))} />

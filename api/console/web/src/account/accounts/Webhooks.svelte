@@ -55,7 +55,7 @@
       <p class="note"><bdi class="id">{url}</bdi> · {day(at)}{until ? ` · ${t('webhook.former', { until: moment(until) })}` : ''}</p>
       {#if disabled || fault}<Note>{disabled ? t('webhook.disabled') : `${t('webhook.fault')} · ${fault}`}</Note>{/if}
       {#if tried?.name === name}
-        {@const words = tried.taken ? t('webhook.taken', { name }) : t('webhook.refused', { name, fault: tried.fault ?? '' })}
+        {const words = $derived(tried.taken ? t('webhook.taken', { name }) : t('webhook.refused', { name, fault: tried.fault ?? '' }))}
         <Note tone={tried.taken ? 'good' : 'warn'} role="alert">{words}</Note>
       {/if}
       {#if set_aside.length || given_up}
@@ -70,7 +70,7 @@
   {:else}<div class="panel"><Empty icon={Webhook}><p>{t('webhooks.none')}</p></Empty></div>{/each}
 </Shown>
 {#if asked}
-  {@const { act, name } = asked}
+  {const { act, name } = $derived(asked)}
   <Ask title={act === 'add' ? t('webhook.add') : t(`webhook.${act}.of`, { name })} go={t(`webhook.${act}`)} {sending} {submit}
     close={() => (asked = undefined)}>
     {#if act === 'add'}

@@ -44,8 +44,8 @@
       {#if !staff.hasBegun}<p>{t('staff.refused')}</p>{/if}
       <ul>
         {#each groupRepeats(staff.problems, (p) => `${p.column} ${word('staff.problem', p.code, p.detail)}`) as [key, same] (key)}
-          {@const { line, column, code, detail } = same[0]!}
-          {@const lines = same.length > 1 ? nameLines(same.map((p) => p.line ?? 0)) : t('staff.line', { line: String(line) })}
+          {const { line, column, code, detail } = $derived(same[0]!)}
+          {const lines = $derived(same.length > 1 ? nameLines(same.map((p) => p.line ?? 0)) : t('staff.line', { line: String(line) }))}
           <li>
             {#if line}<strong>{lines}{column ? `, ${column}` : ''}.</strong>{/if}
             {word('staff.problem', code, detail)}
@@ -82,7 +82,7 @@
     <div class="does">
       {#if staff.remaining && plan.changes.length}<button type="button" class="main" onclick={apply}>{t('staff.apply')}</button>{/if}
       {#if plan.unknown_posts}
-        {@const posts = plan.unknown_posts}
+        {const posts = $derived(plan.unknown_posts)}
         <button type="button" onclick={() => staff.makePlan({ new_posts: posts })}>{t('staff.posts', { names: posts.join(', ') })}</button>
       {/if}
       {#each sheets as sheet (sheet)}

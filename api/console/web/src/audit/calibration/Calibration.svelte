@@ -15,7 +15,7 @@
 <Rules changed={() => calibration.look()} />
 <Shown of={calibration}>
   {#snippet children({ report, state, version, history })}
-    {@const point = report.operating_point}
+    {const point = $derived(report.operating_point)}
     <div class="halves">
       {#if folds(report).length}<Det {report} />{/if}
       <Card title={t('calibration.title')}>

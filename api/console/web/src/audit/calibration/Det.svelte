@@ -38,7 +38,7 @@
 
 {#snippet curve(i: number, line: number[][], marks: number[][])}
   <path stroke={colours[i % 3]} stroke-dasharray={dashes[i % 4]} d="M{line.join('L')}" />
-  {@const marker = markers[(i + Math.floor(i / 4)) % 4]}
+  {const marker = $derived(markers[(i + Math.floor(i / 4)) % 4])}
   {#each marks as mark, m (m)}<path stroke={colours[i % 3]} fill="var(--card)" transform="translate({mark})" d={marker} />{/each}
 {/snippet}
 
@@ -77,7 +77,7 @@
         <th scope="row">{group(c.group)}</th>
         <td>{number(c.mated_pairs)}</td>
         <td>{number(c.impostor_pairs)}</td>
-        {#each columns as power (power)}{@const p = findPoint(c, power)}<td>{p ? ofHundred(p.fnmr) : '–'}</td>{/each}
+        {#each columns as power (power)}{const p = $derived(findPoint(c, power))}<td>{p ? ofHundred(p.fnmr) : '–'}</td>{/each}
       {/snippet}
     </Table>
     <p class="hint">{t('det.table.help')}</p>

@@ -22,11 +22,11 @@
 </div>
 <Shown of={list}>
   {#snippet children({ items })}
-    {@const one = items.find((c) => c.id === open)}
+    {const one = $derived(items.find((c) => c.id === open))}
     {#if !items.length}<div class="panel"><Empty icon={CircleCheck}><p>{t(`${kind}.none`)}</p></Empty></div>{/if}
     <Table label={t(`${kind}.title`)} {heads} rows={items} key={(c) => c.id} none="">
       {#snippet row(c)}
-        {@const left = Date.parse(c.due) - session.now}
+        {const left = $derived(Date.parse(c.due) - session.now)}
         <th scope="row" class="short"><button type="button" class="quiet" onclick={() => (open = c.id)}>{c.id}</button></th>
         <td>
           <bdi>{c.watch ? word('watch', c.watch.split(':')[0]!, c.title) : c.title}</bdi>

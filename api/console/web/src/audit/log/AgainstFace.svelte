@@ -12,7 +12,7 @@
   {#snippet children({ items })}
     <Table label={t('decided.against_face')} {heads} rows={items} key={(a) => a.id} none={t('faces.none')}>
       {#snippet row(a)}
-        {@const logins = a.steps.filter((step) => step.verdict === 'confirmed').map((step) => step.by_login ?? step.by)}
+        {const logins = $derived(a.steps.filter((step) => step.verdict === 'confirmed').map((step) => step.by_login ?? step.by))}
         <th scope="row"><a href={to('second', a.id)}>{a.stop ? `№ ${a.stop.ticket}` : t('decided.unticketed')} {a.entry_name}</a></th>
         <td>{moment(a.searched_at)}</td>
         <td><bdi>{a.post}</bdi></td>

@@ -45,8 +45,9 @@
     </Form>
   </Card>
   {#if trail.found && trail.asked}
-    {@const { found, asked } = trail}
-    {@const entries = (offer ?? found).entries}
+    {const found = $derived(trail.found)}
+    {const asked = $derived(trail.asked)}
+    {const entries = $derived((offer ?? found).entries)}
     <section class="panel">
       <h2 tabindex="-1" bind:this={result}>{entries.length === 1 ? describeEntry(entries[0]!) : t('trail.title')}</h2>
       {#if entries.length > 1}

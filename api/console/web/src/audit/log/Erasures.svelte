@@ -11,7 +11,7 @@
   {#snippet children({ items })}
     <Table label={t('erasures.title')} {heads} rows={items} key={(e) => e.record} none={t('erasures.none')}>
       {#snippet row(e)}
-        {@const waiting = [...(e.posts ?? []), ...(e.partners ?? [])]}
+        {const waiting = $derived([...(e.posts ?? []), ...(e.partners ?? [])])}
         <th scope="row">{moment(e.erased_at)} <span class="note id">{e.record}</span></th>
         <td>{e.erased_by === 'node' ? t('erasures.due') : (e.erased_by_name ?? e.erased_by)}</td>
         <td><bdi>{e.reason}</bdi></td>

@@ -43,7 +43,7 @@
 {#key offset}<div class="events">
   <Table label={t('nav.log')} {heads} {rows} key={(e) => `${e.node ?? e.former_node}/${e.seq}/${e.time}`} none={t('audit.none')}>
     {#snippet row(e)}
-      {@const node = e.former_node ? t('former.event') : e.node}
+      {const node = $derived(e.former_node ? t('former.event') : e.node)}
       <th scope="row" class="short"><button type="button" class="quiet" onclick={() => (open = e)}>{moment(e.time)}</button></th>
       <td>
         <bdi>{e.principal_name ?? e.principal}</bdi>

@@ -29,7 +29,7 @@
   <div role="status">
     {#if file}<p class="id"><strong><bdi>{file.name}</bdi></strong> {sending.busy ? t('verdict.sending') : ''}</p>{/if}
     {#if found?.signed}
-      {@const { own, extract, authority, node, made_by, made_at, recipient, fingerprint, ...signed } = found.signed}
+      {const { own, extract, authority, node, made_by, made_at, recipient, fingerprint, ...signed } = $derived(found.signed)}
       <Note tone={own ? 'good' : 'warn'}>{t(own ? 'check.own' : 'check.foreign')}</Note>
       <dl class="told">
         <dt>{t(own ? 'check.signer' : 'check.claimed')}</dt><dd><bdi>{country(signed.country)}, {authority} ({node})</bdi></dd>

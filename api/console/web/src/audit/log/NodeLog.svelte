@@ -11,7 +11,7 @@
   <Paged {read}>
     {#snippet children(page)}
       {#each page.missing ?? [] as gap (gap)}
-        {@const facts = { name: gap.name, until: moment(gap.until) }}
+        {const facts = $derived({ name: gap.name, until: moment(gap.until) })}
         <Note>{gap.since ? t('former.part', { ...facts, since: moment(gap.since) }) : t('former.all', facts)}</Note>
       {/each}
       <Events events={page.items} kind="acts" />

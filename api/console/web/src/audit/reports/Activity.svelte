@@ -55,16 +55,16 @@
 </div>
 <Shown of={numbers}>
   {#snippet children({ by, nodes })}
-    {@const late = nodes.filter((n) => !n.complete).map((n) => `${n.name} (${n.counted_until ? moment(n.counted_until) : '–'})`)}
-    {@const precision = step === 1 ? t('figures.exact') : t('figures.rounded', { n: step })}
-    {@const caveats = late.length ? [precision, t('figures.late', { nodes: listed(late) })] : [precision]}
+    {const late = $derived(nodes.filter((n) => !n.complete).map((n) => `${n.name} (${n.counted_until ? moment(n.counted_until) : '–'})`))}
+    {const precision = $derived(step === 1 ? t('figures.exact') : t('figures.rounded', { n: step }))}
+    {const caveats = $derived(late.length ? [precision, t('figures.late', { nodes: listed(late) })] : [precision])}
     {#if isMonthly}
       <Month all={by === 'month' ? all : []} {caveats} {format} />
     {:else}
       <Note tone={late.length ? 'warn' : 'calm'}>{step > 1 ? '≈ ' : ''}{caveats.join(' ')}</Note>
       <div class="halves">
         {#each counts as count (count)}
-          {@const title = t(`figures.${count}`)}
+          {const title = $derived(t(`figures.${count}`))}
           <Card {title}><Chart {title} bars={listBars(count, by)} unknown={t('unknown')} /></Card>
         {/each}
       </div>

@@ -49,9 +49,9 @@
     {#snippet children({ items, truncated })}
       <ul class="rows">
         {#each items as item (`${item.id}/${item.version}`)}
-          {@const { report, action } = item}
-          {@const name = (item.names ?? item.documents)?.join(', ') ?? item.id}
-          {@const about = join(country(item.partner), ...wordBirths(item.births), item.names && item.documents?.join(', '))}
+          {const { report, action } = $derived(item)}
+          {const name = $derived((item.names ?? item.documents)?.join(', ') ?? item.id)}
+          {const about = $derived(join(country(item.partner), ...wordBirths(item.births), item.names && item.documents?.join(', ')))}
           <li>
             <div><span>
               <strong><bdi>{name}</bdi></strong> <Tag tone={waits(item) ? 'warn' : 'plain'}>{t(`decisions.${item.state}`)}</Tag>

@@ -12,7 +12,7 @@
   {#snippet row(list)}
     <th scope="row">{t(`alerts.${list}`)}</th>
     {#each conditions as when (when)}
-      {@const [was, is] = [before[list][when], counts[list][when]]}
+      {const [was, is] = $derived([before[list][when], counts[list][when]])}
       <td>{was === is ? number(is) : `${number(was)} → ${number(is)}`}</td>
     {/each}
   {/snippet}

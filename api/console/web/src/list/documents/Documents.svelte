@@ -79,7 +79,7 @@
   {#snippet actions()}<button type="button" onclick={() => (isWithdrawing = true)}>{t('documents.withdraw')}</button>{/snippet}
   {#snippet links()}<span class="note">{t('documents.help')}</span>{/snippet}
   {#snippet row(r)}
-    {@const standing = r.withdrawn ? t('status.withdrawn') : r.counts ? t(`report.${r.status}`) : t('status.expired')}
+    {const standing = $derived(r.withdrawn ? t('status.withdrawn') : r.counts ? t(`report.${r.status}`) : t('status.expired'))}
     <th scope="row"><a class="short" href={to('documents', r.id)}>{nameNumbers(r)}</a><span class="note">{country(r.issuer)}</span></th>
     <td>{t(`document.${r.type}`)}</td>
     <td><Tag tone={r.counts ? 'calm' : 'plain'}>{standing}</Tag></td>

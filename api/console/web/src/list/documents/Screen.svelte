@@ -16,7 +16,7 @@
 <main id="content" class="wide office">
   <PostsToCall />
   {#if id}
-    {@const numbers = [report?.number, report?.number_to].filter(Boolean).join('–')}
+    {const numbers = $derived([report?.number, report?.number_to].filter(Boolean).join('–'))}
     <Head title={t('lead.title.document')} note={numbers && `${numbers}, ${country(report?.issuer ?? '')}`}
       back={[to('documents'), t('documents.title')]} />
     <Timeline {story} />

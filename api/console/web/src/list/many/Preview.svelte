@@ -40,7 +40,7 @@
       {#snippet row(r)}
         <th scope="row"><a href={to('entries', r.entry_id)}><bdi>{r.name}</bdi></a></th>
         <td>{describe(r.before)}</td>
-        <td class:wrong={r.outcome === 'rejected'}>{r.outcome === 'rejected' ? t('many.rejected') : describe(r.after)}</td>
+        <td class={{ wrong: r.outcome === 'rejected' }}>{r.outcome === 'rejected' ? t('many.rejected') : describe(r.after)}</td>
       {/snippet}
     </Table>
   {:else}

@@ -14,8 +14,8 @@
   {#snippet children({ items })}
     <Table label={t('provisional.title')} {heads} rows={items} key={(p) => p.entry.id} none={t('provisional.none')}>
       {#snippet row(p)}
-        {@const name = p.entry.names[0]?.full ?? t('entries.unnamed')}
-        {@const params = { path: { entry: p.entry.id } }}
+        {const name = $derived(p.entry.names[0]?.full ?? t('entries.unnamed'))}
+        {const params = $derived({ path: { entry: p.entry.id } })}
         <th scope="row"><bdi>{name}</bdi></th>
         <td>{wordBirths(p.entry.births)[0] ?? '–'}</td>
         <td>{t(`action.${p.entry.action}`)}</td>

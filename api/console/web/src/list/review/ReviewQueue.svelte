@@ -43,7 +43,7 @@
   {#if due}<button type="button" aria-expanded={isExporting} onclick={() => (isExporting = !isExporting)}>{t('due.sheet')}</button>{/if}
 </Head>
 {#if isExporting}
-  {@const filters = selected ? { entries: selected.map(({ id }) => id) } : { review_within: horizonDays }}
+  {const filters = $derived(selected ? { entries: selected.map(({ id }) => id) } : { review_within: horizonDays })}
   <p>{t('due.sheet.help')} <a class="back" href={to('imports')}>{t('import.title')}</a></p>
   <Export filters={{ ...filters, review_sheet: lang() }} close={() => (isExporting = false)} done={() => {}} />
 {/if}

@@ -54,7 +54,7 @@
 
 {#snippet act()}
   {#if !close}
-    <button type="button" class:main={look === 'main'} class:quiet={look === 'quiet'} aria-label={title}
+    <button type="button" class={{ main: look === 'main', quiet: look === 'quiet' }} aria-label={title}
       onclick={open}>{label}</button>
   {/if}
   {#if isAsking || close}

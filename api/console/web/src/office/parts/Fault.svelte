@@ -46,7 +46,7 @@
     {#if fields(of).length}
       <ul>
         {#each fields(of) as f, i (i)}
-          {@const label = ready && labelled(f.pointer)}
+          {const label = $derived(ready && labelled(f.pointer))}
           <li>{#if label}<button type="button" class="quiet" onclick={() => go(f.pointer)}>{label}</button>{:else}<code>{f.pointer ?? f.parameter}</code>{/if} {ruled(f)}</li>
         {/each}
       </ul>

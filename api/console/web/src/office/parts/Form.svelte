@@ -36,7 +36,7 @@
   {@render children()}
   <Fault of={sending.problem} />
   {#if sending.state === 'waiting'}<Note role="alert">{t('send.waiting')}</Note>{/if}
-  <div class="does" class:stick>
+  <div class={['does', { stick }]}>
     <button class="main" aria-disabled={sending.busy}>{sending.busy ? t('verdict.sending') : go}</button>
     {@render buttons?.()}
     {#if sending.state === 'waiting'}<button type="button" onclick={() => sending.cancel()}>{t('send.cancel')}</button>

@@ -28,7 +28,7 @@
 </script>
 
 <div class="field">
-  <label for={id} class:required>{label}</label>
+  <label for={id} class={{ required }}>{label}</label>
   {#if options}
     <select {...about} bind:value>{#each options as [code, words] (code)}<option value={code}>{words}</option>{/each}</select>
   {:else if rows}

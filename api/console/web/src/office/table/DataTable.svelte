@@ -128,7 +128,7 @@
     {:else}{@render links?.()}{/if}
     <span class="range" role="status">
       {#if page.value?.items.length}
-        {@const { offset, items } = page.value}
+        {const { offset, items } = $derived(page.value)}
         {t('table.range', { from: number(offset + 1), to: number(offset + items.length), total: number(total) })}
       {/if}
     </span>
@@ -154,7 +154,7 @@
                 {#each columns as { head, sort: column } (head)}
                   <th scope="col" aria-sort={column ? findDirection(column) : undefined}>
                     {#if column}
-                      {@const direction = findDirection(column)}
+                      {const direction = $derived(findDirection(column))}
                       <button type="button" onclick={() => sortBy(column)}>{head}<Icon of={arrows[direction ?? 'none']} /></button>
                     {:else}{head}{/if}
                   </th>
@@ -163,9 +163,9 @@
             </thead>
             <tbody>
               {#each items as one (one.id)}
-                <tr data-row={one.id} class:selected={place.isSelected(one)} onfocusin={() => (place.opened = one.id)}>
+                <tr data-row={one.id} class={{ selected: place.isSelected(one) }} onfocusin={() => (place.opened = one.id)}>
                   {#if nameSelectable}
-                    {@const name = nameSelectable(one)}
+                    {const name = $derived(nameSelectable(one))}
                     <td class="pick">
                       {#if name}
                         <input type="checkbox" aria-label={t('table.select', { name })} checked={place.isSelected(one)}

@@ -96,7 +96,7 @@
     <Shown of={found}>
       {#snippet children(others)}
         {#each others as { id, names, births = [], action } (id)}
-          {@const note = [...births.map((birth) => date(birth.date)), t(`action.${action}`), `…${id.slice(-6)}`].join(' · ')}
+          {const note = $derived([...births.map((birth) => date(birth.date)), t(`action.${action}`), `…${id.slice(-6)}`].join(' · '))}
           <Option title={names[0]?.full ?? t('entries.unnamed')} {note} chosen={chosen === id} choose={() => choose(id)} />
         {:else}<p>{t('merge.none')}</p>{/each}
       {/snippet}
@@ -104,7 +104,7 @@
   {/if}
   <Shown of={target}>
     {#snippet children(other)}
-      {@const rows = differences(entry, other)}
+      {const rows = $derived(differences(entry, other))}
       {#if rows.length}
         <table>
           <thead>

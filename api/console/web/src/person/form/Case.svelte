@@ -1,5 +1,6 @@
 <script lang="ts">
   import { Fold, Input, listActions, listCategories, t } from '../../office/kit'
+  import Ticks from '../../ui/Ticks.svelte'
   import { type Draft, safetyWarnings } from './draft.svelte'
 
   let { draft }: { draft: Draft } = $props()
@@ -10,9 +11,7 @@
 <fieldset>
   <legend>{t('column.warnings')}</legend>
   <div class="checks">
-    {#each safetyWarnings as warning (warning)}
-      <label class="check"><input type="checkbox" value={warning} bind:group={draft.warnings} /> {t(`entry.warning.${warning}`)}</label>
-    {/each}
+    <Ticks all={safetyWarnings} name={(warning) => t(`entry.warning.${warning}`)} bind:ticked={draft.warnings} />
   </div>
 </fieldset>
 <Input label={t('column.contact')} at="/contact" bind:value={draft.contact} maxlength={200} hint={t('edit.contact.hint')} />

@@ -52,7 +52,7 @@
       </div>
       <div>
         {#if p.verdict}
-          {@const isFine = good(p) && !poor(p)}
+          {const isFine = $derived(good(p) && !poor(p))}
           <Note tone={isFine ? 'good' : 'warn'}>
             {t(isFine ? 'photo.good' : good(p) ? 'photo.poor' : 'photo.unfit')} {isFine ? '' : why(p.verdict)}
           </Note>

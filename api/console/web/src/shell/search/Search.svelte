@@ -55,14 +55,14 @@
 
 <svelte:window onpointerdown={closeOutside} onkeyup={closeAfterTab} onkeydown={closeByKey} />
 
-<form role="search" class:unfolded={isUnfolded} aria-label={t('find.label')} onsubmit={submit} bind:this={form}>
+<form role="search" class={{ unfolded: isUnfolded }} aria-label={t('find.label')} onsubmit={submit} bind:this={form}>
   <button type="button" class="quiet opener" aria-label={t('find.label')} onclick={() => (isUnfolded = true)}><Icon of={Search} /></button>
   <label>
     <Icon of={Search} />
     <input type="search" aria-label={t('find.label')} placeholder={t('find.label')} autocomplete="off" maxlength="200" bind:value={words}
       bind:this={input} oninput={close} />
   </label>
-  <div class:popup={found || problem} aria-live="polite">
+  <div class={{ popup: found || problem }} aria-live="polite">
     <Problem of={problem} />
     {#if !problem && found?.every((one) => one.prepare)}
       {#if readTicket(words.trim())}<p>{t(session.may('verdicts.read') ? 'find.no_ticket' : 'find.no_own_ticket')}</p>

@@ -23,7 +23,7 @@
   <Table label={t('stored.finding')} {heads} rows={check.findings} key={(f) => f.entry_id + f.face_id} none="">
     {#snippet row(f)}
       <th scope="row"><a href={to('entries', f.entry_id)}>{t('entry.open')}</a><span class="note">{f.entry_id}</span></th>
-      <td class:warn={!f.repaired}>{f.repaired ? t('stored.repaired') : t(`stored.problem.${f.problem}`)}</td>
+      <td class={{ warn: !f.repaired }}>{f.repaired ? t('stored.repaired') : t(`stored.problem.${f.problem}`)}</td>
     {/snippet}
   </Table>
 {/if}
