@@ -50,7 +50,7 @@ build: deps console bin/vigie-decode ## bin/vigie, and bin/vigie-decode, which r
 release: deps console bin/vigie-decode
 	$(GO) build -ldflags '-s $(LDFLAGS)' -o bin/vigie ./cmd/vigie
 
-COMPILE_DECODER = $(CXX) -std=c++17 -O2 -Wall -fstack-protector-strong -o $@ $(filter %.cc,$^) \
+COMPILE_DECODER = $(CXX) -std=c++23 -O2 -Wall -fstack-protector-strong -o $@ $(filter %.cc,$^) \
   $$(pkg-config --cflags --libs poppler-cpp libtiff-4 libseccomp)
 bin/vigie-decode: $(wildcard cmd/vigie-decode/*) | deps
 	@mkdir -p bin

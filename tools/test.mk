@@ -15,8 +15,8 @@ IS_LARGE = $(filter large,$(SIZE))
 
 # The commits of the releases, from the oldest to the last. Tests and benchmarks run them beside this tree.
 RELEASES := 0060e6d0 53427f55 a905abc0 cf1cf5e1 3f5d3178 fe0a5f5f 2c46894a 53fa95c2
-# In the source of a release, this chooses its own compiler.
-AS_RELEASED = PATH="$$PWD/matcher/face/dlib:$$PATH" CXX=$$(basename matcher/face/dlib/cxx-*)
+# In the source of a release, this chooses its own compiler, with the header that cxx-portable adds today.
+AS_RELEASED = CGO_CXXFLAGS='$(CGO_CXXFLAGS) -include cstdint' PATH="$$PWD/matcher/face/dlib:$$PATH" CXX=$$(basename matcher/face/dlib/cxx-*)
 $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	@rm -rf $@.src && mkdir -p $@.src
 	git archive $* | tar -x -C $@.src
@@ -24,6 +24,8 @@ $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	$(MAKE) --no-print-directory -C $@.src deps
 	@# bench-thin-link drives the last release's console.
 	$(if $(filter $*,$(lastword $(RELEASES))),$(MAKE) --no-print-directory -C $@.src console)
+	@# Go no longer takes the linker script that stood for this library.
+	ln -sf $$(g++ -print-file-name=libopenblas.so) $@.src/matcher/face/dlib/libcblas.so
 	cd $@.src && $(AS_RELEASED) $(GO) build -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie
 	@rm -rf $@.src
 

@@ -4,7 +4,7 @@
 set -euo pipefail
 output=$(realpath -m "$1")
 prefix=$(dirname "$output")/faiss
-compile=("${VIGIE_CXX:-${CXX:-g++}}" -std=c++20 -O3 -march=native -o "$output" "$(dirname "$0")/peers.cc")
+compile=("${VIGIE_CXX:-${CXX:-g++}}" -std=c++23 -O3 -march=native -o "$output" "$(dirname "$0")/peers.cc")
 mkdir -p "$(dirname "$output")"
 
 if [ -f "$prefix/lib/libfaiss_avx2.so" ] || micromamba create -q -y -p "$prefix" -c conda-forge 'libfaiss-avx2=1.7.4=*cpu'; then

@@ -3,8 +3,7 @@
 package dlib
 
 /*
-// go-face links with -lcblas, which Debian 13 lacks. The file libcblas.so in this folder sends the linker to OpenBLAS.
-#cgo LDFLAGS: -ldl -L${SRCDIR}
+#cgo LDFLAGS: -ldl
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <malloc.h>

@@ -4,7 +4,7 @@ package engine
 
 /*
 // The processor is named as go-face names it, because the linker mixes their copies of dlib's code. See cxx-portable.
-#cgo CXXFLAGS: -std=c++17 -O3 -DNDEBUG -Wall -march=native
+#cgo CXXFLAGS: -std=c++23 -O3 -DNDEBUG -Wall -march=native
 #cgo LDFLAGS: -ldlib -lblas -llapack -ljpeg
 #include <stdlib.h>
 #include "engine.h"
