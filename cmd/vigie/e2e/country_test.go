@@ -50,6 +50,7 @@ var (
 		"CODE":           regexp.MustCompile(`join --\w+ (\S+@\S+)`),
 		"CA_FINGERPRINT": regexp.MustCompile(`(?:CA fingerprint|--fingerprint)\s+([0-9a-f-]{32,})`),
 		"PASSWORD":       regexp.MustCompile(`one-time password (\S+)`), "RECIPIENT": regexp.MustCompile(`(age1\w+)`),
+		"TOKEN": regexp.MustCompile(`(vigie1\.\S+)`),
 	}
 	// guideHosts are the addresses that the machines of the guides have.
 	guideHosts = map[string]string{

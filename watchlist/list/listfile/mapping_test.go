@@ -221,7 +221,7 @@ func TestJSONLines(t *testing.T) {
 	for _, tc := range []struct{ name, in, want string }{
 		{"unknown field", strings.Replace(line, `"names"`, `"nmaes"`, 1), "line 1: nmaes: unknown field"},
 		{"wrong type", strings.Replace(line, `"c"`, `7`, 1), "line 1: /case_reference: a string is expected"},
-		{"a list where an object is expected", strings.Replace(line, `{"full":"Fodé Kanté"}`, `[]`, 1), "line 1: /names: " +
+		{"a list where an object is expected", strings.Replace(line, `{"full":"Fodé Kanté"}`, `[]`, 1), "line 1: /names/0: " +
 			"an object is expected"},
 		{"an object where a list is expected", strings.Replace(line, `["a.jpg"]`, `{}`, 1), "line 1: /photos: a list is expected"},
 		{"no object", "[]", "line 1: one JSON object a line"},
