@@ -46,8 +46,9 @@ build: deps console bin/vigie-decode ## bin/vigie, and bin/vigie-decode, which r
 	@[ -f bin/vigie ] || echo '== Compiling Go and the face engine: 2 to 4 minutes on two cores the first time, then seconds'
 	$(GO) build -ldflags '-w $(LDFLAGS)' -o bin/vigie ./cmd/vigie
 
-# release: bin/vigie without its table of symbols
-release: deps console bin/vigie-decode
+# release: bin/vigie without its table of symbols. The decoder is compiled anew, since the compiler may be another.
+release: deps console
+	@$(MAKE) --no-print-directory --always-make --old-file=deps bin/vigie-decode
 	$(GO) build -ldflags '-s $(LDFLAGS)' -o bin/vigie ./cmd/vigie
 
 COMPILE_DECODER = $(CXX) -std=c++23 -O2 -Wall -fstack-protector-strong -o $@ $(filter %.cc,$^) \

@@ -221,7 +221,7 @@ func TestE2EBackupKeysChange(t *testing.T) {
 
 	fresh, recipient := makeKey("fresh.key")
 	v.fails(exitFailure, "begin with age1", "settings", "set", "backup.recipients=age1wrong", "--reason", "lost", "--yes")
-	v.set("backup.recipients="+recipient)
+	v.set("backup.recipients=" + recipient)
 	until(t, patience, "a backup for the new key", func() bool { return v.countBackups() == 2 })
 	must(t, c.Stop(0))
 	must(t, c.Restart(t.Context(), 0))
