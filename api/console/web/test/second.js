@@ -131,7 +131,7 @@ test('a discreet alert reaches the second line, and the officer learns nothing',
   await supervisor.page.getByText('Poste injoignable depuis').waitFor()
   await findRow(supervisor.page, 'Contrôle discret').first().click()
   await supervisor.context.setOffline(false)
-  await supervisor.page.locator('.record').getByText('le voyageur ne doit rien remarquer').first().waitFor()
+  await supervisor.page.locator('.record').getByText('ne doit rien en remarquer').first().waitFor()
   await accessible(supervisor.page, 'discreet record, dark')
   await shot(supervisor.page, 'record-tablet-dark', { fullPage: true })
   await supervisor.page.getByRole('button', { name: 'Menu' }).click()
