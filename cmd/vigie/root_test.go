@@ -57,3 +57,21 @@ func TestReplayNeedsItsFlags(t *testing.T) {
 	v.fails(cli.ExitFailure, "holds no template", whole...)
 	v.has(v.ok("audit", "replay", "--help"), "--as-of", "--min-score", "vigie audit list", "Only auditors and administrators")
 }
+
+func TestARefusedCommandNamesItsNeighbour(t *testing.T) {
+	v := &runner{t: t, env: map[string]string{"HOME": t.TempDir()}}
+	for typed, meant := range map[string]string{
+		"hit report SEN-1":          "vigie hit decide",
+		"hit reports --lead l":      "vigie hit report:",
+		"hit get":                   "vigie hit show",
+		"entry remove":              "vigie entry withdraw",
+		"entry edit --case A":       "vigie entry edit-many",
+		"key add":                   "vigie key create",
+		"calibrate show":            "vigie calibration",
+		"export --out list.csv":     "vigie export --to",
+		"backup key --to key":       "vigie backup key --out",
+		"import csv --source mbour": "vigie import file",
+	} {
+		v.fails(cli.ExitUsage, meant, strings.Fields(typed)...)
+	}
+}

@@ -35,14 +35,14 @@ func NoSubcommand(cmd *cobra.Command, args []string) error {
 	if near := cmd.SuggestionsFor(args[0]); len(near) > 0 {
 		text += fmt.Sprintf("; did you mean %q?", near[0])
 	}
-	return AsUsage(errors.New(text))
+	return AsUsage(&misfitError{errors.New(text), args[0]})
 }
 
 // Args makes a breach of rule a usage error that says what the command needs.
 func Args(rule cobra.PositionalArgs, need string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if err := rule(cmd, args); err != nil {
-			return Usagef("%s needs %s", cmd.CommandPath(), need)
+			return AsUsage(&misfitError{error: fmt.Errorf("%s needs %s", cmd.CommandPath(), need)})
 		}
 		return nil
 	}

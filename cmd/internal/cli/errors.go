@@ -78,6 +78,7 @@ func (env *Env) Exit(cmd *cobra.Command, err error) int {
 	}
 	env.Err = config.AddPriorities(env.Err)
 	env.Note("vigie: %s", text)
+	env.tellNeighbours(l, cmd, err)
 	switch {
 	case errors.As(err, new(*usageError)):
 		env.Note("%s", l.Text("See '%s --help'.", cmd.CommandPath()))

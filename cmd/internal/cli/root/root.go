@@ -58,7 +58,7 @@ func NewCommand(env *cli.Env) *cobra.Command {
 		Args: cli.NoSubcommand,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
-	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return cli.AsUsage(err) })
+	root.SetFlagErrorFunc(cli.RefuseFlag)
 	root.PersistentFlags().BoolVar(&env.JSON, "json", false, "print JSON instead of tables")
 	env.AddLanguageFlag(root)
 	env.FitHelp(root)
