@@ -1505,12 +1505,18 @@ paths:
           in: query
           description: The same by the date of review; with 1, also those that should have been reviewed before.
           schema: {type: integer, minimum: 0, maximum: 3660}
+        - {name: case, in: query, description: 'Only the entries of this case.', schema: {$ref: '#/components/schemas/CaseFilter'}}
+        - {name: batch, in: query, description: 'Only the entries that this batch has written.', schema: {$ref: '#/components/schemas/BatchId'}}
+        - name: own
+          in: query
+          description: Only your service's entries, and ended ones only if `status` asks for them. With `sort`, `total` counts an export.
+          schema: {type: boolean}
         - {name: origin, in: query, description: 'Only the entries of this country. Pages go by `offset`.', schema: {$ref: '#/components/schemas/Country'}}
         - name: per_person
           in: query
           description: >-
             `limit`, `offset` and `total` count persons. A person stands where his first entry would, and his other entries that pass
-            the filters follow it, with the same `person_id`.
+            the filters follow it, with the same `person_id`. An entry that is `listed_again` is left out.
           schema: {type: boolean}
         - {name: sort, in: query, description: 'The order of the entries.', schema: {$ref: '#/components/schemas/EntrySort'}}
         - {$ref: '#/components/parameters/Offset'}
@@ -3253,12 +3259,18 @@ paths:
     post:
       operationId: changeEntries
       tags: [imports]
-      summary: Change the sharing or the review date of many entries
+      summary: Change, end or bring back many entries, or undo a part of a batch
       description: |
-        Changes the caller's own entries that pass the filter and have not ended, up to 256 a
-        request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview and
-        writes nothing. Each entry is handled separately. `/v1/imports/{batch}/undo` undoes the
-        batch. A review date that is later than before needs `extension_assessment`.
+        Acts on the caller's own entries that pass the filter, up to 256 a request: while the answer has
+        `next`, send it as `after`. `dry_run=true` is the preview and writes nothing. Each entry is handled
+        separately, and `cost` names who waits or is held on them.
+
+        Without `act` it changes the sharing or the review date of those that have not ended. A later
+        review date needs `extension_assessment`. `/v1/imports/{batch}/undo` undoes that, and an `end`.
+
+        `relist` brings ended entries back. One that a batch has ended within 30 days returns under its
+        id, unless dates are given. Any other gets a `successor`, as by `relistEntry`. `undo` takes back
+        what the batch in `filter.batch` has done to the entries. Neither can be undone as a batch.
       x-permission: imports.write
       x-audit: write
       x-change: previewed
@@ -3408,6 +3420,7 @@ paths:
         request can be sent again. Another kind corrects it, or is rejected with `ending_differs`.
         One that was merged or listed again is rejected with `still_listed`, and
         `successor` names the entry that is in force: withdraw that by its id if it is to end too.
+        `cost.stops` names who is held on the entries, whose orders follow the ending.
       x-permission: imports.write
       x-audit: write
       x-change: undone by undoImport
@@ -3451,7 +3464,7 @@ paths:
       description: |
         Withdraws the entries that the batch created, and restores the entries that it changed or withdrew.
         An entry is skipped (`kept`) if it was changed, erased or entered again since, or if another entry
-        of the same owner now has its document.
+        of the same owner now has its document. `changeEntries` undoes a part of a batch.
       x-permission: imports.write
       x-audit: write
       x-change: previewed
@@ -8195,6 +8208,10 @@ components:
     KeyId: {type: string, pattern: '^[0-9a-f]{16}$'}
     PasskeyId: {type: string, pattern: '^[0-9a-f]{16}$'}
     Base64Url: {type: string, description: 'Base64url without padding.', minLength: 1, maxLength: 8192, pattern: '^[A-Za-z0-9_-]+$'}
+    CaseFilter:
+      description: A case reference, or its first words and numbers. `DKR-12` takes `dkr 012/3`, and not `DKR-120`.
+      type: string
+      maxLength: 200
     BatchId: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$'}
     Country: {type: string, description: 'ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.', pattern: '^[A-Z]{1,3}$'}
     PartialDate: {type: string, description: 'YYYY, YYYY-MM or YYYY-MM-DD.', pattern: '^[0-9]{4}(-[0-9]{2}(-[0-9]{2})?)?$'}
@@ -9516,11 +9533,21 @@ components:
         tasks: {type: array, description: 'Those of the caller''s service, the most urgent first.', items: {$ref: '#/components/schemas/CaseTask'}}
         more: {type: boolean, description: 'A warrant has more than 200 stops, and older ones are left out.'}
         partial: {type: boolean, description: 'The node is cut off or an edge post. It has its own stops, and the arrests that it has heard of.'}
+    Listing:
+      description: A time for which an entry was on the list.
+      type: object
+      additionalProperties: false
+      required: [from]
+      properties:
+        from: {type: string, format: date-time}
+        withdrawn: {type: string, format: date-time}
+        end_kind: {$ref: '#/components/schemas/EndKind'}
     CaseWarrant:
       type: object
       additionalProperties: false
       required: [entry_id]
       properties:
+        listings: {type: array, description: 'The oldest first.', items: {$ref: '#/components/schemas/Listing'}}
         entry_id: {$ref: '#/components/schemas/EntryId'}
         name: {type: string}
         document: {$ref: '#/components/schemas/ReferredDocument'}
@@ -9906,6 +9933,8 @@ components:
           items: {type: string, maxLength: 200}
         status: {$ref: '#/components/schemas/EntryStatus'}
         category: {$ref: '#/components/schemas/Category'}
+        case: {$ref: '#/components/schemas/CaseFilter'}
+        batch: {$ref: '#/components/schemas/BatchId'}
         source: {type: string, enum: [un, ftm, nist]}
         indistinct: {type: boolean}
         displaced: {type: boolean}
@@ -11851,6 +11880,7 @@ components:
       additionalProperties: false
       required: [id, category, action, status, revision, names, faces, specimen, review_by, expires_at, updated_at]
       properties:
+        listed_again: {type: boolean, description: 'The entry has ended, and a later one stands for its person and case.'}
         source: {$ref: '#/components/schemas/EntrySource'}
         id: {$ref: '#/components/schemas/EntryId'}
         origin: {$ref: '#/components/schemas/Origin'}
@@ -12087,6 +12117,10 @@ components:
       additionalProperties: false
       required: [items]
       properties:
+        other_listings:
+          description: On the last page, the changes of the entries under which the person was listed in this case before, or is now.
+          type: array
+          items: {$ref: '#/components/schemas/EntryChange'}
         items: {type: array, items: {$ref: '#/components/schemas/EntryChange'}}
         next: {type: string, description: 'Pass as `cursor`; absent on the last page.'}
     EntryChange:
@@ -12094,6 +12128,7 @@ components:
       additionalProperties: false
       required: [revision, operation, at, by, fields]
       properties:
+        entry_id: {$ref: '#/components/schemas/EntryId'}
         revision: {type: integer, format: int64, description: 'The one that the change made.'}
         operation: {type: string, enum: [create, replace, patch, withdraw, face_add, face_remove, undo, merge, alert_propose, alert_approve, alert_withdraw], description: '`undo` took an import back; `alert_…` are the steps of an `alert_override`.'}
         at: {type: string, format: date-time}
@@ -12179,6 +12214,9 @@ components:
         displaced: {type: boolean}
         origin: {$ref: '#/components/schemas/Country'}
         per_person: {type: boolean, description: 'As in `listEntries`.'}
+        case: {$ref: '#/components/schemas/CaseFilter'}
+        batch: {$ref: '#/components/schemas/BatchId'}
+        source: {type: string, pattern: '^(un|ftm|nist)$'}
     ImpactRequest:
       type: object
       additionalProperties: false
@@ -12519,12 +12557,16 @@ components:
         list: {type: string, maxLength: 200, description: 'The sanctions regime or dataset.'}
         id: {type: string, minLength: 1, maxLength: 200}
     SetChange:
-      description: Has at least one of the lists of countries, or `review_by`.
+      description: Has an `act`, one of the lists of countries, or `review_by`.
       type: object
       additionalProperties: false
       required: [filter, reason]
       properties:
         filter: {$ref: '#/components/schemas/SetFilter'}
+        act: {type: string, pattern: '^(end|relist|undo)$'}
+        kind: {$ref: '#/components/schemas/EndKind'}
+        confirm_gone: {type: integer, minimum: 0, description: 'How many a filter ends, if that is over a fifth of your service''s entries.'}
+        expires_at: {type: string, format: date-time, description: 'For `relist`. An entry whose end has passed needs it.'}
         clear_releasable_to: {type: boolean, description: 'Removes every country, before any are added.'}
         add_releasable_to: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Country'}}
         remove_releasable_to: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/Country'}}
@@ -12591,7 +12633,12 @@ components:
         category: {$ref: '#/components/schemas/Category'}
         ending_within: {type: integer, minimum: 0, maximum: 3660}
         review_within: {type: integer, minimum: 0, maximum: 3660}
-        case_reference: {type: string, maxLength: 200, description: 'Only entries whose case reference begins so.'}
+        case: {$ref: '#/components/schemas/CaseFilter'}
+        batch: {$ref: '#/components/schemas/BatchId'}
+        source: {type: string, pattern: '^(un|ftm|nist)$'}
+        indistinct: {type: boolean}
+        displaced: {type: boolean}
+        case_reference: {type: string, maxLength: 200, description: 'Only entries whose case reference begins with these characters.'}
     SetChangeReport:
       type: object
       additionalProperties: false
@@ -12612,11 +12659,14 @@ components:
         code: {type: string, description: 'Why it was rejected.'}
         errors: {type: array, items: {$ref: '#/components/schemas/FieldProblem'}}
         name: {type: string}
+        case_reference: {type: string, description: 'It comes with `name`.'}
+        successor: {type: string, description: 'The id of the new entry under which the person is listed again.'}
     SetFields:
       type: object
       additionalProperties: false
       required: [releasable_to, review_by]
       properties:
+        status: {$ref: '#/components/schemas/EntryStatus'}
         releasable_to: {type: array, items: {$ref: '#/components/schemas/Country'}}
         review_by: {type: string, format: date-time}
     PlanStep:
@@ -12857,6 +12907,7 @@ components:
       additionalProperties: false
       required: [batch, dry_run, index, created, replaced, unchanged, rejected, results]
       properties:
+        cost: {allOf: [{$ref: '#/components/schemas/Cost'}], x-go-type-skip-optional-pointer: false}
         batch: {$ref: '#/components/schemas/BatchId'}
         dry_run: {type: boolean}
         index: {type: integer, format: int64, description: 'Of the last command; 0 when nothing was written.'}

@@ -3818,6 +3818,9 @@ type CaseKind string
 // CaseAct defines model for CaseAct.
 type CaseAct string
 
+// CaseFilter A case reference, or its first words and numbers. `DKR-12` takes `dkr 012/3`, and not `DKR-120`.
+type CaseFilter = string
+
 // CaseList defines model for CaseList.
 type CaseList struct {
 	Items []Case `json:"items"`
@@ -3952,9 +3955,12 @@ type CaseWarrant struct {
 	Ended     string    `json:"ended,omitempty,omitzero"`
 	EntryId   EntryId   `json:"entry_id"`
 	ExpiresAt time.Time `json:"expires_at,omitempty,omitzero"`
-	Name      string    `json:"name,omitempty,omitzero"`
-	Offence   string    `json:"offence,omitempty,omitzero"`
-	Owner     string    `json:"owner,omitempty,omitzero"`
+
+	// Listings The oldest first.
+	Listings []Listing `json:"listings,omitempty,omitzero"`
+	Name     string    `json:"name,omitempty,omitzero"`
+	Offence  string    `json:"offence,omitempty,omitzero"`
+	Owner    string    `json:"owner,omitempty,omitzero"`
 }
 
 // CaseWritten defines model for CaseWritten.
@@ -5037,8 +5043,9 @@ type EntryChange struct {
 	Batch string `json:"batch,omitempty,omitzero"`
 
 	// By The id of the account or API key.
-	By      string `json:"by"`
-	ByLogin string `json:"by_login,omitempty,omitzero"`
+	By      string  `json:"by"`
+	ByLogin string  `json:"by_login,omitempty,omitzero"`
+	EntryId EntryId `json:"entry_id,omitempty,omitzero"`
 
 	// Fields Empty for a new entry.
 	Fields []FieldChange `json:"fields"`
@@ -5060,6 +5067,9 @@ type EntryChangeList struct {
 
 	// Next Pass as `cursor`; absent on the last page.
 	Next string `json:"next,omitempty,omitzero"`
+
+	// OtherListings On the last page, the changes of the entries under which the person was listed in this case before, or is now.
+	OtherListings []EntryChange `json:"other_listings,omitempty,omitzero"`
 }
 
 // EntryHolder defines model for EntryHolder.
@@ -5248,10 +5258,14 @@ type EntryPatch = map[string]any
 
 // EntrySearch One of `q`, `text` and `words`.
 type EntrySearch struct {
-	Category     Category `json:"category,omitempty,omitzero"`
-	Displaced    bool     `json:"displaced,omitempty,omitzero"`
-	EndingWithin int      `json:"ending_within,omitempty,omitzero"`
-	Indistinct   bool     `json:"indistinct,omitempty,omitzero"`
+	Batch BatchId `json:"batch,omitempty,omitzero"`
+
+	// Case A case reference, or its first words and numbers. `DKR-12` takes `dkr 012/3`, and not `DKR-120`.
+	Case         CaseFilter `json:"case,omitempty,omitzero"`
+	Category     Category   `json:"category,omitempty,omitzero"`
+	Displaced    bool       `json:"displaced,omitempty,omitzero"`
+	EndingWithin int        `json:"ending_within,omitempty,omitzero"`
+	Indistinct   bool       `json:"indistinct,omitempty,omitzero"`
 
 	// Limit The default is 100.
 	Limit  int `json:"limit,omitempty,omitzero"`
@@ -5273,6 +5287,7 @@ type EntrySearch struct {
 
 	// Sort A minus sign reverses the order. Entries whose value is empty or not shown come last.
 	Sort   EntrySort   `json:"sort,omitempty,omitzero"`
+	Source string      `json:"source,omitempty,omitzero"`
 	Status EntryStatus `json:"status,omitempty,omitzero"`
 
 	// Text Words that are written in an entry; see the operation.
@@ -5339,6 +5354,9 @@ type EntrySummary struct {
 	// shows the reader's service a part of it. `notice` says whom to call. A search compares
 	// whole entries all the same: evidence may rest on what is not shown.
 	Limited Limited `json:"limited,omitempty,omitzero"`
+
+	// ListedAgain The entry has ended, and a later one stands for its person and case.
+	ListedAgain bool `json:"listed_again,omitempty,omitzero"`
 
 	// Matched The fields in which the words of a search by text were found, the most telling first.
 	Matched  []string `json:"matched,omitempty,omitzero"`
@@ -6368,6 +6386,7 @@ type ImportLine struct {
 // ImportReport defines model for ImportReport.
 type ImportReport struct {
 	Batch   BatchId `json:"batch"`
+	Cost    *Cost   `json:"cost,omitempty"`
 	Created int     `json:"created"`
 	DryRun  bool    `json:"dry_run"`
 
@@ -6781,8 +6800,12 @@ type ListColumn struct {
 
 // ListExport What to export. The filters are those of `GET /v1/entries`.
 type ListExport struct {
-	Category  Category `json:"category,omitempty,omitzero"`
-	Displaced bool     `json:"displaced,omitempty,omitzero"`
+	Batch BatchId `json:"batch,omitempty,omitzero"`
+
+	// Case A case reference, or its first words and numbers. `DKR-12` takes `dkr 012/3`, and not `DKR-120`.
+	Case      CaseFilter `json:"case,omitempty,omitzero"`
+	Category  Category   `json:"category,omitempty,omitzero"`
+	Displaced bool       `json:"displaced,omitempty,omitzero"`
 
 	// EncryptTo The public age keys (X25519) of those who may read the file.
 	EncryptTo    []string `json:"encrypt_to,omitempty,omitzero"`
@@ -7115,6 +7138,15 @@ type ListedPerson struct {
 type ListedPhoto struct {
 	EntryId EntryId `json:"entry_id"`
 	FaceId  string  `json:"face_id"`
+}
+
+// Listing A time for which an entry was on the list.
+type Listing struct {
+	// EndKind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	EndKind   EndKind   `json:"end_kind,omitempty,omitzero"`
+	From      time.Time `json:"from"`
+	Withdrawn time.Time `json:"withdrawn,omitempty,omitzero"`
 }
 
 // Login Latin letters, with or without accents, digits and `. _ @ + ' -`, beginning with a letter or digit. It is stored in lower case, with accents composed (NFC) and a plain apostrophe. No two accounts differ in accents alone.
@@ -9564,22 +9596,33 @@ type SessionCreate struct {
 	Password string       `json:"password"`
 }
 
-// SetChange Has at least one of the lists of countries, or `review_by`.
+// SetChange Has an `act`, one of the lists of countries, or `review_by`.
 type SetChange struct {
+	Act             string    `json:"act,omitempty,omitzero"`
 	AddReleasableTo []Country `json:"add_releasable_to,omitempty,omitzero"`
 	After           EntryId   `json:"after,omitempty,omitzero"`
 
 	// ClearReleasableTo Removes every country, before any are added.
 	ClearReleasableTo bool `json:"clear_releasable_to,omitempty,omitzero"`
 
+	// ConfirmGone How many a filter ends, if that is over a fifth of your service's entries.
+	ConfirmGone int `json:"confirm_gone,omitempty,omitzero"`
+
 	// Entries Only these entries.
 	Entries *[]EntryId `json:"entries,omitempty"`
+
+	// ExpiresAt For `relist`. An entry whose end has passed needs it.
+	ExpiresAt time.Time `json:"expires_at,omitempty,omitzero"`
 
 	// ExtensionAssessment It is kept with each entry whose review it postpones.
 	ExtensionAssessment string `json:"extension_assessment,omitempty,omitzero"`
 
 	// Filter As the parameters of `GET /v1/entries`. An empty filter takes every entry.
 	Filter SetFilter `json:"filter"`
+
+	// Kind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	Kind EndKind `json:"kind,omitempty,omitzero"`
 
 	// Names How many results of a dry run get a name, rejected ones first.
 	Names              int       `json:"names,omitempty,omitzero"`
@@ -9600,12 +9643,18 @@ type SetChangeResult struct {
 	After  SetFields `json:"after"`
 	Before SetFields `json:"before"`
 
+	// CaseReference It comes with `name`.
+	CaseReference string `json:"case_reference,omitempty,omitzero"`
+
 	// Code Why it was rejected.
 	Code    string                 `json:"code,omitempty,omitzero"`
 	EntryId EntryId                `json:"entry_id"`
 	Errors  []FieldProblem         `json:"errors,omitempty,omitzero"`
 	Name    string                 `json:"name,omitempty,omitzero"`
 	Outcome SetChangeResultOutcome `json:"outcome"`
+
+	// Successor The id of the new entry under which the person is listed again.
+	Successor string `json:"successor,omitempty,omitzero"`
 }
 
 // SetChangeResultOutcome defines model for SetChangeResult.Outcome.
@@ -9613,17 +9662,26 @@ type SetChangeResultOutcome string
 
 // SetFields defines model for SetFields.
 type SetFields struct {
-	ReleasableTo []Country `json:"releasable_to"`
-	ReviewBy     time.Time `json:"review_by"`
+	ReleasableTo []Country   `json:"releasable_to"`
+	ReviewBy     time.Time   `json:"review_by"`
+	Status       EntryStatus `json:"status,omitempty,omitzero"`
 }
 
 // SetFilter As the parameters of `GET /v1/entries`. An empty filter takes every entry.
 type SetFilter struct {
-	// CaseReference Only entries whose case reference begins so.
+	Batch BatchId `json:"batch,omitempty,omitzero"`
+
+	// Case A case reference, or its first words and numbers. `DKR-12` takes `dkr 012/3`, and not `DKR-120`.
+	Case CaseFilter `json:"case,omitempty,omitzero"`
+
+	// CaseReference Only entries whose case reference begins with these characters.
 	CaseReference string      `json:"case_reference,omitempty,omitzero"`
 	Category      Category    `json:"category,omitempty,omitzero"`
+	Displaced     bool        `json:"displaced,omitempty,omitzero"`
 	EndingWithin  int         `json:"ending_within,omitempty,omitzero"`
+	Indistinct    bool        `json:"indistinct,omitempty,omitzero"`
 	ReviewWithin  int         `json:"review_within,omitempty,omitzero"`
+	Source        string      `json:"source,omitempty,omitzero"`
 	Status        EntryStatus `json:"status,omitempty,omitzero"`
 }
 
@@ -11395,10 +11453,19 @@ type ListEntriesParams struct {
 	// ReviewWithin The same by the date of review; with 1, also those that should have been reviewed before.
 	ReviewWithin int `form:"review_within,omitempty" json:"review_within,omitempty,omitzero"`
 
+	// Case Only the entries of this case.
+	Case CaseFilter `form:"case,omitempty" json:"case,omitempty,omitzero"`
+
+	// Batch Only the entries that this batch has written.
+	Batch BatchId `form:"batch,omitempty" json:"batch,omitempty,omitzero"`
+
+	// Own Only your service's entries, and ended ones only if `status` asks for them. With `sort`, `total` counts an export.
+	Own bool `form:"own,omitempty" json:"own,omitempty,omitzero"`
+
 	// Origin Only the entries of this country. Pages go by `offset`.
 	Origin Country `form:"origin,omitempty" json:"origin,omitempty,omitzero"`
 
-	// PerPerson `limit`, `offset` and `total` count persons. A person stands where his first entry would, and his other entries that pass the filters follow it, with the same `person_id`.
+	// PerPerson `limit`, `offset` and `total` count persons. A person stands where his first entry would, and his other entries that pass the filters follow it, with the same `person_id`. An entry that is `listed_again` is left out.
 	PerPerson bool `form:"per_person,omitempty" json:"per_person,omitempty,omitzero"`
 
 	// Sort The order of the entries.
@@ -14473,24 +14540,36 @@ type ClientInterface interface {
 	// Corresponds with GET /v1/imports/source (the `GetListSource` operationId).
 	GetListSource(ctx context.Context, params *GetListSourceParams, reqEditors ...RequestEditorFn) (*http.Response, error)
 
-	// ChangeEntriesWithBody Change the sharing or the review date of many entries
+	// ChangeEntriesWithBody Change, end or bring back many entries, or undo a part of a batch
 	//
-	// Changes the caller's own entries that pass the filter and have not ended, up to 256 a
-	// request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview and
-	// writes nothing. Each entry is handled separately. `/v1/imports/{batch}/undo` undoes the
-	// batch. A review date that is later than before needs `extension_assessment`.
+	// Acts on the caller's own entries that pass the filter, up to 256 a request: while the answer has
+	// `next`, send it as `after`. `dry_run=true` is the preview and writes nothing. Each entry is handled
+	// separately, and `cost` names who waits or is held on them.
+	//
+	// Without `act` it changes the sharing or the review date of those that have not ended. A later
+	// review date needs `extension_assessment`. `/v1/imports/{batch}/undo` undoes that, and an `end`.
+	//
+	// `relist` brings ended entries back. One that a batch has ended within 30 days returns under its
+	// id, unless dates are given. Any other gets a `successor`, as by `relistEntry`. `undo` takes back
+	// what the batch in `filter.batch` has done to the entries. Neither can be undone as a batch.
 	//
 	// Takes any type of body and a specified content type.
 	//
 	// Corresponds with POST /v1/imports/{batch}/changes (the `ChangeEntries` operationId).
 	ChangeEntriesWithBody(ctx context.Context, batch BatchId, params *ChangeEntriesParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
 
-	// ChangeEntries Change the sharing or the review date of many entries
+	// ChangeEntries Change, end or bring back many entries, or undo a part of a batch
 	//
-	// Changes the caller's own entries that pass the filter and have not ended, up to 256 a
-	// request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview and
-	// writes nothing. Each entry is handled separately. `/v1/imports/{batch}/undo` undoes the
-	// batch. A review date that is later than before needs `extension_assessment`.
+	// Acts on the caller's own entries that pass the filter, up to 256 a request: while the answer has
+	// `next`, send it as `after`. `dry_run=true` is the preview and writes nothing. Each entry is handled
+	// separately, and `cost` names who waits or is held on them.
+	//
+	// Without `act` it changes the sharing or the review date of those that have not ended. A later
+	// review date needs `extension_assessment`. `/v1/imports/{batch}/undo` undoes that, and an `end`.
+	//
+	// `relist` brings ended entries back. One that a batch has ended within 30 days returns under its
+	// id, unless dates are given. Any other gets a `successor`, as by `relistEntry`. `undo` takes back
+	// what the batch in `filter.batch` has done to the entries. Neither can be undone as a batch.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -14555,7 +14634,7 @@ type ClientInterface interface {
 	//
 	// Withdraws the entries that the batch created, and restores the entries that it changed or withdrew.
 	// An entry is skipped (`kept`) if it was changed, erased or entered again since, or if another entry
-	// of the same owner now has its document.
+	// of the same owner now has its document. `changeEntries` undoes a part of a batch.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -14566,7 +14645,7 @@ type ClientInterface interface {
 	//
 	// Withdraws the entries that the batch created, and restores the entries that it changed or withdrew.
 	// An entry is skipped (`kept`) if it was changed, erased or entered again since, or if another entry
-	// of the same owner now has its document.
+	// of the same owner now has its document. `changeEntries` undoes a part of a batch.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -14580,6 +14659,7 @@ type ClientInterface interface {
 	// request can be sent again. Another kind corrects it, or is rejected with `ending_differs`.
 	// One that was merged or listed again is rejected with `still_listed`, and
 	// `successor` names the entry that is in force: withdraw that by its id if it is to end too.
+	// `cost.stops` names who is held on the entries, whose orders follow the ending.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -14593,6 +14673,7 @@ type ClientInterface interface {
 	// request can be sent again. Another kind corrects it, or is rejected with `ending_differs`.
 	// One that was merged or listed again is rejected with `still_listed`, and
 	// `successor` names the entry that is in force: withdraw that by its id if it is to end too.
+	// `cost.stops` names who is held on the entries, whose orders follow the ending.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -19595,12 +19676,18 @@ func (c *Raw) GetListSource(ctx context.Context, params *GetListSourceParams, re
 	return c.Client.Do(req)
 }
 
-// ChangeEntriesWithBody Change the sharing or the review date of many entries
+// ChangeEntriesWithBody Change, end or bring back many entries, or undo a part of a batch
 //
-// Changes the caller's own entries that pass the filter and have not ended, up to 256 a
-// request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview and
-// writes nothing. Each entry is handled separately. `/v1/imports/{batch}/undo` undoes the
-// batch. A review date that is later than before needs `extension_assessment`.
+// Acts on the caller's own entries that pass the filter, up to 256 a request: while the answer has
+// `next`, send it as `after`. `dry_run=true` is the preview and writes nothing. Each entry is handled
+// separately, and `cost` names who waits or is held on them.
+//
+// Without `act` it changes the sharing or the review date of those that have not ended. A later
+// review date needs `extension_assessment`. `/v1/imports/{batch}/undo` undoes that, and an `end`.
+//
+// `relist` brings ended entries back. One that a batch has ended within 30 days returns under its
+// id, unless dates are given. Any other gets a `successor`, as by `relistEntry`. `undo` takes back
+// what the batch in `filter.batch` has done to the entries. Neither can be undone as a batch.
 //
 // Takes any type of body and a specified content type.
 //
@@ -19617,12 +19704,18 @@ func (c *Raw) ChangeEntriesWithBody(ctx context.Context, batch BatchId, params *
 	return c.Client.Do(req)
 }
 
-// ChangeEntries Change the sharing or the review date of many entries
+// ChangeEntries Change, end or bring back many entries, or undo a part of a batch
 //
-// Changes the caller's own entries that pass the filter and have not ended, up to 256 a
-// request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview and
-// writes nothing. Each entry is handled separately. `/v1/imports/{batch}/undo` undoes the
-// batch. A review date that is later than before needs `extension_assessment`.
+// Acts on the caller's own entries that pass the filter, up to 256 a request: while the answer has
+// `next`, send it as `after`. `dry_run=true` is the preview and writes nothing. Each entry is handled
+// separately, and `cost` names who waits or is held on them.
+//
+// Without `act` it changes the sharing or the review date of those that have not ended. A later
+// review date needs `extension_assessment`. `/v1/imports/{batch}/undo` undoes that, and an `end`.
+//
+// `relist` brings ended entries back. One that a batch has ended within 30 days returns under its
+// id, unless dates are given. Any other gets a `successor`, as by `relistEntry`. `undo` takes back
+// what the batch in `filter.batch` has done to the entries. Neither can be undone as a batch.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -19737,7 +19830,7 @@ func (c *Raw) RememberListSource(ctx context.Context, batch BatchId, params *Rem
 //
 // Withdraws the entries that the batch created, and restores the entries that it changed or withdrew.
 // An entry is skipped (`kept`) if it was changed, erased or entered again since, or if another entry
-// of the same owner now has its document.
+// of the same owner now has its document. `changeEntries` undoes a part of a batch.
 //
 // Takes any type of body and a specified content type.
 //
@@ -19758,7 +19851,7 @@ func (c *Raw) UndoImportWithBody(ctx context.Context, batch BatchId, params *Und
 //
 // Withdraws the entries that the batch created, and restores the entries that it changed or withdrew.
 // An entry is skipped (`kept`) if it was changed, erased or entered again since, or if another entry
-// of the same owner now has its document.
+// of the same owner now has its document. `changeEntries` undoes a part of a batch.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -19782,6 +19875,7 @@ func (c *Raw) UndoImport(ctx context.Context, batch BatchId, params *UndoImportP
 // request can be sent again. Another kind corrects it, or is rejected with `ending_differs`.
 // One that was merged or listed again is rejected with `still_listed`, and
 // `successor` names the entry that is in force: withdraw that by its id if it is to end too.
+// `cost.stops` names who is held on the entries, whose orders follow the ending.
 //
 // Takes any type of body and a specified content type.
 //
@@ -19805,6 +19899,7 @@ func (c *Raw) WithdrawGoneWithBody(ctx context.Context, batch BatchId, contentTy
 // request can be sent again. Another kind corrects it, or is rejected with `ending_differs`.
 // One that was merged or listed again is rejected with `still_listed`, and
 // `successor` names the entry that is in force: withdraw that by its id if it is to end too.
+// `cost.stops` names who is held on the entries, whose orders follow the ending.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -26103,6 +26198,30 @@ func NewListEntriesRequest(server string, params *ListEntriesParams) (*http.Requ
 		}
 
 		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "review_within", params.ReviewWithin, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "integer", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "case", params.Case, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "batch", params.Batch, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "own", params.Own, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
 			return nil, err
 		} else {
 			for _, qp := range strings.Split(queryFrag, "&") {

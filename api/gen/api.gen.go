@@ -314,7 +314,7 @@ type ServerInterface interface {
 	// GetListSource Read the saved import settings of a named list
 	// (GET /v1/imports/source)
 	GetListSource(ctx echo.Context, params GetListSourceParams) error
-	// ChangeEntries Change the sharing or the review date of many entries
+	// ChangeEntries Change, end or bring back many entries, or undo a part of a batch
 	// (POST /v1/imports/{batch}/changes)
 	ChangeEntries(ctx echo.Context, batch BatchId, params ChangeEntriesParams) error
 	// ImportEntries Write up to 256 entries of a batch
@@ -2238,6 +2238,27 @@ func (w *ServerInterfaceWrapper) ListEntries(ctx echo.Context) error {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "review_within", ctx.QueryParams(), &params.ReviewWithin, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
 	if err != nil {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter review_within: %s", err))
+	}
+
+	// ------------- Optional query parameter "case" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "case", ctx.QueryParams(), &params.Case, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter case: %s", err))
+	}
+
+	// ------------- Optional query parameter "batch" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "batch", ctx.QueryParams(), &params.Batch, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter batch: %s", err))
+	}
+
+	// ------------- Optional query parameter "own" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "own", ctx.QueryParams(), &params.Own, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter own: %s", err))
 	}
 
 	// ------------- Optional query parameter "origin" -------------
@@ -10298,7 +10319,7 @@ type StrictServerInterface interface {
 	// GetListSource Read the saved import settings of a named list
 	// (GET /v1/imports/source)
 	GetListSource(ctx context.Context, request GetListSourceRequestObject) (GetListSourceResponseObject, error)
-	// ChangeEntries Change the sharing or the review date of many entries
+	// ChangeEntries Change, end or bring back many entries, or undo a part of a batch
 	// (POST /v1/imports/{batch}/changes)
 	ChangeEntries(ctx context.Context, request ChangeEntriesRequestObject) (ChangeEntriesResponseObject, error)
 	// ImportEntries Write up to 256 entries of a batch

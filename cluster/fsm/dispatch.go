@@ -13,9 +13,7 @@ var handlers = indexHandlers(
 	onPointer((*step).entryBatch),
 	on((*step).mergeEntries),
 	on(func(s *step, c command.BatchUndo) (command.Result, error) { return s.batchUndo(&c, nil) }),
-	on(func(s *step, c command.EditionUndo) (command.Result, error) {
-		return s.batchUndo(&c.Undo, c.Superseded)
-	}),
+	onPointer((*step).editionUndo),
 	onPointer((*step).putSource),
 	on((*step).putUserUnderOrders),
 	onPointer((*step).signIn),

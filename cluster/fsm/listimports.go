@@ -118,6 +118,34 @@ func (s *step) batchUndo(c *command.BatchUndo, superseded []watchlist.EntryID) (
 	})
 }
 
+// editionUndo takes a batch back, or the part of it that the command names. A part has one result for each entry.
+func (s *step) editionUndo(c *command.EditionUndo) (command.Result, error) {
+	switch {
+	case len(c.Only) == 0:
+		return s.batchUndo(&c.Undo, c.Superseded)
+	case len(c.Only) > maxUndo:
+		return invalid("/entries", "too_many", "undo fewer entries at a time")
+	}
+	return s.undoBatch(c.Undo.Batch, c.Undo.Reason, func() (command.Result, error) {
+		out := command.Result{Code: command.OK}
+		for _, id := range c.Only {
+			r := command.Result{Code: command.NotFound, Entry: id}
+			u, found, err := optional(s.tx.UndoOf(c.Undo.Batch, id))
+			if err == nil && found {
+				r, err = s.undoOne(u, &c.Undo, slices.Contains(c.Superseded, id))
+			}
+			if err == nil && r.Code == command.OK {
+				err = s.tx.DropUndo(c.Undo.Batch, u)
+			}
+			if err != nil {
+				return command.Result{}, err
+			}
+			out.Items = append(out.Items, r)
+		}
+		return out, nil
+	})
+}
+
 // undoEntries takes up to maxUndo entries of a batch back, in the order of its records.
 func (s *step) undoEntries(c *command.BatchUndo, superseded []watchlist.EntryID) (command.Result, error) {
 	list, err := s.tx.Undos(c.Batch, maxUndo+1)

@@ -286,6 +286,30 @@ func (v *View) Undo(batch watchlist.BatchID, id watchlist.EntryID) (Undo, error)
 	return getAs[Undo](v, bucketUndo, undoKey(batch, id))
 }
 
+// UndoOf is Undo also for an entry that the batch has only created, and that has therefore no record of its own.
+func (v *View) UndoOf(batch watchlist.BatchID, id watchlist.EntryID) (Undo, error) {
+	b, err := Batches.Get(v, batch)
+	if err != nil {
+		return Undo{}, err
+	}
+	e, err := v.Entry(id)
+	if err != nil {
+		return Undo{}, err
+	}
+	u, err := v.Undo(batch, id)
+	// The id of a forgotten batch may have been used again.
+	isCreated := e.Creation != nil && e.Creation.Batch == batch && e.CreatedAt >= b.CreatedAt
+	if isCreated && errors.Is(err, watchlist.ErrNotFound) {
+		return Undo{Entry: id, Revision: 1}, nil
+	}
+	return u, err
+}
+
+// UndoOf is View.UndoOf.
+func (s *Store) UndoOf(batch watchlist.BatchID, id watchlist.EntryID) (Undo, error) {
+	return read(s, func(v *View) (Undo, error) { return v.UndoOf(batch, id) })
+}
+
 // Idem gives what an idempotency key remembers, or watchlist.ErrNotFound.
 func (v *View) Idem(actor, key string) (Idem, error) {
 	return getAs[Idem](v, bucketIdem, idemKey(actor, key))

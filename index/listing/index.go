@@ -17,6 +17,8 @@ type Index struct {
 	applied uint64
 	// linked has the entries by their Person, where that is set.
 	linked map[watchlist.EntryID][]watchlist.EntryID
+	// withdrawn has the withdrawn entries by their name and case.
+	withdrawn map[string][]watchlist.EntryID
 	// orders has the orders that were asked for. sorting lets one reader at a time bring them up to date, and is taken before mu.
 	orders  map[Order]*sortedRows
 	sorting sync.Mutex
@@ -28,7 +30,7 @@ func (x *Index) Apply(changes []watchlist.Change, index uint64) error {
 	defer x.mu.Unlock()
 	if x.rows == nil {
 		x.rows = map[watchlist.EntryID]*Row{}
-		x.linked = map[watchlist.EntryID][]watchlist.EntryID{}
+		x.linked, x.withdrawn = map[watchlist.EntryID][]watchlist.EntryID{}, map[string][]watchlist.EntryID{}
 	}
 	for _, c := range changes {
 		old := x.rows[c.ID]
@@ -37,7 +39,7 @@ func (x *Index) Apply(changes []watchlist.Change, index uint64) error {
 			delete(x.rows, c.ID)
 		} else {
 			x.rows[c.ID] = NewRow(c.Entry)
-			x.link(c.ID, c.Entry.Person)
+			x.link(x.rows[c.ID])
 		}
 		x.noteChange(old, x.rows[c.ID])
 	}
@@ -57,9 +59,9 @@ func (x *Index) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint64
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.rows, x.applied, x.orders = rows, index, nil
-	x.linked = map[watchlist.EntryID][]watchlist.EntryID{}
-	for id, r := range rows {
-		x.link(id, r.Person)
+	x.linked, x.withdrawn = map[watchlist.EntryID][]watchlist.EntryID{}, map[string][]watchlist.EntryID{}
+	for _, r := range rows {
+		x.link(r)
 	}
 	return nil
 }
@@ -74,29 +76,6 @@ func (x *Index) Applied() uint64 {
 	return x.applied
 }
 
-// Find returns the first limit ids after the given one, in order, of the entries that keep accepts. keep sees only id,
-// status, category and the dates of review and end, and must not hold on to the entry.
-func (x *Index) Find(after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool) []watchlist.EntryID {
-	var found []watchlist.EntryID
-	var last watchlist.EntryID // Ids beyond it are known not to be among the first.
-	var e watchlist.Entry
-	x.mu.RLock()
-	defer x.mu.RUnlock()
-	for id, r := range x.rows {
-		kind := r.Kind.Value()
-		e.ID, e.Status, e.Category, e.ReviewBy, e.ExpiresAt = id, kind.Status, kind.Category, r.ReviewBy, r.ExpiresAt
-		if !keep(&e) || id <= after || last != "" && id > last {
-			continue
-		}
-		if found = append(found, id); len(found) > 2*limit {
-			slices.Sort(found)
-			found, last = found[:limit], found[limit]
-		}
-	}
-	slices.Sort(found)
-	return found[:min(len(found), limit)]
-}
-
 // ListWarrants returns, in order, the entries of any status that have a watchlist.Entry.PersonID.
 func (x *Index) ListWarrants(person watchlist.EntryID) []watchlist.EntryID {
 	x.mu.RLock()
@@ -109,20 +88,34 @@ func (x *Index) ListWarrants(person watchlist.EntryID) []watchlist.EntryID {
 	return ids
 }
 
-func (x *Index) link(id, person watchlist.EntryID) {
-	if person != "" {
-		x.linked[person] = append(x.linked[person], id)
+// ListWithdrawn returns the withdrawn entries that have an entry's first name and case reference, letter for letter.
+func (x *Index) ListWithdrawn(e *watchlist.Entry) []watchlist.EntryID {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	return slices.Clone(x.withdrawn[joinNameAndCase(e)])
+}
+
+func (x *Index) link(r *Row) {
+	if r.Person != "" {
+		x.linked[r.Person] = append(x.linked[r.Person], r.ID)
+	}
+	if r.withdrawnAs != "" {
+		x.withdrawn[r.withdrawnAs] = append(x.withdrawn[r.withdrawnAs], r.ID)
 	}
 }
 
 func (x *Index) unlink(r *Row) {
-	if r == nil || r.Person == "" {
-		return
+	if r != nil {
+		removeID(x.linked, r.Person, r.ID)
+		removeID(x.withdrawn, r.withdrawnAs, r.ID)
 	}
-	id, person := r.ID, r.Person
-	x.linked[person] = slices.DeleteFunc(x.linked[person], func(other watchlist.EntryID) bool { return other == id })
-	if len(x.linked[person]) == 0 {
-		delete(x.linked, person)
+}
+
+func removeID[K comparable](lists map[K][]watchlist.EntryID, key K, id watchlist.EntryID) {
+	if rest := slices.DeleteFunc(lists[key], func(other watchlist.EntryID) bool { return other == id }); len(rest) > 0 {
+		lists[key] = rest
+	} else {
+		delete(lists, key)
 	}
 }
 

@@ -21,6 +21,16 @@ func (q Query) IsInName(r *Row) bool { return hasAll(r.Name(), q.name, cell.Word
 // IsInCase reports whether a row's case reference has all the words and numbers.
 func (q Query) IsInCase(r *Row) bool { return hasAll(r.Case(), q.reference, splitNumbered) }
 
+// IsOfCase reports whether a row's case reference begins with the words and numbers, each of them whole: DKR-12 takes DKR-12/3, and
+// not DKR-120.
+func (q Query) IsOfCase(r *Row) bool {
+	if len(q.reference) == 0 || !strings.Contains(r.Case(), q.reference[len(q.reference)-1]) {
+		return false // Nearly all keys fail here, before anything is allocated.
+	}
+	own := splitNumbered(r.Case())
+	return len(own) >= len(q.reference) && slices.Equal(own[:len(q.reference)], q.reference)
+}
+
 func hasAll(key string, words []string, split func(string) []string) bool {
 	// Nearly all keys fail here, before anything is allocated.
 	if len(words) == 0 || slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(key, word) }) {

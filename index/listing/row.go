@@ -37,6 +37,8 @@ type Row struct {
 	Kind                           unique.Handle[Kind]
 	ReviewBy, ExpiresAt, UpdatedAt int64
 	Extensions                     int
+	// withdrawnAs is joinNameAndCase of a withdrawn entry, and "" for any other.
+	withdrawnAs string
 	// fullName, surname and caseReference are as in the entry until folding has made sort keys of the first and the last.
 	fullName, surname, caseReference string
 	folding                          sync.Once
@@ -73,7 +75,23 @@ func NewRow(e *watchlist.Entry) *Row {
 	if len(e.Names) > 0 {
 		r.fullName, r.surname = e.Names[0].Full, e.Names[0].Surname
 	}
+	if e.Status == watchlist.StatusWithdrawn {
+		r.withdrawnAs = joinNameAndCase(e)
+	}
 	return r
+}
+
+// joinNameAndCase returns "" for an entry without a name.
+func joinNameAndCase(e *watchlist.Entry) string {
+	if len(e.Names) == 0 {
+		return ""
+	}
+	return e.Names[0].Full + "\x00" + e.CaseReference
+}
+
+// Ended is watchlist.Entry.Ended.
+func (r *Row) Ended(now int64) bool {
+	return r.Kind.Value().Status == watchlist.StatusWithdrawn || r.ExpiresAt <= now
 }
 
 // Order names the field by which rows are sorted. Any other value sorts them by id.

@@ -58,7 +58,7 @@ func (s *Imports) ListSuperseded(ctx context.Context, batch watchlist.BatchID) (
 		if err != nil {
 			return nil, err
 		}
-		last, err := s.findLastChange(e)
+		last, err := s.FindLastChange(e)
 		if err != nil {
 			return nil, err
 		}
@@ -77,7 +77,7 @@ func (s *Imports) ListSuperseded(ctx context.Context, batch watchlist.BatchID) (
 		if err != nil {
 			return nil, err
 		}
-		last, err := s.findLastChange(e)
+		last, err := s.FindLastChange(e)
 		if err != nil {
 			return nil, err
 		}
@@ -89,8 +89,8 @@ func (s *Imports) ListSuperseded(ctx context.Context, batch watchlist.BatchID) (
 	return edition.FindSuperseded(withdrawn, newer), nil
 }
 
-// findLastChange returns the change that made an entry what it is, or the zero value.
-func (s *Imports) findLastChange(e *watchlist.Entry) (last watchlist.EntryChange, _ error) {
+// FindLastChange returns the change that made an entry what it is, or the zero value.
+func (s *Imports) FindLastChange(e *watchlist.Entry) (last watchlist.EntryChange, _ error) {
 	history, err := s.Registry.EntryChanges(e.ID)
 	if len(history) > 0 {
 		last = history[len(history)-1]

@@ -151,6 +151,8 @@ const (
 	FactsLevel uint16 = 15
 	// DescriptionLevel is the feature level from which entries have a watchlist.Description.
 	DescriptionLevel uint16 = 15
+	// PartsLevel is the feature level from which a part of a batch can be undone.
+	PartsLevel uint16 = 15
 	// SettingsLevel is the feature level from which the cluster stores its settings, and edge posts follow them.
 	SettingsLevel uint16 = 15
 	// CountryLevel is the feature level from which machines join with a code, a home vouches for its posts, and a gate's key travels to its

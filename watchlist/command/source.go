@@ -14,4 +14,6 @@ type SourcePut struct {
 type EditionUndo struct {
 	Undo       BatchUndo           `cbor:"1,keyasint"`
 	Superseded []watchlist.EntryID `cbor:"2,keyasint"`
+	// Only limits the undo to these entries, and leaves the settings of the batch's list. It needs PartsLevel.
+	Only []watchlist.EntryID `cbor:"3,keyasint,omitempty"`
 }

@@ -40,6 +40,8 @@ func minLevel(b Body) uint16 {
 		isNew = len(v.Hosts) > 0 || v.WantedBy != ""
 	case HomeStaff:
 		isNew = len(v.Keys) > 0
+	case EditionUndo:
+		isNew = len(v.Only) > 0
 	case EntryPut:
 		isNew = v.Entry.IsDescribed()
 	case EntryBatch:

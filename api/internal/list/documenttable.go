@@ -12,6 +12,9 @@ import (
 	"vigie/watchlist"
 )
 
+// reportsPerRead is how many reported documents are read at a time.
+const reportsPerRead = 1024
+
 // listSorted returns a page of the reported documents in an order. It reads all of them.
 func (h *Documents) listSorted(
 	ctx context.Context, p *client.ListReportsParams, keep func(*watchlist.ReportedDocument) bool,
@@ -22,7 +25,7 @@ func (h *Documents) listSorted(
 	}
 	var keys []request.SortKey
 	for after, more := watchlist.ReportID(""), true; more; more = after != "" {
-		page, next, err := h.Node.Registry.Reports(after, findBatch, keep)
+		page, next, err := h.Node.Registry.Reports(after, reportsPerRead, keep)
 		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return out, err
 		}

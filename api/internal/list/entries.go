@@ -3,7 +3,6 @@ package list
 import (
 	"cmp"
 	"context"
-	"errors"
 	"strconv"
 
 	"vigie/api/client"
@@ -45,54 +44,30 @@ func (h *Reader) ListEntries(ctx context.Context, req gen.ListEntriesRequestObje
 	if p.Source != "" {
 		filters = append(filters, string(p.Source))
 	}
+	if p.Case != "" || p.Batch != "" || p.Own {
+		filters = append(filters, p.Case, p.Batch, strconv.FormatBool(p.Own))
+	}
 	cur, err := request.ParseCursor(p.Cursor, filters...)
 	if err != nil {
 		return nil, err
 	}
-	v, err := h.Access.BeginRead(ctx, p.Consistency != request.LocalRead, p.MinIndex)
+	t, err := h.openTable(ctx, &p)
 	if err != nil {
 		return nil, err
 	}
-	limit := cmp.Or(p.Limit, request.DefaultPage)
-	keep := h.filterByDueDate(request.CallOf(ctx),
-		v.NarrowFilter(h.filterByKind(p.Status, p.Category), sharing.Core), p.EndingWithin, p.ReviewWithin)
-	keep = h.filterBySource(request.CallOf(ctx), keep, string(p.Source))
-	filter := listFilter{p.Status, p.Category, p.EndingWithin, p.ReviewWithin}
-	keep = access.NewForecasts(h.Node.Matcher, v, h.Now()).NarrowFilter(keep, p.Indistinct, p.Displaced)
-	found, next, err := h.readPage(watchlist.EntryID(cur.After), limit, filter, keep)
+	found, next, err := takePage(t.eachEntry(ctx, nil, cur.After), cmp.Or(p.Limit, request.DefaultPage), nil)
 	if err != nil {
 		return nil, err
 	}
-	out := gen.ListEntries200JSONResponse{Items: h.summarise(ctx, v, found)}
+	out := gen.ListEntries200JSONResponse{Items: t.summarise(found)}
 	out.Next = cur.Next(string(next))
 	return out, nil
 }
 
-// filterByKind returns a filter by status and category. "" lets everything through.
-func (h *Reader) filterByKind(status client.EntryStatus, category client.Category) func(*watchlist.Entry) bool {
-	now := h.Now().UnixMilli()
-	return func(e *watchlist.Entry) bool {
-		return (status == "" || e.EffectiveStatus(now) == watchlist.Status(status)) &&
-			(category == "" || e.Category == watchlist.Category(category))
-	}
-}
-
-// filterByDueDate narrows a filter to the reader's own entries whose end or review is due within so many days. 0 is no bound.
-func (h *Reader) filterByDueDate(c *request.Call, keep func(*watchlist.Entry) bool, ending, review int) func(*watchlist.Entry) bool {
-	if ending+review == 0 {
-		return keep
-	}
-	origin := h.Access.Owner(c)
-	now := h.Now().UnixMilli()
-	return func(e *watchlist.Entry) bool {
-		return h.Access.SameOwner(e.Origin, origin) && keep(e) &&
-			(ending == 0 || e.EndsWithin(ending, now)) && (review == 0 || e.ReviewWithin(review, now))
-	}
-}
-
 // summarise converts entries for a list and names them in the audit event.
-func (h *Reader) summarise(ctx context.Context, v access.Visibility, found []*watchlist.Entry) []client.EntrySummary {
-	c, now, forecasts := request.CallOf(ctx), h.Now(), access.NewForecasts(h.Node.Matcher, v, h.Now())
+func (t *table) summarise(found []*watchlist.Entry) []client.EntrySummary {
+	c, v, now := t.call, t.visibility, t.Now()
+	forecasts := access.NewForecasts(t.Node.Matcher, v, now)
 	out := make([]client.EntrySummary, len(found))
 	for i, e := range found {
 		part, limited := v.LimitEntry(c, e)
@@ -102,7 +77,7 @@ func (h *Reader) summarise(ctx context.Context, v access.Visibility, found []*wa
 		out[i].Alerts, out[i].Indistinct, out[i].Displaced = client.AlertCondition(f.When), len(f.ToAdd) > 0, f.Displaced
 		out[i].ReliesOnWord, out[i].AsNamesake = f.ReliesOnWord, f.AsNamesake
 		if v.GroupsOf(e).Has(sharing.Identity) {
-			out[i].PersonId = string(e.PersonID())
+			out[i].PersonId, out[i].ListedAgain = string(e.PersonID()), t.isListedAgain(t.Node.Listing.FindRow(e.ID))
 		}
 		c.Event.Entries = append(c.Event.Entries, e.ID)
 	}
@@ -142,56 +117,11 @@ func (h *Reader) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (g
 	return gen.GetEntry200JSONResponse(out), nil
 }
 
-// findBatch is how many ids are asked of the EntryFinder at a time.
-const findBatch = 1024
-
-// listFilter is the part of a list's filter that an EntryFinder can apply. Zero values let everything through.
-type listFilter struct {
-	status         client.EntryStatus
-	category       client.Category
-	ending, review int
-}
-
-// readPage is EntryReader.Entries, but reads no entry that f rules out. keep must include f.
-func (h *Reader) readPage(
-	after watchlist.EntryID, limit int, f listFilter, keep func(*watchlist.Entry) bool,
-) (page []*watchlist.Entry, next watchlist.EntryID, err error) {
-	if f == (listFilter{}) {
-		return h.Node.Registry.Entries(after, limit, keep)
-	}
-	hasKind, now := h.filterByKind(f.status, f.category), h.Now().UnixMilli()
-	mayPass := func(e *watchlist.Entry) bool {
-		return hasKind(e) && (f.ending == 0 || e.EndsWithin(f.ending, now)) && (f.review == 0 || e.ReviewWithin(f.review, now))
-	}
-	for {
-		ids := h.Node.Listing.Find(after, findBatch, mayPass)
-		for _, id := range ids {
-			if len(page) == limit {
-				return page, after, nil
-			}
-			e, err := h.Node.Registry.Entry(id)
-			if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
-				return nil, "", err
-			}
-			if after = id; err == nil && keep(e) {
-				page = append(page, e)
-			}
-		}
-		if len(ids) < findBatch {
-			return page, "", nil
-		}
-	}
-}
-
-// filterBySource narrows a filter down to the caller's own entries that came from a format and are not withdrawn. An empty
-// format leaves it as it is.
+// filterBySource narrows a filter down to the caller's own entries that came from a format and are not withdrawn.
 func (h *Reader) filterBySource(c *request.Call, keep func(*watchlist.Entry) bool, format string) func(*watchlist.Entry) bool {
-	if format == "" {
-		return keep
-	}
 	origin := h.Access.Owner(c)
 	return func(e *watchlist.Entry) bool {
-		return e.Source.Format == format && h.Access.SameOwner(e.Origin, origin) && e.Status != watchlist.StatusWithdrawn && keep(e)
+		return isFromSource(e, format) && h.Access.SameOwner(e.Origin, origin) && keep(e)
 	}
 }
 

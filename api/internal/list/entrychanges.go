@@ -1,7 +1,6 @@
 package list
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -9,8 +8,10 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
+	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/index/listing"
 	"vigie/node/list"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -40,46 +41,81 @@ func (h *Reader) ListEntryChanges(ctx context.Context, req gen.ListEntryChangesR
 	if err := h.PrepareRead(ctx, p.Consistency != request.LocalRead, p.MinIndex); err != nil {
 		return nil, err
 	}
-	limit := cmp.Or(p.Limit, request.DefaultPage)
-	now, err := h.Node.Registry.Entry(id)
+	e, err := h.Node.Registry.Entry(id)
 	if err != nil {
 		return nil, err
 	}
-	v, err := h.Access.RequireVisible(request.CallOf(ctx), now, sharing.Whole) // changes are of any field
+	v, err := h.Access.RequireVisible(request.CallOf(ctx), e, sharing.Whole) // changes are of any field
 	if err != nil {
 		return nil, err
 	}
-	all, err := h.Node.Registry.EntryChanges(id)
+	items, err := h.listChanges(v, e)
 	if err != nil {
 		return nil, err
 	}
-	below := now.Revision + 1 // a change that came meanwhile is for the next reader
 	if cur.After != "" {
-		if below, err = strconv.ParseUint(cur.After, 10, 64); err != nil {
+		below, err := strconv.ParseInt(cur.After, 10, 64)
+		if err != nil {
 			return nil, request.Fail("cursor_invalid")
 		}
+		items = slices.DeleteFunc(items, func(c client.EntryChange) bool { return c.Revision >= below })
 	}
-	out := gen.ListEntryChanges200JSONResponse{Items: []client.EntryChange{}}
-	// An earlier version may have been withheld, as a draft is.
-	seen := func(e *watchlist.Entry) bool { return e == nil || v.GroupsOf(e).Has(sharing.Whole) }
-	for _, c := range slices.Backward(all) {
-		mine := c.Revision < below && seen(now) && seen(c.Before)
-		if mine && len(out.Items) == limit {
-			out.Next = cur.Next(strconv.FormatInt(out.Items[limit-1].Revision, 10))
-			break
+	out := gen.ListEntryChanges200JSONResponse{Items: request.CutPage(items, 0, p.Limit)}
+	if shown := len(out.Items); shown < len(items) {
+		out.Next = cur.Next(strconv.FormatInt(items[shown-1].Revision, 10))
+		return out, nil
+	}
+	out.OtherListings, err = h.listOtherListings(request.CallOf(ctx), v, e)
+	return out, err
+}
+
+// listOtherListings returns the changes of the entries under which the person was listed in the same case before, or is now.
+func (h *Reader) listOtherListings(c *request.Call, v access.Visibility, e *watchlist.Entry) (items []client.EntryChange, _ error) {
+	now := h.Now().UnixMilli()
+	for _, r := range h.Node.Imports.ListListings(listing.NewRow(e))[1:] {
+		other, err := h.Node.Registry.FindEntry(r.ID)
+		if err != nil {
+			return nil, err
 		}
-		if mine {
+		if other == nil || !v.GroupsOf(other).Has(sharing.Whole) || !(e.Ended(now) || other.Ended(now)) {
+			continue
+		}
+		changes, err := h.listChanges(v, other)
+		if err != nil {
+			return nil, err
+		}
+		c.RecordSubject(other.ID, false)
+		items = append(items, changes...)
+	}
+	slices.SortStableFunc(items, func(a, b client.EntryChange) int { return b.At.Compare(a.At) })
+	return items, nil
+}
+
+// listChanges converts the changes of an entry that the reader may see, the newest first.
+func (h *Reader) listChanges(v access.Visibility, e *watchlist.Entry) ([]client.EntryChange, error) {
+	all, err := h.Node.Registry.EntryChanges(e.ID)
+	if err != nil {
+		return nil, err
+	}
+	items, after := []client.EntryChange{}, e
+	// An earlier version may have been withheld, as a draft is.
+	isSeen := func(e *watchlist.Entry) bool { return e == nil || v.GroupsOf(e).Has(sharing.Whole) }
+	for _, c := range slices.Backward(all) {
+		if c.Revision > e.Revision {
+			continue // A change that came meanwhile is for the next reader.
+		}
+		if isSeen(after) && isSeen(c.Before) {
 			c.Before = h.Warrants.hideLink(v, c.Before)
-			item, err := changeOut(&c, h.Warrants.hideLink(v, now))
+			item, err := changeOut(&c, h.Warrants.hideLink(v, after))
 			if err != nil {
 				return nil, err
 			}
-			item.ByLogin = h.Records.FindLogin(c.By)
-			out.Items = append(out.Items, item)
+			item.EntryId, item.ByLogin = string(e.ID), h.Records.FindLogin(c.By)
+			items = append(items, item)
 		}
-		now = c.Before
+		after = c.Before
 	}
-	return out, nil
+	return items, nil
 }
 
 // changeOut converts a change. after is the entry as the change left it.

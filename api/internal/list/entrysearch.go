@@ -59,7 +59,7 @@ func (h *Reader) SearchEntries(ctx context.Context, req gen.SearchEntriesRequest
 		Consistency: client.ListEntriesParamsConsistency(req.Params.Consistency), MinIndex: req.Params.MinIndex,
 		Status: in.Status, Category: in.Category, EndingWithin: in.EndingWithin, ReviewWithin: in.ReviewWithin,
 		Indistinct: in.Indistinct, Displaced: in.Displaced, Sort: in.Sort, Offset: in.Offset, Limit: in.Limit,
-		Origin: in.Origin, PerPerson: in.PerPerson,
+		Origin: in.Origin, PerPerson: in.PerPerson, Case: in.Case, Batch: in.Batch, Source: client.ListEntriesParamsSource(in.Source),
 	})
 	if err != nil {
 		return nil, err

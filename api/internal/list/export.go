@@ -17,7 +17,6 @@ import (
 
 	"vigie/api/client"
 	"vigie/api/gen"
-	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -39,13 +38,15 @@ func (h *Reader) ExportList(ctx context.Context, req gen.ExportListRequestObject
 	if err != nil {
 		return nil, err
 	}
-	v, err := h.Access.BeginRead(ctx, true, 0)
+	t, err := h.openSelection(ctx, &client.SetFilter{
+		Status: in.Status, Category: in.Category, Case: in.Case, Batch: in.Batch, Source: string(in.Source),
+		EndingWithin: in.EndingWithin, ReviewWithin: in.ReviewWithin, Indistinct: in.Indistinct, Displaced: in.Displaced,
+	})
 	if err != nil {
 		return nil, err
 	}
-	keep := h.filterForExport(c, in)
 	stream := h.Scheduler.NewStream()
-	entries, count := stream.Pace(ctx, h.Warrants.hideLinks(v, h.Node.Registry.EachEntry(ctx, keep))), 0
+	entries, count := stream.Pace(ctx, h.Warrants.hideLinks(t.visibility, t.eachEntry(ctx, in.Entries, ""))), 0
 	for _, err := range entries {
 		if count++; err != nil {
 			return nil, err
@@ -86,6 +87,7 @@ func describeExport(in *client.ListExport) []string {
 		"format=" + string(in.Format), "photos=" + strconv.FormatBool(in.Photos), "status=" + string(in.Status),
 		"category=" + string(in.Category), "source=" + string(in.Source), "indistinct=" + strconv.FormatBool(in.Indistinct),
 		"displaced=" + strconv.FormatBool(in.Displaced), "selection=" + strconv.FormatBool(in.Entries != nil),
+		"case=" + strconv.FormatBool(in.Case != ""), "batch=" + in.Batch,
 		"ending_within=" + strconv.Itoa(in.EndingWithin), "review_within=" + strconv.Itoa(in.ReviewWithin), "review_sheet=" + in.ReviewSheet,
 	}
 	return slices.DeleteFunc(asked, func(pair string) bool {
@@ -104,18 +106,6 @@ func parseRecipients(keys []string) (recipients []age.Recipient, _ error) {
 		recipients = append(recipients, r)
 	}
 	return recipients, nil
-}
-
-// filterForExport returns the filter of an export. Withdrawn and expired entries pass only when their status is asked for.
-func (h *Reader) filterForExport(c *request.Call, in *client.ListExport) func(*watchlist.Entry) bool {
-	origin := h.Access.Owner(c)
-	keep := h.filterByDueDate(c, h.filterByKind(in.Status, in.Category), in.EndingWithin, in.ReviewWithin)
-	keep = h.filterBySource(c, keep, string(in.Source))
-	now := h.Now().UnixMilli()
-	return access.NewForecasts(h.Node.Matcher, access.Visibility{}, h.Now()).NarrowFilter(func(e *watchlist.Entry) bool {
-		isSelected := in.Entries == nil || slices.Contains(*in.Entries, string(e.ID))
-		return isSelected && h.Access.SameOwner(e.Origin, origin) && (in.Status != "" || !e.Ended(now)) && keep(e)
-	}, in.Indistinct, in.Displaced)
 }
 
 func (h *Reader) readExportedPhoto(ctx context.Context, id watchlist.BlobID) ([]byte, error) {

@@ -25,6 +25,8 @@ type lineWriter struct {
 	references map[string]bool
 	// persons has, by line, the stored person of each line with an entry's code.
 	persons map[int]*client.NamedPerson
+	// returned has the withdrawn entries whose persons the lines so far have brought back.
+	returned []watchlist.EntryID
 }
 
 // prepareEntry makes the write of one line, or only its result if there is nothing to write.
@@ -135,6 +137,11 @@ func (w *lineWriter) buildEntry(ctx context.Context, line *client.ImportLine, t 
 	if err := w.Editor.linkAndCheck(c, e, in); err != nil {
 		return built, err
 	}
+	if t.Old == nil && e.Person == "" && in.SamePersonAs == "" {
+		if err := w.linkEarlierListing(e); err != nil {
+			return built, err
+		}
+	}
 	keptFaces, err := w.setFaces(ctx, e, sent, in.Faces, t)
 	if err != nil {
 		return built, err
@@ -142,6 +149,16 @@ func (w *lineWriter) buildEntry(ctx context.Context, line *client.ImportLine, t 
 	e, kept, held, err := w.Node.Imports.KeepMerged(sent, t.Old, e)
 	built.Entry, built.warnings = e, slices.Concat(warnOfOutcome(outcome), keptFaces, warnOfMergedRows(kept, held))
 	return built, err
+}
+
+// linkEarlierListing makes a new entry the person of the withdrawn entry that it repeats, so that he keeps one row and one history.
+func (w *lineWriter) linkEarlierListing(e *watchlist.Entry) error {
+	earlier, err := w.Node.Imports.FindEarlierListing(e)
+	if earlier != nil && !slices.Contains(w.returned, earlier.ID) {
+		e.LinkTo(earlier.PersonID())
+		w.returned = append(w.returned, earlier.ID)
+	}
+	return err
 }
 
 // warnOfMergedRows warns of the fields that a merged entry keeps from its other rows, and of those that a row elsewhere may hold.

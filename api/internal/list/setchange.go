@@ -2,7 +2,9 @@ package list
 
 import (
 	"context"
+	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"vigie/api/client"
@@ -11,55 +13,59 @@ import (
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/list/listfile"
 )
 
 // setChangePage is how many entries one request changes.
 const setChangePage = 256
 
-// ChangeEntries changes the countries or the review date of one page of a filtered set. It writes them as an import
-// does, so that the batch can be undone. A request that is sent again finds its entries unchanged.
+// ChangeEntries does one act to one page of a selection. A request that is sent again finds its entries unchanged.
 func (h *Importer) ChangeEntries(ctx context.Context, req gen.ChangeEntriesRequestObject) (gen.ChangeEntriesResponseObject, error) {
 	c, in, dry := request.CallOf(ctx), req.Body, req.Params.DryRun
 	c.RecordBatch(req.Batch, dry)
 	c.Event.Reason = in.Reason
+	if in.Act != "" {
+		c.Event.Changes = append(c.Event.Changes, "act="+string(in.Act))
+	}
+	if in.Kind != "" {
+		c.Event.Changes = append(c.Event.Changes, "kind="+string(in.Kind))
+	}
 	if err := checkSetChange(in); err != nil {
 		return nil, err
 	}
-	if err := h.CatchUp(ctx); err != nil {
+	t, err := h.Reader.openSelection(ctx, &in.Filter)
+	if err != nil {
 		return nil, err
 	}
-	page, next, err := h.findSet(c, in)
+	w := &setWriter{
+		Importer: h, in: in, table: t,
+		undone: map[watchlist.BatchID][]*entryItem{}, superseded: map[watchlist.BatchID][]watchlist.EntryID{},
+	}
+	page, next, err := w.findPage(ctx, dry || c.IsPreview)
 	if err != nil {
 		return nil, err
 	}
 	out := client.SetChangeReport{Results: make([]client.SetChangeResult, len(page)), Next: string(next)}
-	var items []*entryItem
+	items := make([]entryItem, len(page))
 	for i, old := range page {
-		put := command.EntryPut{Op: command.OpReplace, IfRevision: old.Revision, Entry: *applySetChange(old, in), Reason: in.Reason}
-		result := &out.Results[i]
-		result.EntryId, result.Before, result.After = string(old.ID), setFieldsOut(old), setFieldsOut(&put.Entry)
-		if put.Entry.ReviewBy == old.ReviewBy && slices.Equal(put.Entry.ReleasableTo, old.ReleasableTo) {
-			result.Outcome = "unchanged"
-			continue
+		after, err := w.prepare(ctx, old, &items[i])
+		if err != nil && !isLineFault(err) {
+			return nil, err
+		} else if err != nil {
+			items[i].result = rejectLine(0, err)
 		}
-		size, err := completePut(&put, old, in.ExtensionAssessment)
-		if err != nil {
-			setOutcome(result, rejectLine(0, err))
-			continue
+		out.Results[i] = client.SetChangeResult{EntryId: string(old.ID), Outcome: "unchanged", Before: w.convertFields(old)}
+		if after != nil {
+			out.Results[i].Outcome, out.Results[i].After = "changed", w.convertFields(after)
 		}
-		items = append(items, &entryItem{result: client.ImportResult{Line: i, Id: string(old.ID)}, put: put, size: size, named: true})
 	}
 	if !dry {
-		batch, err := h.Senders.resolveBatch(c, "", req.Batch, false)
-		if err != nil {
-			return nil, err
-		}
-		if _, err := writeItems(ctx, h.Env, request.Idempotency{}, items, makeEntryBatch(batch, "")); err != nil {
+		if err := w.write(ctx, req.Batch); err != nil {
 			return nil, err
 		}
 	}
-	for _, it := range items {
-		setOutcome(&out.Results[it.result.Line], it.result)
+	for i := range items {
+		completeResult(&out.Results[i], items[i].result)
 	}
 	if dry {
 		addNames(c, out.Results, page, in.Names)
@@ -67,66 +73,79 @@ func (h *Importer) ChangeEntries(ctx context.Context, req gen.ChangeEntriesReque
 	return gen.ChangeEntries200JSONResponse(out), nil
 }
 
-// addNames names the persons of some results of a preview, the rejected ones first. That is audited as a reading of their entries.
-func addNames(c *request.Call, results []client.SetChangeResult, entries []*watchlist.Entry, most int) {
-	for _, outcome := range []client.SetChangeResultOutcome{"rejected", "changed"} {
-		for i, e := range entries {
-			if results[i].Outcome == outcome && len(e.Names) > 0 && len(c.Event.Entries) < most {
-				results[i].Name = e.Names[0].Full
-				c.Event.Kind = watchlist.AuditRead
-				c.RecordSubject(e.ID, false)
-			}
-		}
-	}
-}
-
-// readSelection is readPage for a list of ids.
-func (h *Reader) readSelection(
-	ids []client.EntryId, after string, keep func(*watchlist.Entry) bool,
-) (page []*watchlist.Entry, next watchlist.EntryID, _ error) {
-	for _, id := range slices.Compact(slices.Sorted(slices.Values(ids))) {
-		if id <= after {
-			continue
-		}
-		if len(page) == setChangePage {
-			return page, page[len(page)-1].ID, nil
-		}
-		e, err := h.Node.Registry.FindEntry(watchlist.EntryID(id))
-		if err != nil {
-			return nil, "", err
-		}
-		if e != nil && keep(e) {
-			page = append(page, e)
-		}
-	}
-	return page, "", nil
-}
-
 func checkSetChange(in *client.SetChange) error {
 	var errs watchlist.ValidationError
 	if wire.CountriesIn(in.AddReleasableTo, "/add_releasable_to", &errs); len(errs) > 0 {
 		return errs
 	}
-	if !in.ClearReleasableTo && len(in.AddReleasableTo)+len(in.RemoveReleasableTo) == 0 && in.ReviewBy.IsZero() {
+	shares := in.ClearReleasableTo || len(in.AddReleasableTo)+len(in.RemoveReleasableTo) > 0
+	switch {
+	case in.Act == "" && !shares && in.ReviewBy.IsZero():
 		return request.FailField("invalid", "/review_by", "required",
 			"nothing would change: give countries to add or remove, or a review date")
+	case in.Act != "" && shares, in.Act != "" && in.Act != actRelist && !in.ReviewBy.IsZero(),
+		in.Act != actRelist && !in.ExpiresAt.IsZero(), in.Act != actEnd && in.Kind != "":
+		return request.FailField("invalid", "/act", "conflict", "a request does one thing: leave out the fields of the other acts")
+	case in.Kind == client.EndKind(watchlist.EndMerged):
+		return request.FailField("invalid", "/kind", "not_allowed", "duplicates are merged one by one, with 'vigie entry merge'")
+	case in.Act == actUndo && in.Filter.Batch == "":
+		return request.FailField("invalid", "/filter/batch", "required", "name the batch of which a part is undone")
 	}
 	return nil
 }
 
-// findSet returns the next page of the caller's own entries that pass the filter and have not ended.
-func (h *Importer) findSet(c *request.Call, in *client.SetChange) ([]*watchlist.Entry, watchlist.EntryID, error) {
-	origin := h.Access.Owner(c)
-	f, now := &in.Filter, h.Now().UnixMilli()
-	keep := h.Reader.filterByDueDate(c, h.Reader.filterByKind(f.Status, f.Category), f.EndingWithin, f.ReviewWithin)
-	isInSet := func(e *watchlist.Entry) bool {
-		return h.Access.SameOwner(e.Origin, origin) && !e.Ended(now) && strings.HasPrefix(e.CaseReference, f.CaseReference) && keep(e)
+// findPage returns the next entries of the selection that the act is for. Ticked entries all get a result.
+func (w *setWriter) findPage(ctx context.Context, isTrial bool) ([]*watchlist.Entry, watchlist.EntryID, error) {
+	in, t := w.in, w.table
+	t.skipsEnded = in.Act == ""
+	isTaken := func(e *watchlist.Entry) bool {
+		return strings.HasPrefix(e.CaseReference, in.Filter.CaseReference) && (in.Entries != nil || w.isFor(e))
 	}
-	if in.Entries != nil {
-		return h.Reader.readSelection(*in.Entries, in.After, isInSet)
+	if in.Act != "" && in.Entries != nil {
+		for i, id := range *in.Entries {
+			if r := w.Node.Listing.FindRow(watchlist.EntryID(id)); r == nil || !w.Access.SameOwner(r.Kind.Value().Origin, t.owner) {
+				return nil, "", request.FailField("invalid", "/entries/"+strconv.Itoa(i), "not_own", "your service has no entry "+id)
+			}
+		}
 	}
-	filter := listFilter{f.Status, f.Category, f.EndingWithin, f.ReviewWithin}
-	return h.Reader.readPage(watchlist.EntryID(in.After), setChangePage, filter, isInSet)
+	if in.Act == actEnd && in.Entries == nil && in.After == "" && !isTrial {
+		if err := w.requireCount(ctx, isTaken); err != nil {
+			return nil, "", err
+		}
+	}
+	return takePage(t.eachEntry(ctx, in.Entries, in.After), setChangePage, isTaken)
+}
+
+// requireCount refuses to end much of the list by a filter, unless the caller knows how much that is.
+func (w *setWriter) requireCount(ctx context.Context, isTaken func(*watchlist.Entry) bool) error {
+	count := 0
+	for e, err := range w.table.eachEntry(ctx, nil, "") {
+		if err != nil {
+			return err
+		}
+		if isTaken(e) {
+			count++
+		}
+	}
+	size, err := w.Reader.countCurrent(ctx)
+	if err == nil && listfile.NeedsConfirmation(count, size) && w.in.ConfirmGone < count {
+		return request.FailField("invalid", "/confirm_gone", "required",
+			fmt.Sprintf("more than a fifth of the list would be withdrawn: check the filter, and confirm with %d", count))
+	}
+	return err
+}
+
+// addNames names the persons of some results of a preview, the rejected ones first. That is audited as a reading of their entries.
+func addNames(c *request.Call, results []client.SetChangeResult, entries []*watchlist.Entry, most int) {
+	for _, outcome := range []client.SetChangeResultOutcome{"rejected", "changed"} {
+		for i, e := range entries {
+			if results[i].Outcome == outcome && len(e.Names) > 0 && len(c.Event.Entries) < most {
+				results[i].Name, results[i].CaseReference = e.Names[0].Full, e.CaseReference
+				c.Event.Kind = watchlist.AuditRead
+				c.RecordSubject(e.ID, false)
+			}
+		}
+	}
 }
 
 func applySetChange(old *watchlist.Entry, in *client.SetChange) *watchlist.Entry {
@@ -166,14 +185,19 @@ func completePut(put *command.EntryPut, old *watchlist.Entry, assessment string)
 	return measurePut(put, old)
 }
 
-func setOutcome(result *client.SetChangeResult, written client.ImportResult) {
-	if result.Outcome = "changed"; written.Outcome == client.ImportResultOutcomeRejected {
-		result.Outcome, result.Code, result.Errors, result.After = "rejected", written.Code, written.Errors, result.Before
+// completeResult adds what became of an entry's write.
+func completeResult(result *client.SetChangeResult, written client.ImportResult) {
+	if written.Outcome == client.ImportResultOutcomeRejected {
+		result.Outcome, result.Code, result.Errors = "rejected", written.Code, written.Errors
+	}
+	if result.Successor = written.Successor; result.Outcome != "changed" {
+		result.After = result.Before
 	}
 }
 
-func setFieldsOut(e *watchlist.Entry) client.SetFields {
+func (w *setWriter) convertFields(e *watchlist.Entry) client.SetFields {
 	return client.SetFields{
 		ReleasableTo: append([]client.Country{}, wire.CastAll[client.Country](e.ReleasableTo)...), ReviewBy: wire.TimeAt(e.ReviewBy),
+		Status: client.EntryStatus(e.EffectiveStatus(w.table.now)),
 	}
 }

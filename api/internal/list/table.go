@@ -3,19 +3,23 @@ package list
 import (
 	"cmp"
 	"context"
+	"errors"
+	"iter"
 	"slices"
+	"sort"
 	"strings"
 	"unique"
 
 	"vigie/api/client"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
+	"vigie/cluster/registry"
 	"vigie/index/listing"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
 
-// table selects the rows of a list for one request.
+// table applies the filters of one request. Lists, searches, exports and the acts on many entries all select through it.
 type table struct {
 	*Reader
 	call       *request.Call
@@ -24,6 +28,13 @@ type table struct {
 	owner      watchlist.Origin
 	now        int64
 	kinds      map[unique.Handle[listing.Kind]]*kindView
+	ofCase     listing.Query
+	// batch is the one that the filters name, if any.
+	batch watchlist.Batch
+	// skipsEnded leaves out the entries that have ended.
+	skipsEnded bool
+	// hasForecast applies the filters on when an entry raises a lead.
+	hasForecast func(*watchlist.Entry) bool
 }
 
 // kindView is what one reader makes of all entries of a kind.
@@ -41,7 +52,28 @@ func (h *Reader) openTable(ctx context.Context, p *client.ListEntriesParams) (t 
 	}
 	t.now = h.Now().UnixMilli()
 	t.owner = h.Access.Owner(t.call)
-	return t, nil
+	t.ofCase, t.skipsEnded = listing.NewQuery(p.Case), p.Own && p.Status == ""
+	forecasts := access.NewForecasts(h.Node.Matcher, t.visibility, h.Now())
+	t.hasForecast = forecasts.NarrowFilter(func(*watchlist.Entry) bool { return true }, p.Indistinct, p.Displaced)
+	if p.Batch == "" {
+		return t, nil
+	}
+	id, err := h.Node.Imports.ResolveBatch(t.call.Caller.ID, t.call.Caller.Authority, "", p.Batch, true)
+	if err == nil {
+		t.batch, err = registry.Batches.Get(h.Node.Registry, id)
+	}
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return nil, request.FailField("invalid", "/batch", "unknown_batch", "your service has no such batch: a batch is kept for 30 days")
+	}
+	return t, err
+}
+
+// openSelection opens the table of the caller's own entries that pass a filter.
+func (h *Reader) openSelection(ctx context.Context, f *client.SetFilter) (*table, error) {
+	return h.openTable(ctx, &client.ListEntriesParams{
+		Own: true, Status: f.Status, Category: f.Category, Case: f.Case, Batch: f.Batch, Source: client.ListEntriesParamsSource(f.Source),
+		EndingWithin: f.EndingWithin, ReviewWithin: f.ReviewWithin, Indistinct: f.Indistinct, Displaced: f.Displaced,
+	})
 }
 
 func (t *table) viewKind(r *listing.Row) *kindView {
@@ -51,7 +83,8 @@ func (t *table) viewKind(r *listing.Row) *kindView {
 	}
 	p, sample := t.params, r.Kind.Value().MakeSample()
 	hasCategory := p.Category == "" || sample.Category == watchlist.Category(p.Category)
-	hasOwner := p.EndingWithin+p.ReviewWithin == 0 || t.Access.SameOwner(sample.Origin, t.owner)
+	asksForOwn := p.Own || p.EndingWithin+p.ReviewWithin > 0 || p.Batch != "" || p.Source != ""
+	hasOwner := !asksForOwn || t.Access.SameOwner(sample.Origin, t.owner)
 	hasOrigin := p.Origin == "" || sample.Origin.Country == watchlist.Country(p.Origin)
 	view = &kindView{sample: sample, groups: t.visibility.GroupsOf(sample), isAsked: hasCategory && hasOwner && hasOrigin}
 	t.kinds[r.Kind] = view
@@ -62,7 +95,8 @@ func (t *table) viewKind(r *listing.Row) *kindView {
 func (t *table) admits(r *listing.Row, view *kindView) bool {
 	p, e := t.params, view.sample
 	e.ReviewBy, e.ExpiresAt = r.ReviewBy, r.ExpiresAt
-	return view.isAsked && view.groups.Has(sharing.Core) &&
+	return view.isAsked && view.groups.Has(sharing.Core) && r.UpdatedAt >= t.batch.CreatedAt && !(t.skipsEnded && r.Ended(t.now)) &&
+		(p.Case == "" || (view.groups.Has(sharing.Case) && t.ofCase.IsOfCase(r))) &&
 		(p.Status == "" || e.EffectiveStatus(t.now) == watchlist.Status(p.Status)) &&
 		(p.EndingWithin == 0 || e.EndsWithin(p.EndingWithin, t.now)) &&
 		(p.ReviewWithin == 0 || e.ReviewWithin(p.ReviewWithin, t.now))
@@ -95,20 +129,87 @@ func (t *table) arrange(rows []*listing.Row) []*listing.Row {
 	return append(placed, last...)
 }
 
+// readAdmitted returns the entry of a row if it passes all filters, and otherwise nil.
+func (t *table) readAdmitted(r *listing.Row) (*watchlist.Entry, error) {
+	if r == nil || !t.admits(r, t.viewKind(r)) {
+		return nil, nil
+	}
+	e, err := t.Node.Registry.FindEntry(r.ID)
+	if e == nil {
+		return nil, err
+	}
+	r = listing.NewRow(e) // The entry may have changed since its row was read.
+	hasSource := t.params.Source == "" || isFromSource(e, string(t.params.Source))
+	if !t.admits(r, t.viewKind(r)) || !hasSource || !t.hasForecast(e) {
+		return nil, nil
+	}
+	if t.batch.ID == "" {
+		return e, nil
+	}
+	changes, err := t.Node.Registry.EntryChanges(e.ID)
+	if !slices.ContainsFunc(changes, func(c watchlist.EntryChange) bool { return c.Batch == t.batch.ID && c.At >= t.batch.CreatedAt }) {
+		return nil, err
+	}
+	return e, err
+}
+
+func isFromSource(e *watchlist.Entry, format string) bool {
+	return e.Source.Format == format && e.Status != watchlist.StatusWithdrawn
+}
+
+// eachEntry yields the entries that pass the filters, by id and after the given one. With ticked ids it yields only those.
+func (t *table) eachEntry(ctx context.Context, ticked *[]client.EntryId, after string) iter.Seq2[*watchlist.Entry, error] {
+	var rows []*listing.Row
+	if ticked == nil {
+		rows = t.Node.Listing.ListRows(listing.ByID)
+	} else {
+		for _, id := range slices.Compact(slices.Sorted(slices.Values(*ticked))) {
+			if r := t.Node.Listing.FindRow(watchlist.EntryID(id)); r != nil {
+				rows = append(rows, r)
+			}
+		}
+	}
+	rows = rows[sort.Search(len(rows), func(i int) bool { return string(rows[i].ID) > after }):]
+	return func(yield func(*watchlist.Entry, error) bool) {
+		for _, r := range rows {
+			e, err := t.readAdmitted(r)
+			if err = cmp.Or(err, ctx.Err()); (e != nil || err != nil) && !yield(e, err) {
+				return
+			}
+		}
+	}
+}
+
+// takePage returns the first entries that keep accepts, and the id after which more follow, or "". keep may be nil.
+func takePage(
+	entries iter.Seq2[*watchlist.Entry, error], limit int, keep func(*watchlist.Entry) bool,
+) (page []*watchlist.Entry, next watchlist.EntryID, _ error) {
+	for e, err := range entries {
+		switch {
+		case err != nil:
+			return nil, "", err
+		case keep != nil && !keep(e):
+		case len(page) == limit:
+			return page, page[limit-1].ID, nil
+		default:
+			page = append(page, e)
+		}
+	}
+	return page, "", nil
+}
+
 // filterByContent applies the filters that have to read each entry.
 func (t *table) filterByContent(ctx context.Context, rows []*listing.Row) (kept []*listing.Row, _ error) {
 	p := t.params
-	if !p.Indistinct && !p.Displaced && p.Source == "" {
+	if !p.Indistinct && !p.Displaced && p.Source == "" && p.Batch == "" {
 		return rows, nil
 	}
-	keep := t.filterBySource(t.call, func(*watchlist.Entry) bool { return true }, string(p.Source))
-	keep = access.NewForecasts(t.Node.Matcher, t.visibility, t.Now()).NarrowFilter(keep, p.Indistinct, p.Displaced)
 	for _, r := range rows {
-		e, err := t.Node.Registry.FindEntry(r.ID)
+		e, err := t.readAdmitted(r)
 		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return nil, err
 		}
-		if e != nil && keep(e) {
+		if e != nil {
 			kept = append(kept, r)
 		}
 	}
@@ -143,7 +244,7 @@ func (t *table) makePage(ctx context.Context, rows []*listing.Row) (client.Entry
 			page = append(page, e)
 		}
 	}
-	return client.EntryList{Items: t.summarise(ctx, t.visibility, page), Total: &total}, nil
+	return client.EntryList{Items: t.summarise(page), Total: &total}, nil
 }
 
 // listSorted returns a page of the list in an order.
@@ -155,7 +256,16 @@ func (h *Reader) listSorted(ctx context.Context, p *client.ListEntriesParams) (c
 	if err != nil {
 		return client.EntryList{}, err
 	}
-	return t.makePage(ctx, h.Node.Listing.ListRows(cmp.Or(t.getOrder(), listing.ByID)))
+	rows := h.Node.Listing.ListRows(cmp.Or(t.getOrder(), listing.ByID))
+	if p.PerPerson {
+		rows = slices.DeleteFunc(slices.Clone(rows), t.isListedAgain)
+	}
+	return t.makePage(ctx, rows)
+}
+
+// isListedAgain reports whether the reader may know that a later entry stands for an ended one.
+func (t *table) isListedAgain(r *listing.Row) bool {
+	return t.Node.Imports.IsListedAgain(r, t.now) && t.viewKind(r).groups.Has(sharing.Identity|sharing.Case)
 }
 
 // countCurrent counts the caller's own entries that have not ended.
@@ -163,8 +273,7 @@ func (h *Reader) countCurrent(ctx context.Context) (count int, _ error) {
 	owner := h.Access.Owner(request.CallOf(ctx))
 	now := h.Now().UnixMilli()
 	for _, r := range h.Node.Listing.ListRows(listing.ByEnd) {
-		kind := r.Kind.Value()
-		if kind.Status != watchlist.StatusWithdrawn && r.ExpiresAt > now && h.Access.SameOwner(kind.Origin, owner) {
+		if !r.Ended(now) && h.Access.SameOwner(r.Kind.Value().Origin, owner) {
 			count++
 		}
 	}

@@ -3,9 +3,11 @@ package preview
 import (
 	"context"
 	"encoding/json"
+	"slices"
 
 	"vigie/api/client"
 	"vigie/api/gen"
+	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
@@ -75,6 +77,42 @@ func (a Answers) ChangeEntries(ctx context.Context, req gen.ChangeEntriesRequest
 	count := a.Estimator.draft(bind(a.StrictServerInterface.ChangeEntries, write))
 	return addPlannedCost(ctx, a.Estimator, count, a.StrictServerInterface.ChangeEntries, req,
 		func(out *gen.ChangeEntries200JSONResponse, cost *client.Cost) { out.Cost = cost })
+}
+
+// WithdrawGone adds to the answer who is held on the entries that it has ended.
+func (a Answers) WithdrawGone(ctx context.Context, req gen.WithdrawGoneRequestObject) (gen.WithdrawGoneResponseObject, error) {
+	response, err := a.StrictServerInterface.WithdrawGone(ctx, req)
+	if out, ok := response.(gen.WithdrawGone200JSONResponse); ok && err == nil {
+		// A request that is sent again finds its entries unchanged, and its first answer may be lost.
+		out.Cost = a.Estimator.findStopsOn(ctx, out.Results, func(client.ImportResult) bool { return true })
+		return out, nil
+	}
+	return response, err
+}
+
+// ImportEntries adds to the answer who is held on the entries whose status or action it changes.
+func (a Answers) ImportEntries(ctx context.Context, req gen.ImportEntriesRequestObject) (gen.ImportEntriesResponseObject, error) {
+	response, err := a.StrictServerInterface.ImportEntries(ctx, req)
+	if out, ok := response.(gen.ImportEntries200JSONResponse); ok && err == nil {
+		out.Cost = a.Estimator.findStopsOn(ctx, out.Results, func(r client.ImportResult) bool {
+			return slices.ContainsFunc(r.Changes, func(c client.FieldChange) bool { return c.Field == "status" || c.Field == "action" })
+		})
+		return out, nil
+	}
+	return response, err
+}
+
+// findStopsOn returns the stops on the entries of some results, or nil. It needs no draft, so it is whole for a batch of any size.
+func (e *Estimator) findStopsOn(ctx context.Context, results []client.ImportResult, isTurned func(client.ImportResult) bool) *client.Cost {
+	cost, _ := e.estimate(ctx, changeTimeout, func(_ context.Context, t *tally) error {
+		for _, r := range results {
+			if r.Outcome != client.ImportResultOutcomeRejected && isTurned(r) {
+				t.items[access.StopPlace{Entry: watchlist.EntryID(r.Id)}] = true
+			}
+		}
+		return nil
+	})
+	return cost
 }
 
 // UndoImport adds the cost to the answer.

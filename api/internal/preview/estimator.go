@@ -107,7 +107,7 @@ func (e *Estimator) estimate(ctx context.Context, timeout time.Duration, count p
 		cost.Incomplete = true
 		e.Logger.WarnContext(ctx, "the cost of a change was not counted to its end", "code", request.AsError(err).Code)
 	}
-	if len(cost.Effects) == 0 && !cost.Irreversible && !cost.Incomplete {
+	if len(cost.Effects)+len(cost.Stops)+cost.HiddenStops == 0 && !cost.Irreversible && !cost.Incomplete {
 		return nil, nil
 	}
 	return cost, nil

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"slices"
 
+	"vigie/api/internal/access"
 	"vigie/cluster/registry"
 	"vigie/matcher"
 	"vigie/watchlist"
@@ -125,6 +126,9 @@ func (c *itemComparison) compareStanding(id watchlist.EntryID, wasInForce, isInF
 
 func (c *itemComparison) compareEntries(e registry.ChangePair[watchlist.Entry]) {
 	id := cmp.Or(e.Before, e.After).ID
+	if e.Before != nil && e.After != nil && (e.Before.Status != e.After.Status || e.Before.End != e.After.End) {
+		c.items[access.StopPlace{Entry: id}] = true // Somebody may be held on an entry that is suspended, or has run out.
+	}
 	if !c.compareStanding(id, c.isActive(e.Before), c.isActive(e.After), e.After == nil) {
 		return
 	}

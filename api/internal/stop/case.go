@@ -56,7 +56,11 @@ func (h *CaseHandler) GetCase(ctx context.Context, req gen.GetCaseRequestObject)
 	}
 	for _, w := range found.warrants {
 		c.RecordSubject(w.ID, w.Report != nil)
-		out.Warrants = append(out.Warrants, h.convertWarrant(c, v, w))
+		warrant := h.convertWarrant(c, v, w)
+		if warrant.Listings, err = h.listListings(w.Entry); err != nil {
+			return nil, err
+		}
+		out.Warrants = append(out.Warrants, warrant)
 		clearances, err := h.Clearances.list(c, v, &client.ListClearancesParams{EntryId: string(w.ID), Limit: maxClearances})
 		if err != nil {
 			return nil, err
@@ -127,6 +131,33 @@ func (h *CaseHandler) convertWarrant(c *request.Call, v access.Visibility, w lif
 		}
 	}
 	return out
+}
+
+// listListings returns the times for which an entry, which may be nil, was on the list. An undone withdrawal begins another.
+func (h *CaseHandler) listListings(e *watchlist.Entry) ([]client.Listing, error) {
+	if e == nil {
+		return nil, nil
+	}
+	changes, err := h.Node.Registry.EntryChanges(e.ID)
+	var versions []*watchlist.Entry
+	for _, c := range changes {
+		if c.Before != nil && c.Revision <= e.Revision {
+			versions = append(versions, c.Before)
+		}
+	}
+	listings := []client.Listing{{From: wire.TimeAt(e.CreatedAt)}}
+	for _, version := range append(versions, e) {
+		last := &listings[len(listings)-1]
+		switch isOpen := last.Withdrawn.IsZero(); {
+		case version.Status == watchlist.StatusWithdrawn && isOpen:
+			last.Withdrawn, last.EndKind = wire.TimeAt(version.UpdatedAt), client.EndKind(version.End.Kind)
+		case version.Status == watchlist.StatusWithdrawn:
+			last.EndKind = client.EndKind(version.End.Kind) // The ending was corrected.
+		case !isOpen:
+			listings = append(listings, client.Listing{From: wire.TimeAt(version.UpdatedAt)})
+		}
+	}
+	return listings, err
 }
 
 func describeOwner(o watchlist.Origin) string { return o.Authority + " (" + string(o.Country) + ")" }

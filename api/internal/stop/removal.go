@@ -53,7 +53,9 @@ func (h *StopLister) ListAffectedStops(v access.Visibility, isAffected func(acce
 
 	list := client.StopList{Items: []client.Stop{}}
 	for _, s := range stops {
-		if !s.IsOpen() || s.IsOver() || !isAffected(findPlace(s)) {
+		// After an ending, the post has the traveller until it has released him.
+		isStopped := (s.IsOpen() && !s.IsOver()) || (s.Alert.Ended != "" && s.IsHeld())
+		if !isStopped || !isAffected(findPlace(s)) {
 			continue
 		}
 		if hidesStop(h.Access, v, s, own.Country) {

@@ -64,5 +64,11 @@ func testEditMany(t *testing.T, c *clustertest.Cluster) {
 		!after.Results[0].Before.ReviewBy.Equal(done.Results[0].Before.ReviewBy) {
 		t.Errorf("after the undo: %+v", after.Results[0])
 	}
+	ended := run("entry", "withdraw", "--case", "MANY", "--kind", "lifted", "--reason", "end-to-end test", "--yes")
+	back := run("entry", "relist", "--case", "MANY-2", "--reason", "end-to-end test", "--yes")
+	if ended.Changed != size || back.Changed != 1 {
+		t.Errorf("%d ended, and %d came back", ended.Changed, back.Changed)
+	}
+	v.ok("import", "undo", ended.Batch, "--reason", "end-to-end test")
 	v.ok("import", "undo", imported.Batch, "--reason", "end-to-end test")
 }

@@ -1,6 +1,7 @@
 package list
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -32,10 +33,10 @@ func describeEnding(l cli.Language, kind client.EndKind) string {
 }
 
 func entryWithdrawCmd(env *cli.Env) *cobra.Command {
-	var in client.ReasonInput
-	yes := false
+	act := setAct{in: client.SetChange{Act: "end"}}
+	in := &act.in
 	cmd := &cobra.Command{
-		Use: "withdraw ID", Short: "Withdraw an entry at once, or correct how it ended", Args: cli.ExactArgs(1, "the id of an entry"),
+		Use: "withdraw [ID]...", Short: "Withdraw an entry or a whole case at once, or correct how an entry ended",
 		Long: `First lists the travellers who wait or are held because of the entry. --kind decides what
 their posts are told. With lifted or mistaken, the traveller is released, unless another
 alert applies. With executed, a person whose arrest is recorded is still handed over. In
@@ -43,17 +44,35 @@ every other case, the post calls you.
 
 On a terminal, the command asks for a missing kind, and for a confirmation if somebody is
 held. If the entry has already ended, the command corrects the kind and the reason. For a
-duplicate, use 'vigie entry merge'.`,
-		Example: "  vigie entry withdraw SEN-0192… --kind lifted --reason 'warrant lifted by the court'",
+duplicate, use 'vigie entry merge'.
+
+With filters or several ids, the command first shows the count and who is held, and goes on
+once you agree, or with --yes. 'vigie entry relist' brings some of them back.`,
+		Example: "  vigie entry withdraw SEN-0192… --kind lifted --reason 'warrant lifted by the court'\n" +
+			"  vigie entry withdraw --case DKR-2026-0012 --kind lifted --reason 'case dismissed'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withdrawEntry(cmd.Context(), newDialogue(env), args[0], in, yes)
+			act.ids = append(act.ids, args...)
+			if err := act.check(cmd); err != nil {
+				return err
+			}
+			d, isAnswered := newDialogue(env), true
+			if act.isOne() && !act.DryRun {
+				return withdrawEntry(cmd.Context(), d, act.ids[0], client.ReasonInput{Reason: in.Reason, Kind: in.Kind}, act.Yes)
+			}
+			if in.Kind == "" && d.isAttended && !act.Yes && !act.DryRun {
+				in.Kind, isAnswered = d.askKind()
+			}
+			if !isAnswered {
+				return errors.New(env.Language().Text("nothing was withdrawn"))
+			}
+			env.Note("%s", describeEnding(env.Language(), in.Kind))
+			return act.run(cmd.Context(), env)
 		},
 	}
 	cli.AddReasonFlag(cmd, &in.Reason, "a withdrawal needs --reason; it is kept with the entry")
 	cmd.Flags().StringVar((*string)(&in.Kind), "kind", "", "how the alert has ended: executed, lifted, mistaken or expired")
 	cli.ChoiceFlag(cmd, "kind", cli.Choose(endKinds...))
-	addYesFlag(cmd, &yes)
-	return cmd
+	return act.addTo(cmd)
 }
 
 // withdrawEntry shows who is held on an entry, asks what is open unless yes is set, and withdraws the entry.
@@ -82,18 +101,25 @@ func withdrawEntry(ctx context.Context, d *dialogue, id string, in client.Reason
 }
 
 func entryRelistCmd(env *cli.Env) *cobra.Command {
-	var in client.RelistInput
+	act := setAct{in: client.SetChange{Act: "relist"}}
+	in := &act.in
 	var until, review string
 	cmd := &cobra.Command{
-		Use: "relist ID", Short: "Put a person back on the list after the entry has ended", Args: cli.ExactArgs(1, "the id of an entry"),
+		Use: "relist [ID]...", Short: "Bring one person or many back on the list after their entries have ended",
 		Long: `Makes a new, active entry with the same identity, photos, case and dates. If the end date
 has passed, give --until. Whoever is still at a post because of the ended entry gets a lead on
 the new one.
 
 For a merged entry, the command takes the merge back. The entry returns under its own id
-with its hits, and the other entry loses what this one brought.`,
-		Example: "  vigie entry relist SEN-0192… --reason 'the prisoner was another man'",
+with its hits, and the other entry loses what this one brought.
+
+With filters or several ids, the command first shows the count and who is held, and goes on
+once you agree, or with --yes. Entries that were ended together in the last 30 days return
+under their own ids, unless you give dates.`,
+		Example: "  vigie entry relist SEN-0192… --reason 'the prisoner was another man'\n" +
+			"  vigie entry relist --case DKR-2026-0012/3 --reason 'these warrants stand'",
 		RunE: func(cmd *cobra.Command, args []string) error {
+			act.ids = append(act.ids, args...)
 			typed := env.Typed()
 			if until != "" {
 				in.ExpiresAt = typed.Day("--until", until, true)
@@ -101,19 +127,23 @@ with its hits, and the other entry loses what this one brought.`,
 			if review != "" {
 				in.ReviewBy = typed.Day("--review", review, false)
 			}
-			if typed.Err != nil {
-				return typed.Err
+			if err := cmp.Or(typed.Err, act.check(cmd)); err != nil {
+				return err
 			}
-			stops := lookForStops(cmd.Context(), env, args[0])
-			tellStops(env, stops)
+			if !act.isOne() || act.DryRun {
+				return act.run(cmd.Context(), env)
+			}
+			tellStops(env, lookForStops(cmd.Context(), env, act.ids[0]))
+			one := client.RelistInput{Reason: in.Reason, ReviewBy: in.ReviewBy, ExpiresAt: in.ExpiresAt}
 			params := &client.RelistEntryParams{IdempotencyKey: cli.IdempotencyKey()}
-			return cli.Receive[client.EntryWritten](env.Client().RelistEntry(cmd.Context(), args[0], params, in)).Print(env, writeWritten)
+			reply := cli.Receive[client.EntryWritten](env.Client().RelistEntry(cmd.Context(), act.ids[0], params, one))
+			return reply.Print(env, writeWritten)
 		},
 	}
 	cli.AddReasonFlag(cmd, &in.Reason, "say with --reason why the person is still wanted")
 	cmd.Flags().StringVar(&until, "until", "", "the last day of the new entry, YYYY-MM-DD")
 	cmd.Flags().StringVar(&review, "review", "", "date of the next review, YYYY-MM-DD")
-	return cmd
+	return act.addTo(cmd)
 }
 
 func entryMergeCmd(env *cli.Env) *cobra.Command {

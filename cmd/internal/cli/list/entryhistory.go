@@ -18,8 +18,9 @@ func entryHistoryCmd(env *cli.Env) *cobra.Command {
 	params := client.ListEntryChangesParams{}
 	cmd := &cobra.Command{
 		Use: "history ID", Short: "Show who changed an entry, when and why, with the old and new values",
-		Long: `The newest change comes first. The values are erased together with the entry. To see who
-read the entry, use 'vigie audit list'.`,
+		Long: `The newest change comes first. A person who was listed again has the history of all his
+entries in that case. The values are erased together with the entry. To see who read the
+entry, use 'vigie audit list'.`,
 		Example: "  vigie entry history SEN-0192…",
 		Args:    cli.ExactArgs(1, "the id of an entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -33,7 +34,11 @@ read the entry, use 'vigie audit list'.`,
 			}
 			who := fetchLogins(cmd.Context(), c)
 			return env.Print(list, func(w *cli.Printer) {
-				writeHistory(w, list.Items, who)
+				changes := slices.Concat(list.Items, list.OtherListings)
+				if len(list.OtherListings) > 0 {
+					slices.SortStableFunc(changes, func(a, b client.EntryChange) int { return b.At.Compare(a.At) })
+				}
+				writeHistory(w, changes, who)
 				cli.MoreRow(w, cmd, "cursor", list.Next)
 			})
 		},

@@ -3,6 +3,7 @@ package list
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -13,10 +14,11 @@ import (
 
 // listFlags holds the flags of "entry list".
 type listFlags struct {
-	name, text, purpose, reason, status, category, cursor string
-	words, sort, since, origin                            string
-	limit, offset, ending, review                         int
-	indistinct, displaced, perPerson                      bool
+	selection
+	name, text, purpose, reason, cursor string
+	words, sort, since, origin          string
+	limit, offset                       int
+	perPerson                           bool
 }
 
 func entryListCmd(env *cli.Env) *cobra.Command {
@@ -41,7 +43,7 @@ and punctuation, and with a wrong letter or two unless they have digits:
   vigie entry list --name 'djallo' --purpose investigation --reason 'review of case 12'
   vigie entry list --text 'faux passeport gao' --purpose investigation --reason 'review of case 12'`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if cmd.Flags().Changed("review-within") && f.review == 0 {
+			if cmd.Flags().Changed("review-within") && f.ReviewWithin == 0 {
 				env.Note("--review-within 0 filters nothing: use 1 for the reviews that are overdue or due by tomorrow.")
 			}
 			if err := f.check(); err != nil {
@@ -54,7 +56,7 @@ and punctuation, and with a wrong letter or two unless they have digits:
 			if list.Changes != nil {
 				return env.Print(list.Changes, func(w *cli.Printer) { writeListChanges(w, list.Changes) })
 			}
-			return env.Print(list, func(w *cli.Printer) { writeEntries(w, list, cmd) })
+			return env.Print(list, func(w *cli.Printer) { writeEntries(w, list, cmd, f.isSearch()) })
 		},
 	}
 	fl := cmd.Flags()
@@ -65,17 +67,8 @@ and punctuation, and with a wrong letter or two unless they have digits:
 	fl.StringVar(&f.since, "since", "", "list the changes of your own entries, and the hits on them, since this cursor or 'start'")
 	fl.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required with --name and --text)")
 	fl.StringVar(&f.reason, "reason", "", "why this person is searched now (required with --name and --text)")
-	fl.StringVar(&f.status, "status", "", "draft, active, suspended, withdrawn or expired")
-	fl.StringVar(&f.category, "category", "", "smuggler, trafficker, document_fraud or facilitator")
-	cli.FilterFlag(cmd, "status", entryStatuses)
-	cli.FilterFlag(cmd, "category", categories)
+	f.addFilters(cmd)
 	cli.AddPageFlags(cmd, &f.limit, &f.cursor, "maximum number of entries")
-	fl.IntVar(&f.ending, "ending-within", 0, "only your own entries that end within this many days; check them 122 and 30 days ahead")
-	fl.IntVar(&f.review, "review-within", 0, "only your own entries whose review is overdue, or due within this many days")
-	fl.BoolVar(&f.indistinct, "indistinct", false,
-		"only entries whose person could pass with a new passport, without being asked a question")
-	fl.BoolVar(&f.displaced, "displaced", false,
-		"only your own entries that would raise leads more readily without partners' entries and public lists")
 	fl.StringVar(&f.origin, "origin", "", "only the entries of this country, such as MLI")
 	fl.BoolVar(&f.perPerson, "per-person", false, "keep each person's warrants together; --limit and --offset count persons")
 	cli.ChoiceFlag(cmd, "purpose", cli.Purposes)
@@ -86,7 +79,7 @@ and punctuation, and with a wrong letter or two unless they have digits:
 func (f *listFlags) check() error {
 	const farthest = 3660 // the API contract's limit
 	switch {
-	case f.ending < 0 || f.ending > farthest || f.review < 0 || f.review > farthest:
+	case f.EndingWithin < 0 || f.EndingWithin > farthest || f.ReviewWithin < 0 || f.ReviewWithin > farthest:
 		return cli.Usagef("--ending-within and --review-within: use 1 to %d days", farthest)
 	case f.isSearch() && f.since != "":
 		return cli.Usagef("--since doesn't go with a search")
@@ -109,18 +102,19 @@ func (f *listFlags) isSearch() bool { return f.name != "" || f.text != "" || f.w
 
 // fetch sends the search or the listing.
 func (f *listFlags) fetch(ctx context.Context, c *client.Client) (*client.EntryList, error) {
-	status, category := client.EntryStatus(f.status), client.Category(f.category)
 	if !f.isSearch() {
 		return cli.Answer[client.EntryList](c.ListEntries(ctx, &client.ListEntriesParams{
-			Status: status, Category: category, Limit: f.limit, Cursor: f.cursor, Sort: f.sort, Offset: f.offset, Since: f.since,
-			EndingWithin: f.ending, ReviewWithin: f.review, Indistinct: f.indistinct, Displaced: f.displaced,
+			Status: f.Status, Category: f.Category, Limit: f.limit, Cursor: f.cursor, Sort: f.sort, Offset: f.offset, Since: f.since,
+			EndingWithin: f.EndingWithin, ReviewWithin: f.ReviewWithin, Indistinct: f.Indistinct, Displaced: f.Displaced,
 			Origin: strings.ToUpper(f.origin), PerPerson: f.perPerson,
+			Case: f.Case, Batch: f.Batch, Source: client.ListEntriesParamsSource(f.Source),
 		}))
 	}
 	return cli.Answer[client.EntryList](c.SearchEntries(ctx, &client.SearchEntriesParams{}, client.EntrySearch{
-		Q: f.name, Text: f.text, Purpose: client.Purpose(f.purpose), Reason: f.reason, Status: status, Category: category, Limit: f.limit,
+		Q: f.name, Text: f.text, Purpose: client.Purpose(f.purpose), Reason: f.reason, Limit: f.limit,
 		Words: f.words, Sort: f.sort, Offset: f.offset, Origin: strings.ToUpper(f.origin), PerPerson: f.perPerson,
-		EndingWithin: f.ending, ReviewWithin: f.review, Indistinct: f.indistinct, Displaced: f.displaced,
+		EndingWithin: f.EndingWithin, ReviewWithin: f.ReviewWithin, Indistinct: f.Indistinct, Displaced: f.Displaced,
+		Status: f.Status, Category: f.Category, Case: f.Case, Batch: f.Batch, Source: f.Source,
 	}))
 }
 
@@ -153,7 +147,7 @@ func formatAlerts(l cli.Language, e *client.EntrySummary) string {
 	return text
 }
 
-func writeEntries(w *cli.Printer, list *client.EntryList, cmd *cobra.Command) {
+func writeEntries(w *cli.Printer, list *client.EntryList, cmd *cobra.Command, isSearch bool) {
 	leads := cli.ChooseLabel(w, "LEADS", "ALERTS")
 	head := []string{"ENTRY", "NAME", "BORN", "CATEGORY", "ACTION", "STATUS", "FACES", "REVIEW", "ENDS", leads}
 	byText := list.TextIndex > 0
@@ -162,6 +156,11 @@ func writeEntries(w *cli.Printer, list *client.EntryList, cmd *cobra.Command) {
 	}
 	w.Head(head...)
 	for _, e := range list.Items {
+		// A person who has come back has one row. A search that finds only his earlier entry still shows that.
+		isLater := func(other client.EntrySummary) bool { return other.PersonId == e.PersonId && !other.ListedAgain }
+		if e.ListedAgain && (!isSearch || slices.ContainsFunc(list.Items, isLater)) {
+			continue
+		}
 		name, born := "-", "-"
 		if len(e.Names) > 0 {
 			name = e.Names[0].Full

@@ -31,6 +31,7 @@ type exportReport struct {
 func ExportCmd(env *cli.Env) *cobra.Command {
 	var in client.ListExport
 	var file string
+	var only selection
 	cmd := &cobra.Command{
 		Use: "export", Short: "Write your service's entries to a file", Args: cli.NoArgs,
 		Long: `Writes your service's own entries, never a partner's. The export is audited, and the other
@@ -47,6 +48,12 @@ imported again. With --photos the file is a ZIP archive of the list and its phot
 			if _, err := cli.ParseRecipients("encrypt", in.EncryptTo); err != nil {
 				return err
 			}
+			if err := refuseBlank(cmd, "case", "batch", "entry"); err != nil {
+				return err
+			}
+			in.Status, in.Category, in.Case, in.Batch, in.Entries = only.Status, only.Category, only.Case, only.Batch, only.listNamed()
+			in.Source, in.EndingWithin, in.ReviewWithin = client.ListExportSource(only.Source), only.EndingWithin, only.ReviewWithin
+			in.Indistinct, in.Displaced = only.Indistinct, only.Displaced
 			report, err := saveExport(cmd, env, in, file)
 			if err != nil {
 				return err
@@ -62,18 +69,7 @@ imported again. With --photos the file is a ZIP archive of the list and its phot
 	cli.FilterFlag(cmd, "review-sheet", cli.Choose("fr", "en", "pt"))
 	fl.BoolVar(&in.Photos, "photos", false, "write a ZIP archive of the list and its photos")
 	fl.StringArrayVar(&in.EncryptTo, "encrypt", nil, "encrypt the file for this public key, age1…; may be repeated")
-	fl.StringVar((*string)(&in.Status), "status", "", "only draft, active, suspended, withdrawn or expired")
-	fl.StringVar((*string)(&in.Category), "category", "", "only smuggler, trafficker, document_fraud or facilitator")
-	cli.FilterFlag(cmd, "status", entryStatuses)
-	cli.FilterFlag(cmd, "category", categories)
-	fl.StringVar((*string)(&in.Source), "source", "", "only those imported from another service's list: un, ftm or nist")
-	cli.FilterFlag(cmd, "source", cli.Choose("un", "ftm", "nist"))
-	fl.IntVar(&in.EndingWithin, "ending-within", 0, "only entries that end within this many days")
-	fl.IntVar(&in.ReviewWithin, "review-within", 0, "only entries whose review is overdue, or due within this many days")
-	fl.BoolVar(&in.Indistinct, "indistinct", false,
-		"only entries whose person could pass with a new passport, without being asked a question")
-	fl.BoolVar(&in.Displaced, "displaced", false,
-		"only entries that would raise leads more readily without partners' entries and public lists")
+	only.addFlags(cmd)
 	cli.RequireFlags(cmd, "say how to write it, where and why: --format jsonl|csv|xlsx|ftm --to FILE --reason TEXT",
 		"format", "to", "reason")
 	cli.RestrictFlag(cmd, "format", cli.Choose(exportFormats...))

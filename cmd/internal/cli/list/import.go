@@ -109,7 +109,9 @@ func importUndoCmd(env *cli.Env) *cobra.Command {
 		return env.Client().UndoImport(ctx, batch, &client.UndoImportParams{IdempotencyKey: cli.IdempotencyKey()}, in)
 	})
 	cmd.Short = "Undo an import: withdraw its new entries and restore those that it changed or withdrew"
-	cmd.Example = "  vigie import undo import-20261123-1a2b3c4d --reason 'wrong file'"
+	cmd.Example = "  vigie import undo import-20261123-1a2b3c4d --reason 'wrong file'\n" +
+		"  vigie import undo change-20261123-1a2b3c4d --case DKR-2026-0012 --reason 'only this case was wrong'"
+	addPartialUndo(env, cmd)
 	return env.WithLinkFlags(cmd)
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"vigie/api/client"
+	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/cli/clitest"
 	"vigie/internal/testkit"
 )
@@ -93,6 +94,30 @@ func TestAPreviewSaysWhatThePartnerLoses(t *testing.T) {
 		t.Errorf("the partner's prisoner is not named: %+v", cost)
 	}
 	p.checkCost(object{"open_epoch": true}, "POST", "country/epoch", object{"epoch": 1, "reason": "after a fire"}, "haltedMLI=1 irreversible")
+}
+
+func TestEveryActOnManyEntriesNamesThePrisoner(t *testing.T) {
+	testkit.MarkSize(t, testkit.Medium)
+	for _, route := range []string{"post", "partner"} {
+		t.Run(route, func(t *testing.T) { newPlayer(t, route).checkPrisonerIsNamed() })
+	}
+}
+
+func (p *player) checkPrisonerIsNamed() {
+	entry, record := p.arrestListed()
+	gone := object{"reason": "the case is closed", "entries": []object{{"entry_id": entry, "kind": "lifted"}}}
+	if cost := send[client.ImportReport](p, p.keeper, "POST", "imports/gone/withdrawals", gone).Cost; cost == nil ||
+		len(cost.Stops) != 1 || cost.Stops[0].EntryName == "" {
+		p.t.Fatalf("the withdrawals name %+v", cost)
+	}
+	why := []string{"--reason", "by order"}
+	p.keeper.Fails(cli.ExitUsage, "HELD", append(why, "entry", "relist", "--batch", "gone")...)
+	p.keeper.Fails(cli.ExitUsage, "HELD", append(why, "import", "undo", "gone", "--entry", entry)...)
+	p.keeper.OK(append(why, "entry", "relist", "--batch", "gone", "--yes")...)
+	send[object](p, p.keeper, "PATCH", "entries/"+entry, object{"status": "suspended"})
+	p.keeper.Fails(cli.ExitUsage, "HELD", append(why, "entry", "withdraw", "--status", "suspended", "--kind", "lifted")...)
+
+	p.officer.Fails(cli.ExitFailure, "vigie hit answer", "hit", "decide", record, "--verdict", "confirmed", "--ground", "interview")
 }
 
 func TestAPreviewSaysWhatARemovalCosts(t *testing.T) {
