@@ -16,6 +16,7 @@ test('an administrator exports the filtered list, and another one is told', asyn
   const { page, context } = await openEntries('fatou.sarr')
   await page.locator('select:has(option[value=facilitator])').selectOption('facilitator')
   await page.getByRole('button', { name: 'Exporter', exact: true }).click()
+  await page.getByText('1 fiche à exporter').waitFor()
   await page.getByLabel('Format', { exact: true }).selectOption('csv')
   await page.getByLabel('Motif de l’export').fill('revue annuelle')
   const write = () => page.getByRole('button', { name: 'Écrire le fichier' }).click()

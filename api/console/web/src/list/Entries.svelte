@@ -3,45 +3,46 @@
   import { FilePen, ListChecks, SpellCheck, TriangleAlert, UserRound } from 'lucide'
   import { onDestroy, untrack } from 'svelte'
   import {
-    ActionMenu, answer, api, country, DataTable, day, Head, Icon, Input, listCategories, Reading, type Schemas, session, t, to, wordBirths,
+    ActionMenu, answer, api, country, DataTable, day, Head, Icon, Input, listCategories, Note, Reading, type Schemas, session, t, to,
+    wordBirths,
   } from '../office/kit'
   import { isOwn } from '../office/owner'
   import { pageSize, type Query } from '../office/table/place.svelte'
   import Status from '../person/Status.svelte'
   import { awaitsActivation, conditions, missesNewPassport } from './alerts/counts'
   import Export from './export/Export.svelte'
-  import { listSelected, loadPersons, type Person, place, readFilters } from './list'
+  import { hasEnded, listWarrants, loadPersons, type Person, place, readSelection, type Selection } from './list'
   import { horizonDays } from './review/horizon'
   import { Thumbnails } from './thumbnails.svelte'
 
   type Entry = Schemas['EntrySummary']
 
   /** A link from the counts names the filter with which the list opens. Coming back to it keeps the place. */
-  let { only }: { only?: 'indistinct' | 'displaced' | 'review' | 'ending' | 'drafts' } = $props()
+  let { only, batch = '' }: { only?: 'indistinct' | 'displaced' | 'review' | 'ending' | 'drafts' | 'batch'; batch?: string } = $props()
   untrack(() => {
     if (!only || history.state === only) return
     history.replaceState(only, '')
-    if (only === 'drafts') place.reset({ status: 'draft' })
+    if (only === 'batch') place.reset({ batch })
+    else if (only === 'drafts') place.reset({ status: 'draft' })
     else place.reset({ due: only, status: only === 'review' || only === 'ending' ? '' : 'active' })
   })
 
   const mayWrite = session.may('entries.write')
   const cluster = new Reading<Schemas['ClusterStatus']>(() => answer(api.GET('/v1/cluster')))
-  if (session.may('cluster.read')) void cluster.look()
+  const knowsOwner = session.may('cluster.read') ? cluster.look() : undefined
   const thumbnails = new Thumbnails()
   onDestroy(() => thumbnails.release())
   let isExporting = $state(false)
+  const selection = $derived(readSelection())
   const noticeCount = $derived.by(() => {
     const { exports = [], alerts } = cluster.value ?? {}
     const doubts = [alerts?.own.with_document || alerts?.own.never, alerts?.displaced, alerts?.floor_over_budget]
     return exports.length + doubts.filter(Boolean).length
   })
 
-  const hasEnded = (e: Entry): boolean => e.status === 'withdrawn' || e.status === 'expired'
-  const isKept = (e: Entry): boolean => isOwn(e.origin, cluster.value) && !hasEnded(e)
-
   async function load(query: Query) {
-    const page = await loadPersons(query)
+    await knowsOwner
+    const page = await loadPersons(query, (e) => isOwn(e.origin, cluster.value))
     if (query.limit === pageSize) void thumbnails.load(page.items.flatMap((person) => person.warrants.find((e) => e.faces) ?? []))
     return page
   }
@@ -66,22 +67,48 @@
     { head: t('alerts.column') },
   ])
   const menu = $derived(([
-    [mayWrite, ListChecks, t('many.title'), 'many'],
+    [mayWrite && !!selection, ListChecks, t('many.title'), 'many/share'],
     [true, FilePen, t('provisional.title'), 'provisional'],
     [session.may('families.read'), SpellCheck, t('families.title'), 'names'],
   ] as const).flatMap(([isOffered, icon, label, page]) =>
     isOffered ? [{ icon, label, run: () => (location.hash = to('entries', page)) }] : []))
 
   const namePerson = ({ lead }: Person): string => lead.names[0]?.full ?? t('entries.unnamed')
-  const nameSelectable = (person: Person): string | undefined => (person.warrants.some(isKept) ? namePerson(person) : undefined)
+  const nameSelectable = (person: Person): string | undefined => (person.own.length ? namePerson(person) : undefined)
   const nameOwner = ({ origin }: Entry) =>
     origin && cluster.value && !isOwn(origin, cluster.value) && `${country(origin.country)}, ${origin.authority}`
   const listRemarks = (e: Entry): string => [
     e.indistinct && e.alerts === 'always' && t('alerts.anyway'), e.displaced && t('alerts.displaced'), e.relies_on_word && t('alerts.word'),
   ].filter(Boolean).join(' ')
-  /** Keeps, of the selected persons, the warrants that the reader can change. */
-  const narrowSelection = () => (place.selected = place.selected.map((one) => ({ ...one, warrants: one.warrants.filter(isKept) })))
+
+  const isNarrowed = $derived(!!selection && (!!selection.persons || Object.keys(selection.filter).length > 0))
+  /** Whether the selection may hold entries that have ended, or else entries in force. */
+  function mayHold({ filter, persons }: Selection, areEnded: boolean): boolean {
+    const isWhole = place.shown?.items.length === place.shown?.total
+    if (persons ?? isWhole) return listWarrants(persons ?? place.shown?.items ?? [], areEnded).length > 0
+    return !filter.status || ['withdrawn', 'expired'].includes(filter.status) === areEnded
+  }
+
+  /** An export takes the entries in force, and ended ones only by their status. */
+  function describeExport({ filter, persons }: Selection): Omit<Schemas['ListExport'], 'format' | 'reason'> {
+    if (!persons) return filter
+    const current = listWarrants(persons, false)
+    const ended = listWarrants(persons, true).filter((e, _, all) => e.status === all[0]?.status)
+    if (current.length || !ended[0]) return { entries: current.map(({ id }) => id) }
+    return { entries: ended.map(({ id }) => id), status: ended[0].status }
+  }
 </script>
+
+{#snippet acts()}
+  {#if selection && mayHold(selection, false)}
+    <a class="button" href={to('entries', 'many/share')}>{t('entries.share')}</a>
+    {#if selection.persons}<a class="button" href={to('entries', 'due/selected')}>{t('entries.assess')}</a>{/if}
+    <a class="button" href={to('entries', 'many/end')}>{t('many.end')}</a>
+  {/if}
+  {#if selection && mayHold(selection, true)}<a class="button" href={to('entries', 'many/relist')}>{t('many.relist')}</a>{/if}
+  {#if selection?.filter.batch}<a class="button" href={to('entries', 'many/undo')}>{t('many.part')}</a>{/if}
+  <button type="button" onclick={() => (isExporting = true)}>{t('entries.sheet')}</button>
+{/snippet}
 
 {#snippet lines(first: string, second: string, isWarning = false)}
   <div class="lines" title="{first} {second}">
@@ -112,15 +139,19 @@
   {/if}
   <ActionMenu items={menu} label={t('person.acts')} />
 </Head>
-{#if isExporting}
-  {const filters = $derived(place.selected.length ? { entries: listSelected().filter(isKept).map(({ id }) => id) } : readFilters())}
-  <Export {filters} close={() => (isExporting = false)} done={() => cluster.look()} />
-{/if}
+{#if isExporting && selection}
+  <Export filters={describeExport(selection)} close={() => (isExporting = false)} done={() => cluster.look()} />
+{:else if isExporting && place.shown}<Note role="status">{t('entries.tick')}</Note>{/if}
 <DataTable {place} {columns} {load} label={t('nav.entries')} searchLabel={t('entries.words')} none={t('entries.none')}
   usualSort={place.words ? '' : '-updated_at'} nameSelectable={mayWrite ? nameSelectable : undefined}>
   {#snippet filters()}
     {#if place.typed.trim()}
       <Input label={t('reason')} at="/reason" bind:value={place.filters.reason} maxlength={500} title={t('reason.hint')} />
+    {/if}
+    <Input label={t('entries.case')} at="/case" bind:value={place.filters.case} maxlength={200} onchange={() => place.reload?.()} />
+    {#if place.filters.batch}
+      <Input label={t('many.written')} at="/batch" bind:value={place.filters.batch}
+        options={[any, [place.filters.batch, t('many.chosen')]]} />
     {/if}
     <Input label={t('column.status')} at="/status" bind:value={place.filters.status}
       options={[any, ...statuses.map((s) => [s, t(`status.${s}`)] as const)]} />
@@ -131,12 +162,12 @@
     {/if}
     <Input label={t('entries.due')} at="/due" bind:value={place.filters.due} options={dueChoices} />
   {/snippet}
-  {#snippet actions()}
-    <a class="button" href={to('entries', 'many/selected')} onclick={narrowSelection}>{t('entries.share')}</a>
-    <a class="button" href={to('entries', 'due/selected')} onclick={narrowSelection}>{t('entries.assess')}</a>
-    <button type="button" onclick={() => (isExporting = true)}>{t('entries.sheet')}</button>
+  {#snippet actions()}{@render acts()}{/snippet}
+  {#snippet links()}
+    {#if mayWrite && isNarrowed}<strong>{t('entries.whole', { n: place.shown?.total ?? 0 })}</strong>{@render acts()}
+    {:else if mayWrite && place.shown?.words && place.shown.items.length}<span class="note">{t('entries.tick')}</span>{/if}
+    {#if place.typed.trim()}<span class="note">{t('entries.reason.hint')}</span>{/if}
   {/snippet}
-  {#snippet links()}{#if place.typed.trim()}<span class="note">{t('entries.reason.hint')}</span>{/if}{/snippet}
   {#snippet row(person)}
     {const { lead, warrants } = $derived(person)}
     {const current = $derived(hasEnded(lead) ? warrants : warrants.filter((e) => !hasEnded(e)))}
@@ -156,7 +187,7 @@
         </div>
       </div>
     </th>
-    <td>{@render lines(current.map((e) => e.case_reference).filter(Boolean).join(', '), asked.join(' · '))}</td>
+    <td>{@render lines([...new Set(current.map((e) => e.case_reference))].filter(Boolean).join(', '), asked.join(' · '))}</td>
     <td class="short"><Status of={lead.status} />{#if lead.specimen}<span class="note">{t('card.specimen')}</span>{/if}</td>
     {@render deadline(current, 'review_by')}
     {@render deadline(current, 'expires_at')}

@@ -1,11 +1,12 @@
 <script lang="ts">
-  import { tick } from 'svelte'
+  import { tick, untrack } from 'svelte'
   import { begin, Head, session, t } from '../office/kit'
   import PostsToCall from '../person/ending/PostsToCall.svelte'
   import Edit, { wipeDraft } from '../person/form/Edit.svelte'
   import Page from '../person/Page.svelte'
   import Entries from './Entries.svelte'
-  import { listSelected, place } from './list'
+  import { listWarrants, readSelection } from './list'
+  import { acts } from './many/change.svelte'
   import ChangeMany from './many/ChangeMany.svelte'
   import Names from './names/Names.svelte'
   import Provisional from './provisional/Provisional.svelte'
@@ -14,7 +15,10 @@
 
   let { id }: { id: string } = $props()
   const [entry = '', what = ''] = $derived(id.split('/'))
-  const selected = $derived(what === 'selected' ? listSelected() : undefined)
+  // An act keeps the selection with which its page was opened. After a reload there is none.
+  const selection = $derived(what ? untrack(readSelection) : undefined)
+  const selected = $derived(what === 'selected' && selection?.persons ? listWarrants(selection.persons, false) : undefined)
+  const act = $derived(acts.find((one) => one === what))
   // Whoever opens another page reads on at its heading.
   let before: string | undefined
   $effect(() => {
@@ -25,14 +29,15 @@
 </script>
 
 <main id="content" class="wide office">
-  {#if entry === '' || entry === 'due'}<PostsToCall />{/if}
+  {#if ['', 'due', 'many', 'batch'].includes(entry)}<PostsToCall />{/if}
   {#if entry === 'new'}<Head title={t('edit.new')} /><Edit />
   {:else if entry === 'provisional'}<Provisional />
   {:else if entry === 'names'}<Names />
   {:else if entry === 'state'}<State />
-  {:else if !entry || (what === 'selected' && !place.selected.length)}<Entries />
+  {:else if entry === 'many' && act && selection}{#key act}<ChangeMany {act} {selection} />{/key}
+  {:else if !entry || entry === 'many' || (what === 'selected' && !selected)}<Entries />
+  {:else if entry === 'batch'}{#key what}<Entries only="batch" batch={what} />{/key}
   {:else if entry === 'due'}{#key what}<ReviewQueue first={what} {selected} />{/key}
-  {:else if entry === 'many'}{#key what}<ChangeMany entries={selected?.map((e) => e.id)} />{/key}
   {:else if entry === 'indistinct' || entry === 'displaced' || entry === 'review' || entry === 'ending' || entry === 'drafts'}
     {#key entry}<Entries only={entry} />{/key}
   {:else if entry !== 'import'}{#key entry}<Page id={entry} tab={what} />{/key}{/if}

@@ -70,10 +70,15 @@ export class TypedValues {
     paper.number = this.remember('document_number', document_number, { document_number })
   }
 
+  /** Reads one text, such as a filter's, and throws its refusal. */
+  async readOne(field: TypedField): Promise<Reading> {
+    if (this.listUnread([field]).length) await this.ask([field])
+    return this.get(field.kind, field.text)
+  }
+
   /** Reads a text before the form is sent. A failure is ignored, because sending the form reads it again and reports it. */
   async readAhead(kind: TypedKind, text: string) {
-    const unread = this.listUnread([{ pointer: '', kind, text }])
-    if (unread.length) await this.ask(unread).catch(() => undefined)
+    await this.readOne({ pointer: '', kind, text }).catch(() => undefined)
   }
 
   private listUnread(fields: TypedField[]) {

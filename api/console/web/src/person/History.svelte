@@ -21,6 +21,9 @@
     if (got) changes.value = { ...got, items: [...from.items, ...got.items] }
   }
   type Change = Schemas['EntryChange']
+  /** A person who was listed again has one history. */
+  const listChanges = ({ items, other_listings }: Page): Change[] =>
+    other_listings ? [...items, ...other_listings].sort((a, b) => Date.parse(b.at) - Date.parse(a.at)) : items
   const side = (c: Change, which: 'before' | 'after') => Object.fromEntries(c.fields.map((f) => [f.field, f[which]])) as unknown as Said
   const nameKind = (kind: unknown) => (kind ? [{ text: t(`end.${kind as Schemas['EndKind']}`) }] : [])
   const describeEnding = (c: Change) => c.fields.filter((f) => f.field === 'end_kind')
@@ -33,7 +36,7 @@
     {#snippet children(page)}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <ol tabindex="0">
-        {#each page.items as c (c.revision)}
+        {#each listChanges(page) as c (`${c.entry_id}/${c.revision}`)}
           {const different = $derived(told(c))}
           <li>
             <p><strong>{t(`change.${c.operation}`)}</strong> · {moment(c.at)} · <bdi>{c.by_login ?? who(c.by)}</bdi></p>

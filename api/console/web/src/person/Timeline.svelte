@@ -13,19 +13,24 @@
   type Stop = Schemas['CaseStop']
   type Clearance = Schemas['ListedClearance']
   type Entry = Schemas['Entry']
-  type Happening = { at: string; look: readonly [IconNode, Tone]; stop?: Stop; clearance?: Clearance; warrant?: Entry; ended?: Entry }
+  type Happening = { at: string; look: readonly [IconNode, Tone]; stop?: Stop; clearance?: Clearance; title?: string; note?: string }
   // A person's page has the first task in its banner. A document has no warrants, and all of its tasks here.
   let { story, warrants = [] }: { story: Reading<Schemas['PersonCase']>; warrants?: Entry[] } = $props()
   const newest = 7
   let showsAll = $state(false)
   let revoked = $state<string[]>([])
 
-  function listHappenings({ stops, clearances }: Schemas['PersonCase']): Happening[] {
+  function listHappenings({ stops, clearances, warrants }: Schemas['PersonCase']): Happening[] {
+    const listings = warrants.flatMap(({ listings = [], case_reference: note = '' }) => listings.map((one) => ({ ...one, note })))
+    const isReturn = ({ from, note }: (typeof listings)[number]): boolean =>
+      listings.some((earlier) => earlier.note === note && Date.parse(earlier.withdrawn ?? '') <= Date.parse(from))
     const all: Happening[] = [
       ...stops.map((stop) => ({ at: stop.since, look: looks[stop.outcome], stop })),
       ...clearances.map((clearance) => ({ at: clearance.at, look: [Check, 'good'] as const, clearance })),
-      ...warrants.map((warrant) => ({ at: warrant.created_at, look: [Plus, 'calm'] as const, warrant })),
-      ...warrants.filter((e) => e.status === 'withdrawn').map((e) => ({ at: e.updated_at, look: [CircleOff, 'plain'] as const, ended: e })),
+      ...listings.flatMap((one): Happening[] => [
+        { at: one.from, look: [Plus, 'calm'], title: t(isReturn(one) ? 'met.relisted' : 'met.listed'), note: one.note },
+        ...(one.withdrawn ? [{ at: one.withdrawn, look: [CircleOff, 'plain'] as const, title: nameEnding(one), note: one.note }] : []),
+      ]),
     ]
     return all.sort((a, b) => Date.parse(b.at) - Date.parse(a.at))
   }
@@ -34,7 +39,8 @@
     !!clearance || stop?.outcome === 'held' || !!story.value?.tasks.some((task) => task.stop_ids.includes(stop?.id ?? ''))
 
   /** The owner's word that a warrant is executed is no arrest. */
-  const nameEnding = ({ end_kind: kind }: Entry) => t(kind === 'executed' ? 'met.executed' : kind ? `end.${kind}` : 'status.withdrawn')
+  const nameEnding = ({ end_kind: kind }: Schemas['Listing']) =>
+    t(kind === 'executed' ? 'met.executed' : kind ? `end.${kind}` : 'status.withdrawn')
 
   function describeIdentity({ names = [], birth, nationality, documents = [] }: Schemas['ShownIdentity']): string {
     const parts = [...names, birth && date(birth), nationality && country(nationality), ...documents.map((d) => d.number)]
@@ -95,15 +101,15 @@
       {/each}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <ol tabindex="0" aria-label={t('met.title')}>
-        {#each shown as { at, look: [icon, tone], stop, clearance, warrant, ended }, i (clearance?.id ?? i)}
+        {#each shown as { at, look: [icon, tone], stop, clearance, title, note }, i (clearance?.id ?? i)}
           <li>
             <time datetime={at}>{moment(at)}</time>
             <span class="sign" data-tone={tone}><Icon of={icon} /></span>
             <div>
               {#if stop}{@render stopped(stop)}{:else if clearance}{@render cleared(clearance)}
               {:else}
-                <strong>{ended ? nameEnding(ended) : t('met.listed')}</strong>
-                <p class="hint"><bdi>{(ended ?? warrant)?.case_reference}</bdi></p>
+                <strong>{title}</strong>
+                <p class="hint"><bdi>{note}</bdi></p>
               {/if}
             </div>
           </li>

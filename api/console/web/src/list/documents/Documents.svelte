@@ -10,6 +10,7 @@
   import { country, DataTable, date, day, Head, Input, Note, Reading, session, t, Tag, to, word } from '../../office/kit'
   import { isOwn } from '../../office/owner'
   import ActOnEach from '../../office/table/ActOnEach.svelte'
+  import { TypedValues } from '../../office/typed'
   import Decide from '../../feed/decisions/Decide.svelte'
   import { statuses } from './kind'
   import Report from './Report.svelte'
@@ -30,9 +31,10 @@
     { head: t('actions') },
   ])
 
-  function load({ words, ...page }: Query): Promise<Schemas['ReportList']> {
+  const typed = new TypedValues()
+  async function load({ words, ...page }: Query): Promise<Schemas['ReportList']> {
     const status = (place.filters.status || undefined) as Schemas['ReportStatus'] | undefined
-    const issuer = place.filters.issuer.trim().toUpperCase() || undefined
+    const issuer = (await typed.readOne({ pointer: '/issuer', kind: 'country', text: place.filters.issuer })).countries?.[0]
     return answer(api.GET('/v1/documents', { params: { query: { ...page, status, issuer }, header: makeSearchHeader(words) } }))
   }
 
@@ -74,7 +76,7 @@
   {#snippet filters()}
     <Input label={t('column.status')} at="/status" bind:value={place.filters.status}
       options={[['', t('all')], ...statuses.map((s) => [s, t(`report.${s}`)] as const)]} />
-    <Input label={t('papers.issuer')} at="/issuer" bind:value={place.filters.issuer} maxlength={3} placeholder="SEN" />
+    <Input label={t('papers.issuer')} at="/issuer" bind:value={place.filters.issuer} maxlength={60} />
   {/snippet}
   {#snippet actions()}<button type="button" onclick={() => (isWithdrawing = true)}>{t('documents.withdraw')}</button>{/snippet}
   {#snippet links()}<span class="note">{t('documents.help')}</span>{/snippet}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import { answer, api, Form, Input, Note, type Schemas, Sending, t, Unreachable } from '../../office/kit'
+  import { answer, api, Fault, Form, Input, Note, type Schemas, Sending, t, Unreachable } from '../../office/kit'
   import { save } from '../../audit/log/save'
 
   type Request = Schemas['ListExport']
@@ -17,6 +17,12 @@
   let reason = $state('')
   let written = $state('')
   let broken = $state(false)
+
+  async function countEntries(asked: Props['filters']): Promise<number> {
+    if (asked.entries) return asked.entries.length
+    const query = { ...asked, review_sheet: undefined, own: true, sort: 'expires_at', limit: 1 }
+    return (await answer(api.GET('/v1/entries', { params: { query } }))).total ?? 0
+  }
 
   /**
    * Returns the whole file, or null if it broke off. A long list outlasts the usual time limit, and each try is announced,
@@ -45,7 +51,7 @@
 
 <section class="panel" {@attach (panel) => panel.scrollIntoView({ block: 'nearest' })}>
   <h2>{t('export.title')}</h2>
-  {#if filters.entries}<p><strong>{t('table.selected', { n: filters.entries.length })}</strong></p>{/if}
+  {#await countEntries(filters) then n}<p role="status"><strong>{t('export.count', { n })}</strong></p>{:catch e}<Fault of={e} />{/await}
   {#if !filters.review_sheet}<p>{t('export.help')} {t('export.ended')}</p>{/if}
   <Form {sending} go={t('export.go')} submit={writeFile} cancel={close} label={t('export.title')}>
     <Input

@@ -1,81 +1,81 @@
+<!-- One act on the list's selection: its form, and then its preview. -->
 <script lang="ts">
-  import { answer, api, Form, Head, Input, Note, type Schemas, Sending, t, to } from '../../office/kit'
-  import DateField from '../../ui/DateField.svelte'
-  import { horizonDays } from '../review/horizon'
-  import { SetChange } from './change.svelte'
+  import { Form, Head, Input, Option, type Schemas, Sending, t, to } from '../../office/kit'
+  import { TypedValues } from '../../office/typed'
+  import { instant, through } from '../../person/form/draft.svelte'
+  import { listWarrants, type Selection } from '../list'
+  import { type Act, SetChange } from './change.svelte'
   import Preview from './Preview.svelte'
 
-  /** The ids of the selected entries. Without them the form has filters. */
-  let { entries }: { entries?: string[] | undefined } = $props()
-  const form = $state({ status: '', category: '', reference: '', due: '', add: '', remove: '', review: '', assessment: '', reason: '' })
+  let { act, selection }: { act: Act; selection: Selection } = $props()
+  const { filter, persons } = $derived(selection)
+  const kinds = ['executed', 'lifted', 'mistaken', 'expired'] as const
+  const form = $state({ add: '', remove: '', review: '', assessment: '', kind: '', end: '', reason: '' })
   const sending = new Sending()
+  const typed = new TypedValues()
   let change = $state.raw<SetChange | null>(null)
   /** The form as it was previewed. A preview of other values is not offered for writing. */
   let previewed = $state('')
-  let unread = $state('')
   const current = $derived(change && (previewed === JSON.stringify(form) || change.phase !== 'previewed') ? change : null)
+  const isWritten = $derived(change?.phase === 'written' || change?.phase === 'undone')
+  const title = $derived(t(act === 'share' ? 'many.title' : `many.${act}.title`))
+  const warrants = $derived(persons && (act === 'undo' ? persons.flatMap(({ own }) => own) : listWarrants(persons, act === 'relist')))
 
-  const any = $derived(['', t('all')] as const)
-  const statuses = $derived([any, ...(['draft', 'active', 'suspended'] as const).map((s) => [s, t(`status.${s}`)] as const)])
-  const categories = $derived([any, ...(['smuggler', 'trafficker', 'document_fraud', 'facilitator'] as const)
-    .map((c) => [c, t(`category.${c}`)] as const)])
+  function describeAct(): Omit<Schemas['SetChange'], 'filter' | 'reason'> {
+    if (act === 'end') return { act, kind: form.kind as Schemas['EndKind'] }
+    if (act !== 'share') return { act, ...(form.end && { expires_at: through(form.end) }) }
+    return {
+      add_releasable_to: typed.get('countries', form.add).countries ?? [],
+      remove_releasable_to: typed.get('countries', form.remove).countries ?? [],
+      ...(form.review && { review_by: instant(form.review), extension_assessment: form.assessment.trim() }),
+    }
+  }
 
   async function preview(): Promise<void> {
-    const typed = $state.snapshot(form)
-    const values = [typed.add, typed.remove].map((text) => ({ kind: 'countries' as const, text }))
-    const read = await sending.run(values, (_, signal) => answer(api.POST('/v1/values/read', { body: { values }, signal })))
-    unread = values.find((_, i) => read?.values[i]?.problem)?.text ?? ''
     change = null
-    if (!read || unread) return
-    previewed = JSON.stringify(typed)
-    change = new SetChange({
-      ...(entries && { entries }),
-      filter: {
-        ...(typed.status && { status: typed.status as Schemas['EntryStatus'] }),
-        ...(typed.category && { category: typed.category as Schemas['Category'] }),
-        case_reference: typed.reference.trim(),
-        review_within: Number(typed.due),
-      },
-      add_releasable_to: read.values[0]?.countries ?? [],
-      remove_releasable_to: read.values[1]?.countries ?? [],
-      ...(typed.review && { review_by: `${typed.review}T00:00:00Z`, extension_assessment: typed.assessment.trim() }),
-      reason: typed.reason.trim(),
-    })
-    await change.send(true)
+    sending.problem = act === 'end' && !form.kind ? t('end.lacking') : null
+    const listFields = () => (['add', 'remove'] as const).map((key) =>
+      ({ pointer: `/${key}_releasable_to`, kind: 'countries' as const, text: form[key] }))
+    if (sending.problem || !(await typed.read(sending, listFields))) return
+    previewed = JSON.stringify(form)
+    const which = warrants ? { entries: warrants.map(({ id }) => id), filter: act === 'undo' ? { batch: filter.batch! } : {} } : { filter }
+    const next = new SetChange({ ...which, ...describeAct(), reason: form.reason.trim() })
+    await next.preview(sending)
+    if (next.phase === 'previewed') change = next
   }
 </script>
 
-<Head title={t('many.title')} back={[to('entries'), t('nav.entries')]} />
-<section class="panel">
-  <p>{t('many.help')}</p>
-  <Form {sending} go={t('many.preview')} submit={preview} label={t('many.title')}>
-    {#if entries}
-      <p><strong>{t('many.selected', { n: entries.length })}</strong></p>
-    {:else}
-      <h2>{t('many.which')}</h2>
-      <div class="grid">
-        <Input label={t('column.status')} at="/filter/status" bind:value={form.status} options={statuses} />
-        <Input label={t('column.category')} at="/filter/category" bind:value={form.category} options={categories} />
-        <Input label={t('many.case')} at="/filter/case_reference" bind:value={form.reference} maxlength={200} />
-        <Input label={t('entries.due')} at="/filter/review_within" bind:value={form.due}
-          options={[any, [String(horizonDays), t('many.due')]]} />
-      </div>
-    {/if}
-    <h2>{t('many.what')}</h2>
-    <div class="grid">
-      <Input label={t('many.add')} at="/add_releasable_to" bind:value={form.add} maxlength={400} hint={t('many.countries')} />
-      <Input label={t('many.remove')} at="/remove_releasable_to" bind:value={form.remove} maxlength={400} />
-      <div class="field">
-        <label for="f-review_by">{t('many.review')}</label>
-        <DateField id="f-review_by" bind:value={form.review} />
-      </div>
-    </div>
-    {#if form.review}
-      <Input label={t('many.assessment')} at="/extension_assessment" bind:value={form.assessment} rows={2} maxlength={500}
-        hint={t('many.assessment.hint')} />
-    {/if}
-    <Input label={t('reason')} at="/reason" bind:value={form.reason} maxlength={500} hint={t('reason.hint')} />
-    {#if unread}<Note role="alert">{t('many.unread', { text: unread })}</Note>{/if}
-  </Form>
-</section>
-{#if current}<Preview change={current} />{/if}
+<Head {title} back={[to('entries'), t('nav.entries')]} />
+{#if !isWritten}
+  <section class="panel">
+    <p>
+      {#if warrants}<strong>{t('many.selected', { n: warrants.length })}</strong>
+      {:else}<strong>{t(Object.keys(filter).length ? 'many.filtered' : 'many.all')}</strong> <bdi>{filter.case}</bdi>{/if}
+    </p>
+    <p>{t('many.help')}</p>
+    <Form {sending} go={t('many.preview')} submit={preview} label={title}>
+      {#if act === 'share'}
+        <div class="grid">
+          <Input label={t('many.add')} at="/add_releasable_to" bind:value={form.add} maxlength={400} hint={t('many.countries')} />
+          <Input label={t('many.remove')} at="/remove_releasable_to" bind:value={form.remove} maxlength={400} />
+          <Input label={t('many.review')} at="/review_by" type="date" bind:value={form.review} />
+        </div>
+        {#if form.review}
+          <Input label={t('many.assessment')} at="/extension_assessment" bind:value={form.assessment} rows={2} maxlength={500}
+            hint={t('many.assessment.hint')} />
+        {/if}
+      {:else if act === 'end'}
+        <fieldset>
+          <legend>{t('end.kind')}</legend>
+          {#each kinds as one (one)}
+            <Option title={t(`end.${one}`)} note={t(`end.${one}.effect`)} chosen={form.kind === one} choose={() => (form.kind = one)} />
+          {/each}
+        </fieldset>
+      {:else if act === 'relist'}
+        <Input label={t('due.end')} at="/expires_at" type="date" bind:value={form.end} hint={t('many.end.hint')} />
+      {/if}
+      <Input label={t('reason')} at="/reason" bind:value={form.reason} maxlength={500} hint={t('reason.hint')} />
+    </Form>
+  </section>
+{/if}
+{#if current}<Preview {act} change={current} />{/if}

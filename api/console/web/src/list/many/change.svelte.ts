@@ -1,18 +1,37 @@
 import { confirmCost } from '../../office/cost'
-import { answer, api, type Schemas, Sending } from '../../office/kit'
+import { answer, api, groupRepeats, type Schemas, Sending } from '../../office/kit'
 import { ahead } from '../../person/form/draft.svelte'
+import { place } from '../list'
 
 type Result = Schemas['SetChangeResult']
+
+export const acts = ['share', 'end', 'relist', 'undo'] as const
+export type Act = (typeof acts)[number]
+
+/** How many entries one request takes. */
+const pageSize = 256
 
 /** How many entries a preview lists by name. Each counts as an entry that was read. */
 const maxNamed = 200
 
-/** One change to a set of entries: previewed first, then written under a batch name by which it can be undone. */
+function addCosts(costs: Schemas['Cost'][]): Schemas['Cost'] {
+  const effects = groupRepeats(costs.flatMap((cost) => cost.effects ?? []), ({ kind, recipient }) => `${kind}/${recipient}`)
+  return {
+    effects: effects.map(([, same]) => ({ ...same[0]!, count: same.reduce((sum, { count }) => sum + count, 0) })),
+    stops: costs.flatMap((cost) => cost.stops ?? []),
+    hidden_stops: costs.reduce((sum, cost) => sum + (cost.hidden_stops ?? 0), 0),
+    incomplete: costs.some((cost) => cost.incomplete),
+    irreversible: costs.some((cost) => cost.irreversible),
+  }
+}
+
+/** One act on a selection: previewed first, then written for just the entries that the preview has counted. */
 export class SetChange {
   readonly batch = `change-${ahead(0)}-${crypto.randomUUID().slice(0, 8)}`
   readonly sending = new Sending()
   phase = $state<'previewing' | 'previewed' | 'writing' | 'written' | 'undone'>('previewing')
   results = $state.raw<Result[]>([])
+  cost = $state.raw<Schemas['Cost']>({})
   undone = $state.raw<Schemas['UndoReport'] | null>(null)
 
   constructor(readonly request: Schemas['SetChange']) {}
@@ -23,24 +42,40 @@ export class SetChange {
     return counts
   }
 
-  /** Goes through the set page by page. After a refusal the phase stays, and the same call starts again. */
-  async send(preview: boolean): Promise<void> {
-    this.phase = preview ? 'previewing' : 'writing'
-    const params = { path: { batch: this.batch }, query: { dry_run: preview } }
-    const results: Result[] = []
-    for (let after: string | undefined; ; ) {
-      const names = maxNamed - results.filter(({ name }) => name).length
-      const body = { ...this.request, names, ...(after && { after }) }
-      const page = await this.sending.run([params, after], (_, signal) =>
-        answer(api.POST('/v1/imports/{batch}/changes', { params, body, signal })))
+  /** The form's own sending shows a refusal at its field. */
+  async preview(sending: Sending): Promise<void> {
+    const pages: Schemas['SetChangeReport'][] = []
+    for (let after: string | undefined, names = maxNamed; !pages.length || after; ) {
+      const page = await this.send(sending, { ...this.request, names, ...(after && { after }) }, true)
       if (!page) return
-      results.push(...page.results)
+      pages.push(page)
+      names -= page.results.filter(({ name }) => name).length
       after = page.next
-      if (!after) break
     }
-    const named = this.results.filter(({ name }) => name)
-    this.results = results.map((r) => ({ ...r, name: r.name ?? named.find(({ entry_id }) => entry_id === r.entry_id)?.name }))
-    this.phase = preview ? 'previewed' : 'written'
+    this.results = pages.flatMap((page) => page.results)
+    this.cost = addCosts(pages.flatMap((page) => page.cost ?? []))
+    this.phase = 'previewed'
+  }
+
+  /** After a refusal the phase stays, and the same call starts again. */
+  async write(): Promise<void> {
+    this.phase = 'writing'
+    const { batch } = this.request.filter
+    const written = new Map<string, Result>()
+    for (let at = 0; at < this.results.length; at += pageSize) {
+      const entries = this.results.slice(at, at + pageSize).map(({ entry_id }) => entry_id)
+      const page = await this.send(this.sending, { ...this.request, filter: batch ? { batch } : {}, entries }, false)
+      if (!page) return
+      for (const result of page.results) written.set(result.entry_id, result)
+    }
+    this.results = this.results.map((r) => ({ ...r, ...(written.get(r.entry_id) ?? { outcome: 'unchanged' }) }))
+    this.phase = 'written'
+    if (this.request.act) place.selected = [] // The ticked rows show the status before.
+  }
+
+  private send(sending: Sending, body: Schemas['SetChange'], dry_run: boolean) {
+    const params = { path: { batch: this.batch }, query: { dry_run } }
+    return sending.run([params, body], (_, signal) => answer(api.POST('/v1/imports/{batch}/changes', { params, body, signal })))
   }
 
   async undo(): Promise<void> {

@@ -36,7 +36,8 @@
   const sort = $derived(place.sort || usualSort)
   const page = new Reading(async (consistency) => {
     const { words, offset } = place
-    return { ...(await load({ words, sort, offset, limit: pageSize, consistency })), offset }
+    const filters = { ...place.filters }
+    return { ...(await load({ words, sort, offset, limit: pageSize, consistency })), offset, words, filters }
   })
   const everything = new Reading((consistency) => load({ words: place.words, sort, offset: 0, limit: maxSelected, consistency }))
   const total = $derived(page.value?.total ?? 0)
@@ -51,7 +52,9 @@
   export async function refresh(): Promise<void> {
     await page.look()
     if (page.problem) page.value = null // The rows before would pass for the answer.
-    else if (!page.busy && place.offset > 0 && place.offset >= total) await turn(Math.max(Math.ceil(total / pageSize) - 1, 0) * pageSize)
+    place.shown = page.value ?? undefined
+    const isBeyond = page.value && !page.busy && place.offset > 0 && place.offset >= total
+    if (isBeyond) await turn(Math.max(Math.ceil(total / pageSize) - 1, 0) * pageSize)
   }
 
   function turn(offset: number): Promise<void> {

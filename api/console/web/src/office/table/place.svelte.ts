@@ -19,6 +19,8 @@ export class Place<Row extends { id: string }, Filters extends Record<string, st
   sort = $state('')
   offset = $state(0)
   selected = $state.raw<Row[]>([])
+  /** The page that is on the screen, with the words and filters that it answers. The fields may hold others by now. */
+  shown = $state.raw<Page<Row> & { words: string; filters: Filters }>()
   /** The row that was opened last, which gets the focus back. */
   opened = ''
   /** Reads the first page. It is set while the table is on the screen. */
@@ -34,6 +36,7 @@ export class Place<Row extends { id: string }, Filters extends Record<string, st
     this.filters = { ...this.usualFilters, ...filters }
     this.offset = 0
     this.selected = []
+    this.shown = undefined
   }
 
   /** Searches for words without any filter: at once if the table is on the screen, and otherwise when it opens. */
