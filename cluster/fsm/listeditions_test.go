@@ -62,6 +62,30 @@ func TestUndoListsTheWithdrawnAgain(t *testing.T) {
 	}
 }
 
+func TestAPartOfABatchIsUndoneOnce(t *testing.T) {
+	o := newAtLevel(t, command.PartsLevel)
+	o.want(command.OK, create(1))
+	o.want(command.OK, create(2))
+	o.want(command.OK, create(3))
+	o.withdrawInBatch(1)
+	o.withdrawInBatch(2)
+	whole := command.BatchUndo{Batch: "b", Reason: "cut"}
+	part := command.EditionUndo{Undo: whole, Only: []watchlist.EntryID{entryID(1), entryID(1), entryID(3)}}
+	if level := command.New("keeper", part).MinLevel; level != command.PartsLevel {
+		t.Errorf("a member at level %d would undo the whole batch", level)
+	}
+	var codes []command.Code
+	for _, item := range o.want(command.OK, part).Items {
+		codes = append(codes, item.Code)
+	}
+	if d := cmp.Diff([]command.Code{command.OK, command.NotFound, command.NotFound}, codes); d != "" {
+		t.Error(d)
+	}
+	if rest := o.want(command.OK, whole).Items; len(rest) != 1 || rest[0].Entry != entryID(2) {
+		t.Errorf("the rest of the batch is %+v", rest)
+	}
+}
+
 func TestUndoListsNobodyAgainBeforeTheUpgrade(t *testing.T) {
 	o := newAtLevel(t, command.ListsLevel)
 	o.want(command.OK, create(1))

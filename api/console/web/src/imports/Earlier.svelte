@@ -1,6 +1,6 @@
 <!-- One's own earlier imports, and the undoing of those or of a colleague's. -->
 <script lang="ts">
-  import { answer, api, Card, moment, number, Shown, startReading, t, Table } from '../office/kit'
+  import { answer, api, Card, moment, number, Shown, startReading, t, Table, to } from '../office/kit'
   import type { Kind } from './kinds'
   import Undo from './Undo.svelte'
 
@@ -20,7 +20,10 @@
         <th scope="row"><bdi>{label || batch}</bdi>{#if label}<span class="note">{batch}</span>{/if}</th>
         <td>{moment(at)}</td>
         <td>{number(written)} {undone ? t('undo.already', { n: undone }) : ''}</td>
-        <td class="act"><button type="button" class="quiet" onclick={() => undo?.ask(batch, label)}>{t('undo.this')}</button></td>
+        <td class="act">
+          {#if kind.name !== 'documents'}<a class="button quiet" href={to('entries', `batch/${batch}`)}>{t('many.show')}</a>{/if}
+          <button type="button" class="quiet" onclick={() => undo?.ask(batch, label)}>{t('undo.this')}</button>
+        </td>
       {/snippet}
     </Table>
   </Shown>

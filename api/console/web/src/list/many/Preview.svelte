@@ -16,11 +16,13 @@
   const { stops = [], hidden_stops, incomplete } = $derived(change.cost)
 </script>
 
-<section class="panel" aria-label={t('many.preview')} {@attach (panel) => panel.scrollIntoView()}>
+<section class="panel" aria-label={t('many.preview')}>
   {#if change.undone}
     <p role="status">{t('many.undone', { undone: change.undone.undone, kept: change.undone.kept })}</p>
   {:else}
-    <p role="status"><strong>{t(change.phase === 'written' ? 'many.done' : 'many.counts', change.counts)}</strong></p>
+    <p role="status" {@attach (line) => line.scrollIntoView({ block: 'center' })}>
+      <strong>{t(change.phase === 'written' ? 'many.done' : 'many.counts', change.counts)}</strong>
+    </p>
     {#each groupRepeats(listResults('rejected'), explain) as [text, same] (text)}
       <Note>
         <strong>{same.length} ×</strong> {text}

@@ -61,14 +61,14 @@ export class SetChange {
   async write(): Promise<void> {
     this.phase = 'writing'
     const { batch } = this.request.filter
-    const written = new Map<string, Result>()
+    const written: Record<string, Result> = {}
     for (let at = 0; at < this.results.length; at += pageSize) {
       const entries = this.results.slice(at, at + pageSize).map(({ entry_id }) => entry_id)
       const page = await this.send(this.sending, { ...this.request, filter: batch ? { batch } : {}, entries }, false)
       if (!page) return
-      for (const result of page.results) written.set(result.entry_id, result)
+      for (const result of page.results) written[result.entry_id] = result
     }
-    this.results = this.results.map((r) => ({ ...r, ...(written.get(r.entry_id) ?? { outcome: 'unchanged' }) }))
+    this.results = this.results.map((r) => ({ ...r, ...(written[r.entry_id] ?? { outcome: 'unchanged' }) }))
     this.phase = 'written'
     if (this.request.act) place.selected = [] // The ticked rows show the status before.
   }

@@ -117,7 +117,7 @@ export default {
   'many.part': 'Undo for these entries',
   'many.undo.title': 'Undo a part of an import or a change',
   'many.show': 'Show these entries',
-  'many.written': 'Import or change',
+  'many.written': 'Batch',
   'many.chosen': 'The chosen batch',
   'many.write.end': '{n, plural, one {Withdraw # entry} other {Withdraw # entries}}',
   'many.write.relist': '{n, plural, one {List # entry again} other {List # entries again}}',

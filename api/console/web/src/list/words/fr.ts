@@ -125,7 +125,7 @@ export default {
   'many.part': 'Annuler pour ces fiches',
   'many.undo.title': 'Annuler une partie d’un import ou d’une modification',
   'many.show': 'Voir ces fiches',
-  'many.written': 'Import ou modification',
+  'many.written': 'Lot',
   'many.chosen': 'Le lot choisi',
   'many.write.end': '{n, plural, one {Retirer # fiche} other {Retirer # fiches}}',
   'many.write.relist': '{n, plural, one {Réinscrire # fiche} other {Réinscrire # fiches}}',

@@ -121,7 +121,7 @@ export default {
   'many.part': 'Anular para estas fichas',
   'many.undo.title': 'Anular parte de uma importação ou alteração',
   'many.show': 'Ver estas fichas',
-  'many.written': 'Importação ou alteração',
+  'many.written': 'Lote',
   'many.chosen': 'O lote escolhido',
   'many.write.end': '{n, plural, one {Retirar # ficha} other {Retirar # fichas}}',
   'many.write.relist': '{n, plural, one {Inscrever de novo # ficha} other {Inscrever de novo # fichas}}',
